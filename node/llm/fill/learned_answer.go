@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/internal/extract/learned/induction"
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
@@ -45,7 +46,7 @@ func (c *session) compareLayout(p doc.Provider) {
 	c.finishLayout(route)
 }
 
-// haveSameText reports whether two readings of field s differ at most in how they spell the printed text.
+// haveSameText reports whether the answer a and the layout's reading b of field s differ at most in how they spell the printed text.
 func haveSameText(s doc.FieldSpec, a, b []doc.Field) bool {
 	isSameRow := func(x, y []doc.Field) bool {
 		return !slices.ContainsFunc(s.Columns, func(column doc.FieldSpec) bool {
@@ -62,8 +63,16 @@ func haveSameText(s doc.FieldSpec, a, b []doc.Field) bool {
 		case s.Structured:
 			return strings.EqualFold(x.Value, y.Value)
 		}
-		return induction.IsSameText(x.Value, y.Value)
+		return induction.IsSameText(x.Value, y.Value) || omitsLegalForm(x, y)
 	})
+}
+
+// omitsLegalForm reports whether answer is the name that the layout has read, without its legal form. The reverse is a
+// difference, because the layout has then missed printed text.
+func omitsLegalForm(answer, read doc.Field) bool {
+	isSamePlace := answer.Box != nil && read.Box != nil && answer.Page == read.Page && answer.Box.Overlaps(*read.Box)
+	return isSamePlace && site.HasLegalForm(read.Value) && site.NameKey(answer.Value) == site.NameKey(read.Value) &&
+		strings.HasPrefix(strings.ToLower(read.Value), strings.ToLower(answer.Value))
 }
 
 // isUnconfirmedInference reports whether a layout that is not yet confirmed has inferred f, as it infers an option from

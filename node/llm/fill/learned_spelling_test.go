@@ -55,6 +55,34 @@ func TestLearnedLayout_LetterCaseCostsNoRequests(t *testing.T) {
 	}
 }
 
+func TestLearnedLayout_AuditOfAShortenedName(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		printed, taught, audited string // after the carrier's name
+		want                     doc.LayoutOutcome
+	}{
+		{" GmbH", " GmbH", "", doc.LayoutAuditAgreed},
+		{" GmbH", " GmbH", " AG", doc.LayoutAuditDisagreed},
+		{" GmbH", "", " GmbH", doc.LayoutAuditDisagreed},
+		{" WEST", " WEST", "", doc.LayoutAuditDisagreed},
+	} {
+		n := newLearningNode(t, ticketSchema)
+		got, ending := doc.LayoutSent, c.taught
+		for i := 0; i < 26 && (got == doc.LayoutSent || ending == c.taught || got == doc.LayoutReadAlone); i++ {
+			if got == doc.LayoutReadAlone {
+				ending = c.audited
+			}
+			d := weighingTicket(i, strings.ToUpper)
+			d.Pages[0] = strings.Replace(d.Pages[0], "HAULAGE", "HAULAGE"+c.printed, 1)
+			d.Data["carrier"] = fmt.Sprint(d.Data["carrier"], ending)
+			got = n.weigh(d).Layout.Outcome
+		}
+		if got != c.want {
+			t.Errorf("%+v: the outcome is %s", c, got)
+		}
+	}
+}
+
 func TestLearnedLayout_ReviewersSpellingOutranksTheMajority(t *testing.T) {
 	t.Parallel()
 	const corrected = 10
