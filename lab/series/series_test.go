@@ -71,8 +71,7 @@ func TestInventedSeriesAreLearned(t *testing.T) {
 			course := courseOf(outcomes)
 			end := course[len(course)-4:]
 			isLearned := strings.Trim(end, ".a") == "" && strings.Contains(end, ".")
-			mayBeSent := name == "name-also-in-reference" // its name has no fixed place
-			if strings.Contains(course, "D") || !isLearned && !mayBeSent {
+			if strings.Contains(course, "D") || !isLearned {
 				t.Errorf("%s: the course is %s, want no failed audit, and the last four documents read by the layout", name, course)
 			}
 		}

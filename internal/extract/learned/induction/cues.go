@@ -13,7 +13,7 @@ type cue struct {
 }
 
 const (
-	digestsPerToken = 21
+	digestsPerToken = 22
 	maxOrdinal      = 6
 	// columnStep and lineStep are the sizes of the grid to which positions are rounded.
 	columnStep, lineStep = 20, 15
@@ -35,6 +35,7 @@ type surroundings struct {
 	prefix     hash    // the line up to the token
 	wordsAbove hash
 	code       hash // see codeOf
+	echo       hash // see findEchoes
 	inCell     int  // tokens before it in the cell
 }
 
@@ -43,6 +44,7 @@ func indexCues(p *page) *cueIndex {
 	upcoming, wordsAbove := filter(p.tokens, (*token).isText), map[*cell]hash{}
 	x.sorted = make([]uint64, 0, digestsPerToken*len(upcoming))
 	var s surroundings
+	echoes := findEchoes(p)
 	for _, t := range p.tokens {
 		if t == t.line().tokens[0] {
 			s = surroundings{before: s.before}
@@ -60,14 +62,38 @@ func indexCues(p *page) *cueIndex {
 		for i, next := range firstN(upcoming, len(s.after)) {
 			s.after[i] = next.key
 		}
+		s.echo = echoes[t]
 		x.digests[t.index] = s.describe(t)
 		for _, digest := range x.digests[t.index] {
-			x.sorted = append(x.sorted, uint64(digest)<<32|uint64(t.index))
+			if digest != 0 {
+				x.sorted = append(x.sorted, uint64(digest)<<32|uint64(t.index))
+			}
 		}
 		s.advance(t)
 	}
 	slices.Sort(x.sorted)
 	return x
+}
+
+// findEchoes returns the words that begin a cell and recur within a reference, as "Nordholm" does in "2026_nordholm",
+// each with a digest of what precedes it in the first such reference. The reference identifies a word that has no fixed place.
+func findEchoes(p *page) map[*token]hash {
+	const contextTokens = 6
+	echoes := map[*token]hash{}
+	isInReference := func(t *token) bool {
+		before := t.before()
+		n := len(before)
+		return t.isWord() && t.isAttached() && n > 1 && before[n-1].isAttached() && before[n-2].isNumber()
+	}
+	for _, same := range p.byText {
+		if i := slices.IndexFunc(same, isInReference); i >= 0 {
+			before := same[i].before()
+			for _, t := range filter(same, func(t *token) bool { return t == t.cell.first() }) {
+				echoes[t] = keyOf(before[max(0, len(before)-contextTokens):])
+			}
+		}
+	}
+	return echoes
 }
 
 // advance moves past t. Tick boxes are not part of the surroundings, because a logo may be mistaken for one.
@@ -94,7 +120,7 @@ func (s *surroundings) describe(t *token) [digestsPerToken]hash {
 	heading := cmp.Or(c.Heading, s.wordsAbove)
 	// A code may begin with a letter or a digit, so the strongest cues hold for either.
 	either := hash(bit(t.isText()))
-	digests := [...]hash{
+	digests := [digestsPerToken]hash{
 		// What precedes the token.
 		t.kind.mix(s.before[0]), t.kind.mix(s.before[:2]...), t.kind.mix(s.before[:]...),
 		either.mix(s.label[:]...).with(s.sinceLabel), either.mix(s.prefix), either.mix(s.before[0]).with(left),
@@ -115,6 +141,7 @@ func (s *surroundings) describe(t *token) [digestsPerToken]hash {
 	for i := range digests {
 		digests[i] = digests[i].with(i)
 	}
+	digests[digestsPerToken-1] = s.echo
 	return digests
 }
 
@@ -137,7 +164,7 @@ func (x *cueIndex) cuesOf(t *token) (cues []cue) {
 	for _, digest := range x.digests[t.index] {
 		at := x.position(digest, uint32(t.index))
 		for _, ordinal := range []int{at - x.position(digest, 0), at - x.position(digest, afterAllTokens)} {
-			if -maxOrdinal <= ordinal && ordinal < maxOrdinal {
+			if digest != 0 && -maxOrdinal <= ordinal && ordinal < maxOrdinal {
 				cues = append(cues, cue{digest, int32(ordinal)})
 			}
 		}
