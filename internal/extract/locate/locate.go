@@ -26,7 +26,7 @@ func Rate(before, printed, after, text string) Grade {
 	if value.HasAlnum(before[strings.LastIndexAny(before, wordBreaks)+1:] + after[:strings.IndexAny(after+" ", wordBreaks)]) {
 		return WithinWord
 	}
-	got, want := strings.Join(strings.FieldsFunc(printed, isSeparator), ""), strings.Join(strings.FieldsFunc(text, isSeparator), "")
+	got, want := withoutSeparators(printed), withoutSeparators(text)
 	hasOneCase := want == strings.ToUpper(want) || want == strings.ToLower(want)
 	if (got == want || hasOneCase && strings.EqualFold(got, want)) && !value.LacksSigns(printed, text) {
 		return AsSpelled
@@ -35,6 +35,8 @@ func Rate(before, printed, after, text string) Grade {
 }
 
 func isSeparator(r rune) bool { return !value.IsAlnum(r) && !unicode.IsMark(r) }
+
+func withoutSeparators(s string) string { return strings.Join(strings.FieldsFunc(s, isSeparator), "") }
 
 // Best returns the occurrences with the best grade, in their order.
 func Best[T any](all []T, grade func(T) Grade) []T {

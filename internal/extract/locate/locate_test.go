@@ -51,3 +51,25 @@ func TestFind_OnlyWholeWords(t *testing.T) {
 		t.Errorf("found parts of words: %+v", got)
 	}
 }
+
+func TestNumbers_Find(t *testing.T) {
+	x := locate.Numbers[int]{}
+	for i, n := range []locate.Figure{{Printed: "1.250"}, {Printed: "1,250.00"}, {Printed: "1.25"}, {Printed: "1", Stored: "1250"}, {Printed: "1251"}} {
+		x.Add(i, n)
+	}
+	got := ""
+	for _, m := range x.Find("-1250") {
+		got += fmt.Sprintf("%d%v", m.At, m.Formats)
+	}
+	if want := "0[{true 0}]1[{false 0}]2[{false 3}]3[{false 0} {true 0}]"; got != want {
+		t.Errorf("found %s, want %s", got, want)
+	}
+}
+
+func TestFindDateOrders_MostExplicit(t *testing.T) {
+	for classes, want := range map[string]string{"nnY": "[{0 1 2} {1 0 2}]", "MnY": "[{1 0 2}]", "MY": "[{-1 0 1} {-2 0 1}]", "Y": "[]"} {
+		if got := locate.FindDateOrders(classes, func(locate.DateOrder) bool { return true }); fmt.Sprint(got) != want {
+			t.Errorf("%s: found %v, want %s", classes, got, want)
+		}
+	}
+}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/locate"
 )
 
 // dateLayouts are the forms that a date or a time of day may have in an answer.
@@ -22,17 +23,12 @@ var dateLayouts = []string{
 type dateFormat struct {
 	layout string
 	// pattern has the class of each part up to the last one used. If it is empty, package value parses the date.
-	pattern          string
-	day, month, year int // indexes of the parts, or one of the following
+	pattern string
+	locate.DateOrder
 }
 
-const (
-	notPrinted = -1 // the first day of the month, or the month or year of the document
-	endOfMonth = -2
-)
-
 type datePart struct {
-	class byte // 'n' for one or two digits, 'Y' for four, 'M' for the name of a month
+	class byte // see locate.DateClass
 	n     int
 	token *token
 }
@@ -49,10 +45,11 @@ func datePartsAt(start *token, f flow) (parts []datePart) {
 			parts, words = append(parts, datePart{'M', t.month(), t}), 0
 		case t.isNumber():
 			for _, digits := range strings.FieldsFunc(t.text, isSign) {
-				if len(digits) == 3 || len(digits) > 4 || !value.DigitsOnly(digits) {
+				class := locate.DateClass(digits)
+				if class != 'n' && class != 'Y' {
 					return parts
 				}
-				parts, words = append(parts, datePart{"nY"[len(digits)/4], value.Int(digits), t}), 0
+				parts, words = append(parts, datePart{class, value.Int(digits), t}), 0
 			}
 		case t == start:
 			return nil
@@ -113,21 +110,21 @@ func (f dateFormat) apply(start *token, parts []datePart) (string, []*token) {
 }
 
 func (f dateFormat) compose(parts []datePart) (time.Time, bool) {
-	if f.month == notPrinted {
+	if f.Month == locate.NotPrinted {
 		first, ok := parts[0].token.line().text.month()
-		date := first.AddDate(0, 0, parts[f.day].n-1)
+		date := first.AddDate(0, 0, parts[f.Day].n-1)
 		return date, ok && date.Month() == first.Month() && isListedDay(parts[0])
 	}
-	day, month := 1, parts[f.month].n
+	day, month := 1, parts[f.Month].n
 	year, ok := f.yearOf(parts)
-	if f.day == endOfMonth {
+	if f.Day == locate.EndOfMonth {
 		day = time.Date(year, time.Month(month+1), 0, 0, 0, 0, 0, time.UTC).Day()
-	} else if f.day >= 0 {
-		day = parts[f.day].n
+	} else if f.Day >= 0 {
+		day = parts[f.Day].n
 	}
 	// In "28 to 3 March" and in "28 December to 3 January 2026", the first date is not in the printed month or year.
-	crossesMonth := f.day >= 0 && f.month == f.day+2 && parts[f.day+1].n < day
-	crossesYear := f.year > f.month+2 && parts[f.month+2].class == parts[f.month].class && parts[f.month+2].n < month
+	crossesMonth := f.Day >= 0 && f.Month == f.Day+2 && parts[f.Day+1].n < day
+	crossesYear := f.Year > f.Month+2 && parts[f.Month+2].class == parts[f.Month].class && parts[f.Month+2].n < month
 	date := time.Date(year, time.Month(month), day, 0, 0, 0, 0, time.UTC)
 	return date, ok && !crossesMonth && !crossesYear && date.Day() == day && int(date.Month()) == month
 }
@@ -160,13 +157,13 @@ func (f dateFormat) yearOf(parts []datePart) (int, bool) {
 	switch {
 	case slices.Contains(monthLayouts, f.layout):
 		return firstShortYear, true
-	case f.year == notPrinted:
+	case f.Year == locate.NotPrinted:
 		date, ok := parts[0].token.line().text.month()
-		return date.Year(), ok && value.Abs(int(date.Month())-parts[f.month].n) < 6
-	case parts[f.year].class == 'n':
-		return firstShortYear + (parts[f.year].n+100-firstShortYear%100)%100, true
+		return date.Year(), ok && value.Abs(int(date.Month())-parts[f.Month].n) < 6
+	case parts[f.Year].class == 'n':
+		return firstShortYear + (parts[f.Year].n+100-firstShortYear%100)%100, true
 	}
-	return parts[f.year].n, true
+	return parts[f.Year].n, true
 }
 
 // parseDate reads the unambiguous dates that have no separate parts, such as compact ones and those of other calendars.
@@ -212,15 +209,6 @@ func addTimeOfDay(start *token, date []*token) (time.Duration, []*token, bool) {
 	}
 	clock := time.Duration((hour*60+minute)*60+value.Int("0"+m[3])) * time.Second
 	return clock, slices.Concat(date, tokensUpTo(rest, len(m[0]))), hour < 24 && minute < 60
-}
-
-// dateOrders lists the indexes of day, month and year, in groups from the most to the least explicit.
-var dateOrders = [][][3]int{
-	{{0, 1, 2}, {1, 0, 2}, {2, 1, 0}},
-	{{0, 2, 3}, {0, 1, 4}, {1, 0, 3}, {1, 0, 4}, {2, 0, 3}, {3, 1, 0}, {4, 3, 0}, {1, 0, 5}}, // ranges, time stamps
-	{{notPrinted, 0, 1}, {notPrinted, 1, 0}, {endOfMonth, 0, 1}, {endOfMonth, 1, 0}},
-	{{0, 1, notPrinted}, {1, 0, notPrinted}},
-	{{0, notPrinted, notPrinted}},
 }
 
 // findDateParts returns the parts from each token onwards that may begin a date.
@@ -277,10 +265,10 @@ var monthLayouts = []string{"1", "01", "January"}
 // locateMonth returns the names of the month that want gives as a number or in English.
 func (p *page) locateMonth(want string) (places []*place) {
 	var formats []dateFormat
-	month := 0
+	month, order := 0, locate.DateOrder{Day: locate.NotPrinted, Year: locate.NotPrinted}
 	for _, layout := range monthLayouts {
 		if date, err := time.Parse(layout, want); err == nil && date.Format(layout) == want {
-			formats, month = append(formats, dateFormat{layout, "M", notPrinted, 0, notPrinted}), int(date.Month())
+			formats, month = append(formats, dateFormat{layout, "M", order}), int(date.Month())
 		}
 	}
 	for i := 0; i < len(p.tokens) && month > 0; i++ {
@@ -295,26 +283,21 @@ func (p *page) locateMonth(want string) (places []*place) {
 func matchDate(parts []datePart, layouts []string, want string) *place {
 	start := parts[0].token
 	at, pattern := place{mode: asDate, value: want}, patternOf(parts)
-	for _, orders := range dateOrders {
-		for _, order := range orders {
-			day, month, year := order[0], order[1], order[2]
-			n := max(day, month, year) + 1
-			if n > len(parts) || day >= 0 && pattern[day] != 'n' || year >= 0 && pattern[year] == 'M' {
-				continue
-			}
-			isVague := parts[n-1].token.cell != start.cell && (year < 0 || pattern[year] != 'Y')
-			for _, layout := range layouts {
-				f := dateFormat{layout, pattern[:n], day, month, year}
-				if v, tokens := f.apply(start, parts); v == want && !isVague {
-					at.tokens, at.dates = tokens, append(at.dates, f)
-				}
+	orders := locate.FindDateOrders(pattern, func(o locate.DateOrder) bool {
+		isVague := parts[o.Len()-1].token.cell != start.cell && (o.Year < 0 || pattern[o.Year] != 'Y')
+		before := len(at.dates)
+		for _, layout := range layouts {
+			f := dateFormat{layout, pattern[:o.Len()], o}
+			if v, tokens := f.apply(start, parts); v == want && !isVague {
+				at.tokens, at.dates = tokens, append(at.dates, f)
 			}
 		}
-		if at.dates != nil {
-			return new(at)
-		}
+		return len(at.dates) > before
+	})
+	if orders == nil {
+		return nil
 	}
-	return nil
+	return new(at)
 }
 
 // endsNumericDate reports whether t is the last part of a date such as 27/01/20, and so begins no other.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/recto-edge/recto/internal/extract/locate"
 	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -14,9 +15,9 @@ import (
 
 // parseQuantity returns the value of a number in either notation. A decimal point is tried first.
 func parseQuantity(text string) (float64, bool) {
-	for form := range numberForms {
-		if d, ok := parseDecimal(text, form); ok {
-			n, err := strconv.ParseFloat(d.format(0), 64)
+	for _, f := range []locate.NumberFormat{{}, {HasComma: true}} {
+		if v, ok := (locate.Figure{Printed: text}).Value(f, 0); ok {
+			n, err := strconv.ParseFloat(v, 64)
 			return n, err == nil
 		}
 	}

@@ -2,50 +2,16 @@ package induction
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/locate"
 	"github.com/recto-edge/recto/node/doc"
 )
 
 func isNumeric(t doc.FieldType) bool { return t == doc.Money || t == doc.Number || t == doc.Percent }
-
-// numberForms match a number with a decimal point, and with a decimal comma.
-var numberForms = [...]*regexp.Regexp{
-	regexp.MustCompile(`^([1-9]\d{0,2}(?:,\d\d)*(?:[, '’]\d{3})+|\d*)(?:\.(\d+))?(?:[eE]([-+]\d{1,3}))?$`),
-	regexp.MustCompile(`^([1-9]\d{0,2}(?:[. '’]\d{3})+|\d+)(?:,(\d+))?(?:[eE]([-+]\d{1,3}))?$`),
-}
-
-// decimal is the magnitude digits × 10^exponent. The digits neither begin nor end with a zero.
-type decimal struct {
-	digits   string
-	exponent int
-}
-
-func onlyDigits(s string) string { return strings.Join(strings.FieldsFunc(s, isSign), "") }
-
-func significantDigits(text string) string {
-	mantissa, _, _ := strings.Cut(strings.ToLower(text), "e")
-	return strings.Trim(onlyDigits(mantissa), "0")
-}
-
-func parseDecimal(text string, form int) (decimal, bool) {
-	m := numberForms[form].FindStringSubmatch(text)
-	if m == nil || text == "" {
-		return decimal{}, false
-	}
-	all := strings.TrimLeft(onlyDigits(m[1])+m[2], "0")
-	digits := strings.TrimRight(all, "0")
-	if digits == "" {
-		return decimal{}, true
-	}
-	exponent, _ := strconv.Atoi(m[3]) // 0 if there is none
-	return decimal{digits, exponent + len(all) - len(digits) - len(m[2])}, true
-}
 
 // storedNumber returns the magnitude that a spreadsheet stores for t, or "".
 func (t *token) storedNumber() string {
@@ -55,47 +21,10 @@ func (t *token) storedNumber() string {
 	return strings.TrimPrefix(t.cell.number, "-")
 }
 
-func (t *token) decimal(form int) (decimal, bool) {
-	if stored := t.storedNumber(); stored != "" {
-		return parseDecimal(stored, 0)
-	}
-	return parseDecimal(t.text, form)
+// figure returns the magnitude of the number t.
+func (t *token) figure() locate.Figure {
+	return locate.Figure{Printed: t.text, Stored: t.storedNumber()}
 }
-
-// format returns d with at least the given number of decimals.
-func (d decimal) format(decimals int) string {
-	decimals = max(decimals, -d.exponent)
-	text := d.digits + strings.Repeat("0", d.exponent+decimals)
-	text = strings.Repeat("0", max(0, decimals+1-len(text))) + text
-	return strings.TrimSuffix(text[:len(text)-decimals]+"."+text[len(text)-decimals:], ".")
-}
-
-// scales are the powers of ten between a printed number and its value: per cent, cents, thousands, lakhs and so on.
-var scales = []int{0, -3, -2, 2, 3, 4, 5, 6, 7, 8, 9, 12}
-
-// locateNumber returns the places of a number, with either sign. Scaled places count only if there is no other.
-func (p *page) locateNumber(want string) (exact, scaled []*place) {
-	d, ok := parseDecimal(strings.TrimPrefix(want, "-"), 0)
-	if !ok {
-		return nil, nil
-	}
-	for _, t := range p.byDigits[d.digits] {
-		at := &place{mode: asNumber, tokens: []*token{t}, value: want}
-		for form := range numberForms {
-			if printed, ok := t.decimal(form); ok && slices.Contains(scales, d.exponent-printed.exponent) {
-				at.numbers = append(at.numbers, numberFormat{form, d.exponent - printed.exponent})
-			}
-		}
-		if unscaled := filter(at.numbers, func(f numberFormat) bool { return f.scale == 0 }); unscaled != nil {
-			at.numbers, exact = unscaled, append(exact, at)
-		} else if at.numbers != nil {
-			scaled = append(scaled, at)
-		}
-	}
-	return exact, scaled
-}
-
-type numberFormat struct{ form, scale int }
 
 func isDash(t *token) bool { return strings.Contains("-−–‐‑", t.text) }
 
@@ -127,9 +56,9 @@ func signsOf(t *token) (signs string) {
 
 // numberReader reads a number in the notation, the scale and the sign convention of the examples.
 type numberReader struct {
-	formats tally[numberFormat]
+	formats tally[locate.NumberFormat]
 	// byUnit holds the formats by the word that follows, because that word may be "million" or "billion".
-	byUnit   tallies[hash, numberFormat]
+	byUnit   tallies[hash, locate.NumberFormat]
 	isScaled bool
 	negative [signClues]tallies[hash, bool]
 	// isLiteral means that exactly the numbers with a minus sign are negative.
@@ -158,7 +87,7 @@ func signCluesOf(t *token) [signClues]hash {
 }
 
 func newNumberReader(spec doc.FieldSpec, places []*place) *numberReader {
-	r := &numberReader{byUnit: tallies[hash, numberFormat]{}, isLiteral: true, decimals: 2 * bit(spec.Type == doc.Money)}
+	r := &numberReader{byUnit: tallies[hash, locate.NumberFormat]{}, isLiteral: true, decimals: 2 * bit(spec.Type == doc.Money)}
 	for i := range r.negative {
 		r.negative[i] = tallies[hash, bool]{}
 	}
@@ -173,7 +102,7 @@ func newNumberReader(spec doc.FieldSpec, places []*place) *numberReader {
 		for _, f := range p.numbers {
 			r.formats.add(f, 1)
 			r.byUnit.of(scaleClueOf(p.start())).add(f, 1)
-			r.isScaled = r.isScaled || f.scale != 0
+			r.isScaled = r.isScaled || f.Scale != 0
 		}
 		isNegative := strings.HasPrefix(p.value, "-")
 		r.isLiteral = r.isLiteral && isNegative == (signsOf(p.start()) == "-")
@@ -189,23 +118,21 @@ func (r *numberReader) read(start *token, _ *row) (out result) {
 		return result{reason: ReasonNotFound}
 	}
 	if out.tokens = []*token{start}; !start.isAmount() {
-		out.value = decimal{}.format(r.decimals)
+		out.value, _ = locate.Figure{Printed: "0"}.Value(locate.NumberFormat{}, r.decimals)
 		return out
 	}
 	formats := &r.formats
 	if r.isScaled {
 		formats = r.byUnit.of(scaleClueOf(start))
 	}
-	var best numberFormat
+	var best locate.NumberFormat
 	for _, f := range formats.top(len(formats.keys)) {
-		d, ok := start.decimal(f.form)
-		d.exponent += f.scale
-		if v := d.format(r.decimals); ok && out.value == "" {
+		if v, ok := start.figure().Value(f, r.decimals); ok && out.value == "" {
 			out.value, best = v, f
 		} else if ok && v != out.value {
 			// A number without separators fits both forms, so the rival counts only if it explains something more.
 			isRefuted := formats.votes[f] < formats.votes[best] &&
-				(formats.votes[best] >= 0.94*r.places || f.form != best.form && r.isScaled)
+				(formats.votes[best] >= 0.94*r.places || f.HasComma != best.HasComma && r.isScaled)
 			out.doubtIf(!isRefuted, ReasonNotation)
 		}
 	}

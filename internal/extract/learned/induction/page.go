@@ -9,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/locate"
 	"github.com/recto-edge/recto/internal/extract/read/ocr/ticks"
 )
 
@@ -173,8 +174,8 @@ type page struct {
 	headings    map[hash]bool
 	gridCells   map[gridPosition][]*cell
 	byText      map[string][]*token // words and numbers, by their squashed text
-	byDigits    map[string][]*token // numbers, by their significant digits
-	letters     func() string       // the squashed text
+	numbers     locate.Numbers[*token]
+	letters     func() string // the squashed text
 	cues        func() *cueIndex
 	month       func() (time.Time, bool)
 	dates       func() [][]datePart
@@ -184,7 +185,7 @@ func newPage(from transcript) *page {
 	p := &page{
 		overlays: from.Overlays, date: from.Date, vocabulary: map[hash]bool{}, phrases: map[hash]bool{},
 		headings: map[hash]bool{}, gridCells: map[gridPosition][]*cell{},
-		byText: map[string][]*token{}, byDigits: map[string][]*token{},
+		byText: map[string][]*token{}, numbers: locate.Numbers[*token]{},
 	}
 	for i, record := range from.Lines {
 		l := &line{index: i, page: record.Page, y: record.Y, height: record.Height, text: p}
@@ -222,8 +223,7 @@ func (p *page) addCell(l *line, record cellRecord) {
 		}
 		c.key, p.byText[t.squashed] = c.key.mix(t.key), append(p.byText[t.squashed], t)
 		if t.isNumber() {
-			digits := significantDigits(cmp.Or(t.storedNumber(), text))
-			p.byDigits[digits] = append(p.byDigits[digits], t)
+			p.numbers.Add(t, t.figure())
 		} else if p.vocabulary[t.key] = true; words < maxHeadWords {
 			c.words, words = c.words.mix(t.key), words+1
 		}

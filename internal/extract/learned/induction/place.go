@@ -31,7 +31,7 @@ type place struct {
 	extents     []extent
 	conversion  conversion
 	isConverted bool // the conversion gives exactly the value
-	numbers     []numberFormat
+	numbers     []locate.NumberFormat
 	dates       []dateFormat
 }
 
@@ -57,11 +57,14 @@ func (p *page) locate(spec doc.FieldSpec, want string) (places []*place) {
 	if spec.Type == doc.YesNo || want == "" {
 		return nil
 	}
-	exact, scaled := p.locateNumber(want)
-	if isNumeric(spec.Type) && !spec.Repeated {
-		places = append(exact, filter(scaled, func(at *place) bool { return exact == nil || len(at.start().text) > 2 })...)
-		slices.SortFunc(places, func(a, b *place) int { return a.start().index - b.start().index })
-		return places
+	var numbers []*place
+	for _, m := range p.numbers.Find(want) {
+		numbers = append(numbers, &place{mode: asNumber, tokens: []*token{m.At}, value: want, numbers: m.Formats})
+	}
+	isExact := func(at *place) bool { return at.numbers[0].Scale == 0 }
+	exact := filter(numbers, isExact)
+	if isNumeric(spec.Type) && !spec.Repeated { // a short number in another scale may match by chance
+		return filter(numbers, func(at *place) bool { return exact == nil || isExact(at) || len(at.start().text) > 2 })
 	}
 	isISO := strings.IndexByte(want, '-') == len("2006") && len(want) >= len("2006-01-02")
 	if isISO || strings.Contains(want, ":") {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/locate"
 	"github.com/recto-edge/recto/internal/extract/rules/page"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -44,15 +45,15 @@ func (r *Reader) findLabelCandidates(spec doc.FieldSpec, v string, l Lesson) []s
 			out = append(out, printed)
 		}
 	}
-	locate := func(at rowSpan) (int, doc.Box) { return at.row.Page, at.row.BoxOf(at.at) }
-	for _, at := range filterByPlaces(r.findOccurrences(spec, v), l.placesOf(spec.Name), locate) {
-		cell := at.row.Cells[at.row.Tokens[at.at.From].Cell]
-		before := trimTrailingNumbers(at.row, layout.Span{From: cell.From, To: at.at.From})
-		for k := at.row.Tokens[at.at.From].Cell - 1; before.To == before.From && k >= 0; k-- {
-			before = trimTrailingNumbers(at.row, at.row.Cells[k])
+	boxOf := func(at layout.Piece) (int, doc.Box) { return at.Row.Page, at.Row.BoxOf(at.At) }
+	for _, at := range filterByPlaces(r.piecesOf(spec, v), l.placesOf(spec.Name), boxOf) {
+		cell := at.Row.Cells[at.Row.Tokens[at.At.From].Cell]
+		before := trimTrailingNumbers(at.Row, layout.Span{From: cell.From, To: at.At.From})
+		for k := at.Row.Tokens[at.At.From].Cell - 1; before.To == before.From && k >= 0; k-- {
+			before = trimTrailingNumbers(at.Row, at.Row.Cells[k])
 		}
-		add(at.row, before)
-		if up, c, ok := r.cellAbove(at.row, at.row.BoxOf(at.at)); ok {
+		add(at.Row, before)
+		if up, c, ok := r.cellAbove(at.Row, at.Row.BoxOf(at.At)); ok {
 			add(up, c)
 		}
 	}
@@ -110,32 +111,21 @@ func cellsOver(rw *layout.Row, box doc.Box) []layout.Span {
 	return slices.DeleteFunc(slices.Clone(rw.Cells), func(c layout.Span) bool { return rw.BoxOf(c)[0] >= box[2] || rw.BoxOf(c)[2] <= box[0] })
 }
 
-// rowSpan is a span of tokens in a row.
-type rowSpan struct {
-	row *layout.Row
-	at  layout.Span
-}
-
-// findOccurrences returns the places in the document where the value v is printed. It first looks among the
-// recognised values that have the type of the field that spec defines. Failing that, it looks for consecutive
-// words that spell v.
-func (r *Reader) findOccurrences(spec doc.FieldSpec, v string) []rowSpan {
-	var out []rowSpan
+// piecesOf returns the first line of each occurrence of the value v. Recognised values take precedence over other
+// words, because they include the currency or unit, which is no label.
+func (r *Reader) piecesOf(spec doc.FieldSpec, v string) (out []layout.Piece) {
 	want := value.CompareForm(spec.Type, v)
 	for _, c := range r.Page.Candidates {
 		if c.Type == spec.Type && value.CompareForm(spec.Type, c.Value) == want {
-			out = append(out, rowSpan{r.Page.Layout.Rows[c.Row], c.At})
+			out = append(out, locate.NewPiece(r.Page.Layout.Rows[c.Row], c.At))
 		}
 	}
 	if len(out) > 0 {
 		return out
 	}
-	letters := value.Squash(v)
-	for _, rw := range r.Page.Layout.Rows {
-		for from := range rw.Tokens {
-			if to, rest := layout.MatchTokens(rw, from, letters); letters != "" && rest == "" {
-				out = append(out, rowSpan{rw, layout.Span{From: from, To: to}})
-			}
+	for _, m := range locate.New(r.Page.Layout, r.Page.Hints).FindText(v) {
+		if m.Grade != locate.WithinWord {
+			out = append(out, m.Lines[0])
 		}
 	}
 	return out

@@ -2,12 +2,12 @@ package template
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 	"unicode"
 
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/locate"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -90,20 +90,33 @@ func (p *Page) findDateParts(want string) (out []slot) {
 		if len(out) == maxSlots || !strings.Contains(s.row.Text, want[:len("2006")]) {
 			continue
 		}
-		runs, shape := runsFrom(s)
-		var fits []dateParts
-		for n := range len(runs) * len(runs) * len(runs) {
-			at := []int{n % len(runs), n / len(runs) % len(runs), n / len(runs) / len(runs)}
-			d := dateParts{at[0], at[1], at[2], shape[:slices.Max(at)+1]}
-			if slices.Min(at) == 0 && d.Day != d.Month && d.parse(runs, shape) == want {
-				fits = append(fits, d)
-			}
-		}
-		if len(fits) == 1 {
+		if parts, ok := matchDateParts(s, want); ok {
 			at := p.newSlot(textSpan, s)
-			at.Parts = &fits[0]
+			at.Parts = &parts
 			out = append(out, at)
 		}
 	}
 	return out
+}
+
+// matchDateParts returns the parts of the ISO date want, if the date begins at s.
+func matchDateParts(s *span, want string) (dateParts, bool) {
+	runs, shape := runsFrom(s)
+	var classes []byte
+	var at []int // in runs, by class
+	for i, r := range runs {
+		if class := locate.DateClass(r.text); class != 0 {
+			classes, at = append(classes, class), append(at, i)
+		}
+	}
+	partsOf := func(o locate.DateOrder) dateParts {
+		return dateParts{at[o.Day], at[o.Month], at[o.Year], shape[:at[o.Len()-1]+1]}
+	}
+	orders := locate.FindDateOrders(string(classes), func(o locate.DateOrder) bool {
+		return at[0] == 0 && min(o.Day, o.Month, o.Year) == 0 && partsOf(o).parse(runs, shape) == want
+	})
+	if len(orders) != 1 {
+		return dateParts{}, false
+	}
+	return partsOf(orders[0]), true
 }
