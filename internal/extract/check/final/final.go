@@ -25,29 +25,44 @@ type Failure struct {
 	habit string    // see doc.ReviewHold.Habit
 }
 
+// describe links the hold h to the field, the place and the habit of f.
+func (f Failure) describe(h *doc.ReviewHold) {
+	h.Field, h.Page, h.Box, h.Quote, h.Habit = f.Field, f.cause.Page, f.cause.Box, f.cause.Raw, f.habit
+}
+
 // Check returns the failures of res, a document of type t with the given pages. Only invoices and receipts can fail.
 func Check(t doc.Type, res doc.Result, pages []doc.Page) []Failure {
 	return append(checkValues(t, res, pages), checkLooseAmounts(t, res, pages)...)
 }
+
+// isInvoice reports whether t is the invoice type, in any revision, or another type of its kind.
+func isInvoice(t doc.Type) bool { return t.Name == types.Invoice || t.IsInvoice() }
 
 // checkValues is Check without the loose amounts.
 func checkValues(t doc.Type, res doc.Result, pages []doc.Page) []Failure {
 	if t.Name == types.Receipt {
 		return newInvoice(t, res, pages).checkReceipt()
 	}
-	if t.Name != types.Invoice {
+	if !isInvoice(t) {
 		return nil
 	}
 	v := newInvoice(t, res, pages)
-	failures := slices.Concat(
-		v.checkAmountsArePrinted(),
-		v.checkAmountsAreWhole(),
-		v.checkTotalsAreExplained(),
-		v.checkInferences(),
-		v.checkPayment(),
-		v.checkXMLMatchesPage(),
-		v.checkSeller(),
-	)
+	var failures []Failure
+	switch total, _ := payableFields(t); {
+	case t.Name == types.Invoice:
+		failures = slices.Concat(
+			v.checkAmountsArePrinted(),
+			v.checkAmountsAreWhole(),
+			v.checkTotalsAreExplained(),
+			v.checkInferences(),
+			v.checkPayment(),
+			v.checkXMLMatchesPage(),
+			v.checkSeller(),
+		)
+	case total == grossField && v.total().Source != doc.FromXML: // a copy stores no lines and no payment instruction
+		failures = slices.Concat(v.checkAmountsArePrinted(), v.checkAmountsAreWhole(), v.checkTax(), v.checkInferences(), v.checkSeller())
+	}
+	failures = append(failures, v.checkRoles()...)
 	seen := map[[2]string]bool{} // two conditions may fail for one cause
 	return slices.DeleteFunc(failures, func(f Failure) bool {
 		key := [2]string{f.Field, f.Warning.Text}
@@ -61,7 +76,7 @@ func checkValues(t doc.Type, res doc.Result, pages []doc.Page) []Failure {
 // unverified. Apply also stores the payment instruction. Call DeriveRoute afterwards.
 func Apply(t doc.Type, res *doc.Result, pages []doc.Page) { ApplyWithApprovals(t, res, pages, nil) }
 
-// ApplyWithApprovals is like Apply, but does not ask about the loose amounts that the approvals in match have answered.
+// ApplyWithApprovals is like Apply, but does not ask about the amounts that the approvals in match have answered.
 // res stores these answers for later calls of Apply. match may be nil.
 func ApplyWithApprovals(t doc.Type, res *doc.Result, pages []doc.Page, match *template.Match) {
 	defer payment.Store(res)
@@ -69,6 +84,7 @@ func ApplyWithApprovals(t doc.Type, res *doc.Result, pages []doc.Page, match *te
 		res.Fields = accept.Decide(t, res.Fields)
 	}
 	hasMore := storeLooseAmounts(t, res, pages, match)
+	dismissKnownBalances(t, res, pages, match)
 	failures := checkValues(t, *res, pages)
 	holdLooseAmounts(t, res, hasMore)
 	if len(failures) == 0 {
@@ -88,8 +104,7 @@ func ApplyWithApprovals(t doc.Type, res *doc.Result, pages []doc.Page, match *te
 // Withdraw removes the outcome of an earlier check from res, so that another reader can replace or confirm the values
 // that failed. It reports whether there was a failure. Call Apply afterwards.
 func Withdraw(t doc.Type, res *doc.Result) bool {
-	total, _ := payableFields(t)
-	if total == "" && t.Name != types.Receipt || !res.HasHold(doc.HoldFinalCheck, doc.HoldLooseAmount) {
+	if !isInvoice(t) && t.Name != types.Receipt || !res.HasHold(doc.HoldFinalCheck, doc.HoldLooseAmount) {
 		return false
 	}
 	res.ResetFinalCheck()
@@ -108,8 +123,7 @@ func addHold(res *doc.Result, f Failure) {
 	res.AddWarnings(f.Warning)
 	res.DescribeHolds(func(h *doc.ReviewHold) {
 		if h.Warning == f.Warning.Code && h.Text == f.Warning.Text {
-			h.Field, h.Page, h.Box, h.Quote = f.Field, f.cause.Page, f.cause.Box, f.cause.Raw
-			h.Habit = f.habit
+			f.describe(h)
 		}
 	})
 }

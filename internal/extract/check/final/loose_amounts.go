@@ -59,6 +59,9 @@ func (v *invoice) findLooseAmounts() []doc.LooseAmount {
 	if in.Due == 0 && !v.isPrintedInPlace(due) { // the payment may cover only a part
 		in.Due = in.Total
 	}
+	if v.isPrintedInPlace(total) && !hasDecimals(total) {
+		in.WholeTotal = &doc.Place{Page: total.Page, Box: *total.Box}
+	}
 	v.addCalculation(&in)
 	for _, a := range kept {
 		in.Places = append(in.Places, doc.Place{Page: a.Page, Box: a.Box})

@@ -21,8 +21,7 @@ func (v *invoice) checkTax() []Failure {
 	}
 	failure := newFailure(tax, doc.WarnTaxRateMismatch, tax.Value, formatRates(rates))
 	failure.habit = v.taxHabit(rates)
-	isApproved := func(d doc.DismissedHold) bool { return d.Hold.Habit == failure.habit }
-	if failure.habit != "" && slices.ContainsFunc(v.DismissedHolds, isApproved) {
+	if v.isApproved(failure) {
 		return nil
 	}
 	return []Failure{failure}

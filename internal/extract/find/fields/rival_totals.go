@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/learned/template"
 	"github.com/recto-edge/recto/internal/extract/rules/page"
@@ -29,27 +28,11 @@ func (r *reader) doubtTotal(fs []doc.Field, reading *template.Reading) []page.Ca
 	if reading != nil && !reading.AmountsYielded {
 		near = r.match.AmountsNear(total.Value, r.extractedField(r.checks.Due).Value)
 	}
-	arrears := r.sums.Account.PossibleArrears(minorUnits(total))
-	if len(arrears) == 0 && r.doubtsAccount(total, near, reading) || r.isOneOfSeveralItems(total) || r.includesUnlikelyTax(total) ||
-		r.ignoresDeduction(total, near) || r.ignoresLargerTotal(total, reading) ||
+	if r.ignoresDeduction(total, near) || r.ignoresLargerTotal(total, reading) ||
 		slices.ContainsFunc(r.possibleReductions(total), func(c page.Candidate) bool { return !isKnownAmount(c, near) }) {
 		accept.Record(&fs[i], accept.OtherAmountDue)
 	}
-	return r.findOpenTerms(total, arrears, near)
-}
-
-// includesUnlikelyTax reports whether the tax in total is probably something else: a duty, or an amount such as arrears
-// that exceeds every usual rate on a row that names no tax.
-func (r *reader) includesUnlikelyTax(total doc.Field) bool {
-	const maxPercent = 35
-	_, tax, _ := r.netTaxGross()
-	at, isPrinted := r.sourceAmount(tax)
-	if !isPrinted || minorUnits(tax) <= 0 {
-		return false
-	}
-	isDuty := locale.HasPrefix("duties", r.text(at)) && len(r.page.CandidatesOnRow(at.Row, doc.Money)) == 1
-	isTooHigh := 100*minorUnits(tax) > maxPercent*(minorUnits(total)-minorUnits(tax))
-	return isDuty || isTooHigh && !r.taxes.HasKeywordNear(at.Row, 0)
+	return r.findOpenTerms(total, near, reading)
 }
 
 // isKnownAmount reports whether a confirmed invoice had an amount under the label of c, which is among near.
@@ -93,31 +76,6 @@ func (r *reader) isDiscountedItem(amount int64, total doc.Field) bool {
 	places := r.page.Places(doc.Money, r.page.FormatAmount(amount))
 	return minorUnits(tax) != 0 && minorUnits(net)+minorUnits(tax) == minorUnits(total) && !r.isTaxSumCircular() && len(places) > 0 &&
 		!slices.ContainsFunc(places, func(c page.Candidate) bool { return !r.sums.IsLineItem(c) })
-}
-
-// doubtsAccount reports whether the amount to pay includes amounts that may be arrears, and neither the page nor the
-// supplier's confirmed invoices settle how they relate to total.
-func (r *reader) doubtsAccount(total doc.Field, near []template.Amount, reading *template.Reading) bool {
-	account := r.sums.Account
-	if account == nil {
-		return false
-	}
-	asRead := !account.Separated || minorUnits(total) == account.Total()
-	if isKnownAmount(account.First, near) {
-		return !asRead && reading.Source.RulesRight[total.Name]
-	}
-	return !account.Certain || !asRead
-}
-
-// isOneOfSeveralItems reports whether total is printed only among the line items, although there are several. The row
-// of a single item may serve as the total, and a template learns to read it there.
-func (r *reader) isOneOfSeveralItems(total doc.Field) bool {
-	table := fieldNamed(r.found, "line_items")
-	places := r.page.Places(doc.Money, total.Value)
-	return len(places) > 0 && !slices.ContainsFunc(places, func(c page.Candidate) bool {
-		isItem := total.Method == ByTemplate && len(table.Rows) > 1 && r.sums.IsLineItem(c) && !locale.Has("sums", r.text(c))
-		return !isItem && !r.sums.IsOneOfSeveralRows(c)
-	})
 }
 
 // isExtractedAmount reports whether amount, in hundredths and with either sign, is in the tax table or is the value of

@@ -20,7 +20,9 @@ import (
 // dismissalsNeeded has the warnings whose holds reviewers can dismiss for later documents, and how many approvals that takes.
 // Some suppliers mark every invoice as a copy, but one approved copy may be an exception. A cancellation and the faults of
 // a file concern only their own document.
-var dismissalsNeeded = map[doc.WarningCode]int{doc.WarnMaybeNotInvoice: 1, doc.WarnInvoiceCopy: 2, doc.WarnTaxRateMismatch: 1}
+var dismissalsNeeded = map[doc.WarningCode]int{
+	doc.WarnMaybeNotInvoice: 1, doc.WarnInvoiceCopy: 2, doc.WarnTaxRateMismatch: 1, doc.WarnAmountUnexplained: 1,
+}
 
 // learnDismissed returns the fingerprints of the doubts that the reviewer of s has dismissed.
 func (p *Page) learnDismissed(t doc.Type, s *Sample, c Confirmation) (out []hash) {
@@ -88,7 +90,7 @@ func (m *Match) DismissedBy(h doc.ReviewHold) (templates []string) {
 // fingerprintHold returns the fingerprint of h, or 0 if h cannot be dismissed.
 func fingerprintHold(h doc.ReviewHold) hash {
 	words := fixedWords(h.Quote)
-	if h.Warning == doc.WarnTaxRateMismatch {
+	if h.Warning == doc.WarnTaxRateMismatch || h.Warning == doc.WarnAmountUnexplained {
 		words = h.Habit
 	}
 	if words == "" || dismissalsNeeded[h.Warning] == 0 {

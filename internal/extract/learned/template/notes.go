@@ -75,6 +75,29 @@ func (m *Match) FindBreakdown(t doc.Type, fs []doc.Field, amounts []doc.LooseAmo
 	return ModelPrefix + s.Digest()
 }
 
+// FindLabel returns the name, as in doc.Result.Models, of an approval that had an amount near its total under the same
+// label as amount, or "". fs are the fields of a document of type t.
+func (m *Match) FindLabel(t doc.Type, fs []doc.Field, amount doc.Field) string {
+	if amount.Box == nil {
+		return ""
+	}
+	names := amountFieldsOf(t)
+	near, _ := m.page.amountsNear(lookup.FieldOrZero(fs, names.total).Value, lookup.FieldOrZero(fs, names.due).Value)
+	first := slices.IndexFunc(near, func(at *span) bool {
+		return doc.LooseAmount{Page: amount.Page, Box: *amount.Box}.IsAt(m.page.pageNumber(at.page), at.row.BoxOf(at.at))
+	})
+	if first < 0 {
+		return ""
+	}
+	label, _ := m.page.amountLabel(near[first])
+	for _, s := range m.Samples {
+		if slices.Contains(s.Amounts, label) {
+			return ModelPrefix + s.Digest()
+		}
+	}
+	return ""
+}
+
 // FindNewSentence returns the place of the first sentence in text, outside the tables and values in fs, that has several
 // words which the samples lack. It returns nil if there is none, or if the layout is unknown. m may be nil.
 func (m *Match) FindNewSentence(text *layout.Text, fs []doc.Field) *doc.Place {

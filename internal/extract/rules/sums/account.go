@@ -37,12 +37,16 @@ func (a *Account) Explains(c page.Candidate) bool {
 	return a != nil && a.Separated && slices.Concat(block{a.due}, a.charges, a.balance, a.paid, slices.Concat(a.itemised...)).contains(c)
 }
 
-// PossibleArrears returns the amounts that total, in hundredths, includes and that may be either fees or arrears. It returns
-// nil if a deduction is among them. a may be nil.
+// PossibleArrears returns the amounts that total, in hundredths, includes and that may be either fees or arrears. A balance
+// and its payments count as one amount. a may be nil.
 func (a *Account) PossibleArrears(total int64) []page.Candidate {
-	if a == nil || a.Separated || total != a.Total()+a.balance.sum() ||
-		slices.ContainsFunc(a.balance, func(e entry) bool { return e.Minor() < 0 }) {
+	if a == nil || a.balance.sum() <= 0 || total != a.Total()+a.balance.sum() && total != a.due.Minor() {
 		return nil
+	}
+	if slices.ContainsFunc(a.balance, func(e entry) bool { return e.Minor() < 0 }) {
+		rest := a.First
+		rest.Value = value.FromMinor(a.balance.sum())
+		return []page.Candidate{rest}
 	}
 	return a.balance.candidates()
 }

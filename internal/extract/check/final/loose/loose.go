@@ -31,11 +31,14 @@ type Invoice struct {
 	Rates []int64
 	// Places locates the printed lines of the calculation.
 	Places []doc.Place
+	// WholeTotal locates the total if it is printed without decimals. Bare whole numbers may then be amounts too.
+	WholeTotal *doc.Place
 }
 
 type finder struct {
 	Invoice
-	rows [][]*amount // by index in Text.Rows
+	rows      [][]*amount // by index in Text.Rows
+	seeksBare bool        // whole numbers without a currency are scanned too, and only they are reported
 
 	known, deducted map[int64]bool
 	cells           map[int64]bool // the numbers in extracted tables
@@ -46,9 +49,16 @@ type finder struct {
 	dateOrder       value.Hints
 }
 
-// Find returns the loose amounts of an invoice in reading order.
+// Find returns the loose amounts of an invoice in reading order, with bare whole numbers last.
 func Find(invoice Invoice) (out []doc.LooseAmount) {
-	f := newFinder(invoice)
+	out = newFinder(invoice, false).find()
+	if invoice.WholeTotal != nil { // a separate pass, so that counts and references cannot explain the other amounts
+		out = append(out, newFinder(invoice, true).find()...)
+	}
+	return out
+}
+
+func (f *finder) find() (out []doc.LooseAmount) {
 	all := slices.Concat(f.rows...)
 	for _, a := range all {
 		a.isInTable = slices.ContainsFunc(f.tables[a.page], a.isWithin)
@@ -66,6 +76,9 @@ func Find(invoice Invoice) (out []doc.LooseAmount) {
 		}
 	}
 	for _, a := range all {
+		if f.seeksBare && (!a.isBare || !f.isMoney(a)) {
+			continue
+		}
 		if f.coversDue(a) || !f.isExtracted(a) && !f.isExplained(a) {
 			out = append(out, doc.LooseAmount{Amount: format(a.value), Text: f.describe(a), Page: a.page, Box: a.box})
 		}
@@ -73,9 +86,9 @@ func Find(invoice Invoice) (out []doc.LooseAmount) {
 	return out
 }
 
-func newFinder(invoice Invoice) *finder {
+func newFinder(invoice Invoice, seeksBare bool) *finder {
 	f := &finder{
-		Invoice: invoice, known: setOf(invoice.Known), deducted: setOf(invoice.Deducted),
+		Invoice: invoice, seeksBare: seeksBare, known: setOf(invoice.Known), deducted: setOf(invoice.Deducted),
 		cells: map[int64]bool{}, free: map[int64]int{}, tables: map[int][]doc.Box{},
 	}
 	for _, field := range f.Fields {

@@ -11,7 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/digits"
 )
 
-// amount is a printed number that has cents or a currency.
+// amount is a printed number that may be money.
 type amount struct {
 	value int64 // in thousandths, without a sign
 	row   *layout.Row
@@ -23,6 +23,8 @@ type amount struct {
 	before, after string
 	hasCurrency   bool
 	isNegative    bool
+	isBare        bool   // without cents and currency
+	isGrouped     bool   // with punctuation between its thousands
 	currency      string // the code, if the printed sign has only one meaning
 	separator     string // before the decimals
 	words         int    // in the cell, apart from the currency
@@ -66,7 +68,9 @@ func (f *finder) scanRow(row *layout.Row) (out []*amount) {
 			a.separator != "" && minusEnd.MatchString(row.Text[at[1]:])
 		if !a.hasCurrency {
 			hasCents := a.separator != "" && at[1]-strings.LastIndex(row.Text[:at[1]], a.separator) > 2
-			if !hasCents && dash == "" || codeStart.MatchString(a.before) || codeEnd.MatchString(a.after) {
+			a.isBare = !hasCents && dash == ""
+			a.isGrouped = a.isBare && strings.ContainsAny(row.Text[at[0]:at[1]], ".,'’٬")
+			if a.isBare && (!f.seeksBare || a.separator != "") || codeStart.MatchString(a.before) || codeEnd.MatchString(a.after) {
 				continue
 			}
 		}
