@@ -125,7 +125,8 @@ func TestApprovalTeachesPreviousBalance(t *testing.T) {
 	t.Parallel()
 	invoice := papertest.Type(t, "invoice")
 	first := storageBill("Left over=40.00", "This month=90.00", "Amount due=130.00", "|", "Unit hire=80.00", "Padlock=10.00")
-	if total := papertest.Field(answerWithMemory(t, invoice, nil, first).Fields, "gross_total"); !failsAmountCheck(total) {
+	res := answerWithMemory(t, invoice, nil, first)
+	if total := papertest.Field(res.Fields, "gross_total"); total.Accepted || !res.HasHold(doc.HoldFinalCheck) {
 		t.Fatalf("the first bill is not held: %+v", total)
 	}
 	m := approveBill(t, first, "90.00", "40.00", "130.00")

@@ -47,6 +47,11 @@ func (v *invoice) findLooseAmounts() []doc.LooseAmount {
 		return nil
 	}
 	kept := slices.DeleteFunc(slices.Clone(v.LooseAmounts), func(a doc.LooseAmount) bool { return a.Role == "" && !a.InTotal })
+	for _, debt := range v.findDebtsAmongItems() {
+		if !slices.ContainsFunc(kept, func(a doc.LooseAmount) bool { return a.IsAt(debt.Page, debt.Box) }) {
+			kept = append(kept, debt)
+		}
+	}
 	if isRefund := signed(due.Value) < 0 && signed(total.Value) > 0; isRefund || dueName == "" {
 		return kept
 	}
@@ -153,7 +158,8 @@ func storeLooseAmounts(t doc.Type, res *doc.Result, pages []doc.Page, match *tem
 		breakdown = match.FindBreakdown(t, res.Fields, found)
 	}
 	for _, a := range found {
-		if approval := cmp.Or(breakdown, match.FindNote(res.SellerName(), a)); a.Role == "" && approval != "" {
+		isDebt := a.InTotal && namesDebt(a.Text) // the same debt on a later invoice would be paid again
+		if approval := cmp.Or(breakdown, match.FindNote(res.SellerName(), a)); a.Role == "" && approval != "" && !isDebt {
 			a.Role = doc.TotalNote
 			dismissed := doc.DismissedHold{Hold: holdFor(t, res, a), Templates: []string{approval}}
 			res.DismissedHolds = append(slices.Clip(res.DismissedHolds), dismissed)

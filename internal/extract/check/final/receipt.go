@@ -41,6 +41,9 @@ func (v *invoice) checkReceipt() (failures []Failure) {
 	if tip := v.findAddedTip(total); tip != "" {
 		return append(failures, newFailure(total, doc.WarnAmountUnexplained, tip))
 	}
+	if paid := v.findExcessPayment(total); paid != "" {
+		return append(failures, newFailure(total, doc.WarnAmountUnexplained, paid))
+	}
 	if row := v.findUnknownSettlement(total); row != nil && !v.HasHold(doc.HoldNotPayable) {
 		quote := value.Tidy(row.Text)
 		failure := newFailure(total, doc.WarnSettlementUnknown, quote)
@@ -82,6 +85,31 @@ func (v *invoice) findShortPayment(total doc.Field) (printed string, isShort boo
 	return printed, paid >= unit && max(paid, v.amount("paid"))+unit <= magnitude(total.Value)
 }
 
+// findExcessPayment returns the last card payment below the total if the cards were charged more than the total, and no
+// change accounts for the difference. Otherwise it returns "".
+func (v *invoice) findExcessPayment(total doc.Field) (printed string) {
+	const maxRounding = 10 * cent
+	at := v.rowsAt(total)
+	if len(at) == 0 {
+		return ""
+	}
+	excess := -magnitude(total.Value) - v.amount("change")
+	for _, row := range v.text.Rows[at[0].Index+1:] {
+		amounts := slices.DeleteFunc(v.amountsOn(row, total), func(n number) bool { return !n.hasCents() })
+		if len(amounts) != 1 || !locale.Has("payment services", row.Text) {
+			continue
+		}
+		printed, excess = amounts[0].text, excess+amounts[0].values[0]
+		if value.Abs(excess) <= maxRounding {
+			return "" // the card slip may repeat the payment
+		}
+	}
+	if excess < 0 {
+		return ""
+	}
+	return printed
+}
+
 // findAddedTip returns a tip below the total if another row prints the sum of both, or else "". A suggested tip has no
 // such row, or has that sum in its own row.
 func (v *invoice) findAddedTip(total doc.Field) string {
@@ -92,8 +120,9 @@ func (v *invoice) findAddedTip(total doc.Field) string {
 	var tips []number
 	others := map[int64]bool{}
 	for _, row := range v.text.Rows[at[0].Index+1:] {
+		hasCurrency := len(findNumbers(row.Text)) == 1 && len(value.FindCurrencies(row.Text, value.Hints{})) > 0
 		amounts := slices.DeleteFunc(v.numbersOn([]*layout.Row{row}), func(n number) bool {
-			return n.isPercent || !n.hasCents() || len(n.values) == 0 || n.values[0] == 0
+			return n.isPercent || !n.hasCents() && !hasCurrency || len(n.values) == 0 || n.values[0] == 0
 		})
 		if len(amounts) != 1 {
 			continue

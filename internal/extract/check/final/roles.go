@@ -23,7 +23,8 @@ func (v *invoice) checkRoles() []Failure {
 	if total.Value == "" || total.Source == doc.FromXML {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Concat(v.checkBalanceRoles(), v.checkTaxRole(), v.checkTotalCoversItems()), v.isApproved)
+	failures := slices.Concat(v.checkBalanceRoles(), v.checkTaxRole(), v.checkTotalCoversItems())
+	return slices.DeleteFunc(failures, v.isApproved)
 }
 
 // total returns the field with the role of the total, or a zero Field.
@@ -54,9 +55,10 @@ func (v *invoice) questionRole(amount doc.Field, role string) Failure {
 // checkBalanceRoles requires a label for a previous balance, and a printed total beside it. An unnamed deduction within
 // the total may be a balance too.
 func (v *invoice) checkBalanceRoles() (failures []Failure) {
+	const maxHeadingRows = 2
 	balance := v.fieldAt(validate.SumsOf(v.docType).Balance)
 	if signed(balance.Value) != 0 && !isExact(balance) {
-		isNamed := v.hasLabel(balance, "previous balances") || v.hasHeading(balance, "previous balances")
+		isNamed := v.hasLabel(balance, "previous balances") || v.hasHeading(balance, "previous balances", maxHeadingRows)
 		if !isNamed || !v.isPrinted(v.total()) {
 			failures = append(failures, v.questionRole(balance, "previous balance"))
 		}
@@ -84,8 +86,8 @@ func dismissKnownBalances(t doc.Type, res *doc.Result, pages []doc.Page, match *
 	}
 }
 
-// checkTaxRole requires a printed tax to be named as a tax, or to follow from a printed rate. A position, under a heading
-// or in a learned layout, is enough only for a usual share of the total.
+// checkTaxRole requires a printed tax to be named as a tax. A printed rate, a heading or a learned position is enough only
+// for a usual share of the total whose label names nothing else.
 func (v *invoice) checkTaxRole() []Failure {
 	const maxUsualPercent = 35
 	tax := v.fieldAt(validate.SumsOf(v.docType).Tax)
@@ -97,11 +99,13 @@ func (v *invoice) checkTaxRole() []Failure {
 	hasRate := slices.ContainsFunc(v.calculation.Taxes, func(share totals.Tax) bool {
 		return share.Tax != 0 && share.Rate != "" && v.isRatePrinted(signed(share.Rate))
 	}) || slices.ContainsFunc(percentagesOn(v.text.Rows), func(rate int64) bool { return isTaxOf(amount, rate, net) })
-	hasPosition := v.hasHeading(tax, "taxes") || slices.Contains(tax.Checks, lesson.FromTemplate)
+	hasPosition := v.hasHeading(tax, "taxes", len(v.text.Rows)) || slices.Contains(tax.Checks, lesson.FromTemplate)
 	isDuty := slices.ContainsFunc(v.rowsAt(tax), func(row *layout.Row) bool {
 		return locale.HasPrefix("duties", row.Text) && len(v.amountsOn(row, tax)) == 1
 	})
-	if !isDuty && (v.hasLabel(tax, "taxes") || (hasRate || hasPosition) && 100*amount <= maxUsualPercent*net) {
+	isLikely := (hasRate || hasPosition) && 100*amount <= maxUsualPercent*net &&
+		!v.hasLabel(tax, "tips") && !v.hasLabel(tax, "previous balances")
+	if !isDuty && (v.hasLabel(tax, "taxes") || isLikely) {
 		return nil
 	}
 	return []Failure{v.questionRole(tax, "tax")}
@@ -112,14 +116,15 @@ func (v *invoice) hasLabel(f doc.Field, kind locale.Kind) bool {
 	return slices.ContainsFunc(v.rowsAt(f), func(row *layout.Row) bool { return locale.Has(kind, row.Text) })
 }
 
-// hasHeading reports whether a cell without digits above f, in its column, has a word of the given kind.
-func (v *invoice) hasHeading(f doc.Field, kind locale.Kind) bool {
+// hasHeading reports whether a cell without digits in the column of f, at most reach rows above f, has
+// a word of the given kind.
+func (v *invoice) hasHeading(f doc.Field, kind locale.Kind, reach int) bool {
 	rows := v.rowsAt(f)
 	if len(rows) == 0 {
 		return false
 	}
-	return slices.ContainsFunc(v.text.Rows[max(0, rows[0].Index-maxBlockRows):rows[0].Index], func(row *layout.Row) bool {
-		return row.Page == rows[0].Page && slices.ContainsFunc(row.Cells, func(cell layout.Span) bool {
+	return slices.ContainsFunc(v.text.Rows[max(0, rows[0].Index-reach):rows[0].Index], func(row *layout.Row) bool {
+		return slices.ContainsFunc(row.Cells, func(cell layout.Span) bool {
 			return sharesColumn(row.BoxOf(cell), *f.Box) && !value.HasDigit(row.TextOf(cell)) && locale.Has(kind, row.TextOf(cell))
 		})
 	})

@@ -15,8 +15,11 @@ var (
 	debitCondition = locale.NewPattern(`(?i){hypotheticals}.*{direct debits}`)
 	// serviceOnly matches a single card or payment service, with an optional label and card number.
 	serviceOnly = locale.NewPattern(`(?i)^(?:{method labels})?\PL*{payment services}[\PLx]*$`)
-	webAddress  = pattern.New(`\S+\.[a-z]{2,}/\S+`)
-	clauseEnd   = locale.NewPattern(`[,;] | [-–—] |[()]| {causes} `)
+	serviceName = locale.NewPattern(`(?i){payment services}`)
+	// serviceNumber matches the last digits of a card or the code of a transaction, at most two words after a service.
+	serviceNumber = pattern.New(`^(?: [^\s\d]+){0,2} (?:[*xX•]*\d{4}(?:\.?$| \pL)|\d+[A-Z][A-Z\d]{8,})`)
+	webAddress    = pattern.New(`\S+\.[a-z]{2,}/\S+`)
+	clauseEnd     = locale.NewPattern(`[,;] | [-–—] |[()]| {causes} `)
 )
 
 // maxLabelWords is the length up to which a text without a verb is a label or its value.
@@ -102,12 +105,42 @@ func (m mention) mayConcernOtherAmount() bool {
 		!hasAny(m.text, "direct debits", "debit objects", "receivables", "account labels", "bank accounts")
 }
 
+// namesChosenService reports whether s names one card or service, not as an offer, and ties it to this invoice by a label
+// or by the number of a card or a transaction.
+func (t *Text) namesChosenService(s sentence) bool {
+	at := serviceName.FindAllStringIndex(s.text, 2)
+	if len(at) != 1 || hasAny(s.text, "payment options", "offer hints", "alternatives", "hypotheticals", "negations", "transfers", "fees") {
+		return false
+	}
+	isShort := len(strings.Fields(s.text)) <= maxLabelWords && !strings.ContainsAny(s.text, ",/@")
+	return serviceNumber.MatchString(s.text[at[0][1]:]) || isShort && locale.Has("method labels", s.text+"\n"+t.labelsOf(s.first))
+}
+
+// isQualified reports whether a clause of its own or a starting date precedes the statement. The debit may then not apply yet.
+func (m mention) isQualified() bool {
+	const minClauseWords = 4
+	at := debitMention.FindAllStringIndex(m.text, 1)
+	if len(at) == 0 {
+		return false
+	}
+	before := m.text[:at[0][0]]
+	if clause, _, ok := strings.Cut(before, ", "); ok && len(strings.Fields(clause)) >= minClauseWords &&
+		!value.HasDigit(clause) && !hasAny(clause, "debit objects", "receivables") {
+		return true
+	}
+	return len(value.FindDates(before, value.Hints{})) > 0 && !value.CentsForm.MatchString(m.text) &&
+		!hasAny(m.text, "debit objects", "invoices", "method labels") && m.isStatement
+}
+
 // classifyDebit returns Absent for a mention only if the direct debit itself is offered or is a condition.
 func (t *Text) classifyDebit(s sentence) Finding {
 	if serviceOnly.MatchString(s.text) && locale.Has("method labels", s.text+"\n"+t.labelsOf(s.first)) {
 		return Unclear // the supplier may collect the amount through that service
 	}
 	if !debitMention.MatchString(s.text) {
+		if t.namesChosenService(s) {
+			return Unclear
+		}
 		return Absent
 	}
 	text, labels := debitAside.ReplaceAllString(webAddress.ReplaceAllString(s.text, ""), " "), ""
@@ -132,7 +165,7 @@ func (m mention) classify() Finding {
 	case !m.isStatement && (isDenied || m.isOffer() || debitCondition.MatchString(m.clause)):
 		return Absent
 	case isConditional, !m.isAsserted, m.isOffer(), m.mayConcernOtherAmount(), locale.Has("offer hints", m.lead),
-		!m.isStatement && m.hasOtherMethod:
+		!m.isStatement && m.hasOtherMethod, m.isQualified():
 		return Unclear
 	}
 	return Stated

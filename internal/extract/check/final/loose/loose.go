@@ -52,7 +52,9 @@ type finder struct {
 // Find returns the loose amounts of an invoice in reading order, with bare whole numbers last.
 func Find(invoice Invoice) (out []doc.LooseAmount) {
 	out = newFinder(invoice, false).find()
-	if invoice.WholeTotal != nil { // a separate pass, so that counts and references cannot explain the other amounts
+	namesAdvance := func(row *layout.Row) bool { return locale.Has("advances", row.Text) }
+	if invoice.WholeTotal != nil || slices.ContainsFunc(invoice.Text.Rows, namesAdvance) {
+		// A separate pass keeps counts and references from explaining the other amounts.
 		out = append(out, newFinder(invoice, true).find()...)
 	}
 	return out
@@ -175,6 +177,9 @@ func (f *finder) isExplained(a *amount) bool {
 		return false
 	case a.isNegative && f.IsPayable && isAlone && !a.isPart && (f.known[a.value] || f.isTerm(a, text)):
 		return f.isAboveNet(a) // the negative terms of the calculation are in f.deducted
+	case f.known[a.value] && f.IsPayable && isAlone && a.words >= minSentenceWords && locale.Has("applied credits", a.before) &&
+		!locale.Has("payment methods", text):
+		return false // a credit may equal the tax
 	case f.known[a.value]: // a sentence may ask for the net total only
 		return a.value != f.Net || a.words < minProseWords || !isAlone
 	case a.isPart, f.isInProduct(a):

@@ -4,15 +4,23 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 )
 
 // isMoney reports whether a, a whole number without a currency, is an amount rather than a count or a reference: it has
-// thousands separators, continues the column of the total, or is the subject of a deduction.
+// thousands separators, continues the column of the total, or is the subject of a deduction. If the total has decimals,
+// only a word for a deposit just before a makes it an amount.
 func (f *finder) isMoney(a *amount) bool {
 	next, _, _ := strings.Cut(strings.TrimSpace(a.after), " ")
 	if value.IsUnit(strings.TrimRight(next, ".,;")) {
 		return false
+	}
+	const maxDay, labelWords = 31, 3
+	mayBeDeducted := a.value > maxDay*unit && a.value <= f.Due
+	if f.WholeTotal == nil {
+		words := strings.Fields(strings.TrimSuffix(f.describe(a), a.after))
+		return mayBeDeducted && locale.Has("advances", strings.Join(words[max(0, len(words)-labelWords-1):], " "))
 	}
 	if a.isGrouped {
 		return true
@@ -23,7 +31,9 @@ func (f *finder) isMoney(a *amount) bool {
 			return true
 		}
 	}
-	const maxDay = 31
 	text := f.describe(a)
-	return a.value > maxDay*unit && a.value <= f.Due && (MentionsDeduction(text) || statesPayment(text) || f.hasRemainder(a))
+	words := strings.Fields(a.before)
+	last := strings.Join(words[max(0, len(words)-1):], "")
+	isLabelled := locale.Has("less", last) || locale.Has("left to pay", last) && !value.HasLetters(next, 1)
+	return mayBeDeducted && (isLabelled || MentionsDeduction(text) || statesPayment(text) || f.hasRemainder(a))
 }

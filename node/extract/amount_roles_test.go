@@ -1,0 +1,105 @@
+package extract
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/internal/extract/learned/lesson"
+	"github.com/recto-edge/recto/internal/extract/papertest"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+func TestGuessedRoleHoldsUntilApproved(t *testing.T) {
+	t.Parallel()
+	invoice, copied := papertest.Type(t, "invoice"), papertest.Type(t, "invoice")
+	copied.Name = "bill"
+	const details = ";|;Unit hire=80.00;Padlock=10.00"
+	for _, rows := range []string{
+		"Left over=40.00;This month=90.00;Amount due=130.00" + details,
+		"Subtotal=100.00;VAT 20%=20.00;Total=120.00;Optional tip 10%=12.00;Total with tip=132.00",
+	} {
+		bill := storageBill(strings.Split(rows, ";")...)
+		for _, typ := range []doc.Type{invoice, copied} {
+			if got := answerWithMemory(t, typ, nil, bill); !got.HasHold(doc.HoldFinalCheck) {
+				t.Errorf("%s with %s: got the holds %+v and %s", typ.Name, rows, got.Holds, describeLines(got.Totals))
+			}
+		}
+		l := approveUnchanged(t, bill)
+		l.ClearedHolds = answerWithMemory(t, invoice, nil, bill).Holds
+		if got := answerWithMemory(t, invoice, lesson.NewMemory(invoice, []lesson.Lesson{l}), bill); got.HasHold(doc.HoldFinalCheck) {
+			t.Errorf("%s is held after an approval: %+v", rows, got.Holds)
+		}
+	}
+}
+
+func TestBareWholeNumbers(t *testing.T) {
+	t.Parallel()
+	const bill = `Invoice No 80417
+Date 14.03.2026
+
+Subtotal                        10,000
+VAT 20%                          2,000
+Total                           12,000
+`
+	for text, want := range map[string]bool{
+		"\nYou gave our fitter 3,000 on site.":      true,
+		"\nWe have deducted 300 as agreed.":         true,
+		"\nLess 200 paid in advance":                true,
+		"\nPlease pay the remaining 400.":           true,
+		"Token                              450":    true,
+		"\nPayable within 60 days to 114 Kiln Road": false,
+		"\nWeight 1,250 kg":                         false,
+	} {
+		got := answerWithMemory(t, papertest.Type(t, "invoice"), nil, printedFrom(doc.FromText, bill+text))
+		if got.HasHold(doc.HoldLooseAmount) != want {
+			t.Errorf("%q: got %+v, want loose: %v", text, got.LooseAmounts, want)
+		}
+	}
+}
+
+func TestSentenceQuestionsThePayment(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]bool{
+		"Deposit received: 300":                                                       true,
+		"We have received your deposit of 300 pounds.":                                true,
+		"From 1 February 2027 payments will be collected by direct debit.":            true,
+		"Sobald uns Ihr Mandat vorliegt, wird der Betrag per Lastschrift eingezogen.": true,
+		"Your Visa ending 4242 will be charged on the due date.":                      true,
+		"PayPal transaction ID: 8XY12345AB678901C":                                    true,
+		"Payment method: PayPal Express":                                              true,
+		"On 28 March 2026 the total will be collected by direct debit.":               false,
+		"Credit of £400.00 applied":                                                   true,
+		"We accept Visa.":                                                             false,
+		"Delivered to 300 Kiln Road":                                                  false,
+	} {
+		got := answerWithMemory(t, papertest.Type(t, "invoice"), nil, joineryInvoice("below", text))
+		if got.HasHold(doc.HoldLooseAmount, doc.HoldFinalCheck) != want {
+			t.Errorf("%q: got %+v, want held: %v", text, got.Holds, want)
+		}
+	}
+}
+
+func TestDebtAmongItemsIsLoose(t *testing.T) {
+	t.Parallel()
+	for item, want := range map[string]bool{
+		"Balance b/f": true, "Overdue": true, "Previous charges": true, "Still open INV-1007": true,
+		"Rent in arrears": false, "Next day delivery": false, "Hinge ART-1007": false,
+	} {
+		got := answerWithMemory(t, papertest.Type(t, "invoice"), nil, printedFrom(doc.FromText, `Invoice No INV-1042
+Date 14.03.2026
+
+Description                   Qty       Price             Amount
+Window cleaning                 2      100.00             200.00
+Gutter clearing                 1       80.00              80.00
+`+item+strings.Repeat(" ", 32-len(item))+`1       34.00              34.00
+
+Subtotal                                                  314.00
+VAT 0%                                                      0.00
+Total                                                     314.00`))
+		isLoose := slices.ContainsFunc(got.LooseAmounts, func(a doc.LooseAmount) bool { return a.InTotal && a.Amount == "34.00" })
+		if isLoose != want {
+			t.Errorf("%s: got %+v and %s, want loose: %v", item, got.LooseAmounts, describeLines(got.Totals), want)
+		}
+	}
+}
