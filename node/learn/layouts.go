@@ -142,7 +142,9 @@ func (l *Learner) DoubtUndone(ctx context.Context, result *doc.Result) (*doc.Res
 	if err != nil {
 		return nil, err
 	}
-	depends := func(f doc.Field) bool { return t.RequiresVerified(f.Name) && accept.DependsOnTemplate(t, f) }
+	depends := func(f doc.Field) bool {
+		return t.RequiresVerified(f.Name) && (accept.DependsOnTemplate(t, f) || accept.Has(f, accept.LayoutConfirmed))
+	}
 	return cmp.Or(accept.WithUndoneReview(t, *result, depends), result), nil
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/internal/extract/learned/template"
 	"github.com/recto-edge/recto/node/doc"
@@ -62,14 +63,21 @@ func (s *Service) reopenDependants(ctx context.Context, before, after doc.Record
 		u.corrected[spec.Name] = !slices.Equal(before.Result.Values(spec.Name), after.Result.Values(spec.Name))
 	}
 	var errs []error
-	for _, state := range []doc.State{doc.StateReview, doc.StateDone} { // a waiting document may finish meanwhile
-		ids, err := s.listUnreviewed(ctx, u, state, before.Result.SellerName(), after.Result.SellerName())
-		errs = append(errs, err)
-		for _, id := range ids {
-			if id != before.ID {
-				errs = append(errs, s.reopenDependant(ctx, id, u, after.By))
+	reopenFrom := func(suppliers ...string) {
+		for _, state := range []doc.State{doc.StateReview, doc.StateDone} { // a waiting document may finish meanwhile
+			ids, err := s.listUnreviewed(ctx, u, state, suppliers...)
+			errs = append(errs, err)
+			for _, id := range ids {
+				if id != before.ID {
+					errs = append(errs, s.reopenDependant(ctx, id, u, after.By))
+				}
 			}
 		}
+	}
+	reopenFrom(before.Result.SellerName(), after.Result.SellerName())
+	if types.ReliesOnLayouts(t.Name) && before.Result.SellerName() != "" {
+		u.corrected = nil // an example also judges other suppliers' documents, which then name it
+		reopenFrom("")
 	}
 	if err := errors.Join(errs...); err != nil {
 		return fmt.Errorf("reopen the documents that relied on the undone review: %w", err)
@@ -188,7 +196,7 @@ func (u undoneReview) supports(r doc.Record, f doc.Field) bool {
 		return false
 	}
 	byTemplate := accept.DependsOnTemplate(u.docType, f)
-	if byTemplate && slices.Contains(r.Result.Models, u.model) {
+	if (byTemplate || accept.Has(f, accept.LayoutConfirmed)) && slices.Contains(r.Result.Models, u.model) {
 		return u.corrected[f.Name] || u.docType.RequiresVerified(f.Name)
 	}
 	usesMemory := f.Source == doc.FromOCR || !slices.Contains(f.Checks, lesson.FromTemplate)

@@ -204,7 +204,7 @@ func (c *session) takeValue(s doc.FieldSpec, v induction.Value) {
 	reason := accept.ModelTaught
 	if isConfirmed {
 		reason = accept.LayoutConfirmed
-		c.recordWitnesses(v)
+		c.recordWitnesses()
 	}
 	c.out.Fields = slices.DeleteFunc(c.out.Fields, func(f doc.Field) bool { return f.Name == s.Name })
 	c.out.ResetTableWarnings(s.Name)
@@ -230,10 +230,13 @@ func (c *session) takeValue(s doc.FieldSpec, v induction.Value) {
 
 func isUnverified(f doc.Field) bool { return !f.Accepted }
 
-// recordWitnesses names the documents that confirm v in the result, so that undoing their reviews reopens this document.
-func (c *session) recordWitnesses(v induction.Value) {
-	for _, id := range v.Witnesses[:2] {
-		if model := template.ModelPrefix + (&template.Sample{ID: string(id)}).Digest(); !slices.Contains(c.out.Models, model) {
+// recordWitnesses names the confirmed neighbours in the result, so that undoing their reviews reopens this document.
+func (c *session) recordWitnesses() {
+	for _, e := range slices.Backward(c.examples) {
+		if !e.Confirmed || !slices.Contains(c.layout.Neighbours, e.ID) {
+			continue
+		}
+		if model := template.ModelPrefix + (&template.Sample{ID: string(e.ID)}).Digest(); !slices.Contains(c.out.Models, model) {
 			c.out.Models = append(slices.Clone(c.out.Models), model)
 		}
 	}

@@ -124,7 +124,7 @@ func (r *reader) extractFields(t doc.Type, knowledge lesson.Knowledge, rotation 
 	fs = r.withDocumentKind(t, fs, read)
 	lesson.MarkReliable(r.match, fs)
 	holds := r.layoutHolds(t, fs)
-	witnesses := r.recordVerdict(t, fs, holds)
+	r.recordVerdict(t, fs, holds)
 	r.verifyPrinted(fs, read)
 	r.settleDismissed(t, fs, read)
 	r.confirmQuantities(t, fs)
@@ -135,7 +135,7 @@ func (r *reader) extractFields(t doc.Type, knowledge lesson.Knowledge, rotation 
 	return Extraction{
 		Fields: rotation.MapToOriginal(knowledge.AtSite(fs)), Sender: r.party.Sender(), Template: read, Match: r.match,
 		Holds: mapHoldsToOriginal(holds, rotation), Totals: mapLinesToOriginal(lines, rotation), Warnings: r.tableWarnings(t),
-		LooseAmounts: r.asLooseAmounts(unpriced, rotation), Witnesses: witnesses, ByExamples: r.byExamples,
+		LooseAmounts: r.asLooseAmounts(unpriced, rotation), Witnesses: r.listWitnesses(), ByExamples: r.byExamples,
 	}
 }
 

@@ -61,13 +61,10 @@ func covers(h, other doc.ReviewHold) bool {
 }
 
 // recordVerdict records on the values in fs whether the examples confirm them. Only the values that automatic approval
-// requires are confirmed. It returns the examples on which the result depends.
-func (r *reader) recordVerdict(t doc.Type, fs []doc.Field, holds []doc.ReviewHold) (witnesses []doc.ID) {
+// requires are confirmed.
+func (r *reader) recordVerdict(t doc.Type, fs []doc.Field, holds []doc.ReviewHold) {
 	if !types.ReliesOnLayouts(t.Name) {
-		return nil
-	}
-	if r.examples.Values != nil {
-		witnesses = append(witnesses, r.examples.Newest)
+		return
 	}
 	for _, spec := range t.Fields {
 		reason, quote := r.verdictOn(spec, induction.ValuesOf(doc.Result{Fields: fs}, spec), holds)
@@ -81,14 +78,24 @@ func (r *reader) recordVerdict(t doc.Type, fs []doc.Field, holds []doc.ReviewHol
 			accept.RecordValue(&fs[i], reason, quote, 0)
 			if reason == accept.LayoutConfirmed {
 				accept.ForCells(&fs[i], func(cell *doc.Field) { accept.Record(cell, reason) })
-				own := r.examples.Values[spec.Name].Witnesses
-				witnesses = append(witnesses, own[:min(len(own), minExamples)]...)
 			} else if reason == accept.LayoutDiffers && lesson.ReadsByExamples(t) {
 				accept.Withdraw(&fs[i], accept.Proven)
 			}
 		}
 	}
-	return witnesses
+}
+
+// listWitnesses returns the confirmed documents with which the document was compared, beginning with the newest
+// example. Any of them may be the only one to show that a label, a sentence or a stamp is harmless.
+func (r *reader) listWitnesses() []doc.ID {
+	if r.examples.Values == nil {
+		return nil
+	}
+	ids := append([]doc.ID{r.examples.Newest}, r.examples.Neighbours...)
+	for _, s := range r.match.Samples {
+		ids = append(ids, doc.ID(s.ID))
+	}
+	return ids
 }
 
 // verdictOn returns the evidence for own, the extracted values of a field, with the text that has caused a doubt.
