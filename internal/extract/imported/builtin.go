@@ -11,7 +11,8 @@ import (
 
 // fillFromBuiltIn adds to res, the result for a type that was imported from a JSON Schema, the values that the document
 // has as a built-in type. They are accepted as they would be there, provided that the document certainly is of that type.
-func (d Document) fillFromBuiltIn(res *doc.Result) {
+// byExamples names the fields that the confirmed examples have read.
+func (d Document) fillFromBuiltIn(res *doc.Result, byExamples []string) {
 	t, intended := d.Type, mapping.IntendedType(d.Type)
 	if !mapping.Applies(t) || intended == "" && detect.IsHeadedAs(t, d.Pages) {
 		return // a lease or a payslip has totals of its own
@@ -35,7 +36,7 @@ func (d Document) fillFromBuiltIn(res *doc.Result) {
 	}
 	var names map[string]string
 	if res.Fields, names = mapping.Fill(t, res.Fields, from); isDetected && len(names) > 0 {
-		copyHolds(res, t, from.Result, names, mapping.IsForInvoices(t) || from.IsCertain)
+		copyHolds(res, t, from.Result, names, byExamples, mapping.IsForInvoices(t) || from.IsCertain)
 	}
 	for _, name := range names {
 		res.ResetTableWarnings(name) // the built-in reader has supplied the rows

@@ -3,8 +3,10 @@ package imported
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/detect"
 	"github.com/recto-edge/recto/internal/extract/find"
 	"github.com/recto-edge/recto/internal/extract/find/mapping"
@@ -24,13 +26,21 @@ const creditNoteKind = "credit note"
 // values do not release it. names maps the field names of builtIn to those of res. Doubts about the kind of
 // invoice are findings only if expectsInvoice is true. A credit note is one unless the title of t, the type of res,
 // names credit notes, because its amounts look like an invoice's.
-func copyHolds(res *doc.Result, t doc.Type, builtIn doc.Result, names map[string]string, expectsInvoice bool) {
+func copyHolds(res *doc.Result, t doc.Type, builtIn doc.Result, names map[string]string, byExamples []string, expectsInvoice bool) {
+	// The examples alone judge the values that they have read. The checks of an invoice guard its payment, and stay.
+	isJudged := func(name string) bool {
+		f := lookup.FieldOrZero(res.Fields, name)
+		return builtIn.Type != types.Invoice && slices.Contains(byExamples, name) &&
+			(accept.Has(f, accept.LayoutConfirmed) || accept.Has(f, accept.LayoutDiffers))
+	}
 	isFinding := func(h doc.ReviewHold) bool {
 		if h.Code == doc.HoldUnclearKind || h.Code == doc.HoldNotPayable {
 			return expectsInvoice
 		}
 		if h.Code == doc.HoldFinalCheck || h.Code == doc.HoldLooseAmount { // it counts only if the schema asks for the value
-			return slices.ContainsFunc(builtIn.Holds, func(o doc.ReviewHold) bool { return o.Text == h.Text && names[o.Field] != "" })
+			return slices.ContainsFunc(builtIn.Holds, func(o doc.ReviewHold) bool {
+				return o.Text == h.Text && names[o.Field] != "" && !isJudged(names[o.Field])
+			})
 		}
 		reason := h.Code.Reason()
 		return reason != doc.ReasonUncertainType && reason != doc.ReasonPossibleSplit && reason != doc.ReasonLayoutChanged
