@@ -96,20 +96,22 @@ func (a answer) covers(spec doc.FieldSpec) bool {
 	return a.Columns == nil || !slices.ContainsFunc(spec.Columns, isNew)
 }
 
-// maxWords limits the length of the documents that are learned and read, to about 40 dense pages.
-const maxWords = 20_000
+// Limits on the length of the documents that are learned and read. A dense page has about 500 words. The time for
+// single values is linear in the length, but the time for locating rows is not.
+const maxWords, maxWordsWithRows = 80_000, 20_000
 
-func isTooLong(words doc.Reading) bool {
+func isTooLong(t doc.Type, words doc.Reading) bool {
 	n := 0
 	for _, p := range words.Pages {
 		n += len(p.Words)
 	}
-	return n > maxWords
+	hasRows := func(s doc.FieldSpec) bool { return s.Type == doc.Table || s.Repeated || s.Structured }
+	return n > maxWords || n > maxWordsWithRows && slices.ContainsFunc(t.Fields, hasRows)
 }
 
 // Learn returns the example of an answered document of type t, or nil if the document can teach nothing.
 func Learn(t doc.Type, words doc.Reading, a Answer) *Example {
-	if isTooLong(words) {
+	if isTooLong(t, words) {
 		return nil
 	}
 	return learn(t, transcribe(words), a)

@@ -170,9 +170,7 @@ func (m *meanings) lookUp(text string) (out result) {
 	// The place needs two confirmed examples, but a meaning that no example disputes needs only one.
 	confirmed := filter(seen, func(s meaning) bool { return s.value == v && s.sample.answer.Confirmed })
 	isSettled := len(confirmed) >= minConfirmed || len(confirmed) == 1 && len(all.keys) == 1
-	if out.isUnconfirmed = out.isDerived && !isSettled; out.isDerived && len(confirmed) == 1 {
-		out.soleWitness = confirmed[0].sample
-	}
+	out.isUnconfirmed = out.isDerived && !isSettled
 	return out
 }
 

@@ -152,16 +152,11 @@ type result struct {
 	isDerived     bool // the value is not printed as such
 	isCorrected   bool
 	isUnconfirmed bool // confirmed examples have the place, but not this text's meaning
-
-	soleWitness *sample // the only example that confirms this text's meaning, or nil
 }
 
 // dependOn makes r no better confirmed than part, which is one of its cells or items.
 func (r *result) dependOn(part result) {
 	r.isUnconfirmed = r.isUnconfirmed || part.isUnconfirmed
-	if r.soleWitness == nil {
-		r.soleWitness = part.soleWitness
-	}
 }
 
 // doubtIf records a closed gate. A lack of examples gives way to any other reason.

@@ -24,7 +24,7 @@ type reader struct {
 // Read reads the document id of type t by the most similar examples, which are ordered oldest first. The document's own
 // example is left out. Read is safe for concurrent use, and fastest if it receives the same pointers each time.
 func Read(examples []*Example, t doc.Type, id doc.ID, words doc.Reading) Reading {
-	if len(examples) == 0 || isTooLong(words) {
+	if len(examples) == 0 || isTooLong(t, words) {
 		return Reading{Doubts: []Doubt{{Reason: ReasonUnknownLayout}}}
 	}
 	return read(examples, t, id, transcribe(words))
@@ -34,8 +34,9 @@ func read(examples []*Example, t doc.Type, id doc.ID, from *source) Reading {
 	r := &reader{source: from, page: newPage(from.transcript), docType: t, findings: map[string]*finding{}}
 	out := Reading{Values: map[string]Value{}, reader: r}
 	chosen := nearest(examples, id, r.page.fingerprint)
+	loaded := loadNeighbours(chosen, t)
 	for _, e := range chosen {
-		if n := cache.get(e, t); n != nil {
+		if n := loaded[e]; n != nil {
 			r.near, out.Neighbours = append(r.near, n), append(out.Neighbours, e.ID)
 			out.Examples += bit(!e.Partial)
 		}
@@ -62,6 +63,20 @@ func read(examples []*Example, t doc.Type, id doc.ID, from *source) Reading {
 	return out
 }
 
+// loadNeighbours returns the intact neighbours for examples. Of long documents it loads only the newest, to bound memory.
+func loadNeighbours(examples []*Example, t doc.Type) map[*Example]*neighbour {
+	loaded, tokens := map[*Example]*neighbour{}, 0
+	for _, e := range slices.Backward(slices.SortedFunc(slices.Values(examples), compareAge)) {
+		if tokens > maxNeighbours*maxWordsWithRows && len(loaded) >= minSupport {
+			break
+		}
+		if n := cache.get(e, t); n != nil {
+			loaded[e], tokens = n, tokens+len(n.page.tokens)
+		}
+	}
+	return loaded
+}
+
 func (r *reader) samplesOf(field string) (samples []*sample) {
 	for _, n := range r.near {
 		if s := n.samples[field]; s != nil {
@@ -78,7 +93,7 @@ func (r *reader) checkOtherText() (doubts []Doubt) {
 		return []Doubt{{Reason: ReasonFewExamples}}
 	}
 	c := r.newComparison(whole)
-	changes := c.findChanges()
+	changes := append(c.findChanges(), r.findMissingPages(whole)...)
 	if len(whole) < minConfirmed { // one example does not show what varies
 		doubts = []Doubt{{Reason: ReasonFewExamples}}
 	} else {
@@ -173,9 +188,6 @@ func (r *reader) newValue(spec doc.FieldSpec, f *finding) Value {
 	}
 	witnesses := filter(f.supporters, func(s *sample) bool { return s.answer.Confirmed })
 	slices.SortFunc(witnesses, func(a, b *sample) int { return compareAge(&b.Example, &a.Example) })
-	if i := slices.Index(witnesses, f.soleWitness); i > 0 { // undoing that review must reopen the document
-		witnesses = slices.Insert(slices.Delete(witnesses, i, i+1), 0, f.soleWitness)
-	}
 	if f.isUnconfirmed {
 		witnesses = firstN(witnesses, minConfirmed-1)
 	}

@@ -71,7 +71,7 @@ type Value struct {
 	Fields []doc.Field
 	// Empty means that the model states this absence by an empty string or list.
 	Empty bool
-	// Witnesses are the confirmed examples that have their value in the same place. The value relies on the first two.
+	// Witnesses are the confirmed examples that have their value in the same place.
 	Witnesses []doc.ID
 	// IsCorrected means that the value follows a reviewer's correction, and outranks a model's answer.
 	IsCorrected bool

@@ -102,7 +102,14 @@ func TestRead_CorrectedTables(t *testing.T) {
 				row["n"] = 1000 + f.amount()
 			}
 		}},
-		"merged amounts wait, also after months without any": {documents, func(f *form, row object, i int) {
+		"merged amounts": {4, func(f *form, row object, i int) {
+			if f.line(columns, f.amount(), f.amount(), row["name"], row["n"]); i == 1 {
+				extra := f.amount()
+				f.line(columns, f.amount(), f.amount(), "Second load", extra)
+				row["name"], row["n"] = fmt.Sprint(row["name"], " Second load"), row["n"].(int)+extra
+			}
+		}},
+		"merged amounts after months without any": {4, func(f *form, row object, i int) {
 			if f.line(columns, f.amount(), f.amount(), row["name"], row["n"]); i == 1 && f.day.Month()%5 == 1 {
 				extra := f.amount()
 				f.line(columns, f.amount(), f.amount(), "Second load", extra)
@@ -126,5 +133,43 @@ func TestRead_CorrectedTables(t *testing.T) {
 			}
 			r.expect(c.maxReviews)
 		})
+	}
+}
+
+func TestRead_IncompleteLastRowIsADoubt(t *testing.T) {
+	list := func(n int, end string) document {
+		return generated(formSeries{write: func(f *form) any {
+			f.line(threeColumns+"\n", "Crop", "Sold", "Stored")
+			for _, name := range f.some() {
+				sold := f.amount()
+				f.line(threeColumns+"\n", name, sold, f.amount())
+				f.add(object{"name": name, "n": sold})
+			}
+			f.line("%s\n\n", end)
+			return nil
+		}}.document(n))
+	}
+	r := formSeries{schema: rowsSchema("")}.replay(t)
+	for n := range 6 {
+		r.review(list(n, ""), -1)
+	}
+	r.expect(3)
+	if v := r.read(list(6, goods[0])).Values["v"]; v.State == Verified {
+		t.Error("the table is verified without its last row")
+	}
+}
+
+func TestRead_SingleValuesOfLongDocuments(t *testing.T) {
+	terms := strings.Repeat("\f"+strings.Repeat("The goods remain our property until they are paid for.\n", 50), 41)
+	r := formSeries{schema: numberSchema}.replay(t)
+	for n := range 3 {
+		words := wordsOf(strings.Split(fmt.Sprintf("Storage contract\n\nLot: %d\n%s", 700+n, terms), "\f")...)
+		if n < minConfirmed {
+			result := doc.Result{Fields: []doc.Field{{Name: "v", Type: doc.Number, Value: fmt.Sprint(700 + n)}}}
+			a := Answer{ID: doc.ID(fmt.Sprint(n)), Result: result, IsConfirmed: true, IsAccepted: true}
+			r.examples = append(r.examples, Learn(r.docType, words, a))
+		} else if got := Read(r.examples, r.docType, "new", words); got.Doubts != nil || got.Values["v"].Fields[0].Value != "702" {
+			t.Errorf("got %+v with the doubts %v", got.Values, got.Doubts)
+		}
 	}
 }

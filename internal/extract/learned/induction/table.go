@@ -19,6 +19,8 @@ type tableSample struct {
 	isMain    map[*line]bool
 	isUsed    map[*line]bool // the line holds a cell
 	sketches  []sketch
+	// added holds the lines that a reviewer has merged into the row above, with the columns whose numbers were added.
+	added map[*line][]int
 }
 
 // columnSample is one column of a tableSample.
@@ -56,6 +58,7 @@ func locateTable(spec doc.FieldSpec, s *sample) *tableSample {
 			t.seen[c.digest]++
 		}
 	}
+	t.splitSums(columns, found)
 	for k, c := range t.columns {
 		t.locateCells(columns[k], c, found[k])
 		t.locateCarried(columns[k], c, found[k])

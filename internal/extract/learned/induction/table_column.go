@@ -47,6 +47,7 @@ type printedColumn struct {
 	hits       tally[hash]
 	usual      float64
 	precedents precedents
+	equals     equalColumns
 	// blanks holds the values of the cells that do not print their value, such as "n/a", by their text.
 	blanks tallies[string, string]
 }
@@ -54,12 +55,15 @@ type printedColumn struct {
 func newPrintedColumn(spec doc.FieldSpec, k int, tables []*tableSample, isCarried bool) *printedColumn {
 	c := &printedColumn{weights: map[hash]float64{}, blanks: tallies[string, string]{}, precedents: precedents{}}
 	c.weighCues(k, tables, isCarried)
+	if !isCarried {
+		c.equals = findEqualColumns(k, tables)
+	}
 	var places []*place
 	var scores []float64
 	for _, t := range tables {
 		own := t.columns[k]
 		for i, r := range t.rows {
-			candidates := own.places[i]
+			candidates := filter(own.places[i], func(p *place) bool { return !c.equals.isRefuted[p.start().cell.Heading] })
 			if isCarried {
 				candidates = filter(own.carried[i:i+1], func(p *place) bool { return p != nil })
 			}
@@ -88,6 +92,7 @@ func newPrintedColumn(spec doc.FieldSpec, k int, tables []*tableSample, isCarrie
 		c.usual = scores[len(scores)/10]
 	}
 	c.reader = newPlaceReader(spec, places)
+	c.keepReadableRivals(k, tables)
 	return c
 }
 
@@ -123,7 +128,7 @@ func (c *printedColumn) score(r *row) *tally[*token] {
 		}
 	}
 	for _, cue := range r.cues {
-		if weight := c.weights[cue.digest]; weight > 0 {
+		if weight := c.weights[cue.digest]; weight > 0 && !c.equals.isRefuted[r.tokenOf(cue).cell.Heading] {
 			scores.add(r.tokenOf(cue), weight)
 		}
 	}
@@ -146,6 +151,12 @@ func (c *printedColumn) textInPlace(r *row) string {
 }
 
 func (c *printedColumn) readCell(r *row) result {
+	out := c.readByCuesOrPrecedent(r)
+	out.doubtIf(c.hasDifferingRival(r, out), ReasonAmbiguous)
+	return out
+}
+
+func (c *printedColumn) readByCuesOrPrecedent(r *row) result {
 	out := c.readByCues(r)
 	if c.carried != nil || out.reason == "" && (c.reader.mode != asText || out.isKnown) {
 		return out

@@ -64,12 +64,12 @@ func learnDeletionMark(tables []*tableSample) deletionMark {
 }
 
 // findMerged returns the lines whose numbers may have to be added to the rows above them, because a reviewer has
-// merged such a line. Sums are not learned, so these lines are always unclear.
+// merged such a line. These lines are unclear unless their sums are learned.
 func findMerged(rows []*row, columns []doc.FieldSpec, tables []*tableSample) (unclear []*line) {
 	merged := map[hash]bool{}
-	for _, t := range filter(tables, func(t *tableSample) bool { return t.answer.Corrected }) {
+	for _, t := range filter(tables, func(t *tableSample) bool { return t.answer.Corrected || len(t.added) > 0 }) {
 		for i, r := range t.rows {
-			if l := r.numbersBelow(); l != nil && t.mayInclude(i, l, columns) {
+			if l := r.numbersBelow(); l != nil && (t.added[l] != nil || t.mayInclude(i, l, columns)) {
 				merged[kindsOfCells(l)] = true
 			}
 		}

@@ -31,7 +31,10 @@ func readTable(p *page, spec doc.FieldSpec, samples []*sample) finding {
 	}
 	mains, unclear := r.findRows(p)
 	rows := newRows(p, mains)
-	out := r.readRows(rows, slices.Concat(unclear, findAcrossThreshold(mains, tables), findMerged(rows, r.specs, tables)))
+	sums := learnSums(tables)
+	merged := filter(findMerged(rows, r.specs, tables), func(l *line) bool { return sums[l.key] == nil })
+	out := r.readRows(rows, slices.Concat(unclear, findAcrossThreshold(mains, tables), merged))
+	r.addMergedLines(&out, p, sums)
 	var against []*sample
 	for _, t := range tables {
 		if r.reproduces(t) {

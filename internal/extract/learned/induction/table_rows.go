@@ -67,8 +67,10 @@ type rowFinder struct {
 	// outside holds the keys of the lines that hold no cell. skipsLines means that such lines vary among the rows.
 	outside    map[hash]bool
 	skipsLines bool
-	titles     map[hash]bool // below which rows stand
-	hasTotals  bool
+	// varyingEnds counts the examples that have text of their own where a further row would be.
+	varyingEnds int
+	titles      map[hash]bool // below which rows stand
+	hasTotals   bool
 	// byCell is set if the examples take only some rows of a printed table. For each column whose words decide that, it
 	// holds whether the lines with those words are rows.
 	byCell  map[int]tallies[hash, bool]
@@ -117,6 +119,11 @@ func newRowFinder(tables []*tableSample) *rowFinder {
 			f.maxGap = max(f.maxGap, r.gap())
 		}
 		varying += bit(slices.ContainsFunc(linesAround(t.rows), func(l *line) bool {
+			return !t.isUsed[l] && documents[l.key] == 1
+		}))
+	}
+	for _, t := range tables {
+		f.varyingEnds += bit(slices.ContainsFunc(f.linesAtEnds(t.rows), func(l *line) bool {
 			return !t.isUsed[l] && documents[l.key] == 1
 		}))
 	}
@@ -270,6 +277,21 @@ func linesAround(rows []*row) (lines []*line) {
 	})...)
 }
 
+// linesAtEnds returns the lines that stand where a row before the first or after the last row of a page would be.
+func (f *rowFinder) linesAtEnds(rows []*row) (lines []*line) {
+	for _, r := range rows {
+		all := r.main.text.lines
+		for side, adjacent := range []*line{r.previous, r.next} {
+			step := 2*side - 1
+			i, isEnd := r.main.index+step, adjacent == nil || adjacent.page != r.main.page
+			if isEnd && i >= 0 && i < len(all) && all[i].page == r.main.page && step*(all[i].y-r.main.y) <= f.maxGap+r.main.height/4 {
+				lines = append(lines, all[i])
+			}
+		}
+	}
+	return lines
+}
+
 // findUnexplained returns a line that may be a missed row or the rest of a cell, or nil. used holds the cells read.
 func (f *rowFinder) findUnexplained(rows []*row, used map[*cell]bool) *line {
 	isUsed := func(c *cell) bool { return used[c] }
@@ -278,7 +300,11 @@ func (f *rowFinder) findUnexplained(rows []*row, used map[*cell]bool) *line {
 			return r.main
 		}
 	}
-	for _, l := range linesAround(rows) {
+	around := linesAround(rows)
+	if f.varyingEnds < minConfirmed {
+		around = append(around, f.linesAtEnds(rows)...)
+	}
+	for _, l := range around {
 		isHeader := l.cells[0].RowKind == structure.RowHeader && l.index < rows[0].main.index
 		if f.outside[l.key] || slices.ContainsFunc(l.cells, isUsed) || isHeader || f.deleted.matches(l) {
 			continue
