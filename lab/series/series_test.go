@@ -18,7 +18,7 @@ import (
 var floors = map[string]struct{ model, reviewer, withoutDoubt int }{
 	"calibrations":    {15, 17, 25},
 	"forex-rates":     {21, 23, 25},
-	"tax-collections": {23, 22, 36},
+	"tax-collections": {24, 22, 36},
 }
 
 // replayInProcess measures the named series on a new node in this process.

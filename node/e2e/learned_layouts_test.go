@@ -190,8 +190,8 @@ func (r *seriesRun) play(n int, isBurst bool, maxReviews int) (requests int) {
 // seriesLimits holds the measured requests and reviews for 50 documents that arrive one at a time. Lower them after an
 // improvement. The goal is at most four reviews.
 var seriesLimits = map[string]struct{ requests, reviews int }{
-	"inspection": {6, 4}, "admission": {8, 5}, "ticket": {7, 4}, "permit": {6, 3}, "repair": {6, 4},
-	"manifest": {4, 2}, "certificate": {10, 6}, "analysis": {7, 3}, "claim": {8, 4}, "reading": {7, 4},
+	"inspection": {6, 4}, "admission": {8, 4}, "ticket": {7, 4}, "permit": {6, 3}, "repair": {6, 4},
+	"manifest": {4, 2}, "certificate": {10, 4}, "analysis": {7, 3}, "claim": {8, 4}, "reading": {7, 4},
 }
 
 // TestLearnedLayout_Series plays one series. With RECTO_SERIES=all, it plays all of them.
@@ -202,7 +202,8 @@ func TestLearnedLayout_Series(t *testing.T) {
 	if os.Getenv("RECTO_SERIES") == "all" {
 		all = seriestest.All
 	}
-	for _, s := range all {
+	for i, s := range all {
+		site.types = uint64(2 * i) // the seed does not depend on -run
 		t.Run(s.Name+"/default", func(t *testing.T) {
 			limit := seriesLimits[s.Name]
 			if got := site.newRun(t, s, doc.ReviewUncertain).play(50, false, limit.reviews); got > limit.requests {

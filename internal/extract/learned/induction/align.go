@@ -31,6 +31,11 @@ func align(p *page, spec doc.FieldSpec, samples []*sample) *alignment {
 	for _, s := range samples {
 		a.there = append(a.there, s.page.cues().follow(cues.keys))
 	}
+	if word := findLeadingWord(samples); word != 0 {
+		for _, targets := range append([][]*token{a.here}, a.there...) {
+			moveAfterWord(targets, word)
+		}
+	}
 	for k, c := range cues.keys {
 		misses := 0.0
 		for i, s := range samples {
@@ -41,6 +46,34 @@ func align(p *page, spec doc.FieldSpec, samples []*sample) *alignment {
 		a.weights = append(a.weights, cues.votes[c]*cues.votes[c]*math.Exp2(-2*misses))
 	}
 	return a
+}
+
+// findLeadingWord returns the key of the word that precedes the value in all samples, if another value comes earlier in
+// the same cell, or 0. That value's length varies, so counting words does not find the place.
+func findLeadingWord(samples []*sample) (word hash) {
+	for _, s := range samples {
+		for _, p := range s.places {
+			before := p.start().before()
+			if !s.hasValueIn(before) || !last(before).isWording() || s.taken[last(before)] || word != 0 && word != last(before).key {
+				return 0
+			}
+			word = last(before).key
+		}
+	}
+	return word
+}
+
+// moveAfterWord replaces each target by the token that follows word in the target's cell, if the cell has word once.
+func moveAfterWord(targets []*token, word hash) {
+	for k, t := range targets {
+		if t == nil {
+			continue
+		}
+		found := filter(t.cell.tokens, func(o *token) bool { return o.key == word })
+		if len(found) == 1 && len(found[0].rest()) > 1 && found[0].rest()[1].kind == t.kind {
+			targets[k] = found[0].rest()[1]
+		}
+	}
 }
 
 // relevanceOf returns a weight of up to 1 for each sample, so that the document's own variant of a form prevails.
@@ -169,6 +202,7 @@ func (a *alignment) readAt(start *token, score float64) (out finding) {
 			blank = append(blank, s)
 		case s.isAbsent() && (t.kind != start.kind || isBlank(t) || start.line().text.phrases[t.cell.key] && t.isWord()):
 		case s.isAbsent() && t.isLowerCase() && !start.isLowerCase(): // a placeholder in another language
+		case isShiftedColumn(t, start):
 		case weight >= unusualBelow*score:
 			against = append(against, s)
 		}
@@ -200,10 +234,20 @@ func (a *alignment) readAt(start *token, score float64) (out finding) {
 		isRepeated := blankText(counterparts[s]) == blankText(start) && !slices.ContainsFunc(places, isSameText)
 		out.doubtIf(isRepeated, ReasonContradicted)
 	}
+	// A misreading by OCR that closes a gate itself is no evidence against the place.
+	unexplained = slices.DeleteFunc(unexplained, func(s *sample) bool {
+		return counterparts[s].isScanned() && reader.readChecked(counterparts[s], nil).reason != ""
+	})
 	// A sample that lacks both the label and the value supports the label too.
 	isOptional := len(places) == minConfirmed && slices.ContainsFunc(a.samples, (*sample).isAbsent) && a.isLabelled(start)
 	out.requireSupport(append(against, blank...), len(unexplained)+len(places)-len(reader.places)-bit(isOptional))
 	return out
+}
+
+// isShiftedColumn reports whether the number t has only the position of start, in a table with other columns.
+func isShiftedColumn(t, start *token) bool {
+	a, b := t.cell, start.cell
+	return t.isNumber() && a.Heading != 0 && b.Heading != 0 && a.Heading != b.Heading && len(a.line.cells) != len(b.line.cells)
 }
 
 // findEquivalent returns the token of other that has many of the cues of t, and the same label and heading, or nil. The

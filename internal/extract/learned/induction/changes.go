@@ -42,6 +42,9 @@ func (c *comparison) findChanges() (changes []change) {
 			changes = addChange(changes, change{code: doc.HoldNewHeading, tokens: t.cell.tokens})
 		}
 	}
+	for _, t := range filter(c.findChangedConstants(), func(t *token) bool { return !isReported[t] }) {
+		changes = addChange(changes, change{code: doc.HoldNewText, tokens: t.line().tokens})
+	}
 	for _, p := range filter(c.examples[0].phrases, c.isGone) {
 		changes = addChange(changes, change{code: doc.HoldMissingText, former: p.words, gaps: p.gaps})
 	}

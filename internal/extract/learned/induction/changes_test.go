@@ -76,6 +76,7 @@ func TestRead_ChangedBills(t *testing.T) {
 		"replaces":              {"$", "This document replaces our earlier one, which was wrong."},
 		"thousands":             {"Finn\n", "$0\nAll amounts are in thousands."},
 		"sentence for a name":   {"Dora Finn", "Nobody has checked this"},
+		"after the remarks":     {"snow.", "$0\n\nAll amounts are in thousands."},
 		"long remark":           {"snow.", "$0" + strings.Repeat("\nPlease send all further money elsewhere.", 4)},
 		"other terms":           {"Payment is.*", "We will collect the amount by direct debit."},
 		"negated terms":         {"is due", "is not due"},
@@ -101,6 +102,35 @@ func TestRead_ChangedBills(t *testing.T) {
 					}
 				}
 			})
+		}
+	}
+}
+
+func TestRead_RecurringFootnotesExplainNoNewSentence(t *testing.T) {
+	const usual, rare = "Prices include the harbour dues.", "Storage in the cold room is charged separately."
+	r := newReplay(t, billSchema)
+	for n, note := range []string{usual, usual, rare} {
+		r.teach(bill(n, doc.FromText, "$", note), Answer{})
+	}
+	r.teach(bill(2, doc.FromText, "", ""), Answer{})
+	for note, want := range map[string]bool{usual: false, rare: false, usual + "\nAll amounts are in thousands.": true} {
+		if got := r.read(bill(3, doc.FromText, "$", note)); got.HasGeneralDoubt() != want {
+			t.Errorf("%q: doubts %v", note, got.Doubts)
+		}
+	}
+}
+
+func TestRead_ChangedConstants(t *testing.T) {
+	const form = "%s Withdrawn\n%s Urgent\nComplain within %d days.\nWe stored %d pallets."
+	r := newReplay(t, billSchema)
+	for n, urgent := range []string{"☐", "☒", "☐"} {
+		r.teach(bill(n, doc.FromText, "$", fmt.Sprintf(form, "☐", urgent, 30, 5+n)), Answer{})
+	}
+	for text, want := range map[string]bool{
+		fmt.Sprintf(form, "☐", "☒", 30, 9): false, fmt.Sprintf(form, "☒", "☐", 30, 9): true, fmt.Sprintf(form, "☐", "☐", 3, 9): true,
+	} {
+		if got := r.read(bill(3, doc.FromText, "$", text)); got.HasGeneralDoubt() != want {
+			t.Errorf("%q: doubts %v", text, got.Doubts)
 		}
 	}
 }

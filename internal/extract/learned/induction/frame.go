@@ -13,9 +13,10 @@ import (
 type frame [frameParts]hash
 
 const (
-	partHeading   = iota // of the column, according to package structure
-	partAbove            // the words above, for want of such a heading
-	partQualifier        // signs such as "<" and "$"
+	partHeading    = iota // of the column, according to package structure
+	partAbove             // the words above, for want of such a heading
+	partLabelAbove        // the cell directly above a text or an option
+	partQualifier         // signs such as "<" and "$"
 	partUnit
 	partShape
 	partMarks   // what else the cell of a number holds, or the unusual signs in a text
@@ -43,6 +44,10 @@ func frameOf(tokens []*token, m mode) (f frame) {
 		f[partHeading] = c.Heading
 	}
 	f[partCode], f[partQualifier] = codeOf(start), qualifierOf(start)
+	if a := c.above; (m == asText || m == asOption) && a != nil && a.words != 0 && a.line.index == c.line.index-1 &&
+		count(a.line.cells, func(o *cell) bool { return o.key == a.key }) == 1 {
+		f[partLabelAbove] = a.key
+	}
 	switch m {
 	case asText:
 		f[partShape], f[partMarks] = shapeOf(tokens), marksOf(tokens)
@@ -247,6 +252,8 @@ type frames struct {
 	marks  hash // of all texts
 	// hasVaryingLabel means that the words before the value are varying text, and no label.
 	hasVaryingLabel bool
+	// hasShortLabel means that the words before the value include another value, so only the last word is compared.
+	hasShortLabel bool
 }
 
 func collectFrames(places []*place) (f frames) {
@@ -273,6 +280,7 @@ func collectFrames(places []*place) (f frames) {
 		}
 	}
 	f.hasVaryingLabel = !slices.ContainsFunc(places, func(p *place) bool { return !f.followsVaryingText(p) })
+	f.hasShortLabel = !slices.ContainsFunc(places, func(p *place) bool { return !p.sample.hasValueIn(labelOf(p.start())) })
 	return f
 }
 
@@ -288,7 +296,9 @@ func (f *frames) followsVaryingText(p *place) bool {
 // check returns the reason why a value with the frame own may mean something else than those of the examples, or "".
 func (f *frames) check(own frame, isCell, isKnownText bool) Reason {
 	isInGrid := isCell || own[partNumbers] > 0 || !f.hasLabel(own)
-	if f.isOtherColumn(own) || isInGrid && !isKnownText && f.hasNewHeading(own) {
+	above := &f.parts[partLabelAbove] // a form's labels and entries may be mistaken for a table's header
+	isLabelled := !isCell && own[partLabelAbove] != 0 && above.total >= minSupport && above.votes[own[partLabelAbove]] == above.total
+	if !isLabelled && (f.isOtherColumn(own) || isInGrid && !isKnownText && f.hasNewHeading(own)) {
 		return ReasonHeading
 	}
 	parts := frameParts
@@ -300,7 +310,7 @@ func (f *frames) check(own frame, isCell, isKnownText bool) Reason {
 		isExempt := i >= partNext && own[i] == 0 || i == partCode && f.code() == 0 ||
 			isKnownText && i != partRemark || i == partSymbols && (own[i] == 0 && len(seen.keys) > 1 || isCell && f.isText) ||
 			i == partRemark && (own[i] == 0 || len(seen.keys) > 2 || isCell && f.isText) ||
-			(i == partLastWord || i == partLabel) && f.hasVaryingLabel ||
+			(i == partLastWord || i == partLabel) && f.hasVaryingLabel || i == partLabel && f.hasShortLabel ||
 			i == partMarks && f.isText && own[i]&^f.marks == 0
 		if seen.rejects(own[i]) && !isExempt {
 			return ReasonContext

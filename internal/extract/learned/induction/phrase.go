@@ -102,16 +102,25 @@ func (c *cell) continues(above *cell) bool {
 	return c.line.isCloseTo(above.line) && value.Abs(c.left-above.left) < c.line.height
 }
 
+// continuesSentence reports whether p is the next line of a varying sentence that is unfinished in above.
+func (p *phrase) continuesSentence(above *phrase) bool {
+	const minFullLine = 12 // words
+	isUnfinished := last(above.tokens).isWord() && (p.tokens[0].isLowerCase() || len(above.words) >= minFullLine)
+	return isUnfinished && !above.isFixed && !p.isInRow && p.cell().above == above.cell() && p.cell().continues(above.cell())
+}
+
 // isTableRow reports whether l is a row of data, as opposed to a label with its value.
 func (l *line) isTableRow() bool {
-	const minCells = 3
+	const minCells, minWide = 3, 6
 	numbers, end := count(l.cells, (*cell).isNumeric), last(l.cells)
 	codes := count(l.cells, func(c *cell) bool { // including the numbers
 		return slices.ContainsFunc(c.tokens, (*token).isNumber) && countWords(c.tokens) == 1 || c.isNumeric()
 	})
+	isWide := len(l.cells) >= minWide && // labels and values in turn would have digits in only half of the cells
+		2*count(l.cells, func(c *cell) bool { return slices.ContainsFunc(c.tokens, (*token).isNumber) }) > len(l.cells)
 	hasQuantity := numbers > 0 || slices.ContainsFunc(l.cells, (*cell).isQuantity)
 	return len(l.cells) >= minCells && end.RowKind != structure.RowHeader &&
-		(hasQuantity && end.Heading != 0 && end.RowKind == structure.RowData || numbers > 0 && 2*codes > len(l.cells))
+		(hasQuantity && end.Heading != 0 && end.RowKind == structure.RowData || numbers > 0 && (isWide || 2*codes > len(l.cells)))
 }
 
 // markEntries finds the phrases that follow a fixed label, directly above or below another label with varying text.
@@ -154,8 +163,10 @@ func nameGaps(phrases []*phrase, isAnchor func(*phrase) bool) {
 		}
 	}
 	heads := map[*cell]*phrase{} // the cell of a row, by itself and by the lines into which it wraps
-	for _, p := range phrases {
-		if p.gaps == nil {
+	for i, p := range phrases {
+		if i > 0 && p.continuesSentence(phrases[i-1]) {
+			p.gaps = slices.Clone(phrases[i-1].gaps)
+		} else if p.gaps == nil {
 			p.gaps = []hash{between[p]}
 		}
 		c := p.cell()
@@ -169,6 +180,20 @@ func nameGaps(phrases []*phrase, isAnchor func(*phrase) bool) {
 			p.gaps, heads[c] = append(p.gaps, head.gaps[0].with(head.cell().index)), head
 		}
 	}
+}
+
+// findDividedGaps returns the names of the gaps in which a blank line divides the varying words.
+func findDividedGaps(phrases []*phrase) map[hash]bool {
+	isDivided, ends := map[hash]bool{}, map[hash]*line{}
+	for _, p := range filter(phrases, func(p *phrase) bool { return p.key != 0 && !p.isFixed }) {
+		for _, name := range p.gaps {
+			if end := ends[name]; end != nil && end != p.line() && !p.line().isCloseTo(end) {
+				isDivided[name] = true
+			}
+			ends[name] = p.line()
+		}
+	}
+	return isDivided
 }
 
 // textKind is a kind of varying text. Variation of one kind does not explain text of another.
@@ -205,7 +230,8 @@ func (p *phrase) kindOf(words []*token) textKind {
 		return kindAmount
 	case isProse:
 		return kindProse
-	case len(l.cells) == 1 && len(words) == len(p.words) && text == strings.ToUpper(text) && text != strings.ToLower(text):
+	case len(l.cells) == 1 && len(words) == len(p.words) && !p.tokens[0].isNumber() && // not a street
+		text == strings.ToUpper(text) && text != strings.ToLower(text):
 		return kindCapitals
 	}
 	return kindName

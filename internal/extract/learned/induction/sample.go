@@ -19,6 +19,11 @@ type neighbour struct {
 	taken   map[*token]bool    // the tokens of the values that are printed as such
 }
 
+// hasValueIn reports whether one of tokens is part of a value.
+func (n *neighbour) hasValueIn(tokens []*token) bool {
+	return slices.ContainsFunc(tokens, func(t *token) bool { return n.taken[t] })
+}
+
 // sample is one field of a neighbour.
 type sample struct {
 	*neighbour

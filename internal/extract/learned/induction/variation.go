@@ -44,32 +44,42 @@ type gap struct {
 
 // variation is what the examples print in a gap.
 type variation struct {
-	texts   map[hash]bool // one for each example, unless they are equal
-	size    int           // the most words of one example that no other prints
+	texts   tally[hash] // one vote for each example
+	novel   int         // the number of examples with words that no other prints
+	size    int         // the most such words of one example
 	largest typeSize
 	isData  bool // the gap holds numbers, rows or an entry, which may differ even if the examples agree
+}
+
+// expectsNew reports whether new text of a kind is usual in the gap. A sentence or a line in capitals may be a notice,
+// so over a third of the examples must have had a new one too. Footnotes that recur are no free text.
+func (v *variation) expectsNew(kind textKind) bool {
+	isRoutine := v.novel > 1 && float64(3*v.novel) > v.texts.total
+	return v.isData || len(v.texts.keys) > 1 && (isRoutine || kind != kindProse && kind != kindCapitals)
 }
 
 // comparison holds a document and its examples.
 type comparison struct {
 	wording
-	page        *page
-	examples    []wording
-	pairs       map[hash]bool     // of all text of the document
-	printed     frequencies       // of all text of the examples
-	around      frequencies       // of the text around their values
-	largest     map[hash]typeSize // by word
-	usualHeight int               // of the document's lines
-	valueTexts  map[string]bool   // the squashed tokens of the document's single values
-	valueCells  map[*cell]bool    // of those tokens
-	variations  map[gap]*variation
-	sizes       map[gap]int // the number of the document's new words
+	page            *page
+	examples        []wording
+	pairs           map[hash]bool     // of all text of the document
+	printed         frequencies       // of all text of the examples
+	around          frequencies       // of the text around their values
+	largest         map[hash]typeSize // by word
+	usualHeight     int               // of the document's lines
+	valueTexts      map[string]bool   // the squashed tokens of the document's single values
+	valueCells      map[*cell]bool    // of those tokens
+	valueLines      map[*line]bool    // of all values, including tables
+	hasNewParagraph map[hash]bool     // by gap; no example has more than one paragraph there
+	variations      map[gap]*variation
+	sizes           map[gap]int // the number of the document's new words
 }
 
 // newComparison prepares the comparison of the document with near, which must not be empty.
 func (r *reader) newComparison(near []*neighbour) *comparison {
 	c := &comparison{
-		page: r.page, largest: map[hash]typeSize{}, valueCells: map[*cell]bool{},
+		page: r.page, largest: map[hash]typeSize{}, valueCells: map[*cell]bool{}, valueLines: map[*line]bool{},
 		valueTexts: map[string]bool{}, variations: map[gap]*variation{}, sizes: map[gap]int{},
 	}
 	c.phrases, c.pairs = splitPhrases(r.page, r.valueTokens()), pairsOf(r.page.tokens)
@@ -77,6 +87,11 @@ func (r *reader) newComparison(near []*neighbour) *comparison {
 	for _, f := range r.findings {
 		for _, t := range f.tokens {
 			c.valueTexts[t.squashed], c.valueCells[t.cell] = true, true
+		}
+		for _, v := range append(slices.Concat(f.rows...), f.result) {
+			for _, t := range v.tokens {
+				c.valueLines[t.line()] = true
+			}
 		}
 	}
 	for _, n := range near {
@@ -94,8 +109,12 @@ func (r *reader) newComparison(near []*neighbour) *comparison {
 		markEntries(w.phrases)
 		nameGaps(w.phrases, func(p *phrase) bool { return p.isFixed && isPrinted[p.key] && !c.isData(p) })
 	}
+	c.hasNewParagraph = findDividedGaps(c.phrases)
 	for _, e := range c.examples {
 		c.addVariation(e)
+		for name := range findDividedGaps(e.phrases) {
+			delete(c.hasNewParagraph, name)
+		}
 	}
 	for _, p := range c.phrases {
 		words := c.findNewWords(p)
@@ -145,7 +164,7 @@ func (c *comparison) addVariation(e wording) {
 			for _, name := range p.gaps {
 				g := gap{name, kind}
 				if c.variations[g] == nil {
-					c.variations[g] = &variation{texts: map[hash]bool{}}
+					c.variations[g] = new(variation)
 				}
 				texts[g], sizes[g] = texts[g].mix(p.key), sizes[g]+len(own)
 				v := c.variations[g]
@@ -155,7 +174,8 @@ func (c *comparison) addVariation(e wording) {
 		}
 	}
 	for g, text := range texts {
-		c.variations[g].texts[text] = true
+		c.variations[g].texts.add(text, 1)
+		c.variations[g].novel += bit(sizes[g] > 0)
 	}
 }
 
@@ -191,11 +211,14 @@ func (c *comparison) explains(p *phrase, words []*token) bool {
 		kind = kindLoneNumber
 	}
 	return slices.ContainsFunc(p.gaps, func(name hash) bool {
+		if kind == kindProse && c.hasNewParagraph[name] {
+			return false
+		}
 		v, names := c.variations[gap{name, kind}], c.variations[gap{name, kindName}]
 		if v == nil && kind == kindProse && p.isEntry && names != nil && len(p.words) <= names.size+1 {
 			v = names // one more word does not make a sentence of an entry
 		}
-		return v != nil && (v.isData || len(v.texts) > 1) && (kind == kindNumber || !sizeOf(p.tokens...).exceeds(v.largest)) &&
+		return v != nil && v.expectsNew(kind) && (kind == kindNumber || !sizeOf(p.tokens...).exceeds(v.largest)) &&
 			(kind == kindRow || c.sizes[gap{name, kind}] <= factor*v.size+slack)
 	})
 }
