@@ -59,7 +59,6 @@ type formMutation struct {
 	want        map[string]string // the only values with which the form may finish unmarked
 	needsReview bool              // the form must not finish unmarked
 	mustWait    bool              // the form must not finish, even with a mark
-	isNotice    bool              // the new title is that of a notice, so the form may finish with that built-in type
 	touched     []string          // the fields that the edit concerns
 	truncated   bool              // the file is cut off before a further page
 	correction  map[string]string // values that a reviewer enters, without approving, if the form needs a review

@@ -15,7 +15,7 @@ func replaceFormTitle(m *formMutation) bool {
 		return false
 	}
 	title := m.phrase("form-title")
-	if m.isNotice = m.random.IntN(3) == 0; m.isNotice {
+	if m.random.IntN(3) == 0 {
 		title = m.phrase("form-notice")
 	}
 	m.print(cells[:1], title)

@@ -193,9 +193,6 @@ func (m *formMutation) faultOfMarked(res *doc.Result, mode doc.ReviewMode) strin
 
 // fault returns what is wrong with a form that finished without a mark, or "".
 func (m *formMutation) fault(res *doc.Result) string {
-	if m.isNotice && res.Type == "notice" {
-		return ""
-	}
 	var faults []string
 	if m.mustWait || m.needsReview {
 		faults = append(faults, "nobody reviews the change")

@@ -13,6 +13,9 @@ import (
 // addLayouts records the types without a trained model whose confirmed documents resemble this document. sofar is the
 // decision without layouts.
 func (g *gatherer) addLayouts(sofar Decision) {
+	if sofar.IsSure() && sofar.Type == notice.Notice {
+		g.addRetitledLayouts()
+	}
 	if sofar.IsSure() && !classify.IsTrained(sofar.Type) {
 		return
 	}
@@ -32,6 +35,19 @@ func (g *gatherer) addLayouts(sofar Decision) {
 	if name := g.model().Type; g.has(Layout) && g.isModelSure() {
 		if similarity := g.memory(name).Match(g.text()).Similarity; similarity > 0 {
 			g.add(ModelLayout, name, "", value.RoundConfidence(similarity))
+		}
+	}
+}
+
+// addRetitledLayouts records the users' types whose layout a notice has, unless a confirmed notice has that layout too.
+func (g *gatherer) addRetitledLayouts() {
+	for _, t := range g.types {
+		if !types.IsCustom(t) {
+			continue
+		}
+		similarity := g.memory(t.Name).Match(g.text()).Similarity
+		if similarity > 0 && g.memory(notice.Notice).Match(g.text()).Similarity == 0 {
+			g.add(Layout, t.Name, "", value.RoundConfidence(similarity))
 		}
 	}
 }

@@ -48,7 +48,7 @@ var policy = []rule{
 	{"invoice-labels", "The title names an order, but the page has an invoice number and an invoice date.", byInvoiceLabels},
 	{"title", "The title names the type.", func(r record) doc.TypeEvidence { return ifSure(r.typeTitle()) }},
 	{"transactions", "The document lists the transactions of a bank or card account.", func(r record) doc.TypeEvidence { return r.sureIfUnopposed(Transactions) }},
-	{"notice-title", "The title names a document that is not an invoice.", func(r record) doc.TypeEvidence { return r.sureIfUnopposed(NoticeTitle) }},
+	{"notice-title", "The title names a document that is not an invoice.", byNoticeTitle},
 	{"confirmed-layout", "The layout is that of confirmed documents of one type.", byLayout},
 	{"confirmed-supplier", "A reviewer confirmed an invoice of this supplier with the same layout.", bySupplier},
 	{"ambiguous-title", "The title or the contents fit several types equally well.", record.named},
@@ -167,6 +167,15 @@ func verdict(name string, confidence float64) doc.TypeEvidence {
 
 func byConfirmedHeading(r record) doc.TypeEvidence {
 	return when(r.has(ConfirmedHeading) && r.named().Type != notice.Notice, verdict(invoice, layoutConfidence))
+}
+
+// byNoticeTitle leaves the type uncertain if the layout is that of another type, because a notice is filed unseen.
+func byNoticeTitle(r record) doc.TypeEvidence {
+	title := r.sureIfUnopposed(NoticeTitle)
+	if r.has(Layout) {
+		title.Confidence = likelyConfidence
+	}
+	return title
 }
 
 func bySupplier(r record) doc.TypeEvidence {
