@@ -191,7 +191,7 @@ func (r *seriesRun) play(n int, isBurst bool, maxReviews int) (requests int) {
 // improvement. The goal is at most four reviews.
 var seriesLimits = map[string]struct{ requests, reviews int }{
 	"inspection": {6, 4}, "admission": {8, 4}, "ticket": {7, 4}, "permit": {6, 3}, "repair": {6, 4},
-	"manifest": {4, 2}, "certificate": {10, 4}, "analysis": {7, 3}, "claim": {8, 4}, "reading": {7, 4},
+	"manifest": {4, 2}, "certificate": {8, 4}, "analysis": {7, 3}, "claim": {8, 4}, "reading": {7, 4},
 }
 
 // TestLearnedLayout_Series plays one series. With RECTO_SERIES=all, it plays all of them.

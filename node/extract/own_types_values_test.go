@@ -2,6 +2,7 @@ package extract
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -99,5 +100,17 @@ func TestValueWithANewNeighbourWaits(t *testing.T) {
 		for _, next := range c.unusual {
 			o.wantRoute(next, printedFrom(doc.FromText, certificateText(2, next)), doc.RouteReview)
 		}
+	}
+}
+
+func TestNoticeInTheLayoutOfAnOwnTypeWaitsUntilOneIsConfirmed(t *testing.T) {
+	t.Parallel()
+	o := officeWithCertificates(t, doc.Money, "12.50", "12.50")
+	for n, want := range []bool{true, false} {
+		text := strings.Replace(certificateText(2+n, "12.50"), "Withholding certificate", "Quotation", 1)
+		if got := o.read(printedFrom(doc.FromText, text)); got.Type != doc.TypeNotice || got.IsTypeUncertain() != want {
+			t.Errorf("quotation %d: type %s (%v), evidence %v", n, got.Type, got.TypeConfidence, got.TypeEvidence)
+		}
+		o.approve(printedFrom(doc.FromText, text))
 	}
 }

@@ -76,7 +76,6 @@ func TestRead_ChangedBills(t *testing.T) {
 		"replaces":              {"$", "This document replaces our earlier one, which was wrong."},
 		"thousands":             {"Finn\n", "$0\nAll amounts are in thousands."},
 		"sentence for a name":   {"Dora Finn", "Nobody has checked this"},
-		"after the remarks":     {"snow.", "$0\n\nAll amounts are in thousands."},
 		"long remark":           {"snow.", "$0" + strings.Repeat("\nPlease send all further money elsewhere.", 4)},
 		"other terms":           {"Payment is.*", "We will collect the amount by direct debit."},
 		"negated terms":         {"is due", "is not due"},

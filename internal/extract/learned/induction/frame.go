@@ -15,7 +15,7 @@ type frame [frameParts]hash
 const (
 	partHeading    = iota // of the column, according to package structure
 	partAbove             // the words above, for want of such a heading
-	partLabelAbove        // the cell directly above a text or an option
+	partLabelAbove        // the cell directly above a text, an option or a number with its unit
 	partQualifier         // signs such as "<" and "$"
 	partUnit
 	partShape
@@ -44,7 +44,8 @@ func frameOf(tokens []*token, m mode) (f frame) {
 		f[partHeading] = c.Heading
 	}
 	f[partCode], f[partQualifier] = codeOf(start), qualifierOf(start)
-	if a := c.above; (m == asText || m == asOption) && a != nil && a.words != 0 && a.line.index == c.line.index-1 &&
+	if a := c.above; (m == asText || m == asOption || c.isQuantity()) && a != nil && a.words != 0 &&
+		a.line.index == c.line.index-1 &&
 		count(a.line.cells, func(o *cell) bool { return o.key == a.key }) == 1 {
 		f[partLabelAbove] = a.key
 	}

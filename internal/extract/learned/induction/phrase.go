@@ -105,7 +105,8 @@ func (c *cell) continues(above *cell) bool {
 // continuesSentence reports whether p is the next line of a varying sentence that is unfinished in above.
 func (p *phrase) continuesSentence(above *phrase) bool {
 	const minFullLine = 12 // words
-	isUnfinished := last(above.tokens).isWord() && (p.tokens[0].isLowerCase() || len(above.words) >= minFullLine)
+	end := last(above.tokens)
+	isUnfinished := (end.isWord() || end.text == ",") && (p.tokens[0].isLowerCase() || len(above.words) >= minFullLine)
 	return isUnfinished && !above.isFixed && !p.isInRow && p.cell().above == above.cell() && p.cell().continues(above.cell())
 }
 
@@ -163,9 +164,10 @@ func nameGaps(phrases []*phrase, isAnchor func(*phrase) bool) {
 		}
 	}
 	heads := map[*cell]*phrase{} // the cell of a row, by itself and by the lines into which it wraps
+	var wrapped *cell
 	for i, p := range phrases {
-		if i > 0 && p.continuesSentence(phrases[i-1]) {
-			p.gaps = slices.Clone(phrases[i-1].gaps)
+		if i > 0 && (p.cell() == wrapped || p.continuesSentence(phrases[i-1])) {
+			p.gaps, wrapped = slices.Clone(phrases[i-1].gaps), p.cell()
 		} else if p.gaps == nil {
 			p.gaps = []hash{between[p]}
 		}
@@ -180,20 +182,6 @@ func nameGaps(phrases []*phrase, isAnchor func(*phrase) bool) {
 			p.gaps, heads[c] = append(p.gaps, head.gaps[0].with(head.cell().index)), head
 		}
 	}
-}
-
-// findDividedGaps returns the names of the gaps in which a blank line divides the varying words.
-func findDividedGaps(phrases []*phrase) map[hash]bool {
-	isDivided, ends := map[hash]bool{}, map[hash]*line{}
-	for _, p := range filter(phrases, func(p *phrase) bool { return p.key != 0 && !p.isFixed }) {
-		for _, name := range p.gaps {
-			if end := ends[name]; end != nil && end != p.line() && !p.line().isCloseTo(end) {
-				isDivided[name] = true
-			}
-			ends[name] = p.line()
-		}
-	}
-	return isDivided
 }
 
 // textKind is a kind of varying text. Variation of one kind does not explain text of another.

@@ -61,19 +61,18 @@ func (v *variation) expectsNew(kind textKind) bool {
 // comparison holds a document and its examples.
 type comparison struct {
 	wording
-	page            *page
-	examples        []wording
-	pairs           map[hash]bool     // of all text of the document
-	printed         frequencies       // of all text of the examples
-	around          frequencies       // of the text around their values
-	largest         map[hash]typeSize // by word
-	usualHeight     int               // of the document's lines
-	valueTexts      map[string]bool   // the squashed tokens of the document's single values
-	valueCells      map[*cell]bool    // of those tokens
-	valueLines      map[*line]bool    // of all values, including tables
-	hasNewParagraph map[hash]bool     // by gap; no example has more than one paragraph there
-	variations      map[gap]*variation
-	sizes           map[gap]int // the number of the document's new words
+	page        *page
+	examples    []wording
+	pairs       map[hash]bool     // of all text of the document
+	printed     frequencies       // of all text of the examples
+	around      frequencies       // of the text around their values
+	largest     map[hash]typeSize // by word
+	usualHeight int               // of the document's lines
+	valueTexts  map[string]bool   // the squashed tokens of the document's single values
+	valueCells  map[*cell]bool    // of those tokens
+	valueLines  map[*line]bool    // of all values, including tables
+	variations  map[gap]*variation
+	sizes       map[gap]int // the number of the document's new words
 }
 
 // newComparison prepares the comparison of the document with near, which must not be empty.
@@ -109,12 +108,8 @@ func (r *reader) newComparison(near []*neighbour) *comparison {
 		markEntries(w.phrases)
 		nameGaps(w.phrases, func(p *phrase) bool { return p.isFixed && isPrinted[p.key] && !c.isData(p) })
 	}
-	c.hasNewParagraph = findDividedGaps(c.phrases)
 	for _, e := range c.examples {
 		c.addVariation(e)
-		for name := range findDividedGaps(e.phrases) {
-			delete(c.hasNewParagraph, name)
-		}
 	}
 	for _, p := range c.phrases {
 		words := c.findNewWords(p)
@@ -211,9 +206,6 @@ func (c *comparison) explains(p *phrase, words []*token) bool {
 		kind = kindLoneNumber
 	}
 	return slices.ContainsFunc(p.gaps, func(name hash) bool {
-		if kind == kindProse && c.hasNewParagraph[name] {
-			return false
-		}
 		v, names := c.variations[gap{name, kind}], c.variations[gap{name, kindName}]
 		if v == nil && kind == kindProse && p.isEntry && names != nil && len(p.words) <= names.size+1 {
 			v = names // one more word does not make a sentence of an entry
