@@ -190,7 +190,7 @@ func (r *seriesRun) play(n int, isBurst bool, maxReviews int) (requests int) {
 // seriesLimits holds the measured requests and reviews for 50 documents that arrive one at a time. Lower them after an
 // improvement. The goal is at most four reviews.
 var seriesLimits = map[string]struct{ requests, reviews int }{
-	"inspection": {6, 4}, "admission": {8, 4}, "ticket": {7, 4}, "permit": {6, 3}, "repair": {6, 4},
+	"inspection": {6, 4}, "admission": {7, 4}, "ticket": {7, 4}, "permit": {6, 3}, "repair": {6, 4},
 	"manifest": {4, 2}, "certificate": {8, 4}, "analysis": {7, 3}, "claim": {8, 4}, "reading": {7, 4},
 }
 

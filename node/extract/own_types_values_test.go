@@ -105,7 +105,12 @@ func TestValueWithANewNeighbourWaits(t *testing.T) {
 
 func TestNoticeInTheLayoutOfAnOwnTypeWaitsUntilOneIsConfirmed(t *testing.T) {
 	t.Parallel()
-	o := officeWithCertificates(t, doc.Money, "12.50", "12.50")
+	o := newOffice(t, doc.Type{Name: "levy", Title: "Levy", Fields: []doc.FieldSpec{{Name: "sum", Title: "Sum", Type: doc.Money}}})
+	o.requested = "levy" // no keyword identifies the type
+	for n := range 2 {
+		o.approve(printedFrom(doc.FromText, certificateText(n, "12.50")), "sum", "12.50")
+	}
+	o.requested = ""
 	for n, want := range []bool{true, false} {
 		text := strings.Replace(certificateText(2+n, "12.50"), "Withholding certificate", "Quotation", 1)
 		if got := o.read(printedFrom(doc.FromText, text)); got.Type != doc.TypeNotice || got.IsTypeUncertain() != want {
