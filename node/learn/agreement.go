@@ -14,7 +14,7 @@ import (
 // taughtAt returns the time of the review, agreement or answer by which r teaches, and false if r teaches nothing.
 func taughtAt(r doc.Record) (time.Time, bool) {
 	switch {
-	case r.State == doc.StateErased, isCorrectedButHeld(r):
+	case r.State == doc.StateErased, isRejected(r), isCorrectedButHeld(r):
 		return time.Time{}, false
 	case r.Review != nil:
 		return r.Review.At, true
@@ -24,6 +24,11 @@ func taughtAt(r doc.Record) (time.Time, bool) {
 		return r.ReceivedAt, true
 	}
 	return time.Time{}, false
+}
+
+// isRejected reports whether r was rejected. Any other failure, such as that of reprocessing, leaves its review valid.
+func isRejected(r doc.Record) bool {
+	return r.State == doc.StateFailed && r.Reason != nil && r.Reason.Detail == doc.DetailRejected
 }
 
 // isCorrectedButHeld reports whether r was corrected without an approval, and still has a hold about its content. Its

@@ -90,6 +90,9 @@ func learnExample(c *lesson.Contribution, r doc.Record, t doc.Type, l lesson.Les
 		a = reviewed
 		a.Unknown = append(a.Unknown, overlookedFields(r, t)...)
 	}
+	if a.IsReviewed {
+		a.Unknown = slices.DeleteFunc(a.Unknown, func(field string) bool { return isApprovedAsAbsent(r, field) })
+	}
 	if a.IsConfirmed {
 		for _, added := range r.Result.Added {
 			a.Unknown = append(a.Unknown, added.Field)
@@ -181,6 +184,14 @@ func overlookedFields(r doc.Record, t doc.Type) (names []string) {
 		}
 	}
 	return names
+}
+
+// isApprovedAsAbsent reports whether a reviewer was asked for the missing field, and approved r without it. For a table,
+// the review itself has no entry that states this.
+func isApprovedAsAbsent(r doc.Record, field string) bool {
+	asksForField := func(h doc.ReviewHold) bool { return h.Code == doc.HoldMissingValue && h.Field == field }
+	return r.IsApproved() && r.Result.Field(field) == nil && r.Review.Labels[field] == "" &&
+		slices.ContainsFunc(r.Result.AllHolds(), asksForField)
 }
 
 // unreviewedFields returns the fields of t that the approval of r does not cover, such as those that were added later.

@@ -9,7 +9,7 @@ import (
 
 // DigestName is the name under which the document index stores the result of Digest. Raise its number when a change
 // alters what summariseTeacher returns or how it is encoded: each node then derives the digests again, once.
-const DigestName = "learn2"
+const DigestName = "learn3"
 
 // Digest returns what a Learner needs to know of r at start-up, or nil if r teaches nothing.
 func Digest(r doc.Record, _ []byte) []byte {

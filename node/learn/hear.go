@@ -71,7 +71,8 @@ func (l *Learner) TakenBack(before doc.Record) { l.noteChange(before.ID) }
 
 // Forget withdraws what an erased document taught. If a person had reviewed it, its type is trained again.
 func (l *Learner) Forget(before doc.Record) {
-	if teachingType(before) == "" {
+	mayHaveTrained := isRejected(before) && before.Review != nil
+	if teachingType(before) == "" && !mayHaveTrained {
 		return
 	}
 	l.mu.Lock()

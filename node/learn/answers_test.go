@@ -1,0 +1,39 @@
+package learn
+
+import (
+	"testing"
+
+	"github.com/recto-edge/recto/internal/extract/learned/induction"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+func TestLearnDocument_ApprovalTeachesAMissingTable(t *testing.T) {
+	t.Parallel()
+	words := reading("Kent Stores stock card", "Amount 5.00", "No movements")
+	for _, schema := range []string{"", "{}"} {
+		for _, wasAsked := range []bool{true, false} {
+			docType, r := slipType, reviewedRecord(1)
+			docType.Schema, r.Review.Labels = []byte(schema), map[string]string{"amount": "5.00"}
+			r.Result = &doc.Result{Type: docType.Name, TypeRevision: docType.Revision()}
+			if wasAsked {
+				r.Result.AddHolds(doc.ReviewHold{Code: doc.HoldMissingValue, Field: "items"})
+			}
+			e := learnDocument(new(remembered).clone().Memory, r, docType, words).Contribution.Example
+			v := induction.Read([]*induction.Example{e}, docType, "", words).Values["items"]
+			if isTaught := v.State != induction.Unread; isTaught != wasAsked {
+				t.Errorf("schema %q, reviewer asked: %t; got %+v", schema, wasAsked, v)
+			}
+		}
+	}
+}
+
+func TestTeachingType_EndsWithARejection(t *testing.T) {
+	t.Parallel()
+	r := reviewedRecord(1)
+	if r.State = doc.StateFailed; teachingType(r) == "" {
+		t.Error("a failure to reprocess withdraws the review")
+	}
+	if r.Reason = (doc.Rejection{Code: "other"}).Reason("rejected"); teachingType(r) != "" {
+		t.Error("a rejected document teaches")
+	}
+}
