@@ -19,6 +19,10 @@ const (
 	minAuditShare = 0.02
 )
 
+// agreementsToResume is the number of audits in a row that must agree before a layout reads alone again after an
+// unresolved audit. The differing answer may not stop the layout by itself: an overruled table is not learned.
+const agreementsToResume = 2
+
 // auditShare returns the share of documents to audit after the given audits, which are ordered oldest first.
 func auditShare(audits []lesson.Audit) float64 {
 	share := maxAuditShare
@@ -34,7 +38,16 @@ func auditShare(audits []lesson.Audit) float64 {
 func (c *session) isAuditDue() bool {
 	sum := sha256.Sum256([]byte("layout audit " + c.document.Record.ID))
 	draw := float64(binary.BigEndian.Uint32(sum[:])) / (1 << 32)
-	return !usedLayout(c.document.Record) && draw < maxAuditShare && draw < auditShare(c.layoutAudits())
+	if usedLayout(c.document.Record) || draw >= maxAuditShare && !slices.ContainsFunc(c.audits, c.isUnresolved) {
+		return false // without grouping the examples
+	}
+	audits := c.layoutAudits()
+	return draw < auditShare(audits) || slices.ContainsFunc(audits[max(0, len(audits)-agreementsToResume):], c.isUnresolved)
+}
+
+// isUnresolved reports whether the audit a disagreed, and no reviewer has decided between the layout and the model.
+func (c *session) isUnresolved(a lesson.Audit) bool {
+	return !a.Agreed && !slices.ContainsFunc(c.examples, func(e *induction.Example) bool { return e.ID == a.ID && e.Reviewed })
 }
 
 // precedesFailedAudit reports whether the layout has already read the document, and the next audit disagreed.

@@ -30,9 +30,26 @@ func TestLearnedLayout_AuditsBecomeRareWhileTheyAgree(t *testing.T) {
 		}
 		return count
 	}
+	examples[0].Reviewed = true // resolves the disagreement
 	first, later, again := countAudits(), countAudits(true, true, true, true), countAudits(true, true, true, false)
 	if first < 12 || first > 28 || later > 5 || again != first {
 		t.Errorf("of 100 documents, %d are audited at first, %d after agreements and %d after a disagreement", first, later, again)
+	}
+}
+
+func TestLearnedLayout_UnresolvedAuditStopsReadingAlone(t *testing.T) {
+	t.Parallel()
+	s := seriestest.Simple[0]
+	n := trained(t, s)
+	n.audits = nil
+	d, _ := n.findReadAlone(s, 15)
+	id := n.examples[0].ID
+	audits := []lesson.Audit{{ID: id}, {ID: id, Agreed: true}, {ID: id, Agreed: true}}
+	for i, want := range []doc.LayoutOutcome{doc.LayoutAuditAgreed, doc.LayoutAuditAgreed, doc.LayoutReadAlone} {
+		n.audits = slices.Clone(audits[:i+1])
+		if got := n.process(d).Layout.Outcome; got != want {
+			t.Errorf("after a disagreement and %d agreements: got %s, want %s", i, got, want)
+		}
 	}
 }
 
