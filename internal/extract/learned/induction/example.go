@@ -19,7 +19,7 @@ import (
 )
 
 // Version must be raised when a change alters what Learn returns.
-const Version = 6
+const Version = 7
 
 // Reader is the entry of doc.Result.Models, and the doc.Field.Model, of what a learned layout has read.
 const Reader = "learned-layout"

@@ -155,6 +155,7 @@ type line struct {
 	key         hash // of the cells' keys
 	head        hash // the first words, or 0
 	text        *page
+	isCrossed   bool // see lineRecord.IsCrossed
 }
 
 // isCloseTo reports whether l and o are near enough to belong to one paragraph.
@@ -188,7 +189,7 @@ func newPage(from transcript) *page {
 		byText: map[string][]*token{}, numbers: locate.Numbers[*token]{},
 	}
 	for i, record := range from.Lines {
-		l := &line{index: i, page: record.Page, y: record.Y, height: record.Height, text: p}
+		l := &line{index: i, page: record.Page, y: record.Y, height: record.Height, text: p, isCrossed: record.IsCrossed}
 		for _, c := range record.Cells {
 			p.addCell(l, c)
 		}

@@ -33,7 +33,7 @@ func readTable(p *page, spec doc.FieldSpec, samples []*sample) finding {
 	rows := newRows(p, mains)
 	sums := learnSums(tables)
 	merged := filter(findMerged(rows, r.specs, tables), func(l *line) bool { return sums[l.key] == nil })
-	out := r.readRows(rows, slices.Concat(unclear, findAcrossThreshold(mains, tables), merged))
+	out := r.readRows(rows, slices.Concat(unclear, findAcrossThreshold(mains, tables), merged, findStruckRows(mains, tables)))
 	r.addMergedLines(&out, p, sums)
 	var against []*sample
 	for _, t := range tables {

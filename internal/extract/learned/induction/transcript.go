@@ -30,6 +30,8 @@ type lineRecord struct {
 	Y      int          `json:"y"`
 	Height int          `json:"h"`
 	Cells  []cellRecord `json:"c"`
+	// IsCrossed means that a ruling runs through the line, which may be struck out.
+	IsCrossed bool `json:"x,omitempty"`
 }
 
 type cellRecord struct {
@@ -92,6 +94,10 @@ func transcribe(words doc.Reading) *source {
 		// A box encloses only the ink, so a line without tall letters gets the page's usual height.
 		height := max(row.Box.H(), heights[row.Page][3*len(heights[row.Page])/4])
 		l := lineRecord{Page: row.Page, Y: s.scale(row.Page, (row.Box[1]+row.Box[3])/2), Height: s.scale(row.Page, height)}
+		for i := 1; i < len(row.Tokens) && !l.IsCrossed; i++ {
+			a, b := row.Tokens[i-1], row.Tokens[i]
+			l.IsCrossed = a.Cell != b.Cell && areJoined(a.Box, b.Box, s.pages[row.Page].Rulings)
+		}
 		for rest := row.Tokens; len(rest) > 0; {
 			at, n := locate(row.Page, rest[0].Box), 1
 			for n < len(rest) && rest[n].Cell == rest[0].Cell && locate(row.Page, rest[n].Box) == at {
