@@ -116,6 +116,9 @@ type Page struct {
 	// WarningDetails has the code and parameters of each of Warnings. It is nil in pages that an earlier release read,
 	// so read it with AllWarnings.
 	WarningDetails []Warning `json:"warning_details,omitempty"`
+	// Skew is the slope of the text lines in the upright image of a scan, in pixels down per pixel right. It is nil if it
+	// was not measured, as in pages that an earlier release read.
+	Skew *float64 `json:"skew,omitempty"`
 	// Rulings are the horizontal and vertical lines on the page, and the edges of shaded areas.
 	Rulings []Box `json:"rulings,omitempty"`
 	// Blocks is the structure that the file states, in reading order. It is nil for PDFs and images.

@@ -55,9 +55,7 @@ func newSheet(page doc.Page) *sheet {
 	reading, transform := layout.Deskew(doc.Reading{Pages: []doc.Page{page}})
 	straight := reading.Pages[0]
 	s := &sheet{page: page, transform: transform, isMirrored: straight.Mirrored, hasRightToLeft: direction.AnyRightToLeft(page.Words)}
-	if layout.SourceOf(page) != doc.FromText {
-		s.skew = layout.EstimateSkew(straight.Words)
-	}
+	s.skew = layout.SkewOf(straight)
 	all := make([]word, len(page.Words))
 	for i, w := range straight.Words {
 		w.Text, w.Box = cmp.Or(value.Plain(w.Text), w.Text), s.level(w.Box)

@@ -9,16 +9,17 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// In a skewed photograph, rows and columns are displaced. A page that slopes more than row grouping can follow is
-// rotated until its lines are level. Extracted values are then mapped back to their positions in the photograph.
+// In a skewed scan or photograph, rows and columns are displaced. The page is rotated until its lines are level.
+// Extracted values are then mapped back to their positions in the image.
 
 // Limits for deskewing.
 const (
-	minSkew    = 0.035 // slope of 2°; row grouping copes with less
-	maxSkew    = 0.7   // 35°; beyond it a word's box no longer indicates its size
-	skewLines  = 4     // minimum number of lines that must agree
-	skewSpread = 0.05  // maximum interquartile range of slopes, plus half the median
-	skewOver   = 2     // minimum length of a measured line, in word heights
+	minSkew          = 0.005 // slope of 0.3°, about half a line across a page
+	minEstimatedSkew = 0.035 // 2°; EstimateSkew is unreliable below it
+	maxSkew          = 0.7   // 35°; beyond it a word's box no longer indicates its size
+	skewLines        = 4     // minimum number of lines that must agree
+	skewSpread       = 0.05  // maximum interquartile range of slopes, plus half the median
+	skewOver         = 2     // minimum length of a measured line, in word heights
 )
 
 // Transform records how Deskew transformed a document's pages, so that positions can be mapped back to
@@ -38,15 +39,19 @@ func Deskew(r doc.Reading) (doc.Reading, Transform) {
 	t := Transform{map[int]pageTransform{}}
 	r.Pages = slices.Clone(r.Pages)
 	for i, p := range r.Pages {
-		skew, mirrored := 0.0, !p.Mirrored && direction.IsRightToLeft(p.Words)
-		if SourceOf(p) != doc.FromText {
-			skew = EstimateSkew(p.Words)
-		}
-		if math.Abs(skew) < minSkew || math.Abs(skew) > maxSkew {
+		skew, mirrored := SkewOf(p), !p.Mirrored && direction.IsRightToLeft(p.Words)
+		if size := math.Abs(skew); size < minSkew || size > maxSkew || p.Skew == nil && size < minEstimatedSkew {
 			skew = 0
 		}
 		if skew == 0 && !mirrored {
 			continue
+		}
+		if p.Skew != nil {
+			remaining := *p.Skew - skew
+			if mirrored {
+				remaining = -remaining
+			}
+			r.Pages[i].Skew = &remaining
 		}
 		angle := math.Atan(skew)
 		transform := pageTransform{math.Sin(angle), math.Cos(angle), float64(p.Width) / 2, float64(p.Height) / 2, mirrored}
@@ -99,8 +104,21 @@ func (t Transform) MapToOriginal(fs []doc.Field) []doc.Field {
 	return fs
 }
 
+// SkewOf returns the slope of the text lines on p, in pixels down per pixel right, as the reader measured it in the image.
+// For a scan without a measurement, such as one that an earlier release read, SkewOf returns an estimate.
+func SkewOf(p doc.Page) float64 {
+	switch {
+	case p.Skew != nil:
+		return *p.Skew
+	case SourceOf(p) == doc.FromText:
+		return 0
+	}
+	return EstimateSkew(p.Words)
+}
+
 // EstimateSkew returns the slope of the text lines on a page, in pixels down per pixel right. It is the
-// length-weighted median, or 0 if the lines are too few or disagree.
+// length-weighted median, or 0 if the lines are too few or disagree. It relies on the words' line numbers, so prefer
+// [SkewOf].
 func EstimateSkew(words []doc.Word) float64 {
 	lines := slopesOf(words, func(s slope) bool { return s.long <= float64(skewOver*s.high) })
 	if len(lines) < skewLines {

@@ -421,6 +421,7 @@ schemas:
       warning_details: The same warnings with codes and parameters, for programs. Absent in pages that Recto 0.9.0 or earlier read.
       overlays: Texts of stamps, watermarks and PDF annotations. Field values are not taken from them.
       marks: Regions that OCR read as possible stamps. Their words are in overlays too.
+      skew: Slope of the text lines in the upright image of a scan, in pixels down per pixel right. Absent if it was not measured.
       overlay_objects: Number of annotations, and of images painted after the text, on a PDF page. They may be illegible stamps.
       rulings: Horizontal and vertical lines on the page, and the edges of shaded areas.
       blocks: The structure that the file states, in reading order. Absent for PDFs and images.
