@@ -3,17 +3,22 @@ package review
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/lookup"
 	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/internal/extract/core/totals"
+	"github.com/recto-edge/recto/internal/extract/rules/terms"
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// answerChange describes which payment answers of an approval a correction has changed.
+// answerChange describes which payment answers of an invoice a correction has changed.
 type answerChange struct {
 	notes, taxHabit bool
 	choices         []doc.WarningCode      // the questions that now have another answer
 	corrected       doc.PaymentInstruction // holds the new choices
+	original        *doc.Result            // before the correction
+
+	isAccountException bool // the new account is for this invoice only
 }
 
 // choiceComparers maps each question about the payment instruction to a test for the same answer.
@@ -25,23 +30,24 @@ var choiceComparers = map[doc.WarningCode]func(a, b doc.PaymentInstruction) bool
 	doc.WarnReverseChargeUnconfirmed: func(a, b doc.PaymentInstruction) bool { return a.TaxTreatment == b.TaxTreatment },
 }
 
-// compareAnswers returns the change from an approved result to its correction, or nil if all answers still apply. Any
+// compareAnswers returns the change from a result to its correction, or nil if all answers still apply. Any
 // loose amount may be the reason for another amount to pay, so that change withdraws all notes.
-func compareAnswers(approved, corrected *doc.Result) *answerChange {
+func compareAnswers(original, corrected *doc.Result) *answerChange {
 	differs := func(fields ...string) bool {
-		return slices.ContainsFunc(fields, func(f string) bool { return amountIn(*approved, f) != amountIn(*corrected, f) })
+		return slices.ContainsFunc(fields, func(f string) bool { return amountIn(*original, f) != amountIn(*corrected, f) })
 	}
 	isFormerNote := func(a doc.LooseAmount) bool {
 		return a.Role == doc.TotalNote && !slices.ContainsFunc(corrected.LooseAmounts, func(b doc.LooseAmount) bool {
 			return b.Role == doc.TotalNote && b.IsAt(a.Page, a.Box)
 		})
 	}
-	before, after := chosenPayment(approved), chosenPayment(corrected)
+	before, after := chosenPayment(original), chosenPayment(corrected)
 	c := answerChange{
 		notes: before.Amount != after.Amount || differs(totals.FieldGross, totals.FieldDue, totals.FieldPaid) ||
-			slices.ContainsFunc(approved.LooseAmounts, isFormerNote),
+			slices.ContainsFunc(original.LooseAmounts, isFormerNote),
 		taxHabit:  differs(totals.FieldNet, totals.FieldTax, totals.FieldGross),
 		corrected: after,
+		original:  original,
 	}
 	for question, isSame := range choiceComparers {
 		if !isSame(before, after) {
@@ -63,6 +69,37 @@ func (c *answerChange) invalidates(h doc.ReviewHold, r *doc.Result) bool {
 		return c.taxHabit
 	}
 	return slices.Contains(c.choices, h.Warning) && !choiceComparers[h.Warning](c.corrected, chosenPayment(r))
+}
+
+// maySharePaymentAnswer reports whether r has a question that the review of another invoice may have answered.
+func maySharePaymentAnswer(r *doc.Result) bool {
+	isChoice := func(d doc.DismissedHold) bool { return choiceComparers[d.Hold.Warning] != nil }
+	return r.SellerName() != "" && (len(r.LooseAmounts) > 0 || slices.ContainsFunc(r.DismissedHolds, isChoice) ||
+		r.Field(payment.FieldMethod) != nil || r.Field(payment.FieldTaxTreatment) != nil)
+}
+
+// replaces reports whether the correction answers the same question as the review that dismissed d for the invoice r.
+func (c *answerChange) replaces(d doc.DismissedHold, r *doc.Result) bool {
+	h := d.Hold
+	hasSameSource := slices.ContainsFunc(c.original.DismissedHolds, func(own doc.DismissedHold) bool {
+		return own.Hold.Warning == h.Warning && slices.Equal(own.Templates, d.Templates)
+	})
+	switch {
+	case !terms.HaveSameWording(c.original.SellerName(), r.SellerName()) && !hasSameSource:
+		return false
+	case h.Code == doc.HoldLooseAmount:
+		return slices.ContainsFunc(r.LooseAmounts, func(a doc.LooseAmount) bool {
+			return a.Text == h.Quote && slices.ContainsFunc(c.original.LooseAmounts, func(own doc.LooseAmount) bool {
+				return own.Amount == a.Amount && terms.HaveSameWording(own.Text, a.Text)
+			})
+		})
+	case h.Warning == doc.WarnPayeeUnconfirmed:
+		return hasSameSource && !c.isAccountException
+	case choiceComparers[h.Warning] == nil, h.Warning == doc.WarnDebitUnconfirmed && c.corrected.Method == doc.PayNothing:
+		return false // the remembered answer stays
+	}
+	return hasSameSource ||
+		terms.HaveSameWording(lookup.FieldOrZero(c.original.Fields, h.Field).Raw, lookup.FieldOrZero(r.Fields, h.Field).Raw)
 }
 
 // chosenPayment returns the proposed instruction of r with the chosen account, even if that still needs a confirmation.

@@ -18,7 +18,7 @@ import (
 )
 
 // A dependant of a review is a document that finished without a reviewer because of what that review taught.
-// Undoing the review reopens its dependants, which thereby leave the supplier's history. Correcting an approval
+// Undoing the review reopens its dependants, which thereby leave the supplier's history. Correcting an invoice
 // reopens those that relied on a payment answer which the correction changes.
 
 // undoneReview is a review that has been undone, or whose payment answers have been corrected.
@@ -30,13 +30,14 @@ type undoneReview struct {
 	answers   *answerChange   // if not nil, the rest of the review still applies
 }
 
-// reopenAfterCorrection reopens the invoices that relied on a payment answer of the approved revision before, if the
-// revision after has corrected that answer.
+// reopenAfterCorrection reopens the invoices that relied on a payment answer that the revision before gave or
+// shared, if the revision after has corrected that answer.
 func (s *Service) reopenAfterCorrection(ctx context.Context, before, after doc.Record) error {
-	if !before.IsApproved() || after.Result == nil {
+	if before.Result == nil || after.Result == nil || !before.IsApproved() && !maySharePaymentAnswer(before.Result) {
 		return nil
 	}
 	if change := compareAnswers(before.Result, after.Result); change != nil {
+		change.isAccountException = after.Paid != nil && after.Paid.Answer == doc.AccountOnce
 		return s.reopenDependants(context.WithoutCancel(ctx), before, after, change)
 	}
 	return nil
@@ -47,7 +48,14 @@ func (s *Service) reopenAfterCorrection(ctx context.Context, before, after doc.R
 // because they were read with the same template.
 func (s *Service) reopenDependants(ctx context.Context, before, after doc.Record, answers *answerChange) error {
 	ctx = sight.Unrestricted(ctx)
-	t, err := s.Types.Get(ctx, before.Review.Type)
+	typeName, since := before.Result.Type, before.ReceivedAt // any earlier review of the document may have given the answers
+	switch {
+	case answers == nil:
+		typeName, since = before.Review.Type, before.Review.At
+	case maySharePaymentAnswer(before.Result):
+		since = time.Time{} // older invoices may have relied on the same answer
+	}
+	t, err := s.Types.Get(ctx, typeName)
 	if doc.CodeOf(err) == doc.NotFound {
 		return nil
 	}
@@ -55,10 +63,7 @@ func (s *Service) reopenDependants(ctx context.Context, before, after doc.Record
 		return err
 	}
 	model := template.ModelPrefix + (&template.Sample{ID: string(before.ID)}).Digest()
-	u := undoneReview{t, before.Review.At, model, map[string]bool{}, answers}
-	if answers != nil {
-		u.at = before.ReceivedAt // any earlier review of the document may have given the answers
-	}
+	u := undoneReview{t, since, model, map[string]bool{}, answers}
 	for _, spec := range t.Fields {
 		u.corrected[spec.Name] = !slices.Equal(before.Result.Values(spec.Name), after.Result.Values(spec.Name))
 	}
@@ -153,7 +158,11 @@ func (s *Service) reopenDependant(ctx context.Context, id doc.ID, u undoneReview
 func (u undoneReview) withdrawFrom(r doc.Record) *doc.Result {
 	result := accept.WithUndoneReview(u.docType, *r.Result, func(f doc.Field) bool { return u.supports(r, f) })
 	isUndone := func(d doc.DismissedHold) bool {
-		return slices.Contains(d.Templates, u.model) && (u.answers == nil || u.answers.invalidates(d.Hold, r.Result))
+		isOwn := slices.Contains(d.Templates, u.model)
+		if u.answers == nil {
+			return isOwn
+		}
+		return (isOwn || u.answers.replaces(d, r.Result)) && u.answers.invalidates(d.Hold, r.Result)
 	}
 	for _, d := range r.Result.DismissedHolds {
 		if !isUndone(d) {

@@ -1,0 +1,35 @@
+package review
+
+import (
+	"testing"
+
+	"github.com/recto-edge/recto/internal/extract/core/payment"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+func TestCorrectionWithdrawsASharedAnswer(t *testing.T) {
+	hold, _ := doc.NewWarning(doc.WarnDebitUnconfirmed).Hold()
+	hold.Field = payment.FieldMethod
+	invoice := func(method, sentence, source string) *doc.Result {
+		return &doc.Result{
+			Type:           doc.TypeBooked,
+			Fields:         []doc.Field{{Name: "seller_name", Value: "Wend Ltd"}, {Name: payment.FieldMethod, Value: method, Raw: sentence}},
+			DismissedHolds: []doc.DismissedHold{{Hold: hold, Templates: []string{source}}},
+		}
+	}
+	for _, c := range []struct {
+		correctedTo, sentence, source string
+		want                          bool
+	}{
+		{"transfer", "PayPal", "first", true},
+		{"transfer", "PayPal", "second", true},
+		{"transfer", "Visa", "second", false},
+		{"none", "PayPal", "first", false},
+	} {
+		u := undoneReview{model: "own", answers: compareAnswers(invoice("direct_debit", "PayPal", "first"), invoice(c.correctedTo, "", ""))}
+		other := doc.Record{State: doc.StateDone, Result: invoice("direct_debit", c.sentence, c.source)}
+		if got := u.withdrawFrom(other) != nil; got != c.want {
+			t.Errorf("%+v: reopened: %t", c, got)
+		}
+	}
+}
