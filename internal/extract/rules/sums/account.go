@@ -2,6 +2,7 @@ package sums
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/value"
@@ -88,7 +89,7 @@ func (r *Reader) findAccount() (found *Account) {
 // possibleDues returns the amounts that may be taken for the total or the amount due, each value once.
 func (r *Reader) possibleDues() (out []entry) {
 	likely := slices.DeleteFunc(slices.Concat(r.due.topCandidates(), r.total.topCandidates()), func(c page.Scored) bool {
-		return c.Score < page.MinScore && c.Relation == page.NoLabel && c.Value != r.total.best().Value
+		return r.isDebtItem(c) || c.Score < page.MinScore && c.Relation == page.NoLabel && c.Value != r.total.best().Value
 	})
 	for _, c := range slices.Concat(r.LabelledDue(), likely) {
 		if len(out) < maxTotalsTried && !slices.ContainsFunc(out, func(e entry) bool { return e.Value == c.Value }) {
@@ -212,6 +213,19 @@ func (r *Reader) isPreviousBalance(e entry) bool {
 		!slices.ContainsFunc(r.page.Places(doc.Money, e.Value), func(c page.Candidate) bool {
 			return c.Page != e.Page && locale.Has("carried over", r.rowText(c))
 		})
+}
+
+// isDebtItem reports whether c is a previous balance that is billed as a line item: its row has no other label, and
+// prints it as both the price and the amount. That label resembles the label of the amount due.
+func (r *Reader) isDebtItem(c page.Scored) bool {
+	const minLabelLetters = 4 // more than a unit or a currency
+	isOther := func(o page.Candidate) bool { return o.Value != c.Value }
+	amounts := slices.DeleteFunc(slices.Clone(r.page.CandidatesOnRow(c.Row, doc.Money)), isOther)
+	if len(amounts) < 2 || !balanceLabel.MatchString(r.rowText(c.Candidate)) {
+		return false
+	}
+	between := strings.TrimPrefix(r.textBefore(amounts[len(amounts)-1]), r.textBefore(amounts[0]))
+	return !value.HasLetters(between, minLabelLetters)
 }
 
 // isInvoiceTotal reports whether e, one of terms, is complete as the total of an invoice: it is a net amount with its

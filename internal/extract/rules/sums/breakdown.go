@@ -25,7 +25,7 @@ func (r *Reader) isInvoice() bool {
 // of days and amounts after an early payment discount. It is valid after Reconcile.
 func (r *Reader) LabelledDue() []page.Scored {
 	return slices.DeleteFunc(r.labelled(r.checks.Due), func(c page.Scored) bool {
-		return c.Between > 0 || c.Label < 1 || r.isDayCount(c) || r.discounted[c.Value]
+		return c.Between > 0 || c.Label < 1 || r.isDayCount(c) || r.discounted[c.Value] || r.isDebtItem(c)
 	})
 }
 

@@ -85,6 +85,7 @@ func (r *Reader) Reconcile(t doc.Type, ranked [][]page.Scored) Reconciliation {
 	r.initFields(t, ranked)
 	r.dropCashDiscounts()
 	r.dropDiscountedAmounts()
+	r.due.removeCandidates(r.isDebtItem)
 	r.Account = r.findAccount()
 	r.preferDueAsTotal()
 	r.applyNewCharges()
