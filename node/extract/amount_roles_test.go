@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
@@ -86,8 +87,8 @@ func TestSentenceQuestionsThePayment(t *testing.T) {
 func TestDebtAmongItemsIsLoose(t *testing.T) {
 	t.Parallel()
 	for item, want := range map[string]bool{
-		"Balance b/f": true, "Overdue": true, "Previous charges": true, "Still open INV-1007": true,
-		"Rent in arrears": false, "Next day delivery": false, "Hinge ART-1007": false,
+		"Previous balance": true, "Balance b/f": true, "Overdue": true, "Previous charges": true, "Still open INV-1007": true,
+		"Offener Posten": true, "Rent in arrears": false, "Next day delivery": false, "Hinge ART-1007": false,
 	} {
 		got := answerWithMemory(t, papertest.Type(t, "invoice"), nil, printedFrom(doc.FromText, `Invoice No INV-1042
 Date 14.03.2026
@@ -101,8 +102,53 @@ Subtotal                                                  314.00
 VAT 0%                                                      0.00
 Total                                                     314.00`))
 		isLoose := slices.ContainsFunc(got.LooseAmounts, func(a doc.LooseAmount) bool { return a.InTotal && a.Amount == "34.00" })
-		if isLoose != want {
+		if papertest.Field(got.Fields, "due_total").Value == "34.00" {
+			t.Errorf("%s is read as the amount due: %s", item, describeLines(got.Totals))
+		}
+		isHeldAsBalance := papertest.Field(got.Fields, "previous_balance").Value == "34.00" && got.HasHold(doc.HoldFinalCheck)
+		if (isLoose || isHeldAsBalance) != want {
 			t.Errorf("%s: got %+v and %s, want loose: %v", item, got.LooseAmounts, describeLines(got.Totals), want)
+		}
+	}
+}
+
+func TestArrearsAreNoRememberedNote(t *testing.T) {
+	t.Parallel()
+	invoice, bill := papertest.Type(t, "invoice"), joineryInvoice("below", "The total includes £340.00 still owed from October.")
+	memory := lesson.NewMemory(invoice, []lesson.Lesson{approveUnchanged(t, bill)})
+	if got := answerWithMemory(t, invoice, memory, bill); !got.HasHold(doc.HoldLooseAmount) {
+		t.Errorf("got %+v, want a hold", got.LooseAmounts)
+	}
+}
+
+func TestCopyAsksAboutAccountAndDebit(t *testing.T) {
+	t.Parallel()
+	copied := papertest.Type(t, "invoice")
+	copied.Name = "bill"
+	for text, want := range map[string]doc.WarningCode{
+		"This invoice will be collected by direct debit.":    doc.WarnDebitUnconfirmed,
+		"Our account GB29 NWBK 6016 1331 9268 19 is closed.": doc.WarnPayeeUnconfirmed,
+	} {
+		if got := answerWithMemory(t, copied, nil, joineryInvoice("below", text)); !got.HasWarning(want) {
+			t.Errorf("%q: got %+v, want %s", text, got.Holds, want)
+		}
+	}
+}
+
+func TestCopyTakesOnlyItsOwnSuppliers(t *testing.T) {
+	t.Parallel()
+	copied, first := papertest.Type(t, "invoice"), joineryInvoice("", "")
+	copied.Name, copied.Title, copied.Keywords = "bill", "Bill", nil
+	memory := lesson.NewMemory(copied, []lesson.Lesson{approveUnchanged(t, first)})
+	q := Question{Types: append(types.Shipped(), copied), Knowledge: Known{"bill": {Memory: memory}}}
+	other := withText(first, "Dunstead", "Elmcombe", "GB487842002", "GB540026982")
+	for want, reading := range map[string]doc.Reading{"bill": first, "invoice": other} {
+		out, err := New(Config{OCR: noOCR{}}).Answer(WordsFromPages(reading), q)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if out.Result.Type != want {
+			t.Errorf("got %s by %s, want %s", out.Result.Type, out.Result.TypeDecidedBy, want)
 		}
 	}
 }

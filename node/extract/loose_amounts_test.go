@@ -174,6 +174,7 @@ func TestLooseAmountIsAskedOnce(t *testing.T) {
 	}{
 		"another month":    {withText(first, "March", "April"), false},
 		"another place":    {joineryInvoice("overleaf", note+"\nLate payments incur a fee of £40.00."), false},
+		"a new sentence":   {joineryInvoice("below", note+"\nKeep that back."), true},
 		"another amount":   {withText(first, "75.00", "85.00"), true},
 		"other words":      {withText(first, "lifeboats", "buyer"), true},
 		"another supplier": {withText(first, "Dunstead", "Elmcombe", "GB487842002", "GB540026982"), true},

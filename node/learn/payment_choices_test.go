@@ -60,6 +60,8 @@ func TestPaymentChoicesHoldForTheSupplier(t *testing.T) {
 		"mentioned debit": {"Direct Debit\n", doc.Correction{}, "asks", "direct_debit standard", "Please transfer the total.", "asks"},
 		"unstated debit": {"", set("payment_method", new("direct_debit")), plain, "direct_debit standard",
 			"Please transfer the total.", plain},
+		"debit in unknown words": {"We help ourselves.\n", set("payment_method", new("direct_debit")), plain, "direct_debit standard",
+			"That has now ended.", "asks"},
 		"reverse charge": {"", set("tax_treatment", new("reverse_charge")), plain, "transfer reverse_charge",
 			"The reverse charge does not apply.", plain},
 		"tax category": {"", doc.Correction{Rows: map[string][]map[string]string{

@@ -40,6 +40,9 @@ func recordPaymentTerms(d find.Document, res *doc.Result, memory *lesson.Memory)
 	if r.isEInvoice() && debit.Finding == terms.Stated && payment.StatesTransfer(res) {
 		debit.Finding = terms.Unclear
 	}
+	if debit.Finding == terms.Absent && r.wasCollectedBefore() {
+		debit.Finding = terms.Unclear
+	}
 	if implied.Method == doc.PayByTransfer {
 		r.setTerm(payment.FieldMethod, string(doc.PayByDirectDebit), debit, doc.WarnDebitUnconfirmed)
 	}
@@ -57,6 +60,16 @@ func recordPaymentTerms(d find.Document, res *doc.Result, memory *lesson.Memory)
 }
 
 func (r termsReader) isEInvoice() bool { return len(r.Facts.Invoice) > 0 }
+
+// wasCollectedBefore reports whether the supplier's latest chosen method is a direct debit, and the invoice requests no
+// transfer. If the wording has changed since that choice, neither method is safe to assume.
+func (r termsReader) wasCollectedBefore() bool {
+	if r.isEInvoice() {
+		return false
+	}
+	latest, _ := r.findChoice(payment.FieldMethod, func(payment.Choice) bool { return true })
+	return latest.Value == string(doc.PayByDirectDebit) && !r.text.RequestsTransfer()
+}
 
 // findChoice returns the newest choice for the invoice's supplier that fits. model is empty if there is none.
 func (r termsReader) findChoice(field string, fits func(payment.Choice) bool) (choice payment.Choice, model string) {

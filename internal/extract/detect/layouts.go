@@ -27,8 +27,12 @@ func (g *gatherer) addLayouts(sofar Decision) {
 		if memory == nil {
 			continue
 		}
+		match := memory.Match(g.text())
+		if sofar.Type == invoice && t.IsInvoice() && (len(match.Samples) == 0 || match.Displaced) {
+			continue // many suppliers share the layout of one accounting program
+		}
 		// A supplier's invoice resembles its delivery note, so the title must agree.
-		if match := memory.Match(g.text()); match.Similarity > 0 && (sofar.Type == classify.Generic || !match.HasOtherTitle()) {
+		if match.Similarity > 0 && (sofar.Type == classify.Generic || !match.HasOtherTitle()) {
 			g.add(Layout, t.Name, "", value.RoundConfidence(match.Similarity))
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/detect"
 	"github.com/recto-edge/recto/internal/extract/find"
@@ -33,13 +34,16 @@ func copyHolds(res *doc.Result, t doc.Type, builtIn doc.Result, names map[string
 		return builtIn.Type != types.Invoice && slices.Contains(byExamples, name) &&
 			(accept.Has(f, accept.LayoutConfirmed) || accept.Has(f, accept.LayoutDiffers))
 	}
+	isAskedFor := func(field string) bool { // the amount due follows from the total
+		return names[field] != "" || field == totals.FieldGross && names[totals.FieldDue] != ""
+	}
 	isFinding := func(h doc.ReviewHold) bool {
 		if h.Code == doc.HoldUnclearKind || h.Code == doc.HoldNotPayable {
 			return expectsInvoice
 		}
 		if h.Code == doc.HoldFinalCheck || h.Code == doc.HoldLooseAmount { // it counts only if the schema asks for the value
 			return slices.ContainsFunc(builtIn.Holds, func(o doc.ReviewHold) bool {
-				return o.Text == h.Text && names[o.Field] != "" && !isJudged(names[o.Field])
+				return o.Text == h.Text && isAskedFor(o.Field) && !isJudged(names[o.Field])
 			})
 		}
 		reason := h.Code.Reason()

@@ -34,7 +34,7 @@ func (v *invoice) findDebtsAmongItems() (out []doc.LooseAmount) {
 // namesDebt reports whether text starts with the name of a debt. "Rent, billed in arrears" does not.
 func namesDebt(text string) bool {
 	first, rest, _ := strings.Cut(text, " ")
-	return locale.HasPrefix("previous balances", text) || locale.HasPrefix("overdue", text) ||
+	return locale.HasPrefix("previous balances", text) || locale.HasPrefix("overdue", text) || locale.HasPrefix("debts", text) ||
 		(locale.Is("other invoices", first) || locale.Is("left to pay", first)) &&
 			(locale.HasPrefix("debits", rest) || locale.HasPrefix("invoices", rest))
 }
@@ -48,4 +48,12 @@ func (v *invoice) citesOtherInvoice(text string) bool {
 		word = strings.Trim(word, "().,;:#")
 		return len(word) == len(own) && word < own && strings.TrimRightFunc(word, value.IsDigit) == series
 	})
+}
+
+// isEarlierDebt reports whether the words of a describe arrears. No earlier approval dismisses arrears, because the same
+// debt on a later invoice would be paid again. A fee or a condition for late payment is no debt.
+func (v *invoice) isEarlierDebt(a doc.LooseAmount) bool {
+	isRule := locale.Has("hypotheticals", a.Text) || locale.Has("fee terms", a.Text)
+	return a.InTotal && (namesDebt(a.Text) || v.citesOtherInvoice(a.Text)) ||
+		!isRule && (locale.Has("debts", a.Text) || !a.InTotal && locale.Has("previous balances", a.Text))
 }

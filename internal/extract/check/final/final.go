@@ -60,7 +60,8 @@ func checkValues(t doc.Type, res doc.Result, pages []doc.Page) []Failure {
 			v.checkSeller(),
 		)
 	case total == grossField && v.total().Source != doc.FromXML: // a copy stores no lines and no payment instruction
-		failures = slices.Concat(v.checkAmountsArePrinted(), v.checkAmountsAreWhole(), v.checkTax(), v.checkInferences(), v.checkSeller())
+		failures = slices.Concat(v.checkAmountsArePrinted(), v.checkAmountsAreWhole(), v.checkTax(), v.checkInferences(),
+			v.checkPaymentOfCopy(), v.checkSeller())
 	}
 	failures = append(failures, v.checkRoles()...)
 	seen := map[[2]string]bool{} // two conditions may fail for one cause

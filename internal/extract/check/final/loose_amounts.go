@@ -151,15 +151,15 @@ func storeLooseAmounts(t doc.Type, res *doc.Result, pages []doc.Page, match *tem
 		res.LooseAmounts = nil
 		return false
 	}
-	found, open := newInvoice(t, *res, pages).findLooseAmounts(), 0
+	v := newInvoice(t, *res, pages)
+	found, open := v.findLooseAmounts(), 0
 	res.LooseAmounts = nil
 	var breakdown string
 	if !slices.ContainsFunc(found, func(a doc.LooseAmount) bool { return a.InTotal || loose.MentionsDeduction(a.Text) }) {
 		breakdown = match.FindBreakdown(t, res.Fields, found)
 	}
 	for _, a := range found {
-		isDebt := a.InTotal && namesDebt(a.Text) // the same debt on a later invoice would be paid again
-		if approval := cmp.Or(breakdown, match.FindNote(res.SellerName(), a)); a.Role == "" && approval != "" && !isDebt {
+		if approval := cmp.Or(breakdown, match.FindNote(res.SellerName(), a)); a.Role == "" && approval != "" && !v.isEarlierDebt(a) {
 			a.Role = doc.TotalNote
 			dismissed := doc.DismissedHold{Hold: holdFor(t, res, a), Templates: []string{approval}}
 			res.DismissedHolds = append(slices.Clip(res.DismissedHolds), dismissed)

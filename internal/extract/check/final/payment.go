@@ -24,6 +24,21 @@ func (v *invoice) checkPayment() []Failure {
 	)
 }
 
+// checkPaymentOfCopy is checkPayment for a copy of the invoice type. Its result cannot state a direct debit, so even a
+// plain statement needs a reviewer.
+func (v *invoice) checkPaymentOfCopy() (failures []Failure) {
+	asInvoice := v.Result
+	asInvoice.Type = doc.TypeBooked
+	p := payment.Proposed(&asInvoice)
+	if _, hasAccount := v.docType.Field(payment.FieldIBAN); hasAccount {
+		failures = v.checkPayee(p)
+	}
+	if s := v.paymentText().DirectDebit(); signed(p.Amount) > 0 && (s.Finding == terms.Stated || s.Finding == terms.Unclear) {
+		failures = append(failures, Failure{Field: grossField, Warning: doc.NewWarning(doc.WarnDebitUnconfirmed), cause: s.Place})
+	}
+	return failures
+}
+
 // checkTerm requires more than a mention for the payment method or the tax treatment in the named field, if it applies.
 func (v *invoice) checkTerm(name string, question doc.WarningCode, applies bool) []Failure {
 	if f := v.field(name); applies && !f.Accepted && accept.Has(f, accept.Ambiguous) {

@@ -59,7 +59,9 @@ func (v *invoice) checkBalanceRoles() (failures []Failure) {
 	balance := v.fieldAt(validate.SumsOf(v.docType).Balance)
 	if signed(balance.Value) != 0 && !isExact(balance) {
 		isNamed := v.hasLabel(balance, "previous balances") || v.hasHeading(balance, "previous balances", maxHeadingRows)
-		if !isNamed || !v.isPrinted(v.total()) {
+		// The balance may have been taken for the amount due, and the difference for a credit.
+		isSwapped := signed(balance.Value) < 0 && v.hasLabel(v.fieldAt(validate.SumsOf(v.docType).Due), "previous balances")
+		if !isNamed || isSwapped || !v.isPrinted(v.total()) {
 			failures = append(failures, v.questionRole(balance, "previous balance"))
 		}
 		return failures

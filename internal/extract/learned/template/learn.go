@@ -158,7 +158,7 @@ func Learn(p *Page, t doc.Type, c Confirmation) *Sample {
 	s.Marks, s.Dismissed = p.issuerMarks(t, c), p.learnDismissed(t, s, c)
 	s.Title, s.LaterPages = p.learnTitle(c), p.learnLaterPages()
 	s.VATIDs = sortedSet(slices.DeleteFunc(slices.Clone(c.VATIDs), func(m string) bool { return !p.identifiers()[m] }), maxMarks)
-	s.Names, s.Notes = p.findName(c.Supplier), s.learnNotes(t, c)
+	s.Names, s.Notes = p.findName(c.Supplier), p.learnNotes(t, s, c)
 	for _, w := range p.words {
 		if w.page != p.firstPage() && pages[w.page] {
 			s.Vocabulary = append(s.Vocabulary, w.key)

@@ -3,6 +3,7 @@ package template
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
@@ -12,13 +13,42 @@ import (
 )
 
 // noteKey returns the digest under which the answer about a supplier's loose amount is stored.
-func noteKey(supplier string, a doc.LooseAmount) uint64 {
-	return keyOf("loose amount", SupplierKey(supplier), fixedWords(a.Text), a.Amount, strconv.FormatBool(a.InTotal))
+func (p *Page) noteKey(supplier string, a doc.LooseAmount) uint64 {
+	return keyOf("loose amount", SupplierKey(supplier), fixedWords(a.Text), a.Amount, strconv.FormatBool(a.InTotal), p.wordsAround(a))
+}
+
+// wordsAround returns the fixed words of the sentences next to a, which may tell the buyer what to do with a. It omits
+// rows with another amount, which is checked separately.
+func (p *Page) wordsAround(a doc.LooseAmount) string {
+	const reach = 3 // in heights of a
+	var words strings.Builder
+	for _, row := range p.rows {
+		gap := max(row.Box[1]-a.Box[3], a.Box[1]-row.Box[3])
+		isOwnRow := gap < -a.Box.H()/2
+		if p.pageNumber(row.Page) != a.Page || gap > reach*a.Box.H() || !isOwnRow && hasCents(row) {
+			continue
+		}
+		for _, cell := range row.Cells {
+			text := row.TextOf(cell)
+			isLong := !a.InTotal && cell.To-cell.From >= minSentenceWords && !value.HasDigit(text) // descriptions of items vary
+			if isLong || strings.TrimRight(text, ".!") != text {
+				words.WriteString(fixedWords(text))
+			}
+		}
+	}
+	return words.String()
+}
+
+// hasCents reports whether row has an amount with decimals.
+func hasCents(row *layout.Row) bool {
+	return slices.ContainsFunc(strings.Fields(row.Text), func(word string) bool {
+		return value.CentsForm.MatchString(strings.TrimRight(word, ".,")) && len(value.FindDates(word, value.Hints{})) == 0
+	})
 }
 
 // learnNotes returns Sample.Notes for s. A review that changed the amount to pay makes no amount a note, because any of
 // the loose amounts may have been the reason.
-func (s *Sample) learnNotes(t doc.Type, c Confirmation) map[uint64]bool {
+func (p *Page) learnNotes(t doc.Type, s *Sample, c Confirmation) map[uint64]bool {
 	if s.Supplier == "" || len(c.LooseAmounts) == 0 {
 		return nil
 	}
@@ -30,7 +60,7 @@ func (s *Sample) learnNotes(t doc.Type, c Confirmation) map[uint64]bool {
 	notes := map[uint64]bool{}
 	for _, a := range c.LooseAmounts {
 		if isChanged || a.Source == doc.FromPerson {
-			notes[noteKey(s.Supplier, a)] = !isChanged && a.Role == doc.TotalNote
+			notes[p.noteKey(s.Supplier, a)] = !isChanged && a.Role == doc.TotalNote
 		}
 	}
 	return notes
@@ -42,7 +72,7 @@ func (m *Match) FindNote(supplier string, a doc.LooseAmount) string {
 	if m == nil || m.set.Len() == 0 {
 		return ""
 	}
-	key := noteKey(supplier, a)
+	key := m.page.noteKey(supplier, a)
 	if samples := m.set.lookup(key); len(samples) > 0 && samples[0].Notes[key] {
 		return ModelPrefix + samples[0].Digest()
 	}

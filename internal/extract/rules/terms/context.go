@@ -41,9 +41,31 @@ func (t *Text) Context(field string) string {
 			return hasAny(text, "reverse charge", "tax free", "intra community")
 		})
 	}
-	return string(t.DirectDebit().Finding) + t.digest(func(text string) bool {
-		return debitMention.MatchString(text) || serviceOnly.MatchString(text) || hasAny(text, "transfer requests", "transfers")
+	finding, unclear := t.DirectDebit().Finding, map[string]bool{}
+	for _, s := range t.sentences {
+		if t.classifyDebit(s) == Unclear {
+			unclear[s.text], unclear[unknownMethod(s)] = true, true
+		}
+	}
+	return string(finding) + t.digest(func(text string) bool {
+		// Without a finding, any sentence may have been the reviewer's reason.
+		mayBeReason := isProse(text) && (finding == Absent || hasAny(text, "receivables", "paying verbs")) ||
+			finding == Absent && hasAny(text, "payments", "method labels", "debit verbs")
+		return mayBeReason || unclear[text] || debitMention.MatchString(text) || serviceOnly.MatchString(text) ||
+			hasAny(text, "transfer requests", "transfers")
 	})
+}
+
+// isProse reports whether text is a full sentence, and not a label or a greeting.
+func isProse(text string) bool {
+	const minWords = 3
+	return len(strings.Fields(text)) >= minWords && strings.TrimRight(text, ".!") != text
+}
+
+// HaveSameWording reports whether a and b have words, and differ at most in numbers, months and weekdays.
+func HaveSameWording(a, b string) bool {
+	words := stripVariables(a)
+	return words != "" && words == stripVariables(b)
 }
 
 // digest returns a hash of the wording of the relevant sentences in any order, or "" if there are none.

@@ -3,6 +3,7 @@ package terms
 import (
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/pattern"
@@ -11,6 +12,9 @@ import (
 
 var (
 	debitMention   = locale.NewPattern(`(?i){direct debits}|{debit statements}`)
+	debitName      = locale.NewPattern(`(?i)\pL*?{direct debits}\pL*`)
+	debitPhrase    = locale.NewPattern(`(?i){method labels}|{debit phrases}`)
+	fraction       = pattern.New(`[%½¼¾⅓]|(?:^| )[1-3]/[2-4] `)
 	debitAside     = locale.NewPattern(`(?i){debit asides}`)
 	debitCondition = locale.NewPattern(`(?i){hypotheticals}.*{direct debits}`)
 	// serviceOnly matches a single card or payment service, with an optional label and card number.
@@ -28,15 +32,18 @@ const maxLabelWords = 6
 // DirectDebit returns whether the supplier collects the amount.
 func (t *Text) DirectDebit() Statement {
 	s := t.combine(t.classifyDebit)
-	if s.Finding == Stated && slices.ContainsFunc(t.sentences, requestsTransfer) {
+	if s.Finding == Stated && t.RequestsTransfer() {
 		s.Finding = Unclear
 	}
 	isOpenStatement := func(o sentence) bool { return locale.Has("debit statements", o.text) && t.classifyDebit(o) == Unclear }
-	if s.Finding == Denied && slices.ContainsFunc(t.sentences, isOpenStatement) {
+	if (s.Finding == Stated || s.Finding == Denied) && slices.ContainsFunc(t.sentences, isOpenStatement) {
 		s.Finding = Unclear
 	}
 	return s
 }
+
+// RequestsTransfer reports whether the invoice asks for a transfer without a condition.
+func (t *Text) RequestsTransfer() bool { return slices.ContainsFunc(t.sentences, requestsTransfer) }
 
 // requestsTransfer reports whether s asks for a transfer without a condition.
 func requestsTransfer(s sentence) bool {
@@ -99,10 +106,25 @@ func (m mention) isOffer() bool {
 		m.hasOtherMethod && locale.Has("transfers", m.text))
 }
 
-// mayConcernOtherAmount reports whether something else than the amount of this invoice may be debited.
-func (m mention) mayConcernOtherAmount() bool {
-	return locale.Has("other bills", m.text) || locale.Has("other charges", m.clause) || !value.CentsForm.MatchString(m.text) &&
-		!hasAny(m.text, "direct debits", "debit objects", "receivables", "account labels", "bank accounts")
+// isPlain reports whether every word of m belongs to the statement that the amount of this invoice is collected, with its
+// date, account and mandate. Any other word may limit the debit to a part, to another amount or to a later time.
+func (m mention) isPlain() bool {
+	if fraction.MatchString(m.text) {
+		return false
+	}
+	rest := debitPhrase.ReplaceAllString(debitName.ReplaceAllString(m.text, " _ "), " ")
+	for token := range strings.FieldsSeq(rest) {
+		if value.HasDigit(token) {
+			continue
+		}
+		for word := range strings.FieldsFuncSeq(token, func(r rune) bool { return !unicode.IsLetter(r) }) {
+			if !locale.Is("debit words", word) && !locale.Is("debit verbs", word) && !locale.Is("weekdays", word) &&
+				!value.IsMonth(word) && len(value.FindCurrencies(word, value.Hints{})) == 0 {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 // namesChosenService reports whether s names one card or service, not as an offer, and ties it to this invoice by a label
@@ -116,20 +138,21 @@ func (t *Text) namesChosenService(s sentence) bool {
 	return serviceNumber.MatchString(s.text[at[0][1]:]) || isShort && locale.Has("method labels", s.text+"\n"+t.labelsOf(s.first))
 }
 
-// isQualified reports whether a clause of its own or a starting date precedes the statement. The debit may then not apply yet.
-func (m mention) isQualified() bool {
-	const minClauseWords = 4
-	at := debitMention.FindAllStringIndex(m.text, 1)
-	if len(at) == 0 {
-		return false
+// unknownMethod returns the payment method that s labels, unless the buyer is known to make such a payment. Otherwise it
+// returns "".
+func unknownMethod(s sentence) string {
+	label, method, isLabelled := strings.Cut(s.text, ":")
+	if !isLabelled || !locale.Is("method headings", strings.TrimSpace(label)) {
+		return ""
 	}
-	before := m.text[:at[0][0]]
-	if clause, _, ok := strings.Cut(before, ", "); ok && len(strings.Fields(clause)) >= minClauseWords &&
-		!value.HasDigit(clause) && !hasAny(clause, "debit objects", "receivables") {
-		return true
+	if method == "" {
+		method = beside(s.last, 1)
 	}
-	return len(value.FindDates(before, value.Hints{})) > 0 && !value.CentsForm.MatchString(m.text) &&
-		!hasAny(m.text, "debit objects", "invoices", "method labels") && m.isStatement
+	if !value.HasLetters(method, 2) || value.HasDigit(method) || strings.Contains(method, ":") || debitMention.MatchString(": "+method) ||
+		hasAny(method, "transfers", "buyer methods", "alternatives") {
+		return ""
+	}
+	return method
 }
 
 // classifyDebit returns Absent for a mention only if the direct debit itself is offered or is a condition.
@@ -138,7 +161,7 @@ func (t *Text) classifyDebit(s sentence) Finding {
 		return Unclear // the supplier may collect the amount through that service
 	}
 	if !debitMention.MatchString(s.text) {
-		if t.namesChosenService(s) {
+		if t.namesChosenService(s) || unknownMethod(s) != "" {
 			return Unclear
 		}
 		return Absent
@@ -164,8 +187,8 @@ func (m mention) classify() Finding {
 		return Denied
 	case !m.isStatement && (isDenied || m.isOffer() || debitCondition.MatchString(m.clause)):
 		return Absent
-	case isConditional, !m.isAsserted, m.isOffer(), m.mayConcernOtherAmount(), locale.Has("offer hints", m.lead),
-		!m.isStatement && m.hasOtherMethod, m.isQualified():
+	case isConditional, !m.isAsserted, m.isOffer(), locale.Has("offer hints", m.lead),
+		!m.isStatement && m.hasOtherMethod, !m.isPlain():
 		return Unclear
 	}
 	return Stated
