@@ -148,6 +148,9 @@ type Result struct {
 	Added []AddedField `json:"added_fields,omitempty"`
 	// Redacted reports that redaction withheld text from a language model that read the document.
 	Redacted bool `json:"redacted,omitempty"`
+	// LineItemStatus states whether the line items of an invoice are complete. It is empty for other types and in
+	// results of earlier releases.
+	LineItemStatus LineItemStatus `json:"line_items_status,omitempty"`
 }
 
 // Supplier is a supplier of the site as its list names them.
