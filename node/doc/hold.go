@@ -153,7 +153,9 @@ func (r *Result) ResetFinalCheck() {
 // when another reader replaces the table's rows, and call DeriveRoute afterwards.
 func (r *Result) ResetTableWarnings(table string) {
 	concernsTable := func(code WarningCode, field string) bool {
-		return field == table && (code == WarnRowsOmitted || code == WarnRowsSkipped || code == WarnCellsUnreadable)
+		return field == table && slices.Contains([]WarningCode{
+			WarnRowsOmitted, WarnRowsSkipped, WarnCellsUnreadable, WarnTextOmitted, WarnRowsWithoutFigures, WarnColumnsUnread,
+		}, code)
 	}
 	isStale := func(w Warning) bool { return concernsTable(w.Code, w.Params["field"]) }
 	if !slices.ContainsFunc(r.AllWarnings(), isStale) {

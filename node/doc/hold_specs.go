@@ -152,7 +152,7 @@ var holdSpecs = map[HoldCode]holdSpec{
 	HoldConflictingValues: {reason: ReasonWarning, correction: true, approval: true,
 		typeChangeOf: []WarningCode{
 			WarnStatementUnbalanced, WarnStatementRunningBalance, WarnStatementOutsidePeriod, WarnLLMValueOmitted, WarnLLMValueInvalid,
-			WarnCellsUnreadable, WarnLLMRowsMerged,
+			WarnCellsUnreadable, WarnTextOmitted, WarnRowsWithoutFigures, WarnColumnsUnread, WarnLLMRowsMerged,
 		},
 		sentence: "Values in the document contradict each other. Check them against the page."},
 	HoldFinalCheck: {reason: ReasonWarning, correction: true, approval: true,

@@ -305,6 +305,18 @@ var warningSpecs = map[WarningCode]warningSpec{
 		hold: HoldConflictingValues, params: []string{"field", "count", "page", "quote"},
 		format: "%s: cells do not fit the type of their column and were left empty (%d, the first on page %d: %q)",
 	},
+	WarnColumnsUnread: {
+		hold: HoldConflictingValues, params: []string{"field", "count", "page", "quote"},
+		format: "%s: a column is empty, and printed columns were not read (%d, the first on page %d: %q)",
+	},
+	WarnRowsWithoutFigures: {
+		hold: HoldConflictingValues, params: []string{"field", "count", "page", "quote"},
+		format: "%s: rows have no figures and may be part of another row (%d, the first on page %d: %q)",
+	},
+	WarnTextOmitted: {
+		hold: HoldConflictingValues, params: []string{"field", "count", "page", "quote"},
+		format: "%s: text within the table belongs to no cell (%d, the first on page %d: %q)",
+	},
 	WarnValuesTruncated: {
 		hold: HoldIncomplete, params: []string{"kept", "count"},
 		format: "only the first %d of %d values were kept; others may be missing",
