@@ -61,6 +61,20 @@ bench-structure: build $(STRUCTURE_SCORER)/ready ## Score the reading order, tab
 	$(call debian,poppler-utils)
 	$(STRUCTURE_SCORER)/bin/python lab/structure/score.py "$$PWD/$(BIN)" $(call quote,$(RECTO_DATA))
 
+PYMUPDF_VERSION    := 2.2
+PDFPLUMBER_VERSION := 0.11.11
+TABLE_PEERS        := $(CACHE)/table-peers/$(PYMUPDF_VERSION)-$(PDFPLUMBER_VERSION)
+$(TABLE_PEERS)/ready:
+	$(call debian,python3-venv)
+	python3 -m venv $(@D) && $(@D)/bin/python -m pip install -q pymupdf==$(PYMUPDF_VERSION) pdfplumber==$(PDFPLUMBER_VERSION)
+	@touch $@
+
+.PHONY: bench-tables
+bench-tables: build $(TABLE_PEERS)/ready ## Score real tables beside PyMuPDF and pdfplumber; IMAGES=1 also reads them as images (needs RECTO_DATA, or TABLES=folder)
+	$(if $(TABLES)$(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
+	$(call debian,poppler-utils)
+	$(TABLE_PEERS)/bin/python lab/tables/score.py $(if $(IMAGES),--images) "$$PWD/$(BIN)" $(call quote,$(or $(TABLES),$(RECTO_DATA)/real_tables))
+
 .PHONY: bench-line-items
 bench-line-items: build ## Score the line items of the invoices that LABELS=file.jsonl lists (needs RECTO_DATA)
 	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
