@@ -13,6 +13,7 @@ const maxGroupDepth = 3
 
 // finish decides the kind and the groups of each row, and returns the table.
 func (d *draft) finish() *Table {
+	d.markColumnNumbers()
 	p := newProfile(d.Rows, len(d.Columns))
 	d.markSignatureLine()
 	d.classifySingleCells(p)

@@ -14,8 +14,9 @@ const maxHeaderRows = 5
 // headerEvidence compares a row with the rows below it.
 type headerEvidence struct {
 	numericColumns int
-	names          int // cells that name a column of figures
-	values         int // cells that resemble the values below them
+	names          int  // cells that name a column of figures
+	values         int  // cells that resemble the values below them
+	isScale        bool // its figures are headings
 	isEmphasised   bool
 	isForm         bool // columns of labels alternate with columns of mixed values
 }
@@ -25,6 +26,7 @@ func weighHeader(r Row, below []Row) (e headerEvidence) {
 	p := newProfile(below, len(r.Cells))
 	e.isEmphasised, e.numericColumns = p.isEmphasised(r), count(p.columns, columnProfile.isNumeric)
 	e.isForm = p.isForm() && slices.ContainsFunc(r.Cells, func(c TableCell) bool { return value.HasDigit(c.Text) })
+	e.isScale = hasFiguresAsHeadings(r, below)
 	periods := 0
 	for k, cell := range r.Cells {
 		column, shape := p.columns[k], cell.codeShape()
@@ -35,6 +37,9 @@ func weighHeader(r Row, below []Row) (e headerEvidence) {
 		case cell.isRepeated:
 		case cell.content == contentPeriod && 2*column.periods < column.filled:
 			periods++
+		case cell.content == contentFigure && e.isScale:
+			e.names++
+		case cell.content == contentFigure && k > 0 && column.texts > MinCells && column.texts == column.filled && column.codes == 0:
 		case cell.isNumeric():
 			e.values++
 		case !cell.isText():
@@ -160,7 +165,7 @@ func continuesHeader(above, r Row, below []Row) bool {
 	if isCurrencySign(strings.ReplaceAll(r.Text(), " ", "")) {
 		return true
 	}
-	if r.isAfterBlank || 3*e.values > e.names {
+	if r.isAfterBlank || 3*e.values > e.names || e.isScale && above.countFilled() >= r.countFilled() {
 		return false
 	}
 	if !r.isDivided() && r.Cells[0].isFilled() { // the heading of the first column, unless the table has groups
@@ -187,125 +192,21 @@ func isUpperHeading(r, header Row) bool {
 	return !isWide && !header.isAfterBlank && r.firstColumn() > 0 && (r.lines != nil || r.firstCell().Columns > 1)
 }
 
-// span is a heading of the columns [from, to).
-type span struct {
-	text     string
-	from, to int
-}
-
-// nameColumns sets the columns of p from its header.
-func (p *piece) nameColumns(width int) {
-	var levels [][]span
-	var words line
-	for _, r := range p.header {
-		if p.frame == nil {
-			levels = append(levels, statedSpans(r))
-		}
-		for _, l := range r.lines {
-			words = append(words, l...)
-		}
+// cutUpperHeadings removes the last row of p if it holds headings of several columns of the next header, and reports
+// whether it does. Such a row is set apart from the entries above it.
+func (p *piece) cutUpperHeadings(header Row) bool {
+	n := len(p.body) - 1
+	if n < 1 || p.frame == nil {
+		return false
 	}
-	for _, l := range groupLines(words) {
-		levels = append(levels, p.frame.findSpans(l))
+	r := p.body[n]
+	gap := header.top() - r.bottom()
+	if r.Cells[0].isFilled() || count(r.Cells, TableCell.isText) < r.countFilled() || 2*r.countFilled() > header.countFilled() ||
+		gap > p.frame.sheet.ems(2.5) || 3*gap > 2*(r.top()-p.body[n-1].bottom()) {
+		return false
 	}
-	for len(levels) > 1 && len(levels[0]) == 1 && levels[0][0].from == 0 && 4*levels[0][0].to > 3*width {
-		levels = levels[1:] // a title
-	}
-	p.columns = make([]Column, width)
-	below := make([]span, width)
-	for _, spans := range slices.Backward(levels) {
-		spreadSpans(spans, p.columns)
-		for _, s := range spans {
-			for k := s.from; k < min(s.to, width); k++ {
-				c := &p.columns[k]
-				if isWrapped := p.frame != nil && below[k].from == s.from && below[k].to == s.to; isWrapped {
-					c.Headings[0] = s.text + " " + c.Headings[0]
-				} else {
-					c.Headings = slices.Insert(c.Headings, 0, s.text)
-				}
-				below[k] = s
-			}
-		}
-	}
-}
-
-func statedSpans(r Row) (spans []span) {
-	for k, c := range r.Cells {
-		if c.isFilled() && !c.isRepeated {
-			spans = append(spans, span{c.Value(), k, k + max(1, c.Columns)})
-		}
-	}
-	return spans
-}
-
-// spreadSpans widens spans over runs of columns whose lower headings repeat, if there is one span for each run. Only
-// the upper headings distinguish such columns.
-func spreadSpans(spans []span, columns []Column) {
-	keys := make([]string, len(columns))
-	for k, c := range columns {
-		keys[k] = c.key()
-	}
-	for _, s := range spans {
-		if s.from < len(keys) && keys[s.from] != "" && count(spans, func(o span) bool { return o.text == s.text }) > 1 {
-			keys[s.from] = "" // s distinguishes no columns
-		}
-	}
-	uses := map[[2]string]int{} // of the headings of neighbouring columns
-	for k := 1; k < len(keys); k++ {
-		if keys[k-1] != "" && keys[k] != "" {
-			uses[[2]string(keys[k-1:])]++
-		}
-	}
-	for from, to := 0, 1; from < len(keys); from, to = to, to+1 {
-		for to < len(keys) && uses[[2]string(keys[to-1:])] > 1 && keys[to] != keys[from] {
-			to++
-		}
-		if isAbove := func(s span) bool { return s.from < to && from < s.to }; count(spans, isAbove) == 1 {
-			s := &spans[slices.IndexFunc(spans, isAbove)]
-			s.from, s.to = min(s.from, from), max(s.to, to)
-		}
-	}
-}
-
-// findSpans returns the headings in a printed line of the header.
-func (f *frame) findSpans(l line) (spans []span) {
-	s, y := f.sheet, centreY(l.box())
-	walls := filter(s.down, func(v doc.Box) bool { return v[1] <= y && y < v[3] })
-	isOpen := func(k int) bool { // the ruling between the columns k and k+1 does not reach the line
-		isAtCut := func(v doc.Box) bool { return value.Abs(v[0]-f.cuts[k]) < s.ems(0.5) && v.Overlaps(f.box) }
-		return f.isRuled && len(walls) > 0 && !slices.ContainsFunc(walls, isAtCut) && slices.ContainsFunc(s.down, isAtCut)
-	}
-	isBoundary := func(a, b *word) bool {
-		k, gap := f.column(centreX(a.Box)), float64(b.Box[0]-a.Box[2])
-		if k >= f.column(centreX(b.Box)) {
-			return false
-		}
-		return gap > 2*a.size || gap > 0.55*a.size && !isOpen(k) || hasWallBetween(a, b, walls)
-	}
-	for _, words := range split(l, isBoundary) {
-		phrase := line(words)
-		slack := min(s.ems(1), (phrase.right()-phrase.left())/2)
-		text := s.newCell([]line{phrase}, cellFormat{}).Value()
-		spans = append(spans, span{text, f.column(phrase.left() + slack), f.column(phrase.right()-slack) + 1})
-	}
-	for i := range spans {
-		sp, first, end := &spans[i], 0, len(f.cuts)+1
-		if i > 0 {
-			first = spans[i-1].to
-		}
-		if i+1 < len(spans) {
-			end = max(spans[i+1].from, spans[i+1].to-1)
-		}
-		sp.from = min(max(sp.from, first), sp.to-1)
-		sp.to = max(min(sp.to, end), sp.from+1)
-		for sp.from > first && isOpen(sp.from-1) {
-			sp.from--
-		}
-		for sp.to < end && isOpen(sp.to-1) {
-			sp.to++
-		}
-	}
-	return spans
+	p.body = p.body[:n]
+	return true
 }
 
 // adoptHeadings moves the last lines of above into the header of p if they are headings of its columns, and returns

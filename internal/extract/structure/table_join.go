@@ -126,7 +126,7 @@ func (a *assembler) addRows(rows []Row, f *frame) {
 			a.addPending(r)
 		}
 		if f != nil {
-			a.pending = p.adoptHeadings(p.adoptFirstLine(a.pending))
+			a.pending = p.adoptHeadings(p.adoptFirstLine(p.adoptUprightHeadings(a.pending)))
 		}
 		p.nameColumns(len(rows[0].Cells))
 		for _, part := range p.divideSideways() {

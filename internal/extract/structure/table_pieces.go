@@ -98,6 +98,8 @@ func dividePieces(rows []Row, f *frame) (pieces []*piece) {
 		next := &piece{frame: f, lead: p.cutTitles(rows[i]), header: rows[i : i+n], isHeaderCertain: isCertain}
 		if last := len(next.lead) - 1; last >= 0 && isUpperHeading(next.lead[last], rows[i]) {
 			next.lead, next.header = next.lead[:last], rows[i-1:i+n]
+		} else if last < 0 && p.cutUpperHeadings(rows[i]) {
+			next.header = rows[i-1 : i+n]
 		}
 		pieces, p, widest, i = append(pieces, p), next, 0, i+n
 		for _, r := range markHeader(p.header) {

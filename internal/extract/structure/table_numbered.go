@@ -1,0 +1,100 @@
+package structure
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/internal/extract/core/value"
+)
+
+// This file recognises figures in a header: the numbers of the columns, and headings such as age groups.
+
+var (
+	// columnNumber captures the digits or the letter of "3", "(3)", "(c)" or "3=1+2".
+	columnNumber = regexp.MustCompile(`^(?:[(\[]?(\d\d?)[)\].]?|[(\[]([a-zA-Z])[)\]])(?: ?\(?=.+| ?\(.+[-+x×*/].+\))?$`)
+	numberRange  = regexp.MustCompile(`^\d[\d.,]* ?(?:[-–—]|\pL{1,3}) ?\d[\d.,]*\D{0,5}$`)
+)
+
+// areColumnNumbers reports whether texts count the columns of a table. Only numbers in brackets may leave out the first
+// column. The count may jump once, as it does where a wide table continues.
+func areColumnNumbers(texts []string, hasFirstColumn bool) bool {
+	previous, jumps := -1, 0
+	for i, text := range texts {
+		m := columnNumber.FindStringSubmatch(text)
+		if m == nil || !hasFirstColumn && !isBracketed(text) {
+			return false
+		}
+		n := value.Int(m[1])
+		if m[2] != "" {
+			n = int(strings.ToLower(m[2])[0]-'a') + 1
+		}
+		if n <= previous {
+			return false
+		}
+		if i == 0 && n > 1 || i > 0 && n > previous+1 {
+			jumps++
+		}
+		previous = n
+	}
+	return jumps < 2 && len(texts) >= MinCells+jumps
+}
+
+func isBracketed(text string) bool { return strings.IndexAny(text, "([") == 0 }
+
+// numbersColumns reports whether r holds the numbers of the columns, and cannot be an entry like the rows below it.
+func numbersColumns(r Row, below []Row) bool {
+	var texts []string
+	isUnlike := false
+	for k, c := range r.Cells {
+		if c.isFilled() && !c.isRepeated {
+			texts, isUnlike = append(texts, c.Value()), isUnlike || differsFromColumn(c, k, below)
+		}
+	}
+	return isUnlike && 3*len(texts) > 2*len(r.Cells) && areColumnNumbers(texts, r.Cells[0].isFilled())
+}
+
+// differsFromColumn reports whether column k of below has values, of which none has the shape and about the length of c.
+func differsFromColumn(c TableCell, k int, below []Row) bool {
+	below = filter(firstRows(below), func(r Row) bool { return r.Cells[k].isFilled() })
+	return len(below) > 0 && !slices.ContainsFunc(below, func(r Row) bool {
+		return value.Abs(len(r.Cells[k].Text)-len(c.Text)) < 2 && r.Cells[k].codeShape() == c.codeShape()
+	})
+}
+
+// markColumnNumbers makes a header row of the column numbers at the top of d, and of their repetitions.
+func (d *draft) markColumnNumbers() {
+	first := slices.IndexFunc(d.Rows, func(r Row) bool { return r.isData() && r.isDivided() })
+	for i, numbers := range d.Rows[:first+1] {
+		if !d.HasHeadings() || !numbersColumns(numbers, d.Rows[i+1:]) {
+			continue
+		}
+		for n, r := range d.Rows {
+			if r.hasSameText(numbers) {
+				d.Rows[n].Kind = RowHeader
+			}
+		}
+		return
+	}
+}
+
+// hasFiguresAsHeadings reports whether the figures of r form a scale, such as "0-14, 15-64, 65+" or "7, 8, 9", and
+// differ from the values below them.
+func hasFiguresAsHeadings(r Row, below []Row) bool {
+	figures, ranges, steps := 0, 0, 0
+	for k, c := range r.Cells {
+		if c.content != contentFigure {
+			continue
+		}
+		if k == 0 || !differsFromColumn(c, k, below) {
+			return false
+		}
+		left := r.Cells[k-1].Text
+		if figures++; numberRange.MatchString(c.Text) {
+			ranges++
+		} else if left != "" && value.DigitsOnly(left+c.Text) && value.Int(c.Text) == value.Int(left)+1 {
+			steps++
+		}
+	}
+	return len(below) > 1 && (ranges > 1 && ranges >= figures-2 || steps > 1 && steps == figures-1)
+}
