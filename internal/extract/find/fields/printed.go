@@ -13,8 +13,10 @@ import (
 	"github.com/recto-edge/recto/internal/extract/learned/induction"
 	"github.com/recto-edge/recto/internal/extract/learned/template"
 	"github.com/recto-edge/recto/internal/extract/locate"
+	"github.com/recto-edge/recto/internal/extract/rules/forms"
 	"github.com/recto-edge/recto/internal/extract/rules/page"
 	"github.com/recto-edge/recto/internal/extract/rules/validate"
+	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -107,13 +109,14 @@ func (r *reader) verifyTable(table *doc.Field, settled value.Doubts) {
 	isItems := spec.Role() != doc.RoleNone || validate.Column(spec, "line_total") >= 0
 	accept.ForCells(table, func(*doc.Field) {}) // copies the rows
 	var all value.Doubts
+	notations := r.findNotations(spec, table.Rows)
 	for n, row := range table.Rows {
 		for i := range row {
 			cell := &row[i]
 			if isItems && (cell.Type == doc.Text || cell.Type == doc.Percent) {
 				continue
 			}
-			doubts := r.findDoubts(cell, false) &^ settled
+			doubts := r.findDoubtsWith(cell, false, notations[cell.Name]) &^ settled
 			if isItems && isFactor(*cell) && validate.Column(spec, "unit") >= 0 {
 				cell.Unit, doubts = "", doubts&^value.Unclear // the unit has its own cell, whether or not it is known
 			}
@@ -127,6 +130,24 @@ func (r *reader) verifyTable(table *doc.Field, settled value.Doubts) {
 		}
 	}
 	RecordDoubts(table, all)
+}
+
+// findNotations returns the conventions of each column of rows, by its name.
+func (r *reader) findNotations(spec doc.FieldSpec, rows [][]doc.Field) map[string]value.Hints {
+	texts := map[string][]string{}
+	for _, row := range rows {
+		for _, cell := range row {
+			texts[cell.Name] = append(texts[cell.Name], cell.Raw)
+		}
+	}
+	notations := map[string]value.Hints{}
+	for name, column := range texts {
+		notations[name] = r.page.Hints
+		if k := validate.Column(spec, name); k >= 0 {
+			notations[name] = forms.Reader{Page: r.page}.ColumnHints(spec.Columns[k], column)
+		}
+	}
+	return notations
 }
 
 func isFactor(cell doc.Field) bool { return cell.Name == "quantity" || cell.Name == "unit_price" }
@@ -161,6 +182,11 @@ func RecordDoubts(f *doc.Field, doubts value.Doubts) {
 // findDoubts returns the doubts about f, and sets its printed unit or currency. A value that is not read from the
 // page has no doubts.
 func (r *reader) findDoubts(f *doc.Field, hasLabel bool) value.Doubts {
+	return r.findDoubtsWith(f, hasLabel, r.page.Hints)
+}
+
+// findDoubtsWith is like findDoubts for a value with the given conventions.
+func (r *reader) findDoubtsWith(f *doc.Field, hasLabel bool, hints value.Hints) value.Doubts {
 	if f.Raw == "" || f.Box == nil || f.Method == page.Derived || slices.Contains(f.Checks, accept.Derived) && accept.Has(*f, accept.Inferred) {
 		return 0
 	}
@@ -168,7 +194,7 @@ func (r *reader) findDoubts(f *doc.Field, hasLabel bool) value.Doubts {
 	if f.Type == doc.Date && !reliesOnLayouts {
 		printed.Before = "" // the rules for invoices weigh the words before a date themselves
 	}
-	verified := value.Verify(f.Type, f.Value, printed, r.page.Hints)
+	verified := value.Verify(f.Type, f.Value, printed, hints)
 	if f.Type == doc.Number {
 		f.Unit = cmp.Or(verified.Unit, f.Unit) // or else the unit in the label
 	}
@@ -199,13 +225,15 @@ func (r *reader) printedText(f doc.Field, hasLabel bool) value.Printed {
 		if at.To == 0 {
 			continue
 		}
-		from := row.CellOf(at.From).From
+		from, to := row.CellOf(at.From).From, row.CellOf(at.To-1).To
 		if hasLabel {
 			from = r.endOfLabel(row, from, at.From)
+		} else if types.ReliesOnLayouts(r.page.Type.Name) {
+			from, to = r.findCellEdge(row, at.From, from, -1), r.findCellEdge(row, at.To-1, to-1, 1)+1
 		}
 		head := row.TextOf(layout.Span{From: from, To: at.From}) + " "
 		if before, after, isFound := strings.Cut(row.TextOf(at), f.Raw); isFound {
-			tail := row.TextOf(layout.Span{From: at.To, To: row.CellOf(at.To - 1).To})
+			tail := row.TextOf(layout.Span{From: at.To, To: to})
 			printed := value.Printed{Before: head + before, Raw: f.Raw, After: after + " " + tail}
 			if hasLabel && types.ReliesOnLayouts(r.page.Type.Name) {
 				return withSignCells(printed, row, at)
@@ -217,6 +245,30 @@ func (r *reader) printedText(f doc.Field, hasLabel bool) value.Printed {
 		}
 	}
 	return out
+}
+
+// findCellEdge returns the last token of row, from start to limit in steps of 1 or -1, before a value of another table
+// column. A column without a heading of its own may hold a part of the value, and any column its sign or unit.
+func (r *reader) findCellEdge(row *layout.Row, start, limit, step int) int {
+	const minWordLetters = 4
+	if start == limit {
+		return limit
+	}
+	tables := structure.FindTables(r.page.Layout)
+	own, ok := tables.At(row.Page, row.Tokens[start].Box)
+	for i := start; ok && i != limit; i += step {
+		next, isInTable := tables.At(row.Page, row.Tokens[i+step].Box)
+		if !isInTable || next.Table != own.Table {
+			continue
+		}
+		a, b := own.Table.Columns[own.Column].Heading(), own.Table.Columns[next.Column].Heading()
+		text := own.Table.Rows[next.Row].Cells[next.Column].Value()
+		isValue := value.HasDigit(text) || value.HasLetters(text, minWordLetters) && !locale.Is("qualifiers", text)
+		if a != "" && b != "" && a != b && isValue {
+			return i
+		}
+	}
+	return limit
 }
 
 // withSignCells adds a comparison sign or a credit mark that has a cell of its own beside the value in the tokens at.

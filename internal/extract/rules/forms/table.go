@@ -15,8 +15,9 @@ import (
 // column is a printed table column, and the column of the document type that it maps to.
 type column struct {
 	structure.Column
-	spec int    // index in the type's columns, or -1
-	unit string // unit named in the heading
+	spec  int          // index in the type's columns, or -1
+	unit  string       // unit named in the heading
+	hints *value.Hints // nil if those of the page apply
 
 	isExcluded bool // the heading is a negative label
 	isGuessed  bool // mapped because it was left over, and not by its heading

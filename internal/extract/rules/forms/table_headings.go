@@ -16,12 +16,15 @@ import (
 
 // Scores of a heading for a defined column. A score below minNamedScore is a guess.
 const (
-	exactHeading    = 3.0
-	headingWithNote = 2.8 // "Weight (kg)" for "Weight"
-	partOfStack     = 2.5 // one level of a stacked heading
-	minNamedScore   = 2.0
-	labelInHeading  = 0.9
-	firstLabelBonus = 0.001
+	exactHeading       = 3.0
+	headingWithNote    = 2.8 // "Weight (kg)" for "Weight"
+	paraphraseOfStack  = 2.6
+	partOfStack        = 2.5 // one level of a stacked heading
+	paraphraseOfLevels = 2.2
+	minNamedScore      = 2.0
+	labelInHeading     = 0.9
+	wordsInHeading     = 0.7
+	firstLabelBonus    = 0.001
 )
 
 const (
@@ -84,11 +87,73 @@ func (r Reader) mapHeadings(spec doc.FieldSpec, printed []structure.Column, body
 			}
 		}
 	}
+	if !needsLabels {
+		r.addParaphrases(spec, m, scores)
+	}
 	assignColumns(m.columns, scores)
+	judgeAssignment(m.columns, scores)
 	if n := countMapped(m.columns); n > 0 && n >= min(2, len(spec.Columns)) {
 		m.rank = n + quantityBonus(spec, m.columns)
 	}
 	return m
+}
+
+// addParaphrases raises the scores of the headings of t that have the words of a label, above cells of the right type.
+func (r Reader) addParaphrases(spec doc.FieldSpec, t mappedTable, scores [][]float64) {
+	headings := make([][]term, len(t.columns))
+	for k, defined := range spec.Columns {
+		if slices.ContainsFunc(scores, func(own []float64) bool { return own[k] >= exactHeading }) {
+			continue
+		}
+		for _, label := range defined.Labels {
+			terms := parseTerms(label)
+			for c, col := range t.columns {
+				if strings.HasPrefix(label, "!") || col.isExcluded || len(col.Heading()) > maxHeadingLength {
+					continue
+				}
+				if headings[c] == nil {
+					headings[c] = parseTerms(col.Headings...)
+				}
+				score := scoreParaphrase(terms, headings[c])
+				if score > scores[c][k] && scores[c][k] < minNamedScore && r.holdsType(t.body, c, defined, false) {
+					scores[c][k] = score
+				}
+			}
+		}
+	}
+}
+
+func isParaphrase(score float64) bool {
+	return score == paraphraseOfStack || score == paraphraseOfLevels
+}
+
+// judgeAssignment decides which of the mapped columns are guesses. A heading that is a label is a guess only if
+// another heading ties with it. A paraphrase also needs the whole assignment to be clear: no unread column has the
+// words of its label, and no defined column lacks a clear heading while a printed one is left for it.
+func judgeAssignment(columns []column, scores [][]float64) {
+	hasRival := func(k int) bool {
+		for c, col := range columns {
+			if col.spec < 0 && scores[c][k] >= wordsInHeading {
+				return true
+			}
+		}
+		return false
+	}
+	for c, col := range columns {
+		if col.spec < 0 {
+			continue
+		}
+		score := scores[c][col.spec]
+		columns[c].isGuessed = col.isGuessed || score < minNamedScore || isParaphrase(score) && hasRival(col.spec)
+	}
+	if len(columns) == 0 || countNamed(columns) == min(len(columns), len(scores[0])) {
+		return
+	}
+	for c, col := range columns {
+		if col.spec >= 0 && isParaphrase(scores[c][col.spec]) {
+			columns[c].isGuessed = true
+		}
+	}
 }
 
 // isExcludedHeading reports whether heading is a negative label of a column of spec.
@@ -122,7 +187,7 @@ func assignColumns(columns []column, scores [][]float64) {
 		}
 		first := slices.IndexFunc(scores, func(own []float64) bool { return own[0] > 0 })
 		c := tied[max(0, slices.IndexFunc(tied, func(c int) bool { return c >= first }))]
-		columns[c].spec, columns[c].isGuessed = spec, best < minNamedScore || len(tied) > 1
+		columns[c].spec, columns[c].isGuessed = spec, len(tied) > 1
 	}
 }
 
@@ -185,7 +250,7 @@ func (r Reader) holdsType(rows []structure.Row, c int, spec doc.FieldSpec, needs
 			continue
 		}
 		isAmountAsText := isTextType(spec.Type) && needsWords && grid.IsFigure(row.Cells[c].Value())
-		if _, ok := r.readCell(spec, "", row.Cells[c]); ok && !isAmountAsText {
+		if _, ok := r.readCell(spec, column{}, row.Cells[c]); ok && !isAmountAsText {
 			balance++
 		} else {
 			balance--

@@ -189,6 +189,7 @@ func (r *tableReader) readTable(t mappedTable) (mapped int) {
 		}
 	}
 	r.guessRemainingColumns(r.spec, t, groups)
+	r.settleNotations(r.spec, t)
 	if !r.hasCompleteLabels() {
 		groups.guessUnlabelled(r.spec, t)
 	}
@@ -215,10 +216,10 @@ func (r *tableReader) readTable(t mappedTable) (mapped int) {
 // readRow reads one data row. An unreadable figure leaves a cell without a value, which a reviewer can fill in.
 func (r *tableReader) readRow(columns []column, groups groupColumns, row structure.Row) {
 	var cells, unreadable []doc.Field
-	add := func(k int, unit string, isGuessed bool, printed structure.TableCell) {
-		cell, ok := r.readCell(r.spec.Columns[k], unit, printed)
-		if ok && isGuessed {
-			recordGuess(r.spec.Columns[k], &cell)
+	add := func(col column, printed structure.TableCell) {
+		cell, ok := r.readCell(r.spec.Columns[col.spec], col, printed)
+		if ok && col.isGuessed {
+			recordGuess(r.spec.Columns[col.spec], &cell)
 		}
 		if ok {
 			cells = append(cells, cell)
@@ -228,7 +229,7 @@ func (r *tableReader) readRow(columns []column, groups groupColumns, row structu
 	}
 	for c, col := range columns {
 		if col.spec >= 0 {
-			add(col.spec, col.unit, col.isGuessed, row.Cells[c])
+			add(col, row.Cells[c])
 		}
 	}
 	switch {
@@ -242,7 +243,7 @@ func (r *tableReader) readRow(columns []column, groups groupColumns, row structu
 	for _, heading := range slices.Backward(row.Groups) {
 		if g, ok := groups[heading.Value()]; ok && !validate.HasField(cells, r.spec.Columns[g.spec].Name) {
 			heading.Text, heading.Struck = g.text, nil
-			add(g.spec, "", g.isGuessed, heading)
+			add(column{spec: g.spec, isGuessed: g.isGuessed}, heading)
 		}
 	}
 	for _, cell := range unreadable {
@@ -258,9 +259,9 @@ func statesNoValue(text string) bool {
 	return strings.Trim(text, " -‐−–—_./…") == "" || locale.Is("empty cells", text)
 }
 
-// readCell parses cell as a value of the column col. unit is the default for a number without one. If the cell is not
+// readCell parses cell as a value of the column col, with the unit and notation of printed. If the cell is not
 // such a value, the field has only its text and place.
-func (r Reader) readCell(col doc.FieldSpec, unit string, cell structure.TableCell) (doc.Field, bool) {
+func (r Reader) readCell(col doc.FieldSpec, printed column, cell structure.TableCell) (doc.Field, bool) {
 	c := page.Candidate{Type: col.Type, Page: cell.Page, Box: cell.Box, Raw: cell.Value()}
 	if c.Raw == "" {
 		return doc.Field{}, false
@@ -268,11 +269,11 @@ func (r Reader) readCell(col doc.FieldSpec, unit string, cell structure.TableCel
 	if slices.ContainsFunc(strings.Fields(c.Raw), isCheckboxText) {
 		return r.readTickedCell(col, cell)
 	}
-	hints := r.Page.Hints
+	hints := *cmp.Or(printed.hints, &r.Page.Hints)
 	if cell.Number != "" {
 		hints.Decimal = '.' // as in the text of every number that a spreadsheet states
 	}
-	return r.parseCandidate(col, unit, c, hints)
+	return r.parseCandidate(col, printed.unit, c, hints)
 }
 
 // readTickedCell is readCell for a cell with tick boxes. A cell in which nothing is ticked is empty.

@@ -1,0 +1,82 @@
+package extract
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/internal/extract/papertest"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// printSites returns a table of sites with two further columns, whose rows ";" separates and whose cells "|" separates.
+func printSites(rows string) doc.Reading {
+	var page strings.Builder
+	for i, row := range strings.Split(rows, ";") {
+		first, second, _ := strings.Cut(row, "|")
+		fmt.Fprintf(&page, "%-14s%-44s%s\n", []string{"Site", "Amber", "Birch", "Cedar"}[i], first, second)
+	}
+	return papertest.Pages(page.String())
+}
+
+func TestOnlyAParaphrasedHeadingIsNoGuess(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		property, headings string
+		isClear            bool
+	}{
+		{"food_and_drink", "Food & drink|Guides", true},
+		{"amount", "Amount ($USD) *|Guides", true},
+		{"average_weight", "Avg. weight in kg|Guides", true},
+		{"farms", "No. of farms|Guides", true},
+		{"change_percent", "% change|Guides", true},
+		{"projected_yield", "Projected yield for March 2031|Guides", true},
+		{"amount", "Tax amount|Guides", false},
+		{"amount", "Amount in dispute|Guides", false},
+		{"total_amount", "Total amount of tax|Guides", false},
+		{"unit_price", "Price unit|Guides", false},
+		{"cost", "Cost/kg|Guides", false},
+		{"deposit", "Dept.|Guides", false},
+		{"farm", "Farm no.|Guides", false},
+		{"weight_kg", "Weight in lb|Guides", false},
+		{"yield_2030", "Yield 2031|Guides", false},
+		{"yield", "Yield 2030|Yield 2031", false},
+		{"weight", "Weight in kg|Net weight", false},
+	} {
+		schema := listSchema(`"site":{"type":"string"},"` + c.property + `":{"type":"number"}`)
+		got := judgeAsSchema(t, schema, printSites(c.headings+";12|3;17|5;41|9"))
+		if status := got.Values["/0/"+c.property].Status; (status == doc.ValuePrinted) != c.isClear {
+			t.Errorf("%s below %q is %q: %s", c.property, c.headings, status, got.Data)
+		}
+	}
+}
+
+func TestParaphraseNeedsAClearAssignment(t *testing.T) {
+	t.Parallel()
+	schema := listSchema(`"site":{"type":"string"},"weight":{"type":"number"},"staff":{"type":"number"}`)
+	got := judgeAsSchema(t, schema, printSites("Weight in kg|Guides;12|3;17|5;41|9"))
+	if status := got.Values["/0/weight"].Status; status != doc.ValueGuessed {
+		t.Errorf("the weight is %q: %s", status, got.Data)
+	}
+}
+
+func TestColumnSettlesItsNotation(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ typ, rows, want string }{ // want is "" for a doubt
+		{"integer", "1,400|3;4,570|5;7,740|9", "1400"},
+		{"integer", "1.400|3;457|5;7.740|9", "1400"},
+		{"number", "1,400|3;2,104,570|5;3,007,740|9", "1400"},
+		{"number", "1,400|3;0,570|5;0,745|9", "1.4"},
+		{"number", "1,400|3;4,570|5;7,740|9", ""},
+		{"number", "1,400|3;4,5|5;7,740|9", ""},
+		{"integer", "1,000|3;4,000|5;7,000|9", ""},
+		{"integer", "1,400|3;4.570|5;7,740|9", ""},
+		{"number", "1,400|3.25;0,570|5.75;0,745|9.15", ""},
+	} {
+		got := judgeAsSchema(t, listSchema(`"site":{"type":"string"},"yield":{"type":"`+c.typ+`"}`), printSites("Yield|Guides;"+c.rows))
+		isRight := strings.Contains(string(got.Data), `"yield":`+c.want+"}")
+		if (len(got.Doubts) > 0) != (c.want == "") || c.want != "" && !isRight {
+			t.Errorf("%s %s: got %s, %v", c.typ, c.rows, got.Data, got.Doubts)
+		}
+	}
+}
