@@ -45,6 +45,7 @@ func Result(in Input) doc.Result {
 		detection = detection.WithFields(res.Fields, pages)
 	}
 
+	checkTables(in.Document, &res, in.Found)
 	res.AddHolds(in.SecondDocument...)
 	booking := dismissWarnings(&res, bookingWarnings(in.RequestedType, t, res.Fields, pages), pages, in.Found.Match)
 	res.AddWarnings(slices.Concat(detection.Warnings(), in.Plan.Warnings(), in.Found.Unbalanced, booking)...)

@@ -74,7 +74,7 @@ func quoteOf(code doc.WarningCode, params map[string]string, pages []doc.Page) s
 		}
 	case doc.WarnKindUnclear:
 		return params["heading"]
-	case doc.WarnReceiptRefund:
+	case doc.WarnReceiptRefund, doc.WarnRowsOmitted, doc.WarnCellsUnreadable:
 		return params["quote"]
 	}
 	return ""

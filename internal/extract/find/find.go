@@ -52,6 +52,8 @@ type Found struct {
 	Unbalanced []doc.Warning
 	// ByExamples names the fields that the confirmed examples have read. No built-in reader may change them.
 	ByExamples []string
+	// Tables has an entry, by name, for each table that must account for the words on its pages.
+	Tables map[string]fields.TableScope
 }
 
 // Fields finds the values of d, and the marks that hold it whatever its values are, such as a cancellation stamp.
@@ -79,7 +81,7 @@ func Fields(d Document) Found {
 	holdUnpaidReceipt(&res, flags, d.Pages)
 	return Found{
 		Result: res, Sender: picked.Sender, Match: picked.Match, LayoutChanges: picked.Holds, Learned: learned,
-		RequestsAdvance: advance, Unbalanced: unbalanced, ByExamples: picked.ByExamples,
+		RequestsAdvance: advance, Unbalanced: unbalanced, ByExamples: picked.ByExamples, Tables: picked.Tables,
 	}
 }
 

@@ -5,14 +5,16 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/detect"
 	"github.com/recto-edge/recto/internal/extract/detect/classify"
+	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/internal/extract/find/mapping"
 	"github.com/recto-edge/recto/node/doc"
 )
 
 // fillFromBuiltIn adds to res, the result for a type that was imported from a JSON Schema, the values that the document
 // has as a built-in type. They are accepted as they would be there, provided that the document certainly is of that type.
-// byExamples names the fields that the confirmed examples have read.
-func (d Document) fillFromBuiltIn(res *doc.Result, byExamples []string) {
+// byExamples names the fields that the confirmed examples have read. A table that the built-in type supplies was checked
+// there, and is removed from tables.
+func (d Document) fillFromBuiltIn(res *doc.Result, byExamples []string, tables map[string]fields.TableScope) {
 	t, intended := d.Type, mapping.IntendedType(d.Type)
 	if !mapping.Applies(t) || intended == "" && detect.IsHeadedAs(t, d.Pages) {
 		return // a lease or a payslip has totals of its own
@@ -35,11 +37,16 @@ func (d Document) fillFromBuiltIn(res *doc.Result, byExamples []string) {
 		from.Items = asInvoice.Field("line_items")
 	}
 	var names map[string]string
-	if res.Fields, names = mapping.Fill(t, res.Fields, from); isDetected && len(names) > 0 {
-		copyHolds(res, t, from.Result, names, byExamples, mapping.IsForInvoices(t) || from.IsCertain)
+	res.Fields, names = mapping.Fill(t, res.Fields, from)
+	for builtIn, name := range names {
+		if res.ResetTableWarnings(name); tables[name].IsTaught {
+			from.Result.ResetTableWarnings(builtIn)
+		} else if isDetected {
+			delete(tables, name)
+		}
 	}
-	for _, name := range names {
-		res.ResetTableWarnings(name) // the built-in reader has supplied the rows
+	if isDetected && len(names) > 0 {
+		copyHolds(res, t, from.Result, names, byExamples, mapping.IsForInvoices(t) || from.IsCertain)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/check/coverage"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
@@ -33,6 +34,21 @@ func (l *tableLocator) reportOmissions(f *doc.Field, omitted pages.Omissions) {
 	}
 	if len(cells) > 0 {
 		accept.RecordValue(f, accept.CellMissing, l.describePlaces("cell", cells), 0)
+	}
+}
+
+// reportLeftOverText records on the finished table that text in its columns belongs to none of its cells. It applies
+// only if the model returned every printed row and all cells have a place, because a list may ask for a selection, and
+// a cell for a summary.
+func (l *tableLocator) reportLeftOverText(s doc.FieldSpec) {
+	f := &l.table.Field
+	isUnplaced := func(cell doc.Field) bool { return cell.Box == nil || cell.Raw == "" }
+	isComparable := l.isCustom && l.sawAll && len(l.response.UnreadPages) == 0 && l.found.IsGrid && !l.table.continues
+	if !isComparable || l.coverage != nil || hasFailedCheck(*f) || slices.ContainsFunc(slices.Concat(f.Rows...), isUnplaced) {
+		return
+	}
+	if words := coverage.NewDocument(l.words.Pages).Check(s, *f, l.out.Fields).Words; len(words) > 0 {
+		accept.RecordValue(f, accept.CellMissing, fmt.Sprintf("page %d: %s", words[0].Page, words[0].Text), 0)
 	}
 }
 

@@ -134,6 +134,9 @@ func (c *checker) wordsIn(f doc.Field) (lines []*line, tokens [][]int) {
 func (c *checker) addCell(r *record, column string, f doc.Field, placed map[doc.Place]*cell) {
 	own := &cell{column: column, text: cmp.Or(f.Raw, f.Value), record: r, isShared: r.isGroup}
 	own.isFigure, r.cells = needsDigits(f.Type) || isFigure(own.text), append(r.cells, own)
+	if f.Raw == "" { // an assumed value has the place of its whole row
+		f.Box = nil
+	}
 	if f.Box != nil {
 		place := doc.Place{Page: f.Page, Box: *f.Box}
 		if first := placed[place]; first != nil {

@@ -50,7 +50,7 @@ func (r *reader) applyExamples(t doc.Type, fs []doc.Field) []doc.Field {
 		}
 		isSame := HaveSameData(found, v.Fields)
 		if !isSame || v.State == induction.Verified { // reviewers have left out the same kinds of rows
-			delete(r.omissions, spec.Name)
+			r.markTaught(spec.Name)
 		}
 		isNumberChanged = isNumberChanged || !isSame && (spec.Type == doc.Money || spec.Type == doc.Number)
 		r.byExamples = append(r.byExamples, spec.Name)

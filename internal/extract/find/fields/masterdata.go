@@ -53,6 +53,8 @@ type Extraction struct {
 	Witnesses []doc.ID
 	// ByExamples names the fields whose values, or whose absence, the examples have supplied.
 	ByExamples []string
+	// Tables has an entry, by name, for each table that must account for the words on its pages.
+	Tables map[string]TableScope
 }
 
 // Extract is like ExtractWithMasterData, and also reports which layout template was used.
@@ -130,12 +132,13 @@ func (r *reader) extractFields(t doc.Type, knowledge lesson.Knowledge, rotation 
 	r.confirmQuantities(t, fs)
 	fs = r.withDueDateFromTerms(t, fs)
 	r.recordGuesses(t, fs)
-	lines := r.totalLines(t, fs, read)
+	lines, tables := r.totalLines(t, fs, read), r.tableScopes(t, fs, rotation)
 	fs = r.withTermFields(t, fs, lines)
 	return Extraction{
 		Fields: rotation.MapToOriginal(knowledge.AtSite(fs)), Sender: r.party.Sender(), Template: read, Match: r.match,
 		Holds: mapHoldsToOriginal(holds, rotation), Totals: mapLinesToOriginal(lines, rotation), Warnings: r.tableWarnings(t),
 		LooseAmounts: r.asLooseAmounts(unpriced, rotation), Witnesses: r.listWitnesses(), ByExamples: r.byExamples,
+		Tables: tables,
 	}
 }
 

@@ -56,6 +56,7 @@ type reader struct {
 
 	// omissions has an entry for each table that was read by its headings, with the warnings about what it lacks.
 	omissions map[string][]doc.Warning
+	taught    []string // see markTaught
 
 	numbersOnly bool // see PickNumbers
 }

@@ -3,7 +3,9 @@ package fields
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/learned/induction"
 	"github.com/recto-edge/recto/internal/extract/rules/items"
 	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
@@ -25,6 +27,37 @@ func (r *reader) table(spec doc.FieldSpec, totals items.Totals) (doc.Field, bool
 	}
 	r.omissions[spec.Name] = warnings
 	return f, len(f.Rows) > 0
+}
+
+// markTaught records that reviews have determined the rows of the named table. The rules' warnings no longer apply.
+func (r *reader) markTaught(table string) {
+	delete(r.omissions, table)
+	r.taught = append(r.taught, table)
+}
+
+// TableScope describes what a table may leave out on purpose.
+type TableScope struct {
+	// IsTaught means that reviews have determined which columns, and which of their text, the table has.
+	IsTaught bool
+	// SkipsRow reports whether reviewers leave out rows like that at a place. It is nil unless IsTaught is set.
+	SkipsRow func(doc.Place) bool
+}
+
+// tableScopes returns the scopes of the tables of t, other than those that were read by their sums.
+func (r *reader) tableScopes(t doc.Type, fs []doc.Field, rotation layout.Transform) map[string]TableScope {
+	scopes := map[string]TableScope{}
+	for _, spec := range t.Fields {
+		if _, isByHeadings := r.omissions[spec.Name]; spec.Type != doc.Table || spec.Role() != doc.RoleNone && !isByHeadings {
+			continue
+		}
+		v, scope := r.examples.Values[spec.Name], TableScope{}
+		isVerified := v.State == induction.Verified && HaveSameData(induction.ValuesOf(doc.Result{Fields: fs}, spec), v.Fields)
+		if scope.IsTaught = isVerified || slices.Contains(r.taught, spec.Name); scope.IsTaught {
+			scope.SkipsRow = func(at doc.Place) bool { return !induction.IsNewRow(r.examples, spec.Name, rotation.ToStraight(at)) }
+		}
+		scopes[spec.Name] = scope
+	}
+	return scopes
 }
 
 // tableWarnings returns the warnings about the rows and cells that the tables of t lack.

@@ -54,7 +54,7 @@ func (r *reader) layoutTable(spec doc.FieldSpec, totals items.Totals) (doc.Field
 	f, found := r.table(spec, totals)
 	if corrections := r.match.TableLesson(spec.Name); corrections != nil {
 		if corrected, ok := tablelayout.NewReader(r.page, spec).Apply(corrections, f); ok {
-			delete(r.omissions, spec.Name) // they concern the rows before the corrections
+			r.markTaught(spec.Name)
 			return withChecks(corrected, lesson.FromTemplate), true
 		}
 	}

@@ -136,8 +136,10 @@ func (s Source) addOtherColumns(spec doc.FieldSpec, table *doc.Field, o option, 
 			continue
 		}
 		at, source = next+at, next+source
+		// A cell that is not printed, such as the default unit, has the place of its whole row.
+		printed := slices.DeleteFunc(slices.Clone(builtIn[source]), func(cell doc.Field) bool { return cell.Raw == "" })
 		for _, cell := range cells {
-			if !isMatched(cell) && !overlapsAny(cell, builtIn[source]) {
+			if !isMatched(cell) && !overlapsAny(cell, printed) {
 				table.Rows[at], added = validate.SortCells(spec, append(table.Rows[at], cell)), true
 			}
 		}

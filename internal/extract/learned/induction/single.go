@@ -31,6 +31,7 @@ type finding struct {
 	rows       [][]result // of a table, with one result for each column
 	column     string     // to which the reason applies
 	lines      []*line    // that the rows occupy
+	rowFinder  *rowFinder // that chose them
 	quoted     []*token   // the text to which the reason applies, unless that is the value
 	former     string     // see Doubt.Former
 	supporters []*sample

@@ -35,6 +35,7 @@ func readTable(p *page, spec doc.FieldSpec, samples []*sample) finding {
 	merged := filter(findMerged(rows, r.specs, tables), func(l *line) bool { return sums[l.key] == nil })
 	out := r.readRows(rows, slices.Concat(unclear, findAcrossThreshold(mains, tables), merged, findStruckRows(mains, tables)))
 	r.addMergedLines(&out, p, sums)
+	out.rowFinder = r.rowFinder
 	var against []*sample
 	for _, t := range tables {
 		if r.reproduces(t) {

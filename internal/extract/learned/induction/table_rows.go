@@ -4,7 +4,9 @@ import (
 	"math/bits"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/structure"
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // This file decides which lines are the rows of a table: those whose most similar line in the examples is one.
@@ -324,4 +326,21 @@ func (f *rowFinder) resemblesOtherLine(l *line) bool {
 	return slices.ContainsFunc(f.classes[0], func(o lineClass) bool {
 		return o.distance(&lineClass{sketch: own, section: o.section, title: o.title, isTotal: o.isTotal}) < 0.5
 	})
+}
+
+// IsNewRow reports whether the examples of r have rows in the named table, and leave out no line like that at a place.
+func IsNewRow(r Reading, table string, at doc.Place) bool {
+	if r.reader == nil || r.reader.findings[table] == nil || r.reader.findings[table].rowFinder == nil {
+		return false
+	}
+	found := r.reader.findings[table]
+	i := slices.IndexFunc(r.reader.page.lines, func(l *line) bool {
+		own := r.reader.placeOf(l.tokens[0])
+		return own.Page == at.Page && layout.Overlap(own.Box, at.Box) > 0.5
+	})
+	if i < 0 {
+		return false
+	}
+	f, l := found.rowFinder, r.reader.page.lines[i]
+	return !slices.Contains(found.lines, l) && !f.outside[l.key] && !f.deleted.matches(l) && !f.resemblesOtherLine(l)
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/rules/page"
@@ -19,10 +20,8 @@ type tableReader struct {
 	spec doc.FieldSpec
 	rows [][]doc.Field
 	leftOut
-	tables    []mappedTable             // that were read
-	mapped    int                       // the most defined columns that the headings of one table name
-	shortRows int                       // the lost rows that may be labelled values, which a hint must not add to the table
-	accounted map[*structure.Table]bool // the tables of which each row is read or reported
+	tables []mappedTable // that were read
+	mapped int           // the most defined columns that the headings of one table name
 }
 
 // Table returns the table that spec defines, with a warning about each kind of row or cell that it leaves out. The rows
@@ -35,7 +34,6 @@ func (r Reader) Table(spec doc.FieldSpec, guessed map[string][]string) (doc.Fiel
 		reader.readWithoutHeadings(all.Tables)
 		confidence = validate.CellDerived
 	}
-	reader.reportSimilarTables(all.Tables)
 	field, _ := validate.Table(spec, reader.rows, "table", confidence)
 	return field, reader.warnings(spec.Name)
 }
@@ -62,12 +60,12 @@ func withoutLabels(spec doc.FieldSpec, labels map[string][]string) doc.FieldSpec
 // package structure as a hint, and returns the fuller result.
 func (r Reader) readByHeadings(spec doc.FieldSpec, guessed map[string][]string) *tableReader {
 	all := structure.FindTables(r.Page.Layout)
-	plain := r.readTables(withoutLabels(spec, guessed), all, all)
+	plain := r.readTables(withoutLabels(spec, guessed), all)
 	mapped := min(plain.mapped, plain.countFilledColumns())
-	if plain.isStated() || mapped == len(spec.Columns) && plain.lost.count == plain.shortRows {
+	if plain.isStated() || mapped == len(spec.Columns) && !plain.mayEndEarly() {
 		return plain
 	}
-	hinted := r.readTables(spec, structure.FindHintedTables(r.Page.Layout, r.newHint(spec)), all)
+	hinted := r.readTables(spec, structure.FindHintedTables(r.Page.Layout, r.newHint(spec)))
 	for _, row := range hinted.rows {
 		for i, cell := range row {
 			if len(guessed[cell.Name]) > 0 {
@@ -76,7 +74,6 @@ func (r Reader) readByHeadings(spec doc.FieldSpec, guessed map[string][]string) 
 		}
 	}
 	if hinted.improvesOn(plain, guessed) {
-		hinted.reportRowsOf(plain)
 		return hinted
 	}
 	return plain
@@ -114,18 +111,39 @@ func (r *tableReader) countNamedColumns(guessed map[string][]string) int {
 	})
 }
 
-// readTables reads the tables of from that match spec. all holds the tables that are found without a hint.
-func (r Reader) readTables(spec doc.FieldSpec, from, all *structure.TableSet) *tableReader {
-	reader := &tableReader{Reader: r, spec: spec, accounted: map[*structure.Table]bool{}}
+// readTables reads the tables of from that match spec.
+func (r Reader) readTables(spec doc.FieldSpec, from *structure.TableSet) *tableReader {
+	reader := &tableReader{Reader: r, spec: spec}
 	reader.tables = r.chooseTables(spec, from.Tables)
 	for _, t := range reader.tables {
 		reader.mapped = max(reader.mapped, reader.readTable(t))
 	}
-	if !reader.isStated() {
-		reader.reportStrayRows(from, all)
-		reader.reportShortRows(from)
-	}
 	return reader
+}
+
+// mayEndEarly reports whether a hint could add rows: a row was unreadable, or a later line without headings of its own
+// has the cells of the last row.
+func (r *tableReader) mayEndEarly() bool {
+	all, isRead := structure.FindTables(r.Page.Layout), map[*structure.Table]bool{}
+	for _, t := range r.tables {
+		isRead[t.source] = true
+	}
+	var last *layout.Row
+	for _, row := range r.Page.Layout.Rows {
+		if len(row.Cells) < minTableCells || !value.HasDigit(row.Text) {
+			continue
+		}
+		isSameKind := func(a, b layout.Span) bool { return isFigure(row.TextOf(a)) == isFigure(last.TextOf(b)) }
+		switch at, inTable := all.At(row.Page, row.Tokens[0].Box); {
+		case inTable && at.Table.Rows[at.Row].Kind != structure.RowData:
+		case isRead[at.Table]:
+			last = row
+		case last == nil, inTable && at.Table.HasHeadings(), startsWithTotalWord(row), hasColonLabel(row):
+		case hasAlignedCells(row, last) && slices.EqualFunc(row.Cells, last.Cells, isSameKind):
+			return true
+		}
+	}
+	return r.lost.count > 0
 }
 
 func (r *tableReader) isStated() bool {
@@ -181,7 +199,6 @@ func (r Reader) titlesOtherList(spec doc.FieldSpec, title string) bool {
 // readTable reads the data rows of t, and accounts for all others. It returns the number of defined columns that the
 // headings of columns and groups name.
 func (r *tableReader) readTable(t mappedTable) (mapped int) {
-	r.accounted[t.source] = true
 	groups := r.mapLabelledGroups(r.spec, t)
 	for k := range r.spec.Columns {
 		if hasColumn(t.columns, k) || groups.fills(k) {
