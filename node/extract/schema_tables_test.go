@@ -165,3 +165,16 @@ func TestShortTablesNeitherLoseNorGainRowsSilently(t *testing.T) {
 		}
 	}
 }
+
+func TestUnreadColumnIsADoubtWithAPlace(t *testing.T) {
+	t.Parallel()
+	schema := listSchema(binColumns + `,"weight":{"type":"number"}`)
+	page := papertest.Pages("Bin     Stock     Spare     Lost\nA1      12        3         8\nA2      14        5         6")
+	result, _ := readAsSchema(t, schema, page)
+	hasPlace := slices.ContainsFunc(result.Holds, func(h doc.ReviewHold) bool {
+		return h.Warning == doc.WarnColumnsUnread && h.Quote == "3" && h.Page == 1 && h.Box != nil
+	})
+	if got := judgeAsSchema(t, schema, page); !hasPlace || !got.Complete || len(got.Doubts) != 1 {
+		t.Errorf("got %s, %v, holds %+v", got.Data, got.Doubts, result.Holds)
+	}
+}

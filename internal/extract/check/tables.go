@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/find"
+	"github.com/recto-edge/recto/internal/extract/rules/statement"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -26,6 +27,9 @@ func checkTables(d find.Document, res *doc.Result, found find.Found) {
 		report := pages().Check(spec, table, res.Fields)
 		if !isRequested {
 			report.Columns = nil
+		}
+		if schema, ok := statement.SchemaOf(d.Type); ok && schema.TableName() == spec.Name && table.Accepted {
+			report.Rows, report.Skipped = nil, nil // the balances show that other amounts are no transactions
 		}
 		if scope.IsTaught {
 			isSkipped := func(row coverage.Finding) bool { return scope.SkipsRow(row.Place) }

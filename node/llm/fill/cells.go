@@ -79,7 +79,7 @@ func (m *merger) checkTable(s doc.FieldSpec, l *tableLocator) modelTable {
 		l.omitted = l.found.Omissions() // without the rows of the nested lists
 	}
 	l.reportOmissions(&l.table.Field, l.omitted)
-	l.reportLeftOverText(s)
+	l.reportLeftOverFigure(s)
 	if len(s.Columns) == 1 {
 		m.reportSkippedItem(s, slices.Concat(l.table.Rows...), &l.table.Field)
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/check/coverage"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/locate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 )
@@ -37,18 +38,18 @@ func (l *tableLocator) reportOmissions(f *doc.Field, omitted pages.Omissions) {
 	}
 }
 
-// reportLeftOverText records on the finished table that text in its columns belongs to none of its cells. It applies
-// only if the model returned every printed row and all cells have a place, because a list may ask for a selection, and
-// a cell for a summary.
-func (l *tableLocator) reportLeftOverText(s doc.FieldSpec) {
+// reportLeftOverFigure records on the finished table that a figure in its columns belongs to no cell. A model may select
+// rows and shorten text, so this applies only to flat tables that have every printed row, and a place for each cell.
+func (l *tableLocator) reportLeftOverFigure(s doc.FieldSpec) {
 	f := &l.table.Field
-	isUnplaced := func(cell doc.Field) bool { return cell.Box == nil || cell.Raw == "" }
+	isUnplaced := func(cell doc.Field) bool { return cell.Box == nil || cell.Raw == "" || len(cell.Parts) > 0 }
 	isComparable := l.isCustom && l.sawAll && len(l.response.UnreadPages) == 0 && l.found.IsGrid && !l.table.continues
 	if !isComparable || l.coverage != nil || hasFailedCheck(*f) || slices.ContainsFunc(slices.Concat(f.Rows...), isUnplaced) {
 		return
 	}
-	if words := coverage.NewDocument(l.words.Pages).Check(s, *f, l.out.Fields).Words; len(words) > 0 {
-		accept.RecordValue(f, accept.CellMissing, fmt.Sprintf("page %d: %s", words[0].Page, words[0].Text), 0)
+	words := coverage.NewDocument(l.words.Pages).Check(s, *f, l.out.Fields).Words
+	if i := slices.IndexFunc(words, func(w coverage.Finding) bool { return locate.IsMostlyDigits(w.Text) }); i >= 0 {
+		accept.RecordValue(f, accept.CellMissing, fmt.Sprintf("page %d: %s", words[i].Page, words[i].Text), 0)
 	}
 }
 

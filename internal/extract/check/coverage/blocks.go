@@ -146,7 +146,10 @@ func (b *block) isInOtherColumn(col *column, own *cell) bool {
 		return false
 	}
 	other, cells := b.nearestColumn(own.box)
-	return cells > aligned && 2*cells > len(other.cells) && !own.record.has(other.name)
+	fillsOther := func(mate *cell) bool {
+		return mate.column == other.name && (mate.first == nil || 2*other.overlaps(mate.box) >= cells && other.overlaps(mate.box) > 1)
+	}
+	return cells > aligned && 2*cells > len(other.cells) && !slices.ContainsFunc(own.record.cells, fillsOther)
 }
 
 func (c *cell) isInOtherRow() bool {
@@ -177,8 +180,8 @@ func (c *checker) checkUnreadColumns(b *block) {
 	}
 }
 
-// checkTextRows reports the records without a figure, if figures are usual. A record is complete if it fills most
-// columns, or if the page prints anything else in its row, such as a dash.
+// checkTextRows reports the records without a figure, if figures are usual, and those that are a lone figure. A record
+// is complete if it fills most columns, or if the page prints anything else in its row, such as a dash.
 func (c *checker) checkTextRows() {
 	hasFigure := func(r *record) bool {
 		return slices.ContainsFunc(r.cells, func(c *cell) bool { return c.isFigure && !c.isShared })
@@ -188,11 +191,13 @@ func (c *checker) checkTextRows() {
 	}
 	for _, r := range c.records {
 		own := slices.DeleteFunc(slices.Clone(r.cells), func(c *cell) bool { return c.isShared || c.first == nil })
-		if len(own) == 0 || hasFigure(r) || 2*len(own) > len(c.filled) {
+		if len(own) == 0 || 2*len(own) > len(c.filled) || slices.Contains(own[0].first.words, word{}) {
 			continue
 		}
-		if l := own[0].first; !slices.Contains(l.words, word{}) {
-			c.report.TextRows = append(c.report.TextRows, c.newFinding(l.Page, own[0].box, own[0].text))
+		if found := c.newFinding(own[0].first.Page, own[0].box, own[0].text); !hasFigure(r) {
+			c.report.TextRows = append(c.report.TextRows, found)
+		} else if len(r.cells) == 1 && len(c.filled) >= minDistinctCells {
+			c.report.Words = append(c.report.Words, found)
 		}
 	}
 }

@@ -120,6 +120,7 @@ func (c *checker) checkFreeLine(at surroundings, l *line) bool {
 	p := inside[0]
 	row, isOwn := rowAt(p.at), c.ownTables[p.at.Table]
 	figures := count(inside, func(p phrase) bool { return isFigure(p.text) && at.columnAt(p.box).hasFigures() })
+	inFigureColumns := count(inside, func(p phrase) bool { return at.columnAt(p.box).hasFigures() })
 	isData, isLikeRecord := isOwn && p.isIn(structure.RowData), slices.ContainsFunc(at.entries, l.hasCellsOf)
 	list := &c.report.Rows
 	switch {
@@ -139,6 +140,9 @@ func (c *checker) checkFreeLine(at surroundings, l *line) bool {
 	case isLikeRecord && (isData || !l.hasColonLabel() && (row == nil || at.isInside || p.isIn(structure.RowData))):
 	case l.isLabelled() || row != nil && !p.isIn(structure.RowData):
 		return false
+	case at.isAbove && inFigureColumns > 0 && 2*figures <= inFigureColumns: // a further line of headings
+		return false
+	case isData && len(inside) >= max(minDistinctCells, len(at.columns)):
 	case figures > 0 && (isData || at.isInside && len(inside) > 1):
 	case isData && (at.isInside || !slices.ContainsFunc(at.columns, (*column).hasFigures)):
 		if len(inside) == 1 {

@@ -1,0 +1,88 @@
+package coverage_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/internal/extract/check/coverage"
+	"github.com/recto-edge/recto/internal/extract/papertest"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+const stock = `
+Article          Shelf      Stock      Price
+Bracket          north      112        4.50
+Hinge            south      140        7.25
+brass
+Valve            east       195        9.10
+Gasket           west       163        1.75
+Total                       610`
+
+var spec = doc.FieldSpec{Name: "stock", Type: doc.Table, Columns: []doc.FieldSpec{
+	{Name: "article", Type: doc.Text}, {Name: "stock", Type: doc.Number}, {Name: "price", Type: doc.Money},
+}}
+
+// placeTable returns a table with the places that its words have on page. ";" separates rows, and "," cells.
+func placeTable(page doc.Page, text string) (table doc.Field) {
+	for row := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == ';' }) {
+		var cells []doc.Field
+		for k, raw := range strings.Split(row, ",") {
+			var box doc.Box
+			for _, w := range page.Words {
+				if slices.Contains(strings.Fields(raw), w.Text) {
+					box = box.Union(w.Box)
+				}
+			}
+			if column := spec.Columns[k]; raw != "" {
+				cells = append(cells, doc.Field{Name: column.Name, Type: column.Type, Raw: raw, Page: 1, Box: &box})
+			}
+		}
+		table.Rows = append(table.Rows, cells)
+	}
+	return table
+}
+
+func TestCheckReportsPlantedErrors(t *testing.T) {
+	const right = "Bracket,112,4.50;Hinge brass,140,7.25;Valve,195,9.10;Gasket,163,1.75"
+	pages := papertest.Pages(stock).Pages
+	for name, c := range map[string]struct {
+		edits []string // pairs of old and new text
+		want  string
+	}{
+		"nothing":        {nil, ""},
+		"the first row":  {[]string{"Bracket,112,4.50", ""}, "rows_omitted Bracket north 112 4.50"},
+		"an inner row":   {[]string{"Valve,195,9.10", ""}, "rows_omitted Valve east 195 9.10"},
+		"the last row":   {[]string{"Gasket,163,1.75", ""}, "rows_omitted Gasket west 163 1.75"},
+		"all rows":       {[]string{right, ""}, "text_omitted Bracket north 112 4.50"},
+		"a cell":         {[]string{"195", ""}, "text_omitted 195"},
+		"a wrapped line": {[]string{" brass", ""}, "text_omitted brass"},
+		"a divided row":  {[]string{" brass", "", "7.25", "7.25;brass"}, "rows_without_figures brass"},
+		"a lone figure":  {[]string{",9.10", ";,,9.10", "Valve", "Valve east"}, "text_omitted 9.10"},
+		"a column":       {[]string{"112", "", "140", "", "195", "", "163", ""}, "columns_unread 112"},
+		"another column": {[]string{"195", "9.10", "9.10", "195"}, "text_omitted 9.10"},
+		"another row":    {[]string{"Valve", "Gasket", "Gasket", "Valve"}, "text_omitted Valve"},
+	} {
+		table := placeTable(pages[0], strings.NewReplacer(c.edits...).Replace(right))
+		report := coverage.NewDocument(pages).Check(spec, table, nil)
+		var got []string
+		for _, w := range report.Warnings(spec.Name) {
+			got = append(got, string(w.Code)+" "+w.Params["quote"])
+		}
+		if strings.Join(got, "; ") != c.want || report.IsComplete() != (c.want == "") {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestOtherListsAndUnplacedTextAccountForWords(t *testing.T) {
+	pages := papertest.Pages(stock).Pages
+	table := placeTable(pages[0], "Bracket,112,4.50;Hinge,140,7.25")
+	table.Rows[0][1].Box, table.Rows[1][0].Raw = nil, "Hinge brass"
+	others := []doc.Field{placeTable(pages[0], "Valve,195,9.10;Gasket,163,1.75")}
+	for _, own := range []doc.Field{table, {}} {
+		if report := coverage.NewDocument(pages).Check(spec, own, others); !report.IsComplete() {
+			t.Errorf("%d rows: got %+v", len(own.Rows), report)
+		}
+	}
+}
