@@ -74,7 +74,8 @@ func quoteOf(code doc.WarningCode, params map[string]string, pages []doc.Page) s
 		}
 	case doc.WarnKindUnclear:
 		return params["heading"]
-	case doc.WarnReceiptRefund, doc.WarnRowsOmitted, doc.WarnCellsUnreadable:
+	case doc.WarnReceiptRefund, doc.WarnRowsOmitted, doc.WarnCellsUnreadable, doc.WarnTextOmitted,
+		doc.WarnRowsWithoutFigures:
 		return params["quote"]
 	}
 	return ""

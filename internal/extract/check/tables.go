@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"github.com/recto-edge/recto/internal/extract/check/coverage"
+	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/find"
@@ -28,7 +29,8 @@ func checkTables(d find.Document, res *doc.Result, found find.Found) {
 		if !isRequested {
 			report.Columns = nil
 		}
-		if schema, ok := statement.SchemaOf(d.Type); ok && schema.TableName() == spec.Name && table.Accepted {
+		isBalanced := slices.Contains(table.Checks, accept.Sum)
+		if schema, ok := statement.SchemaOf(d.Type); ok && schema.TableName() == spec.Name && isBalanced {
 			report.Rows, report.Skipped = nil, nil // the balances show that other amounts are no transactions
 		}
 		if scope.IsTaught {

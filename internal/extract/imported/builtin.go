@@ -39,10 +39,14 @@ func (d Document) fillFromBuiltIn(res *doc.Result, byExamples []string, tables m
 	var names map[string]string
 	res.Fields, names = mapping.Fill(t, res.Fields, from)
 	for builtIn, name := range names {
-		if res.ResetTableWarnings(name); tables[name].IsTaught {
-			from.Result.ResetTableWarnings(builtIn)
-		} else if isDetected {
+		if res.ResetTableWarnings(name); isDetected && !tables[name].IsTaught {
+			copyTableWarnings(res, name, from.Result, builtIn)
 			delete(tables, name)
+		}
+	}
+	for _, f := range from.Result.Fields {
+		if f.Type == doc.Table {
+			from.Result.ResetTableWarnings(f.Name) // so that copyHolds leaves them out
 		}
 	}
 	if isDetected && len(names) > 0 {

@@ -3,6 +3,7 @@ package imported
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
@@ -167,5 +168,18 @@ func reportInvalidCells(res *doc.Result, specs []doc.FieldSpec) {
 		}
 		res.AddWarnings(lists.Warnings(doc.WarnRowsOmitted, spec.Name)...)
 		res.AddWarnings(cells.Warnings(doc.WarnCellsUnreadable, spec.Name)...)
+	}
+}
+
+// copyTableWarnings adds to res, for its table name, the doubts about what the table source of builtIn leaves out.
+func copyTableWarnings(res *doc.Result, name string, builtIn doc.Result, source string) {
+	all := builtIn.AllWarnings()
+	builtIn.ResetTableWarnings(source)
+	for _, w := range all {
+		if _, isDoubt := w.Hold(); isDoubt && !slices.ContainsFunc(builtIn.AllWarnings(), w.Equal) {
+			count, _ := strconv.Atoi(w.Params["count"]) // every warning about a table has both numbers
+			page, _ := strconv.Atoi(w.Params["page"])
+			res.AddWarnings(doc.NewWarning(w.Code, name, count, page, w.Params["quote"]))
+		}
 	}
 }

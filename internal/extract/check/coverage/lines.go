@@ -144,6 +144,9 @@ func (c *checker) checkFreeLine(at surroundings, l *line) bool {
 		return false
 	case isData && len(inside) >= max(minDistinctCells, len(at.columns)):
 	case figures > 0 && (isData || at.isInside && len(inside) > 1):
+		if len(l.Cells) == 1 && len(at.columns) > 1 {
+			list = &c.report.Words
+		}
 	case isData && (at.isInside || !slices.ContainsFunc(at.columns, (*column).hasFigures)):
 		if len(inside) == 1 {
 			list = &c.report.Words
