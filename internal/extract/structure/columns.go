@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -86,12 +87,58 @@ func findColumns(lines [][]line, tolerance int, em float64) (found cuts) {
 			found = append(found, max((s.from+s.to)/2, s.to-int(em)))
 		}
 	}
-	return joinSparseColumns(found, lines, em)
+	return joinSparseColumns(pairHeadings(found, lines), lines, em)
+}
+
+// pairHeadings removes the cuts between headings and values that are aligned to opposite sides of their column. Columns
+// with only a heading then alternate with as many that have only values, however near a heading is to the wrong values.
+func pairHeadings(all cuts, lines [][]line) cuts {
+	const hasHeading, hasValues = 1, 2
+	header := countHeadingLines(lines)
+	if header == 0 || 2*header > len(lines) {
+		return all
+	}
+	kinds, removed := make([]int, len(all)+1), make([]bool, len(all))
+	kinds[0] = hasHeading // the labels of rows need none
+	for i, phrases := range slices.Backward(lines) {
+		kind := hasValues
+		if i < header {
+			kind = hasHeading
+		}
+		for _, p := range phrases {
+			for k := all.column(p.left()); k <= all.column(p.right()); k++ {
+				kinds[k] |= kind
+			}
+		}
+		if i >= header {
+			continue
+		}
+		// Upper headings may stand anywhere, so several pairs in the lower lines suffice.
+		k := 0
+		for _, run := range split(kinds, func(a, b int) bool { return a*b != hasHeading*hasValues }) {
+			isPaired := len(run)%2 == 0 && (i == 0 || len(run) > 2 && run[0] == hasHeading)
+			for n := k; isPaired && n < k+len(run); n += 2 {
+				removed[n], kinds[n], kinds[n+1] = true, hasHeading|hasValues, hasHeading|hasValues
+			}
+			k += len(run)
+		}
+	}
+	return all.without(removed)
+}
+
+// without returns the cuts that removed does not mark.
+func (c cuts) without(removed []bool) (kept cuts) {
+	for k, x := range c {
+		if !removed[k] {
+			kept = append(kept, x)
+		}
+	}
+	return kept
 }
 
 // joinSparseColumns removes the cuts beside columns that hold only currency signs, or only a heading or a stray phrase that
 // is not aligned with the rest of its column.
-func joinSparseColumns(all cuts, lines [][]line, em float64) (kept cuts) {
+func joinSparseColumns(all cuts, lines [][]line, em float64) cuts {
 	type content struct {
 		lines []int // the indexes of those with text in the column
 		box   doc.Box
@@ -130,42 +177,76 @@ func joinSparseColumns(all cuts, lines [][]line, em float64) (kept cuts) {
 			removed[k] = true
 		}
 	}
-	for k, x := range all {
-		if !removed[k] {
-			kept = append(kept, x)
-		}
-	}
-	return kept
+	return all.without(removed)
 }
 
 func isCurrencySign(text string) bool {
 	return strings.TrimFunc(text, func(r rune) bool { return unicode.Is(unicode.Sc, r) }) == ""
 }
 
-// findRuledCuts returns the positions of the rulings that cross much of box and have words on both sides. axis is 0 for
-// vertical rulings and 1 for horizontal ones, which are sorted by their position.
-func (s *sheet) findRuledCuts(rulings []doc.Box, axis int, box doc.Box, words line) (found cuts) {
+// countHeadingLines returns the number of lines above the first line with a figure, or 0 if there are too many for a
+// header. Each line is given as its phrases.
+func countHeadingLines(lines [][]line) int {
+	return max(0, slices.IndexFunc(lines[:min(len(lines), sampleRows)], func(phrases []line) bool {
+		return slices.ContainsFunc(phrases, line.isFigure)
+	}))
+}
+
+// findRuledCuts returns the positions of the vertical rulings that cross much of box and have words on both sides.
+func (s *sheet) findRuledCuts(box doc.Box, words line) (found cuts) {
 	const minShare = 0.4
+	rulings := filter(s.down, box.Overlaps)
+	if len(rulings) == 0 {
+		return nil
+	}
 	centres := make(cuts, len(words))
 	for i, w := range words {
-		centres[i] = (w.Box[axis] + w.Box[axis+2]) / 2
+		centres[i] = centreX(w.Box)
 	}
 	slices.Sort(centres)
-	length := func(r doc.Box) int { return min(r[3-axis], box[3-axis]) - max(r[1-axis], box[1-axis]) }
-	rulings = filter(rulings, func(r doc.Box) bool { return length(r) > 0 && r[axis] > box[axis] && r[axis] < box[axis+2] })
 	before := 0 // words before the last cut
-	for _, group := range split(rulings, func(a, b doc.Box) bool { return b[axis]-a[axis] > s.ems(0.25) }) {
+	for _, group := range split(rulings, func(a, b doc.Box) bool { return b[0]-a[0] > s.ems(0.25) }) {
 		total := 0
 		for _, r := range group {
-			total += length(r)
+			total += min(r[3], box[3]) - max(r[1], box[1])
 		}
-		at := group[len(group)/2][axis]
-		if axis == 1 && centres.column(at+s.ems(0.2))-centres.column(at-s.ems(0.2)) > 2 {
-			continue // the ruling runs through a line of text
-		}
-		if n := centres.column(at); float64(total) > minShare*float64(length(box)) && n > before && n < len(centres) {
+		at := group[len(group)/2][0]
+		if n := centres.column(at); float64(total) > minShare*float64(box.H()) && n > before && n < len(centres) {
 			found, before = append(found, at), n
 		}
 	}
 	return found
+}
+
+// addFaintCuts adds to ruled those of spaced whose ruling is short or was not found. Such a cut has one of walls
+// between the phrases of several lines, or divides the first line and most others.
+func (s *sheet) addFaintCuts(ruled, spaced cuts, lines [][]line, walls []doc.Box) cuts {
+	votes := make([]struct {
+		walled, apart int
+		isInFirstLine bool
+	}, len(spaced))
+	for n, phrases := range lines {
+		for i := 1; i < len(phrases); i++ {
+			a, b := phrases[i-1][len(phrases[i-1])-1], phrases[i][0]
+			k := spaced.column(a.Box[2])
+			if k == len(spaced) || spaced[k] > b.Box[0] || ruled.column(centreX(a.Box)) != ruled.column(centreX(b.Box)) {
+				continue
+			}
+			if hasWallBetween(a, b, walls) {
+				votes[k].walled++
+			}
+			if float64(b.Box[0]-a.Box[2]) > s.cellGap && value.HasAlnum(a.Text) && !isLabelEnd(a) {
+				votes[k].apart++
+				votes[k].isInFirstLine = votes[k].isInFirstLine || n == 0
+			}
+		}
+	}
+	all := slices.Clone(ruled)
+	for k, v := range votes {
+		if v.walled > 2 || v.isInFirstLine && v.apart > 2 && 2*v.apart > len(lines) {
+			all = append(all, spaced[k])
+		}
+	}
+	slices.Sort(all)
+	return all
 }

@@ -4,20 +4,20 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
 
 // grid is a table on the levelled page.
 type grid struct {
 	cuts
-	lines        []line
-	rows         []row
-	isRuled      bool // cuts are at vertical rulings
-	hasRuledRows bool // a horizontal ruling is between all rows
-	crossings    int  // phrases that span several columns
+	lines         []line
+	rows          []row
+	isRuled       bool // cuts are at vertical rulings
+	hasRuledRows  bool // a horizontal ruling is between all rows
+	hasSpacedRows bool // rows are further apart than the lines of a cell
+	crossings     int  // phrases that span several columns
 
-	mergedRows map[*word]int // the number of rows of a merged cell, by its first word
+	mergedRows, mergedColumns map[*word]int // the extent of a merged cell, by its first word
 }
 
 // row holds the lines of each cell of a table's row.
@@ -29,7 +29,7 @@ func (r row) words() line { return slices.Concat(slices.Concat(r...)...) }
 
 // hasFigure reports whether a cell after the first begins with a figure.
 func (r row) hasFigure() bool {
-	return slices.ContainsFunc(r[1:], func(c []line) bool { return len(c) > 0 && c[0].isFigure() })
+	return slices.ContainsFunc(r[1:], isFigureCell)
 }
 
 // entry returns the row of the extraction result that r has a value of, or 0.
@@ -64,6 +64,9 @@ func (g *grid) countFilled() (n int) {
 	for _, r := range g.rows {
 		n += r.countFilled()
 	}
+	for _, rows := range g.mergedRows {
+		n += rows - 1
+	}
 	return n
 }
 
@@ -82,7 +85,7 @@ func (s *sheet) newGrid(lines []line, header int) *grid {
 	g := &grid{lines: lines}
 	words := line(slices.Concat(lines...))
 	box := words.box()
-	ruled, walls := s.findRuledCuts(s.down, 0, box, words), filter(s.down, box.Overlaps)
+	ruled, walls := s.findRuledCuts(box, words), filter(s.down, box.Overlaps)
 	isBoundary := func(a, b *word) bool {
 		return areSeparateValues(a, b) || ruled.column(centreX(a.Box)) != ruled.column(centreX(b.Box)) && hasWallBetween(a, b, walls)
 	}
@@ -99,8 +102,11 @@ func (s *sheet) newGrid(lines []line, header int) *grid {
 			g.cuts = more
 		}
 	}
+	if n := countHeadingLines(phrases); n > 0 && count(phrases[n:], g.crowdsFigures) > 1 { // headings bridge columns of the body
+		g.cuts = addFigureCuts(g.cuts, findColumns(phrases[n:], 0, s.em), phrases[n:])
+	}
 	if len(ruled) > 0 && 2*len(ruled) >= len(g.cuts) {
-		g.cuts, g.isRuled = addFigureCuts(ruled, g.cuts, phrases), true
+		g.cuts, g.isRuled = addFigureCuts(s.addFaintCuts(ruled, g.cuts, phrases, walls), g.cuts, phrases), true
 	}
 	const maxCells = 200_000 // limits the memory for scattered words
 	if len(g.cuts) == 0 || len(g.cuts)*len(lines) > maxCells {
@@ -111,7 +117,7 @@ func (s *sheet) newGrid(lines []line, header int) *grid {
 	for i := range lines {
 		printed[i] = g.place(phrases[i], i < header)
 	}
-	s.joinRows(g, printed, s.findRuledCuts(s.across, 1, box, words), header)
+	s.joinRows(g, printed, header)
 	return g
 }
 
@@ -186,66 +192,4 @@ func (g *grid) separates(a, b *word, isHeader bool) bool {
 func hasWallBetween(a, b *word, walls []doc.Box) bool {
 	slack := int(a.size / 2)
 	return slices.ContainsFunc(walls, doc.Box{a.Box[2] - slack, centreY(a.Box), b.Box[0] + slack, centreY(a.Box) + 1}.Overlaps)
-}
-
-// joinRows sets g.rows from the printed lines, by joining the lines of wrapped cells. rulings are the horizontal ones.
-func (s *sheet) joinRows(g *grid, printed []row, rulings cuts, header int) {
-	indexes := make([]int, len(printed))
-	for i := range indexes {
-		indexes[i] = i
-	}
-	bandOf := func(i int) int { return rulings.column(centreY(g.lines[i][0].Box)) }
-	bands := split(indexes, func(a, b int) bool { return b == header || b > header && bandOf(a) != bandOf(b) })
-	hasShortRows := 3*count(bands, func(band []int) bool { return len(band) == 1 }) > 2*len(bands)
-	for n, band := range bands {
-		entries := count(band, func(i int) bool { return len(printed[i][0]) > 0 && printed[i].hasFigure() })
-		isHeader := n == 0 && (header > 0 || len(bands) > 1 && entries < 2 && len(band) < 6)
-		isOneRow := entries < 2 && len(bands) > 2 && 10*len(band) < 7*len(printed) ||
-			entries < 2 && len(bands) > 1 && g.isRuled && 5*count(band, func(i int) bool { return printed[i].countFilled() == len(printed[i]) }) < 4*len(band)
-		g.rows = append(g.rows, printed[band[0]])
-		for _, i := range band[1:] {
-			above, distance := g.rows[len(g.rows)-1], g.lines[i].base()-g.lines[i-1].base()
-			startsEntry := distance > s.ems(1.9) && len(printed[i][0]) > 0 && len(above[0]) > 0 && printed[i].countFilled() > 1
-			startsEntry = startsEntry || hasShortRows && areLikeEntries(above, printed[i]) // a faint ruling was missed
-			joins := isHeader || isOneRow && !startsEntry || s.continuesRow(above, printed[i], distance)
-			if a, b := above.entry(), printed[i].entry(); a > 0 && b > 0 {
-				joins = a == b && !above.sharesFigureColumn(printed[i])
-			}
-			if joins {
-				above.add(printed[i])
-			} else {
-				g.rows = append(g.rows, printed[i])
-			}
-		}
-	}
-	g.hasRuledRows = len(bands) > 2 && len(bands) == len(g.rows)
-}
-
-// areLikeEntries reports whether a and b fill all columns, and begin with codes of the same shape.
-func areLikeEntries(a, b row) bool {
-	if a.countFilled() < len(a) || b.countFilled() < len(b) {
-		return false
-	}
-	shape := codeShape(a[0][0][0].Text)
-	return shape != "" && shape == codeShape(b[0][0][0].Text)
-}
-
-// continuesRow reports whether a printed line belongs to the row above it. distance is that between their baselines.
-func (s *sheet) continuesRow(above, printed row, distance int) bool {
-	overlaps := false
-	for k := range above {
-		overlaps = overlaps || len(above[k]) > 0 && len(printed[k]) > 0
-	}
-	if distance > s.ems(1.9) {
-		return false
-	}
-	if distance < s.ems(0.85) && !(above.hasFigure() && printed.hasFigure() && overlaps) { // a cell that is centred beside a wrapped one
-		return true
-	}
-	if len(printed[0]) == 0 {
-		return !printed.hasFigure() || !overlaps && !above.hasFigure()
-	}
-	first := printed[0][0][0].Text
-	isRest := startsLowerCase(first) && !value.HasDigit(first) || strings.HasPrefix(first, "(")
-	return isRest && (!printed.hasFigure() && printed.countFilled() < len(printed) || above.countFilled() == 1)
 }

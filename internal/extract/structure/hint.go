@@ -173,7 +173,7 @@ func (s hintedSheet) findHeader(above, lines []line) *hintedHeader {
 	if t.countNamed() == 0 || len(t) < s.MinColumns {
 		return nil
 	}
-	if len(lines) > 1 && lines[1].base()-lines[0].base() < s.ems(2.3) {
+	if len(lines) > 1 && (lines[1].base()-lines[0].base() < s.ems(2.3) || s.isRuledOff(lines[0], lines[1])) {
 		if lower := s.readHeadings(lines[1]); s.areTiers(t, lower) {
 			return &hintedHeader{tiers: []tier{t, lower}, lines: lines[:2]}
 		}

@@ -143,7 +143,7 @@ func (s hintedSheet) placeTier(t tier, lines []line) (f *frame, printed []row) {
 		phrases, g.lines = append(phrases, own), append(g.lines, slices.Concat(own...))
 	}
 	words := slices.Concat(g.lines...)
-	g.cuts = t.findCuts(phrases, s.findRuledCuts(s.down, 0, words.box(), words))
+	g.cuts = t.findCuts(phrases, s.findRuledCuts(words.box(), words))
 	for _, own := range phrases {
 		r := g.place(own, false)
 		if s.isSpaced(t) || len(own) == len(t) && t.countFitting(r) < len(t) {
@@ -171,7 +171,7 @@ func (s hintedSheet) newPiece(h *hintedHeader, body []line) *piece {
 	}
 	body = filter(body, func(l line) bool { return len(s.phrasesBelow(t, l)) > 0 })
 	f, printed := s.placeTier(t, slices.Concat(h.lines[len(h.lines)-1:], body))
-	s.joinRows(f.grid, printed, s.findRuledCuts(s.across, 1, f.box, slices.Concat(f.lines...)), 1)
+	s.joinRows(f.grid, printed, 1)
 	f.rows = f.rows[1:]
 	p.frame, p.body = f, f.readRows()
 	for i := 1; i < len(p.body) && len(t) > 1; i++ {

@@ -64,11 +64,12 @@ func newSheet(page doc.Page) *sheet {
 	}
 	s.separateVerticalLines()
 	s.measureWords()
+	s.addRulings(straight.Rulings)
 	if layout.SourceOf(page) != doc.FromText {
 		s.followRows(straight, all)
 	}
 	slices.SortStableFunc(s.words, func(a, b *word) int { return a.base - b.base })
-	s.addRulings(straight.Rulings)
+	s.convertTypedRules()
 	return s
 }
 
@@ -206,7 +207,7 @@ func (s *sheet) followRows(straight doc.Page, all []word) {
 				if w == nil || w.size == 0 { // a part of a word, or a vertical one
 					continue
 				}
-				if left = w; isShort && previous != nil && value.Abs(previous.base-w.base) < s.ems(1.5) {
+				if left = w; isShort && previous != nil && value.Abs(previous.base-w.base) < s.ems(1.5) && !s.leavesCell(w, previous.base-w.base) {
 					dy := previous.base - w.base
 					w.base, w.Box[1], w.Box[3] = w.base+dy, w.Box[1]+dy, w.Box[3]+dy
 				}

@@ -62,9 +62,9 @@ func newBlock(kind doc.BlockKind, rows [][]Cell) Block {
 	return b
 }
 
-// Arrange returns the blocks of a page in reading order. Inferred blocks hold each of the page's words once. All boxes
-// are those of the given page, which may be skewed or already deskewed. result locates the tables that extraction has
-// found, and may be nil.
+// Arrange returns the blocks of a page in reading order. Inferred blocks hold each of the page's words once, except
+// for rules that are typed within a table. All boxes are those of the given page, which may be skewed or already
+// deskewed. result locates the tables that extraction has found, and may be nil.
 func Arrange(page doc.Page, result *doc.Result) []Block {
 	blocks := arrangePage(page, result).blocks
 	for i := range blocks {

@@ -1,7 +1,6 @@
 package structure
 
 import (
-	"math"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -33,11 +32,8 @@ func (f *frame) readRows() (rows []Row) {
 // regroupLines returns the rows of the grid, corrected by what only the whole table shows. Without rulings, the grid
 // joins each line that lacks the first cell and a figure to the row above it.
 func (f *frame) regroupLines() (rows []row) {
-	if f.hasRuledRows {
+	if f.hasRuledRows || f.hasSpacedRows || len(f.mergedRows) > 0 {
 		return f.rows
-	}
-	if rows = f.groupBySpacing(); rows != nil {
-		return rows
 	}
 	hasFigures := slices.ContainsFunc(f.rows, row.hasFigure)
 	for i, r := range f.rows {
@@ -71,36 +67,6 @@ func (r row) byLine() (rows []row) {
 func (r row) hasOwnTexts() bool {
 	isRest := func(c []line) bool { return len(c) == 0 || startsLowerCase(c[0][0].Text) }
 	return len(r) >= MinCells && !slices.ContainsFunc(r[1:], isRest)
-}
-
-// groupBySpacing returns the rows of a table whose rows are further apart than the lines of a cell, or nil. Spacing
-// also assigns the lines of a cell that begins above the other cells of its row.
-func (f *frame) groupBySpacing() (rows []row) {
-	var lines []row
-	for _, r := range f.rows {
-		lines = append(lines, r.byLine()...)
-	}
-	isEntry := func(r row) bool { return len(r[0]) > 0 && r.hasFigure() }
-	distance := func(a, b row) float64 { return float64(b.words().base() - a.words().base()) }
-	pitch := math.Inf(1)
-	for i := 1; i < len(lines); i++ {
-		if isEntry(lines[i-1]) && isEntry(lines[i]) {
-			pitch = min(pitch, distance(lines[i-1], lines[i]))
-		}
-	}
-	groups := split(lines, func(a, b row) bool { return distance(a, b) > min(0.85*pitch, 1.5*f.sheet.em) })
-	isWrapped := func(group []row) bool { return len(group) > 1 && count(group, isEntry) == 1 }
-	isCrowded := func(group []row) bool { return count(group, isEntry) > 1 }
-	if math.IsInf(pitch, 1) || !slices.ContainsFunc(groups, isWrapped) || slices.ContainsFunc(groups, isCrowded) {
-		return nil
-	}
-	for _, group := range groups {
-		for _, r := range group[1:] {
-			group[0].add(r)
-		}
-		rows = append(rows, group[0])
-	}
-	return rows
 }
 
 // isSentence reports whether l is running text, whose spaces may happen to be at the borders of columns.

@@ -271,6 +271,9 @@ func (f *frame) replaceRows(rows []Row) bool {
 	misfits := 0
 	for i, r := range rows {
 		placed, fits := f.placeLines(r.lines)
+		if i > 0 {
+			placed.restoreMergedCells(r, rows[i-1])
+		}
 		if rows[i].Cells = placed.Cells; r.isData() && r.isDivided() && (!fits || placed.countFilled() < r.countFilled()) {
 			misfits++
 		}
@@ -280,6 +283,7 @@ func (f *frame) replaceRows(rows []Row) bool {
 
 // extend appends to d the pending text that belongs to it, and rows.
 func (a *assembler) extend(d *draft, rows []Row) {
+	d.continueMergedCells(rows)
 	last := d.lastRow()
 	for _, r := range widenRows(a.pending, len(d.Columns)) {
 		if !d.Stated && r.Page < rows[0].Page { // only text directly below the table is not a footer

@@ -251,6 +251,9 @@ func (s *sheet) newRuledTable(frame doc.Box) *grid {
 		}
 		lines, y = append(lines, below[0]), max(y+1, below[0].box()[3])
 	}
+	if len(lines) > n && !g.isRuled && len(g.rows) == 1 && s.endsWithinRow(lines, frame) {
+		return nil // the rulings enclose only the header, and alignment shows the whole table
+	}
 	if len(lines) > n {
 		g = s.newGrid(lines, 0)
 	}
@@ -258,6 +261,21 @@ func (s *sheet) newRuledTable(frame doc.Box) *grid {
 		return nil
 	}
 	return g
+}
+
+// endsWithinRow reports whether the last of lines is part of a row with figures that continues below it.
+func (s *sheet) endsWithinRow(lines []line, frame doc.Box) bool {
+	last := lines[len(lines)-1]
+	below := groupLines(s.freeWordsIn(doc.Box{frame[0], last.box()[1], frame[2], last.base() + s.ems(6)}))
+	reach := s.ems(1.5)
+	if slices.ContainsFunc(last.parts(s.cellGap), line.isFigure) {
+		reach = s.ems(0.85) // the figures are centred beside wrapped text
+	}
+	n := s.countAlignedLines(below)
+	return n > 2 && below[1].base()-last.base() < reach && slices.ContainsFunc(below[:n], func(l line) bool {
+		parts := l.parts(s.cellGap)
+		return len(parts) > 1 && parts[len(parts)-1].isFigure() && !s.isLabelled(l)
+	})
 }
 
 // countAlignedLines returns how many of the first lines may form a table without rulings.
@@ -384,7 +402,6 @@ func (g *grid) isContents() bool {
 
 // tableBlock returns g as a block.
 func (s *sheet) tableBlock(g *grid) Block {
-	s.mergeRuledCells(g)
 	rows := make([][]Cell, len(g.rows))
 	for i, r := range g.rows {
 		rows[i] = make([]Cell, len(r))
