@@ -139,7 +139,7 @@ func findNewOverlay(pages []doc.Page, near []*neighbour) string {
 				isKnown := slices.ContainsFunc(near, func(n *neighbour) bool {
 					return slices.Contains(n.page.overlays, t.key) || n.page.vocabulary[t.key] && !isWarning(&t)
 				})
-				if t.isWord() && !isKnown && (isWarning(&t) || !isAlwaysNew && !mayBeNoise(p, part) && !checksum.MatchString(text)) {
+				if t.isWord() && !isKnown && (isWarning(&t) || !isAlwaysNew && !mayBeNoise(p, part) && !opaqueMark.MatchString(text)) {
 					return text
 				}
 			}
@@ -148,8 +148,8 @@ func findNewOverlay(pages []doc.Page, near []*neighbour) string {
 	return ""
 }
 
-// checksum matches a single word with digits among its letters. A stamp's date follows its letters.
-var checksum = regexp.MustCompile(`^\w*[A-Za-z]\d+[A-Za-z]+\d\w*$`)
+// opaqueMark matches the text of a barcode, or a single word with digits among its letters. A stamp's date follows its letters.
+var opaqueMark = regexp.MustCompile(`^(\w{65,}|\w*[A-Za-z]\d+[A-Za-z]+\d\w*)$`)
 
 // mayBeNoise reports whether OCR may have made up a word of an overlay from a logo or a chart.
 func mayBeNoise(p doc.Page, word string) bool {

@@ -80,7 +80,7 @@ func frameOf(tokens []*token, m mode) (f frame) {
 		if a := c.above; a != nil && len(a.line.cells) == 1 && a.line.isCloseTo(c.line) && c.index > 0 {
 			f[partStray] = hash(bit(a.key == c.key))
 		}
-		if b := c.below; b != nil && before+after < 2 && b.line.index <= c.line.index+2 && last(b.tokens).isNumber() {
+		if b := c.below; b != nil && before+after < 2 && b.line.index <= c.line.index+2 && b.endsWithAmount() {
 			f[partNext] = keyOf(labelOf(last(b.tokens)))
 		}
 	}

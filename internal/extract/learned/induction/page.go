@@ -64,7 +64,8 @@ type token struct {
 	kind           hash
 	key            hash // the digest of the text, unless that is masked
 	flags          byte
-	index          int // in page.tokens
+	isOpaque       bool // see markOpaqueCodes
+	index          int  // in page.tokens
 	cell           *cell
 }
 
@@ -232,6 +233,7 @@ func (p *page) addCell(l *line, record cellRecord) {
 	if !slices.ContainsFunc(c.tokens, func(t *token) bool { return t.kind != sign }) {
 		c.tokens[0].kind = filler
 	}
+	markOpaqueCodes(c.tokens)
 	if c.Table > 0 {
 		p.gridCells[c.gridPosition] = append(p.gridCells[c.gridPosition], c)
 	}

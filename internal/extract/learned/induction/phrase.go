@@ -20,6 +20,7 @@ type phrase struct {
 	isInRow bool   // of a table that the type does not ask for
 	isFixed bool   // every example prints the phrase
 	isEntry bool   // the phrase fills in a form's field that the type does not ask for
+	label   hash   // the key of the phrase that introduces this one, or 0
 	gaps    []hash // the names of the place between the fixed phrases
 }
 
@@ -38,13 +39,31 @@ func (p *phrase) textAfter() []*token {
 // isWording reports whether t is a word whose spelling is compared.
 func (t *token) isWording() bool {
 	const maxLength = 64 // a longer word is the text of a barcode
-	if !t.isWord() || t.key == calendar || len(t.text) > maxLength {
+	if !t.isWord() || t.key == calendar || t.isOpaque || len(t.text) > maxLength {
 		return false
 	}
 	before, after := t.before(), t.rest()[1:]
 	touchesDigit := len(before) > 0 && t.isAttached() && last(before).isNumber() ||
 		len(after) > 0 && after[0].isAttached() && after[0].isNumber()
 	return !touchesDigit || len(t.text) > maxSymbol && t.text != strings.ToUpper(t.text) // else part of a code
+}
+
+// markOpaqueCodes marks the runs without spaces in which letters, digits and underscores alternate, as in a UUID or a
+// file name. "30-day" is wording, and so is text in a script that has no spaces.
+func markOpaqueCodes(tokens []*token) {
+	const minJoints = 3
+	isPart := func(t *token) bool { return t.text < "\x80" && t.text != ":" }
+	for start, end := 0, 0; start < len(tokens); start = end {
+		joints := 0
+		for end++; end < len(tokens) && tokens[end].isAttached() && isPart(tokens[end]) && isPart(tokens[start]); end++ {
+			joints += bit(tokens[end-1].isText() && (tokens[end].isText() || tokens[end].text == "_"))
+		}
+		if run := tokens[start:end]; joints >= minJoints && slices.ContainsFunc(run, (*token).isNumber) {
+			for _, t := range run {
+				t.isOpaque = !t.isScanned() // OCR joins words
+			}
+		}
+	}
 }
 
 // maxSymbol is the length of the longest unit, currency code or part of an identifier.
@@ -91,6 +110,12 @@ func pairsOf(tokens []*token) map[hash]bool {
 }
 
 func (c *cell) isNumeric() bool { return c.words == 0 && c.first().isNumber() }
+
+// endsWithAmount reports whether c ends with a number that is not the last part of a code, such as "GU10-2".
+func (c *cell) endsWithAmount() bool {
+	isCode := countWords(c.tokens) == 1 && c.first().isWord() && count(c.tokens, (*token).isNumber) > 1
+	return last(c.tokens).isNumber() && !isCode
+}
 
 // isQuantity reports whether c holds only a number and its unit.
 func (c *cell) isQuantity() bool {

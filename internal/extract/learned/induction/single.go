@@ -95,6 +95,7 @@ func readSingle(p *page, spec doc.FieldSpec, samples []*sample) finding {
 			hasOtherValue = hasOtherValue || !isMisplaced
 			hasRival = hasRival || !out.refutes(spec, rival) && (!isMisplaced || score >= 0.8*most)
 		case rival.reason != "":
+			isRepeated = isRepeated || unitOf(t) == unitOf(winner)
 		case out.reason == "": // the value is printed twice
 			isUnusual, isRepeated = isUnusual && most+score < unusualBelow*usual, true
 			if isNumeric(spec.Type) && isNamed(spec, t) && !isNamed(spec, winner) {

@@ -61,18 +61,19 @@ func (v *variation) expectsNew(kind textKind) bool {
 // comparison holds a document and its examples.
 type comparison struct {
 	wording
-	page        *page
-	examples    []wording
-	pairs       map[hash]bool     // of all text of the document
-	printed     frequencies       // of all text of the examples
-	around      frequencies       // of the text around their values
-	largest     map[hash]typeSize // by word
-	usualHeight int               // of the document's lines
-	valueTexts  map[string]bool   // the squashed tokens of the document's single values
-	valueCells  map[*cell]bool    // of those tokens
-	valueLines  map[*line]bool    // of all values, including tables
-	variations  map[gap]*variation
-	sizes       map[gap]int // the number of the document's new words
+	page         *page
+	examples     []wording
+	pairs        map[hash]bool     // of all text of the document
+	printed      frequencies       // of all text of the examples
+	around       frequencies       // of the text around their values
+	largest      map[hash]typeSize // by word
+	usualHeight  int               // of the document's lines
+	valueTexts   map[string]bool   // the squashed tokens of the document's single values
+	valueCells   map[*cell]bool    // of those tokens
+	valueLines   map[*line]bool    // of all values, including tables
+	remarkLabels map[hash]bool
+	variations   map[gap]*variation
+	sizes        map[gap]int // the number of the document's new words
 }
 
 // newComparison prepares the comparison of the document with near, which must not be empty.
@@ -106,11 +107,13 @@ func (r *reader) newComparison(near []*neighbour) *comparison {
 			p.isFixed = p.key != 0 && c.around.phrases[p.key] == len(near)
 		}
 		markEntries(w.phrases)
+		linkLabels(w.phrases)
 		nameGaps(w.phrases, func(p *phrase) bool { return p.isFixed && isPrinted[p.key] && !c.isData(p) })
 	}
 	for _, e := range c.examples {
 		c.addVariation(e)
 	}
+	c.remarkLabels = c.findRemarkLabels()
 	for _, p := range c.phrases {
 		words := c.findNewWords(p)
 		for _, name := range p.gaps {
@@ -194,13 +197,18 @@ func (c *comparison) findNewWords(p *phrase) []*token {
 }
 
 // explains reports whether the examples differ from each other in the place of p, by text of the same kind as the new
-// words, and of a similar length and type size.
+// words, and of a similar length and type size. Remarks and optional labels may be anywhere.
 func (c *comparison) explains(p *phrase, words []*token) bool {
 	const factor, slack = 3, 2
 	kind, old := p.kindOf(words), filter(p.words, func(t *token) bool { return !slices.Contains(words, t) })
 	extendsFixed := len(old) > 1 && c.around.phrases[keyOf(old)] == len(c.examples)
 	if !c.isData(p) && extendsFixed || kind == kindProse && c.isOnFurtherPage(p) {
 		return false
+	}
+	isRemark := c.remarkLabels[p.label] && (kind == kindProse || kind == kindName)
+	if (isRemark || kind == kindAmount && c.renamesOptionalLabel(p)) && !c.valueLines[p.line()] &&
+		c.classify(p, words) == doc.HoldNewText {
+		return true
 	}
 	if kind == kindNumber && c.isStray(p) {
 		kind = kindLoneNumber
@@ -213,6 +221,26 @@ func (c *comparison) explains(p *phrase, words []*token) bool {
 		return v != nil && v.expectsNew(kind) && (kind == kindNumber || !sizeOf(p.tokens...).exceeds(v.largest)) &&
 			(kind == kindRow || c.sizes[gap{name, kind}] <= factor*v.size+slack)
 	})
+}
+
+// renamesOptionalLabel reports whether p equals the label of an amount that only some examples print, except for one
+// capitalised word within it, such as the name of a tariff.
+func (c *comparison) renamesOptionalLabel(p *phrase) bool {
+	const minWords = 5
+	isName := func(t *token) bool { return !t.isLowerCase() && t.text != strings.ToUpper(t.text) }
+	isVariant := func(o *phrase) bool {
+		if o.isFixed || o.key == p.key || len(o.words) != len(p.words) {
+			return false
+		}
+		i := 0
+		for p.words[i].key == o.words[i].key {
+			i++
+		}
+		return i > 0 && keyOf(p.words[i+1:]) == keyOf(o.words[i+1:]) && isName(p.words[i]) && isName(o.words[i]) &&
+			o.kindOf(o.words[i:i+1]) == kindAmount
+	}
+	return len(p.words) >= minWords && slices.ContainsFunc(p.words, (*token).isLowerCase) &&
+		slices.ContainsFunc(c.examples, func(e wording) bool { return slices.ContainsFunc(e.phrases, isVariant) })
 }
 
 // isStray reports whether p is a number without a label, directly above or below a value.

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/recto-edge/recto/node/doc"
 )
 
 func TestRead_VariationExplainsOnlyItsOwnPlace(t *testing.T) {
@@ -35,6 +37,46 @@ func TestRead_VariationExplainsOnlyItsOwnPlace(t *testing.T) {
 	} {
 		if doubts := r.read(permit(5, c.old, c.replacement)).Doubts; (len(doubts) > 0) != c.isDoubt {
 			t.Errorf("%q: got the doubts %v, want a doubt: %t", c.replacement, doubts, c.isDoubt)
+		}
+	}
+}
+
+func TestRead_OptionalLines(t *testing.T) {
+	const (
+		note = "\nHandling note:      "
+		wrap = "\n                    "
+		levy = "\nLevy for Northern zone included in the total        4.20"
+	)
+	remarks := []string{note + "keep dry and store upright", note + "keep dry and store upright in the shade"}
+	for name, c := range map[string]struct {
+		examples []string
+		isDoubt  map[string]bool
+	}{
+		"remark": {remarks, map[string]bool{
+			note + "lift with two straps only," + wrap + "never by the lid or the handles": false,
+			note + "this order was cancelled":                                              true,
+			remarks[0] + wrap + "DISPUTED":                                                 true,
+			remarks[0] + "\nAll amounts are in thousands.":                                 true,
+		}},
+		"constant remark": {[]string{remarks[0], remarks[0]}, map[string]bool{note + "lift with two straps only": true}},
+		"code": {[]string{"Trace: 51e07a22-9c1d-4e55", "Trace: 7b3f9d10-22a4-41c8"}, map[string]bool{
+			"Trace: 90c4e1d7-fade-4cafe2":            false,
+			"Trace: 90c4e1d7-22a4-41c8 2nd-reminder": true,
+		}},
+		"label": {[]string{levy, ""}, map[string]bool{
+			strings.Replace(levy, "Northern", "Southern", 1):                      false,
+			strings.Replace(levy, "included", "excluded", 1):                      true,
+			strings.NewReplacer("Northern", "Southern", " 4", "-4").Replace(levy): true,
+		}},
+	} {
+		r := newReplay(t, billSchema)
+		for n, text := range append([]string{""}, c.examples...) {
+			r.teach(bill(n, doc.FromText, "$", text), Answer{})
+		}
+		for text, want := range c.isDoubt {
+			if got := r.read(bill(3, doc.FromText, "$", text)); got.HasGeneralDoubt() != want {
+				t.Errorf("%s, %q: doubts %v", name, text, got.Doubts)
+			}
 		}
 	}
 }
