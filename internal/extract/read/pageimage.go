@@ -29,6 +29,8 @@ type scannedPage struct {
 	words    []doc.Word // shown, and those that are printed over img
 	rotation int        // that makes img upright
 	unread   []doc.Warning
+	skew     *float64      // see doc.Page.Skew
+	letters  []image.Point // see ocr.Page.Letters
 }
 
 // readPageImage runs OCR on a whole page.
@@ -62,6 +64,7 @@ func (r *Reader) scan(ctx context.Context, src pageSource, prepare func(context.
 		return page, fmt.Errorf("recognise page %d: %w", src.Number, err)
 	}
 	page.shown, page.words, page.rotation, page.unread = read.Words, read.Words, read.Rotation, read.Warnings
+	page.skew, page.letters = read.Skew, read.Letters
 	return page, nil
 }
 
@@ -91,7 +94,7 @@ func (r *Reader) analyseScan(ctx context.Context, page scannedPage, out *doc.Pag
 		out.Width, out.Height = out.Height, out.Width
 	}
 	out.Rotation = (out.Rotation + page.rotation) % 360
-	out.Turned = page.rotation
+	out.Turned, out.Skew = page.rotation, page.skew
 	out.Blank = out.Blank || len(page.words)+len(page.unread) == 0
 	out.AddWarnings(page.unread...)
 	type findings struct {
@@ -110,7 +113,9 @@ func (r *Reader) analyseScan(ctx context.Context, page scannedPage, out *doc.Pag
 		tooManyTicks := false
 		if !out.Blank {
 			f.Ticks, tooManyTicks = ticks.Find(upright, tickHeight)
-			f.Rulings = rulings.FindInScan(grey.Of(upright), page.shown, stampHeight, layout.EstimateSkew(page.shown))
+			f.Ticks = ticks.DropAt(f.Ticks, page.letters)
+			skew := layout.SkewOf(doc.Page{Source: doc.FromOCR, Words: page.shown, Skew: page.skew})
+			f.Rulings = rulings.FindInScan(grey.Of(upright), page.shown, stampHeight, skew)
 		}
 		err = r.readStamps(ctx, scannedStamps(upright, page.shown, stampHeight), func(b doc.Box) doc.Box { return b }, &stamps)
 		f.Defects, f.Overlays, f.Marks = legible.Defects(upright, page.words), stamps.Overlays, stamps.Marks

@@ -114,7 +114,7 @@ func TestRowsJoinsColumnsOnOneBaseline(t *testing.T) {
 	got := rows([]line{
 		at("19.90", 900, 300), at("Item", 100, 200), at("Total", 100, 300),
 		at("Price", 900, 200), at("Thanks", 500, 400),
-	})
+	}, skew)
 	want := [][]string{{"Item", "Price"}, {"Total", "19.90"}, {"Thanks"}}
 	if len(got) != len(want) {
 		t.Fatalf("got %d rows, want %d", len(got), len(want))

@@ -127,6 +127,9 @@ type Page struct {
 	Words    []doc.Word
 	Rotation int
 	Warnings []doc.Warning // about text in a script that could not be read, which Words lacks
+	Skew     *float64      // see doc.Page.Skew
+	// Letters holds the centres of the confidently read letters and digits that begin or end a word.
+	Letters []image.Point
 }
 
 // ErrIncomplete is wrapped by the error about a LineRecogniser that failed, so that lines are missing.
@@ -183,10 +186,16 @@ func (e *Engine) readImage(ctx context.Context, r raster, orient func(*page, con
 		return Page{}, err
 	}
 	w, h := p.r.size()
-	for i, row := range rows(legibleLines(lines)) {
+	lines = legibleLines(lines)
+	angle, isMeasured := measureSkew(lines)
+	if slope := math.Tan(angle); isMeasured {
+		out.Skew = &slope
+	}
+	for i, row := range rows(lines, angle) {
 		for _, l := range row {
 			for _, x := range l.words {
 				out.Words = append(out.Words, doc.Word{Text: x.text, Box: l.box(x, w, h), Confidence: x.conf, Line: i})
+				out.Letters = l.appendClearEnds(out.Letters, x)
 			}
 		}
 	}
@@ -213,6 +222,7 @@ func (e *Engine) readLine(ctx context.Context, r raster, q quad) (line, error) {
 	defer stripBuffers.Put(got.strip.data)
 	l := line{quad: q, n: len(got.chars), unit: q.w / float64(got.strip.w), stretch: got.stretch, head: got.head, features: got.features}
 	l.words, l.conf = spell(got.strip, got.chars)
+	l.baseline = got.strip.findBaseline()
 	return l, nil
 }
 

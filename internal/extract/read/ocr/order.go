@@ -7,9 +7,8 @@ import (
 
 // rows sorts lines into rows of the page, top to bottom, each from left to
 // right. Pieces on one baseline share a row even when a column gap is between
-// them: a label and its amount belong together.
-func rows(lines []line) [][]line {
-	skew := medianAngle(lines)
+// them: a label and its amount belong together. skew is the angle of the rows, in radians.
+func rows(lines []line, skew float64) [][]line {
 	sin, cos := math.Sincos(-skew)
 	level := func(l line) (u, v float64) {
 		return l.quad.cx*cos - l.quad.cy*sin, l.quad.cx*sin + l.quad.cy*cos
@@ -56,26 +55,4 @@ func home(out [][]line, l line, level func(line) (u, v float64)) int {
 		}
 	}
 	return -1
-}
-
-// medianAngle is how far most of the text is off level, in radians; long lines
-// count more.
-func medianAngle(lines []line) float64 {
-	type vote struct{ angle, weight float64 }
-	var votes []vote
-	var total float64
-	for _, l := range lines {
-		if a := math.Remainder(l.quad.angle, 2*math.Pi); math.Abs(a) < math.Pi/6 {
-			votes = append(votes, vote{a, l.quad.w})
-			total += l.quad.w
-		}
-	}
-	sort.Slice(votes, func(i, j int) bool { return votes[i].angle < votes[j].angle })
-	var sum float64
-	for _, v := range votes {
-		if sum += v.weight; sum >= total/2 {
-			return v.angle
-		}
-	}
-	return 0
 }

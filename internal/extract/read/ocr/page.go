@@ -230,24 +230,21 @@ func mean(lines []line) float64 {
 // read reads all lines that were not read yet. It also returns the illegible lines, which may be in another script.
 func (p *page) read(ctx context.Context) ([]line, error) {
 	var out []line
+	height := usualHeight(p.quads)
 	for i, q := range p.quads {
-		l, ok := p.done[i]
-		if !ok {
-			var err error
-			if l, err = p.e.readLine(ctx, p.r, q.along(false)); err != nil {
-				return nil, err
-			}
-			if q.tall() && l.conf < sure { // text set sideways may run either way
-				other, err := p.e.readLine(ctx, p.r, q.along(true))
-				if err != nil {
-					return nil, err
-				}
-				if other.conf > l.conf {
-					l = other
-				}
-			}
+		l, isRead := p.done[i]
+		found, err := []line{l}, error(nil)
+		switch {
+		case isRead:
+		case q.w < 2*height && (q.tall() || q.h > 1.5*height):
+			found, err = p.readNarrow(ctx, q, height)
+		default:
+			found[0], err = p.readEitherWay(ctx, q)
 		}
-		out = append(out, l)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, found...)
 	}
 	return out, nil
 }

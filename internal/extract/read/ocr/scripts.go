@@ -3,6 +3,7 @@ package ocr
 import (
 	"cmp"
 	"context"
+	"math"
 	"slices"
 	"strings"
 	"unicode"
@@ -147,7 +148,36 @@ func mainScripts(counts map[alphabet.Script]int) []scriptGroup {
 // isStray reports whether l is certainly not Latin, judging by the line alone.
 func (l line) isStray() bool {
 	script, n := l.script()
-	return n >= minStraySteps || script.HasLookalikes() && slices.ContainsFunc(l.head, step.hasClearCapital)
+	return n >= minStraySteps || script.HasLookalikes() && l.hasForeignCapital()
+}
+
+// hasForeignCapital reports whether l has a Greek or Cyrillic capital that nothing else explains. The shapes of a logo
+// resemble such capitals, but are illegible or tilted. The dotted or slashed zeros of a number resemble Θ and Φ.
+func (l line) hasForeignCapital() bool {
+	const maxTilt = math.Pi / 9
+	if !l.isLegible() || math.Abs(math.Remainder(l.quad.angle, math.Pi)) > maxTilt {
+		return false
+	}
+	for t, at := range l.head {
+		x := (float64(t) + 0.5) * stepWidth
+		if at.hasClearCapital() && !(strings.ContainsRune("ΘΦ", at.capital) && l.hasWord(func(w word) bool { return w.hasZeroAt(x) })) {
+			return true
+		}
+	}
+	return false
+}
+
+// hasZeroAt reports whether w has a zero at the pixel x of its strip, beside another digit or a decimal separator.
+func (w word) hasZeroAt(x float64) bool {
+	isNumeric := func(i int) bool {
+		return i >= 0 && i < len(w.chars) && strings.ContainsRune("0123456789.,", w.chars[i].r)
+	}
+	for i, c := range w.chars {
+		if c.r == '0' && c.p >= sure && math.Abs(c.x-x) <= 2*stepWidth && (isNumeric(i-1) || isNumeric(i+1)) {
+			return true
+		}
+	}
+	return false
 }
 
 // hasScript reports whether l has letters of a script that is certainly on its otherwise Latin page.

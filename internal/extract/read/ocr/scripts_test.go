@@ -73,8 +73,9 @@ func TestReadPage_NamesUnreadScripts(t *testing.T) {
 
 func TestReadPage_KeepsAmountsWithDottedZerosWhole(t *testing.T) {
 	t.Parallel()
-	if got := texts(readScan(t, engine(t), "de-dotted-zeros", 0).Words); !slices.Contains(got, "-20,00") {
-		t.Errorf("words %q lack -20,00", got)
+	page := readScan(t, engine(t), "de-dotted-zeros", 0)
+	if got := texts(page.Words); !slices.Contains(got, "-20,00") || len(page.Warnings) > 0 {
+		t.Errorf("words %q, warnings %v; want -20,00 and no warning", got, page.Warnings)
 	}
 }
 

@@ -1,8 +1,10 @@
 package ocr
 
 import (
+	"image"
 	"math"
 	"slices"
+	"unicode"
 )
 
 // line is a line of text as read.
@@ -13,6 +15,7 @@ type line struct {
 	conf  float64 // mean of its characters' posteriors, 0..1
 	n     int     // characters
 
+	baseline []point   // in pixels of the strip
 	stretch  float64   // with which the strip was cut
 	head     steps     // the scripts along the line
 	features []float32 // neckFeatures for each step, for another output layer
@@ -27,6 +30,20 @@ func legibleLines(lines []line) []line {
 	return slices.DeleteFunc(slices.Clone(lines), func(l line) bool { return !l.isLegible() })
 }
 
+// appendClearEnds appends to points the positions of the first and last character of w, a word of l, if these are letters
+// or digits beyond doubt. An X or a V does not count, because it may be a tick.
+func (l line) appendClearEnds(points []image.Point, w word) []image.Point {
+	const minConfidence = 0.98
+	for i := 0; i < len(w.chars); i += max(1, len(w.chars)-1) {
+		c := w.chars[i]
+		if r := unicode.ToUpper(c.r); c.p >= minConfidence && r != 'X' && r != 'V' && unicode.In(r, unicode.Latin, unicode.Digit) {
+			at := l.quad.at(c.x*l.unit, (w.y0+w.y1)/2*l.quad.h/stripHeight)
+			points = append(points, image.Pt(int(at.x), int(at.y)))
+		}
+	}
+	return points
+}
+
 // word is a word within a line; x and y are pixels of the strip.
 type word struct {
 	chars          []char
@@ -35,14 +52,14 @@ type word struct {
 	x0, y0, x1, y1 float64
 }
 
-// spell joins characters to words and measures where their ink is.
+// spell joins characters to words and measures where their ink is. It erases the rulings from s.ink.
 func spell(s strip, chars []char) (words []word, conf float64) {
-	cols := columns(s.ink, s.w)
-	layout := layoutOf(chars, cols)
+	layout := layoutOf(chars, columns(s.ink, s.w)) // the model of blanks was trained with the rulings
+	borders, cols := s.eraseRulings(), columns(s.ink, s.w)
 	from := 0
 	for i, c := range chars {
 		conf += c.p / float64(len(chars))
-		if i+1 < len(chars) && !layout.parted(c, chars[i+1]) {
+		if i+1 < len(chars) && !layout.parted(c, chars[i+1]) && !isBorderBetween(borders, c, chars[i+1]) {
 			continue
 		}
 		left, right := 0.0, float64(s.w)
@@ -56,6 +73,16 @@ func spell(s strip, chars []char) (words []word, conf float64) {
 		from = i + 1
 	}
 	return words, conf
+}
+
+// isBorderBetween reports whether one of borders, the vertical rulings of a strip, lies between a and b and is part of neither.
+// The lines of a comb field stand between all characters, and divide no words.
+func isBorderBetween(borders []float64, a, b char) bool {
+	return slices.ContainsFunc(borders, func(x float64) bool {
+		return x > a.x+stepWidth && x < b.x-stepWidth && !slices.ContainsFunc(borders, func(other float64) bool {
+			return math.Abs(other-x) > stepWidth && math.Abs(other-x) < 1.5*stripHeight
+		})
+	})
 }
 
 // measure makes one word of chars, its box drawn around the ink between left

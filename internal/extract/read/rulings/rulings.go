@@ -18,6 +18,7 @@ import (
 const (
 	minAcross  = 20 // of a horizontal ruling
 	minDown    = 9  // of a vertical ruling
+	minBorder  = 40 // of an unbroken vertical ruling that the boxes of words may touch
 	maxBreak   = 3  // within a ruling, which may be dotted or crossed
 	maxRulings = 1000
 )
@@ -192,15 +193,33 @@ func (t *tracer) follow(u, v, step, sign int) (lastU, lastV int) {
 	return lastU, lastV
 }
 
+// isBesideWords reports whether t.path passes several words, unlike the stem of a large letter.
+func (t *tracer) isBesideWords() bool {
+	const minChanges = 5
+	changes := 0
+	for k := 1; k < len(t.path); k++ {
+		changes += int((t.flags[t.path[k]] ^ t.flags[t.path[k-1]]) & inWord)
+	}
+	return changes >= minChanges
+}
+
 // markPath marks the pixels of t.path, which has the given extent, as traced, and reports whether they form a ruling. A
 // ruling lies outside words, and has an even ground on one side, unlike the edges in a photograph.
 func (t *tracer) markPath(extent, minLength int) bool {
-	clean := 0
+	clean, known, excluded := 0, 0, inWord|t.traced
+	if t.traced == tracedDown && extent >= minBorder && 20*len(t.path) >= 19*extent && t.isBesideWords() {
+		excluded = t.traced
+	}
 	for _, i := range t.path {
 		before, after := t.change(i-(margin-1)*t.aside), t.change(i+(margin-1)*t.aside)
-		if t.flags[i]&(inWord|t.traced) == 0 && min(max(before, -before), max(after, -after)) < t.contrast/2 {
+		if t.flags[i]&excluded == 0 && min(max(before, -before), max(after, -after)) < t.contrast/2 {
 			clean++
+		} else if t.flags[i]&t.traced != 0 {
+			known++
 		}
+	}
+	if !t.isWavy && clean >= 3*minLength { // a ruling that changes its thickness is found in parts
+		extent -= known
 	}
 	isRuling := extent >= minLength && 5*clean >= 2*extent && 3*clean >= 2*minLength
 	for _, i := range t.path {

@@ -110,6 +110,15 @@ func DropLetters(found []doc.Tick, words []doc.Word, exact bool) []doc.Tick {
 	})
 }
 
+// DropAt removes from found the boxes that contain one of letters, the centres of characters that OCR read with
+// confidence, and returns the rest.
+func DropAt(found []doc.Tick, letters []image.Point) []doc.Tick {
+	return slices.DeleteFunc(found, func(t doc.Tick) bool {
+		box := image.Rect(t.Box[0], t.Box[1], t.Box[2], t.Box[3])
+		return slices.ContainsFunc(letters, func(p image.Point) bool { return p.In(box) })
+	})
+}
+
 // WordHeight returns the median height of words in pixels, ignoring one-byte words.
 func WordHeight(words []doc.Word) int {
 	heights := make([]int, 0, len(words))
