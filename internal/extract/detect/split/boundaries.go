@@ -28,13 +28,16 @@ func (p printedPage) continuesCount(before printedPage) bool {
 }
 
 // atBoundaries splits a file where a page is an invoice of its own, or where the learned model is sure that a
-// document ends. Blank pages stay with the page before them.
+// document ends. Blank pages and back pages stay with the page before them.
 func atBoundaries(pages []doc.Page) Plan {
 	var printed []printedPage
 	for i, p := range pages {
 		if len(p.Words) > 0 {
 			readOnce := sync.OnceValue(func() letterhead { return readLetterhead(p) })
-			printed = append(printed, printedPage{i + 1, newSide(p), identify(p), readOnce})
+			page := printedPage{i + 1, newSide(p), identify(p), readOnce}
+			if len(printed) == 0 || !page.isBackOf(printed[len(printed)-1], p) {
+				printed = append(printed, page)
+			}
 		}
 	}
 	var plan Plan
