@@ -67,6 +67,9 @@ func quoteOf(code doc.WarningCode, params map[string]string, pages []doc.Page) s
 		heading, _ := notice.DetectNonInvoice(pages)
 		return heading.Raw
 	case doc.WarnMaybeNotInvoice:
+		if mark, ok := notice.FindDraftMark(pages); ok {
+			return mark
+		}
 		for _, row := range layout.Arrange(doc.Reading{Pages: pages[:min(1, len(pages))]}).Rows {
 			if locale.Has("disclaimers", row.Text) {
 				return strings.Join(strings.Fields(row.Text), " ")

@@ -65,7 +65,7 @@ func bookingWarnings(requested string, t doc.Type, fs []doc.Field, pages []doc.P
 	if slices.ContainsFunc(fs, func(f doc.Field) bool { return f.Source == doc.FromXML }) {
 		return append(warnings, creditHeadingWarnings(kind, fs, pages)...)
 	}
-	if notice.DeniesBeingInvoice(pages) || notice.ListsInvoices(pages) {
+	if notice.DeniesBeingInvoice(pages) || isDraftOrLedger(pages) {
 		warnings = append(warnings, doc.NewWarning(doc.WarnMaybeNotInvoice))
 	}
 	switch {
@@ -77,6 +77,12 @@ func bookingWarnings(requested string, t doc.Type, fs []doc.Field, pages []doc.P
 	return append(warnings, doc.NewWarning(doc.WarnKindUnclear, kind.Raw))
 }
 
+// isDraftOrLedger reports whether a document is marked as a draft or lists several invoices. No earlier approval dismisses that.
+func isDraftOrLedger(pages []doc.Page) bool {
+	_, isDraft := notice.FindDraftMark(pages)
+	return isDraft || notice.ListsInvoices(pages)
+}
+
 // dismissWarnings returns warnings without those that reviewers have dismissed on the documents of match, which may be
 // nil. It records the holds of the dismissed warnings in res.
 func dismissWarnings(res *doc.Result, warnings []doc.Warning, pages []doc.Page, match *template.Match) (open []doc.Warning) {
@@ -84,7 +90,7 @@ func dismissWarnings(res *doc.Result, warnings []doc.Warning, pages []doc.Page, 
 		hold, _ := w.Hold()
 		hold.Quote = quoteOf(w.Code, w.Params, pages)
 		templates := match.DismissedBy(hold)
-		if templates == nil || w.Code == doc.WarnMaybeNotInvoice && notice.ListsInvoices(pages) {
+		if templates == nil || w.Code == doc.WarnMaybeNotInvoice && isDraftOrLedger(pages) {
 			open = append(open, w)
 			continue
 		}

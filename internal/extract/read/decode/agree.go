@@ -69,7 +69,7 @@ func (p *pdfPages) agree(ctx context.Context, n int, src *PDFPage, fields []PDFF
 		if share > maxUncovered && !isScan {
 			share = min(share, small.uncoveredBesideWatermarks(src, l.words))
 		}
-		intact, garbled := splitGarbled(l.words)
+		intact, garbled := splitGarbled(withoutWatermarks(l.words))
 		if l.ok = readable(intact) && share <= maxUncovered; l.ok {
 			l.garbled = garbled
 			l.rest, l.doubts = rest, small.suspectRegions(intact, src.InkedBlanks)

@@ -121,8 +121,9 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 			pg.Width, pg.Height = height, width
 		}
 		place := placer{scale: dpi / 72, width: float64(width), height: float64(height), turn: turned}
-		markRaised(layer.words)
-		pg.Words = lines(layer.small.separateStruck(layer.words, src.Strokes), place)
+		body := withoutWatermarks(layer.words)
+		markRaised(body)
+		pg.Words = lines(layer.small.separateStruck(body, src.Strokes), place)
 		pg.Rulings = rulings.FindInRendering(grey.Of(turn(layer.small.img, turned)), pg.Words, place.scale/layer.small.scale)
 		pg.Garbled = locateGarbled(layer.garbled, pg.Words, place)
 		p.attachImages(pg, n, src, layer, place)

@@ -111,8 +111,8 @@ func firstPageCells(l *layout.Text, upperOnly bool) (out []headingCell) {
 	return out
 }
 
-// FindCopyMark reports whether an invoice is marked as a copy of an earlier one. If so, it also returns the heading that
-// says so, such as "Rechnungskopie" or "COPY".
+// FindCopyMark reports whether an invoice is marked as a copy of an earlier one. If so, it also returns the heading or
+// watermark that says so, such as "Rechnungskopie" or "COPY".
 func FindCopyMark(pages []doc.Page) (string, bool) {
 	for _, c := range firstPageCells(arrangeFirstPage(pages), true) {
 		text := strings.Trim(c.text, " .:-–*()")
@@ -126,7 +126,7 @@ func FindCopyMark(pages []doc.Page) (string, bool) {
 			return text, true
 		}
 	}
-	return "", false
+	return findWatermark(pages, func(text string) bool { return copyMarker.MatchString(text) && !locale.Has("originals", text) })
 }
 
 const (

@@ -1,0 +1,51 @@
+package notice
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/structure/heading"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// FindDraftMark returns the watermark or stamp on the first page that calls the document a draft, or something else than
+// an invoice.
+func FindDraftMark(pages []doc.Page) (string, bool) {
+	return findWatermark(pages, func(text string) bool {
+		return locale.Has("drafts", text) || locale.Has("disclaimers", text) || locale.Has("refunds", text) ||
+			HasNonInvoiceHeading(text) || heading.LabelKind(text) == heading.CreditNote
+	})
+}
+
+// findWatermark returns the first short overlay of the first page that matches. It skips large print that is also among the
+// page's words, where its context decides, and small images of several words, which are usually logos.
+func findWatermark(pages []doc.Page, matches func(text string) bool) (string, bool) {
+	const maxDistinctWords, largePoints = 8, 19
+	if len(pages) == 0 {
+		return "", false
+	}
+	p := pages[0]
+	for _, text := range p.Overlays {
+		words := strings.Fields(text)
+		if utf8.RuneCountInString(text) == 2*len(words)-1 { // letter-spaced
+			text = strings.Join(words, "")
+		}
+		if len(words) == 0 || !matches(text) {
+			continue
+		}
+		distinct := len(slices.Compact(slices.Sorted(strings.FieldsSeq(text))))
+		isLogo := slices.ContainsFunc(p.Marks, func(m doc.Mark) bool {
+			read := slices.Concat(m.Clear, m.Unclear)
+			return len(read) > 1 && m.Box.H() < p.Height/8 && slices.Contains(read, words[0])
+		})
+		isPrinted := slices.ContainsFunc(p.Words, func(w doc.Word) bool {
+			return w.Text == words[0] && (w.Size == 0 || float64(w.Size) >= largePoints*p.DPI/72 || w.Box.H() > 2*w.Box.W())
+		})
+		if !isPrinted && !isLogo && distinct <= maxDistinctWords {
+			return text, true
+		}
+	}
+	return "", false
+}
