@@ -5,8 +5,8 @@ import "slices"
 // The strip of a table cell includes parts of the cell's borders. If they counted as print, the box of each word would
 // reach the borders and hide them from the search for rulings.
 
-// eraseRulings removes the rulings from s.ink, and returns the positions of the vertical rulings.
-func (s strip) eraseRulings() (borders []float64) {
+// eraseRulings removes the rulings from s.ink.
+func (s strip) eraseRulings() {
 	columns := s.findVerticalRulings()
 	var found [][3]int // the row and the ends of each run
 	for y := range stripHeight / 4 {
@@ -26,9 +26,7 @@ func (s strip) eraseRulings() (borders []float64) {
 		for y := range stripHeight {
 			clear(s.inkRow(y)[max(0, x-1):min(s.w, x+2)])
 		}
-		borders = append(borders, float64(x))
 	}
-	return borders
 }
 
 func (s strip) inkRow(y int) []bool { return s.ink[y*s.w:][:s.w] }

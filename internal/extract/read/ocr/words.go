@@ -55,11 +55,12 @@ type word struct {
 // spell joins characters to words and measures where their ink is. It erases the rulings from s.ink.
 func spell(s strip, chars []char) (words []word, conf float64) {
 	layout := layoutOf(chars, columns(s.ink, s.w)) // the model of blanks was trained with the rulings
-	borders, cols := s.eraseRulings(), columns(s.ink, s.w)
+	s.eraseRulings()
+	cols := columns(s.ink, s.w)
 	from := 0
 	for i, c := range chars {
 		conf += c.p / float64(len(chars))
-		if i+1 < len(chars) && !layout.parted(c, chars[i+1]) && !isBorderBetween(borders, c, chars[i+1]) {
+		if i+1 < len(chars) && !layout.parted(c, chars[i+1]) {
 			continue
 		}
 		left, right := 0.0, float64(s.w)
@@ -73,16 +74,6 @@ func spell(s strip, chars []char) (words []word, conf float64) {
 		from = i + 1
 	}
 	return words, conf
-}
-
-// isBorderBetween reports whether one of borders, the vertical rulings of a strip, lies between a and b and is part of neither.
-// The lines of a comb field stand between all characters, and divide no words.
-func isBorderBetween(borders []float64, a, b char) bool {
-	return slices.ContainsFunc(borders, func(x float64) bool {
-		return x > a.x+stepWidth && x < b.x-stepWidth && !slices.ContainsFunc(borders, func(other float64) bool {
-			return math.Abs(other-x) > stepWidth && math.Abs(other-x) < 1.5*stripHeight
-		})
-	})
 }
 
 // measure makes one word of chars, its box drawn around the ink between left
