@@ -27,7 +27,7 @@ func weighHeader(r Row, below []Row) (e headerEvidence) {
 	e.isEmphasised, e.numericColumns = p.isEmphasised(r), count(p.columns, columnProfile.isNumeric)
 	e.isForm = p.isForm() && slices.ContainsFunc(r.Cells, func(c TableCell) bool { return value.HasDigit(c.Text) })
 	e.isScale = hasFiguresAsHeadings(r, below)
-	periods := 0
+	periods, isNumbered := 0, endsWithColumnNumbers(r)
 	for k, cell := range r.Cells {
 		column, shape := p.columns[k], cell.codeShape()
 		isAlike := func(other Row) bool {
@@ -37,7 +37,7 @@ func weighHeader(r Row, below []Row) (e headerEvidence) {
 		case cell.isRepeated:
 		case cell.content == contentPeriod && 2*column.periods < column.filled:
 			periods++
-		case cell.content == contentFigure && e.isScale:
+		case isNumbered, cell.content == contentFigure && (e.isScale || namesUnitOrYear(cell, k, below)):
 			e.names++
 		case cell.content == contentFigure && k > 0 && column.texts > MinCells && column.texts == column.filled && column.codes == 0:
 		case cell.isNumeric():
@@ -202,7 +202,7 @@ func (p *piece) cutUpperHeadings(header Row) bool {
 	r := p.body[n]
 	gap := header.top() - r.bottom()
 	if r.Cells[0].isFilled() || count(r.Cells, TableCell.isText) < r.countFilled() || 2*r.countFilled() > header.countFilled() ||
-		gap > p.frame.sheet.ems(2.5) || 3*gap > 2*(r.top()-p.body[n-1].bottom()) {
+		gap > p.frame.sheet.ems(3) || 5*gap > 4*(r.top()-p.body[n-1].bottom()) {
 		return false
 	}
 	p.body = p.body[:n]

@@ -2,8 +2,10 @@ package structure_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -19,6 +21,7 @@ func TestFiguresInAHeader(t *testing.T) {
 		"a formula":      {head + "1|2|3|4=2x3;", named},
 		"an entry":       {head + "Alder|1|2|3;", named + "Alder|1|2|3;"},
 		"losses":         {head + "Alder|(1)|(2)|(3);", named + "Alder|(1)|(2)|(3);"},
+		"units":          {head + "|(1000 ha)|(%)|($ 000);", "[Site|Farms (1000 ha)|Share (%)|Silos ($ 000)];"},
 		"ranges":         {"Site|0-14|15-64|65+;", "[Site|0-14|15-64|65+];"},
 	} {
 		if got := describeTables(printPages(c.header + farmRows)); got != c.want+farmRows {
@@ -38,6 +41,20 @@ func TestUprightHeadings(t *testing.T) {
 		page.Words = append(page.Words, w)
 	}
 	if got := describeTables(reading); got != "[|Farms|Share|Silos];"+farmRows {
+		t.Errorf("got %s", got)
+	}
+}
+
+func TestUpperHeadingsCoverTheColumnsBelowTheirCentre(t *testing.T) {
+	t.Parallel()
+	const page = `
+               Land                     Staff
+Site      Farms     Silos     Young     Adult     Older
+Amber     31000     45000     72000     11000     23000
+Birch     33500     61000     81500     12000     27000
+Cedar     36200     74000     90400     14000     29000`
+	const want = "[Site|Land Farms|Land Silos|Staff Young|Staff Adult|Staff Older];Amber"
+	if got := describeTables(papertest.Pages("\n\n\n\n" + page)); !strings.HasPrefix(got, want) {
 		t.Errorf("got %s", got)
 	}
 }

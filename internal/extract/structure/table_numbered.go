@@ -13,7 +13,9 @@ import (
 var (
 	// columnNumber captures the digits or the letter of "3", "(3)", "(c)" or "3=1+2".
 	columnNumber = regexp.MustCompile(`^(?:[(\[]?(\d\d?)[)\].]?|[(\[]([a-zA-Z])[)\]])(?: ?\(?=.+| ?\(.+[-+x×*/].+\))?$`)
-	numberRange  = regexp.MustCompile(`^\d[\d.,]* ?(?:[-–—]|\pL{1,3}) ?\d[\d.,]*\D{0,5}$`)
+	// unitOrYear matches "(1000 ha)", "$'000" and "2019 %".
+	unitOrYear  = regexp.MustCompile(`^\(10+ ?\pL+\.?\)$|^[^\d.,]+000\D*$|^(?:19|20)\d\d(?:[-–/]\d{2,4})? ?[^\d.,\s]\D*$`)
+	numberRange = regexp.MustCompile(`^\d[\d.,]* ?(?:[-–—]|\pL{1,3}) ?\d[\d.,]*\D{0,5}$`)
 )
 
 // areColumnNumbers reports whether texts count the columns of a table. Only numbers in brackets may leave out the first
@@ -60,6 +62,19 @@ func differsFromColumn(c TableCell, k int, below []Row) bool {
 	return len(below) > 0 && !slices.ContainsFunc(below, func(r Row) bool {
 		return value.Abs(len(r.Cells[k].Text)-len(c.Text)) < 2 && r.Cells[k].codeShape() == c.codeShape()
 	})
+}
+
+// endsWithColumnNumbers reports whether r has several printed lines, of which the last numbers all columns.
+func endsWithColumnNumbers(r Row) bool {
+	n := len(r.lines) - 1
+	return n > 0 && len(r.lines[n]) == len(r.Cells) && areColumnNumbers(strings.Fields(r.lines[n].text()), true)
+}
+
+// namesUnitOrYear reports whether the figure c heads column k of below, whose values are bare numbers.
+func namesUnitOrYear(c TableCell, k int, below []Row) bool {
+	unit := func(text string) string { return strings.Trim(text, "0123456789.,- ") }
+	return len(below) > 1 && unitOrYear.MatchString(c.Text) &&
+		!slices.ContainsFunc(below, func(r Row) bool { return unit(r.Cells[k].Text) != "" && r.Cells[k].isNumeric() })
 }
 
 // markColumnNumbers makes a header row of the column numbers at the top of d, and of their repetitions.

@@ -50,10 +50,10 @@ func (p *piece) nameColumns(width int) {
 	p.columns = make([]Column, width)
 	below := make([]span, width)
 	for i, spans := range slices.Backward(levels) {
-		widenWrappedSpans(spans, below)
 		if p.frame != nil && i+1 < len(levels) {
-			centreSpans(spans, p.columns, extents, p.frame.sheet.ems(1.5))
+			p.centreSpans(spans, below, extents)
 		}
+		widenWrappedSpans(spans, below)
 		spreadSpans(spans, p.columns)
 		for _, s := range spans {
 			for k := s.from; k < min(s.to, width); k++ {
@@ -63,7 +63,9 @@ func (p *piece) nameColumns(width int) {
 				} else {
 					c.Headings = slices.Insert(c.Headings, 0, s.text)
 				}
-				below[k] = s
+				if below[k] = s; k < len(extents) && s.to-s.from == 1 {
+					extents[k] = extents[k].Union(s.box)
+				}
 			}
 		}
 	}
@@ -186,12 +188,16 @@ func (f *frame) divideCrowded(phrase []*word, extents []doc.Box) [][]*word {
 	columnOf := func(w *word) int { return f.column(centreX(w.Box)) }
 	parts := split(phrase, func(a, b *word) bool { return columnOf(a) != columnOf(b) })
 	for _, part := range parts {
-		a, b := line(part).box(), extents[columnOf(part[0])]
-		if min(value.Abs(a[0]-b[0]), value.Abs(a[2]-b[2]), value.Abs(centreX(a)-centreX(b))) > f.sheet.ems(0.5) {
+		if measureMisalignment(line(part).box(), extents[columnOf(part[0])]) > f.sheet.ems(0.5) {
 			return [][]*word{phrase}
 		}
 	}
 	return parts
+}
+
+// measureMisalignment returns the least horizontal distance between the same edges, or the centres, of a and b.
+func measureMisalignment(a, b doc.Box) int {
+	return min(value.Abs(a[0]-b[0]), value.Abs(a[2]-b[2]), value.Abs(centreX(a)-centreX(b)))
 }
 
 // followUnderlines extends each of spans that has a ruling of its own below it over the columns of that ruling. next is
@@ -204,25 +210,32 @@ func (f *frame) followUnderlines(spans []span, extents []doc.Box, next int) {
 			continue
 		}
 		s, from, n := &spans[slices.IndexFunc(spans, isAbove)], slices.IndexFunc(extents, isCovered), count(extents, isCovered)
-		if n > 1 && !s.isBounded && isCovered(s.box) {
+		isPlaced := 4*value.Abs(centreX(s.box)-centreX(h)) < h.W() || value.Abs(s.box[0]-h[0]) < f.sheet.ems(1)
+		if n > 1 && !s.isBounded && isPlaced {
 			s.from, s.to, s.isBounded = from, from+n, true
 		}
 	}
 }
 
 // centreSpans divides adjacent columns among spans, if each span is then centred above several columns. The first line
-// of a wrapped heading is centred too, so a span must cross a column's border, or lower headings must repeat.
-func centreSpans(spans []span, columns []Column, extents []doc.Box, tolerance int) {
+// of a wrapped heading is centred too, so a span must be out of line with the heading below it, or lower headings must
+// repeat.
+func (p *piece) centreSpans(spans, below []span, extents []doc.Box) {
 	const maxUngrouped = 2 // last columns, such as a total
 	if len(spans) > 0 && spans[0].from == 0 && spans[0].to == 1 {
 		spans = spans[1:]
 	}
 	keys := map[string]bool{}
-	isUpper := slices.ContainsFunc(spans, func(s span) bool { return s.to-s.from > 1 })
-	for _, c := range columns {
+	isUpper := slices.ContainsFunc(spans, func(s span) bool {
+		return s.from < len(below) && below[s.from].text != "" && measureMisalignment(s.box, below[s.from].box) > p.frame.sheet.ems(1)
+	})
+	if len(spans) == 0 || len(spans) == 1 && (!isUpper || !below[spans[0].from].isBounded) {
+		return // a single heading is centred above some columns by chance, unless these form groups
+	}
+	for _, c := range p.columns {
 		isUpper, keys[c.key()] = isUpper || keys[c.key()], c.key() != ""
 	}
-	if len(spans) < 2 || !isUpper || slices.ContainsFunc(spans, func(s span) bool { return s.isBounded }) {
+	if !isUpper || slices.ContainsFunc(spans, func(s span) bool { return s.isBounded }) {
 		return
 	}
 	for end := len(extents); end >= max(1, len(extents)-maxUngrouped); end-- {
@@ -233,7 +246,7 @@ func centreSpans(spans []span, columns []Column, extents []doc.Box, tolerance in
 			for from > 1 && offset(from-1) < offset(from) {
 				from--
 			}
-			if to-from < 2 || offset(from) > tolerance {
+			if to-from < 2 || offset(from) > p.frame.sheet.ems(1.5) {
 				break
 			}
 			centred[i].from, centred[i].to, centred[i].isBounded, to = from, to, true, from
