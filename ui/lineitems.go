@@ -4,16 +4,19 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // EditableTable is an editable table on the review screen.
 type EditableTable struct {
 	Table
-	Key          string // links the table to its box
-	Check        bool   // needs review
-	Preview      bool   // the rows are listed until the editor is opened
-	Doubt        bool   // the rows are unverified but need no review
-	Inconsistent bool   // an earlier correction left rows that do not add up
+	Key          string             // links the table to its box
+	Check        bool               // needs review
+	Preview      bool               // the rows are listed until the editor is opened
+	Doubt        bool               // the rows are unverified but need no review
+	Inconsistent bool               // an earlier correction left rows that do not add up
+	Status       doc.LineItemStatus // empty unless the table is the line items of an invoice
 	Why          []ReviewReason
 	Explanation  *Explanation // nil for a missing table and in a spot check
 	Kinds        []string     // field type of each column

@@ -57,8 +57,10 @@ type File struct {
 	tables  []table
 	docs    Documents
 	types   []doc.Type // of the exported documents, for their verdicts
-	// hasPayments reports whether the first table ends with paymentColumns.
+	// hasPayments reports whether the first table has paymentColumns.
 	hasPayments bool
+	// hasItemStatus reports whether the first table ends with the status of the line items.
+	hasItemStatus bool
 }
 
 // New prepares a machine-readable export with one column per field of typ. If typ is the zero value, documents of
@@ -97,6 +99,9 @@ func New(docs Documents, req doc.Export, typ doc.Type) (*File, error) {
 	}
 	if f.hasPayments = req.Table == "" && (typ.Name == "" || typ.Name == doc.TypeBooked); f.hasPayments {
 		f.tables[0].columns = withPaymentColumns(f.tables[0].columns, typ)
+	}
+	if f.hasItemStatus = hasItemStatus(typ, req.Table); f.hasItemStatus {
+		f.tables[0].columns = withItemStatusColumn(f.tables[0].columns)
 	}
 	media, ok := mediaTypes[req.Format]
 	if !ok {
@@ -155,6 +160,9 @@ func (f *File) writeDocument(out formatWriter, r doc.Record) error {
 			}
 			if i == 0 && f.hasPayments {
 				f.addPayment(&row, r, unverified)
+			}
+			if i == 0 && f.hasItemStatus {
+				row.add(LineItemStatus(r), false)
 			}
 			if err := out.writeRow(i, row); err != nil {
 				return err

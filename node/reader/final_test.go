@@ -7,6 +7,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/reader"
 )
 
 func extractFinalFixture(t *testing.T, name string) doc.Result {
@@ -47,5 +48,18 @@ func TestPlaceInLineItemDoesNotSetTheCurrency(t *testing.T) {
 	res := extractFinalFixture(t, "place-in-item.txt")
 	if got := res.Values("currency"); !slices.Equal(got, []string{"USD"}) {
 		t.Errorf("the currency is %q, want USD", got)
+	}
+}
+
+func TestItemIsNoCharge(t *testing.T) {
+	t.Parallel()
+	known, err := reader.LoadKnowledge("") // the field model proposes the last item as a charge
+	if err != nil {
+		t.Fatal(err)
+	}
+	in := extract.Input{Question: extract.Question{Types: types.Shipped(), Knowledge: known}}
+	res := openSavingReader(t, "").File(t.Context(), in, "testdata/final/two-items.pdf", reader.FileOptions{})[0].Result
+	if res == nil || res.Field("charge_total") != nil || res.LineItemStatus != doc.LineItemsComplete || len(res.Field("line_items").Rows) != 2 {
+		t.Errorf("want two complete rows and no charge, got %+v", res)
 	}
 }

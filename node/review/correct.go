@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/check/lineitems"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/payment"
@@ -105,6 +106,7 @@ func approve(r *doc.Result, t doc.Type, c doc.Correction, scope reviewScope) {
 		}
 	}
 	r.Fields = decideValues(t, r.Fields)
+	lineitems.Update(t, r)
 }
 
 // reviewOf gives what is known of a document after a correction whose named fields have labels.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -54,5 +55,32 @@ func TestCorrectedTotalsLeaveTheRowsUnverified(t *testing.T) {
 	got := o.send(doc.Correction{Approve: true, Fields: totals}, "key:erp")
 	if table := got.Result.Field("line_items"); got.State != doc.StateDone || table.Accepted || !slices.Contains(table.FailedChecks, "sum") {
 		t.Errorf("the invoice is %s with the rows %+v", got.State, table)
+	}
+}
+
+func TestOnlyAReviewOfTheRowsCompletesThem(t *testing.T) {
+	t.Parallel()
+	rows := map[string][]map[string]string{"line_items": {{"description": "Oak", "line_total": "700.00"}}}
+	totals := map[string]*string{"net_total": new("400.00"), "tax_total": new("80.00"), "gross_total": new("480.00")}
+	for name, c := range map[string]struct {
+		correction    doc.Correction
+		before, after doc.LineItemStatus
+	}{
+		"header in the browser": {doc.Correction{Seen: []string{"invoice_number"}}, doc.LineItemsPartial, doc.LineItemsPartial},
+		"header by API":         {doc.Correction{}, doc.LineItemsPartial, doc.LineItemsPartial},
+		"rows checked":          {doc.Correction{Seen: []string{"line_items"}}, doc.LineItemsPartial, doc.LineItemsComplete},
+		"rows corrected":        {doc.Correction{Rows: rows}, doc.LineItemsPartial, doc.LineItemsComplete},
+		"totals corrected":      {doc.Correction{Fields: totals}, doc.LineItemsComplete, doc.LineItemsUnbalanced},
+		"earlier release":       {doc.Correction{}, "", ""},
+	} {
+		table := itemsOf("300.00", "400.00")
+		if c.before == doc.LineItemsPartial {
+			accept.Record(&table, accept.CellMissing)
+		}
+		o := newOpenInvoice(t, "", table)
+		o.log.revisions[openID][0].Result.LineItemStatus, c.correction.Approve = c.before, true
+		if got := o.send(c.correction, "user:anna"); got.State != doc.StateDone || got.Result.LineItemStatus != c.after {
+			t.Errorf("%s: the invoice is %s with %q rows, want %q", name, got.State, got.Result.LineItemStatus, c.after)
+		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/check/lineitems"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/find/fields"
@@ -199,6 +200,7 @@ func updateFinished(before doc.Record, next *doc.Record, t doc.Type, change type
 	} else {
 		derive.Update(t, next.Result.Fields, next.Result)
 		next.Result.Fields = accept.Decide(t, recheck(t, next.Result.Fields))
+		lineitems.Update(t, next.Result)
 		next.Result.DeriveRoute(t, nil, doc.RouteLocal)
 	}
 	if !changesPayment(before.Result, next.Result) {

@@ -101,7 +101,7 @@ func printNotes(w io.Writer, r *doc.Result, holds []doc.ReviewHold) {
 func printReviewReasons(w io.Writer, r doc.Record) {
 	holds := slices.DeleteFunc(r.OpenHolds(), func(h doc.ReviewHold) bool { return len(r.ReviewReasons) == 0 && !h.Deferred })
 	printNotes(w, r.Result, holds)
-	printMissedTotals(w, "  note: ", *r.Result)
+	printTableDoubts(w, "  note: ", *r.Result)
 	if r.IsReviewDeferred() {
 		terminal.Fprintf(w, "  delivered unchecked: the values are unverified until the document is approved\n")
 	}

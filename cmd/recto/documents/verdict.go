@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/internal/extract/check/lineitems"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
@@ -65,7 +66,7 @@ func printVerdict(w io.Writer, t doc.Type, r doc.Result, advise func(doc.FieldSp
 	}
 	if r.Route != doc.RouteReview {
 		terminal.Fprintf(w, "  Verdict: no review needed.\n")
-		printMissedTotals(w, "  - ", r)
+		printTableDoubts(w, "  - ", r)
 		return
 	}
 	terminal.Fprintf(w, "  Verdict: needs review.\n")
@@ -96,7 +97,7 @@ func printVerdict(w io.Writer, t doc.Type, r doc.Result, advise func(doc.FieldSp
 	if count > maxPrintedReasons {
 		printReason(w, cli.Plural(count-maxPrintedReasons, "more reason")+": --json has all holds and fields")
 	}
-	printMissedTotals(w, "  - ", r)
+	printTableDoubts(w, "  - ", r)
 }
 
 // printReason prints a reason for review, and below it each remedy that is not empty.
@@ -151,8 +152,13 @@ func mayNeedModel(t doc.Type, r doc.Result) bool {
 	})
 }
 
-// printMissedTotals prints a line that begins with prefix for each table of r whose rows do not add up.
-func printMissedTotals(w io.Writer, prefix string, r doc.Result) {
+// printTableDoubts prints a line that begins with prefix for each table of r whose rows do not add up, and for
+// line items that are incomplete for another reason.
+func printTableDoubts(w io.Writer, prefix string, r doc.Result) {
+	isPrintedBelow := r.LineItemStatus == doc.LineItemsUnbalanced && slices.ContainsFunc(r.Fields, accept.MissesTotal)
+	if r.LineItemStatus.IsIncomplete() && !isPrintedBelow {
+		terminal.Fprintf(w, "%s%s\n", prefix, lineitems.Describe(r.LineItemStatus))
+	}
 	for _, f := range r.Fields {
 		if accept.MissesTotal(f) {
 			terminal.Fprintf(w, "%s%s failed the check sum: its rows do not add up to the total\n", prefix, f.Name)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/check/lineitems"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/rules/validate"
@@ -24,6 +25,9 @@ func (b *viewBuilder) tableView(key string, field doc.Field, spec doc.FieldSpec,
 		if accept.MissesTotal(*stored) {
 			sheet.Why = append(sheet.Why, ui.ReviewReason{Key: "rows_sum"})
 		}
+	}
+	if items, ok := lineitems.Spec(b.docType); ok && items.Name == field.Name {
+		addItemStatus(&sheet, result.LineItemStatus)
 	}
 	columns, withUnits := review.TableColumns(spec, field.Rows), types.FieldsWithUnits(spec.Columns)
 	for _, c := range columns {
@@ -103,4 +107,15 @@ func inferTableSum(docType doc.Type, spec doc.FieldSpec, rows [][]doc.Field, res
 		}
 	}
 	return sum
+}
+
+// addItemStatus shows at table whether the line items are complete, and otherwise the cause and its effect on exports.
+func addItemStatus(table *ui.EditableTable, status doc.LineItemStatus) {
+	if table.Status = status; !status.IsIncomplete() {
+		return
+	}
+	if len(table.Why) == 0 {
+		table.Why = append(table.Why, ui.ReviewReason{Key: "rows_" + string(status)})
+	}
+	table.Why = append(table.Why, ui.ReviewReason{Key: "rows_not_booked"})
 }

@@ -57,6 +57,8 @@ type documentEvent struct {
 	InDoubt []string `json:"in_doubt"`
 	// Failures has the names of the checks that unverified fields failed, such as "sum" for line items that miss the total.
 	Failures map[string][]string `json:"failed_checks,omitempty"`
+	// LineItemStatus states whether the line items of an invoice are complete. It is never omitted to fit the size limit.
+	LineItemStatus doc.LineItemStatus `json:"line_items_status,omitempty"`
 	// ReviewDeferred marks a document that was delivered before its review. It is never omitted to fit the size limit.
 	ReviewDeferred bool `json:"review_deferred,omitempty"`
 }
@@ -78,7 +80,7 @@ func buildMessage(r doc.Record, acceptedOnly bool) ([]byte, error) {
 	}
 	if r.Result != nil {
 		result := *r.Result
-		event.Failures = accept.FailedChecks(result.Fields)
+		event.Failures, event.LineItemStatus = accept.FailedChecks(result.Fields), result.LineItemStatus
 		if event.InDoubt = result.UnverifiedFields(); acceptedOnly {
 			result = result.WithoutUnverified()
 		}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/check/lineitems"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -90,6 +91,18 @@ func commonObjections(pointers []string, values map[string]Value) string {
 	delete(counts, "")
 	byCount := func(a, b string) int { return cmp.Or(counts[b]-counts[a], cmp.Compare(a, b)) }
 	return strings.Join(slices.SortedFunc(maps.Keys(counts), byCount)[:min(len(counts), maxExamples)], " ")
+}
+
+// withLineItemDoubt returns doubts with one about the line items of t, if they are incomplete and have none yet.
+func withLineItemDoubt(doubts []doc.ExtractionProblem, t doc.Type, status doc.LineItemStatus) []doc.ExtractionProblem {
+	spec, ok := lineitems.Spec(t)
+	isListed := func(d doc.ExtractionProblem) bool {
+		return d.Pointer == spec.Pointer && d.Code == doc.ProblemFailedCheck
+	}
+	if !ok || !status.IsIncomplete() || slices.ContainsFunc(doubts, isListed) {
+		return doubts
+	}
+	return append(doubts, doc.ExtractionProblem{Code: doc.ProblemFailedCheck, Pointer: spec.Pointer, Message: lineitems.Describe(status)})
 }
 
 // fieldDoubts returns the doubts that no single value in the data shows: those about a table or a structured value

@@ -37,6 +37,7 @@ func judge(t doc.Type, r doc.Record, acceptedOnly bool) (doc.Extraction, error) 
 	if !r.IsApproved() {
 		out.Doubts = append(out.Doubts, fieldDoubts(t, result.Fields)...)
 	}
+	out.Doubts = withLineItemDoubt(out.Doubts, t, result.LineItemStatus)
 	out.Doubts = slices.Concat(out.Doubts, waivedGaps(t, r, shaped), valueDoubts(t, shaped))
 	out.Unchecked = shaped.unchecked
 	if acceptedOnly {

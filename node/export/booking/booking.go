@@ -109,8 +109,12 @@ func (v Invoice) Rows(table string) (rows [][]doc.Field) {
 	return rows
 }
 
-// Items returns the line items, without any rows that only repeat the tax.
+// Items returns the line items that may be booked, without any rows that only repeat the tax. It returns nil if they
+// are incomplete.
 func (v Invoice) Items() [][]doc.Field {
+	if v.LineItemStatus.IsIncomplete() {
+		return nil
+	}
 	return validate.WithoutTaxRows(v.Rows("line_items"), v.Fields)
 }
 

@@ -39,8 +39,8 @@ func newBillLine(class booking.TaxClass, description string, net int64) billLine
 	return billLine{Line: booking.Line{TaxClass: class, Net: net}, description: description}
 }
 
-// billLines renders the booking of an invoice as rows. With itemised, they are the line items if those add up; otherwise
-// there is one row for each tax rate.
+// billLines renders the booking of an invoice as rows. With itemised, they are the line items if those are complete
+// and add up; otherwise there is one row for each tax rate.
 func billLines(d *documentData, itemised bool, translate export.Translator) ([]billLine, booking.Reason) {
 	b := d.booking()
 	if b.Problem != "" {
@@ -50,6 +50,8 @@ func billLines(d *documentData, itemised bool, translate export.Translator) ([]b
 	if itemised {
 		if items := itemise(d, lines, translate); items != nil {
 			lines = items
+		} else if d.invoice.LineItemStatus.IsIncomplete() {
+			lines[0].description += " (" + translate("template_line", "items_incomplete") + ")"
 		}
 	}
 	untaxed := booking.TaxClass{Rate: booking.ZeroRate}

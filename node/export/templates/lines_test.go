@@ -183,3 +183,19 @@ func TestUnverifiedTitlesMarkRowsThatMissTheTotal(t *testing.T) {
 		t.Errorf("got %q, want the table with a note on its sum", got)
 	}
 }
+
+func TestIncompleteItemsAreBookedByRate(t *testing.T) {
+	t.Parallel()
+	for status, want := range map[doc.LineItemStatus]string{
+		"":                    "Posters,60.00,\nFlyers,40.00,\n", // stored by an earlier release
+		doc.LineItemsComplete: "Posters,60.00,complete\nFlyers,40.00,complete\n",
+		doc.LineItemsPartial:  "Kranich 7 (items_incomplete),100.00,partial\n",
+	} {
+		r := invoice("a", "invoice_number=7", "line_items:description=Posters,line_total=60.00", "line_items:description=Flyers,line_total=40.00")
+		r.Result.LineItemStatus = status
+		got, _ := newFixture(t, r).file(csvOf(accounting.RowsBillLines, "line.description", "line.unit_price", itemStatusSource))
+		if got != want {
+			t.Errorf("status %q: got %q, want %q", status, got, want)
+		}
+	}
+}

@@ -145,6 +145,7 @@ func (c *catalogue) addDerived(name string, kind export.CellKind, read func(*row
 // addPayment adds the sources that say how to pay an invoice.
 func (c *catalogue) addPayment() {
 	c.addInstruction()
+	c.addItemStatus()
 	c.addDerived(documentPrefix+"withheld_tax", export.Money, func(r *rowData) (string, string) {
 		if withheld := r.booking().Withheld; withheld != 0 {
 			return r.booking().Format(withheld), "withholding_total"

@@ -32,3 +32,15 @@ func defaultVerdictSources(typ doc.Type) []string {
 	}
 	return prefixed(documentPrefix, export.VerdictLists...)
 }
+
+const itemStatusSource = documentPrefix + "line_items_status"
+
+// addItemStatus adds the source that states whether the line items of an invoice are complete.
+func (c *catalogue) addItemStatus() {
+	c.addDerived(itemStatusSource, export.Text, func(r *rowData) (string, string) {
+		if status := export.LineItemStatus(r.Record); status != "" {
+			return c.translate("template_items", status), ""
+		}
+		return "", ""
+	})
+}

@@ -90,6 +90,9 @@ func (b *invoiceBuilder) rootElement() xmlElement {
 	if b.summed {
 		note = "The lines are the sums by tax rate: see the original for the items."
 	}
+	if b.LineItemStatus.IsIncomplete() {
+		note += " The extracted line items are incomplete."
+	}
 	if b.booked.Withheld != 0 { // EN 16931 has no withholding tax
 		note = strings.TrimSpace(note + " The prepaid amount includes " + booking.FormatCents(b.orient(b.booked.Withheld)) + " of withheld tax.")
 	}

@@ -175,3 +175,17 @@ func TestWrite_LeavesOutThePreviousBalance(t *testing.T) {
 		t.Errorf("%v:\n%s", err, got)
 	}
 }
+
+func TestWrite_SumsIncompleteItems(t *testing.T) {
+	t.Parallel()
+	for status, isItemised := range map[doc.LineItemStatus]bool{"": true, doc.LineItemsComplete: true, doc.LineItemsPartial: false} {
+		r := invoice(nil)
+		rows := [][]doc.Field{{{Name: "description", Value: "Posters"}, {Name: "line_total", Value: "100.00"}}}
+		r.Result.Fields = append(r.Result.Fields, doc.Field{Name: "line_items", Type: doc.Table, Rows: rows})
+		r.Result.LineItemStatus = status
+		out, err := Write(r)
+		if got := string(out); err != nil || strings.Contains(got, "Posters") != isItemised || strings.Contains(got, "incomplete") == isItemised {
+			t.Errorf("status %q: got %s, %v", status, got, err)
+		}
+	}
+}

@@ -8,6 +8,7 @@ package final
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/check/lineitems"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/types"
@@ -32,6 +33,7 @@ func (f Failure) describe(h *doc.ReviewHold) {
 
 // Check returns the failures of res, a document of type t with the given pages. Only invoices and receipts can fail.
 func Check(t doc.Type, res doc.Result, pages []doc.Page) []Failure {
+	lineitems.Withdraw(t, &res)
 	return append(checkValues(t, res, pages), checkLooseAmounts(t, res, pages)...)
 }
 
@@ -74,13 +76,14 @@ func checkValues(t doc.Type, res doc.Result, pages []doc.Page) []Failure {
 }
 
 // Apply replaces the outcome of an earlier check of res: each failure holds the invoice, and makes its value
-// unverified. Apply also stores the payment instruction. Call DeriveRoute afterwards.
+// unverified. Apply also stores the payment instruction and the status of the line items. Call DeriveRoute afterwards.
 func Apply(t doc.Type, res *doc.Result, pages []doc.Page) { ApplyWithApprovals(t, res, pages, nil) }
 
 // ApplyWithApprovals is like Apply, but does not ask about the amounts that the approvals in match have answered.
 // res stores these answers for later calls of Apply. match may be nil.
 func ApplyWithApprovals(t doc.Type, res *doc.Result, pages []doc.Page, match *template.Match) {
 	defer payment.Store(res)
+	defer lineitems.Check(t, res, pages)
 	if Withdraw(t, res) {
 		res.Fields = accept.Decide(t, res.Fields)
 	}
@@ -105,6 +108,7 @@ func ApplyWithApprovals(t doc.Type, res *doc.Result, pages []doc.Page, match *te
 // Withdraw removes the outcome of an earlier check from res, so that another reader can replace or confirm the values
 // that failed. It reports whether there was a failure. Call Apply afterwards.
 func Withdraw(t doc.Type, res *doc.Result) bool {
+	lineitems.Withdraw(t, res)
 	if !isInvoice(t) && t.Name != types.Receipt || !res.HasHold(doc.HoldFinalCheck, doc.HoldLooseAmount) {
 		return false
 	}

@@ -1,6 +1,7 @@
 package items
 
 import (
+	"math"
 	"slices"
 	"strings"
 
@@ -187,10 +188,12 @@ const maxSectionWords = 4
 // below than to the row above. Titles are removed only if most items take one line, because otherwise they cannot
 // be told from descriptions.
 func (r *Reader) dropSectionTitles(rows []*layout.Row, hasAmount map[*layout.Row]bool) []*layout.Row {
-	follow := 0
+	follow, itemGap := 0, math.MaxInt
 	for i := 1; i < len(rows); i++ {
 		if hasAmount[rows[i]] && hasAmount[rows[i-1]] {
-			follow++
+			if follow++; rows[i].Page == rows[i-1].Page {
+				itemGap = min(itemGap, rows[i].Box[1]-rows[i-1].Box[3])
+			}
 		}
 	}
 	if 2*follow < len(hasAmount) {
@@ -199,11 +202,21 @@ func (r *Reader) dropSectionTitles(rows []*layout.Row, hasAmount map[*layout.Row
 	var out []*layout.Row
 	for i, rw := range rows {
 		if i+1 == len(rows) || hasAmount[rw] || !hasAmount[rows[i+1]] || !r.looksLikeSectionTitle(rw, rows[i+1]) ||
+			r.wrapsInto(rw, rows[i+1], itemGap) ||
 			i > 0 && rows[i-1].Page == rw.Page && rw.Box[1]-rows[i-1].Box[3] <= rows[i+1].Box[1]-rw.Box[3] {
 			out = append(out, rw)
 		}
 	}
 	return out
+}
+
+// wrapsInto reports whether the text in rw continues in next: the rows are clearly closer than itemGap, the least gap
+// between two items, or the text below rw begins in lower case.
+func (r *Reader) wrapsInto(rw, next *layout.Row, itemGap int) bool {
+	height := r.page.Layout.Heights[rw.Page]
+	return isClearlyWider(itemGap, next.Box[1]-rw.Box[3], height) || slices.ContainsFunc(next.Cells, func(c layout.Span) bool {
+		return value.Abs(next.BoxOf(c)[0]-rw.Box[0]) < height/2 && beginsInLowerCase(next.TextOf(c))
+	})
 }
 
 // looksLikeSectionTitle reports whether rw is a short text without digits that is left-aligned with a text in

@@ -2,6 +2,7 @@ package items
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/value"
@@ -132,7 +133,7 @@ const maxItemLines = 40
 //
 // Normally the second item begins at the first line with a figure that cannot belong to the first item. Set
 // textAbove if descriptions start above their figures. The item then begins after the widest vertical gap up to
-// that line.
+// that line. Without textAbove, it begins there only if the text in between is set as closely as wrapped text.
 func (r *Reader) findItemStart(lines []tableLine, prevStart, prevAmountLine, amountLine int, roles columnRoles, textAbove bool) int {
 	prevStart, prevAmountLine = max(prevStart, amountLine-maxItemLines), max(prevAmountLine, amountLine-maxItemLines)
 	if start, ok := r.findSeparation(lines, prevAmountLine, amountLine, roles, textAbove); ok {
@@ -150,15 +151,48 @@ func (r *Reader) findItemStart(lines []tableLine, prevStart, prevAmountLine, amo
 		for limit-1 > prevAmountLine && layout.Overlap(lines[limit-1].row.Box, lines[limit].row.Box) > minOverlap && lines[limit-1].row.Box[1] > lines[prevAmountLine].row.Box[3] {
 			limit-- // a line beside it that sits slightly higher
 		}
-		return limit
 	}
-	best, maxGap := limit, -1<<30
+	widest, maxGap := limit, -1<<30
 	for i := prevAmountLine + 1; i <= limit; i++ {
 		if gap := r.lineGap(lines, i); gap >= maxGap {
-			best, maxGap = i, gap
+			widest, maxGap = i, gap
 		}
 	}
-	return best
+	height := r.page.Layout.Heights[lines[limit].row.Page]
+	if textAbove {
+		for i := widest; i > prevAmountLine && !isClearlyWider(maxGap, r.lineGap(lines, i), height); i-- {
+			if !lines[i].continuesSentence(roles) { // the spacing is even, so the text decides
+				return i
+			}
+		}
+		return widest
+	}
+	pitch := func(i int) int { return lines[i].row.Box[1] - lines[i-1].row.Box[1] } // descenders make gaps vary
+	isWrapped := lines[prevAmountLine].row.Page == lines[limit].row.Page
+	for i := widest; i < limit; i++ {
+		isWrapped = isWrapped && lines[i].hasText(roles) && len(lines[i].row.Cells) == 1 &&
+			r.lineGap(lines, i+1) < height*2/3 &&
+			(isClearlyWider(maxGap, r.lineGap(lines, i+1), height) || isClearlyWider(pitch(widest), pitch(i+1), height))
+	}
+	if isWrapped {
+		return widest
+	}
+	return limit
+}
+
+// isClearlyWider reports whether gap exceeds other by more than lines of the given height vary.
+func isClearlyWider(gap, other, height int) bool { return gap > other+height/3 }
+
+// continuesSentence reports whether the description in l begins in lower case.
+func (l tableLine) continuesSentence(roles columnRoles) bool {
+	text := l.piecesIn(roles.text)
+	return len(text) > 0 && beginsInLowerCase(text[0].Text)
+}
+
+// beginsInLowerCase reports whether the first word of s has lower-case letters, and no capitals or digits.
+func beginsInLowerCase(s string) bool {
+	word, _, _ := strings.Cut(s, " ")
+	return word == strings.ToLower(word) && word != strings.ToUpper(word) && !value.HasDigit(word)
 }
 
 // findSeparation returns the only line after prevAmountLine, up to amountLine, that a ruling line or the file divides from

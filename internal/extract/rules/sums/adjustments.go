@@ -183,6 +183,22 @@ func (r *Reader) itemAmounts() (out []page.Candidate) {
 	return out
 }
 
+// dropItemsAsAdjustments removes the figures of line items from the candidates of the discount and the charge, because
+// any last item leads from the other items to the net total. deriveAdjustments finds the discounts and charges that are
+// only printed like items, and takes their rows out of the table.
+func (r *Reader) dropItemsAsAdjustments() {
+	if len(r.taken.list)+len(r.added.list) == 0 {
+		return
+	}
+	isItem := map[int]bool{}
+	for _, c := range r.itemAmounts() {
+		isItem[c.Row] = true
+	}
+	for _, f := range []*amountField{r.taken, r.added} {
+		f.removeCandidates(func(c page.Scored) bool { return isItem[c.Row] })
+	}
+}
+
 // dropLineItemAmounts removes line item amounts from the candidates of unconfirmed totals. A column heading or a
 // word in an item's description may merely look like the label of a total.
 func (r *Reader) dropLineItemAmounts() {

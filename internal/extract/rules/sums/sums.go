@@ -89,6 +89,7 @@ func (r *Reader) Reconcile(t doc.Type, ranked [][]page.Scored) Reconciliation {
 	r.Account = r.findAccount()
 	r.preferDueAsTotal()
 	r.applyNewCharges()
+	r.dropItemsAsAdjustments()
 	r.applySumChecks()
 	r.applyTotalsRow()
 	r.dropLineItemAmounts()

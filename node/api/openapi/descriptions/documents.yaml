@@ -212,6 +212,7 @@ schemas:
       type_decided_by: Code of the rule that chose the type from this evidence.
       key_fields: For a user-defined type, the names of the fields that hold its party (vendor), its number and its date (issued_on).
       other_accounts: Bank accounts on an invoice besides the one in its iban field.
+      line_items_status: "Whether the line items of an invoice are complete: complete, missing, unbalanced or partial. Absent for other types, and up to release 0.13.0."
       payment: What to pay. Only invoices have it.
       payment_numbers: Long numbers on an invoice that nothing else explains. They are compared with the supplier's earlier invoices.
       company: Your organisation's company to which the document is addressed. Empty if unknown.

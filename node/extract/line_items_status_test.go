@@ -1,0 +1,100 @@
+package extract
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/internal/extract/check/final"
+	"github.com/recto-edge/recto/internal/extract/papertest"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+const (
+	itemsHeader = "Description        Qty     Unit price          Amount\n"
+	wallUnits   = "Wall unit           5       320.00           1,600.00\n"
+	worktops    = "Worktop             5        80.00             400.00\n"
+)
+
+func invoiceWithTable(table string) doc.Reading {
+	reading := papertest.Pages(`Dunstead Joinery Ltd                        Invoice
+73 Kiln Road                                Invoice no.       77120
+Derby DE21 4AW                              Invoice date      14.03.2026
+VAT No. GB487842002
+
+Bill to:
+Harbour Works Ltd
+
+
+` + table + `
+                           Subtotal         £2,000.00
+                           VAT 20%            £400.00
+                           Total            £2,400.00`)
+	reading.Pages[0].Source = doc.FromText
+	return reading
+}
+
+func TestLineItemStatus(t *testing.T) {
+	t.Parallel()
+	invoice := papertest.Type(t, "invoice")
+	strict := invoice
+	strict.Needed = append(slices.Clone(invoice.Needed), "line_items")
+	for name, c := range map[string]struct {
+		table string
+		want  doc.LineItemStatus
+	}{
+		"plain":       {itemsHeader + wallUnits + worktops, doc.LineItemsComplete},
+		"with remark": {itemsHeader + wallUnits + "Colour: grey\n" + worktops, doc.LineItemsComplete},
+		"no table":    {"", doc.LineItemsMissing},
+		"row lost":    {itemsHeader + wallUnits, doc.LineItemsUnbalanced},
+		"rows-column-dropped": {`Goods                      Cases                Value
+Wall unit                      4             1,600.00
+Worktop                        5               400.00
+`, doc.LineItemsPartial},
+	} {
+		got := answerWithMemory(t, invoice, nil, invoiceWithTable(c.table))
+		if got.LineItemStatus != c.want || got.Route == doc.RouteReview {
+			t.Errorf("%s: status %q and route %s, want %q without review", name, got.LineItemStatus, got.Route, c.want)
+		}
+		out, err := New(Config{}).Answer(WordsFromPages(invoiceWithTable(c.table)), Question{Type: strict.Name, Types: []doc.Type{strict}})
+		if err != nil || (out.Result.Route == doc.RouteReview) != c.want.IsIncomplete() {
+			t.Errorf("%s: route %s, %v where complete rows are required", name, out.Result.Route, err)
+		}
+	}
+}
+
+// The check must notice the loss of any cell, whichever reader lost it, and must forget the loss once it is repaired.
+func TestLineItemStatus_FollowsTheCells(t *testing.T) {
+	t.Parallel()
+	invoice, reading := papertest.Type(t, "invoice"), invoiceWithTable(itemsHeader+wallUnits+worktops)
+	for _, column := range []string{"description", "quantity", "unit_price"} {
+		res := answerWithMemory(t, invoice, nil, reading)
+		row := res.Field("line_items").Rows[1]
+		res.Field("line_items").Rows[1] = slices.DeleteFunc(slices.Clone(row), func(f doc.Field) bool { return f.Name == column })
+		if final.Apply(invoice, &res, reading.Pages); res.LineItemStatus != doc.LineItemsPartial || res.Field("line_items").Accepted {
+			t.Errorf("without %s: status %q, want partial and unverified rows", column, res.LineItemStatus)
+		}
+		res.Field("line_items").Rows[1] = row
+		if final.Apply(invoice, &res, reading.Pages); res.LineItemStatus != doc.LineItemsComplete || !res.Field("line_items").Accepted {
+			t.Errorf("with %s again: status %q, want complete and accepted rows", column, res.LineItemStatus)
+		}
+	}
+}
+
+func TestDescriptionsWrapAboveTheirFigures(t *testing.T) {
+	t.Parallel()
+	unit, top := strings.Replace(wallUnits, "Wall unit", "with door", 1), strings.Replace(worktops, "Worktop", "in teak", 1)
+	for table, want := range map[string]string{
+		"Wall unit\n" + unit + "Worktop\noiled and\n" + top: "Wall unit with door|Worktop oiled and in teak",
+		"Wall unit\n" + unit + "and shelf\nWorktop\n" + top: "Wall unit with door and shelf|Worktop in teak",
+	} {
+		var got []string
+		res := answerWithMemory(t, papertest.Type(t, "invoice"), nil, invoiceWithTable(itemsHeader+table))
+		for _, row := range res.Field("line_items").Rows {
+			got = append(got, papertest.Field(row, "description").Value)
+		}
+		if strings.Join(got, "|") != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
