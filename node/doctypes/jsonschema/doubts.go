@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/check/lineitems"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -95,14 +94,15 @@ func commonObjections(pointers []string, values map[string]Value) string {
 
 // withLineItemDoubt returns doubts with one about the line items of t, if they are incomplete and have none yet.
 func withLineItemDoubt(doubts []doc.ExtractionProblem, t doc.Type, status doc.LineItemStatus) []doc.ExtractionProblem {
-	spec, ok := lineitems.Spec(t)
+	i := slices.IndexFunc(t.Fields, func(f doc.FieldSpec) bool { return f.Role() == doc.RoleLineItems })
 	isListed := func(d doc.ExtractionProblem) bool {
-		return d.Pointer == spec.Pointer && d.Code == doc.ProblemFailedCheck
+		return d.Pointer == t.Fields[i].Pointer && d.Code == doc.ProblemFailedCheck
 	}
-	if !ok || !status.IsIncomplete() || slices.ContainsFunc(doubts, isListed) {
+	if i < 0 || !status.IsIncomplete() || slices.ContainsFunc(doubts, isListed) {
 		return doubts
 	}
-	return append(doubts, doc.ExtractionProblem{Code: doc.ProblemFailedCheck, Pointer: spec.Pointer, Message: lineitems.Describe(status)})
+	message := "the line items are incomplete: " + string(status)
+	return append(doubts, doc.ExtractionProblem{Code: doc.ProblemFailedCheck, Pointer: t.Fields[i].Pointer, Message: message})
 }
 
 // fieldDoubts returns the doubts that no single value in the data shows: those about a table or a structured value
