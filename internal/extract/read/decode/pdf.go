@@ -105,12 +105,7 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 	pg.Dropped, pg.Blank, pg.TextOK, pg.Overlays = layer.dropped, layer.blank, layer.ok, overlays(src, layer)
 	pg.OverlayObjects = countOverlayObjects(src, layer)
 	pg.ocrLayer = locateOCRLayer(src, placer{scale: dpi / 72, width: float64(width), height: float64(height)})
-	if layer.hidden > 0 {
-		pg.addWarning(doc.NewWarning(doc.WarnHiddenText, layer.hidden))
-	}
-	if layer.tooManyTicks {
-		pg.addWarning(doc.NewWarning(doc.WarnTickBoxesOmitted, ticks.MaxBoxes))
-	}
+	addLayerWarnings(pg, layer)
 	if src.MissingFont {
 		pg.addWarning(doc.NewWarning(doc.WarnFontMissing))
 	}
@@ -143,6 +138,16 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 	p.attachLayers(pg, n, src, layer, fields)
 	fill(pg, n, fields, placer{scale: dpi / 72, width: float64(width), height: float64(height), turn: turned})
 	return pg, nil
+}
+
+// addLayerWarnings reports on pg what was left out of its text layer.
+func addLayerWarnings(pg *Page, layer layer) {
+	if layer.hidden > 0 {
+		pg.addWarning(doc.NewWarning(doc.WarnHiddenText, layer.hidden))
+	}
+	if layer.tooManyTicks {
+		pg.addWarning(doc.NewWarning(doc.WarnTickBoxesOmitted, ticks.MaxBoxes))
+	}
 }
 
 // placeTicks returns the check boxes of l in the pixels of the page image, without drawn boxes that are letters of words.
