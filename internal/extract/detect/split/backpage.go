@@ -15,7 +15,7 @@ const (
 )
 
 // isBackOf reports whether p, which was read as page, is the scanned back of front: it shows only a stamp, handwriting or
-// show-through. A page with an amount or a document number of its own may be a small receipt, and is never a back.
+// show-through. A page with an amount, a document number or a letterhead of its own may be a short document, and is never a back.
 func (p printedPage) isBackOf(front printedPage, page doc.Page) bool {
 	if page.Source != doc.FromOCR || p.number != front.number+1 || p.id.position > 0 || p.id.notice != "" ||
 		len(page.Zone) > 0 || page.HasWarning(doc.WarnUnsupportedScript) {
@@ -36,7 +36,8 @@ func (p printedPage) isBackOf(front printedPage, page doc.Page) bool {
 		}
 	}
 	hasOwnNumber := p.id.isInvoice() && p.id.number != "" && !front.id.prints(p.id.number)
-	return !hasOwnNumber && !front.id.compare(p.id).kind && (p.id.total() == 0 || front.id.printsAmount(p.id.total()))
+	return !hasOwnNumber && !front.id.compare(p.id).kind && (p.id.total() == 0 || front.id.printsAmount(p.id.total())) &&
+		!front.id.isOfOtherOrganisation(p, front.letterhead())
 }
 
 func isCurrencySign(r rune) bool { return unicode.Is(unicode.Sc, r) }

@@ -17,7 +17,7 @@ func TestIsBackOf(t *testing.T) {
 				x += 12*len(w) + 10
 			}
 		}
-		return printedPage{number: number, id: identify(p)}, p
+		return printedPage{number: number, id: identify(p), letterhead: func() letterhead { return readLetterhead(p) }}, p
 	}
 	front, _ := scan(1, "Anker Tools Ltd|Invoice|Invoice number: 47110|Total 416.50", 1)
 	for name, c := range map[string]struct {
