@@ -197,7 +197,7 @@ func (c *comparison) findNewWords(p *phrase) []*token {
 }
 
 // explains reports whether the examples differ from each other in the place of p, by text of the same kind as the new
-// words, and of a similar length and type size. Remarks and optional labels may be anywhere.
+// words, and of a similar length and type size. Remarks may be anywhere.
 func (c *comparison) explains(p *phrase, words []*token) bool {
 	const factor, slack = 3, 2
 	kind, old := p.kindOf(words), filter(p.words, func(t *token) bool { return !slices.Contains(words, t) })
@@ -206,8 +206,7 @@ func (c *comparison) explains(p *phrase, words []*token) bool {
 		return false
 	}
 	isRemark := c.remarkLabels[p.label] && (kind == kindProse || kind == kindName)
-	if (isRemark || kind == kindAmount && c.renamesOptionalLabel(p)) && !c.valueLines[p.line()] &&
-		c.classify(p, words) == doc.HoldNewText {
+	if isRemark && !c.valueLines[p.line()] && c.classify(p, words) == doc.HoldNewText {
 		return true
 	}
 	if kind == kindNumber && c.isStray(p) {
@@ -221,26 +220,6 @@ func (c *comparison) explains(p *phrase, words []*token) bool {
 		return v != nil && v.expectsNew(kind) && (kind == kindNumber || !sizeOf(p.tokens...).exceeds(v.largest)) &&
 			(kind == kindRow || c.sizes[gap{name, kind}] <= factor*v.size+slack)
 	})
-}
-
-// renamesOptionalLabel reports whether p equals the label of an amount that only some examples print, except for one
-// capitalised word within it, such as the name of a tariff.
-func (c *comparison) renamesOptionalLabel(p *phrase) bool {
-	const minWords = 5
-	isName := func(t *token) bool { return !t.isLowerCase() && t.text != strings.ToUpper(t.text) }
-	isVariant := func(o *phrase) bool {
-		if o.isFixed || o.key == p.key || len(o.words) != len(p.words) {
-			return false
-		}
-		i := 0
-		for p.words[i].key == o.words[i].key {
-			i++
-		}
-		return i > 0 && keyOf(p.words[i+1:]) == keyOf(o.words[i+1:]) && isName(p.words[i]) && isName(o.words[i]) &&
-			o.kindOf(o.words[i:i+1]) == kindAmount
-	}
-	return len(p.words) >= minWords && slices.ContainsFunc(p.words, (*token).isLowerCase) &&
-		slices.ContainsFunc(c.examples, func(e wording) bool { return slices.ContainsFunc(e.phrases, isVariant) })
 }
 
 // isStray reports whether p is a number without a label, directly above or below a value.

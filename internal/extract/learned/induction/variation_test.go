@@ -64,7 +64,7 @@ func TestRead_OptionalLines(t *testing.T) {
 			"Trace: 90c4e1d7-22a4-41c8 2nd-reminder": true,
 		}},
 		"label": {[]string{levy, ""}, map[string]bool{
-			strings.Replace(levy, "Northern", "Southern", 1):                      false,
+			strings.Replace(levy, "Northern", "Southern", 1):                      true,
 			strings.Replace(levy, "included", "excluded", 1):                      true,
 			strings.NewReplacer("Northern", "Southern", " 4", "-4").Replace(levy): true,
 		}},
