@@ -73,7 +73,7 @@ $(TABLE_PEERS)/ready:
 bench-tables: build $(TABLE_PEERS)/ready ## Score real tables beside PyMuPDF and pdfplumber; IMAGES=1 also reads them as images (needs RECTO_DATA, or TABLES=folder)
 	$(if $(TABLES)$(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
 	$(call debian,poppler-utils)
-	$(TABLE_PEERS)/bin/python lab/tables/score.py $(if $(IMAGES),--images) "$$PWD/$(BIN)" $(call quote,$(or $(TABLES),$(RECTO_DATA)/real_tables))
+	$(TABLE_PEERS)/bin/python lab/tables/score_tables.py $(if $(IMAGES),--images) "$$PWD/$(BIN)" $(call quote,$(or $(TABLES),$(RECTO_DATA)/real_tables))
 
 .PHONY: bench-line-items
 bench-line-items: build ## Score the line items of the invoices that LABELS=file.jsonl lists (needs RECTO_DATA)

@@ -21,6 +21,7 @@ import subprocess
 import sys
 import tempfile
 import unicodedata
+from typing import Any, NamedTuple
 
 EXIT_DOUBT = 3  # of recto extract --strict
 
@@ -30,60 +31,68 @@ PEERS = {
     'pdfplumber': 'import pdfplumber; tables = [t for p in pdfplumber.open(path).pages for t in p.extract_tables()]',
 }
 
-Outcome = collections.namedtuple('Outcome', 'is_right passes')
+File = pathlib.Path | str
+Grid = list[list[str | None]]
+Value = float | str | None
 
 
-def run(*command, allowed=(0,)):
-    done = subprocess.run([str(c) for c in command], capture_output=True, encoding='utf-8', errors='replace')
+class Outcome(NamedTuple):
+    is_right: bool
+    passes: bool
+
+
+def run(*command: object, allowed: tuple[int, ...] = (0,)) -> subprocess.CompletedProcess[str]:
+    done = subprocess.run([str(c) for c in command], capture_output=True, encoding='utf-8', errors='replace', check=False)
     if done.returncode not in allowed:
         sys.exit(f'{" ".join(done.args)}: exit code {done.returncode}\n{done.stderr}')
     return done
 
 
-def squash(text):
+def squash(text: object) -> str:
     return ''.join(c for c in unicodedata.normalize('NFKC', str(text or '')).casefold() if c.isalnum())
 
 
 class Table:
     """A labelled table, whose pages are cut out into the folder scratch."""
 
-    def __init__(self, label, folder, scratch):
+    def __init__(self, label: dict[str, Any], folder: pathlib.Path, scratch: pathlib.Path) -> None:
         self.label, self.name = label, label['id']
         self.schema = folder / 'schemas' / f'{self.name}.json'
         lists = json.loads(self.schema.read_text(encoding='utf-8'))['properties']
         self.numeric = [lists[label['list']]['items']['properties'][c]['type'] != 'string' for c in label['columns']]
-        self.file = {f.stem: f for f in (folder / 'files').iterdir()}[self.name]
-        self.is_pdf, self.stem = self.file.suffix == '.pdf', scratch / self.name
+        original = {f.stem: f for f in (folder / 'files').iterdir()}[self.name]
+        self.file: File = original
+        self.is_pdf, self.stem = original.suffix == '.pdf', scratch / self.name
         if label['pages']:
             first, last = label['pages']
             run('pdfseparate', '-f', first, '-l', last, self.file, f'{self.stem}.%d')
             self.file = f'{self.stem}.pdf'
             run('pdfunite', *[f'{self.stem}.{n}' for n in range(first, last + 1)], self.file)
 
-    def render_image(self):
+    def render_image(self) -> str | None:
         """Returns a grey image of 200 dpi, or None unless the file is a PDF of one page."""
         if not self.is_pdf or not re.search(r'Pages:\s+1\n', run('pdfinfo', self.file).stdout):
             return None
         run('pdftoppm', '-r', 200, '-gray', '-jpeg', '-singlefile', self.file, self.stem)
         return f'{self.stem}.jpg'
 
-    def parse_number(self, text):
+    def parse_number(self, text: str | None) -> float | None:
         found = re.fullmatch(r'(-|\()?([\d.,]*\d)\)?', re.sub(r'[\s$€%]', '', text or '').replace('−', '-'))
         if not found:
             return None
         digits = found[2].replace(',' if self.label['decimal'] == '.' else '.', '').replace(',', '.')
         return float(digits) * (-1 if found[1] else 1) if digits.count('.') < 2 else None
 
-    def matches(self, k, printed, value):
+    def matches(self, k: int, printed: str, value: Value) -> bool:
         if self.numeric[k]:
             return self.parse_number(printed) == value
         return squash(value) in map(squash, printed.split('||'))
 
-    def is_optional(self, values):
+    def is_optional(self, values: list[Value]) -> bool:
         return any(all(v is None or any(self.matches(k, c, v) for c in row) for k, v in enumerate(values))
                    for row in self.label['optional'])
 
-    def is_right(self, data):
+    def is_right(self, data: dict[str, Any]) -> bool:
         """Reports whether data has every labelled row, and otherwise only optional rows."""
         left = [[row.get(c) for c in self.label['columns']] for row in data.get(self.label['list']) or []]
         for row in self.label['rows']:
@@ -93,10 +102,10 @@ class Table:
             left.remove(match)
         return all(map(self.is_optional, left))
 
-    def normalise(self, k, text):
+    def normalise(self, k: int, text: str | None) -> Value:
         return self.parse_number(text) if self.numeric[k] and re.search(r'\d', text or '') else squash(text)
 
-    def count_rows_in(self, grids):
+    def count_rows_in(self, grids: list[Grid]) -> int:
         """Counts the labelled rows that one of grids has in separate cells."""
         columns = [k for k, c in enumerate(self.label['columns']) if c not in self.label['merged']]
         wanted = [{k: {self.normalise(k, c) for c in row[k].split('||')} for k in columns} for row in self.label['rows']]
@@ -104,15 +113,16 @@ class Table:
             rows = [{(k, c): self.normalise(k, text) for k in columns for c, text in enumerate(row)} for row in grid]
             places = place_columns(rows, wanted)
             for row in rows:
-                match = next((w for w in wanted if all(row.get((k, places.get(k)), '') in w[k] for k in columns)), None)
+                match = next((w for w in wanted if all(row.get((k, places.get(k, -1)), '') in w[k] for k in columns)), None)
                 if match:
                     wanted.remove(match)
         return len(self.label['rows']) - len(wanted)
 
 
-def place_columns(rows, wanted):
+def place_columns(rows: list[dict[tuple[int, int], Value]], wanted: list[dict[int, set[Value]]]) -> dict[int, int]:
     """Returns, for each labelled column, the column of a grid that has most of its cells."""
-    votes, places = collections.Counter(), {}
+    votes: collections.Counter[tuple[int, int]] = collections.Counter()
+    places: dict[int, int] = {}
     for row in rows:
         hits = [[(k, c) for (k, c), form in row.items() if form in w[k] and form not in ('', None)] for w in wanted]
         votes.update(max(hits, key=lambda pairs: len({k for k, _ in pairs}), default=[]))
@@ -122,13 +132,13 @@ def place_columns(rows, wanted):
     return places
 
 
-def extract(recto, table, file):
+def extract(recto: str, table: Table, file: File) -> Outcome:
     done = run(recto, 'extract', '--workers', 1, '--json', '--strict', '--schema', table.schema, file, allowed=(0, EXIT_DOUBT))
     return Outcome(table.is_right(json.loads(done.stdout.partition('\n')[0]).get('data') or {}), done.returncode == 0)
 
 
-def read_markdown(recto, file):
-    def clean(cell):
+def read_markdown(recto: str, file: File) -> list[Grid]:
+    def clean(cell: str) -> str:
         return re.sub(r'<sup>.*?</sup>|[⁰¹²³⁴-⁹]+$', '', re.sub(r'<br>|\\', ' ', cell).strip(' *'))
 
     text = run(recto, 'extract', '--workers', 1, '--format', 'markdown', file).stdout
@@ -136,21 +146,22 @@ def read_markdown(recto, file):
             for block in re.findall(r'(?m)(?:^\|.*\n?)+', text)]
 
 
-def read_with_peer(code, file):
+def read_with_peer(code: str, file: File) -> list[Grid]:
     program = f'import json, sys; path = sys.argv[1]; {code}; print(json.dumps(tables))'
-    return json.loads(run(sys.executable, '-c', program, file).stdout.splitlines()[-1])
+    grids: list[Grid] = json.loads(run(sys.executable, '-c', program, file).stdout.splitlines()[-1])
+    return grids
 
 
-def describe(outcome):
+def describe(outcome: Outcome) -> str:
     return f"{'right' if outcome.is_right else 'faulty'}, {'passes' if outcome.passes else 'stops'}"
 
 
-def print_share(title, flags):
+def print_share(title: str, flags: list[bool]) -> None:
     share = f'{sum(flags):4} of {len(flags):<4} {sum(flags) / len(flags):4.0%}' if flags else '   not measured'
     print(f'{title:52}{share}')
 
 
-def main():
+def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument('recto')
     parser.add_argument('folder', type=pathlib.Path)
