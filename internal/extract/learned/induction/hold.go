@@ -96,6 +96,10 @@ func (r *reader) describeChanges(c *comparison, changes []change) (doubts []Doub
 		if x.former != nil {
 			d.Former = newReference(c.examples[0].neighbour, x.former)
 		}
+		if f := r.findValueBelow(c.examples[0].neighbour, x); f != nil {
+			f.reason, f.quoted, f.former = ReasonContext, f.tokens[0].cell.above.tokens, d.Former
+			continue
+		}
 		if x.tokens == nil { // the box shows the line that is now nearest to that place
 			was := x.former[0].line()
 			i := count(r.page.lines, func(l *line) bool { return l.page < was.page || l.page == was.page && l.y < was.y })
@@ -104,9 +108,6 @@ func (r *reader) describeChanges(c *comparison, changes []change) (doubts []Doub
 		} else if f := r.findChangedValue(x); f != nil {
 			from, to := min(x.tokens[0].index, f.tokens[0].index), max(last(x.tokens).index, last(last(f.tokens).rest()).index)
 			f.quoted, f.former = r.page.tokens[from:to+1], cmp.Or(d.Former, f.former)
-			continue
-		} else if f := r.findValueBelow(x); f != nil {
-			f.reason, f.quoted, f.former = ReasonContext, x.tokens, d.Former
 			continue
 		}
 		if doubts = append(doubts, d); x.code == doc.HoldChangedAmounts {
@@ -140,15 +141,22 @@ func (r *reader) continuesDoubtedText(x change) bool {
 	return false
 }
 
-// findValueBelow returns the finding that has its label above it, if x has replaced that label, or nil.
-func (r *reader) findValueBelow(x change) *finding {
-	label := x.tokens[0].cell
-	if x.code != doc.HoldChangedText || label != last(x.tokens).cell || label.below == nil {
-		return nil
+// findValueBelow returns the finding that has its label above it, if x has replaced that label, or nil. If variation
+// explains the new label, x holds only the former one, which example has above the same value.
+func (r *reader) findValueBelow(example *neighbour, x change) *finding {
+	isBelow := func(t *token, label *cell) bool {
+		return label != nil && t.cell.above == label && t == t.cell.first() && t.line().index == label.line.index+1
 	}
+	hadLabel := func(p *place) bool { return isBelow(p.start(), x.former[0].cell) }
 	for _, spec := range r.docType.Fields {
-		f := r.findings[spec.Name]
-		if len(f.tokens) > 0 && f.quoted == nil && f.tokens[0] == label.below.first() && f.tokens[0].line().index == label.line.index+1 {
+		f, s := r.findings[spec.Name], example.samples[spec.Name]
+		if len(f.tokens) == 0 || f.quoted != nil {
+			continue
+		}
+		label := f.tokens[0].cell.above
+		isReplaced := x.code == doc.HoldChangedText && x.tokens[0].cell == label && last(x.tokens).cell == label ||
+			x.tokens == nil && s != nil && slices.ContainsFunc(s.places, hadLabel)
+		if isReplaced && isBelow(f.tokens[0], label) {
 			return f
 		}
 	}
