@@ -31,7 +31,7 @@ func checkTables(d find.Document, res *doc.Result, found find.Found) {
 		}
 		isBalanced := slices.Contains(table.Checks, accept.Sum)
 		if schema, ok := statement.SchemaOf(d.Type); ok && schema.TableName() == spec.Name && isBalanced {
-			report.Rows, report.Skipped = nil, nil // the balances show that other amounts are no transactions
+			report.Rows, report.Skipped = nil, nil // the balances show that other amounts are not transactions
 		}
 		if scope.IsTaught {
 			isSkipped := func(row coverage.Finding) bool { return scope.SkipsRow(row.Place) }

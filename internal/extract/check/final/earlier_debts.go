@@ -51,7 +51,7 @@ func (v *invoice) citesOtherInvoice(text string) bool {
 }
 
 // isEarlierDebt reports whether the words of a describe arrears. No earlier approval dismisses arrears, because the same
-// debt on a later invoice would be paid again. A fee or a condition for late payment is no debt.
+// debt on a later invoice would be paid again. A fee or a condition for late payment is not a debt.
 func (v *invoice) isEarlierDebt(a doc.LooseAmount) bool {
 	isRule := locale.Has("hypotheticals", a.Text) || locale.Has("fee terms", a.Text)
 	return a.InTotal && (namesDebt(a.Text) || v.citesOtherInvoice(a.Text)) ||

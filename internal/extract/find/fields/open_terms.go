@@ -14,7 +14,7 @@ import (
 // without a price. The final check decides whether they hold the invoice. reading is nil if no template was used.
 func (r *reader) findOpenTerms(total doc.Field, near []template.Amount, reading *template.Reading) []page.Candidate {
 	arrears := r.sums.Account.PossibleArrears(minorUnits(total))
-	// A known label is no charge if the reviewer agreed with the rules, which keep its amount out of the total.
+	// A known label is not a charge if the reviewer agreed with the rules, which keep its amount out of the total.
 	wasArrears := len(arrears) > 0 && r.sums.Account.Separated && reading != nil && reading.Source.RulesRight[total.Name]
 	terms := slices.DeleteFunc(slices.Clone(arrears), func(c page.Candidate) bool { return isKnownAmount(c, near) && !wasArrears })
 	rest := minorUnits(total)

@@ -112,7 +112,7 @@ func cellsOver(rw *layout.Row, box doc.Box) []layout.Span {
 }
 
 // piecesOf returns the first line of each occurrence of the value v. Recognised values take precedence over other
-// words, because they include the currency or unit, which is no label.
+// words, because they include the currency or unit, which is not a label.
 func (r *Reader) piecesOf(spec doc.FieldSpec, v string) (out []layout.Piece) {
 	want := value.CompareForm(spec.Type, v)
 	for _, c := range r.Page.Candidates {

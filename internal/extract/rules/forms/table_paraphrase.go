@@ -56,7 +56,7 @@ func parseTerms(levels ...string) (terms []term) {
 				isCount := i == 0 && t.text == termNumber && len(words) > 2 && locale.Is("joining words", words[1])
 				if t.level = level; depth > 0 || isCount { // "Number of farms"
 					t.role = termNote
-				} else if i > 0 && words[i-1] == "/" && !value.HasDigit(word) { // "Cost/kg" is no cost
+				} else if i > 0 && words[i-1] == "/" && !value.HasDigit(word) { // "Cost/kg" does not mean "Cost"
 					t.role = termName
 				}
 				terms = append(terms, t)
@@ -165,7 +165,7 @@ func scoreParaphrase(label, heading []term) float64 {
 	for i, t := range heading {
 		inLevel := slices.DeleteFunc(slices.Clone(found), func(k int) bool { return heading[k].level != t.level })
 		switch {
-		case !allowsAnyOrder && !slices.IsSorted(inLevel): // "Price unit" is no unit price
+		case !allowsAnyOrder && !slices.IsSorted(inLevel): // "Price unit" does not mean "Unit price"
 			return wordsInHeading
 		case t.role != termName || slices.Contains(found, i):
 		case len(inLevel) == 0, names > 1 && isInRemark(heading, slices.Max(inLevel), i):
