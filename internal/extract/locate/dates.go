@@ -1,6 +1,90 @@
 package locate
 
-import "github.com/recto-edge/recto/internal/extract/core/value"
+import (
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/internal/extract/core/value"
+)
+
+// dateLayouts are the forms that a date or a time of day may have in an answer.
+var dateLayouts = []string{
+	time.DateOnly, "2006-01", "02.01.2006", "02/01/2006", "01/02/2006", "02-01-2006", "2006/01/02", "20060102",
+	"2006-01-02T15:04:05", "2006-01-02T15:04:05Z", "2006-01-02T15:04", "2006-01-02 15:04", time.DateTime,
+	"15:04", time.TimeOnly,
+}
+
+// monthLayouts are the forms of a month on its own.
+var monthLayouts = []string{"1", "01", "January"}
+
+// IsMonthLayout reports whether a layout of a DateQuery is that of a month on its own.
+func IsMonthLayout(layout string) bool { return slices.Contains(monthLayouts, layout) }
+
+// DateQuery is a known date, time of day or month. The zero value finds nothing.
+type DateQuery struct {
+	Layouts []string // of package time, in which the value may be written
+	months  []int
+	isTime  bool // without a date
+}
+
+// ParseDateQuery returns the query for a date or a time of day.
+func ParseDateQuery(want string) (q DateQuery) {
+	for _, layout := range dateLayouts {
+		if date, err := time.Parse(layout, want); err == nil {
+			q = DateQuery{append(q.Layouts, layout), append(q.months, int(date.Month()), AnyMonth), date.Year() == 0}
+		}
+	}
+	return q
+}
+
+// ParseMonthQuery returns the query for a month that is given as a number or in English.
+func ParseMonthQuery(want string) (q DateQuery) {
+	for _, layout := range monthLayouts {
+		if date, err := time.Parse(layout, want); err == nil && date.Format(layout) == want {
+			q.Layouts, q.months = append(q.Layouts, layout), []int{int(date.Month())}
+		}
+	}
+	return q
+}
+
+// AnyMonth is the month of a place that may print only a day.
+const AnyMonth = -1
+
+// Dates finds the candidates for dates of unknown format among places of type T. The zero value is an empty index.
+type Dates[T any] struct {
+	all     []T
+	byMonth map[int][]int // indexes in all
+}
+
+// Add records a place with the numbers that may be its month.
+func (x *Dates[T]) Add(at T, months ...int) {
+	if x.byMonth == nil {
+		x.byMonth = map[int][]int{}
+	}
+	for _, month := range months {
+		if month <= int(time.December) {
+			x.byMonth[month] = append(x.byMonth[month], len(x.all))
+		}
+	}
+	x.all = append(x.all, at)
+}
+
+// Find returns the places that may have the month of q, or all places for a time of day, in the order in which they were
+// added. A candidate is an occurrence only if a format reads it as the value; see [FindDateOrders].
+func (x *Dates[T]) Find(q DateQuery) (out []T) {
+	if q.isTime {
+		return slices.Clone(x.all)
+	}
+	var found []int
+	for _, month := range q.months {
+		found = append(found, x.byMonth[month]...)
+	}
+	slices.Sort(found)
+	for _, i := range slices.Compact(found) {
+		out = append(out, x.all[i])
+	}
+	return out
+}
 
 // DateOrder holds the indexes of the day, the month and the year among consecutive numbers and month names.
 type DateOrder struct{ Day, Month, Year int }

@@ -73,3 +73,35 @@ func TestFindDateOrders_MostExplicit(t *testing.T) {
 		}
 	}
 }
+
+func TestReadings(t *testing.T) {
+	printed := []string{"1.250", "1,250.00", "1,25", "\u00ad1250", "03/04/2026", "04/03/2026", "3 April 2026"}
+	for _, c := range []struct {
+		kind        doc.FieldType
+		value, want string
+	}{
+		{doc.Number, "1250", "1.250|1,250.00"},
+		{doc.Number, "1.25", "1.250|1,25"},
+		{doc.Number, "-1250", "\u00ad1250"},
+		{doc.Date, "2026-03-04", "03/04/2026|04/03/2026"},
+	} {
+		if got := strings.Join(locate.Readings(c.kind, printed, strings.TrimSpace)[c.value], "|"); got != c.want {
+			t.Errorf("%s: got %q, want %q", c.value, got, c.want)
+		}
+	}
+}
+
+func TestDates(t *testing.T) {
+	var x locate.Dates[int]
+	for i, months := range [][]int{{4, 4, 2026}, {14, 3}, {locate.AnyMonth}, nil} {
+		x.Add(i, months...)
+	}
+	for text, want := range map[string]string{"2026-03-14": "[1 2]", "04/03/2026": "[0 1 2]", "09:30": "[0 1 2 3]", "soon": "[]"} {
+		if got := x.Find(locate.ParseDateQuery(text)); fmt.Sprint(got) != want {
+			t.Errorf("%s: got %v, want %s", text, got, want)
+		}
+	}
+	if got := x.Find(locate.ParseMonthQuery("April")); fmt.Sprint(got) != "[0]" {
+		t.Errorf("April: got %v, want [0]", got)
+	}
+}

@@ -139,3 +139,15 @@ func TokensIn(row *layout.Row, box doc.Box) (at layout.Span) {
 func NewPiece(row *layout.Row, at layout.Span) layout.Piece {
 	return layout.Piece{Row: row, At: at, Text: row.TextOf(at)}
 }
+
+// FindCurrency returns the first words that name the currency with the given code, also as a sign attached to an amount.
+func (x *Index) FindCurrency(code string) (*layout.Row, layout.Span, bool) {
+	for _, row := range x.text.Rows {
+		for _, c := range value.FindCurrencies(row.Text, x.hints) {
+			if c.Value == code {
+				return row, row.SpanAt(c.Start, c.End), true
+			}
+		}
+	}
+	return nil, layout.Span{}, false
+}

@@ -60,7 +60,7 @@ func (f *Finder) Find(spec doc.FieldSpec, v string) (Place, bool) {
 		}
 	}
 	if spec.Type == doc.Currency {
-		if rw, s, ok := f.r.signOf(v); ok {
+		if rw, s, ok := f.words.FindCurrency(v); ok {
 			return f.place(rw.Page, rw.BoxOf(s), rw.TextOf(s)), true
 		}
 	}

@@ -19,6 +19,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/learned/induction"
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/internal/extract/learned/template"
+	"github.com/recto-edge/recto/internal/extract/locate"
 	"github.com/recto-edge/recto/internal/extract/rules/choices"
 	"github.com/recto-edge/recto/internal/extract/rules/items"
 	"github.com/recto-edge/recto/internal/extract/rules/page"
@@ -372,7 +373,7 @@ func (r *reader) withCurrency(t doc.Type, fs []lesson.Prediction) []lesson.Predi
 			continue
 		}
 		f := doc.Field{Name: spec.Name, Value: r.page.Hints.Currency, Type: doc.Currency, Confidence: signConfidence, Source: doc.FromOCR, Method: "sign"}
-		if rw, s, ok := r.signOf(r.page.Hints.Currency); ok {
+		if rw, s, ok := locate.New(r.page.Layout, r.page.Hints).FindCurrency(r.page.Hints.Currency); ok {
 			box := rw.BoxOf(s)
 			f.Raw, f.Page, f.Box, f.Source = rw.TextOf(s), r.page.Layout.Pages[rw.Page].Number, &box, layout.SourceAt(r.page.Layout.Pages[rw.Page], box)
 			if r.page.Hints.Money == value.Guessed && len(value.CurrenciesForSign(f.Raw)) > 0 {
@@ -384,16 +385,4 @@ func (r *reader) withCurrency(t doc.Type, fs []lesson.Prediction) []lesson.Predi
 		fs = append(fs, lesson.Prediction{Field: f, View: slices.Repeat([]float32{trees.Missing}, len(lesson.SureColumns))})
 	}
 	return fs
-}
-
-// signOf finds the first place where the currency is named.
-func (r *reader) signOf(code string) (*layout.Row, layout.Span, bool) {
-	for _, rw := range r.page.Layout.Rows {
-		for _, c := range value.FindCurrencies(rw.Text, r.page.Hints) {
-			if c.Value == code {
-				return rw, rw.SpanAt(c.Start, c.End), true
-			}
-		}
-	}
-	return nil, layout.Span{}, false
 }

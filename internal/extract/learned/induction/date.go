@@ -11,13 +11,6 @@ import (
 	"github.com/recto-edge/recto/internal/extract/locate"
 )
 
-// dateLayouts are the forms that a date or a time of day may have in an answer.
-var dateLayouts = []string{
-	time.DateOnly, "2006-01", "02.01.2006", "02/01/2006", "01/02/2006", "02-01-2006", "2006/01/02", "20060102",
-	"2006-01-02T15:04:05", "2006-01-02T15:04:05Z", "2006-01-02T15:04", "2006-01-02 15:04", time.DateTime,
-	"15:04", time.TimeOnly,
-}
-
 // dateFormat names the day, the month and the year among the numbers and month names that follow a token. It needs no
 // knowledge of a notation, and also reads "1° APRILE 2025" and either end of "3 to 9 March 2025".
 type dateFormat struct {
@@ -155,7 +148,7 @@ func isListedDay(day datePart) bool {
 func (f dateFormat) yearOf(parts []datePart) (int, bool) {
 	const firstShortYear = 1969 // as in package time
 	switch {
-	case slices.Contains(monthLayouts, f.layout):
+	case locate.IsMonthLayout(f.layout):
 		return firstShortYear, true
 	case f.Year == locate.NotPrinted:
 		date, ok := parts[0].token.line().text.month()
@@ -221,60 +214,72 @@ func (p *page) findDateParts() (all [][]datePart) {
 	return all
 }
 
-// locateDate returns the places of a date or a time of day.
-func (p *page) locateDate(want string) (places []*place) {
-	var layouts []string
-	var months []int // a quick test, which a time of day passes with 0
-	for _, layout := range dateLayouts {
-		if date, err := time.Parse(layout, want); err == nil {
-			layouts, months = append(layouts, layout), append(months, int(date.Month())*bit(date.Year() > 0))
-		}
-	}
-	isMonth := func(part datePart) bool {
-		return months[0] == 0 || part.token == part.token.line().tokens[0] ||
-			slices.Contains(months, part.n)
-	}
-	if layouts == nil {
-		return nil
-	}
+// indexDateParts returns the index of the dates that are printed as separate parts.
+func (p *page) indexDateParts() *locate.Dates[[]datePart] {
+	index := &locate.Dates[[]datePart]{}
 	for _, parts := range p.dates() {
-		if !slices.ContainsFunc(parts, isMonth) || len(places) > 0 && slices.Contains(last(places).tokens, parts[0].token) {
+		var months []int
+		for _, part := range parts {
+			if months = append(months, part.n); part.token == part.token.line().tokens[0] { // may be a listed day
+				months = append(months, locate.AnyMonth)
+			}
+		}
+		index.Add(parts, months...)
+	}
+	return index
+}
+
+// indexWholeDates returns the index of the tokens that may begin a time of day, or a date that parseDate reads.
+func (p *page) indexWholeDates() *locate.Dates[*token] {
+	index := &locate.Dates[*token]{}
+	for _, t := range p.tokens {
+		if !t.isText() || t.isAttached() || !slices.ContainsFunc(firstN(t.rest(), 3), (*token).isNumber) {
 			continue
 		}
-		if at := matchDate(parts, layouts, want); at != nil {
+		if date, _, ok := parseDate(t); ok {
+			index.Add(t, int(date.Month()))
+		} else {
+			index.Add(t)
+		}
+	}
+	return index
+}
+
+// datePlaces returns the candidates for a date or a time of day that a format reads as want, with those formats.
+func (p *page) datePlaces(want string) (places []*place) {
+	query := locate.ParseDateQuery(want)
+	if query.Layouts == nil {
+		return nil
+	}
+	for _, parts := range p.splitDates().Find(query) {
+		if len(places) > 0 && slices.Contains(last(places).tokens, parts[0].token) {
+			continue
+		}
+		if at := matchDate(parts, query.Layouts, want); at != nil {
 			places = append(places, at)
 		}
 	}
 	if places != nil {
 		return places
 	}
-	for _, t := range p.tokens {
-		beginsDate := t.isText() && !t.isAttached() && slices.ContainsFunc(firstN(t.rest(), 3), (*token).isNumber)
-		if f := (dateFormat{layout: layouts[0]}); beginsDate {
-			if v, tokens := f.apply(t, nil); v == want {
-				places = append(places, &place{mode: asDate, tokens: tokens, value: want, dates: []dateFormat{f}})
-			}
+	f := dateFormat{layout: query.Layouts[0]}
+	for _, t := range p.wholeDates().Find(query) {
+		if v, tokens := f.apply(t, nil); v == want {
+			places = append(places, &place{mode: asDate, tokens: tokens, value: want, dates: []dateFormat{f}})
 		}
 	}
 	return places
 }
 
-// monthLayouts are the forms of a month on its own.
-var monthLayouts = []string{"1", "01", "January"}
-
-// locateMonth returns the names of the month that want gives as a number or in English.
-func (p *page) locateMonth(want string) (places []*place) {
+// monthPlaces returns the names of the month that want gives as a number or in English, with their formats.
+func (p *page) monthPlaces(want string) (places []*place) {
 	var formats []dateFormat
-	month, order := 0, locate.DateOrder{Day: locate.NotPrinted, Year: locate.NotPrinted}
-	for _, layout := range monthLayouts {
-		if date, err := time.Parse(layout, want); err == nil && date.Format(layout) == want {
-			formats, month = append(formats, dateFormat{layout, "M", order}), int(date.Month())
-		}
+	query := locate.ParseMonthQuery(want)
+	for _, layout := range query.Layouts {
+		formats = append(formats, dateFormat{layout, "M", locate.DateOrder{Day: locate.NotPrinted, Year: locate.NotPrinted}})
 	}
-	for i := 0; i < len(p.tokens) && month > 0; i++ {
-		if t := p.tokens[i]; t.month() == month {
-			places = append(places, &place{mode: asDate, tokens: []*token{t}, value: want, dates: formats})
-		}
+	for _, t := range p.monthNames.Find(query) {
+		places = append(places, &place{mode: asDate, tokens: []*token{t}, value: want, dates: formats})
 	}
 	return places
 }

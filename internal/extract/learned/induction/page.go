@@ -181,6 +181,9 @@ type page struct {
 	cues        func() *cueIndex
 	month       func() (time.Time, bool)
 	dates       func() [][]datePart
+	splitDates  func() *locate.Dates[[]datePart]
+	wholeDates  func() *locate.Dates[*token]
+	monthNames  locate.Dates[*token]
 }
 
 func newPage(from transcript) *page {
@@ -204,6 +207,7 @@ func newPage(from transcript) *page {
 	p.fingerprint = fingerprintOf(p)
 	p.letters = sync.OnceValue(func() string { return value.Squash(textOf(p.tokens)) })
 	p.dates = sync.OnceValue(p.findDateParts)
+	p.splitDates, p.wholeDates = sync.OnceValue(p.indexDateParts), sync.OnceValue(p.indexWholeDates)
 	p.month = sync.OnceValues(p.findMonth)
 	p.cues = sync.OnceValue(func() *cueIndex { return indexCues(p) })
 	return p
@@ -220,6 +224,9 @@ func (p *page) addCell(l *line, record cellRecord) {
 		*t = newToken(text, record.Traits[i])
 		t.span, t.index, t.cell = span{record.Edges[2*i], record.Edges[2*i+1]}, len(p.tokens), c
 		c.tokens, p.tokens = append(c.tokens, t), append(p.tokens, t)
+		if t.month() > 0 {
+			p.monthNames.Add(t, t.month())
+		}
 		if !t.isText() {
 			continue
 		}

@@ -68,7 +68,7 @@ func (p *page) locate(spec doc.FieldSpec, want string) (places []*place) {
 	}
 	isISO := strings.IndexByte(want, '-') == len("2006") && len(want) >= len("2006-01-02")
 	if isISO || strings.Contains(want, ":") {
-		if places = p.locateDate(want); places != nil {
+		if places = p.datePlaces(want); places != nil {
 			return places
 		}
 	}
@@ -79,7 +79,7 @@ func (p *page) locate(spec doc.FieldSpec, want string) (places []*place) {
 		}
 	}
 	if !isConverted {
-		if others := append(exact, p.locateDate(want)...); others != nil {
+		if others := append(exact, p.datePlaces(want)...); others != nil {
 			return others
 		}
 	}

@@ -114,7 +114,7 @@ func (s *sample) locate(spec doc.FieldSpec) []*place {
 	if places == nil && (!hasOptions(spec) || spec.Repeated) {
 		places = s.bestPlaces(s.page.locate(spec, want))
 		if places == nil || value.HasDigit(want) {
-			places = append(places, s.page.locateMonth(want)...)
+			places = append(places, s.page.monthPlaces(want)...)
 		}
 	}
 	mayBeCalculated := value.HasDigit(want) && slices.ContainsFunc(passage, (*token).isNumber) || spec.Type == doc.Date

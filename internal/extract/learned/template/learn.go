@@ -357,22 +357,25 @@ type occurrence struct {
 
 // findValue returns the occurrences of a canonical value that a slot can read, with the format or extent that does so.
 func (p *Page) findValue(ft doc.FieldType, want string) (out []occurrence) {
-	matches := map[[2]int]locate.Match{} // by row and first token
-	if kindOf(ft) == textSpan {
-		for _, m := range slices.Backward(p.index.FindText(want)) {
-			matches[[2]int{m.Row, m.Lines[0].At.From}] = m
+	spans := p.spansOf(kindOf(ft))
+	if kindOf(ft) != textSpan {
+		for _, s := range spans.withValue(ft, want) {
+			if f, ok := formatOf(ft, s.text, want); ok {
+				out = append(out, occurrence{span: s, format: f})
+			}
 		}
+		return out
 	}
-	for _, s := range p.spansOf(kindOf(ft)).all {
-		o, ok := occurrence{span: s}, false
-		if kindOf(ft) != textSpan {
-			o.format, ok = formatOf(ft, s.text, want)
-		} else if m, isFound := matches[[2]int{s.row.Index, s.at.From}]; isFound {
-			o.extent, o.cells, ok = p.extentOf(s, m)
-			o.extent.Digits, o.grade = value.HasDigit(want), m.Grade
-		}
-		if ok {
-			out = append(out, o)
+	matches := map[[2]int]locate.Match{} // by row and first token
+	for _, m := range slices.Backward(p.index.FindText(want)) {
+		matches[[2]int{m.Row, m.Lines[0].At.From}] = m
+	}
+	for _, s := range spans.all {
+		if m, isFound := matches[[2]int{s.row.Index, s.at.From}]; isFound {
+			if e, cells, ok := p.extentOf(s, m); ok {
+				e.Digits = value.HasDigit(want)
+				out = append(out, occurrence{span: s, extent: e, cells: cells, grade: m.Grade})
+			}
 		}
 	}
 	return out

@@ -9,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/locate"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -46,6 +47,7 @@ type span struct {
 type spanList struct {
 	all     []*span
 	byLabel map[hash][]*span
+	byValue map[doc.FieldType]map[string][]*span // built on first use
 }
 
 // spansOf returns the document's spans of one kind.
@@ -53,7 +55,7 @@ func (p *Page) spansOf(kind spanKind) *spanList {
 	if p.spans[kind] != nil {
 		return p.spans[kind]
 	}
-	list := &spanList{byLabel: map[hash][]*span{}}
+	list := &spanList{byLabel: map[hash][]*span{}, byValue: map[doc.FieldType]map[string][]*span{}}
 	for _, row := range p.rows {
 		if len(row.Tokens) > maxRowTokens {
 			continue
@@ -72,6 +74,14 @@ func (p *Page) spansOf(kind spanKind) *spanList {
 	slices.SortStableFunc(list.all, func(a, b *span) int { return cmp.Or(a.page-b.page, a.y-b.y) })
 	p.spans[kind] = list
 	return list
+}
+
+// withValue returns the spans that print the canonical number or date want in any notation.
+func (l *spanList) withValue(ft doc.FieldType, want string) []*span {
+	if l.byValue[ft] == nil {
+		l.byValue[ft] = locate.Readings(ft, l.all, func(s *span) string { return s.text })
+	}
+	return l.byValue[ft][want]
 }
 
 // between returns the spans of a page whose vertical centre lies in [top, bottom].
@@ -160,7 +170,7 @@ func (f format) parse(ft doc.FieldType, text string, h value.Hints) string {
 	if f.Order != 0 {
 		h.MonthFirst, h.Order = f.Order < 0, value.Confirmed
 	}
-	v, ok := value.Canonical(ft, strings.ReplaceAll(text, "\u00ad", "-"), h)
+	v, ok := locate.Parse(ft, text, h)
 	if !ok {
 		return ""
 	}
