@@ -126,3 +126,38 @@ func TestVerdict_OnAValueOfAnotherYear(t *testing.T) {
 	expectDoubts(t, "right", judge(t, d, object{"income_2026": 4970.5}), "", "")
 	expectDoubts(t, "wrong", judge(t, d, object{"income_2026": 5095.65}), "/income_2026", "another column")
 }
+
+func TestVerdict_OnTheSumsOfGroups(t *testing.T) {
+	t.Parallel()
+	schema := schemaWith(listProperty("rows", "", `"name":{"type":"string"},"total":{"type":"number"}`))
+	verdict := func(page []string, rows ...string) doc.Extraction {
+		var list []object
+		for _, row := range rows {
+			name, total, _ := strings.Cut(row, " ")
+			list = append(list, object{"name": name, "total": json.Number(total)})
+		}
+		return judge(t, withSchema(t, schema, page), object{"rows": list})
+	}
+	harvest := []string{
+		"Harvest", "", "Variety | Tonnes", "Bramley | 41.50", "Cox | 18.25", "Russet | 9.75", "Apples | 69.50",
+		"Conference | 24.10", "Comice | 3.40", "Pears | 27.50",
+	}
+	varieties := []string{"Bramley 41.50", "Cox 18.25", "Russet 9.75", "Conference 24.10", "Comice 3.40"}
+	expectDoubts(t, "sums without a label", verdict(harvest, varieties...), "", "")
+	expectDoubts(t, "dropped before a sum", verdict(harvest, varieties[1:]...), "/rows", "Bramley")
+
+	expenses := []string{
+		"Travel expenses", "", "Staff no. | Day | Destination | Amount",
+		"E-4410 | 03/05 | Leeds | 64.30", " | 03/11 | Hull | 21.80", " | 03/19 | York | 12.40", " | | Total | 98.50",
+		"E-4522 | 03/04 | Derby | 38.00", " | 03/22 | Hull | 21.80", " | | Total | 59.80",
+		"E-4630 | 03/08 | Bath | 91.15", " | | Total | 91.15",
+		"E-4718 | 03/02 | York | 12.40", " | 03/09 | Ely | 55.60", " | 03/16 | York | 12.40", " | 03/23 | Leeds | 64.30",
+		" | 03/25 | Hull | 21.80", " | 03/30 | Bath | 91.15", " | | Total | 257.65",
+	}
+	totals := []string{"E-4410 98.50", "E-4522 59.80", "E-4630 91.15", "E-4718 257.65"}
+	expectDoubts(t, "the total of each group", verdict(expenses, totals...), "", "")
+	totals[0] = "E-4410 257.65"
+	if got := doubtedPointers(verdict(expenses, totals...)); !strings.Contains(got, "/rows/0/total") {
+		t.Errorf("the total of another group: doubts at %q", got)
+	}
+}

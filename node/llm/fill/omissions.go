@@ -47,6 +47,9 @@ func (l *tableLocator) reportLeftOverFigure(s doc.FieldSpec) {
 	if !isComparable || l.coverage != nil || hasFailedCheck(*f) || slices.ContainsFunc(slices.Concat(f.Rows...), isUnplaced) {
 		return
 	}
+	if slices.ContainsFunc(slices.Concat(l.found.Findings...), func(cell pages.Finding) bool { return cell.IsGroupTotal }) {
+		return
+	}
 	words := coverage.NewDocument(l.words.Pages).Check(s, *f, l.out.Fields).Words
 	if i := slices.IndexFunc(words, func(w coverage.Finding) bool { return locate.IsMostlyDigits(w.Text) }); i >= 0 {
 		accept.RecordValue(f, accept.CellMissing, fmt.Sprintf("page %d: %s", words[i].Page, words[i].Text), 0)

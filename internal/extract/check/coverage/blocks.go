@@ -43,6 +43,7 @@ type block struct {
 	columns []*column
 	free    extents  // of the left-over phrases on lines
 	unread  []phrase // those of the phrases that are in no returned column
+	records int      // the number of cells in the fullest column
 	gap     int      // the smallest usual distance between two records
 }
 
@@ -104,6 +105,7 @@ func (b *block) measure() {
 	b.free.sort()
 	for _, col := range b.columns {
 		col.sort()
+		b.records = max(b.records, len(col.cells))
 	}
 	if slices.Sort(gaps); len(gaps) > 0 {
 		b.gap = gaps[len(gaps)/4]

@@ -31,8 +31,14 @@ const stripHeight = 32 // in pixels
 // NewDocument prepares the original pages of a document.
 func NewDocument(pages []doc.Page) *Document {
 	reading, transform := layout.Deskew(doc.Reading{Pages: pages})
-	d := &Document{text: layout.Arrange(reading), transform: transform, strips: map[strip][]*layout.Row{}}
-	d.tables = structure.FindTables(d.text)
+	d := FromText(layout.Arrange(reading))
+	d.transform = transform
+	return d
+}
+
+// FromText prepares pages that are already straightened and arranged. All places are then those of text.
+func FromText(text *layout.Text) *Document {
+	d := &Document{text: text, tables: structure.FindTables(text), strips: map[strip][]*layout.Row{}}
 	for _, row := range d.text.Rows {
 		for n := row.Box[1] / stripHeight; n <= row.Box[3]/stripHeight; n++ {
 			at := strip{d.pageNumber(row.Page), n}
@@ -48,10 +54,15 @@ func (d *Document) pageNumber(index int) int { return cmp.Or(d.text.Pages[index]
 type Finding struct {
 	doc.Place
 	Text string
+
+	// The other fields are set only for a whole row or line.
+	Line      int  // the index of its first line in the text
+	Cells     int  // the number of the table's usual columns in which it has a like value
+	IsPartial bool // it lacks cells that all returned rows have, so it may be another kind of record
 }
 
 func (d *Document) newFinding(page int, box doc.Box, text string) Finding {
-	return Finding{d.transform.ToOriginal(doc.Place{Page: d.pageNumber(page), Box: box}), value.Tidy(text)}
+	return Finding{Place: d.transform.ToOriginal(doc.Place{Page: d.pageNumber(page), Box: box}), Text: value.Tidy(text)}
 }
 
 // Report lists what a table does not account for.
@@ -66,6 +77,9 @@ type Report struct {
 	Columns []Finding
 	// Skipped holds the rows near the table that are probably totals or a summary. They are no cause for doubt.
 	Skipped []Finding
+	// Nearby holds each line without a record that is in or near the table and has text in its columns, even a total or
+	// a note. These lines are no cause for doubt, but a caller may require an explanation before it accepts the table.
+	Nearby []Finding
 
 	isEmpty bool // the table has no rows
 }
@@ -112,12 +126,14 @@ type checker struct {
 	labels  map[string]bool // of the requested columns, normalised
 
 	// The printed tables, rows and columns from which cells were returned.
-	ownTables  map[*structure.Table]bool
-	ownRows    map[*structure.Row]bool
-	ownColumns map[*structure.Column]bool
+	ownTables   map[*structure.Table]bool
+	ownRows     map[*structure.Row]bool
+	ownColumns  map[*structure.Column]bool
+	hasHeadings bool // a table in ownTables has headings
 	// otherTables holds the printed tables from which another list has cells.
 	otherTables map[*structure.Table]bool
 	reported    map[*structure.Row]bool
+	linesOf     map[*structure.Row][]*line // the lines with left-over words
 }
 
 // Check compares table, which spec defines and which may have no rows, with the pages. fields holds the document's
@@ -126,7 +142,7 @@ func (d *Document) Check(spec doc.FieldSpec, table doc.Field, fields []doc.Field
 	c := &checker{
 		Document: d, spec: spec, labels: labelsOf(spec), filled: map[string]bool{}, reported: map[*structure.Row]bool{},
 		ownTables: map[*structure.Table]bool{}, otherTables: map[*structure.Table]bool{},
-		ownRows: map[*structure.Row]bool{}, ownColumns: map[*structure.Column]bool{},
+		ownRows: map[*structure.Row]bool{}, ownColumns: map[*structure.Column]bool{}, linesOf: map[*structure.Row][]*line{},
 	}
 	c.markWords(table, fields)
 	if c.report.isEmpty = len(table.Rows) == 0; c.report.isEmpty {

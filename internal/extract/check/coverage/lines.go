@@ -61,9 +61,10 @@ func (c *checker) checkLines(blocks []*block) {
 		at := surroundings{block: b, entries: entries, isAbove: l.Index < b.lines[0].Index}
 		at.isInside = !at.isAbove && l.Index < b.lastLine().Index
 		at.follows = last != nil && (l.Index == last.Index+1 || l.Page == last.Page+1)
-		if l.Index+1 == b.lines[0].Index {
+		if d := b.lines[0].Index - l.Index; d == 1 || len(entries) == 0 && at.isAbove && d <= maxNearbyLines {
 			at.entries = b.lines[:min(2, len(b.lines))]
 		}
+		c.addNearby(b, l)
 		if isRow := c.checkFreeLine(at, l); isRow && at.follows {
 			last = l
 		} else if at.follows && len(l.Cells) > 1 && !l.isLabelled() {
@@ -132,12 +133,17 @@ func (c *checker) checkFreeLine(at surroundings, l *line) bool {
 		}
 	case l.isTotal() && !(isData && isLikeRecord), figures == 0 && 2*count(inside, c.isLabel) > len(inside):
 		return false
+	case isData && c.ownRows[row] && isLikeRecord && figures > 0 && len(inside) >= len(at.columns):
+		row = nil // rulings enclose several records
 	case isData && c.ownRows[row], c.isWrappedText(at.block, l):
 		c.addWords(l, p)
 		return true
+	case isLikeRecord && !c.hasHeadings && at.isAbove && p.isIn(structure.RowData) && !c.otherTables[p.at.Table]:
+		// The header has formed a table with the first record alone.
 	case row != nil && !isOwn && (p.at.Table.HasHeadings() || p.at.Table.Stated || c.otherTables[p.at.Table]):
 		return false // see checkSimilarTables
 	case isLikeRecord && (isData || !l.hasColonLabel() && (row == nil || at.isInside || p.isIn(structure.RowData))):
+	case isData && figures >= minDistinctCells && !l.hasField && !strings.HasSuffix(p.text, ":"):
 	case l.isLabelled() || row != nil && !p.isIn(structure.RowData):
 		return false
 	case at.isAbove && inFigureColumns > 0 && 2*figures <= inFigureColumns: // a further line of headings
@@ -148,7 +154,7 @@ func (c *checker) checkFreeLine(at surroundings, l *line) bool {
 			list = &c.report.Words
 		}
 	case isData && (at.isInside || !slices.ContainsFunc(at.columns, (*column).hasFigures)):
-		if len(inside) == 1 {
+		if len(inside) == 1 && !l.hasEmptyCell() {
 			list = &c.report.Words
 		}
 	case !at.follows || !slices.ContainsFunc(at.entries, func(e *line) bool { return c.fillsColumnsOf(l, e) }):
@@ -156,7 +162,11 @@ func (c *checker) checkFreeLine(at surroundings, l *line) bool {
 	case !slices.ContainsFunc(at.entries, func(e *line) bool { return len(e.Cells) == len(l.Cells) }):
 		list = &c.report.Skipped // a row with fewer cells may be a total
 	}
-	*list, c.reported[row] = append(*list, c.newFinding(l.Page, l.Box, l.Text)), row != nil
+	lines := []*line{l}
+	if row != nil {
+		lines, c.reported[row] = c.linesOf[row], true
+	}
+	*list = append(*list, c.newLineFinding(at.block, l, lines))
 	return true
 }
 
@@ -164,6 +174,11 @@ func (l *line) isTotal() bool {
 	return locale.Has("carried over", l.Text) || slices.ContainsFunc(l.free, func(p phrase) bool {
 		return totalLabel.MatchString(p.text)
 	})
+}
+
+// hasEmptyCell reports whether l prints a mark for no value, such as "n/a".
+func (l *line) hasEmptyCell() bool {
+	return slices.ContainsFunc(l.Cells, func(s layout.Span) bool { return locale.Is("empty cells", l.TextOf(s)) })
 }
 
 func (l *line) hasColonLabel() bool {

@@ -34,7 +34,7 @@ func (c *checker) checkSimilarTables() {
 		for i, row := range t.Rows {
 			isData := row.Kind == structure.RowData || i == 0 && named == 0
 			if isData && !c.reported[&t.Rows[i]] && !c.isExcluded(structure.Position{Table: t, Row: i}) {
-				*list = append(*list, c.newFinding(row.Page, row.Box, row.Text()))
+				*list = append(*list, c.newRowFinding(&t.Rows[i]))
 			}
 		}
 	}
@@ -58,7 +58,7 @@ func (c *checker) checkEmptyList() {
 		var rows []Finding
 		for i, row := range t.Rows {
 			if row.Kind == structure.RowData && !labelled[&t.Rows[i]] && !c.isExcluded(structure.Position{Table: t, Row: i}) {
-				rows = append(rows, c.newFinding(row.Page, row.Box, row.Text()))
+				rows = append(rows, c.newRowFinding(&t.Rows[i]))
 			}
 		}
 		if 2*len(rows) > len(t.DataRows()) && (len(rows) > 1 || slices.ContainsFunc(t.Columns, isLabel)) {

@@ -30,10 +30,11 @@ type cell struct {
 	column, text string
 	record       *record
 	isFigure     bool
-	isShared     bool    // a merged cell or a group heading, which applies to several records
-	box          doc.Box // around its words
-	first        *line   // nil if the cell has no words of its own
-	unplaced     string  // the normalised text that is not within its box, such as the part after a page break
+	isShared     bool              // a merged cell or a group heading, which applies to several records
+	box          doc.Box           // around its words
+	printed      *structure.Column // nil outside the printed tables
+	first        *line             // nil if the cell has no words of its own
+	unplaced     string            // the normalised text that is not within its box, such as the part after a page break
 }
 
 // line is a printed line with the owners of its words.
@@ -160,7 +161,9 @@ func (c *checker) addCell(r *record, column string, f doc.Field, placed map[doc.
 			own.claim(l.Tokens[i].Squash)
 		}
 		if at, ok := c.tables.At(l.Page, l.Tokens[tokens[n][0]].Box); ok {
-			c.ownTables[at.Table], c.ownRows[rowAt(at)], c.ownColumns[&at.Table.Columns[at.Column]] = true, true, true
+			own.printed = &at.Table.Columns[at.Column]
+			c.hasHeadings = c.hasHeadings || len(own.printed.Headings) > 0
+			c.ownTables[at.Table], c.ownRows[rowAt(at)], c.ownColumns[own.printed] = true, true, true
 		}
 	}
 }
@@ -230,6 +233,9 @@ func (c *checker) splitPhrases(l *line) (phrases []phrase) {
 			continue
 		}
 		at, _ := c.tables.At(l.Page, t.Box)
+		if row := rowAt(at); row != nil && (len(c.linesOf[row]) == 0 || c.linesOf[row][len(c.linesOf[row])-1] != l) {
+			c.linesOf[row] = append(c.linesOf[row], l)
+		}
 		p := phrase{text: t.Text, box: t.Box, at: at}
 		if i > 0 && l.Tokens[i-1].Cell == t.Cell {
 			if last := len(phrases) - 1; l.words[i-1] == (word{}) && phrases[last].at == at {

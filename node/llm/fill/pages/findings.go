@@ -41,6 +41,8 @@ type Finding struct {
 	IsUnprinted bool
 	// IsGroup reports that the column takes its values from group headings.
 	IsGroup bool
+	// IsGroupTotal reports that the column holds the totals of groups, whose own rows the list leaves out.
+	IsGroupTotal bool
 	// IsBelowHeading reports that the cell's column stands below its own label.
 	IsBelowHeading bool
 	// HasPeers reports that at least two cells, and more than half of those in the column, are printed in their places.
@@ -62,6 +64,7 @@ func (t *tableMatcher) checkCells() [][]Finding {
 		isVerbatim := placed > 0 && 2*placed >= filled
 		absent := filled - count(t.found, func(row [][]Location) bool { return len(row[c]) > 0 })
 		isUnprinted := absent >= minUnprinted && 3*absent >= filled && 5*placed <= filled
+		totals := t.findGroupTotals(c)
 		for i, row := range t.cells {
 			finding, col := &out[i][c], t.columnOf(i, c)
 			switch {
@@ -73,6 +76,8 @@ func (t *tableMatcher) checkCells() [][]Finding {
 				*finding = t.checkGroup(i, c)
 			case isCopy[i] && len(t.found[i][c]) > 0, t.isOwnHeading(i, c):
 				finding.Placement = Misplaced
+			case row[c] == nil && totals != nil:
+				finding.Placement, finding.Only = Elsewhere, &totals[i]
 			case row[c] == nil:
 				*finding = t.checkUnplaced(i, c, isGrid && isVerbatim)
 			case col.isBelowOtherHeading && t.isInColumn(i, c, *row[c]):
@@ -81,7 +86,7 @@ func (t *tableMatcher) checkCells() [][]Finding {
 				finding.Placement = t.checkSharing(i, c)
 			}
 			finding.IsVerbatim, finding.IsBelowHeading = isVerbatim, col.isBelowHeading
-			finding.IsUnprinted, finding.IsGroup = isUnprinted, t.isGroup[c]
+			finding.IsUnprinted, finding.IsGroup, finding.IsGroupTotal = isUnprinted, t.isGroup[c], totals != nil
 			finding.HasPeers = col.votes > 1 && 2*placed > filled
 		}
 	}
@@ -282,4 +287,39 @@ func (t *tableMatcher) textOfRow(i int) *Location {
 		}
 	}
 	return &Location{Raw: value.Tidy(strings.Join(texts, " ")), Page: first.Page, Row: first.Index, Box: box}
+}
+
+func (t *tableMatcher) hasTextInEmptyCell() bool {
+	for i := range t.rows {
+		for c := range t.specs {
+			if t.cells[i][c] != nil {
+				continue
+			}
+			if printed := t.textInCell(i, c); printed != nil && value.HasAlnum(printed.Raw) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// findGroupTotals returns the location of property c for each row, if the list asks for totals, and each row stands for
+// a printed group that ends with that total. Otherwise it returns nil.
+func (t *tableMatcher) findGroupTotals(c int) (totals []Location) {
+	if len(t.rows) < 2 || !IsNumeric(t.specs[c].Type) || !mentions(t.spec, "totals") && !mentions(t.specs[c], "totals") {
+		return nil
+	}
+	for i, line := range t.lines {
+		for line >= 0 && t.ownPart(line).tableRow().Kind != structure.RowTotal && !hasTotalsLabel(t.text.Rows[line]) {
+			if line++; line == len(t.text.Rows) || len(t.onLine[line]) > 0 {
+				return nil
+			}
+		}
+		on := onLines(t.found[i][c], line, line+1)
+		if len(on) == 0 || t.isInOtherColumn(i, c, on[0]) {
+			return nil
+		}
+		totals = append(totals, on[0])
+	}
+	return totals
 }

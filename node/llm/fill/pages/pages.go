@@ -1,10 +1,12 @@
 // Package pages chooses the place of each value in an LLM response among the occurrences that package locate finds.
 //
 // The package also compares a list with the tables of package structure, and reports cells from another
-// row or column, totals, and omitted rows and cells. A value that is located may still be wrong.
+// row or column, totals, and omitted cells. Package coverage finds the omitted rows. A value that is located may
+// still be wrong.
 package pages
 
 import (
+	"github.com/recto-edge/recto/internal/extract/check/coverage"
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/locate"
@@ -48,9 +50,10 @@ type Finder struct {
 	taken map[spot]int // number of values found at each location
 	other *Finder      // see InOtherNotation
 
-	tables *structure.TableSet
-	parts  [][]*tableLine  // by line; see partsOf
-	lists  []*tableMatcher // the tables that were located
+	document *coverage.Document // see checkCoverage
+	tables   *structure.TableSet
+	parts    [][]*tableLine  // by line; see partsOf
+	lists    []*tableMatcher // the tables that were located
 }
 
 // New returns a Finder for the words of a document. The hints describe the document's number and date formats.

@@ -141,6 +141,7 @@ func TestTable_ReportsNoRowOfAnotherTableAsSkipped(t *testing.T) {
 		union   = "Union dues          1.0 %      34.50\n"
 		other   = "Meal vouchers       2.5 %      86.25\nBicycle lease       3.5 %     120.75\n"
 		note    = "This deduction is paid by the employer\n"
+		details = "Code: A7\nFund: north\nPeriod: May\nClass: two\nPaid by: employee\n"
 		table   = heading + health + rest
 		second  = "Zulage              Anteil    Summe\n" + other
 	)
@@ -154,6 +155,7 @@ func TestTable_ReportsNoRowOfAnotherTableAsSkipped(t *testing.T) {
 		"a table follows running text":              {page: table + note + other},
 		"the last row is dropped before a table":    {page: table + union + second, skipped: "Union dues"},
 		"the last row is dropped, rows have notes":  {page: heading + health + note + rest + note + union, skipped: "Union dues"},
+		"the first row is dropped above details":    {page: heading + union + details + health + details + rest, skipped: "Union dues"},
 		"a wrong row matches an earlier table":      {page: earlier + table, first: []string{"Health insurance", "8.8 %", "999.99"}},
 		"the same, and the last row is dropped too": {page: earlier + table + union, first: []string{"Health insurance", "8.8 %", "999.99"}, skipped: "Union dues"},
 		"the same, and the row above is dropped":    {page: earlier + heading + union + health + rest, first: []string{"Health insurance", "8.8 %", "999.99"}, skipped: "Union dues"},

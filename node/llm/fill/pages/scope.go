@@ -164,3 +164,14 @@ func (t *tableMatcher) findUnwantedTotals() []bool {
 	}
 	return out
 }
+
+// maySelectRows reports whether the list may ask for only some rows: its description has a condition, or its name a
+// qualifier that the document never prints, as in overdue_items.
+func (t *tableMatcher) maySelectRows() bool {
+	words := splitWords(t.spec.Name)
+	isQualified := slices.ContainsFunc(words[:max(0, len(words)-1)], func(word string) bool {
+		return scopeWords()[word] != "lists" && !t.HasFragment(word)
+	})
+	return isQualified || mentions(t.spec, "conditions") || mentions(t.spec, "ranks") || AsksForLimit(t.spec) ||
+		len(t.scope.excluded) > 0 && !t.scope.excludesTotals
+}
