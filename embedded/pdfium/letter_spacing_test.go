@@ -34,3 +34,14 @@ func TestLetterSpacedTextFormsWords(t *testing.T) {
 		}
 	}
 }
+
+func TestWordEndsWhereItsDirectionChanges(t *testing.T) {
+	const content = "BT /F 10 Tf 0 1 -1 0 30 20 Tm (tonnes) Tj ET BT /F 10 Tf 1 0 0 1 33 48 Tm (Output) Tj ET"
+	p, err := openDocument(t, pdf(1, content)).Page(t.Context(), 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(p.Words) != 2 || p.Words[0].Text != "tonnes" || p.Words[1].Text != "Output" || p.Words[1].Angle != 0 {
+		t.Errorf("got %+v", p.Words)
+	}
+}

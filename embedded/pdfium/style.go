@@ -125,3 +125,18 @@ func (s *survey) stroke(obj uint64, m matrix) error {
 	}
 	return nil
 }
+
+// findTurn returns the index from which the characters [first, end) run at right angles to the first one, or end.
+// PDFium puts no blank between an upright heading and a horizontal one beside its end.
+func (r *textReader) findTurn(first, end int) (int, error) {
+	var start, other Word
+	if err := r.direction(&start, uint64(first)); err != nil || start.Slanted {
+		return end, err
+	}
+	for ; end-1 > first; end-- {
+		if err := r.direction(&other, uint64(end-1)); err != nil || other.Slanted || (other.Angle-start.Angle)%180 == 0 {
+			return end, err
+		}
+	}
+	return end, nil
+}

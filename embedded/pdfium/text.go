@@ -3,6 +3,7 @@ package pdfium
 import (
 	"context"
 	"encoding/binary"
+	"errors"
 	"math"
 	"slices"
 	"unicode"
@@ -236,6 +237,15 @@ func (r *textReader) word(chars []rune, first, end int) error {
 			return r.split(chars, first, end)
 		}
 		box, stepped = box.Union(part), stepped || k > 0 && isStepped(box, part)
+	}
+	if int32(n) > 1 {
+		turn, err := r.findTurn(first, end)
+		if err != nil {
+			return err
+		}
+		if turn < end {
+			return errors.Join(r.split(chars, first, turn), r.split(chars, turn, end))
+		}
 	}
 	if stepped && slices.ContainsFunc(chars[first:end], unicode.IsDigit) {
 		return r.splitSuperscripts(chars, first, end)
