@@ -145,6 +145,12 @@ func (s *sheet) isRuledOff(upper, lower line) bool {
 	return len(s.rulingsIn(doc.Box{lower.left(), centreY(upper.box()), lower.right(), centreY(lower.box())})) > 0
 }
 
+// isUnderlined reports whether a horizontal ruling marks the text of l.
+func (s *sheet) isUnderlined(l line) bool {
+	near := s.rulingsIn(doc.Box{l.left(), centreY(l.box()), l.right(), l.base() + s.ems(0.5)})
+	return slices.ContainsFunc(near, func(r doc.Box) bool { return s.marksText([]line{l}, r) })
+}
+
 // leavesCell reports whether w would reach a ruling of a table with vertical rulings if it moved down by dy.
 func (s *sheet) leavesCell(w *word, dy int) bool {
 	y, margin := centreY(w.Box), s.ems(0.25)

@@ -1,6 +1,7 @@
 package structure
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -85,8 +86,15 @@ func chooseSeparator(a, b *word, printed string, keepsLines bool) string {
 	if first, _ := utf8.DecodeRuneInString(b.Text); printed == "\n" && locale.IsUnspaced(last) && locale.IsUnspaced(first) {
 		return ""
 	}
+	if printed == "\n" && strings.ContainsRune("-.@", last) && wrappedWord.MatchString(a.Text+printed+b.Text) {
+		return ""
+	}
 	return " "
 }
+
+// wrappedWord matches a line break after the hyphen of a name or a code, or within an incomplete e-mail address. A
+// hyphen before a small letter may stand for a part of a word, as in "pre- and post-war".
+var wrappedWord = regexp.MustCompile(`\p{Ll}-\n\p{Lu}|\pL-\n\d|\w@(?:[\w-]+[-.])?\n[a-z]`)
 
 // readingOrder returns neighbouring words of a line in the order in which they are read.
 func (s *sheet) readingOrder(words line) line {

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -115,6 +117,29 @@ and cleaning^
 Lift test                        4.50^
                  Services^
 Drains           Tern            9.00`, tasks},
+		"wrapped cells without figures": {`
+Name        Role       Town
+
+Ann Lee     Chair      York
+
+Cy Smith-   Head of    Hull
+Jones       Finance
+
+Ed Orr      Member     Bath`, "[Name|Role|Town];Ann Lee|Chair|York;Cy Smith-Jones|Head of Finance|Hull;Ed Orr|Member|Bath"},
+		"centred labels": {`
+Region    Article    Stock
+          Bolts         12
+North^
+          Nuts           7^
+          Pins          30
+South^
+          Clips          4^`, all},
+		"remarks beside single rows": {`
+Region    Article    Stock
+          Bolts         12
+North     Nuts           7
+          Pins          30
+South     Clips          4`, named + "|Bolts|12;North|Nuts|7;|Pins|30;South|Clips|4"},
 		"left-aligned headings": {`
 Cover     Excess               Limit
 Keys                     150                2000
@@ -129,6 +154,63 @@ South     -----         30`, named + "North|Bolts|12;South|-----|30"},
 	} {
 		if got := describeTables(drawPages(c.drawing)); got != c.want {
 			t.Errorf("%s:\n got %s\nwant %s", name, got, c.want)
+		}
+	}
+}
+
+func TestBlocksOfDrawnPages(t *testing.T) {
+	t.Parallel()
+	const (
+		full  = "\n~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~\n"
+		right = "\n          ~~~~~~~~~~~~~~~~~~~~~\n"
+		stock = full + "| North   | Bolts   | 12      |" + full + "| South   | Pins    | 30      |" + full
+	)
+	for name, c := range map[string]struct{ drawing, want string }{
+		"a wrapped heading beside stacked ones": {
+			full + "| Sales   | Main    | Stock   |" + right + "| Region  | Article | Pieces  |" + stock, "table Sales Region|Main|Stock",
+		},
+		"fields in a ruled section": {
+			full + "Bank:       Tern Savings\nBranch:     Leeds" + full + "Terms:      Net" + full + "Agent:      Ann" + full,
+			"table Bank:|Tern Savings\ntable Branch:|Leeds",
+		},
+		"rulings that begin within the text": {
+			right + "Price for gas       12     3.50" + right + "Price for oil       17     4.50" + right, "table Price for gas|12|3.50",
+		},
+		"labels above a table": {
+			"Test     Sensitivity of the probe\nPlace    Second tank of the works\n\n" +
+				strings.ReplaceAll(stock+"| East    | Nuts    | 7       |"+full, "\n", "\n            "),
+			"Test Sensitivity of the probe",
+		},
+	} {
+		if got := describe(structure.Arrange(drawPages(c.drawing).Pages[0], nil)); !strings.Contains(strings.ReplaceAll(got, " / ", " "), c.want) {
+			t.Errorf("%s: %q is missing from\n%s", name, c.want, got)
+		}
+	}
+}
+
+func TestSmallPrintMakesNoHeadings(t *testing.T) {
+	t.Parallel()
+	const rule = "~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~\n"
+	page := drawPages("Tern and Marlow Trading\nOld Mill on Canal Road\nLeeds in West Yorkshire\n\n\n" + rule +
+		strings.Repeat("| North   | Bolts   | 12      |\n"+rule, 12) + "\n\n" + strings.Repeat("terms ", 15) + "\n" + strings.Repeat("terms ", 15)).Pages[0]
+	for i, w := range page.Words {
+		if w.Text == "terms" {
+			page.Words[i].Size = 15
+		}
+	}
+	if got := describe(structure.Arrange(page, nil)); !strings.HasPrefix(got, "paragraph Tern") {
+		t.Errorf("the address is not a paragraph:\n%s", got)
+	}
+}
+
+func TestOnlyAMergedFigureIsShared(t *testing.T) {
+	t.Parallel()
+	const full, left = "\n~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~\n", "\n~~~~~~~~~~~~~~~~~~~~~\n"
+	for ruling, want := range map[string]bool{left: true, full: false} {
+		pages := drawPages(full + "| Region  | Article | Stock   |" + full + "| North   | Bolts   |         |" + ruling +
+			"| South   | Pins    | 30      |" + ruling + "| East    | Nuts    |         |" + full + "| West    | Clips   | 4       |" + full)
+		if got := structure.FindTables(layout.Arrange(pages)).Tables[0].DataRows()[0].SharesFigure(); got != want {
+			t.Errorf("got %t for %s", got, describeTables(pages))
 		}
 	}
 }

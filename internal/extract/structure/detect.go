@@ -67,8 +67,9 @@ func (s *sheet) isTable(g *grid) bool {
 	if columns == 2 && (5*count(g.rows, isMarked) > 4*len(g.rows) || !g.isRuled && g.isContents()) {
 		return false
 	}
-	if words := slices.Concat(g.lines...); 2*count(words, s.isImageText) > len(words) && !(g.isRuled && g.hasRuledRows) && 4*g.countFilled() < 3*len(g.rows)*columns {
-		return false
+	isSparse := 4*g.countFilled() < 3*len(g.rows)*columns || g.countFilled() < 2*MinCells
+	if words := slices.Concat(g.lines...); 2*count(words, s.isImageText) > len(words) && !(g.isRuled && g.hasRuledRows) && isSparse {
+		return false // a chart or a stamp
 	}
 	// The cells of a ruled table may be blank. Its corner is, if its rows have headings too.
 	hasRowHeadings := len(g.rows) > 2 && !slices.ContainsFunc(g.rows[1:], func(r row) bool { return len(r[0]) == 0 })

@@ -105,7 +105,7 @@ func (s *sheet) mayHoldRows(area doc.Box) bool {
 func (s *sheet) newRuledTable(frame doc.Box) *grid {
 	const reach = 2.2 // in font sizes
 	lines := groupLines(s.freeWordsIn(frame))
-	if len(lines) == 0 {
+	if len(lines) == 0 || count(lines, s.beginsWithinPhrase) == len(lines) { // only a part of the rulings was found
 		return nil
 	}
 	g := s.newGrid(lines, 0)
@@ -153,5 +153,13 @@ func (s *sheet) endsWithinRow(lines []line, frame doc.Box) bool {
 	return n > 2 && below[1].base()-last.base() < reach && slices.ContainsFunc(below[:n], func(l line) bool {
 		parts := l.parts(s.cellGap)
 		return len(parts) > 1 && parts[len(parts)-1].isFigure() && !s.isLabelled(l)
+	})
+}
+
+// beginsWithinPhrase reports whether only a space separates l from a word before it.
+func (s *sheet) beginsWithinPhrase(l line) bool {
+	first := l[0]
+	return slices.ContainsFunc(s.freeWordsIn(doc.Box{0, first.Box[1], first.Box[0], first.Box[3]}), func(w *word) bool {
+		return float64(first.Box[0]-w.Box[2]) < s.phraseGap && !hasWallBetween(w, first, s.down)
 	})
 }

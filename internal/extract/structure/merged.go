@@ -48,6 +48,10 @@ func (t *lattice) liftMergedCells(printed []row) (cells []mergedCell) {
 	if len(t.borders) < 2 || !slices.ContainsFunc(t.down, t.box.Overlaps) {
 		return nil
 	}
+	header := 0 // the number of bands above the first entry
+	if i := slices.IndexFunc(printed, row.isEntry); i >= 0 && t.bandOf(printed[i].firstLine()) <= maxHeaderRows {
+		header = t.bandOf(printed[i].firstLine())
+	}
 	for k := range len(t.edges) - 1 {
 		for rest := filter(printed, func(r row) bool { return len(r[k]) > 0 }); len(rest) > 0; {
 			band, n := t.bandOf(rest[0][k][0]), 1
@@ -61,7 +65,7 @@ func (t *lattice) liftMergedCells(printed []row) (cells []mergedCell) {
 			for n < len(rest) && t.bandOf(rest[n][k][0]) <= c.last {
 				n++
 			}
-			if c.first < c.last && t.isOneCell(c, rest[:n]) {
+			if c.first < c.last && t.isOneCell(c, rest[:n], c.last < header) {
 				for _, r := range rest[:n] {
 					c.lines, r[k] = append(c.lines, r[k]...), nil
 				}
@@ -74,16 +78,20 @@ func (t *lattice) liftMergedCells(printed []row) (cells []mergedCell) {
 }
 
 // isOneCell reports whether the area of c is enclosed, and the printed lines have a single text in it. Otherwise, the
-// rulings within it are faint or left out.
-func (t *lattice) isOneCell(c mergedCell, printed []row) bool {
+// rulings within it are faint or left out. The lines of a heading may be level with stacked headings beside it.
+func (t *lattice) isOneCell(c mergedCell, printed []row, isHeading bool) bool {
 	top, bottom, ok := t.findEnds(c)
 	if !ok || c.column > 0 && !t.hasCleanEnds(c) {
 		return false
 	}
 	k := c.column
-	first, last, bands, isWrapped := printed[0][k][0], printed[len(printed)-1][k][0], 1, false
+	first, last, bands, isWrapped := printed[0][k][0], printed[len(printed)-1][k][0], 1, isHeading
 	for i := 1; i < len(printed); i++ {
 		a, b := printed[i-1][k][0], printed[i][k][0]
+		areLabels := isLabelEnd(a[len(a)-1]) && isLabelEnd(b[len(b)-1])
+		if areLabels || t.isRuledOff(a, b) && !t.isUnderlined(a) { // the ruling may be too short for a border
+			return false
+		}
 		if t.bandOf(a) == t.bandOf(b) {
 			continue
 		}
@@ -199,6 +207,42 @@ func (g *grid) liftGroupLabels(bands cuts) (cells []mergedCell) {
 		r[0] = nil
 	}
 	return cells
+}
+
+// mergeCentredLabels merges the first cells of each group of rows in a table without rulings, if the groups on which
+// the labels are centred cover the body exactly. Two remarks beside single rows may do so by chance.
+func (s *sheet) mergeCentredLabels(g *grid) {
+	body := g.rows[max(0, slices.IndexFunc(g.rows, row.hasFigure)):]
+	if len(g.cuts) < 2 || slices.ContainsFunc(body, func(r row) bool { return !r.hasFigure() || len(r[1]) != 1 }) {
+		return
+	}
+	var groups [][]row
+	hasLabel, tolerance, seen := func(r row) bool { return len(r[0]) > 0 }, s.ems(0.6), map[string]bool{}
+	for len(body) > 0 {
+		at := slices.IndexFunc(body, hasLabel)
+		if at < 0 {
+			return
+		}
+		label := body[at][0]
+		bottom, text := label[0].base()+label[len(label)-1].base()-body[0][1][0].base(), body[at][:1].words().text()
+		n := 1 + slices.IndexFunc(body, func(r row) bool { return value.Abs(r[1][0].base()-bottom) < tolerance })
+		if count(body[:n], hasLabel) != 1 || seen[text] {
+			return
+		}
+		if n > 1 {
+			groups = append(groups, body[:n])
+		}
+		body, seen[text] = body[n:], true
+	}
+	hasLabelBetweenRows := slices.ContainsFunc(groups, func(group []row) bool { return len(group)%2 == 0 })
+	if len(groups) < 2 || len(groups) == 2 && !hasLabelBetweenRows {
+		return
+	}
+	for _, group := range groups {
+		first, labelled := group[0], group[slices.IndexFunc(group, hasLabel)]
+		first[0], labelled[0] = labelled[0], first[0]
+		g.mergedRows[first[0][0][0]] = len(group)
+	}
 }
 
 // mergeColumns finds the texts whose ruled cell extends over several columns, and moves each to the first of them.

@@ -29,6 +29,11 @@ func (r row) base() int {
 // isEntry reports whether r has its first cell and a figure.
 func (r row) isEntry() bool { return len(r[0]) > 0 && r.hasFigure() }
 
+func (r row) isFull() bool { return r.countFilled() == len(r) }
+
+// isLabelled reports whether the first line in the first cell of r ends with a colon.
+func (r row) isLabelled() bool { return len(r[0]) > 0 && isLabelEnd(r[0][0][len(r[0][0])-1]) }
+
 // joinRows sets g.rows from the printed lines, of which the first header are headings. Rulings decide first, then
 // the spacing of the whole table, and then the content of each line.
 func (s *sheet) joinRows(g *grid, printed []row, header int) {
@@ -51,6 +56,8 @@ func (s *sheet) joinRows(g *grid, printed []row, header int) {
 	g.placeMergedCells(merged, numbers)
 	if g.isRuled {
 		t.mergeColumns(g)
+	} else if len(merged) == 0 && !g.hasRuledRows {
+		s.mergeCentredLabels(g)
 	}
 }
 
@@ -76,8 +83,12 @@ func (s *sheet) newRowJoiner(g *grid, printed []row, bands [][]row) rowJoiner {
 	if len(bands) == len(printed) {
 		return j
 	}
-	for _, group := range s.groupBySpacing(printed) {
+	groups := s.groupBySpacing(printed)
+	for n, group := range groups {
 		for i, r := range group {
+			if i == 0 && n > 0 && isRestOfCell(groups[n-1], group) {
+				continue
+			}
 			if w := r.firstLine()[0]; i > 0 || r.countFilled() > 1 || value.HasAlnum(w.Text) { // not a bullet or a stray mark
 				j.joins[w] = i > 0
 			}
@@ -87,6 +98,14 @@ func (s *sheet) newRowJoiner(g *grid, printed []row, bands [][]row) rowJoiner {
 		j.joinDownwards(printed)
 	}
 	return j
+}
+
+// isRestOfCell reports whether the printed lines of group have only the rest of a text in the last line of above. The
+// lines of one cell may be as far apart as the rows in another part of the table.
+func isRestOfCell(above, group []row) bool {
+	last, k := above[len(above)-1], slices.IndexFunc(group[0], func(c []line) bool { return len(c) > 0 })
+	hasOtherCell := func(r row) bool { return len(r[k]) == 0 || r.countFilled() > 1 || r.hasFigure() }
+	return len(last[k]) > 0 && !slices.ContainsFunc(group, hasOtherCell) && continuesText(last[k][0], group[0][k][0])
 }
 
 // joinBands sets the rows of the grid, and returns the band of t in which each row is. A known header is in none.
@@ -111,7 +130,7 @@ func (j rowJoiner) joinBand(band []row, isHeader bool) []row {
 	if len(band) == 1 {
 		return band
 	}
-	entries, full := count(band, row.isEntry), count(band, func(r row) bool { return r.countFilled() == len(r) })
+	entries, full := count(band, row.isEntry), count(band, row.isFull)
 	isOneRow := entries < 2 && (j.bands > 2 && 10*len(band) < 7*j.lines || j.bands > 1 && j.grid.isRuled && 5*full < 4*len(band))
 	isEnclosed := j.rulesEachRow && !hasAlikeLines(band, func(a, b row) bool { return a.isEntry() && b.isEntry() && repeatsFigures(a, b) })
 	if j.rulesGroups || hasAlikeLines(band, areRecordsOfGroup) {
@@ -126,8 +145,9 @@ func (j rowJoiner) joinBand(band []row, isHeader bool) []row {
 		}
 		startsEntry := !isEnclosed && distance > j.ems(1.9) && len(r[0]) > 0 && len(above[0]) > 0 && r.countFilled() > 1 &&
 			!(j.grid.isRuled && continuesText(above[0][0], r[0][0]))
-		startsEntry = startsEntry || j.hasShortRows && areLikeEntries(above, r) // a faint ruling was missed
-		joins = joins || isHeader || (isOneRow || isEnclosed) && !startsEntry
+		startsEntry = startsEntry || j.hasShortRows && areLikeEntries(above, r)                  // a faint ruling was missed
+		isNextField := len(r) == 2 && len(above[0]) == 1 && above.isLabelled() && r.isLabelled() // rulings enclose the sections of a form
+		joins = joins || !isNextField && (isHeader || (isOneRow || isEnclosed) && !startsEntry)
 		if a, b := above.entry(), r.entry(); a > 0 && b > 0 {
 			joins = a == b && !above.sharesFigureColumn(r)
 		}
@@ -142,8 +162,7 @@ func (j rowJoiner) joinBand(band []row, isHeader bool) []row {
 
 // haveOwnValues reports whether the printed line r is a row of its own, however near it is to the row above.
 func haveOwnValues(above, r row) bool {
-	isLabelled := func(r row) bool { return len(r[0]) > 0 && isLabelEnd(r[0][0][len(r[0][0])-1]) }
-	return isLabelled(above) && isLabelled(r) || (r.isEntry() || r.countFilled() >= MinCells) && above.sharesFigureColumn(r)
+	return above.isLabelled() && r.isLabelled() || (r.isEntry() || r.countFilled() >= MinCells) && above.sharesFigureColumn(r)
 }
 
 // hasAlikeLines reports whether areAlike is true for a printed line with figures and one of the next such lines.
@@ -193,27 +212,30 @@ func continuesText(a, b line) bool {
 // The figures of a row may stand beside any of its lines.
 func (s *sheet) groupBySpacing(printed []row) [][]row {
 	adjacent, widest := math.MaxInt, math.MaxInt // the least distance of two entries, and of the widest gaps between figures
-	gap := math.MaxInt
+	gap, isEntry, hasValues := math.MaxInt, row.isEntry, row.hasFigure
+	if !slices.ContainsFunc(printed, row.hasFigure) && count(printed, row.isFull) > MinCells && len(printed[0]) >= MinCells {
+		isEntry, hasValues = row.isFull, row.isFull // a table of text
+	}
 	for i, r := range printed {
 		if i > 0 {
 			distance := r.base() - printed[i-1].base()
-			if gap = max(gap, distance); r.isEntry() && printed[i-1].isEntry() {
+			if gap = max(gap, distance); isEntry(r) && isEntry(printed[i-1]) {
 				adjacent = min(adjacent, distance)
 			}
 		}
-		if r.hasFigure() {
+		if hasValues(r) {
 			widest, gap = min(widest, gap), 0
 		}
 	}
-	pitch, isRecord := adjacent, row.isEntry
+	pitch, isRecord := adjacent, isEntry
 	if adjacent == math.MaxInt {
-		pitch, isRecord = widest, row.hasFigure
+		pitch, isRecord = widest, hasValues
 	}
 	if pitch == math.MaxInt {
 		return nil
 	}
 	groups := split(printed, func(a, b row) bool { return float64(b.base()-a.base()) > min(0.85*float64(pitch), 1.5*s.em) })
-	isWrapped := func(group []row) bool { return len(group) > 1 && slices.ContainsFunc(group, row.hasFigure) }
+	isWrapped := func(group []row) bool { return len(group) > 1 && slices.ContainsFunc(group, hasValues) }
 	isCrowded := func(group []row) bool {
 		return len(group) > 1 && (count(group, isRecord) > 1 || hasAlikeLines(group, areRecordsOfGroup))
 	}
@@ -298,6 +320,9 @@ func (s *sheet) continuesRow(above, printed row, distance int) bool {
 	}
 	if len(printed[0]) == 0 {
 		return !printed.hasFigure() || !overlaps && !above.hasFigure()
+	}
+	if above.isLabelled() && printed.hasFigure() && above[0][0].style() != printed[0][0].style() { // an introduction
+		return false
 	}
 	first := printed[0][0][0].Text
 	isRest := startsLowerCase(first) && !value.HasDigit(first) || strings.HasPrefix(first, "(")

@@ -25,6 +25,8 @@ type item struct {
 	table *grid // nil for a run of words
 }
 
+func (it item) isTable() bool { return it.table != nil }
+
 // band holds the items between two horizontal gaps, from left to right.
 type band struct {
 	items       []item
@@ -47,6 +49,7 @@ func (s *sheet) divideColumns(items []item, depth int) (regions [][]item) {
 			}
 			g.from, g.to = i, i+1
 			g = s.extendGutter(g, bands, done)
+			g = s.endAboveTable(g, bands, i)
 			left, right := g.divide(bands[g.from:g.to])
 			if !s.areColumns(left, right, s.hasWall(g, bands)) {
 				rejected = append(rejected, g)
@@ -146,6 +149,21 @@ func (s *sheet) extendGutter(g gutter, bands []band, limit int) gutter {
 	return g
 }
 
+// endAboveTable ends g above its first table, if g was found between labels and their values in the earlier band i. A
+// table further down does not make columns of them.
+func (s *sheet) endAboveTable(g gutter, bands []band, i int) gutter {
+	at := g.from + slices.IndexFunc(bands[g.from:g.to], func(b band) bool { return slices.ContainsFunc(b.items, item.isTable) })
+	if at <= i {
+		return g
+	}
+	left, right := g.divide(bands[g.from:at])
+	labels := textLines(left)
+	if len(labels) > 1 && s.countProse(left) == 0 && countLevel(labels, textLines(right), 0.25) == len(labels) {
+		g.to = at
+	}
+	return g
+}
+
 // continuesColumns reports whether the columns beside g continue across the gap above bands[i].
 func (s *sheet) continuesColumns(g gutter, bands []band, i int) bool {
 	const reach = 8 // bands that are compared on each side of the gap
@@ -219,7 +237,6 @@ func (s *sheet) areColumns(left, right []item, hasWall bool) bool {
 		prose := count(lines, s.isProse)
 		isText[i] = prose >= minProseLines && 2*prose >= len(lines)
 	}
-	hasTable := func(it item) bool { return it.table != nil }
 	switch {
 	case !slices.ContainsFunc(left, func(it item) bool { return len(it.words) > 1 || !isMarker(it.words[0].Text) }):
 		return false
@@ -227,7 +244,7 @@ func (s *sheet) areColumns(left, right []item, hasWall bool) bool {
 		return false
 	case hasWall && len(sides[0]) >= minProseLines && len(sides[1]) >= minProseLines:
 		return true
-	case slices.ContainsFunc(left, hasTable) || slices.ContainsFunc(right, hasTable):
+	case slices.ContainsFunc(left, item.isTable) || slices.ContainsFunc(right, item.isTable):
 		return true
 	case isText[0] && isText[1]:
 		return !isDrawnByRow(left, right) || isWrapped(sides[0]) && isWrapped(sides[1])
@@ -299,7 +316,7 @@ func countLevel(lines, others []line, sizes float64) int {
 
 // arrangeRegion returns the blocks of a single column.
 func (s *sheet) arrangeRegion(items []item) (blocks []Block) {
-	tables := filter(items, func(it item) bool { return it.table != nil })
+	tables := filter(items, item.isTable)
 	slices.SortStableFunc(tables, func(a, b item) int { return a.box[1] - b.box[1] })
 	lines := textLines(items)
 	for _, t := range tables {

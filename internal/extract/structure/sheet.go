@@ -160,11 +160,17 @@ func (s *sheet) measureGaps() {
 	s.cellGap, s.wideGap = max(s.em, s.phraseGap), max(1.2*s.em, s.phraseGap)
 }
 
-// measureBody sets s.body to the style of the text outside tables and images, if there is enough of it.
+// measureBody sets s.body to the style of the text outside tables and images, if there is enough of it. Small print
+// does not replace a size that both the tables and much of the other text have.
 func (s *sheet) measureBody() {
 	const minWords = 40
-	if text := filter(s.words, func(w *word) bool { return !w.taken && !s.isImageText(w) }); len(text) >= minWords && len(text) < len(s.words) {
-		s.body = line(text).style()
+	text := filter(s.words, func(w *word) bool { return !w.taken && !s.isImageText(w) })
+	if len(text) < minWords || len(text) == len(s.words) {
+		return
+	}
+	hasUsualSize := func(w *word) bool { return w.size == s.body.size }
+	if st := line(text).style(); st.size >= s.body.size || 5*count(text, hasUsualSize) < len(text) {
+		s.body = st
 	}
 }
 

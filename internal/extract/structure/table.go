@@ -65,12 +65,18 @@ type Row struct {
 	Cells []TableCell
 
 	lines        []line // nil if the file states the row
+	isRuled      bool   // rulings separate all rows of its piece
 	isAfterBlank bool   // an empty row is above it
 	isOutside    bool   // it is text between the pieces of the table
 	level        int    // of a heading that the file states
 }
 
 func (r Row) isData() bool { return r.Kind == RowData }
+
+// SharesFigure reports whether the file or rulings show that r is a row of its own beside a merged cell with a figure.
+func (r Row) SharesFigure() bool {
+	return (r.isRuled || r.lines == nil) && slices.ContainsFunc(r.Cells, func(c TableCell) bool { return c.Rows > 1 && c.isNumeric() })
+}
 
 // Text returns the text of the cells, joined by spaces.
 func (r Row) Text() string {

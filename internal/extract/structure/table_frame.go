@@ -24,6 +24,7 @@ func (f *frame) readRows() (rows []Row) {
 		if rows = append(rows, f.newRow(r)); i > 0 && !f.hasRuledRows {
 			rows[i].isAfterBlank = rows[i].top()-rows[i-1].bottom() > f.sheet.ems(2.2)
 		}
+		rows[i].isRuled = f.hasRuledRows
 	}
 	repeatMergedCells(rows)
 	return rows
