@@ -80,3 +80,32 @@ func TestColumnSettlesItsNotation(t *testing.T) {
 		}
 	}
 }
+
+func TestColumnDecidesWhatItsCellsMean(t *testing.T) {
+	t.Parallel()
+	const flag, number, date = `{"type":"boolean"}`, `{"type":"number"}`, `{"type":"string","format":"date"}`
+	for _, c := range []struct {
+		name, schema, rows string
+		source             doc.Source
+		want               string // of the first row; "" for a doubt
+	}{
+		{"Paid", flag, "✗|3;✓|5;✗|9", doc.FromText, "false"},
+		{"Paid", flag, "✗|3;☐|5;✗|9", doc.FromText, "true"},
+		{"Paid", flag, "[✗]|3;[✓]|5;[✗]|9", doc.FromText, "true"},
+		{"Born", date, "14.03.45|3;15.03.82|5;16.03.91|9", doc.FromText, ""},
+		{"Born", date, "14.03.2015|3;15.03.1982|5;16.03.1991|9", doc.FromText, `"2015-03-14"`},
+		{"Expiry", date, "14.03.45|3;15.03.32|5;16.03.31|9", doc.FromText, `"2045-03-14"`},
+		{"Yield", number, "–.50|3;875.–|5;12.50|9", doc.FromText, ""},
+		{"Yield", number, "-.50|3;875.00|5;12.50|9", doc.FromText, "-0.5"},
+		{"Yield", number, "1.250|3;0.875|5;3.125|9", doc.FromText, "1.25"},
+		{"Yield", number, "1.250|3;1.212.400|5;3.125|9", doc.FromText, "1250"},
+		{"Yield", number, "1.250|3;0.875|5;3.125|9", doc.FromOCR, ""},
+	} {
+		pages, key := printSites(c.name+"|Guides;"+c.rows), `"`+strings.ToLower(c.name)+`":`
+		pages.Pages[0].Source = c.source
+		got := judgeAsSchema(t, listSchema(`"site":{"type":"string"},`+key+c.schema), pages)
+		if (len(got.Doubts) > 0) != (c.want == "") || !strings.Contains(string(got.Data), `"Amber",`+key+c.want) {
+			t.Errorf("%s %s: got %s, %v", c.name, c.rows, got.Data, got.Doubts)
+		}
+	}
+}

@@ -196,6 +196,9 @@ func (c *checker) checkTextRows() {
 		if len(own) == 0 || 2*len(own) > len(c.filled) || slices.Contains(own[0].first.words, word{}) {
 			continue
 		}
+		if at, ok := c.tables.At(own[0].first.Page, own[0].box); ok && len(r.cells) > len(own) && rowAt(at).SharesFigure() {
+			continue
+		}
 		if found := c.newFinding(own[0].first.Page, own[0].box, own[0].text); !hasFigure(r) {
 			c.report.TextRows = append(c.report.TextRows, found)
 		} else if len(r.cells) == 1 && len(c.filled) >= minDistinctCells {

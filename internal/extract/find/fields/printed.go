@@ -109,7 +109,7 @@ func (r *reader) verifyTable(table *doc.Field, settled value.Doubts) {
 	isItems := spec.Role() != doc.RoleNone || validate.Column(spec, "line_total") >= 0
 	accept.ForCells(table, func(*doc.Field) {}) // copies the rows
 	var all value.Doubts
-	notations := r.findNotations(spec, table.Rows)
+	notations, isDashed := r.findNotations(spec, table.Rows), forms.FindDashedColumns(table.Rows)
 	for n, row := range table.Rows {
 		for i := range row {
 			cell := &row[i]
@@ -117,6 +117,9 @@ func (r *reader) verifyTable(table *doc.Field, settled value.Doubts) {
 				continue
 			}
 			doubts := r.findDoubtsWith(cell, false, notations[cell.Name]) &^ settled
+			if isDashed[cell.Name] && forms.HasOpenSign(*cell) {
+				doubts |= value.TwoReadings
+			}
 			if isItems && isFactor(*cell) && validate.Column(spec, "unit") >= 0 {
 				cell.Unit, doubts = "", doubts&^value.Unclear // the unit has its own cell, whether or not it is known
 			}
@@ -206,6 +209,9 @@ func (r *reader) findDoubtsWith(f *doc.Field, hasLabel bool, hints value.Hints) 
 	}
 	if reliesOnLayouts && (f.Type == doc.Number || f.Type == doc.Money) && hasUnclearBracket(printed) {
 		verified.Doubts |= value.Unclear
+	}
+	if reliesOnLayouts && forms.HasOpenCentury(*f) {
+		verified.Doubts |= value.TwoReadings
 	}
 	return verified.Doubts
 }

@@ -144,7 +144,8 @@ func (s Source) merge(spec doc.FieldSpec, f doc.Field, o option, found []doc.Fie
 		f = found[0]
 	} else if spec.Type == doc.Table {
 		hasOthers := len(found) > 0 && s.addOtherColumns(spec, &f, o, found[0])
-		if hasOthers || hasGuessedCell(f) {
+		hasNamed := len(found) > 0 && !o.isGuess && replaceGuessedCells(f, o, found[0])
+		if hasOthers || hasNamed || hasGuessedCell(f) {
 			f, isAccepted = accept.Unconfirm(f, maxGuessConfidence), false
 		}
 		if o.isGuess {

@@ -148,6 +148,29 @@ func (s Source) addOtherColumns(spec doc.FieldSpec, table *doc.Field, o option, 
 	return added
 }
 
+// replaceGuessedCells replaces, in place, the guessed cells of table with the same cells of own whose printed heading is
+// the name of their column. It reports whether there are any. The arguments are those of addOtherColumns.
+func replaceGuessedCells(table doc.Field, o option, own doc.Field) (replaced bool) {
+	if len(own.Rows) != len(table.Rows) {
+		return false
+	}
+	for _, column := range o.columns {
+		if contradicts(column.spec, doc.Field{}) {
+			continue
+		}
+		for i, row := range table.Rows {
+			guess, named := validate.Cell(row, column.spec.Name), validate.Cell(own.Rows[i], column.spec.Name)
+			if guess == nil || named == nil || !accept.IsGuessed(*guess) || accept.IsGuessed(*named) {
+				continue
+			}
+			if accept.StatusOf(*guess) == doc.ValueGuessed && overlaps(*guess, *named) && value.Equal(named.Type, guess.Value, named.Value) {
+				*guess, replaced = *named, true
+			}
+		}
+	}
+	return replaced
+}
+
 func overlapsAny(f doc.Field, others []doc.Field) bool {
 	return slices.ContainsFunc(others, func(other doc.Field) bool { return overlaps(f, other) })
 }

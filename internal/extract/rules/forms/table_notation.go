@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/structure"
@@ -16,6 +17,8 @@ var (
 	// ambiguousNumber captures the separator and the last digits of a number with two readings, such as 1,400.
 	ambiguousNumber = regexp.MustCompile(`^[^\d.,]*[1-9]\d{0,2}([.,])(\d{3})\D*$`)
 	plainHundreds   = regexp.MustCompile(`^[^\d.,]*[1-9]\d\d\D*$`)
+	// lastGroup matches a number that ends like an ambiguous one, such as 0.875 or 1.212.400.
+	lastGroup = regexp.MustCompile(`^[^\d.,]*(?:0[.,]\d{3}|\d{1,3}(?:(?:\.\d{3}){2,}|(?:,\d{3}){2,}))\D*$`)
 )
 
 // notation counts what the numbers of a column show about its decimal separator.
@@ -24,6 +27,8 @@ type notation struct {
 	ambiguous map[byte]int // other numbers, by the decimal separator with which they are whole
 	fractions int          // ambiguous numbers that are whole in only one reading, unlike 2,000
 	hundreds  int          // numbers of three digits without a separator
+	alike     int          // numbers with one reading and the same format as the ambiguous ones
+	isExact   bool         // no page was read by OCR
 }
 
 func countNotation(texts []string) notation {
@@ -36,7 +41,9 @@ func countNotation(texts []string) notation {
 		} else if plainHundreds.MatchString(text) {
 			n.hundreds++
 		} else if strings.ContainsAny(text, ".,") {
-			n.shown[value.DecimalShownBy(text)]++
+			if n.shown[value.DecimalShownBy(text)]++; lastGroup.MatchString(text) {
+				n.alike++
+			}
 		}
 	}
 	return n
@@ -45,13 +52,13 @@ func countNotation(texts []string) notation {
 func otherSeparator(separator byte) byte { return byte(value.Swap(rune(separator), ".,", ",.")) }
 
 // proves reports whether the column has the given decimal separator. usual is that of the document's language, or 0.
-// One number alone proves nothing, because it may be misread.
+// One number alone may be misread or mistyped, so it counts only in a text layer, and in the format of the others.
 func (n notation) proves(decimal, usual byte, isInteger bool) bool {
 	other := otherSeparator(decimal)
 	switch {
 	case n.shown[other] > 0 || len(n.ambiguous) > 1:
 		return false
-	case n.shown[decimal] > 1:
+	case n.shown[decimal] > 1, n.shown[decimal] > 0 && n.alike > 0 && n.isExact && usual != other:
 		return true
 	case n.ambiguous[decimal] == 0 || usual == other:
 		return false
@@ -73,6 +80,7 @@ func (r Reader) ColumnHints(column doc.FieldSpec, texts []string) value.Hints {
 		return h
 	}
 	n := countNotation(texts)
+	n.isExact = n.alike > 0 && !slices.ContainsFunc(r.Page.Layout.Pages, func(p doc.Page) bool { return layout.SourceOf(p) != doc.FromText })
 	if h.Decimal != 0 {
 		if other := otherSeparator(h.Decimal); n.proves(other, h.Decimal, false) {
 			h.Decimal, h.UsualDecimal = 0, other

@@ -44,6 +44,7 @@ func ParseBox(word string) (on, ok bool) { return word == On, word == On || word
 // "[x]", and boxes that are drawn. It does not modify r.
 func MergeIntoWords(r doc.Reading) doc.Reading {
 	out := doc.Reading{Pages: slices.Clone(r.Pages)}
+	clearNegativeCrosses(out.Pages)
 	for i := range out.Pages {
 		out.Pages[i].Words = wordsWithBoxes(out.Pages[i])
 	}
