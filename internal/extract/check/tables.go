@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"github.com/recto-edge/recto/internal/extract/check/coverage"
+	"github.com/recto-edge/recto/internal/extract/check/lineitems"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
 	"github.com/recto-edge/recto/internal/extract/core/types"
@@ -21,11 +22,18 @@ func checkTables(d find.Document, res *doc.Result, found find.Found) {
 		scope, ok := found.Tables[spec.Name]
 		table := lookup.FieldOrZero(res.Fields, spec.Name)
 		// The tables and columns of a built-in type are optional, and so are those that reviewers leave empty.
-		isRequested := types.IsCustom(d.Type) && !scope.IsTaught
+		isRequested := types.IsCustom(d.Type) && !scope.IsTaught && !scope.IsPriced
 		if !ok || len(table.Rows) == 0 && !isRequested {
 			continue
 		}
-		report := pages().Check(spec, table, res.Fields)
+		var report coverage.Report
+		switch items, _ := lineitems.Spec(d.Type); {
+		case !scope.IsPriced:
+			report = pages().Check(spec, table, res.Fields)
+		case items.Name != spec.Name: // lineitems.Check reports on the items of an invoice
+			report = lineitems.FindOmissions(pages(), spec, table, res.Fields)
+			report.Skipped = nil // totals are expected
+		}
 		if !isRequested {
 			report.Columns = nil
 		}

@@ -2,6 +2,7 @@ package coverage
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/structure"
@@ -39,12 +40,14 @@ func (c *column) hasFigures() bool { return 2*c.figures > len(c.cells) }
 
 // block is the part of a table that is on one page and below one header.
 type block struct {
-	lines   []*line // with returned cells
-	columns []*column
-	free    extents  // of the left-over phrases on lines
-	unread  []phrase // those of the phrases that are in no returned column
-	records int      // the number of cells in the fullest column
-	gap     int      // the smallest usual distance between two records
+	lines    []*line // with returned cells
+	columns  []*column
+	free     extents  // of the left-over phrases on lines
+	unread   []phrase // those of the phrases that are in no returned column
+	pitch    int      // the greatest distance between the middles of two records on successive lines
+	hasSigns bool     // a figure may be negative
+	records  int      // the number of cells in the fullest column
+	gap      int      // the smallest usual distance between two records
 }
 
 func (c *checker) findBlocks() (blocks []*block) {
@@ -83,6 +86,7 @@ func (b *block) measure() {
 	for i, l := range b.lines {
 		if i > 0 && b.lines[i-1].record() != l.record() && b.lines[i-1].Index+1 == l.Index {
 			gaps = append(gaps, l.Box[1]-b.lines[i-1].Box[3])
+			b.pitch = max(b.pitch, l.distanceTo(b.lines[i-1]))
 		}
 		for _, p := range l.free {
 			b.free.add(p.box)
@@ -99,6 +103,7 @@ func (b *block) measure() {
 			col.add(own.box)
 			if col.cells = append(col.cells, own); own.isFigure {
 				col.figures++
+				b.hasSigns = b.hasSigns || strings.Trim(own.text, "-−–()") != own.text
 			}
 		}
 	}
@@ -178,31 +183,6 @@ func (c *checker) checkUnreadColumns(b *block) {
 		if isColumn && !isKnown && slices.ContainsFunc(c.spec.Columns, couldHold) {
 			found = append(found, p.box)
 			c.report.Columns = append(c.report.Columns, c.newFinding(b.lines[0].Page, p.box, p.text))
-		}
-	}
-}
-
-// checkTextRows reports the records without a figure, if figures are usual, and those that are a lone figure. A record
-// is complete if it fills most columns, or if the page prints anything else in its row, such as a dash.
-func (c *checker) checkTextRows() {
-	hasFigure := func(r *record) bool {
-		return slices.ContainsFunc(r.cells, func(c *cell) bool { return c.isFigure && !c.isShared })
-	}
-	if 3*count(c.records, hasFigure) < len(c.records) {
-		return
-	}
-	for _, r := range c.records {
-		own := slices.DeleteFunc(slices.Clone(r.cells), func(c *cell) bool { return c.isShared || c.first == nil })
-		if len(own) == 0 || 2*len(own) > len(c.filled) || slices.Contains(own[0].first.words, word{}) {
-			continue
-		}
-		if at, ok := c.tables.At(own[0].first.Page, own[0].box); ok && len(r.cells) > len(own) && rowAt(at).SharesFigure() {
-			continue
-		}
-		if found := c.newFinding(own[0].first.Page, own[0].box, own[0].text); !hasFigure(r) {
-			c.report.TextRows = append(c.report.TextRows, found)
-		} else if len(r.cells) == 1 && len(c.filled) >= minDistinctCells {
-			c.report.Words = append(c.report.Words, found)
 		}
 	}
 }

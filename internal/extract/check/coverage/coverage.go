@@ -59,6 +59,11 @@ type Finding struct {
 	Line      int  // the index of its first line in the text
 	Cells     int  // the number of the table's usual columns in which it has a like value
 	IsPartial bool // it lacks cells that all returned rows have, so it may be another kind of record
+
+	// These fields are set only in Report.Nearby.
+	Columns  int  // the number of phrases of any kind in returned columns
+	IsWithin bool // the line is between two records, touches a record, or is a data row of the printed table
+	IsAtEnd  bool // the line stands where a record before the first or after the last would be
 }
 
 func (d *Document) newFinding(page int, box doc.Box, text string) Finding {
@@ -155,7 +160,7 @@ func (d *Document) Check(spec doc.FieldSpec, table doc.Field, fields []doc.Field
 		c.checkPlacement(b)
 		c.checkUnreadColumns(b)
 	}
-	c.checkTextRows()
+	c.checkSparseRows()
 	c.checkSimilarTables()
 	slices.SortStableFunc(c.report.Rows, func(a, b Finding) int { return a.Page - b.Page })
 	return c.report

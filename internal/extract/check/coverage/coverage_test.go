@@ -59,6 +59,7 @@ func TestCheckReportsPlantedErrors(t *testing.T) {
 		"a wrapped line": {[]string{" brass", ""}, "text_omitted brass"},
 		"a divided row":  {[]string{" brass", "", "7.25", "7.25;brass"}, "rows_without_figures brass"},
 		"a lone figure":  {[]string{",9.10", ";,,9.10", "Valve", "Valve east"}, "text_omitted 9.10"},
+		"an annotation":  {[]string{",9.10", ";,,9.10"}, "text_omitted 9.10"},
 		"a column":       {[]string{"112", "", "140", "", "195", "", "163", ""}, "columns_unread 112"},
 		"another column": {[]string{"195", "9.10", "9.10", "195"}, "text_omitted 9.10"},
 		"another row":    {[]string{"Valve", "Gasket", "Gasket", "Valve"}, "text_omitted Valve"},
@@ -83,6 +84,55 @@ func TestOtherListsAndUnplacedTextAccountForWords(t *testing.T) {
 	for _, own := range []doc.Field{table, {}} {
 		if report := coverage.NewDocument(pages).Check(spec, own, others); !report.IsComplete() {
 			t.Errorf("%d rows: got %+v", len(own.Rows), report)
+		}
+	}
+}
+
+func TestFirstRowWithoutFiguresIsReported(t *testing.T) {
+	for first, isReported := range map[string]bool{"Anchor": true, "Fittings:": false, "FITTINGS": false} {
+		pages := papertest.Pages(strings.Replace(stock, "Bracket", first+"\nBracket", 1)).Pages
+		table := placeTable(pages[0], "Bracket,112,4.50;Hinge brass,140,7.25;Valve,195,9.10;Gasket,163,1.75")
+		if report := coverage.NewDocument(pages).Check(spec, table, nil); report.IsComplete() == isReported {
+			t.Errorf("%s: got %+v", first, report)
+		}
+	}
+}
+
+func TestRowWithoutFiguresIsARecordInAGrid(t *testing.T) {
+	pages := papertest.Pages(stock).Pages
+	page := &pages[0]
+	table := placeTable(*page, "Bracket,112,4.50;Hinge,140,7.25;brass;Valve,195,9.10;Gasket,163,1.75")
+	var frame doc.Box
+	for _, w := range page.Words {
+		frame = frame.Union(w.Box)
+	}
+	left, top, right, bottom := frame[0]-2, frame[1]-2, frame[2]+2, frame[3]+2
+	page.Rulings = []doc.Box{{left, bottom, right, bottom + 1}, {right, top, right + 1, bottom}}
+	for _, w := range page.Words {
+		if w.Box[0] == frame[0] {
+			page.Rulings = append(page.Rulings, doc.Box{left, w.Box[1] - 2, right, w.Box[1] - 1})
+		}
+		if w.Box[1] == frame[1] {
+			page.Rulings = append(page.Rulings, doc.Box{w.Box[0] - 2, top, w.Box[0] - 1, bottom})
+		}
+	}
+	if report := coverage.NewDocument(pages).Check(spec, table, nil); !report.IsComplete() {
+		t.Errorf("got %+v", report)
+	}
+}
+
+func TestTotalThatCannotBeASumIsReported(t *testing.T) {
+	const page = `
+Article          Stock      Price
+Bracket          112        4.50
+Hinge            140        7.25
+Total            FIGURES
+Valve            195        9.10`
+	for figures, want := range map[string]int{"107        3.20": 1, "252        11.75": 0} {
+		pages := papertest.Pages(strings.Replace(page, "FIGURES", figures, 1)).Pages
+		table := placeTable(pages[0], "Bracket,112,4.50;Hinge,140,7.25;Valve,195,9.10")
+		if got := coverage.NewDocument(pages).Check(spec, table, nil).Rows; len(got) != want {
+			t.Errorf("%s: got %+v", figures, got)
 		}
 	}
 }

@@ -64,7 +64,7 @@ func (c *checker) checkLines(blocks []*block) {
 		if d := b.lines[0].Index - l.Index; d == 1 || len(entries) == 0 && at.isAbove && d <= maxNearbyLines {
 			at.entries = b.lines[:min(2, len(b.lines))]
 		}
-		c.addNearby(b, l)
+		c.addNearby(at, l)
 		if isRow := c.checkFreeLine(at, l); isRow && at.follows {
 			last = l
 		} else if at.follows && len(l.Cells) > 1 && !l.isLabelled() {
@@ -125,6 +125,7 @@ func (c *checker) checkFreeLine(at surroundings, l *line) bool {
 	isData, isLikeRecord := isOwn && p.isIn(structure.RowData), slices.ContainsFunc(at.entries, l.hasCellsOf)
 	list := &c.report.Rows
 	switch {
+	case p.isIn(structure.RowTotal) && c.isRecordNamedTotal(at, l):
 	case c.reported[row], p.isIn(structure.RowTotal), c.isExcluded(p.at), len(l.cells) > 0 && figures == 0:
 		return false
 	case p.isIn(structure.RowHeader):
@@ -135,7 +136,7 @@ func (c *checker) checkFreeLine(at surroundings, l *line) bool {
 		return false
 	case isData && c.ownRows[row] && isLikeRecord && figures > 0 && len(inside) >= len(at.columns):
 		row = nil // rulings enclose several records
-	case isData && c.ownRows[row], c.isWrappedText(at.block, l):
+	case isData && c.ownRows[row], c.isWrappedText(at.block, l), c.isEmptyRecord(at.block, l):
 		c.addWords(l, p)
 		return true
 	case isLikeRecord && !c.hasHeadings && at.isAbove && p.isIn(structure.RowData) && !c.otherTables[p.at.Table]:
@@ -176,9 +177,11 @@ func (l *line) isTotal() bool {
 	})
 }
 
-// hasEmptyCell reports whether l prints a mark for no value, such as "n/a".
+// hasEmptyCell reports whether l prints a mark for no value, such as a dash or "n/a".
 func (l *line) hasEmptyCell() bool {
-	return slices.ContainsFunc(l.Cells, func(s layout.Span) bool { return locale.Is("empty cells", l.TextOf(s)) })
+	return slices.ContainsFunc(l.Cells, func(s layout.Span) bool {
+		return !value.HasAlnum(l.TextOf(s)) || locale.Is("empty cells", l.TextOf(s))
+	})
 }
 
 func (l *line) hasColonLabel() bool {

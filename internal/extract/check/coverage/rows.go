@@ -1,6 +1,7 @@
 package coverage
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
@@ -14,16 +15,33 @@ import (
 // maxNearbyLines is the greatest distance from a table at which a line counts as nearby.
 const maxNearbyLines = 8
 
-// addNearby adds l, a line without a record, to the report if it is in or near b.
-func (c *checker) addNearby(b *block, l *line) {
-	isNear := b.lines[0].Index-maxNearbyLines <= l.Index && l.Index <= b.lastLine().Index+maxNearbyLines
-	if slices.ContainsFunc(l.free, func(p phrase) bool {
-		col, _ := b.nearestColumn(p.box)
-		return c.ownTables[p.at.Table] || isNear && col != nil
-	}) {
-		c.report.Nearby = append(c.report.Nearby, c.newLineFinding(b, l, []*line{l}))
+// addNearby adds l, a line without a record, to the report if it is in or near the table.
+func (c *checker) addNearby(at surroundings, l *line) {
+	end := at.lastLine()
+	if at.isAbove {
+		end = at.lines[0]
 	}
+	lines := value.Abs(l.Index - end.Index)
+	columns := count(l.free, func(p phrase) bool {
+		col, _ := at.nearestColumn(p.box)
+		return col != nil || p.at.Table != nil && c.ownColumns[&p.at.Table.Columns[p.at.Column]]
+	})
+	isInTable := slices.ContainsFunc(l.free, func(p phrase) bool { return c.ownTables[p.at.Table] })
+	if columns == 0 || !isInTable && !at.isInside && lines > maxNearbyLines {
+		return
+	}
+	f, height := c.newLineFinding(at.block, l, []*line{l}), max(l.Box.H(), end.Box.H(), c.text.Heights[l.Page])
+	f.Columns = columns
+	f.IsWithin = at.isInside || c.ownTables[l.free[0].at.Table] && l.free[0].isIn(structure.RowData)
+	if lines == 1 && l.Page == end.Page {
+		f.IsWithin = f.IsWithin || 4*l.distanceTo(end) <= 9*height
+		f.IsAtEnd = l.distanceTo(end) <= cmp.Or(at.pitch, 3*height)+height/4
+	}
+	c.report.Nearby = append(c.report.Nearby, f)
 }
+
+// distanceTo returns the vertical distance between the middles of l and o.
+func (l *line) distanceTo(o *line) int { return value.Abs(l.Box[1]+l.Box[3]-o.Box[1]-o.Box[3]) / 2 }
 
 // newRowFinding describes a row of a table from which no cell was returned.
 func (c *checker) newRowFinding(row *structure.Row) Finding {

@@ -15,15 +15,20 @@ func Check(t doc.Type, res *doc.Result, pages []doc.Page) {
 		return
 	}
 	if f := res.Field(spec.Name); f != nil && len(f.Rows) > 0 && f.Source != doc.FromXML && f.Source != doc.FromPerson {
-		table, printed := *f, printedCells(*f)
-		report := coverage.NewDocument(pages).Check(essentialColumns(spec, printed), printed, res.Fields)
-		recordOmissions(&table, withoutRemarks(report, printed.Rows))
+		table := *f
+		recordOmissions(&table, FindOmissions(coverage.NewDocument(pages), spec, table, res.Fields))
 		if table.Accepted && !addsUp(t, spec, table, *res) { // two readers may agree on rows without amounts
 			accept.Check(&table, accept.Sum, false)
 		}
 		replaceTable(t, res, table)
 	}
 	res.LineItemStatus = statusOf(t, spec, *res)
+}
+
+// FindOmissions returns the words for which a table of priced items does not account, other than remarks on an item.
+func FindOmissions(pages *coverage.Document, spec doc.FieldSpec, table doc.Field, fields []doc.Field) coverage.Report {
+	printed := printedCells(table)
+	return withoutRemarks(pages.Check(essentialColumns(spec, printed), printed, fields), printed.Rows)
 }
 
 // Withdraw removes the omissions that Check has recorded, so that they affect no other check, and another reader can

@@ -37,20 +37,24 @@ func (r *reader) markTaught(table string) {
 
 // TableScope describes what a table may leave out on purpose.
 type TableScope struct {
+	// IsPriced means that the rows are line items that were read by their amounts, and may have remarks.
+	IsPriced bool
 	// IsTaught means that reviews have determined which columns, and which of their text, the table has.
 	IsTaught bool
 	// SkipsRow reports whether reviewers leave out rows like that at a place. It is nil unless IsTaught is set.
 	SkipsRow func(doc.Place) bool
 }
 
-// tableScopes returns the scopes of the tables of t, other than those that were read by their sums.
+// tableScopes returns the scopes of the tables of t, other than taxes that were read by their sums.
 func (r *reader) tableScopes(t doc.Type, fs []doc.Field, rotation layout.Transform) map[string]TableScope {
 	scopes := map[string]TableScope{}
 	for _, spec := range t.Fields {
-		if _, isByHeadings := r.omissions[spec.Name]; spec.Type != doc.Table || spec.Role() != doc.RoleNone && !isByHeadings {
+		_, isByHeadings := r.omissions[spec.Name]
+		isPriced := spec.Role() == doc.RoleLineItems && !isByHeadings
+		if spec.Type != doc.Table || spec.Role() != doc.RoleNone && !isByHeadings && !isPriced {
 			continue
 		}
-		v, scope := r.examples.Values[spec.Name], TableScope{}
+		v, scope := r.examples.Values[spec.Name], TableScope{IsPriced: isPriced}
 		isVerified := v.State == induction.Verified && HaveSameData(induction.ValuesOf(doc.Result{Fields: fs}, spec), v.Fields)
 		if scope.IsTaught = isVerified || slices.Contains(r.taught, spec.Name); scope.IsTaught {
 			scope.SkipsRow = func(at doc.Place) bool { return !induction.IsNewRow(r.examples, spec.Name, rotation.ToStraight(at)) }

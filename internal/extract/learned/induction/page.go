@@ -166,6 +166,7 @@ func (l *line) isCloseTo(o *line) bool {
 
 // page is the text of a whole document.
 type page struct {
+	source      *source // nil in an example
 	lines       []*line
 	tokens      []*token
 	overlays    []hash

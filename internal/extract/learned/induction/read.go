@@ -32,6 +32,7 @@ func Read(examples []*Example, t doc.Type, id doc.ID, words doc.Reading) Reading
 
 func read(examples []*Example, t doc.Type, id doc.ID, from *source) Reading {
 	r := &reader{source: from, page: newPage(from.transcript), docType: t, findings: map[string]*finding{}}
+	r.page.source = from
 	out := Reading{Values: map[string]Value{}, reader: r}
 	chosen := nearest(examples, id, r.page.fingerprint)
 	loaded := loadNeighbours(chosen, t)

@@ -90,8 +90,8 @@ func (r *tableReader) readRows(rows []*row, unclear []*line) (out finding) {
 	unclear = filter(unclear, func(l *line) bool {
 		return len(l.cells) > 1 || !used[l.cells[0]] || slices.Contains(out.lines, l)
 	})
-	if l := r.findUnexplained(rows, used); l != nil {
-		unclear = append(unclear, l)
+	if unclear = append(unclear, r.findDistantRows(rows)...); len(unclear) == 0 && out.isPlausible() {
+		unclear = r.findLeftOverLines(out, used)
 	}
 	if len(unclear) > 0 && out.isPlausible() {
 		out.reason, out.column, out.quoted = ReasonRows, "", unclear[0].tokens

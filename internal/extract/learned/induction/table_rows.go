@@ -4,9 +4,7 @@ import (
 	"math/bits"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/structure"
-	"github.com/recto-edge/recto/node/doc"
 )
 
 // This file decides which lines are the rows of a table: those whose most similar line in the examples is one.
@@ -255,7 +253,8 @@ func (f *rowFinder) findRows(p *page) (mains, unclear []*line) {
 	return mains, unclear
 }
 
-// linesAround returns the lines that touch a row, lie between two rows of a page, or are data of the rows' tables.
+// linesAround returns the lines of an example that touch a row, lie between two rows of a page, or are data of the rows'
+// tables. An example stores no pages, so package coverage cannot find them.
 func linesAround(rows []*row) (lines []*line) {
 	if len(rows) == 0 {
 		return nil
@@ -294,53 +293,12 @@ func (f *rowFinder) linesAtEnds(rows []*row) (lines []*line) {
 	return lines
 }
 
-// findUnexplained returns a line that may be a missed row or the rest of a cell, or nil. used holds the cells read.
-func (f *rowFinder) findUnexplained(rows []*row, used map[*cell]bool) *line {
-	isUsed := func(c *cell) bool { return used[c] }
+// findDistantRows returns the rows that are much further below the previous row than in any example.
+func (f *rowFinder) findDistantRows(rows []*row) (lines []*line) {
 	for _, r := range rows {
-		if r.gap() > 2*f.maxGap+r.main.height && f.maxGap > 0 {
-			return r.main
+		if f.maxGap > 0 && r.gap() > 2*f.maxGap+r.main.height {
+			lines = append(lines, r.main)
 		}
 	}
-	around := linesAround(rows)
-	if f.varyingEnds < minConfirmed {
-		around = append(around, f.linesAtEnds(rows)...)
-	}
-	for _, l := range around {
-		isHeader := l.cells[0].RowKind == structure.RowHeader && l.index < rows[0].main.index
-		if f.outside[l.key] || slices.ContainsFunc(l.cells, isUsed) || isHeader || f.deleted.matches(l) {
-			continue
-		}
-		inColumns := count(l.cells, func(c *cell) bool { return used[c.above] || used[c.below] })
-		mayBelong := inColumns > 0 || isLike(l, rows[0].main)
-		if mayBelong && !f.skipsLines || inColumns > 1 && !f.resemblesOtherLine(l) {
-			return l
-		}
-	}
-	return nil
-}
-
-// resemblesOtherLine reports whether the examples have a line like l that is not a row.
-func (f *rowFinder) resemblesOtherLine(l *line) bool {
-	own := sketchLines(&page{lines: []*line{l}})[0]
-	return slices.ContainsFunc(f.classes[0], func(o lineClass) bool {
-		return o.distance(&lineClass{sketch: own, section: o.section, title: o.title, isTotal: o.isTotal}) < 0.5
-	})
-}
-
-// IsNewRow reports whether the examples of r have rows in the named table, and leave out no line like that at a place.
-func IsNewRow(r Reading, table string, at doc.Place) bool {
-	if r.reader == nil || r.reader.findings[table] == nil || r.reader.findings[table].rowFinder == nil {
-		return false
-	}
-	found := r.reader.findings[table]
-	i := slices.IndexFunc(r.reader.page.lines, func(l *line) bool {
-		own := r.reader.placeOf(l.tokens[0])
-		return own.Page == at.Page && layout.Overlap(own.Box, at.Box) > 0.5
-	})
-	if i < 0 {
-		return false
-	}
-	f, l := found.rowFinder, r.reader.page.lines[i]
-	return !slices.Contains(found.lines, l) && !f.outside[l.key] && !f.deleted.matches(l) && !f.resemblesOtherLine(l)
+	return lines
 }

@@ -6,9 +6,11 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 	"unicode/utf8"
 
+	"github.com/recto-edge/recto/internal/extract/check/coverage"
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/read/ocr/ticks"
@@ -72,6 +74,8 @@ type source struct {
 	pages     []doc.Page
 	transform layout.Transform
 	boxes     []doc.Box // by token: the box of its words on the straightened page
+	textRows  []int     // by line: its index in the arranged text
+	coverage  func() *coverage.Document
 }
 
 // transcribe straightens the pages, and divides their text into lines, cells and tokens.
@@ -79,6 +83,7 @@ func transcribe(words doc.Reading) *source {
 	words, transform := layout.Deskew(words)
 	s := &source{pages: words.Pages, transform: transform}
 	text := layout.Arrange(ticks.MergeIntoWords(words))
+	s.coverage = sync.OnceValue(func() *coverage.Document { return coverage.FromText(text) })
 	locate := gridLocator(structure.FindTables(text))
 	heights := make([][]int, len(s.pages))
 	for _, row := range text.Rows {
@@ -110,7 +115,7 @@ func transcribe(words doc.Reading) *source {
 			rest = rest[n:]
 		}
 		if len(l.Cells) > 0 {
-			s.Lines = append(s.Lines, l)
+			s.Lines, s.textRows = append(s.Lines, l), append(s.textRows, row.Index)
 		}
 		if s.Date == "" {
 			if dates := row.Dates(value.Hints{}); len(dates) > 0 {
