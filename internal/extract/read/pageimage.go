@@ -31,6 +31,8 @@ type scannedPage struct {
 	unread   []doc.Warning
 	skew     *float64      // see doc.Page.Skew
 	letters  []image.Point // see ocr.Page.Letters
+
+	showThrough []doc.Box // see ocr.Page.ShowThrough
 }
 
 // readPageImage runs OCR on a whole page.
@@ -64,7 +66,7 @@ func (r *Reader) scan(ctx context.Context, src pageSource, prepare func(context.
 		return page, fmt.Errorf("recognise page %d: %w", src.Number, err)
 	}
 	page.shown, page.words, page.rotation, page.unread = read.Words, read.Words, read.Rotation, read.Warnings
-	page.skew, page.letters = read.Skew, read.Letters
+	page.skew, page.letters, page.showThrough = read.Skew, read.Letters, read.ShowThrough
 	return page, nil
 }
 
@@ -117,7 +119,7 @@ func (r *Reader) analyseScan(ctx context.Context, page scannedPage, out *doc.Pag
 			skew := layout.SkewOf(doc.Page{Source: doc.FromOCR, Words: page.shown, Skew: page.skew})
 			f.Rulings = rulings.FindInScan(grey.Of(upright), page.shown, stampHeight, skew)
 		}
-		err = r.readStamps(ctx, scannedStamps(upright, page.shown, stampHeight), func(b doc.Box) doc.Box { return b }, &stamps)
+		err = r.readStamps(ctx, scannedStamps(upright, page, stampHeight), func(b doc.Box) doc.Box { return b }, &stamps)
 		f.Defects, f.Overlays, f.Marks = legible.Defects(upright, page.words), stamps.Overlays, stamps.Marks
 		if tooManyTicks {
 			f.Defects = append(f.Defects, doc.NewWarning(doc.WarnTickBoxesOmitted, ticks.MaxBoxes))

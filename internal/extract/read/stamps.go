@@ -139,12 +139,15 @@ func medianHeight(words []doc.Word) int {
 
 // scannedStamps returns the regions of a scanned page that look like stamps and that OCR did not read as ordinary
 // text. usual is the median height of the page's words.
-func scannedStamps(upright image.Image, words []doc.Word, usual int) []stamp.Mark {
-	if usual == 0 {
+func scannedStamps(upright image.Image, page scannedPage, usual int) []stamp.Mark {
+	if usual == 0 && len(page.showThrough) == 0 {
 		return nil
 	}
 	var known []image.Rectangle
-	for _, w := range words {
+	for _, b := range page.showThrough {
+		known = append(known, around(b, 0, 0))
+	}
+	for _, w := range page.shown {
 		if 2*w.Box.H() <= 3*usual || w.Confidence >= certainWord && w.Box.H() <= 3*usual {
 			known = append(known, around(w.Box, 0, 0))
 		}

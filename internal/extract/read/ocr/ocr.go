@@ -130,6 +130,8 @@ type Page struct {
 	Skew     *float64      // see doc.Page.Skew
 	// Letters holds the centres of the confidently read letters and digits that begin or end a word.
 	Letters []image.Point
+	// ShowThrough holds the places of the lines that are printed on the other side of the sheet, which Words lacks.
+	ShowThrough []doc.Box
 }
 
 // ErrIncomplete is wrapped by the error about a LineRecogniser that failed, so that lines are missing.
@@ -182,6 +184,9 @@ func (e *Engine) readImage(ctx context.Context, r raster, orient func(*page, con
 	e.spelling().proofread(latin)
 	settle(latin, e.cfg.Languages)
 	out := Page{Rotation: p.r.turn}
+	for _, q := range p.showThrough {
+		out.ShowThrough = append(out.ShowThrough, q.box())
+	}
 	if out.Warnings, err = p.readScripts(ctx, lines); err != nil {
 		return Page{}, err
 	}

@@ -13,6 +13,8 @@ type page struct {
 	r     raster
 	quads []quad
 	done  map[int]line // lines read while looking for the orientation, by index of quad
+
+	showThrough []quad // see dropShowThrough
 }
 
 const (
@@ -33,6 +35,11 @@ func (p *page) upright(ctx context.Context) error {
 	if err := p.turnLevel(ctx); err != nil {
 		return err
 	}
+	return p.turnUp(ctx)
+}
+
+// turnUp turns a level page by 180 degrees if its own text is upside down.
+func (p *page) turnUp(ctx context.Context) error {
 	sample := p.sample()
 	up, err := p.try(ctx, sample, false)
 	if err != nil {
@@ -41,6 +48,14 @@ func (p *page) upright(ctx context.Context) error {
 	p.keep(sample, up)
 	if isClearlyUpright(up) {
 		return nil
+	}
+	if len(p.showThrough) == 0 {
+		if err := p.dropShowThrough(ctx, sample, up); err != nil {
+			return err
+		}
+		if len(p.showThrough) > 0 {
+			return p.turnUp(ctx)
+		}
 	}
 	return p.turnIfUpsideDown(ctx, sample, up)
 }
@@ -119,17 +134,25 @@ func (p *page) turnIfUpsideDown(ctx context.Context, sample []int, up []line) er
 	if err != nil || !isUpsideDown(up, down) {
 		return err
 	}
-	w, h := p.r.size()
-	p.r.turn = (p.r.turn + 180) % 360
-	for i, q := range p.quads {
-		p.quads[i] = q.turned180(w, h)
-	}
+	p.turnAround()
 	for i, l := range down {
 		l.quad = p.quads[sample[i]].along(false)
 		down[i] = l
 	}
 	p.keep(sample, down)
 	return nil
+}
+
+// turnAround turns the page and its lines by 180 degrees.
+func (p *page) turnAround() {
+	w, h := p.r.size()
+	p.r.turn = (p.r.turn + 180) % 360
+	for i, q := range p.quads {
+		p.quads[i] = q.turned180(w, h)
+	}
+	for i, q := range p.showThrough {
+		p.showThrough[i] = q.turned180(w, h)
+	}
 }
 
 // isUpsideDown reports whether a page is upside down, given the same lines as they stand and turned around. The
@@ -182,7 +205,7 @@ func sideways(quads []quad) bool {
 func (p *page) sample() []int {
 	var at []int
 	for i, q := range p.quads {
-		if !q.tall() {
+		if !q.tall() && (len(p.showThrough) == 0 || !p.isPale(q)) { // a pale line may be illegible show-through
 			at = append(at, i)
 		}
 	}
