@@ -19,7 +19,10 @@ import (
 	"golang.org/x/image/math/f64"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract"
 )
 
 // randomPartsTable returns the page content of a table for partsSchema, and its rows. The cells are short and far apart, so
@@ -103,7 +106,7 @@ func TestWatermarksStayOutOfTables(t *testing.T) {
 	t.Parallel()
 	r := openReader(t)
 	content, want := randomPartsTable(rand.New(rand.NewPCG(1, 0)), true)
-	for _, text := range []string{"COPY", "Printed 2018"} {
+	for _, text := range []string{"INTERNAL", "Printed 2018"} {
 		file := onePagePDF{content: stampText(text, "0.8 0.8 0.8", 60, 35, 250, 340) + content}.bytes(t)
 		checkParts(t, readParts(t, r, "parts.pdf", file), want)
 	}
@@ -127,5 +130,85 @@ func TestWatermarksHoldInvoices(t *testing.T) {
 		if !slices.Equal(got, want) || want != nil && out.Result.Route != doc.RouteReview {
 			t.Errorf("%s: warnings %v, route %s; want %v", text, got, out.Result.Route, want)
 		}
+	}
+}
+
+func TestWatermarksHoldEveryType(t *testing.T) {
+	t.Parallel()
+	r := openReader(t)
+	schema, err := jsonschema.Convert([]byte(partsSchema), "parts")
+	if err != nil {
+		t.Fatal(err)
+	}
+	own := doc.Type{Name: "stock_list", Fields: []doc.FieldSpec{{Name: "stock", Type: doc.Number}}}
+	known := slices.Concat(types.Shipped(), []doc.Type{schema, own})
+	table, _ := randomPartsTable(rand.New(rand.NewPCG(1, 0)), true)
+	for text, c := range map[string]struct {
+		content string
+		holds   bool
+	}{
+		"DRAFT":       {stampText("DRAFT", "0.8 0.8 0.8", 60, 35, 250, 340), true},
+		"COPY":        {stampText("COPY", "0.8 0.8 0.8", 60, 35, 250, 340), true},
+		"ORIGINAL":    {stampText("ORIGINAL", "0.8 0.8 0.8", 60, 35, 250, 340), false},
+		"Sample size": {stampText("Sample size", "0 0 0", 10, 45, 340, 530), false}, // the heading of a column
+	} {
+		in := input(onePagePDF{content: c.content + table}.bytes(t))
+		read, err := r.Read(t.Context(), in)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, typ := range known {
+			if typ.Name == types.Invoice {
+				continue // see TestWatermarksHoldInvoices
+			}
+			out, err := extract.New(extract.Config{}).Answer(extract.WordsFromPages(read.Reading), extract.Question{Type: typ.Name, Types: known})
+			if err != nil {
+				t.Fatal(err)
+			}
+			doubts := jsonschema.WithData(known, doc.Record{Result: &out.Result}, false).DataDoubts
+			isDoubt := slices.ContainsFunc(doubts, func(d doc.ExtractionProblem) bool {
+				return d.Code == string(doc.HoldNewMark) && strings.Contains(d.Message, text)
+			})
+			if isDoubt != c.holds || c.holds && out.Result.Route != doc.RouteReview {
+				t.Errorf("%s on a %s: route %s, doubts %v", text, typ.Name, out.Result.Route, doubts)
+			}
+		}
+	}
+}
+
+func TestWatermarksStopPayments(t *testing.T) {
+	t.Parallel()
+	r := openReader(t)
+	for text, want := range map[string]bool{"DO NOT PAY": true, "PAID": true, "UNPAID": false, "NOT PAID": false} {
+		out, err := r.Read(t.Context(), input(onePagePDF{content: stampText(text, "0.8 0.8 0.8", 60, 40, 130, 350) + invoiceText()}.bytes(t)))
+		if err != nil || out.Result.HasHold(doc.HoldNotPayable) != want {
+			t.Errorf("%s: holds %v, %v", text, out.Result.Holds, err)
+		}
+	}
+}
+
+// The fee is as pale as the show-through, and its amount is legible in a mirror too.
+func TestShowThroughIsLeftOut(t *testing.T) {
+	t.Parallel()
+	r := openReader(t)
+	content := "q 0.75 g -1 0 0 1 595 0 cm\n" + invoiceText() + "\nQ\n" + stampText("CANCELLED", "0 0 0", 20, 0, 100, 200) +
+		"0.7 g BT /R 11 Tf 100 150 Td (Fee) Tj 300 0 Td (80.00) Tj ET\n"
+	scan, err := r.PageImage(t.Context(), input(onePagePDF{content: content}.bytes(t)), 1, 0, 1240)
+	if err != nil {
+		t.Fatal(err)
+	}
+	out, err := r.Read(t.Context(), input(scan))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	page := out.Reading.Pages[0]
+	for _, w := range page.Words {
+		if len(w.Text) > 1 { // a single digit is legible either way, and remains
+			got = append(got, w.Text)
+		}
+	}
+	if want := []string{"CANCELLED", "Fee", "80.00"}; !slices.Equal(got, want) || len(page.Warnings) > 0 {
+		t.Errorf("got %q with the warnings %q, want %q", got, page.Warnings, want)
 	}
 }

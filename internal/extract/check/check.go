@@ -50,6 +50,8 @@ func Result(in Input) doc.Result {
 	booking := dismissWarnings(&res, bookingWarnings(in.RequestedType, t, res.Fields, pages), pages, in.Found.Match)
 	res.AddWarnings(slices.Concat(detection.Warnings(), in.Plan.Warnings(), in.Found.Unbalanced, booking)...)
 	res.AddHolds(in.Found.LayoutChanges...)
+	holdWatermark(t, &res, pages)
+	holdPaymentStop(t, &res, pages)
 	if t.Name == types.Invoice {
 		res.NewSentence = in.Found.Match.FindNewSentence(layout.Arrange(doc.Reading{Pages: pages}), res.Fields)
 	}

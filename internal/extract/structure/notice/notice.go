@@ -126,7 +126,7 @@ func FindCopyMark(pages []doc.Page) (string, bool) {
 			return text, true
 		}
 	}
-	return findWatermark(pages, func(text string) bool { return copyMarker.MatchString(text) && !locale.Has("originals", text) })
+	return findWatermark(pages, namesCopy)
 }
 
 const (

@@ -19,6 +19,41 @@ func FindDraftMark(pages []doc.Page) (string, bool) {
 	})
 }
 
+// FindDraftOrCopyWatermark returns the first watermark or stamp that calls a document of any type a draft or a copy, and
+// the number of its page.
+func FindDraftOrCopyWatermark(pages []doc.Page) (text string, page int, found bool) {
+	for i, p := range pages {
+		if text, found = findWatermark(pages[i:], func(text string) bool {
+			return (locale.Has("drafts", text) || namesCopy(text)) && !isSlantedLabel(p, text)
+		}); found {
+			return text, p.Number, true
+		}
+	}
+	return "", 0, false
+}
+
+// FindPaymentStop returns the watermark or stamp on the first page that says "do not pay" or "paid". On a scan, "paid" does
+// not count, because it is usually the recipient's own stamp.
+func FindPaymentStop(pages []doc.Page) (string, bool) {
+	return findWatermark(pages, func(text string) bool {
+		return locale.Has("do not pay", text) || locale.Has("no payment due", text) ||
+			pages[0].Source == doc.FromText && locale.HasPrefix("paid stamps", text)
+	})
+}
+
+func namesCopy(text string) bool {
+	return copyMarker.MatchString(text) && !locale.Has("originals", text)
+}
+
+// isSlantedLabel reports whether the overlay text is also slanted or upright among the words of p, like the heading
+// "Sample size" of a narrow column.
+func isSlantedLabel(p doc.Page, text string) bool {
+	words := strings.Fields(text)
+	return slices.ContainsFunc(p.Words, func(w doc.Word) bool {
+		return w.Size > 0 && float64(w.Box.H()) > 1.5*float64(w.Size) && slices.Contains(words, w.Text)
+	})
+}
+
 // findWatermark returns the first short overlay of the first page that matches. It skips large print that is also among the
 // page's words, where its context decides, and small images of several words, which are usually logos.
 func findWatermark(pages []doc.Page, matches func(text string) bool) (string, bool) {
