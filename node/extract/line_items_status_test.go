@@ -1,6 +1,7 @@
 package extract
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -96,5 +97,55 @@ func TestDescriptionsWrapAboveTheirFigures(t *testing.T) {
 		if strings.Join(got, "|") != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
+	}
+}
+
+// The lines are evenly spaced, so only the whole table shows where the figures stand beside a description.
+func TestEvenlySpacedItems(t *testing.T) {
+	t.Parallel()
+	const long = "Wall unit in oak"
+	for name, c := range map[string]struct {
+		lines, want string // a line that ends with * has figures
+		status      doc.LineItemStatus
+	}{
+		"top":              {long + "*|with two doors|Worktop*", long + " with two doors|Worktop", doc.LineItemsComplete},
+		"top with detail":  {long + "*|Grey|Desk*", long + " Grey|Desk", doc.LineItemsComplete},
+		"top or middle":    {"Worktop*|" + long + "|With two doors*|And shelf", "", doc.LineItemsPartial},
+		"middle by case":   {"Worktop*|Unit|with doors*|and shelf", "Worktop|Unit with doors and shelf", doc.LineItemsComplete},
+		"bottom by case":   {"Worktop*|" + long + "|with doors*", "Worktop|" + long + " with doors", doc.LineItemsComplete},
+		"bottom":           {long + "|and a top in teak|Grey*|" + long + "|Red*", long + " and a top in teak Grey|" + long + " Red", doc.LineItemsComplete},
+		"middle or bottom": {long + "|Grey*|" + long + "|White*", "", doc.LineItemsPartial},
+		"free item":        {"Unit*|Handles             2                            FREE|Desk*", "Unit|Handles|Desk", doc.LineItemsComplete},
+		"only the first":   {long + "|with doors*|Desk*", long + " with doors|Desk", doc.LineItemsComplete},
+		"top or bottom":    {"Worktop*|" + long + "|Shelves*", "", doc.LineItemsPartial},
+	} {
+		table := []string{strings.TrimSpace(itemsHeader)}
+		for line := range strings.SplitSeq(c.lines, "|") {
+			if text, hasFigures := strings.CutSuffix(line, "*"); hasFigures {
+				line = fmt.Sprintf("%-20s5       200.00           1,000.00", text)
+			}
+			table = append(table, line)
+		}
+		var got []string
+		res := answerWithMemory(t, papertest.Type(t, "invoice"), nil, invoiceWithTable(strings.Join(table, "\n")+"\n"))
+		for _, row := range res.Field("line_items").Rows {
+			got = append(got, papertest.Field(row, "description").Value)
+		}
+		if res.LineItemStatus != c.status || res.Route == doc.RouteReview || c.want != "" && strings.Join(got, "|") != c.want {
+			t.Errorf("%s: %s rows %q with route %s, want %s rows %q", name, res.LineItemStatus, got, res.Route, c.status, c.want)
+		}
+	}
+}
+
+func TestSectionTitlesJoinNoItem(t *testing.T) {
+	t.Parallel()
+	items := strings.Repeat("Wall unit           5       100.00             500.00\n", 2)
+	res := answerWithMemory(t, papertest.Type(t, "invoice"), nil, invoiceWithTable(itemsHeader+"Kitchen\n"+items+"Bathroom\n"+items))
+	var got []string
+	for _, row := range res.Field("line_items").Rows {
+		got = append(got, papertest.Field(row, "description").Value)
+	}
+	if want := slices.Repeat([]string{"Wall unit"}, 4); !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

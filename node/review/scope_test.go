@@ -60,6 +60,7 @@ func TestCorrectedTotalsLeaveTheRowsUnverified(t *testing.T) {
 
 func TestOnlyAReviewOfTheRowsCompletesThem(t *testing.T) {
 	t.Parallel()
+	tooFew := map[string][]map[string]string{"line_items": {{"description": "Oak", "line_total": "300.00"}}}
 	rows := map[string][]map[string]string{"line_items": {{"description": "Oak", "line_total": "700.00"}}}
 	totals := map[string]*string{"net_total": new("400.00"), "tax_total": new("80.00"), "gross_total": new("480.00")}
 	for name, c := range map[string]struct {
@@ -70,6 +71,7 @@ func TestOnlyAReviewOfTheRowsCompletesThem(t *testing.T) {
 		"header by API":         {doc.Correction{}, doc.LineItemsPartial, doc.LineItemsPartial},
 		"rows checked":          {doc.Correction{Seen: []string{"line_items"}}, doc.LineItemsPartial, doc.LineItemsComplete},
 		"rows corrected":        {doc.Correction{Rows: rows}, doc.LineItemsPartial, doc.LineItemsComplete},
+		"rows miss the total":   {doc.Correction{Rows: tooFew}, doc.LineItemsPartial, doc.LineItemsUnbalanced},
 		"totals corrected":      {doc.Correction{Fields: totals}, doc.LineItemsComplete, doc.LineItemsUnbalanced},
 		"earlier release":       {doc.Correction{}, "", ""},
 	} {

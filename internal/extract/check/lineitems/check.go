@@ -78,9 +78,19 @@ func recordOmissions(table *doc.Field, report coverage.Report) {
 	if len(report.Rows) > 0 {
 		accept.RecordValue(table, accept.RowMissing, report.Rows[0].Text, 0)
 	}
-	if others := slices.Concat(report.Words, report.Columns, report.TextRows); len(others) > 0 {
+	if others := slices.Concat(report.Words, report.Columns, report.TextRows, ambiguousText(*table)); len(others) > 0 {
 		accept.RecordValue(table, accept.CellMissing, others[0].Text, 0)
 	}
+}
+
+// ambiguousText returns the description in table with a line that a neighbouring row may lack, unless a second reader
+// has divided the rows in the same way.
+func ambiguousText(table doc.Field) []coverage.Finding {
+	i := slices.IndexFunc(table.Evidence, func(e doc.Evidence) bool { return e.Reason == accept.Ambiguous.Code })
+	if i < 0 || !accept.Has(table, accept.Ambiguous) || accept.Has(table, accept.ReadersAgree) {
+		return nil
+	}
+	return []coverage.Finding{{Text: table.Evidence[i].Value}}
 }
 
 func hasOmission(table doc.Field) bool {

@@ -34,6 +34,7 @@ type item struct {
 // withoutRemarks returns report without the findings that are remarks on one of rows.
 func withoutRemarks(report coverage.Report, rows [][]doc.Field) coverage.Report {
 	items := placeItems(rows)
+	priced := slices.IndexFunc(items, func(it item) bool { return validate.HasField(it.cells, amountColumn) })
 	filter := func(findings []coverage.Finding, areRows bool) []coverage.Finding {
 		return slices.DeleteFunc(findings, func(f coverage.Finding) bool {
 			next := sort.Search(len(items), func(i int) bool {
@@ -41,6 +42,9 @@ func withoutRemarks(report coverage.Report, rows [][]doc.Field) coverage.Report 
 			})
 			if next == 0 || areRows && items[next-1].hasFigureAtEndOf(f) {
 				return false
+			}
+			if priced >= 0 && items[next-1].isFreeOfCharge(f) && items[priced].isAt(amountColumn, f) {
+				return true
 			}
 			beginsNext := next < len(items) && value.HasLetters(f.Text, 3) && items[next].isContinuedBy(f, f.Box.H()*2/3)
 			return !beginsNext && items[next-1].hasRemark(f)
@@ -89,6 +93,13 @@ func (it item) hasRemark(f coverage.Finding) bool {
 		return validate.HasField(it.cells, priceColumn) && slices.Contains(amount.Checks, accept.Product)
 	}
 	return true
+}
+
+// isFreeOfCharge reports whether f is a word such as "included" beside an item without a price and an amount. If f is a
+// misread amount instead, the rows do not add up.
+func (it item) isFreeOfCharge(f coverage.Finding) bool {
+	return f.Page == it.Page && layout.Overlap(f.Box, it.Box) > 0.5 && !value.HasDigit(f.Text) &&
+		!validate.HasField(it.cells, amountColumn) && !validate.HasField(it.cells, priceColumn)
 }
 
 func isLabelled(f coverage.Finding) bool {

@@ -37,15 +37,13 @@ func Update(t doc.Type, res *doc.Result) {
 func statusOf(t doc.Type, spec doc.FieldSpec, res doc.Result) doc.LineItemStatus {
 	table := lookup.FieldOrZero(res.Fields, spec.Name)
 	switch {
-	case table.Source == doc.FromPerson:
-		return doc.LineItemsComplete
 	case len(table.Rows) == 0:
 		return doc.LineItemsMissing
 	case table.Source == doc.FromXML:
 		return doc.LineItemsComplete
 	case !addsUp(t, spec, table, res):
 		return doc.LineItemsUnbalanced
-	case hasOmission(table) && !accept.Has(table, accept.TableReviewed):
+	case hasOmission(table) && table.Source != doc.FromPerson && !accept.Has(table, accept.TableReviewed):
 		return doc.LineItemsPartial
 	}
 	return doc.LineItemsComplete
@@ -56,6 +54,9 @@ func statusOf(t doc.Type, spec doc.FieldSpec, res doc.Result) doc.LineItemStatus
 func addsUp(t doc.Type, spec doc.FieldSpec, table doc.Field, res doc.Result) bool {
 	sum, _ := validate.TableSumOf(t, spec, res)
 	holds, _ := sum.Evaluate(table.Rows)
+	if table.Source == doc.FromPerson { // the recorded checks may predate a correction of the totals
+		return holds
+	}
 	isGuess := accept.Has(table, accept.OnlyItem) && !accept.Has(table, accept.ReadersAgree)
 	return holds && !isGuess && !slices.Contains(table.FailedChecks, accept.Sum)
 }
@@ -70,5 +71,5 @@ func Describe(s doc.LineItemStatus) string {
 	case s == doc.LineItemsUnbalanced:
 		return "the line items are incomplete: no total confirms their amounts"
 	}
-	return "the line items are incomplete: a part of the printed table is not in the rows"
+	return "the line items are incomplete: a part of the printed table is missing from the rows, or may be in the wrong row"
 }

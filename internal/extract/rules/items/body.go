@@ -185,8 +185,8 @@ const maxSectionWords = 4
 
 // dropSectionTitles removes section titles, such as "Labour" and "Material", from the rows of a line item table.
 // hasAmount is the set of rows that carry an item's amount. A title is a short text that is closer to the item
-// below than to the row above. Titles are removed only if most items take one line, because otherwise they cannot
-// be told from descriptions.
+// below than to the row above or, in a table that begins with a title, is spaced like an item. Titles are removed
+// only if most items take one line, because otherwise they cannot be told from descriptions.
 func (r *Reader) dropSectionTitles(rows []*layout.Row, hasAmount map[*layout.Row]bool) []*layout.Row {
 	follow, itemGap := 0, math.MaxInt
 	for i := 1; i < len(rows); i++ {
@@ -199,11 +199,20 @@ func (r *Reader) dropSectionTitles(rows []*layout.Row, hasAmount map[*layout.Row
 	if 2*follow < len(hasAmount) {
 		return rows
 	}
+	mayBeTitle := func(i int) bool {
+		return i+1 < len(rows) && !hasAmount[rows[i]] && hasAmount[rows[i+1]] && r.looksLikeSectionTitle(rows[i], rows[i+1]) &&
+			!r.wrapsInto(rows[i], rows[i+1], itemGap)
+	}
+	isSetApart := func(i int) bool {
+		if i == 0 || rows[i-1].Page != rows[i].Page {
+			return true
+		}
+		return rows[i].Box[1]-rows[i-1].Box[3] > rows[i+1].Box[1]-rows[i].Box[3] ||
+			mayBeTitle(0) && !r.wrapsInto(rows[i-1], rows[i], itemGap) && !beginsInLowerCase(rows[i].Text)
+	}
 	var out []*layout.Row
 	for i, rw := range rows {
-		if i+1 == len(rows) || hasAmount[rw] || !hasAmount[rows[i+1]] || !r.looksLikeSectionTitle(rw, rows[i+1]) ||
-			r.wrapsInto(rw, rows[i+1], itemGap) ||
-			i > 0 && rows[i-1].Page == rw.Page && rw.Box[1]-rows[i-1].Box[3] <= rows[i+1].Box[1]-rw.Box[3] {
+		if !mayBeTitle(i) || !isSetApart(i) {
 			out = append(out, rw)
 		}
 	}

@@ -32,6 +32,8 @@ type entry struct {
 	kind      entryKind
 	isFreight bool // the entry is freight in a plain list, where that is an item
 	isGuess   bool // only its amount, which equals a total, shows that the entry is an item
+
+	isAmbiguous bool // see item
 }
 
 func newEntry(cells []doc.Field, row *layout.Row, kind entryKind) entry {

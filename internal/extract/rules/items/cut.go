@@ -29,10 +29,14 @@ func (r *Reader) splitIntoItems(lines []tableLine, roles columnRoles) []item {
 		r.lineGap(lines, last+1) < 4*r.page.Layout.Heights[lines[last].row.Page] {
 		last++
 	}
+	starts, rival := r.alignItems(lines[:last+1], anchors, starts, roles)
 	starts = append(starts, last+1)
 	var out []item
 	for k, a := range anchors {
 		out = append(out, item{lines: lines[starts[k]:starts[k+1]], anchor: a - starts[k]})
+		if rival != nil {
+			out[k].isAmbiguous = rival[k] > starts[k] || k+1 < len(rival) && rival[k+1] < starts[k+1] || k == 0 && rival[0] < starts[0]
+		}
 	}
 	return out
 }

@@ -1,7 +1,7 @@
 // Package items extracts line item tables: quantities, prices, descriptions and amounts.
 //
 // A table is found by its header (head.go) and the rows below it (body.go), which package grid divides into
-// columns. The rows are split into items (cut.go), and each column gets a role, by its heading or
+// columns. The rows are split into items (cut.go, alignment.go), and each column gets a role, by its heading or
 // else by which products match (roles.go). A table without a header is found by its arithmetic (headerless.go),
 // and a list without columns or a single item by the total (summed.go). Of all these candidates, Table chooses the
 // rows that add up to the document's total (choose.go).
@@ -16,6 +16,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/lookup"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/rules/grid"
 	"github.com/recto-edge/recto/internal/extract/rules/memo"
@@ -97,6 +98,9 @@ func (r *Reader) ChooseTable(spec doc.FieldSpec, totals Totals) (doc.Field, bool
 	if ok && entries[0].isGuess {
 		accept.Record(&f, accept.OnlyItem)
 	}
+	if i := slices.IndexFunc(entries, func(e entry) bool { return e.isAmbiguous }); ok && i >= 0 {
+		accept.RecordValue(&f, accept.Ambiguous, lookup.FieldOrZero(entries[i].cells, "description").Value, 0)
+	}
 	return f, ok
 }
 
@@ -155,7 +159,9 @@ func (r *Reader) parseTables(spec doc.FieldSpec, finder *grid.Finder, fromRight 
 func (r *Reader) entriesOf(h *tableHeader, items []item) (out []entry) {
 	for _, it := range items {
 		if cells := r.itemRow(h, it); len(cells) > 1 {
-			out = append(out, newEntry(cells, it.anchorLine().row, it.kind))
+			e := newEntry(cells, it.anchorLine().row, it.kind)
+			e.isAmbiguous = it.isAmbiguous
+			out = append(out, e)
 		}
 	}
 	return out
@@ -179,6 +185,8 @@ type item struct {
 	lines  []tableLine
 	anchor int
 	kind   entryKind
+
+	isAmbiguous bool // a line of the description may belong to a neighbouring item
 }
 
 // anchorLine returns the line with the item's amount.
