@@ -85,10 +85,11 @@ bench-line-items: build ## Score the line items of the invoices that LABELS=file
 bench-llm-queue: build ## Send DOCUMENTS=2000 to three nodes, with a model that takes LATENCY=10 seconds, allows RATE=200 requests a minute and fails for OUTAGE=120 seconds
 	RECTO_BIN="$$PWD/$(BIN)" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 120m -run TestLLMQueueBenchmark -v ./node/e2e
 
+ANSWERS ?=
 .PHONY: bench-statuses
-bench-statuses: ## Replay the published outputs of real models, and measure --strict and the error rate of each status (needs RECTO_DATA)
-	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
-	$(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run TestModelOutputsBenchmark -v ./node/llm/fill
+bench-statuses: ## Measure --strict and the statuses on the published outputs of real models (needs RECTO_DATA), or on the recorded answers in the folder ANSWERS
+	$(if $(RECTO_DATA)$(ANSWERS),,$(error set RECTO_DATA to the folder of the data sets))
+	RECTO_ANSWERS=$(call quote,$(abspath $(ANSWERS))) $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run $(if $(ANSWERS),TestRecordedAnswersBenchmark,TestModelOutputsBenchmark) -v ./node/llm/fill
 
 .PHONY: bench-planted-errors
 bench-planted-errors: ## Plant errors in a model's responses for public documents, and count those that the statuses report (needs RECTO_DATA)

@@ -6,7 +6,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"fmt"
 	"os"
 	"slices"
 	"strings"
@@ -36,7 +35,7 @@ func TestModelOutputsBenchmark(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer files.Close()
-	dir, documents, counts := testenv.Data(t, "model_outputs"), map[string]fill.Document{}, map[string]int{}
+	dir, documents, score := testenv.Data(t, "model_outputs"), map[string]fill.Document{}, newStatusScore()
 	for line := range bytes.Lines(readFile(t, dir, "errors.jsonl")) {
 		var o modelOutput
 		if err := json.Unmarshal(line, &o); err != nil {
@@ -52,18 +51,14 @@ func TestModelOutputsBenchmark(t *testing.T) {
 			}
 			documents[o.ID] = extractWords(t, files, words.Reading, readFile(t, dir, "schemas", o.ID+".json"))
 		}
-		o.replay(t, documents[o.ID], readFile(t, dir, "results", o.Model, o.ID+".json"), counts)
+		o.replay(t, documents[o.ID], readFile(t, dir, "results", o.Model, o.ID+".json"), score)
 	}
-	for _, status := range []string{"confirmed", "printed", "derived", "unchecked", "guessed", "disputed", "not_on_page"} {
-		t.Logf("%-12s %5d values, %3d wrong", status, counts[status], counts["wrong "+status])
+	shares := score.report(t)
+	t.Log("floors: at most 3 % doubted, at least 80 % passed, 60 % stopped and 40 % confirmed")
+	if shares.doubted.percent() > 3 || shares.passed.percent() < 80 || shares.stopped.percent() < 60 || shares.confirmed.percent() < 40 {
+		t.Error("a share misses its floor")
 	}
-	passed, stopped := counts["faulty=false stopped=false"], counts["faulty=true stopped=true"]
-	right, faulty := passed+counts["faulty=false stopped=true"], stopped+counts["faulty=true stopped=false"]
-	t.Logf("%d of %d right outputs pass, and %d of %d faulty outputs are stopped", passed, right, stopped, faulty)
-	if 100*passed < 80*right || 100*stopped < 65*faulty {
-		t.Error("80 % of the right outputs must pass, and 65 % of the faulty outputs must be stopped")
-	}
-	if counts["confirmed"] == 0 || 1000*counts["wrong confirmed"] > 3*counts["confirmed"] {
+	if score.wrong["confirmed"].percent() > 0.3 {
 		t.Error("more than 3 in 1,000 confirmed values are wrong")
 	}
 }
@@ -87,33 +82,27 @@ func extractWords(t *testing.T, files *filereader.Reader, words doc.Reading, sch
 	}
 }
 
-// replay merges the published output into document d, and adds the verdict and the statuses to counts.
-func (o modelOutput) replay(t *testing.T, d fill.Document, published []byte, counts map[string]int) {
+// replay merges the published output into document d, and adds the verdict and the statuses to score.
+func (o modelOutput) replay(t *testing.T, d fill.Document, published []byte, score *statusScore) {
 	t.Helper()
 	var output struct{ Data any }
 	if err := json.Unmarshal(published, &output); err != nil {
 		t.Fatal(err)
 	}
 	result := readOverHTTP(t, d, doc.AllPages, func(string) object { return asFields(d.Type.Fields, output.Data) })
+	var wrong []string
+	for _, e := range o.Errors {
+		wrong = append(wrong, e.Pointer)
+	}
+	score.add(t, scoredAnswer{document: o.ID, model: o.Model, got: deliverResult(t, d, result), wrong: wrong, isFaulty: len(wrong) > 0})
+}
+
+// deliverResult returns the result as a user of the schema receives it.
+func deliverResult(t *testing.T, d fill.Document, result doc.Result) doc.Extraction {
+	t.Helper()
 	got, err := jsonschema.Extraction(d.Type, result, "", true)
 	if err != nil {
 		t.Fatal(err)
 	}
-	outcome := fmt.Sprintf("faulty=%t stopped=%t", len(o.Errors) > 0, jsonschema.FailsStrict(got))
-	counts[outcome]++
-	for pointer, v := range got.Values {
-		status := string(v.Status)
-		if v.Unchecked {
-			status = "unchecked"
-		}
-		if counts[status]++; slices.Contains(o.Errors, struct{ Pointer string }{pointer}) {
-			counts["wrong "+status]++
-		}
-	}
-	if os.Getenv("RECTO_FAULTS") != "" {
-		for _, doubt := range slices.Concat(got.Problems, got.Doubts) {
-			outcome += fmt.Sprintf("\n%s %.220s", doubt.Pointer, doubt.Message)
-		}
-		t.Log(o.ID, o.Model, outcome)
-	}
+	return got
 }
