@@ -135,6 +135,9 @@ func (c *recordedCase) recordRequests(t *testing.T, requests []llmtest.Request) 
 	t.Helper()
 	for _, r := range requests {
 		text := userPrompt(t, r.Body)
+		if !strings.Contains(text, prompt.SchemaHeading) {
+			continue // a connection test, which follows a failed request
+		}
 		i := c.find(text)
 		if i < 0 {
 			i, c.prompts, c.answers = len(c.prompts), append(c.prompts, text), append(c.answers, "")
