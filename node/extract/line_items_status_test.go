@@ -131,6 +131,9 @@ func TestEvenlySpacedItems(t *testing.T) {
 		for _, row := range res.Field("line_items").Rows {
 			got = append(got, papertest.Field(row, "description").Value)
 		}
+		if f := res.Field("line_items"); c.want == "" && (f.Accepted || !slices.Equal(f.FailedChecks, []string{"clear-row-boundaries"})) {
+			t.Errorf("%s: accepted %t with the failed checks %q", name, f.Accepted, f.FailedChecks)
+		}
 		if res.LineItemStatus != c.status || res.Route == doc.RouteReview || c.want != "" && strings.Join(got, "|") != c.want {
 			t.Errorf("%s: %s rows %q with route %s, want %s rows %q", name, res.LineItemStatus, got, res.Route, c.status, c.want)
 		}

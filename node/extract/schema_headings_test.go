@@ -96,6 +96,11 @@ func TestColumnDecidesWhatItsCellsMean(t *testing.T) {
 		{"Born", date, "14.03.2015|3;15.03.1982|5;16.03.1991|9", doc.FromText, `"2015-03-14"`},
 		{"Expiry", date, "14.03.45|3;15.03.32|5;16.03.31|9", doc.FromText, `"2045-03-14"`},
 		{"Yield", number, "–.50|3;875.–|5;12.50|9", doc.FromText, ""},
+		{"Error", number, "(0.12)|3;(0.25)|5;(1.50)|9", doc.FromText, ""},
+		{"Yield", number, "(0.12)|3;0.25|5;(1.50)|9", doc.FromText, "-0.12"},
+		{"Yield", number, "(120)|3;(250)|5;(150)|9", doc.FromText, "-120"},
+		{"Town", `{"type":"string"}`, `York|3;"|5;Hull|9`, doc.FromText, ""},
+		{"Town", `{"type":"string"}`, `York|3;"Ely"|5;Hull|9`, doc.FromText, `"York"`},
 		{"Yield", number, "-.50|3;875.00|5;12.50|9", doc.FromText, "-0.5"},
 		{"Yield", number, "1.250|3;0.875|5;3.125|9", doc.FromText, "1.25"},
 		{"Yield", number, "1.250|3;1.212.400|5;3.125|9", doc.FromText, "1250"},
@@ -107,5 +112,39 @@ func TestColumnDecidesWhatItsCellsMean(t *testing.T) {
 		if (len(got.Doubts) > 0) != (c.want == "") || !strings.Contains(string(got.Data), `"Amber",`+key+c.want) {
 			t.Errorf("%s %s: got %s, %v", c.name, c.rows, got.Data, got.Doubts)
 		}
+	}
+}
+
+func TestFigureMergedOverTwoColumnsIsADoubt(t *testing.T) {
+	t.Parallel()
+	pages := papertest.Pages(`
+Site          Budget      Actual
+Amber         140         127
+Birch         110         905
+Cedar                  402
+Dover         710         427
+Essex         560         500`)
+	page := &pages.Pages[0]
+	var frame doc.Box
+	boxes := map[string]doc.Box{}
+	for _, w := range page.Words {
+		frame, boxes[w.Text] = frame.Union(w.Box), w.Box
+	}
+	left, top, right, bottom := frame[0]-2, frame[1]-2, frame[2]+2, frame[3]+2
+	cut := (boxes["402"][0] + boxes["402"][2]) / 2
+	page.Rulings = []doc.Box{
+		{left, bottom, right, bottom + 1}, {cut, top, cut + 1, boxes["Cedar"][1] - 2}, {cut, boxes["Dover"][1] - 2, cut + 1, bottom},
+	}
+	for _, x := range []int{left, boxes["Budget"][0] - 2, right} {
+		page.Rulings = append(page.Rulings, doc.Box{x, top, x + 1, bottom})
+	}
+	for _, w := range page.Words {
+		if w.Box[0] == frame[0] {
+			page.Rulings = append(page.Rulings, doc.Box{left, w.Box[1] - 2, right, w.Box[1] - 1})
+		}
+	}
+	got := judgeAsSchema(t, listSchema(`"site":{"type":"string"},"budget":{"type":"number"},"actual":{"type":"number"}`), pages)
+	if len(got.Doubts) != 1 || !strings.HasSuffix(got.Doubts[0].Pointer, "/2/budget") {
+		t.Errorf("got %s, %v", got.Data, got.Doubts)
 	}
 }

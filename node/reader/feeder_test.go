@@ -167,7 +167,7 @@ func TestWatermarksHoldEveryType(t *testing.T) {
 			}
 			doubts := jsonschema.WithData(known, doc.Record{Result: &out.Result}, false).DataDoubts
 			isDoubt := slices.ContainsFunc(doubts, func(d doc.ExtractionProblem) bool {
-				return d.Code == string(doc.HoldNewMark) && strings.Contains(d.Message, text)
+				return d.Code == string(doc.HoldNewMark) && strings.Contains(d.Message, text) && strings.Contains(d.Message, "A watermark")
 			})
 			if isDoubt != c.holds || c.holds && out.Result.Route != doc.RouteReview {
 				t.Errorf("%s on a %s: route %s, doubts %v", text, typ.Name, out.Result.Route, doubts)

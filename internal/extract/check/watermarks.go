@@ -11,6 +11,9 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
+// watermarkText replaces the sentence of doc.HoldNewMark, which presumes a learned layout.
+const watermarkText = "A watermark identifies this document as a draft, a sample or a copy. Check whether the document is valid."
+
 // holdWatermark holds res, a document of any type t, if a watermark calls it a draft or a copy. It adds no second hold
 // for a mark that the warnings of an invoice or the comparison with a learned layout have covered.
 func holdWatermark(t doc.Type, res *doc.Result, pages []doc.Page) {
@@ -23,7 +26,7 @@ func holdWatermark(t doc.Type, res *doc.Result, pages []doc.Page) {
 	}
 	isDismissed := slices.ContainsFunc(res.DismissedHolds, func(d doc.DismissedHold) bool { return covers(d.Hold) })
 	if ok && !isDismissed && !slices.ContainsFunc(res.AllHolds(), covers) {
-		res.AddHolds(doc.ReviewHold{Code: doc.HoldNewMark, Page: page, Quote: text})
+		res.AddHolds(doc.ReviewHold{Code: doc.HoldNewMark, Page: page, Quote: text, Text: watermarkText})
 	}
 }
 

@@ -151,7 +151,7 @@ func explain(r *api.Request, err error) string {
 	}
 	texts := make([]string, len(held.Holds))
 	for i, h := range held.Holds {
-		if texts[i] = r.LabelTranslator("")("hold", string(h.Code)); h.Warning != "" || h.Code.Sentence() == "" {
+		if texts[i] = r.LabelTranslator("")("hold", string(h.Code)); api.HasOwnText(h) {
 			texts[i] = r.Translate(h.Text)
 		}
 	}

@@ -18,7 +18,7 @@ var reasonSentences = map[doc.ReasonCode]string{
 	doc.ReasonUncertainType:    "The document type was uncertain.",
 	doc.ReasonPossibleSplit:    "The file seemed to contain several documents.",
 	doc.ReasonWarning:          "Extraction raised a warning:",
-	doc.ReasonLayoutChanged:    "The document differed from the approved documents in its layout.",
+	doc.ReasonLayoutChanged:    "The document differed from the approved documents in its layout, or had a watermark.",
 	doc.ReasonApprovalRequired: "The document needed an approval.",
 	doc.ReasonDuplicate:        "The invoice looked like a duplicate of an earlier invoice.",
 	doc.ReasonMissingInvoice:   "A reminder referred to an invoice that was never received.",

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/ui"
@@ -53,7 +54,7 @@ func (b *viewBuilder) addHolds(view *ui.Review, rec doc.Record) {
 			Key: fmt.Sprintf("h%d", i), Code: string(h.Code), Quote: h.Quote, Former: h.Former, Page: h.Page,
 			Routine: h.Code.Reason() == doc.ReasonApprovalRequired,
 		}
-		if h.Warning != "" || h.Code.Sentence() == "" {
+		if api.HasOwnText(h) {
 			hold.Text = h.Text
 		}
 		at := slices.IndexFunc(view.Check, func(v ui.Value) bool { return v.Name == h.Field })

@@ -100,30 +100,57 @@ func (c *checker) styleOf(l *line) doc.TextStyle {
 	return 0
 }
 
-// isRecordNamedTotal reports whether l, which is labelled as a total, cannot be a sum. It is printed like the records
-// directly above and below, and each of its numbers is less than the number above, in a table without negative numbers.
+// isRecordNamedTotal reports whether l, which is labelled as a total, is printed like the record above and cannot be a
+// sum. A total of rates is no sum either, so the table must continue below l, or have another record with such a name.
 func (c *checker) isRecordNamedTotal(at surroundings, l *line) bool {
-	if !at.isInside || at.hasSigns {
+	if at.isAbove || at.hasSigns || len(at.entries) == 0 {
 		return false
 	}
-	above, below := c.lines[l.Index-1], c.lines[l.Index+1]
-	if !above.hasRecord() || !below.hasRecord() || !l.hasCellsOf(above) || !l.hasCellsOf(below) {
+	terms := at.entries[len(at.entries)-1:]
+	above, row := terms[0], rowAt(l.free[0].at)
+	if !l.hasCellsOf(above) || c.styleOf(l) != c.styleOf(above) || above.Page != l.Page {
 		return false
 	}
-	smaller := 0
-	for i := range l.Cells {
-		own, isNumber := parseQuantity(l.TextOf(l.Cells[i]))
-		if other, _ := parseQuantity(above.TextOf(above.Cells[i])); isNumber && own >= other {
-			return false
-		} else if isNumber {
-			smaller++
-		}
+	continues := above.Index+1 == l.Index && l.Index+1 < len(c.lines) && l.hasCellsOf(c.lines[l.Index+1])
+	if !l.beginsWithTotal() || row != nil && len(row.Groups) > 0 {
+		return continues && at.isInside && c.lines[l.Index+1].hasRecord() && l.isTooSmallForSum(terms)
 	}
-	return smaller > 0 && c.styleOf(l) == c.styleOf(above)
+	if first := at.entries[0]; first.Index+1 == above.Index && l.hasCellsOf(first) {
+		terms = at.entries
+	}
+	return (continues || at.hasTotalName) && l.isTooSmallForSum(terms)
 }
 
+func (l *line) beginsWithTotal() bool { return totalLabel.MatchString(l.TextOf(l.Cells[0])) }
+
+// isTooSmallForSum reports whether each number of l is less than a number above it in terms, and does not repeat the
+// last term, as the total of one row would. All lines must have the same cells.
+func (l *line) isTooSmallForSum(terms []*line) bool {
+	numbers := 0
+	for i := range l.Cells {
+		own, isNumber := parseQuantity(l.TextOf(l.Cells[i]))
+		if !isNumber {
+			continue
+		}
+		var last, largest float64
+		for _, term := range terms {
+			last, _ = parseQuantity(term.TextOf(term.Cells[i]))
+			largest = max(largest, last)
+		}
+		if numbers++; own >= largest || own == last {
+			return false
+		}
+	}
+	return numbers > 0
+}
+
+// parseQuantity returns a number for comparisons within a column. Three digits after a separator count as thousands.
 func parseQuantity(text string) (float64, bool) {
+	isQuantity := quantity.MatchString(text)
+	if i := strings.LastIndexAny(text, ".,"); i >= 0 && len(text)-i == len(",000") {
+		text = value.Squash(text)
+	}
 	v, _ := value.Canonical(doc.Number, text, value.Hints{})
 	n, err := strconv.ParseFloat(v, 64)
-	return n, err == nil && quantity.MatchString(text)
+	return n, err == nil && isQuantity
 }

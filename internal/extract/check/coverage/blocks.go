@@ -48,6 +48,8 @@ type block struct {
 	hasSigns bool     // a figure may be negative
 	records  int      // the number of cells in the fullest column
 	gap      int      // the smallest usual distance between two records
+
+	hasTotalName bool // a record has a name such as "Total hardness"
 }
 
 func (c *checker) findBlocks() (blocks []*block) {
@@ -88,6 +90,7 @@ func (b *block) measure() {
 			gaps = append(gaps, l.Box[1]-b.lines[i-1].Box[3])
 			b.pitch = max(b.pitch, l.distanceTo(b.lines[i-1]))
 		}
+		b.hasTotalName = b.hasTotalName || l.beginsWithTotal()
 		for _, p := range l.free {
 			b.free.add(p.box)
 		}

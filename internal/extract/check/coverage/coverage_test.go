@@ -1,6 +1,7 @@
 package coverage_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -133,6 +134,30 @@ Valve            195        9.10`
 		table := placeTable(pages[0], "Bracket,112,4.50;Hinge,140,7.25;Valve,195,9.10")
 		if got := coverage.NewDocument(pages).Check(spec, table, nil).Rows; len(got) != want {
 			t.Errorf("%s: got %+v", figures, got)
+		}
+	}
+}
+
+func TestLastRowsNamedTotalAreReported(t *testing.T) {
+	for _, c := range []struct {
+		name, rest string
+		want       int
+	}{
+		{"Total salt", "Total|7|30;Total germs|0|0", 2},
+		{"Total salt", "Total|1.042|570;Total germs|0|0", 1},
+		{"Salt", "Total|7|30;Total germs|0|0", 1},
+		{"Salt", "Total|1.042|570;Total before|1|9", 0},
+		{"Salt", "Total|70|90", 0}, // of rates
+	} {
+		var page strings.Builder
+		for row := range strings.SplitSeq("Article|Stock|Price;Nitrate|900|50;"+c.name+"|140|500;Iron|2|20;"+c.rest, ";") {
+			cells := strings.Split(row, "|")
+			fmt.Fprintf(&page, "%-20s%-12s%s\n", cells[0], cells[1], cells[2])
+		}
+		pages := papertest.Pages(page.String()).Pages
+		table := placeTable(pages[0], "Nitrate,900,50;"+strings.TrimPrefix(c.name, "Total ")+",140,500;Iron,2,20")
+		if got := coverage.NewDocument(pages).Check(spec, table, nil).Rows; len(got) != c.want {
+			t.Errorf("%+v: got %+v", c, got)
 		}
 	}
 }

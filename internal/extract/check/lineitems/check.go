@@ -17,6 +17,7 @@ func Check(t doc.Type, res *doc.Result, pages []doc.Page) {
 	if f := res.Field(spec.Name); f != nil && len(f.Rows) > 0 && f.Source != doc.FromXML && f.Source != doc.FromPerson {
 		table := *f
 		recordOmissions(&table, FindOmissions(coverage.NewDocument(pages), spec, table, res.Fields))
+		recordUnclearRows(&table)
 		if table.Accepted && !addsUp(t, spec, table, *res) { // two readers may agree on rows without amounts
 			accept.Check(&table, accept.Sum, false)
 		}
@@ -37,7 +38,7 @@ func Withdraw(t doc.Type, res *doc.Result) {
 	spec, ok := Spec(t)
 	if f := res.Field(spec.Name); ok && f != nil && f.Source != doc.FromLLMLocal && f.Source != doc.FromLLMCloud {
 		table := *f
-		accept.Withdraw(&table, accept.RowMissing.Code, accept.CellMissing.Code)
+		accept.Withdraw(&table, accept.RowMissing.Code, accept.CellMissing.Code, unclearRows.Code)
 		replaceTable(t, res, table)
 	}
 }
@@ -78,21 +79,24 @@ func recordOmissions(table *doc.Field, report coverage.Report) {
 	if len(report.Rows) > 0 {
 		accept.RecordValue(table, accept.RowMissing, report.Rows[0].Text, 0)
 	}
-	if others := slices.Concat(report.Words, report.Columns, report.TextRows, ambiguousText(*table)); len(others) > 0 {
+	if others := slices.Concat(report.Words, report.Columns, report.TextRows); len(others) > 0 {
 		accept.RecordValue(table, accept.CellMissing, others[0].Text, 0)
 	}
 }
 
-// ambiguousText returns the description in table with a line that a neighbouring row may lack, unless a second reader
+// unclearRows is the failure of the check that each wrapped line belongs to exactly one item.
+var unclearRows = &accept.Reason{Code: "clear-row-boundaries", By: doc.ByCheck, Effect: doc.EffectContradicts}
+
+// recordUnclearRows records the description in table with a line that a neighbouring row may lack, unless a second reader
 // has divided the rows in the same way.
-func ambiguousText(table doc.Field) []coverage.Finding {
+func recordUnclearRows(table *doc.Field) {
 	i := slices.IndexFunc(table.Evidence, func(e doc.Evidence) bool { return e.Reason == accept.Ambiguous.Code })
-	if i < 0 || !accept.Has(table, accept.Ambiguous) || accept.Has(table, accept.ReadersAgree) {
-		return nil
+	if i >= 0 && accept.Has(*table, accept.Ambiguous) && !accept.Has(*table, accept.ReadersAgree) {
+		accept.RecordValue(table, unclearRows, table.Evidence[i].Value, 0)
 	}
-	return []coverage.Finding{{Text: table.Evidence[i].Value}}
 }
 
 func hasOmission(table doc.Field) bool {
-	return accept.Has(table, accept.RowMissing) || accept.Has(table, accept.CellMissing)
+	return accept.Has(table, accept.RowMissing) || accept.Has(table, accept.CellMissing) ||
+		slices.Contains(table.FailedChecks, unclearRows.Code)
 }

@@ -109,7 +109,7 @@ func (r *reader) verifyTable(table *doc.Field, settled value.Doubts) {
 	isItems := spec.Role() != doc.RoleNone || validate.Column(spec, "line_total") >= 0
 	accept.ForCells(table, func(*doc.Field) {}) // copies the rows
 	var all value.Doubts
-	notations, isDashed := r.findNotations(spec, table.Rows), forms.FindDashedColumns(table.Rows)
+	notations, styles := r.findNotations(spec, table.Rows), forms.FindColumnStyles(table.Rows)
 	for n, row := range table.Rows {
 		for i := range row {
 			cell := &row[i]
@@ -117,7 +117,7 @@ func (r *reader) verifyTable(table *doc.Field, settled value.Doubts) {
 				continue
 			}
 			doubts := r.findDoubtsWith(cell, false, notations[cell.Name]) &^ settled
-			if isDashed[cell.Name] && forms.HasOpenSign(*cell) {
+			if styles.HasOpenSign(*cell) || !isItems && styles.MayBeStatistic(*cell, row) || n > 0 && forms.IsDittoMark(*cell) {
 				doubts |= value.TwoReadings
 			}
 			if isItems && isFactor(*cell) && validate.Column(spec, "unit") >= 0 {

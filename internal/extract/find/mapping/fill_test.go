@@ -3,6 +3,7 @@ package mapping
 import (
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -27,6 +28,34 @@ func TestPrintedLabelChoosesAmongTotals(t *testing.T) {
 		own := []doc.Field{{Name: c.name, Type: doc.Number, Value: "940", Box: &doc.Box{c.left, 50, c.left + 60, 60}}}
 		if got, _ := Fill(typ, own, Source{Result: invoice, IsCertain: c.isCertain}); got[0].Value != c.want {
 			t.Errorf("%+v: got %s", c, got[0].Value)
+		}
+	}
+}
+
+func TestReplaceGuessedCells(t *testing.T) {
+	t.Parallel()
+	o := option{columns: []match{{property: property{spec: doc.FieldSpec{Name: "rate", Type: doc.Number}}}}}
+	newTable := func() doc.Field {
+		return doc.Field{Rows: [][]doc.Field{{{Name: "rate", Type: doc.Number, Value: "12", Page: 1, Box: &doc.Box{10, 10, 40, 20}}}}}
+	}
+	for name, c := range map[string]struct {
+		edit func(guess, own *doc.Field)
+		want bool
+	}{
+		"the same cell":  {func(_, _ *doc.Field) {}, true},
+		"another value":  {func(_, own *doc.Field) { own.Rows[0][0].Value = "13" }, false},
+		"another place":  {func(_, own *doc.Field) { own.Rows[0][0].Page = 2 }, false},
+		"another guess":  {func(_, own *doc.Field) { accept.Record(&own.Rows[0][0], accept.GuessedLabel) }, false},
+		"no cell":        {func(_, own *doc.Field) { own.Rows[0] = nil }, false},
+		"fewer rows":     {func(_, own *doc.Field) { own.Rows = nil }, false},
+		"a failed check": {func(guess, _ *doc.Field) { accept.Record(guess, accept.MisplacedCell) }, false},
+	} {
+		table, own := newTable(), newTable()
+		guess := &table.Rows[0][0]
+		accept.Record(guess, accept.GuessedLabel)
+		c.edit(guess, &own)
+		if got := replaceGuessedCells(table, o, own); got != c.want || accept.IsGuessed(*guess) == c.want || guess.Value != "12" {
+			t.Errorf("%s: got %t and %+v", name, got, *guess)
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/value"
@@ -245,8 +246,12 @@ func (r *tableReader) readRow(columns []column, groups groupColumns, row structu
 		}
 	}
 	for c, col := range columns {
-		if col.spec >= 0 {
-			add(col, row.Cells[c])
+		if col.spec < 0 {
+			continue
+		}
+		n := len(cells)
+		if add(col, row.Cells[c]); len(cells) > n && spansFigureColumns(r.spec, columns[c:], row.Cells[c]) {
+			accept.Record(&cells[n], accept.TwoReadings)
 		}
 	}
 	switch {

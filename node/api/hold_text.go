@@ -1,0 +1,9 @@
+package api
+
+import "github.com/recto-edge/recto/node/doc"
+
+// HasOwnText reports whether h is shown with its stored text instead of the current sentence of its code.
+func HasOwnText(h doc.ReviewHold) bool {
+	isWatermark := h.Code == doc.HoldNewMark && h.Text != "" && h.Text != h.Code.Sentence()
+	return h.Warning != "" || h.Code.Sentence() == "" || isWatermark
+}
