@@ -35,6 +35,7 @@ type tableLocator struct {
 	validation  pages.TableValidation
 	omitted     pages.Omissions
 	ownCells    map[printedValue][]ownCell
+	hasKey      []bool        // by row; see findKeyedRows
 	conversions []*conversion // by column; see conversionOf
 	table       modelTable
 }
@@ -46,6 +47,7 @@ func (m *merger) newTableLocator(s doc.FieldSpec, rows [][]request.Value) *table
 	l.conversions = make([]*conversion, len(s.Columns))
 	l.found = m.pages.Table(l.spec, texts)
 	l.validation = m.pages.ValidateTable(l.spec, l.found.Cells)
+	l.hasKey = l.findKeyedRows()
 	return l
 }
 
@@ -154,28 +156,16 @@ func (l *tableLocator) addRow(i int, answers []*answer) {
 		}
 	}
 	places, t := l.found.Cells[i], &l.table
-	isPrinted := slices.ContainsFunc(places, func(at *pages.Location) bool { return at != nil })
+	isPrinted := slices.ContainsFunc(places, isLocatedCell)
 	isOutsideProse := slices.ContainsFunc(places, func(at *pages.Location) bool { return at != nil && !l.pages.InProse(*at) })
 	hasTotals := l.validation.Totals[i] || l.found.UnwantedTotals[i] || l.containsTotal(row)
 	t.isSuspect, t.isInexact, t.hasTotals = t.isSuspect || isPrinted && !isOutsideProse, t.isInexact || !isPrinted, t.hasTotals || hasTotals
-	if hasTotals || balance <= 0 || l.mayBeSkippedRow(i) {
+	if hasTotals || balance <= 0 || l.omitted.IsOtherSelection {
 		clear(isSound)
 	}
 	if len(row) > 0 || l.isImported() {
 		t.Rows, t.isSound = append(t.Rows, row), append(t.isSound, isSound)
 	}
-}
-
-// mayBeSkippedRow reports whether row i has a cell that is not in its place, while a line beside the row belongs to no row.
-// The row may then be that line, with cells from the line on which it was located.
-func (l *tableLocator) mayBeSkippedRow(i int) bool {
-	above, unused := -1, l.omitted.Unused
-	if i > 0 {
-		above = l.validation.Lines[i-1]
-	}
-	k, _ := slices.BinarySearchFunc(unused, above+1, func(at pages.Location, line int) int { return at.Row - line })
-	return k < len(unused) && unused[k].Row < l.lineAfter(i) &&
-		slices.ContainsFunc(l.found.Findings[i], func(f pages.Finding) bool { return f.Placement >= pages.Misplaced })
 }
 
 // placeCell returns answer a as the cell in row i and column c, and reports whether the page confirms it.
@@ -193,12 +183,17 @@ func (l *tableLocator) placeCell(a answer, i, c int) (cell doc.Field, isSound bo
 				a.support, a.objection = inOtherPlace, accept.MisplacedCell
 			}
 		} else if l.isCustom {
+			if finding.IsUnreliable && finding.Placement == pages.Misplaced {
+				finding.Placement = pages.Elsewhere
+			}
 			l.explainUnplaced(column, &a, finding)
 		}
 		return l.toField(a), false
 	}
-	if l.place(column, &a, *at); l.isCustom {
-		a.objection = l.objectionTo(a, i, c)
+	l.place(column, &a, *at)
+	isWhole := pages.IsNumeric(column.Type) || l.validation.Whole[i][c]
+	if isSound = a.support == printedSame && isWhole && !l.isPoorlyRead(a.Field); l.isCustom {
+		isSound, a.objection = l.collectEvidence(a.Field, i, c, isSound).verdict()
 	}
 	cell = l.toField(a)
 	if t.located++; l.validation.Product[i][c] {
@@ -206,8 +201,6 @@ func (l *tableLocator) placeCell(a answer, i, c int) (cell doc.Field, isSound bo
 	} else if l.validation.Sum[c] {
 		accept.Check(&cell, validate.Sum, true)
 	}
-	isPartial := !pages.IsNumeric(column.Type) && !l.validation.Whole[i][c]
-	isSound = a.support == printedSame && !isPartial && !l.isPoorlyRead(cell) && (!l.isCustom || l.isInItsPlace(cell, i, c))
 	t.isInexact = t.isInexact || !isSound
 	t.isSuspect = t.isSuspect || column.Type == doc.Money && l.pages.InProse(*at)
 	if t.Box == nil {
@@ -219,41 +212,12 @@ func (l *tableLocator) placeCell(a answer, i, c int) (cell doc.Field, isSound bo
 	return cell, isSound && finding.IsVerbatim
 }
 
-// isInItsPlace reports whether the page shows that cell, which is located, belongs to row i and column c. The model's own
-// cells show where a column is, so in a short table one wrong number can move it. Such a number needs further evidence.
-func (l *tableLocator) isInItsPlace(cell doc.Field, i, c int) bool {
-	finding := l.found.Findings[i][c]
-	if finding.Placement != pages.InPlace || !pages.IsNumeric(cell.Type) || l.validation.Product[i][c] || l.validation.Sum[c] {
-		return finding.Placement == pages.InPlace
-	}
-	if own := l.out.Field(l.spec.Name); own != nil && len(own.Rows) == len(l.found.Cells) && !accept.IsGuessed(*own) {
-		if other := validate.Cell(own.Rows[i], cell.Name); other != nil && !accept.IsGuessed(*other) && !finding.IsBelowHeading {
-			return isSameValue(l.spec.Columns[c], other.Value, cell.Value)
-		}
-	}
-	return finding.IsBelowHeading || finding.HasPeers
-}
-
 // lineAfter returns the line on which the row after row i begins, or noLimit if that is unknown.
 func (l *tableLocator) lineAfter(i int) int {
 	if lines := l.validation.Lines; i+1 < len(lines) && lines[i+1] > lines[i] {
 		return lines[i+1]
 	}
 	return noLimit
-}
-
-// objectionTo returns the reason to dispute a, the located cell c of row i, or nil.
-func (l *tableLocator) objectionTo(a answer, i, c int) *accept.Reason {
-	switch finding := l.found.Findings[i][c]; {
-	case finding.Placement == pages.Misplaced:
-		return accept.MisplacedCell
-	case finding.Placement == pages.OtherHeading || l.isInOtherOwnColumn(a.Field):
-		return accept.OtherHeading
-	case l.found.UnwantedTotals[i] &&
-		!slices.ContainsFunc(l.found.Cells[i][:c], func(at *pages.Location) bool { return at != nil }):
-		return accept.TotalAsRow // once for each row
-	}
-	return nil
 }
 
 // printsCell reports whether text, which stands in the place of a cell, has its value v in another form. Other cells of the
@@ -267,44 +231,6 @@ func (l *tableLocator) printsCell(column doc.FieldSpec, v, text string) bool {
 	printed, _ := value.Parse(t, text, l.finder.Hints())
 	losesSign := isNegative(printed.Value) && !isNegative(v) && !pages.AsksForMagnitude(column)
 	return !losesSign && slices.Contains(slices.Concat(l.numbersIn(text)...), magnitude(v))
-}
-
-// printedValue identifies a value on a page.
-type printedValue struct {
-	page  int
-	value string
-}
-
-// ownCell is a cell that the rules or a template have read, with its row.
-type ownCell struct {
-	doc.Field
-	row []doc.Field
-}
-
-// indexOwnCells returns the located cells of Recto's own reading of table s, other than guesses, by their values.
-func (m *merger) indexOwnCells(s doc.FieldSpec) map[printedValue][]ownCell {
-	out := map[printedValue][]ownCell{}
-	if own := m.out.Field(s.Name); own != nil && m.isCustom && !accept.IsGuessed(*own) {
-		for _, row := range own.Rows {
-			for _, cell := range row {
-				if key := (printedValue{cell.Page, value.TrimZeros(cell.Value)}); cell.Box != nil && !accept.IsGuessed(cell) && pages.IsNumeric(cell.Type) {
-					out[key] = append(out[key], ownCell{cell, row})
-				}
-			}
-		}
-	}
-	return out
-}
-
-// isInOtherOwnColumn reports whether Recto reads the number in cell as part of another column, and reads another number in
-// the cell's own column. The built-in readers know headings in languages other than that of the schema.
-func (l *tableLocator) isInOtherOwnColumn(cell doc.Field) bool {
-	number := value.TrimZeros(cell.Value)
-	return slices.ContainsFunc(l.ownCells[printedValue{cell.Page, number}], func(other ownCell) bool {
-		own := validate.Cell(other.row, cell.Name)
-		return other.Box.Overlaps(*cell.Box) && own != nil && own.Box != nil && !own.Box.Overlaps(*cell.Box) &&
-			!accept.IsGuessed(*own) && value.TrimZeros(own.Value) != number
-	})
 }
 
 // containsTotal reports whether one of cells is an accepted amount of the document. A table that consists only of the total

@@ -79,6 +79,8 @@ func (l *tableLocator) isContradicted(a answer, i, c int) bool {
 	switch {
 	case l.isForeignCurrency(column, a.Value):
 		return true
+	case finding.IsUnreliable && finding.Placement == pages.Misplaced:
+		return false
 	case usual.isUsual && !usual.follows[i] && l.printsRival(column, a, finding):
 		return true
 	case instead == nil || !finding.IsBelowHeading && !finding.IsVerbatim:

@@ -28,7 +28,7 @@ func (l *tableLocator) reportOmissions(f *doc.Field, omitted pages.Omissions) {
 	var cells []pages.Location
 	for i, row := range l.found.Findings {
 		for c, finding := range row {
-			if a := l.answers[i][c]; finding.Omitted != nil && l.sawAll && (a == nil || a.Value == "") {
+			if a := l.answers[i][c]; finding.Omitted != nil && !finding.IsUnreliable && l.sawAll && (a == nil || a.Value == "") {
 				cells = append(cells, *finding.Omitted)
 			}
 		}
@@ -47,7 +47,8 @@ func (l *tableLocator) reportLeftOverFigure(s doc.FieldSpec) {
 	if !isComparable || l.coverage != nil || hasFailedCheck(*f) || slices.ContainsFunc(slices.Concat(f.Rows...), isUnplaced) {
 		return
 	}
-	if slices.ContainsFunc(slices.Concat(l.found.Findings...), func(cell pages.Finding) bool { return cell.IsGroupTotal }) {
+	isOutsideGrid := func(cell pages.Finding) bool { return cell.Only != nil && !cell.IsGroup }
+	if slices.ContainsFunc(slices.Concat(l.found.Findings...), isOutsideGrid) {
 		return
 	}
 	words := coverage.NewDocument(l.words.Pages).Check(s, *f, l.out.Fields).Words

@@ -221,9 +221,10 @@ func expectWholeTable(t *testing.T, pageCount int) {
 	}
 	for n, row := range table.Rows {
 		misplaced := func(cell doc.Field) bool {
-			return !cell.Accepted || cell.Page != n/40+1 || cell.Box == nil || cell.Box[1] != row[0].Box[1]
+			hasRival := cell.Type == doc.Number // no heading names either column of numbers
+			return cell.Accepted == hasRival || len(cell.FailedChecks) > 0 || cell.Page != n/40+1 || cell.Box == nil || cell.Box[1] != row[0].Box[1]
 		}
-		if len(row) != 5 || row[0].Value != fmt.Sprint("K-", 1000+n) || slices.ContainsFunc(row, misplaced) || !table.Accepted {
+		if len(row) != 5 || row[0].Value != fmt.Sprint("K-", 1000+n) || slices.ContainsFunc(row, misplaced) || describe(*table) != "printed []" {
 			t.Fatalf("row %d: %+v, evidence of the table %v", n, row, table.Evidence)
 		}
 	}

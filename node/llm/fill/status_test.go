@@ -65,6 +65,10 @@ func TestStatus_OfCells(t *testing.T) {
 	drop := func(row int) func([]object) []object {
 		return func(rows []object) []object { return slices.Delete(rows, row, row+1) }
 	}
+	misplaced := func(column string) []string { // the row may mix two records, so its other cells are not confirmed
+		const row = "2 item printed [],2 debit printed [],2 credit printed []"
+		return strings.Split(strings.Replace(row, column+" printed []", column+" disputed [misplaced-cell]", 1), ",")
+	}
 	for name, c := range map[string]struct {
 		change func([]object) []object
 		table  string
@@ -73,9 +77,9 @@ func TestStatus_OfCells(t *testing.T) {
 		"right":                 {slices.Clone[[]object], "confirmed []", nil},
 		"invented":              {set(1, "credit", 7777.15), "printed []", []string{"1 credit not_on_page [found-on-page]"}},
 		"lost decimal point":    {set(1, "credit", 385951), "printed []", []string{"1 credit not_on_page [found-on-page]"}},
-		"from the other column": {set(2, "credit", 8438.2), "printed []", []string{"2 credit disputed [misplaced-cell]"}},
-		"from the next row":     {set(2, "credit", 7858.39), "printed []", []string{"2 credit disputed [misplaced-cell]"}},
-		"text of the row above": {set(2, "item", "Fuel"), "printed []", []string{"2 item disputed [misplaced-cell]"}},
+		"from the other column": {set(2, "credit", 8438.2), "printed []", misplaced("credit")},
+		"from the next row":     {set(2, "credit", 7858.39), "printed []", misplaced("credit")},
+		"text of the row above": {set(2, "item", "Fuel"), "printed []", misplaced("item")},
 		"without the first row": {drop(0), "disputed [row-missing]", nil},
 		"without a middle row":  {drop(2), "disputed [row-missing]", nil},
 		"without the last row":  {drop(4), "disputed [row-missing]", nil},
@@ -86,7 +90,7 @@ func TestStatus_OfCells(t *testing.T) {
 				t.Errorf("%s, %d lines: the table is %s, and its unconfirmed cells are %q", name, len(page), describe(table), got)
 			}
 			for _, cell := range slices.Concat(table.Rows...) {
-				if hasPlace := cell.Box != nil || cell.Raw != ""; hasPlace != cell.Accepted {
+				if hasPlace := cell.Box != nil || cell.Raw != ""; hasPlace != (len(cell.FailedChecks) == 0) {
 					t.Errorf("%s: %s %s has the text %q at %v", name, cell.Name, cell.Value, cell.Raw, cell.Box)
 				}
 			}
@@ -355,7 +359,7 @@ func TestStatus_PartOfANeighbouringCellIsNotConfirmed(t *testing.T) {
 		{"name": "Zinc", "air": "50", "water": "1", "land": "1"}, {"name": "Lead", "air": "1 000", "water": "200", "land": "1"},
 		{"name": "Tin", "air": "10", "water": "1", "land": "1"},
 	})
-	if got := unconfirmedCells(table); len(got) != 1 || !strings.HasPrefix(got[0], "1 land") {
+	if got := unconfirmedCells(table); len(got) != 4 || got[3] != "1 land disputed [misplaced-cell]" {
 		t.Errorf("the unconfirmed cells are %q", got)
 	}
 }

@@ -121,9 +121,10 @@ func addMissingCells(s doc.FieldSpec, f *doc.Field, table doc.Field) {
 	}
 }
 
-// yieldTable removes the imported table f, in which the model finds no row, unless f is accepted or exact data.
+// yieldTable removes the imported table f, in which the model finds no row, unless f is accepted, or is exact data that
+// was not found by a guess.
 func (m *merger) yieldTable(f *doc.Field) {
-	if f.Accepted || hasExactSource(*f) {
+	if f.Accepted || isFirm(*f) {
 		accept.Record(f, accept.ModelFindsNone)
 		accept.Record(f, accept.CellsDiffer)
 		return
@@ -141,8 +142,13 @@ func (m *merger) confirmTable(f *doc.Field, ofTable, ofCells *accept.Reason) {
 
 // mayReplaceTable reports whether the model's table is shown in place of the extracted one. It never drops an accepted
 // amount, unless only a property's name chose that amount and the page has no objection to the model's table. A model that
-// only makes suggestions may add rows and cells, but change none.
+// only makes suggestions may add rows and cells, but change none. In a user's type, a guessed table always yields, and an
+// unverified table yields to a model that has read all pages and may confirm.
 func (m *merger) mayReplaceTable(table modelTable, extracted doc.Field, isSame bool) bool {
+	isOutranked := !extracted.Accepted && !hasExactSource(extracted) && m.isImported() && m.mayConfirm() && m.sawAll
+	if m.isCustom && len(m.response.UnreadPages) == 0 && (accept.IsGuessed(extracted) || isOutranked) {
+		return true
+	}
 	if isMapped(extracted) && !isSame && m.mayConfirm() && len(m.response.UnreadPages) == 0 && len(table.Rows) >= len(extracted.Rows) &&
 		!slices.ContainsFunc(slices.Concat(table.Rows...), func(cell doc.Field) bool { return isDoubtfulAmount(cell, extracted) }) {
 		return true

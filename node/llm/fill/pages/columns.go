@@ -17,6 +17,7 @@ type mapping struct {
 	columns []column // by property
 
 	hasSubheadings bool
+	isReliable     bool // most cells are in their places
 }
 
 // column is the place of a property in a block.
@@ -27,6 +28,7 @@ type column struct {
 	isFirm bool // most rows, or the heading, point to the slot
 
 	isBelowHeading, isBelowOtherHeading bool
+	isNamed                             bool // the heading fits the property better than any other heading does
 }
 
 // mapColumns assigns each located row to its block, and maps the properties to the columns of each block.

@@ -23,6 +23,9 @@ type Omissions struct {
 	Missing []Location
 	// HasGaps reports weaker signs of an omitted row or cell, which only withhold acceptance.
 	HasGaps bool
+	// IsOtherSelection reports that the model has not merely skipped the missing rows, but chosen its rows by another rule:
+	// the list is a selection, or includes totals. The rows that it has may then be the wrong ones.
+	IsOtherSelection bool
 }
 
 // Omissions compares the table with the printed rows. Two lists may divide one printed table, so call it after
@@ -46,7 +49,7 @@ func (table Table) Omissions() Omissions {
 		}
 		l := t.ownPart(f.Line)
 		isWanted := request.includes(l, f.Cells)
-		if isWanted {
+		if m := t.byBlock[l.block]; isWanted && (m == nil || m.isReliable) {
 			out.Missing = append(out.Missing, locate.WholeLine(l.Row))
 		}
 		if isWanted || request.sections[l.table] != nil {
@@ -56,6 +59,7 @@ func (table Table) Omissions() Omissions {
 	if len(t.rows) > 0 && (len(out.Missing) <= len(t.rows)-len(t.soundRows()) || !table.IsGrid) {
 		out.Missing = nil
 	}
+	out.IsOtherSelection = len(out.Missing) > 0 && (request.maySelect || slices.Contains(table.UnwantedTotals, true))
 	return out
 }
 

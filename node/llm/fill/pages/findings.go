@@ -41,12 +41,12 @@ type Finding struct {
 	IsUnprinted bool
 	// IsGroup reports that the column takes its values from group headings.
 	IsGroup bool
-	// IsGroupTotal reports that the column holds the totals of groups, whose own rows the list leaves out.
-	IsGroupTotal bool
 	// IsBelowHeading reports that the cell's column stands below its own label.
 	IsBelowHeading bool
-	// HasPeers reports that at least two cells, and more than half of those in the column, are printed in their places.
-	HasPeers bool
+	// HasRival reports that the property of a located number or date could mean another column, and no heading decides.
+	HasRival bool
+	// IsUnreliable reports that the other rows do not bear out the table or the column, so that neither can dispute the cell.
+	IsUnreliable bool
 }
 
 // minUnprinted is the least number of absent values that show a calculated or coded column. Fewer may be invented.
@@ -86,8 +86,7 @@ func (t *tableMatcher) checkCells() [][]Finding {
 				finding.Placement = t.checkSharing(i, c)
 			}
 			finding.IsVerbatim, finding.IsBelowHeading = isVerbatim, col.isBelowHeading
-			finding.IsUnprinted, finding.IsGroup, finding.IsGroupTotal = isUnprinted, t.isGroup[c], totals != nil
-			finding.HasPeers = col.votes > 1 && 2*placed > filled
+			finding.IsUnprinted, finding.IsGroup = isUnprinted, t.isGroup[c]
 		}
 	}
 	return out
@@ -173,7 +172,7 @@ func (t *tableMatcher) checkSharing(i, c int) Placement {
 	if t.isOnOtherRow(i, *at) && (i == 0 || at != t.cells[i-1][c]) {
 		return Shared
 	}
-	if !slices.ContainsFunc(row, func(o *Location) bool { return o != nil && o != at && spotOf(*o) == spotOf(*at) }) {
+	if !t.sharesWords(i, c) {
 		isInherited := i > 0 && at == t.cells[i-1][c]
 		if isInherited || t.columnOf(i, c).isFirm && t.isInColumn(i, c, *at) {
 			return InPlace
@@ -194,6 +193,12 @@ func (t *tableMatcher) checkSharing(i, c int) Placement {
 		}
 	}
 	return Shared
+}
+
+// sharesWords reports whether cell c of row i is located on the same words as another cell of that row.
+func (t *tableMatcher) sharesWords(i, c int) bool {
+	at := t.cells[i][c]
+	return at != nil && slices.ContainsFunc(t.cells[i], func(o *Location) bool { return o != nil && o != at && spotOf(*o) == spotOf(*at) })
 }
 
 // isOnOtherRow reports whether p, a cell of row i, is on a line that looks like a row of its own: the line has as many cells
@@ -227,11 +232,13 @@ func (t *tableMatcher) checkUnplaced(i, c int, isRegular bool) Finding {
 	})
 	onLine := onLines(places, t.lines[i], t.lines[i]+1)
 	isInOtherColumn := slices.ContainsFunc(onLine, func(p Location) bool { return t.isInOtherColumn(i, c, p) })
-	switch detail := t.findInDetailLine(i, c, finding.Instead); {
+	switch detail, below := t.findInDetailLine(i, c, finding.Instead), t.findBelowColumn(i, c, free); {
 	case len(places) == 0:
 		finding.Placement = Absent
 	case detail != nil:
 		finding.Only = detail
+	case below != nil:
+		finding.Only, finding.Instead = below, nil
 	case isRegular && (finding.Instead != nil || len(free) == 0 || isInOtherColumn):
 		finding.Placement = Misplaced
 	case len(onLine) == 1 && !isInOtherColumn:

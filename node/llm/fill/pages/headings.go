@@ -90,7 +90,8 @@ func (t *tableMatcher) compareHeadings(m *mapping, scores headingScores) {
 		}
 		own, isSwapped, isOthers := scores.of(c, col.slot), false, false
 		for d, other := range m.columns {
-			isSwapped = isSwapped || scores.of(c, other.slot) > own && scores.of(d, col.slot) > scores.of(d, other.slot)
+			isCertain := max(scores.of(c, other.slot), scores.of(d, col.slot)) == 1 // a similar heading is only a guess
+			isSwapped = isSwapped || isCertain && scores.of(c, other.slot) > own && scores.of(d, col.slot) > scores.of(d, other.slot)
 			isOthers = isOthers || d != c && scores.of(d, col.slot) == 1
 		}
 		headed := t.headedSlot(m.table, c)
@@ -101,6 +102,9 @@ func (t *tableMatcher) compareHeadings(m *mapping, scores headingScores) {
 		headsOthers := own < 1 && headed != noSlot && headed.column != col.column &&
 			(isOthers || own == 0 && slices.ContainsFunc(m.rows, differs))
 		col.isBelowHeading = own == 1
+		hasSameHeading := func(o structure.Column) bool { return o.Heading() == m.table.Columns[col.column].Heading() }
+		col.isNamed = own == 1 && count(scores, func(row []float64) bool { return row[c] == 1 }) == 1 ||
+			headed.column == col.column && count(m.table.Columns, hasSameHeading) == 1
 		col.isBelowOtherHeading = isSwapped || headsOthers || isOtherYear(t.specs[c], m.table, col.column)
 	}
 }

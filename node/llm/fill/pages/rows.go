@@ -57,6 +57,10 @@ func (f *Finder) Table(s doc.FieldSpec, rows []Row) Table {
 	}
 	f.lists = append(f.lists, t)
 	t.findings = t.checkCells()
+	for _, m := range t.byBlock {
+		t.markUnreliable(m)
+		t.markRivals(m)
+	}
 	return Table{
 		Cells: t.cells, Findings: t.findings, Lines: t.lines, UnwantedTotals: t.findUnwantedTotals(),
 		IsGrid: t.isGrid(), matcher: t,

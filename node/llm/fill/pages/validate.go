@@ -82,7 +82,7 @@ func firstRow(row []*Location, limit int) int {
 }
 
 // markArithmetic marks the table cells that arithmetic confirms, as in quantity × price = amount. It looks for any
-// three columns where one is the product, percentage or sum of the other two in most rows. It sets marks to true
+// three columns where one is the product or percentage of the other two in most rows. It sets marks to true
 // for the cells that fit. numbers holds the cell values, with NaN for a cell without a number. Both arguments are
 // indexed by row and column.
 func markArithmetic(numbers [][]float64, marks [][]bool) {
@@ -97,7 +97,7 @@ func markArithmetic(numbers [][]float64, marks [][]bool) {
 					continue
 				}
 				for _, op := range []func(a, b float64) float64{
-					func(a, b float64) float64 { return a * b }, func(a, b float64) float64 { return a * b / 100 }, func(a, b float64) float64 { return a + b },
+					func(a, b float64) float64 { return a * b }, func(a, b float64) float64 { return a * b / 100 },
 				} {
 					for _, i := range rowsSatisfying(numbers, x, y, z, op) {
 						marks[i][x], marks[i][y], marks[i][z] = true, true, true

@@ -1,0 +1,114 @@
+package fill_test
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/rules/validate"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// costRows returns rows from columns such as "amount 1.5 2". A dash is an empty cell.
+func costRows(columns ...string) (schema string, rows []object) {
+	var properties []string
+	for _, column := range columns {
+		cells, kind := strings.Fields(column), asText
+		for i, cell := range cells[1:] {
+			if i == len(rows) {
+				rows = append(rows, object{})
+			}
+			if json.Valid([]byte(cell)) {
+				rows[i][cells[0]], kind = json.Number(cell), asNumber
+			} else if cell != "-" {
+				rows[i][cells[0]] = cell
+			}
+		}
+		properties = append(properties, `"`+cells[0]+`":{`+kind+`}`)
+	}
+	return schemaWith(listProperty("rows", "", strings.Join(properties, ","))), rows
+}
+
+func TestStatus_AnswerDoesNotConfirmItself(t *testing.T) {
+	t.Parallel()
+	const (
+		figures    = "Heizung | 398,10 | 412,80;Wasser | 91,20 | 96,45;Aufzug | 61,75 | 58,30"
+		twoYears   = "Kostenart | Vorjahr | Dieses Jahr;" + figures
+		oneYear    = "Kostenart | Takt | Dieses Jahr;Heizung | Jahr | 412,80;Wasser | Jahr | 96,45;Aufzug | Jahr | 58,30"
+		printed    = "item Heizung Wasser Aufzug"
+		translated = "item Heating Water Lift"
+		last       = " 398.1 91.2 61.75"
+		current    = " 412.8 96.45 58.3"
+	)
+	for name, c := range map[string]struct {
+		page        string
+		columns     []string
+		isConfirmed bool // the column "share"
+	}{
+		"no rival":                 {oneYear, []string{printed, "share" + current}, true},
+		"own heading":              {"Item | Before | Share;" + figures, []string{printed, "share" + current}, true},
+		"heading of the rival":     {"Item | Before | Now;" + figures, []string{printed, "before" + last, "share" + current}, true},
+		"heading of both":          {"Item | Share before | Share now;" + figures, []string{printed, "share" + last}, false},
+		"other column":             {twoYears, []string{printed, "share" + last}, false},
+		"other column, translated": {twoYears, []string{translated, "share" + last}, false},
+		"other column with totals": {twoYears + ";Summe | 551,05 | 567,55", []string{printed, "share" + last}, false},
+		"swapped columns":          {twoYears, []string{printed, "share" + last, "previous" + current}, false},
+		"other row":                {oneYear, []string{translated, "share 412.8 58.3 96.45"}, false},
+		"key of every row":         {oneYear, []string{"item Water Heating Lift", "cycle Jahr Jahr Jahr", "share" + current}, false},
+		"empty rival": {"Kostenart | Mieter | Eigner;Heizung | 398,10 | ;Wasser | | 96,45;Aufzug | 61,75 | ",
+			[]string{printed, "share 398.1 - 61.75", "rest - 96.45 -"}, false},
+		"sum of a row": {"Kostenart | Alt | Mehr | Neu;Heizung | 398,10 | 14,70 | 412,80;Wasser | 91,20 | 5,25 | 96,45",
+			[]string{"item Heizung Wasser", "share 398.1 91.2", "change 14.7 5.25", "previous 412.8 96.45"}, false},
+		"product": {"Kostenart | Teile | Satz | Umlage;Heizung | 4 | 103,20 | 412,80;Wasser | 3 | 32,15 | 96,45",
+			[]string{"item Heizung Wasser", "parts 4 3", "each 103.2 32.15", "share 412.8 96.45"}, true},
+		"other date": {"Kostenart | Von | Bis;Heizung | 13.01.2026 | 14.02.2026;Wasser | 15.03.2026 | 16.04.2026",
+			[]string{"item Heizung Wasser", "share 2026-01-13 2026-03-15"}, false},
+	} {
+		schema, rows := costRows(c.columns...)
+		table := readTable(t, schema, strings.Split("Nebenkosten der Wohnung;;"+c.page, ";"), rows)
+		for i, row := range table.Rows {
+			if cell := validate.Cell(row, "share"); cell != nil && (cell.Accepted != c.isConfirmed || table.Accepted && !cell.Accepted) {
+				t.Errorf("%s: row %d is %s, and the table %s", name, i, describe(*cell), describe(table))
+			}
+		}
+	}
+}
+
+func TestVerdict_OnACellOnTheSecondLineOfItsRow(t *testing.T) {
+	t.Parallel()
+	page := slices.Insert(slices.Clone(ledger), 6, "  corrected                 3,900.00")
+	rows := ledgerRows()
+	rows[1]["credit"] = 3900
+	got := judge(t, withSchema(t, ledgerSchema, page), object{"rows": rows})
+	if status := got.Values["/rows/1/credit"].Status; status != doc.ValuePrinted {
+		t.Errorf("the cell is %s; doubts %+v", status, got.Doubts)
+	}
+	rows = ledgerRows()
+	rows[4]["credit"] = 30747.96
+	got = judge(t, withSchema(t, ledgerSchema, append(slices.Clone(ledger), ledgerTotal)), object{"rows": rows})
+	expectDoubts(t, "the total as a cell", got, "/rows/4/credit", "")
+}
+
+func TestVerdict_GuessedTableYieldsToTheModel(t *testing.T) {
+	t.Parallel()
+	d := withSchema(t, ledgerSchema, ledger[:2])
+	table := doc.Field{Name: "rows", Type: doc.Table, Source: doc.FromXML, Rows: [][]doc.Field{
+		{{Name: "debit", Type: doc.Number, Value: "12.5", Source: doc.FromXML}},
+	}}
+	accept.Record(&table, accept.GuessedLabel)
+	for _, rows := range [][]object{{}, {{"item": "Cost ledger"}}} {
+		d.Result.Fields = []doc.Field{table}
+		expectDoubts(t, "guessed", judge(t, d, object{"rows": rows}), "", "")
+	}
+}
+
+func TestStatus_OtherSelectionOfRowsIsNotConfirmed(t *testing.T) {
+	t.Parallel()
+	rows := append(slices.Delete(ledgerRows(), 2, 3), object{"item": "Total", "debit": 32276.01, "credit": 30747.96})
+	table := readTable(t, ledgerSchema, append(slices.Clone(ledger), ledgerTotal), rows)
+	if got := unconfirmedCells(table); len(got) != 3*len(rows) {
+		t.Errorf("the unconfirmed cells are %q", got)
+	}
+}

@@ -1,0 +1,176 @@
+package pages
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/locate"
+	"github.com/recto-edge/recto/internal/extract/structure"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// This file finds how far the printed columns can contradict or confirm a model's cells.
+
+// minAgreement is the share of the other cells that must be in their places before a table contradicts a cell.
+const minAgreement = 0.6
+
+// agreement counts the model's cells that the page prints at all, and those of them that are in their places.
+type agreement struct{ placed, printed int }
+
+func (a *agreement) add(b agreement) { a.placed, a.printed = a.placed+b.placed, a.printed+b.printed }
+
+// holdsWithout reports whether enough cells other than own are in their places. If there are none, it returns fallback.
+func (a agreement) holdsWithout(own agreement, fallback bool) bool {
+	if a.printed == own.printed {
+		return fallback
+	}
+	return float64(a.placed-own.placed) >= minAgreement*float64(a.printed-own.printed)
+}
+
+// agreementOf counts cell c of row i. A cell that repeats the cell above, as a ditto mark does, is not counted.
+func (t *tableMatcher) agreementOf(i, c int) agreement {
+	finding, at := t.findings[i][c], t.cells[i][c]
+	switch {
+	case len(t.found[i][c]) == 0, finding.IsGroup, !finding.IsVerbatim, i > 0 && at != nil && at == t.cells[i-1][c]:
+		return agreement{}
+	case finding.Placement == InPlace, finding.Placement == OtherHeading:
+		return agreement{placed: 1, printed: 1}
+	}
+	return agreement{printed: 1}
+}
+
+// markUnreliable sets m.isReliable, and Finding.IsUnreliable for the cells of m. Rulings do not make a table reliable: they show the printed
+// cells, but not how the model's rows relate to them.
+func (t *tableMatcher) markUnreliable(m *mapping) {
+	var whole agreement
+	rows, columns := make([]agreement, len(m.rows)), make([]agreement, len(t.specs))
+	for n, i := range m.rows {
+		for c := range columns {
+			rows[n].add(t.agreementOf(i, c))
+			columns[c].add(t.agreementOf(i, c))
+		}
+		whole.add(rows[n])
+	}
+	m.isReliable = whole.holdsWithout(agreement{}, true)
+	for n, i := range m.rows {
+		for c, col := range m.columns {
+			if t.sharesWords(i, c) {
+				continue // the line alone shows that, without any table
+			}
+			t.findings[i][c].IsUnreliable = m.table == nil || !whole.holdsWithout(rows[n], col.isBelowHeading) ||
+				!columns[c].holdsWithout(t.agreementOf(i, c), col.isBelowHeading || t.isGroup[c])
+		}
+	}
+}
+
+// figureColumn is a column that prints values of one kind; see kindOf.
+type figureColumn struct {
+	slot
+	kind doc.FieldType
+}
+
+// kindOf returns whether text is a date, a number, or other text.
+func (t *tableMatcher) kindOf(text string) doc.FieldType {
+	if !value.HasDigit(text) {
+		return doc.Text
+	}
+	if _, isDate := value.Canonical(doc.Date, text, t.hints); isDate {
+		return doc.Date
+	}
+	if locate.IsMostlyDigits(text) || !value.HasLetters(text, unitLetters+1) {
+		return doc.Number
+	}
+	return doc.Text
+}
+
+// findFigureColumns returns the columns of m that print a number or a date, in the model's rows or beside them.
+func (t *tableMatcher) findFigureColumns(m *mapping) (out []figureColumn) {
+	isSeen := map[int]bool{}
+	for _, i := range m.rows {
+		for line := t.lines[i] - 1; line <= t.lines[i]+1; line++ {
+			l := t.lineIn(m.block, line)
+			if l == nil || isSeen[line] || line != t.lines[i] && l.tableRow().Kind != structure.RowData {
+				continue
+			}
+			isSeen[line] = true
+			for _, s := range slices.Compact(slices.Clone(l.slots)) {
+				if at := l.textIn(s, nil); at != nil {
+					if col := (figureColumn{s, t.kindOf(at.Raw)}); col.kind != doc.Text && !slices.Contains(out, col) {
+						out = append(out, col)
+					}
+				}
+			}
+		}
+	}
+	return out
+}
+
+// markRivals sets Finding.HasRival for the located cells of m.
+func (t *tableMatcher) markRivals(m *mapping) {
+	figures := t.findFigureColumns(m)
+	for c, col := range m.columns {
+		rivals := slices.DeleteFunc(slices.Clone(figures), func(o figureColumn) bool { return !t.mayMean(m, c, o.slot) })
+		for _, i := range m.rows {
+			at := t.cells[i][c]
+			if at == nil {
+				continue
+			}
+			line, kind := t.lineIn(m.block, at.Row), doc.Number
+			if !IsNumeric(t.specs[c].Type) {
+				if kind = t.kindOf(at.Raw); kind == doc.Number && value.HasLetters(at.Raw, 1) {
+					continue // a code
+				}
+			}
+			isRival := func(o figureColumn) bool {
+				other := line.textIn(o.slot, nil) // an empty cell is a rival too, as with debits and credits
+				return o.kind == kind && (other == nil || other.Raw != at.Raw)
+			}
+			rest := line.textIn(col.slot, []*Location{at})
+			sharesCell := rest != nil && t.kindOf(rest.Raw) == kind
+			t.findings[i][c].HasRival = kind != doc.Text && (line == nil || sharesCell || slices.ContainsFunc(rivals, isRival))
+		}
+	}
+}
+
+// mayMean reports whether property c may mean the column s of m, although the model has read it from another. A heading
+// rules that out if it names either column, and so does a property of another type in s.
+func (t *tableMatcher) mayMean(m *mapping, c int, s slot) bool {
+	own := m.columns[c]
+	if s.column == own.column {
+		return s != own.slot
+	}
+	for d, other := range m.columns {
+		if other.slot == s && (other.isNamed || IsNumeric(t.specs[d].Type) != IsNumeric(t.specs[c].Type)) {
+			return false
+		}
+	}
+	return !own.isNamed
+}
+
+// findBelowColumn returns the location among free that lies between row i and the next row, in line with the nearest located
+// cell of property c, or nil. Geometry then supports the model, however the table was divided. The table's total and
+// a full row do not count.
+func (t *tableMatcher) findBelowColumn(i, c int, free []Location) *Location {
+	var peer *Location
+	for d := 1; d < maxCandidates && peer == nil; d++ {
+		for _, k := range []int{i + d, i - d} {
+			if k >= 0 && k < len(t.rows) && t.cells[k][c] != nil && t.isInColumn(k, c, *t.cells[k][c]) {
+				peer = t.cells[k][c]
+			}
+		}
+	}
+	if peer == nil || t.lines[i] < 0 {
+		return nil
+	}
+	end := t.lines[i] + 1
+	for end < t.lines[i]+maxValueLines && len(t.onLine[end]) == 0 {
+		end++
+	}
+	for _, p := range onLines(free, t.lines[i], end) {
+		isTotal := p.Row > t.last && t.ownPart(p.Row).tableRow().Kind == structure.RowTotal && !mentions(t.specs[c], "totals")
+		if p.Box[0] < peer.Box[2] && peer.Box[0] < p.Box[2] && !isTotal && !t.isOnOtherRow(i, p) {
+			return &p
+		}
+	}
+	return nil
+}
