@@ -1,6 +1,7 @@
 package imported
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
@@ -43,7 +44,7 @@ func copyHolds(res *doc.Result, t doc.Type, builtIn doc.Result, names map[string
 		}
 		if h.Code == doc.HoldFinalCheck || h.Code == doc.HoldLooseAmount { // it counts only if the schema asks for the value
 			return slices.ContainsFunc(builtIn.Holds, func(o doc.ReviewHold) bool {
-				return o.Text == h.Text && isAskedFor(o.Field) && !isJudged(names[o.Field])
+				return o.Text == h.Text && isAskedFor(cmp.Or(o.Field, totals.FieldGross)) && !isJudged(names[o.Field])
 			})
 		}
 		reason := h.Code.Reason()
@@ -59,10 +60,25 @@ func copyHolds(res *doc.Result, t doc.Type, builtIn doc.Result, names map[string
 			res.AddHolds(h)
 		}
 	}
+	locateAmounts(res, builtIn)
 	isCredit := doc.IsCreditCode(lookup.FieldOrZero(builtIn.Fields, "type_code").Value)
 	if isCredit && !res.HasHold(doc.HoldUnclearKind) && heading.LabelKind(t.Title) != heading.CreditNote {
 		res.AddWarnings(doc.NewWarning(doc.WarnOtherHeading, creditNoteKind))
 	}
+}
+
+// locateAmounts gives the holds of res about loose amounts the places that they have in builtIn, for package recheck.
+// Equal amounts on a page share a hold, which gets no place, so that explaining one amount does not release the other.
+func locateAmounts(res *doc.Result, builtIn doc.Result) {
+	if !res.HasHold(doc.HoldLooseAmount) {
+		return
+	}
+	res.DescribeHolds(func(h *doc.ReviewHold) {
+		same := slices.DeleteFunc(slices.Clone(builtIn.Holds), func(o doc.ReviewHold) bool { return o.Text != h.Text })
+		if h.Code == doc.HoldLooseAmount && len(same) == 1 {
+			h.Page, h.Box, h.Quote = same[0].Page, same[0].Box, same[0].Quote
+		}
+	})
 }
 
 // holdImported adds to res, the result for the imported type t, the findings that need no built-in reader: another

@@ -21,9 +21,6 @@ const minLabelledConfidence = 0.9
 // compareWithLabel withdraws the support of answer a if the label of field s has another value. A passage that
 // the model cites from another place may override the label.
 func (m *merger) compareWithLabel(s doc.FieldSpec, a *answer, isCited bool) {
-	if m.isAtOtherLabel(s, *a) {
-		a.objection = accept.OtherLabel
-	}
 	if a.support != uncheckable && a.support != inPassage || s.Structured {
 		return
 	}
@@ -40,8 +37,7 @@ func (m *merger) compareWithLabel(s doc.FieldSpec, a *answer, isCited bool) {
 // isAtOtherLabel reports whether answer a is printed only at other labels, while the name of field s labels another
 // value of the same kind. Totals are exempt, because a document may call any of its sums "Total".
 func (m *merger) isAtOtherLabel(s doc.FieldSpec, a answer) bool {
-	isTotal := slices.ContainsFunc(strings.Split(s.Name, "_"), isWordForTotal)
-	if a.support < printedOther || s.Structured || hasOptions(s) || isTotal {
+	if a.support < printedOther || s.Structured || hasOptions(s) || namesTotal(s) {
 		return false
 	}
 	at, found := m.pages.AfterLabel(s)

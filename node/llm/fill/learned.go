@@ -7,6 +7,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/find/fields"
+	"github.com/recto-edge/recto/internal/extract/imported/recheck"
 	"github.com/recto-edge/recto/internal/extract/learned/induction"
 	"github.com/recto-edge/recto/internal/extract/learned/template"
 	"github.com/recto-edge/recto/internal/extract/rules/validate"
@@ -174,6 +175,9 @@ func (c *session) takeLayout(except []string, route doc.Route) {
 		if !slices.Contains(except, s.Name) {
 			c.takeValue(s, c.layout.Values[s.Name])
 		}
+	}
+	if c.isImported() && (len(except) == 0 || c.wasRead) {
+		recheck.Apply(c.document.Type, &c.out, c.document.Result.Fields)
 	}
 	c.finishLayout(route)
 }

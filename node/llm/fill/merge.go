@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/detect/classify"
+	"github.com/recto-edge/recto/internal/extract/imported/recheck"
 	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/internal/extract/structure/heading"
 	"github.com/recto-edge/recto/internal/extract/structure/notice"
@@ -93,6 +94,9 @@ func (m *merger) merge() {
 	m.explainLooseAmounts()
 	if m.isImported() {
 		m.out.Empty = m.response.Empty
+	}
+	if m.isImported() && m.confirms && m.askedAlone == nil && len(m.response.UnreadPages) == 0 {
+		recheck.Apply(t, &m.out, m.document.Result.Fields)
 	}
 	m.sortFields()
 	m.out.Fields = validate.Fields(t, m.out.Fields)

@@ -50,7 +50,7 @@ func (m *merger) mergeValues(requested []doc.FieldSpec) {
 		m.mergeValue(s, m.answers[s.Name], m.breaksMergedSum(s, secondary))
 	}
 	if m.isCustom {
-		m.disputeSharedValues(slices.Concat(required, secondary))
+		m.disputeValues(slices.Concat(required, secondary), before)
 	}
 	m.recheck(before)
 	m.confirmBySums()
@@ -84,9 +84,6 @@ func (m *merger) readAnswer(s doc.FieldSpec, v request.Value) bool {
 	}
 	if ok && m.isCustom {
 		m.compareWithLabel(s, &a, v.Printed != "")
-	}
-	if ok && m.isCustom && pages.IsNumeric(s.Type) && m.pages.IsBelowOtherHeading(s, m.inNotation(a.Value)) {
-		a.objection = accept.OtherHeading
 	}
 	if ok {
 		m.answers[s.Name] = a
@@ -150,21 +147,6 @@ func isFirm(f doc.Field) bool {
 // property may mean something else.
 func isMapped(f doc.Field) bool { return accept.Has(f, accept.ReadByBuiltIn) }
 
-// isCredible reports whether the page supports answer a for field s, and nothing speaks against it.
-func (m *merger) isCredible(s doc.FieldSpec, a answer) bool {
-	return a.support > uncheckable && a.objection == nil && !m.belongsToOther(s, a)
-}
-
-// belongsToOther reports whether Recto reads the value of answer a for another field than s, and a is not printed at a
-// label of s. Recto's value must be accepted, be the model's for that field too, or stand at that field's label.
-func (m *merger) belongsToOther(s doc.FieldSpec, a answer) bool {
-	return a.Box != nil && !m.isAtLabel(s, a.Field) && slices.ContainsFunc(m.document.Result.Fields, func(o doc.Field) bool {
-		other, _ := m.document.Type.Field(o.Name)
-		return o.Name != s.Name && o.Box != nil && !accept.IsGuessed(o) && isSameValue(s, a.Value, o.Value) &&
-			(o.Accepted || isSameValue(s, m.answers[o.Name].Value, o.Value) || m.isAtLabel(other, a.Field))
-	})
-}
-
 // isRepeatedAnswer reports whether the model gives the text or date of f for another field too, in a user-defined type, and
 // no label of s stands at f. Both readers may then have taken the other field's value, such as the start of a period for its end.
 func (m *merger) isRepeatedAnswer(s doc.FieldSpec, f doc.Field) bool {
@@ -174,21 +156,6 @@ func (m *merger) isRepeatedAnswer(s doc.FieldSpec, f doc.Field) bool {
 		}
 	}
 	return false
-}
-
-// objectionToReplacing returns the reason to dispute answer a, which replaces the extracted value of field s, or nil. The
-// rules alone are wrong too often for every difference to count, and a part of a text is no other value.
-func (m *merger) objectionToReplacing(s doc.FieldSpec, old doc.Field, a answer) *accept.Reason {
-	x, y := value.Squash(old.Value), value.Squash(a.Value)
-	isRelated := isWords(s.Type) && (strings.Contains(x, y) || strings.Contains(y, x) || a.support == inPassage && sharesWords(old, a.Field))
-	switch {
-	case !m.isCustom || isRelated || accept.IsGuessed(old):
-	case old.Box != nil && m.belongsToOther(s, a):
-		return accept.OtherLabel
-	case old.Accepted && !hasExactSource(old):
-		return accept.AcceptedDiffers
-	}
-	return nil
 }
 
 func sharesWords(a, b doc.Field) bool {
@@ -306,9 +273,6 @@ func (m *merger) replace(s doc.FieldSpec, f *doc.Field, a answer) {
 	proposal.Alternatives = append([]doc.Alternative{{Value: old.Value, Confidence: old.Confidence}}, others...)
 	overrule(f, proposal)
 	accept.Record(f, accept.ReadersDiffer)
-	if reason := m.objectionToReplacing(s, old, a); reason != nil {
-		accept.Record(f, reason)
-	}
 	for _, name := range findings(old) {
 		accept.Check(f, name, false)
 	}

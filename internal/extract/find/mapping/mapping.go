@@ -86,3 +86,21 @@ func withoutStructured(specs []doc.FieldSpec) []doc.FieldSpec {
 	}
 	return out
 }
+
+// Properties returns the names of the fields of t by the names of the fields of a built-in type that they mean. The key
+// of a column is "table.column".
+func Properties(t doc.Type, builtIn string) map[string]string {
+	names := map[string]string{}
+	if !Serves(builtIn, IntendedType(t)) {
+		return names
+	}
+	for _, m := range kindOf(builtIn).match(t.Fields) {
+		if o := m.options[0]; !o.isGuess || names[o.Name] == "" {
+			names[o.Name] = m.spec.Name
+			for _, column := range o.columns {
+				names[o.Name+"."+column.options[0].Name] = column.spec.Name
+			}
+		}
+	}
+	return names
+}

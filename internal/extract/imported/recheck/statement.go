@@ -1,0 +1,96 @@
+package recheck
+
+import (
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/internal/extract/core/lookup"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/rules/statement"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+const transactions = "transactions"
+
+// column returns one cell of each transaction, or nil if the schema lacks the named built-in column.
+func (v view) column(name string) (cells []doc.Field) {
+	if property := v.names[transactions+"."+name]; property != "" {
+		for _, row := range v.field(transactions).Rows {
+			cells = append(cells, lookup.FieldOrZero(row, property))
+		}
+	}
+	return cells
+}
+
+// movements returns the amount of each transaction, or nil if the schema does not ask for all amounts.
+func (v view) movements() (amounts []int64) {
+	if debits, credits := v.column("debit"), v.column("credit"); debits != nil && credits != nil {
+		for i := range debits {
+			debit, _ := amountOf(debits[i])
+			credit, _ := amountOf(credits[i])
+			amounts = append(amounts, value.Abs(credit)-value.Abs(debit))
+		}
+		return amounts
+	}
+	for _, cell := range v.column("amount") {
+		n, _ := amountOf(cell)
+		amounts = append(amounts, n)
+	}
+	return amounts
+}
+
+// checkBalance returns a warning if the delivered transactions do not lead from the opening to the closing balance. The
+// schema chooses the signs: a card's charges may be positive, and a column may give the direction in any two words.
+func (c checker) checkBalance() (w doc.Warning, fails bool) {
+	opening, hasOpening := c.statement.amount("opening_balance")
+	closing, hasClosing := c.statement.amount("closing_balance")
+	amounts, directions := c.statement.movements(), c.statement.column("direction")
+	isEmpty := c.statement.names[transactions] != "" && len(c.statement.field(transactions).Rows) == 0
+	var sum, byDirection int64
+	for i, n := range amounts {
+		if sum += n; directions != nil && directions[i].Value != directions[0].Value {
+			n = -n
+		}
+		byDirection += n
+	}
+	change := value.Abs(closing - opening)
+	fails = hasOpening && hasClosing && (amounts != nil || isEmpty) && change != value.Abs(sum) && change != value.Abs(byDirection)
+	return doc.NewWarning(doc.WarnStatementUnbalanced, len(amounts), format(opening+sum), format(closing)), fails
+}
+
+// appliesToTransactions returns false for a warning about a statement that the delivered transactions do not cause.
+func (c checker) appliesToTransactions(code doc.WarningCode) bool {
+	v := c.statement
+	if _, isDeclared := statement.SchemaOf(c.docType); isDeclared && v.movements() == nil {
+		return true // the type has the terms, but under names that package mapping lacks
+	}
+	hasSameAmounts := func() bool {
+		amounts := v.movements()
+		return amounts != nil && slices.EqualFunc(amounts, view{c.extracted, v.names}.movements(),
+			func(a, b int64) bool { return value.Abs(a) == value.Abs(b) })
+	}
+	switch code {
+	case doc.WarnStatementUnbalanced:
+		return false // updateHolds raises it again, with the delivered figures
+	case doc.WarnStatementRunningBalance:
+		return v.column("balance") != nil && hasSameAmounts()
+	case doc.WarnStatementSignsUnclear:
+		return hasSameAmounts()
+	case doc.WarnStatementDateMissing:
+		return slices.ContainsFunc(v.column("date"), func(f doc.Field) bool { return f.Value == "" })
+	case doc.WarnStatementOutsidePeriod:
+		return slices.ContainsFunc(v.column("date"), func(f doc.Field) bool {
+			return isBefore(f, v.field("period_start")) || isBefore(v.field("period_end"), f)
+		})
+	case doc.WarnStatementSeveralAccounts: // unless the schema has a list of accounts
+		return v.names[transactions] != "" || v.names["closing_balance"] != "" || v.names["opening_balance"] != ""
+	}
+	return true
+}
+
+// isBefore reports whether a and b are dates, and a is the earlier one.
+func isBefore(a, b doc.Field) bool {
+	x, errX := time.Parse(time.DateOnly, a.Value)
+	y, errY := time.Parse(time.DateOnly, b.Value)
+	return errX == nil && errY == nil && x.Before(y)
+}

@@ -1,0 +1,129 @@
+package fill
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/lookup"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/fill/pages"
+)
+
+// This file decides whether the page disputes a single value of a user's type. DESIGN.md has the table that it follows.
+
+// valueFacts is what the page and Recto's own reading show about a model's value.
+type valueFacts struct {
+	rulesAgree          bool // Recto read the same value, without guessing
+	rulesDiffer         bool // Recto read an unrelated value, without guessing
+	rulesAreAccepted    bool
+	isBelowOtherHeading bool
+	isAtOtherLabel      bool // and the field's own label has another value
+	isReadForOther      bool // see belongsToOther
+	isTakenByOther      bool // see isTakenByOther
+}
+
+// objection returns the reason to dispute the value, or nil.
+func (f valueFacts) objection() *accept.Reason {
+	switch {
+	case f.rulesAgree:
+		return nil
+	case f.isBelowOtherHeading:
+		return accept.OtherHeading
+	case f.isAtOtherLabel, f.rulesDiffer && f.isReadForOther:
+		return accept.OtherLabel
+	case f.rulesDiffer && f.rulesAreAccepted:
+		return accept.AcceptedDiffers
+	case f.isTakenByOther:
+		return accept.SharedValue
+	}
+	return nil
+}
+
+// collectValueFacts returns the facts about answer a for field s. own is Recto's reading of s, or zero.
+func (m *merger) collectValueFacts(s doc.FieldSpec, a answer, own doc.Field) valueFacts {
+	x, y := value.Squash(own.Value), value.Squash(a.Value)
+	isRelated := isWords(s.Type) && (strings.Contains(x, y) || strings.Contains(y, x) || a.support == inPassage && sharesWords(own, a.Field))
+	isRead, isSame := own.Value != "" && !accept.IsGuessed(own), isSameValue(s, a.Value, own.Value)
+	return valueFacts{
+		rulesAgree:          isRead && isSame,
+		rulesDiffer:         isRead && !isSame && !isRelated,
+		rulesAreAccepted:    own.Accepted && !hasExactSource(own),
+		isBelowOtherHeading: pages.IsNumeric(s.Type) && m.pages.IsBelowOtherHeading(s, m.inNotation(a.Value)),
+		isAtOtherLabel:      m.isAtOtherLabel(s, a),
+		isReadForOther:      own.Box != nil && m.belongsToOther(s, a),
+		isTakenByOther:      m.isTakenByOther(s, a),
+	}
+}
+
+// disputeValues records the objections to the delivered answers for specs. extracted holds the fields before the merge.
+func (m *merger) disputeValues(specs []doc.FieldSpec, extracted []doc.Field) {
+	for _, s := range specs {
+		a, f := m.answers[s.Name], m.out.Field(s.Name)
+		if f == nil || f.Value != a.Value {
+			continue
+		}
+		if reason := m.collectValueFacts(s, a, lookup.FieldOrZero(extracted, s.Name)).objection(); reason != nil {
+			accept.Record(f, reason)
+			m.agreed[s.Name] = false
+		}
+	}
+}
+
+// isCredible reports whether the page supports answer a for field s, and nothing on the page speaks against it.
+func (m *merger) isCredible(s doc.FieldSpec, a answer) bool {
+	return a.support > uncheckable && a.objection == nil && !m.belongsToOther(s, a) && m.collectValueFacts(s, a, doc.Field{}).objection() == nil
+}
+
+// belongsToOther reports whether Recto reads the value of answer a for another field than s, and a is not printed at a
+// label of s. Recto's value must be accepted, be the model's for that field too, or stand at that field's label.
+func (m *merger) belongsToOther(s doc.FieldSpec, a answer) bool {
+	return a.Box != nil && !m.isAtLabel(s, a.Field) && slices.ContainsFunc(m.document.Result.Fields, func(o doc.Field) bool {
+		other, _ := m.document.Type.Field(o.Name)
+		return o.Name != s.Name && o.Box != nil && !accept.IsGuessed(o) && isSameValue(s, a.Value, o.Value) &&
+			(o.Accepted || isSameValue(s, m.answers[o.Name].Value, o.Value) && !mayShareText(s, other) || m.isAtLabel(other, a.Field))
+	})
+}
+
+// isTakenByOther reports whether the model gives answer a for other fields too, whose labels account for every place
+// at which a is printed. Equal values alone are no doubt.
+func (m *merger) isTakenByOther(s doc.FieldSpec, a answer) bool {
+	if a.support < printedOther || s.Structured || hasOptions(s) {
+		return false
+	}
+	owners := 0
+	for _, o := range m.response.Fields {
+		if other := m.answers[o.Name]; o.Name != s.Name && o.Type == s.Type && other.support >= printedOther && !hasOptions(o) &&
+			isSameValue(s, a.Value, other.Value) && !areTotals(s, o) && !mayShareText(s, o) && m.ownsAnswer(o) {
+			owners++
+		}
+	}
+	return owners > 0 && !m.ownsAnswer(s) && m.pages.CountPlaces(s.Type, a.Raw) <= owners
+}
+
+// ownsAnswer reports whether the answer for field s stands at a label of s, or Recto read the same value without guessing.
+func (m *merger) ownsAnswer(s doc.FieldSpec) bool {
+	a, own := m.answers[s.Name], m.document.Result.Field(s.Name)
+	return own != nil && !accept.IsGuessed(*own) && isSameValue(s, a.Value, own.Value) || m.isAtLabel(s, a.Field)
+}
+
+// mayShareText reports whether two fields are the same attribute of two things, such as a currency or a city. A name or a
+// number identifies only one thing.
+func mayShareText(a, b doc.FieldSpec) bool {
+	last := a.Name[strings.LastIndex(a.Name, "_")+1:]
+	return strings.HasSuffix("_"+b.Name, "_"+last) && !pages.IsNumeric(a.Type) && a.Type != doc.Date &&
+		last != "id" && !locale.Is("names", last) && !locale.Is("numbers", last)
+}
+
+// areTotals reports whether two fields are totals, which one printed amount may state.
+func areTotals(a, b doc.FieldSpec) bool {
+	return pages.IsNumeric(a.Type) && namesTotal(a) && namesTotal(b)
+}
+
+func namesTotal(s doc.FieldSpec) bool {
+	return slices.ContainsFunc(strings.Split(s.Name, "_"), func(word string) bool {
+		return word == "amount" || locale.Is("sums", word) || locale.Is("subtotals", word) || locale.Is("balances", word)
+	})
+}
