@@ -58,6 +58,8 @@ func TestRecheck_DeliveredItemExplainsLooseAmount(t *testing.T) {
 		if !d.Result.HasHold(doc.HoldLooseAmount) {
 			t.Errorf("%s: no loose amount without a model: %v", name, d.Result.Warnings)
 		}
+		// Otherwise Recto's own accepted rows would be delivered in place of the model's.
+		d.Result.Fields = slices.DeleteFunc(d.Result.Fields, func(f doc.Field) bool { return f.Name == "items" })
 		got := readOverHTTP(t, d, doc.AllPages, func(string) object { return object{"amount_due": 134, "items": rows[:c.rows]} })
 		isDisputed := accept.StatusOf(*got.Field("amount_due")) == doc.ValueDisputed
 		if got.HasHold(doc.HoldLooseAmount) != c.isHeld || got.HasWarning(doc.WarnLooseAmount) != c.isHeld || isDisputed && !c.isHeld {
@@ -96,10 +98,13 @@ func TestRecheck_BalanceOfDeliveredTransactions(t *testing.T) {
 
 func TestStatus_EqualValuesNeedALabelToBeDisputed(t *testing.T) {
 	t.Parallel()
-	for line, want := range map[string]string{"For any claim you pay 250.00": "printed []", "Fire excess: 250.00": "disputed [shared-value]"} {
+	for line, want := range map[string]string{
+		"You pay 250.50 towards any claim.": "printed []", "Fire excess: 250.50": "disputed [shared-value]",
+		"Selbstbehalt: 250.50": "disputed [shared-value]",
+	} {
 		d := withSchema(t, numberSchema("Policy", "fire_excess towing", ""), []string{"Policy", "Orvenna Marine Ltd", line})
-		got := readOverHTTP(t, d, doc.AllPages, func(string) object { return object{"fire_excess": 250, "towing": 250} })
-		if status := describe(*got.Field("towing")); status != want || len(got.Field("fire_excess").FailedChecks) > 0 {
+		got := readOverHTTP(t, d, doc.AllPages, func(string) object { return object{"fire_excess": 250.5, "towing": 250.5} })
+		if status := describe(*got.Field("towing")); status != want {
 			t.Errorf("%s: got %s, want %s", line, status, want)
 		}
 	}

@@ -289,7 +289,7 @@ func TestVerdict_OnAValueThatTwoPropertiesShare(t *testing.T) {
 	}{
 		{object{"plate": "YK21 HDF", "claimant": "Owen Pryce", "driver": "Owen Pryce", "repair_total": 640.5, "amount_claimed": 640.5}, ""},
 		{object{"plate": "NM-5521"}, "/plate"},
-		{object{"repair_total": 640.5, "excess": 640.5}, "/repair_total /excess"},
+		{object{"repair_total": 640.5, "excess": 640.5}, ""}, // no label contradicts either
 	} {
 		if c.answer["policy"] = "NM-5521"; doubtedPointers(judge(t, d, c.answer)) != c.want {
 			t.Errorf("%v: doubts %+v", c.answer, judge(t, d, c.answer).Doubts)

@@ -87,20 +87,28 @@ func (m *merger) belongsToOther(s doc.FieldSpec, a answer) bool {
 	})
 }
 
-// isTakenByOther reports whether the model gives answer a for other fields too, whose labels account for every place
-// at which a is printed. Equal values alone are no doubt.
+// isTakenByOther reports whether the model gives answer a for other fields too, and labels contradict that: those of the
+// other fields account for every place of a, or its only place is an entry whose unknown label can mean only one field.
 func (m *merger) isTakenByOther(s doc.FieldSpec, a answer) bool {
 	if a.support < printedOther || s.Structured || hasOptions(s) {
 		return false
 	}
-	owners := 0
+	isOftenEqual := s.Type == doc.Date || pages.IsNumeric(s.Type) && !pages.IsDistinctive(magnitude(a.Value))
+	labels, isContested := 0, false
 	for _, o := range m.response.Fields {
-		if other := m.answers[o.Name]; o.Name != s.Name && o.Type == s.Type && other.support >= printedOther && !hasOptions(o) &&
-			isSameValue(s, a.Value, other.Value) && !areTotals(s, o) && !mayShareText(s, o) && m.ownsAnswer(o) {
-			owners++
+		switch other := m.answers[o.Name]; {
+		case o.Name == s.Name || o.Type != s.Type || other.support < printedOther || !isSameValue(s, a.Value, other.Value):
+		case hasOptions(o) || areTotals(s, o) || mayShareText(s, o):
+		case m.ownsAnswer(o):
+			labels++
+		default:
+			isContested = true
 		}
 	}
-	return owners > 0 && !m.ownsAnswer(s) && m.pages.CountPlaces(s.Type, a.Raw) <= owners
+	if labels == 0 && isContested && !isOftenEqual && !m.isInProse(a.Field) {
+		labels = 1
+	}
+	return labels > 0 && !m.ownsAnswer(s) && m.pages.CountPlaces(s.Type, a.Raw) <= labels
 }
 
 // ownsAnswer reports whether the answer for field s stands at a label of s, or Recto read the same value without guessing.

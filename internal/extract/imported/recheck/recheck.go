@@ -6,6 +6,7 @@ package recheck
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
@@ -29,8 +30,10 @@ func (v view) amount(name string) (int64, bool) { return amountOf(v.field(name))
 
 // amountOf returns the value of f in thousandths, and false if f is not a number.
 func amountOf(f doc.Field) (int64, bool) {
-	n, ok := value.Scaled(f.Value, value.MaxDecimals)
-	return n, ok && f.Value != ""
+	if f.Value != "" && !strings.Contains(f.Value, ".") {
+		f.Value += ".000"
+	}
+	return value.Scaled(f.Value, value.MaxDecimals)
 }
 
 type checker struct {
