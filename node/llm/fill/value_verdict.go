@@ -1,6 +1,8 @@
 package fill
 
 import (
+	"cmp"
+	"path"
 	"slices"
 	"strings"
 
@@ -87,28 +89,27 @@ func (m *merger) belongsToOther(s doc.FieldSpec, a answer) bool {
 	})
 }
 
-// isTakenByOther reports whether the model gives answer a for other fields too, and labels contradict that: those of the
-// other fields account for every place of a, or its only place is an entry whose unknown label can mean only one field.
+// isTakenByOther reports whether the model gives answer a for other fields too, and they need all of its places. The
+// label of an entry means one attribute, even if Recto does not know that label. A sentence may state several.
 func (m *merger) isTakenByOther(s doc.FieldSpec, a answer) bool {
 	if a.support < printedOther || s.Structured || hasOptions(s) {
 		return false
 	}
 	isOftenEqual := s.Type == doc.Date || pages.IsNumeric(s.Type) && !pages.IsDistinctive(magnitude(a.Value))
-	labels, isContested := 0, false
+	attributeOf := func(o doc.FieldSpec) string { return path.Base(cmp.Or(o.Pointer, o.Name)) }
+	rivals := map[string]bool{}
 	for _, o := range m.response.Fields {
 		switch other := m.answers[o.Name]; {
 		case o.Name == s.Name || o.Type != s.Type || other.support < printedOther || !isSameValue(s, a.Value, other.Value):
 		case hasOptions(o) || areTotals(s, o) || mayShareText(s, o):
 		case m.ownsAnswer(o):
-			labels++
-		default:
-			isContested = true
+			rivals[attributeOf(o)] = true
+		case pages.IsNumeric(s.Type) && attributeOf(o) == attributeOf(s): // such as the same fee of two tariffs
+		case !isOftenEqual && !m.isInProse(a.Field):
+			rivals[attributeOf(o)] = true
 		}
 	}
-	if labels == 0 && isContested && !isOftenEqual && !m.isInProse(a.Field) {
-		labels = 1
-	}
-	return labels > 0 && !m.ownsAnswer(s) && m.pages.CountPlaces(s.Type, a.Raw) <= labels
+	return len(rivals) > 0 && !m.ownsAnswer(s) && m.pages.CountPlaces(s.Type, a.Raw) <= len(rivals)
 }
 
 // ownsAnswer reports whether the answer for field s stands at a label of s, or Recto read the same value without guessing.
