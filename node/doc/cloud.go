@@ -115,6 +115,8 @@ type ModelCapabilities struct {
 	Reasoning bool `json:"reasoning,omitempty"` // takes max_completion_tokens and reasoning_effort, not max_tokens and temperature
 	// Effort is the reasoning effort of a reasoning model; empty means none. Some models require at least low.
 	Effort string `json:"effort,omitempty"`
+	// Grammar means that the server accepts a GBNF grammar and any number of nullable values, as llama-server does.
+	Grammar bool `json:"grammar,omitempty"`
 }
 
 // Prices are a model's prices per million tokens, in millionths of the configured currency.

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -73,7 +74,7 @@ func (f *modelFlags) parse(fs *flag.FlagSet) (*doc.LLMSetup, error) {
 		f.timeout = cmp.Or(f.timeout, slowModelTimeout)
 	}
 	setup.Send, _ = doc.ParseConsent(f.send)
-	setup.TimeoutSeconds = int(f.timeout.Seconds())
+	setup.TimeoutSeconds = int(math.Ceil(f.timeout.Seconds()))
 	if err := f.checkComplete(*setup); err != nil {
 		return nil, err
 	}

@@ -28,6 +28,8 @@ func (m *merger) mergeRepeated(s doc.FieldSpec, values []request.Value) {
 			m.confirm(s, &extracted[k], a)
 			m.out.Fields, agreed = append(m.out.Fields, extracted[k]), agreed && m.agreed[s.Name]
 			extracted = slices.Delete(extracted, k, k+1)
+		case m.isInvented(s, a, v.Printed):
+			agreed = false
 		case m.isImported() || !slices.Contains(m.out.Values(s.Name), a.Value):
 			m.out.Fields, agreed = append(m.out.Fields, m.propose(s, a, nil)), false
 		}
@@ -79,7 +81,7 @@ func (m *merger) mergeAbsent(s doc.FieldSpec) {
 // it is printed, because the model cannot see the rest of an e-invoice's data. An accepted amount is disputed instead.
 func (m *merger) yieldsToAbsence(f doc.Field) bool {
 	_, isPrinted := m.pages.Next(f.Type, f.Value, 0)
-	return !m.isProtected(f, isPrinted && isWords(f.Type))
+	return !m.outranksModel(f) && !m.isProtected(f, isPrinted && isWords(f.Type))
 }
 
 // sawPlaceOf reports whether the model saw the place of f, so that its not finding the value is evidence.

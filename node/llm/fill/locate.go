@@ -51,6 +51,8 @@ type answer struct {
 	doc.Field
 	support   support
 	objection *accept.Reason // why the page contradicts the value, or nil
+
+	isInvented bool // see merger.isInvented
 }
 
 // parse returns the answer for v, a value of field s, without a location. It returns false if v does not fit the

@@ -90,6 +90,7 @@ func (m *merger) merge() {
 	m.mergeValues(requested)
 	m.decide() // tables depend on the accepted amounts
 	m.mergeTables(requested)
+	m.dropInventedCells()
 	m.reportLostRows()
 	m.explainLooseAmounts()
 	if m.isImported() {

@@ -20,7 +20,7 @@ func TestNumber_ModelsNumberIsAcceptedIfThePageIntroducesIt(t *testing.T) {
 		for _, answer := range []string{"47", "TC-47", "TC 47", "2026-03-07", "48", "5512", "8841", "4", "2026", "960871"} {
 			got := readWith(t, answering(map[string]string{"invoice_number": answer}), doc.CloudPage, d)
 			f := got.Field("invoice_number")
-			if f.Accepted && value.Squash(f.Value) != value.Squash(want) || answer == want && got.Route != doc.RouteLLMCloud {
+			if f != nil && f.Accepted && value.Squash(f.Value) != value.Squash(want) || answer == want && got.Route != doc.RouteLLMCloud {
 				t.Errorf("%q, read as %q: route %s, unverified %q, number %+v", printed, answer, got.Route, got.UnverifiedFields(), f)
 			}
 		}

@@ -86,6 +86,7 @@ func (m *merger) readAnswer(s doc.FieldSpec, v request.Value) bool {
 		m.compareWithLabel(s, &a, v.Printed != "")
 	}
 	if ok {
+		a.isInvented = m.isInvented(s, a, v.Printed)
 		m.answers[s.Name] = a
 	}
 	return ok
@@ -113,6 +114,9 @@ func (m *merger) mergeValue(s doc.FieldSpec, a answer, breaksSum bool) {
 		m.confirm(s, f, a)
 	case s.Schema == nil && s.Type == doc.IBAN && f.Accepted && slices.Contains(m.out.OtherAccounts, a.Value):
 		m.agreed[s.Name] = true // the supplier has several accounts, which are all checked
+	case m.outranksModel(*f) && m.isVisible(*f) && !m.isStandardForm(a.Value, *f):
+		m.dispute(f, a.Value)
+		m.countAmount(s, a.Value)
 	case m.isImported() && !m.isProtected(*f, m.isCredible(s, a)) && !breaksSum:
 		m.replace(s, f, a)
 	case !m.isVisible(*f) || m.isSlip(s, a, f):
@@ -131,6 +135,18 @@ func isWords(t doc.FieldType) bool { return t == doc.Name || t == doc.Address ||
 
 // mayConfirm reports whether the model has the right to confirm values, whatever it has seen of this document.
 func (m *merger) mayConfirm() bool { return m.plan.provider.Confirms || m.inherited }
+
+// outranksModel reports whether the imported field f keeps its value, with a doubt, if the model reads another or none:
+// the rules read f without guessing, and the model may not confirm values.
+func (m *merger) outranksModel(f doc.Field) bool {
+	return m.isImported() && !m.mayConfirm() && f.Value != "" && !accept.IsGuessed(f) && !isFromModel(f)
+}
+
+// isStandardForm reports whether v is the text of f as an ISO date or a currency code, so that the readers do not disagree.
+func (m *merger) isStandardForm(v string, f doc.Field) bool {
+	date, isDate := value.Canonical(doc.Date, f.Value, m.finder.Hints())
+	return f.Type == doc.Text && (isDate && date == v || slices.Contains(value.CurrenciesForSign(f.Value), v))
+}
 
 // isProtected reports whether f keeps its value although the model reads another: it is exact data, an accepted amount, or
 // any accepted value if the model may not confirm values. A mapped value yields if isCredible is set.
@@ -248,7 +264,7 @@ func (m *merger) record(v doc.LLMValue) {
 func (m *merger) mayReplace(s doc.FieldSpec, f doc.Field, a answer) bool {
 	isCredible := a.support > uncheckable || !f.Accepted && m.sawImages()
 	hidesFinding := len(findings(f)) > 0 && s.Type != doc.Money // a finding about an amount concerns the totals, and is kept
-	isUnchecked := !m.document.Type.RequiresVerified(s.Name) && (f.Accepted || m.failsOwnCheck(a))
+	isUnchecked := !m.document.Type.RequiresVerified(s.Name) && (f.Accepted || a.isInvented || m.failsOwnCheck(a))
 	return m.leads() && isCredible && !hidesFinding && !isUnchecked && !m.isProtected(f, false) && !m.isOwnName(s, a.Value)
 }
 
@@ -315,14 +331,15 @@ func pickOf(f doc.Field) *doc.Pick {
 	return pick
 }
 
-// fillIn adds answer a for the field s, which the rules did not find. Of a built-in type, it leaves out an optional value
-// that says nothing new, that was calculated or invented, or that would make the required amounts fail their sums.
+// fillIn adds answer a for the field s, which the rules did not find. Of a built-in type, it leaves out an invented value,
+// and an optional value that says nothing new or that would make the required amounts fail their sums.
 func (m *merger) fillIn(s doc.FieldSpec, a answer, breaksSum bool) {
 	t := m.document.Type
-	isInvented := a.support == notOnPage && !m.sawImages() && (t.RequiresVerified(s.Name) || s.Type == doc.Money)
 	switch {
 	case m.isSlip(s, a, nil) || m.isOwnName(s, a.Value) || breaksSum && !t.RequiresVerified(s.Name) && !m.isCustom:
-	case !m.isCustom && !t.RequiresPresent(s) && (isInvented || m.followsFromTotal(s, a.Value)):
+	case a.isInvented:
+		m.agreed[s.Name] = !t.RequiresPresent(s)
+	case !m.isCustom && !t.RequiresPresent(s) && m.followsFromTotal(s, a.Value):
 		m.agreed[s.Name] = true
 	default:
 		m.out.Fields = append(m.out.Fields, m.propose(s, a, nil))

@@ -109,6 +109,8 @@ type Request struct {
 	Amounts []string
 	// Redacted allows a placeholder in place of a number.
 	Redacted bool
+	// UnlimitedUnions means that the server accepts any number of values that may be null.
+	UnlimitedUnions bool
 
 	Sections []Section
 	// LineImages are the JPEG images of the lines that start with ImageMark.

@@ -12,7 +12,8 @@ import (
 // This file builds the response schema from the few keywords that OpenAI's strict mode and llama.cpp's grammars share.
 // Every property is required, and a dictionary is a list under entriesKey.
 //
-// An absent value is null as long as that stays within maxUnions. In a larger schema, the scalars are strings instead.
+// An absent value is null as long as that stays within maxUnions. In a larger schema, the scalars are strings instead,
+// unless the server has no such limit.
 
 // entriesKey names the member that lists an object's freely named members as keys and values.
 const entriesKey = "_entries"
@@ -63,7 +64,7 @@ func arraySchema(item string) string { return `{"type":"array","items":` + item 
 func (r Request) responseSchema(kinds []string) (string, *encoder) {
 	e := &encoder{redacted: r.Redacted, absent: absentAsNull}
 	fields := e.record(r.Fields)
-	if e.unions > maxUnions {
+	if e.unions > maxUnions && !r.UnlimitedUnions {
 		if e = (&encoder{redacted: r.Redacted, absent: absentAsEmpty}); slices.ContainsFunc(r.Fields, isImported) {
 			e.absent = absentAsWord
 		}

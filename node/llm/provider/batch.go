@@ -38,7 +38,7 @@ func NewBatches(gate BatchGate) Batches { return Batches{gate} }
 func RequestBody(p doc.Provider, q doc.LLMRequest) ([]byte, error) {
 	body, err := json.Marshal(buildChatRequest(p, q, tuning{}))
 	if err == nil && mayStore(p) {
-		body = forbidStoring(body)
+		body = addParameters(body, noStoreParameter)
 	}
 	return body, err
 }

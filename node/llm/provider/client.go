@@ -190,17 +190,17 @@ type gatedRequest struct {
 	header  http.Header
 	refused error // the error returned by the gate
 
-	forbidsStoring bool
+	extraParameters string // see addParameters
 }
 
 // Do implements openai.HTTPDoer.
 func (f *gatedRequest) Do(r *http.Request) (*http.Response, error) {
-	if f.forbidsStoring {
+	if f.extraParameters != "" {
 		body, err := io.ReadAll(r.Body)
 		if err != nil {
 			return nil, err
 		}
-		body = forbidStoring(body)
+		body = addParameters(body, f.extraParameters)
 		r.Body, r.GetBody, r.ContentLength = io.NopCloser(bytes.NewReader(body)), nil, int64(len(body))
 	}
 	resp, done, err := f.gate.Send(r.Context(), f.sending, r)
@@ -215,7 +215,7 @@ func (f *gatedRequest) Do(r *http.Request) (*http.Response, error) {
 // sendOnce makes one attempt at the LLM request q and reports its outcome to the egress gate. The fault is nil on
 // success.
 func (c *Client) sendOnce(ctx context.Context, p doc.Provider, q doc.LLMRequest, t tuning) (doc.LLMResponse, *fault) {
-	f := &gatedRequest{gate: c.gate, sending: q.Sending, forbidsStoring: t.forbidsStoring}
+	f := &gatedRequest{gate: c.gate, sending: q.Sending, extraParameters: t.extraParameters(q.Schema)}
 	cfg := openai.DefaultConfig("") // the gate adds the key
 	cfg.BaseURL, cfg.HTTPClient = p.URL, f
 	resp, err := openai.NewClientWithConfig(cfg).CreateChatCompletion(ctx, buildChatRequest(p, q, t))

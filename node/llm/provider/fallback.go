@@ -3,19 +3,21 @@ package provider
 import (
 	"context"
 	"crypto/sha256"
+	"net/http"
 	"sync"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// responseFormat is how a request demands JSON. The later formats are simpler, and have the schema in the prompt.
+// responseFormat is how a request demands JSON. The later formats are simpler, and the last two have the schema in the prompt.
 type responseFormat int
 
 const (
-	formatSchema responseFormat = iota // the server enforces the schema
-	formatJSON                         // the server enforces any JSON object
-	formatText                         // the server enforces nothing
+	formatGrammar responseFormat = iota - 1 // the server enforces the schema as a grammar without white space
+	formatSchema                            // the server enforces the schema
+	formatJSON                              // the server enforces any JSON object
+	formatText                              // the server enforces nothing
 )
 
 // dialect holds the parameters that are adapted to what a server accepts.
@@ -77,8 +79,12 @@ func (s *serverFacts) dialectFor(p doc.Provider, schema []byte) dialect {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	facts := s.models[OutageKey(p)]
+	format, isKnown := s.formats[schemaKey{OutageKey(p), sha256.Sum256(schema)}]
+	if !isKnown && p.LAN && p.Abilities.Grammar && !p.Abilities.Reasoning { // a grammar leaves no room for reasoning
+		format = formatGrammar
+	}
 	d := dialect{
-		format:         s.formats[schemaKey{OutageKey(p), sha256.Sum256(schema)}],
+		format:         format,
 		addsMaxTokens:  p.Abilities.Reasoning && (p.LAN || facts.isOllama) && !facts.rejectsMaxTokens,
 		forbidsStoring: mayStore(p) && !facts.rejectsStore,
 	}
@@ -121,15 +127,21 @@ func (c *Client) sendWithFallback(ctx context.Context, p doc.Provider, q doc.LLM
 			t.addsMaxTokens = false
 			c.facts.update(p, func(facts *modelFacts) { facts.rejectsMaxTokens = true })
 			continue
-		case f != nil && f.rejectsFormat && t.format < formatText:
+		case f != nil && f.rejectsFormat && t.format < formatText, t.format == formatGrammar && f.mayConcernGrammar():
 			t.format++
 			continue
 		case t.format > first && (f == nil || !f.rejected && !f.rejectsFormat):
 			c.facts.rememberFormat(p, q.Schema, t.format)
-			c.log.Info("LLM provider rejected a response schema, which is now sent in the prompt", "provider", p.Name, "type", q.Sending.Type)
+			c.log.Info("LLM provider rejected a response schema, which is now sent in a simpler form", "provider", p.Name, "type", q.Sending.Type)
 		}
 		return response, f
 	}
+}
+
+// mayConcernGrammar reports whether f, which may be nil, can mean that a server ignored the grammar, or that its chat
+// template cannot parse the resulting answer. A repetition costs nothing, because only servers on the LAN get a grammar.
+func (f *fault) mayConcernGrammar() bool {
+	return f != nil && (f.is(causeFormat) || f.status == http.StatusInternalServerError)
 }
 
 // ServedModel returns the model that the latest response of p named, or "" if this node has received none.

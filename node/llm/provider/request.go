@@ -1,13 +1,16 @@
 package provider
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/base64"
 	"encoding/json"
+	"slices"
 
 	openai "github.com/sashabaranov/go-openai"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/prompt"
 )
 
 // nearZeroTemperature stands in for a temperature of 0, which the library omits, so that providers would default
@@ -75,6 +78,9 @@ func buildChatRequest(p doc.Provider, q doc.LLMRequest, t tuning) openai.ChatCom
 			r.ReasoningEffort, r.ChatTemplateKwargs = openai.ReasoningEffortNone, map[string]any{"enable_thinking": false}
 		}
 	}
+	if t.format == formatGrammar { // see extraParameters
+		return r
+	}
 	if p.Abilities.Schema && t.format == formatSchema {
 		r.ResponseFormat = &openai.ChatCompletionResponseFormat{
 			Type:       openai.ChatCompletionResponseFormatTypeJSONSchema,
@@ -87,4 +93,20 @@ func buildChatRequest(p doc.Provider, q doc.LLMRequest, t tuning) openai.ChatCom
 		r.ResponseFormat = &openai.ChatCompletionResponseFormat{Type: openai.ChatCompletionResponseFormatTypeJSONObject}
 	}
 	return r
+}
+
+// extraParameters returns the JSON members of a request that the client library cannot encode, each after a comma.
+func (d dialect) extraParameters(schema []byte) (members string) {
+	if d.forbidsStoring {
+		members = noStoreParameter
+	}
+	if d.format == formatGrammar {
+		members += `,"grammar":` + string(prompt.Marshal(prompt.Grammar(schema)))
+	}
+	return members
+}
+
+// addParameters adds JSON members, each after a comma, to an encoded chat request.
+func addParameters(body []byte, members string) []byte {
+	return slices.Concat(bytes.TrimSuffix(bytes.TrimSpace(body), []byte("}")), []byte(members+"}"))
 }

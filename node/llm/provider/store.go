@@ -1,10 +1,8 @@
 package provider
 
 import (
-	"bytes"
 	"net/url"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -25,7 +23,5 @@ func mayStore(p doc.Provider) bool {
 	return p.Kind == doc.ProviderOpenAI || p.Kind == doc.ProviderAzure || isOpenAIHost(p)
 }
 
-// forbidStoring adds "store": false to an encoded chat request. The client library omits that value.
-func forbidStoring(body []byte) []byte {
-	return slices.Concat(bytes.TrimSuffix(bytes.TrimSpace(body), []byte("}")), []byte(`,"store":false}`))
-}
+// noStoreParameter forbids storing a request. The client library omits the value false.
+const noStoreParameter = `,"store":false`

@@ -20,7 +20,7 @@ import (
 func (s *Service) Setup(ctx context.Context, setup doc.LLMSetup) (doc.LLMSetupResult, error) {
 	out, err := s.setUp(ctx, setup, s.testSetup)
 	if err == nil {
-		out.Provider = s.updateRetirementDate(ctx, out.Provider)
+		out.Provider = s.detectGrammar(ctx, s.updateRetirementDate(ctx, out.Provider))
 		out.Warnings = append(egress.Warnings(doc.LLMSettings{Providers: []doc.Provider{out.Provider}}, time.Now()), out.Warnings...)
 	}
 	return out, err
@@ -131,7 +131,7 @@ func otherAbilities(tried doc.ModelCapabilities, effort string) []doc.ModelCapab
 		all = []doc.ModelCapabilities{{Reasoning: true, Effort: effort}}
 	}
 	for i := range all {
-		all[i].Pictures, all[i].Batch = tried.Pictures, tried.Batch
+		all[i].Pictures, all[i].Batch, all[i].Grammar = tried.Pictures, tried.Batch, tried.Grammar
 	}
 	return slices.DeleteFunc(all, func(a doc.ModelCapabilities) bool { return a == tried })
 }

@@ -49,17 +49,19 @@ func connect(ctx context.Context, s *service.Service, setup doc.LLMSetup) (*conn
 		}
 		return err
 	})
-	if c.needsTest(ctx, p) {
+	limited, cancel := context.WithTimeout(ctx, listTimeout)
+	defer cancel()
+	list, err := s.CallBatchAPI(limited, p, http.MethodGet, "/models", nil, "check the address, the API key and the model name")
+	if needsTest(p, list, err) {
 		return c, c.test()
 	}
+	s.UpdateGrammar(ctx, p, list)
 	return c, nil
 }
 
-// needsTest reports whether the list of models suggests a wrong address, API key or model name.
-func (c *connection) needsTest(ctx context.Context, p doc.Provider) bool {
-	ctx, cancel := context.WithTimeout(ctx, listTimeout)
-	defer cancel()
-	raw, err := c.service.CallBatchAPI(ctx, p, http.MethodGet, "/models", nil, "check the address, the API key and the model name")
+// needsTest reports whether raw, the list of models, or the error of its request suggests a wrong address, API key or
+// model name.
+func needsTest(p doc.Provider, raw []byte, err error) bool {
 	if e := new(egress.StatusError); errors.As(err, &e) { // with other errors, the server is busy or has no list
 		return e.Status == http.StatusUnauthorized || e.Status == http.StatusForbidden || e.Status == http.StatusNotFound
 	}

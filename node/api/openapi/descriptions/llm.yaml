@@ -138,6 +138,7 @@ schemas:
       batch: True if the provider supports the batch API.
       reasoning: True if the model takes max_completion_tokens and reasoning_effort instead of max_tokens and temperature.
       effort: Reasoning effort to request, such as low. Empty means none.
+      grammar: The server accepts a GBNF grammar and any number of nullable values, as llama-server does. The setup detects this.
   doc.Prices:
     description: Prices per million tokens, in millionths of the configured currency.
     properties:
