@@ -2,11 +2,14 @@ package fill_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/learned/induction"
+	"github.com/recto-edge/recto/internal/extract/learned/induction/seriestest"
 	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -110,5 +113,49 @@ func TestStatus_OtherSelectionOfRowsIsNotConfirmed(t *testing.T) {
 	table := readTable(t, ledgerSchema, append(slices.Clone(ledger), ledgerTotal), rows)
 	if got := unconfirmedCells(table); len(got) != 3*len(rows) {
 		t.Errorf("the unconfirmed cells are %q", got)
+	}
+}
+
+// Half of the rows take their amount from each column, so the table shows no place for the property.
+func TestVerdict_UnreliableColumnDisputesNothing(t *testing.T) {
+	t.Parallel()
+	page, names, shares := []string{"Cost ledger", "", "Item | Tenant | Owner"}, "item", "share"
+	for i, name := range strings.Fields("Heating Water Lift Garden Refuse Lighting Cleaning Insurance") {
+		page = append(page, fmt.Sprintf("%s | 1%d.25 | 2%d.25", name, i, i))
+		names, shares = names+" "+name, fmt.Sprintf("%s %d%d.25", shares, 1+i%2, i)
+	}
+	schema, rows := costRows(names, shares)
+	for i, row := range readTable(t, strings.Replace(schema, `"share":{`, `"share":{"title":"Tenant",`, 1), page, rows).Rows {
+		if got := describe(row[1]); i%2 == 1 && got != "printed []" {
+			t.Errorf("row %d is %s", i, got)
+		}
+	}
+}
+
+func TestLearnedLayout_ReadsATableWithARivalColumn(t *testing.T) {
+	t.Parallel()
+	schema, _ := costRows("item Heizung", "share 1")
+	n, requests := newLearningNode(t, schema), 0
+	var o outcome
+	for i := range 10 {
+		page, shares := "Beispiel Hausverwaltung GmbH\nNebenkosten der Wohnung\n\nKostenart        Vorjahr    Laufend", "share"
+		for k, item := range []string{"Heizung", "Wasser", "Aufzug"} {
+			page += fmt.Sprintf("\n%-18s3%d%d,10     4%[2]d%d,85", item, i, k)
+			shares += fmt.Sprintf(" 4%d%d.85", i, k)
+		}
+		_, rows := costRows("item Heizung Wasser Aufzug", shares)
+		words := wordsOfText(seriestest.Document{Pages: []string{page}})
+		if o = n.complete(doc.ID(fmt.Sprint("d", i)), words, string(marshal(t, object{"fields": object{"rows": rows}}))); o.wasNeeded() {
+			requests++
+		}
+		if i < 2 { // only reviews can confirm the column
+			if o.Field("rows").Accepted {
+				t.Errorf("document %d is confirmed by the model alone", i)
+			}
+			n.learn(o, induction.Answer{IsConfirmed: true, IsAccepted: true, IsReviewed: true})
+		}
+	}
+	if table := o.Field("rows"); requests > 4 || !table.Accepted || o.Route == doc.RouteReview {
+		t.Errorf("after %d requests, the table is %s and the route %s", requests, describe(*table), o.Route)
 	}
 }
