@@ -74,6 +74,8 @@ func (l *tableLocator) findKeyedRows() []bool {
 			case a == nil || a.Value == "" || column.Structured || column.Type == doc.YesNo:
 			case finding.Placement == pages.Misplaced, finding.Placement == pages.Elsewhere && finding.IsVerbatim && !finding.IsGroup:
 				hasKey[i] = false
+			case finding.Placement == pages.Absent && finding.IsVerbatim && finding.Instead == nil && !isZero(*a):
+				hasKey[i] = false // the located row is empty there, so the model may have read another row
 			case pages.IsNumeric(column.Type):
 			case at != nil && finding.Placement != pages.OtherHeading:
 				keys[i] += a.Value + "\n"

@@ -105,7 +105,7 @@ func (t *tableMatcher) findFigureColumns(m *mapping) (out []figureColumn) {
 	return out
 }
 
-// markRivals sets Finding.HasRival for the located cells of m.
+// markRivals sets Finding.HasRival for the located cells of m. A cell with a rival in its own column is not in its place.
 func (t *tableMatcher) markRivals(m *mapping) {
 	figures := t.findFigureColumns(m)
 	for c, col := range m.columns {
@@ -114,6 +114,9 @@ func (t *tableMatcher) markRivals(m *mapping) {
 			at := t.cells[i][c]
 			if at == nil {
 				continue
+			}
+			if t.findings[i][c].Placement == InPlace && t.hasOtherTextInColumn(m, i, c) {
+				t.findings[i][c].Placement = Shared
 			}
 			line, kind := t.lineIn(m.block, at.Row), doc.Number
 			if !IsNumeric(t.specs[c].Type) {
@@ -130,6 +133,15 @@ func (t *tableMatcher) markRivals(m *mapping) {
 			t.findings[i][c].HasRival = kind != doc.Text && (line == nil || sharesCell || slices.ContainsFunc(rivals, isRival))
 		}
 	}
+}
+
+// hasOtherTextInColumn reports whether the located cell c of row i is off the line of its row, while its column has unused
+// words on the line of another cell of that row.
+func (t *tableMatcher) hasOtherTextInColumn(m *mapping, i, c int) bool {
+	row := t.cells[i]
+	return row[c].Row != t.lines[i] && slices.ContainsFunc(row, func(o *Location) bool {
+		return o != nil && o.Row != row[c].Row && t.lineIn(m.block, o.Row).textIn(m.columns[c].slot, row) != nil
+	})
 }
 
 // mayMean reports whether property c may mean the column s of m, although the model has read it from another. A heading
