@@ -113,18 +113,24 @@ func disputeCells(s doc.FieldSpec, f *doc.Field, table doc.Field) {
 }
 
 // addMissingCells adds the model's cells that f lacks or has only guessed, if both tables have the same number of rows.
+// It skips a value that the model has moved from another column, because the row would have that value twice.
 func addMissingCells(s doc.FieldSpec, f *doc.Field, table doc.Field) {
 	for i := 0; i < len(f.Rows) && len(f.Rows) == len(table.Rows); i++ {
 		f.Rows[i] = slices.DeleteFunc(slices.Clone(f.Rows[i]), accept.IsGuessed)
-		missing := slices.DeleteFunc(slices.Clone(table.Rows[i]), func(cell doc.Field) bool { return validate.HasField(f.Rows[i], cell.Name) })
+		missing := slices.DeleteFunc(slices.Clone(table.Rows[i]), func(cell doc.Field) bool {
+			return slices.ContainsFunc(f.Rows[i], func(own doc.Field) bool {
+				isMoved := value.Equal(own.Type, own.Value, cell.Value) && !validate.HasField(table.Rows[i], own.Name)
+				return own.Name == cell.Name || isMoved
+			})
+		})
 		f.Rows[i] = validate.SortCells(s, slices.Concat(f.Rows[i], missing))
 	}
 }
 
-// yieldTable removes the imported table f, in which the model finds no row, unless f is accepted, or is exact data that
-// was not found by a guess.
+// yieldTable removes the imported table f, in which the model finds no row, unless f is accepted, is exact data that
+// was not found by a guess, or has a cell that outranks the model.
 func (m *merger) yieldTable(f *doc.Field) {
-	if f.Accepted || isFirm(*f) {
+	if f.Accepted || isFirm(*f) || !accept.IsGuessed(*f) && slices.ContainsFunc(slices.Concat(f.Rows...), m.outranksModel) {
 		accept.Record(f, accept.ModelFindsNone)
 		accept.Record(f, accept.CellsDiffer)
 		return
@@ -153,8 +159,14 @@ func (m *merger) mayReplaceTable(table modelTable, extracted doc.Field, isSame b
 		!slices.ContainsFunc(slices.Concat(table.Rows...), func(cell doc.Field) bool { return isDoubtfulAmount(cell, extracted) }) {
 		return true
 	}
+	answered := map[fieldValue]bool{}
+	for _, cell := range slices.Concat(table.Rows...) {
+		answered[fieldValue{cell.Name, cell.Value}] = true
+	}
 	isProtected := func(cell doc.Field) bool {
-		return !accept.IsGuessed(extracted) && !accept.IsGuessed(cell) && m.isProtected(cell, false)
+		isAnswered := func(v string) bool { return answered[fieldValue{cell.Name, v}] }
+		outranks := m.outranksModel(cell) && !slices.ContainsFunc(m.standardForms(cell), isAnswered)
+		return !accept.IsGuessed(extracted) && !accept.IsGuessed(cell) && (outranks || m.isProtected(cell, false))
 	}
 	if hasExactSource(extracted) && !accept.IsGuessed(extracted) || !hasCells(table.Field, extracted, isProtected) || isSame && extracted.Accepted && !m.mayConfirm() {
 		return false

@@ -114,7 +114,7 @@ func (m *merger) mergeValue(s doc.FieldSpec, a answer, breaksSum bool) {
 		m.confirm(s, f, a)
 	case s.Schema == nil && s.Type == doc.IBAN && f.Accepted && slices.Contains(m.out.OtherAccounts, a.Value):
 		m.agreed[s.Name] = true // the supplier has several accounts, which are all checked
-	case m.outranksModel(*f) && m.isVisible(*f) && !m.isStandardForm(a.Value, *f):
+	case m.outranksModel(*f) && m.isVisible(*f) && !slices.Contains(m.standardForms(*f), a.Value):
 		m.dispute(f, a.Value)
 		m.countAmount(s, a.Value)
 	case m.isImported() && !m.isProtected(*f, m.isCredible(s, a)) && !breaksSum:
@@ -136,16 +136,21 @@ func isWords(t doc.FieldType) bool { return t == doc.Name || t == doc.Address ||
 // mayConfirm reports whether the model has the right to confirm values, whatever it has seen of this document.
 func (m *merger) mayConfirm() bool { return m.plan.provider.Confirms || m.inherited }
 
-// outranksModel reports whether the imported field f keeps its value, with a doubt, if the model reads another or none:
+// outranksModel reports whether the imported field or cell f keeps its value, with a doubt, if the model reads another or none:
 // the rules read f without guessing, and the model may not confirm values.
 func (m *merger) outranksModel(f doc.Field) bool {
 	return m.isImported() && !m.mayConfirm() && f.Value != "" && !accept.IsGuessed(f) && !isFromModel(f)
 }
 
-// isStandardForm reports whether v is the text of f as an ISO date or a currency code, so that the readers do not disagree.
-func (m *merger) isStandardForm(v string, f doc.Field) bool {
-	date, isDate := value.Canonical(doc.Date, f.Value, m.finder.Hints())
-	return f.Type == doc.Text && (isDate && date == v || slices.Contains(value.CurrenciesForSign(f.Value), v))
+// standardForms returns the text f as an ISO date or as currency codes. A model that gives such a form does not disagree.
+func (m *merger) standardForms(f doc.Field) []string {
+	if f.Type != doc.Text {
+		return nil
+	}
+	if date, isDate := value.Canonical(doc.Date, f.Value, m.finder.Hints()); isDate {
+		return []string{date}
+	}
+	return value.CurrenciesForSign(f.Value)
 }
 
 // isProtected reports whether f keeps its value although the model reads another: it is exact data, an accepted amount, or

@@ -82,3 +82,33 @@ func TestWeakModel_InventedCellIsLeftOut(t *testing.T) {
 		t.Errorf("the items are %+v, and the taxes %+v", items, got.Field("taxes"))
 	}
 }
+
+func TestWeakModel_KeepsCellsBelowTheirHeadings(t *testing.T) {
+	t.Parallel()
+	d := withSchema(t, ledgerSchema, []string{
+		"Cost ledger", "", "Item | Debit | Credit | Previous debit", "Fuel | 78.20 | 38.51 | 61.10", "Wages | 84.30 | 73.85 | 92.40",
+		"Refund | | 45.10 | 13.70",
+	})
+	cellsOf := func(r doc.Result) (cells []string) {
+		for _, f := range r.Fields {
+			for _, cell := range slices.Concat(f.Rows...) {
+				cells = append(cells, cell.Name+"="+strings.TrimRight(cell.Value, "0"))
+			}
+		}
+		return cells
+	}
+	const right = `{"item":"Fuel","debit":78.2,"credit":38.51},{"item":"Wages","debit":84.3,"credit":73.85},{"item":"Refund","credit":45.1}`
+	for name, rows := range map[string]string{
+		"right":          right,
+		"another column": strings.NewReplacer("78.2", "61.1", "84.3", "92.4").Replace(right),
+		"a moved cell":   strings.Replace(right, `"credit":45.1`, `"debit":45.1`, 1),
+		"no rows":        "",
+	} {
+		model := &scripted{response: `{"fields":{"rows":[` + rows + `]}}`}
+		r := fillerWith(&site{}, doc.Provider{Name: "small", Model: "small", On: true, LAN: true}, model).Complete(t.Context(), d)
+		got, err := jsonschema.Extraction(d.Type, r, "", false)
+		if err != nil || !slices.Equal(cellsOf(r), cellsOf(d.Result)) || (len(got.Doubts) == 0) != (rows == right) {
+			t.Errorf("%s: got %q, want %q; doubts %+v, error %v", name, cellsOf(r), cellsOf(d.Result), got.Doubts, err)
+		}
+	}
+}
