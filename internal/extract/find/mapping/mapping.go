@@ -6,7 +6,10 @@
 package mapping
 
 import (
+	"encoding/json"
+	"path"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
@@ -46,6 +49,13 @@ func IntendedType(t doc.Type) string {
 func IsForInvoices(t doc.Type) bool {
 	intended := IntendedType(t)
 	return intended == types.Invoice || intended == types.Receipt
+}
+
+// IsForPayment reports whether the title or description of the schema of t states that its documents are to be paid.
+func IsForPayment(t doc.Type) bool {
+	var schema struct{ Description string }
+	_ = json.Unmarshal(t.Schema, &schema) // the import has validated the schema
+	return loadSynonyms().Payable.MatchString(strings.Join(splitName(t.Title+" "+schema.Description), " "))
 }
 
 // Serves reports whether a result of the built-in type detected can fill a schema for the type intended, which may be "".
@@ -103,4 +113,12 @@ func Properties(t doc.Type, builtIn string) map[string]string {
 		}
 	}
 	return names
+}
+
+// IsTaxRate reports whether the name of spec means a tax rate, which the built-in invoice has only as a column.
+func IsTaxRate(spec doc.FieldSpec) bool {
+	name := key(path.Base(spec.Pointer))
+	return slices.ContainsFunc(kindOf(types.Invoice).targets(), func(table *target) bool {
+		return slices.ContainsFunc(table.columns, func(c *target) bool { return c.Name == "tax_rate" && matchesAny(c.synonym.names, name) })
+	})
 }

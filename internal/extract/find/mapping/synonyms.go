@@ -21,7 +21,8 @@ type synonyms struct {
 	Types      []*kind
 	Words      map[string]string // expressions that others insert as {word}
 	Properties []synonym
-	Exact      []synonym // the fields that only the data of an e-invoice has
+	Exact      []synonym      // the fields that only the data of an e-invoice has
+	Payable    *regexp.Regexp // matches the words in the title or description of a schema for invoices to pay
 }
 
 // kind is a built-in type whose values are mapped.

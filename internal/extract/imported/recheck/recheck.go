@@ -50,6 +50,9 @@ func Apply(t doc.Type, res *doc.Result, extracted []doc.Field) {
 	if len(res.AllHolds()) == 0 && !slices.ContainsFunc(extracted, func(f doc.Field) bool { return len(f.FailedChecks) > 0 }) {
 		return
 	}
+	if hasAmountAsText(res.Fields, extracted) {
+		return
+	}
 	res.Fields = slices.Clone(res.Fields)
 	c := checker{docType: t, res: res, extracted: extracted, isForInvoices: mapping.IsForInvoices(t)}
 	c.invoice, c.statement = c.viewAs(types.Invoice), c.viewAs(types.BankStatement)
@@ -70,6 +73,17 @@ func Apply(t doc.Type, res *doc.Result, extracted []doc.Field) {
 			c.withdraw(f, accept.OtherAmountDue.Code)
 		}
 	}
+}
+
+// hasAmountAsText reports whether an extracted amount is delivered as a text such as "£1,200", with which no check
+// can be repeated.
+func hasAmountAsText(delivered, extracted []doc.Field) bool {
+	return slices.ContainsFunc(extracted, func(own doc.Field) bool {
+		f := lookup.FieldOrZero(delivered, own.Name)
+		_, wasNumber := amountOf(own)
+		_, isNumber := amountOf(f)
+		return accept.Has(own, accept.ReadByBuiltIn) && own.Currency != "" && wasNumber && f.Value != "" && !isNumber
+	})
 }
 
 func (c checker) viewAs(builtIn string) view {
@@ -96,7 +110,7 @@ func (c checker) withdraw(f *doc.Field, check string) {
 // updateHolds removes the holds that no longer apply, and each warning that has lost all of its holds.
 func (c checker) updateHolds() {
 	warnings, holds := []doc.Warning{}, append([]doc.ReviewHold{}, c.res.AllHolds()...)
-	wasUnbalanced := c.res.HasWarning(doc.WarnStatementUnbalanced)
+	wasUnbalanced := c.isUnbalanced()
 	for _, w := range c.res.AllWarnings() {
 		isOwn := func(h doc.ReviewHold) bool { return h.Warning == w.Code && h.Text == w.Text }
 		before := len(holds)
@@ -110,9 +124,18 @@ func (c checker) updateHolds() {
 	}
 	c.res.Holds = holds
 	c.res.SetWarnings(warnings)
-	if w, fails := c.checkBalance(); wasUnbalanced && fails {
+	if !wasUnbalanced || c.isUnbalanced() {
+		return
+	}
+	if w, fails := c.checkBalance(); fails {
+		c.res.AddWarnings(w)
+	} else if w, fails = c.statement.checkRunningBalance(); fails {
 		c.res.AddWarnings(w)
 	}
+}
+
+func (c checker) isUnbalanced() bool {
+	return c.res.HasWarning(doc.WarnStatementUnbalanced) || c.res.HasWarning(doc.WarnStatementRunningBalance)
 }
 
 // applies reports whether the hold h, which warning w has raised, concerns the delivered values.

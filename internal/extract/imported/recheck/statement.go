@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/rules/statement"
@@ -39,19 +40,74 @@ func (v view) movements() (amounts []int64) {
 	return amounts
 }
 
+// directedMovements is like movements, but negates the amounts whose direction differs from that of the first row.
+func (v view) directedMovements() []int64 {
+	amounts, directions := v.movements(), v.column("direction")
+	for i := range amounts {
+		if directions != nil && directions[i].Value != directions[0].Value {
+			amounts[i] = -amounts[i]
+		}
+	}
+	return amounts
+}
+
+// checkRunningBalance returns a warning if the delivered balances do not follow from the delivered amounts, whichever
+// sign a credit has, and whether the oldest or the newest row comes first.
+func (v view) checkRunningBalance() (w doc.Warning, fails bool) {
+	balances, longest, page := v.column("balance"), -1, 0
+	if balances == nil || v.movements() == nil {
+		return w, false
+	}
+	for _, amounts := range [][]int64{v.movements(), v.directedMovements()} {
+		for range 2 {
+			n := max(v.countBalanced(amounts, balances, 1), v.countBalanced(amounts, balances, -1))
+			if n == len(balances) {
+				return w, false
+			}
+			if n > longest {
+				longest, page = n, balances[n].Page
+			}
+			slices.Reverse(amounts)
+			slices.Reverse(balances)
+		}
+	}
+	return doc.NewWarning(doc.WarnStatementRunningBalance, max(page, 1)), true
+}
+
+// countBalanced returns the number of rows before the first balance that does not follow from the amounts times sign.
+func (v view) countBalanced(amounts []int64, balances []doc.Field, sign int64) int {
+	running, isKnown := v.amount("opening_balance")
+	for i, cell := range balances {
+		if running += sign * amounts[i]; cell.Value == "" {
+			continue
+		}
+		balance, ok := amountOf(cell)
+		if !ok || isKnown && balance != running {
+			return i
+		}
+		running, isKnown = balance, true
+	}
+	return len(balances)
+}
+
+// hasOnlyOwnRows reports whether transactions are delivered that neither a model nor a learned layout has read.
+func (v view) hasOnlyOwnRows() bool {
+	f := v.field(transactions)
+	isReread := f.Source == doc.FromLLMLocal || f.Source == doc.FromLLMCloud ||
+		accept.Has(f, accept.ModelTaught) || accept.Has(f, accept.LayoutConfirmed)
+	return len(f.Rows) > 0 && !isReread
+}
+
 // checkBalance returns a warning if the delivered transactions do not lead from the opening to the closing balance. The
 // schema chooses the signs: a card's charges may be positive, and a column may give the direction in any two words.
 func (c checker) checkBalance() (w doc.Warning, fails bool) {
 	opening, hasOpening := c.statement.amount("opening_balance")
 	closing, hasClosing := c.statement.amount("closing_balance")
-	amounts, directions := c.statement.movements(), c.statement.column("direction")
+	amounts := c.statement.movements()
 	isEmpty := c.statement.names[transactions] != "" && len(c.statement.field(transactions).Rows) == 0
 	var sum, byDirection int64
-	for i, n := range amounts {
-		if sum += n; directions != nil && directions[i].Value != directions[0].Value {
-			n = -n
-		}
-		byDirection += n
+	for i, n := range c.statement.directedMovements() {
+		sum, byDirection = sum+amounts[i], byDirection+n
 	}
 	change := value.Abs(closing - opening)
 	fails = hasOpening && hasClosing && (amounts != nil || isEmpty) && change != value.Abs(sum) && change != value.Abs(byDirection)
@@ -64,18 +120,15 @@ func (c checker) appliesToTransactions(code doc.WarningCode) bool {
 	if _, isDeclared := statement.SchemaOf(c.docType); isDeclared && v.movements() == nil {
 		return true // the type has the terms, but under names that package mapping lacks
 	}
-	hasSameAmounts := func() bool {
-		amounts := v.movements()
-		return amounts != nil && slices.EqualFunc(amounts, view{c.extracted, v.names}.movements(),
-			func(a, b int64) bool { return value.Abs(a) == value.Abs(b) })
+	if v.hasOnlyOwnRows() {
+		return true
 	}
 	switch code {
-	case doc.WarnStatementUnbalanced:
-		return false // updateHolds raises it again, with the delivered figures
-	case doc.WarnStatementRunningBalance:
-		return v.column("balance") != nil && hasSameAmounts()
+	case doc.WarnStatementUnbalanced, doc.WarnStatementRunningBalance:
+		return false // updateHolds raises them again, with the delivered figures
 	case doc.WarnStatementSignsUnclear:
-		return hasSameAmounts()
+		return v.movements() != nil && slices.EqualFunc(v.movements(), view{c.extracted, v.names}.movements(),
+			func(a, b int64) bool { return value.Abs(a) == value.Abs(b) })
 	case doc.WarnStatementDateMissing:
 		return slices.ContainsFunc(v.column("date"), func(f doc.Field) bool { return f.Value == "" })
 	case doc.WarnStatementOutsidePeriod:

@@ -3,12 +3,12 @@ package recheck
 import (
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
 	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/find/mapping"
 	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -18,7 +18,7 @@ const cent = 10
 
 // failsSum reports whether f is a term of a built-in equation whose terms are delivered and do not add up.
 func (c checker) failsSum(f doc.Field) bool {
-	if _, fails := c.checkBalance(); fails {
+	if _, fails := c.checkBalance(); fails || c.isUnbalanced() {
 		return true
 	}
 	return slices.ContainsFunc(types.Shipped(), func(t doc.Type) bool {
@@ -96,16 +96,16 @@ func (c checker) failsTaxRate() bool {
 	net, hasNet := c.invoice.amount(totals.FieldNet)
 	tax, hasTax := c.invoice.amount(totals.FieldTax)
 	var rates []doc.Field
-	for name, property := range c.invoice.names {
-		if !strings.HasSuffix(name, "rate") {
-			continue
+	for _, s := range c.docType.Fields {
+		if mapping.IsTaxRate(s) {
+			rates = append(rates, lookup.FieldOrZero(c.res.Fields, s.Name))
 		}
-		table, _, isColumn := strings.Cut(name, ".")
-		if !isColumn {
-			rates = append(rates, c.invoice.field(name))
-		}
-		for _, row := range c.invoice.field(table).Rows {
-			rates = append(rates, lookup.FieldOrZero(row, property))
+	}
+	for table, column := range map[string]string{"line_items": "tax_rate", "taxes": "rate"} {
+		if property := c.invoice.names[table+"."+column]; property != "" {
+			for _, row := range c.invoice.field(table).Rows {
+				rates = append(rates, lookup.FieldOrZero(row, property))
+			}
 		}
 	}
 	return hasNet && hasTax && len(rates) > 0 && !slices.ContainsFunc(rates, func(f doc.Field) bool {
