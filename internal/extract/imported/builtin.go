@@ -2,6 +2,7 @@ package imported
 
 import (
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/detect"
 	"github.com/recto-edge/recto/internal/extract/detect/classify"
@@ -51,6 +52,7 @@ func (d Document) fillFromBuiltIn(res *doc.Result, byExamples []string, tables m
 	}
 	if isDetected && len(names) > 0 {
 		copyHolds(res, t, from.Result, names, byExamples, mapping.IsForInvoices(t) || from.IsCertain)
+		holdPaid(res, t, from.Result, names[totals.FieldDue] != "")
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
 	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/detect"
 	"github.com/recto-edge/recto/internal/extract/find"
 	"github.com/recto-edge/recto/internal/extract/find/mapping"
@@ -64,6 +65,19 @@ func copyHolds(res *doc.Result, t doc.Type, builtIn doc.Result, names map[string
 	isCredit := doc.IsCreditCode(lookup.FieldOrZero(builtIn.Fields, "type_code").Value)
 	if isCredit && !res.HasHold(doc.HoldUnclearKind) && heading.LabelKind(t.Title) != heading.CreditNote {
 		res.AddWarnings(doc.NewWarning(doc.WarnOtherHeading, creditNoteKind))
+	}
+}
+
+// holdPaid holds res if its type t asks what to pay, and builtIn shows a payment that the values of res do not show.
+// hasDue reports whether res has the amount due of builtIn.
+func holdPaid(res *doc.Result, t doc.Type, builtIn doc.Result, hasDue bool) {
+	due := lookup.FieldOrZero(builtIn.Fields, totals.FieldDue)
+	rest, isKnown := value.Scaled(due.Value, value.MaxDecimals)
+	total, _ := value.Scaled(lookup.FieldOrZero(builtIn.Fields, totals.FieldGross).Value, value.MaxDecimals)
+	isHinted := accept.Has(due, accept.PaymentHinted) && !due.Accepted
+	isPaid := isKnown && rest < total || builtIn.Type == types.Receipt
+	if hasDue && isHinted || !hasDue && (isHinted || isPaid) && mapping.IsForPayment(t) {
+		res.AddHolds(doc.ReviewHold{Code: doc.HoldNotPayable})
 	}
 }
 

@@ -136,12 +136,12 @@ func (m *merger) statesOtherNumber(s doc.FieldSpec, a answer, text string) bool 
 	}
 	hasMinus := isNegative(printed.Value) && strings.ContainsAny(text, "-−–") // brackets may only mark an expense
 	losesSign := hasMinus && !isNegative(a.Value) && !mayDropSign(s)
-	numbers := []float64{magnitude(printed.Value)}
+	readings := [][]float64{{magnitude(printed.Value)}}
 	if strings.Contains(a.Raw, text) { // the passage may add a factor
-		numbers = append(numbers, slices.Concat(m.numbersIn(a.Raw)...)...)
+		readings = append(readings, m.numbersIn(a.Raw)...)
 	}
-	isFalseZero := isZero(a) && numbers[0] != 0
-	return losesSign || isFalseZero || losesDecimalPoint(s, a, text) || !isCalculable(magnitude(a.Value), numbers)
+	follows := func(numbers []float64) bool { return len(numbers) > 0 && isCalculable(magnitude(a.Value), numbers) }
+	return losesSign || losesDecimalPoint(s, a, text) || !slices.ContainsFunc(readings, follows)
 }
 
 func isNegative(number string) bool { return strings.HasPrefix(number, "-") }

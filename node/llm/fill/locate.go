@@ -147,6 +147,8 @@ func (m *merger) cite(s doc.FieldSpec, a *answer, passage pages.Location) {
 	m.setLocation(&a.Field, passage)
 	if a.support = inPassage; relation == contradicts && !(pages.IsNumeric(s.Type) && m.isAggregate(a.Value)) {
 		a.objection = accept.PassageDiffers
+	} else if relation == isUnrelated {
+		a.support = uncheckable
 	}
 }
 

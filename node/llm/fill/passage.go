@@ -2,6 +2,7 @@ package fill
 
 import (
 	"math"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,8 +13,8 @@ import (
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 )
 
-// This file decides whether a value can follow from the words that a model cites for it. It checks numbers, dates and codes.
-// Whether a passage means a summary, an option or a boolean is left to the model.
+// This file decides whether a value can follow from the words that a model cites for it.
+// Whether a passage means an option or a boolean is left to the model.
 
 // bearing is the relation of a passage to a value.
 type bearing int
@@ -21,6 +22,7 @@ type bearing int
 const (
 	supports    bearing = iota
 	isSilent            // the value cannot come from the passage, which has no value of its kind
+	isUnrelated         // the value is a text that the passage may mean, but has none of its words
 	contradicts         // the passage has another value
 )
 
@@ -36,8 +38,29 @@ func (m *merger) weighPassage(s doc.FieldSpec, v, passage string) bearing {
 		return m.weighDate(v, passage)
 	case value.CountWords(v) <= maxCodeWords && m.changesDigits(v, passage):
 		return contradicts
+	case isWords(s.Type) && !m.isRelated(s, v, passage):
+		if s.Description != "" && m.mayConfirm() || pages.AsksForDerivedValue(s) { // a description may ask for other words
+			return isUnrelated
+		}
+		return isSilent
 	}
 	return supports
+}
+
+// shortCode matches a code such as DE or EUR.
+var shortCode = regexp.MustCompile(`^\pL{1,3}$`)
+
+// isRelated reports whether a passage has a word of the text v or of the name of field s, or v is a code, a figure or a
+// country, for which a page has other words.
+func (m *merger) isRelated(s doc.FieldSpec, v, passage string) bool {
+	const stemLength = 4
+	printed := value.Squash(passage)
+	_, isCountry := value.Canonical(doc.Country, v, m.finder.Hints())
+	return isCountry || shortCode.MatchString(v) || value.HasDigit(v) || hasAllWords(passage, v) ||
+		slices.ContainsFunc(strings.Fields(strings.ReplaceAll(v+" "+s.Name, "_", " ")), func(word string) bool {
+			stem := []rune(value.Squash(word))
+			return len(stem) >= stemLength && strings.Contains(printed, string(stem[:stemLength]))
+		})
 }
 
 // hasOptions reports whether the values of s are a model's interpretation: a boolean, or one of the options of an enum.

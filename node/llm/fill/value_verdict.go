@@ -9,7 +9,10 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
+	"github.com/recto-edge/recto/internal/extract/core/totals"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/find/mapping"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 )
@@ -25,6 +28,7 @@ type valueFacts struct {
 	isAtOtherLabel      bool // and the field's own label has another value
 	isReadForOther      bool // see belongsToOther
 	isTakenByOther      bool // see isTakenByOther
+	exceedsAmountDue    bool // see exceedsAmountDue
 }
 
 // objection returns the reason to dispute the value, or nil.
@@ -38,6 +42,8 @@ func (f valueFacts) objection() *accept.Reason {
 		return accept.OtherLabel
 	case f.rulesDiffer && f.rulesAreAccepted:
 		return accept.AcceptedDiffers
+	case f.exceedsAmountDue:
+		return accept.OtherAmountDue
 	case f.isTakenByOther:
 		return accept.SharedValue
 	}
@@ -57,7 +63,16 @@ func (m *merger) collectValueFacts(s doc.FieldSpec, a answer, own doc.Field) val
 		isAtOtherLabel:      m.isAtOtherLabel(s, a),
 		isReadForOther:      own.Box != nil && m.belongsToOther(s, a),
 		isTakenByOther:      m.isTakenByOther(s, a),
+		exceedsAmountDue:    m.exceedsAmountDue(a, own),
 	}
+}
+
+// exceedsAmountDue reports whether own is the amount due of an invoice, is zero or printed, and is less
+// than answer a. That counts even if the meaning of the property is guessed, because the error is an overpayment.
+func (m *merger) exceedsAmountDue(a answer, own doc.Field) bool {
+	t, due := m.document.Type, magnitude(own.Value)
+	return isMapped(own) && magnitude(a.Value) > due && (due == 0 || slices.Contains(own.Checks, accept.FoundOnPage)) &&
+		mapping.IsForInvoices(t) && mapping.Properties(t, types.Invoice)[totals.FieldDue] == own.Name
 }
 
 // disputeValues records the objections to the delivered answers for specs. extracted holds the fields before the merge.

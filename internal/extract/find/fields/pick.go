@@ -197,6 +197,9 @@ func (r *reader) rank(t doc.Type, k lesson.Knowledge, isWanted func(doc.FieldSpe
 				ranked[i] = r.party.FilterNames(ranked[i])
 			}
 			r.preferTextLayer(spec, ranked[i])
+			if len(t.Schema) > 0 && !spec.Repeated {
+				ranked[i] = r.preferExactLabel(spec, ranked[i])
+			}
 		}
 	}
 	r.party.SeparateParties(ranked)

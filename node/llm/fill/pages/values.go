@@ -51,13 +51,18 @@ func (f *Finder) IsAtLabel(s doc.FieldSpec, p Location) bool {
 	return f.labelScore(p, labelWords(s)) >= labelAboveWeight
 }
 
-// AfterLabel returns the rest of the cell that begins with the name of field s and a colon, if exactly one cell does.
+// AfterLabel returns the text after the name of field s and a colon, if exactly one cell begins with them.
 func (f *Finder) AfterLabel(s doc.FieldSpec) (Location, bool) {
 	var places []Location
 	for _, at := range f.Find(doc.Text, strings.ReplaceAll(s.Name, "_", " ")) {
 		line := f.text.Rows[at.Row]
 		for _, cell := range line.Cells {
-			label, rest, hasColon := strings.Cut(line.TextOf(cell), ": ")
+			if cell.To < len(line.Tokens) && strings.HasSuffix(line.TextOf(cell), ":") {
+				if next := line.CellOf(cell.To); !strings.Contains(line.TextOf(next), ":") {
+					cell.To = next.To
+				}
+			}
+			label, rest, hasColon := strings.Cut(strings.Join(strings.Fields(line.TextOf(cell)), " "), ": ")
 			if hasColon && value.Squash(label) == value.Squash(s.Name) {
 				places = append(places, Location{Raw: rest, Page: at.Page, Row: at.Row, Box: line.BoxOf(cell)})
 			}
@@ -69,16 +74,23 @@ func (f *Finder) AfterLabel(s doc.FieldSpec) (Location, bool) {
 	return places[0], true
 }
 
-// IsAtOtherLabels reports whether text is printed only after labels with a colon that share no word with the name,
-// labels or description of field s.
+// IsAtOtherLabels reports whether text is printed only after labels with a colon that mean something other than field s.
+// Such a label has words besides the name of s, and neither the labels nor the description of s have any of them.
 func (f *Finder) IsAtOtherLabels(s doc.FieldSpec, text string) bool {
-	own := wordSet(strings.Join(append([]string{s.Name, s.Title, s.Description}, s.Labels...), " "))
+	name, own := wordSet(s.Name), wordSet(strings.Join(append([]string{s.Title, s.Description}, s.Labels...), " "))
 	places := f.Find(s.Type, text)
 	return len(places) > 0 && len(places) == count(places, func(p Location) bool {
 		line := f.text.Rows[p.Row]
 		k := slices.IndexFunc(line.Tokens, func(t layout.Token) bool { return t.Box[2] > p.Box[0] })
-		return k > 0 && strings.HasSuffix(line.Tokens[k-1].Text, ":") &&
-			!slices.ContainsFunc(line.Tokens[line.CellOf(k-1).From:k], func(t layout.Token) bool { return own[t.Squash] })
+		if k > 1 && !strings.HasSuffix(line.Tokens[k-1].Text, ":") && len(value.FindCurrencies(line.Tokens[k-1].Text, value.Hints{})) > 0 {
+			k--
+		}
+		if k <= 0 || !strings.HasSuffix(line.Tokens[k-1].Text, ":") {
+			return false
+		}
+		label := slices.Clone(line.Tokens[line.CellOf(k-1).From:k])
+		label = slices.DeleteFunc(label, func(t layout.Token) bool { return t.Squash == "" || name[t.Squash] })
+		return len(label) > 0 && !slices.ContainsFunc(label, func(t layout.Token) bool { return own[t.Squash] })
 	})
 }
 

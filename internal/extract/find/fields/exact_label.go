@@ -1,0 +1,52 @@
+package fields
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/rules/page"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// preferExactLabel puts the candidate beside "Rent" before a best candidate beside "Previous rent", unless the title of
+// the type or the description of spec has the additional word. Totals are exempt, because any sum may be called "Total".
+func (r *reader) preferExactLabel(spec doc.FieldSpec, list []page.Scored) []page.Scored {
+	if len(list) < 2 || list[0].Recalled || locale.Has("sums", strings.ReplaceAll(spec.Name, "_", " ")) {
+		return list
+	}
+	best, wanted := list[0], value.Squash(r.page.Type.Title+spec.Name+spec.Description)
+	isWanted := func(t layout.Token) bool { return strings.Contains(wanted, t.Squash) }
+	if words, _ := r.wordsBeforeLabel(best); len(words) == 0 || isWanted(words[len(words)-1]) {
+		return list
+	}
+	for k, c := range list {
+		if c.LabelForm != best.LabelForm || !c.Edge || c.Page != best.Page || c.Score < nearlyAsGood*best.Score {
+			continue
+		}
+		if words, found := r.wordsBeforeLabel(c); found && len(words) == 0 {
+			return inFront(list, k)
+		}
+	}
+	return list
+}
+
+// wordsBeforeLabel returns the words that precede the label of c in its cell, and false if c is not beside a label.
+func (r *reader) wordsBeforeLabel(c page.Scored) (words []layout.Token, found bool) {
+	if c.Relation != page.RightOf {
+		return nil, false
+	}
+	row, from := r.page.Layout.Rows[c.Row], -1
+	for _, m := range r.page.LabelsOnRow(row) {
+		if m.Form == c.LabelForm && m.At.To <= c.At.From {
+			from = max(from, m.At.From)
+		}
+	}
+	if from < 0 {
+		return nil, false
+	}
+	words = slices.Clone(row.Tokens[row.CellOf(from).From:from])
+	return slices.DeleteFunc(words, func(t layout.Token) bool { return !value.HasLetters(t.Text, 2) }), true
+}
