@@ -38,7 +38,7 @@ func Withdraw(t doc.Type, res *doc.Result) {
 	spec, ok := Spec(t)
 	if f := res.Field(spec.Name); ok && f != nil && f.Source != doc.FromLLMLocal && f.Source != doc.FromLLMCloud {
 		table := *f
-		accept.Withdraw(&table, accept.RowMissing.Code, accept.CellMissing.Code, unclearRows.Code)
+		accept.Withdraw(&table, accept.RowMissing.Code, accept.CellMissing.Code, accept.UnclearRows.Code)
 		replaceTable(t, res, table)
 	}
 }
@@ -84,19 +84,15 @@ func recordOmissions(table *doc.Field, report coverage.Report) {
 	}
 }
 
-// unclearRows is the failure of the check that each wrapped line belongs to exactly one item.
-var unclearRows = &accept.Reason{Code: "clear-row-boundaries", By: doc.ByCheck, Effect: doc.EffectContradicts}
-
 // recordUnclearRows records the description in table with a line that a neighbouring row may lack, unless a second reader
 // has divided the rows in the same way.
 func recordUnclearRows(table *doc.Field) {
 	i := slices.IndexFunc(table.Evidence, func(e doc.Evidence) bool { return e.Reason == accept.Ambiguous.Code })
 	if i >= 0 && accept.Has(*table, accept.Ambiguous) && !accept.Has(*table, accept.ReadersAgree) {
-		accept.RecordValue(table, unclearRows, table.Evidence[i].Value, 0)
+		accept.RecordValue(table, accept.UnclearRows, table.Evidence[i].Value, 0)
 	}
 }
 
 func hasOmission(table doc.Field) bool {
-	return accept.Has(table, accept.RowMissing) || accept.Has(table, accept.CellMissing) ||
-		slices.Contains(table.FailedChecks, unclearRows.Code)
+	return accept.Has(table, accept.RowMissing) || accept.Has(table, accept.CellMissing) || accept.Has(table, accept.UnclearRows)
 }

@@ -15,6 +15,7 @@ var (
 	CellsDiffer   = misreading("cells-differ", "A language model read other cells or rows. Recto's own reading is shown.")
 	RowMissing    = misreading("row-missing", "The page has a row that the table lacks.")
 	CellMissing   = misreading("cell-missing", "The page prints a value in a cell that the table leaves empty.")
+	UnclearRows   = misreading("clear-row-boundaries", "A wrapped line may belong to either of two rows.")
 	TotalAsRow    = misreading("total-as-row", "The page prints this row as a total of other rows.")
 )
 
