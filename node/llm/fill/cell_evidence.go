@@ -19,7 +19,7 @@ type cellEvidence struct {
 	isExact     bool // printed whole and legibly
 	beginsTotal bool // the first cell of a total that the list does not ask for
 	hasKey      bool // see findKeyedRows
-	hasProduct  bool // as in quantity × price = amount
+	isProduct   bool // a total that is the product of two other cells; the factors fit in either order
 	// Recto's own reading has the same words in the same column, or in another; and that reading is accepted.
 	ownAgrees, ownDiffers, isOwnReliable bool
 }
@@ -36,14 +36,15 @@ func (e cellEvidence) verdict() (isConfirmed bool, objection *accept.Reason) {
 	case e.Placement != pages.InPlace, !e.isExact, !e.hasKey, e.ownDiffers:
 		return false, nil
 	}
-	return !e.HasRival || e.hasProduct || e.ownAgrees, nil
+	return !e.HasRival || e.isProduct || e.ownAgrees, nil
 }
 
 // collectEvidence returns the evidence about cell, which is located in row i and column c.
 func (l *tableLocator) collectEvidence(cell doc.Field, i, c int, isExact bool) cellEvidence {
-	e := cellEvidence{Finding: l.found.Findings[i][c], isExact: isExact, hasKey: l.hasKey[i], hasProduct: l.validation.Product[i][c]}
+	e := cellEvidence{Finding: l.found.Findings[i][c], isExact: isExact, hasKey: l.hasKey[i]}
+	e.isProduct = l.validation.Product[i][c] && l.validation.IsResult[c] && namesTotal(l.spec.Columns[c])
 	e.beginsTotal = l.found.UnwantedTotals[i] && !slices.ContainsFunc(l.found.Cells[i][:c], isLocatedCell)
-	key := printedValue{cell.Page, value.TrimZeros(cell.Value)}
+	key := printedValueOf(cell)
 	for _, other := range l.ownCells[key] {
 		if !other.Box.Overlaps(*cell.Box) {
 			continue
@@ -53,10 +54,15 @@ func (l *tableLocator) collectEvidence(cell doc.Field, i, c int, isExact bool) c
 		case value.TrimZeros(own.Value) == key.value:
 			e.ownAgrees = true
 		case pages.IsNumeric(own.Type) && pages.IsNumeric(other.Type) && !own.Box.Overlaps(*cell.Box):
-			e.ownDiffers, e.isOwnReliable = true, own.Accepted || slices.Contains(own.Checks, validate.Product)
+			e.ownDiffers, e.isOwnReliable = true, isReliableCell(*own)
 		}
 	}
 	return e
+}
+
+// isReliableCell reports whether a cell of Recto's own reading may contradict a model.
+func isReliableCell(own doc.Field) bool {
+	return own.Box != nil && !accept.IsGuessed(own) && (own.Accepted || slices.Contains(own.Checks, validate.Product))
 }
 
 func isLocatedCell(at *pages.Location) bool { return at != nil }
@@ -95,6 +101,15 @@ func (l *tableLocator) findKeyedRows() []bool {
 type printedValue struct {
 	page  int
 	value string
+	top   int // of a text, which may repeat in every row
+}
+
+func printedValueOf(cell doc.Field) printedValue {
+	key := printedValue{page: cell.Page, value: value.TrimZeros(cell.Value)}
+	if !pages.IsNumeric(cell.Type) {
+		key.top = cell.Box[1]
+	}
+	return key
 }
 
 // ownCell is a cell that the rules or a template have read, with its row.
@@ -109,7 +124,8 @@ func (m *merger) indexOwnCells(s doc.FieldSpec) map[printedValue][]ownCell {
 	if own := m.out.Field(s.Name); own != nil && m.isCustom && !accept.IsGuessed(*own) {
 		for _, row := range own.Rows {
 			for _, cell := range row {
-				if key := (printedValue{cell.Page, value.TrimZeros(cell.Value)}); cell.Box != nil && !accept.IsGuessed(cell) && value.HasDigit(cell.Value) {
+				if cell.Box != nil && !accept.IsGuessed(cell) {
+					key := printedValueOf(cell)
 					out[key] = append(out[key], ownCell{cell, row})
 				}
 			}

@@ -1,6 +1,7 @@
 package fill_test
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -65,14 +66,18 @@ func TestStatus_AnswerDoesNotConfirmItself(t *testing.T) {
 		"sum of a row": {"Kostenart | Alt | Mehr | Neu;Heizung | 398,10 | 14,70 | 412,80;Wasser | 91,20 | 5,25 | 96,45",
 			[]string{"item Heizung Wasser", "share 398.1 91.2", "change 14.7 5.25", "previous 412.8 96.45"}, false},
 		"product": {"Kostenart | Teile | Satz | Umlage;Heizung | 4 | 103,20 | 412,80;Wasser | 3 | 32,15 | 96,45",
-			[]string{"item Heizung Wasser", "parts 4 3", "each 103.2 32.15", "share 412.8 96.45"}, true},
+			[]string{"item Heizung Wasser", "parts 4 3", "each 103.2 32.15", "share_total 412.8 96.45"}, true},
+		"swapped factors": {"Kostenart | Teile | Satz | Umlage;Heizung | 4 | 103,20 | 412,80;Wasser | 3 | 32,15 | 96,45",
+			[]string{"item Heizung Wasser", "share 4 3", "parts 103.2 32.15", "total 412.8 96.45"}, false},
+		"other text": {"Ref | From | To;S-101 | Hamburg | Oslo;S-102 | Gdansk | Ely", []string{"ref S-101 S-102", "share Oslo Ely"}, false},
 		"other date": {"Kostenart | Von | Bis;Heizung | 13.01.2026 | 14.02.2026;Wasser | 15.03.2026 | 16.04.2026",
 			[]string{"item Heizung Wasser", "share 2026-01-13 2026-03-15"}, false},
 	} {
 		schema, rows := costRows(c.columns...)
 		table := readTable(t, schema, strings.Split("Nebenkosten der Wohnung;;"+c.page, ";"), rows)
 		for i, row := range table.Rows {
-			if cell := validate.Cell(row, "share"); cell != nil && (cell.Accepted != c.isConfirmed || table.Accepted && !cell.Accepted) {
+			cell := cmp.Or(validate.Cell(row, "share"), validate.Cell(row, "share_total"))
+			if cell != nil && (cell.Accepted != c.isConfirmed || table.Accepted && !cell.Accepted) {
 				t.Errorf("%s: row %d is %s, and the table %s", name, i, describe(*cell), describe(table))
 			}
 		}
@@ -158,4 +163,28 @@ func TestLearnedLayout_ReadsATableWithARivalColumn(t *testing.T) {
 	if table := o.Field("rows"); requests > 4 || !table.Accepted || o.Route == doc.RouteReview {
 		t.Errorf("after %d requests, the table is %s and the route %s", requests, describe(*table), o.Route)
 	}
+}
+
+func TestVerdict_OnAWholeColumn(t *testing.T) {
+	t.Parallel()
+	page := []string{"Laboratory report", "", "Test | Result | Previous result", "Glucose | 5.4 | 6.1", "Sodium | 141 | 138", "Potassium | 4.2 | 4.6"}
+	for column, want := range map[string]string{
+		"result 5.4 141 4.2": "", "result 6.1 138 4.6": "/rows/0/result /rows/1/result /rows/2/result",
+	} {
+		schema, rows := costRows("test Glucose Sodium Potassium", column)
+		expectDoubts(t, column, judge(t, withSchema(t, schema, page), object{"rows": rows}), want, "")
+	}
+}
+
+func TestVerdict_OnAnEmptyColumnThatRectoHasRead(t *testing.T) {
+	t.Parallel()
+	columns := []string{"description Drill Clamp", "unit_price 120 7", "amount 240 70", "quantity 2 10"}
+	schema, _ := costRows(columns...)
+	_, rows := costRows(columns[:3]...)
+	schema = strings.Replace(schema, `"rows":`, `"invoice_number":{"type":"string"},"line_items":`, 1)
+	d := withSchema(t, schema, []string{
+		"Fenwick Tools Ltd", "Invoice", "Invoice number: FT-7731", "Invoice date: 14 March 2026", "", "Description | Qty | Unit price | Amount",
+		"Drill | 2 | 120.00 | 240.00", "Clamp | 10 | 7.00 | 70.00", "", " | | Subtotal | 310.00", " | | VAT 20% | 62.00", " | | Total GBP | 372.00",
+	})
+	expectDoubts(t, "no quantity", judge(t, d, object{"invoice_number": "FT-7731", "line_items": rows}), "/line_items", "2 cells")
 }

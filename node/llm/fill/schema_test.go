@@ -221,7 +221,7 @@ func expectWholeTable(t *testing.T, pageCount int) {
 	}
 	for n, row := range table.Rows {
 		misplaced := func(cell doc.Field) bool {
-			hasRival := cell.Type == doc.Number // no heading names either column of numbers
+			hasRival := cell.Name != "description" // no heading names the two columns of codes, or the two of numbers
 			return cell.Accepted == hasRival || len(cell.FailedChecks) > 0 || cell.Page != n/40+1 || cell.Box == nil || cell.Box[1] != row[0].Box[1]
 		}
 		if len(row) != 5 || row[0].Value != fmt.Sprint("K-", 1000+n) || slices.ContainsFunc(row, misplaced) || describe(*table) != "printed []" {

@@ -29,6 +29,7 @@ type column struct {
 
 	isBelowHeading, isBelowOtherHeading bool
 	isNamed                             bool // the heading fits the property better than any other heading does
+	isPartlyNamed                       bool // only this heading has words of the property's labels, and it has no other words
 }
 
 // mapColumns assigns each located row to its block, and maps the properties to the columns of each block.

@@ -1,6 +1,8 @@
 package pages
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/value"
@@ -63,74 +65,92 @@ func (t *tableMatcher) markUnreliable(m *mapping) {
 	}
 }
 
-// figureColumn is a column that prints values of one kind; see kindOf.
-type figureColumn struct {
-	slot
-	kind doc.FieldType
+// kinds is a set of the kinds of printed values. Columns that share a kind can be mistaken for each other.
+type kinds uint8
+
+const (
+	kindNumber kinds = 1 << iota
+	kindDate
+	kindCode // letters and digits
+	kindAbbreviation
+	kindWords
+)
+
+// kindOf returns the kinds that the words at a location, which may be nil, can be read as.
+func (t *tableMatcher) kindOf(at *Location) kinds {
+	if at == nil || !value.HasAlnum(at.Raw) {
+		return 0
+	}
+	hasDigit := value.HasDigit(at.Raw)
+	if hasDigit {
+		if _, isDate := value.Canonical(doc.Date, at.Raw, t.hints); isDate {
+			return kindDate
+		}
+	}
+	switch {
+	case value.HasLetters(at.Raw, unitLetters+1) && !locate.IsMostlyDigits(at.Raw):
+		return kindWords
+	case !hasDigit:
+		return kindAbbreviation
+	case value.HasLetters(at.Raw, 1):
+		return kindCode | kindNumber // the letters may be a unit
+	}
+	return kindNumber
 }
 
-// kindOf returns whether text is a date, a number, or other text.
-func (t *tableMatcher) kindOf(text string) doc.FieldType {
-	if !value.HasDigit(text) {
-		return doc.Text
-	}
-	if _, isDate := value.Canonical(doc.Date, text, t.hints); isDate {
-		return doc.Date
-	}
-	if locate.IsMostlyDigits(text) || !value.HasLetters(text, unitLetters+1) {
-		return doc.Number
-	}
-	return doc.Text
-}
-
-// findFigureColumns returns the columns of m that print a number or a date, in the model's rows or beside them.
-func (t *tableMatcher) findFigureColumns(m *mapping) (out []figureColumn) {
-	isSeen := map[int]bool{}
+// findColumnKinds returns what the columns of m print, in the model's rows and beside them.
+func (t *tableMatcher) findColumnKinds(m *mapping) map[slot]kinds {
+	out, isSeen := map[slot]kinds{}, map[int]bool{}
 	for _, i := range m.rows {
 		for line := t.lines[i] - 1; line <= t.lines[i]+1; line++ {
 			l := t.lineIn(m.block, line)
-			if l == nil || isSeen[line] || line != t.lines[i] && l.tableRow().Kind != structure.RowData {
+			if l == nil || isSeen[line] || line != t.lines[i] && (l.table == nil || l.tableRow().Kind != structure.RowData) {
 				continue
 			}
 			isSeen[line] = true
 			for _, s := range slices.Compact(slices.Clone(l.slots)) {
-				if at := l.textIn(s, nil); at != nil {
-					if col := (figureColumn{s, t.kindOf(at.Raw)}); col.kind != doc.Text && !slices.Contains(out, col) {
-						out = append(out, col)
-					}
-				}
+				out[s] |= t.kindOf(l.textIn(s, nil))
 			}
 		}
 	}
 	return out
 }
 
+// kindOfProperty returns the kinds of the values that property c has in m.
+func (t *tableMatcher) kindOfProperty(m *mapping, c int) (kind kinds) {
+	if IsNumeric(t.specs[c].Type) {
+		return kindNumber
+	}
+	for _, i := range m.rows {
+		own := t.kindOf(t.cells[i][c])
+		kind |= cmp.Or(own&kindCode, own)
+	}
+	return kind
+}
+
 // markRivals sets Finding.HasRival for the located cells of m. A cell with a rival in its own column is not in its place.
 func (t *tableMatcher) markRivals(m *mapping) {
-	figures := t.findFigureColumns(m)
+	printed := t.findColumnKinds(m)
 	for c, col := range m.columns {
-		rivals := slices.DeleteFunc(slices.Clone(figures), func(o figureColumn) bool { return !t.mayMean(m, c, o.slot) })
+		kind := t.kindOfProperty(m, c)
+		isNamedText := col.isPartlyNamed && kind&(kindNumber|kindDate) == 0 // "Amount" does not name prior_amount
+		isRuledOut := func(s slot) bool { return isNamedText || printed[s]&kind == 0 || !t.mayMean(m, c, s) }
+		rivals := slices.DeleteFunc(slices.Collect(maps.Keys(printed)), isRuledOut)
 		for _, i := range m.rows {
-			at := t.cells[i][c]
+			at, finding := t.cells[i][c], &t.findings[i][c]
 			if at == nil {
 				continue
 			}
-			if t.findings[i][c].Placement == InPlace && t.hasOtherTextInColumn(m, i, c) {
-				t.findings[i][c].Placement = Shared
+			if finding.Placement == InPlace && t.hasOtherTextInColumn(m, i, c) {
+				finding.Placement = Shared
 			}
-			line, kind := t.lineIn(m.block, at.Row), doc.Number
-			if !IsNumeric(t.specs[c].Type) {
-				if kind = t.kindOf(at.Raw); kind == doc.Number && value.HasLetters(at.Raw, 1) {
-					continue // a code
-				}
+			line := t.lineIn(m.block, at.Row)
+			differs := func(s slot) bool {
+				other := line.textIn(s, nil) // an empty cell is a rival too, as with debits and credits
+				return other == nil || other.Raw != at.Raw
 			}
-			isRival := func(o figureColumn) bool {
-				other := line.textIn(o.slot, nil) // an empty cell is a rival too, as with debits and credits
-				return o.kind == kind && (other == nil || other.Raw != at.Raw)
-			}
-			rest := line.textIn(col.slot, []*Location{at})
-			sharesCell := rest != nil && t.kindOf(rest.Raw) == kind
-			t.findings[i][c].HasRival = kind != doc.Text && (line == nil || sharesCell || slices.ContainsFunc(rivals, isRival))
+			sharesCell := t.kindOf(line.textIn(col.slot, []*Location{at}))&kind != 0
+			finding.HasRival = line == nil || sharesCell || slices.ContainsFunc(rivals, differs)
 		}
 	}
 }

@@ -43,7 +43,7 @@ type Finding struct {
 	IsGroup bool
 	// IsBelowHeading reports that the cell's column stands below its own label.
 	IsBelowHeading bool
-	// HasRival reports that the property of a located number or date could mean another column, and no heading decides.
+	// HasRival reports that the property of a located cell could mean another column, and no heading decides.
 	HasRival bool
 	// IsUnreliable reports that the other rows do not bear out the table or the column, so that neither can dispute the cell.
 	IsUnreliable bool

@@ -99,14 +99,25 @@ func (t *tableMatcher) compareHeadings(m *mapping, scores headingScores) {
 			a, b := t.printed[i].textIn(col.slot, nil), t.printed[i].textIn(headed, nil)
 			return a != nil && b != nil && a.Raw != b.Raw && locate.IsMostlyDigits(a.Raw) == locate.IsMostlyDigits(b.Raw)
 		}
-		headsOthers := own < 1 && headed != noSlot && headed.column != col.column &&
-			(isOthers || own == 0 && slices.ContainsFunc(m.rows, differs))
+		headsOthers := headed != noSlot && headed.column != col.column &&
+			(own < 1 && isOthers || (own == 0 || own == 1 && t.isQualified(c, m.table.Columns[col.column])) && slices.ContainsFunc(m.rows, differs))
 		col.isBelowHeading = own == 1
 		hasSameHeading := func(o structure.Column) bool { return o.Heading() == m.table.Columns[col.column].Heading() }
 		col.isNamed = own == 1 && count(scores, func(row []float64) bool { return row[c] == 1 }) == 1 ||
 			headed.column == col.column && count(m.table.Columns, hasSameHeading) == 1
+		isForeign := func(word string) bool { return !slices.Contains(slices.Concat(t.labels[c]...), word) }
+		col.isPartlyNamed = own > 0 && count(scores, func(row []float64) bool { return row[c] > 0 }) == 1 &&
+			!slices.ContainsFunc(splitWords(m.table.Columns[col.column].Heading()), isForeign)
 		col.isBelowOtherHeading = isSwapped || headsOthers || isOtherYear(t.specs[c], m.table, col.column)
 	}
+}
+
+// isQualified reports whether the heading of col has further words than the labels of property c, as "Previous result" has,
+// and the schema mentions none of them.
+func (t *tableMatcher) isQualified(c int, col structure.Column) bool {
+	labels, described := slices.Concat(t.labels[c]...), wordSet(t.specs[c].Description+" "+t.spec.Name+" "+t.spec.Description)
+	further := slices.DeleteFunc(splitWords(col.Heading()), func(word string) bool { return slices.Contains(labels, word) })
+	return len(further) > 0 && !slices.ContainsFunc(further, func(word string) bool { return described[word] })
 }
 
 var yearPattern = regexp.MustCompile(`^(19|20)\d\d$`)

@@ -12,11 +12,12 @@ import (
 
 // TableValidation is the result of cross-checking the located rows of a table against the page.
 type TableValidation struct {
-	Product [][]bool // by row and column: the number fits its row, as in quantity × price = amount
-	Sum     []bool   // by column: it adds up to an amount printed elsewhere, so no row is missing or extra
-	Totals  []bool   // by row: it contains the sums of the rows above
-	Whole   [][]bool // by row and column: the value covers all the text of its cell
-	Lines   []int    // by row: its first text line, or that of the last row that was found
+	Product  [][]bool // by row and column: the number fits its row, as in quantity × price = amount
+	IsResult []bool   // by column: it is the product of two others
+	Sum      []bool   // by column: it adds up to an amount printed elsewhere, so no row is missing or extra
+	Totals   []bool   // by row: it contains the sums of the rows above
+	Whole    [][]bool // by row and column: the value covers all the text of its cell
+	Lines    []int    // by row: its first text line, or that of the last row that was found
 }
 
 // Thresholds that distinguish real arithmetic relations from coincidences.
@@ -54,7 +55,8 @@ func (f *Finder) ValidateTable(s doc.FieldSpec, rows [][]*Location) TableValidat
 			p.Whole[i][c] = f.coversCell(at, row, next)
 		}
 	}
-	markArithmetic(numbers, p.Product)
+	p.IsResult = make([]bool, len(s.Columns))
+	markArithmetic(numbers, p.Product, p.IsResult)
 	for c, spec := range s.Columns {
 		if sum, ok := columnSum(numbers, c); ok && IsNumeric(spec.Type) && spec.Type != doc.Percent {
 			p.Sum[c] = f.appearsOutsideTable(sum, rows)
@@ -84,8 +86,8 @@ func firstRow(row []*Location, limit int) int {
 // markArithmetic marks the table cells that arithmetic confirms, as in quantity × price = amount. It looks for any
 // three columns where one is the product or percentage of the other two in most rows. It sets marks to true
 // for the cells that fit. numbers holds the cell values, with NaN for a cell without a number. Both arguments are
-// indexed by row and column.
-func markArithmetic(numbers [][]float64, marks [][]bool) {
+// indexed by row and column. It sets isResult for each column that holds a product.
+func markArithmetic(numbers [][]float64, marks [][]bool, isResult []bool) {
 	if len(numbers) == 0 {
 		return
 	}
@@ -100,7 +102,7 @@ func markArithmetic(numbers [][]float64, marks [][]bool) {
 					func(a, b float64) float64 { return a * b }, func(a, b float64) float64 { return a * b / 100 },
 				} {
 					for _, i := range rowsSatisfying(numbers, x, y, z, op) {
-						marks[i][x], marks[i][y], marks[i][z] = true, true, true
+						marks[i][x], marks[i][y], marks[i][z], isResult[z] = true, true, true, true
 					}
 				}
 			}
