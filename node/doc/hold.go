@@ -135,6 +135,23 @@ func (r *Result) ClearLayoutChanges(isExplained func(ReviewHold) bool) {
 	}), r.Route)
 }
 
+// WithdrawWarnings removes the holds for which isObsolete returns true, given the warning that raised each, and the
+// warnings that have lost all of their holds. Call DeriveRoute afterwards.
+func (r *Result) WithdrawWarnings(isObsolete func(Warning, ReviewHold) bool) {
+	warnings, holds := []Warning{}, append([]ReviewHold{}, r.AllHolds()...)
+	for _, w := range r.AllWarnings() {
+		before := len(holds)
+		holds = slices.DeleteFunc(holds, func(h ReviewHold) bool { return w.raised(h) && isObsolete(w, h) })
+		if len(holds) == before || slices.ContainsFunc(holds, w.raised) {
+			warnings = append(warnings, w)
+		}
+	}
+	if len(holds) < len(r.AllHolds()) {
+		r.derive(holds, r.Route)
+		r.SetWarnings(warnings)
+	}
+}
+
 // ResetFinalCheck removes the holds of the final check and their warnings, so that the check can run again on changed
 // values. Call DeriveRoute afterwards.
 func (r *Result) ResetFinalCheck() {

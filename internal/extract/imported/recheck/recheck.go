@@ -109,21 +109,8 @@ func (c checker) withdraw(f *doc.Field, check string) {
 
 // updateHolds removes the holds that no longer apply, and each warning that has lost all of its holds.
 func (c checker) updateHolds() {
-	warnings, holds := []doc.Warning{}, append([]doc.ReviewHold{}, c.res.AllHolds()...)
 	wasUnbalanced := c.isUnbalanced()
-	for _, w := range c.res.AllWarnings() {
-		isOwn := func(h doc.ReviewHold) bool { return h.Warning == w.Code && h.Text == w.Text }
-		before := len(holds)
-		holds = slices.DeleteFunc(holds, func(h doc.ReviewHold) bool { return isOwn(h) && !c.applies(w, h) })
-		if len(holds) == before || slices.ContainsFunc(holds, isOwn) {
-			warnings = append(warnings, w)
-		}
-	}
-	if len(holds) == len(c.res.AllHolds()) {
-		return
-	}
-	c.res.Holds = holds
-	c.res.SetWarnings(warnings)
+	c.res.WithdrawWarnings(func(w doc.Warning, h doc.ReviewHold) bool { return !c.applies(w, h) })
 	if !wasUnbalanced || c.isUnbalanced() {
 		return
 	}
