@@ -204,7 +204,7 @@ func TestFirstPaper(t *testing.T) {
 	p.ask(http.MethodPut, "/api/v1/cloud", fmt.Sprintf(`{"providers":[{"name":"lab","kind":"compatible","url":%q,"model":"small-local","lan":true,"on":true,"abilities":{"schema":true}}]}`, server.URL+"/v1"), http.StatusOK, nil)
 	b.signUp(p, "http://"+p.addr)
 	for _, kind := range kinds {
-		firstPaper(t, b, p, model, kind, all, said)
+		firstPaper(t, b, p, model, kind, all)
 	}
 	b.do("see how often models are asked", chromedp.Navigate("http://"+p.addr+"/cloud"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)), chromedp.ScrollIntoView(chromedp.CSS(`#asked`)))
 	b.shot("asked")
@@ -213,8 +213,8 @@ func TestFirstPaper(t *testing.T) {
 // sheetName is the name of the n-th sheet among the labels, and of its file.
 func (k firstKind) sheetName(n int) string { return fmt.Sprintf("%s-%d.pdf", k.name, n+1) }
 
-// firstPaper goes through all that happens with one kind of paper. all has what is right, and said what the model says.
-func firstPaper(t *testing.T, b *tab, p *process, model *llmtest.Server, kind firstKind, all, said llmtest.Labels) {
+// firstPaper goes through all that happens with one kind of paper. all has what is right.
+func firstPaper(t *testing.T, b *tab, p *process, model *llmtest.Server, kind firstKind, all llmtest.Labels) {
 	t.Helper()
 	began := time.Now()
 	content, _ := kind.sheet(0)
@@ -267,14 +267,17 @@ func firstPaper(t *testing.T, b *tab, p *process, model *llmtest.Server, kind fi
 	})
 	b.do("check it", chromedp.Navigate(site+"/review/"+string(first)), started)
 	b.shot(kind.name + "-7-read")
-	right(t, kind, p.record(first), said[kind.sheetName(0)])
+	right(t, kind, p.record(first), all[kind.sheetName(0)]) // a model that may not confirm replaces no value
 	field := kind.slip[0]
+	if f := p.record(first).Result.Field(field); f == nil || f.Accepted {
+		t.Errorf("%s is %+v, want it unverified because the model disagrees", field, f)
+	}
 	entry := fmt.Sprintf(`[name="v.%s"]`, field)
 	if kind.cell != "" {
 		entry = fmt.Sprintf(`[data-dock=%s] tbody tr:nth-child(2) [data-cell=%s] [data-entry]`, field, kind.cell)
 		b.do("open the table", chromedp.Click(chromedp.CSS(fmt.Sprintf(`[data-table=%s] [data-open-table]`, field))), chromedp.WaitVisible(chromedp.CSS(entry)))
 	}
-	b.do("put the word back", chromedp.Evaluate[chromedp.Void](fmt.Sprintf(`{ const entry = document.querySelector(%q); entry.focus(); entry.select(); }`, entry)), chromedp.KeyEvent(kind.slip[1]))
+	b.do("type the disputed value", chromedp.Evaluate[chromedp.Void](fmt.Sprintf(`{ const entry = document.querySelector(%q); entry.focus(); entry.select(); }`, entry)), chromedp.KeyEvent(kind.slip[1]))
 	b.shot(kind.name + "-7-corrected")
 	approve := func(id doc.ID) { // as people do: Enter for each value, and at last for the document
 		t.Helper()
