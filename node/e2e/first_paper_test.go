@@ -213,7 +213,7 @@ func TestFirstPaper(t *testing.T) {
 // sheetName is the name of the n-th sheet among the labels, and of its file.
 func (k firstKind) sheetName(n int) string { return fmt.Sprintf("%s-%d.pdf", k.name, n+1) }
 
-// firstPaper goes through all that happens with one kind of paper. all has what is right.
+// firstPaper creates a type from one document, and then processes its series. all holds the expected values.
 func firstPaper(t *testing.T, b *tab, p *process, model *llmtest.Server, kind firstKind, all llmtest.Labels) {
 	t.Helper()
 	began := time.Now()

@@ -81,7 +81,7 @@ func holdPaid(res *doc.Result, t doc.Type, builtIn doc.Result, hasDue bool) {
 	}
 }
 
-// locateAmounts gives the holds of res about loose amounts the places that they have in builtIn, for package recheck.
+// locateAmounts copies the places of loose amounts from builtIn to the holds of res, for package recheck.
 // Equal amounts on a page share a hold, which gets no place, so that explaining one amount does not release the other.
 func locateAmounts(res *doc.Result, builtIn doc.Result) {
 	if !res.HasHold(doc.HoldLooseAmount) {

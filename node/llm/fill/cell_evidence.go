@@ -13,7 +13,7 @@ import (
 // This file decides whether the page confirms or disputes a located cell of a user's type. See the table in DESIGN.md.
 
 // cellEvidence is what the page shows about a located cell. That the model took the same column in other rows, or that this
-// column adds up, is no evidence: both hold for last year's column too.
+// column adds up, does not confirm the cell: both hold for last year's column too.
 type cellEvidence struct {
 	pages.Finding
 	isExact     bool // printed whole and legibly

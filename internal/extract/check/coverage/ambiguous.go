@@ -101,7 +101,7 @@ func (c *checker) styleOf(l *line) doc.TextStyle {
 }
 
 // isRecordNamedTotal reports whether l, which is labelled as a total, is printed like the record above and cannot be a
-// sum. A total of rates is no sum either, so the table must continue below l, or have another record with such a name.
+// sum. Totals of rates are not sums either, so the table must continue below l, or have another record with such a name.
 func (c *checker) isRecordNamedTotal(at surroundings, l *line) bool {
 	if at.isAbove || at.hasSigns || len(at.entries) == 0 {
 		return false
