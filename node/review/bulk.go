@@ -1,6 +1,7 @@
 package review
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -52,34 +53,51 @@ func (s *Service) ApproveUnopened(ctx context.Context, id doc.ID, by string) (do
 	if err != nil {
 		return doc.Record{}, err
 	}
-	if rec.State != doc.StateReview || rec.Result == nil {
-		return doc.Record{}, doc.Errorf(doc.Conflict, "the document is not awaiting review")
-	}
-	holds, err := s.Decider.OpenHolds(ctx, rec)
-	if err != nil {
+	holds, err := s.bulkHolds(ctx, rec)
+	if err := cmp.Or(err, refuseHolds(holds)); err != nil {
 		return doc.Record{}, err
 	}
+	return s.approveInBulk(ctx, bulkApproval{seen: rec, by: by})
+}
+
+// bulkHolds returns the holds that a bulk approval of rec has to clear, or a Conflict if rec does not await review.
+func (s *Service) bulkHolds(ctx context.Context, rec doc.Record) ([]doc.ReviewHold, error) {
+	if rec.State != doc.StateReview || rec.Result == nil {
+		return nil, doc.Errorf(doc.Conflict, "the document is not awaiting review")
+	}
+	holds, err := s.Decider.OpenHolds(ctx, rec)
 	if slices.ContainsFunc(rec.Result.Fields, HasInconsistentRows) {
 		holds = append(holds, doc.ReviewHold{Code: doc.HoldInconsistentRows, Text: doc.HoldInconsistentRows.Sentence()})
 	}
-	if err := refuseHolds(holds); err != nil {
-		return doc.Record{}, err
+	return holds, err
+}
+
+// bulkApproval is the approval of a document that the approver has not opened.
+type bulkApproval struct {
+	seen           doc.Record
+	by             string
+	confirmsValues bool // the approver has seen the values
+}
+
+func (s *Service) approveInBulk(ctx context.Context, b bulkApproval) (doc.Record, error) {
+	approval := doc.Correction{Approve: true, Revision: b.seen.Revision, Seen: []string{}, Acknowledge: []doc.ReasonCode{}}
+	return s.review(ctx, b.seen.ID, approval, b.by, &b)
+}
+
+// check returns an error unless the decided revision next is finished, or has the first of two required approvals.
+func (b bulkApproval) check(next doc.Record) error {
+	var remaining []doc.ReviewHold // deciding may have found another cause, such as a duplicate that has just finished
+	for _, reason := range next.ReviewReasons {
+		remaining = append(remaining, decision.HoldFor(reason))
 	}
-	approval := doc.Correction{Approve: true, Revision: rec.Revision, Seen: []string{}, Acknowledge: []doc.ReasonCode{}}
-	return s.review(ctx, id, approval, by, func(next doc.Record) error {
-		var remaining []doc.ReviewHold // deciding may have found another cause, such as a duplicate that has just finished
-		for _, reason := range next.ReviewReasons {
-			remaining = append(remaining, decision.HoldFor(reason))
-		}
-		if err := refuseHolds(remaining); err != nil || next.State == doc.StateDone {
-			return err
-		}
-		if next.State != doc.StateReview { // an earlier answer rules the document out
-			return next.Reason
-		}
-		if rec.ApprovedBy(by) || !next.ApprovedBy(by) {
-			return &HeldError{Holds: remaining}
-		}
-		return nil
-	})
+	if err := refuseHolds(remaining); err != nil || next.State == doc.StateDone {
+		return err
+	}
+	if next.State != doc.StateReview { // an earlier answer rules the document out
+		return next.Reason
+	}
+	if b.seen.ApprovedBy(b.by) || !next.ApprovedBy(b.by) {
+		return &HeldError{Holds: remaining}
+	}
+	return nil
 }

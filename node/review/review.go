@@ -104,10 +104,9 @@ func (s *Service) Review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	return s.review(ctx, id, c, by, nil)
 }
 
-// review applies a reviewer's correction or approval on behalf of the user by, and returns the new revision. For a
-// bulk approval, checkBulk receives that revision once its state is decided; if it returns an error, nothing is
-// stored. For a document that the reviewer opened, checkBulk is nil.
-func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by string, checkBulk func(next doc.Record) error) (doc.Record, error) {
+// review applies a reviewer's correction or approval on behalf of the user by, and returns the new revision. bulk is
+// nil for a document that the reviewer opened.
+func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by string, bulk *bulkApproval) (doc.Record, error) {
 	current, replayed, err := s.loadForUpdate(ctx, id, c.Revision, c.Once)
 	if err != nil {
 		return doc.Record{}, err
@@ -124,7 +123,7 @@ func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by st
 		return doc.Record{}, err
 	}
 	e := edit{c, seen, current}
-	if e.isLate() && checkBulk != nil {
+	if e.isLate() && bulk != nil {
 		return doc.Record{}, changedError(current)
 	}
 	t, err := s.editedType(ctx, e)
@@ -154,14 +153,14 @@ func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	if request.Hold != nil || t.Name != prev.Result.Type { // a local model may still have to read the document as its new type
 		next.Result.Pending = current.Result.Pending
 	}
-	if checkBulk == nil && confirmsShownValues(c, next) {
+	if (bulk == nil || bulk.confirmsValues) && confirmsShownValues(c, next) {
 		confirmShownValues(&next, t, words)
 	}
 	if err := s.Decider.Decide(ctx, prev, &next, request); err != nil {
 		return doc.Record{}, err
 	}
-	if checkBulk != nil {
-		if err := checkBulk(next); err != nil {
+	if bulk != nil {
+		if err := bulk.check(next); err != nil {
 			return doc.Record{}, err
 		}
 	}

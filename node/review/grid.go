@@ -1,0 +1,83 @@
+package review
+
+import (
+	"context"
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// MaxGridTableRows is the number of a table's rows that the grid of a type shows.
+const MaxGridTableRows = 200
+
+// CheckGridApproval returns a Conflict unless the user by may approve rec in the grid of its type. The grid shows the
+// values but not the whole pages, so its approval clears only one hold more than any bulk approval: unverified values,
+// and only for types that rely on layouts.
+func (d *Dispatcher) CheckGridApproval(ctx context.Context, rec doc.Record, by string) error {
+	holds, err := d.bulkHolds(ctx, rec)
+	if err != nil {
+		return err
+	}
+	t, err := d.Types.Get(ctx, rec.Result.Type)
+	if err != nil {
+		return err
+	}
+	if types.ReliesOnLayouts(t.Name) {
+		holds = slices.DeleteFunc(holds, func(h doc.ReviewHold) bool { return h.Code == doc.HoldUnverifiedField })
+	}
+	if err := refuseHolds(holds); err != nil {
+		return err
+	}
+	isHidden := func(f doc.Field) bool {
+		_, hasColumn := t.Field(f.Name)
+		return len(f.Rows) > MaxGridTableRows || !hasColumn && !f.Accepted && t.RequiresVerified(f.Name)
+	}
+	switch holder := d.Holder(rec.ID).By; {
+	case rec.ApprovedBy(by):
+		return &HeldError{Holds: []doc.ReviewHold{{Code: doc.HoldSecondApproval, Text: doc.HoldSecondApproval.Sentence()}}}
+	case holder != "" && holder != by && !rec.ApprovedBy(holder):
+		return doc.Errorf(doc.Conflict, "another user is reviewing this document")
+	case rec.Result.TypeRevision != t.Revision():
+		return doc.Errorf(doc.Conflict, "the type has changed since this document was read: update or open the document")
+	case slices.ContainsFunc(rec.Result.Fields, isHidden):
+		return doc.Errorf(doc.Conflict, "the grid cannot show all values of this document: open the document")
+	}
+	return nil
+}
+
+// ApproveInGrid approves the revision of a document that the user by has seen in the grid of its type. If the type
+// relies on layouts, the document becomes an example of its layout. Errors: NotFound, Unavailable, and Conflict if the
+// document has another revision or [Dispatcher.CheckGridApproval] refuses it.
+func (d *Dispatcher) ApproveInGrid(ctx context.Context, id doc.ID, revision uint64, by string) (doc.Record, error) {
+	rec, err := d.Records.Get(ctx, id)
+	if err != nil {
+		return doc.Record{}, err
+	}
+	if rec.Revision != revision {
+		return doc.Record{}, doc.Errorf(doc.Conflict, "the document has changed since you saw it: check its row again")
+	}
+	if err := d.CheckGridApproval(ctx, rec, by); err != nil {
+		return doc.Record{}, err
+	}
+	return d.approveInBulk(ctx, bulkApproval{seen: rec, by: by, confirmsValues: types.ReliesOnLayouts(rec.Result.Type)})
+}
+
+// ClaimAll claims the unclaimed documents among ids until release is called. Without the claims, the first approvals
+// of a series would cause a [Releaser] to reprocess the documents that are about to be approved.
+func (d *Dispatcher) ClaimAll(ctx context.Context, ids []doc.ID, reviewer Reviewer) (release func()) {
+	var claimed []doc.ID
+	for _, id := range ids {
+		if _, err := d.Records.Get(ctx, id); err != nil || d.Holder(id).By != "" { // Get applies the access scope
+			continue
+		}
+		if _, err := d.ClaimDocument(ctx, id, reviewer); err == nil {
+			claimed = append(claimed, id)
+		}
+	}
+	return func() {
+		for _, id := range claimed {
+			d.Release(context.WithoutCancel(ctx), id, reviewer)
+		}
+	}
+}
