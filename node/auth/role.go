@@ -48,10 +48,12 @@ const (
 	Reader   Role = "reader"   // looks, changes nothing
 	Station  Role = "station"  // a copier or scanner: delivers, and sees no stored content; see KeyPolicy
 	Worker   Role = "worker"   // a machine that reads files for the cluster and keeps nothing
+
+	Integration Role = "integration" // a program that uploads documents and reads their results
 )
 
 // Roles lists all roles, the mightiest first.
-var Roles = []Role{Admin, Operator, Reviewer, Auditor, Reader, Station, Worker}
+var Roles = []Role{Admin, Operator, Reviewer, Integration, Auditor, Reader, Station, Worker}
 
 // permissions is the whole table: what each role may do.
 var permissions = map[Role][]Permission{
@@ -62,6 +64,8 @@ var permissions = map[Role][]Permission{
 	Reader:   {Read, TypesRead, StatusRead},
 	Station:  {Submit, TypesRead},
 	Worker:   {Work},
+
+	Integration: {Submit, Read, TypesRead, StatusRead},
 }
 
 func (r Role) may(p Permission) bool { return slices.Contains(permissions[r], p) }
@@ -74,5 +78,5 @@ func (r Role) Validate() error {
 	if slices.Contains(Roles, r) {
 		return nil
 	}
-	return doc.Errorf(doc.Invalid, "role %q: use admin, operator, reviewer, auditor, reader, station or worker", string(r))
+	return doc.Errorf(doc.Invalid, "role %q: use admin, operator, reviewer, integration, auditor, reader, station or worker", string(r))
 }

@@ -55,7 +55,7 @@ func TestUseType_TheShownCallsWorkWithTheOfferedKey(t *testing.T) {
 	var keys []auth.Key
 	p.ask(http.MethodGet, "/api/v1/api-keys", "", http.StatusOK, &keys)
 	if !slices.ContainsFunc(keys, func(k auth.Key) bool {
-		return k.Role == auth.Reviewer && k.Sees != nil && slices.Equal(k.Sees.Types, []string{"weighing"})
+		return k.Role == auth.Integration && k.Sees != nil && slices.Equal(k.Sees.Types, []string{"weighing"})
 	}) {
 		t.Errorf("no key is limited to the type: %+v", keys)
 	}
@@ -64,7 +64,7 @@ func TestUseType_TheShownCallsWorkWithTheOfferedKey(t *testing.T) {
 	for _, c := range []struct{ file, script, want string }{
 		{"ticket-1.pdf", shown("key") + shown("curl"), `"data":{"number":"WT-7711"}`},
 		{"ticket-2.pdf", shown("key") + "python3 - <<'END'\n" + shown("python") + "END", "review {'number': 'WT-7738'}"},
-		{"ticket-3.pdf", "RECTO_KEY=" + device.Secret + "\n" + shown("curl"), "use a key with the role Reviewer"},
+		{"ticket-3.pdf", "RECTO_KEY=" + device.Secret + "\n" + shown("curl"), "use a key with the role Integration"},
 	} {
 		cmd := exec.CommandContext(t.Context(), "sh", "-c", c.script)
 		cmd.Dir, cmd.Env = t.TempDir(), []string{"PATH=" + os.Getenv("PATH")}

@@ -24,7 +24,7 @@ func runKeys(ctx context.Context, s cli.Session, args []string) error {
 	var from string
 	var see scopeFlags
 	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
-		fs.StringVar(&role, "role", "operator", "add: role of the key, one of station (upload, and extract with a schema), reader, auditor, reviewer, operator or admin")
+		fs.StringVar(&role, "role", "operator", "add: role of the key, one of station (upload, and extract with a schema), reader, auditor, integration (upload and read), reviewer, operator or admin")
 		fs.DurationVar(&ttl, "ttl", 0, "add: lifetime of the key, such as 720h (default: no expiry)")
 		fs.StringVar(&from, "from", "", "add, with --role station: comma-separated IP addresses from which the device may send email without a password")
 		see.register(fs, "add, scope")

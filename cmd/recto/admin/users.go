@@ -24,7 +24,7 @@ func runUsers(ctx context.Context, s cli.Session, args []string) error {
 	var access scopeFlags
 	var flags *flag.FlagSet
 	c, rest, err := s.Connect(args, 0, 3, func(fs *flag.FlagSet) {
-		fs.StringVar(&role, "role", "reviewer", "add: role of the user, one of station (upload, and extract with a schema), reader, auditor, reviewer, operator or admin")
+		fs.StringVar(&role, "role", "reviewer", "add: role of the user, one of station (upload, and extract with a schema), reader, auditor, integration (upload and read), reviewer, operator or admin")
 		access.register(fs, "add, scope")
 		registerPolicyFlags(fs)
 		flags = fs

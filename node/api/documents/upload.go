@@ -228,7 +228,7 @@ func parseWait(c *api.Request) (time.Duration, error) {
 	}
 	if !c.Principal().May(auth.Read) { // of the roles that may upload, only auth.Station may not read
 		return 0, doc.Errorf(doc.Forbidden, "the role Device (station) may upload documents but not read results: "+
-			"omit wait, or use a key with the role Reviewer")
+			"omit wait, or use a key with the role Integration")
 	}
 	d, err := time.ParseDuration(v)
 	if n, nerr := strconv.Atoi(v); nerr == nil {

@@ -3,7 +3,7 @@ import { reportUnauthorized } from './session.js';
 import { text } from './texts.js';
 
 /** The role with the fewest permissions that may both upload a document and read its result. */
-const role = 'reviewer';
+const role = 'integration';
 
 /** @param {HTMLButtonElement} button */
 async function createKey(button) {
