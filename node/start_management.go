@@ -37,6 +37,7 @@ func (n *Node) managementRoutes() []api.Route {
 	}
 	return slices.Concat(users.Routes(n.userServices()), doctypesapi.Routes(n.types, dryRunner, n.auth.DisplayName), learning.Routes(n.types, n.models, curve, n.auth.DisplayName),
 		settings.Languages{Store: n.languages, Facts: n.health.Facts}.Routes(),
+		doctypesapi.UpdateRoutes(n.types, n.gate),
 		settings.KeyRotationRoutes(n.rotateSecretsKey),
 		learning.LayoutRoutes(n.types, n.learner, n.layouts, n.record.Get),
 		bulk.Routes(bulk.Ports{Documents: documents{n}, Reviews: reviews{n.reviews, n}, Types: n.types, People: n.auth.ListUsers, Desk: n.reviews, CheckErasure: n.keeper.CheckErasure, ExportMarks: n.batches.Marks, Export: exportAdapter{n}.Export}), reports.Routes(n.record, n.types), workers.Routes(n.farm, n.record.Depth, n.members.UnstoredCount, n.gate.Backlog))

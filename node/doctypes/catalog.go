@@ -96,6 +96,27 @@ func (c *Catalogue) Get(ctx context.Context, name string) (doc.Type, error) {
 // Put validates a document type, adds or replaces it, and records the change and the user who made it in the
 // type's history.
 func (c *Catalogue) Put(ctx context.Context, t doc.Type, user string) error {
+	_, version, _ := c.state.Get(typeKind, t.Name)
+	return c.put(ctx, t, user, version)
+}
+
+// Replace is like Put, but returns a Conflict error unless the type is still before, which is zero for a new type.
+func (c *Catalogue) Replace(ctx context.Context, before, t doc.Type, user string) error {
+	_, version, _ := c.state.Get(typeKind, t.Name) // first, so that any later change fails the write
+	current, err := c.Get(ctx, t.Name)
+	if err != nil && doc.CodeOf(err) != doc.NotFound {
+		return err
+	}
+	if current.Revision() == before.Revision() && current.AlwaysAsk == before.AlwaysAsk {
+		if err := c.put(ctx, t, user, version); doc.CodeOf(err) != doc.Conflict {
+			return err
+		}
+	}
+	return doc.Errorf(doc.Conflict, "the type was not saved, because someone has changed it since you opened it")
+}
+
+// put stores t if its setting still has the given version.
+func (c *Catalogue) put(ctx context.Context, t doc.Type, user string, version uint64) error {
 	if err := t.Validate(); err != nil {
 		return err
 	}
@@ -103,8 +124,8 @@ func (c *Catalogue) Put(ctx context.Context, t doc.Type, user string) error {
 	if err != nil {
 		return err
 	}
-	before, version, ok := c.state.Get(typeKind, t.Name)
-	if ok && len(c.changeKeys(t.Name)) == 0 { // the stored type has no history yet
+	before, current, ok := c.state.Get(typeKind, t.Name)
+	if ok && current == version && len(c.changeKeys(t.Name)) == 0 { // the stored type has no history yet
 		if old, err := c.parseCached(t.Name, before); err == nil {
 			c.recordChange(ctx, doc.TypeChange{Type: old})
 		}

@@ -1,6 +1,7 @@
 package doctypes
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"testing"
@@ -72,5 +73,20 @@ func TestLargeImportedTypeIsStoredWhole(t *testing.T) {
 	changes, _ := New(state).Changes(t.Context(), "large")
 	if err != nil || got.Revision() != large.Revision() || changes[0].Type.Revision() != large.Revision() {
 		t.Errorf("the type or its history has changed: %v", err)
+	}
+}
+
+func TestReplaceAcceptsOneOfSimultaneousSaves(t *testing.T) {
+	types := New(settingtest.New())
+	for round := range 20 {
+		before, _ := types.Get(t.Context(), "note") // the first round creates the type
+		errs := make(chan error)
+		for n := range 2 {
+			edited := doc.Type{Name: "note", Title: fmt.Sprint(round, n), OpenKeys: true}
+			go func() { errs <- types.Replace(t.Context(), before, edited, "anna") }()
+		}
+		if a, b := <-errs, <-errs; a != nil && b != nil || doc.CodeOf(cmp.Or(a, b)) != doc.Conflict {
+			t.Fatalf("round %d: the errors are %v and %v, want one conflict", round, a, b)
+		}
 	}
 }

@@ -67,9 +67,10 @@ func (u *typeUpdate) updateField(spec doc.FieldSpec) []doc.Field {
 	old, read := fieldsNamed(u.before.Result.Fields, former.Name), fieldsNamed(u.extracted.Fields, spec.Name)
 	wasAdded := false
 	for _, a := range u.before.Result.Added {
-		if _, hasColumn := (doc.Type{Fields: spec.Columns}).Field(a.Column); a.Field == former.Name && (hasColumn || a.Column == "") {
+		column, hasColumn := doc.Type{Fields: spec.Columns}.Meant(a.Column)
+		if a.Field == former.Name && (hasColumn || a.Column == "") {
 			wasAdded = wasAdded || a.Column == ""
-			u.markAdded(spec.Name, a.Column, a.NeedsReview)
+			u.markAdded(spec.Name, column.Name, a.NeedsReview)
 		}
 	}
 	stored, fits := u.convertField(old, former, spec)

@@ -26,13 +26,10 @@ func (u *typeUpdate) convertField(stored []doc.Field, former, spec doc.FieldSpec
 		}
 		out, values = append(out, f), append(values, f.Value)
 	}
+	u.review = typechange.RenameInReview(u.review, former.Name, spec.Name)
 	for _, labels := range []map[string]string{u.review.Labels, u.review.Approved} {
-		if label, ok := labels[former.Name]; ok {
-			if former.Type != spec.Type && label != "" {
-				label = doc.JoinValues(values)
-			}
-			delete(labels, former.Name)
-			labels[spec.Name] = label
+		if former.Type != spec.Type && labels[spec.Name] != "" {
+			labels[spec.Name] = doc.JoinValues(values)
 		}
 	}
 	return out, true

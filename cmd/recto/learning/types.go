@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"flag"
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 	"text/tabwriter"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
@@ -20,8 +22,8 @@ import (
 
 // runTypes implements "recto types": it lists, shows, saves and deletes document types.
 func runTypes(ctx context.Context, s cli.Session, args []string) error {
-	var asJSON bool
-	var o addOptions
+	var asJSON, discard bool
+	o := addOptions{renamed: map[string]string{}}
 	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
 		fs.StringVar(&o.name, "name", "", "with add: the `name` of the type, in place of the name or title in the file")
 		fs.StringVar(&o.review, "review", "", "with add: the review `setting`: all, uncertain, afterwards or never")
@@ -33,6 +35,9 @@ func runTypes(ctx context.Context, s cli.Session, args []string) error {
 			o.alwaysAsk = &isOn
 			return err
 		})
+		fs.Func("rename", "with add: keep the values of a renamed field or table.column, as `old=new`; repeatable", o.addRename)
+		fs.BoolVar(&o.isDryRun, "dry-run", false, "with add or update: list the values that would be lost, and change nothing")
+		fs.BoolVar(&discard, "discard", false, "with update: discard the values of removed fields and columns")
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
@@ -60,6 +65,12 @@ func runTypes(ctx context.Context, s cli.Session, args []string) error {
 		return enc.Encode(t)
 	case rest[0] == "add":
 		return putType(ctx, s, c, rest[1], o)
+	case rest[0] == "update" && o.isDryRun:
+		return estimateUpdate(ctx, s, c, rest[1])
+	case rest[0] == "update":
+		return startUpdate(ctx, s, c, rest[1], discard)
+	case rest[0] == "rm" && o.isDryRun:
+		return s.UsageError("--dry-run applies only to add and update")
 	case rest[0] == "rm":
 		if err := c.DeleteType(ctx, rest[1]); err != nil {
 			return err
@@ -91,6 +102,17 @@ type addOptions struct {
 	review    string // if not empty, becomes the type's review mode
 	detect    bool   // detect the type even if its schema resembles another type
 	alwaysAsk *bool  // nil if the flag is absent
+	isDryRun  bool
+	renamed   map[string]string // as for client.CheckType
+}
+
+func (o addOptions) addRename(text string) error {
+	from, to, _ := strings.Cut(text, "=")
+	if from == "" || to == "" {
+		return errors.New("write the former and the new name, such as carrier=haulier or items.qty=quantity")
+	}
+	o.renamed[from] = to
+	return nil
 }
 
 // putType reads a document type definition or a JSON Schema from the file at path and saves it on the node.
@@ -120,6 +142,13 @@ func putType(ctx context.Context, s cli.Session, c *client.Client, path string, 
 	}
 	if o.alwaysAsk != nil {
 		t.AlwaysAsk = *o.alwaysAsk
+	}
+	check, err := checkType(ctx, s, c, t, o)
+	if err != nil {
+		return err
+	}
+	if t = check.Type; o.isDryRun {
+		return s.Report(check, "%s was not saved; %s would lose values\n", t.Name, cli.Plural(len(check.Losses), "field"))
 	}
 	if err := c.PutType(ctx, t); err != nil {
 		return err

@@ -25,6 +25,8 @@ type Types interface {
 	List(ctx context.Context) ([]doc.Type, error)
 	Get(ctx context.Context, name string) (doc.Type, error)
 	Put(ctx context.Context, t doc.Type, by string) error
+	// Replace is like Put, but returns a Conflict error unless the type is still before, which is zero for a new type.
+	Replace(ctx context.Context, before, t doc.Type, by string) error
 	Delete(ctx context.Context, name, by string) error
 	// Changes returns a type's history, newest first. The oldest entry of a built-in type has no time.
 	Changes(ctx context.Context, name string) ([]doc.TypeChange, error)

@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/internal/preview"
+	"github.com/recto-edge/recto/node/internal/typechange"
 	"github.com/recto-edge/recto/node/internal/typedraft"
 	"github.com/recto-edge/recto/node/llm/budget"
 	"github.com/recto-edge/recto/ui"
@@ -37,6 +38,8 @@ type Documents interface {
 type Updater interface {
 	// Reprocess reprocesses the waiting documents that may be of the type, and returns their number.
 	Reprocess(ctx context.Context, typeName, by string, except ...doc.ID) (int, error)
+	// FindLosses returns the values that documents would lose if draft replaced the stored type of its name.
+	FindLosses(ctx context.Context, draft doc.Type) ([]typechange.Loss, error)
 	// EstimateUpdate counts the documents that an earlier revision of the type has read.
 	EstimateUpdate(ctx context.Context, typeName string) (preview.Update, error)
 	// UpdateDocuments reprocesses those documents in the background.

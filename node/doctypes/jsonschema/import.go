@@ -59,16 +59,36 @@ func spaced(phrase string) string {
 	return " " + strings.Join(strings.Fields(strings.ToLower(strings.ReplaceAll(phrase, "_", " "))), " ") + " "
 }
 
-// KeepSettings returns the imported type t with the settings AlwaysAsk and Kind of the type in all that t replaces.
-// A schema cannot state those settings.
+// KeepSettings returns the imported type t with the field names and the settings AlwaysAsk and Kind of the type in all
+// that t replaces. A schema cannot state those settings.
 func KeepSettings(t doc.Type, all []doc.Type) doc.Type {
 	for _, other := range all {
 		if other.Name == t.Name {
 			t = KeepKind(other, t)
-			t.AlwaysAsk = other.AlwaysAsk
+			t.AlwaysAsk, t.Fields = other.AlwaysAsk, KeepNames(other.Fields, t.Fields)
 		}
 	}
 	return t
+}
+
+// KeepNames returns the imported fields or columns with the names that the same properties have in stored. Documents
+// hold their values under those names, which differ from the derived names once a property has been renamed.
+func KeepNames(stored, imported []doc.FieldSpec) []doc.FieldSpec {
+	out, taken := slices.Clone(imported), map[string]bool{}
+	var added []*doc.FieldSpec
+	for i, f := range imported {
+		if k := indexOf(stored, f.Pointer); k >= 0 {
+			out[i].Name, out[i].Aliases = stored[k].Name, stored[k].Aliases
+			out[i].Columns, taken[stored[k].Name] = KeepNames(stored[k].Columns, f.Columns), true
+		} else {
+			added = append(added, &out[i])
+		}
+	}
+	for _, f := range added {
+		f.Name = freeName(f.Name, func(name string) bool { return taken[name] })
+		taken[f.Name] = true
+	}
+	return out
 }
 
 // KeepKind returns after with the kind of the user's type before, which it replaces, unless after states its own.

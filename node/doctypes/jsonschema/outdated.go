@@ -12,10 +12,14 @@ import (
 const codeOutdated = "outdated"
 
 // outdatedGaps returns a doubt if an earlier definition of t has read the stored document r, and a field or column of t
-// is empty. It ignores built-in types, whose definitions change with each release.
+// is empty. Of a built-in type, whose definition changes with each release, only those that a user has added count.
 func outdatedGaps(t doc.Type, r doc.Record) []doc.ExtractionProblem {
-	if !r.State.Settled() || r.Result.TypeRevision == "" || !types.IsCustom(t) {
+	if !r.State.Settled() || r.Result.TypeRevision == "" {
 		return nil
+	}
+	var builtIn doc.Type
+	if !types.IsCustom(t) {
+		builtIn, _ = types.Find(types.Shipped(), t.Name) // without a built-in definition, all fields count
 	}
 	var reviewed map[string]string
 	if r.Review != nil && r.Review.Type == t.Name {
@@ -24,12 +28,15 @@ func outdatedGaps(t doc.Type, r doc.Record) []doc.ExtractionProblem {
 	var gaps []string
 	for _, spec := range t.Fields {
 		f := r.Result.Field(spec.Name)
-		if _, isReviewed := reviewed[spec.Name]; f == nil && !isReviewed && !slices.Contains(r.Result.Empty, spec.Name) {
+		shipped, isShipped := builtIn.Field(spec.Name)
+		_, isReviewed := reviewed[spec.Name]
+		if f == nil && !isShipped && !isReviewed && !slices.Contains(r.Result.Empty, spec.Name) {
 			gaps = append(gaps, spec.Name)
 		}
 		for _, column := range spec.Columns {
 			hasCell := func(row []doc.Field) bool { return (&doc.Result{Fields: row}).Field(column.Name) != nil }
-			if f != nil && len(f.Rows) > 0 && !slices.ContainsFunc(f.Rows, hasCell) {
+			_, isShipped := doc.Type{Fields: shipped.Columns}.Field(column.Name)
+			if f != nil && !isShipped && len(f.Rows) > 0 && !slices.ContainsFunc(f.Rows, hasCell) {
 				gaps = append(gaps, spec.Name+"."+column.Name)
 			}
 		}

@@ -225,3 +225,16 @@ func TestVerdictReportsFieldsThatWereNeverRead(t *testing.T) {
 		t.Errorf("after the update: %v", doubts)
 	}
 }
+
+func TestVerdictReportsUnreadFieldsAddedToBuiltInType(t *testing.T) {
+	t.Parallel()
+	typ, _ := types.Find(types.Shipped(), "invoice")
+	r := doc.Record{State: doc.StateDone, Result: &doc.Result{Type: typ.Name, TypeRevision: "earlier"}}
+	if doubts := outdatedGaps(typ, r); len(doubts) > 0 {
+		t.Errorf("after an upgrade: %v", doubts)
+	}
+	typ.Fields = append([]doc.FieldSpec{{Name: "depot", Type: doc.Text}}, typ.Fields...)
+	if doubts := outdatedGaps(typ, r); len(doubts) != 1 || !strings.HasSuffix(doubts[0].Message, ": depot") {
+		t.Errorf("after an edit: %v", doubts)
+	}
+}

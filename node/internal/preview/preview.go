@@ -5,6 +5,7 @@ import (
 	"io"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/typechange"
 )
 
 // Request asks for the extraction of a file or a stored document. Nothing is stored.
@@ -68,4 +69,5 @@ type Update struct {
 	IsRunning bool // documents are still being queued
 	// InProgress counts the documents of the type that are being read or wait for a model. Documents excludes them.
 	InProgress int
+	Losses     []typechange.Loss // the values that the update does not keep
 }

@@ -1,4 +1,5 @@
-// Package typechange determines what has to be read on a document after its type has been edited.
+// Package typechange determines what an edit of a type means for stored documents: which values are lost, which are
+// renamed, and what has to be read.
 package typechange
 
 import (

@@ -35,7 +35,7 @@ func (s *Service) reprocessJobs() setting.Group[reprocessJob] {
 
 // Reprocess reprocesses unreviewed, waiting documents after the document type typeName was saved, so that they benefit
 // from the change. It covers the documents that have that type or the generic type, and returns their number. It also
-// covers documents of other types whose heading names the type, unless the type was imported from a JSON Schema.
+// covers documents of other types whose heading names the type, unless the type is used only on request.
 // The documents in except are skipped. actor is recorded in
 // each document's history. The documents are processed in the background, a few at a time. If this node stops, the
 // leader continues.
@@ -47,7 +47,7 @@ func (s *Service) Reprocess(ctx context.Context, typeName, actor string, except 
 			return 0, err
 		}
 	}
-	if t, _ := s.cfg.Types.Get(ctx, typeName); types.ReliesOnLayouts(typeName) && t.Schema == nil && !t.OnRequest {
+	if t, _ := s.cfg.Types.Get(ctx, typeName); types.ReliesOnLayouts(typeName) && !t.OnRequest {
 		err := s.collectWaiting(ctx, "", job.Others, func(r doc.Record) bool { return skip(r) || r.Type != "" || job.Documents[r.ID] > 0 })
 		if err != nil {
 			return 0, err

@@ -57,10 +57,19 @@ func (s *Service) EstimateUpdate(ctx context.Context, typeName string) (preview.
 	}
 	var usage recentUsage
 	var sample []doc.Record
+	risks := map[string][]typechange.Risk{} // by the revision of the type
 	err = s.scanOutdated(ctx, t, func(r doc.Record) bool {
 		if out.Documents++; r.IsApproved() {
 			out.Approved++
 		}
+		revision := r.Result.TypeRevision
+		if _, isKnown := risks[revision]; !isKnown {
+			risks[revision] = nil
+			if change := typechange.Between(history, r, t); change != nil {
+				risks[revision] = typechange.Risks(change.Former, t)
+			}
+		}
+		out.Losses = typechange.CountLosses(out.Losses, risks[revision], r)
 		usage.add(r, false)
 		d := fill.Document{Record: r, Type: t, Result: *r.Result}
 		if typechange.WasFinished(r) {
@@ -79,6 +88,27 @@ func (s *Service) EstimateUpdate(ctx context.Context, typeName string) (preview.
 		out.Micros = int64(out.Requests) * s.meanMaxCost(ctx, t, sample)
 	}
 	return out, err
+}
+
+// FindLosses returns the values that documents would lose if draft replaced the stored type of its name.
+func (s *Service) FindLosses(ctx context.Context, draft doc.Type) (losses []typechange.Loss, err error) {
+	stored, err := s.cfg.Types.Get(ctx, draft.Name)
+	if doc.CodeOf(err) == doc.NotFound {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+	risks := typechange.Risks(stored, draft)
+	if len(risks) == 0 {
+		return nil, nil
+	}
+	err = s.scan(ctx, doc.Query{Type: draft.Name}, func(r doc.Record) bool {
+		if r.State != doc.StateFailed && !sight.IsContainer(r) {
+			losses = typechange.CountLosses(losses, risks, r)
+		}
+		return true
+	})
+	return losses, err
 }
 
 // countInProgress returns the number of documents whose reading as t has not finished.

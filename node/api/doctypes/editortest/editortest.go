@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/internal/preview"
+	"github.com/recto-edge/recto/node/internal/typechange"
 )
 
 // Reader runs the real extraction on the words of a test's documents.
@@ -65,6 +66,8 @@ type noUpdates struct{}
 func (noUpdates) Reprocess(context.Context, string, string, ...doc.ID) (int, error) { return 0, nil }
 
 func (noUpdates) UpdateDocuments(context.Context, string, string) (int, error) { return 0, nil }
+
+func (noUpdates) FindLosses(context.Context, doc.Type) ([]typechange.Loss, error) { return nil, nil }
 
 func (noUpdates) EstimateUpdate(context.Context, string) (preview.Update, error) {
 	return preview.Update{}, nil

@@ -5,11 +5,14 @@ tags:
 
 operations:
   DELETE /api/v1/types/{type}: Deleting a type that replaced a shipped type restores the shipped one. An unchanged shipped type cannot be deleted.
-  PUT /api/v1/types/{type}/schema: The body is a JSON Schema of an object, up to 1 MB. Its properties become fields, and an array of objects becomes a table. A type that resembles another one, such as the invoice, gets on_request unless detect is true. Waiting documents of this type, or of no type, are reprocessed.
+  PUT /api/v1/types/{type}/schema: The body is a JSON Schema of an object, up to 1 MB. Its properties become fields, and an array of objects becomes a table. A type that resembles another one, such as the invoice, gets on_request unless detect is true. Waiting documents of this type, of no type, or with its heading are reprocessed.
   GET /api/v1/types/{type}/layouts: The list is empty for a type whose layouts belong to suppliers, such as invoice.
   DELETE /api/v1/types/{type}/layouts/{layout}: The reviews and the model's answers for the layout's documents no longer teach. The documents are unchanged, and later ones teach the layout again.
   GET /api/v1/types/{type}/changes: Newest first.
   POST /api/v1/types/{type}/try: Extracts existing documents with the draft definition and compares the results. Nothing is stored.
+  POST /api/v1/types/{type}/check: Compares an edited definition with the stored documents. Nothing is stored. To keep the values of renamed fields, name them in renamed, and save the definition in the response.
+  GET /api/v1/types/{type}/update: An update has finished when running is false and in_progress is 0.
+  POST /api/v1/types/{type}/update: Applies the current definition to stored documents, in the background. This can cause LLM requests. Unless discard is true, the status is 409 if documents have values of removed fields or columns.
   POST /api/v1/types/{type}/train: Trains on all reviewed documents of the type, in the background. The list of models shows the progress.
   GET /api/v1/types/{type}/targets/curve: Shows, for recent documents, how many would be processed without review at other accuracy targets and with each review setting.
 
@@ -85,6 +88,41 @@ schemas:
       at: Time of the change.
       removed: True if the type was deleted or reset to the shipped one.
       type: The definition after the change.
+  doctypes.TypeCheckRequest:
+    description: An edited document type that has not been saved.
+    properties:
+      type: The edited definition.
+      renamed: Maps the path of a removed field or column to the name of the added one that takes its values.
+  doctypes.TypeCheck:
+    description: The effect of an edited document type on stored values.
+    properties:
+      type: The definition to save, in which renamed fields keep their values.
+      losses: The fields and columns that would lose values.
+  doctypes.TypeUpdate:
+    description: The documents that an earlier definition of their type has read.
+    properties:
+      documents: Number of documents to update.
+      approved: How many of these documents reviewers have approved.
+      requests: Estimated number of LLM requests.
+      micros: Estimated cost, in millionths of the currency.
+      currency: Currency of the cost.
+      running: True while an update is queuing documents.
+      in_progress: Number of further documents of the type that are being read or wait for an LLM.
+      losses: The fields and columns that lose values in the update.
+  typechange.Loss:
+    description: A field or column whose stored values an edit of the type does not keep.
+    properties:
+      path: Former name, such as carrier or items.quantity.
+      title: Former display name.
+      removed: False if the field remains, but its new format may change the values or be unable to hold them.
+      documents: Number of affected documents.
+      approved: How many of these documents reviewers have approved.
+      candidates: The added fields or columns to which the removed one may have been renamed.
+  typechange.Candidate:
+    description: An added field or column.
+    properties:
+      name: Name to use in renamed.
+      title: Display name.
   doctypes.TrialRequest:
     description: A draft document type to test on existing documents.
     properties:
