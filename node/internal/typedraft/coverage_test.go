@@ -24,6 +24,11 @@ import (
 // Each column is a property, and those without a labelled value are left out. A property is covered if one proposed
 // field or column has its labelled value, or 90% of its values. Names are not compared.
 func BenchmarkProposalCoverage(b *testing.B) {
+	b.Run("from one document", func(b *testing.B) { measureCoverage(b, 1) })
+	b.Run("from five documents", func(b *testing.B) { measureCoverage(b, 5) })
+}
+
+func measureCoverage(b *testing.B, documents int) {
 	files := must(reader.Open(reader.Config{}))
 	b.Cleanup(func() { _ = files.Close() })
 	var allCovered, allLabelled, allProposed int
@@ -32,11 +37,18 @@ func BenchmarkProposalCoverage(b *testing.B) {
 			File string
 			Data any
 		}
-		must(0, json.NewDecoder(bytes.NewReader(must(os.ReadFile(labels)))).Decode(&first))
+		decoder := json.NewDecoder(bytes.NewReader(must(os.ReadFile(labels))))
+		must(0, decoder.Decode(&first))
+		var others []Example
+		for range documents - 1 {
+			var next struct{ File string }
+			must(0, decoder.Decode(&next))
+			others = append(others, readExample(b.Context(), files, filepath.Join(filepath.Dir(labels), next.File)))
+		}
 		ex := readExample(b.Context(), files, filepath.Join(filepath.Dir(labels), first.File))
 		labelled, proposed := map[string][]any{}, map[string][]doc.Field{}
 		collectLabels(labelled, "", first.Data)
-		if t := must(Propose(ex)); len(t.Fields) > 0 {
+		if t := must(Propose(ex, others...)); len(t.Fields) > 0 {
 			collectFields(proposed, "", must(ex.Extract(named(t))).Fields)
 		}
 		missed := slices.DeleteFunc(slices.Sorted(maps.Keys(labelled)), func(property string) bool {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
@@ -32,7 +33,7 @@ func Infer(t doc.Type, rows []Row, ex Example) ([]Row, error) {
 	}
 	open = slices.DeleteFunc(open, func(r *Row) bool { return len(asText[r]) == 0 })
 	for _, r := range open {
-		r.Kind = string(forms.FormatOf(titleOf(r.Name), asText[r]))
+		r.Kind = ex.kindOf(titleOf(r.Name), asText[r])
 		if isAmountLabel(r.Name) && len(value.FindDates(asText[r][0], value.Hints{})) > 0 { // "Amount due by 15 May"
 			r.Kind, asText[r] = string(doc.Money), nil
 		}
@@ -47,6 +48,26 @@ func Infer(t doc.Type, rows []Row, ex Example) ([]Row, error) {
 		}
 	}
 	return rows, err
+}
+
+// kindOf returns the kind of the values that ex prints at a label. Hours and volumes also have two decimals, so an
+// amount needs a currency: in a value, in its label or, if the label names an amount, anywhere in the document.
+func (ex Example) kindOf(label string, values []string) string {
+	format := forms.FormatOf(label, values)
+	printsCurrency := func(p doc.Page) bool {
+		return slices.ContainsFunc(p.Words, func(w doc.Word) bool { return hasCurrency(w.Text) })
+	}
+	hasUnit := func(text string) bool { return hasCurrency(text) || value.HasLetters(text, 1) }
+	if format != doc.Money || hasCurrency(label) || slices.ContainsFunc(values, hasUnit) ||
+		isAmountLabel(label) && slices.ContainsFunc(ex.Reading.Pages, printsCurrency) {
+		return string(format)
+	}
+	return string(doc.Number)
+}
+
+func hasCurrency(text string) bool {
+	isSign := func(r rune) bool { return unicode.Is(unicode.Sc, r) }
+	return strings.ContainsFunc(text, isSign) || len(value.FindCurrencies(text, value.Hints{})) > 0
 }
 
 // isAmountLabel reports whether the built-in types have all of name as a label of an amount, and never of a date.

@@ -193,7 +193,7 @@ func TestProposedNamesHaveNoValues(t *testing.T) {
 		},
 		Rows: []structure.Row{{Cells: []structure.TableCell{cell("Relay"), cell("4"), cell("7")}}},
 	}
-	rows, _ := tableRows([]*structure.Table{table}, "Report", nil)
+	rows := series{{tables: dataTables([]*structure.Table{table}, nil), words: newWordSet("Part Sales 2026 Stock")}}.tableRows()
 	var names []string
 	for _, column := range rows[0].Children {
 		names = append(names, column.Name)

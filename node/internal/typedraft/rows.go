@@ -43,8 +43,10 @@ type Row struct {
 	// Field and Pointer are the name and the pointer of the row's doc.FieldSpec. Apply ignores them.
 	Field   string `json:"field,omitempty"`
 	Pointer string `json:"pointer,omitempty"`
-	// Property is the JSON name of a new row. By default it is derived from Name.
+	// Property sets the JSON name. By default, a row keeps its JSON name, and a new row derives one from Name.
 	Property string `json:"property,omitempty"`
+	// CurrentProperty is the JSON name that Rows found, or empty if the row cannot have one. Apply ignores it.
+	CurrentProperty string `json:"-"`
 }
 
 func (r Row) hasChildren() bool { return r.Kind == KindGroup || r.Kind == kindTable }
@@ -176,6 +178,8 @@ func (e *editor) clean(rows []Row, seen map[string]bool, depth int) (out []Row, 
 		switch {
 		case r.Name == "" && (r.Key == "" || old.Name != ""):
 			return nil, doc.Errorf(doc.Invalid, "a field has no name: enter a name, or remove the field")
+		case r.Key != "" && r.Property != "" && count(rows, func(o Row) bool { return e.propertyOf(o) == r.Property }) > 1:
+			return nil, doc.Errorf(doc.Invalid, "two fields have the JSON name %q: choose another name", r.Property)
 		case r.hasChildren() && len(r.Children) == 0 && (r.Kind != old.Kind || len(old.Children) > 0):
 			return nil, doc.Errorf(doc.Invalid, "the table or group %q is empty: add a field to it", r.Name)
 		case r.Kind != KindJSON && !slices.Contains(Kinds(e.base, false), r.Kind):
@@ -194,6 +198,9 @@ func isBlank(r Row) bool {
 func cleanRow(r, old Row) Row {
 	r.Name, r.Description = cleanText(r.Name, old.Name), cleanText(r.Description, old.Description)
 	r.Labels, r.Options = cleanList(r.Labels, old.Labels), cleanList(r.Options, old.Options)
+	if r.Property == old.CurrentProperty || r.Key != "" && old.CurrentProperty == "" {
+		r.Property = ""
+	}
 	if r.Kind == KindAuto {
 		r.Kind = kindText
 	}
@@ -233,7 +240,7 @@ func cleanList(list, old []string) (out []string) {
 func isSameRow(a, b Row) bool {
 	return a.Key == b.Key && a.Name == b.Name && a.Kind == b.Kind && a.Description == b.Description &&
 		a.Required == b.Required && a.Repeated == b.Repeated && a.SkipReview == b.SkipReview &&
-		a.Pattern == b.Pattern && a.Hint == b.Hint && slices.Equal(a.Labels, b.Labels) &&
+		a.Property == b.Property && a.Pattern == b.Pattern && a.Hint == b.Hint && slices.Equal(a.Labels, b.Labels) &&
 		slices.Equal(a.Options, b.Options) && slices.EqualFunc(a.Children, b.Children, isSameRow)
 }
 

@@ -261,3 +261,28 @@ func TestMergeAddsOnlyMissingFields(t *testing.T) {
 		t.Errorf("got %s", got)
 	}
 }
+
+func TestAnotherJSONNameKeepsTheField(t *testing.T) {
+	t.Parallel()
+	saved := must(FromJSON(doc.Type{Name: "note"}, `{"type": "object", "required": ["carrier"], "properties": {
+		"carrier": {"type": "string"}, "items": {"type": "array", "items": {"properties": {"qty": {"type": "number"}}}}}}`))
+	rows := must(Rows(saved))
+	rows[0].Property, rows[1].Children[0].Property = "haulier", "pieces"
+	edited := must(Apply(saved, rows))
+	f, column := edited.Fields[0], edited.Fields[1].Columns[0]
+	if f.Name != "carrier" || f.Pointer != "/haulier" || f.Title != "Carrier" || !f.Required ||
+		!slices.Equal(f.Labels, saved.Fields[0].Labels) || column.Name != "qty" || column.Pointer != "/pieces" {
+		t.Errorf("the fields are %+v", edited.Fields)
+	}
+	rows[0].Property = "items"
+	if _, err := Apply(saved, rows); doc.CodeOf(err) != doc.Invalid {
+		t.Errorf("a JSON name that is in use gives %v", err)
+	}
+
+	edited.Name = "" // in a draft, only a derived JSON name follows the title
+	rows = must(Rows(edited))
+	rows[0].Name, rows[1].Name = "Forwarder", "Goods"
+	if got := must(Apply(edited, rows)).Fields; got[0].Pointer != "/haulier" || got[1].Pointer != "/goods" {
+		t.Errorf("the draft has %+v", got)
+	}
+}

@@ -3,6 +3,7 @@ package typedraft
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
@@ -63,6 +64,9 @@ func (e *editor) schemaRows(properties []jsonschema.Property, stored, derived []
 			r.Kind, r.Options, r.Pattern = kindChoice, slices.Clone(p.Options), ""
 			update(&r.Pattern, o.derived.Pattern, o.spec.Pattern)
 		}
+		if p.HasKey() {
+			r.CurrentProperty = p.Key
+		}
 		o.row = r
 		rows, e.origins[r.Key] = append(rows, r), o
 	}
@@ -91,7 +95,7 @@ func (e *editor) editProperties(rows []Row) []jsonschema.Property {
 	taken, properties := nameSet{}, make([]jsonschema.Property, len(rows))
 	for i, r := range rows {
 		if e.keepsProperty(r) {
-			rows[i].Property = taken.take(e.origins[r.Key].property.Key)
+			rows[i].Property = taken.take(e.propertyOf(r))
 		}
 	}
 	for i, r := range rows {
@@ -114,8 +118,13 @@ func (e *editor) editProperties(rows []Row) []jsonschema.Property {
 // keepsProperty reports whether r has a JSON name that must not follow the row's name.
 func (e *editor) keepsProperty(r Row) bool {
 	o, exists := e.origins[r.Key]
-	return exists && (e.base.Name != "" || r.Name == o.row.Name || !o.property.HasKey())
+	stem := func(name string) string { return strings.TrimRight(value.Squash(name), "0123456789") }
+	isChosen := r.Property != "" || stem(o.property.Key) != stem(propertyName(o.row.Name))
+	return exists && (e.base.Name != "" || r.Name == o.row.Name || !o.property.HasKey() || isChosen)
 }
+
+// propertyOf returns the JSON name that r sets or has, or "".
+func (e *editor) propertyOf(r Row) string { return cmp.Or(r.Property, e.origins[r.Key].property.Key) }
 
 // setPointers sets the Pointer of each row from the properties of the edited schema.
 func setPointers(rows []Row, properties []jsonschema.Property) error {
@@ -146,6 +155,9 @@ func (e *editor) schemaFields(rows []Row, derived []doc.FieldSpec, parent origin
 		f := mergeField(o.spec, o.derived, now)
 		if e.base.Name == "" && now.Pointer != o.spec.Pointer {
 			f.Name = ""
+		}
+		if r.Key != "" && r.Name == o.row.Name && now.Pointer != o.spec.Pointer { // the documents still print the same labels
+			f.Title, f.Labels = o.spec.Title, o.spec.Labels
 		}
 		followRow(&f, now, o, *r)
 		applySettings(&f, o.row, *r)

@@ -49,13 +49,17 @@ func wordsKey(text string) string {
 	return strings.Join(words, " ")
 }
 
-// newFieldValues returns the values of rows. printed is as pairRows returns it.
-func newFieldValues(rows []Row, printed map[string]string) fieldValues {
+// newFieldValues returns the values that rows have in s, apart from the text of checkboxes.
+func newFieldValues(rows []Row, s series) fieldValues {
 	values := fieldValues{}
 	for _, r := range rows {
-		for _, label := range r.Labels {
-			values[wordsKey(printed[label])] = true
-			for line := range strings.Lines(printed[label]) {
+		if r.Kind == kindTable || r.Kind == kindChoice {
+			continue
+		}
+		for _, d := range s {
+			printed := d.field(r.Labels[0]).value
+			values[wordsKey(printed)] = true
+			for line := range strings.Lines(printed) {
 				values[wordsKey(line)] = true
 			}
 		}

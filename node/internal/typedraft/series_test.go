@@ -1,0 +1,68 @@
+package typedraft
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/internal/extract/papertest"
+)
+
+func stockReport(town, month, batch, remark string) Example {
+	return exampleOf(typeset(
+		textLine{0, 44, "Stock Report " + town}, textLine{60, 22, "Batch:|" + batch}, textLine{30, 22, "Keeper:|Ann Lee"},
+		textLine{30, 22, "Route via " + town + ":|North"}, textLine{30, 22, "Remark:|" + remark},
+		textLine{90, 22, "Article|Shelf|Volume " + month + " 2026"},
+		textLine{24, 22, "Relay|4|7.50"}, textLine{24, 22, "Cable|5|2.25"}, textLine{24, 22, "Filter|6|4.00"},
+	))
+}
+
+func TestProposeTakesVaryingTextForAValue(t *testing.T) {
+	t.Parallel()
+	proposed := must(Propose(
+		stockReport("Leeds", "March", "17", ""), exampleOf(boxedForm()),
+		stockReport("Derby", "April", "18B", "Damp"), stockReport("Truro", "June", "19", "Recounted"),
+	))
+	const want = "Batch=identifier, Keeper=text, Remark=text, Line items=table{Article=text, Shelf=number, Volume=number}"
+	if got := outline(must(Rows(proposed))); got != want || proposed.Title != "Stock Report" {
+		t.Errorf("%q with %s, want %s", proposed.Title, got, want)
+	}
+	for _, varying := range []string{"leeds", "march", "2026"} {
+		if stored := string(must(json.Marshal(proposed))); strings.Contains(strings.ToLower(stored), varying) {
+			t.Errorf("the type has %q: %s", varying, stored)
+		}
+	}
+}
+
+func TestProposeReadsCheckboxes(t *testing.T) {
+	t.Parallel()
+	ex := exampleOf(typeset(
+		textLine{0, 44, "Work Order"}, textLine{60, 22, "Job:|J-17"}, textLine{60, 22, "Priority:|☐ Low ☒ Normal ☐ Very urgent"},
+		textLine{60, 22, "Insured:|☐ Yes ☒ No"}, textLine{60, 22, "Trade:|☐ Roofing"}, textLine{14, 22, "|☒ Plumbing"},
+	))
+	proposed := must(Propose(ex))
+	var got []string
+	for _, r := range must(Rows(proposed)) {
+		got = append(got, r.Kind+":"+strings.Join(r.Options, "/"))
+	}
+	if want := []string{"identifier:", "choice:Low/Normal/Very urgent", "yes_no:", "choice:Roofing/Plumbing"}; !slices.Equal(got, want) {
+		t.Errorf("got %q with %q, want %q", got, valuesOf(proposed, ex), want)
+	}
+}
+
+func TestAnAmountNeedsACurrency(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ page, label, printed, want string }{
+		{"Prices in GBP", "Labour hours", "4.50", "number"},
+		{"Time sheet", "Total", "4.50", "number"},
+		{"Prices in GBP", "Total", "4.50", "money"},
+		{"Report", "Parts (GBP)", "4.50", "money"},
+		{"Report", "Parts", "£4.50", "money"},
+		{"Report", "Parts", "4,50 EUR", "money"},
+	} {
+		if got := exampleOf(papertest.Columns(c.page)).kindOf(c.label, []string{c.printed}); got != c.want {
+			t.Errorf("%+v: got %s", c, got)
+		}
+	}
+}
