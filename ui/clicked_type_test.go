@@ -89,7 +89,7 @@ func TestTypeEditor_ProposesFormatAndLabel(t *testing.T) {
 	page := printed(
 		[]any{150, "Tax slip"},
 		[]any{150, "Code", 500, "2500EQVQV", 900, "Distance", 1200, "146KM"},
-		[]any{150, "Issued", 500, "22-May-2023"},
+		[]any{150, "Issued", 500, "22-May-2023", 900, "Hours", 1200, "4.50"},
 		[]any{150, "Total due", 500, "INR", 700, "1,41,434"},
 		[]any{150, "Object", 500, "Description", 900, "Base (Rp)", 1200, "Total Fare"},
 		[]any{150, "24-100", 500, "Crane rental", 900, "60.200.000", 1200, "Rs. 1026.10"},
@@ -97,10 +97,10 @@ func TestTypeEditor_ProposesFormatAndLabel(t *testing.T) {
 	_, e, _ := openTypeEditor(t, page)
 	b := e.tab
 	e.activate(`[data-do=clear]`)
-	for _, word := range []string{"2500EQVQV", "146KM", "22-May-2023", "1,41,434", "60.200.000", "1026.10"} {
+	for _, word := range []string{"2500EQVQV", "146KM", "22-May-2023", "4.50", "1,41,434", "60.200.000", "1026.10"} {
 		clickWord(b, page, word)
 	}
-	e.expectRows(rowFormat, "Code:identifier|Distance:number|Issued:date|Total due:money|Base (Rp):money|Total Fare:money")
+	e.expectRows(rowFormat, "Code:identifier|Distance:number|Issued:date|Hours:number|Total due:money|Base (Rp):money|Total Fare:money")
 }
 
 // A clicked value appears at once, and a click does not reuse a field that has another value.

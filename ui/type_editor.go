@@ -15,6 +15,7 @@ type TypeEdit struct {
 	HasModel  bool
 	Documents []ExampleDocument
 	Preview   *TypePreview // nil if no document was read
+	Grid      Grid         // of the chosen documents
 
 	Draft                        string // the type as JSON, which the script sends back unchanged
 	Schema                       string // the text of the second tab
@@ -35,7 +36,15 @@ type TypeEdit struct {
 	FirstExample        string // a stored document that has just received the type
 	Reprocessed         int    // other waiting documents that are being reprocessed
 	Update              TypeUpdate
-	Use                 TypeUse
+	Losses              []FieldLoss // that the user must decide on before the type is saved
+}
+
+// FieldLoss is a field or column whose stored values a change of its type removes or converts.
+type FieldLoss struct {
+	Path, Title         string
+	IsRemoved           bool
+	Documents, Approved int
+	Candidates          []Link // the names and titles of the new fields that may be this field
 }
 
 // ExampleDocument is a stored document on which a type can be previewed.
@@ -49,6 +58,7 @@ type ExampleDocument struct {
 type FieldRow struct {
 	JSON                           string // the row without its children, to which the script applies edits
 	Name, Field                    string // as displayed; as stored
+	Property                       string // the JSON name; empty if it cannot be changed
 	Kind                           string
 	Kinds                          []string
 	Description, Pattern, Hint     string
@@ -86,7 +96,10 @@ type TypePreview struct {
 }
 
 // PreviewRemark is a problem or a doubt. Message is English; other languages have a general sentence for common codes.
-type PreviewRemark struct{ Field, Code, Message string }
+type PreviewRemark struct {
+	Fields        []string
+	Code, Message string
+}
 
 // PreviewPage is a page with the boxes of its values.
 type PreviewPage struct {
@@ -113,4 +126,5 @@ type TypeUpdate struct {
 	Documents, Approved, Requests int
 	Cost, Error                   string
 	IsRunning                     bool
+	Losses                        []FieldLoss
 }

@@ -252,7 +252,6 @@ func firstPaper(t *testing.T, b *tab, p *process, model *llmtest.Server, kind fi
 	c.until("the page to click on is there", `document.querySelector('.editor-page img')?.naturalWidth > 0`)
 	b.shot(kind.name + "-4-guessed")
 	editor := typeEditor{c}
-	editor.click("[data-part=describe] summary")
 	editor.enter("#describe", kind.describe)
 	editor.click("[data-do=draft]")
 	editor.expect("[data-drafted]", "has drafted the fields")

@@ -76,6 +76,12 @@ func (e typeEditor) save() {
 	e.expect("[data-part=saved]", "Document type saved")
 }
 
+// saveAndUpload saves a new type with its chosen files, and waits for the type's page.
+func (e typeEditor) saveAndUpload() {
+	e.t.Helper()
+	e.do("save the type", chromedp.Click(chromedp.CSS("#save")), chromedp.WaitReady(chromedp.CSS("[data-started] .type-page")))
+}
+
 func (e typeEditor) storedType(name string) (t doc.Type) {
 	e.t.Helper()
 	e.p.ask(http.MethodGet, "/api/v1/types/"+name, "", http.StatusOK, &t)
@@ -160,8 +166,7 @@ func TestTypeEditor_ReportsRedactionInPreviewAndDraft(t *testing.T) {
 	e.shot("editor-redacted")
 	e.expect("[data-redacted]", "Redaction withheld")
 
-	e.click("details:has([data-do=draft]) > summary")
-	e.enter("details:has([data-do=draft]) textarea", "tenant, monthly rent")
+	e.enter("#describe", "tenant, monthly rent")
 	e.click("[data-do=draft]")
 	e.expect("[data-drafted]", "Redaction withheld")
 	e.expect("#result", `"tenant": "Example Bakery Ltd"`, `"monthly_rent"`)

@@ -6,6 +6,7 @@ import (
 	"encoding/base64"
 	"fmt"
 	"io/fs"
+	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -68,6 +69,11 @@ func TestTypeEditor_FromAnEmptyNodeToAWorkbook(t *testing.T) {
 			e.until("the first is shown", `document.querySelector('.editor-page')`)
 			e.expect("[data-field=batch_number] .def-value", "B-7100")
 			e.expect("[data-kind=table] .def-value", "3 rows")
+			e.until("all are in the grid", `document.querySelector('#chosen[aria-busy=false]')`)
+			e.expect("#chosen", "12 of 12", "B-7100", "B-7111")
+			e.do("select a cell", chromedp.Focus(chromedp.CSS(`[data-document=file-3] [data-name=batch_number]`)))
+			e.until("its place is marked", `document.querySelector('.editor-page .selected')`)
+			e.expect("[data-field=batch_number] .def-value", "B-7103")
 			e.enter("#title", "Certificate")
 			e.enter("[data-kind=table] [name=name]", "Tests")
 			e.click("[data-field=seal_number] [data-do=remove]")
@@ -76,8 +82,7 @@ func TestTypeEditor_FromAnEmptyNodeToAWorkbook(t *testing.T) {
 				e.click("[data-do=askModel]")
 				e.expect("[data-model-use]", "A language model has read")
 			}
-			e.save()
-			e.click("[data-do=upload]")
+			e.saveAndUpload()
 			e.p.until("all documents are read", func() bool {
 				all := e.p.all()
 				return len(all) == certificateCount && !slices.ContainsFunc(all, func(s doc.Summary) bool {
@@ -89,6 +94,9 @@ func TestTypeEditor_FromAnEmptyNodeToAWorkbook(t *testing.T) {
 			e.expectInWorkbook(c.valueFormat, c.firstValue, false)
 			approved := e.p.review(e.p.all()[0].ID, `{"approve":true,"fields":{"product":"Corrected acid"}}`)
 
+			e.do("open the type again", chromedp.Navigate(e.site+"/types/certificate/edit"))
+			e.waitUntilIdle()
+			e.expect("[data-field=batch_number] .def-value", "B-71")
 			e.addFields(c.addedField)
 			e.save()
 			e.expect("[data-part=update]", "Update 12 documents", c.cost)
@@ -100,17 +108,27 @@ func TestTypeEditor_FromAnEmptyNodeToAWorkbook(t *testing.T) {
 				t.Errorf("the approved value is now %+v", f)
 			}
 
-			e.do("open the type again", chromedp.Navigate(e.site+"/types/certificate/edit"))
-			e.waitUntilIdle()
-			e.expect("[data-field=batch_number] .def-value", "B-71")
+			e.click("[data-field=product] [data-do=remove]")
+			e.addFields("Substance")
+			e.click("#save")
+			e.expect("#losses[open]", "Product", "12 documents would lose their values")
+			e.enter("#losses select", "substance")
+			e.click("#losses .primary")
+			e.until("the type is saved", `document.querySelector('[data-part=saved] .notice')`)
+			var renamed struct{ Data struct{ Substance string } }
+			e.p.ask(http.MethodGet, "/api/v1/documents/"+string(approved.ID), "", http.StatusOK, &renamed)
+			if renamed.Data.Substance != "Corrected acid" {
+				t.Errorf("the renamed field has %q", renamed.Data.Substance)
+			}
 		})
 	}
 }
 
-// expectInWorkbook downloads the page's workbook, and looks for a cell with each certificate's numbered value.
+// expectInWorkbook downloads the workbook of the type's page, and looks for a cell with each certificate's numbered value.
 func (e typeEditor) expectInWorkbook(format string, first int, want bool) {
 	e.t.Helper()
-	encoded := await[string](e.tab, `fetch(document.querySelector('#use [data-workbook]').href)
+	encoded := await[string](e.tab, `fetch('/types/certificate').then((r) => r.text())
+		.then((html) => fetch(new DOMParser().parseFromString(html, 'text/html').querySelector('[data-workbook]').href))
 		.then((r) => r.arrayBuffer()).then((b) => btoa(String.fromCharCode(...new Uint8Array(b))))`)
 	content, err := base64.StdEncoding.DecodeString(encoded)
 	if err != nil {

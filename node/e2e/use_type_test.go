@@ -124,13 +124,12 @@ func TestUseType_TutorialDefinesAndUploadsInTheBrowser(t *testing.T) {
 	e.expect("[data-field=date] select", "date")
 	e.addFields("Net weight")
 	e.expect("[data-field=net_weight] .def-value", "Not found")
-	e.save()
-	e.do("upload the ticket", chromedp.Click(chromedp.CSS("#use [data-pick]")),
-		chromedp.SetUploadFiles(chromedp.CSS("input[data-files]"), []string{ticket}))
-	e.until("the ticket waits for review", `document.querySelector('.tray-item[data-state=review]')`)
-	var uploaded doc.Record
-	path := eval[string](e.tab, `document.querySelector('.tray-name').pathname`)
-	if e.p.ask(http.MethodGet, "/api/v1"+path, "", http.StatusOK, &uploaded); uploaded.Type != "weighbridge_ticket" {
+	e.saveAndUpload()
+	e.p.until("the ticket waits for review", func() bool {
+		all := e.p.all()
+		return len(all) == 1 && all[0].State == doc.StateReview
+	})
+	if uploaded := e.p.record(e.p.all()[0].ID); uploaded.Type != "weighbridge_ticket" {
 		t.Errorf("the upload names the type %q", uploaded.Type)
 	}
 }

@@ -29,7 +29,7 @@ func (h handlers) renderPrompt(r *api.Request, prompt string, options []ui.Optio
 }
 
 // maxTypeExamples is the most example documents that a new type is created from.
-const maxTypeExamples = 3
+const maxTypeExamples = 12
 
 // redirectToNewType redirects to the page for a new document type, with the first selected documents as its
 // examples.

@@ -5,8 +5,8 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"io"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/types"
@@ -23,7 +23,7 @@ import (
 const (
 	editorPath          = "/new-type"
 	maxOfferedDocuments = 12
-	maxExamplesPerType  = 3
+	maxExamplesPerType  = 12
 )
 
 // Documents provides the stored documents on which a type is previewed.
@@ -58,8 +58,8 @@ type Editor struct {
 	HasModel  func() bool
 	Permit    func(auth.Principal) error // returns Forbidden if the caller may not try a type
 	Preview   func(context.Context, preview.Request) (preview.Outcome, error)
-	// Admit calls run within the limits of POST /extract. The request has the sender and, unless it is nil, the file.
-	Admit func(r *api.Request, file io.Reader, run func(context.Context, preview.Request) error) error
+	// Admit receives files, and calls run within the limits of POST /extract.
+	Admit func(r *api.Request, files Files, run PreviewFunc) error
 }
 
 // Routes returns the routes of the page.
@@ -140,7 +140,11 @@ func (e Editor) offerDocuments(r *api.Request, typeName string) ([]ui.ExampleDoc
 	isListed := func(id doc.ID) bool {
 		return slices.ContainsFunc(out, func(d ui.ExampleDocument) bool { return d.ID == string(id) })
 	}
-	for _, parameter := range []string{"from", "d0", "d1", "d2"} {
+	parameters := []string{"from"}
+	for i := range maxExamplesPerType {
+		parameters = append(parameters, "d"+strconv.Itoa(i))
+	}
+	for _, parameter := range parameters {
 		if id := doc.ID(r.Query(parameter)); id.Valid() && !isListed(id) {
 			rec, err := e.Documents.Get(r.Context(), id)
 			if err != nil {
@@ -160,7 +164,7 @@ func (e Editor) offerDocuments(r *api.Request, typeName string) ([]ui.ExampleDoc
 
 // showSaved adds to view what only a stored type has.
 func (e Editor) showSaved(r *api.Request, view *ui.TypeEdit, t doc.Type) {
-	view.Name, view.StoredVersion, view.Use = t.Name, versionOf(t), ui.NewTypeUse(view.Frame, r.Origin(), t.Name)
+	view.Name, view.StoredVersion = t.Name, versionOf(t)
 	update, err := e.Updater.EstimateUpdate(r.Context(), t.Name)
 	if err != nil {
 		view.Update.Error = r.ErrorMessage(err)
@@ -171,7 +175,7 @@ func (e Editor) showSaved(r *api.Request, view *ui.TypeEdit, t doc.Type) {
 	}
 	view.Update = ui.TypeUpdate{
 		Documents: update.Documents, Approved: update.Approved, Requests: update.Requests,
-		Cost: formatCost(update.Micros, update.Currency), IsRunning: update.IsRunning,
+		Cost: formatCost(update.Micros, update.Currency), IsRunning: update.IsRunning, Losses: lossViews(update.Losses),
 	}
 }
 
@@ -212,7 +216,7 @@ func rowViews(t doc.Type, rows []typedraft.Row, table string, found *foundValues
 	for _, row := range rows {
 		view := ui.FieldRow{
 			Name: row.Name, Field: row.Field, Kind: row.Kind, Kinds: typedraft.Kinds(t, table != ""),
-			Description: row.Description, Options: strings.Join(row.Options, "\n"),
+			Property: row.CurrentProperty, Description: row.Description, Options: strings.Join(row.Options, "\n"),
 			Labels: strings.Join(row.Labels, "\n"), Pattern: row.Pattern, Hint: row.Hint,
 			Required: row.Required, Repeated: row.Repeated, SkipReview: row.SkipReview,
 			IsColumn: table != "", IsTranslated: len(t.Schema) == 0,

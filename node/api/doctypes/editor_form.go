@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
+	"iter"
 	"mime"
 	"mime/multipart"
 
@@ -16,7 +17,15 @@ import (
 const (
 	maxFormSize = 8 * jsonschema.MaxSize // the draft, its fields and its rows each repeat the schema
 	kindNames   = "names"                // of a row whose name is the text of an "Add fields" box
+
+	maxProposalDocuments = 5
+	maxGridDocuments     = 50
 )
+
+// Files yields the uploaded files of a request. Each must be read before the next.
+type Files = iter.Seq2[io.Reader, error]
+
+func noFiles(func(io.Reader, error) bool) {}
 
 // editorForm is what the editor's script sends.
 type editorForm struct {
@@ -33,16 +42,27 @@ type editorForm struct {
 	Description *string           `json:"description"` // if present, a model drafts the fields
 	Clicked     map[string]string `json:"clicked"`     // values clicked in the document, by the name of their row
 
+	Others []doc.ID `json:"others"` // further stored documents from which fields are proposed
+	// Chosen lists the rows of the grid of documents. The row with the ID Shown gets the values of this preview.
+	Chosen       []struct{ ID, Name string } `json:"chosen"`
+	Shown        string                      `json:"shown"`
+	WithoutPages bool                        `json:"without_pages"`
+
+	// Renamed and Discard are the user's decisions on lost values, by typechange.Loss.Path.
+	Renamed map[string]string `json:"renamed"`
+	Discard []string          `json:"discard"`
+
 	Version  string   `json:"version"`  // of the stored type that saving may replace
 	Examples []doc.ID `json:"examples"` // documents that get a new type when it is saved
 }
 
 var errEditorForm = doc.Errorf(doc.Invalid, "the form is not encoded correctly")
 
-// readEditorForm reads a JSON body, or a multipart body with the JSON and then a file.
-func readEditorForm(r *api.Request) (form editorForm, file io.Reader, err error) {
+// readEditorForm reads a JSON body, or a multipart body with the JSON and then files.
+func readEditorForm(r *api.Request) (form editorForm, files Files, err error) {
 	decode := func(from io.Reader) error {
-		if json.NewDecoder(io.LimitReader(from, maxFormSize)).Decode(&form) != nil {
+		if json.NewDecoder(io.LimitReader(from, maxFormSize)).Decode(&form) != nil ||
+			len(form.Others) >= maxProposalDocuments || len(form.Chosen) > maxGridDocuments {
 			return errEditorForm
 		}
 		return nil
@@ -50,20 +70,27 @@ func readEditorForm(r *api.Request) (form editorForm, file io.Reader, err error)
 	_, params, err := mime.ParseMediaType(r.Header("Content-Type"))
 	if err != nil || params["boundary"] == "" {
 		err = decode(r.Body())
-		return form, nil, err
+		return form, noFiles, err
 	}
 	parts := multipart.NewReader(r.Body(), params["boundary"])
 	part, err := parts.NextRawPart()
 	if err != nil || decode(part) != nil {
 		return form, nil, errEditorForm
 	}
-	switch part, err = parts.NextRawPart(); {
-	case errors.Is(err, io.EOF) && !r.BodyTruncated():
-		return form, nil, nil
-	case err != nil:
-		return form, nil, r.UploadError(err)
-	}
-	return form, part, nil
+	return form, func(yield func(io.Reader, error) bool) {
+		for n := len(form.Others); ; n++ {
+			switch part, err := parts.NextRawPart(); {
+			case errors.Is(err, io.EOF) && !r.BodyTruncated():
+			case err != nil:
+				yield(nil, r.UploadError(err))
+			case n == maxProposalDocuments:
+				yield(nil, errEditorForm)
+			case yield(part, nil):
+				continue
+			}
+			return
+		}
+	}, nil
 }
 
 // apply returns the draft with the user's edits. example, which may be nil, is called if new rows need their kinds.

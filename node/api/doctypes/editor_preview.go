@@ -5,9 +5,11 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"io"
 
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/internal/docgrid"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
@@ -20,17 +22,21 @@ import (
 // genericType is the type of documents that match no other type.
 const genericType = "generic"
 
+// PreviewFunc handles an admitted request. source has the sender, and files are the received files.
+type PreviewFunc func(ctx context.Context, source preview.Request, files []*io.SectionReader) error
+
 // previewRun is one request for a preview.
 type previewRun struct {
 	Editor
 	form   editorForm
-	source preview.Request // names the document, if there is one
+	source preview.Request   // names the document, if there is one
+	others []preview.Request // further documents for a proposal
 	view   *ui.TypeEdit
 }
 
 // previewDraft applies the user's edits to the draft and, if the request has a document, extracts it.
 func (e Editor) previewDraft(r *api.Request, view *ui.TypeEdit) error {
-	form, file, err := readEditorForm(r)
+	form, files, err := readEditorForm(r)
 	if err != nil {
 		return err
 	}
@@ -38,21 +44,25 @@ func (e Editor) previewDraft(r *api.Request, view *ui.TypeEdit) error {
 		form.Draft.Name = "" // a name selects the layouts and the privacy rule of a stored type
 	}
 	run := previewRun{Editor: e, form: form, view: view}
+	for _, id := range form.Others {
+		if err := e.checkAccess(r, id); err != nil {
+			return err
+		}
+	}
 	switch {
 	case form.Document != "":
 		if err := e.checkAccess(r, form.Document); err != nil {
 			return err
 		}
-		file = nil
+		files = noFiles
 	case form.Sample:
-		sample := samples.Lease()
-		file = bytes.NewReader(sample.Content)
-	case file == nil:
-		r.SetAuditAction("type.try")
-		r.SetAuditSubject(form.Draft.Name)
+		files = func(yield func(io.Reader, error) bool) { yield(bytes.NewReader(samples.Lease().Content), nil) }
 	}
-	return e.Admit(r, file, func(ctx context.Context, source preview.Request) error {
-		run.source, run.source.Document = source, form.Document
+	return e.Admit(r, files, func(ctx context.Context, source preview.Request, received []*io.SectionReader) error {
+		if run.setDocuments(source, received); !run.hasDocument() {
+			r.SetAuditAction("type.try")
+			r.SetAuditSubject(form.Draft.Name)
+		}
 		t, err := run.draft(ctx)
 		if err != nil {
 			return err
@@ -77,6 +87,19 @@ func (e Editor) checkAccess(r *api.Request, id doc.ID) error {
 	return err
 }
 
+// setDocuments sets the previewed document, which is the form's document or the first file, and the others.
+func (p *previewRun) setDocuments(source preview.Request, files []*io.SectionReader) {
+	p.source, p.source.Document = source, p.form.Document
+	for _, file := range files[min(1, len(files)):] {
+		source.File = file
+		p.others = append(p.others, source)
+	}
+	for _, id := range p.form.Others {
+		source.File, source.Document = nil, id
+		p.others = append(p.others, source)
+	}
+}
+
 func (p *previewRun) hasDocument() bool { return p.source.File != nil || p.source.Document != "" }
 
 // draft returns the edited, proposed or model-drafted type.
@@ -93,7 +116,14 @@ func (p *previewRun) draft(ctx context.Context) (doc.Type, error) {
 	if err != nil {
 		return doc.Type{}, err
 	}
-	proposed, err := typedraft.Propose(example)
+	var others []typedraft.Example
+	for _, source := range p.others {
+		run := previewRun{Editor: p.Editor, form: p.form, source: source}
+		if other, err := run.example(ctx); err == nil { // the document's row in the grid reports the error
+			others = append(others, other)
+		}
+	}
+	proposed, err := typedraft.Propose(example, others...)
 	if err != nil {
 		return proposed, err
 	}
@@ -151,13 +181,25 @@ func (p *previewRun) read(
 // extract fills the view with t, the document's pages and the values found.
 func (p *previewRun) extract(ctx context.Context, r *api.Request, t doc.Type) error {
 	var pages []preview.Page
-	out, err := p.read(ctx, t, p.form.UseModel, func(page preview.Page) { pages = append(pages, page) })
+	show := func(page preview.Page) { pages = append(pages, page) }
+	if p.form.WithoutPages {
+		show = nil
+	}
+	out, err := p.read(ctx, t, p.form.UseModel, show)
 	if err != nil {
 		return err
 	}
 	r.SetAuditDetail(fmt.Sprintf("type %s, pages %d, LLM requests %d", out.DetectedType, out.Pages, out.Usage.Questions))
 	if p.view.Preview, err = previewView(t, out, pages); err != nil {
 		return err
+	}
+	p.view.Grid = docgrid.New(t)
+	for _, chosen := range p.form.Chosen {
+		var result *doc.Result
+		if chosen.ID == p.form.Shown {
+			result = &out.Result
+		}
+		p.view.Grid.Rows = append(p.view.Grid.Rows, docgrid.Row(t, chosen.ID, chosen.Name, result))
 	}
 	return showDraft(p.view, t, &foundValues{
 		docType: t, outcome: out, clicked: p.form.Clicked, nameCode: r.NameCode, pages: p.view.Preview.Pages,

@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/internal/typechange"
 	"github.com/recto-edge/recto/node/internal/typedraft"
 	"github.com/recto-edge/recto/ui"
 )
@@ -30,10 +31,10 @@ func (e Editor) save(r *api.Request, view *ui.TypeEdit) error {
 	if err != nil {
 		return err
 	}
-	var stored doc.Type
 	isNew := t.Name == ""
+	var stored doc.Type
 	if isNew {
-		t, err = e.nameNewType(r.Context(), t)
+		t, stored, err = e.nameNewType(r.Context(), t)
 	} else {
 		stored, err = e.Types.Get(r.Context(), t.Name)
 	}
@@ -42,14 +43,11 @@ func (e Editor) save(r *api.Request, view *ui.TypeEdit) error {
 	}
 	r.SetAuditSubject(t.Name)
 	if versionOf(t) != versionOf(stored) { // an unchanged built-in type keeps receiving updates
-		if err := cmp.Or(t.Validate(), validateSumChecks(t)); err != nil {
-			return err
-		}
 		if !isNew && form.Version != versionOf(stored) {
 			view.Name, view.ConflictingVersion = t.Name, versionOf(stored)
 			return doc.Errorf(doc.Conflict, "the type was not saved, because someone has changed it since you opened it")
 		}
-		if err := e.Types.Put(r.Context(), t, r.Principal().String()); err != nil {
+		if t, err = e.replace(r, stored, t, form, view); err != nil {
 			return err
 		}
 	}
@@ -64,23 +62,61 @@ func (e Editor) save(r *api.Request, view *ui.TypeEdit) error {
 	return showDraft(view, t, nil)
 }
 
-// nameNewType derives the name of t from its title. A type that resembles another one is used only on request.
-func (e Editor) nameNewType(ctx context.Context, t doc.Type) (doc.Type, error) {
+// replace stores t, with its renamed fields, in place of stored. It adds to view the losses that the user has yet to
+// accept, and then stores nothing.
+func (e Editor) replace(r *api.Request, stored, t doc.Type, form editorForm, view *ui.TypeEdit) (doc.Type, error) {
+	t, err := typechange.Rename(stored, t, form.Renamed)
+	if err := cmp.Or(err, t.Validate(), validateSumChecks(t)); err != nil {
+		return t, err
+	}
+	var losses []typechange.Loss
+	if stored.Name != "" {
+		if losses, err = e.Updater.FindLosses(r.Context(), t); err != nil {
+			return t, err
+		}
+	}
+	losses = slices.DeleteFunc(losses, func(l typechange.Loss) bool { return slices.Contains(form.Discard, l.Path) })
+	if len(losses) == 0 {
+		return t, e.Types.Replace(r.Context(), stored, t, r.Principal().String())
+	}
+	var titles []string
+	for _, loss := range losses {
+		titles = append(titles, loss.Title)
+	}
+	view.Losses = lossViews(losses)
+	return t, doc.Errorf(doc.Conflict, "the type is not saved yet, because the change affects stored values of %s",
+		strings.Join(titles, ", "))
+}
+
+func lossViews(losses []typechange.Loss) (views []ui.FieldLoss) {
+	for _, l := range losses {
+		view := ui.FieldLoss{Path: l.Path, Title: l.Title, IsRemoved: l.IsRemoved, Documents: l.Documents, Approved: l.Approved}
+		for _, c := range l.Candidates {
+			view.Candidates = append(view.Candidates, ui.Link{ID: c.Name, Name: c.Title})
+		}
+		views = append(views, view)
+	}
+	return views
+}
+
+// nameNewType derives the name of t from its title, and returns the built-in type of that name, if any. A type that
+// resembles another one is used only on request.
+func (e Editor) nameNewType(ctx context.Context, t doc.Type) (named, replaced doc.Type, err error) {
 	if t.Title = strings.TrimSpace(t.Title); t.Title == "" {
-		return t, doc.Errorf(doc.Invalid, "cannot save the type, because it has no title: enter a title")
+		return t, replaced, doc.Errorf(doc.Invalid, "cannot save the type, because it has no title: enter a title")
 	}
 	all, err := e.Types.List(ctx)
 	if err != nil {
-		return t, err
+		return t, replaced, err
 	}
 	t.Name = typedraft.NameOf(t.Title)
-	if other, err := types.Find(all, t.Name); err == nil && !isReplaceable(other) {
-		return t, doc.Errorf(doc.Conflict, "there is a document type %q already: choose another title", t.Name)
+	if replaced, err = types.Find(all, t.Name); err == nil && !isReplaceable(replaced) {
+		return t, replaced, doc.Errorf(doc.Conflict, "there is a document type %q already: choose another title", t.Name)
 	}
 	if !t.OnRequest {
 		t, _ = jsonschema.ProtectOtherTypes(t, all)
 	}
-	return t, nil
+	return t, replaced, nil
 }
 
 // isReplaceable reports whether t is the built-in purchase order or delivery note, and nobody has edited it.

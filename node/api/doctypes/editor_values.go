@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -52,20 +53,41 @@ func previewView(t doc.Type, out preview.Outcome, pages []preview.Page) (*ui.Typ
 	return view, nil
 }
 
-// remarkViews converts problems or doubts, with the titles of fields in place of JSON pointers.
+// remarkViews converts problems or doubts, with the titles of fields in place of JSON pointers. Fields with the same
+// remark share a view.
 func remarkViews(t doc.Type, remarks []doc.ExtractionProblem) (views []ui.PreviewRemark) {
 	for _, remark := range remarks {
-		view := ui.PreviewRemark{Field: remark.Pointer, Code: remark.Code, Message: remark.Message}
-		for _, spec := range t.Fields {
-			if strings.HasPrefix(remark.Pointer+"/", pointerOf(spec)+"/") {
-				view.Field = fieldTitle(spec)
-			}
+		message := pointerInText.ReplaceAllStringFunc(remark.Message, func(pointer string) string {
+			return cmp.Or(titleAt(t, pointer), pointer)
+		})
+		i := slices.IndexFunc(views, func(v ui.PreviewRemark) bool { return v.Code == remark.Code && v.Message == message })
+		if i < 0 {
+			i, views = len(views), append(views, ui.PreviewRemark{Code: remark.Code, Message: message})
 		}
-		if !slices.Contains(views, view) {
-			views = append(views, view)
+		title := cmp.Or(titleAt(t, remark.Pointer), strings.ReplaceAll(strings.Trim(remark.Pointer, "/"), "/", ": "))
+		if title != "" && !slices.Contains(views[i].Fields, title) {
+			views[i].Fields = append(views[i].Fields, title)
 		}
 	}
 	return views
+}
+
+var pointerInText = regexp.MustCompile(`\B(/[\pL\pN_*-]+)+`)
+
+// titleAt returns the title of the field, or of the table and its column, that has the value at pointer, or "".
+func titleAt(t doc.Type, pointer string) (title string) {
+	for _, spec := range t.Fields {
+		rest, ok := strings.CutPrefix(pointer+"/", pointerOf(spec)+"/")
+		if !ok {
+			continue
+		}
+		title = fieldTitle(spec)
+		_, cell, _ := strings.Cut(rest, "/") // after the row's number
+		if column := titleAt(doc.Type{Fields: spec.Columns}, "/"+cell); column != "" {
+			title += ": " + column
+		}
+	}
+	return title
 }
 
 func pointerOf(spec doc.FieldSpec) string { return cmp.Or(spec.Pointer, "/"+spec.Name) }

@@ -60,15 +60,10 @@ func (e Extractor) Routes(editor doctypes.Editor) []api.Route {
 	form.Description = "A document, and either the schema or the saved type to whose shape it is extracted."
 	running := make(chan struct{}, maxExtractions)
 	editor.Permit, editor.Preview = e.Permit, e.Preview
-	editor.Admit = func(c *api.Request, file io.Reader, run func(context.Context, preview.Request) error) error {
-		receive := func(f *extractionForm, c *api.Request) error {
-			if file == nil {
-				return nil
-			}
-			return f.receiveFile(c, file)
-		}
+	editor.Admit = func(c *api.Request, files doctypes.Files, run doctypes.PreviewFunc) error {
+		receive := func(f *extractionForm, c *api.Request) error { return f.receiveFiles(c, files) }
 		return e.admit(c, running, receive, func(ctx context.Context, f extractionForm) error {
-			return run(ctx, f.request(c))
+			return run(ctx, f.request(c), f.files)
 		})
 	}
 	return append(editor.Routes(), api.Route{
@@ -164,7 +159,8 @@ func (e Extractor) requestFor(c *api.Request, form extractionForm) (req preview.
 type extractionForm struct {
 	spool    Spool
 	file     *io.SectionReader
-	id       doc.ID // that the file would have as a document
+	files    []*io.SectionReader // of the type editor, beginning with file
+	id       doc.ID              // that the file would have as a document
 	schema   *doc.Type
 	typeName string // in place of schema
 }
@@ -222,6 +218,26 @@ func (f *extractionForm) receiveFile(c *api.Request, part io.Reader) error {
 	}
 	f.file, f.id = io.NewSectionReader(f.spool, 0, size), doc.IDFromDigest([sha256.Size]byte(digest.Sum(nil)))
 	return err
+}
+
+// receiveFiles writes files to the spool, one after another.
+func (f *extractionForm) receiveFiles(c *api.Request, files doctypes.Files) error {
+	var offset int64
+	for part, err := range files {
+		if err != nil {
+			return err
+		}
+		next := extractionForm{spool: f.spool}
+		if err := next.receiveFile(c, part); err != nil {
+			return err
+		}
+		if f.file == nil {
+			f.file, f.id = next.file, next.id
+		}
+		f.files = append(f.files, io.NewSectionReader(f.spool, offset, next.file.Size()))
+		offset += next.file.Size()
+	}
+	return nil
 }
 
 // receiveTypeName reads the name of a saved type.

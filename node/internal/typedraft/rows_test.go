@@ -108,7 +108,7 @@ func flat(rows []Row) (out []*Row) {
 // visible returns all members of rows but those that follow from the titles of other rows.
 func visible(rows []Row) string {
 	for _, r := range flat(rows) {
-		r.Labels, r.Key, r.Pointer = nil, "", ""
+		r.Labels, r.Key, r.Pointer, r.CurrentProperty = nil, "", "", ""
 	}
 	return fmt.Sprintf("%+v", rows)
 }

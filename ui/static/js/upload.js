@@ -45,20 +45,28 @@ function sum() {
   foldedWhenDone = finished;
 }
 
+/**
+ * Uploads files, and shows their progress in the tray.
+ * @param {File[]} files
+ * @param {string} type the name of their type, or ''
+ * @returns {Promise<boolean[]>} whether the node has accepted each file
+ */
 export function add(files, type) {
   if (files.length) fold(false);
-  for (const file of files) {
+  const uploads = files.map((file) => new Promise((resolve) => {
     const item = line(file.name);
     show(item, 'upload', text('js.waiting'));
-    waiting.push({ file, type, item });
-  }
+    waiting.push({ file, type, item, done: () => resolve(!['upload', 'failed'].includes(item.dataset.state)) });
+  }));
   next();
+  return Promise.all(uploads);
 }
 
 function next() {
   while (sending < atOnce && waiting.length) {
     sending++;
-    send(waiting.shift()).catch(() => {}).finally(() => { sending--; next(); });
+    const upload = waiting.shift();
+    send(upload).catch(() => {}).finally(() => { sending--; upload.done(); next(); });
   }
 }
 

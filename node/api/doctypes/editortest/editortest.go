@@ -3,7 +3,6 @@ package editortest
 
 import (
 	"context"
-	"io"
 
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/api"
@@ -27,8 +26,8 @@ func New(catalogue doctypes.Types, documents doctypes.Documents, reader Reader) 
 	return doctypes.Editor{
 		Types: catalogue, Documents: documents, Updater: noUpdates{}, Preview: reader.preview,
 		HasModel: func() bool { return false }, Permit: func(auth.Principal) error { return nil },
-		Admit: func(r *api.Request, _ io.Reader, run func(context.Context, preview.Request) error) error {
-			return run(r.Context(), preview.Request{})
+		Admit: func(r *api.Request, _ doctypes.Files, run doctypes.PreviewFunc) error {
+			return run(r.Context(), preview.Request{}, nil)
 		},
 	}
 }

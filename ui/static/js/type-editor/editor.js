@@ -1,9 +1,11 @@
-// The page on which a document type is tried, created and edited. The server converts and renders the draft. Chosen
-// files stay in this page's memory, and are never written to the browser's storage.
+// The page on which a document type is tried, created and edited. The server converts and renders the draft.
+import { placeOf, rowOf, startGrid } from '../grid/grid.js';
 import { text } from '../texts.js';
 import { add as uploadFiles } from '../upload.js';
+import { chosen, files, gridRows, requestBody, showGrid } from './documents.js';
 import * as grid from './grid.js';
-import { startPages } from './pages.js';
+import { confirmLosses } from './losses.js';
+import { showPlace, startPages, zoomPages } from './pages.js';
 import { cancel, fetchCurrent, isBusy, part, post, replaceParts, showStatus, untilIdle } from './requests.js';
 
 const pollInterval = 2000; // milliseconds, while documents are updated
@@ -12,8 +14,6 @@ const editor = document.querySelector('[data-type-editor]');
 const savedName = () => part('head').dataset.name;
 const wantedRow = () => editor.querySelector('[data-do=point][aria-pressed=true]')?.closest('.def-row');
 
-/** @type {Map<string, File>} Chosen files, by the value of their option. */
-const files = new Map();
 /** @type {Set<File>} */
 const notUploaded = new Set();
 let shownSource = ''; // the option whose pages are shown
@@ -22,6 +22,7 @@ let settings = {}; // the members of the type that were edited since the server 
 const earlierSettings = {}; // edits that the draft has already, and that also apply to proposed fields
 let isUnsaved = false;
 let poll;
+let selectedCell; // in the grid of documents
 
 /** @param {boolean} isStale whether the fields have changed since the preview */
 function markStale(isStale = editor.hasAttribute('data-stale')) {
@@ -54,19 +55,15 @@ async function submit(path, members, source = '') {
   const form = { settings: replacesDraft ? { ...earlierSettings, ...settings } : settings, ...members };
   if (edited === 'schema') form.schema = byId('schema-text').value;
   else if (edited || grid.hasUndecidedRows()) form.rows = grid.collectRows();
-  if (source === 'sample') form.sample = true;
-  else if (source && !files.has(source)) form.document = source;
-  const body = new FormData();
-  // Parsing the draft here would reorder numeric keys and round large numbers in its schema.
-  body.set('form', `{"draft":${part('title').dataset.draft},${JSON.stringify(form).slice(1)}`);
-  if (files.has(source)) body.set('file', files.get(source));
+  const body = requestBody(form, source);
   const focused = document.activeElement;
   const page = await post(path, body, source || 'description' in form ? 'js.editor_reading' : 'js.editor_working');
   markStale();
   if (!page) return null;
   const restoreRows = grid.rememberRows(source, focused);
   replaceParts(page, 'title', 'grid', 'schema', 'settings');
-  (restoreRows() ?? byId(focused.id))?.focus();
+  const successor = restoreRows() ?? byId(focused.id);
+  if (document.activeElement === document.body) successor?.focus();
   Object.assign(earlierSettings, settings);
   [edited, settings] = ['', {}];
   return page;
@@ -75,12 +72,13 @@ async function submit(path, members, source = '') {
 /**
  * Previews the draft on the selected document. No model is used unless members requests one.
  * @param {object} members
+ * @param {boolean} keepsGrid whether the grid of documents must stay, because the user is working in it
  * @returns {Promise<boolean>} whether the request succeeded
  */
-async function preview(members = {}) {
+async function preview(members = {}, keepsGrid = false) {
   const source = byId('source').value;
   const clicked = Object.fromEntries(grid.openClicks().filter((c) => c.source === source).map((c) => [c.name, c.value]));
-  const page = await submit('/new-type/preview', { clicked, ...members }, source);
+  const page = await submit('/new-type/preview', { clicked, chosen: gridRows(), ...members }, source);
   if (!page) return false;
   replaceParts(page, 'notes');
   if (!source) return true;
@@ -89,6 +87,8 @@ async function preview(members = {}) {
   editor.querySelector('.editor-pages').scrollTop = scrolled;
   editor.toggleAttribute('data-has-document', true);
   shownSource = source;
+  if (!keepsGrid) showGrid(page, source, Boolean(members.use_model));
+  editor.querySelector('[data-do=exclude]').hidden = chosen().length < 2 || !chosen().some(({ id }) => id === source);
   markStale(false);
   showStatus(text('js.editor_current'));
   return true;
@@ -106,32 +106,56 @@ async function openSource(source, startsOver = shownSource === 'sample') {
   if (!await preview({ propose: !savedName() && (isEmpty || (startsOver && !isUnsaved)) })) select.value = shownSource;
 }
 
-/** @param {File[]} chosen documents, and perhaps a schema */
-async function takeFiles(chosen) {
-  if (!chosen.length) return;
+/** @param {HTMLElement} cell a cell of the grid of documents, whose place is then shown */
+async function showCell(cell) {
+  selectedCell = cell;
+  const [source, place] = [rowOf(cell).dataset.document, placeOf(cell)];
+  await untilIdle();
+  if (selectedCell !== cell) return;
+  if (source !== shownSource && !rowOf(cell).querySelector('[role=alert]')) {
+    byId('source').value = source;
+    if (!await preview({}, !editor.hasAttribute('data-stale'))) byId('source').value = shownSource;
+  }
+  showPlace(source === shownSource ? place : null);
+}
+
+/** @param {File[]} dropped documents, and perhaps a schema */
+async function takeFiles(dropped) {
+  if (!dropped.length) return;
   await untilIdle();
   const options = [];
-  for (const file of chosen) {
+  for (const file of dropped) {
     if (file.name.toLowerCase().endsWith('.json')) {
       byId('schema-text').value = await file.text();
       markEdited('schema');
       showTab(byId('tab-schema'));
     } else {
       options.push(new Option(file.name, `file-${files.size}`));
+      options.at(-1).dataset.chosen = '';
       files.set(options.at(-1).value, file);
     }
   }
   byId('source').firstElementChild.after(...options);
   await openSource(options[0]?.value ?? shownSource, true);
-  if (shownSource !== options[0]?.value) options.shift(); // the file could not be read
+  if (shownSource !== options[0]?.value) options.shift()?.removeAttribute('data-chosen'); // the file could not be read
   for (const option of options) notUploaded.add(files.get(option.value));
   offerUpload();
 }
 
 function offerUpload() {
-  const button = editor.querySelector('[data-do=upload]');
-  button.parentElement.hidden = !savedName() || notUploaded.size === 0;
-  button.textContent = text(notUploaded.size === 1 ? 'js.editor_upload_one' : 'js.editor_upload_other', notUploaded.size);
+  const label = byId('upload')?.parentElement;
+  if (!label) return;
+  label.hidden = notUploaded.size === 0;
+  label.lastElementChild.textContent = text(notUploaded.size === 1 ? 'js.editor_upload_one' : 'js.editor_upload_other', notUploaded.size);
+}
+
+/** @returns {Promise<boolean>} whether there were files to upload, and the node has accepted them all */
+async function uploadChosen() {
+  const sent = byId('upload').checked ? [...notUploaded] : [];
+  const accepted = await uploadFiles(sent, savedName());
+  sent.filter((_, i) => accepted[i]).forEach((file) => notUploaded.delete(file));
+  offerUpload();
+  return sent.length > 0 && accepted.every(Boolean);
 }
 
 /** @param {HTMLElement} button has the version to overwrite after a conflict */
@@ -143,10 +167,12 @@ async function save(button) {
   const isExample = (option) => 'example' in option.dataset || ('untyped' in option.dataset && isUsed(option));
   const examples = savedName() ? [] : [...byId('source').options].filter(isExample).map((option) => option.value);
   const version = button.dataset.version ?? part('head').dataset.version;
-  const page = await submit(location.pathname, { version, examples });
+  const [isNew, form] = [!savedName(), { version, examples, renamed: {}, discard: [] }];
+  let page;
+  do page = await submit(location.pathname, form); while (!page && await confirmLosses(form));
   if (!page && byId('checks').value) byId('advanced').open = true; // a check may name a removed field
   if (!page) return;
-  if (!savedName()) replaceParts(page, 'use', 'describe');
+  if (isNew) replaceParts(page, 'describe');
   replaceParts(page, 'head');
   [isUnsaved, document.title] = [false, page.title];
   grid.settleKinds();
@@ -155,9 +181,10 @@ async function save(button) {
   if (clicks.length) await (await import('../review/clicked.js')).carryOverClicks(editor.dataset.user, clicks);
   replaceParts(page, 'saved');
   showUpdate(page, false);
-  offerUpload();
   editor.querySelector('[data-after-save]').focus({ preventScroll: true });
   part('saved').scrollIntoView({ block: 'center' });
+  const hasWarning = editor.querySelector('[data-on-request], [data-part=error] > *');
+  if (await uploadChosen() && isNew && !hasWarning && !isUnsaved) location.assign(`/types/${savedName()}`);
 }
 
 /**
@@ -228,11 +255,14 @@ const actions = {
     showStatus(wantedRow() ? text('js.show', row.ariaLabel) : '');
     part('pages').scrollIntoView({ block: 'nearest' });
   },
-  upload() {
-    uploadFiles([...notUploaded], savedName());
-    notUploaded.clear();
+  zoomIn: () => zoomPages(0.5),
+  zoomOut: () => zoomPages(-0.5),
+  async exclude() {
+    notUploaded.delete(files.get(shownSource));
+    byId('source').selectedOptions[0]?.remove();
     offerUpload();
-    editor.querySelector('[data-after-save]').focus();
+    byId('source').focus();
+    if (chosen().length) await openSource(chosen()[0].id, true);
   },
   async update() {
     const page = await post(`/types/${savedName()}/update?updating=true`, null, 'js.editor_working');
@@ -323,6 +353,6 @@ export function startTypeEditor() {
   addEventListener('beforeunload', (e) => { if (isUnsaved && byId('save')) e.preventDefault(); });
   startPages(editor, handleValueClick);
   showUpdate(null, false);
-  const first = byId('source').querySelector(savedName() ? 'option:enabled:not([value=sample])' : '[data-example]');
-  if (first) openSource(first.value);
+  startGrid(byId('chosen'), showCell);
+  if (chosen().length) openSource(chosen()[0].id);
 }

@@ -1,6 +1,7 @@
 // The page images of the type editor: links between rows and boxes, and clicks on values.
 import { boxOf, captionOf, formatOf, runOf, wordsOf } from './words.js';
 
+const maxZoom = 4;
 const wordsByPage = new WeakMap();
 
 /**
@@ -48,6 +49,28 @@ function highlight(e) {
   const [box, visible] = [pane.querySelector('.current')?.getBoundingClientRect(), pane.getBoundingClientRect()];
   const isOutOfView = box && (box.top < visible.top || box.bottom > visible.bottom);
   if (e.type === 'focusin' && isOutOfView) pane.scrollTop += box.top - (visible.top + visible.bottom) / 2;
+}
+
+/** @param {{page: number, box: number[]}|null} place the place to mark and scroll into view */
+export function showPlace(place) {
+  const pane = document.querySelector('.editor-pages');
+  pane?.querySelector('.selected')?.remove();
+  const svg = place && pane?.querySelector(`svg[data-page="${place.page}"]`);
+  if (!svg) return;
+  const rect = outline({ svg, run: [place] });
+  rect.classList.add('selected');
+  const [box, visible] = [rect.getBoundingClientRect(), pane.getBoundingClientRect()];
+  pane.scrollBy((box.left + box.right - visible.left - visible.right) / 2, box.top - (visible.top + visible.bottom) / 2);
+}
+
+/** @param {number} step the change of the pages' width, in widths of their pane */
+export function zoomPages(step) {
+  const [{ style }, pane] = [document.querySelector('.editor-document'), document.querySelector('.editor-pages')];
+  const before = Number(style.getPropertyValue('--zoom') || 1);
+  const after = Math.min(maxZoom, Math.max(1, before + step));
+  const { scrollLeft, scrollTop } = pane;
+  style.setProperty('--zoom', after);
+  pane.scrollTo(scrollLeft * after / before, scrollTop * after / before);
 }
 
 /**

@@ -88,10 +88,19 @@ export async function post(path, body, activity) {
     lock(null, false);
     for (const resume of waiting.splice(0)) setTimeout(resume);
     showStatus('');
-    focused.focus({ preventScroll: true });
+    if (!document.activeElement.closest('#chosen')) focused.focus({ preventScroll: true }); // that grid is never locked
     part('error').firstElementChild?.scrollIntoView({ block: 'nearest' });
   }
 }
+
+/**
+ * Requests a preview without locking the editor.
+ * @param {FormData} body
+ * @param {AbortSignal} signal
+ * @returns {Promise<Document|null>} the response, which may report an error, or null if there is none
+ */
+export const previewInBackground = (body, signal) => fetch('/new-type/preview', { method: 'POST', body, headers: { Accept: 'text/html' }, signal })
+  .then(parse).catch(() => null);
 
 /** @returns {Promise<Document|null>} this page as the server renders it now, or null if it is unavailable */
 export async function fetchCurrent() {

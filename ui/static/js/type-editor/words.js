@@ -13,9 +13,9 @@ const forms = [
   ['email', /^\S+@\S+\.\S+$/],
   ['percent', /^\d+([.,]\d+)? ?%$/],
   ['identifier', /^[A-Z]{2,3}\d{2,}$/], // "RS151" is no amount
-  ['money', new RegExp(String.raw`^(${currency} ?-?${whole}([.,]\d{2})?|-?${whole}([.,]\d{2})? ?${currency}|-?${whole}[.,]\d{2})$`, 'u')],
+  ['money', new RegExp(String.raw`^(${currency} ?-?${whole}([.,]\d{2})?|-?${whole}([.,]\d{2})? ?${currency})$`, 'u')],
   ['identifier', /^(\d{7,}|0\d+|\d+(?!(K[GMW]|KWH|M[LMT]|[GLMTVW])$)[A-Z]+)$/], // attached capitals are rarely a unit
-  ['number', new RegExp(String.raw`^${whole}([.,]\d+)?( ?${unit})?$`, 'u')],
+  ['number', new RegExp(String.raw`^-?${whole}([.,]\d+)?( ?${unit})?$`, 'u')],
   ['identifier', /^(?=.*\d)[\p{L}\d][\p{L}\d/-]{3,}$/u],
 ];
 const kindOf = (value) => forms.find(([, form]) => form.test(value))?.[0] ?? 'text';
