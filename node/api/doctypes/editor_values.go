@@ -57,7 +57,7 @@ func previewView(t doc.Type, out preview.Outcome, pages []preview.Page) (*ui.Typ
 // remark share a view.
 func remarkViews(t doc.Type, remarks []doc.ExtractionProblem) (views []ui.PreviewRemark) {
 	for _, remark := range remarks {
-		message := pointerInText.ReplaceAllStringFunc(remark.Message, func(pointer string) string {
+		message := pointerInText.ReplaceAllStringFunc(exampleCells.ReplaceAllString(remark.Message, ""), func(pointer string) string {
 			return cmp.Or(titleAt(t, pointer), pointer)
 		})
 		i := slices.IndexFunc(views, func(v ui.PreviewRemark) bool { return v.Code == remark.Code && v.Message == message })
@@ -72,7 +72,10 @@ func remarkViews(t doc.Type, remarks []doc.ExtractionProblem) (views []ui.Previe
 	return views
 }
 
-var pointerInText = regexp.MustCompile(`\B(/[\pL\pN_*-]+)+`)
+var (
+	pointerInText = regexp.MustCompile(`\B(/[\pL\pN_*-]+)+`)
+	exampleCells  = regexp.MustCompile(`(:| See) /\S+(, /\S+)+( and \d+ more)?$`) // the page marks all such cells
+)
 
 // titleAt returns the title of the field, or of the table and its column, that has the value at pointer, or "".
 func titleAt(t doc.Type, pointer string) (title string) {

@@ -12,7 +12,8 @@ import (
 )
 
 // checkboxFields returns the groups of checkboxes that have a label before or above them.
-func checkboxFields(text *layout.Text) (fields []printedField) {
+func checkboxFields(reading doc.Reading) (fields []printedField) {
+	text := layout.Arrange(ticks.MergeIntoWords(reading))
 	var above doc.Box // the first checkbox of the previous row, if that row ends the last field
 	for _, row := range text.Rows {
 		previous, height := above, text.Heights[row.Page]
@@ -36,6 +37,15 @@ func checkboxFields(text *layout.Text) (fields []printedField) {
 	}
 	// A checkbox without text shows that the text of each option precedes its checkbox, so the label is not known.
 	return slices.DeleteFunc(fields, func(f printedField) bool { return len(f.options) < 2 || slices.Contains(f.options, "") })
+}
+
+// isCheckboxText reports whether text is the label, an option or the whole of a group of checkboxes among fields.
+func isCheckboxText(fields []printedField, text string) bool {
+	isText := func(other string) bool { return value.Squash(other) == value.Squash(text) }
+	return slices.ContainsFunc(fields, func(f printedField) bool {
+		all := strings.Join(f.options, " ")
+		return all != "" && (slices.ContainsFunc(f.options, isText) || isText(f.label) || isText(all) || isText(f.label+all))
+	})
 }
 
 func isCheckbox(t layout.Token) bool {

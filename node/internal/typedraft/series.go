@@ -33,9 +33,11 @@ func newDocument(ex Example) *document {
 	reading, _ := layout.Deskew(ex.Reading)
 	text := layout.Arrange(reading)
 	d := &document{
-		Example: ex, heading: heading, fields: checkboxFields(text), words: newWordSet(strings.Join(text.RowTexts(), " ")),
+		Example: ex, heading: heading, words: newWordSet(strings.Join(text.RowTexts(), " ")),
 		tables: dataTables(structure.FindTables(text).Tables, pairs),
 	}
+	checkboxes := checkboxFields(reading)
+	d.fields = checkboxes
 	for _, p := range pairs {
 		label, start := p.Label(), p.Pieces()[0]
 		if start.Text == heading { // in plain text, a heading looks like the first line of a wrapped label
@@ -45,7 +47,7 @@ func newDocument(ex Example) *document {
 		for _, piece := range p.Value() {
 			lines = append(lines, piece.Text)
 		}
-		if !isInHeader(d.tables, start) {
+		if !isInHeader(d.tables, start) && !isCheckboxText(checkboxes, label) {
 			d.fields = append(d.fields, printedField{label: label, value: strings.Join(lines, "\n"), row: start.Row.Index})
 		}
 	}

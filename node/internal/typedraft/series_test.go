@@ -7,6 +7,9 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/internal/extract/papertest"
+	"github.com/recto-edge/recto/internal/extract/rules/forms"
+	"github.com/recto-edge/recto/internal/extract/structure"
+	"github.com/recto-edge/recto/node/doc"
 )
 
 func stockReport(town, month, batch, remark string) Example {
@@ -37,10 +40,19 @@ func TestProposeTakesVaryingTextForAValue(t *testing.T) {
 
 func TestProposeReadsCheckboxes(t *testing.T) {
 	t.Parallel()
-	ex := exampleOf(typeset(
+	reading := typeset(
 		textLine{0, 44, "Work Order"}, textLine{60, 22, "Job:|J-17"}, textLine{60, 22, "Priority:|☐ Low ☒ Normal ☐ Very urgent"},
 		textLine{60, 22, "Insured:|☐ Yes ☒ No"}, textLine{60, 22, "Trade:|☐ Roofing"}, textLine{14, 22, "|☒ Plumbing"},
-	))
+	)
+	page := &reading.Pages[0]
+	page.Words = slices.DeleteFunc(page.Words, func(w doc.Word) bool { // the boxes of the first group are drawn
+		isDrawn := w.Line == 2 && strings.ContainsAny(w.Text, "☐☒")
+		if isDrawn {
+			page.Ticks = append(page.Ticks, doc.Tick{Box: doc.Box{w.Box[2] - 16, w.Box[1] + 3, w.Box[2], w.Box[3] - 3}, On: w.Text == "☒"})
+		}
+		return isDrawn
+	})
+	ex := exampleOf(reading)
 	proposed := must(Propose(ex))
 	var got []string
 	for _, r := range must(Rows(proposed)) {
@@ -48,6 +60,22 @@ func TestProposeReadsCheckboxes(t *testing.T) {
 	}
 	if want := []string{"identifier:", "choice:Low/Normal/Very urgent", "yes_no:", "choice:Roofing/Plumbing"}; !slices.Equal(got, want) {
 		t.Errorf("got %q with %q, want %q", got, valuesOf(proposed, ex), want)
+	}
+}
+
+func TestRuledBoxesAreNotATable(t *testing.T) {
+	t.Parallel()
+	_, pairs := forms.Outline(boxedForm())
+	table := &structure.Table{Columns: []structure.Column{{Headings: []string{"Report"}}, {Headings: []string{"Visit"}}}}
+	for _, texts := range [][2]string{
+		{"Certificate number CC-0412", "Customer Oakfield Dairies"}, {"Serial number SN-88213", "Calibrated by Helen Marsh"},
+	} {
+		cells := make([]structure.TableCell, 2)
+		cells[0].Text, cells[1].Text = texts[0], texts[1]
+		table.Rows = append(table.Rows, structure.Row{Cells: cells})
+	}
+	if kept := dataTables([]*structure.Table{table}, pairs); len(kept) > 0 {
+		t.Error("the boxes are taken for a table")
 	}
 }
 

@@ -13,16 +13,32 @@ import (
 // dataTables returns the tables that have headings and are not the boxes of a form.
 func dataTables(tables []*structure.Table, pairs []forms.Pair) (kept []*structure.Table) {
 	isPairLabel := map[string]bool{}
+	isPair := map[string]bool{}
 	for _, p := range pairs {
-		isPairLabel[value.Squash(p.Label())] = true
+		text := p.Label()
+		for _, line := range p.Value() {
+			text += line.Text
+		}
+		isPairLabel[value.Squash(p.Label())], isPair[value.Squash(text)] = true, true
 	}
 	for _, table := range tables {
-		table = withoutFormAbove(table)
+		if table = withoutFormAbove(table); hasBoxes(table, isPair) {
+			continue
+		}
 		if headings := headingsOf(table); len(headings) >= 2 && !isForm(table, headings, isPairLabel) {
 			kept = append(kept, table)
 		}
 	}
 	return kept
+}
+
+// hasBoxes reports whether most cells of a table hold both a label and its value.
+func hasBoxes(table *structure.Table, isPair map[string]bool) bool {
+	var cells []string
+	for i := range table.Columns {
+		cells = append(cells, columnValues(table, i)...)
+	}
+	return 2*count(cells, func(text string) bool { return isPair[value.Squash(text)] }) > len(cells)
 }
 
 // headingsOf returns the usable headings of the columns that have values. That of the first column may be "".
@@ -89,18 +105,18 @@ func isForm(table *structure.Table, headings []string, isPairLabel map[string]bo
 // maxComparedTables limits the tables of one document that are compared with those of the others.
 const maxComparedTables = 50
 
-// tableRows returns the tables that at least about half of the documents have, or else those of the first document.
+// tableRows returns the tables that at least about half of the documents have. If there are none, any table counts.
 func (s series) tableRows() []Row {
-	if rows := s.tableRowsOf(s, len(s)/2); len(rows) > 0 {
+	if rows := s.tableRowsWith(len(s) / 2); len(rows) > 0 {
 		return rows
 	}
-	return s.tableRowsOf(s[:1], 1)
+	return s.tableRowsWith(1)
 }
 
-// tableRowsOf returns a row for each table of documents that occurs minCopies times in s. Equal tables share a row.
-func (s series) tableRowsOf(documents []*document, minCopies int) (rows []Row) {
+// tableRowsWith returns a row for each table that occurs in minCopies documents. Equal tables share a row.
+func (s series) tableRowsWith(minCopies int) (rows []Row) {
 	titles := nameSet{}
-	for _, d := range documents {
+	for _, d := range s {
 		for _, table := range d.tables[:min(len(d.tables), maxComparedTables)] {
 			copies := s.copiesOf(table, d)
 			columns := s.columnRows(copies)
@@ -115,7 +131,7 @@ func (s series) tableRowsOf(documents []*document, minCopies int) (rows []Row) {
 			hasField := func(d *document) bool { return d.field(title).value != "" }
 			isEmptyField := !hasField(d) && slices.ContainsFunc(s, hasField)
 			if isEmptyField || title == d.heading || !isUsableLabel(title) || !s.isFixed(title) || value.HasDigit(title) ||
-				len(strings.Fields(title)) > maxTitleWords {
+				len(strings.Fields(title)) > maxTitleWords || isCheckboxText(d.fields, title) {
 				title = defaultTableTitle
 			}
 			rows = append(rows, Row{Name: titleOf(titles.take(title)), Kind: kindTable, Children: columns})
