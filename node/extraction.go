@@ -115,7 +115,7 @@ func showPages(ctx context.Context, d reader.Document, result doc.Result, show f
 // withData returns r with its progress, and its values in the shape of its type's JSON Schema, if it has one.
 func (n *Node) withData(ctx context.Context, r doc.Record) doc.Record {
 	all, _ := n.types.List(ctx) // without the types, the record has no data
-	if payment.IsMissing(r) {
+	if r = derive.WithCurrentNames(all, r); payment.IsMissing(r) {
 		result := *r.Result
 		result.Payment = derive.ForExport(all, r).Result.Payment
 		r.Result = &result

@@ -3,7 +3,6 @@ package export
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/internal/derive"
@@ -46,9 +45,6 @@ func (s Source) Select(ctx context.Context, q doc.Query, after doc.ID, limit int
 
 // prepare replaces each of records by its form for exports.
 func (s Source) prepare(ctx context.Context, records []doc.Record) error {
-	if !slices.ContainsFunc(records, derive.MayDifferInExport) {
-		return nil
-	}
 	all, err := s.Types.List(ctx)
 	if err != nil {
 		return fmt.Errorf("list the document types: %w", err)

@@ -9,7 +9,6 @@ import (
 	"github.com/recto-edge/recto/internal/extract/learned/induction"
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/typechange"
 )
 
 // A language model's answer about a document of a user's type teaches an example of its layout, whether the document then
@@ -125,12 +124,10 @@ func lacksConfirmedColumn(table doc.Field, r *doc.Result, t doc.Type) bool {
 
 // withoutFormerFormats returns the reviewed document r without the values and tables whose format has changed in t. The
 // number 1234 would teach a text field to drop the zero of 01234. They teach again once r has been updated.
-// The values of renamed fields get their current names.
 func withoutFormerFormats(r doc.Record, t doc.Type) doc.Record {
 	if r.Result == nil || !lesson.ReadsByExamples(t) || r.Result.TypeRevision == t.Revision() {
 		return r
 	}
-	r = typechange.WithCurrentNames(r, t)
 	result, review := *r.Result, *r.Review
 	result.Fields, review.Labels, review.Approved = nil, maps.Clone(review.Labels), maps.Clone(review.Approved)
 	for _, f := range r.Result.Fields {

@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/rules/terms"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sample"
+	"github.com/recto-edge/recto/node/internal/typechange"
 )
 
 // remembered is the vendor memory of a type, with the documents that it was made from. It is immutable.
@@ -114,6 +115,7 @@ func newTeacher(r doc.Record, revision string) teacher {
 // in which nobody checked a value teaches only the document's layout and type.
 func learnDocument(earlier *lesson.Memory, r doc.Record, t doc.Type, reading doc.Reading) teacher {
 	out := newTeacher(r, t.Revision())
+	r = typechange.WithCurrentNames(r, t)
 	l := lesson.Lesson{Reading: reading}
 	out.Contribution = &lesson.Contribution{}
 	if !out.IsAnswer {

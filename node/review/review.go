@@ -256,6 +256,10 @@ func (s *Service) PreserveReview(ctx context.Context, before doc.Record, next *d
 		if err != nil {
 			return fmt.Errorf("preserve the review of document %s: %w", before.ID, err)
 		}
+		revisions = slices.Clone(revisions)
+		for i, r := range revisions {
+			revisions[i] = typechange.WithCurrentNames(r, t)
+		}
 		change.EarlierTables = earlierTables(revisions, t.Name)
 	}
 	words, _ := s.Reader.PageText(ctx, *next) // without the words, values get no location

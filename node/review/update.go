@@ -34,6 +34,7 @@ type typeUpdate struct {
 func updateToType(
 	before doc.Record, extracted doc.Result, t doc.Type, change typechange.Change, words doc.Reading,
 ) doc.Record {
+	before = typechange.WithCurrentNames(before, t)
 	u := typeUpdate{Change: change, t: t, before: before, extracted: extracted, result: *before.Result}
 	u.hints = fields.NewFinder(words, t).Hints()
 	if before.Review != nil && before.Review.Type == t.Name {
@@ -67,10 +68,9 @@ func (u *typeUpdate) updateField(spec doc.FieldSpec) []doc.Field {
 	old, read := fieldsNamed(u.before.Result.Fields, former.Name), fieldsNamed(u.extracted.Fields, spec.Name)
 	wasAdded := false
 	for _, a := range u.before.Result.Added {
-		column, hasColumn := doc.Type{Fields: spec.Columns}.Meant(a.Column)
-		if a.Field == former.Name && (hasColumn || a.Column == "") {
+		if _, hasColumn := (doc.Type{Fields: spec.Columns}).Field(a.Column); a.Field == former.Name && (hasColumn || a.Column == "") {
 			wasAdded = wasAdded || a.Column == ""
-			u.markAdded(spec.Name, column.Name, a.NeedsReview)
+			u.markAdded(spec.Name, a.Column, a.NeedsReview)
 		}
 	}
 	stored, fits := u.convertField(old, former, spec)

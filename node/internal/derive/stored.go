@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/typechange"
 )
 
 // Relabel returns a copy of review whose labels agree with the derived values in after, the result of Update for the
@@ -38,14 +39,16 @@ func Relabel(review doc.Review, before, after []doc.Field) doc.Review {
 	return review
 }
 
-// MayBeStale reports whether Repair could change r. It spares callers the lookup of the type.
+// MayBeStale reports whether Repair could change a value of r. It spares callers the lookup of the type.
 func MayBeStale(r doc.Record) bool {
 	return r.Result != nil && (r.Review != nil || len(r.Result.Asked) > 0) && slices.ContainsFunc(r.Result.Fields, IsDerived)
 }
 
 // Repair returns the revision r, of type t, with derived values that follow their inputs. Releases up to 0.11.0 kept
 // a derived value when its input was corrected. Repair does not modify r, and keeps its Result if no value is stale.
+// Renamed fields get their current names.
 func Repair(t doc.Type, r doc.Record) doc.Record {
+	r = typechange.WithCurrentNames(r, t)
 	if !MayBeStale(r) {
 		return r
 	}
@@ -129,7 +132,7 @@ const checkNegativeTax = "tax-sign"
 // if HasNegativeTax. A superseded amount due is unverified too. An invoice has its payment instruction.
 // all lists the document types.
 func ForExport(all []doc.Type, r doc.Record) doc.Record {
-	if !MayDifferInExport(r) {
+	if r = WithCurrentNames(all, r); !mayDifferInExport(r) {
 		return r
 	}
 	t, err := types.Find(all, r.Result.Type)
@@ -162,8 +165,16 @@ func withFailedCheck(t doc.Type, r doc.Result, check string, names ...string) *d
 	return &r
 }
 
-// MayDifferInExport reports whether ForExport could change r.
-func MayDifferInExport(r doc.Record) bool {
+// WithCurrentNames returns r with the names that its renamed fields have in its type, which is one of all.
+func WithCurrentNames(all []doc.Type, r doc.Record) doc.Record {
+	if i := slices.IndexFunc(all, func(t doc.Type) bool { return r.Result != nil && t.Name == r.Result.Type }); i >= 0 {
+		return typechange.WithCurrentNames(r, all[i])
+	}
+	return r
+}
+
+// mayDifferInExport reports whether ForExport could change a value of r.
+func mayDifferInExport(r doc.Record) bool {
 	return payment.IsMissing(r) || MayBeStale(r) || HasNegativeTax(r.Result) ||
 		r.Review != nil && totals.HasSupersededDue(r.Result)
 }

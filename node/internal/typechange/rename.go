@@ -15,8 +15,8 @@ import (
 // Loss.Path to a Candidate.Name.
 //
 // In a type with a JSON Schema, the added property takes the stored name of the removed one, so that values, reviews and
-// examples apply at once. In other types the name is the JSON name. There the former name becomes an alias, and an update
-// moves the values. Errors: Invalid.
+// examples apply at once. In other types the name is the JSON name. There the former name becomes an alias for
+// WithCurrentNames. Errors: Invalid.
 func Rename(before, after doc.Type, renamed map[string]string) (doc.Type, error) {
 	hasSchema := len(after.Schema) > 0
 	after.Fields = slices.Clone(after.Fields)
@@ -90,58 +90,4 @@ func replaceName(texts []string, from, to string) []string {
 		})
 	}
 	return texts
-}
-
-// RenameInReview returns r with another name for a field. It does not modify the maps and lists of r.
-func RenameInReview(r doc.Review, from, to string) doc.Review {
-	if from == to {
-		return r
-	}
-	r.Labels, r.Approved = replaceKey(r.Labels, from, to), replaceKey(r.Approved, from, to)
-	r.Confirmed, r.Unfound = replaceName(r.Confirmed, from, to), replaceName(r.Unfound, from, to)
-	r.Places, r.Read = replaceKey(r.Places, from, to), slices.Clone(r.Read)
-	for i, pick := range r.Read {
-		if pick.Field == from {
-			r.Read[i].Field = to
-		}
-	}
-	return r
-}
-
-func replaceKey[V any](m map[string]V, from, to string) map[string]V {
-	if v, ok := m[from]; ok {
-		m = maps.Clone(m)
-		m[to] = v
-		delete(m, from)
-	}
-	return m
-}
-
-// WithCurrentNames returns the document r, which an earlier definition of t has read, with the values of renamed fields
-// and columns under their names in t.
-func WithCurrentNames(r doc.Record, t doc.Type) doc.Record {
-	result := *r.Result
-	result.Fields = withCurrentNames(result.Fields, t.Fields)
-	for i, f := range r.Result.Fields {
-		if r.Review != nil {
-			r.Review = new(RenameInReview(*r.Review, f.Name, result.Fields[i].Name))
-		}
-	}
-	r.Result = &result
-	return r
-}
-
-func withCurrentNames(stored []doc.Field, specs []doc.FieldSpec) []doc.Field {
-	out := slices.Clone(stored)
-	for i, f := range stored {
-		spec, isDefined := doc.Type{Fields: specs}.Meant(f.Name)
-		if isDefined && !slices.ContainsFunc(stored, func(other doc.Field) bool { return other.Name == spec.Name }) {
-			out[i].Name = spec.Name
-		}
-		out[i].Rows = slices.Clone(f.Rows)
-		for k, row := range f.Rows {
-			out[i].Rows[k] = withCurrentNames(row, spec.Columns)
-		}
-	}
-	return out
 }

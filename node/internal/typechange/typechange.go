@@ -16,7 +16,7 @@ type History func(ctx context.Context, name string) ([]doc.TypeChange, error)
 
 // Change is the difference between a type and the definition with which a document was read.
 type Change struct {
-	Former doc.Type
+	Former doc.Type // with the current names of renamed fields
 	// ToRead lists the new fields and columns, and the redefined fields that no reviewer has settled.
 	ToRead []doc.AddedField
 	// EarlierTables holds the tables of the document's revisions, newest first. Between leaves it to the caller.
@@ -62,6 +62,7 @@ func Between(history []doc.TypeChange, r doc.Record, t doc.Type) *Change {
 	case oldest.At.IsZero() && oldest.Digest == revision:
 		return nil // only an upgrade has changed the built-in type
 	}
+	c.Former.Fields, r = withCurrentSpecNames(c.Former.Fields, t.Fields), WithCurrentNames(r, t)
 	for _, spec := range t.Fields {
 		c.ToRead = append(c.ToRead, c.partsToRead(r, t, spec, isCurrent)...)
 	}

@@ -227,7 +227,7 @@ func (s *site) Put(_ context.Context, key string, body []byte) error {
 }
 
 // ticket is a user-defined type.
-var ticket = doc.Type{Name: "ticket", Title: "Weighbridge ticket"}
+var ticket = doc.Type{Name: "ticket", Title: "Weighbridge ticket", Schema: []byte(`{"type":"object"}`)}
 
 // catalogue lists only the type receipt, and returns it for every name but that of ticket.
 type catalogue struct{}
