@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/api/bulk"
 	doctypesapi "github.com/recto-edge/recto/node/api/doctypes"
 	"github.com/recto-edge/recto/node/api/learning"
+	llmapi "github.com/recto-edge/recto/node/api/llm"
 	"github.com/recto-edge/recto/node/api/reports"
 	"github.com/recto-edge/recto/node/api/settings"
 	"github.com/recto-edge/recto/node/api/users"
@@ -19,12 +20,13 @@ import (
 	"github.com/recto-edge/recto/node/connect/all"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes"
+	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
 )
 
 // managementRoutes returns the routes for users, document types, learning, bulk actions, reports, OCR
 // languages and remote workers.
-func (n *Node) managementRoutes() []api.Route {
+func (n *Node) managementRoutes(desk *review.Dispatcher) []api.Route {
 	dryRunner := doctypes.DryRunner{Types: n.types, Documents: documents{n}, Reader: n.worker, Through: func(ctx context.Context, draft doc.Type) (doc.AutomationImpact, error) {
 		return n.models.AutomationImpact(ctx, draft, n.db.Index())
 	}}
@@ -35,12 +37,16 @@ func (n *Node) managementRoutes() []api.Route {
 		}
 		return c, err
 	}
-	return slices.Concat(users.Routes(n.userServices()), doctypesapi.Routes(n.types, dryRunner, n.auth.DisplayName), learning.Routes(n.types, n.models, curve, n.auth.DisplayName),
+	page := &doctypesapi.TypePage{
+		Types: n.types, Documents: documents{n}, Desk: desk,
+		DisplayName: n.auth.DisplayName, ModelUsage: llmapi.TypeUsage(n.gate.TypeShare),
+	}
+	return slices.Concat(users.Routes(n.userServices()), doctypesapi.Routes(page, dryRunner), learning.Routes(page, n.models, curve),
 		settings.Languages{Store: n.languages, Facts: n.health.Facts}.Routes(),
 		doctypesapi.UpdateRoutes(n.types, n.gate),
 		settings.KeyRotationRoutes(n.rotateSecretsKey),
-		learning.LayoutRoutes(n.types, n.learner, n.layouts, n.record.Get),
-		bulk.Routes(bulk.Ports{Documents: documents{n}, Reviews: reviews{n.reviews, n}, Types: n.types, People: n.auth.ListUsers, Desk: n.reviews, CheckErasure: n.keeper.CheckErasure, ExportMarks: n.batches.Marks, Export: exportAdapter{n}.Export}), reports.Routes(n.record, n.types), workers.Routes(n.farm, n.record.Depth, n.members.UnstoredCount, n.gate.Backlog))
+		learning.LayoutRoutes(page, n.learner, n.layouts, n.record.Get),
+		bulk.Routes(bulk.Ports{Documents: documents{n}, Reviews: reviews{n.reviews, n}, Types: n.types, People: n.auth.ListUsers, Desk: desk, CheckErasure: n.keeper.CheckErasure, ExportMarks: n.batches.Marks, Export: exportAdapter{n}.Export}), reports.Routes(n.record, n.types), workers.Routes(n.farm, n.record.Depth, n.members.UnstoredCount, n.gate.Backlog))
 }
 
 // typeEditor returns the services behind the page that edits document types. The extractor adds the preview.

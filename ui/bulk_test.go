@@ -37,7 +37,7 @@ const retainedName = "retained.pdf"
 func (s *site) many() bulk.Ports {
 	return bulk.Ports{
 		Documents: documents{s}, Reviews: manyReviews{erasing{s}, reviews{s.desk().Service}}, Types: s.types, People: s.auth.ListUsers,
-		Desk: s.desk().Service,
+		Desk: s.desk(),
 		CheckErasure: func(_ context.Context, r doc.Record) error {
 			if r.Name == retainedName {
 				return doc.Errorf(doc.Conflict, "%s must be kept until %s", r.ID, "2036-12-31")

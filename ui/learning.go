@@ -2,24 +2,16 @@ package ui
 
 import "time"
 
-// Names of the pages for accuracy targets and trained models.
-const (
-	PageTargets = "targets"
-	PageModels  = "models"
-)
-
-// Targets is the data of the page that sets a document type's accuracy target. The target limits how many
-// automatically accepted values may be wrong. The page shows how much review each choice would cost.
+// Targets is the data of the section that sets a document type's accuracy target. The target limits how many
+// automatically accepted values may be wrong. The section shows how much review each choice would cost.
 type Targets struct {
 	Frame
-	// Name and Caption are the document type's identifier and display name.
-	Name, Caption string
-	Documents     int // number of recent documents on which each step's figures are based
-	Steps         []TargetStep
-	At            int // index of the current step
+	Name      string // of the type
+	Documents int    // number of recent documents on which each step's figures are based
+	Steps     []TargetStep
+	At        int // index of the current step
 	// fields that have their own accuracy target
-	Own   []FieldTarget
-	Error string
+	Own []FieldTarget
 	// the target was just saved
 	Done bool
 
@@ -64,23 +56,22 @@ type TargetStep struct {
 // values.
 type FieldTarget struct{ Field, Wrong string }
 
-// Models is the data of the page that lists the current and earlier extraction models of a document type.
+// Models is the data of the section that lists the current and earlier extraction models of a document type.
 type Models struct {
 	Frame
-	// Name and Caption are the document type's identifier and display name.
-	Name, Caption string
-	List          []Model
-	Back          string // the model before the live one; empty: none
-	Reviewed      int    // reviewed documents available for training
-	Waiting       int    // reviews since the last training
-	State         string // training state
+	Name     string // of the type
+	List     []Model
+	Back     string // the model before the live one; empty: none
+	Reviewed int    // reviewed documents available for training
+	Waiting  int    // reviews since the last training
+	State    string // training state
 	// Done and Of are the progress of a running training: Done out of Of.
 	Done, Of int
 	Warning  string
 	Error    string
 }
 
-// Model describes one extraction model on the Models page.
+// Model describes one extraction model.
 type Model struct {
 	// State is, for example, "live" or "previous". Use is the form value that activates the model.
 	Digest, State, Use string

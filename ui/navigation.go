@@ -1,7 +1,6 @@
 package ui
 
 import (
-	"path"
 	"slices"
 	"strings"
 )
@@ -24,7 +23,6 @@ type settingsEntry struct {
 var settingsEntries = []settingsEntry{
 	{"organisation", "company", "company", []string{"/settings/company", "/suppliers/us"}, func(f Frame) bool { return f.May.Suppliers && !f.Scope.Limited }},
 	{"organisation", "approval", "approval", []string{"/settings/approval"}, func(f Frame) bool { return f.May.EditTypes }},
-	{"organisation", "types", "types", []string{"/types"}, Frame.operates},
 	{"organisation", "languages", "scan", []string{"/settings/languages"}, Frame.connects},
 	{"access", "users", "people", []string{"/people"}, func(f Frame) bool { return f.May.People }},
 	{"access", "sign_on", "lock", []string{"/settings/sign-on", "/destinations/oidc", "/destinations/ldap"}, Frame.connects},
@@ -78,8 +76,7 @@ func settingsEntryOf(path string) string {
 
 // InSettings reports whether the page is shown beside the settings menu.
 func (f Frame) InSettings() bool {
-	isTypeEditor, _ := path.Match("/types/*/edit", f.Path) // needs the full width
-	return !isTypeEditor && f.User != "" && f.May.Status && (f.Path == "/settings" || settingsEntryOf(f.Path) != "")
+	return f.User != "" && f.May.Status && (f.Path == "/settings" || settingsEntryOf(f.Path) != "")
 }
 
 // SettingsMenu returns the entries of the settings menu that the user's role can use.

@@ -33,8 +33,8 @@ func TestSettingsMenuByRole(t *testing.T) {
 	}{
 		{Frame{Role: "reviewer", May: May{Status: true, Cluster: true, Types: true}}, "status account", 0},
 		{Frame{Role: "auditor", May: May{Status: true, Cluster: true, Audit: true}}, "retention audit status account", 0},
-		{Frame{Role: "operator", May: operator}, "company approval types retention status account", 2},
-		{Frame{Role: "operator", May: May{Status: true, Erase: true, Suppliers: true}, Scope: Scope{Limited: true}}, "types retention status account", 0},
+		{Frame{Role: "operator", May: operator}, "company approval retention status account", 2},
+		{Frame{Role: "operator", May: May{Status: true, Erase: true, Suppliers: true}, Scope: Scope{Limited: true}}, "retention status account", 0},
 	} {
 		c.frame.Health.Problems = []HealthProblem{{Critical: true}, {Critical: true}, {}}
 		var names []string

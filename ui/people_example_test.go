@@ -23,7 +23,7 @@ func exampleKeys(frame Frame) Keys {
 }
 
 func exampleTypeChanges(frame Frame) TypeChanges {
-	return TypeChanges{Frame: frame, Name: "receipt", Caption: "Receipt", List: []TypeChange{
+	return TypeChanges{Frame: frame, Name: "receipt", List: []TypeChange{
 		{Digest: "1", By: "anna", At: time.Now(), Removed: true},
 		{Digest: "2", By: "anna", At: time.Now(), Current: true, What: []Difference{{"added", []string{"Total", "Date"}}, {"changed", []string{"a"}}, {"removed", []string{"a"}}, {"needed", nil}, {"checks", nil}, {"words", nil}}},
 		{Digest: "3", Shipped: true},
@@ -31,7 +31,7 @@ func exampleTypeChanges(frame Frame) TypeChanges {
 }
 
 func exampleTargets(frame Frame) Targets {
-	return Targets{Frame: frame, Name: "receipt", Caption: "Receipt", Documents: 9, Error: "no", Done: true, Own: []FieldTarget{{"total", "1"}}, Steps: []TargetStep{
+	return Targets{Frame: frame, Name: "receipt", Documents: 9, Done: true, Own: []FieldTarget{{"total", "1"}}, Steps: []TargetStep{
 		{Value: "0.9", Wrong: "100", Looks: "3", Through: 5, Known: true, Measured: "1", Holds: true}, {Value: "0.99", Wrong: "10", Missing: 3, Current: true}, {Value: "0.999", Wrong: "1"},
 	}, Mode: "afterwards", Preview: &ReviewModes{Documents: 9, Deferred: 50, MaxDeferred: 50, Modes: []ReviewMode{
 		{Mode: "all", Waiting: 9}, {Mode: "uncertain", Waiting: 8, Through: 1}, {Mode: "afterwards", Waiting: 2, Through: 1, Deferred: 6},
@@ -39,7 +39,7 @@ func exampleTargets(frame Frame) Targets {
 }
 
 func exampleModels(frame Frame) Models {
-	return Models{Frame: frame, Name: "receipt", Caption: "Receipt", Back: "shipped", Reviewed: 9, Waiting: 1, State: "training", Done: 1, Of: 3, Warning: "odd", Error: "no", List: []Model{
+	return Models{Frame: frame, Name: "receipt", Back: "shipped", Reviewed: 9, Waiting: 1, State: "training", Done: 1, Of: 3, Warning: "odd", Error: "no", List: []Model{
 		{Digest: "fields-receipt@sha256:0123456789abcdef", State: "live", MadeAt: time.Now(), Documents: 9, Vendors: 3, Compared: 9, Right: 8, Before: 7, By: "anna"},
 		{Digest: "rules", State: "previous", Use: "shipped", Shipped: true, Why: "came with Recto"},
 	}}

@@ -106,8 +106,8 @@ func TestAdmin_PutATypeBack(t *testing.T) {
 		t.Fatal(err)
 	}
 	a.begin("/types")
-	a.click("the type", `.type-card [href="/types/receipt"]`, ".specs")
-	a.click("what changed", `.tabs [href="/types/receipt/changes"]`, `[action="/types/receipt/changes"]`)
+	a.click("the type", `.type-card [href="/types/receipt"]`, ".type-page")
+	a.click("what changed", `.tabs [href="/types/receipt?tab=fields"]`, `[action="/types/receipt/changes"]`)
 	a.click("put it back", `tr:last-child [action="/types/receipt/changes"] button`, "tr:last-child .badge")
 	a.took(3)
 	if now, err := s.types.Get(t.Context(), "receipt"); err != nil || now.Revision() != before.Revision() {

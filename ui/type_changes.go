@@ -2,14 +2,11 @@ package ui
 
 import "time"
 
-// PageTypeChanges is the name of the page that shows a document type's history.
-const PageTypeChanges = "type_changes"
-
-// TypeChanges is the data of the page that shows a document type's change history.
+// TypeChanges is the data of the section that shows a document type's change history.
 type TypeChanges struct {
 	Frame
-	Name, Caption string
-	List          []TypeChange
+	Name string
+	List []TypeChange
 }
 
 // TypeChange is one version in a document type's history.

@@ -6,14 +6,10 @@ import (
 	"time"
 )
 
-// PageTypeLayouts is the page that lists the layouts of a document type.
-const PageTypeLayouts = "type_layouts"
-
-// TypeLayouts is the view of PageTypeLayouts.
+// TypeLayouts is the data of the section that lists the layouts of a document type.
 type TypeLayouts struct {
 	Frame
-	Name, Caption           string
-	Error                   string
+	Name                    string
 	OfSuppliers             bool // the type's layouts are listed on the pages of suppliers
 	AlwaysAsk               bool
 	Incomplete              bool // the node is still loading the statistics

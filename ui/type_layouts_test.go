@@ -15,7 +15,7 @@ func exampleTypeLayouts(frame Frame) TypeLayouts {
 		Reasons: []LayoutReason{{Code: "heading_changed", Subjects: []LayoutSubject{{"Total", "2025"}}}},
 	}
 	return TypeLayouts{
-		Frame: frame, Name: "permit", Caption: "Permit", MayDelete: true, MayReprocess: true, AlwaysAsk: true,
+		Frame: frame, Name: "permit", MayDelete: true, MayReprocess: true, AlwaysAsk: true,
 		List: []TypeLayout{{Link: link, Documents: 1}, {
 			Link: link, Documents: 4, Reviewed: 2, Processed: 20, ReadAlone: 15, Audits: 2, AuditsAgreed: 1,
 			LastSent: sent, LastFailedAudit: sent, SuspectCount: 3, Suspects: []Link{link},

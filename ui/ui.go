@@ -41,7 +41,7 @@ var pages = []string{
 	PageSetup, PageLogin, PageOverview, PageDocuments,
 	PageTypes, PageType, PageStatus, PageInvite, PageConfirm, PageError,
 	PagePeople, PageKeys, PageAccount, PageWelcome, PageSees, PageCloud,
-	PageTypeEdit, PageTypeChanges, PageTypeLayouts, PageTargets, PageModels, PageMany, PageReports,
+	PageTypeEdit, PageMany, PageReports,
 	PageQueue, PageReview, PageDestinations,
 	PageStack, PageAudit, PageNamed, PageSuppliers, PageSupplier, PageDatev, PageRetention,
 	PageExports, PageExportBatch, PageExportTemplates, PageExportTemplateEdit, PageDownload,

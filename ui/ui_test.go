@@ -18,11 +18,7 @@ func example() map[string]any {
 		PageOverview:  Overview{Frame: frame, Missing: []string{"broker"}, Total: 2, Latest: DocumentTable{Rows: []Row{row}}, Ours: &CompanyPrompt{Name: "Brise", Place: "Hamburg", Senders: 4}, Dashboard: exampleDashboard()},
 		PageDocuments: Documents{Frame: frame, Query: Query{Text: "a"}, Table: exampleTable(row), Export: "/api/v1/export"},
 		PageTypes:     Types{Frame: frame, List: []Type{{Name: "receipt", Caption: "Receipt", Fields: make([]Spec, 12)}}},
-		PageType: Type{
-			Frame: frame, Name: "receipt", Caption: "Receipt", Revision: "sha256:abc", Checks: []string{"a=b"}, Keywords: []string{"cash"},
-			Usage:  &ModelUsage{Days: 30, Documents: 50, WithoutModel: 44, Saved: "1.10 USD", Price: "0.025 USD", LayoutsOf: "permit"},
-			Fields: []Spec{{Name: "total", Title: "Total", Kind: "money", Required: true, Repeated: true, Labels: []string{"total"}, Avoid: []string{"subtotal"}, Pattern: "x", Columns: []Spec{{Name: "c", Kind: "text"}}}},
-		},
+		PageType:      exampleTypePage(frame),
 		PageStatus: Status{Frame: frame, Engines: []Engine{{"broker", "1", "down", "gone"}}, Models: []string{"m"}, Missing: []string{"broker"}, Cluster: &Cluster{
 			ID: "c1", Advice: "Any one may fail.", Goal: "Three copies.", Level: 1, LevelUp: 2,
 			Steps: []Step{{"copying", "", 0.4}, {"waiting", "no room", -1}, {"joining", "", -1}},
@@ -50,8 +46,8 @@ func example() map[string]any {
 				{}, {Remote: true}, {Unknown: true}, {Outdated: true}},
 		},
 
-		PageTypeEdit: exampleTypeEdit(frame), PageTypeChanges: exampleTypeChanges(frame), PageTypeLayouts: exampleTypeLayouts(frame), PageTargets: exampleTargets(frame),
-		PageModels: exampleModels(frame), PageMany: exampleMany(frame), PageReports: exampleReports(frame), PageAudit: exampleAudit(frame), PageRetention: exampleRetention(frame),
+		PageTypeEdit: exampleTypeEdit(frame),
+		PageMany:     exampleMany(frame), PageReports: exampleReports(frame), PageAudit: exampleAudit(frame), PageRetention: exampleRetention(frame),
 		PageManual:   Manual{Frame: frame, Heading: "Inputs", Contents: []Option{{Value: "buckets", Text: "Buckets"}}},
 		PageSettings: exampleSettings(frame), PageCompany: exampleCompany(frame), PageApproval: exampleApproval(frame),
 		PageExportTemplates: exampleExportTemplates(frame), PageExportTemplateEdit: exampleTemplateEditor(frame), PageDownload: exampleDownload(frame),

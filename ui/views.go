@@ -247,9 +247,8 @@ type Types struct {
 	List []Type
 }
 
-// Type is one document type; as a page of its own it has a Frame.
+// Type is one document type.
 type Type struct {
-	Frame
 	Name, Caption string
 	Revision      string
 	Keywords      []string
@@ -259,15 +258,12 @@ type Type struct {
 	ByLayout      bool // two confirmed documents in a layout let later ones go straight through
 	OnRequest     bool // the type is never detected
 	AlwaysAsk     bool
-	// Usage is nil if no model has read a recent document of the type.
-	Usage *ModelUsage
 }
 
 // ModelUsage shows how many recent documents of a type were read without a language model.
 type ModelUsage struct {
 	Days, Documents, WithoutModel int
 	Saved, Price                  string // with their currency; empty if the requests cost nothing
-	LayoutsOf                     string // the type's name, if it learns layouts from a model
 }
 
 // Percent returns the share of documents that were read without a model, rounded down.

@@ -235,10 +235,6 @@ type Ports struct {
 	// ResolveFormer returns r with the text of the earlier documents in the access scope that it refers to. It may be nil.
 	ResolveFormer func(ctx context.Context, r doc.Record) doc.Record
 
-	// ModelUsage returns how many recent documents of a type were read without a language model, or nil if a model has
-	// read none. It may be nil.
-	ModelUsage func(ctx context.Context, t doc.Type) (*ui.ModelUsage, error)
-
 	// Health returns the results of the health checks, without blocking. It may be nil.
 	Health func() health.Report
 

@@ -102,6 +102,9 @@ func (a *pageAudit) fill(p *process) []string {
 	}
 	files["deposit.pdf"] = pdfOfPages(testInvoice{number: "R-7", net: 400}.page(), "Sie haben uns 150,00 EUR gegeben.")
 	paths := []string{"/nowhere", "/datev?month=2026-11", "/exports?format=xlsx&all=true", "/documents?q=Nordlicht"}
+	for _, tab := range []string{"", "?tab=api", "/changes", "/layouts", "/models", "/targets"} { // the last four redirect
+		paths = append(paths, "/types/contract"+tab)
+	}
 	for name, content := range files {
 		receipt, ok := p.upload(name, content)
 		if !ok {

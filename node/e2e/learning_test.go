@@ -17,8 +17,12 @@ import (
 
 // page makes a PDF of one page with lines of text, each at its own place: quick
 // to read, since its text layer is true.
-func page(lines ...[3]any) []byte {
+func page(lines ...[3]any) []byte { return pageWithDrawing("", lines...) }
+
+// pageWithDrawing is like page, and also has the PDF operators in drawing.
+func pageWithDrawing(drawing string, lines ...[3]any) []byte {
 	var text bytes.Buffer
+	text.WriteString(drawing)
 	for _, l := range lines {
 		s := strings.NewReplacer(`\`, `\\`, "(", `\(`, ")", `\)`).Replace(l[2].(string))
 		fmt.Fprintf(&text, "BT /F1 11 Tf %d %d Td (%s) Tj ET\n", l[0], l[1], s)

@@ -105,6 +105,7 @@ func TestAccessScopes(t *testing.T) {
 	}
 	t.Run("containers", func(t *testing.T) { with(t).testContainers(batch) })
 	t.Run("names of parts", func(t *testing.T) { with(t).testPartNames(batch) })
+	t.Run("page of a type", func(t *testing.T) { with(t).testTypePage(batch.Children[0], batch.Children[1]) })
 	t.Run("settings", func(t *testing.T) { with(t).testSettings() })
 	t.Run("batches", func(t *testing.T) { with(t).testBatches() })
 	t.Run("links", func(t *testing.T) { with(t).testLinks() })
@@ -155,6 +156,17 @@ func (s scopedSite) testPartNames(batch doc.Record) {
 	}
 }
 
+func (s scopedSite) testTypePage(invoice, contract doc.ID) {
+	key := s.key("reviewer", "contract", "receipt")
+	s.lacks(key, string(invoice), "/types/invoice")
+	s.lacks(key, "payroll", "/types/contract")
+	s.lacks(key, `id="history"`, "/types/invoice?tab=fields")
+	s.lacks(key, "/types/invoice/targets", "/types/invoice?tab=settings")
+	if !strings.Contains(s.send(key, "GET", "/types/contract", "", http.StatusOK), string(contract)) {
+		s.t.Error("the grid lacks a document in the user's scope")
+	}
+}
+
 func (s scopedSite) testSettings() {
 	const vendor = "name=Canary+GmbH&tax_id=&account=70001&expense="
 	clerk := s.key("reviewer", "invoice")
@@ -165,7 +177,7 @@ func (s scopedSite) testSettings() {
 	s.lacks(auditor, "Canary", "/audit", "/audit.csv", "/api/v1/audit/entries")
 	s.lacks(auditor, `"more"`, "/api/v1/audit/entries?action=datev&limit=1")
 	s.lacks(auditor, "receipt", "/api/v1/keeping", "/api/v1/audit/entries?action=keeping")
-	s.send(auditor, "GET", "/types/contract/targets", "", http.StatusOK)
+	s.send(auditor, "GET", "/types/contract?tab=settings", "", http.StatusOK)
 	if !strings.Contains(s.send(s.key("auditor", "invoice"), "GET", "/audit.csv", "", http.StatusOK), "Canary") {
 		s.t.Error("an auditor who sees invoices does not see the change of a supplier's account")
 	}

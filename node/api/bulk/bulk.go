@@ -11,9 +11,11 @@ import (
 	"io"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/doclist"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/compliance/retention"
 	"github.com/recto-edge/recto/node/doc"
@@ -32,7 +34,7 @@ type Ports struct {
 	// People lists the user accounts.
 	People func() ([]auth.User, error)
 	// Desk is the service behind the review screen.
-	Desk *review.Service
+	Desk *review.Dispatcher
 	// CheckErasure returns an error if a legal hold or a retention period forbids erasing a document.
 	CheckErasure func(ctx context.Context, r doc.Record) error
 	// ExportMarks returns the export batches that contain a document. It may be nil.
@@ -139,23 +141,8 @@ func (h handlers) apply(r *api.Request, outcome string, do step) (ui.BulkAction,
 // failure describes why an action is not possible for a document. The description has the document's name in place
 // of its ID.
 func failure(r *api.Request, id doc.ID, name string, err error) ui.BulkFailure {
-	why := regexp.MustCompile("(?i)"+string(id)).ReplaceAllLiteralString(explain(r, err), name) // a sentence starts in upper case
+	why := regexp.MustCompile("(?i)"+string(id)).ReplaceAllLiteralString(doclist.ExplainRefusal(r, err), name) // a sentence starts in upper case
 	return ui.BulkFailure{ID: string(id), Name: name, Why: why}
-}
-
-// explain returns the message of err in the user's language. For a refused approval, it returns the texts of the holds.
-func explain(r *api.Request, err error) string {
-	var held *review.HeldError
-	if !errors.As(err, &held) {
-		return r.ErrorMessage(err)
-	}
-	texts := make([]string, len(held.Holds))
-	for i, h := range held.Holds {
-		if texts[i] = r.LabelTranslator("")("hold", string(h.Code)); h.Warning != "" || h.Code.Sentence() == "" {
-			texts[i] = r.Translate(h.Text)
-		}
-	}
-	return strings.Join(texts, " ")
 }
 
 // documentName returns a document's name, or its ID if the name is unavailable.
@@ -202,11 +189,23 @@ func (h handlers) reprocessSelected(r *api.Request) error {
 }
 
 // approveSelected approves the selected documents whose holds allow it. It counts separately those that
-// then wait for a second approval.
+// then wait for a second approval. The form of a type's grid names the revision that each row showed.
 func (h handlers) approveSelected(r *api.Request) error {
+	ids, formValue, err := selectedDocuments(r)
+	if err != nil {
+		return err
+	}
+	approve := h.Desk.ApproveUnopened
+	if formValue("grid") != "" {
+		defer h.Desk.ClaimAll(r.Context(), ids, review.Reviewer{By: r.Principal().String()})()
+		approve = func(ctx context.Context, id doc.ID, by string) (doc.Record, error) {
+			revision, _ := strconv.ParseUint(formValue("revision."+string(id)), 10, 64) // no document has revision 0
+			return h.Desk.ApproveInGrid(ctx, id, revision, by)
+		}
+	}
 	pending := 0
 	view, err := h.apply(r, "approved", func(ctx context.Context, id doc.ID, _ func(string) string) (uint64, error) {
-		rec, err := h.Desk.ApproveUnopened(ctx, id, r.Principal().String())
+		rec, err := approve(ctx, id, r.Principal().String())
 		if err == nil && rec.State == doc.StateReview {
 			pending++
 		}

@@ -35,6 +35,7 @@ type Builder struct {
 	Request   *api.Request
 	Documents Documents
 	Types     []doc.Type // supplies the titles of types and fields
+	PageRows  int        // 0: pageRows
 }
 
 // columns lists the sortable columns, with the direction of their unreversed order.
@@ -58,10 +59,10 @@ func (b Builder) Table(q listing.Query, path string, filters url.Values) (ui.Doc
 	if q.Offset, err = strconv.Atoi(cmp.Or(cursor, "0")); err != nil || q.Offset < 0 || q.Offset > maxOffset {
 		return ui.DocumentTable{}, listing.Page{}, doc.Errorf(doc.Invalid, "invalid cursor for this list: %q", cursor)
 	}
-	q.Limit = pageRows
+	q.Limit = cmp.Or(b.PageRows, pageRows)
 	page, err := b.Documents.Browse(b.Request.Context(), q)
 	if err == nil && len(page.Entries) == 0 && q.Offset > 0 { // the documents of this page have left the list
-		q.Offset = max(0, page.Matched-1) / pageRows * pageRows
+		q.Offset = max(0, page.Matched-1) / q.Limit * q.Limit
 		page, err = b.Documents.Browse(b.Request.Context(), q)
 	}
 	if err != nil {
@@ -72,7 +73,7 @@ func (b Builder) Table(q listing.Query, path string, filters url.Values) (ui.Doc
 		First: q.Offset + 1, Last: q.Offset + len(page.Entries), Sorts: sortLinks(q, path, filters),
 	}
 	if q.Offset > 0 {
-		table.Previous = pageLink(path, filters, q.Sort, max(0, q.Offset-pageRows))
+		table.Previous = pageLink(path, filters, q.Sort, max(0, q.Offset-q.Limit))
 	}
 	if page.HasNext && table.Last <= maxOffset {
 		table.Next = pageLink(path, filters, q.Sort, table.Last)

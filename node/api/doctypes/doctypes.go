@@ -43,9 +43,8 @@ type DryRunner interface {
 
 // handlers implements the document type routes.
 type handlers struct {
-	types       Types
-	dryRunner   DryRunner
-	displayName func(by string) string
+	types     Types
+	dryRunner DryRunner
 }
 
 // TrialRequest is the request body for a dry run of a document type.
@@ -56,12 +55,13 @@ type TrialRequest struct {
 	Examples []doc.ID `json:"examples,omitempty"`
 }
 
-// Routes returns the routes for the history and dry runs of types. displayName returns the display name of a change's author.
-func Routes(types Types, dryRunner DryRunner, displayName func(by string) string) []api.Route {
-	h := handlers{types, dryRunner, displayName}
+// Routes returns the routes for the page, the history and dry runs of types.
+func Routes(page *TypePage, dryRunner DryRunner) []api.Route {
+	h := handlers{page.Types, dryRunner}
 	const base = "/api/v1/types/:type"
 	return []api.Route{
-		{Method: "GET", Path: "/types/:type/changes", Perm: auth.TypesRead, Page: true, Summary: "Show a document type's history", Handle: h.historyPage},
+		{Method: "GET", Path: "/types/:type", Perm: auth.TypesRead, Page: true, Summary: "Show a document type", Handle: page.show},
+		{Method: "GET", Path: "/types/:type/changes", Perm: auth.TypesRead, Page: true, Summary: "Show a document type's history", Handle: RedirectToTab(ui.TabFields)},
 		{Method: "POST", Path: "/types/:type/changes", Perm: auth.TypesWrite, Page: true, Action: "type.put_back", Summary: "Revert a document type", Handle: h.revertForm},
 		{Method: "GET", Path: base + "/changes", Perm: auth.TypesRead, Summary: "List the changes to a document type", Answer: []doc.TypeChange{}, Handle: h.listChanges},
 		{Method: "POST", Path: base + "/try", Perm: auth.TypesWrite, Action: "type.try", Summary: "Dry-run a document type", Body: TrialRequest{}, Answer: doc.TypeDryRun{}, Handle: h.dryRunJSON},
@@ -103,36 +103,6 @@ func (h handlers) dryRunJSON(r *api.Request) error {
 	return r.JSON(out)
 }
 
-// historyPage renders a type's history, with the option to revert to each version.
-func (h handlers) historyPage(r *api.Request) error {
-	name, err := r.Param("type")
-	if err != nil {
-		return err
-	}
-	all, err := h.types.Changes(r.Context(), name)
-	if err != nil {
-		return err
-	}
-	view := ui.TypeChanges{Frame: r.Frame(menuSection), Name: name, Caption: typeTitle(all[0].Type)}
-	currentType, err := h.types.Get(r.Context(), name)
-	if err == nil {
-		view.Caption = typeTitle(currentType)
-	}
-	current := false
-	for i, c := range all {
-		v := ui.TypeChange{Digest: c.Digest, By: h.displayName(c.By), At: c.At, Removed: c.Removed, Shipped: c.At.IsZero()}
-		// After a type is deleted the built-in version is current, even if someone once saved an identical one.
-		if !current && err == nil && !c.Removed && c.Digest == currentType.Revision() && (!all[0].Removed || v.Shipped) {
-			v.Current, current = true, true
-		}
-		if i+1 < len(all) && !c.Removed {
-			v.What = summariseChanges(all[i+1].Type, c.Type)
-		}
-		view.List = append(view.List, v)
-	}
-	return r.Render(ui.PageTypeChanges, view)
-}
-
 // revertForm reverts the type named in the path to the version that the form names.
 func (h handlers) revertForm(r *api.Request) error {
 	name, err := r.Param("type")
@@ -146,7 +116,7 @@ func (h handlers) revertForm(r *api.Request) error {
 	if err := h.types.Revert(r.Context(), name, form.Get("digest"), r.Principal().String()); err != nil {
 		return err
 	}
-	return r.Redirect("/types/" + name + "/changes")
+	return r.Redirect(ui.TypeTabPath(name, ui.TabFields))
 }
 
 // typeTitle returns the title of docType, or else one derived from its name.

@@ -10,11 +10,10 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// typePages returns the routes of the HTML pages that list and show document types.
+// typePages returns the route of the HTML page that lists document types.
 func (s *server) typePages() []api.Route {
 	return []api.Route{
 		{Method: "GET", Path: "/types", Perm: auth.TypesRead, Handle: s.typesPage, Page: true, Summary: "List document types"},
-		{Method: "GET", Path: "/types/:type", Perm: auth.TypesRead, Handle: s.typePage, Page: true, Summary: "Show a document type"},
 	}
 }
 
@@ -29,22 +28,6 @@ func (s *server) typesPage(c *api.Request) error {
 		view.List = append(view.List, typeView(t))
 	}
 	return c.Render(ui.PageTypes, view)
-}
-
-// typePage renders the page of the document type named in the URL path.
-func (s *server) typePage(c *api.Request) error {
-	t, err := s.ports.Types.Get(c.Context(), c.RawParam("type"))
-	if err != nil {
-		return err
-	}
-	view := typeView(t)
-	view.Frame = c.Frame("types")
-	if s.ports.ModelUsage != nil && c.Principal().May(auth.StatusRead) {
-		if view.Usage, err = s.ports.ModelUsage(c.Context(), t); err != nil {
-			c.LogWarning("the model usage of a type", err) // the page is useful without it
-		}
-	}
-	return c.Render(ui.PageType, view)
 }
 
 // typeView converts a document type to the data that its page displays.

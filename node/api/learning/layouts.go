@@ -8,11 +8,13 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/doctypes"
 	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/learn/layoutstats"
+	"github.com/recto-edge/recto/ui"
 )
 
 // LayoutStore lists and forgets the layouts of a document type.
@@ -60,19 +62,23 @@ type layoutHandlers struct {
 	record func(context.Context, doc.ID) (doc.Record, error)
 }
 
-// LayoutRoutes returns the routes that list and delete the layouts of a type. record returns a document, or an error if it
+// LayoutRoutes adds the layouts to page, and returns their routes. record returns a document, or an error if it
 // lies outside the access scope of its context.
 func LayoutRoutes(
-	catalogue api.Types, store LayoutStore, stats *layoutstats.Tracker,
+	page *doctypes.TypePage, store LayoutStore, stats *layoutstats.Tracker,
 	record func(context.Context, doc.ID) (doc.Record, error),
 ) []api.Route {
-	h := layoutHandlers{handlers{types: catalogue}, store, stats, record}
+	h := layoutHandlers{handlers{types: page.Types}, store, stats, record}
+	page.AddSection(ui.TabLayouts, h.addLayouts)
+	showError := func(r *api.Request, _ url.Values, message string) error {
+		return page.Render(r, ui.TabLayouts, message)
+	}
 	const path, action = "/types/:type/layouts", "type.forget_layout"
 	return []api.Route{
 		{Method: "GET", Path: api.Prefix + path, Perm: auth.TypesRead, Summary: "List the layouts that a document type has learned", Answer: TypeLayoutList{}, Handle: h.list},
 		{Method: "DELETE", Path: api.Prefix + path + "/:layout", Perm: auth.Learn, Action: action, Summary: "Delete a layout of a document type", Status: 204, Handle: h.delete},
-		{Method: "GET", Path: path, Perm: auth.TypesRead, Page: true, Summary: "Show a document type's layouts", Handle: func(r *api.Request) error { return h.render(r, nil, "") }},
-		forms.Form{Path: path, Perm: auth.Learn, Action: action, Summary: "Delete a layout of a document type", Do: h.deleteByForm, Again: h.render}.Route(),
+		{Method: "GET", Path: path, Perm: auth.TypesRead, Page: true, Summary: "Show a document type's layouts", Handle: doctypes.RedirectToTab(ui.TabLayouts)},
+		forms.Form{Path: path, Perm: auth.Learn, Action: action, Summary: "Delete a layout of a document type", Do: h.deleteByForm, Again: showError}.Route(),
 	}
 }
 
@@ -138,7 +144,7 @@ func (h layoutHandlers) delete(r *api.Request) error {
 
 func (h layoutHandlers) deleteByForm(r *api.Request, form url.Values) (string, error) {
 	t, err := h.forget(r, doc.ID(form.Get("layout")))
-	return "/types/" + t.Name + "/layouts", err
+	return ui.TypeTabPath(t.Name, ui.TabLayouts), err
 }
 
 // forget forgets the layout that includes a document, and returns the type in the path.

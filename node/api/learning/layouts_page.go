@@ -2,7 +2,6 @@ package learning
 
 import (
 	"cmp"
-	"net/url"
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/types"
@@ -15,13 +14,9 @@ import (
 // maxListedSuspects is the number of a layout's suspect documents that the page lists and reprocesses at once.
 const maxListedSuspects = 200
 
-func (h layoutHandlers) render(r *api.Request, _ url.Values, errorMessage string) error {
-	t, err := h.typeFromPath(r)
-	if err != nil {
-		return err
-	}
+func (h layoutHandlers) addLayouts(r *api.Request, t doc.Type, page *ui.TypePage) error {
 	view := ui.TypeLayouts{
-		Frame: r.Frame(menuSection), Name: t.Name, Caption: cmp.Or(t.Title, t.Name), Error: errorMessage,
+		Frame: page.Frame, Name: t.Name,
 		OfSuppliers: !types.ReliesOnLayouts(t.Name), AlwaysAsk: t.AlwaysAsk, Incomplete: !h.stats.IsLoaded(),
 		MayDelete: r.Principal().May(auth.Learn), MayReprocess: r.Principal().May(auth.Retry),
 	}
@@ -40,7 +35,8 @@ func (h layoutHandlers) render(r *api.Request, _ url.Values, errorMessage string
 		view.List = append(view.List, row)
 	}
 	slices.SortStableFunc(view.List, func(a, b ui.TypeLayout) int { return b.SuspectCount - a.SuspectCount })
-	return r.Render(ui.PageTypeLayouts, view)
+	page.Layouts = &view
+	return nil
 }
 
 func documentLink(id doc.ID, name string) ui.Link {

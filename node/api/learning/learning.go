@@ -1,11 +1,10 @@
-// Package learning serves the pages on which an administrator sets a type's review mode and accuracy target, sees
+// Package learning serves the tabs on which an administrator sets a type's review mode and accuracy target, sees
 // the review effort that they cost, and chooses the extraction model.
 //
 // A target is always shown with its cost, and a change of model can be undone with one click.
 package learning
 
 import (
-	"cmp"
 	"context"
 	"math"
 	"net/url"
@@ -14,14 +13,12 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/doctypes"
 	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/ui"
 )
-
-// menuSection is the menu entry that these pages belong to.
-const menuSection = "types"
 
 // Curve computes the trade-off between accuracy and review effort for a document type. For each possible accuracy
 // target, the result has the review effort and error rate on recent documents.
@@ -35,15 +32,19 @@ type handlers struct {
 	displayName func(by string) string
 }
 
-// Routes returns the routes for accuracy targets and models. displayName returns the display name of the principal who
-// chose a model.
-func Routes(catalogue api.Types, models api.Models, curve Curve, displayName func(by string) string) []api.Route {
-	h := handlers{catalogue, models, curve, displayName}
+// Routes adds the accuracy targets and the models to the settings of page, and returns their routes.
+func Routes(page *doctypes.TypePage, models api.Models, curve Curve) []api.Route {
+	h := handlers{page.Types, models, curve, page.DisplayName}
+	page.AddSection(ui.TabSettings, h.addTargets)
+	page.AddSection(ui.TabSettings, h.addModels)
+	toSettings := doctypes.RedirectToTab(ui.TabSettings)
 	return []api.Route{
-		{Method: "GET", Path: "/types/:type/targets", Perm: auth.TypesRead, Page: true, Summary: "Show a document type's accuracy targets", Handle: h.targetsPage},
+		{Method: "GET", Path: "/types/:type/targets", Perm: auth.TypesRead, Page: true, Summary: "Show a document type's accuracy targets", Handle: toSettings},
 		forms.Form{Path: "/types/:type/targets", Perm: auth.Learn, Action: "targets.put", Summary: "Set the review setting or an accuracy target", Do: h.setTarget,
-			Again: func(r *api.Request, _ url.Values, errorMessage string) error { return h.renderTargets(r, errorMessage) }}.Route(),
-		{Method: "GET", Path: "/types/:type/models", Perm: auth.TypesRead, Page: true, Summary: "Show a document type's models", Handle: h.modelsPage},
+			Again: func(r *api.Request, _ url.Values, errorMessage string) error {
+				return page.Render(r, ui.TabSettings, errorMessage)
+			}}.Route(),
+		{Method: "GET", Path: "/types/:type/models", Perm: auth.TypesRead, Page: true, Summary: "Show a document type's models", Handle: toSettings},
 		{Method: "POST", Path: "/types/:type/models", Perm: auth.Learn, Page: true, Action: "model.activate", Summary: "Activate or train a model", Handle: h.activateOrTrain},
 		{Method: "GET", Path: "/api/v1/types/:type/targets/curve", Perm: auth.TypesRead, Summary: "Compare accuracy targets", Answer: doc.TargetCurve{}, Handle: h.getCurve},
 	}
@@ -71,16 +72,8 @@ func (h handlers) typeFromPath(r *api.Request) (doc.Type, error) {
 	return h.types.Get(r.Context(), name)
 }
 
-// targetsPage renders the accuracy targets page.
-func (h handlers) targetsPage(r *api.Request) error { return h.renderTargets(r, "") }
-
-// renderTargets renders a type's possible accuracy targets with their review effort, and errorMessage
-// if it is not empty.
-func (h handlers) renderTargets(r *api.Request, errorMessage string) error {
-	t, err := h.typeFromPath(r)
-	if err != nil {
-		return err
-	}
+// addTargets adds the review modes and accuracy targets of t, with their review effort.
+func (h handlers) addTargets(r *api.Request, t doc.Type, page *ui.TypePage) error {
 	name := t.Name
 	c, err := h.curve(r.Context(), name)
 	if err != nil {
@@ -91,7 +84,7 @@ func (h handlers) renderTargets(r *api.Request, errorMessage string) error {
 		return err
 	}
 	view := ui.Targets{
-		Frame: r.Frame(menuSection), Name: name, Caption: cmp.Or(t.Title, name), Error: errorMessage, Done: r.Query("done") != "",
+		Frame: page.Frame, Name: name, Done: r.Query("done") != "",
 		Documents: c.Documents, Mode: string(report.Review), Preview: reviewModesView(c.Review), HasSuppliers: hasSuppliers(t),
 	}
 	if !types.IsCustom(t) { // layouts, not a threshold, accept the values of user-defined types
@@ -102,7 +95,8 @@ func (h handlers) renderTargets(r *api.Request, errorMessage string) error {
 			view.Own = append(view.Own, ui.FieldTarget{Field: f.Field, Wrong: formatPerMille(1 - f.Target.Precision)})
 		}
 	}
-	return r.Render(ui.PageTargets, view)
+	page.Targets = &view
+	return nil
 }
 
 // reviewModesView converts p, which may be nil, to its view model.
@@ -152,7 +146,7 @@ func formatPerMille(share float64) string {
 	return strconv.FormatFloat(math.Round(share*10000)/10, 'f', -1, 64)
 }
 
-// setTarget handles the forms of the targets page. It sets the review mode to the form's "review", removes the target
+// setTarget handles the forms of the targets. It sets the review mode to the form's "review", removes the target
 // of the field that "drop" names, or sets the default target to "precision". It returns the URL to redirect to.
 func (h handlers) setTarget(r *api.Request, form url.Values) (string, error) {
 	name, err := r.Param("type")
@@ -173,7 +167,7 @@ func (h handlers) setTarget(r *api.Request, form url.Values) (string, error) {
 		return "", doc.Errorf(doc.Invalid, "choose a target")
 	}
 	_, err = putAuditedTargets(r, h.models, name, targets)
-	return "/types/" + name + "/targets?done=1", err
+	return ui.TypeTabPath(name, ui.TabSettings) + "&done=1", err
 }
 
 // putAuditedTargets stores the targets of the named type. The audit event names the review mode if the request has
@@ -190,18 +184,14 @@ func putAuditedTargets(r *api.Request, models api.Models, name string, targets d
 	return report, err
 }
 
-// modelsPage renders the extraction models of the type in the path and the state of their training.
-func (h handlers) modelsPage(r *api.Request) error {
-	t, err := h.typeFromPath(r)
-	if err != nil {
-		return err
-	}
+// addModels adds the extraction models of t and the state of their training.
+func (h handlers) addModels(r *api.Request, t doc.Type, page *ui.TypePage) error {
 	all, err := h.models.Models(r.Context(), t.Name)
 	if err != nil {
 		return err
 	}
 	view := ui.Models{
-		Frame: r.Frame(menuSection), Name: t.Name, Caption: cmp.Or(t.Title, t.Name), Reviewed: all.Reviewed, Warning: all.Warning, Error: all.Training.Error,
+		Frame: page.Frame, Name: t.Name, Reviewed: all.Reviewed, Warning: all.Warning, Error: all.Training.Error,
 		State: all.Training.State, Done: all.Training.Done, Of: all.Training.Of, Waiting: all.Training.Reviews,
 	}
 	for i, m := range all.Models {
@@ -220,10 +210,11 @@ func (h handlers) modelsPage(r *api.Request) error {
 		}
 		view.List = append(view.List, v)
 	}
-	return r.Render(ui.PageModels, view)
+	page.Models = &view
+	return nil
 }
 
-// activateOrTrain activates the form's model, or starts training a new one, and redirects to the models page.
+// activateOrTrain activates the form's model, or starts training a new one, and redirects to the type's settings.
 func (h handlers) activateOrTrain(r *api.Request) error {
 	name, err := r.Param("type")
 	if err != nil {
@@ -241,5 +232,5 @@ func (h handlers) activateOrTrain(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	return r.Redirect("/types/" + name + "/models")
+	return r.Redirect(ui.TypeTabPath(name, ui.TabSettings))
 }

@@ -3,7 +3,6 @@ package llm
 import (
 	"context"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/service"
 	"github.com/recto-edge/recto/ui"
@@ -26,9 +25,6 @@ func TypeUsage(share func(ctx context.Context, typeName string) (service.TypeSha
 				saved -= saved % microsPerCent
 			}
 			out.Saved, out.Price = formatMicros(saved, s.Currency), formatMicros(s.MeanMicros, s.Currency)
-		}
-		if types.IsCustom(t) {
-			out.LayoutsOf = t.Name
 		}
 		return out, nil
 	}

@@ -31,6 +31,7 @@ if (document.querySelector('[data-stack-page]')) (await import('./review/last.js
 if (document.querySelector('[data-limits]')) (await import('./limits.js')).startLimits();
 if (document.querySelector('[data-template-editor], [data-template-choice]')) (await import('./export-template.js')).startTemplates();
 if (document.querySelector('[data-type-editor]')) (await import('./type-editor/editor.js')).startTypeEditor();
+if (document.querySelector('[data-type-grid]')) (await import('./grid/type-page.js')).startTypePage();
 if (document.querySelector('[data-codes]')) (await import('./codes.js')).startCodes();
 if (document.querySelector('[data-model-setup]')) (await import('./model-setup.js')).startModelSetup();
 if (document.querySelector('[data-passkey]')) (await import('./passkey.js')).startPasskeys();

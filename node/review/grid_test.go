@@ -1,0 +1,55 @@
+package review
+
+import (
+	"testing"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// openGrid returns a dispatcher with one document that waits only for its unverified values.
+func openGrid() (*Dispatcher, *memory, doc.Record) {
+	d, m, ids := openDesk(1)
+	r := m.revisions[ids[0]][0]
+	r.Result.TypeRevision = slipType.Revision()
+	return d, m, r
+}
+
+func TestApproveInGrid_ConfirmsTheValuesWithoutLabels(t *testing.T) {
+	t.Parallel()
+	d, _, r := openGrid()
+	release := d.ClaimAll(t.Context(), []doc.ID{r.ID}, Reviewer{By: "user:anna"})
+	if _, err := d.ApproveInGrid(t.Context(), r.ID, r.Revision, "user:ben"); doc.CodeOf(err) != doc.Conflict {
+		t.Errorf("approving another user's document: %v, want a conflict", err)
+	}
+	got, err := d.ApproveInGrid(t.Context(), r.ID, r.Revision, "user:anna")
+	if err != nil || got.State != doc.StateDone || len(got.Review.Confirmed) == 0 || len(got.Review.Labels) > 0 {
+		t.Errorf("state %s, review %+v, error %v", got.State, got.Review, err)
+	}
+	if release(); d.Holder(r.ID).By != "" {
+		t.Error("the document is still claimed")
+	}
+}
+
+func TestApproveInGrid_RefusesWhatTheGridHasNotShown(t *testing.T) {
+	t.Parallel()
+	changes := map[string]func(*doc.Record){
+		"no revision":      func(r *doc.Record) { r.Revision = 0 },
+		"another revision": func(r *doc.Record) { r.Revision++ },
+		"an edited type":   func(r *doc.Record) { r.Result.TypeRevision = "earlier" },
+		"missing values":   func(r *doc.Record) { r.Result.Fields = nil },
+		"a long table":     func(r *doc.Record) { r.Result.Fields[0].Rows = make([][]doc.Field, MaxGridTableRows+1) },
+	}
+	for _, code := range doc.HoldCodes() {
+		if !code.IsDerived() && !code.IsClearedBy(doc.ClearedByBulkApproval) {
+			changes[string(code)] = func(r *doc.Record) { r.Result.AddHolds(doc.ReviewHold{Code: code}) }
+		}
+	}
+	for name, change := range changes {
+		d, m, r := openGrid()
+		change(&r)
+		_, err := d.ApproveInGrid(t.Context(), r.ID, r.Revision, "user:anna")
+		if doc.CodeOf(err) != doc.Conflict || len(m.revisions[r.ID]) != 1 {
+			t.Errorf("%s: error %v and %d revisions; want a conflict and no change", name, err, len(m.revisions[r.ID]))
+		}
+	}
+}
