@@ -26,7 +26,8 @@ func openTypeEditor(t *testing.T) typeEditor {
 	p.ready()
 	e := typeEditor{&clerk{b, p, "http://" + p.addr}}
 	b.signUp(p, e.site)
-	e.click(`.nav [href="/new-type"]`)
+	e.do("open the types", chromedp.Click(chromedp.CSS(`.nav [href="/types"]`)), chromedp.WaitReady(chromedp.CSS(".type-card")))
+	e.click(`main [href="/new-type"]`)
 	return e
 }
 

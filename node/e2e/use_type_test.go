@@ -46,7 +46,7 @@ func TestUseType_TheShownCallsWorkWithTheOfferedKey(t *testing.T) {
 	testenv.Tool(t, "curl")
 	testenv.Tool(t, "python3")
 	b, p, origin := startWithTicketType(t)
-	b.do("create a key", chromedp.Navigate(origin+"/types/weighing/edit"),
+	b.do("create a key", chromedp.Navigate(origin+"/types/weighing?tab=api"),
 		chromedp.Click(chromedp.CSS("[data-started] [data-create-key]")), chromedp.WaitVisible(chromedp.CSS("[data-new-key]")))
 	b.shot("use-type")
 	shown := func(name string) string {
