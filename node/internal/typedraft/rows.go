@@ -266,7 +266,7 @@ func setNeeded(t *doc.Type, rows []*Row) error {
 	}
 	if len(isNeeded) == 0 {
 		return doc.Errorf(doc.Invalid, "no field has “Review if unverified” ticked: tick at least one. "+
-			"For less review, change the review setting under “Accuracy and review”")
+			"For less review, change the review setting on the tab “Settings”")
 	}
 	if len(t.Needed) == 0 && len(isNeeded) == len(rows) {
 		return nil
