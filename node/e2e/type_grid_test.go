@@ -57,7 +57,7 @@ func TestTypeGrid_ApprovesTwelveFormsAtOnce(t *testing.T) {
 	e.do("choose the documents", chromedp.SetUploadFiles(chromedp.CSS("#files"), paths))
 	e.until("the first is shown", `document.querySelector('.editor-page')`)
 	e.waitUntilIdle()
-	e.do("save the type", chromedp.Click(chromedp.CSS("#save")))
+	e.saveAndUpload()
 	e.until("all documents wait in the grid", `document.querySelectorAll('.type-page [data-correctable]').length === 12`)
 	e.until("the rows on screen are ticked", `document.querySelector('.doc-grid :checked')`)
 	await[bool](e.tab, scrollThroughGrid)

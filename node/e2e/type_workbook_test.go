@@ -127,7 +127,7 @@ func TestTypeEditor_FromAnEmptyNodeToAWorkbook(t *testing.T) {
 // expectInWorkbook downloads the workbook of the type's page, and looks for a cell with each certificate's numbered value.
 func (e typeEditor) expectInWorkbook(format string, first int, want bool) {
 	e.t.Helper()
-	encoded := await[string](e.tab, `fetch('/types/certificate').then((r) => r.text())
+	encoded := await[string](e.tab, `fetch(location.pathname.replace('/edit', '')).then((r) => r.text())
 		.then((html) => fetch(new DOMParser().parseFromString(html, 'text/html').querySelector('[data-workbook]').href))
 		.then((r) => r.arrayBuffer()).then((b) => btoa(String.fromCharCode(...new Uint8Array(b))))`)
 	content, err := base64.StdEncoding.DecodeString(encoded)
