@@ -50,7 +50,7 @@ func Rename(before, after doc.Type, renamed map[string]string) (doc.Type, error)
 func continueField(former, specs []doc.FieldSpec, from, to string, hasSchema bool) bool {
 	successors, added := pair(former, specs)
 	if successor, remains := successors[from]; remains {
-		return successor.Name == to
+		return successor.Name == to || hasSchema && strings.HasSuffix(successor.Pointer, "/"+to)
 	}
 	old, existed := doc.Type{Fields: former}.Field(from)
 	if !existed || indexOf(added, to) < 0 {
