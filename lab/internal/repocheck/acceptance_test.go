@@ -25,6 +25,7 @@ var otherWrites = map[string][]string{
 	"internal/extract/detect/evidence.go": {"x.Evidence"},
 	"node/health/health.go":               {"r.Checks"},
 	"node/health/monitor.go":              {"report.Checks"},
+	"node/internal/typechange/rename.go":  {"after.Checks"},
 	"node/learn/curve.go":                 {"step.Accepted"},
 	"node/learn/eval/score.go":            {"m.Accepted"},
 }

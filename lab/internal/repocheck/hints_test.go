@@ -14,6 +14,7 @@ import (
 var hintHomes = []string{
 	"node/doc/hint.go",                       // maps hints to roles
 	"node/internal/typedraft",                // converts a type to the editor's rows
+	"node/internal/typechange/rename.go",     // copies the hint to a renamed field
 	"node/api/doctypes",                      // the type editor displays and edits hints
 	"internal/extract/rules/page/aliases.go", // the deprecated FieldWithHint takes a hint
 }
