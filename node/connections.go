@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/detect/split"
 	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/node/api"
+	exportsapi "github.com/recto-edge/recto/node/api/exports"
 	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/connect/all"
@@ -23,6 +24,7 @@ import (
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/node/sys/telemetry"
+	"github.com/recto-edge/recto/ui"
 )
 
 // openConnector is a running integration with external systems, such as webhooks. Kind describes the integration,
@@ -90,6 +92,7 @@ func (n *Node) observeOperation(ctx context.Context, op connect.Operation) {
 // connectorServices returns the node's services that connectors use.
 func (n *Node) connectorServices() connect.Site {
 	return connect.Site{
+		Pages: &n.connectionPages,
 		State: n.secrets, Log: n.record, Document: documents{n}.Get, Documents: documents{n}.List, Types: n.types.List, OnDuty: n.members.LeaderContext, How: func() []doc.Connection { return n.connections.All() },
 		ScopeSources: n.userServices().SourceOptions,
 		Records:      n.record, Cluster: peerAdapter{n}, KnownType: n.types.Has, Local: func(name string) connect.LocalStore { return n.db.Namespace(name) },
@@ -139,13 +142,15 @@ func (n *Node) startConnectors(stage connect.Stage) func(context.Context) error 
 	}
 }
 
-// connectorRoutes returns the API and page routes of all connectors, and their overview page.
+// connectorRoutes returns the API and page routes of all connectors, and of the settings pages that show them.
 func (n *Node) connectorRoutes() []api.Route {
-	out := connect.GalleryRoutes(n.connections.All)
+	out := n.connectionPages.Routes()
 	for _, k := range n.kinds {
 		out = append(out, k.Routes()...)
 	}
-	return out
+	templates := exportsapi.Templates{Service: n.templates, Types: n.types.List}
+	listing := connect.Listing{Group: connect.Outputs, Icon: "download", Manual: "outputs.md#export-templates"}
+	return append(out, n.connectionPages.Add(ui.PanelExportTemplates, "/export-templates", listing, templates.LoadPanel))
 }
 
 // startConnectionMonitor starts polling the status of all connections. It runs before the document log is opened,

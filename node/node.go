@@ -85,8 +85,10 @@ type Node struct {
 	server  *api.Server
 
 	// Each part of the appliance keeps its own, in the file that starts it.
-	gate  *service.Service // language models, and the way to them off the site
-	kinds []openConnector  // the ways to other systems that are folders below node/connect
+	gate            *service.Service // language models, and the way to them off the site
+	connectionPages connect.Pages
+
+	kinds []openConnector // the ways to other systems that are folders below node/connect
 	// connections knows how all of them are, on all members.
 	connections *connect.Monitor
 	health      *health.Monitor

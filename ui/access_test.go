@@ -50,7 +50,7 @@ func TestPagesAreForEverybody(t *testing.T) {
 	for _, path := range []string{
 		"/", "/review", "/review/" + invoice, "/review/" + receipt, "/review/" + invoice + "/pages", "/documents?q=scan-01", "/documents/" + invoice,
 		"/types", "/types/receipt", "/types/receipt/edit", "/types/receipt/changes", "/types/receipt/targets", "/types/receipt/models", "/new-type",
-		"/reports", "/destinations", "/destinations/buckets", "/destinations/webhooks", "/cluster/add", "/status",
+		"/reports", "/settings/inputs", "/settings/outputs", "/destinations/buckets", "/destinations/webhooks", "/cluster/add", "/status",
 		"/account", "/people", "/keys", "/cloud", "/audit", "/settings", "/settings/approval", "/settings/sign-on", "/manual/review.md",
 	} {
 		b.size(320, 800)

@@ -167,8 +167,6 @@ func TestCloud_TrialOfAModel(t *testing.T) {
 
 	b.open("/documents")
 	b.do("stop it from anywhere with two clicks", chromedp.Click(chromedp.CSS(`.nav [href="/settings"]`)), chromedp.Click(chromedp.CSS(`form[action="/cloud/stop"] button`)), chromedp.WaitReady(chromedp.CSS(`form[action="/cloud/resume"]`)))
-	b.open("/destinations")
-	b.shot("connections-stopped")
 	b.open("/cloud")
 	b.do("end the stop", chromedp.Click(chromedp.CSS(`form[action="/cloud/resume"] button`)), chromedp.WaitReady(chromedp.CSS(`form[action="/cloud/stop"]`)))
 	b.do("step back", chromedp.Click(chromedp.CSS(`form[action="/cloud/back"] button`)))

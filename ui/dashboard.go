@@ -13,6 +13,7 @@ type Dashboard struct {
 	Days int
 
 	Succeeded, Failed, ReadWithoutModel int64 // documents
+	Unrecognised                        int64 // those of Succeeded whose type is uncertain
 	Success, Time, Tokens, WithoutModel Figure
 	Backlog                             Figure // its trend is the number of documents received per hour
 
@@ -22,6 +23,9 @@ type Dashboard struct {
 
 // Processed returns the number of documents that succeeded or failed.
 func (d Dashboard) Processed() int64 { return d.Succeeded + d.Failed }
+
+// Recognised returns the number of documents that count towards the success rate.
+func (d Dashboard) Recognised() int64 { return d.Succeeded - d.Unrecognised }
 
 // Costs is the spending on external language models. Amounts are in millionths of Currency.
 type Costs struct {

@@ -1,12 +1,6 @@
 package ui
 
-import (
-	"slices"
-	"time"
-)
-
-// PageDestinations is the name of the page that lists all connections.
-const PageDestinations = "destinations"
+import "time"
 
 // Connection is the status of an external system or a watched folder, shown in the same way on all pages.
 type Connection struct {
@@ -35,22 +29,6 @@ func (c Connection) Colour() string {
 		return "failed"
 	}
 	return "queued"
-}
-
-// ConnectionList is the data of the gallery of connections.
-type ConnectionList struct {
-	Frame
-	Of     map[string][]Connection // by kind
-	SignOn bool                    // only the sign-in group is shown
-}
-
-// RowsOf returns the connections on the card of the named kind. The card of watched folders includes those of the
-// nodes' configuration files.
-func (l ConnectionList) RowsOf(kind string) []Connection {
-	if kind == "folders" {
-		return slices.Concat(l.Of[kind], l.Of["folder"])
-	}
-	return l.Of[kind]
 }
 
 // ConnectionName returns the display name of the connection or model with the identifier id.

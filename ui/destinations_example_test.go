@@ -5,18 +5,21 @@ import (
 	"time"
 )
 
-func exampleDestinations(frame Frame) ConnectionList {
-	return ConnectionList{Frame: frame, Of: map[string][]Connection{
-		"model": {{Kind: "model", Name: "far", At: "//api.example", State: "ok"}}, "postgres": {{Kind: "postgres", Name: "postgres", At: "recto@db/reports", State: "ok", Waits: 3, Of: "changes"}},
-		"bucket":  {{Name: "scans", At: "//minio.example/inbox", State: "ok", Waits: 1, Of: "files"}, {Name: "old", State: "paused"}, {Name: "new", State: "starting"}},
-		"webhook": {{Name: "erp", At: "//erp.example", State: "trouble", Since: time.Now(), Why: "no answer", Waits: -1, Of: "messages"}, {Name: "gone", State: "off", Why: "410"}},
-		"folder":  {{Name: "/srv/scans", Member: "cellar", State: "ok", Waits: 2, Of: "documents"}},
+func examplePanels(frame Frame) PanelPage {
+	statuses := []Connection{
+		{Name: "erp", At: "//erp.example", State: "trouble", Since: time.Now(), Why: "no answer", Waits: -1, Of: "messages"},
+		{Name: "/srv/scans", Member: "cellar", State: "ok", Waits: 2, Of: "documents"},
+	}
+	listing := Listing{Icon: "mail", Manual: "inputs.md#example"}
+	return PanelPage{Frame: frame, Group: "outputs", Selected: "example", Panels: []Panel{
+		{Kind: PanelExportTemplates, Listing: listing, Template: PanelExportTemplates, Data: exampleExportTemplates(frame), InUse: true},
+		{Kind: "example", Listing: listing, Template: PanelNamed, Data: exampleNamed(frame), Statuses: statuses},
 	}}
 }
 
 func exampleNamed(frame Frame) SectionPage {
 	return SectionPage{
-		Frame: frame, Kind: "example", At: "/destinations/example", Error: "no", Tried: "logs",
+		Frame: frame, Kind: "example", At: "/destinations/example", Error: "no", Tried: "logs", Selected: true,
 		Configured: []Connection{{At: "/srv/scans", Member: "box1", State: "ok"}},
 		Backups:    []BackupList{{Schedule: "new"}, {Schedule: "nightly", Restore: "recto backup restore x", Rows: []BackupRow{{File: "x", Full: true}, {File: "y"}, {Error: "no"}}}},
 		Trouble:    "no answer", List: []Connection{{Name: "logs", State: "ok"}, {Name: "old", State: "paused"}},

@@ -129,6 +129,7 @@ func (l history) Lag(context.Context, record.Position) (record.Lag, error) { ret
 // connected is what the site lends to its connections.
 func (s *site) connected() connect.Site {
 	return connect.Site{
+		Pages: &s.panels,
 		State: settingtest.New(), Log: history{s}, Document: documents{s}.Get, Types: s.types.List, How: s.connections,
 		OnDuty: func(ctx context.Context) (context.Context, func(), bool) { return ctx, func() {}, true }, Logger: slog.New(slog.DiscardHandler),
 	}

@@ -18,7 +18,9 @@ func TestABucketIsConnected(t *testing.T) {
 	s := openSite(t, true)
 	b := openTab(t, browser, s)
 	b.signIn()
-	b.open("/destinations/buckets#add")
+	b.open("/settings/inputs")
+	b.do("choose the kind", chromedp.Click(chromedp.CSS(`[href="#kinds"]`)), chromedp.Click(chromedp.CSS(`#kinds [href*="kind=bucket"]`)),
+		chromedp.WaitReady(chromedp.CSS(`#add[open]`)))
 	s.buckets.mu.Lock()
 	s.buckets.away = "minio.example is unreachable: check that it is running"
 	s.buckets.mu.Unlock()
@@ -41,7 +43,7 @@ func TestABucketIsConnected(t *testing.T) {
 	s.buckets.mu.Unlock()
 	b.open("/destinations/buckets?edit=scans")
 	b.do("change it: it stays paused", chromedp.Click(chromedp.CSS(`#add .primary`)), chromedp.WaitReady(chromedp.CSS(`.abilities`)), chromedp.WaitReady(chromedp.CSS(`[action="/destinations/buckets/scans/resume"]`)))
-	b.do("remove it", chromedp.Click(chromedp.CSS(`.folk summary`)), chromedp.Click(chromedp.CSS(`[action="/destinations/buckets/scans/remove"] button`)), chromedp.WaitReady(chromedp.CSS(`.wrap:not(:has(.systems)) > #add`)))
+	b.do("remove it", chromedp.Click(chromedp.CSS(`.folk summary`)), chromedp.Click(chromedp.CSS(`[action="/destinations/buckets/scans/remove"] button`)), chromedp.WaitReady(chromedp.CSS(`.kind-panel:not(:has(.systems)) > #add`)))
 }
 
 // A receiver is added, its secret shown once, and a message sent again.
@@ -91,11 +93,11 @@ func TestAReceiverIsTold(t *testing.T) {
 	s.buckets.mu.Lock()
 	s.buckets.list = dayOfBuckets()
 	s.buckets.mu.Unlock()
-	b.look("connections", "/destinations")
+	b.look("connections", "/settings/inputs")
 	b.look("buckets", "/destinations/buckets")
 	if err := s.auth.SetLanguage(t.Context(), "anna", "de"); err != nil { // has longer words
 		t.Fatal(err)
 	}
-	b.look("connections-german", "/destinations")
+	b.look("connections-german", "/settings/inputs")
 	b.look("webhooks-german", "/destinations/webhooks")
 }

@@ -10,10 +10,12 @@ import (
 
 // The pages of export templates.
 const (
-	PageExportTemplates    = "export_templates"
 	PageExportTemplateEdit = "export_template_edit"
 	PageDownload           = "download"
 )
+
+// PanelExportTemplates is the template and the kind of the panel that lists the export templates.
+const PanelExportTemplates = "export_templates"
 
 // ExportTemplate is the summary of an export template.
 type ExportTemplate struct {
@@ -23,9 +25,9 @@ type ExportTemplate struct {
 	Problem                       string // why the template cannot be used; empty if it can
 }
 
-// ExportTemplates is the data of the page that lists the export templates.
+// ExportTemplates is the data of the panel that lists the export templates.
 type ExportTemplates struct {
-	Frame
+	Selected     bool
 	Own, BuiltIn []ExportTemplate
 	TypeList     []Option
 }

@@ -9,7 +9,7 @@ var (
 
 func exampleExportTemplates(frame Frame) ExportTemplates {
 	own := ExportTemplate{ID: "a", Name: "Ledger", Type: "Invoice", Format: "xlsx", Columns: 1, Problem: "no"}
-	return ExportTemplates{Frame: frame, Own: []ExportTemplate{own}, BuiltIn: []ExportTemplate{exampleTemplate}, TypeList: frame.Types}
+	return ExportTemplates{Selected: true, Own: []ExportTemplate{own}, BuiltIn: []ExportTemplate{exampleTemplate}, TypeList: frame.Types}
 }
 
 func exampleTemplateEditor(frame Frame) TemplateEditor {

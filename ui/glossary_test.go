@@ -10,7 +10,10 @@ import (
 
 // glossary maps, for each language, a pattern of words to avoid to the term that the interface uses instead.
 var glossary = map[string]map[string]string{
-	"en": {`(?i)\b(seller|vendor)s?\b`: "supplier", `(?i)two-step`: "two-factor authentication", `Test and save`: "Save and test"},
+	"en": {
+		`(?i)\b(seller|vendor)s?\b`: "supplier", `(?i)two-step`: "two-factor authentication", `Test and save`: "Save and test",
+		`(?i)\baudits\b|\b(an|no|last|previous) audit( [^le]|[.,]|$)`: "comparison", `(?i)\b(train|trained|field) model|model training`: "extractor",
+	},
 	"de": {`Dokument(en)?typ|Dokumentenart`: "Dokumentart", `Verkäufer`: "Lieferant", `in zwei Schritten`: "Zwei-Faktor-Authentifizierung", `Änderungsprotokoll`: "Audit-Protokoll"},
 	"fr": {`(?i)vendeur`: "fournisseur", `(?i)courriel`: "e-mail", `(?i)réglage`: "paramètre", `en deux étapes`: "double authentification"},
 }

@@ -25,6 +25,7 @@ type HealthProblem struct {
 	Critical   bool
 	Message    string      // the cause and the remedy, in English
 	Connection *Connection // the failing connection, if the problem concerns one
+	Entry      string      // the entry of the settings menu that shows Connection
 }
 
 // Colour returns the document state whose colour is used to display the check's status.
@@ -53,15 +54,5 @@ func (h Health) ProblemsOf(check string) []HealthProblem {
 	return slices.DeleteFunc(slices.Clone(h.Problems), func(p HealthProblem) bool { return p.Check != check })
 }
 
-// counts returns the number of failing connections, and the number of other problems that are critical.
-func (h Health) counts() (connections, critical int) {
-	for _, p := range h.Problems {
-		switch {
-		case p.Connection != nil:
-			connections++
-		case p.Critical:
-			critical++
-		}
-	}
-	return connections, critical
-}
+// SettingsPath returns the URL path of the page on which the failing connection is configured.
+func (p HealthProblem) SettingsPath() string { return SettingsPath(p.Entry) }

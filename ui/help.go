@@ -22,13 +22,13 @@ type Manual struct {
 
 // helpTopics maps the name of a page to its section of the manual.
 var helpTopics = map[string]string{
-	PageOverview: "operate.md#dashboard", PageSettings: "concepts.md#the-web-interface", PageDestinations: "concepts.md#the-web-interface",
+	PageOverview: "operate.md#dashboard", PageSettings: "concepts.md#the-web-interface", PagePanels: "concepts.md#the-web-interface",
 	PageQueue: "review.md#why-a-document-waits", PageReview: "review.md#check-and-correct-values", PageStack: "review.md#split-reject-assign-or-tag",
 	PageDocuments: "review.md#find-and-approve-documents-in-the-list", PageMany: "review.md#find-and-approve-documents-in-the-list",
 	PageReports:   "learning.md#measure-your-own-documents",
 	PageSuppliers: "suppliers.md#enter-your-company-and-suppliers", PageCompany: "suppliers.md#enter-your-company-and-suppliers", PageSupplier: "suppliers.md#new-bank-accounts",
 	PageExports: "outputs.md#export-batches", PageExportBatch: "outputs.md#export-batches", PageDatev: "outputs.md#datev",
-	PageExportTemplates: "outputs.md#export-templates", PageExportTemplateEdit: "outputs.md#export-templates", PageDownload: "outputs.md#export-templates",
+	PageExportTemplateEdit: "outputs.md#export-templates", PageDownload: "outputs.md#export-templates",
 	PageLanguages: "operate.md#set-the-ocr-languages",
 	PageApproval:  "review.md#two-person-approval",
 	PageTypes:     "types.md", PageType: "types.md#the-page-of-a-type", PageTypeEdit: "types.md#create-a-type-in-the-browser",
@@ -37,7 +37,7 @@ var helpTopics = map[string]string{
 	PageRetention: "security.md#retention-and-legal-holds", PageAudit: "security.md#audit-log",
 	PageInvite: "cluster.md#add-nodes", PageConfirm: "cluster.md#maintain-or-remove-a-node",
 	PageStatus: "operate.md#check-health", PageError: "troubleshooting.md", PageManual: "README.md",
-	"/settings/sign-on": "users.md#single-sign-on",
+	"/settings/inputs": "inputs.md", "/settings/outputs": "outputs.md", "/settings/sign-on": "users.md#single-sign-on",
 }
 
 // HelpTopics returns the section of the manual for each page, as a file name with an optional anchor. A key is a

@@ -14,7 +14,8 @@ func TestInboxSearchLimitsTheReview(t *testing.T) {
 	b.open("/review")
 	const rows = `[...document.querySelectorAll('.rows tbody tr')]`
 	b.until("all rows are equally high", rows+`.length > 2 && new Set(`+rows+`.slice(0, -1).map((row) => row.offsetHeight)).size === 1`)
-	b.until("the four filters are shown", `[...document.querySelectorAll('.inbox-filters select')].filter((s) => s.checkVisibility()).length === 4`)
+	b.until("the filters are shown, except that for suppliers, which these documents lack",
+		`[...document.querySelectorAll('.inbox-filters select')].filter((s) => s.checkVisibility()).map((s) => s.name).join() === 'reason,assignee,type'`)
 	b.do("select all, then search", chromedp.Click(chromedp.CSS(`[data-tick-all]`)), chromedp.SendKeys(chromedp.CSS(`[data-search]`), "scan-04"))
 	b.until("two rows are left", rows+`.length === 2 && location.search === '?q=scan-04'`)
 	if n := eval[int](b, `new FormData(document.querySelector('#many')).getAll('id').length`); n != 2 {

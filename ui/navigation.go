@@ -25,12 +25,11 @@ var settingsEntries = []settingsEntry{
 	{"organisation", "approval", "approval", []string{"/settings/approval"}, func(f Frame) bool { return f.May.EditTypes }},
 	{"organisation", "languages", "scan", []string{"/settings/languages"}, Frame.connects},
 	{"access", "users", "people", []string{"/people"}, func(f Frame) bool { return f.May.People }},
-	{"access", "sign_on", "lock", []string{"/settings/sign-on", "/destinations/oidc", "/destinations/ldap"}, Frame.connects},
+	{"access", "sign_on", "lock", []string{"/settings/sign-on"}, Frame.connects},
 	{"access", "keys", "key", []string{"/keys"}, func(f Frame) bool { return f.May.People }},
-	{"integrations", "connections", "connect", []string{"/destinations"}, Frame.connects},
-	{"integrations", "export_templates", "download", []string{"/export-templates"}, Frame.connects},
+	{"integrations", "inputs", "inbox", []string{"/settings/inputs"}, Frame.connects},
+	{"integrations", "outputs", "connect", []string{"/settings/outputs", "/export-templates"}, Frame.connects},
 	{"integrations", "models", "words", []string{"/cloud"}, Frame.connects},
-	{"data", "backups", "archive", []string{"/destinations/backups"}, Frame.connects},
 	{"data", "retention", "calendar", []string{"/retention"}, func(f Frame) bool { return f.May.Erase || f.May.Audit }},
 	{"data", "audit", "history", []string{"/audit"}, func(f Frame) bool { return f.May.Audit }},
 	{"system", "status", "status", []string{"/status", "/cluster"}, func(f Frame) bool { return f.May.Status }},
@@ -98,14 +97,23 @@ func (f Frame) SettingsMenu() []MenuGroup {
 
 // problemsOf returns the number of problems that the named menu entry leads to.
 func (f Frame) problemsOf(entry string) int {
-	connections, critical := f.Health.counts()
-	switch {
-	case entry == "connections":
-		return connections
-	case entry == "status" && f.May.Cluster && f.operates():
-		return critical
+	n := 0
+	for _, p := range f.Health.Problems {
+		if p.Entry == entry || p.Entry == "" && p.Critical && entry == "status" && f.May.Cluster && f.operates() {
+			n++
+		}
 	}
-	return 0
+	return n
+}
+
+// SettingsPath returns the URL path of the named entry of the settings menu, or else that of the settings overview.
+func SettingsPath(entry string) string {
+	for _, e := range settingsEntries {
+		if e.name == entry {
+			return e.paths[0]
+		}
+	}
+	return "/settings"
 }
 
 // Problems returns the number of problems on the settings pages that the user can open.

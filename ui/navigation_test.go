@@ -52,7 +52,7 @@ func TestSettingsMenuByRole(t *testing.T) {
 func TestSettingsEntryOf(t *testing.T) {
 	t.Parallel()
 	for path, want := range map[string]string{
-		"/destinations/webhooks": "connections", "/destinations/backups/nightly/test": "backups", "/destinations/ldap": "sign_on",
+		"/settings/inputs": "inputs", "/export-templates/edit": "outputs", "/settings/sign-on": "sign_on",
 		"/suppliers/us": "company", "/suppliers/use": "", "/new-type": "", "/documents": "",
 	} {
 		if got := settingsEntryOf(path); got != want {
@@ -65,22 +65,20 @@ func TestSettingsEntryOf(t *testing.T) {
 func TestEveryPageLinksToTheManual(t *testing.T) {
 	t.Parallel()
 	for _, page := range pages {
-		if helpTopics[page] == "" && !slices.Contains([]string{PageSetup, PageLogin, PageWelcome, PageNamed}, page) {
+		if helpTopics[page] == "" && !slices.Contains([]string{PageSetup, PageLogin, PageWelcome}, page) {
 			t.Errorf("page %s has no entry in helpTopics", page)
 		}
 	}
-	section := exampleSection
-	section.Manual = "inputs.md#example"
-	u, err := New(section)
+	u, err := New(exampleSection)
 	if err != nil {
 		t.Fatal(err)
 	}
-	frame := Frame{User: "anna", Path: section.Path + "/logs/test"}
+	frame := Frame{User: "anna", Path: "/settings/outputs"}
 	for want, view := range map[string]struct {
 		page string
 		data any
 	}{
-		"inputs.md#example":             {PageNamed, exampleNamed(frame)},
+		"inputs.md#example":             {PagePanels, examplePanels(frame)},
 		"review.md#two-person-approval": {PageApproval, exampleApproval(Frame{User: "anna"})},
 	} {
 		var out strings.Builder

@@ -39,6 +39,9 @@ type Reports struct {
 	Cut      bool // there are more documents than were counted
 }
 
+// HasPayables reports whether the period has spending or amounts due. Otherwise the page omits their charts.
+func (r Reports) HasPayables() bool { return len(r.Spend) > 0 || r.Due.Count() > 0 }
+
 // ReportTable breaks the documents down by type, channel or supplier.
 type ReportTable struct {
 	// what the documents are grouped by

@@ -7,14 +7,14 @@ import (
 	"strings"
 )
 
-// PageNamed is the name of the generic page for connections that have a name and a setting.
-const PageNamed = "named"
+// PanelNamed is the template of the standard panel for connections that have a name and a setting.
+const PanelNamed = "named"
 
-// Section is a plug-in for the web UI. A package uses one to add a page for its own kind of connection to an
+// Section is a plug-in for the web UI. A package uses one to add a panel for its own kind of connection to an
 // external system.
 type Section struct {
 	Name string // name of its message group (title, heading, lead, add) and kind of its connections
-	Path string // URL path of its page
+	Path string // URL path to which its forms are submitted
 	Listing
 	Adds string // path of a page for adding documents this way, labelled by the message "open"; empty: none
 	// Files holds the messages in en.json, de.json and fr.json, and a template for each of the section's own
@@ -22,9 +22,9 @@ type Section struct {
 	Files fs.FS
 }
 
-// Listing describes how a kind of connection appears in the gallery.
+// Listing describes where a kind of connection appears in the settings.
 type Listing struct {
-	Group  string // inputs, outputs, monitoring or sign_in
+	Group  string // its entry in the settings menu: inputs, outputs or sign_on
 	Icon   string
 	Manual string // its section of the manual, such as inputs.md#buckets
 }
@@ -38,10 +38,12 @@ func (s Section) pageNames() []string {
 	return names
 }
 
-// SectionPage is the data of the generic page that lists and adds the connections of a Section.
+// SectionPage is the data of the standard panel that lists and adds the connections of a Section.
 type SectionPage struct {
 	Frame
-	Kind, At       string // section name and URL of the page
+	Kind, At       string // section name, and URL path of its forms
+	Link           string // address of the page with this panel selected
+	Selected       bool   // only the selected panel has a form
 	Error          string
 	Tried, Trouble string // the connection that was just tested, and its error
 	List           []Connection

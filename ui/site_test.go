@@ -39,6 +39,8 @@ import (
 
 // site is a real API server over a node in memory that holds real documents.
 type site struct {
+	panels connect.Pages
+
 	t     *testing.T
 	url   string
 	auth  *auth.Auth
@@ -98,7 +100,7 @@ func openSite(t *testing.T, filled bool) *site {
 		More: slices.Concat(users.Routes(users.Site{Auth: s.auth, Types: s.types.List, Passkeys: passkey.Keys{Auth: s.auth, Store: state}}), doctypesapi.Routes(typePage, doctypes.DryRunner{Types: s.types, Documents: documents{s}, Reader: s.reader()}),
 			editortest.New(s.types, documents{s}, s.reader()).Routes(),
 			learning.Routes(typePage, models{s}, curve), bulk.Routes(s.many()), reports.Routes(documents{s}, s.types),
-			connect.GalleryRoutes(s.connections), bucket.Routes(s.buckets, s.connected()), s.hooks.Routes(),
+			s.panels.Routes(), bucket.Routes(s.buckets, s.connected()), s.hooks.Routes(),
 			audit.Routes(journal{s}, s.auth, documents{s}),
 			llmapi.Routes(s.cloud, s.types.List), reviewui.Routes(reviewui.Handlers{Desk: s.desk(), Documents: documents{s}, People: s.auth})),
 		Reviews: reviews{s.desk().Service}, Inbox: reviewui.InboxSummary(s.desk()),

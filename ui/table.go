@@ -31,11 +31,21 @@ func (t DocumentTable) HasCustomRows() bool {
 	return slices.ContainsFunc(t.Rows, func(r Row) bool { return r.Custom })
 }
 
-// HasInvoiceColumns reports whether the table has the columns for supplier, number, dates and amount. Beside
-// user-defined types, it has them only if another row fills them.
+// HasInvoiceColumns reports whether the table has the columns for supplier, number, dates and amount. It has them only
+// if a row fills them, or if a table without user-defined types is sorted by one of them.
 func (t DocumentTable) HasInvoiceColumns() bool {
 	fillsColumns := func(r Row) bool { return !r.Custom && r.Known != Headline{} }
-	return len(t.Fields) == 0 && (!t.HasCustomRows() || slices.ContainsFunc(t.Rows, fillsColumns))
+	return len(t.Fields) == 0 && (t.IsSortedByInvoiceColumn() && !t.HasCustomRows() || slices.ContainsFunc(t.Rows, fillsColumns))
+}
+
+// IsSortedByInvoiceColumn reports whether the order of the rows depends on a column that only the invoice layout has.
+func (t DocumentTable) IsSortedByInvoiceColumn() bool {
+	for name, link := range t.Sorts {
+		if name != "received" && link.Direction != "" {
+			return true
+		}
+	}
+	return false
 }
 
 // SortLink is the link in the header of a sortable column.

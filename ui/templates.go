@@ -55,7 +55,7 @@ func (p *templateSet) pageTemplate(name string) (*template.Template, error) {
 	from, file := fs.FS(files), "templates/"+name+".html"
 	if other, ok := p.sectionFiles[name]; ok {
 		from, file = other, name+".html"
-	} else if !slices.Contains(pages, name) {
+	} else if !slices.Contains(pages, name) && !slices.Contains(panelTemplates, name) {
 		return nil, fmt.Errorf("render %q: there is no such page", name)
 	}
 	p.mu.Lock()
@@ -66,8 +66,9 @@ func (p *templateSet) pageTemplate(name string) (*template.Template, error) {
 	t, err := p.base.Clone()
 	if err == nil {
 		t.Funcs(template.FuncMap{"help": func(urlPath string) string { return helpLink(p.helpTopics, name, urlPath) }})
-		if _, ok := p.sectionFiles[name]; ok { // a section's page may fill the blocks of the standard connection page
-			t, err = t.ParseFS(files, "templates/"+PageNamed+"*.html")
+		t.Funcs(template.FuncMap{"panel": p.renderPanel})
+		if _, ok := p.sectionFiles[name]; ok { // a section's template may fill the blocks of the standard panel
+			t, err = t.ParseFS(files, "templates/"+PanelNamed+"*.html")
 		}
 	}
 	if err == nil {

@@ -42,9 +42,9 @@ var pages = []string{
 	PageTypes, PageType, PageStatus, PageInvite, PageConfirm, PageError,
 	PagePeople, PageKeys, PageAccount, PageWelcome, PageSees, PageCloud,
 	PageTypeEdit, PageMany, PageReports,
-	PageQueue, PageReview, PageDestinations,
-	PageStack, PageAudit, PageNamed, PageSuppliers, PageSupplier, PageDatev, PageRetention,
-	PageExports, PageExportBatch, PageExportTemplates, PageExportTemplateEdit, PageDownload,
+	PageQueue, PageReview, PagePanels,
+	PageStack, PageAudit, PageSuppliers, PageSupplier, PageDatev, PageRetention,
+	PageExports, PageExportBatch, PageExportTemplateEdit, PageDownload,
 	PageSettings, PageCompany, PageApproval, PageManual, PageLanguages,
 }
 

@@ -37,7 +37,7 @@ func example() map[string]any {
 		PageCloud:   exampleCloud(frame), PageSuppliers: exampleSuppliers(frame), PageSupplier: exampleSupplier(frame),
 		PagePeople: examplePeople(frame), PageKeys: exampleKeys(frame), PageSees: exampleSees(frame), PageAccount: Account{Frame: frame, Error: "no", Mismatch: true, Done: "password", Languages: []Option{{}}, Passkeys: []Passkey{{ID: "x", Name: "phone", AddedAt: time.Now()}}}, PageWelcome: Welcome{Name: "carla", Error: "no", Mismatch: true},
 
-		PageDestinations: exampleDestinations(frame), PageNamed: exampleNamed(frame),
+		PagePanels: examplePanels(frame),
 
 		PageLanguages: OCRLanguages{
 			Frame: frame, Error: "no", Saved: true, Shared: true,
@@ -50,7 +50,7 @@ func example() map[string]any {
 		PageMany:     exampleMany(frame), PageReports: exampleReports(frame), PageAudit: exampleAudit(frame), PageRetention: exampleRetention(frame),
 		PageManual:   Manual{Frame: frame, Heading: "Inputs", Contents: []Option{{Value: "buckets", Text: "Buckets"}}},
 		PageSettings: exampleSettings(frame), PageCompany: exampleCompany(frame), PageApproval: exampleApproval(frame),
-		PageExportTemplates: exampleExportTemplates(frame), PageExportTemplateEdit: exampleTemplateEditor(frame), PageDownload: exampleDownload(frame),
+		PageExportTemplateEdit: exampleTemplateEditor(frame), PageDownload: exampleDownload(frame),
 		PageExports: exampleExports(frame), PageExportBatch: exampleExportBatch(frame),
 		PageDatev: Datev{Frame: frame, Month: "2026-11", Set: true, Bookings: 2, Vendors: []DatevVendor{{"Apex", "", 2}}, Left: []DatevSkipped{{"x", "a.pdf", "doubled"}}, Error: "no"},
 	}

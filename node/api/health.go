@@ -2,6 +2,7 @@ package api
 
 import (
 	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/ui"
 )
@@ -27,9 +28,19 @@ func (c *call) healthView() (view ui.Health) {
 		problem := ui.HealthProblem{Check: string(p.Check), Critical: p.Severity == health.Critical, Message: p.Message}
 		if p.Connection != nil {
 			connection := ConnectionView(*p.Connection)
-			problem.Connection = &connection
+			problem.Connection, problem.Entry = &connection, c.settingsEntryOf(connection.Kind)
 		}
 		view.Problems = append(view.Problems, problem)
 	}
 	return view
+}
+
+// settingsEntryOf returns the entry of the settings menu that shows the connections of a kind.
+func (c *call) settingsEntryOf(kind string) string {
+	for _, section := range c.s.cfg.Sections {
+		if section.Name == kind {
+			return section.Group
+		}
+	}
+	return map[string]string{doc.KindModel: "models", doc.KindFolder: "inputs"}[kind]
 }

@@ -21,27 +21,26 @@ import (
 // constructor. Each connection package declares a Kind.
 type Kind struct {
 	Name         string             // such as webhook; names its command, shared state entries, audit actions and metrics
-	Path         string             // path of its page: /destinations/webhooks
+	Path         string             // path of its forms: /destinations/webhooks
 	Files        fs.FS              // translations (en.json, de.json, fr.json) and a template for each of its pages
 	Command      Command            // its subcommand: recto connect webhook
 	Figures      map[string]string  // help texts of its metrics, such as recto_webhook_waiting{webhook="erp"}
 	Label        string             // label of its metrics; empty: Name
 	MoreCommands map[string]Command // further commands, by name: recto connect postgres reconcile
-	Listing      Listing            // its place in the gallery
+	Listing      Listing            // its place in the settings
 	Open         func(Site) Connection
 	Stage        Stage  // when it starts
 	Adds         string // path of a page on which users add documents through it; empty: none
 }
 
-// Listing describes how a kind of connection appears in the gallery.
+// Listing describes where a kind of connection appears in the settings.
 type Listing = ui.Listing
 
-// The groups of the gallery.
+// The values of Listing.Group. Each group has one page.
 const (
-	Inputs     = "inputs"
-	Outputs    = "outputs"
-	Monitoring = "monitoring"
-	SignIn     = "sign_in"
+	Inputs  = "inputs"
+	Outputs = "outputs"
+	SignIn  = "sign_on"
 )
 
 // Stage is the point in a node's start-up at which a connection starts. Connections stop in the reverse order.
@@ -121,6 +120,7 @@ type Site struct {
 	Log     Log
 	Records *record.Log // the whole document store, with which a Replica compares its copy
 	Cluster Cluster
+	Pages   *Pages // the settings pages, to which Connection.Routes adds a panel
 	// Local returns the store of that name in this node's cache.
 	Local func(name string) LocalStore
 	Ready func() bool   // reports whether the document log is up and this node's index has caught up

@@ -24,7 +24,7 @@ type Named[S any] struct {
 	Name    string  // such as syslog
 	Summary string  // one-line description of the CLI command
 	Texts   fs.FS   // en.json etc., with a group Name: title, heading, lead, add and one text per field
-	Listing Listing // its place in the gallery
+	Listing Listing // its place in the settings
 	// Fields describes the settings in S, for the form and the CLI command.
 	Fields []Field
 	// Actions are further subcommands of the CLI command, and changes to the standard ones.
@@ -34,7 +34,7 @@ type Named[S any] struct {
 	// APIPath and PagePath are the path patterns of one system. The defaults are /api/v1/NAME/:name and
 	// /destinations/NAME/:name.
 	APIPath, PagePath string
-	// Template names a template in Texts that fills the blocks of the standard page. It may be empty.
+	// Template names a template in Texts that fills the blocks of the standard panel. It may be empty.
 	Template string
 	// SeparateEdit gives the form that edits a system a route of its own, so that adding is audited as NAME.add.
 	SeparateEdit bool
@@ -184,7 +184,7 @@ func (n Named[S]) Kind() Kind {
 	return k
 }
 
-// pagePath returns the URL path of the settings page for this kind of integration.
+// pagePath returns the URL path to which the kind's form is submitted. A GET request is redirected to the kind's panel.
 func (n Named[S]) pagePath() string { return path.Dir(n.pagePattern()) }
 
 // pagePattern returns the path pattern below which the forms of one system are submitted.

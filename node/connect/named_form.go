@@ -135,21 +135,26 @@ func (s Site) fieldView(ctx context.Context, f Field, value string) (ui.SectionF
 // renderOutcome renders the kind's page with the outcome of an action on the named system. After a failed connection
 // test, the form opens, so that the settings can be corrected.
 func (t Router[S]) renderOutcome(r *api.Request, view ui.SectionPage, name string) error {
-	if view.Trouble != "" {
-		return t.renderEditPage(r, view, name)
+	if view.Trouble == "" {
+		return t.renderPage(r, view, nil)
 	}
-	return t.renderPage(r, view, nil)
-}
-
-// renderEditPage renders the kind's page with the stored settings of the named system in the form.
-func (t Router[S]) renderEditPage(r *api.Request, view ui.SectionPage, name string) error {
-	settings, err := t.service.Stored(r.Context(), name)
+	values, err := t.storedValues(r.Context(), name)
 	if err != nil {
 		return err
+	}
+	view.Editing = true
+	return t.renderPage(r, view, values)
+}
+
+// storedValues returns the settings of the named system for its form, without secrets.
+func (t Router[S]) storedValues(ctx context.Context, name string) (url.Values, error) {
+	settings, err := t.service.Stored(ctx, name)
+	if err != nil {
+		return nil, err
 	}
 	stored, err := t.named.withoutSecrets(settings)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	values := url.Values{"name": {name}}
 	for key, value := range stored {
@@ -165,28 +170,54 @@ func (t Router[S]) renderEditPage(r *api.Request, view ui.SectionPage, name stri
 		}
 		values.Set(key, strings.Join(texts, ", "))
 	}
-	view.Editing = true
-	return t.renderPage(r, view, values)
+	return values, nil
 }
 
-// renderPage renders the kind's page with its configured systems. It fills the form with values, except for secrets.
+// loadPanel is the kind's PanelLoader. The query parameter edit names a system whose form is open.
+func (t Router[S]) loadPanel(r *api.Request, selected bool) (ui.Panel, error) {
+	name := r.Query("edit")
+	if !selected || name == "" {
+		return t.buildPanel(r, ui.SectionPage{Selected: selected}, nil)
+	}
+	values, err := t.storedValues(r.Context(), name)
+	if err != nil {
+		return ui.Panel{}, err
+	}
+	return t.buildPanel(r, ui.SectionPage{Selected: true, Editing: true}, values)
+}
+
+// renderPage responds to a form with the page on which the kind's panel is selected.
 func (t Router[S]) renderPage(r *api.Request, view ui.SectionPage, values url.Values) error {
+	view.Selected = true
+	panel, err := t.buildPanel(r, view, values)
+	if err != nil {
+		return err
+	}
+	return t.site.Pages.Render(r, t.named.Listing.Group, t.named.Name, panel)
+}
+
+// buildPanel returns the kind's panel with its configured systems. It fills the form with values, except for secrets.
+func (t Router[S]) buildPanel(r *api.Request, view ui.SectionPage, values url.Values) (ui.Panel, error) {
 	view.Frame, view.Kind, view.At, view.Name = r.Frame(Menu), t.named.Name, t.named.pagePath(), values.Get("name")
-	view.Origin, view.SeparateEdit = r.Origin(), t.named.SeparateEdit
+	view.Origin, view.SeparateEdit, view.Link = r.Origin(), t.named.SeparateEdit, panelLink(t.named.Name, t.named.Listing)
 	for _, f := range t.named.Fields {
-		if f.Control == NoControl {
+		if f.Control == NoControl || !view.Selected {
 			continue
 		}
 		field, err := t.site.fieldView(r.Context(), f, values.Get(f.Name))
 		if err != nil {
-			return err
+			return ui.Panel{}, err
 		}
 		view.AddField(f.Fold, field)
 	}
 	if err := t.service.ListOnPage(r, &view); err != nil {
-		return err
+		return ui.Panel{}, err
 	}
-	return r.Render(cmp.Or(t.named.Template, ui.PageNamed), view)
+	canReload := r.Method() == "GET" || view.Path == view.At
+	return ui.Panel{
+		Template: cmp.Or(t.named.Template, ui.PanelNamed), Data: view,
+		InUse: len(view.List)+len(view.Configured) > 0, Live: len(view.Backups) > 0 && canReload,
+	}, nil
 }
 
 // SaveForm implements Service.

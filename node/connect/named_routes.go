@@ -104,7 +104,7 @@ func (t Router[S]) Form(suffix, action, summary string, do FormAction) api.Route
 	handle := func(r *api.Request, name string, form url.Values) (string, error) {
 		var page ui.SectionPage
 		if err := do(r, name, form, &page); err != nil || page.Tried == "" && page.Outcome == nil {
-			return t.named.pagePath(), err
+			return panelLink(t.named.Name, t.named.Listing), err
 		}
 		return "", t.renderOutcome(r, page, name)
 	}
@@ -113,17 +113,11 @@ func (t Router[S]) Form(suffix, action, summary string, do FormAction) api.Route
 	})
 }
 
-// pageRoutes returns the routes of the kind's settings page and its form actions.
+// pageRoutes adds the kind's panel to its settings page, and returns the routes of its forms.
 func (t Router[S]) pageRoutes() []api.Route {
 	kind, at := t.named.Name, t.named.pagePath()
 	redisplay := func(r *api.Request, form url.Values, errMsg string) error {
 		return t.renderPage(r, ui.SectionPage{Error: errMsg, Editing: form.Get("editing") != ""}, t.named.flagValues(form))
-	}
-	show := func(r *api.Request) error {
-		if name := r.Query("edit"); name != "" {
-			return t.renderEditPage(r, ui.SectionPage{}, name)
-		}
-		return t.renderPage(r, ui.SectionPage{}, nil)
 	}
 	pause := func(paused bool) FormAction {
 		return func(r *api.Request, name string, _ url.Values, _ *ui.SectionPage) error {
@@ -131,7 +125,7 @@ func (t Router[S]) pageRoutes() []api.Route {
 		}
 	}
 	routes := []api.Route{
-		{Method: "GET", Path: at, Perm: auth.Maintain, Page: true, Summary: "List the connections of this kind", Handle: show},
+		t.site.Pages.Add(kind, at, t.named.Listing, t.loadPanel),
 		t.Form("/test", kind+".test", "Test a connection", func(r *api.Request, name string, _ url.Values, page *ui.SectionPage) error {
 			return t.service.ShowTest(r, name, page)
 		}),

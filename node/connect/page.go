@@ -12,26 +12,11 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// Menu is the menu entry that contains all connection pages, and Base is their URL prefix.
+// Menu is the menu entry that contains all connection pages, and Base is the URL prefix of their forms.
 const (
 	Menu = "destinations"
 	Base = "/destinations"
 )
-
-// GalleryRoutes returns the page that shows all kinds of connection with their configured systems, and the single
-// sign-on page, which shows one group of them. status supplies the connections and their current state.
-func GalleryRoutes(status func() []doc.Connection) []api.Route {
-	page := func(path, summary string, signOn bool) api.Route {
-		return api.Route{Method: "GET", Path: path, Perm: auth.Maintain, Page: true, Summary: summary, Handle: func(r *api.Request) error {
-			view := ui.ConnectionList{Frame: r.Frame(Menu), SignOn: signOn, Of: map[string][]ui.Connection{}}
-			for _, c := range status() {
-				view.Of[c.Kind] = append(view.Of[c.Kind], api.ConnectionView(c))
-			}
-			return r.Render(ui.PageDestinations, view)
-		}}
-	}
-	return []api.Route{page(Base, "List the connections and their status", false), page("/settings/sign-on", "List the single sign-on providers", true)}
-}
 
 // FormHandler handles a form submitted for the named system. It returns the URL to redirect to, or "" if it has
 // written the response.

@@ -112,7 +112,7 @@ func (s *brokenSite) page(path string) string {
 
 var (
 	needsYou = regexp.MustCompile(`(?s)<li class="health-problem" data-check="connections".*?</li>`)
-	badLine  = regexp.MustCompile(`(?s)<tr><th[^>]*>[^\n]*data-state="failed"[^\n]*</tr>`)
+	badLine  = regexp.MustCompile(`<tr><th.*</th>\s*<td.*data-state="failed"`)
 )
 
 // places are where the state of connections is said, and which of them say that c fails. The doctor takes
@@ -125,9 +125,13 @@ func (s *brokenSite) places(c doc.Connection, doctor bool) map[string]bool {
 	up := fmt.Sprintf("recto_connection_up{kind=%q,name=%q} 0", c.Kind, c.Name)
 	line := regexp.MustCompile(`(?m)^.*` + regexp.QuoteMeta(c.DisplayName()) + ` +(?:trouble|off) .*since`)
 	warns := regexp.MustCompile(`(?m)^.*warn.*` + regexp.QuoteMeta(c.Name) + `: .*since`)
+	settings := s.page("/settings/inputs") + s.page("/settings/outputs")
+	if c.Kind == doc.KindModel {
+		settings = s.page("/status")
+	}
 	out := map[string]bool{
 		"Needs you":   strings.Contains(strings.Join(needsYou.FindAllString(s.page("/"), -1), ""), name),
-		"Connections": strings.Contains(strings.Join(badLine.FindAllString(s.page("/destinations"), -1), ""), c.Name),
+		"Connections": strings.Contains(strings.Join(badLine.FindAllString(settings, -1), ""), c.Name),
 		"status":      line.MatchString(s.run("status")),
 		"metrics":     strings.Contains(s.page("/metrics"), up),
 	}

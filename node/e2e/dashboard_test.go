@@ -114,7 +114,7 @@ func TestDashboard(t *testing.T) {
 		})
 	}
 
-	if page := s.must(reviewer, "GET", "/", ""); strings.Contains(page, `href="/cloud"`) || strings.Contains(page, `href="/destinations`) {
+	if page := s.must(reviewer, "GET", "/", ""); strings.Contains(page, `href="/cloud"`) || strings.Contains(page, `href="/settings/outputs`) {
 		t.Error("a reviewer's dashboard links to pages for administrators")
 	}
 	page := s.must(scoped, "GET", "/", "") + s.must(scoped, "GET", "/status", "")
@@ -132,8 +132,9 @@ func (s *controlledSite) compareFigures(a *actor, want map[string]float64) {
 	page, metrics, d := s.must(a, "GET", "/", ""), s.must(a, "GET", "/metrics", ""), s.dashboard(a)
 	gauge := func(pattern string) float64 { return sumSeries(metrics, pattern) }
 	total, succeeded := d.Total, gauge(`recto_recent_documents\{outcome="succeeded"\}`)
+	recognised := succeeded - gauge("recto_recent_documents_unrecognised")
 	for name, others := range map[string][2]float64{
-		"success":       {float64(total.Succeeded) / float64(total.Succeeded+total.Failed), succeeded / gauge(`recto_recent_documents\{.*`)},
+		"success":       {float64(total.Succeeded-total.Unrecognised) / float64(total.Succeeded+total.Failed), recognised / gauge(`recto_recent_documents\{.*`)},
 		"time":          {float64(total.Milliseconds) / float64(total.Timed), 1000 * gauge("recto_recent_processing_seconds")},
 		"tokens":        {float64(total.Tokens), gauge("recto_recent_tokens")},
 		"without_model": {float64(total.WithoutModel) / float64(total.Succeeded), gauge("recto_recent_documents_without_model") / succeeded},

@@ -27,7 +27,7 @@ func TestSettingsForms(t *testing.T) {
 	_, page := s.send(anna, "POST", "/destinations/folders", url.Values{"name": {name}, "address": {"relative"}}.Encode())
 	want(page, `name="name" value="`+shown)
 	s.must(anna, "POST", "/destinations/folders", url.Values{"name": {name}, "address": {t.TempDir()}}.Encode())
-	want(s.must(anna, "GET", "/destinations/folders", ""), "<bdi>"+shown, ">scanner-inbox</code>")
+	want(s.must(anna, "GET", "/settings/inputs", ""), "<bdi>"+shown, ">scanner-inbox</code>")
 	const model = "provider=openai&key=secret&limit=10&send=text"
 	s.must(anna, "POST", "/cloud/models", model)
 	want(s.must(anna, "GET", "/cloud", ""), `action="/cloud/models/`+doc.DefaultLLM+`/on"`)

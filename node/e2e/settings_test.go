@@ -17,10 +17,10 @@ func TestChecklistLeadsToAnEditableBackup(t *testing.T) {
 	p.ready()
 	b.signUp(p, "http://"+p.addr)
 	folder := t.TempDir()
-	b.do("add a schedule", chromedp.Click(chromedp.CSS(`.checklist [href="/destinations/backups"]`)), chromedp.Click(chromedp.CSS(`[data-add]`)),
+	b.do("add a schedule", chromedp.Click(chromedp.CSS(`.checklist [href="/settings/outputs?kind=backups"]`)), chromedp.Click(chromedp.CSS(`[data-add]`)),
 		chromedp.SendKeys(chromedp.CSS(`#add [name=name]`), "Nightly Copy"),
 		chromedp.SendKeys(chromedp.CSS(`#add [name=address]`), folder+"\r"), chromedp.WaitReady(chromedp.CSS(`.notice.good`)))
-	b.do("edit it", chromedp.Click(chromedp.CSS(`[href$="?edit=nightly-copy#add"]`)), chromedp.WaitReady(chromedp.CSS(`[name=editing]`)),
+	b.do("edit it", chromedp.Click(chromedp.CSS(`[href$="&edit=nightly-copy#add"]`)), chromedp.WaitReady(chromedp.CSS(`[name=editing]`)),
 		chromedp.SendKeys(chromedp.CSS(`#add [name=keep]`), "30\r"), chromedp.WaitReady(chromedp.CSS(`.notice.good`)))
 	b.do("add another with the same name", chromedp.Click(chromedp.CSS(`[data-add]`)), chromedp.SendKeys(chromedp.CSS(`#add [name=name]`), "nightly copy"),
 		chromedp.SendKeys(chromedp.CSS(`#add [name=address]`), t.TempDir()+"\r"), chromedp.WaitVisible(chromedp.CSS(`#add .notice.bad`)))
@@ -29,6 +29,6 @@ func TestChecklistLeadsToAnEditableBackup(t *testing.T) {
 	if len(saved) != 1 || fmt.Sprint(saved[0].Setting) != fmt.Sprint(map[string]any{"address": folder, "keep": "30"}) {
 		t.Errorf("the schedules are %v", saved)
 	}
-	help := eval[string](b, `document.querySelector('[data-help]').href`)
+	help := eval[string](b, `document.querySelector('[data-panel-help]').href`)
 	b.do("open the manual", chromedp.Navigate(help), chromedp.WaitReady(chromedp.CSS(`#schedule-backups:target`)))
 }

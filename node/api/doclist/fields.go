@@ -17,7 +17,7 @@ const maxFieldColumns = 5
 // by such a type, or has no other, the type's first fields replace the invoice columns. Otherwise each row of such a
 // type labels its own values. The index holds no such values, so ShowFields reads these rows' documents.
 func (b Builder) ShowFields(table *ui.DocumentTable, entries []listing.Entry, filter string) error {
-	if filter == "" && !isSortedByInvoiceColumn(*table) {
+	if filter == "" && !table.IsSortedByInvoiceColumn() {
 		filter = onlyType(entries)
 	}
 	for _, spec := range fieldColumns(b.typeNamed(filter)) {
@@ -37,16 +37,6 @@ func (b Builder) ShowFields(table *ui.DocumentTable, entries []listing.Entry, fi
 		row.Values = fieldValues(columns, rec.Result)
 	}
 	return nil
-}
-
-// isSortedByInvoiceColumn reports whether the order of table depends on a column that only the invoice layout has.
-func isSortedByInvoiceColumn(table ui.DocumentTable) bool {
-	for name, link := range table.Sorts {
-		if name != "received" && link.Direction != "" {
-			return true
-		}
-	}
-	return false
 }
 
 // onlyType returns the type of entries, or "" if they have several. It ignores archives and entries without a type.

@@ -27,7 +27,6 @@ var dateFormats = []string{"YYYY-MM-DD", "DD.MM.YYYY", "DD/MM/YYYY", "MM/DD/YYYY
 
 func (h Templates) pageRoutes() []api.Route {
 	return []api.Route{
-		{Method: "GET", Path: editorPath, Perm: auth.Maintain, Page: true, Summary: "List export templates", Handle: h.listPage},
 		{Method: "GET", Path: editorPath + "/edit", Perm: auth.Maintain, Page: true, Summary: "Edit an export template", Handle: h.editPage},
 		{Method: "POST", Path: editorPath + "/preview", Perm: auth.Maintain, Page: true, Summary: "Preview an export template", Handle: h.updateEditor},
 		{Method: "POST", Path: editorPath, Perm: auth.Maintain, Page: true, Action: actionSave, Summary: "Save an export template", Handle: h.saveFromPage},
@@ -38,16 +37,17 @@ func (h Templates) pageRoutes() []api.Route {
 	}
 }
 
-func (h Templates) listPage(r *api.Request) error {
+// LoadPanel returns the panel that lists the export templates among the outputs.
+func (h Templates) LoadPanel(r *api.Request, selected bool) (ui.Panel, error) {
 	all, err := h.Service.List(r.Context(), translator(r))
 	if err != nil {
-		return err
+		return ui.Panel{}, err
 	}
 	types, err := h.Types(r.Context())
 	if err != nil {
-		return err
+		return ui.Panel{}, err
 	}
-	view := ui.ExportTemplates{Frame: r.Frame("settings"), TypeList: typeOptions(types, doc.TypeBooked)}
+	view := ui.ExportTemplates{Selected: selected, TypeList: typeOptions(types, doc.TypeBooked)}
 	views, _ := templatesView(all, "")
 	for i, t := range views {
 		if k := slices.IndexFunc(types, func(typ doc.Type) bool { return typ.Name == t.Type }); k >= 0 {
@@ -63,7 +63,7 @@ func (h Templates) listPage(r *api.Request) error {
 			view.BuiltIn = append(view.BuiltIn, t)
 		}
 	}
-	return r.Render(ui.PageExportTemplates, view)
+	return ui.Panel{Template: ui.PanelExportTemplates, Data: view, InUse: len(view.Own) > 0, FirstStep: "main"}, nil
 }
 
 func typeOptions(types []doc.Type, selected string) (out []ui.Option) {

@@ -31,9 +31,9 @@ func (in Installation) Checklist() ui.Checklist {
 	return ui.Checklist{
 		{Name: "company", Path: "/settings/company", Done: in.Companies > 0},
 		{Name: "suppliers", Path: "/suppliers", Done: hasSuppliers},
-		{Name: "inputs", Path: "/destinations#inputs", Done: hasGroup("inputs") || hasKind(doc.KindFolder) || hasDevice},
+		{Name: "inputs", Path: "/settings/inputs", Done: hasGroup("inputs") || hasKind(doc.KindFolder) || hasDevice},
 		{Name: "model", Path: "/cloud", Done: hasKind(doc.KindModel), Optional: true},
-		{Name: "colleagues", Path: "/people", Done: in.Users > 1 || hasGroup("sign_in")},
-		{Name: "backup", Path: "/destinations/backups", Done: hasKind("backups")},
+		{Name: "colleagues", Path: "/people", Done: in.Users > 1 || hasGroup("sign_on")},
+		{Name: "backup", Path: "/settings/outputs?kind=backups", Done: hasKind("backups")},
 	}
 }

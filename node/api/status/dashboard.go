@@ -153,6 +153,7 @@ var DashboardGauges = []telemetry.Gauge{
 		Name: "recto_recent_documents", Labels: []string{"outcome"},
 		Help: "Processed documents that were received in the last 7 days (UTC), by outcome: succeeded or failed.",
 	},
+	{Name: "recto_recent_documents_unrecognised", Help: "Succeeded documents of the last 7 days that await review because their type is uncertain."},
 	{Name: "recto_recent_documents_without_model", Help: "Documents of the last 7 days that succeeded without a language model."},
 	{Name: "recto_recent_processing_seconds", Help: "Average processing time of the documents of the last 7 days, including language models."},
 	{Name: "recto_recent_tokens", Help: "Tokens of all LLM requests of the last 7 days."},
@@ -171,6 +172,7 @@ func (s DashboardSources) Measure(ctx context.Context, set telemetry.SetGauge) {
 	}
 	set("recto_recent_documents", float64(d.Total.Succeeded), "succeeded")
 	set("recto_recent_documents", float64(d.Total.Failed), "failed")
+	set("recto_recent_documents_unrecognised", float64(d.Total.Unrecognised))
 	set("recto_recent_documents_without_model", float64(d.Total.WithoutModel))
 	set("recto_recent_tokens", float64(d.Total.Tokens))
 	if ms := processingTime(d.Total); ms.Known {

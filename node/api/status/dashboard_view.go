@@ -14,7 +14,9 @@ func ratio(part, whole int64) ui.Measurement {
 	return ui.Measurement{Value: float64(part) / float64(max(1, whole)), Known: whole > 0}
 }
 
-func successRate(a index.Activity) ui.Measurement { return ratio(a.Succeeded, a.Succeeded+a.Failed) }
+func successRate(a index.Activity) ui.Measurement {
+	return ratio(a.Succeeded-a.Unrecognised, a.Succeeded+a.Failed)
+}
 
 func processingTime(a index.Activity) ui.Measurement { return ratio(a.Milliseconds, a.Timed) }
 
@@ -37,7 +39,7 @@ func (s DashboardSources) View(r *api.Request, counts doc.Overview) (*ui.Dashboa
 	}
 	view := &ui.Dashboard{
 		From: d.From.Format(time.DateOnly), Days: len(d.Days),
-		Succeeded: d.Total.Succeeded, Failed: d.Total.Failed, ReadWithoutModel: d.Total.WithoutModel,
+		Succeeded: d.Total.Succeeded, Unrecognised: d.Total.Unrecognised, Failed: d.Total.Failed, ReadWithoutModel: d.Total.WithoutModel,
 		Success: figure(ui.UnitShare, successRate), Time: figure(ui.UnitMilliseconds, processingTime),
 		Tokens: figure(ui.UnitCount, tokensUsed), WithoutModel: figure(ui.UnitShare, shareWithoutModel),
 		Backlog: ui.CountFigure(d.Backlog),

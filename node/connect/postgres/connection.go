@@ -12,12 +12,12 @@ import (
 // Kind is the connection kind for the PostgreSQL copy.
 var Kind = connect.Kind{
 	Name: doc.KindPostgres, Path: pagePath, Files: pageFiles, Stage: connect.BeforeLog,
-	Listing: connect.Listing{Group: connect.Outputs, Icon: "database", Manual: "outputs.md#postgres"},
+	Listing: panelListing,
 	Command: postgresCommand, MoreCommands: map[string]connect.Command{"reconcile": reconcileCommand},
 	Figures: map[string]string{"behind": "Lag of the PostgreSQL replica, by unit: the number of pending revisions, and the age of the oldest in seconds."},
 	Label:   "unit",
 	Open: func(s connect.Site) connect.Connection {
-		return connection{New(Config{Cluster: s.Cluster.ID(), State: s.State, Types: s.Types, Logger: s.Logger}), s.Records}
+		return connection{New(Config{Cluster: s.Cluster.ID(), State: s.State, Types: s.Types, Logger: s.Logger}), s.Records, s.Pages}
 	},
 }
 
@@ -29,6 +29,7 @@ var pageFiles embed.FS
 type connection struct {
 	*Sink
 	records Log
+	pages   *connect.Pages
 }
 
 var _ connect.Replica = connection{}

@@ -20,9 +20,12 @@ const (
 	maxDifferencesShown = 20 // documents listed after a reconciliation
 )
 
-// pageView is the data of the page that configures the PostgreSQL copy and shows its status.
+var panelListing = connect.Listing{Group: connect.Outputs, Icon: "database", Manual: "outputs.md#postgres"}
+
+// pageView is the data of the panel that configures the PostgreSQL copy and shows its status.
 type pageView struct {
 	ui.Frame
+	Selected bool // the user is working on this panel
 	// On is true if a database is configured.
 	On    bool
 	Place string // database address; never includes a password
@@ -63,7 +66,7 @@ type differenceRow struct {
 	Repaired                     bool
 }
 
-// pageRoutes returns the routes of the Postgres page and its forms.
+// pageRoutes adds the Postgres panel to the outputs, and returns the routes of its forms.
 func (c connection) pageRoutes() []api.Route {
 	form := func(path, action, about string, do func(*api.Request, url.Values) (pageView, error)) api.Route {
 		return api.Route{Method: "POST", Path: pagePath + path, Perm: auth.Maintain, Page: true, Action: action, Summary: about, Handle: func(r *api.Request) error {
@@ -81,11 +84,11 @@ func (c connection) pageRoutes() []api.Route {
 			case view.Tried == "":
 				return r.Redirect(pagePath)
 			}
-			return c.renderPage(r, view)
+			return c.pages.Render(r, panelListing.Group, doc.KindPostgres, c.buildPanel(r, view))
 		}}
 	}
 	return []api.Route{
-		{Method: "GET", Path: pagePath, Perm: auth.Maintain, Page: true, Summary: "the copy of documents in Postgres", Handle: func(r *api.Request) error { return c.renderPage(r, pageView{}) }},
+		c.pages.Add(doc.KindPostgres, pagePath, panelListing, c.loadPanel),
 		form("", "postgres.set", "copy documents to a database", func(r *api.Request, v url.Values) (pageView, error) {
 			_, err := c.Set(r.Context(), strings.TrimSpace(v.Get("dsn")), v.Get("anyway") != "", r.Principal().String())
 			return pageView{Anyway: doc.CodeOf(err) == doc.Unavailable}, err
@@ -104,11 +107,20 @@ func (c connection) pageRoutes() []api.Route {
 	}
 }
 
-// renderPage renders the Postgres page. view carries a form's result or error; renderPage adds the replica's
-// status.
-func (c connection) renderPage(r *api.Request, view pageView) error {
+// loadPanel is the connect.PanelLoader. Only the selected panel queries the database, so that an unreachable database
+// does not delay the other outputs.
+func (c connection) loadPanel(r *api.Request, selected bool) (ui.Panel, error) {
+	if selected {
+		return c.buildPanel(r, pageView{}), nil
+	}
+	statuses := connect.StatusRows(r, doc.KindPostgres)
+	return ui.Panel{Template: templateName, Data: pageView{}, InUse: len(statuses) > 0, Statuses: statuses, Single: true}, nil
+}
+
+// buildPanel returns the selected panel. view carries a form's result or error; buildPanel adds the replica's status.
+func (c connection) buildPanel(r *api.Request, view pageView) ui.Panel {
 	p := c.Status(r.Context())
-	view.Frame = r.Frame(connect.Menu)
+	view.Frame, view.Selected = r.Frame(connect.Menu), true
 	view.On, view.Place, view.Works, view.Detail, view.Behind, view.Refused = p.On, p.Place, p.State == doc.CopyWorks, p.Detail, p.Behind, p.Refused
 	if view.Error != "" {
 		view.Tried = ""
@@ -122,7 +134,7 @@ func (c connection) renderPage(r *api.Request, view pageView) error {
 	if result, err := c.ReconcileStatus(); err == nil {
 		view.Compared = newReconciliationView(result)
 	}
-	return r.Render(templateName, view)
+	return ui.Panel{Template: templateName, Data: view, Single: true, Live: p.On}
 }
 
 // newReconciliationView converts the result of a reconciliation to its view model.

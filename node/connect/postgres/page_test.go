@@ -19,10 +19,13 @@ func TestPageRendersInAllLanguages(t *testing.T) {
 		Compared: &reconciliationView{At: time.Now(), Documents: 100, Different: 2, Repaired: 1, List: []differenceRow{{"x", "changed", "fields", "", true}, {"y", "unknown", "", "no", false}}},
 	}
 	for _, view := range []pageView{configured, {Anyway: true}} {
+		view.Selected = true
+		panel := ui.Panel{Kind: Kind.Name, Listing: Kind.Listing, Template: templateName, Data: view}
+		page := ui.PanelPage{Frame: view.Frame, Group: panel.Group, Selected: panel.Kind, Panels: []ui.Panel{panel}}
 		for _, language := range ui.Languages {
 			var out strings.Builder
-			if err := pages.In(language).Render(&out, templateName, view); err != nil || !strings.Contains(out.String(), `class="crumbs"><a href="/destinations"`) {
-				t.Errorf("%s: the page does not render with its link to the gallery: %v", language, err)
+			if err := pages.In(language).Render(&out, ui.PagePanels, page); err != nil || !strings.Contains(out.String(), `class="plain-form" method="post"`) {
+				t.Errorf("%s: the page does not render with its form: %v", language, err)
 			}
 		}
 	}

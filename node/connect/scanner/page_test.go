@@ -28,10 +28,10 @@ func TestPage(t *testing.T) {
 	running.Running, ended.Ended, uneven.Uneven = true, errJam.Error(), [2]int{2, 1}
 	for want, v := range map[string]pageView{
 		"/scan/sheets/two/earlier": whole, "/scan/stop": running, "&lt;b&gt;": ended, "/scan/clear": uneven,
-		"/destinations/scanner": {Frame: admin, Searched: true},
-		"/login":                {},
-		`data-poll="1"`:         {Frame: admin, Scanners: whole.Scanners, Asking: true},
-		`data-poll="10"`:        {Frame: admin, Scanners: whole.Scanners, Trouble: errNoScanner.Error(), Sent: "x"},
+		"/settings/inputs?kind=scanner": {Frame: admin, Searched: true},
+		"/login":                        {},
+		`data-poll="1"`:                 {Frame: admin, Scanners: whole.Scanners, Asking: true},
+		`data-poll="10"`:                {Frame: admin, Scanners: whole.Scanners, Trouble: errNoScanner.Error(), Sent: "x"},
 	} {
 		for _, language := range ui.Languages {
 			var out strings.Builder

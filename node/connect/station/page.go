@@ -27,10 +27,13 @@ const (
 	setupWindow      = 10 * time.Minute // how long an unidentified device is assumed to be the one being set up
 )
 
-// pageView is the template data of the page for setting up devices.
+var panelListing = connect.Listing{Group: connect.Inputs, Icon: "printer", Manual: "inputs.md#scanners-and-copiers"}
+
+// pageView is the template data of the panel for setting up devices.
 type pageView struct {
 	ui.Frame
-	Error string
+	Selected bool // the user is working on this panel
+	Error    string
 	// Ways lists the enabled upload protocols and their ports.
 	Ways []ProtocolPort
 	Off  bool // no protocol is enabled
@@ -93,8 +96,10 @@ func (s *Stations) pageRoutes() []api.Route {
 	add := forms.Form{Path: setupPath, Action: "station.add", Summary: "let a scanner or copier deliver by itself", Perm: auth.Keys, Again: redisplay, Do: s.handleAdd}.Route()
 	test := forms.Form{Path: setupPath + "/test", Action: "station.test", Summary: "look whether a device has delivered yet", Perm: auth.Maintain, Again: redisplay, Do: s.handleTest}.Route()
 	return []api.Route{
-		{Method: "GET", Path: setupPath, Perm: auth.Maintain, Page: true, Summary: "scanners and copiers that deliver by themselves", Handle: func(r *api.Request) error { return s.render(r, pageView{}) }},
-		{Method: "GET", Path: setupPath + "/test", Perm: auth.Maintain, Page: true, Summary: "the same page, when it is loaded again", Handle: func(r *api.Request) error { return s.render(r, pageView{}) }},
+		s.site.Pages.Add(kindName, setupPath, panelListing, func(r *api.Request, selected bool) (ui.Panel, error) {
+			return s.buildPanel(r, pageView{Selected: selected})
+		}),
+		{Method: "GET", Path: setupPath + "/test", Perm: auth.Maintain, Page: true, Summary: "the same page, when it is loaded again", Handle: func(r *api.Request) error { return r.Redirect(setupPath) }},
 		add, test,
 		forms.Form{Path: setupPath + "/protocols", Action: "station.protocols", Summary: "Enable or disable delivery protocols", Perm: auth.Maintain, Again: s.renderProtocolError, Do: s.saveProtocols}.Route(),
 		{Method: "GET", Path: todayPath + "/separator.pdf", Perm: auth.Submit, Page: true, Summary: "Download a separator sheet", Handle: s.sendSeparatorSheet},
@@ -274,11 +279,21 @@ func (s *Stations) latestArrival(ctx context.Context, keyID, protocol string) (*
 	return s.latest.find(func(a UploadAttempt) bool { return a.Key == "" && a.Way == protocol && time.Since(a.At) < setupWindow }), nil
 }
 
-// render renders the setup page with the current protocols, stations and recent deliveries.
+// render responds to a form with the page of inputs, on which v shows the outcome.
 func (s *Stations) render(r *api.Request, v pageView) error {
-	current, err := s.view()
+	v.Selected = true
+	panel, err := s.buildPanel(r, v)
 	if err != nil {
 		return err
+	}
+	return s.site.Pages.Render(r, panelListing.Group, kindName, panel)
+}
+
+// buildPanel returns the panel with the current protocols, stations and recent deliveries.
+func (s *Stations) buildPanel(r *api.Request, v pageView) (ui.Panel, error) {
+	current, err := s.view()
+	if err != nil {
+		return ui.Panel{}, err
 	}
 	v.Frame, v.Today = r.Frame(connect.Menu), r.Origin()+todayPath
 	s.addProtocolForm(&v)
@@ -291,10 +306,16 @@ func (s *Stations) render(r *api.Request, v pageView) error {
 	v.Choices = append(v.Choices, ui.Option{Value: "https"})
 	v.Types, err = s.site.TypeOptions(r.Context(), "")
 	if err != nil && doc.CodeOf(err) != doc.Unavailable {
-		return err
+		return ui.Panel{}, err
 	}
 	slices.SortStableFunc(v.Types, func(a, b ui.Option) int { return strings.Compare(a.Text, b.Text) })
-	return r.Render(setupTemplate, v)
+	panel := ui.Panel{Template: setupTemplate, Data: v, Statuses: connect.StatusRows(r, kindName)}
+	panel.Live = r.Method() == "GET" || v.Path == setupPath || v.Path == setupPath+"/test" // other addresses cannot be reloaded
+	panel.InUse = !v.Off || len(v.List)+len(panel.Statuses) > 0
+	if v.Off {
+		panel.FirstStep = "protocols"
+	}
+	return panel, nil
 }
 
 // protocolField is one protocol in the form that enables protocols.

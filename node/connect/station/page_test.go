@@ -51,9 +51,12 @@ func TestPage(t *testing.T) {
 		}
 	}
 	for _, v := range views {
+		v.Selected = true
+		panel := ui.Panel{Kind: Kind.Name, Listing: Kind.Listing, Template: setupTemplate, Data: v}
+		page := ui.PanelPage{Frame: v.Frame, Group: panel.Group, Selected: panel.Kind, Panels: []ui.Panel{panel}}
 		for _, language := range ui.Languages {
 			var out strings.Builder
-			if err := all.In(language).Render(&out, setupTemplate, v); err != nil || !strings.Contains(out.String(), `class="crumbs"><a href="/destinations"`) {
+			if err := all.In(language).Render(&out, ui.PagePanels, page); err != nil || !strings.Contains(out.String(), `class="plain-form" method="post"`) {
 				t.Errorf("%s: %v", language, err)
 			}
 			if v.User != "" && !strings.Contains(out.String(), `<nav class="nav"`) {

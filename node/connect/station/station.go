@@ -25,7 +25,7 @@ const kindName = "station"
 // Kind is the connection kind for devices that deliver documents.
 var Kind = connect.Kind{
 	Name: kindName, Path: setupPath, Files: texts, Command: command, Stage: connect.BeforeBroker,
-	Listing: connect.Listing{Group: connect.Inputs, Icon: "printer", Manual: "inputs.md#scanners-and-copiers"},
+	Listing: panelListing,
 	Figures: map[string]string{
 		"open": "Open connections from devices, by protocol.", "received": "Files received from devices since the node started, by protocol.",
 		"refused": "Files from devices that were rejected since the node started, by protocol.",

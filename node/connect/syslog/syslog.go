@@ -32,7 +32,7 @@ var texts embed.FS
 // Kind is the connection kind for syslog servers.
 var Kind = connect.Named[Syslog]{
 	Name: "syslog", Summary: "send document events and the audit log to syslog servers", Texts: texts,
-	Listing: connect.Listing{Group: connect.Monitoring, Icon: "types", Manual: "operate.md#send-logs-and-traces"},
+	Listing: connect.Listing{Group: connect.Outputs, Icon: "types", Manual: "operate.md#send-logs-and-traces"},
 	Fields: []connect.Field{
 		{Name: "address", Example: "tls://logs.example:6514", Form: connect.Text, About: "URL of the syslog server"},
 		{Name: "private", Example: "10.0.0.5", Form: connect.List, Fold: "network", About: "comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16"},

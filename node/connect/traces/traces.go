@@ -30,7 +30,7 @@ var Kind = withOperations(collectors.Kind())
 // collectors defines the settings of the connections.
 var collectors = connect.Named[Traces]{
 	Name: "traces", Summary: "send a trace of each document to a tracing system (OpenTelemetry)", Texts: texts,
-	Listing: connect.Listing{Group: connect.Monitoring, Icon: "status", Manual: "operate.md#send-logs-and-traces"},
+	Listing: connect.Listing{Group: connect.Outputs, Icon: "status", Manual: "operate.md#send-logs-and-traces"},
 	Fields: []connect.Field{
 		{Name: "address", Example: "https://traces.example:4318/v1/traces", Form: connect.Text, About: "OTLP/HTTP endpoint"},
 		{Name: "header", Form: connect.Secret, About: "HTTP header for authentication, such as Authorization: Bearer …"},

@@ -30,9 +30,12 @@ func TestPage(t *testing.T) {
 	}
 	for _, v := range []ui.SectionPage{v, {Outcome: outcome{Trial: &deliveryRow{To: "erp", Why: "no answer"}}, Details: pageDetails{}}} {
 		v.Kind = settingKind
+		v.Selected = true
+		panel := ui.Panel{Kind: Kind.Name, Listing: Kind.Listing, Template: templateName, Data: v}
+		page := ui.PanelPage{Frame: v.Frame, Group: panel.Group, Selected: panel.Kind, Panels: []ui.Panel{panel}}
 		for _, language := range ui.Languages {
 			var out strings.Builder
-			if err := all.In(language).Render(&out, templateName, v); err != nil || !strings.Contains(out.String(), `class="crumbs"><a href="/destinations"`) {
+			if err := all.In(language).Render(&out, ui.PagePanels, page); err != nil || !strings.Contains(out.String(), `class="plain-form" method="post"`) {
 				t.Errorf("%s: %v", language, err)
 			}
 		}

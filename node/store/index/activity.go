@@ -20,11 +20,11 @@ const ActivityDays = 7
 const secondsPerDay = 24 * 60 * 60
 
 // keyActivity holds the log position up to which the activity counters are valid. Earlier releases do not update them.
-var keyActivity = []byte("activity_2")
+var keyActivity = []byte("activity_3")
 
-// keyFormerActivity is the keyActivity of release 0.12.0, which also counts the documents that await a model. It exists
-// only if that release has used the file last.
-var keyFormerActivity = []byte("activity")
+// formerActivityKeys are the keyActivity of releases 0.12.0 and 0.13.0, which count differently. Each exists only if its
+// release has used the file since this one.
+var formerActivityKeys = [][]byte{[]byte("activity"), []byte("activity_2")}
 
 // Activity holds the processing totals of a set of documents, each in its newest revision. It omits erased documents,
 // those that await a model, and emails, archives and batches whose parts are documents of their own.
@@ -35,11 +35,12 @@ type Activity struct {
 	Timed        int64 `json:"timed"`         // those of Succeeded whose processing time is known
 	Milliseconds int64 `json:"milliseconds"`  // total processing time of Timed
 	Tokens       int64 `json:"tokens"`        // in an unrestricted View.Activity: of all requests of the day
+	Unrecognised int64 `json:"unrecognised"`  // those of Succeeded that await review because their type is uncertain
 }
 
 // counters returns the fields of a. The position of a field is part of its key in the file.
-func (a *Activity) counters() [6]*int64 {
-	return [6]*int64{&a.Succeeded, &a.Failed, &a.WithoutModel, &a.Timed, &a.Milliseconds, &a.Tokens}
+func (a *Activity) counters() [7]*int64 {
+	return [7]*int64{&a.Succeeded, &a.Failed, &a.WithoutModel, &a.Timed, &a.Milliseconds, &a.Tokens, &a.Unrecognised}
 }
 
 // Add adds the totals of other to a.
@@ -70,7 +71,8 @@ func activityOf(r row) (Activity, error) {
 	}
 	var summary struct {
 		listing.Details
-		ProcessingMS *int64 `json:"processing_ms"`
+		ProcessingMS  *int64             `json:"processing_ms"`
+		ReviewReasons []doc.ReviewReason `json:"review_reasons"`
 	}
 	if err := json.Unmarshal(r.summary, &summary); err != nil {
 		return Activity{}, fmt.Errorf("%w: %w", ErrDamaged, err)
@@ -84,6 +86,11 @@ func activityOf(r row) (Activity, error) {
 	a := Activity{Succeeded: 1, Tokens: int64(summary.LocalTokens + summary.CloudTokens)}
 	if step := summary.Step(); step != listing.StepLocalModel && step != listing.StepCloudModel && !summary.MissedModel {
 		a.WithoutModel = 1
+	}
+	for _, reason := range summary.ReviewReasons {
+		if state == doc.StateReview && reason.Code == doc.ReasonUncertainType {
+			a.Unrecognised = 1
+		}
 	}
 	if summary.ProcessingMS != nil {
 		a.Timed, a.Milliseconds = 1, *summary.ProcessingMS
@@ -149,7 +156,14 @@ func eachRecentRow(tx *bbolt.Tx, now time.Time, visit func(key, encodedRow []byt
 // prepareActivity counts the recent days again if an earlier release has changed the rows.
 func (d *DB) prepareActivity(tx *bbolt.Tx) error {
 	meta, c := tx.Bucket(bucketMeta), newCounts(tx.Bucket(bucketCounts))
-	if getUint(meta, keyActivity) == getUint(meta, keyApplied) && meta.Get(keyFormerActivity) == nil {
+	valid := getUint(meta, keyActivity) == getUint(meta, keyApplied)
+	for _, key := range formerActivityKeys {
+		valid = valid && meta.Get(key) == nil
+		if err := meta.Delete(key); err != nil {
+			return err
+		}
+	}
+	if valid {
 		return nil
 	}
 	prefix := []byte{countActivity}
@@ -160,8 +174,7 @@ func (d *DB) prepareActivity(tx *bbolt.Tx) error {
 	if err := eachRecentRow(tx, time.Now(), func(k, v []byte) error { return c.addActivity(k, v, +1) }); err != nil {
 		return err
 	}
-	return errors.Join(c.flush(), d.markRowsAwaitingModel(tx),
-		meta.Delete(keyFormerActivity), putUint(meta, keyActivity, getUint(meta, keyApplied)))
+	return errors.Join(c.flush(), d.markRowsAwaitingModel(tx), putUint(meta, keyActivity, getUint(meta, keyApplied)))
 }
 
 // Activity returns the totals of the documents that were received on each day since ActivityStart, oldest first. For an

@@ -24,9 +24,10 @@ func TestActivity(t *testing.T) {
 	}
 	defer func() { d.Close() }()
 	revision := uint64(1)
-	apply := func(n, daysAgo int, state doc.State, result *doc.Result) {
+	apply := func(n, daysAgo int, state doc.State, result *doc.Result, reasons ...doc.ReviewReason) {
 		t.Helper()
 		r := record(n)
+		r.ReviewReasons = reasons
 		revision++
 		r.ReceivedAt, r.State, r.Result, r.Revision = now.Add(time.Duration(-24*daysAgo)*time.Hour), state, result, revision
 		if err := d.Index().Apply(revision, r); err != nil {
@@ -36,7 +37,8 @@ func TestActivity(t *testing.T) {
 	local := &doc.Result{Type: "invoice", TimingsMS: map[string]int{"total": 100}}
 	asked := &doc.Result{Type: "invoice", TimingsMS: map[string]int{"total": 100, "asking": 900}, Usage: doc.Usage{TokensIn: 70, TokensOut: 5}}
 	apply(1, 0, doc.StateDone, local)
-	apply(2, 0, doc.StateReview, local)
+	uncertain := doc.ReviewReason{Code: doc.ReasonUncertainType}
+	apply(2, 0, doc.StateReview, local, uncertain)
 	apply(2, 0, doc.StateDone, asked)
 	sent := &doc.SentRequest{Sending: doc.EgressRequest{Document: record(2).ID, Most: doc.Cost{Micros: 900}}}
 	answer := &doc.EgressOutcome{Status: 200, Cost: doc.Cost{TokensIn: 70, TokensOut: 5, Micros: 80}}
@@ -58,12 +60,12 @@ func TestActivity(t *testing.T) {
 	apply(4, 0, doc.StateQueued, nil)
 	apply(5, 0, doc.StateDone, asked)
 	apply(5, 0, doc.StateErased, nil)
-	apply(6, ActivityDays-1, doc.StateReview, &doc.Result{Type: "receipt"})
+	apply(6, ActivityDays-1, doc.StateReview, &doc.Result{Type: "receipt"}, uncertain)
 	apply(7, ActivityDays, doc.StateDone, asked)
 
 	var all, invoices [ActivityDays]Activity
 	invoices[ActivityDays-1] = Activity{Succeeded: 2, WithoutModel: 1, Timed: 2, Milliseconds: 1100, Tokens: 150}
-	all[0], all[ActivityDays-1] = Activity{Succeeded: 1, WithoutModel: 1}, invoices[ActivityDays-1]
+	all[0], all[ActivityDays-1] = Activity{Succeeded: 1, WithoutModel: 1, Unrecognised: 1}, invoices[ActivityDays-1]
 	all[ActivityDays-1].Failed = 1
 	check := func(what string, count func(time.Time) ([ActivityDays]Activity, error), want [ActivityDays]Activity) {
 		t.Helper()
@@ -84,7 +86,8 @@ func TestActivity(t *testing.T) {
 
 	for what, outdate := range map[string]func(meta *bbolt.Bucket) error{
 		"after an upgrade":           func(meta *bbolt.Bucket) error { return meta.Delete(keyActivity) },
-		"after a rollback to 0.12.0": func(meta *bbolt.Bucket) error { return putUint(meta, keyFormerActivity, revision) },
+		"after a rollback to 0.12.0": func(meta *bbolt.Bucket) error { return putUint(meta, formerActivityKeys[0], revision) },
+		"after a rollback to 0.13.0": func(meta *bbolt.Bucket) error { return putUint(meta, formerActivityKeys[1], revision) },
 	} {
 		err = d.Update(func(tx *bbolt.Tx) error {
 			putUint(tx.Bucket(bucketCounts), activityKey(now.Unix()/secondsPerDay, 0), 99)

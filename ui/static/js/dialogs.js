@@ -26,7 +26,7 @@ function open(dialog) {
 
 export function startDialogs() {
   document.addEventListener('click', (e) => {
-    e.target.closest('[data-close-dialog]')?.closest('dialog').close();
+    e.target.closest('[data-close-dialog]')?.closest('dialog')?.close();
     const link = e.target.closest('a[href*="#"]');
     const dialog = link && dialogAt(link);
     if (!dialog) return;
