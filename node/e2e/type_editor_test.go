@@ -26,7 +26,8 @@ func openTypeEditor(t *testing.T) typeEditor {
 	p.ready()
 	e := typeEditor{&clerk{b, p, "http://" + p.addr}}
 	b.signUp(p, e.site)
-	e.click(`.nav [href="/new-type"]`)
+	e.do("open the types", chromedp.Click(chromedp.CSS(`.nav [href="/types"]`)), chromedp.WaitReady(chromedp.CSS(".type-card")))
+	e.click(`main [href="/new-type"]`)
 	return e
 }
 
@@ -74,6 +75,12 @@ func (e typeEditor) save() {
 	e.t.Helper()
 	e.click("#save")
 	e.expect("[data-part=saved]", "Document type saved")
+}
+
+// saveAndUpload saves a new type with its chosen files, and waits for the type's page.
+func (e typeEditor) saveAndUpload() {
+	e.t.Helper()
+	e.do("save the type", chromedp.Click(chromedp.CSS("#save")), chromedp.WaitReady(chromedp.CSS("[data-started] .type-page")))
 }
 
 func (e typeEditor) storedType(name string) (t doc.Type) {
@@ -160,8 +167,7 @@ func TestTypeEditor_ReportsRedactionInPreviewAndDraft(t *testing.T) {
 	e.shot("editor-redacted")
 	e.expect("[data-redacted]", "Redaction withheld")
 
-	e.click("details:has([data-do=draft]) > summary")
-	e.enter("details:has([data-do=draft]) textarea", "tenant, monthly rent")
+	e.enter("#describe", "tenant, monthly rent")
 	e.click("[data-do=draft]")
 	e.expect("[data-drafted]", "Redaction withheld")
 	e.expect("#result", `"tenant": "Example Bakery Ltd"`, `"monthly_rent"`)

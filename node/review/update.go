@@ -34,6 +34,7 @@ type typeUpdate struct {
 func updateToType(
 	before doc.Record, extracted doc.Result, t doc.Type, change typechange.Change, words doc.Reading,
 ) doc.Record {
+	before = typechange.WithCurrentNames(before, t)
 	u := typeUpdate{Change: change, t: t, before: before, extracted: extracted, result: *before.Result}
 	u.hints = fields.NewFinder(words, t).Hints()
 	if before.Review != nil && before.Review.Type == t.Name {
