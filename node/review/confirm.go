@@ -48,7 +48,7 @@ func (a approved) confirm(r doc.Result, t doc.Type, labels map[string]string, fi
 	out.Fields = recheck(t, out.Fields)
 	for i := range out.Fields {
 		f := &out.Fields[i]
-		if _, ok := labels[f.Name]; ok {
+		if _, ok := labels[f.Name]; ok || a.wasReviewed(*f) {
 			markReviewed(f)
 		} else if _, ok := a.values[f.Name]; ok && a.accepts(*f, t) {
 			markApproved(f)
@@ -58,6 +58,15 @@ func (a approved) confirm(r doc.Result, t doc.Type, labels map[string]string, fi
 	payment.Store(&out)
 	lineitems.Update(t, &out)
 	return out
+}
+
+// wasReviewed reports whether a reviewer had confirmed the data of f, which has been extracted again. A value that was
+// confirmed in the grid has no label.
+func (a approved) wasReviewed(f doc.Field) bool {
+	return slices.ContainsFunc(a.fields, func(old doc.Field) bool {
+		return old.Name == f.Name && accept.Has(old, accept.Reviewed) && (f.Type == doc.Table || a.values[f.Name] != "") &&
+			fields.HaveSameData([]doc.Field{old}, []doc.Field{f})
+	})
 }
 
 // accepts reports whether the earlier approval accepts f, which has been extracted again. An optional value that the

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/check/lineitems"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -61,6 +62,18 @@ func (d *Dispatcher) ApproveInGrid(ctx context.Context, id doc.ID, revision uint
 		return doc.Record{}, err
 	}
 	return d.approveInBulk(ctx, bulkApproval{seen: rec, by: by, confirmsValues: types.ReliesOnLayouts(rec.Result.Type)})
+}
+
+// markSeenInGrid records that a reviewer has confirmed the values of r that an approval in the grid accepts, so that
+// outputs treat them as verified. The values do not become labels; see confirmShownValues.
+func markSeenInGrid(r *doc.Result, t doc.Type) {
+	for i, f := range r.Fields {
+		if _, hasColumn := t.Field(f.Name); hasColumn && f.Passed {
+			markReviewed(&r.Fields[i])
+		}
+	}
+	r.Fields = decideValues(t, r.Fields)
+	lineitems.Update(t, r)
 }
 
 // ClaimAll claims the unclaimed documents among ids until release is called. Without the claims, the first approvals

@@ -1,6 +1,7 @@
 package review
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -51,5 +52,38 @@ func TestApproveInGrid_RefusesWhatTheGridHasNotShown(t *testing.T) {
 		if doc.CodeOf(err) != doc.Conflict || len(m.revisions[r.ID]) != 1 {
 			t.Errorf("%s: error %v and %d revisions; want a conflict and no change", name, err, len(m.revisions[r.ID]))
 		}
+	}
+}
+
+func TestApproveInGrid_VerifiesTheValues(t *testing.T) {
+	t.Parallel()
+	d, _, r := openGrid()
+	extracted := slices.Clone(r.Result.Fields)
+	got, err := d.ApproveInGrid(t.Context(), r.ID, r.Revision, "user:anna")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if names := got.Result.UnverifiedFields(); len(names) > 0 || len(got.Result.WithoutUnverified().Fields) != len(extracted) {
+		t.Errorf("unverified after the approval: %v", names)
+	}
+	before := got.Result.Fields
+	got.Result = &doc.Result{Type: slipType.Name, Fields: extracted}
+	keep(&got, slipType, doc.Reading{}, before)
+	if names := got.Result.UnverifiedFields(); len(names) > 0 {
+		t.Errorf("unverified after reprocessing: %v", names)
+	}
+}
+
+func TestMarkSeenInGrid_VerifiesTables(t *testing.T) {
+	t.Parallel()
+	allRequired := billType
+	allRequired.Needed = nil
+	r := bill().Result
+	for i := range r.Fields {
+		markApproved(&r.Fields[i])
+	}
+	r.Fields = decideValues(allRequired, r.Fields)
+	if markSeenInGrid(r, allRequired); len(r.UnverifiedFields()) > 0 {
+		t.Errorf("unverified: %v", r.UnverifiedFields())
 	}
 }

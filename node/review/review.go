@@ -155,6 +155,9 @@ func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	}
 	if (bulk == nil || bulk.confirmsValues) && confirmsShownValues(c, next) {
 		confirmShownValues(&next, t, words)
+		if bulk != nil {
+			markSeenInGrid(next.Result, t)
+		}
 	}
 	if err := s.Decider.Decide(ctx, prev, &next, request); err != nil {
 		return doc.Record{}, err
