@@ -118,6 +118,15 @@ func enteredUnit(ft doc.FieldType, text string, h value.Hints) string {
 	return parsed.Unit
 }
 
+// namedCurrency returns the currency in a text for a field of type ft, or "".
+func namedCurrency(ft doc.FieldType, text string, h value.Hints) string {
+	if ft != doc.Money {
+		return ""
+	}
+	parsed, _ := value.Parse(ft, text, h)
+	return parsed.Currency
+}
+
 // applyPrintedUnits gives, in place, each number that a reviewer entered and that has no unit the unit printed beside it.
 func applyPrintedUnits(fs []doc.Field, finder *fields.Finder) {
 	for i, f := range fs {

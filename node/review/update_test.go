@@ -67,3 +67,15 @@ func TestUpdateOfApprovedDocument(t *testing.T) {
 		})
 	}
 }
+
+func TestAmountKeepsItsCurrencyAsText(t *testing.T) {
+	u := typeUpdate{}
+	u.hints.Currency = "USD"
+	amount, text := doc.FieldSpec{Name: "price", Type: doc.Money}, doc.FieldSpec{Name: "price", Type: doc.Text}
+	for raw, currency := range map[string]string{"EUR 17.50": "EUR", "£17.50": "GBP", "17.50": "USD", "": "CHF"} {
+		f, _ := u.convertValue(doc.Field{Type: doc.Money, Value: "17.50", Raw: raw, Currency: currency}, amount, text)
+		if got, ok := u.convertValue(f, text, amount); !ok || got.Value != "17.50" || got.Currency != currency {
+			t.Errorf("%q becomes %s %s, want 17.50 %s", f.Value, got.Value, got.Currency, currency)
+		}
+	}
+}

@@ -51,7 +51,8 @@ func (u *typeUpdate) convertValue(f doc.Field, former, spec doc.FieldSpec) (doc.
 		if !ok {
 			return f, false
 		}
-		f.Value, f.Type, f.Currency, f.Unit = converted.Value, spec.Type, converted.Currency, converted.Unit
+		f.Currency = cmp.Or(namedCurrency(spec.Type, f.Value+" "+f.Unit, u.hints), converted.Currency)
+		f.Value, f.Type, f.Unit = converted.Value, spec.Type, converted.Unit
 	}
 	return f, true
 }
@@ -78,6 +79,7 @@ func (u *typeUpdate) reinterpret(f doc.Field, spec doc.FieldSpec) (doc.Field, bo
 }
 
 // printedText returns the value of f as it is printed, with the leading zeros and the unit that its format left out.
+// An amount keeps a currency that is not the currency of its document.
 func (u *typeUpdate) printedText(f doc.Field) string {
 	text := f.Value
 	if parsed, ok := value.Parse(f.Type, f.Raw, u.hints); ok && parsed.Value == f.Value {
@@ -85,6 +87,9 @@ func (u *typeUpdate) printedText(f doc.Field) string {
 	}
 	if !strings.Contains(text, f.Unit) {
 		text += " " + f.Unit
+	}
+	if f.Currency != "" && f.Currency != u.hints.Currency && namedCurrency(f.Type, text, u.hints) == "" {
+		text += " " + f.Currency
 	}
 	return text
 }
