@@ -1,6 +1,7 @@
 package review
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strconv"
@@ -185,7 +186,7 @@ func buildRow(table doc.FieldSpec, cells map[string]string, origin []doc.Field, 
 		if !ok {
 			continue
 		}
-		before, unit := findCell(origin, spec.Name), enteredUnit(spec.Type, v, h)
+		before, unit, currency := findCell(origin, spec.Name), enteredUnit(spec.Type, v, h), namedCurrency(spec.Type, v, h)
 		if before == nil || before.Value != v {
 			var err error
 			if v, err = canonical(spec, v, h); err != nil {
@@ -197,8 +198,8 @@ func buildRow(table doc.FieldSpec, cells map[string]string, origin []doc.Field, 
 			f = *before
 			accept.Withdraw(&f, rowChecks...)
 		}
-		if f.Unit = unit; unit == "" && before != nil {
-			f.Unit = before.Unit
+		if f.Unit, f.Currency = unit, currency; before != nil {
+			f.Unit, f.Currency = cmp.Or(unit, before.Unit), cmp.Or(currency, before.Currency)
 		}
 		row = append(row, f)
 	}

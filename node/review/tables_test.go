@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -194,5 +195,17 @@ func TestBulkApproval_RefusesInconsistentRows(t *testing.T) {
 	result.Fields = put(result.Fields, slipType, "items", doc.Field{Name: "items", Type: doc.Table, Source: doc.FromPerson, Accepted: true, FailedChecks: []string{validate.Sum}})
 	if _, err := d.ApproveUnopened(t.Context(), ids[0], "user:anna"); doc.CodeOf(err) != doc.Conflict || !strings.Contains(err.Error(), "do not add up") {
 		t.Errorf("got %v, want a conflict about the rows", err)
+	}
+}
+
+func TestCorrectedCellKeepsItsCurrency(t *testing.T) {
+	t.Parallel()
+	table := doc.FieldSpec{Name: "parts", Columns: []doc.FieldSpec{{Name: "price", Type: doc.Money}}}
+	origin := []doc.Field{{Name: "price", Type: doc.Money, Value: "15.50", Currency: "EUR"}}
+	for entered, want := range map[string]string{"77.00": "EUR", "15.50": "EUR", "GBP 77.00": "GBP"} {
+		row, err := buildRow(table, map[string]string{"price": entered}, origin, value.Hints{Currency: "USD"})
+		if err != nil || row[0].Currency != want {
+			t.Errorf("%s: got %+v, %v; want %s", entered, row, err, want)
+		}
 	}
 }
