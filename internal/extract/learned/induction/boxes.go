@@ -121,3 +121,32 @@ func boxPlace(spec doc.FieldSpec, box *token, want string) *place {
 	}
 	return &place{mode: asOption, tokens: groupOf(box, kind), value: want, extents: []extent{{flow: kind}}}
 }
+
+// contradictsTicks reports whether tokens are a group of boxes in which v is the caption of an empty box, and of no ticked box.
+func contradictsTicks(spec doc.FieldSpec, tokens []*token, v string) bool {
+	if len(tokens) < 2 || count(tokens, (*token).isTick) < len(tokens) {
+		return false
+	}
+	named := filter(tokens, func(box *token) bool { return spells(spec, textOf(captionOf(box)), v) })
+	return len(named) > 0 && len(tickedIn(named)) == 0
+}
+
+// replaceEmptyCaptions returns the places of the value want without the captions of empty boxes, which every document
+// prints. If no place remains, it returns the groups of those boxes.
+func (p *page) replaceEmptyCaptions(spec doc.FieldSpec, want string, places []*place) []*place {
+	var groups []*place
+	for _, box := range filter(p.tokens, (*token).isTick) {
+		caption := captionOf(box)
+		isCaption := func(at *place) bool { return !at.start().isTick() && sharesToken(at.tokens, caption) }
+		if !slices.ContainsFunc(places, isCaption) {
+			continue
+		}
+		if group := boxPlace(spec, box, want); contradictsTicks(spec, group.tokens, want) {
+			places, groups = slices.DeleteFunc(places, isCaption), append(groups, group)
+		}
+	}
+	if len(places) == 0 {
+		return groups
+	}
+	return places
+}

@@ -249,6 +249,12 @@ func (r *optionReader) read(start *token, in *row) (out result) {
 	var values []string
 	for _, text := range r.textsOf(found.tokens) {
 		item := r.lookUp(text)
+		// An answer against the ticks concerns only its own document. A boolean may negate the printed question,
+		// which takes several answers to show.
+		isNegated := r.spec.Type == doc.YesNo && len(r.byText[normalise(text)]) >= minConfirmed
+		if !isNegated && contradictsTicks(r.spec, found.tokens, item.value) {
+			item = result{reason: ReasonContradicted}
+		}
 		item.dependOn(out)
 		out = item
 		found.doubtIf(true, out.reason)

@@ -83,6 +83,9 @@ func (n *neighbour) newSample(spec doc.FieldSpec, a answer) *sample {
 		return s
 	}
 	places := s.locate(spec)
+	if a.Corrected || a.Pointed {
+		places = n.page.replaceEmptyCaptions(spec, a.Value, places)
+	}
 	// A figure that was confirmed after its field's title equals other figures only by coincidence.
 	titled := filter(places, func(p *place) bool { return isNamed(spec, p.start()) })
 	isFigure := isNumeric(spec.Type) || spec.Type == doc.Date
