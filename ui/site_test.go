@@ -93,12 +93,13 @@ func openSite(t *testing.T, filled bool) *site {
 		s.fill()
 	}
 	s.buckets, s.hooks, s.cloud = &buckets{}, webhook.New(s.connected(), nil), newAsked()
-	typePage := &doctypesapi.TypePage{Types: s.types, Documents: documents{s}, Desk: s.desk(), DisplayName: s.auth.DisplayName}
+	editor := editortest.New(s.types, documents{s}, s.reader())
+	typePage := &doctypesapi.TypePage{FindLosses: editor.Updater.FindLosses, Types: s.types, Documents: documents{s}, Desk: s.desk(), DisplayName: s.auth.DisplayName}
 	srv, err := core.NewServer(api.Config{Addr: "127.0.0.1:0", Version: "0.1.0", Sections: []ui.Section{bucket.Kind.Section(), webhook.Kind.Section()}, Deed: journal{s}.Write}, s.auth, api.Ports{
 		Documents: documents{s}, Content: content{s}, Types: s.types, Events: events{s}, Status: status{s}, Cluster: cluster{s}, Member: cluster{s}, Connections: s.connections, Health: cluster{s}.health,
 		Dashboard: s.dashboard().View,
 		More: slices.Concat(users.Routes(users.Site{Auth: s.auth, Types: s.types.List, Passkeys: passkey.Keys{Auth: s.auth, Store: state}}), doctypesapi.Routes(typePage, doctypes.DryRunner{Types: s.types, Documents: documents{s}, Reader: s.reader()}),
-			editortest.New(s.types, documents{s}, s.reader()).Routes(),
+			editor.Routes(),
 			learning.Routes(typePage, models{s}, curve), bulk.Routes(s.many()), reports.Routes(documents{s}, s.types),
 			s.panels.Routes(), bucket.Routes(s.buckets, s.connected()), s.hooks.Routes(),
 			audit.Routes(journal{s}, s.auth, documents{s}),

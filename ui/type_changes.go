@@ -25,3 +25,12 @@ type Difference struct {
 	What  string // added, changed, removed; needed, checks, words
 	Names []string
 }
+
+// TypeRestore lists what the user has to confirm before a version of a type is restored.
+type TypeRestore struct {
+	Digest  string // of the version to restore
+	Version string // of the stored type
+	Losses  []FieldLoss
+	// StoredLimits and RestoredLimits are the limits for two-person approval, or "" if that is off.
+	StoredLimits, RestoredLimits string
+}

@@ -30,6 +30,7 @@ type TypePage struct {
 
 	Documents *TypeDocuments
 	Changes   *TypeChanges
+	Restore   *TypeRestore
 	Usage     *ModelUsage // nil if no model has read a recent document of the type
 	Layouts   *TypeLayouts
 	Targets   *Targets

@@ -10,6 +10,9 @@ func exampleTypePage(frame Frame) TypePage {
 		{ID: "b", Name: "b.pdf", Revision: 2, State: "failed", Notes: []string{"The file is damaged."}},
 	}}
 	return TypePage{
+		Restore: &TypeRestore{Digest: "3", StoredLimits: "500 EUR", Losses: []FieldLoss{
+			{Path: "carrier", Title: "Carrier", IsRemoved: true, Documents: 2, Candidates: []Link{{ID: "haulier", Name: "Haulier"}}},
+		}},
 		Frame: frame, Error: "no", Tab: TabFields, Tabs: []string{TabDocuments, TabFields, TabLayouts, TabSettings, TabAPI},
 		Type: Type{
 			Name: "receipt", Caption: "Receipt", Revision: "sha256:abc", Checks: []string{"a=b"}, Keywords: []string{"cash"},

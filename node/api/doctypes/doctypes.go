@@ -62,7 +62,7 @@ func Routes(page *TypePage, dryRunner DryRunner) []api.Route {
 	return []api.Route{
 		{Method: "GET", Path: "/types/:type", Perm: auth.TypesRead, Page: true, Summary: "Show a document type", Handle: page.show},
 		{Method: "GET", Path: "/types/:type/changes", Perm: auth.TypesRead, Page: true, Summary: "Show a document type's history", Handle: RedirectToTab(ui.TabFields)},
-		{Method: "POST", Path: "/types/:type/changes", Perm: auth.TypesWrite, Page: true, Action: "type.put_back", Summary: "Revert a document type", Handle: h.revertForm},
+		{Method: "POST", Path: "/types/:type/changes", Perm: auth.TypesWrite, Page: true, Action: "type.put_back", Summary: "Revert a document type", Handle: page.restore},
 		{Method: "GET", Path: base + "/changes", Perm: auth.TypesRead, Summary: "List the changes to a document type", Answer: []doc.TypeChange{}, Handle: h.listChanges},
 		{Method: "POST", Path: base + "/try", Perm: auth.TypesWrite, Action: "type.try", Summary: "Dry-run a document type", Body: TrialRequest{}, Answer: doc.TypeDryRun{}, Handle: h.dryRunJSON},
 	}
@@ -101,22 +101,6 @@ func (h handlers) dryRunJSON(r *api.Request) error {
 		return err
 	}
 	return r.JSON(out)
-}
-
-// revertForm reverts the type named in the path to the version that the form names.
-func (h handlers) revertForm(r *api.Request) error {
-	name, err := r.Param("type")
-	if err != nil {
-		return err
-	}
-	form, err := r.Form()
-	if err != nil {
-		return err
-	}
-	if err := h.types.Revert(r.Context(), name, form.Get("digest"), r.Principal().String()); err != nil {
-		return err
-	}
-	return r.Redirect(ui.TypeTabPath(name, ui.TabFields))
 }
 
 // typeTitle returns the title of docType, or else one derived from its name.

@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/internal/typechange"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
 )
@@ -21,6 +22,8 @@ type TypePage struct {
 	Types     Types
 	Documents api.Documents
 	Desk      *review.Dispatcher
+	// FindLosses is [Updater.FindLosses].
+	FindLosses func(ctx context.Context, draft doc.Type) ([]typechange.Loss, error)
 	// DisplayName returns the display name of a change's author.
 	DisplayName func(by string) string
 	// ModelUsage returns how many recent documents of a type were read without a language model, or nil if a model has
@@ -47,9 +50,13 @@ func (p *TypePage) show(r *api.Request) error { return p.Render(r, r.Query("tab"
 
 // Render renders a tab of the type in the path, or the first tab if tab is empty. errorMessage may be empty.
 func (p *TypePage) Render(r *api.Request, tab, errorMessage string) error {
+	return p.render(r, ui.TypePage{Tab: tab, Error: errorMessage})
+}
+
+func (p *TypePage) render(r *api.Request, page ui.TypePage) error {
 	name := r.RawParam("type")
-	page := ui.TypePage{Frame: r.Frame(menuSection), Tabs: allowedTabs(r, name), Error: errorMessage}
-	if page.Tab = cmp.Or(tab, page.Tabs[0]); !slices.Contains(page.Tabs, page.Tab) {
+	page.Frame, page.Tabs = r.Frame(menuSection), allowedTabs(r, name)
+	if page.Tab = cmp.Or(page.Tab, page.Tabs[0]); !slices.Contains(page.Tabs, page.Tab) {
 		return r.Redirect(ui.TypeTabPath(name, page.Tabs[0]))
 	}
 	t, err := p.Types.Get(r.Context(), name)
