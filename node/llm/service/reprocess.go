@@ -36,6 +36,7 @@ func (s *Service) reprocessJobs() setting.Group[reprocessJob] {
 // Reprocess reprocesses unreviewed, waiting documents after the document type typeName was saved, so that they benefit
 // from the change. It covers the documents that have that type or the generic type, and returns their number. It also
 // covers documents of other types whose heading names the type, unless the type is used only on request.
+// A document with the values of an invoice moves only to a type of the kind invoice.
 // The documents in except are skipped. actor is recorded in
 // each document's history. The documents are processed in the background, a few at a time. If this node stops, the
 // leader continues.
@@ -48,7 +49,9 @@ func (s *Service) Reprocess(ctx context.Context, typeName, actor string, except 
 		}
 	}
 	if t, _ := s.cfg.Types.Get(ctx, typeName); types.ReliesOnLayouts(typeName) && !t.OnRequest {
-		err := s.collectWaiting(ctx, "", job.Others, func(r doc.Record) bool { return skip(r) || r.Type != "" || job.Documents[r.ID] > 0 })
+		err := s.collectWaiting(ctx, "", job.Others, func(r doc.Record) bool {
+			return skip(r) || r.Type != "" || job.Documents[r.ID] > 0 || !t.IsInvoice() && hasInvoiceValues(r.Result)
+		})
 		if err != nil {
 			return 0, err
 		}
@@ -61,6 +64,13 @@ func (s *Service) Reprocess(ctx context.Context, typeName, actor string, except 
 	}
 	s.work.Go(func(ctx context.Context) { s.runReprocessJob(ctx, typeName) })
 	return len(job.Documents), nil
+}
+
+// hasInvoiceValues reports whether r has a number, a total, and a tax amount or a due date. A number and an amount alone
+// are also found on many forms.
+func hasInvoiceValues(r *doc.Result) bool {
+	f := r.Facts()
+	return f.Number != "" && f.Gross != "" && (f.Tax != "" || f.Due != "")
 }
 
 // collectWaiting adds the newest unreviewed, waiting documents of a type, or of all types, to revisions, up to

@@ -61,6 +61,11 @@ func TestSavingTypeReprocessesOtherTypesByHeading(t *testing.T) {
 		{"another heading", "Parking ticket", func(*doc.Record) {}, doc.StateReview},
 		{"type chosen at upload", "Weighbridge ticket", func(r *doc.Record) { r.Type = "receipt" }, doc.StateReview},
 		{"reviewed", "Weighbridge ticket", func(r *doc.Record) { r.Review = &doc.Review{Type: "receipt"} }, doc.StateReview},
+		{"an invoice", "Weighbridge ticket", func(r *doc.Record) {
+			r.Result = &doc.Result{Type: "invoice", Fields: []doc.Field{
+				{Name: "invoice_number", Value: "INV-771"}, {Name: "tax_total", Value: "20.00"}, {Name: "gross_total", Value: "120.00"},
+			}}
+		}, doc.StateReview},
 		{"done", "Weighbridge ticket", func(r *doc.Record) { r.State = doc.StateDone }, doc.StateDone},
 	}
 	var ids []doc.ID
