@@ -167,3 +167,16 @@ func TestExamplesJudgeUsersTypesOfEitherKind(t *testing.T) {
 		}
 	}
 }
+
+func TestOneClearedValueDoesNotEmptyOtherDocuments(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t, ticketType)
+	ticket := func(n int) doc.Reading { return printedFrom(doc.FromText, ticketText(n)) }
+	o.approve(ticket(0), "number", "")
+	got := o.wantRoute("cleared once", ticket(1), doc.RouteReview)
+	if f := got.Field("number"); f == nil || f.Value != "WT-7738" || len(f.FailedChecks) == 0 {
+		t.Errorf("got %+v, want the printed number with a doubt", f)
+	}
+	o.approve(ticket(1), "number", "")
+	wantValues(t, o.read(ticket(2)), ticketType.Name, "number", "")
+}

@@ -41,6 +41,7 @@ func (r *reader) readExamples(t doc.Type, memory *lesson.Memory) induction.Readi
 }
 
 // applyExamples returns the values that the examples read, and the rules' values among fs where they read none.
+// A value that reviewers have cleared stays, with a doubt, until the examples verify its absence.
 func (r *reader) applyExamples(t doc.Type, fs []doc.Field) []doc.Field {
 	isNumberChanged := false
 	for _, spec := range t.Fields {
@@ -48,12 +49,20 @@ func (r *reader) applyExamples(t doc.Type, fs []doc.Field) []doc.Field {
 		if !suppliesValue(spec, v, found) {
 			continue
 		}
+		r.byExamples = append(r.byExamples, spec.Name)
+		if len(v.Fields) == 0 && len(found) > 0 && v.State != induction.Verified { // one review may concern only its own document
+			for i := range fs {
+				if fs[i].Name == spec.Name {
+					accept.Record(&fs[i], accept.CorrectedBefore)
+				}
+			}
+			continue
+		}
 		isSame := HaveSameData(found, v.Fields)
 		if !isSame || v.State == induction.Verified { // reviewers have left out the same kinds of rows
 			r.markTaught(spec.Name)
 		}
 		isNumberChanged = isNumberChanged || !isSame && (spec.Type == doc.Money || spec.Type == doc.Number)
-		r.byExamples = append(r.byExamples, spec.Name)
 		fs = slices.DeleteFunc(fs, func(f doc.Field) bool { return f.Name == spec.Name })
 		fs = append(fs, r.exampleFields(spec, v, found)...)
 	}
