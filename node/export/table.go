@@ -223,7 +223,7 @@ func tablesOf(t doc.Type) []table {
 			out.add(fieldValue(r.Result, name), unverified[name])
 		}
 		if !hasCurrency {
-			out.add(r.Result.Facts().Currency, false)
+			out.add(CurrencyOf(r.Result), false)
 		}
 		if t.OpenKeys {
 			out.add(undeclaredValues(r.Result, t, unverified))

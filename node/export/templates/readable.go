@@ -132,7 +132,7 @@ func readableTemplates(typ doc.Type, translate export.Translator, isComplete boo
 		}
 	}
 	add(name, "", values, []string{unverifiedSource}, unitSources(unitPrefix, typ.Fields), payment,
-		prefixed(readablePrefix, export.VerdictLists...), instruction)
+		prefixed(readablePrefix, export.VerdictLists...), instruction, currencySources(unitPrefix, typ, typ.Fields))
 	for _, f := range typ.Fields {
 		if f.Type == doc.Table {
 			var cells []string
@@ -141,7 +141,7 @@ func readableTemplates(typ doc.Type, translate export.Translator, isComplete boo
 			}
 			before, after := rowKeys(typ, isComplete)
 			add((&catalogue{translate: translate}).title(f), f.Name, before, []string{"document.row"},
-				cells, []string{unverifiedSource}, unitSources(rowUnitPrefix, f.Columns), after)
+				cells, []string{unverifiedSource}, unitSources(rowUnitPrefix, f.Columns), after, currencySources(rowUnitPrefix, typ, f.Columns))
 		}
 	}
 	return out
@@ -195,6 +195,9 @@ func (c *catalogue) addReadable(typ doc.Type, all []doc.Type) {
 	for i, fact := range leadingFacts {
 		add(fact, kinds[i], func(r *rowData) (string, string) {
 			f := r.facts
+			if fact == "currency" {
+				f.Currency = cmp.Or(f.Currency, export.CurrencyOf(r.Result))
+			}
 			return []string{f.Vendor, f.Number, f.Issued, f.Due, f.Net, f.Tax, f.Gross, f.Currency}[i], r.Result.FactField(fact)
 		})
 	}

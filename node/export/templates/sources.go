@@ -104,12 +104,14 @@ func (s *Service) newCatalogue(t accounting.ExportTemplate, typ doc.Type, transl
 	if table, ok := typ.Field(t.Table); ok && t.Rows == accounting.RowsTable {
 		c.addTable(table)
 		c.addUnits(rowUnitPrefix, table.Columns, func(r *rowData) []doc.Field { return r.cells })
+		c.addCurrencies(rowUnitPrefix, typ, table.Columns, func(r *rowData) []doc.Field { return r.cells })
 	}
 	if HasBillLines(t) {
 		c.addLines(t.TaxCodes)
 	}
 	c.addFields(typ)
 	c.addUnits(unitPrefix, typ.Fields, func(r *rowData) []doc.Field { return r.Result.Fields })
+	c.addCurrencies(unitPrefix, typ, typ.Fields, func(r *rowData) []doc.Field { return r.Result.Fields })
 	c.addProperties(typ, s.cfg.DisplayName)
 	c.addSupplier()
 	return c
