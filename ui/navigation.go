@@ -1,7 +1,6 @@
 package ui
 
 import (
-	"path"
 	"slices"
 	"strings"
 )
@@ -24,15 +23,13 @@ type settingsEntry struct {
 var settingsEntries = []settingsEntry{
 	{"organisation", "company", "company", []string{"/settings/company", "/suppliers/us"}, func(f Frame) bool { return f.May.Suppliers && !f.Scope.Limited }},
 	{"organisation", "approval", "approval", []string{"/settings/approval"}, func(f Frame) bool { return f.May.EditTypes }},
-	{"organisation", "types", "types", []string{"/types"}, Frame.operates},
 	{"organisation", "languages", "scan", []string{"/settings/languages"}, Frame.connects},
 	{"access", "users", "people", []string{"/people"}, func(f Frame) bool { return f.May.People }},
-	{"access", "sign_on", "lock", []string{"/settings/sign-on", "/destinations/oidc", "/destinations/ldap"}, Frame.connects},
+	{"access", "sign_on", "lock", []string{"/settings/sign-on"}, Frame.connects},
 	{"access", "keys", "key", []string{"/keys"}, func(f Frame) bool { return f.May.People }},
-	{"integrations", "connections", "connect", []string{"/destinations"}, Frame.connects},
-	{"integrations", "export_templates", "download", []string{"/export-templates"}, Frame.connects},
+	{"integrations", "inputs", "inbox", []string{"/settings/inputs"}, Frame.connects},
+	{"integrations", "outputs", "connect", []string{"/settings/outputs", "/export-templates"}, Frame.connects},
 	{"integrations", "models", "words", []string{"/cloud"}, Frame.connects},
-	{"data", "backups", "archive", []string{"/destinations/backups"}, Frame.connects},
 	{"data", "retention", "calendar", []string{"/retention"}, func(f Frame) bool { return f.May.Erase || f.May.Audit }},
 	{"data", "audit", "history", []string{"/audit"}, func(f Frame) bool { return f.May.Audit }},
 	{"system", "status", "status", []string{"/status", "/cluster"}, func(f Frame) bool { return f.May.Status }},
@@ -78,8 +75,7 @@ func settingsEntryOf(path string) string {
 
 // InSettings reports whether the page is shown beside the settings menu.
 func (f Frame) InSettings() bool {
-	isTypeEditor, _ := path.Match("/types/*/edit", f.Path) // needs the full width
-	return !isTypeEditor && f.User != "" && f.May.Status && (f.Path == "/settings" || settingsEntryOf(f.Path) != "")
+	return f.User != "" && f.May.Status && (f.Path == "/settings" || settingsEntryOf(f.Path) != "")
 }
 
 // SettingsMenu returns the entries of the settings menu that the user's role can use.
@@ -101,14 +97,23 @@ func (f Frame) SettingsMenu() []MenuGroup {
 
 // problemsOf returns the number of problems that the named menu entry leads to.
 func (f Frame) problemsOf(entry string) int {
-	connections, critical := f.Health.counts()
-	switch {
-	case entry == "connections":
-		return connections
-	case entry == "status" && f.May.Cluster && f.operates():
-		return critical
+	n := 0
+	for _, p := range f.Health.Problems {
+		if p.Entry == entry || p.Entry == "" && p.Critical && entry == "status" && f.May.Cluster && f.operates() {
+			n++
+		}
 	}
-	return 0
+	return n
+}
+
+// SettingsPath returns the URL path of the named entry of the settings menu, or else that of the settings overview.
+func SettingsPath(entry string) string {
+	for _, e := range settingsEntries {
+		if e.name == entry {
+			return e.paths[0]
+		}
+	}
+	return "/settings"
 }
 
 // Problems returns the number of problems on the settings pages that the user can open.

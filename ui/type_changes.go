@@ -2,14 +2,11 @@ package ui
 
 import "time"
 
-// PageTypeChanges is the name of the page that shows a document type's history.
-const PageTypeChanges = "type_changes"
-
-// TypeChanges is the data of the page that shows a document type's change history.
+// TypeChanges is the data of the section that shows a document type's change history.
 type TypeChanges struct {
 	Frame
-	Name, Caption string
-	List          []TypeChange
+	Name string
+	List []TypeChange
 }
 
 // TypeChange is one version in a document type's history.
@@ -27,4 +24,13 @@ type TypeChange struct {
 type Difference struct {
 	What  string // added, changed, removed; needed, checks, words
 	Names []string
+}
+
+// TypeRestore lists what the user has to confirm before a version of a type is restored.
+type TypeRestore struct {
+	Digest  string // of the version to restore
+	Version string // of the stored type
+	Losses  []FieldLoss
+	// StoredLimits and RestoredLimits are the limits for two-person approval, or "" if that is off.
+	StoredLimits, RestoredLimits string
 }

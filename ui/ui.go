@@ -41,10 +41,10 @@ var pages = []string{
 	PageSetup, PageLogin, PageOverview, PageDocuments,
 	PageTypes, PageType, PageStatus, PageInvite, PageConfirm, PageError,
 	PagePeople, PageKeys, PageAccount, PageWelcome, PageSees, PageCloud,
-	PageTypeEdit, PageTypeChanges, PageTypeLayouts, PageTargets, PageModels, PageMany, PageReports,
-	PageQueue, PageReview, PageDestinations,
-	PageStack, PageAudit, PageNamed, PageSuppliers, PageSupplier, PageDatev, PageRetention,
-	PageExports, PageExportBatch, PageExportTemplates, PageExportTemplateEdit, PageDownload,
+	PageTypeEdit, PageMany, PageReports,
+	PageQueue, PageReview, PagePanels,
+	PageStack, PageAudit, PageSuppliers, PageSupplier, PageDatev, PageRetention,
+	PageExports, PageExportBatch, PageExportTemplateEdit, PageDownload,
 	PageSettings, PageCompany, PageApproval, PageManual, PageLanguages,
 }
 

@@ -46,7 +46,7 @@ func TestUseType_TheShownCallsWorkWithTheOfferedKey(t *testing.T) {
 	testenv.Tool(t, "curl")
 	testenv.Tool(t, "python3")
 	b, p, origin := startWithTicketType(t)
-	b.do("create a key", chromedp.Navigate(origin+"/types/weighing/edit"),
+	b.do("create a key", chromedp.Navigate(origin+"/types/weighing?tab=api"),
 		chromedp.Click(chromedp.CSS("[data-started] [data-create-key]")), chromedp.WaitVisible(chromedp.CSS("[data-new-key]")))
 	b.shot("use-type")
 	shown := func(name string) string {
@@ -55,7 +55,7 @@ func TestUseType_TheShownCallsWorkWithTheOfferedKey(t *testing.T) {
 	var keys []auth.Key
 	p.ask(http.MethodGet, "/api/v1/api-keys", "", http.StatusOK, &keys)
 	if !slices.ContainsFunc(keys, func(k auth.Key) bool {
-		return k.Role == auth.Reviewer && k.Sees != nil && slices.Equal(k.Sees.Types, []string{"weighing"})
+		return k.Role == auth.Integration && k.Sees != nil && slices.Equal(k.Sees.Types, []string{"weighing"})
 	}) {
 		t.Errorf("no key is limited to the type: %+v", keys)
 	}
@@ -64,7 +64,7 @@ func TestUseType_TheShownCallsWorkWithTheOfferedKey(t *testing.T) {
 	for _, c := range []struct{ file, script, want string }{
 		{"ticket-1.pdf", shown("key") + shown("curl"), `"data":{"number":"WT-7711"}`},
 		{"ticket-2.pdf", shown("key") + "python3 - <<'END'\n" + shown("python") + "END", "review {'number': 'WT-7738'}"},
-		{"ticket-3.pdf", "RECTO_KEY=" + device.Secret + "\n" + shown("curl"), "use a key with the role Reviewer"},
+		{"ticket-3.pdf", "RECTO_KEY=" + device.Secret + "\n" + shown("curl"), "use a key with the role Integration"},
 	} {
 		cmd := exec.CommandContext(t.Context(), "sh", "-c", c.script)
 		cmd.Dir, cmd.Env = t.TempDir(), []string{"PATH=" + os.Getenv("PATH")}
@@ -124,13 +124,12 @@ func TestUseType_TutorialDefinesAndUploadsInTheBrowser(t *testing.T) {
 	e.expect("[data-field=date] select", "date")
 	e.addFields("Net weight")
 	e.expect("[data-field=net_weight] .def-value", "Not found")
-	e.save()
-	e.do("upload the ticket", chromedp.Click(chromedp.CSS("#use [data-pick]")),
-		chromedp.SetUploadFiles(chromedp.CSS("input[data-files]"), []string{ticket}))
-	e.until("the ticket waits for review", `document.querySelector('.tray-item[data-state=review]')`)
-	var uploaded doc.Record
-	path := eval[string](e.tab, `document.querySelector('.tray-name').pathname`)
-	if e.p.ask(http.MethodGet, "/api/v1"+path, "", http.StatusOK, &uploaded); uploaded.Type != "weighbridge_ticket" {
+	e.saveAndUpload()
+	e.p.until("the ticket waits for review", func() bool {
+		all := e.p.all()
+		return len(all) == 1 && all[0].State == doc.StateReview
+	})
+	if uploaded := e.p.record(e.p.all()[0].ID); uploaded.Type != "weighbridge_ticket" {
 		t.Errorf("the upload names the type %q", uploaded.Type)
 	}
 }

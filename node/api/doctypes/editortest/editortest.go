@@ -3,7 +3,6 @@ package editortest
 
 import (
 	"context"
-	"io"
 
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/api"
@@ -13,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/internal/preview"
+	"github.com/recto-edge/recto/node/internal/typechange"
 )
 
 // Reader runs the real extraction on the words of a test's documents.
@@ -26,8 +26,8 @@ func New(catalogue doctypes.Types, documents doctypes.Documents, reader Reader) 
 	return doctypes.Editor{
 		Types: catalogue, Documents: documents, Updater: noUpdates{}, Preview: reader.preview,
 		HasModel: func() bool { return false }, Permit: func(auth.Principal) error { return nil },
-		Admit: func(r *api.Request, _ io.Reader, run func(context.Context, preview.Request) error) error {
-			return run(r.Context(), preview.Request{})
+		Admit: func(r *api.Request, _ doctypes.Files, run doctypes.PreviewFunc) error {
+			return run(r.Context(), preview.Request{}, nil)
 		},
 	}
 }
@@ -65,6 +65,8 @@ type noUpdates struct{}
 func (noUpdates) Reprocess(context.Context, string, string, ...doc.ID) (int, error) { return 0, nil }
 
 func (noUpdates) UpdateDocuments(context.Context, string, string) (int, error) { return 0, nil }
+
+func (noUpdates) FindLosses(context.Context, doc.Type) ([]typechange.Loss, error) { return nil, nil }
 
 func (noUpdates) EstimateUpdate(context.Context, string) (preview.Update, error) {
 	return preview.Update{}, nil
