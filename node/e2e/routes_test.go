@@ -49,6 +49,7 @@ var silent = []struct{ method, path, why string }{
 	{"GET", `^/scan`, "pages that are not delivered yet"},
 	{"GET", `^/station`, "what a copier delivered today, by name"},
 	{"GET", `^/api/v1/queue$`, "how much waits"},
+	{"GET", `^/types/:type$`, "each document in the grid is logged as viewed"},
 	{"GET", `types|/new-type$`, "how documents are read"},
 	{"GET", `suppliers|/api/v1/site$`, "master data"},
 	{"GET", `^/(people|keys)|^/api/v1/(users|api-keys(/policy)?|second-factor|security-policy)$`, "who has which rights"},
