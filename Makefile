@@ -71,7 +71,7 @@ soak bench:
 	else echo "NAME=$(NAME) is unknown. Choose one of:"; echo "$$names"; exit 1; fi
 
 .PHONY: eval
-eval: build ## Measure accuracy on the labelled data in RECTO_DATA
+eval: build ## Measure accuracy on the data sets of make data, or those in RECTO_DATA
 	@packaging/eval.sh $(BIN)
 
 OUT ?= $(CACHE)/answers
@@ -103,6 +103,7 @@ clean: ## Remove build output, but keep downloads
 	$(REMOVE) bin dist
 
 include packaging/demo.mk
+include lab/data/data.mk
 include lab/test.mk
 include lab/clients.mk
 include lab/soak.mk

@@ -166,6 +166,7 @@ READINGS  ?= $(CACHE)/readings
 soak-mutations: compiler ## Make MUTATIONS=5000 harmful edits to forms, then to the real invoices in RECTO_DATA; none may finish wrongly (EDIT=regexp selects edits, SEED=n prints one)
 	RECTO_MUTATIONS=$(MUTATIONS) RECTO_SEED=$(SEED) \
 		$(GO) test $(TEST_LDFLAGS) -vet=off -count=1 -timeout 90m -run 'TestMutationsOfForms/./$(EDIT)' -v ./node/reader
-	@test -d $(call quote,$(RECTO_DATA)/real_invoices) || { echo "The forms passed. For the invoices, RECTO_DATA must name a folder with real_invoices (docs/benchmarks.md)." >&2; exit 1; }
+	@echo "The forms passed."
+	$(call need-data,real_invoices)
 	RECTO_DATA=$(call absolute,$(RECTO_DATA)) RECTO_READINGS=$(call absolute,$(READINGS)) RECTO_MUTATIONS=$(MUTATIONS) RECTO_SEED=$(SEED) \
 		$(GO) test $(TEST_LDFLAGS) -vet=off -count=1 -timeout 90m -run 'TestMutationsOfRealInvoices/$(EDIT)' -v ./node/reader

@@ -4,11 +4,14 @@
 #   make answers OUT=before; (change something); make answers OUT=after; diff -r before after
 set -euo pipefail
 bin=$1 out=$2
-data=${RECTO_DATA:?is not set. Set it to the folder of the data sets (docs/benchmarks.md).}
-[ -d "$data" ] || { echo "RECTO_DATA names $data, which is not a folder." >&2; exit 1; }
+# shellcheck source=/dev/null
+. "$(dirname "$0")/../lab/data/sets.sh"
+need_sets
+data=$RECTO_DATA
 readings=${READINGS:-.cache/readings}
 mkdir -p "$out" "$readings"
 run() { # name, then as recto eval
+	has_set "${!#}" || return 0
 	echo "$1"
 	"$bin" eval --json --readings "$readings" --answers "$out/$1.jsonl" "${@:2}" >/dev/null 2>&1 ||
 		{ echo "recto eval ${*:2} failed"; exit 1; }

@@ -2,18 +2,24 @@
 # Accuracy on the development data: the figures of docs/benchmarks.md.
 set -euo pipefail
 bin=$1
-data=${RECTO_DATA:?is not set. Set it to the folder of the data sets (docs/benchmarks.md).}
-[ -d "$data" ] || { echo "RECTO_DATA names $data, which is not a folder." >&2; exit 1; }
+# shellcheck source=/dev/null
+. "$(dirname "$0")/../lab/data/sets.sh"
+need_sets
+data=$RECTO_DATA
 readings=${READINGS:-$(mktemp -d)}
-run() { echo; echo "\$ recto eval $*"; "$bin" eval --misses "${MISSES:-0}" --readings "$readings" "$@"; }
-replay() { echo; echo "\$ recto eval --replay $*"; "$bin" eval --replay "$@"; }
+# The last argument of each run is its folder.
+run() { has_set "${!#}" || return 0; echo; echo "\$ recto eval $*"; "$bin" eval --misses "${MISSES:-0}" --readings "$readings" "$@"; }
+replay() { has_set "${!#}" || return 0; echo; echo "\$ recto eval --replay $*"; "$bin" eval --replay "$@"; }
 # Real invoices, one office at a time. The first run gives the headline figures.
 replay --only office=pirati "$data/real_invoices"
 for office in "$data"/real_invoices_abroad/*/; do replay "$office"; done
+replay "$data/sample_invoices/misc"
 # vendors never seen, vendors confirmed, and what another confirmed document of its vendor brings
 run --type receipt --folds 5 "$data/sroie"
 run --type receipt --folds 5 --random "$data/sroie"
-"$bin" eval --type receipt --folds 5 --readings "$readings" --json "$data/sroie" > "$readings/before.json"
+if has_set sroie; then
+	"$bin" eval --type receipt --folds 5 --readings "$readings" --json "$data/sroie" > "$readings/before.json"
+fi
 run --type receipt --folds 5 --confirm 1 --compare "$readings/before.json" "$data/sroie"
 run --type order --rasterise --folds 5 "$data/vrdu_adbuy"
 run --type invoice --rasterise --folds 5 "$data/einvoice"

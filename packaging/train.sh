@@ -2,11 +2,13 @@
 # Trains the field models that are shipped, from the labelled folders whose licence allows it.
 set -euo pipefail
 bin=$1
-data=${RECTO_DATA:?is not set. Set it to the folder of the data sets (docs/benchmarks.md).}
+# shellcheck source=/dev/null
+. "$(dirname "$0")/../lab/data/sets.sh"
+need_sets sroie my_receipts einvoice parsee_invoices invoice2data vrdu_adbuy
+data=$RECTO_DATA
 out=internal/extract/core/types/models
-[ -d "$data" ] || { echo "RECTO_DATA names $data, which is not a folder." >&2; exit 1; }
 train() { echo; echo "\$ recto train $*"; "$bin" train --rasterise ${READINGS:+--readings "$READINGS"} "$@"; }
 train --type receipt --licence "CC BY 4.0 (SROIE, ICDAR 2019),CC0" --out $out/receipt.model "$data/sroie" "$data/my_receipts"
 train --type invoice --licence "Apache-2.0,MIT,BSD" --out $out/invoice.model "$data/einvoice" "$data/parsee_invoices" "$data/invoice2data"
 train --type order --licence "public record, labels MIT" --out $out/order.model "$data/vrdu_adbuy"
-RECTO_CALIBRATION=write "${GO:-go}" test -count=1 ./node/reader -run TestStoredCalibration
+RECTO_CALIBRATION="write" "${GO:-go}" test -count=1 ./node/reader -run TestStoredCalibration

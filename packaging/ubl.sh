@@ -5,12 +5,17 @@
 set -euo pipefail
 bin=$1 judge=$2
 rules=$(echo "$judge"/lib/python3*/site-packages/facturx/xsd_and_schematron/ubl-2.1)
-data=${RECTO_DATA:?is not set. Set it to the folder of the data sets (docs/benchmarks.md).}
-[ -d "$data" ] || { echo "RECTO_DATA names $data, which is not a folder." >&2; exit 1; }
+# shellcheck source=/dev/null
+. "$(dirname "$0")/../lab/data/sets.sh"
+need_sets einvoice
+data=$RECTO_DATA
 out=$(mktemp -d)
 trap 'rm -rf "$out"' EXIT
 mkdir "$out/plain"
-files=("$data"/{einvoice,invoice2data,parsee_invoices}/docs/*.pdf)
+files=()
+for set in einvoice invoice2data parsee_invoices; do
+	if has_set "$set"; then files+=("$data/$set"/docs/*.pdf); fi
+done
 for f in "${files[@]}"; do
 	without=()
 	while read -r name; do without+=(--remove-attachment="$name"); done < <(qpdf --list-attachments "$f" 2>/dev/null | sed -n 's/ -> .*//p')

@@ -35,7 +35,16 @@ jobs:
       - name: Choose new seeds
         if: matrix.name == 'seeds' || matrix.name == 'safeguards'
         run: echo "RECTO_FIRST_SEED=$((GITHUB_RUN_NUMBER * 1000))" | tee -a "$GITHUB_ENV"
+      - uses: actions/cache@v5
+        if: matrix.name == 'seeds'
+        with:
+          path: .cache/data/.downloads
+          key: data-${{ hashFiles('lab/data/sets/*/list.json') }}
+          restore-keys: data-
+      - run: make data
+        if: matrix.name == 'seeds'
       - run: make ${{ matrix.target }}
+        if: ${{ !cancelled() }} # a failed download fails the job, but the tests still run
       - name: Collect new and failing fuzz inputs
         if: ${{ !cancelled() && matrix.name == 'fuzz' }}
         run: |

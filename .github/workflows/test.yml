@@ -64,7 +64,14 @@ jobs:
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: make test-deps build
+      - uses: actions/cache@v5
+        with:
+          path: .cache/data/.downloads
+          key: data-${{ hashFiles('lab/data/sets/*/list.json') }}
+          restore-keys: data-
+      - run: make data
       - run: make --keep-going ${{ matrix.stage }}
+        if: ${{ !cancelled() }} # a failed download fails the job, but the tests still run
 
   vulncheck:
     name: make vulncheck

@@ -17,6 +17,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/recto-edge/recto/internal/datadir"
 )
 
 // SuiteVariable is the environment variable that selects the policy. Core and All are its values.
@@ -104,16 +106,20 @@ func Slow(t testing.TB) {
 	}
 }
 
-// Data returns a path below the folder of labelled data sets that RECTO_DATA names. The data sets are not in the
-// repository and cannot be installed, so every suite skips the test if the variable is not set.
-func Data(t testing.TB, elem ...string) string {
+// Data returns a path in a labelled data set; see datadir.Root. Not all sets can be downloaded, so every suite skips the
+// test if the set is missing. A missing file in a set, or a RECTO_DATA that does not exist, is treated as by Require.
+func Data(t testing.TB, set string, elem ...string) string {
 	t.Helper()
-	root := os.Getenv("RECTO_DATA")
-	if root == "" {
-		t.Skip("needs labelled data: set RECTO_DATA")
+	Require(t, "labelled data", nil) // make test skips before its cached result can depend on the folder
+	dependency, root := "the data set "+set, datadir.Root()
+	if _, err := os.Stat(root); root != datadir.Downloaded() {
+		Require(t, "the folder that RECTO_DATA names", err)
 	}
-	path := filepath.Join(append([]string{root}, elem...)...)
+	if _, err := os.Stat(filepath.Join(root, set)); errors.Is(err, os.ErrNotExist) {
+		t.Skipf("needs %s: see make data in docs/develop/data.md", dependency)
+	}
+	path := filepath.Join(root, set, filepath.Join(elem...))
 	_, err := os.Stat(path)
-	Require(t, "labelled data", err)
+	Require(t, dependency, err)
 	return path
 }

@@ -12,8 +12,15 @@ type recorder struct {
 	outcome string
 }
 
-func (r *recorder) Skipf(string, ...any)  { r.outcome = "skip" }
-func (r *recorder) Fatalf(string, ...any) { r.outcome = "fail" }
+func (r *recorder) Skipf(string, ...any)  { r.end("skip") }
+func (r *recorder) Fatalf(string, ...any) { r.end("fail") }
+
+// end keeps the first outcome, at which a real test would have stopped.
+func (r *recorder) end(outcome string) {
+	if r.outcome == "run" {
+		r.outcome = outcome
+	}
+}
 
 func TestPolicyOfEachSuite(t *testing.T) {
 	needs := []func(testing.TB){

@@ -149,8 +149,7 @@ func FuzzDecode(f *testing.F) {
 
 // TestSamples counts what is found of the labelled codes.
 func TestSamples(t *testing.T) {
-	dir := testenv.Data(t)
-	dir = filepath.Join(dir, "barcodes")
+	dir := testenv.Data(t, "barcodes")
 	raw, err := os.ReadFile(filepath.Join(dir, "labels.jsonl"))
 	if err != nil {
 		t.Fatal(err)

@@ -13,7 +13,7 @@ from rapidfuzz.distance import Levenshtein
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 if not os.environ.get("RECTO_DATA"):
-    sys.exit("RECTO_DATA is not set. Set it to the folder of the data sets (docs/benchmarks.md).")
+    sys.exit("RECTO_DATA is not set. Set it to the folder of the data sets (docs/develop/data.md).")
 DATA = pathlib.Path(os.environ["RECTO_DATA"]).resolve()
 WORK = pathlib.Path(os.environ.get("RECTO_TRAIN", ROOT / "lab" / "models" / ".work")).resolve()
 DPI = 200

@@ -119,6 +119,8 @@ func openCorpus(ctx context.Context, o options) (*corpus, error) {
 		at.Folder = filepath.Join(o.data, s.Folder)
 		if _, err := os.Stat(at.Folder); o.data != "" && !errors.Is(err, fs.ErrNotExist) {
 			l.sets = append(l.sets, &at)
+		} else if o.data != "" && o.worker == "" {
+			fmt.Fprintf(os.Stderr, "Skipped: the data set %s is not in %s.\n", s.Folder, o.data)
 		}
 	}
 	l.sets = slices.DeleteFunc(l.sets, func(s *dataSet) bool { return !among.MatchString(s.name()) })

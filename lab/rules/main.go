@@ -27,6 +27,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/durable"
+	"github.com/recto-edge/recto/internal/datadir"
 )
 
 type options struct {
@@ -57,7 +58,7 @@ func main() {
 	flag.IntVar(&o.limit, "limit", 0, "read only the first N documents of each set")
 	flag.IntVar(&o.most, "most", 0, "with -worth, test a rule on at most N of the documents that reach it, spread over all sets")
 	flag.StringVar(&o.words, "readings", ".cache/readings", "folder that caches recognised words")
-	flag.StringVar(&o.data, "data", os.Getenv("RECTO_DATA"), "folder of the development data; empty for none")
+	flag.StringVar(&o.data, "data", datadir.Root(), "folder of the development data; empty for none")
 	flag.StringVar(&o.printed, "papers", ".cache/papers", "folder of the sets that \"make papers\" generates")
 	flag.Var(&o.sets, "set", "another folder of labelled documents, as type=FOLDER or FOLDER")
 	flag.StringVar(&o.among, "sets", "", "only sets whose name matches this pattern")
@@ -66,10 +67,8 @@ func main() {
 	flag.StringVar(&o.worker, "worker", "", "used by the command itself")
 	flag.IntVar(&o.from, "from", 0, "used by the command itself")
 	flag.Parse()
-	dataNamed := o.data != ""
-	flag.Visit(func(f *flag.Flag) { dataNamed = dataNamed || f.Name == "data" })
-	if !dataNamed {
-		fmt.Fprintln(os.Stderr, `rules: RECTO_DATA is not set. Set it to the folder of the data sets (docs/benchmarks.md), or pass -data ""`)
+	if _, err := os.Stat(o.data); o.data != "" && err != nil {
+		fmt.Fprintf(os.Stderr, "rules: %v. Run make data, set RECTO_DATA, or pass -data \"\".\n", err)
 		os.Exit(1)
 	}
 	run := runInstrumented

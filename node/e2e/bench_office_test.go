@@ -98,7 +98,7 @@ func startMeteredNode(t *testing.T, dir string) *meteredNode {
 // TestP0Office replays the born-digital documents of an office on a running node, and compares the node's CPU time for
 // each supplier's first and later invoices with that of pdftotext, which runs once for each file.
 func TestP0Office(t *testing.T) {
-	dir := filepath.Join(testenv.Data(t), "real_invoices")
+	dir := testenv.Data(t, "real_invoices")
 	cases, err := labels.Load(dir)
 	if err != nil {
 		t.Fatal(err)

@@ -13,13 +13,15 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"github.com/recto-edge/recto/internal/datadir"
 )
 
 // bornDigitalInvoices returns the PDFs of the data set real_invoices that are not scans. Without that set, it says so
 // and returns the sample PDFs.
 func bornDigitalInvoices(t *testing.T) (files []string) {
 	t.Helper()
-	dir := filepath.Join(os.Getenv("RECTO_DATA"), "real_invoices")
+	dir := filepath.Join(datadir.Root(), "real_invoices")
 	labels, err := os.ReadFile(filepath.Join(dir, "labels.jsonl"))
 	if errors.Is(err, fs.ErrNotExist) {
 		t.Logf("%s does not exist, so the sample PDFs are measured, and the figures are not comparable with docs/benchmarks.md. "+

@@ -38,8 +38,8 @@ func spread(ds []time.Duration) string {
 
 func benchFiles(t *testing.T, set, pattern string, most int) []string {
 	t.Helper()
-	root := testenv.Data(t)
-	files, err := filepath.Glob(filepath.Join(root, set, "docs", pattern))
+	root := testenv.Data(t, set)
+	files, err := filepath.Glob(filepath.Join(root, "docs", pattern))
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no files %s below %s", pattern, root)
 	}

@@ -40,8 +40,8 @@ type curveCase struct {
 // alone, then after 3, 10 and 30 documents were corrected: on the others of the
 // set that have a text layer, which nobody corrects. RECTO_DATA is the folder of development data.
 func TestLearningCurve(t *testing.T) {
-	root := testenv.Data(t)
-	all := curveCases(t, filepath.Join(root, "vrdu_adbuy"))
+	root := testenv.Data(t, "vrdu_adbuy")
+	all := curveCases(t, root)
 	const taught = 30
 	p := newProcess(t)
 	p.configure("[learn]\nafter = 1000000\nquiet = \"1000h\"\n")
@@ -53,7 +53,7 @@ func TestLearningCurve(t *testing.T) {
 		t.Fatal(err)
 	}
 	for i := range all {
-		body, err := os.ReadFile(filepath.Join(root, "vrdu_adbuy", all[i].File))
+		body, err := os.ReadFile(filepath.Join(root, all[i].File))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -21,8 +21,8 @@ import (
 // does not keep more than 64 MiB. RECTO_ROBUST=full takes every file, else a
 // sample. RECTO_DATA is the folder of development data.
 func TestHostileInput(t *testing.T) {
-	root := testenv.Data(t)
-	all := hostile(t, filepath.Join(root, "robust"))
+	root := testenv.Data(t, "robust")
+	all := hostile(t, root)
 	if len(all) == 0 {
 		t.Fatalf("no malformed files below %s", root)
 	}

@@ -106,35 +106,36 @@ func TestOtherFormatsHaveNoEnd(t *testing.T) {
 // TestRealFilesAreWhole looks at files of many makers.
 func TestRealFilesAreWhole(t *testing.T) {
 	t.Parallel()
-	data := testenv.Data(t)
 	seen := map[string]int{}
 	for _, set := range []string{"sroie", "my_receipts", "einvoice", "mrz", "barcodes", "invoice2data", "parsee_invoices", "tables_icdar2013"} {
-		err := filepath.WalkDir(filepath.Join(data, set), func(path string, e os.DirEntry, err error) error {
-			if err != nil || e.IsDir() || seen[set] >= 60 {
-				return err
-			}
-			ext := strings.ToLower(filepath.Ext(path))
-			if !strings.Contains(".pdf.jpg.jpeg.png.tif.tiff.xml.webp.zip", ext) || ext == "" {
+		t.Run(set, func(t *testing.T) {
+			err := filepath.WalkDir(testenv.Data(t, set), func(path string, e os.DirEntry, err error) error {
+				if err != nil || e.IsDir() || seen[set] >= 60 {
+					return err
+				}
+				ext := strings.ToLower(filepath.Ext(path))
+				if !strings.Contains(".pdf.jpg.jpeg.png.tif.tiff.xml.webp.zip", ext) || ext == "" {
+					return nil
+				}
+				f, err := os.Open(path)
+				if err != nil {
+					return err
+				}
+				defer f.Close()
+				info, err := f.Stat()
+				if err != nil {
+					return err
+				}
+				seen[set]++
+				if why := Unfinished(f, info.Size()); why != "" {
+					t.Errorf("%s: %s", path, why)
+				}
 				return nil
-			}
-			f, err := os.Open(path)
+			})
 			if err != nil {
-				return err
+				t.Error(err)
 			}
-			defer f.Close()
-			info, err := f.Stat()
-			if err != nil {
-				return err
-			}
-			seen[set]++
-			if why := Unfinished(f, info.Size()); why != "" {
-				t.Errorf("%s: %s", path, why)
-			}
-			return nil
 		})
-		if err != nil && !os.IsNotExist(err) {
-			t.Error(err)
-		}
 	}
 	t.Logf("files by set: %v", seen)
 }

@@ -20,6 +20,7 @@ import (
 	"regexp"
 
 	"github.com/recto-edge/recto/embedded/durable"
+	"github.com/recto-edge/recto/internal/datadir"
 	"github.com/recto-edge/recto/internal/extract/detect/split"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/learn/eval"
@@ -55,12 +56,12 @@ var (
 )
 
 func main() {
-	data := flag.String("data", os.Getenv("RECTO_DATA"), "folder of labelled sets")
+	data := flag.String("data", datadir.Root(), "folder of labelled sets")
 	readings := flag.String("readings", filepath.Join(os.TempDir(), "recto-readings"), "folder that keeps the words read")
 	out := flag.String("out", "internal/extract/detect/split/boundaries.json", "the model's file")
 	flag.Parse()
-	if *data == "" {
-		fmt.Fprintln(os.Stderr, "boundaries: RECTO_DATA is not set. Set it, or -data, to the folder of the data sets (docs/benchmarks.md).")
+	if _, err := os.Stat(*data); err != nil {
+		fmt.Fprintln(os.Stderr, "boundaries: set RECTO_DATA or -data to the folder of the data sets (docs/develop/data.md):", err)
 		os.Exit(1)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)

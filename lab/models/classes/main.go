@@ -19,6 +19,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/embedded/durable"
+	"github.com/recto-edge/recto/internal/datadir"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/detect/classify"
 	"github.com/recto-edge/recto/node/doc"
@@ -34,12 +35,12 @@ var learned = []string{"identity", "invoice", "order", "receipt"}
 var worded = []string{"contract"}
 
 func main() {
-	data := flag.String("data", os.Getenv("RECTO_DATA"), "folder of labelled sets")
+	data := flag.String("data", datadir.Root(), "folder of labelled sets")
 	readings := flag.String("readings", filepath.Join(os.TempDir(), "recto-readings"), "folder that keeps the words read")
 	out := flag.String("out", "internal/extract/detect/classify/classes.json", "the model's file")
 	flag.Parse()
-	if *data == "" {
-		fmt.Fprintln(os.Stderr, "classes: RECTO_DATA is not set. Set it, or -data, to the folder of the data sets (docs/benchmarks.md).")
+	if _, err := os.Stat(*data); err != nil {
+		fmt.Fprintln(os.Stderr, "classes: set RECTO_DATA or -data to the folder of the data sets (docs/develop/data.md):", err)
 		os.Exit(1)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)

@@ -18,8 +18,8 @@ import (
 func loadRealScans(t *testing.T) map[string][]byte {
 	const each = 10
 	scans := map[string][]byte{}
-	for _, set := range []string{"sroie/docs/*.jpg", "funsd/docs/*.png", "my_receipts/docs/2018*.pdf"} {
-		paths := must(filepath.Glob(filepath.Join(testenv.Data(t), set)))
+	for set, pattern := range map[string]string{"sroie": "*.jpg", "funsd": "*.png", "my_receipts": "2018*.pdf"} {
+		paths := must(filepath.Glob(filepath.Join(testenv.Data(t, set, "docs"), pattern)))
 		if len(paths) < each {
 			t.Fatalf("%s has %d files", set, len(paths))
 		}

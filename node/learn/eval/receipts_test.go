@@ -1,7 +1,6 @@
 package eval_test
 
 import (
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -16,8 +15,7 @@ import (
 // TestReceiptFloor keeps the rules for receipts above a floor on real receipts
 // with perfect words: what is lost here no OCR can bring back.
 func TestReceiptFloor(t *testing.T) {
-	dir := testenv.Data(t)
-	dir = filepath.Join(dir, "sroie")
+	dir := testenv.Data(t, "sroie")
 	cases, err := eval.Load(dir)
 	if err != nil {
 		t.Fatal(err)

@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"math/rand/v2"
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -24,8 +23,7 @@ type label struct {
 // labelled reads the labelled specimens, or skips the test.
 func labelled(t *testing.T) []label {
 	t.Helper()
-	dir := testenv.Data(t)
-	raw, err := os.ReadFile(filepath.Join(dir, "mrz", "labels.jsonl"))
+	raw, err := os.ReadFile(testenv.Data(t, "mrz", "labels.jsonl"))
 	if err != nil {
 		t.Fatal(err)
 	}
