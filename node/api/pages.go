@@ -90,9 +90,6 @@ func Local(target string) string {
 	return u.RequestURI()
 }
 
-// SeverityCritical is the severity of alarms that cannot wait: they show on every page.
-const SeverityCritical = "critical"
-
 // Checklist returns the first-run checklist, or nil if the caller is not an admin.
 func (r *Request) Checklist() ui.Checklist {
 	if r.c.s.ports.Checklist == nil || !r.c.who.May(auth.Maintain) {

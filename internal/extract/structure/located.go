@@ -38,11 +38,6 @@ func PageTables(text *layout.Text, page int) []Block {
 	return filter(arrangeCached(text, page).blocks, func(b Block) bool { return b.Kind == doc.BlockTable })
 }
 
-// Holds reports whether all of row lies in b.
-func (b Block) Holds(row *layout.Row) bool {
-	return !slices.ContainsFunc(row.Tokens, func(t layout.Token) bool { return !holdsCentre(b.Box, t.Box) })
-}
-
 // LocatedTable is a table with the printed rows that it consists of.
 type LocatedTable struct {
 	Block

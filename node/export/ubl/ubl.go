@@ -11,9 +11,6 @@ import (
 	"github.com/recto-edge/recto/node/export/booking"
 )
 
-// Media is the content type of the output of Write.
-const Media = "application/xml"
-
 // invoiceCodes are the UNTDID 1001 codes that EN 16931 allows for an invoice. Other codes are credit notes or
 // unknown.
 var invoiceCodes = []string{"71", "80", "82", "84", "102", "130", "202", "203", "204", "211", "218", "219", "295", "325", "326", "331", "380", "382", "383", "384", "385", "386", "387", "388",

@@ -87,8 +87,6 @@ const (
 	asnOctets            = 0x04
 	asnObject            = 0x06
 	asnSequence          = 0x30
-	asnSet               = 0x31
-	asnTagged            = 0xa0
 	asnConstructedOctets = 0x24 // constructed OCTET STRING
 )
 

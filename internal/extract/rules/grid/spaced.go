@@ -41,9 +41,6 @@ func (h *Header) IsSpaced(rows []*layout.Row, isEntry func(*layout.Row) bool) bo
 	return complete > 0 && 3*complete >= 2*entries && (even == complete || isRagged)
 }
 
-// IsSpacedEntry reports whether Fit found the table to be spaced, and row has a value for every column.
-func (h *Header) IsSpacedEntry(row *layout.Row) bool { return h.spaced && h.splitByOrder(row) != nil }
-
 // hasGapsOfHeadings reports whether the gaps between the spans of row and between the headings are all alike.
 func (h *Header) hasGapsOfHeadings(row *layout.Row, spans []layout.Span) bool {
 	gaps := slices.Clone(h.gaps)

@@ -299,11 +299,6 @@ func (s *Standby) List(ctx context.Context, prefix, after string, fn func(blob.I
 	return err
 }
 
-// ListLocal lists what waits on this member's disk.
-func (s *Standby) ListLocal(ctx context.Context, prefix, after string, fn func(blob.Info) error) error {
-	return s.backup.ListLocal(ctx, prefix, after, fn)
-}
-
 // Check says whether objects can be kept now: in the bucket, or else on disks.
 func (s *Standby) Check(ctx context.Context) error {
 	err := s.try(ctx, 0, func(ctx context.Context, _ func()) error { return blob.Check(ctx, s.primary) })
