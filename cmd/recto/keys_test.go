@@ -58,4 +58,12 @@ func TestKeys(t *testing.T) {
 	if want := "POST ,GET ,DELETE /k7,GET "; strings.Join(asked, ",") != want {
 		t.Errorf("asked %q, want %q", strings.Join(asked, ","), want)
 	}
+	for name, want := range map[string]string{"device": "station", "Admin": "admin"} {
+		if code, _, errOut := recto("keys", "add", "copier", "--role", name); code != cli.ExitOK || made["role"] != want {
+			t.Errorf("--role %s: %d, %q, %v", name, code, errOut, made)
+		}
+	}
+	if code, _, errOut := recto("keys", "add", "copier", "--role", "scanner"); code == cli.ExitOK || !strings.Contains(errOut, `role "scanner": use admin`) {
+		t.Errorf("unknown role: %d, %q", code, errOut)
+	}
 }

@@ -24,7 +24,7 @@ func runKeys(ctx context.Context, s cli.Session, args []string) error {
 	var from string
 	var see scopeFlags
 	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
-		fs.StringVar(&role, "role", "operator", "add: role of the key, one of station (upload, and extract with a schema), reader, auditor, integration (upload and read), reviewer, operator or admin")
+		fs.StringVar(&role, "role", "operator", "add: role of the key, one of station or device (upload, and extract with a schema), reader, auditor, integration (upload and read), reviewer, operator or admin")
 		fs.DurationVar(&ttl, "ttl", 0, "add: lifetime of the key, such as 720h (default: no expiry)")
 		fs.StringVar(&from, "from", "", "add, with --role station: comma-separated IP addresses from which the device may send email without a password")
 		see.register(fs, "add, scope")
@@ -38,6 +38,9 @@ func runKeys(ctx context.Context, s cli.Session, args []string) error {
 	case len(rest) == 0, len(rest) == 1 && rest[0] == "ls":
 		return listKeys(ctx, s.Out, c, asJSON)
 	case len(rest) == 2 && rest[0] == "add":
+		if role, err = parseRole(role); err != nil {
+			return err
+		}
 		return createKey(ctx, s, c, client.KeyRequest{Name: rest[1], Role: role, From: connect.SplitList(from), Sees: see.scope()}, ttl, asJSON)
 	case len(rest) == 2 && rest[0] == "scope":
 		if err := c.SetKeyScope(ctx, rest[1], see.scope()); err != nil {

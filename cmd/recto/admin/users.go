@@ -24,7 +24,7 @@ func runUsers(ctx context.Context, s cli.Session, args []string) error {
 	var access scopeFlags
 	var flags *flag.FlagSet
 	c, rest, err := s.Connect(args, 0, 3, func(fs *flag.FlagSet) {
-		fs.StringVar(&role, "role", "reviewer", "add: role of the user, one of station (upload, and extract with a schema), reader, auditor, integration (upload and read), reviewer, operator or admin")
+		fs.StringVar(&role, "role", "reviewer", "add: role of the user, one of station or device (upload, and extract with a schema), reader, auditor, integration (upload and read), reviewer, operator or admin")
 		access.register(fs, "add, scope")
 		registerPolicyFlags(fs)
 		flags = fs
@@ -44,6 +44,9 @@ func runUsers(ctx context.Context, s cli.Session, args []string) error {
 	case len(rest) == 0, len(rest) == 1 && rest[0] == "ls":
 		return listUsers(ctx, s.Out, c, asJSON)
 	case len(rest) == 2 && rest[0] == "add":
+		if role, err = parseRole(role); err != nil {
+			return err
+		}
 		u, err := c.AddUser(ctx, rest[1], role)
 		if err != nil {
 			return err
@@ -57,7 +60,10 @@ func runUsers(ctx context.Context, s cli.Session, args []string) error {
 	case len(rest) == 2 && rest[0] == "link":
 		return printPasswordLink(ctx, s, c, rest[1], asJSON)
 	case len(rest) == 3 && rest[0] == "role":
-		return report(cli.Result{"name": rest[1], "role": rest[2]}, rest[1]+" is "+rest[2]+" now and has to sign in again", c.SetRole(ctx, rest[1], rest[2]))
+		if role, err = parseRole(rest[2]); err != nil {
+			return err
+		}
+		return report(cli.Result{"name": rest[1], "role": role}, rest[1]+" is "+role+" now and has to sign in again", c.SetRole(ctx, rest[1], role))
 	case len(rest) == 2 && rest[0] == "scope":
 		return report(cli.Result{"name": rest[1], "scope": access.scope()}, rest[1]+" has access to "+describeScope(access.scope()), c.SetUserScope(ctx, rest[1], access.scope()))
 	case len(rest) == 2 && rest[0] == "mfa":

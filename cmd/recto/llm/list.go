@@ -35,11 +35,13 @@ func printLLMSettings(ctx context.Context, s cli.Session, c *client.Client, asJS
 			names = append(names, preset.Name)
 		}
 		printLine("no model is configured, so no requests are sent. Set one up with recto llm setup, or add one step by step with recto llm models add NAME; the presets are %s", strings.Join(names, ", "))
-		printBacklog(printLine, status)
-		return nil
+	} else {
+		printProviders(printLine, status)
 	}
-	printProviders(printLine, status)
 	printBacklog(printLine, status)
+	if len(settings.Providers)+len(settings.Policy.Rules)+len(status.Caps)+len(settings.Wait) == 0 && settings.MaxPages == 0 {
+		return nil // nothing is set up
+	}
 	printLine("policy for external models")
 	for _, r := range settings.Policy.Rules {
 		printLine("  %s=%s", formatSelector(r.Type, r.Field, r.Source), r.Allow.Name())
