@@ -11,6 +11,7 @@ import (
 	"unicode"
 
 	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // functions are what templates can call.
@@ -23,6 +24,9 @@ func functions(m messages) template.FuncMap {
 		"title":    m.title,
 		"byTitle":  m.byTitle,
 		"typeMenu": m.typeMenu,
+
+		"exportFormats":   func() []string { return formatMenu(doc.ExportFormats) },
+		"templateFormats": func() []string { return formatMenu(doc.TemplateFormats()) },
 
 		"approvalLimits": m.approvalLimits,
 		"part":           m.part,

@@ -28,7 +28,7 @@ func loadMessages(language string, sections ...Section) (messages, error) {
 // readMessages reads en.json and, beside it, en.people.json and so on: a file for each
 // group of pages that has many texts. Sections have one each.
 func readMessages(language string, sections ...Section) (messages, error) {
-	all := messages{}
+	all := definedMessages(language)
 	read := func(from fs.FS, pattern string) error {
 		names, err := fs.Glob(from, pattern)
 		if err != nil || len(names) == 0 {

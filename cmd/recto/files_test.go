@@ -92,6 +92,7 @@ func TestExport_WritesFiles(t *testing.T) {
 	defer archive.Close()
 	expectFiles(t, archive, "_NOT-EXPORTED.txt", "ticket-3.txt")
 	expectRun(t, 1, "unknown placeholder {suplier}", "export", data, "--format", "pdf", "--name", "{suplier}", dir)
+	expectRun(t, 1, "for one file, or pdf, text or markdown", "export", data, "--format", "mardown")
 	expectRun(t, 2, "name a folder or a ZIP file", "export", data, "--format", "pdf", "one.pdf")
 }
 

@@ -11,8 +11,56 @@ const (
 	ExportParquet ExportFormat = "parquet"
 )
 
+// formatSpec defines one export format.
+type formatSpec struct {
+	format                      ExportFormat
+	title, mediaType, signature string
+	templates                   bool // export templates can have the format
+}
+
+// formatSpecs defines all export formats. docs/develop/extending.md describes how to add one.
+var formatSpecs = []formatSpec{
+	{format: ExportCSV, title: "CSV", mediaType: "text/csv; charset=utf-8", templates: true},
+	{format: ExportXLSX, title: "Excel", mediaType: "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+		signature: "PK\x03\x04", templates: true},
+	{format: ExportLines, title: "JSON Lines", mediaType: "application/jsonl"},
+	{format: ExportParquet, title: "Parquet", mediaType: "application/vnd.apache.parquet", signature: "PAR1"},
+}
+
 // ExportFormats lists all export formats.
-var ExportFormats = []ExportFormat{ExportCSV, ExportXLSX, ExportLines, ExportParquet}
+var ExportFormats = selectFormats(func(formatSpec) bool { return true })
+
+// TemplateFormats returns the formats that an export template can have.
+func TemplateFormats() []ExportFormat {
+	return selectFormats(func(spec formatSpec) bool { return spec.templates })
+}
+
+func selectFormats(keep func(formatSpec) bool) (formats []ExportFormat) {
+	for _, spec := range formatSpecs {
+		if keep(spec) {
+			formats = append(formats, spec.format)
+		}
+	}
+	return formats
+}
+
+func (f ExportFormat) spec() formatSpec {
+	for _, spec := range formatSpecs {
+		if spec.format == f {
+			return spec
+		}
+	}
+	return formatSpec{}
+}
+
+// Title returns the name under which users know the format, such as "Excel", or "" if f is not in [ExportFormats].
+func (f ExportFormat) Title() string { return f.spec().title }
+
+// MediaType returns the media type of the format's files, or "" if f is not in [ExportFormats].
+func (f ExportFormat) MediaType() string { return f.spec().mediaType }
+
+// Signature returns the bytes with which the files of a binary format begin, or "" for a text format.
+func (f ExportFormat) Signature() string { return f.spec().signature }
 
 // Export is a request to export documents to a file.
 type Export struct {

@@ -69,7 +69,7 @@ func (r Result) reviewReasons(t Type, open []ReviewHold, labels map[string]strin
 			reasons = append(reasons, reason)
 		}
 	}
-	slices.SortStableFunc(reasons, func(a, b ReviewReason) int { return askedFirst[b.Code] - askedFirst[a.Code] })
+	slices.SortStableFunc(reasons, func(a, b ReviewReason) int { return b.Code.spec().priority - a.Code.spec().priority })
 	if t.Name != "" {
 		ofFields := r.withAddedFields(t.ReviewReasons(r.Fields, labels), labels)
 		reasons = append(reasons, slices.DeleteFunc(ofFields, func(reason ReviewReason) bool {
@@ -82,21 +82,11 @@ func (r Result) reviewReasons(t Type, open []ReviewHold, labels map[string]strin
 	return reasons
 }
 
-// askedFirst ranks the reasons whose answer may make the others obsolete.
-var askedFirst = map[ReasonCode]int{ReasonUncertainType: 2, ReasonPossibleSplit: 1}
-
 // reasonFor returns the review reason that the hold h of r yields.
 func (r Result) reasonFor(h ReviewHold) ReviewReason {
 	reason := ReviewReason{Code: h.Code.Reason()}
-	switch reason.Code {
-	case ReasonWarning:
-		reason.Value = h.Text
-	case ReasonUncertainType:
-		reason.Value = r.Type
-	case ReasonCancelled, ReasonAdvancePayment:
-		reason.Value = h.Quote
-	case ReasonLayoutChanged:
-		reason.Field, reason.Value = h.Field, h.Quote
+	if evidence := reason.Code.spec().evidence; evidence != nil {
+		reason.Field, reason.Value = evidence(r, h)
 	}
 	return reason
 }

@@ -1,7 +1,6 @@
 package doc
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 )
@@ -246,11 +245,6 @@ var holdSpecs = map[HoldCode]holdSpec{
 		sentence: "The document was reopened. Approve it again."},
 }
 
-// reasonHolds has the code of the hold behind each review reason whose own code is not that of the hold.
-var reasonHolds = map[ReasonCode]HoldCode{
-	ReasonNewAccount: HoldUnconfirmedAccount, ReasonBlockedSupplier: HoldPaymentBlock, ReasonApprovalRequired: HoldReopened,
-}
-
 func isSplitAnswered(r Record, _ ReviewHold) bool   { return r.Cut != nil }
 func isAccountAnswered(r Record, _ ReviewHold) bool { return r.Paid != nil }
 func isTypeChosen(r Record, _ ReviewHold) bool      { return r.isReviewed() && r.Type == r.Result.Type }
@@ -299,9 +293,6 @@ func (c HoldCode) IsQuestion() bool { return c.spec().class == classQuestion }
 
 // IsAnomaly reports whether the hold comes from the comparison with the supplier's finished invoices.
 func (c HoldCode) IsAnomaly() bool { return c.spec().class == classAnomaly }
-
-// Hold returns the code of the hold behind a review reason that no hold of the document's result explains.
-func (c ReasonCode) Hold() HoldCode { return cmp.Or(reasonHolds[c], HoldCode(c)) }
 
 // IsClearedBy reports whether the given event can clear h. Unlike [HoldCode.IsClearedBy], it considers the warning that
 // raised h.

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/recto-edge/recto/internal/sourcetest"
 )
 
 var heldType = Type{Name: "ticket", Fields: []FieldSpec{{Name: "weight", Required: true}, {Name: "place"}}}
@@ -47,12 +49,15 @@ func TestEveryWarningDeclaresItsHold(t *testing.T) {
 
 func TestEveryReasonHasAHold(t *testing.T) {
 	t.Parallel()
-	source, err := os.ReadFile("reason.go")
+	source, err := os.ReadFile("reason_specs.go")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, m := range regexp.MustCompile(`ReasonCode = "(\w+)"`).FindAllStringSubmatch(string(source), -1) {
 		reason := ReasonCode(m[1])
+		if spec := reason.spec(); spec.summary == "" || spec.meaning == "" || spec.resolvedBy == "" {
+			t.Errorf("the review reason %s has no complete row in the table of reasons", reason)
+		}
 		if reason == ReasonWarning || reason == ReasonLayoutChanged { // these stand for several holds, which results store
 			continue
 		}
@@ -148,12 +153,18 @@ func TestHolds_OfEarlierReleases(t *testing.T) {
 	}
 }
 
-func TestHoldReferenceIsCurrent(t *testing.T) {
+func TestReferenceReview(t *testing.T) {
 	t.Parallel()
 	page, err := os.ReadFile("../../docs/reference/review.md")
 	if err != nil {
 		t.Fatal(err)
 	}
+	reasons := [][]string{{"code", "meaning", "resolved by"}}
+	for _, spec := range reasonSpecs {
+		reasons = append(reasons, []string{"`" + string(spec.code) + "`", spec.meaning, spec.resolvedBy})
+	}
+	header := []string{"code", "review reason", "cleared by", "what to check"}
+	stored, derived := [][]string{header}, [][]string{header}
 	for _, code := range HoldCodes() {
 		var events []string
 		for _, event := range []Clearance{
@@ -171,9 +182,14 @@ func TestHoldReferenceIsCurrent(t *testing.T) {
 		if code.IsDeferrable() {
 			events[len(events)-1] += "; may be deferred"
 		}
-		row := fmt.Sprintf("| `%s` | `%s` | %s | %s |\n", code, code.Reason(), strings.Join(events, ", "), code.Sentence())
-		if !strings.Contains(string(page), row) {
-			t.Errorf("docs/reference/review.md lacks the row\n%s", row)
+		row := []string{fmt.Sprintf("`%s`", code), fmt.Sprintf("`%s`", code.Reason()), strings.Join(events, ", "), code.Sentence()}
+		if code.IsDerived() {
+			derived = append(derived, row)
+		} else {
+			stored = append(stored, row)
 		}
 	}
+	sourcetest.CheckReferenceTable(t, "review.md", "## Review reasons", reasons)
+	sourcetest.CheckReferenceTable(t, "review.md", "## Holds", stored)
+	sourcetest.CheckReferenceTable(t, "review.md", "### Holds that a node derives", derived)
 }

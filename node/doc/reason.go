@@ -5,65 +5,6 @@ import (
 	"time"
 )
 
-// ReasonCode identifies why a document waits for review. Clients must accept codes that they do not know.
-type ReasonCode string
-
-// The reasons for review.
-const (
-	// ReasonUnverifiedField means that a field required for automatic approval has a value that is not accepted.
-	ReasonUnverifiedField ReasonCode = "unverified_field"
-	// ReasonMissingField means that a field required for automatic approval has no value.
-	ReasonMissingField ReasonCode = "missing_field"
-	// ReasonUncertainType means that the document type is uncertain.
-	ReasonUncertainType ReasonCode = "uncertain_type"
-	// ReasonPossibleSplit means that the file may hold several documents.
-	ReasonPossibleSplit ReasonCode = "possible_split"
-	// ReasonWarning means that extraction left a warning that a person has to check.
-	ReasonWarning ReasonCode = "warning"
-	// ReasonLayoutChanged means that the document differs from the approved documents in its layout.
-	ReasonLayoutChanged ReasonCode = "layout_changed"
-	// ReasonApprovalRequired means that no other reason applies, but nobody has approved the document yet.
-	ReasonApprovalRequired ReasonCode = "approval_required"
-	// ReasonDuplicate means that the invoice may be a duplicate of another one.
-	ReasonDuplicate ReasonCode = "duplicate"
-	// ReasonMissingInvoice means that a reminder refers to an invoice that was never received.
-	ReasonMissingInvoice ReasonCode = "missing_invoice"
-	// ReasonNewAccount means that a known supplier asks for payment to a bank account that it has not used before.
-	ReasonNewAccount ReasonCode = "new_account"
-	// ReasonExpiredAccount means that the supplier list marks the bank account as no longer valid.
-	ReasonExpiredAccount ReasonCode = "expired_account"
-	// ReasonBlockedSupplier means that the supplier list marks the supplier as blocked.
-	ReasonBlockedSupplier ReasonCode = "blocked_supplier"
-	// ReasonOtherCompany means that the invoice is addressed to none of the organisation's companies.
-	ReasonOtherCompany ReasonCode = "other_company"
-	// ReasonCancelled means that a stamp or note marks the document as cancelled or void.
-	ReasonCancelled ReasonCode = "cancelled"
-	// ReasonAdvancePayment means that the document requests an advance payment.
-	ReasonAdvancePayment ReasonCode = "advance_payment"
-	// ReasonFirstInvoice means that the supplier has no finished invoice, and [SupplierSettings] ask for a review.
-	ReasonFirstInvoice ReasonCode = "first_invoice"
-	// ReasonMissingTax means that the invoice has no tax, although all finished invoices of its supplier had.
-	ReasonMissingTax ReasonCode = "missing_tax"
-	// ReasonUnusualNumber means that the invoice number fits none of the supplier's number series.
-	ReasonUnusualNumber ReasonCode = "unusual_number"
-	// ReasonUnusualAmounts means that the totals or the amount due do not add up as on the supplier's finished invoices.
-	ReasonUnusualAmounts ReasonCode = "unusual_amounts"
-	// ReasonSecondApproval means that the amount requires two approvals, and fewer have been given.
-	ReasonSecondApproval ReasonCode = "second_approval"
-)
-
-// IsControl reports whether the reason for review is a payment control, such as a suspected duplicate or a new
-// bank account. It returns false for doubts about the extraction, such as a missing field, and for a pending
-// approval.
-func (c ReasonCode) IsControl() bool {
-	switch c {
-	case ReasonUnverifiedField, ReasonMissingField, ReasonUncertainType, ReasonPossibleSplit, ReasonWarning, ReasonApprovalRequired,
-		ReasonLayoutChanged:
-		return false
-	}
-	return true
-}
-
 // ReviewReason is one reason why a document waits for review.
 type ReviewReason struct {
 	Code ReasonCode `json:"code"`

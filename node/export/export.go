@@ -1,4 +1,4 @@
-// Package export writes documents as CSV, Excel, JSON Lines and Parquet files. The same documents always produce
+// Package export writes documents as files in the formats of doc.ExportFormats. The same documents always produce
 // the same bytes, memory use does not grow with the number of documents, and text is never interpreted as a
 // formula. The package reads documents through its own interfaces.
 package export
@@ -7,6 +7,7 @@ import (
 	"context"
 	"io"
 
+	"github.com/recto-edge/recto/internal/english"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -41,19 +42,11 @@ func Open(ctx context.Context, docs Documents, types Types, req doc.Export) (f *
 // pageSize is the number of documents held in memory at a time.
 const pageSize = 200
 
-// formatWriter encodes the rows of one or more tables in a file format. The rows of a document's nested tables
-// follow the document's own row.
-type formatWriter interface {
-	// writeRow writes a row, with one value per column, to the table with the given index.
-	writeRow(table int, r row) error
-	// close flushes the remaining data and completes the file.
-	close() error
-}
-
 // File is a prepared export, which Write streams.
 type File struct {
 	doc.File
 	request doc.Export
+	encoder encoder
 	tables  []table
 	docs    Documents
 	types   []doc.Type // of the exported documents, for their verdicts
@@ -69,7 +62,7 @@ func New(docs Documents, req doc.Export, typ doc.Type) (*File, error) {
 	if err := req.Query.Validate(); err != nil {
 		return nil, err
 	}
-	f := &File{request: req, docs: docs}
+	f := &File{request: req, encoder: encoders[req.Format], docs: docs}
 	baseName := "documents"
 	if typ.Name != "" {
 		baseName, f.types = typ.Name, []doc.Type{typ}
@@ -89,12 +82,12 @@ func New(docs Documents, req doc.Export, typ doc.Type) (*File, error) {
 			return nil, doc.Errorf(doc.Invalid, "documents of type %s have no table %q", typ.Name, req.Table)
 		}
 		baseName += "-" + req.Table
-	case req.Format == doc.ExportCSV, req.Format == doc.ExportParquet:
+	case f.encoder.layout == oneTable:
 		f.tables = all[:1]
 	default:
 		f.tables = all
 	}
-	if req.Format != doc.ExportLines { // which has the verdict as JSON
+	if f.encoder.layout != nestedTables {
 		f.tables[0].columns = withVerdictColumns(f.tables[0].columns)
 	}
 	if f.hasPayments = req.Table == "" && (typ.Name == "" || typ.Name == doc.TypeBooked); f.hasPayments {
@@ -103,29 +96,18 @@ func New(docs Documents, req doc.Export, typ doc.Type) (*File, error) {
 	if f.hasItemStatus = hasItemStatus(typ, req.Table); f.hasItemStatus {
 		f.tables[0].columns = withItemStatusColumn(f.tables[0].columns)
 	}
-	media, ok := mediaTypes[req.Format]
-	if !ok {
-		return nil, doc.Errorf(doc.Invalid, "unknown format %q: use csv, xlsx, jsonl or parquet", req.Format)
+	if f.encoder.open == nil {
+		return nil, doc.Errorf(doc.Invalid, "unknown format %q: use %s", req.Format, english.Or(doc.ExportFormats))
 	}
-	f.File = doc.File{Name: baseName + "." + string(req.Format), Media: media}
+	f.File = doc.File{Name: baseName + "." + string(req.Format), Media: req.Format.MediaType()}
 	return f, nil
 }
-
-var mediaTypes = map[doc.ExportFormat]string{
-	doc.ExportCSV:     "text/csv; charset=utf-8",
-	doc.ExportXLSX:    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
-	doc.ExportLines:   "application/jsonl",
-	doc.ExportParquet: "application/vnd.apache.parquet",
-}
-
-// MediaType returns the media type of a file format, or "" if the format is unknown.
-func MediaType(format doc.ExportFormat) string { return mediaTypes[format] }
 
 // Write streams the export to w, reading the documents page by page. After an error the file is left unfinished,
 // so that it cannot be mistaken for a complete export.
 func (f *File) Write(ctx context.Context, w io.Writer) error {
 	sink := &detachableWriter{w}
-	out, err := f.newFormatWriter(sink)
+	out, err := f.encoder.open(sink, f.tables)
 	if err != nil {
 		return err
 	}
@@ -170,17 +152,4 @@ func (f *File) writeDocument(out formatWriter, r doc.Record) error {
 		}
 	}
 	return nil
-}
-
-// newFormatWriter returns the writer for the requested file format.
-func (f *File) newFormatWriter(w io.Writer) (formatWriter, error) {
-	switch f.request.Format {
-	case doc.ExportXLSX:
-		return newXLSXWriter(w, f.tables, machineStyle)
-	case doc.ExportLines:
-		return newJSONLWriter(w, f.tables), nil
-	case doc.ExportParquet:
-		return newParquetWriter(w, f.tables[0]), nil
-	}
-	return newCSVWriter(w, f.tables[0])
 }

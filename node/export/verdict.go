@@ -55,7 +55,7 @@ func (f *File) withVerdict(r doc.Record) doc.Record {
 
 // addVerdict adds the verdict of r to out, a finished row of the file's first table.
 func (f *File) addVerdict(out *row, r doc.Record) {
-	if f.request.Format == doc.ExportLines {
+	if f.encoder.layout == nestedTables {
 		out.data, out.findings, out.dataStatuses = r.Data, Findings(r), r.DataStatuses
 		return
 	}

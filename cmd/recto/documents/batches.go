@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/internal/english"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
@@ -32,7 +33,8 @@ func runBatches(ctx context.Context, s cli.Session, args []string) error {
 	b := batchCommand{Session: s}
 	var format, datevFile string
 	c, rest, err := s.Connect(args, 0, 3, func(fs *flag.FlagSet) {
-		fs.StringVar(&format, "format", "", "preview, create: datev, csv, xlsx, jsonl or parquet (default: datev with --datev, or else the extension of FILE)")
+		fs.StringVar(&format, "format", "", "preview, create: datev, "+english.Or(doc.ExportFormats)+
+			" (default: datev with --datev, or else the extension of FILE)")
 		fs.StringVar(&b.query.Type, "type", "", "preview, create: document type of the batch (default: the type of the template, or else invoice)")
 		fs.StringVar(&b.request.Template, "template", "", "preview, create: use the export template with this ID or name, such as default, xero or quickbooks")
 		fs.StringVar(&b.request.Language, "language", "", "preview, create: language of the template's default headings, en, de or fr (default: en)")

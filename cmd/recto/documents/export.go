@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/internal/english"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/filename"
@@ -27,13 +28,14 @@ func runExport(ctx context.Context, s cli.Session, args []string) error {
 	var request doc.Export
 	var format, state, after, from, to, order, invoiceID, datevFile, template, name string
 	var skip bool
+	tabular, perDocument := english.Or(doc.ExportFormats), english.Or(rendition.Formats())
 	c, rest, err := s.Connect(args, 0, 1, func(fs *flag.FlagSet) {
-		fs.StringVar(&format, "format", "", "csv, xlsx, jsonl or parquet (default: the extension of FILE, or else csv); "+
-			"or pdf, text or markdown for one file per document, with a folder or ZIP file as FILE")
-		fs.StringVar(&name, "name", "", "with pdf, text or markdown: "+nameUsage+" (default: "+filename.ByValues+")")
+		fs.StringVar(&format, "format", "", tabular+" (default: the extension of FILE, or else csv); "+
+			"or "+perDocument+" for one file per document, with a folder or ZIP file as FILE")
+		fs.StringVar(&name, "name", "", "with "+perDocument+": "+nameUsage+" (default: "+filename.ByValues+")")
 		fs.StringVar(&request.Query.Type, "type", "", "only documents of this type, with a column for each of its fields")
 		fs.StringVar(&template, "template", "", "use the export template with this ID or name, such as default, xero or quickbooks")
-		fs.BoolVar(&skip, "skip", false, "with --template, pdf, text or markdown: list and leave out the documents that cannot be exported, instead of failing")
+		fs.BoolVar(&skip, "skip", false, "with --template, "+perDocument+": list and leave out the documents that cannot be exported, instead of failing")
 		fs.BoolVar(&request.Unreviewed, "unreviewed", false, "with --template: include the documents that wait for review")
 		fs.StringVar(&request.Table, "table", "", "write one row for each row of this table field, such as line_items")
 		fs.StringVar(&state, "state", "", "only documents in this state")
@@ -81,8 +83,10 @@ func runExport(ctx context.Context, s cli.Session, args []string) error {
 			return s.UsageError("--format " + format + " writes whole documents: use it only with filters, --name, --skip and --after")
 		}
 		return exportFiles(ctx, s, c, client.FileExport{Format: string(filesFormat), Name: name, Query: request.Query, After: request.After}, path, skip)
+	case format != "" && datevFile+invoiceID == "" && !slices.Contains(doc.ExportFormats, request.Format):
+		return fmt.Errorf("unknown format %q: use %s for one file, or %s for one file per document", format, tabular, perDocument)
 	case name != "":
-		return s.UsageError("--name needs --format pdf, text or markdown")
+		return s.UsageError("--name needs --format " + perDocument)
 	case template != "" && datevFile+invoiceID != "", template == "" && skip:
 		return s.UsageError("--skip needs --template, which cannot be combined with --datev or --ubl")
 	case template != "":
@@ -142,10 +146,13 @@ func saveExport(s cli.Session, path string, export io.Reader) (size int64, err e
 	return size, nil
 }
 
-// isBinaryExport reports whether in starts like a ZIP archive, such as an Excel file, or like a Parquet file.
+// isBinaryExport reports whether in starts like a file in a binary export format. Any ZIP archive starts like an Excel
+// file.
 func isBinaryExport(in *bufio.Reader) bool {
-	magic, _ := in.Peek(4) // a shorter export is text
-	return string(magic) == "PK\x03\x04" || string(magic) == "PAR1"
+	return slices.ContainsFunc(doc.ExportFormats, func(f doc.ExportFormat) bool {
+		start, _ := in.Peek(len(f.Signature())) // a shorter export is text
+		return len(start) > 0 && string(start) == f.Signature()
+	})
 }
 
 // openExport starts downloading an export from the node and returns the stream. If invoiceID is set, the export is

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/internal/english"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/export/filename"
@@ -38,7 +39,7 @@ func (f *outputFlags) register(fs *flag.FlagSet) {
 
 // formatOfPath returns the format whose extension path has, or "".
 func formatOfPath(path string) rendition.Format {
-	for _, format := range []rendition.Format{rendition.PDF, rendition.Text, rendition.Markdown} {
+	for _, format := range rendition.Formats() {
 		if strings.EqualFold(filepath.Ext(path), format.Extension()) {
 			return format
 		}
@@ -59,7 +60,7 @@ func (f *outputFlags) parse(s cli.Session, fs *flag.FlagSet, paths []string) (c 
 	c = &converter{s: s, inputs: paths, output: cmp.Or(f.output, cli.Stdio), name: cmp.Or(f.name, filename.ByOriginal), keepFolders: f.keepFolders}
 	format := cmp.Or(f.format, string(formatOfPath(f.output)))
 	if format == "" {
-		return nil, errors.New("--output and --name need a format: add --format pdf, text or markdown")
+		return nil, errors.New("--output and --name need a format: add --format " + english.Or(rendition.Formats()))
 	}
 	if c.format, err = rendition.ParseFormat(format); err != nil {
 		return nil, err

@@ -46,13 +46,10 @@ func (b Builder) waitReasons(s doc.Summary, t doc.Type) []ui.WaitReason {
 	return out
 }
 
-// fraudReasons are the reasons for review that may mean that a payment would go to the wrong party.
-var fraudReasons = []doc.ReasonCode{doc.ReasonNewAccount, doc.ReasonExpiredAccount, doc.ReasonBlockedSupplier}
-
 // ReasonView returns the view model of a reason for review, without the fields concerned.
 func ReasonView(code doc.ReasonCode) ui.WaitReason {
 	return ui.WaitReason{
-		Code: string(code), Control: code.IsControl() && code != doc.ReasonSecondApproval, Fraud: slices.Contains(fraudReasons, code),
+		Code: string(code), Control: code.IsControl() && code != doc.ReasonSecondApproval, Fraud: code.IsFraudRisk(),
 	}
 }
 

@@ -59,7 +59,7 @@ func (h Batches) Routes() []api.Route {
 		},
 	}, {
 		Method: "GET", Path: batchesPath + "/:batch/file", Perm: auth.Read, Sees: "export.download", Long: true, Params: number,
-		Summary: "Download the file of an export batch", Media: exportMediaTypes, Handle: h.download,
+		Summary: "Download the file of an export batch", Media: exportMediaTypes(), Handle: h.download,
 	}, {
 		Method: "GET", Path: "/api/v1/documents/:id/exports", Perm: auth.Read,
 		Summary: "List the export batches that contain a document", Answer: []accounting.ExportMark{}, Handle: func(r *api.Request) error {

@@ -30,8 +30,8 @@ type Exports interface {
 // Routes returns the API routes for tabular, DATEV and UBL exports.
 func Routes(exports Exports, service *templates.Service) []api.Route {
 	return []api.Route{{
-		Method: "GET", Path: "/api/v1/export", Perm: auth.Read, Sees: "document.export", Long: true, Media: exportMediaTypes,
-		Summary: "Export documents as CSV, Excel, JSON Lines or Parquet",
+		Method: "GET", Path: "/api/v1/export", Perm: auth.Read, Sees: "document.export", Long: true, Media: exportMediaTypes(),
+		Summary: "Export documents as " + exportTitles(),
 		Query:   exportParams(),
 		Handle: func(r *api.Request) error {
 			if r.Query("template") != "" {

@@ -28,7 +28,10 @@ type Files struct {
 
 // Routes returns the routes that download one document, or an archive of several.
 func (h Files) Routes() []api.Route {
-	formats := openapi3.NewStringSchema().WithEnum(string(rendition.PDF), string(rendition.Text), string(rendition.Markdown))
+	formats := openapi3.NewStringSchema()
+	for _, f := range rendition.Formats() {
+		formats.Enum = append(formats.Enum, string(f))
+	}
 	format := api.Query{Name: "format", About: "File format: a searchable PDF, plain text or Markdown. Default: pdf.", Schema: formats}
 	name := func(fallback string) api.Query {
 		return api.Query{Name: "name", About: "Pattern of the file name. A placeholder is the name of a field in braces, {metadata.KEY}, or one of " +

@@ -1,5 +1,26 @@
 package exports
 
+import (
+	"strings"
+
+	"github.com/recto-edge/recto/internal/english"
+	"github.com/recto-edge/recto/node/doc"
+)
+
 // exportMediaTypes lists the content types of export files, for the OpenAPI document.
-const exportMediaTypes = "text/csv, application/jsonl, application/vnd.apache.parquet, " +
-	"application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+func exportMediaTypes() string {
+	types := make([]string, len(doc.ExportFormats))
+	for i, format := range doc.ExportFormats {
+		types[i], _, _ = strings.Cut(format.MediaType(), ";")
+	}
+	return strings.Join(types, ", ")
+}
+
+// exportTitles lists the titles of the export formats, for the OpenAPI document.
+func exportTitles() string {
+	titles := make([]string, len(doc.ExportFormats))
+	for i, format := range doc.ExportFormats {
+		titles[i] = format.Title()
+	}
+	return english.Or(titles)
+}

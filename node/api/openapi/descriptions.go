@@ -1,7 +1,6 @@
 package openapi
 
 import (
-	"bytes"
 	"embed"
 	"fmt"
 	"io/fs"
@@ -13,6 +12,9 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 	"go.yaml.in/yaml/v3"
+
+	"github.com/recto-edge/recto/internal/english"
+	"github.com/recto-edge/recto/node/doc"
 )
 
 //go:embed descriptions/*.yaml
@@ -70,7 +72,7 @@ func (d *Descriptions) addFile(name string) error {
 		Title        string
 		Descriptions `yaml:",inline"`
 	}
-	decoder := yaml.NewDecoder(bytes.NewReader(raw))
+	decoder := yaml.NewDecoder(strings.NewReader(expandLists(string(raw))))
 	decoder.KnownFields(true)
 	if err := decoder.Decode(&file); err != nil {
 		return err
@@ -81,6 +83,15 @@ func (d *Descriptions) addFile(name string) error {
 	maps.Copy(d.Schemas, file.Schemas)
 	d.tagGroups = append(d.tagGroups, tagGroup{file.Title, slices.Sorted(maps.Keys(file.Tags))})
 	return nil
+}
+
+// expandLists replaces the placeholders in a description file with the lists that package doc defines.
+func expandLists(text string) string {
+	return strings.NewReplacer(
+		"$EXPORT_FORMATS", english.Or(doc.ExportFormats),
+		"$TEMPLATE_FORMATS", english.Or(doc.TemplateFormats()),
+		"$REVIEW_REASONS", english.Or(doc.ReasonCodes()),
+	).Replace(text)
 }
 
 // describeTags adds the tags and their groups to spec.

@@ -2,9 +2,7 @@ package reports
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
-	"os"
 	"testing"
 	"time"
 
@@ -62,20 +60,5 @@ func TestSupplierReasons(t *testing.T) {
 	}}}
 	if diff := cmp.Diff(want, report.SupplierReasons, cmpopts.IgnoreUnexported(SupplierReason{})); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
-	}
-}
-
-func TestPageHasTheSentencesOfTheAPI(t *testing.T) {
-	t.Parallel()
-	raw, err := os.ReadFile("../../../ui/messages/en.reports.json")
-	if err != nil {
-		t.Fatal(err)
-	}
-	var messages map[string]map[doc.ReasonCode]string
-	if err := json.Unmarshal(raw, &messages); err != nil {
-		t.Fatal(err)
-	}
-	if diff := cmp.Diff(reasonSentences, messages["waits_because"]); diff != "" {
-		t.Errorf("(-API +page):\n%s", diff)
 	}
 }

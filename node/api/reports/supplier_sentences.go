@@ -10,34 +10,9 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// reasonSentences holds the English sentence for each reason for review. %s is the title of a field. The page shows
-// the messages below "waits_because", which a test keeps equal to these.
-var reasonSentences = map[doc.ReasonCode]string{
-	doc.ReasonUnverifiedField:  "The field “%s” was unverified.",
-	doc.ReasonMissingField:     "No value was found for the field “%s”.",
-	doc.ReasonUncertainType:    "The document type was uncertain.",
-	doc.ReasonPossibleSplit:    "The file seemed to contain several documents.",
-	doc.ReasonWarning:          "Extraction raised a warning:",
-	doc.ReasonLayoutChanged:    "The document differed from the approved documents in its layout, or had a watermark.",
-	doc.ReasonApprovalRequired: "The document needed an approval.",
-	doc.ReasonDuplicate:        "The invoice looked like a duplicate of an earlier invoice.",
-	doc.ReasonMissingInvoice:   "A reminder referred to an invoice that was never received.",
-	doc.ReasonNewAccount:       "The payment details were new for this supplier.",
-	doc.ReasonExpiredAccount:   "The bank account was no longer valid according to your supplier list.",
-	doc.ReasonBlockedSupplier:  "The supplier was blocked.",
-	doc.ReasonOtherCompany:     "The invoice was addressed to none of your companies.",
-	doc.ReasonCancelled:        "The document was marked as cancelled.",
-	doc.ReasonAdvancePayment:   "The document asked for an advance payment.",
-	doc.ReasonFirstInvoice:     "Your settings require a review of each supplier’s first invoice.",
-	doc.ReasonMissingTax:       "No tax was found, although the supplier’s earlier invoices had tax.",
-	doc.ReasonUnusualNumber:    "The invoice number did not fit the supplier’s earlier numbers.",
-	doc.ReasonUnusualAmounts:   "The amounts did not add up as on the supplier’s earlier invoices.",
-	doc.ReasonSecondApproval:   "The amount required two approvals.",
-}
-
-// sentenceKey returns the key of the sentence for c in reasonSentences.
+// sentenceKey returns the reason whose summary describes c.
 func (c cause) sentenceKey() doc.ReasonCode {
-	if sentence, known := reasonSentences[c.code]; !known || c.field == "" && strings.Contains(sentence, "%s") {
+	if sentence := c.code.Summary(); sentence == "" || c.field == "" && strings.Contains(sentence, "%s") {
 		return doc.ReasonApprovalRequired
 	}
 	return c.code
@@ -47,7 +22,7 @@ func (c cause) sentenceKey() doc.ReasonCode {
 func addSentences(suppliers []SupplierReasons, types []doc.Type) {
 	for _, s := range suppliers {
 		for i, r := range s.Reasons {
-			sentence := reasonSentences[r.cause.sentenceKey()]
+			sentence := r.cause.sentenceKey().Summary()
 			if strings.Contains(sentence, "%s") {
 				sentence = fmt.Sprintf(sentence, fieldTitle(types, r.Field))
 			}
@@ -66,7 +41,7 @@ func supplierReasonViews(r *api.Request, suppliers []SupplierReasons, types []do
 				Key: string(c.sentenceKey()), Evidence: c.evidence, Check: c.check,
 				Documents: reason.Documents, Unchanged: reason.Unchanged, Example: string(reason.Example),
 			}
-			if strings.Contains(reasonSentences[c.sentenceKey()], "%s") {
+			if strings.Contains(c.sentenceKey().Summary(), "%s") {
 				line.Field = fieldTitle(types, c.field)
 			}
 			if c.code == doc.ReasonWarning {

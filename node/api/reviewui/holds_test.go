@@ -1,8 +1,6 @@
 package reviewui
 
 import (
-	"encoding/json"
-	"os"
 	"slices"
 	"testing"
 
@@ -37,22 +35,5 @@ func TestView_AsksOnceForEachHold(t *testing.T) {
 	rec.State, rec.Review = doc.StateDone, &doc.Review{Type: "ticket"}
 	if view = reviewView(rec, docType, pages); len(view.Holds)+len(view.Check) > 0 {
 		t.Errorf("after the approval: holds %+v, values to check %+v", view.Holds, view.Check)
-	}
-}
-
-func TestHolds_AreTranslated(t *testing.T) {
-	t.Parallel()
-	for _, language := range ui.Languages {
-		path := "../../../ui/messages/" + language + ".holds.json"
-		raw, err := os.ReadFile(path)
-		var texts struct{ Hold map[doc.HoldCode]string }
-		if err != nil || json.Unmarshal(raw, &texts) != nil || len(texts.Hold) != len(doc.HoldCodes()) {
-			t.Fatalf("%s has %d texts for %d holds: %v", path, len(texts.Hold), len(doc.HoldCodes()), err)
-		}
-		for _, code := range doc.HoldCodes() {
-			if got := texts.Hold[code]; got == "" || (got == code.Sentence()) != (language == "en") {
-				t.Errorf("%s has %q for %s; update it and its translations to: %s", path, got, code, code.Sentence())
-			}
-		}
 	}
 }

@@ -195,7 +195,7 @@ func MediaType(format doc.ExportFormat) string {
 	if format == accounting.FormatDatev {
 		return "text/csv; charset=windows-1252"
 	}
-	return export.MediaType(format)
+	return format.MediaType()
 }
 
 func hexDigest(content []byte) string {

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/recto-edge/recto/internal/english"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/doc/sample"
@@ -263,7 +264,7 @@ func (s *Service) newDatevWriter(q doc.Query, req accounting.BatchRequest) (*dat
 		}
 		return datev.NewWriter(q.ByFacts, datev.ForFinancialYear(settings, date))
 	case !slices.Contains(doc.ExportFormats, req.Format):
-		return nil, doc.Errorf(doc.Invalid, "unknown format %q: use datev, csv, xlsx, jsonl or parquet", req.Format)
+		return nil, doc.Errorf(doc.Invalid, "unknown format %q: use datev, %s", req.Format, english.Or(doc.ExportFormats))
 	case req.Datev != nil:
 		return nil, doc.Errorf(doc.Invalid, "DATEV settings do not apply to the format %s: omit them, or use the format datev", req.Format)
 	}

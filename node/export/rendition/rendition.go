@@ -13,6 +13,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/english"
 	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -27,9 +28,12 @@ const (
 	Markdown Format = "markdown"
 )
 
+// Formats returns all formats.
+func Formats() []Format { return []Format{PDF, Text, Markdown} }
+
 // ParseFormat returns the format with the given name or file extension.
 func ParseFormat(name string) (Format, error) {
-	for _, f := range []Format{PDF, Text, Markdown} {
+	for _, f := range Formats() {
 		if strings.EqualFold(name, string(f)) || strings.EqualFold("."+name, f.Extension()) {
 			return f, nil
 		}
@@ -112,7 +116,7 @@ func Write(ctx context.Context, w io.Writer, f Format, original *decode.File, d 
 }
 
 func unknownFormat(name string) error {
-	return doc.Errorf(doc.Invalid, "unknown format %q: use pdf, text or markdown", name)
+	return doc.Errorf(doc.Invalid, "unknown format %q: use %s", name, english.Or(Formats()))
 }
 
 // isIncomplete reports whether a page has text that was not read.

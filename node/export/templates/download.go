@@ -56,7 +56,7 @@ func (s *Service) NewDownload(x *Renderer, req doc.Export) (*Download, error) {
 		return nil, doc.Errorf(doc.Invalid, "bill lines are posted, so they cannot include unreviewed invoices: approve the invoices first")
 	}
 	x.acceptedOnly, req.Query.Type = req.Sure, x.Template.Type
-	file := doc.File{Name: FileStem(x.Template) + "." + string(x.Template.Format), Media: export.MediaType(x.Template.Format)}
+	file := doc.File{Name: FileStem(x.Template) + "." + string(x.Template.Format), Media: x.Template.Format.MediaType()}
 	return &Download{File: file, Renderer: x, selection: req, documents: s.cfg.Documents, omitsSamples: func(ctx context.Context) (bool, error) {
 		if !HasBillLines(x.Template) || req.Query.Channel == sample.Channel {
 			return false, nil

@@ -91,7 +91,7 @@ func (s *Service) newWorkbook(
 			b.sheets = append(b.sheets, x)
 		}
 	}
-	b.File = doc.File{Name: b.sheets[0].Template.Name + ".xlsx", Media: export.MediaType(doc.ExportXLSX)}
+	b.File = doc.File{Name: b.sheets[0].Template.Name + ".xlsx", Media: doc.ExportXLSX.MediaType()}
 	return b, nil
 }
 

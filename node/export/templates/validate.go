@@ -10,6 +10,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/recto-edge/recto/internal/english"
 	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
@@ -52,8 +53,8 @@ func normalise(t accounting.ExportTemplate) (accounting.ExportTemplate, error) {
 		return t, err
 	case t.Name == "" || !isLine(t.Name, maxName) || !isLine(t.Destination, maxName):
 		return t, doc.Errorf(doc.Invalid, "enter a name for the template: one line of at most %d characters", maxName)
-	case t.Format != doc.ExportCSV && t.Format != doc.ExportXLSX:
-		return t, doc.Errorf(doc.Invalid, "unknown template format %q: use csv or xlsx", t.Format)
+	case !slices.Contains(doc.TemplateFormats(), t.Format):
+		return t, doc.Errorf(doc.Invalid, "unknown template format %q: use %s", t.Format, english.Or(doc.TemplateFormats()))
 	case len(t.Columns) == 0 || len(t.Columns) > MaxColumns:
 		return t, doc.Errorf(doc.Invalid, "a template needs between 1 and %d columns", MaxColumns)
 	case len(encoded) > maxSize || utf8.RuneCountInString(t.Notes) > maxText:

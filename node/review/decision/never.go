@@ -70,13 +70,10 @@ func isWithReviewers(prev, next doc.Record) bool {
 // type itself, what was found under another type, two-person approval, or a question about other documents or suppliers.
 func stopsUnreviewedDelivery(r doc.Record, reasons []doc.ReviewReason) bool {
 	isOutsideSetting := func(reason doc.ReviewReason) bool {
-		switch reason.Code {
-		case doc.ReasonUncertainType:
+		if reason.Code == doc.ReasonUncertainType {
 			return r.Type != r.Result.Type // otherwise the sender has named the type
-		case doc.ReasonSecondApproval, doc.ReasonBlockedSupplier, doc.ReasonOtherCompany:
-			return true
 		}
-		return reason.Code.Hold().IsQuestion()
+		return reason.Code.IsMandatory()
 	}
 	return slices.ContainsFunc(reasons, isOutsideSetting) ||
 		slices.ContainsFunc(r.OpenHolds(), func(h doc.ReviewHold) bool { return h.FormerType != "" && h.FormerType != r.Result.Type }) ||

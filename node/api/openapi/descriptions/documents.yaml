@@ -492,7 +492,7 @@ schemas:
   accounting.BatchRequest:
     description: Options of an export batch.
     properties:
-      format: "File format: datev, csv, xlsx, jsonl or parquet. Required unless template is set."
+      format: "File format: datev, $EXPORT_FORMATS. Required unless template is set."
       template: ID or name of an export template.
       language: "Language of the template's default headings: en, de or fr. Default: the user's language or the Accept-Language header."
       all: If true, invoices that an earlier batch of this format contains are included again.

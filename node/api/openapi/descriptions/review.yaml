@@ -93,7 +93,7 @@ schemas:
   doc.ReviewReason:
     description: A reason why a document waits for review.
     properties:
-      code: One of unverified_field, missing_field, uncertain_type, possible_split, warning, layout_changed, approval_required, duplicate, missing_invoice, new_account, expired_account, blocked_supplier, other_company, cancelled, advance_payment, first_invoice, missing_tax, unusual_number, unusual_amounts and second_approval. Clients must accept unknown codes.
+      code: One of $REVIEW_REASONS. Clients must accept unknown codes.
       field: Name of the field concerned, if any.
       value: Evidence, such as the bank account, the addressee, the text of a stamp or the ID of the other document.
       currency: For second_approval under limits by currency, the currency whose limit is in value.

@@ -17,7 +17,7 @@ schemas:
       built_in: True if the template is part of Recto and cannot be changed. Ignored in requests.
       name: Name of the template, unique regardless of case.
       type: Document type.
-      format: "File format: csv or xlsx."
+      format: "File format: $TEMPLATE_FORMATS."
       rows: "What a row stands for: document (default), table, or for invoices bill_lines or tax_rates, whose amounts add up to the invoice's total."
       table: Name of the table field, if rows is table. A document whose table is empty gets one row.
       columns: The columns, in order.
