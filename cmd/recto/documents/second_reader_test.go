@@ -25,7 +25,8 @@ import (
 )
 
 // minFinishedSamples is the number of the sample invoices that finish if the second reader answers with their labels.
-const minFinishedSamples = 22
+// The key is the size of the set: make data lacks the two samples that were printed from HTML, which both finish.
+var minFinishedSamples = map[int]int{39: 22, 37: 20}
 
 // sampleInvoice is a record of labels.jsonl. As a fill.Model, it answers with its labels.
 type sampleInvoice struct {
@@ -176,7 +177,9 @@ func TestSecondReaderOnSampleInvoices(t *testing.T) {
 		}
 	}
 	t.Logf("%d of %d invoices finish; %d wrong values were planted in them", finished, len(samples), planted)
-	if finished < minFinishedSamples {
-		t.Errorf("%d invoices finish, want at least %d", finished, minFinishedSamples)
+	if floor, ok := minFinishedSamples[len(samples)]; !ok {
+		t.Errorf("no floor was measured for %d invoices", len(samples))
+	} else if finished < floor {
+		t.Errorf("%d invoices finish, want at least %d", finished, floor)
 	}
 }
