@@ -119,6 +119,7 @@ include node/connect/oidc/provider.mk
 include node/connect/oidc/keycloak.mk
 include node/export/ubl/rules.mk
 include node/e2e/axe.mk
+include cmd/recto/internal/mcpserver/inspector.mk
 include node/export/rendition/testdata/verapdf/verapdf.mk
 
 # The checks below need all makefiles, and stop make before it runs a recipe.

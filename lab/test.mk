@@ -95,7 +95,7 @@ CLIENTS := chromium chromium-headless-shell curl swaks libnet-ssleay-perl lftp o
 TOOLS   := poppler-utils qpdf python3-openpyxl openssl iproute2 e2fsprogs tesseract-ocr $(addprefix tesseract-ocr-,ell heb kor) jq minisign
 test-deps: compiler
 	$(call debian,$(SERVERS) $(CLIENTS) $(TOOLS))
-	@$(MAKE) --no-print-directory minio azurite signon axe verapdf client-generators
+	@$(MAKE) --no-print-directory minio azurite signon axe mcp-inspector verapdf client-generators
 
 npm:
 	$(if $(shell command -v npm),@:,$(call debian,nodejs npm))

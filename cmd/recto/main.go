@@ -35,7 +35,7 @@ func commands() []cli.Group {
 			documents.Extract, documents.Submit, documents.List, documents.Show, documents.Review, documents.Export, documents.Erase,
 		}},
 		{Title: "Extraction and connections", Commands: []cli.Command{
-			learning.Types, suppliers.Companies, suppliers.Suppliers, learning.Learning, llm.LLM, connectCommand,
+			learning.Types, suppliers.Companies, suppliers.Suppliers, learning.Learning, llm.LLM, connectCommand, mcpCommand,
 		}},
 		{Title: "Access and compliance", Commands: []cli.Command{admin.Users, admin.Keys, admin.Audit, admin.Retention}},
 		{Title: "Operation", Commands: []cli.Command{

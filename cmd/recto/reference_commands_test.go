@@ -29,7 +29,7 @@ func TestReferenceCommands(t *testing.T) {
 		page.row(group.Title, strings.Join(links, ", "))
 	}
 	page.WriteString("\n## Selecting the node\n\nA command needs a running node unless it says otherwise. " +
-		"On the node's own machine, commands find the node through its data folder and need none of these flags.\n")
+		"On the node's own machine, all commands except `mcp` find the node through its data folder and need none of these flags.\n")
 	page.entries(flagEntries(cluster.Status.Flags(nil), true))
 	common := commonEntries(t)
 	page.WriteString("\n## Common subcommands and flags\n\nEach command lists those that it has.\n")
@@ -46,7 +46,7 @@ func TestReferenceCommands(t *testing.T) {
 // command writes the section of c. It only names the entries that are in common.
 func (p *referencePage) command(c cli.Command, common []referenceEntry) {
 	fmt.Fprintf(p, "\n### recto %s\n\n    %s\n\n%s", c.Name, c.UsageLine(nil), cli.Sentence(c.Summary))
-	if len(c.Children) == 0 && len(flagEntries(c.Flags(nil), true)) == 0 {
+	if len(c.Children) == 0 && !slices.ContainsFunc(c.Flags(nil), func(f cli.Flag) bool { return f.Name == "url" }) {
 		p.WriteString(" Needs no running node.")
 	}
 	p.WriteString("\n")

@@ -37,8 +37,8 @@ func (c Command) Flags(sub *Subcommand) []Flag {
 		if !slices.Contains([]string{"", "0", "0s", "false"}, f.DefValue) && !strings.Contains(f.Usage, "(default") {
 			description += " (default: " + f.DefValue + ")"
 		}
-		// An offline command may use --data or --key for its own purpose.
-		remote := s.run.flags.Lookup("url") != nil && slices.Contains([]string{"url", "key", "ca", "data"}, f.Name)
+		// A command that lacks --url or --data defines the others of these flags itself, with its own descriptions.
+		remote := s.run.flags.Lookup("url") != nil && s.run.flags.Lookup("data") != nil && slices.Contains([]string{"url", "key", "ca", "data"}, f.Name)
 		flags = append(flags, Flag{Name: f.Name, Value: strings.ToUpper(value), Description: description, Remote: remote})
 	})
 	return flags

@@ -50,6 +50,7 @@ var homes = map[string][]string{
 	"github.com/andybalholm/cascadia":     {"internal/extract/read/office/cascade"},
 	"github.com/tdewolff/":                {"internal/extract/read/office/cascade"},
 	"github.com/miekg/dns":                {"node/connect/scanner"},
+	"github.com/modelcontextprotocol/":    {"cmd/recto/internal/mcpserver"},
 }
 
 func TestLibrariesHaveOneHome(t *testing.T) {

@@ -1,0 +1,91 @@
+package mcpserver
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// findings holds the lists of the node's verdict, unchanged.
+type findings struct {
+	Problems  []doc.ExtractionProblem `json:"problems,omitempty"`
+	Doubts    []doc.ExtractionProblem `json:"doubts,omitempty"`
+	Unchecked []doc.ExtractionProblem `json:"unchecked,omitempty"`
+}
+
+func findingsOf(r doc.Record) findings {
+	return findings{r.DataProblems, r.DataDoubts, r.DataUnchecked}
+}
+
+func (f findings) isEmpty() bool { return len(f.Problems)+len(f.Doubts)+len(f.Unchecked) == 0 }
+
+func concernsSeveralDocuments(p doc.ExtractionProblem) bool {
+	return p.Code == doc.ProblemMixed || p.Code == string(doc.HoldPossibleSplit)
+}
+
+// summarise states which lists have entries. Summaries never quote a document, so that its sender cannot write them.
+func (f findings) summarise() string {
+	var sentences []string
+	if slices.ContainsFunc(slices.Concat(f.Problems, f.Doubts), concernsSeveralDocuments) {
+		sentences = append(sentences, "The file seems to contain several documents, and this result does not cover them all.")
+	}
+	if len(f.Problems) > 0 {
+		sentences = append(sentences, "The data is incomplete: see problems.")
+	}
+	if len(f.Doubts) > 0 {
+		sentences = append(sentences, "The data may be wrong: see doubts.")
+	}
+	if len(f.Unchecked) > 0 {
+		sentences = append(sentences, "Some values cannot be checked: see unchecked.")
+	}
+	if f.isEmpty() {
+		return "Recto reports no problem or doubt, but has verified only the values with the status confirmed."
+	}
+	return strings.Join(sentences, " ")
+}
+
+// hasVerdict reports whether the node has judged r. It does not judge an archive, or a document of a deleted type.
+func hasVerdict(r doc.Record) bool {
+	return len(r.Data)+len(r.DataStatuses) > 0 || !findingsOf(r).isEmpty()
+}
+
+// summariseRecord describes the state and the verdict of a stored document.
+func summariseRecord(r doc.Record) string {
+	summary := describeState(r)
+	if len(r.Children) > 0 {
+		summary += fmt.Sprintf(" It contains other documents (%d), each with its own state and verdict: call get_document for each ID in children.", len(r.Children))
+	}
+	switch {
+	case r.Result == nil, r.State == doc.StateFailed, !r.IsProcessed():
+	case r.State != doc.StateDone && findingsOf(r).isEmpty(): // "no problem" would contradict the state
+	case hasVerdict(r):
+		summary += " " + findingsOf(r).summarise()
+	case len(r.Children) == 0:
+		summary += " Recto has no verdict on this document: treat its values as unverified."
+	}
+	return summary
+}
+
+func describeState(r doc.Record) string {
+	switch {
+	case r.State == doc.StateErased:
+		return "The document was erased."
+	case r.State == doc.StateFailed:
+		return "The document has failed, or was rejected or replaced: see reason. Do not use its values."
+	case !r.IsProcessed():
+		return fmt.Sprintf("Processing has not finished (state %s), so there is no final result: call get_document with wait_seconds.", r.State)
+	case r.State == doc.StateHeld:
+		return "The document is on hold, and has no final result: see reason."
+	case r.State == doc.StateReview:
+		return "The document needs review by a person: see review_reasons."
+	case r.IsReviewDeferred():
+		return "The document was delivered, but still needs review by a person."
+	case len(r.Children) > 0: // its documents may still need review
+		return "The file was split or unpacked."
+	case r.IsApproved():
+		return "A reviewer has approved the document."
+	}
+	return "The document was processed without review."
+}
