@@ -13,7 +13,7 @@ func TestClickedValues_ReachTheFirstReview(t *testing.T) {
 	t.Parallel()
 	page := printed(
 		[]any{150, "Price circular"},
-		[]any{150, "Account", 700, "3000055479"},
+		[]any{150, "Account", 700, "3000081726"},
 		[]any{150, "Net due on", 400, "28/05/2021", 700, "538,27"},
 		[]any{150, "Pune Depot", 700, "318,400", 1000, "207,100 kg"},
 	)
@@ -21,7 +21,7 @@ func TestClickedValues_ReachTheFirstReview(t *testing.T) {
 	s, e, id := openTypeEditor(t, page)
 	b := e.tab
 	e.activate(`[data-do=clear]`)
-	for _, word := range []string{"3000055479", "538,27", "318,400", "207,100"} {
+	for _, word := range []string{"3000081726", "538,27", "318,400", "207,100"} {
 		clickWord(b, page, word)
 	}
 	e.activate(`[data-do=preview]`)

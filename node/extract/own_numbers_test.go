@@ -17,13 +17,13 @@ import (
 const soleTraderInvoice = `
 Faktura 2018-0002
 IČO: BUYER
-DIČ: CZ71339698
+DIČ: CZ79994130
 
 Dodavatel:                                  Odběratel:
 Jan Kovář                                   Vltava Media s.r.o.
-Lipová 12                                   Řehořova 19
+Lipová 12                                   Šafářova 19
 602 00 Brno                                 130 00 Praha
-IČO: 25420160
+IČO: 25999311
 
 Datum vystavení   14.03.2018
 Datum splatnosti  28.03.2018
@@ -32,12 +32,12 @@ Grafické práce                              4 000,00 Kč
 Celkem k úhradě                             4 000,00 Kč
 `
 
-var vltava = site.New([]site.Company{{Identity: site.Identity{Name: "Vltava Media s.r.o.", VAT: []string{"CZ71339698"}, Country: "CZ"}}}, nil)
+var vltava = site.New([]site.Company{{Identity: site.Identity{Name: "Vltava Media s.r.o.", VAT: []string{"CZ79994130"}, Country: "CZ"}}}, nil)
 
 func TestSellerTaxNumberIsNotTheBuyers(t *testing.T) {
-	shared := site.New(nil, nil).WithSharedNumbers([]string{"71339698"})
+	shared := site.New(nil, nil).WithSharedNumbers([]string{"79994130"})
 	for _, masterData := range []*site.MasterData{vltava, shared} {
-		for _, form := range []string{"71339698", "713 39 698", "0071339698"} {
+		for _, form := range []string{"79994130", "799 94 130", "0079994130"} {
 			reading := printedFrom(doc.FromText, strings.Replace(soleTraderInvoice, "BUYER", form, 1))
 			taught := &lesson.Memory{}
 			taught.Remember(papertest.Type(t, "invoice"), lesson.Lesson{
@@ -49,7 +49,7 @@ func TestSellerTaxNumberIsNotTheBuyers(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				if f := lookup.FieldOrZero(out.Result.Fields, "seller_tax_no"); f.Value != "25420160" || len(f.FailedChecks) > 0 {
+				if f := lookup.FieldOrZero(out.Result.Fields, "seller_tax_no"); f.Value != "25999311" || len(f.FailedChecks) > 0 {
 					t.Errorf("buyer's number %q, %d companies, template %t: the seller's tax number is %q, with the failed checks %v",
 						form, len(masterData.Companies()), m != nil, f.Value, f.FailedChecks)
 				}
@@ -59,7 +59,7 @@ func TestSellerTaxNumberIsNotTheBuyers(t *testing.T) {
 }
 
 func TestOwnNumberSelectsNoTemplate(t *testing.T) {
-	first := strings.NewReplacer("BUYER", "71339698", "IČO: 25420160", "").Replace(soleTraderInvoice)
+	first := strings.NewReplacer("BUYER", "79994130", "IČO: 25999311", "").Replace(soleTraderInvoice)
 	m := &lesson.Memory{}
 	m.Remember(papertest.Type(t, "invoice"), lesson.Lesson{
 		ID: "first", Reading: printedFrom(doc.FromText, first),
@@ -88,7 +88,7 @@ func TestOwnTaxNumberWithoutAVATFormat(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		text := strings.NewReplacer("IČO: BUYER\nDIČ: CZ71339698", "Tax ID: "+tc.own, "IČO: 25420160", "Tax ID: "+tc.sellers)
+		text := strings.NewReplacer("IČO: BUYER\nDIČ: CZ79994130", "Tax ID: "+tc.own, "IČO: 25999311", "Tax ID: "+tc.sellers)
 		q := Question{Type: "invoice", Types: types.Shipped(), Site: site.New([]site.Company{company}, nil)}
 		out, err := New(Config{OCR: noOCR{}}).Answer(WordsFromPages(printedFrom(doc.FromText, text.Replace(soleTraderInvoice))), q)
 		if err != nil {

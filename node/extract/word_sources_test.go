@@ -11,10 +11,10 @@ import (
 func TestTextLayerPrevailsOverItsMisreading(t *testing.T) {
 	t.Parallel()
 	for inImage, want := range map[string]doc.Field{
-		"28878291": {Value: "26878291", Source: doc.FromText},
-		"71339698": {Value: "71339698", Source: doc.FromOCR},
+		"28999528": {Value: "26999528", Source: doc.FromText},
+		"79994130": {Value: "79994130", Source: doc.FromOCR},
 	} {
-		reading := papertest.Lines("Kestrel Joinery Ltd", "Permit number: "+inImage, "", "Permit number: 26878291")
+		reading := papertest.Lines("Kestrel Joinery Ltd", "Permit number: "+inImage, "", "Permit number: 26999528")
 		p := &reading.Pages[0]
 		p.Source = doc.FromText
 		for i, w := range p.Words {

@@ -10,35 +10,35 @@ import (
 
 func TestInvoiceBookedWithOwnNumber(t *testing.T) {
 	t.Parallel()
-	const ownVAT, ownNumber = "seller_vat_id=CZ71339698", "seller_tax_no=71339698"
-	masterData := site.New([]site.Company{{Identity: site.Identity{Name: "Vltava", VAT: []string{"CZ71339698", "FR40303265045"}}}}, nil).
+	const ownVAT, ownNumber = "seller_vat_id=CZ79994130", "seller_tax_no=79994130"
+	masterData := site.New([]site.Company{{Identity: site.Identity{Name: "Vltava", VAT: []string{"CZ79994130", "FR40303265045"}}}}, nil).
 		WithSharedNumbers([]string{"45274649"})
 	inBothReleases(t, func(t *testing.T, create func(fixture)) {
 		for _, c := range []struct {
 			first, second string
 			repeated      bool
 		}{
-			{ownVAT, "seller_vat_id=CZ25420160", true},
-			{ownNumber, "seller_tax_no=25420160", true},
-			{ownNumber, "seller_tax_no=25420160 seller_name=Reiher", true},
+			{ownVAT, "seller_vat_id=CZ25999311", true},
+			{ownNumber, "seller_tax_no=25999311", true},
+			{ownNumber, "seller_tax_no=25999311 seller_name=Reiher", true},
 			{ownNumber, ownNumber + " gross_total=5.00", true},
 			{ownNumber, ownNumber + " gross_total=5.00 seller_name=Reiher", false},
-			{"seller_vat_id=CZ26878291", "seller_vat_id=CZ25420160", false},
+			{"seller_vat_id=CZ26999528", "seller_vat_id=CZ25999311", false},
 
 			// A correction has another total.
-			{ownVAT, "seller_vat_id=CZ25420160 gross_total=5.00", true},
-			{ownNumber, "seller_vat_id=CZ25420160 gross_total=5.00", true},
+			{ownVAT, "seller_vat_id=CZ25999311 gross_total=5.00", true},
+			{ownNumber, "seller_vat_id=CZ25999311 gross_total=5.00", true},
 			{ownVAT, "gross_total=5.00", true},
-			{ownVAT, "seller_vat_id=CZ25420160 gross_total=5.00 seller_name=Reiher", false},
-			{ownVAT, "seller_vat_id=CZ25420160 gross_total=5.00 invoice_number=RE-2026-0078", false},
-			{"seller_vat_id=CZ26878291", "seller_vat_id=CZ25420160 gross_total=5.00", false},
+			{ownVAT, "seller_vat_id=CZ25999311 gross_total=5.00 seller_name=Reiher", false},
+			{ownVAT, "seller_vat_id=CZ25999311 gross_total=5.00 invoice_number=RE-2026-0078", false},
+			{"seller_vat_id=CZ26999528", "seller_vat_id=CZ25999311 gross_total=5.00", false},
 
 			// Other forms of the buyer's number, with a misread name.
-			{"seller_tax_no=0071339698 seller_name=Logo", "seller_tax_no=25420160", true},
+			{"seller_tax_no=0079994130 seller_name=Logo", "seller_tax_no=25999311", true},
 			{"seller_tax_no=303.265.045 seller_name=Logo", "seller_vat_id=FR83404833048", true},
-			{"seller_tax_no=45274649 seller_name=Logo", "seller_tax_no=25420160", true},
-			{"seller_vat_id=CZ45274649", "seller_vat_id=CZ25420160 gross_total=5.00", true},
-			{"seller_vat_id=CZ29034736", "seller_vat_id=CZ25420160 buyer_vat_id=CZ29034736 gross_total=5.00", true},
+			{"seller_tax_no=45274649 seller_name=Logo", "seller_tax_no=25999311", true},
+			{"seller_vat_id=CZ45274649", "seller_vat_id=CZ25999311 gross_total=5.00", true},
+			{"seller_vat_id=CZ29999642", "seller_vat_id=CZ25999311 buyer_vat_id=CZ29999642 gross_total=5.00", true},
 		} {
 			f := newFixture(t, numbered("a", strings.Fields(c.first)...))
 			create(f)
@@ -52,15 +52,15 @@ func TestInvoiceBookedWithOwnNumber(t *testing.T) {
 
 func TestCorrectionAmongSuppliersBookedWithOwnNumber(t *testing.T) {
 	t.Parallel()
-	const ownVAT = "seller_vat_id=CZ71339698"
+	const ownVAT = "seller_vat_id=CZ79994130"
 	f := newFixture(t, numbered("a", ownVAT), numbered("b", ownVAT, "seller_name=Reiher", "gross_total=7.00"))
 	f.create(newCSV)
 	f.erase("a")
 	f.erase("b")
 	f.cfg.MasterData = func() *site.MasterData {
-		return site.New([]site.Company{{Identity: site.Identity{Name: "Vltava", Numbers: []string{"71339698"}, Country: "CZ"}}}, nil)
+		return site.New([]site.Company{{Identity: site.Identity{Name: "Vltava", Numbers: []string{"79994130"}, Country: "CZ"}}}, nil)
 	}
-	f.docs.put(numbered("c", "seller_vat_id=CZ25420160", "gross_total=5.00"))
-	f.docs.put(numbered("d", "seller_vat_id=CZ26878291", "gross_total=6.00", "seller_name=Storch"))
+	f.docs.put(numbered("c", "seller_vat_id=CZ25999311", "gross_total=5.00"))
+	f.docs.put(numbered("d", "seller_vat_id=CZ26999528", "gross_total=6.00", "seller_name=Storch"))
 	f.expectNext("three suppliers use one invoice number", "d c:original_exported")
 }

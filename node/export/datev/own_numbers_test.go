@@ -10,9 +10,9 @@ import (
 
 func TestOwnNumberSelectsNoAccount(t *testing.T) {
 	t.Parallel()
-	masterData := site.New([]site.Company{{Identity: site.Identity{Name: "Vltava", VAT: []string{"CZ71339698"}}}}, nil)
+	masterData := site.New([]site.Company{{Identity: site.Identity{Name: "Vltava", VAT: []string{"CZ79994130"}}}}, nil)
 	s := Settings{State: settingtest.New(), MasterData: func() *site.MasterData { return masterData }}
-	if err := s.stored().Set(t.Context(), doc.Datev{Vendors: []doc.DatevVendor{{Name: "Eva Malá", TaxID: "71339698", Account: "70001"}}}); err != nil {
+	if err := s.stored().Set(t.Context(), doc.Datev{Vendors: []doc.DatevVendor{{Name: "Eva Malá", TaxID: "79994130", Account: "70001"}}}); err != nil {
 		t.Fatal(err)
 	}
 	set, err := s.Load()
@@ -21,7 +21,7 @@ func TestOwnNumberSelectsNoAccount(t *testing.T) {
 	}
 	b := Writer{set: set}
 	for vendor, want := range map[string]string{"Eva Malá": "70001", "Jan Kovář": ""} {
-		if got := b.accountsFor(doc.Facts{Vendor: vendor, TaxID: "71339698"}).Account; got != want {
+		if got := b.accountsFor(doc.Facts{Vendor: vendor, TaxID: "79994130"}).Account; got != want {
 			t.Errorf("%s has the account %q, want %q", vendor, got, want)
 		}
 	}

@@ -34,7 +34,7 @@ func (f fixture) acknowledge(r doc.Record, remember bool) doc.Record {
 
 func TestRememberedBuyer(t *testing.T) {
 	t.Parallel()
-	const seller, other, buyer, buyerVAT, unknownVAT = "Rengl s.r.o.", "Anafra a.s.", "Labe Tisk s.r.o.", "CZ26878291", "CZ26277557"
+	const seller, other, buyer, buyerVAT, unknownVAT = "Brenk s.r.o.", "Ovetra a.s.", "Labe Tisk s.r.o.", "CZ26999528", "CZ26999170"
 	f := newFixture(t, vltava)
 	first := f.acknowledge(f.addressed(seller, buyer, buyerVAT), true)
 	f.acknowledge(f.addressed(seller, vltava.Name, unknownVAT), true)
@@ -44,12 +44,12 @@ func TestRememberedBuyer(t *testing.T) {
 	}{
 		{seller, buyer, buyerVAT, false},
 		{seller, "LABE TISK s. r. o.", "", false},
-		{seller, buyer, "CZ29034736", true},
+		{seller, buyer, "CZ29999642", true},
 		{seller, "Labe Tisk a.s.", "", true},
 		{other, buyer, buyerVAT, true},
 		{seller, vltava.Name, unknownVAT, false},
 		{other, vltava.Name, unknownVAT, false},
-		{seller, vltava.Name, "CZ29034736", true},
+		{seller, vltava.Name, "CZ29999642", true},
 		{seller, "Odra Tisk s.r.o.", unknownVAT, true},
 	} {
 		if r := f.addressed(tc.seller, tc.buyer, tc.vat); r.HasReason(doc.ReasonOtherCompany) != tc.waits {
@@ -77,8 +77,8 @@ func TestRememberedBuyer(t *testing.T) {
 
 func TestCompanyOfARememberedBuyer(t *testing.T) {
 	t.Parallel()
-	const seller, stranger, unknownVAT = "Rengl s.r.o.", "Labe Tisk s.r.o.", "CZ26277557"
-	morava := site.Company{Identity: site.Identity{Name: "Morava Film a.s.", VAT: []string{"CZ29034736"}}}
+	const seller, stranger, unknownVAT = "Brenk s.r.o.", "Labe Tisk s.r.o.", "CZ26999170"
+	morava := site.Company{Identity: site.Identity{Name: "Morava Film a.s.", VAT: []string{"CZ29999642"}}}
 	for _, tc := range []struct {
 		companies   []site.Company
 		buyer, want string

@@ -10,7 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/review/ledger/ledgertest"
 )
 
-const buyerNumber = "71339698"
+const buyerNumber = "79994130"
 
 var vltava = site.Company{Identity: site.Identity{Name: "Vltava Media s.r.o.", VAT: []string{"CZ" + buyerNumber}}}
 
@@ -74,7 +74,7 @@ func TestOwnNumberJoinsNoSuppliers(t *testing.T) {
 			}
 			f.wantSuppliers("Eva Malá, Jan Kovář")
 			// The copy has the seller's real number.
-			if r := f.process(invoice(3, "Eva Malá", "2018-0002", "2018-03-11", "1.00", with(field, "CZ25420160"))); !r.HasUnresolvedDuplicate() {
+			if r := f.process(invoice(3, "Eva Malá", "2018-0002", "2018-03-11", "1.00", with(field, "CZ25999311"))); !r.HasUnresolvedDuplicate() {
 				t.Errorf("%s %s: a copy is no suspected duplicate", field, form)
 			}
 		}
@@ -115,11 +115,11 @@ func TestRenamedSupplierKeepsItsNumber(t *testing.T) {
 		field, number, account string
 		suppliers              int // only a verified VAT ID or a user joins unrelated names
 	}{
-		"same account":     {"seller_tax_no", "25420160", oldAccount, 2},
-		"VAT ID, new bank": {"seller_vat_id", "CZ25420160", newAccount, 1},
+		"same account":     {"seller_tax_no", "25999311", oldAccount, 2},
+		"VAT ID, new bank": {"seller_vat_id", "CZ25999311", newAccount, 1},
 	} {
 		f := newFixture(t)
-		f.record(inDoneState(invoice(1, "Rengl s.r.o.", "17", "2018-03-11", "1.00", with(tc.field, tc.number), with("iban", oldAccount))))
+		f.record(inDoneState(invoice(1, "Brenk s.r.o.", "17", "2018-03-11", "1.00", with(tc.field, tc.number), with("iban", oldAccount))))
 		f.record(inDoneState(invoice(2, "Plakátov a.s.", "18", "2018-04-11", "1.00", with(tc.field, tc.number), with("iban", tc.account))))
 		page, err := f.Suppliers("", "")
 		f.check(err)

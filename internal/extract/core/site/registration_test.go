@@ -10,9 +10,9 @@ func TestSameNumber(t *testing.T) {
 	t.Parallel()
 	// The forms in a group are one number, and differ from all others.
 	groups := [][]string{
-		{"CZ71339698", "71339698", "713 39 698", "cz 7133 9698", "0071339698", "IČO: 71339698"},
-		{"CZ71339699"},
-		{"CZ00101460", "00101460", "101460"},
+		{"CZ79994130", "79994130", "799 94 130", "cz 7999 4130", "0079994130", "IČO: 79994130"},
+		{"CZ79994131"},
+		{"CZ00999717", "00999717", "999717"},
 		{"FR40303265045", "303 265 045", "303 265 045 00014"},
 		{"NL123456782B01", "123456782B01", "123456782"},
 		{"CHE-105.838.219 MWST", "CHE105838219", "105.838.219"},
@@ -43,9 +43,9 @@ func TestSameNumber(t *testing.T) {
 func TestIdentifiesSeller(t *testing.T) {
 	t.Parallel()
 	const own = "Vltava Media s.r.o."
-	trader := site.Supplier{Identity: site.Identity{Name: "Jan Kovář", Numbers: []string{"71339698", "25420160"}}}
-	plain := site.New([]site.Company{{Identity: site.Identity{Name: own, VAT: []string{"CZ71339698"}}}}, []site.Supplier{trader})
-	data := plain.WithSharedNumbers([]string{site.NumberKey("CZ25420160")})
+	trader := site.Supplier{Identity: site.Identity{Name: "Jan Kovář", Numbers: []string{"79994130", "25999311"}}}
+	plain := site.New([]site.Company{{Identity: site.Identity{Name: own, VAT: []string{"CZ79994130"}}}}, []site.Supplier{trader})
+	data := plain.WithSharedNumbers([]string{site.NumberKey("CZ25999311")})
 	if data.Digest() == plain.Digest() {
 		t.Error("shared numbers do not change the digest")
 	}
@@ -53,11 +53,11 @@ func TestIdentifiesSeller(t *testing.T) {
 		number, name string
 		want         bool
 	}{
-		{"713 39 698", trader.Name, false},
-		{"CZ71339698", "", false},
-		{"CZ71339698", own, true},
-		{"025420160", trader.Name, false},
-		{"26878291", trader.Name, true},
+		{"799 94 130", trader.Name, false},
+		{"CZ79994130", "", false},
+		{"CZ79994130", own, true},
+		{"025999311", trader.Name, false},
+		{"26999528", trader.Name, true},
 	} {
 		if got := data.IdentifiesSeller(tc.number, tc.name); got != tc.want {
 			t.Errorf("IdentifiesSeller(%q, %q) = %t", tc.number, tc.name, got)

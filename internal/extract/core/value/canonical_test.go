@@ -66,7 +66,7 @@ func TestCanonicalCodes(t *testing.T) {
 		{doc.VATID, "DE l36695976", "DE136695976"}, {doc.VATID, "ATU13S85627", "ATU13585627"}, {doc.VATID, "RO 12345 SI", ""}, {doc.VATID, "NL 8043.11.654.B01", "NL804311654B01"}, {doc.VATID, "CHE-123.456.788 MWST", "CHE123456788MWST"}, {doc.VATID, "DE12345678", ""}, {doc.VATID, "XX123456789", ""},
 		{doc.Identifier, " re-2017 / 505 ", "RE-2017/505"}, {doc.Identifier, "#4711.", "4711"}, {doc.Identifier, "(380)", "380"}, {doc.Identifier, ":", ""},
 		{doc.Email, "Mail: R.Brown@GlobalGoods.co.uk", "r.brown@globalgoods.co.uk"}, {doc.Email, "no at sign", ""},
-		{doc.Phone, "+44 161 496 0101", "+441614960101"}, {doc.Phone, "+49 (0)40-300618-0", "+49403006180"}, {doc.Phone, "0049 40 300618", "+4940300618"}, {doc.Phone, "07-3507405", "073507405"}, {doc.Phone, "12", ""},
+		{doc.Phone, "+44 161 496 0101", "+441614960101"}, {doc.Phone, "+49 (0)40-300618-0", "+49403006180"}, {doc.Phone, "0049 40 300618", "+4940300618"}, {doc.Phone, "07-5550418", "075550418"}, {doc.Phone, "12", ""},
 		{doc.Currency, "RM 60.30", "MYR"}, {doc.Currency, "€", "EUR"}, {doc.Currency, "amounts in CHF", "CHF"}, {doc.Currency, "12.00", ""},
 		{doc.Country, "Deutschland", "DE"}, {doc.Country, "uk", "GB"}, {doc.Country, "fr", "FR"}, {doc.Country, "Atlantis", ""},
 		{doc.Percent, "19,00 %", "19"}, {doc.Percent, "7.5%", "7.5"}, {doc.Percent, "6", "6"}, {doc.Percent, "x %", ""}, {doc.Percent, "7,000 %", "7"},
@@ -103,7 +103,7 @@ func TestCompareForm(t *testing.T) {
 		a, b string
 		same bool
 	}{
-		{doc.Address, "12, JALAN TAMPOI 7/4,KAWASAN", "12,Jalan Tampoi 7/4, Kawasan.", true},
+		{doc.Address, "12, JALAN KELPOI 7/4,KAWASAN", "12,Jalan Kelpoi 7/4, Kawasan.", true},
 		{doc.Name, "S.H.H. MOTOR", "SHH MOTOR", false}, {doc.Money, "RM60.30", "60.3", true}, {doc.Date, "25/12/2018", "2018-12-25", true},
 		{doc.Identifier, "RE-1/2", "re 1 2", true}, {doc.IBAN, "DE88 2008", "DE882008", true}, {doc.Percent, "19%", "19.00", true},
 	} {

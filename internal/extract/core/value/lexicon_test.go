@@ -8,11 +8,11 @@ func TestRepairAddress(t *testing.T) {
 	t.Parallel()
 	clear := map[string]bool{"laman": true, "stret": true, "perindustrlan": true}
 	for _, c := range []struct{ read, want string }{
-		{"Jelan Tampoi", "Jalan Tampoi"},
+		{"Jelan Kelpoi", "Jalan Kelpoi"},
 		{"Taman Rlmbunan", "Taman Rlmbunan"}, // no word that is known
 		{"LAMAN RIMBUNAN,", "LAMAN RIMBUNAN,"},
 		{"Kawasan Perindustrlan", "Kawasan Perindustrian"},
-		{"1OT 1851-A", "LOT 1851-A"},
+		{"1OT 1673-A", "LOT 1673-A"},
 		{"Stret Laman", "Street Laman"},
 		{"HAMAN RIMBUNAN,", "TAMAN RIMBUNAN,"},
 		{"4330O SERI KEMBANGAN,", "43300 SERI KEMBANGAN,"},
@@ -29,12 +29,12 @@ func TestRepairAddress(t *testing.T) {
 func TestRepairName(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ read, want string }{
-		{"ONE THREE SEAFOOD SDN DHD", "ONE THREE SEAFOOD SDN BHD"},
-		{"RAPID RAIL SLN! BHD", "RAPID RAIL SDN BHD"},
+		{"TWO EIGHT SEAFOOD SDN DHD", "TWO EIGHT SEAFOOD SDN BHD"},
+		{"SWIFT TRAM SLN! BHD", "SWIFT TRAM SDN BHD"},
 		{"ORIENT INTERNATIONALSDN BHD", "ORIENT INTERNATIONAL SDN BHD"},
-		{"City Parking Søn Bhd", "City Parking Sdn Bhd"},
-		{"SUPER SEVEN SEN 3HD 28-05", "SUPER SEVEN SDN BHD 28-05"},
-		{"KIAN JOO BHD", "KIAN JOO BHD"}, // a public company has one word
+		{"Dune Parking Søn Bhd", "Dune Parking Sdn Bhd"},
+		{"GRAND FORTY SEN 3HD 28-05", "GRAND FORTY SDN BHD 28-05"},
+		{"TIAN VOO BHD", "TIAN VOO BHD"}, // a public company has one word
 		{"SMITH & SON LTD", "SMITH & SON LTD"},
 		{"ALPHA SON BERHAD", "ALPHA SDN BERHAD"},
 		{"MORNING SUN BERHAD", "MORNING SUN BERHAD"},

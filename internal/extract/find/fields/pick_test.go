@@ -82,21 +82,48 @@ func TestPickGolden(t *testing.T) {
 }
 
 func TestPickRealReceipts(t *testing.T) {
-	for id, want := range map[string]string{
-		"X51005745296": `{"company": "KMF FOODICIOUS SDN BHD", "date": "2018-04-09", "total": "31.00",
-			"address": "NO. 9-G, JALAN PERUBATAN 2, PANDAN INDAH, 55100 KUALA LUMPUR."}`,
-		"X51006334926": `{"date": "2016-12-25", "total": "29.30"}`,
-		"X00016469619": `{"company": "INDAH GIFT & HOME DECO", "date": "2018-10-19", "total": "60.30", "currency": "MYR",
-			"address": "27, JALAN DEDAP 13, TAMAN JOHOR JAYA, 81100 JOHOR BAHRU, JOHOR."}`,
+	for id, tc := range map[string]struct {
+		want     string
+		labelled []string // fields whose expected values come from the data set
+	}{
+		"X51005745296": {`{"date": "2018-04-09", "total": "31.00"}`, []string{"company", "address"}},
+		"X51006334926": {`{"date": "2016-12-25", "total": "29.30"}`, nil},
+		"X00016469619": {`{"date": "2018-10-19", "total": "60.30", "currency": "MYR"}`, []string{"company", "address"}},
 	} {
 		t.Run(id, func(t *testing.T) {
 			g := golden{Type: "receipt"}
-			if err := json.Unmarshal([]byte(want), &g.Want); err != nil {
+			if err := json.Unmarshal([]byte(tc.want), &g.Want); err != nil {
 				t.Fatal(err)
+			}
+			for _, field := range tc.labelled {
+				g.Want[field] = loadLabel(t, id, field)
 			}
 			g.check(t, loadTranscript(t, id))
 		})
 	}
+}
+
+// loadLabel returns the labelled value of a field of a SROIE receipt.
+func loadLabel(t *testing.T, id, field string) json.RawMessage {
+	t.Helper()
+	raw, err := os.ReadFile(testenv.Data(t, "sroie", "labels.jsonl"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(string(raw)) {
+		var receipt struct {
+			ID     string
+			Fields map[string]json.RawMessage
+		}
+		if err := json.Unmarshal([]byte(line), &receipt); err != nil {
+			t.Fatal(err)
+		}
+		if receipt.ID == id {
+			return receipt.Fields[field]
+		}
+	}
+	t.Fatalf("the data set has no labels for %s", id)
+	return nil
 }
 
 // loadTranscript returns the words of a SROIE receipt. Each line of its file has four corners and a text.

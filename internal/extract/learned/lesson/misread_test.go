@@ -115,13 +115,13 @@ func TestMemoryLearnsTheLinesOfACorrection(t *testing.T) {
 func TestMemoryFindsWhatAHoleTook(t *testing.T) {
 	t.Parallel()
 	typ := papertest.Type(t, "receipt")
-	const address = "NO. 12, JALAN SS4C/5, PETALING JAYA SELANGOR DARUL EHSAN"
-	m := lesson.NewMemory(typ, []lesson.Lesson{known("1", shop(nil, "NO. 12, JALAN SS4C/5, PETALING JAYA", "SELANGOR DARUL EHSAN"), map[string]string{"address": address})})
+	const address = "NO. 12, JALAN SS38C/5, PETALING JAYA SELANGOR DARUL EHSAN"
+	m := lesson.NewMemory(typ, []lesson.Lesson{known("1", shop(nil, "NO. 12, JALAN SS38C/5, PETALING JAYA", "SELANGOR DARUL EHSAN"), map[string]string{"address": address})})
 	for lines, want := range map[[2]string]bool{
-		{"NO. AN SS4C/5, PETALING JAYA", "ANGOR DARUL EHSAN"}:   true,
-		{"NO. AN SS4C/7, PETALING JAYA", "ANGOR DARUL EHSAN"}:   false,
-		{"NO. 12, SS4C/5, PETALING JAYA", "DARUL EHSAN"}:        false,
-		{"NO. 1 AN SS4C/5, PETALING JAYA", "ANGOR DARUL EHSAN"}: false,
+		{"NO. AN SS38C/5, PETALING JAYA", "ANGOR DARUL EHSAN"}:   true,
+		{"NO. AN SS38C/7, PETALING JAYA", "ANGOR DARUL EHSAN"}:   false,
+		{"NO. 12, SS38C/5, PETALING JAYA", "DARUL EHSAN"}:        false,
+		{"NO. 1 AN SS38C/5, PETALING JAYA", "ANGOR DARUL EHSAN"}: false,
 	} {
 		f := valueWith(m, shop(nil, lines[0], lines[1]), typ, "address")
 		if got := value.CompareForm(doc.Address, f.Value) == value.CompareForm(doc.Address, address); got != want {

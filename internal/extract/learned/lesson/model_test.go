@@ -231,17 +231,17 @@ func TestMemoryNeverOverrulesThePage(t *testing.T) {
 		r.Pages[0].Source = doc.FromOCR
 		return r
 	}
-	l := lesson.Lesson{ID: "1", Vendor: "lian", Reading: read("Lian Hing Stationery Ltd", "27, Jalan Dedap 13", "81100 Johor Bahru"),
-		Labels: map[string]string{"vendor": "Lian Hing Stationery Ltd", "address": "27, Jalan Dedap 13, 81100 Johor Bahru"}}
+	l := lesson.Lesson{ID: "1", Vendor: "lian", Reading: read("Lian Vong Stationery Ltd", "27, Jalan Redup 13", "81100 Johor Bahru"),
+		Labels: map[string]string{"vendor": "Lian Vong Stationery Ltd", "address": "27, Jalan Redup 13, 81100 Johor Bahru"}}
 	k := lesson.Knowledge{Memory: lesson.NewMemory(typ, []lesson.Lesson{l})}
-	fs := fields.PickWith(read("Ljan Hing Statlonery Ltd", "27, Jalan Dedap 18", "81100 Johor Bahru"), typ, k)
-	if f := papertest.Field(fs, "vendor"); f.Value != "Lian Hing Stationery Ltd" || slices.Contains(f.Checks, "found-on-page") {
+	fs := fields.PickWith(read("Ljan Vong Statlonery Ltd", "27, Jalan Redup 18", "81100 Johor Bahru"), typ, k)
+	if f := papertest.Field(fs, "vendor"); f.Value != "Lian Vong Stationery Ltd" || slices.Contains(f.Checks, "found-on-page") {
 		t.Errorf("vendor %q, checks %v: want the confirmed name, and no claim that it stands there so", f.Value, f.Checks)
 	}
-	if f := papertest.Field(fs, "address"); !strings.Contains(f.Value, "Dedap 18") {
+	if f := papertest.Field(fs, "address"); !strings.Contains(f.Value, "Redup 18") {
 		t.Errorf("address %q: another number is another address", f.Value)
 	}
-	fs = fields.PickWith(read("Quite Another Name Ltd", "27, Jalan Dedap 13", "81100 Johor Bahru"), typ, k)
+	fs = fields.PickWith(read("Quite Another Name Ltd", "27, Jalan Redup 13", "81100 Johor Bahru"), typ, k)
 	if f := papertest.Field(fs, "vendor"); f.Value != "Quite Another Name Ltd" {
 		t.Errorf("vendor %q: want what stands on the page", f.Value)
 	}

@@ -64,16 +64,16 @@ func TestMemoryMendsALineWithoutItsMark(t *testing.T) {
 	shop := func(street string) doc.Reading {
 		return papertest.Lines("GREEN LEAF TRADING SDN BHD", street, "43200 CHERAS, SELANGOR", "TEL: 03-90751234", "Date|02.03.2026", "TOTAL|4.00")
 	}
-	m := lesson.NewMemory(typ, []lesson.Lesson{known("1", shop("16A, JALAN ASTAKA U8/83, BUKIT JELUTONG"), map[string]string{
-		"company": "GREEN LEAF TRADING SDN BHD", "address": "16A, JALAN ASTAKA U8/83, BUKIT JELUTONG, 43200 CHERAS, SELANGOR",
+	m := lesson.NewMemory(typ, []lesson.Lesson{known("1", shop("16A, JALAN ESTIKA U8/61, BUKIT JELUTONG"), map[string]string{
+		"company": "GREEN LEAF TRADING SDN BHD", "address": "16A, JALAN ESTIKA U8/61, BUKIT JELUTONG, 43200 CHERAS, SELANGOR",
 	})})
-	next := shop("No 16A, JALAN ASTAKE U8/83, BUKIT JELUTONG")
+	next := shop("No 16A, JALAN ESTIKE U8/61, BUKIT JELUTONG")
 	for i, w := range next.Pages[0].Words {
-		if strings.Contains(w.Text, "ASTAKE") {
+		if strings.Contains(w.Text, "ESTIKE") {
 			next.Pages[0].Words[i].Confidence = 0.8
 		}
 	}
-	want := "No 16A, JALAN ASTAKA U8/83, BUKIT JELUTONG, 43200 CHERAS, SELANGOR"
+	want := "No 16A, JALAN ESTIKA U8/61, BUKIT JELUTONG, 43200 CHERAS, SELANGOR"
 	if f := valueWith(m, next, typ, "address"); value.CompareForm(doc.Address, f.Value) != value.CompareForm(doc.Address, want) {
 		t.Errorf("the address is read as %q", f.Value)
 	}
@@ -86,8 +86,8 @@ func TestMemoryKeepsAClearShortWord(t *testing.T) {
 	till := func(name string) doc.Reading {
 		return papertest.Lines(name, "TEL: 03-90751234", "Date|02.03.2026", "TOTAL|4.00")
 	}
-	m := lesson.NewMemory(typ, []lesson.Lesson{known("1", till("GARDEN BAKERIES (KL) SDN BHD"), map[string]string{"company": "GARDEN BAKERIES (KL) SDN BHD"})})
-	if f := valueWith(m, till("GARDEN BAKERIES (KI) SDN BHD"), typ, "company"); f.Value != "GARDEN BAKERIES (KI) SDN BHD" {
+	m := lesson.NewMemory(typ, []lesson.Lesson{known("1", till("MEADOW BAKERIES (KL) SDN BHD"), map[string]string{"company": "MEADOW BAKERIES (KL) SDN BHD"})})
+	if f := valueWith(m, till("MEADOW BAKERIES (KI) SDN BHD"), typ, "company"); f.Value != "MEADOW BAKERIES (KI) SDN BHD" {
 		t.Errorf("read as %q", f.Value)
 	}
 }
@@ -178,7 +178,7 @@ func TestMemoryKnowsTheLinesOfAPlainBranch(t *testing.T) {
 	t.Parallel()
 	typ := papertest.Type(t, "receipt")
 	model := ofStates(t, typ)
-	plain, next := "1237-TAMAN INDAH PERDANA, SELANGOR", chain("LOT 7, JALAN KUCHAI LAMA,", "1032-SUBANG", "GST ID NO")
+	plain, next := "1237-TAMAN MURNI KENCANA, SELANGOR", chain("LOT 7, JALAN KUCHAI LAMA,", "1032-SUBANG", "GST ID NO")
 	var lessons []lesson.Lesson
 	for i, branch := range []string{plain, plain, "1249-TAMAN PANDAN, SELANGOR", plain, plain} {
 		lessons = append(lessons, known(fmt.Sprint(i), chain("LOT 7, JALAN KUCHAI LAMA,", branch, "GST ID NO"), map[string]string{"address": chainAddress + branch}))
@@ -203,7 +203,7 @@ const chainAddress = "LOT 7, JALAN KUCHAI LAMA, TAMAN MERDEKA RAYA, 43200 CHERAS
 // the shop to that of the tax number.
 func chain(street string, shop ...string) doc.Reading {
 	lines := append([]string{"GREEN LEAF TRADING SDN BHD", street, "TAMAN MERDEKA RAYA, 43200 CHERAS, SELANGOR"}, shop...)
-	lines[len(lines)-1] += ": 000181747712"
+	lines[len(lines)-1] += ": 000264918336"
 	return blurred(papertest.Lines(append(lines, "Date|02.03.2026", "TOTAL|4.00")...))
 }
 
@@ -232,7 +232,7 @@ func TestMemoryLeavesAnotherWord(t *testing.T) {
 	till := func(name string) doc.Reading {
 		return blurred(papertest.Lines(name, "TEL: 03-90751234", "Date|02.03.2026", "TOTAL|4.00"))
 	}
-	const short, long, misread = "MR. D.I.T. HARDWARE SDN BHD", "MR. D.I.T. (M) HARDWARE SDN BHD", "MR. D.I.T. HARDWAHE SDN BHD"
+	const short, long, misread = "MR. F.I.X. HARDWARE SDN BHD", "MR. F.I.X. (M) HARDWARE SDN BHD", "MR. F.I.X. HARDWAHE SDN BHD"
 	for _, c := range []struct{ confirmed, next, want string }{
 		{short, long, long}, {long, short, short}, {short, misread, short},
 	} {
@@ -249,10 +249,10 @@ func TestMemoryTeachesNoMisreadLine(t *testing.T) {
 	t.Parallel()
 	typ := papertest.Type(t, "receipt")
 	model := ofStates(t, typ)
-	seat := strings.Replace(chainAddress, "LOT 7", "LOT 1851", 1)
-	confirmed := chain("1OT 1851, JALAN KUCHAI LAMA,", "1245-DESA HARTA", "GST ID NO")
+	seat := strings.Replace(chainAddress, "LOT 7", "LOT 1673", 1)
+	confirmed := chain("1OT 1673, JALAN KUCHAI LAMA,", "1245-DESA HARTA", "GST ID NO")
 	m := lesson.NewMemory(typ, []lesson.Lesson{known("1", confirmed, map[string]string{"address": seat + "1245-DESA HARTA"})})
-	next := chain("LOT 1851, JALAN KUCHAI LAMA,", "1032-SUBANG", "GST ID NO")
+	next := chain("LOT 1673, JALAN KUCHAI LAMA,", "1032-SUBANG", "GST ID NO")
 	f := papertest.Field(fields.PickWith(next, typ, lesson.Knowledge{Model: model, Memory: m}), "address")
 	if value.CompareForm(doc.Address, f.Value) != value.CompareForm(doc.Address, seat+"1032-SUBANG") {
 		t.Errorf("the address is read as %q", f.Value)
