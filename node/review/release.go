@@ -83,6 +83,9 @@ func (rl *Releaser) releaseType(ctx context.Context, typeName string, known less
 		if tested[d.ID] {
 			continue
 		}
+		if rl.Knowledge()[typeName].Memory != known.Memory {
+			return false // the next pass starts with the newest documents, which the reviewer has on screen
+		}
 		err := rl.Dispatcher.requeueIfOutdated(ctx, d.ID, known, "")
 		switch code := doc.CodeOf(err); {
 		case ctx.Err() != nil:

@@ -71,6 +71,26 @@ func TestReleaserQueuesOnlyUntouchedDocumentsThatWouldFinish(t *testing.T) {
 	expectQueued("the claim has ended", plain, claimed)
 }
 
+func TestReleaserEndsAPassWhoseMemoryIsOutdated(t *testing.T) {
+	desk, records, ids := openDesk(3)
+	for _, id := range ids {
+		r := &records.revisions[id][0]
+		r.State, r.By, r.ReviewReasons = doc.StateReview, "worker", []doc.ReviewReason{{Code: doc.ReasonUnverifiedField}}
+	}
+	reader, samples := &dryRuns{memory: records}, &template.Set{}
+	desk.Reader = reader
+	samples.Add(&template.Sample{ID: "approved"})
+	memories := []*lesson.Memory{{Templates: samples}, {Templates: samples}} // before and after the first extraction
+	releaser := &Releaser{Dispatcher: desk, Knowledge: func() map[string]lesson.Knowledge {
+		return map[string]lesson.Knowledge{slipType.Name: {Memory: memories[min(reader.count, 1)]}}
+	}}
+	for _, want := range []int{1, 1 + len(ids)} {
+		if releaser.Run(t.Context()); reader.count != want {
+			t.Errorf("%d extractions, want %d", reader.count, want)
+		}
+	}
+}
+
 func TestOnlyTheClaimantHasADocumentEvaluatedAgain(t *testing.T) {
 	desk, records, ids := openDesk(1)
 	r := &records.revisions[ids[0]][0]
