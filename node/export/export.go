@@ -93,6 +93,9 @@ func New(docs Documents, req doc.Export, typ doc.Type) (*File, error) {
 	if f.hasPayments = req.Table == "" && (typ.Name == "" || typ.Name == doc.TypeBooked); f.hasPayments {
 		f.tables[0].columns = withPaymentColumns(f.tables[0].columns, typ)
 	}
+	for i := range f.tables {
+		f.tables[i].addCurrencyColumns(typ)
+	}
 	if f.hasItemStatus = hasItemStatus(typ, req.Table); f.hasItemStatus {
 		f.tables[0].columns = withItemStatusColumn(f.tables[0].columns)
 	}
@@ -142,6 +145,9 @@ func (f *File) writeDocument(out formatWriter, r doc.Record) error {
 			}
 			if i == 0 && f.hasPayments {
 				f.addPayment(&row, r, unverified)
+			}
+			for _, amount := range t.amounts {
+				row.add(AmountCurrency(row.fields, amount.Name), false)
 			}
 			if i == 0 && f.hasItemStatus {
 				row.add(LineItemStatus(r), false)

@@ -38,6 +38,7 @@ type table struct {
 	nested  bool                                                 // a table field, not the table of documents
 	columns []column                                             // one of kind kindNameList lists unverified values
 	rows    func(r doc.Record, unverified map[string]bool) []row // the rows for one document
+	amounts []doc.FieldSpec                                      // their currencies are in the last columns
 }
 
 // row holds the values of a table row, "" for a missing one. finishRow fills the column that lists unverified values.
@@ -45,6 +46,8 @@ type row struct {
 	values           []string
 	unverified       []int    // indexes of the unverified values
 	unverifiedTables []string // nested tables that contain unverified values
+
+	fields []doc.Field // the fields or cells from which the values come
 
 	// The caller's own values from the upload. They have no columns, so only JSON Lines has them.
 	reference string
@@ -216,9 +219,12 @@ func tablesOf(t doc.Type) []table {
 		}
 	}
 	numbers := types.FieldsWithUnits(t.Fields)
-	docs.columns = appendUnitColumns(append(docs.columns, trailing...), numbers, t.Fields)
+	docs.columns = appendSuffixColumns(append(docs.columns, trailing...), unitSuffix, numbers, t.Fields)
 	docs.rows = func(r doc.Record, unverified map[string]bool) []row {
 		out := row{values: commonValues(r)}
+		if r.Result != nil {
+			out.fields = r.Result.Fields
+		}
 		for _, name := range single {
 			out.add(fieldValue(r.Result, name), unverified[name])
 		}
@@ -330,7 +336,7 @@ func nestedTable(spec doc.FieldSpec) table {
 		t.columns = append(t.columns, column{uniqueColumnName(c.Name, rowKeyColumns), kindOf(c.Type)})
 	}
 	numbers := types.FieldsWithUnits(spec.Columns)
-	t.columns = appendUnitColumns(append(t.columns, unverifiedColumn(t.columns)), numbers, nil)
+	t.columns = appendSuffixColumns(append(t.columns, unverifiedColumn(t.columns)), unitSuffix, numbers, nil)
 	t.rows = func(r doc.Record, unverified map[string]bool) []row {
 		if r.Result == nil {
 			return nil
@@ -341,7 +347,7 @@ func nestedTable(spec doc.FieldSpec) table {
 				continue
 			}
 			for _, cells := range f.Rows {
-				tableRow := row{values: []string{string(r.ID), strconv.Itoa(len(out) + 1)}}
+				tableRow := row{values: []string{string(r.ID), strconv.Itoa(len(out) + 1)}, fields: cells}
 				for _, c := range spec.Columns {
 					value := ""
 					if i := slices.IndexFunc(cells, func(f doc.Field) bool { return f.Name == c.Name }); i >= 0 {

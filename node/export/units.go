@@ -33,14 +33,14 @@ func fieldUnit(r *doc.Result, name string) string {
 	return UnitOf(r.Fields, name)
 }
 
-// appendUnitColumns appends a column for the unit of each of numbers. The name of such a column differs from those of
+// appendSuffixColumns appends a column NAME+suffix for each of numbers. The name of such a column differs from those of
 // columns and of fields, among which are the nested tables.
-func appendUnitColumns(columns []column, numbers, fields []doc.FieldSpec) []column {
+func appendSuffixColumns(columns []column, suffix string, numbers, fields []doc.FieldSpec) []column {
 	for _, f := range numbers {
-		name := f.Name + unitSuffix
+		name := f.Name + suffix
 		for slices.ContainsFunc(columns, func(c column) bool { return c.name == name }) ||
 			slices.ContainsFunc(fields, func(o doc.FieldSpec) bool { return o.Name == name }) {
-			name += unitSuffix
+			name += suffix
 		}
 		columns = append(columns, column{name, kindText})
 	}

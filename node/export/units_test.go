@@ -35,3 +35,26 @@ func TestUnitsFollowTheOtherColumns(t *testing.T) {
 		}
 	}
 }
+
+func TestEachAmountHasItsCurrency(t *testing.T) {
+	t.Parallel()
+	report := doc.Type{Name: "bill", Fields: []doc.FieldSpec{
+		{Name: "fee", Type: doc.Money}, {Name: "fare", Type: doc.Money},
+		{Name: "parts", Type: doc.Table, Columns: []doc.FieldSpec{{Name: "price", Type: doc.Money}}},
+	}}
+	r := bill(0)
+	r.Result.Fields = []doc.Field{
+		{Name: "fee", Value: "7.00", Currency: "USD"}, {Name: "fare", Value: "9.00", Currency: "EUR"},
+		{Name: "parts", Rows: [][]doc.Field{{{Name: "price", Value: "3.00", Currency: "GBP"}}}},
+	}
+	for want, request := range map[string]doc.Export{
+		",data_unchecked,fee_currency,fare_currency": {Format: doc.ExportCSV},
+		",USD,EUR":               {Format: doc.ExportCSV},
+		",GBP":                   {Format: doc.ExportCSV, Table: "parts"},
+		`"price_currency":"GBP"`: {Format: doc.ExportLines},
+	} {
+		if got := string(write(t, shelf{r}, request, report)); !strings.Contains(got, want) {
+			t.Errorf("%s lacks %s: %q", request.Format, want, got)
+		}
+	}
+}
