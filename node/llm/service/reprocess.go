@@ -34,8 +34,9 @@ func (s *Service) reprocessJobs() setting.Group[reprocessJob] {
 }
 
 // Reprocess reprocesses unreviewed, waiting documents after the document type typeName was saved, so that they benefit
-// from the change. It covers the documents that have that type or the generic type, and returns their number. It also
-// covers documents of other types whose heading names the type, unless the type is used only on request.
+// from the change. It covers the documents that have that type or the generic type, and documents of other types whose
+// heading names the type, unless the type is used only on request. It returns their number, without the documents whose
+// heading it could not read within headingTimeout.
 // A document with the values of an invoice moves only to a type of the kind invoice.
 // The documents in except are skipped. actor is recorded in
 // each document's history. The documents are processed in the background, a few at a time. If this node stops, the
@@ -55,6 +56,7 @@ func (s *Service) Reprocess(ctx context.Context, typeName, actor string, except 
 		if err != nil {
 			return 0, err
 		}
+		s.sortByHeading(ctx, t, job)
 	}
 	if len(job.Documents)+len(job.Others) == 0 {
 		return 0, nil
@@ -64,6 +66,35 @@ func (s *Service) Reprocess(ctx context.Context, typeName, actor string, except 
 	}
 	s.work.Go(func(ctx context.Context) { s.runReprocessJob(ctx, typeName) })
 	return len(job.Documents), nil
+}
+
+// headingTimeout is how long saving a type waits for headings. Text that is not cached may need OCR.
+const headingTimeout = 3 * time.Second
+
+// sortByHeading removes from job.Others the documents whose heading it can read in time, and adds those that are headed
+// as t to job.Documents.
+func (s *Service) sortByHeading(ctx context.Context, t doc.Type, job reprocessJob) {
+	ctx, cancel := context.WithTimeout(ctx, headingTimeout)
+	defer cancel()
+	for id, revision := range job.Others {
+		r, err := s.cfg.Documents.Get(ctx, id)
+		if err != nil {
+			continue
+		}
+		isMatch := s.isHeadedAs(ctx, t, r)
+		if ctx.Err() != nil {
+			return
+		}
+		if isMatch {
+			job.Documents[id] = revision
+		}
+		delete(job.Others, id)
+	}
+}
+
+func (s *Service) isHeadedAs(ctx context.Context, t doc.Type, r doc.Record) bool {
+	words, err := s.cfg.Reader.PageText(ctx, r)
+	return err == nil && extract.IsHeadedAs(t, words) // archives and locked files have no text
 }
 
 // hasInvoiceValues reports whether r has a number, a total, and a tax amount or a due date. A number and an amount alone
@@ -141,10 +172,8 @@ func (s *Service) reprocessAll(ctx context.Context, typeName string, job reproce
 		if err != nil || r.State != doc.StateReview || r.Revision != max(job.Documents[id], job.Others[id]) {
 			continue
 		}
-		if job.Others[id] > 0 {
-			if words, err := s.cfg.Reader.PageText(ctx, r); err != nil || !extract.IsHeadedAs(t, words) { // archives and locked files have no text
-				continue
-			}
+		if job.Others[id] > 0 && !s.isHeadedAs(ctx, t, r) {
+			continue
 		}
 		if inProgress, err = s.awaitFreeTurn(ctx, inProgress); err != nil {
 			return err

@@ -79,8 +79,8 @@ func TestSavingTypeReprocessesOtherTypesByHeading(t *testing.T) {
 		s.docs[r.ID], ids = r, append(ids, r.ID)
 		s.mu.Unlock()
 	}
-	if _, err := s.Reprocess(t.Context(), ticket.Name, "user:anna"); err != nil {
-		t.Fatal(err)
+	if n, err := s.Reprocess(t.Context(), ticket.Name, "user:anna"); err != nil || n != 1 {
+		t.Fatalf("%d documents, error %v; want 1", n, err)
 	}
 	s.runReprocessJob(t.Context(), ticket.Name) // returns once the job has finished, here or in the background
 	for n, c := range cases {

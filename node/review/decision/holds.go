@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
 )
@@ -82,6 +83,9 @@ func (d *Decider) keepHolds(ctx context.Context, prev doc.Record, next *doc.Reco
 		if !changed && h.FormerType == result.Type || h.IsClearedBy(doc.ClearedByTypeChange) || h.Code.Reason().IsControl() {
 			continue
 		}
+		if d.explainsHeading(ctx, result.Type, h) {
+			continue
+		}
 		needsApproval = true
 		if !slices.ContainsFunc(result.AllHolds(), func(own doc.ReviewHold) bool { return isSameCause(own, h) }) {
 			addHold(&result, *prev.Result, h)
@@ -96,6 +100,18 @@ func (d *Decider) keepHolds(ctx context.Context, prev doc.Record, next *doc.Reco
 		review.Unapproved, next.Review = true, &review
 	}
 	return nil
+}
+
+// explainsHeading reports whether h asks what a heading means that is the title or a keyword of the named type, which
+// must be a user's own and not for invoices.
+func (d *Decider) explainsHeading(ctx context.Context, typeName string, h doc.ReviewHold) bool {
+	heading := doc.CleanLabel(h.Quote)
+	if h.Code != doc.HoldUnclearKind || heading == "" {
+		return false
+	}
+	t, err := d.Types.Get(ctx, typeName) // after an error, the hold stays
+	isHeading := func(name string) bool { return doc.CleanLabel(name) == heading }
+	return err == nil && types.IsCustom(t) && !t.IsInvoice() && (isHeading(t.Title) || slices.ContainsFunc(t.Keywords, isHeading))
 }
 
 // dueField names an invoice's amount due.

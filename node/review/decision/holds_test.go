@@ -1,6 +1,7 @@
 package decision_test
 
 import (
+	"context"
 	"slices"
 	"testing"
 	"time"
@@ -138,6 +139,28 @@ func TestReprocessingEndsOnlyHoldsOfTheCurrentType(t *testing.T) {
 		r.Result.AddWarnings(doc.NewWarning(doc.WarnInvoiceCopy))
 		if r = reread(t, d, r, typeName, false); r.State != want {
 			t.Errorf("the %s is %s, want %s", typeName, r.State, want)
+		}
+	}
+}
+
+// reportTypes gives every type the same title.
+type reportTypes struct{ types }
+
+func (reportTypes) Get(_ context.Context, name string) (doc.Type, error) {
+	return doc.Type{Name: name, Title: "Service report"}, nil
+}
+
+func TestOwnTypeExplainsItsHeading(t *testing.T) {
+	t.Parallel()
+	d := &decision.Decider{Types: reportTypes{}, Records: records{}}
+	for _, c := range []struct {
+		heading, typeName string
+		stays             bool
+	}{{"SERVICE REPORT", "report", false}, {"Refund", "report", true}, {"", "report", true}, {"Service report", "receipt", true}} {
+		r := doc.Record{State: doc.StateReview, Result: result("invoice gross_total=119.00")}
+		r.Result.AddHolds(doc.ReviewHold{Code: doc.HoldUnclearKind, Quote: c.heading})
+		if r = reread(t, d, r, c.typeName, false); r.Result.HasHold(doc.HoldUnclearKind) != c.stays {
+			t.Errorf("%q as %s: holds %+v", c.heading, c.typeName, r.OpenHolds())
 		}
 	}
 }

@@ -56,7 +56,7 @@ async function moveTo(cell) {
 }
 
 function openPane() {
-  if (!pane.hidden || !selected?.matches('td')) return;
+  if (!pane.hidden || !selected?.isConnected || !selected.matches('td')) return;
   pane.hidden = false;
   selected.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   showPlace(selected);
@@ -96,8 +96,17 @@ async function submit(e) {
   isSubmitting = false;
 }
 
+/** Shows, once, the notice that the type editor has left. */
+function showEditorNotice() {
+  try {
+    outcome.textContent = sessionStorage.getItem('typeNotice');
+    sessionStorage.removeItem('typeNotice');
+  } catch { /* the browser allows no storage */ }
+}
+
 /** Starts the grid of a type's page. */
 export function startTypePage() {
+  showEditorNotice();
   startRefreshing();
   startTicking(container);
   startPane(takePrinted);

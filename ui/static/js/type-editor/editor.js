@@ -184,7 +184,16 @@ async function save(button) {
   editor.querySelector('[data-after-save]').focus({ preventScroll: true });
   part('saved').scrollIntoView({ block: 'center' });
   const hasWarning = editor.querySelector('[data-on-request], [data-part=error] > *');
-  if (await uploadChosen() && isNew && !hasWarning && !isUnsaved) location.assign(`/types/${savedName()}`);
+  if (await uploadChosen() && isNew && !hasWarning && !isUnsaved) openTypePage();
+}
+
+/** Opens the page of the saved type, which repeats the number of reprocessed documents. */
+function openTypePage() {
+  try {
+    sessionStorage.setItem('typeNotice', editor.querySelector('[data-reprocessed]')?.textContent ?? '');
+    sessionStorage.removeItem('tray'); // the grid lists all uploads, and the tray would list only the unfinished ones
+  } catch { /* the browser allows no storage */ }
+  location.assign(`/types/${savedName()}`);
 }
 
 /**
