@@ -59,6 +59,7 @@ type FieldRow struct {
 	JSON                           string // the row without its children, to which the script applies edits
 	Name, Field                    string // as displayed; as stored
 	Property                       string // the JSON name; empty if it cannot be changed
+	RenamesColumns                 bool   // the JSON name is also that of exported columns
 	Kind                           string
 	Kinds                          []string
 	Description, Pattern, Hint     string

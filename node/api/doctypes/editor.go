@@ -114,12 +114,11 @@ func (e Editor) open(r *api.Request) error {
 		return err
 	}
 	var t doc.Type
-	view := ui.TypeEdit{Frame: r.Frame("new-type"), HasModel: e.HasModel()}
+	view := ui.TypeEdit{Frame: r.Frame(menuSection), HasModel: e.HasModel()}
 	if name := r.RawParam("type"); name != "" {
 		if t, err = e.Types.Get(r.Context(), name); err != nil {
 			return err
 		}
-		view.Section = menuSection
 		e.showSaved(r, &view, t)
 	}
 	if view.Documents, err = e.offerDocuments(r, t.Name); err != nil {
@@ -219,7 +218,7 @@ func rowViews(t doc.Type, rows []typedraft.Row, table string, found *foundValues
 			Property: row.CurrentProperty, Description: row.Description, Options: strings.Join(row.Options, "\n"),
 			Labels: strings.Join(row.Labels, "\n"), Pattern: row.Pattern, Hint: row.Hint,
 			Required: row.Required, Repeated: row.Repeated, SkipReview: row.SkipReview,
-			IsColumn: table != "", IsTranslated: len(t.Schema) == 0,
+			IsColumn: table != "", IsTranslated: len(t.Schema) == 0, RenamesColumns: len(t.Schema) == 0,
 		}
 		if !slices.Contains(view.Kinds, row.Kind) {
 			view.Kinds = append(slices.Clone(view.Kinds), row.Kind)

@@ -28,7 +28,7 @@ func Rename(before, after doc.Type, renamed map[string]string) (doc.Type, error)
 			old, _ := before.Field(table)
 			former, specs, from = old.Columns, slices.Clone(successors[table].Columns), column
 			if i := indexOf(after.Fields, successors[table].Name); i >= 0 {
-				after.Fields[i].Columns = specs
+				after.Fields[i].Columns, table = specs, after.Fields[i].Name
 			}
 		}
 		if !continueField(former, specs, from, to, hasSchema) {
@@ -38,9 +38,10 @@ func Rename(before, after doc.Type, renamed map[string]string) (doc.Type, error)
 		if hasSchema {
 			from, to = to, from
 		}
-		if !isColumn {
-			after.Needed, after.Checks = replaceName(after.Needed, from, to), replaceName(after.Checks, from, to)
+		if isColumn {
+			from, to = table+"."+from, table+"."+to
 		}
+		after.Needed, after.Checks = replaceName(after.Needed, from, to), replaceName(after.Checks, from, to)
 	}
 	return after, nil
 }
@@ -76,15 +77,16 @@ func indexOf(specs []doc.FieldSpec, name string) int {
 	return slices.IndexFunc(specs, func(spec doc.FieldSpec) bool { return spec.Name == name })
 }
 
-var fieldName = regexp.MustCompile(`\w+`)
+var fieldName = regexp.MustCompile(`[\w.]+`)
 
-// replaceName returns texts, which are field names or equations, with another name for a field.
+// replaceName returns texts, which are field names or equations, with another name for a field or for a
+// column, which is written as table.column.
 func replaceName(texts []string, from, to string) []string {
 	texts = slices.Clone(texts)
 	for i, text := range texts {
 		texts[i] = fieldName.ReplaceAllStringFunc(text, func(name string) string {
-			if name == from {
-				return to
+			if strings.HasPrefix(name+".", from+".") {
+				return to + name[len(from):]
 			}
 			return name
 		})

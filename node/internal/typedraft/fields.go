@@ -14,6 +14,9 @@ func (e *editor) fieldRows(specs []doc.FieldSpec, table string) (rows []Row) {
 	for _, f := range specs {
 		r := e.rowOf(f, table != "")
 		r.Key = table + "/" + f.Name
+		if e.canRenameFields() {
+			r.CurrentProperty = f.Name
+		}
 		r.Children = e.fieldRows(f.Columns, r.Key)
 		if options := optionsOf(f.Pattern); f.Type == doc.Choice && options != nil {
 			r.Options, r.Pattern = options, ""
@@ -43,9 +46,12 @@ func (e *editor) editFields(rows []Row) (specs []doc.FieldSpec) {
 		if r.Key == "" && len(f.Labels) == 0 {
 			f.Labels = []string{strings.ReplaceAll(r.Name, "_", " ")}
 		}
+		if r.Key != "" && r.Property != "" {
+			f.Name, f.Title = r.Property, r.Name
+		}
 		specs = append(specs, f)
 	}
-	nameFields(specs, func(i int) string { return NameOf(rows[i].Name) })
+	nameFields(specs, func(i int) string { return e.reservedNames(rows).take(NameOf(rows[i].Name)) })
 	for i := range rows {
 		rows[i].Field = specs[i].Name
 	}

@@ -79,7 +79,7 @@ func Rows(t doc.Type) ([]Row, error) {
 }
 
 // Apply returns t with the given rows, which are an edited result of Rows. It keeps all that rows cannot show, and the
-// stored names of a saved type's fields. New rows without a name are ignored. Errors: Invalid.
+// stored values of a saved type's fields. New rows without a name are ignored. Errors: Invalid.
 func Apply(t doc.Type, rows []Row) (doc.Type, error) {
 	edited, _, err := apply(t, rows)
 	return edited, err
@@ -104,7 +104,7 @@ func apply(t doc.Type, rows []Row) (doc.Type, []Row, error) {
 	case usesSchema(t):
 		edited.Schema, edited.Fields, err = e.editSchema(rows)
 	default:
-		edited.Fields = e.editFields(rows)
+		edited, err = e.applyFields(t, rows)
 	}
 	if err == nil {
 		err = setNeeded(&edited, leaves(rows))

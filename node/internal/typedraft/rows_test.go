@@ -286,3 +286,24 @@ func TestAnotherJSONNameKeepsTheField(t *testing.T) {
 		t.Errorf("the draft has %+v", got)
 	}
 }
+
+func TestAnotherJSONNameWithoutASchema(t *testing.T) {
+	t.Parallel()
+	before := doc.Type{Name: "pass", Needed: []string{"fee"}, Checks: []string{"items.price=fee"}, Fields: []doc.FieldSpec{
+		{Name: "fee", Type: doc.Money}, {Name: "items", Type: doc.Table, Columns: []doc.FieldSpec{{Name: "price", Type: doc.Money}}},
+	}}
+	rows := rowsOf(before)
+	rows[0].Property, rows[1].Property, rows[1].Children[0].Property = "charge", "parts", "cost"
+	after := must(Apply(before, append(rows, Row{Name: "Fee", SkipReview: true})))
+	got := fmt.Sprint(after.Needed, after.Checks, after.Fields[0].Aliases, after.Fields[1].Columns[0].Aliases, after.Fields[2].Name)
+	if want := "[charge] [parts.cost=charge] [fee] [price]fee_2"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+	for name, isValid := range map[string]bool{"fee": true, "parts": false, "items": false, "Not a name": false} {
+		rows = rowsOf(after)
+		rows[0].Property = name
+		if _, err := Apply(after, rows); (err == nil) != isValid {
+			t.Errorf("renaming charge to %q: %v", name, err)
+		}
+	}
+}
