@@ -14,6 +14,8 @@ import (
 type HeldError struct {
 	// Holds lists the holds that a bulk approval does not clear, the most serious first. Each text occurs once.
 	Holds []doc.ReviewHold
+	// Fields defines the fields that the texts may name. It may be nil.
+	Fields []doc.FieldSpec
 }
 
 // Error returns the texts of the holds.
@@ -29,7 +31,7 @@ func (e *HeldError) Error() string {
 func (e *HeldError) Unwrap() error { return &doc.Error{Code: doc.Conflict, Message: e.Error()} }
 
 // refuseHolds returns a HeldError with those of holds that a bulk approval does not clear, or nil if there are none.
-func refuseHolds(holds []doc.ReviewHold) error {
+func refuseHolds(holds []doc.ReviewHold, fields []doc.FieldSpec) error {
 	var refused []doc.ReviewHold
 	for _, h := range holds {
 		isListed := slices.ContainsFunc(refused, func(other doc.ReviewHold) bool { return other.Text == h.Text })
@@ -40,7 +42,7 @@ func refuseHolds(holds []doc.ReviewHold) error {
 	if len(refused) == 0 {
 		return nil
 	}
-	return &HeldError{Holds: refused}
+	return &HeldError{Holds: refused, Fields: fields}
 }
 
 // ApproveUnopened approves a document directly from the document list, where the approver sees neither its pages
@@ -54,7 +56,8 @@ func (s *Service) ApproveUnopened(ctx context.Context, id doc.ID, by string) (do
 		return doc.Record{}, err
 	}
 	holds, err := s.bulkHolds(ctx, rec)
-	if err := cmp.Or(err, refuseHolds(holds)); err != nil {
+	t, _ := s.Types.Get(ctx, rec.Kind()) // approveInBulk reports a missing type
+	if err := cmp.Or(err, refuseHolds(holds, t.Fields)); err != nil {
 		return doc.Record{}, err
 	}
 	return s.approveInBulk(ctx, bulkApproval{seen: rec, by: by})
@@ -90,7 +93,7 @@ func (b bulkApproval) check(next doc.Record) error {
 	for _, reason := range next.ReviewReasons {
 		remaining = append(remaining, decision.HoldFor(reason))
 	}
-	if err := refuseHolds(remaining); err != nil || next.State == doc.StateDone {
+	if err := refuseHolds(remaining, nil); err != nil || next.State == doc.StateDone {
 		return err
 	}
 	if next.State != doc.StateReview { // an earlier answer rules the document out

@@ -27,7 +27,7 @@ func (d *Dispatcher) CheckGridApproval(ctx context.Context, rec doc.Record, by s
 	if types.ReliesOnLayouts(t.Name) {
 		holds = slices.DeleteFunc(holds, func(h doc.ReviewHold) bool { return h.Code == doc.HoldUnverifiedField })
 	}
-	if err := refuseHolds(holds); err != nil {
+	if err := refuseHolds(holds, t.Fields); err != nil {
 		return err
 	}
 	isHidden := func(f doc.Field) bool {
@@ -64,11 +64,14 @@ func (d *Dispatcher) ApproveInGrid(ctx context.Context, id doc.ID, revision uint
 	return d.approveInBulk(ctx, bulkApproval{seen: rec, by: by, confirmsValues: types.ReliesOnLayouts(rec.Result.Type)})
 }
 
-// markSeenInGrid records that a reviewer has confirmed the values of r that an approval in the grid accepts, so that
-// outputs treat them as verified. The values do not become labels; see confirmShownValues.
+// markSeenInGrid records that a reviewer has confirmed the values of r that the grid shows, so that outputs treat
+// them as verified. An optional value that fails a check stays unverified, as in the approval of a single document.
+// The values do not become labels; see confirmShownValues.
 func markSeenInGrid(r *doc.Result, t doc.Type) {
 	for i, f := range r.Fields {
-		if _, hasColumn := t.Field(f.Name); hasColumn && f.Passed {
+		spec, hasColumn := t.Field(f.Name)
+		isShown := hasColumn && (spec.Repeated || r.Field(f.Name) == &r.Fields[i])
+		if isShown && (f.Passed || !f.Accepted && !failsCheck(f, *r, t)) {
 			markReviewed(&r.Fields[i])
 		}
 	}

@@ -87,3 +87,16 @@ func TestMarkSeenInGrid_VerifiesTables(t *testing.T) {
 		t.Errorf("unverified: %v", r.UnverifiedFields())
 	}
 }
+
+func TestMarkSeenInGrid_VerifiesOptionalValuesThatFailNoCheck(t *testing.T) {
+	t.Parallel()
+	form := doc.Type{Name: "form", Needed: []string{"number"}, Fields: []doc.FieldSpec{
+		{Name: "number", Type: doc.Identifier}, {Name: "hours", Type: doc.Number}, {Name: "fee", Type: doc.Money},
+	}}
+	r := &doc.Result{Fields: []doc.Field{
+		{Name: "hours", Value: "2"}, {Name: "fee", Value: "9.00", FailedChecks: []string{"sum"}}, {Name: "no_column", Value: "x"},
+	}}
+	if markSeenInGrid(r, form); !slices.Equal(r.UnverifiedFields(), []string{"fee", "no_column"}) {
+		t.Errorf("unverified: %v", r.UnverifiedFields())
+	}
+}

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/review"
 )
 
@@ -15,10 +17,12 @@ func ExplainRefusal(r *api.Request, err error) string {
 	if !errors.As(err, &held) {
 		return r.ErrorMessage(err)
 	}
+	label := r.LabelTranslator("")
+	titles := jsonschema.Titles{Fields: held.Fields, Of: func(f doc.FieldSpec) string { return label("title", fieldTitle(f)) }}
 	texts := make([]string, len(held.Holds))
 	for i, h := range held.Holds {
-		if texts[i] = r.LabelTranslator("")("hold", string(h.Code)); api.HasOwnText(h) {
-			texts[i] = r.Translate(h.Text)
+		if texts[i] = label("hold", string(h.Code)); api.HasOwnText(h) {
+			texts[i] = r.Translate(titles.InWarning(h.Text))
 		}
 	}
 	return strings.Join(texts, " ")

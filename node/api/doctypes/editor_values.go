@@ -12,6 +12,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/internal/preview"
 	"github.com/recto-edge/recto/node/internal/typedraft"
 	"github.com/recto-edge/recto/ui"
@@ -31,7 +32,10 @@ func previewView(t doc.Type, out preview.Outcome, pages []preview.Page) (*ui.Typ
 	view := &ui.TypePreview{
 		PageCount: out.Pages, Model: string(out.Model), ModelName: out.ModelName, ModelError: out.ModelError,
 		IsRedacted: out.Redacted, Requests: out.Usage.Questions, Cost: formatCost(out.Usage.Micros, out.Usage.Currency),
-		Problems: remarkViews(t, out.Problems), Doubts: remarkViews(t, out.Doubts), Notes: out.Warnings,
+		Problems: remarkViews(t, out.Problems), Doubts: remarkViews(t, out.Doubts),
+	}
+	for _, warning := range out.Warnings {
+		view.Notes = append(view.Notes, titlesOf(t).InWarning(warning))
 	}
 	if len(out.Data) > 0 {
 		var indented bytes.Buffer
@@ -58,13 +62,14 @@ func previewView(t doc.Type, out preview.Outcome, pages []preview.Page) (*ui.Typ
 func remarkViews(t doc.Type, remarks []doc.ExtractionProblem) (views []ui.PreviewRemark) {
 	for _, remark := range remarks {
 		message := pointerInText.ReplaceAllStringFunc(exampleCells.ReplaceAllString(remark.Message, ""), func(pointer string) string {
-			return cmp.Or(titleAt(t, pointer), pointer)
+			return cmp.Or(titlesOf(t).At(pointer), pointer)
 		})
+		message = titlesOf(t).InWarning(message)
 		i := slices.IndexFunc(views, func(v ui.PreviewRemark) bool { return v.Code == remark.Code && v.Message == message })
 		if i < 0 {
 			i, views = len(views), append(views, ui.PreviewRemark{Code: remark.Code, Message: message})
 		}
-		title := cmp.Or(titleAt(t, remark.Pointer), strings.ReplaceAll(strings.Trim(remark.Pointer, "/"), "/", ": "))
+		title := cmp.Or(titlesOf(t).At(remark.Pointer), strings.ReplaceAll(strings.Trim(remark.Pointer, "/"), "/", ": "))
 		if title != "" && !slices.Contains(views[i].Fields, title) {
 			views[i].Fields = append(views[i].Fields, title)
 		}
@@ -77,20 +82,8 @@ var (
 	exampleCells  = regexp.MustCompile(`(:| See) /\S+(, /\S+)+( and \d+ more)?$`) // the page marks all such cells
 )
 
-// titleAt returns the title of the field, or of the table and its column, that has the value at pointer, or "".
-func titleAt(t doc.Type, pointer string) (title string) {
-	for _, spec := range t.Fields {
-		rest, ok := strings.CutPrefix(pointer+"/", pointerOf(spec)+"/")
-		if !ok {
-			continue
-		}
-		title = fieldTitle(spec)
-		_, cell, _ := strings.Cut(rest, "/") // after the row's number
-		if column := titleAt(doc.Type{Fields: spec.Columns}, "/"+cell); column != "" {
-			title += ": " + column
-		}
-	}
-	return title
+func titlesOf(t doc.Type) jsonschema.Titles {
+	return jsonschema.Titles{Fields: t.Fields, Of: fieldTitle}
 }
 
 func pointerOf(spec doc.FieldSpec) string { return cmp.Or(spec.Pointer, "/"+spec.Name) }

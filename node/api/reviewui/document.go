@@ -112,10 +112,11 @@ func (h Handlers) resultView(r *api.Request, rec doc.Record, docType doc.Type, e
 			view.Pages[i].Found = append(view.Pages[i].Found, ui.NewBox("", "", "", at, false))
 		}
 	}
-	translateHolds(&view, r.Translate)
+	translate := func(warning string) string { return r.Translate(labelField(warning, docType, r.LabelTranslator(""))) }
+	translateHolds(&view, translate)
 	held := shownHolds(rec)
 	for _, w := range rec.Result.AllWarnings() {
-		switch text := r.Translate(labelField(w.Text, docType, r.LabelTranslator(""))); {
+		switch text := translate(w.Text); {
 		case review.IsContradiction(w.Code):
 			view.Contradictions = append(view.Contradictions, text)
 		case w.Code == doc.WarnLLMFailed && !r.Principal().May(auth.Maintain): // the cause names commands and settings

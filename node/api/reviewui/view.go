@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
 )
@@ -32,11 +33,8 @@ func fieldTitle(spec doc.FieldSpec) string {
 
 // labelField replaces the field name at the start of a warning, as in "seller_name: …", with the field's label.
 func labelField(warning string, docType doc.Type, translate func(group, word string) string) string {
-	name, rest, found := strings.Cut(warning, ": ")
-	if spec, ok := docType.Field(name); found && ok {
-		return translate("title", fieldTitle(spec)) + ": " + rest
-	}
-	return warning
+	title := func(spec doc.FieldSpec) string { return translate("title", fieldTitle(spec)) }
+	return jsonschema.Titles{Fields: docType.Fields, Of: title}.InWarning(warning)
 }
 
 // awaitsReview reports whether a document has been extracted and waits for a reviewer's decision.

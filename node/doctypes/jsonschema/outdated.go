@@ -1,6 +1,7 @@
 package jsonschema
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -29,15 +30,17 @@ func outdatedGaps(t doc.Type, r doc.Record) []doc.ExtractionProblem {
 	for _, spec := range t.Fields {
 		f := r.Result.Field(spec.Name)
 		shipped, isShipped := builtIn.Field(spec.Name)
-		_, isReviewed := reviewed[spec.Name]
-		if f == nil && !isShipped && !isReviewed && !slices.Contains(r.Result.Empty, spec.Name) {
-			gaps = append(gaps, spec.Name)
+		label, isReviewed := reviewed[spec.Name]
+		isKnownEmpty := isReviewed && label == "" || slices.Contains(r.Result.Empty, spec.Name)
+		title := cmp.Or(spec.Title, spec.Name)
+		if f == nil && !isShipped && !isKnownEmpty {
+			gaps = append(gaps, title)
 		}
 		for _, column := range spec.Columns {
 			hasCell := func(row []doc.Field) bool { return (&doc.Result{Fields: row}).Field(column.Name) != nil }
 			_, isShipped := doc.Type{Fields: shipped.Columns}.Field(column.Name)
 			if f != nil && !isShipped && len(f.Rows) > 0 && !slices.ContainsFunc(f.Rows, hasCell) {
-				gaps = append(gaps, spec.Name+"."+column.Name)
+				gaps = append(gaps, title+" ("+cmp.Or(column.Title, column.Name)+")")
 			}
 		}
 	}

@@ -217,8 +217,13 @@ func TestVerdictReportsFieldsThatWereNeverRead(t *testing.T) {
 		Result: &doc.Result{Type: typ.Name, TypeRevision: "earlier", Fields: []doc.Field{table}},
 	}
 	doubts := WithData([]doc.Type{typ}, r, false).DataDoubts
-	if listFindings(doubts) != codeOutdated || !strings.HasSuffix(doubts[0].Message, ": deposit, rows.debit") {
+	if listFindings(doubts) != codeOutdated || !strings.HasSuffix(doubts[0].Message, ": deposit, rows (debit)") {
 		t.Errorf("before the update: %v", doubts)
+	}
+	restored := doc.Type{Name: typ.Name, Fields: []doc.FieldSpec{{Name: "note", Title: "Remark", Type: doc.Text}}}
+	r.Review.Labels["note"] = "corrected before the field was removed"
+	if doubts = outdatedGaps(restored, r); len(doubts) != 1 || !strings.HasSuffix(doubts[0].Message, ": Remark") {
+		t.Errorf("with a restored field: %v", doubts)
 	}
 	r.Result.TypeRevision = typ.Revision()
 	if doubts = WithData([]doc.Type{typ}, r, false).DataDoubts; len(doubts) > 0 {

@@ -17,8 +17,13 @@ func (c *catalogue) addVerdict(prefix string, all []doc.Type) {
 				r.findings = export.Findings(jsonschema.WithData(all, r.Record, false))
 			}
 			var lines []string
+			titles := jsonschema.Titles{Of: c.title}
+			if prefix == readablePrefix && len(r.findings[i]) > 0 {
+				typ, _ := types.Find(all, r.Kind()) // a deleted type has no titles
+				titles.Fields = typ.Fields
+			}
 			for _, f := range r.findings[i] {
-				lines = append(lines, strings.TrimPrefix(strings.TrimPrefix(f.Pointer, "/")+": "+f.Message, ": "))
+				lines = append(lines, strings.TrimPrefix(strings.TrimPrefix(f.Pointer, "/")+": "+titles.InWarning(f.Message), ": "))
 			}
 			return strings.Join(lines, "\n"), ""
 		})
