@@ -9,7 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// builtInAliases holds the pairs of a name and an alias in the built-in types. These are not former names.
+// builtInAliases holds the pairs of a name and an alias in the built-in types. In such types, these are not former names.
 var builtInAliases = sync.OnceValue(func() map[[2]string]bool {
 	pairs := map[[2]string]bool{}
 	for _, t := range types.Shipped() {
@@ -24,10 +24,16 @@ var builtInAliases = sync.OnceValue(func() map[[2]string]bool {
 	return pairs
 })
 
+// isBuiltInAlias reports whether t may have inherited an alias of the named field or column from a built-in type, and may
+// have other values under that alias.
+func isBuiltInAlias(t doc.Type, name, alias string) bool {
+	return builtInAliases()[[2]string{name, alias}] && (!types.IsCustom(t) || t.IsInvoice() || t.OpenKeys)
+}
+
 // formerName returns the alias of spec, one of specs, that isUsed in place of its name. It returns the name otherwise.
-func formerName(specs []doc.FieldSpec, spec doc.FieldSpec, isUsed func(name string) bool) string {
+func formerName(t doc.Type, specs []doc.FieldSpec, spec doc.FieldSpec, isUsed func(name string) bool) string {
 	for _, alias := range spec.Aliases {
-		if !builtInAliases()[[2]string{spec.Name, alias}] && isUsed(alias) && !isUsed(spec.Name) && indexOf(specs, alias) < 0 {
+		if isUsed(alias) && !isUsed(spec.Name) && indexOf(specs, alias) < 0 && !isBuiltInAlias(t, spec.Name, alias) {
 			return alias
 		}
 	}
@@ -35,13 +41,13 @@ func formerName(specs []doc.FieldSpec, spec doc.FieldSpec, isUsed func(name stri
 }
 
 // withCurrentSpecNames returns the former fields or columns under the names that they have in current.
-func withCurrentSpecNames(former, current []doc.FieldSpec) []doc.FieldSpec {
+func withCurrentSpecNames(t doc.Type, former, current []doc.FieldSpec) []doc.FieldSpec {
 	out := slices.Clone(former)
 	isUsed := func(name string) bool { return indexOf(out, name) >= 0 }
 	for _, spec := range current {
-		if i := indexOf(out, formerName(current, spec, isUsed)); i >= 0 {
+		if i := indexOf(out, formerName(t, current, spec, isUsed)); i >= 0 {
 			out[i].Name, out[i].Aliases = spec.Name, spec.Aliases
-			out[i].Columns = withCurrentSpecNames(out[i].Columns, spec.Columns)
+			out[i].Columns = withCurrentSpecNames(t, out[i].Columns, spec.Columns)
 		}
 	}
 	return out
@@ -65,14 +71,14 @@ func WithCurrentNames(r doc.Record, t doc.Type) doc.Record {
 		return hasLabel || isApproved
 	}
 	for _, spec := range t.Fields {
-		if from := formerName(t.Fields, spec, isUsed); from != spec.Name {
+		if from := formerName(t, t.Fields, spec, isUsed); from != spec.Name {
 			if out.Result = renameField(*out.Result, from, spec.Name); isReviewed {
 				out.Review = new(RenameInReview(*out.Review, from, spec.Name))
 			}
 		}
 		hasCells := func(name string) bool { return hasValue(out.Result.Field(spec.Name), name) }
 		for _, column := range spec.Columns {
-			if from := formerName(spec.Columns, column, hasCells); from != column.Name {
+			if from := formerName(t, spec.Columns, column, hasCells); from != column.Name {
 				out.Result = renameColumn(*out.Result, spec.Name, from, column.Name)
 			}
 		}

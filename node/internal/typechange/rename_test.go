@@ -84,3 +84,14 @@ func TestRenameWithoutSchema(t *testing.T) {
 		t.Error("the stored document was modified")
 	}
 }
+
+func TestRenameToANameWithTheSameBuiltInAlias(t *testing.T) {
+	t.Parallel()
+	for name, want := range map[string]string{"slip": "quantity", "invoice": "qty"} {
+		typ := doc.Type{Name: name, Fields: []doc.FieldSpec{{Name: "quantity", Aliases: []string{"qty"}}}}
+		r := doc.Record{Result: &doc.Result{Type: name, Fields: []doc.Field{{Name: "qty", Value: "5"}}}}
+		if got := WithCurrentNames(r, typ).Result.Fields[0].Name; got != want {
+			t.Errorf("%s: the value is in %s, want %s", name, got, want)
+		}
+	}
+}

@@ -62,7 +62,7 @@ func Between(history []doc.TypeChange, r doc.Record, t doc.Type) *Change {
 	case oldest.At.IsZero() && oldest.Digest == revision:
 		return nil // only an upgrade has changed the built-in type
 	}
-	c.Former.Fields, r = withCurrentSpecNames(c.Former.Fields, t.Fields), WithCurrentNames(r, t)
+	c.Former.Fields, r = withCurrentSpecNames(t, c.Former.Fields, t.Fields), WithCurrentNames(r, t)
 	for _, spec := range t.Fields {
 		c.ToRead = append(c.ToRead, c.partsToRead(r, t, spec, isCurrent)...)
 	}
