@@ -83,7 +83,7 @@ func (d *Decider) keepHolds(ctx context.Context, prev doc.Record, next *doc.Reco
 		if !changed && h.FormerType == result.Type || h.IsClearedBy(doc.ClearedByTypeChange) || h.Code.Reason().IsControl() {
 			continue
 		}
-		if d.explainsHeading(ctx, result.Type, h) {
+		if h.Code == doc.HoldUnclearKind && d.settlesKind(ctx, result.Type, *prev.Result, h.Quote) {
 			continue
 		}
 		needsApproval = true
@@ -102,16 +102,19 @@ func (d *Decider) keepHolds(ctx context.Context, prev doc.Record, next *doc.Reco
 	return nil
 }
 
-// explainsHeading reports whether h asks what a heading means that is the title or a keyword of the named type, which
-// must be a user's own and not for invoices.
-func (d *Decider) explainsHeading(ctx context.Context, typeName string, h doc.ReviewHold) bool {
-	heading := doc.CleanLabel(h.Quote)
-	if h.Code != doc.HoldUnclearKind || heading == "" {
+// settlesKind reports whether the named type ends the question whether former is an invoice or a credit note. The type
+// must be a user's own and not for invoices. Its title or a keyword must be the heading that raised the question. If no
+// heading did, former must have been of uncertain type.
+func (d *Decider) settlesKind(ctx context.Context, typeName string, former doc.Result, heading string) bool {
+	t, err := d.Types.Get(ctx, typeName)
+	if err != nil || !types.IsCustom(t) || t.IsInvoice() {
 		return false
 	}
-	t, err := d.Types.Get(ctx, typeName) // after an error, the hold stays
-	isHeading := func(name string) bool { return doc.CleanLabel(name) == heading }
-	return err == nil && types.IsCustom(t) && !t.IsInvoice() && (isHeading(t.Title) || slices.ContainsFunc(t.Keywords, isHeading))
+	if heading == "" {
+		return former.IsTypeUncertain()
+	}
+	isHeading := func(name string) bool { return doc.CleanLabel(name) == doc.CleanLabel(heading) }
+	return isHeading(t.Title) || slices.ContainsFunc(t.Keywords, isHeading)
 }
 
 // dueField names an invoice's amount due.

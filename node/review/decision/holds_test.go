@@ -154,11 +154,17 @@ func TestOwnTypeExplainsItsHeading(t *testing.T) {
 	t.Parallel()
 	d := &decision.Decider{Types: reportTypes{}, Records: records{}}
 	for _, c := range []struct {
-		heading, typeName string
-		stays             bool
-	}{{"SERVICE REPORT", "report", false}, {"Refund", "report", true}, {"", "report", true}, {"Service report", "receipt", true}} {
+		heading, typeName  string
+		isUncertain, stays bool
+	}{
+		{"SERVICE REPORT", "report", false, false}, {"", "report", true, false},
+		{"Refund", "report", true, true}, {"", "report", false, true}, {"Service report", "receipt", true, true},
+	} {
 		r := doc.Record{State: doc.StateReview, Result: result("invoice gross_total=119.00")}
 		r.Result.AddHolds(doc.ReviewHold{Code: doc.HoldUnclearKind, Quote: c.heading})
+		if c.isUncertain {
+			r.Result.AddWarnings(doc.NewWarning(doc.WarnTypeUncertain, "invoice", 60.0))
+		}
 		if r = reread(t, d, r, c.typeName, false); r.Result.HasHold(doc.HoldUnclearKind) != c.stays {
 			t.Errorf("%q as %s: holds %+v", c.heading, c.typeName, r.OpenHolds())
 		}
