@@ -127,5 +127,6 @@ type TypeUpdate struct {
 	Documents, Approved, Requests int
 	Cost, Error                   string
 	IsRunning                     bool
+	IsPending                     bool // the documents have not been counted yet
 	Losses                        []FieldLoss
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/api"
@@ -119,7 +120,7 @@ func (e Editor) open(r *api.Request) error {
 		if t, err = e.Types.Get(r.Context(), name); err != nil {
 			return err
 		}
-		e.showSaved(r, &view, t)
+		e.showOpened(r, &view, t)
 	}
 	if view.Documents, err = e.offerDocuments(r, t.Name); err != nil {
 		return err
@@ -161,11 +162,28 @@ func (e Editor) offerDocuments(r *api.Request, typeName string) ([]ui.ExampleDoc
 	return out, err
 }
 
+// estimateTimeout is how long opening the editor waits for the estimate of an update, which reads all documents of the type.
+const estimateTimeout = 3 * time.Second
+
+// showOpened is like showSaved, but leaves a slow estimate to a later request of the editor's script.
+func (e Editor) showOpened(r *api.Request, view *ui.TypeEdit, t doc.Type) {
+	if r.QueryBool("updating") {
+		e.showSaved(r.Context(), r, view, t)
+		return
+	}
+	ctx, cancel := context.WithTimeout(r.Context(), estimateTimeout)
+	defer cancel()
+	e.showSaved(ctx, r, view, t)
+}
+
 // showSaved adds to view what only a stored type has.
-func (e Editor) showSaved(r *api.Request, view *ui.TypeEdit, t doc.Type) {
+func (e Editor) showSaved(ctx context.Context, r *api.Request, view *ui.TypeEdit, t doc.Type) {
 	view.Name, view.StoredVersion = t.Name, versionOf(t)
-	update, err := e.Updater.EstimateUpdate(r.Context(), t.Name)
-	if err != nil {
+	update, err := e.Updater.EstimateUpdate(ctx, t.Name)
+	if ctx.Err() != nil {
+		view.Update.IsPending = true
+		return
+	} else if err != nil {
 		view.Update.Error = r.ErrorMessage(err)
 		return
 	}

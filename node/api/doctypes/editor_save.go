@@ -58,7 +58,7 @@ func (e Editor) save(r *api.Request, view *ui.TypeEdit) error {
 		}
 	}
 	view.IsSaved = true
-	e.showSaved(r, view, t)
+	e.showSaved(r.Context(), r, view, t)
 	return showDraft(view, t, nil)
 }
 
@@ -151,6 +151,6 @@ func (e Editor) updateDocuments(r *api.Request, view *ui.TypeEdit) error {
 		return err
 	}
 	r.SetAuditDetail(fmt.Sprintf("documents %d", count))
-	e.showSaved(r, view, t)
+	e.showSaved(r.Context(), r, view, t)
 	return nil
 }

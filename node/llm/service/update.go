@@ -114,13 +114,18 @@ func (s *Service) FindLosses(ctx context.Context, draft doc.Type) (losses []type
 // countInProgress returns the number of documents whose reading as t has not finished.
 func (s *Service) countInProgress(ctx context.Context, t doc.Type) (count int, err error) {
 	revision := t.Revision()
-	err = s.scan(ctx, doc.Query{Type: t.Name}, func(r doc.Record) bool {
+	visit := func(r doc.Record) bool {
 		if !r.State.Settled() || r.AwaitsModel() && r.Result.TypeRevision == revision {
 			count++
 		}
 		return true
-	})
-	return count, err
+	}
+	for _, state := range []doc.State{doc.StateReceived, doc.StateQueued, doc.StateReading, doc.StateHeld, doc.StateReview} {
+		if err := s.scan(ctx, doc.Query{Type: t.Name, State: state}, visit); err != nil {
+			return 0, err
+		}
+	}
+	return count, nil
 }
 
 // meanMaxCost builds the requests of some documents without sending them, and returns the mean upper bound of a

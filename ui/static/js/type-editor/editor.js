@@ -362,6 +362,8 @@ export function startTypeEditor() {
   addEventListener('beforeunload', (e) => { if (isUnsaved && byId('save')) e.preventDefault(); });
   startPages(editor, handleValueClick);
   showUpdate(null, false);
+  const isPending = () => 'pending' in part('update').dataset; // a save may bring a newer count first
+  if (isPending()) fetchCurrent().then((page) => { if (isPending()) showUpdate(page, false); });
   startGrid(byId('chosen'), showCell);
   if (chosen().length) openSource(chosen()[0].id);
 }
