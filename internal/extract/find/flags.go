@@ -58,10 +58,11 @@ func withPaymentDetails(d Document, fs []doc.Field, advance bool) []doc.Field {
 		return f.Name == noticeNumberField || f.Name == noticeDueDateField || f.Name == "iban" && !advance
 	})
 	heading, _ := notice.DetectNonInvoice(pages)
+	read, _ := fields.ExtractWithMasterData(doc.Reading{Pages: pages}, invoice, d.Learned(types.Invoice), d.Site)
+	fs = slices.DeleteFunc(fs, func(f doc.Field) bool { return f.Name == noticeDateField && isOtherDate(f, read) })
 	if !advance && heading.Name != notice.Proforma {
 		return fs
 	}
-	read, _ := fields.ExtractWithMasterData(doc.Reading{Pages: pages}, invoice, d.Learned(types.Invoice), d.Site)
 	details := proFormaFields(read, heading, pages)
 	if advance {
 		details = append(details, lookup.FieldOrZero(read, "iban"))
@@ -72,6 +73,18 @@ func withPaymentDetails(d Document, fs []doc.Field, advance bool) []doc.Field {
 		}
 	}
 	return fs
+}
+
+// isOtherDate reports whether read, the fields of a notice that is read as an invoice, explain the place of date as a due
+// date, a delivery date or the like. The notice's label "date" also matches the end of those labels.
+func isOtherDate(date doc.Field, read []doc.Field) bool {
+	issued := lookup.FieldOrZero(read, "invoice_date")
+	if date.Box == nil || issued.Accepted && issued.Value == date.Value {
+		return false
+	}
+	return slices.ContainsFunc(read, func(f doc.Field) bool {
+		return f.Type == doc.Date && f.Name != issued.Name && f.Page == date.Page && f.Box != nil && *f.Box == *date.Box
+	})
 }
 
 // FlagHolds returns a hold for each finding in flags.

@@ -10,6 +10,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
+const noticeDateField = "sent_on"
+
 // The fields of a notice that only a pro forma invoice or another payment request has.
 const (
 	noticeNumberField  = "document_number"
@@ -30,7 +32,7 @@ func proFormaFields(read []doc.Field, heading notice.NonInvoiceHeading, pages []
 	if f, ok := numberInHeading(heading, pages); ok && !strings.Contains(number.Raw, f.Raw) {
 		number = f // the labels of invoice numbers do not cover the many names of a pro forma invoice
 	}
-	amount.Name, number.Name, date.Name = doc.FieldOpenAmount, noticeNumberField, "sent_on"
+	amount.Name, number.Name, date.Name = doc.FieldOpenAmount, noticeNumberField, noticeDateField
 	return []doc.Field{amount, number, date, lookup.FieldOrZero(read, noticeDueDateField)}
 }
 
