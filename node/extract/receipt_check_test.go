@@ -44,6 +44,15 @@ func TestReceiptsCompanyNeedsEvidence(t *testing.T) {
 	}
 }
 
+func TestSlantedWordIsNotAReceiptsCompany(t *testing.T) {
+	t.Parallel()
+	words := tillReceipt("\n\n\n\nPlover\n"+shopAddress, "Cash")
+	newOffice(t).wantRoute("horizontal", words, doc.RouteLocal)
+	box := &words.Pages[0].Words[0].Box
+	box[1] = box[3] - box.W()
+	newOffice(t).wantRoute("slanted", words, doc.RouteReview)
+}
+
 func TestReceiptsCompanyIsConfirmedOnce(t *testing.T) {
 	t.Parallel()
 	o, words := newOffice(t), tillReceipt(shopAddress+"\nWren & Kettle\nTel. 01904 496012", "Cash")

@@ -102,7 +102,8 @@ func isRepeated(text *layout.Text, name string) bool {
 // isStraightAndLegible reports whether the words of row are evenly sized and clearly read, unlike fragments of a logo.
 func isStraightAndLegible(row *layout.Row) bool {
 	const minConfidence = 0.9
-	return !slices.ContainsFunc(row.Tokens, func(t layout.Token) bool {
+	isSlanted := 4*row.Box.W() < 5*row.Box.H() // the box of a horizontal name is much wider than high
+	return !isSlanted && !slices.ContainsFunc(row.Tokens, func(t layout.Token) bool {
 		return value.HasLetters(t.Text, 2) && (t.Conf > 0 && t.Conf < minConfidence || 2*t.Box.H() < row.Box.H())
 	})
 }
