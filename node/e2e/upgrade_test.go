@@ -41,6 +41,7 @@ func TestUpgrade(t *testing.T) {
 		n.checkWorkContinues()
 		n.checkSchemaAndDeferredReview()
 		n.checkModelJobAndLessons()
+		n.checkPaymentAnswers()
 	})
 }
 
@@ -63,6 +64,7 @@ func TestUpgrade_Rebuild(t *testing.T) {
 		n.checkWorkContinues()
 		n.checkSchemaAndDeferredReview()
 		n.checkModelJobAndLessons()
+		n.checkPaymentAnswers()
 	})
 }
 
@@ -253,5 +255,20 @@ func (n upgradedNode) checkModelJobAndLessons() {
 	}
 	if r := n.deliver("next-dismissed-doubt.pdf", "invoice", n.archived("next-dismissed-doubt.pdf")); r.State != doc.StateDone {
 		n.t.Errorf("an invoice with a dismissed doubt is %s with the reasons %v, want done", r.State, r.ReviewReasons)
+	}
+}
+
+// checkPaymentAnswers checks that a supplier's chosen account and harmless amount still take effect. The folders before
+// 0.14.0 have neither.
+func (n upgradedNode) checkPaymentAnswers() {
+	if _, recorded := n.Documents["done-after-payment-answers.pdf"]; !recorded {
+		return
+	}
+	r := n.deliver("next-payment-answers.pdf", "invoice", n.archived("next-payment-answers.pdf"))
+	if r.State != doc.StateDone {
+		n.t.Fatalf("an invoice whose questions were answered is %s with the reasons %v, want done", r.State, r.ReviewReasons)
+	}
+	if pay := r.Result.Payment; pay == nil || pay.Amount != "476.00" || pay.Account != "DE02100500000054540402" {
+		n.t.Errorf("the payment instruction is %+v, want 476.00 to the chosen account", pay)
 	}
 }

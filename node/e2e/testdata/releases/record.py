@@ -109,11 +109,13 @@ BERTH_SCHEMA = {"title": "Harbour log", "type": "object", "properties": {"rows":
 BERTH_ROWS = 4900
 MAX_PLAIN_REVISION = 4 << 20  # bytes; a larger revision is stored compressed
 DISCLAIMER: Line = (9, 60, 330, "This is not a VAT invoice")
+CHOSEN_IBAN = "DE02100500000054540402"
+HARMLESS_AMOUNT = "Pallet pool EUR 25.00"
 DATEV_SETTINGS = {"consultant": "1001", "client": "1", "year": "2026-01-01", "expense": "3400"}
 # The responses that are recorded beside those about each document.
 PATHS = ("documents", "types/ticket", "types/ticket/changes", "suppliers", "companies", "retention", "users", "api-keys",
          "export/batches", "export/templates/ledger", "types/lease", "egress", "types/permit/layouts", "api-keys/policy",
-         "types/gate_pass", "types/berths")
+         "types/gate_pass", "types/berths", "types/waybill", "security-policy")
 # Responses of which only these members are recorded, because the others depend on the time or are advice.
 SETTINGS = {"llm": ("settings",), "types/ticket/targets": ("targets",), "buckets": ("name", "setting"),
             "types/permit/targets": ("targets",), "ocr/languages": ("languages",),
@@ -156,6 +158,16 @@ def invoice(day: int, totals: tuple[tuple[str, str], ...] = TOTALS) -> list[Line
     for i, (label, amount) in enumerate(totals):
         lines += [(11, 250, 470 - 17 * i, label), (11, 470, 470 - 17 * i, amount + " EUR")]
     return lines
+
+
+def two_account_invoice(day: int, note: str) -> list[Line]:
+    """Returns the page of an invoice with line items, a note and two bank accounts."""
+    rows = (("Description", "Quantity", "Unit price", "Amount"), ("Cable drum", "2", "150.00", "300.00"), ("Fuse box", "1", "100.00", "100.00"),
+            ("", "Net amount", "", "EUR 400.00"), ("", "VAT 19 %", "", "EUR 76.00"), ("", "Total", "", "EUR 476.00"))
+    return [(15, 60, 795, "Weidling Elektrik GmbH"), (9, 60, 780, "Funkweg 31, 07743 Jena"), (17, 60, 700, "Invoice"),
+            (11, 60, 670, f"Invoice number: WE-{8200 + day}"), (11, 60, 654, f"Invoice date: {day} October 2026"),
+            *((11, 60 + 130 * x, 600 - 20 * y, cell) for y, row in enumerate(rows) for x, cell in enumerate(row) if cell),
+            (11, 60, 330, note), (9, 60, 80, "Stadtbank IBAN: DE02500105170137075030"), (9, 60, 66, f"Landbank IBAN: {CHOSEN_IBAN}")]
 
 
 def ticket(day: int) -> list[Line]:
@@ -323,6 +335,38 @@ def add_updated_document(node: Node) -> None:
     node.await_record(document, lambda record: record.get("result", {}).get("added_fields"))
 
 
+def add_renamed_field(node: Node) -> None:
+    """Adds a type with an explicit kind, and an approved document whose field is renamed but not yet updated."""
+    field = {"name": "carrier", "type": "text", "labels": ["Carrier"]}
+    definition = {"name": "waybill", "title": "Waybill", "kind": "general", "fields": [field]}
+    node.run("types", "add", "-", stdin=json.dumps(definition).encode())
+    node.run("review", node.submit("done-renamed-field.txt", b"Waybill\n\nCarrier: Brook Haulage\n", "--type", "waybill"), "--approve")
+    renamed = definition | {"fields": [field | {"name": "haulier"}]}
+    node.run("types", "add", "-", "--rename", "carrier=haulier", stdin=json.dumps(renamed).encode())
+
+
+def add_payment_answers(node: Node) -> None:
+    """Adds invoices with a chosen account, roles for loose amounts, an open loose amount and a direct debit."""
+    for day, note, role in ((13, "Your transfer of EUR 90.00 reached us in May.", "payment"), (14, HARMLESS_AMOUNT, "note")):
+        document = node.submit(f"done-loose-{role}.pdf", pdf(two_account_invoice(day, note)))
+        amount = json.loads(node.request(f"documents/{document}"))["result"]["loose_amounts"][0]
+        node.request(f"documents/{document}/review", {
+            "approve": True, "fields": {"iban": CHOSEN_IBAN}, "amount_roles": [{"page": amount["page"], "box": amount["box"], "role": role}]})
+    node.submit("done-after-payment-answers.pdf", pdf(two_account_invoice(15, HARMLESS_AMOUNT)))
+    node.submit("review-loose-amount.pdf", pdf(two_account_invoice(16, "Crate pool EUR 35.00")))
+    node.submit("any-direct-debit.pdf", pdf([*invoice(26), (11, 60, 330, "Zahlungsart: Lastschrift")]))
+
+
+def add_security_settings(node: Node) -> None:
+    """Adds a suspended user, an integration key and session limits, and encrypts the stored secrets with a new key."""
+    node.request("users", {"name": "carla", "role": "reviewer", "password": PASSWORD})
+    node.request("users/carla/suspend", method="POST")
+    node.run("keys", "add", "shop", "--role", "integration")
+    # A limit on the lifetime of keys would make the recorded key expire.
+    node.run("users", "policy", "--idle-minutes", "10", "--max-sessions", "2", "--min-password-length", "15")
+    node.run("nodes", "rotate-key")
+
+
 def add_batches(node: Node) -> None:
     node.run("export", "templates", "add", "-", stdin=json.dumps(TEMPLATE).encode())
     node.send("/datev", urllib.parse.urlencode(DATEV_SETTINGS).encode(), "application/x-www-form-urlencoded")
@@ -394,7 +438,7 @@ def add_connections(node: Node, server: str) -> None:
     node.run("connect", "webhook", "add", "erp", server + "/webhook", "--type", "invoice", "--state", "done", "--private", "127.0.0.1")
     node.run("connect", "webhook", "pause", "erp")
     node.run("connect", "bucket", "add", "scans", server + "/inbox/scans/", "--kind", "s3", "--region", "test", "--access-key", "recto",
-             "--secret", "-", "--result-pdf", "--anyway", stdin=b"made-up secret")
+             "--secret", "-", "--result-pdf", "--kms-key", "scans", "--anyway", stdin=b"made-up secret")
     node.run("connect", "bucket", "pause", "scans")
 
 
@@ -466,7 +510,10 @@ def main() -> None:
             add_updated_document(node)
             add_batches(node)
             add_unexported(node)
+            add_payment_answers(node)
+            add_renamed_field(node)
             add_connections(node, f"http://127.0.0.1:{server.server_port}")
+            add_security_settings(node)
             node.run("keys", "station-extract", "deny")
             node.request("ocr/languages", {"languages": ["de", "en"]}, "PUT")
             add_waiting_job(node, f"http://127.0.0.1:{server.server_port}")
@@ -477,7 +524,8 @@ def main() -> None:
             node.process.wait()
         shutil.rmtree(node.data / "engines")  # large, and unpacked from the binary at each start
         unseen = {"next-ticket.pdf": ticket(18), "repeated-invoice.pdf": [*invoice(2), (9, 60, 300, "Vielen Dank")],
-                  "next-permit.pdf": permit(7), "next-dismissed-doubt.pdf": [*invoice(23), DISCLAIMER]}
+                  "next-permit.pdf": permit(7), "next-dismissed-doubt.pdf": [*invoice(23), DISCLAIMER],
+                  "next-payment-answers.pdf": two_account_invoice(17, HARMLESS_AMOUNT)}
         for name, page in unseen.items():
             (folder / name).write_bytes(pdf(page))
         with gzip.GzipFile(target, "wb", mtime=0) as packed, tarfile.open(fileobj=packed, mode="w") as archive:
