@@ -75,7 +75,7 @@ func lackOf(r doc.Record) string {
 		if want.IsMisprinted && r.State == doc.StateReview {
 			break // a reviewer has yet to correct it
 		}
-		if got := r.Result.Values(name); !slices.Equal(got, []string{value}) {
+		if got := r.Result.Values(name); strings.Join(got, "\n") != value {
 			return fmt.Sprintf("has %s %q instead of %q", name, got, value)
 		}
 	}

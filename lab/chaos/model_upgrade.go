@@ -58,9 +58,9 @@ func ModelUpgrades() []ModelUpgrade {
 	return []ModelUpgrade{
 		{
 			Name: "layouts-and-exports", nodes: 3, fault: down, isPaidOnce: true,
-			before: []upgradeStep{(*upgradeRun).teachLayouts, (*upgradeRun).addInvoices},
+			before: []upgradeStep{(*upgradeRun).teachLayouts, (*upgradeRun).addInvoices, (*upgradeRun).teachSuppliers},
 			steps:  []upgradeStep{follower, leader, rest, report, restore, (*upgradeRun).checkLayouts},
-			after:  []upgradeStep{(*upgradeRun).checkExports},
+			after:  []upgradeStep{(*upgradeRun).checkSuppliers, (*upgradeRun).checkExports},
 		},
 		{
 			Name: "outage-ends-midway", nodes: 3, fault: down,

@@ -44,10 +44,12 @@ func MakeProse(i int) Prose {
 	return p
 }
 
-var proseNumber = regexp.MustCompile(`(KX|PP|WT|QD) ?(\d{5})`)
+var proseNumber = regexp.MustCompile(`(KX|PP|WT|QD|SU) ?(\d{5})`)
 
 // seriesByPrefix maps the prefix of a document's number to the function that makes the document.
-var seriesByPrefix = map[string]func(int) Prose{"KX": MakeProse, "PP": MakePermit, "WT": MakeTicket, "QD": MakeInvoice}
+var seriesByPrefix = map[string]func(int) Prose{
+	"KX": MakeProse, "PP": MakePermit, "WT": MakeTicket, "QD": MakeInvoice, "SU": makeSupplierInvoice,
+}
 
 // FindProse returns the document whose number text quotes, or false if there is none.
 func FindProse(text string) (Prose, bool) {
