@@ -239,7 +239,7 @@ var (
 // Evidence from the statistics of reviews.
 var (
 	Scored = define(Reason{Code: "field-model", By: doc.ByCalibration, Effect: doc.EffectEstimates, confidence: estimated,
-		Text: "The field model estimates the confidence."})
+		Text: "The extractor estimates the confidence."})
 	Threshold = define(Reason{Code: "threshold", By: doc.ByCalibration, Effect: doc.EffectEstimates, confidence: setThreshold,
 		Text: "The accuracy target requires this confidence."})
 	Recalibrated = define(Reason{Code: "recalibrated", By: doc.ByCalibration, Effect: doc.EffectEstimates, confidence: replaced,
