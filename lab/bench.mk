@@ -1,5 +1,8 @@
 # The benchmarks. `make bench` lists them, and `make bench NAME=x` runs the target bench-x.
 
+# Compares the figures in its input with lab/floors/floors.txt; see lab/benchmarks.md.
+CHECK_FLOORS = $(GO) run ./lab/floors/check
+
 RAPIDOCR_VERSION := 3.10.0
 RAPIDOCR         := $(CACHE)/rapidocr/$(RAPIDOCR_VERSION)
 $(RAPIDOCR)/ready:
@@ -10,42 +13,42 @@ $(RAPIDOCR)/ready:
 .PHONY: bench-peers bench-pdf bench-review
 bench-peers: test-deps build $(RAPIDOCR)/ready ## Compare speed with other tools, as in docs/benchmarks.md
 	$(call debian,tesseract-ocr tesseract-ocr-eng tesseract-ocr-deu)
-	RECTO_RAPIDOCR="$$PWD/$(RAPIDOCR)/bin/python" RECTO_BIN="$$PWD/$(BIN)" $(GO) test -tags bench -count=1 -timeout 60m -run 'TestP[0-9]' -v ./node/e2e
+	set -o pipefail; RECTO_RAPIDOCR="$$PWD/$(RAPIDOCR)/bin/python" RECTO_BIN="$$PWD/$(BIN)" $(GO) test -tags bench -count=1 -timeout 60m -run 'TestP[0-9]' -v ./node/e2e | $(CHECK_FLOORS)
 	$(GO) test -count=1 -timeout 30m -run '^$$' -bench 'Receipts|Invoices' -benchtime 1x ./internal/extract/read/ocr
 
 bench-pdf: build ## Compare only the CPU time for born-digital invoices with pdftotext's, in one command and in a running node
 	$(call debian,poppler-utils)
-	RECTO_BIN="$$PWD/$(BIN)" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run 'TestP0' -v ./node/e2e
+	set -o pipefail; RECTO_BIN="$$PWD/$(BIN)" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run 'TestP0' -v ./node/e2e | $(CHECK_FLOORS)
 
 .PHONY: bench-release
-bench-release: build $(LAST_RELEASE_BIN) ## Compare CPU time with the last release or PREVIOUS=path/to/recto: one process for each file, one for all, and a node (needs RECTO_DATA)
-	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
-	RECTO_PREVIOUS=$(PREVIOUS_BIN) RECTO_BIN="$$PWD/$(BIN)" \
-		$(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run TestAgainstRelease -v ./node/e2e
+bench-release: build $(LAST_RELEASE_BIN) ## Compare CPU time with the last release or PREVIOUS=path/to/recto: one process for each file, one for all, and a node (needs real_invoices and sroie)
+	$(call need-data,real_invoices sroie)
+	set -o pipefail; RECTO_PREVIOUS=$(PREVIOUS_BIN) RECTO_BIN="$$PWD/$(BIN)" \
+		$(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run TestAgainstRelease -v ./node/e2e | $(CHECK_FLOORS)
 
 bench-review: test-deps build ## Measure only the time to display the next document in review, over 200 documents (needs an idle machine)
-	RECTO_BIN="$$PWD/$(BIN)" $(GO) test -tags bench -count=1 -timeout 60m -run 'TestP7' -v ./node/e2e
+	set -o pipefail; RECTO_BIN="$$PWD/$(BIN)" $(GO) test -tags bench -count=1 -timeout 60m -run 'TestP7' -v ./node/e2e | $(CHECK_FLOORS)
 
-GROWTH ?= 1000000
+GROWTH ?= 100000
 .PHONY: bench-growth
-bench-growth: build ## Compare a three-year-old installation with a new one (GROWTH=1000000 documents, of which the last FILES have files; 30 GB below /var/tmp/growth)
-	$(GO) run ./lab/growth -documents $(GROWTH) $(if $(FILES),-files $(FILES))
+bench-growth: build ## Compare a three-year-old installation with a new one (GROWTH=100000 documents, of which the last FILES have files; a million take 30 GB below /var/tmp/growth)
+	set -o pipefail; $(GO) run ./lab/growth -documents $(GROWTH) $(if $(FILES),-files $(FILES)) | $(CHECK_FLOORS)
 
 .PHONY: bench-startup
-bench-startup: build ## Compare start-up and erasure with 1,000 and 100,000 invoices; fails above three times the CPU time (several GB below /var/tmp/growth)
-	$(GO) run ./lab/growth -documents 100000 -start-only
+bench-startup: build ## Compare start-up and erasure with 1,000 and 100,000 invoices (several GB below /var/tmp/growth)
+	set -o pipefail; $(GO) run ./lab/growth -documents 100000 -start-only | $(CHECK_FLOORS)
 
 ARCHIVE ?= 100000
 EXPIRE ?= 10000
 .PHONY: bench-archive
-bench-archive: build ## Expire EXPIRE=10000 of ARCHIVE=100000 documents, and back up 100 new ones; fails above 500 KB for each, or three times the CPU time with 1,000
-	$(GO) run ./lab/growth -documents $(ARCHIVE) -expire $(EXPIRE)
+bench-archive: build ## Expire EXPIRE=10000 of ARCHIVE=100000 documents, and back up 100 new ones
+	set -o pipefail; $(GO) run ./lab/growth -documents $(ARCHIVE) -expire $(EXPIRE) | $(CHECK_FLOORS)
 
 .PHONY: bench-searchable
-bench-searchable: build ## Compare searchable PDFs with OCRmyPDF's, and measure memory at 20 and 200 pages (needs RECTO_DATA)
-	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
+bench-searchable: build ## Compare searchable PDFs with OCRmyPDF's, and measure memory at 20 and 200 pages (needs sroie and funsd)
+	$(call need-data,sroie funsd)
 	$(call debian,ocrmypdf poppler-utils time)
-	/usr/bin/python3 lab/searchable/compare.py "$$PWD/$(BIN)" $(call quote,$(RECTO_DATA))
+	set -o pipefail; /usr/bin/python3 -u lab/searchable/compare.py "$$PWD/$(BIN)" $(call quote,$(RECTO_DATA)) | $(CHECK_FLOORS)
 
 APTED_VERSION     := 1.1.0
 RAPIDFUZZ_VERSION := 4.0.1
@@ -56,10 +59,10 @@ $(STRUCTURE_SCORER)/ready:
 	@touch $@
 
 .PHONY: bench-structure
-bench-structure: build $(STRUCTURE_SCORER)/ready ## Score the reading order, tables and headings of Markdown, from PDFs and from scans (needs RECTO_DATA)
-	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
+bench-structure: build $(STRUCTURE_SCORER)/ready ## Score the reading order, tables and headings of Markdown, from PDFs and from scans (needs page_structure and tables_icdar2013)
+	$(call need-data,page_structure tables_icdar2013)
 	$(call debian,poppler-utils)
-	$(STRUCTURE_SCORER)/bin/python lab/structure/score.py "$$PWD/$(BIN)" $(call quote,$(RECTO_DATA))
+	set -o pipefail; $(STRUCTURE_SCORER)/bin/python -u lab/structure/score.py "$$PWD/$(BIN)" $(call quote,$(RECTO_DATA)) | $(CHECK_FLOORS)
 
 PYMUPDF_VERSION    := 2.2
 PDFPLUMBER_VERSION := 0.11.11
@@ -70,46 +73,43 @@ $(TABLE_PEERS)/ready:
 	@touch $@
 
 .PHONY: bench-tables
-bench-tables: build $(TABLE_PEERS)/ready ## Score real tables beside PyMuPDF and pdfplumber; IMAGES=1 also reads them as images (needs RECTO_DATA, or TABLES=folder)
-	$(if $(TABLES)$(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
+bench-tables: build $(TABLE_PEERS)/ready ## Score real tables beside PyMuPDF and pdfplumber; IMAGES=1 also reads them as images (needs real_tables, or TABLES=folder)
+	$(if $(TABLES),,$(call need-data,real_tables))
 	$(call debian,poppler-utils)
-	$(TABLE_PEERS)/bin/python lab/tables/score_tables.py $(if $(IMAGES),--images) "$$PWD/$(BIN)" $(call quote,$(or $(TABLES),$(RECTO_DATA)/real_tables))
+	set -o pipefail; $(TABLE_PEERS)/bin/python -u lab/tables/score_tables.py $(if $(IMAGES),--images) "$$PWD/$(BIN)" $(call quote,$(or $(TABLES),$(RECTO_DATA)/real_tables)) | $(CHECK_FLOORS)
 
 .PHONY: bench-line-items
-bench-line-items: build ## Score the line items of the invoices that LABELS=file.jsonl lists (needs RECTO_DATA)
-	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
+bench-line-items: build ## Score the line items of the invoices that LABELS=file.jsonl lists (needs data sets)
 	@[ -n $(call quote,$(LABELS)) ] || { echo "Set LABELS to a file with labelled rows, as lab/lineitems/score_rows.py describes."; exit 1; }
-	python3 lab/lineitems/score_rows.py "$$PWD/$(BIN)" $(call quote,$(RECTO_DATA)) $(call quote,$(LABELS))
+	set -o pipefail; python3 -u lab/lineitems/score_rows.py "$$PWD/$(BIN)" $(call quote,$(RECTO_DATA)) $(call quote,$(LABELS)) | $(CHECK_FLOORS)
 
 .PHONY: bench-llm-queue
 bench-llm-queue: build ## Send DOCUMENTS=2000 to three nodes, with a model that takes LATENCY=10 seconds, allows RATE=200 requests a minute and fails for OUTAGE=120 seconds
-	RECTO_BIN="$$PWD/$(BIN)" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 120m -run TestLLMQueueBenchmark -v ./node/e2e
+	set -o pipefail; RECTO_BIN="$$PWD/$(BIN)" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 120m -run TestLLMQueueBenchmark -v ./node/e2e | $(CHECK_FLOORS)
 
 ANSWERS ?=
 .PHONY: bench-statuses
-bench-statuses: ## Measure --strict and the statuses on the published outputs of real models (needs RECTO_DATA), or on the recorded answers in the folder ANSWERS
-	$(if $(RECTO_DATA)$(ANSWERS),,$(error set RECTO_DATA to the folder of the data sets))
-	RECTO_ANSWERS=$(call quote,$(abspath $(ANSWERS))) $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run $(if $(ANSWERS),TestRecordedAnswersBenchmark,TestModelOutputsBenchmark) -v ./node/llm/fill
+bench-statuses: ## Measure --strict and the statuses on the published outputs of real models (needs model_outputs), or on the recorded answers in the folder ANSWERS
+	$(if $(ANSWERS),,$(call need-data,model_outputs))
+	set -o pipefail; RECTO_ANSWERS=$(call quote,$(abspath $(ANSWERS))) $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run $(if $(ANSWERS),TestRecordedAnswersBenchmark,TestModelOutputsBenchmark) -v ./node/llm/fill | $(CHECK_FLOORS)
 
 .PHONY: bench-planted-errors
-bench-planted-errors: ## Plant errors in a model's responses for public documents, and count those that the statuses report (needs RECTO_DATA)
-	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
-	RECTO_WORDS="$$PWD/.cache/statuses" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run TestPlantedErrorsBenchmark -v ./node/llm/fill
+bench-planted-errors: ## Plant errors in a model's responses for public documents, and count those that the statuses report (needs data sets)
+	set -o pipefail; RECTO_WORDS="$$PWD/.cache/statuses" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 60m -run TestPlantedErrorsBenchmark -v ./node/llm/fill | $(CHECK_FLOORS)
 
 SERIES       ?=
 SERIES_FLAGS ?=
 .PHONY: bench-series
-bench-series: build ## Count the documents of real series that a node reads without a request, and the wrong ones; lab/README.md explains SERIES and SERIES_FLAGS (needs RECTO_DATA)
-	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
-	$(GO) run ./lab/series -bin "$$PWD/$(BIN)" $(SERIES_FLAGS) $(call quote,$(RECTO_DATA)/real_series) $(SERIES)
+bench-series: build ## Count the documents of real series that a node reads without a request, and the wrong ones; lab/README.md explains SERIES and SERIES_FLAGS (needs real_series)
+	$(call need-data,real_series)
+	set -o pipefail; $(GO) run ./lab/series -bin "$$PWD/$(BIN)" $(SERIES_FLAGS) $(call quote,$(RECTO_DATA)/real_series) $(SERIES) | $(CHECK_FLOORS)
 
 .PHONY: bench-proposal
-bench-proposal: ## Count the properties that the proposed fields cover in the first document of each real series (needs RECTO_DATA)
-	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
-	$(GO) test ./node/internal/typedraft -run '^$$' -bench ProposalCoverage -benchtime 1x -v
+bench-proposal: ## Count the properties that the proposed fields cover in the first document of each real series (needs real_series)
+	$(call need-data,real_series)
+	set -o pipefail; $(GO) test ./node/internal/typedraft -run '^$$' -bench ProposalCoverage -benchtime 1x -v | $(CHECK_FLOORS)
 
 .PHONY: bench-generated-series
-bench-generated-series: ## Count the requests for generated and public series whose layouts are learned from a model, and the results that differ from the model's (needs RECTO_DATA)
-	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
-	RECTO_WORDS="$$PWD/.cache/series" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 60m -run SeriesBenchmark -v ./node/llm/fill
-	RECTO_SERIES=all $(GO) test $(TEST_LDFLAGS) -vet=off -count=1 -timeout 30m -run TestLearnedLayout_Series -v ./node/e2e
+bench-generated-series: ## Count the requests for generated and public series whose layouts are learned from a model, and the results that differ from the model's
+	set -o pipefail; RECTO_WORDS="$$PWD/.cache/series" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 60m -run SeriesBenchmark -v ./node/llm/fill | $(CHECK_FLOORS)
+	set -o pipefail; RECTO_SERIES=all $(GO) test $(TEST_LDFLAGS) -vet=off -count=1 -timeout 30m -run TestLearnedLayout_Series -v ./node/e2e | $(CHECK_FLOORS)

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/durable"
+	"github.com/recto-edge/recto/lab/floors"
 	"github.com/recto-edge/recto/lab/growth/site"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
@@ -25,8 +26,7 @@ import (
 )
 
 const (
-	maxExpiryKB    = 500 // written for each expired document
-	scatteredCount = 50  // receipts that expire between invoices that stay
+	scatteredCount = 50 // receipts that expire between invoices that stay
 	backupRepeats  = 5
 	day            = 24 * time.Hour
 )
@@ -66,7 +66,7 @@ func measureArchive(ctx context.Context, dir string, documents, expire int) (f m
 	}
 	defer n.Close()
 	cpu, err := n.measureIncrementalBackup(ctx)
-	if f.addTarget("CPU of an incremental backup of 100 documents", cpu); err != nil || expire == 0 {
+	if f.addFigure("backup", "CPU of an incremental backup of 100 documents", cpu); err != nil || expire == 0 {
 		return f, err
 	}
 	all := site.New(doc.Record{}, documents, time.Now().UTC())
@@ -199,7 +199,7 @@ func readUsage() (cpu time.Duration, written int64) {
 	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano()), usage.Oublock * 512
 }
 
-// compareArchives measures both installations, and returns an error for each target that is missed.
+// compareArchives measures both installations, and prints the comparison.
 func compareArchives(ctx context.Context, o options, dir func(documents int) string) error {
 	few, err := measureArchive(ctx, dir(o.few), o.few, 0)
 	if err != nil {
@@ -209,8 +209,6 @@ func compareArchives(ctx context.Context, o options, dir func(documents int) str
 	if err != nil {
 		return err
 	}
-	if many.expiryKB > maxExpiryKB {
-		err = fmt.Errorf("an expired document writes %.0f KB, and may write %d KB", many.expiryKB, maxExpiryKB)
-	}
-	return errors.Join(err, printComparison(few, many), checkTargets(few, many))
+	floors.Print(many.expiryKB, "archive/%d:%d/expiry-kb", o.many, o.expire)
+	return printComparison("archive", few, many)
 }

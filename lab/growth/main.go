@@ -7,7 +7,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"flag"
 	"fmt"
 	"math"
@@ -17,6 +16,8 @@ import (
 	"syscall"
 	"text/tabwriter"
 	"time"
+
+	"github.com/recto-edge/recto/lab/floors"
 )
 
 // folderPrefix marks the folders that this program creates, and may therefore delete, in the folder that the user names.
@@ -39,7 +40,7 @@ func main() {
 	flag.IntVar(&o.few, "few", 1000, "number of documents in the small installation that it is compared with")
 	flag.IntVar(&o.files, "files", math.MaxInt, "number of newest documents that get their files (default all); the files of a million take 24 GB")
 	flag.BoolVar(&o.keep, "keep", false, "keep the data folders, and reuse existing ones")
-	flag.BoolVar(&o.startOnly, "start-only", false, "measure only start-up and erasure, and fail if their CPU time grows more than threefold")
+	flag.BoolVar(&o.startOnly, "start-only", false, "measure only start-up and erasure")
 	flag.IntVar(&o.expire, "expire", 0, "measure only incremental backups, and the expiry of this many documents (at most half)")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGINT, syscall.SIGTERM)
@@ -79,20 +80,10 @@ func run(ctx context.Context, o options) error {
 		}
 		sites = append(sites, f)
 	}
-	if err := printComparison(sites[0], sites[1]); err != nil || !o.startOnly {
-		return err
+	if o.startOnly {
+		return printComparison("startup", sites[0], sites[1])
 	}
-	return checkTargets(sites[0], sites[1])
-}
-
-// checkTargets returns an error that names each measurement which has grown more than it may.
-func checkTargets(few, many measurements) (err error) {
-	for i, a := range few.rows {
-		if ratio := many.rows[i].value / a.value; a.maxRatio > 0 && ratio > a.maxRatio {
-			err = errors.Join(err, fmt.Errorf("%s has grown %.1f times, and may grow %.0f times", a.what, ratio, a.maxRatio))
-		}
-	}
-	return err
+	return printComparison("growth", sites[0], sites[1])
 }
 
 // logf prints a timestamped progress message to standard error.
@@ -100,8 +91,13 @@ func logf(format string, args ...any) {
 	fmt.Fprintf(os.Stderr, time.Now().Format("15:04:05 ")+format+"\n", args...)
 }
 
-// printComparison prints the measurements of both installations side by side.
-func printComparison(few, many measurements) error {
+// printComparison prints the measurements of both installations side by side, and the figures of the benchmark.
+func printComparison(benchmark string, few, many measurements) error {
+	for i, a := range few.rows {
+		if a.figure != "" {
+			floors.Print(many.rows[i].value/a.value, "%s/%d:%d/%s-ratio", benchmark, many.documents, few.documents, a.figure)
+		}
+	}
 	w := tabwriter.NewWriter(os.Stdout, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(w, "\t%d documents\t%d documents\tratio\n", few.documents, many.documents)
 	for i, a := range few.rows {

@@ -18,7 +18,7 @@ type measurement struct {
 	what, unit string
 	value      float64
 	cpu        float64 // CPU time, which other load affects less; 0: not measured
-	maxRatio   float64 // of the value in the large installation to that in the small one; 0: no target
+	figure     string  // names the ratio of both installations in the table of floors; may be empty
 }
 
 func (f measurement) text() string {
@@ -89,14 +89,10 @@ func measureNode(ctx context.Context, bin, dir string, documents int, startOnly 
 	return f, f.measureBackup(ctx, n)
 }
 
-// maxGrowth is how many times the CPU time of the small installation start-up and erasure may take in one that is a
-// hundred times as large.
-const maxGrowth = 3
-
-// addTarget is like add for a measurement to which maxGrowth applies.
-func (f *measurements) addTarget(what string, cpu time.Duration) {
+// addFigure is like add for a CPU time whose growth is the named figure.
+func (f *measurements) addFigure(figure, what string, cpu time.Duration) {
 	f.add(what, "ms", float64(cpu.Microseconds())/1000)
-	f.rows[len(f.rows)-1].maxRatio = maxGrowth
+	f.rows[len(f.rows)-1].figure = figure
 }
 
 // measureStart records the cost of the start of n, which has just become ready.
@@ -106,9 +102,9 @@ func (f *measurements) measureStart(ctx context.Context, n *site.Node) error {
 		return err
 	}
 	f.add("ready after a start", "s", n.Ready.Seconds())
-	f.addTarget("CPU until ready", ready)
+	f.addFigure("ready", "CPU until ready", ready)
 	idle, err := waitUntilIdle(ctx, n)
-	f.addTarget("CPU until idle, with background work", idle)
+	f.addFigure("idle", "CPU until idle, with background work", idle)
 	return err
 }
 
@@ -142,7 +138,7 @@ func (f *measurements) measureErasure(ctx context.Context, n *site.Node) error {
 		}
 		used[round] = after - before
 	}
-	f.addTarget("CPU of an erasure", (used[1]-used[0])/erasureCount)
+	f.addFigure("erasure", "CPU of an erasure", (used[1]-used[0])/erasureCount)
 	return nil
 }
 
@@ -252,7 +248,7 @@ func (f *measurements) measureNewDocuments(ctx context.Context, n *site.Node) er
 		return err
 	}
 	now, err := n.CPU()
-	f.add("CPU of a new document", "ms", float64((now-before).Milliseconds())/newDocumentCount)
+	f.addFigure("new-document", "CPU of a new document", (now-before)/newDocumentCount)
 	return err
 }
 

@@ -74,6 +74,8 @@ def main(recto: str, data: str, labels: str) -> None:
         total.update(counts)
     summary = "tables right {right} of {tables}, rows right {right_rows} of {rows}, false rows {false_rows}, "
     print((summary + "accepted tables {accepted}, false rows accepted {false_accepted}").format_map(total))
+    for name in ("right", "right_rows", "false_accepted"):
+        print(f"figure: line-items/{Path(labels).stem}:{len(invoices)}/{name.replace('_', '-')} {total[name]}")
 
 
 if __name__ == "__main__":

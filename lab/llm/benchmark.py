@@ -103,6 +103,7 @@ def measure(args: argparse.Namespace, invoices: list[Json], with_model: bool) ->
             milliseconds = round(1000 * (sum(map(cpu_seconds, processes)) - before))
             effort = count_effort(label, record)
             totals.update(effort, milliseconds=milliseconds)
+            totals.setdefault("first_milliseconds", milliseconds)
             if record["result"]["pages"] == 1:
                 totals.update(one_page=1, one_page_milliseconds=milliseconds)
             if with_model:
@@ -138,6 +139,9 @@ def main() -> None:
         ("CPU seconds a one-page document", [r["one_page_milliseconds"] / 1000 / max(1, r["one_page"]) for r in runs]),
     ]:
         print(f"{title:<44}{times[0]:>15.2f}{times[1]:>12.2f}")
+    print(f"figure: llm/{args.data.name}/first-invoice-cpu-seconds {runs[1]['first_milliseconds'] / 1000:.0f}")
+    for key in ("straight_through", "passed_wrong", "typed"):
+        print(f"figure: llm/{args.data.name}:{len(invoices)}/{key.replace('_', '-')} {runs[1][key]}")
 
 
 if __name__ == "__main__":

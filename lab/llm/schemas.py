@@ -104,7 +104,7 @@ def main() -> None:
 
 
 def compare(args: argparse.Namespace) -> None:
-    """Print the scores, and fail if Recto is worse than the plain request or no better than no model."""
+    """Print the score of each method."""
     folders = sorted(schema.parent for schema in args.documents.glob("*/schema.json"))
     means = {}
     for method in args.methods:
@@ -114,9 +114,8 @@ def compare(args: argparse.Namespace) -> None:
                 scores.append(score(json.loads((folder / "expected.json").read_text()), returned))
                 print(f"{method:6}{folder.name:12}{scores[-1]:4.0f}  {json.dumps(returned, ensure_ascii=False)}", flush=True)
         means[method] = sum(scores) / len(scores)
-    print("mean:", ", ".join(f"{method} {mean:.1f}" for method, mean in means.items()))
-    if means.keys() == METHODS.keys() and (means["recto"] < means["plain"] or means["recto"] <= means["none"]):
-        sys.exit("Recto scores worse than the plain request, or no better than without the model")
+    for method, mean in means.items():
+        print(f"figure: llm-schemas/{args.model}/{args.documents.name}:{len(folders)}/{method} {mean:.1f}")
 
 
 if __name__ == "__main__":

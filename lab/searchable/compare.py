@@ -76,6 +76,9 @@ def compare(recto: str, data: pathlib.Path, folder: pathlib.Path) -> None:
     print(f"{len(scans)} scans, {words} words, {size / 1000:.0f} KB")
     for name, figures in totals.items():
         print(f"{name}: " + ", ".join(f"{value:.0f} {unit}" for unit, value in figures.items()), flush=True)
+    ours, theirs = totals["Recto"], totals["OCRmyPDF"]
+    print(f"figure: searchable/scans:{len(scans)}/word-errors {ours['word errors']:.0f}")
+    print(f"figure: searchable/scans:{len(scans)}/ocrmypdf-ratio {ours['CPU seconds'] / theirs['CPU seconds']:.2f}")
     seconds = run([recto, "extract", "--format", "pdf", "--output", f"{folder}/all/", *map(str, scans)], output)
     print(f"Recto, one command for all scans: {seconds:.0f} CPU seconds", flush=True)
 

@@ -13,10 +13,14 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"os/signal"
 	"path/filepath"
+	"slices"
 	"syscall"
+
+	"github.com/recto-edge/recto/lab/floors"
 )
 
 // options holds the flags.
@@ -57,8 +61,11 @@ func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	results, err := measure(ctx, os.Stdout, o, flag.Arg(0), flag.Args()[1:])
 	stop()
-	for name, outcomes := range results {
-		if wrong := scoreOf(outcomes).wrong; wrong > 0 {
+	for _, name := range slices.Sorted(maps.Keys(results)) {
+		for _, f := range o.figuresOf(name, scoreOf(results[name])) {
+			floors.Print(f.count, "%s", f.name)
+		}
+		if wrong := scoreOf(results[name]).wrong; wrong > 0 {
 			err = errors.Join(err, fmt.Errorf("%s: wrong documents that were read alone: %d", name, wrong))
 		}
 	}

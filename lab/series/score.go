@@ -92,6 +92,31 @@ func scoreOf(outcomes []outcome) score {
 	return s
 }
 
+// figure is a count with its name in the table of floors.
+type figure struct {
+	name  string
+	count int
+}
+
+// figuresOf returns the figures of the named series. Those of a run that changes the series or its labels have no floor.
+func (o options) figuresOf(name string, s score) []figure {
+	teacher := "model"
+	switch {
+	case o.points:
+		teacher = "reviewer"
+	case o.noModel:
+		teacher = "typing-reviewer"
+	}
+	if o.shuffle != 0 || o.without != "" || o.errorRate+o.variation > 0 {
+		teacher += "-varied"
+	}
+	prefix := fmt.Sprintf("series/%s/%s:%d/", teacher, name, s.documents)
+	if o.noModel {
+		return []figure{{prefix + "alone", s.alone}}
+	}
+	return []figure{{prefix + "alone", s.alone}, {prefix + "without-doubt", s.withoutDoubt}}
+}
+
 const rowFormat = "%-22v %8v %6v %14v %14v %5v %14v %5v %9v %7v  %v\n"
 
 func printHeader(w io.Writer) {

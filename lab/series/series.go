@@ -35,23 +35,37 @@ type document struct {
 	Printed map[string]string `json:"printed"` // by JSON pointer, the passage of a value that is printed differently
 }
 
-func loadSeries(folder string, o options) (series, error) {
-	s := series{folder: folder}
+// readFolder returns the schema and the documents of a series, or of one of dataSets.
+func readFolder(folder string) (schema []byte, documents []document, err error) {
+	if fields, ok := dataSets[filepath.Base(folder)]; ok {
+		return readDataSet(folder, fields)
+	}
 	schema, schemaErr := os.ReadFile(filepath.Join(folder, "schema.json"))
 	labels, labelsErr := os.ReadFile(filepath.Join(folder, labelsFile))
 	if err := errors.Join(schemaErr, labelsErr); err != nil {
+		return nil, nil, err
+	}
+	for decoder := json.NewDecoder(bytes.NewReader(labels)); decoder.More(); {
+		var d document
+		if err := decoder.Decode(&d); err != nil {
+			return nil, nil, fmt.Errorf("%s: %w", labelsFile, err)
+		}
+		documents = append(documents, d)
+	}
+	return schema, documents, nil
+}
+
+func loadSeries(folder string, o options) (series, error) {
+	schema, documents, err := readFolder(folder)
+	s := series{folder: folder, documents: documents}
+	if err != nil {
 		return s, err
 	}
 	if err := s.setSchema(schema, strings.Split(o.without, ",")); err != nil {
 		return s, fmt.Errorf("schema.json: %w", err)
 	}
-	for decoder := json.NewDecoder(bytes.NewReader(labels)); decoder.More(); {
-		var d document
-		if err := decoder.Decode(&d); err != nil {
-			return s, fmt.Errorf("%s: %w", labelsFile, err)
-		}
+	for _, d := range documents {
 		maps.DeleteFunc(d.Data, func(name string, _ any) bool { return !slices.Contains(s.properties, name) })
-		s.documents = append(s.documents, d)
 	}
 	if all := s.documents; o.shuffle != 0 {
 		s.newRand(o.shuffle).Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })

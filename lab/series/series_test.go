@@ -2,24 +2,18 @@ package main
 
 import (
 	"cmp"
-	"maps"
 	"math/rand/v2"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/lab/floors"
 	"github.com/recto-edge/recto/node/doc"
 )
-
-// floors holds the least numbers of documents that are read alone with each teacher, and that have no doubt with a
-// model. Raise them after an improvement.
-var floors = map[string]struct{ model, reviewer, withoutDoubt int }{
-	"calibrations":    {15, 17, 25},
-	"forex-rates":     {21, 23, 25},
-	"tax-collections": {24, 22, 36},
-}
 
 // replayInProcess measures the named series on a new node in this process.
 func replayInProcess(t *testing.T, o options, folder string, names []string) map[string][]outcome {
@@ -41,15 +35,33 @@ func replayInProcess(t *testing.T, o options, folder string, names []string) map
 
 func TestRealSeriesStayAboveTheirFloors(t *testing.T) {
 	testenv.Slow(t)
-	folder, names := testenv.Data(t, "real_series"), slices.Sorted(maps.Keys(floors))
+	folder, names := testenv.Data(t, "real_series"), []string{"calibrations", "forex-rates", "tax-collections"}
 	words := cmp.Or(os.Getenv("RECTO_WORDS"), t.TempDir())
-	byModel := replayInProcess(t, options{words: words}, folder, names)
-	byReviewer := replayInProcess(t, options{words: words, noModel: true, points: true}, folder, names)
-	for name, floor := range floors {
-		model, reviewer := scoreOf(byModel[name]), scoreOf(byReviewer[name])
-		if model.alone < floor.model || model.withoutDoubt < floor.withoutDoubt || reviewer.alone < floor.reviewer {
-			t.Errorf("%s: got %+v with a model and %+v with a reviewer, want at least %+v", name, model, reviewer, floor)
+	for _, o := range []options{{words: words}, {words: words, noModel: true, points: true}} {
+		for name, outcomes := range replayInProcess(t, o, folder, names) {
+			for _, f := range o.figuresOf(name, scoreOf(outcomes)) {
+				if err := floors.Check(f.name, f.count); err != nil {
+					t.Error(err)
+				}
+			}
 		}
+	}
+}
+
+func TestLoadSeriesConvertsADataSet(t *testing.T) {
+	folder := filepath.Join(t.TempDir(), "sroie")
+	const lines = `{"id":"a","file":"a.jpg","fields":{"company":"A","date":"23/04/2021","total":"1,204.50"}}
+{"id":"b","file":"b.jpg","fields":{"total":"2.00"}}`
+	files := fstest.MapFS{labelsFile: {Data: []byte(lines)}, "a.jpg": {}, "b.jpg": {}}
+	if err := os.CopyFS(folder, files); err != nil {
+		t.Fatal(err)
+	}
+	s, err := loadSeries(folder, options{})
+	if err != nil || len(s.documents) != 1 || s.documents[0].File != "a.jpg" {
+		t.Fatalf("got %+v, %v; want only a.jpg", s.documents, err)
+	}
+	if differences := listDifferences(s.documents[0].Data, map[string]any{"date": "2021-04-23", "total": 1204.5}); differences != nil {
+		t.Error(differences)
 	}
 }
 

@@ -110,9 +110,10 @@ def score_page(expected: str, actual: str) -> dict[str, float]:
     return scores | {"overall": statistics.fmean(scores.values())}
 
 
-def summarise(pages: list[dict[str, float]]) -> str:
-    names = ("overall", "order", "tables", "headings")
-    return f"{len(pages)} pages, " + ", ".join(f"{name} {statistics.fmean([p[name] for p in pages if name in p] or [0]):.3f}" for name in names)
+def print_scores(kind: str, pages: list[dict[str, float]]) -> None:
+    means = {name: statistics.fmean([p[name] for p in pages if name in p] or [0]) for name in ("overall", "order", "tables", "headings")}
+    print(f"DP-Bench, {kind}: {len(pages)} pages, " + ", ".join(f"{name} {mean:.3f}" for name, mean in means.items()))
+    print(f"figure: structure/page_structure:{len(pages)}/{kind} {means['overall']:.3f}", flush=True)
 
 
 def count_rows(rows: list[list[str]]) -> collections.Counter[Row]:
@@ -147,18 +148,18 @@ def main(recto: str, data: pathlib.Path) -> None:
     if not pdfs:
         sys.exit(f"{data / 'page_structure'} has no PDF files: set RECTO_DATA to the folder of the data sets")
     expected = [pdf.with_suffix(".md").read_text() for pdf in pdfs]
-    print("DP-Bench, PDFs:", summarise(list(map(score_page, expected, convert(recto, pdfs)))), flush=True)
+    print_scores("PDFs", list(map(score_page, expected, convert(recto, pdfs))))
 
     icdar = data / "tables_icdar2013"
     labels = [json.loads(line) for line in (icdar / "labels.jsonl").read_text().splitlines()]
     counts = list(map(score_rows, (label["fields"]["tables"] for label in labels), convert(recto, [icdar / label["file"] for label in labels])))
-    print(f"ICDAR 2013: {sum(right for right, _ in counts)} of {sum(rows for _, rows in counts)} rows", flush=True)
+    print(f"figure: structure/tables_icdar2013:{sum(rows for _, rows in counts)}/rows-right {sum(right for right, _ in counts)}", flush=True)
 
     with tempfile.TemporaryDirectory() as folder:
         for pdf in pdfs:
             subprocess.run(["pdftoppm", "-r", str(SCAN_DPI), "-gray", "-png", "-singlefile", pdf, pathlib.Path(folder, pdf.stem)], check=True)
         scans = [pathlib.Path(folder, pdf.stem + ".png") for pdf in pdfs]
-        print("DP-Bench, scans:", summarise(list(map(score_page, expected, convert(recto, scans)))))
+        print_scores("scans", list(map(score_page, expected, convert(recto, scans))))
 
 
 if __name__ == "__main__":

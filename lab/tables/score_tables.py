@@ -193,6 +193,10 @@ def main() -> None:
     print_share('right PDFs that are also right as images', [o.is_right for o in images])
     for tool, flags in cells.items():
         print_share(f'PDFs with all cells right: {tool}', flags)
+    prefix = f'figure: tables/{args.folder.resolve().name}:{len(originals)}'
+    print(f'{prefix}/right {sum(o.is_right for o in originals)}')
+    print(f'{prefix}/right-and-passed {sum(o.is_right and o.passes for o in originals)}')
+    print(f'{prefix}/faulty-and-passed {sum(o.passes and not o.is_right for o in originals)}')
 
 
 if __name__ == '__main__':

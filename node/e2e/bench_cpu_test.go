@@ -15,6 +15,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/recto-edge/recto/lab/floors"
 )
 
 // The figures here are CPU time (user and system) of whole processes, in turn with the
@@ -100,6 +102,7 @@ func TestP2(t *testing.T) {
 		n := time.Duration(3 * (len(set.pages) - 1))
 		t.Logf("P2 | %s, %d pages, 3 turns | recto %v a page | tesseract %v | ratio %.2f (%.2f to %.2f)", set.name, len(set.pages)-1,
 			(recto / n).Round(time.Millisecond), (peer / n).Round(time.Millisecond), ratios[1], ratios[0], ratios[2])
+		floors.Print(ratios[1], "peers/%s:%d/tesseract-ratio", set.name, len(set.pages)-1)
 		compareWithRapidOCR(t, set.name, set.pages, recto/n)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/lab/floors"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 	"github.com/recto-edge/recto/node/sys/background"
@@ -109,7 +110,11 @@ func TestLLMQueueBenchmark(t *testing.T) {
 	paid := float64(model.Usage().Billed) / float64(documents)
 	t.Logf("%d of %d documents are unread; %.0f %% of the allowed rate outside the outage; %.3f paid requests each", unread, documents, 100*share, paid)
 	t.Logf("an e-invoice takes %v on the idle cluster, and %v behind the backlog", idle, busy)
-	if unread > 0 || share < 0.9 || paid > 1.05 || busy > 2*idle {
-		t.Error("a target is missed: none unread, 90 % of the rate, 1.05 requests each, and twice the idle time")
+	run := fmt.Sprintf("llm-queue/%d:%d:%.0f:%.0f", documents, perMinute, capacity.Latency.Seconds(), outage.Seconds())
+	floors.Print(share, "%s/share-of-rate", run)
+	floors.Print(paid, "%s/requests-each", run)
+	floors.Print(busy.Seconds()/idle.Seconds(), "%s/backlog-delay-ratio", run)
+	if unread > 0 {
+		t.Errorf("%d documents are unread", unread)
 	}
 }

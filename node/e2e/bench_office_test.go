@@ -15,6 +15,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/lab/floors"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
@@ -138,5 +139,6 @@ func TestP0Office(t *testing.T) {
 		}
 		t.Logf("P0 | %d %s invoices in a running node | recto %v each | pdftotext %v | total ratio %.1f | ratio of the median file %.1f",
 			len(ratios), group, each(ours), each(theirs), ours.Seconds()/theirs.Seconds(), ratios[len(ratios)/2])
+		floors.Print(ours.Seconds()/theirs.Seconds(), "pdf/node-%s:%d/pdftotext-ratio", group, len(ratios))
 	}
 }

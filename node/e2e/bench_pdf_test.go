@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/internal/datadir"
+	"github.com/recto-edge/recto/lab/floors"
 )
 
 // bornDigitalInvoices returns the PDFs of the data set real_invoices that are not scans. Without that set, it says so
@@ -118,4 +119,5 @@ func TestP0(t *testing.T) {
 	}
 	t.Logf("P0 | %d files, %d pages, 3 turns | recto %s, %v a page | pdftotext %s, %v a page | total ratio %.1f | ratio of the median file %.1f",
 		len(files), pages, spread(ours), perPage(ours), spread(theirs), perPage(theirs), median(ours).Seconds()/median(theirs).Seconds(), ratios[len(ratios)/2])
+	floors.Print(median(ours).Seconds()/median(theirs).Seconds(), "pdf/extract:%d/pdftotext-ratio", len(files))
 }

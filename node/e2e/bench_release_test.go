@@ -5,8 +5,11 @@ package e2e_test
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
+
+	"github.com/recto-edge/recto/lab/floors"
 )
 
 // The size of the comparison with an earlier release, which takes about five minutes.
@@ -74,6 +77,7 @@ func compareCPU(t *testing.T, title string, files int, bins [2]string, measure f
 	}
 	t.Logf("%s | %d files, %d turns | %s %v a file | this build %v | ratio %.2f",
 		title, files, releaseTurns, filepath.Base(bins[0]), perFile(total[0]), perFile(total[1]), total[1].Seconds()/total[0].Seconds())
+	floors.Print(total[1].Seconds()/total[0].Seconds(), "release/%s", strings.ReplaceAll(title, ", ", "/"))
 }
 
 // sampleEvenly returns at most n of files, at equal distances.

@@ -17,6 +17,7 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/learned/induction/seriestest"
+	"github.com/recto-edge/recto/lab/floors"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/api/learning"
 	"github.com/recto-edge/recto/node/client"
@@ -160,8 +161,8 @@ func (r *seriesRun) process(n int) (doc.Record, int) {
 	return rec, r.requestsFor(rec.ID)
 }
 
-// play processes n documents, approves those that wait, and fails if they need too many requests or reviews.
-func (r *seriesRun) play(n int, isBurst bool, maxReviews int) (requests int) {
+// play processes n documents, approves those that wait, and returns the number of requests.
+func (r *seriesRun) play(n int, isBurst bool) (requests int) {
 	r.t.Helper()
 	var ids []doc.ID
 	for i := range n {
@@ -176,22 +177,23 @@ func (r *seriesRun) play(n int, isBurst bool, maxReviews int) (requests int) {
 			requests, needs = requests+r.requestsFor(id), append(needs, fmt.Sprint(rec.Name, rec.Result.Layout))
 		}
 		for _, f := range rec.Result.Fields {
-			if maxReviews == 0 && (rec.State != doc.StateDone || accept.Has(f, accept.ModelTaught) && f.Accepted) {
+			if isBurst && (rec.State != doc.StateDone || accept.Has(f, accept.ModelTaught) && f.Accepted) {
 				r.t.Fatalf("%s is %s, and %s is %s", rec.Name, rec.State, f.Name, accept.StatusOf(f))
 			}
 		}
 	}
-	if r.t.Logf("%d requests, %d reviews", requests, len(r.reviews)); requests > 10 || len(r.reviews) > maxReviews {
-		r.t.Errorf("requests for:\n%s\nreviews for:\n%s", strings.Join(needs, "\n"), strings.Join(r.reviews, "\n"))
-	}
+	r.t.Logf("requests for:\n%s\nreviews for:\n%s", strings.Join(needs, "\n"), strings.Join(r.reviews, "\n"))
 	return requests
 }
 
-// seriesLimits holds the measured requests and reviews for 50 documents that arrive one at a time. Lower them after an
-// improvement. The goal is at most four reviews.
-var seriesLimits = map[string]struct{ requests, reviews int }{
-	"inspection": {6, 4}, "admission": {7, 4}, "ticket": {7, 4}, "permit": {6, 3}, "repair": {6, 4},
-	"manifest": {4, 2}, "certificate": {8, 4}, "analysis": {7, 3}, "claim": {8, 4}, "reading": {7, 4},
+// expectFloor prints a figure of the series, and fails if the figure misses its floor.
+func (r *seriesRun) expectFloor(figure string, count int) {
+	r.t.Helper()
+	name := "generated-series/node/" + r.series.Name + "/" + figure
+	floors.Print(count, "%s", name)
+	if err := floors.Check(name, count); err != nil {
+		r.t.Error(err)
+	}
 }
 
 // TestLearnedLayout_Series plays one series. With RECTO_SERIES=all, it plays all of them.
@@ -205,17 +207,21 @@ func TestLearnedLayout_Series(t *testing.T) {
 	for i, s := range all {
 		site.types = uint64(2 * i) // the seed does not depend on -run
 		t.Run(s.Name+"/default", func(t *testing.T) {
-			limit := seriesLimits[s.Name]
-			if got := site.newRun(t, s, doc.ReviewUncertain).play(50, false, limit.reviews); got > limit.requests {
-				t.Errorf("%d requests, want at most %d", got, limit.requests)
-			}
+			r := site.newRun(t, s, doc.ReviewUncertain)
+			r.expectFloor("requests", r.play(50, false))
+			r.expectFloor("reviews", len(r.reviews))
 		})
-		t.Run(s.Name+"/never", func(t *testing.T) { site.newRun(t, s, doc.ReviewNever).play(50, true, 0) })
+		t.Run(s.Name+"/never", func(t *testing.T) {
+			r := site.newRun(t, s, doc.ReviewNever)
+			r.expectFloor("burst-requests", r.play(50, true))
+		})
 	}
 	for _, s := range seriestest.Simple {
 		t.Run(s.Name, func(t *testing.T) {
 			r := site.newRun(t, s, doc.ReviewUncertain)
-			r.play(6, false, 4)
+			if requests := r.play(6, false); requests > 10 || len(r.reviews) > 4 {
+				t.Errorf("%d requests and %d reviews, want at most 10 and 4", requests, len(r.reviews))
+			}
 			if rec, _ := r.process(6); needsModel(rec) || rec.State != doc.StateDone {
 				t.Errorf("the seventh document is %s, and needs the model for %v", rec.State, rec.Result.Layout)
 			}
@@ -362,7 +368,9 @@ func TestLearnedLayout_BurstOnThreeNodes(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	r := startSeriesSite(t, 3).newRun(t, seriestest.Simple[0], doc.ReviewNever)
-	r.play(15, true, 0)
+	if requests := r.play(15, true); requests > 10 {
+		t.Errorf("%d requests, want at most 10", requests)
+	}
 	testRemovalOnAllNodes(r, 15)
 }
 

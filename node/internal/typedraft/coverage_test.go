@@ -15,6 +15,7 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/lab/floors"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/reader"
@@ -57,6 +58,7 @@ func measureCoverage(b *testing.B, documents int) {
 		covered := len(labelled) - len(missed)
 		b.Logf("%s: %d of %d with %d proposed; missed %s",
 			filepath.Base(filepath.Dir(labels)), covered, len(labelled), len(proposed), missed)
+		floors.Print(covered, "proposal/%s/covered-from-%d", filepath.Base(filepath.Dir(labels)), documents)
 		allCovered, allLabelled, allProposed = allCovered+covered, allLabelled+len(labelled), allProposed+len(proposed)
 	}
 	b.ReportMetric(float64(allCovered), "covered")

@@ -20,6 +20,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/learned/induction"
 	"github.com/recto-edge/recto/internal/extract/learned/induction/seriestest"
+	"github.com/recto-edge/recto/lab/floors"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
 	filereader "github.com/recto-edge/recto/node/reader"
@@ -37,7 +38,7 @@ func TestGeneratedSeriesBenchmark(t *testing.T) {
 	for _, s := range seriestest.All {
 		t.Run(s.Name, func(t *testing.T) {
 			var counts []int
-			for seed := range seeds {
+			for seed := range max(seeds, 1) {
 				n, path := newLearningNode(t, s.Schema), filepath.Join(t.TempDir(), "document.pdf")
 				n.wordsOf = func(d seriestest.Document) doc.Reading {
 					written := os.WriteFile(path, d.PDF(), 0o600)
@@ -53,6 +54,7 @@ func TestGeneratedSeriesBenchmark(t *testing.T) {
 				}
 			}
 			t.Logf("requests: %v", counts)
+			floors.Print(counts[0], "generated-series/first-variant/%s/requests", s.Name)
 		})
 	}
 }
@@ -79,7 +81,7 @@ func TestRealSeriesBenchmark(t *testing.T) {
 		{"sroie", true, []string{"company", "date", "total"}},
 	} {
 		for _, half := range strings.Fields(cmp.Or(os.Getenv("RECTO_HALF"), "development test")) {
-			t.Run(s.set+"/"+half, func(t *testing.T) { s.measure(t, files, s.read(t, half)) })
+			t.Run(s.set+"/"+half, func(t *testing.T) { s.measure(t, files, half) })
 		}
 	}
 }
@@ -147,7 +149,7 @@ func (s realSeries) loadWords(t *testing.T, files *filereader.Reader, path strin
 	return words
 }
 
-func (s realSeries) measure(t *testing.T, files *filereader.Reader, records []labelled) {
+func (s realSeries) measure(t *testing.T, files *filereader.Reader, half string) {
 	var schema []property
 	for _, name := range s.properties {
 		schema = append(schema, typed(name, "1"))
@@ -155,7 +157,7 @@ func (s realSeries) measure(t *testing.T, files *filereader.Reader, records []la
 	n, byVendor := newLearningNode(t, objectSchema(schema)), map[string]int{}
 	n.isCompared, n.extract = true, files.ExtractFields
 	var asked, laterOfVendor, laterOfLayout, differing int
-	for _, r := range records {
+	for _, r := range s.read(t, half) {
 		words, answer := s.loadWords(t, files, testenv.Data(t, s.set, r.File)), s.answer(r)
 		if words == nil {
 			continue
@@ -184,4 +186,5 @@ func (s realSeries) measure(t *testing.T, files *filereader.Reader, records []la
 	}
 	t.Logf("%d documents (%d follow two of their issuer, %d follow two examples of their layout): %d sent to the model, %d differ from its result",
 		n.count, laterOfVendor, laterOfLayout, asked, differing)
+	floors.Print(asked, "generated-series/%s/%s:%d/requests", s.set, half, n.count)
 }

@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"fmt"
 	"os"
 	"slices"
 	"strings"
@@ -53,14 +54,7 @@ func TestModelOutputsBenchmark(t *testing.T) {
 		}
 		o.replay(t, documents[o.ID], readFile(t, dir, "results", o.Model, o.ID+".json"), score)
 	}
-	shares := score.report(t)
-	t.Log("floors: at most 3 % doubted, at least 80 % passed, 60 % stopped and 40 % confirmed")
-	if shares.doubted.percent() > 3 || shares.passed.percent() < 80 || shares.stopped.percent() < 60 || shares.confirmed.percent() < 40 {
-		t.Error("a share misses its floor")
-	}
-	if score.wrong["confirmed"].percent() > 0.3 {
-		t.Error("more than 3 in 1,000 confirmed values are wrong")
-	}
+	score.report(t, fmt.Sprint("model_outputs:", len(documents)))
 }
 
 // extractWords returns the document that the rules read from words with a schema.

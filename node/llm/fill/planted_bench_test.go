@@ -19,6 +19,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/lab/floors"
 	"github.com/recto-edge/recto/node/doc"
 	filereader "github.com/recto-edge/recto/node/reader"
 )
@@ -49,7 +50,7 @@ type plantedCase struct {
 const plantedSets = "real_invoices einvoice vrdu_adbuy parsee_invoices invoice2data tables_icdar2013"
 
 // plantedSeeds is the number of times that each response is corrupted, unless RECTO_SEEDS gives another.
-const plantedSeeds = 3
+const plantedSeeds = 10
 
 // TestPlantedErrorsBenchmark measures how many wrong values the statuses report, on the text layers of public documents. The
 // correct responses are built from their labels. Documents are divided into two halves by their issuer; RECTO_HALF selects
@@ -64,26 +65,31 @@ func TestPlantedErrorsBenchmark(t *testing.T) {
 	for _, half := range strings.Fields(cmp.Or(os.Getenv("RECTO_HALF"), "development test")) {
 		var all tally
 		for _, set := range strings.Fields(cmp.Or(os.Getenv("RECTO_SETS"), plantedSets)) {
-			var own tally
-			records := readHalf(t, set, half)
-			for _, record := range records {
-				words, err := files.TextLayer(t.Context(), testenv.Data(t, set, record.File))
-				if err != nil {
-					t.Fatal(err)
-				}
-				for n, c := range casesOf(set, record) {
-					if words != nil {
-						c.measure(t, files, fmt.Sprint(record.ID, "#", n), *words, &own, &all)
+			t.Run(set+"/"+half, func(t *testing.T) { // skips a set that is missing
+				var own tally
+				records := readHalf(t, set, half)
+				for _, record := range records {
+					words, err := files.TextLayer(t.Context(), testenv.Data(t, set, record.File))
+					if err != nil {
+						t.Fatal(err)
+					}
+					for n, c := range casesOf(set, record) {
+						if words != nil {
+							c.measure(t, files, fmt.Sprint(record.ID, "#", n), *words, &own, &all)
+						}
 					}
 				}
-			}
-			t.Logf("%s half, %s, %d documents:%s", half, set, len(records), &own)
+				t.Logf("%s half, %s, %d documents:%s", half, set, len(records), &own)
+				own.printFigures(set, half)
+			})
 		}
 		if os.Getenv("RECTO_FAULTS") != "" {
 			t.Log("\n" + strings.Join(all.faults, "\n"))
 		}
 		t.Logf("%s half, all sets:%s", half, &all)
-		all.expectTargets(t)
+		if n := all.errors().confirmed; n > 0 {
+			t.Errorf("%d planted errors are confirmed", n)
+		}
 	}
 }
 
@@ -276,13 +282,17 @@ func rowsOfGrid(headings map[int]string, grid map[int]map[int]string) [][]proper
 	return rows
 }
 
-// expectTargets fails unless 95 % of the invented values and 90 % of the dropped rows are reported, and no error is
-// confirmed. TestModelOutputsBenchmark has the target for false alarms.
-func (y *tally) expectTargets(t *testing.T) {
-	t.Helper()
-	values, rows := y.counts[invented], y.counts[droppedRow]
-	if values.made == 0 || 100*values.reported < 95*values.made || 100*rows.reported < 90*rows.made ||
-		y.errors().confirmed > 0 {
-		t.Errorf("a target is missed:%s", y)
+// printFigures prints the reported errors and the false alarms in one half of a set.
+func (y *tally) printFigures(set, half string) {
+	planted, falseAlarms := y.errors(), 0
+	if planted.made == 0 {
+		return
 	}
+	for kind, c := range y.counts {
+		if !slices.Contains(errorKinds, kind) {
+			falseAlarms += c.reported
+		}
+	}
+	floors.Print(planted.reported, "planted-errors/%s/%s:%d/reported", set, half, planted.made)
+	floors.Print(falseAlarms, "planted-errors/%s/%s:%d/false-alarms", set, half, planted.made)
 }

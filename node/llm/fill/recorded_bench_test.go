@@ -22,7 +22,7 @@ import (
 	filereader "github.com/recto-edge/recto/node/reader"
 )
 
-// TestRecordedAnswersBenchmark replays the cases in the folder RECTO_ANSWERS, whose format docs/benchmarks.md describes.
+// TestRecordedAnswersBenchmark replays the cases in the folder RECTO_ANSWERS, whose format lab/benchmarks.md describes.
 // It fails if a request has no answer. RECTO_WORDS and RECTO_FAULTS are as for TestModelOutputsBenchmark.
 func TestRecordedAnswersBenchmark(t *testing.T) {
 	root := os.Getenv("RECTO_ANSWERS")
@@ -47,7 +47,7 @@ func TestRecordedAnswersBenchmark(t *testing.T) {
 		c := loadRecordedCase(t, filepath.Dir(path))
 		c.replay(t, extractWords(t, files, words.Reading, readFile(t, c.dir, "schema.json")), score)
 	}
-	score.report(t)
+	score.report(t, fmt.Sprint("recorded:", len(paths)))
 }
 
 // recordedCase is a folder with the requests about one document.

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/recto-edge/recto/lab/floors"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 )
@@ -87,9 +88,9 @@ func (s *statusScore) add(t *testing.T, a scoredAnswer) {
 	}
 }
 
-// report logs the results and the goals, and returns the shares. A faulty answer counts only if its document has right
+// report logs the results, and prints the figures of a set. A faulty answer counts only if its document has right
 // answers and all of them pass, because a stop would otherwise not show that the error was detected.
-func (s *statusScore) report(t *testing.T) statusShares {
+func (s *statusScore) report(t *testing.T, set string) {
 	t.Helper()
 	for _, status := range []string{"confirmed", "printed", "derived", "unchecked", "guessed", "disputed", "not_on_page"} {
 		t.Logf("%-12s %5d values, %3d wrong", status, s.wrong[status].all, s.wrong[status].met)
@@ -109,6 +110,9 @@ func (s *statusScore) report(t *testing.T) statusShares {
 	t.Log("right answers that pass:", shares.passed)
 	t.Log("faulty answers that are stopped, where the right answer passes:", shares.stopped)
 	t.Log("other faulty answers that are stopped (not counted):", excluded)
-	t.Log("goals: at most 3 % doubted, at least 65 % passed, 65 % stopped and 40 % confirmed, and no wrong value confirmed")
-	return shares
+	floors.Print(shares.doubted.met, "statuses/%s/right-values-doubted", set)
+	floors.Print(shares.confirmed.met, "statuses/%s/right-values-confirmed", set)
+	floors.Print(s.wrong["confirmed"].met, "statuses/%s/wrong-values-confirmed", set)
+	floors.Print(shares.passed.met, "statuses/%s/right-answers-passed", set)
+	floors.Print(shares.stopped.met, "statuses/%s/faulty-answers-stopped", set)
 }
