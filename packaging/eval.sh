@@ -10,6 +10,14 @@ readings=${READINGS:-$(mktemp -d)}
 # The last argument of each run is its folder.
 run() { has_set "${!#}" || return 0; echo; echo "\$ recto eval $*"; "$bin" eval --misses "${MISSES:-0}" --readings "$readings" "$@"; }
 replay() { has_set "${!#}" || return 0; echo; echo "\$ recto eval --replay $*"; "$bin" eval --replay "$@"; }
+run_business_layouts() {
+	has_set "${!#}" || return 0
+	if grep -q '"layout":' "${!#}/labels.jsonl"; then
+		run --only layout=business_layout "$@"
+	else
+		echo "Skipped: the run on business layouts, because the labels in ${!#} name no layouts."
+	fi
+}
 # Real invoices, one office at a time. The first run gives the headline figures.
 replay --only office=pirati "$data/real_invoices"
 for office in "$data"/real_invoices_abroad/*/; do replay "$office"; done
@@ -23,13 +31,13 @@ fi
 run --type receipt --folds 5 --confirm 1 --compare "$readings/before.json" "$data/sroie"
 run --type order --rasterise --folds 5 "$data/vrdu_adbuy"
 run --type invoice --rasterise --folds 5 "$data/einvoice"
-run --type invoice --rasterise --folds 5 --only layout=business_layout "$data/einvoice"
+run_business_layouts --type invoice --rasterise --folds 5 "$data/einvoice"
 run --type receipt --rasterise --folds 5 "$data/my_receipts"
 # the rules alone
 run --type receipt --model none "$data/sroie"
 run --type receipt --model none --rasterise "$data/my_receipts"
 run --type invoice --model none --rasterise "$data/einvoice"
-run --type invoice --model none --rasterise --only layout=business_layout "$data/einvoice"
+run_business_layouts --type invoice --model none --rasterise "$data/einvoice"
 run --type order --model none --rasterise "$data/vrdu_adbuy"
 run --type contract --model none "$data/kleister_nda"
 run --type contract --model none --rasterise "$data/kleister_nda"

@@ -102,6 +102,9 @@ func readHalf(t *testing.T, set, half string) (records []labelled) {
 		if err := json.Unmarshal(line, &r); err != nil {
 			t.Fatal(err)
 		}
+		if set == "einvoice" && r.Visible == nil {
+			t.Skip("the labels of einvoice do not state which values are printed: see docs/develop/data.md")
+		}
 		key, isTest := cmp.Or(r.DuplicateKey, r.ID), sha256.Sum256([]byte(cmp.Or(r.Vendor, r.ID)))[0]%2 == 1
 		if !seen[key] && !r.Scan && len(r.Fields) > 0 && isTest == (half == "test") {
 			records = append(records, r)

@@ -7,7 +7,6 @@ import (
 	"encoding/xml"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 	"time"
 )
@@ -55,8 +54,8 @@ var (
 	}
 )
 
-// convertCII takes the labels of a ZUGFeRD or Factur-X invoice from its XML attachment. The note "unprinted" names the
-// fields that the pages do not show.
+// convertCII takes the labels of a ZUGFeRD or Factur-X invoice from its XML attachment. The pages need not show every
+// labelled value.
 func convertCII(d Document, record object, files map[string][]byte) error {
 	attachment, err := findStream(d.Content, d.Attachment)
 	if err != nil {
@@ -70,13 +69,6 @@ func convertCII(d Document, record object, files map[string][]byte) error {
 	for _, role := range []string{"Seller", "Buyer"} {
 		for name, value := range root.first("*/*Agreement/" + role + "TradeParty").partyLabels() {
 			fields[strings.ToLower(role)+"_"+name] = value
-		}
-	}
-	unprinted, _ := d.Notes["unprinted"].([]any)
-	visible := map[string]bool{}
-	for name := range fields {
-		if name != "type_code" && !strings.HasSuffix(name, "_country") { // pages rarely print these codes
-			visible[name] = !slices.Contains(unprinted, any(name))
 		}
 	}
 	tables := map[string][]object{}
@@ -94,7 +86,7 @@ func convertCII(d Document, record object, files map[string][]byte) error {
 		fields[name] = rows
 	}
 	name := "xml/" + d.id() + ".xml"
-	record["fields"], record["visible"], record["xml"], files[name] = fields, visible, name, attachment
+	record["fields"], record["vendor"], record["xml"], files[name] = fields, fields["seller_name"], name, attachment
 	record["kind"] = "invoice"
 	record["profile"] = strings.TrimSpace(root.first("*Context/GuidelineSpecifiedDocumentContextParameter/ID").Text)
 	return nil

@@ -6,7 +6,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
-	"maps"
 	"path"
 	"regexp"
 	"slices"
@@ -17,10 +16,9 @@ import (
 type Document struct {
 	Name       string // the path in the set
 	Content    []byte
-	Labels     []byte         // the label file, or nil if there is none
-	Line       int            // the document's line in a shared label file, from 1
-	Attachment string         // the SHA-256 of the attachment that holds the labels
-	Notes      map[string]any // further members of the record
+	Labels     []byte // the label file, or nil if there is none
+	Line       int    // the document's line in a shared label file, from 1
+	Attachment string // the SHA-256 of the attachment that holds the labels
 }
 
 func (d Document) id() string {
@@ -47,7 +45,6 @@ func (c Converter) Convert(documents []Document) (map[string][]byte, error) {
 	var lines bytes.Buffer
 	for _, d := range slices.SortedFunc(slices.Values(documents), func(a, b Document) int { return strings.Compare(a.id(), b.id()) }) {
 		record := object{"id": d.id(), "file": d.Name}
-		maps.Copy(record, d.Notes)
 		if err := c(d, record, files); err != nil {
 			return nil, fmt.Errorf("convert the labels of %s: %w", d.Name, err)
 		}

@@ -166,7 +166,7 @@ func (in Installer) assemble(set Set) (files tree, err error) {
 			}
 		}
 		for _, f := range source.Files {
-			d := convert.Document{Name: f.Name, Content: contents[f.Path], Line: f.Line, Attachment: f.Attachment, Notes: f.Notes}
+			d := convert.Document{Name: f.Name, Content: contents[f.Path], Line: f.Line, Attachment: f.Attachment}
 			if f.Labels != nil {
 				d.Labels = contents[f.Labels.Path]
 			}

@@ -40,11 +40,10 @@ type Source struct {
 // File is a document in a repository.
 type File struct {
 	Blob
-	Name       string         `json:"name"`       // the path in the set
-	Labels     *Blob          `json:"labels"`     // the publisher's labels, in the same commit
-	Line       int            `json:"line"`       // see convert.Document
-	Attachment string         `json:"attachment"` // see convert.Document
-	Notes      map[string]any `json:"notes"`      // further members of the document's record
+	Name       string `json:"name"`       // the path in the set
+	Labels     *Blob  `json:"labels"`     // the publisher's labels, in the same commit
+	Line       int    `json:"line"`       // see convert.Document
+	Attachment string `json:"attachment"` // see convert.Document
 }
 
 // Blob is a path in a commit, with the hash of its content.
