@@ -83,23 +83,17 @@ func replayDocument(ctx context.Context, node Node, l labelled, invoice doc.Type
 		outcome.Group, outcome.Problem = GroupSkipped, "an earlier document has the same file"
 		return nil
 	}
-	var rec doc.Record
+	var parts []doc.Record
 	if err == nil {
-		rec, err = node.Wait(ctx, receipt.ID, nil)
+		parts, err = waitForParts(ctx, node, receipt.ID)
 	}
-	outcome.Wrong = l.wrongFields(rec.Result, invoice)
-	for _, name := range outcome.Wrong {
-		if name != "type" && rec.Result.Field(name) != nil && rec.Result.Field(name).Accepted {
-			outcome.WrongAccepted = append(outcome.WrongAccepted, name)
-		}
+	if err != nil {
+		parts = []doc.Record{{}} // scored as a document without a result
 	}
-	outcome.StraightThrough, outcome.Reasons = rec.State == doc.StateDone, rec.ReviewReasons
-	switch {
-	case err != nil || outcome.StraightThrough:
-	case rec.State == doc.StateReview:
-		err = review(ctx, node, rec, l, invoice)
-	case rec.Reason != nil:
-		outcome.Problem = rec.Reason.Error()
+	outcome.score(parts, l, invoice)
+	// The labels describe the whole file, so they cannot correct one of several parts.
+	if len(parts) == 1 && parts[0].State == doc.StateReview {
+		err = review(ctx, node, parts[0], l, invoice)
 	}
 	if err == nil {
 		return nil

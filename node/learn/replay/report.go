@@ -26,8 +26,9 @@ type Outcome struct {
 	Supplier        string             `json:"vendor,omitempty"`
 	Group           Group              `json:"group"`
 	StraightThrough bool               `json:"straight_through"`
-	Wrong           []string           `json:"wrong,omitempty"`          // required fields that are wrong or missing, or "type"
+	Wrong           []string           `json:"wrong,omitempty"`          // required fields that are wrong or missing, "type" or "split"
 	WrongAccepted   []string           `json:"wrong_accepted,omitempty"` // those of Wrong whose value was accepted
+	Parts           int                `json:"parts,omitempty"`          // the number of documents, if the node split the file
 	Reasons         []doc.ReviewReason `json:"review_reasons,omitempty"`
 	Problem         string             `json:"problem,omitempty"` // why the document could not be processed or approved
 }
@@ -68,7 +69,7 @@ func (r *Report) add(o Outcome) {
 }
 
 // WriteText writes the counts as a table, followed by the documents that went straight through with a wrong value
-// and the documents that had a problem.
+// and the documents that were split or had a problem.
 func (r Report) WriteText(w io.Writer) error {
 	var rows, notes strings.Builder
 	rows.WriteString("\tcount\tall required fields right\tstraight-through\tof these wrong\n")
@@ -84,6 +85,9 @@ func (r Report) WriteText(w io.Writer) error {
 	for _, o := range r.Documents {
 		if o.StraightThrough && len(o.Wrong) > 0 {
 			fmt.Fprintf(&notes, "\n%s went straight through with a wrong %s", o.ID, strings.Join(o.Wrong, ", "))
+		}
+		if o.Parts > 0 {
+			fmt.Fprintf(&notes, "\n%s was split into %d documents, which were not reviewed", o.ID, o.Parts)
 		}
 		if o.Problem != "" {
 			fmt.Fprintf(&notes, "\n%s could not be replayed: %s", o.ID, o.Problem)
