@@ -99,6 +99,7 @@ func (e Extractor) extract(c *api.Request, running chan struct{}) (out doc.Extra
 		}
 		outcome, err := e.Preview(ctx, req)
 		out = outcome.Extraction
+		out.Warnings = append(out.Warnings, jsonschema.UnstoredWarnings(req.Type, outcome.Result)...)
 		return err
 	})
 	if err == nil {

@@ -79,6 +79,29 @@ func Extraction(t doc.Type, r doc.Result, detected string, hasModel bool) (doc.E
 	return out, nil
 }
 
+// UnstoredWarnings returns warnings about r that a stored document shows in its payment instruction and review reasons.
+// It returns nil if t has a schema, whose result has neither a payment method nor a type code.
+func UnstoredWarnings(t doc.Type, r doc.Result) []string {
+	if len(t.Schema) > 0 {
+		return nil
+	}
+	return append(paymentWarnings(r), unverifiedWarnings(t, r)...)
+}
+
+// unverifiedWarnings returns a warning that names the unverified values for which a stored document would need review.
+func unverifiedWarnings(t doc.Type, r doc.Result) []string {
+	var names []string
+	for _, reason := range t.ReviewReasons(r.Fields, nil) {
+		if reason.Code == doc.ReasonUnverifiedField {
+			names = append(names, reason.Field)
+		}
+	}
+	if len(names) == 0 {
+		return nil
+	}
+	return []string{"these values are required for automatic approval, but unverified: " + strings.Join(names, ", ")}
+}
+
 // FailsStrict reports whether e is incomplete or has a doubt.
 func FailsStrict(e doc.Extraction) bool { return !e.Complete || len(e.Doubts) > 0 }
 

@@ -2,6 +2,7 @@ package jsonschema
 
 import (
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -17,7 +18,7 @@ type Shaped struct {
 	Values map[string]Value `json:"values"`
 	// Problems lists the required values that are missing from Data, and the values that break a constraint.
 	Problems []Problem `json:"problems,omitempty"`
-	// Assumptions describes each value that had to be completed to match its format.
+	// Assumptions describes each value that had to be completed to match its format, or was left out as not allowed.
 	Assumptions []string `json:"assumptions,omitempty"`
 	// NotFound lists the properties that have no value, and that Problems does not name. A property that is empty in every
 	// row of a table has * in place of the row's index.
@@ -251,7 +252,11 @@ func (s *shaper) rows(row *node, pointer string, table doc.Field) []any {
 // value returns the JSON value of f and records its origin. It returns false if f counts as absent.
 func (s *shaper) value(spec doc.FieldSpec, pointer string, f doc.Field, in scope) (any, bool) {
 	byModel := f.Source == doc.FromLLMLocal || f.Source == doc.FromLLMCloud
-	if f.Value == "" && !byModel || !byModel && !f.Accepted && f.Source != doc.FromPerson && Check(spec, f.Value) != nil {
+	if f.Value == "" && !byModel {
+		return nil, false
+	}
+	if !byModel && !f.Accepted && f.Source != doc.FromPerson && Check(spec, f.Value) != nil {
+		s.assumptions = append(s.assumptions, fmt.Sprintf("%s: the unverified value %q was left out, because the schema does not allow it", pointer, f.Value))
 		return nil, false
 	}
 	v, err := toValue(spec, f.Value)

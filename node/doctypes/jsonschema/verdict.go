@@ -35,7 +35,7 @@ func judge(t doc.Type, r doc.Record, acceptedOnly bool) (doc.Extraction, error) 
 	out.Warnings = shaped.Assumptions
 	reportNotes(&out, r)
 	if !r.IsApproved() {
-		out.Doubts = append(out.Doubts, fieldDoubts(t, result.Fields)...)
+		out.Doubts = append(withPaymentDoubt(out.Doubts, t, result.Fields), fieldDoubts(t, result.Fields)...)
 	}
 	out.Doubts = withLineItemDoubt(out.Doubts, t, result.LineItemStatus)
 	out.Doubts = slices.Concat(out.Doubts, waivedGaps(t, r, shaped), valueDoubts(t, shaped))

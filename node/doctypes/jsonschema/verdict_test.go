@@ -52,6 +52,8 @@ func TestVerdictIsTheSameForFilesAndStoredDocuments(t *testing.T) {
 	failing, erased := ledgerRows(1), doc.Field{Name: "deposit", Type: doc.Number, Source: doc.FromText, Alternatives: []doc.Alternative{{Value: "5", Confidence: 0.95}}}
 	accept.Check(&failing, accept.Sum, false)
 	accept.Record(&erased, accept.ModelFindsNone)
+	paid := deposit
+	accept.Record(&paid, accept.PaymentHinted)
 	erasedGuess, erasedWeak := erased, erased
 	erasedWeak.Alternatives = []doc.Alternative{{Value: "5", Confidence: 0.73}}
 	accept.Record(&erasedGuess, accept.GuessedLabel)
@@ -65,6 +67,7 @@ func TestVerdictIsTheSameForFilesAndStoredDocuments(t *testing.T) {
 		"printed values":    {fields: []doc.Field{deposit, ledgerRows(1, 2)}},
 		"routine holds":     {holds: []doc.ReviewHold{{Code: doc.HoldReviewAll}, {Code: doc.HoldModelSample}}},
 		"new text":          {holds: []doc.ReviewHold{{Code: doc.HoldNewText}}, doubts: "new_text"},
+		"a hinted payment":  {fields: []doc.Field{paid}, doubts: "not_payable/deposit"},
 		"a weak reading":    {fields: []doc.Field{erasedWeak}},
 		"an invented value": {fields: []doc.Field{fromModel("deposit", "5", 0), ledgerRows(1, 0)}, doubts: "not_on_page/deposit not_on_page/rows/1/debit"},
 		"many cells":        {fields: []doc.Field{ledgerRows(make([]int, 500)...)}, doubts: "not_on_page/rows"},
@@ -241,5 +244,28 @@ func TestVerdictReportsUnreadFieldsAddedToBuiltInType(t *testing.T) {
 	typ.Fields = append([]doc.FieldSpec{{Name: "depot", Type: doc.Text}}, typ.Fields...)
 	if doubts := outdatedGaps(typ, r); len(doubts) != 1 || !strings.HasSuffix(doubts[0].Message, ": depot") {
 		t.Errorf("after an edit: %v", doubts)
+	}
+}
+
+func TestExtractionWarnsOfWhatItsDataDoesNotShow(t *testing.T) {
+	t.Parallel()
+	invoice := doc.Type{Name: doc.TypeBooked, Needed: []string{"currency"}, Fields: []doc.FieldSpec{{Name: "currency", Type: doc.Currency}}}
+	limited := mustConvert(t, `{"properties":{"pallets":{"type":"number","maximum":100}}}`)
+	for want, c := range map[string]struct {
+		typ   doc.Type
+		field doc.Field
+	}{
+		"":                     {invoice, doc.Field{Name: "currency", Value: "USD", Accepted: true}},
+		"unverified: currency": {invoice, doc.Field{Name: "currency", Value: "USD"}},
+		"credit note":          {invoice, doc.Field{Name: "type_code", Value: "381", Accepted: true}},
+		"direct debit":         {invoice, doc.Field{Name: "payment_method", Value: string(doc.PayByDirectDebit), Accepted: true}},
+		`"140" was left out`:   {limited, doc.Field{Name: "pallets", Value: "140"}},
+	} {
+		result := doc.Result{Type: c.typ.Name, Fields: []doc.Field{c.field, {Name: "gross_total", Value: "5.00", Accepted: true}}}
+		got, err := Extraction(c.typ, result, "", false)
+		got.Warnings = append(got.Warnings, UnstoredWarnings(c.typ, result)...)
+		if text := strings.Join(got.Warnings, "; "); err != nil || !strings.Contains(text, want) || want == "" && text != "" {
+			t.Errorf("got %q (%v), want %q", text, err, want)
+		}
 	}
 }

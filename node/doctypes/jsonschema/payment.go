@@ -1,0 +1,35 @@
+package jsonschema
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/payment"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// withPaymentDoubt returns doubts with one about an unverified amount due that the page suggests has been paid. Under an
+// imported schema, a hold has already raised that doubt.
+func withPaymentDoubt(doubts []doc.ExtractionProblem, t doc.Type, fields []doc.Field) []doc.ExtractionProblem {
+	const code = string(doc.HoldNotPayable)
+	i := slices.IndexFunc(fields, func(f doc.Field) bool {
+		return !f.Accepted && f.Source != doc.FromPerson && accept.Has(f, accept.PaymentHinted)
+	})
+	if i < 0 || slices.ContainsFunc(doubts, func(d doc.ExtractionProblem) bool { return d.Code == code }) {
+		return doubts
+	}
+	spec, _ := t.Field(fields[i].Name)
+	return append(doubts, doc.ExtractionProblem{Code: code, Pointer: spec.Pointer, Message: accept.PaymentHinted.Text})
+}
+
+// paymentWarnings returns the reasons not to transfer the amount due of an invoice. Unlike a stored document, an
+// extraction has no payment instruction that shows them.
+func paymentWarnings(r doc.Result) (out []string) {
+	if r.Facts().Credit {
+		out = append(out, "this is a credit note: do not pay its amounts, even if they are positive")
+	}
+	if payment.Of(&r).Method == doc.PayByDirectDebit {
+		out = append(out, "the supplier collects the amount by direct debit: do not transfer it")
+	}
+	return out
+}
