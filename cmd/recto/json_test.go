@@ -20,7 +20,7 @@ import (
 
 // withoutJSON lists the commands and subcommands that have no --json, with the reason.
 var withoutJSON = map[string]string{
-	"up": "runs until it is stopped", "mcp": "speaks its own protocol", "nodes worker": "runs until it is stopped", "llm local serve": "runs until it is stopped",
+	"up": "runs until it is stopped", "tools mcp": "speaks its own protocol", "nodes worker": "runs until it is stopped", "llm local serve": "runs until it is stopped",
 	"connect smb": "prints a script", "tools completion": "prints a script", "tools man": "prints roff", "audit procedure": "prints an HTML file",
 	"nodes ready": "its result is the exit code", "learning": "only contains other commands", "tools": "only contains other commands",
 }

@@ -28,14 +28,14 @@ var examples string
 // commands returns the top-level commands, grouped as "recto help" lists them.
 func commands() []cli.Group {
 	connectCommand, backupSchedule := connectionCommands()
-	tools := cli.NewParent("tools", "create separator sheets, offline bundles, shell completion and the man page",
-		documents.Separator, bundleCommand, cli.Completion, cli.Man(built))
+	tools := cli.NewParent("tools", "serve AI agents (MCP); create separator sheets, bundles, completion and the man page",
+		mcpCommand, documents.Separator, bundleCommand, cli.Completion, cli.Man(built))
 	return cli.WithExamples(examples, []cli.Group{
 		{Title: "Documents", Commands: []cli.Command{
 			documents.Extract, documents.Submit, documents.List, documents.Show, documents.Review, documents.Export, documents.Erase,
 		}},
 		{Title: "Extraction and connections", Commands: []cli.Command{
-			learning.Types, suppliers.Companies, suppliers.Suppliers, learning.Learning, llm.LLM, connectCommand, mcpCommand,
+			learning.Types, suppliers.Companies, suppliers.Suppliers, learning.Learning, llm.LLM, connectCommand,
 		}},
 		{Title: "Access and compliance", Commands: []cli.Command{admin.Users, admin.Keys, admin.Audit, admin.Retention}},
 		{Title: "Operation", Commands: []cli.Command{

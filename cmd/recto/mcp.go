@@ -10,9 +10,10 @@ import (
 	"github.com/recto-edge/recto/node/client"
 )
 
-// mcpCommand is the command "recto mcp".
+// mcpCommand is the command "recto tools mcp".
 var mcpCommand = cli.Command{
-	Name:    "mcp",
+	Name:    "tools mcp",
+	Former:  "mcp",
 	Summary: "serve AI agents over standard input and output (Model Context Protocol)",
 	NoJSON:  true,
 	Run:     runMCP,

@@ -29,7 +29,7 @@ func TestReferenceCommands(t *testing.T) {
 		page.row(group.Title, strings.Join(links, ", "))
 	}
 	page.WriteString("\n## Selecting the node\n\nA command needs a running node unless it says otherwise. " +
-		"On the node's own machine, all commands except `mcp` find the node through its data folder and need none of these flags.\n")
+		"On the node's own machine, all commands except `tools mcp` find the node through its data folder and need none of these flags.\n")
 	page.entries(flagEntries(cluster.Status.Flags(nil), true))
 	common := commonEntries(t)
 	page.WriteString("\n## Common subcommands and flags\n\nEach command lists those that it has.\n")

@@ -54,7 +54,7 @@ func (all folders) close() {
 // describe returns a sentence that states which files the agent may use.
 func (all folders) describe() string {
 	if len(all) == 0 {
-		return "File access is disabled until the user starts recto mcp with --folder."
+		return "File access is disabled until the user starts recto tools mcp with --folder."
 	}
 	paths := make([]string, len(all))
 	for i, f := range all {

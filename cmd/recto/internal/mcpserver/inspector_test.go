@@ -26,7 +26,7 @@ func TestInspector(t *testing.T) {
 	check(t, err)
 	inspect := func(want string, method ...string) string {
 		t.Helper()
-		args := []string{"--cli", "-e", "RECTO_KEY=" + key.Secret, binary, "mcp", "--url", f.url, "--folder", f.folder, "--method"}
+		args := []string{"--cli", "-e", "RECTO_KEY=" + key.Secret, binary, "tools", "mcp", "--url", f.url, "--folder", f.folder, "--method"}
 		cmd := exec.CommandContext(t.Context(), inspector, append(args, method...)...)
 		cmd.Dir = filepath.Dir(inspector) // the Inspector looks for ../package.json
 		out, err := cmd.CombinedOutput()

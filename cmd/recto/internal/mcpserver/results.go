@@ -19,16 +19,18 @@ type document struct {
 	Reason        *doc.Error         `json:"reason,omitempty"`
 	ReviewReasons []doc.ReviewReason `json:"review_reasons,omitempty"`
 	findings
-	Warnings       []string           `json:"warnings,omitempty"`
-	Redacted       bool               `json:"redacted,omitempty"`
-	LineItemStatus doc.LineItemStatus `json:"line_items_status,omitempty"`
-	Duplicates     []doc.Duplicate    `json:"duplicates,omitempty"`
-	Parent         doc.ID             `json:"parent,omitempty"`
-	Children       []doc.ID           `json:"children,omitempty"`
-	Pages          int                `json:"pages,omitempty"`
-	ReceivedAt     time.Time          `json:"received_at,omitzero"`
-	Reference      string             `json:"reference,omitempty"`
-	Tags           []string           `json:"tags,omitempty"`
+	Warnings       []string                `json:"warnings,omitempty"`
+	Redacted       bool                    `json:"redacted,omitempty"`
+	LineItemStatus doc.LineItemStatus      `json:"line_items_status,omitempty"`
+	CreditNote     bool                    `json:"credit_note,omitempty"`
+	Payment        *doc.PaymentInstruction `json:"payment,omitempty"`
+	Duplicates     []doc.Duplicate         `json:"duplicates,omitempty"`
+	Parent         doc.ID                  `json:"parent,omitempty"`
+	Children       []doc.ID                `json:"children,omitempty"`
+	Pages          int                     `json:"pages,omitempty"`
+	ReceivedAt     time.Time               `json:"received_at,omitzero"`
+	Reference      string                  `json:"reference,omitempty"`
+	Tags           []string                `json:"tags,omitempty"`
 }
 
 func newDocument(r doc.Record) document {
@@ -38,6 +40,10 @@ func newDocument(r doc.Record) document {
 	}
 	if result := r.Result; result != nil {
 		d.Type, d.Pages, d.Warnings, d.Redacted, d.LineItemStatus = result.Type, result.Pages, result.Warnings, result.Redacted, result.LineItemStatus
+		d.CreditNote = result.Facts().Credit
+		if r.State != doc.StateFailed { // a rejected invoice must not be paid
+			d.Payment = result.Payment
+		}
 	}
 	return d
 }
@@ -45,7 +51,6 @@ func newDocument(r doc.Record) document {
 // documentWithValues has Data if the document's type has a JSON Schema, and otherwise Fields.
 type documentWithValues struct {
 	document
-	Payment  *doc.PaymentInstruction    `json:"payment,omitempty"`
 	Data     json.RawMessage            `json:"data,omitempty"`
 	Fields   []field                    `json:"fields,omitempty"`
 	Statuses map[string]doc.ValueStatus `json:"statuses,omitempty"`
@@ -53,13 +58,7 @@ type documentWithValues struct {
 
 func newDocumentWithValues(r doc.Record) documentWithValues {
 	d := documentWithValues{document: newDocument(r), Data: r.Data, Statuses: r.DataStatuses}
-	if r.Result == nil {
-		return d
-	}
-	if r.State != doc.StateFailed { // a rejected invoice must not be paid
-		d.Payment = r.Result.Payment
-	}
-	if len(r.Data) == 0 {
+	if r.Result != nil && len(r.Data) == 0 {
 		d.Fields = newFields(r.Result.Fields)
 	}
 	return d

@@ -60,6 +60,7 @@ func (s *server) addTools(protocol *mcp.Server) {
 		// Not read-only, because each call may spend the budget of a language model.
 		Annotations: &mcp.ToolAnnotations{DestructiveHint: new(false), OpenWorldHint: new(true)},
 		Description: "Extract data from a file with one document, by a document type or a JSON Schema. Recto stores neither the file nor the result. " +
+			"Do not pay an invoice from this result: only submit_document checks for duplicates and changed bank accounts, and returns a payment instruction. " +
 			"Recto may send content to its configured language model, which can cost money. " + s.folders.describe(),
 	})
 	addTool(protocol, s.submitDocument, mcp.Tool{

@@ -65,7 +65,7 @@ func (s *server) extractFile(ctx context.Context, req *mcp.CallToolRequest, in e
 		return nil, err
 	}
 	result := newExtraction(extracted)
-	return s.pages.respond(result.summarise(), result)
+	return s.pages.respond(summariseExtraction(result), result)
 }
 
 type submitInput struct {
@@ -192,10 +192,10 @@ func (s *server) searchDocuments(ctx context.Context, _ *mcp.CallToolRequest, in
 		}
 		result.Documents = append(result.Documents, hit)
 	}
-	return s.pages.respond(summariseList(list), result)
+	return s.pages.respond(summariseList(list, in), result)
 }
 
-func summariseList(list doc.List) string {
+func summariseList(list doc.List, in searchInput) string {
 	matched := fmt.Sprint(list.Matched)
 	if list.More {
 		matched = "more than " + matched
@@ -203,6 +203,9 @@ func summariseList(list doc.List) string {
 	summary := fmt.Sprintf("Listed: %d of %s matching documents in the API key's access scope.", len(list.Documents), matched)
 	if list.Next != "" {
 		summary += " For more, repeat the search with cursor set to next_cursor."
+	}
+	if in.Query != "" || in.Type != "" {
+		summary += " Documents that are still queued or being read may be missing."
 	}
 	if list.Unread > 0 {
 		summary += fmt.Sprintf(" The text of %d documents is not indexed yet, and was not searched.", list.Unread)

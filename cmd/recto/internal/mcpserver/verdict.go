@@ -29,7 +29,7 @@ func concernsSeveralDocuments(p doc.ExtractionProblem) bool {
 func (f findings) summarise() string {
 	var sentences []string
 	if slices.ContainsFunc(slices.Concat(f.Problems, f.Doubts), concernsSeveralDocuments) {
-		sentences = append(sentences, "The file seems to contain several documents, and this result does not cover them all.")
+		sentences = append(sentences, "The file seems to contain several documents: this result does not cover them all, and may mix their values.")
 	}
 	if len(f.Problems) > 0 {
 		sentences = append(sentences, "The data is incomplete: see problems.")
@@ -44,6 +44,14 @@ func (f findings) summarise() string {
 		return "Recto reports no problem or doubt, but has verified only the values with the status confirmed."
 	}
 	return strings.Join(sentences, " ")
+}
+
+// summariseExtraction describes the verdict on a file that was not stored.
+func summariseExtraction(e extraction) string {
+	if len(e.Warnings) > 0 {
+		return "Read the warnings before you use the data. " + e.summarise()
+	}
+	return e.summarise()
 }
 
 // hasVerdict reports whether the node has judged r. It does not judge an archive, or a document of a deleted type.
@@ -86,6 +94,8 @@ func describeState(r doc.Record) string {
 		return "The file was split or unpacked."
 	case r.IsApproved():
 		return "A reviewer has approved the document."
+	case r.Review != nil:
+		return "A reviewer has changed the document without approving it."
 	}
 	return "The document was processed without review."
 }

@@ -18,14 +18,38 @@ func TestOnlyFinishedDocumentsAreReportedWithoutProblem(t *testing.T) {
 	}
 	finding := []doc.ExtractionProblem{{Code: "any"}}
 	for want, r := range map[string]doc.Record{
-		"has not finished": {State: doc.StateQueued},
-		"no verdict":       {State: doc.StateDone, Result: result},
-		"see problems":     {State: doc.StateDone, Result: result, DataProblems: finding},
-		"see doubts":       {State: doc.StateReview, Result: result, DataDoubts: finding},
-		"see unchecked":    {State: doc.StateDone, Result: result, DataUnchecked: finding},
+		"has not finished":  {State: doc.StateQueued},
+		"without approving": {State: doc.StateDone, Result: result, Review: &doc.Review{Unapproved: true}},
+		"no verdict":        {State: doc.StateDone, Result: result},
+		"see problems":      {State: doc.StateDone, Result: result, DataProblems: finding},
+		"see doubts":        {State: doc.StateReview, Result: result, DataDoubts: finding},
+		"see unchecked":     {State: doc.StateDone, Result: result, DataUnchecked: finding},
 	} {
 		if summary := summariseRecord(r); !strings.Contains(summary, want) || strings.Contains(summary, "no problem") {
 			t.Errorf("got %q, want %q", summary, want)
+		}
+	}
+}
+
+func TestSummariesMentionWarningsAndUnprocessedDocuments(t *testing.T) {
+	t.Parallel()
+	for want, got := range map[string]string{
+		"Read the warnings": summariseExtraction(extraction{Warnings: []string{"any"}}),
+		"still queued":      summariseList(doc.List{}, searchInput{Query: "stock"}),
+	} {
+		if !strings.Contains(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestDocumentWithoutValuesShowsACreditNote(t *testing.T) {
+	t.Parallel()
+	fields := []doc.Field{{Name: "type_code", Value: "381"}, {Name: "gross_total", Value: "5.00"}}
+	result := &doc.Result{Type: doc.TypeBooked, Fields: fields, Payment: &doc.PaymentInstruction{Amount: "-5.00"}}
+	for _, state := range []doc.State{doc.StateDone, doc.StateFailed} {
+		if d := newDocument(doc.Record{State: state, Result: result}); !d.CreditNote || (d.Payment == nil) != (state == doc.StateFailed) {
+			t.Errorf("state %s: got %+v", state, d)
 		}
 	}
 }
