@@ -66,12 +66,14 @@ func (n *Node) checklist() ui.Checklist {
 	accounts, usersErr := n.auth.ListUsers()
 	keys, keysErr := n.auth.ListKeys()
 	suppliers, suppliersErr := n.books.Suppliers("", "")
-	if err := errors.Join(usersErr, keysErr, suppliersErr); err != nil {
+	newest, documentsErr := n.db.Index().List(doc.Query{})
+	if err := errors.Join(usersErr, keysErr, suppliersErr, documentsErr); err != nil {
 		n.log.Warn("cannot load the first-run checklist", "error", err)
 		return nil
 	}
 	return settings.Installation{
 		Companies: len(n.books.Companies()), Suppliers: suppliers, Users: len(accounts), Keys: keys, Connections: n.connections.All(), Sections: all.Sections(),
+		Documents: newest.Documents,
 	}.Checklist()
 }
 

@@ -33,3 +33,23 @@ func TestChecklist(t *testing.T) {
 		}
 	}
 }
+
+func TestChecklist_AsksForMasterDataOnlyIfInvoicesAreExpected(t *testing.T) {
+	t.Parallel()
+	form, bill := doc.Summary{Type: "service_report"}, doc.Summary{Type: "bill", Payment: &doc.PaymentInstruction{}}
+	for name, c := range map[string]struct {
+		in        settings.Installation
+		firstStep string
+	}{
+		"no document":          {settings.Installation{}, "company"},
+		"a queued document":    {settings.Installation{Documents: []doc.Summary{{}}}, "company"},
+		"only forms":           {settings.Installation{Documents: []doc.Summary{{}, form}}, "inputs"},
+		"an invoice":           {settings.Installation{Documents: []doc.Summary{form, {Type: "invoice"}}}, "company"},
+		"a user's own invoice": {settings.Installation{Documents: []doc.Summary{form, bill}}, "company"},
+		"a company":            {settings.Installation{Documents: []doc.Summary{form}, Companies: 1}, "company"},
+	} {
+		if got := c.in.Checklist()[0].Name; got != c.firstStep {
+			t.Errorf("%s: the first step is %q, want %q", name, got, c.firstStep)
+		}
+	}
+}
