@@ -15,7 +15,10 @@ var glossary = map[string]map[string]string{
 		`(?i)\baudits\b|\b(an|no|last|previous) audit( [^le]|[.,]|$)`: "comparison", `(?i)\b(train|trained|field) model|model training`: "extractor",
 	},
 	"de": {`Dokument(en)?typ|Dokumentenart`: "Dokumentart", `Verkäufer`: "Lieferant", `in zwei Schritten`: "Zwei-Faktor-Authentifizierung", `Änderungsprotokoll`: "Audit-Protokoll"},
-	"fr": {`(?i)vendeur`: "fournisseur", `(?i)courriel`: "e-mail", `(?i)réglage`: "paramètre", `en deux étapes`: "double authentification"},
+	"fr": {
+		`(?i)vendeur`: "fournisseur", `(?i)courriel`: "e-mail", `(?i)réglage`: "paramètre", `en deux étapes`: "double authentification",
+		`(?i)modèles? d’export`: "profil d’export", `(?i)modèles? de nom`: "motif de nom",
+	},
 }
 
 // The texts of the pages and of the connections use one term for one thing.

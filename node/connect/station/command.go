@@ -43,7 +43,7 @@ func runCommand(ctx context.Context, s connect.Shell, args []string) error {
 		return s.JSON(view)
 	}
 	if len(view.Ways) == 0 {
-		fmt.Fprintln(s.Err, "The node accepts no documents from devices: enable a protocol under Settings, Connections, or start the node with --smtp, --sftp or --ftps")
+		fmt.Fprintln(s.Err, "The node accepts no documents from devices: enable a protocol under Settings, Inputs, or start the node with --smtp, --sftp or --ftps")
 	}
 	for _, w := range view.Ways {
 		terminal.Fprintf(s.Err, "%s: port %d\n", strings.ToUpper(w.Name), w.Port)

@@ -106,7 +106,7 @@ var setupActions = map[string]struct{ label, action string }{
 	doc.KindBucket:   {doc.KindBucket, "add the bucket again: recto connect bucket add NAME URL"},
 	"webhook":        {"webhook", "recto connect webhook rm NAME, then recto connect webhook add NAME URL, and give the receiver the new secret"},
 	"backups":        {"backups", "no scheduled backup is made until you add it again: recto backup schedule add NAME ADDRESS"},
-	"station":        {"station", "enable email, SFTP or FTPS delivery again under Settings, Connections, Scanners and copiers"},
+	"station":        {"station", "enable email, SFTP or FTPS delivery again under Settings, Inputs, Scanners and copiers"},
 	kindLLMKey:       {"llm_key", "enter the provider's key again: recto llm models key NAME"},
 	auth.KindSecond:  {"second_factor", "the user's codes no longer work; reset them: recto users lost NAME"},
 	kindHostKey:      {"host_key", "a new key replaces it: confirm the new fingerprint on scanners and copiers"},
