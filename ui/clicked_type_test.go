@@ -30,7 +30,8 @@ func TestClickedValues_ReachTheFirstReview(t *testing.T) {
 	}
 	made := e.save(s, "price_circular")
 	b.do("review the example", chromedp.Click(chromedp.CSS(`[data-review-example]`)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-doc]`)))
-	for name, want := range map[string]doc.FieldType{"account": doc.Identifier, "net_due_on": doc.Money, "pune_depot": doc.Number, "pune_depot_2": doc.Number} {
+	// The page has no currency, so 538,27 is not an amount.
+	for name, want := range map[string]doc.FieldType{"account": doc.Identifier, "net_due_on": doc.Number, "pune_depot": doc.Number, "pune_depot_2": doc.Number} {
 		if f, _ := made.Field(name); f.Type != want {
 			t.Errorf("%s is %+v, want the format %s", name, f, want)
 		}

@@ -158,7 +158,7 @@ func TestProposedType_IsSavedAndListed(t *testing.T) {
 	e.activate(`[data-field=driver] [data-do=remove]`)
 	e.setValue(`[data-field=net_weight] [name=name]`, "Load")
 	e.activate(`[data-do=preview]`)
-	e.expectRows(rowValue, "Ticket number=WB-20871|Load=13440 kg")
+	e.expectRows(rowValue, "Ticket number=WB-20871|Load=13440 kg|Load covered=yes")
 	e.save(s, "weighing_ticket")
 	s.mu.Lock()
 	s.put("next.pdf", doc.StateReview, nil, &doc.Result{Type: "weighing_ticket", Pages: 1, Fields: []doc.Field{
@@ -168,7 +168,7 @@ func TestProposedType_IsSavedAndListed(t *testing.T) {
 	e.open("/documents?type=weighing_ticket")
 	got := eval[string](e.tab, `[...document.querySelectorAll('.documents tr:first-child :is(.col-field, .col-due)')]
 		.map((cell) => cell.textContent).join('|')`)
-	if want := "Ticket number|Load|WB-7|120 kg"; got != want {
+	if want := "Ticket number|Load|Load covered|WB-7|120 kg|"; got != want {
 		t.Errorf("the list shows %q, want %q", got, want)
 	}
 }
