@@ -48,8 +48,10 @@ func (a approved) confirm(r doc.Result, t doc.Type, labels map[string]string, fi
 	out.Fields = recheck(t, out.Fields)
 	for i := range out.Fields {
 		f := &out.Fields[i]
-		if _, ok := labels[f.Name]; ok || a.wasReviewed(*f) {
+		if _, ok := labels[f.Name]; ok {
 			markReviewed(f)
+		} else if old := a.findReviewed(*f); old != nil {
+			markReviewedLike(f, *old)
 		} else if _, ok := a.values[f.Name]; ok && a.accepts(*f, t) {
 			markApproved(f)
 		}
@@ -60,13 +62,17 @@ func (a approved) confirm(r doc.Result, t doc.Type, labels map[string]string, fi
 	return out
 }
 
-// wasReviewed reports whether a reviewer had confirmed the data of f, which has been extracted again. A value that was
+// findReviewed returns the reviewed field with the data of f, which has been extracted again, or nil. A value that was
 // confirmed in the grid has no label.
-func (a approved) wasReviewed(f doc.Field) bool {
-	return slices.ContainsFunc(a.fields, func(old doc.Field) bool {
+func (a approved) findReviewed(f doc.Field) *doc.Field {
+	i := slices.IndexFunc(a.fields, func(old doc.Field) bool {
 		return old.Name == f.Name && accept.Has(old, accept.Reviewed) && (f.Type == doc.Table || a.values[f.Name] != "") &&
 			fields.HaveSameData([]doc.Field{old}, []doc.Field{f})
 	})
+	if i < 0 {
+		return nil
+	}
+	return &a.fields[i]
 }
 
 // accepts reports whether the earlier approval accepts f, which has been extracted again. An optional value that the

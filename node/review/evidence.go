@@ -14,6 +14,21 @@ func markReviewed(f *doc.Field) {
 	accept.ForCells(f, markReviewed)
 }
 
+// markReviewedLike marks f as reviewed, with only those cells that are reviewed in old, which has the same data. No
+// reviewer has seen a column that was added to the type later.
+func markReviewedLike(f *doc.Field, old doc.Field) {
+	accept.Record(f, accept.Reviewed)
+	f.Rows = slices.Clone(f.Rows)
+	for i, row := range f.Rows {
+		f.Rows[i] = slices.Clone(row)
+		for k, cell := range row {
+			if seen := validate.Cell(old.Rows[i], cell.Name); seen != nil && accept.Has(*seen, accept.Reviewed) {
+				markReviewed(&f.Rows[i][k])
+			}
+		}
+	}
+}
+
 // markTableReviewed records that a reviewer looked through the table f.
 func markTableReviewed(f *doc.Field) {
 	accept.Record(f, accept.TableReviewed)
