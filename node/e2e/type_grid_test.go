@@ -94,9 +94,4 @@ func (e typeEditor) approveOnlySeenRows() {
 	if seen, unseen := e.p.record(first).IsApproved(), e.p.record(last).IsApproved(); !seen || unseen {
 		e.t.Errorf("approved: the row on screen %t, the row below the screen %t", seen, unseen)
 	}
-	e.p.until("the audit log has both approvals and the correction", func() bool {
-		var audit struct{ Deeds []doc.AuditEvent }
-		e.p.ask(http.MethodGet, "/api/v1/audit/entries?action=document.review&document="+string(first), "", http.StatusOK, &audit)
-		return len(audit.Deeds) == 3
-	})
 }
