@@ -94,4 +94,13 @@ func (e typeEditor) approveOnlySeenRows() {
 	if seen, unseen := e.p.record(first).IsApproved(), e.p.record(last).IsApproved(); !seen || unseen {
 		e.t.Errorf("approved: the row on screen %t, the row below the screen %t", seen, unseen)
 	}
+	var audit struct{ Deeds []doc.AuditEvent }
+	e.p.ask(http.MethodGet, "/api/v1/audit/entries?action=document.review&document="+string(first), "", http.StatusOK, &audit)
+	want := 3 // both approvals and the correction
+	if e.p.record(first).Name == "next.pdf" {
+		want = 2 // this form arrived after the first approval, and the undo reopened it
+	}
+	if len(audit.Deeds) != want {
+		e.t.Errorf("the audit log has %+v, want %d events", audit.Deeds, want)
+	}
 }
