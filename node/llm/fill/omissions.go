@@ -82,10 +82,26 @@ func (l *tableLocator) reportLeftOverFigure(s doc.FieldSpec) {
 	if slices.ContainsFunc(slices.Concat(l.found.Findings...), isOutsideGrid) {
 		return
 	}
-	words := coverage.NewDocument(l.words.Pages).Check(s, *f, l.out.Fields).Words
+	words := coverage.NewDocument(l.words.Pages).Check(s, withoutRowPlaces(*f), l.out.Fields).Words
 	if i := slices.IndexFunc(words, func(w coverage.Finding) bool { return locate.IsMostlyDigits(w.Text) }); i >= 0 {
 		accept.RecordValue(f, accept.CellMissing, fmt.Sprintf("page %d: %s", words[i].Page, words[i].Text), 0)
 	}
+}
+
+// withoutRowPlaces returns a copy of table in which a derived cell has no place if its box includes other cells. A coded value,
+// such as "high" for "H", has the box of its row, which would make every printed column count as read.
+func withoutRowPlaces(table doc.Field) doc.Field {
+	table.Rows = slices.Clone(table.Rows)
+	for i, row := range table.Rows {
+		table.Rows[i] = slices.Clone(row)
+		for c, cell := range row {
+			isWithin := func(other doc.Field) bool { return *other.Box != *cell.Box && cell.Box.Union(*other.Box) == *cell.Box }
+			if accept.StatusOf(cell) == doc.ValueDerived && slices.ContainsFunc(row, isWithin) {
+				table.Rows[i][c].Box, table.Rows[i][c].Raw = nil, ""
+			}
+		}
+	}
+	return table
 }
 
 // describePlaces returns the number and pages of places, and the first text: "3 rows on pages 2-3, first: Fuel 7.20".
