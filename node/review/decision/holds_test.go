@@ -144,7 +144,7 @@ func TestReprocessingEndsOnlyHoldsOfTheCurrentType(t *testing.T) {
 }
 
 // reportTypes gives every type the same title.
-type reportTypes struct{ types }
+type reportTypes struct{}
 
 func (reportTypes) Get(_ context.Context, name string) (doc.Type, error) {
 	return doc.Type{Name: name, Title: "Service report"}, nil
