@@ -62,7 +62,7 @@ func Routes(page *TypePage, dryRunner DryRunner) []api.Route {
 	return []api.Route{
 		{Method: "GET", Path: "/types/:type", Perm: auth.TypesRead, Page: true, Summary: "Show a document type", Handle: page.show},
 		{Method: "GET", Path: "/types/:type/changes", Perm: auth.TypesRead, Page: true, Summary: "Show a document type's history", Handle: RedirectToTab(ui.TabFields)},
-		{Method: "POST", Path: "/types/:type/changes", Perm: auth.TypesWrite, Page: true, Action: "type.put_back", Summary: "Revert a document type", Handle: page.restore},
+		{Method: "POST", Path: "/types/:type/changes", Perm: auth.TypesWrite, Page: true, Long: true, Action: "type.put_back", Summary: "Revert a document type", Handle: page.restore},
 		{Method: "GET", Path: base + "/changes", Perm: auth.TypesRead, Summary: "List the changes to a document type", Answer: []doc.TypeChange{}, Handle: h.listChanges},
 		{Method: "POST", Path: base + "/try", Perm: auth.TypesWrite, Action: "type.try", Summary: "Dry-run a document type", Body: TrialRequest{}, Answer: doc.TypeDryRun{}, Handle: h.dryRunJSON},
 	}

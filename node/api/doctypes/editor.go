@@ -71,7 +71,7 @@ func (e Editor) Routes() []api.Route {
 			Handle: func(r *api.Request) error { return r.Redirect(editorPath) },
 		},
 		{Method: "GET", Path: editorPath, Perm: auth.Submit, Summary: "Open the editor for a new type", Handle: e.open},
-		{Method: "GET", Path: "/types/:type/edit", Perm: auth.TypesWrite, Summary: "Edit a type", Handle: e.open},
+		{Method: "GET", Path: "/types/:type/edit", Perm: auth.TypesWrite, Long: true, Summary: "Edit a type", Handle: e.open},
 		{
 			Method: "POST", Path: editorPath + "/preview", Perm: auth.Submit, Action: "document.extract", Long: true,
 			Summary: "Preview an unsaved document type", Handle: showingErrors(e.previewDraft),
@@ -81,11 +81,11 @@ func (e Editor) Routes() []api.Route {
 			Summary: "Save a new document type", Handle: showingErrors(e.save),
 		},
 		{
-			Method: "POST", Path: "/types/:type/edit", Perm: auth.TypesWrite, Action: "type.put",
+			Method: "POST", Path: "/types/:type/edit", Perm: auth.TypesWrite, Long: true, Action: "type.put",
 			Summary: "Save a document type", Handle: showingErrors(e.save),
 		},
 		{
-			Method: "POST", Path: "/types/:type/update", Perm: auth.TypesWrite, Action: "document.retry",
+			Method: "POST", Path: "/types/:type/update", Perm: auth.TypesWrite, Long: true, Action: "document.retry",
 			Summary: "Update the documents of a type", Handle: showingErrors(e.updateDocuments),
 		},
 	}

@@ -49,15 +49,15 @@ func UpdateRoutes(types Types, updater Updater) []api.Route {
 	const base = api.Prefix + "/types/:type"
 	return []api.Route{
 		{
-			Method: "POST", Path: base + "/check", Perm: auth.TypesWrite, Action: "type.try", Handle: h.check,
+			Method: "POST", Path: base + "/check", Perm: auth.TypesWrite, Long: true, Action: "type.try", Handle: h.check,
 			Summary: "List the values that an edit of a type would lose", Body: TypeCheckRequest{}, Answer: TypeCheck{},
 		},
 		{
-			Method: "GET", Path: base + "/update", Perm: auth.TypesWrite, Handle: h.estimate,
+			Method: "GET", Path: base + "/update", Perm: auth.TypesWrite, Long: true, Handle: h.estimate,
 			Summary: "Count the outdated documents of a type", Answer: TypeUpdate{},
 		},
 		{
-			Method: "POST", Path: base + "/update", Perm: auth.TypesWrite, Action: "document.retry", Handle: h.start,
+			Method: "POST", Path: base + "/update", Perm: auth.TypesWrite, Long: true, Action: "document.retry", Handle: h.start,
 			Summary: "Update the outdated documents of a type", Answer: TypeUpdate{},
 			Query: []api.Query{{
 				Name: "discard", About: "The value true allows the update to discard the values of removed fields and columns.",
