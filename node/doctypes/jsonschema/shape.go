@@ -59,7 +59,7 @@ func Shape(t doc.Type, r doc.Result) (Shaped, error) {
 	if err != nil {
 		return Shaped{}, err
 	}
-	s := shaper{values: map[string]Value{}, specs: map[*node]doc.FieldSpec{}}
+	s := shaper{values: map[string]Value{}, specs: map[*node]doc.FieldSpec{}, warnings: r.AllWarnings()}
 	s.bind(c.layout, t.Fields)
 	data, found := s.shape(c.layout, "", scope{fields: groupByName(r.Fields), empty: r.Empty})
 	if !found && c.layout.form != formRecord {
@@ -85,6 +85,7 @@ type shaper struct {
 	problems    []Problem
 	assumptions []string
 	notFound    []string
+	warnings    []doc.Warning // of the result
 }
 
 // scope holds the values of a document, or of one row of a table.
@@ -249,6 +250,17 @@ func (s *shaper) rows(row *node, pointer string, table doc.Field) []any {
 	return out
 }
 
+// reportLeftOut records that the schema does not allow f, unless its table already has a warning about such cells.
+func (s *shaper) reportLeftOut(pointer string, f doc.Field, in scope) {
+	isReported := in.table != nil && slices.ContainsFunc(s.warnings, func(w doc.Warning) bool {
+		return w.Code == doc.WarnCellsUnreadable && w.Params["field"] == in.table.Name
+	})
+	if !isReported {
+		s.assumptions = append(s.assumptions,
+			fmt.Sprintf("%s: the unverified value %q was left out, because the schema does not allow it", pointer, f.Value))
+	}
+}
+
 // value returns the JSON value of f and records its origin. It returns false if f counts as absent.
 func (s *shaper) value(spec doc.FieldSpec, pointer string, f doc.Field, in scope) (any, bool) {
 	byModel := f.Source == doc.FromLLMLocal || f.Source == doc.FromLLMCloud
@@ -256,7 +268,7 @@ func (s *shaper) value(spec doc.FieldSpec, pointer string, f doc.Field, in scope
 		return nil, false
 	}
 	if !byModel && !f.Accepted && f.Source != doc.FromPerson && Check(spec, f.Value) != nil {
-		s.assumptions = append(s.assumptions, fmt.Sprintf("%s: the unverified value %q was left out, because the schema does not allow it", pointer, f.Value))
+		s.reportLeftOut(pointer, f, in)
 		return nil, false
 	}
 	v, err := toValue(spec, f.Value)
