@@ -161,7 +161,7 @@ func TestCommittedListsMatchTheirLabels(t *testing.T) {
 		labelled, listed := map[string]bool{}, map[string]bool{}
 		for name, content := range set.own {
 			switch path.Base(name) {
-			case "schema.json", "site.json":
+			case "schema.json":
 			case "labels.jsonl":
 				for line := range bytes.Lines(content) {
 					var record struct{ File string }
