@@ -7,6 +7,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
+	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
@@ -68,8 +69,8 @@ func copyHolds(res *doc.Result, t doc.Type, builtIn doc.Result, names map[string
 	}
 }
 
-// holdPaid holds res if its type t asks what to pay, and builtIn shows a payment that the values of res do not show.
-// hasDue reports whether res has the amount due of builtIn.
+// holdPaid holds res if its type t asks what to pay, and builtIn shows a payment or a direct debit that the values of
+// res do not show. hasDue reports whether res has the amount due of builtIn.
 func holdPaid(res *doc.Result, t doc.Type, builtIn doc.Result, hasDue bool) {
 	due := lookup.FieldOrZero(builtIn.Fields, totals.FieldDue)
 	rest, isKnown := value.Scaled(due.Value, value.MaxDecimals)
@@ -78,6 +79,9 @@ func holdPaid(res *doc.Result, t doc.Type, builtIn doc.Result, hasDue bool) {
 	isPaid := isKnown && rest < total || builtIn.Type == types.Receipt
 	if hasDue && isHinted || !hasDue && (isHinted || isPaid) && mapping.IsForPayment(t) {
 		res.AddHolds(doc.ReviewHold{Code: doc.HoldNotPayable})
+	}
+	if payment.Proposed(&builtIn).Method == doc.PayByDirectDebit && (hasDue || mapping.IsForPayment(t)) && !res.HasWarning(doc.WarnDebitUnconfirmed) {
+		res.AddWarnings(doc.NewWarning(doc.WarnDebitUnconfirmed))
 	}
 }
 

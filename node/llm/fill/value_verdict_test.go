@@ -13,6 +13,7 @@ func TestVerdict_OnAPaidInvoice(t *testing.T) {
 	card := []string{"Paid in full by Visa card on 14 March 2026. Thank you."}
 	settled := []string{"| | Payment received | -120.00", "| | Balance due | 0.00"}
 	part := []string{"| | Deposit paid | -50.00", "| | Balance due | 70.00"}
+	debit := []string{"The amount will be collected by direct debit."}
 	for _, c := range []struct {
 		title, property string
 		notes           []string
@@ -30,6 +31,9 @@ func TestVerdict_OnAPaidInvoice(t *testing.T) {
 		{"Invoice", "amount_to_pay", settled, 120, true},
 		{"Invoice", "balance", part, 120, true},
 		{"Invoice to pay", "amount_to_pay", part, 70, false},
+		{"Invoice to pay", "total", debit, 120, true},
+		{"Invoice", "amount_to_pay", debit, 120, true},
+		{"Invoice", "total", debit, 120, false},
 	} {
 		d := withSchema(t, numberSchema(c.title, c.property, ""), slices.Concat(firstInvoice, c.notes))
 		if got := judge(t, d, object{c.property: c.answer}); (len(got.Doubts) > 0) != c.stops {
