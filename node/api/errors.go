@@ -17,6 +17,9 @@ import (
 // retryAfter is what a client is told to wait when an engine is away.
 const retryAfter = 5 * time.Second
 
+// statusClientClosed is nginx's status for a request that the client has cancelled.
+const statusClientClosed = 499
+
 // Failure is the body of every answer that is an error.
 type Failure struct {
 	Error FailureBody `json:"error"`
@@ -58,6 +61,17 @@ func fail(err error, id string) failure {
 		return coding(&doc.Error{Code: doc.Unavailable, Message: "this took too long or the node is stopping: try again"}, id)
 	}
 	return coding(&doc.Error{Code: doc.Internal}, id)
+}
+
+// translateError is like fail, but reports no server error if the client's disconnection has cancelled the work. err
+// cannot show that, because readers and remote workers return errors without their causes.
+func (c *call) translateError(err error) failure {
+	f := fail(err, c.id)
+	if f.status >= http.StatusInternalServerError && c.disconnected.Load() {
+		f = fail(context.Canceled, c.id)
+		f.status = statusClientClosed
+	}
+	return f
 }
 
 func coding(e *doc.Error, id string) failure {

@@ -119,6 +119,7 @@ func (r *Request) WhileConnected(parent context.Context) (ctx context.Context, c
 			case <-ticks:
 			}
 		}
+		r.c.disconnected.Store(true)
 	}()
 	return ctx, cancel
 }

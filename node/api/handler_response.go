@@ -120,7 +120,7 @@ func (r *Request) FormError(err error) (string, error) {
 			return "", err
 		}
 	}
-	f := fail(err, r.c.id)
+	f := r.c.translateError(err)
 	if f.status == fiber.StatusUnauthorized { // the user is signed in; only the input is wrong
 		f.status = fiber.StatusForbidden
 	}
@@ -135,7 +135,7 @@ func (r *Request) ErrorMessage(err error) string { return r.c.sentence(fail(err,
 // ShowError sets the response status and headers for err and returns its translated message, for a page that
 // displays the error next to a form.
 func (r *Request) ShowError(err error) string {
-	f := fail(err, r.c.id)
+	f := r.c.translateError(err)
 	r.c.Status(f.status)
 	if f.status != fiber.StatusUnauthorized { // WWW-Authenticate is meant for programs
 		f.headers(r.c.Ctx)

@@ -177,7 +177,7 @@ func (c *call) run() (err error) {
 
 // refuse renders an error.
 func (c *call) refuse(err error) {
-	f := fail(err, c.id)
+	f := c.translateError(err)
 	c.Response().ResetBody()
 	switch {
 	case c.route.page && f.status == fiber.StatusUnauthorized:
@@ -228,6 +228,8 @@ func (c *call) end(err error) {
 	switch {
 	case status >= 500 && err != nil:
 		level = slog.LevelError
+		attrs = append(attrs, slog.String("error", err.Error()))
+	case status == statusClientClosed && err != nil:
 		attrs = append(attrs, slog.String("error", err.Error()))
 	case errors.As(err, &coded):
 		attrs = append(attrs, slog.String("code", string(coded.Code)), slog.String("detail", coded.Detail))

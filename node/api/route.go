@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"net/url"
+	"sync/atomic"
 
 	"github.com/getkin/kin-openapi/openapi3"
 	"github.com/gofiber/fiber/v2"
@@ -68,6 +69,8 @@ type call struct {
 	saw     []doc.ID       // see Request.Saw
 	refused map[doc.ID]int // status of those among several documents to which it was not done
 	trail   auditTrail
+
+	disconnected atomic.Bool // set when Request.WhileConnected finds that the client has disconnected
 }
 
 // Prefix is the path below which the JSON API is served.
