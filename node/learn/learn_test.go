@@ -3,6 +3,7 @@ package learn
 import (
 	"context"
 	"fmt"
+	"log/slog"
 	"maps"
 	"math"
 	"slices"
@@ -483,5 +484,18 @@ func TestLearner_StopsAtOnce(t *testing.T) {
 	}
 	if err := l.Close(); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestTraining_WarnsOnlyOfFaults(t *testing.T) {
+	t.Parallel()
+	for typeName, wantWarning := range map[string]bool{slipType.Name: false, "missing": true} {
+		var log strings.Builder
+		l := newSite().learner()
+		l.log = slog.New(slog.NewTextHandler(&log, nil))
+		l.training(t.Context(), typeName)
+		if reason := l.stateOf(typeName).training.Error; reason == "" || strings.Contains(log.String(), "level=WARN") != wantWarning {
+			t.Errorf("%s without reviews: the reason is %q, and the log %q", typeName, reason, log.String())
+		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"log/slog"
 	"maps"
 	"slices"
 	"time"
@@ -109,7 +110,11 @@ func (l *Learner) training(ctx context.Context, name string) {
 	if errors.Is(err, errNothingNew) {
 		return
 	}
-	l.log.Warn("training produced no model; keeping the live model", "type", name, "code", doc.CodeOf(err))
+	level := slog.LevelWarn
+	if doc.CodeOf(err) == doc.Invalid && s.leftOut == 0 { // too few reviews or vendors, as is usual for a type with one form
+		level = slog.LevelDebug
+	}
+	l.log.Log(ctx, level, "training produced no model; keeping the live model", "type", name, "code", doc.CodeOf(err))
 }
 
 func message(err error) string {
