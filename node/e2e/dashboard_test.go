@@ -105,12 +105,14 @@ func TestDashboard(t *testing.T) {
 			return d.Total.Succeeded == 2 && d.Total.Tokens > 0 && d.Cluster.BackupAgeSeconds != nil && d.Cluster.LLMBacklog.Waiting == 0 &&
 				d.Cost != nil && math.Abs(float64(d.Cost.Month)-1e6*sumSeries(counters(), `recto_question_money_total\{.*`)) < 0.5
 		})
-		all := counters()
-		n.compareFigures(reviewer, map[string]float64{
-			"success":       1 - sumSeries(all, `recto_documents_total\{outcome="failed".*`)/sumSeries(all, `recto_documents_total\{.*`),
-			"time":          1000 * sumSeries(all, `recto_reading_seconds_sum\{stage="(?:total|asking)"\}`) / 2,
-			"tokens":        sumSeries(all, tokenCounter),
-			"without_model": 0.5, "backlog": 0, "llm_backlog": 0, "nodes": 3,
+		s.await("the figures agree", func() bool { // under load, a node that misses a heartbeat is briefly not ready
+			all := counters()
+			return n.compareFigures(reviewer, map[string]float64{
+				"success":       1 - sumSeries(all, `recto_documents_total\{outcome="failed".*`)/sumSeries(all, `recto_documents_total\{.*`),
+				"time":          1000 * sumSeries(all, `recto_reading_seconds_sum\{stage="(?:total|asking)"\}`) / 2,
+				"tokens":        sumSeries(all, tokenCounter),
+				"without_model": 0.5, "backlog": 0, "llm_backlog": 0, "nodes": 3,
+			})
 		})
 	}
 
@@ -126,9 +128,11 @@ func TestDashboard(t *testing.T) {
 	s.await("the lost node is shown", func() bool { return shownFigure(s.must(admin, "GET", "/", ""), "nodes") == 2 })
 }
 
-// compareFigures checks that the overview page, the API and the gauges all have the wanted figures.
-func (s *controlledSite) compareFigures(a *actor, want map[string]float64) {
+// compareFigures reports whether the overview page, the API and the gauges all have the wanted figures. It logs
+// each difference.
+func (s *controlledSite) compareFigures(a *actor, want map[string]float64) bool {
 	s.t.Helper()
+	agree := true
 	page, metrics, d := s.must(a, "GET", "/", ""), s.must(a, "GET", "/metrics", ""), s.dashboard(a)
 	gauge := func(pattern string) float64 { return sumSeries(metrics, pattern) }
 	total, succeeded := d.Total, gauge(`recto_recent_documents\{outcome="succeeded"\}`)
@@ -144,16 +148,20 @@ func (s *controlledSite) compareFigures(a *actor, want map[string]float64) {
 	} {
 		for source, got := range map[string]float64{"page": shownFigure(page, name), "API": others[0], "gauge": others[1]} {
 			if math.IsNaN(got) || math.Abs(got-want[name]) > 1e-6 {
-				s.t.Errorf("%s: %s of the %s is %v, want %v", s.admin.Name, name, source, got, want[name])
+				agree = false
+				s.t.Logf("%s: %s of the %s is %v, want %v", s.admin.Name, name, source, got, want[name])
 			}
 		}
 	}
 	cost := gauge(`recto_llm_spent\{period="month"\}`)
 	shown := fmt.Sprintf(`(%.4f|%.2f) \w+ of 10.00 \w+ this month`, cost, cost)
 	if cost <= 0 || cost != float64(d.Cost.Month)/1e6 || !regexp.MustCompile(shown).MatchString(dashboardTile(page, "tokens")) {
-		s.t.Errorf("%s: the cost is %v in the gauge, %+v in the API and %s on the page", s.admin.Name, cost, d.Cost, dashboardTile(page, "tokens"))
+		agree = false
+		s.t.Logf("%s: the cost is %v in the gauge, %+v in the API and %s on the page", s.admin.Name, cost, d.Cost, dashboardTile(page, "tokens"))
 	}
 	if age := shownFigure(page, "backup"); math.IsNaN(age) || age > gauge(`recto_backups_age_seconds\{.*`) {
-		s.t.Errorf("%s: the backup is %v seconds old on the page, and younger in the gauge", s.admin.Name, age)
+		agree = false
+		s.t.Logf("%s: the backup is %v seconds old on the page, and younger in the gauge", s.admin.Name, age)
 	}
+	return agree
 }

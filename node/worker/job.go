@@ -79,12 +79,15 @@ func (w *Worker) processJob(ctx context.Context, job queue.Job, prepare func(con
 	if ctx.Err() != nil {
 		return context.Cause(ctx) // stopped: redelivered, not failed
 	}
-	for stage, ms := range out.Result.TimingsMS {
-		w.cfg.Metrics.ObserveStage(stage, time.Duration(ms)*time.Millisecond)
+	isQueued := wait != nil && wait.Detail == doc.DetailLLMQueued
+	for stage := range out.Result.TimingsMS {
+		if !isQueued || stage != stageTotal && stage != stageAsking { // StoreLLMResult observes these two
+			w.observeStage(out.Result, stage)
+		}
 	}
 	// Record the result even if the node is shutting down.
 	ctx = context.WithoutCancel(ctx)
-	if wait != nil && wait.Detail == doc.DetailLLMQueued {
+	if isQueued {
 		return appendErrorOutcome(w.queueForModel(ctx, reading, wait))
 	}
 	next, retry := w.outcomeRevision(ctx, reading, out, err, job.LastAttempt || job.Exhausted)

@@ -15,6 +15,16 @@ import (
 // stageAsking is the progress stage that watchers see during an LLM request.
 const stageAsking = "asking"
 
+// stageTotal is the key of the whole extraction in the timings of a result.
+const stageTotal = "total"
+
+// observeStage adds the time of one stage of result to the metrics, if result has that stage.
+func (w *Worker) observeStage(result doc.Result, stage string) {
+	if ms, ok := result.TimingsMS[stage]; ok {
+		w.cfg.Metrics.ObserveStage(stage, time.Duration(ms)*time.Millisecond)
+	}
+}
+
 // planLLMRequests completes the extraction result from cached LLM responses. A non-nil error means that a request is
 // necessary, and states how the document waits for it; see Completer.Plan. Password-protected documents are never sent.
 func (w *Worker) planLLMRequests(ctx context.Context, rec doc.Record, extracted doc.Result) (doc.Result, *doc.Error) {
@@ -87,15 +97,17 @@ func (w *Worker) handleModelJob(ctx, consuming context.Context, job queue.Job) e
 // holding a document that is still being processed. Errors: Conflict if rec is outdated, Full, Unavailable.
 func (w *Worker) StoreLLMResult(ctx context.Context, rec doc.Record, extracted, completed doc.Result, deferral *doc.Error) error {
 	w.recheckModelValues(extracted, &completed)
-	if ms, ok := completed.TimingsMS[stageAsking]; ok {
-		w.cfg.Metrics.ObserveStage(stageAsking, time.Duration(ms)*time.Millisecond)
-	}
 	if rec.State == doc.StateReading {
 		next, err := w.outcomeRevision(ctx, rec, extract.Output{Result: completed}, nil, true)
 		if err != nil {
 			return err
 		}
-		return w.decideAndAppend(ctx, rec, next, nil, deferral)
+		if err := w.decideAndAppend(ctx, rec, next, nil, deferral); err != nil {
+			return err
+		}
+		w.observeStage(completed, stageTotal) // only now, because the LLM job may have extracted the document again
+		w.observeStage(completed, stageAsking)
+		return nil
 	}
 	next, err := rec.Next(doc.StateReview, doc.ByModels, time.Now().UTC())
 	if err != nil {
@@ -109,6 +121,7 @@ func (w *Worker) StoreLLMResult(ctx context.Context, rec doc.Record, extracted, 
 		w.cfg.Log.DropIfErased(rec)
 		return err
 	}
+	w.observeStage(completed, stageAsking)
 	if rec.State == doc.StateHeld {
 		w.cfg.Metrics.CountProcessed(string(next.State), completed.Type, 0) // its pages have been counted
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
@@ -130,5 +131,37 @@ func TestFlagsSurviveTheLLMStep(t *testing.T) {
 	got, _ := w.planLLMRequests(t.Context(), rec, doc.Result{Route: doc.RouteReview, Flags: flags})
 	if got.Route != doc.RouteReview || !slices.Equal(got.Flags, flags) {
 		t.Errorf("route %s, flags %v", got.Route, got.Flags)
+	}
+}
+
+// stageTimes adds up the observed milliseconds of each stage.
+type stageTimes map[string]int
+
+func (s stageTimes) ObserveStage(stage string, d time.Duration) { s[stage] += int(d.Milliseconds()) }
+func (stageTimes) CountProcessed(string, string, int)           {}
+
+func TestMetricsHaveTheStoredTimingsOfAnLLMJob(t *testing.T) {
+	t.Parallel()
+	content, err := os.ReadFile("../../packaging/samples/consulting-agreement.pdf")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, observed := &surroundings{}, stageTimes{}
+	w, rec := s.open(t), s.keep(content)
+	w.cfg.Metrics, w.cfg.Asker = observed, &completer{wait: &doc.Error{Code: doc.Unavailable, Detail: doc.DetailLLMQueued}}
+	if err := w.handleLocalJob(t.Context(), queue.Job{Record: rec, Attempt: 1}); err != nil {
+		t.Fatal(err)
+	}
+	queued := s.appended[len(s.appended)-1]
+	again := doc.Result{Type: "contract", Route: doc.RouteReview, TimingsMS: map[string]int{"total": 7000, stageAsking: 300}}
+	for _, logErr := range []error{doc.Errorf(doc.Unavailable, "the log is unreachable"), nil} {
+		s.full = logErr
+		if err := w.StoreLLMResult(t.Context(), queued, again, again, nil); doc.CodeOf(err) != doc.CodeOf(logErr) {
+			t.Fatalf("the error is %v, want %v", err, logErr)
+		}
+	}
+	stored := s.appended[len(s.appended)-1].Result.TimingsMS
+	if _, ok := observed["fields"]; !ok || observed[stageTotal] != stored[stageTotal] || observed[stageAsking] != stored[stageAsking] {
+		t.Errorf("the metrics have %v, and the result has %v", observed, stored)
 	}
 }
