@@ -159,3 +159,25 @@ func TestNumberOfMonthAndYearIsAskedOnce(t *testing.T) {
 		}
 	}
 }
+
+// An amount of six digits also has the form of a phone number, but it does not identify the supplier.
+func TestCopyMarkIsDismissedWhateverTheAmounts(t *testing.T) {
+	t.Parallel()
+	invoice := papertest.Type(t, "invoice")
+	bill := func(net int, phone string) doc.Reading {
+		return printedFrom(doc.FromText, fmt.Sprintf("Marder Textil GmbH\nMarderweg 1, 59111 Bonn\n%s\n\nBill to:\nHarbour Works Ltd\n\nInvoice\n"+
+			"Invoice date: 2026-10-01\nInvoice number: SU%d\n\nNet amount EUR %[2]d.00\nVAT 20 %% EUR %d.00\nTotal amount EUR %d.00\nCOPY\n",
+			phone, net, net/5, net+net/5))
+	}
+	for _, c := range []struct {
+		phone, nextPhone string
+		isHeld           bool
+	}{{"", "", false}, {"Tel. 01.99.00.12.34", "Tel. 01.99.00.12.34", false}, {"Tel. 01.99.00.12.34", "Tel. 01.99.00.56.78", true}} {
+		first, second := approveUnchanged(t, bill(1100, c.phone)), approveUnchanged(t, bill(1250, c.phone))
+		second.ID = "second"
+		got := answerWithMemory(t, invoice, lesson.NewMemory(invoice, []lesson.Lesson{first, second}), bill(1400, c.nextPhone))
+		if got.HasWarning(doc.WarnInvoiceCopy) != c.isHeld {
+			t.Errorf("%+v: the holds are %v", c, got.Holds)
+		}
+	}
+}

@@ -5,11 +5,15 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
 	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/learned/template"
 	"github.com/recto-edge/recto/node/doc"
 )
+
+// amountForm matches amounts that also have the form of a phone number: 1250.00, 1 250.00, or a row such as 2 62.50 125.00.
+var amountForm = pattern.New(`^\(?[1-9][\d ]*\.\d\d( [\d ]+\.\d\d)*$`)
 
 // vendorIdentifiers returns the VAT IDs, IBANs, phone numbers and similar identifiers by which the document's
 // vendor can be recognised. It omits your organisation's own identifiers and those in the buyer's address. A
@@ -19,6 +23,9 @@ func (r *Reader) vendorIdentifiers() []string {
 	for _, c := range r.Page.Candidates {
 		kind := identifierKinds[c.Type]
 		if kind == "" || r.Page.Site.CompanyByIdentifier(site.Identifier{Kind: kind, Value: c.Value}) != nil || r.Choices.Party.IsInBuyerAddress(r.Page.Layout.Rows[c.Row], c.At) {
+			continue
+		}
+		if c.Type == doc.Phone && amountForm.MatchString(strings.TrimSpace(c.Raw)) {
 			continue
 		}
 		if d, l := value.Counts(c.Value); d >= 6 || c.Type == doc.Email && l >= 6 {
