@@ -67,3 +67,37 @@ Razem                                         8000,00                 940,00
 		t.Error(d)
 	}
 }
+
+func TestVerticalStampIsNoLineItem(t *testing.T) {
+	t.Parallel()
+	r := papertest.Pages(`
+Invoice 3
+Total: 50.00
+
+Description        Qty      Unit price      Amount
+Chairs               2          10.00        20.00
+Tables               3          10.00        30.00
+`)
+	stamp := doc.Word{Text: "RECEIVED", Box: doc.Box{60, 170, 80, 290}, Confidence: 1, Line: 98}
+	number := doc.Word{Text: "7051938264", Box: doc.Box{510, 400, 530, 540}, Confidence: 1, Line: 99}
+	r.Pages[0].Words = append(r.Pages[0].Words, stamp, number)
+	items := papertest.Field(fields.Pick(r, papertest.Type(t, "invoice")), "line_items")
+	if diff := cmp.Diff([]string{"Chairs|20.00", "Tables|30.00"}, rowsAs(items, "description", "line_total")); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestQuantityAfterManyColumnsOfFigures(t *testing.T) {
+	t.Parallel()
+	r := papertest.Pages(`
+Invoice 4
+Description   Mon   Tue   Wed   Thu   Fri   Sat   Sun   Total    Rate   Amount
+Welding         2     3     4     2     5     1     0      17   40.00   680.00
+Painting        3     2     2     4     1     2     0      14   30.00   420.00
+Total                                                                  1100.00
+`)
+	items := papertest.Field(fields.Pick(r, papertest.Type(t, "invoice")), "line_items")
+	if diff := cmp.Diff([]string{"17|40|680.00", "14|30|420.00"}, rowsAs(items, "quantity", "unit_price", "line_total")); diff != "" {
+		t.Error(diff)
+	}
+}

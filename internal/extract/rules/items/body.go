@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
@@ -54,6 +55,13 @@ var (
 // hasFigures reports whether rw has at least two figures, enough for a line item.
 func hasFigures(rw *layout.Row) bool { return grid.CountFigures(rw) >= 2 }
 
+// isVertical reports whether rw runs up or down the page, like an archive stamp or a note in the margin. The layout lists
+// vertical rows after the last row of their page, wherever they are printed.
+func isVertical(rw *layout.Row) bool {
+	const minLength = 4 // a shorter horizontal text can be as narrow
+	return rw.Box.H() > 2*rw.Box.W() && utf8.RuneCountInString(rw.Text) >= minLength
+}
+
 // bodyRows returns the rows of a line item table, from below the header h down to the totals. The rows may span
 // several pages. next is the row index at which to look for another table.
 func (r *Reader) bodyRows(h *tableHeader) (rows []*layout.Row, next int) {
@@ -63,7 +71,7 @@ func (r *Reader) bodyRows(h *tableHeader) (rows []*layout.Row, next int) {
 		if rw.Page != prev.Page && !r.continuesOnPage(h, rw) || rw.Page == prev.Page && rw.Box[1]-prev.Box[3] > 10*r.page.Layout.Heights[rw.Page] {
 			break
 		}
-		if paid >= 0 && r.allAmountsInColumn(h.Columns[paid], rw) {
+		if isVertical(rw) || paid >= 0 && r.allAmountsInColumn(h.Columns[paid], rw) {
 			continue
 		}
 		ends := r.tableEnds(rw)

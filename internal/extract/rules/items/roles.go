@@ -104,7 +104,7 @@ func (r *Reader) rolesFromArithmetic(h *tableHeader, items []item, roles columnR
 			values[c] = append(values[c], toFloats(r.cellNumbers(it.columnPieces(c, true))))
 		}
 		n := count(values[c], func(v []float64) bool { return len(v) > 0 })
-		if n*3 >= len(items) && n > 0 && c != roles.pos && c != roles.text && c != roles.rate && !isPercentColumn(items, c) && len(columns) < maxFigureColumns {
+		if n*3 >= len(items) && n > 0 && c != roles.pos && c != roles.text && c != roles.rate && !isPercentColumn(items, c) && len(columns) < columnLimit(h.Columns[c]) {
 			columns = append(columns, c)
 		}
 	}
@@ -126,6 +126,15 @@ func (r *Reader) rolesFromArithmetic(h *tableHeader, items []item, roles columnR
 		}
 	}
 	return best
+}
+
+// columnLimit returns the number of candidates at which the role search no longer adds col. The limit is higher for the
+// heading of a quantity, a price or an amount, which may follow many other figures, such as the days of a timesheet.
+func columnLimit(col grid.Column) int {
+	if slices.ContainsFunc(figureColumns, func(name string) bool { return col.Names[name] > 0 }) {
+		return maxFigureColumns + len(figureColumns)
+	}
+	return maxFigureColumns
 }
 
 // withAmountsFrom returns roles with the line totals in column c. It returns false if they are there already, or if the
