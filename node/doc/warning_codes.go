@@ -158,3 +158,6 @@ const (
 	WarnPayeeUnconfirmed         WarningCode = "payee_unconfirmed"
 	WarnDebitUnconfirmed         WarningCode = "debit_unconfirmed"
 )
+
+// WarnDebitMentioned reports a stated or possible direct debit in an invoice that was extracted with a JSON Schema.
+const WarnDebitMentioned WarningCode = "debit_mentioned"

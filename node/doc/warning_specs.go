@@ -238,6 +238,10 @@ var warningSpecs = map[WarningCode]warningSpec{
 		hold:   HoldFinalCheck,
 		format: "The supplier may collect this invoice by direct debit. Check the payment method.",
 	},
+	WarnDebitMentioned: {
+		hold:   noHold,
+		format: "The invoice mentions a direct debit. Check the payment method before you pay.",
+	},
 	WarnPayeeUnconfirmed: {
 		hold:   HoldFinalCheck,
 		format: "The invoice has several bank accounts, or a note that puts its account in question. Choose the payee's account.",

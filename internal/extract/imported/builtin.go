@@ -53,6 +53,7 @@ func (d Document) fillFromBuiltIn(res *doc.Result, byExamples []string, tables m
 	if isDetected && len(names) > 0 {
 		copyHolds(res, t, from.Result, names, byExamples, mapping.IsForInvoices(t) || from.IsCertain)
 		holdPaid(res, t, from.Result, names[totals.FieldDue] != "")
+		reportDebit(res, t, from.Result)
 	}
 }
 

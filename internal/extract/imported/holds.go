@@ -69,8 +69,8 @@ func copyHolds(res *doc.Result, t doc.Type, builtIn doc.Result, names map[string
 	}
 }
 
-// holdPaid holds res if its type t asks what to pay, and builtIn shows a payment or a direct debit that the values of
-// res do not show. hasDue reports whether res has the amount due of builtIn.
+// holdPaid holds res if its type t asks what to pay, and builtIn shows a payment that the values of res do not show.
+// hasDue reports whether res has the amount due of builtIn.
 func holdPaid(res *doc.Result, t doc.Type, builtIn doc.Result, hasDue bool) {
 	due := lookup.FieldOrZero(builtIn.Fields, totals.FieldDue)
 	rest, isKnown := value.Scaled(due.Value, value.MaxDecimals)
@@ -80,8 +80,17 @@ func holdPaid(res *doc.Result, t doc.Type, builtIn doc.Result, hasDue bool) {
 	if hasDue && isHinted || !hasDue && (isHinted || isPaid) && mapping.IsForPayment(t) {
 		res.AddHolds(doc.ReviewHold{Code: doc.HoldNotPayable})
 	}
-	if payment.Proposed(&builtIn).Method == doc.PayByDirectDebit && (hasDue || mapping.IsForPayment(t)) && !res.HasWarning(doc.WarnDebitUnconfirmed) {
-		res.AddWarnings(doc.NewWarning(doc.WarnDebitUnconfirmed))
+}
+
+// reportDebit adds a warning to res if builtIn has a stated or possible direct debit. A debit does not make the amounts
+// wrong, so the warning holds res only if its type t is for invoices to pay.
+func reportDebit(res *doc.Result, t doc.Type, builtIn doc.Result) {
+	code := doc.WarnDebitMentioned
+	if mapping.IsForPayment(t) {
+		code = doc.WarnDebitUnconfirmed
+	}
+	if payment.Proposed(&builtIn).Method == doc.PayByDirectDebit && !res.HasWarning(doc.WarnDebitUnconfirmed) {
+		res.AddWarnings(doc.NewWarning(code))
 	}
 }
 

@@ -32,12 +32,16 @@ func TestVerdict_OnAPaidInvoice(t *testing.T) {
 		{"Invoice", "balance", part, 120, true},
 		{"Invoice to pay", "amount_to_pay", part, 70, false},
 		{"Invoice to pay", "total", debit, 120, true},
-		{"Invoice", "amount_to_pay", debit, 120, true},
+		{"Invoice", "amount_to_pay", debit, 120, false},
 		{"Invoice", "total", debit, 120, false},
 	} {
 		d := withSchema(t, numberSchema(c.title, c.property, ""), slices.Concat(firstInvoice, c.notes))
-		if got := judge(t, d, object{c.property: c.answer}); (len(got.Doubts) > 0) != c.stops {
+		got := judge(t, d, object{c.property: c.answer})
+		if (len(got.Doubts) > 0) != c.stops {
 			t.Errorf("%+v: got the doubts %+v", c, got.Doubts)
+		}
+		if slices.Contains(got.Warnings, doc.NewWarning(doc.WarnDebitMentioned).Text) != (slices.Equal(c.notes, debit) && !c.stops) {
+			t.Errorf("%+v: got the warnings %q", c, got.Warnings)
 		}
 	}
 }
