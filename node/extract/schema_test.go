@@ -162,3 +162,22 @@ func TestOnlyASchemaForInvoicesAsksForTheKindOfInvoice(t *testing.T) {
 		}
 	}
 }
+
+func TestLearnedAmountHasTheCurrencyOfItsDocument(t *testing.T) {
+	t.Parallel()
+	typ, err := jsonschema.Convert([]byte(`{"properties":{"invoice_number":{"type":"string"},"total":{"type":"number"}}}`), "own")
+	if err != nil {
+		t.Fatal(err)
+	}
+	first := enlarged(invoiceForSchema, "Invoice")
+	for _, total := range []string{"128.4", "107"} { // approved, or corrected to the subtotal
+		example := lesson.Lesson{ID: "first", Reading: first, Labels: map[string]string{"invoice_number": "4711", "total": total}}
+		memory := lesson.NewMemory(typ, []lesson.Lesson{example})
+		for printed, want := range map[string]string{"EUR": "EUR", "USD": "USD", "due": ""} {
+			res := answerWithMemory(t, typ, memory, withText(first, "4711", "4712", "EUR", printed))
+			if f := res.Field("total"); f == nil || f.Currency != want || printed == "EUR" && f.Method != accept.MethodTemplate {
+				t.Errorf("example %s, Total %s: got %+v", total, printed, f)
+			}
+		}
+	}
+}

@@ -38,6 +38,9 @@ func Fill(t doc.Type, own []doc.Field, from Source) ([]doc.Field, map[string]str
 		}
 		found = from.withoutMisreadings(spec, m, found)
 		f, o, ok := from.find(m)
+		if ok && f.Type == doc.Money && len(found) > 0 && isTaught(found[0]) && found[0].Currency == "" {
+			found[0].Currency = from.currencyOf(spec, found[0])
+		}
 		losesRows := len(found) > 0 && (o.isGuess || !from.IsCertain) && hasMoreRows(found[0], f)
 		yieldsToLabel := ok && len(found) > 0 && (o.isGuess || from.isDisputedByLabel(m, found[0], f))
 		if !ok || losesRows || yieldsToLabel && outranksGuess(found[0], f) {
@@ -129,6 +132,20 @@ func (s Source) find(m match) (doc.Field, option, bool) {
 		}
 	}
 	return doc.Field{}, option{}, false
+}
+
+// currencyOf returns the currency with which the built-in reader has read own, an amount of the field spec. It returns
+// "" for any other number, which may be in a second currency.
+func (s Source) currencyOf(spec doc.FieldSpec, own doc.Field) string {
+	for _, f := range s.Result.Fields {
+		if f.Type != doc.Money || f.Currency == "" {
+			continue
+		}
+		if amount, ok := convert(f, spec); ok && value.Equal(spec.Type, amount, own.Value) || f.Raw == own.Raw && overlaps(f, own) {
+			return f.Currency
+		}
+	}
+	return ""
 }
 
 // isSettled reports whether f is the amount due of a paid invoice. A total that is described as the amount due does not
