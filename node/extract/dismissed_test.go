@@ -181,3 +181,32 @@ func TestCopyMarkIsDismissedWhateverTheAmounts(t *testing.T) {
 		}
 	}
 }
+
+func TestCopyMarkIsNotDismissedForNamesake(t *testing.T) {
+	t.Parallel()
+	const vatID, account, phone = "VAT no. GB 980780684", "IBAN DE89 3704 0044 0532 0130 00", "Tel. 0113 496 0123\n"
+	invoice := papertest.Type(t, "invoice")
+	bill := func(net int, identifiers string) doc.Reading {
+		return printedFrom(doc.FromText, fmt.Sprintf("Harlow Joinery Ltd\n4 Mill Lane\n%s\n\nBill to:\nHarbour Works Ltd\n\nInvoice\n"+
+			"Invoice date: 2026-10-01\nInvoice number: SU%d\n\nNet amount EUR %[2]d.00\nVAT 20 %% EUR %d.00\nTotal amount EUR %d.00\nCOPY\n",
+			identifiers, net, net/5, net+net/5))
+	}
+	for _, c := range []struct {
+		first, second, next string
+		isHeld              bool
+	}{
+		{"", "", vatID, true},
+		{"", "", account, true},
+		{"", "", "Order number: 48120077", false},
+		{"", vatID, vatID, false},
+		{account, account, account, false},
+		{phone, phone, phone + vatID, false},
+	} {
+		first, second := approveUnchanged(t, bill(1100, c.first)), approveUnchanged(t, bill(1250, c.second))
+		second.ID = "second"
+		got := answerWithMemory(t, invoice, lesson.NewMemory(invoice, []lesson.Lesson{first, second}), bill(1400, c.next))
+		if got.HasWarning(doc.WarnInvoiceCopy) != c.isHeld {
+			t.Errorf("%+v: the holds are %v", c, got.Holds)
+		}
+	}
+}

@@ -47,7 +47,11 @@ func Result(in Input) doc.Result {
 
 	checkTables(in.Document, &res, in.Found)
 	res.AddHolds(in.SecondDocument...)
-	booking := dismissWarnings(&res, bookingWarnings(in.RequestedType, t, res.Fields, pages), pages, in.Found.Match)
+	approvals := in.Found.Match
+	if approvals.MayBeNamesake(t, res.Fields) {
+		approvals = approvals.WithoutIssuer()
+	}
+	booking := dismissWarnings(&res, bookingWarnings(in.RequestedType, t, res.Fields, pages), pages, approvals)
 	res.AddWarnings(slices.Concat(detection.Warnings(), in.Plan.Warnings(), in.Found.Unbalanced, booking)...)
 	res.AddHolds(in.Found.LayoutChanges...)
 	holdWatermark(t, &res, pages)
@@ -55,8 +59,8 @@ func Result(in Input) doc.Result {
 	if t.Name == types.Invoice {
 		res.NewSentence = in.Found.Match.FindNewSentence(layout.Arrange(doc.Reading{Pages: pages}), res.Fields)
 	}
-	final.ApplyWithApprovals(t, &res, pages, in.Found.Match)
-	if dismissHabits(&res, in.Found.Match) {
+	final.ApplyWithApprovals(t, &res, pages, approvals)
+	if dismissHabits(&res, approvals) {
 		final.Apply(t, &res, pages)
 	}
 	res.DeriveRoute(t, nil, doc.RouteLocal)

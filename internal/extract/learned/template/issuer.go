@@ -69,6 +69,31 @@ func (s *Set) gradeIssuer(sample *Sample, p *Page, cells map[hash][]rect) grade 
 	return noEvidence
 }
 
+// MayBeNamesake reports whether only its name identifies the supplier, while fs, the fields of a document of type t, have
+// a seller's VAT ID or a bank account that no sample has. Values from OCR may be misread, and do not count. m may be nil.
+func (m *Match) MayBeNamesake(t doc.Type, fs []doc.Field) bool {
+	if m == nil || !m.Certain || len(m.Samples) == 0 {
+		return false
+	}
+	isNew := func(f doc.Field) bool {
+		spec, _ := t.Field(f.Name)
+		if f.Source != doc.FromText || spec.Role() != doc.RoleSellerVAT && spec.Type != doc.IBAN {
+			return false
+		}
+		mark := MarkOf(f.Value)
+		return m.page.identifiers()[mark] && !slices.ContainsFunc(m.Samples, func(s *Sample) bool {
+			return slices.Contains(s.Marks, mark) || slices.Contains(s.VATIDs, mark) || s.Value(f.Name) == f.Value
+		})
+	}
+	if !slices.ContainsFunc(fs, isNew) {
+		return false
+	}
+	cells := m.page.cells(false)
+	return !slices.ContainsFunc(m.Samples, func(s *Sample) bool {
+		return len(s.Names) == 0 || m.set.gradeIssuer(s, m.page, cells) == fullEvidence
+	})
+}
+
 // printsName reports whether a name is printed anywhere in the document.
 func (p *Page) printsName(name string) bool {
 	printed, known := p.names[name]
