@@ -57,18 +57,22 @@ func assignLabels(printed []printedLabel, fields []doc.FieldSpec, table string) 
 	if table == "" {
 		printed = slices.DeleteFunc(slices.Clone(printed), func(c printedLabel) bool { return c.headsColumn })
 	}
+	isPrinted := map[string]bool{}
+	for _, c := range printed {
+		isPrinted[value.Squash(c.text)] = true
+	}
 	done := map[int]bool{} // fields that already have a printed label
 	for i, f := range out {
-		done[i] = f.Type == doc.Table || slices.ContainsFunc(printed, func(c printedLabel) bool { return hasLabel(f.Labels, c.text) })
+		done[i] = f.Type == doc.Table || slices.ContainsFunc(f.Labels, func(l string) bool { return isPrinted[value.Squash(l)] })
 		if done[i] {
 			continue
 		}
-		d := parseDescription(f)
+		d, similarity := parseDescription(f), similarityTo(f)
 		first := table != "" && isTextType(f.Type) && !slices.ContainsFunc(fields[:i], func(o doc.FieldSpec) bool { return isTextType(o.Type) })
 		for _, c := range printed {
 			score, quoted := d.scoreLabel(c.withoutNote())
 			if table != "" || f.Pointer == "" || !isLooseMatch(f, c.withoutNote()) {
-				score = max(score, labelSimilarity(f, c.withoutNote()))
+				score = max(score, similarity(c.withoutNote()))
 			}
 			if isInitialism(f.Title, c.withoutNote()) {
 				score = max(score, 1-synonymPenalty)
@@ -124,23 +128,32 @@ const (
 
 // labelSimilarity scores how well a printed label matches the title or any label of f, allowing for inflection and
 // synonyms. A full match scores about 1.
-func labelSimilarity(f doc.FieldSpec, label string) float64 {
-	best := 0.0
-	for _, name := range append([]string{f.Title}, f.Labels...) {
-		words, labelWords := significantWords(name), significantWords(label)
-		stems := countMatching(words, labelWords, sameStem)
-		n := countMatching(words, labelWords, func(a, b string) bool { return sameStem(a, b) || areSynonyms(a, b) })
-		if n == 0 {
-			continue
-		}
-		penalty := inflectionPenalty*float64(stems-countMatching(words, labelWords, differsByAffix)) + synonymPenalty*float64(n-stems) // "insurer" is not "insured"
-		score := float64(n)/float64(len(words)) - extraWordPenalty*float64(max(0, len(labelWords)-n)) - penalty
-		if hasNumberWord(name) && hasNumberWord(label) {
-			score += extraWordPenalty / 2 // prefer "Invoice no." to "Invoice"
-		}
-		best = max(best, score)
+func labelSimilarity(f doc.FieldSpec, label string) float64 { return similarityTo(f)(label) }
+
+// similarityTo returns labelSimilarity for f. It normalises the names of f once, because a field can have hundreds.
+func similarityTo(f doc.FieldSpec) func(label string) float64 {
+	names := append([]string{f.Title}, f.Labels...)
+	nameWords := make([][]string, len(names))
+	for i, name := range names {
+		nameWords[i] = significantWords(name)
 	}
-	return best
+	return func(label string) float64 {
+		best, labelWords := 0.0, significantWords(label)
+		for i, words := range nameWords {
+			stems := countMatching(words, labelWords, sameStem)
+			n := countMatching(words, labelWords, func(a, b string) bool { return sameStem(a, b) || areSynonyms(a, b) })
+			if n == 0 {
+				continue
+			}
+			penalty := inflectionPenalty*float64(stems-countMatching(words, labelWords, differsByAffix)) + synonymPenalty*float64(n-stems) // "insurer" is not "insured"
+			score := float64(n)/float64(len(words)) - extraWordPenalty*float64(max(0, len(labelWords)-n)) - penalty
+			if hasNumberWord(names[i]) && hasNumberWord(label) {
+				score += extraWordPenalty / 2 // prefer "Invoice no." to "Invoice"
+			}
+			best = max(best, score)
+		}
+		return best
+	}
 }
 
 // isLooseMatch reports whether the title of f has only one significant word, and label uses that word for something else:

@@ -16,11 +16,11 @@ func (r Reader) WithPairs(field int, ranked []page.Scored, pairs []Pair) []page.
 	if spec.Role() != doc.RoleNone || spec.Type == doc.Table || IsCheckboxField(spec) {
 		return ranked
 	}
-	labels := page.LabelsOf(r.Page.Fields)
+	index := page.IndexFields(r.Page.Fields)
 	for _, p := range pairs {
-		form := value.Squash(p.Label())
-		own := slices.IndexFunc(labels, func(l page.Label) bool { return l.Form == form && l.Field == field })
-		isShared := slices.ContainsFunc(labels, func(l page.Label) bool { return l.Form == form && l.Field != field })
+		labels := index.Exact[value.Squash(p.Label())]
+		own := slices.IndexFunc(labels, func(l page.Label) bool { return l.Field == field })
+		isShared := slices.ContainsFunc(labels, func(l page.Label) bool { return l.Field != field })
 		if own < 0 || isShared || p.IsOneLine() {
 			continue
 		}
