@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
@@ -44,6 +45,7 @@ Worktop             5        80.00             400.00
 }
 
 func TestDeductionAnywhereHoldsTheInvoice(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	invoice, copied := papertest.Type(t, "invoice"), papertest.Type(t, "invoice")
 	copied.Name = "bill"

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/wipe"
 )
@@ -73,6 +74,7 @@ func (f *scrubFixture) scrubAfter(d time.Duration, wantText bool) {
 }
 
 func TestLiveModelLosesTheTextOfErasedDocuments(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	const user = "user:anna"
 	for name, erase := range map[string]func(*scrubFixture){

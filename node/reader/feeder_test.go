@@ -189,6 +189,7 @@ func TestWatermarksStopPayments(t *testing.T) {
 
 // The fee is as pale as the show-through, and its amount is legible in a mirror too.
 func TestShowThroughIsLeftOut(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	r := openReader(t)
 	content := "q 0.75 g -1 0 0 1 595 0 cm\n" + invoiceText() + "\nQ\n" + stampText("CANCELLED", "0 0 0", 20, 0, 100, 200) +

@@ -15,6 +15,7 @@ import (
 
 // TestSchemaTablesAreRightOrDoubted reads the generated documents in testdata/tables, each with its own schema.
 func TestSchemaTablesAreRightOrDoubted(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	var cases []struct {
 		File, Check string

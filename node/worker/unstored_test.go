@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/reader"
 )
@@ -78,6 +79,7 @@ func extractUnstored(ctx context.Context, w *Worker, content []byte) (string, er
 const unstoredText = "Invoice 4711\n\nTotal 12.50 EUR\n"
 
 func TestUnstored_HelperYieldsTheSameResult(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	files := map[string][]byte{
 		"text":   []byte(unstoredText),

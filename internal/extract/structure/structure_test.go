@@ -112,6 +112,7 @@ func TestStatedCellsAreNotInferred(t *testing.T) {
 }
 
 func TestEachWordIsInOneBlock(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	random := testenv.Rand(t, 7, 1)
 	texts := []string{"Total", "the", "1.", "•", "12.50", "$", "Name:", "שלום", "請求書", "=", "running"}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
@@ -52,6 +53,7 @@ func assertNoWrongAmount(t *testing.T, name string, r doc.Result, right string) 
 }
 
 func TestDiscountIsNeverATax(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	for _, label := range []string{
 		"Discount", "Quantity discount", "Loyalty reward", "Discount (excl. VAT)", "VAT-free discount", "Treuebonus", "Mengenrabatt",

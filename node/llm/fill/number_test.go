@@ -3,11 +3,13 @@ package fill_test
 import (
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
 
 func TestNumber_ModelsNumberIsAcceptedIfThePageIntroducesIt(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	for printed, want := range map[string]string{ // the lines below the heading; "" if no number may be accepted
 		"Invoice No: 47": "47", "Invoice No: | 47": "47", "Invoice #2026-03-07": "2026-03-07", "TC-47": "TC-47",
