@@ -57,10 +57,7 @@ func assignLabels(printed []printedLabel, fields []doc.FieldSpec, table string) 
 	if table == "" {
 		printed = slices.DeleteFunc(slices.Clone(printed), func(c printedLabel) bool { return c.headsColumn })
 	}
-	isPrinted := map[string]bool{}
-	for _, c := range printed {
-		isPrinted[value.Squash(c.text)] = true
-	}
+	isPrinted := squashedTexts(printed)
 	done := map[int]bool{} // fields that already have a printed label
 	for i, f := range out {
 		done[i] = f.Type == doc.Table || slices.ContainsFunc(f.Labels, func(l string) bool { return isPrinted[value.Squash(l)] })
@@ -109,6 +106,14 @@ func assignLabels(printed []printedLabel, fields []doc.FieldSpec, table string) 
 		out[i].Labels = labelsWithQuoted(out[i])
 	}
 	return markDateRanges(out)
+}
+
+func squashedTexts(labels []printedLabel) map[string]bool {
+	texts := make(map[string]bool, len(labels))
+	for _, l := range labels {
+		texts[value.Squash(l.text)] = true
+	}
+	return texts
 }
 
 const (
