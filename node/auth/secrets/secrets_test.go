@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -19,6 +20,7 @@ type box struct {
 	*Keyring
 	others map[string]*box
 	away   bool
+	paused sync.Mutex // while it is held, requests for a key wait
 }
 
 func (b *box) Others() (out []string) {
@@ -30,6 +32,8 @@ func (b *box) Others() (out []string) {
 
 func (b *box) Get(_ context.Context, id, path string, _ int64, into any) error {
 	o := b.others[id]
+	o.paused.Lock()
+	defer o.paused.Unlock()
 	if o.away {
 		return doc.Errorf(doc.Unavailable, "away")
 	}
@@ -68,8 +72,11 @@ func TestSettings_AreSealedAndOpenOnAllMembers(t *testing.T) {
 	}
 	came, stop := b.Settings().Watch("bucket")
 	defer stop()
-	if v, _, ok := b.Settings().Get("bucket", "x"); !ok || string(v) == secret {
-		t.Fatalf("opened without its key: %q, %v", v, ok)
+	a.paused.Lock() // or the key could arrive during Get
+	early, _, ok := b.Settings().Get("bucket", "x")
+	a.paused.Unlock()
+	if !ok || string(early) == secret {
+		t.Fatalf("opened without its key: %q, %v", early, ok)
 	}
 	select {
 	case <-came:
