@@ -7,7 +7,6 @@ import (
 	"io"
 	"log/slog"
 	"maps"
-	"net"
 	"net/http/httptest"
 	"os"
 	"os/exec"
@@ -16,6 +15,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/broker"
 	recto "github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/config"
@@ -24,7 +24,10 @@ import (
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
-const startTimeout = 3 * time.Minute
+const (
+	startTimeout = 3 * time.Minute
+	anyPort      = "127.0.0.1:0" // as the peer address, it also lets the node choose its broker's port
+)
 
 // node is the measured node. Only commands and routes that 0.12.0 has may be used on it.
 type node struct {
@@ -41,15 +44,16 @@ func (n *node) start(ctx context.Context) (err error) {
 		return err
 	}
 	n.cleanups = append(n.cleanups, func() { _ = os.RemoveAll(n.folder) })
-	addresses, err := chooseAddresses(ctx, 2)
+	port, err := broker.FreePort("127.0.0.1")
 	if err != nil {
 		return err
 	}
+	address := fmt.Sprintf("127.0.0.1:%d", port)
 	running := ctx
 	if n.words != "" {
-		err = n.startInProcess(ctx, addresses)
+		err = n.startInProcess(ctx, address)
 	} else {
-		running, err = n.startBinary(ctx, addresses)
+		running, err = n.startBinary(ctx, address)
 	}
 	if err != nil {
 		return err
@@ -60,7 +64,7 @@ func (n *node) start(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	if n.client, err = client.New("http://"+addresses[0], key, client.TLS{}); err != nil {
+	if n.client, err = client.New("http://"+address, key, client.TLS{}); err != nil {
 		return err
 	}
 	n.cleanups = append(n.cleanups, n.client.Close)
@@ -71,9 +75,9 @@ func (n *node) start(ctx context.Context) (err error) {
 }
 
 // startBinary starts the measured binary, and returns a context that ends when it exits.
-func (n *node) startBinary(ctx context.Context, addresses []string) (context.Context, error) {
+func (n *node) startBinary(ctx context.Context, address string) (context.Context, error) {
 	var output bytes.Buffer
-	process := n.newCommand(ctx, "up", "--listen", addresses[0], "--peer-listen", addresses[1])
+	process := n.newCommand(ctx, "up", "--listen", address, "--peer-listen", anyPort)
 	process.Stdout, process.Stderr = &output, &output
 	if err := child.Start(process); err != nil {
 		return nil, err
@@ -88,9 +92,9 @@ func (n *node) startBinary(ctx context.Context, addresses []string) (context.Con
 }
 
 // startInProcess starts a node that shares the pages' words with other runs. The binary then only sends commands.
-func (n *node) startInProcess(ctx context.Context, addresses []string) error {
+func (n *node) startInProcess(ctx context.Context, address string) error {
 	cfg := config.Default()
-	cfg.Data, cfg.Listen, cfg.Cluster.Listen = filepath.Join(n.folder, "node"), addresses[0], addresses[1]
+	cfg.Data, cfg.Listen, cfg.Cluster.Listen = filepath.Join(n.folder, "node"), address, anyPort
 	cfg.Limits.MinFree = 1 << 20
 	own, err := recto.New(cfg, recto.Build{Version: "series"}, slog.New(slog.DiscardHandler))
 	if err != nil {
@@ -150,18 +154,4 @@ func (n *node) runUntilDone(ctx context.Context, args ...string) (string, error)
 			return "", fmt.Errorf("%w: %w", err, context.Cause(ctx))
 		}
 	}
-}
-
-// chooseAddresses returns distinct free loopback addresses.
-func chooseAddresses(ctx context.Context, count int) ([]string, error) {
-	if count == 0 {
-		return nil, nil
-	}
-	listener, err := new(net.ListenConfig).Listen(ctx, "tcp", "127.0.0.1:0")
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = listener.Close() }()
-	others, err := chooseAddresses(ctx, count-1)
-	return append(others, listener.Addr().String()), err
 }

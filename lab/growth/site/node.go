@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"net"
 	"net/http"
 	"os"
 	"os/exec"
@@ -17,6 +16,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/broker"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -36,14 +36,11 @@ const waitTimeout = 10 * time.Minute
 // Start runs the binary bin on the data directory dir and waits until it is ready. Its output goes to the file dir
 // + ".log".
 func Start(ctx context.Context, bin, dir string) (*Node, error) {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
+	port, err := broker.FreePort("127.0.0.1")
 	if err != nil {
 		return nil, err
 	}
-	n := &Node{addr: l.Addr().String(), http: http.Client{Timeout: 10 * time.Second}}
-	if err := l.Close(); err != nil {
-		return nil, err
-	}
+	n := &Node{addr: fmt.Sprintf("127.0.0.1:%d", port), http: http.Client{Timeout: 10 * time.Second}}
 	out, err := os.OpenFile(dir+".log", os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	if err != nil {
 		return nil, err
