@@ -12,7 +12,7 @@ import (
 
 func extractFinalFixture(t *testing.T, name string) doc.Result {
 	t.Helper()
-	r := openSavingReader(t, "")
+	r := openReader(t)
 	words, err := r.FileWords(t.Context(), extract.Input{Whole: true, Name: name}, "testdata/final/"+name)
 	if err != nil {
 		t.Fatal(err)
@@ -58,7 +58,7 @@ func TestItemIsNoCharge(t *testing.T) {
 		t.Fatal(err)
 	}
 	in := extract.Input{Question: extract.Question{Types: types.Shipped(), Knowledge: known}}
-	res := openSavingReader(t, "").File(t.Context(), in, "testdata/final/two-items.pdf", reader.FileOptions{})[0].Result
+	res := openReader(t).File(t.Context(), in, "testdata/final/two-items.pdf", reader.FileOptions{})[0].Result
 	if res == nil || res.Field("charge_total") != nil || res.LineItemStatus != doc.LineItemsComplete || len(res.Field("line_items").Rows) != 2 {
 		t.Errorf("want two complete rows and no charge, got %+v", res)
 	}

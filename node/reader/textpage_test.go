@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -13,17 +14,15 @@ import (
 	"github.com/recto-edge/recto/node/reader"
 )
 
+var openOnce = sync.OnceValues(func() (*reader.Reader, error) { return reader.Open(reader.Config{Parallel: 4}) })
+
+// openReader returns a reader without a cache. The tests share it, because starting its engines takes longer than most tests.
 func openReader(t *testing.T) *reader.Reader {
 	t.Helper()
-	r, err := reader.Open(reader.Config{Parallel: 1})
+	r, err := openOnce()
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() {
-		if err := r.Close(); err != nil {
-			t.Error(err)
-		}
-	})
 	return r
 }
 
