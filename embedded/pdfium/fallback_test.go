@@ -102,7 +102,7 @@ func TestCJKWithoutEmbeddedFont(t *testing.T) {
 	defer func() { systemFonts = installed }()
 	for range 2 {
 		src := unembeddedPDF("SimSun", '发', "", "")
-		p, err := openDocument(t, src).Page(t.Context(), 0)
+		p, err := openDocument(t, start(t, Config{}), src).Page(t.Context(), 0)
 		if err != nil {
 			t.Fatal(err)
 		}

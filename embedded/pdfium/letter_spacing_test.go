@@ -21,7 +21,7 @@ func TestLetterSpacedTextFormsWords(t *testing.T) {
 				x += spaceWidth - glyphWidth
 			}
 		}
-		p, err := openDocument(t, pdf(1, content.String())).Page(t.Context(), 0)
+		p, err := openDocument(t, sharedEngine, pdf(1, content.String())).Page(t.Context(), 0)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -37,7 +37,7 @@ func TestLetterSpacedTextFormsWords(t *testing.T) {
 
 func TestWordEndsWhereItsDirectionChanges(t *testing.T) {
 	const content = "BT /F 10 Tf 0 1 -1 0 30 20 Tm (tonnes) Tj ET BT /F 10 Tf 1 0 0 1 33 48 Tm (Output) Tj ET"
-	p, err := openDocument(t, pdf(1, content)).Page(t.Context(), 0)
+	p, err := openDocument(t, sharedEngine, pdf(1, content)).Page(t.Context(), 0)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -25,7 +25,16 @@ func cacheDir() string {
 	return filepath.Join(dir, "recto", "pdfium")
 }
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+// sharedEngine serves the tests that only read pages, because starting an engine takes longer than such a test.
+var sharedEngine = New(Config{CacheDir: cacheDir(), Instances: 32})
+
+func TestMain(m *testing.M) {
+	m.Run()
+	if err := errors.Join(sharedEngine.Close(), goleak.Find()); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
+}
 
 func start(t testing.TB, cfg Config) *Engine {
 	t.Helper()
@@ -144,7 +153,7 @@ func TestLettersPaintedOneByOne(t *testing.T) {
 	for i, c := range word {
 		fmt.Fprintf(&content, "BT /F 8 Tf %.3f 50 Td (%c) Tj ET\n", 20+step*float64(i), c)
 	}
-	d, err := start(t, Config{}).Open(t.Context(), pdf(1, content.String()))
+	d, err := sharedEngine.Open(t.Context(), pdf(1, content.String()))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -160,7 +169,7 @@ func TestLettersPaintedOneByOne(t *testing.T) {
 
 // TestHyphenAtTheEndOfALine: it stays a hyphen, and ends its word, however short the lines are.
 func TestHyphenAtTheEndOfALine(t *testing.T) {
-	d, err := start(t, Config{}).Open(t.Context(), pdf(1, "BT /F 12 Tf 20 60 Td (Baden-) Tj 0 -14 Td (Baden) Tj 0 -14 Td (Nord-) Tj 0 -14 Td (Ost) Tj ET"))
+	d, err := sharedEngine.Open(t.Context(), pdf(1, "BT /F 12 Tf 20 60 Td (Baden-) Tj 0 -14 Td (Baden) Tj 0 -14 Td (Nord-) Tj 0 -14 Td (Ost) Tj ET"))
 	if err != nil {
 		t.Fatal(err)
 	}

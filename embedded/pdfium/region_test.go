@@ -7,7 +7,7 @@ import (
 )
 
 func TestRenderRegionEqualsPartOfThePage(t *testing.T) {
-	d := openDocument(t, pdf(1, hello))
+	d := openDocument(t, sharedEngine, pdf(1, hello))
 	region := image.Rect(33, 71, 131, 113)
 	for _, gray := range []bool{true, false} {
 		whole, err := d.Render(t.Context(), 0, 400, 200, gray)
@@ -32,9 +32,9 @@ func TestRenderRegionEqualsPartOfThePage(t *testing.T) {
 	}
 }
 
-func openDocument(t *testing.T, src Source) *Document {
+func openDocument(t *testing.T, e *Engine, src Source) *Document {
 	t.Helper()
-	d, err := start(t, Config{}).Open(t.Context(), src)
+	d, err := e.Open(t.Context(), src)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -47,7 +47,7 @@ func openDocument(t *testing.T, src Source) *Document {
 }
 
 func TestLayersAndShift(t *testing.T) {
-	d := openDocument(t, pdf(2, hello))
+	d := openDocument(t, sharedEngine, pdf(2, hello))
 	page := image.Rect(0, 0, 400, 200)
 	render := func(i int, v View) image.Image {
 		v.Width, v.Height, v.Region = 400, 200, page

@@ -16,7 +16,7 @@ func TestUnmappedCodes(t *testing.T) {
 			t.Fatal(err)
 		}
 		file = bytes.Replace(file, []byte("/Subtype /Type1 /BaseFont /Helvetica"), []byte(font), 1)
-		p, err := openDocument(t, Source{R: bytes.NewReader(file), Size: int64(len(file))}).Page(t.Context(), 0)
+		p, err := openDocument(t, sharedEngine, Source{R: bytes.NewReader(file), Size: int64(len(file))}).Page(t.Context(), 0)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -41,7 +41,7 @@ func TestIdentityRangeIsVerifiedAgainstTheFont(t *testing.T) {
 			codes += fmt.Sprintf("%04X", code)
 			copy(glyphs[2*code:], appendUint16s(nil, glyphIndex(cmap, c)))
 		}
-		p, err := openDocument(t, withFont(
+		p, err := openDocument(t, sharedEngine, withFont(
 			stream("BT /F 12 Tf 20 50 Td <"+codes+"> Tj ET"),
 			"<</Type /Font /Subtype /Type0 /BaseFont /A /Encoding /Identity-H /DescendantFonts [6 0 R] /ToUnicode 7 0 R>>",
 			"<</Type /Font /Subtype /CIDFontType2 /BaseFont /A /CIDToGIDMap 8 0 R /DW 700 /FontDescriptor <</FontName /A /Flags 4 /FontFile2 9 0 R>>>>",
@@ -59,7 +59,7 @@ func TestIdentityRangeIsVerifiedAgainstTheFont(t *testing.T) {
 
 func TestGlyphMappedToZeroIsNoHyphen(t *testing.T) {
 	t.Parallel()
-	p, err := openDocument(t, withFont(
+	p, err := openDocument(t, sharedEngine, withFont(
 		stream(`BT /F 12 Tf 20 90 Td (Sun\001ower pro-) Tj 0 -14 Td (ducts) Tj ET`),
 		"<</Type /Font /Subtype /Type1 /BaseFont /Helvetica /Encoding <</Differences [1 /fl]>> /ToUnicode 6 0 R>>",
 		stream("begincmap 1 begincodespacerange <00> <FF> endcodespacerange 1 beginbfchar <01> <0000> endbfchar endcmap"),
