@@ -32,7 +32,7 @@ var synonyms = []struct{ verb, words string }{
 func meaningsOf(word string) []string {
 	meanings := []string{word}
 	for _, s := range synonyms {
-		if slices.Contains(strings.Fields(s.words), word) {
+		if strings.Contains(s.words, word) && slices.Contains(strings.Fields(s.words), word) {
 			meanings = append(meanings, s.verb)
 		}
 	}
