@@ -82,7 +82,7 @@ def measure(args: argparse.Namespace, invoices: list[Json], with_model: bool) ->
         def recto(*words: str) -> str:
             return subprocess.run([args.recto, *words], env=env, check=True, stdout=subprocess.PIPE, text=True).stdout
 
-        addresses = ["--listen", "127.0.0.1:" + free_port(), "--peer-listen", "127.0.0.1:" + free_port()]
+        addresses = ["--listen", "127.0.0.1:" + free_port(), "--peer-listen", "127.0.0.1:0"]
         processes = [stack.enter_context(running([args.recto, "up", "--data", home, *addresses], env))]
         while subprocess.run([args.recto, "llm"], env=env, check=False, capture_output=True).returncode:
             if Path(f"/proc/{processes[0]}/stat").read_text().rpartition(")")[2].split()[0] == "Z":
