@@ -120,7 +120,7 @@ func (n archiveNode) measureExpiry(ctx context.Context, documentType string, all
 	if err := n.SetRetention(ctx, doc.Retention{Rules: []doc.RetentionRule{rule}}); err != nil {
 		return 0, err
 	}
-	names, err := n.listNumbers(ctx, cutoff)
+	names, err := n.listNumbers(ctx)
 	if err != nil {
 		return 0, err
 	}
@@ -132,7 +132,7 @@ func (n archiveNode) measureExpiry(ctx context.Context, documentType string, all
 	}
 	ended := time.Now()
 	_, writtenBySweep := readUsage()
-	kept, err := n.listNumbers(ctx, cutoff)
+	kept, err := n.listNumbers(ctx)
 	if maps.DeleteFunc(names, func(name string, _ bool) bool { return kept[name] }); err != nil || len(names) != erased {
 		return 0, errors.Join(err, fmt.Errorf("found %d of %d erased documents", len(names), erased))
 	}
@@ -149,10 +149,10 @@ func (n archiveNode) measureExpiry(ctx context.Context, documentType string, all
 	return kb(written - writtenBefore), err
 }
 
-// listNumbers returns the numbers of the finished documents that arrived before until.
-func (n archiveNode) listNumbers(ctx context.Context, until time.Time) (map[string]bool, error) {
+// listNumbers returns the numbers of the finished documents.
+func (n archiveNode) listNumbers(ctx context.Context) (map[string]bool, error) {
 	numbers := map[string]bool{}
-	for q := (doc.Query{State: doc.StateDone, Until: until, Limit: 200, CountTo: 1}); ; {
+	for q := (doc.Query{State: doc.StateDone, Limit: 200, CountTo: 1}); ; {
 		list, err := n.List(ctx, q)
 		for _, d := range list.Documents {
 			numbers[strings.TrimSuffix(d.Name, ".xml")] = true

@@ -20,8 +20,8 @@ func Filters() []Query {
 		{"type", "Only documents of this type.", openapi.PathSchema("type")},
 		{"channel", "Only documents that arrived through this channel, such as http, folder or cli.", openapi3.NewStringSchema().WithMaxLength(64)},
 		{"reviewed", "If true, only documents that a person has reviewed.", openapi3.NewBoolSchema()},
-		{"from", "Only documents received on or after this date (YYYY-MM-DD, UTC).", text},
-		{"to", "Only documents received on or before this date (YYYY-MM-DD, UTC).", text},
+		{"from", "Only documents received on or after this date (YYYY-MM-DD, UTC) or time (RFC 3339).", text},
+		{"to", "Only documents received on or before this date (YYYY-MM-DD, UTC), or before this time (RFC 3339).", text},
 		{"bucket", "Only documents imported from the bucket with this name.", text},
 		{"tag", "Only documents with this tag.", text},
 		{"reference", "Only documents that were uploaded with exactly this reference.", openapi.ReferenceSchema()},
@@ -51,18 +51,21 @@ func ParseFilters(get func(name string) string) (doc.Query, error) {
 	}
 	q.Reference = get("reference")
 	var err error
-	if q.Since, err = parseDateOffset(get("from"), 0); err != nil {
+	if q.Since, err = parseBound(get("from"), 0); err != nil {
 		return q, err
 	}
-	q.Until, err = parseDateOffset(get("to"), 1)
+	q.Until, err = parseBound(get("to"), 1)
 	return q, err
 }
 
-// parseDateOffset parses date, which has the format YYYY-MM-DD, and adds the given number of days. The result is
-// at midnight UTC. An empty date yields the zero time.
-func parseDateOffset(date string, days int) (time.Time, error) {
+// parseBound parses one end of a period. A date yields its midnight UTC plus the given number of days, a time in
+// RFC 3339 yields itself, and an empty text yields the zero time.
+func parseBound(date string, days int) (time.Time, error) {
 	if date == "" {
 		return time.Time{}, nil
+	}
+	if t, err := time.Parse(time.RFC3339, date); err == nil {
+		return t.UTC(), nil
 	}
 	t, err := time.Parse(time.DateOnly, date)
 	if err != nil {

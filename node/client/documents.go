@@ -94,19 +94,12 @@ func (c *Client) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
 	return out, err
 }
 
-// List gives one page of the documents that match q, newest first.
+// List returns one page of the documents that match q. OrAgreed and ReviewDeferred have no effect, because the API has
+// no such filters.
 func (c *Client) List(ctx context.Context, q doc.Query) (doc.List, error) {
-	v := url.Values{}
-	for name, value := range map[string]string{
-		"q": q.Text, "state": string(q.State), "type": q.Type, "channel": q.Channel, "bucket": q.Bucket, "tag": q.Tag, "cursor": q.Cursor,
-		"reference": q.Reference,
-	} {
-		if value != "" {
-			v.Set(name, value)
-		}
-	}
-	if q.Reviewed {
-		v.Set("reviewed", "true")
+	v := filterQuery(q)
+	if q.Cursor != "" {
+		v.Set("cursor", q.Cursor)
 	}
 	if q.Limit > 0 {
 		v.Set("limit", strconv.Itoa(q.Limit))

@@ -7,14 +7,16 @@ import (
 	"io"
 	"net/http"
 	"net/url"
-	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 )
 
 // Export returns the selected documents as a file in the requested format. The caller must close it. Reading a
-// truncated export ends with an error.
+// truncated export ends with an error. Like all exports, it uses only the dates of Since and Until, as days in UTC.
 func (c *Client) Export(ctx context.Context, req doc.Export) (io.ReadCloser, error) {
+	if req.Readable && len(req.IDs) > 0 {
+		return nil, doc.Errorf(doc.Invalid, "the API cannot export documents by their IDs: select them with Query")
+	}
 	res, err := c.open(ctx, request{method: http.MethodGet, path: prefix + "/export", query: exportQuery(req)})
 	if err != nil {
 		return nil, err
@@ -40,12 +42,10 @@ func (c *Client) Datev(ctx context.Context, req doc.Export, settings doc.Datev) 
 
 // exportQuery encodes the document selection and format options of an export as URL query parameters.
 func exportQuery(req doc.Export) url.Values {
-	q := url.Values{}
+	req.Query.Since, req.Query.Until = dateOf(req.Query.Since), dateOf(req.Query.Until)
+	q := filterQuery(req.Query)
 	for name, value := range map[string]string{
-		"format": string(req.Format), "table": req.Table, "after": string(req.After), "language": req.Language, "order": string(req.Query.Order),
-		"q": req.Query.Text, "state": string(req.Query.State), "type": req.Query.Type, "channel": req.Query.Channel, "bucket": req.Query.Bucket, "tag": req.Query.Tag,
-		"vendor": req.Query.Vendor, "issued_from": req.Query.IssuedFrom, "issued_to": req.Query.IssuedTo, "least": req.Query.Least, "most": req.Query.Most,
-		"reference": req.Query.Reference,
+		"format": string(req.Format), "table": req.Table, "after": string(req.After), "language": req.Language,
 	} {
 		if value != "" {
 			q.Set(name, value)
@@ -59,15 +59,6 @@ func exportQuery(req doc.Export) url.Values {
 	}
 	if req.Readable {
 		q.Set("readable", "true")
-	}
-	if req.Query.Reviewed {
-		q.Set("reviewed", "true")
-	}
-	if t := req.Query.Since; !t.IsZero() {
-		q.Set("from", t.Format(time.DateOnly))
-	}
-	if t := req.Query.Until; !t.IsZero() {
-		q.Set("to", t.AddDate(0, 0, -1).Format(time.DateOnly))
 	}
 	return q
 }
