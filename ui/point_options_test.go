@@ -35,6 +35,7 @@ func TestReview_OptionTakesAPlaceAndKeepsItsValue(t *testing.T) {
 	c.signIn()
 	c.size(1440, 900)
 	c.open("/documents/" + string(id))
+	c.settle()
 	shows := func(field, text string) {
 		t.Helper()
 		c.until(field+" shows "+text, `document.querySelector('[data-item=`+field+`] [data-passage]')?.innerText.includes('`+text+`') === true`)
