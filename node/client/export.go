@@ -14,8 +14,8 @@ import (
 // Export returns the selected documents as a file in the requested format. The caller must close it. Reading a
 // truncated export ends with an error. Like all exports, it uses only the dates of Since and Until, as days in UTC.
 func (c *Client) Export(ctx context.Context, req doc.Export) (io.ReadCloser, error) {
-	if req.Readable && len(req.IDs) > 0 {
-		return nil, doc.Errorf(doc.Invalid, "the API cannot export documents by their IDs: select them with Query")
+	if err := checkSelection(req); err != nil {
+		return nil, err
 	}
 	res, err := c.open(ctx, request{method: http.MethodGet, path: prefix + "/export", query: exportQuery(req)})
 	if err != nil {
@@ -38,6 +38,14 @@ func (c *Client) Datev(ctx context.Context, req doc.Export, settings doc.Datev) 
 		return nil, err
 	}
 	return res.Body, nil
+}
+
+// checkSelection refuses a selection by IDs, which the API lacks. Without the IDs, all documents would be exported.
+func checkSelection(req doc.Export) error {
+	if req.Readable && len(req.IDs) > 0 {
+		return doc.Errorf(doc.Invalid, "the API cannot export documents by their IDs: select them with Query")
+	}
+	return nil
 }
 
 // exportQuery encodes the document selection and format options of an export as URL query parameters.

@@ -58,6 +58,9 @@ func (c *Client) TemplateSources(ctx context.Context, t accounting.ExportTemplat
 // ExportWithTemplate is like Export, but uses the template with the given ID or name. The caller must close the result. If the
 // template cannot represent a document, the error has the detail accounting.DetailOmissions, unless skip is set.
 func (c *Client) ExportWithTemplate(ctx context.Context, req doc.Export, template string, skip bool) (io.ReadCloser, error) {
+	if err := checkSelection(req); err != nil {
+		return nil, err
+	}
 	query := exportQuery(req)
 	query.Set("template", template)
 	if skip {
@@ -72,6 +75,9 @@ func (c *Client) ExportWithTemplate(ctx context.Context, req doc.Export, templat
 
 // TemplateOmissions returns the documents that ExportWithTemplate leaves out for the same arguments.
 func (c *Client) TemplateOmissions(ctx context.Context, req doc.Export, template string) (accounting.TemplateReport, error) {
+	if err := checkSelection(req); err != nil {
+		return accounting.TemplateReport{}, err
+	}
 	query := exportQuery(req)
 	query.Set("template", template)
 	var out accounting.TemplateReport

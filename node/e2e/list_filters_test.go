@@ -57,8 +57,13 @@ func TestClient_ListAppliesFilters(t *testing.T) {
 	}
 
 	byID := doc.Export{Format: doc.ExportXLSX, Readable: true, IDs: []doc.ID{"q2xwrpqnbgcma2k8e3wkzcahsj"}}
-	if _, err := m.Export(t.Context(), byID); doc.CodeOf(err) != doc.Invalid {
-		t.Errorf("an export by IDs: got %v, want a refusal instead of all documents", err)
+	_, plainErr := m.Export(t.Context(), byID)
+	_, templateErr := m.ExportWithTemplate(t.Context(), byID, "any", true)
+	_, omissionsErr := m.TemplateOmissions(t.Context(), byID, "any")
+	for _, err := range []error{plainErr, templateErr, omissionsErr} {
+		if doc.CodeOf(err) != doc.Invalid || !strings.Contains(err.Error(), "by their IDs") {
+			t.Errorf("an export by IDs: got %v, want a refusal instead of all documents", err)
+		}
 	}
 	file, err := m.Export(t.Context(), doc.Export{Format: doc.ExportCSV, Query: doc.Query{Type: "invoice", Since: midnight.Add(day - 1)}})
 	if err != nil {
