@@ -13,8 +13,14 @@ boolean ::= "true" | "false"
 null ::= "null"
 `
 
+// Each separator allows one space. A small model that may not write its usual space answers null for printed values.
+const (
+	grammarColon = ` ":" " "? `
+	grammarComma = ` "," " "? `
+)
+
 // Grammar converts a response schema of this package to llama.cpp's GBNF. Unlike the grammar that llama-server derives
-// from a schema, the result allows no white space between tokens, so a model cannot indent its answer.
+// from a schema, the result allows no line breaks, so a model cannot indent its answer.
 func Grammar(schema []byte) string {
 	var b strings.Builder
 	schema = compact(schema)
@@ -46,14 +52,14 @@ func grammarExpression(schema json.RawMessage) string {
 	switch Text(kind) {
 	case "array":
 		item := grammarExpression(Lookup(keywords, "items"))
-		return `"[" (` + item + ` ("," ` + item + `)*)? "]"`
+		return `"[" (` + item + ` (` + grammarComma + item + `)*)? "]"`
 	case "object":
 		properties, _ := Members(Lookup(keywords, "properties"))
 		members := make([]string, len(properties))
 		for i, p := range properties {
-			members[i] = grammarLiteral(Marshal(p.Name)) + ` ":" ` + grammarExpression(p.Value)
+			members[i] = grammarLiteral(Marshal(p.Name)) + grammarColon + grammarExpression(p.Value)
 		}
-		return `"{" ` + strings.Join(members, ` "," `) + ` "}"`
+		return `"{" ` + strings.Join(members, grammarComma) + ` "}"`
 	}
 	return Text(kind)
 }

@@ -14,7 +14,7 @@ import (
 type responseFormat int
 
 const (
-	formatGrammar responseFormat = iota - 1 // the server enforces the schema as a grammar without white space
+	formatGrammar responseFormat = iota - 1 // the server enforces the schema as a grammar without indentation
 	formatSchema                            // the server enforces the schema
 	formatJSON                              // the server enforces any JSON object
 	formatText                              // the server enforces nothing
