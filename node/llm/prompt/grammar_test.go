@@ -34,3 +34,14 @@ func TestBuild_UnlimitedUnionsKeepNullAndNumbers(t *testing.T) {
 		}
 	}
 }
+
+func TestParseGrammarAnswer_QuotedNullIsAbsent(t *testing.T) {
+	t.Parallel()
+	fields := []doc.FieldSpec{{Name: "note", Type: doc.Text, Pointer: "/note", Schema: []byte(`{"type":"string"}`)}}
+	const text = `{"fields":{"note":"null"}}`
+	usual, _ := prompt.ParseAnswer(text, fields)
+	got, ok := prompt.ParseGrammarAnswer(text, fields)
+	if !ok || len(got.Values["note"]) != 0 || len(usual.Values["note"]) != 1 {
+		t.Errorf("got %+v with a grammar, and %+v without", got, usual)
+	}
+}

@@ -50,6 +50,16 @@ type Answer struct {
 // It tolerates what servers without schema enforcement return, such as missing members, numbers for strings and the
 // reverse. It also reads the cached responses of prompt revision 14, in which each value is {"printed":…,"value":…}.
 func ParseAnswer(text string, fields []doc.FieldSpec) (Answer, bool) {
+	return parseAnswer(text, fields, false)
+}
+
+// ParseGrammarAnswer is like ParseAnswer, but always reads the string "null" as an absent value, because a small model
+// under Grammar can write null in quotes.
+func ParseGrammarAnswer(text string, fields []doc.FieldSpec) (Answer, bool) {
+	return parseAnswer(text, fields, true)
+}
+
+func parseAnswer(text string, fields []doc.FieldSpec, readsWord bool) (Answer, bool) {
 	top, _ := Members(compact([]byte(text)))
 	out := Answer{Kind: Text(Lookup(top, "kind")), Values: map[string][]Value{}, Tables: map[string][][]Value{}}
 	out.Payment = parsePayment(Lookup(top, "payment"))
@@ -76,7 +86,7 @@ func ParseAnswer(text string, fields []doc.FieldSpec) (Answer, bool) {
 	_, e := Request{Fields: fields, Redacted: true}.responseSchema(nil) // redaction can only add unions
 	newReader := func(s doc.FieldSpec) *resolver {
 		r := newResolver(s)
-		r.readsWord = e.usesStrings() || !isImported(s)
+		r.readsWord = readsWord || e.usesStrings() || !isImported(s)
 		return r
 	}
 	passages := parsePassages(Lookup(top, "passages"))

@@ -173,7 +173,11 @@ func (r *reader) storeAnswer(a attempt) error {
 		return a.err
 	}
 	var ok bool
-	if a.part.answer, ok = prompt.ParseAnswer(a.response.Text, a.part.fields); !ok {
+	parse := prompt.ParseAnswer
+	if r.Provider.Abilities.Grammar {
+		parse = prompt.ParseGrammarAnswer
+	}
+	if a.part.answer, ok = parse(a.response.Text, a.part.fields); !ok {
 		return doc.Errorf(doc.Invalid, "the response contains no values")
 	}
 	r.restoreAnswer(a.part, a.prompt)
