@@ -26,6 +26,7 @@ func (c *Client) PreviewBatch(ctx context.Context, q doc.Query, req accounting.B
 // CreateBatch stores a numbered export batch of the documents that match q, whose State must be empty. Their type is
 // q.Type, or else that of the template, or else invoice. If there is nothing to export, the error has the detail
 // accounting.DetailEmptyBatch. After an Unavailable error the batch may exist: check Batches.
+// Like Export, it uses only the dates of Since and Until.
 func (c *Client) CreateBatch(ctx context.Context, q doc.Query, req accounting.BatchRequest) (accounting.BatchDetails, error) {
 	var out accounting.BatchDetails
 	err := c.postSelection(ctx, request{path: batchesPath}, q, req, &out)

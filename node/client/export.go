@@ -26,6 +26,9 @@ func (c *Client) Export(ctx context.Context, req doc.Export) (io.ReadCloser, err
 
 // Datev returns the bookings of the selected invoices in DATEV format. The caller must close the result.
 func (c *Client) Datev(ctx context.Context, req doc.Export, settings doc.Datev) (io.ReadCloser, error) {
+	if err := checkSelection(req); err != nil {
+		return nil, err
+	}
 	raw, err := json.Marshal(settings)
 	if err != nil {
 		return nil, err
@@ -42,7 +45,7 @@ func (c *Client) Datev(ctx context.Context, req doc.Export, settings doc.Datev) 
 
 // checkSelection refuses a selection by IDs, which the API lacks. Without the IDs, all documents would be exported.
 func checkSelection(req doc.Export) error {
-	if req.Readable && len(req.IDs) > 0 {
+	if len(req.IDs) > 0 {
 		return doc.Errorf(doc.Invalid, "the API cannot export documents by their IDs: select them with Query")
 	}
 	return nil

@@ -56,11 +56,12 @@ func TestClient_ListAppliesFilters(t *testing.T) {
 		}
 	}
 
-	byID := doc.Export{Format: doc.ExportXLSX, Readable: true, IDs: []doc.ID{"q2xwrpqnbgcma2k8e3wkzcahsj"}}
+	byID := doc.Export{Format: doc.ExportXLSX, IDs: []doc.ID{"q2xwrpqnbgcma2k8e3wkzcahsj"}}
 	_, plainErr := m.Export(t.Context(), byID)
 	_, templateErr := m.ExportWithTemplate(t.Context(), byID, "any", true)
 	_, omissionsErr := m.TemplateOmissions(t.Context(), byID, "any")
-	for _, err := range []error{plainErr, templateErr, omissionsErr} {
+	_, datevErr := m.Datev(t.Context(), byID, doc.Datev{})
+	for _, err := range []error{plainErr, datevErr, templateErr, omissionsErr} {
 		if doc.CodeOf(err) != doc.Invalid || !strings.Contains(err.Error(), "by their IDs") {
 			t.Errorf("an export by IDs: got %v, want a refusal instead of all documents", err)
 		}
