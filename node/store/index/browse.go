@@ -341,11 +341,11 @@ func indexFor(order doc.Order) sortIndex {
 // rowsSortedBy returns an iterator over all rows in an order other than newest first.
 func rowsSortedBy(tx *bbolt.Tx, sort listing.Sort) rowIterator {
 	if sort.Order == doc.Newest {
-		return rowsInOrder(tx, doc.Oldest)
+		return rowsInOrder(tx, doc.Oldest, nil)
 	}
 	index := indexFor(sort.Order)
 	if !sort.Reversed {
-		return rowsInOrder(tx, index.order)
+		return rowsInOrder(tx, index.order, nil)
 	}
 	c, rows := tx.Bucket(bucketSortKeys).Cursor(), tx.Bucket(bucketRows)
 	missing := sortKeyPrefix(index.mark, sortLast)

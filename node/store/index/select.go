@@ -83,5 +83,7 @@ func timeKeyPrefix(t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}
+	epoch := time.Unix(0, 0)
+	t = epoch.Add(max(0, t.Sub(epoch))) // Sub saturates, so t is clamped to the range of keys, 1970 to 2262
 	return string(rowKey(doc.Record{Arrival: doc.Arrival{ReceivedAt: t}}))
 }

@@ -1,7 +1,7 @@
 package index
 
 import (
-	"cmp"
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -70,9 +70,8 @@ func decodeSummary(tx *bbolt.Tx, db *DB, r row) (doc.Summary, error) {
 // sortEntry holds the values by which one document is placed in a sorted list. Entries are compared by number
 // first and then by text.
 type sortEntry struct {
-	// key is the document's row key in the index. text is set when sorting by supplier or number.
-	key, text string
-	number    float64
+	text   string // set when sorting by supplier or number
+	number float64
 }
 
 // sortLast is the sort number of documents that lack the value being sorted by, which puts them last.
@@ -101,18 +100,16 @@ func naturalSortText(identifier string) string {
 	return string(out)
 }
 
-// newSortEntry computes the values by which a document is placed in a list with the given sort order. key is the
-// document's row key in the index, and s is its summary. Smaller values sort first.
-func newSortEntry(order doc.Order, key []byte, s doc.Summary) sortEntry {
+// newSortEntry computes the values by which a document is placed in a list with the given sort order. s is the
+// document's summary. Smaller values sort first.
+func newSortEntry(order doc.Order, s doc.Summary) sortEntry {
 	const last = sortLast
-	r := sortEntry{key: string(key)}
+	var r sortEntry
 	facts := doc.Facts{}
 	if s.Facts != nil {
 		facts = *s.Facts
 	}
 	switch order {
-	case doc.Oldest:
-		r.number = float64(s.ReceivedAt.UnixMilli())
 	case doc.ByAmount, bySignedAmount:
 		if order == bySignedAmount {
 			facts.Gross = listing.SignedGross(facts)
@@ -146,25 +143,24 @@ func newSortEntry(order doc.Order, key []byte, s doc.Summary) sortEntry {
 }
 
 // listSorted returns one page of the documents that match f, sorted by q.Order. It handles every order except the
-// default, newest first. q.Cursor is the number of documents to skip. A list without a filter, or filtered only by
-// a state that many documents have, is read directly from the sort index. Any other list requires reading and
-// sorting all matches.
+// default, newest first. A list without a filter, or filtered only by a state that many documents have, is read directly
+// from the sort index. Any other list requires reading and sorting all matches.
 func (x *Index) listSorted(q doc.Query, f filter) (doc.List, error) {
 	out := doc.List{Documents: []doc.Summary{}}
 	if !slices.Contains(doc.Orders, q.Order) {
 		return out, doc.Errorf(doc.Invalid, "unknown order %q", q.Order)
 	}
-	offset, err := strconv.Atoi(cmp.Or(q.Cursor, "0"))
-	if err != nil || offset < 0 {
-		return out, doc.Errorf(doc.Invalid, "invalid cursor for this list: %q", q.Cursor)
+	from, err := parseSortCursor(q.Order, q.Cursor)
+	if err != nil {
+		return out, err
 	}
 	err = x.db.View(func(tx *bbolt.Tx) (err error) {
 		few := (&scan{filter: f}).few(tx.Bucket(bucketCounts))
 		if f.counted() && !few {
-			out, _, err = f.pageFromSortIndex(tx, x.db, q.Order, offset, limitOf(q))
+			out, _, err = f.pageFromSortIndex(tx, x.db, q.Order, from, limitOf(q))
 			return err
 		}
-		var all []sortEntry
+		var all []sortedRow
 		next := newestRows(tx, nil)
 		if b := f.blockQuery(); len(b) > 0 {
 			next = f.withFullTextMatches(tx, newestMatchingBlocks(tx, b))
@@ -193,19 +189,20 @@ func (x *Index) listSorted(q doc.Query, f filter) (doc.List, error) {
 			if err != nil {
 				return err
 			}
-			if ok {
-				all = append(all, newSortEntry(q.Order, k, s))
+			if !ok {
+				continue
+			}
+			out.Matched++
+			if position := sortPosition(q.Order, k, s); bytes.Compare(position, from.after) > 0 {
+				all = append(all, sortedRow{bytes.Clone(k), bytes.Clone(position)})
 			}
 		}
-		slices.SortStableFunc(all, func(a, b sortEntry) int {
-			return cmp.Or(cmp.Compare(a.number, b.number), strings.Compare(a.text, b.text))
-		})
-		out.Matched = len(all)
-		to := min(len(all), offset+limitOf(q))
-		if to < len(all) {
-			out.Next = strconv.Itoa(to)
+		slices.SortFunc(all, func(a, b sortedRow) int { return bytes.Compare(a.position, b.position) })
+		page := all[min(from.skip, len(all)):]
+		if limit := limitOf(q); len(page) > limit {
+			page, out.Next = page[:limit], formatSortCursor(q.Order, page[limit-1].position)
 		}
-		return f.addRows(tx, x.db, all[min(offset, to):to], &out)
+		return f.addRows(tx, x.db, page, &out)
 	})
 	if err != nil {
 		return out, fmt.Errorf("list documents: %w", err)
@@ -213,14 +210,17 @@ func (x *Index) listSorted(q doc.Query, f filter) (doc.List, error) {
 	return out, nil
 }
 
+// sortedRow is the row key of a document with its sortPosition.
+type sortedRow struct{ key, position []byte }
+
 // addRows loads the summary of each document in page, one page of a sorted list, and appends it to out.Documents.
-func (f filter) addRows(tx *bbolt.Tx, db *DB, page []sortEntry, out *doc.List) error {
+func (f filter) addRows(tx *bbolt.Tx, db *DB, page []sortedRow, out *doc.List) error {
 	for _, p := range page {
-		r, err := decodeRow(tx.Bucket(bucketRows).Get([]byte(p.key)))
+		r, err := decodeRow(tx.Bucket(bucketRows).Get(p.key))
 		if err != nil {
 			return err
 		}
-		s, err := f.listSummary(tx, db, []byte(p.key), r)
+		s, err := f.listSummary(tx, db, p.key, r)
 		if err != nil {
 			return err
 		}

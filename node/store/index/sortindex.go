@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"slices"
-	"strconv"
 
 	"go.etcd.io/bbolt"
 	bolterrors "go.etcd.io/bbolt/errors"
@@ -50,7 +49,7 @@ const (
 // sortKey returns the key under which a document is entered in the index that sorts documents by order. indexID is
 // the byte that identifies that index. key is the document's row key in the main index, and s is its summary.
 func sortKey(order doc.Order, indexID byte, key []byte, s doc.Summary) []byte {
-	r := newSortEntry(order, key, s)
+	r := newSortEntry(order, s)
 	b := append(sortKeyPrefix(indexID, r.number), r.text[:min(len(r.text), maxSortText)]...)
 	b = append(b, 0)
 	return append(b, complement(key)...)
@@ -174,26 +173,25 @@ func nextSortKeyBatch(b *bbolt.DB, d *DB, from []byte) (keys [][]byte, next []by
 	return keys, next, err
 }
 
-// rowsInOrder returns an iterator over all rows in the given order, which must not be the default of newest first.
-func rowsInOrder(tx *bbolt.Tx, order doc.Order) rowIterator {
-	rows := tx.Bucket(bucketRows)
+// rowsInOrder returns an iterator over the rows in the given order, which must not be the default of newest first. It
+// starts behind the sortPosition after, unless that is empty.
+func rowsInOrder(tx *bbolt.Tx, order doc.Order, after []byte) rowIterator {
+	rows, mark := tx.Bucket(bucketRows), sortMark(order)
+	start := []byte{mark}
+	if len(after) > 0 {
+		start = append(bytes.Clone(after), 0)
+	}
 	if order == doc.Oldest {
 		c := rows.Cursor()
-		step := c.First
+		step := func() ([]byte, []byte) { return c.Seek(start) }
 		return func() (k, v []byte) {
 			k, v = step()
 			step = c.Next
 			return k, v
 		}
 	}
-	var mark byte
-	for _, p := range sortIndexes {
-		if p.order == order {
-			mark = p.mark
-		}
-	}
 	c := tx.Bucket(bucketSortKeys).Cursor()
-	step := func() ([]byte, []byte) { return c.Seek([]byte{mark}) }
+	step := func() ([]byte, []byte) { return c.Seek(start) }
 	return func() (k, v []byte) {
 		at, _ := step()
 		step = c.Next
@@ -205,17 +203,14 @@ func rowsInOrder(tx *bbolt.Tx, order doc.Order) rowIterator {
 	}
 }
 
-// pageFromSortIndex reads one page of a sorted document list directly from the index for that sort order. It skips
-// the first offset matches and returns up to limit documents. The filter may restrict only the document state,
-// because the total is taken from the per-state counters. examined is the number of index rows that were read.
-func (f filter) pageFromSortIndex(tx *bbolt.Tx, db *DB, order doc.Order, offset, limit int) (out doc.List, examined int, err error) {
+// pageFromSortIndex reads a page of up to limit documents directly from the index for order. The filter may restrict
+// only the document state, because the total is taken from the per-state counters. examined is the number of index rows
+// that were read.
+func (f filter) pageFromSortIndex(tx *bbolt.Tx, db *DB, order doc.Order, from sortCursor, limit int) (out doc.List, examined int, err error) {
 	out = doc.List{Documents: []doc.Summary{}, Matched: (&scan{}).count(tx.Bucket(bucketCounts), f.state)}
-	next := rowsInOrder(tx, order)
-	for passed := 0; len(out.Documents) < limit; {
-		k, v := next()
-		if k == nil {
-			return out, examined, nil
-		}
+	next := rowsInOrder(tx, order, from.after)
+	var last []byte
+	for k, v := next(); k != nil; k, v = next() {
 		examined++
 		r, err := decodeRow(v)
 		if err != nil {
@@ -224,17 +219,18 @@ func (f filter) pageFromSortIndex(tx *bbolt.Tx, db *DB, order doc.Order, offset,
 		if !f.matches(k, r) {
 			continue
 		}
-		if passed++; passed <= offset {
+		if from.skip--; from.skip >= 0 {
 			continue
+		}
+		if len(out.Documents) == limit {
+			out.Next = formatSortCursor(order, last)
+			break
 		}
 		s, err := decodeSummary(tx, db, r)
 		if err != nil {
 			return out, examined, err
 		}
-		out.Documents = append(out.Documents, s)
-	}
-	if to := offset + limit; to < out.Matched {
-		out.Next = strconv.Itoa(to)
+		out.Documents, last = append(out.Documents, s), sortPosition(order, k, s)
 	}
 	return out, examined, nil
 }

@@ -92,9 +92,9 @@ func TestSortedListsReadWhatTheyShow(t *testing.T) {
 				}
 			}
 			err := d.View(func(tx *bbolt.Tx) error {
-				_, looked, err := newFilter(doc.Query{}).pageFromSortIndex(tx, d, order, 0, 50)
-				if looked != 50 {
-					t.Errorf("%s: a page by %s looks at %d rows, want the 50 that it shows", when, order, looked)
+				_, looked, err := newFilter(doc.Query{}).pageFromSortIndex(tx, d, order, sortCursor{}, 50)
+				if looked != 51 {
+					t.Errorf("%s: a page by %s looks at %d rows, want the 50 that it shows and the first of the next page", when, order, looked)
 				}
 				return err
 			})
