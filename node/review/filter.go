@@ -63,8 +63,8 @@ func (d *Dispatcher) search(ctx context.Context, all []doc.Summary, filter Queue
 	}
 	query := doc.Query{Text: filter.Text, State: doc.StateReview, Limit: 500}
 	if filter.Sample {
-		// The sample is sorted by time of receipt.
-		query = doc.Query{Text: filter.Text, State: doc.StateDone, Since: all[0].ReceivedAt, Limit: query.Limit}
+		oldest := slices.MinFunc(all, func(a, b doc.Summary) int { return a.ReceivedAt.Compare(b.ReceivedAt) })
+		query = doc.Query{Text: filter.Text, State: doc.StateDone, Since: oldest.ReceivedAt, Limit: query.Limit}
 	}
 	found := map[doc.ID]bool{}
 	_, err := d.listMatching(ctx, query, func(s doc.Summary) bool {

@@ -42,6 +42,8 @@ type Queue struct {
 	Waiting []doc.Summary // assigned documents first, then by urgency, then oldest first
 	Mine    int           // how many of Waiting are assigned to this reviewer or role
 	Others  int           // documents assigned to, or awaiting approval by, another reviewer
+
+	isSample bool // Waiting is in the order of Dispatcher.Samples
 }
 
 // Dispatcher hands out the documents that await review and manages claims on them. It is safe for concurrent use.
@@ -87,7 +89,7 @@ func (d *Dispatcher) queueWithMaxAge(ctx context.Context, reviewer Reviewer, fil
 	if err != nil {
 		return Queue{}, err
 	}
-	var q Queue
+	q := Queue{isSample: filter.Sample}
 	for _, s := range all {
 		assignedToReviewer := s.Assigned != "" && (strings.EqualFold(s.Assigned, reviewer.Name) || s.Assigned == reviewer.Role)
 		switch {

@@ -54,20 +54,14 @@ func (h Handlers) searchQueue(r *api.Request, filter review.QueueFilter) (review
 
 // listQueue responds with one page of the caller's review queue.
 func (h Handlers) listQueue(r *api.Request) error {
-	from, err := strconv.Atoi(cmp.Or(r.Query("cursor"), "0"))
-	if err != nil || from < 0 {
-		return doc.Errorf(doc.Invalid, "invalid cursor for this list: %q", r.Query("cursor"))
-	}
 	limit, _ := strconv.Atoi(r.Query("limit")) // validated by the route's schema
 	queue, err := h.searchQueue(r, filterFromQuery(r))
 	if err != nil {
 		return err
 	}
-	from = min(from, len(queue.Waiting))
-	to := min(from+cmp.Or(limit, defaultQueuePage), len(queue.Waiting))
-	list := doc.List{Documents: append([]doc.Summary{}, queue.Waiting[from:to]...), Matched: len(queue.Waiting)}
-	if to < list.Matched {
-		list.Next = strconv.Itoa(to)
+	list, err := queue.Page(r.Query("cursor"), cmp.Or(limit, defaultQueuePage))
+	if err != nil {
+		return err
 	}
 	return r.JSON(list)
 }

@@ -1,0 +1,45 @@
+package review
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"sort"
+	"strconv"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+var positionPattern = regexp.MustCompile(`^\d\.\d\.\d{19}\.\w+$`)
+
+// Page returns up to limit documents of the queue. cursor is empty or the Next of the previous page, and stays valid while
+// documents leave the queue. Releases before 0.14.0 issued a number of documents to skip, which is accepted too.
+func (q Queue) Page(cursor string, limit int) (doc.List, error) {
+	from, err := strconv.Atoi(cmp.Or(cursor, "0"))
+	if positionPattern.MatchString(cursor) {
+		from = sort.Search(len(q.Waiting), func(i int) bool { return q.position(i) > cursor })
+	} else if err != nil || from < 0 {
+		return doc.List{}, doc.Errorf(doc.Invalid, "invalid cursor for this list: %q", cursor)
+	}
+	from = min(from, len(q.Waiting))
+	to := min(from+limit, len(q.Waiting))
+	list := doc.List{Documents: append([]doc.Summary{}, q.Waiting[from:to]...), Matched: len(q.Waiting)}
+	if to < list.Matched {
+		list.Next = q.position(to - 1)
+	}
+	return list, nil
+}
+
+// position returns a text for the document q.Waiting[i] that sorts in the order of the queue.
+func (q Queue) position(i int) string {
+	s, group, rank := q.Waiting[i], 0, 0
+	if i >= q.Mine {
+		group = 1
+	}
+	if !q.isSample {
+		rank = priorityRank(s)
+	} else if !s.ReviewDeferred {
+		rank = 1
+	}
+	return fmt.Sprintf("%d.%d.%019d.%s", group, rank, s.ReceivedAt.UnixNano(), s.ID)
+}
