@@ -148,6 +148,7 @@ func TestLiveModelLosesTheTextOfErasedDocuments(t *testing.T) {
 }
 
 func TestDamagedModelOfAnErasedDocumentIsDeleted(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	f := newScrubFixture(t)
 	key := modelKey(slipType.Name, bare(f.trained.Digest))
@@ -159,6 +160,7 @@ func TestDamagedModelOfAnErasedDocumentIsDeleted(t *testing.T) {
 }
 
 func TestDeleteOrphanedModels(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	f := newScrubFixture(t)
 	backup := maps.Clone(f.objects)
