@@ -96,12 +96,11 @@ func (n archiveNode) measureIncrementalBackup(ctx context.Context) (time.Duratio
 	var used []time.Duration
 	for range backupRepeats {
 		var file bytes.Buffer
-		before, _ := readUsage()
+		before := readCPU()
 		if err := n.node.Backup(ctx, &file, after); err != nil {
 			return 0, err
 		}
-		now, _ := readUsage()
-		used = append(used, now-before)
+		used = append(used, readCPU()-before)
 		const objectsPerDocument = 4 // at least: the original, the intake record and two revisions
 		if contents, err := backup.Verify(ctx, &file); err != nil || contents.Objects < objectsPerDocument*newDocumentCount {
 			return 0, errors.Join(err, fmt.Errorf("the backup has only %d objects", contents.Objects))
@@ -124,14 +123,20 @@ func (n archiveNode) measureExpiry(ctx context.Context, documentType string, all
 	if err != nil {
 		return 0, err
 	}
-	syscall.Sync() // writes to pages that are already dirty would not be counted
-	_, writtenBefore := readUsage()
+	writtenBefore, err := readWritten()
+	if err != nil {
+		return 0, err
+	}
+	logf("the documents of type %s expire", documentType)
 	erased, err := n.node.EraseExpired(ctx, cutoff.Add(time.Duration(days)*day))
 	if err != nil || erased == 0 {
 		return 0, errors.Join(err, errors.New("the sweep failed or erased nothing"))
 	}
 	ended := time.Now()
-	_, writtenBySweep := readUsage()
+	writtenBySweep, err := readWritten()
+	if err != nil {
+		return 0, err
+	}
 	kept, err := n.listNumbers(ctx)
 	if maps.DeleteFunc(names, func(name string, _ bool) bool { return kept[name] }); err != nil || len(names) != erased {
 		return 0, errors.Join(err, fmt.Errorf("found %d of %d erased documents", len(names), erased))
@@ -140,8 +145,10 @@ func (n archiveNode) measureExpiry(ctx context.Context, documentType string, all
 		return 0, err
 	}
 	removal := time.Since(ended).Round(time.Second)
-	_, err = waitUntilIdle(ctx, n)
-	_, written := readUsage()
+	if _, err := waitUntilIdle(ctx, n); err != nil {
+		return 0, err
+	}
+	written, err := readWritten()
 	kb := func(bytes int64) float64 { return float64(bytes) / 1000 / float64(erased) }
 	logf("%d documents of type %s expired: %.0f KB written for each (%.0f KB during the sweep)",
 		erased, documentType, kb(written-writtenBefore), kb(writtenBySweep-writtenBefore))
@@ -187,16 +194,22 @@ func (n archiveNode) awaitRemoval(ctx context.Context, numbers map[string]bool) 
 }
 
 // CPU returns the CPU time of this process.
-func (archiveNode) CPU() (time.Duration, error) {
-	cpu, _ := readUsage()
-	return cpu, nil
-}
+func (archiveNode) CPU() (time.Duration, error) { return readCPU(), nil }
 
-// readUsage returns the CPU time of this process, and the bytes that it has caused to be written to disks.
-func readUsage() (cpu time.Duration, written int64) {
+func readCPU() time.Duration {
 	var usage syscall.Rusage
 	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &usage) // fails only for invalid arguments
-	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano()), usage.Oublock * 512
+	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
+}
+
+// readWritten returns the bytes that this process has passed to write calls, including those for sockets. The kernel's
+// count of written blocks is not repeatable: it charges a whole folio of the page cache, up to 2 MB, for one changed page.
+func readWritten() (written int64, err error) {
+	counters, err := os.ReadFile("/proc/self/io")
+	if err == nil {
+		_, err = fmt.Sscanf(string(counters), "rchar: %d\nwchar: %d", new(int64), &written)
+	}
+	return written, err
 }
 
 // compareArchives measures both installations, and prints the comparison.
@@ -209,6 +222,6 @@ func compareArchives(ctx context.Context, o options, dir func(documents int) str
 	if err != nil {
 		return err
 	}
-	floors.Print(many.expiryKB, "archive/%d:%d/expiry-kb", o.many, o.expire)
+	floors.Print(many.expiryKB, "archive/%d:%d/expiry-write-calls-kb", o.many, o.expire)
 	return printComparison("archive", few, many)
 }
