@@ -108,14 +108,7 @@ func TestRenew_NotesOnly(t *testing.T) {
 		_, err := js.UpdateStream(long(t), cfg)
 		return err == nil
 	})
-	until(t, "the log has three copies", func() bool {
-		s, err := js.Stream(long(t), "DOCS")
-		if err != nil {
-			return false
-		}
-		others := s.CachedInfo().Cluster.Replicas
-		return len(others) == 2 && others[0].Current && others[1].Current
-	})
+	c.settledOn("a", 3) // a new replica can be current before it may vote
 	before, err := c.queues["b"].Identity(long(t))
 	if err != nil {
 		t.Fatal(err)
