@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -16,7 +17,9 @@ type summaries struct {
 }
 
 func (s summaries) List(_ context.Context, q doc.Query) (doc.List, error) {
-	return doc.List{Documents: slices.DeleteFunc(slices.Clone(s.all), func(x doc.Summary) bool { return !strings.Contains(x.Name, q.Text) })}, nil
+	return doc.List{Documents: slices.DeleteFunc(slices.Clone(s.all), func(x doc.Summary) bool {
+		return !strings.Contains(x.Name, q.Text) || x.ReceivedAt.Before(q.Since)
+	})}, nil
 }
 
 func TestQueueFilter(t *testing.T) {
@@ -56,5 +59,20 @@ func TestQueueFilter(t *testing.T) {
 		if err != nil || got != c.want || queue.Others != c.others {
 			t.Errorf("%+v selects %q and leaves %d to others (%v), want %q and %d", c.filter, got, queue.Others, err, c.want, c.others)
 		}
+	}
+}
+
+// Deferred reviews come first among the spot checks, so the first document need not be the oldest.
+func TestSearch_FindsSpotChecksOlderThanTheFirst(t *testing.T) {
+	t.Parallel()
+	desk, records, _ := openDesk(0)
+	checks := []doc.Summary{
+		{ID: "deferred", Name: "fuel", ReceivedAt: time.Unix(20, 0), ReviewDeferred: true},
+		{ID: "sampled", Name: "rent", ReceivedAt: time.Unix(10, 0)},
+	}
+	desk.Records = summaries{records, checks}
+	found, err := desk.search(t.Context(), checks, QueueFilter{Sample: true, Text: "rent"})
+	if err != nil || len(found) != 1 || found[0].ID != "sampled" {
+		t.Errorf("got %+v, %v; want the sampled document", found, err)
 	}
 }
