@@ -332,6 +332,11 @@ func indexFor(order doc.Order) sortIndex {
 	if order == doc.ByAmount {
 		order = bySignedAmount
 	}
+	return sortIndexOf(order)
+}
+
+// sortIndexOf returns the sort index of exactly this order, or the zero sortIndex if the order has none.
+func sortIndexOf(order doc.Order) sortIndex {
 	if i := slices.IndexFunc(sortIndexes, func(s sortIndex) bool { return s.order == order }); i >= 0 {
 		return sortIndexes[i]
 	}

@@ -3,7 +3,6 @@ package index
 import (
 	"cmp"
 	"encoding/base64"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -22,15 +21,7 @@ func sortPosition(order doc.Order, key []byte, s doc.Summary) []byte {
 	if order == doc.Oldest {
 		return key
 	}
-	return sortKey(order, sortMark(order), key, s)
-}
-
-// sortMark returns the first byte of the keys in the index for order, or zero if order has no index.
-func sortMark(order doc.Order) byte {
-	if i := slices.IndexFunc(sortIndexes, func(s sortIndex) bool { return s.order == order }); i >= 0 {
-		return sortIndexes[i].mark
-	}
-	return 0
+	return sortKey(order, sortIndexOf(order).mark, key, s)
 }
 
 func formatSortCursor(order doc.Order, after []byte) string {
@@ -43,7 +34,7 @@ func parseSortCursor(order doc.Order, text string) (sortCursor, error) {
 	}
 	encoded, hasOrder := strings.CutPrefix(text, string(order)+".")
 	after, err := base64.RawURLEncoding.DecodeString(encoded)
-	if !hasOrder || err != nil || len(after) < rowKeySize || order != doc.Oldest && after[0] != sortMark(order) {
+	if !hasOrder || err != nil || len(after) < rowKeySize || order != doc.Oldest && after[0] != sortIndexOf(order).mark {
 		return sortCursor{}, doc.Errorf(doc.Invalid, "invalid cursor for this list: %q", text)
 	}
 	return sortCursor{after: after}, nil

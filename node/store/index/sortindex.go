@@ -176,7 +176,7 @@ func nextSortKeyBatch(b *bbolt.DB, d *DB, from []byte) (keys [][]byte, next []by
 // rowsInOrder returns an iterator over the rows in the given order, which must not be the default of newest first. It
 // starts behind the sortPosition after, unless that is empty.
 func rowsInOrder(tx *bbolt.Tx, order doc.Order, after []byte) rowIterator {
-	rows, mark := tx.Bucket(bucketRows), sortMark(order)
+	rows, mark := tx.Bucket(bucketRows), sortIndexOf(order).mark
 	start := []byte{mark}
 	if len(after) > 0 {
 		start = append(bytes.Clone(after), 0)
