@@ -31,7 +31,8 @@ type Joined struct {
 // answers on it so that the others can see whether they reach it. What is wrong
 // is answered as a Refusal, and then nothing has changed anywhere. Once the
 // cluster may have let the machine in and the answer was lost, a repetition gets
-// it again.
+// it again. That includes ErrNoQuorum after a successful dry run, when the
+// folder keeps the node's key.
 //
 // On a folder that is a member already it answers ErrMember, with what it joined.
 func Join(ctx context.Context, cfg Config, addr, tokenText string) (Joined, error) {

@@ -247,6 +247,8 @@ func TestJoinWithoutQuorum(t *testing.T) {
 	token := boxes[0].token()
 	boxes[1].stop()
 	boxes[2].stop()
+	// Raft counts a response that is still in transit when it verifies the quorum.
+	eventually(t, "the stopped nodes are down", func() bool { return !boxes[0].up("nb") && !boxes[0].up("nc") })
 	d := l.box("d")
 	_, err := Join(within(t), d.cfg, boxes[0].Peer(), token)
 	refused(t, "no quorum", err, ErrNoQuorum)
@@ -255,6 +257,30 @@ func TestJoinWithoutQuorum(t *testing.T) {
 	}
 	boxes[1].start()
 	d.joinWith(boxes[1], token) // not used up
+}
+
+// The cluster may have registered the node before it lost its quorum, so the node needs the same key for its next attempt.
+func TestJoin_KeepsItsKeyIfTheQuorumIsLostAfterTheDryRun(t *testing.T) {
+	t.Parallel()
+	l := newLab(t)
+	boxes := l.cluster(3)
+	token, d := boxes[0].token(), l.box("d")
+	interrupted, checked := d.cfg, false
+	interrupted.CheckJoin = func(context.Context, []byte) error { checked = true; return nil }
+	interrupted.Clock = func() time.Time { // Join reads the clock just before each request
+		if checked {
+			boxes[1].stop()
+			boxes[2].stop()
+		}
+		return d.cfg.Clock()
+	}
+	_, err := Join(within(t), interrupted, boxes[0].Peer(), token)
+	refused(t, "no quorum", err, ErrNoQuorum)
+	if _, err := os.Stat(filepath.Join(d.cfg.Dir, "raft.db")); err != nil {
+		t.Fatalf("the key was not kept: %v", err)
+	}
+	boxes[1].start()
+	d.joinWith(boxes[1], token)
 }
 
 // spoiled is a connection that fails when it has received something.
