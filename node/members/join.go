@@ -85,6 +85,18 @@ func joinAny(ctx context.Context, cfg cluster.Config, addrs []string, token stri
 	return cluster.Joined{}, errors.Join(failures...)
 }
 
+// resolveTokenFile returns the absolute path of the file that token names, or token itself if there is no such file.
+func resolveTokenFile(token string) string {
+	if info, err := os.Stat(token); err != nil || info.IsDir() {
+		return token
+	}
+	path, err := filepath.Abs(token)
+	if err != nil {
+		return token
+	}
+	return path
+}
+
 // joinToken returns the token for a join, which may be in a file.
 func (m *Members) joinToken() (string, error) {
 	if !filepath.IsAbs(m.cfg.Token) {

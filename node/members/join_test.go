@@ -114,6 +114,14 @@ func TestJoin_OnlyTheFirstNodeFoundsACluster(t *testing.T) {
 	}
 }
 
+func TestJoin_ReadsATokenFileAtARelativePath(t *testing.T) {
+	s := newStatefulSet(t, "127.0.9.")
+	t.Chdir(s.tokens)
+	s.tokens = "."
+	s.writeToken(0, unknownToken)
+	s.mustRefuse(0, t.TempDir(), "A node that has a join token does not found a cluster")
+}
+
 func TestJoin_FirstNodeWithAnEmptyDiskRejoins(t *testing.T) {
 	t.Parallel()
 	s, dir := newStatefulSet(t, "127.0.10."), t.TempDir()

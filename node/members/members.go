@@ -137,6 +137,7 @@ type Members struct {
 
 // Open joins a cluster if cfg.Join is set, and opens the control plane.
 func Open(ctx context.Context, cfg Config) (*Members, error) {
+	cfg.Token = resolveTokenFile(cfg.Token)
 	m := &Members{cfg: cfg, log: cfg.Logger.With("component", "members"), peerStatuses: newPeerStatusCache(), started: time.Now().UTC(), stateChanged: make(chan struct{}, 1)}
 	m.reconciler = plan.NewReconciler(actions{m}, m.log)
 	if err := m.openControl(ctx); err != nil {
