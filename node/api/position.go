@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 	"log/slog"
+	"math"
 	"strings"
 	"time"
 
@@ -10,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // Every member answers, and whoever has written finds it on any other member: the
@@ -19,12 +21,16 @@ const (
 	// PositionHeader carries a doc.Position, in answers to writes and in requests.
 	PositionHeader = "Recto-Position"
 	// BehindHeader is "true" in an answer that may lack what the request's
-	// position stands for: the wait was given up.
+	// position stands for, and in an export that may lack recent changes.
 	BehindHeader = "Recto-Behind"
 
 	positionCookie  = "recto-position"
 	positionKeep    = 30 * time.Second // in a browser: longer than members are apart
 	maxPositionWait = 2 * time.Second
+
+	// exportWaitFactor multiplies Config.MaxBehind for exports, so that the wait outlasts a restart or an election.
+	exportWaitFactor = 5
+	exportRetryDelay = 100 * time.Millisecond
 )
 
 // position is what the request carries: in the header, or in the cookie when it
@@ -63,6 +69,27 @@ func (c *call) catchUp() error {
 	c.behind = p
 	c.Set(BehindHeader, "true")
 	return nil
+}
+
+// catchUpForExport makes an export wait for every change that the cluster has acknowledged, because a file outlives
+// the node's lag. A node that cannot catch up sets BehindHeader and still exports: it may be the only one left.
+func (c *call) catchUpForExport() {
+	if c.s.ports.Member == nil || c.route.sees != "document.export" {
+		return
+	}
+	ctx, cancel := context.WithTimeout(c.s.open, exportWaitFactor*c.s.cfg.MaxBehind)
+	defer cancel()
+	for { // Reach fails at once while the broker starts
+		err := c.s.ports.Member.Reach(ctx, doc.Position{Log: math.MaxUint64, Control: math.MaxUint64})
+		if err == nil {
+			return
+		}
+		if !background.Sleep(ctx, exportRetryDelay) {
+			c.s.log.Warn("an export may lack recent changes", slog.String("request_id", c.id), slog.Any("error", err))
+			c.Set(BehindHeader, "true")
+			return
+		}
+	}
 }
 
 // namesDocument reports whether the route's path contains a document ID. The ID of an upload is a file name.

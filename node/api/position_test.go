@@ -124,3 +124,27 @@ func TestRoutesThatNameADocumentResolveItFirst(t *testing.T) {
 	wantStatus(t, "erasure", w.as(auth.Admin, "DELETE", path, ""), 503)
 	wantStatus(t, "an upload whose name looks like an ID", w.as(auth.Admin, "PUT", path, "x"), 202)
 }
+
+// startingMember is a node whose broker is unavailable for the first calls of Reach.
+type startingMember struct {
+	*fakeMember
+	failures int
+}
+
+func (m *startingMember) Reach(context.Context, doc.Position) error {
+	if m.failures--; m.failures >= 0 {
+		return doc.Errorf(doc.Unavailable, "the document log is not up yet")
+	}
+	return nil
+}
+
+func TestExportWaitsForAStartingBroker(t *testing.T) {
+	t.Parallel()
+	w, member := start(t), &startingMember{fakeMember: &fakeMember{}, failures: 2}
+	w.srv.ports.Member = member
+	export := &call{s: w.srv, route: &route{sees: "document.export"}}
+	export.catchUpForExport()
+	if member.failures >= 0 {
+		t.Error("the export began before the node had caught up")
+	}
+}

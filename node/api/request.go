@@ -154,6 +154,7 @@ func (c *call) run() (err error) {
 	if err := c.validate(); err != nil {
 		return err
 	}
+	c.catchUpForExport()
 	if c.route.namesDocument() {
 		if err := c.resolveDocument(c.document()); err != nil {
 			return err
