@@ -12,6 +12,16 @@ const (
 	PayNothing       PaymentMethod = "none"         // nothing remains to be paid
 )
 
+// MethodBasis is the evidence for the method of a payment instruction.
+type MethodBasis string
+
+// Bases of a payment method.
+const (
+	MethodStated   MethodBasis = "stated"   // the invoice states the method, or a zero balance
+	MethodReviewed MethodBasis = "reviewed" // a reviewer chose it, for this invoice or for the supplier's same words
+	MethodAssumed  MethodBasis = "assumed"  // it is the default, or an unconfirmed inference
+)
+
 // TaxTreatment states who owes the tax on an invoice.
 type TaxTreatment string
 
@@ -29,6 +39,8 @@ type PaymentInstruction struct {
 	Currency string        `json:"currency,omitempty"`
 	DueDate  string        `json:"due_date,omitempty"`
 	Method   PaymentMethod `json:"method"`
+	// MethodBasis is empty in the responses of releases up to 0.14.0.
+	MethodBasis MethodBasis `json:"method_basis,omitempty"`
 	// Account is the payee's IBAN or domestic account.
 	Account      string       `json:"account,omitempty"`
 	TaxTreatment TaxTreatment `json:"tax_treatment"`

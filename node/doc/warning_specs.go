@@ -228,7 +228,7 @@ var warningSpecs = map[WarningCode]warningSpec{
 	},
 	WarnPaymentUnconfirmed: {
 		hold: HoldFinalCheck, params: []string{"amount"},
-		format: "Only the wording suggests that %s has been paid. Check the amount due.",
+		format: "The page suggests that %s has been paid or must not be paid. Check how the invoice is settled.",
 	},
 	WarnReverseChargeUnconfirmed: {
 		hold:   HoldFinalCheck,
@@ -236,7 +236,7 @@ var warningSpecs = map[WarningCode]warningSpec{
 	},
 	WarnDebitUnconfirmed: {
 		hold:   HoldFinalCheck,
-		format: "The supplier may collect this invoice by direct debit. Check the payment method.",
+		format: "The invoice may be paid by direct debit, card or cash. Check how it is settled.",
 	},
 	WarnDebitMentioned: {
 		hold:   noHold,

@@ -171,6 +171,7 @@ schemas:
       currency: ISO 4217 code.
       due_date: The date on which the full amount is due, as YYYY-MM-DD.
       method: "How the invoice is settled: transfer, direct_debit (the supplier collects the amount) or none (nothing is payable)."
+      method_basis: "The evidence for the method: stated (by the invoice), reviewed (a reviewer chose it, for this invoice or for the supplier's same words) or assumed."
       account: The payee's IBAN or domestic account.
       tax_treatment: "Who owes the tax: standard (the supplier) or reverse_charge (the buyer)."
       unverified: The members that are empty because their values are unverified.
