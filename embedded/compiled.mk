@@ -18,9 +18,11 @@ $(WASM_COMPILED): embedded/pdfium/pdfium.wasm embedded/pdfium/runtime.go embedde
 
 # One run writes both files, because the program embeds them and would otherwise be built twice.
 # The recipe first deletes the code of other versions, and the code that builds up to 0.11.0 left in compiled/.
+# Meanwhile, go list downloads the program's other modules. If that fails, the build tries again and reports the error.
 embedded/pdfium/precompiled/pdfium-%.pack embedded/zxing/precompiled/zxing-%.pack:
 	@echo "==> Compiling the PDF and barcode engines. This happens once, and takes a minute or two."
 	@rm -f embedded/pdfium/precompiled/*.pack embedded/pdfium/compiled/*.pack
 	@rm -f embedded/zxing/precompiled/*.pack embedded/zxing/compiled/*.pack
-	@$(COMPILER_ENV) $(GO) run ./embedded/precompile $(WASM_COMPILED)
+	@$(GO) list -e -deps ./cmd/recto >/dev/null & \
+		$(COMPILER_ENV) $(GO) run ./embedded/precompile $(WASM_COMPILED); status=$$?; wait; exit $$status
 endif

@@ -31,7 +31,7 @@ fresh() { # a fresh machine again
 all() { recto ls --json -n 500; }
 await_ready() { # [FLAGS that select the node]
 	for _ in $(seq 120); do
-		if recto status "$@" 2>/dev/null | grep -q ', ready$'; then return; fi
+		if recto status "$@" 2>/dev/null | grep ', ready$' >/dev/null; then return; fi
 		sleep 1
 	done
 	return 1
@@ -113,7 +113,7 @@ apt install -y --no-install-recommends ./recto_*.deb >/dev/null 2>&1
 say "upgraded to $(recto version) after $before documents"
 sleep 10
 touch stop && wait $flow
-for _ in $(seq 120); do all | grep -qE '"state": ?"(queued|reading|received)"' || break; sleep 1; done
+for _ in $(seq 120); do all | grep -E '"state": ?"(queued|reading|received)"' >/dev/null || break; sleep 1; done
 say "$(wc -l <arrived) documents were acknowledged, $before of them before the upgrade; one came earlier"
 all >all
 missing=0
