@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs make targets one after the other, and ends with each stage's time, the failures and the number of tests:
+# Runs make targets one after the other, and ends with the slowest tests, each stage's wall and CPU time, and the failures:
 # packaging/stages.sh LOG-FOLDER STAGE...
 #
 # A stage is a target, or several targets separated by commas, which run at the same time. The run continues after a
@@ -12,20 +12,28 @@ mkdir -p "$logs" || exit
 is_outermost=false
 if [ -z "${STAGE_SUMMARY:-}" ]; then
 	is_outermost=true
-	export STAGE_SUMMARY=$logs/summary.txt
+	export STAGE_SUMMARY=$logs/summary.txt STAGE_SLOWEST=$logs/slowest.txt
 	: >"$STAGE_SUMMARY" || exit
+	: >"$STAGE_SLOWEST" || exit
 fi
+
+# cpu_seconds prints the CPU time of the whole machine. That of child processes would omit browsers and other daemons.
+cpu_seconds() {
+	awk '$1 == "cpu" { print int(($2 + $3 + $4 + $7 + $8) / 100) }' /proc/stat
+}
+cpu_at_start=$(cpu_seconds)
 
 # run_stage STAGE runs the stage's targets, adds the result to the summary, and reports whether they succeeded.
 run_stage() {
-	local log=$logs/$1.log began=$SECONDS result=ok targets rows counts
+	local log=$logs/$1.log began=$SECONDS result=ok targets rows counts cpu
+	cpu=$(cpu_seconds)
 	IFS=, read -ra targets <<<"$1"
 	rows=$(wc -l <"$STAGE_SUMMARY")
 	echo "=== make ${targets[*]}"
 	"${MAKE:-make}" --no-print-directory --keep-going --jobs="${#targets[@]}" "${targets[@]}" 2>&1 | tee "$log" || result=FAIL
 	if [ "$(wc -l <"$STAGE_SUMMARY")" = "$rows" ]; then # otherwise the target's own stages are in the summary
 		counts=$(grep -aE '^[0-9]+ passed, [0-9]+ failed' "$log" | tail -n 1)
-		printf '%-4s %5d s  %-20s %s\n' "$result" $((SECONDS - began)) "$1" "$counts" >>"$STAGE_SUMMARY"
+		printf '%-4s %5d s %5d s CPU  %-28s %s\n' "$result" $((SECONDS - began)) $(($(cpu_seconds) - cpu)) "$1" "$counts" >>"$STAGE_SUMMARY"
 		if [ "$result" = FAIL ]; then
 			grep -aE '^FAIL[[:space:]].+|^panic:|^[[:space:]]+Test[^ ]* \([0-9hms]+\)$|^make.*\*\*\*' "$log" | sed 's/^/    /' >>"$STAGE_SUMMARY"
 		fi
@@ -35,10 +43,12 @@ run_stage() {
 
 # print_summary ends with the totals. A stage that failed without a failed test counts as one failure.
 print_summary() {
+	echo "=== slowest tests"
+	LC_ALL=C sort -rn "$STAGE_SLOWEST" | sed -n 1,30p
 	echo "=== summary (logs in $logs)"
 	cat "$STAGE_SUMMARY"
-	printf '%10d s  in total\n' "$SECONDS"
-	awk '/^(ok|FAIL) / { passed += $5; failed += ($1 == "FAIL" && $7 + 0 == 0) ? 1 : $7 }
+	printf '%10d s %5d s CPU  in total\n' "$SECONDS" $(($(cpu_seconds) - cpu_at_start))
+	awk '/^(ok|FAIL) / { passed += $8; failed += ($1 == "FAIL" && $10 + 0 == 0) ? 1 : $10 }
 		END { printf "%d passed, %d failed\n", passed, failed }' "$STAGE_SUMMARY"
 }
 

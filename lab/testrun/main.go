@@ -1,6 +1,6 @@
-// Command testrun runs go test, prints the output of the tests that fail, and ends with what was skipped and why.
+// Command testrun runs go test, prints the output of the tests that fail, and ends with the slowest and the skipped tests.
 //
-//	testrun -log FILE [-keep] [-after FILE] -- FLAGS... PACKAGES... [+ FLAGS... PACKAGES...]...
+//	testrun -log FILE [-keep] [-after FILE]... [-calling FUNCTION] -- FLAGS... PACKAGES... [+ FLAGS... PACKAGES...]...
 //
 // The log holds the events of go test -json. Flags of go test must have the form -name or -name=value.
 //
@@ -9,8 +9,8 @@
 //
 // Without -count=1, go test uses its cache of results, except for packages whose tests start bin/recto, Go or a script.
 //
-// With -after, the tests that passed in that earlier log are left out, so that make test-all does not repeat make test.
-// If the earlier run had -keep, its test binaries are used again unless their sources or build flags have changed.
+// With -after, the tests that passed in the earlier logs are left out, so that make test-all does not repeat make test.
+// If an earlier run had -keep, its test binaries are used again unless their sources or build flags have changed.
 package main
 
 import (
@@ -27,14 +27,19 @@ import (
 
 // options holds the flags of testrun.
 type options struct {
-	log, after string
-	keep       bool
+	log, calling string
+	after        []string
+	keep         bool
 }
 
 func main() {
 	var o options
 	flag.StringVar(&o.log, "log", "", "write the events of go test -json to this `file`")
-	flag.StringVar(&o.after, "after", "", "leave out the tests that passed in this earlier `log`")
+	flag.Func("after", "leave out the tests that passed in this earlier `log` (repeatable)", func(log string) error {
+		o.after = append(o.after, log)
+		return nil
+	})
+	flag.StringVar(&o.calling, "calling", "", "in the last batch, run only the tests that call this `function`")
 	flag.BoolVar(&o.keep, "keep", false, "keep the binaries of packages with skipped or failed tests for a run with -after")
 	patterns := flag.String("exec", "", "run a test binary with its skip pattern from this `folder` (go test calls this)")
 	tool := flag.Bool("tool", false, "run the compiler or linker (go test calls this)")
@@ -71,11 +76,16 @@ func run(o options, args []string) error {
 	if err != nil {
 		return err
 	}
+	if o.calling != "" {
+		if err := batches[len(batches)-1].selectCallers(o.calling); err != nil {
+			return err
+		}
+	}
 	if batches, err = separateUncacheable(batches); err != nil {
 		return err
 	}
 	patterns := filepath.Join(temp, "skip")
-	if o.after != "" {
+	if len(o.after) > 0 {
 		if err := leaveOutPassed(batches, o.after, patterns); err != nil {
 			return err
 		}
@@ -100,7 +110,7 @@ func run(o options, args []string) error {
 			continue
 		}
 		cmd := exec.Command("go", b.testArgs(wrappers)...)
-		cmd.Env, cmd.Stderr = append(os.Environ(), "TMPDIR="+temp), os.Stderr
+		cmd.Env, cmd.Stderr = append(os.Environ(), "TMPDIR="+temp, slowestVariable+"="), os.Stderr
 		err := all.collect(cmd, log, func(name string) {
 			if o.keep && all[name].complete("") {
 				errs = append(errs, os.RemoveAll(keptFolder(o.log, name)))
@@ -109,7 +119,7 @@ func run(o options, args []string) error {
 		errs = append(errs, err)
 	}
 	listPath := besideLog(o.log, "-skipped.txt")
-	errs = append(errs, os.WriteFile(listPath, []byte(all.listSkipped()), 0o666))
+	errs = append(errs, os.WriteFile(listPath, []byte(all.listSkipped()), 0o666), all.reportSlowest(os.Stdout))
 	all.printSummary(os.Stdout, listPath)
 	return errors.Join(errs...)
 }
@@ -138,13 +148,17 @@ func wrapperFlags(o options, patterns string) ([]string, error) {
 		return nil, err
 	}
 	absolute := func(path string) string {
-		if path == "" || filepath.IsAbs(path) {
+		if filepath.IsAbs(path) {
 			return path
 		}
 		return filepath.Join(dir, path)
 	}
-	flags := []string{"-toolexec=" + quoteWords(self, "-tool", fmt.Sprint("-keep=", o.keep), "-log="+absolute(o.log), "-after="+absolute(o.after), "--")}
-	if o.after != "" {
+	tool := []string{self, "-tool", fmt.Sprint("-keep=", o.keep), "-log=" + absolute(o.log)}
+	for _, log := range o.after {
+		tool = append(tool, "-after="+absolute(log))
+	}
+	flags := []string{"-toolexec=" + quoteWords(append(tool, "--")...)}
+	if len(o.after) > 0 {
 		flags = append(flags, "-exec="+quoteWords(self, "-exec", patterns, "--"))
 	}
 	return flags, nil

@@ -22,6 +22,7 @@ type test struct {
 	outcome string // pass, fail or skip; empty if the test has not ended
 	output  []string
 	reason  string // why the test was skipped
+	seconds float64
 }
 
 // tests holds the results of one package by test name. The empty name is the package itself.
@@ -88,7 +89,7 @@ func (p tests) record(e event, progress io.Writer) {
 	default:
 		return
 	}
-	t.outcome, t.output = e.Action, nil
+	t.outcome, t.output, t.seconds = e.Action, nil, e.Elapsed
 }
 
 // printUnfinished prints the tests that a panic or a timeout has interrupted. Their output holds the cause.

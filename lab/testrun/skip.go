@@ -11,17 +11,18 @@ import (
 	"syscall"
 )
 
-// leaveOutPassed removes from the batches the packages whose tests all passed in an earlier log. Test names are
+// leaveOutPassed removes from the batches the packages whose tests all passed in earlier logs. Test names are
 // unique only within a package, so each other package's skip pattern is saved below the folder, for execTestBinary.
-func leaveOutPassed(batches []*batch, logPath, folder string) error {
-	log, err := os.Open(logPath)
-	if err != nil {
-		return fmt.Errorf("read the earlier results: %w; run make test first", err)
-	}
-	defer log.Close()
+func leaveOutPassed(batches []*batch, logs []string, folder string) error {
 	earlier := results{}
-	if err := earlier.read(log, io.Discard, func(string) {}); err != nil {
-		return err
+	for _, path := range logs {
+		log, err := os.Open(path)
+		if err != nil {
+			return fmt.Errorf("read the earlier results: %w; run make verify first", err)
+		}
+		if err := errors.Join(earlier.read(log, io.Discard, func(string) {}), log.Close()); err != nil {
+			return err
+		}
 	}
 	for _, b := range batches {
 		var rest []listedPackage

@@ -26,7 +26,7 @@ func TestStagesEndWithOneSummary(t *testing.T) {
 	}
 	t.Chdir(t.TempDir())
 	writeFile(t, "Makefile", stagesMakefile)
-	row := regexp.MustCompile(`(?m)^(ok|FAIL) +\d+ s +(\S+)`)
+	row := regexp.MustCompile(`(?m)^(ok|FAIL) +\d+ s +\d+ s CPU +(\S+)`)
 	for _, c := range []struct {
 		stages, rows, totals string
 		succeeds             bool

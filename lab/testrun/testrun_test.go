@@ -144,7 +144,7 @@ func TestRunsEachTestOnceAndReportsTheRest(t *testing.T) {
 
 	runCommand(t, "-log=third.json -after=first.json -- -tags=core ./b", true, "0 passed, 0 failed")
 	runCommand(t, "-log=third.json -after=first.json -- ./missing", false, "0 passed, 1 failed")
-	runCommand(t, "-log=third.json -after=missing.json -- ./b", false, "run make test first")
+	runCommand(t, "-log=third.json -after=missing.json -- ./b", false, "run make verify first")
 	runCommand(t, "-log=third.json -- -vet=off", false, "a batch has no packages")
 }
 
@@ -156,4 +156,28 @@ func TestLaterRunHasWhatTheEarlierRunDidNotSelect(t *testing.T) {
 	t.Setenv("SECOND_RUN", "1")
 	runCommand(t, "-log=first.json -keep -- -vet=off -count=1 -run=Plain -skip=Too ./a", true, "1 passed, 0 failed")
 	runCommand(t, "-log=second.json -after=first.json -- -vet=off -count=1 ./a ./b", true, "5 passed, 0 failed")
+}
+
+func TestThirdRunLeavesOutBothEarlierRuns(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for name, text := range sample {
+		writeFile(t, name, text)
+	}
+	writeFile(t, "a/indirect_test.go", `package a
+import "testing"
+func open() {}
+func helper() { open() }
+func TestIndirect(t *testing.T) { helper() }
+`)
+	runCommand(t, "-log=first.json -keep -- -vet=off -count=1 -run=Plain|Table ./a", true)
+	t.Setenv("SECOND_RUN", "1")
+	runCommand(t, "-log=second.json -after=first.json -calling=open -- -vet=off -count=1 ./a", true, "Slowest tests:")
+	if got := listRun(t, "second.json"); got != "TestIndirect" {
+		t.Errorf("the second run had %s, want TestIndirect", got)
+	}
+	runCommand(t, "-log=third.json -after=first.json -after=second.json -- -vet=off -count=1 ./a", true)
+	if got, want := listRun(t, "third.json"), "TestPlainToo TestShared TestTable TestTable/server"; got != want {
+		t.Errorf("the third run had %s, want %s", got, want)
+	}
+	runCommand(t, "-log=third.json -calling=renamed -- ./a", false, "no test calls renamed")
 }

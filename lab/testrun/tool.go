@@ -24,9 +24,9 @@ func runTool(o options, command []string) error {
 	}
 	output, id := parseLink(command)
 	pkg := strings.TrimSuffix(os.Getenv("TOOLEXEC_IMPORTPATH"), ".test")
-	if id != "" && o.after != "" {
-		kept := filepath.Join(keptFolder(o.after, pkg), id)
-		if _, err := os.Stat(kept); err == nil {
+	for _, log := range o.after {
+		kept := filepath.Join(keptFolder(log, pkg), id)
+		if _, err := os.Stat(kept); err == nil && id != "" {
 			return errors.Join(linkOrCopy(kept, output), os.Remove(kept))
 		}
 	}
