@@ -1,7 +1,11 @@
 # The benchmarks. `make bench` lists them, and `make bench NAME=x` runs the target bench-x.
 
 # Compares the figures in its input with lab/floors/floors.txt; see lab/benchmarks.md.
-CHECK_FLOORS = $(GO) run ./lab/floors/check
+# FLOORS_ONLY=1, which make test-floors sets, skips the peers and fails if a figure has no floor.
+FLOORS_ONLY ?=
+CHECK_FLOORS = $(GO) run ./lab/floors/check $(if $(FLOORS_ONLY),-strict)
+# A benchmark that measures time begins with this line, which fails on a busy machine.
+REQUIRE_IDLE = @$(GO) run ./lab/internal/idle
 
 RAPIDOCR_VERSION := 3.10.0
 RAPIDOCR         := $(CACHE)/rapidocr/$(RAPIDOCR_VERSION)
@@ -13,41 +17,49 @@ $(RAPIDOCR)/ready:
 .PHONY: bench-peers bench-pdf bench-review
 bench-peers: test-deps build $(RAPIDOCR)/ready ## Compare speed with other tools, as in docs/benchmarks.md
 	$(call debian,tesseract-ocr tesseract-ocr-eng tesseract-ocr-deu)
+	$(REQUIRE_IDLE)
 	set -o pipefail; RECTO_RAPIDOCR="$$PWD/$(RAPIDOCR)/bin/python" RECTO_BIN="$$PWD/$(BIN)" $(GO) test -tags bench -count=1 -timeout 60m -run 'TestP[0-9]' -v ./node/e2e | $(CHECK_FLOORS)
 	$(GO) test -count=1 -timeout 30m -run '^$$' -bench 'Receipts|Invoices' -benchtime 1x ./internal/extract/read/ocr
 
 bench-pdf: build ## Compare only the CPU time for born-digital invoices with pdftotext's, in one command and in a running node
 	$(call debian,poppler-utils)
+	$(REQUIRE_IDLE)
 	set -o pipefail; RECTO_BIN="$$PWD/$(BIN)" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run 'TestP0' -v ./node/e2e | $(CHECK_FLOORS)
 
 .PHONY: bench-release
 bench-release: build $(LAST_RELEASE_BIN) ## Compare CPU time with the last release or PREVIOUS=path/to/recto: one process for each file, one for all, and a node (needs real_invoices and sroie)
 	$(call need-data,real_invoices sroie)
+	$(REQUIRE_IDLE)
 	set -o pipefail; RECTO_PREVIOUS=$(PREVIOUS_BIN) RECTO_BIN="$$PWD/$(BIN)" \
 		$(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run TestAgainstRelease -v ./node/e2e | $(CHECK_FLOORS)
 
 bench-review: test-deps build ## Measure only the time to display the next document in review, over 200 documents (needs an idle machine)
+	$(REQUIRE_IDLE)
 	set -o pipefail; RECTO_BIN="$$PWD/$(BIN)" $(GO) test -tags bench -count=1 -timeout 60m -run 'TestP7' -v ./node/e2e | $(CHECK_FLOORS)
 
 GROWTH ?= 100000
 .PHONY: bench-growth
 bench-growth: build ## Compare a three-year-old installation with a new one (GROWTH=100000 documents, of which the last FILES have files; a million take 30 GB below /var/tmp/growth)
+	$(REQUIRE_IDLE)
 	set -o pipefail; $(GO) run ./lab/growth -documents $(GROWTH) $(if $(FILES),-files $(FILES)) | $(CHECK_FLOORS)
 
 .PHONY: bench-startup
 bench-startup: build ## Compare start-up and erasure with 1,000 and 100,000 invoices (several GB below /var/tmp/growth)
+	$(REQUIRE_IDLE)
 	set -o pipefail; $(GO) run ./lab/growth -documents 100000 -start-only | $(CHECK_FLOORS)
 
 ARCHIVE ?= 100000
 EXPIRE ?= 10000
 .PHONY: bench-archive
 bench-archive: build ## Expire EXPIRE=10000 of ARCHIVE=100000 documents, and back up 100 new ones
+	$(REQUIRE_IDLE)
 	set -o pipefail; $(GO) run ./lab/growth -documents $(ARCHIVE) -expire $(EXPIRE) | $(CHECK_FLOORS)
 
 .PHONY: bench-searchable
 bench-searchable: build ## Compare searchable PDFs with OCRmyPDF's, and measure memory at 20 and 200 pages (needs sroie and funsd)
 	$(call need-data,sroie funsd)
 	$(call debian,ocrmypdf poppler-utils time)
+	$(REQUIRE_IDLE)
 	set -o pipefail; /usr/bin/python3 -u lab/searchable/compare.py "$$PWD/$(BIN)" $(call quote,$(RECTO_DATA)) | $(CHECK_FLOORS)
 
 APTED_VERSION     := 1.1.0
@@ -73,10 +85,10 @@ $(TABLE_PEERS)/ready:
 	@touch $@
 
 .PHONY: bench-tables
-bench-tables: build $(TABLE_PEERS)/ready ## Score real tables beside PyMuPDF and pdfplumber; IMAGES=1 also reads them as images (needs real_tables, or TABLES=folder)
+bench-tables: build $(if $(FLOORS_ONLY),,$(TABLE_PEERS)/ready) ## Score real tables beside PyMuPDF and pdfplumber; IMAGES=1 also reads them as images (needs real_tables, or TABLES=folder)
 	$(if $(TABLES),,$(call need-data,real_tables))
 	$(call debian,poppler-utils)
-	set -o pipefail; $(TABLE_PEERS)/bin/python -u lab/tables/score_tables.py $(if $(IMAGES),--images) "$$PWD/$(BIN)" $(call quote,$(or $(TABLES),$(RECTO_DATA)/real_tables)) | $(CHECK_FLOORS)
+	set -o pipefail; $(if $(FLOORS_ONLY),python3,$(TABLE_PEERS)/bin/python) -u lab/tables/score_tables.py $(if $(FLOORS_ONLY),--no-peers) $(if $(IMAGES),--images) "$$PWD/$(BIN)" $(call quote,$(or $(TABLES),$(RECTO_DATA)/real_tables)) | $(CHECK_FLOORS)
 
 .PHONY: bench-line-items
 bench-line-items: build ## Score the line items of the invoices that LABELS=file.jsonl lists (needs data sets)
@@ -85,6 +97,7 @@ bench-line-items: build ## Score the line items of the invoices that LABELS=file
 
 .PHONY: bench-llm-queue
 bench-llm-queue: build ## Send DOCUMENTS=2000 to three nodes, with a model that takes LATENCY=10 seconds, allows RATE=200 requests a minute and fails for OUTAGE=120 seconds
+	$(REQUIRE_IDLE)
 	set -o pipefail; RECTO_BIN="$$PWD/$(BIN)" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 120m -run TestLLMQueueBenchmark -v ./node/e2e | $(CHECK_FLOORS)
 
 ANSWERS ?=

@@ -66,6 +66,9 @@ func parseTable(text string) (table, error) {
 		if err := errors.Join(valueErr, toleranceErr); err != nil {
 			return nil, fmt.Errorf("floors.txt:%d: %w", i+1, err)
 		}
+		if m[2] == ">=" && (value <= 0 || tolerance >= 100) {
+			return nil, fmt.Errorf("floors.txt:%d: the floor of %s cannot fail: remove it", i+1, m[1])
+		}
 		all[m[1]] = floor{relation: m[2], value: value, tolerance: tolerance, release: m[5], goal: m[6]}
 	}
 	return all, nil
@@ -98,16 +101,17 @@ func (all table) check(name string, value float64) error {
 }
 
 // Report copies the output of a benchmark from r to w, and then lists its figures with their floors and goals.
-// It returns an error if a figure misses its floor, or if the output has no figure.
-func Report(w io.Writer, r io.Reader) error {
+// It returns an error if a figure misses its floor, or if the output has no figure. With strict, a figure without a
+// floor is an error too: a name includes the size of its set, so a changed size would otherwise end the check.
+func Report(w io.Writer, r io.Reader, strict bool) error {
 	all, err := parseTable(recorded)
 	if err != nil {
 		return err
 	}
-	return all.report(w, r)
+	return all.report(w, r, strict)
 }
 
-func (all table) report(w io.Writer, r io.Reader) error {
+func (all table) report(w io.Writer, r io.Reader, strict bool) error {
 	const maxLineBytes = 64 << 20
 	var rows []string
 	var failures error
@@ -126,6 +130,8 @@ func (all table) report(w io.Writer, r io.Reader) error {
 				result = "FAIL"
 			}
 			verdict = fmt.Sprintf("%s\t%s\t%s", result, f, f.goal)
+		} else if strict && !ok {
+			err = all.check(m[1], value)
 		}
 		rows, failures = append(rows, m[1]+"\t"+m[2]+"\t"+verdict), errors.Join(failures, err)
 	}

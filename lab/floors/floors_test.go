@@ -1,6 +1,7 @@
 package floors
 
 import (
+	"io"
 	"os"
 	"regexp"
 	"strings"
@@ -26,10 +27,13 @@ func TestReport(t *testing.T) {
 		{"--- SKIP", "SKIP", false},
 	} {
 		var out strings.Builder
-		err := all.report(&out, strings.NewReader(c.input))
+		err := all.report(&out, strings.NewReader(c.input), false)
 		if got := out.String(); (err == nil) != c.passes || !strings.HasPrefix(got, c.input) || !strings.Contains(got, c.want) {
 			t.Errorf("%q: error %v, output:\n%s", c.input, err, got)
 		}
+	}
+	if all.report(io.Discard, strings.NewReader("figure: other 1"), true) == nil {
+		t.Error("a strict report passes a figure without a floor")
 	}
 	if all.check("other", 1) == nil {
 		t.Error("check passes a figure without a floor")
@@ -37,7 +41,7 @@ func TestReport(t *testing.T) {
 }
 
 func TestParseTableRejectsFaultyLines(t *testing.T) {
-	for _, text := range []string{"a = 1 0% 1.0.0", "a >= x 0% 1.0.0", "a >= 1 1.0.0", "a >= 1 0% 1.0.0\na >= 2 0% 1.0.0"} {
+	for _, text := range []string{"a = 1 0% 1.0.0", "a >= 0 0% 1.0.0", "a >= 5 100% 1.0.0", "a >= x 0% 1.0.0", "a >= 1 1.0.0", "a >= 1 0% 1.0.0\na >= 2 0% 1.0.0"} {
 		if _, err := parseTable(text); err == nil {
 			t.Errorf("%q is accepted", text)
 		}
@@ -57,6 +61,10 @@ func TestEveryBenchmarkHasAFloor(t *testing.T) {
 		for _, m := range targets {
 			if !strings.Contains(recorded, "\n"+m[1]+"/") || !strings.Contains(m[2], "| $(CHECK_FLOORS)") {
 				t.Errorf("bench-%s needs a line in floors.txt, and must pipe its output into $(CHECK_FLOORS)", m[1])
+			}
+			isTimed := regexp.MustCompile(`(?m)^` + m[1] + `/\S*(-ratio|-ms|-seconds|/node) `).MatchString(recorded)
+			if isTimed && !strings.Contains(m[2], "$(REQUIRE_IDLE)") {
+				t.Errorf("bench-%s measures time, and must run $(REQUIRE_IDLE) first", m[1])
 			}
 		}
 	}

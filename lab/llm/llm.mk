@@ -17,6 +17,7 @@ llama-server:
 bench-llm: llama-server build ## Install and test the real local model (downloads 5 GB once), and compare review effort with and without it (40 minutes)
 	$(call debian,python3)
 	$(BIN) llm install --download-only --dir $(call absolute,$(LLM_MODELS))
+	$(REQUIRE_IDLE)
 	set -o pipefail; python3 -u lab/llm/benchmark.py $(BIN) $(LLAMA_BIN) $(call absolute,$(LLM_MODELS)) $(call quote,$(LLM_DATA)) $(if $(LLM_LIMIT),--limit $(call quote,$(LLM_LIMIT))) | $(CHECK_FLOORS)
 
 # The folder for the servers and the model of soak-llm-servers. ONLY_SERVER=ollama or ONLY_SERVER=llama-server tests only one.

@@ -2,6 +2,7 @@
 package main
 
 import (
+	"flag"
 	"fmt"
 	"os"
 
@@ -9,7 +10,9 @@ import (
 )
 
 func main() {
-	if err := floors.Report(os.Stdout, os.Stdin); err != nil {
+	strict := flag.Bool("strict", false, "also fail if a figure has no floor")
+	flag.Parse()
+	if err := floors.Report(os.Stdout, os.Stdin, *strict); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
