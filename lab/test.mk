@@ -1,4 +1,4 @@
-# make check, make test, and make test-all with its stages. Package embedded/testenv decides which tests belong to which.
+# make check, make test, and the stages of make verify and make test-all. Package embedded/testenv decides which tests belong to which.
 
 TEST_LOGS := $(CACHE)/test
 TESTRUN   := $(CACHE)/bin/testrun
@@ -24,7 +24,8 @@ CLUSTER_BATCHES  := -p=1 -parallel=8 $(WAITING_CLUSTERS) + -parallel=4 $(BUSY_CL
 
 # FRESH=1 makes make test ignore Go's cache of test results, which make test-all never uses.
 # CLUSTERS_ALONE=1 runs the cluster tests of make test last, instead of while the other tests are compiled.
-# KEEP_BINARIES=1 keeps the test binaries that make test-all SKIP_PASSED=1 needs for the tests that make test has skipped.
+# KEEP_BINARIES=1 keeps the test binaries that later stages need for the tests that make test has skipped.
+# SKIP_PASSED=1 makes make test-all, or a stage, leave out what the earlier stages of the last make verify have run.
 FRESH          ?=
 CLUSTERS_ALONE ?=
 KEEP_BINARIES  ?=
@@ -81,13 +82,20 @@ test: build $(TESTRUN) ## Run the main tests of each layer; needs no server, bro
 		$(filter-out $(if $(FRESH),,-count=1),$(TEST_FLAGS)) -skip='$(CORE_SKIP)' \
 		-p=4 -parallel=4 $(or $(TEST_PACKAGES),$(CORE_BATCHES))
 
-.PHONY: test-all
+FIRST_TIER  := test-deps! test-unit test-system test-browser
+SECOND_TIER := test-cluster,test-background test-race test-demo
+
+.PHONY: verify test-all
+verify: test-root ## Check a change before a merge: the linters, make test, and all unit and browser tests (root)
+	@FRESH=1 CLUSTERS_ALONE=1 KEEP_BINARIES=1 SKIP_PASSED=1 packaging/stages.sh $(TEST_LOGS) check! build! test $(FIRST_TIER)
+
+# Without SKIP_PASSED, test-cluster includes the tests of test-browser.
 test-all: test-root ## Run all tests; installs servers and a browser (root)
-	@packaging/stages.sh $(TEST_LOGS) test-deps! build! test-unit,apidiff test-system test-cluster,compile-race test-race,test-kernel test-demo
+	@packaging/stages.sh $(TEST_LOGS) build! $(if $(SKIP_PASSED),,$(filter-out test-browser,$(FIRST_TIER))) $(SECOND_TIER)
 
 .PHONY: test-root test-deps npm
 test-root:
-	@[ "$$(id -u)" = 0 ] || { echo "make test-all needs root for mounts, network namespaces and mail servers. Run it as root in a container or virtual machine."; exit 1; }
+	@[ "$$(id -u)" = 0 ] || { echo "These tests need root for mounts, network namespaces and mail servers. Run them as root in a container or virtual machine."; exit 1; }
 
 SERVERS := pgbouncer rsyslog rsyslog-gnutls dovecot-imapd exim4-daemon-light samba slapd \
 	$(if $(RECTO_POSTGRES)$(wildcard $(foreach v,1[4-9] [2-9][0-9],/usr/lib/postgresql/$(v)/bin/postgres)),,postgresql)
@@ -100,9 +108,10 @@ test-deps: compiler
 npm:
 	$(if $(shell command -v npm),@:,$(call debian,nodejs npm))
 
-# Each stage is a target, and can be run alone after make test-deps. SKIP_PASSED=1 leaves out what the last make test passed.
-.PHONY: test-unit test-race test-system test-cluster
-RUN_STAGE = $(TEST_ENV) RECTO_SUITE=all RECTO_LONG=1 $(TESTRUN) -log $(TEST_LOGS)/$@.json $(if $(SKIP_PASSED),-after $(TEST_LOGS)/core.json) -- $(TEST_FLAGS)
+# Each stage is a target, and can be run alone after make test-deps.
+.PHONY: test-unit test-system test-browser test-cluster test-background test-floors test-race
+# run-stage FLAGS: testrun with these flags, up to its batches.
+run-stage = $(TEST_ENV) RECTO_SUITE=all RECTO_LONG=1 $(TESTRUN) -log $(TEST_LOGS)/$@.json $(if $(SKIP_PASSED),-after $(TEST_LOGS)/core.json) $(1) -- $(TEST_FLAGS)
 # LIST_IMPORTS prints a line for each package that is not a cluster test: its folder, and what its tests import.
 LIST_IMPORTS = $(GO) list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}' ./... | sed 's|^[^/]*/[^/]*/[^/]*|.|' | \
 	grep -v $(foreach package,$(WAITING_CLUSTERS) $(BUSY_CLUSTERS),-e '^$(package) ')
@@ -112,29 +121,46 @@ IS_SYSTEM := /nodetest(/browser)?[] ]|/brokertest[] ]
 # These packages take longest, and so start first.
 LONG_UNITS := ./cmd/recto/documents ./node/learn/replay ./node/export/rendition ./node/store/blob/copies
 test-unit: build $(TESTRUN)
-	@$(RUN_STAGE) -p=4 -parallel=4 $(LONG_UNITS) $$($(LIST_IMPORTS) | grep -vE '$(IS_SYSTEM)' | cut -d' ' -f1)
+	@$(call run-stage) -p=4 -parallel=4 $(LONG_UNITS) $$($(LIST_IMPORTS) | grep -vE '$(IS_SYSTEM)' | cut -d' ' -f1)
 
 # The browser tests of ui use all cores and have timeouts, so they run alone.
 test-system: build $(TESTRUN)
-	@$(RUN_STAGE) -p=3 -parallel=4 $$($(LIST_IMPORTS) | grep -E '$(IS_SYSTEM)' | cut -d' ' -f1) \
+	@$(call run-stage) -p=3 -parallel=4 $$($(LIST_IMPORTS) | grep -E '$(IS_SYSTEM)' | cut -d' ' -f1) \
 		+ ./ui + -tags= $$($(LIST_NON_CORE) | sed 's|/[^/]*$$||')
 
+test-browser: build $(TESTRUN)
+	@$(call run-stage,-calling openTab) -parallel=4 ./node/e2e
+
 test-cluster: build $(TESTRUN)
-	@$(RUN_STAGE) $(CLUSTER_BATCHES)
+	@$(call run-stage,$(if $(SKIP_PASSED),-after $(TEST_LOGS)/test-browser.json)) $(CLUSTER_BATCHES)
 
-# The packages that link neither the engines nor most libraries, which would double what is compiled for the race detector.
-RACE := ./embedded/durable ./node/auth ./node/auth/local ./node/auth/passkey ./node/compliance/... ./node/doc/... ./node/doctypes ./node/export/datev ./node/export/ubl \
-	./node/connect ./internal/outbound ./node/connect/oidc ./node/connect/webhook ./node/health ./node/intake ./node/members/... ./node/review/... ./node/sys/... \
-	$(addprefix ./node/llm/,budget egress redact) $(addprefix ./node/store/,backup blob/azure restore search/... setting wipe) \
-	$(addprefix ./internal/extract/,rules/items core/layout learned/lesson core/locale rules/page rules/party core/site rules/sums rules/taxes core/types core/value) \
-	$(addprefix ./internal/extract/,core/accept read/einvoice read/office read/ocr/ticks structure/notice detect/classify rules/validate find/fields rules/finding rules/forms)
-test-race: compiler $(TESTRUN)
-	@$(TEST_ENV) $(TESTRUN) -log $(TEST_LOGS)/$@.json -- $(TEST_FLAGS) -race -short -p=3 $(RACE)
+# These targets have no deadlines. At the lowest priority, they use the CPU time in which the cluster tests wait.
+test-background: build
+	@nice -n 19 $(MAKE) --no-print-directory --jobs=1 --assume-old=build compile-race apidiff test-kernel test-floors
 
-# Compiles the packages of test-race while the cluster tests wait. At the lowest priority, it takes only idle CPU time.
+# if-data SET,TARGET: TARGET if RECTO_DATA has the set. Not all sets are published.
+if-data = $(if $(shell [ -d $(call quote,$(RECTO_DATA)/$(1)) ] && echo yes),$(2))
+FLOOR_TARGETS  = $(call if-data,model_outputs,bench-statuses) $(call if-data,einvoice,bench-planted-errors) \
+	$(call if-data,real_tables,bench-tables) $(if $(LABELS),bench-line-items)
+SKIPPED_FLOORS = $(filter-out $(FLOOR_TARGETS),bench-statuses bench-planted-errors bench-tables bench-line-items)
+test-floors: build
+	@$(if $(SKIPPED_FLOORS),echo "Skipped for lack of data or of LABELS: $(SKIPPED_FLOORS)",:)
+	@$(MAKE) --no-print-directory --assume-old=build FLOORS_ONLY=1 compiler $(FLOOR_TARGETS)
+
+# The packages with goroutines or shared state, except those whose tests start whole nodes or run OCR, which is too slow
+# under the race detector. make soak NAME=race covers all packages.
+RACE := ./embedded/durable ./internal/outbound \
+	$(addprefix ./node/,auth auth/secrets cache compliance/audit compliance/retention connect connect/webhook doctypes health intake) \
+	$(addprefix ./node/,members/plan review review/duplicates review/suppliers sys/background worker worker/remote) \
+	$(addprefix ./node/llm/,budget egress internal/pace service) \
+	$(addprefix ./node/store/,blob blob/copies record search/pages wipe) \
+	$(addprefix ./internal/extract/,core/locale core/pattern detect/classify learned/lesson read/office rules/page)
+test-race: compiler $(WASM_COMPILED) $(TESTRUN)
+	@$(TEST_ENV) $(TESTRUN) -log $(TEST_LOGS)/$@.json -- $(TEST_FLAGS) -race -short -p=3 $(RACE) + -p=1 -parallel=4 $(WAITING_CLUSTERS)
+
 .PHONY: compile-race
-compile-race: compiler
-	@nice -n 19 $(GO) list -p=1 -race -tags=core -test -export $(RACE) >/dev/null
+compile-race: compiler $(WASM_COMPILED)
+	@$(COMPILER_ENV) $(GO) list -race -tags=core -test -export $(RACE) $(WAITING_CLUSTERS) >/dev/null
 
 # fuzz DURATION,REGEXP: run each matching fuzz target.
 # Inputs are not shortened, because slow targets would spend nearly all their time on that.
@@ -172,8 +198,8 @@ vulncheck: compiler ## Check the Go of releases and the libraries for known vuln
 lint-deps: npm
 	$(call debian,shellcheck python3-venv)
 
-# Release 0.13.0.
-LAST_RELEASE    := 2c83844d
+# Release 0.14.0.
+LAST_RELEASE    := 23bd8164
 APIDIFF_VERSION := v0.0.0-20261211212107-2c960c75c82f
 APIDIFF_BIN     := $(CACHE)/apidiff/$(APIDIFF_VERSION)/apidiff
 # Checks that the supported Go packages are compatible with the last release.

@@ -13,20 +13,6 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  check:
-    name: make check
-    runs-on: ubuntu-24.04
-    timeout-minutes: 45
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          fetch-depth: 0 # the linters and the compatibility check compare with earlier releases
-          persist-credentials: false
-      - uses: actions/setup-go@v6
-        with:
-          go-version-file: go.mod
-      - run: make check apidiff
-
   test:
     name: make test (${{ matrix.runner }})
     runs-on: ${{ matrix.runner }}
@@ -45,22 +31,21 @@ jobs:
       - run: make build
       - run: make test FRESH=1 CLUSTERS_ALONE=1
 
-  # The stages of make test-all, each on its own machine.
-  stage:
-    name: make ${{ matrix.stage }}
+  # A branch gets the first tier. Pull requests and main get both tiers.
+  tiers:
+    name: make verify or .ci/run
     runs-on: ubuntu-24.04
     # The tests need Debian's packages, and root with the right to create mounts and network devices.
     container:
       image: golang:1.26-bookworm
       options: --privileged --init --shm-size=2g
-    timeout-minutes: 90
-    strategy:
-      fail-fast: false
-      matrix:
-        stage: [test-unit, test-system, test-cluster, test-race test-kernel test-demo]
+    timeout-minutes: 120
+    env:
+      BOTH_TIERS: ${{ github.event_name == 'pull_request' || github.ref == 'refs/heads/main' }}
     steps:
       - uses: actions/checkout@v5
         with:
+          fetch-depth: 0 # the linters and the compatibility check compare with earlier releases
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: make test-deps build
@@ -70,8 +55,11 @@ jobs:
           key: data-${{ hashFiles('lab/data/sets/*/list.json') }}
           restore-keys: data-
       - run: make data
-      - run: make --keep-going ${{ matrix.stage }}
-        if: ${{ !cancelled() }} # a failed download fails the job, but the tests still run
+      # A failed download fails the job, but the tests still run.
+      - run: make verify
+        if: ${{ !cancelled() && env.BOTH_TIERS != 'true' }}
+      - run: .ci/run
+        if: ${{ !cancelled() && env.BOTH_TIERS == 'true' }}
 
   vulncheck:
     name: make vulncheck
