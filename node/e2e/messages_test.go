@@ -49,18 +49,27 @@ func messageGroup(t *testing.T, language, group string) map[string]string {
 	return texts
 }
 
-// sourceLiterals returns every string literal in the product, split at its format verbs.
-func sourceLiterals(t *testing.T) [][]string {
+// literalIndex holds string literals, split at their format verbs, by the first indexKeyLength bytes of their longest part.
+type literalIndex map[string][][]string
+
+const indexKeyLength = 8
+
+// sourceLiterals returns every string literal in the product.
+func sourceLiterals(t *testing.T) literalIndex {
 	t.Helper()
-	var literals [][]string
+	literals, seen := literalIndex{}, map[string]bool{}
 	for _, s := range sourcetest.Files(t) {
 		if s.IsTest || sourcetest.Within(s.Package, "lab") {
 			continue
 		}
 		for n := range ast.Preorder(s.Syntax) {
-			if lit, ok := n.(*ast.BasicLit); ok && lit.Kind == token.STRING {
+			if lit, ok := n.(*ast.BasicLit); ok && lit.Kind == token.STRING && !seen[lit.Value] {
+				seen[lit.Value] = true
 				text, _ := strconv.Unquote(lit.Value)
-				literals = append(literals, formatVerb.Split(text, -1))
+				parts := formatVerb.Split(text, -1)
+				longest := slices.MaxFunc(parts, func(a, b string) int { return len(a) - len(b) })
+				key := longest[:min(len(longest), indexKeyLength)]
+				literals[key] = append(literals[key], parts)
 			}
 		}
 	}
@@ -68,9 +77,19 @@ func sourceLiterals(t *testing.T) [][]string {
 }
 
 // fragmentsIn returns the parts of those literals whose parts all occur in format.
-func fragmentsIn(format string, literals [][]string) map[string]bool {
+func fragmentsIn(format string, literals literalIndex) map[string]bool {
+	var candidates [][]string
+	seen := map[string]bool{}
+	for from := range len(format) {
+		for to := from + 1; to <= min(from+indexKeyLength, len(format)); to++ {
+			if key := format[from:to]; literals[key] != nil && !seen[key] {
+				seen[key] = true
+				candidates = append(candidates, literals[key]...)
+			}
+		}
+	}
 	fragments := map[string]bool{}
-	for _, parts := range literals {
+	for _, parts := range candidates {
 		if !slices.ContainsFunc(parts, func(part string) bool { return !strings.Contains(format, part) }) {
 			for _, part := range parts {
 				fragments[part] = true
