@@ -58,8 +58,9 @@ func TestAliasIsServedAsItsOriginal(t *testing.T) {
 		}
 	}
 
-	original := w.srv.spec.Paths.Value("/api/v1/users/{user}/second").Delete
-	alias := w.srv.spec.Paths.Value("/api/v1/users/{user}/second-factor").Delete
+	spec := servedDocument(t, w)
+	original := spec.Paths.Value("/api/v1/users/{user}/second").Delete
+	alias := spec.Paths.Value("/api/v1/users/{user}/second-factor").Delete
 	if !original.Deprecated || alias.Deprecated || original.OperationID != "delete_users_user_second" {
 		t.Errorf("the OpenAPI document has %+v for the original and %+v for the alias", original, alias)
 	}

@@ -27,7 +27,6 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/getkin/kin-openapi/openapi3"
 	"github.com/gofiber/fiber/v2"
 
 	"github.com/recto-edge/recto/node/api/certs"
@@ -128,9 +127,9 @@ type Server struct {
 	log   *slog.Logger
 	app   *fiber.App
 	table []route
-	spec  *openapi3.T
-	json  []byte // spec, as served
 	ui    *ui.UI
+
+	document func() ([]byte, error) // the OpenAPI document, generated when it is first requested
 
 	guard *listener.TrackingListener // the bound listener; nil before Listen
 	certs *certs.Certificates        // nil: plain HTTP
@@ -159,9 +158,7 @@ func New(cfg Config, a *auth.Auth, p Ports) (*Server, error) {
 		return nil, fmt.Errorf("prepare the pages: %w", err)
 	}
 	s.table = s.routes()
-	if err := s.describe(); err != nil {
-		return nil, fmt.Errorf("describe the API: %w", err)
-	}
+	s.document = sync.OnceValues(s.generateDocument)
 	s.app = fiber.New(fiber.Config{
 		AppName:                      "recto",
 		DisableStartupMessage:        true,

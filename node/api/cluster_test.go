@@ -125,7 +125,7 @@ func TestClusterByAPI(t *testing.T) {
 	if err := json.Unmarshal([]byte(a.text), &plain); err != nil {
 		t.Fatal(err)
 	}
-	if err := w.srv.spec.Components.Schemas["ClusterView"].Value.VisitJSON(plain); err != nil {
+	if err := servedDocument(t, w).Components.Schemas["ClusterView"].Value.VisitJSON(plain); err != nil {
 		t.Errorf("the view is not as it is described: %v", err)
 	}
 	members := prefix + "/cluster/members/"

@@ -68,6 +68,7 @@ func (s *Server) RouteTable() []Route {
 		out = append(out, Route{
 			Method: r.method, Path: r.path, AliasOf: r.originalPath(), Perm: r.perm, Action: r.action, Sees: r.sees, Of: r.of,
 			Summary: r.summary, Body: r.body, Answer: r.answer, Page: r.page, Long: r.long,
+			Params: r.params, NoBody: r.noBody, Upload: r.upload, Form: r.form, Media: r.media, Status: r.status, OtherResponses: r.others,
 		})
 	}
 	return out

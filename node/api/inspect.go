@@ -3,8 +3,6 @@ package api
 import (
 	"bytes"
 
-	"github.com/getkin/kin-openapi/openapi3"
-
 	"github.com/recto-edge/recto/node/api/openapi"
 )
 
@@ -12,18 +10,18 @@ import (
 // response is sent. Tests use it to compare the responses with the document; see package openapitest.
 func (s *Server) InspectResponses(inspect func(openapi.SentResponse)) { s.inspect.Store(&inspect) }
 
+// Operation returns the input from which the route's part of the OpenAPI document is generated.
+func (r Route) Operation() openapi.Operation { return r.toInternal().toOperation() }
+
 // inspectResponse passes the finished response to the function of InspectResponses, if there is one.
 func (c *call) inspectResponse() {
 	inspect := c.s.inspect.Load()
-	if inspect == nil || c.route.page {
+	if inspect == nil || c.route.responseSpec == nil || c.Method() != c.route.method { // HEAD is not described
 		return
 	}
-	var op *openapi3.Operation
-	if path := c.s.spec.Paths.Value(openapi.Template(c.route.path)); path != nil {
-		op = path.GetOperation(c.Method())
-	}
-	if op == nil {
-		return
+	op, err := c.route.responseSpec()
+	if err != nil {
+		panic(err) // only tests inspect responses
 	}
 	res := c.Response()
 	sent := openapi.SentResponse{Operation: op, Status: res.StatusCode(), ContentType: string(res.Header.ContentType())}

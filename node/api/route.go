@@ -3,7 +3,9 @@ package api
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"net/url"
+	"sync"
 	"sync/atomic"
 
 	"github.com/getkin/kin-openapi/openapi3"
@@ -40,6 +42,9 @@ type route struct {
 	media   string              // content type of an answer that is not JSON
 	status  int                 // of success; 0 means 200
 	others  []openapi.Response  // further JSON responses that are not errors
+
+	// The route's part of the OpenAPI document, generated on first use. Both are nil for a page.
+	requestSpec, responseSpec func() (*openapi3.Operation, error)
 
 	long bool // streams or waits: not bound by Config.Handle
 	page bool // for people: errors are pages, and who is not signed in is sent to /login
@@ -87,6 +92,11 @@ func (s *Server) routes() []route {
 	}
 	for i, r := range table {
 		table[i].of = r.requiredScope()
+		if !r.page {
+			op := r.toOperation()
+			table[i].requestSpec = sync.OnceValues(op.ResolveRequest)
+			table[i].responseSpec = sync.OnceValues(func() (*openapi3.Operation, error) { return op.ResolveResponses(Failure{}) })
+		}
 	}
 	return withAliases(table)
 }
@@ -103,23 +113,31 @@ func (s *Server) register(r route) {
 	}
 }
 
-// describe builds the OpenAPI document from the route table. Requests are validated against the document that is served.
-func (s *Server) describe() (err error) {
+// toOperation returns the input from which the route's part of the OpenAPI document is generated.
+func (r route) toOperation() openapi.Operation {
+	return openapi.Operation{
+		Method: r.method, Path: r.path, AliasOf: r.originalPath(), ReplacedBy: aliasPath(r.path), Perm: r.perm, Summary: r.summary, Params: r.params,
+		Body: r.body, BodyOptional: r.noBody, Upload: r.upload, Form: r.form, Response: r.answer, Media: r.media, Status: r.status,
+		OtherResponses: r.others,
+	}
+}
+
+// generateDocument generates the OpenAPI document from the route table.
+func (s *Server) generateDocument() ([]byte, error) {
 	api := openapi.API{Version: s.cfg.Version, SessionCookie: s.cookie(), Failure: Failure{}}
 	for _, r := range s.table {
 		if !r.page {
-			api.Operations = append(api.Operations, openapi.Operation{
-				Method: r.method, Path: r.path, AliasOf: r.originalPath(), ReplacedBy: aliasPath(r.path), Perm: r.perm, Summary: r.summary, Params: r.params,
-				Body: r.body, BodyOptional: r.noBody, Upload: r.upload, Form: r.form, Response: r.answer, Media: r.media, Status: r.status,
-				OtherResponses: r.others,
-			})
+			api.Operations = append(api.Operations, r.toOperation())
 		}
 	}
-	s.spec, s.json, err = api.Document()
-	return err
+	return api.Document()
 }
 
 func (s *Server) openapi(c *call) error {
+	document, err := s.document()
+	if err != nil {
+		return fmt.Errorf("generate the OpenAPI document: %w", err)
+	}
 	c.Set(fiber.HeaderContentType, fiber.MIMEApplicationJSON)
-	return c.Send(s.json)
+	return c.Send(document)
 }

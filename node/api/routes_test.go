@@ -112,15 +112,22 @@ func TestWritesAreAudited(t *testing.T) {
 	}
 }
 
-func TestDescriptionIsServedAndValid(t *testing.T) {
-	t.Parallel()
-	w := start(t)
+// servedDocument returns the server's OpenAPI document, with its references resolved.
+func servedDocument(t *testing.T, w *world) *openapi3.T {
+	t.Helper()
 	a := w.do("GET", "/api/v1/openapi.json", nil)
 	wantStatus(t, "openapi", a, 200)
 	spec, err := openapi3.NewLoader().LoadFromData([]byte(a.text))
 	if err != nil {
 		t.Fatal(err)
 	}
+	return spec
+}
+
+func TestDescriptionIsServedAndValid(t *testing.T) {
+	t.Parallel()
+	w := start(t)
+	spec := servedDocument(t, w)
 	if err := spec.Validate(t.Context()); err != nil {
 		t.Error(err)
 	}
@@ -151,6 +158,7 @@ func TestAnswersFitTheirSchemas(t *testing.T) {
 		TimingsMS: map[string]int{"ocr": 3}, Warnings: []string{}, Route: doc.RouteLocal,
 	}
 	rec.Reason = doc.Errorf(doc.Invalid, "why")
+	spec := servedDocument(t, w)
 	for name, v := range map[string]any{
 		"Record": rec, "Page": doc.Page{Words: []doc.Word{{Text: "a"}}}, "List": doc.List{Documents: []doc.Summary{{State: doc.StateDone}}},
 		"Overview": doc.Overview{ByState: map[doc.State]int{doc.StateDone: 1}}, "NodeStatus": NodeStatus{Missing: []string{}, Engines: []Engine{}, Models: []string{}},
@@ -164,7 +172,7 @@ func TestAnswersFitTheirSchemas(t *testing.T) {
 		if err := json.Unmarshal(raw, &plain); err != nil {
 			t.Fatal(err)
 		}
-		if err := w.srv.spec.Components.Schemas[name].Value.VisitJSON(plain); err != nil {
+		if err := spec.Components.Schemas[name].Value.VisitJSON(plain); err != nil {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

@@ -25,13 +25,12 @@ import (
 // the document does not know is refused: a misspelt filter must not silently
 // mean "all".
 func (c *call) validate() error {
-	path := c.s.spec.Paths.Value(openapi.Template(c.route.path))
-	if path == nil || c.route.page {
+	if c.route.requestSpec == nil {
 		return nil // pages are not described; they check their own input
 	}
-	op := path.GetOperation(c.route.method)
-	if op == nil {
-		return nil
+	op, err := c.route.requestSpec()
+	if err != nil {
+		return fmt.Errorf("generate the schema of the request: %w", err)
 	}
 	values, err := url.ParseQuery(string(c.Request().URI().QueryString()))
 	if err != nil {

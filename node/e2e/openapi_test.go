@@ -2,6 +2,7 @@ package e2e_test
 
 import (
 	"encoding/json"
+	"io"
 	"net/http"
 	"reflect"
 	"strings"
@@ -11,6 +12,7 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/openapi"
+	"github.com/recto-edge/recto/node/api/openapi/openapitest"
 )
 
 // checkOpenAPI checks that the node at url describes its whole API, and nothing that no longer exists. Missing
@@ -26,8 +28,19 @@ func checkOpenAPI(t *testing.T, client *http.Client, url string, routes []api.Ro
 		t.Fatal(err)
 	}
 	defer res.Body.Close()
+	document, err := io.ReadAll(res.Body)
+	if err != nil {
+		t.Fatal(err)
+	}
+	described := openapi.API{Failure: api.Failure{}}
+	for _, r := range routes {
+		if !r.Page {
+			described.Operations = append(described.Operations, r.Operation())
+		}
+	}
+	openapitest.CheckDocument(t, document, described)
 	var spec openapi3.T // references stay unresolved
-	if err := json.NewDecoder(res.Body).Decode(&spec); err != nil {
+	if err := json.Unmarshal(document, &spec); err != nil {
 		t.Fatal(err)
 	}
 	for name, schema := range spec.Components.Schemas {

@@ -3,7 +3,6 @@ package openapi
 
 import (
 	"cmp"
-	"context"
 	"encoding/json"
 	"fmt"
 	"strings"
@@ -85,11 +84,12 @@ format. Requests with unknown query parameters or JSON properties are rejected.
 Each operation's description ends with the permission that it needs. "public" needs no authentication, "known" any
 role, and "account" a signed-in user.`
 
-// Document returns the validated OpenAPI document with its references resolved, and its JSON encoding.
-func (a API) Document() (spec *openapi3.T, raw []byte, err error) {
+// Document returns the OpenAPI document as JSON. It is expensive, and validating a request does not need it: see
+// Operation.ResolveRequest.
+func (a API) Document() ([]byte, error) {
 	descriptions, err := LoadDescriptions()
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	t := &openapi3.T{
 		OpenAPI: "3.0.3",
@@ -111,23 +111,16 @@ func (a API) Document() (spec *openapi3.T, raw []byte, err error) {
 	for i := range a.Operations {
 		r := &a.Operations[i]
 		op, err := g.operation(r)
+		if err == nil {
+			err = g.addResponses(op, r)
+		}
 		if err != nil {
-			return nil, nil, fmt.Errorf("%s %s: %w", r.Method, r.Path, err)
+			return nil, fmt.Errorf("%s %s: %w", r.Method, r.Path, err)
 		}
 		t.AddOperation(Template(r.Path), r.Method, op)
 	}
 	separateModelNames(t.Components.Schemas)
-	raw, err = t.MarshalJSON()
-	if err != nil {
-		return nil, nil, fmt.Errorf("encode: %w", err)
-	}
-	if spec, err = openapi3.NewLoader().LoadFromData(raw); err != nil { // resolves references
-		return nil, nil, fmt.Errorf("load: %w", err)
-	}
-	if err := spec.Validate(context.Background()); err != nil {
-		return nil, nil, fmt.Errorf("validate: %w", err)
-	}
-	return spec, raw, nil
+	return t.MarshalJSON()
 }
 
 // Template converts a Fiber path to OpenAPI syntax: :id becomes {id}.
@@ -167,8 +160,8 @@ type generator struct {
 	failure any
 }
 
-// operation converts the route r to an OpenAPI operation, with its description, security requirements, parameters,
-// request body and responses.
+// operation converts the route r to an OpenAPI operation, with its description, security requirements, parameters
+// and request body. addResponses completes it.
 func (g generator) operation(r *Operation) (*openapi3.Operation, error) {
 	op := openapi3.NewOperation()
 	op.Summary = r.Summary
@@ -192,10 +185,7 @@ func (g generator) operation(r *Operation) (*openapi3.Operation, error) {
 			Required: p.In == openapi3.ParameterInPath,
 		})
 	}
-	if err := g.addRequestBody(op, r); err != nil {
-		return nil, err
-	}
-	return op, g.addResponses(op, r)
+	return op, g.addRequestBody(op, r)
 }
 
 // allParams returns r.Params, followed by a parameter for each placeholder in r.Path, such as ":id", that r.Params

@@ -66,7 +66,7 @@ func (g schemaGenerator) SchemaFor(v any) (*openapi3.SchemaRef, error) {
 	if g.named[name] == nil {
 		g.named[name] = openapi3.NewSchemaRef("", ref.Value)
 	}
-	g.byType[t] = openapi3.NewSchemaRef("#/components/schemas/"+name, ref.Value)
+	g.byType[t] = openapi3.NewSchemaRef(schemaRefPrefix+name, ref.Value)
 	return g.byType[t], nil
 }
 

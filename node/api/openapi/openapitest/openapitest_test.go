@@ -16,9 +16,8 @@ type item struct {
 
 func TestValidate(t *testing.T) {
 	t.Parallel()
-	spec, _, err := openapi.API{SessionCookie: "session", Failure: item{}, Operations: []openapi.Operation{
-		{Method: http.MethodGet, Path: "/item", Perm: auth.Public, Response: item{}},
-	}}.Document()
+	route := openapi.Operation{Method: http.MethodGet, Path: "/item", Perm: auth.Public, Response: item{}}
+	op, err := route.ResolveResponses(item{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -36,7 +35,7 @@ func TestValidate(t *testing.T) {
 		{201, json, `{}`, false},
 		{404, json, `{}`, true},
 	} {
-		sent := openapi.SentResponse{Operation: spec.Paths.Value("/item").Get, Status: test.status, ContentType: test.media, Body: []byte(test.body)}
+		sent := openapi.SentResponse{Operation: op, Status: test.status, ContentType: test.media, Body: []byte(test.body)}
 		if err := Validate(t.Context(), sent); (err == nil) != test.valid {
 			t.Errorf("%+v: got %v", test, err)
 		}
