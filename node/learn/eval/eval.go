@@ -39,6 +39,8 @@ type Case struct {
 	Notes  map[string]string          // what else the record says in words, by its key
 	Also   map[string][]string        // other values that count as right, by the names in Labels
 	Paid   bool                       // the document states that it is paid
+
+	Payment *PaymentLabel // nil if the payment instruction is not scored
 }
 
 // Label returns the single value with which the named field is labelled, or "" if there is none.
@@ -56,6 +58,8 @@ type record struct {
 	Boxes  string                     `json:"boxes"`
 	Also   json.RawMessage            `json:"also"`
 	Paid   json.RawMessage            `json:"paid"`
+
+	Payment json.RawMessage `json:"payment"`
 }
 
 // maxLine is the longest line of a label file, in bytes.
@@ -119,6 +123,9 @@ func caseOf(dir string, line []byte) (Case, error) {
 		return Case{}, fmt.Errorf(`"also" must map field names to lists of strings, such as {"gross_total": ["12.00"]}`)
 	}
 	var err error
+	if c.Payment, err = parsePaymentLabel(r.Payment, c.Paid); err != nil {
+		return Case{}, err
+	}
 	if r.File != nil && *r.File != "" {
 		if c.Path, err = below(dir, "file", *r.File); err != nil {
 			return Case{}, err

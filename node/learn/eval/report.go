@@ -22,6 +22,8 @@ type Report struct {
 	Tables    []Tally `json:"tables,omitempty"`
 	Parts     []Part  `json:"parts,omitempty"` // of a cross-validation: vendors seen and unseen by what read them
 
+	Payments PaymentCounts `json:"payments,omitzero"`
+
 	Curve    []Point       `json:"curve"`       // coverage against precision, surest first
 	Reliable []Reliability `json:"reliability"` // all fields together first, then each
 	Costs    []Cost        `json:"costs"`       // of thresholds, lowest first

@@ -124,6 +124,11 @@ func (s *scorer) document(i int, c Case, o Outcome) {
 		s.words.add(CompareWords(*o.Truth, o.Reading))
 	}
 	t := s.types[o.Result.Type]
+	if p := c.ScorePayment(&o.Result, t, s.through[i]); p != nil {
+		s.report.Payments.Add(p, s.through[i])
+		s.report.Misses = append(s.report.Misses, p.Misses...)
+		s.wrong[i] = s.wrong[i] || len(p.Misses) > 0
+	}
 	var marks strings.Builder
 	for _, name := range s.names {
 		spec := specFor(t, name)

@@ -31,6 +31,9 @@ func (r Report) WriteText(w io.Writer, misses int) error {
 		fmt.Fprintf(&b, "words of %d documents: recall %.3f, precision %.3f, F1 %.3f; character error %.2f %% (%.2f %% without blanks)\n", w.Documents, w.Recall, w.Precision, w.F1, 100*w.CER, 100*w.InkCER)
 	}
 	r.Part.writeText(&b)
+	if r.Payments.Invoices > 0 {
+		fmt.Fprintln(&b, r.Payments)
+	}
 	for _, p := range r.Parts {
 		fmt.Fprintf(&b, "\n%s vendors: %d documents, F1 %.3f\n", p.Name, p.Of, p.Micro.F1)
 		p.writeText(&b)

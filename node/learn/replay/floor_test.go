@@ -18,14 +18,15 @@ import (
 // score sums up the replays of one set. Only WrongAccepted and StraightThroughWrong include documents that are no invoice.
 type score struct {
 	Counts
-	WrongAccepted int // values
+	WrongAccepted  int // values
+	MissingAccount int // straight-through transfers
 }
 
 // floors has the worst result that the replay of each set of real invoices may have. Raise it when the result improves.
 var floors = map[string]score{
-	"real_invoices":         {Counts: Counts{Documents: 90, Right: 88, StraightThrough: 71}},
+	"real_invoices":         {Counts: Counts{Documents: 90, Right: 84, StraightThrough: 71}, MissingAccount: 4},
 	"real_invoices_abroad":  {Counts: Counts{Documents: 15, Right: 15, StraightThrough: 10}},
-	"real_invoices_english": {Counts: Counts{Documents: 42, Right: 27, StraightThrough: 13}},
+	"real_invoices_english": {Counts: Counts{Documents: 42, Right: 26, StraightThrough: 13}},
 }
 
 func TestRealInvoicesStayAboveTheFloor(t *testing.T) {
@@ -42,7 +43,7 @@ func TestRealInvoicesStayAboveTheFloor(t *testing.T) {
 				t.Fatalf("RECTO_DATA has %d invoices, but the floor was measured on %d", got.Documents, floor.Documents)
 			}
 			if got.Right < floor.Right || got.StraightThrough < floor.StraightThrough ||
-				got.StraightThroughWrong > floor.StraightThroughWrong || got.WrongAccepted > floor.WrongAccepted {
+				got.StraightThroughWrong > floor.StraightThroughWrong || got.WrongAccepted > floor.WrongAccepted || got.MissingAccount > floor.MissingAccount {
 				t.Error("the replay is below the floor")
 			}
 			var lines strings.Builder
@@ -70,12 +71,45 @@ func replayOffices(t *testing.T, dir string) (outcomes []Outcome) {
 		t.Fatal(err)
 	}
 	if len(labels) == 0 {
-		return replayWithCommand(t, "--only", "office=pirati", dir).Documents
+		return replayWithCommand(t, "--only", "office=pirati", withPaymentLabels(t, dir)).Documents
 	}
 	for _, file := range labels {
-		outcomes = append(outcomes, replayWithCommand(t, filepath.Dir(file)).Documents...)
+		outcomes = append(outcomes, replayWithCommand(t, withPaymentLabels(t, filepath.Dir(file))).Documents...)
 	}
 	return outcomes
+}
+
+// withPaymentLabels returns a temporary copy of the labelled folder dir, to whose invoices it has added the labels in
+// testdata/payments.json.
+func withPaymentLabels(t *testing.T, dir string) string {
+	t.Helper()
+	check := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	var overlay map[string]struct{ Payment json.RawMessage }
+	raw, err := os.ReadFile("testdata/payments.json")
+	check(err)
+	check(json.Unmarshal(raw, &overlay))
+	raw, err = os.ReadFile(filepath.Join(dir, eval.LabelFile))
+	check(err)
+	var merged bytes.Buffer
+	for line := range bytes.Lines(raw) {
+		var record map[string]any
+		check(json.Unmarshal(line, &record))
+		if label, ok := overlay[fmt.Sprint(record["id"])]; ok {
+			record["payment"] = label.Payment
+		} else if record["type"] == "invoice" {
+			t.Errorf("%s has no label in testdata/payments.json", record["id"])
+		}
+		check(json.NewEncoder(&merged).Encode(record))
+	}
+	copied := t.TempDir()
+	check(os.CopyFS(copied, os.DirFS(dir)))
+	check(os.WriteFile(filepath.Join(copied, eval.LabelFile), merged.Bytes(), 0o644))
+	return copied
 }
 
 func scoreOf(outcomes []Outcome) (s score) {
@@ -91,6 +125,7 @@ func scoreOf(outcomes []Outcome) (s score) {
 		s.StraightThroughWrong += group.StraightThroughWrong
 	}
 	s.StraightThroughWrong += report.Other.StraightThroughWrong // such as a quote that finishes as an invoice
+	s.MissingAccount = report.Payments.MissingAccount
 	return s
 }
 
@@ -128,6 +163,8 @@ func describeOutcome(o Outcome) string {
 	}
 	if !o.StraightThrough {
 		route = "waits"
+	} else if o.Payment != nil && o.Payment.MissingAccount {
+		route += " without its account"
 	}
 	return fmt.Sprintf("%s: %s, %s", o.ID, values, route)
 }
@@ -154,5 +191,10 @@ func logChanges(t *testing.T, outcomesFile string, outcomes []Outcome) {
 			reasons = append(reasons, strings.TrimSpace(string(r.Code)+" "+r.Field))
 		}
 		t.Logf("%s %q; before: %s", now, reasons, before[o.ID])
+		if o.Payment != nil {
+			for _, miss := range o.Payment.Misses {
+				t.Logf("\t%s is %q, want %q", miss.Field, miss.Got, miss.Label)
+			}
+		}
 	}
 }

@@ -2,7 +2,6 @@ package replay
 
 import (
 	"cmp"
-	"math/big"
 	"slices"
 	"strings"
 	"time"
@@ -78,7 +77,7 @@ func (l labelled) isRight(res *doc.Result, spec doc.FieldSpec) bool {
 		return want == ""
 	}
 	if spec.Role() == doc.RoleDocumentKind && want == "" { // the code is not printed, so it seldom has a label
-		return !doc.IsCreditCode(got) || l.Notes["kind"] == "credit-note" || amount(l.values[grossField]).Sign() < 0
+		return !doc.IsCreditCode(got) || l.Notes["kind"] == "credit-note" || eval.Amount(l.values[grossField]).Sign() < 0
 	}
 	right := slices.Clone(l.also[spec.Name])
 	// An amount that is not printed may follow from the total.
@@ -95,25 +94,12 @@ func (l labelled) isRight(res *doc.Result, spec doc.FieldSpec) bool {
 			isName := spec.Type == doc.Name || spec.Type == doc.Address // labels space these differently
 			return value.Equal(spec.Type, got, label) || isName && value.Squash(got) == value.Squash(label)
 		}
-		a, b := amount(got), amount(label)
+		a, b := eval.Amount(got), eval.Amount(label)
 		if l.Notes["kind"] == "credit-note" && res.Facts().Credit { // the type code carries the sign
 			a, b = a.Abs(a), b.Abs(b)
 		}
 		return label != "" && a.Cmp(b) == 0
 	})
-}
-
-// amount parses an amount. It returns zero for anything else.
-func amount(text string) *big.Rat {
-	if !doc.IsDecimal(text) {
-		text = value.CompareForm(doc.Money, text)
-	}
-	if doc.IsDecimal(text) {
-		if x, ok := new(big.Rat).SetString(text); ok {
-			return x
-		}
-	}
-	return new(big.Rat)
 }
 
 // mayBeMissing reports whether an invoice can be posted correctly without the labelled value of a field.
@@ -122,10 +108,9 @@ func (l labelled) mayBeMissing(name string) bool {
 	case "iban":
 		return true
 	case dueField:
-		difference := new(big.Rat).Sub(amount(l.values[dueField]), amount(l.values[grossField]))
-		return difference.Abs(difference).Cmp(big.NewRat(1, 1)) < 0
+		return eval.IsRounding(l.values[dueField], l.values[grossField])
 	case netField, taxField:
-		return amount(l.values[taxField]).Sign() == 0
+		return eval.Amount(l.values[taxField]).Sign() == 0
 	}
 	return false
 }

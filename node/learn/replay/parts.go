@@ -44,6 +44,14 @@ func (o *Outcome) score(parts []doc.Record, l labelled, invoice doc.Type) {
 				o.WrongAccepted = appendNew(o.WrongAccepted, name)
 			}
 		}
+		if p := l.ScorePayment(part.Result, invoice, part.State == doc.StateDone); p != nil {
+			for _, miss := range p.Misses {
+				wrong = append(wrong, miss.Field)
+			}
+			if o.Payment == nil || part.State == doc.StateDone && (done == 0 || len(p.Misses) > 0) {
+				o.Payment = p
+			}
+		}
 		o.Wrong, o.Reasons = appendNew(o.Wrong, wrong...), append(o.Reasons, part.ReviewReasons...)
 		if part.State == doc.StateDone {
 			done++

@@ -7,6 +7,7 @@ import (
 	"text/tabwriter"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/learn/eval"
 )
 
 // Group names the row of the report in which a document is counted.
@@ -26,9 +27,10 @@ type Outcome struct {
 	Supplier        string             `json:"vendor,omitempty"`
 	Group           Group              `json:"group"`
 	StraightThrough bool               `json:"straight_through"`
-	Wrong           []string           `json:"wrong,omitempty"`          // required fields that are wrong or missing, "type" or "split"
+	Wrong           []string           `json:"wrong,omitempty"`          // required fields that are wrong or missing, members of the payment, "type" or "split"
 	WrongAccepted   []string           `json:"wrong_accepted,omitempty"` // those of Wrong whose value was accepted
 	Parts           int                `json:"parts,omitempty"`          // the number of documents, if the node split the file
+	Payment         *eval.PaymentScore `json:"payment,omitempty"`        // nil if the payment is not scored
 	Reasons         []doc.ReviewReason `json:"review_reasons,omitempty"`
 	Problem         string             `json:"problem,omitempty"` // why the document could not be processed or approved
 }
@@ -36,7 +38,7 @@ type Outcome struct {
 // Counts sums up the outcomes of one group.
 type Counts struct {
 	Documents            int `json:"documents"`
-	Right                int `json:"right"` // the type and all required fields are right
+	Right                int `json:"right"` // the type, all required fields and the payment instruction are right
 	StraightThrough      int `json:"straight_through"`
 	StraightThroughWrong int `json:"straight_through_wrong"`
 }
@@ -47,6 +49,8 @@ type Report struct {
 	Later     Counts    `json:"later_invoices"`
 	Other     Counts    `json:"other_documents"`
 	Documents []Outcome `json:"documents"` // in the order of the replay
+
+	Payments eval.PaymentCounts `json:"payments,omitzero"`
 }
 
 // add records the outcome of the next document.
@@ -57,6 +61,7 @@ func (r *Report) add(o Outcome) {
 		return
 	}
 	counts.Documents++
+	r.Payments.Add(o.Payment, o.StraightThrough)
 	if len(o.Wrong) == 0 {
 		counts.Right++
 	}
@@ -81,6 +86,9 @@ func (r Report) WriteText(w io.Writer) error {
 			return fmt.Sprintf("%d (%.0f %%)", n, 100*float64(n)/float64(max(1, row.Documents)))
 		}
 		fmt.Fprintf(&rows, "%s\t%d\t%s\t%s\t%d\n", row.title, row.Documents, share(row.Right), share(row.StraightThrough), row.StraightThroughWrong)
+	}
+	if r.Payments.Invoices > 0 {
+		fmt.Fprintf(&notes, "\n%s", r.Payments)
 	}
 	for _, o := range r.Documents {
 		if o.StraightThrough && len(o.Wrong) > 0 {
