@@ -34,7 +34,7 @@ func recordPaymentDetails(t doc.Type, res *doc.Result, reading doc.Reading, mast
 	}
 	straight, rotation := layout.Deskew(reading)
 	text := layout.Arrange(straight)
-	details := readPaymentDetails(text)
+	details := readPaymentDetails(text, res.Fields)
 	if res.OtherAccounts = otherAccounts(res.Fields, reading, details.payees, masterData); len(res.OtherAccounts) > maxAccounts {
 		res.AddWarnings(doc.NewWarning(doc.WarnValuesTruncated, maxAccounts, len(res.OtherAccounts)))
 		res.OtherAccounts = res.OtherAccounts[:maxAccounts]
@@ -46,7 +46,9 @@ func recordPaymentDetails(t doc.Type, res *doc.Result, reading doc.Reading, mast
 	domestic := slices.DeleteFunc(slices.Clone(res.OtherAccounts), site.LooksLikeIBAN)
 	if len(domestic) > 0 && lookup.Field(res.Fields, domesticField) == nil {
 		if f, ok := domesticAccountField(text, domestic[0], len(domestic) == 1); ok {
-			res.Fields = append(res.Fields, rotation.MapToOriginal([]doc.Field{f})...)
+			f = rotation.MapToOriginal([]doc.Field{f})[0]
+			doubtSharedNumber(res.Fields, f)
+			res.Fields = append(res.Fields, f)
 		}
 	}
 }

@@ -23,8 +23,9 @@ type paymentDetails struct {
 	numbers []site.UnexplainedNumber
 }
 
-// readPaymentDetails returns the payment details in text.
-func readPaymentDetails(text *layout.Text) paymentDetails {
+// readPaymentDetails returns the payment details in text, that of an invoice with the values fs.
+func readPaymentDetails(text *layout.Text, fs []doc.Field) paymentDetails {
+	evidence := collectAccountEvidence(text, fs)
 	var d paymentDetails
 	var lines []site.Line
 	for _, row := range text.Rows {
@@ -36,12 +37,20 @@ func readPaymentDetails(text *layout.Text) paymentDetails {
 			lines = append(lines, labelledFromAbove(text, row)...)
 		}
 		if debit != "" {
-			accounts, numbers := site.ReadPaymentDetails([]site.Line{{Row: row.Index, Text: debit}})
+			accounts, numbers := evidence.ReadPaymentDetails([]site.Line{{Row: row.Index, Text: debit}})
 			d.debited, d.numbers = append(d.debited, accounts...), append(d.numbers, numbers...)
 		}
 	}
-	accounts, numbers := site.ReadPaymentDetails(lines)
+	accounts, numbers := evidence.ReadPaymentDetails(lines)
 	d.payees, d.numbers = append(d.payees, accounts...), append(d.numbers, numbers...)
+	if len(d.payees) > 0 || lookup.FieldOrZero(fs, ibanField).Value != "" {
+		return d // a number without a label does not compete with a stated account
+	}
+	for _, account := range evidence.FindUnlabelledAccounts(lines) {
+		if !isInBuyersBlock(text, account, lookup.FieldOrZero(fs, "buyer_name").Value) {
+			d.payees = append(d.payees, account.Text)
+		}
+	}
 	return d
 }
 

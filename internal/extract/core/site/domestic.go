@@ -28,6 +28,8 @@ type notation struct {
 	Bank      string `json:"bank"`      // pattern for that bank code, which follows the number
 	Separator string `json:"separator"` // between the parts; a space by default
 	Check     string `json:"check"`     // "mod 11": the number has Czech check digits
+	// UsedIn has the countries of a form without a label, which needs evidence of the country or words about payment.
+	UsedIn []string `json:"used in"`
 
 	// These rule out other numbers on the invoices from Countries; see MayBeAccount.
 	Countries []string `json:"countries"`
@@ -72,7 +74,7 @@ func DomesticAccounts(lines []Line) []string {
 }
 
 // accountsByForm returns the accounts in lines that have one of the notations.
-func accountsByForm(lines []Line) []string {
+func (e AccountEvidence) accountsByForm(lines []Line) []string {
 	lines = slices.Clone(lines)
 	for i := range lines {
 		lines[i].Text = strings.Map(func(r rune) rune {
@@ -85,7 +87,9 @@ func accountsByForm(lines []Line) []string {
 	var out []string
 	for _, n := range notations() {
 		for _, m := range matches(n.whole, lines) {
-			out = n.appendAccount(out, m.parts...)
+			if e.supportsForm(lines, m, n.UsedIn) {
+				out = n.appendAccount(out, m.parts...)
+			}
 		}
 		banks := matches(n.bank, lines)
 		if len(banks) == 0 {
@@ -105,6 +109,7 @@ func accountsByForm(lines []Line) []string {
 type match struct {
 	row   int
 	parts []string
+	label string // the words before the match
 }
 
 // matches returns all matches of p in lines, with their rows and captured groups. It returns nil if p is nil.
@@ -115,7 +120,8 @@ func matches(p *pattern.Pattern, lines []Line) []match {
 	var out []match
 	for _, l := range lines {
 		for _, m := range p.FindAllStringSubmatch(l.Text, -1) {
-			out = append(out, match{l.Row, slices.DeleteFunc(m[1:], func(part string) bool { return part == "" })})
+			before, _, _ := strings.Cut(l.Text, m[0])
+			out = append(out, match{l.Row, slices.DeleteFunc(m[1:], func(part string) bool { return part == "" }), labelIn(before)})
 		}
 	}
 	return out

@@ -30,6 +30,9 @@ type printedNumber struct {
 	label        string
 	kind         labelKind
 	besideAmount bool // the line also has an amount
+	hasPrefix    bool // letters directly precede the digits
+	// hasAccountForm is set if only evidence of the country is lacking for an account.
+	hasAccountForm bool
 }
 
 var (
@@ -89,7 +92,7 @@ func numbersOnLine(l Line) (out []printedNumber) {
 	text, from := strings.Map(plainSeparator, l.Text), 0
 	for _, m := range groupedDigits.FindAllStringIndex(text, -1) {
 		number := strings.TrimLeftFunc(text[m[0]:m[1]], unicode.IsLetter)
-		n := printedNumber{row: l.Row, text: number, digits: Digits(number)}
+		n := printedNumber{row: l.Row, text: number, digits: Digits(number), hasPrefix: m[1]-m[0] > len(number)}
 		if len(n.digits) < leastCodeDigits {
 			continue // part of the next label: "1 Bank Plaza"
 		}
@@ -106,7 +109,7 @@ func numbersOnLine(l Line) (out []printedNumber) {
 		if n.kind == bankCodeLabel && m[1]-m[0]-len(number) == indianBankLetters && number[0] == '0' {
 			n.text = strings.ToUpper(text[m[0]:m[1]])
 		}
-		inSeries := m[1]-m[0] > len(number) && len(n.digits) < leastJoinedDigits // "SO4711002": letters begin no domestic account
+		inSeries := n.hasPrefix && len(n.digits) < leastJoinedDigits // "SO4711002": letters begin no domestic account
 		if n.kind == unknownLabel && ((inSeries || telephone.MatchString(number)) && !mentionsPayment(n.label) || areaCode.MatchString(text[:m[0]])) {
 			n.kind = referenceLabel
 		}

@@ -36,8 +36,17 @@ const (
 // ReadPaymentDetails returns the domestic bank accounts in the lines of a document, which are sorted by row, and
 // the long numbers that remain unexplained. It may return an account twice.
 func ReadPaymentDetails(lines []Line) (accounts []string, unexplained []UnexplainedNumber) {
-	accounts = accountsByForm(lines)
-	numbers := slices.DeleteFunc(findNumbers(lines), func(n printedNumber) bool {
+	return NewAccountEvidence(lines, nil, nil).ReadPaymentDetails(lines)
+}
+
+// ReadPaymentDetails is like the function of that name, for some lines of the document that e describes.
+func (e AccountEvidence) ReadPaymentDetails(lines []Line) (accounts []string, unexplained []UnexplainedNumber) {
+	accounts = e.accountsByForm(lines)
+	numbers := findNumbers(lines)
+	for i, n := range numbers {
+		numbers[i] = e.reclassify(n)
+	}
+	numbers = slices.DeleteFunc(numbers, func(n printedNumber) bool {
 		return n.kind == referenceLabel || n.kind == unknownLabel && len(n.digits) < leastPaymentDigits ||
 			slices.ContainsFunc(accounts, func(a string) bool { return strings.Contains(Digits(a), n.digits) })
 	})
@@ -114,7 +123,7 @@ func nearestAccount(numbers []printedNumber, used []bool, code int) int {
 func isInPayment(lines []Line, n printedNumber) bool {
 	hasCue := func(text string) bool { return locale.Has("payment cues", text) || locale.Has("bank codes", text) }
 	switch {
-	case n.kind == bankCodeLabel || hasCue(n.label):
+	case n.kind == bankCodeLabel || n.hasAccountForm || hasCue(n.label):
 		return true
 	case n.kind == accountLabel:
 		return hasWordsNear(lines, n.row, maxRowsToCue+1, hasCue)

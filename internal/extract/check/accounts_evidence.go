@@ -1,0 +1,90 @@
+package check
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/lookup"
+	"github.com/recto-edge/recto/internal/extract/core/site"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// identifierFields are the fields of an invoice whose values may look like a domestic account.
+var identifierFields = []string{"invoice_number", "order_reference", "payment_reference", "seller_tax_no", "seller_vat_id", "buyer_vat_id"}
+
+// collectAccountEvidence returns the evidence about domestic accounts in an invoice's text and in its values fs.
+func collectAccountEvidence(text *layout.Text, fs []doc.Field) site.AccountEvidence {
+	var lines []site.Line
+	for _, row := range text.Rows {
+		lines = append(lines, site.Line{Row: row.Index, Text: row.Text})
+	}
+	var countries, identifiers []string
+	currency := lookup.FieldOrZero(fs, "currency").Value
+	for _, country := range locale.All() {
+		if currency != "" && currency != "EUR" && country.CurrencyCode() == currency { // the euro indicates no country
+			countries = append(countries, country.Code)
+		}
+	}
+	for _, name := range identifierFields {
+		identifiers = append(identifiers, lookup.FieldOrZero(fs, name).Value)
+	}
+	return site.NewAccountEvidence(lines, append(countries, lookup.FieldOrZero(fs, "seller_country").Value), identifiers)
+}
+
+// isInBuyersBlock reports whether the account is printed in the block of lines that has the buyer's name or label.
+func isInBuyersBlock(text *layout.Text, account site.Line, buyer string) bool {
+	const maxRows, maxGap = 20, 2 // the gap is in line heights
+	own := text.Rows[account.Row]
+	i := slices.IndexFunc(own.Cells, func(c layout.Span) bool {
+		return strings.Contains(site.Digits(own.TextOf(c)), site.Digits(account.Text))
+	})
+	if i < 0 {
+		return false
+	}
+	column, name := own.BoxOf(own.Cells[i]), value.Squash(buyer)
+	if left := own.Cells[max(0, i-1)]; strings.HasSuffix(own.TextOf(left), ":") {
+		column = column.Union(own.BoxOf(left))
+	}
+	top := column[1]
+	for _, row := range slices.Backward(text.Rows[max(0, own.Index-maxRows) : own.Index+1]) {
+		for _, cell := range row.Cells {
+			box, words := row.BoxOf(cell), row.TextOf(cell)
+			switch {
+			case !layout.InColumn(box, column):
+				continue
+			case row.Page != own.Page || top-box[3] > maxGap*column.H() || locale.HasPrefix("sellers", words):
+				return false
+			case locale.HasPrefix("buyers", words) || name != "" && strings.Contains(value.Squash(words), name):
+				return true
+			}
+			top = box[1]
+		}
+	}
+	return false
+}
+
+// doubtSharedNumber doubts the identifiers in fs that were read from the printed number of the account.
+func doubtSharedNumber(fs []doc.Field, account doc.Field) {
+	parts := append(strings.FieldsFunc(account.Value, func(r rune) bool { return r == ' ' || r == '/' }), account.Value)
+	for _, name := range identifierFields {
+		f := lookup.Field(fs, name)
+		if f != nil && f.Box != nil && f.Page == account.Page && f.Box.Overlaps(*account.Box) &&
+			slices.ContainsFunc(parts, func(part string) bool { return value.Squash(part) == value.Squash(f.Value) }) {
+			accept.Record(f, accept.Ambiguous)
+		}
+	}
+}
+
+// HasMisreadAccount reports whether the stored invoice res has a domestic account that Recto 0.13.0 or 0.14.0 took from a
+// number with another role, or from an ambiguous abbreviation. It uses only the account's cell and the other values.
+func HasMisreadAccount(res *doc.Result) bool {
+	f := res.Field(domesticField)
+	if f == nil || f.Value == "" || f.Source != doc.FromText && f.Source != doc.FromOCR {
+		return false
+	}
+	return collectAccountEvidence(&layout.Text{}, res.Fields).Refutes(f.Value, f.Raw)
+}
