@@ -17,7 +17,7 @@ const (
 // readOnlyPrograms are all that make finds in PATH. A dry run executes $(shell) and the lines that contain $(MAKE), so
 // a faulty makefile could otherwise harm the machine that runs these tests.
 var readOnlyPrograms = []string{"awk", "basename", "bash", "cat", "cksum", "cut", "date", "dirname", "grep", "head", "id",
-	"nice", "nproc", "realpath", "sed", "sort", "tail", "tr", "uname"}
+	"nice", "nproc", "realpath", "sed", "sort", "tail", "tr", "true", "uname"}
 
 // checkout is a copy of a part of the repository.
 type checkout struct {
