@@ -29,9 +29,9 @@ func TestDocumentedFiltersReportWithdrawnInvoices(t *testing.T) {
 			}
 		}
 		for change, revision := range map[string]doc.Record{
-			"finished": {State: doc.StateDone, Type: "invoice"},
-			"reopened": {State: doc.StateReview, Type: "invoice"},
-			"rejected": {State: doc.StateFailed, Type: "invoice"},
+			"finished": {State: doc.StateDone, Result: &doc.Result{Type: "invoice"}},
+			"reopened": {State: doc.StateReview, Result: &doc.Result{Type: "invoice"}},
+			"rejected": {State: doc.StateFailed, Result: &doc.Result{Type: "invoice"}},
 			"erased":   {State: doc.StateErased},
 		} {
 			if !d.matchesFilter(revision) {
