@@ -52,7 +52,8 @@ func (v *generatedInvoice) correctInstruction(c doc.Correction) {
 		}
 	}
 	got := cmp.Or(v.record.Result.Payment, &want) // 0.13.0 has no instruction
-	if got.Method != want.Method {
+	isAsked := slices.ContainsFunc(v.record.OpenHolds(), func(h doc.ReviewHold) bool { return h.Field == "payment_method" })
+	if got.Method != want.Method || isAsked {
 		c.Fields["payment_method"] = new(string(want.Method))
 	}
 	if got.TaxTreatment != want.TaxTreatment {

@@ -23,10 +23,23 @@ import (
 
 // TestTrueBookings prints random bookings as invoices, and follows them through a node. Each invoice must wait for a
 // review, or else have its true amounts and payment instruction in every output.
-// The same holds after each correction.
+// The same holds after each correction, and in sequences of paid and unpaid invoices.
 func TestTrueBookings(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
+	t.Run("amounts", testTrueAmounts)
+	first := envNumber("RECTO_FIRST_SEED", 1)
+	for seed := first; seed < first+envNumber("RECTO_SEEDS", 1); seed++ {
+		t.Run(fmt.Sprint("settlements/seed=", seed), func(t *testing.T) {
+			p := trueBookingRun{&paymentRun{propertyRun: newPropertyRun(t, map[string]int{})}}
+			p.seed, p.random = seed, rand.New(rand.NewPCG(seed, 0))
+			p.controlledSite, p.node = startProcessSite(t)
+			p.playSettlements()
+		})
+	}
+}
+
+func testTrueAmounts(t *testing.T) {
 	const defaultSeeds, minFinishedPercent = 2, 30
 	postgres, err := postgrestest.New(t, "fsync=off")
 	if err != nil {

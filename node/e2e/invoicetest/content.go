@@ -107,6 +107,7 @@ func (v *Invoice) content() content {
 	if v.Has(NoTax) {
 		c.notes = append(c.notes, v.label("no tax", 0))
 	}
+	v.addSettlement(&c)
 	v.addPaymentTerms(&c)
 	addRow := func(description, quantity string, price cell, rate string, amount cell) {
 		row := []cell{textCell(description), textCell(quantity), price}
@@ -157,7 +158,7 @@ func (v *Invoice) totals() (rows [][]cell) {
 	for _, f := range later {
 		addTerm(f, -1)
 	}
-	if v.Due() != total {
+	if v.Due() != total || v.Has(PrintsDue) {
 		add("due", 0, v.Due())
 	}
 	return rows
