@@ -74,7 +74,7 @@ func NewFormRunner(ctx context.Context, r *reader.Reader, series []Series, revie
 
 // reviewForms adds the type t, and has a reviewer confirm every value on n of its forms.
 func (o *office) reviewForms(ctx context.Context, t doc.Type, forms []Form, n int) error {
-	if err := o.types.Put(ctx, t, reviewer); err != nil {
+	if err := o.Types.Put(ctx, t, reviewer); err != nil {
 		return err
 	}
 	for i := range n {
@@ -90,7 +90,7 @@ func (o *office) reviewForms(ctx context.Context, t doc.Type, forms []Form, n in
 			return err
 		}
 	}
-	known := o.learner.Knowledge()[t.Name]
+	known := o.Learner.Knowledge()[t.Name]
 	thresholds := slices.Concat(slices.Collect(maps.Values(known.Accept)), slices.Collect(maps.Values(known.AcceptKnown)))
 	if n >= minThresholdReviews && !slices.ContainsFunc(thresholds, func(from float64) bool { return from <= 1 }) {
 		return fmt.Errorf("%d reviews yield no confidence threshold, so the mutations would not test one", n)
@@ -111,7 +111,7 @@ func entered(values map[string]string) map[string]*string {
 func (r *FormRunner) SetMode(ctx context.Context, mode doc.ReviewMode) error {
 	r.mode = mode
 	for _, s := range r.subjects {
-		if _, err := s.office.learner.PutTargets(ctx, s.docType, doc.Targets{Review: mode}); err != nil {
+		if _, err := s.office.Learner.PutTargets(ctx, s.docType, doc.Targets{Review: mode}); err != nil {
 			return err
 		}
 	}

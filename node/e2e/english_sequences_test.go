@@ -1,8 +1,9 @@
 package e2e_test
 
 import (
-	"bytes"
 	"encoding/json"
+	"errors"
+	"fmt"
 	"os"
 	"strings"
 	"testing"
@@ -11,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 )
 
 const englishFiles = "../reader/testdata/english/"
@@ -25,6 +27,7 @@ type sequenceStep struct {
 }
 
 // TestEnglishSequences checks that what a node has learned from a supplier's invoice lets no later document finish wrongly.
+// The sequence "arrears" runs on a node, and the others in memory.
 func TestEnglishSequences(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
@@ -32,6 +35,7 @@ func TestEnglishSequences(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	record := outcomes.Open(t, "testdata/outcomes/english-sequences.txt")
 	for line := range strings.Lines(string(raw)) {
 		var sequence struct {
 			Name  string
@@ -42,35 +46,26 @@ func TestEnglishSequences(t *testing.T) {
 			t.Fatal(err)
 		}
 		t.Run(sequence.Name, func(t *testing.T) {
-			m := nodetest.Start(t, 1).Members[0]
-			if _, err := m.SetCompanies(t.Context(), []doc.Company{{Name: sequence.Site[0], Country: sequence.Site[2]}}); err != nil {
-				t.Fatal(err)
-			}
+			m := nodetest.StartReplayer(t, sequence.Name == "arrears", doc.Company{Name: sequence.Site[0], Country: sequence.Site[2]})
 			for _, step := range sequence.Steps {
-				playSequenceStep(t, m, step)
+				record.Check(t, sequence.Name+"/"+step.File, playSequenceStep(t, m, step))
 			}
 		})
 	}
 }
 
-func playSequenceStep(t *testing.T, m *nodetest.Member, step sequenceStep) {
+// playSequenceStep plays and checks a step, and returns its outcome before any review.
+func playSequenceStep(t *testing.T, m nodetest.Replayer, step sequenceStep) string {
 	t.Helper()
 	file, err := os.ReadFile(englishFiles + step.File)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := m.Node().RefreshSuppliers(t.Context()); err != nil {
-		t.Fatal(err)
-	}
-	receipt, err := m.Submit(t.Context(), step.File, bytes.NewReader(file), int64(len(file)), client.SubmitOptions{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	rec, err := m.Wait(t.Context(), receipt.ID, nil)
+	rec, err := m.Process(t.Context(), step.File, file, client.SubmitOptions{})
 	if err != nil || rec.Result == nil {
 		t.Fatalf("%s is %s: %v", step.File, rec.State, err)
 	}
-	waits := rec.State == doc.StateReview
+	waits, wrong := rec.State == doc.StateReview, step.compare(rec.Result)
 	switch {
 	case step.Confirm != nil:
 		if rec, err = m.Review(t.Context(), rec.ID, doc.Correction{Fields: step.Confirm, Approve: true}); err != nil || rec.State != doc.StateDone {
@@ -78,15 +73,25 @@ func playSequenceStep(t *testing.T, m *nodetest.Member, step sequenceStep) {
 		}
 	case step.Waits && !waits:
 		t.Errorf("%s is %s, want a review", step.File, rec.State)
-	case !step.OrWaits || !waits:
-		got := map[string]string{"type": rec.Result.Type}
-		for _, f := range rec.Result.Fields {
-			got[f.Name] = f.Value
-		}
-		for name, want := range step.Right {
-			if strings.TrimSuffix(got[name], ".") != want {
-				t.Errorf("%s is %s with %s %q, want %q", step.File, rec.State, name, got[name], want)
-			}
+	case wrong != nil && (!step.OrWaits || !waits):
+		t.Errorf("%s is %s: %v", step.File, rec.State, wrong)
+	}
+	if len(step.Right) == 0 {
+		return outcomes.Route(waits)
+	}
+	return outcomes.Describe(wrong == nil, waits)
+}
+
+// compare returns the differences between result and the right values.
+func (step sequenceStep) compare(result *doc.Result) (wrong error) {
+	got := map[string]string{"type": result.Type}
+	for _, f := range result.Fields {
+		got[f.Name] = f.Value
+	}
+	for name, want := range step.Right {
+		if strings.TrimSuffix(got[name], ".") != want {
+			wrong = errors.Join(wrong, fmt.Errorf("%s is %q, want %q", name, got[name], want))
 		}
 	}
+	return wrong
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 )
 
 const seriesFiles = "testdata/series"
@@ -32,19 +33,21 @@ type seriesLabel struct {
 // seriesReplay is a node that has been given the documents of one series in order.
 type seriesReplay struct {
 	t       *testing.T
-	m       *nodetest.Member
+	m       nodetest.Replayer
 	folder  string
 	typ     doc.Type
 	records map[int]doc.Record // before any review, by the document's number in the series
 }
 
 // replaySeries submits the documents of a series without naming their type. A reviewer corrects and approves the
-// ordinary documents that wait. No wrong or changed document may finish.
+// ordinary documents that wait. No wrong or changed document may finish. The series "unit" runs on a node, and the
+// others in memory.
 func replaySeries(t *testing.T, name string) *seriesReplay {
 	t.Helper()
 	testenv.Slow(t)
 	t.Parallel()
-	s := &seriesReplay{t: t, m: nodetest.Start(t, 1).Members[0], folder: filepath.Join(seriesFiles, name), records: map[int]doc.Record{}}
+	s := &seriesReplay{t: t, m: nodetest.StartReplayer(t, name == "unit"), folder: filepath.Join(seriesFiles, name), records: map[int]doc.Record{}}
+	record := outcomes.Open(t, "testdata/outcomes/series-"+name+".txt")
 	if err := json.Unmarshal(s.read("type.json"), &s.typ); err != nil {
 		t.Fatal(err)
 	}
@@ -56,7 +59,7 @@ func replaySeries(t *testing.T, name string) *seriesReplay {
 		if err := json.Unmarshal(line, &label); err != nil {
 			t.Fatal(err)
 		}
-		s.records[len(s.records)+1] = s.play(label)
+		s.records[len(s.records)+1] = s.play(label, record)
 	}
 	return s
 }
@@ -70,12 +73,7 @@ func (s *seriesReplay) read(name string) []byte {
 }
 
 func (s *seriesReplay) submit(name string) doc.Record {
-	content := s.read(name)
-	receipt, err := s.m.Submit(s.t.Context(), name, bytes.NewReader(content), int64(len(content)), client.SubmitOptions{})
-	if err != nil {
-		s.t.Fatal(err)
-	}
-	r, err := s.m.Wait(s.t.Context(), receipt.ID, nil)
+	r, err := s.m.Process(s.t.Context(), name, s.read(name), client.SubmitOptions{})
 	if err != nil || r.Result == nil {
 		s.t.Fatalf("%s is %s: %v", name, r.State, err)
 	}
@@ -90,7 +88,7 @@ func (s *seriesReplay) approve(r doc.Record, c doc.Correction) {
 	}
 }
 
-func (s *seriesReplay) play(label seriesLabel) doc.Record {
+func (s *seriesReplay) play(label seriesLabel, record *outcomes.Record) doc.Record {
 	r, entered, isWrong := s.submit(label.File), map[string]*string{}, false
 	for _, spec := range s.typ.Fields {
 		want := label.Fields[spec.Name]
@@ -99,6 +97,7 @@ func (s *seriesReplay) play(label seriesLabel) doc.Record {
 			entered[spec.Name] = &want
 		}
 	}
+	record.Check(s.t, label.File, outcomes.Describe(!isWrong, r.State != doc.StateDone))
 	switch finished := r.State == doc.StateDone; {
 	case r.Result.Type != s.typ.Name:
 		s.t.Fatalf("%s has the type %s", label.File, r.Result.Type)
@@ -185,7 +184,7 @@ func TestSeriesOfScans(t *testing.T) {
 func TestSeriesOfOrdersWithAChargeWithoutDecimals(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	s := &seriesReplay{t: t, m: nodetest.Start(t, 1).Members[0], folder: filepath.Join(seriesFiles, "orders"), records: map[int]doc.Record{}}
+	s := &seriesReplay{t: t, m: nodetest.StartReplayer(t, false), folder: filepath.Join(seriesFiles, "orders"), records: map[int]doc.Record{}}
 	for n := 1; n <= 4; n++ {
 		if s.records[n] = s.submit(fmt.Sprintf("po-series-%d.pdf", n)); n <= 2 {
 			s.approve(s.records[n], doc.Correction{})

@@ -3,6 +3,8 @@ package e2e_test
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
+	"fmt"
 	"io"
 	"math/big"
 	"slices"
@@ -13,6 +15,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 )
 
 // otherTypeCase is a line of cases.jsonl. The node imports Schema, a reviewer approves the files in Approve unchanged,
@@ -29,17 +32,27 @@ type otherTypeCase struct {
 	Finishes, Waits bool
 }
 
-// TestOtherTypes submits statements, orders, delivery notes, receipts and documents of user-defined types to one node,
-// without naming their type.
+// TestOtherTypes submits statements, orders, delivery notes, receipts and documents of user-defined types,
+// without naming their type. The cases of exports run on a node, and the others in memory.
 func TestOtherTypes(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	s := &seriesReplay{t: t, m: nodetest.Start(t, 1).Members[0], folder: "testdata/other-types"}
+	record := outcomes.Open(t, "testdata/outcomes/other-types.txt")
+	replayOtherTypes(t, record, false)
+	replayOtherTypes(t, record, true)
+}
+
+// replayOtherTypes replays either the cases of exports or the other cases.
+func replayOtherTypes(t *testing.T, record *outcomes.Record, exports bool) {
+	s := &seriesReplay{t: t, m: nodetest.StartReplayer(t, exports), folder: "testdata/other-types"}
 	prepared := map[string]bool{"": true}
 	for line := range bytes.Lines(s.read("cases.jsonl")) {
 		var c otherTypeCase
 		if err := json.Unmarshal(line, &c); err != nil {
 			t.Fatal(err)
+		}
+		if exports != (len(c.Period) > 0) {
+			continue
 		}
 		t.Run(c.Kind+"/"+c.File, func(t *testing.T) {
 			s.t = t
@@ -50,8 +63,8 @@ func TestOtherTypes(t *testing.T) {
 				}
 			}
 			r := s.submit(c.File)
-			c.check(t, r)
-			if len(c.Period) > 0 {
+			record.Check(t, c.Kind+"/"+c.File, c.check(t, r))
+			if exports {
 				s.wantExported(r, doc.ByFacts{IssuedFrom: c.Period[0], IssuedTo: c.Period[1]})
 			}
 		})
@@ -84,15 +97,27 @@ func (s *seriesReplay) wantExported(r doc.Record, period doc.ByFacts) {
 	}
 }
 
-func (c otherTypeCase) check(t *testing.T, r doc.Record) {
-	if c.MayWait && r.State == doc.StateReview {
-		return
+// check checks r, and returns its outcome.
+func (c otherTypeCase) check(t *testing.T, r doc.Record) string {
+	waits, wrong := r.State == doc.StateReview, c.compare(r)
+	if !c.MayWait || !waits {
+		if c.Finishes && r.State != doc.StateDone || c.Waits && !waits {
+			t.Errorf("the document is in the state %s", r.State)
+		}
+		if wrong != nil {
+			t.Error(wrong)
+		}
 	}
-	if c.Finishes && r.State != doc.StateDone || c.Waits && r.State != doc.StateReview {
-		t.Errorf("the document is in the state %s", r.State)
+	if c.Type == "" && len(c.Values) == 0 {
+		return outcomes.Route(waits)
 	}
+	return outcomes.Describe(wrong == nil, waits)
+}
+
+// compare returns the differences between r and the expected type and values.
+func (c otherTypeCase) compare(r doc.Record) (wrong error) {
 	if c.Type != "" && r.Result.Type != c.Type {
-		t.Errorf("the type is %s by the rule %s, want %s: %+v", r.Result.Type, r.Result.TypeDecidedBy, c.Type, r.Result.TypeEvidence)
+		wrong = fmt.Errorf("the type is %s by the rule %s, want %s: %+v", r.Result.Type, r.Result.TypeDecidedBy, c.Type, r.Result.TypeEvidence)
 	}
 	for path, value := range c.Values {
 		want, isList := value.([]any)
@@ -100,9 +125,10 @@ func (c otherTypeCase) check(t *testing.T, r doc.Record) {
 			want = []any{value}
 		}
 		if got := valuesAt(r.Result, path); !slices.EqualFunc(got, want, isExpectedValue) {
-			t.Errorf("%s is %q, want %q", path, got, want)
+			wrong = errors.Join(wrong, fmt.Errorf("%s is %q, want %q", path, got, want))
 		}
 	}
+	return wrong
 }
 
 // valuesAt returns the value of a field, or the values of "table.column". A missing value is empty.

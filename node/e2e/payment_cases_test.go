@@ -1,7 +1,6 @@
 package e2e_test
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -13,6 +12,8 @@ import (
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/invoicetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 )
 
 // caseDocument is an invented document in testdata/payment_cases.json.
@@ -26,7 +27,8 @@ type caseDocument struct {
 	Finishes, Waits bool
 }
 
-// TestPaymentCases follows documents that were once paid wrongly or held needlessly, and their controls, through a node.
+// TestPaymentCases follows documents that were once paid wrongly or held needlessly, and their controls. The group
+// "learned-labels" runs on a node, and the others in memory.
 func TestPaymentCases(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
@@ -45,15 +47,15 @@ func TestPaymentCases(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	record := outcomes.Open(t, "testdata/outcomes/payment-cases.txt")
 	for _, n := range nodes {
 		t.Run(n.Name, func(t *testing.T) {
-			site, _ := startProcessSite(t)
-			_, err := site.admin.SetCompanies(t.Context(), n.Companies)
-			site.check(err)
+			node := nodetest.StartReplayer(t, n.Name == "learned-labels", n.Companies...)
 			for _, c := range n.Cases {
 				t.Run(c.Name, func(t *testing.T) {
 					for i, d := range c.Documents {
-						d.follow(&controlledSite{t: t, admin: site.admin}, fmt.Sprint(c.Name, "-", i+1))
+						name := fmt.Sprint(c.Name, "-", i+1)
+						record.Check(t, n.Name+"/"+name, d.follow(t, node, name))
 					}
 				})
 			}
@@ -72,40 +74,53 @@ func (d caseDocument) print() []byte {
 	return pdfOfPages(pages...)
 }
 
-// follow uploads d, approves it if the case requires that, and checks the outcome.
-func (d caseDocument) follow(s *controlledSite, name string) {
-	ctx, file, options := s.t.Context(), d.print(), client.SubmitOptions{Reference: name}
-	receipt, err := s.admin.Submit(ctx, name+".pdf", bytes.NewReader(file), int64(len(file)), options)
-	s.check(err)
-	r := s.processed(receipt.ID)
+// follow uploads d, approves it if the case requires that, and checks the result. It returns the outcome before any review.
+func (d caseDocument) follow(t *testing.T, node nodetest.Replayer, name string) (outcome string) {
+	r, err := node.Process(t.Context(), name+".pdf", d.print(), client.SubmitOptions{Reference: name})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Logf("%s: %s %v %v", name, r.State, r.ReviewReasons, r.OpenHolds())
+	outcome = outcomes.Route(r.State != doc.StateDone)
 	if d.Waits && r.State != doc.StateReview {
-		s.t.Errorf("%s is %s, want a review", name, r.State)
+		t.Errorf("%s is %s, want a review", name, r.State)
 	}
 	if d.Approve != nil {
 		d.Approve.Approve = true
-		r, err = s.admin.Review(ctx, r.ID, *d.Approve)
-		s.check(err)
-		r = s.confirmNewAccount(r)
+		if r, err = node.Review(t.Context(), r.ID, *d.Approve); err != nil {
+			t.Fatal(err)
+		}
+		r = confirmNewAccount(t, node, r)
 	}
 	if r.State != doc.StateDone {
 		if d.Finishes || d.Approve != nil || r.State != doc.StateReview {
-			s.t.Errorf("%s is %s: %v %v", name, r.State, r.ReviewReasons, r.OpenHolds())
+			t.Errorf("%s is %s: %v %v", name, r.State, r.ReviewReasons, r.OpenHolds())
 		}
-		return
+		return outcome
 	}
 	request := doc.Export{Format: doc.ExportCSV, Query: doc.Query{Reference: name}}
-	rows, err := rowParser(parseCSV).read(s.admin.Export(ctx, request))
-	s.check(err)
-	s.check(compareCells(name, rows, d.Want))
+	rows, err := rowParser(parseCSV).read(node.Export(t.Context(), request))
+	if err == nil {
+		err = compareCells(name, rows, d.Want)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return outcome
+}
+
+func (s *controlledSite) confirmNewAccount(r doc.Record) doc.Record {
+	return confirmNewAccount(s.t, s.admin, r)
 }
 
 // confirmNewAccount confirms the bank account of r, if r waits for that, and returns the latest revision.
-func (s *controlledSite) confirmNewAccount(r doc.Record) doc.Record {
+func confirmNewAccount(t *testing.T, node nodetest.Replayer, r doc.Record) doc.Record {
 	if !slices.ContainsFunc(r.ReviewReasons, func(why doc.ReviewReason) bool { return why.Code == doc.ReasonNewAccount }) {
 		return r
 	}
-	answer := doc.AccountResolution{Answer: doc.AccountRight, Asked: "the supplier"}
-	r, err := s.admin.ResolveBankAccount(s.t.Context(), r.ID, answer)
-	s.check(err)
+	r, err := node.ResolveBankAccount(t.Context(), r.ID, doc.AccountResolution{Answer: doc.AccountRight, Asked: "the supplier"})
+	if err != nil {
+		t.Fatal(err)
+	}
 	return r
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 )
 
 // TestSchemaTablesAreRightOrDoubted reads the generated documents in testdata/tables, each with its own schema.
@@ -24,7 +25,7 @@ func TestSchemaTablesAreRightOrDoubted(t *testing.T) {
 	if err := json.Unmarshal(readTableFixture(t, "cases.json"), &cases); err != nil || len(cases) == 0 {
 		t.Fatalf("%d cases: %v", len(cases), err)
 	}
-	r := openReader(t)
+	r, record := openReader(t), outcomes.Open(t, "testdata/tables/outcomes.txt")
 	for _, c := range cases {
 		name, extension, _ := strings.Cut(c.File, ".")
 		t.Run(name, func(t *testing.T) {
@@ -49,6 +50,7 @@ func TestSchemaTablesAreRightOrDoubted(t *testing.T) {
 			}
 			isRight := slices.EqualFunc(data[strings.TrimPrefix(typ.Fields[0].Pointer, "/")], c.Want, hasWantedCells)
 			stops := !got.Complete || len(got.Doubts) > 0
+			record.Check(t, c.File, outcomes.Describe(isRight, stops))
 			holds := map[string]bool{"right_or_stopped": isRight || stops, "right_and_passes": isRight && !stops, "stopped": stops}
 			if !holds[c.Check] {
 				t.Errorf("want %s, got right %t, problems %v, doubts %v: %s", c.Check, isRight, got.Problems, got.Doubts, got.Data)

@@ -1,0 +1,106 @@
+package memory
+
+import (
+	"context"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/review/ledger/ledgertest"
+	"github.com/recto-edge/recto/node/store/index"
+)
+
+// Log is a document log in memory. Only the log of a Node has an index; the lists of other logs are empty.
+type Log struct {
+	*ledgertest.Node
+	applying func(doc.Record)
+	index    *index.Index
+	indexed  func(before, after doc.Record) // required with index
+}
+
+// NewLog returns a log that holds the given records.
+func NewLog(records ...doc.Record) *Log {
+	l := &Log{Node: &ledgertest.Node{Cluster: ledgertest.NewCluster(), At: uint64(len(records))}, applying: func(doc.Record) {}}
+	l.Log = records
+	return l
+}
+
+// Append stores a document's next revision, and applies it at once.
+func (l *Log) Append(ctx context.Context, r doc.Record) (uint64, error) {
+	if r.Result != nil {
+		r.Result = new(sight.WithoutFormerText(*r.Result))
+	}
+	seq, err := l.Node.Append(ctx, r)
+	if err != nil {
+		return 0, err
+	}
+	l.applying(r)
+	if l.index != nil {
+		before, _ := l.index.Get(r.ID)
+		if err := l.index.Apply(seq, r); err != nil {
+			return 0, err
+		}
+		l.indexed(before, r)
+	}
+	return seq, l.Wait(ctx, seq)
+}
+
+// Get returns a document's latest revision. From an index, it has only what survives encoding, as on a real node.
+func (l *Log) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
+	if l.index != nil {
+		if r, found, err := l.index.Find(id); found || err != nil {
+			return r, err
+		}
+	}
+	return l.Node.Get(ctx, id)
+}
+
+// Revisions returns all revisions of a document, oldest first.
+func (l *Log) Revisions(_ context.Context, id doc.ID) (out []doc.Record, _ error) {
+	for _, r := range l.Log {
+		if r.ID == id {
+			out = append(out, r)
+		}
+	}
+	return out, nil
+}
+
+// FindDuplicates returns the documents that may be the invoice with the facts f.
+func (l *Log) FindDuplicates(f doc.Facts) ([]doc.Summary, error) {
+	if l.index == nil {
+		return l.Node.FindDuplicates(f)
+	}
+	return l.index.FindDuplicates(f)
+}
+
+// List returns a page of the documents that match q.
+func (l *Log) List(_ context.Context, q doc.Query) (doc.List, error) {
+	if l.index == nil {
+		return doc.List{}, nil
+	}
+	return l.index.List(q)
+}
+
+// Select returns the next records that match q, and the ID after which to continue.
+func (l *Log) Select(_ context.Context, q doc.Query, after doc.ID, limit int) ([]doc.Record, doc.ID, error) {
+	if l.index == nil {
+		return nil, "", nil
+	}
+	return l.index.Select(q, after, limit)
+}
+
+// EachDigest calls visit for every document that has a digest with the given name.
+func (l *Log) EachDigest(_ context.Context, name string, visit func(doc.ID, []byte) error) error {
+	for after, more := doc.ID(""), l.index != nil; more; more = after != "" {
+		found, last, err := l.index.Digests(name, after)
+		if err != nil {
+			return err
+		}
+		for _, d := range found {
+			if err := visit(d.ID, d.Data); err != nil {
+				return err
+			}
+		}
+		after = last
+	}
+	return nil
+}

@@ -1,0 +1,124 @@
+// Package memory runs a node's extraction, review, learning and supplier checks without its broker, cluster and HTTP
+// server. It trains no field models and releases no waiting documents, so no result depends on timing.
+package memory
+
+import (
+	"context"
+	"log/slog"
+	"sync"
+	"time"
+
+	"github.com/recto-edge/recto/internal/extract/core/site"
+	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/learned/lesson"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes"
+	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/learn"
+	"github.com/recto-edge/recto/node/reader"
+	"github.com/recto-edge/recto/node/review"
+	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/review/duplicates"
+	"github.com/recto-edge/recto/node/review/suppliers"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
+)
+
+// Services holds the services of a node that decide whether a document finishes, connected as in package node. Only the
+// storage differs: the document log and the settings are in memory.
+type Services struct {
+	Log       *Log
+	Types     *doctypes.Catalogue
+	Decider   *decision.Decider
+	Suppliers *suppliers.Service
+	Learner   *learn.Learner
+	Reviews   *review.Service
+}
+
+var shippedModels = sync.OnceValues(func() (models map[string]*lesson.Model, err error) {
+	models = map[string]*lesson.Model{}
+	for name, file := range types.Models() {
+		if models[name], err = lesson.DecodeModel(file); err != nil {
+			return nil, err
+		}
+	}
+	return models, nil
+})
+
+// Connect returns the services of an organisation that has no documents. They leave nothing running, and learn only
+// from reviews. The caller supplies the documents' words through r.
+func Connect(ctx context.Context, r review.Reader, companies []doc.Company) (*Services, error) {
+	return connect(ctx, r, companies, NewLog(), noObjects{})
+}
+
+func connect(ctx context.Context, r review.Reader, companies []doc.Company, log *Log, objects objectStore) (*Services, error) {
+	models, err := shippedModels()
+	if err != nil {
+		return nil, err
+	}
+	state, silent := settingtest.New(), slog.New(slog.DiscardHandler)
+	s := &Services{Log: log, Types: doctypes.New(state)}
+	s.Decider = &decision.Decider{Types: s.Types, Records: log, Index: log}
+	s.Suppliers, err = suppliers.New(suppliers.Config{
+		Records: log, List: log, Digests: log, Slots: log, Decider: s.Decider, State: state, Ours: companies, Logger: silent,
+		Objects: objects,
+		Duplicates: duplicates.New(duplicates.Config{
+			Records: log, List: log, Slots: log, Decider: s.Decider, Logger: silent,
+			MasterData: func() *site.MasterData { return s.Suppliers.MasterData() },
+		}),
+	})
+	if err != nil {
+		return nil, err
+	}
+	s.Decider.Ledger, log.applying = s.Suppliers, s.Suppliers.Changed
+	target := reader.DefaultTarget
+	learning := learn.Config{
+		State: state, Objects: objects, Shipped: models, TypeKind: doctypes.Kind,
+		Usual: doc.Target{Precision: target.Precision, Delta: target.Delta, MinGroups: target.MinGroups, Apart: target.Apart},
+		Turn:  func(ctx context.Context) (context.Context, func(), bool) { return ctx, func() {}, false },
+	}
+	if log.index != nil {
+		learning.Documents = learn.IndexSource{
+			Index: log.index, Digests: log.EachDigest, Words: r.PageText, Types: s.Types,
+			Complete:    func() bool { return true },
+			CachedWords: func(doc.Record) (doc.Reading, bool) { return doc.Reading{}, false },
+		}
+	}
+	s.Learner = learn.New(learning)
+	s.Learner.Load(ctx)
+	s.Decider.Modes = s.Learner
+	s.Reviews = &review.Service{
+		Records: log, Reader: r, Types: s.Types, Learner: s.Learner, Books: s.Suppliers, Decider: s.Decider,
+		TypeHistory: s.Types.Changes, Companies: s.Suppliers.Companies,
+	}
+	s.Suppliers.Start()
+	defer s.Suppliers.Close() // callers reload the suppliers before each document
+	return s, s.Suppliers.WaitLoaded(ctx)
+}
+
+// Question returns what extraction needs besides a file. An empty typeName lets it detect the type.
+func (s *Services) Question(ctx context.Context, typeName string) (extract.Question, error) {
+	all, err := s.Types.List(ctx)
+	return extract.Question{Type: typeName, Types: all, Knowledge: extract.Known(s.Learner.Knowledge()), Site: s.Suppliers.MasterData()}, err
+}
+
+// Decide returns the record that a worker would append for a new document with the given result. It stores no record.
+func (s *Services) Decide(ctx context.Context, arrival doc.Arrival, result doc.Result) (doc.Record, error) {
+	reading := doc.Record{Arrival: arrival, State: doc.StateReading}
+	next, err := reading.Next(doc.StateReview, "worker", time.Now())
+	if err != nil {
+		return next, err
+	}
+	next.Result = &result
+	err = s.Decider.Decide(ctx, reading, &next, decision.Request{})
+	return next, err
+}
+
+type objectStore interface {
+	learn.Objects
+	suppliers.Objects
+}
+
+// noObjects is an empty object store, for a learner that is never started and so stores nothing.
+type noObjects struct{ objectStore }
+
+func (noObjects) Keys(context.Context, string) ([]string, error) { return nil, nil }
