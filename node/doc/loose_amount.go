@@ -16,6 +16,9 @@ type LooseAmount struct {
 	Source Source `json:"source,omitempty"`
 	// InTotal reports that the total includes the amount, which is then either a charge (TotalNote) or TotalArrears.
 	InTotal bool `json:"in_total,omitempty"`
+	// AmongTotals reports that the amount stands among the totals, so that the total is in question too. Only a reviewer
+	// can give it a role.
+	AmongTotals bool `json:"among_totals,omitempty"`
 }
 
 // IsAt reports whether the centre of box, on the given page, lies within the printed amount.

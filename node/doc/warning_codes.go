@@ -74,6 +74,7 @@ const (
 	WarnAmountNotPrinted    WarningCode = "amount_not_printed"
 	WarnTaxRateMismatch     WarningCode = "tax_rate_mismatch"
 	WarnAmountUnexplained   WarningCode = "amount_unexplained"
+	WarnPaymentCodeDiffers  WarningCode = "payment_code_differs"
 	WarnLooseAmount         WarningCode = "loose_amount"
 	WarnPaymentUnconfirmed  WarningCode = "payment_unconfirmed"
 	WarnSellerNotPrinted    WarningCode = "seller_not_printed"

@@ -222,6 +222,10 @@ var warningSpecs = map[WarningCode]warningSpec{
 		hold: HoldFinalCheck, params: []string{"amount"},
 		format: "The amount %s among the totals is unexplained. Check the tax, the total and the amount due.",
 	},
+	WarnPaymentCodeDiffers: {
+		hold: HoldFinalCheck, params: []string{"amount", "due"},
+		format: "The payment code asks for %s, but the amount due is %s. Check the amount due.",
+	},
 	WarnLooseAmount: {
 		hold: HoldLooseAmount, params: []string{"amount", "page"},
 		format: "The amount %s on page %d belongs to no item, tax or total. Check whether it changes the amount to pay.",

@@ -53,8 +53,9 @@ func observe(r doc.Record) observation {
 	}
 	o.nameChecked = labels["seller_name"] != ""
 	if name := r.Result.FactField("vendor_tax_id"); name != "" && name != "seller_tax_no" {
-		o.vat, o.vatChecked = get(name), r.Result.Field(name).Accepted || labels[name] != ""
-		o.vatApproved = o.vatChecked && isOnlyApproved(*r.Result.Field(name))
+		vat := *r.Result.Field(name)
+		o.vat, o.vatChecked = get(name), isAcceptedOnEvidence(vat) || labels[name] != ""
+		o.vatApproved = o.vatChecked && isOnlyApproved(vat)
 	}
 	if buyer := get("buyer_vat_id"); buyer != "" { // the buyer's numbers, taken for the seller's
 		for _, number := range []*string{&o.vat, &o.taxNo} {

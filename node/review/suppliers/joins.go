@@ -38,13 +38,16 @@ func (p *profile) idByName() string {
 	return idOf(site.Supplier{Identity: site.Identity{Name: p.name}})
 }
 
+// isAcceptedOnEvidence reports whether f is accepted for more than its confidence, which does not show whose number f is.
+func isAcceptedOnEvidence(f doc.Field) bool { return f.Accepted && !accept.DependsOnThreshold(f) }
+
 // isOnlyApproved reports whether the confirmed value f owes its acceptance to an approval. An approval by a program or
 // a command confirms every field, so it does not show whose number f is.
 func isOnlyApproved(f doc.Field) bool {
 	if f.Source == doc.FromPerson || accept.IsConfirmedByPage(f) {
 		return false
 	}
-	return !f.Accepted || f.Passed || accept.Has(f, accept.Reviewed) || f.Method == accept.MethodTemplate
+	return !isAcceptedOnEvidence(f) || f.Passed || accept.Has(f, accept.Reviewed) || f.Method == accept.MethodTemplate
 }
 
 // isVATVerified reports whether a check has accepted the VAT ID, or a reviewer has entered it.

@@ -30,6 +30,14 @@ func assess(evidence []doc.Evidence) assessment {
 func (a *assessment) has(r *Reason) bool         { return slices.Contains(a.reasons, r.Code) }
 func (a *assessment) hasCheck(check string) bool { return slices.Contains(a.checks, check) }
 
+// hasDoubt reports whether a doubt other than the ignored ones counts.
+func (a *assessment) hasDoubt(ignored ...*Reason) bool {
+	return slices.ContainsFunc(a.reasons, func(code string) bool {
+		r := reasonsByCode[code]
+		return r.Effect == doc.EffectDoubts && !slices.Contains(ignored, r)
+	})
+}
+
 // yieldsTo reports whether the proposal e replaces the chosen value. A stored result is the outcome of all earlier
 // evidence, so it always does.
 func (a *assessment) yieldsTo(e doc.Evidence) bool {

@@ -45,12 +45,8 @@ func DismissedDoubts(f doc.Field) []string {
 func (a *assessment) doubts() []string {
 	// These only explain why nothing confirms a value. A language model's objection concerns its own reading.
 	harmless := []*Reason{Inferred, WeakContext, PaymentHinted, ReadersDiffer, ModelDisputes, ModelFindsNone}
-	isLasting := func(code string) bool {
-		r := reasonsByCode[code]
-		return r.Effect == doc.EffectDoubts && !slices.Contains(harmless, r)
-	}
 	switch {
-	case slices.ContainsFunc(a.reasons, isLasting),
+	case a.hasDoubt(harmless...),
 		slices.ContainsFunc(a.failed, func(check string) bool { return !slices.Contains(dismissibleChecks, check) }):
 		return nil
 	case a.hasCheck(Proven):

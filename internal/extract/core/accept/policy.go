@@ -76,7 +76,7 @@ var policy = []Rule{
 		}},
 	{"above-threshold", true, "The value is printed on the page, and its confidence reaches the threshold for the accuracy target.",
 		func(s *subject) bool {
-			return s.has(Threshold) && s.hasCheck(FoundOnPage) && s.confidence >= s.threshold && !s.hasLayoutDoubt()
+			return s.has(Threshold) && s.hasCheck(FoundOnPage) && s.confidence >= s.threshold && !s.hasDoubt()
 		}},
 	{"heading", true, "The value is the kind of document that the heading names.",
 		func(s *subject) bool { return s.has(Heading) }},

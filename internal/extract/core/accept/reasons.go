@@ -69,6 +69,9 @@ var (
 	ReviewedAccount     = proof("reviewed-account", doc.ByTemplate, "A reviewer confirmed this account for the same supplier.")
 	UsualAmountDue      = proof("usual-amount-due", doc.ByTemplate, "The amount due follows from the total as on the supplier's confirmed documents.")
 	TemplateVouches     = proof("template-vouches", doc.ByTemplate, "The document matches the supplier's confirmed documents.")
+
+	CalculationConfirmed = proof("calculation-confirmed", doc.ByCheck,
+		"The amounts add up, nothing contradicts them, and the line items, the printed tax or a payment code confirm them.")
 )
 
 // Doubts about how a value was read. Each replaces the checks FoundOnPage and Proven by Derived.

@@ -34,6 +34,26 @@ func DependsOnTemplate(t doc.Type, f doc.Field) bool {
 	return !f.Accepted
 }
 
+// DependsOnThreshold reports whether f is accepted only for its confidence. A review that left f unchecked does not
+// change that.
+func DependsOnThreshold(f doc.Field) bool {
+	if a := load(&f); !f.Accepted || !a.has(Threshold) {
+		return false
+	}
+	others := slices.DeleteFunc(slices.Clone(f.Evidence), func(e doc.Evidence) bool {
+		return e.Reason == Threshold.Code || e.Reason == Kept.Code
+	})
+	s := subject{field: &f, assessment: assess(others), automatic: true}
+	s.decide()
+	return !f.Accepted
+}
+
+// IsContested reports whether f has failed a check, or has a doubt other than the ignored ones.
+func IsContested(f doc.Field, ignored ...*Reason) bool {
+	a := load(&f)
+	return len(a.failed) > 0 || a.hasDoubt(ignored...)
+}
+
 // WithUndoneReview returns a copy of result, a document of type t, in which the values that depend on an undone
 // review are unverified. It returns nil if there are none.
 func WithUndoneReview(t doc.Type, result doc.Result, depends func(doc.Field) bool) *doc.Result {

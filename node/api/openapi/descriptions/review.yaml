@@ -63,6 +63,7 @@ schemas:
       role: The role of the amount. Absent while the amount holds the invoice. A note does not change the amount to pay.
       source: Who gave the role. Absent if the approval of an earlier invoice did.
       in_total: True if the total includes the amount. Its role is then note or arrears.
+      among_totals: True if the amount stands among the totals, so that the total is in question too. Only a reviewer can give it a role.
   doc.AmountRole:
     description: A reviewer's answer about a loose amount.
     properties:
