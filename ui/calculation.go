@@ -10,6 +10,8 @@ import (
 type Calculation struct {
 	Loose   []LooseAmount
 	Amounts []CalculationRow
+	// Holds concern the amounts as a whole.
+	Holds []Hold
 	// Details are the fields of the instruction, other than the amounts.
 	Details []CalculationRow
 	// Accounts are the choices for the payee's account; empty if there is nothing to choose.
@@ -32,6 +34,8 @@ type LooseAmount struct {
 	Place string // the page and the box, as numbers with commas between them
 	Crop  *Crop
 	Roles []doc.TotalRole
+	// IsCounted reports that the calculation includes the amount already, under an assumed role.
+	IsCounted bool
 }
 
 // PayeeAccount is a printed bank account, and the field that takes the account.
@@ -47,8 +51,15 @@ func (c *Calculation) hasRow(match func(CalculationRow) bool) bool {
 	return c != nil && (slices.ContainsFunc(c.Amounts, match) || slices.ContainsFunc(c.Details, match))
 }
 
+// AsksAboutAmounts reports whether any amount needs a review. All such amounts form one question.
+func (c *Calculation) AsksAboutAmounts() bool {
+	return len(c.Loose)+len(c.Holds) > 0 || slices.ContainsFunc(c.Amounts, isToCheck)
+}
+
+func isToCheck(row CalculationRow) bool { return row.ToCheck }
+
 func (c *Calculation) hasQuestion() bool {
-	return c != nil && len(c.Loose) > 0 || c.hasRow(func(row CalculationRow) bool { return row.ToCheck })
+	return c != nil && (c.AsksAboutAmounts() || slices.ContainsFunc(c.Details, isToCheck))
 }
 
 func (c *Calculation) hasUnverified() bool {

@@ -100,3 +100,46 @@ func TestCalculation_ReportsThatItIsOutdated(t *testing.T) {
 	c.do("reconnect", chromedp.Evaluate[chromedp.Void](`void (window.fetch = window.connected)`))
 	c.until("the calculation catches up", previewed+` && `+instructs("150.00"))
 }
+
+// withOpenAmounts makes the four main amounts the only unverified values of the sample invoice.
+func withOpenAmounts(r *doc.Result, _ []doc.Page) {
+	for i, f := range r.Fields {
+		r.Fields[i].Accepted = !slices.Contains([]string{"net_total", "tax_total", "gross_total", "due_total"}, f.Name)
+		r.Fields[i].Checks, r.Fields[i].FailedChecks, r.Fields[i].Evidence = nil, nil, nil
+	}
+}
+
+func openAmounts(n int) string {
+	return fmt.Sprintf(`document.querySelectorAll('[data-amounts] [data-check]:not([data-seen])').length === %d`, n)
+}
+
+func TestCalculation_IsOneQuestion(t *testing.T) {
+	t.Parallel()
+	_, c := openDesk(t, withDerivedDue, withOpenAmounts)
+	c.until("four amounts are open", openAmounts(4)+` && document.activeElement === `+entry("net_total"))
+	c.shot("calculation-question")
+	c.key("confirm the amounts", "\r")
+	c.until("only the approval is left", openAmounts(0)+` && document.activeElement.matches('[data-approve]')`)
+	c.approve(c.current())
+	c.settle()
+	c.key("correct the net total", "130\r")
+	c.until("a correction confirms no other amount", openAmounts(3)+` && document.activeElement === `+entry("tax_total"))
+}
+
+func TestCalculation_OneKeyAnswersAllLooseAmounts(t *testing.T) {
+	t.Parallel()
+	_, c := openDesk(t, withDerivedDue, withOpenAmounts, func(r *doc.Result, _ []doc.Page) {
+		r.LooseAmounts = []doc.LooseAmount{
+			{Amount: "50.00", Text: "Insured for 50.00", Page: 1, Box: doc.Box{90, 20, 160, 40}},
+			{Amount: "12.00", Text: "Points worth 12.00", Page: 1, Box: doc.Box{90, 60, 160, 80}},
+		}
+	})
+	c.shot("calculation-question-roles")
+	c.key("try to skip the roles", "\r")
+	c.until("Enter gives no role", openAmounts(6)+` && !document.querySelector('[data-ask]').hidden`)
+	c.key("keep the calculation", "0")
+	c.until("only the approval is left", openAmounts(0)+` && document.activeElement.matches('[data-approve]')`)
+	if got := c.approvePayment(); got.Amount != "153.51" {
+		t.Errorf("stored %+v", got)
+	}
+}

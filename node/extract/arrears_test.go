@@ -93,7 +93,7 @@ Subtotal                                                  280.00
 			got := answerWithMemory(t, typ, nil, printedFrom(doc.FromText, items+rows))
 			total := papertest.Field(got.Fields, "gross_total")
 			if len(got.LooseAmounts) != 1 || got.LooseAmounts[0].Amount != want || !got.LooseAmounts[0].InTotal ||
-				!got.HasHold(doc.HoldLooseAmount) || total.Accepted || accept.Has(total, accept.OtherAmountDue) {
+				!got.HasHold(doc.HoldLooseAmount) || total.Accepted || got.LooseAmounts[0].AmongTotals {
 				t.Errorf("%s with %s: got %+v and the total %+v", typ.Name, want, got.LooseAmounts, total)
 			}
 		}
@@ -160,7 +160,7 @@ func TestDeductionInUnknownWordsIsNotIgnored(t *testing.T) {
 	got := answerWithMemory(t, papertest.Type(t, "invoice"), nil, storageBill("Unit hire=100.00", "VAT 20%=20.00", "Amount due=120.00",
 		"Token=45.00", "Leaves=75.00", "|", "Net total=100.00", "VAT 20%=20.00", "Gross total=120.00"))
 	total, due := papertest.Field(got.Fields, "gross_total"), papertest.Field(got.Fields, "due_total")
-	if due.Value != "75.00" && (!accept.Has(total, accept.OtherAmountDue) || !failsAmountCheck(total)) {
+	if due.Value != "75.00" && (!got.HasHold(doc.HoldLooseAmount) || !failsAmountCheck(total)) {
 		t.Errorf("got total %+v and amount due %+v", total, due)
 	}
 }
@@ -181,5 +181,5 @@ func TestLargerAmountInPlaceOfLearnedTotalHolds(t *testing.T) {
 
 // failsAmountCheck reports whether another amount on the page contradicts f. No other reader can settle a failed check.
 func failsAmountCheck(f doc.Field) bool {
-	return len(f.FailedChecks) > 0 && (accept.Has(f, accept.FinalCheck) || accept.Has(f, accept.OtherAmountDue))
+	return len(f.FailedChecks) > 0 && accept.Has(f, accept.FinalCheck)
 }

@@ -34,7 +34,11 @@ func applyAmountRoles(r *doc.Result, t doc.Type, c *doc.Correction, labels map[s
 		if err := validateRole(t, *a, answer.Role); err != nil {
 			return err
 		}
-		addToFields(changes, *a, -1)
+		former := *a
+		if former.Role == "" && answer.Role != doc.TotalNote {
+			former.Role = assumedRole(*r, *a)
+		}
+		addToFields(changes, former, -1)
 		a.Role, a.Source, answered = answer.Role, doc.FromPerson, append(answered, i)
 		addToFields(changes, *a, 1)
 		places[totals.FieldOf(a.Role)] = []doc.Place{{Page: a.Page, Box: a.Box}}
@@ -60,6 +64,20 @@ func applyAmountRoles(r *doc.Result, t doc.Type, c *doc.Correction, labels map[s
 	c.Places = pointed
 	adjustAmountDue(before, Confirm(*r, t, labels, nil), labels)
 	return nil
+}
+
+// assumedRole returns the role of the field of r that already counts a, or "". An answer moves a out of that field, so
+// that a does not count twice.
+func assumedRole(r doc.Result, a doc.LooseAmount) doc.TotalRole {
+	amount, _ := doc.Thousandths(a.Amount)
+	for _, role := range fieldRoles {
+		f := lookup.FieldOrZero(r.Fields, totals.FieldOf(role))
+		isSource := f.Box != nil && a.IsAt(f.Page, *f.Box) || totals.IsDerived(f) && totals.LineAt(&r, a).Role == doc.TotalUnknown
+		if a.AmongTotals && !a.InTotal && isSource && countedAmount(r, f.Name) >= amount {
+			return role
+		}
+	}
+	return ""
 }
 
 // validateRole returns an Invalid error if a cannot have the role on a document of type t.

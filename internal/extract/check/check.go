@@ -63,6 +63,9 @@ func Result(in Input) doc.Result {
 	if dismissHabits(&res, approvals) {
 		final.Apply(t, &res, pages)
 	}
+	if in.Found.AmountsUnopposed && final.ConfirmCalculation(t, &res, pages) {
+		final.Apply(t, &res, pages)
+	}
 	res.DeriveRoute(t, nil, doc.RouteLocal)
 	locateHolds(t, &res, pages)
 

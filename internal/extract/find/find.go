@@ -48,6 +48,8 @@ type Found struct {
 	Learned lesson.Knowledge
 	// RequestsAdvance reports that the document asks for an advance payment.
 	RequestsAdvance bool
+	// AmountsUnopposed reports that neither the page nor the supplier's layout suggests other totals, or a payment.
+	AmountsUnopposed bool
 	// Unbalanced holds the warnings about a bank statement whose transactions do not add up.
 	Unbalanced []doc.Warning
 	// ByExamples names the fields that the confirmed examples have read. No built-in reader may change them.
@@ -82,6 +84,7 @@ func Fields(d Document) Found {
 	return Found{
 		Result: res, Sender: picked.Sender, Match: picked.Match, LayoutChanges: picked.Holds, Learned: learned,
 		RequestsAdvance: advance, Unbalanced: unbalanced, ByExamples: picked.ByExamples, Tables: picked.Tables,
+		AmountsUnopposed: picked.AmountsUnopposed,
 	}
 }
 

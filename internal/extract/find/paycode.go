@@ -37,6 +37,12 @@ func usableCodeFields(codes, pageFields []doc.Field) []doc.Field {
 	return out
 }
 
+// outweighsCode reports whether the amount due on the page must be kept in place of the amount of a payment code: the
+// page suggests a payment, which a code cannot disprove, or confirms another amount. The final check compares the two.
+func outweighsCode(due, code doc.Field) bool {
+	return accept.Has(due, accept.PaymentHinted) || value.IsZeroAmount(due.Value) || due.Value != code.Value && isPageConfirmed(due)
+}
+
 // isBetterThanPayee reports whether the seller name from the page must be kept although the payee of a payment code
 // has a similar name. That is the case if the name is in doubt, or if the payee's name does not contain it and the page
 // confirms it or gives another legal form.

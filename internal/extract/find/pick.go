@@ -81,6 +81,8 @@ func overrule(fs []doc.Field, t doc.Type, exact doc.Field) []doc.Field {
 	case weak && !same && (slices.Contains(picked.Checks, "sum") || isPageConfirmed(*picked)):
 		accept.RecordValue(picked, accept.PageOutweighs, exact.Value, exact.Confidence)
 		return fs // a code for payment says what is due, which is less than the total where something was paid
+	case isFromPaymentCode(exact) && exact.Type == doc.Money && !weak && outweighsCode(*picked, exact):
+		return fs
 	case weak && same && isPageConfirmed(*picked):
 		return fs // the page says so, too, and proves it
 	case same && exact.Box == nil: // seen on the page too
@@ -91,10 +93,6 @@ func overrule(fs []doc.Field, t doc.Type, exact doc.Field) []doc.Field {
 	}
 	if picked.Value == exact.Value && accept.Has(*picked, accept.LayoutConfirmed) { // a filled-in form shows its values as text
 		accept.Record(&exact, accept.LayoutConfirmed)
-	}
-	// A payment code includes arrears too, and may ignore a deduction.
-	if accept.Has(*picked, accept.OtherAmountDue) {
-		accept.Record(&exact, accept.OtherAmountDue)
 	}
 	accept.Propose(picked, exact)
 	return fs

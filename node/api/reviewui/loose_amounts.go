@@ -3,8 +3,10 @@ package reviewui
 import (
 	"fmt"
 	"net/url"
+	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/ui"
 )
@@ -15,7 +17,7 @@ var looseRoles = []doc.TotalRole{
 	doc.TotalDiscountAfterTax, doc.TotalArrears,
 }
 
-// addLooseAmounts adds a question to the calculation of view for each amount without a role, and highlights the amount.
+// addLooseAmounts adds the amounts without a role to the question about the calculation of view, and highlights them.
 func addLooseAmounts(view *ui.Review, rec doc.Record, pages []doc.Page) {
 	b := viewBuilder{pages: pages}
 	for i, amount := range rec.Result.LooseAmounts {
@@ -26,7 +28,12 @@ func addLooseAmounts(view *ui.Review, rec doc.Record, pages []doc.Page) {
 			LooseAmount: amount, Key: fmt.Sprintf("a%d", i), Place: placeKey(amount), Roles: looseRoles,
 			Crop: b.cropAround(doc.Field{Page: amount.Page, Box: &amount.Box}),
 		}
-		if amount.InTotal {
+		line := totals.LineAt(rec.Result, amount)
+		loose.IsCounted = amount.AmongTotals && line.Role != ""
+		switch isDeducted := strings.HasPrefix(line.Amount, "-"); {
+		case loose.IsCounted && amount.InTotal && isDeducted:
+			loose.Roles = []doc.TotalRole{doc.TotalNote}
+		case amount.InTotal, loose.IsCounted && !isDeducted:
 			loose.Roles = []doc.TotalRole{doc.TotalNote, doc.TotalArrears}
 		}
 		view.Calculation.Loose = append(view.Calculation.Loose, loose)

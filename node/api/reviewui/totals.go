@@ -43,6 +43,40 @@ func addCalculation(view *ui.Review, rec doc.Record, docType doc.Type, pages []d
 	}
 	view.Calculation = c
 	addLooseAmounts(view, rec, pages)
+	mergeAmountQuestions(view)
+}
+
+// mergeAmountQuestions moves the remaining holds about amounts to the calculation of view, and shortens its question so
+// that a reviewer sees all of it: the question replaces the reasons that only say that an amount is unconfirmed, and
+// each place is shown once.
+func mergeAmountQuestions(view *ui.Review) {
+	c := view.Calculation
+	view.Holds = slices.DeleteFunc(view.Holds, func(h ui.Hold) bool {
+		isAboutAmounts := h.Code == string(doc.HoldLooseAmount) || h.Code == string(doc.HoldTotalsConflict)
+		if isAboutAmounts {
+			c.Holds = append(c.Holds, h)
+		}
+		return isAboutAmounts
+	})
+	var asked []*ui.Value
+	for i, row := range c.Amounts {
+		if row.ToCheck {
+			asked = append(asked, &c.Amounts[i].Value)
+		}
+	}
+	if len(asked) < 2 {
+		return
+	}
+	for i, v := range asked {
+		v.Why = slices.DeleteFunc(v.Why, func(why ui.ReviewReason) bool {
+			return slices.Contains([]string{"unverified_total", "unverified_amount", "unverified_other"}, why.Key)
+		})
+		if v.Crop != nil && slices.ContainsFunc(asked[:i], func(o *ui.Value) bool {
+			return o.Crop != nil && o.Crop.Page == v.Crop.Page && o.Crop.Box == v.Crop.Box
+		}) {
+			v.Crop = nil
+		}
+	}
 }
 
 // takeRows removes the values of the named field from the lists of view, and returns them.

@@ -24,7 +24,7 @@ func (m *merger) explainLooseAmounts() {
 		hasRemainder := slices.ContainsFunc(m.out.LooseAmounts, func(o doc.LooseAmount) bool {
 			return thousandths(a.Amount)+thousandths(o.Amount) == value.Abs(thousandths(payable.Value))
 		})
-		if a.Role == "" && !a.InTotal && !hasRemainder && !loose.MentionsDeduction(a.Text) && m.response.IsInformation(a.Amount) {
+		if a.Role == "" && !a.InTotal && !a.AmongTotals && !hasRemainder && !loose.MentionsDeduction(a.Text) && m.response.IsInformation(a.Amount) {
 			m.out.LooseAmounts[i].Role, m.out.LooseAmounts[i].Source = doc.TotalNote, m.source
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -100,5 +101,22 @@ func TestStoredJoinIsIgnoredAndListed(t *testing.T) {
 		if got := f.MasterData().Suppliers(); err != nil || len(joins) > 0 || len(got) != 1 || !got[0].MatchesName(c.other) {
 			t.Errorf("after a user's merge: suppliers %+v, joins %+v, %v", got, joins, err)
 		}
+	}
+}
+
+func TestVATAboveThresholdJoinsNoSuppliers(t *testing.T) {
+	t.Parallel()
+	for _, n := range []int{2, 3} {
+		f, r := newFixture(t), rechargedInvoice(n)
+		vat := r.Result.Field("seller_vat_id")
+		accept.Check(vat, accept.FoundOnPage, true)
+		accept.RecordFigure(vat, accept.Threshold, vat.Confidence)
+		if *vat = accept.Decide(doc.Type{}, []doc.Field{*vat})[0]; vat.DecidedBy != "above-threshold" {
+			t.Fatalf("got %+v", vat)
+		}
+		f.record(withConfirmedSeller(bill(1, ankerName, "vat="+ankerVAT)))
+		answerAccount(t, f.Service, f.node, r, doc.AccountRight)
+		f.wantSeparate()
+		f.wantSuppliers(ankerName + ", " + agencyName)
 	}
 }

@@ -55,7 +55,7 @@ func checkValues(t doc.Type, res doc.Result, pages []doc.Page) []Failure {
 		failures = slices.Concat(
 			v.checkAmountsArePrinted(),
 			v.checkAmountsAreWhole(),
-			v.checkTotalsAreExplained(),
+			v.checkTotals(),
 			v.checkInferences(),
 			v.checkPayment(),
 			v.checkXMLMatchesPage(),
@@ -65,7 +65,7 @@ func checkValues(t doc.Type, res doc.Result, pages []doc.Page) []Failure {
 		failures = slices.Concat(v.checkAmountsArePrinted(), v.checkAmountsAreWhole(), v.checkTax(), v.checkInferences(),
 			v.checkPaymentOfCopy(), v.checkSeller())
 	}
-	failures = append(failures, v.checkRoles()...)
+	failures = slices.Concat(failures, v.checkRoles(), v.checkPaymentCodes())
 	seen := map[[2]string]bool{} // two conditions may fail for one cause
 	return slices.DeleteFunc(failures, func(f Failure) bool {
 		key := [2]string{f.Field, f.Warning.Text}

@@ -38,23 +38,48 @@ func nameWithRole(t doc.Type, role doc.Role) string {
 	return ""
 }
 
-// findLooseAmounts returns the amounts that need a role. It keeps the stored amounts that have a role or are part of the
-// total. An e-invoice states its amount due, and so has none.
+// findLooseAmounts returns the amounts that need a role, and the stored amounts that have one. An e-invoice states its
+// amount due, and so has none.
 func (v *invoice) findLooseAmounts() []doc.LooseAmount {
 	totalName, dueName := payableFields(v.docType)
 	total, due := v.field(totalName), v.field(dueName)
 	if total.Value == "" || total.Source == doc.FromXML {
 		return nil
 	}
-	kept := slices.DeleteFunc(slices.Clone(v.LooseAmounts), func(a doc.LooseAmount) bool { return a.Role == "" && !a.InTotal })
-	for _, debt := range v.findDebtsAmongItems() {
-		if !slices.ContainsFunc(kept, func(a doc.LooseAmount) bool { return a.IsAt(debt.Page, debt.Box) }) {
-			kept = append(kept, debt)
+	stored := slices.DeleteFunc(slices.Clone(v.LooseAmounts), func(a doc.LooseAmount) bool {
+		// Only the reader can find some of these amounts. The others are found again, unless new values explain them.
+		mayBeFromReader := a.InTotal != a.AmongTotals
+		return a.Role == "" && !mayBeFromReader
+	})
+	found := mergeByPlace(stored, v.findDebtsAmongItems())
+	if isRefund := signed(due.Value) < 0 && signed(total.Value) > 0; !isRefund && dueName != "" {
+		found = append(found, v.scanPages(total, due, found)...)
+	}
+	return mergeByPlace(found, v.findLooseAmongTotals())
+}
+
+// mergeByPlace returns the first amount of lists at each place. It discards a language model's answer about an amount
+// among the totals.
+func mergeByPlace(lists ...[]doc.LooseAmount) (out []doc.LooseAmount) {
+	byAmount := map[string][]int{} // a long document has thousands of amounts
+	for _, a := range slices.Concat(lists...) {
+		equal := byAmount[a.Amount]
+		k := slices.IndexFunc(equal, func(i int) bool { return out[i].IsAt(a.Page, a.Box) || a.IsAt(out[i].Page, out[i].Box) })
+		if k < 0 {
+			byAmount[a.Amount], out = append(equal, len(out)), append(out, a)
+		} else if first := &out[equal[k]]; a.AmongTotals && isModelNote(*first) {
+			*first = a
 		}
 	}
-	if isRefund := signed(due.Value) < 0 && signed(total.Value) > 0; isRefund || dueName == "" {
-		return kept
-	}
+	return out
+}
+
+func isModelNote(a doc.LooseAmount) bool {
+	return a.Source == doc.FromLLMLocal || a.Source == doc.FromLLMCloud
+}
+
+// scanPages returns the amounts on all pages that neither the calculation nor kept accounts for.
+func (v *invoice) scanPages(total, due doc.Field, kept []doc.LooseAmount) []doc.LooseAmount {
 	in := loose.Invoice{
 		Text: v.text, Fields: v.Fields, Currency: cmp.Or(v.field(currencyField).Value, total.Currency),
 		Date: v.field(nameWithRole(v.docType, doc.RoleIssueDate)).Value,
@@ -71,7 +96,7 @@ func (v *invoice) findLooseAmounts() []doc.LooseAmount {
 	for _, a := range kept {
 		in.Places = append(in.Places, doc.Place{Page: a.Page, Box: a.Box})
 	}
-	return append(kept, loose.Find(in)...)
+	return loose.Find(in)
 }
 
 // addCalculation adds the amounts and places that the calculation explains to in.
@@ -138,7 +163,7 @@ func warningAbout(a doc.LooseAmount) doc.Warning {
 // heldField returns the name of the field of res that the role of a may change.
 func heldField(t doc.Type, res *doc.Result, a doc.LooseAmount) string {
 	total, due := payableFields(t)
-	if a.InTotal || res.Field(due) == nil {
+	if a.InTotal || a.AmongTotals || res.Field(due) == nil {
 		return total
 	}
 	return due
@@ -204,7 +229,6 @@ func holdLooseAmounts(t doc.Type, res *doc.Result, hasMore bool) {
 // isLoose reports whether the amount f is among the stored loose amounts, and so has a question of its own.
 func (v *invoice) isLoose(f doc.Field) bool {
 	return f.Box != nil && slices.ContainsFunc(v.LooseAmounts, func(a doc.LooseAmount) bool {
-		isModelNote := a.Source == doc.FromLLMLocal || a.Source == doc.FromLLMCloud
-		return a.IsAt(f.Page, *f.Box) && !isModelNote
+		return a.IsAt(f.Page, *f.Box) && !isModelNote(a)
 	})
 }

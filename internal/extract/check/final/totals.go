@@ -3,38 +3,69 @@ package final
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/check/final/loose"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
 	"github.com/recto-edge/recto/internal/extract/core/totals"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// checkTotalsAreExplained requires the tax to fit the printed rates, and every amount among the totals to have a role.
-// An e-invoice names the role of each amount, and its reader has checked its sums.
-func (v *invoice) checkTotalsAreExplained() (failures []Failure) {
+// checkTotals requires the tax to fit the printed rates, and the calculation to have no gap. An e-invoice names the role
+// of each amount, and its reader has checked its sums.
+func (v *invoice) checkTotals() (failures []Failure) {
 	gross := v.field(grossField)
 	if gross.Name == "" || gross.Source == doc.FromXML {
 		return nil
 	}
 	failures = v.checkTax()
-	if slices.ContainsFunc([]string{netField, taxField, grossField, dueField}, v.awaitsReview) {
-		return failures // the calculation is still open
-	}
-	for _, amount := range v.unexplainedAmounts() {
-		if v.isLoose(amount) {
-			continue
+	for _, gap := range v.unexplainedAmounts() {
+		if gap.Box == nil { // a printed amount is loose instead
+			failures = append(failures, Failure{Field: grossField, Warning: doc.NewWarning(doc.WarnAmountUnexplained, gap.Value)})
 		}
-		warning := doc.NewWarning(doc.WarnAmountUnexplained, amount.Value)
-		failures = append(failures, Failure{Field: grossField, Warning: warning, cause: amount})
 	}
 	return failures
+}
+
+// findLooseAmongTotals returns the printed amounts among the totals that have no role.
+func (v *invoice) findLooseAmongTotals() (out []doc.LooseAmount) {
+	for _, f := range v.unexplainedAmounts() {
+		if f.Box == nil {
+			continue
+		}
+		a := doc.LooseAmount{Amount: loose.Format(magnitude(f.Value)), Text: f.Raw, Page: f.Page, Box: *f.Box, AmongTotals: true}
+		if rows := v.rowsAt(f); len(rows) > 0 {
+			a.Text = value.Tidy(rows[0].Text)
+			if len(rows[0].Cells) == 1 && locale.Has("late fees", a.Text) && totals.LineAt(&v.Result, a).Role == "" {
+				continue // a sentence that ends in the column; scanPages judges its wording
+			}
+		}
+		a.InTotal = v.isTermOfPrice(a)
+		out = append(out, a)
+	}
+	return out
+}
+
+// isTermOfPrice reports whether the calculation counts a before the tax, or adds a before the total.
+func (v *invoice) isTermOfPrice(a doc.LooseAmount) bool {
+	i := slices.IndexFunc(v.Totals, func(l doc.TotalLine) bool {
+		return l.Role == doc.TotalUnknown && l.Box != nil && a.IsAt(l.Page, *l.Box)
+	})
+	return i >= 0 && slices.ContainsFunc(v.Totals[i+1:], func(l doc.TotalLine) bool {
+		isTotal := l.Role == doc.TotalResult && l.Amount == v.field(grossField).Value
+		return l.Role == doc.TotalTax || isTotal && signed(v.Totals[i].Amount) > 0
+	})
 }
 
 // unexplainedAmounts returns the lines of the totals that have no role, and the amounts between the totals that the
 // reader has left out. Less than one currency unit is rounding.
 func (v *invoice) unexplainedAmounts() (amounts []doc.Field) {
+	if v.docType.Name != types.Invoice || slices.ContainsFunc(mainAmounts, v.awaitsReview) {
+		return nil // a copy stores no lines, and an open calculation is asked about as a whole
+	}
 	// A term without a role is explained if reviewers have confirmed the same calculation for the supplier.
 	isUsual := hasEvidence(v.field(grossField), accept.TemplateVouches, accept.Dismissed)
 	adjustments := v.adjustmentsWithoutLine()
@@ -51,7 +82,7 @@ func (v *invoice) unexplainedAmounts() (amounts []doc.Field) {
 	var omittedSum int64
 	for _, n := range v.amountsAmongTotals() {
 		if n.values[0] >= unit && !slices.ContainsFunc(known, func(k int64) bool { return n.equals(value.Abs(k)) }) {
-			omitted = append(omitted, doc.Field{Value: n.text, Page: n.page, Box: &n.box})
+			omitted = append(omitted, doc.Field{Value: loose.Format(n.values[0]), Page: n.page, Box: &n.box})
 			omittedSum += n.values[0]
 		}
 	}

@@ -6,7 +6,9 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/learned/template"
 	"github.com/recto-edge/recto/internal/extract/rules/page"
+	"github.com/recto-edge/recto/internal/extract/rules/sums"
 	"github.com/recto-edge/recto/internal/extract/rules/taxes"
 	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
@@ -44,6 +46,27 @@ func (r *reader) totalConfirmed(f doc.Field) bool {
 		return !r.belongsToOtherInvoice(f)
 	}
 	p := r.crossCheckTotal(f)
+	return p.count() >= minTotalChecks && r.isTotalUnopposed(f, p)
+}
+
+// areAmountsUnopposed reports whether the invoice with the final fields fs has unconfirmed amounts, and nothing suggests
+// another total, another tax or a payment. reading is nil if no template was used.
+func (r *reader) areAmountsUnopposed(fs []doc.Field, reading *template.Reading) bool {
+	if r.page.Type.Name != doc.TypeBooked || r.numbersOnly || r.sums.Payment != sums.Unpaid || r.sums.Account != nil ||
+		len(r.changes) > 0 || reading != nil && (reading.UnusualDue != "" || len(reading.Doubts) > 0) {
+		return false
+	}
+	r.found = fs
+	_, tax, total := r.netTaxGross()
+	if total.Box == nil || !slices.ContainsFunc(fs, func(f doc.Field) bool { return f.Type == doc.Money && !isConfirmed(f) }) {
+		return false
+	}
+	isTaxClear := r.isTaxFree() || r.printsNoTax() || minorUnits(tax) != 0 && r.isTotalTax(tax) && !r.isServiceCharge(tax)
+	return isTaxClear && r.isTotalUnopposed(total, r.crossCheckTotal(total)) && !r.hasZeroBalance(total) && !r.hasOtherDue(total)
+}
+
+// isTotalUnopposed reports whether nothing on the page contradicts the total f, which has the evidence p.
+func (r *reader) isTotalUnopposed(f doc.Field, p totalEvidence) bool {
 	cashBack := slices.ContainsFunc(r.amountsAbove(f), func(c page.Candidate) bool { // cash back makes the total exceed the purchase
 		return c.Minor() > 0 && locale.Has("cash back", r.text(c))
 	})
@@ -54,7 +77,7 @@ func (r *reader) totalConfirmed(f doc.Field) bool {
 	if r.isInvoice() && isPrinted && locale.Has("billed to date", r.text(source)) {
 		return false
 	}
-	return p.count() >= minTotalChecks && len(r.possibleReductions(f)) == 0 && !p.rival && !cashBack && !r.sums.ContradictsTotal(minorUnits(f)) &&
+	return len(r.possibleReductions(f)) == 0 && !p.rival && !cashBack && !r.sums.ContradictsTotal(minorUnits(f)) &&
 		!r.belongsToOtherInvoice(f) && (p.taxed || !p.totalAbove && !p.largerBelow && !r.isTaxBase(f))
 }
 

@@ -45,8 +45,10 @@ type Extraction struct {
 	Holds []doc.ReviewHold
 	// Totals is the calculation of an invoice's totals.
 	Totals []doc.TotalLine
-	// LooseAmounts lists the terms of an invoice's total that may be arrears.
+	// LooseAmounts lists the terms of an invoice's total that may be arrears, and the amounts that may change the total.
 	LooseAmounts []doc.LooseAmount
+	// AmountsUnopposed reports that neither the page nor the supplier's layout suggests other totals, or a payment.
+	AmountsUnopposed bool
 	// Warnings report the rows and cells that were left out of tables.
 	Warnings []doc.Warning
 	// Witnesses are the confirmed examples on which the result depends. Undoing their reviews reopens the document.
@@ -121,7 +123,7 @@ func (r *reader) extractFields(t doc.Type, knowledge lesson.Knowledge, rotation 
 		r.doubtOtherIssuer(fs, unaided)
 	}
 	r.doubtBuyerAsSeller(fs)
-	unpriced := r.doubtTotal(fs, read)
+	loose := r.findLooseAmounts(fs, read, rotation)
 	fs = r.dropContradictedAdjustments(r.dropContradictedTaxTable(fs))
 	fs = r.withDocumentKind(t, fs, read)
 	lesson.MarkReliable(r.match, fs)
@@ -137,8 +139,8 @@ func (r *reader) extractFields(t doc.Type, knowledge lesson.Knowledge, rotation 
 	return Extraction{
 		Fields: rotation.MapToOriginal(knowledge.AtSite(fs)), Sender: r.party.Sender(), Template: read, Match: r.match,
 		Holds: mapHoldsToOriginal(holds, rotation), Totals: mapLinesToOriginal(lines, rotation), Warnings: r.tableWarnings(t),
-		LooseAmounts: r.asLooseAmounts(unpriced, rotation), Witnesses: r.listWitnesses(), ByExamples: r.byExamples,
-		Tables: tables,
+		LooseAmounts: loose, Witnesses: r.listWitnesses(), ByExamples: r.byExamples,
+		Tables: tables, AmountsUnopposed: r.areAmountsUnopposed(fs, read),
 	}
 }
 

@@ -3,7 +3,6 @@ package fields
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/learned/template"
 	"github.com/recto-edge/recto/internal/extract/rules/page"
@@ -55,15 +54,4 @@ func (r *reader) findUnpricedTerms(total doc.Field, near []template.Amount) (ter
 	return slices.DeleteFunc(terms, func(c page.Candidate) bool {
 		return value.Abs(c.Minor()) < currencyUnit || isKnownAmount(c, near) || r.sums.Account.Explains(c) || r.adjustmentRows[c.Row]
 	})
-}
-
-// asLooseAmounts returns terms of the total as loose amounts on the original pages.
-func (r *reader) asLooseAmounts(terms []page.Candidate, transform layout.Transform) (out []doc.LooseAmount) {
-	for _, c := range terms {
-		at := transform.ToOriginal(doc.Place{Page: r.page.PageNumber(c.Page), Box: c.Box})
-		out = append(out, doc.LooseAmount{
-			Amount: r.page.FormatAmount(value.Abs(c.Minor())), Text: value.Tidy(r.text(c)), Page: at.Page, Box: at.Box, InTotal: true,
-		})
-	}
-	return out
 }

@@ -3,7 +3,7 @@ package fields
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/learned/template"
 	"github.com/recto-edge/recto/internal/extract/rules/page"
@@ -14,10 +14,9 @@ import (
 // currencyUnit is one unit of a currency in hundredths. Smaller differences are rounding.
 const currencyUnit = 100
 
-// doubtTotal records on the total of an invoice that another amount may be the total. It returns the terms of the total
-// that may be arrears, which the final check treats as loose amounts. fs are the final fields, and reading is nil if no
-// template was used.
-func (r *reader) doubtTotal(fs []doc.Field, reading *template.Reading) []page.Candidate {
+// findLooseAmounts returns the amounts of an invoice that only its labels or its learned layout show to need a role. The
+// final check decides whether they hold the invoice. fs are the final fields, and reading is nil if no template was used.
+func (r *reader) findLooseAmounts(fs []doc.Field, reading *template.Reading, transform layout.Transform) (out []doc.LooseAmount) {
 	i := slices.IndexFunc(fs, func(f doc.Field) bool { return isTotal(r.specOf(f)) })
 	if i < 0 || !r.isInvoice() {
 		return nil
@@ -28,11 +27,15 @@ func (r *reader) doubtTotal(fs []doc.Field, reading *template.Reading) []page.Ca
 	if reading != nil && !reading.AmountsYielded {
 		near = r.match.AmountsNear(total.Value, r.extractedField(r.checks.Due).Value)
 	}
-	if r.ignoresDeduction(total, near) || r.ignoresLargerTotal(total, reading) ||
-		slices.ContainsFunc(r.possibleReductions(total), func(c page.Candidate) bool { return !isKnownAmount(c, near) }) {
-		accept.Record(&fs[i], accept.OtherAmountDue)
+	terms := r.findOpenTerms(total, near, reading)
+	for k, c := range slices.Concat(terms, r.findDeductions(total, near), r.findLargerTotals(total, reading)) {
+		at := transform.ToOriginal(doc.Place{Page: r.page.PageNumber(c.Page), Box: c.Box})
+		out = append(out, doc.LooseAmount{
+			Amount: r.page.FormatAmount(value.Abs(c.Minor())), Text: value.Tidy(r.text(c)), Page: at.Page, Box: at.Box,
+			InTotal: k < len(terms), AmongTotals: k >= len(terms),
+		})
 	}
-	return r.findOpenTerms(total, near, reading)
+	return out
 }
 
 // isKnownAmount reports whether a confirmed invoice had an amount under the label of c, which is among near.
@@ -40,18 +43,21 @@ func isKnownAmount(c page.Candidate, near []template.Amount) bool {
 	return slices.ContainsFunc(near, func(a template.Amount) bool { return a.Known && a.Row == c.Row && a.At.Overlaps(c.At) })
 }
 
-// ignoresDeduction reports whether the page continues the amount due with a deduction and a remainder. A label
-// does not count if the supplier's confirmed invoices had it and were due in full.
-func (r *reader) ignoresDeduction(total doc.Field, near []template.Amount) bool {
+// findDeductions returns the deductions below total that the amount due ignores, or that may reduce the price. It omits
+// the labels of the supplier's confirmed invoices; for an ignored deduction, only if those were due in full.
+func (r *reader) findDeductions(total doc.Field, near []template.Amount) []page.Candidate {
 	due := r.extractedField(r.checks.Due)
 	if due.Name == "" {
 		due = total
 	}
-	return slices.ContainsFunc(r.sums.DeductionsBelow(minorUnits(due), r.isExtractedAmount), func(c page.Candidate) bool {
-		return !isKnownAmount(c, near) || slices.ContainsFunc(r.match.Samples, func(s *template.Sample) bool {
-			return s.Value(due.Name) != "" && value.Hundredths(s.Value(total.Name))-value.Hundredths(s.Value(due.Name)) >= currencyUnit
-		})
+	isKnown := func(c page.Candidate) bool { return isKnownAmount(c, near) }
+	wasReduced := func(s *template.Sample) bool {
+		return s.Value(due.Name) != "" && value.Hundredths(s.Value(total.Name))-value.Hundredths(s.Value(due.Name)) >= currencyUnit
+	}
+	ignored := slices.DeleteFunc(r.sums.DeductionsBelow(minorUnits(due), r.isExtractedAmount), func(c page.Candidate) bool {
+		return isKnown(c) && !slices.ContainsFunc(r.match.Samples, wasReduced)
 	})
+	return append(ignored, slices.DeleteFunc(r.possibleReductions(total), isKnown)...)
 }
 
 // possibleReductions returns the deductions between total and the amount due that may be discounts or commissions. The
@@ -60,13 +66,25 @@ func (r *reader) possibleReductions(total doc.Field) []page.Candidate {
 	return r.sums.PossibleReductions(minorUnits(total), minorUnits(r.extractedField(r.checks.Due)))
 }
 
-// ignoresLargerTotal reports whether an amount that exceeds total, and that no field or sum accounts for, stands where
-// the confirmed invoices had their total or their amount due. reading is nil if no template was used.
-func (r *reader) ignoresLargerTotal(total doc.Field, reading *template.Reading) bool {
-	return reading != nil && slices.ContainsFunc(reading.Payable, func(amount int64) bool {
-		return value.Abs(amount) >= value.Abs(minorUnits(total))+currencyUnit && !r.isExtractedAmount(amount) &&
-			amount != minorUnits(r.extractedField(r.checks.Due)) && !r.isDiscountedItem(amount, total)
-	})
+// findLargerTotals returns the amounts that exceed total, that no field or sum accounts for, and that stand where the
+// confirmed invoices had their total or their amount due. reading is nil if no template was used.
+func (r *reader) findLargerTotals(total doc.Field, reading *template.Reading) (out []page.Candidate) {
+	if reading == nil {
+		return nil
+	}
+	for _, amount := range reading.Payable {
+		if value.Abs(amount) < value.Abs(minorUnits(total))+currencyUnit || r.isExtractedAmount(amount) ||
+			amount == minorUnits(r.extractedField(r.checks.Due)) || r.isDiscountedItem(amount, total) {
+			continue
+		}
+		at, _ := r.sourceAmount(total) // if only the template can parse the amount
+		at.Value = r.page.FormatAmount(amount)
+		if places := r.page.Places(doc.Money, at.Value); len(places) > 0 {
+			at = places[len(places)-1]
+		}
+		out = append(out, at)
+	}
+	return out
 }
 
 // isDiscountedItem reports whether amount, in hundredths, is printed only as a line item of an invoice whose net amount

@@ -69,7 +69,7 @@ func Apply(t doc.Type, res *doc.Result, extracted []doc.Field) {
 		if wasHeld && !res.HasHold(doc.HoldFinalCheck, doc.HoldLooseAmount) {
 			c.withdraw(f, accept.FinalCheck.Code)
 		}
-		if !c.isForInvoices && c.invoice.names[totals.FieldDue] == "" {
+		if !c.isForInvoices && c.invoice.names[totals.FieldDue] == "" { // results up to 0.14.0
 			c.withdraw(f, accept.OtherAmountDue.Code)
 		}
 	}

@@ -177,13 +177,6 @@ func (p *Page) describeAmount(a amountFields, res doc.Result, f doc.Field, doubt
 	}
 	var entries []string
 	near, _ := p.amountsNear(value.FromMinor(total), value.FromMinor(amount(a.due)))
-	if slices.Contains(doubts, accept.OtherAmountDue.Code) { // the other amount may stand anywhere
-		for _, s := range p.spansOf(numberSpan).all {
-			if decimalsOf(s.text) == 2 && amountOf(s) > total {
-				near = append(near, s)
-			}
-		}
-	}
 	for _, s := range near {
 		if locale.Has("previous balances", s.row.Text) {
 			return ""

@@ -1,6 +1,6 @@
-// The questions in an invoice's calculation: the roles of loose amounts, and the payee's account.
+// The questions in an invoice's calculation: its amounts with their roles, and the payee's account.
 import { panelOf } from './panel.js';
-import { putValue, rowsOf } from './rows.js';
+import { putValue, rowsOf, valueOf } from './rows.js';
 
 /** @typedef {{page: number, box: number[], role: string}} AmountRole */
 
@@ -39,6 +39,29 @@ export function restoreRoles(desk, roles) {
 export function roleForKey(e) {
   if (e.ctrlKey || e.metaKey || e.altKey) return undefined;
   return e.target.closest?.('[data-loose]')?.querySelectorAll('input')[Number(e.key) - 1];
+}
+
+/**
+ * Confirms all amounts of the question about the calculation. An amount stays open if it lacks its role, is invalid, or
+ * is required and empty.
+ * @param {HTMLElement} question
+ * @returns {HTMLElement|undefined} the first amount that stays open
+ */
+export function confirmAmounts(question) {
+  const isAnswered = (part) => {
+    if ('loose' in part.dataset) return part.querySelector(':checked') !== null;
+    return !('item' in part.dataset) || (valueOf(part) !== null && (valueOf(part) !== '' || !('required' in part.dataset)));
+  };
+  for (const part of [...question.querySelectorAll('[data-check]')].filter(isAnswered)) part.dataset.seen = '';
+  return question.querySelector('[data-check]:not([data-seen])') ?? undefined;
+}
+
+/**
+ * Answers that the loose amounts without a role do not change the calculation.
+ * @param {HTMLElement} question
+ */
+export function keepCalculation(question) {
+  for (const choice of question.querySelectorAll('[data-loose]:not(:has(:checked)) [value=note]')) choice.click();
 }
 
 /**

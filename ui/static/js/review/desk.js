@@ -5,7 +5,7 @@ import { onEvent } from '../live.js';
 import { isSignedOut, onSessionChange } from '../session.js';
 import { openDocument } from '../viewer.js';
 import { answerOf, ends } from './before.js';
-import { amountRoles, choosePayee, roleForKey } from './calculation.js';
+import { amountRoles, choosePayee, confirmAmounts, keepCalculation, roleForKey } from './calculation.js';
 import * as claims from './claims.js';
 import { choose, choosing, onChoosingKey } from './choose.js';
 import { settle, showRefusal } from './conflict.js';
@@ -80,14 +80,26 @@ function goOn(from) {
   const all = checks();
   const at = all.indexOf(from);
   const open = [...all.slice(at + 1), ...all.slice(0, Math.max(at, 0))].find((row) => !('seen' in row.dataset));
+  open?.closest('[data-amounts]')?.scrollIntoView({ block: 'nearest' }); // one key confirms all of them
   if (open) focus(open);
   else approve().focus();
+}
+
+// answerAmounts confirms the calculation as a whole, and focuses what is still open.
+function answerAmounts(question) {
+  const open = confirmAmounts(question);
+  note();
+  if (open) focus(open);
+  else goOn([...question.querySelectorAll('[data-check]')].at(-1));
 }
 
 function confirm(row) {
   if ('loose' in row.dataset && !row.querySelector(':checked')) { ask(text('js.loose_open')); return; }
   if ('item' in row.dataset && valueOf(row) === null) { mark(row); focus(row); return; }
   row.dataset.seen = '';
+  // A corrected amount confirms no other, because the next may need a correction too.
+  const amounts = 'check' in row.dataset && !('item' in row.dataset && changed(row)) && row.closest('[data-amounts]');
+  if (amounts) { answerAmounts(amounts); return; }
   note();
   const filled = 'repeated' in row.dataset && valueOf(row) !== '' && changed(row);
   if (filled && row.nextElementSibling?.dataset.item !== row.dataset.item) focus(another(row));
@@ -301,6 +313,10 @@ function onKey(e) {
   const loose = e.target.closest?.('[data-loose]');
   if (roleForKey(e)) { if (!isRepeatedKey(e)) { roleForKey(e).click(); confirm(loose); } return true; }
   if (loose && e.key === 'Enter') { confirm(loose); return true; }
+  if (loose && e.key === '0' && !e.ctrlKey && !e.metaKey && !e.altKey) {
+    if (!isRepeatedKey(e)) desk.querySelector('[data-confirm-amounts]').click();
+    return true;
+  }
   const said = several.answerOf(e);
   if (said) { if (!isRepeatedKey(e)) answer(said); return true; }
   const cell = e.target.closest?.('[data-cell]');
@@ -361,6 +377,8 @@ function onClick(e) {
   const to = e.target.closest('[data-to]')?.dataset.to;
   const row = to && rowsOf(desk).find((one) => one.dataset.item === to);
   if (row) { e.target.closest('[data-add-amount]')?.removeAttribute('open'); focus(row); }
+  const amounts = e.target.closest('[data-confirm-amounts]')?.closest('[data-amounts]');
+  if (amounts) { keepCalculation(amounts); claims.edited(); answerAmounts(amounts); }
   const payee = e.target.closest('[data-payee]');
   if (payee) { choosePayee(desk, payee); claims.edited(); note(); goOn(); }
   const said = several.answerOf(e);

@@ -82,7 +82,7 @@ func (f *finder) find() (out []doc.LooseAmount) {
 			continue
 		}
 		if f.coversDue(a) || !f.isExtracted(a) && !f.isExplained(a) {
-			out = append(out, doc.LooseAmount{Amount: format(a.value), Text: f.describe(a), Page: a.page, Box: a.box})
+			out = append(out, doc.LooseAmount{Amount: Format(a.value), Text: f.describe(a), Page: a.page, Box: a.box})
 		}
 	}
 	return out
@@ -215,8 +215,8 @@ func setOf(amounts []int64) map[int64]bool {
 	return set
 }
 
-// format returns the canonical form of an amount in thousandths.
-func format(n int64) string {
+// Format returns the canonical form of an amount in thousandths.
+func Format(n int64) string {
 	if n%10 == 0 {
 		return value.FromMinor(n / 10)
 	}

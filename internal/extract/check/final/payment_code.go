@@ -1,0 +1,70 @@
+package final
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/internal/extract/core/payment"
+	"github.com/recto-edge/recto/internal/extract/core/site"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/read/symbol"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// Software prints a payment code on paid invoices too. A code is therefore evidence for an amount, and never that this
+// amount is still to be paid.
+
+// requestedAmounts returns the amount and the place of each payment code in the invoice's currency. It omits the codes
+// of other payees, such as a donation slip.
+func (v *invoice) requestedAmounts() (amounts []doc.Field) {
+	const minNumberLength = 4
+	currency := cmp.Or(v.field(currencyField).Value, v.total().Currency)
+	number := value.Compact(v.field("invoice_number").Value)
+	for _, page := range v.text.Pages {
+		for _, s := range page.Symbols {
+			p, ok := symbol.ParsePaymentRequest(s)
+			if !ok || currency != "" && cmp.Or(p.Currency, currency) != currency {
+				continue
+			}
+			if p.Payee == "" || site.RelatedNames(p.Payee, v.SellerName()) || p.IBAN == v.field(payment.FieldIBAN).Value ||
+				len(number) >= minNumberLength && strings.Contains(value.Compact(s.Text), number) {
+				amounts = append(amounts, doc.Field{Value: p.Amount, Page: page.Number, Box: &s.Box})
+			}
+		}
+	}
+	return amounts
+}
+
+// checkPaymentCodes requires one payment code, or all codes together as instalments, to ask for the amount due. A code
+// may round that amount or leave out arrears. If nothing is due, it may ask for the total. A total of zero, as after
+// a deducted advance, is not compared.
+func (v *invoice) checkPaymentCodes() []Failure {
+	totalName, dueName := payableFields(v.docType)
+	total, due, codes := v.field(totalName), v.field(dueName), v.requestedAmounts()
+	if len(codes) == 0 || signed(total.Value) == 0 || total.Source == doc.FromXML {
+		return nil
+	}
+	if due.Value == "" {
+		due = total
+	}
+	want := cmp.Or(magnitude(due.Value), magnitude(total.Value))
+	arrears := signed(v.calculation.Format(v.calculation.Arrears))
+	var amounts []int64
+	for _, code := range codes {
+		amounts = append(amounts, signed(code.Value))
+	}
+	if slices.ContainsFunc(append(amounts, sum(amounts)), func(n int64) bool {
+		return isRoundingOf(n, want) || isRoundingOf(n, want-arrears)
+	}) {
+		return nil
+	}
+	warning := doc.NewWarning(doc.WarnPaymentCodeDiffers, codes[0].Value, due.Value)
+	return []Failure{{Field: due.Name, Warning: warning, cause: codes[0]}}
+}
+
+// isRoundingOf reports whether a and b differ only as by rounding to five cents or to a whole unit.
+func isRoundingOf(a, b int64) bool {
+	gap := value.Abs(a - b)
+	return gap <= 2*cent || gap < unit && (a%unit == 0 || b%unit == 0)
+}
