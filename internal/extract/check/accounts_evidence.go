@@ -79,12 +79,13 @@ func doubtSharedNumber(fs []doc.Field, account doc.Field) {
 	}
 }
 
-// HasMisreadAccount reports whether the stored invoice res has a domestic account that Recto 0.13.0 or 0.14.0 took from a
-// number with another role, or from an ambiguous abbreviation. It uses only the account's cell and the other values.
-func HasMisreadAccount(res *doc.Result) bool {
+// HasMisreadAccount reports whether the stored invoice res has a domestic account that an earlier release read from its
+// pages without enough evidence. An account that a reviewer has entered or chosen does not count.
+func HasMisreadAccount(res *doc.Result, pages []doc.Page) bool {
 	f := res.Field(domesticField)
-	if f == nil || f.Value == "" || f.Source != doc.FromText && f.Source != doc.FromOCR {
+	if f == nil || f.Value == "" || len(pages) == 0 || f.Source != doc.FromText && f.Source != doc.FromOCR || accept.Has(*f, accept.PaymentChoice) {
 		return false
 	}
-	return collectAccountEvidence(&layout.Text{}, res.Fields).Refutes(f.Value, f.Raw)
+	straight, _ := layout.Deskew(doc.Reading{Pages: pages})
+	return !containsAccount(readPaymentDetails(layout.Arrange(straight), res.Fields).payees, f.Value)
 }

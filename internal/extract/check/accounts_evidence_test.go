@@ -39,6 +39,9 @@ func TestDomesticAccountNeedsEvidence(t *testing.T) {
 		{"CZK", "", "C.ú. " + czech, czech},
 		{"CZK", "", "Banka Morava, 8185586322/0800", "8185586322/0800"},
 		{"EUR", "", "IČO 12345678\n19-2000145399 / 0800", "19-2000145399/0800"},
+		{"CZK", "", "Číslo účtu: 3745146622 |0800", czech},
+		{"CZK", "", "Bankovní účet:\tSPOR\n3745146622\t0800", czech},
+		{"CZK", "", "Bankovní účet:\tKS\n3745146622\t0308", ""},
 		{"EUR", "", czech, ""},
 		{"CZK", "", "3745146623/0800", ""},
 		{"CZK", "", "3745146622/2026", ""},
@@ -75,9 +78,9 @@ func TestAccountIsNotAlsoTheInvoiceNumber(t *testing.T) {
 
 func TestHasMisreadAccount(t *testing.T) {
 	t.Parallel()
-	for cell, want := range map[string]bool{"BG-20417": true, "Our ref: PG 20417": true, "Bank account 20417": false, "20417": false} {
+	for cell, want := range map[string]bool{"BG-20417": true, "Our ref: PG 20417": true, "Bank account 20417": false} {
 		res := doc.Result{Fields: []doc.Field{{Name: domesticField, Value: "20417", Raw: cell, Source: doc.FromText}}}
-		if got := HasMisreadAccount(&res); got != want {
+		if got := HasMisreadAccount(&res, []doc.Page{pageWithRows(cell)}); got != want {
 			t.Errorf("%q: got %v, want %v", cell, got, want)
 		}
 	}

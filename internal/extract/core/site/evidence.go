@@ -147,7 +147,12 @@ func (e AccountEvidence) supportsForm(lines []Line, m match, countries []string)
 // FindUnlabelledAccounts returns the numbers in lines that have the form and the check digits of an account in a country
 // that the document shows, and no other role. The Text of each result is the account.
 func (e AccountEvidence) FindUnlabelledAccounts(lines []Line) (accounts []Line) {
-	for _, n := range findNumbers(lines) {
+	numbers := findNumbers(lines)
+	for i, n := range numbers {
+		if next := i + 1; n.kind == accountLabel && !strings.Contains(n.text, "/") && next < len(numbers) &&
+			numbers[next].row == n.row && numbers[next].kind == unknownLabel {
+			n.text += "/" + numbers[next].text // the bank code may have a box of its own
+		}
 		account := strings.ReplaceAll(n.text, " ", "")
 		isAccount := func(f *accountForm) bool {
 			return f.form.MatchString(n.text) && f.hasValidCheckDigits(account) && e.showsCountry(f.Countries)
@@ -162,11 +167,4 @@ func (e AccountEvidence) FindUnlabelledAccounts(lines []Line) (accounts []Line) 
 		}
 	}
 	return accounts
-}
-
-// Refutes reports whether the evidence contradicts an account that was read from the text of a cell.
-func (e AccountEvidence) Refutes(account, cell string) bool {
-	return e.isIdentifier(account) || slices.ContainsFunc(numbersOnLine(Line{Text: cell}), func(n printedNumber) bool {
-		return n.kind >= accountLabel && strings.Contains(Digits(account), n.digits) && e.reclassify(n).kind < accountLabel
-	})
 }
