@@ -64,7 +64,7 @@ func findPrintedLabels(text *layout.Text, tables TableRows) []printedLabel {
 				if k > 0 && from == cell.From { // the box number may be in its own cell
 					box = boxNumberInCell(rw, rw.Cells[k-1])
 				}
-				if boxNumber.MatchString(rw.Tokens[from].Text) {
+				if boxNumber.MatchString(rw.Tokens[from].Text) && !beginsValue(rw, from) {
 					box = strings.TrimRight(rw.Tokens[from].Text, ".)")
 					from++
 				} else if from > cell.From {
@@ -91,6 +91,12 @@ func findPrintedLabels(text *layout.Text, tables TableRows) []printedLabel {
 		}
 	}
 	return out
+}
+
+// beginsValue reports whether token i of rw is a plain number directly after a label in its cell, like the house number
+// in "Street: 3 Mill Bank". That number is not the number of a form box.
+func beginsValue(rw *layout.Row, i int) bool {
+	return i > rw.CellOf(i).From && strings.HasSuffix(rw.Tokens[i-1].Text, ":") && !strings.ContainsAny(rw.Tokens[i].Text, ".)")
 }
 
 // boxNumberInCell returns the form box number if it is the only content of cell, and otherwise "".

@@ -1,0 +1,37 @@
+package extract
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/internal/extract/papertest"
+)
+
+func TestValueKeepsTheWordsOfLabels(t *testing.T) {
+	t.Parallel()
+	const schema = `{"type":"object","properties":{"street":{"type":"string"},"bank":{"type":"string"},
+		"school":{"type":"string"},"town":{"type":"string"}}}`
+	for _, c := range [][2]string{
+		{
+			"Street: 14 Tanner Street\nBank: Northmoor Savings Bank\nSchool: Elmcote Primary School\nTown: Elmcote",
+			"14 Tanner Street|Northmoor Savings Bank|Elmcote Primary School|Elmcote",
+		},
+		{"Street     14 Tanner Street\nTown       Cape Town", "14 Tanner Street|||Cape Town"},
+		{"Street:\n14 Tanner Street\n\nTown:\nCape Town", "14 Tanner Street|||Cape Town"},
+		{"Street: 3 Mill Bank       Town: Elmcote", "3 Mill Bank|||Elmcote"},
+		{"Street: 3 Mill Bank\n\nThank you for registering", "3 Mill Bank|||"},
+		{"Street: School Lane\nBank: Bank of Elmcote\nSchool: Elm School (Juniors)", "School Lane|Bank of Elmcote|Elm School (Juniors)|"},
+		{"Street: 14 Tanner Street Town: Elmcote", "14 Tanner Street|||Elmcote"},
+		{"Street: 3 Mill Road Town      Elmcote", "3 Mill Road|||Elmcote"},
+		{"Street: 3 Mill Road Town:", "3 Mill Road|||"},
+	} {
+		res, _ := readAsSchema(t, schema, papertest.Pages("Registration form\n\n"+c[0]))
+		var got []string
+		for _, name := range []string{"street", "bank", "school", "town"} {
+			got = append(got, papertest.Field(res.Fields, name).Value)
+		}
+		if strings.Join(got, "|") != c[1] {
+			t.Errorf("%q: got %q, want %s", c[0], got, c[1])
+		}
+	}
+}
