@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/detect"
 	"github.com/recto-edge/recto/internal/extract/detect/classify"
 	"github.com/recto-edge/recto/internal/extract/find"
+	"github.com/recto-edge/recto/internal/extract/structure/pageorder"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -92,4 +93,6 @@ func (r *Reader) modelsUsed(reading doc.Reading) []string {
 }
 
 // IsHeadedAs reports whether the heading of a document names the type t.
-func IsHeadedAs(t doc.Type, reading doc.Reading) bool { return detect.IsHeadedAs(t, reading.Pages) }
+func IsHeadedAs(t doc.Type, reading doc.Reading) bool {
+	return detect.IsHeadedAs(t, pageorder.HeadFirst(reading.Pages))
+}

@@ -23,7 +23,8 @@ import (
 
 // Document is a document whose type is decided, with what is known about it.
 type Document struct {
-	Type  doc.Type
+	Type doc.Type
+	// Pages begins with the head of the document, so a page's number does not follow from its index.
 	Pages []doc.Page
 	Facts read.Facts
 	// Inserts holds the numbers of the pages that show another bill, such as a specimen.
@@ -97,8 +98,10 @@ func isExact(t doc.Type, facts read.Facts) bool {
 // is taken from them.
 func withoutInserts(pages []doc.Page, inserts []int) []doc.Page {
 	pages = slices.Clone(pages)
-	for _, n := range inserts {
-		pages[n-1].Words = nil
+	for i, p := range pages {
+		if slices.Contains(inserts, p.Number) {
+			pages[i].Words = nil
+		}
 	}
 	return pages
 }

@@ -39,10 +39,10 @@ func proFormaFields(read []doc.Field, heading notice.NonInvoiceHeading, pages []
 // numberInHeading returns the first word with a digit in a heading, or else the next word on the heading's line, unless
 // that word is a date or an amount.
 func numberInHeading(heading notice.NonInvoiceHeading, pages []doc.Page) (doc.Field, bool) {
-	if heading.Page < 1 || heading.Page > len(pages) {
+	if heading.Page == 0 {
 		return doc.Field{}, false
 	}
-	line := slices.DeleteFunc(slices.Clone(pages[heading.Page-1].Words), func(w doc.Word) bool {
+	line := slices.DeleteFunc(slices.Clone(pages[0].Words), func(w doc.Word) bool {
 		middle := (w.Box[1] + w.Box[3]) / 2
 		return middle < heading.Box[1] || middle > heading.Box[3] || w.Box[2] <= heading.Box[0]
 	})

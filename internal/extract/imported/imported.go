@@ -21,6 +21,8 @@ import (
 // Document is a document of an imported type.
 type Document struct {
 	find.Document
+	// FilePages has all pages in the order of the file, whereas Pages begins with the head of the document.
+	FilePages []doc.Page
 	// KeptWhole reports that the sender has forbidden splitting the file.
 	KeptWhole bool
 	// Stages processes the document as another type.

@@ -6,12 +6,8 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/structure/heading"
+	"github.com/recto-edge/recto/internal/extract/structure/pageorder"
 	"github.com/recto-edge/recto/node/doc"
-)
-
-const (
-	clearWord     = 0.95 // the OCR confidence of print, which handwriting and mirrored text seldom reach
-	maxStampWords = 15   // clear words on a back page
 )
 
 // isBackOf reports whether p, which was read as page, is the scanned back of front: it shows only a stamp, handwriting or
@@ -23,7 +19,7 @@ func (p printedPage) isBackOf(front printedPage, page doc.Page) bool {
 	}
 	words := 0
 	for _, w := range page.Words {
-		if w.Confidence < clearWord {
+		if w.Confidence < pageorder.ClearWord {
 			continue
 		}
 		digits, letters := value.Counts(w.Text)
@@ -31,7 +27,7 @@ func (p printedPage) isBackOf(front printedPage, page doc.Page) bool {
 			words++
 		}
 		isAmount := digits > 0 && (heading.HasAmount(w.Text) || strings.ContainsFunc(w.Text, isCurrencySign))
-		if words > maxStampWords || isAmount && !front.id.prints(value.Squash(w.Text)) {
+		if words > pageorder.MaxStampWords || isAmount && !front.id.prints(value.Squash(w.Text)) {
 			return false
 		}
 	}

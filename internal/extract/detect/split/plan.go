@@ -22,7 +22,7 @@ func FindDocuments(pages []doc.Page) Plan {
 // have too. match may be nil.
 func (p Plan) WithoutUsualPages(match *template.Match) Plan {
 	p.Proposed = slices.DeleteFunc(slices.Clone(p.Proposed), func(b doc.Boundary) bool {
-		return !slices.Contains(p.Invoices, b.Page) && match.IsUsualPage(b.Page-1)
+		return !slices.Contains(p.Invoices, b.Page) && match.IsUsualPage(match.PageIndex(b.Page))
 	})
 	return p
 }

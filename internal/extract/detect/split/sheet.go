@@ -29,7 +29,7 @@ const (
 // name, the document behind it is read as that type. It is Invalid when the name is
 // too long for a code that a scanner can read.
 func Sheet(typ string) ([]byte, error) {
-	text := SeparatorText
+	text := patchcode.SeparatorText
 	if typ != "" {
 		text += " type=" + typ
 	}

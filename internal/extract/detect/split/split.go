@@ -11,7 +11,6 @@ package split
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/read/patchcode"
 	"github.com/recto-edge/recto/node/doc"
@@ -39,30 +38,6 @@ type Plan struct {
 // or nothing but sheets.
 func (p Plan) Whole() bool {
 	return len(p.Documents) == 0 || len(p.Documents) == 1 && len(p.Sheets) == 0
-}
-
-// SeparatorText is what the text of a code on a separator sheet begins with.
-// "RECTO-SEPARATOR type=invoice" also names the type of the document that follows.
-const SeparatorText = "RECTO-SEPARATOR"
-
-// patchText is what other scanning programs print as a bar code on their sheets.
-const patchText = "PATCHT"
-
-// separator says whether a page separates documents, and which type it asks for.
-// Patch 2 and 3 separate as T does: upside down a T is a 3, and scanning programs
-// use all three.
-func separator(p doc.Page) (typ string, ok bool) {
-	for _, s := range p.Symbols {
-		text := strings.TrimSpace(s.Text)
-		if rest, mine := strings.CutPrefix(strings.ToUpper(text), SeparatorText); mine {
-			if at := strings.Index(rest, "TYPE="); at >= 0 {
-				typ, _, _ = strings.Cut(strings.ToLower(rest[at+len("TYPE="):]), " ")
-			}
-			ok = true
-		}
-		ok = ok || strings.EqualFold(text, patchText) || slices.Contains([]string{patchcode.PatchFormat + "t", patchcode.PatchFormat + "2", patchcode.PatchFormat + "3"}, s.Format)
-	}
-	return typ, ok
 }
 
 // Find says which documents the pages of a file are: at its separator sheets or,
@@ -115,7 +90,7 @@ func atSheets(pages []doc.Page) Plan {
 		cur = Document{Confidence: 1}
 	}
 	for i, p := range pages {
-		typ, ok := separator(p)
+		typ, ok := patchcode.Separator(p)
 		if ok {
 			flush()
 			cur.Type = cmp.Or(typ, cur.Type)

@@ -107,14 +107,14 @@ func (r *reader) crossCheckTotal(f doc.Field) (evidence totalEvidence) {
 		return amount(c) && c.Minor() > n && r.page.Tender[c.Minor()] != -1 && !(invoice && r.page.IsRounding(n, c.Minor()))
 	}
 	for _, c := range r.choices.Candidates(i) {
-		endsColumn := c.Relation == page.RightOf && c.Label >= exactLabelMatch && c.Between == 0 && c.Strength >= own.Strength && isBelow(c.Candidate, f)
+		endsColumn := c.Relation == page.RightOf && c.Label >= exactLabelMatch && c.Between == 0 && c.Strength >= own.Strength && r.isBelow(c.Candidate, f)
 		evidence.rival = evidence.rival || own.Relation == page.Below && endsColumn && c.Minor() > n+page.MaxTwin // f is a line item
 		if value.Abs(c.Minor()-n) > page.MaxTwin && c.Relation != page.NoLabel && c.Label >= exactLabelMatch && c.Between == 0 && amount(c.Candidate) {
-			evidence.totalAbove = evidence.totalAbove || invoice && c.Minor() < n && c.Relation == page.RightOf && c.Page == f.Page-1 && c.Box[3] <= f.Box[1]
+			evidence.totalAbove = evidence.totalAbove || invoice && c.Minor() < n && c.Relation == page.RightOf && c.Page == r.pageIndex(f.Page) && c.Box[3] <= f.Box[1]
 			evidence.rival = evidence.rival || evidence.labelled && r.isSecondReceiptTotal(own, c) || c.Strength >= own.Strength && larger(c.Candidate)
 		}
 	}
-	evidence.largerBelow = invoice && slices.ContainsFunc(totals, func(c page.Candidate) bool { return larger(c) && c.Minor() > n+page.MaxTwin && isBelow(c, f) })
+	evidence.largerBelow = invoice && slices.ContainsFunc(totals, func(c page.Candidate) bool { return larger(c) && c.Minor() > n+page.MaxTwin && r.isBelow(c, f) })
 	evidence.taxed = r.inValidTaxSum(f.Name)
 	due, atDueLabel := r.labelledAmount(r.checks.Due, f)
 	atDueLabel = atDueLabel && due.Between == 0 || slices.ContainsFunc(r.sums.LabelledDue(), func(c page.Scored) bool { return c.Box == *f.Box })
@@ -129,9 +129,9 @@ func (r *reader) crossCheckTotal(f doc.Field) (evidence totalEvidence) {
 	singleItem := len(above) < 2 || invoice && above[0].Value == f.Value
 	evidence.largest = (evidence.taxed || !unexplained && (evidence.tendered || singleItem)) && !r.anyAmount(larger)
 	evidence.repeated = r.anyAmount(func(c page.Candidate) bool {
-		return c.Value == f.Value && (c.Page > f.Page-1 || c.Box[1] > f.Box[3]) && locale.HasPrefix("payment methods", r.text(c))
+		return c.Value == f.Value && (c.Page > r.pageIndex(f.Page) || c.Box[1] > f.Box[3]) && locale.HasPrefix("payment methods", r.text(c))
 	}) || slices.ContainsFunc(totals, func(c page.Candidate) bool {
-		return c.Value == f.Value && (c.Page != f.Page-1 || c.Box[1] > f.Box[3] || c.Box[3] < f.Box[1])
+		return c.Value == f.Value && (c.Page != r.pageIndex(f.Page) || c.Box[1] > f.Box[3] || c.Box[3] < f.Box[1])
 	})
 	return evidence
 }
@@ -157,15 +157,15 @@ func (r *reader) anyAmount(match func(page.Candidate) bool) bool {
 }
 
 // isBelow reports whether c is below f on the same page.
-func isBelow(c page.Candidate, f doc.Field) bool {
-	return f.Box != nil && c.Page == f.Page-1 && c.Box[1] >= f.Box[3]
+func (r *reader) isBelow(c page.Candidate, f doc.Field) bool {
+	return f.Box != nil && c.Page == r.pageIndex(f.Page) && c.Box[1] >= f.Box[3]
 }
 
 // sourceAmount returns the amount on the page that the extracted field f was read from, or false if there is none
 // at its position.
 func (r *reader) sourceAmount(f doc.Field) (page.Candidate, bool) {
 	for _, c := range r.page.Candidates {
-		if f.Box != nil && c.Type == doc.Money && c.Page == f.Page-1 && c.Box == *f.Box {
+		if f.Box != nil && c.Type == doc.Money && c.Page == r.pageIndex(f.Page) && c.Box == *f.Box {
 			return c, true
 		}
 	}
@@ -215,7 +215,7 @@ func (r *reader) columnAddsUp(f doc.Field) bool {
 
 // amountsAbove returns the amounts above f that are right-aligned with f, nearest first.
 func (r *reader) amountsAbove(f doc.Field) []page.Candidate {
-	pageIndex := f.Page - 1
+	pageIndex := r.pageIndex(f.Page)
 	if f.Box == nil || pageIndex < 0 || pageIndex >= len(r.page.Layout.Heights) {
 		return nil
 	}

@@ -61,9 +61,9 @@ const maxBalanceDistance = 5
 // below the total reads 0.00 and is not a tax, a rounding or a payment. The total must not be repeated further down.
 func (r *reader) hasZeroBalance(total doc.Field) bool {
 	return r.anyAmount(func(c page.Candidate) bool {
-		return isBelow(c, total) && value.IsZeroAmount(c.Value) && c.Box[1]-total.Box[3] < maxBalanceDistance*r.page.Layout.Heights[c.Page] && !r.taxes.HasKeywordNear(c.Row, 0) &&
+		return r.isBelow(c, total) && value.IsZeroAmount(c.Value) && c.Box[1]-total.Box[3] < maxBalanceDistance*r.page.Layout.Heights[c.Page] && !r.taxes.HasKeywordNear(c.Row, 0) &&
 			len(r.page.CandidatesOnRow(c.Row, doc.Percent)) == 0 && !sums.IsZeroEntry(r.text(c))
 	}) && !r.anyAmount(func(c page.Candidate) bool {
-		return isBelow(c, total) && c.Value == total.Value && len(r.page.CandidatesOnRow(c.Row, doc.Percent)) == 0 // a tax line repeats its base amount
+		return r.isBelow(c, total) && c.Value == total.Value && len(r.page.CandidatesOnRow(c.Row, doc.Percent)) == 0 // a tax line repeats its base amount
 	})
 }

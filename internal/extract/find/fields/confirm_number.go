@@ -50,7 +50,7 @@ func (r *reader) followsTitle(f doc.Field) bool {
 // slips, deposits and earlier documents, which have the same labels but are printed below the total.
 func (r *reader) isInHeader(f doc.Field) bool {
 	number := value.Compact(f.Value)
-	return f.Box != nil && r.isAboveTotal(f.Page-1, *f.Box) || slices.ContainsFunc(r.page.Layout.Rows, func(rw *layout.Row) bool {
+	return f.Box != nil && r.isAboveTotal(r.pageIndex(f.Page), *f.Box) || slices.ContainsFunc(r.page.Layout.Rows, func(rw *layout.Row) bool {
 		return slices.ContainsFunc(rw.Tokens, func(w layout.Token) bool { return value.Compact(w.Text) == number && r.isAboveTotal(rw.Page, w.Box) })
 	})
 }
@@ -87,13 +87,13 @@ func (r *reader) belongsToOtherInvoice(f doc.Field) bool {
 	}
 	last, number := -1, value.Compact(own.Value) // last page, up to that of f, with the invoice number
 	for _, rw := range slices.Backward(r.page.Layout.Rows) {
-		if rw.Page < f.Page && strings.Contains(value.Compact(rw.Text), number) {
+		if rw.Page <= r.pageIndex(f.Page) && strings.Contains(value.Compact(rw.Text), number) {
 			last = rw.Page
 			break
 		}
 	}
 	return slices.ContainsFunc(r.choices.Candidates(i), func(c page.Scored) bool {
-		return c.Strength == own.Strength && c.Relation == own.Relation && hasEnoughDigits(c.Value) && last < c.Page && c.Page < f.Page
+		return c.Strength == own.Strength && c.Relation == own.Relation && hasEnoughDigits(c.Value) && last < c.Page && c.Page <= r.pageIndex(f.Page)
 	})
 }
 

@@ -131,7 +131,7 @@ func (r *reader) isWithheld(c page.Candidate) bool {
 func (r *reader) isTaxBase(total doc.Field) bool {
 	_, tax, _ := r.netTaxGross()
 	at, isPrinted := r.sourceAmount(tax)
-	return r.isInvoice() && isPrinted && minorUnits(tax) > page.MaxTwin && isBelow(at, total) && !r.isIncludedTax(tax, total) &&
+	return r.isInvoice() && isPrinted && minorUnits(tax) > page.MaxTwin && r.isBelow(at, total) && !r.isIncludedTax(tax, total) &&
 		slices.ContainsFunc(r.page.CandidatesOnRow(at.Row, doc.Percent), func(rate page.Candidate) bool {
 			return taxes.IsTaxOn(rate, minorUnits(total), minorUnits(tax))
 		})

@@ -296,11 +296,22 @@ func withSignCells(p value.Printed, row *layout.Row, at layout.Span) value.Print
 // rowsOnPage returns the rows of the page with the given number.
 func (r *reader) rowsOnPage(number int) []*layout.Row {
 	rows := r.page.Layout.Rows
-	search := func(number int) int {
-		i, _ := slices.BinarySearchFunc(rows, number, func(row *layout.Row, n int) int { return r.page.PageNumber(row.Page) - n })
+	search := func(index int) int {
+		i, _ := slices.BinarySearchFunc(rows, index, func(row *layout.Row, n int) int { return row.Page - n })
 		return i
 	}
-	return rows[search(number):search(number+1)]
+	index := r.pageIndex(number)
+	return rows[search(index):search(index+1)]
+}
+
+// pageIndex returns the index of the page with the given number, or -1.
+func (r *reader) pageIndex(number int) int {
+	for i := range r.page.Layout.Pages {
+		if r.page.PageNumber(i) == number {
+			return i
+		}
+	}
+	return -1
 }
 
 // endOfLabel returns the token after the last label in the tokens [from, to) of row, or from. A label before a lone

@@ -5,6 +5,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // This file learns the pages that follow the first page of a supplier's documents, such as a timesheet or a list of calls.
@@ -80,4 +81,12 @@ func (p *Page) hasOtherTitle(page int, known []placedWord) bool {
 func (p *Page) isLarge(page int, t layout.Token) bool {
 	const large = 1.4
 	return float64(t.Box.H()) >= large*float64(p.text.Heights[page]) && (t.Conf == 0 || t.Conf == 1)
+}
+
+// PageIndex returns the index of the page with the given number in the matched document, or -1. m may be nil.
+func (m *Match) PageIndex(number int) int {
+	if m == nil || m.page == nil {
+		return -1
+	}
+	return slices.IndexFunc(m.page.text.Pages, func(p doc.Page) bool { return p.Number == number })
 }

@@ -32,11 +32,11 @@ func DetectNonInvoice(pages []doc.Page) (NonInvoiceHeading, bool) {
 		return found, !found.Uncertain || !ledger.OwnCharges
 	}
 	if line := statementHeading(headings); line != nil && ledger.FitsStatement() {
-		return NonInvoiceHeading{Name: AccountStatement, Page: 1, Box: line.Box, Raw: line.Text}, true
+		return NonInvoiceHeading{Name: AccountStatement, Page: max(1, pages[0].Number), Box: line.Box, Raw: line.Text}, true
 	}
 	if ledger.ListsInvoices() { // under an unknown heading, or none
 		row := text.Rows[0]
-		return NonInvoiceHeading{Name: AccountStatement, Page: 1, Box: row.Box, Uncertain: true}, true
+		return NonInvoiceHeading{Name: AccountStatement, Page: max(1, pages[0].Number), Box: row.Box, Uncertain: true}, true
 	}
 	return NonInvoiceHeading{}, false
 }

@@ -188,7 +188,7 @@ func findTallestHeading(text *layout.Text) (best NonInvoiceHeading) {
 			continue
 		}
 		name, alone := parseHeading(c.text)
-		switch found := (NonInvoiceHeading{Name: name, Page: 1, Box: c.box, Raw: c.text}); {
+		switch found := (NonInvoiceHeading{Name: name, Page: max(1, text.Pages[0].Number), Box: c.box, Raw: c.text}); {
 		case name == Proforma && alone && c.relHeight > 1: // stamped on an invoice form
 			return found
 		case c.relHeight <= tallest, name == "" && !invoiceHeading.MatchString(c.text):
