@@ -120,6 +120,7 @@ func (n *Node) withData(ctx context.Context, r doc.Record) doc.Record {
 		result.Payment = derive.ForExport(all, r).Result.Payment
 		r.Result = &result
 	}
+	payment.AddBasis(&r)
 	return jsonschema.WithData(all, n.record.WithProgress(r), false)
 }
 

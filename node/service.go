@@ -46,7 +46,7 @@ func (d documents) List(ctx context.Context, q doc.Query) (doc.List, error) {
 
 // completePayment adds the payment instruction to the summary of an invoice that an earlier release stored or indexed.
 func (d documents) completePayment(ctx context.Context, s *doc.Summary) error {
-	if s.Type != doc.TypeBooked || s.Payment != nil || s.State != doc.StateDone && s.State != doc.StateReview {
+	if s.Type != doc.TypeBooked || s.Payment != nil && s.Payment.MethodBasis != "" || s.State != doc.StateDone && s.State != doc.StateReview {
 		return nil
 	}
 	r, err := d.n.exportSource().Get(ctx, s.ID)

@@ -175,6 +175,8 @@ type Value struct {
 	Unused bool
 	// Default is the code that applies while the field is empty.
 	Default string
+	// MustChoose reports that the document cannot be approved while the field is empty.
+	MustChoose bool
 	// Passage is set for an option or a boolean of a user's type.
 	Passage *Passage
 }

@@ -31,7 +31,7 @@ func TestInvoiceExportExplainsWithholding(t *testing.T) {
 		{"signed_gross", "in_doubt", "withholding_total", "split_payment_total", "gross_adjustment", "due_adjustment", "invoice_series", "account_number", "previous_balance"},
 		{"1464.00", "invoice_series", "240.00", "", "-240.00", "", "A", "12-34-56 11112222", "80.00"},
 	} {
-		if got := rows[i][len(rows[i])-len(paymentColumns)-len(VerdictLists)-len(want):][:len(want)]; !slices.Equal(got, want) {
+		if got := rows[i][slices.Index(rows[0], methodBasisColumn.name)-len(paymentColumns)-len(VerdictLists)-len(want):][:len(want)]; !slices.Equal(got, want) {
 			t.Errorf("row %d ends with %q, want %q", i, got, want)
 		}
 	}

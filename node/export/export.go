@@ -91,13 +91,16 @@ func New(docs Documents, req doc.Export, typ doc.Type) (*File, error) {
 		f.tables[0].columns = withVerdictColumns(f.tables[0].columns)
 	}
 	if f.hasPayments = req.Table == "" && (typ.Name == "" || typ.Name == doc.TypeBooked); f.hasPayments {
-		f.tables[0].columns = withPaymentColumns(f.tables[0].columns, typ)
+		f.tables[0].columns = withPaymentColumns(f.tables[0].columns, typ, paymentColumns...)
 	}
 	for i := range f.tables {
 		f.tables[i].addCurrencyColumns(typ)
 	}
 	if f.hasItemStatus = hasItemStatus(typ, req.Table); f.hasItemStatus {
 		f.tables[0].columns = withItemStatusColumn(f.tables[0].columns)
+	}
+	if f.hasPayments {
+		f.tables[0].columns = withPaymentColumns(f.tables[0].columns, typ, methodBasisColumn)
 	}
 	if f.encoder.open == nil {
 		return nil, doc.Errorf(doc.Invalid, "unknown format %q: use %s", req.Format, english.Or(doc.ExportFormats))
@@ -151,6 +154,9 @@ func (f *File) writeDocument(out formatWriter, r doc.Record) error {
 			}
 			if i == 0 && f.hasItemStatus {
 				row.add(LineItemStatus(r), false)
+			}
+			if i == 0 && f.hasPayments {
+				row.add(methodBasis(r), false)
 			}
 			if err := out.writeRow(i, row); err != nil {
 				return err

@@ -22,6 +22,9 @@ func TestIncompleteLineItemsAreStatedInEachRow(t *testing.T) {
 			t.Fatal(err)
 		}
 		last, doubts := len(rows[0])-1, rows[1][slices.Index(rows[0], "data_doubts")]
+		if table == "" {
+			last-- // the basis of the payment method follows
+		}
 		if rows[0][last] != "line_items_status" || rows[1][last] != "partial" || !strings.Contains(doubts, "failed_check /line_items") {
 			t.Errorf("table %q: the last column is %s with %q, and the doubts are %q", table, rows[0][last], rows[1][last], doubts)
 		}

@@ -17,9 +17,16 @@ var paymentColumns = []column{
 	{"tax_treatment", kindText}, {"payment_unverified", kindNameList},
 }
 
-// withPaymentColumns returns columns followed by paymentColumns. A name that a field of t has gets a prefix.
-func withPaymentColumns(columns []column, t doc.Type) []column {
-	for _, c := range paymentColumns {
+// methodBasisColumn comes last, so that the columns of 0.14.0 keep their places.
+var methodBasisColumn = column{"payment_method_basis", kindText}
+
+func methodBasis(r doc.Record) string {
+	return string(cmp.Or(booking.PaymentOf(r, false), &doc.PaymentInstruction{}).MethodBasis)
+}
+
+// withPaymentColumns returns columns followed by added. A name that a field of t has gets a prefix.
+func withPaymentColumns(columns []column, t doc.Type, added ...column) []column {
+	for _, c := range added {
 		for slices.ContainsFunc(t.Fields, func(f doc.FieldSpec) bool { return f.Name == c.name }) {
 			c.name = "document_" + c.name
 		}

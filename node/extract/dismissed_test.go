@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/internal/extract/papertest"
+	"github.com/recto-edge/recto/internal/extract/rules/terms"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -32,6 +33,20 @@ func approveUnchanged(t *testing.T, reading doc.Reading) lesson.Lesson {
 	}
 	l.Fields = accept.Decide(invoice, res.Fields)
 	return l
+}
+
+// learnApproval returns the memory of approveUnchanged. If asked about settlement, the reviewer chooses "Nothing to pay".
+func learnApproval(t *testing.T, reading doc.Reading) *lesson.Memory {
+	t.Helper()
+	invoice, m := papertest.Type(t, "invoice"), &lesson.Memory{}
+	learned := m.Learn(invoice, approveUnchanged(t, reading))
+	if res := answerWithMemory(t, invoice, nil, reading); res.HasWarning(doc.WarnPaymentUnconfirmed) {
+		choice := terms.Read(reading.Pages).Settlement(&res).Choice(doc.PayNothing)
+		choice.Supplier = res.SellerName()
+		learned.Sample.Choices = append(learned.Sample.Choices, choice)
+	}
+	m.Add(invoice, learned)
+	return m
 }
 
 // withText returns a copy of the one page of reading with text replaced, given as pairs of the old and the new text.
@@ -87,7 +102,7 @@ func TestDismissedDoubtReturnsOnlyWithAnotherCause(t *testing.T) {
 		if first := answerWithMemory(t, invoice, nil, c.first); first.Route != doc.RouteReview {
 			t.Errorf("%s: the first invoice raises no doubt", name)
 		}
-		m := lesson.NewMemory(invoice, []lesson.Lesson{approveUnchanged(t, c.first)})
+		m := learnApproval(t, c.first)
 		got := answerWithMemory(t, invoice, m, withText(c.first, append(c.changes, "77120", "77185", "14.03.2026", "14.04.2026")...))
 		if finishes := got.Route == doc.RouteLocal; finishes != c.finishes || name == "copy" && !got.HasWarning(doc.WarnInvoiceCopy) {
 			t.Errorf("%s: finishes: %v; holds: %v; fields: %+v", name, finishes, got.Holds, got.Fields)
@@ -101,7 +116,7 @@ func TestDismissedPaymentReturnsWithANewNote(t *testing.T) {
 	paid := func(notes ...string) doc.Reading {
 		return storageBill(append([]string{"Net total=100.00", "VAT 20%=20.00", "Gross total=120.00", "|", "Paid by card"}, notes...)...)
 	}
-	m := lesson.NewMemory(invoice, []lesson.Lesson{approveUnchanged(t, paid("Thank you"))})
+	m := learnApproval(t, paid("Thank you"))
 	for note, want := range map[string]bool{
 		"Thank you": true, "Your card was declined.": false, "Please transfer the remaining 30.00 EUR.": false,
 	} {

@@ -136,7 +136,7 @@ func TestInferredPaymentIsDoubtedBesideNewText(t *testing.T) {
 	bill := func(note string) doc.Reading {
 		return storageBill("Net total=100.00", "VAT 20%=20.00", "Gross total=120.00", "|", "Paid by card\n"+note+"\n")
 	}
-	m := lesson.NewMemory(invoice, []lesson.Lesson{approveUnchanged(t, bill(""))})
+	m := learnApproval(t, bill(""))
 	for _, note := range []string{"", "Please transfer the remaining 30.00 EUR.", "Your card was declined.", "Bounced"} {
 		res := answerWithMemory(t, invoice, m, withText(bill(note), "77120", "77185", "14.03.2026", "14.04.2026"))
 		if finishes := res.Route == doc.RouteLocal; finishes != (note == "") {

@@ -27,6 +27,7 @@ var choiceComparers = map[doc.WarningCode]func(a, b doc.PaymentInstruction) bool
 		return a.Account == b.Account || site.SameAccount(a.Account, b.Account)
 	},
 	doc.WarnDebitUnconfirmed:         func(a, b doc.PaymentInstruction) bool { return a.Method == b.Method },
+	doc.WarnPaymentUnconfirmed:       func(a, b doc.PaymentInstruction) bool { return a.Method == b.Method },
 	doc.WarnReverseChargeUnconfirmed: func(a, b doc.PaymentInstruction) bool { return a.TaxTreatment == b.TaxTreatment },
 }
 
@@ -95,7 +96,7 @@ func (c *answerChange) replaces(d doc.DismissedHold, r *doc.Result) bool {
 		})
 	case h.Warning == doc.WarnPayeeUnconfirmed:
 		return hasSameSource && !c.isAccountException
-	case choiceComparers[h.Warning] == nil, h.Warning == doc.WarnDebitUnconfirmed && c.corrected.Method == doc.PayNothing:
+	case choiceComparers[h.Warning] == nil, h.Warning == doc.WarnDebitUnconfirmed && h.Quote == "" && c.corrected.Method == doc.PayNothing:
 		return false // the remembered answer stays
 	}
 	return hasSameSource ||

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/internal/extract/learned/template"
@@ -172,6 +173,9 @@ func (u undoneReview) withdrawFrom(r doc.Record) *doc.Result {
 			result = new(*r.Result)
 		}
 		result.DismissedHolds = slices.DeleteFunc(slices.Clone(result.DismissedHolds), isUndone)
+		if payment.IsSettlementQuestion(d.Hold) { // the withdrawn answer must not remain as a preset
+			result.Fields = put(slices.Clone(result.Fields), u.docType, payment.FieldMethod)
+		}
 		if d.Hold.Code == doc.HoldLooseAmount || d.Hold.Code == doc.HoldFinalCheck {
 			failFinalCheck(u.docType, result, d.Hold.Field)
 		}

@@ -71,6 +71,7 @@ func printPayment(w io.Writer, r doc.Record) {
 	add(p.Method == doc.PayNothing || isRefund, "nothing to pay")
 	add(isTransfer && p.Account != "", "to "+p.Account)
 	add(p.Method != doc.PayNothing && p.DueDate != "", "due "+p.DueDate)
+	add(!isRefund, "method "+string(p.MethodBasis))
 	add(p.TaxTreatment == doc.TaxReverseCharge, "reverse charge")
 	add(len(p.Unverified) > 0, strings.Join(p.Unverified, " and ")+" left out as unverified")
 	terminal.Fprintf(w, "  payment: %s\n", strings.Join(parts, ", "))

@@ -36,16 +36,8 @@ func recordPaymentTerms(d find.Document, res *doc.Result, memory *lesson.Memory)
 		return
 	}
 	r := termsReader{d, res, terms.Read(d.Pages), memory}
-	implied, debit := payment.Proposed(res), r.text.DirectDebit()
-	if r.isEInvoice() && debit.Finding == terms.Stated && payment.StatesTransfer(res) {
-		debit.Finding = terms.Unclear
-	}
-	if debit.Finding == terms.Absent && r.wasCollectedBefore() {
-		debit.Finding = terms.Unclear
-	}
-	if implied.Method == doc.PayByTransfer {
-		r.setTerm(payment.FieldMethod, string(doc.PayByDirectDebit), debit, doc.WarnDebitUnconfirmed)
-	}
+	implied := payment.Proposed(res)
+	r.recordMethod(implied.Method)
 	if r.isEInvoice() {
 		return // its data names the tax categories and the account
 	}
@@ -54,7 +46,7 @@ func recordPaymentTerms(d find.Document, res *doc.Result, memory *lesson.Memory)
 		if s.Finding == terms.Denied && implied.TaxTreatment == treatment { // a tax row took its category from the denial
 			s.Finding, treatment = terms.Stated, doc.TaxStandard
 		}
-		r.setTerm(payment.FieldTaxTreatment, string(treatment), s, doc.WarnReverseChargeUnconfirmed)
+		r.recordTaxTreatment(treatment, s)
 	}
 	r.applyChosenAccount()
 }
@@ -67,7 +59,7 @@ func (r termsReader) wasCollectedBefore() bool {
 	if r.isEInvoice() {
 		return false
 	}
-	latest, _ := r.findChoice(payment.FieldMethod, func(payment.Choice) bool { return true })
+	latest, _ := r.findChoice(payment.FieldMethod, func(c payment.Choice) bool { return c.Value != string(doc.PayNothing) })
 	return latest.Value == string(doc.PayByDirectDebit) && !r.text.RequestsTransfer()
 }
 
@@ -85,33 +77,33 @@ func (r termsReader) findChoice(field string, fits func(payment.Choice) bool) (c
 	})
 }
 
-// setTerm adds the named field with the value that a reviewer chose, or else with the value that s states or mentions.
-func (r termsReader) setTerm(name, stated string, s terms.Statement, question doc.WarningCode) {
-	isMentioned := s.Finding == terms.Stated || s.Finding == terms.Unclear
-	if !payment.IsCodeField(r.Type, name) || r.isEInvoice() && !isMentioned {
-		return
+// recordTaxTreatment sets the treatment that a reviewer chose, or else the treatment that s states or mentions.
+func (r termsReader) recordTaxTreatment(stated doc.TaxTreatment, s terms.Statement) {
+	const name = payment.FieldTaxTreatment
+	choice, model := r.findChoice(name, func(c payment.Choice) bool { return c.Context == r.text.Context(name) })
+	switch {
+	case !payment.IsCodeField(r.Type, name):
+	case model != "":
+		r.addTerm(name, choice.Value, s.Place, accept.PaymentChoice)
+		r.dismiss(doc.WarnReverseChargeUnconfirmed, name, model)
+	case s.Finding == terms.Stated:
+		r.addTerm(name, string(stated), s.Place, accept.PaymentTerms)
+	case s.Finding == terms.Unclear:
+		r.addTerm(name, string(stated), s.Place, accept.Ambiguous)
 	}
-	f := s.Place
+}
+
+// addTerm adds the named field with a code and its evidence. f locates the words behind it, and may be zero.
+func (r termsReader) addTerm(name, code string, f doc.Field, evidence *accept.Reason) {
 	if f.Box == nil {
 		f = doc.Field{Type: doc.Text, Source: doc.FromText, Method: accept.MethodTemplate}
 	}
-	f.Name, f.Value, f.Confidence = name, stated, statedTermConfidence
-	choice, model := r.findChoice(name, func(c payment.Choice) bool { return c.Context == r.text.Context(name) })
-	switch {
-	case model != "":
-		f.Value = choice.Value
+	f.Name, f.Value, f.Confidence = name, code, unclearTermConfidence
+	if evidence != accept.Ambiguous {
+		f.Confidence = statedTermConfidence
 		accept.Record(&f, accept.Inferred)
-		accept.Record(&f, accept.PaymentChoice)
-		r.dismiss(question, name, model)
-	case s.Finding == terms.Stated:
-		accept.Record(&f, accept.Inferred)
-		accept.Record(&f, accept.PaymentTerms)
-	case s.Finding == terms.Unclear:
-		f.Confidence = unclearTermConfidence
-		accept.Record(&f, accept.Ambiguous)
-	default:
-		return
 	}
+	accept.Record(&f, evidence)
 	r.res.Fields = append(r.res.Fields, f)
 }
 

@@ -15,6 +15,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/find"
 	"github.com/recto-edge/recto/internal/extract/find/mapping"
 	"github.com/recto-edge/recto/internal/extract/rules/finding"
+	"github.com/recto-edge/recto/internal/extract/rules/terms"
 	"github.com/recto-edge/recto/internal/extract/structure/heading"
 	"github.com/recto-edge/recto/internal/extract/structure/notice"
 	"github.com/recto-edge/recto/node/doc"
@@ -43,6 +44,9 @@ func copyHolds(res *doc.Result, t doc.Type, builtIn doc.Result, names map[string
 	isFinding := func(h doc.ReviewHold) bool {
 		if h.Code == doc.HoldUnclearKind || h.Code == doc.HoldNotPayable {
 			return expectsInvoice
+		}
+		if h.Warning == doc.WarnPaymentUnconfirmed { // holdPaid covers an amount due that is not zero
+			return isAskedFor(totals.FieldDue) && payment.IsZeroInferred(&builtIn)
 		}
 		if h.Code == doc.HoldFinalCheck || h.Code == doc.HoldLooseAmount { // it counts only if the schema asks for the value
 			return slices.ContainsFunc(builtIn.Holds, func(o doc.ReviewHold) bool {
@@ -75,7 +79,9 @@ func holdPaid(res *doc.Result, t doc.Type, builtIn doc.Result, hasDue bool) {
 	due := lookup.FieldOrZero(builtIn.Fields, totals.FieldDue)
 	rest, isKnown := value.Scaled(due.Value, value.MaxDecimals)
 	total, _ := value.Scaled(lookup.FieldOrZero(builtIn.Fields, totals.FieldGross).Value, value.MaxDecimals)
-	isHinted := accept.Has(due, accept.PaymentHinted) && !due.Accepted
+	isHinted := (rest != 0 || !isKnown) && (builtIn.HasWarning(doc.WarnPaymentUnconfirmed) ||
+		accept.Has(due, accept.PaymentHinted) && !due.Accepted ||
+		lookup.FieldOrZero(builtIn.Fields, payment.FieldMethod).Value == string(doc.PayNothing))
 	isPaid := isKnown && rest < total || builtIn.Type == types.Receipt
 	if hasDue && isHinted || !hasDue && (isHinted || isPaid) && mapping.IsForPayment(t) {
 		res.AddHolds(doc.ReviewHold{Code: doc.HoldNotPayable})
@@ -89,7 +95,10 @@ func reportDebit(res *doc.Result, t doc.Type, builtIn doc.Result) {
 	if mapping.IsForPayment(t) {
 		code = doc.WarnDebitUnconfirmed
 	}
-	if payment.Proposed(&builtIn).Method == doc.PayByDirectDebit && !res.HasWarning(doc.WarnDebitUnconfirmed) {
+	isPossible := slices.ContainsFunc(builtIn.Holds, func(h doc.ReviewHold) bool {
+		return h.Warning == doc.WarnDebitUnconfirmed && (code == h.Warning || terms.MentionsCollection(h.Quote))
+	})
+	if (isPossible || payment.Proposed(&builtIn).Method == doc.PayByDirectDebit) && !res.HasWarning(doc.WarnDebitUnconfirmed) {
 		res.AddWarnings(doc.NewWarning(code))
 	}
 }

@@ -82,6 +82,9 @@ func (h Handlers) approveForm(r *api.Request, form url.Values, action review.Act
 		rec = derive.Repair(t, rec) // as the form showed the document
 	}
 	correction := correctionFromForm(*rec.Result, form, action)
+	if err := addChosenMethod(&correction, rec, t, form); err != nil {
+		return rec, err
+	}
 	correction.Seen = review.Questions(rec, t)
 	return h.Desk.Review(review.WithAudit(ctx, r.ReopenDocument), rec.ID, correction, action.By)
 }

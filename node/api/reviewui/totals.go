@@ -25,6 +25,9 @@ func addCalculation(view *ui.Review, rec doc.Record, docType doc.Type, pages []d
 	if editable {
 		c.Instruction, c.Accounts = payment.Proposed(rec.Result), accountChoices(rec)
 	}
+	if asksForMethod(rec, docType) {
+		c.Instruction.Method = ""
+	}
 	c.Amounts = amountRows(view, docType, rec.Result)
 	defaults := map[string]string{
 		payment.FieldMethod: string(c.Instruction.Method), payment.FieldTaxTreatment: string(c.Instruction.TaxTreatment),

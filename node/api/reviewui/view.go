@@ -114,6 +114,7 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 			view.Check[i].Crop = nil
 		}
 	}
+	addSettlementQuestion(&view, rec, docType)
 	b.addHolds(&view, rec)
 	view.Sums = wrongSums(sums, func(s review.Sum) bool { return involves(s, view.Check) })
 	view.PreviewInputs = previewInputs(docType, result, sums)

@@ -24,4 +24,12 @@ func TestPayments_AreFilledAfterAnUpgrade(t *testing.T) {
 	same(t, name, query, "- - - {amount,account} t")
 	reconcile(t, s, doc.ReconcileSetting{})
 	same(t, name, query, "direct_debit - 119.00 - f")
+
+	db(t).Query(t, name, "DROP VIEW recto.payment_methods") // as 0.14.0 left the database
+	db(t).Query(t, name, "UPDATE recto.records SET record = record #- '{result,payment,method_basis}'")
+	s.syncTypeViews(t.Context())
+	query = "SELECT method_basis, compared_at IS NULL FROM recto.payment_methods, recto.position WHERE document = '" + string(r.ID) + "'"
+	same(t, name, query, "- t")
+	reconcile(t, s, doc.ReconcileSetting{})
+	same(t, name, query, "stated f")
 }

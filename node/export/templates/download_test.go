@@ -129,7 +129,7 @@ func TestPaymentColumns(t *testing.T) {
 	f := newFixture(t, invoice("a", "iban=DE02120300000000202051", "due_total=0.00"), invoice("b", "account_number=19/0800", "prepaid_total=20.00"),
 		otherAccount, invoice("d", "withholding_total=15.00"), invoice("e", "previous_balance=50.00", "due_total=170.00"))
 	columns := f.builtIn("default").Columns
-	columns = columns[:len(columns)-len(instructionSources)-1]
+	columns = columns[:len(columns)-len(instructionSources)-2]
 	file, _ := f.file(csvOf("", columns[len(columns)-2].Source, columns[len(columns)-1].Source))
 	if want := "0.00,DE02120300000000202051\n100.00,19/0800\n-120.00,CZ6508000000192000145399\n105.00,\n120.00,\n"; file != want {
 		t.Errorf("got %q, want %q", file, want)

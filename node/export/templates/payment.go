@@ -14,6 +14,7 @@ import (
 const (
 	amountDueSource = documentPrefix + "amount_due"
 	accountSource   = documentPrefix + "bank_account"
+	basisSource     = documentPrefix + "payment_method_basis"
 )
 
 // instructionSources complete the amount to pay and the account in the readable workbook.
@@ -64,6 +65,7 @@ func (c *catalogue) addInstruction() {
 	add("bank_account", export.Text, payment.MemberAccount, func(p doc.PaymentInstruction) string { return p.Account })
 	add("due_date", export.Date, "due_date", func(p doc.PaymentInstruction) string { return p.DueDate })
 	add("payment_method", export.Text, "", func(p doc.PaymentInstruction) string { return names(string(p.Method)) })
+	add("payment_method_basis", export.Text, "", func(p doc.PaymentInstruction) string { return names(string(p.MethodBasis)) })
 	add("tax_treatment", export.Text, "", func(p doc.PaymentInstruction) string { return names(string(p.TaxTreatment)) })
 	add("payment_unverified", export.Text, "", func(p doc.PaymentInstruction) string { return names(p.Unverified...) })
 }

@@ -122,7 +122,7 @@ func readableTemplates(typ doc.Type, translate export.Translator, isComplete boo
 	}
 	var payment, instruction []string
 	if typ.Name == "" || typ.Name == doc.TypeBooked {
-		payment, instruction = []string{amountDueSource, accountSource}, append(slices.Clip(instructionSources), itemStatusSource)
+		payment, instruction = []string{amountDueSource, accountSource}, append(slices.Clip(instructionSources), itemStatusSource, basisSource)
 	}
 	for _, field := range scalarNames(added) {
 		if slices.Contains(export.DeductionFields, field) { // after all columns of earlier releases

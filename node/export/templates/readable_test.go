@@ -109,7 +109,7 @@ func TestReadable_AsksNoPaymentForReplacedInvoice(t *testing.T) {
 	const script = `
 import io, sys, openpyxl
 sheet = openpyxl.load_workbook(io.BytesIO(sys.stdin.buffer.read())).worksheets[0]
-print([row[-10] for row in sheet.iter_rows(min_row=2, values_only=True)], end="")`
+print([row[-11] for row in sheet.iter_rows(min_row=2, values_only=True)], end="")`
 	f := newFixture(t, invoice("a"), invoice("b", "type_code=384", "preceding_invoice=No-a", "net_total=50.00", "tax_total=10.00", "gross_total=60.00"))
 	for _, typ := range []string{"", doc.TypeBooked} {
 		book, err := f.NewWorkbook(t.Context(), doc.Export{Format: doc.ExportXLSX, Query: doc.Query{Type: typ}}, german)

@@ -132,6 +132,7 @@ const checkNegativeTax = "tax-sign"
 // if HasNegativeTax. A superseded amount due is unverified too. An invoice has its payment instruction.
 // all lists the document types.
 func ForExport(all []doc.Type, r doc.Record) doc.Record {
+	payment.AddBasis(&r)
 	if r = WithCurrentNames(all, r); !mayDifferInExport(r) {
 		return r
 	}

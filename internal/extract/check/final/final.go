@@ -24,11 +24,14 @@ type Failure struct {
 
 	cause doc.Field // its page, box and printed text locate the failure
 	habit string    // see doc.ReviewHold.Habit
+
+	covers []string // see doc.ReviewHold.Covers
 }
 
 // describe links the hold h to the field, the place and the habit of f.
 func (f Failure) describe(h *doc.ReviewHold) {
 	h.Field, h.Page, h.Box, h.Quote, h.Habit = f.Field, f.cause.Page, f.cause.Box, f.cause.Raw, f.habit
+	h.Covers = f.covers
 }
 
 // Check returns the failures of res, a document of type t with the given pages. Only invoices and receipts can fail.

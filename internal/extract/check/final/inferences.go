@@ -1,7 +1,6 @@
 package final
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
@@ -11,41 +10,14 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// checkInferences requires a payment and the currency to have evidence besides the word that suggested them, and no
-// reader to contradict them.
+// checkInferences requires the currency to have evidence besides the word that suggested it, and no reader to
+// contradict it.
 func (v *invoice) checkInferences() (failures []Failure) {
-	gross, due, currency := v.field(grossField), v.field(dueField), v.field(currencyField)
-	if v.isPaymentInferred() && !isPaymentConfirmed(due) {
-		failures = append(failures, newFailure(due, doc.WarnPaymentUnconfirmed,
-			cmp.Or(v.field(paidField).Value, gross.Value)))
-	}
+	gross, currency := v.field(grossField), v.field(currencyField)
 	if currency.Accepted && gross.Name != "" && !v.isCurrencyConfirmed(currency) {
 		failures = append(failures, newFailure(currency, doc.WarnCurrencyUnconfirmed, gross.Value, currency.Value))
 	}
 	return failures
-}
-
-// isPaymentInferred reports whether nothing is due, although the page prints neither that nor a deduction of its own.
-func (v *invoice) isPaymentInferred() bool {
-	gross, due := v.field(grossField), v.field(dueField)
-	if due.Value == "" || signed(due.Value) != 0 || signed(gross.Value) == 0 || isExact(due) ||
-		v.isPrintedInPlace(due) {
-		return false
-	}
-	isOwnAmount := func(f doc.Field) bool {
-		isTotal := f.Box != nil && gross.Box != nil && f.Page == gross.Page && *f.Box == *gross.Box
-		return signed(f.Value) != 0 && (isExact(f) || !isTotal && v.isPrintedInPlace(f))
-	}
-	return !isOwnAmount(v.field(paidField)) && !slices.ContainsFunc(v.Totals, func(line doc.TotalLine) bool {
-		isDeduction := line.Role == doc.TotalPayment || line.Role == doc.TotalCredit || line.Role == doc.TotalArrears
-		return isDeduction && !line.Derived && isOwnAmount(fieldOf(line))
-	})
-}
-
-// isPaymentConfirmed reports whether a second statement, a second reader or a reviewer confirms that nothing is due.
-func isPaymentConfirmed(due doc.Field) bool {
-	return due.Passed || !isContradicted(due) &&
-		hasEvidence(due, accept.PaymentStated, accept.PaymentAgreed, accept.Dismissed, accept.TemplateVouches)
 }
 
 // isContradicted reports whether a language model has read another value than that of f.

@@ -18,9 +18,8 @@ func (v *invoice) checkPayment() []Failure {
 	return slices.Concat(
 		v.checkAmountToPay(p),
 		v.checkPayee(p),
-		v.checkTerm(payment.FieldMethod, doc.WarnDebitUnconfirmed, p.Method == doc.PayByDirectDebit),
-		v.checkTerm(payment.FieldTaxTreatment, doc.WarnReverseChargeUnconfirmed, p.TaxTreatment == doc.TaxReverseCharge),
-		v.checkOmittedTerms(p),
+		v.checkSettlement(),
+		v.checkTaxTreatment(p),
 	)
 }
 
@@ -33,36 +32,23 @@ func (v *invoice) checkPaymentOfCopy() (failures []Failure) {
 	if _, hasAccount := v.docType.Field(payment.FieldIBAN); hasAccount {
 		failures = v.checkPayee(p)
 	}
-	if s := v.paymentText().DirectDebit(); signed(p.Amount) > 0 && (s.Finding == terms.Stated || s.Finding == terms.Unclear) {
-		failures = append(failures, Failure{Field: grossField, Warning: doc.NewWarning(doc.WarnDebitUnconfirmed), cause: s.Place})
-	}
-	return failures
+	return append(failures, v.checkSettlement()...)
 }
 
-// checkTerm requires more than a mention for the payment method or the tax treatment in the named field, if it applies.
-func (v *invoice) checkTerm(name string, question doc.WarningCode, applies bool) []Failure {
-	if f := v.field(name); applies && !f.Accepted && accept.Has(f, accept.Ambiguous) {
-		return []Failure{newFailure(f, question)}
-	}
-	return nil
-}
-
-// checkOmittedTerms finds a direct debit or a reverse charge that the page states, and p lacks. Earlier releases read
-// neither, and a model may have changed the amounts since the sentences were read.
-func (v *invoice) checkOmittedTerms(p doc.PaymentInstruction) (failures []Failure) {
-	check := func(name string, question doc.WarningCode, s terms.Statement) {
-		if s.Finding == terms.Stated && v.Field(name) == nil {
-			failures = append(failures, Failure{Field: name, Warning: doc.NewWarning(question), cause: s.Place})
-		}
-	}
-	if p.Method == doc.PayByTransfer {
-		check(payment.FieldMethod, doc.WarnDebitUnconfirmed, v.paymentText().DirectDebit())
+// checkTaxTreatment requires more than a mention for a reverse charge. It also finds one that the page states, and p
+// lacks: earlier releases read none, and a model may have changed the amounts since the sentences were read.
+func (v *invoice) checkTaxTreatment(p doc.PaymentInstruction) []Failure {
+	f := v.field(payment.FieldTaxTreatment)
+	if p.TaxTreatment == doc.TaxReverseCharge && !f.Accepted && accept.Has(f, accept.Ambiguous) {
+		return []Failure{newFailure(f, doc.WarnReverseChargeUnconfirmed)}
 	}
 	hasExactTaxes := v.field(grossField).Source == doc.FromXML || v.field(taxesTable).Source == doc.FromPerson
-	if p.TaxTreatment == doc.TaxStandard && v.calculation.Tax == 0 && !hasExactTaxes {
-		check(payment.FieldTaxTreatment, doc.WarnReverseChargeUnconfirmed, v.paymentText().ReverseCharge())
+	if p.TaxTreatment == doc.TaxStandard && v.calculation.Tax == 0 && !hasExactTaxes && f.Name == "" {
+		if s := v.paymentText().ReverseCharge(); s.Finding == terms.Stated {
+			return []Failure{{Field: payment.FieldTaxTreatment, Warning: doc.NewWarning(doc.WarnReverseChargeUnconfirmed), cause: s.Place}}
+		}
 	}
-	return failures
+	return nil
 }
 
 // checkPayee asks which account to pay if the invoice has several, or a notice puts its account in question. A new IBAN
@@ -93,7 +79,7 @@ func (v *invoice) checkPayee(p doc.PaymentInstruction) []Failure {
 // checkAmountToPay requires the amount of p to be the amount due, or to follow from verified amounts without a gap.
 func (v *invoice) checkAmountToPay(p doc.PaymentInstruction) (failures []Failure) {
 	c, gross, due := v.calculation, v.field(grossField), v.field(dueField)
-	if gross.Name == "" || gross.Source == doc.FromXML || isReviewed(v.field(payment.FieldMethod)) && p.Method == doc.PayNothing ||
+	if gross.Name == "" || gross.Source == doc.FromXML || payment.IsMethodChosen(&v.Result) && p.Method == doc.PayNothing ||
 		slices.ContainsFunc([]string{netField, taxField, grossField, dueField}, v.awaitsReview) {
 		return nil
 	}

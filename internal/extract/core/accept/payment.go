@@ -17,4 +17,6 @@ var (
 		"A reviewer chose this for an invoice of the same supplier with the same payment details.")
 	PaymentTerms = proof("payment-terms", doc.ByCheck,
 		"A sentence on the invoice states this without a condition.")
+	TransferStated = define(Reason{Code: "transfer-stated", By: doc.ByCheck, Effect: doc.EffectSupports,
+		Text: "The invoice asks for payment by bank transfer."})
 )

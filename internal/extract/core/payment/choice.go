@@ -17,6 +17,8 @@ type Choice struct {
 	Value string `json:"value,omitempty"`
 	// Context summarises what the reviewed invoice stated.
 	Context string `json:"context,omitempty"`
+	// Words summarises the words about settlement, for a choice of the method. Choices of 0.14.0 lack it, and answer nothing.
+	Words string `json:"words,omitempty"`
 	// Accounts lists the accounts of the reviewed invoice. Replaced is the IBAN among them that the reviewer removed.
 	Accounts []string `json:"accounts,omitempty"`
 	Replaced string   `json:"replaced,omitempty"`

@@ -26,7 +26,11 @@ func Of(r *doc.Result) doc.PaymentInstruction {
 	case !isInvoice(r):
 		return doc.PaymentInstruction{}
 	case r.Payment != nil:
-		return *r.Payment
+		p := *r.Payment
+		if p.MethodBasis == "" {
+			p.MethodBasis = invoice{Result: r}.basisOf(p.Method)
+		}
+		return p
 	}
 	return invoice{Result: r}.instruction()
 }
@@ -82,13 +86,14 @@ func (v invoice) instruction() doc.PaymentInstruction {
 	switch amount := v.amount(c); {
 	case p.Method == doc.PayNothing:
 		p.Amount = c.Format(0)
-	case amount != "" && !v.isApproved && len(v.unverifiedInputs(c)) > 0:
+	case amount != "" && !v.isApproved && (len(v.unverifiedInputs(c)) > 0 || v.awaitsMethod()):
 		p.Unverified = append(p.Unverified, MemberAmount)
 	case amount == c.Format(0):
 		p.Amount, p.Method = amount, doc.PayNothing
 	default:
 		p.Amount = amount
 	}
+	p.MethodBasis = v.basisOf(p.Method)
 	if v.isDisputed(v.FactField("currency")) {
 		p.Currency, p.Unverified = "", append(p.Unverified, MemberCurrency)
 	}

@@ -1,8 +1,10 @@
 package fields
 
 import (
+	"cmp"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/rules/page"
@@ -66,4 +68,17 @@ func (r *reader) hasZeroBalance(total doc.Field) bool {
 	}) && !r.anyAmount(func(c page.Candidate) bool {
 		return r.isBelow(c, total) && c.Value == total.Value && len(r.page.CandidatesOnRow(c.Row, doc.Percent)) == 0 // a tax line repeats its base amount
 	})
+}
+
+// keepPaymentHint records the rules' sign of a payment in the final fields fs, if the whole total is due there. A template
+// may have replaced or removed the amount due that showed the sign.
+func (r *reader) keepPaymentHint(fs []doc.Field) {
+	if !r.isInvoice() || r.sums.Payment == sums.Unpaid || r.checks.Due < 0 || r.checks.Total < 0 {
+		return
+	}
+	result := doc.Result{Fields: fs}
+	total := result.Field(r.page.Fields[r.checks.Total].Name)
+	if due := cmp.Or(result.Field(r.page.Fields[r.checks.Due].Name), total); total != nil && due.Value == total.Value && minorUnits(*total) != 0 {
+		accept.Record(due, accept.PaymentHinted)
+	}
 }

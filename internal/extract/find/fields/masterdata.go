@@ -122,6 +122,7 @@ func (r *reader) extractFields(t doc.Type, knowledge lesson.Knowledge, rotation 
 		fs = r.checkLessons(t, r.applyLayout(t, fs, read), unaided)
 		r.doubtOtherIssuer(fs, unaided)
 	}
+	r.keepPaymentHint(fs)
 	r.doubtBuyerAsSeller(fs)
 	loose := r.findLooseAmounts(fs, read, rotation)
 	fs = r.dropContradictedAdjustments(r.dropContradictedTaxTable(fs))

@@ -27,8 +27,11 @@ func Choices(r doc.Record, pages []doc.Page) (choices []payment.Choice) {
 		c.Supplier, c.VATID = res.SellerName(), lookup.FieldOrZero(res.Fields, "seller_vat_id").Value
 		choices = append(choices, c)
 	}
-	if isChosen(payment.FieldMethod, doc.WarnDebitUnconfirmed) && p.Method != doc.PayNothing {
-		add(payment.Choice{Field: payment.FieldMethod, Value: string(p.Method), Context: text.Context(payment.FieldMethod)})
+	if r.Review.Labels[payment.FieldMethod] == string(p.Method) { // neither a plain approval nor an amount is an answer
+		// "Nothing to pay" is kept even where it answers nothing, because it contradicts other answers to the same question.
+		if words := text.Settlement(res); p.Method != doc.PayNothing || words.StatesPaid || hadSettlementQuestion(res) {
+			add(words.Choice(p.Method))
+		}
 	}
 	c := totals.Of(res)
 	hasCategory := lookup.FieldOrZero(res.Fields, totals.FieldTaxes).Source == doc.FromPerson &&
@@ -57,4 +60,10 @@ func replacedIBAN(r doc.Record) string {
 		return ""
 	}
 	return r.Review.Read[i].Value
+}
+
+// hadSettlementQuestion reports whether res raised the question about settlement, or an earlier review answered it.
+func hadSettlementQuestion(res *doc.Result) bool {
+	return slices.ContainsFunc(res.AllHolds(), payment.IsSettlementQuestion) ||
+		slices.ContainsFunc(res.DismissedHolds, func(d doc.DismissedHold) bool { return payment.IsSettlementQuestion(d.Hold) && d.Hold.Quote != "" })
 }

@@ -41,19 +41,17 @@ func (t *Text) Context(field string) string {
 			return hasAny(text, "reverse charge", "tax free", "intra community")
 		})
 	}
-	finding, unclear := t.DirectDebit().Finding, map[string]bool{}
-	for _, s := range t.sentences {
-		if t.classifyDebit(s) == Unclear {
-			unclear[s.text], unclear[unknownMethod(s)] = true, true
-		}
-	}
+	finding := t.DirectDebit().Finding
 	return string(finding) + t.digest(func(text string) bool {
 		// Without a finding, any sentence may have been the reviewer's reason.
-		mayBeReason := isProse(text) && (finding == Absent || hasAny(text, "receivables", "paying verbs")) ||
-			finding == Absent && hasAny(text, "payments", "method labels", "debit verbs")
-		return mayBeReason || unclear[text] || debitMention.MatchString(text) || serviceOnly.MatchString(text) ||
-			hasAny(text, "transfer requests", "transfers")
+		return concernsMethod(text) || finding == Absent && (isProse(text) || hasAny(text, "payments", "method labels", "debit verbs"))
 	})
+}
+
+// concernsMethod reports whether text may state, limit or take back the way in which an invoice is settled.
+func concernsMethod(text string) bool {
+	return isProse(text) && hasAny(text, "receivables", "paying verbs") || debitMention.MatchString(text) ||
+		serviceOnly.MatchString(text) || hasAny(text, "transfer requests", "transfers", "declined payments", "failed debits")
 }
 
 // isProse reports whether text is a full sentence, and not a label or a greeting.
@@ -76,6 +74,10 @@ func (t *Text) digest(isRelevant func(string) bool) string {
 			wordings = append(wordings, stripVariables(s.text))
 		}
 	}
+	return hashWordings(wordings)
+}
+
+func hashWordings(wordings []string) string {
 	if len(wordings) == 0 {
 		return ""
 	}

@@ -17,13 +17,8 @@ var (
 	fraction       = pattern.New(`[%½¼¾⅓]|(?:^| )[1-3]/[2-4] `)
 	debitAside     = locale.NewPattern(`(?i){debit asides}`)
 	debitCondition = locale.NewPattern(`(?i){hypotheticals}.*{direct debits}`)
-	// serviceOnly matches a single card or payment service, with an optional label and card number.
-	serviceOnly = locale.NewPattern(`(?i)^(?:{method labels})?\PL*{payment services}[\PLx]*$`)
-	serviceName = locale.NewPattern(`(?i){payment services}`)
-	// serviceNumber matches the last digits of a card or the code of a transaction, at most two words after a service.
-	serviceNumber = pattern.New(`^(?: [^\s\d]+){0,2} (?:[*xX•]*\d{4}(?:\.?$| \pL)|\d+[A-Z][A-Z\d]{8,})`)
-	webAddress    = pattern.New(`\S+\.[a-z]{2,}/\S+`)
-	clauseEnd     = locale.NewPattern(`[,;] | [-–—] |[()]| {causes} `)
+	webAddress     = pattern.New(`\S+\.[a-z]{2,}/\S+`)
+	clauseEnd      = locale.NewPattern(`[,;] | [-–—] |[()]| {causes} `)
 )
 
 // maxLabelWords is the length up to which a text without a verb is a label or its value.
@@ -127,43 +122,9 @@ func (m mention) isPlain() bool {
 	return true
 }
 
-// namesChosenService reports whether s names one card or service, not as an offer, and ties it to this invoice by a label
-// or by the number of a card or a transaction.
-func (t *Text) namesChosenService(s sentence) bool {
-	at := serviceName.FindAllStringIndex(s.text, 2)
-	if len(at) != 1 || hasAny(s.text, "payment options", "offer hints", "alternatives", "hypotheticals", "negations", "transfers", "fees") {
-		return false
-	}
-	isShort := len(strings.Fields(s.text)) <= maxLabelWords && !strings.ContainsAny(s.text, ",/@")
-	return serviceNumber.MatchString(s.text[at[0][1]:]) || isShort && locale.Has("method labels", s.text+"\n"+t.labelsOf(s.first))
-}
-
-// unknownMethod returns the payment method that s labels, unless the buyer is known to make such a payment. Otherwise it
-// returns "".
-func unknownMethod(s sentence) string {
-	label, method, isLabelled := strings.Cut(s.text, ":")
-	if !isLabelled || !locale.Is("method headings", strings.TrimSpace(label)) {
-		return ""
-	}
-	if method == "" {
-		method = beside(s.last, 1)
-	}
-	if !value.HasLetters(method, 2) || value.HasDigit(method) || strings.Contains(method, ":") || debitMention.MatchString(": "+method) ||
-		hasAny(method, "transfers", "buyer methods", "alternatives") {
-		return ""
-	}
-	return method
-}
-
 // classifyDebit returns Absent for a mention only if the direct debit itself is offered or is a condition.
 func (t *Text) classifyDebit(s sentence) Finding {
-	if serviceOnly.MatchString(s.text) && locale.Has("method labels", s.text+"\n"+t.labelsOf(s.first)) {
-		return Unclear // the supplier may collect the amount through that service
-	}
 	if !debitMention.MatchString(s.text) {
-		if t.namesChosenService(s) || unknownMethod(s) != "" {
-			return Unclear
-		}
 		return Absent
 	}
 	text, labels := debitAside.ReplaceAllString(webAddress.ReplaceAllString(s.text, ""), " "), ""

@@ -90,6 +90,25 @@ func beside(p layout.Piece, offset int) string {
 	return ""
 }
 
+// neighbour returns the text of the cell directly above p if step is -1, or below p if step is 1. It skips a row that
+// belongs to another column.
+func (t *Text) neighbour(p layout.Piece, step int) string {
+	const maxLines = 3
+	box := p.Row.BoxOf(p.At)
+	for _, i := range []int{p.Row.Index + step, p.Row.Index + 2*step} {
+		if i < 0 || i >= len(t.layout.Rows) || t.layout.Rows[i].Page != p.Row.Page {
+			break
+		}
+		row := t.layout.Rows[i]
+		for _, cell := range row.Cells {
+			if b := row.BoxOf(cell); layout.InColumn(b, box) && max(b[1]-box[1], box[1]-b[1]) <= maxLines*box.H() {
+				return row.TextOf(cell)
+			}
+		}
+	}
+	return ""
+}
+
 // labelsOf returns the cells to the left of p and above p, as two lines.
 func (t *Text) labelsOf(p layout.Piece) string {
 	return beside(p, -1) + "\n" + t.layout.TextAbove(p.Row, p.At)

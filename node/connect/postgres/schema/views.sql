@@ -52,8 +52,8 @@ CREATE OR REPLACE VIEW recto.invoices AS
   FROM recto.headers h
   WHERE type = 'invoice' AND state IN ('done', 'review');
 
--- Records that an earlier release copied lack the payment instruction. This makes the reconciliation due that adds it.
-UPDATE recto.position SET compared_at = NULL WHERE to_regclass('recto.payments') IS NULL;
+-- Records that an earlier release copied lack the payment instruction or its basis. This makes the reconciliation due that adds them.
+UPDATE recto.position SET compared_at = NULL WHERE to_regclass('recto.payments') IS NULL OR to_regclass('recto.payment_methods') IS NULL;
 
 -- A view of its own: a node of an earlier release could not replace recto.invoices if that had more columns.
 CREATE OR REPLACE VIEW recto.payments AS
@@ -64,6 +64,12 @@ CREATE OR REPLACE VIEW recto.payments AS
   FROM recto.headers h JOIN recto.records r USING (document)
   LEFT JOIN LATERAL jsonb_to_record(r.record->'result'->'payment')
     p (method text, amount numeric, currency text, due_date text, account text, tax_treatment text, unverified text[]) ON true
+  WHERE h.type = 'invoice' AND h.state IN ('done', 'review');
+
+-- For the same reason, the basis is not a column of recto.payments.
+CREATE OR REPLACE VIEW recto.payment_methods AS
+  SELECT h.document, r.record#>>'{result,payment,method}' AS method, r.record#>>'{result,payment,method_basis}' AS method_basis
+  FROM recto.headers h JOIN recto.records r USING (document)
   WHERE h.type = 'invoice' AND h.state IN ('done', 'review');
 
 CREATE OR REPLACE VIEW recto.uploads WITH (security_barrier) AS
@@ -131,6 +137,7 @@ DECLARE
     "position": "How far the copy is. Recto uses it.",
     "versions": "The versions of these tables. Recto uses it.",
     "invoices": "Invoices and credit notes. Amounts of credit notes are negative.",
+    "payment_methods": "The payment method of each invoice and credit note, with its basis.",
     "payments": "The payment instruction of each invoice and credit note.",
     "uploads": "Your own reference and metadata, for each document that was uploaded with them.",
     "schema_data": "Documents whose type was imported from a JSON Schema, with their values in its shape.",
@@ -240,6 +247,8 @@ DECLARE
     "compared_at": "When the copy was last compared with the documents in Recto.",
     "version": "Version of the tables.",
     "made_at": "When they were brought to that version.",
+    "payment_methods.method": "transfer, direct_debit or none.",
+    "payment_methods.method_basis": "stated by the invoice, reviewed (chosen by a reviewer) or assumed.",
     "payments.method": "transfer, direct_debit or none.",
     "payments.transfer_amount": "The amount to transfer. Null for a direct debit, and until the invoice is done.",
     "payments.amount": "What remains payable by any method. Negative for a credit note.",

@@ -37,6 +37,8 @@ export function objection(desk, { checks, focus }) {
   if (box) { box.focus(); sayAt(desk, text('js.finding_open')); return true; }
   const loose = checks.find((row) => 'loose' in row.dataset && !row.querySelector(':checked'));
   if (loose) { focus(loose); sayAt(desk, text('js.loose_open')); return true; }
+  const method = checks.find((row) => row.querySelector('[data-must-choose]')?.value === '');
+  if (method) { focus(method); sayAt(desk, text('js.method_open')); return true; }
   const question = desk.querySelector('.before:not([data-finding])');
   if (question && once(desk, 'before')) { question.focus(); sayAt(desk, text('js.before_open')); return true; }
   const stamp = checks.find((row) => ['new_mark', 'new_heading'].includes(row.dataset.hold) && !('seen' in row.dataset));

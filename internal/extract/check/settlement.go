@@ -1,0 +1,47 @@
+package check
+
+import (
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/payment"
+	"github.com/recto-edge/recto/internal/extract/rules/terms"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// recordMethod sets the payment method if reviewers chose it for the supplier's same words, or if the invoice plainly
+// states a direct debit. The final check asks about every other sign.
+func (r termsReader) recordMethod(implied doc.PaymentMethod) {
+	isZeroInferred := payment.IsZeroInferred(r.res)
+	if !payment.IsCodeField(r.Type, payment.FieldMethod) || implied != doc.PayByTransfer && !isZeroInferred {
+		return
+	}
+	words := r.text.Settlement(r.res)
+	place, question := words.Debit.Place, doc.NewWarning(doc.WarnDebitUnconfirmed)
+	switch {
+	case words.StatesPaid || place.Raw == "" && words.Method.Raw == "" && payment.IsHinted(r.res):
+		place, question = words.Mention, doc.NewWarning(doc.WarnPaymentUnconfirmed, r.res.Facts().Gross)
+	case place.Raw == "":
+		place = words.Method
+	}
+	var answer payment.Choice
+	var model, rival string
+	if !r.isEInvoice() || place.Raw != "" { // without such words, the data of an e-invoice decides
+		answer, model = r.findChoice(payment.FieldMethod, words.IsAnsweredBy)
+	}
+	if model != "" {
+		_, rival = r.findChoice(payment.FieldMethod, func(c payment.Choice) bool { return words.IsDisputedBy(c, answer.Value) })
+	}
+	switch {
+	case model != "" && rival == "" && (!isZeroInferred || answer.Value == string(doc.PayNothing)):
+		r.addTerm(payment.FieldMethod, answer.Value, place, accept.PaymentChoice)
+		hold, _ := question.Hold()
+		hold.Field, hold.Page, hold.Box, hold.Quote, hold.Habit = payment.FieldMethod, place.Page, place.Box, place.Raw, payment.AnsweredHabit
+		r.res.DismissedHolds = append(r.res.DismissedHolds, doc.DismissedHold{Hold: hold, Templates: []string{model}, Params: question.Params})
+	case isZeroInferred: // there is no amount to transfer or to collect
+	case rival != "" || words.Debit.Finding == terms.Absent && r.wasCollectedBefore():
+		r.addTerm(payment.FieldMethod, string(implied), place, accept.Ambiguous)
+	case words.Debit.Finding == terms.Stated:
+		r.addTerm(payment.FieldMethod, string(doc.PayByDirectDebit), words.Debit.Place, accept.PaymentTerms)
+	case !r.isEInvoice() && r.text.StatesTransfer():
+		payment.RecordStatedTransfer(r.res)
+	}
+}

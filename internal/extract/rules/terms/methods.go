@@ -1,0 +1,117 @@
+package terms
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+)
+
+var (
+	// serviceOnly matches a single card or payment service, with an optional label and card number.
+	serviceOnly = locale.NewPattern(`(?i)^(?:{method labels})?\PL*{payment services}[\PLx]*$`)
+	serviceName = locale.NewPattern(`(?i){payment services}`)
+	// serviceNumber matches the last digits of a card or the code of a transaction, at most two words after a service.
+	serviceNumber = pattern.New(`^(?: [^\s\d]+){0,2} (?:[*xX•]*\d{4}(?:\.?$| \pL)|\d+[A-Z][A-Z\d]{8,})`)
+	methodOnly    = locale.NewPattern(`(?i)^\PL*{payment methods}[\PLx]*$`)
+	methodLabel   = locale.NewPattern(`(?i){method labels}`)
+	methodName    = locale.NewPattern(`(?i){cash on delivery}|{payment services}|{payment methods}|{cash or card}`)
+)
+
+// namedMethods returns the places that name a method for this invoice which is neither a transfer nor a direct debit.
+func (t *Text) namedMethods() (named []sentence) {
+	for _, row := range t.layout.Rows {
+		for _, cell := range row.Cells {
+			if p := (layout.Piece{Row: row, At: cell, Text: row.TextOf(cell)}); t.namesCashOrCard(p) {
+				named = append(named, sentence{p.Text, p, p})
+			}
+		}
+	}
+	for _, s := range t.sentences {
+		if debitMention.MatchString(s.text) {
+			continue
+		}
+		if method := unknownMethod(s); method != "" {
+			named = append(named, sentence{strings.TrimSpace(method), s.first, s.last})
+		} else if t.namesChosenService(s) {
+			named = append(named, s)
+		}
+	}
+	return named
+}
+
+// namesCashOrCard reports whether the cell p gives a card, cash or cash on delivery as the only method. The label is in
+// the cell, to its left or above it. Cash on delivery needs no label.
+func (t *Text) namesCashOrCard(p layout.Piece) bool {
+	if !methodName.MatchString(p.Text) {
+		return false
+	}
+	method := p.Text
+	if at := methodLabel.FindAllStringIndex(method, -1); len(at) > 0 {
+		method = splitSentences(method[at[len(at)-1][1]:])[0]
+	} else if !isMethodLabel(beside(p, -1)) && !isMethodLabel(t.neighbour(p, -1)) {
+		return locale.Is("cash on delivery", method)
+	}
+	isList := strings.ContainsAny(method, ",/") && locale.Has("buyer methods", methodName.ReplaceAllString(method, " "))
+	return methodName.MatchString(method) && len(strings.Fields(method)) <= maxLabelWords && !isList &&
+		!strings.ContainsAny(method, "%☐□") && !debitMention.MatchString(method) &&
+		!hasAny(method, "transfers", "alternatives", "payment options", "hypotheticals", "negations")
+}
+
+// isMethodLabel reports whether text ends with a label of the payment method, with or without a colon. OCR may have
+// misread its accents.
+func isMethodLabel(text string) bool {
+	text += ":"
+	at := methodLabel.FindAllStringIndex(text, -1)
+	return len(at) > 0 && !value.HasLetters(text[at[len(at)-1][1]:], 1) || locale.Is("method labels", value.Squash(text))
+}
+
+// namesChosenService reports whether s names one card or service, not as an offer, and ties it to this invoice by a label
+// or by the number of a card or a transaction.
+func (t *Text) namesChosenService(s sentence) bool {
+	if serviceOnly.MatchString(s.text) && locale.Has("method labels", s.text+"\n"+t.labelsOf(s.first)) {
+		return true
+	}
+	at := serviceName.FindAllStringIndex(s.text, 2)
+	if len(at) != 1 || hasAny(s.text, "payment options", "offer hints", "alternatives", "hypotheticals", "negations", "transfers", "fees") {
+		return false
+	}
+	isShort := len(strings.Fields(s.text)) <= maxLabelWords && !strings.ContainsAny(s.text, ",/@")
+	return serviceNumber.MatchString(s.text[at[0][1]:]) || isShort && locale.Has("method labels", s.text+"\n"+t.labelsOf(s.first))
+}
+
+// unknownMethod returns the payment method that s labels, unless the buyer is known to make such a payment. Otherwise it
+// returns "".
+func unknownMethod(s sentence) string {
+	label, method, isLabelled := strings.Cut(s.text, ":")
+	if !isLabelled || !locale.Is("method headings", strings.TrimSpace(label)) {
+		return ""
+	}
+	if method == "" {
+		method = beside(s.last, 1)
+	}
+	if !value.HasLetters(method, 2) || value.HasDigit(method) || strings.Contains(method, ":") || debitMention.MatchString(": "+method) ||
+		hasAny(method, "transfers", "buyer methods", "alternatives") {
+		return ""
+	}
+	return method
+}
+
+// StatesTransfer reports whether the invoice requests a transfer by name, or labels a transfer as its only method.
+func (t *Text) StatesTransfer() bool {
+	return slices.ContainsFunc(t.sentences, func(s sentence) bool {
+		if !hasAny(s.text, "transfers", "transfer verbs") || hasAny(s.text, "alternatives", "negations", "hypotheticals") {
+			return false
+		}
+		return requestsTransfer(s) || methodLabel.MatchString(s.text) ||
+			isMethodLabel(beside(s.first, -1)) || isMethodLabel(t.neighbour(s.first, -1))
+	})
+}
+
+// MentionsCollection reports whether text names a direct debit, or a service through which a supplier may collect.
+func MentionsCollection(text string) bool {
+	return debitMention.MatchString(text) || serviceName.MatchString(text)
+}

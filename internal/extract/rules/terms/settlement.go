@@ -1,0 +1,92 @@
+package terms
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/payment"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// Settlement is what the words of an invoice say about how it is settled. Its places are zero if there are no such words.
+type Settlement struct {
+	Debit Statement
+	// Method locates a named card, cash, cash on delivery or unknown method.
+	Method doc.Field
+	// Notice locates a sentence stating that this invoice is paid or must not be paid.
+	Notice doc.Field
+	// Mention locates the words that are most likely to have suggested a payment.
+	Mention doc.Field
+	// StatesPaid reports whether words state that the whole of this invoice is paid or must not be paid.
+	StatesPaid bool
+
+	words, context string // see payment.Choice
+	hasWords       bool
+}
+
+// Settlement reads the words about the settlement of the invoice res.
+func (t *Text) Settlement(res *doc.Result) Settlement {
+	s := Settlement{Debit: t.DirectDebit(), context: t.Context(payment.FieldMethod)}
+	if s.Debit.Finding == Stated && payment.StatesTransfer(res) {
+		s.Debit.Finding = Unclear
+	}
+	var wordings []string
+	facts := res.Facts()
+	for _, o := range t.sentences {
+		if locale.Has("payment methods", o.text) && !locale.Has("transfers", o.text) && !isLineItem(res, t.fieldAt(o)) {
+			isTotal := classifyFigures(t.withValue(o), facts) == totalFigure
+			if s.Mention, wordings = t.fieldAt(o), append(wordings, stripVariables(o.text)); isTotal {
+				wordings = append(wordings, string(totalFigure))
+			}
+		}
+	}
+	for _, named := range slices.Backward(t.namedMethods()) {
+		s.Method, wordings = t.fieldAt(named), append(wordings, stripVariables(named.text))
+	}
+	for _, n := range slices.Backward(t.paidNotes(facts)) {
+		wordings = append(wordings, stripVariables(n.text)+":"+string(n.figure))
+		if s.Mention.Raw == "" || n.statesPaid() || !s.StatesPaid && !locale.Has("conditions", n.text) {
+			s.Mention = t.fieldAt(n.sentence)
+		}
+		if s.StatesPaid = s.StatesPaid || n.statesPaid(); n.isNotice() {
+			s.Notice = s.Mention
+		}
+	}
+	s.hasWords = len(wordings) > 0 || s.Debit.Finding != Absent
+	s.words = "words" + hashWordings(wordings) + string(s.Debit.Finding) + t.digest(concernsMethod)
+	return s
+}
+
+// isLineItem reports whether place is in a line item of res, where "card" names goods that vary between invoices.
+func isLineItem(res *doc.Result, place doc.Field) bool {
+	items := res.Field("line_items")
+	return items != nil && !methodOnly.MatchString(place.Raw) && !locale.Has("money taken", place.Raw) &&
+		slices.ContainsFunc(slices.Concat(items.Rows...), func(cell doc.Field) bool {
+			return cell.Box != nil && cell.Page == place.Page && cell.Box.Overlaps(*place.Box)
+		})
+}
+
+// Choice returns what to remember of a reviewer's answer.
+func (s Settlement) Choice(method doc.PaymentMethod) payment.Choice {
+	return payment.Choice{Field: payment.FieldMethod, Value: string(method), Words: s.words, Context: s.context}
+}
+
+// IsAnsweredBy reports whether the earlier answer c holds for s. A method that the words do not name depends on all
+// sentences of the invoice, because any of them may have been the reason for it, or may take a payment back.
+func (s Settlement) IsAnsweredBy(c payment.Choice) bool {
+	if c.Words != s.words {
+		return false
+	}
+	switch doc.PaymentMethod(c.Value) {
+	case doc.PayNothing:
+		return s.StatesPaid && c.Context == s.context
+	case doc.PayByDirectDebit:
+		return s.Method.Raw != "" || c.Context == s.context
+	}
+	return !s.StatesPaid && (s.hasWords || c.Context == s.context) // overruling "paid" is an exception for one invoice
+}
+
+// IsDisputedBy reports whether c gives another answer to the words of s than the method does.
+func (s Settlement) IsDisputedBy(c payment.Choice, method string) bool {
+	return s.hasWords && c.Words == s.words && c.Value != method
+}

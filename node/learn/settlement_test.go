@@ -1,0 +1,85 @@
+package learn
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/recto-edge/recto/internal/extract/check/final"
+	"github.com/recto-edge/recto/internal/extract/core/payment"
+	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/learned/lesson"
+	"github.com/recto-edge/recto/internal/extract/papertest"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/review"
+)
+
+func TestSettlementIsAskedAndRemembered(t *testing.T) {
+	const (
+		due                    = "Amount due   TOTAL\n\n"
+		paid, card             = due + "This invoice has been paid.", due + "Payment method     Credit card"
+		asks, approve          = "asks", "approve"
+		none, transfer, debit  = "none", "transfer", "direct_debit"
+		assumed, stated, chose = " assumed", " stated", " reviewed"
+	)
+	// A step is one invoice of a supplier. Without an answer, it is not reviewed.
+	type step struct{ note, want, answer string }
+	for name, steps := range map[string][]step{
+		"no sign": {{"", transfer + assumed, ""}, {"Payment method: bank transfer", transfer + stated, ""},
+			{"Please transfer the total.", transfer + stated, ""}, {"Payment method: direct debit", debit + stated, ""}},
+		"zero balance": {{"Paid by card   TOTAL\nAmount due   £0.00", none + stated, ""}},
+		"nothing to pay": {{paid, asks, none}, {paid, none + chose, ""}, {due, transfer + assumed, ""},
+			{due + "Do not pay.", asks, ""}, {paid + " The bank took it back.", asks, ""}},
+		"another figure": {{due + "TOTAL has been paid.", asks, none}, {due + "TOTAL has been paid.", none + chose, ""},
+			{due + "£300.00 has been paid.", asks, ""}},
+		"plain approvals":       {{paid, asks, approve}, {paid, asks, approve}, {paid, asks, ""}},
+		"approved mention":      {{"Direct Debit", asks, approve}, {"Direct Debit", asks, debit}, {"Direct Debit", debit + chose, ""}},
+		"approved inference":    {{"PAID", asks, approve}, {"PAID", asks, none}, {"PAID", none + chose, ""}},
+		"wrong inference":       {{"PAID", asks, transfer}, {"PAID", asks, ""}},
+		"card is no payment":    {{card, asks, none}, {card, asks, transfer}, {card, asks, ""}},
+		"card is collected":     {{card, asks, debit}, {card, debit + chose, ""}, {due + "Payment method     Cash", asks, ""}, {due, asks, ""}},
+		"offer":                 {{due + "PayPal", asks, transfer}, {due + "PayPal", transfer + chose, ""}, {due + "Paid via PayPal", asks, ""}},
+		"transfer despite note": {{paid, asks, transfer}, {paid, asks, ""}},
+		"contradiction":         {{paid, asks, none}, {paid, none + chose, transfer}, {paid, asks, ""}},
+		"paid without a trace":  {{due, transfer + assumed, none}, {due, transfer + assumed, ""}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			invoice, memory := papertest.Type(t, types.Invoice), &lesson.Memory{}
+			for i, s := range steps {
+				total := fmt.Sprintf("%d00.00", i+3)
+				res, words := readInvoiceWithNote(t, memory, "Corngarth Fittings Ltd", i+3, strings.ReplaceAll(s.note, "TOTAL", "£"+total))
+				got := fmt.Sprintf("%s %s", res.Payment.Method, res.Payment.MethodBasis)
+				if slices.ContainsFunc(res.Holds, payment.IsSettlementQuestion) && got == transfer+assumed && res.Payment.Amount == "" {
+					got = asks
+				}
+				if _, isOpen := final.UnansweredSettlement(invoice, res, words.Pages); got != s.want || isOpen != (got == asks) {
+					t.Fatalf("invoice %d: got %q, want %q; unanswered: %t, warnings: %q", i, got, s.want, isOpen, res.Warnings)
+				}
+				if s.answer == "" {
+					continue
+				}
+				c, basis := doc.Correction{Approve: true}, doc.MethodAssumed
+				if s.answer != approve {
+					c.Fields, basis = map[string]*string{payment.FieldMethod: &s.answer}, doc.MethodReviewed
+				}
+				r := doc.Record{State: doc.StateReview, Result: &res}
+				r.ID = doc.ID(total)
+				r, err := review.Correct(r, invoice, words, c, "ann", time.Now())
+				if err != nil {
+					t.Fatal(err)
+				}
+				p := r.Result.Payment
+				if p.Method == doc.PayNothing {
+					total = "0.00"
+				}
+				if p.MethodBasis != basis || p.Amount != total || s.answer != approve && string(p.Method) != s.answer || len(r.OpenHolds()) > 0 {
+					t.Errorf("invoice %d after the answer %q: %+v, holds: %v", i, s.answer, p, r.OpenHolds())
+				}
+				r.State = doc.StateDone
+				memory.Add(invoice, learnDocument(memory, r, invoice, words).Contribution)
+			}
+		})
+	}
+}

@@ -1,0 +1,36 @@
+package review
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/core/payment"
+	"github.com/recto-edge/recto/internal/extract/core/totals"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// applySettlement adds to labels the amounts that follow from the method which they choose for the invoice r. A transfer
+// or a direct debit takes back a payment that was only inferred. Any method confirms an amount due that was in doubt only
+// because of the question. Amounts that the reviewer has entered take precedence.
+func applySettlement(r doc.Record, c doc.Correction, labels map[string]string) {
+	method, gross, due := doc.PaymentMethod(labels[payment.FieldMethod]), r.Result.Field(totals.FieldGross), r.Result.Field(totals.FieldDue)
+	isEntered := func(name string) bool {
+		_, ok := labels[name]
+		return ok
+	}
+	if r.Result.Type != doc.TypeBooked || method == "" || gross == nil || due == nil || isEntered(totals.FieldDue) || isEntered(totals.FieldPaid) {
+		return
+	}
+	coversDue := func(h doc.ReviewHold) bool {
+		return payment.IsSettlementQuestion(h) && slices.Contains(h.Covers, totals.FieldDue)
+	}
+	switch {
+	case (method == doc.PayByTransfer || method == doc.PayByDirectDebit) && payment.IsZeroInferred(r.Result):
+		labels[totals.FieldPaid] = ""
+		if !slices.ContainsFunc(payment.Deductions(r.Result), func(f doc.Field) bool { return f.Name != totals.FieldPaid }) {
+			labels[totals.FieldDue] = cmp.Or(labels[totals.FieldGross], gross.Value)
+		}
+	case !c.Approve && len(labels) == 1 && len(c.AmountRoles)+len(c.Rows) == 0 && slices.ContainsFunc(r.OpenHolds(), coversDue):
+		labels[totals.FieldDue] = due.Value
+	}
+}
