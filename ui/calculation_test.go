@@ -143,3 +143,24 @@ func TestCalculation_OneKeyAnswersAllLooseAmounts(t *testing.T) {
 		t.Errorf("stored %+v", got)
 	}
 }
+
+func TestCalculation_SettlementNeedsAChoice(t *testing.T) {
+	t.Parallel()
+	_, c := openDesk(t, withDerivedDue, func(r *doc.Result, _ []doc.Page) {
+		r.AddWarnings(doc.NewWarning(doc.WarnPaymentUnconfirmed, "153.51"))
+		r.DescribeHolds(func(h *doc.ReviewHold) {
+			h.Field, h.Page, h.Box, h.Quote = payment.FieldMethod, 1, r.Field("gross_total").Box, "Do not pay."
+		})
+	})
+	c.until("nothing is preset", instructs("How is this invoice settled?")+` && `+entry(payment.FieldMethod)+`.value === ''`)
+	for range 2 {
+		c.key("approve", "\r", chromedp.KeyModifiers(chromedp.ModifierCtrl))
+		c.until("a choice is required", `document.querySelector('[data-ask]').textContent.includes('Choose how')`)
+	}
+	c.shot("settlement")
+	c.key("choose a bank transfer", "b")
+	c.until("the choice is shown", instructs("153.51")+` && `+instructs("chosen by a reviewer"))
+	if got := c.approvePayment(); got.Method != doc.PayByTransfer || got.MethodBasis != doc.MethodReviewed {
+		t.Errorf("stored %+v", got)
+	}
+}

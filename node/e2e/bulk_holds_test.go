@@ -45,7 +45,7 @@ func TestBulkActions_KeepHolds(t *testing.T) {
 		{"second invoice", pdfOfPages(testInvoice{number: "R-1003"}.page(), second), "may begin on page 2"},
 		{"truncated", two[:bytes.Index(two, []byte("6 0 obj"))], "damaged"},
 		{"do not pay", note(testInvoice{number: "R-1006"}, "Do not pay."), doc.HoldChangedAmounts.Sentence()},
-		{"do not pay, new supplier", note(stranger, "Do not pay."), "Skipped documents"}, // at first, only the amount due is unverified
+		{"do not pay, new supplier", note(stranger, "Do not pay."), "Skipped documents"},
 		{"cancelled", testInvoice{number: "R-1007", stamp: "STORNIERT"}.pdf(), doc.HoldCancelled.Sentence()},
 		{"duplicate", testInvoice{number: "R-1001", heading: "Rechnung "}.pdf(), doc.HoldDuplicate.Sentence()},
 		{"account", testInvoice{number: "R-1008", iban: germanIBAN(77)}.pdf(), doc.HoldUnconfirmedAccount.Sentence()},

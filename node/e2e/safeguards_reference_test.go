@@ -123,7 +123,7 @@ func sampleInvoice(kind string, n int, random *rand.Rand) sampleFile {
 		pages[0], f.holds = pages[0]+textLine(16, 300, 610, "KOPIE"), []doc.HoldCode{doc.HoldNotPayable}
 	case "do not pay":
 		// The note is a change of a known layout. Otherwise it puts the amount due in doubt, or holds another type.
-		f.holds, f.unverified = []doc.HoldCode{doc.HoldChangedAmounts, doc.HoldNotPayable}, "due_total"
+		f.holds, f.unverified = []doc.HoldCode{doc.HoldChangedAmounts, doc.HoldNotPayable, doc.HoldFinalCheck}, "due_total"
 		pages[0] += textLine(11, 72, 300, "Do not pay.")
 	case "second invoice":
 		second := textLine(17, 60, 760, "Rechnung") + textLine(11, 60, 730, "Rechnungsnummer: ZZ-9917") + textLine(11, 60, 700, "Wartung der Presse")
