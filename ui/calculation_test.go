@@ -129,6 +129,7 @@ func TestCalculation_IsOneQuestion(t *testing.T) {
 func TestCalculation_OneKeyAnswersAllLooseAmounts(t *testing.T) {
 	t.Parallel()
 	_, c := openDesk(t, withDerivedDue, withOpenAmounts, func(r *doc.Result, _ []doc.Page) {
+		r.Field("net_total").Accepted, r.Field("tax_total").Accepted = true, true // the question then fits the window
 		r.LooseAmounts = []doc.LooseAmount{
 			{Amount: "50.00", Text: "Insured for 50.00", Page: 1, Box: doc.Box{90, 20, 160, 40}},
 			{Amount: "12.00", Text: "Points worth 12.00", Page: 1, Box: doc.Box{90, 60, 160, 80}},
@@ -136,7 +137,7 @@ func TestCalculation_OneKeyAnswersAllLooseAmounts(t *testing.T) {
 	})
 	c.shot("calculation-question-roles")
 	c.key("try to skip the roles", "\r")
-	c.until("Enter gives no role", openAmounts(6)+` && !document.querySelector('[data-ask]').hidden`)
+	c.until("Enter gives no role", openAmounts(4)+` && !document.querySelector('[data-ask]').hidden`)
 	c.key("keep the calculation", "0")
 	c.until("only the approval is left", openAmounts(0)+` && document.activeElement.matches('[data-approve]')`)
 	if got := c.approvePayment(); got.Amount != "153.51" {
@@ -163,4 +164,20 @@ func TestCalculation_SettlementNeedsAChoice(t *testing.T) {
 	if got := c.approvePayment(); got.Method != doc.PayByTransfer || got.MethodBasis != doc.MethodReviewed {
 		t.Errorf("stored %+v", got)
 	}
+}
+
+func TestCalculation_KeyAnswersOnlyWhatIsOnTheScreen(t *testing.T) {
+	t.Parallel()
+	_, c := openDesk(t, withDerivedDue, withOpenAmounts, func(r *doc.Result, _ []doc.Page) {
+		r.LooseAmounts = nil
+		for i := range 12 {
+			box := doc.Box{90, 30 * i, 160, 30*i + 20}
+			r.LooseAmounts = append(r.LooseAmounts, doc.LooseAmount{Amount: "5.00", Text: "Points 5.00", Page: 1, Box: box})
+		}
+	})
+	c.key("keep the calculation", "0")
+	c.until("the next amounts are shown", `document.querySelectorAll('[data-loose][data-seen]').length > 1 &&
+		document.activeElement.matches('[data-loose]:not([data-seen])') && !document.querySelector('[data-item][data-seen]')`)
+	c.pressAndRelease(`[data-confirm-amounts]`)
+	c.until("the button below them confirms all", openAmounts(0))
 }

@@ -42,26 +42,36 @@ export function roleForKey(e) {
 }
 
 /**
- * Confirms all amounts of the question about the calculation. An amount stays open if it lacks its role, is invalid, or
- * is required and empty.
+ * Returns the parts of the question about the calculation that are on the screen. A key answers no others.
  * @param {HTMLElement} question
- * @returns {HTMLElement|undefined} the first amount that stays open
+ * @returns {HTMLElement[]}
  */
-export function confirmAmounts(question) {
+export function visibleParts(question) {
+  const panel = question.closest('[data-panel]').getBoundingClientRect();
+  return [...question.querySelectorAll('[data-check]')].filter((part) => {
+    const { top, bottom } = part.querySelector('[data-entry], p').getBoundingClientRect();
+    return top >= Math.max(panel.top, 0) && bottom <= Math.min(panel.bottom, innerHeight);
+  });
+}
+
+/**
+ * Confirms parts of the question. An amount stays open if it lacks its role, is invalid, or is required and empty.
+ * @param {HTMLElement[]} parts
+ */
+export function confirmAmounts(parts) {
   const isAnswered = (part) => {
     if ('loose' in part.dataset) return part.querySelector(':checked') !== null;
     return !('item' in part.dataset) || (valueOf(part) !== null && (valueOf(part) !== '' || !('required' in part.dataset)));
   };
-  for (const part of [...question.querySelectorAll('[data-check]')].filter(isAnswered)) part.dataset.seen = '';
-  return question.querySelector('[data-check]:not([data-seen])') ?? undefined;
+  for (const part of parts.filter(isAnswered)) part.dataset.seen = '';
 }
 
 /**
- * Answers that the loose amounts without a role do not change the calculation.
- * @param {HTMLElement} question
+ * Answers that the loose amounts among parts do not change the calculation, unless they have a role.
+ * @param {HTMLElement[]} parts
  */
-export function keepCalculation(question) {
-  for (const choice of question.querySelectorAll('[data-loose]:not(:has(:checked)) [value=note]')) choice.click();
+export function keepCalculation(parts) {
+  for (const part of parts) if (part.matches('[data-loose]:not(:has(:checked))')) part.querySelector('[value=note]').click();
 }
 
 /**

@@ -5,7 +5,7 @@ import { onEvent } from '../live.js';
 import { isSignedOut, onSessionChange } from '../session.js';
 import { openDocument } from '../viewer.js';
 import { answerOf, ends } from './before.js';
-import { amountRoles, choosePayee, confirmAmounts, keepCalculation, roleForKey } from './calculation.js';
+import { amountRoles, choosePayee, confirmAmounts, keepCalculation, roleForKey, visibleParts } from './calculation.js';
 import * as claims from './claims.js';
 import { choose, choosing, onChoosingKey } from './choose.js';
 import { settle, showRefusal } from './conflict.js';
@@ -86,9 +86,12 @@ function goOn(from) {
 }
 
 // answerAmounts confirms the calculation as a whole, and focuses what is still open.
-function answerAmounts(question) {
-  const open = confirmAmounts(question);
+function answerAmounts(question, { parts = visibleParts(question), asCalculated = false } = {}) {
+  if (asCalculated) keepCalculation(parts);
+  confirmAmounts(parts);
   note();
+  const open = question.querySelector('[data-check]:not([data-seen])');
+  if (open && !parts.includes(open)) open.scrollIntoView({ block: 'start' });
   if (open) focus(open);
   else goOn([...question.querySelectorAll('[data-check]')].at(-1));
 }
@@ -314,7 +317,7 @@ function onKey(e) {
   if (roleForKey(e)) { if (!isRepeatedKey(e)) { roleForKey(e).click(); confirm(loose); } return true; }
   if (loose && e.key === 'Enter') { confirm(loose); return true; }
   if (loose && e.key === '0' && !e.ctrlKey && !e.metaKey && !e.altKey) {
-    if (!isRepeatedKey(e)) desk.querySelector('[data-confirm-amounts]').click();
+    if (!isRepeatedKey(e)) answerAmounts(loose.closest('[data-amounts]'), { asCalculated: true });
     return true;
   }
   const said = several.answerOf(e);
@@ -378,7 +381,7 @@ function onClick(e) {
   const row = to && rowsOf(desk).find((one) => one.dataset.item === to);
   if (row) { e.target.closest('[data-add-amount]')?.removeAttribute('open'); focus(row); }
   const amounts = e.target.closest('[data-confirm-amounts]')?.closest('[data-amounts]');
-  if (amounts) { keepCalculation(amounts); claims.edited(); answerAmounts(amounts); }
+  if (amounts) answerAmounts(amounts, { parts: [...amounts.querySelectorAll('[data-check]')], asCalculated: true });
   const payee = e.target.closest('[data-payee]');
   if (payee) { choosePayee(desk, payee); claims.edited(); note(); goOn(); }
   const said = several.answerOf(e);
