@@ -16,25 +16,26 @@ import (
 // has this revision of the document, or a later one, is left unchanged. Unlike Append, Restore does not require
 // the previous revision, which the archive has and the log may not.
 //
-// Several nodes may restore concurrently.
+// Several nodes may restore concurrently, and each that found the revision missing reports true. A refused append
+// does not show who wrote the revision: after a slow sync, the broker also refuses this node's own repeated message.
 func (q *Queue) Restore(ctx context.Context, rec doc.Record) (bool, error) {
 	ctx, cancel := context.WithTimeout(ctx, q.cfg.Timeout)
 	defer cancel()
-	for {
+	for wasMissing := false; ; wasMissing = true {
 		restored, err := q.restore(ctx, rec)
 		if lostRace(err) && pause(ctx, findAgain) {
-			continue // another node was faster: check again
+			continue // another node or an earlier attempt was faster: check again
 		}
 		if err != nil {
 			return false, fmt.Errorf("restore %s revision %d: %w", rec.ID, rec.Revision, unavailable(err))
 		}
-		return restored, nil
+		return restored || wasMissing, nil
 	}
 }
 
 // RestoreAll appends archived revisions to a log that has lost them, batching the writes to save disk syncs. recs
-// holds one revision per document. Revisions that the log still has are skipped. It returns the number restored,
-// and stops at the first revision that cannot be restored.
+// holds one revision per document. Revisions that the log still has are skipped. It returns the number that were
+// missing and are now in the log, and stops at the first revision that cannot be restored.
 func (q *Queue) RestoreAll(ctx context.Context, recs []doc.Record) (restored int, err error) {
 	waiting := make([]*pending, len(recs))
 	for i, rec := range recs {
@@ -46,12 +47,12 @@ func (q *Queue) RestoreAll(ctx context.Context, recs []doc.Record) (restored int
 		if p == nil {
 			continue
 		}
-		a := <-p.done
-		wasMissing := a.err == nil
-		if !wasMissing && err == nil {
-			wasMissing, err = q.Restore(ctx, recs[i]) // another node was faster, or the log was briefly unavailable
+		failure := (<-p.done).err
+		if failure != nil && err == nil { // the write may have succeeded nevertheless
+			_, err = q.Restore(ctx, recs[i])
+			failure = err
 		}
-		if wasMissing {
+		if failure == nil {
 			restored++
 		}
 	}
@@ -95,11 +96,11 @@ func (q *Queue) restore(ctx context.Context, rec doc.Record) (bool, error) {
 
 // Merge brings a document in the log up to date with local, the revision that this node has stored. If local
 // contains changes that the log lacks, Merge appends a revision that combines the two; see doc.Merge. It reports
-// whether it appended a revision.
+// whether the log lacked such changes, whichever node then appended them.
 func (q *Queue) Merge(ctx context.Context, local doc.Record) (bool, error) {
 	ctx, cancel := context.WithTimeout(ctx, q.cfg.Timeout)
 	defer cancel()
-	for {
+	for lacked := false; ; lacked = true {
 		latest, seq, err := q.latestUnconfirmed(ctx, local.ID)
 		next, lacks := local, true
 		if err == nil {
@@ -108,11 +109,11 @@ func (q *Queue) Merge(ctx context.Context, local doc.Record) (bool, error) {
 			return false, err
 		}
 		if !lacks {
-			return false, nil
+			return lacked, nil
 		}
 		err = q.appendAfter(ctx, next, seq)
 		if lostRace(err) && pause(ctx, findAgain) {
-			continue // another node was faster: check again
+			continue // another node or an earlier attempt was faster: check again
 		}
 		if err != nil {
 			return false, fmt.Errorf("merge %s revision %d: %w", local.ID, local.Revision, unavailable(err))
