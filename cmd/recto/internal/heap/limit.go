@@ -39,7 +39,9 @@ const period = 5 * time.Second
 func Limit() (stop func()) {
 	tasks := background.New()
 	if os.Getenv("GOMEMLIMIT") == "" {
-		tasks.Every(period, new(Limiter).Adjust)
+		w := new(Limiter)
+		tasks.Every(period, w.Adjust)
+		tasks.Go(w.followCollections)
 	}
 	return tasks.Stop
 }
@@ -60,6 +62,8 @@ type Limiter struct {
 	next      int
 	allocated [idleSamples]uint64 // cumulative bytes allocated at the most recent samples, oldest first
 	percent   int                 // as last set
+
+	limit softLimit
 }
 
 // nextLimit returns the soft memory limit for the Go runtime, in bytes. used is the current live heap size, which
@@ -105,7 +109,7 @@ func (w *Limiter) Adjust(context.Context) {
 	}
 	metrics.Read(samples)
 	live, allocated, objects, free := samples[0].Value.Uint64(), samples[1].Value.Uint64(), samples[2].Value.Uint64(), samples[3].Value.Uint64()
-	debug.SetMemoryLimit(w.nextLimit(live))
+	w.limit.setSteady(w.nextLimit(live))
 	if percent := gcPercent(live); percent != w.percent && os.Getenv("GOGC") == "" {
 		w.percent = percent
 		debug.SetGCPercent(percent)
