@@ -68,10 +68,15 @@ func sameElements(a, b []string) bool {
 // so the other values stay accepted. The exception is an optional value that now fails a check.
 func decideValues(t doc.Type, fs []doc.Field) []doc.Field {
 	fs = slices.Clone(fs)
-	for i, f := range accept.Decide(t, fs) {
+	decided, isAnyKept := accept.Decide(t, fs), false
+	for i, f := range decided {
 		if fs[i].Accepted && !f.Accepted && (t.RequiresVerified(f.Name) || len(f.FailedChecks) == 0) {
 			accept.Record(&fs[i], accept.Kept)
+			isAnyKept = true
 		}
+	}
+	if !isAnyKept {
+		return decided
 	}
 	return accept.Decide(t, fs)
 }
