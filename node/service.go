@@ -99,7 +99,7 @@ func (d documents) Retry(ctx context.Context, id doc.ID, o api.RetryOptions) (do
 
 // content is the way of the API to bytes and pages.
 func (n *Node) content() content.Content {
-	return content.Content{Get: n.record.Get, Store: n.store, Worker: n.worker}
+	return content.Content{Get: n.record.Get, GetOutline: n.record.GetOutline, Store: n.store, Worker: n.worker}
 }
 
 // files returns the service that exports documents as searchable PDF, text and Markdown files.

@@ -3,10 +3,12 @@ package worker
 import (
 	"context"
 	"errors"
+	"io"
 	"slices"
 	"sync"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/read"
 	"github.com/recto-edge/recto/node/store/blob"
 )
 
@@ -36,6 +38,8 @@ type openOriginal struct {
 	gone  bool // to be closed when its last user releases it
 	// time of last use
 	used time.Time
+
+	layout read.LayoutCache
 }
 
 // acquire returns the original file with the given SHA-256, whose bytes were verified when it was opened. Calling
@@ -78,6 +82,19 @@ func (f *openFileCache) acquire(ctx context.Context, digest string) (file blob.F
 		return nil, nil, o.err
 	}
 	return o.file, sync.OnceFunc(func() { f.release(o) }), nil
+}
+
+// withLayoutCache returns file, the acquired original with the given SHA-256, for rendering page images. Its layout is
+// cached for as long as the original is open.
+func (f *openFileCache) withLayoutCache(digest string, file io.ReaderAt) io.ReaderAt {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for _, o := range f.open {
+		if o.sum == digest && !o.gone {
+			return o.layout.Attach(file)
+		}
+	}
+	return file
 }
 
 // release ends one use of an original and closes any that are no longer needed.

@@ -186,6 +186,7 @@ func (w *Worker) pageImage(ctx context.Context, r doc.Record, page, width int, d
 		return nil, err
 	}
 	defer done()
+	in.R = w.files.withLayoutCache(r.SHA256, in.R)
 	b, err := render(ctx, in, page, rotation, width)
 	if err == nil && !encrypted {
 		if err := w.cfg.Pictures.Put(cache.Renders, key, b); err != nil {

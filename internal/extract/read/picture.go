@@ -26,7 +26,7 @@ type pageRenderer func(*decode.Page, context.Context) (image.Image, error)
 
 // encodePage returns the JPEG encoding of the image that render makes of page n.
 func (r *Reader) encodePage(ctx context.Context, in Input, n, turned, width int, render pageRenderer) ([]byte, error) {
-	f, err := r.Open(ctx, in)
+	f, err := r.openForImage(ctx, in)
 	if err != nil {
 		return nil, err
 	}

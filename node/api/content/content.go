@@ -20,13 +20,17 @@ type Content struct {
 	Get    func(ctx context.Context, id doc.ID) (doc.Record, error) // returns a document's latest revision
 	Store  blob.Store
 	Worker *worker.Worker
+
+	// GetOutline is like Get, but may omit everything that follows the result's page count. A viewer sends several
+	// requests for each page, so these must not decode the values of all pages.
+	GetOutline func(ctx context.Context, id doc.ID) (doc.Record, error)
 }
 
 var _ api.Content = Content{}
 
-// getUnlessErased is like Get, but returns NotFound for an erased document, whose file may not be deleted yet.
+// getUnlessErased is like GetOutline, but returns NotFound for an erased document, whose file may not be deleted yet.
 func (c Content) getUnlessErased(ctx context.Context, id doc.ID) (doc.Record, error) {
-	rec, err := c.Get(ctx, id)
+	rec, err := c.GetOutline(ctx, id)
 	if err == nil && rec.State == doc.StateErased {
 		return doc.Record{}, doc.Errorf(doc.NotFound, "there is no document %s", id)
 	}
@@ -93,7 +97,7 @@ type readCloser struct {
 // Page returns page n of document id, with the words found on it. Pages are numbered from 1. It returns a Conflict
 // error if the document has not been processed yet.
 func (c Content) Page(ctx context.Context, id doc.ID, n int) (doc.Page, error) {
-	rec, err := c.Get(ctx, id)
+	rec, err := c.GetOutline(ctx, id)
 	if err != nil {
 		return doc.Page{}, err
 	}

@@ -11,6 +11,7 @@ import (
 func TestErasedDocumentHasNoContent(t *testing.T) {
 	t.Parallel()
 	c := Content{Get: func(context.Context, doc.ID) (doc.Record, error) { return doc.Record{State: doc.StateErased}, nil }}
+	c.GetOutline = c.Get
 	if _, err := c.Original(t.Context(), "id"); doc.CodeOf(err) != doc.NotFound {
 		t.Errorf("original: %v, want NotFound", err)
 	}

@@ -304,6 +304,18 @@ func (t *indexTx) apply(r doc.Record) error {
 // getRecord reads a document's record. Its value starts with the time part of its
 // row key.
 func getRecord(docs *bbolt.Bucket, d *DB, id doc.ID) (doc.Record, bool, error) {
+	return readRecord(docs, d, id, d.decodeRecord)
+}
+
+// decodeRecord decodes the JSON of a whole record.
+func (d *DB) decodeRecord(body []byte) (r doc.Record, err error) {
+	d.decoded.Add(1)
+	err = json.Unmarshal(body, &r)
+	return r, err
+}
+
+// readRecord is like getRecord, with the function that decodes the record's JSON.
+func readRecord(docs *bbolt.Bucket, d *DB, id doc.ID, decode func([]byte) (doc.Record, error)) (doc.Record, bool, error) {
 	v := docs.Get([]byte(id))
 	if v == nil {
 		return doc.Record{}, false, nil
@@ -311,13 +323,12 @@ func getRecord(docs *bbolt.Bucket, d *DB, id doc.ID) (doc.Record, bool, error) {
 	if len(v) < 8 {
 		return doc.Record{}, false, fmt.Errorf("%w: short record", ErrDamaged)
 	}
-	d.decoded.Add(1)
 	body, err := d.Decompress(v[8:])
 	if err != nil {
 		return doc.Record{}, false, fmt.Errorf("%w: record: %w", ErrDamaged, err)
 	}
-	var r doc.Record
-	if err := json.Unmarshal(body, &r); err != nil {
+	r, err := decode(body)
+	if err != nil {
 		return doc.Record{}, false, fmt.Errorf("%w: record: %w", ErrDamaged, err)
 	}
 	return sight.HideLegacyText(r), true, nil

@@ -21,7 +21,20 @@ var errRebuilding = doc.Errorf(doc.Unavailable, "this node is rebuilding its doc
 // just acknowledged may be NotFound unless Resolve is called first. A document outside the context's access scope is
 // NotFound.
 func (l *Log) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
-	r, err := l.getUnscoped(id)
+	return l.findInScope(ctx, id, l.index().Find)
+}
+
+// GetOutline is like Get, but may omit the extracted values and the review; see index.Index.FindOutline.
+func (l *Log) GetOutline(ctx context.Context, id doc.ID) (doc.Record, error) {
+	return l.findInScope(ctx, id, l.index().FindOutline)
+}
+
+// recordFinder reads a record from the index.
+type recordFinder func(doc.ID) (r doc.Record, found bool, err error)
+
+// findInScope implements Get and GetOutline.
+func (l *Log) findInScope(ctx context.Context, id doc.ID, find recordFinder) (doc.Record, error) {
+	r, err := l.findUnscoped(id, find)
 	if err != nil {
 		return r, err
 	}
@@ -51,10 +64,14 @@ func documentNotFound(id doc.ID) error {
 
 // getUnscoped is like Get but ignores access scopes.
 func (l *Log) getUnscoped(id doc.ID) (doc.Record, error) {
+	return l.findUnscoped(id, l.index().Find)
+}
+
+func (l *Log) findUnscoped(id doc.ID, find recordFinder) (doc.Record, error) {
 	// Check accepted first: a document is removed from it as soon as it is indexed.
 	received, accepted := l.accepted.Load(id)
 	wasComplete := l.indexComplete() // a rebuild may end between the lookup and the check below
-	r, ok, err := l.index().Find(id)
+	r, ok, err := find(id)
 	if ok && err == nil {
 		l.accepted.Delete(id)
 		return r, nil

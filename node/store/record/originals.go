@@ -83,8 +83,8 @@ func (s *OriginalsSample) Advance(ctx context.Context, l *Log) error {
 
 // lacksOriginal reports whether the store lacks the original of a document that is not erased.
 func (l *Log) lacksOriginal(ctx context.Context, id doc.ID) (bool, error) {
-	r, ok := l.index().Get(id)
-	if !ok || r.State == doc.StateErased {
+	r, ok, err := l.index().FindOutline(id)
+	if err != nil || !ok || r.State == doc.StateErased {
 		return false, nil
 	}
 	key, err := blob.OriginalKeyHex(r.SHA256)

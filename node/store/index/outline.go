@@ -1,0 +1,35 @@
+package index
+
+import (
+	"bytes"
+	"encoding/json"
+	"slices"
+
+	"go.etcd.io/bbolt"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// fieldsMark precedes the fields of a record's result. It cannot occur inside a string, where quotes are escaped.
+var fieldsMark = []byte(`,"fields":[`)
+
+// FindOutline is like Find, but may omit Result.Fields and all later members of the result and the record, which for a
+// long table take most of the time. The outline suffices to check an access scope and to open the original. It must
+// not be used to make a revision.
+func (x *Index) FindOutline(id doc.ID) (r doc.Record, found bool, err error) {
+	err = x.db.View(func(tx *bbolt.Tx) (err error) {
+		r, found, err = readRecord(tx.Bucket(bucketDocs), x.db, id, x.db.decodeOutline)
+		return err
+	})
+	return r, found, err
+}
+
+// decodeOutline decodes the JSON of a record up to its fields. A document with parts is decoded whole, because access
+// to it depends on Result.Split.
+func (d *DB) decodeOutline(body []byte) (r doc.Record, err error) {
+	before, _, ok := bytes.Cut(body, fieldsMark)
+	if ok && json.Unmarshal(slices.Concat(before, []byte("}}")), &r) == nil && r.Result != nil && len(r.Children) == 0 {
+		return r, nil
+	}
+	return d.decodeRecord(body)
+}
