@@ -81,9 +81,10 @@ func serveBerths(t *testing.T, rows []berth, permits <-chan struct{}) string {
 // The page follows the model through the parts of a long table. A reviewer then edits two ranges of rows, and the
 // export differs from the model's rows by exactly those edits.
 func TestLongTable_ProgressAndCorrections(t *testing.T) {
-	testenv.Slow(t) // not parallel: the node needs a whole core to approve 10,000 rows within its request timeout
+	testenv.Slow(t)
+	t.Parallel()
 	b, p, permits := openTab(t, 10*time.Minute), newProcess(t), make(chan struct{}, 6)
-	p.http.Timeout = patience // the export competes with the page images that the browser still loads
+	p.http.Timeout = patience // the test does not time the export
 	text, want := berthLog(10_000)
 	misread := slices.Clone(want)
 	misread[7004].Quay = "Atlantis"

@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/client"
@@ -78,7 +77,6 @@ func forEachRelease(t *testing.T, test func(*testing.T, upgradedNode)) {
 	for _, archive := range archives {
 		t.Run(strings.TrimSuffix(filepath.Base(archive), ".tar.gz"), func(t *testing.T) {
 			n := upgradedNode{process: newProcess(t)}
-			n.http.Timeout = 2 * time.Minute // the revisions of a long table have many megabytes
 			if out, err := exec.Command(testenv.Tool(t, "tar"), "-xzof", archive, "-C", filepath.Dir(n.data)).CombinedOutput(); err != nil {
 				t.Fatalf("unpack %s: %v\n%s", archive, err, out)
 			}
