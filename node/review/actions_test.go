@@ -175,10 +175,11 @@ func TestReview_OnceIsOnce(t *testing.T) {
 	if _, err := d.Review(t.Context(), ids[0], c, "anna"); doc.CodeOf(err) != doc.Conflict {
 		t.Errorf("another request that saw an old revision: %v", err)
 	}
-	// Two at the same moment: the slower one finds what the faster one made.
+	// Two nodes at the same moment: the slower one finds what the faster one made.
 	c.Revision, c.Once = 0, "k10"
+	other := &Service{Records: m, Reader: m, Types: d.Types, Learner: m, Decider: d.Decider}
 	m.before = func() {
-		if _, err := d.Review(t.Context(), ids[0], c, "anna"); err != nil {
+		if _, err := other.Review(t.Context(), ids[0], c, "anna"); err != nil {
 			t.Error(err)
 		}
 	}

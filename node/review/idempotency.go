@@ -7,6 +7,27 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
+// awaitEarlierAttempt waits until this node runs no other review of the document with idempotencyKey. The caller must
+// call done when its own attempt ends. The review screen repeats a slow request, and both attempts would otherwise do
+// the same work and slow each other down.
+func (s *Service) awaitEarlierAttempt(ctx context.Context, id doc.ID, idempotencyKey string) (done func(), err error) {
+	if idempotencyKey == "" {
+		return func() {}, nil
+	}
+	key, ended := [2]string{string(id), idempotencyKey}, make(chan struct{})
+	for {
+		earlier, isRunning := s.running.LoadOrStore(key, ended)
+		if !isRunning {
+			return func() { s.running.Delete(key); close(ended) }, nil
+		}
+		select {
+		case <-earlier.(chan struct{}):
+		case <-ctx.Done():
+			return nil, context.Cause(ctx)
+		}
+	}
+}
+
 // loadForUpdate returns a document's latest revision for a change by a caller who saw the revision expected (0:
 // any). Later revisions by language models are not a conflict. If a request with idempotencyKey was already applied,
 // replayed is the revision that it created. Errors: NotFound, Conflict (the document has changed).

@@ -11,6 +11,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/recto-edge/recto/internal/extract/core/site"
@@ -87,12 +88,18 @@ type Service struct {
 	Companies func() []site.Company
 
 	learned learnedCache
+	running sync.Map // see awaitEarlierAttempt
 }
 
 // Review applies a correction or an approval and returns the new revision. If language models have changed the document
 // since c.Revision, c is applied on top of their changes. Errors: NotFound, Conflict (not processed yet, or changed by
 // somebody else since the reviewer saw it), Invalid (unknown field, or a value that the field cannot hold).
 func (s *Service) Review(ctx context.Context, id doc.ID, c doc.Correction, by string) (doc.Record, error) {
+	done, err := s.awaitEarlierAttempt(ctx, id, c.Once)
+	if err != nil {
+		return doc.Record{}, err
+	}
+	defer done()
 	next, err := s.review(ctx, id, c, by, nil)
 	if doc.CodeOf(err) != doc.Conflict || c.Revision == 0 {
 		return next, err
