@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/check/final"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
 	"github.com/recto-edge/recto/internal/extract/core/payment"
@@ -102,7 +101,7 @@ func (f Finder) findJoins(ctx context.Context) (found []accounting.JoinedSupplie
 	return found, err
 }
 
-// checkAgainstPages returns the failures of r in the final check, if r has the invoice type t. It leaves out failures
+// checkAgainstPages returns the safeguards that r has missed, if r has the invoice type t. It leaves out failures
 // that the result already reports to its reviewer. wasReread reports that the words of r were not cached.
 func (f Finder) checkAgainstPages(ctx context.Context, t doc.Type, r doc.Record) (faults []accounting.Fault, wasReread bool) {
 	if r.Result == nil || r.Result.Type != t.Name {
@@ -116,15 +115,7 @@ func (f Finder) checkAgainstPages(ctx context.Context, t doc.Type, r doc.Record)
 			return []accounting.Fault{{Kind: accounting.Unchecked, Reason: reason}}, true
 		}
 	}
-	for _, failure := range final.Check(t, withoutOutdatedEvidence(r), words.Pages) {
-		if !slices.ContainsFunc(r.Result.AllWarnings(), failure.Warning.Equal) {
-			faults = append(faults, accounting.Fault{
-				Kind: accounting.FinalCheck, Field: failure.Field, Reason: failure.Warning.Text,
-				Stored: lookup.FieldOrZero(r.Result.Fields, failure.Field).Value,
-			})
-		}
-	}
-	return faults, !isCached
+	return findMissedSafeguards(t, r, words.Pages), !isCached
 }
 
 // withoutOutdatedEvidence returns the result of r for the final check. Releases up to 0.13.0 recognised fewer names of

@@ -1,0 +1,52 @@
+package faults
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/check"
+	"github.com/recto-edge/recto/internal/extract/check/final"
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/lookup"
+	"github.com/recto-edge/recto/internal/extract/core/payment"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
+)
+
+// findMissedSafeguards returns the reasons for which r, an invoice of type t, would wait or have another account if it
+// were processed now.
+func findMissedSafeguards(t doc.Type, r doc.Record, pages []doc.Page) (faults []accounting.Fault) {
+	add := func(field, reason string) {
+		stored := lookup.FieldOrZero(r.Result.Fields, field).Value
+		if field == payment.FieldMethod {
+			stored = string(payment.Of(r.Result).Method)
+		}
+		faults = append(faults, accounting.Fault{Kind: accounting.FinalCheck, Field: field, Stored: stored, Reason: reason})
+	}
+	for _, failure := range final.Check(t, withoutOutdatedEvidence(r), pages) {
+		if !isReported(r, failure) {
+			add(failure.Field, failure.Warning.Text)
+		}
+	}
+	if check.FindHiddenNotice(t, *r.Result, pages) {
+		add("type_code", "A blank page or a separator sheet hid the heading. Check whether this is a copy, a draft, a deposit or a pro forma invoice.")
+	}
+	if check.HasMisreadAccount(r.Result, pages) {
+		add(payment.FieldAccount, "The page does not show that this number is a bank account. Check the account.")
+	}
+	for _, f := range r.Result.Fields {
+		affectsPayment := t.RequiresVerified(f.Name) || f.Type == doc.Money || f.Name == payment.FieldAccount || f.Name == r.Result.FactField("due_on")
+		if affectsPayment && accept.DependsOnThreshold(f) && accept.IsContested(f) {
+			add(f.Name, "The value was accepted for its confidence, despite a doubt. Compare it with the page.")
+		}
+	}
+	return faults
+}
+
+// isReported reports whether r already shows the failure to its reviewer. An approval does not answer the question about
+// the method, which releases up to 0.14.0 worded differently and preset.
+func isReported(r doc.Record, failure final.Failure) bool {
+	if failure.Field == payment.FieldMethod {
+		return r.State == doc.StateReview && (r.Result.HasWarning(doc.WarnPaymentUnconfirmed) || r.Result.HasWarning(doc.WarnDebitUnconfirmed))
+	}
+	return slices.ContainsFunc(r.Result.AllWarnings(), failure.Warning.Equal)
+}

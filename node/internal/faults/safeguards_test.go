@@ -1,0 +1,87 @@
+package faults
+
+import (
+	"compress/gzip"
+	"encoding/json"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/papertest"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+type storedInvoice struct {
+	Record doc.Record
+	Words  doc.Reading
+}
+
+// loadStoredInvoices returns invented invoices by name, as the binary of release 0.14.0 stored them. A name that ends in
+// "-0" belongs to an approved invoice.
+func loadStoredInvoices(t *testing.T) (all map[string]storedInvoice) {
+	t.Helper()
+	file, err := os.Open("testdata/0.14.0.json.gz")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer file.Close()
+	content, err := gzip.NewReader(file)
+	if err == nil {
+		err = json.NewDecoder(content).Decode(&all)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return all
+}
+
+func (v storedInvoice) listFields(t *testing.T) string {
+	var fields []string
+	for _, f := range findMissedSafeguards(papertest.Type(t, types.Invoice), v.Record, v.Words.Pages) {
+		fields = append(fields, f.Field)
+	}
+	return strings.Join(fields, " ")
+}
+
+func TestFindMissedSafeguards(t *testing.T) {
+	t.Parallel()
+	stored := loadStoredInvoices(t)
+	for want, names := range map[string][]string{
+		"payment_method": {
+			"method-card", "method-cash-on-delivery", "method-english-without-colon", "preset-debit-approved-0",
+			"paid-note-after-approval-0", "paid-note-after-approval", "paid-note-after-method-none",
+		},
+		"type_code":      {"blank-first-deposit"},
+		"account_number": {"number-as-account", "reference-as-account"},
+		"due_total":      {"code-asks-for-less"},
+		"": {
+			"control-plain", "control-account-labelled", "control-method-english", "code-confirms-total", "stated-debit",
+			"paid-note-after-method-none-0", "control-paid-note-after-due-zero-0", "blank-first-plain", "blank-last",
+		},
+	} {
+		for _, name := range names {
+			if got := stored[name].listFields(t); got != want {
+				t.Errorf("%s is listed for %q, want %q", name, got, want)
+			}
+		}
+	}
+}
+
+func TestThresholdThatOverruledADoubt(t *testing.T) {
+	t.Parallel()
+	v := loadStoredInvoices(t)["control-plain"]
+	date := v.Record.Result.Field("invoice_date")
+	accept.Withdraw(date, accept.Proven)
+	accept.RecordFigure(date, accept.Threshold, 0.1)
+	date.Accepted = true
+	if got := v.listFields(t); got != "" {
+		t.Errorf("without a doubt, the invoice is listed for %q", got)
+	}
+	accept.Record(date, accept.WeakContext)
+	date.Accepted = true
+	if got := v.listFields(t); got != date.Name {
+		t.Errorf("with a doubt, the invoice is listed for %q", got)
+	}
+}
