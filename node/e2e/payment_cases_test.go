@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/boombuler/barcode/qr"
+
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
@@ -18,13 +20,17 @@ import (
 
 // caseDocument is an invented document in testdata/payment_cases.json.
 type caseDocument struct {
-	// Pages holds the texts of each page as "size x y text", separated by vertical bars.
+	// Pages holds the texts of each page as "size x y text", separated by vertical bars. The size 0 prints a QR code.
 	Pages []string
 	// Approve is sent with the approval of a document that a reviewer finishes.
 	Approve *doc.Correction
 	// Want holds cells of the CSV export of all types. The document may wait instead, unless Finishes is set.
 	Want            outputRow
 	Finishes, Waits bool
+	// NoTransfer forbids that the document finishes as a transfer, and Unanswered requires that it waits after its approval.
+	NoTransfer, Unanswered bool
+	// Proposes is the payment method that the document must have even while it waits.
+	Proposes doc.PaymentMethod
 }
 
 // TestPaymentCases follows documents that were once paid wrongly or held needlessly, and their controls. The group
@@ -68,10 +74,30 @@ func (d caseDocument) print() []byte {
 	for i, page := range d.Pages {
 		for text := range strings.SplitSeq(page, "|") {
 			f := strings.SplitN(text, " ", 4)
+			if f[0] == "0" {
+				pages[i] += fmt.Sprintf("q 3 0 0 3 %s %s cm %s Q\n", f[1], f[2], paintQRCode(f[3]))
+				continue
+			}
 			pages[i] += fmt.Sprintf("BT /F %s Tf %s %s Td <%s> Tj ET\n", f[0], f[1], f[2], invoicetest.EncodeWinANSI(f[3]))
 		}
 	}
 	return pdfOfPages(pages...)
+}
+
+// paintQRCode returns PDF operators that paint text as a QR code, with one unit for each module.
+func paintQRCode(text string) string {
+	code, err := qr.Encode(text, qr.M, qr.Auto)
+	if err != nil {
+		panic(err)
+	}
+	var out strings.Builder
+	side := code.Bounds().Dx()
+	for i := range side * side {
+		if red, _, _, _ := code.At(i%side, i/side).RGBA(); red == 0 {
+			fmt.Fprintf(&out, "%d %d 1 1 re ", i%side, side-i/side)
+		}
+	}
+	return out.String() + "f"
 }
 
 // follow uploads d, approves it if the case requires that, and checks the result. It returns the outcome before any review.
@@ -85,6 +111,9 @@ func (d caseDocument) follow(t *testing.T, node nodetest.Replayer, name string) 
 	if d.Waits && r.State != doc.StateReview {
 		t.Errorf("%s is %s, want a review", name, r.State)
 	}
+	if d.Proposes != "" && r.Result.Payment.Method != d.Proposes {
+		t.Errorf("%s has the method %s, want %s", name, r.Result.Payment.Method, d.Proposes)
+	}
 	if d.Approve != nil {
 		d.Approve.Approve = true
 		if r, err = node.Review(t.Context(), r.ID, *d.Approve); err != nil {
@@ -93,10 +122,13 @@ func (d caseDocument) follow(t *testing.T, node nodetest.Replayer, name string) 
 		r = confirmNewAccount(t, node, r)
 	}
 	if r.State != doc.StateDone {
-		if d.Finishes || d.Approve != nil || r.State != doc.StateReview {
+		if d.Finishes || d.Approve != nil && !d.Unanswered || r.State != doc.StateReview {
 			t.Errorf("%s is %s: %v %v", name, r.State, r.ReviewReasons, r.OpenHolds())
 		}
 		return outcome
+	}
+	if d.Unanswered || d.NoTransfer && r.Result.Payment.Method == doc.PayByTransfer {
+		t.Errorf("%s has finished with the payment %+v", name, r.Result.Payment)
 	}
 	request := doc.Export{Format: doc.ExportCSV, Query: doc.Query{Reference: name}}
 	rows, err := rowParser(parseCSV).read(node.Export(t.Context(), request))
