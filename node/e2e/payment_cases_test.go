@@ -27,8 +27,8 @@ type caseDocument struct {
 	// Want holds cells of the CSV export of all types. The document may wait instead, unless Finishes is set.
 	Want            outputRow
 	Finishes, Waits bool
-	// NoTransfer forbids that the document finishes as a transfer, and Unanswered requires that it waits after its approval.
-	NoTransfer, Unanswered bool
+	// NoTransfer forbids that the document finishes as a transfer.
+	NoTransfer bool
 	// Proposes is the payment method that the document must have even while it waits.
 	Proposes doc.PaymentMethod
 }
@@ -122,12 +122,12 @@ func (d caseDocument) follow(t *testing.T, node nodetest.Replayer, name string) 
 		r = confirmNewAccount(t, node, r)
 	}
 	if r.State != doc.StateDone {
-		if d.Finishes || d.Approve != nil && !d.Unanswered || r.State != doc.StateReview {
+		if d.Finishes || d.Approve != nil || r.State != doc.StateReview {
 			t.Errorf("%s is %s: %v %v", name, r.State, r.ReviewReasons, r.OpenHolds())
 		}
 		return outcome
 	}
-	if d.Unanswered || d.NoTransfer && r.Result.Payment.Method == doc.PayByTransfer {
+	if d.NoTransfer && r.Result.Payment.Method == doc.PayByTransfer {
 		t.Errorf("%s has finished with the payment %+v", name, r.Result.Payment)
 	}
 	request := doc.Export{Format: doc.ExportCSV, Query: doc.Query{Reference: name}}

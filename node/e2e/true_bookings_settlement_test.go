@@ -18,7 +18,7 @@ func (p trueBookingRun) playSettlements() {
 	method := func(m doc.PaymentMethod) answer { return answer{"payment_method": new(string(m))} }
 	nothing, debit, transfer := method(doc.PayNothing), method(doc.PayByDirectDebit), method(doc.PayByTransfer)
 	zeroDue, onlyApproval := answer{"due_total": new("0.00")}, answer{}
-	supplier := 0
+	supplier, unanswered := 0, map[doc.ID]bool{}
 	for _, opening := range []struct {
 		feature invoicetest.Feature
 		answers []answer
@@ -42,6 +42,9 @@ func (p trueBookingRun) playSettlements() {
 				}
 				if i == 0 {
 					err = errors.Join(err, p.answerSettlement(v, first))
+					if len(first) == 0 && v.record.State == doc.StateDone && v.record.Result.Payment.Method == doc.PayByTransfer {
+						unanswered[v.record.ID] = true
+					}
 				} else if v.record.State != doc.StateDone {
 					err = errors.Join(p.answerSettlement(v, map[bool]answer{true: nothing, false: transfer}[v.IsPaid()]), p.compareSettlement(v))
 				}
@@ -52,9 +55,24 @@ func (p trueBookingRun) playSettlements() {
 			supplier++
 		}
 	}
+	p.compareFaults(unanswered)
 	p.t.Logf("outcomes: %v", p.effective)
 	if p.effective["finished, paid=true"] == 0 || p.effective["finished, paid=false"] == 0 {
 		p.t.Error("both paid and unpaid invoices must finish without review")
+	}
+}
+
+// compareFaults requires the list of faults to have exactly the paid invoices that were approved without an answer.
+func (p trueBookingRun) compareFaults(unanswered map[doc.ID]bool) {
+	page, err := p.admin.Faults(p.t.Context(), "")
+	p.check(err)
+	for _, d := range page.Documents {
+		if !unanswered[doc.ID(d.ID)] {
+			p.t.Errorf("seed %d: %s is listed with the faults %v", p.seed, d.Number, d.Faults)
+		}
+	}
+	if len(page.Documents) < len(unanswered) {
+		p.t.Errorf("seed %d: %d invoices are listed with faults, want %d", p.seed, len(page.Documents), len(unanswered))
 	}
 }
 

@@ -27,7 +27,9 @@ func findMissedSafeguards(t doc.Type, r doc.Record, pages []doc.Page) (faults []
 			add(failure.Field, failure.Warning.Text)
 		}
 	}
-	if check.FindHiddenNotice(t, *r.Result, pages) {
+	// A review removes the hold for a heading. Only releases that raise that hold store the basis of the method.
+	wasAsked := r.Review != nil && r.Result.Payment != nil && r.Result.Payment.MethodBasis != ""
+	if !wasAsked && check.FindHiddenNotice(t, *r.Result, pages) {
 		add("type_code", "A blank page or a separator sheet hid the heading. Check whether this is a copy, a draft, a deposit or a pro forma invoice.")
 	}
 	if check.HasMisreadAccount(r.Result, pages) {

@@ -69,6 +69,18 @@ func TestFindMissedSafeguards(t *testing.T) {
 	}
 }
 
+func TestHeadingThatWasHeldAndApproved(t *testing.T) {
+	t.Parallel()
+	v := loadStoredInvoices(t)["blank-first-deposit"]
+	v.Record.Review = &doc.Review{}
+	for basis, want := range map[doc.MethodBasis]string{"": "type_code", doc.MethodAssumed: ""} {
+		v.Record.Result.Payment.MethodBasis = basis
+		if got := v.listFields(t); got != want {
+			t.Errorf("with the basis %q, the invoice is listed for %q, want %q", basis, got, want)
+		}
+	}
+}
+
 func TestThresholdThatOverruledADoubt(t *testing.T) {
 	t.Parallel()
 	v := loadStoredInvoices(t)["control-plain"]
