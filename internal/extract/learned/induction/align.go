@@ -209,7 +209,7 @@ func (a *alignment) readAt(start *token, score float64) (out finding) {
 	}
 	isSameText := func(p *place) bool { return blankText(p.start()) == blankText(start) }
 	if len(blank) > 1 && !slices.ContainsFunc(places, isSameText) {
-		return readUnprinted(a.spec, a.samples)
+		return readUnprinted(start.line().text, a.spec, a.samples)
 	} else if len(places) == 0 {
 		return finding{result: result{reason: ReasonNotFound}}
 	}

@@ -15,7 +15,7 @@ func readField(p *page, spec doc.FieldSpec, samples []*sample) finding {
 	case len(samples) == 0:
 		return finding{result: result{reason: ReasonFewExamples}}
 	case count(samples, (*sample).isAbsent) == len(samples):
-		return readUnprinted(spec, samples)
+		return readUnprinted(p, spec, samples)
 	case spec.Structured:
 		readers = readers[2:]
 	case spec.Type == doc.Table:

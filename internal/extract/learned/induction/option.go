@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/read/ocr/ticks"
 	"github.com/recto-edge/recto/node/doc"
@@ -30,6 +31,12 @@ func listedOptions(s doc.FieldSpec) []string {
 		return nil
 	}
 	return schema.Enum
+}
+
+// hasOneOption reports whether the schema of the text field s allows only one value.
+func hasOneOption(s doc.FieldSpec) bool {
+	var schema struct{ Const string }
+	return len(listedOptions(s)) == 1 || json.Unmarshal(s.Schema, &schema) == nil && schema.Const != ""
 }
 
 // truthOf returns "yes" or "no" if text states that by itself, and otherwise "".
@@ -261,9 +268,23 @@ func (r *optionReader) read(start *token, in *row) (out result) {
 		values = append(values, out.value)
 	}
 	out.tokens, out.reason = found.tokens, found.reason
+	out.isUnconfirmed = out.isUnconfirmed || out.isDerived && r.isOnlyLabel(found.tokens)
 	if !slices.Contains(values, "") {
 		out.value = strings.Join(values, itemBreak)
 	}
 	out.doubtIf(out.value == "", ReasonNewOption)
 	return out
+}
+
+// isOnlyLabel reports whether tokens label a space for a signature or another entry. A form prints them for either value
+// of a boolean, unless the examples have shown another text for the other value.
+func (r *optionReader) isOnlyLabel(tokens []*token) bool {
+	if r.spec.Type != doc.YesNo || len(r.values.keys) > 1 || tokens[0].isTick() {
+		return false
+	}
+	isEntry := slices.ContainsFunc(firstN(tokens[0].line().tokens, tokens[0].index-tokens[0].line().tokens[0].index), (*token).endsLabel)
+	isSignature := !isEntry && locale.Has("signatures", textOf(tokens)) // unlike "Status: signed"
+	return isSignature || slices.ContainsFunc(firstN(last(tokens).rest(), 2), func(t *token) bool {
+		return t.endsLabel() || t.text == "_"
+	})
 }

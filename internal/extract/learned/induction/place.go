@@ -151,7 +151,7 @@ type result struct {
 	isKnown       bool // an example has the same text
 	isDerived     bool // the value is not printed as such
 	isCorrected   bool
-	isUnconfirmed bool // confirmed examples have the place, but not this text's meaning
+	isUnconfirmed bool // nothing on the page is known from confirmed examples to mean this value
 }
 
 // dependOn makes r no better confirmed than part, which is one of its cells or items.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -59,7 +60,7 @@ func readSingle(p *page, spec doc.FieldSpec, samples []*sample) finding {
 	const maxRivals = 32
 	printed := count(samples, (*sample).isPrinted)
 	if printed == 0 || isNeverPrinted(spec, samples) {
-		return readUnprinted(spec, samples)
+		return readUnprinted(p, spec, samples)
 	}
 	a := align(p, spec, samples)
 	a.keepCode()
@@ -69,12 +70,12 @@ func readSingle(p *page, spec doc.FieldSpec, samples []*sample) finding {
 		usual = most
 	}
 	if most == 0 || most < absentBelow*usual {
-		return readUnprinted(spec, samples)
+		return readUnprinted(p, spec, samples)
 	}
 	out := a.readAt(winner, most)
 	isElsewhere := out.value == "" || out.reason == ReasonContext
 	if isElsewhere && most < unusualBelow*usual && printed < len(samples) {
-		return readUnprinted(spec, samples)
+		return readUnprinted(p, spec, samples)
 	}
 	if out.reason == ReasonContext && a.isOtherEntry(winner) {
 		return finding{result: result{reason: ReasonNotFound}}
@@ -138,7 +139,7 @@ func isNeverPrinted(spec doc.FieldSpec, samples []*sample) bool {
 }
 
 // readUnprinted returns the absence of a value, or a constant for which no passage was cited.
-func readUnprinted(spec doc.FieldSpec, samples []*sample) (out finding) {
+func readUnprinted(p *page, spec doc.FieldSpec, samples []*sample) (out finding) {
 	if isNeverPrinted(spec, samples) {
 		return finding{result: result{reason: ReasonNotPrinted}}
 	}
@@ -154,6 +155,8 @@ func readUnprinted(spec doc.FieldSpec, samples []*sample) (out finding) {
 		return finding{result: result{reason: ReasonNotFound}}
 	}
 	out.value, out.isDerived, out.isAssumed = v, true, true
+	// The examples' value may depend on something that is not text, such as a signature.
+	out.isUnconfirmed = v != "" && !hasOneOption(spec) && !p.showsCurrency(v)
 	out.supporters = filter(unprinted, func(s *sample) bool { return s.answer.Value == v })
 	against := filter(unprinted, func(s *sample) bool { return s.answer.Value != v })
 	out.doubtIf(v != "" && len(against) > 0, ReasonContradicted)
@@ -161,4 +164,23 @@ func readUnprinted(spec doc.FieldSpec, samples []*sample) (out finding) {
 	// Examples that show where the value would be also support its absence.
 	out.requireSupport(against, -bit(v == "" && len(samples)-len(unprinted) >= minConfirmed))
 	return out
+}
+
+// showsCurrency reports whether code is that of a currency whose symbol or name p prints.
+func (p *page) showsCurrency(code string) bool {
+	var signs []string
+	for _, country := range locale.All() {
+		for _, c := range country.Currencies {
+			if c.Code == code {
+				signs = slices.Concat(signs, c.Signs, c.Shared, []string{code})
+			}
+		}
+	}
+	isSign := func(t *token) bool { return slices.Contains(signs, t.text) || slices.Contains(signs, t.text+".") }
+	return signs != nil && slices.ContainsFunc(p.lines, func(l *line) bool {
+		text := textOf(l.tokens)
+		found := slices.Concat(value.FindCurrencies(text, value.Hints{Currency: code}), value.FindCurrencyNames(text))
+		return slices.ContainsFunc(l.tokens, isSign) || value.NamesCurrencyUnit(text, code) ||
+			slices.ContainsFunc(found, func(f value.Found) bool { return f.Value == code })
+	})
 }
