@@ -84,6 +84,7 @@ func readCurrent(p *page, spec doc.FieldSpec, samples []*sample) finding {
 
 // readReviewed is like readCurrent. If a reviewer has corrected what the other samples read, only the reviews that
 // agree with that correction count. One correction may concern only its own document, so it gives only a proposal.
+// Reviews that contradict each other are a doubt.
 func readReviewed(p *page, spec doc.FieldSpec, samples []*sample) finding {
 	usual := readCurrent(p, spec, samples)
 	var correction *sample
@@ -108,7 +109,16 @@ func readReviewed(p *page, spec doc.FieldSpec, samples []*sample) finding {
 			s.Reviewed && (s.isNewerThan(correction) || s.answer.Corrected && reproduces(spec, own, s))
 	})
 	out := readField(p, spec, trusted)
+	dissent := findDissent(spec, samples, trusted)
 	switch {
+	case dissent != nil && out.isPlausible():
+		if slices.ContainsFunc(trusted, dissent.isNewerThan) { // reviewers have gone back and forth
+			out = usual
+		} else {
+			out.isCorrected = true
+		}
+		out.doubtIf(true, ReasonContradicted)
+		return out
 	case out.isPlausible(), out.hasValue() && out.reason != ReasonContradicted && usual.reason == ReasonContradicted:
 		out.isCorrected = true
 		return out
@@ -116,6 +126,22 @@ func readReviewed(p *page, spec doc.FieldSpec, samples []*sample) finding {
 		usual.doubtIf(true, ReasonContradicted)
 	}
 	return usual
+}
+
+// findDissent returns the newest review whose value the trusted samples would read from another place, or nil. A review
+// is outdated once minSupport trusted samples have followed it.
+func findDissent(spec doc.FieldSpec, samples, trusted []*sample) (newest *sample) {
+	for _, s := range samples {
+		if !s.Reviewed || !s.answer.Confirmed || slices.Contains(trusted, s) || newest != nil && newest.isNewerThan(s) ||
+			count(trusted, func(t *sample) bool { return t.isNewerThan(s) }) >= minSupport {
+			continue
+		}
+		// A doubt about the reviewed document shows that the trusted samples tell it from their own.
+		if f := readField(s.page, spec, trusted); f.isPlausible() && !f.matches(spec, s) {
+			newest = s
+		}
+	}
+	return newest
 }
 
 // upholdCorrection keeps a correction in force once the answers that it contradicts are no longer among the neighbours.

@@ -52,6 +52,7 @@ func read(examples []*Example, t doc.Type, id doc.ID, from *source) Reading {
 		r.upholdCorrection(spec.Name)
 		f := r.findings[spec.Name]
 		f.doubtIf(!f.isKnown && !hasOptions(spec) && r.hasLargerWord(f.tokens), ReasonContext)
+		f.doubtIf(mayBeDisplaced(spec, f, r.samplesOf(spec.Name)), ReasonAmbiguous)
 		r.quoteOtherUnit(f)
 	}
 	general := r.checkOtherText()

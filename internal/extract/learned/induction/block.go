@@ -1,0 +1,61 @@
+package induction
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// This file checks a text without a label, which only its position in a block of lines identifies.
+
+// maxBlockLines is the length of the longest address.
+const maxBlockLines = 8
+
+// blockPosition holds the numbers of lines above and below a value in its block.
+type blockPosition struct{ above, below int }
+
+func locateInBlock(tokens []*token) (at blockPosition) {
+	for c := tokens[0].cell; c.above != nil && c.continues(c.above); c = c.above {
+		at.above++
+	}
+	for c := last(tokens).cell; c.below != nil && c.below.continues(c); c = c.below {
+		at.below++
+	}
+	return at
+}
+
+// mayBeDisplaced reports whether f is a new name without a label, in a block with another number of lines than in the
+// supporting examples. A further line, such as a contact person above a company, may have taken the value's place.
+func mayBeDisplaced(spec doc.FieldSpec, f *finding, samples []*sample) bool {
+	if f.reason != "" || len(f.tokens) == 0 || len(f.rows) > 0 || hasOptions(spec) || spec.Type == doc.Date {
+		return false
+	}
+	start := f.tokens[0]
+	if !start.isWord() || start != start.cell.first() || slices.ContainsFunc(f.tokens, (*token).isNumber) {
+		return false
+	}
+	at := locateInBlock(f.tokens)
+	if at.above+at.below >= maxBlockLines || isInLabelledRows(start.cell) {
+		return false
+	}
+	// If a reviewer has chosen another line of an equal block, nothing tells the two kinds of block apart.
+	isOtherLine := func(p *place) bool {
+		other := locateInBlock(p.tokens)
+		return other != at && other.above+other.below == at.above+at.below && p.start().cell.overlap(start.cell.span) > 0
+	}
+	isDisputed := slices.ContainsFunc(samples, func(s *sample) bool {
+		return s.answer.Corrected && !slices.Contains(f.supporters, s) && slices.ContainsFunc(s.places, isOtherLine)
+	})
+	return !slices.ContainsFunc(f.supporters, func(s *sample) bool {
+		return s.answer.Value == f.value || !isDisputed && slices.ContainsFunc(s.places, func(p *place) bool {
+			usual := locateInBlock(p.tokens)
+			return usual == at || usual == blockPosition{}
+		})
+	})
+}
+
+// isInLabelledRows reports whether c and the cell that continues it each follow a label, and so are separate entries.
+func isInLabelledRows(c *cell) bool {
+	hasLabel := func(c *cell) bool { return c.index > 0 && last(c.line.cells[c.index-1].tokens).endsLabel() }
+	return hasLabel(c) && (c.below == nil || !c.below.continues(c) || hasLabel(c.below))
+}
