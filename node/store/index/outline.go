@@ -14,8 +14,8 @@ import (
 var fieldsMark = []byte(`,"fields":[`)
 
 // FindOutline is like Find, but may omit Result.Fields and all later members of the result and the record, which for a
-// long table take most of the time. The outline suffices to check an access scope and to open the original. It must
-// not be used to make a revision.
+// long table take most of the time. The outline suffices to open the original. It must not be used to check an access
+// scope or to make a revision.
 func (x *Index) FindOutline(id doc.ID) (r doc.Record, found bool, err error) {
 	err = x.db.View(func(tx *bbolt.Tx) (err error) {
 		r, found, err = readRecord(tx.Bucket(bucketDocs), x.db, id, x.db.decodeOutline)
@@ -24,8 +24,8 @@ func (x *Index) FindOutline(id doc.ID) (r doc.Record, found bool, err error) {
 	return r, found, err
 }
 
-// decodeOutline decodes the JSON of a record up to its fields. A document with parts is decoded whole, because access
-// to it depends on Result.Split.
+// decodeOutline decodes the JSON of a record up to its fields. A document with parts is decoded whole, because
+// Result.Split describes its parts.
 func (d *DB) decodeOutline(body []byte) (r doc.Record, err error) {
 	before, _, ok := bytes.Cut(body, fieldsMark)
 	if ok && json.Unmarshal(slices.Concat(before, []byte("}}")), &r) == nil && r.Result != nil && len(r.Children) == 0 {

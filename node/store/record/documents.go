@@ -26,6 +26,9 @@ func (l *Log) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
 
 // GetOutline is like Get, but may omit the extracted values and the review; see index.Index.FindOutline.
 func (l *Log) GetOutline(ctx context.Context, id doc.ID) (doc.Record, error) {
+	if sight.FromContext(ctx).IsRestricted() { // access is never decided on a partial record
+		return l.Get(ctx, id)
+	}
 	return l.findInScope(ctx, id, l.index().FindOutline)
 }
 
