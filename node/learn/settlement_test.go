@@ -71,6 +71,9 @@ func TestSettlementIsAskedAndRemembered(t *testing.T) {
 					t.Fatal(err)
 				}
 				p := r.Result.Payment
+				if s.answer == approve && res.HasWarning(doc.WarnDebitUnconfirmed) && p.Method != doc.PayByDirectDebit {
+					t.Errorf("invoice %d may be collected, but a plain approval gives %+v", i, p)
+				}
 				if p.Method == doc.PayNothing {
 					total = "0.00"
 				}

@@ -24,6 +24,9 @@ func addCalculation(view *ui.Review, rec doc.Record, docType doc.Type, pages []d
 	c := &ui.Calculation{Instruction: payment.Of(rec.Result)}
 	if editable {
 		c.Instruction, c.Accounts = payment.Proposed(rec.Result), accountChoices(rec)
+		if rec.IsApproved() {
+			c.Instruction = payment.Of(rec.Result)
+		}
 	}
 	if asksForMethod(rec, docType) {
 		c.Instruction.Method = ""

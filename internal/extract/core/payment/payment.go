@@ -93,6 +93,9 @@ func (v invoice) instruction() doc.PaymentInstruction {
 	default:
 		p.Amount = amount
 	}
+	if p.Method == doc.PayByTransfer && v.isCollectionUndisputed() {
+		p.Method = doc.PayByDirectDebit
+	}
 	p.MethodBasis = v.basisOf(p.Method)
 	if v.isDisputed(v.FactField("currency")) {
 		p.Currency, p.Unverified = "", append(p.Unverified, MemberCurrency)
