@@ -20,6 +20,7 @@ var otherRouteWrites = map[string][]string{
 	"embedded/broker/broker.go":       {"b.cfg.Route"},
 	"node/api/reviewui/summary.go":    {"info.Route"},
 	"node/api/reviewui/holds.go":      {"value.Holds", "view.Holds"},
+	"node/api/reviewui/totals.go":     {"c.Holds", "view.Holds"},
 	"node/api/procedure/procedure.go": {"data.Holds"},
 	"node/api/retention/retention.go": {"view.Holds"},
 	"node/learn/curve.go":             {"step.Holds"},
