@@ -8,8 +8,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes"
 	"github.com/recto-edge/recto/node/learn"
@@ -43,13 +41,9 @@ type learnParts struct {
 // prepareLearning takes up what was learned, before documents are read or the API
 // asks for it.
 func (n *Node) prepareLearning(ctx context.Context) error {
-	shipped := map[string]*lesson.Model{}
-	for name, b := range types.Models() {
-		m, err := lesson.DecodeModel(b)
-		if err != nil {
-			return fmt.Errorf("the shipped model for %s: %w", name, err)
-		}
-		shipped[name] = m
+	shipped, err := learn.ShippedModels()
+	if err != nil {
+		return err
 	}
 	store := n.record.DerivedStore(func(key string) doc.ID { id, _ := backup.DocumentOf(key); return id })
 	n.learner = learn.New(learn.Config{

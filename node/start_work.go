@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
+	"github.com/recto-edge/recto/internal/testmode"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/service"
 	"github.com/recto-edge/recto/node/members"
@@ -37,6 +38,9 @@ func (n *Node) startReading(context.Context) error {
 		DisableAVX2Kernel: n.cfg.Reading.DisableAVX2Kernel,
 		SavedWords:        n.savedWords,
 		Parallel:          n.cfg.WorkersOrCores() + 1, Cache: n.db.Values(), Logger: n.log.With("component", "reader"),
+	}
+	if testmode.IsEnabled() {
+		reading.EngineDir = "" // all nodes share the user's cache folder
 	}
 	r, err := reader.Open(reading)
 	if err != nil {

@@ -44,7 +44,7 @@ const dim = focusable + `.filter((e) => {
 func TestPagesAreForEverybody(t *testing.T) {
 	t.Parallel()
 	s := openSite(t, true)
-	b := openTab(t, openBrowser(t), s)
+	b := openTab(t, s)
 	b.signIn()
 	invoice, receipt := string(s.ids[invoiceName]), string(s.ids[receiptName])
 	for _, path := range []string{

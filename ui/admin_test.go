@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 // models are two models and a target, which a site keeps.
@@ -86,9 +87,9 @@ var _ api.Reviews = erasing{}
 // The slider says what a target means before it is set; a model is taken back by one click.
 func TestTargetsAndModels(t *testing.T) {
 	t.Parallel()
-	browser := openBrowser(t)
+	browser.Find(t)
 	s := openSite(t, true)
-	b := openTab(t, browser, s)
+	b := openTab(t, s)
 	b.signIn()
 	b.open("/types/receipt/targets")
 	b.do("slide to stricter", chromedp.Focus(chromedp.CSS(`[type=range]`)), chromedp.SendKeys(chromedp.CSS(`[type=range]`), kb.ArrowRight))
@@ -109,9 +110,9 @@ func TestTargetsAndModels(t *testing.T) {
 // Many documents at once: ticked, kept ticked, read again, erased after a question.
 func TestManyDocumentsAtOnce(t *testing.T) {
 	t.Parallel()
-	browser := openBrowser(t)
+	browser.Find(t)
 	s := openSite(t, true)
-	b := openTab(t, browser, s)
+	b := openTab(t, s)
 	b.signIn()
 	b.size(1440, 900)
 	b.open("/documents?order=amount")
@@ -161,7 +162,7 @@ func TestReportsAsCSV(t *testing.T) {
 // The pages of who runs the site, at every look; in German too, whose words are longer.
 func TestAdminPagesLook(t *testing.T) {
 	t.Parallel()
-	browser := openBrowser(t)
+	browser.Find(t)
 	s := openSite(t, true)
 	if _, err := s.auth.AddUser(t.Context(), "carla.von-und-zu-hohenstein@example.org", auth.Reviewer); err != nil {
 		t.Fatal(err)
@@ -169,7 +170,7 @@ func TestAdminPagesLook(t *testing.T) {
 	if _, _, err := s.auth.CreateKey(t.Context(), "user:anna", "Copier, 2nd floor", auth.Station, time.Now().Add(time.Hour)); err != nil {
 		t.Fatal(err)
 	}
-	b := openTab(t, browser, s)
+	b := openTab(t, s)
 	b.signIn()
 	b.look("people", "/people")
 	b.look("keys", "/keys")

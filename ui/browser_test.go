@@ -17,39 +17,15 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 // patience is how long a page may take for anything; the machine may be busy.
-const patience = 60 * time.Second
-
-// chromium is started once, by the first test that needs it, and ends with the last one.
-var chromium struct {
-	once sync.Once
-	ctx  context.Context
-	end  func()
-	err  error
-}
+const patience = deadline.Page
 
 func TestMain(m *testing.M) {
-	code := m.Run()
-	if chromium.end != nil {
-		chromium.end()
-	}
-	os.Exit(code)
-}
-
-// openBrowser gives the Chromium that all tests share; each opens tabs of its own in it, which know nothing of others.
-func openBrowser(t *testing.T) context.Context {
-	t.Helper()
-	path := browser.Find(t)
-	chromium.once.Do(func() {
-		chromium.ctx, chromium.end = browser.New(path)
-		chromium.err = chromedp.Do(chromium.ctx)
-	})
-	if chromium.err != nil {
-		t.Fatalf("start Chromium: %v", chromium.err)
-	}
-	return chromium.ctx
+	defer browser.Close()
+	m.Run()
 }
 
 // tab is one isolated tab: cookies of its own, and every complaint it makes.
@@ -63,9 +39,9 @@ type tab struct {
 	outside []string // requests to anybody but the site
 }
 
-func openTab(t *testing.T, browser context.Context, s *site) *tab {
+func openTab(t *testing.T, s *site) *tab {
 	t.Helper()
-	ctx, closeTab := chromedp.NewContext(browser, chromedp.WithNewBrowserContext())
+	ctx := browser.NewTab(t, deadline.Journey)
 	b := &tab{t: t, ctx: ctx, site: s}
 	if err := chromedp.Listen(ctx, b.hear); err != nil {
 		t.Fatalf("open a tab: %v", err)
@@ -82,7 +58,6 @@ func openTab(t *testing.T, browser context.Context, s *site) *tab {
 			t.Errorf("the page asks somebody else: %s", o)
 		}
 		b.mu.Unlock()
-		closeTab()
 	})
 	return b
 }

@@ -12,6 +12,7 @@ import (
 
 	llmapi "github.com/recto-edge/recto/node/api/llm"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/llm/egress"
 )
 
@@ -146,9 +147,9 @@ func (a *asked) RollBack(context.Context) (doc.LLMSettings, error) {
 // field; approved it is on, and one click puts everything back.
 func TestCloud_TrialOfAModel(t *testing.T) {
 	t.Parallel()
-	browser := openBrowser(t)
+	browser.Find(t)
 	s := openSite(t, true)
-	b := openTab(t, browser, s)
+	b := openTab(t, s)
 	b.signIn()
 	b.open("/cloud")
 	on := `document.querySelector('.model-list .badge')?.textContent === 'Enabled'`
@@ -176,9 +177,9 @@ func TestCloud_TrialOfAModel(t *testing.T) {
 // Before a large drop the page says what it would cost, and whether a cap is in its way.
 func TestCloud_Forecast(t *testing.T) {
 	t.Parallel()
-	browser := openBrowser(t)
+	browser.Find(t)
 	s := openSite(t, true)
-	b := openTab(t, browser, s)
+	b := openTab(t, s)
 	b.signIn()
 	b.open("/cloud")
 	b.do("ask what 2,000 documents cost", chromedp.SendKeys(chromedp.CSS(`#ahead input`), "2000"), chromedp.Click(chromedp.CSS(`#ahead button`)), chromedp.WaitReady(chromedp.CSS(`#ahead dl`)))
@@ -195,7 +196,7 @@ func TestCloud_Forecast(t *testing.T) {
 // A refused form keeps its values, a timeout can be set and changed, and requests show titles instead of IDs.
 func TestCloud_AddModelWithTimeout(t *testing.T) {
 	t.Parallel()
-	browser := openBrowser(t)
+	browser.Find(t)
 	s := openSite(t, true)
 	const missing = "6r33r9ab5tzkjsgzmrfk0wzr67"
 	var entry doc.EgressEntry
@@ -203,7 +204,7 @@ func TestCloud_AddModelWithTimeout(t *testing.T) {
 	s.cloud.mu.Lock()
 	s.cloud.entries = []doc.EgressEntry{entry}
 	s.cloud.mu.Unlock()
-	b := openTab(t, browser, s)
+	b := openTab(t, s)
 	b.signIn()
 	b.open("/cloud?add=local")
 	if text := eval[string](b, `document.querySelector('#requests tbody').textContent`); !containsAll(text, "Document not available", "Supplier") || strings.Contains(text, missing) {
@@ -246,7 +247,7 @@ func containsAll(text string, parts ...string) bool {
 // about all documents that went unanswered.
 func TestCloud_AfterAnOutage(t *testing.T) {
 	t.Parallel()
-	browser := openBrowser(t)
+	browser.Find(t)
 	s := openSite(t, true)
 	since := time.Now().Add(-time.Hour)
 	s.cloud.mu.Lock()
@@ -255,7 +256,7 @@ func TestCloud_AfterAnOutage(t *testing.T) {
 		Kind: doc.KindModel, Name: "far", State: doc.ConnectionTrouble, Since: &since, Cause: doc.NewCause("model_key", "%[1]s rejected the API key", "set a new one with recto llm models key %[1]s", "far"),
 	}}
 	s.cloud.mu.Unlock()
-	b := openTab(t, browser, s)
+	b := openTab(t, s)
 	b.signIn()
 	b.open("/cloud")
 	if text := eval[string](b, `document.querySelector('[data-why]').textContent`); !containsAll(text, "rejected the API key", "since") {
@@ -273,11 +274,12 @@ func TestCloud_AfterAnOutage(t *testing.T) {
 
 func TestCloud_ReleaseOfTheBacklogOfARemovedModel(t *testing.T) {
 	t.Parallel()
-	browser, s := openBrowser(t), openSite(t, true)
+	browser.Find(t)
+	s := openSite(t, true)
 	s.cloud.mu.Lock()
 	s.cloud.settings.Providers, s.cloud.backlog = nil, doc.LLMBacklog{Waiting: 15, Stalled: 15, Cause: "no model is enabled: see recto llm"}
 	s.cloud.mu.Unlock()
-	b := openTab(t, browser, s)
+	b := openTab(t, s)
 	b.signIn()
 	b.open("/cloud")
 	if text := eval[string](b, `document.querySelector('#backlog').textContent`); !containsAll(text, "model is enabled", "15") {
@@ -293,7 +295,7 @@ func TestCloud_ReleaseOfTheBacklogOfARemovedModel(t *testing.T) {
 
 func TestCloud_PageLimitOfEarlierSettings(t *testing.T) {
 	t.Parallel()
-	b := openTab(t, openBrowser(t), openSite(t, true))
+	b := openTab(t, openSite(t, true))
 	b.signIn()
 	b.open("/cloud")
 	b.until("the former limit is explained", `document.querySelector('#pages-hint').textContent.includes('one request')`)

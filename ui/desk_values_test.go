@@ -111,7 +111,7 @@ func TestReview_KeysBeforePictures(t *testing.T) {
 	id := s.put("long.pdf", doc.StateReview, nil, &sample.Result, time.Now().UTC().Add(-900*24*time.Hour))
 	s.pages[id], s.images[id] = sample.Pages, []string{"invoice-1.jpg", "invoice-2.jpg", "invoice-2.jpg", "invoice-2.jpg", "invoice-2.jpg"}
 	s.mu.Unlock()
-	c := &clerk{tab: openTab(t, openBrowser(t), s)}
+	c := &clerk{tab: openTab(t, s)}
 	c.size(1440, 900)
 	c.signIn()
 	c.start()

@@ -9,14 +9,16 @@ import (
 	"time"
 
 	"github.com/chromedp/chromedp"
+
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 // An admin connects a bucket that is away at first, pauses it and takes it away again.
 func TestABucketIsConnected(t *testing.T) {
 	t.Parallel()
-	browser := openBrowser(t)
+	browser.Find(t)
 	s := openSite(t, true)
-	b := openTab(t, browser, s)
+	b := openTab(t, s)
 	b.signIn()
 	b.open("/settings/inputs")
 	b.do("choose the kind", chromedp.Click(chromedp.CSS(`[href="#kinds"]`)), chromedp.Click(chromedp.CSS(`#kinds [href*="kind=bucket"]`)),
@@ -49,7 +51,7 @@ func TestABucketIsConnected(t *testing.T) {
 // A receiver is added, its secret shown once, and a message sent again.
 func TestAReceiverIsTold(t *testing.T) {
 	t.Parallel()
-	browser := openBrowser(t)
+	browser.Find(t)
 	s := openSite(t, true)
 	var got atomic.Int64
 	receiver := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -59,7 +61,7 @@ func TestAReceiverIsTold(t *testing.T) {
 	t.Cleanup(receiver.Close)
 	s.hooks.Start()
 	t.Cleanup(s.hooks.Stop)
-	b := openTab(t, browser, s)
+	b := openTab(t, s)
 	b.signIn()
 	b.open("/destinations/webhooks#add")
 	b.do("add one inside the site without naming its address", chromedp.SendKeys(chromedp.CSS(`#add [name=name]`), "ERP"), chromedp.SendKeys(chromedp.CSS(`#add [name=url]`), receiver.URL+"\r"), chromedp.WaitReady(chromedp.CSS(`.notice.bad`)))

@@ -37,7 +37,7 @@ func inView(selector string) string {
 func openDocument(t *testing.T, name string) (*site, *tab) {
 	t.Helper()
 	s := openSite(t, true)
-	b := openTab(t, openBrowser(t), s)
+	b := openTab(t, s)
 	b.size(1440, 900)
 	b.signIn()
 	b.open("/documents/" + string(s.ids[name]))

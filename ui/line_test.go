@@ -20,7 +20,7 @@ func TestReview_TheLineBreaksAgainAndAgain(t *testing.T) {
 	s := openSite(t, true)
 	l := line.Open(t, strings.TrimPrefix(s.url, "http://"))
 	s.url = "http://" + l.Addr()
-	c := &clerk{tab: openTab(t, openBrowser(t), s)}
+	c := &clerk{tab: openTab(t, s)}
 	c.signIn()
 	c.start()
 	c.until("the first document is there", `document.querySelector('[data-desk]')?.dataset.doc && document.documentElement.dataset.started !== undefined`)

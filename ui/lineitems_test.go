@@ -117,7 +117,7 @@ func TestLineItems_RulesMatchTheServer(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c := openTab(t, openBrowser(t), openSite(t, false))
+	c := openTab(t, openSite(t, false))
 	c.open("/login")
 	c.do("load the module", chromedp.Evaluate[chromedp.Void](`void import(document.querySelector('script[type=module]').src.replace('app.js', 'review/rowcheck.js')).then((module) => { window.rowcheck = module; })`))
 	c.until("it is loaded", `window.rowcheck !== undefined`)

@@ -7,6 +7,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 // looks are the sizes and schemes every page is looked at in.
@@ -21,9 +22,9 @@ var looks = []struct {
 // nothing comes from elsewhere. RECTO_SCREENSHOTS keeps the pictures.
 func TestPagesLook(t *testing.T) {
 	t.Parallel()
-	browser := openBrowser(t)
+	browser.Find(t)
 	s := openSite(t, true)
-	b := openTab(t, browser, s)
+	b := openTab(t, s)
 	b.look("login", "/login")
 	b.signIn()
 	b.look("overview", "/")
@@ -58,7 +59,7 @@ func TestPagesLook(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	n := openTab(t, browser, fresh)
+	n := openTab(t, fresh)
 	n.look("setup", "/setup?token="+token)
 	n.open("/setup?token=" + token)
 	n.do("make the admin", chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"), chromedp.SendKeys(chromedp.CSS(`[name=password]`), password),

@@ -9,6 +9,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 // printed makes a page of lines: pieces of text with the place where each begins.
@@ -66,7 +67,7 @@ func clickWord(b *tab, p doc.Page, text string) {
 // Three documents and clicks on their values make a type that reads a fourth one.
 func TestATypeFromThreeExamples(t *testing.T) {
 	t.Parallel()
-	browser := openBrowser(t)
+	browser.Find(t)
 	s := openSite(t, true)
 	pages := map[string]doc.Page{
 		"weighed-1.pdf": weighing("WB-20871", "13,440 kg", "yes", "Net weight", "Ada Quinn"),
@@ -77,7 +78,7 @@ func TestATypeFromThreeExamples(t *testing.T) {
 	for name, page := range pages {
 		s.putUntyped(name, page)
 	}
-	b := openTab(t, browser, s)
+	b := openTab(t, s)
 	b.signIn()
 	b.size(1440, 900)
 	b.open("/new-type")
@@ -120,13 +121,13 @@ func TestATypeFromThreeExamples(t *testing.T) {
 // saved, the example is read as what it is.
 func TestATypeFromWords(t *testing.T) {
 	t.Parallel()
-	browser := openBrowser(t)
+	browser.Find(t)
 	s := openSite(t, true)
 	page := weighing("WB-20871", "13,440 kg", "yes", "Net weight", "Ada Quinn")
 	id := s.put("weighed.pdf", doc.StateReview, nil, &doc.Result{Type: "generic", Pages: 1, Fields: []doc.Field{{Name: "driver", Value: "Ada Quinn", Type: doc.Text}},
 		Warnings: []string{"no document type fits this document; the closest is order, with a probability of 20 %: choose the type by hand"}}, time.Now().UTC().Add(time.Minute))
 	s.pages[id] = []doc.Page{page}
-	b := openTab(t, browser, s)
+	b := openTab(t, s)
 	b.signIn()
 	b.size(1440, 900)
 	b.open("/documents/" + string(id))

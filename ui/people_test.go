@@ -10,15 +10,16 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 // An admin adds a colleague, who chooses a password nobody else knows, and both see
 // what their roles allow.
 func TestAColleagueJoins(t *testing.T) {
 	t.Parallel()
-	browser := openBrowser(t)
+	browser.Find(t)
 	s := openSite(t, true)
-	anna := openTab(t, browser, s)
+	anna := openTab(t, s)
 	anna.signIn()
 	anna.open("/people#add")
 	anna.do("add carla", chromedp.SendKeys(chromedp.CSS(`.plain-form [name=name]`), "carla\r"), chromedp.WaitReady(chromedp.CSS(`.once input`)))
@@ -32,7 +33,7 @@ func TestAColleagueJoins(t *testing.T) {
 		t.Error("the link is shown again")
 	}
 
-	carla := openTab(t, browser, s)
+	carla := openTab(t, s)
 	carla.open(strings.TrimPrefix(link, s.url))
 	carla.shot("welcome")
 	carla.do("choose a password", chromedp.SendKeys(chromedp.CSS(`[name=password]`), "tea for two and two"), chromedp.SendKeys(chromedp.CSS(`[name=again]`), "tea for two and two\r"),
@@ -65,9 +66,9 @@ func TestAColleagueJoins(t *testing.T) {
 // A new key is shown once, with lines that work as they stand.
 func TestAKeyIsReadyToUse(t *testing.T) {
 	t.Parallel()
-	browser := openBrowser(t)
+	browser.Find(t)
 	s := openSite(t, true)
-	b := openTab(t, browser, s)
+	b := openTab(t, s)
 	b.signIn()
 	b.open("/keys#add")
 	b.do("make a key", chromedp.SetValue(chromedp.CSS(`[name=role]`), "reader"), chromedp.SendKeys(chromedp.CSS(`.plain-form [name=name]`), "bookkeeping\r"), chromedp.WaitReady(chromedp.CSS(`pre.line`)))

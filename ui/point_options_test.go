@@ -10,11 +10,13 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 func TestReview_OptionTakesAPlaceAndKeepsItsValue(t *testing.T) {
 	t.Parallel()
-	browser, s := openBrowser(t), openSite(t, true)
+	browser.Find(t)
+	s := openSite(t, true)
 	typ, err := jsonschema.Convert([]byte(`{"title":"Inspection","properties":{"sealed":{"type":"boolean"},
 		"outcome":{"type":"string","enum":["passed","failed"]},"insured":{"type":"boolean"}}}`), "")
 	if err == nil {
@@ -31,7 +33,7 @@ func TestReview_OptionTakesAPlaceAndKeepsItsValue(t *testing.T) {
 	page.Ticks = []doc.Tick{{Box: doc.Box{150, 240, 176, 266}, On: true}}
 	page.Width, page.Height = 1191, 1684 // of the test site's page image
 	s.pages[id] = []doc.Page{page}
-	c := &clerk{tab: openTab(t, browser, s), words: page.Words}
+	c := &clerk{tab: openTab(t, s), words: page.Words}
 	c.signIn()
 	c.size(1440, 900)
 	c.open("/documents/" + string(id))

@@ -16,12 +16,13 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 // What people type is understood in their own notation: the cases of testdata/typed.json.
 func TestReview_TypedValues(t *testing.T) {
 	t.Parallel()
-	c := openTab(t, openBrowser(t), openSite(t, false))
+	c := openTab(t, openSite(t, false))
 	c.open("/login") // has the scripts, too
 	raw, err := os.ReadFile(filepath.Join("testdata", "typed.json"))
 	if err != nil {
@@ -200,9 +201,9 @@ func TestReview_NextIsThereAtOnce(t *testing.T) {
 // The workplace and the first pages at every look.
 func TestReview_Looks(t *testing.T) {
 	t.Parallel()
-	browser := openBrowser(t)
+	browser.Find(t)
 	s := openSite(t, true)
-	b := openTab(t, browser, s)
+	b := openTab(t, s)
 	b.signIn()
 	b.look("queue", "/review")
 	b.look("review-invoice", "/review/"+string(s.ids[invoiceName]))
@@ -216,7 +217,7 @@ func TestReview_Looks(t *testing.T) {
 	if _, err := s.auth.CreateUser(t.Context(), "copier", password, auth.Station); err != nil {
 		t.Fatal(err)
 	}
-	station := openTab(t, browser, s)
+	station := openTab(t, s)
 	station.open("/login")
 	station.do("sign in", chromedp.SendKeys(chromedp.CSS(`[name=name]`), "copier"), chromedp.SendKeys(chromedp.CSS(`[name=password]`), password+"\r"), chromedp.WaitReady(chromedp.CSS(`.deliver`)))
 	station.look("station", "/")

@@ -159,7 +159,7 @@ func TestReview_Samples(t *testing.T) {
 		s.pages[id] = invoice.Pages
 		s.mu.Unlock()
 	}
-	c := &clerk{tab: openTab(t, openBrowser(t), s)}
+	c := &clerk{tab: openTab(t, s)}
 	c.size(1440, 900)
 	c.signIn()
 	c.open("/review")
@@ -190,7 +190,7 @@ func TestReview_Samples(t *testing.T) {
 func TestReview_MoreLooks(t *testing.T) {
 	t.Parallel()
 	s := openSite(t, true)
-	b := openTab(t, openBrowser(t), s)
+	b := openTab(t, s)
 	b.signIn()
 	b.look("cut", "/review/"+string(s.ids[invoiceName])+"/pages")
 	b.look("audit", "/audit")

@@ -39,7 +39,7 @@ func TestReview_ReturnsToInboxDespiteStalls(t *testing.T) {
 			t.Parallel()
 			s := openSite(t, true)
 			id := s.ids[receiptName] // the only receipt in review
-			c := &clerk{tab: openTab(t, openBrowser(t), s)}
+			c := &clerk{tab: openTab(t, s)}
 			c.size(1440, 900)
 			c.enter()
 			c.open("/review/" + string(id) + "?type=receipt")

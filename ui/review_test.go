@@ -36,7 +36,7 @@ func openDesk(t *testing.T, change ...func(r *doc.Result, pages []doc.Page)) (*s
 		}
 	}
 	s.mu.Unlock()
-	c := &clerk{tab: openTab(t, openBrowser(t), s), words: pages[0].Words}
+	c := &clerk{tab: openTab(t, s), words: pages[0].Words}
 	c.takes(wayOf(t))
 	c.enter()
 	c.start()

@@ -7,11 +7,13 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 func TestReview_ShowsAndCorrectsUnits(t *testing.T) {
 	t.Parallel()
-	browser, s := openBrowser(t), openSite(t, true)
+	browser.Find(t)
+	s := openSite(t, true)
 	ticket := doc.Type{Name: "ticket", Title: "Ticket", Fields: []doc.FieldSpec{
 		{Name: "net", Type: doc.Number}, {Name: "tare", Type: doc.Number},
 		{Name: "loads", Type: doc.Table, Columns: []doc.FieldSpec{{Name: "weight", Type: doc.Number}}},
@@ -27,7 +29,7 @@ func TestReview_ShowsAndCorrectsUnits(t *testing.T) {
 		{Name: "loads", Type: doc.Table, Rows: [][]doc.Field{{number("weight", "3")}, {number("weight", "4")}}},
 	}}, time.Now().UTC())
 	s.pages[id] = []doc.Page{printed([]any{150, "Ticket"})}
-	c := &clerk{tab: openTab(t, browser, s)}
+	c := &clerk{tab: openTab(t, s)}
 	c.signIn()
 	c.size(1440, 900)
 	c.open("/review/" + string(id))

@@ -57,7 +57,7 @@ func TestReview_SessionExpiresWhileIdle(t *testing.T) {
 func TestForm_SessionExpires(t *testing.T) {
 	t.Parallel()
 	s := openSite(t, true)
-	b := openTab(t, openBrowser(t), s)
+	b := openTab(t, s)
 	b.enter()
 	b.open("/settings/approval")
 	b.do("enter a limit", chromedp.SendKeys(chromedp.CSS(`#threshold-invoice`), "700"))

@@ -10,7 +10,7 @@ import (
 func TestTwoPersonApprovalSetting(t *testing.T) {
 	t.Parallel()
 	s := openSite(t, true)
-	b := openTab(t, openBrowser(t), s)
+	b := openTab(t, s)
 	b.enter()
 	b.size(1440, 900)
 	b.open("/settings")

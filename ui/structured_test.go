@@ -8,12 +8,14 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 // A structured value is edited as indented JSON. Values that the reviewer leaves alone keep their line breaks and digits.
 func TestReview_StructuredValue(t *testing.T) {
 	t.Parallel()
-	browser, s := openBrowser(t), openSite(t, true)
+	browser.Find(t)
+	s := openSite(t, true)
 	typ, err := jsonschema.Convert([]byte(`{"title":"Lease","properties":{"fees":{"type":"object"},"note":{"type":"string"},
 		"rooms":{"items":{"properties":{"name":{"type":"string"},"tags":{"type":"array"}}}}}}`), "")
 	if err == nil {
@@ -30,7 +32,7 @@ func TestReview_StructuredValue(t *testing.T) {
 		{Name: "rooms", Type: doc.Table, Rows: [][]doc.Field{{read("name", "Hall"), read("tags", `["x"]`)}}},
 	}}, time.Now().UTC())
 	s.pages[id] = []doc.Page{printed([]any{150, "Lease"})}
-	b := openTab(t, browser, s)
+	b := openTab(t, s)
 	b.signIn()
 	b.size(1440, 900)
 	b.open("/documents/" + string(id))

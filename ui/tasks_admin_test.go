@@ -25,7 +25,7 @@ type admin struct {
 func openAdmin(t *testing.T) (*site, *admin) {
 	t.Helper()
 	s := openSite(t, true)
-	a := &admin{tab: openTab(t, openBrowser(t), s)}
+	a := &admin{tab: openTab(t, s)}
 	a.takes(wayOf(t))
 	a.enter()
 	return s, a

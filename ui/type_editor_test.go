@@ -9,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/node/api/doctypes/editortest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 // reader extracts the stored documents with unsaved types.
@@ -35,8 +36,9 @@ type typeEditor struct{ *tab }
 // openTypeEditor opens the editor from a document that has the given page.
 func openTypeEditor(t *testing.T, page doc.Page) (*site, typeEditor, doc.ID) {
 	t.Helper()
-	browser, s := openBrowser(t), openSite(t, true)
-	id, e := s.putUntyped("example.pdf", page), typeEditor{openTab(t, browser, s)}
+	browser.Find(t)
+	s := openSite(t, true)
+	id, e := s.putUntyped("example.pdf", page), typeEditor{openTab(t, s)}
 	e.signIn()
 	e.size(1440, 900)
 	e.open("/documents/" + string(id))

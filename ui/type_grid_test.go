@@ -6,12 +6,14 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 func TestTypeGrid_PagesThroughTenThousandDocuments(t *testing.T) {
 	t.Parallel()
-	browser, s := openBrowser(t), openSite(t, true)
-	b := openTab(t, browser, s)
+	browser.Find(t)
+	s := openSite(t, true)
+	b := openTab(t, s)
 	b.signIn()
 	b.open("/types")
 	result := &doc.Result{Type: "delivery_note", Pages: 1}

@@ -6,14 +6,15 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 // A changed type is previewed on a stored document, saved, and reverted.
 func TestATypeIsChangedInTheBrowser(t *testing.T) {
 	t.Parallel()
-	browser := openBrowser(t)
+	browser.Find(t)
 	s := openSite(t, true)
-	b := openTab(t, browser, s)
+	b := openTab(t, s)
 	b.signIn()
 	b.size(1440, 900)
 	b.open("/types/receipt")
@@ -53,9 +54,9 @@ func TestATypeIsChangedInTheBrowser(t *testing.T) {
 // A click on a value of an example makes a field with the words that lead to it.
 func TestATypeFromAnExample(t *testing.T) {
 	t.Parallel()
-	browser := openBrowser(t)
+	browser.Find(t)
 	s := openSite(t, true)
-	b := openTab(t, browser, s)
+	b := openTab(t, s)
 	b.signIn()
 	b.size(1440, 900)
 	b.open("/new-type?from=" + string(s.ids[invoiceName]))

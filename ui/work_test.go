@@ -27,7 +27,7 @@ func write(t *testing.T, name, content string) string {
 func signedIn(t *testing.T) (*site, *tab) {
 	t.Helper()
 	s := openSite(t, true)
-	b := openTab(t, openBrowser(t), s)
+	b := openTab(t, s)
 	b.size(1440, 900)
 	b.signIn()
 	return s, b
@@ -96,7 +96,7 @@ func TestFirstDocumentEndsTheWelcome(t *testing.T) {
 	if _, err := s.auth.CreateUser(t.Context(), "anna", password, auth.Admin); err != nil {
 		t.Fatal(err)
 	}
-	b := openTab(t, openBrowser(t), s)
+	b := openTab(t, s)
 	b.size(1440, 900)
 	b.signIn()
 	b.until("the welcome", `document.querySelector('.welcome') && !document.querySelector('[data-link]').hidden`)
@@ -113,7 +113,7 @@ func TestAStationSeesHowItsFilesStand(t *testing.T) {
 	if _, err := s.auth.CreateUser(t.Context(), "stan", password, auth.Station); err != nil {
 		t.Fatal(err)
 	}
-	b := openTab(t, openBrowser(t), s)
+	b := openTab(t, s)
 	b.size(1440, 900)
 	b.open("/login")
 	b.do("sign in", chromedp.SendKeys(chromedp.CSS(`[name=name]`), "stan"), chromedp.SendKeys(chromedp.CSS(`[name=password]`), password+"\r"),

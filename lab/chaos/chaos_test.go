@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"testing"
@@ -19,6 +18,7 @@ import (
 	"github.com/recto-edge/recto/lab/chaos/history"
 	"github.com/recto-edge/recto/lab/chaos/volume"
 	"github.com/recto-edge/recto/lab/chaos/wire"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 func TestMain(m *testing.M) {
@@ -34,13 +34,9 @@ const diskSize = 192 << 20
 // built here.
 func binary(t *testing.T) string {
 	t.Helper()
-	if bin := os.Getenv("RECTO_BIN"); bin != "" {
-		return bin
-	}
-	bin := filepath.Join(t.TempDir(), "recto")
-	cmd := exec.Command("go", "build", "-o", bin, "../../cmd/recto")
-	if out, err := cmd.CombinedOutput(); err != nil {
-		t.Fatalf("build: %v: %s", err, out)
+	bin, err := launch.Binary()
+	if err != nil {
+		t.Fatal(err)
 	}
 	return bin
 }

@@ -20,6 +20,7 @@ import (
 	"github.com/recto-edge/recto/lab/chaos/paper"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 // Recto runs the built binary. It is a black box: the command line, the API, and
@@ -107,7 +108,7 @@ name = %q
 
 // Command implements System.
 func (r *Recto) Command(c *Cluster, m *Member) *exec.Cmd {
-	cmd := exec.Command(r.binOf(m), "up", "--config", r.configFile(c, m))
+	cmd := launch.Node{Binary: r.binOf(m), Config: r.configFile(c, m)}.Command()
 	// The clock counts for nothing but with a binary made by Build.
 	cmd.Env = append(os.Environ(), "HOME="+c.base, clockEnv+"="+clockFile(m), delayEnv+"="+r.Delay.String(), holderEnv+"="+holderPatience.String())
 	cmd.Env = append(cmd.Env, r.Env...)

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 const nodeCount = 3
@@ -64,9 +65,10 @@ func (d *demo) addNode(ctx context.Context, port int) error {
 
 // startNode starts n and waits until it is ready.
 func (d *demo) startNode(ctx context.Context, n *node, flags ...string) (err error) {
-	args := []string{"up", "--data", n.data, "--name", n.name, "--listen", loopback(n.port), "--peer-listen", loopback(n.port + 1)}
-	cmd := command(context.WithoutCancel(ctx), d.recto, append(args, flags...)...)
-	cmd.Env = append(cmd.Env, "RECTO_WORKERS=1") // three nodes share this machine
+	cmd := launch.Node{
+		Binary: d.recto, Data: n.data, Name: n.name, Listen: loopback(n.port), Peer: loopback(n.port + 1), Flags: flags,
+		Env: append(environment(), "RECTO_WORKERS=1"), // three nodes share this machine
+	}.Command()
 	if n.process, err = d.start(n.name, cmd); err != nil {
 		return err
 	}

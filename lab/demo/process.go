@@ -79,12 +79,16 @@ func (d *demo) checkProcesses() error {
 // never reach a real installation.
 func command(ctx context.Context, program string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, program, args...)
-	cmd.Env = slices.DeleteFunc(os.Environ(), func(variable string) bool {
+	cmd.Env = environment()
+	return cmd
+}
+
+func environment() []string {
+	return slices.DeleteFunc(os.Environ(), func(variable string) bool {
 		name, _, _ := strings.Cut(strings.ToUpper(variable), "=")
 		return strings.HasPrefix(name, "RECTO_") || strings.HasPrefix(name, "MINIO_") || strings.HasPrefix(name, "PG") ||
 			strings.HasSuffix(name, "_PROXY")
 	})
-	return cmd
 }
 
 // output runs cmd and returns what it prints.

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"log/slog"
 	"maps"
 	"os"
@@ -22,6 +21,7 @@ import (
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
 	"github.com/recto-edge/recto/node/store/backup"
 )
 
@@ -50,20 +50,10 @@ func measureArchive(ctx context.Context, dir string, documents, expire int) (f m
 	n, cfg := archiveNode{dir: dir}, config.Default()
 	cfg.Data, cfg.Listen, cfg.Cluster.Listen = dir, "127.0.0.1:0", "127.0.0.1:0"
 	log := slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))
-	if n.node, err = node.New(cfg, node.Build{Version: "benchmark"}, log); err != nil {
+	if n.node, n.Client, err = nodetest.StartNode(ctx, cfg, nodetest.Options{Logger: log}); err != nil {
 		return f, err
 	}
 	defer func() { err = errors.Join(err, n.node.Stop(context.WithoutCancel(ctx))) }()
-	if err := n.node.Start(ctx, io.Discard); err != nil {
-		return f, err
-	}
-	access, err := node.LocalAccess(dir)
-	if err != nil {
-		return f, err
-	}
-	if n.Client, err = client.New(access.URL, access.Key, client.TLS{}); err != nil {
-		return f, err
-	}
 	defer n.Close()
 	cpu, err := n.measureIncrementalBackup(ctx)
 	if f.addFigure("backup", "CPU of an incremental backup of 100 documents", cpu); err != nil || expire == 0 {

@@ -4,8 +4,6 @@ import (
 	"bytes"
 	"context"
 	"fmt"
-	"io"
-	"log/slog"
 	"maps"
 	"net/http/httptest"
 	"os"
@@ -16,18 +14,16 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/broker"
-	recto "github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/config"
-	"github.com/recto-edge/recto/node/e2e/nodetest/child"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
-const (
-	startTimeout = 3 * time.Minute
-	anyPort      = "127.0.0.1:0" // as the peer address, it also lets the node choose its broker's port
-)
+const anyPort = "127.0.0.1:0" // as the peer address, it also lets the node choose its broker's port
 
 // node is the measured node. Only commands and routes that 0.12.0 has may be used on it.
 type node struct {
@@ -49,16 +45,15 @@ func (n *node) start(ctx context.Context) (err error) {
 		return err
 	}
 	address := fmt.Sprintf("127.0.0.1:%d", port)
-	running := ctx
 	if n.words != "" {
 		err = n.startInProcess(ctx, address)
 	} else {
-		running, err = n.startBinary(ctx, address)
+		err = n.startBinary(ctx, address)
 	}
 	if err != nil {
 		return err
 	}
-	starting, cancel := context.WithTimeout(running, startTimeout)
+	starting, cancel := context.WithTimeout(ctx, deadline.Event)
 	defer cancel()
 	key, err := n.runUntilDone(starting, "keys", "add", "series", "--role", "reviewer")
 	if err != nil {
@@ -74,21 +69,20 @@ func (n *node) start(ctx context.Context) (err error) {
 	return n.setUpModel(starting)
 }
 
-// startBinary starts the measured binary, and returns a context that ends when it exits.
-func (n *node) startBinary(ctx context.Context, address string) (context.Context, error) {
-	var output bytes.Buffer
-	process := n.newCommand(ctx, "up", "--listen", address, "--peer-listen", anyPort)
-	process.Stdout, process.Stderr = &output, &output
-	if err := child.Start(process); err != nil {
-		return nil, err
+// startBinary starts the measured binary, and waits until it is ready.
+func (n *node) startBinary(ctx context.Context, address string) error {
+	var output launch.Log
+	process, err := launch.Node{
+		Binary: n.binary, Data: filepath.Join(n.folder, "node"), Listen: address, Peer: anyPort, Env: n.environment(),
+	}.Start(&output)
+	if err != nil {
+		return err
 	}
-	running, exited := context.WithCancelCause(context.WithoutCancel(ctx))
-	go func() {
-		_ = process.Wait()
-		exited(fmt.Errorf("the node has exited: %s", &output))
-	}()
-	n.cleanups = append(n.cleanups, func() { _ = process.Process.Kill(); <-running.Done() })
-	return running, nil
+	n.cleanups = append(n.cleanups, process.Kill)
+	if err := process.WaitReady(ctx); err != nil {
+		return fmt.Errorf("%w: %s", err, &output)
+	}
+	return nil
 }
 
 // startInProcess starts a node that shares the pages' words with other runs. The binary then only sends commands.
@@ -96,13 +90,13 @@ func (n *node) startInProcess(ctx context.Context, address string) error {
 	cfg := config.Default()
 	cfg.Data, cfg.Listen, cfg.Cluster.Listen = filepath.Join(n.folder, "node"), address, anyPort
 	cfg.Limits.MinFree = 1 << 20
-	own, err := recto.New(cfg, recto.Build{Version: "series"}, slog.New(slog.DiscardHandler))
+	own, admin, err := nodetest.StartNode(ctx, cfg, nodetest.Options{SavedWords: n.words})
 	if err != nil {
 		return err
 	}
-	own.SaveWordsIn(n.words)
+	admin.Close()
 	n.cleanups = append(n.cleanups, func() { _ = own.Stop(context.WithoutCancel(ctx)) })
-	return own.Start(ctx, io.Discard)
+	return nil
 }
 
 func (n *node) setUpModel(ctx context.Context) error {
@@ -125,11 +119,15 @@ func (n *node) stop() {
 // newCommand returns a command for this node, without the variables that could select another node or provider.
 func (n *node) newCommand(ctx context.Context, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, n.binary, append(args, "--data", filepath.Join(n.folder, "node"))...)
-	cmd.Env = slices.DeleteFunc(os.Environ(), func(variable string) bool {
+	cmd.Env = n.environment()
+	return cmd
+}
+
+func (n *node) environment() []string {
+	env := slices.DeleteFunc(os.Environ(), func(variable string) bool {
 		return strings.HasPrefix(variable, "RECTO_") || strings.HasPrefix(variable, "OPENAI_")
 	})
-	cmd.Env = append(cmd.Env, "RECTO_HOME="+filepath.Join(n.folder, "node"))
-	return cmd
+	return append(env, "RECTO_HOME="+filepath.Join(n.folder, "node"))
 }
 
 func (n *node) run(ctx context.Context, args ...string) (string, error) {

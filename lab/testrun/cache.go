@@ -14,7 +14,7 @@ const noCache = "-count=1"
 
 // hasUntrackedInput matches tests that start bin/recto, or a program that reads the checkout. Go's test cache tracks
 // the files that a test opens, but neither the programs that it starts nor their input.
-var hasUntrackedInput = regexp.MustCompile(`RECTO_BIN|(exec\.Command|testenv\.Tool).*"(go|git|make|sh|bash|python3)"`)
+var hasUntrackedInput = regexp.MustCompile(`RECTO_BIN|launch\.Binary|(exec\.Command|testenv\.Tool).*"(go|git|make|sh|bash|python3)"`)
 
 // separateUncacheable moves the packages with untracked input into batches that always run.
 func separateUncacheable(batches []*batch) ([]*batch, error) {

@@ -11,17 +11,17 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/recto-edge/recto/embedded/porttest"
-	"github.com/recto-edge/recto/node/e2e/nodetest/child"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 // node is a process of the binary.
 type node struct {
 	t                              *testing.T
 	binary, name, data, addr, peer string
-	cmd                            *exec.Cmd
+	running                        *launch.Process
 	env                            []string // further settings
 }
 
@@ -40,29 +40,25 @@ func newNode(t *testing.T, binary, name string) *node {
 // command returns a command of the binary that ignores the caller's environment, and so reaches only this node.
 func (n *node) command(args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(n.t.Context(), n.binary, args...) //nolint:gosec // the binary under test
-	cmd.Env = []string{
-		"RECTO_HOME=" + n.data, "RECTO_WORKERS=1", "HOME=" + filepath.Dir(n.data), "TMPDIR=" + os.TempDir(), "TZ=UTC",
-	}
-	cmd.Env = append(cmd.Env, n.env...)
+	cmd.Env = n.environment()
 	return cmd
 }
 
-func (n *node) start(flags ...string) {
-	log, err := os.OpenFile(n.data+".log", os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
-	must(n.t, err)
-	n.cmd = n.command(append([]string{"up", "--name", n.name, "--listen", n.addr, "--peer-listen", n.peer}, flags...)...)
-	n.cmd.Stdout, n.cmd.Stderr = log, log
-	must(n.t, child.Start(n.cmd))
-	must(n.t, log.Close())
+func (n *node) environment() []string {
+	return append([]string{
+		"RECTO_HOME=" + n.data, "RECTO_WORKERS=1", "HOME=" + filepath.Dir(n.data), "TMPDIR=" + os.TempDir(), "TZ=UTC",
+	}, n.env...)
 }
 
-func (n *node) kill() {
-	if n.cmd != nil && n.cmd.Process != nil {
-		_ = n.cmd.Process.Kill()
-		_ = n.cmd.Wait() // a killed process always returns an error
-	}
-	n.cmd = nil
+func (n *node) start(flags ...string) {
+	var err error
+	n.running, err = launch.Node{
+		Binary: n.binary, Data: n.data, Name: n.name, Listen: n.addr, Peer: n.peer, Flags: flags, Env: n.environment(),
+	}.StartWithLogFile()
+	must(n.t, err)
 }
+
+func (n *node) kill() { n.running.Kill() }
 
 // run runs a command, and returns an error with its output if it fails.
 func (n *node) run(stdin string, args ...string) error {
@@ -92,7 +88,7 @@ func (n *node) send(method, path string, body []byte) (status int, response []by
 	if json.Valid(body) {
 		r.Header.Set("Content-Type", "application/json")
 	}
-	resp, err := (&http.Client{Timeout: time.Minute}).Do(r)
+	resp, err := (&http.Client{Timeout: deadline.Request}).Do(r)
 	if err != nil {
 		return 0, nil, err
 	}

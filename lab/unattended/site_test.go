@@ -18,12 +18,13 @@ import (
 	"github.com/recto-edge/recto/node/connect/bucket/buckettest"
 	"github.com/recto-edge/recto/node/connect/postgres/postgrestest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 const (
 	model    = "compatible-reader" // the name that recto llm setup gives to the provider's model
 	bucket   = "inbox"
-	patience = 3 * time.Minute // for each awaited event
+	patience = deadline.Event // for each awaited event
 )
 
 // site is a cluster with its model, and optionally its bucket and database.

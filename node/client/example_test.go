@@ -7,8 +7,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
-	"log/slog"
 	"os"
 
 	"github.com/recto-edge/recto/node"
@@ -81,9 +79,9 @@ func startNode() (url, key string, stop func()) {
 	check(err)
 	cfg := config.Default()
 	cfg.Data, cfg.Listen, cfg.Cluster.Listen = dir, "127.0.0.1:0", "127.0.0.1:0"
-	n, err := node.New(cfg, node.Build{Version: "example"}, slog.New(slog.DiscardHandler))
+	n, admin, err := nodetest.StartNode(context.Background(), cfg, nodetest.Options{})
 	check(err)
-	check(n.Start(context.Background(), io.Discard))
+	admin.Close()
 	access, err := node.LocalAccess(dir)
 	check(err)
 	return access.URL, access.Key, func() { check(errors.Join(n.Stop(context.Background()), os.RemoveAll(dir))) }

@@ -9,13 +9,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/chromedp/cdproto/network"
 	cdppage "github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 // axeScript is where "make axe" puts axe-core.
@@ -67,7 +67,7 @@ func TestAccessibility(t *testing.T) {
 	p := newProcess(t)
 	p.start()
 	p.ready()
-	a := &pageAudit{tab: openTab(t, 15*time.Minute), origin: "http://" + p.addr, audited: map[string]bool{}}
+	a := &pageAudit{tab: openTab(t, deadline.Journey), origin: "http://" + p.addr, audited: map[string]bool{}}
 	if _, err := chromedp.Call(a.ctx, cdppage.AddScriptToEvaluateOnNewDocument, cdppage.AddScriptToEvaluateOnNewDocumentParams{Source: string(source)}); err != nil {
 		t.Fatalf("load axe-core: %v", err)
 	}

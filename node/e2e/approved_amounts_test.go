@@ -9,13 +9,14 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 // A reviewer corrects a total from 840 to 480 while a real node's model is still reading. The model's answer appears
 // beside the entry, and the exports pay what was approved.
 func TestCorrectionInTheBrowserIsPaid(t *testing.T) {
 	t.Parallel()
-	b, p, totals := openTab(t, 3*patience), newProcess(t), make(chan string, 1)
+	b, p, totals := openTab(t, deadline.Journey), newProcess(t), make(chan string, 1)
 	p.start()
 	p.ready()
 	origin := "http://" + p.addr

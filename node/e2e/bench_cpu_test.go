@@ -17,6 +17,8 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/lab/floors"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 // The figures here are CPU time (user and system) of whole processes, in turn with the
@@ -56,7 +58,7 @@ func firstPages(t *testing.T, files []string) []string {
 
 // TestP2 compares scanned pages to words, codes and checked fields with tesseract's words.
 func TestP2(t *testing.T) {
-	bin, err := buildOnce()
+	bin, err := launch.Binary()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -126,7 +128,7 @@ func compareWithRapidOCR(t *testing.T, set string, pages []string, ours time.Dur
 // TestP4 measures what reading an invoice that is exact data costs, start included, and
 // the peak of memory when everything is in use.
 func TestP4(t *testing.T) {
-	bin, err := buildOnce()
+	bin, err := launch.Binary()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -163,7 +165,7 @@ func TestP5(t *testing.T) {
 		if !ok {
 			t.Fatal("not acknowledged")
 		}
-		p.within(10*time.Minute, "the scan is read", func() bool { return p.record(r.ID).State.Settled() })
+		p.within(deadline.Journey, "the scan is read", func() bool { return p.record(r.ID).State.Settled() })
 		defer p.kill()
 		return time.Since(start)
 	}

@@ -38,7 +38,7 @@ type meteredNode struct {
 func (m *meteredNode) cpuTime() time.Duration {
 	const schedulerClock = 2 // see clock_getcpuclockid(3)
 	var now unix.Timespec
-	if err := unix.ClockGettime(int32(^m.p.cmd.Process.Pid<<3|schedulerClock), &now); err != nil {
+	if err := unix.ClockGettime(int32(^m.p.running.Pid()<<3|schedulerClock), &now); err != nil {
 		m.p.t.Fatal(err)
 	}
 	return time.Duration(now.Nano())

@@ -16,6 +16,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/datadir"
 	"github.com/recto-edge/recto/lab/floors"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 // bornDigitalInvoices returns the PDFs of the data set real_invoices that are not scans. Without that set, it says so
@@ -86,7 +87,7 @@ func extractCosts(t *testing.T, bin string, files []string) (total time.Duration
 // TestP0 compares the CPU time of "recto extract" on born-digital invoices with that of pdftotext, which runs once for
 // each file. Both include their start-up.
 func TestP0(t *testing.T) {
-	bin, err := buildOnce()
+	bin, err := launch.Binary()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/lab/floors"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 // The size of the comparison with an earlier release, which takes about five minutes.
@@ -27,7 +28,7 @@ func TestAgainstRelease(t *testing.T) {
 	if previous == "" {
 		t.Skip("RECTO_PREVIOUS does not name an earlier binary; run make bench NAME=release")
 	}
-	current, err := buildOnce()
+	current, err := launch.Binary()
 	if err != nil {
 		t.Fatal(err)
 	}

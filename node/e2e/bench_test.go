@@ -18,6 +18,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 // The speed figures of docs/benchmarks.md: each a ratio against a named peer on
@@ -139,7 +140,7 @@ func childrenWorked(t *testing.T) time.Duration {
 // worked is the processor time of a process that runs.
 func (p *process) worked() time.Duration {
 	p.t.Helper()
-	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", p.cmd.Process.Pid))
+	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", p.running.Pid()))
 	if err != nil {
 		p.t.Fatal(err)
 	}
@@ -262,7 +263,7 @@ func TestP6(t *testing.T) {
 		rss = append(rss, used.owned()+used.files)
 		p.kill()
 	}
-	bin, err := buildOnce()
+	bin, err := launch.Binary()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -33,6 +33,7 @@ import (
 	"github.com/recto-edge/recto/node/connect/bucket/buckettest"
 	"github.com/recto-edge/recto/node/connect/postgres/postgrestest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 
@@ -91,7 +92,7 @@ func (s *brokenSite) connection(id string) doc.Connection {
 }
 
 func (s *brokenSite) run(args ...string) string {
-	bin, err := buildOnce()
+	bin, err := launch.Binary()
 	if err != nil {
 		s.t.Fatal(err)
 	}

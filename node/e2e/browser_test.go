@@ -23,15 +23,12 @@ type tab struct {
 	ctx context.Context
 }
 
-// openTab starts a Chromium that ends with the test.
+// openTab opens an isolated tab that closes with the test, or after limit.
 func openTab(t *testing.T, limit time.Duration) *tab {
 	t.Helper()
-	path := browser.Find(t)
+	browser.Find(t)
 	testenv.Slow(t) // together they would exceed the default timeout of go test
-	ctx, stop := browser.New(path)
-	ctx, cancel := context.WithTimeout(ctx, limit)
-	t.Cleanup(func() { cancel(); stop() })
-	b := &tab{t, ctx}
+	b := &tab{t, browser.NewTab(t, limit)}
 	b.leave()
 	return b
 }

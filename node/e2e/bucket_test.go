@@ -14,6 +14,7 @@ import (
 
 	"github.com/recto-edge/recto/node/connect/bucket/buckettest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 // drops is how many objects are dropped, and how often Recto and the server are killed
@@ -55,7 +56,7 @@ func dropThroughKills(t *testing.T, server buckettest.Store, variable string) {
 	dropped := make(chan error, 1)
 	go func() { dropped <- dropAll(t.Context(), server, objects, &put) }()
 	for i := range nodeKills {
-		p.within(10*time.Minute, "more is dropped", func() bool { return int(put.Load()) >= (i+1)*objects/(nodeKills+1) })
+		p.within(deadline.Journey, "more is dropped", func() bool { return int(put.Load()) >= (i+1)*objects/(nodeKills+1) })
 		if i*serverKills/nodeKills != (i+1)*serverKills/nodeKills {
 			server.Kill()
 			server.Start()
@@ -68,7 +69,7 @@ func dropThroughKills(t *testing.T, server buckettest.Store, variable string) {
 		t.Fatal(err)
 	}
 	began := time.Now()
-	p.within(20*time.Minute, "each object is a document that was read", func() bool {
+	p.within(deadline.Bulk, "each object is a document that was read", func() bool {
 		done := 0
 		for _, s := range p.all() {
 			if s.State == doc.StateDone {
@@ -87,7 +88,7 @@ func dropThroughKills(t *testing.T, server buckettest.Store, variable string) {
 	if len(names) != objects || len(all) != objects {
 		t.Errorf("%d documents of %d names from %d objects", len(all), len(names), objects)
 	}
-	p.within(10*time.Minute, "each has its result", func() bool {
+	p.within(deadline.Journey, "each has its result", func() bool {
 		results := 0
 		for _, key := range server.Keys("inbox") {
 			if strings.HasSuffix(key, ".recto.json") {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 // threeProcesses is a cluster of real processes.
@@ -98,7 +99,7 @@ func TestCloud_ManyDocumentsKeepOneCap(t *testing.T) {
 	send(n/2, n)
 	took(fmt.Sprintf("%d documents taken", n))
 	looked := time.Now()
-	all[0].within(20*time.Minute, "all documents are read", func() bool {
+	all[0].within(deadline.Bulk, "all documents are read", func() bool {
 		if time.Since(looked) < time.Second {
 			return false // the list of all of them costs the members more than reading one
 		}

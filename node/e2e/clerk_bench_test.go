@@ -18,6 +18,7 @@ import (
 
 	"github.com/recto-edge/recto/lab/floors"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 // TestP7 measures how long a clerk waits for the next document: from the key that approves one to the next
@@ -36,7 +37,7 @@ func TestP7(t *testing.T) {
 			t.Fatalf("RECTO_REVIEW_DOCUMENTS is %q, want a number of at least 10", value)
 		}
 	}
-	b := openTab(t, 30*time.Minute)
+	b := openTab(t, deadline.Bulk)
 	p := newProcess(t)
 	p.start()
 	p.ready()
@@ -46,7 +47,7 @@ func TestP7(t *testing.T) {
 			t.Fatal("an invoice was not accepted")
 		}
 	}
-	p.within(20*time.Minute, "all invoices are read", func() bool {
+	p.within(deadline.Bulk, "all invoices are read", func() bool {
 		done := 0
 		for _, s := range p.all() {
 			if s.State.Settled() {

@@ -15,6 +15,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 // shown is what a clerk has before her: all words of the panel, and what asks for something.
@@ -65,7 +66,7 @@ func TestClerk_MixedPapers(t *testing.T) {
 	if from == "" {
 		t.Skip("soak test: make soak NAME=mixed PAPERS=FOLDER")
 	}
-	b := openTab(t, time.Hour)
+	b := openTab(t, 2*deadline.Bulk)
 	p := newProcess(t)
 	files, err := os.ReadDir(from)
 	if err != nil {
@@ -86,7 +87,7 @@ func TestClerk_MixedPapers(t *testing.T) {
 			}
 		}
 	}
-	p.within(30*time.Minute, "all papers are read", func() bool {
+	p.within(deadline.Bulk, "all papers are read", func() bool {
 		all := p.all()
 		return len(all) > 0 && !slices.ContainsFunc(all, func(s doc.Summary) bool { return !s.State.Settled() })
 	})

@@ -17,6 +17,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/e2e/nodetest/line"
 )
 
@@ -148,7 +149,7 @@ func TestClerk_LosesNothing(t *testing.T) {
 		t.Skip("soak test: make soak NAME=clerk")
 	}
 	kills, cuts := documents/5, documents*2/5
-	b := openTab(t, 5*patience)
+	b := openTab(t, deadline.Journey)
 	p := newProcess(t)
 	p.start()
 	p.ready()

@@ -18,6 +18,7 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 // curveType is a type as an admin would define it who has seen no document: names,
@@ -81,7 +82,7 @@ func TestLearningCurve(t *testing.T) {
 		done = upto
 		p.ask(http.MethodPost, "/api/v1/types/adbuy/train", "", http.StatusAccepted, nil)
 		var l doc.ModelList
-		p.within(10*patience, "the training ended", func() bool {
+		p.within(deadline.Bulk, "the training ended", func() bool {
 			p.ask(http.MethodGet, "/api/v1/types/adbuy/models", "", http.StatusOK, &l)
 			return l.Training.State == "idle"
 		})

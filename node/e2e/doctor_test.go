@@ -4,6 +4,8 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 // The doctor names the address that the node has, not the one that it would have
@@ -13,7 +15,7 @@ func TestDoctor_NamesTheNodesAddress(t *testing.T) {
 	p := newProcess(t)
 	p.start()
 	p.ready()
-	bin, err := buildOnce()
+	bin, err := launch.Binary()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -5,16 +5,17 @@ import (
 	"net/http"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
+
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 // An admin gets from the document list to a file with chosen columns, and reorders a column by keyboard.
 func TestExportTemplateEditor(t *testing.T) {
 	t.Parallel()
-	b := openTab(t, 10*time.Minute)
+	b := openTab(t, deadline.Journey)
 	p := newProcess(t)
 	p.start()
 	p.ready()

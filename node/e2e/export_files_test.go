@@ -14,7 +14,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	cdpbrowser "github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/chromedp"
@@ -26,6 +25,7 @@ import (
 	"github.com/recto-edge/recto/node/connect/bucket/buckettest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 const omissionsFile = "_NOT-EXPORTED.txt"
@@ -211,7 +211,7 @@ func TestBucket_WritesAndErasesResultPDFs(t *testing.T) {
 
 func TestExportFiles_InTheBrowser(t *testing.T) {
 	t.Parallel()
-	b, p, dir := openTab(t, 5*time.Minute), newProcess(t), t.TempDir()
+	b, p, dir := openTab(t, deadline.Journey), newProcess(t), t.TempDir()
 	p.start()
 	p.ready()
 	origin := "http://" + p.addr

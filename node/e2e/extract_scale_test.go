@@ -19,6 +19,7 @@ import (
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 // extractCluster is three nodes and a remote worker with one slot each. The last node receives the calls.
@@ -70,7 +71,7 @@ func startExtractCluster(t *testing.T, firstBinary string) *extractCluster {
 	})
 	invited, err := c.client.InviteWorkers(t.Context(), "hall")
 	check(err)
-	bin, err := buildOnce()
+	bin, err := launch.Binary()
 	check(err)
 	c.workers = &farmhands{t: t, bin: bin, args: append(strings.Fields(invited.Command)[1:], "--workers", "1", "--log", "debug", "--cache", c.workerDir)}
 	t.Cleanup(c.killWorker)
@@ -130,7 +131,7 @@ func (c *extractCluster) checkNothingStored() {
 			c.t.Errorf("%s has %q", place, traces[i])
 		}
 	}
-	logs := map[string]*processLog{c.workerDir: c.workers.logs[0]}
+	logs := map[string]*launch.Log{c.workerDir: c.workers.logs[0]}
 	for _, p := range c.nodes {
 		logs[p.data] = p.log
 	}

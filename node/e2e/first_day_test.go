@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp"
+
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 // TestFirstDay does what a new user does, with the built binary and a real
@@ -12,7 +14,7 @@ import (
 // at its fields on the page. RECTO_SCREENSHOTS keeps a picture.
 func TestFirstDay(t *testing.T) {
 	t.Parallel()
-	b := openTab(t, 3*patience)
+	b := openTab(t, deadline.Journey)
 	sample, err := filepath.Abs("../../packaging/samples/e-invoice.pdf")
 	if err != nil {
 		t.Fatal(err)

@@ -17,6 +17,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 	"github.com/recto-edge/recto/node/llm/prompt"
 )
@@ -179,7 +180,7 @@ const sheetsOfKind = 4
 // site reads each whole, a person corrects and approves, and the third paper is read without a question.
 func TestFirstPaper(t *testing.T) {
 	t.Parallel()
-	b := openTab(t, 3*patience)
+	b := openTab(t, deadline.Journey)
 	all, said := llmtest.Labels{}, llmtest.Labels{} // what is right, and what the model says
 	kinds := firstKinds()
 	if os.Getenv("RECTO_KINDS") != "all" { // make tasks runs all of them

@@ -29,6 +29,7 @@ import (
 	"github.com/recto-edge/recto/node/connect/all"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/child"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/ui"
 )
@@ -271,7 +272,7 @@ func (h *healthCluster) damage(id doc.ID, content []byte) {
 
 // run runs a command against node a, and returns its standard output and exit code.
 func (h *healthCluster) run(args ...string) (string, int) {
-	bin, err := buildOnce()
+	bin, err := launch.Binary()
 	h.must(err)
 	cmd := exec.Command(bin, append(args, "--data", h.a.data)...)
 	out, _ := cmd.Output() // the exit code shows a failure

@@ -20,6 +20,7 @@ import (
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/recovery"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 // rotationNode is a node in its own process, with a client.
@@ -60,7 +61,7 @@ func (n rotationNode) addPeer(bin string) rotationNode {
 // run runs a command of this build against the node, and returns its output.
 func (n rotationNode) run(args ...string) string {
 	n.t.Helper()
-	bin, err := buildOnce()
+	bin, err := launch.Binary()
 	n.check(err)
 	out, err := exec.CommandContext(n.t.Context(), bin, append(args, "--data", n.data)...).CombinedOutput()
 	if err != nil {

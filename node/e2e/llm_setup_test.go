@@ -6,17 +6,17 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 
 func TestLLMSetupInTheBrowser(t *testing.T) {
 	t.Parallel()
-	b := openTab(t, 5*time.Minute)
+	b := openTab(t, deadline.Journey)
 	server := httptest.NewServer(llmtest.New(llmtest.Config{Key: "secret"}))
 	t.Cleanup(server.Close)
 	p := newProcess(t)

@@ -10,13 +10,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/llm/prompt"
 )
 
@@ -83,7 +83,7 @@ func serveBerths(t *testing.T, rows []berth, permits <-chan struct{}) string {
 func TestLongTable_ProgressAndCorrections(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	b, p, permits := openTab(t, 10*time.Minute), newProcess(t), make(chan struct{}, 6)
+	b, p, permits := openTab(t, deadline.Journey), newProcess(t), make(chan struct{}, 6)
 	p.http.Timeout = patience // the test does not time the export
 	text, want := berthLog(10_000)
 	misread := slices.Clone(want)

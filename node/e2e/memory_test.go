@@ -27,7 +27,7 @@ func (m memoryUse) String() string {
 // memory returns the kernel's figures for the process. It sends no request, so an idle node stays idle.
 func (p *process) memory() memoryUse {
 	p.t.Helper()
-	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", p.cmd.Process.Pid))
+	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", p.running.Pid()))
 	if err != nil {
 		p.t.Fatal(err)
 	}

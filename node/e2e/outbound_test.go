@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/chromedp/chromedp"
 	"github.com/minio/minio-go/v7"
@@ -21,6 +20,7 @@ import (
 	"github.com/recto-edge/recto/node/connect/bucket/buckettest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
@@ -142,7 +142,7 @@ func TestResponsesMaskSecretsInURLs(t *testing.T) {
 
 func TestReplaceModelInTheBrowser(t *testing.T) {
 	t.Parallel()
-	b := openTab(t, 5*time.Minute)
+	b := openTab(t, deadline.Journey)
 	server := httptest.NewServer(llmtest.New(llmtest.Config{}))
 	t.Cleanup(server.Close)
 	p := newProcess(t)

@@ -5,86 +5,41 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"fmt"
 	"io"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
 	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
-	"github.com/recto-edge/recto/node/e2e/nodetest/child"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 // process is the built binary running as a node.
 type process struct {
-	t    *testing.T
-	bin  string // the binary to run; empty: this build
-	data string
-	addr string
-	peer string // address for other nodes; empty: as configured
-	conf string // configuration file; empty: none
-	log  *processLog
-	cmd  *exec.Cmd
-	http *http.Client
+	t       *testing.T
+	bin     string // the binary to run; empty: this build
+	data    string
+	addr    string
+	peer    string // address for other nodes; empty: as configured
+	conf    string // configuration file; empty: none
+	log     *launch.Log
+	running *launch.Process // nil before the start and after a kill
+	http    *http.Client
 }
-
-// processLog collects the output of a process. It can be read while the process runs.
-type processLog struct {
-	mu   sync.Mutex
-	text strings.Builder
-}
-
-// Write implements io.Writer.
-func (l *processLog) Write(b []byte) (int, error) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return l.text.Write(b)
-}
-
-// String returns the output so far.
-func (l *processLog) String() string {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return l.text.String()
-}
-
-// Reset discards the output so far.
-func (l *processLog) Reset() {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.text.Reset()
-}
-
-var buildOnce = sync.OnceValues(func() (string, error) {
-	if bin := os.Getenv("RECTO_BIN"); bin != "" {
-		return bin, nil
-	}
-	dir, err := os.MkdirTemp("", "recto-bin")
-	if err != nil {
-		return "", err
-	}
-	bin := filepath.Join(dir, "recto")
-	out, err := exec.Command("go", "build", "-o", bin, "../../cmd/recto").CombinedOutput()
-	if err != nil {
-		return "", fmt.Errorf("build: %w: %s", err, out)
-	}
-	return bin, nil
-})
 
 // patience bounds every wait for an event.
-const patience = 3 * time.Minute
+const patience = deadline.Event
 
 // newProcess prepares a node on a fresh data folder; start starts it.
 func newProcess(t *testing.T) *process {
 	t.Helper()
-	p := &process{t: t, data: filepath.Join(t.TempDir(), "data"), addr: porttest.Addr(t), peer: porttest.Addr(t), http: &http.Client{Timeout: 10 * time.Second}}
+	p := &process{t: t, data: filepath.Join(t.TempDir(), "data"), addr: porttest.Addr(t), peer: porttest.Addr(t), http: &http.Client{Timeout: deadline.Request}}
 	t.Cleanup(func() {
 		p.kill()
 		if t.Failed() && p.log != nil {
@@ -98,35 +53,23 @@ func tail(s string, n int) string { return s[max(0, len(s)-n):] }
 
 func (p *process) start() {
 	p.t.Helper()
-	bin, err := buildOnce()
+	bin, err := launch.Binary()
 	if err != nil {
 		p.t.Fatal(err)
 	}
 	if p.log == nil {
-		p.log = &processLog{}
+		p.log = &launch.Log{}
 	}
-	args := []string{"up", "--data", p.data, "--listen", p.addr}
-	if p.peer != "" {
-		args = append(args, "--peer-listen", p.peer)
-	}
-	if p.conf != "" {
-		args = append(args, "--config", p.conf)
-	}
-	p.cmd = exec.Command(cmp.Or(p.bin, bin), args...)
-	p.cmd.Stdout, p.cmd.Stderr = p.log, p.log
-	if err := child.Start(p.cmd); err != nil {
+	node := launch.Node{Binary: cmp.Or(p.bin, bin), Data: p.data, Listen: p.addr, Peer: p.peer, Config: p.conf}
+	if p.running, err = node.Start(p.log); err != nil {
 		p.t.Fatal(err)
 	}
 }
 
 // kill is SIGKILL, and waits until the process is gone.
 func (p *process) kill() {
-	if p.cmd == nil || p.cmd.Process == nil { // it did not start
-		return
-	}
-	_ = p.cmd.Process.Kill()
-	_ = p.cmd.Wait()
-	p.cmd = nil
+	p.running.Kill()
+	p.running = nil
 }
 
 // configure gives the node a configuration file.
@@ -160,6 +103,9 @@ func (p *process) within(patience time.Duration, what string, ok func() bool) {
 func (p *process) ready() {
 	p.t.Helper()
 	p.until("the node is ready", func() bool {
+		if p.running != nil && p.running.HasExited() {
+			p.t.Fatalf("the node has exited: %v", p.running.Wait())
+		}
 		code, _, err := p.call(http.MethodGet, "/readyz", nil)
 		return err == nil && code == http.StatusOK
 	})

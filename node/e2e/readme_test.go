@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 // readmeRoot is the repository root, relative to this package.
@@ -162,7 +163,7 @@ func matchesShownLine(shown, line string) bool {
 // checkout, and returns the script's output.
 func runManualScript(t *testing.T, script string) string {
 	t.Helper()
-	bin, err := buildOnce()
+	bin, err := launch.Binary()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -46,7 +46,7 @@ func TestHostileInput(t *testing.T) {
 		}
 	}
 	p.settled(len(names))
-	pid, before := p.cmd.Process.Pid, p.memoryWithHeap()
+	pid, before := p.running.Pid(), p.memoryWithHeap()
 	var slowest time.Duration
 	for i := 0; i < len(all); i += step {
 		body, err := os.ReadFile(all[i])
@@ -69,7 +69,7 @@ func TestHostileInput(t *testing.T) {
 			t.Errorf("%s: %s", names[s.ID], r.Reason.Message)
 		}
 	}
-	if p.cmd.Process.Pid != pid || p.cmd.ProcessState != nil {
+	if p.running.Pid() != pid || p.running.HasExited() {
 		t.Error("the process did not survive")
 	}
 	// The node returns unused memory to the system after it has been idle for 30 seconds.

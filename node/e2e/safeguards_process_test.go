@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 
@@ -38,7 +39,7 @@ func startProcessSite(t *testing.T) (*controlledSite, *process) {
 // command runs a command of the node's binary against the node, and fails the test if the command fails.
 func (p *process) command(stdin string, args ...string) {
 	p.t.Helper()
-	bin, err := buildOnce()
+	bin, err := launch.Binary()
 	if err != nil {
 		p.t.Fatal(err)
 	}

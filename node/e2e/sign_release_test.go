@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 // The release consists of small files, with gofmt as its binary. It is verified as the manual describes.
@@ -15,7 +16,7 @@ func TestSignRelease(t *testing.T) {
 	testenv.Tool(t, "jq")
 	testenv.Tool(t, "minisign")
 	t.Parallel()
-	bin, err := buildOnce()
+	bin, err := launch.Binary()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -18,6 +18,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 // liar is an OpenID provider that signs whatever a test wants.
@@ -119,7 +121,7 @@ func TestAProviderThatLies(t *testing.T) {
 	// enter signs in up to the answer of the site, and gives the way back, to be used again.
 	enter := func(jar http.CookieJar, back string) (int, string, string) {
 		t.Helper()
-		browser := &http.Client{Jar: jar, Timeout: 20 * time.Second, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
+		browser := &http.Client{Jar: jar, Timeout: deadline.Request, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
 		get := func(address string) (*http.Response, string) {
 			t.Helper()
 			res, err := browser.Get(address)

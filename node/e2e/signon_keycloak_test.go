@@ -15,6 +15,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 // realm is a site as its admins would describe it to Keycloak: carla works in accounting, and groups are sent as Keycloak does it
@@ -47,7 +48,7 @@ func startKeycloak(p *process) keycloak {
 	run(p.t, dir, "", testenv.Program(p.t, "java"), "-Xmx400m", "-Dkc.home.dir="+dir, "-Djava.util.logging.manager=org.jboss.logmanager.LogManager", "-Dpicocli.disable.closures=true",
 		"-cp", dir+"/lib/quarkus-run.jar", "io.quarkus.bootstrap.runner.QuarkusEntryPoint", "start", "--optimized", "--cache=local", "--log-level=error",
 		"--http-enabled=true", "--http-host=127.0.0.1", "--http-port="+at.Port(), "--hostname-strict=false")
-	for late := time.Now().Add(5 * time.Minute); ; <-time.After(time.Second) {
+	for late := time.Now().Add(deadline.Journey); ; <-time.After(time.Second) {
 		res, err := http.Get(k.at + "/realms/master")
 		if err == nil {
 			res.Body.Close()

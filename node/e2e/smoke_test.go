@@ -12,13 +12,14 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 // The tests in this file are the whole-system checks of make test, so they must stay quick and need nothing outside Go.
 
 func TestSmoke_ScanFromUploadToExport(t *testing.T) {
 	t.Parallel()
-	bin, err := buildOnce()
+	bin, err := launch.Binary()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/review"
 )
 
@@ -75,7 +76,7 @@ const editorRows = `[data-dock=line_items] tbody tr`
 
 func (e tableEditor) until(what, condition string) {
 	e.t.Helper()
-	for deadline := time.Now().Add(30 * time.Second); !eval[bool](e.tab, "Boolean("+condition+")"); time.Sleep(20 * time.Millisecond) {
+	for deadline := time.Now().Add(patience); !eval[bool](e.tab, "Boolean("+condition+")"); time.Sleep(20 * time.Millisecond) {
 		if time.Now().After(deadline) {
 			e.shot("failed")
 			e.t.Fatalf("%s: timed out; the rows are %q", what, e.rows())
@@ -123,7 +124,7 @@ func (e tableEditor) audit(axe []byte, what string) {
 // supplier's next invoice needs no correction.
 func TestTableEditor_CorrectionsAreExportedAndLearned(t *testing.T) {
 	t.Parallel()
-	e := tableEditor{openTab(t, 10*time.Minute)}
+	e := tableEditor{openTab(t, deadline.Journey)}
 	axe, err := os.ReadFile(axeScript)
 	testenv.Require(t, "axe-core", err)
 	p := newProcess(t)

@@ -10,6 +10,8 @@ import (
 
 	"github.com/chromedp/chromedp"
 	"github.com/emersion/go-smtp"
+
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 // letters is a mail server that keeps what it is given.
@@ -39,7 +41,7 @@ func TestTold_WhatWaits(t *testing.T) {
 	go func() { _ = server.Serve(l) }() // until it is closed
 	t.Cleanup(func() { _ = server.Close() })
 
-	b := openTab(t, 3*patience)
+	b := openTab(t, deadline.Journey)
 	p := newProcess(t)
 	p.start()
 	p.ready()

@@ -17,6 +17,7 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/child"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 	"github.com/recto-edge/recto/node/store/blob/blobtest"
 )
 
@@ -48,11 +49,11 @@ func TestTwoNodesInOneFolder_AreRefused(t *testing.T) {
 	p := newProcess(t)
 	p.start()
 	p.ready()
-	bin, err := buildOnce()
+	bin, err := launch.Binary()
 	if err != nil {
 		t.Fatal(err)
 	}
-	out, err := exec.Command(bin, "up", "--data", p.data, "--listen", "127.0.0.1:0").CombinedOutput()
+	out, err := launch.Node{Binary: bin, Data: p.data, Listen: "127.0.0.1:0"}.Command().CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "another node is running in") {
 		t.Errorf("second node: %v %s", err, out)
 	}
@@ -204,7 +205,7 @@ func TestRebuild_FromObjectsAlone(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	bin, err := buildOnce()
+	bin, err := launch.Binary()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,11 +7,11 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 
@@ -21,7 +21,7 @@ type typeEditor struct{ *clerk }
 // openTypeEditor starts an empty node, and follows the navigation to the editor.
 func openTypeEditor(t *testing.T) typeEditor {
 	t.Helper()
-	b, p := openTab(t, 6*time.Minute), newProcess(t)
+	b, p := openTab(t, deadline.Journey), newProcess(t)
 	p.start()
 	p.ready()
 	e := typeEditor{&clerk{b, p, "http://" + p.addr}}

@@ -15,6 +15,7 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 // upgradedNode runs the current code on the data folder of a release. The exported fields are the manifest that
@@ -49,7 +50,7 @@ func TestUpgrade_Rebuild(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	forEachRelease(t, func(t *testing.T, n upgradedNode) {
-		bin, err := buildOnce()
+		bin, err := launch.Binary()
 		if err != nil {
 			t.Fatal(err)
 		}

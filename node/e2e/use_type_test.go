@@ -8,13 +8,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 const ticketSchema = `{"title": "Weighbridge ticket", "type": "object",
@@ -23,7 +23,7 @@ const ticketSchema = `{"title": "Weighbridge ticket", "type": "object",
 // startWithTicketType starts a node that has the type "weighing", and signs in as its admin.
 func startWithTicketType(t *testing.T) (b *tab, p *process, origin string) {
 	t.Helper()
-	b, p = openTab(t, 5*time.Minute), newProcess(t)
+	b, p = openTab(t, deadline.Journey), newProcess(t)
 	p.start()
 	p.ready()
 	origin = "http://" + p.addr

@@ -18,6 +18,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 	"github.com/recto-edge/recto/node/e2e/nodetest/child"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 // farmhands are workers: processes that only read.
@@ -25,14 +26,14 @@ type farmhands struct {
 	t     *testing.T
 	bin   string
 	args  []string
-	logs  []*processLog
+	logs  []*launch.Log
 	up    []*exec.Cmd
 	ended int
 }
 
 func (f *farmhands) add() {
 	f.t.Helper()
-	cmd, log := exec.Command(f.bin, f.args...), &processLog{}
+	cmd, log := exec.Command(f.bin, f.args...), &launch.Log{}
 	cmd.Stderr = log
 	if err := child.Start(cmd); err != nil {
 		f.t.Fatal(err)
@@ -50,7 +51,7 @@ func (f *farmhands) end(i int, with os.Signal) {
 	}
 	err := cmd.Wait()
 	// A process that has logged nothing may still be loading, and handles no signal yet.
-	started := cmd.Stderr.(*processLog).String() != ""
+	started := cmd.Stderr.(*launch.Log).String() != ""
 	if killed := new(exec.ExitError); with == syscall.SIGTERM && started && errors.As(err, &killed) {
 		f.t.Errorf("a worker that was told to leave ended with %v", err)
 	}
@@ -70,7 +71,7 @@ func (f *farmhands) read() (n int) {
 func TestWorkers_ComeAndGo(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	bin, err := buildOnce()
+	bin, err := launch.Binary()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/recto-edge/recto/internal/testmode"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/sys/background"
 )
@@ -42,7 +43,7 @@ func (m *Monitor) Run(ctx context.Context, collect func(context.Context) (Facts,
 		limited, cancel := context.WithTimeout(ctx, pollTimeout)
 		facts, err := collect(limited)
 		cancel()
-		if period = pollPeriod; ctx.Err() != nil {
+		if period = testmode.Interval(pollPeriod); ctx.Err() != nil {
 			return
 		}
 		if err != nil {

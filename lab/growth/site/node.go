@@ -4,34 +4,32 @@ package site
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
 	"os"
-	"os/exec"
-	"path/filepath"
 	"strconv"
 	"strings"
-	"syscall"
 	"time"
 
 	"github.com/recto-edge/recto/embedded/broker"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 // Node is a running recto process with a client for its API.
 type Node struct {
-	cmd   *exec.Cmd
-	addr  string
-	http  http.Client
-	Ready time.Duration // time from start until ready
+	process *launch.Process
+	addr    string
+	http    http.Client
+	Ready   time.Duration // time from start until ready
 	*client.Client
 }
 
 // waitTimeout limits every wait for a node.
-const waitTimeout = 10 * time.Minute
+const waitTimeout = deadline.Journey
 
 // Start runs the binary bin on the data directory dir and waits until it is ready. Its output goes to the file dir
 // + ".log".
@@ -41,15 +39,8 @@ func Start(ctx context.Context, bin, dir string) (*Node, error) {
 		return nil, err
 	}
 	n := &Node{addr: fmt.Sprintf("127.0.0.1:%d", port), http: http.Client{Timeout: 10 * time.Second}}
-	out, err := os.OpenFile(dir+".log", os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
-	if err != nil {
-		return nil, err
-	}
-	defer out.Close()
-	n.cmd = exec.Command(bin, "up", "--data", dir, "--listen", n.addr)
-	n.cmd.Stdout, n.cmd.Stderr = out, out
 	began := time.Now()
-	if err := n.cmd.Start(); err != nil {
+	if n.process, err = (launch.Node{Binary: bin, Data: dir, Listen: n.addr}).StartWithLogFile(); err != nil {
 		return nil, err
 	}
 	err = Until(ctx, "the node is ready", func() bool {
@@ -62,7 +53,7 @@ func Start(ctx context.Context, bin, dir string) (*Node, error) {
 	})
 	n.Ready = time.Since(began)
 	if err == nil {
-		err = n.connect(dir)
+		n.Client, err = launch.Connect(dir)
 	}
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("%w: see %s.log", err, dir), n.Stop())
@@ -70,28 +61,12 @@ func Start(ctx context.Context, bin, dir string) (*Node, error) {
 	return n, nil
 }
 
-// connect creates the node's API client with the key in the data directory's local.json.
-func (n *Node) connect(dir string) error {
-	raw, err := os.ReadFile(filepath.Join(dir, "local.json"))
-	if err != nil {
-		return err
-	}
-	var local struct {
-		Key string `json:"key"`
-	}
-	if err := json.Unmarshal(raw, &local); err != nil {
-		return err
-	}
-	n.Client, err = client.New(n.addr, local.Key, client.TLS{})
-	return err
-}
-
 // Stop shuts the process down gracefully and waits for it to exit.
 func (n *Node) Stop() error {
 	if n.Client != nil {
 		n.Close()
 	}
-	return errors.Join(n.cmd.Process.Signal(syscall.SIGTERM), n.cmd.Wait())
+	return n.process.Stop()
 }
 
 // Until polls ok until it returns true, ctx ends or waitTimeout passes. what describes the condition in the error.
@@ -110,7 +85,7 @@ func Until(ctx context.Context, what string, ok func() bool) error {
 
 // CPU returns the CPU time that the process has used so far.
 func (n *Node) CPU() (time.Duration, error) {
-	raw, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", n.cmd.Process.Pid))
+	raw, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", n.process.Pid()))
 	if err != nil {
 		return 0, err
 	}
@@ -130,7 +105,7 @@ func (n *Node) CPU() (time.Duration, error) {
 
 // Memory returns the named value of /proc/PID/status in MB.
 func (n *Node) Memory(name string) (float64, error) {
-	raw, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", n.cmd.Process.Pid))
+	raw, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", n.process.Pid()))
 	if err != nil {
 		return 0, err
 	}

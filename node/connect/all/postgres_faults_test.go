@@ -18,11 +18,10 @@ import (
 
 	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/node"
-	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/connect/postgres/postgrestest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/e2e/nodetest/child"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/sys/background"
 )
@@ -138,23 +137,17 @@ type process struct {
 	t         *testing.T
 	bin, data string
 	addr      string
-	log       *bytes.Buffer
-	cmd       *exec.Cmd
+	log       launch.Log
+	running   *launch.Process
 }
 
 func newProcess(t *testing.T) *process {
 	t.Helper()
-	p := &process{t: t, bin: os.Getenv("RECTO_BIN"), data: filepath.Join(t.TempDir(), "data"), addr: porttest.Addr(t), log: &bytes.Buffer{}}
-	if p.bin == "" {
-		p.bin = filepath.Join(t.TempDir(), "recto")
-		if out, err := exec.Command("go", "build", "-o", p.bin, "../../../cmd/recto").CombinedOutput(); err != nil {
-			t.Fatalf("build: %v: %s", err, out)
-		}
-	}
+	p := &process{t: t, bin: mustGet(launch.Binary())(t), data: filepath.Join(t.TempDir(), "data"), addr: porttest.Addr(t)}
 	t.Cleanup(func() {
 		p.kill()
-		if s := p.log.String(); t.Failed() {
-			t.Logf("end of the node's log:\n%s", s[max(0, len(s)-8000):])
+		if t.Failed() {
+			t.Logf("end of the node's log:\n%s", p.log.Tail(8000))
 		}
 	})
 	return p
@@ -163,35 +156,13 @@ func newProcess(t *testing.T) *process {
 // start starts the node and waits until it answers.
 func (p *process) start() {
 	p.t.Helper()
-	p.cmd = exec.Command(p.bin, "up", "--data", p.data, "--listen", p.addr, "--peer-listen", "127.0.0.1:0")
-	p.cmd.Stdout, p.cmd.Stderr = p.log, p.log
-	if err := child.Start(p.cmd); err != nil {
+	p.running = mustGet(launch.Node{Binary: p.bin, Data: p.data, Listen: p.addr, Peer: "127.0.0.1:0"}.Start(&p.log))(p.t)
+	if err := p.running.WaitReady(p.t.Context()); err != nil {
 		p.t.Fatal(err)
 	}
-	p.until("the node is ready", func() bool {
-		a, err := node.LocalAccess(p.data)
-		if err != nil {
-			return false
-		}
-		c, err := client.New(a.URL, a.Key, client.TLS{Fingerprint: a.Cert})
-		if err != nil {
-			return false
-		}
-		defer c.Close()
-		s, err := c.Status(p.t.Context())
-		return err == nil && s.Ready
-	})
 }
 
-// kill is SIGKILL, and waits until the process is gone.
-func (p *process) kill() {
-	if p.cmd == nil {
-		return
-	}
-	_ = p.cmd.Process.Kill()
-	_ = p.cmd.Wait()
-	p.cmd = nil
-}
+func (p *process) kill() { p.running.Kill() }
 
 // run gives what a command of the program prints.
 func (p *process) run(args ...string) string {
@@ -206,7 +177,7 @@ func (p *process) run(args ...string) string {
 
 func (p *process) until(what string, ok func() bool) {
 	p.t.Helper()
-	ctx, cancel := context.WithTimeout(p.t.Context(), 5*time.Minute)
+	ctx, cancel := context.WithTimeout(p.t.Context(), deadline.Journey)
 	defer cancel()
 	for !ok() {
 		if !background.Sleep(ctx, 100*time.Millisecond) {

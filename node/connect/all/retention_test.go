@@ -117,6 +117,7 @@ func TestRetentionInDays_WaitsForWebhooksAndBatches(t *testing.T) {
 }
 
 func TestRetentionInDays_WaitsForPostgres(t *testing.T) {
+	t.Parallel()
 	srv := newPostgres(t)
 	p := startPassThrough(t, 1)
 	_, err := p.m.SetPostgres(t.Context(), doc.PostgresSetting{DSN: "host=" + srv.Dir + "/none user=u dbname=d", Anyway: true})
@@ -129,6 +130,7 @@ func TestRetentionInDays_WaitsForPostgres(t *testing.T) {
 }
 
 func TestRetentionInDays_WaitsForABucket(t *testing.T) {
+	t.Parallel()
 	srv := buckettest.NewServer(t)
 	p, ctx := startPassThrough(t, 1), t.Context()
 	_, err := p.m.SetBucket(ctx, "scans", srv.MakeBucketWithOptions("inbox", "scans/", minio.MakeBucketOptions{}))

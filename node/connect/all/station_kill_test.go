@@ -30,17 +30,17 @@ import (
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/connect/station"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/e2e/nodetest/child"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 // box is a member in a process of its own, which is killed.
 type box struct {
-	t    *testing.T
-	dir  string
-	peer string   // where the others find it, also after a restart
-	join []string // flags of the first start
-	cmd  *exec.Cmd
-	exit chan struct{} // closed when the process has ended
+	t       *testing.T
+	dir     string
+	peer    string   // where the others find it, also after a restart
+	join    []string // flags of the first start
+	running *launch.Process
 
 	mu    sync.Mutex
 	ports map[string]int // of each way; nil while it is away
@@ -49,57 +49,28 @@ type box struct {
 // start starts the member, and waits until it takes documents.
 func (b *box) start() *client.Client {
 	b.t.Helper()
-	args := append([]string{
-		"up", "--data", b.dir, "--config", filepath.Join(b.dir, "..", "recto.toml"), "--listen", "127.0.0.1:0", "--peer-listen", b.peer,
-		"--smtp", "127.0.0.1:0", "--sftp", "127.0.0.1:0", "--ftps", "127.0.0.1:0", "--log", cmp.Or(os.Getenv("RECTO_LOG"), "info"),
-	}, b.join...)
-	b.cmd, b.join = exec.Command(os.Getenv("RECTO_BIN"), args...), nil
-	log, err := os.OpenFile(b.dir+".log", os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
-	if err != nil {
-		b.t.Fatal(err)
+	flags := []string{"--smtp", "127.0.0.1:0", "--sftp", "127.0.0.1:0", "--ftps", "127.0.0.1:0", "--log", cmp.Or(os.Getenv("RECTO_LOG"), "info")}
+	n := launch.Node{
+		Binary: mustGet(launch.Binary())(b.t), Data: b.dir, Config: filepath.Join(b.dir, "..", "recto.toml"),
+		Listen: "127.0.0.1:0", Peer: b.peer, Flags: append(flags, b.join...),
 	}
-	defer log.Close()
-	b.cmd.Stderr = log
-	if err := child.Start(b.cmd); err != nil {
-		b.t.Fatal(err)
-	}
-	cmd, exit := b.cmd, make(chan struct{})
-	b.exit = exit
-	go func() { _ = cmd.Wait(); close(exit) }()
+	b.running, b.join = mustGet(n.StartWithLogFile())(b.t), nil
 	return b.waitReady()
 }
 
 // waitReady waits until the node is ready and returns a client for it.
 func (b *box) waitReady() *client.Client {
 	b.t.Helper()
-	late := time.After(2 * time.Minute)
-	for {
-		if c := b.open(); c != nil {
-			return c
-		}
-		select {
-		case <-late:
-			b.t.Fatalf("%s is not ready: %s", b.dir, b.notReadyReason())
-		case <-b.exit:
-			b.t.Fatalf("%s has ended: %s", b.dir, b.cmd.ProcessState)
-		case <-time.After(50 * time.Millisecond):
-		}
+	ctx, cancel := context.WithTimeout(b.t.Context(), deadline.Event)
+	defer cancel()
+	if err := b.running.WaitReady(ctx); err != nil {
+		b.t.Fatalf("%s: %v", b.dir, err)
 	}
-}
-
-// notReadyReason returns what the node says about its readiness.
-func (b *box) notReadyReason() string {
-	access, err := node.LocalAccess(b.dir)
-	if err != nil {
-		return err.Error()
+	var c *client.Client
+	if !deadline.Poll(ctx, func() bool { c = b.open(); return c != nil }) {
+		b.t.Fatalf("%s does not listen on all ports", b.dir)
 	}
-	c, err := client.New(access.URL, access.Key, client.TLS{})
-	if err != nil {
-		return err.Error()
-	}
-	defer c.Close()
-	missing, err := c.Ready(b.t.Context())
-	return fmt.Sprintf("missing %q, error %v", missing, err)
+	return c
 }
 
 // stop kills the node, and shows the end of its log if the test has failed.
@@ -146,8 +117,7 @@ func (b *box) kill() {
 	b.mu.Lock()
 	b.ports = nil
 	b.mu.Unlock()
-	_ = b.cmd.Process.Kill()
-	<-b.exit
+	b.running.Kill()
 }
 
 // three starts a cluster of three members.
@@ -244,7 +214,7 @@ func TestStation_KillsAndCutsLoseNothing(t *testing.T) {
 	}
 	c.Close()
 	d := &devices{t: t, dir: t.TempDir(), user: key.Login + ":" + key.Password, files: files, told: map[string]string{}}
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute+time.Duration(files)*4*time.Second)
+	ctx, cancel := context.WithTimeout(t.Context(), deadline.Event+time.Duration(files)*4*time.Second)
 	defer cancel()
 	var working sync.WaitGroup
 	var addresses []*address

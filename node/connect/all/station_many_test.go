@@ -73,7 +73,7 @@ func TestStation_ManyAtOnce(t *testing.T) {
 		}
 		users = append(users, key.Login+":"+key.Password)
 	}
-	pid := b.cmd.Process.Pid
+	pid := b.running.Pid()
 	if err := os.WriteFile(fmt.Sprintf("/proc/%d/clear_refs", pid), []byte("5"), 0); err != nil { // the most begins anew
 		t.Log(err)
 	}

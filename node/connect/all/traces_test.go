@@ -28,6 +28,7 @@ import (
 	"github.com/recto-edge/recto/node/connect/traces"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 // tracer receives spans.
@@ -197,7 +198,7 @@ func TestTraces_ThroughKills(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.Close()
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute+time.Duration(documents)*time.Second)
+	ctx, cancel := context.WithTimeout(t.Context(), deadline.Event+time.Duration(documents)*time.Second)
 	defer cancel()
 	ids, random := map[doc.ID]bool{}, testenv.Rand(t, 1, 2)
 	for i := range documents {
@@ -234,7 +235,7 @@ func TestTraces_ThroughKills(t *testing.T) {
 // worked is the processor time that a member has used.
 func (b *box) worked() time.Duration {
 	b.t.Helper()
-	raw, err := os.ReadFile(filepath.Join("/proc", strconv.Itoa(b.cmd.Process.Pid), "stat"))
+	raw, err := os.ReadFile(filepath.Join("/proc", strconv.Itoa(b.running.Pid()), "stat"))
 	if err != nil {
 		b.t.Fatal(err)
 	}

@@ -11,6 +11,7 @@ import (
 	"time"
 	"unicode"
 
+	"github.com/recto-edge/recto/internal/testmode"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/sys/background"
@@ -81,7 +82,7 @@ type importer struct {
 
 // run imports messages until ctx ends or the whole mailbox fails.
 func (im *importer) run(ctx context.Context) error {
-	for ; ctx.Err() == nil; background.Sleep(ctx, pollInterval) {
+	for ; ctx.Err() == nil; background.Sleep(ctx, testmode.Interval(pollInterval)) {
 		if err := im.pollOnce(ctx); err != nil {
 			return cmp.Or(ctx.Err(), im.source.explain(err))
 		}

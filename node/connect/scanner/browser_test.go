@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
-	"time"
 
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/chromedp"
@@ -18,6 +17,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 // A person scans a stack, then its back sides, takes a page out, and all of it is one document.
@@ -25,7 +25,7 @@ func TestScan_InTheBrowser(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts a node and a browser")
 	}
-	path := browser.Find(t)
+	browser.Find(t) // skips before the node starts
 	s := nodetest.New(t, nil)
 	m := s.Add()
 	address, more := scanner.NewCopier(t, 3)
@@ -36,9 +36,7 @@ func TestScan_InTheBrowser(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	ctx, stop := browser.New(path)
-	ctx, cancel := context.WithTimeout(ctx, 3*time.Minute)
-	t.Cleanup(func() { cancel(); stop() })
+	ctx := browser.NewTab(t, deadline.Event)
 	shot := func(name string) {
 		dir := os.Getenv("RECTO_SCREENSHOTS")
 		if dir == "" {
@@ -81,4 +79,9 @@ func TestScan_InTheBrowser(t *testing.T) {
 		list, err := m.List(ctx, doc.Query{})
 		return err == nil && len(list.Documents) == 1 && list.Documents[0].State.Settled() && list.Documents[0].Pages == 5
 	})
+}
+
+func TestMain(m *testing.M) {
+	defer browser.Close()
+	m.Run()
 }

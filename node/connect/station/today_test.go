@@ -29,6 +29,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 const samples = "../../../packaging/samples/"
@@ -44,6 +45,7 @@ func TestMain(m *testing.M) {
 		}
 		panic(syscall.Exec(self, os.Args, os.Environ()))
 	}
+	defer browser.Close()
 	m.Run()
 }
 
@@ -100,7 +102,7 @@ func TestTablet_InTheBrowser(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts a node and a browser")
 	}
-	path := browser.Find(t)
+	browser.Find(t) // skips before the node starts
 	s := nodetest.New(t, nil)
 	m := s.Add()
 	key, err := m.NewKey(t.Context(), client.KeyRequest{Name: "Copier, 2nd floor", Role: "station"})
@@ -138,9 +140,7 @@ func TestTablet_InTheBrowser(t *testing.T) {
 		return settled
 	})
 
-	ctx, stop := browser.New(path)
-	ctx, cancel := context.WithTimeout(ctx, 3*time.Minute)
-	t.Cleanup(func() { cancel(); stop() })
+	ctx := browser.NewTab(t, deadline.Event)
 	shot := func(name string) {
 		dir := os.Getenv("RECTO_SCREENSHOTS")
 		if dir == "" {

@@ -1,15 +1,17 @@
 // Package nodetest starts one or more real nodes in the process of a test: each
 // with a data folder, ports and a client of its own, all on loopback. It guarantees
-// that whatever it started has ended when the test has.
+// that whatever it started has ended when the test has. These nodes share the unpacked engines, and poll more often
+// than in production; see package testmode.
+//
+// With its subpackages, it is the only code that starts nodes and browsers for tests: launch runs the binary, memory
+// replays cases without a node, browser opens tabs, and deadline bounds the waits.
 package nodetest
 
 import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"log/slog"
-	"math"
 	"os"
 	"path/filepath"
 	"slices"
@@ -18,23 +20,25 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/porttest"
+	"github.com/recto-edge/recto/internal/testmode"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 // Patience bounds every wait for an event.
-const Patience = 90 * time.Second
+const Patience = deadline.Event
 
 // Site is a cluster of nodes in one process.
 type Site struct {
-	t       *testing.T
-	dir     string
-	logs    *lockedBuffer
-	version string
-	change  func(*config.Config)
+	t      *testing.T
+	dir    string
+	logs   *launch.Log
+	change func(*config.Config)
 
 	mu      sync.Mutex // whoever delivers documents asks for Running meanwhile
 	Members []*Member
@@ -55,17 +59,18 @@ type Member struct {
 // leaves it as it is.
 func New(t *testing.T, change func(*config.Config)) *Site {
 	t.Helper()
+	testmode.Enable()
 	dir, err := os.MkdirTemp("", "recto-site-")
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &Site{t: t, dir: dir, logs: &lockedBuffer{}, version: "test", change: change}
+	s := &Site{t: t, dir: dir, logs: &launch.Log{}, change: change}
 	t.Cleanup(func() {
 		for _, m := range s.Members {
 			m.Stop()
 		}
 		if t.Failed() {
-			t.Logf("end of the nodes' logs:\n%s", s.logs.tail(12000))
+			t.Logf("end of the nodes' logs:\n%s", s.logs.Tail(12000))
 		}
 		if err := os.RemoveAll(dir); err != nil {
 			t.Error(err)
@@ -117,7 +122,7 @@ func (s *Site) Invite() *Member {
 }
 
 // Logs returns what all nodes have logged so far.
-func (s *Site) Logs() string { return s.logs.tail(math.MaxInt) }
+func (s *Site) Logs() string { return s.logs.String() }
 
 // Running gives the members that run.
 func (s *Site) Running() []*Member {
@@ -185,20 +190,9 @@ func (m *Member) config() config.Config {
 func (m *Member) TryStart(ctx context.Context) error {
 	cfg := m.config()
 	log := slog.New(unasked{slog.NewTextHandler(m.site.logs, nil)}).With("box", m.Name)
-	n, err := node.New(cfg, node.Build{Version: m.site.version}, log)
+	n, c, err := StartNode(ctx, cfg, Options{Logger: log})
 	if err != nil {
 		return err
-	}
-	if err := n.Start(ctx, io.Discard); err != nil {
-		return errors.Join(err, n.Stop(context.WithoutCancel(ctx)))
-	}
-	access, err := node.LocalAccess(m.Data)
-	if err != nil {
-		return errors.Join(err, n.Stop(context.WithoutCancel(ctx)))
-	}
-	c, err := client.New(access.URL, access.Key, client.TLS{})
-	if err != nil {
-		return errors.Join(err, n.Stop(context.WithoutCancel(ctx)))
 	}
 	v, err := c.Cluster(ctx)
 	if err != nil {
@@ -247,22 +241,8 @@ func (s *Site) Until(what string, ok func(ctx context.Context) bool) {
 	}
 }
 
-// Poll calls ok until it returns true or ctx ends, and reports whether ok returned true. The pause between calls
-// grows with the duration of a call, so that an expensive check leaves the processor to the node.
-func Poll(ctx context.Context, ok func() bool) bool {
-	const shortest, longest = 25 * time.Millisecond, 250 * time.Millisecond
-	for {
-		began := time.Now()
-		if ok() {
-			return true
-		}
-		select {
-		case <-ctx.Done():
-			return false
-		case <-time.After(min(shortest+10*time.Since(began), longest)):
-		}
-	}
-}
+// Poll is [deadline.Poll].
+func Poll(ctx context.Context, ok func() bool) bool { return deadline.Poll(ctx, ok) }
 
 // Settle waits until every running member is active and the reconciler has come
 // to its goal.
@@ -311,23 +291,3 @@ func (h unasked) Handle(ctx context.Context, r slog.Record) error {
 
 // WithAttrs implements slog.Handler.
 func (h unasked) WithAttrs(a []slog.Attr) slog.Handler { return unasked{h.Handler.WithAttrs(a)} }
-
-// lockedBuffer keeps what members log.
-type lockedBuffer struct {
-	mu sync.Mutex
-	b  []byte
-}
-
-// Write implements io.Writer.
-func (l *lockedBuffer) Write(p []byte) (int, error) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.b = append(l.b, p...)
-	return len(p), nil
-}
-
-func (l *lockedBuffer) tail(n int) string {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return string(l.b[max(0, len(l.b)-n):])
-}

@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/recto-edge/recto/internal/testmode"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/sys/background"
@@ -187,7 +188,7 @@ func (l *Log) followPendingErasures(ctx context.Context) {
 	for pause := time.Duration(0); background.Sleep(ctx, pause); {
 		began := time.Now()
 		listed, err := l.refreshPending(ctx)
-		pause = max(pendingPeriod, listingPauseFactor*time.Since(began))
+		pause = max(testmode.Interval(pendingPeriod), listingPauseFactor*time.Since(began))
 		if err != nil { // the health checks report an unreachable bucket
 			pause = pendingPeriod
 			l.log.Debug("cannot list the pending erasures; retrying", "error", err)

@@ -1,16 +1,18 @@
-// Package browser starts Chromium for tests.
+// Package browser opens tabs for tests, in one Chromium for each test binary.
 package browser
 
 import (
 	"context"
 	"os"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 // Find returns the path of the browser. Package testenv decides what happens if none is installed.
@@ -27,9 +29,62 @@ func Find(t testing.TB) string {
 	return testenv.Program(t, names...)
 }
 
-// New returns the context of the first tab of the browser at path. The browser starts with the first action and
-// ends when stop is called.
-func New(path string) (ctx context.Context, stop func()) {
+// shared is the browser of this process.
+var shared struct {
+	sync.Mutex
+	ctx  context.Context // nil until a test needs the browser
+	stop func()
+}
+
+// NewTab opens a tab that shares no cookies, storage or cache with other tabs. The tab closes when the test ends, or
+// after limit. The package's TestMain must call Close.
+func NewTab(t testing.TB, limit time.Duration) context.Context {
+	t.Helper()
+	ctx, err := startShared(Find(t))
+	if err != nil {
+		t.Fatalf("start Chromium: %v", err)
+	}
+	ctx, cancel := context.WithTimeout(ctx, limit)
+	ctx, closeTab := chromedp.NewContext(ctx, chromedp.WithNewBrowserContext())
+	t.Cleanup(func() { closeTab(); cancel() })
+	if err := chromedp.Do(ctx); err != nil {
+		t.Fatalf("open a tab: %v", err)
+	}
+	return ctx
+}
+
+// Close ends the browser, if a test has started it, and removes its files.
+func Close() {
+	shared.Lock()
+	defer shared.Unlock()
+	stopShared()
+}
+
+func stopShared() {
+	if shared.ctx != nil {
+		shared.stop()
+		shared.ctx = nil
+	}
+}
+
+// startShared returns the running browser. It replaces a browser that has crashed, so that later tests are unaffected.
+func startShared(path string) (context.Context, error) {
+	shared.Lock()
+	defer shared.Unlock()
+	if shared.ctx != nil && shared.ctx.Err() == nil {
+		return shared.ctx, nil
+	}
+	stopShared()
+	shared.ctx, shared.stop = allocate(path)
+	err := chromedp.Do(shared.ctx)
+	if err != nil {
+		stopShared()
+	}
+	return shared.ctx, err
+}
+
+// allocate returns the context of the first tab of the browser at path. The browser starts with the first action.
+func allocate(path string) (ctx context.Context, stop func()) {
 	opts := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(path), chromedp.NoSandbox,
 		chromedp.Flag("headless", "new"), chromedp.Flag("force-prefers-reduced-motion", true),
 		chromedp.Env("LC_ALL=C.UTF-8")) // without a locale, Chromium cannot open files with non-ASCII names
@@ -66,6 +121,8 @@ func Do(ctx context.Context, steps ...chromedp.Action[chromedp.Void]) error {
 // effect yet.
 func doStep(ctx context.Context, step chromedp.Action[chromedp.Void]) error {
 	const attempts = 5
+	ctx, cancel := context.WithTimeout(ctx, deadline.Event)
+	defer cancel()
 	err := chromedp.Do(ctx, step)
 	for try := 1; try < attempts && isStaleNode(err); try++ {
 		select {

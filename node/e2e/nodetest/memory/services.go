@@ -5,12 +5,9 @@ package memory
 import (
 	"context"
 	"log/slog"
-	"sync"
 	"time"
 
 	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes"
 	"github.com/recto-edge/recto/node/extract"
@@ -34,16 +31,6 @@ type Services struct {
 	Reviews   *review.Service
 }
 
-var shippedModels = sync.OnceValues(func() (models map[string]*lesson.Model, err error) {
-	models = map[string]*lesson.Model{}
-	for name, file := range types.Models() {
-		if models[name], err = lesson.DecodeModel(file); err != nil {
-			return nil, err
-		}
-	}
-	return models, nil
-})
-
 // Connect returns the services of an organisation that has no documents. They leave nothing running, and learn only
 // from reviews. The caller supplies the documents' words through r.
 func Connect(ctx context.Context, r review.Reader, companies []doc.Company) (*Services, error) {
@@ -51,7 +38,7 @@ func Connect(ctx context.Context, r review.Reader, companies []doc.Company) (*Se
 }
 
 func connect(ctx context.Context, r review.Reader, companies []doc.Company, log *Log, objects objectStore) (*Services, error) {
-	models, err := shippedModels()
+	models, err := learn.ShippedModels()
 	if err != nil {
 		return nil, err
 	}

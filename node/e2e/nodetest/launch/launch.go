@@ -1,0 +1,174 @@
+// Package launch runs the recto binary as a node, for tests, benchmarks and demonstrations. It does not import the
+// node, and works with earlier releases too.
+package launch
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"sync"
+	"syscall"
+
+	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/e2e/nodetest/child"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
+)
+
+// Binary returns the path in RECTO_BIN, or else builds the checkout, once for each process.
+func Binary() (string, error) {
+	if path := os.Getenv("RECTO_BIN"); path != "" {
+		return path, nil
+	}
+	return build()
+}
+
+var build = sync.OnceValues(func() (string, error) {
+	dir, err := os.MkdirTemp("", "recto-bin")
+	if err != nil {
+		return "", err
+	}
+	path := filepath.Join(dir, "recto")
+	if out, err := exec.Command("go", "build", "-o", path, "github.com/recto-edge/recto/cmd/recto").CombinedOutput(); err != nil {
+		return "", fmt.Errorf("build recto: %w: %s", err, out)
+	}
+	return path, nil
+})
+
+// Node describes how to run a node. Empty settings are left to its configuration.
+type Node struct {
+	Binary string
+	Data   string // folder
+	Config string // file
+	Name   string
+	Listen string   // address of the API
+	Peer   string   // address for other nodes
+	Flags  []string // further flags
+	Env    []string // nil: the environment of this process
+}
+
+// Command returns the node's command, for callers that must start it in a network namespace or session of its own.
+func (n Node) Command() *exec.Cmd {
+	args := []string{"up"}
+	for _, flag := range [][2]string{
+		{"--data", n.Data}, {"--config", n.Config}, {"--name", n.Name}, {"--listen", n.Listen}, {"--peer-listen", n.Peer},
+	} {
+		if flag[1] != "" {
+			args = append(args, flag[:]...)
+		}
+	}
+	cmd := exec.Command(n.Binary, append(args, n.Flags...)...)
+	cmd.Env = n.Env
+	return cmd
+}
+
+// Start starts the node without waiting for it. The node ends with this process at the latest.
+func (n Node) Start(output io.Writer) (*Process, error) {
+	cmd := n.Command()
+	cmd.Stdout, cmd.Stderr = output, output
+	if err := child.Start(cmd); err != nil {
+		return nil, err
+	}
+	p := &Process{process: cmd.Process, data: n.Data, exited: make(chan struct{})}
+	go func() {
+		p.err = cmd.Wait()
+		close(p.exited)
+	}()
+	return p, nil
+}
+
+// StartWithLogFile is like Start, and appends the output to the file n.Data + ".log".
+func (n Node) StartWithLogFile() (*Process, error) {
+	log, err := os.OpenFile(n.Data+".log", os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+	if err != nil {
+		return nil, err
+	}
+	defer log.Close()
+	return n.Start(log)
+}
+
+// Process is a node that has been started.
+type Process struct {
+	process *os.Process
+	data    string
+	exited  chan struct{}
+	err     error // set before exited is closed
+}
+
+// Pid returns the process ID.
+func (p *Process) Pid() int { return p.process.Pid }
+
+// HasExited reports whether the process has ended.
+func (p *Process) HasExited() bool {
+	select {
+	case <-p.exited:
+		return true
+	default:
+		return false
+	}
+}
+
+// Wait waits until the process has ended, and returns an error unless its exit code is 0.
+func (p *Process) Wait() error {
+	<-p.exited
+	return p.err
+}
+
+// Kill sends SIGKILL and waits until the process has ended. It does nothing if p is nil or has ended.
+func (p *Process) Kill() {
+	if p != nil {
+		_ = p.process.Kill() // fails only if the process has ended
+		<-p.exited
+	}
+}
+
+// Stop shuts the node down gracefully, and waits until it has ended.
+func (p *Process) Stop() error { return errors.Join(p.process.Signal(syscall.SIGTERM), p.Wait()) }
+
+// WaitReady waits until the node is ready. It fails when the node exits or ctx ends, or after deadline.Event if ctx has
+// no deadline.
+func (p *Process) WaitReady(ctx context.Context) (err error) {
+	if _, ok := ctx.Deadline(); !ok {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, deadline.Event)
+		defer cancel()
+	}
+	deadline.Poll(ctx, func() bool {
+		err = p.checkReady(ctx)
+		return err == nil || p.HasExited()
+	})
+	if p.HasExited() {
+		return errors.Join(errors.New("the node has exited"), p.err)
+	}
+	return err
+}
+
+func (p *Process) checkReady(ctx context.Context) error {
+	c, err := Connect(p.data)
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	missing, err := c.Ready(ctx)
+	if err == nil && len(missing) > 0 {
+		err = fmt.Errorf("the node is not ready: %q", missing)
+	}
+	return err
+}
+
+// Connect returns an admin's client of the node in the folder data. The client is valid until the node restarts.
+func Connect(data string) (*client.Client, error) {
+	raw, err := os.ReadFile(filepath.Join(data, "local.json"))
+	if err != nil {
+		return nil, err
+	}
+	var access struct{ URL, Key, Cert string }
+	if err := json.Unmarshal(raw, &access); err != nil {
+		return nil, err
+	}
+	return client.New(access.URL, access.Key, client.TLS{Fingerprint: access.Cert})
+}
