@@ -82,16 +82,16 @@ test: build $(TESTRUN) ## Run the main tests of each layer; needs no server, bro
 		$(filter-out $(if $(FRESH),,-count=1),$(TEST_FLAGS)) -skip='$(CORE_SKIP)' \
 		-p=4 -parallel=4 $(or $(TEST_PACKAGES),$(CORE_BATCHES))
 
-FIRST_TIER  := test-deps! test-unit test-system test-browser
+FIRST_TIER  := test-deps! test-unit test-system test-e2e
 SECOND_TIER := test-cluster,test-background test-race test-demo
 
 .PHONY: verify test-all
 verify: test-root ## Check a change before a merge: the linters, make test, and all unit and browser tests (root)
 	@FRESH=1 CLUSTERS_ALONE=1 KEEP_BINARIES=1 SKIP_PASSED=1 packaging/stages.sh $(TEST_LOGS) check! build! test $(FIRST_TIER)
 
-# Without SKIP_PASSED, test-cluster includes the tests of test-browser.
+# Without SKIP_PASSED, test-cluster includes the tests of test-e2e.
 test-all: test-root ## Run all tests; installs servers and a browser (root)
-	@packaging/stages.sh $(TEST_LOGS) build! $(if $(SKIP_PASSED),,$(filter-out test-browser,$(FIRST_TIER))) $(SECOND_TIER)
+	@packaging/stages.sh $(TEST_LOGS) build! $(if $(SKIP_PASSED),,$(filter-out test-e2e,$(FIRST_TIER))) $(SECOND_TIER)
 
 .PHONY: test-root test-deps npm
 test-root:
@@ -109,7 +109,7 @@ npm:
 	$(if $(shell command -v npm),@:,$(call debian,nodejs npm))
 
 # Each stage is a target, and can be run alone after make test-deps.
-.PHONY: test-unit test-system test-browser test-cluster test-background test-floors test-race
+.PHONY: test-unit test-system test-e2e test-cluster test-background test-floors test-race
 # run-stage FLAGS: testrun with these flags, up to its batches.
 run-stage = $(TEST_ENV) RECTO_SUITE=all RECTO_LONG=1 $(TESTRUN) -log $(TEST_LOGS)/$@.json $(if $(SKIP_PASSED),-after $(TEST_LOGS)/core.json) $(1) -- $(TEST_FLAGS)
 # LIST_IMPORTS prints a line for each package that is not a cluster test: its folder, and what its tests import.
@@ -128,11 +128,12 @@ test-system: build $(TESTRUN)
 	@$(call run-stage) -p=3 -parallel=4 $$($(LIST_IMPORTS) | grep -E '$(IS_SYSTEM)' | cut -d' ' -f1) \
 		+ ./ui + -tags= $$($(LIST_NON_CORE) | sed 's|/[^/]*$$||')
 
-test-browser: build $(TESTRUN)
-	@$(call run-stage,-calling openTab) -parallel=4 ./node/e2e
+# The tests of whole nodes that use a browser or replay cases.
+test-e2e: build $(TESTRUN)
+	@$(call run-stage,-calling "openTab StartReplayer") -parallel=4 ./node/e2e
 
 test-cluster: build $(TESTRUN)
-	@$(call run-stage,$(if $(SKIP_PASSED),-after $(TEST_LOGS)/test-browser.json)) $(CLUSTER_BATCHES)
+	@$(call run-stage,$(if $(SKIP_PASSED),-after $(TEST_LOGS)/test-e2e.json)) $(CLUSTER_BATCHES)
 
 # These targets have no deadlines. At the lowest priority, they use the CPU time in which the cluster tests wait.
 test-background: build

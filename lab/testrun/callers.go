@@ -10,9 +10,9 @@ import (
 	"strings"
 )
 
-// selectCallers limits the batch to the tests that call the named function, directly or through other functions and
+// selectCallers limits the batch to the tests that call one of the functions, directly or through other functions and
 // methods of their test files. Functions are matched by name alone, which can only select too many tests.
-func (b *batch) selectCallers(function string) error {
+func (b *batch) selectCallers(functions []string) error {
 	callers := map[string][]string{}
 	for _, p := range b.packages {
 		for _, name := range slices.Concat(p.TestGoFiles, p.XTestGoFiles) {
@@ -23,7 +23,12 @@ func (b *batch) selectCallers(function string) error {
 			addCallers(callers, file)
 		}
 	}
-	reached := []string{function}
+	for _, function := range functions {
+		if len(callers[function]) == 0 {
+			return fmt.Errorf("no test calls %s: correct the flag -calling", function)
+		}
+	}
+	reached := slices.Clone(functions)
 	for i := 0; i < len(reached); i++ {
 		for _, caller := range callers[reached[i]] {
 			if !slices.Contains(reached, caller) {
@@ -32,9 +37,6 @@ func (b *batch) selectCallers(function string) error {
 		}
 	}
 	selected := slices.DeleteFunc(reached, func(name string) bool { return !strings.HasPrefix(name, "Test") })
-	if len(selected) == 0 {
-		return fmt.Errorf("no test calls %s: correct the flag -calling", function)
-	}
 	b.flags = append(b.flags, "-run=^("+strings.Join(selected, "|")+")$")
 	return nil
 }

@@ -1,6 +1,6 @@
 // Command testrun runs go test, prints the output of the tests that fail, and ends with the slowest and the skipped tests.
 //
-//	testrun -log FILE [-keep] [-after FILE]... [-calling FUNCTION] -- FLAGS... PACKAGES... [+ FLAGS... PACKAGES...]...
+//	testrun -log FILE [-keep] [-after FILE]... [-calling FUNCTIONS] -- FLAGS... PACKAGES... [+ FLAGS... PACKAGES...]...
 //
 // The log holds the events of go test -json. Flags of go test must have the form -name or -name=value.
 //
@@ -39,7 +39,7 @@ func main() {
 		o.after = append(o.after, log)
 		return nil
 	})
-	flag.StringVar(&o.calling, "calling", "", "in the last batch, run only the tests that call this `function`")
+	flag.StringVar(&o.calling, "calling", "", "in the last batch, run only the tests that call one of these `functions`, separated by spaces")
 	flag.BoolVar(&o.keep, "keep", false, "keep the binaries of packages with skipped or failed tests for a run with -after")
 	patterns := flag.String("exec", "", "run a test binary with its skip pattern from this `folder` (go test calls this)")
 	tool := flag.Bool("tool", false, "run the compiler or linker (go test calls this)")
@@ -77,7 +77,7 @@ func run(o options, args []string) error {
 		return err
 	}
 	if o.calling != "" {
-		if err := batches[len(batches)-1].selectCallers(o.calling); err != nil {
+		if err := batches[len(batches)-1].selectCallers(strings.Fields(o.calling)); err != nil {
 			return err
 		}
 	}
