@@ -37,7 +37,8 @@ func (f Failure) describe(h *doc.ReviewHold) {
 // Check returns the failures of res, a document of type t with the given pages. Only invoices and receipts can fail.
 func Check(t doc.Type, res doc.Result, pages []doc.Page) []Failure {
 	lineitems.Withdraw(t, &res)
-	return append(checkValues(t, res, pages), checkLooseAmounts(t, res, pages)...)
+	storeLooseAmounts(t, &res, pages, nil)
+	return append(checkValues(t, res, pages), checkLooseAmounts(t, res)...)
 }
 
 // isInvoice reports whether t is the invoice type, in any revision, or another type of its kind.

@@ -6,8 +6,10 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/check/final/loose"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/learned/template"
 	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
@@ -39,23 +41,40 @@ func nameWithRole(t doc.Type, role doc.Role) string {
 }
 
 // findLooseAmounts returns the amounts that need a role, and the stored amounts that have one. An e-invoice states its
-// amount due, and so has none.
-func (v *invoice) findLooseAmounts() []doc.LooseAmount {
+// amount due, and so has none. reductions are those that an approval of their label explains.
+func (v *invoice) findLooseAmounts() (found, reductions []doc.LooseAmount) {
 	totalName, dueName := payableFields(v.docType)
 	total, due := v.field(totalName), v.field(dueName)
 	if total.Value == "" || total.Source == doc.FromXML {
-		return nil
+		return nil, nil
 	}
 	stored := slices.DeleteFunc(slices.Clone(v.LooseAmounts), func(a doc.LooseAmount) bool {
-		// Only the reader can find some of these amounts. The others are found again, unless new values explain them.
-		mayBeFromReader := a.InTotal != a.AmongTotals
-		return a.Role == "" && !mayBeFromReader
+		// A doubt about the total outlasts a model's values. The other amounts are found again, unless new values explain them.
+		isLasting := a.InTotal != a.AmongTotals
+		return a.Role == "" && !isLasting
 	})
-	found := mergeByPlace(stored, v.findDebtsAmongItems())
-	if isRefund := signed(due.Value) < 0 && signed(total.Value) > 0; !isRefund && dueName != "" {
-		found = append(found, v.scanPages(total, due, found)...)
+	found = mergeByPlace(stored, v.findDebtsAmongItems())
+	if isRefund := signed(due.Value) < 0 && signed(total.Value) > 0; !isRefund {
+		for _, a := range v.scanPages(total, due, found) {
+			role := totals.LineAt(&v.Result, a.LooseAmount).Role
+			if dueName == "" && a.Position == loose.Elsewhere || a.Position == loose.BeforeDue && v.isKnownPayment(role, a.Text) {
+				continue
+			}
+			if a.Position == loose.BeforeDue && (role != doc.TotalUnknown || v.hasUsualCalculation()) {
+				reductions = append(reductions, a.LooseAmount)
+			}
+			found = append(found, a.LooseAmount)
+		}
 	}
-	return mergeByPlace(found, v.findLooseAmongTotals())
+	return mergeByPlace(found, v.findLooseAmongTotals()), reductions
+}
+
+// isKnownPayment reports whether a line with the given role and text is a payment by its label or by an earlier review.
+// A copy of the invoice type stores no lines, so its roles show neither.
+func (v *invoice) isKnownPayment(role doc.TotalRole, text string) bool {
+	mayReducePrice := slices.ContainsFunc([]locale.Kind{"discounts", "applied credits", "billed before", "billed to date"},
+		func(kind locale.Kind) bool { return locale.Has(kind, text) })
+	return v.docType.Name == types.Invoice && role == doc.TotalPayment && !mayReducePrice
 }
 
 // mergeByPlace returns the first amount of lists at each place. It discards a language model's answer about an amount
@@ -79,7 +98,7 @@ func isModelNote(a doc.LooseAmount) bool {
 }
 
 // scanPages returns the amounts on all pages that neither the calculation nor kept accounts for.
-func (v *invoice) scanPages(total, due doc.Field, kept []doc.LooseAmount) []doc.LooseAmount {
+func (v *invoice) scanPages(total, due doc.Field, kept []doc.LooseAmount) []loose.Amount {
 	in := loose.Invoice{
 		Text: v.text, Fields: v.Fields, Currency: cmp.Or(v.field(currencyField).Value, total.Currency),
 		Date: v.field(nameWithRole(v.docType, doc.RoleIssueDate)).Value,
@@ -93,10 +112,22 @@ func (v *invoice) scanPages(total, due doc.Field, kept []doc.LooseAmount) []doc.
 		in.WholeTotal = &doc.Place{Page: total.Page, Box: *total.Box}
 	}
 	v.addCalculation(&in)
+	v.addSubtotals(&in)
 	for _, a := range kept {
 		in.Places = append(in.Places, doc.Place{Page: a.Page, Box: a.Box})
 	}
 	return loose.Find(in)
+}
+
+// addSubtotals adds the amounts of which the total consists to in.
+func (v *invoice) addSubtotals(in *loose.Invoice) {
+	sums := validate.SumsOf(v.docType)
+	net, tax := v.fieldAt(sums.Net), v.fieldAt(sums.Tax)
+	in.Subtotals = append(v.subtotals(), in.Total, in.Arrears)
+	if signed(tax.Value) != 0 && value.Abs(magnitude(net.Value)+magnitude(tax.Value)-in.Total) < unit {
+		in.Subtotals = append(in.Subtotals, magnitude(net.Value), magnitude(tax.Value))
+		in.IsTaxed = len(v.field(taxesTable).Rows) > 1 || v.isPrinted(net) && v.isPrinted(tax)
+	}
 }
 
 // addCalculation adds the amounts and places that the calculation explains to in.
@@ -146,8 +177,7 @@ func (v *invoice) addCalculation(in *loose.Invoice) {
 }
 
 // checkLooseAmounts returns a failure for each loose amount without a role, unless a reviewer has checked what to pay.
-func checkLooseAmounts(t doc.Type, res doc.Result, pages []doc.Page) (failures []Failure) {
-	storeLooseAmounts(t, &res, pages, nil)
+func checkLooseAmounts(t doc.Type, res doc.Result) (failures []Failure) {
 	for _, a := range res.LooseAmounts {
 		if field := heldField(t, &res, a); a.Role == "" && !isReviewed(*res.Field(field)) {
 			failures = append(failures, Failure{Field: field, Warning: warningAbout(a)})
@@ -177,14 +207,20 @@ func storeLooseAmounts(t doc.Type, res *doc.Result, pages []doc.Page, match *tem
 		return false
 	}
 	v := newInvoice(t, *res, pages)
-	found, open := v.findLooseAmounts(), 0
+	found, reductions := v.findLooseAmounts()
+	doubted, open := v.findDoubtedTerms(), 0
 	res.LooseAmounts = nil
 	var breakdown string
 	if !slices.ContainsFunc(found, func(a doc.LooseAmount) bool { return a.InTotal || loose.MentionsDeduction(a.Text) }) {
 		breakdown = match.FindBreakdown(t, res.Fields, found)
 	}
 	for _, a := range found {
-		if approval := cmp.Or(breakdown, match.FindNote(res.SellerName(), a)); a.Role == "" && approval != "" && !v.isEarlierDebt(a) {
+		approval := cmp.Or(breakdown, match.FindNote(res.SellerName(), a))
+		if approval == "" && match != nil && len(match.Samples) > 0 && slices.Contains(reductions, a) {
+			approval = match.FindLabel(t, res.Fields, doc.Field{Page: a.Page, Box: &a.Box})
+		}
+		isDoubted := slices.ContainsFunc(doubted, func(f doc.Field) bool { return a.IsAt(f.Page, *f.Box) })
+		if a.Role == "" && approval != "" && !v.isEarlierDebt(a) && !isDoubted {
 			a.Role = doc.TotalNote
 			dismissed := doc.DismissedHold{Hold: holdFor(t, res, a), Templates: []string{approval}}
 			res.DismissedHolds = append(slices.Clip(res.DismissedHolds), dismissed)

@@ -7,6 +7,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/totals"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/rules/terms"
 	"github.com/recto-edge/recto/node/doc"
@@ -77,7 +78,35 @@ func (v *invoice) checkPayee(p doc.PaymentInstruction) []Failure {
 }
 
 // checkAmountToPay requires the amount of p to be the amount due, or to follow from verified amounts without a gap.
+// A cause that is an open loose amount has its own question.
 func (v *invoice) checkAmountToPay(p doc.PaymentInstruction) (failures []Failure) {
+	for _, cause := range v.findDoubtedInputs(p) {
+		isAsked := v.canTakeRole(cause) && slices.ContainsFunc(v.LooseAmounts, func(a doc.LooseAmount) bool {
+			return a.Role == "" && a.AmongTotals && a.IsAt(cause.Page, *cause.Box)
+		})
+		if !isAsked {
+			warning := doc.NewWarning(doc.WarnAmountUnexplained, cause.Value)
+			failures = append(failures, Failure{Field: grossField, Warning: warning, cause: cause})
+		}
+	}
+	return failures
+}
+
+// findDoubtedTerms returns the printed terms that put the amount to pay in doubt. No earlier approval explains them.
+func (v *invoice) findDoubtedTerms() []doc.Field {
+	if v.docType.Name != types.Invoice || isReviewed(v.field(grossField)) {
+		return nil
+	}
+	return slices.DeleteFunc(v.findDoubtedInputs(payment.Proposed(&v.Result)), func(f doc.Field) bool { return !v.canTakeRole(f) })
+}
+
+// canTakeRole reports whether f is a printed term, unlike a total or a calculated amount.
+func (v *invoice) canTakeRole(f doc.Field) bool {
+	return f.Box != nil && !slices.Contains(mainAmounts, f.Name) && !totals.IsDerived(f) && v.isPrintedInPlace(f)
+}
+
+// findDoubtedInputs returns the amounts that keep the amount of p from being verified.
+func (v *invoice) findDoubtedInputs(p doc.PaymentInstruction) []doc.Field {
 	c, gross, due := v.calculation, v.field(grossField), v.field(dueField)
 	if gross.Name == "" || gross.Source == doc.FromXML || payment.IsMethodChosen(&v.Result) && p.Method == doc.PayNothing ||
 		slices.ContainsFunc([]string{netField, taxField, grossField, dueField}, v.awaitsReview) {
@@ -97,11 +126,5 @@ func (v *invoice) checkAmountToPay(p doc.PaymentInstruction) (failures []Failure
 	default:
 		causes = payment.UnverifiedInputs(&v.Result)
 	}
-	for _, cause := range causes {
-		if cause.Type == doc.Money {
-			warning := doc.NewWarning(doc.WarnAmountUnexplained, cause.Value)
-			failures = append(failures, Failure{Field: grossField, Warning: warning, cause: cause})
-		}
-	}
-	return failures
+	return slices.DeleteFunc(causes, func(f doc.Field) bool { return f.Type != doc.Money })
 }

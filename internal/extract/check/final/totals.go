@@ -32,7 +32,7 @@ func (v *invoice) checkTotals() (failures []Failure) {
 
 // findLooseAmongTotals returns the printed amounts among the totals that have no role.
 func (v *invoice) findLooseAmongTotals() (out []doc.LooseAmount) {
-	for _, f := range v.unexplainedAmounts() {
+	for _, f := range append(v.unexplainedAmounts(), v.findDoubtedTerms()...) {
 		if f.Box == nil {
 			continue
 		}
@@ -66,8 +66,7 @@ func (v *invoice) unexplainedAmounts() (amounts []doc.Field) {
 	if v.docType.Name != types.Invoice || slices.ContainsFunc(mainAmounts, v.awaitsReview) {
 		return nil // a copy stores no lines, and an open calculation is asked about as a whole
 	}
-	// A term without a role is explained if reviewers have confirmed the same calculation for the supplier.
-	isUsual := hasEvidence(v.field(grossField), accept.TemplateVouches, accept.Dismissed)
+	isUsual := v.hasUsualCalculation()
 	adjustments := v.adjustmentsWithoutLine()
 	firstTax := slices.IndexFunc(v.Totals, func(line doc.TotalLine) bool { return line.Role == doc.TotalTax })
 	for i, line := range v.Totals {
@@ -90,6 +89,12 @@ func (v *invoice) unexplainedAmounts() (amounts []doc.Field) {
 		return amounts
 	}
 	return append(amounts, omitted...)
+}
+
+// hasUsualCalculation reports whether reviewers have confirmed the same calculation for the supplier, which explains a
+// term without a role.
+func (v *invoice) hasUsualCalculation() bool {
+	return hasEvidence(v.field(grossField), accept.TemplateVouches, accept.Dismissed)
 }
 
 // isPricedItem reports whether line was read from an accepted line item with a unit price, and has that item's amount.

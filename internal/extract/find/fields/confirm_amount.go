@@ -77,7 +77,8 @@ func (r *reader) isTotalUnopposed(f doc.Field, p totalEvidence) bool {
 	if r.isInvoice() && isPrinted && locale.Has("billed to date", r.text(source)) {
 		return false
 	}
-	return len(r.possibleReductions(f)) == 0 && !p.rival && !cashBack && !r.sums.ContradictsTotal(minorUnits(f)) &&
+	mayBeReduced := len(r.sums.PossibleReductions(minorUnits(f), minorUnits(r.extractedField(r.checks.Due)))) > 0
+	return !mayBeReduced && !p.rival && !cashBack && !r.sums.ContradictsTotal(minorUnits(f)) &&
 		!r.belongsToOtherInvoice(f) && (p.taxed || !p.totalAbove && !p.largerBelow && !r.isTaxBase(f))
 }
 

@@ -28,7 +28,7 @@ func (r *reader) findLooseAmounts(fs []doc.Field, reading *template.Reading, tra
 		near = r.match.AmountsNear(total.Value, r.extractedField(r.checks.Due).Value)
 	}
 	terms := r.findOpenTerms(total, near, reading)
-	for k, c := range slices.Concat(terms, r.findDeductions(total, near), r.findLargerTotals(total, reading)) {
+	for k, c := range slices.Concat(terms, r.findLargerTotals(total, reading)) {
 		at := transform.ToOriginal(doc.Place{Page: r.page.PageNumber(c.Page), Box: c.Box})
 		out = append(out, doc.LooseAmount{
 			Amount: r.page.FormatAmount(value.Abs(c.Minor())), Text: value.Tidy(r.text(c)), Page: at.Page, Box: at.Box,
@@ -43,31 +43,9 @@ func isKnownAmount(c page.Candidate, near []template.Amount) bool {
 	return slices.ContainsFunc(near, func(a template.Amount) bool { return a.Known && a.Row == c.Row && a.At.Overlaps(c.At) })
 }
 
-// findDeductions returns the deductions below total that the amount due ignores, or that may reduce the price. It omits
-// the labels of the supplier's confirmed invoices; for an ignored deduction, only if those were due in full.
-func (r *reader) findDeductions(total doc.Field, near []template.Amount) []page.Candidate {
-	due := r.extractedField(r.checks.Due)
-	if due.Name == "" {
-		due = total
-	}
-	isKnown := func(c page.Candidate) bool { return isKnownAmount(c, near) }
-	wasReduced := func(s *template.Sample) bool {
-		return s.Value(due.Name) != "" && value.Hundredths(s.Value(total.Name))-value.Hundredths(s.Value(due.Name)) >= currencyUnit
-	}
-	ignored := slices.DeleteFunc(r.sums.DeductionsBelow(minorUnits(due), r.isExtractedAmount), func(c page.Candidate) bool {
-		return isKnown(c) && !slices.ContainsFunc(r.match.Samples, wasReduced)
-	})
-	return append(ignored, slices.DeleteFunc(r.possibleReductions(total), isKnown)...)
-}
-
-// possibleReductions returns the deductions between total and the amount due that may be discounts or commissions. The
-// amount due would then be the total.
-func (r *reader) possibleReductions(total doc.Field) []page.Candidate {
-	return r.sums.PossibleReductions(minorUnits(total), minorUnits(r.extractedField(r.checks.Due)))
-}
-
 // findLargerTotals returns the amounts that exceed total, that no field or sum accounts for, and that stand where the
-// confirmed invoices had their total or their amount due. reading is nil if no template was used.
+// confirmed invoices had their total or their amount due. The final check cannot find them, because on the page alone
+// they resemble a credit limit or a contract sum. reading is nil if no template was used.
 func (r *reader) findLargerTotals(total doc.Field, reading *template.Reading) (out []page.Candidate) {
 	if reading == nil {
 		return nil

@@ -99,7 +99,12 @@ func (m *Match) FindBreakdown(t doc.Type, fs []doc.Field, amounts []doc.LooseAmo
 			return ""
 		}
 	}
-	if rest != 0 || s.amount(names.due)-s.amount(names.balance) != s.amount(names.total) {
+	// Below the totals, the same labels may be a deduction on any invoice if they were on one.
+	mayBeDeduction := slices.ContainsFunc(amounts, func(a doc.LooseAmount) bool { return a.AmongTotals }) &&
+		slices.ContainsFunc(m.Samples, func(o *Sample) bool {
+			return o.Value(names.due) != "" && o.amount(names.total)-o.amount(names.due) >= unit
+		})
+	if rest != 0 || mayBeDeduction || s.amount(names.due)-s.amount(names.balance) != s.amount(names.total) {
 		return ""
 	}
 	return ModelPrefix + s.Digest()

@@ -102,6 +102,8 @@ func (r *Reader) findSubtractions(amount int64) (out []subtraction) {
 
 // DeductionsBelow returns the first deduction of each column in which the amount due, in hundredths, is followed by
 // deductions and a smaller remainder. The amounts for which isExtracted returns true are parts of the amount due.
+//
+// Deprecated: The final check finds these amounts. The method remains for users of node/extract/sums.
 func (r *Reader) DeductionsBelow(due int64, isExtracted func(int64) bool) (out []page.Candidate) {
 	for _, s := range r.findSubtractions(due) {
 		if rest := s.rest.Minor(); !isExtracted(rest) || !isExtracted(due-rest) && !taxes.HasKeyword(r.rowText(s.deductions[0])) {

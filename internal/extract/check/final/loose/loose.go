@@ -25,6 +25,10 @@ type Invoice struct {
 	Net, Total, Due, Arrears int64
 	// IsPayable is false if the invoice is paid or is a credit.
 	IsPayable bool
+	// IsTaxed reports that the printed net total and tax add up to Total, so that no deduction can change Total.
+	IsTaxed bool
+	// Subtotals lists the net amounts, the taxes and the other amounts of which Total consists.
+	Subtotals []int64
 	// Known lists the terms and subtotals of the calculation, and Deducted those that reduce the amount due.
 	Known, Deducted []int64
 	// Rates lists the percentages of the calculation, which a table may print without their sign.
@@ -33,6 +37,12 @@ type Invoice struct {
 	Places []doc.Place
 	// WholeTotal locates the total if it is printed without decimals. Bare whole numbers may then be amounts too.
 	WholeTotal *doc.Place
+}
+
+// Amount is a loose amount with its position.
+type Amount struct {
+	doc.LooseAmount
+	Position Position
 }
 
 type finder struct {
@@ -47,20 +57,23 @@ type finder struct {
 	lastDue         *amount
 	separator       string // the decimal separator of the total
 	dateOrder       value.Hints
+
+	hasBareTotal, hasTotalInTenths bool // see recordFormOfTotal
 }
 
 // Find returns the loose amounts of an invoice in reading order, with bare whole numbers last.
-func Find(invoice Invoice) (out []doc.LooseAmount) {
-	out = newFinder(invoice, false).find()
+func Find(invoice Invoice) []Amount {
+	f := newFinder(invoice, false)
+	out := f.find()
 	namesAdvance := func(row *layout.Row) bool { return locale.Has("advances", row.Text) }
-	if invoice.WholeTotal != nil || slices.ContainsFunc(invoice.Text.Rows, namesAdvance) {
+	if invoice.WholeTotal != nil || f.hasBareTotal || slices.ContainsFunc(invoice.Text.Rows, namesAdvance) {
 		// A separate pass keeps counts and references from explaining the other amounts.
 		out = append(out, newFinder(invoice, true).find()...)
 	}
 	return out
 }
 
-func (f *finder) find() (out []doc.LooseAmount) {
+func (f *finder) find() (out []Amount) {
 	all := slices.Concat(f.rows...)
 	for _, a := range all {
 		a.isInTable = slices.ContainsFunc(f.tables[a.page], a.isWithin)
@@ -69,6 +82,7 @@ func (f *finder) find() (out []doc.LooseAmount) {
 		}
 	}
 	for _, a := range all {
+		f.markRunningBalance(a)
 		if !a.isInTable && !a.isPart {
 			f.markParts(a)
 			f.markSettledBalance(a)
@@ -78,14 +92,24 @@ func (f *finder) find() (out []doc.LooseAmount) {
 		}
 	}
 	for _, a := range all {
-		if f.seeksBare && (!a.isBare || !f.isMoney(a)) {
-			continue
-		}
-		if f.coversDue(a) || !f.isExtracted(a) && !f.isExplained(a) {
-			out = append(out, doc.LooseAmount{Amount: Format(a.value), Text: f.describe(a), Page: a.page, Box: a.box})
+		if f.isLoose(a) {
+			out = append(out, Amount{Position: a.position, LooseAmount: doc.LooseAmount{
+				Amount: Format(a.value), Text: f.describe(a), Page: a.page, Box: a.box,
+				AmongTotals: a.position == BeforeDue || a.position == AfterDue,
+			}})
 		}
 	}
 	return out
+}
+
+func (f *finder) isLoose(a *amount) bool {
+	switch {
+	case a.position != Elsewhere:
+		return true
+	case f.seeksBare && (!a.isBare || !f.isMoney(a)):
+		return false
+	}
+	return f.coversDue(a) || !f.isExtracted(a) && !f.isExplained(a)
 }
 
 func newFinder(invoice Invoice, seeksBare bool) *finder {

@@ -31,6 +31,7 @@ type amount struct {
 
 	isInTable bool // in an extracted table
 	isPart    bool // in a column that adds up to an explained amount
+	position  Position
 }
 
 var (
@@ -69,8 +70,10 @@ func (f *finder) scanRow(row *layout.Row) (out []*amount) {
 		if !a.hasCurrency {
 			hasCents := a.separator != "" && at[1]-strings.LastIndex(row.Text[:at[1]], a.separator) > 2
 			a.isBare = !hasCents && dash == ""
+			f.recordFormOfTotal(a)
 			a.isGrouped = a.isBare && strings.ContainsAny(row.Text[at[0]:at[1]], ".,'’٬")
-			if a.isBare && (!f.seeksBare || a.separator != "") || codeStart.MatchString(a.before) || codeEnd.MatchString(a.after) {
+			isSkipped := a.isBare && (!f.seeksBare || a.separator != "" && !f.hasTotalInTenths)
+			if isSkipped || codeStart.MatchString(a.before) || codeEnd.MatchString(a.after) {
 				continue
 			}
 		}
@@ -83,6 +86,14 @@ func (f *finder) scanRow(row *layout.Row) (out []*amount) {
 		out = append(out, a)
 	}
 	return out
+}
+
+// recordFormOfTotal records whether a is the total or the amount due without cents and currency. The deductions below a
+// may have the same form.
+func (f *finder) recordFormOfTotal(a *amount) {
+	if a.isBare && (a.value == f.Due || a.value == f.Total) {
+		f.hasBareTotal, f.hasTotalInTenths = true, f.hasTotalInTenths || a.separator != ""
+	}
 }
 
 // parse returns a printed number in thousandths, and its decimal separator. It returns 0 if no amount has that form.
