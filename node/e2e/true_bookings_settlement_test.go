@@ -42,7 +42,7 @@ func (p trueBookingRun) playSettlements() {
 				}
 				if i == 0 {
 					err = errors.Join(err, p.answerSettlement(v, first))
-					if len(first) == 0 && v.record.State == doc.StateDone && v.record.Result.Payment.Method == doc.PayByTransfer {
+					if len(first) == 0 && v.record.State == doc.StateDone && v.record.Result.Payment.Method != doc.PayNothing {
 						unanswered[v.record.ID] = true
 					}
 				} else if v.record.State != doc.StateDone {
