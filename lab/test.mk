@@ -148,14 +148,14 @@ test-floors: build
 	@$(if $(SKIPPED_FLOORS),echo "Skipped for lack of data or of LABELS: $(SKIPPED_FLOORS)",:)
 	@$(MAKE) --no-print-directory --assume-old=build FLOORS_ONLY=1 compiler $(FLOOR_TARGETS)
 
-# The packages with goroutines or shared state, except those whose tests start whole nodes or run OCR, which is too slow
+# The central packages with goroutines or shared state. Tests that start whole nodes or run OCR are too slow
 # under the race detector. make soak NAME=race covers all packages.
 RACE := ./embedded/durable ./internal/outbound \
 	$(addprefix ./node/,auth auth/secrets cache compliance/audit compliance/retention connect connect/webhook doctypes health intake) \
 	$(addprefix ./node/,members/plan review review/duplicates review/suppliers sys/background worker worker/remote) \
 	$(addprefix ./node/llm/,budget egress internal/pace service) \
-	$(addprefix ./node/store/,blob blob/copies record search/pages wipe) \
-	$(addprefix ./internal/extract/,core/locale core/pattern detect/classify learned/lesson read/office rules/page)
+	$(addprefix ./node/store/,blob/copies record search/pages wipe) \
+	$(addprefix ./internal/extract/,core/locale detect/classify learned/lesson read/office rules/page)
 test-race: compiler $(WASM_COMPILED) $(TESTRUN)
 	@$(TEST_ENV) $(TESTRUN) -log $(TEST_LOGS)/$@.json -- $(TEST_FLAGS) -race -short -p=3 $(RACE) + -p=1 -parallel=4 $(WAITING_CLUSTERS)
 
