@@ -49,6 +49,29 @@ func TestPaymentCodeDisputesAmountDue(t *testing.T) {
 	}
 }
 
+func TestPaymentCodeAndRounding(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		above, total, code string
+		disputes           bool
+	}{
+		{"", "600.00", "599.50", true},
+		{"", "600.00", "600.01", true},
+		{"", "600.42", "600.43", true},
+		{"", "600.42", "600.40", false},
+		{"", "600.42", "601", false},
+		{"Goods=599.50;Postage=0.50;", "600.00", "599.50", true},
+		{"Sum=599.50;Rounding=0.50;", "600.00", "599.50", false},
+		{"Sum=599.50;Rounding=0.50;", "600.00", "599.70", true},
+	} {
+		pages := withCodes(pageWith(c.above+"Total="+c.total), spayd(c.code))
+		v := newInvoice(papertest.Type(t, types.Invoice), acceptedAs(t, pages, "gross="+c.total+"@"+c.total), pages)
+		if got := v.checkPaymentCodes(); (len(got) > 0) != c.disputes {
+			t.Errorf("%+v: got %+v", c, got)
+		}
+	}
+}
+
 func TestPaymentCodeDoesNotDisputeZeroTotal(t *testing.T) {
 	t.Parallel()
 	pages := withCodes(pageWith("Total=0.00"), spayd("4356"))

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/internal/extract/core/value"
@@ -55,7 +57,8 @@ func (v *invoice) checkPaymentCodes() []Failure {
 		amounts = append(amounts, signed(code.Value))
 	}
 	if slices.ContainsFunc(append(amounts, sum(amounts)), func(n int64) bool {
-		return isRoundingOf(n, want) || isRoundingOf(n, want-arrears)
+		return isRoundingOf(n, want) || isRoundingOf(n, want-arrears) ||
+			(isRoundingOf(want, n) || isRoundingOf(want-arrears, n)) && v.printsBeforeRounding(n)
 	}) {
 		return nil
 	}
@@ -63,8 +66,15 @@ func (v *invoice) checkPaymentCodes() []Failure {
 	return []Failure{{Field: due.Name, Warning: warning, cause: codes[0]}}
 }
 
-// isRoundingOf reports whether a and b differ only as by rounding to five cents or to a whole unit.
-func isRoundingOf(a, b int64) bool {
-	gap := value.Abs(a - b)
-	return gap <= 2*cent || gap < unit && (a%unit == 0 || b%unit == 0)
+// printsBeforeRounding reports whether the invoice prints amount and shows that it rounds.
+func (v *invoice) printsBeforeRounding(amount int64) bool {
+	isRounded := v.calculation.Rounding != 0 ||
+		slices.ContainsFunc(v.text.Rows, func(row *layout.Row) bool { return locale.Has("rounding", row.Text) })
+	return isRounded && slices.ContainsFunc(v.allNumbers(), func(n number) bool { return n.equals(amount) })
+}
+
+// isRoundingOf reports whether rounded is exact itself, or exact rounded to five cents or, up or down, to a whole unit.
+func isRoundingOf(rounded, exact int64) bool {
+	gap := value.Abs(rounded - exact)
+	return gap == 0 || gap <= 2*cent && rounded%(5*cent) == 0 || gap < unit && rounded%unit == 0
 }
