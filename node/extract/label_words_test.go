@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/papertest"
 )
 
@@ -23,6 +24,12 @@ func TestValueKeepsTheWordsOfLabels(t *testing.T) {
 		{"Street: School Lane\nBank: Bank of Elmcote\nSchool: Elm School (Juniors)", "School Lane|Bank of Elmcote|Elm School (Juniors)|"},
 		{"Street: 14 Tanner Street Town: Elmcote", "14 Tanner Street|||Elmcote"},
 		{"Street: 3 Mill Road Town      Elmcote", "3 Mill Road|||Elmcote"},
+		{"Street: 200 West Street # 12", "200 West Street # 12|||"},
+		{"Bank: Town Bank\nTown: Street\nStreet: 3 Mill Road", "3 Mill Road|Town Bank||Street"},
+		{"Bank:       Town Bank\nStreet:     Bank Lane\nTown:       Elmcote", "Bank Lane|Town Bank||Elmcote"},
+		{"Street:     School Lane", "School Lane|||"},
+		{"Street:     School Lane\nSchool:", "School Lane|||"},
+		{"Street:     Town: Elmcote", "|||Elmcote"},
 		{"Street: 3 Mill Road Town:", "3 Mill Road|||"},
 	} {
 		res, _ := readAsSchema(t, schema, papertest.Pages("Registration form\n\n"+c[0]))
@@ -32,6 +39,22 @@ func TestValueKeepsTheWordsOfLabels(t *testing.T) {
 		}
 		if strings.Join(got, "|") != c[1] {
 			t.Errorf("%q: got %q, want %s", c[0], got, c[1])
+		}
+	}
+}
+
+func TestValueBeforeAnUnclearLabelIsDoubted(t *testing.T) {
+	t.Parallel()
+	const schema = `{"type":"object","properties":{"street":{"type":"string"},"notes":{"type":"string"}}}`
+	for text, want := range map[string]bool{
+		"Street: 3 Mill Road\nNotes: Old street: 4 Elm Road": true,
+		"Notes: Moved to West Street # 12":                   true,
+		"Notes: Urgent Street: 4 Elm Road":                   false,
+		"Street: 3 Mill Road\nNotes: Use the side street":    false,
+	} {
+		res, _ := readAsSchema(t, schema, papertest.Pages("Registration form\n\n"+text))
+		if f := papertest.Field(res.Fields, "notes"); f.Value == "" || accept.Has(f, accept.TwoReadings) != want {
+			t.Errorf("%q: got %+v", text, f)
 		}
 	}
 }

@@ -210,7 +210,7 @@ func (r *reader) findDoubtsWith(f *doc.Field, hasLabel bool, hints value.Hints) 
 	if reliesOnLayouts && (f.Type == doc.Number || f.Type == doc.Money) && hasUnclearBracket(printed) {
 		verified.Doubts |= value.Unclear
 	}
-	if reliesOnLayouts && forms.HasOpenCentury(*f) {
+	if reliesOnLayouts && (forms.HasOpenCentury(*f) || hasLabel && forms.Reader{Page: r.page}.MayContinue(*f)) {
 		verified.Doubts |= value.TwoReadings
 	}
 	return verified.Doubts

@@ -80,6 +80,9 @@ func (r Reader) Find(field int, spec doc.FieldSpec) []page.Scored {
 		if m.Field != field || m.At.From > m.Row.CellOf(m.At.From).From && !m.Edge && !followsCheckbox(m) && !followsValue(m) {
 			continue // a word in running text
 		}
+		if spec.Type == doc.Text && r.isWithinValue(m) {
+			continue
+		}
 		for _, f := range r.valuesAt(m, spec) {
 			s := r.Page.Score(spec, f.Candidate, r.Page.LabelFeatures(m, f.Candidate, f.relation, 0))
 			s.Score = page.Clamp(s.Score - f.penalty)

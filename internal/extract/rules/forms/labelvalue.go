@@ -64,7 +64,7 @@ func (r Reader) hasOnlyLabels(row *layout.Row, from, to int) bool {
 	for from < to {
 		next := from
 		for _, o := range r.Page.LabelsOnRow(row) {
-			if o.At.From == from || o.At.From == from+1 && boxNumber.MatchString(row.Tokens[from].Text) && !r.belongsToPrevious(row, from) {
+			if o.At.From == from && !r.beginsValueOfLabel(o) || o.At.From == from+1 && boxNumber.MatchString(row.Tokens[from].Text) && !r.belongsToPrevious(row, from) {
 				next = max(next, o.At.To)
 			}
 		}
@@ -123,42 +123,6 @@ func (r Reader) endBeforeLabel(row *layout.Row, from, to int) int {
 		to-- // the checkbox belongs to the other field
 	}
 	return to
-}
-
-// isPartOfValue reports whether m only has the words of a label, and belongs to the value that begins at the token from,
-// as in "Street: 14 Tanner Street". Within a text, a label needs a colon, a gap before it, or a value of its own.
-func (r Reader) isPartOfValue(m page.LabelMatch, from int) bool {
-	row := m.Row
-	if hasColon(m) {
-		return false
-	}
-	isLabelledElsewhere := func() bool {
-		return slices.ContainsFunc(r.Page.Layout.Rows, func(other *layout.Row) bool {
-			return other.Page == row.Page && slices.ContainsFunc(r.Page.LabelsOnRow(other), func(o page.LabelMatch) bool {
-				return o.Field == m.Field && o.Field >= 0 && (other != row || o.At != m.At) &&
-					(hasColon(o) || other.CellOf(o.At.From) == o.At)
-			})
-		})
-	}
-	if m.At.From == from { // "Bank: Bank of Elmcote"
-		return !m.Edge && from > 0 && strings.HasSuffix(row.Tokens[from-1].Text, ":") && isLabelledElsewhere()
-	}
-	before, first := row.Tokens[m.At.From-1], row.Tokens[m.At.From]
-	if first.Box[0]-before.Box[2] >= first.Box.H() || strings.HasSuffix(before.Text, "_") || isCheckbox(row, m.At.From-1) {
-		return false
-	}
-	next := row.CellOf(m.At.To - 1).To
-	hasOwnValue := next < len(row.Tokens) && !strings.Contains(row.TextOf(row.CellOf(next))+" ", ": ") &&
-		!slices.ContainsFunc(r.Page.LabelsOnRow(row), func(o page.LabelMatch) bool { return o.At.From == next })
-	return !hasOwnValue || isLabelledElsewhere()
-}
-
-// hasColon reports whether a colon, a number sign or a fill-in line follows the label m and any note in brackets.
-func hasColon(m page.LabelMatch) bool {
-	const marks = ":：#_"
-	tokens, end := m.Row.Tokens, skipBrackets(m.Row, m.At.To)
-	endsInMark := func(t layout.Token) bool { return strings.TrimRight(t.Text, marks) != t.Text }
-	return endsInMark(tokens[m.At.To-1]) || endsInMark(tokens[end-1]) || end < len(tokens) && strings.IndexAny(tokens[end].Text, marks) == 0
 }
 
 // maxInlineValueWords is the maximum number of words in a value that follows its label without a colon or gap.
