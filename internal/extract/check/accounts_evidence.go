@@ -35,38 +35,6 @@ func collectAccountEvidence(text *layout.Text, fs []doc.Field) site.AccountEvide
 	return site.NewAccountEvidence(lines, append(countries, lookup.FieldOrZero(fs, "seller_country").Value), identifiers)
 }
 
-// isInBuyersBlock reports whether the account is printed in the block of lines that has the buyer's name or label.
-func isInBuyersBlock(text *layout.Text, account site.Line, buyer string) bool {
-	const maxRows, maxGap = 20, 2 // the gap is in line heights
-	own := text.Rows[account.Row]
-	i := slices.IndexFunc(own.Cells, func(c layout.Span) bool {
-		return strings.Contains(site.Digits(own.TextOf(c)), site.Digits(account.Text))
-	})
-	if i < 0 {
-		return false
-	}
-	column, name := own.BoxOf(own.Cells[i]), value.Squash(buyer)
-	if left := own.Cells[max(0, i-1)]; strings.HasSuffix(own.TextOf(left), ":") {
-		column = column.Union(own.BoxOf(left))
-	}
-	top := column[1]
-	for _, row := range slices.Backward(text.Rows[max(0, own.Index-maxRows) : own.Index+1]) {
-		for _, cell := range row.Cells {
-			box, words := row.BoxOf(cell), row.TextOf(cell)
-			switch {
-			case !layout.InColumn(box, column):
-				continue
-			case row.Page != own.Page || top-box[3] > maxGap*column.H() || locale.HasPrefix("sellers", words):
-				return false
-			case locale.HasPrefix("buyers", words) || name != "" && strings.Contains(value.Squash(words), name):
-				return true
-			}
-			top = box[1]
-		}
-	}
-	return false
-}
-
 // doubtSharedNumber doubts the identifiers in fs that were read from the printed number of the account.
 func doubtSharedNumber(fs []doc.Field, account doc.Field) {
 	parts := append(strings.FieldsFunc(account.Value, func(r rune) bool { return r == ' ' || r == '/' }), account.Value)

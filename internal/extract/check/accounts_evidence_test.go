@@ -36,6 +36,27 @@ func TestDomesticAccountNeedsEvidence(t *testing.T) {
 		{"GBP", "", "Key 11773016-11111018-00000000", ""},
 		{"NOK", "", "DNB 8601.11.17947", "8601.11.17947"},
 		{"NOK", "", "DNB 8601.11.17948", ""},
+		{"NOK", "", "8601.11.17947", "8601.11.17947"},
+		{"NOK", "", "Sparebanken Vest 8601.11.17947", "8601.11.17947"},
+		{"NOK", "", "Kontonr: 86011117947", "86011117947"},
+		{"NOK", "", "Kontonr: 86011117948", ""},
+		{"NOK", "", "86011117947", ""},
+		{"CZK", "", "Odběratel\nÚčet: " + czech + "\n\n\n\nBankovní spojení zákazníka: " + czech, ""},
+		{"NOK", "", "Sporing 8601.11.17947", ""},
+		{"NOK", "", "Måler\n8601.11.17947", ""},
+		{"NOK", "", "Kjøpers kontonr: 8601.11.17947", ""},
+		{"CZK", "", "Účet odběratele: " + czech, ""},
+		{"CZK", "", "Číslo účtu plátce:\t" + czech, ""},
+		{"CZK", "", "Bankovní spojení odběratele\n" + czech, ""},
+		{"CZK", "", "Účet odběratele: 8185586322/0800, účet dodavatele: " + czech, czech},
+		{"CZK", "", "Účet odběratele: 8185586322/0800\nč.ú. " + czech, czech},
+		{"CZK", "", "Účet příjemce: " + czech, czech},
+		{"CZK", "", "Nejsme plátce DPH, účet " + czech, czech},
+		{"GBP", "", "Buyer's bank account: sort code 30-91-54 A/C 70012288", ""},
+		{"GBP", "", "Customer payments: sort code 30-91-54 A/C 70012288", "30-91-54 70012288"},
+		{"EUR", "", "IBAN des Käufers: DE89 3704 0044 0532 0130 00", ""},
+		{"INR", "K77120", "Account No: 9040561111\tInvoice K77120" + strings.Repeat("\nCalls", 8) + "\nInvoice K77120\nAccount No: 9040561111\nBank", ""},
+		{"INR", "K77120", "Invoice K77120\nAccount No: 9040561111\nElm Bank", "9040561111"},
 		{"CZK", "", "C.ú. " + czech, czech},
 		{"CZK", "", "Banka Morava, 8185586322/0800", "8185586322/0800"},
 		{"EUR", "", "IČO 12345678\n19-2000145399 / 0800", "19-2000145399/0800"},
@@ -82,6 +103,27 @@ func TestHasMisreadAccount(t *testing.T) {
 		res := doc.Result{Fields: []doc.Field{{Name: domesticField, Value: "20417", Raw: cell, Source: doc.FromText}}}
 		if got := HasMisreadAccount(&res, []doc.Page{pageWithRows(cell)}); got != want {
 			t.Errorf("%q: got %v, want %v", cell, got, want)
+		}
+	}
+}
+
+func TestAccountInBuyersAddressIsNotConfirmed(t *testing.T) {
+	t.Parallel()
+	const first, second = "3745146622/0800", "8185586322/0800"
+	for _, c := range []struct {
+		text, want string
+		confirmed  bool
+	}{
+		{"Odběratel\nQuillon\nÚčet: " + first, first, false},
+		{"DIČ: CZ87654321\nÚčet: " + first + "\n\n\n\nÚčet: " + second, second, false},
+		{"DIČ: CZ12345678\nÚčet: " + first, first, true},
+		{"Odběratel\nQuillon\nCelkem 120,00\nÚčet: " + first, first, true},
+	} {
+		res, page := doc.Result{Fields: []doc.Field{{Name: "seller_vat_id", Value: "CZ12345678"}}}, pageWithRows(strings.Split(c.text, "\n")...)
+		page.Source = doc.FromText
+		recordPaymentDetails(doc.Type{Name: types.Invoice}, &res, doc.Reading{Pages: []doc.Page{page}}, nil)
+		if f := res.Field(domesticField); f == nil || f.Value != c.want || accept.Has(*f, accept.PayeeAccount) != c.confirmed {
+			t.Errorf("%q: got %+v", c.text, f)
 		}
 	}
 }

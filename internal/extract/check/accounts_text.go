@@ -18,9 +18,10 @@ import (
 
 // paymentDetails holds the accounts and the unexplained long numbers in the text of an invoice.
 type paymentDetails struct {
-	payees  []string // accounts to pay into
-	debited []string // accounts in a sentence about a direct debit, which may also ask for a transfer
-	numbers []site.UnexplainedNumber
+	payees   []string // accounts to pay into
+	doubtful []string // the payees' accounts that may be the buyer's
+	debited  []string // the buyer's accounts, and those in a sentence about a direct debit, which may also ask for a transfer
+	numbers  []site.UnexplainedNumber
 }
 
 // readPaymentDetails returns the payment details in text, that of an invoice with the values fs.
@@ -43,11 +44,12 @@ func readPaymentDetails(text *layout.Text, fs []doc.Field) paymentDetails {
 	}
 	accounts, numbers := evidence.ReadPaymentDetails(lines)
 	d.payees, d.numbers = append(d.payees, accounts...), append(d.numbers, numbers...)
+	d.separateBuyersAccounts(text, fs)
 	if len(d.payees) > 0 || lookup.FieldOrZero(fs, ibanField).Value != "" {
 		return d // a number without a label does not compete with a stated account
 	}
 	for _, account := range evidence.FindUnlabelledAccounts(lines) {
-		if !isInBuyersBlock(text, account, lookup.FieldOrZero(fs, "buyer_name").Value) {
+		if !isInBuyersBlock(text, account, fs) && !containsAccount(d.debited, account.Text) {
 			d.payees = append(d.payees, account.Text)
 		}
 	}

@@ -22,12 +22,14 @@ var evidenceFile []byte
 
 // accountForm is an entry of evidenceFile.
 type accountForm struct {
-	Label     string   `json:"label"`     // pattern for an abbreviation that has other meanings too
+	Label     string   `json:"label"`     // pattern for a required word or abbreviation that has other meanings too
 	Countries []string `json:"countries"` // of which the document must show one; empty if the form suffices
 	Form      string   `json:"form"`      // pattern for the whole number
 	Check     string   `json:"check"`     // czechCheck, or weights and a modulus as for a VAT number
+	// Banks is set for a form with one check digit and no bank code. Any label must then name a bank or an account.
+	Banks []string `json:"banks"`
 
-	label, form *pattern.Pattern
+	label, form, bank *pattern.Pattern
 }
 
 const czechCheck = "mod 11"
@@ -37,6 +39,8 @@ type accountRules struct {
 	Abbreviations []*accountForm `json:"abbreviations"`
 	Unlabelled    []*accountForm `json:"unlabelled"`
 	PayerLabels   []string       `json:"payer labels"` // words before an unlabelled account that make it the buyer's
+	Payers        []string       `json:"payers"`       // nouns that make any account the buyer's
+	LabelWords    []string       `json:"label words"`  // other words in the labels of these accounts
 }
 
 var payerLabel = pattern.Lazy(func() string { return `(?i)` + locale.OneOf(accountForms().PayerLabels) })
@@ -47,9 +51,20 @@ var accountForms = sync.OnceValue(func() (all accountRules) {
 	}
 	for _, f := range slices.Concat(all.Abbreviations, all.Unlabelled) {
 		f.label, f.form = pattern.New(`(?i)\b(?:`+f.Label+`)\b`), pattern.New(`^(?:`+f.Form+`)$`)
+		if len(f.Banks) > 0 {
+			f.bank = pattern.New(`(?i)` + locale.OneOf(f.Banks))
+		}
 	}
 	return all
 })
+
+// allowsLabel reports whether n may be an account of this form despite its label.
+func (f *accountForm) allowsLabel(n printedNumber) bool {
+	if f.Label != "" {
+		return n.kind >= accountLabel && f.label.MatchString(n.label)
+	}
+	return f.bank == nil || n.label == "" || n.kind >= accountLabel || f.bank.MatchString(n.label) || endsInPaymentCue.MatchString(n.label)
+}
 
 func (f *accountForm) hasValidCheckDigits(account string) bool {
 	if number, _, _ := strings.Cut(account, "/"); f.Check == czechCheck {
@@ -155,13 +170,14 @@ func (e AccountEvidence) FindUnlabelledAccounts(lines []Line) (accounts []Line) 
 		}
 		account := strings.ReplaceAll(n.text, " ", "")
 		isAccount := func(f *accountForm) bool {
-			return f.form.MatchString(n.text) && f.hasValidCheckDigits(account) && e.showsCountry(f.Countries)
+			return f.form.MatchString(n.text) && f.hasValidCheckDigits(account) && f.allowsLabel(n) && e.showsCountry(f.Countries)
 		}
 		if n.kind == referenceLabel || n.hasPrefix || !slices.ContainsFunc(accountForms().Unlabelled, isAccount) {
 			continue
 		}
 		number, _, _ := strings.Cut(account, "/")
-		isPayers := payerLabel.MatchString(n.label) || locale.Has("buyers", n.label) || locale.Has("customer words", n.label)
+		isPayers := EndsInPayersLabel(n.label) || payerLabel.MatchString(n.label) ||
+			locale.Has("buyers", n.label) || locale.Has("customer words", n.label)
 		if !isPayers && !e.isIdentifier(account) && !e.isIdentifier(number) {
 			accounts = append(accounts, Line{n.row, account})
 		}

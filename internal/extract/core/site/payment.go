@@ -62,7 +62,8 @@ func (e AccountEvidence) ReadPaymentDetails(lines []Line) (accounts []string, un
 		case len(n.digits) < leastPaymentDigits:
 		case n.kind == bankAccountLabel, n.kind == bankCodeLabel && len(n.digits) >= leastJoinedDigits:
 			accounts = append(accounts, n.text)
-		case long && n.kind == accountLabel && len(paired) == 0 && hasWordsNear(lines, n.row, maxRowsToCue, namesBank):
+		case long && n.kind == accountLabel && len(paired) == 0 && hasWordsNear(lines, n.row, maxRowsToCue, namesBank) &&
+			!e.isCustomerNumber(lines, numbers, n):
 			accounts = append(accounts, strings.ReplaceAll(n.text, " ", ""))
 		default:
 			u := UnexplainedNumber{Row: n.row, Number: n.text, Label: labelKey(n.label), Labelled: labelled, InPayment: isInPayment(lines, n)}

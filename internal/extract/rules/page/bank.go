@@ -26,7 +26,18 @@ func (r *Page) IsPayeeAccount(c Candidate) bool {
 	rw := r.Layout.Rows[c.Row]
 	cell := rw.CellOf(c.At.From)
 	return !locale.Has("accounts debited", rw.Text) && (c.At.From != cell.From || !locale.Has("accounts debited", r.Layout.TextAbove(rw, cell))) &&
+		!HasPayersLabel(r.Layout, rw, c.At.From) &&
 		r.Site.CompanyByIdentifier(site.Identifier{Kind: site.ByAccount, Value: c.Value}) == nil
+}
+
+// HasPayersLabel reports whether the account that begins at a token of row is labelled as the buyer's.
+func HasPayersLabel(text *layout.Text, row *layout.Row, token int) bool {
+	cell, before := row.CellOf(token), ""
+	if token > 0 {
+		before = row.TextOf(layout.Span{From: row.CellOf(token - 1).From, To: token})
+	}
+	mayBeAbove := token == cell.From && (before == "" || value.HasDigit(before))
+	return site.EndsInPayersLabel(before) || mayBeAbove && site.EndsInPayersLabel(text.TextAbove(row, cell))
 }
 
 // polishAccount matches a Polish account number, which is printed as an IBAN without the country code.
