@@ -24,9 +24,9 @@ type score struct {
 
 // floors has the worst result that the replay of each set of real invoices may have. Raise it when the result improves.
 var floors = map[string]score{
-	"real_invoices":         {Counts: Counts{Documents: 90, Right: 87, StraightThrough: 71}},
+	"real_invoices":         {Counts: Counts{Documents: 90, Right: 88, StraightThrough: 71}},
 	"real_invoices_abroad":  {Counts: Counts{Documents: 15, Right: 15, StraightThrough: 10}},
-	"real_invoices_english": {Counts: Counts{Documents: 42, Right: 27, StraightThrough: 13}},
+	"real_invoices_english": {Counts: Counts{Documents: 42, Right: 28, StraightThrough: 13}},
 }
 
 func TestRealInvoicesStayAboveTheFloor(t *testing.T) {
