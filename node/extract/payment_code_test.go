@@ -33,3 +33,13 @@ func TestBuyersIBANIsNotThePayees(t *testing.T) {
 		}
 	}
 }
+
+func TestAccountInBuyersAddressNeedsReview(t *testing.T) {
+	t.Parallel()
+	for heading, want := range map[string]bool{"Bill to:\nNorvale Foods Ltd": true, "Supplier:\nFenwick Ltd": false} {
+		bill := papertest.Pages("Fenwick Ltd\n\nInvoice 4711\n\n" + heading + "\nBank account: 70012288\n\nTotal     120.00")
+		if res := answerWithMemory(t, papertest.Type(t, "invoice"), nil, bill); res.HasWarning(doc.WarnPayeeUnconfirmed) != want {
+			t.Errorf("%q: got %v", heading, res.Warnings)
+		}
+	}
+}

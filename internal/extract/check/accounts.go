@@ -45,7 +45,11 @@ func recordPaymentDetails(t doc.Type, res *doc.Result, reading doc.Reading, mast
 	res.PaymentNumbers = paymentNumbers(res, text, details, masterData)
 	domestic := slices.DeleteFunc(slices.Clone(res.OtherAccounts), site.LooksLikeIBAN)
 	if len(domestic) > 0 && lookup.Field(res.Fields, domesticField) == nil {
-		if f, ok := domesticAccountField(text, domestic[0], len(domestic) == 1 && !containsAccount(details.doubtful, domestic[0])); ok {
+		mayBeBuyers := containsAccount(details.doubtful, domestic[0])
+		if f, ok := domesticAccountField(text, domestic[0], len(domestic) == 1 && !mayBeBuyers); ok {
+			if mayBeBuyers {
+				accept.Record(&f, accept.WeakContext)
+			}
 			f = rotation.MapToOriginal([]doc.Field{f})[0]
 			doubtSharedNumber(res.Fields, f)
 			res.Fields = append(res.Fields, f)

@@ -55,7 +55,7 @@ func (x wordIndex) findPlaces(account string) (places []wordPlace) {
 }
 
 // separateBuyersAccounts removes the accounts that are labelled as the buyer's from d.payees. A position in the buyer's
-// address block is weaker evidence, so such an account only moves to the end.
+// address block is weaker evidence, so such an account is doubted and moves to the end.
 func (d *paymentDetails) separateBuyersAccounts(text *layout.Text, fs []doc.Field) {
 	if len(d.payees) == 0 || len(d.payees) > maxCountedAccounts {
 		return
@@ -106,14 +106,16 @@ func isInBuyersBlock(text *layout.Text, account site.Line, fs []doc.Field) bool 
 // namesBuyerFirst reports whether the first of lines that identifies a party has the buyer's label or name, or another
 // VAT ID of the seller's country.
 func namesBuyerFirst(lines []string, fs []doc.Field) bool {
+	const maxMisread = 2 // digits
 	buyer, sellerID := value.Squash(lookup.FieldOrZero(fs, "buyer_name").Value), lookup.FieldOrZero(fs, "seller_vat_id").Value
 	for _, line := range lines {
+		label, _, _ := strings.Cut(line, ":")
 		switch id := numericVATID.FindString(line); {
-		case locale.HasPrefix("sellers", line):
+		case locale.Is("sellers", label):
 			return false
-		case locale.HasPrefix("buyers", line) || buyer != "" && strings.Contains(value.Squash(line), buyer):
+		case locale.Is("buyers", label) || buyer != "" && strings.Contains(value.Squash(line), buyer):
 			return true
-		case id != "" && strings.HasPrefix(sellerID, id[:2]) && id != sellerID:
+		case id != "" && strings.HasPrefix(sellerID, id[:2]) && value.Distance(id, sellerID, maxMisread) > maxMisread:
 			return true
 		}
 	}

@@ -116,6 +116,7 @@ func TestAccountInBuyersAddressIsNotConfirmed(t *testing.T) {
 	}{
 		{"Odběratel\nQuillon\nÚčet: " + first, first, false},
 		{"DIČ: CZ87654321\nÚčet: " + first + "\n\n\n\nÚčet: " + second, second, false},
+		{"Alba s.r.o.\nDIČ: CZ12345578\nÚčet: " + first, first, true},
 		{"DIČ: CZ12345678\nÚčet: " + first, first, true},
 		{"Odběratel\nQuillon\nCelkem 120,00\nÚčet: " + first, first, true},
 	} {

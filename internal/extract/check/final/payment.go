@@ -70,8 +70,9 @@ func (v *invoice) checkPayee(p doc.PaymentInstruction) []Failure {
 			return ask(n.Place)
 		}
 	}
-	isOneOfSeveral := len(accounts) > 1 && !isPayees && !accept.Has(f, accept.ReviewedAccount)
-	if isTransfer && (isOneOfSeveral || f.Name == accountField && accept.Has(f, accept.CorrectedBefore)) {
+	mayBeBuyers := f.Name == accountField && accept.Has(f, accept.WeakContext)
+	isOpen := (len(accounts) > 1 || mayBeBuyers) && !isPayees && !accept.Has(f, accept.ReviewedAccount)
+	if isTransfer && (isOpen || f.Name == accountField && accept.Has(f, accept.CorrectedBefore)) {
 		return ask(f)
 	}
 	return nil
