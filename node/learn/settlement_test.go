@@ -9,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/check/final"
 	"github.com/recto-edge/recto/internal/extract/core/payment"
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/internal/extract/papertest"
@@ -42,6 +43,9 @@ func TestSettlementIsAskedAndRemembered(t *testing.T) {
 		"card is collected":     {{card, asks, debit}, {card, debit + chose, ""}, {due + "Payment method     Cash", asks, ""}, {due, asks, ""}},
 		"offer":                 {{due + "PayPal", asks, transfer}, {due + "PayPal", transfer + chose, ""}, {due + "Paid via PayPal", asks, ""}},
 		"transfer despite note": {{paid, asks, transfer}, {paid, asks, ""}},
+		"status":                {{"Payment status: Open", transfer + assumed, ""}, {"Payment status: Completed", asks, ""}},
+		"emptied value":         {{"Paid     Yes", asks, none}, {"Paid     Yes", none + chose, ""}, {"Paid     -", asks, ""}},
+		"overruled debit":       {{"Payment method: direct debit", debit + stated, transfer}, {due + "Payment method: direct debit", asks, ""}},
 		"contradiction":         {{paid, asks, none}, {paid, none + chose, transfer}, {paid, asks, ""}},
 		"paid without a trace":  {{due, transfer + assumed, none}, {due, transfer + assumed, ""}},
 	} {
@@ -84,5 +88,29 @@ func TestSettlementIsAskedAndRemembered(t *testing.T) {
 				memory.Add(invoice, learnDocument(memory, r, invoice, words).Contribution)
 			}
 		})
+	}
+}
+
+func TestSettlementChoiceAgainstZeroBalance(t *testing.T) {
+	res, words := readInvoiceWithNote(t, &lesson.Memory{}, "Corngarth Fittings Ltd", 3, "Paid by card   £300.00\nAmount due   £0.00")
+	approve := func(r doc.Record, fields map[string]*string) doc.Record {
+		next, err := review.Correct(r, papertest.Type(t, types.Invoice), words, doc.Correction{Approve: true, Fields: fields}, "ann", time.Now())
+		if err != nil {
+			t.Fatal(err)
+		}
+		return next
+	}
+	for _, method := range []doc.PaymentMethod{doc.PayByTransfer, doc.PayByDirectDebit} {
+		held := approve(doc.Record{State: doc.StateDone, Result: &res}, map[string]*string{payment.FieldMethod: new(string(method))})
+		if holds := held.OpenHolds(); held.IsApproved() || !held.Result.HasHold(doc.HoldTotalsConflict) {
+			t.Fatalf("%s of nothing: approved: %t, holds: %v", method, held.IsApproved(), holds)
+		}
+		if r := approve(held, nil); !r.IsApproved() || r.Result.Payment.Method != doc.PayNothing {
+			t.Errorf("second approval: %+v, holds: %v", r.Result.Payment, r.OpenHolds())
+		}
+		r := approve(held, map[string]*string{totals.FieldPaid: nil, totals.FieldDue: new("300.00")})
+		if p := r.Result.Payment; !r.IsApproved() || p.Method != method || p.Amount != "300.00" {
+			t.Errorf("corrected amounts: %+v, holds: %v", p, r.OpenHolds())
+		}
 	}
 }

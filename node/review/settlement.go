@@ -34,3 +34,14 @@ func applySettlement(r doc.Record, c doc.Correction, labels map[string]string) {
 		labels[totals.FieldDue] = due.Value
 	}
 }
+
+// methodWithoutAmount returns the transfer or direct debit that a reviewer chose for r although nothing remains of its
+// total, or else "". The choice does not remove a printed payment, because the invoice could then be paid twice.
+func methodWithoutAmount(r *doc.Result) string {
+	f := r.Field(payment.FieldMethod)
+	if f == nil || f.Source != doc.FromPerson || f.Value == string(doc.PayNothing) || totals.Of(r).Gross() == 0 ||
+		payment.Proposed(r).Method != doc.PayNothing {
+		return ""
+	}
+	return f.Value
+}

@@ -69,6 +69,9 @@ func conflictsOf(t doc.Type, r *doc.Result) (out []conflict) {
 			out = append(out, conflict{totals.FieldDue, [2]string{sum.Comes, sum.Total.Value}})
 		}
 	}
+	if method := methodWithoutAmount(r); method != "" {
+		out = append(out, conflict{totals.FieldDue, [2]string{method}})
+	}
 	c := totals.Of(r)
 	switch listed, hasTable := totals.ListedTax(r); {
 	case c.TotalGap != 0 && c.HasDeduction(): // the total may or may not include the deduction

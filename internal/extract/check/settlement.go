@@ -19,6 +19,8 @@ func (r termsReader) recordMethod(implied doc.PaymentMethod) {
 	switch {
 	case words.StatesPaid || place.Raw == "" && words.Method.Raw == "" && payment.IsHinted(r.res):
 		place, question = words.Mention, doc.NewWarning(doc.WarnPaymentUnconfirmed, r.res.Facts().Gross)
+	case place.Raw == "" && words.Method.Raw == "" && words.Status.Raw != "":
+		place, question = words.Status, doc.NewWarning(doc.WarnPaymentUnconfirmed, r.res.Facts().Gross)
 	case place.Raw == "":
 		place = words.Method
 	}
@@ -29,6 +31,8 @@ func (r termsReader) recordMethod(implied doc.PaymentMethod) {
 	}
 	if model != "" {
 		_, rival = r.findChoice(payment.FieldMethod, func(c payment.Choice) bool { return words.IsDisputedBy(c, answer.Value) })
+	} else if words.Debit.Finding == terms.Stated {
+		_, rival = r.findChoice(payment.FieldMethod, words.IsDebitOverruledBy)
 	}
 	switch {
 	case model != "" && rival == "" && (!isZeroInferred || answer.Value == string(doc.PayNothing)):

@@ -19,6 +19,8 @@ type Choice struct {
 	Context string `json:"context,omitempty"`
 	// Words summarises the words about settlement, for a choice of the method. Choices of 0.14.0 lack it, and answer nothing.
 	Words string `json:"words,omitempty"`
+	// Values summarises the values beside and below these words, and the signs that the invoice is unpaid.
+	Values string `json:"values,omitempty"`
 	// Accounts lists the accounts of the reviewed invoice. Replaced is the IBAN among them that the reviewer removed.
 	Accounts []string `json:"accounts,omitempty"`
 	Replaced string   `json:"replaced,omitempty"`

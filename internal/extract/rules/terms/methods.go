@@ -17,8 +17,11 @@ var (
 	// serviceNumber matches the last digits of a card or the code of a transaction, at most two words after a service.
 	serviceNumber = pattern.New(`^(?: [^\s\d]+){0,2} (?:[*xX•]*\d{4}(?:\.?$| \pL)|\d+[A-Z][A-Z\d]{8,})`)
 	methodOnly    = locale.NewPattern(`(?i)^\PL*{payment methods}[\PLx]*$`)
-	methodLabel   = locale.NewPattern(`(?i){method labels}`)
-	methodName    = locale.NewPattern(`(?i){cash on delivery}|{payment services}|{payment methods}|{cash or card}`)
+	// cashOnDelivery does not match the Dutch "rembours" in the French "remboursé".
+	cashOnDelivery = locale.NewPattern(`(?i){cash on delivery}(?:$|\P{Latin})`)
+	transferName   = locale.NewPattern(`(?i){transfers}|{transfer verbs}`)
+	methodLabel    = locale.NewPattern(`(?i){method labels}`)
+	methodName     = locale.NewPattern(`(?i){cash on delivery}|{payment services}|{payment methods}|{cash or card}`)
 )
 
 // namedMethods returns the places that name a method for this invoice which is neither a transfer nor a direct debit.
@@ -36,7 +39,7 @@ func (t *Text) namedMethods() (named []sentence) {
 		}
 		if method := unknownMethod(s); method != "" {
 			named = append(named, sentence{strings.TrimSpace(method), s.first, s.last})
-		} else if t.namesChosenService(s) {
+		} else if t.namesChosenService(s) || t.namesCashOnDelivery(s) {
 			named = append(named, s)
 		}
 	}
@@ -44,21 +47,54 @@ func (t *Text) namedMethods() (named []sentence) {
 }
 
 // namesCashOrCard reports whether the cell p gives a card, cash or cash on delivery as the only method. The label is in
-// the cell, to its left or above it. Cash on delivery needs no label.
+// the cell, to its left or above it. A ticked option and cash on delivery need no label.
 func (t *Text) namesCashOrCard(p layout.Piece) bool {
 	if !methodName.MatchString(p.Text) {
 		return false
 	}
-	method := p.Text
+	method := dropUnticked(p.Text)
 	if at := methodLabel.FindAllStringIndex(method, -1); len(at) > 0 {
 		method = splitSentences(method[at[len(at)-1][1]:])[0]
-	} else if !isMethodLabel(beside(p, -1)) && !isMethodLabel(t.neighbour(p, -1)) {
+	} else if !isTickedMethod(method) && !isMethodLabel(beside(p, -1)) && !isMethodLabel(t.neighbour(p, -1)) {
 		return locale.Is("cash on delivery", method)
 	}
 	isList := strings.ContainsAny(method, ",/") && locale.Has("buyer methods", methodName.ReplaceAllString(method, " "))
-	return methodName.MatchString(method) && len(strings.Fields(method)) <= maxLabelWords && !isList &&
-		!strings.ContainsAny(method, "%☐□") && !debitMention.MatchString(method) &&
-		!hasAny(method, "transfers", "alternatives", "payment options", "hypotheticals", "negations")
+	return namesOtherMethod(method) && len(strings.Fields(method)) <= maxLabelWords && !isList &&
+		!strings.Contains(method, "%") && !debitMention.MatchString(method) &&
+		!hasAny(dropOtherMethods(method), "transfers", "alternatives", "payment options", "hypotheticals", "negations")
+}
+
+func isTickedMethod(text string) bool {
+	return strings.Contains(text, tick) && !value.HasLetters(dropOtherMethods(text), 1)
+}
+
+// dropOtherMethods returns text without the names of cards, services, cash and cash on delivery.
+func dropOtherMethods(text string) string {
+	for _, at := range slices.Backward(methodName.FindAllStringIndex(text, -1)) {
+		if !locale.Is("transfers", text[at[0]:at[1]]) {
+			text = text[:at[0]] + " " + text[at[1]:]
+		}
+	}
+	return text
+}
+
+func namesOtherMethod(text string) bool {
+	return methodName.MatchString(text) && dropOtherMethods(text) != text
+}
+
+// namesCashOnDelivery reports whether s names cash on delivery, other than in general terms or in a list of offers.
+func (t *Text) namesCashOnDelivery(s sentence) bool {
+	if !locale.Has("cash on delivery", s.text) {
+		return false
+	}
+	text := dropUnticked(s.text)
+	clauses := slices.DeleteFunc(splitClauses(text), func(clause string) bool { return locale.Has("negations", clause) })
+	affirmed := strings.Join(clauses, ",")
+	isList := (strings.ContainsAny(affirmed, ",/|•") || locale.Has("alternatives", affirmed)) &&
+		hasAny(affirmed, "transfers", "payment services", "advance terms")
+	isGeneral := hasAny(text, "payment options", "hypotheticals") || isProse(text) && hasAny(text, "fees", "alternatives") ||
+		!isProse(text) && locale.Has("payment options", t.labelsOf(s.first))
+	return cashOnDelivery.MatchString(affirmed) && !isList && !isGeneral
 }
 
 // isMethodLabel reports whether text ends with a label of the payment method, with or without a colon. OCR may have
@@ -100,10 +136,17 @@ func unknownMethod(s sentence) string {
 	return method
 }
 
-// StatesTransfer reports whether the invoice requests a transfer by name, or labels a transfer as its only method.
+// StatesTransfer reports whether the invoice requests or labels a transfer, and names no other method.
 func (t *Text) StatesTransfer() bool {
-	return slices.ContainsFunc(t.sentences, func(s sentence) bool {
-		if !hasAny(s.text, "transfers", "transfer verbs") || hasAny(s.text, "alternatives", "negations", "hypotheticals") {
+	offersOther := func(s sentence) bool {
+		text := dropUnticked(s.text)
+		return namesOtherMethod(text) && !locale.Has("negations", text) && (methodOnly.MatchString(text) ||
+			hasAny(text, "transfers", "transfer verbs", "method labels", "paying verbs", "payment options", "payment services", "cash on delivery"))
+	}
+	return !slices.ContainsFunc(t.sentences, offersOther) && slices.ContainsFunc(t.sentences, func(s sentence) bool {
+		text := dropUnticked(s.text)
+		if !hasAny(text, "transfers", "transfer verbs") || hasAny(text, "alternatives", "negations", "hypotheticals") ||
+			!isProse(text) && strings.ContainsAny(text, ",/") && locale.Has("other methods", transferName.ReplaceAllString(text, " ")) {
 			return false
 		}
 		return requestsTransfer(s) || methodLabel.MatchString(s.text) ||

@@ -18,6 +18,8 @@ var (
 	cardNumber    = locale.NewPattern(`(?i)(?:{payment services}|{payment methods})(?: \pL+){0,2}[- *x•(]+\d{4}(?:$|[ )]|\.$)`)
 )
 
+const wordLetters = 4 // more than a currency has
+
 // figure describes the numbers in a note about a payment, apart from dates, card numbers and the invoice's own number.
 type figure string
 
@@ -31,15 +33,17 @@ const (
 // paidNote is a sentence or a label that mentions a completed payment, or asks not to pay.
 type paidNote struct {
 	sentence
-	figure figure
+	figure       figure
+	isUnaffirmed bool // see Text.isUnaffirmed
 }
 
 // paidNotes returns the notes on the invoice with the given facts. A label includes its value.
 func (t *Text) paidNotes(facts doc.Facts) (notes []paidNote) {
 	for _, s := range t.sentences {
 		if paidPhrase.MatchString(s.text) || isPaidLabel(s) {
+			isUnaffirmed := t.isUnaffirmed(s, facts)
 			s.text = t.withValue(s)
-			notes = append(notes, paidNote{s, classifyFigures(s.text, facts)})
+			notes = append(notes, paidNote{s, classifyFigures(s.text, facts), isUnaffirmed})
 		}
 	}
 	return notes
@@ -53,9 +57,8 @@ func isPaidLabel(s sentence) bool {
 
 // withValue returns the text of s, followed by the number or the denial that stands beside or below it.
 func (t *Text) withValue(s sentence) string {
-	const wordLetters = 4 // more than a currency has
-	for _, next := range []string{beside(s.last, 1), t.neighbour(s.last, 1)} {
-		if !isProse(s.text) && (value.HasDigit(next) && !value.HasLetters(next, wordLetters) || locale.Is("denials", next)) {
+	for _, next := range t.valuesOf(s) {
+		if value.HasDigit(next) && !value.HasLetters(next, wordLetters) || locale.Is("denials", next) {
 			return s.text + " " + next
 		}
 	}

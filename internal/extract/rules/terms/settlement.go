@@ -15,13 +15,15 @@ type Settlement struct {
 	Method doc.Field
 	// Notice locates a sentence stating that this invoice is paid or must not be paid.
 	Notice doc.Field
+	// Status locates a payment status that is not plainly open.
+	Status doc.Field
 	// Mention locates the words that are most likely to have suggested a payment.
 	Mention doc.Field
 	// StatesPaid reports whether words state that the whole of this invoice is paid or must not be paid.
 	StatesPaid bool
 
-	words, context string // see payment.Choice
-	hasWords       bool
+	words, values, context string // see payment.Choice
+	hasWords               bool
 }
 
 // Settlement reads the words about the settlement of the invoice res.
@@ -33,11 +35,11 @@ func (t *Text) Settlement(res *doc.Result) Settlement {
 	var wordings []string
 	facts := res.Facts()
 	for _, o := range t.sentences {
+		if t.isDoubtfulStatus(o, facts) && !isLineItem(res, t.fieldAt(o)) {
+			s.Status, wordings = t.fieldAt(o), append(wordings, stripVariables(o.text))
+		}
 		if locale.Has("payment methods", o.text) && !locale.Has("transfers", o.text) && !isLineItem(res, t.fieldAt(o)) {
-			isTotal := classifyFigures(t.withValue(o), facts) == totalFigure
-			if s.Mention, wordings = t.fieldAt(o), append(wordings, stripVariables(o.text)); isTotal {
-				wordings = append(wordings, string(totalFigure))
-			}
+			s.Mention, wordings = t.fieldAt(o), append(wordings, describeValue(t.withValue(o), facts))
 		}
 	}
 	for _, named := range slices.Backward(t.namedMethods()) {
@@ -48,12 +50,13 @@ func (t *Text) Settlement(res *doc.Result) Settlement {
 		if s.Mention.Raw == "" || n.statesPaid() || !s.StatesPaid && !locale.Has("conditions", n.text) {
 			s.Mention = t.fieldAt(n.sentence)
 		}
-		if s.StatesPaid = s.StatesPaid || n.statesPaid(); n.isNotice() {
+		if s.StatesPaid = s.StatesPaid || n.statesPaid() && !n.isUnaffirmed; n.isNotice() {
 			s.Notice = s.Mention
 		}
 	}
 	s.hasWords = len(wordings) > 0 || s.Debit.Finding != Absent
 	s.words = "words" + hashWordings(wordings) + string(s.Debit.Finding) + t.digest(concernsMethod)
+	s.values = t.digestValues(res, s)
 	return s
 }
 
@@ -68,13 +71,13 @@ func isLineItem(res *doc.Result, place doc.Field) bool {
 
 // Choice returns what to remember of a reviewer's answer.
 func (s Settlement) Choice(method doc.PaymentMethod) payment.Choice {
-	return payment.Choice{Field: payment.FieldMethod, Value: string(method), Words: s.words, Context: s.context}
+	return payment.Choice{Field: payment.FieldMethod, Value: string(method), Words: s.words, Values: s.values, Context: s.context}
 }
 
 // IsAnsweredBy reports whether the earlier answer c holds for s. A method that the words do not name depends on all
 // sentences of the invoice, because any of them may have been the reason for it, or may take a payment back.
 func (s Settlement) IsAnsweredBy(c payment.Choice) bool {
-	if c.Words != s.words {
+	if c.Words != s.words || c.Values != s.values {
 		return false
 	}
 	switch doc.PaymentMethod(c.Value) {
@@ -88,5 +91,10 @@ func (s Settlement) IsAnsweredBy(c payment.Choice) bool {
 
 // IsDisputedBy reports whether c gives another answer to the words of s than the method does.
 func (s Settlement) IsDisputedBy(c payment.Choice, method string) bool {
-	return s.hasWords && c.Words == s.words && c.Value != method
+	return s.hasWords && c.Words == s.words && c.Values == s.values && c.Value != method
+}
+
+// IsDebitOverruledBy reports whether c chose a transfer for the words of s, with any values.
+func (s Settlement) IsDebitOverruledBy(c payment.Choice) bool {
+	return c.Words == s.words && c.Value == string(doc.PayByTransfer)
 }

@@ -21,11 +21,16 @@ func TestNamedMethods(t *testing.T) {
 			"Forma ührady:     hotově", "Zahlungsart bar", "Mode de paiement\nEspèces", "Forma de pago     Efectivo", "Pagamento: contrassegno",
 			"Betaalwijze contant", "Sposób płatności     gotówka", "Fizetési mód: utánvét", "Способ оплаты: наличные",
 			"Τρόπος πληρωμής: Αντικαταβολή", "支払方法 代金引換", "Ödeme şekli     Nakit", "Cash on delivery", "Terms: Cash",
+			"Please pay the driver in cash on delivery.", "Shipping method: DHL cash on delivery", "Versandart: DHL Nachnahme",
+			"Lieferung per Nachnahme, bitte nicht überweisen.", "Levering onder rembours", "Payment method: ☒ Cash ☐ Card ☐ Transfer",
+			"[ ] Transfer     [X] Card", "Payment method: Cash ☒ Transfer ☐", "Zahlungsart: Sofortüberweisung", "Pagamento: POS",
 		},
 		false: {
 			"Payment method: Bank transfer", "Zahlungsart: PayPal oder Überweisung", "Pay online with PayPal", "Forma úhrady: převodem",
 			"Zahlungsart: Kauf auf Rechnung", "Payment methods: cash, card", "Payment method: cash, cheque", "Terms: 2% cash discount",
 			"Graphics card     120.00", "Cod     12.00", "Payment method: Direct Debit", "Forma úhrady: hotově / převodem",
+			"We accept cash on delivery.", "Vorkasse, Nachnahme, PayPal", "Keine Lieferung per Nachnahme.", "Montant remboursé",
+			"If goods are sent cash on delivery, the buyer bears the cost.", "Payment method: ☐ Cash on delivery ☒ Transfer",
 		},
 	} {
 		for _, text := range texts {
@@ -43,17 +48,72 @@ func TestStatesPaid(t *testing.T) {
 			"Invoice A7213 has been paid.", "Amount paid     £1,200.00", "Payment received: £1,200.00", "Nothing to pay.",
 			"Die Rechnung wurde bereits per PayPal bezahlt.", "Neplaťte, již uhrazeno!", "Facture acquittée", "Fattura già pagata",
 			"Uhrazeno 1 200,00 Kč", "Bezahlt am 03.05.2026: 1.200,00 €",
+			"Paid     Yes", "Paid     ✓", "Order     Paid\nWeb       14.11.2026", "Paid on     3 May 2026", "Status     Paid", "Invoice     PAID",
 		},
 		false: {
 			"Pay online with PayPal", "Payment method: Visa", "Thank you for your payment.", "Your previous invoice has been paid.",
 			"Invoice A7100 has been paid.", "£200.00 has been paid.", "30% has been paid.", "The deposit has been paid.",
 			"Paid     0.00", "Paid\n200.00", "Paid     No", "Amount paid", "Freight paid", "This invoice has not been paid.",
 			"If already paid, please ignore.", "To be paid by card.", "Do not pay by card.", "Paid 1000 by card", "Partly paid",
+			"Paid     -", "Paid     Not yet", "Paid     Partly", "Paid on", "Paid by", "Bezahlt am", "Order     Paid\nWeb", "[ ] Paid by card",
+			"ORDER     PAID", "Order     Payment received",
 		},
 	} {
 		for _, text := range texts {
 			if got := readSettlement(text).StatesPaid; got != want {
 				t.Errorf("%q: states a payment is %t, want %t", text, got, want)
+			}
+		}
+	}
+}
+
+func TestStatesTransfer(t *testing.T) {
+	for text, want := range map[string]bool{
+		"Payment method: bank transfer": true, "Payment method: ☐ Cash ☒ Transfer": true, "Forma úhrady: převodem": true,
+		"Payment method: ☒ Cash ☐ Transfer": false, "Payment method: ☐ Cash ☐ Transfer": false, "Zahlungsart: Sofortüberweisung": false,
+		"Payment method: transfer, cheque": false, "Forma úhrady: hotově / převodem": false, "Please transfer the total. We accept Visa.": false,
+	} {
+		if got := readText(text).StatesTransfer(); got != want {
+			t.Errorf("%q: states a transfer is %t, want %t", text, got, want)
+		}
+	}
+}
+
+func TestPaymentStatus(t *testing.T) {
+	for text, want := range map[string]bool{
+		"Payment status: Completed": true, "Payment status     Pending": true, "Zahlungsstatus\nAbgeschlossen": true,
+		"Status: Settled": true, "Status     Captured": true, "Terms: Prepaid": true,
+		"Payment status: Unpaid": false, "Payment status     Order\nOpen               Web": false, "Zahlungsstatus: offen": false,
+		"Status: Shipped": false, "Freight terms: Prepaid": false, "Prepaid     0.00": false,
+	} {
+		if got := readSettlement(text).Status.Raw != ""; got != want {
+			t.Errorf("%q: has a doubtful status is %t, want %t", text, got, want)
+		}
+	}
+}
+
+func TestAnswersDependOnValues(t *testing.T) {
+	const column, dateColumn = "Order     Paid\nWeb       ", "Order     Date paid\nWeb       "
+	const paid, card = "Paid by card\n\n\n\n", "Payment method: Card\n\n\n\n"
+	for _, c := range []struct {
+		method         doc.PaymentMethod
+		answered, same string
+		others         []string
+	}{
+		{doc.PayNothing, column + "14.11.2026", column + "02.12.2026", []string{column, column + "-", column + "200.00"}},
+		{doc.PayNothing, "Paid     Yes", "Paid     YES", []string{"Paid", "Paid     -", "Paid     Not yet"}},
+		{doc.PayNothing, paid, paid + "Order 17", []string{
+			paid + "UNPAID", paid + "Chargeback", paid + "Balance due     1,200.00", paid + "Refunded     1,200.00", "Paid by card     Deposit only",
+		}},
+		{doc.PayByTransfer, dateColumn, dateColumn + "-", []string{dateColumn + "14.11.2026", dateColumn + "✓"}},
+		{doc.PayByTransfer, "Date paid:", "Date paid: ____", []string{"Date paid: 14.11.2026", "Date paid:     3 May 2026"}},
+		{doc.PayByTransfer, card + "Status: Open", card + "Status: OPEN", []string{card + "Status: Completed", card}},
+		{doc.PayByDirectDebit, card, card + "Order 17", []string{card + "UNPAID"}},
+	} {
+		choice := readSettlement(c.answered).Choice(c.method)
+		for _, text := range append(c.others, c.same) {
+			if got := readSettlement(text).IsAnsweredBy(choice); got != (text == c.same) {
+				t.Errorf("%s for %q answers %q: %t", c.method, c.answered, text, got)
 			}
 		}
 	}
