@@ -46,6 +46,8 @@ func TestSettlementIsAskedAndRemembered(t *testing.T) {
 		"status":                {{"Payment status: Open", transfer + assumed, ""}, {"Payment status: Completed", asks, ""}},
 		"emptied value":         {{"Paid     Yes", asks, none}, {"Paid     Yes", none + chose, ""}, {"Paid     -", asks, ""}},
 		"overruled debit":       {{"Payment method: direct debit", debit + stated, transfer}, {due + "Payment method: direct debit", asks, ""}},
+		"learned zero":          {{"Paid     Yes", asks, none}, {"Paid     Not yet", asks, approve}, {"Paid     Not yet", asks, transfer}},
+		"new balance":           {{"Paid by card", asks, none}, {"Balance due   TOTAL\n\nPaid by card", asks, transfer}},
 		"contradiction":         {{paid, asks, none}, {paid, none + chose, transfer}, {paid, asks, ""}},
 		"paid without a trace":  {{due, transfer + assumed, none}, {due, transfer + assumed, ""}},
 	} {

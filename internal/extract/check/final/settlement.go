@@ -65,7 +65,8 @@ func (v *invoice) collectSettlementSigns() (signs []settlementSign) {
 	p, due, method := payment.Proposed(&asInvoice), v.field(dueField), v.field(payment.FieldMethod)
 	if p.Method == doc.PayNothing {
 		isStated := accept.Has(due, accept.PaymentStated) && !isContradicted(due)
-		add(v.isPaymentInferred() && !isStated, true, due)
+		isZeroPrinted := due.Value != "" && signed(due.Value) == 0 && (isExact(due) || v.isPrintedInPlace(due))
+		add((v.isPaymentInferred() || payment.IsTotalReadAsPayment(v.Fields) && !isZeroPrinted) && !isStated, true, due)
 		return signs
 	}
 	if p.Method == doc.PayByDirectDebit && (method.Name == "" || accept.Has(method, accept.PaymentTerms)) {

@@ -49,6 +49,20 @@ func IsZeroInferred(r *doc.Result) bool {
 		})
 }
 
+// IsTotalReadAsPayment reports whether the amount paid in fs was read from the place of a total, as happens after the
+// review of an invoice whose payment was inferred.
+func IsTotalReadAsPayment(fs []doc.Field) bool {
+	paid := lookup.FieldOrZero(fs, totals.FieldPaid)
+	if paid.Box == nil || isZero(paid.Value) || totals.IsDerived(paid) || paid.Source != doc.FromText && paid.Source != doc.FromOCR {
+		return false
+	}
+	middle := (paid.Box[1] + paid.Box[3]) / 2
+	return slices.ContainsFunc([]string{totals.FieldGross, totals.FieldNet}, func(name string) bool {
+		f := lookup.FieldOrZero(fs, name)
+		return f.Value == paid.Value && f.Page == paid.Page && f.Box != nil && f.Box.Overlaps(*paid.Box) && f.Box[1] < middle && middle < f.Box[3]
+	})
+}
+
 func isZero(amount string) bool { return amount != "" && strings.Trim(amount, "-0.") == "" }
 
 // StatesCashOrCard reports whether the e-invoice r has the payment means code of cash or a card.

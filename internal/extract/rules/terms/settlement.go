@@ -15,7 +15,7 @@ type Settlement struct {
 	Method doc.Field
 	// Notice locates a sentence stating that this invoice is paid or must not be paid.
 	Notice doc.Field
-	// Status locates a payment status that is not plainly open.
+	// Status locates a payment status that is not plainly open, a date of payment, or a deduction without an amount.
 	Status doc.Field
 	// Mention locates the words that are most likely to have suggested a payment.
 	Mention doc.Field
@@ -35,7 +35,7 @@ func (t *Text) Settlement(res *doc.Result) Settlement {
 	var wordings []string
 	facts := res.Facts()
 	for _, o := range t.sentences {
-		if t.isDoubtfulStatus(o, facts) && !isLineItem(res, t.fieldAt(o)) {
+		if (t.isDoubtfulStatus(o, facts) || t.isPaymentDate(o, facts) || isOpenDeduction(o, res)) && !isLineItem(res, t.fieldAt(o)) {
 			s.Status, wordings = t.fieldAt(o), append(wordings, stripVariables(o.text))
 		}
 		if locale.Has("payment methods", o.text) && !locale.Has("transfers", o.text) && !isLineItem(res, t.fieldAt(o)) {

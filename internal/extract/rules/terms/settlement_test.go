@@ -83,6 +83,8 @@ func TestPaymentStatus(t *testing.T) {
 	for text, want := range map[string]bool{
 		"Payment status: Completed": true, "Payment status     Pending": true, "Zahlungsstatus\nAbgeschlossen": true,
 		"Status: Settled": true, "Status     Captured": true, "Terms: Prepaid": true,
+		"Date paid: 14.11.2026": true, "Date paid     3 May 2026": true, "A 50% deposit has been received.": true, "Less 10% retention": true,
+		"Date paid:": false, "Fecha de pago: 14.11.2026": false, "Work starts once a 50% deposit has been received.": false,
 		"Payment status: Unpaid": false, "Payment status     Order\nOpen               Web": false, "Zahlungsstatus: offen": false,
 		"Status: Shipped": false, "Freight terms: Prepaid": false, "Prepaid     0.00": false,
 	} {

@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/pattern"
+	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -131,4 +132,22 @@ func (t *Text) isDoubtfulStatus(s sentence, facts doc.Facts) bool {
 		return (isTerm || locale.Is("status labels", label)) && locale.HasPrefix("paid statuses", status)
 	}
 	return locale.Is("paid statuses", s.text) && slices.Contains([]figure{noFigure, totalFigure}, classifyFigures(t.withValue(s), facts))
+}
+
+// isPaymentDate reports whether s is a label such as "Date paid" that has a date.
+func (t *Text) isPaymentDate(s sentence, facts doc.Facts) bool {
+	if isProse(s.text) || !locale.Has("paid stamps", s.text) || !hasAny(s.text, "not all paid", "settled") || locale.Has("conditions", s.text) {
+		return false
+	}
+	isDate := func(text string) bool { return hasDate(text) && stripVariables(text) == "" }
+	return classifyFigures(t.withValue(s), facts) == noFigure && (hasDate(s.text) || slices.ContainsFunc(t.valuesOf(s), isDate))
+}
+
+// isOpenDeduction reports whether s states a received deposit or a retention without an amount, and res deducts nothing.
+func isOpenDeduction(s sentence, res *doc.Result) bool {
+	isShare := fraction.MatchString(s.text)
+	isDeposit := locale.Has("advances", s.text) && hasAny(s.text, "money received", "money taken", "settled") &&
+		(isShare || isProse(s.text) && !value.HasDigit(s.text))
+	return (isDeposit || isShare && locale.Has("retentions", s.text)) && !hasAny(s.text, "conditions", "negations") &&
+		!value.HasDigit(beside(s.last, 1)) && len(payment.Deductions(res)) == 0
 }
