@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -22,7 +21,7 @@ func TestPayment_BothReadersMustAgree(t *testing.T) {
 	for name, c := range map[string]struct {
 		notes   string
 		answers answers
-		due     string // if nothing but the question about settlement holds the invoice
+		due     string // of a finished invoice
 	}{
 		"a stamp":                       {"PAID", answers{"payment": "paid|PAID"}, "0.00"},
 		"a phrase":                      {card, answers{"payment": "paid|" + card}, "0.00"},
@@ -30,8 +29,8 @@ func TestPayment_BothReadersMustAgree(t *testing.T) {
 		"an invented passage":           {card, answers{"payment": "paid|Received with thanks"}, waits},
 		"only the rules read a payment": {card, nil, waits},
 		"a phrase, and no statement":    {card, answers{"payment": ""}, waits},
-		"a hint that is not a payment":  {hint, nil, "120.00"},
-		"a card that may be charged":    {"Payment method: Visa", nil, "120.00"},
+		"a hint that is not a payment":  {hint, nil, waits}, // only a reviewer makes it payable
+		"a card that may be charged":    {"Payment method: Visa", nil, waits},
 		"a hint that is a payment":      {hint, answers{"payment": "paid|" + hint}, waits},
 		"a hint, and no statement":      {hint, answers{"payment": ""}, waits},
 		"no hint, and no statement":     {"Thank you", answers{"payment": ""}, "120.00"},
@@ -45,15 +44,11 @@ func TestPayment_BothReadersMustAgree(t *testing.T) {
 	} {
 		d := extracted(t, doc.FromText, nil, slices.Concat(firstInvoice, strings.Split(c.notes, "\n")))
 		got, due := readWith(t, answering(c.answers), doc.CloudPage, d), waits
-		if asks := slices.ContainsFunc(got.Holds, payment.IsSettlementQuestion); asks != (c.notes != unknownNote && c.notes != "Thank you") {
-			t.Errorf("%s: asks about settlement: %t, although no model may answer or raise that question", name, asks)
-		}
-		got.Holds = slices.DeleteFunc(got.Holds, payment.IsSettlementQuestion)
-		if !d.Type.Open(got.Fields, nil) && len(got.Holds) == 0 {
+		if got.Route != doc.RouteReview {
 			due = slices.Concat(got.Values("due_total"), got.Values("gross_total"))[0]
 		}
 		if due != c.due || got.HasWarning(doc.WarnLLMValueOmitted) {
-			t.Errorf("%s: accepts %q as due, want %q; warnings %q, reasons %v", name, due, c.due, got.Warnings, got.ReviewReasons(d.Type))
+			t.Errorf("%s: finishes with %q due, want %q; warnings %q, reasons %v", name, due, c.due, got.Warnings, got.ReviewReasons(d.Type))
 		}
 	}
 }

@@ -30,7 +30,7 @@ func UnansweredSettlement(t doc.Type, res doc.Result, pages []doc.Page) (Failure
 }
 
 // checkSettlement turns the signs about settlement into at most one question. Only a reviewer's choice of the method
-// answers it, so it ignores whether the amounts are accepted, and by which reader.
+// answers it. A zero balance is no sign if a second statement or an independent reading verifies it.
 func (v *invoice) checkSettlement() []Failure {
 	signs := v.collectSettlementSigns()
 	if len(signs) == 0 || payment.IsMethodChosen(&v.Result) {
@@ -64,7 +64,7 @@ func (v *invoice) collectSettlementSigns() (signs []settlementSign) {
 	asInvoice.Type = doc.TypeBooked
 	p, due, method := payment.Proposed(&asInvoice), v.field(dueField), v.field(payment.FieldMethod)
 	if p.Method == doc.PayNothing {
-		isStated := accept.Has(due, accept.PaymentStated) && !isContradicted(due)
+		isStated := hasEvidence(due, accept.PaymentStated, accept.PaymentAgreed) && !isContradicted(due)
 		isZeroPrinted := due.Value != "" && signed(due.Value) == 0 && (isExact(due) || v.isPrintedInPlace(due))
 		add((v.isPaymentInferred() || payment.IsTotalReadAsPayment(v.Fields) && !isZeroPrinted) && !isStated, true, due)
 		return signs

@@ -104,7 +104,8 @@ func (v invoice) basisOf(method doc.PaymentMethod) doc.MethodBasis {
 		isStated = accept.Has(f, accept.PaymentTerms)
 	case method == doc.PayNothing:
 		isEntered := func(f doc.Field) bool { return f.Source == doc.FromPerson }
-		isStated = !IsZeroInferred(v.Result) && !slices.ContainsFunc(append(Deductions(v.Result), v.field(totals.FieldDue)), isEntered)
+		isVerifiedZero := !IsZeroInferred(v.Result) || accept.Has(v.field(totals.FieldDue), accept.PaymentAgreed)
+		isStated = isVerifiedZero && !slices.ContainsFunc(append(Deductions(v.Result), v.field(totals.FieldDue)), isEntered)
 	default:
 		isStated = method == doc.PayByDirectDebit || StatesTransfer(v.Result) || v.wasTransferStated()
 	}
