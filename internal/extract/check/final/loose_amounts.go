@@ -41,8 +41,8 @@ func nameWithRole(t doc.Type, role doc.Role) string {
 }
 
 // findLooseAmounts returns the amounts that need a role, and the stored amounts that have one. An e-invoice states its
-// amount due, and so has none. reductions are those that an approval of their label explains.
-func (v *invoice) findLooseAmounts() (found, reductions []doc.LooseAmount) {
+// amount due, and so has none. byLabel has the positions of those that an approval of their label can explain.
+func (v *invoice) findLooseAmounts() (found []doc.LooseAmount, byLabel map[doc.LooseAmount]loose.Position) {
 	totalName, dueName := payableFields(v.docType)
 	total, due := v.field(totalName), v.field(dueName)
 	if total.Value == "" || total.Source == doc.FromXML {
@@ -53,20 +53,21 @@ func (v *invoice) findLooseAmounts() (found, reductions []doc.LooseAmount) {
 		isLasting := a.InTotal != a.AmongTotals
 		return a.Role == "" && !isLasting
 	})
-	found = mergeByPlace(stored, v.findDebtsAmongItems())
+	found, byLabel = mergeByPlace(stored, v.findDebtsAmongItems()), map[doc.LooseAmount]loose.Position{}
 	if isRefund := signed(due.Value) < 0 && signed(total.Value) > 0; !isRefund {
 		for _, a := range v.scanPages(total, due, found) {
 			role := totals.LineAt(&v.Result, a.LooseAmount).Role
-			if dueName == "" && a.Position == loose.Elsewhere || a.Position == loose.BeforeDue && v.isKnownPayment(role, a.Text) {
+			affectsOnlyDue := a.Position == loose.Elsewhere || a.Position == loose.Repeat
+			if dueName == "" && affectsOnlyDue || a.Position == loose.BeforeDue && v.isKnownPayment(role, a.Text) {
 				continue
 			}
-			if a.Position == loose.BeforeDue && (role != doc.TotalUnknown || v.hasUsualCalculation()) {
-				reductions = append(reductions, a.LooseAmount)
+			if a.Position == loose.Repeat || a.Position == loose.BeforeDue && (role != doc.TotalUnknown || v.hasUsualCalculation()) {
+				byLabel[a.LooseAmount] = a.Position
 			}
 			found = append(found, a.LooseAmount)
 		}
 	}
-	return mergeByPlace(found, v.findLooseAmongTotals()), reductions
+	return mergeByPlace(found, v.findLooseAmongTotals()), byLabel
 }
 
 // isKnownPayment reports whether a line with the given role and text is a payment by its label or by an earlier review.
@@ -102,7 +103,7 @@ func (v *invoice) scanPages(total, due doc.Field, kept []doc.LooseAmount) []loos
 	in := loose.Invoice{
 		Text: v.text, Fields: v.Fields, Currency: cmp.Or(v.field(currencyField).Value, total.Currency),
 		Date: v.field(nameWithRole(v.docType, doc.RoleIssueDate)).Value,
-		Net:  v.amount(netField), Total: magnitude(total.Value), Due: magnitude(cmp.Or(due.Value, total.Value)),
+		Net:  v.amount(netField), Tax: v.amount(taxField), Total: magnitude(total.Value), Due: magnitude(cmp.Or(due.Value, total.Value)),
 		Arrears: v.amount(totals.FieldOf(doc.TotalArrears)), IsPayable: signed(cmp.Or(due.Value, total.Value)) > 0,
 	}
 	if in.Due == 0 && !v.isPrintedInPlace(due) { // the payment may cover only a part
@@ -110,6 +111,10 @@ func (v *invoice) scanPages(total, due doc.Field, kept []doc.LooseAmount) []loos
 	}
 	if v.isPrintedInPlace(total) && !hasDecimals(total) {
 		in.WholeTotal = &doc.Place{Page: total.Page, Box: *total.Box}
+	}
+	for _, name := range []string{total.Name, due.Name, netField, taxField, itemSumField} {
+		spec, _ := v.docType.Field(name)
+		in.Labels = append(in.Labels, spec.Labels...)
 	}
 	v.addCalculation(&in)
 	v.addSubtotals(&in)
@@ -207,7 +212,7 @@ func storeLooseAmounts(t doc.Type, res *doc.Result, pages []doc.Page, match *tem
 		return false
 	}
 	v := newInvoice(t, *res, pages)
-	found, reductions := v.findLooseAmounts()
+	found, byLabel := v.findLooseAmounts()
 	doubted, open := v.findDoubtedTerms(), 0
 	res.LooseAmounts = nil
 	var breakdown string
@@ -216,8 +221,11 @@ func storeLooseAmounts(t doc.Type, res *doc.Result, pages []doc.Page, match *tem
 	}
 	for _, a := range found {
 		approval := cmp.Or(breakdown, match.FindNote(res.SellerName(), a))
-		if approval == "" && match != nil && len(match.Samples) > 0 && slices.Contains(reductions, a) {
+		if approval == "" && match != nil && len(match.Samples) > 0 && byLabel[a] == loose.BeforeDue {
 			approval = match.FindLabel(t, res.Fields, doc.Field{Page: a.Page, Box: &a.Box})
+		}
+		if approval == "" && byLabel[a] == loose.Repeat {
+			approval = match.FindRepeat(t, res.Fields, a)
 		}
 		isDoubted := slices.ContainsFunc(doubted, func(f doc.Field) bool { return a.IsAt(f.Page, *f.Box) })
 		if a.Role == "" && approval != "" && !v.isEarlierDebt(a) && !isDoubted {

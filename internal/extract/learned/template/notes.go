@@ -1,6 +1,7 @@
 package template
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -131,6 +132,25 @@ func (m *Match) FindLabel(t doc.Type, fs []doc.Field, amount doc.Field) string {
 		}
 	}
 	return ""
+}
+
+// FindRepeat is like FindLabel for an amount that equals a part of the calculation, and so varies with it. It returns ""
+// if the label may have been a deduction on any sample. m may be nil.
+func (m *Match) FindRepeat(t doc.Type, fs []doc.Field, a doc.LooseAmount) (approval string) {
+	if m == nil {
+		return ""
+	}
+	names := amountFieldsOf(t)
+	for _, s := range m.Samples {
+		one := Match{Samples: []*Sample{s}, page: m.page}
+		name := one.FindLabel(t, fs, doc.Field{Page: a.Page, Box: &a.Box})
+		isReduced := s.Value(names.due) != "" && s.amount(names.total)+s.amount(names.balance)-s.amount(names.due) >= unit
+		if name != "" && (isReduced || s.isCorrected(names.total)) {
+			return ""
+		}
+		approval = cmp.Or(approval, name)
+	}
+	return approval
 }
 
 // FindNewSentence returns the place of the first sentence in text, outside the tables and values in fs, that has several

@@ -23,6 +23,8 @@ const (
 	AfterDue
 	// Remainder is the amount that the ignored deductions leave.
 	Remainder
+	// Repeat is an amount below the total that equals a part of the calculation, but is not labelled as that part.
+	Repeat
 )
 
 var settlementWords = locale.NewPattern(

@@ -22,7 +22,7 @@ type Invoice struct {
 	Fields         []doc.Field
 	Currency, Date string
 
-	Net, Total, Due, Arrears int64
+	Net, Tax, Total, Due, Arrears int64
 	// IsPayable is false if the invoice is paid or is a credit.
 	IsPayable bool
 	// IsTaxed reports that the printed net total and tax add up to Total, so that no deduction can change Total.
@@ -33,6 +33,8 @@ type Invoice struct {
 	Known, Deducted []int64
 	// Rates lists the percentages of the calculation, which a table may print without their sign.
 	Rates []int64
+	// Labels lists the labels of the fields for the totals and the tax.
+	Labels []string
 	// Places locates the printed lines of the calculation.
 	Places []doc.Place
 	// WholeTotal locates the total if it is printed without decimals. Bare whole numbers may then be amounts too.
@@ -65,7 +67,7 @@ type finder struct {
 func Find(invoice Invoice) []Amount {
 	f := newFinder(invoice, false)
 	out := f.find()
-	namesAdvance := func(row *layout.Row) bool { return locale.Has("advances", row.Text) }
+	namesAdvance := func(row *layout.Row) bool { return hasAny(row.Text, "advances", "advances deducted") }
 	if invoice.WholeTotal != nil || f.hasBareTotal || slices.ContainsFunc(invoice.Text.Rows, namesAdvance) {
 		// A separate pass keeps counts and references from explaining the other amounts.
 		out = append(out, newFinder(invoice, true).find()...)
@@ -91,6 +93,7 @@ func (f *finder) find() (out []Amount) {
 			f.free[a.value]++
 		}
 	}
+	f.markDoubtfulRepeats(all)
 	for _, a := range all {
 		if f.isLoose(a) {
 			out = append(out, Amount{Position: a.position, LooseAmount: doc.LooseAmount{

@@ -20,7 +20,8 @@ func (f *finder) isMoney(a *amount) bool {
 	mayBeDeducted := a.value > maxDay*unit && a.value <= f.Due
 	if f.WholeTotal == nil {
 		words := strings.Fields(strings.TrimSuffix(f.describe(a), a.after))
-		return mayBeDeducted && locale.Has("advances", strings.Join(words[max(0, len(words)-labelWords-1):], " "))
+		label := strings.Join(words[max(0, len(words)-labelWords-1):], " ")
+		return mayBeDeducted && (locale.Has("advances", label) || a.after == "" && locale.Has("advances deducted", label))
 	}
 	if a.isGrouped {
 		return true
