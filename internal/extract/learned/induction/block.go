@@ -2,6 +2,7 @@ package induction
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -35,7 +36,7 @@ func mayBeDisplaced(spec doc.FieldSpec, f *finding, samples []*sample) bool {
 		return false
 	}
 	at := locateInBlock(f.tokens)
-	if at.above+at.below >= maxBlockLines || isInLabelledRows(start.cell) {
+	if at.above+at.below >= maxBlockLines || isInLabelledRows(start.cell) || isIdentifiedByRepetition(f) {
 		return false
 	}
 	// If a reviewer has chosen another line of an equal block, nothing tells the two kinds of block apart.
@@ -51,6 +52,31 @@ func mayBeDisplaced(spec doc.FieldSpec, f *finding, samples []*sample) bool {
 			usual := locateInBlock(p.tokens)
 			return usual == at || usual == blockPosition{}
 		})
+	})
+}
+
+// isIdentifiedByRepetition reports whether the examples have the name of f on varying lines of its block, and the
+// page, like each of them, repeats the name elsewhere, as in a reference.
+func isIdentifiedByRepetition(f *finding) bool {
+	offsets := map[int]bool{}
+	for _, s := range f.supporters {
+		if s.answer.Corrected || len(s.places) == 0 || !isOnAnotherLine(s.places[0].start()) {
+			return false
+		}
+		for _, p := range s.places {
+			if p.start() == p.start().cell.first() {
+				offsets[locateInBlock(p.tokens).above] = true
+				break
+			}
+		}
+	}
+	return len(offsets) > 1 && isOnAnotherLine(f.tokens[0])
+}
+
+// isOnAnotherLine reports whether another line of the page has the word t, in any letter case.
+func isOnAnotherLine(t *token) bool {
+	return slices.ContainsFunc(t.line().text.lines, func(l *line) bool {
+		return l != t.line() && slices.ContainsFunc(l.tokens, func(other *token) bool { return strings.EqualFold(other.text, t.text) })
 	})
 }
 
