@@ -212,3 +212,21 @@ func TestCreditIncludingTaxIsNotTheTax(t *testing.T) {
 		t.Errorf("got %+v", tax)
 	}
 }
+
+func TestRequestedWholeNumberHoldsTheInvoice(t *testing.T) {
+	t.Parallel()
+	for text, held := range map[string]bool{
+		"Please pay only 450.": true, "Thank you for your order. Please pay only 450.": true,
+		"Please transfer just 1,950 by Friday.": true, "As agreed, please remit 450.": true,
+		"Bitte überweisen Sie nur 450.": true, "Bitte nur noch 450 überweisen.": true, "Ne payez que 450.": true,
+		"Please pay 2400.": false, "Please pay within 60 days.": false, "Please pay 60 days after delivery.": false,
+		"Please pay to account 1234.": false, "Only 120 left in stock.": false, "Please pay quoting 450.": false,
+	} {
+		for _, where := range []string{"above", "below", "overleaf"} {
+			got := answerWithMemory(t, papertest.Type(t, "invoice"), nil, joineryInvoice(where, text))
+			if due := papertest.Field(got.Fields, "due_total"); held && due.Accepted || !held && hasOpenAmount(got) {
+				t.Errorf("%q %s: got %s due and %+v, want held: %v", text, where, due.Value, got.LooseAmounts, held)
+			}
+		}
+	}
+}

@@ -47,7 +47,7 @@ func TestApprovalInFullExplainsRepetitionUnderItsLabel(t *testing.T) {
 }
 
 // On the page alone, these numbers resemble a reference, a conversion, a conditional fee and an included cost.
-func TestOnlyLearnedLayoutRevealsLargerTotal(t *testing.T) {
+func TestLearnedLayoutRevealsRivalTotal(t *testing.T) {
 	t.Parallel()
 	for _, line := range []string{
 		"Kindly send      #", "Kindly send the equivalent of      £#.00", "To avoid a late fee, send      £#.00",
@@ -56,7 +56,7 @@ func TestOnlyLearnedLayoutRevealsLargerTotal(t *testing.T) {
 		bill := func(amount string) doc.Reading { return joineryInvoice("above", strings.Replace(line, "#", amount, 1)) }
 		m := confirmBill(t, bill("2400"),
 			"seller_name=Dunstead invoice_number=77120 currency=GBP net_total=2000.00 tax_total=400.00 gross_total=2400.00 due_total=2400.00")
-		for amount, held := range map[string]bool{"2400": false, "2650": true} {
+		for amount, held := range map[string]bool{"2400": false, "2650": true, "2150": true} {
 			if got := answerWithMemory(t, papertest.Type(t, "invoice"), m, bill(amount)); hasOpenAmount(got) != held {
 				t.Errorf("%q with %s: got route %s and %+v, want held: %v", line, amount, got.Route, got.LooseAmounts, held)
 			}

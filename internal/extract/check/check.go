@@ -59,7 +59,7 @@ func Result(in Input) doc.Result {
 	if t.Name == types.Invoice {
 		res.NewSentence = in.Found.Match.FindNewSentence(layout.Arrange(doc.Reading{Pages: pages}), res.Fields)
 	}
-	final.ApplyWithApprovals(t, &res, pages, approvals)
+	final.ApplyWithLayout(t, &res, pages, approvals, in.Found.Payable)
 	if dismissHabits(&res, approvals) {
 		final.Apply(t, &res, pages)
 	}

@@ -43,6 +43,8 @@ type Found struct {
 	Sender party.Sender
 	// Match holds the supplier's confirmed documents in the same layout. It may be nil.
 	Match *template.Match
+	// Payable lists the amounts, in hundredths, that stand where those documents had their total or their amount due.
+	Payable []int64
 	// LayoutChanges has a hold for each change from those documents that requires a review.
 	LayoutChanges []doc.ReviewHold
 	// Learned is the knowledge with which the values were found.
@@ -82,11 +84,15 @@ func Fields(d Document) Found {
 	res.AddHolds(FlagHolds(flags)...)
 	res.SetWarnings(withoutUnreadText(t, slices.Concat(d.Facts.Warnings, notes, picked.Warnings)))
 	holdUnpaidReceipt(&res, flags, d.Pages)
-	return Found{
+	found := Found{
 		Result: res, Sender: picked.Sender, Match: picked.Match, LayoutChanges: picked.Holds, Learned: learned,
 		RequestsAdvance: advance, Unbalanced: unbalanced, ByExamples: picked.ByExamples, Tables: picked.Tables,
 		AmountsUnopposed: picked.AmountsUnopposed,
 	}
+	if picked.Template != nil {
+		found.Payable = picked.Template.Payable
+	}
+	return found
 }
 
 // isExact reports whether exact sources supply all values of a document of type t, so that none is taken from its words.

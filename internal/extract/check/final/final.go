@@ -37,7 +37,7 @@ func (f Failure) describe(h *doc.ReviewHold) {
 // Check returns the failures of res, a document of type t with the given pages. Only invoices and receipts can fail.
 func Check(t doc.Type, res doc.Result, pages []doc.Page) []Failure {
 	lineitems.Withdraw(t, &res)
-	storeLooseAmounts(t, &res, pages, nil)
+	storeLooseAmounts(t, &res, pages, nil, nil)
 	return append(checkValues(t, res, pages), checkLooseAmounts(t, res)...)
 }
 
@@ -81,17 +81,18 @@ func checkValues(t doc.Type, res doc.Result, pages []doc.Page) []Failure {
 
 // Apply replaces the outcome of an earlier check of res: each failure holds the invoice, and makes its value
 // unverified. Apply also stores the payment instruction and the status of the line items. Call DeriveRoute afterwards.
-func Apply(t doc.Type, res *doc.Result, pages []doc.Page) { ApplyWithApprovals(t, res, pages, nil) }
+func Apply(t doc.Type, res *doc.Result, pages []doc.Page) { ApplyWithLayout(t, res, pages, nil, nil) }
 
-// ApplyWithApprovals is like Apply, but does not ask about the amounts that the approvals in match have answered.
-// res stores these answers for later calls of Apply. match may be nil.
-func ApplyWithApprovals(t doc.Type, res *doc.Result, pages []doc.Page, match *template.Match) {
+// ApplyWithLayout is like Apply for an invoice in a learned layout. It does not ask about the amounts that the approvals
+// in match have answered, and it requires an explanation for each amount in payable; see template.Reading.Payable. res
+// stores both outcomes for later calls of Apply. match may be nil.
+func ApplyWithLayout(t doc.Type, res *doc.Result, pages []doc.Page, match *template.Match, payable []int64) {
 	defer payment.Store(res)
 	defer lineitems.Check(t, res, pages)
 	if Withdraw(t, res) {
 		res.Fields = accept.Decide(t, res.Fields)
 	}
-	hasMore := storeLooseAmounts(t, res, pages, match)
+	hasMore := storeLooseAmounts(t, res, pages, match, payable)
 	dismissKnownBalances(t, res, pages, match)
 	failures := checkValues(t, *res, pages)
 	holdLooseAmounts(t, res, hasMore)

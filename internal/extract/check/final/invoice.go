@@ -43,6 +43,8 @@ type invoice struct {
 	docType     doc.Type
 	calculation totals.Calculation
 	text        *layout.Text
+	// payable lists the amounts, in hundredths, that stand where the learned layout has the total or the amount due.
+	payable []int64
 	// allNumbers returns the numbers on all pages. Most invoices need only the numbers among their totals.
 	allNumbers func() []number
 	// paymentText returns the sentences of all pages.

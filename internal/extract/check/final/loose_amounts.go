@@ -118,6 +118,9 @@ func (v *invoice) scanPages(total, due doc.Field, kept []doc.LooseAmount) []loos
 	}
 	v.addCalculation(&in)
 	v.addSubtotals(&in)
+	for _, amount := range v.payable {
+		in.Payable = append(in.Payable, value.Abs(amount)*cent)
+	}
 	for _, a := range kept {
 		in.Places = append(in.Places, doc.Place{Page: a.Page, Box: a.Box})
 	}
@@ -206,12 +209,13 @@ func heldField(t doc.Type, res *doc.Result, a doc.LooseAmount) string {
 
 // storeLooseAmounts sets res.LooseAmounts. An amount that a reviewer of the same supplier has called a note needs no
 // other answer. match may be nil. hasMore reports that there are more open amounts than res lists.
-func storeLooseAmounts(t doc.Type, res *doc.Result, pages []doc.Page, match *template.Match) (hasMore bool) {
+func storeLooseAmounts(t doc.Type, res *doc.Result, pages []doc.Page, match *template.Match, payable []int64) (hasMore bool) {
 	if total, _ := payableFields(t); total == "" {
 		res.LooseAmounts = nil
 		return false
 	}
 	v := newInvoice(t, *res, pages)
+	v.payable = payable
 	found, byLabel := v.findLooseAmounts()
 	doubted, open := v.findDoubtedTerms(), 0
 	res.LooseAmounts = nil

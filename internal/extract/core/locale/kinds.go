@@ -77,6 +77,7 @@ var Kinds = map[Kind]string{
 	"duties":              "levies that are named like a tax, but are charges: stamp duty, tourist tax",
 	"requested":           "words that mark a deposit as not yet paid: deposit required",
 	"left to pay":         "words in the label of the remaining amount due",
+	"limiting":            "words before a reduced amount to pay: pay only",
 	"thereof":             "words before a part of a total: of which",
 	"cost parts":          "costs that an invoice states as a part of its total: labour, materials",
 	"fee terms":           "words that state a fee as a general rule: applies, incurs",

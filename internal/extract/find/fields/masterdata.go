@@ -45,7 +45,7 @@ type Extraction struct {
 	Holds []doc.ReviewHold
 	// Totals is the calculation of an invoice's totals.
 	Totals []doc.TotalLine
-	// LooseAmounts lists the terms of an invoice's total that may be arrears, and the amounts that may change the total.
+	// LooseAmounts lists the terms of an invoice's total that may be arrears.
 	LooseAmounts []doc.LooseAmount
 	// AmountsUnopposed reports that neither the page nor the supplier's layout suggests other totals, or a payment.
 	AmountsUnopposed bool
@@ -124,7 +124,7 @@ func (r *reader) extractFields(t doc.Type, knowledge lesson.Knowledge, rotation 
 	}
 	r.keepPaymentHint(fs)
 	r.doubtBuyerAsSeller(fs)
-	loose := r.findLooseAmounts(fs, read, rotation)
+	loose := r.listOpenTerms(fs, read, rotation)
 	fs = r.dropContradictedAdjustments(r.dropContradictedTaxTable(fs))
 	fs = r.withDocumentKind(t, fs, read)
 	lesson.MarkReliable(r.match, fs)

@@ -3,11 +3,38 @@ package fields
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/learned/template"
 	"github.com/recto-edge/recto/internal/extract/rules/page"
+	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
 )
+
+// currencyUnit is one unit of a currency in hundredths. Smaller differences are rounding.
+const currencyUnit = 100
+
+// listOpenTerms returns the open terms of an invoice's total as loose amounts. fs are the final fields, and reading is nil
+// if no template was used.
+func (r *reader) listOpenTerms(fs []doc.Field, reading *template.Reading, transform layout.Transform) (out []doc.LooseAmount) {
+	i := slices.IndexFunc(fs, func(f doc.Field) bool { return isTotal(r.specOf(f)) })
+	if i < 0 || !r.isInvoice() {
+		return nil
+	}
+	r.found = fs
+	total := fs[i]
+	var near []template.Amount
+	if reading != nil && !reading.AmountsYielded {
+		near = r.match.AmountsNear(total.Value, r.extractedField(r.checks.Due).Value)
+	}
+	for _, c := range r.findOpenTerms(total, near, reading) {
+		at := transform.ToOriginal(doc.Place{Page: r.page.PageNumber(c.Page), Box: c.Box})
+		out = append(out, doc.LooseAmount{
+			Amount: r.page.FormatAmount(value.Abs(c.Minor())), Text: value.Tidy(r.text(c)), Page: at.Page, Box: at.Box, InTotal: true,
+		})
+	}
+	return out
+}
 
 // findOpenTerms returns the terms of total that have no role: the possible arrears under a new label, and the terms
 // without a price. The final check decides whether they hold the invoice. reading is nil if no template was used.
@@ -53,5 +80,25 @@ func (r *reader) findUnpricedTerms(total doc.Field, near []template.Amount) (ter
 	}
 	return slices.DeleteFunc(terms, func(c page.Candidate) bool {
 		return value.Abs(c.Minor()) < currencyUnit || isKnownAmount(c, near) || r.sums.Account.Explains(c) || r.adjustmentRows[c.Row]
+	})
+}
+
+// isKnownAmount reports whether a confirmed invoice had an amount under the label of c, which is among near.
+func isKnownAmount(c page.Candidate, near []template.Amount) bool {
+	return slices.ContainsFunc(near, func(a template.Amount) bool { return a.Known && a.Row == c.Row && a.At.Overlaps(c.At) })
+}
+
+// isExtractedAmount reports whether amount, in hundredths and with either sign, is in the tax table or is the value of
+// a field that has passed a check.
+func (r *reader) isExtractedAmount(amount int64) bool {
+	is := func(n int64) bool { return value.Abs(value.Abs(n)-value.Abs(amount)) < currencyUnit }
+	for _, x := range r.taxes.Find() {
+		if is(x.Basis.Minor()) || is(x.Amount.Minor()) || is(x.Basis.Minor()+x.Amount.Minor()) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(r.found, func(f doc.Field) bool {
+		checked := isTotal(r.specOf(f)) || isConfirmed(f) || slices.Contains(f.Checks, validate.Sum)
+		return f.Type == doc.Money && checked && is(minorUnits(f))
 	})
 }

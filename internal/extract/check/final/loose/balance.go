@@ -25,6 +25,8 @@ const (
 	Remainder
 	// Repeat is an amount below the total that equals a part of the calculation, but is not labelled as that part.
 	Repeat
+	// Rival is an amount in the usual place of the total or the amount due that is not a part of the calculation.
+	Rival
 )
 
 var settlementWords = locale.NewPattern(

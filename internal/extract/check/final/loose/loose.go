@@ -31,6 +31,8 @@ type Invoice struct {
 	Subtotals []int64
 	// Known lists the terms and subtotals of the calculation, and Deducted those that reduce the amount due.
 	Known, Deducted []int64
+	// Payable lists the amounts that stand where the supplier's confirmed invoices had their total or their amount due.
+	Payable []int64
 	// Rates lists the percentages of the calculation, which a table may print without their sign.
 	Rates []int64
 	// Labels lists the labels of the fields for the totals and the tax.
@@ -56,6 +58,7 @@ type finder struct {
 	cells           map[int64]bool // the numbers in extracted tables
 	free            map[int64]int  // how often each value is printed outside tables and sums
 	tables          map[int][]doc.Box
+	rivals          []int64 // see findRivals
 	lastDue         *amount
 	separator       string // the decimal separator of the total
 	dateOrder       value.Hints
@@ -67,8 +70,7 @@ type finder struct {
 func Find(invoice Invoice) []Amount {
 	f := newFinder(invoice, false)
 	out := f.find()
-	namesAdvance := func(row *layout.Row) bool { return hasAny(row.Text, "advances", "advances deducted") }
-	if invoice.WholeTotal != nil || f.hasBareTotal || slices.ContainsFunc(invoice.Text.Rows, namesAdvance) {
+	if invoice.WholeTotal != nil || f.hasBareTotal || slices.ContainsFunc(invoice.Text.Rows, mayHaveBareAmount) {
 		// A separate pass keeps counts and references from explaining the other amounts.
 		out = append(out, newFinder(invoice, true).find()...)
 	}
@@ -94,11 +96,12 @@ func (f *finder) find() (out []Amount) {
 		}
 	}
 	f.markDoubtfulRepeats(all)
+	f.markRivals(all)
 	for _, a := range all {
 		if f.isLoose(a) {
 			out = append(out, Amount{Position: a.position, LooseAmount: doc.LooseAmount{
 				Amount: Format(a.value), Text: f.describe(a), Page: a.page, Box: a.box,
-				AmongTotals: a.position == BeforeDue || a.position == AfterDue,
+				AmongTotals: a.position == BeforeDue || a.position == AfterDue || a.position == Rival,
 			}})
 		}
 	}
@@ -109,7 +112,7 @@ func (f *finder) isLoose(a *amount) bool {
 	switch {
 	case a.position != Elsewhere:
 		return true
-	case f.seeksBare && (!a.isBare || !f.isMoney(a)):
+	case a.isBare != f.seeksBare, a.isBare && !f.isMoney(a):
 		return false
 	}
 	return f.coversDue(a) || !f.isExtracted(a) && !f.isExplained(a)
@@ -132,6 +135,9 @@ func newFinder(invoice Invoice, seeksBare bool) *finder {
 				f.dateOrder.MonthFirst = value.DateOrderOf(field.Raw, field.Value) < 0
 			}
 		}
+	}
+	if !seeksBare {
+		f.rivals = f.findRivals()
 	}
 	for _, row := range f.Text.Rows {
 		f.rows = append(f.rows, f.scanRow(row))

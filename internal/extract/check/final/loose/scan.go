@@ -73,7 +73,7 @@ func (f *finder) scanRow(row *layout.Row) (out []*amount) {
 			f.recordFormOfTotal(a)
 			a.isGrouped = a.isBare && strings.ContainsAny(row.Text[at[0]:at[1]], ".,'’٬")
 			isSkipped := a.isBare && (!f.seeksBare || a.separator != "" && !f.hasTotalInTenths)
-			if isSkipped || codeStart.MatchString(a.before) || codeEnd.MatchString(a.after) {
+			if (isSkipped || codeStart.MatchString(a.before) || codeEnd.MatchString(a.after)) && !isNearAny(a.value, f.rivals) {
 				continue
 			}
 		}

@@ -8,9 +8,24 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/value"
 )
 
+// requestedNumber matches the words that introduce an amount to pay, such as "pay only", and the start of its number.
+var requestedNumber = locale.NewPattern(`(?i)(?:{paying verbs}|{transfer verbs}|{limiting}):? \d`)
+
+// mayHaveBareAmount reports whether row has words that make a whole number an amount even if the total has decimals.
+func mayHaveBareAmount(row *layout.Row) bool {
+	return hasAny(row.Text, "advances", "advances deducted") || value.HasDigit(row.Text) && requestedNumber.MatchString(row.Text)
+}
+
+// isRequested reports whether the sentence of a asks the buyer to pay a.
+func (f *finder) isRequested(a *amount) bool {
+	words := strings.Fields(a.before)
+	last := strings.Join(words[max(0, len(words)-1):], "")
+	return requestedNumber.MatchString(last+" 0") && hasAny(f.describe(a), "paying verbs", "transfer verbs")
+}
+
 // isMoney reports whether a, a whole number without a currency, is an amount rather than a count or a reference: it has
 // thousands separators, continues the column of the total, or is the subject of a deduction. If the total has decimals,
-// only a word for a deposit just before a makes it an amount.
+// only a word for a deposit or a request to pay just before a makes it an amount.
 func (f *finder) isMoney(a *amount) bool {
 	next, _, _ := strings.Cut(strings.TrimSpace(a.after), " ")
 	if value.IsUnit(strings.TrimRight(next, ".,;")) {
@@ -18,6 +33,9 @@ func (f *finder) isMoney(a *amount) bool {
 	}
 	const maxDay, labelWords = 31, 3
 	mayBeDeducted := a.value > maxDay*unit && a.value <= f.Due
+	if mayBeDeducted && f.isRequested(a) {
+		return true
+	}
 	if f.WholeTotal == nil {
 		words := strings.Fields(strings.TrimSuffix(f.describe(a), a.after))
 		label := strings.Join(words[max(0, len(words)-labelWords-1):], " ")
