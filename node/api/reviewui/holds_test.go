@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/ui"
 )
@@ -35,5 +36,30 @@ func TestView_AsksOnceForEachHold(t *testing.T) {
 	rec.State, rec.Review = doc.StateDone, &doc.Review{Type: "ticket"}
 	if view = reviewView(rec, docType, pages); len(view.Holds)+len(view.Check) > 0 {
 		t.Errorf("after the approval: holds %+v, values to check %+v", view.Holds, view.Check)
+	}
+}
+
+func TestView_AsksOnceAboutNewAccount(t *testing.T) {
+	t.Parallel()
+	docType := doc.Type{Name: "order", Fields: []doc.FieldSpec{{Name: "iban", Type: doc.IBAN}}, Needed: []string{"iban"}}
+	question := []doc.ReviewReason{{Code: doc.ReasonNewAccount, Field: "iban"}}
+	for name, c := range map[string]struct {
+		reasons []doc.ReviewReason
+		doubts  []*accept.Reason
+		checks  int
+	}{
+		"only new":         {question, []*accept.Reason{accept.NewAccount}, 0},
+		"also ambiguous":   {question, []*accept.Reason{accept.Ambiguous, accept.NewAccount}, 1},
+		"with no question": {nil, []*accept.Reason{accept.NewAccount}, 1},
+	} {
+		account := doc.Field{Name: "iban", Type: doc.IBAN, Value: "NL91ABNA0417164300"}
+		for _, doubt := range c.doubts {
+			accept.Record(&account, doubt)
+		}
+		result := doc.Result{Type: "order", Fields: accept.Decide(docType, []doc.Field{account})}
+		view := reviewView(doc.Record{State: doc.StateReview, Result: &result, ReviewReasons: c.reasons}, docType, nil)
+		if len(view.Check) != c.checks || !accept.Has(result.Fields[0], accept.NewAccount) {
+			t.Errorf("%s: the values to check are %+v, and the account is %+v", name, view.Check, result.Fields[0])
+		}
 	}
 }

@@ -124,9 +124,22 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 
 // needsCheck reports whether the reviewer of the waiting document rec is asked about the value f.
 func needsCheck(rec doc.Record, docType doc.Type, f doc.Field) bool {
-	isOpen := !f.Accepted && docType.RequiresVerified(f.Name) && !rec.Result.IsCovered(f.Name, rec.OpenHolds())
+	isOpen := !f.Accepted && docType.RequiresVerified(f.Name) && !rec.Result.IsCovered(f.Name, rec.OpenHolds()) && !isOnlyNewAccount(rec, f)
 	breaksSum := !f.Accepted && slices.Contains(f.FailedChecks, accept.Sum) // also an optional amount, such as a prepayment
 	return isOpen || breaksSum || isAnomalous(rec, f.Name) || isHeld(rec, f.Name)
+}
+
+// isOnlyNewAccount reports whether the question about a new or expired account of rec is about f, and nothing else doubts
+// f. Confirming the value would not answer that question.
+func isOnlyNewAccount(rec doc.Record, f doc.Field) bool {
+	isAsked := slices.ContainsFunc(rec.ReviewReasons, func(r doc.ReviewReason) bool {
+		return r.Field == f.Name && (r.Code == doc.ReasonNewAccount || r.Code == doc.ReasonExpiredAccount)
+	})
+	if !isAsked || !accept.Has(f, accept.NewAccount) {
+		return false
+	}
+	accept.Withdraw(&f, accept.AccountChanged)
+	return !accept.IsContested(f)
 }
 
 // isApprovedOnScreen reports whether field was accepted by a reviewer who was asked to check it, and who approved the
