@@ -95,6 +95,11 @@ bench-line-items: build ## Score the line items of the invoices that LABELS=file
 	@[ -n $(call quote,$(LABELS)) ] || { echo "Set LABELS to a file with labelled rows, as lab/lineitems/score_rows.py describes."; exit 1; }
 	set -o pipefail; python3 -u lab/lineitems/score_rows.py "$$PWD/$(BIN)" $(call quote,$(RECTO_DATA)) $(call quote,$(LABELS)) | $(CHECK_FLOORS)
 
+.PHONY: bench-questions
+bench-questions: compiler $(WASM_COMPILED) ## Count the questions on the review screens of right invoices that wait (needs the three sets of real invoices)
+	$(call need-data,real_invoices real_invoices_abroad real_invoices_english)
+	set -o pipefail; $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run TestQuestions -v ./node/learn/replay | $(CHECK_FLOORS)
+
 .PHONY: bench-llm-queue
 bench-llm-queue: build ## Send DOCUMENTS=2000 to three nodes, with a model that takes LATENCY=10 seconds, allows RATE=200 requests a minute and fails for OUTAGE=120 seconds
 	$(REQUIRE_IDLE)

@@ -22,8 +22,8 @@ type score struct {
 	MissingAccount int // straight-through transfers
 }
 
-// floors has the worst result that the replay of each set of real invoices may have. Raise it when the result improves.
-var floors = map[string]score{
+// realInvoiceFloors has the worst result that the replay of each set of real invoices may have. Raise it when the result improves.
+var realInvoiceFloors = map[string]score{
 	"real_invoices":         {Counts: Counts{Documents: 90, Right: 88, StraightThrough: 71}},
 	"real_invoices_abroad":  {Counts: Counts{Documents: 15, Right: 15, StraightThrough: 10}},
 	"real_invoices_english": {Counts: Counts{Documents: 42, Right: 28, StraightThrough: 13}},
@@ -31,9 +31,12 @@ var floors = map[string]score{
 
 func TestRealInvoicesStayAboveTheFloor(t *testing.T) {
 	testenv.Slow(t)
-	for set, floor := range floors {
+	for set, floor := range realInvoiceFloors {
 		t.Run(set, func(t *testing.T) {
-			outcomes := replayOffices(t, testenv.Data(t, set))
+			var outcomes []Outcome
+			for _, o := range listOffices(t, testenv.Data(t, set)) {
+				outcomes = append(outcomes, replayWithCommand(t, "--only", o.only, o.dir).Documents...)
+			}
 			got := scoreOf(outcomes)
 			t.Logf("result: %+v\n floor: %+v", got, floor)
 			// The file has each document's outcome when the floor was last raised, and nothing that the documents print.
@@ -62,21 +65,27 @@ func TestRealInvoicesStayAboveTheFloor(t *testing.T) {
 	}
 }
 
-// replayOffices replays each office of the set in dir on a node of its own. A set has a subfolder for each office, or else
-// the documents of the office "pirati" among others.
-func replayOffices(t *testing.T, dir string) (outcomes []Outcome) {
+// office is a labelled folder whose documents are replayed on a node of their own.
+type office struct {
+	dir  string
+	only string // selects the documents, as the flag --only does
+}
+
+// listOffices returns the offices of the set in dir. A set has a subfolder for each office, or else the documents of the
+// office "pirati" among others.
+func listOffices(t *testing.T, dir string) (offices []office) {
 	t.Helper()
 	labels, err := filepath.Glob(filepath.Join(dir, "*", eval.LabelFile))
 	if err != nil {
 		t.Fatal(err)
 	}
 	if len(labels) == 0 {
-		return replayWithCommand(t, "--only", "office=pirati", withPaymentLabels(t, dir)).Documents
+		return []office{{withPaymentLabels(t, dir), "office=pirati"}}
 	}
 	for _, file := range labels {
-		outcomes = append(outcomes, replayWithCommand(t, withPaymentLabels(t, filepath.Dir(file))).Documents...)
+		offices = append(offices, office{dir: withPaymentLabels(t, filepath.Dir(file))})
 	}
-	return outcomes
+	return offices
 }
 
 // withPaymentLabels returns a temporary copy of the labelled folder dir, to whose invoices it has added the labels in
