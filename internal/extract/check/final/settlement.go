@@ -64,7 +64,8 @@ func (v *invoice) collectSettlementSigns() (signs []settlementSign) {
 	asInvoice.Type = doc.TypeBooked
 	p, due, method := payment.Proposed(&asInvoice), v.field(dueField), v.field(payment.FieldMethod)
 	if p.Method == doc.PayNothing {
-		isStated := hasEvidence(due, accept.PaymentStated, accept.PaymentAgreed) && !isContradicted(due)
+		isStamped := accept.Has(due, accept.PaymentStated) && v.paymentText().Settlement(&v.Result).StatesPaid
+		isStated := (isStamped || accept.Has(due, accept.PaymentAgreed)) && !isContradicted(due)
 		isZeroPrinted := due.Value != "" && signed(due.Value) == 0 && (isExact(due) || v.isPrintedInPlace(due))
 		add((v.isPaymentInferred() || payment.IsTotalReadAsPayment(v.Fields) && !isZeroPrinted) && !isStated, true, due)
 		return signs

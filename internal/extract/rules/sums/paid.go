@@ -104,8 +104,8 @@ func (r *Reader) mentionsFailedPayment() bool {
 }
 
 // paymentEvidence rates how strongly the text of row rw shows that the invoice is already paid. total is the
-// invoice's total. dueLater is true if the due date is after the invoice date. A single payment method such as a
-// card, named below the total or alone in a cell, is a hint of payment unless dueLater is true.
+// invoice's total. dueLater is true if the due date is after the invoice date. Paid invoices often keep that date, so it
+// only weakens a sign. A single payment method, named below the total, in a sentence or alone in a cell, is a hint.
 func (r *Reader) paymentEvidence(rw *layout.Row, total page.Candidate, dueLater bool) Payment {
 	text, repeatsTotal, part := rw.Text, false, false
 	for _, c := range r.page.CandidatesOnRow(rw.Index, doc.Money) {
@@ -118,15 +118,21 @@ func (r *Reader) paymentEvidence(rw *layout.Row, total page.Candidate, dueLater 
 			part = true
 		}
 	}
-	settled, paidWord := r.language.MayHave("settled", text), r.language.MayHave("paid stamps", text)
+	paidWord := r.language.MayHave("paid stamps", text)
 	stamp := slices.IndexFunc(rw.Cells, func(c layout.Span) bool { return paidWord && paidStamp.MatchString(rw.TextOf(c)) })
+	if stamp >= 0 && len(rw.Cells) == 1 {
+		if start := r.sentenceStart(rw, rw.Cells[stamp]); start != "" {
+			text, stamp = start+" "+text, -1
+		}
+	}
+	settled := r.language.MayHave("settled", text)
 	methods := len(paymentMethod.FindAllStringIndex(text, -1))
 	if stamp < 0 && !settled && !paidWord && methods == 0 {
 		return Unpaid
 	}
 	conditional := locale.Has("conditions", text)
 	if stamp >= 0 && !conditional && r.isPlacedLikeStamp(rw, rw.Cells[stamp]) {
-		return r.classifyStamp(rw.TextOf(rw.Cells[stamp]))
+		return r.classifyStamp(rw, rw.Cells[stamp])
 	}
 	byCard := methods > 0 && !namesDeferredPayment(text)
 	settled = settled && (!conditional || methods > 0 || r.language.MayHave("settled", paidProviso.ReplaceAllString(text, "")))
@@ -138,11 +144,11 @@ func (r *Reader) paymentEvidence(rw *layout.Row, total page.Candidate, dueLater 
 		return Inferred
 	case statesPaid && (!conditional || repeatsTotal), settled, stamp >= 0:
 		return Hinted
-	case dueLater || conditional || rw.Index <= total.Row && r.page.AmountsOn(rw) > 0:
+	case conditional || rw.Index <= total.Row && r.page.AmountsOn(rw) > 0:
 		return Unpaid
 	case !paidWord && locale.Has("on delivery", text): // a term of payment
 		return Unpaid
-	case rw.Index > total.Row && (byCard && methods == 1 || paidWord),
+	case (rw.Index > total.Row || strings.HasSuffix(text, ".")) && (byCard && methods == 1 || paidWord),
 		byCard && slices.ContainsFunc(rw.Cells, func(c layout.Span) bool { return paymentMethodOnly.MatchString(rw.TextOf(c)) }):
 		return Hinted
 	}
@@ -168,27 +174,4 @@ func (r *Reader) declaresPaid(rw *layout.Row, total page.Candidate) bool {
 func IsZeroEntry(text string) bool {
 	label := text[:max(0, strings.IndexByte(text, '0'))]
 	return (locale.HasPrefix("rounding", label) || totalPaid.MatchString(label)) && !locale.Has("left to pay", text)
-}
-
-// classifyStamp rates how strongly the text of a "paid" stamp shows that the invoice is paid. The words before
-// "paid" decide. A plain "Paid" yields Stamped. "Freight paid" yields only Hinted, because it does not refer to
-// the invoice. Unknown or foreign words yield Inferred, which needs review.
-func (r *Reader) classifyStamp(text string) Payment {
-	switch before := paidStamp.FindStringSubmatch(text)[1]; {
-	case locale.Has("not all paid", before), locale.Has("carriage", before):
-		return Hinted
-	case !r.language.Has("paid stamps", text):
-		return Inferred
-	case before == "", locale.Has("before stamps", before), locale.Has("invoices", before), paymentMethod.MatchString(before):
-		return Stamped
-	}
-	return Inferred
-}
-
-// isPlacedLikeStamp reports whether a cell that says "paid" stands alone like a stamp, and is not the label of an
-// amount. The cell's row rw must be on the first page. The row must have no number, no other label and no currency
-// symbol.
-func (r *Reader) isPlacedLikeStamp(rw *layout.Row, cell layout.Span) bool {
-	return rw.Page == 0 && !value.HasDigit(rw.Text) && len(value.FindCurrencies(rw.Text+" 0", r.page.Hints)) == 0 &&
-		!slices.ContainsFunc(r.page.LabelsOnRow(rw), func(m page.LabelMatch) bool { return m.At.To <= cell.From || m.At.From >= cell.To })
 }

@@ -118,5 +118,5 @@ func (n paidNote) statesPaid() bool {
 
 // isNotice reports whether n states the payment in more than a word that could also head a column.
 func (n paidNote) isNotice() bool {
-	return n.statesPaid() && (isProse(n.text) || hasAny(n.text, "do not pay", "invoices", "before stamps"))
+	return n.statesPaid() && (isProse(n.text) || hasDate(n.text) || hasAny(n.text, "do not pay", "invoices", "before stamps"))
 }
