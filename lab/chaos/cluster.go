@@ -264,6 +264,9 @@ func (c *Cluster) SaveLogs(dir string) error {
 	var err error
 	for _, m := range c.Members() {
 		b, e := os.ReadFile(m.Log)
+		if errors.Is(e, os.ErrNotExist) { // the member was never started
+			continue
+		}
 		if e == nil {
 			e = save(filepath.Join(dir, m.Name+".log"), b)
 		}

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/lab/chaos/wire"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 // A member that does not stop when it is told to is ended, and breaks its run; one that
@@ -23,13 +24,8 @@ func TestHung(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	out, err := os.Create(filepath.Join(t.TempDir(), "log"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer out.Close()
-	m := &Member{Name: "n1", Host: host, out: out}
-	told := func(script string, grace time.Duration) error {
+	m := &Member{Name: "n1", Host: host, Log: filepath.Join(t.TempDir(), "log")}
+	told := func(script string, grace time.Duration, isPaused bool) error {
 		ready := filepath.Join(t.TempDir(), "ready")
 		if err := m.Start(exec.Command("sh", "-c", script, "sh", ready)); err != nil {
 			t.Fatal(err)
@@ -43,15 +39,23 @@ func TestHung(t *testing.T) {
 			}
 			pause(t.Context(), 10*time.Millisecond)
 		}
+		if isPaused {
+			if err := m.Pause(); err != nil {
+				t.Fatal(err)
+			}
+		}
 		ctx, cancel := context.WithTimeout(t.Context(), grace)
 		defer cancel()
 		return m.Term(ctx)
 	}
-	if err := told(`touch "$1"; exec sleep 600`, time.Minute); err != nil {
+	if err := told(`touch "$1"; exec sleep 600`, time.Minute, false); err != nil {
 		t.Errorf("one that stops: %v", err)
 	}
-	err = told(`trap "" TERM; touch "$1"; exec sleep 600`, time.Second)
-	if !errors.Is(err, errHangs) || m.Runs() {
+	if err := told(`trap exit TERM; touch "$1"; while :; do sleep 0.1; done`, time.Minute, true); err != nil {
+		t.Errorf("one that is paused: %v", err)
+	}
+	err = told(`trap "" TERM; touch "$1"; exec sleep 600`, time.Second, false)
+	if !errors.Is(err, launch.ErrHangs) || m.Runs() {
 		t.Errorf("one that does not: %v, runs %v", err, m.Runs())
 	}
 	found := hung([]Injected{{Members: []string{"n1"}, Error: "no room"}, {Members: []string{"n2"}, Error: err.Error(), Hung: true}})

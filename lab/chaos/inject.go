@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/lab/chaos/history"
 	"github.com/recto-edge/recto/lab/chaos/volume"
 	"github.com/recto-edge/recto/lab/chaos/wire"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 // Injected is a fault as it took place.
@@ -96,7 +97,7 @@ func (x *injector) run(ctx context.Context, faults []Fault) []Injected {
 			note, err := x.do(ctx, f, ms, rand.New(rand.NewPCG(x.seed, uint64(i))))
 			out[i].Note = note
 			if err != nil {
-				out[i].Error, out[i].Hung = err.Error(), errors.Is(err, errHangs)
+				out[i].Error, out[i].Hung = err.Error(), errors.Is(err, launch.ErrHangs)
 			}
 		})
 	}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/recto-edge/recto/lab/chaos/history"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 // Times of a run.
@@ -185,7 +186,7 @@ func (l *Lane) strike(ctx context.Context, c *Cluster, p Plan, load *Load, rep *
 func hung(faults []Injected) (out []history.Violation) {
 	for _, f := range faults {
 		if f.Hung {
-			out = append(out, history.Violation{Kind: history.Refused, Member: f.Members[0], Text: errHangs.Error() + " within " + stopTime.String()})
+			out = append(out, history.Violation{Kind: history.Refused, Member: f.Members[0], Text: launch.ErrHangs.Error() + " within " + stopTime.String()})
 		}
 	}
 	return out

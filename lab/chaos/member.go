@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"sync"
@@ -15,6 +14,7 @@ import (
 
 	"github.com/recto-edge/recto/lab/chaos/volume"
 	"github.com/recto-edge/recto/lab/chaos/wire"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 // Ports of a member, on an address of its own.
@@ -35,13 +35,10 @@ type Member struct {
 	Log  string // file with what its processes wrote
 
 	mu      sync.Mutex
-	cmd     *exec.Cmd
-	exited  chan struct{} // closed when cmd ended
-	stopped bool          // by SIGSTOP
-	given   string        // why it was ended for good
-	off     bool          // it stays down until whoever took it down starts it
-	gone    bool          // it was taken away for good
-	out     *os.File
+	process *launch.Process // the latest; nil before the first start
+	given   string          // why it was ended for good
+	off     bool            // it stays down until whoever took it down starts it
+	gone    bool            // it was taken away for good
 }
 
 func newMember(c *Cluster, name string) (*Member, error) {
@@ -53,13 +50,11 @@ func newMember(c *Cluster, name string) (*Member, error) {
 	if err != nil {
 		return nil, err
 	}
-	m := &Member{
+	return &Member{
 		Name: name, Host: h, Disk: disk, Dir: filepath.Join(disk.Dir, "data"),
 		API: fmt.Sprintf("%s:%d", h.Addr(), apiPort), Peer: fmt.Sprintf("%s:%d", h.Addr(), peerPort),
 		Log: filepath.Join(c.base, name+".log"),
-	}
-	m.out, err = os.OpenFile(m.Log, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
-	return m, err
+	}, nil
 }
 
 // Start starts cmd as the member's process.
@@ -75,28 +70,15 @@ func (m *Member) Start(cmd *exec.Cmd) error {
 	if m.alive() {
 		return fmt.Errorf("start member %s: it runs", m.Name)
 	}
-	fmt.Fprintf(m.out, "\n== start: %v\n", cmd.Args)
-	cmd.Stdout, cmd.Stderr = m.out, m.out
-	if err := m.Host.Start(cmd); err != nil {
+	p, err := launch.StartCommand(cmd, m.Log, m.Host.Start)
+	if err != nil {
 		return fmt.Errorf("start member %s: %w", m.Name, err)
 	}
-	exited := make(chan struct{})
-	m.cmd, m.exited, m.stopped = cmd, exited, false
-	go func() { _ = cmd.Wait(); close(exited) }() // Kill, which Close calls, waits for it
+	m.process = p
 	return nil
 }
 
-func (m *Member) alive() bool {
-	if m.cmd == nil {
-		return false
-	}
-	select {
-	case <-m.exited:
-		return false
-	default:
-		return true
-	}
-}
+func (m *Member) alive() bool { return m.process != nil && !m.process.HasExited() }
 
 // Runs says whether the process is there, stopped or not.
 func (m *Member) Runs() bool {
@@ -105,52 +87,24 @@ func (m *Member) Runs() bool {
 	return m.alive()
 }
 
-func (m *Member) signal(s syscall.Signal) (exited chan struct{}, err error) {
+func (m *Member) latestProcess() *launch.Process {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if !m.alive() {
-		return m.exited, nil
-	}
-	switch s {
-	case syscall.SIGSTOP:
-		m.stopped = true
-	case syscall.SIGCONT:
-		m.stopped = false
-	}
-	if err := m.cmd.Process.Signal(s); err != nil && !errors.Is(err, os.ErrProcessDone) {
-		return m.exited, fmt.Errorf("signal member %s: %w", m.Name, err)
-	}
-	return m.exited, nil
+	return m.process
 }
 
 // Kill is SIGKILL; it waits until the process is gone.
-func (m *Member) Kill() error {
-	exited, err := m.signal(syscall.SIGKILL)
-	if err == nil && exited != nil {
-		<-exited
-	}
-	return err
-}
+func (m *Member) Kill() error { return m.end(context.Background(), syscall.SIGKILL) }
 
-// errHangs says that a member did not stop when it was told to.
-var errHangs = errors.New("it did not stop")
+// Term is SIGTERM; it waits until the process is gone. If ctx ends first, it kills the process and returns
+// launch.ErrHangs.
+func (m *Member) Term(ctx context.Context) error { return m.end(ctx, syscall.SIGTERM) }
 
-// Term is SIGTERM; it waits until the process is gone, and kills it when ctx
-// ends before, which is errHangs.
-func (m *Member) Term(ctx context.Context) error {
-	if err := m.Resume(); err != nil {
-		return err
+func (m *Member) end(ctx context.Context, s syscall.Signal) error {
+	if err := m.latestProcess().End(ctx, s); err != nil {
+		return fmt.Errorf("member %s: %w", m.Name, err)
 	}
-	exited, err := m.signal(syscall.SIGTERM)
-	if err != nil || exited == nil {
-		return err
-	}
-	select {
-	case <-exited:
-		return nil
-	case <-ctx.Done():
-		return errors.Join(fmt.Errorf("member %s: %w: %w", m.Name, errHangs, context.Cause(ctx)), m.Kill())
-	}
+	return nil
 }
 
 // GiveUp ends a member that never came back, and remembers why. Its process writes
@@ -162,7 +116,10 @@ func (m *Member) GiveUp(ctx context.Context, why error) error {
 	m.mu.Unlock()
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
-	return errors.Join(m.Resume(), m.dump(ctx))
+	if err := m.end(ctx, syscall.SIGQUIT); !errors.Is(err, launch.ErrHangs) {
+		return err
+	}
+	return nil // it has been killed
 }
 
 // GivenUp says why the member was ended for good; empty: it was not.
@@ -170,18 +127,6 @@ func (m *Member) GivenUp() string {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.given
-}
-
-func (m *Member) dump(ctx context.Context) error {
-	exited, err := m.signal(syscall.SIGQUIT)
-	if err != nil || exited == nil {
-		return err
-	}
-	select {
-	case <-exited:
-	case <-ctx.Done():
-	}
-	return m.Kill()
 }
 
 // SwitchOff says whether the member stays down until whoever took it down starts it
@@ -210,10 +155,10 @@ func (m *Member) Gone() bool {
 }
 
 // Pause is SIGSTOP: the process stands still and its machine goes on.
-func (m *Member) Pause() error { _, err := m.signal(syscall.SIGSTOP); return err }
+func (m *Member) Pause() error { return m.latestProcess().Signal(syscall.SIGSTOP) }
 
 // Resume is SIGCONT.
-func (m *Member) Resume() error { _, err := m.signal(syscall.SIGCONT); return err }
+func (m *Member) Resume() error { return m.latestProcess().Signal(syscall.SIGCONT) }
 
 // close ends everything of the member.
 func (m *Member) close() error {
@@ -222,5 +167,5 @@ func (m *Member) close() error {
 	m.mu.Unlock()
 	err := m.Kill()
 	m.Host.Close()
-	return errors.Join(err, m.out.Close(), m.Disk.Close())
+	return errors.Join(err, m.Disk.Close())
 }

@@ -53,8 +53,12 @@ func TestTwoNodesInOneFolder_AreRefused(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	out, err := launch.Node{Binary: bin, Data: p.data, Listen: "127.0.0.1:0"}.Command().CombinedOutput()
-	if err == nil || !strings.Contains(string(out), "another node is running in") {
+	out := &launch.Log{}
+	second, err := launch.Node{Binary: bin, Data: p.data, Listen: "127.0.0.1:0"}.Start(out)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := second.Wait(); err == nil || !strings.Contains(out.String(), "another node is running in") {
 		t.Errorf("second node: %v %s", err, out)
 	}
 	if _, ok := p.upload("one.xml", invoiceXML("ONE")); !ok {

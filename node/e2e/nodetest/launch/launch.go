@@ -12,7 +12,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"sync"
-	"syscall"
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/e2e/nodetest/child"
@@ -51,7 +50,7 @@ type Node struct {
 	Env    []string // nil: the environment of this process
 }
 
-// Command returns the node's command, for callers that must start it in a network namespace or session of its own.
+// Command returns the node's command, for StartCommand, or for a node that is to outlive this process.
 func (n Node) Command() *exec.Cmd {
 	args := []string{"up"}
 	for _, flag := range [][2]string{
@@ -68,66 +67,22 @@ func (n Node) Command() *exec.Cmd {
 
 // Start starts the node without waiting for it. The node ends with this process at the latest.
 func (n Node) Start(output io.Writer) (*Process, error) {
-	cmd := n.Command()
-	cmd.Stdout, cmd.Stderr = output, output
-	if err := child.Start(cmd); err != nil {
-		return nil, err
+	p, err := supervise(n.Command(), output, child.Start)
+	if err == nil {
+		p.data = n.Data
 	}
-	p := &Process{process: cmd.Process, data: n.Data, exited: make(chan struct{})}
-	go func() {
-		p.err = cmd.Wait()
-		close(p.exited)
-	}()
-	return p, nil
+	return p, err
 }
 
 // StartWithLogFile is like Start, and appends the output to the file n.Data + ".log".
 func (n Node) StartWithLogFile() (*Process, error) {
-	log, err := os.OpenFile(n.Data+".log", os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+	log, err := openLogFile(n.Data + ".log")
 	if err != nil {
 		return nil, err
 	}
 	defer log.Close()
 	return n.Start(log)
 }
-
-// Process is a node that has been started.
-type Process struct {
-	process *os.Process
-	data    string
-	exited  chan struct{}
-	err     error // set before exited is closed
-}
-
-// Pid returns the process ID.
-func (p *Process) Pid() int { return p.process.Pid }
-
-// HasExited reports whether the process has ended.
-func (p *Process) HasExited() bool {
-	select {
-	case <-p.exited:
-		return true
-	default:
-		return false
-	}
-}
-
-// Wait waits until the process has ended, and returns an error unless its exit code is 0.
-func (p *Process) Wait() error {
-	<-p.exited
-	return p.err
-}
-
-// Kill sends SIGKILL and waits until the process has ended. It does nothing if p is nil or has ended.
-func (p *Process) Kill() {
-	if p != nil {
-		_ = p.process.Kill() // fails only if the process has ended
-		<-p.exited
-	}
-}
-
-// Stop shuts the node down gracefully, and waits until it has ended.
-func (p *Process) Stop() error { return errors.Join(p.process.Signal(syscall.SIGTERM), p.Wait()) }
 
 // WaitReady waits until the node is ready. It fails when the node exits or ctx ends, or after deadline.Event if ctx has
 // no deadline.
