@@ -7,36 +7,18 @@ import argparse
 import contextlib
 import json
 import os
-import socket
 import subprocess
 import tempfile
-import time
 import unicodedata
 from collections import Counter
-from collections.abc import Iterator
 from decimal import Decimal, InvalidOperation
 from pathlib import Path
 from typing import Any
 
+from launch import choose_port, running, running_node
+
 Json = dict[str, Any]
 SAMPLES = Path(__file__).parents[2] / "packaging" / "samples"
-
-
-def free_port() -> str:
-    """Return a loopback port that is not in use."""
-    with socket.socket() as s:
-        s.bind(("127.0.0.1", 0))
-        return str(s.getsockname()[1])
-
-
-@contextlib.contextmanager
-def running(command: list[str], env: dict[str, str]) -> Iterator[int]:
-    """Run a command in the background, and yield its process ID."""
-    with subprocess.Popen(command, env=env, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
-        try:
-            yield process.pid
-        finally:
-            process.terminate()
 
 
 def cpu_seconds(pid: int) -> float:
@@ -82,16 +64,11 @@ def measure(args: argparse.Namespace, invoices: list[Json], with_model: bool) ->
         def recto(*words: str) -> str:
             return subprocess.run([args.recto, *words], env=env, check=True, stdout=subprocess.PIPE, text=True).stdout
 
-        addresses = ["--listen", "127.0.0.1:" + free_port(), "--peer-listen", "127.0.0.1:0"]
-        processes = [stack.enter_context(running([args.recto, "up", "--data", home, *addresses], env))]
-        while subprocess.run([args.recto, "llm"], env=env, check=False, capture_output=True).returncode:
-            if Path(f"/proc/{processes[0]}/stat").read_text().rpartition(")")[2].split()[0] == "Z":
-                raise SystemExit("the node did not start: try recto up")
-            time.sleep(1)
+        processes = [stack.enter_context(running_node(args.recto, env))]
         if with_model:
-            options = ["--server", args.server, "--dir", args.models, "--port", free_port()]
+            options = ["--server", args.server, "--dir", args.models, "--port", str(choose_port())]
             # One thread: idle threads spin, which would count as work.
-            processes.append(stack.enter_context(running([args.recto, "llm", "serve", *options], env | {"LLAMA_ARG_THREADS": "1"})))
+            processes.append(stack.enter_context(running([args.recto, "llm", "serve", *options], env | {"LLAMA_ARG_THREADS": "1"}, None)))
             print(recto("llm", "install", "--no-service", *options), flush=True)
         for company in json.loads((args.data / "site.json").read_text())["companies"]:
             recto("site", "set", company["name"], "--vat", ",".join(company["vat_ids"]), "--country", company["country"], "--currency", company["currency"])

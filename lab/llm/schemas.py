@@ -5,12 +5,10 @@ Each folder in DOCUMENTS has document.txt, schema.json and expected.json. The sc
 those that are expected or returned, in percent. The model's server must have an OpenAI-compatible API.
 """
 import argparse
-import contextlib
 import json
 import os
 import subprocess
 import sys
-import time
 import urllib.request
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -18,7 +16,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from benchmark import free_port, running
+from launch import choose_port, running
 
 DOCUMENTS = Path(__file__).parents[2] / "node" / "llm" / "testdata" / "recorded"
 
@@ -71,15 +69,6 @@ def request_plainly(args: argparse.Namespace, folder: Path) -> Any:
 METHODS: dict[str, Callable[[argparse.Namespace, Path], Any]] = {"none": extract, "plain": request_plainly, "recto": extract_with_model}
 
 
-def wait_until_ready(endpoint: str) -> None:
-    """Wait until the server has loaded its model."""
-    for _ in range(600):
-        with contextlib.suppress(OSError), urllib.request.urlopen(endpoint + "/models", timeout=10):
-            return
-        time.sleep(1)
-    sys.exit(f"the server at {endpoint} did not start: run recto llm local serve to see why")
-
-
 def main() -> None:
     """Run the comparison with a running server, or with one that it starts."""
     parser = argparse.ArgumentParser(description=__doc__)
@@ -95,11 +84,10 @@ def main() -> None:
     if not args.server:
         compare(args)
         return
-    port = free_port()
+    port = str(choose_port())
     args.endpoint = f"http://127.0.0.1:{port}/v1"
     options = ["--server", args.server, "--port", port, "--threads", "1", *(["--dir", args.models] if args.models else [])]
-    with running([args.recto, "llm", "local", "serve", *options], dict(os.environ)):
-        wait_until_ready(args.endpoint)
+    with running([args.recto, "llm", "local", "serve", *options], dict(os.environ), args.endpoint + "/models"):
         compare(args)
 
 

@@ -11,7 +11,6 @@ import json
 import os
 import shutil
 import signal
-import socket
 import subprocess
 import sys
 import tempfile
@@ -24,6 +23,8 @@ from dataclasses import dataclass
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any
+
+from launch import LOOPBACK, choose_port, running, running_node
 
 PACKAGES = {"ollama": "ollama=0.24.0=cpu*", "llama-server": "llama.cpp=9222=cpu*"}
 MODEL_URL = "https://huggingface.co/HuggingFaceTB/SmolLM2-135M-Instruct/resolve/12fd25f77366fa6b3b4b768ec3050bf629380bac/"
@@ -45,7 +46,6 @@ SHORT = ["Delivery note", "Category: zq-2"]
 LONG = SHORT + [f"Parcel {7100 + n} has the tracking number {40417000 + 97 * n}" for n in range(48)]
 
 ENVIRONMENT = {k: v for k, v in os.environ.items() if not k.startswith(("RECTO_", "OPENAI_", "OLLAMA_", "LLAMA_"))}
-LOOPBACK = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 
 def install(folder: Path, name: str) -> Path:
@@ -69,36 +69,6 @@ def download_model(folder: Path) -> None:
             sys.exit(f"{path} has the wrong checksum: delete it, and run the test again.")
 
 
-def choose_port() -> int:
-    with socket.create_server(("127.0.0.1", 0)) as listener:
-        return int(listener.getsockname()[1])
-
-
-@contextlib.contextmanager
-def running(command: list[str], environment: dict[str, str], ready_url: str, log: Path) -> Iterator[None]:
-    """Runs a server while the context lasts."""
-    with log.open("w") as output:
-        process = subprocess.Popen(command, env=ENVIRONMENT | environment, stdout=output, stderr=subprocess.STDOUT)
-    try:
-        deadline = time.monotonic() + 300
-        while not is_ready(ready_url):
-            if process.poll() is not None or time.monotonic() > deadline:
-                sys.exit(f"{command[0]} did not start:\n{log.read_text()[-2000:]}")
-            time.sleep(0.5)
-        yield
-    finally:
-        process.terminate()
-        process.wait()
-
-
-def is_ready(url: str) -> bool:
-    try:
-        with LOOPBACK.open(url, timeout=10):
-            return True
-    except OSError:
-        return False
-
-
 @contextlib.contextmanager
 def ollama(folder: Path, work: Path) -> Iterator[tuple[str, str]]:
     """Runs Ollama with the model. Yields its URL, and the path of the GGUF file into which it has converted the model."""
@@ -108,7 +78,7 @@ def ollama(folder: Path, work: Path) -> Iterator[tuple[str, str]]:
     def call(*arguments: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run([program, *arguments], env=ENVIRONMENT | environment, capture_output=True, text=True, check=False)
 
-    with running([program, "serve"], environment, f"http://{host}/", work / "ollama.log"):
+    with running([program, "serve"], ENVIRONMENT | environment, f"http://{host}/"):
         if call("show", MODEL).returncode != 0:
             download_model(folder / "smol")
             (work / "Modelfile").write_text(f"FROM {folder / 'smol'}\nPARAMETER num_thread 1\n")
@@ -119,13 +89,13 @@ def ollama(folder: Path, work: Path) -> Iterator[tuple[str, str]]:
 
 
 @contextlib.contextmanager
-def llama_server(folder: Path, work: Path, gguf: str) -> Iterator[str]:
+def llama_server(folder: Path, gguf: str) -> Iterator[str]:
     """Runs llama-server with the model, and yields its URL."""
     port = str(choose_port())
     command = [str(install(folder, "llama-server")), "--model", gguf, "--host", "127.0.0.1", "--port", port, "--ctx-size", str(CONTEXT),
                "--parallel", "1", "--threads", "1", "--flash-attn", "off",
                "--repeat-penalty", "1.1"]  # Ollama's default; without it, the tiny model never ends its response
-    with running(command, {"MKL_NUM_THREADS": "1", "OMP_NUM_THREADS": "1"}, f"http://127.0.0.1:{port}/health", work / "llama-server.log"):
+    with running(command, ENVIRONMENT | {"MKL_NUM_THREADS": "1", "OMP_NUM_THREADS": "1"}, f"http://127.0.0.1:{port}/health"):
         yield f"http://127.0.0.1:{port}"
 
 
@@ -196,11 +166,11 @@ class Recto:
     """Recto runs commands with the data folder of one node."""
 
     def __init__(self, program: str, work: Path) -> None:
-        self.program, self.work, self.address = program, work, f"127.0.0.1:{choose_port()}"
-        self.environment = {"RECTO_HOME": str(work / "data"), "RECTO_LISTEN": self.address, "RECTO_CLUSTER_LISTEN": f"127.0.0.1:{choose_port()}"}
+        self.program, self.work = program, work
+        self.environment = ENVIRONMENT | {"RECTO_HOME": str(work / "data")}
 
     def run(self, *arguments: str) -> subprocess.CompletedProcess[str]:
-        return subprocess.run([self.program, *arguments], env=ENVIRONMENT | self.environment, input="", capture_output=True, text=True, check=False)
+        return subprocess.run([self.program, *arguments], env=self.environment, input="", capture_output=True, text=True, check=False)
 
     def extract(self, url: str, lines: list[str]) -> subprocess.CompletedProcess[str]:
         (self.work / "schema.json").write_text(json.dumps(SCHEMA))
@@ -241,12 +211,12 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as temporary:
         work = Path(temporary)
         recto = Recto(os.path.abspath(sys.argv[1]), work)
-        with running([recto.program, "up"], recto.environment, f"http://{recto.address}/readyz", work / "node.log"):
+        with running_node(recto.program, recto.environment):
             with ollama(folder, work) as (url, gguf):
                 if "ollama" in names:
                     test_server("Ollama", url, recto)
             if "llama-server" in names:
-                with llama_server(folder, work, gguf) as url:
+                with llama_server(folder, gguf) as url:
                     test_server("llama-server", url, recto)
 
 
