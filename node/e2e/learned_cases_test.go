@@ -3,7 +3,6 @@ package e2e_test
 import (
 	"bytes"
 	"encoding/json"
-	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -15,30 +14,23 @@ import (
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
-	"github.com/recto-edge/recto/node/llm/llmtest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 )
 
 // TestLearnedLayout_Obstacles replays invented series of eight documents, each with an obstacle that real series have.
+// The series "moved-column" runs on a node, and the others in memory.
 func TestLearnedLayout_Obstacles(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	var response atomic.Value
-	server := httptest.NewServer(llmtest.New(llmtest.Config{Respond: func(string) string {
-		text, _ := response.Load().(string)
-		return text
-	}}))
-	t.Cleanup(server.Close)
-	site := &seriesSite{Site: nodetest.Start(t, 1)}
-	if _, err := site.Members[0].SetLLMSettings(t.Context(), secondReaderSettings(server.URL, false)); err != nil {
-		t.Fatal(err)
-	}
+	record := outcomes.Open(t, "testdata/outcomes/model-obstacles.txt")
 	for name, learned := range map[string][2]int{ // the first and the last document that the layout must read
 		"plain-table": {6, 8}, "box-beside-table": {6, 8}, "digit-in-passage": {6, 8}, "grouped-rows": {6, 8},
 		"month-in-heading": {6, 8}, "negative-elsewhere": {6, 8}, "qualified-number": {6, 8}, "stacked-headings": {6, 8},
 		"moved-column": {4, 6}, // its columns then change places
 	} {
 		t.Run(name, func(t *testing.T) {
-			for _, rec := range site.replayFolder(t, filepath.Join("testdata/learned", name), &response)[learned[0]-1 : learned[1]] {
+			node := nodetest.StartReplayer(t, name == "moved-column")
+			for _, rec := range replayObstacle(t, node, name, record)[learned[0]-1 : learned[1]] {
 				if needsModel(rec) || len(rec.DataDoubts) > 0 {
 					t.Errorf("%s: layout %+v, doubts %+v", rec.Name, rec.Result.Layout, rec.DataDoubts)
 				}
@@ -47,17 +39,24 @@ func TestLearnedLayout_Obstacles(t *testing.T) {
 	}
 }
 
-// replayFolder uploads the labelled documents in dir as a new type, and fails unless each gets the data of its label.
-// Before each upload, it stores the model's response.
-func (s *seriesSite) replayFolder(t *testing.T, dir string, response *atomic.Value) (records []doc.Record) {
+// replayObstacle submits the labelled documents of the named series as a new type, and fails unless each gets the data
+// of its label. A model responds with the label.
+func replayObstacle(t *testing.T, node nodetest.Replayer, series string, record *outcomes.Record) (records []doc.Record) {
+	var response atomic.Value
+	var requests atomic.Int64
+	connectModel(t, node, func(string) string {
+		requests.Add(1)
+		text, _ := response.Load().(string)
+		return text
+	})
 	read := func(name string) []byte {
-		content, err := os.ReadFile(filepath.Join(dir, name))
+		content, err := os.ReadFile(filepath.Join("testdata/learned", series, name))
 		if err != nil {
 			t.Fatal(err)
 		}
 		return content
 	}
-	r := s.newRun(t, seriestest.Series{Name: "folder", Schema: string(read("schema.json"))}, doc.ReviewNever)
+	r := (&seriesSite{node: node}).newRun(t, seriestest.Series{Name: "folder", Schema: string(read("schema.json"))}, doc.ReviewNever)
 	for line := range bytes.Lines(read("labels.jsonl")) {
 		var label struct {
 			File    string
@@ -72,13 +71,9 @@ func (s *seriesSite) replayFolder(t *testing.T, dir string, response *atomic.Val
 		answer, err := json.Marshal(seriestest.Object{"fields": label.Data, "passages": passages})
 		r.check(err)
 		response.Store(string(answer))
-		file, member := bytes.NewReader(read(label.File)), s.Members[0]
-		receipt, err := member.Submit(t.Context(), filepath.Base(label.File), file, file.Size(), client.SubmitOptions{Type: r.name})
+		rec, err := node.Process(t.Context(), filepath.Base(label.File), read(label.File), client.SubmitOptions{Type: r.name})
 		r.check(err)
-		_, err = member.Wait(t.Context(), receipt.ID, nil)
-		r.check(err)
-		rec, err := member.Get(t.Context(), receipt.ID)
-		r.check(err)
+		record.Check(t, series+"/"+rec.Name, describeModelUse(rec, int(requests.Swap(0))))
 		var got any
 		if r.check(json.Unmarshal(rec.Data, &got)); rec.State != doc.StateDone || !reflect.DeepEqual(got, label.Data) {
 			t.Errorf("%s is %s with the data %v, want %v", rec.Name, rec.State, got, label.Data)

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
-	"os"
 	"reflect"
 	"slices"
 	"strings"
@@ -17,29 +16,39 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/learned/induction/seriestest"
-	"github.com/recto-edge/recto/lab/floors"
-	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/api/learning"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/recovery"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 
-// seriesSite is a cluster with a model that answers the documents of generated series correctly.
+// seriesSite is a node or a cluster with a model that answers the documents of generated series correctly.
 type seriesSite struct {
-	*nodetest.Site
+	*nodetest.Site                   // nil if the series are only replayed
+	node           nodetest.Replayer // in a Site, its first member
+	record         *outcomes.Record  // nil: no outcomes are recorded
+	types          uint64            // the number of runs so far; it is the seed of the latest
+
 	mu        sync.Mutex
 	documents map[string]seriestest.Document // by key
 	requests  map[string]int                 // by key
-	types     uint64
 }
 
 func startSeriesSite(t *testing.T, nodes int) *seriesSite {
 	t.Helper()
-	s := &seriesSite{Site: nodetest.Start(t, nodes), documents: map[string]seriestest.Document{}, requests: map[string]int{}}
-	server := httptest.NewServer(llmtest.New(llmtest.Config{Respond: func(prompt string) string {
+	site := nodetest.Start(t, nodes)
+	s := newSeriesSite(t, site.Members[0])
+	s.Site = site
+	return s
+}
+
+func newSeriesSite(t *testing.T, node nodetest.Replayer) *seriesSite {
+	t.Helper()
+	s := &seriesSite{node: node, documents: map[string]seriestest.Document{}, requests: map[string]int{}}
+	connectModel(t, node, func(prompt string) string {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		for key, d := range s.documents {
@@ -49,12 +58,18 @@ func startSeriesSite(t *testing.T, nodes int) *seriesSite {
 			}
 		}
 		return "{}"
-	}}))
+	})
+	return s
+}
+
+// connectModel gives node a confirming model that answers with respond.
+func connectModel(t *testing.T, node nodetest.Replayer, respond func(prompt string) string) {
+	t.Helper()
+	server := httptest.NewServer(llmtest.New(llmtest.Config{Respond: respond}))
 	t.Cleanup(server.Close)
-	if _, err := s.Members[0].SetLLMSettings(t.Context(), secondReaderSettings(server.URL, false)); err != nil {
+	if _, err := node.SetLLMSettings(t.Context(), secondReaderSettings(server.URL, false)); err != nil {
 		t.Fatal(err)
 	}
-	return s
 }
 
 // seriesRun is a type that receives the documents of one series.
@@ -73,7 +88,7 @@ func (s *seriesSite) newRun(t *testing.T, series seriestest.Series, mode doc.Rev
 	s.types++
 	r := &seriesRun{seriesSite: s, t: t, series: series, name: fmt.Sprint(series.Name, s.types), seed: s.types, keys: map[doc.ID]string{}}
 	r.importSchema(series.Schema)
-	_, err := s.Members[0].SetReviewMode(t.Context(), r.name, mode)
+	_, err := s.node.SetReviewMode(t.Context(), r.name, mode)
 	r.check(err)
 	return r
 }
@@ -92,20 +107,23 @@ func (r *seriesRun) call(method, path string, in, out any) {
 
 func (r *seriesRun) importSchema(schema string) {
 	r.t.Helper()
-	access, err := node.LocalAccess(r.Members[0].Data)
-	r.check(err)
-	schemaSite{t: r.t, url: access.URL, key: access.Key}.importSchema(r.name+"/schema", schema)
+	r.check(r.node.ImportSchema(r.t.Context(), r.name, json.RawMessage(schema)))
 }
 
 func (r *seriesRun) document(n int) seriestest.Document { return r.series.Document(r.seed, n) }
 
+// print prepares the model's response to d, and returns the file of d.
+func (r *seriesRun) print(d seriestest.Document) []byte {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.documents[d.Key] = d
+	return d.PDF()
+}
+
 // upload submits d to one of the nodes in turn.
 func (r *seriesRun) upload(d seriestest.Document) doc.ID {
 	r.t.Helper()
-	r.mu.Lock()
-	r.documents[d.Key] = d
-	r.mu.Unlock()
-	content := d.PDF()
+	content := r.print(d)
 	receipt, err := r.Members[len(r.keys)%len(r.Members)].Submit(r.t.Context(), d.Key+".pdf", bytes.NewReader(content), int64(len(content)), client.SubmitOptions{Type: r.name})
 	r.check(err)
 	r.keys[receipt.ID] = d.Key
@@ -117,18 +135,24 @@ func (r *seriesRun) await(id doc.ID) doc.Record {
 	r.t.Helper()
 	_, err := r.Members[0].Wait(r.t.Context(), id, nil)
 	r.check(err)
-	rec, err := r.Members[0].Get(r.t.Context(), id)
+	rec, err := r.node.Get(r.t.Context(), id)
 	r.check(err)
 	if !rec.State.Settled() { // it has been released for reprocessing meanwhile
 		return r.await(id)
 	}
+	r.expectData(rec)
+	return rec
+}
+
+// expectData fails unless rec has the model's data.
+func (r *seriesRun) expectData(rec doc.Record) {
+	r.t.Helper()
 	var got, want any
-	expected, err := json.Marshal(r.documents[r.keys[id]].Data)
+	expected, err := json.Marshal(r.documents[r.keys[rec.ID]].Data)
 	r.check(err)
 	if json.Unmarshal(rec.Data, &got) != nil || json.Unmarshal(expected, &want) != nil || !reflect.DeepEqual(got, want) {
-		r.t.Errorf("%s is %s after %d requests:\n got %s\nwant %s", rec.Name, rec.State, r.requestsFor(id), rec.Data, expected)
+		r.t.Errorf("%s is %s after %d requests:\n got %s\nwant %s", rec.Name, rec.State, r.requestsFor(rec.ID), rec.Data, expected)
 	}
-	return rec
 }
 
 func (r *seriesRun) requestsFor(id doc.ID) int {
@@ -150,7 +174,7 @@ func (r *seriesRun) approve(rec doc.Record) {
 		}
 	}
 	r.reviews = append(r.reviews, why)
-	_, err := r.Members[0].Review(r.t.Context(), rec.ID, doc.Correction{Approve: true})
+	_, err := r.node.Review(r.t.Context(), rec.ID, doc.Correction{Approve: true})
 	r.check(err)
 }
 
@@ -161,79 +185,51 @@ func (r *seriesRun) process(n int) (doc.Record, int) {
 	return rec, r.requestsFor(rec.ID)
 }
 
-// play processes n documents, approves those that wait, and returns the number of requests.
-func (r *seriesRun) play(n int, isBurst bool) (requests int) {
+// playBurst uploads n documents at once, and returns the number of requests, which depends on timing. All documents
+// must finish.
+func (r *seriesRun) playBurst(n int) (requests int) {
 	r.t.Helper()
 	var ids []doc.ID
 	for i := range n {
-		if ids = append(ids, r.upload(r.document(i))); !isBurst {
-			r.approve(r.await(ids[i]))
-		}
+		ids = append(ids, r.upload(r.document(i)))
 	}
-	var needs []string
 	for _, id := range ids {
 		rec := r.await(id)
 		if r.requestsFor(id) > 0 {
-			requests, needs = requests+r.requestsFor(id), append(needs, fmt.Sprint(rec.Name, rec.Result.Layout))
+			requests += r.requestsFor(id)
+			r.t.Log("request for", rec.Name, rec.Result.Layout)
 		}
 		for _, f := range rec.Result.Fields {
-			if isBurst && (rec.State != doc.StateDone || accept.Has(f, accept.ModelTaught) && f.Accepted) {
+			if rec.State != doc.StateDone || accept.Has(f, accept.ModelTaught) && f.Accepted {
 				r.t.Fatalf("%s is %s, and %s is %s", rec.Name, rec.State, f.Name, accept.StatusOf(f))
 			}
 		}
 	}
-	r.t.Logf("requests for:\n%s\nreviews for:\n%s", strings.Join(needs, "\n"), strings.Join(r.reviews, "\n"))
 	return requests
 }
 
-// expectFloor prints a figure of the series, and fails if the figure misses its floor.
-func (r *seriesRun) expectFloor(figure string, count int) {
-	r.t.Helper()
-	name := "generated-series/node/" + r.series.Name + "/" + figure
-	floors.Print(count, "%s", name)
-	if err := floors.Check(name, count); err != nil {
-		r.t.Error(err)
+// recordOutcome compares the outcome of the nth document with the recorded one.
+func (r *seriesRun) recordOutcome(n int, rec doc.Record) {
+	if r.t.Helper(); r.record != nil {
+		r.record.Check(r.t, fmt.Sprintf("%s/%02d", r.name, n), describeModelUse(rec, r.requestsFor(rec.ID)))
 	}
 }
 
-// TestLearnedLayout_Series plays one series. With RECTO_SERIES=all, it plays all of them.
-func TestLearnedLayout_Series(t *testing.T) {
-	testenv.Slow(t)
-	t.Parallel()
-	site, all := startSeriesSite(t, 1), seriestest.All[:1]
-	if os.Getenv("RECTO_SERIES") == "all" {
-		all = seriestest.All
+// describeModelUse returns the outcome of a document whose data the test has checked.
+func describeModelUse(rec doc.Record, requests int) string {
+	use := "none"
+	if rec.Result.Layout != nil {
+		use = string(rec.Result.Layout.Outcome)
 	}
-	for i, s := range all {
-		site.types = uint64(2 * i) // the seed does not depend on -run
-		t.Run(s.Name+"/default", func(t *testing.T) {
-			r := site.newRun(t, s, doc.ReviewUncertain)
-			r.expectFloor("requests", r.play(50, false))
-			r.expectFloor("reviews", len(r.reviews))
-		})
-		t.Run(s.Name+"/never", func(t *testing.T) {
-			r := site.newRun(t, s, doc.ReviewNever)
-			r.expectFloor("burst-requests", r.play(50, true))
-		})
-	}
-	for _, s := range seriestest.Simple {
-		t.Run(s.Name, func(t *testing.T) {
-			r := site.newRun(t, s, doc.ReviewUncertain)
-			if requests := r.play(6, false); requests > 10 || len(r.reviews) > 4 {
-				t.Errorf("%d requests and %d reviews, want at most 10 and 4", requests, len(r.reviews))
-			}
-			if rec, _ := r.process(6); needsModel(rec) || rec.State != doc.StateDone {
-				t.Errorf("the seventh document is %s, and needs the model for %v", rec.State, rec.Result.Layout)
-			}
-		})
-	}
+	return fmt.Sprintf("%s, layout %s, requests %d", outcomes.Route(rec.State != doc.StateDone), use, requests)
 }
 
 // teach processes documents from the nth on, until the layout reads one. It returns that document and its number.
 func (r *seriesRun) teach(n int) (doc.Record, int) {
 	r.t.Helper()
 	for last := n + 8; n < last; n++ {
-		if rec, requests := r.process(n); requests == 0 {
+		rec, requests := r.process(n)
+		if r.recordOutcome(n, rec); requests == 0 {
 			return rec, n
 		}
 	}
@@ -268,8 +264,14 @@ func TestLearnedLayout_Lifecycle(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	site, dated := startSeriesSite(t, 1), seriestest.Simple[0]
-	member := site.Members[0]
-	t.Run("erasure and deletion", func(t *testing.T) {
+	site.record = outcomes.Open(t, "testdata/outcomes/model-lifecycle.txt")
+	member, runs := site.Members[0], uint64(0)
+	run := func(name string, test func(*testing.T)) {
+		site.types = runs // the seed does not depend on -run
+		runs++
+		t.Run(name, test)
+	}
+	run("erasure and deletion", func(t *testing.T) {
 		r := site.newRun(t, dated, doc.ReviewNever)
 		read, n := r.teach(0)
 		before := r.requestsFor(read.ID)
@@ -291,7 +293,7 @@ func TestLearnedLayout_Lifecycle(t *testing.T) {
 		site.Until("the layout is deleted", func(context.Context) bool { return len(r.layouts()) == 0 })
 		r.expectNeed(n+1, true, "after the deletion of the layout")
 	})
-	t.Run("edited type", func(t *testing.T) {
+	run("edited type", func(t *testing.T) {
 		r := site.newRun(t, dated, doc.ReviewNever)
 		r.series = dated.Without("site")
 		r.importSchema(r.series.Schema)
@@ -301,11 +303,11 @@ func TestLearnedLayout_Lifecycle(t *testing.T) {
 		r.expectNeed(n+1, true, "after a property was added")
 		r.teach(n + 2)
 	})
-	t.Run("reviews", func(t *testing.T) {
+	run("reviews", func(t *testing.T) {
 		testReviewsOfLearnedLayout(site.newRun(t, seriestest.Simple[4], doc.ReviewUncertain))
 	})
-	t.Run("correction", func(t *testing.T) { testCorrectionOfLearnedLayout(site.newRun(t, dated, doc.ReviewUncertain)) })
-	t.Run("restart and restore", func(t *testing.T) {
+	run("correction", func(t *testing.T) { testCorrectionOfLearnedLayout(site.newRun(t, dated, doc.ReviewUncertain)) })
+	run("restart and restore", func(t *testing.T) {
 		r := site.newRun(t, dated, doc.ReviewNever)
 		_, n := r.teach(0)
 		member.Stop()
@@ -314,7 +316,7 @@ func TestLearnedLayout_Lifecycle(t *testing.T) {
 		saved, empty := restoreNode{member, site.Site, t}.backUp(nil), startRestoreNode(t)
 		_, err := empty.restore(saved, recovery.RestoreOptions{})
 		r.check(err)
-		site.Site = empty.site
+		site.Site, site.node = empty.site, empty.site.Members[0]
 		r.expectNeed(n+2, false, "after a restore")
 	})
 }
@@ -368,7 +370,7 @@ func TestLearnedLayout_BurstOnThreeNodes(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	r := startSeriesSite(t, 3).newRun(t, seriestest.Simple[0], doc.ReviewNever)
-	if requests := r.play(15, true); requests > 10 {
+	if requests := r.playBurst(15); requests > 10 {
 		t.Errorf("%d requests, want at most 10", requests)
 	}
 	testRemovalOnAllNodes(r, 15)

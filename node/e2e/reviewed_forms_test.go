@@ -1,10 +1,8 @@
 package e2e_test
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
-	"net/http"
 	"slices"
 	"testing"
 
@@ -12,20 +10,23 @@ import (
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 )
 
 // reviewedForm is a user's type that only a reviewer teaches.
 type reviewedForm struct {
 	*testing.T
-	node  *client.Client
-	name  string
-	count int
+	node   nodetest.Replayer
+	record *outcomes.Record
+	name   string
+	count  int
 }
 
-func newReviewedForm(t *testing.T, node *client.Client, name, properties string) *reviewedForm {
-	f := &reviewedForm{T: t, node: node, name: name}
+// newReviewedForm imports a type. The type "clicked" runs on a node, and the others in memory.
+func newReviewedForm(t *testing.T, record *outcomes.Record, name, properties string) *reviewedForm {
+	f := &reviewedForm{T: t, node: nodetest.StartReplayer(t, name == "clicked"), record: record, name: name}
 	schema := json.RawMessage(`{"type":"object","properties":{"receipt_no":{"type":"string"},` + properties + `}}`)
-	f.must(node.Call(t.Context(), http.MethodPut, "/api/v1/types/"+name+"/schema", schema, nil))
+	f.must(f.node.ImportSchema(t.Context(), name, schema))
 	return f
 }
 
@@ -48,11 +49,14 @@ func (f *reviewedForm) upload(content string) doc.Record {
 	f.count++
 	body := batchPDF(printCells(790, "Goods inward", f.name) + printCells(750, "Receipt no:", fmt.Sprint("N-", 310+7*f.count)) +
 		printCells(728, "Freight:", "EUR 44.50") + content + printCells(80, "Keep this form with the site records."))
-	receipt, err := f.node.Submit(f.Context(), "form.pdf", bytes.NewReader(body), int64(len(body)), client.SubmitOptions{Type: f.name})
-	f.must(err)
-	rec, err := f.node.Wait(f.Context(), receipt.ID, nil)
+	rec, err := f.node.Process(f.Context(), "form.pdf", body, client.SubmitOptions{Type: f.name})
 	f.must(err)
 	return rec
+}
+
+// recordOutcome compares the outcome of the latest document with the recorded one.
+func (f *reviewedForm) recordOutcome(rec doc.Record, isRight bool) {
+	f.record.Check(f, fmt.Sprint(f.name, "/", f.count), outcomes.Describe(isRight, rec.State != doc.StateDone))
 }
 
 func (f *reviewedForm) approve(rec doc.Record, c doc.Correction) {
@@ -72,7 +76,9 @@ func (f *reviewedForm) learnTickBoxes(options []string, clicks bool) {
 			}
 		}
 		rec := f.upload(content)
-		if got := rec.Result.Values("priority"); rec.State == doc.StateDone && slices.Equal(got, []string{want}) {
+		got := rec.Result.Values("priority")
+		isRight := slices.Equal(got, []string{want})
+		if f.recordOutcome(rec, isRight); rec.State == doc.StateDone && isRight {
 			continue
 		} else if rec.State == doc.StateDone || n >= len(options) {
 			f.Fatalf("document %d is %s with %q, want %q: %+v", n+1, rec.State, got, want, rec.ReviewReasons)
@@ -114,7 +120,7 @@ func (f *reviewedForm) learnTable() {
 		isRight := slices.EqualFunc(table.Rows, want, func(row []doc.Field, cells map[string]string) bool {
 			return len(row) == len(cells) && !slices.ContainsFunc(row, func(c doc.Field) bool { return c.Value != cells[c.Name] })
 		})
-		if rec.State == doc.StateReview && n < 3 {
+		if f.recordOutcome(rec, isRight); rec.State == doc.StateReview && n < 3 {
 			f.approve(rec, doc.Correction{Rows: map[string][]map[string]string{"items": want}})
 		} else if rec.State != doc.StateDone || !isRight {
 			f.Fatalf("document %d is %s, and its rows are right: %t; %+v", n+1, rec.State, isRight, rec.Result.Holds)
@@ -125,15 +131,15 @@ func (f *reviewedForm) learnTable() {
 func TestReviewedForms_FinishAfterAFewApprovals(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	node := nodetest.Start(t, 1).Members[0].Client
+	record := outcomes.Open(t, "testdata/outcomes/reviewed-forms.txt")
 	for name, o := range map[string][]string{"printed": {"Low", "Normal", "Urgent"}, "clicked": {"month", "week", "day"}} {
 		t.Run(name+" options", func(t *testing.T) {
 			property := fmt.Sprintf(`"priority":{"type":"string","enum":[%q,%q,%q]}`, o[0], o[1], o[2])
-			newReviewedForm(t, node, name, property).learnTickBoxes(o, name == "clicked")
+			newReviewedForm(t, record, name, property).learnTickBoxes(o, name == "clicked")
 		})
 	}
 	t.Run("corrected table", func(t *testing.T) {
-		newReviewedForm(t, node, "goods", `"items":{"type":"array","items":{"type":"object","properties":
+		newReviewedForm(t, record, "goods", `"items":{"type":"array","items":{"type":"object","properties":
 			{"article":{"type":"string"},"description":{"type":"string"},"quantity":{"type":"number"}}}}`).learnTable()
 	})
 }

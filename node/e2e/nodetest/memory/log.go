@@ -9,7 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/store/index"
 )
 
-// Log is a document log in memory. Only the log of a Node has an index; the lists of other logs are empty.
+// Log is a document log in memory. Only the log of ConnectIndexed has an index; the lists of other logs are empty.
 type Log struct {
 	*ledgertest.Node
 	applying func(doc.Record)

@@ -17,6 +17,8 @@ import (
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/review/duplicates"
 	"github.com/recto-edge/recto/node/review/suppliers"
+	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/index"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
@@ -24,6 +26,7 @@ import (
 // storage differs: the document log and the settings are in memory.
 type Services struct {
 	Log       *Log
+	State     *settingtest.Memory
 	Types     *doctypes.Catalogue
 	Decider   *decision.Decider
 	Suppliers *suppliers.Service
@@ -37,13 +40,26 @@ func Connect(ctx context.Context, r review.Reader, companies []doc.Company) (*Se
 	return connect(ctx, r, companies, NewLog(), noObjects{})
 }
 
+// ConnectIndexed is like Connect, but the documents can be listed, and are learned like those of a node once the caller
+// has started the Learner.
+func ConnectIndexed(ctx context.Context, r review.Reader, companies []doc.Company, ix *index.Index, objects blob.ByteStore) (*Services, error) {
+	log := NewLog()
+	log.index = ix
+	s, err := connect(ctx, r, companies, log, objects)
+	if err != nil {
+		return nil, err
+	}
+	log.indexed, s.Decider.Templates = s.Learner.Changed, s.Learner
+	return s, nil
+}
+
 func connect(ctx context.Context, r review.Reader, companies []doc.Company, log *Log, objects objectStore) (*Services, error) {
 	models, err := learn.ShippedModels()
 	if err != nil {
 		return nil, err
 	}
 	state, silent := settingtest.New(), slog.New(slog.DiscardHandler)
-	s := &Services{Log: log, Types: doctypes.New(state)}
+	s := &Services{Log: log, State: state, Types: doctypes.New(state)}
 	s.Decider = &decision.Decider{Types: s.Types, Records: log, Index: log}
 	s.Suppliers, err = suppliers.New(suppliers.Config{
 		Records: log, List: log, Digests: log, Slots: log, Decider: s.Decider, State: state, Ours: companies, Logger: silent,

@@ -1,44 +1,52 @@
-package memory
+// Package memnode adds a node's worker and LLM service to the services of package memory, so that tests can replay files.
+// It is separate, so that tests that bring their own words need not compile the worker.
+package memnode
 
 import (
 	"bytes"
 	"context"
-	"crypto/sha256"
 	"encoding/hex"
+	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
+	"log/slog"
 	"path/filepath"
-	"sync"
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
+	"github.com/recto-edge/recto/node/e2e/nodetest/memory"
 	"github.com/recto-edge/recto/node/export"
-	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/learn"
+	"github.com/recto-edge/recto/node/llm/egress"
+	"github.com/recto-edge/recto/node/llm/service"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/review/suppliers"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/index"
+	"github.com/recto-edge/recto/node/worker"
 )
 
 // author is an API key, like the client of a real node in a test. Its approvals acknowledge no finding implicitly.
 const author = "key:test"
 
-// Node processes files that hold one document each. Its methods correspond to those of client.Client, but return
-// records as they are stored, without what the API adds for display.
+// Node processes files that hold one document each, one at a time. Its methods correspond to those of client.Client.
+// Of what the API adds to a stored record, Get adds only the data and the verdict on them.
 type Node struct {
-	*Services
-	reader *reader.Reader
-	files  sync.Map // of extract.Input with its words, by doc.ID
+	*memory.Services
+	objects blob.Store
+	jobs    *jobLog
+	worker  *worker.Worker
+	llm     *service.Service
 }
 
-// sharedReader holds the engines for all nodes of the process.
-var sharedReader = sync.OnceValues(func() (*reader.Reader, error) { return reader.Open(reader.Config{Parallel: reader.Workers(0)}) })
+// lateWorker lets the services refer to the worker, which is created after them.
+type lateWorker struct{ *worker.Worker }
 
 // Start returns an empty node of the given companies, which ends with the test.
 func Start(t testing.TB, companies ...doc.Company) *Node {
@@ -48,66 +56,87 @@ func Start(t testing.TB, companies ...doc.Company) *Node {
 			t.Fatal(err)
 		}
 	}
-	r, err := sharedReader()
-	must(err)
+	r, silent := shareReader(t), slog.New(slog.DiscardHandler)
 	objects, err := blob.OpenFiles(t.TempDir())
 	must(err)
 	db, err := index.Open(filepath.Join(t.TempDir(), "cache.db"), cache.Options{},
 		index.Digester{Name: suppliers.DigestName, Digest: suppliers.Digest}, index.Digester{Name: learn.DigestName, Digest: learn.Digest})
 	must(err)
 	t.Cleanup(func() { must(db.Close()) })
-	n, log := &Node{reader: r}, NewLog()
-	log.index = db.Index()
-	n.Services, err = connect(t.Context(), n, companies, log, blob.ByteStore{Store: objects})
+	n, late := &Node{objects: objects}, &lateWorker{}
+	n.Services, err = memory.ConnectIndexed(t.Context(), late, companies, db.Index(), blob.ByteStore{Store: objects})
 	must(err)
-	log.indexed, n.Decider.Templates = n.Learner.Changed, n.Learner
+	n.jobs = newJobLog(n.Log)
+	n.llm = service.New(service.Config{
+		Gate: egress.Config{
+			Member: "memory", Dir: t.TempDir(), State: n.State, Store: objects, Logger: silent,
+			Silence: func() time.Duration { return 0 }, Key: func(string) string { return "" },
+		},
+		Answers: blob.ByteStore{Store: objects}, Documents: n.jobs, Reader: late, Types: n.Types, Learner: n.Learner,
+		TypeHistory: n.Types.Changes, IsNeverReviewed: n.Decider.IsNeverReviewed, MasterData: n.Suppliers.MasterData, Logger: silent,
+	})
+	n.worker = worker.New(worker.Config{
+		Reader: func() *reader.Reader { return r }, Log: n.jobs, Store: objects, Types: n.Types, Learner: n.Learner,
+		Reviews: n.Reviews, Books: n.Suppliers, Decider: n.Decider, Asker: n.llm, Members: noPeers{}, Metrics: noMetrics{},
+		Pictures: db.Values(), Before: func(context.Context) {}, Slots: 1, FileTimeout: deadline.Event, Logger: silent,
+	})
+	late.Worker = n.worker
 	n.Learner.Start()
-	t.Cleanup(func() { must(n.Learner.Close()) })
+	n.worker.Start()
+	n.worker.SetConsuming(true)
+	t.Cleanup(func() {
+		n.worker.Stop()
+		n.llm.Close()
+		must(errors.Join(n.Learner.Close(), n.worker.Close()))
+	})
 	return n
 }
 
-// Process submits a file, and returns its record after extraction. Of the options, it uses Type and Reference.
+// Process submits a file, and returns its record once the worker and any model have processed it. Of the options, it
+// uses Type and Reference.
 func (n *Node) Process(ctx context.Context, name string, file []byte, o client.SubmitOptions) (doc.Record, error) {
-	digest := sha256.Sum256(file)
-	arrival := doc.Arrival{
-		ID: doc.IDFromDigest(digest), SHA256: hex.EncodeToString(digest[:]), Size: int64(len(file)), Name: name,
+	digest, size, _, err := n.objects.Ingest(ctx, bytes.NewReader(file), 0)
+	if err != nil {
+		return doc.Record{}, err
+	}
+	queued := doc.First(doc.Arrival{
+		ID: doc.IDFromDigest(digest), SHA256: hex.EncodeToString(digest[:]), Size: size, Name: name,
 		Channel: "http", Sender: author, Type: o.Type, Reference: o.Reference, ReceivedAt: time.Now().UTC(),
-	}
-	if r, err := n.Get(ctx, arrival.ID); doc.CodeOf(err) != doc.NotFound {
+	})
+	if r, err := n.Get(ctx, queued.ID); doc.CodeOf(err) != doc.NotFound {
 		return r, err
 	}
-	if err := errors.Join(n.Suppliers.Reload(ctx), n.Learner.WaitCurrent(ctx)); err != nil {
+	if err := n.Suppliers.Reload(ctx); err != nil {
 		return doc.Record{}, err
 	}
-	in := extract.Input{Name: name, R: bytes.NewReader(file), Size: arrival.Size}
-	out, err := n.extract(ctx, in, o.Type)
-	if err != nil {
-		return doc.Record{}, err
+	if err := n.jobs.process(ctx, queued); err != nil {
+		return doc.Record{}, fmt.Errorf("process %s: %w", name, err)
 	}
-	in.Reading = &out.Reading
-	n.files.Store(arrival.ID, in)
-	r, err := n.Decide(ctx, arrival, out.Result)
-	if err == nil {
-		_, err = n.Log.Append(ctx, r)
-	}
-	if err != nil {
-		return r, err
-	}
-	return n.Get(ctx, r.ID)
-}
-
-func (n *Node) extract(ctx context.Context, in extract.Input, typeName string) (out extract.Output, err error) {
-	if in.Question, err = n.Question(ctx, typeName); err != nil {
-		return out, err
-	}
-	if out, err = n.reader.Read(ctx, in); err == nil && len(out.Parts) > 0 {
-		err = errors.New(in.Name + " holds several documents, which needs a real node")
-	}
-	return out, err
+	return n.Get(ctx, queued.ID)
 }
 
 // Get returns a document's latest revision.
-func (n *Node) Get(ctx context.Context, id doc.ID) (doc.Record, error) { return n.Log.Get(ctx, id) }
+func (n *Node) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
+	r, err := n.Log.Get(ctx, id)
+	if err != nil {
+		return r, err
+	}
+	all, err := n.Types.List(ctx)
+	return jsonschema.WithData(all, r, false), err
+}
+
+// Words returns the text of a document's page, counted from 1.
+func (n *Node) Words(ctx context.Context, id doc.ID, page int) (doc.Page, error) {
+	r, err := n.Log.Get(ctx, id)
+	if err != nil {
+		return doc.Page{}, err
+	}
+	words, err := n.worker.PageText(ctx, r)
+	if err != nil {
+		return doc.Page{}, err
+	}
+	return words.Pages[page-1], nil
+}
 
 // PutType stores a document type.
 func (n *Node) PutType(ctx context.Context, t doc.Type) error {
@@ -117,6 +146,30 @@ func (n *Node) PutType(ctx context.Context, t doc.Type) error {
 		return err
 	}
 	return n.Types.Put(ctx, t, author)
+}
+
+// ImportSchema stores the document type that a JSON Schema describes.
+func (n *Node) ImportSchema(ctx context.Context, name string, schema json.RawMessage) error {
+	t, err := jsonschema.Convert(schema, name)
+	if err != nil {
+		return err
+	}
+	all, err := n.Types.List(ctx)
+	if err != nil {
+		return err
+	}
+	t, _ = jsonschema.ProtectOtherTypes(t, all)
+	return n.Types.Put(ctx, jsonschema.KeepSettings(t, all), author)
+}
+
+// SetReviewMode sets which documents of a type wait for review.
+func (n *Node) SetReviewMode(ctx context.Context, typeName string, mode doc.ReviewMode) (doc.TargetReport, error) {
+	return learn.Models{Learner: n.Learner}.PutTargets(ctx, typeName, doc.Targets{Review: mode}, author)
+}
+
+// SetLLMSettings stores the LLM settings.
+func (n *Node) SetLLMSettings(ctx context.Context, s doc.LLMSettings) (doc.LLMSettings, error) {
+	return n.llm.Set(ctx, s)
 }
 
 // Review corrects or approves a document.
@@ -137,27 +190,4 @@ func (n *Node) Export(ctx context.Context, request doc.Export) (io.ReadCloser, e
 	}
 	var content bytes.Buffer
 	return io.NopCloser(&content), file.Write(ctx, &content)
-}
-
-// inputOf returns the file of a processed document.
-func (n *Node) inputOf(r doc.Record) extract.Input {
-	stored, _ := n.files.Load(r.ID)
-	in, _ := stored.(extract.Input)
-	return in
-}
-
-// PageText implements review.Reader.
-func (n *Node) PageText(_ context.Context, r doc.Record) (doc.Reading, error) {
-	return *n.inputOf(r).Reading, nil
-}
-
-// Answer implements review.Reader.
-func (n *Node) Answer(ctx context.Context, r doc.Record) (doc.Result, error) {
-	out, err := n.extract(ctx, n.inputOf(r), r.Type)
-	return out.Result, err
-}
-
-// Answers implements review.Reader.
-func (n *Node) Answers(context.Context, doc.Record, doc.Reading, []lesson.Knowledge) ([]doc.Result, error) {
-	return nil, errors.New("comparing models needs a real node")
 }
