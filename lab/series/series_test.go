@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/lab/floors"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 )
 
 // replayInProcess measures the named series on a new node in this process.
@@ -38,8 +39,8 @@ func TestRealSeriesStayAboveTheirFloors(t *testing.T) {
 	folder, names := testenv.Data(t, "real_series"), []string{"calibrations", "forex-rates", "tax-collections"}
 	words := cmp.Or(os.Getenv("RECTO_WORDS"), t.TempDir())
 	for _, o := range []options{{words: words}, {words: words, noModel: true, points: true}} {
-		for name, outcomes := range replayInProcess(t, o, folder, names) {
-			for _, f := range o.figuresOf(name, scoreOf(outcomes)) {
+		for name, results := range replayInProcess(t, o, folder, names) {
+			for _, f := range o.figuresOf(name, scoreOf(results)) {
 				if err := floors.Check(f.name, f.count); err != nil {
 					t.Error(err)
 				}
@@ -72,6 +73,7 @@ func TestInventedSeriesAreLearned(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	record := outcomes.Open(t, "testdata/outcomes.txt")
 	for _, noModel := range []bool{false, true} {
 		var names []string
 		for _, e := range entries {
@@ -79,8 +81,9 @@ func TestInventedSeriesAreLearned(t *testing.T) {
 				names = append(names, e.Name())
 			}
 		}
-		for name, outcomes := range replayInProcess(t, options{noModel: noModel}, "testdata", names) {
-			course := courseOf(outcomes)
+		for name, results := range replayInProcess(t, options{noModel: noModel}, "testdata", names) {
+			course := courseOf(results)
+			record.Check(t, name, course)
 			end := course[len(course)-4:]
 			isLearned := strings.Trim(end, ".a") == "" && strings.Contains(end, ".")
 			if strings.Contains(course, "D") || !isLearned {

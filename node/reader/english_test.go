@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 	"github.com/recto-edge/recto/node/extract"
 )
 
@@ -105,6 +106,7 @@ func TestEnglishInvoicesFinish(t *testing.T) {
 }
 
 func TestFirstInvoices(t *testing.T) {
+	record := outcomes.Open(t, englishFiles+"first-outcomes.txt")
 	runEnglishCases(t, loadEnglishCases(t, "first.jsonl"), func(t *testing.T, c englishCase, documents []FileResult) {
 		res := documents[0].Result
 		if len(documents) != 1 || c.Type != "" && (res.Type != c.Type || len(res.AllHolds()) > 0) {
@@ -126,6 +128,7 @@ func TestFirstInvoices(t *testing.T) {
 				t.Errorf("%s is not accepted: %q", name, describe(res))
 			}
 		}
+		record.Check(t, c.File, outcomes.Route(res.Route != doc.RouteLocal))
 		if c.Finishes && res.Route != doc.RouteLocal {
 			t.Errorf("waits for %q and %+v", res.UnverifiedFields(), res.AllHolds())
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 	"github.com/recto-edge/recto/node/extract"
 )
 
@@ -36,7 +37,7 @@ func TestPlainDocuments(t *testing.T) {
 		t.Fatal(err)
 	}
 	r, in := openReader(t), extract.Input{Question: extract.Question{Types: types.Shipped(), Knowledge: known}}
-	read, waiting := 0, []string{}
+	read, waiting, record := 0, []string{}, outcomes.Open(t, plainFiles+"outcomes.txt")
 	for line := range bytes.Lines(lines) {
 		var c plainCase
 		if err := json.Unmarshal(line, &c); err != nil {
@@ -49,6 +50,7 @@ func TestPlainDocuments(t *testing.T) {
 			}
 			res := documents[0].Result
 			c.check(t, res)
+			record.Check(t, c.File, outcomes.Route(res.Route != doc.RouteLocal))
 			if read++; res.Route != doc.RouteLocal {
 				waiting = append(waiting, c.File)
 				typ, _ := types.Find(in.Types, res.Type) // a built-in type
