@@ -8,6 +8,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 // A prefetched document is logged as opened only once it is displayed.
@@ -16,9 +17,9 @@ func TestReview_PrefetchIsNotLoggedAsOpened(t *testing.T) {
 	s, c := openDesk(t)
 	logged := func(action string, atLeast int) (ids []doc.ID) {
 		t.Helper()
-		for deadline := time.Now().Add(time.Minute); len(ids) < atLeast; <-time.After(10 * time.Millisecond) {
+		for end := time.Now().Add(deadline.Page); len(ids) < atLeast; <-time.After(10 * time.Millisecond) {
 			events, _, err := journal{s}.Read(t.Context(), doc.AuditQuery{Action: action})
-			if err != nil || time.Now().After(deadline) {
+			if err != nil || time.Now().After(end) {
 				t.Fatalf("%s is logged for %v, want %d documents (%v)", action, ids, atLeast, err)
 			}
 			ids = nil

@@ -24,6 +24,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 // published is the table of all routes: who may call them, and which line they leave in the audit log.
@@ -108,7 +109,7 @@ func TestRoutes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := &rights{t: t, url: access.URL, http: &http.Client{Timeout: 20 * time.Second, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}}
+	w := &rights{t: t, url: access.URL, http: &http.Client{Timeout: deadline.Request, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}}
 	t.Run("openapi", func(t *testing.T) { checkOpenAPI(t, w.http, w.url, routes) })
 	copier, err := m.NewKey(t.Context(), client.KeyRequest{Name: "copier", Role: "station"})
 	if err != nil {

@@ -331,7 +331,7 @@ func (d *devices) put(at, name string, body []byte) error {
 // compare looks whether what they were told is true.
 func (d *devices) compare(b *box) {
 	c := b.open()
-	for late := time.Now().Add(time.Minute); c == nil; c = b.open() { // the last kill may have been a moment ago
+	for late := time.Now().Add(deadline.Event); c == nil; c = b.open() { // the last kill may have been a moment ago
 		if time.Now().After(late) {
 			d.t.Fatal("the member is not ready again")
 		}
@@ -339,7 +339,7 @@ func (d *devices) compare(b *box) {
 	}
 	defer c.Close()
 	there := map[string]int{}
-	for late := time.Now().Add(time.Minute); len(there) < len(d.told) && time.Now().Before(late); {
+	for late := time.Now().Add(deadline.Event); len(there) < len(d.told) && time.Now().Before(late); {
 		clear(there)
 		for q := (doc.Query{Limit: 100}); ; {
 			list, err := c.List(d.t.Context(), q)
