@@ -4,7 +4,10 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"io/fs"
+	"os"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -17,6 +20,8 @@ var harnessCalls = []string{
 	sourcetest.Module + "node.New", sourcetest.Module + "internal/testmode.Enable", "github.com/chromedp/chromedp.NewExecAllocator",
 }
 
+const launchPackage = sourcetest.Module + "node/e2e/nodetest/launch"
+
 func TestOnlyNodetestStartsNodesAndBrowsers(t *testing.T) {
 	t.Parallel()
 	for _, s := range sourcetest.Files(t) {
@@ -25,9 +30,41 @@ func TestOnlyNodetestStartsNodesAndBrowsers(t *testing.T) {
 		if !isTesting || sourcetest.Within(s.Package, "node/e2e/nodetest") || s.Package == "cmd/recto/cluster" {
 			continue
 		}
-		for _, at := range findLaunchers(s.Syntax) {
+		// The user's demo leaves its nodes running, and chaos passes the command to launch.StartCommand.
+		mayTakeCommand := s.Package == "lab/demo" || s.Package == "lab/chaos"
+		for _, at := range findLaunchers(s.Syntax, mayTakeCommand) {
 			t.Errorf("%s: start nodes and browsers through node/e2e/nodetest; see docs/develop/tests.md", s.Fset.Position(at))
 		}
+	}
+}
+
+// launchingScripts are the scripts that may run recto up; docs/develop/tests.md gives the reasons.
+var launchingScripts = []string{
+	"lab/llm/launch.py", "node/e2e/testdata/releases/record.py", "packaging/demo.sh", "packaging/package/bare.sh", "packaging/quiet.sh",
+}
+
+func TestOnlyListedScriptsStartNodes(t *testing.T) {
+	t.Parallel()
+	runsUp := regexp.MustCompile(`(?m)^[^#\n]*(, "up"[,\]]| up --(data|listen|config))`)
+	root := os.DirFS(sourcetest.Root(t))
+	var found []string
+	err := fs.WalkDir(root, ".", func(name string, entry fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return err
+		case entry.IsDir() && name != "." && strings.HasPrefix(entry.Name(), "."):
+			return fs.SkipDir
+		case !slices.Contains([]string{".sh", ".py", ".mk", ".mjs"}, path.Ext(name)):
+			return nil
+		}
+		content, err := fs.ReadFile(root, name)
+		if runsUp.Match(content) {
+			found = append(found, name)
+		}
+		return err
+	})
+	if err != nil || !slices.Equal(found, launchingScripts) {
+		t.Errorf("the scripts %q run recto up, want %q; see docs/develop/tests.md (%v)", found, launchingScripts, err)
 	}
 }
 
@@ -38,22 +75,25 @@ func TestFindLaunchers(t *testing.T) {
 		`[]string{"up", "--data", dir}`: 1,
 		`run(ctx, "up", "--listen", a)`: 1,
 		`recto.New(cfg, build, log)`:    1,
+		`launch.Node{}.Command()`:       1,
+		`launch.Node{}.Start(log)`:      0,
 		`recto.LocalAccess(dir)`:        0,
 		`[]string{"help", "up"}`:        0,
 	} {
-		source := `package p; import recto "` + sourcetest.Module + `node"; var _ = ` + expression
+		source := `package p; import recto "` + sourcetest.Module + `node"; import "` + launchPackage + `"; var _ = ` + expression
 		file, err := parser.ParseFile(token.NewFileSet(), "", source, 0)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := len(findLaunchers(file)); got != want {
+		if got := len(findLaunchers(file, false)); got != want {
 			t.Errorf("%s has %d launchers, want %d", expression, got, want)
 		}
 	}
 }
 
-// findLaunchers returns the places where file uses one of harnessCalls, or lists the arguments of recto up.
-func findLaunchers(file *ast.File) (found []token.Pos) {
+// findLaunchers returns the places where file uses one of harnessCalls, lists the arguments of recto up, or takes a
+// node's command from package launch.
+func findLaunchers(file *ast.File, mayTakeCommand bool) (found []token.Pos) {
 	imported := map[string]string{}
 	for _, spec := range file.Imports {
 		from := strings.Trim(spec.Path.Value, `"`)
@@ -71,7 +111,8 @@ func findLaunchers(file *ast.File) (found []token.Pos) {
 			launches = hasUpCommand(n.Elts, false)
 		case *ast.CallExpr:
 			fn, ok := n.Fun.(*ast.SelectorExpr)
-			launches = hasUpCommand(n.Args, ok && strings.HasPrefix(fn.Sel.Name, "Command"))
+			takesCommand := ok && fn.Sel.Name == "Command" && len(n.Args) == 0 && imported["launch"] == launchPackage
+			launches = takesCommand && !mayTakeCommand || hasUpCommand(n.Args, ok && strings.HasPrefix(fn.Sel.Name, "Command"))
 		}
 		if launches {
 			found = append(found, n.Pos())
