@@ -70,10 +70,11 @@ type Row struct {
 	Overdue  bool // the document awaits review past its due date
 	// DirectDebit reports that the supplier collects the amount.
 	DirectDebit bool
-	Credit      bool // a credit note
-	Sample      bool // a sample document
-	Deferred    bool // delivered before its review
-	Payable     bool // the amount counts towards totals
+	MethodBasis string // the evidence for a direct debit: stated, reviewed or assumed
+	Credit      bool   // a credit note
+	Sample      bool   // a sample document
+	Deferred    bool   // delivered before its review
+	Payable     bool   // the amount counts towards totals
 	// Reasons lists why the document awaits review, the most serious reason first.
 	Reasons []WaitReason
 	// Reason is the translated explanation of why the document is on hold, failed or was rejected.

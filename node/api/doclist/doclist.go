@@ -10,11 +10,13 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/sample"
+	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -143,7 +145,9 @@ func (b Builder) rowOf(e listing.Entry) ui.Row {
 		row.Known, row.Due, row.Credit = api.HeadlineOf(*f), f.Due, f.Credit
 		row.Known.Amount = cmp.Or(listing.SignedGross(*f), e.Requested)
 	}
-	row.DirectDebit = e.Payment != nil && e.Payment.Method == doc.PayByDirectDebit
+	if row.DirectDebit = e.Payment != nil && e.Payment.Method == doc.PayByDirectDebit; row.DirectDebit {
+		row.MethodBasis = string(b.methodBasis(e))
+	}
 	if e.ProForma {
 		row.Type = "Pro forma invoice"
 	}
@@ -162,12 +166,25 @@ func (b Builder) rowOf(e listing.Entry) ui.Row {
 	return row
 }
 
+// methodBasis returns the basis of the payment method of e, which the index lacks for an invoice of 0.14.0.
+func (b Builder) methodBasis(e listing.Entry) doc.MethodBasis {
+	if e.Payment.MethodBasis != "" {
+		return e.Payment.MethodBasis
+	}
+	rec, err := b.Documents.Get(b.Request.Context(), e.ID)
+	if err != nil { // erased in the meantime
+		return doc.MethodAssumed
+	}
+	return cmp.Or(payment.Of(rec.Result).MethodBasis, doc.MethodAssumed)
+}
+
 // Row returns the row that a list shows for one revision of a document.
 func (b Builder) Row(rec doc.Record) ui.Row {
 	facts := rec.Result.Facts()
 	summary := doc.Summary{
 		ID: rec.ID, Name: rec.Name, State: rec.State, Type: rec.Kind(), ReceivedAt: rec.ReceivedAt, Revision: rec.Revision,
 		Facts: &facts, Priority: rec.Priority, Tags: rec.Tags, ReviewReasons: rec.ReviewReasons, ReviewDeferred: rec.IsReviewDeferred(),
+		Payment: booking.PaymentOf(rec, false),
 	}
 	if rec.Reason != nil {
 		summary.Reason = rec.Reason.Message

@@ -2,6 +2,7 @@ package booking
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/totals"
@@ -45,6 +46,14 @@ func PaymentField(r *doc.Result, member string) string {
 		return totals.FieldGross
 	}
 	return member
+}
+
+// MethodBasis returns the evidence for the payment method of b, or "" if b is a refund, to which no method applies.
+func (b Booking) MethodBasis() doc.MethodBasis {
+	if strings.HasPrefix(b.Payment.Amount, "-") {
+		return ""
+	}
+	return b.Payment.MethodBasis
 }
 
 // applyPayment makes b agree with its payment instruction, which may include a reviewer's decisions.

@@ -26,6 +26,8 @@ type posting struct {
 	// have a key for the row, or the invoice states no tax.
 	automaticRate string
 	notes         []note
+	// method is the payment method with its basis. It is empty for a refund.
+	method string
 	// isBlocked keeps the row out of payment proposals.
 	isBlocked bool
 }
@@ -61,6 +63,7 @@ func (b *Writer) Prepare(planned *booking.Entry, r doc.Record) {
 				cents: cents, key: key, automaticRate: automaticRate, account: accounts.Account, expense: accounts.Expense,
 				day: f.Issued, number: v.Number(), vendor: f.Vendor, due: booked.Payment.DueDate, document: r.ID,
 				delivered: v.Value("delivery_date"), isBlocked: booked.Payment.Method == doc.PayByDirectDebit || booked.Prepaid != 0,
+				method: describeMethod(booked),
 			})
 		}
 	}
@@ -112,6 +115,23 @@ func paymentNotes(b booking.Booking) (notes []note) {
 		add("Zahlbetrag", b.Payment.Amount)
 	}
 	return notes
+}
+
+var (
+	methodNames = map[doc.PaymentMethod]string{
+		doc.PayByTransfer: "Überweisung", doc.PayByDirectDebit: "Lastschrift", doc.PayNothing: "Nichts zu zahlen",
+	}
+	basisNames = map[doc.MethodBasis]string{
+		doc.MethodStated: "laut Rechnung", doc.MethodReviewed: "bei der Prüfung gewählt", doc.MethodAssumed: "unterstellt",
+	}
+)
+
+// describeMethod returns the payment method of b with its basis, or "" for a refund.
+func describeMethod(b booking.Booking) string {
+	if b.MethodBasis() == "" {
+		return ""
+	}
+	return methodNames[b.Payment.Method] + " (" + basisNames[b.MethodBasis()] + ")"
 }
 
 // Check implements booking.Format. It infers the company and the accounts' tax rates from the selection.

@@ -1,6 +1,7 @@
 package datev
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -31,6 +32,24 @@ func TestPaymentInstruction(t *testing.T) {
 		}
 		if got := strings.Join(strings.Fields(strings.Join(cells, " ")), " "); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.entered, got, c.want)
+		}
+	}
+}
+
+func TestAdditionalInformationNamesTheBasisOfTheMethod(t *testing.T) {
+	t.Parallel()
+	chosen := eInvoice("1", "380", at19(100), "payment_method=none")
+	chosen.Result.Field("payment_method").Source = doc.FromPerson
+	column := slices.Index(columnNames(), "Zusatzinformation - Art 1")
+	for want, r := range map[string]doc.Record{
+		"Zahlweg Überweisung (unterstellt)":                  eInvoice("1", "380", at19(100)),
+		"Zahlweg Lastschrift (laut Rechnung)":                eInvoice("1", "380", at19(100), "payment_means_code=59"),
+		"Zahlweg Nichts zu zahlen (bei der Prüfung gewählt)": chosen,
+		" ": eInvoice("1", "381", at19(100)),
+	} {
+		rows, left := exportRows(t, shelf{r}, doc.Query{}, monthSettings())
+		if len(rows) != 1 || strings.Join(rows[0][column:column+2], " ") != toWindows1252(want) {
+			t.Errorf("got %q without %v, want %q", rows, left, want)
 		}
 	}
 }

@@ -39,6 +39,7 @@ const (
 	colDay, colNumber, colText      = 9, 10, 13
 	colBlocked                      = 14
 	colInfo, colContent             = 20, 21
+	colExtraKind, colExtraContent   = 47, 48
 	colLocked, colDelivered         = 113, 114
 	colPeriod, colDue               = 115, 116
 	columnCount                     = 125
@@ -57,6 +58,9 @@ func (b *Writer) writeBooking(r posting) {
 	row[colInfo], row[colContent] = quoted("Recto", 20), quoted(string(r.document), 210)
 	for i, n := range r.notes {
 		row[colInfo+2*(i+1)], row[colContent+2*(i+1)] = quoted(n.kind, 20), quoted(n.text, 210)
+	}
+	if r.method != "" {
+		row[colExtraKind], row[colExtraContent] = quoted("Zahlweg", 20), quoted(r.method, 210)
 	}
 	if r.isBlocked {
 		row[colBlocked] = "1"

@@ -9,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/booking"
 )
@@ -39,15 +40,15 @@ func newBillLine(class booking.TaxClass, description string, net int64) billLine
 	return billLine{Line: booking.Line{TaxClass: class, Net: net}, description: description}
 }
 
-// billLines renders the booking of an invoice as rows. With itemised, they are the line items if those are complete
-// and add up; otherwise there is one row for each tax rate.
-func billLines(d *documentData, itemised bool, translate export.Translator) ([]billLine, booking.Reason) {
+// billLines renders the booking of an invoice as rows. For a template t with bill lines, they are the line items if
+// those are complete and add up; otherwise there is one row for each tax rate.
+func billLines(d *documentData, t accounting.ExportTemplate, translate export.Translator) ([]billLine, booking.Reason) {
 	b := d.booking()
 	if b.Problem != "" {
 		return nil, b.Problem
 	}
 	lines := linesByTaxKey(b, strings.TrimSpace(d.facts.Vendor+" "+d.invoice.Number()))
-	if itemised {
+	if t.Rows == accounting.RowsBillLines {
 		if items := itemise(d, lines, translate); items != nil {
 			lines = items
 		} else if d.invoice.LineItemStatus.IsIncomplete() {
@@ -57,7 +58,7 @@ func billLines(d *documentData, itemised bool, translate export.Translator) ([]b
 	untaxed := booking.TaxClass{Rate: booking.ZeroRate}
 	lines = appendAmounts(lines, translate, newBillLine(untaxed, "discount_after_tax", b.Discount),
 		newBillLine(untaxed, "other_amounts", b.Other), newBillLine(untaxed, "rounding", b.Rounding))
-	lines[0].description += describePayment(b, translate)
+	lines[0].description += describePayment(b, needsBasisRemark(t), translate)
 	for i := range lines {
 		lines[i].setPrice()
 	}

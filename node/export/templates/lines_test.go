@@ -89,7 +89,7 @@ func TestBillLinesAddUp(t *testing.T) {
 			want = min(want, -want)
 		}
 		values = append(values, "type_code="+code, "net_total="+damaged(net), "tax_total="+damaged(tax), "gross_total="+booking.FormatCents(net+tax))
-		lines, refused := billLines(newDocumentData(invoice("a", values...)), true, untranslated)
+		lines, refused := billLines(newDocumentData(invoice("a", values...)), accounting.ExportTemplate{Rows: accounting.RowsBillLines}, untranslated)
 		var sum int64
 		for _, l := range lines {
 			hundredths, _ := doc.Cents(l.quantity)
@@ -118,7 +118,7 @@ func TestXero(t *testing.T) {
 	want := "*ContactName,EmailAddress,POAddressLine1,POAddressLine2,POAddressLine3,POAddressLine4,POCity,PORegion,POPostalCode,POCountry," +
 		"*InvoiceNumber,*InvoiceDate,*DueDate,Total,InventoryItemCode,Description,*Quantity,*UnitAmount,*AccountCode,*TaxType,TaxAmount," +
 		"TrackingName1,TrackingOption1,TrackingName2,TrackingOption2,Currency\n" +
-		"Kranich,,,,,,,,,,No-a,09/11/2026,01/12/2026,,,Kranich No-a,1,100.00,,,20.00,,,,,GBP\n" +
+		"Kranich,,,,,,,,,,No-a,09/11/2026,01/12/2026,,,Kranich No-a (method_assumed),1,100.00,,,20.00,,,,,GBP\n" +
 		"Kranich,,,,,,,,,,No-b,09/11/2026,09/11/2026,,,Kranich No-b,1,-100.00,,,-20.00,,,,,USD\n"
 	if file != want || omitted != "c:repeated_value d:missing_value e:waiting" {
 		t.Errorf("got %s without %q", file, omitted)
@@ -156,7 +156,7 @@ func TestQuickBooks(t *testing.T) {
 	quickBooks.MaxRows = 1
 	file, omitted := f.file(quickBooks)
 	want := "*BillNo,*Supplier,*BillDate,*DueDate,Terms,Location,Memo,*Account,LineDescription,*LineAmount,*LineTaxCode,LineTaxAmount,Currency\n" +
-		"No-a,Kranich,09/11/2026,09/11/2026,,,,Uncategorized Expense,Kranich No-a,120.00,20%,20.00,GBP\n"
+		"No-a,Kranich,09/11/2026,09/11/2026,,,,Uncategorized Expense,Kranich No-a (method_assumed),120.00,20%,20.00,GBP\n"
 	if file != want || omitted != "b:credit_note c:file_full" {
 		t.Errorf("got %s without %q", file, omitted)
 	}

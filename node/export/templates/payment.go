@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/booking"
 )
@@ -70,9 +71,16 @@ func (c *catalogue) addInstruction() {
 	add("payment_unverified", export.Text, "", func(p doc.PaymentInstruction) string { return names(p.Unverified...) })
 }
 
+// needsBasisRemark reports whether only a remark can carry the basis of the payment method, because the importing
+// system of t has no column for it.
+func needsBasisRemark(t accounting.ExportTemplate) bool {
+	return t.Destination != "" && !slices.ContainsFunc(t.Columns, func(c accounting.TemplateColumn) bool { return c.Source == basisSource })
+}
+
 // describePayment returns a remark on whatever differs from a transfer of the bill's total, or "". A bill has no other
-// place for deductions: as rows, they would reduce the expense.
-func describePayment(b booking.Booking, translate export.Translator) string {
+// place for deductions: as rows, they would reduce the expense. With withBasis, the remark begins with the basis of the
+// payment method.
+func describePayment(b booking.Booking, withBasis bool, translate export.Translator) string {
 	var parts []string
 	add := func(key, amount string) {
 		parts = append(parts, strings.TrimSpace(translate("template_line", key)+" "+amount))
@@ -93,6 +101,9 @@ func describePayment(b booking.Booking, translate export.Translator) string {
 	}
 	if b.Payment.TaxTreatment == doc.TaxReverseCharge {
 		add("reverse_charge", "")
+	}
+	if basis := b.MethodBasis(); withBasis && basis != "" {
+		parts = slices.Insert(parts, 0, translate("template_line", "method_"+string(basis)))
 	}
 	if len(parts) == 0 {
 		return ""

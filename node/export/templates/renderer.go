@@ -176,7 +176,7 @@ func (x *Renderer) split(d *documentData) (rows []rowData, refused booking.Reaso
 		}
 	}
 	if HasBillLines(x.Template) {
-		lines, reason := billLines(d, x.Template.Rows == accounting.RowsBillLines, x.translate)
+		lines, reason := billLines(d, x.Template, x.translate)
 		if reason != "" {
 			return nil, reason
 		}

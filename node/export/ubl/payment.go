@@ -41,6 +41,16 @@ func (b *invoiceBuilder) paymentMeansElement() xmlElement {
 			parentElement("cac:FinancialInstitutionBranch", textElement("cbc:ID", bic))))
 }
 
+// The words of the note on the payment method. EN 16931 has no element for its basis, and excludes cbc:InstructionNote.
+var (
+	methodNames = map[doc.PaymentMethod]string{
+		doc.PayByTransfer: "transfer", doc.PayByDirectDebit: "direct debit", doc.PayNothing: "nothing to pay",
+	}
+	basisNames = map[doc.MethodBasis]string{
+		doc.MethodStated: "stated on the invoice", doc.MethodReviewed: "chosen by a reviewer", doc.MethodAssumed: "assumed",
+	}
+)
+
 // paymentTerms returns the note on how to pay, or "". EN 16931 requires a payable amount, even if it is unverified.
 func (b *invoiceBuilder) paymentTerms() string {
 	var notes []string
@@ -56,6 +66,9 @@ func (b *invoiceBuilder) paymentTerms() string {
 	}
 	if p.DueDate == "" && b.orient(b.booked.Due()) > 0 {
 		notes = append(notes, "No due date was found on the invoice.")
+	}
+	if basis := b.booked.MethodBasis(); basis != "" {
+		notes = append(notes, "Payment method: "+methodNames[p.Method]+" ("+basisNames[basis]+").")
 	}
 	return strings.Join(notes, " ")
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/internal/extract/core/site"
+	"github.com/recto-edge/recto/node/doc"
 )
 
 func TestReverseChargeUsesTheVATIDOfTheCompany(t *testing.T) {
@@ -29,5 +30,21 @@ func TestUnverifiedPaymentIsReported(t *testing.T) {
 	if got := string(file); err != nil || strings.Contains(got, "PayeeFinancialAccount") ||
 		!strings.Contains(got, "account is unverified") || !strings.Contains(got, "amount is unverified") {
 		t.Errorf("got %s, %v", got, err)
+	}
+}
+
+func TestPaymentTermsNameTheBasisOfTheMethod(t *testing.T) {
+	t.Parallel()
+	for want, p := range map[string]doc.PaymentInstruction{
+		"transfer (assumed)":                    {Method: doc.PayByTransfer, MethodBasis: doc.MethodAssumed},
+		"direct debit (stated on the invoice)":  {Method: doc.PayByDirectDebit, MethodBasis: doc.MethodStated},
+		"nothing to pay (chosen by a reviewer)": {Method: doc.PayNothing, MethodBasis: doc.MethodReviewed},
+	} {
+		r := invoice(nil)
+		r.Result.Payment = &p
+		file, err := Write(r)
+		if _, terms, _ := strings.Cut(string(file), "<cac:PaymentTerms>"); err != nil || !strings.Contains(terms, "Payment method: "+want+".</cbc:Note>") {
+			t.Errorf("got %s, %v; want the note %q", file, err, want)
+		}
 	}
 }
