@@ -68,3 +68,29 @@ func TestSettlementIsFoundInEveryLanguage(t *testing.T) {
 		}
 	}
 }
+
+func TestDeliveryTermsAreNoSignOfPayment(t *testing.T) {
+	read := func(note string) doc.Result {
+		res, _ := readInvoiceWithNote(t, &lesson.Memory{}, "Corngarth Fittings Ltd", 3, note)
+		return res
+	}
+	for _, note := range []string{
+		"Carriage paid", "CARRIAGE PAID", "Postage paid", "Duty paid", "DDP Delivered Duty Paid", "Delivery: carriage paid",
+		"Delivery     carriage paid", "CPT Carriage paid to Derby", "Carriage paid. Duty paid.", "Carriage paid. Terms 30 days net.",
+		"Port payé", "Livraison : en port payé", "Lieferung frachtfrei", "Porto bezahlt", "Port betaald", "Portes pagados", "Porto pagato",
+	} {
+		if res := read(note); slices.ContainsFunc(res.Holds, payment.IsSettlementQuestion) || res.Payment.Method != doc.PayByTransfer || res.Payment.Amount != "300.00" {
+			t.Errorf("%q: got %+v with the holds %v", note, res.Payment, res.Holds)
+		}
+	}
+	for _, note := range []string{
+		"Paid. Carriage paid", "Carriage paid. Paid.", "Carriage paid     PAID", "PAID\n\nCarriage paid", "Goods and carriage paid",
+		"Goods, carriage paid", "Goods and\ncarriage paid", "Carriage paid by card", "Carriage paid in full", "Carriage paid. Do not pay.",
+		"Carriage paid     Credit card", "Carriage paid     £300.00", "Payment status: carriage paid", "Freight paid",
+		"Port payé. Facture acquittée.", "Marchandise et port payé",
+	} {
+		if res := read(note); !slices.ContainsFunc(res.Holds, payment.IsSettlementQuestion) {
+			t.Errorf("%q raises no question: %+v", note, res.Payment)
+		}
+	}
+}

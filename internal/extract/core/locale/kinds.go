@@ -127,6 +127,7 @@ var Kinds = map[Kind]string{
 	"paid stamps":         "words that on their own mark an invoice as paid, as on a stamp",
 	"before stamps":       "words that may precede the word for paid on a stamp: status, already",
 	"not all paid":        "words before the word for paid that indicate a partial or unrelated payment, or a blank to fill in: partly, duty, amount",
+	"delivery terms":      "terms of delivery that contain a word for paid, and say nothing about the invoice: carriage paid",
 	"other invoices":      "words before a number or date label that refer it to another invoice: next, previous",
 	"copies":              "headings of reprinted invoices",
 	"payment proofs":      "headings of proofs of payment",

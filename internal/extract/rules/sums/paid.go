@@ -121,7 +121,7 @@ func (r *Reader) paymentEvidence(rw *layout.Row, total page.Candidate, dueLater 
 	settled, paidWord := r.language.MayHave("settled", text), r.language.MayHave("paid stamps", text)
 	stamp := slices.IndexFunc(rw.Cells, func(c layout.Span) bool { return paidWord && paidStamp.MatchString(rw.TextOf(c)) })
 	methods := len(paymentMethod.FindAllStringIndex(text, -1))
-	if stamp < 0 && !settled && !paidWord && methods == 0 {
+	if stamp < 0 && !settled && !paidWord && methods == 0 || r.hasOnlyDeliveryTerms(text) {
 		return Unpaid
 	}
 	conditional := locale.Has("conditions", text)
