@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/learned/induction"
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/internal/extract/learned/template"
@@ -38,6 +39,9 @@ func withLayoutData(l lesson.Lesson, r doc.Record, t doc.Type) lesson.Lesson {
 	stands := r.Review.Stands()
 	for _, name := range r.Review.Unfound {
 		l.Approved[name] = stands[name]
+	}
+	if due := r.Review.ConfirmedValues()[totals.FieldDue]; due != "" && hasDerivedZeroDue(r) {
+		l.Approved[totals.FieldDue] = due
 	}
 	if len(l.Labels)+len(l.Approved) == 0 {
 		return l

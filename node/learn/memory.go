@@ -8,6 +8,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/core/payment"
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/internal/extract/rules/terms"
 	"github.com/recto-edge/recto/node/doc"
@@ -45,7 +47,7 @@ const (
 
 // learnerVersion must be raised when a change alters what is learned from a review. A node then learns all documents
 // again before it processes any.
-const learnerVersion = 6
+const learnerVersion = 7
 
 // maxRemembered is how many reviewed documents of a type are remembered and
 // trained on, the newest first.
@@ -65,6 +67,12 @@ func lessonOf(r doc.Record, t doc.Type, reading doc.Reading) lesson.Lesson {
 		spec, ok := t.Field(name)
 		return !ok || spec.Type == doc.Table
 	})
+	if r.Result != nil && payment.IsPaymentDerived(r.Result.Fields) { // unpaid invoices print a total, and often a zero, too
+		delete(labels, totals.FieldPaid)
+	}
+	if hasDerivedZeroDue(r) {
+		delete(labels, totals.FieldDue)
+	}
 	vendor := r.Review.Vendor
 	if vendor == "" {
 		vendor = string(r.ID)
@@ -74,6 +82,11 @@ func lessonOf(r doc.Record, t doc.Type, reading doc.Reading) lesson.Lesson {
 		l.Fields, l.Tables = r.Result.Fields, tablesOf(r.Result)
 	}
 	return l
+}
+
+// hasDerivedZeroDue reports whether nothing is due on the reviewed document r, although its pages print no such amount.
+func hasDerivedZeroDue(r doc.Record) bool {
+	return r.Result != nil && len(r.Review.Places[totals.FieldDue]) == 0 && payment.IsZeroDerived(r.Result.Fields)
 }
 
 // tablesOf gives the tables of a reviewed document that somebody looked through, or that their sums prove.

@@ -17,8 +17,13 @@ import (
 
 // readInvoiceWithNote extracts the nth invoice of a supplier, which ends with note.
 func readInvoiceWithNote(t *testing.T, memory *lesson.Memory, supplier string, n int, note string) (doc.Result, doc.Reading) {
+	return readInvoiceFrom(t, doc.FromOCR, memory, supplier, n, note)
+}
+
+func readInvoiceFrom(t *testing.T, source doc.Source, memory *lesson.Memory, supplier string, n int, note string) (doc.Result, doc.Reading) {
 	words := papertest.Pages(fmt.Sprintf("%s\n7 Kiln Road\nDerby DE21 4AW\n\nInvoice\nInvoice number: A721%[2]d\n"+
 		"Invoice date: 1%[2]d October 2026\n\nSubtotal     £%[2]d00.00\nTotal        £%[2]d00.00\n\n%s", supplier, n, note))
+	words.Pages[0].Source = source
 	d := find.Document{
 		Type: papertest.Type(t, types.Invoice), Pages: words.Pages,
 		Learned: func(string) lesson.Knowledge { return lesson.Knowledge{Memory: memory} },

@@ -47,6 +47,7 @@ func (e edit) apply(t doc.Type, reading doc.Reading, by string, at time.Time) (d
 		return doc.Record{}, err
 	}
 	keepPrintedCase(labels, t, c, finder)
+	rec.Result = withPaidAmounts(rec, t, labels)
 	applySettlement(rec, c, labels)
 	rec.Result = withDueFollowingTotal(rec.Result, labels, finder)
 	result, err := applyRows(*rec.Result, t, c, reading, finder, hints)

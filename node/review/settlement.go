@@ -9,6 +9,19 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
+// withPaidAmounts returns the result of r with the amounts of a paid invoice, if labels are its first review and choose
+// "nothing to pay". The amounts are derived and get no labels, so that the layout does not learn them as corrections.
+func withPaidAmounts(r doc.Record, t doc.Type, labels map[string]string) *doc.Result {
+	_, hasDue := labels[totals.FieldDue]
+	_, hasPaid := labels[totals.FieldPaid]
+	if r.Review != nil || r.Result.Type != doc.TypeBooked || labels[payment.FieldMethod] != string(doc.PayNothing) || hasDue || hasPaid {
+		return r.Result
+	}
+	result := *r.Result
+	payment.DerivePaid(t, &result)
+	return &result
+}
+
 // applySettlement adds to labels the amounts that follow from the method which they choose for the invoice r. A transfer
 // or a direct debit takes back a payment that was only inferred. Any method confirms an amount due that was in doubt only
 // because of the question. Amounts that the reviewer has entered take precedence.

@@ -3,6 +3,7 @@ package check
 import (
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/payment"
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/rules/terms"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -40,6 +41,9 @@ func (r termsReader) recordMethod(implied doc.PaymentMethod) {
 		hold, _ := question.Hold()
 		hold.Field, hold.Page, hold.Box, hold.Quote, hold.Habit = payment.FieldMethod, place.Page, place.Box, place.Raw, payment.AnsweredHabit
 		r.res.DismissedHolds = append(r.res.DismissedHolds, doc.DismissedHold{Hold: hold, Templates: []string{model}, Params: question.Params})
+		if answer.Value == string(doc.PayNothing) {
+			r.settleAmountDue()
+		}
 	case isZeroInferred: // there is no amount to transfer or to collect
 	case rival != "" || words.Debit.Finding == terms.Absent && r.wasCollectedBefore():
 		r.addTerm(payment.FieldMethod, string(implied), place, accept.Ambiguous)
@@ -47,5 +51,14 @@ func (r termsReader) recordMethod(implied doc.PaymentMethod) {
 		r.addTerm(payment.FieldMethod, string(doc.PayByDirectDebit), words.Debit.Place, accept.PaymentTerms)
 	case !r.isEInvoice() && r.text.StatesTransfer():
 		payment.RecordStatedTransfer(r.res)
+	}
+}
+
+// settleAmountDue ends the doubt whether the amount due is paid, because a reviewer's answer says so.
+func (r termsReader) settleAmountDue() {
+	payment.DerivePaid(r.Type, r.res)
+	due, gross := r.res.Field(totals.FieldDue), r.res.Field(totals.FieldGross)
+	if due != nil && gross != nil && due.Value == gross.Value && accept.Has(*due, accept.PaymentHinted) {
+		accept.Record(due, accept.PaymentChoice)
 	}
 }

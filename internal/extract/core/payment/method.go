@@ -49,20 +49,6 @@ func IsZeroInferred(r *doc.Result) bool {
 		})
 }
 
-// IsTotalReadAsPayment reports whether the amount paid in fs was read from the place of a total, as happens after the
-// review of an invoice whose payment was inferred.
-func IsTotalReadAsPayment(fs []doc.Field) bool {
-	paid := lookup.FieldOrZero(fs, totals.FieldPaid)
-	if paid.Box == nil || isZero(paid.Value) || totals.IsDerived(paid) || paid.Source != doc.FromText && paid.Source != doc.FromOCR {
-		return false
-	}
-	middle := (paid.Box[1] + paid.Box[3]) / 2
-	return slices.ContainsFunc([]string{totals.FieldGross, totals.FieldNet}, func(name string) bool {
-		f := lookup.FieldOrZero(fs, name)
-		return f.Value == paid.Value && f.Page == paid.Page && f.Box != nil && f.Box.Overlaps(*paid.Box) && f.Box[1] < middle && middle < f.Box[3]
-	})
-}
-
 func isZero(amount string) bool { return amount != "" && strings.Trim(amount, "-0.") == "" }
 
 // StatesCashOrCard reports whether the e-invoice r has the payment means code of cash or a card.
@@ -72,14 +58,15 @@ func StatesCashOrCard(r *doc.Result) bool {
 	return code == cashCode || slices.Contains(cardCodes, code)
 }
 
-// isSettlementOpen reports whether the invoice raised the question about settlement, and no reviewer chose a method.
-func (v invoice) isSettlementOpen() bool {
-	return slices.ContainsFunc(v.Holds, IsSettlementQuestion) && !IsMethodChosen(v.Result)
+// IsSettlementOpen reports whether r is an invoice that raised the question about settlement, and no reviewer chose a
+// method. An approval does not change that.
+func IsSettlementOpen(r *doc.Result) bool {
+	return isInvoice(r) && slices.ContainsFunc(r.Holds, IsSettlementQuestion) && !IsMethodChosen(r)
 }
 
 // awaitsMethod reports whether the question about settlement still holds the invoice, unless it is approved.
 func (v invoice) awaitsMethod() bool {
-	return v.isSettlementOpen() && !slices.ContainsFunc(v.Holds, func(h doc.ReviewHold) bool {
+	return IsSettlementOpen(v.Result) && !slices.ContainsFunc(v.Holds, func(h doc.ReviewHold) bool {
 		_, isCorrected := v.review.Labels[h.Field]
 		return IsSettlementQuestion(h) && isCorrected
 	})
@@ -99,7 +86,7 @@ func (v invoice) basisOf(method doc.PaymentMethod) doc.MethodBasis {
 	switch {
 	case f.Value == string(method) && IsMethodChosen(v.Result):
 		return doc.MethodReviewed
-	case v.isSettlementOpen():
+	case IsSettlementOpen(v.Result):
 	case f.Value == string(method):
 		isStated = accept.Has(f, accept.PaymentTerms)
 	case method == doc.PayNothing:

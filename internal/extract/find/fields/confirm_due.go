@@ -6,7 +6,9 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/internal/extract/rules/page"
 	"github.com/recto-edge/recto/internal/extract/rules/sums"
 	"github.com/recto-edge/recto/node/doc"
@@ -81,4 +83,32 @@ func (r *reader) keepPaymentHint(fs []doc.Field) {
 	if due := cmp.Or(result.Field(r.page.Fields[r.checks.Due].Name), total); total != nil && due.Value == total.Value && minorUnits(*total) != 0 {
 		accept.Record(due, accept.PaymentHinted)
 	}
+}
+
+// withoutLearnedPayment returns fs without a payment in full that only repeats earlier invoices: a payment that was
+// learned at the place of the total, and a zero balance that is neither printed nor explained by a deduction. If a
+// reviewer had to enter the payment, the rules may miss its sign again, so a hint of it remains.
+func (r *reader) withoutLearnedPayment(t doc.Type, fs []doc.Field) []doc.Field {
+	if !r.isInvoice() || r.sums.Payment > sums.Hinted {
+		return fs
+	}
+	remove := func(f doc.Field) { fs = slices.DeleteFunc(fs, func(o doc.Field) bool { return o.Name == f.Name }) }
+	paid, due := fieldNamed(fs, r.fieldName(r.checks.Paid)), fieldNamed(fs, r.fieldName(r.checks.Due))
+	isZero := due.Value != "" && value.IsZeroAmount(due.Value)
+	isLearned := slices.Contains(paid.Checks, lesson.FromVendor) && (!isZero || due.Box == nil)
+	if payment.IsTotalReadAsPayment(fs) && (isLearned || r.sums.Payment == sums.Hinted) {
+		remove(paid)
+		r.sums.Payment = sums.Hinted
+	}
+	old := fieldNamed(r.found, due.Name)
+	if !isZero || due.Box != nil || due.Method != ByTemplate || old.Value == due.Value || len(payment.Deductions(&doc.Result{Fields: fs})) > 0 {
+		return fs
+	}
+	if r.isKnownError(r.specOf(due), old) {
+		r.sums.Payment = sums.Hinted
+	}
+	if remove(due); old.Value != "" {
+		fs = setField(t, fs, old)
+	}
+	return fs
 }

@@ -5,15 +5,12 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/layout"
-	"github.com/recto-edge/recto/internal/extract/core/payment"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/internal/extract/learned/tablelayout"
 	"github.com/recto-edge/recto/internal/extract/learned/template"
 	"github.com/recto-edge/recto/internal/extract/rules/items"
 	"github.com/recto-edge/recto/internal/extract/rules/page"
 	"github.com/recto-edge/recto/internal/extract/rules/party"
-	"github.com/recto-edge/recto/internal/extract/rules/sums"
 	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -92,9 +89,7 @@ func (r *reader) applyLayout(t doc.Type, fs []doc.Field, reading *template.Readi
 		}
 	}
 	fs = withoutReassignedDeductions(t, fs)
-	if r.isInvoice() && r.sums.Payment == sums.Hinted && payment.IsTotalReadAsPayment(fs) {
-		fs = slices.DeleteFunc(fs, func(f doc.Field) bool { return r.fieldIndex(f.Name) == r.checks.Paid })
-	}
+	fs = r.withoutLearnedPayment(t, fs)
 	if len(r.match.Samples) > 0 {
 		r.changes = r.match.Compare(template.Document{Type: t, Hints: r.page.Hints, Fields: fs, Known: r.knownText(fs)}, reading)
 	}
@@ -140,9 +135,6 @@ func (r *reader) combine(spec doc.FieldSpec, old doc.Field, reading *template.Re
 	if r.match.Supplier == "" && old.Model != "" && reading != nil && (len(reading.Doubts) > 0 || !v.Certain || !wrong) {
 		v = template.Value{} // the samples may be another issuer's, so they replace a model's value only to repeat a correction
 	}
-	if !wrong && r.repeatsInferredZero(spec, v) {
-		return old
-	}
 	switch {
 	case v.Value != "" && !r.match.IsRejected(spec, v.Value) && (wrong || !r.rulesPrevail(spec, old, v, reading)):
 		f := r.templateField(spec, v, old)
@@ -169,13 +161,6 @@ func (r *reader) combine(spec doc.FieldSpec, old doc.Field, reading *template.Re
 		accept.RecordValue(&old, accept.TemplateYields, v.Value, templateConfidence(v))
 	}
 	return old
-}
-
-// repeatsInferredZero reports whether v is an unprinted zero balance where the rules found only a hint of a payment. That
-// the samples were paid is no evidence: the question about settlement decides.
-func (r *reader) repeatsInferredZero(spec doc.FieldSpec, v template.Value) bool {
-	return r.isInvoice() && r.sums.Payment == sums.Hinted && r.fieldIndex(spec.Name) == r.checks.Due &&
-		v.Value != "" && v.Box.Empty() && value.IsZeroAmount(v.Value)
 }
 
 // isKnownError reports whether a reviewer has replaced the rules' value f, or a value in its place, in this layout.

@@ -143,6 +143,9 @@ func Learn(p *Page, t doc.Type, c Confirmation) *Sample {
 		if spec.Role() == doc.RoleDocumentKind && len(c.Places[spec.Name]) == 0 {
 			f.Slots, f.WrongSlots = nil, nil // the code follows from the heading, even if an amount has the same digits
 		}
+		if spec.Name == totals.FieldDue && len(c.Places[spec.Name]) == 0 && payment.IsZeroDerived(c.Fields) {
+			f.Slots = nil // a printed zero is another amount, such as the tax
+		}
 		isDeduction := totals.IsDeductionField(t, spec.Name) ||
 			spec.Name == totals.FieldPaid && Same(doc.Money, label, c.Values[totals.FieldTax])
 		if isDeduction && len(c.Places[spec.Name]) == 0 {
