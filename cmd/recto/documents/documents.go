@@ -169,6 +169,7 @@ func printRecord(s cli.Session, r doc.Record, asJSON bool) error {
 	printFields(s.Out, r.Result.Fields)
 	printPayment(s.Out, r)
 	printReviewReasons(s.Out, r)
+	printSettlementAdvice(s.Out, r)
 	if r.Reason.Answering() {
 		terminal.Fprintf(s.Out, "  waits: %s\n", r.Reason.Message)
 	}

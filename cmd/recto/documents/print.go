@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/booking"
@@ -75,6 +76,15 @@ func printPayment(w io.Writer, r doc.Record) {
 	add(p.TaxTreatment == doc.TaxReverseCharge, "reverse charge")
 	add(len(p.Unverified) > 0, strings.Join(p.Unverified, " and ")+" left out as unverified")
 	terminal.Fprintf(w, "  payment: %s\n", strings.Join(parts, ", "))
+}
+
+// printSettlementAdvice prints how to answer the question about the settlement of r, if no reviewer has answered it.
+func printSettlementAdvice(w io.Writer, r doc.Record) {
+	if r.State != doc.StateReview && r.State != doc.StateDone || !payment.IsSettlementOpen(r.Result) {
+		return
+	}
+	terminal.Fprintf(w, "  settlement: unanswered. An approval without a method only assumes one.\n"+
+		"    To answer: recto review %s payment_method=METHOD --approve (METHOD is transfer, direct_debit or none)\n", r.ID)
 }
 
 // formatCell returns the value of a table's cell, with units as they are printed.

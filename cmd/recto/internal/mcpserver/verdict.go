@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -59,15 +60,22 @@ func hasVerdict(r doc.Record) bool {
 	return len(r.Data)+len(r.DataStatuses) > 0 || !findingsOf(r).isEmpty()
 }
 
+const unsettledSummary = "The invoice may be paid already, or collected by the supplier: its payment method is only assumed. " +
+	"Before it is paid, a person must choose under Settlement on the review screen, or set the field payment_method."
+
 // summariseRecord describes the state and the verdict of a stored document.
 func summariseRecord(r doc.Record) string {
 	summary := describeState(r)
 	if len(r.Children) > 0 {
 		summary += fmt.Sprintf(" It contains other documents (%d), each with its own state and verdict: call get_document for each ID in children.", len(r.Children))
 	}
+	isUnsettled := (r.State == doc.StateDone || r.State == doc.StateReview) && payment.IsSettlementOpen(r.Result)
+	if isUnsettled {
+		summary += " " + unsettledSummary
+	}
 	switch {
 	case r.Result == nil, r.State == doc.StateFailed, !r.IsProcessed():
-	case r.State != doc.StateDone && findingsOf(r).isEmpty(): // "no problem" would contradict the state
+	case (r.State != doc.StateDone || isUnsettled) && findingsOf(r).isEmpty(): // "no problem" would contradict the summary
 	case hasVerdict(r):
 		summary += " " + findingsOf(r).summarise()
 	case len(r.Children) == 0:

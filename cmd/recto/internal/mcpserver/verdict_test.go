@@ -53,3 +53,17 @@ func TestDocumentWithoutValuesShowsACreditNote(t *testing.T) {
 		}
 	}
 }
+
+func TestSummaryReportsAnUnansweredSettlement(t *testing.T) {
+	t.Parallel()
+	result := doc.Result{Type: doc.TypeBooked}
+	result.AddWarnings(doc.NewWarning(doc.WarnPaymentUnconfirmed, "5.00"))
+	r := doc.Record{State: doc.StateDone, Result: &result, Review: &doc.Review{}, DataStatuses: map[string]doc.ValueStatus{"/total": doc.ValuePrinted}}
+	if got := summariseRecord(r); !strings.Contains(got, "payment_method") || strings.Contains(got, "no problem") {
+		t.Errorf("approved without a method: %s", got)
+	}
+	result.Fields = []doc.Field{{Name: "payment_method", Value: "none", Source: doc.FromPerson}}
+	if got := summariseRecord(r); strings.Contains(got, "payment_method") {
+		t.Errorf("approved with a method: %s", got)
+	}
+}
