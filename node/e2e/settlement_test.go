@@ -1,14 +1,18 @@
 package e2e_test
 
 import (
+	"errors"
 	"fmt"
+	"io"
+	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/node/doc"
 )
 
-func TestSettlementAnswerEndsWithUndoOrErasure(t *testing.T) {
+func TestSettlementAnswerEndsWithItsInvoice(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	s := newControlledSite(t)
@@ -40,10 +44,112 @@ func TestSettlementAnswerEndsWithUndoOrErasure(t *testing.T) {
 		t.Errorf("after the undo, the second invoice is %s with %+v", r.State, r.Result.Payment)
 	}
 	third := answerAndUpload(3)
-	_, err := s.admin.Erase(t.Context(), first.ID)
+	s.must(admin, "POST", path+"/reject", `{"reason": "not_ours"}`)
+	if r, next := s.processed(third), upload(4); !asks(r) || !asks(next) {
+		t.Errorf("after the rejection, the third invoice is %s with %+v, and the next is %s", r.State, r.Result.Payment, next.State)
+	}
+
+	path = "/api/v1/documents/" + string(second)
+	fifth := answerAndUpload(5)
+	s.must(admin, "POST", "/api/v1/documents/"+string(third)+"/before", fmt.Sprintf(`{"answer": "correction", "of": %q}`, second))
+	if r := s.processed(fifth); !asks(r) {
+		t.Errorf("after a correction replaced the answered invoice, the fifth is %s with %+v", r.State, r.Result.Payment)
+	}
+
+	path = "/api/v1/documents/" + string(fifth)
+	sixth := answerAndUpload(6)
+	_, err := s.admin.Erase(t.Context(), fifth)
 	s.check(err)
+	if r := s.processed(sixth); !asks(r) {
+		t.Errorf("after the erasure, the sixth invoice is %s with %+v", r.State, r.Result.Payment)
+	}
 	s.await("the answer is forgotten", func() bool {
-		s.must(admin, "POST", "/api/v1/documents/"+string(third)+"/retry", `{}`)
-		return asks(s.processed(third))
+		s.must(admin, "POST", "/api/v1/documents/"+string(sixth)+"/retry", `{}`)
+		return asks(s.processed(sixth))
 	})
+}
+
+func TestApprovalWithoutMethodIsVisible(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	s, ctx := newControlledSite(t), t.Context()
+	approve := func(n int, note string) doc.Record {
+		r := s.upload(fmt.Sprint(n, ".pdf"), harbourInvoice(n, "Invoice number:", "|"+note))
+		if !payment.IsSettlementOpen(r.Result) || r.State != doc.StateReview {
+			t.Fatalf("invoice %d is %s with %+v, want the question", n, r.State, r.Result.Payment)
+		}
+		r, err := s.admin.Review(ctx, r.ID, doc.Correction{Approve: true})
+		s.check(err)
+		return r
+	}
+	const note = "This invoice has been paid.|||Amount due 119.00 EUR"
+	r := approve(1, note)
+	if p := r.Result.Payment; r.State != doc.StateDone || p.TransferAmount() != "119.00" || p.MethodBasis != doc.MethodAssumed ||
+		!r.Result.HasWarning(doc.WarnPaymentUnconfirmed) {
+		t.Fatalf("the invoice is %s with %+v and the warnings %q", r.State, p, r.Result.Warnings)
+	}
+	s.expectInExports(r, map[string]string{
+		"UBL": "transfer (assumed)", "DATEV": "berweisung (unterstellt)", "xero": "(payment method assumed)",
+		"quickbooks": "(payment method assumed)", "csv": ",assumed", "jsonl": `"assumed"`,
+	})
+	approve(2, strings.Replace(note, "119", "238", 1)) // the approval was not remembered
+	approve(3, "Payment method: Credit card")
+	clerk := s.person(s.key("admin", ""), "ben", "reviewer", "")
+	for path, want := range map[string]string{"/documents": "Direct debit (assumed)", "/documents/" + string(r.ID): "Settlement assumed"} {
+		if page := s.must(clerk, "GET", path, ""); !strings.Contains(page, want) {
+			t.Errorf("%s lacks %q", path, want)
+		}
+	}
+}
+
+func TestRememberedPaymentIsPayableInNoExport(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	for due, note := range map[string]string{"0.00": "|This invoice has been paid.", "357.00": "|This invoice has been paid.||Amount due: %d.00 EUR"} {
+		s := newControlledSite(t)
+		var r doc.Record
+		for n := 1; n <= 3; n++ {
+			r = s.upload(fmt.Sprint(n, ".pdf"), harbourInvoice(n, "Invoice number:", strings.ReplaceAll(note, "%d", fmt.Sprint(119*n))))
+			if n == 1 {
+				_, err := s.admin.Review(t.Context(), r.ID, doc.Correction{Approve: true, Fields: map[string]*string{"payment_method": new("none")}})
+				s.check(err)
+			}
+		}
+		if f := r.Result.Field("due_total"); r.State != doc.StateDone || len(r.DataDoubts) > 0 || f == nil || !f.Accepted || f.Value != due {
+			t.Fatalf("the invoice is %s for %v with the doubts %v and %+v, want %s", r.State, r.ReviewReasons, r.DataDoubts, f, due)
+		}
+		const remark = "(payment method chosen by a reviewer, already paid 357.00, payable 0.00)"
+		s.expectInExports(r, map[string]string{
+			"UBL": ">0.00</cbc:PayableAmount>", "DATEV": `"Zahlbetrag";"0,00"`, "xero": remark, "quickbooks": remark,
+			"csv": ",none,0.00,0.00,", "jsonl": `"payment_method":"none"`,
+		})
+	}
+}
+
+// expectInExports requires the export of the invoice r in each format of want to contain that format's text.
+func (s *controlledSite) expectInExports(r doc.Record, want map[string]string) {
+	s.t.Helper()
+	ctx, request := s.t.Context(), doc.Export{Query: doc.Query{Type: doc.TypeBooked}, IDs: []doc.ID{r.ID}}
+	for format, text := range want {
+		var file io.ReadCloser
+		var err error
+		switch format {
+		case "UBL":
+			file, err = s.admin.UBL(ctx, r.ID)
+		case "DATEV":
+			file, err = s.admin.Datev(ctx, request, doc.Datev{
+				Consultant: 1001, Client: 1, Year: "2026-01-01", Expense: "4930",
+				Vendors: []doc.DatevVendor{{Name: "Bei Spiel GmbH", Account: "70001"}},
+			})
+		case "xero", "quickbooks":
+			file, err = s.admin.ExportWithTemplate(ctx, request, format, false)
+		default:
+			file, err = s.admin.Export(ctx, doc.Export{Format: doc.ExportFormat(format), Query: request.Query, IDs: request.IDs})
+		}
+		s.check(err)
+		got, err := io.ReadAll(file)
+		if err = errors.Join(err, file.Close()); err != nil || !strings.Contains(string(got), text) {
+			s.t.Errorf("%s lacks %q: %s, %v", format, text, got, err)
+		}
+	}
 }

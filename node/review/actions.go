@@ -32,8 +32,8 @@ var Reasons = map[string]string{
 // maxNote is the maximum length of a note in bytes.
 const maxNote = 1000
 
-// Reject marks a document as failed, with one of Reasons and an optional note. Errors: NotFound, Conflict,
-// Invalid.
+// Reject marks a document as failed, with one of Reasons and an optional note. The invoices that relied on its
+// answers are reopened. Errors: NotFound, Conflict, Invalid.
 func (s *Service) Reject(ctx context.Context, id doc.ID, req ActionRequest, reason, note string) (doc.Record, error) {
 	message, ok := Reasons[reason]
 	if !ok {
@@ -45,11 +45,15 @@ func (s *Service) Reject(ctx context.Context, id doc.ID, req ActionRequest, reas
 	if note != "" {
 		message += ": " + note
 	}
-	return s.applyAction(ctx, id, req, func(current doc.Record) (doc.Record, error) {
+	rejected, err := s.applyAction(ctx, id, req, func(current doc.Record) (doc.Record, error) {
 		next, err := current.Next(doc.StateFailed, req.By, time.Now().UTC())
 		next.Reason = doc.Rejection{Code: doc.RejectionCode(reason), Note: note}.Reason(message)
 		return next, err
 	})
+	if err != nil {
+		return rejected, err
+	}
+	return rejected, s.ReopenAfterRejection(ctx, rejected)
 }
 
 // Assign assigns a document in review to a user or role, with a note. An empty assignee removes the assignment.

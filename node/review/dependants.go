@@ -20,7 +20,8 @@ import (
 
 // A dependant of a review is a document that finished without a reviewer because of what that review taught.
 // Undoing the review reopens its dependants, which thereby leave the supplier's history. Correcting an invoice
-// reopens those that relied on a payment answer which the correction changes.
+// reopens those that relied on a payment answer which the correction changes. Rejecting or erasing an invoice reopens those
+// that relied on any of its answers.
 
 // undoneReview is a review that has been undone, or whose payment answers have been corrected.
 type undoneReview struct {
@@ -29,11 +30,16 @@ type undoneReview struct {
 	model     string          // how a result names the review's template
 	corrected map[string]bool // the fields whose values the reviewer changed
 	answers   *answerChange   // if not nil, the rest of the review still applies
+	// keepsValues is set for an invoice that was rejected or erased, which does not mean that its values were misread.
+	keepsValues bool
 }
 
 // reopenAfterCorrection reopens the invoices that relied on a payment answer that the revision before gave or
 // shared, if the revision after has corrected that answer.
 func (s *Service) reopenAfterCorrection(ctx context.Context, before, after doc.Record) error {
+	if after.State == doc.StateFailed {
+		return s.ReopenAfterRejection(ctx, after)
+	}
 	if before.Result == nil || after.Result == nil || !before.IsApproved() && !maySharePaymentAnswer(before.Result) {
 		return nil
 	}
@@ -63,32 +69,40 @@ func (s *Service) reopenDependants(ctx context.Context, before, after doc.Record
 	if err != nil {
 		return err
 	}
-	model := template.ModelPrefix + (&template.Sample{ID: string(before.ID)}).Digest()
-	u := undoneReview{t, since, model, map[string]bool{}, answers}
+	u := undoneReview{docType: t, at: since, model: templateModel(before.ID), corrected: map[string]bool{}, answers: answers}
 	for _, spec := range t.Fields {
 		u.corrected[spec.Name] = !slices.Equal(before.Result.Values(spec.Name), after.Result.Values(spec.Name))
 	}
-	var errs []error
-	reopenFrom := func(suppliers ...string) {
-		for _, state := range []doc.State{doc.StateReview, doc.StateDone} { // a waiting document may finish meanwhile
-			ids, err := s.listUnreviewed(ctx, u, state, suppliers...)
-			errs = append(errs, err)
-			for _, id := range ids {
-				if id != before.ID {
-					errs = append(errs, s.reopenDependant(ctx, id, u, after.By))
-				}
-			}
-		}
-	}
-	reopenFrom(before.Result.SellerName(), after.Result.SellerName())
+	err = s.reopenFromSuppliers(ctx, u, after, before.Result.SellerName(), after.Result.SellerName())
 	if types.ReliesOnLayouts(t.Name) && before.Result.SellerName() != "" {
 		u.corrected = nil // an example also judges other suppliers' documents, which then name it
-		reopenFrom("")
+		err = errors.Join(err, s.reopenFromSuppliers(ctx, u, after, ""))
 	}
-	if err := errors.Join(errs...); err != nil {
+	if err != nil {
 		return fmt.Errorf("reopen the documents that relied on the undone review: %w", err)
 	}
 	return nil
+}
+
+// templateModel returns how a result names the template that was learned from the document id.
+func templateModel(id doc.ID) string {
+	return template.ModelPrefix + (&template.Sample{ID: string(id)}).Digest()
+}
+
+// reopenFromSuppliers reopens the dependants of u among the documents of the named suppliers. cause is the revision that
+// ended u.
+func (s *Service) reopenFromSuppliers(ctx context.Context, u undoneReview, cause doc.Record, suppliers ...string) error {
+	var errs []error
+	for _, state := range []doc.State{doc.StateReview, doc.StateDone} { // a waiting document may finish meanwhile
+		ids, err := s.listUnreviewed(ctx, u, state, suppliers...)
+		errs = append(errs, err)
+		for _, id := range ids {
+			if id != cause.ID {
+				errs = append(errs, s.reopenDependant(ctx, id, u, cause.By))
+			}
+		}
+	}
+	return errors.Join(errs...)
 }
 
 // listUnreviewed returns the documents from the named suppliers that have reached the state without a reviewer since the
@@ -205,7 +219,7 @@ func failFinalCheck(t doc.Type, r *doc.Result, field string) {
 // supports reports whether the field f of the finished document r has its value, or was accepted, because of the
 // review u. A correction also acts through later templates, and on scans through vendor memory.
 func (u undoneReview) supports(r doc.Record, f doc.Field) bool {
-	if u.answers != nil || r.State != doc.StateDone {
+	if u.answers != nil || u.keepsValues || r.State != doc.StateDone {
 		return false
 	}
 	byTemplate := accept.DependsOnTemplate(u.docType, f)
@@ -222,7 +236,7 @@ type AuditFunc func(id doc.ID, change func() error) error
 
 type auditKey struct{}
 
-// WithAudit returns a context in which Review, Reopen and Undo reopen each dependant through audit.
+// WithAudit returns a context in which a Service reopens each dependant through audit.
 func WithAudit(ctx context.Context, audit AuditFunc) context.Context {
 	return context.WithValue(ctx, auditKey{}, audit)
 }

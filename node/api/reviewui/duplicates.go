@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/internal/former"
+	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -49,6 +50,9 @@ func (h Handlers) supplierCheckRoutes() []api.Route {
 // record.
 func (h Handlers) resolveDuplicate(r *api.Request) error {
 	rec, err := h.Duplicates.Answer(r.Context(), r.DocumentID(), *r.Input().(*doc.DuplicateResolution), r.Principal().String())
+	if err == nil {
+		rec, err = h.reopenAfterDecision(r, rec)
+	}
 	if err != nil {
 		return err
 	}
@@ -59,6 +63,9 @@ func (h Handlers) resolveDuplicate(r *api.Request) error {
 // updated record.
 func (h Handlers) resolveAccount(r *api.Request) error {
 	rec, err := h.Books.ResolveAccount(r.Context(), r.DocumentID(), *r.Input().(*doc.AccountResolution), r.Principal().String())
+	if err == nil {
+		rec, err = h.reopenAfterDecision(r, rec)
+	}
 	if err != nil {
 		return err
 	}
@@ -74,6 +81,9 @@ func (h Handlers) resolveDuplicateForm(r *api.Request) error {
 	}
 	answer, otherID, _ := strings.Cut(form.Get("answer"), " ")
 	rec, err := h.Duplicates.Answer(r.Context(), r.DocumentID(), doc.DuplicateResolution{Revision: formRevision(form), Of: doc.ID(otherID), Answer: doc.DuplicateDecision(answer)}, r.Principal().String())
+	if err == nil {
+		rec, err = h.reopenAfterDecision(r, rec)
+	}
 	if err != nil {
 		return err
 	}
@@ -88,10 +98,27 @@ func (h Handlers) resolveAccountForm(r *api.Request) error {
 		return err
 	}
 	rec, err := h.Books.ResolveAccount(r.Context(), r.DocumentID(), doc.AccountResolution{Revision: formRevision(form), Answer: doc.AccountDecision(form.Get("answer")), Asked: form.Get("asked")}, r.Principal().String())
+	if err == nil {
+		rec, err = h.reopenAfterDecision(r, rec)
+	}
 	if err != nil {
 		return err
 	}
 	return h.continueReview(r, rec, form)
+}
+
+// reopenAfterDecision reopens the dependants of an invoice that the decision in rec has rejected. It returns the latest
+// revision of rec, because a correction may depend on the invoice that it replaces.
+func (h Handlers) reopenAfterDecision(r *api.Request, rec doc.Record) (doc.Record, error) {
+	isReopened := false
+	err := h.Desk.ReopenAfterRejection(review.WithAudit(r.Context(), func(id doc.ID, change func() error) error {
+		isReopened = isReopened || id == rec.ID
+		return r.ReopenDocument(id, change)
+	}), rec)
+	if err != nil || !isReopened {
+		return rec, err
+	}
+	return h.Desk.Records.Get(r.Context(), rec.ID)
 }
 
 // continueReview redirects the reviewer after a decision on the document rec. If rec still needs review, it

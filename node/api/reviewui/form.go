@@ -33,7 +33,7 @@ func (h Handlers) submitReviewForm(r *api.Request) error {
 		}
 		return redirectBack(r, form)
 	case "reject":
-		_, err = h.Desk.Reject(r.Context(), id, action, form.Get("reason"), form.Get("note"))
+		_, err = h.Desk.Reject(ctx, id, action, form.Get("reason"), form.Get("note"))
 	case "assign":
 		_, err = h.Desk.Assign(r.Context(), id, action, form.Get("to"), cmp.Or(form.Get("assign_note"), form.Get("note")))
 	case "type":

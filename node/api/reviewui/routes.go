@@ -183,7 +183,7 @@ func (c Change) toActionRequest(r *api.Request) review.ActionRequest {
 func (h Handlers) rejectDocument(r *api.Request) error {
 	in := r.Input().(*Rejection)
 	return h.applyAndRespond(r, func() (doc.Record, error) {
-		return h.Desk.Reject(r.Context(), r.DocumentID(), in.toActionRequest(r), in.Reason, in.Note)
+		return h.Desk.Reject(review.WithAudit(r.Context(), r.ReopenDocument), r.DocumentID(), in.toActionRequest(r), in.Reason, in.Note)
 	})
 }
 
