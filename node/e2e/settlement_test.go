@@ -126,10 +126,11 @@ func TestRememberedPaymentIsPayableInNoExport(t *testing.T) {
 	}
 }
 
-// expectInExports requires the export of the invoice r in each format of want to contain that format's text.
+// expectInExports requires the export of r, the latest invoice, in each format of want to contain that format's text.
 func (s *controlledSite) expectInExports(r doc.Record, want map[string]string) {
 	s.t.Helper()
-	ctx, request := s.t.Context(), doc.Export{Query: doc.Query{Type: doc.TypeBooked}, IDs: []doc.ID{r.ID}}
+	ctx, request := s.t.Context(), doc.Export{Query: doc.Query{Type: doc.TypeBooked}}
+	request.Query.IssuedFrom = r.Result.Facts().Issued
 	for format, text := range want {
 		var file io.ReadCloser
 		var err error
@@ -144,7 +145,7 @@ func (s *controlledSite) expectInExports(r doc.Record, want map[string]string) {
 		case "xero", "quickbooks":
 			file, err = s.admin.ExportWithTemplate(ctx, request, format, false)
 		default:
-			file, err = s.admin.Export(ctx, doc.Export{Format: doc.ExportFormat(format), Query: request.Query, IDs: request.IDs})
+			file, err = s.admin.Export(ctx, doc.Export{Format: doc.ExportFormat(format), Query: request.Query})
 		}
 		s.check(err)
 		got, err := io.ReadAll(file)
