@@ -104,7 +104,7 @@ func (r *reader) withoutLearnedPayment(t doc.Type, fs []doc.Field) []doc.Field {
 	if !isZero || due.Box != nil || due.Method != ByTemplate || old.Value == due.Value || len(payment.Deductions(&doc.Result{Fields: fs})) > 0 {
 		return fs
 	}
-	if r.isKnownError(r.specOf(due), old) {
+	if old.Value == "" || r.isKnownError(r.specOf(due), old) {
 		r.sums.Payment = sums.Hinted
 	}
 	if remove(due); old.Value != "" {
