@@ -127,7 +127,7 @@ func (r *Reader) paymentEvidence(rw *layout.Row, total page.Candidate, dueLater 
 	}
 	settled := r.language.MayHave("settled", text)
 	methods := len(paymentMethod.FindAllStringIndex(text, -1))
-	if stamp < 0 && !settled && !paidWord && methods == 0 {
+	if stamp < 0 && !settled && !paidWord && methods == 0 || r.hasOnlyDeliveryTerms(text) {
 		return Unpaid
 	}
 	conditional := locale.Has("conditions", text)
