@@ -31,7 +31,8 @@ func TestOnlyAStatementAboutThisInvoiceLeavesNothingToPay(t *testing.T) {
 		"The goods will be sent to the buyer once this invoice is\npaid.":                   "transfer",
 		"Already paid        -": "asks", "Invoice paid:        No": "asks", "Paid in full ☐": "asks",
 		"Deposit invoice paid": "asks", "Last invoice paid": "asks",
-		"Invoice paid": "none", "Paid in full": "none", "Status: paid": "none",
+		"Celkem uhrazeno:        £2,400.00": "none",
+		"Invoice paid":                      "none", "Paid in full": "none", "Status: paid": "none",
 	} {
 		if got := settlementOf(t, "below", note, true); got != want {
 			t.Errorf("%q: got %s, want %s", note, got, want)
@@ -53,5 +54,12 @@ func TestDueDateHidesNoSignOfPayment(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+func TestDueDateOutweighsACompanyNamedLikeACard(t *testing.T) {
+	t.Parallel()
+	if got := settlementOf(t, "below", "Printed by Master Systems Ltd.", true); got != "transfer" {
+		t.Errorf("got %s, want a transfer", got)
 	}
 }

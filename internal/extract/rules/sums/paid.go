@@ -105,7 +105,7 @@ func (r *Reader) mentionsFailedPayment() bool {
 
 // paymentEvidence rates how strongly the text of row rw shows that the invoice is already paid. total is the
 // invoice's total. dueLater is true if the due date is after the invoice date. Paid invoices often keep that date, so it
-// only weakens a sign. A single payment method, named below the total, in a sentence or alone in a cell, is a hint.
+// only weakens a sign, and cancels none but the bare name of a payment method, which may also name a company.
 func (r *Reader) paymentEvidence(rw *layout.Row, total page.Candidate, dueLater bool) Payment {
 	text, repeatsTotal, part := rw.Text, false, false
 	for _, c := range r.page.CandidatesOnRow(rw.Index, doc.Money) {
@@ -148,7 +148,8 @@ func (r *Reader) paymentEvidence(rw *layout.Row, total page.Candidate, dueLater 
 		return Unpaid
 	case !paidWord && locale.Has("on delivery", text): // a term of payment
 		return Unpaid
-	case (rw.Index > total.Row || strings.HasSuffix(text, ".")) && (byCard && methods == 1 || paidWord),
+	case (paidWord || byCard && methods == 1 && locale.Has("payments", text)) && (rw.Index > total.Row || strings.HasSuffix(text, ".")),
+		byCard && methods == 1 && rw.Index > total.Row && !dueLater,
 		byCard && slices.ContainsFunc(rw.Cells, func(c layout.Span) bool { return paymentMethodOnly.MatchString(rw.TextOf(c)) }):
 		return Hinted
 	}

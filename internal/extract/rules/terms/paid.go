@@ -15,6 +15,7 @@ var (
 	printedNumber = pattern.New(`\d+(?:[.,'’]\d+|\pZ\d{3}\b)*`)
 	paidPhrase    = locale.NewPattern(`(?i){settled}|{do not pay}|{paid stamps}`)
 	paidFiller    = locale.NewPattern(`(?i){transfers}|{method labels}|{before stamps}|{invoices}`)
+	totalLabel    = locale.NewPattern(`(?i){sums}`)
 	cardNumber    = locale.NewPattern(`(?i)(?:{payment services}|{payment methods})(?: \pL+){0,2}[- *x•(]+\d{4}(?:$|[ )]|\.$)`)
 )
 
@@ -106,6 +107,9 @@ func (n paidNote) statesPaid() bool {
 		return false // "Do not pay by card"
 	}
 	rest := n.text
+	if n.figure == totalFigure {
+		rest = totalLabel.ReplaceAllString(rest, " ")
+	}
 	for _, known := range []*locale.Pattern{paidPhrase, paidFiller, methodName} {
 		rest = known.ReplaceAllString(rest, " ")
 	}
