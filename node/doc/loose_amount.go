@@ -2,7 +2,8 @@ package doc
 
 import "slices"
 
-// LooseAmount is an amount on an invoice that belongs to no field, no table and no line of the calculation.
+// LooseAmount is an amount on an invoice that belongs to no field, no table and no line of the calculation, or whose
+// role in the calculation is only assumed.
 type LooseAmount struct {
 	// Amount is canonical, and has no sign.
 	Amount string `json:"amount"`
@@ -19,6 +20,11 @@ type LooseAmount struct {
 	// AmongTotals reports that the amount stands among the totals, so that the total is in question too. Only a reviewer
 	// can give it a role.
 	AmongTotals bool `json:"among_totals,omitempty"`
+	// AssumedRole is the role with which the calculation counts the amount, although the page does not confirm that role:
+	// TotalArrears, TotalTax or TotalDiscount. The Role TotalNote confirms it.
+	AssumedRole TotalRole `json:"assumed_role,omitempty"`
+	// Negative reports that an amount with an AssumedRole counts with a minus sign.
+	Negative bool `json:"negative,omitempty"`
 }
 
 // IsAt reports whether the centre of box, on the given page, lies within the printed amount.
@@ -37,7 +43,8 @@ func hasAmountRole(r Record, h ReviewHold) bool {
 type AmountRole struct {
 	Page int `json:"page"`
 	Box  Box `json:"box"`
-	// Role is TotalNote, TotalPayment, TotalCredit, TotalRetention, TotalWithholding, TotalDiscountAfterTax or
-	// TotalArrears. The node adds the amount to the role's field, unless the same correction sets that field.
+	// Role is TotalNote, TotalPayment, TotalCredit, TotalRetention, TotalWithholding, TotalDiscountAfterTax,
+	// TotalArrears or, in place of an assumed role, TotalCharge. The node adds the amount to the role's field, unless the
+	// same correction sets that field.
 	Role TotalRole `json:"role"`
 }

@@ -73,7 +73,11 @@ const (
 const (
 	WarnAmountNotPrinted    WarningCode = "amount_not_printed"
 	WarnTaxRateMismatch     WarningCode = "tax_rate_mismatch"
-	WarnAmountUnexplained   WarningCode = "amount_unexplained"
+	WarnAmountUnexplained   WarningCode = "amount_unexplained" // on receipts, and on invoices of releases up to 0.14.0
+	WarnAmountUnconfirmed   WarningCode = "amount_unconfirmed"
+	WarnCalculationGap      WarningCode = "calculation_gap"
+	WarnTotalAmongItems     WarningCode = "total_among_items"
+	WarnRoleAssumed         WarningCode = "role_assumed"
 	WarnPaymentCodeDiffers  WarningCode = "payment_code_differs"
 	WarnLooseAmount         WarningCode = "loose_amount"
 	WarnPaymentUnconfirmed  WarningCode = "payment_unconfirmed"

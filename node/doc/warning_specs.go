@@ -220,7 +220,23 @@ var warningSpecs = map[WarningCode]warningSpec{
 	},
 	WarnAmountUnexplained: {
 		hold: HoldFinalCheck, params: []string{"amount"},
-		format: "The amount %s among the totals is unexplained. Check the tax, the total and the amount due.",
+		format: "The payments differ from the total: the receipt also shows %s. Check the total and any tip.",
+	},
+	WarnAmountUnconfirmed: {
+		hold: HoldFinalCheck, params: []string{"amount"},
+		format: "The amount to pay depends on %s, which the page does not confirm. Check that amount.",
+	},
+	WarnCalculationGap: {
+		hold: HoldFinalCheck, params: []string{"amount"},
+		format: "The amounts do not add up: the difference is %s. Correct an amount, or add the missing one.",
+	},
+	WarnTotalAmongItems: {
+		hold: HoldFinalCheck, params: []string{"amount"},
+		format: "The total of %s is printed only as one row of a list. Check whether the other rows must be added.",
+	},
+	WarnRoleAssumed: {
+		hold: HoldLooseAmount, params: []string{"amount", "page"},
+		format: "The page does not confirm what the amount %s on page %d is. Check whether it is a tax, a charge, a deduction or a previous balance.",
 	},
 	WarnPaymentCodeDiffers: {
 		hold: HoldFinalCheck, params: []string{"amount", "due"},

@@ -24,15 +24,38 @@ func TestGuessedRoleHoldsUntilApproved(t *testing.T) {
 		for _, typ := range []doc.Type{invoice, copied} {
 			got := answerWithMemory(t, typ, nil, bill)
 			omitsTip := papertest.Field(got.Fields, "gross_total").Value == "120.00"
-			if !omitsTip && !got.HasHold(doc.HoldFinalCheck) {
+			if !omitsTip && !got.HasWarning(doc.WarnRoleAssumed) {
 				t.Errorf("%s with %s: got the holds %+v and %s", typ.Name, rows, got.Holds, describeLines(got.Totals))
 			}
 		}
-		l := approveUnchanged(t, bill)
-		l.ClearedHolds = answerWithMemory(t, invoice, nil, bill).Holds
-		if got := answerWithMemory(t, invoice, lesson.NewMemory(invoice, []lesson.Lesson{l}), bill); got.HasHold(doc.HoldFinalCheck) {
+		if got := answerWithMemory(t, invoice, learnApproval(t, bill), bill); got.HasHold(doc.HoldFinalCheck, doc.HoldLooseAmount) {
 			t.Errorf("%s is held after an approval: %+v", rows, got.Holds)
 		}
+	}
+}
+
+// Releases up to 0.14.0 stored a confirmed role as the habit of a hold.
+func TestRoleApprovedInEarlierRelease(t *testing.T) {
+	t.Parallel()
+	invoice, bill := papertest.Type(t, "invoice"), storageBill("Subtotal=100.00", "Tourist tax=12.00", "Total=112.00")
+	for habit, want := range map[string]bool{"Tourist tax EUR: tax": false, "Bed tax EUR: tax": true} {
+		l := approveUnchanged(t, bill)
+		l.LooseAmounts, l.ClearedHolds = nil, []doc.ReviewHold{{Warning: doc.WarnAmountUnexplained, Field: "gross_total", Habit: habit}}
+		if got := answerWithMemory(t, invoice, lesson.NewMemory(invoice, []lesson.Lesson{l}), bill); got.HasWarning(doc.WarnRoleAssumed) != want {
+			t.Errorf("%s: got %+v, want held: %v", habit, got.Holds, want)
+		}
+	}
+}
+
+func TestTotalAmongItemsHoldsUntilApproved(t *testing.T) {
+	t.Parallel()
+	invoice := papertest.Type(t, "invoice")
+	bill := storageBill("Item          Net price     VAT     Gross=", "Hire            80.00     16.00=96.00", "Postage         10.00      2.00=12.00")
+	if got := answerWithMemory(t, invoice, nil, bill); !got.HasWarning(doc.WarnTotalAmongItems) {
+		t.Fatalf("got %+v and %s", got.Holds, describeLines(got.Totals))
+	}
+	if got := answerWithMemory(t, invoice, learnApproval(t, bill), bill); got.HasWarning(doc.WarnTotalAmongItems) {
+		t.Errorf("after an approval: got %+v", got.Holds)
 	}
 }
 
@@ -105,7 +128,7 @@ Total                                                     314.00`))
 		if papertest.Field(got.Fields, "due_total").Value == "34.00" {
 			t.Errorf("%s is read as the amount due: %s", item, describeLines(got.Totals))
 		}
-		isHeldAsBalance := papertest.Field(got.Fields, "previous_balance").Value == "34.00" && got.HasHold(doc.HoldFinalCheck)
+		isHeldAsBalance := papertest.Field(got.Fields, "previous_balance").Value == "34.00" && got.HasWarning(doc.WarnRoleAssumed)
 		if (isLoose || isHeldAsBalance) != want {
 			t.Errorf("%s: got %+v and %s, want loose: %v", item, got.LooseAmounts, describeLines(got.Totals), want)
 		}

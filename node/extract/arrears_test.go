@@ -92,8 +92,9 @@ Subtotal                                                  280.00
 		for _, typ := range []doc.Type{invoice, copied} {
 			got := answerWithMemory(t, typ, nil, printedFrom(doc.FromText, items+rows))
 			total := papertest.Field(got.Fields, "gross_total")
-			if len(got.LooseAmounts) != 1 || got.LooseAmounts[0].Amount != want || !got.LooseAmounts[0].InTotal ||
-				!got.HasHold(doc.HoldLooseAmount) || total.Accepted || got.LooseAmounts[0].AmongTotals {
+			loose := slices.DeleteFunc(slices.Clone(got.LooseAmounts), func(a doc.LooseAmount) bool { return a.AssumedRole == doc.TotalTax })
+			if len(loose) != 1 || loose[0].Amount != want || !loose[0].InTotal ||
+				!got.HasWarning(doc.WarnLooseAmount) || total.Accepted || loose[0].AmongTotals {
 				t.Errorf("%s with %s: got %+v and the total %+v", typ.Name, want, got.LooseAmounts, total)
 			}
 		}
@@ -126,7 +127,7 @@ func TestApprovalTeachesPreviousBalance(t *testing.T) {
 	invoice := papertest.Type(t, "invoice")
 	first := storageBill("Left over=40.00", "This month=90.00", "Amount due=130.00", "|", "Unit hire=80.00", "Padlock=10.00")
 	res := answerWithMemory(t, invoice, nil, first)
-	if total := papertest.Field(res.Fields, "gross_total"); total.Accepted || !res.HasHold(doc.HoldFinalCheck) {
+	if total := papertest.Field(res.Fields, "gross_total"); total.Accepted || !res.HasWarning(doc.WarnRoleAssumed) {
 		t.Fatalf("the first bill is not held: %+v", total)
 	}
 	m := approveBill(t, first, "90.00", "40.00", "130.00")

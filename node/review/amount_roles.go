@@ -31,12 +31,12 @@ func applyAmountRoles(r *doc.Result, t doc.Type, c *doc.Correction, labels map[s
 				"copy the page and the box from loose_amounts", answer.Page, answer.Box)
 		}
 		a := &r.LooseAmounts[i]
-		if err := validateRole(t, *a, answer.Role); err != nil {
+		if err := validateRole(r, t, *a, answer.Role); err != nil {
 			return err
 		}
 		former := *a
-		if former.Role == "" && answer.Role != doc.TotalNote {
-			former.Role = assumedRole(*r, *a)
+		if former.Role == "" && answer.Role != doc.TotalNote && a.AssumedRole == "" {
+			former.Role = countedRole(*r, *a)
 		}
 		addToFields(changes, former, -1)
 		a.Role, a.Source, answered = answer.Role, doc.FromPerson, append(answered, i)
@@ -44,16 +44,22 @@ func applyAmountRoles(r *doc.Result, t doc.Type, c *doc.Correction, labels map[s
 		places[totals.FieldOf(a.Role)] = []doc.Place{{Page: a.Page, Box: a.Box}}
 	}
 	before := Confirm(*r, t, labels, nil)
-	if amountIn(before, totals.FieldNet) == amountIn(before, totals.FieldGross) {
-		changes[totals.FieldNet] = changes[totals.FieldGross]
+	isAssumed := func(i int) bool { return r.LooseAmounts[i].AssumedRole != "" }
+	if net := amountIn(before, totals.FieldNet); net == amountIn(before, totals.FieldGross) || net != 0 && slices.ContainsFunc(answered, isAssumed) {
+		changes[totals.FieldNet] = changes[totals.FieldGross] - changes[totals.FieldTax]
 	}
+	hasCreditBalance := slices.ContainsFunc(answered, func(i int) bool {
+		return r.LooseAmounts[i].AssumedRole == doc.TotalArrears && r.LooseAmounts[i].Negative
+	})
 	pointed := map[string][]doc.Place{}
 	for field, change := range changes {
 		if _, isSet := labels[field]; isSet || change == 0 {
 			continue
 		}
 		former := countedAmount(before, field)
-		if labels[field] = ""; former+change > 0 {
+		if labels[field] = ""; former+change > 0 && hasCreditBalance && field == totals.FieldOf(doc.TotalArrears) {
+			labels[field] = formatAmount(-former - change)
+		} else if former+change > 0 {
 			labels[field] = formatAmount(former + change)
 		}
 		if former == 0 && change > 0 && places[field] != nil {
@@ -66,9 +72,9 @@ func applyAmountRoles(r *doc.Result, t doc.Type, c *doc.Correction, labels map[s
 	return nil
 }
 
-// assumedRole returns the role of the field of r that already counts a, or "". An answer moves a out of that field, so
+// countedRole returns the role of the field of r that already counts a, or "". An answer moves a out of that field, so
 // that a does not count twice.
-func assumedRole(r doc.Result, a doc.LooseAmount) doc.TotalRole {
+func countedRole(r doc.Result, a doc.LooseAmount) doc.TotalRole {
 	amount, _ := doc.Thousandths(a.Amount)
 	for _, role := range fieldRoles {
 		f := lookup.FieldOrZero(r.Fields, totals.FieldOf(role))
@@ -80,12 +86,18 @@ func assumedRole(r doc.Result, a doc.LooseAmount) doc.TotalRole {
 	return ""
 }
 
-// validateRole returns an Invalid error if a cannot have the role on a document of type t.
-func validateRole(t doc.Type, a doc.LooseAmount, role doc.TotalRole) error {
+// validateRole returns an Invalid error if a cannot have the role on r, which has the type t.
+func validateRole(r *doc.Result, t doc.Type, a doc.LooseAmount, role doc.TotalRole) error {
 	_, hasField := t.Field(totals.FieldOf(role))
+	instead := []doc.TotalRole{doc.TotalNote}
+	if _, hasTotal := t.Field(totals.FieldGross); hasTotal {
+		instead = append(instead, totals.RolesInsteadOf(r, a)...)
+	}
 	switch {
 	case role == doc.TotalNote:
-	case !slices.Contains(fieldRoles, role):
+	case a.AssumedRole != "" && !slices.Contains(instead, role):
+		return doc.Errorf(doc.Invalid, "amount_roles: %s cannot have the role %q: use one of %s, or correct the fields", a.Amount, role, instead)
+	case a.AssumedRole == "" && !slices.Contains(fieldRoles, role):
 		return doc.Errorf(doc.Invalid, "amount_roles: the role %q is unknown: use note or one of %s", role, fieldRoles)
 	case !hasField:
 		return doc.Errorf(doc.Invalid, "amount_roles: the type has no field %s: correct the amount due instead", totals.FieldOf(role))
@@ -95,15 +107,23 @@ func validateRole(t doc.Type, a doc.LooseAmount, role doc.TotalRole) error {
 	return nil
 }
 
-// addToFields adds the effect of a's role, multiplied by sign, to the changes by field.
+// addToFields adds the effect of a's role, multiplied by sign, to the changes by field. A change applies to the absolute
+// amount of its field.
 func addToFields(changes map[string]int64, a doc.LooseAmount, sign int64) {
-	if !slices.Contains(fieldRoles, a.Role) {
+	if a.Role == "" || a.Role == doc.TotalNote {
 		return
 	}
 	amount, _ := doc.Thousandths(a.Amount)
-	changes[totals.FieldOf(a.Role)] += sign * amount
-	if a.InTotal {
-		changes[totals.FieldGross] -= sign * amount
+	amount *= sign
+	changes[totals.FieldOf(a.Role)] += amount
+	if a.AssumedRole == doc.TotalTax || a.AssumedRole == doc.TotalArrears { // an assumed discount is in no field
+		changes[totals.FieldOf(a.AssumedRole)] -= amount
+	}
+	switch {
+	case a.InTotal, a.AssumedRole == doc.TotalTax && a.Role == doc.TotalArrears:
+		changes[totals.FieldGross] -= amount
+	case a.AssumedRole == doc.TotalDiscount, a.AssumedRole == doc.TotalArrears && a.Role == doc.TotalCharge:
+		changes[totals.FieldGross] += amount
 	}
 }
 
@@ -146,14 +166,18 @@ func settleLooseAmounts(r *doc.Result, isApproval bool) (answered []doc.LooseAmo
 // impliedRole returns the role that follows for a from the reviewer's values in r, or "".
 func impliedRole(r *doc.Result, a doc.LooseAmount, isApproval bool) doc.TotalRole {
 	amount, _ := doc.Thousandths(a.Amount)
-	for _, role := range fieldRoles {
+	roles := fieldRoles
+	if a.AssumedRole != "" {
+		roles = totals.RolesInsteadOf(r, a)
+	}
+	for _, role := range roles {
 		field := totals.FieldOf(role)
 		isTaken := slices.ContainsFunc(r.LooseAmounts, func(o doc.LooseAmount) bool { return o.Role == role })
 		if !isTaken && isEntered(lookup.FieldOrZero(r.Fields, field)) && amountIn(*r, field) == amount {
 			return role
 		}
 	}
-	if c := totals.Of(r); isApproval || c.Due() != c.Gross() && c.Format(value.Abs(c.Due())) == a.Amount {
+	if c := totals.Of(r); isApproval || a.AssumedRole == "" && c.Due() != c.Gross() && c.Format(value.Abs(c.Due())) == a.Amount {
 		return doc.TotalNote
 	}
 	return ""

@@ -27,8 +27,8 @@ func hasOwnQuestion(rec doc.Record, h doc.ReviewHold) bool {
 	switch h.Code {
 	case doc.HoldNewAccount:
 		return rec.HasReason(doc.ReasonNewAccount) || rec.HasReason(doc.ReasonExpiredAccount)
-	case doc.HoldLooseAmount:
-		return awaitsReview(rec) && h.Box != nil && slices.ContainsFunc(rec.Result.LooseAmounts,
+	case doc.HoldLooseAmount: // only the invoice type has a calculation with buttons
+		return awaitsReview(rec) && rec.Result.Type == doc.TypeBooked && h.Box != nil && slices.ContainsFunc(rec.Result.LooseAmounts,
 			func(a doc.LooseAmount) bool { return a.Role == "" && a.IsAt(h.Page, *h.Box) })
 	case doc.HoldBlockedSupplier:
 		return rec.HasReason(doc.ReasonBlockedSupplier)

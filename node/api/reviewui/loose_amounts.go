@@ -3,6 +3,7 @@ package reviewui
 import (
 	"fmt"
 	"net/url"
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
@@ -21,7 +22,7 @@ var looseRoles = []doc.TotalRole{
 func addLooseAmounts(view *ui.Review, rec doc.Record, pages []doc.Page) {
 	b := viewBuilder{pages: pages}
 	for i, amount := range rec.Result.LooseAmounts {
-		if amount.Role != "" || !awaitsReview(rec) {
+		if amount.Role != "" || !awaitsReview(rec) || !isFirstAtPlace(rec.Result.LooseAmounts, i) {
 			continue
 		}
 		loose := ui.LooseAmount{
@@ -31,6 +32,8 @@ func addLooseAmounts(view *ui.Review, rec doc.Record, pages []doc.Page) {
 		line := totals.LineAt(rec.Result, amount)
 		loose.IsCounted = amount.AmongTotals && line.Role != ""
 		switch isDeducted := strings.HasPrefix(line.Amount, "-"); {
+		case amount.AssumedRole != "":
+			loose.Roles = append([]doc.TotalRole{doc.TotalNote}, totals.RolesInsteadOf(rec.Result, amount)...)
 		case loose.IsCounted && amount.InTotal && isDeducted:
 			loose.Roles = []doc.TotalRole{doc.TotalNote}
 		case amount.InTotal, loose.IsCounted && !isDeducted:
@@ -50,6 +53,11 @@ func addLooseAmounts(view *ui.Review, rec doc.Record, pages []doc.Page) {
 	}
 }
 
+// isFirstAtPlace reports whether amounts[i] receives the answer about its place, which may have been questioned twice.
+func isFirstAtPlace(amounts []doc.LooseAmount, i int) bool {
+	return !slices.ContainsFunc(amounts[:i], func(a doc.LooseAmount) bool { return a.IsAt(amounts[i].Page, amounts[i].Box) })
+}
+
 // awaitsOnlyRoles reports whether value has failed only the final check, and has no question of its own from that check.
 func awaitsOnlyRoles(value ui.Value) bool {
 	return len(value.Holds) == 0 && len(value.Why) == 1 && value.Why[0].About == accept.FinalCheck.Code
@@ -61,8 +69,8 @@ func placeKey(a doc.LooseAmount) string {
 
 // amountRolesFromForm returns the roles that a submitted review form gives to the loose amounts of result.
 func amountRolesFromForm(result doc.Result, form url.Values) (roles []doc.AmountRole) {
-	for _, amount := range result.LooseAmounts {
-		if role := form.Get("role." + placeKey(amount)); role != "" {
+	for i, amount := range result.LooseAmounts {
+		if role := form.Get("role." + placeKey(amount)); role != "" && isFirstAtPlace(result.LooseAmounts, i) {
 			roles = append(roles, doc.AmountRole{Page: amount.Page, Box: amount.Box, Role: doc.TotalRole(role)})
 		}
 	}

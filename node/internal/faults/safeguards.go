@@ -50,5 +50,9 @@ func isReported(r doc.Record, failure final.Failure) bool {
 	if failure.Field == payment.FieldMethod {
 		return r.State == doc.StateReview && (r.Result.HasWarning(doc.WarnPaymentUnconfirmed) || r.Result.HasWarning(doc.WarnDebitUnconfirmed))
 	}
-	return slices.ContainsFunc(r.Result.AllWarnings(), failure.Warning.Equal)
+	return slices.ContainsFunc(r.Result.AllWarnings(), failure.Warning.Equal) ||
+		slices.Contains(formerlyUnexplained, failure.Warning.Code) && r.Result.HasWarning(doc.WarnAmountUnexplained)
 }
+
+// formerlyUnexplained lists the failures that releases up to 0.14.0 reported as doc.WarnAmountUnexplained.
+var formerlyUnexplained = []doc.WarningCode{doc.WarnRoleAssumed, doc.WarnCalculationGap, doc.WarnTotalAmongItems, doc.WarnAmountUnconfirmed}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/check/final"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/papertest"
@@ -95,5 +96,17 @@ func TestThresholdThatOverruledADoubt(t *testing.T) {
 	date.Accepted = true
 	if got := v.listFields(t); got != date.Name {
 		t.Errorf("with a doubt, the invoice is listed for %q", got)
+	}
+}
+
+func TestAssumedRoleIsListedUnlessItWasAsked(t *testing.T) {
+	t.Parallel()
+	failure := final.Failure{Field: "gross_total", Warning: doc.NewWarning(doc.WarnRoleAssumed, "12.00", 1)}
+	r := doc.Record{Result: &doc.Result{}}
+	if isReported(r, failure) {
+		t.Error("an invoice without warnings is not listed")
+	}
+	if r.Result.AddWarnings(doc.NewWarning(doc.WarnAmountUnexplained, "12.00")); !isReported(r, failure) {
+		t.Error("an invoice with the former warning is listed")
 	}
 }

@@ -51,3 +51,17 @@ func TestReading_KnownLayoutIsReadForANewSentence(t *testing.T) {
 		}
 	}
 }
+
+func TestReading_CannotConfirmAnAssumedRole(t *testing.T) {
+	t.Parallel()
+	lines := slices.Clone(firstInvoice)
+	lines[len(lines)-2] = "| | Tourist tax | 20.00"
+	for want, models := range [][]string{{template.ModelPrefix + "known"}, nil} {
+		d, model := extracted(t, doc.FromText, nil, lines), answering(nil)
+		d.Result.Models = append(d.Result.Models, models...)
+		model.response = `{"other_amounts":[{"amount":"20.00","effect":"information"}],` + model.response[1:]
+		if got := readWith(t, model, doc.CloudPage, d); len(model.requests) != want || !got.HasWarning(doc.WarnRoleAssumed) {
+			t.Errorf("got %d requests and the holds %+v, want %d requests", len(model.requests), got.Holds, want)
+		}
+	}
+}

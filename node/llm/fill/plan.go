@@ -175,7 +175,8 @@ var settleableChecks = []string{
 // anything, whereas the kind and the amounts of an invoice cover what its heading and its notes mean.
 func (c *session) maySettle(h doc.ReviewHold) bool {
 	isLayoutChange := h.Code.Reason() == doc.ReasonLayoutChanged
-	return h.Code.IsClearedBy(doc.ClearedBySecondReader) && !(isLayoutChange && types.ReliesOnLayouts(c.document.Type.Name))
+	return h.Code.IsClearedBy(doc.ClearedBySecondReader) && h.Warning != doc.WarnRoleAssumed &&
+		!(isLayoutChange && types.ReliesOnLayouts(c.document.Type.Name))
 }
 
 // listedFields returns the fields that a whole reading may ask for, whatever the document.

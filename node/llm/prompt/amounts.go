@@ -43,7 +43,7 @@ func parseAmounts(raw json.RawMessage) (out []AmountEffect) {
 // role, so that a review does not change the request, and reprocessing finds the cached response.
 func (r *Request) AskAbout(loose []doc.LooseAmount) {
 	for _, a := range loose {
-		if !a.InTotal && slices.ContainsFunc(r.Sections, func(s Section) bool { return s.Page == a.Page }) {
+		if !a.InTotal && a.AssumedRole == "" && slices.ContainsFunc(r.Sections, func(s Section) bool { return s.Page == a.Page }) {
 			r.Amounts = append(r.Amounts, a.Amount)
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
@@ -93,7 +94,11 @@ func (v *invoice) checkTotalCoversItems() []Failure {
 	if omitted == nil {
 		return nil
 	}
-	return []Failure{v.questionRole(omitted[0], fmt.Sprintf("one of %d rows outside the total %q", len(omitted), words))}
+	f := Failure{Field: total.Name, Warning: doc.NewWarning(doc.WarnTotalAmongItems, total.Value), cause: omitted[0]}
+	if other := wordsOn(v.rowsAt(omitted[0])...); other != "" {
+		f.habit = fmt.Sprintf("%s: one of %d rows outside the total %q", other, len(omitted), words)
+	}
+	return []Failure{f}
 }
 
 // itemsBeside returns the other amounts of the list in which e stands, unless e is their sum. The list consists of the
@@ -161,4 +166,13 @@ func sumOf(entries []entry) (total int64) {
 		total += e.signedValue()
 	}
 	return total
+}
+
+// wordsOn returns the words of rows that have no digits.
+func wordsOn(rows ...*layout.Row) string {
+	var words []string
+	for _, row := range rows {
+		words = append(words, slices.DeleteFunc(strings.Fields(row.Text), value.HasDigit)...)
+	}
+	return strings.Join(words, " ")
 }

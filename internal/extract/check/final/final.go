@@ -37,7 +37,7 @@ func (f Failure) describe(h *doc.ReviewHold) {
 // Check returns the failures of res, a document of type t with the given pages. Only invoices and receipts can fail.
 func Check(t doc.Type, res doc.Result, pages []doc.Page) []Failure {
 	lineitems.Withdraw(t, &res)
-	storeLooseAmounts(t, &res, pages, nil)
+	storeAmounts(t, &res, pages, nil)
 	return append(checkValues(t, res, pages), checkLooseAmounts(t, res)...)
 }
 
@@ -91,8 +91,7 @@ func ApplyWithApprovals(t doc.Type, res *doc.Result, pages []doc.Page, match *te
 	if Withdraw(t, res) {
 		res.Fields = accept.Decide(t, res.Fields)
 	}
-	hasMore := storeLooseAmounts(t, res, pages, match)
-	dismissKnownBalances(t, res, pages, match)
+	hasMore := storeAmounts(t, res, pages, match)
 	failures := checkValues(t, *res, pages)
 	holdLooseAmounts(t, res, hasMore)
 	if len(failures) == 0 {

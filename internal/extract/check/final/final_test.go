@@ -91,7 +91,7 @@ func TestCheck(t *testing.T) {
 			net + "tax=190.00@190.00 gross=1190.00@1,190.00 withholding=190.00@190.00 due=1190.00",
 			doc.WarnLooseAmount},
 		{"calculated deduction that the amount due ignores", taxed + "Total=1,190.00",
-			net + "tax=190.00@190.00 gross=1190.00@1,190.00 withholding=190.00 due=1190.00", doc.WarnAmountUnexplained},
+			net + "tax=190.00@190.00 gross=1190.00@1,190.00 withholding=190.00 due=1190.00", doc.WarnCalculationGap},
 		{"total with another sign", "Prices in GBP;Total=$90.00", "gross=90.00@$90.00 currency=GBP",
 			doc.WarnCurrencyUnconfirmed},
 		{"payment from a word", "Total=121.00;Pago",

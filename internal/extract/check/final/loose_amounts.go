@@ -192,11 +192,17 @@ func checkLooseAmounts(t doc.Type, res doc.Result) (failures []Failure) {
 }
 
 func warningAbout(a doc.LooseAmount) doc.Warning {
+	if a.AssumedRole != "" {
+		return doc.NewWarning(doc.WarnRoleAssumed, a.Amount, a.Page)
+	}
 	return doc.NewWarning(doc.WarnLooseAmount, a.Amount, a.Page)
 }
 
 // heldField returns the name of the field of res that the role of a may change.
 func heldField(t doc.Type, res *doc.Result, a doc.LooseAmount) string {
+	if a.AssumedRole != "" { // a type from a schema has these amounts too
+		return nameWithRole(t, doc.RoleTotal)
+	}
 	total, due := payableFields(t)
 	if a.InTotal || a.AmongTotals || res.Field(due) == nil {
 		return total
@@ -229,9 +235,7 @@ func storeLooseAmounts(t doc.Type, res *doc.Result, pages []doc.Page, match *tem
 		}
 		isDoubted := slices.ContainsFunc(doubted, func(f doc.Field) bool { return a.IsAt(f.Page, *f.Box) })
 		if a.Role == "" && approval != "" && !v.isEarlierDebt(a) && !isDoubted {
-			a.Role = doc.TotalNote
-			dismissed := doc.DismissedHold{Hold: holdFor(t, res, a), Templates: []string{approval}}
-			res.DismissedHolds = append(slices.Clip(res.DismissedHolds), dismissed)
+			a = dismissAmount(t, res, a, approval)
 		}
 		if a.Role == "" {
 			open++
@@ -241,6 +245,13 @@ func storeLooseAmounts(t doc.Type, res *doc.Result, pages []doc.Page, match *tem
 		}
 	}
 	return open > maxOpenAmounts
+}
+
+// dismissAmount records in res that the named approval has answered the question about a, and returns a as a note.
+func dismissAmount(t doc.Type, res *doc.Result, a doc.LooseAmount, approval string) doc.LooseAmount {
+	res.DismissedHolds = append(slices.Clip(res.DismissedHolds), doc.DismissedHold{Hold: holdFor(t, res, a), Templates: []string{approval}})
+	a.Role = doc.TotalNote
+	return a
 }
 
 func holdFor(t doc.Type, res *doc.Result, a doc.LooseAmount) doc.ReviewHold {

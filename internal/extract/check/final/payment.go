@@ -81,12 +81,16 @@ func (v *invoice) checkPayee(p doc.PaymentInstruction) []Failure {
 // checkAmountToPay requires the amount of p to be the amount due, or to follow from verified amounts without a gap.
 // A cause that is an open loose amount has its own question.
 func (v *invoice) checkAmountToPay(p doc.PaymentInstruction) (failures []Failure) {
-	for _, cause := range v.findDoubtedInputs(p) {
+	causes, gap := v.findDoubtedInputs(p)
+	for _, cause := range causes {
 		isAsked := v.canTakeRole(cause) && slices.ContainsFunc(v.LooseAmounts, func(a doc.LooseAmount) bool {
 			return a.Role == "" && a.AmongTotals && a.IsAt(cause.Page, *cause.Box)
 		})
 		if !isAsked {
-			warning := doc.NewWarning(doc.WarnAmountUnexplained, cause.Value)
+			warning := doc.NewWarning(doc.WarnAmountUnconfirmed, cause.Value)
+			if gap != 0 {
+				warning = gapWarning(gap)
+			}
 			failures = append(failures, Failure{Field: grossField, Warning: warning, cause: cause})
 		}
 	}
@@ -98,7 +102,8 @@ func (v *invoice) findDoubtedTerms() []doc.Field {
 	if v.docType.Name != types.Invoice || isReviewed(v.field(grossField)) {
 		return nil
 	}
-	return slices.DeleteFunc(v.findDoubtedInputs(payment.Proposed(&v.Result)), func(f doc.Field) bool { return !v.canTakeRole(f) })
+	causes, _ := v.findDoubtedInputs(payment.Proposed(&v.Result))
+	return slices.DeleteFunc(causes, func(f doc.Field) bool { return !v.canTakeRole(f) })
 }
 
 // canTakeRole reports whether f is a printed term, unlike a total or a calculated amount.
@@ -106,26 +111,26 @@ func (v *invoice) canTakeRole(f doc.Field) bool {
 	return f.Box != nil && !slices.Contains(mainAmounts, f.Name) && !totals.IsDerived(f) && v.isPrintedInPlace(f)
 }
 
-// findDoubtedInputs returns the amounts that keep the amount of p from being verified.
-func (v *invoice) findDoubtedInputs(p doc.PaymentInstruction) []doc.Field {
+// findDoubtedInputs returns the amounts that keep the amount of p from being verified. gap is the difference by
+// which the calculation misses the amount due, or 0 if the amounts are merely unverified.
+func (v *invoice) findDoubtedInputs(p doc.PaymentInstruction) (causes []doc.Field, gap int64) {
 	c, gross, due := v.calculation, v.field(grossField), v.field(dueField)
 	if gross.Name == "" || gross.Source == doc.FromXML || payment.IsMethodChosen(&v.Result) && p.Method == doc.PayNothing ||
 		slices.ContainsFunc([]string{netField, taxField, grossField, dueField}, v.awaitsReview) {
-		return nil
+		return nil, 0
 	}
 	isDue := func(amount string) bool { return value.Abs(magnitude(amount)-magnitude(due.Value)) < unit }
-	var causes []doc.Field
 	switch {
 	case slices.Contains(c.Conflicts, dueField) && (c.HasDeduction() || v.amount(totals.FieldOf(doc.TotalArrears)) != 0):
 		for _, line := range v.Totals { // a term may be wrong, or counted twice
 			if line.Role == doc.TotalUnknown {
-				causes = []doc.Field{fieldOf(line)}
+				causes, gap = []doc.Field{fieldOf(line)}, signed(line.Amount)
 			}
 		}
 	case due.Value != "" && !isDue(p.Amount) && !isDue(c.Format(c.Due()+c.Arrears)):
-		causes = payment.Deductions(&v.Result)
+		causes, gap = payment.Deductions(&v.Result), magnitude(due.Value)-magnitude(c.Format(c.Due()+c.Arrears))
 	default:
 		causes = payment.UnverifiedInputs(&v.Result)
 	}
-	return slices.DeleteFunc(causes, func(f doc.Field) bool { return f.Type != doc.Money })
+	return slices.DeleteFunc(causes, func(f doc.Field) bool { return f.Type != doc.Money }), gap
 }

@@ -17,14 +17,88 @@ import (
 // A calculation adds up equally well if a fee is taken for arrears, arrears for the tax, or one item for the total. This
 // file therefore requires evidence for these roles besides the sum.
 
-// checkRoles returns a failure for each amount whose role neither the page nor an approval confirms.
-func (v *invoice) checkRoles() []Failure {
-	total := v.total()
-	if total.Value == "" || total.Source == doc.FromXML {
+// storeAmounts is storeLooseAmounts, but also stores the amounts whose role is only assumed. An open one precedes any
+// other loose amount at its place, and so receives the answer.
+func storeAmounts(t doc.Type, res *doc.Result, pages []doc.Page, match *template.Match) (hasMore bool) {
+	former := res.LooseAmounts
+	res.LooseAmounts = slices.DeleteFunc(slices.Clone(former), func(a doc.LooseAmount) bool {
+		return a.AssumedRole != "" && a.Source != doc.FromPerson // it is found again, unless new values explain it
+	})
+	if hasMore = storeLooseAmounts(t, res, pages, match); !isInvoice(t) {
+		return hasMore
+	}
+	var open []doc.LooseAmount
+	for _, a := range newInvoice(t, *res, pages).findAssumedRoles() {
+		i := slices.IndexFunc(former, func(o doc.LooseAmount) bool {
+			return o.Role != "" && o.AssumedRole == a.AssumedRole && o.IsAt(a.Page, a.Box)
+		})
+		if i >= 0 {
+			if !slices.Contains(res.LooseAmounts, former[i]) {
+				res.LooseAmounts = append(res.LooseAmounts, former[i])
+			}
+		} else if approval := match.FindAssumedRole(t, res.Fields, a); approval != "" {
+			res.LooseAmounts = append(res.LooseAmounts, dismissAmount(t, res, a, approval))
+		} else {
+			open = append(open, a)
+		}
+	}
+	res.LooseAmounts = append(open, res.LooseAmounts...)
+	return hasMore
+}
+
+// findAssumedRoles returns the amounts on the pages that the calculation counts with a role for which they show no evidence.
+func (v *invoice) findAssumedRoles() (out []doc.LooseAmount) {
+	if !v.needsRoleEvidence() {
 		return nil
 	}
-	failures := slices.Concat(v.checkBalanceRoles(), v.checkTaxRole(), v.checkTotalCoversItems())
-	return slices.DeleteFunc(failures, v.isApproved)
+	add := func(role doc.TotalRole, f doc.Field, isNegative bool) {
+		if f.Box == nil || v.wasDismissedAsUnexplained(f) {
+			return
+		}
+		var texts []string
+		for _, row := range v.rowsAt(f) {
+			texts = append(texts, row.Text)
+		}
+		out = append(out, doc.LooseAmount{
+			Amount: strings.TrimPrefix(f.Value, "-"), Text: value.Tidy(strings.Join(texts, " ")), Page: f.Page, Box: *f.Box,
+			AmongTotals: true, AssumedRole: role, Negative: isNegative,
+		})
+	}
+	if balance := v.extractedBalance(); balance.Name == "" {
+		for _, deduction := range v.unnamedDeductions() { // it may be a credit balance or a payment
+			add(doc.TotalDiscount, deduction, true)
+		}
+	} else if !v.isBalanceConfirmed(balance) {
+		add(doc.TotalArrears, balance, signed(balance.Value) < 0)
+	}
+	if tax := v.fieldAt(validate.SumsOf(v.docType).Tax); !v.isTaxConfirmed(tax) {
+		add(doc.TotalTax, tax, signed(tax.Value) < 0)
+	}
+	return out
+}
+
+// checkRoles returns the failures that no role can answer: a doubtful total, and a previous balance that is on no page.
+func (v *invoice) checkRoles() (failures []Failure) {
+	if !v.needsRoleEvidence() {
+		return nil
+	}
+	if balance := v.extractedBalance(); balance.Name != "" && balance.Box == nil {
+		failures = append(failures, Failure{Field: v.total().Name, Warning: doc.NewWarning(doc.WarnAmountUnconfirmed, balance.Value)})
+	}
+	return append(failures, slices.DeleteFunc(v.checkTotalCoversItems(), v.isApproved)...)
+}
+
+// needsRoleEvidence reports whether the invoice has a total that neither its XML states nor a reviewer has checked.
+func (v *invoice) needsRoleEvidence() bool {
+	total := v.total()
+	return total.Value != "" && total.Source != doc.FromXML && !isReviewed(total)
+}
+
+// wasDismissedAsUnexplained reports whether a release up to 0.14.0 stored that an earlier approval confirms the role of f.
+func (v *invoice) wasDismissedAsUnexplained(f doc.Field) bool {
+	return slices.ContainsFunc(v.DismissedHolds, func(d doc.DismissedHold) bool {
+		return d.Hold.Warning == doc.WarnAmountUnexplained && d.Hold.Page == f.Page && d.Hold.Box != nil && *d.Hold.Box == *f.Box
+	})
 }
 
 // total returns the field with the role of the total, or a zero Field.
@@ -43,58 +117,29 @@ func (v *invoice) isApproved(f Failure) bool {
 	return f.habit != "" && slices.ContainsFunc(v.DismissedHolds, func(d doc.DismissedHold) bool { return d.Hold.Habit == f.habit })
 }
 
-// questionRole returns the failure for an amount that was taken for role. An approval accepts that role under the same words.
-func (v *invoice) questionRole(amount doc.Field, role string) Failure {
-	f := Failure{Field: v.total().Name, Warning: doc.NewWarning(doc.WarnAmountUnexplained, amount.Value), cause: amount}
-	if words := wordsOn(v.rowsAt(amount)...); words != "" {
-		f.habit = words + ": " + role
+// extractedBalance returns the previous balance, or a zero Field if there is none or its value is exact.
+func (v *invoice) extractedBalance() doc.Field {
+	if balance := v.fieldAt(validate.SumsOf(v.docType).Balance); signed(balance.Value) != 0 && !isExact(balance) {
+		return balance
 	}
-	return f
+	return doc.Field{}
 }
 
-// checkBalanceRoles requires a label for a previous balance, and a printed total beside it. An unnamed deduction within
-// the total may be a balance too.
-func (v *invoice) checkBalanceRoles() (failures []Failure) {
+// isBalanceConfirmed reports whether a label names the previous balance, and the total is printed beside it.
+func (v *invoice) isBalanceConfirmed(balance doc.Field) bool {
 	const maxHeadingRows = 2
-	balance := v.fieldAt(validate.SumsOf(v.docType).Balance)
-	if signed(balance.Value) != 0 && !isExact(balance) {
-		isNamed := v.hasLabel(balance, "previous balances") || v.hasHeading(balance, "previous balances", maxHeadingRows)
-		// The balance may have been taken for the amount due, and the difference for a credit.
-		isSwapped := signed(balance.Value) < 0 && v.hasLabel(v.fieldAt(validate.SumsOf(v.docType).Due), "previous balances")
-		if !isNamed || isSwapped || !v.isPrinted(v.total()) {
-			failures = append(failures, v.questionRole(balance, "previous balance"))
-		}
-		return failures
-	}
-	for _, deduction := range v.unnamedDeductions() {
-		failures = append(failures, v.questionRole(deduction, "part of the total"))
-	}
-	return failures
+	isNamed := v.hasLabel(balance, "previous balances") || v.hasHeading(balance, "previous balances", maxHeadingRows)
+	// The balance may have been taken for the amount due, and the difference for a credit.
+	isSwapped := signed(balance.Value) < 0 && v.hasLabel(v.fieldAt(validate.SumsOf(v.docType).Due), "previous balances")
+	return isNamed && !isSwapped && v.isPrinted(v.total())
 }
 
-// dismissKnownBalances records in res the balances whose labels an approved invoice of match had. match may be nil.
-func dismissKnownBalances(t doc.Type, res *doc.Result, pages []doc.Page, match *template.Match) {
-	if match == nil || len(match.Samples) == 0 || !isInvoice(t) {
-		return
-	}
-	v := newInvoice(t, *res, pages)
-	for _, f := range v.checkBalanceRoles() {
-		if approval := match.FindLabel(t, res.Fields, f.cause); approval != "" && f.habit != "" {
-			h, _ := f.Warning.Hold()
-			f.describe(&h)
-			dismissed := doc.DismissedHold{Hold: h, Templates: []string{approval}, Params: f.Warning.Params}
-			res.DismissedHolds = append(slices.Clip(res.DismissedHolds), dismissed)
-		}
-	}
-}
-
-// checkTaxRole requires a printed tax to be named as a tax. A printed rate, a heading or a learned position is enough only
-// for a usual share of the total whose label names nothing else.
-func (v *invoice) checkTaxRole() []Failure {
+// isTaxConfirmed reports whether tax, if it is printed, is named as a tax. A printed rate, a heading or a learned position
+// is enough only for a usual share of the total whose label names nothing else.
+func (v *invoice) isTaxConfirmed(tax doc.Field) bool {
 	const maxUsualPercent = 35
-	tax := v.fieldAt(validate.SumsOf(v.docType).Tax)
 	if signed(tax.Value) == 0 || isExact(tax) || !v.isPrintedInPlace(tax) {
-		return nil
+		return true
 	}
 	amount := magnitude(tax.Value)
 	net := magnitude(v.total().Value) - amount
@@ -107,10 +152,7 @@ func (v *invoice) checkTaxRole() []Failure {
 	})
 	isLikely := (hasRate || hasPosition) && 100*amount <= maxUsualPercent*net &&
 		!v.hasLabel(tax, "tips") && !v.hasLabel(tax, "previous balances")
-	if !isDuty && (v.hasLabel(tax, "taxes") || isLikely) {
-		return nil
-	}
-	return []Failure{v.questionRole(tax, "tax")}
+	return !isDuty && (v.hasLabel(tax, "taxes") || isLikely)
 }
 
 // hasLabel reports whether a row of f has a word of the given kind.
@@ -130,13 +172,4 @@ func (v *invoice) hasHeading(f doc.Field, kind locale.Kind, reach int) bool {
 			return sharesColumn(row.BoxOf(cell), *f.Box) && !value.HasDigit(row.TextOf(cell)) && locale.Has(kind, row.TextOf(cell))
 		})
 	})
-}
-
-// wordsOn returns the words of rows that have no digits.
-func wordsOn(rows ...*layout.Row) string {
-	var words []string
-	for _, row := range rows {
-		words = append(words, slices.DeleteFunc(strings.Fields(row.Text), value.HasDigit)...)
-	}
-	return strings.Join(words, " ")
 }

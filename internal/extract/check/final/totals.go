@@ -24,10 +24,14 @@ func (v *invoice) checkTotals() (failures []Failure) {
 	failures = v.checkTax()
 	for _, gap := range v.unexplainedAmounts() {
 		if gap.Box == nil { // a printed amount is loose instead
-			failures = append(failures, Failure{Field: grossField, Warning: doc.NewWarning(doc.WarnAmountUnexplained, gap.Value)})
+			failures = append(failures, Failure{Field: grossField, Warning: gapWarning(signed(gap.Value))})
 		}
 	}
 	return failures
+}
+
+func gapWarning(difference int64) doc.Warning {
+	return doc.NewWarning(doc.WarnCalculationGap, loose.Format(value.Abs(difference)))
 }
 
 // findLooseAmongTotals returns the printed amounts among the totals that have no role.

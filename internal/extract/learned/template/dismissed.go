@@ -21,7 +21,8 @@ import (
 // Some suppliers mark every invoice as a copy, but one approved copy may be an exception. A cancellation and the faults of
 // a file concern only their own document.
 var dismissalsNeeded = map[doc.WarningCode]int{
-	doc.WarnMaybeNotInvoice: 1, doc.WarnInvoiceCopy: 2, doc.WarnTaxRateMismatch: 1, doc.WarnAmountUnexplained: 1,
+	doc.WarnMaybeNotInvoice: 1, doc.WarnInvoiceCopy: 2, doc.WarnTaxRateMismatch: 1, doc.WarnTotalAmongItems: 1,
+	doc.WarnAmountUnexplained: 1, // stored results of releases up to 0.14.0
 }
 
 // learnDismissed returns the fingerprints of the doubts that the reviewer of s has dismissed.
@@ -90,8 +91,11 @@ func (m *Match) DismissedBy(h doc.ReviewHold) (templates []string) {
 // fingerprintHold returns the fingerprint of h, or 0 if h cannot be dismissed.
 func fingerprintHold(h doc.ReviewHold) hash {
 	words := fixedWords(h.Quote)
-	if h.Warning == doc.WarnTaxRateMismatch || h.Warning == doc.WarnAmountUnexplained {
+	switch h.Warning {
+	case doc.WarnTaxRateMismatch, doc.WarnAmountUnexplained:
 		words = h.Habit
+	case doc.WarnTotalAmongItems: // stored samples have this habit under the former code
+		words, h.Warning = h.Habit, doc.WarnAmountUnexplained
 	}
 	if words == "" || dismissalsNeeded[h.Warning] == 0 {
 		return 0

@@ -50,7 +50,7 @@ func hasCents(row *layout.Row) bool {
 // learnNotes returns Sample.Notes for s. A review that changed the amount to pay makes no amount a note, because any of
 // the loose amounts may have been the reason.
 func (p *Page) learnNotes(t doc.Type, s *Sample, c Confirmation) map[uint64]bool {
-	if s.Supplier == "" || len(c.LooseAmounts) == 0 {
+	if len(c.LooseAmounts) == 0 {
 		return nil
 	}
 	names := amountFieldsOf(t)
@@ -60,11 +60,63 @@ func (p *Page) learnNotes(t doc.Type, s *Sample, c Confirmation) map[uint64]bool
 	})
 	notes := map[uint64]bool{}
 	for _, a := range c.LooseAmounts {
-		if isChanged || a.Source == doc.FromPerson {
+		if a.AssumedRole != "" {
+			s.learnAssumedRole(names, c.Fields, a, notes)
+		} else if s.Supplier != "" && (isChanged || a.Source == doc.FromPerson) {
 			notes[p.noteKey(s.Supplier, a)] = !isChanged && a.Role == doc.TotalNote
 		}
 	}
 	return notes
+}
+
+// labelOf returns the words of a that have no digits.
+func labelOf(a doc.LooseAmount) string {
+	return strings.Join(slices.DeleteFunc(strings.Fields(a.Text), value.HasDigit), " ")
+}
+
+// assumedRoleKey is like noteKey for an amount with an assumed role. The answer is about the label, and so applies to any amount.
+func assumedRoleKey(a doc.LooseAmount) uint64 {
+	return keyOf("assumed role", labelOf(a), string(a.AssumedRole))
+}
+
+// learnAssumedRole records in notes whether the reviewer of s, who left the fields fs, confirmed or rejected the assumed role of a.
+func (s *Sample) learnAssumedRole(names amountFields, fs []doc.Field, a doc.LooseAmount, notes map[uint64]bool) {
+	field := map[doc.TotalRole]string{doc.TotalTax: names.tax, doc.TotalArrears: names.balance}[a.AssumedRole]
+	isMoved := field != "" && strings.TrimPrefix(lookup.FieldOrZero(fs, field).Value, "-") != a.Amount
+	switch {
+	case a.Role != doc.TotalNote || isMoved || slices.ContainsFunc([]string{names.net, names.tax, names.total}, s.isCorrected):
+		notes[assumedRoleKey(a)] = false
+	case a.Source == doc.FromPerson && s.HasValues() && !s.isCorrected(names.due):
+		notes[assumedRoleKey(a)] = true
+	}
+}
+
+// formerHabits has the names under which releases up to 0.14.0 stored a confirmed role in Sample.Dismissed.
+var formerHabits = map[doc.TotalRole]string{
+	doc.TotalArrears: "previous balance", doc.TotalDiscount: "part of the total", doc.TotalTax: "tax",
+}
+
+// FindAssumedRole is like FindNote for an amount with an assumed role, but only within the layout. Without an answer,
+// a balance or a deduction is also confirmed by an approval that had its label. fs are the fields of a document of type t.
+func (m *Match) FindAssumedRole(t doc.Type, fs []doc.Field, a doc.LooseAmount) string {
+	if m == nil || len(m.Samples) == 0 || labelOf(a) == "" {
+		return ""
+	}
+	key := assumedRoleKey(a)
+	formerKey := fingerprintHold(doc.ReviewHold{Warning: doc.WarnAmountUnexplained, Habit: labelOf(a) + ": " + formerHabits[a.AssumedRole]})
+	for _, s := range m.Samples {
+		isConfirmed, isAnswered := s.Notes[key]
+		if isAnswered && !isConfirmed {
+			return ""
+		}
+		if m.Certain && (isConfirmed || slices.Contains(s.Dismissed, formerKey)) {
+			return ModelPrefix + s.Digest()
+		}
+	}
+	if a.AssumedRole == doc.TotalTax {
+		return ""
+	}
+	return m.FindLabel(t, fs, doc.Field{Page: a.Page, Box: &a.Box})
 }
 
 // FindNote returns the name, as in doc.Result.Models, of the latest approval that answered the same words and amount for

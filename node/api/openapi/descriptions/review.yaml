@@ -54,7 +54,7 @@ schemas:
       loose_amounts: The loose amounts to which reviewers have given a role.
       read: Values that were extracted before the review.
   doc.LooseAmount:
-    description: An amount on an invoice that belongs to no item, tax or total.
+    description: An amount on an invoice that belongs to no item, tax or total, or whose role is only assumed.
     properties:
       amount: The amount in canonical form, without a sign.
       text: The printed sentence or label with the amount.
@@ -64,12 +64,14 @@ schemas:
       source: Who gave the role. Absent if the approval of an earlier invoice did.
       in_total: True if the total includes the amount. Its role is then note or arrears.
       among_totals: True if the amount stands among the totals, so that the total is in question too. Only a reviewer can give it a role.
+      assumed_role: The role with which the calculation counts the amount, although the page does not confirm it. One of arrears, tax and discount. The role note confirms it.
+      negative: True if an amount with an assumed role counts with a minus sign.
   doc.AmountRole:
     description: A reviewer's answer about a loose amount.
     properties:
       page: The page of the loose amount.
       box: The box of the loose amount.
-      role: One of note, payment, credit, retention, withholding, discount_after_tax and arrears. The amount is added to the role's field, unless the correction sets that field.
+      role: One of note, payment, credit, retention, withholding, discount_after_tax, arrears and, in place of an assumed role, charge. The amount is added to the role's field, unless the correction sets that field.
   doc.Pick:
     description: A value as extracted before review.
     properties:
