@@ -1,11 +1,14 @@
 package e2e_test
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/client"
@@ -17,7 +20,7 @@ import (
 func storageInvoice(n int, rows string) []byte {
 	var content strings.Builder
 	for i, line := range slices.Concat([]string{
-		"Fenwick Self Storage Ltd", "9 Wharf Road, Hull HU1 2AB", "VAT no. GB123456782", "", "Bill to:", "Harbour Works Ltd", "", "Invoice",
+		"Fenwick Self Storage Ltd", "9 Wharf Road, Hull HU1 2AB", "VAT no. GB123456782", "", "Bill to:", "Brise Kontor GmbH", "", "Invoice",
 		fmt.Sprintf("Invoice no. FS-7712%d", n), fmt.Sprintf("Invoice date: 2026-03-1%d", n), "",
 	}, strings.Split(rows, ";"), []string{"", "", "Thank you for storing with Fenwick Self Storage Ltd"}) {
 		label, amount, _ := strings.Cut(line, "=")
@@ -36,10 +39,10 @@ func TestAssumedRoles(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	const details = ";;;;;Unit hire=80.00;Padlock=10.00"
-	columns := []string{"gross_total", "tax_total", "charge_total", "previous_balance", "prepaid_total", "credit_total", "payment_amount"}
+	fields := []string{"gross_total", "tax_total", "charge_total", "previous_balance", "prepaid_total", "credit_total"}
 	for name, c := range map[string]struct {
 		rows string
-		want map[doc.TotalRole]string // the columns
+		want map[doc.TotalRole]string // the values of fields, and the amount to pay
 	}{
 		"balance": {"Left over=40.00;This month=90.00;Amount due=130.00" + details, map[doc.TotalRole]string{
 			doc.TotalNote: "90.00,,,40.00,,,90.00", doc.TotalCharge: "130.00,,40.00,,,,130.00",
@@ -84,14 +87,18 @@ func TestAssumedRoles(t *testing.T) {
 					if err != nil || got.State != doc.StateDone {
 						t.Fatalf("as %s, the invoice is %s with %+v: %v", role, got.State, got.OpenHolds(), err)
 					}
-					t.Logf("%s: %+v %v %v", role, got.Review.Labels, got.Result.Warnings, describeTotals(got.Result))
-					want := outputRow{}
-					for i, cell := range strings.Split(c.want[role], ",") {
-						want[columns[i]] = cell
+					want := strings.Split(c.want[role], ",")
+					for i, field := range fields {
+						if value := strings.Join(got.Result.Values(field), ""); value != want[i] {
+							t.Errorf("as %s, %s is %q, want %q", role, field, value, want[i])
+						}
+					}
+					if role != doc.TotalNote && got.Result.HasWarning(doc.WarnCorrectionContradicted) {
+						t.Errorf("as %s, the answer is disputed: %q", role, got.Result.Warnings)
 					}
 					rows, err := rowParser(parseCSV).read(node.Export(t.Context(), doc.Export{Format: doc.ExportCSV, Query: doc.Query{Reference: "1"}}))
 					if err == nil {
-						err = compareCells(string(role), rows, want)
+						err = compareCells(string(role), rows, outputRow{"payment_amount": want[len(fields)]})
 					}
 					if err != nil {
 						t.Error(err)
@@ -102,7 +109,6 @@ func TestAssumedRoles(t *testing.T) {
 				}
 				check(role)
 				next := process(2)
-				t.Logf("NEXT %s %v %v %v", next.State, next.ReviewReasons, next.Result.Warnings, describeTotals(next.Result))
 				if paid, _ := doc.Cents(c.want[role][strings.LastIndex(c.want[role], ",")+1:]); next.State == doc.StateDone {
 					if got, _ := doc.Cents(next.Result.Payment.Amount); got != 2*paid {
 						t.Errorf("the next invoice has finished with %+v", next.Result.Payment)
@@ -118,9 +124,37 @@ func TestAssumedRoles(t *testing.T) {
 	}
 }
 
-func describeTotals(r *doc.Result) (s string) {
-	for _, l := range r.Totals {
-		s += fmt.Sprint(l.Role, " ", l.Amount, "@", l.Rate, "; ")
+// A clerk answers by keyboard. A confirmed role is not asked about again, and another role reaches the export.
+func TestAssumedRoleInTheBrowser(t *testing.T) {
+	t.Parallel()
+	b := openTab(t, patience)
+	s := newControlledSite(t)
+	s.person(s.key("admin", ""), "anna", "reviewer", "")
+	b.do("sign in", chromedp.EmulateViewport(1440, 900), chromedp.Navigate(s.url+"/login"), chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"),
+		chromedp.SendKeys(chromedp.CSS(`[name=password]`), testPassword+"\r"), chromedp.WaitReady(chromedp.CSS(`body[data-events]`)))
+	process := func(n int, label string) doc.Record {
+		file := storageInvoice(n, "Subtotal=100.00;"+label+"=12.00;Total=112.00")
+		r, err := s.admin.Process(t.Context(), "bill.pdf", file, client.SubmitOptions{Reference: fmt.Sprint(n)})
+		s.check(err)
+		return r
 	}
-	return s
+	answer := func(r doc.Record, key, amount string) {
+		b.do("open the review screen", chromedp.Navigate(s.url+"/review/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-loose]`)))
+		b.until(s, "the page takes keys", `performance.now() > (window.from ??= performance.now()) + 320`)
+		b.do("choose a role", chromedp.Focus(chromedp.CSS(`[data-loose]`)), chromedp.KeyEvent(key))
+		b.until(s, "the instruction follows", fmt.Sprintf(`document.querySelector('.instruction').textContent.includes(%q)`, amount))
+		b.shot("assumed-role-" + key)
+		s.site.Until("the approval is stored", func(context.Context) bool {
+			b.do("approve", chromedp.KeyEvent("\r", chromedp.KeyModifiers(chromedp.ModifierCtrl)))
+			return s.processed(r.ID).State == doc.StateDone
+		})
+		rows, err := rowParser(parseCSV).read(s.admin.Export(t.Context(), doc.Export{Format: doc.ExportCSV, Query: doc.Query{Reference: r.Reference}}))
+		s.check(err)
+		s.check(compareCells(r.Reference, rows, outputRow{"payment_amount": amount}))
+	}
+	answer(process(1, "Tourist tax"), "1", "112.00")
+	if r := process(2, "Tourist tax"); r.State != doc.StateDone {
+		t.Fatalf("the next invoice waits for %v", r.ReviewReasons)
+	}
+	answer(process(3, "Eco levy"), "3", "300.00")
 }

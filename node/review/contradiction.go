@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/site"
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/internal/derive"
@@ -25,7 +26,13 @@ func (s *Service) warnAboutContradictions(t doc.Type, words doc.Reading, before 
 	warnings := slices.DeleteFunc(after.AllWarnings(), func(w doc.Warning) bool {
 		return IsContradiction(w.Code) && !slices.Equal(before.Values(w.Params["field"]), after.Values(w.Params["field"]))
 	})
+	hasNewRole := slices.ContainsFunc(after.LooseAmounts, func(a doc.LooseAmount) bool {
+		return a.AssumedRole != "" && a.Role != "" && a.Role != doc.TotalNote && !slices.Contains(before.LooseAmounts, a)
+	})
 	for _, spec := range t.Fields {
+		if hasNewRole && totals.IsAmountField(spec.Name) {
+			continue // the amounts follow from the role that the reviewer was asked for
+		}
 		if f := after.Field(spec.Name); f != nil && derive.IsDerived(*f) {
 			continue // the reviewer changed only its inputs
 		}
