@@ -139,6 +139,9 @@ func TestAssumedRoleInTheBrowser(t *testing.T) {
 		return r
 	}
 	answer := func(r doc.Record, key, amount string) {
+		if !r.Result.HasWarning(doc.WarnRoleAssumed) {
+			t.Fatalf("invoice %s is %s with %+v", r.Reference, r.State, r.OpenHolds())
+		}
 		b.do("open the review screen", chromedp.Navigate(s.url+"/review/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-loose]`)))
 		b.until(s, "the page takes keys", `performance.now() > (window.from ??= performance.now()) + 320`)
 		b.do("choose a role", chromedp.Focus(chromedp.CSS(`[data-loose]`)), chromedp.KeyEvent(key))
@@ -156,5 +159,5 @@ func TestAssumedRoleInTheBrowser(t *testing.T) {
 	if r := process(2, "Tourist tax"); r.State != doc.StateDone {
 		t.Fatalf("the next invoice waits for %v", r.ReviewReasons)
 	}
-	answer(process(3, "Eco levy"), "3", "300.00")
+	answer(process(3, "Stamp duty"), "3", "300.00")
 }
