@@ -130,7 +130,7 @@ type reviews struct {
 	n *Node
 }
 
-// Erase removes a document for good, and what was learned from it. The invoices that relied on its answers are reopened.
+// Erase removes a document for good, and what was learned from it.
 func (r reviews) Erase(ctx context.Context, id doc.ID, by string) (doc.Record, error) {
 	rec, err := r.n.record.Get(ctx, id)
 	if err == nil {
@@ -139,14 +139,7 @@ func (r reviews) Erase(ctx context.Context, id doc.ID, by string) (doc.Record, e
 	if err != nil {
 		return doc.Record{}, err
 	}
-	tombstone, err := r.erase(ctx, id, func() (doc.Record, error) { return r.n.record.Erase(ctx, id, by) })
-	if err != nil {
-		return tombstone, err
-	}
-	if err := r.WithdrawAnswers(ctx, rec, by); err != nil { // the erasure has succeeded nevertheless
-		r.n.log.Warn("cannot reopen the invoices that relied on an erased invoice; reprocess the supplier's invoices", "id", id, "error", err)
-	}
-	return tombstone, nil
+	return r.erase(ctx, id, func() (doc.Record, error) { return r.n.record.Erase(ctx, id, by) })
 }
 
 // erase prepares the erasure of the document id, and then performs it with do.

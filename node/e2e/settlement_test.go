@@ -60,7 +60,7 @@ func TestSettlementAnswerEndsWithItsInvoice(t *testing.T) {
 	sixth := answerAndUpload(6)
 	_, err := s.admin.Erase(t.Context(), fifth)
 	s.check(err)
-	if r := s.processed(sixth); !asks(r) {
+	if r := s.processed(sixth); r.State != doc.StateDone {
 		t.Errorf("after the erasure, the sixth invoice is %s with %+v", r.State, r.Result.Payment)
 	}
 	s.await("the answer is forgotten", func() bool {

@@ -20,8 +20,8 @@ import (
 
 // A dependant of a review is a document that finished without a reviewer because of what that review taught.
 // Undoing the review reopens its dependants, which thereby leave the supplier's history. Correcting an invoice
-// reopens those that relied on a payment answer which the correction changes. Rejecting or erasing an invoice reopens those
-// that relied on any of its answers.
+// reopens those that relied on a payment answer which the correction changes. Rejecting an invoice reopens those that
+// relied on any of its answers. An erasure reopens none, because it does not mean that an answer was wrong.
 
 // undoneReview is a review that has been undone, or whose payment answers have been corrected.
 type undoneReview struct {
@@ -30,7 +30,7 @@ type undoneReview struct {
 	model     string          // how a result names the review's template
 	corrected map[string]bool // the fields whose values the reviewer changed
 	answers   *answerChange   // if not nil, the rest of the review still applies
-	// keepsValues is set for an invoice that was rejected or erased, which does not mean that its values were misread.
+	// keepsValues is set for an invoice that was rejected, which does not mean that its values were misread.
 	keepsValues bool
 }
 

@@ -17,7 +17,7 @@ func (s *Service) ReopenAfterRejection(ctx context.Context, r doc.Record) error 
 		if invoice.State != doc.StateFailed || invoice.Reason == nil || invoice.Reason.Detail != doc.DetailRejected {
 			return nil
 		}
-		return s.WithdrawAnswers(ctx, invoice, r.By)
+		return s.withdrawAnswers(ctx, invoice, r.By)
 	}
 	errs := []error{withdraw(r)}
 	for _, other := range r.Twins {
@@ -31,13 +31,12 @@ func (s *Service) ReopenAfterRejection(ctx context.Context, r doc.Record) error 
 	return errors.Join(errs...)
 }
 
-// WithdrawAnswers reopens the invoices whose questions were answered by the reviews of r, an invoice that the user by has
-// rejected or erased. For an erased invoice, r is the revision before the erasure.
-func (s *Service) WithdrawAnswers(ctx context.Context, r doc.Record, by string) error {
+// withdrawAnswers reopens the invoices whose questions were answered by the reviews of r, an invoice that the user by has
+// rejected.
+func (s *Service) withdrawAnswers(ctx context.Context, r doc.Record, by string) error {
 	if r.Result == nil || r.Review == nil || r.Review.Type != doc.TypeBooked {
 		return nil
 	}
-	ctx = sight.Unrestricted(context.WithoutCancel(ctx))
 	t, err := s.Types.Get(ctx, doc.TypeBooked)
 	if err == nil {
 		r.By = by

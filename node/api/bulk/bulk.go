@@ -251,7 +251,7 @@ func (h handlers) eraseSelected(r *api.Request) error {
 		}
 		r.SetAuditDetail("")
 		name := h.documentName(ctx, id)
-		rec, err := h.Reviews.Erase(review.WithAudit(ctx, r.ReopenDocument), id, r.Principal().String())
+		rec, err := h.Reviews.Erase(ctx, id, r.Principal().String())
 		if errors.Is(err, retention.ErrNoLeader) {
 			noLeader = err
 		}

@@ -85,7 +85,7 @@ func (s *server) compare(c *api.Request) error {
 
 // erase erases the document in the URL path and responds with the record that remains.
 func (s *server) erase(c *api.Request) error {
-	rec, err := s.ports.Reviews.Erase(review.WithAudit(c.Context(), c.ReopenDocument), c.DocumentID(), c.Principal().String())
+	rec, err := s.ports.Reviews.Erase(c.Context(), c.DocumentID(), c.Principal().String())
 	if err != nil {
 		return err
 	}
