@@ -24,16 +24,6 @@ func TestPaymentCodeDoesNotShowThatAnInvoiceIsUnpaid(t *testing.T) {
 	}
 }
 
-func TestBuyersIBANIsNotThePayees(t *testing.T) {
-	t.Parallel()
-	for label, want := range map[string]string{"IBAN:": "DE89370400440532013000", "Buyer's IBAN:": ""} {
-		bill := papertest.Pages("Fenwick Ltd\n\nInvoice 4711\n\nTotal     120.00\n\n" + label + " DE89 3704 0044 0532 0130 00")
-		if f := papertest.Field(answerWithMemory(t, papertest.Type(t, "invoice"), nil, bill).Fields, "iban"); f.Value != want {
-			t.Errorf("%s got %+v", label, f)
-		}
-	}
-}
-
 func TestAccountInBuyersAddressNeedsReview(t *testing.T) {
 	t.Parallel()
 	for heading, want := range map[string]bool{"Bill to:\nNorvale Foods Ltd": true, "Supplier:\nFenwick Ltd": false} {

@@ -81,7 +81,7 @@ func (v *invoice) collectSettlementSigns() (signs []settlementSign) {
 	// A copy of the type, and a result of an earlier release, lack even a debit that is plainly stated.
 	add(!isCredit && (words.Debit.Finding == terms.Unclear || words.Debit.Finding == terms.Stated), false, words.Debit.Place)
 	add(!isCredit && words.Method.Raw != "", false, words.Method)
-	add(isPayable && payment.StatesCashOrCard(&v.Result), false, v.field(payment.FieldMeansCode))
+	add(isPayable && payment.StatesOtherMeans(&v.Result), false, v.field(payment.FieldMeansCode))
 	add(isPayable && words.Status.Raw != "", true, words.Status)
 	add(isPayable && payment.IsHinted(&v.Result), true, words.Mention)
 	add(!isCredit && accept.Has(method, accept.Ambiguous), false, method) // earlier answers do not fit

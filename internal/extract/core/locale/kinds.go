@@ -192,6 +192,7 @@ var Kinds = map[Kind]string{
 	"cancellation context": "words and phrases that may accompany a cancellation in a note: this, has been, do not pay",
 	"provisos":             "words that make a statement conditional: if, unless",
 	"advances":             "nouns for a payment in advance",
+	"shares paid":          "participles, besides the paid stamps, stating that a share of the total was paid: angezahlt, versé",
 	"advance invoices":     "headings of requests for an advance payment",
 	"advance demands":      "phrases in a sentence that request an advance payment",
 	"advance terms":        "payment in advance, as a payment method",

@@ -8,6 +8,7 @@ const (
 	FieldAccount      = "account_number"
 	FieldDebited      = "debited_iban"
 	FieldMeansCode    = "payment_means_code"
+	FieldMeansText    = "payment_means_text"
 	FieldMethod       = "payment_method"
 	FieldTaxTreatment = "tax_treatment"
 )

@@ -65,11 +65,11 @@ func IsTotalReadAsPayment(fs []doc.Field) bool {
 
 func isZero(amount string) bool { return amount != "" && strings.Trim(amount, "-0.") == "" }
 
-// StatesCashOrCard reports whether the e-invoice r has the payment means code of cash or a card.
-func StatesCashOrCard(r *doc.Result) bool {
-	const cashCode = "10"
+// StatesOtherMeans reports whether the e-invoice r has the code of a payment means that is neither a transfer nor a direct
+// debit, such as cash, a card, a cheque, an online service or a set-off.
+func StatesOtherMeans(r *doc.Result) bool {
 	code := lookup.FieldOrZero(r.Fields, FieldMeansCode).Value
-	return code == cashCode || slices.Contains(cardCodes, code)
+	return !StatesTransfer(r) && !slices.Contains(slices.Concat(undefinedCodes, giroCodes, directDebitCodes), code)
 }
 
 // isSettlementOpen reports whether the invoice raised the question about settlement, and no reviewer chose a method.

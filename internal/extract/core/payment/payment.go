@@ -124,6 +124,12 @@ var (
 	cardCodes        = []string{"48", "54", "55"}
 )
 
+// Payment means that leave the default, a transfer, in place.
+var (
+	undefinedCodes = []string{"", "1", "ZZZ"}
+	giroCodes      = []string{"2", "31", "45", "50", "52", "56", "93", "94", "95"} // ACH, bank and postal transfers
+)
+
 // StatesTransfer reports whether the e-invoice r has the payment means code of a transfer.
 func StatesTransfer(r *doc.Result) bool {
 	return slices.Contains([]string{"30", "42", "58"}, lookup.FieldOrZero(r.Fields, FieldMeansCode).Value)

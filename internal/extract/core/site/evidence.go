@@ -36,11 +36,13 @@ const czechCheck = "mod 11"
 
 // accountRules is the content of evidenceFile.
 type accountRules struct {
-	Abbreviations []*accountForm `json:"abbreviations"`
-	Unlabelled    []*accountForm `json:"unlabelled"`
-	PayerLabels   []string       `json:"payer labels"` // words before an unlabelled account that make it the buyer's
-	Payers        []string       `json:"payers"`       // nouns that make any account the buyer's
-	LabelWords    []string       `json:"label words"`  // other words in the labels of these accounts
+	Abbreviations  []*accountForm `json:"abbreviations"`
+	Unlabelled     []*accountForm `json:"unlabelled"`
+	PayerLabels    []string       `json:"payer labels"`    // words before an unlabelled account that make it the buyer's
+	Payers         []string       `json:"payers"`          // words for the customer, for "your" and for debiting that make any account the buyer's
+	PossiblePayers []string       `json:"possible payers"` // words that do so in only one of their languages
+	PaymentNouns   []string       `json:"payment nouns"`   // parts of words that make "your" refer to the payment
+	LabelWords     []string       `json:"label words"`     // other words in the labels of these accounts
 }
 
 var payerLabel = pattern.Lazy(func() string { return `(?i)` + locale.OneOf(accountForms().PayerLabels) })

@@ -8,19 +8,45 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 )
 
+// trustAccount matches the account in which a supplier such as a solicitor receives money for its clients.
+var trustAccount = locale.NewPattern(`(?i)\bclient (?:bank )?{account labels}`)
+
 // EndsInPayersLabel reports whether before, the text that precedes an account, labels the account as the buyer's, as
 // "Buyer's IBAN:" does. The label must have no other words: "Customer payments account" is the supplier's.
 func EndsInPayersLabel(before string) bool {
-	label := strings.ToLower(labelIn(before[strings.LastIndexAny(before, "0123456789")+1:]))
-	words := strings.FieldsFunc(label, func(r rune) bool { return !unicode.IsLetter(r) })
-	rules := accountForms()
-	isPayer := func(word string) bool { return slices.Contains(rules.Payers, word) }
-	return slices.ContainsFunc(words, isPayer) && !slices.ContainsFunc(words, func(word string) bool {
-		return !isPayer(word) && !slices.Contains(rules.LabelWords, word) && !namesBank(word) &&
-			!slices.ContainsFunc([]locale.Kind{"account labels", "bank accounts", "bank codes", "numbers"}, func(k locale.Kind) bool {
-				return locale.Is(k, word)
-			})
+	label := normaliseLabel(before)
+	rest := label
+	for _, payer := range accountForms().Payers {
+		rest = strings.ReplaceAll(rest, " "+payer+" ", " ")
+	}
+	return rest != label && !trustAccount.MatchString(label) && !slices.ContainsFunc(strings.Fields(rest), func(word string) bool {
+		return !slices.Contains(accountForms().LabelWords, word) && !namesAccount(word) && !locale.Is("numbers", word)
 	})
+}
+
+// MayEndInPayersLabel is like EndsInPayersLabel, but allows unknown words, as in "Your preferred IBAN:". The word for the
+// buyer must begin or end the label, and no word may direct a payment to the account.
+func MayEndInPayersLabel(before string) bool {
+	label, rules := normaliseLabel(before), accountForms()
+	isAtEdge := func(payer string) bool {
+		return strings.HasPrefix(label, " "+payer+" ") || strings.HasSuffix(label, " "+payer+" ")
+	}
+	directsPayment := func(k locale.Kind) bool { return locale.Has(k, label) }
+	return slices.ContainsFunc(slices.Concat(rules.Payers, rules.PossiblePayers), isAtEdge) &&
+		slices.ContainsFunc(strings.Fields(label), namesAccount) && !trustAccount.MatchString(label) &&
+		!slices.ContainsFunc([]locale.Kind{"payments", "paying verbs", "transfers", "transfer verbs"}, directsPayment) &&
+		!slices.ContainsFunc(rules.PaymentNouns, func(noun string) bool { return strings.Contains(label, noun) })
+}
+
+// normaliseLabel returns the words of the label at the end of before in lower case, each between spaces.
+func normaliseLabel(before string) string {
+	label := strings.ToLower(labelIn(before[strings.LastIndexAny(before, "0123456789")+1:]))
+	return " " + strings.Join(strings.FieldsFunc(label, func(r rune) bool { return !unicode.IsLetter(r) }), " ") + " "
+}
+
+func namesAccount(word string) bool {
+	return word == "iban" || namesBank(word) ||
+		locale.Is("account labels", word) || locale.Is("bank accounts", word) || locale.Is("bank codes", word)
 }
 
 // isCustomerNumber reports whether n, which has a plain label such as "Account no", is the buyer's account with the

@@ -80,6 +80,7 @@ var bodyFields = []fieldMapping{
 	currency,
 	{"payment_reference", doc.Text, settlement + "PaymentReference", "PaymentMeans/PaymentID"},
 	{"payment_means_code", doc.Identifier, means + "TypeCode", "PaymentMeans/PaymentMeansCode"},
+	{"payment_means_text", doc.Text, means + "Information", "PaymentMeans/PaymentMeansCode@name PaymentMeans/InstructionNote"},
 	{"account_number", doc.Text, means + "PayeePartyCreditorFinancialAccount/ProprietaryID", account + "ID"},
 	{"account_name", doc.Name, means + "PayeePartyCreditorFinancialAccount/AccountName", account + "Name"},
 	{"bic", doc.Identifier, means + "PayeeSpecifiedCreditorFinancialInstitution/BICID",

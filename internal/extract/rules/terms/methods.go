@@ -58,10 +58,19 @@ func (t *Text) namesCashOrCard(p layout.Piece) bool {
 	} else if !isTickedMethod(method) && !isMethodLabel(beside(p, -1)) && !isMethodLabel(t.neighbour(p, -1)) {
 		return locale.Is("cash on delivery", method)
 	}
-	isList := strings.ContainsAny(method, ",/") && locale.Has("buyer methods", methodName.ReplaceAllString(method, " "))
-	return namesOtherMethod(method) && len(strings.Fields(method)) <= maxLabelWords && !isList &&
+	return namesOtherMethod(method) && len(strings.Fields(method)) <= maxLabelWords && !offersOwnPayment(method) &&
 		!strings.Contains(method, "%") && !debitMention.MatchString(method) &&
-		!hasAny(dropOtherMethods(method), "transfers", "alternatives", "payment options", "hypotheticals", "negations")
+		!hasAny(dropOtherMethods(method), "payment options", "hypotheticals", "negations")
+}
+
+// offersOwnPayment reports whether method, which names a card, a service or cash, also lets the buyer pay by a transfer,
+// a cheque or on account. Outside a list, the word for a transfer is a part of a service's name: "Klarna Überweisung".
+func offersOwnPayment(method string) bool {
+	rest, hasAlternative := dropOtherMethods(method), locale.Has("alternatives", method)
+	if !hasAlternative && !strings.ContainsAny(method, ",/") {
+		return locale.Has("transfers", rest) && !serviceName.MatchString(method)
+	}
+	return hasAny(rest, "transfers", "buyer methods") || hasAlternative && value.HasDigit(rest)
 }
 
 func isTickedMethod(text string) bool {
@@ -130,7 +139,7 @@ func unknownMethod(s sentence) string {
 		method = beside(s.last, 1)
 	}
 	if !value.HasLetters(method, 2) || value.HasDigit(method) || strings.Contains(method, ":") || debitMention.MatchString(": "+method) ||
-		hasAny(method, "transfers", "buyer methods", "alternatives") {
+		hasAny(method, "transfers", "buyer methods") {
 		return ""
 	}
 	return method

@@ -1,10 +1,12 @@
 package terms
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -17,7 +19,7 @@ const (
 	Assigned      NoticeKind = "assigned" // to a factor
 	Closed        NoticeKind = "closed"
 	OtherCurrency NoticeKind = "currency"
-	MayBeBuyers   NoticeKind = "buyer"   // the account stands next to the statement of a direct debit, or receives refunds
+	MayBeBuyers   NoticeKind = "buyer"   // by its label, by a direct debit next to it, or because it receives refunds
 	Changed       NoticeKind = "changed" // the invoice announces another account
 )
 
@@ -58,11 +60,23 @@ func (t *Text) Notices(accounts []string, currency string) (notices []Notice) {
 		if namesOnlyOtherCurrency(context, currency) {
 			add(OtherCurrency, account, s)
 		}
-		if locale.Has("refund accounts", context) || t.isNearDebit(s) {
+		if locale.Has("refund accounts", context) || t.isNearDebit(s) || t.mayHavePayersLabel(s, account) {
 			add(MayBeBuyers, account, s)
 		}
 	}
 	return notices
+}
+
+// mayHavePayersLabel reports whether the label of an account, which s prints, may give the account to the buyer.
+func (t *Text) mayHavePayersLabel(s sentence, account string) bool {
+	words := strings.Fields(s.text)
+	at := slices.IndexFunc(words, func(word string) bool {
+		return value.HasDigit(word) && strings.HasPrefix(value.Compact(account), value.Compact(word))
+	})
+	if at != 0 {
+		return at > 0 && site.MayEndInPayersLabel(strings.Join(words[:at], " "))
+	}
+	return site.MayEndInPayersLabel(cmp.Or(beside(s.first, -1), t.neighbour(s.first, -1)))
 }
 
 func (t *Text) isNearDebit(account sentence) bool {

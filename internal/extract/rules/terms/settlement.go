@@ -24,10 +24,13 @@ type Settlement struct {
 
 	words, values, context string // see payment.Choice
 	hasWords               bool
+	namesPeriod            bool // see paidNote.namesPeriod
 }
 
-// Settlement reads the words about the settlement of the invoice res.
-func (t *Text) Settlement(res *doc.Result) Settlement {
+// Settlement reads the words about the settlement of the invoice res, on its pages and in its e-invoice data.
+func (t *Text) Settlement(res *doc.Result) Settlement { return t.readSettlement(res).withData(res) }
+
+func (t *Text) readSettlement(res *doc.Result) Settlement {
 	s := Settlement{Debit: t.DirectDebit(), context: t.Context(payment.FieldMethod)}
 	if s.Debit.Finding == Stated && payment.StatesTransfer(res) {
 		s.Debit.Finding = Unclear
@@ -50,7 +53,9 @@ func (t *Text) Settlement(res *doc.Result) Settlement {
 		if s.Mention.Raw == "" || n.statesPaid() || !s.StatesPaid && !locale.Has("conditions", n.text) {
 			s.Mention = t.fieldAt(n.sentence)
 		}
-		if s.StatesPaid = s.StatesPaid || n.statesPaid() && !n.isUnaffirmed; n.isNotice() {
+		namesPeriod := n.statesPaid() && n.namesPeriod()
+		s.namesPeriod = s.namesPeriod || namesPeriod
+		if s.StatesPaid = s.StatesPaid || n.statesPaid() && !n.isUnaffirmed && !namesPeriod; n.isNotice() {
 			s.Notice = s.Mention
 		}
 	}
@@ -86,7 +91,8 @@ func (s Settlement) IsAnsweredBy(c payment.Choice) bool {
 	case doc.PayByDirectDebit:
 		return s.Method.Raw != "" || c.Context == s.context
 	}
-	return !s.StatesPaid && (s.hasWords || c.Context == s.context) // overruling "paid" is an exception for one invoice
+	// Overruling "paid" is an exception for one invoice, and the next period that is named may be the invoice's own.
+	return !s.StatesPaid && !s.namesPeriod && (s.hasWords || c.Context == s.context)
 }
 
 // IsDisputedBy reports whether c gives another answer to the words of s than the method does.

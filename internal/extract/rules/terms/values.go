@@ -8,7 +8,6 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/pattern"
-	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -141,13 +140,4 @@ func (t *Text) isPaymentDate(s sentence, facts doc.Facts) bool {
 	}
 	isDate := func(text string) bool { return hasDate(text) && stripVariables(text) == "" }
 	return classifyFigures(t.withValue(s), facts) == noFigure && (hasDate(s.text) || slices.ContainsFunc(t.valuesOf(s), isDate))
-}
-
-// isOpenDeduction reports whether s states a received deposit or a retention without an amount, and res deducts nothing.
-func isOpenDeduction(s sentence, res *doc.Result) bool {
-	isShare := fraction.MatchString(s.text)
-	isDeposit := locale.Has("advances", s.text) && hasAny(s.text, "money received", "money taken", "settled") &&
-		(isShare || isProse(s.text) && !value.HasDigit(s.text))
-	return (isDeposit || isShare && locale.Has("retentions", s.text)) && !hasAny(s.text, "conditions", "negations") &&
-		!value.HasDigit(beside(s.last, 1)) && len(payment.Deductions(res)) == 0
 }
