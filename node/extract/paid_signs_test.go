@@ -45,7 +45,8 @@ func TestDueDateHidesNoSignOfPayment(t *testing.T) {
 	for note, want := range map[string]string{
 		"Paid 22 March 2026": "asks", "Paid by BACS 22 March 2026": "asks", "The payment was made through PayPal.": "asks",
 		"Die Rechnung wurde per Vorkasse beglichen.": "asks", "Die Zahlung erfolgte per PayPal.": "asks",
-		"We accept Visa and PayPal.": "transfer", "This invoice must be paid within 30 days.": "transfer",
+		"Règlement effectué par carte bancaire le 22/03/2026.": "asks",
+		"We accept Visa and PayPal.":                           "transfer", "This invoice must be paid within 30 days.": "transfer",
 	} {
 		for _, where := range []string{"above", "below"} {
 			for _, hasDueDate := range []bool{false, true} {

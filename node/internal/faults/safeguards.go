@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
 	"github.com/recto-edge/recto/internal/extract/core/payment"
+	"github.com/recto-edge/recto/internal/extract/rules/terms"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 )
@@ -27,6 +28,10 @@ func findMissedSafeguards(t doc.Type, r doc.Record, pages []doc.Page) (faults []
 			add(failure.Field, failure.Warning.Text)
 		}
 	}
+	isListed := slices.ContainsFunc(faults, func(f accounting.Fault) bool { return f.Field == payment.FieldMethod })
+	if !isListed && hasHintBehindDueDate(r.Result, pages) {
+		add(payment.FieldMethod, "The page suggests a payment, although it has a later due date. Check how the invoice is settled.")
+	}
 	// A review removes the hold for a heading. Only releases that raise that hold store the basis of the method.
 	wasAsked := r.Review != nil && r.Result.Payment != nil && r.Result.Payment.MethodBasis != ""
 	if !wasAsked && check.FindHiddenNotice(t, *r.Result, pages) {
@@ -42,6 +47,15 @@ func findMissedSafeguards(t doc.Type, r doc.Record, pages []doc.Page) (faults []
 		}
 	}
 	return faults
+}
+
+// hasHintBehindDueDate reports whether a release up to 0.14.0, which stores no basis of the method, has ignored a sign of
+// a payment on the invoice res because it is due later.
+func hasHintBehindDueDate(res *doc.Result, pages []doc.Page) bool {
+	p, facts := payment.Of(res), res.Facts()
+	isFormer := res.Payment == nil || res.Payment.MethodBasis == ""
+	return isFormer && p.TransferAmount() != "" && facts.Due > facts.Issued && !payment.IsMethodChosen(res) &&
+		terms.Read(pages).FindPaymentHint(res).Raw != ""
 }
 
 // isReported reports whether r already shows the failure to its reviewer. An approval does not answer the question about

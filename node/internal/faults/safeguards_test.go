@@ -110,3 +110,20 @@ func TestAssumedRoleIsListedUnlessItWasAsked(t *testing.T) {
 		t.Error("an invoice with the former warning is listed")
 	}
 }
+
+func TestPaymentThatADueDateHid(t *testing.T) {
+	t.Parallel()
+	for note, want := range map[string]string{
+		"Die Zahlung erfolgte per PayPal.": "payment_method", "Die Rechnung wurde gestern beglichen.": "payment_method",
+		"We accept PayPal.": "",
+	} {
+		v := loadStoredInvoices(t)["control-plain"]
+		v.Record.Result.Fields = append(v.Record.Result.Fields, doc.Field{Name: "due_date", Type: doc.Date, Value: "2099-01-31"})
+		page := papertest.Pages(note).Pages[0]
+		page.Number = len(v.Words.Pages) + 1
+		v.Words.Pages = append(v.Words.Pages, page)
+		if got := v.listFields(t); got != want {
+			t.Errorf("with %q, the invoice is listed for %q, want %q", note, got, want)
+		}
+	}
+}

@@ -148,12 +148,17 @@ func (r *Reader) paymentEvidence(rw *layout.Row, total page.Candidate, dueLater 
 		return Unpaid
 	case !paidWord && locale.Has("on delivery", text): // a term of payment
 		return Unpaid
-	case (paidWord || byCard && methods == 1 && locale.Has("payments", text)) && (rw.Index > total.Row || strings.HasSuffix(text, ".")),
+	case (paidWord || byCard && methods == 1 && isTransaction(rw)) && (rw.Index > total.Row || strings.HasSuffix(text, ".")),
 		byCard && methods == 1 && rw.Index > total.Row && !dueLater,
 		byCard && slices.ContainsFunc(rw.Cells, func(c layout.Span) bool { return paymentMethodOnly.MatchString(rw.TextOf(c)) }):
 		return Hinted
 	}
 	return Unpaid
+}
+
+// isTransaction reports whether rw, which names a payment method, has a word for a payment or a date.
+func isTransaction(rw *layout.Row) bool {
+	return locale.Has("payments", rw.Text) || slices.ContainsFunc(rw.Dates(value.Hints{}), func(d value.DateSpan) bool { return !d.Loose })
 }
 
 // declaresPaid reports whether the row rw states beyond doubt that the whole invoice is paid: "Paid, do not pay", or

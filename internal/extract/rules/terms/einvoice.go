@@ -40,7 +40,7 @@ func (s Settlement) withData(res *doc.Result) Settlement {
 	if data.StatesPaid {
 		data.Notice = data.Mention // data has no column headings
 	}
-	data.Status = pickPlace(data.Status, text.findPaymentHint(res))
+	data.Status = pickPlace(data.Status, text.FindPaymentHint(res))
 	mentionsDebit := data.Debit.Finding == Stated || data.Debit.Finding == Unclear
 	if !mentionsDebit && data.Notice.Raw+data.Method.Raw+data.Status.Raw == "" {
 		return s
@@ -102,9 +102,9 @@ func typeset(lines []string) doc.Page {
 	return page
 }
 
-// findPaymentHint locates a sentence that suggests a payment which res does not deduct. On pages, the rules for amounts
-// record such a hint, but they do not read an e-invoice.
-func (t *Text) findPaymentHint(res *doc.Result) doc.Field {
+// FindPaymentHint locates a sentence that suggests a payment which res does not deduct. The rules for amounts record
+// such a hint while they read pages, so this is for an e-invoice's data and for stored results.
+func (t *Text) FindPaymentHint(res *doc.Result) doc.Field {
 	if len(payment.Deductions(res)) > 0 {
 		return doc.Field{}
 	}
