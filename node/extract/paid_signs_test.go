@@ -58,9 +58,15 @@ func TestDueDateHidesNoSignOfPayment(t *testing.T) {
 	}
 }
 
-func TestDueDateOutweighsACompanyNamedLikeACard(t *testing.T) {
+func TestDueDateOutweighsWordsWithoutContext(t *testing.T) {
 	t.Parallel()
-	if got := settlementOf(t, "below", "Printed by Master Systems Ltd.", true); got != "transfer" {
-		t.Errorf("got %s, want a transfer", got)
+	for _, note := range []string{
+		"Printed by Master Systems Ltd.", "TVA acquittée sur les encaissements", "Paid-up capital £50,000",
+		"Deposits paid are non-refundable.", "Large orders are carriage paid.",
+		"All goods remain the property of Dunstead Joinery Ltd until\npaid for in full.",
+	} {
+		if got := settlementOf(t, "below", note, true); got != "transfer" {
+			t.Errorf("%q: got %s, want a transfer", note, got)
+		}
 	}
 }

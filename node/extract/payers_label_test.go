@@ -14,10 +14,11 @@ func TestLabelDecidesWhoseAccountItIs(t *testing.T) {
 			"Buyer's IBAN:", "IBAN client :", "Uw rekeningnummer:", "Cuenta de cargo:", "Ihre bei uns hinterlegte IBAN:", "IBAN del cliente:",
 			"Your account on file:", "Account to be debited:", "Compte à débiter :", "Vostro IBAN:", "Su número de cuenta:", "Belastungskonto:",
 		},
-		"in question": {"Ihre gespeicherte IBAN:", "Your preferred IBAN:    ", "IBAN communiqué par le client :", "Su IBAN:"},
+		"in question": {"Ihre gespeicherte IBAN:", "Your preferred IBAN:    ", "IBAN communiqué par le client :", "Su IBAN:", "Client IBAN:"},
 		"payee's": {
 			"IBAN:", "Our IBAN:", "Ihre Zahlung bitte auf IBAN", "Uw betaling op rekeningnummer", "Votre virement sur IBAN", "Bonifico su IBAN",
 			"Vostro pagamento su IBAN", "Customer payments account:", "Cargo Bank IBAN:", "Thank you for your business IBAN:",
+			"Accredito su IBAN", "Bonifico bancario 30 gg su IBAN", "Código Cuenta Cliente:", "Client funds account:",
 		},
 	} {
 		for _, label := range labels {

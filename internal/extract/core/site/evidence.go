@@ -36,13 +36,14 @@ const czechCheck = "mod 11"
 
 // accountRules is the content of evidenceFile.
 type accountRules struct {
-	Abbreviations  []*accountForm `json:"abbreviations"`
-	Unlabelled     []*accountForm `json:"unlabelled"`
-	PayerLabels    []string       `json:"payer labels"`    // words before an unlabelled account that make it the buyer's
-	Payers         []string       `json:"payers"`          // words for the customer, for "your" and for debiting that make any account the buyer's
-	PossiblePayers []string       `json:"possible payers"` // words that do so in only one of their languages
-	PaymentNouns   []string       `json:"payment nouns"`   // parts of words that make "your" refer to the payment
-	LabelWords     []string       `json:"label words"`     // other words in the labels of these accounts
+	Abbreviations []*accountForm `json:"abbreviations"`
+	Unlabelled    []*accountForm `json:"unlabelled"`
+	PayerLabels   []string       `json:"payer labels"`   // words before an unlabelled account that make it the buyer's
+	Payers        []string       `json:"payers"`         // words for the customer, for "your" and for debiting that make any account the buyer's
+	UnclearLabels []string       `json:"unclear labels"` // whole labels that may name the buyer's account or the supplier's
+	PayeeLabels   []string       `json:"payee labels"`   // phrases with a word for a customer that name the supplier's account
+	PaymentNouns  []string       `json:"payment nouns"`  // parts of words that make "your" refer to the payment
+	LabelWords    []string       `json:"label words"`    // other words in the labels of these accounts
 }
 
 var payerLabel = pattern.Lazy(func() string { return `(?i)` + locale.OneOf(accountForms().PayerLabels) })

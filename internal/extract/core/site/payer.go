@@ -8,9 +8,6 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 )
 
-// trustAccount matches the account in which a supplier such as a solicitor receives money for its clients.
-var trustAccount = locale.NewPattern(`(?i)\bclient (?:bank )?{account labels}`)
-
 // EndsInPayersLabel reports whether before, the text that precedes an account, labels the account as the buyer's, as
 // "Buyer's IBAN:" does. The label must have no other words: "Customer payments account" is the supplier's.
 func EndsInPayersLabel(before string) bool {
@@ -19,7 +16,8 @@ func EndsInPayersLabel(before string) bool {
 	for _, payer := range accountForms().Payers {
 		rest = strings.ReplaceAll(rest, " "+payer+" ", " ")
 	}
-	return rest != label && !trustAccount.MatchString(label) && !slices.ContainsFunc(strings.Fields(rest), func(word string) bool {
+	isCertain := rest != label && !isPayeesLabel(label) && !slices.Contains(accountForms().UnclearLabels, strings.TrimSpace(label))
+	return isCertain && !slices.ContainsFunc(strings.Fields(rest), func(word string) bool {
 		return !slices.Contains(accountForms().LabelWords, word) && !namesAccount(word) && !locale.Is("numbers", word)
 	})
 }
@@ -32,10 +30,16 @@ func MayEndInPayersLabel(before string) bool {
 		return strings.HasPrefix(label, " "+payer+" ") || strings.HasSuffix(label, " "+payer+" ")
 	}
 	directsPayment := func(k locale.Kind) bool { return locale.Has(k, label) }
-	return slices.ContainsFunc(slices.Concat(rules.Payers, rules.PossiblePayers), isAtEdge) &&
-		slices.ContainsFunc(strings.Fields(label), namesAccount) && !trustAccount.MatchString(label) &&
+	return (slices.ContainsFunc(rules.Payers, isAtEdge) || slices.Contains(rules.UnclearLabels, strings.TrimSpace(label))) &&
+		slices.ContainsFunc(strings.Fields(label), namesAccount) && !isPayeesLabel(label) &&
 		!slices.ContainsFunc([]locale.Kind{"payments", "paying verbs", "transfers", "transfer verbs"}, directsPayment) &&
 		!slices.ContainsFunc(rules.PaymentNouns, func(noun string) bool { return strings.Contains(label, noun) })
+}
+
+// isPayeesLabel reports whether a normalised label names the supplier's account although it has a word for a customer, as
+// a solicitor's client account does.
+func isPayeesLabel(label string) bool {
+	return slices.ContainsFunc(accountForms().PayeeLabels, func(words string) bool { return strings.Contains(label, " "+words+" ") })
 }
 
 // normaliseLabel returns the words of the label at the end of before in lower case, each between spaces.

@@ -105,7 +105,7 @@ func (r *Reader) mentionsFailedPayment() bool {
 
 // paymentEvidence rates how strongly the text of row rw shows that the invoice is already paid. total is the
 // invoice's total. dueLater is true if the due date is after the invoice date. Paid invoices often keep that date, so it
-// only weakens a sign, and cancels none but the bare name of a payment method, which may also name a company.
+// only weakens a sign, and cancels none but a word for "paid" or a payment method without context.
 func (r *Reader) paymentEvidence(rw *layout.Row, total page.Candidate, dueLater bool) Payment {
 	text, repeatsTotal, part := rw.Text, false, false
 	for _, c := range r.page.CandidatesOnRow(rw.Index, doc.Money) {
@@ -148,17 +148,25 @@ func (r *Reader) paymentEvidence(rw *layout.Row, total page.Candidate, dueLater 
 		return Unpaid
 	case !paidWord && locale.Has("on delivery", text): // a term of payment
 		return Unpaid
-	case (paidWord || byCard && methods == 1 && isTransaction(rw)) && (rw.Index > total.Row || strings.HasSuffix(text, ".")),
-		byCard && methods == 1 && rw.Index > total.Row && !dueLater,
+	case (paidWord || byCard && methods == 1) && rw.Index > total.Row && !dueLater,
+		(paidWord || byCard && methods == 1) && isTransaction(rw, paidWord) && (rw.Index > total.Row || strings.HasSuffix(text, ".")),
 		byCard && slices.ContainsFunc(rw.Cells, func(c layout.Span) bool { return paymentMethodOnly.MatchString(rw.TextOf(c)) }):
 		return Hinted
 	}
 	return Unpaid
 }
 
-// isTransaction reports whether rw, which names a payment method, has a word for a payment or a date.
-func isTransaction(rw *layout.Row) bool {
-	return locale.Has("payments", rw.Text) || slices.ContainsFunc(rw.Dates(value.Hints{}), func(d value.DateSpan) bool { return !d.Loose })
+// isTransaction reports whether rw, which has a word for "paid" or else names a payment method, describes a payment of
+// this invoice, unlike "Paid-up capital" or a company that is named like a card.
+func isTransaction(rw *layout.Row, hasPaidWord bool) bool {
+	if slices.ContainsFunc(rw.Dates(value.Hints{}), func(d value.DateSpan) bool { return !d.Loose }) {
+		return true
+	}
+	if !hasPaidWord {
+		return locale.Has("payments", rw.Text)
+	}
+	return paymentMethod.MatchString(rw.Text) || slices.ContainsFunc([]locale.Kind{"invoices", "transfers", "advance terms"},
+		func(kind locale.Kind) bool { return locale.Has(kind, rw.Text) })
 }
 
 // declaresPaid reports whether the row rw states beyond doubt that the whole invoice is paid: "Paid, do not pay", or
