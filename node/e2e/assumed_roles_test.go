@@ -11,6 +11,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
@@ -115,12 +116,60 @@ func TestAssumedRoles(t *testing.T) {
 					}
 				} else if role == doc.TotalNote {
 					t.Errorf("the next invoice waits for %v with %+v", next.ReviewReasons, next.OpenHolds())
+				} else if next.Result.HasWarning(doc.WarnRoleAssumed) { // the same answer must not count twice
+					next = answerRole(t, node, next, role)
+					if got, _ := doc.Cents(payment.Proposed(next.Result).Amount); got != 2*paid || next.State != doc.StateDone {
+						t.Errorf("after the same answer, the next invoice has %+v and %+v", next.Result.Payment, next.Result.Totals)
+					}
 				}
 				if role != doc.TotalNote {
 					check(doc.TotalNote) // the answer can be taken back
 				}
 			})
 		}
+	}
+}
+
+// answerRole gives a role to the first loose amount of r, and approves r.
+func answerRole(t *testing.T, node nodetest.Replayer, r doc.Record, role doc.TotalRole) doc.Record {
+	t.Helper()
+	a := r.Result.LooseAmounts[0]
+	r, err := node.Review(t.Context(), r.ID, doc.Correction{AmountRoles: []doc.AmountRole{{Page: a.Page, Box: a.Box, Role: role}}, Approve: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+func TestAssumedRoleNeedsItsOwnAnswer(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	start := func() (nodetest.Replayer, func(int, string) doc.Record) {
+		node := nodetest.StartReplayer(t, false)
+		return node, func(n int, rows string) doc.Record {
+			r, err := node.Process(t.Context(), "bill.pdf", storageInvoice(n, rows), client.SubmitOptions{})
+			if err != nil {
+				t.Fatal(err)
+			}
+			return r
+		}
+	}
+	const taxed = "Net total=600.00;VAT 20 %=120.00;Total=720.00;"
+	node, process := start()
+	if _, err := node.Review(t.Context(), process(1, taxed+"Other=-50.00;Amount due=670.00").ID, doc.Correction{Approve: true}); err != nil {
+		t.Fatal(err)
+	}
+	if r := process(2, taxed+"Other=50.00;Amount due=770.00"); r.State != doc.StateReview {
+		t.Errorf("a label that was a deduction has confirmed a previous balance: %+v", r.Result.LooseAmounts)
+	}
+
+	const untaxed = "Subtotal=600.00;Other=50.00;Total=650.00"
+	node, process = start()
+	first := answerRole(t, node, process(1, untaxed), doc.TotalNote)
+	second := process(2, untaxed)
+	answerRole(t, node, first, doc.TotalArrears)
+	if r, err := node.Get(t.Context(), second.ID); err != nil || second.State != doc.StateDone || r.State != doc.StateReview {
+		t.Errorf("the second invoice was %s, and is %s after the answer has changed: %v", second.State, r.State, err)
 	}
 }
 

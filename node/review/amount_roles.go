@@ -24,6 +24,7 @@ func applyAmountRoles(r *doc.Result, t doc.Type, c *doc.Correction, labels map[s
 	r.LooseAmounts = slices.Clone(r.LooseAmounts)
 	changes, places := map[string]int64{}, map[string][]doc.Place{}
 	var answered []int
+	var isReadTwice bool
 	for _, answer := range c.AmountRoles {
 		i := slices.IndexFunc(r.LooseAmounts, func(a doc.LooseAmount) bool { return a.IsAt(answer.Page, answer.Box) })
 		if i < 0 || slices.Contains(answered, i) {
@@ -38,6 +39,9 @@ func applyAmountRoles(r *doc.Result, t doc.Type, c *doc.Correction, labels map[s
 		if former.Role == "" && answer.Role != doc.TotalNote && a.AssumedRole == "" {
 			former.Role = countedRole(*r, *a)
 		}
+		for _, field := range fieldsThatRepeat(*r, *a) {
+			changes[field], isReadTwice = changes[field]-amountIn(*r, field), true
+		}
 		addToFields(changes, former, -1)
 		a.Role, a.Source, answered = answer.Role, doc.FromPerson, append(answered, i)
 		addToFields(changes, *a, 1)
@@ -47,6 +51,9 @@ func applyAmountRoles(r *doc.Result, t doc.Type, c *doc.Correction, labels map[s
 	isAssumed := func(i int) bool { return r.LooseAmounts[i].AssumedRole != "" }
 	if net := amountIn(before, totals.FieldNet); net == amountIn(before, totals.FieldGross) || net != 0 && slices.ContainsFunc(answered, isAssumed) {
 		changes[totals.FieldNet] = changes[totals.FieldGross] - changes[totals.FieldTax]
+	}
+	if isReadTwice {
+		fitTotalsToAmountDue(before, changes)
 	}
 	hasCreditBalance := slices.ContainsFunc(answered, func(i int) bool {
 		return r.LooseAmounts[i].AssumedRole == doc.TotalArrears && r.LooseAmounts[i].Negative

@@ -28,7 +28,8 @@ func storeAmounts(t doc.Type, res *doc.Result, pages []doc.Page, match *template
 		return hasMore
 	}
 	var open []doc.LooseAmount
-	for _, a := range newInvoice(t, *res, pages).findAssumedRoles() {
+	v := newInvoice(t, *res, pages)
+	for _, a := range v.findAssumedRoles() {
 		i := slices.IndexFunc(former, func(o doc.LooseAmount) bool {
 			return o.Role != "" && o.AssumedRole == a.AssumedRole && o.IsAt(a.Page, a.Box)
 		})
@@ -38,7 +39,7 @@ func storeAmounts(t doc.Type, res *doc.Result, pages []doc.Page, match *template
 			}
 		} else if approval := match.FindAssumedRole(t, res.Fields, a); approval != "" {
 			res.LooseAmounts = append(res.LooseAmounts, dismissAmount(t, res, a, approval))
-		} else {
+		} else if a.AssumedRole != doc.TotalTax || !v.isTaxConfirmed(true) { // an answer comes first, so that it can be withdrawn
 			open = append(open, a)
 		}
 	}
@@ -71,7 +72,7 @@ func (v *invoice) findAssumedRoles() (out []doc.LooseAmount) {
 	} else if !v.isBalanceConfirmed(balance) {
 		add(doc.TotalArrears, balance, signed(balance.Value) < 0)
 	}
-	if tax := v.fieldAt(validate.SumsOf(v.docType).Tax); !v.isTaxConfirmed(tax) {
+	if tax := v.fieldAt(validate.SumsOf(v.docType).Tax); !v.isTaxConfirmed(false) {
 		add(doc.TotalTax, tax, signed(tax.Value) < 0)
 	}
 	return out
@@ -134,10 +135,11 @@ func (v *invoice) isBalanceConfirmed(balance doc.Field) bool {
 	return isNamed && !isSwapped && v.isPrinted(v.total())
 }
 
-// isTaxConfirmed reports whether tax, if it is printed, is named as a tax. A printed rate, a heading or a learned position
-// is enough only for a usual share of the total whose label names nothing else.
-func (v *invoice) isTaxConfirmed(tax doc.Field) bool {
+// isTaxConfirmed reports whether the tax, if it is printed, is named as a tax. A printed rate, a heading or, with byLayout, a
+// learned position is enough only for a usual share of the total whose label names nothing else.
+func (v *invoice) isTaxConfirmed(byLayout bool) bool {
 	const maxUsualPercent = 35
+	tax := v.fieldAt(validate.SumsOf(v.docType).Tax)
 	if signed(tax.Value) == 0 || isExact(tax) || !v.isPrintedInPlace(tax) {
 		return true
 	}
@@ -146,7 +148,7 @@ func (v *invoice) isTaxConfirmed(tax doc.Field) bool {
 	hasRate := slices.ContainsFunc(v.calculation.Taxes, func(share totals.Tax) bool {
 		return share.Tax != 0 && share.Rate != "" && v.isRatePrinted(signed(share.Rate))
 	}) || slices.ContainsFunc(percentagesOn(v.text.Rows), func(rate int64) bool { return isTaxOf(amount, rate, net) })
-	hasPosition := v.hasHeading(tax, "taxes", len(v.text.Rows)) || slices.Contains(tax.Checks, lesson.FromTemplate)
+	hasPosition := v.hasHeading(tax, "taxes", len(v.text.Rows)) || byLayout && slices.Contains(tax.Checks, lesson.FromTemplate)
 	isDuty := slices.ContainsFunc(v.rowsAt(tax), func(row *layout.Row) bool {
 		return locale.HasPrefix("duties", row.Text) && len(v.amountsOn(row, tax)) == 1
 	})

@@ -97,7 +97,8 @@ var formerHabits = map[doc.TotalRole]string{
 }
 
 // FindAssumedRole is like FindNote for an amount with an assumed role, but only within the layout. Without an answer,
-// a balance or a deduction is also confirmed by an approval that had its label. fs are the fields of a document of type t.
+// a balance or a deduction is also confirmed by an approval that had its label, unless the label had another role there.
+// fs are the fields of a document of type t.
 func (m *Match) FindAssumedRole(t doc.Type, fs []doc.Field, a doc.LooseAmount) string {
 	if m == nil || len(m.Samples) == 0 || labelOf(a) == "" {
 		return ""
@@ -116,7 +117,14 @@ func (m *Match) FindAssumedRole(t doc.Type, fs []doc.Field, a doc.LooseAmount) s
 	if a.AssumedRole == doc.TotalTax {
 		return ""
 	}
-	return m.FindLabel(t, fs, doc.Field{Page: a.Page, Box: &a.Box})
+	names := amountFieldsOf(t)
+	alike := Match{page: m.page, Samples: slices.DeleteFunc(slices.Clone(m.Samples), func(s *Sample) bool {
+		if a.AssumedRole == doc.TotalArrears {
+			return s.amount(names.balance) == 0
+		}
+		return s.Value(names.due) != "" && s.amount(names.total)+s.amount(names.balance)-s.amount(names.due) >= unit
+	})}
+	return alike.FindLabel(t, fs, doc.Field{Page: a.Page, Box: &a.Box})
 }
 
 // FindNote returns the name, as in doc.Result.Models, of the latest approval that answered the same words and amount for
