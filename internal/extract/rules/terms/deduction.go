@@ -13,6 +13,7 @@ import (
 
 var (
 	percentageOnly = pattern.New(`^\d[\d.,]* ?%$`)
+	share          = pattern.New(`\d[\d.,]* ?%|[½¼¾⅓]|\b[1-3]/[2-4]\b`)
 	zeroPercent    = pattern.New(`(?:^|[^\d.,])0(?:[.,]0+)? ?%`)
 )
 
@@ -47,4 +48,14 @@ func statesDeductedShare(text string) bool {
 	}
 	const maxWords = 10 // a longer sentence without a word for a deposit is a general term
 	return isPaid && len(strings.Fields(text)) <= maxWords && !hasAny(text, "taxes", "discounts", "cash discounts", "late fees", "fees", "carriage")
+}
+
+// listShares returns the percentages and fractions in s and beside it. An answer about one share does not hold for another.
+func listShares(s sentence) string {
+	text := s.text + " " + beside(s.last, 1)
+	var shares string
+	for _, at := range share.FindAllStringIndex(text, -1) {
+		shares += text[at[0]:at[1]]
+	}
+	return shares
 }

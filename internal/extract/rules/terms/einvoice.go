@@ -26,7 +26,9 @@ const maxDataWords = 5000
 
 var (
 	subjectCode = pattern.New(`(?m)^#[A-Z]{3}#`) // begins a note in UBL
-	wrappedLine = pattern.New(`(:)\s*\n|\n\s*(\p{Ll})`)
+	// shortLastWord matches the end of a sentence that a page's rules take for an abbreviation.
+	shortLastWord = pattern.New(`( \p{Ll}{2}\.) (\p{Lu})`)
+	wrappedLine   = pattern.New(`(:)\s*\n|\n\s*(\p{Ll})`)
 )
 
 // withData returns s with the signs in the notes, the payment terms and the payment means text of the e-invoice res.
@@ -63,7 +65,7 @@ func listDataLines(res *doc.Result) (lines []string) {
 			return
 		}
 		text, left := wrappedLine.ReplaceAllString(subjectCode.ReplaceAllString(cmp.Or(f.Raw, f.Value), ""), "$1 $2"), maxDataWords
-		for line := range strings.Lines(text) {
+		for line := range strings.Lines(shortLastWord.ReplaceAllString(text, "$1\n$2")) {
 			words := strings.Fields(line)
 			words = words[:min(len(words), left)]
 			if left -= len(words); len(words) == 0 {

@@ -78,7 +78,7 @@ func (s sentence) continuesIn(next layout.Piece) bool {
 	}
 	start, _ := utf8.DecodeRuneInString(next.Text)
 	end, _ := utf8.DecodeLastRuneInString(s.text)
-	return unicode.IsLower(start) || end == ':' ||
+	return unicode.IsLower(start) || end == ':' && !strings.HasSuffix(next.Text, ":") || // labels stand below each other
 		!strings.ContainsRune(".!?", end) && strings.Count(s.last.Text, " ")+1 >= minWrappedWords
 }
 

@@ -39,11 +39,14 @@ func (t *Text) readSettlement(res *doc.Result) Settlement {
 	facts := res.Facts()
 	for _, o := range t.sentences {
 		if (t.isDoubtfulStatus(o, facts) || t.isPaymentDate(o, facts) || isOpenDeduction(o, res)) && !isLineItem(res, t.fieldAt(o)) {
-			s.Status, wordings = t.fieldAt(o), append(wordings, stripVariables(o.text))
+			s.Status, wordings = t.fieldAt(o), append(wordings, stripVariables(o.text)+listShares(o))
 		}
 		if locale.Has("payment methods", o.text) && !locale.Has("transfers", o.text) && !isLineItem(res, t.fieldAt(o)) {
 			s.Mention, wordings = t.fieldAt(o), append(wordings, describeValue(t.withValue(o), facts))
 		}
+	}
+	if other := t.findOtherAmountDue(res); other.Raw != "" {
+		s.Status, wordings = other, append(wordings, other.Raw) // an answer holds only for the same amount
 	}
 	for _, named := range slices.Backward(t.namedMethods()) {
 		s.Method, wordings = t.fieldAt(named), append(wordings, stripVariables(named.text))

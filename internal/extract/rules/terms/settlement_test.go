@@ -120,3 +120,21 @@ func TestAnswersDependOnValues(t *testing.T) {
 		}
 	}
 }
+
+func TestStatusBelowOtherLabels(t *testing.T) {
+	const header = "Invoice number:     A7213\nDue date:           15 December 2026\nPayment status:     "
+	for status, want := range map[string]bool{"Completed": true, "Unpaid": false} {
+		if got := readSettlement(header+status).Status.Raw != ""; got != want {
+			t.Errorf("%s: the status is in question: %t, want %t", status, got, want)
+		}
+	}
+}
+
+func TestAnswerHoldsOnlyForTheSameShare(t *testing.T) {
+	answer := readSettlement("Deposit paid: 50%").Choice(doc.PayByTransfer)
+	for text, want := range map[string]bool{"Deposit paid: 50%": true, "Deposit paid: 100%": false} {
+		if got := readSettlement(text).IsAnsweredBy(answer); got != want {
+			t.Errorf("%q is answered: %t, want %t", text, got, want)
+		}
+	}
+}
