@@ -57,11 +57,17 @@ func (v *invoice) checkTaxTreatment(p doc.PaymentInstruction) []Failure {
 func (v *invoice) checkPayee(p doc.PaymentInstruction) []Failure {
 	f, accounts := payment.AccountField(&v.Result), payment.Accounts(&v.Result)
 	isRemembered := payment.IsPayeeRemembered(&v.Result) && (f.Value == "" || accept.Has(f, accept.PaymentChoice))
-	if signed(p.Amount) <= 0 || isRemembered || v.field(grossField).Source == doc.FromXML || accept.Has(f, accept.NewAccount) {
+	if signed(p.Amount) <= 0 || isRemembered || accept.Has(f, accept.NewAccount) {
 		return nil
 	}
 	ask := func(cause doc.Field) []Failure {
 		return []Failure{{Field: cmp.Or(f.Name, accountField), Warning: doc.NewWarning(doc.WarnPayeeUnconfirmed), cause: cause}}
+	}
+	if v.field(grossField).Source == doc.FromXML { // the data selects the account
+		if other := v.paymentText().FindOtherPayee(&v.Result); other.Raw != "" && p.Method == doc.PayByTransfer {
+			return ask(other)
+		}
+		return nil
 	}
 	isPayees := f.Source == doc.FromBarcode || accept.Has(f, accept.KnownAccount)
 	isTransfer := p.Method == doc.PayByTransfer

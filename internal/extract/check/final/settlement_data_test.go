@@ -80,3 +80,20 @@ func TestSettlementInEInvoiceData(t *testing.T) {
 		}
 	}
 }
+
+func TestAssignmentInEInvoiceData(t *testing.T) {
+	const assigned = "Die Forderung wurde an die ABC Factoring GmbH abgetreten."
+	for note, want := range map[string]bool{
+		assigned + " Zahlungen nur auf IBAN DE02 1203 0000 0000 2020 51.": true,
+		assigned + " Zahlungen nur auf IBAN DE89 3704 0044 0532 0130 00.": false,
+		assigned: false, "Weitere Bankverbindung: DE02 1203 0000 0000 2020 51": false,
+	} {
+		res := doc.Result{Type: types.Invoice}
+		for name, v := range map[string]string{grossField: "120.00", dueField: "120.00", "iban": "DE89370400440532013000", "notes": note} {
+			res.Fields = append(res.Fields, doc.Field{Name: name, Value: v, Raw: v, Source: doc.FromXML, Confidence: 1, Accepted: true})
+		}
+		if Apply(papertest.Type(t, types.Invoice), &res, nil); res.HasWarning(doc.WarnPayeeUnconfirmed) != want {
+			t.Errorf("%q: got the warnings %q, want the question about the account: %t", note, res.Warnings, want)
+		}
+	}
+}

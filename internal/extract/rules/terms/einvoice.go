@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
 	"github.com/recto-edge/recto/internal/extract/core/pattern"
 	"github.com/recto-edge/recto/internal/extract/core/payment"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -25,6 +26,7 @@ const (
 const maxDataWords = 5000
 
 var (
+	printedIBAN = pattern.New(`\b[A-Z]{2}\d\d(?: ?[A-Z\d]{4}){2,7}(?: ?\d[A-Z\d]{0,2})?\b`)
 	subjectCode = pattern.New(`(?m)^#[A-Z]{3}#`) // begins a note in UBL
 	// shortLastWord matches the end of a sentence that a page's rules take for an abbreviation.
 	shortLastWord = pattern.New(`( \p{Ll}{2}\.) (\p{Lu})`)
@@ -55,6 +57,34 @@ func (s Settlement) withData(res *doc.Result) Settlement {
 	s.StatesPaid, s.namesPeriod, s.hasWords = s.StatesPaid || data.StatesPaid, s.namesPeriod || data.namesPeriod, true
 	s.words, s.values, s.context = s.words+data.words, s.values+data.values, s.context+data.context
 	return s
+}
+
+// FindOtherPayee locates an assignment, on the pages or in the texts of the e-invoice res, that directs the payment to an
+// IBAN other than the payee's.
+func (t *Text) FindOtherPayee(res *doc.Result) doc.Field {
+	if place := t.findAssignmentToOther(res); place.Raw != "" {
+		return place
+	}
+	if lines := listDataLines(res); len(lines) > 0 {
+		return unplace(Read([]doc.Page{typeset(lines)}).findAssignmentToOther(res))
+	}
+	return doc.Field{}
+}
+
+func (t *Text) findAssignmentToOther(res *doc.Result) doc.Field {
+	for i, s := range t.sentences {
+		if !isAssignment(s) {
+			continue
+		}
+		for _, near := range t.sentences[i:min(i+2, len(t.sentences))] {
+			for _, at := range printedIBAN.FindAllStringSubmatchIndex(near.text, -1) {
+				if iban := value.Compact(near.text[at[0]:at[1]]); value.IsValidIBAN(iban) && iban != payment.AccountField(res).Value {
+					return t.fieldAt(s)
+				}
+			}
+		}
+	}
+	return doc.Field{}
 }
 
 // listDataLines returns the lines of the texts of the e-invoice res that may concern its settlement.
