@@ -8,6 +8,9 @@ import (
 	"os"
 	"os/exec"
 	"syscall"
+	"time"
+
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 // Process is a node that has been started.
@@ -74,8 +77,11 @@ func (p *Process) Kill() {
 	}
 }
 
-// Stop shuts the node down gracefully, and waits until it has ended.
-func (p *Process) Stop() error { return errors.Join(p.process.Signal(syscall.SIGTERM), p.Wait()) }
+// Stop shuts the node down gracefully, and waits until it has ended. After deadline.Event, it kills the node.
+func (p *Process) Stop() error {
+	defer time.AfterFunc(deadline.Event, p.Kill).Stop()
+	return errors.Join(p.process.Signal(syscall.SIGTERM), p.Wait())
+}
 
 // Signal sends s to the process. It does nothing if p is nil or has ended.
 func (p *Process) Signal(s syscall.Signal) error {
