@@ -62,7 +62,7 @@ func TestDueDateOutweighsWordsWithoutContext(t *testing.T) {
 	t.Parallel()
 	for _, note := range []string{
 		"Printed by Master Systems Ltd.", "TVA acquittée sur les encaissements", "Paid-up capital £50,000",
-		"Deposits paid are non-refundable.", "Large orders are carriage paid.",
+		"Deposits paid are non-refundable.", "Large orders are carriage paid.", "Pay online now\n\nPayPal",
 		"All goods remain the property of Dunstead Joinery Ltd until\npaid for in full.",
 	} {
 		if got := settlementOf(t, "below", note, true); got != "transfer" {

@@ -150,7 +150,7 @@ func (r *Reader) paymentEvidence(rw *layout.Row, total page.Candidate, dueLater 
 		return Unpaid
 	case (paidWord || byCard && methods == 1) && rw.Index > total.Row && !dueLater,
 		(paidWord || byCard && methods == 1) && isTransaction(rw, paidWord) && (rw.Index > total.Row || strings.HasSuffix(text, ".")),
-		byCard && slices.ContainsFunc(rw.Cells, func(c layout.Span) bool { return paymentMethodOnly.MatchString(rw.TextOf(c)) }):
+		byCard && !dueLater && slices.ContainsFunc(rw.Cells, func(c layout.Span) bool { return paymentMethodOnly.MatchString(rw.TextOf(c)) }):
 		return Hinted
 	}
 	return Unpaid
