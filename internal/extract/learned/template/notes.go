@@ -120,7 +120,8 @@ func (m *Match) FindAssumedRole(t doc.Type, fs []doc.Field, a doc.LooseAmount) s
 	names := amountFieldsOf(t)
 	alike := Match{page: m.page, Samples: slices.DeleteFunc(slices.Clone(m.Samples), func(s *Sample) bool {
 		if a.AssumedRole == doc.TotalArrears {
-			return s.amount(names.balance) == 0
+			addsToTotal := s.amount(names.due)-s.amount(names.total) >= unit && s.amount(totals.FieldOf(doc.TotalCharge)) == 0
+			return s.amount(names.balance) == 0 && (a.Negative || !addsToTotal)
 		}
 		return s.Value(names.due) != "" && s.amount(names.total)+s.amount(names.balance)-s.amount(names.due) >= unit
 	})}
