@@ -163,6 +163,14 @@ func TestAssumedRoleNeedsItsOwnAnswer(t *testing.T) {
 		t.Errorf("a label that was a deduction has confirmed a previous balance: %+v", r.Result.LooseAmounts)
 	}
 
+	node, process = start()
+	if _, err := node.Review(t.Context(), process(1, taxed+"Shipping=50.00;Amount due=770.00").ID, doc.Correction{Approve: true}); err != nil {
+		t.Fatal(err)
+	}
+	if r := process(2, taxed+"Shipping=50.00;Amount due=770.00"); !r.Result.HasWarning(doc.WarnRoleAssumed) && payment.Proposed(r.Result).Amount != "1540.00" {
+		t.Errorf("a charge was taken for a previous balance without a question: %+v", r.Result.LooseAmounts)
+	}
+
 	const untaxed = "Subtotal=600.00;Other=50.00;Total=650.00"
 	node, process = start()
 	first := answerRole(t, node, process(1, untaxed), doc.TotalNote)

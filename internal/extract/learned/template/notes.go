@@ -114,7 +114,8 @@ func (m *Match) FindAssumedRole(t doc.Type, fs []doc.Field, a doc.LooseAmount) s
 			return ModelPrefix + s.Digest()
 		}
 	}
-	if a.AssumedRole == doc.TotalTax {
+	charge := lookup.FieldOrZero(fs, totals.FieldOf(doc.TotalCharge))
+	if a.AssumedRole == doc.TotalTax || charge.Box != nil && a.IsAt(charge.Page, *charge.Box) {
 		return ""
 	}
 	names := amountFieldsOf(t)
