@@ -71,7 +71,7 @@ type Provider struct {
 	URL       string            `json:"url"` // base URL, such as https://api.openai.com/v1
 	Model     string            `json:"model"`
 	On        bool              `json:"on"`            // enabled
-	LAN       bool              `json:"lan,omitempty"` // on premises: tried first; refused if its address is public
+	LAN       bool              `json:"lan,omitempty"` // on premises: refused if its address is public
 	Abilities ModelCapabilities `json:"abilities"`
 	Prices    *Prices           `json:"prices,omitempty"`    // nil means unknown and blocks requests; free on the LAN
 	Pictures  *ImageTokenRule   `json:"pictures,omitempty"`  // nil means unknown and blocks images; free on the LAN
@@ -85,6 +85,9 @@ type Provider struct {
 	// Confirms makes the model an independent second reader: it reads every document that no confirmed layout covers,
 	// and a value on which it agrees with local extraction is accepted. It is meant for large models.
 	Confirms bool `json:"confirms,omitempty"`
+	// Standby means that the model is asked only where a route names it, because a later setup has chosen another
+	// external model.
+	Standby bool `json:"standby,omitempty"`
 }
 
 // RateLimits are the limits on the requests to one model. Where a limit is zero, Recto adapts to the model's responses.
@@ -149,6 +152,8 @@ type EgressRule struct {
 	Field  string          `json:"field,omitempty"`  // field name
 	Source string          `json:"source,omitempty"` // channel that the document came through: http, folder, cli …
 	Allow  DisclosureLevel `json:"allow"`
+	// Provider names the only model to which the rule applies. If it is empty, the rule applies to all external models.
+	Provider string `json:"provider,omitempty"`
 }
 
 // EgressPolicy defines which data may be sent to external LLM providers. Without a rule, nothing may be sent. The
@@ -157,15 +162,28 @@ type EgressPolicy struct {
 	Rules []EgressRule `json:"rules,omitempty"`
 }
 
+// For returns the policy that applies to the named provider.
+func (p EgressPolicy) For(provider string) EgressPolicy {
+	var out EgressPolicy
+	for _, r := range p.Rules {
+		if r.Provider == "" || r.Provider == provider {
+			r.Provider = ""
+			out.Rules = append(out.Rules, r)
+		}
+	}
+	return out
+}
+
 // MaxDisclosure returns how much of a document may be sent to an external LLM provider to extract the named field. source
 // is the channel that the document came through, such as http or folder. The strictest matching rule wins, so
-// "never" overrides all others. An unknown level counts as "never".
+// "never" overrides all others. An unknown level counts as "never". Rules for a single provider count only in the
+// policy that [EgressPolicy.For] returns.
 func (p EgressPolicy) MaxDisclosure(docType, field, source string) DisclosureLevel {
 	allowed := DisclosureLevel("")
 	for _, r := range p.Rules {
 		hit := (r.Type == "" || r.Type == docType) && (r.Field == "" || r.Field == field) && (r.Source == "" || r.Source == source)
 		switch {
-		case !hit:
+		case !hit || r.Provider != "":
 		case !slices.Contains(CloudForms, r.Allow):
 			return CloudNever
 		case allowed == "" || r.Allow.Within(allowed):
@@ -183,6 +201,8 @@ type SpendingLimit struct {
 	Type   string `json:"type,omitempty"`   // document type; empty: any
 	Source string `json:"source,omitempty"` // channel; empty: any
 	Micros int64  `json:"micros"`           // millionths of the configured currency
+	// Provider names the only model whose requests count. If it is empty, those of all external models do.
+	Provider string `json:"provider,omitempty"`
 }
 
 // The periods of a spending limit.
@@ -202,13 +222,14 @@ type DeferralRule struct {
 	Priority Priority `json:"priority,omitempty"` // priority that the document was submitted with
 	From     string   `json:"from"`               // start of the window
 	Due      string   `json:"due"`                // deadline; no document waits beyond it
+	Provider string   `json:"provider,omitempty"` // the only model whose requests are deferred; empty: all
 }
 
 // CloudSettings holds all LLM settings that an administrator can change.
 //
 // Deprecated: Use [LLMSettings].
 type CloudSettings struct {
-	Providers      []Provider     `json:"providers,omitempty"` // tried in this order, LAN providers first
+	Providers      []Provider     `json:"providers,omitempty"` // see Routes for their order
 	Trying         []Provider     `json:"trying,omitempty"`    // changes awaiting approval; the same name in Providers is used until then
 	Before         []Provider     `json:"before,omitempty"`    // Providers before the last approval, for rollback
 	Policy         EgressPolicy   `json:"policy"`
@@ -222,6 +243,8 @@ type CloudSettings struct {
 	// MaxPages is the number of a document's pages that a model may receive, or AllPages. Zero keeps the limits of
 	// release 0.10.0: as much text as fits into one request, and three page images.
 	MaxPages int `json:"max_pages,omitempty"`
+	// Routes holds at most one route for all types and one for each type. A change in which it is nil keeps the routes.
+	Routes []ModelRoute `json:"routes,omitzero"`
 }
 
 // AllPages is the value of LLMSettings.MaxPages that lets a model read whole documents.
@@ -282,6 +305,7 @@ type EgressRequest struct {
 	Attempt  int             `json:"attempt"`            // 1 for the first
 	Trial    bool            `json:"trial,omitempty"`    // an evaluation on a reviewed document; the model need not be enabled
 	Batch    bool            `json:"batch,omitempty"`    // sent in a batch file and processed asynchronously
+	Step     int             `json:"step,omitempty"`     // as ModelStep.Number; 0 for a request outside a route
 }
 
 // EgressOutcome is the result of an outbound LLM request.

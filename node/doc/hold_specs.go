@@ -29,6 +29,7 @@ const (
 	HoldAdvancePayment    HoldCode = "advance_payment"
 	HoldNewAccount        HoldCode = "new_account"
 	HoldBlockedSupplier   HoldCode = "blocked_supplier"
+	HoldModelsDiffer      HoldCode = "models_differ"
 )
 
 // Holds from the comparison with the confirmed documents in the same layout. Each change is a hold of its own.
@@ -47,14 +48,15 @@ const (
 
 // Holds that follow from settings and from the state of processing.
 const (
-	HoldReviewAll      HoldCode = "review_all"
-	HoldDeferralLimit  HoldCode = "deferral_limit"
-	HoldReadingPending HoldCode = "reading_pending"
-	HoldModelSample    HoldCode = "model_sample"
-	HoldLateAnswer     HoldCode = "late_answer"
-	HoldTotalsConflict HoldCode = "totals_conflict"
-	HoldUnmatched      HoldCode = "unmatched_notice"
-	HoldUnspecified    HoldCode = "unspecified"
+	HoldReviewAll       HoldCode = "review_all"
+	HoldDeferralLimit   HoldCode = "deferral_limit"
+	HoldReadingPending  HoldCode = "reading_pending"
+	HoldRouteUnfinished HoldCode = "route_unfinished"
+	HoldModelSample     HoldCode = "model_sample"
+	HoldLateAnswer      HoldCode = "late_answer"
+	HoldTotalsConflict  HoldCode = "totals_conflict"
+	HoldUnmatched       HoldCode = "unmatched_notice"
+	HoldUnspecified     HoldCode = "unspecified"
 )
 
 // Holds that a node derives whenever it decides about a document: from its values, its supplier and other documents.
@@ -158,6 +160,8 @@ var holdSpecs = map[HoldCode]holdSpec{
 		sentence: "The page does not support an amount, a payment or the currency. Check the totals against the page."},
 	HoldLooseAmount: {reason: ReasonWarning, approval: true, secondReader: true, answer: hasAmountRole,
 		sentence: "An amount belongs to no item, tax or total. Check whether it changes the amount to pay."},
+	HoldModelsDiffer: {reason: ReasonWarning, correction: true, approval: true, typeChange: true,
+		sentence: "Two language models read this differently. Check it against the page."},
 	HoldCancelled: {reason: ReasonCancelled, answer: acknowledges(ReasonCancelled),
 		sentence: "The document is marked as cancelled. Check whether it is still valid."},
 	HoldAdvancePayment: {reason: ReasonAdvancePayment, answer: acknowledges(ReasonAdvancePayment),
@@ -195,6 +199,8 @@ var holdSpecs = map[HoldCode]holdSpec{
 		sentence: "Too many delivered documents of this type have not been checked yet. Check the change, and approve the document."},
 	HoldReadingPending: {reason: ReasonApprovalRequired, approval: true, secondReader: true, typeChange: true,
 		sentence: "The second reader has not read the document yet. Wait for it, or check the values yourself."},
+	HoldRouteUnfinished: {reason: ReasonWarning, approval: true, secondReader: true, typeChange: true,
+		sentence: "A further language model should have read the document, but could not. Check the values against the page."},
 	HoldModelSample: {reason: ReasonApprovalRequired, approval: true, typeChange: true,
 		sentence: "A language model completed this document, and it was selected for review. Check the values against the page."},
 	HoldLateAnswer: {reason: ReasonWarning, approval: true,

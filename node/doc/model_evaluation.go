@@ -21,6 +21,14 @@ type ModelTrial struct {
 	Fields    []EvaluationField `json:"fields,omitempty"`
 	Error     string            `json:"error,omitempty"`
 	Approved  bool              `json:"approved,omitempty"`
+
+	// Route is set if a route was evaluated. Provider is then its first model, and Steps has the results of each step.
+	Route *ModelRoute      `json:"route,omitempty"`
+	Steps []StepStatistics `json:"steps,omitempty"`
+	// Passed counts the documents that the route would have finished without a doubt, and PassedWrong those of them in
+	// which a value differs from the review.
+	Passed      int `json:"passed,omitempty"`
+	PassedWrong int `json:"passed_wrong,omitempty"`
 }
 
 // EvaluationField holds a model's results for one field across all documents of an evaluation.
@@ -52,6 +60,8 @@ type TrialPlan struct {
 // Deprecated: Use [EvaluationOptions].
 type TrialWish struct {
 	Documents int `json:"documents,omitempty"` // maximum; 0 means 50
+	// Route, if not nil, is evaluated in place of a single model.
+	Route *ModelRoute `json:"route,omitempty"`
 }
 
 // ModelForecast estimates the LLM requests, cost and time for a number of documents, based on recent documents.

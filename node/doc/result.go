@@ -64,6 +64,11 @@ type Alternative struct {
 	Confidence float64 `json:"confidence"`
 	// Source is FromLLMLocal or FromLLMCloud if a language model suggested the value, and empty otherwise.
 	Source Source `json:"source,omitempty"`
+	// Model names the model of a route that read the value in place of the one shown. Value is then empty if that model
+	// read none. Page and Box locate the value, if it is printed.
+	Model string `json:"model,omitempty"`
+	Page  int    `json:"page,omitempty"`
+	Box   *Box   `json:"box,omitempty"`
 }
 
 // Route says which rung of the ladder answered for the whole document.
@@ -151,6 +156,11 @@ type Result struct {
 	// LineItemStatus states whether the line items of an invoice are complete. It is empty for other types and in
 	// results of earlier releases.
 	LineItemStatus LineItemStatus `json:"line_items_status,omitempty"`
+	// Steps lists the language models that were asked, in order. It is empty in results of earlier releases.
+	Steps []ModelStep `json:"steps,omitempty"`
+	// OtherValues holds what only a model whose answer is not shown has read: values of fields that the result lacks, and
+	// tables with the rows that it lacks. They are offers for a reviewer, and no part of the result's data.
+	OtherValues []Field `json:"other_values,omitempty"`
 }
 
 // Supplier is a supplier of the site as its list names them.

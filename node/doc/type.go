@@ -32,6 +32,8 @@ type Type struct {
 	AlwaysAsk bool `json:"always_ask,omitempty"`
 	// Kind states whether the documents are invoices. If it is empty, [Type.EffectiveKind] derives it from the fields.
 	Kind TypeKind `json:"kind,omitempty"`
+	// Instructions is a text that a language model receives with every request for the values of this type.
+	Instructions string `json:"instructions,omitempty"`
 }
 
 // FieldSpec is one field of a type.

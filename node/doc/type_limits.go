@@ -27,6 +27,9 @@ func (t Type) checkLimits() error {
 	if len(specs) > maxTypeFields {
 		return Errorf(Invalid, "type %s has more than %d fields and columns: remove some", t.Name, maxTypeFields)
 	}
+	if utf8.RuneCountInString(t.Instructions) > maxDescription {
+		return Errorf(Invalid, "type %s: the instructions for the model are longer than %d characters: shorten them", t.Name, maxDescription)
+	}
 	terms, total := slices.Concat([]string{t.Title}, t.Keywords, t.Checks), 0
 	for _, f := range specs {
 		terms = append(append(append(terms, f.Title), f.Labels...), f.Aliases...)

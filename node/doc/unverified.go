@@ -35,7 +35,7 @@ func (r Result) WithoutUnverified() Result {
 	if slices.ContainsFunc(r.Fields, func(f Field) bool { return f.Type == Money && f.isUnverified() }) {
 		r.Totals = nil
 	}
-	r.Fields = slices.DeleteFunc(slices.Clone(r.Fields), Field.isUnverified)
+	r.Fields, r.OtherValues = slices.DeleteFunc(slices.Clone(r.Fields), Field.isUnverified), nil
 	for i, f := range r.Fields {
 		rows := make([][]Field, len(f.Rows))
 		for n, row := range f.Rows {

@@ -54,7 +54,7 @@ func FailedChecks(fs []doc.Field) (out map[string][]string) {
 		if f.Accepted && !f.Passed || f.Source == doc.FromPerson {
 			continue
 		}
-		for _, name := range f.FailedChecks {
+		for _, name := range OpenChecks(f) {
 			if out == nil {
 				out = map[string][]string{}
 			}
@@ -90,6 +90,9 @@ func (a *assessment) isInterpretedDate(f doc.Field) bool {
 
 // isContradiction reports whether the named failed check disputes the value. The others only withhold acceptance.
 func (a *assessment) isContradiction(check string) bool {
+	if isSettledByAgreement(a.checks, check) {
+		return false
+	}
 	switch check {
 	case FoundOnPage:
 		return !a.hasCheck(Unchecked.check)
