@@ -134,8 +134,10 @@ func fieldDoubts(t doc.Type, fields []doc.Field) (out []doc.ExtractionProblem) {
 // whether there is a doubt.
 func repeatsChecksOfCells(table doc.Field) bool {
 	isOwn := func(check string) bool { return !isAboutNotation(check) }
-	return len(table.FailedChecks) > 0 && !slices.ContainsFunc(table.FailedChecks, isOwn) && !accept.Has(table, accept.ModelDisputes) &&
-		!slices.ContainsFunc(slices.Concat(table.Rows...), func(cell doc.Field) bool { return cell.Value == "" && len(cell.FailedChecks) > 0 })
+	isOmitted := func(cell doc.Field) bool { return cell.Value == "" && len(accept.OpenChecks(cell)) > 0 }
+	failed := accept.OpenChecks(table)
+	return len(failed) > 0 && !slices.ContainsFunc(failed, isOwn) && !accept.Has(table, accept.ModelDisputes) &&
+		!slices.ContainsFunc(slices.Concat(table.Rows...), isOmitted)
 }
 
 // isErased reports whether a model emptied f although another reader had found a value that was more than a guess.

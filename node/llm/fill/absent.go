@@ -21,6 +21,9 @@ func (m *merger) mergeRepeated(s doc.FieldSpec, values []request.Value) {
 	first, agreed := len(m.out.Fields), true
 	for _, v := range values {
 		a, ok := m.locate(s, v, 0)
+		if ok {
+			m.listed = append(m.listed, a.Field)
+		}
 		switch k := slices.IndexFunc(extracted, func(f doc.Field) bool { return isSameValue(s, a.Value, f.Value) }); {
 		case !ok:
 			m.reportInvalid(s.Name, v)

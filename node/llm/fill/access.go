@@ -9,7 +9,7 @@ import (
 // Access reports whether the settings let an enabled model see the pages of document d, and at least an excerpt.
 func Access(settings doc.LLMSettings, d Document) (pages, excerpt bool) {
 	c := &session{Filler: New(Config{}), document: d, settings: settings, out: d.Result}
-	for _, p := range enabledProviders(settings.Providers) {
+	for _, p := range c.providers() {
 		pages = pages || c.input(p).PageDisclosure() != doc.CloudNever
 		excerpt = excerpt || len(c.allowed(p, slices.Clone(d.Type.Fields))) > 0
 	}

@@ -1,10 +1,11 @@
-// Package fill completes extracted documents with language models. It decides whether to ask a model and for which
-// fields (plan.go), has package request send the document, locates each answer on the page (locate.go), merges the
+// Package fill completes extracted documents with language models. It walks the route of models (route.go), decides
+// what to ask each (plan.go), has package request send the document, locates each answer on the page (locate.go), merges the
 // answers into the result (merge.go) and measures the model by later reviews (trust.go). DESIGN.md gives the reasons.
 //
 // The package guarantees that:
 //   - a value is accepted only if it is on the page, and only if its model may confirm values;
 //   - a model replaces no accepted amount, no exact data and no reviewer's value;
+//   - on a route that an administrator has set, a result contains the answer of only one model;
 //   - a document does not finish if a model that should read all of it left pages unread;
 //   - without a configured model the package only applies the layouts that a user's type has learned (learned.go).
 //
@@ -70,6 +71,8 @@ type Config struct {
 	Types func(context.Context) ([]doc.Type, error)
 	// TypeHistory may be nil if no document is stored.
 	TypeHistory typechange.History
+	// IsReviewed reports whether unverified values send a document of the named type to review. If it is nil, they do not.
+	IsReviewed func(ctx context.Context, typeName string) bool
 	// MasterData returns the organisation's companies and suppliers. It may be nil.
 	MasterData func() *site.MasterData
 	// Examples returns what answers and reviews have taught about the layouts of a user's type, oldest first, and
@@ -125,6 +128,8 @@ type Document struct {
 	// Trial, if not nil, is the only provider that reads the document, for an evaluation. It may be disabled, and is
 	// treated as a model that confirms values.
 	Trial *doc.Provider
+	// TrialRoute, if not nil, is the route of the document, for an evaluation. Its models may be disabled.
+	TrialRoute *doc.ModelRoute
 }
 
 // Request is an LLM request that is ready to be sent to a provider.
@@ -137,7 +142,7 @@ type Request struct {
 // Complete uses the enabled models to read document d, or its missing and unverified fields. It returns the updated
 // result, in which failed requests are warnings.
 func (a *Filler) Complete(ctx context.Context, d Document) doc.Result {
-	if d.Trial == nil && typechange.WasFinished(d.Record) {
+	if !d.isTrial() && typechange.WasFinished(d.Record) {
 		d.Update, _ = a.cfg.TypeHistory.Find(ctx, d.Record, d.Type) // the worker reports an unreadable history
 	}
 	c, err := a.newSession(d)
@@ -153,11 +158,7 @@ func (a *Filler) Complete(ctx context.Context, d Document) doc.Result {
 	if c.learnsLayouts() && c.readByLayout() {
 		return c.out
 	}
-	for _, p := range c.providers() {
-		if plan, ok := c.planRequest(p); ok && c.execute(ctx, plan) {
-			break
-		}
-	}
+	c.walkRoute(ctx)
 	c.reportUnsent()
 	if c.deferReason != nil && c.out.Route == doc.RouteReview && d.Waits != nil {
 		d.Waits(c.deferReason)
@@ -201,7 +202,17 @@ func (a *Filler) newSession(d Document) (*session, error) {
 	}
 	if d.Trial != nil {
 		s.Providers = []doc.Provider{*d.Trial}
-		s.Providers[0].On, s.Providers[0].Confirms = true, true
+		s.Providers[0].On, s.Providers[0].Confirms, s.Providers[0].Standby, s.Routes = true, true, false, nil
+	}
+	if r := d.TrialRoute; r != nil {
+		var providers []doc.Provider
+		for _, name := range r.Models {
+			if p, ok := s.Candidate(name); ok {
+				p.On = true
+				providers = append(providers, p)
+			}
+		}
+		s.Providers, s.Routes = providers, []doc.ModelRoute{{Models: r.Models, Compare: r.Compare}}
 	}
 	if d.WithoutModel {
 		s.Providers = nil
@@ -228,8 +239,8 @@ func (c *session) reportUnsent() {
 	}
 }
 
-// execute sends the requests of a plan and merges the response. It reports whether no other model is to be asked.
-func (c *session) execute(ctx context.Context, plan plan) (done bool) {
+// execute sends the requests of a plan and merges the response. A failure adds a warning to the result.
+func (c *session) execute(ctx context.Context, plan plan) (*merger, error) {
 	response, err := c.read(ctx, plan)
 	if err == nil && plan.whole && c.isEmptyReading(response) {
 		err = doc.Errorf(doc.Invalid, "the response contains no values")
@@ -237,28 +248,28 @@ func (c *session) execute(ctx context.Context, plan plan) (done bool) {
 	}
 	switch {
 	case err == nil:
-		c.newMerger(plan, response).merge()
+		m := c.newMerger(plan, response)
+		m.merge()
 		c.out.Redacted = c.out.Redacted || response.Redacted && c.hasRedacted
 		if c.wasRead = plan.whole; plan.whole && c.learnsLayouts() {
 			c.compareLayout(plan.provider)
 		}
-		return plan.whole
+		return m, nil
 	case errors.Is(err, request.ErrDeferred):
 		if c.deferReason != nil && plan.whole {
 			c.out.AddHolds(doc.ReviewHold{Code: doc.HoldReadingPending})
 		}
-		return true
 	case c.isImported() && c.out.HasWarning(doc.WarnLLMFailed): // the rules alone cannot fill a schema
 		c.out.RemoveWarnings(doc.WarnLLMPagesUnread)
 		c.out.AddWarnings(doc.NewWarning(doc.WarnLLMPagesUnread, plan.provider.Model, 0, len(c.words.Pages)))
 	}
-	return ctx.Err() != nil || errors.Is(err, request.ErrInjection) || errors.As(err, new(request.SizeError))
+	return nil, err
 }
 
 // read sends the requests of a plan and returns the joined response. A failure adds a warning to the result.
 func (c *session) read(ctx context.Context, plan plan) (request.Response, error) {
 	in := c.input(plan.provider)
-	in.Fields, in.Why = plan.fields, plan.why
+	in.Fields, in.Why, in.Step, in.WithoutOCR = plan.fields, plan.why, plan.step, plan.withoutOCR
 	if plan.whole && c.askedAlone == nil {
 		in.Listed = c.listedFields()
 	}
@@ -297,7 +308,7 @@ func (c *session) input(p doc.Provider) request.Input {
 	d := c.document
 	return request.Input{
 		Finder: c.finder, Type: d.Type, Detected: d.Detected, Result: c.out, Provider: p, Settings: c.settings,
-		Document: d.Record.ID, Source: d.Record.Channel, Trial: d.Trial != nil, Picture: d.Picture, Logger: c.cfg.Logger,
+		Document: d.Record.ID, Source: d.Record.Channel, Trial: d.isTrial(), Picture: d.Picture, Logger: c.cfg.Logger,
 	}
 }
 

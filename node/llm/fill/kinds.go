@@ -31,7 +31,11 @@ func (c *session) kinds(ctx context.Context) []doc.Type {
 func (a *Filler) Classify(ctx context.Context, d Document) doc.Result {
 	d.Waits = nil // never defer: a reviewer needs the suggestion now
 	c, err := a.newSession(d)
-	providers := slices.DeleteFunc(enabledProviders(c.settings.Providers), func(p doc.Provider) bool {
+	candidates := c.providers()
+	if _, isSet := c.configuredRoute(); !isSet {
+		candidates = defaultProviders(c.settings, func(doc.Provider) bool { return true })
+	}
+	providers := slices.DeleteFunc(candidates, func(p doc.Provider) bool {
 		in := c.input(p)
 		in.Kinds = []doc.Type{d.Type}
 		return in.PageDisclosure() == doc.CloudNever

@@ -22,7 +22,7 @@ import (
 // learnsLayouts reports whether a model's answer about the document teaches its layout.
 func (c *session) learnsLayouts() bool {
 	d := c.document
-	return c.cfg.Examples != nil && d.Trial == nil && !d.isAdHoc() && !d.Type.OpenKeys && !isApproved(d.Record) && c.isUsersType()
+	return c.cfg.Examples != nil && !d.isTrial() && !d.isAdHoc() && !d.Type.OpenKeys && !isApproved(d.Record) && c.isUsersType()
 }
 
 // isUsersType reports whether the document's type is imported or user-defined. Only readByLayout spares it a reading.

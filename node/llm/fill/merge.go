@@ -40,6 +40,7 @@ type merger struct {
 	negatesDebits bool
 
 	answers map[string]answer // for the fields with one valid value
+	listed  []doc.Field       // the model's tables, and its values for repeated fields
 	// agreed holds the fields whose value, or absence, the model and a second source confirm.
 	agreed map[string]bool
 	// coverage, if not nil, receives how each list covers the printed rows, by field name.
@@ -55,7 +56,7 @@ func (c *session) newMerger(plan plan, response request.Response) *merger {
 		model: ModelName(p), source: doc.FromLLMCloud, sawAll: !response.Excerpt && !response.Redacted,
 		isCustom: c.isImported() || types.IsCustom(t), answers: map[string]answer{}, agreed: map[string]bool{},
 	}
-	if m.confirms = p.Confirms && plan.whole && m.sawAll; !plan.whole && c.document.Trial == nil {
+	if m.confirms = p.Confirms && plan.whole && m.sawAll; !plan.whole && !c.document.isTrial() {
 		m.inherited = MeasureConfirmations(c.cfg.Reviews, p, t.Name).Inherited
 	}
 	if p.LAN {
@@ -72,7 +73,7 @@ func (m *merger) merge() {
 	t := m.document.Type
 	answeredBy := m.out.Route
 	if t.Open(m.out.Fields, m.labels()) || len(m.out.AllHolds()) > 0 {
-		answeredBy = map[doc.Source]doc.Route{doc.FromLLMLocal: doc.RouteLLMLocal, doc.FromLLMCloud: doc.RouteLLMCloud}[m.source]
+		answeredBy = routeOf(m.source)
 	}
 	m.out.Models, m.out.Agreement = append(slices.Clone(m.out.Models), m.model), nil
 	final.Withdraw(t, &m.out)
@@ -105,6 +106,14 @@ func (m *merger) merge() {
 	if m.deriveRoute(answeredBy); m.out.Route != doc.RouteReview {
 		m.recordAgreement(requested)
 	}
+}
+
+// routeOf returns the route of a result that a model with the given source has finished.
+func routeOf(source doc.Source) doc.Route {
+	if source == doc.FromLLMLocal {
+		return doc.RouteLLMLocal
+	}
+	return doc.RouteLLMCloud
 }
 
 // sortFields restores the field order of the document type. Fields that the type does not name come last.

@@ -25,10 +25,16 @@ type plan struct {
 	whole    bool   // the model reads the whole document, and not only for the open fields
 	asksKind bool   // the model names the kind of document too
 	why      string // for the egress log
+	step     int    // position in the route
+	// withoutOCR means that a scan is sent as images alone, where that is allowed.
+	withoutOCR bool
 }
 
 // isAdHoc reports whether d came with a type that has learned nothing.
 func (d Document) isAdHoc() bool { return d.Detected != nil && !d.AsUpload }
+
+// isTrial reports whether d is read for the evaluation of a model or a route.
+func (d Document) isTrial() bool { return d.Trial != nil || d.TrialRoute != nil }
 
 // MayRequest reports whether document d may cause a request under the given settings. It needs no page text.
 func MayRequest(settings doc.LLMSettings, d Document) bool {
@@ -51,26 +57,12 @@ func (c *session) mayRequest() bool {
 	})
 }
 
-// enabledProviders returns the enabled providers, those on the local network first.
-func enabledProviders(all []doc.Provider) []doc.Provider {
-	return sortFirst(slices.DeleteFunc(slices.Clone(all), func(p doc.Provider) bool { return !p.On }), func(p doc.Provider) bool { return p.LAN })
-}
-
-// providers returns the enabled providers in the order in which they are asked: second readers first.
-func (c *session) providers() []doc.Provider {
-	return sortFirst(enabledProviders(c.settings.Providers), func(p doc.Provider) bool { return p.Confirms && c.readsWhole(p) })
-}
-
-// sortFirst returns the providers that satisfy isFirst, followed by the others.
-func sortFirst(all []doc.Provider, isFirst func(doc.Provider) bool) []doc.Provider {
-	first := slices.DeleteFunc(slices.Clone(all), func(p doc.Provider) bool { return !isFirst(p) })
-	return append(first, slices.DeleteFunc(all, isFirst)...)
-}
-
 // readsWhole reports whether the model of p reads the whole document: the policy allows its pages, and either the model
-// confirms values, or the type was imported from a schema, which the rules alone cannot fill, or is always sent.
+// confirms values, or the type was imported from a schema, which the rules alone cannot fill, or is always sent, or the
+// route compares two answers.
 func (c *session) readsWhole(p doc.Provider) bool {
-	isAlwaysAsked := c.document.Type.AlwaysAsk && c.isUsersType()
+	route, _ := c.configuredRoute()
+	isAlwaysAsked := c.document.Type.AlwaysAsk && c.isUsersType() || route.Compare
 	return (p.Confirms || c.isImported() || isAlwaysAsked) && !c.document.Type.OpenKeys && c.input(p).PageDisclosure() != doc.CloudNever
 }
 
@@ -79,11 +71,12 @@ func (c *session) planRequest(p doc.Provider) (plan, bool) {
 	t := c.document.Type
 	if c.readsWhole(p) {
 		asksKind := !c.isImported() || c.document.Record.Type != t.Name && c.document.Detected == nil
-		return plan{p, c.readingFields(), true, asksKind && c.document.Update == nil, "reading of the whole document"},
-			c.needsReading() && !c.isKnownScan()
+		whole := plan{provider: p, fields: c.readingFields(), whole: true, why: "reading of the whole document"}
+		whole.asksKind = asksKind && c.document.Update == nil
+		return whole, c.needsReading() && !c.isKnownScan()
 	}
 	open := c.allowed(p, c.openFields())
-	if !slices.ContainsFunc(open, c.isNewInLayout) && c.document.Trial == nil && !MeasureConfirmations(c.cfg.Reviews, p, t.Name).Inherited {
+	if !slices.ContainsFunc(open, c.isNewInLayout) && !c.document.isTrial() && !MeasureConfirmations(c.cfg.Reviews, p, t.Name).Inherited {
 		open = nil // the model could only repeat what reviewers have confirmed
 	}
 	why, requested := c.describeOpen(open), open
@@ -100,7 +93,7 @@ func (c *session) planRequest(p doc.Provider) (plan, bool) {
 func (c *session) needsReading() bool {
 	d, isOpen := c.document, c.out.Route == doc.RouteReview
 	switch {
-	case d.Trial != nil || d.isAdHoc():
+	case d.isTrial() || d.isAdHoc():
 		return true
 	case d.Update != nil:
 		return len(d.Update.ToRead) > 0 && d.Type.Name != identityType
@@ -144,7 +137,7 @@ func usesTemplate(r doc.Result) bool {
 // documents cover it. Many scans are read with supplier memory instead of a template.
 func (c *session) isKnownScan() bool {
 	d := c.document
-	return !c.isUsersType() && d.Trial == nil && !d.isAdHoc() && d.Update == nil && !wasRead(d.Record) &&
+	return !c.isUsersType() && !d.isTrial() && !d.isAdHoc() && d.Update == nil && !wasRead(d.Record) &&
 		slices.ContainsFunc(c.words.Pages, isScan) &&
 		c.cfg.Reviews.ReviewedCount(d.Type, c.words) > 0 && !c.addsToKnownLayout()
 }
@@ -155,14 +148,15 @@ func isScan(p doc.Page) bool { return p.Source == doc.FromOCR && !p.Blank }
 // addsToKnownLayout reports whether a document in a known layout is worth a reading: it waits or has a new sentence, and a
 // second reader can settle every reason.
 func (c *session) addsToKnownLayout() bool {
-	t := c.document.Type
-	needsReviewer := func(f doc.Field) bool {
-		return t.RequiresVerified(f.Name) && !c.isReviewed(f.Name) && !f.Accepted && (hasExactSource(f) ||
-			slices.ContainsFunc(f.FailedChecks, func(name string) bool { return !slices.Contains(settleableChecks, name) }))
-	}
 	hasNewSentence := c.out.NewSentence != nil && !wasFinishedLongAgo(c.document.Record)
-	return (c.out.Route == doc.RouteReview || hasNewSentence) && !slices.ContainsFunc(c.out.Fields, needsReviewer) &&
+	return (c.out.Route == doc.RouteReview || hasNewSentence) && !slices.ContainsFunc(c.out.Fields, c.needsReviewer) &&
 		!slices.ContainsFunc(c.out.AllHolds(), func(h doc.ReviewHold) bool { return !c.maySettle(h) })
+}
+
+// needsReviewer reports whether f is a required value that is unverified for a reason that no model can settle.
+func (c *session) needsReviewer(f doc.Field) bool {
+	return c.document.Type.RequiresVerified(f.Name) && !c.isReviewed(f.Name) && !f.Accepted && (hasExactSource(f) ||
+		slices.ContainsFunc(f.FailedChecks, func(name string) bool { return !slices.Contains(settleableChecks, name) }))
 }
 
 // settleableChecks are the failed checks that a second reader can settle.
@@ -206,7 +200,7 @@ func (c *session) readingFields() []doc.FieldSpec {
 // openFields returns the required fields that are missing or unverified, and that no reviewer has entered. It returns
 // nil if the type is uncertain or the file may hold several documents.
 func (c *session) openFields() []doc.FieldSpec {
-	t, r, isTrial := c.document.Type, c.out, c.document.Trial != nil
+	t, r, isTrial := c.document.Type, c.out, c.document.isTrial()
 	if update := c.document.Update; update != nil {
 		return slices.DeleteFunc(slices.Clone(t.Fields), func(s doc.FieldSpec) bool {
 			f := r.Field(s.Name)

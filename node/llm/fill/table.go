@@ -20,7 +20,9 @@ func (m *merger) mergeTables(requested []doc.FieldSpec) {
 	}
 	for i, s := range requested {
 		if located[i] != nil {
-			m.mergeTable(s, m.checkTable(s, located[i]))
+			table := m.checkTable(s, located[i])
+			m.listed = append(m.listed, cloneFields([]doc.Field{table.Field})...)
+			m.mergeTable(s, table)
 		}
 	}
 }

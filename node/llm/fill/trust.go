@@ -109,7 +109,7 @@ func (c *session) sampleForReview() {
 	if c.document.Update != nil {
 		return
 	}
-	if c.out.Route != doc.RouteLLMLocal && c.out.Route != doc.RouteLLMCloud || c.document.Trial != nil || c.document.Detected != nil {
+	if c.out.Route != doc.RouteLLMLocal && c.out.Route != doc.RouteLLMCloud || c.document.isTrial() || c.document.Detected != nil {
 		return
 	}
 	if n := c.cfg.Reviews.ReviewedCount(c.document.Type, c.words); !c.wasRead && n < c.settings.TeachPerVendor {

@@ -15,8 +15,11 @@ const AmountsMember = "other_amounts"
 const AmountsNote = `"` + AmountsMember + `": for each of these printed amounts, the "effect" is changes_payment if it was paid, is to be ` +
 	`deducted or withheld, or is what remains to pay; information if the buyer pays the same without it; otherwise unclear: `
 
-// EffectInformation is the effect of an amount that does not change what to pay.
-const EffectInformation = "information"
+// The effects of an amount on what to pay.
+const (
+	EffectInformation    = "information" // none
+	EffectChangesPayment = "changes_payment"
+)
 
 // AmountEffect is a model's statement on one of Request.Amounts.
 type AmountEffect struct {
@@ -25,7 +28,7 @@ type AmountEffect struct {
 }
 
 func amountsSchema() string {
-	effect := `{"type":"string","enum":["unclear","changes_payment","` + EffectInformation + `"]}`
+	effect := `{"type":"string","enum":["unclear","` + EffectChangesPayment + `","` + EffectInformation + `"]}`
 	return arraySchema(objectSchema(property("amount", stringSchema), property("effect", effect)))
 }
 

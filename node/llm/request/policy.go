@@ -50,12 +50,13 @@ func (in Input) disclosure(field string) doc.DisclosureLevel {
 		return doc.CloudImage
 	}
 	var applying doc.EgressPolicy
+	policy := in.Settings.Policy.For(in.Provider.Name)
 	types := []string{"", in.Type.Name}
 	for _, t := range in.policyTypes() {
 		types = append(types, t.Name)
-		applying.Rules = append(applying.Rules, doc.EgressRule{Allow: in.Settings.Policy.MaxDisclosure(t.Name, field, in.Source)})
+		applying.Rules = append(applying.Rules, doc.EgressRule{Allow: policy.MaxDisclosure(t.Name, field, in.Source)})
 	}
-	for _, rule := range in.Settings.Policy.Rules {
+	for _, rule := range policy.Rules {
 		_, isOwn := in.Type.Field(rule.Field)
 		coversField := rule.Field == field || in.Type.Schema != nil && !isOwn && rule.Field != kindField
 		if coversField && slices.Contains(types, rule.Type) && (rule.Source == "" || rule.Source == in.Source) {

@@ -60,10 +60,14 @@ type Input struct {
 	Provider doc.Provider
 	Settings doc.LLMSettings
 
-	// Document, Source, Why and Trial go into doc.EgressRequest.
+	// WithoutOCR sends the image of a scan without its OCR text, as always for a type without a schema.
+	WithoutOCR bool
+
+	// Document, Source, Why, Trial and Step go into doc.EgressRequest.
 	Document    doc.ID
 	Source, Why string
 	Trial       bool
+	Step        int
 
 	// Picture returns an upright page as JPEG. If it is nil, requests contain only text.
 	Picture func(ctx context.Context, page int) ([]byte, error)
@@ -214,7 +218,7 @@ func (r *reader) build(ctx context.Context, p *part) doc.LLMRequest {
 func (r *reader) egressRequest() doc.EgressRequest {
 	return doc.EgressRequest{
 		Document: r.Document, Type: r.policyTypes()[0].Name, Source: r.Source, Fields: []string{kindField}, Why: r.Why,
-		Trial: r.Trial, Prompt: Revision, Form: r.form, Redacted: r.redactor.Counts(),
+		Trial: r.Trial, Step: r.Step, Prompt: Revision, Form: r.form, Redacted: r.redactor.Counts(),
 	}
 }
 
@@ -240,7 +244,7 @@ func (r *reader) sections(ctx context.Context, lines []line) (out []prompt.Secti
 			r.out.UnreadPages = append(r.out.UnreadPages, s.Page)
 		}
 		// A model repeats the OCR errors in the text, so its agreement with local extraction would prove less.
-		if s.Image != nil && r.Type.Schema == nil && isScan(r.Finder.Text().Pages[page[0].row.Page]) {
+		if s.Image != nil && (r.Type.Schema == nil || r.WithoutOCR) && isScan(r.Finder.Text().Pages[page[0].row.Page]) {
 			s.Lines, r.out.ImagesOnly = nil, append(r.out.ImagesOnly, s.Page)
 		}
 		out = append(out, s)

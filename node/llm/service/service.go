@@ -146,12 +146,21 @@ func New(c Config) *Service {
 	fillCfg.Types = func(ctx context.Context) ([]doc.Type, error) { return c.Types.List(ctx) }
 	fillCfg.Examples, fillCfg.MasterData = s.layoutExamples, c.MasterData
 	fillCfg.Concurrency, fillCfg.MaxCells = fill.ConcurrentParts, c.MaxCells
-	fillCfg.TypeHistory = c.TypeHistory
+	fillCfg.TypeHistory, fillCfg.IsReviewed = c.TypeHistory, s.isReviewed
 	s.filler = fill.New(fillCfg)
 	fillCfg.Concurrency = 1 // a preview lists its requests in order
 	fillCfg.Model, fillCfg.Logger = previewClient{s.models.Client}, slog.New(slog.DiscardHandler)
 	s.previewFiller = fill.New(fillCfg)
 	return s
+}
+
+// isReviewed implements fill.Config.IsReviewed.
+func (s *Service) isReviewed(ctx context.Context, typeName string) bool {
+	if s.cfg.IsNeverReviewed == nil {
+		return true
+	}
+	isNever, err := s.cfg.IsNeverReviewed(ctx, typeName)
+	return !isNever || err != nil
 }
 
 // layoutExamples implements fill.Config.Examples.

@@ -1,0 +1,259 @@
+package fill
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/rules/validate"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/internal/agreement"
+	"github.com/recto-edge/recto/node/llm/prompt"
+)
+
+// This file compares the answers of a route's models. The result always contains a single answer.
+
+// reading is one model's answer, located on the page but not merged with anything.
+type reading struct {
+	model  string
+	source doc.Source
+	step   int
+	specs  []doc.FieldSpec // the fields that were requested
+	values []doc.Field
+	// statement is what the model says about the document as a whole.
+	statement string
+	whole     bool // see plan.whole
+	sawAll    bool // see merger.sawAll
+	confirms  bool // see merger.confirms
+	unread    int  // pages
+	// imagesOnly are the numbers of the pages that the model read without their OCR text.
+	imagesOnly []int
+	// hasFinding reports that the statement holds the document. Only a person can overrule that.
+	hasFinding bool
+}
+
+func (r *reading) isEmpty() bool { return agreement.IsEmpty(r.specs, r.values) }
+
+// reading returns the answer that m has merged.
+func (m *merger) reading() *reading {
+	r := &reading{
+		model: m.plan.provider.Model, source: m.source, step: m.plan.step, values: m.listed, whole: m.plan.whole, sawAll: m.sawAll,
+		confirms: m.confirms, unread: len(m.response.UnreadPages), imagesOnly: m.response.ImagesOnly,
+	}
+	for _, s := range m.response.Fields {
+		if m.isReviewed(s.Name) {
+			continue
+		}
+		r.specs = append(r.specs, s)
+		if a, ok := m.answers[s.Name]; ok {
+			r.values = append(r.values, a.Field)
+		}
+	}
+	var information []bool
+	for _, a := range m.document.Result.LooseAmounts {
+		information = append(information, m.response.IsInformation(a.Amount))
+	}
+	r.statement = fmt.Sprint(m.response.Kind, cmp.Or(m.response.Payment.Status, prompt.Unpaid), m.response.FurtherDocuments, information)
+	r.hasFinding = slices.ContainsFunc(m.out.Fields, func(f doc.Field) bool { return accept.Has(f, accept.PaymentDisputed) }) ||
+		slices.ContainsFunc(m.response.Amounts, func(a prompt.AmountEffect) bool { return a.Effect == prompt.EffectChangesPayment })
+	return r
+}
+
+// holdsAboutKind are the holds with which a model says that the file is not the one document that it seemed to be.
+var holdsAboutKind = []doc.HoldCode{doc.HoldOtherType, doc.HoldNotPayable, doc.HoldUnclearKind, doc.HoldPossibleSplit}
+
+// weigh decides between the answer r, which has just been merged, and the result before it.
+func (w *walk) weigh(r *reading, before doc.Result) {
+	step, earlier := &w.steps[len(w.steps)-1], w.answers
+	w.answers = append(w.answers, r)
+	r.hasFinding = r.hasFinding || slices.ContainsFunc(w.out.AllHolds(), func(h doc.ReviewHold) bool {
+		return slices.Contains(holdsAboutKind, h.Code) && w.isNewHold(h)
+	})
+	if w.shown != nil && r.yieldsTo(w.shown) {
+		if step.Outcome = doc.StepNotUsed; w.out.Unanswered != "" { // some of its requests have failed
+			p, _ := w.settings.Provider(step.Provider)
+			step.Outcome, w.answers = doc.StepFailed, earlier
+			w.setFailureAside(p, *step, before)
+		}
+		w.restore(before)
+		return
+	}
+	for i, s := range w.steps[:len(w.steps)-1] {
+		if s.Outcome.IsUsed() {
+			w.steps[i].Outcome = doc.StepNotUsed
+		}
+	}
+	w.shown = r
+	for _, other := range earlier {
+		if !r.repeats(other) {
+			continue
+		}
+		if step.Outcome = doc.StepInconclusive; r.confirms && w.areIndependent(r, other) {
+			step.Outcome = doc.StepAgreed
+			w.withdrawDoubts(r)
+			return
+		}
+	}
+}
+
+// yieldsTo reports whether the earlier answer stays in the result, because r is less complete or has less authority.
+func (r *reading) yieldsTo(earlier *reading) bool {
+	return earlier.whole && (!r.whole || r.unread > earlier.unread || r.isEmpty() && !earlier.isEmpty() || earlier.confirms && !r.confirms)
+}
+
+// repeats reports whether r and other are the same answer about the whole document.
+func (r *reading) repeats(other *reading) bool {
+	return r.whole && other.whole && r.statement == other.statement && len(agreement.Compare(r.specs, r.values, other.values)) == 0
+}
+
+// areIndependent reports whether the agreement of two equal answers is evidence. It is none if both may have repeated an
+// error of OCR, if either lacked a part of the document, or if they say nothing.
+func (w *walk) areIndependent(a, b *reading) bool {
+	sharesOCR := slices.ContainsFunc(w.words.Pages, func(p doc.Page) bool {
+		return isScan(p) && !slices.Contains(a.imagesOnly, p.Number) && !slices.Contains(b.imagesOnly, p.Number)
+	})
+	return a.model != b.model && a.sawAll && b.sawAll && a.unread+b.unread == 0 && !sharesOCR && !a.isEmpty()
+}
+
+// withdrawDoubts withdraws the doubts about the values that two models have given. A field in which the result has
+// another value, or none, keeps its doubts.
+func (w *walk) withdrawDoubts(r *reading) {
+	var settled []string
+	for _, s := range r.specs {
+		if specs := []doc.FieldSpec{s}; !agreement.IsEmpty(specs, r.values) && len(agreement.Compare(specs, w.out.Fields, r.values)) == 0 {
+			settled = append(settled, s.Name)
+		}
+	}
+	w.out.Fields = cloneFields(w.out.Fields)
+	for i, f := range w.out.Fields {
+		if slices.Contains(settled, f.Name) {
+			settleByAgreement(&w.out.Fields[i])
+		}
+	}
+	w.out.WithdrawWarnings(func(warning doc.Warning, h doc.ReviewHold) bool {
+		return warning.Code == doc.WarnLLMRowsMissing && slices.Contains(settled, h.Field)
+	})
+	w.decide()
+	w.out.DeriveRoute(w.document.Type, w.labels(), routeOf(r.source))
+}
+
+// settleByAgreement applies accept.RecordAgreement to f, its cells and its parts.
+func settleByAgreement(f *doc.Field) {
+	accept.RecordAgreement(f)
+	accept.ForCells(f, settleByAgreement)
+	f.Parts = slices.Clone(f.Parts)
+	for i := range f.Parts {
+		accept.RecordAgreement(&f.Parts[i])
+		f.Parts[i] = accept.AsPart(f.Parts[i])
+	}
+}
+
+// offerOtherAnswers adds the values in which the other models differ to the result, for a reviewer to choose. If the route
+// compares, each difference is a doubt too.
+func (w *walk) offerOtherAnswers() {
+	w.out.OtherValues = nil
+	hasChanged := false
+	for _, other := range w.answers {
+		if other == w.shown || !other.whole || other.isEmpty() && !w.Compare {
+			continue
+		}
+		if w.Compare && other.statement != w.shown.statement {
+			w.out.AddHolds(doc.ReviewHold{Code: doc.HoldModelsDiffer})
+			hasChanged = true
+		}
+		for _, s := range w.shown.specs {
+			if len(agreement.Compare([]doc.FieldSpec{s}, w.shown.values, other.values)) > 0 {
+				w.offerField(s, other)
+				hasChanged = true
+			}
+		}
+	}
+	if hasChanged && w.Compare {
+		w.out.Agreement = nil
+		w.decide()
+		w.deriveRoute(routeOf(w.shown.source))
+	}
+}
+
+// offerField marks where the result differs from the other answer in field s, about which the models disagree.
+func (w *walk) offerField(s doc.FieldSpec, other *reading) {
+	hold := doc.ReviewHold{Code: doc.HoldModelsDiffer, Field: s.Name}
+	w.out.Fields = cloneFields(w.out.Fields)
+	for i, d := range agreement.Compare([]doc.FieldSpec{s}, w.out.Fields, other.values) {
+		if i == 0 && len(d.Other) > 0 {
+			hold.Page, hold.Box = d.Other[0].Page, d.Other[0].Box
+		}
+		if d.Row < 0 {
+			w.addOtherValue(s, d.Other, other.model)
+			continue
+		}
+		alternative := doc.Alternative{Confidence: modelOnlyConfidence, Model: other.model, Source: other.source}
+		if len(d.Other) > 0 {
+			alternative.Value, alternative.Page, alternative.Box = d.Other[0].Value, d.Other[0].Page, d.Other[0].Box
+		}
+		for _, f := range w.placesOf(s, d) {
+			isKnown := func(a doc.Alternative) bool { return a.Value == alternative.Value }
+			if f.Alternatives = slices.Clone(f.Alternatives); slices.ContainsFunc(f.Alternatives, isKnown) {
+				known := &f.Alternatives[slices.IndexFunc(f.Alternatives, isKnown)]
+				known.Model, known.Page, known.Box = alternative.Model, alternative.Page, alternative.Box
+			} else {
+				f.Alternatives = append(f.Alternatives, alternative)
+			}
+			if w.Compare && f.Value != "" {
+				accept.RecordValue(f, accept.ModelsDiffer, alternative.Value, 0)
+			}
+		}
+	}
+	if w.Compare {
+		w.out.AddHolds(hold)
+	}
+}
+
+// placesOf returns the values or cells of the result that difference d concerns. It adds an empty cell where a row has none.
+func (w *walk) placesOf(s doc.FieldSpec, d agreement.Difference) (out []*doc.Field) {
+	for i, f := range w.out.Fields {
+		if f.Name == s.Name {
+			out = append(out, &w.out.Fields[i])
+		}
+	}
+	if !isTable(s) {
+		return out[d.Row : d.Row+1]
+	}
+	row := &out[0].Rows[d.Row]
+	if d.Column != "" && !validate.HasField(*row, d.Column) {
+		empty := doc.Field{Name: d.Column, Type: s.Columns[validate.Column(s, d.Column)].Type, Source: w.shown.source, Method: methodAsked}
+		*row = validate.SortCells(s, append(*row, empty))
+	}
+	out = nil
+	for c, cell := range *row {
+		if d.Column == "" || cell.Name == d.Column {
+			out = append(out, &(*row)[c])
+		}
+	}
+	return out
+}
+
+// maxOtherRows limits the rows of one field in doc.Result.OtherValues, because a stored result has a size limit.
+const maxOtherRows = 100
+
+// addOtherValue adds a value or a table row that only the named model has read to the result's other values.
+func (w *walk) addOtherValue(s doc.FieldSpec, cells []doc.Field, model string) {
+	var plain []doc.Field
+	for _, f := range cells {
+		plain = append(plain, doc.Field{Name: f.Name, Type: f.Type, Value: f.Value, Page: f.Page, Box: f.Box, Source: f.Source, Method: methodAsked})
+	}
+	offers := w.out.OtherValues
+	i := slices.IndexFunc(offers, func(f doc.Field) bool { return f.Name == s.Name && f.Model == model })
+	switch {
+	case !isTable(s) && len(valuesOf(offers, s.Name)) < maxOtherRows:
+		plain[0].Model = model
+		w.out.OtherValues = append(offers, plain[0])
+	case !isTable(s):
+	case i < 0:
+		table := doc.Field{Name: s.Name, Type: doc.Table, Source: plain[0].Source, Method: methodAsked, Model: model, Rows: [][]doc.Field{plain}}
+		w.out.OtherValues = append(offers, table)
+	case len(offers[i].Rows) < maxOtherRows:
+		offers[i].Rows = append(offers[i].Rows, plain)
+	}
+}
