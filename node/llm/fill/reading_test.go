@@ -72,13 +72,16 @@ func extracted(t *testing.T, source doc.Source, docType *doc.Type, pages ...[]st
 	}
 	return fill.Document{
 		Record: doc.Record{Arrival: doc.Arrival{ID: "a", Channel: "http"}}, Type: own, Result: out.Result,
-		Words: func(context.Context) (doc.Reading, error) { return words, nil },
-		Picture: func(context.Context, int) ([]byte, error) {
-			var b bytes.Buffer
-			err := jpeg.Encode(&b, image.NewGray(image.Rect(0, 0, 1600, 200)), nil)
-			return b.Bytes(), err
-		},
+		Words:   func(context.Context) (doc.Reading, error) { return words, nil },
+		Picture: blankPicture,
 	}
+}
+
+// blankPicture stands in for the image of a page.
+func blankPicture(context.Context, int) ([]byte, error) {
+	var b bytes.Buffer
+	err := jpeg.Encode(&b, image.NewGray(image.Rect(0, 0, 1600, 200)), nil)
+	return b.Bytes(), err
 }
 
 // leaveUnconfirmed removes what confirms the named fields, so that the tests do not depend on how good the rules are.

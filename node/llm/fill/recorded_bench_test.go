@@ -161,7 +161,7 @@ func completeAsText(t *testing.T, d fill.Document, respond func(string) string) 
 	model.Abilities.Pictures, model.Pictures = false, nil
 	s := &site{settings: doc.LLMSettings{Providers: []doc.Provider{model}, Policy: pagePolicy, MaxPages: doc.AllPages}}
 	result := s.asker(t, llmtest.Config{Respond: respond}).Complete(t.Context(), d)
-	return deliverResult(t, d, result), s.standin.Requests()
+	return verdictOn(t, d, result), s.standin.Requests()
 }
 
 func decodeAs[T any](t *testing.T, data []byte) (v T) {

@@ -210,7 +210,8 @@ func (w *walk) offerField(s doc.FieldSpec, other *reading) {
 	}
 }
 
-// placesOf returns the values or cells of the result that difference d concerns. It adds an empty cell where a row has none.
+// placesOf returns the values or cells of the result that difference d concerns. Where a row lacks the cell, it adds
+// an empty one, which counts as absent because its source is no model.
 func (w *walk) placesOf(s doc.FieldSpec, d agreement.Difference) (out []*doc.Field) {
 	for i, f := range w.out.Fields {
 		if f.Name == s.Name {
@@ -222,7 +223,7 @@ func (w *walk) placesOf(s doc.FieldSpec, d agreement.Difference) (out []*doc.Fie
 	}
 	row := &out[0].Rows[d.Row]
 	if d.Column != "" && !validate.HasField(*row, d.Column) {
-		empty := doc.Field{Name: d.Column, Type: s.Columns[validate.Column(s, d.Column)].Type, Source: w.shown.source, Method: methodAsked}
+		empty := doc.Field{Name: d.Column, Type: s.Columns[validate.Column(s, d.Column)].Type, Source: doc.FromText, Method: methodAsked}
 		*row = validate.SortCells(s, append(*row, empty))
 	}
 	out = nil

@@ -1,134 +1,316 @@
 package fill_test
 
 import (
-	"log/slog"
+	"context"
+	"encoding/json"
+	"fmt"
 	"slices"
+	"strings"
+	"sync"
 	"testing"
-	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/llm/fill"
-	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 
-func TestUnvalidatedModelNeverReplacesAValue(t *testing.T) {
-	t.Parallel()
-	for _, p := range []doc.Provider{lan, cloud} {
-		d := paper(t, receiptLines...)
-		d.Result.Field("total").Confidence = 0.01
-		got := fillerWith(&site{}, p, fixed(`{"date":"","total":"20,00","currency":""}`)).Complete(t.Context(), d)
-		if f := got.Field("total"); f.Value != "12.50" || f.Alternatives[0].Value != "20.00" || f.Alternatives[0].Source == "" {
-			t.Errorf("%s: %+v, want 12.50 with the suggestion 20.00", p.Name, f)
-		}
+// routeModels answers for all models of a route, and records the requests.
+type routeModels struct {
+	respond  func(provider string, q doc.LLMRequest) (string, error)
+	cache    fill.ResponseCache
+	mu       sync.Mutex
+	requests []fill.Request
+}
+
+func (m *routeModels) Send(_ context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
+	m.mu.Lock()
+	m.requests = append(m.requests, fill.Request{Provider: p, LLMRequest: q})
+	m.mu.Unlock()
+	text, err := m.respond(p.Name, q)
+	if err != nil {
+		return doc.LLMResponse{}, err
 	}
+	return doc.LLMResponse{Text: text, Cost: doc.Cost{Micros: 100}}, nil
 }
 
-func TestCrossCheck(t *testing.T) {
-	t.Parallel()
-	const otherTotal = `{"gross_total":"150,00"}`
-	for _, c := range []struct {
-		name, response string
-		confirmed      int // documents of the supplier
-		age            time.Duration
-		want           doc.Route
-	}{
-		{"another amount on the page", otherTotal, 0, 0, doc.RouteReview},
-		{"another date on the page", `{"invoice_date":"20.02.2026"}`, 0, 0, doc.RouteReview},
-		{"agreement", `{"gross_total":"238.00","seller_name":"NORDLICHT SOFTWARE GMBH"}`, 0, 0, doc.RouteLocal},
-		{"a name without its legal form", `{"seller_name":"Nordlicht Software"}`, 0, 0, doc.RouteLocal},
-		{"the value of another field", `{"gross_total":"200,00"}`, 0, 0, doc.RouteLocal},
-		{"a heading", `{"invoice_number":"Wartung"}`, 0, 0, doc.RouteLocal},
-		{"a value with its label", `{"invoice_number":"Rechnung Nr. 2026-117"}`, 0, 0, doc.RouteLocal},
-		{"the own company", `{"seller_name":"Tischlerei Beispiel GmbH"}`, 0, 0, doc.RouteLocal},
-		{"an invented value", `{"gross_total":"999,00"}`, 0, 0, doc.RouteLocal},
-		{"a field that is not checked", `{"net_total":"150,00"}`, 0, 0, doc.RouteLocal},
-		{"a confirmed supplier", otherTotal, 1, 0, doc.RouteLocal},
-		{"an old document", otherTotal, 0, 2 * fill.CrossCheckWindow, doc.RouteLocal},
-	} {
-		d := acceptedInvoice(t)
-		d.Record.ReceivedAt = time.Now().Add(-c.age)
-		got := fillerWith(&site{seen: c.confirmed}, lan, fixed(c.response)).Complete(t.Context(), d)
-		if got.Route != c.want || got.Field("gross_total").Value != "238.00" {
-			t.Errorf("%s: route %s and total %s, want %s and 238.00", c.name, got.Route, got.Field("gross_total").Value, c.want)
-		}
+// names returns the models that were asked, in order.
+func (m *routeModels) names() (out []string) {
+	for _, q := range m.requests {
+		out = append(out, q.Provider.Name)
 	}
+	return slices.Compact(out)
 }
 
-func TestAgreementKeepsAWarningOpen(t *testing.T) {
-	t.Parallel()
-	for _, open := range []bool{false, true} {
-		d := acceptedInvoice(t)
-		d.Result.Route, d.Result.Warnings = doc.RouteReview, []string{"this document may not be an invoice"}
-		d.Result.Field("gross_total").Accepted = !open
-		got := fillerWith(&site{samples: reviewed(100)}, lan, fixed(`{"gross_total":"238,00"}`)).Complete(t.Context(), d)
-		if got.Route != doc.RouteReview || !got.Field("gross_total").Accepted {
-			t.Errorf("route %s, total %+v; want review with an accepted total", got.Route, got.Field("gross_total"))
-		}
-	}
-}
-
-func TestExternalModelGetsOnlyTheDisputedField(t *testing.T) {
-	t.Parallel()
-	s := &site{settings: doc.LLMSettings{Providers: []doc.Provider{cloud, lan}, Policy: all}}
-	d := acceptedInvoice(t)
-	d.Result.Fields = slices.DeleteFunc(d.Result.Fields, func(f doc.Field) bool { return f.Name == "iban" })
-	s.asker(t, llmtest.Config{Labels: llmtest.Labels{"a": {"gross_total": "150.00", "seller_name": "", "invoice_number": "", "invoice_date": ""}}}).Complete(t.Context(), d)
-	if len(s.sent) != 2 || slices.Contains(s.sent[0].Fields, "iban") || s.sent[1].Provider != "cloud" || !slices.Equal(s.sent[1].Fields, []string{"gross_total"}) {
-		t.Errorf("sent %+v", s.sent)
-	}
-}
-
-func TestBackgroundSendsNothingBeforeTheLocalModel(t *testing.T) {
-	t.Parallel()
-	s := &site{settings: doc.LLMSettings{Providers: []doc.Provider{cloud, lan}, Policy: all}}
-	d := paper(t, receiptLines...)
-	d.Background = true
-	if got := s.asker(t, llmtest.Config{}).Complete(t.Context(), d); got.Pending != "lan" || len(s.sent) > 0 {
-		t.Errorf("pending %q, sent %+v", got.Pending, s.sent)
-	}
-}
-
-func TestLocalExcerptConfirmsNoName(t *testing.T) {
-	t.Parallel()
-	for _, accepted := range []bool{true, false} {
-		d := acceptedInvoice(t)
-		if !accepted {
-			d.Result.Route, d.Result.Field("seller_name").Accepted = doc.RouteReview, false
-		}
-		model := fixed(`{"seller_name":"Nordlicht Software GmbH"}`)
-		got := fillerWith(&site{samples: reviewed(100)}, lan, model).Complete(t.Context(), d)
-		if f := got.Field("seller_name"); f.Accepted != accepted || slices.Contains(f.Checks, doc.CheckModelAgrees) || len(got.Asked) != 1 {
-			t.Errorf("%+v, asked %v", f, got.Asked)
-		}
-	}
-}
-
-// fillerWith returns a Filler whose only provider p is answered by model.
-func fillerWith(s *site, p doc.Provider, model fill.Model) *fill.Filler {
-	s.settings.Providers, s.settings.Policy, s.kept = []doc.Provider{p}, all, map[string][]byte{}
-	return fill.New(fill.Config{
-		Settings: func() (doc.LLMSettings, error) { return s.settings, nil }, Model: model, Answers: s, Reviews: s, Audit: -1, Logger: slog.New(slog.DiscardHandler),
-	})
-}
-
-// acceptedInvoice returns a new invoice that would be processed without review.
-func acceptedInvoice(t *testing.T) fill.Document {
+// complete returns the result of d as it is after storage.
+func (m *routeModels) complete(t *testing.T, settings doc.LLMSettings, d fill.Document) (stored doc.Result) {
 	t.Helper()
-	d := paper(t, "Nordlicht Software GmbH", "Tischlerei Beispiel GmbH", "Rechnung Nr. 2026-117", "Rechnungsdatum 05.03.2026", "Zahlbar bis 19.03.2026",
-		"Ihr Auftrag vom 20.02.2026", "Wartung 150,00 EUR", "Anfahrt 50,00 EUR",
-		"Netto 200,00 EUR", "MwSt 19 % 38,00 EUR", "Gesamtbetrag 238,00 EUR")
-	shipped := types.Shipped()
-	d.Type = shipped[slices.IndexFunc(shipped, func(x doc.Type) bool { return x.Name == "invoice" })]
-	words, err := d.Words(t.Context())
+	cfg := fill.Config{Settings: func() (doc.LLMSettings, error) { return settings, nil }, Model: m, Answers: m.cache, Audit: -1}
+	if err := json.Unmarshal(marshal(t, fill.New(cfg).Complete(t.Context(), d)), &stored); err != nil {
+		t.Fatal(err)
+	}
+	return stored
+}
+
+// routeSettings returns settings with the route and its models. Those whose names begin with "small" are on the LAN and may
+// not confirm values. The others are external, and may receive images.
+func routeSettings(route doc.ModelRoute) doc.LLMSettings {
+	s := doc.LLMSettings{Routes: []doc.ModelRoute{route}, MaxPages: doc.AllPages}
+	s.Policy.Rules = []doc.EgressRule{{Allow: doc.CloudImage}}
+	for _, name := range route.Models {
+		p := reader
+		if strings.HasPrefix(name, "small") {
+			p = lan
+		}
+		p.Name, p.Model = name, name
+		s.Providers = append(s.Providers, p)
+	}
+	return s
+}
+
+func routeOf(models ...string) doc.LLMSettings { return routeSettings(doc.ModelRoute{Models: models}) }
+
+func comparing(models ...string) doc.LLMSettings {
+	return routeSettings(doc.ModelRoute{Models: models, Compare: true})
+}
+
+// answeringFields returns models that give the fields by provider name. A model without an entry fails.
+func answeringFields(t *testing.T, answers map[string]string) *routeModels {
+	t.Helper()
+	return &routeModels{respond: func(name string, _ doc.LLMRequest) (string, error) {
+		if fields, ok := answers[name]; ok {
+			return `{"fields":` + fields + `}`, nil
+		}
+		return "", doc.Errorf(doc.Unavailable, "%s is down", name)
+	}}
+}
+
+func verdictOn(t *testing.T, d fill.Document, result doc.Result) doc.Extraction {
+	t.Helper()
+	got, err := jsonschema.Extraction(d.Type, result, "", true)
 	if err != nil {
 		t.Fatal(err)
 	}
-	d.Record.ReceivedAt = time.Now()
-	d.Result = doc.Result{Type: "invoice", TypeConfidence: 1, Route: doc.RouteLocal, Company: "Tischlerei Beispiel GmbH", Fields: fields.Pick(words, d.Type)}
-	for i := range d.Result.Fields {
-		d.Result.Fields[i].Accepted = true
+	return got
+}
+
+// describeSteps returns the provider, the reason and the outcome of each step.
+func describeSteps(r doc.Result) string {
+	var out []string
+	for _, s := range r.Steps {
+		out = append(out, fmt.Sprint(s.Provider, ":", s.Reason, ":", s.Outcome))
 	}
+	return strings.Join(out, " ")
+}
+
+func findingCodes(e doc.Extraction) string {
+	var codes []string
+	for _, f := range slices.Concat(e.Problems, e.Doubts) {
+		codes = append(codes, f.Code)
+	}
+	slices.Sort(codes)
+	return strings.Join(slices.Compact(codes), " ")
+}
+
+// The answers about hireAgreement.
+const (
+	rightHire    = `{"hirer":"Mara Oswell","deposit":640}`
+	inventedHire = `{"hirer":"Mara Oswell","deposit":690}`
+	mistakenHire = `{"hirer":"Mara Oswell","deposit":185}`
+	emptyHire    = `{"hirer":null,"deposit":null}`
+)
+
+func hireAgreement(t *testing.T, source doc.Source) fill.Document {
+	t.Helper()
+	docType, err := jsonschema.Convert([]byte(`{"type":"object","properties":{"hirer":{"type":"string"},"deposit":{"type":"number"}}}`), "hire")
+	if err != nil {
+		t.Fatal(err)
+	}
+	d := extracted(t, source, &docType, []string{
+		"Quillhaven Storage Ltd", "Hire agreement", "We let unit 27 to Mara Oswell from 1 August 2026.",
+		"Before moving in, the hirer lodges 640.00 with us, which we return when the unit is cleared.",
+		"We also charge 185.00 once for preparing the unit, and this is not returned.",
+	})
+	d.Record.Type = docType.Name
 	return d
+}
+
+func TestRoute_Steps(t *testing.T) {
+	t.Parallel()
+	type answers = map[string]string
+	limited := func(s doc.LLMSettings, provider string, level doc.DisclosureLevel) doc.LLMSettings {
+		s.Policy.Rules = append(s.Policy.Rules, doc.EgressRule{Provider: provider, Allow: level})
+		return s
+	}
+	withoutRoute := routeOf("a", "b")
+	withoutRoute.Routes = nil
+	sameModel := routeOf("a", "b")
+	sameModel.Providers[1].Model, sameModel.Providers[1].URL = "a", "https://other.example"
+	for _, c := range []struct {
+		name                     string
+		settings                 doc.LLMSettings
+		answers                  answers
+		steps, deposit, findings string
+	}{
+		{"no doubt", routeOf("a", "b"), answers{"a": rightHire}, "a:first:used", "640", ""},
+		{"no route", withoutRoute, answers{"a": inventedHire}, "a:first:used", "690", "not_on_page"},
+		{"replaced", routeOf("a", "b", "c"), answers{"a": inventedHire, "b": rightHire}, "a:first:not_used b:doubt:used", "640", ""},
+		{"agreed", routeOf("a", "b", "c"), answers{"a": inventedHire, "b": inventedHire}, "a:first:not_used b:doubt:agreed", "690", ""},
+		{"agreed with the first of three", routeOf("a", "b", "c"), answers{"a": inventedHire, "b": `{"hirer":"Mara Oswell","deposit":695}`, "c": inventedHire},
+			"a:first:not_used b:doubt:not_used c:doubt:agreed", "690", ""},
+		{"one model twice", sameModel, answers{"a": inventedHire, "b": inventedHire}, "a:first:not_used b:doubt:inconclusive", "690", "not_on_page"},
+		{"an empty answer", routeOf("a", "b"), answers{"a": inventedHire, "b": emptyHire}, "a:first:used b:doubt:not_used", "690", "not_on_page"},
+		{"the first fails", routeOf("a", "b"), answers{"b": rightHire}, "a:first:failed b:fallback:used", "640", ""},
+		{"the second fails", routeOf("a", "b"), answers{"a": inventedHire}, "a:first:used b:doubt:failed", "690", "llm_failed not_on_page"},
+		{"both fail", routeOf("a", "b"), nil, "a:first:failed b:fallback:failed", "", "llm_failed llm_pages_unread"},
+		{"the first is forbidden", limited(routeOf("a", "b"), "a", doc.CloudNever), answers{"b": rightHire}, "b:first:used", "640", ""},
+		{"the second would get redacted text", limited(routeOf("a", "b"), "b", doc.CloudMasked), answers{"a": inventedHire}, "a:first:used", "690", "not_on_page"},
+		{"a small model after a large one", routeOf("a", "small"), answers{"a": inventedHire}, "a:first:used", "690", "not_on_page"},
+
+		{"a small model's printed value", routeOf("small", "b"), answers{"small": mistakenHire, "b": rightHire}, "small:first:not_used b:unconfirmed:used", "640", ""},
+		{"a small model's empty answer", routeOf("small", "b"), answers{"small": emptyHire, "b": rightHire}, "small:first:not_used b:unconfirmed:used", "640", ""},
+		{"nothing confirms a small model", routeOf("small", "b"), answers{"small": mistakenHire}, "small:first:used b:unconfirmed:failed", "185", "llm_failed route_unfinished"},
+		{"the large model is forbidden", limited(routeOf("small", "b"), "b", doc.CloudNever), answers{"small": mistakenHire}, "small:first:used", "185", "route_unfinished"},
+		{"two small models", routeOf("small", "small2"), answers{"small": inventedHire, "small2": inventedHire},
+			"small:first:not_used small2:doubt:inconclusive", "690", "not_on_page"},
+
+		{"compared and equal", comparing("a", "b", "c"), answers{"a": rightHire, "b": rightHire}, "a:first:not_used b:comparison:agreed", "640", ""},
+		{"compared and different", comparing("a", "b", "c"), answers{"a": mistakenHire, "b": rightHire}, "a:first:not_used b:comparison:used", "640", "disputed models_differ"},
+		{"compared with a small model", comparing("a", "small"), answers{"a": rightHire, "small": mistakenHire}, "a:first:used small:comparison:not_used", "640", "disputed models_differ"},
+		{"compared with an empty answer", comparing("a", "b"), answers{"a": rightHire, "b": emptyHire}, "a:first:used b:comparison:not_used", "640", "disputed models_differ route_unfinished"},
+		{"not compared", comparing("a", "b"), answers{"b": rightHire}, "a:first:failed b:fallback:used", "640", "llm_failed route_unfinished"},
+		{"compared with the third", comparing("a", "b", "c"), answers{"a": rightHire, "c": rightHire}, "a:first:not_used b:comparison:failed c:comparison:agreed", "640", ""},
+	} {
+		d := hireAgreement(t, doc.FromText)
+		got := answeringFields(t, c.answers).complete(t, c.settings, d)
+		verdict := verdictOn(t, d, got)
+		deposit := strings.Join(got.Values("deposit"), "")
+		if describeSteps(got) != c.steps || deposit != c.deposit || findingCodes(verdict) != c.findings {
+			t.Errorf("%s:\n got %q, deposit %q, findings %q\nwant %q, deposit %q, findings %q", c.name, describeSteps(got), deposit, findingCodes(verdict), c.steps, c.deposit, c.findings)
+		}
+		if isWaiting := got.Unanswered != ""; isWaiting != strings.Contains(c.findings, "llm_failed") {
+			t.Errorf("%s: unanswered %q", c.name, got.Unanswered)
+		}
+	}
+}
+
+func TestRoute_AgreementConfirmsNothing(t *testing.T) {
+	t.Parallel()
+	d := hireAgreement(t, doc.FromText)
+	got := answeringFields(t, map[string]string{"a": inventedHire, "b": inventedHire}).complete(t, routeOf("a", "b"), d)
+	if v := verdictOn(t, d, got).Values["/deposit"]; v.Status != doc.ValueDerived || !v.Unchecked || v.Accepted || got.Route != doc.RouteReview {
+		t.Errorf("route %s, deposit %+v", got.Route, v)
+	}
+	if got.Usage.Micros != 200 || got.Steps[1].Micros != 100 || got.Steps[1].Number != 2 || !slices.Equal(got.Steps[1].Fields, []string{"deposit"}) {
+		t.Errorf("usage %+v, steps %+v", got.Usage, got.Steps)
+	}
+}
+
+func TestRoute_ScansNeedAReadingWithoutOCR(t *testing.T) {
+	t.Parallel()
+	for level, want := range map[doc.DisclosureLevel]doc.StepOutcome{doc.CloudImage: doc.StepAgreed, doc.CloudPage: doc.StepInconclusive} {
+		d, settings := hireAgreement(t, doc.FromOCR), routeOf("a", "b")
+		settings.Policy.Rules[0].Allow = level
+		models := answeringFields(t, map[string]string{"a": inventedHire, "b": inventedHire})
+		got := models.complete(t, settings, d)
+		if len(got.Steps) != 2 || got.Steps[1].Outcome != want || jsonschema.FailsStrict(verdictOn(t, d, got)) != (want != doc.StepAgreed) {
+			t.Fatalf("%s: %s", level, describeSteps(got))
+		}
+		first, second := models.requests[0], models.requests[1]
+		hasOnlyImage := len(second.Pictures) == 1 && !strings.Contains(second.User, "Oswell")
+		if !strings.Contains(first.User, "Oswell") || hasOnlyImage != (level == doc.CloudImage) || strings.Contains(second.User, "690") || second.Sending.Step != 2 {
+			t.Errorf("%s: the second request has %d images and the text %s", level, len(second.Pictures), second.User)
+		}
+	}
+}
+
+func TestRoute_SmallModelEndsTheRouteIfTheRulesAgree(t *testing.T) {
+	t.Parallel()
+	d := withSchema(t, `{"type":"object","properties":{"permit_number":{"type":"string"},"holder":{"type":"string"}}}`,
+		[]string{"Site permit", "Permit number: SP-20417", "Holder: Ines Varga"})
+	got := answeringFields(t, map[string]string{"small": `{"permit_number":"SP-20417","holder":"Ines Varga"}`}).complete(t, routeOf("small", "b"), d)
+	if describeSteps(got) != "small:first:used" || jsonschema.FailsStrict(verdictOn(t, d, got)) {
+		t.Errorf("%s: %s", describeSteps(got), findingCodes(verdictOn(t, d, got)))
+	}
+}
+
+func TestRoute_OffersTheOtherValuesAndMixesNothing(t *testing.T) {
+	t.Parallel()
+	d := withSchema(t, `{"type":"object","properties":{"driver":{"type":"string"},"stops":{"type":"array","items":{"type":"object",
+		"properties":{"town":{"type":"string"},"crates":{"type":"number"},"dock":{"type":"string"}}}}}}`,
+		[]string{"Tour sheet of Ines Varga", "Place | Load | Gate", "Filey | 12 | A1", "Whitby | 7 | B2", "Malton | 31 | C3", "Selby | 9 | D4"})
+	got := answeringFields(t, map[string]string{
+		"a": `{"driver":"Ines Varga","stops":[{"town":"Filey","crates":12,"dock":"A1"},{"town":"Whitby","crates":31,"dock":"B2"},{"town":"Malton","crates":31,"dock":"C3"}]}`,
+		"b": `{"driver":null,"stops":[{"town":"Filey","crates":12,"dock":null},{"town":"Whitby","crates":7,"dock":"B2"},{"town":"Selby","crates":9,"dock":"D4"}]}`,
+	}).complete(t, comparing("a", "b"), d)
+	expectShape(t, d, got, []byte(`{"stops":[{"town":"Filey","crates":12},{"town":"Whitby","crates":7,"dock":"B2"},{"town":"Selby","crates":9,"dock":"D4"}]}`))
+	var offers []string
+	for i, row := range got.Field("stops").Rows {
+		for _, cell := range row {
+			for _, a := range cell.Alternatives {
+				offers = append(offers, fmt.Sprintf("%d.%s=%s by %s", i, cell.Name, a.Value, a.Model))
+			}
+		}
+	}
+	want := []string{"0.dock=A1 by a", "1.crates=31 by a", "2.town= by a", "2.crates= by a", "2.dock= by a"}
+	if !slices.Equal(offers, want) {
+		t.Errorf("offers %q, want %q", offers, want)
+	}
+	other := doc.Result{Fields: got.OtherValues}
+	if driver, stops := other.Field("driver"), other.Field("stops"); driver == nil || driver.Box == nil || stops == nil || stops.Rows[0][0].Value != "Malton" {
+		t.Errorf("other values %+v", got.OtherValues)
+	}
+}
+
+func TestRoute_Invoices(t *testing.T) {
+	t.Parallel()
+	type changes = map[string]string
+	otherTotal := changes{"gross_total": "100.00|100.00"}
+	for _, c := range []struct {
+		name  string
+		a, b  changes
+		steps string
+		route doc.Route
+	}{
+		{"the first agrees with Recto", nil, otherTotal, "a:first:used", doc.RouteLLMCloud},
+		{"the second agrees with Recto", changes{"invoice_number": "5512"}, nil, "a:first:not_used b:doubt:used", doc.RouteLLMCloud},
+		{"both contradict Recto", otherTotal, otherTotal, "a:first:not_used b:doubt:agreed", doc.RouteReview},
+		{"the first finds a payment", changes{"payment": "paid|Total"}, nil, "a:first:used", doc.RouteReview},
+		{"the first finds a credit note", changes{"kind": "credit_note"}, nil, "a:first:used", doc.RouteReview},
+	} {
+		responses := map[string]string{"a": answering(c.a).response, "b": answering(c.b).response}
+		models := &routeModels{respond: func(name string, _ doc.LLMRequest) (string, error) { return responses[name], nil }}
+		got := models.complete(t, routeOf("a", "b"), extracted(t, doc.FromText, nil, firstInvoice))
+		if describeSteps(got) != c.steps || got.Route != c.route || got.Field("gross_total").Value != "120.00" {
+			t.Errorf("%s: %s, route %s, total %s", c.name, describeSteps(got), got.Route, got.Field("gross_total").Value)
+		}
+	}
+}
+
+func TestRoute_WaitsBetweenStepsAndPaysOnce(t *testing.T) {
+	t.Parallel()
+	d, models := hireAgreement(t, doc.FromText), answeringFields(t, map[string]string{"a": inventedHire})
+	models.cache = &site{kept: map[string][]byte{}}
+	models.complete(t, routeOf("a", "b"), d)
+
+	d.CachedOnly = true
+	waiting := models.complete(t, routeOf("a", "b"), d)
+	if waiting.Pending != "b" || waiting.AwaitedProvider() != "b" || waiting.Field("deposit") != nil {
+		t.Fatalf("%s, pending %q, deposit %+v", describeSteps(waiting), waiting.Pending, waiting.Field("deposit"))
+	}
+	d.CachedOnly, models.requests, models.respond = false, nil, answeringFields(t, map[string]string{"b": rightHire}).respond
+	if got := models.complete(t, routeOf("a", "b"), d); !slices.Equal(models.names(), []string{"b"}) || got.Usage.Micros != 200 {
+		t.Errorf("asked %v, usage %+v", models.names(), got.Usage)
+	}
+}
+
+func TestRoute_OfTheTypeOutranksThatOfTheSite(t *testing.T) {
+	t.Parallel()
+	settings := routeOf("a", "small")
+	settings.Routes = append(settings.Routes, doc.ModelRoute{Type: "payslip", Models: []string{"small"}})
+	payslip := doc.Type{Name: "payslip"}
+	for want, d := range map[int]fill.Document{2: {Type: doc.Type{Name: "hire"}}, 1: {Type: doc.Type{Name: "hire"}, Detected: []doc.Type{payslip}}} {
+		if got := fill.Models(settings, d); len(got) != want || got[want-1].Name != "small" {
+			t.Errorf("detected %v: %v", d.Detected, got)
+		}
+	}
 }

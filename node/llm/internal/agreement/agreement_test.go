@@ -1,0 +1,63 @@
+package agreement
+
+import (
+	"strconv"
+	"testing"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+func TestCompare_Values(t *testing.T) {
+	text, number, structure := doc.FieldSpec{Type: doc.Text}, doc.FieldSpec{Type: doc.Number}, doc.FieldSpec{Type: doc.Text, Structured: true}
+	for _, c := range []struct {
+		spec    doc.FieldSpec
+		a, b    string
+		isEqual bool
+	}{
+		{text, "Sails & Rigging Ltd.", "sails & rigging ltd", true},
+		{text, "AB 12", "AB12", true},
+		{text, "-", "", true},
+		{text, "1.25 kg", "12.5 kg", false},
+		{text, "< 5", "5", false},
+		{text, "-5", "5", false},
+		{text, "covered", "not covered", false},
+		{text, "東京", "京都", false},
+		{text, "✓", "✗", false},
+		{number, "640", "640.00", true},
+		{number, "640", "-640", false},
+		{number, "0", "", false},
+		{structure, `{"a":[1,"X"],"b":null}`, `{"a":["x",1.0]}`, true},
+		{structure, `[{"a":1,"b":2}]`, `[{"a":2,"b":1}]`, false},
+	} {
+		c.spec.Name = "f"
+		got := Compare([]doc.FieldSpec{c.spec}, []doc.Field{{Name: "f", Value: c.a}}, []doc.Field{{Name: "f", Value: c.b}})
+		if len(got) == 0 != c.isEqual {
+			t.Errorf("%q and %q: %+v", c.a, c.b, got)
+		}
+	}
+}
+
+func TestCompare_Rows(t *testing.T) {
+	specs := []doc.FieldSpec{{Name: "t", Type: doc.Table, Columns: []doc.FieldSpec{{Name: "item"}, {Name: "count", Type: doc.Number}}}}
+	table := func(cells ...string) []doc.Field {
+		f := doc.Field{Name: "t"}
+		for i := 0; i < len(cells); i += 2 {
+			f.Rows = append(f.Rows, []doc.Field{{Name: "item", Value: cells[i]}, {Name: "count", Value: cells[i+1]}})
+		}
+		return []doc.Field{f}
+	}
+	if got := Compare(specs, table("rope", "1", "nail", "2"), table("nail", "2", "rope", "1")); len(got) > 0 {
+		t.Errorf("another order: %+v", got)
+	}
+	if got := Compare(specs, table("rope", "1"), table("rope", "1", "rope", "1")); len(got) != 1 || got[0].Row != -1 {
+		t.Errorf("a repeated row: %+v", got)
+	}
+	var long, other []string
+	for i := range 20_000 {
+		long, other = append(long, "item"+strconv.Itoa(i), "1"), append(other, "item"+strconv.Itoa(i), "2")
+	}
+	got := Compare(specs, table(long...), table(other...))
+	if last := got[len(got)-1]; len(got) != 20_000 || last.Row != 19_999 || last.Column != "count" || last.Other[0].Value != "2" {
+		t.Errorf("%d differences in a long table; the last is %+v", len(got), last)
+	}
+}
