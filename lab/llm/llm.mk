@@ -32,3 +32,9 @@ bench-llm-schemas: llama-server build ## Score the real local model on six docum
 	$(call debian,python3)
 	$(BIN) llm install --download-only --dir $(call absolute,$(LLM_MODELS))
 	set -o pipefail; python3 -u lab/llm/schemas.py $(BIN) --server $(LLAMA_BIN) --models $(call absolute,$(LLM_MODELS)) | $(CHECK_FLOORS)
+
+.PHONY: bench-llm-route
+bench-llm-route: llama-server build ## Run the real local model before a mock large one on ten short documents, and count those that end locally
+	$(call debian,python3)
+	$(BIN) llm install --download-only --dir $(call absolute,$(LLM_MODELS))
+	set -o pipefail; python3 -u lab/llm/route.py $(BIN) --server $(LLAMA_BIN) --models $(call absolute,$(LLM_MODELS)) | $(CHECK_FLOORS)
