@@ -111,7 +111,8 @@ npm:
 # Each stage is a target, and can be run alone after make test-deps.
 .PHONY: test-unit test-system test-e2e test-cluster test-background test-floors test-race
 # run-stage FLAGS: testrun with these flags, up to its batches.
-run-stage = $(TEST_ENV) RECTO_SUITE=all RECTO_LONG=1 $(TESTRUN) -log $(TEST_LOGS)/$@.json $(if $(SKIP_PASSED),-after $(TEST_LOGS)/core.json) $(1) -- $(TEST_FLAGS)
+run-stage = RECTO_OCR_CACHE="$$(GO=$(call quote,$(GO)) packaging/ocr-cache.sh $(CACHE)/ocr)" $(TEST_ENV) \
+	RECTO_SUITE=all RECTO_LONG=1 $(TESTRUN) -log $(TEST_LOGS)/$@.json $(if $(SKIP_PASSED),-after $(TEST_LOGS)/core.json) $(1) -- $(TEST_FLAGS)
 # LIST_IMPORTS prints a line for each package that is not a cluster test: its folder, and what its tests import.
 LIST_IMPORTS = $(GO) list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}' ./... | sed 's|^[^/]*/[^/]*/[^/]*|.|' | \
 	grep -v $(foreach package,$(WAITING_CLUSTERS) $(BUSY_CLUSTERS),-e '^$(package) ')

@@ -19,6 +19,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/internal/extract/read/ocr"
 	"github.com/recto-edge/recto/internal/extract/read/ocr/tesseract"
+	"github.com/recto-edge/recto/internal/ocrcache"
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
@@ -142,10 +143,10 @@ func Open(c Config) (*Reader, error) {
 	r.newEngine = func(languages []string) *extract.Reader {
 		return extract.New(extract.Config{
 			PDF: pdfEngine{pdf, photos},
-			OCR: ocr.New(ocr.Config{
+			OCR: ocrcache.New(ocr.Config{
 				Detector: detector, Recogniser: recogniser, Charset: onnx.Charset(), Spelling: onnx.Spelling(),
 				Han: han, HanCharset: onnx.HanCharset(), Languages: languages, External: r.tesseract,
-			}),
+			}, c.onnxConfig()),
 			Codes:  codes,
 			Limits: decodeLimits(c.Limits),
 		})

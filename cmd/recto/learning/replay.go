@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/internal/ocrcache"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/config"
@@ -77,6 +78,7 @@ const stopTimeout = time.Minute
 // withTemporaryNode starts an empty node on free loopback ports and calls use. It then stops the node and deletes
 // its data.
 func withTemporaryNode(ctx context.Context, version string, o training.EvalOptions, use func(*node.Node, *client.Client) error) (err error) {
+	ocrcache.Enable() // for the tests that replay real invoices
 	cfg := config.Default()
 	cfg.Reading = config.Reading{Languages: o.Languages, DisableAVX2Kernel: o.DisableAVX2Kernel}
 	cfg.Listen = "127.0.0.1:0" // the other ports are then chosen freely too

@@ -1,0 +1,12 @@
+package documents
+
+import (
+	"testing"
+
+	"github.com/recto-edge/recto/internal/ocrcache"
+)
+
+func TestMain(m *testing.M) {
+	ocrcache.Enable()
+	m.Run()
+}
