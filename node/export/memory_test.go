@@ -10,10 +10,11 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// endless gives n documents without having them, and looks at the memory meanwhile.
+// endless generates n documents without storing them, and measures the heap meanwhile.
 type endless struct {
-	n, given int
-	most     uint64
+	few, n, given int
+	// The largest heap during the first few documents, and during all.
+	early, most uint64
 }
 
 func (e *endless) Select(context.Context, doc.Query, doc.ID, int) ([]doc.Record, doc.ID, error) {
@@ -22,12 +23,14 @@ func (e *endless) Select(context.Context, doc.Query, doc.ID, int) ([]doc.Record,
 		out = append(out, bill(e.given))
 		e.given++
 	}
-	if e.given%(20*pageSize) == 0 || e.given == e.n {
+	if e.given%(5*pageSize) == 0 || e.given == e.n {
 		runtime.GC()
-		runtime.GC() // what lies in pools for use again goes with the second
+		runtime.GC() // the second collection empties the pools
 		var m runtime.MemStats
 		runtime.ReadMemStats(&m)
-		e.most = max(e.most, m.HeapAlloc)
+		if e.most = max(e.most, m.HeapAlloc); e.given <= e.few {
+			e.early = e.most
+		}
 	}
 	if e.given == e.n {
 		return out, "", nil
@@ -38,23 +41,22 @@ func (e *endless) Select(context.Context, doc.Query, doc.ID, int) ([]doc.Record,
 // Not parallel: it measures the memory of the whole process.
 func TestWrite_TakesNoMoreMemoryForMoreDocuments(t *testing.T) {
 	testenv.Slow(t)
-	const few, many = 20_000, 60_000
+	const maxGrowth = 100 // bytes for each further document
 	for _, format := range doc.ExportFormats {
-		var most [2]uint64
-		for i, n := range []int{few, many} {
-			docs := &endless{n: n}
-			f, err := New(docs, doc.Export{Format: format}, invoice)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if err := f.Write(t.Context(), io.Discard); err != nil {
-				t.Fatal(err)
-			}
-			most[i] = docs.most
+		docs := &endless{few: 2_000, n: 8_000}
+		if format == doc.ExportParquet { // the heap grows until a row group is full
+			docs.few, docs.n = 20_000, 50_000
 		}
-		t.Logf("%s: %d MB, %d MB", format, most[0]>>20, most[1]>>20)
-		if most[1] > most[0]+most[0]/2+4<<20 {
-			t.Errorf("%s: %d bytes for %d documents, %d for %d", format, most[0], few, most[1], many)
+		f, err := New(docs, doc.Export{Format: format}, invoice)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := f.Write(t.Context(), io.Discard); err != nil {
+			t.Fatal(err)
+		}
+		t.Logf("%s: %d kB, %d kB", format, docs.early>>10, docs.most>>10)
+		if docs.most > docs.early+uint64(maxGrowth*(docs.n-docs.few)) {
+			t.Errorf("%s: %d bytes for %d documents, %d for %d", format, docs.early, docs.few, docs.most, docs.n)
 		}
 	}
 }
