@@ -18,6 +18,7 @@ import (
 	"github.com/recto-edge/recto/lab/chaos/history"
 	"github.com/recto-edge/recto/lab/chaos/volume"
 	"github.com/recto-edge/recto/lab/chaos/wire"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
@@ -71,7 +72,7 @@ func needsMachines(t *testing.T) {
 
 func campaign(t *testing.T, k chaos.Campaign) chaos.Summary {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), deadline.Journey)
 	defer cancel()
 	k.Said = t.Output()
 	k.Keep = filepath.Join(os.TempDir(), "recto-chaoskept")

@@ -20,6 +20,7 @@ import (
 
 	"github.com/recto-edge/recto/lab/chaos/paper"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 // FirstNodeLoss is the result of losing the first node of a growing cluster. Everything that recto nodes --wait
@@ -167,7 +168,7 @@ func (g *firstNodeLossRun) preloadAll(ctx context.Context, size int64) error {
 
 // preload submits one document to the first node.
 func (g *firstNodeLossRun) preload(ctx context.Context, p paper.Paper) error {
-	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	ctx, cancel := context.WithTimeout(ctx, deadline.Request)
 	defer cancel()
 	a := g.r.Deliver(ctx, g.c.Members()[0], p)
 	if !a.Acked {

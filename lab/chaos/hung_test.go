@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/lab/chaos/wire"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
@@ -30,14 +31,10 @@ func TestHung(t *testing.T) {
 		if err := m.Start(exec.Command("sh", "-c", script, "sh", ready)); err != nil {
 			t.Fatal(err)
 		}
-		for limit := time.Now().Add(time.Minute); ; {
-			if _, err := os.Stat(ready); err == nil {
-				break
-			}
-			if time.Now().After(limit) {
-				t.Fatal("the process does not begin")
-			}
-			pause(t.Context(), 10*time.Millisecond)
+		start, stop := context.WithTimeout(t.Context(), deadline.Event)
+		defer stop()
+		if !deadline.Poll(start, func() bool { _, err := os.Stat(ready); return err == nil }) {
+			t.Fatal("the process does not begin")
 		}
 		if isPaused {
 			if err := m.Pause(); err != nil {
@@ -48,10 +45,10 @@ func TestHung(t *testing.T) {
 		defer cancel()
 		return m.Term(ctx)
 	}
-	if err := told(`touch "$1"; exec sleep 600`, time.Minute, false); err != nil {
+	if err := told(`touch "$1"; exec sleep 600`, deadline.Event, false); err != nil {
 		t.Errorf("one that stops: %v", err)
 	}
-	if err := told(`trap exit TERM; touch "$1"; while :; do sleep 0.1; done`, time.Minute, true); err != nil {
+	if err := told(`trap exit TERM; touch "$1"; while :; do sleep 0.1; done`, deadline.Event, true); err != nil {
 		t.Errorf("one that is paused: %v", err)
 	}
 	err = told(`trap "" TERM; touch "$1"; exec sleep 600`, time.Second, false)

@@ -14,15 +14,16 @@ import (
 
 	"github.com/recto-edge/recto/lab/chaos/history"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
 // Times of a run.
 const (
-	formTime = 3 * time.Minute // a cluster forms
+	// healTime is how long a cluster may take to recover. Exceeding it is a violation.
 	healTime = 150 * time.Second
 	// settleTime bounds a judgement however much still moves.
-	settleTime = 8 * time.Minute
+	settleTime = deadline.Journey
 )
 
 // Report is what came of one run: one line of JSON.
@@ -87,7 +88,7 @@ func (l *Lane) cluster(ctx context.Context, p Plan) (*Cluster, error) {
 		l.runs++
 		return l.c, nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, formTime)
+	ctx, cancel := context.WithTimeout(ctx, deadline.Event)
 	defer cancel()
 	cfg := l.Config
 	cfg.Members = cmp.Or(p.Start, cfg.Members)

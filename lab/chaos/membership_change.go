@@ -10,12 +10,14 @@ import (
 	"sync"
 	"time"
 
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
+
 	"golang.org/x/sync/errgroup"
 )
 
 // membershipTimeout limits a membership change under load. Before a node leaves, every replica that it holds is
 // read elsewhere, which takes minutes when many clusters share the machine.
-const membershipTimeout = 8 * time.Minute
+const membershipTimeout = deadline.Journey
 
 // changeProgress signals the stages of a run's membership change, so that other faults can wait for them.
 type changeProgress struct {

@@ -14,6 +14,7 @@ import (
 
 	"github.com/recto-edge/recto/lab/chaos/paper"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 const (
@@ -113,7 +114,7 @@ func (u *upgradeRun) fetchDashboard(ctx context.Context, m *Member) (d dashboard
 	u.r.mu.Lock()
 	request.Header.Set("Authorization", "Bearer "+u.r.keys[u.c])
 	u.r.mu.Unlock()
-	response, err := (&http.Client{Timeout: reportPatience}).Do(request)
+	response, err := (&http.Client{Timeout: deadline.Request}).Do(request)
 	if err != nil {
 		return d, err
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 // TestHostileInput gives a node malformed files and truncations of good ones.
@@ -73,7 +74,7 @@ func TestHostileInput(t *testing.T) {
 		t.Error("the process did not survive")
 	}
 	// The node returns unused memory to the system after it has been idle for 30 seconds.
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), deadline.Event)
 	defer cancel()
 	idle := time.Now()
 	released := nodetest.Poll(ctx, func() bool { return p.memory().owned() <= before.owned()+64 })

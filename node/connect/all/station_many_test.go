@@ -21,7 +21,7 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
 // mostGrowth is how much more memory Recto may need while fifty devices deliver large files, in MB: docs/reference/limits.md says so.
@@ -95,7 +95,7 @@ func TestStation_ManyAtOnce(t *testing.T) {
 			reached := sync.OnceFunc(half.Done)
 			defer reached() // nobody waits for one that was refused
 			file := &largeFile{n: n, mail: way == "smtp", half: func() { reached(); <-goOn }}
-			if late := time.Now().Add(5 * time.Minute); n == 0 {
+			if late := time.Now().Add(deadline.Journey); n == 0 {
 				file.slow = func() bool { return arrived() < stations-1 && time.Now().Before(late) }
 			}
 			if err := stream(t.Context(), way, users[n], fmt.Sprintf("%s-%d.pdf", way, n), file, b.ports[way]); err != nil {
@@ -113,9 +113,9 @@ func TestStation_ManyAtOnce(t *testing.T) {
 	if middle-before > mostGrowth {
 		t.Errorf("%d MB more than before, over %d", middle-before, mostGrowth)
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), nodetest.Patience)
+	ctx, cancel := context.WithTimeout(t.Context(), deadline.Event)
 	defer cancel()
-	nodetest.Poll(ctx, func() bool { return arrived() >= stations }) // an upload waits only briefly for the index
+	deadline.Poll(ctx, func() bool { return arrived() >= stations }) // an upload waits only briefly for the index
 	if got := arrived(); got < stations {
 		t.Errorf("%d documents of %d", got, stations)
 	}
@@ -163,7 +163,7 @@ func stream(ctx context.Context, way, who, name string, file io.Reader, port int
 	at := "127.0.0.1:" + strconv.Itoa(port)
 	if way == "sftp" {
 		user, password, _ := strings.Cut(who, ":")
-		line, err := ssh.Dial("tcp", at, &ssh.ClientConfig{User: user, Auth: []ssh.AuthMethod{ssh.Password(password)}, HostKeyCallback: ssh.InsecureIgnoreHostKey(), Timeout: time.Minute})
+		line, err := ssh.Dial("tcp", at, &ssh.ClientConfig{User: user, Auth: []ssh.AuthMethod{ssh.Password(password)}, HostKeyCallback: ssh.InsecureIgnoreHostKey(), Timeout: deadline.Request})
 		if err != nil {
 			return err
 		}
