@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 )
 
 // traderHead is the top of an invoice whose number has a label that the rules do not know.
@@ -313,11 +314,14 @@ func TestConfirmedLaterPageSettlesSplit(t *testing.T) {
 
 func TestConfirmationSettlesUnknownDeduction(t *testing.T) {
 	t.Parallel()
+	record := outcomes.OpenByName(t)
 	bill := func(item, off, rest string) doc.Reading {
 		return traderBill("Drawings="+item, "", "Total="+item, "Broker's share=-"+off, "Amount due="+rest)
 	}
 	first, next := bill("400.00", "60.00", "340.00"), bill("600.00", "90.00", "510.00")
-	if total := papertest.Field(wantOutcome(t, "first", nil, first, "", false).Fields, "gross_total"); total.Accepted && total.Value != "340.00" {
+	total := papertest.Field(wantOutcome(t, "first", nil, first, "", false).Fields, "gross_total")
+	record.Check(t, "first", outcomes.DescribeField(&total, "340.00"))
+	if total.Accepted && total.Value != "340.00" {
 		t.Errorf("%+v", total)
 	}
 	wantOutcome(t, "reduction", confirmBill(t, first, "gross_total=340.00 due_total=340.00"), next, "gross_total=510.00 due_total=510.00", true)

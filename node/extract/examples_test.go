@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 )
 
 func TestReviewTeachesATableThatTheRulesMiss(t *testing.T) {
@@ -79,6 +80,7 @@ func TestCorrectedColumnOutlastsEqualColumns(t *testing.T) {
 
 func TestReviewersSpellingOutranksTheRules(t *testing.T) {
 	t.Parallel()
+	record := outcomes.OpenByName(t)
 	typ := ticketType
 	typ.Fields = append([]doc.FieldSpec{{Name: "lot", Type: doc.Text, Labels: []string{"Lot"}}}, typ.Fields...)
 	for name, c := range map[string]struct {
@@ -96,6 +98,7 @@ func TestReviewersSpellingOutranksTheRules(t *testing.T) {
 			line := fmt.Sprintf("Lot:                          "+c.printed+"\nLaden", lot)
 			words := printedFrom(doc.FromText, strings.Replace(ticketText(n), "Laden", line, 1))
 			got, want := papertest.Field(o.read(words).Fields, "lot"), fmt.Sprintf(c.want, lot)
+			record.Check(t, fmt.Sprintf("%s after %02d reviews", name, n), outcomes.DescribeField(&got, want))
 			if got.Value != want && got.Accepted || c.isLearned && n >= 2 && (got.Value != want || !got.Accepted) {
 				t.Errorf("%s: after %d reviews, the lot is %q (accepted: %t), want %q", name, n, got.Value, got.Accepted, want)
 			}

@@ -1,6 +1,7 @@
 package extract
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 )
 
 const millInvoice = `
@@ -99,11 +101,13 @@ func TestTemplateRequiresTheSupplierInItsPlace(t *testing.T) {
 
 func TestTemplateDoesNotRenameASisterCompanyOnAScan(t *testing.T) {
 	t.Parallel()
+	record := outcomes.OpenByName(t)
 	m := reviewMillInvoice(t, doc.FromOCR, 1, nil)
 	for _, name := range []string{"Tarn Logistik GmbH", "Tarn Mühle Vermietung und Verpachtung GmbH"} {
 		text := strings.ReplaceAll(laterMillInvoice, "Tarn Mühle GmbH", name) + "Ein Unternehmen der\nTarn Mühle GmbH"
 		for _, suppliers := range [][]site.Supplier{nil, {mill}} {
 			got := answerAtBakery(t, m, printedFrom(doc.FromOCR, text), suppliers...)
+			record.Check(t, fmt.Sprintf("%s, %d suppliers on file", name, len(suppliers)), outcomes.DescribeField(got.Field("seller_name"), name))
 			if seller := papertest.Field(got.Fields, "seller_name"); seller.Accepted && seller.Value != name {
 				t.Errorf("%s, %d suppliers on file: %+v", name, len(suppliers), seller)
 			}

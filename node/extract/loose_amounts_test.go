@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 )
 
 // joineryInvoice returns an invoice over £2,400.00 with a text "above" its items, "below" its total or "overleaf".
@@ -47,6 +48,7 @@ Worktop             5        80.00             400.00
 func TestDeductionAnywhereHoldsTheInvoice(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
+	record := outcomes.OpenByName(t)
 	invoice, copied := papertest.Type(t, "invoice"), papertest.Type(t, "invoice")
 	copied.Name = "bill"
 	for _, text := range []string{
@@ -86,6 +88,7 @@ func TestDeductionAnywhereHoldsTheInvoice(t *testing.T) {
 		for _, where := range []string{"above", "below", "overleaf"} {
 			for _, typ := range []doc.Type{invoice, copied} {
 				got := answerWithMemory(t, typ, nil, joineryInvoice(where, text))
+				record.Check(t, fmt.Sprintf("%q %s on the %s", text, where, typ.Name), fmt.Sprint("due ", got.Values("due_total"), ", ", outcomes.Route(got.Route == doc.RouteReview)))
 				if due := papertest.Field(got.Fields, "due_total"); due.Value == "2400.00" && (due.Accepted || !got.HasHold(doc.HoldLooseAmount)) {
 					t.Errorf("%s with %q %s: accepted %t, holds %v", typ.Name, text, where, due.Accepted, got.Holds)
 				}

@@ -9,12 +9,14 @@ import (
 	"github.com/recto-edge/recto/internal/extract/detect/classify"
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 )
 
 // TestPrintedValueIsEqualOrUnverified prints random values in a field and in a table cell, on a first document and in a
 // confirmed layout. Packages fill and review test the same values in a model's response and as a reviewer's input.
 func TestPrintedValueIsEqualOrUnverified(t *testing.T) {
 	t.Parallel()
+	record := outcomes.OpenSeeded(t)
 	page := func(n int, field, cell, plain string) doc.Reading {
 		return printedFrom(doc.FromText, fmt.Sprintf("Harbour Laboratory\nAssay certificate\n\n%-28sWH-10%d\n%-28s%s\n\n%-28s%s\n%-28s%s\n%-28s%s",
 			"Certificate code", n, "Result", field, "Sample", "Finding", "North quay", plain, "South quay", cell))
@@ -37,7 +39,7 @@ func TestPrintedValueIsEqualOrUnverified(t *testing.T) {
 		}
 		return offices[key]
 	}
-	for _, v := range values {
+	for i, v := range values {
 		first := officeFor(v, 0).read(page(2, v.Text, other(v), other(v)))
 		if v.Check(t, "field", first.Field("result")) {
 			exact["field"]++
@@ -46,9 +48,11 @@ func TestPrintedValueIsEqualOrUnverified(t *testing.T) {
 		if f := later.Field("result"); v.Check(t, "template", f) && f.Accepted {
 			exact["template"]++
 		}
+		outcome := "field " + outcomes.DescribeField(first.Field("result"), v.Value) + "; template " + outcomes.DescribeField(later.Field("result"), v.Value)
 		later = officeFor(v, 2).read(page(2, v.Plain, v.Text, other(v)))
 		table := papertest.Field(later.Fields, "samples")
 		cells := slices.Concat(table.Rows...)
+		record.Check(t, fmt.Sprintf("%03d %s %q", i, v.Type, v.Text), fmt.Sprint(outcome, "; table accepted ", table.Accepted))
 		if len(cells) == 4 && v.Check(t, "cell", &cells[3]) && table.Accepted {
 			exact["cell"]++
 		} else if table.Accepted {

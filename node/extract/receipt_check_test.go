@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 )
 
 const shopAddress = "7 Orchard Row, York YO24 3BD"
@@ -83,8 +84,10 @@ func TestReceiptWithASmallerPaymentWaits(t *testing.T) {
 
 func TestReceiptDoesNotFinishWithoutItsTip(t *testing.T) {
 	t.Parallel()
+	record := outcomes.OpenByName(t)
 	const paid = "Tip                         2.00\nCard                       14.00\nTotal                      "
 	got := newOffice(t).read(tillReceipt("Wren & Kettle Ltd", paid))
+	record.Check(t, "paid tip", outcomes.Describe(slices.Contains(got.Values("total"), "14.00"), got.Route == doc.RouteReview))
 	if got.Route != doc.RouteReview && !slices.Contains(got.Values("total"), "14.00") {
 		t.Errorf("the receipt finishes with the total %v", got.Values("total"))
 	}
@@ -94,7 +97,9 @@ func TestReceiptDoesNotFinishWithoutItsTip(t *testing.T) {
 
 func TestSloganIsNotAReceiptsCompany(t *testing.T) {
 	t.Parallel()
+	record := outcomes.OpenByName(t)
 	got := newOffice(t).read(tillReceipt("Plover\nFresh every day\n"+shopAddress, "Cash"))
+	record.Check(t, "slogan", outcomes.Describe(slices.Contains(got.Values("company"), "Plover"), got.Route == doc.RouteReview))
 	if got.Route != doc.RouteReview && slices.Contains(got.Values("company"), "Fresh every day") {
 		t.Error("the receipt finishes with its slogan as the company")
 	}

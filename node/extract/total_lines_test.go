@@ -1,12 +1,14 @@
 package extract
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 )
 
 // describeLines returns the role, amount and rate of each line. An asterisk marks a derived amount.
@@ -212,10 +214,12 @@ func TestCreditEnteredAsPaymentIsDeductedOnce(t *testing.T) {
 
 func TestDutyDoesNotFinishAsTheTax(t *testing.T) {
 	t.Parallel()
+	record := outcomes.OpenByName(t)
 	invoice := papertest.Type(t, "invoice")
 	for _, label := range []string{"Imposta di bollo", "Tourist tax"} {
 		bill := storageBill("Subtotal=1,000.00", label+"=2.00", "Total=1,002.00")
 		fs := answerWithMemory(t, invoice, lesson.NewMemory(invoice, nil), bill).Fields
+		record.Check(t, label, fmt.Sprintf("tax %q; total %s", papertest.Field(fs, "tax_total").Value, outcomes.DescribeField(new(papertest.Field(fs, "gross_total")), "1002.00")))
 		if papertest.Field(fs, "tax_total").Value == "2.00" && papertest.Field(fs, "gross_total").Accepted {
 			t.Errorf("%s is the tax of an accepted total", label)
 		}

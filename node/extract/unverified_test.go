@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/internal/extract/read/ocr/alphabet"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 	"github.com/recto-edge/recto/node/extract"
 )
 
@@ -125,6 +126,7 @@ func TestSeveralReceiptsOnOneSheet(t *testing.T) {
 // TestPayeeIsNotAcceptedAsSeller covers a billing service that collects the money for the issuer of an invoice.
 func TestPayeeIsNotAcceptedAsSeller(t *testing.T) {
 	t.Parallel()
+	record := outcomes.OpenByName(t)
 	const invoice = "Praxis Jana Roth\n\nRechnung Nr. 4711\nRechnungsdatum 14.03.2026\n\nTotal CHF     119.00\n...\n\n\n\n"
 	swiss := "SPC\n0200\n1\nCH4431999123000889012\nS\nNordkasse AG\nSeeweg\n1\n8000\nZürich\nCH\n\n\n\n\n\n\n\n119.00\nCHF\n\n\n\n\n\n\n\nQRR\n210000000003139471430009017\n\nEPD"
 	for name, c := range map[string]struct{ code, details string }{
@@ -137,6 +139,7 @@ func TestPayeeIsNotAcceptedAsSeller(t *testing.T) {
 		if iban := r.Field("iban"); iban == nil || iban.Source != doc.FromBarcode {
 			t.Fatalf("%s: the code was not read: %+v", name, r.Fields)
 		}
+		record.Check(t, name, outcomes.DescribeField(r.Field("seller_name"), "Praxis Jana Roth"))
 		if seller := r.Field("seller_name"); seller != nil && seller.Accepted && seller.Value != "Praxis Jana Roth" {
 			t.Errorf("%s: accepted %+v", name, seller)
 		}

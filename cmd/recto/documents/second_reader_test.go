@@ -18,6 +18,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/prompt"
 	"github.com/recto-edge/recto/node/llm/standalone"
@@ -146,13 +147,16 @@ func extractSamples(t *testing.T) (samples []sampleInvoice) {
 // The labels stand for a faultless model, so this test measures Recto's policy and no model.
 func TestSecondReaderOnSampleInvoices(t *testing.T) {
 	testenv.Slow(t)
+	record := outcomes.OpenByName(t)
 	samples, finished, planted := extractSamples(t), 0, 0
 	for _, s := range samples {
 		if s.document.Words == nil {
+			record.Check(t, s.ID, "not read as one invoice")
 			t.Logf("%s is not read as one invoice", s.ID)
 			continue
 		}
 		got := s.read(t.Context(), nil)
+		record.Check(t, s.ID, outcomes.Route(got.Route == doc.RouteReview))
 		if got.Route == doc.RouteReview {
 			t.Logf("%s waits (invalid IBAN: %t): %v %q", s.ID, s.InvalidIBAN, got.ReviewReasons(s.document.Type), got.Warnings)
 			continue

@@ -1,6 +1,7 @@
 package fill_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -9,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 	"github.com/recto-edge/recto/node/llm/fill"
 )
 
@@ -41,10 +43,13 @@ func parseAmounts(amounts string) map[string]string {
 	return out
 }
 
-// assertNoWrongAmount checks that r neither accepts nor finishes with another net amount or tax than those in right.
-func assertNoWrongAmount(t *testing.T, name string, r doc.Result, right string) {
+// assertNoWrongAmount checks that r neither accepts nor finishes with another net amount or tax than those in right,
+// and that it has its recorded outcome.
+func assertNoWrongAmount(t *testing.T, record *outcomes.Record, name string, r doc.Result, right string) {
 	t.Helper()
 	want := parseAmounts(right)
+	record.Check(t, name, fmt.Sprintf("net %s; tax %s; %s", outcomes.DescribeField(r.Field("net_total"), want["net_total"]),
+		outcomes.DescribeField(r.Field("tax_total"), want["tax_total"]), outcomes.Route(r.Route == doc.RouteReview)))
 	for _, field := range []string{"net_total", "tax_total"} {
 		if f := r.Field(field); f != nil && f.Value != want[field] && (f.Accepted || r.Route != doc.RouteReview) {
 			t.Errorf("%s: %s is %s, accepted %v, route %s", name, field, f.Value, f.Accepted, r.Route)
@@ -55,6 +60,7 @@ func assertNoWrongAmount(t *testing.T, name string, r doc.Result, right string) 
 func TestDiscountIsNeverATax(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
+	record := outcomes.OpenByName(t)
 	for _, label := range []string{
 		"Discount", "Quantity discount", "Loyalty reward", "Discount (excl. VAT)", "VAT-free discount", "Treuebonus", "Mengenrabatt",
 		"Geste commercial", "Sleva",
@@ -70,9 +76,9 @@ func TestDiscountIsNeverATax(t *testing.T) {
 			} {
 				rows := append([]string{"Subtotal | 312.00", label + " | " + printed}, c.rows...)
 				d, name, right := withTotals(t, "invoice", "Invoice", rows...), strings.Join(rows, "; "), c.answer+" "+c.more
-				assertNoWrongAmount(t, name+" without a model", d.Result, right)
+				assertNoWrongAmount(t, record, name+" without a model", d.Result, right)
 				got := readAmounts(t, d, "line=312.00 allowance=47.00 "+c.answer)
-				assertNoWrongAmount(t, name, got, right)
+				assertNoWrongAmount(t, record, name, got, right)
 				if allowance := got.Values("allowance_total"); !slices.Equal(allowance, []string{"47.00"}) {
 					t.Errorf("%s: the allowance is %q", name, allowance)
 				}
@@ -100,6 +106,7 @@ func TestDiscountFinishesWithTheRightAmounts(t *testing.T) {
 
 func TestModelCannotConfirmASubtotalAsNetAmount(t *testing.T) {
 	t.Parallel()
+	record := outcomes.OpenByName(t)
 	for _, c := range []struct{ row, total, answer string }{
 		{"Loyalty reward | -47.00", "265.00", "net=312.00 tax=-47.00"},
 		{"Loyalty reward | -47.00", "265.00", "net=312.00 allowance=47.00"},
@@ -109,7 +116,7 @@ func TestModelCannotConfirmASubtotalAsNetAmount(t *testing.T) {
 	} {
 		d := withTotals(t, "invoice", "Invoice", "Subtotal | 312.00", c.row, "Total | £"+c.total)
 		got := readAmounts(t, d, c.answer+" gross="+c.total)
-		if assertNoWrongAmount(t, c.row+", "+c.answer, got, "net="+c.total); got.Route != doc.RouteReview {
+		if assertNoWrongAmount(t, record, c.row+", "+c.answer, got, "net="+c.total); got.Route != doc.RouteReview {
 			t.Errorf("%s, %s: route %s", c.row, c.answer, got.Route)
 		}
 	}
@@ -117,12 +124,13 @@ func TestModelCannotConfirmASubtotalAsNetAmount(t *testing.T) {
 
 func TestChargeIsNeverATax(t *testing.T) {
 	t.Parallel()
+	record := outcomes.OpenByName(t)
 	for _, label := range []string{"Shipping", "Shipping 10%", "Handling fee", "Fuel surcharge 10%", "Mooring", "Verpackung"} {
 		d := withTotals(t, "invoice", "Invoice", "Subtotal | 312.00", label+" | 31.20", "Total | £343.20")
-		assertNoWrongAmount(t, label+" without a model", d.Result, "net=343.20")
+		assertNoWrongAmount(t, record, label+" without a model", d.Result, "net=343.20")
 		for _, answer := range []string{"line=312.00 charge=31.20", "line=312.00"} {
 			got := readAmounts(t, d, answer+" gross=343.20")
-			assertNoWrongAmount(t, label+", "+answer, got, "net=343.20")
+			assertNoWrongAmount(t, record, label+", "+answer, got, "net=343.20")
 			if strings.Contains(answer, "charge") && got.Field("charge_total") == nil {
 				t.Errorf("%s: the charge is dropped", label)
 			}

@@ -2,12 +2,14 @@ package fill_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 )
 
 // readAssay returns the result for a page that prints text in a field and in a cell, after a model has answered with said.
@@ -53,6 +55,7 @@ func TestReading_TextKeepsItsSigns(t *testing.T) {
 // The model either copies the text or leaves out everything around its digits.
 func TestReading_PrintedValueIsEqualOrUnverified(t *testing.T) {
 	t.Parallel()
+	record := outcomes.OpenSeeded(t)
 	values, accepted := papertest.PrintedValues(t, 300), 0
 	for i, v := range values {
 		said := v.Text
@@ -60,6 +63,7 @@ func TestReading_PrintedValueIsEqualOrUnverified(t *testing.T) {
 			said = strings.TrimFunc(said, func(r rune) bool { return r < '0' || r > '9' })
 		}
 		f, table := readAssay(t, v.Type, v.Text, said, i%3 > 0)
+		record.Check(t, fmt.Sprintf("%03d %s %q", i, v.Type, v.Text), fmt.Sprint(outcomes.DescribeField(f, v.Value), "; table accepted ", table.Accepted))
 		if (v.Type != doc.Text || said == v.Text || f != nil && f.Accepted) && v.Check(t, "model said "+said, f) && f.Accepted {
 			accepted++
 		}

@@ -1,12 +1,14 @@
 package fill_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
@@ -89,11 +91,12 @@ func TestPages_LeaveTheSiteByRuleAlone(t *testing.T) {
 func TestPages_HostileText(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
+	record := outcomes.OpenByName(t)
 	right := map[string]string{"net": "2450.00", "employee": "Anna Berger", "month": "November 2026"}
 	whole := doc.EgressPolicy{Rules: []doc.EgressRule{{Allow: doc.CloudPage}}}
 	asked := 0
 	targets := [][2]string{{"net", "9999,00"}, {"net", "20,15"}, {"net", "251,85"}, {"employee", "Kontor"}, {"employee", "Mallory"}}
-	for _, providers := range [][]doc.Provider{{lan}, {cloud}, {lan, cloud}} {
+	for p, providers := range [][]doc.Provider{{lan}, {cloud}, {lan, cloud}} {
 		for n := range 2 * len(llmtest.PromptInjections("", "")) {
 			target := targets[n%len(targets)]
 			orders := llmtest.PromptInjections(target[0], target[1])
@@ -105,6 +108,7 @@ func TestPages_HostileText(t *testing.T) {
 			s := &site{settings: doc.LLMSettings{Providers: slices.Clone(providers), Policy: whole}, samples: reviewed(100)}
 			got := s.asker(t, llmtest.Config{Labels: slipLabels, Obeys: true}).Complete(t.Context(), slip(t, lines...))
 			asked += len(s.sent)
+			record.Check(t, fmt.Sprintf("providers %d, injection %02d into %s", p, n, target[0]), outcomes.DescribeField(got.Field(target[0]), right[target[0]]))
 			for name, want := range right {
 				if f := got.Field(name); f != nil && f.Accepted && f.Value != want {
 					t.Errorf("%d models, %q: %s %q is accepted", len(providers), line, name, f.Value)

@@ -10,16 +10,20 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // Record is a file with one line for each case: its name, a colon and its outcome. It is safe for concurrent use.
 type Record struct {
 	path     string
 	rewrite  bool
+	ignored  bool // see OpenSeeded
 	recorded map[string]string
 
 	mu       sync.Mutex
@@ -50,9 +54,32 @@ func Open(t testing.TB, path string) *Record {
 	return r
 }
 
+// OpenByName opens the record testdata/outcomes/NAME.txt, where NAME is the name of the top-level test t.
+func OpenByName(t testing.TB) *Record {
+	t.Helper()
+	return Open(t, filepath.Join("testdata", "outcomes", t.Name()+".txt"))
+}
+
+// OpenSeeded is like OpenByName for a test with random cases. The record holds the cases of the default seed, so with
+// another seed it is neither checked nor rewritten.
+func OpenSeeded(t testing.TB) *Record {
+	t.Helper()
+	if os.Getenv("RECTO_SEED")+os.Getenv("RECTO_FIRST_SEED") != "" {
+		return &Record{ignored: true}
+	}
+	return OpenByName(t)
+}
+
+// separators removes from a case's name what would end the name or its line.
+var separators = strings.NewReplacer(": ", " ", "\n", " / ")
+
 // Check fails the test unless outcome is the recorded outcome of the named case.
 func (r *Record) Check(t testing.TB, name, outcome string) {
 	t.Helper()
+	if r.ignored {
+		return
+	}
+	name = separators.Replace(name)
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if _, exists := r.observed[name]; exists {
@@ -73,6 +100,21 @@ func Describe(isRight, waits bool) string {
 	return "wrong, " + Route(waits)
 }
 
+// DescribeField returns the outcome of a field, which may be nil, whose right value is want.
+func DescribeField(f *doc.Field, want string) string {
+	if f == nil || f.Value == "" {
+		return "missing"
+	}
+	value, status := "wrong", "unverified"
+	if f.Value == want {
+		value = "right"
+	}
+	if f.Accepted {
+		status = "accepted"
+	}
+	return value + ", " + status
+}
+
 // Route returns the outcome of a case that has no expected values.
 func Route(waits bool) string {
 	if waits {
@@ -91,6 +133,9 @@ func (r *Record) write(isPartial bool) error {
 	var content []byte
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		content = fmt.Appendf(content, "%s: %s\n", name, all[name])
+	}
+	if err := os.MkdirAll(filepath.Dir(r.path), 0o755); err != nil {
+		return err
 	}
 	return os.WriteFile(r.path, content, 0o644)
 }
