@@ -89,6 +89,9 @@ func TestDeductionAnywhereHoldsTheInvoice(t *testing.T) {
 			for _, typ := range []doc.Type{invoice, copied} {
 				got := answerWithMemory(t, typ, nil, joineryInvoice(where, text))
 				record.Check(t, fmt.Sprintf("%q %s on the %s", text, where, typ.Name), fmt.Sprint("due ", got.Values("due_total"), ", ", outcomes.Route(got.Route == doc.RouteReview)))
+				if len(got.Values("due_total")) == 0 && got.Route != doc.RouteReview {
+					t.Errorf("%s with %q %s finishes without an amount due", typ.Name, text, where)
+				}
 				if due := papertest.Field(got.Fields, "due_total"); due.Value == "2400.00" && (due.Accepted || !got.HasHold(doc.HoldLooseAmount)) {
 					t.Errorf("%s with %q %s: accepted %t, holds %v", typ.Name, text, where, due.Accepted, got.Holds)
 				}

@@ -33,7 +33,11 @@ func (v *invoice) checkPaymentOfCopy() (failures []Failure) {
 	if _, hasAccount := v.docType.Field(payment.FieldIBAN); hasAccount {
 		failures = v.checkPayee(p)
 	}
-	return append(failures, v.checkSettlement()...)
+	settlement := v.checkSettlement()
+	if paid := v.field(paidField); len(settlement) == 0 && v.amount(paidField) != 0 && !paid.Accepted && v.field(dueField).Value == "" {
+		return append(failures, newFailure(paid, doc.WarnPaymentUnconfirmed, paid.Value)) // the total would pass for the amount to pay
+	}
+	return append(failures, settlement...)
 }
 
 // checkTaxTreatment requires more than a mention for a reverse charge. It also finds one that the page states, and p
