@@ -33,7 +33,7 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 	fs.StringVar(&o.Suppliers, "suppliers", "", "`file` with the supplier list exported from your ERP system (CSV, Excel or .ods)")
 	explain := fs.String("explain", "", explainUsage)
 	fs.Bool("json", false, "print one JSON object per line; with --schema, it has the doubts, and each value's status, page, box and evidence")
-	var llm modelFlags
+	var llm routeFlags
 	llm.register(fs)
 	var output outputFlags
 	output.register(fs)
@@ -44,7 +44,7 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 	if o.DisableAVX2Kernel, err = cli.AVX2KernelDisabled(); err != nil {
 		return err
 	}
-	setup, err := llm.parse(fs)
+	err = llm.parse(fs)
 	if err == nil && *schema != "" {
 		err = checkSchemaFlags(fs)
 	} else if err == nil && *strict {
@@ -72,8 +72,8 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 			return err
 		}
 	}
-	if setup != nil {
-		model, openErr := llm.open(ctx, s, *setup, &o)
+	if len(llm.models) > 0 {
+		model, openErr := llm.open(ctx, s, &o)
 		if openErr != nil {
 			return openErr
 		}
@@ -86,14 +86,15 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 	}
 	if o.Schema != nil {
 		p := schemaPrinter{s: s, options: o, files: files, strict: *strict, failsUnchecked: *failsUnchecked, failed: failed}
+		p.showsSteps = llm.isRoute()
 		return p.run(ctx)
 	}
-	return printExtracted(ctx, s, o, files, *explain, failed)
+	return printExtracted(ctx, s, o, files, *explain, failed, llm.isRoute())
 }
 
 // printExtracted extracts and prints files. explain is the field to explain instead, or empty. failed is the number
 // of paths that have already failed.
-func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, files []string, explain string, failed int) (err error) {
+func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, files []string, explain string, failed int, showsSteps bool) (err error) {
 	known, err := jsonschema.LoadTypes(o.TypesDir)
 	if err != nil {
 		return err
@@ -123,6 +124,11 @@ func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, fi
 		terminal.Fprintf(s.Out, "%s  %s, %s, read in %d ms\n", r.File, r.Type, cli.Plural(r.Pages, "page"), r.TimingsMS["total"])
 		printFields(s.Out, r.Fields)
 		printPayment(s.Out, doc.Record{Result: r.Result})
+		if showsSteps {
+			for _, line := range describeRouteSteps(*r.Result) {
+				terminal.Fprintf(s.Out, "  %s\n", line)
+			}
+		}
 		printNotes(s.Out, r.Result, r.AllHolds())
 		printVerdict(s.Out, typeOf(known, r), *r.Result, func(spec doc.FieldSpec) string { return remedies.advise(r, spec) })
 		suggestsModel = suggestsModel || o.Complete == nil && mayNeedModel(typeOf(known, r), *r.Result)

@@ -52,20 +52,49 @@ func (f *modelFlags) selectProvider() error {
 		}
 	}
 	f.needsKey = f.needsKey || f.provider == string(doc.ProviderOpenAI) || f.provider == string(doc.ProviderAzure)
-	if f.key = strings.TrimSpace(os.Getenv(llmKeyVariable)); f.provider != string(doc.ProviderOpenAI) {
-		return nil
+	if _, server := openAIServer(); f.provider == string(doc.ProviderOpenAI) {
+		f.endpoint = cmp.Or(f.endpoint, server)
 	}
-	variable, server := openAIServer()
-	f.endpoint = cmp.Or(f.endpoint, server)
-	if f.key != "" || f.keyFile != "" {
+	return f.selectKey()
+}
+
+// selectKey reads the model's API key from the environment. In a route, llmKeyVariable could belong to any model, and
+// openAIKeyVariable belongs only to its own server.
+func (f *modelFlags) selectKey() error {
+	switch {
+	case f.keyFile != "" && f.keyVariable != "":
+		return errors.New("--llm-key-env cannot be combined with --llm-key-file: remove one of them")
+	case f.keyFile != "":
+		return nil
+	case f.keyVariable != "":
+		if f.key = strings.TrimSpace(os.Getenv(f.keyVariable)); f.key == "" { // the argument is not shown, because it may be the key
+			return errors.New("the variable that --llm-key-env names is empty: pass the variable's name without $, and export the variable")
+		}
+		return nil
+	case !f.isInRoute:
+		f.key = strings.TrimSpace(os.Getenv(llmKeyVariable))
+	}
+	if f.key != "" || f.provider != string(doc.ProviderOpenAI) {
 		return nil
 	}
 	f.key = strings.TrimSpace(os.Getenv(openAIKeyVariable))
-	if f.key != "" && server != "" && hostOf(f.endpoint) != hostOf(server) {
-		return fmt.Errorf("the key in %s is not sent to %s, because %s names %s: remove --llm-endpoint, or set %s",
-			openAIKeyVariable, hostOf(f.endpoint), variable, hostOf(server), llmKeyVariable)
+	switch variable, server := openAIServer(); {
+	case f.key == "":
+	case server != "" && hostOf(f.endpoint) != hostOf(server):
+		return fmt.Errorf("the key in %s is not sent to %s, because %s names %s: remove --llm-endpoint, or %s",
+			openAIKeyVariable, hostOf(f.endpoint), variable, hostOf(server), f.keyAdvice(llmKeyVariable))
+	case server == "" && f.isInRoute && f.endpoint != "":
+		return fmt.Errorf("with several models, the key in %s is not sent to --llm-endpoint: %s", openAIKeyVariable, f.keyAdvice(""))
 	}
 	return nil
+}
+
+// keyAdvice returns how to pass the API key. variables are those that a single model uses by default.
+func (f *modelFlags) keyAdvice(variables string) string {
+	if f.isInRoute {
+		return "add --llm-key-env NAME or --llm-key-file FILE"
+	}
+	return "set " + variables + ", or add --llm-key-file"
 }
 
 // openAIServer returns the address that replaces OpenAI's in the environment and the name of its variable, or two empty
@@ -123,5 +152,5 @@ func (f *modelFlags) missingKeyError() error {
 	if f.provider == string(doc.ProviderOpenAI) {
 		variables += " or " + openAIKeyVariable
 	}
-	return fmt.Errorf("the API key is missing: set %s, or add --llm-key-file", variables)
+	return fmt.Errorf("the API key is missing: %s", f.keyAdvice(variables))
 }

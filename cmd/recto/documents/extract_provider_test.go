@@ -49,12 +49,12 @@ func TestModelNameSelectsItsProvider(t *testing.T) {
 		{flags: "--llm gpt-4o --llm-endpoint " + other + consent, key: "k", baseURL: gateway, problems: []string{"OPENAI_BASE_URL names 127.0.0.1:1"}},
 	} {
 		setOpenAIEnvironment(t, c.key, c.baseURL)
-		var f modelFlags
+		var route routeFlags
 		fs := flag.NewFlagSet("extract", flag.ContinueOnError)
-		if f.register(fs); fs.Parse(strings.Fields(c.flags)) != nil {
+		if route.register(fs); fs.Parse(strings.Fields(c.flags)) != nil {
 			t.Fatalf("%s cannot be parsed", c.flags)
 		}
-		setup, err := f.parse(fs)
+		err := route.parse(fs)
 		for _, want := range c.problems {
 			if err == nil || !strings.Contains(err.Error(), want) {
 				t.Errorf("%s: got %v, want an error with %q", c.flags, err, want)
@@ -63,7 +63,8 @@ func TestModelNameSelectsItsProvider(t *testing.T) {
 		if c.problems != nil {
 			continue
 		}
-		if err != nil || setup.Provider != c.provider || setup.Model != c.model || setup.URL != c.url || (f.key != "") != (c.provider == doc.ProviderOpenAI) {
+		f := route.models[0]
+		if setup := f.setup; err != nil || setup.Provider != c.provider || setup.Model != c.model || setup.URL != c.url || (f.key != "") != (c.provider == doc.ProviderOpenAI) {
 			t.Errorf("%s: got %+v with the key %q, %v", c.flags, setup, f.key, err)
 		}
 	}

@@ -48,8 +48,9 @@ type schemaResult struct {
 	File   string `json:"file"`
 	SHA256 string `json:"sha256,omitempty"`
 	*doc.Extraction
-	Reading *doc.Reading `json:"reading,omitempty"`
-	Error   *doc.Error   `json:"error,omitempty"`
+	Steps   []doc.ModelStep `json:"steps,omitempty"`
+	Reading *doc.Reading    `json:"reading,omitempty"`
+	Error   *doc.Error      `json:"error,omitempty"`
 }
 
 // schemaPrinter prints the results of "recto extract --schema", and counts those that failed or are incomplete.
@@ -59,6 +60,7 @@ type schemaPrinter struct {
 	files                     []string // the arguments, with folders expanded
 	strict                    bool     // a doubt counts like an incomplete result
 	failsUnchecked            bool     // so does a doubt or an unchecked value
+	showsSteps                bool     // the run has several models
 	lines, failed, incomplete int
 	hasGaps                   bool // a result has a guessed value, or lacks one
 }
@@ -105,7 +107,12 @@ func (p *schemaPrinter) print(r reader.FileResult) error {
 		if err != nil {
 			return err
 		}
-		out.Extraction, data = &extraction, extraction.Data
+		out.Extraction, out.Steps, data = &extraction, r.Result.Steps, extraction.Data
+		if p.showsSteps {
+			for _, line := range describeRouteSteps(*r.Result) {
+				p.note("%s: %s", r.File, line)
+			}
+		}
 		p.noteVerdict(r.File, extraction)
 	}
 	if p.s.JSON() {

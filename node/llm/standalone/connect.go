@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"path/filepath"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -15,6 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/provider"
 	"github.com/recto-edge/recto/node/llm/service"
+	"github.com/recto-edge/recto/node/store/blob"
 )
 
 // The connection test costs money or time, and a command may run for every file. It therefore runs only on a sign of
@@ -23,40 +25,74 @@ import (
 // listTimeout limits the request for the list of models.
 const listTimeout = 10 * time.Second
 
-// connection holds what a run learns about its model.
+// connection is one model of a run. It has its own egress gate, so that its API key, consent, proxy and spending limit
+// cannot apply to another model.
 type connection struct {
 	service *service.Service
+	client  *provider.Client
 	setup   doc.LLMSetup
+	name    string // unique in the run
 	model   string
+	// hasFallback reports that a later model is asked if this model fails.
+	hasFallback bool
 
-	test     func() error // runs the connection test, once
-	tested   atomic.Pointer[doc.LLMSetupResult]
-	hasRead  atomic.Bool // a request has succeeded
-	tooLarge atomic.Int64
+	check      func() error // requests the list of models, and runs test if necessary, once
+	test       func() error // runs the connection test, once
+	tested     atomic.Pointer[doc.LLMSetupResult]
+	hasRead    atomic.Bool // a request has succeeded
+	tooLarge   atomic.Int64
+	firstError atomic.Pointer[error]
 }
 
-// connect enables the model that setup describes in s. ctx must last as long as the connection.
-func connect(ctx context.Context, s *service.Service, setup doc.LLMSetup) (*connection, error) {
-	p, err := s.EnableUntested(ctx, setup)
+// newConnection enables the model of step, and sends nothing. dir receives the egress log. ctx must last as long as the
+// connection.
+func newConnection(ctx context.Context, step Step, dir string, types typeList) (*connection, error) {
+	store, err := blob.OpenFiles(filepath.Join(dir, "log"))
 	if err != nil {
 		return nil, err
 	}
-	c := &connection{service: s, setup: setup, model: p.Model}
+	state := newMemoryState()
+	s := service.New(service.Config{Types: types, Logger: quiet, Gate: egress.Config{
+		Member: "command", Dir: dir, State: state, Secrets: state, Store: store, Logger: quiet,
+		Silence: func() time.Duration { return 0 }, Key: func(string) string { return "" },
+	}})
+	_, err = s.Settings().Change(ctx, 0, func(settings *doc.LLMSettings) error {
+		settings.Proxy, settings.KeepBodiesDays = step.Proxy, 0
+		return nil
+	})
+	var p doc.Provider
+	if err == nil {
+		p, err = s.EnableUntested(ctx, step.Setup)
+	}
+	if err != nil {
+		s.Close()
+		return nil, err
+	}
+	c := &connection{service: s, client: provider.New(s.Gate, nil, quiet), setup: step.Setup, name: p.Name, model: p.Model}
 	c.test = sync.OnceValue(func() error {
-		result, err := s.Setup(ctx, setup)
+		result, err := s.Setup(ctx, step.Setup)
 		if err == nil {
 			c.tested.Store(&result)
 		}
 		return err
 	})
-	limited, cancel := context.WithTimeout(ctx, listTimeout)
-	defer cancel()
-	list, err := s.CallBatchAPI(limited, p, http.MethodGet, "/models", nil, "check the address, the API key and the model name")
-	if needsTest(p, list, err) {
-		return c, c.test()
-	}
-	s.UpdateGrammar(ctx, p, list)
+	c.check = sync.OnceValue(func() error {
+		limited, cancel := context.WithTimeout(ctx, listTimeout)
+		defer cancel()
+		list, err := s.CallBatchAPI(limited, p, http.MethodGet, "/models", nil, "check the address, the API key and the model name")
+		if needsTest(p, list, err) {
+			return c.test()
+		}
+		s.UpdateGrammar(ctx, p, list)
+		return nil
+	})
 	return c, nil
+}
+
+// currentProvider returns the model with the request parameters that have been found so far.
+func (c *connection) currentProvider() doc.Provider {
+	settings, _ := c.service.Settings().Get() // they are in memory, and have exactly one provider
+	return settings.Providers[0]
 }
 
 // needsTest reports whether raw, the list of models, or the error of its request suggests a wrong address, API key or
@@ -79,12 +115,13 @@ func needsTest(p doc.Provider, raw []byte, err error) bool {
 		!slices.ContainsFunc(list.Data, func(m entry) bool { return m.ID == p.Model || m.ID == p.Model+":latest" })
 }
 
-// send sends q through client. If the server rejects the run's first requests, the connection test finds the parameters
+// send sends q. If the server rejects the run's first requests, the connection test finds the parameters
 // that the model accepts, or the reason why there are none.
-func (c *connection) send(ctx context.Context, client *provider.Client, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
-	if tested := c.tested.Load(); tested != nil { // p may be from before the test
-		p.Abilities = tested.Provider.Abilities
+func (c *connection) send(ctx context.Context, q doc.LLMRequest) (doc.LLMResponse, error) {
+	if err := c.check(); err != nil {
+		return doc.LLMResponse{}, doc.Errorf(doc.Invalid, "%s", err)
 	}
+	p, client := c.currentProvider(), c.client
 	response, err := client.Send(ctx, p, q)
 	outage, _ := client.CurrentOutage(p) // the rejection of a concurrent request may have paused this one
 	switch {
@@ -98,15 +135,14 @@ func (c *connection) send(ctx context.Context, client *provider.Client, p doc.Pr
 		}
 		if c.tested.Load().Provider.Abilities != p.Abilities {
 			client.ClearOutage(ctx, p)
-			return c.send(ctx, client, p, q)
+			return c.send(ctx, q)
 		}
 	}
 	return response, err
 }
 
-// Advice returns what the user can do about a limit that the run has met, or "".
-func (m *Model) Advice() string {
-	c := m.connection
+// advice returns what the user can do about a limit that the run has met, or "".
+func (c *connection) advice() string {
 	tested := c.tested.Load()
 	switch {
 	case c.tooLarge.Load() == 0 && (tested == nil || tested.Test.Pages != doc.LongTrialCut):

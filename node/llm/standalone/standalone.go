@@ -1,4 +1,4 @@
-// Package standalone lets a command use a language model without a node. Requests pass the same egress gate, policy
+// Package standalone lets a command use language models without a node. Requests pass the same egress gate, policy
 // and spending limit as on a node, but the settings last for one run and no request body is stored.
 package standalone
 
@@ -11,6 +11,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"strconv"
 	"sync/atomic"
 	"time"
 
@@ -18,75 +19,136 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/fill"
-	"github.com/recto-edge/recto/node/llm/provider"
 	"github.com/recto-edge/recto/node/llm/request"
 	"github.com/recto-edge/recto/node/llm/service"
 	"github.com/recto-edge/recto/node/reader"
-	"github.com/recto-edge/recto/node/store/blob"
 )
 
-// Model is a language model for one run of a command. It is safe for concurrent use.
-type Model struct {
-	service *service.Service
-	client  *provider.Client
-	filler  *fill.Filler
-	types   typeList
-	dir     string // temporary folder of the egress log
-	failed  atomic.Int64
+// Route lists the models of a run, in the order in which they are asked.
+type Route struct {
+	Steps   []Step
+	Compare bool // see doc.ModelRoute
+}
 
-	connection *connection
+// Step is one model of a Route.
+type Step struct {
+	Setup doc.LLMSetup // its MonthlyLimit applies to this model in this run
+	Proxy string       // URL of a proxy for an external model, or empty
+}
+
+// Model is the language model, or the route of models, for one run of a command. It is safe for concurrent use.
+type Model struct {
+	connections []*connection
+	compares    bool
+	filler      *fill.Filler
+	types       typeList
+	dir         string // temporary folder of the egress logs
+
+	failed     atomic.Int64 // requests
 	unanswered atomic.Int64 // documents with a failed request, which may be one that was too large to divide
 	progress   progress
 }
 
 var quiet = slog.New(slog.DiscardHandler) // failures are reported as errors or as warnings in the results
 
-// Open connects to the model that setup describes, and sends no document data. Its MonthlyLimit applies to this Model alone.
-// proxy is the URL of a proxy for an external model, or empty. documentTypes are the types that files may have.
-func Open(ctx context.Context, setup doc.LLMSetup, proxy string, documentTypes []doc.Type) (*Model, error) {
+// Open connects to the models that every document of the route needs, and sends no document data. A later external model
+// is not contacted until a document needs it. documentTypes are the types that files may have.
+func Open(ctx context.Context, route Route, documentTypes []doc.Type) (*Model, error) {
 	dir, err := os.MkdirTemp("", "recto-llm-")
 	if err != nil {
 		return nil, err
 	}
-	store, err := blob.OpenFiles(filepath.Join(dir, "log"))
-	if err != nil {
-		return nil, errors.Join(err, os.RemoveAll(dir))
-	}
-	state := newMemoryState()
-	m := &Model{dir: dir, types: documentTypes}
-	m.service = service.New(service.Config{Types: m.types, Logger: quiet, Gate: egress.Config{
-		Member: "command", Dir: dir, State: state, Secrets: state, Store: store, Logger: quiet,
-		Silence: func() time.Duration { return 0 }, Key: func(string) string { return "" },
-	}})
-	_, err = m.service.Settings().Change(ctx, 0, func(s *doc.LLMSettings) error {
-		s.Proxy, s.KeepBodiesDays = proxy, 0
-		return nil
-	})
-	if err == nil {
-		m.connection, err = connect(ctx, m.service, setup)
-	}
-	if err != nil {
+	m := &Model{dir: dir, types: documentTypes, compares: route.Compare}
+	if err := m.connect(ctx, route.Steps); err != nil {
 		return nil, errors.Join(err, m.Close())
 	}
-	m.client = provider.New(m.service.Gate, nil, quiet)
-	m.client.OnThrottle = func() { m.progress.report("Waiting for the model's rate limit") }
-	m.filler = fill.New(fill.Config{
-		Settings: m.service.Settings().Get, Model: m, Audit: -1, Types: m.types.List, Concurrency: fill.ConcurrentParts,
-	})
+	m.filler = fill.New(fill.Config{Settings: m.settings, Model: m, Audit: -1, Types: m.types.List, Concurrency: fill.ConcurrentParts})
 	return m, nil
 }
 
+func (m *Model) connect(ctx context.Context, steps []Step) error {
+	needed := 1
+	if m.compares {
+		needed = 2
+	}
+	describe := func(i int, err error) error {
+		if len(steps) == 1 {
+			return err
+		}
+		return fmt.Errorf("model %d: %w", i+1, err)
+	}
+	for i, step := range steps {
+		dir := filepath.Join(m.dir, strconv.Itoa(i))
+		if err := os.Mkdir(dir, 0o700); err != nil {
+			return err
+		}
+		c, err := newConnection(ctx, step, dir, m.types)
+		if err != nil {
+			return describe(i, err)
+		}
+		for m.findConnection(c.name) != nil { // the same model on another server
+			c.name += "-" + strconv.Itoa(i+1)
+		}
+		c.hasFallback = len(steps)-i > needed
+		c.client.OnThrottle = func() { m.progress.report("Waiting for the model's rate limit") }
+		m.connections = append(m.connections, c)
+	}
+	for i, c := range m.connections {
+		if i >= needed && !c.setup.LAN { // the list of a local server decides how its requests are written
+			continue
+		}
+		if err := c.check(); err != nil && i < needed { // otherwise the documents that need the model report the error
+			return describe(i, err)
+		}
+	}
+	return nil
+}
+
+func (m *Model) findConnection(name string) *connection {
+	for _, c := range m.connections {
+		if c.name == name {
+			return c
+		}
+	}
+	return nil
+}
+
+// settings returns the settings of all connections as those of one route.
+func (m *Model) settings() (out doc.LLMSettings, err error) {
+	route := doc.ModelRoute{Compare: m.compares}
+	for _, c := range m.connections {
+		own, err := c.service.Settings().Get()
+		if err != nil {
+			return out, err
+		}
+		p := own.Providers[0]
+		p.Name = c.name
+		own.Providers, route.Models = append(out.Providers, p), append(route.Models, p.Name)
+		own.Policy.Rules = append(out.Policy.Rules, doc.EgressRule{Provider: p.Name, Allow: c.setup.Send.Disclosure()})
+		out = own
+	}
+	if m.IsRoute() {
+		out.Routes = []doc.ModelRoute{route}
+	}
+	return out, nil
+}
+
+// IsRoute reports whether m has several models.
+func (m *Model) IsRoute() bool { return len(m.connections) > 1 }
+
 // Close cancels all requests and deletes the temporary files.
 func (m *Model) Close() error {
-	m.service.Close()
+	for _, c := range m.connections {
+		c.service.Close()
+	}
 	return os.RemoveAll(m.dir)
 }
 
 // Send implements fill.Model.
 func (m *Model) Send(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
-	response, err := m.sendPatiently(ctx, p, q)
+	response, err := m.sendPatiently(ctx, m.findConnection(p.Name), q)
 	isRetried := q.Recoverable && doc.DetailOf(err) == doc.DetailCloudTruncated || doc.CodeOf(err) == doc.TooLarge // in smaller parts
-	if err != nil && !isRetried {
+	if err != nil && !isRetried && !m.IsRoute() {                                                                  // on a route, another model may make up for the failure
 		m.failed.Add(1)
 	}
 	if doc.DetailOf(err) == doc.DetailCloudCap { // the gate's advice applies to a node
@@ -97,6 +159,19 @@ func (m *Model) Send(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc
 
 // FailedRequests returns the number of requests that got no usable response. Each left a warning in its result.
 func (m *Model) FailedRequests() int { return int(max(m.failed.Load(), m.unanswered.Load())) }
+
+// Advice returns a sentence for each limit that the run has met and, on a route, for each model that has failed.
+func (m *Model) Advice() (out []string) {
+	for _, c := range m.connections {
+		if err := c.firstError.Load(); err != nil && m.IsRoute() {
+			out = append(out, fmt.Sprintf("A request to %s failed: %s", c.model, *err))
+		}
+		if advice := c.advice(); advice != "" {
+			out = append(out, advice)
+		}
+	}
+	return out
+}
 
 // Complete returns the result of d after the model has read the document, if that is needed.
 func (m *Model) Complete(ctx context.Context, d reader.Document) doc.Result {
@@ -127,6 +202,7 @@ func (m *Model) Complete(ctx context.Context, d reader.Document) doc.Result {
 func (m *Model) complete(ctx context.Context, d reader.Document) doc.Result {
 	document := Unstored(d, doc.Arrival{Channel: "cli"})
 	document.Progress = m.progress.trackParts()
+	document.Failed = func(p doc.Provider, err error) { m.findConnection(p.Name).firstError.CompareAndSwap(nil, &err) }
 	if d.Detected != nil {
 		return m.filler.Complete(ctx, document)
 	}

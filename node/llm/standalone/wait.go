@@ -23,19 +23,20 @@ const (
 	partPeriod   = time.Second      // the same for the parts of long documents
 )
 
-// sendPatiently sends q, and repeats it after a failure that may end by itself.
-func (m *Model) sendPatiently(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
+// sendPatiently sends q, and repeats it after a failure that may end by itself. As on a node, the outage of a model that
+// has a fallback delays nothing.
+func (m *Model) sendPatiently(ctx context.Context, c *connection, q doc.LLMRequest) (doc.LLMResponse, error) {
 	for failures := 0; ; {
 		caller := pace.CallerOf(ctx)
 		caller.IsLastAttempt = failures == maxFailures-1
-		response, err := m.connection.send(pace.WithCaller(ctx, caller), m.client, p, q)
+		response, err := c.send(pace.WithCaller(ctx, caller), q)
 		verdict := provider.VerdictOf(err)
-		mayPass := verdict == provider.Paused
+		mayPass := verdict == provider.Paused && !c.hasFallback
 		if verdict == provider.Throttled || verdict == provider.Failed {
 			failures++
 			mayPass = failures < maxFailures && doc.CodeOf(err) != doc.TooLarge
 		}
-		outage, isDown := m.client.BlockingOutage(p)
+		outage, isDown := c.client.BlockingOutage(c.currentProvider())
 		if !mayPass || caller.HasWithdrawn() || isDown && time.Since(outage.Since) > maxOutage {
 			return response, err
 		}

@@ -1,0 +1,159 @@
+package documents
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/llm/budget"
+	"github.com/recto-edge/recto/node/llm/standalone"
+	"github.com/recto-edge/recto/node/reader"
+)
+
+// routeFlags holds the flags with which "recto extract" uses language models. Each --llm begins a model, to which the
+// following --llm-* flags belong.
+type routeFlags struct {
+	arguments []modelArgument // in the order of the command line
+	compare   bool
+	models    []*modelFlags // set by parse
+}
+
+// modelArgument is one use of a flag of modelFlags.
+type modelArgument struct{ name, value string }
+
+// register defines the flags on fs.
+func (r *routeFlags) register(fs *flag.FlagSet) {
+	var single flag.FlagSet
+	new(modelFlags).register(&single)
+	single.VisitAll(func(f *flag.Flag) {
+		record := func(value string) error {
+			r.arguments = append(r.arguments, modelArgument{f.Name, value})
+			return f.Value.Set(value) // reports an invalid value
+		}
+		if placeholder, _ := flag.UnquoteUsage(f); placeholder == "" {
+			fs.BoolFunc(f.Name, f.Usage, record)
+		} else {
+			fs.Func(f.Name, f.Usage, record)
+		}
+	})
+	fs.BoolVar(&r.compare, "llm-compare", false, "with several --llm: let two models read every document that needs a model, and report each difference as a doubt")
+}
+
+func (r *routeFlags) isRoute() bool { return len(r.models) > 1 }
+
+// parse divides the flags among the models, and checks them. fs has been parsed.
+func (r *routeFlags) parse(fs *flag.FlagSet) error {
+	if err := r.groupArguments(); err != nil {
+		return err
+	}
+	hasPassword := false
+	fs.Visit(func(set *flag.Flag) { hasPassword = hasPassword || set.Name == "password" })
+	switch {
+	case r.compare && !r.isRoute():
+		return errors.New("--llm-compare needs two models: pass --llm twice")
+	case hasPassword && len(r.models) > 0:
+		return errors.New("encrypted files are never sent to a model: use either --password or --llm")
+	}
+	for i, f := range r.models {
+		f.isInRoute = r.isRoute()
+		if err := f.parse(); err != nil {
+			return r.nameModel(i, err)
+		}
+	}
+	return nil
+}
+
+// groupArguments sets r.models. With several models, no flag may precede the first --llm: if a user wrote each model's
+// flags before its --llm, a key would go to the wrong server.
+func (r *routeFlags) groupArguments() error {
+	r.arguments = slices.DeleteFunc(r.arguments, func(a modelArgument) bool { return a == modelArgument{name: "llm"} })
+	if len(r.arguments) == 0 {
+		return nil
+	}
+	var fs *flag.FlagSet
+	for _, a := range r.arguments {
+		if n := len(r.models); n == 0 || a.name == "llm" && r.models[n-1].provider != "" {
+			r.models, fs = append(r.models, new(modelFlags)), new(flag.FlagSet)
+			r.models[n].register(fs)
+		}
+		f := r.models[len(r.models)-1]
+		f.given = append(f.given, a.name)
+		if err := fs.Set(a.name, a.value); err != nil {
+			return err
+		}
+	}
+	switch first := r.arguments[0].name; {
+	case r.models[0].provider == "":
+		return fmt.Errorf("--%s has no effect without a provider: add --llm", first)
+	case r.isRoute() && first != "llm":
+		return fmt.Errorf("--%s belongs to no model: with several models, put each flag after the --llm of its model", first)
+	}
+	return nil
+}
+
+// nameModel adds to err which model of a route it concerns.
+func (r *routeFlags) nameModel(index int, err error) error {
+	if !r.isRoute() {
+		return err
+	}
+	f := r.models[index]
+	return fmt.Errorf("model %d (%s): %w", index+1, cmp.Or(f.model, f.provider), err)
+}
+
+// open connects to the models, and makes o use them.
+func (r *routeFlags) open(ctx context.Context, s cli.Session, o *reader.FileOptions) (*standalone.Model, error) {
+	usesDefaultKey := func(f *modelFlags) bool { return f.keyVariable == llmKeyVariable }
+	if r.isRoute() && os.Getenv(llmKeyVariable) != "" && !slices.ContainsFunc(r.models, usesDefaultKey) {
+		_, _ = fmt.Fprintf(s.Err, "With several models, the key in %[1]s is used only for a model with --llm-key-env %[1]s.\n", llmKeyVariable)
+	}
+	route := standalone.Route{Compare: r.compare}
+	for i, f := range r.models {
+		step, err := f.loadStep(s)
+		if err != nil {
+			return nil, r.nameModel(i, err)
+		}
+		route.Steps = append(route.Steps, step)
+	}
+	known, err := jsonschema.LoadTypes(o.TypesDir)
+	if err != nil {
+		return nil, err
+	}
+	model, err := standalone.Open(ctx, route, known)
+	if err != nil {
+		return nil, err
+	}
+	o.Complete = model.Complete
+	return model, nil
+}
+
+// routeOutcomes describes the outcomes of a step.
+var routeOutcomes = map[doc.StepOutcome]string{
+	doc.StepUsed:         "answer used",
+	doc.StepAgreed:       "answer used, and it agrees with an earlier one",
+	doc.StepInconclusive: "answer used; it agrees with an earlier one, but not independently",
+	doc.StepNotUsed:      "answer not used",
+}
+
+// describeRouteSteps returns a line for each model that was asked about r.
+func describeRouteSteps(r doc.Result) (lines []string) {
+	for _, step := range r.Steps {
+		parts := []string{step.Model, cli.Plural(step.Requests, "request")}
+		if step.Micros > 0 {
+			parts = append(parts, budget.FormatMicros(step.Micros)+" "+r.Usage.Currency)
+		}
+		line := fmt.Sprintf("step %d: %s: %s", step.Number, strings.Join(parts, ", "), cmp.Or(routeOutcomes[step.Outcome], string(step.Outcome)))
+		if step.Reason != doc.StepFirst {
+			line += " (asked because " + step.Why() + ")"
+		}
+		lines = append(lines, line)
+	}
+	return lines
+}
