@@ -29,7 +29,8 @@ type keyLister interface {
 func (c *session) adoptFormerResponse(ctx context.Context, plan plan, q doc.LLMRequest, key string) (CacheEntry, bool) {
 	cache, canList := c.cfg.Answers.(keyLister)
 	coversAll := plan.whole && len(q.Sending.Fields) == len(plan.fields) && !prompt.IsFragment(q.User) && q.Sending.Form != doc.CloudText
-	if !canList || !coversAll || c.document.Fresh || c.document.isTrial() || !c.mayHaveFormerResponse(plan.provider) {
+	isLaterStep := plan.withoutOCR // the cached responses are those of other models
+	if !canList || !coversAll || isLaterStep || c.document.Fresh || c.document.isTrial() || !c.mayHaveFormerResponse(plan.provider) {
 		return CacheEntry{}, false
 	}
 	keys, err := cache.Keys(ctx, "answers/"+string(c.document.Record.ID)+"/")
