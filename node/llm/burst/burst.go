@@ -9,6 +9,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -64,6 +65,9 @@ func (c *Coordinator) DeleteExpired(ctx context.Context) (err error) {
 
 // Turn tracks one document during one delivery of its job.
 type Turn struct {
+	// Step is the index of the document's model in its route. A document waits only for readings at the same step.
+	Step int
+
 	c        *Coordinator
 	record   doc.Record
 	ahead    []claim         // the readings to wait for
@@ -90,7 +94,9 @@ func (t *Turn) Claim(ctx context.Context, extracted doc.Result, words doc.Readin
 	defer cancel()
 	own := claim{t.record.ID, t.record.Revision, signatureOf(words), time.Now().Add(claimLifetime).UTC()}
 	var ahead []claim
-	t.group = groupOf(extracted)
+	if t.group = groupOf(extracted); t.Step > 0 {
+		t.group += "step" + strconv.Itoa(t.Step)
+	}
 	err := t.c.claims.At(t.group).Update(ctx, func(claims []claim, _ uint64, _ error) ([]claim, error) {
 		claims = slices.DeleteFunc(claims, claim.isExpired)
 		// After a redelivery, other documents may already be waiting for this one.

@@ -119,6 +119,9 @@ type Document struct {
 	Background bool
 	// CachedOnly is like Background, but prevents the requests to all models.
 	CachedOnly bool
+	// Refuse, if not nil, is called before each request whose response is not cached. If it returns an error, the request
+	// is not sent, and ends with that error.
+	Refuse func(doc.Provider) error
 	// Take, if not nil, receives the requests instead of the model.
 	Take func(Request)
 	// Await, if not nil, is called once before the first request of a whole reading is sent. If it returns false,

@@ -10,12 +10,15 @@ import (
 // timeOfDayLayout is the time layout of the times of day in deferral rules.
 const timeOfDayLayout = "15:04"
 
-// DeferralWindow returns the period in which the LLM requests for document r are to be sent, if a rule postpones
+// DeferralWindow returns the period in which the named model's requests for document r are to be sent, if a rule postpones
 // them. rules holds the configured schedules. from is the earliest time to send, and due is the deadline. ok is
 // false if no rule matches or the deadline has passed. If several rules match, the one with the earliest deadline
 // applies.
-func DeferralWindow(rules []doc.DeferralRule, r doc.Record, now time.Time) (from, due time.Time, ok bool) {
+func DeferralWindow(rules []doc.DeferralRule, r doc.Record, model string, now time.Time) (from, due time.Time, ok bool) {
 	for _, w := range rules {
+		if w.Provider != "" && w.Provider != model {
+			continue
+		}
 		if w.Type != "" && (r.Result == nil || w.Type != r.Result.Type) || w.Source != "" && w.Source != r.Channel || w.Priority != "" && w.Priority != r.Priority {
 			continue
 		}
@@ -47,7 +50,7 @@ const messageTimeLayout = "2 January 15:04 MST"
 // has not started, or if it is to be sent in a batch. The result explains the wait, and is nil if the request is
 // to be sent now.
 func (c *session) deferForSchedule(p doc.Provider, now time.Time) *doc.Error {
-	from, due, ok := c.deferralWindow(now)
+	from, due, ok := c.deferralWindow(p, now)
 	if !ok {
 		return nil
 	}
@@ -62,26 +65,26 @@ func (c *session) deferForSchedule(p doc.Provider, now time.Time) *doc.Error {
 	return deferralError(doc.DetailCloudWait, reason, due)
 }
 
-// deferForBudget decides whether an LLM request that failed with err should wait for more budget. If a spending
+// deferForBudget decides whether an LLM request to p that failed with err should wait for more budget. If a spending
 // limit caused the failure and the document may wait, the result explains the wait. Otherwise the result is nil.
-func (c *session) deferForBudget(err error, now time.Time) *doc.Error {
-	_, due, ok := c.deferralWindow(now)
+func (c *session) deferForBudget(p doc.Provider, err error, now time.Time) *doc.Error {
+	_, due, ok := c.deferralWindow(p, now)
 	if doc.DetailOf(err) != doc.DetailCloudCap || !ok {
 		return nil
 	}
 	return deferralError(doc.DetailCloudCap, userMessage(err), due)
 }
 
-// deferralWindow returns the period in which the LLM requests for the current document are to be sent, if a rule
+// deferralWindow returns the period in which the current document's requests to p are to be sent, if a rule
 // postpones them. from is the earliest time to send, and due is the deadline. ok is false if no rule applies or
 // the caller cannot postpone documents.
-func (c *session) deferralWindow(now time.Time) (from, due time.Time, ok bool) {
+func (c *session) deferralWindow(p doc.Provider, now time.Time) (from, due time.Time, ok bool) {
 	if c.document.Waits == nil {
 		return from, due, false
 	}
 	r := c.document.Record
 	r.Result = &c.out
-	return DeferralWindow(c.settings.Wait, r, now)
+	return DeferralWindow(c.settings.Wait, r, p.Name, now)
 }
 
 // deferralError returns the Unavailable error for a document whose LLM requests are postponed. detail is the

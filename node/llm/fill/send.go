@@ -32,6 +32,11 @@ func (c *session) send(ctx context.Context, plan plan, q doc.LLMRequest) request
 		c.addUsage(p, cached.Cost) // so that reprocessing keeps the usage
 		return func() (doc.LLMResponse, error) { return cached.LLMResponse, nil }
 	}
+	if refuse := c.document.Refuse; refuse != nil {
+		if err := refuse(p); err != nil {
+			return func() (doc.LLMResponse, error) { return doc.LLMResponse{}, err }
+		}
+	}
 	if c.defers(ctx, plan, Request{p, q, key}, !hasFailedInBatch) {
 		return func() (doc.LLMResponse, error) { return doc.LLMResponse{}, request.ErrDeferred }
 	}
@@ -50,7 +55,7 @@ func (c *session) callModel(ctx context.Context, q Request) (doc.LLMResponse, er
 	if err == nil || response.Cost != (doc.Cost{}) {
 		c.addUsage(q.Provider, response.Cost)
 	}
-	if reason := c.deferForBudget(err, time.Now()); reason != nil {
+	if reason := c.deferForBudget(q.Provider, err, time.Now()); reason != nil {
 		c.deferReason = reason
 		return response, request.ErrDeferred
 	}

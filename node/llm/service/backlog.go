@@ -39,6 +39,7 @@ func waitKindOf(r doc.Record) waitKind {
 // backlogEntry describes a document in the backlog.
 type backlogEntry struct {
 	kind     waitKind
+	model    string // see awaitedModel
 	revision uint64
 	priority doc.Priority
 	since    time.Time
@@ -84,11 +85,11 @@ func (s *Service) ObserveRevision(r doc.Record) {
 	if b.observed != nil {
 		b.observed[r.ID] = true
 	}
-	b.apply(r)
+	b.apply(r, s.needsRetry(r))
 }
 
 // apply adds, replaces or removes the entry of r. The caller holds b.mu.
-func (b *backlog) apply(r doc.Record) {
+func (b *backlog) apply(r doc.Record, needsRetry bool) {
 	next := &backlogEntry{kind: waitKindOf(r), revision: r.Revision, priority: r.Priority, since: r.UpdatedAt, hasJob: r.State == doc.StateReading}
 	if earlier := b.entries[r.ID]; earlier != nil {
 		if earlier.revision > r.Revision {
@@ -100,13 +101,13 @@ func (b *backlog) apply(r doc.Record) {
 		delete(b.entries, r.ID)
 		b.byPriority[earlier.priority]--
 	}
-	if delete(b.givenUp, r.ID); isGivenUp(r) {
+	if delete(b.givenUp, r.ID); needsRetry {
 		b.givenUp[r.ID] = true
 	}
 	if next.kind == notWaiting {
 		return
 	}
-	if next.kind == forRequest && r.State == doc.StateHeld && r.Reason.Until != nil {
+	if next.model = awaitedModel(r); next.kind == forRequest && r.State == doc.StateHeld && r.Reason.Until != nil {
 		next.deadline = *r.Reason.Until
 	}
 	if next.kind == forBudget {
@@ -132,7 +133,7 @@ func (s *Service) loadBacklog(ctx context.Context) error {
 			b.mu.Lock()
 			defer b.mu.Unlock()
 			if !b.observed[r.ID] {
-				b.apply(r)
+				b.apply(r, s.needsRetry(r))
 			}
 			return true
 		})

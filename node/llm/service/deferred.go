@@ -18,8 +18,8 @@ import (
 // runDeferredJob queues the held document r again if its wait is over. Otherwise it returns the delay of its job.
 func (s *Service) runDeferredJob(ctx context.Context, r doc.Record, settings doc.LLMSettings) (time.Duration, error) {
 	now := time.Now()
-	from, due, mayWait := fill.DeferralWindow(settings.Wait, r, now)
-	if !mayWait { // also if the provider fails or all requests are stopped
+	from, due, mayWait := fill.DeferralWindow(settings.Wait, r, deferredModel(settings, r, now), now)
+	if !mayWait || hasLeftRoute(settings, *r.Result) { // also if the provider fails or all requests are stopped
 		return 0, s.requeueDocument(ctx, r, doc.ByModels)
 	}
 	if now.Before(from) {
@@ -41,29 +41,50 @@ func (s *Service) runDeferredJob(ctx context.Context, r doc.Record, settings doc
 	return min(s.backlog.delayFor(r, shortest), due.Sub(now)), nil
 }
 
+// deferredModel returns the name of the model for which r is held, or "" if that is unknown. A finished document keeps its
+// earlier result while it awaits an update, so only its deadline shows which model's rule applies.
+func deferredModel(settings doc.LLMSettings, r doc.Record, now time.Time) string {
+	if name := r.Result.AwaitedProvider(); name != "" || r.Reason.Until == nil {
+		return name
+	}
+	for _, p := range modelsForType(settings, r.Result.Type) {
+		if _, due, ok := fill.DeferralWindow(settings.Wait, r, p.Name, now); ok && due.Equal(*r.Reason.Until) {
+			return p.Name
+		}
+	}
+	return ""
+}
+
 // readyForRelease reports whether the deferred requests of document r, whose scheduled time has come, can be sent now.
 // The budget must allow them. If they are to go into a batch, they are collected for it, and the result is false.
 func (s *Service) readyForRelease(ctx context.Context, r doc.Record, settings doc.LLMSettings) (bool, error) {
-	overBudget := r.Reason.Detail == doc.DetailCloudCap
-	if !overBudget && !slices.ContainsFunc(enabledModels(settings), supportsBatches) {
+	overBudget, awaited := r.Reason.Detail == doc.DetailCloudCap, r.Result.AwaitedProvider()
+	if p, ok := settings.Provider(awaited); !overBudget && ok && !supportsBatches(p) && hasRoute(settings, r.Result.Type) {
+		return true, nil
+	}
+	if !overBudget && !slices.ContainsFunc(modelsForType(settings, r.Result.Type), supportsBatches) {
 		return true, nil
 	}
 	st, err := s.Gate.Status()
-	if err != nil || overBudget && slices.ContainsFunc(st.Caps, func(c doc.SpendingLimitUsage) bool { return c.Reached && limitApplies(c, r) }) {
+	if err != nil || overBudget && slices.ContainsFunc(st.Caps, func(c doc.SpendingLimitUsage) bool { return c.Reached && limitApplies(c, r, awaited) }) {
 		return false, err
 	}
-	requests, err := s.pendingRequests(ctx, r)
+	requests, err := s.pendingRequests(ctx, r, settings)
 	if len(requests) == 0 || err != nil {
 		return err == nil, err
+	}
+	p, now := requests[0].Provider, time.Now()
+	if from, _, mayWait := fill.DeferralWindow(settings.Wait, r, p.Name, now); !mayWait || now.Before(from) {
+		return !mayWait, nil // the requests are for another model than before
 	}
 	var total int64
 	for _, q := range requests {
 		maxCost, err := s.maxRequestCost(q)
-		if total += maxCost; err != nil || !withinBudget(st.Caps, r, total) {
+		if total += maxCost; err != nil || !withinBudget(st.Caps, r, p.Name, total) {
 			return false, err
 		}
 	}
-	if !supportsBatches(requests[0].Provider) {
+	if !supportsBatches(p) {
 		return true, nil
 	}
 	s.batching.collect(r.ID, requests)
@@ -80,14 +101,14 @@ func (s *Service) maxRequestCost(q fill.Request) (int64, error) {
 	return cost.Micros, err
 }
 
-// withinBudget reports whether every spending limit that applies to the document r has at least micros (millionths
-// of the currency unit) left.
-func withinBudget(caps []doc.SpendingLimitUsage, r doc.Record, micros int64) bool {
-	return !slices.ContainsFunc(caps, func(c doc.SpendingLimitUsage) bool { return limitApplies(c, r) && c.Micros-c.Drawn < micros })
+// withinBudget reports whether every spending limit that applies to the document r and the named model has at least micros
+// (millionths of the currency unit) left.
+func withinBudget(caps []doc.SpendingLimitUsage, r doc.Record, model string, micros int64) bool {
+	return !slices.ContainsFunc(caps, func(c doc.SpendingLimitUsage) bool { return limitApplies(c, r, model) && c.Micros-c.Drawn < micros })
 }
 
-func limitApplies(c doc.SpendingLimitUsage, r doc.Record) bool {
-	return (c.Type == "" || c.Type == r.Result.Type) && (c.Source == "" || c.Source == r.Channel)
+func limitApplies(c doc.SpendingLimitUsage, r doc.Record, model string) bool {
+	return (c.Type == "" || c.Type == r.Result.Type) && (c.Source == "" || c.Source == r.Channel) && (c.Provider == "" || c.Provider == model)
 }
 
 // supportsBatches reports whether p is an external provider with a batch API.
@@ -95,7 +116,7 @@ func supportsBatches(p doc.Provider) bool { return p.Abilities.Batch && !p.LAN }
 
 // pendingRequests returns the LLM requests that document r is waiting for, which all go to one provider. There are none
 // if the responses are cached or the document cannot be loaded.
-func (s *Service) pendingRequests(ctx context.Context, r doc.Record) (requests []fill.Request, err error) {
+func (s *Service) pendingRequests(ctx context.Context, r doc.Record, settings doc.LLMSettings) (requests []fill.Request, err error) {
 	p, err := s.loadDocument(ctx, r.ID)
 	if err != nil {
 		return nil, nil // the type or document was deleted; processing reports that
@@ -106,6 +127,21 @@ func (s *Service) pendingRequests(ctx context.Context, r doc.Record) (requests [
 		defer mu.Unlock()
 		requests = append(requests, q)
 	}
-	s.filler.Complete(ctx, p)
+	p.Refuse = func(p doc.Provider) error {
+		hasFailed := func(step doc.ModelStep) bool { return step.Provider == p.Name && step.Outcome == doc.StepFailed }
+		if r.Result.AwaitedProvider() != "" && slices.ContainsFunc(r.Result.Steps, hasFailed) {
+			return doc.Errorf(doc.Unavailable, "the document waits for the model after %s", p.Name)
+		}
+		return nil
+	}
+	if !hasRoute(settings, r.Result.Type) {
+		s.filler.Complete(ctx, p)
+		return requests, ctx.Err()
+	}
+	if p, err = s.atStartOfRoute(ctx, p); doc.CodeOf(err) == doc.Unavailable {
+		return nil, err
+	} else if err == nil { // otherwise processing reports the error
+		s.classifyAndFill(ctx, s.filler, p)
+	}
 	return requests, ctx.Err()
 }

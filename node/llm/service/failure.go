@@ -49,20 +49,22 @@ type attempts struct {
 	refusedUnder uint64
 }
 
-// noteFailure remembers the first failure that the document may have caused, or else the first of any kind.
+// noteFailure implements fill.Document.Failed.
 func (j *job) noteFailure(p doc.Provider, err error) {
 	verdict := provider.VerdictOf(err)
 	hasNoLeader := doc.DetailOf(err) == doc.DetailCloudStopped && j.Settings().Stopped() == nil
 	if hasNoLeader || errors.Is(err, egress.ErrErased) { // an erasure deletes the job
 		verdict = provider.Paused
 	}
-	f := &failure{p, err, verdict}
-	if f.isUnavailable() {
-		j.unavailable = append(j.unavailable, f)
+	j.failures = append(j.failures, &failure{p, err, verdict})
+}
+
+// decisiveFailure returns the first failure that the document may have caused, or else the first of any kind, or nil.
+func decisiveFailure(failures []*failure) *failure {
+	if len(failures) == 0 {
+		return nil
 	}
-	if j.failure == nil || j.failure.isUnavailable() && !f.isUnavailable() {
-		j.failure = f
-	}
+	return failures[max(0, slices.IndexFunc(failures, func(f *failure) bool { return !f.isUnavailable() }))]
 }
 
 func (f *failure) isUnavailable() bool {
@@ -94,9 +96,9 @@ func (j *job) handleFailure(ctx context.Context, result doc.Result) (time.Durati
 		}
 	case provider.Final:
 	}
-	isDown := func(other *failure) bool { return j.waitsForOutage(true, other.provider) }
-	if i := slices.IndexFunc(j.unavailable, isDown); i >= 0 { // another model has yet to try
-		j.failure, j.unavailable = j.unavailable[i], j.unavailable[i:i+1]
+	isDown := func(other *failure) bool { return other.isUnavailable() && j.waitsForOutage(true, other.provider) }
+	if i := slices.IndexFunc(j.failures, isDown); i >= 0 { // another model has yet to try
+		j.failure, j.failures = j.failures[i], j.failures[i:i+1]
 		return j.awaitModel(ctx, result)
 	}
 	result.Unanswered = "" // the warning stays, and package decision fails a document that nobody reviews
@@ -139,8 +141,10 @@ func (j *job) awaitModel(ctx context.Context, result doc.Result) (time.Duration,
 	pause := max(minRefusalPause, time.Duration(s.backlog.jobCount())*refusalPausePerJob)
 	retryAt := time.Now().Add(min(pause, cmp.Or(provider.RetryAfter(f.err), pause)))
 	var awaited []doc.Provider
-	for _, other := range j.unavailable {
-		awaited = append(awaited, other.provider)
+	for _, other := range j.failures {
+		if other.isUnavailable() {
+			awaited = append(awaited, other.provider)
+		}
 	}
 	wasStopped := s.Settings().Stopped() != nil
 	s.backlog.update(r, func(e *backlogEntry) {
@@ -182,7 +186,7 @@ func (j *job) followUpResult(partial doc.Result) doc.Result {
 		result.RemoveWarnings(doc.WarnLLMFailed)
 	}
 	result.AddWarnings(doc.NewWarning(doc.WarnLLMFailed, p.Model, j.failure.message()))
-	if p.Confirms || len(j.docType.Schema) > 0 {
+	if isLaterStep := hasAnswer(partial) && hasRoute(j.settings, partial.Type); isLaterStep || p.Confirms || len(j.docType.Schema) > 0 {
 		result.AddHolds(doc.ReviewHold{Code: doc.HoldReadingPending})
 	}
 	result.Pending, result.Unanswered = p.Name, p.Name

@@ -19,6 +19,11 @@ type previewClient struct{ *provider.Client }
 // Send passes q to the egress gate, also during an outage, so that a preview also covers failing models. It
 // implements fill.Model.
 func (a previewClient) Send(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
+	// A preview has no answers, so the route takes every step as if the one before had failed.
+	fallback := doc.ModelStep{Reason: doc.StepFallback}
+	if why, ok := strings.CutSuffix(q.Sending.Why, ", because "+fallback.Why()); ok {
+		q.Sending.Why = why + ", if the route reaches this step"
+	}
 	return a.Test(ctx, p, q)
 }
 
@@ -84,7 +89,10 @@ func (s *Service) availability() []doc.Connection {
 			c.Cause = doc.NewCause("model_singly", "%[1]s rejected a batch of requests (%[2]s); requests are now sent individually, at the full price", "to try batches again, test it with recto llm models test %[1]s", p.Name, cmp.Or(r.Code, "no reason given"))
 		}
 		if c.State != doc.ConnectionOK {
-			if waiting := s.backlog.find(func(e *backlogEntry) bool { return e.kind != forBudget }); len(waiting) > 0 {
+			waitsForP := func(e *backlogEntry) bool {
+				return e.kind != forBudget && (len(st.Settings.Routes) == 0 || e.model == p.Name)
+			}
+			if waiting := s.backlog.find(waitsForP); len(waiting) > 0 {
 				c.Waits = &doc.Backlog{Count: int64(len(waiting)), Of: "documents"}
 			}
 		}

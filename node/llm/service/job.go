@@ -11,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/burst"
+	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/internal/pace"
 )
 
@@ -74,18 +75,23 @@ func (s *Service) RunJob(ctx context.Context, r doc.Record, onPermit func()) (de
 }
 
 // admit takes one of the slots of the model that r waits for, so that a slow model does not block the jobs of another.
-// The external models share their slots, because the second is asked only if the first fails.
+// Without routes, the external models share their slots, because the second is asked only if the first fails.
 func (s *Service) admit(r doc.Record, settings doc.LLMSettings) (leave func(), ok bool) {
 	model, limit := "", slotsPerModel
 	if r.AwaitsLocalModel() {
 		model = r.Result.Pending
+	}
+	models := modelsFor(settings, fill.Document{})
+	if len(settings.Routes) > 0 {
+		models = enabledModels(settings)
+		model, limit = awaitedModel(r), max(1, JobSlots/max(2, len(models)))
 	}
 	if r.Priority == doc.Priorities[0] {
 		limit += 2
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.admitted[model] >= limit && len(enabledModels(settings)) > 1 {
+	if s.admitted[model] >= limit && len(models) > 1 {
 		return nil, false
 	}
 	s.admitted[model]++
@@ -105,12 +111,13 @@ type job struct {
 	earlier  attempts
 	onPermit func()
 
-	extracted   doc.Result // without any model's answer
-	docType     doc.Type
-	deferral    *doc.Error // why the request is deferred
-	failure     *failure
-	unavailable []*failure // the failures of the models that are down or refused
-	textErr     error      // why the page text cannot be loaded
+	extracted doc.Result // without any model's answer
+	docType   doc.Type
+	deferral  *doc.Error // why the request is deferred
+	nextModel string     // the model of the step that is left to another job
+	failures  []*failure // of all requests, in order
+	failure   *failure   // the one that decides what follows
+	textErr   error      // why the page text cannot be loaded
 }
 
 func (j *job) run(ctx context.Context) (delay time.Duration, err error) {
@@ -132,6 +139,8 @@ func (j *job) run(ctx context.Context) (delay time.Duration, err error) {
 			return 0, j.textErr
 		case j.hasTypeChanged(ctx):
 			return j.backlog.delayFor(j.record, shortDelay), nil
+		case j.nextModel != "":
+			return 0, j.queueNextStep(ctx, result.Steps)
 		case j.turn.IsBlocked(ctx):
 			j.backlog.update(j.record, func(e *backlogEntry) { e.isBlocked = j.turn.IsBlocked })
 			return j.backlog.delayFor(j.record, shortDelay), nil
@@ -148,9 +157,15 @@ func (j *job) run(ctx context.Context) (delay time.Duration, err error) {
 
 // finish stores result, unless the document has yet to get an answer.
 func (j *job) finish(ctx context.Context, result doc.Result) (time.Duration, error) {
-	switch {
+	isOnRoute := hasRoute(j.settings, result.Type)
+	if isOnRoute {
+		j.forgetCompensatedFailures(result)
+	}
+	switch j.failure = decisiveFailure(j.failures); {
 	case j.deferral != nil && j.record.State == doc.StateReading:
 		return 0, j.store(ctx, result)
+	case j.deferral != nil && isOnRoute:
+		return 0, j.requeueWithSteps(ctx, result.Steps)
 	case j.deferral != nil && (j.failure == nil || result.Usage.LocalTokens > 0):
 		return 0, j.requeueDocument(ctx, j.record, doc.ByModels) // the worker finds any response in the cache, and holds the document
 	case result.Unanswered == "": // no request has failed, or another model has answered
@@ -178,6 +193,9 @@ func (j *job) localResult(ctx context.Context) (doc.Result, error) {
 		return result, err
 	}
 	stored := *r.Result
+	if r.Review == nil && hasAnswer(stored) && hasRoute(j.settings, stored.Type) { // no step may start from an answer
+		return j.extractAgain(ctx, r)
+	}
 	if r.Review == nil && stored.Split == nil {
 		again, err := j.extractAgain(ctx, r)
 		if err != nil {
@@ -215,7 +233,8 @@ func (j *job) handleExtractionError(ctx context.Context, err error) error {
 
 // ask sends the requests, and returns the completed result.
 func (j *job) ask(ctx context.Context) doc.Result {
-	j.deferral, j.failure, j.unavailable = nil, nil, nil
+	j.deferral, j.failures, j.nextModel = nil, nil, ""
+	j.turn.Step = j.position(awaitedModel(j.record))
 	asking, cancel := context.WithCancel(ctx)
 	defer cancel()
 	asking = pace.WithCaller(asking, pace.Caller{
@@ -234,10 +253,10 @@ func (j *job) ask(ctx context.Context) doc.Result {
 	d.Await = func(ctx context.Context, words doc.Reading, readings int) bool {
 		// No other document is to wait for a request that will probably not be sent.
 		isFutile := j.earlier.refusedUnder == j.settings.Revision || j.Settings().Stopped() != nil ||
-			j.waitsForOutage(true, enabledModels(j.settings)...)
+			j.waitsForOutage(true, j.remainingModels()...)
 		return isFutile || j.turn.Claim(ctx, j.extracted, words, readings)
 	}
-	d.Words, d.Progress = recordError(d.Words, &j.textErr), j.publishProgress
+	d.Words, d.Progress, d.Refuse = recordError(d.Words, &j.textErr), j.publishProgress, j.leaveToNextJob
 	return j.classifyAndFill(asking, j.filler, d)
 }
 

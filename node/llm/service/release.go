@@ -9,7 +9,7 @@ import (
 )
 
 // ReleaseBacklog takes the selected documents out of the queue for model requests. Each goes on with the result that it
-// has without the answer, and with a warning. After an error, another call releases the rest.
+// has without the answer, which includes the answers of earlier steps, and with a warning. After an error, another call releases the rest.
 // Once the backlog is empty, new documents no longer wait for the replacement of a removed model.
 func (s *Service) ReleaseBacklog(ctx context.Context, selected doc.LLMRelease) (out doc.LLMReleaseResult, err error) {
 	if selected.Type != "" {
@@ -62,6 +62,10 @@ func (s *Service) releaseDocument(ctx context.Context, id doc.ID, typeName strin
 	if typeName != "" && result.Type != typeName {
 		return false, nil
 	}
+	extracted := result
+	if result, err = s.withEarlierSteps(ctx, r, result); err != nil {
+		return false, err
+	}
 	t, err := s.cfg.Types.Get(ctx, result.Type)
 	if err != nil && doc.CodeOf(err) != doc.NotFound {
 		return false, err
@@ -72,6 +76,30 @@ func (s *Service) releaseDocument(ctx context.Context, id doc.ID, typeName strin
 	if err == nil && r.Review == nil {
 		result.DeriveRoute(t, nil, doc.RouteLocal)
 	}
-	err = s.cfg.Reader.StoreLLMResult(ctx, r, result, result, nil)
+	if !hasAnswer(result) || hasAnswer(extracted) { // no model has changed the result since its accounts were checked
+		extracted = result
+	}
+	err = s.cfg.Reader.StoreLLMResult(ctx, r, extracted, result, nil)
 	return err == nil, err
+}
+
+// withEarlierSteps returns result, the current one of the waiting document r, with the answers that its route has received.
+func (s *Service) withEarlierSteps(ctx context.Context, r doc.Record, result doc.Result) (doc.Result, error) {
+	settings, err := s.Settings().Get()
+	isWithReviewer := r.State != doc.StateReading && r.Review != nil
+	if err == nil && hasRoute(settings, result.Type) && !hasAnswer(result) && !isWithReviewer {
+		extracted := result
+		if r.State != doc.StateReading {
+			if extracted, err = s.extractAgain(ctx, r); err != nil {
+				return result, err
+			}
+		}
+		if answered, ok := s.endRoute(ctx, r, extracted, "an administrator released the document"); ok {
+			return answered, nil
+		}
+	}
+	if result.AwaitedProvider() != "" {
+		result.Steps = result.Steps[:len(result.Steps)-1]
+	}
+	return result, err
 }

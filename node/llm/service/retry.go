@@ -17,6 +17,9 @@ func isGivenUp(r doc.Record) bool {
 	return (hasFailed || r.State == doc.StateReview) && r.Result.HasWarning(doc.WarnLLMFailed) && decision.IsUnread(*r.Result)
 }
 
+// needsRetry reports whether RetryUnanswered queues r again.
+func (s *Service) needsRetry(r doc.Record) bool { return isGivenUp(r) || s.lacksLaterStep(r) }
+
 // RetryUnanswered tests the failing models now, and queues the documents that were given up, in the background.
 // The result also counts the stalled documents, which continue by themselves.
 // It returns Conflict if no model is available or a retry is already running.
@@ -52,7 +55,7 @@ func (s *Service) RetryUnanswered(ctx context.Context) (out doc.LLMRetryResult, 
 func (s *Service) requeueUnanswered(ctx context.Context, ids []doc.ID) error {
 	for _, id := range ids {
 		r, err := s.cfg.Documents.Get(ctx, id)
-		if err == nil && (isGivenUp(r) || isLeftUnanswered(r)) {
+		if err == nil && (s.needsRetry(r) || isLeftUnanswered(r)) {
 			err = s.requeueDocument(ctx, r, doc.ByModels)
 		}
 		if err != nil && doc.CodeOf(err) != doc.NotFound {

@@ -25,7 +25,7 @@ func (s *Service) CompleteUnstored(ctx context.Context, d fill.Document) (out pr
 		out.Model, out.ModelError = preview.ModelFailed, err.Error()
 		return out
 	}
-	models := enabledModels(settings)
+	models := modelsFor(settings, d)
 	if len(models) == 0 {
 		out.Model = preview.ModelNotSetUp
 		return out

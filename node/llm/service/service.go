@@ -200,7 +200,7 @@ func (s *Service) Plan(ctx context.Context, r doc.Record, extracted doc.Result, 
 	})
 	settings, _ := s.Settings().Get()
 	if out.Pending == "" {
-		if models := enabledModels(settings); textErr != nil && len(models) > 0 {
+		if models := modelsForType(settings, extracted.Type); textErr != nil && len(models) > 0 {
 			return extracted, queuedReason(models[0].Name)
 		}
 		if unsent := s.findUnsent(ctx, settings, r, out, wasWaiting(r)); unsent != nil && wait == nil {
@@ -209,17 +209,11 @@ func (s *Service) Plan(ctx context.Context, r doc.Record, extracted doc.Result, 
 		out.Unanswered = "" // a cached response is unusable, which no job would change
 		return out, wait
 	}
-	if p, _ := settings.Provider(out.Pending); !p.LAN || s.isUpdate(ctx, r) {
+	if p, _ := settings.Provider(out.Pending); !p.LAN || isBetweenSteps(settings, r, out) || s.isUpdate(ctx, r) {
 		return extracted, queuedReason(out.Pending)
 	}
 	extracted.Pending = out.Pending
 	return extracted, crossCheckHold(r, out.Pending)
-}
-
-// queuedReason returns the reason of a document that stays in StateReading for the named model.
-func queuedReason(model string) *doc.Error {
-	message := fmt.Sprintf("waiting for %s to read the document", model)
-	return &doc.Error{Code: doc.Unavailable, Detail: doc.DetailLLMQueued, Message: message}
 }
 
 // crossCheckHold returns the reason for holding document r, which would otherwise be done, until the named local
@@ -236,8 +230,16 @@ const maxInteractiveLatency = 10 * time.Second
 // is not asked: the result's Pending then names it.
 func (s *Service) Complete(ctx context.Context, r doc.Record, extracted doc.Result, words func(context.Context) (doc.Reading, error)) doc.Result {
 	settings, _ := s.Settings().Get()
-	isSlow := slices.ContainsFunc(enabledModels(settings), func(p doc.Provider) bool { return p.LAN && s.models.latency.usualLatency(p) > maxInteractiveLatency })
-	out := s.complete(ctx, fill.Document{Record: r, Result: extracted, Words: words, Background: isSlow, Waits: func(*doc.Error) {}})
+	isSlow := func(p doc.Provider) bool { return p.LAN && s.models.latency.usualLatency(p) > maxInteractiveLatency }
+	d := fill.Document{Record: r, Result: extracted, Words: words, Background: slices.ContainsFunc(modelsForType(settings, extracted.Type), isSlow)}
+	var deferral *doc.Error
+	d.Waits = func(reason *doc.Error) { deferral = reason }
+	out := s.complete(ctx, d)
+	if deferral != nil && hasRoute(settings, out.Type) && len(out.Steps) > 1 { // no job follows, so the user gets the earlier answer
+		if answered, ok := s.endRoute(ctx, r, extracted, "its requests are deferred: reprocess the document to queue them"); ok {
+			return answered
+		}
+	}
 	if out.Pending != "" { // the job starts again from the extracted result
 		extracted.Pending = out.Pending
 		return extracted
@@ -270,10 +272,26 @@ func (s *Service) latestRevision(ctx context.Context, id doc.ID) (doc.Record, er
 func (s *Service) preview(ctx context.Context, id doc.ID) error {
 	p, err := s.loadDocument(ctx, id)
 	if err == nil {
+		p, err = s.atStartOfRoute(ctx, p)
+	}
+	if err == nil {
 		p.Fresh = true
 		s.classifyAndFill(ctx, s.previewFiller, p)
 	}
 	return err
+}
+
+// atStartOfRoute returns the stored document d with its local result, if a route is set for d and a step has been taken.
+// Each step starts from that result, so any other would yield other requests.
+func (s *Service) atStartOfRoute(ctx context.Context, d fill.Document) (fill.Document, error) {
+	settings, err := s.Settings().Get()
+	if err != nil || !hasRoute(settings, d.Result.Type) || len(d.Result.Steps) == 0 {
+		return d, err
+	}
+	if d.Result, err = s.extractAgain(ctx, d.Record); err == nil {
+		d.Type, err = s.cfg.Types.Get(ctx, d.Result.Type)
+	}
+	return d, err
 }
 
 // loadDocument returns document id with its type and extraction result, ready for a Filler. It returns Conflict if

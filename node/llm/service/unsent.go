@@ -2,6 +2,7 @@ package service
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -31,8 +32,12 @@ func (s *Service) findUnsent(ctx context.Context, settings doc.LLMSettings, r do
 	if err != nil { // the document of a deleted type goes to review
 		return nil
 	}
-	enabled := enabledModels(settings)
-	pages, excerpt := fill.Access(settings, fill.Document{Record: r, Type: t, Result: result})
+	d := fill.Document{Record: r, Type: t, Result: result}
+	if lost := findLostStep(settings, d); lost != nil {
+		return lost
+	}
+	enabled := modelsFor(settings, d)
+	pages, excerpt := fill.Access(settings, d)
 	hasLostModel := isQueued && !excerpt
 	if pages || !hasLostModel && !s.wouldFinishUnread(ctx, r, t, result, len(enabled) > 0) {
 		return nil
@@ -41,9 +46,40 @@ func (s *Service) findUnsent(ctx context.Context, settings doc.LLMSettings, r do
 	if len(enabled) == 0 {
 		message = noModelMessage
 	}
+	if route, ok := settings.RouteFor(t.Name); ok && len(enabled) == 0 && len(route.Models) > 0 {
+		if p, ok := settings.Provider(route.Models[0]); ok {
+			return blockedBy(p, disabledMessage(p))
+		}
+	}
 	// Only a local cross-check is optional. Any other request is for a second reader, or for a document in review.
 	removed := doc.Provider{Name: anyModel, Model: anyModel, Confirms: r.State == doc.StateReading || isFollowUp(r)}
-	p := slices.Concat(enabled, settings.Providers, []doc.Provider{removed})[0]
+	return blockedBy(slices.Concat(enabled, settings.Providers, []doc.Provider{removed})[0], message)
+}
+
+// findLostStep returns why the later step for which d was waiting has not been taken, if its model is still in the route.
+func findLostStep(settings doc.LLMSettings, d fill.Document) *failure {
+	route, _ := settings.RouteFor(d.Type.Name)
+	p, _ := settings.Provider(awaitedModel(d.Record))
+	steps := d.Result.Steps
+	if !hasAnswer(d.Result) || slices.Index(route.Models, p.Name) < steps[len(steps)-1].Number {
+		return nil
+	}
+	if !p.On {
+		return blockedBy(p, disabledMessage(p))
+	}
+	settings.Providers = []doc.Provider{p}
+	if _, excerpt := fill.Access(settings, d); !excerpt {
+		return blockedBy(p, policyMessage)
+	}
+	return nil
+}
+
+func disabledMessage(p doc.Provider) string {
+	return fmt.Sprintf("%[1]s is disabled: enable it with recto llm models on %[1]s, or change the route", p.Name)
+}
+
+// blockedBy returns the failure of a request to p that the settings prevent.
+func blockedBy(p doc.Provider, message string) *failure {
 	return &failure{p, &doc.Error{Code: doc.Forbidden, Detail: doc.DetailCloudPolicy, Message: message}, provider.Blocked}
 }
 
