@@ -19,6 +19,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 
@@ -109,7 +110,9 @@ func newRouteSite(p *process, change func(*doc.LLMSettings)) *routeSite {
 	s.change(func(c *doc.LLMSettings) {
 		c.Providers, c.Routes = []doc.Provider{s.small.provider, s.large.provider}, []doc.ModelRoute{{Models: []string{"small", "large"}}}
 		c.Policy.Rules = []doc.EgressRule{{Allow: doc.CloudPage}}
-		change(c)
+		if change(c); c.Providers[0].LAN {
+			c.Providers[0].Prices = nil
+		}
 	})
 	p.command(letterSchema, "types", "add", "-", "--name", "letter", "--review", "never")
 	return s
@@ -179,7 +182,11 @@ func TestLLMRoute_SecondModelFails(t *testing.T) {
 			for i, id := range waiting {
 				s.awaitSummary(id, 2*i+1, letterSummary, 1, 1)
 			}
-			s.command("", "reprocess", string(waiting[0]))
+			revision := s.record(waiting[0]).Revision
+			if code, body, err := s.call(http.MethodPost, "/api/v1/documents/"+string(waiting[0])+"/retry", strings.NewReader("{}")); err != nil || code/100 != 2 {
+				t.Fatalf("reprocess: %d %s %v", code, body, err)
+			}
+			s.await(waiting[0], "the letter is reprocessed", func(r doc.Record) bool { return r.Revision > revision })
 			s.awaitSummary(waiting[0], 1, letterSummary, 1, 1)
 
 			s.large.refused.Store(21)
@@ -214,6 +221,8 @@ func TestLLMRoute_SecondModelWaitsForBudgetOrBatch(t *testing.T) {
 		t.Errorf("the preview is %+v, but the models have received %v", preview, sent)
 	}
 
+	s.checkUnstoredExtraction()
+
 	now := time.Now()
 	s.change(func(c *doc.LLMSettings) {
 		c.Providers[1].Abilities.Batch = true
@@ -228,6 +237,23 @@ func TestLLMRoute_SecondModelWaitsForBudgetOrBatch(t *testing.T) {
 	s.command("", "llm", "requests", "release")
 	if r := s.awaitSummary(id, 3, inventedSummary, 1, 1); !r.Result.HasWarning(doc.WarnLLMReleased) || len(r.DataDoubts) == 0 {
 		t.Errorf("the released letter has the warnings %q and the doubts %+v", r.Result.Warnings, r.DataDoubts)
+	}
+}
+
+// checkUnstoredExtraction checks that POST /extract follows the route, and returns the first answer if the second fails.
+func (s *routeSite) checkUnstoredExtraction() {
+	c, err := launch.Connect(s.data)
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	defer c.Close()
+	s.large.refused.Store(103)
+	for letter, want := range map[int]string{100: letterSummary, 101: letterSummary, 103: inventedSummary} {
+		text := letterText(letter)
+		got, err := c.Extract(s.t.Context(), bytes.NewReader(text), int64(len(text)), []byte(letterSchema))
+		if received, _ := s.large.count(letter); err != nil || !strings.Contains(string(got.Data), want) || got.Complete != (want == letterSummary) || received != letter%2 {
+			s.t.Errorf("letter %d after %d requests to the large model: %s with the problems %+v, %v", letter, received, got.Data, got.Problems, err)
+		}
 	}
 }
 

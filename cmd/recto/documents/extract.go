@@ -89,12 +89,12 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 		p.showsSteps = llm.isRoute()
 		return p.run(ctx)
 	}
-	return printExtracted(ctx, s, o, files, *explain, failed, llm.isRoute())
+	return printExtracted(ctx, s, o, files, *explain, failed)
 }
 
 // printExtracted extracts and prints files. explain is the field to explain instead, or empty. failed is the number
 // of paths that have already failed.
-func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, files []string, explain string, failed int, showsSteps bool) (err error) {
+func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, files []string, explain string, failed int) (err error) {
 	known, err := jsonschema.LoadTypes(o.TypesDir)
 	if err != nil {
 		return err
@@ -124,11 +124,7 @@ func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, fi
 		terminal.Fprintf(s.Out, "%s  %s, %s, read in %d ms\n", r.File, r.Type, cli.Plural(r.Pages, "page"), r.TimingsMS["total"])
 		printFields(s.Out, r.Fields)
 		printPayment(s.Out, doc.Record{Result: r.Result})
-		if showsSteps {
-			for _, line := range describeRouteSteps(*r.Result) {
-				terminal.Fprintf(s.Out, "  %s\n", line)
-			}
-		}
+		printRoute(s.Out, *r.Result)
 		printNotes(s.Out, r.Result, r.AllHolds())
 		printVerdict(s.Out, typeOf(known, r), *r.Result, func(spec doc.FieldSpec) string { return remedies.advise(r, spec) })
 		suggestsModel = suggestsModel || o.Complete == nil && mayNeedModel(typeOf(known, r), *r.Result)

@@ -8,12 +8,9 @@ import (
 	"fmt"
 	"os"
 	"slices"
-	"strings"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
-	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/llm/budget"
 	"github.com/recto-edge/recto/node/llm/standalone"
 	"github.com/recto-edge/recto/node/reader"
 )
@@ -132,28 +129,4 @@ func (r *routeFlags) open(ctx context.Context, s cli.Session, o *reader.FileOpti
 	}
 	o.Complete = model.Complete
 	return model, nil
-}
-
-// routeOutcomes describes the outcomes of a step.
-var routeOutcomes = map[doc.StepOutcome]string{
-	doc.StepUsed:         "answer used",
-	doc.StepAgreed:       "answer used, and it agrees with an earlier one",
-	doc.StepInconclusive: "answer used; it agrees with an earlier one, but not independently",
-	doc.StepNotUsed:      "answer not used",
-}
-
-// describeRouteSteps returns a line for each model that was asked about r.
-func describeRouteSteps(r doc.Result) (lines []string) {
-	for _, step := range r.Steps {
-		parts := []string{step.Model, cli.Plural(step.Requests, "request")}
-		if step.Micros > 0 {
-			parts = append(parts, budget.FormatMicros(step.Micros)+" "+r.Usage.Currency)
-		}
-		line := fmt.Sprintf("step %d: %s: %s", step.Number, strings.Join(parts, ", "), cmp.Or(routeOutcomes[step.Outcome], string(step.Outcome)))
-		if step.Reason != doc.StepFirst {
-			line += " (asked because " + step.Why() + ")"
-		}
-		lines = append(lines, line)
-	}
-	return lines
 }

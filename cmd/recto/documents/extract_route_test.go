@@ -59,7 +59,7 @@ func TestExtractWalksARoute(t *testing.T) {
 		steps                                []doc.StepOutcome
 		note                                 string
 	}{
-		{name: "no doubt", first: "L-17", steps: []doc.StepOutcome{doc.StepUsed}, note: "a.md: step 1: small, 1 request"},
+		{name: "no doubt", first: "L-17", steps: []doc.StepOutcome{doc.StepUsed}, note: "a.md: step 1: compatible-small (small) was asked"},
 		{name: "invented value", first: "X-99", steps: []doc.StepOutcome{doc.StepNotUsed, doc.StepUsed}, note: "asked because a doubt remained"},
 		{name: "failure", first: "L-17", fault: llmtest.NoQuota, steps: []doc.StepOutcome{doc.StepFailed, doc.StepUsed}, note: "A request to small failed"},
 		{name: "limit of the first", first: "L-17", afterFirst: "--llm-limit 0.000001", steps: []doc.StepOutcome{doc.StepFailed, doc.StepUsed}, note: "spending limit of this run"},

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/doc"
@@ -109,9 +110,7 @@ func (p *schemaPrinter) print(r reader.FileResult) error {
 		}
 		out.Extraction, out.Steps, data = &extraction, r.Result.Steps, extraction.Data
 		if p.showsSteps {
-			for _, line := range describeRouteSteps(*r.Result) {
-				p.note("%s: %s", r.File, line)
-			}
+			p.noteRoute(r.File, *r.Result)
 		}
 		p.noteVerdict(r.File, extraction)
 	}
@@ -123,6 +122,15 @@ func (p *schemaPrinter) print(r reader.FileResult) error {
 		encoder.SetIndent("", "  ")
 	}
 	return encoder.Encode(data)
+}
+
+// noteRoute prints the steps that the route has taken for a file.
+func (p *schemaPrinter) noteRoute(file string, r doc.Result) {
+	var text strings.Builder
+	printRoute(&text, r)
+	for line := range strings.Lines(text.String()) {
+		p.note("%s: %s", file, strings.TrimSpace(line))
+	}
 }
 
 // noteVerdict summarises the verdict on the extraction of a file, and counts the file if it fails.

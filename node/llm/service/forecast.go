@@ -33,10 +33,14 @@ func (s *Service) Forecast(ctx context.Context, docType string, documents int) (
 	}
 	out.Currency = st.Settings.Currency
 	var l recentUsage
+	comparisons := 0 // second readings that the sampled documents lack
 	err = s.scan(ctx, doc.Query{Type: docType, Since: time.Now().AddDate(0, 0, -forecastDays)}, func(r doc.Record) bool {
 		if r.Result != nil {
 			out.Seen++
-			l.add(r, s.wouldRequest(ctx, st.Settings, r))
+			needsRequest := s.wouldRequest(ctx, st.Settings, r)
+			if l.add(r, needsRequest); needsRequest && r.Result.Usage.Questions < 2 && isCompared(st.Settings, r) {
+				comparisons++
+			}
 		}
 		return out.Seen < forecastSample
 	})
@@ -44,7 +48,7 @@ func (s *Service) Forecast(ctx context.Context, docType string, documents int) (
 		return out, err
 	}
 	all := int64(documents)
-	out.Questions = int(all * int64(l.questions+len(l.wanted)) / int64(out.Seen))
+	out.Questions = int(all * int64(l.questions+len(l.wanted)+comparisons) / int64(out.Seen))
 	out.Micros = int64(float64(out.Questions) * s.costPerRequest(ctx, l))
 	if len(l.took) > 0 {
 		slices.Sort(l.took)
@@ -58,7 +62,29 @@ func (s *Service) Forecast(ctx context.Context, docType string, documents int) (
 	if out.Left != nil && out.Micros > *out.Left {
 		out.Enough = int(cmp.Or(all**out.Left/out.Micros, 1))
 	}
+	applyModelLimits(&out, st.Caps, l)
 	return out, ctx.Err()
+}
+
+func isCompared(settings doc.LLMSettings, r doc.Record) bool {
+	route, _ := settings.RouteFor(r.Result.Type)
+	return route.Compare
+}
+
+// applyModelLimits lowers f.Enough to what the spending limit of a single model allows, given its share of the recent cost.
+func applyModelLimits(f *doc.ModelForecast, caps []doc.SpendingLimitUsage, l recentUsage) {
+	for _, c := range caps {
+		if l.byModel[c.Provider] == 0 || c.Source != "" || c.Type != "" && c.Type != f.Type {
+			continue
+		}
+		left, needed := max(0, c.Micros-c.Drawn), float64(f.Micros)*float64(l.byModel[c.Provider])/float64(l.micros)
+		if float64(left) >= needed {
+			continue
+		}
+		if enough := max(1, int(float64(f.Documents)*float64(left)/needed)); f.Enough == 0 || enough < f.Enough {
+			f.Left, f.Enough = &left, enough
+		}
+	}
 }
 
 // recentUsage accumulates the LLM usage of the sampled recent documents.
@@ -66,9 +92,10 @@ type recentUsage struct {
 	// questions is the number of LLM requests made.
 	questions int
 	// micros is their total cost, in millionths of the currency unit.
-	micros int64
-	took   []int    // response time per document, in milliseconds
-	wanted []doc.ID // documents that needed a request but got none
+	micros  int64
+	byModel map[string]int64 // the parts of micros, by provider
+	took    []int            // response time per document, in milliseconds
+	wanted  []doc.ID         // documents that needed a request but got none
 }
 
 // add adds the LLM usage of the document r to the totals. needsRequest states whether r would cause an LLM request
@@ -76,6 +103,12 @@ type recentUsage struct {
 func (l *recentUsage) add(r doc.Record, needsRequest bool) {
 	u := r.Result.Usage
 	l.questions, l.micros = l.questions+u.Questions, l.micros+u.Micros
+	if l.byModel == nil {
+		l.byModel = map[string]int64{}
+	}
+	for _, step := range r.Result.Steps {
+		l.byModel[step.Provider] += step.Micros
+	}
 	if ms := r.Result.TimingsMS[stageAsking]; ms > 0 && u.Questions > 0 {
 		l.took = append(l.took, ms)
 	}

@@ -27,7 +27,9 @@ func newRoutedSite(t *testing.T, change func(*doc.LLMSettings)) *routedSite {
 		c.Providers[1].Name, c.Providers[1].Model, c.Providers[1].URL = "second", "second", server.URL+"/v1"
 		c.Routes = []doc.ModelRoute{{Models: []string{"first", "second"}, Compare: true}}
 		c.Policy.Rules[0].Allow = doc.CloudPage
-		change(c)
+		if change(c); c.Providers[0].LAN {
+			c.Providers[0].Prices = nil
+		}
 	})
 	return s
 }
@@ -114,12 +116,10 @@ func TestSecondStepWaitsForBudget(t *testing.T) {
 		c.Providers[0].LAN, c.Providers[1].Abilities.Batch, c.Caps[0].Micros = true, false, 1
 	})
 	r := s.advance(s.plan(s.add(1, "10.50").ID).ID)
-	if waitKindOf(r) != forBudget || awaitedModel(r) != "second" {
+	if waitKindOf(r) != forBudget || awaitedModel(r) != "second" || len(s.standin.Requests()) != 1 {
 		t.Fatalf("the document is %s: %+v", r.State, r.Reason)
 	}
-	s.change(func(c *doc.LLMSettings) {
-		c.Caps = doc.SpendingLimits{{Per: doc.CapMonth, Micros: 100_000_000}}
-	})
+	s.change(func(c *doc.LLMSettings) { c.Caps[0].Micros = 100_000_000 })
 	s.expectEnd(s.advance(r.ID), "second", 1, 1)
 	for model, want := range map[string]bool{"first": false, "second": true} {
 		exhausted := []doc.SpendingLimitUsage{{CloudCap: doc.SpendingLimit{Provider: "first"}}}
@@ -195,5 +195,33 @@ func TestRetryAsksOnlyTheStepThatWasGivenUp(t *testing.T) {
 	defer s.retrying.Unlock()
 	if r := s.advance(id); !isAnswered(r) || r.Result.HasHold(doc.HoldRouteUnfinished) || len(s.second.Requests()) != 1 {
 		t.Errorf("after the retry and %d requests of the first step: %+v", len(s.second.Requests()), r.Result)
+	}
+}
+
+func TestForecastFollowsTheRoute(t *testing.T) {
+	t.Parallel()
+	s := newRoutedSite(t, func(*doc.LLMSettings) {})
+	s.add(1, "10.50")
+	r := s.advance(s.plan(s.add(2, "11.50").ID).ID)
+	f, err := s.Forecast(t.Context(), "", 1000)
+	if err != nil || f.Questions != 2000 || f.Enough != 0 {
+		t.Fatalf("%+v, %v", f, err)
+	}
+	var usage recentUsage
+	usage.add(r, true)
+	for100 := doc.SpendingLimit{Provider: "second", Micros: 100*r.Result.Steps[1].Micros + 1}
+	if applyModelLimits(&f, []doc.SpendingLimitUsage{{CloudCap: for100}}, usage); f.Enough != 100 {
+		t.Errorf("with the second model's budget for 100 documents: %+v", f)
+	}
+}
+
+func TestUserWhoWaitsGetsTheAnswerBeforeADeferredStep(t *testing.T) {
+	t.Parallel()
+	s := newRoutedSite(t, deferSecond(2*time.Hour))
+	r := s.add(1, "10.50")
+	out := s.Complete(t.Context(), r, *r.Result, s.storedDocument(r, receipt).Words)
+	r.Result = &out
+	if s.expectEnd(r, "first", 1, 0); !strings.Contains(failureReason(out), "deferred") || out.AwaitedProvider() != "" {
+		t.Errorf("the result is %+v", out)
 	}
 }
