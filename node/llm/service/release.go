@@ -9,7 +9,7 @@ import (
 )
 
 // ReleaseBacklog takes the selected documents out of the queue for model requests. Each goes on with the result that it
-// has without the answer, which includes the answers of earlier steps, and with a warning. After an error, another call releases the rest.
+// has so far, including the answer of an earlier step, and with a warning. After an error, another call releases the rest.
 // Once the backlog is empty, new documents no longer wait for the replacement of a removed model.
 func (s *Service) ReleaseBacklog(ctx context.Context, selected doc.LLMRelease) (out doc.LLMReleaseResult, err error) {
 	if selected.Type != "" {
@@ -86,8 +86,7 @@ func (s *Service) releaseDocument(ctx context.Context, id doc.ID, typeName strin
 // withEarlierSteps returns result, the current one of the waiting document r, with the answers that its route has received.
 func (s *Service) withEarlierSteps(ctx context.Context, r doc.Record, result doc.Result) (doc.Result, error) {
 	settings, err := s.Settings().Get()
-	isWithReviewer := r.State != doc.StateReading && r.Review != nil
-	if err == nil && hasRoute(settings, result.Type) && !hasAnswer(result) && !isWithReviewer {
+	if err == nil && hasRoute(settings, result.Type) && !hasAnswer(result) && !isWithReviewer(r) {
 		extracted := result
 		if r.State != doc.StateReading {
 			if extracted, err = s.extractAgain(ctx, r); err != nil {

@@ -281,7 +281,7 @@ func (s *Service) preview(ctx context.Context, id doc.ID) error {
 	return err
 }
 
-// atStartOfRoute returns the stored document d with its local result, if a route is set for d and a step has been taken.
+// atStartOfRoute returns the stored document d with its local result, if a route is set for d and has taken a step.
 // Each step starts from that result, so any other would yield other requests.
 func (s *Service) atStartOfRoute(ctx context.Context, d fill.Document) (fill.Document, error) {
 	settings, err := s.Settings().Get()

@@ -51,6 +51,9 @@ func hasAnswer(r doc.Result) bool {
 	return ok
 }
 
+// isWithReviewer reports whether a reviewer has worked on the stored result of r, which a new extraction must not replace.
+func isWithReviewer(r doc.Record) bool { return r.State != doc.StateReading && r.Review != nil }
+
 // modelsFor returns the enabled models that may be asked about d. Without a route, they are in the order of the settings.
 func modelsFor(settings doc.LLMSettings, d fill.Document) []doc.Provider {
 	if len(settings.Routes) > 0 {
@@ -90,11 +93,10 @@ func (j *job) position(model string) int {
 
 // leaveToNextJob implements fill.Document.Refuse. It defers the requests to a model that follows the job's own, so that
 // they wait in that model's slots. After a failure the job continues instead, because the next job would repeat the failed
-// request. So does the job of a document with corrections, which a reviewer is working on.
+// request. So does the job of a document that is with a reviewer.
 func (j *job) leaveToNextJob(p doc.Provider) error {
 	r := j.record
-	isWithReviewer := r.State != doc.StateReading && r.Review != nil
-	if len(j.failures) > 0 || isWithReviewer || j.position(p.Name) <= j.position(awaitedModel(r)) {
+	if len(j.failures) > 0 || isWithReviewer(r) || j.position(p.Name) <= j.position(awaitedModel(r)) {
 		return nil
 	}
 	j.nextModel = p.Name
