@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/doc"
@@ -48,8 +49,9 @@ type schemaResult struct {
 	File   string `json:"file"`
 	SHA256 string `json:"sha256,omitempty"`
 	*doc.Extraction
-	Reading *doc.Reading `json:"reading,omitempty"`
-	Error   *doc.Error   `json:"error,omitempty"`
+	Steps   []doc.ModelStep `json:"steps,omitempty"`
+	Reading *doc.Reading    `json:"reading,omitempty"`
+	Error   *doc.Error      `json:"error,omitempty"`
 }
 
 // schemaPrinter prints the results of "recto extract --schema", and counts those that failed or are incomplete.
@@ -59,6 +61,7 @@ type schemaPrinter struct {
 	files                     []string // the arguments, with folders expanded
 	strict                    bool     // a doubt counts like an incomplete result
 	failsUnchecked            bool     // so does a doubt or an unchecked value
+	showsSteps                bool     // the run has several models
 	lines, failed, incomplete int
 	hasGaps                   bool // a result has a guessed value, or lacks one
 }
@@ -105,7 +108,10 @@ func (p *schemaPrinter) print(r reader.FileResult) error {
 		if err != nil {
 			return err
 		}
-		out.Extraction, data = &extraction, extraction.Data
+		out.Extraction, out.Steps, data = &extraction, r.Result.Steps, extraction.Data
+		if p.showsSteps {
+			p.noteRoute(r.File, *r.Result)
+		}
 		p.noteVerdict(r.File, extraction)
 	}
 	if p.s.JSON() {
@@ -116,6 +122,15 @@ func (p *schemaPrinter) print(r reader.FileResult) error {
 		encoder.SetIndent("", "  ")
 	}
 	return encoder.Encode(data)
+}
+
+// noteRoute prints the steps that the route has taken for a file.
+func (p *schemaPrinter) noteRoute(file string, r doc.Result) {
+	var text strings.Builder
+	printRoute(&text, r)
+	for line := range strings.Lines(text.String()) {
+		p.note("%s: %s", file, strings.TrimSpace(line))
+	}
 }
 
 // noteVerdict summarises the verdict on the extraction of a file, and counts the file if it fails.
