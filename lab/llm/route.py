@@ -52,7 +52,7 @@ def extract(args: argparse.Namespace, folder: Path, large: str) -> tuple[list[An
     command = [
         args.recto, "extract", "--json", *(["--schema", schema] if schema.exists() else []), folder / "document.txt",
         "--llm", "lan", "--llm-endpoint", args.endpoint, "--llm-model", args.model, "--llm-timeout", "1h",
-        "--llm", "compatible", "--llm-endpoint", large, "--llm-model", "large", "--llm-send", "unredacted",
+        "--llm-then", "compatible", "--llm-endpoint", large, "--llm-model", "large", "--llm-send", "unredacted",
     ]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     if done.returncode != 0:

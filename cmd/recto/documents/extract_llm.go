@@ -39,8 +39,7 @@ type modelFlags struct {
 
 // register defines the flags on fs.
 func (f *modelFlags) register(fs *flag.FlagSet) {
-	fs.StringVar(&f.provider, "llm", "", "use this language `model`, such as gpt-6-luna, or this provider: openai, azure, compatible, or lan for a compatible server in your network; "+
-		"repeat it, each time followed by its own --llm-* flags, to ask a further model while a doubt remains")
+	fs.StringVar(&f.provider, "llm", "", "use this language `model`, such as gpt-6-luna, or this provider: openai, azure, compatible, or lan for a compatible server in your network")
 	fs.StringVar(&f.send, "llm-send", "", "`level` of what the model may receive: redacted, unredacted or images; required, except with --llm lan, where the default is unredacted")
 	fs.StringVar(&f.endpoint, "llm-endpoint", "", "base `URL` of the model's API; required, except for models of OpenAI (default: $OPENAI_BASE_URL, or else OpenAI), Anthropic and Google")
 	fs.StringVar(&f.model, "llm-model", "", "`name` of the model, or of the Azure deployment (default: "+doc.DefaultLLM+")")

@@ -15,13 +15,16 @@ import (
 	"github.com/recto-edge/recto/node/reader"
 )
 
-// routeFlags holds the flags with which "recto extract" uses language models. Each --llm begins a model, to which the
-// following --llm-* flags belong.
+// routeFlags holds the flags with which "recto extract" uses language models. --llm names the first model and each
+// --llm-then a further one, to which the following --llm-* flags belong.
 type routeFlags struct {
 	arguments []modelArgument // in the order of the command line
 	compare   bool
 	models    []*modelFlags // set by parse
 }
+
+// furtherModelFlag adds a model. A repeated --llm does not: it replaces the model, as in earlier releases.
+const furtherModelFlag = "llm-then"
 
 // modelArgument is one use of a flag of modelFlags.
 type modelArgument struct{ name, value string }
@@ -41,7 +44,11 @@ func (r *routeFlags) register(fs *flag.FlagSet) {
 			fs.Func(f.Name, f.Usage, record)
 		}
 	})
-	fs.BoolVar(&r.compare, "llm-compare", false, "with several --llm: let two models read every document that needs a model, and report each difference as a doubt")
+	fs.Func(furtherModelFlag, "ask this further `model` while a doubt remains; the --llm-* flags after it belong to it", func(value string) error {
+		r.arguments = append(r.arguments, modelArgument{furtherModelFlag, value})
+		return nil
+	})
+	fs.BoolVar(&r.compare, "llm-compare", false, "with --llm-then: let two models read every document that needs a model, and report each difference as a doubt")
 }
 
 func (r *routeFlags) isRoute() bool { return len(r.models) > 1 }
@@ -55,7 +62,7 @@ func (r *routeFlags) parse(fs *flag.FlagSet) error {
 	fs.Visit(func(set *flag.Flag) { hasPassword = hasPassword || set.Name == "password" })
 	switch {
 	case r.compare && !r.isRoute():
-		return errors.New("--llm-compare needs two models: pass --llm twice")
+		return errors.New("--llm-compare needs two models: add --llm-then")
 	case hasPassword && len(r.models) > 0:
 		return errors.New("encrypted files are never sent to a model: use either --password or --llm")
 	}
@@ -71,27 +78,34 @@ func (r *routeFlags) parse(fs *flag.FlagSet) error {
 // groupArguments sets r.models. With several models, no flag may precede the first --llm: if a user wrote each model's
 // flags before its --llm, a key would go to the wrong server.
 func (r *routeFlags) groupArguments() error {
-	r.arguments = slices.DeleteFunc(r.arguments, func(a modelArgument) bool { return a == modelArgument{name: "llm"} })
-	if len(r.arguments) == 0 {
-		return nil
-	}
 	var fs *flag.FlagSet
 	for _, a := range r.arguments {
-		if n := len(r.models); n == 0 || a.name == "llm" && r.models[n-1].provider != "" {
+		if a.name == "llm" && r.isRoute() {
+			return errors.New("--llm names the first model: put it before --llm-then")
+		}
+		if n := len(r.models); n == 0 || a.name == furtherModelFlag {
 			r.models, fs = append(r.models, new(modelFlags)), new(flag.FlagSet)
 			r.models[n].register(fs)
 		}
 		f := r.models[len(r.models)-1]
-		f.given = append(f.given, a.name)
+		if f.given = append(f.given, a.name); a.name == furtherModelFlag {
+			a.name = "llm"
+		}
 		if err := fs.Set(a.name, a.value); err != nil {
 			return err
 		}
 	}
-	switch first := r.arguments[0].name; {
-	case r.models[0].provider == "":
-		return fmt.Errorf("--%s has no effect without a provider: add --llm", first)
-	case r.isRoute() && first != "llm":
-		return fmt.Errorf("--%s belongs to no model: with several models, put each flag after the --llm of its model", first)
+	other := slices.IndexFunc(r.arguments, func(a modelArgument) bool { return a.name != "llm" })
+	switch {
+	case len(r.models) == 0:
+	case r.models[0].provider == "" && other < 0:
+		r.models = nil
+	case r.models[0].provider == "" || r.arguments[0].name == furtherModelFlag:
+		return fmt.Errorf("--%s has no effect without a provider: add --llm", r.arguments[other].name)
+	case slices.ContainsFunc(r.models, func(f *modelFlags) bool { return f.provider == "" }):
+		return errors.New("--llm-then is empty: name a model or a provider")
+	case r.isRoute() && other == 0:
+		return fmt.Errorf("--%s belongs to no model: put each flag after the --llm or --llm-then of its model", r.arguments[0].name)
 	}
 	return nil
 }

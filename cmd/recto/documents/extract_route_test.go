@@ -42,6 +42,11 @@ func startRouteServer(t *testing.T, model, leaseNumber string) *routeServer {
 	return s
 }
 
+// laterFlags returns the flags that add the model to a route.
+func (s *routeServer) laterFlags() string {
+	return strings.Replace(s.flags, "--llm ", "--llm-then ", 1)
+}
+
 func (s *routeServer) receivedKeys() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -69,7 +74,7 @@ func TestExtractWalksARoute(t *testing.T) {
 	} {
 		small, large := startRouteServer(t, "small", c.first), startRouteServer(t, "large", "L-17")
 		small.QueueFaults(c.fault, c.fault)
-		code, stdout, stderr := runWithSchema("--json a.md" + small.flags + c.afterFirst + large.flags + c.afterSecond)
+		code, stdout, stderr := runWithSchema("--json a.md" + small.flags + c.afterFirst + large.laterFlags() + c.afterSecond)
 		var got schemaResult
 		if err := json.Unmarshal([]byte(stdout), &got); err != nil {
 			t.Fatalf("%s: %v:\n%s", c.name, err, stderr)
@@ -88,12 +93,21 @@ func TestExtractWalksARoute(t *testing.T) {
 	}
 }
 
+// A script may override a default model, which must then receive nothing.
+func TestRepeatedLLMFlagReplacesTheModel(t *testing.T) {
+	enterLeaseFolder(t)
+	replaced, chosen := startRouteServer(t, "small", "L-17"), startRouteServer(t, "large", "L-17")
+	if code, _, stderr := runWithSchema("a.md" + replaced.flags + chosen.flags); code != cli.ExitOK || len(chosen.Requests()) != 1 || len(replaced.receivedKeys()) > 0 {
+		t.Errorf("exit code %d, and %d requests to the first model:\n%s", code, len(replaced.receivedKeys()), stderr)
+	}
+}
+
 func TestEachModelOfARouteHasItsOwnConsent(t *testing.T) {
 	enterLeaseFolder(t)
 	for _, isFirstRedacted := range []bool{true, false} {
 		servers, args := []*routeServer{startRouteServer(t, "small", "L-17"), startRouteServer(t, "large", "L-17")}, "--llm-compare a.md"
 		for i, s := range servers {
-			if args += s.flags; isFirstRedacted == (i == 0) {
+			if args += []string{s.flags, s.laterFlags()}[i]; isFirstRedacted == (i == 0) {
 				args += "--llm-send redacted"
 			}
 		}
@@ -113,13 +127,15 @@ func TestExtractRefusesAnAmbiguousRoute(t *testing.T) {
 	s := startRouteServer(t, "small", "L-17")
 	endpoint := " --llm-endpoint " + strings.Fields(s.flags)[3]
 	for flags, want := range map[string]string{
-		s.flags + "--llm-compare":                                "needs two models",
-		"--llm-limit 1" + s.flags + s.flags:                      "--llm-limit belongs to no model",
-		s.flags + "--llm large" + endpoint:                       "model 2 (large): nothing is sent without your consent",
-		s.flags + "--llm azure --llm-send unredacted" + endpoint: "model 2 (azure): the API key is missing: add --llm-key-env",
-		s.flags + "--llm o3 --llm-send unredacted" + endpoint:    "OPENAI_API_KEY is not sent to --llm-endpoint",
-		s.flags + "--llm-key-env TEST_KEY_UNSET":                 "is empty",
-		s.flags + "--llm-timeout soon":                           "--llm-timeout",
+		s.flags + "--llm-compare":                                     "needs two models",
+		"--llm-limit 1" + s.flags + s.laterFlags():                    "--llm-limit belongs to no model",
+		s.flags + "--llm-then large" + endpoint:                       "model 2 (large): nothing is sent without your consent",
+		s.flags + "--llm-then azure --llm-send unredacted" + endpoint: "model 2 (azure): the API key is missing: add --llm-key-env",
+		s.flags + "--llm-then o3 --llm-send unredacted" + endpoint:    "OPENAI_API_KEY is not sent to --llm-endpoint",
+		s.flags + s.laterFlags() + s.flags:                            "put it before --llm-then",
+		s.laterFlags():                                                "--llm-then has no effect without a provider",
+		s.flags + "--llm-key-env TEST_KEY_UNSET":                      "is empty",
+		s.flags + "--llm-timeout soon":                                "--llm-timeout",
 	} {
 		if code, _, stderr := runWithSchema(flags + " a.md"); code == cli.ExitOK || !strings.Contains(stderr, want) {
 			t.Errorf("%s: exit code %d, want %q in:\n%s", flags, code, want, stderr)
