@@ -28,6 +28,8 @@ type Extraction struct {
 	Usage        Usage  `json:"usage"`
 	// Redacted reports that redaction withheld text from the language model, which may therefore have missed values.
 	Redacted bool `json:"redacted,omitempty"`
+	// Steps lists the language models that were asked, in order.
+	Steps []ModelStep `json:"steps,omitempty"`
 }
 
 // ExtractedValue describes where a value of an Extraction comes from, and whether it is accepted.

@@ -49,9 +49,8 @@ type schemaResult struct {
 	File   string `json:"file"`
 	SHA256 string `json:"sha256,omitempty"`
 	*doc.Extraction
-	Steps   []doc.ModelStep `json:"steps,omitempty"`
-	Reading *doc.Reading    `json:"reading,omitempty"`
-	Error   *doc.Error      `json:"error,omitempty"`
+	Reading *doc.Reading `json:"reading,omitempty"`
+	Error   *doc.Error   `json:"error,omitempty"`
 }
 
 // schemaPrinter prints the results of "recto extract --schema", and counts those that failed or are incomplete.
@@ -108,7 +107,7 @@ func (p *schemaPrinter) print(r reader.FileResult) error {
 		if err != nil {
 			return err
 		}
-		out.Extraction, out.Steps, data = &extraction, r.Result.Steps, extraction.Data
+		out.Extraction, data = &extraction, extraction.Data
 		if p.showsSteps {
 			p.noteRoute(r.File, *r.Result)
 		}

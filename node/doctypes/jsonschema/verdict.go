@@ -15,7 +15,7 @@ import (
 func judge(t doc.Type, r doc.Record, acceptedOnly bool) (doc.Extraction, error) {
 	result, holds := *r.Result, r.OpenHolds()
 	out := doc.Extraction{Values: map[string]doc.ExtractedValue{}, Pages: result.Pages, Usage: result.Usage}
-	out.Redacted = result.Redacted
+	out.Redacted, out.Steps = result.Redacted, result.Steps
 	hasSchema := len(t.Schema) > 0
 	if !hasSchema {
 		t = withDerivedSchema(t)
