@@ -81,10 +81,18 @@ func (c *Client) PlanEvaluation(ctx context.Context, provider string, opts doc.E
 	return out, err
 }
 
-// StartEvaluation starts evaluating a model on reviewed documents. LLMStatus reports the progress.
+// StartEvaluation starts evaluating a model on reviewed documents. LLMStatus reports the progress. If opts has a route,
+// provider must be its first model, and RouteEvaluations reports the progress.
 func (c *Client) StartEvaluation(ctx context.Context, provider string, opts doc.EvaluationOptions) (doc.Evaluation, error) {
 	var out doc.Evaluation
 	err := c.send(ctx, http.MethodPost, trialPath(provider), opts, &out)
+	return out, err
+}
+
+// RouteEvaluations returns the latest evaluation of a route for all types, and for each type.
+func (c *Client) RouteEvaluations(ctx context.Context) ([]doc.Evaluation, error) {
+	var out []doc.Evaluation
+	err := c.get(ctx, cloudPath+"/route-evaluations", nil, &out)
 	return out, err
 }
 

@@ -27,7 +27,7 @@ var (
 		{Usage: "replace NAME", Summary: "test and enable the model's successor, or --model, with the same endpoint, key, policy and limits"},
 		{Usage: "key NAME", Summary: "read the model's API key from standard input and store it for all nodes"},
 		{Usage: "test NAME", Summary: "test the connection, without sending document data"},
-		{Usage: "evaluate NAME", Summary: "show the maximum cost, then evaluate the model on reviewed documents", Alias: "trial"},
+		{Usage: "evaluate NAME…", Summary: "show the maximum cost, then evaluate a model, or a route of several, on reviewed documents", Alias: "trial"},
 		{Usage: "approve NAME", Summary: "enable the model, and apply a change to another model or server"},
 		{Usage: "discard NAME", Summary: "discard the evaluation and the unapproved settings", Alias: "drop"},
 		{Usage: "rollback", Summary: "restore the model settings from before the last approval or replacement", Alias: "back"},

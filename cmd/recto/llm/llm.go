@@ -29,6 +29,7 @@ type llmFlags struct {
 	timeout     time.Duration
 	asJSON      bool
 	evaluation  doc.EvaluationOptions
+	route       doc.ModelRoute // without its models
 	// yes starts an evaluation without asking for confirmation.
 	yes bool
 	// local holds the flags of install, serve and uninstall.
@@ -67,6 +68,8 @@ func (f *llmFlags) register(fs *flag.FlagSet) {
 	fs.IntVar(&limits.TokensPerMinute, "tokens-per-minute", 0, "add, setup: maximum number of the cluster's input and output tokens a minute (default: 0, which adapts to the model)")
 	fs.BoolVar(&f.asJSON, "json", false, "print the result as JSON")
 	fs.IntVar(&f.evaluation.Documents, "documents", 0, "evaluate: maximum number of documents (default: 50)")
+	fs.BoolVar(&f.route.Compare, "compare", false, "route, evaluate: two models read every document, and each difference is a doubt")
+	fs.StringVar(&f.route.Type, "type", "", "route, evaluate: the document type of the route (default: all types without a route of their own)")
 	fs.BoolVar(&f.yes, "yes", false, "evaluate: start without asking for confirmation")
 }
 
@@ -97,6 +100,8 @@ func runLLM(ctx context.Context, s cli.Session, args []string, minArgs int) erro
 		return f.setUpModel(ctx, s, c)
 	case subcommand == "confirms" && len(rest) == 2:
 		return setConfirms(ctx, s, c, rest[0], rest[1])
+	case subcommand == "evaluate" && len(rest) > 0:
+		return f.evaluate(ctx, s, c, rest)
 	case subcommand == "stop" && len(rest) == 0:
 		if err := c.StopLLM(ctx); err != nil {
 			return err
@@ -158,8 +163,6 @@ func (f *llmFlags) runProviderCommand(ctx context.Context, s cli.Session, c *cli
 		return f.replaceModel(ctx, s, c, name)
 	case "test":
 		return testProvider(ctx, s, c, name, f.asJSON)
-	case "evaluate":
-		return evaluateProvider(ctx, s, c, name, f.evaluation, f.yes)
 	case "approve":
 		if err := c.ApproveEvaluation(ctx, name); err != nil {
 			return err

@@ -17,6 +17,10 @@ func (h handlers) evaluationRoutes() []api.Route {
 	return []api.Route{
 		{Method: "POST", Path: evaluationPath + "/plan", Perm: auth.Maintain, Action: "cloud.trial", Long: true, Handle: h.planEvaluation, Summary: "Estimate the cost of an LLM evaluation", Body: doc.EvaluationOptions{}, NoBody: true, Answer: doc.EvaluationPlan{}},
 		{Method: "POST", Path: evaluationPath, Perm: auth.Maintain, Action: "cloud.trial", Long: true, Handle: h.startEvaluation, Status: http.StatusOK, Summary: "Start an LLM evaluation", Body: doc.EvaluationOptions{}, NoBody: true, Answer: doc.Evaluation{}},
+		{
+			Method: "GET", Path: cloudPath + "/route-evaluations", Perm: auth.Maintain, Handle: h.listRouteEvaluations,
+			Summary: "List the evaluations of routes of models", Answer: []doc.Evaluation{},
+		},
 		{Method: "POST", Path: evaluationPath + "/approve", Perm: auth.Maintain, Action: "cloud.approve", Handle: h.providerActionJSON(h.ApproveModel), Summary: "Approve an evaluated LLM", Answer: doc.LLMSettings{}},
 		{Method: "DELETE", Path: evaluationPath, Perm: auth.Maintain, Action: "cloud.drop", Handle: h.providerActionJSON(h.RejectModel), Summary: "Discard an LLM evaluation", Answer: doc.LLMSettings{}},
 		{Method: "POST", Path: cloudPath + "/back", Perm: auth.Maintain, Action: "cloud.back", Summary: "Roll back the last LLM approval", Answer: doc.LLMSettings{}, Handle: func(r *api.Request) error {
@@ -79,6 +83,15 @@ func (h handlers) startEvaluation(r *api.Request) error {
 		return err
 	}
 	return r.JSON(out)
+}
+
+// listRouteEvaluations responds with the latest evaluation of a route for all types, and for each type.
+func (h handlers) listRouteEvaluations(r *api.Request) error {
+	out, err := h.RouteEvaluations()
+	if err != nil {
+		return err
+	}
+	return r.JSON(append([]doc.Evaluation{}, out...))
 }
 
 // planEvaluationForm renders the page with the size and maximum cost of an evaluation, without starting it.

@@ -53,6 +53,7 @@ type Gate interface {
 type Evaluator interface {
 	PlanEvaluation(ctx context.Context, provider string, options doc.EvaluationOptions) (doc.EvaluationPlan, error)
 	StartEvaluation(ctx context.Context, provider, by string, options doc.EvaluationOptions) (doc.Evaluation, error)
+	RouteEvaluations() ([]doc.Evaluation, error)
 	ApproveModel(ctx context.Context, provider string) (doc.LLMSettings, error)
 	RejectModel(ctx context.Context, provider string) (doc.LLMSettings, error)
 	// RollBack undoes the last approval.

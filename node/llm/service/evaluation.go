@@ -59,9 +59,10 @@ func (s *Service) loadEvaluation(name string) (doc.Evaluation, bool) {
 
 // Evaluations returns the latest evaluation of each model, sorted by provider name. An evaluation whose node has
 // stopped sending heartbeats is reported as ended with an error.
-func (s *Service) Evaluations() ([]doc.Evaluation, error) {
-	var out []doc.Evaluation
-	for _, e := range s.evaluations().List("") {
+func (s *Service) Evaluations() ([]doc.Evaluation, error) { return listEvaluations(s.evaluations()) }
+
+func listEvaluations(group setting.Group[doc.Evaluation]) (out []doc.Evaluation, err error) {
+	for _, e := range group.List("") {
 		if e.Err != nil {
 			return nil, e.Err
 		}
@@ -89,32 +90,36 @@ func (s *Service) candidateProvider(name string) (doc.Provider, doc.LLMSettings,
 	return p, settings, nil
 }
 
-// PlanEvaluation returns the number of reviewed documents that an evaluation of the named model would use, and its
-// maximum cost. It sends nothing to the provider.
+// PlanEvaluation returns the number of reviewed documents that an evaluation of the named model, or of the route in
+// opts, would use, and its maximum cost. It sends nothing to a provider.
 func (s *Service) PlanEvaluation(ctx context.Context, name string, opts doc.EvaluationOptions) (doc.EvaluationPlan, error) {
-	plan, _, err := s.planEvaluation(ctx, name, opts)
+	e, err := s.subjectOf(name, opts)
+	if err != nil {
+		return doc.EvaluationPlan{}, err
+	}
+	plan, _, err := s.planEvaluation(ctx, e, opts)
 	return plan, err
 }
 
-// planEvaluation prepares a test of the named LLM on reviewed documents, and returns the plan and the documents to
+// planEvaluation prepares a test of e on reviewed documents, and returns the plan and the documents to
 // use. It estimates the maximum cost by building a few requests without sending them. If no document can be used,
-// the plan's Why field gives the reason.
-func (s *Service) planEvaluation(ctx context.Context, name string, opts doc.EvaluationOptions) (doc.EvaluationPlan, []doc.Record, error) {
-	p, settings, err := s.candidateProvider(name)
-	if err != nil {
-		return doc.EvaluationPlan{}, nil, err
-	}
+// the plan's Why field gives the reason. A request that is not sent counts as failed, so the estimate for a route
+// includes all of its steps.
+func (s *Service) planEvaluation(ctx context.Context, e subject, opts doc.EvaluationOptions) (doc.EvaluationPlan, []doc.Record, error) {
 	if opts.Documents < 0 || opts.Documents > maxEvalDocuments {
 		return doc.EvaluationPlan{}, nil, doc.Errorf(doc.Invalid, "an evaluation uses 1 to %d documents", maxEvalDocuments)
 	}
-	out := doc.EvaluationPlan{Provider: name, Model: fill.ModelName(p), Currency: settings.Currency}
-	all, err := s.evaluationDocuments(ctx, out.Model)
+	out := doc.EvaluationPlan{Provider: e.provider.Name, Model: fill.ModelName(e.provider), Currency: e.settings.Currency}
+	all, err := s.evaluationDocuments(ctx, e)
 	if err != nil {
 		return out, nil, err
 	}
 	out.Of = len(all)
 	if out.Of == 0 {
 		out.Why = "there are no reviewed documents to evaluate this model on: approve it, and reviews will measure the values that it confirms"
+		if e.route != nil {
+			out.Why = "there are no reviewed documents to which this route would apply: review some first"
+		}
 		return out, nil, nil
 	}
 	all = all[:min(len(all), cmp.Or(opts.Documents, defaultEvalDocuments))]
@@ -123,7 +128,7 @@ func (s *Service) planEvaluation(ctx context.Context, name string, opts doc.Eval
 		if seen == priceSampleSize {
 			break
 		}
-		bodies, err := egress.Preview(ctx, func(ctx context.Context) error { _, err := s.readReviewed(ctx, p, all[i], true); return err })
+		bodies, err := egress.Preview(ctx, func(ctx context.Context) error { _, err := s.readReviewed(ctx, e, all[i], true); return err })
 		if err != nil && doc.CodeOf(err) != doc.Forbidden {
 			return out, nil, err
 		}
@@ -144,14 +149,18 @@ func (s *Service) planEvaluation(ctx context.Context, name string, opts doc.Eval
 	return out, all, nil
 }
 
-// evaluationDocuments returns the reviewed documents that are suitable for testing the named LLM. They must have
-// confirmed values, none of which came from that model. The list has one document from each supplier first, then a
-// second from each, and so on.
-func (s *Service) evaluationDocuments(ctx context.Context, model string) (out []doc.Record, err error) {
-	perSupplier, turn, scanned := map[string]int{}, map[doc.ID]int{}, 0
-	err = s.scan(ctx, doc.Query{Reviewed: true}, func(r doc.Record) bool {
-		usedModel := r.Review != nil && slices.ContainsFunc(r.Review.Read, func(p doc.Pick) bool { return p.Model == model })
-		if r.Review != nil && r.Result != nil && r.Result.Split == nil && len(r.Review.Labels) > 0 && !usedModel {
+// evaluationDocuments returns the reviewed documents that are suitable for testing e. The list has one document from
+// each supplier first, then a second from each, and so on.
+func (s *Service) evaluationDocuments(ctx context.Context, e subject) (out []doc.Record, err error) {
+	perSupplier, turn, scanned, q := map[string]int{}, map[doc.ID]int{}, 0, doc.Query{Reviewed: true}
+	if e.route != nil && e.route.Type != "" {
+		if _, err := s.cfg.Types.Get(ctx, e.route.Type); err != nil {
+			return nil, err
+		}
+		q.Type = e.route.Type
+	}
+	err = s.scan(ctx, q, func(r doc.Record) bool {
+		if r.Review != nil && r.Result != nil && r.Result.Split == nil && e.isSuitable(r) {
 			perSupplier[r.Review.Vendor]++
 			out, turn[r.ID] = append(out, r), perSupplier[r.Review.Vendor]
 		}
@@ -162,9 +171,9 @@ func (s *Service) evaluationDocuments(ctx context.Context, model string) (out []
 	return out, err
 }
 
-// readReviewed lets the model of p read the reviewed document r, and returns the result. The document is first extracted
+// readReviewed lets e read the reviewed document r, and returns the result. The document is first extracted
 // as if its supplier were new. If fresh is true, the response cache is bypassed.
-func (s *Service) readReviewed(ctx context.Context, p doc.Provider, r doc.Record, fresh bool) (doc.Result, error) {
+func (s *Service) readReviewed(ctx context.Context, e subject, r doc.Record, fresh bool) (doc.Result, error) {
 	r.Type, r.Model, r.Review = r.Review.Type, "", nil
 	t, err := s.cfg.Types.Get(ctx, r.Type)
 	if err != nil {
@@ -183,34 +192,41 @@ func (s *Service) readReviewed(ctx context.Context, p doc.Provider, r doc.Record
 		return doc.Result{}, err
 	}
 	d := s.storedDocument(r, t)
-	d.Record.Result, d.Result, d.Fresh, d.Trial = nil, results[0], fresh, &p
+	d.Record.Result, d.Result, d.Fresh, d.TrialRoute = nil, results[0], fresh, e.route
+	if e.route == nil {
+		d.Trial = &e.provider
+	}
 	return s.filler.Complete(pace.WithCaller(ctx, pace.Caller{Priority: doc.Batch}), d), nil
 }
 
 // StartEvaluation starts testing the named LLM on reviewed documents in the background, and returns the evaluation's
-// initial state. by names the requesting user, and opts sets the number of documents. It returns Conflict if an
-// evaluation is already running or no document can be used.
+// initial state. by names the requesting user, and opts sets the number of documents and any route. It returns
+// Conflict if an evaluation is already running or no document can be used.
 func (s *Service) StartEvaluation(ctx context.Context, name, by string, opts doc.EvaluationOptions) (doc.Evaluation, error) {
-	if old, ok := s.loadEvaluation(name); ok && !old.Ended && time.Since(old.Seen) < heartbeatTimeout {
-		return old, doc.Errorf(doc.Conflict, "%s is already being evaluated: %d of %d documents", name, old.Asked, old.Documents)
+	e, err := s.subjectOf(name, opts)
+	if err != nil {
+		return doc.Evaluation{}, err
 	}
-	plan, documents, err := s.planEvaluation(ctx, name, opts)
+	kind, key := evaluationEntry(name, e.route)
+	if old, ok := setting.New[doc.Evaluation](s.cfg.Gate.State, kind, key).Lookup(); ok && !old.Ended && time.Since(old.Seen) < heartbeatTimeout {
+		return old, doc.Errorf(doc.Conflict, "%s is already being evaluated: %d of %d documents", describeEvaluated(old), old.Asked, old.Documents)
+	}
+	plan, documents, err := s.planEvaluation(ctx, e, opts)
 	if err != nil {
 		return doc.Evaluation{}, err
 	}
 	if len(documents) == 0 {
 		return doc.Evaluation{}, doc.Errorf(doc.Conflict, "%s", plan.Why)
 	}
-	p, _, err := s.candidateProvider(name)
-	if err != nil {
-		return doc.Evaluation{}, err
-	}
 	now := time.Now().UTC()
 	t := doc.Evaluation{
-		Provider: name, Model: plan.Model, Tried: providerDigest(p), Member: s.cfg.Gate.Member, By: by, At: now, Seen: now, Documents: len(documents), Most: plan.Most,
+		Provider: name, Model: plan.Model, Tried: providerDigest(e.provider), Member: s.cfg.Gate.Member, By: by, At: now, Seen: now,
+		Documents: len(documents), Most: plan.Most, Route: e.route,
 	}
-	if err := s.deleteEvaluation(ctx, name); err != nil {
-		return t, err
+	if e.route == nil {
+		if err := s.deleteEvaluation(ctx, name); err != nil {
+			return t, err
+		}
 	}
 	if err := s.saveEvaluation(ctx, t, true); err != nil {
 		return t, err
@@ -219,9 +235,9 @@ func (s *Service) StartEvaluation(ctx context.Context, name, by string, opts doc
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
 		s.mu.Lock()
-		s.trials[name] = cancel
+		s.trials[key] = cancel
 		s.mu.Unlock()
-		s.runEvaluation(ctx, t, p, documents)
+		s.runEvaluation(ctx, t, e, documents)
 	})
 	return t, nil
 }
@@ -230,7 +246,8 @@ func (s *Service) StartEvaluation(ctx context.Context, name, by string, opts doc
 // create must be true for the first save. Otherwise, if the evaluation has been deleted in the meantime, it
 // returns errDropped and stores nothing.
 func (s *Service) saveEvaluation(ctx context.Context, t doc.Evaluation, create bool) error {
-	return s.evaluations().At(t.Provider).Update(ctx, func(_ doc.Evaluation, version uint64, _ error) (doc.Evaluation, error) {
+	kind, key := evaluationEntry(t.Provider, t.Route)
+	return setting.New[doc.Evaluation](s.cfg.Gate.State, kind, key).Update(ctx, func(_ doc.Evaluation, version uint64, _ error) (doc.Evaluation, error) {
 		if version == 0 && !create {
 			return t, errDropped
 		}
@@ -241,15 +258,15 @@ func (s *Service) saveEvaluation(ctx context.Context, t doc.Evaluation, create b
 // errDropped indicates that the evaluation to be updated has been deleted.
 var errDropped = errors.New("the entry has been deleted")
 
-// runEvaluation evaluates the model of p on the documents, a few at a time, while the cost stays within the estimate.
+// runEvaluation evaluates e on the documents, a few at a time, while the cost stays within the estimate.
 // It saves the progress and the result.
-func (s *Service) runEvaluation(ctx context.Context, t doc.Evaluation, p doc.Provider, documents []doc.Record) {
+func (s *Service) runEvaluation(ctx context.Context, t doc.Evaluation, e subject, documents []doc.Record) {
 	save := func() {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), heartbeatInterval)
 		defer cancel()
 		t.Seen = time.Now().UTC()
 		if err := s.saveEvaluation(ctx, t, false); err != nil && !errors.Is(err, errDropped) {
-			s.cfg.Logger.Warn("cannot save the model evaluation", "model", p.Name, "error", err)
+			s.cfg.Logger.Warn("cannot save the model evaluation", "model", describeEvaluated(t), "error", err)
 		}
 	}
 	var mu sync.Mutex
@@ -260,11 +277,17 @@ func (s *Service) runEvaluation(ctx context.Context, t doc.Evaluation, p doc.Pro
 		var wg sync.WaitGroup
 		for _, r := range group {
 			wg.Go(func() {
-				result, err := s.readReviewed(ctx, p, r, false)
+				result, err := s.readReviewed(ctx, e, r, false)
+				docType, typeErr := s.cfg.Types.Get(ctx, r.Review.Type)
 				mu.Lock()
 				defer mu.Unlock()
-				if addToEvaluation(&t, *r.Review, result); err != nil {
+				if addCost(&t, result); err != nil {
 					t.Error = err.Error()
+				}
+				if e.route == nil {
+					addToEvaluation(&t, *r.Review, result)
+				} else if typeErr == nil {
+					addToRouteEvaluation(&t, docType, r, result)
 				}
 			})
 		}
@@ -282,14 +305,18 @@ func (s *Service) runEvaluation(ctx context.Context, t doc.Evaluation, p doc.Pro
 	save()
 }
 
-// addToEvaluation adds the cost of a result to t, and compares the model's values with those of the review.
-func addToEvaluation(t *doc.Evaluation, review doc.Review, result doc.Result) {
+// addCost counts a result and its cost in t, and ends t if no model has responded.
+func addCost(t *doc.Evaluation, result doc.Result) {
 	t.Asked++
 	t.Cost.TokensIn, t.Cost.TokensOut = t.Cost.TokensIn+result.Usage.TokensIn, t.Cost.TokensOut+result.Usage.TokensOut
 	t.Cost.Micros += result.Usage.Micros
 	if result.Unanswered != "" && result.Usage.Questions == 0 { // the next request would fail too
 		t.Error = "the model did not respond: see recto llm"
 	}
+}
+
+// addToEvaluation compares the values of the model of t in result with those of the review.
+func addToEvaluation(t *doc.Evaluation, review doc.Review, result doc.Result) {
 	for name, right := range review.Labels {
 		field := result.Field(name)
 		if right == "" || result.Usage.Questions == 0 || field != nil && field.Type == doc.Table {

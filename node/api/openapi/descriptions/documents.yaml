@@ -214,6 +214,8 @@ schemas:
       key_fields: For a user-defined type, the names of the fields that hold its party (vendor), its number and its date (issued_on).
       other_accounts: Bank accounts on an invoice besides the one in its iban field.
       line_items_status: "Whether the line items of an invoice are complete: complete, missing, unbalanced or partial. Absent for other types, and up to release 0.13.0."
+      steps: The language models that were asked, in order.
+      other_values: Values and rows that only another model of the route has read. They are offers for a reviewer, and no part of the data.
       payment: What to pay. Only invoices have it.
       payment_numbers: Long numbers on an invoice that nothing else explains. They are compared with the supplier's earlier invoices.
       company: Your organisation's company to which the document is addressed. Empty if unknown.
@@ -275,6 +277,20 @@ schemas:
       value: Value in canonical form. Empty if a language model found that the document has no such value.
       confidence: Confidence in the candidate, from 0 to 1.
       source: llm-local or llm-cloud if a language model suggested the value.
+      model: The model of a route that read this value, or none, in place of the one shown. A reviewer's decision removes such candidates.
+      page: Page on which that model's value is printed.
+      box: Position of that model's value on the page.
+  doc.ModelStep:
+    description: A language model that was asked about a document.
+    properties:
+      step: Position of the model in the route, from 1.
+      provider: Name of the provider.
+      model: Model name.
+      reason: "Why the model was asked: first, doubt, unconfirmed, fallback or comparison. Further reasons may be added."
+      fields: The first of the fields that the reason concerns.
+      outcome: "What became of the answer: used, agreed, inconclusive, not_used, failed or waiting. Further outcomes may be added."
+      requests: Number of requests.
+      micros: Cost in millionths of the currency.
   doc.Supplier:
     description: A supplier as named in the supplier list.
     properties:

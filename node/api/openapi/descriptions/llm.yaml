@@ -17,7 +17,8 @@ operations:
   PUT /api/v1/cloud/providers/{name}/key: The key is stored encrypted for all nodes and is never returned.
   POST /api/v1/cloud/providers/{name}/test: Sends one request that contains no document data.
   POST /api/v1/cloud/providers/{name}/trial/plan: Nothing is sent to the provider.
-  POST /api/v1/cloud/providers/{name}/trial: Sends requests about reviewed documents, in the background. The LLM status shows the progress.
+  POST /api/v1/cloud/providers/{name}/trial: Sends requests about reviewed documents, in the background. The LLM status shows the progress, or for a route GET /api/v1/llm/route-evaluations.
+  GET /api/v1/cloud/route-evaluations: The latest evaluation of a route for all types, and for each type. None of them approves a model.
   POST /api/v1/cloud/providers/{name}/trial/approve: Enables the model with the settings that were evaluated.
   DELETE /api/v1/cloud/providers/{name}/trial: Discards the evaluation together with the pending change to the model, or with the model itself if it is new and disabled.
   POST /api/v1/cloud/stop: Emergency stop for all nodes. It works even while the audit log is unavailable.
@@ -302,6 +303,7 @@ schemas:
     description: Options of an LLM evaluation.
     properties:
       documents: "Maximum number of documents. Default: 50."
+      route: A route to evaluate in place of the model in the path, which must be its first model.
   doc.TrialPlan:
     description: The estimated size and cost of an LLM evaluation.
     properties:
@@ -330,6 +332,10 @@ schemas:
       fields: Results by field.
       error: Why the evaluation failed.
       approved: True if the model was approved after this evaluation.
+      route: The evaluated route. Absent if one model was evaluated.
+      steps: The results of each step of the route.
+      passed: Number of documents that the route would have finished without a doubt.
+      passed_wrong: Number of those in which a value differs from the review.
   doc.EvaluationField:
     description: An LLM's results for one field in an evaluation.
     properties:
@@ -367,6 +373,7 @@ schemas:
       redacted: Number of redacted identifiers, by kind.
       most: Maximum cost of the request.
       attempt: Number of the attempt, counted from 1.
+      step: Position of the model in the document's route, from 1. Absent outside a route.
       trial: True if the request is part of an evaluation.
       batch: True if the request was sent through the batch API.
   doc.SentRequest:
