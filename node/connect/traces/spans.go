@@ -49,6 +49,9 @@ func spansForRevision(rev record.Revision, prevEnd time.Time) (spans []*trace.Sp
 			name = "review"
 		}
 		out := step(name, prevEnd, end)
+		if r.By == doc.ByModels && r.Result != nil {
+			describeRoute(out, r.Result)
+		}
 		if r.State == doc.StateFailed && r.Reason != nil {
 			out.Status = &trace.Status{Code: trace.Status_STATUS_CODE_ERROR, Message: string(r.Reason.Code)}
 		}
@@ -87,6 +90,22 @@ func describeLLMRequests(span *trace.Span, result *doc.Result) {
 		model, _, _ := strings.Cut(result.Asked[0].Model, "/prompt@")
 		span.Name += " " + model
 		span.Attributes = append(span.Attributes, stringAttribute("gen_ai.request.model", model))
+	}
+	describeRoute(span, result)
+}
+
+// describeRoute adds an event to span for each model that was asked, and the number of the step whose answer is used.
+// The steps have no times of their own.
+func describeRoute(span *trace.Span, result *doc.Result) {
+	for _, s := range result.Steps {
+		span.Events = append(span.Events, &trace.Span_Event{Name: "recto.llm_step", TimeUnixNano: span.EndTimeUnixNano, Attributes: []*common.KeyValue{
+			intAttribute("recto.llm_step", int64(s.Number)), stringAttribute("recto.llm_provider", s.Provider),
+			stringAttribute("gen_ai.request.model", s.Model), stringAttribute("recto.llm_reason", string(s.Reason)),
+			stringAttribute("recto.llm_outcome", string(s.Outcome)), intAttribute("recto.llm_requests", int64(s.Requests)),
+		}})
+	}
+	if final, ok := result.FinalStep(); ok {
+		span.Attributes = append(span.Attributes, intAttribute("recto.llm_step", int64(final.Number)))
 	}
 }
 

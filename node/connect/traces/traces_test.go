@@ -98,6 +98,24 @@ func TestSpans(t *testing.T) {
 	}
 }
 
+func TestSpansHaveTheStepsOfARoute(t *testing.T) {
+	t.Parallel()
+	result := doc.Result{TimingsMS: map[string]int{"asking": 5}, Steps: []doc.ModelStep{
+		{Number: 1, Model: "small", Reason: doc.StepFirst, Outcome: doc.StepNotUsed}, {Number: 2, Model: "large", Reason: doc.StepDoubt, Outcome: doc.StepAgreed},
+	}}
+	for _, by := range []string{"worker", doc.ByModels} {
+		spans := spansForRevision(record.Revision{Record: doc.Record{State: doc.StateDone, By: by, Result: &result}}, time.Time{})
+		last := spans[len(spans)-1]
+		got := []string{attributeValues(last.Attributes, "recto.llm_step")}
+		for _, e := range last.Events {
+			got = append(got, attributeValues(e.Attributes, "recto.llm_step", "gen_ai.request.model", "recto.llm_reason", "recto.llm_outcome"))
+		}
+		if want := []string{"2", "1 small first not_used", "2 large doubt agreed"}; !slices.Equal(got, want) {
+			t.Errorf("in a revision by %s: got %q, want %q", by, got, want)
+		}
+	}
+}
+
 // startCollector returns an exporter for a test server that calls handler.
 func startCollector(t *testing.T, handler http.HandlerFunc, env func(url string) environment) *exporter {
 	t.Helper()

@@ -22,6 +22,7 @@ import (
 // Metrics counts LLM requests by provider and outcome.
 type Metrics interface {
 	CountLLMRequest(provider, outcome string, tokensIn, tokensOut int, micros int64)
+	CountLLMStep(step int, provider, outcome string, micros int64)
 }
 
 // Config holds the dependencies of a Gate.

@@ -145,6 +145,9 @@ func (g *Gate) countSent(s doc.EgressRequest, o doc.EgressOutcome) {
 		outcome = "failed"
 	}
 	g.cfg.Metrics.CountLLMRequest(s.Provider, outcome, o.Cost.TokensIn, o.Cost.TokensOut, o.Cost.Micros)
+	if s.Step > 0 && !s.Trial {
+		g.cfg.Metrics.CountLLMStep(s.Step, s.Provider, outcome, o.Cost.Micros)
+	}
 }
 
 // countRefused updates the metrics, by reason, if err is a refusal by the gate.

@@ -5,6 +5,7 @@ package telemetry
 import (
 	"io"
 	"log/slog"
+	"strconv"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -36,6 +37,8 @@ type Metrics struct {
 	questions *prometheus.CounterVec
 	tokens    *prometheus.CounterVec
 	money     *prometheus.CounterVec
+	steps     *prometheus.CounterVec
+	stepCost  *prometheus.CounterVec
 	requests  requestMetrics
 }
 
@@ -86,8 +89,14 @@ func NewMetrics() *Metrics {
 		money: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "recto_question_money_total", Help: "Cost of LLM requests by model, in the currency of the LLM settings.",
 		}, []string{"model"}),
+		steps: prometheus.NewCounterVec(prometheus.CounterOpts{
+			Name: "recto_llm_step_requests_total", Help: "LLM requests by step of the route (1 for the first), model and outcome: answered or failed. Evaluations do not count.",
+		}, []string{"step", "model", "outcome"}),
+		stepCost: prometheus.NewCounterVec(prometheus.CounterOpts{
+			Name: "recto_llm_step_cost_total", Help: "Cost of LLM requests by step of the route and model, in the currency of the LLM settings.",
+		}, []string{"step", "model"}),
 	}
-	m.Registry.MustRegister(m.documents, m.arrivals, m.stage, m.pages, m.questions, m.tokens, m.money,
+	m.Registry.MustRegister(m.documents, m.arrivals, m.stage, m.pages, m.questions, m.tokens, m.money, m.steps, m.stepCost,
 		collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 	m.requests = newRequestMetrics(m.Registry)
 	return m
@@ -115,6 +124,12 @@ func (m *Metrics) CountLLMRequest(model, outcome string, tokensIn, tokensOut int
 	m.tokens.WithLabelValues(model, "asked").Add(float64(tokensIn))
 	m.tokens.WithLabelValues(model, "answered").Add(float64(tokensOut))
 	m.money.WithLabelValues(model).Add(float64(micros) / 1e6)
+}
+
+// CountLLMStep counts an LLM request towards a step of a route of models, in addition to CountLLMRequest.
+func (m *Metrics) CountLLMStep(step int, model, outcome string, micros int64) {
+	m.steps.WithLabelValues(strconv.Itoa(step), model, outcome).Inc()
+	m.stepCost.WithLabelValues(strconv.Itoa(step), model).Add(float64(micros) / 1e6)
 }
 
 // ObserveStage records the duration of one stage of processing a document.

@@ -56,6 +56,7 @@ func TestWhatIsWatchedIsThere(t *testing.T) {
 	m.CountUpload("http", true)
 	m.ObserveStage("ocr", time.Second)
 	m.CountLLMRequest("gpt", "answered", 1, 1, 1)
+	m.CountLLMStep(2, "gpt", "answered", 1)
 	m.RegisterGroup("recto_backups_", "backups", map[string]string{"age_seconds": "."}, func() map[string]map[string]float64 {
 		return map[string]map[string]float64{"age_seconds": {"nightly": 1}}
 	})
