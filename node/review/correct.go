@@ -85,6 +85,7 @@ func (e edit) apply(t doc.Type, reading doc.Reading, by string, at time.Time) (d
 		return doc.Record{}, err
 	}
 	next.Result, next.Review, next.Once = &result, &review, c.Once
+	removeDecidedOffers(&next)
 	askAboutCorrection(rec.Result, &next, t, labels)
 	payment.Update(&next)
 	if c.Type != "" && result.IsTypeUncertain() {
@@ -205,6 +206,9 @@ func updateNotFoundWarnings(r *doc.Result) {
 func withModelValues(r, approved doc.Result, t doc.Type) doc.Result {
 	keepsTables := len(t.Schema) > 0 && (len(approved.Asked) > 0 || slices.ContainsFunc(approved.Fields, isFromModel))
 	r.Fields, r.Empty = slices.Clone(r.Fields), approved.Empty
+	if len(r.Steps) == 0 {
+		r.Steps = approved.Steps
+	}
 	if approved.TypeRevision == r.TypeRevision { // an answer for an earlier definition of the type teaches nothing
 		if r.NeedsModel, r.Layout = approved.NeedsModel, approved.Layout; slices.Contains(approved.Models, induction.Reader) {
 			r.Models = append(slices.Clone(r.Models), induction.Reader)
@@ -246,4 +250,5 @@ func keep(r *doc.Record, t doc.Type, reading doc.Reading, before []doc.Field) {
 	result.LooseAmounts = withAnswers(result.LooseAmounts, r.Review.LooseAmounts)
 	updateNotFoundWarnings(&result)
 	r.Result = &result
+	removeDecidedOffers(r)
 }

@@ -27,16 +27,16 @@ func (d *Dispatcher) Samples(ctx context.Context) ([]doc.Summary, error) {
 	return append(deferred, random...), err
 }
 
-// randomSample returns the documents of the random sample that await their spot check, oldest first. It leaves
-// out the types that are never reviewed.
+// randomSample returns the documents of the random sample that await their spot check, oldest first. Of the types
+// that are never reviewed, it has only the documents on which two models agreed: nothing else shows whether both are wrong.
 func (d *Dispatcher) randomSample(ctx context.Context) ([]doc.Summary, error) {
 	find := func(ctx context.Context) ([]doc.Summary, error) {
-		isChecked := func(typeName string) bool {
-			never, err := d.Decider.IsNeverReviewed(ctx, typeName)
-			return err != nil || !never
+		isChecked := func(s doc.Summary) bool {
+			never, err := d.Decider.IsNeverReviewed(ctx, s.Type)
+			return err != nil || !never || d.hasAgreeingModels(ctx, s)
 		}
 		all, err := d.listMatching(ctx, doc.Query{State: doc.StateDone, Since: time.Now().Add(-sampleWindow), Limit: 500}, func(s doc.Summary) bool {
-			return s.ID.Sampled() && !s.Reviewed && !s.ReviewDeferred && s.Type != "" && s.Pages > 0 && isChecked(s.Type)
+			return s.ID.Sampled() && !s.Reviewed && !s.ReviewDeferred && s.Type != "" && s.Pages > 0 && isChecked(s)
 		})
 		slices.Reverse(all)
 		return all, err
@@ -45,6 +45,21 @@ func (d *Dispatcher) randomSample(ctx context.Context) ([]doc.Summary, error) {
 		return find(ctx)
 	}
 	return d.samples.get(ctx, sampleMaxAge, nil, find)
+}
+
+// hasAgreeingModels reports whether the route of the document s ended with the agreement of two models.
+func (d *Dispatcher) hasAgreeingModels(ctx context.Context, s doc.Summary) bool {
+	if s.Questions < 2 {
+		return false
+	}
+	r, err := d.Records.Get(ctx, s.ID)
+	return err == nil && r.Result != nil && EndedInAgreement(*r.Result)
+}
+
+// EndedInAgreement reports whether r contains an answer whose doubts were withdrawn because two models gave it.
+func EndedInAgreement(r doc.Result) bool {
+	step, _ := r.FinalStep()
+	return step.Outcome == doc.StepAgreed
 }
 
 // stillPending reports whether the document r still belongs in the review queue that the filter selects. With

@@ -58,6 +58,7 @@ func updateToType(
 	}
 	maps.DeleteFunc(u.review.Approved, isRemoved) // labels stay, and apply again if the field returns
 	u.takeReading()
+	u.updateOffers()
 	before.Result = &u.result
 	return before
 }
@@ -174,7 +175,7 @@ func (u *typeUpdate) takeReading() {
 		return slices.Contains(read.Models, name) || name == induction.Reader && u.wasAnswered()
 	}), read.Models)
 	if u.wasAnswered() {
-		r.Usage = read.Usage
+		r.Usage, r.Steps = read.Usage, read.Steps
 		r.RemoveWarnings(doc.WarnLLMFailed)
 	}
 	for _, w := range read.AllWarnings() {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/review/decision"
 )
 
 // Sample holds the results of random spot checks of accepted documents. Only these measure the accuracy of
@@ -54,7 +55,8 @@ func spotCheckResult(ctx context.Context, documents Documents, summary doc.Summa
 		if r.Review == nil {
 			continue
 		}
-		if i == 0 || revisions[i-1].State != doc.StateDone || revisions[i-1].Result == nil || revisions[i-1].IsReviewDeferred() {
+		if i == 0 || revisions[i-1].State != doc.StateDone || revisions[i-1].Result == nil || revisions[i-1].IsReviewDeferred() ||
+			decision.IsWaived(revisions[i-1]) {
 			return Sample{}, nil
 		}
 		return compareWithReview(*revisions[i-1].Result, *r.Review), nil
