@@ -202,4 +202,5 @@ type Departure struct {
 	Bytes                         int64
 	Cost, PossibleCost, Error     string
 	Open                          bool // no outcome is recorded
+	Step                          int  // position of the model in its route; 0: none
 }

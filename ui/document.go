@@ -32,6 +32,7 @@ type DocumentInfo struct {
 	History []Event // newest first; empty: unavailable
 	Sources []Field // how each field was extracted
 	File    FileInfo
+	Steps   []ModelStep // the language models that were asked
 }
 
 // ReasonHasAdvice reports whether the reason for a failure already says what to do, so that the page omits its general

@@ -25,6 +25,8 @@ type EditableTable struct {
 	Sum     TableSum
 	Doubted []bool    // for each row, whether a cell is doubtful
 	Pager   *RowPager // nil if Rows is the whole table
+
+	Differences []TableDifference // between the models of a route, in Rows
 }
 
 // TableSum states what a column of an EditableTable must add up to.

@@ -162,6 +162,9 @@ type Value struct {
 	Others []string // alternative readings
 	// Suggestion is a language model's differing value; empty: none.
 	Suggestion string
+	// Offers are what the other models of a route have read. Reading is then the value with the model that read it.
+	Offers  []ModelReading
+	Reading ModelReading
 	// NotPrinted reports that a language model found no such value on the document.
 	NotPrinted bool
 	// Unverified reports that neither validation nor a reviewer has confirmed the value.

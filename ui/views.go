@@ -194,6 +194,7 @@ type Box struct {
 	X, Y, W, H   int
 	Cell         bool // of a table
 	Check        bool // the value awaits review
+	Offer        bool // another model has read the value here
 }
 
 // NewBox makes the box x0, y0, x1, y1 of a field, a little larger than the

@@ -37,7 +37,7 @@ func startProcessSite(t *testing.T) (*controlledSite, *process) {
 }
 
 // command runs a command of the node's binary against the node, and fails the test if the command fails.
-func (p *process) command(stdin string, args ...string) {
+func (p *process) command(stdin string, args ...string) string {
 	p.t.Helper()
 	bin, err := launch.Binary()
 	if err != nil {
@@ -45,9 +45,11 @@ func (p *process) command(stdin string, args ...string) {
 	}
 	cmd := exec.CommandContext(p.t.Context(), cmp.Or(p.bin, bin), append(args, "--data", p.data)...)
 	cmd.Stdin = strings.NewReader(stdin)
-	if out, err := cmd.CombinedOutput(); err != nil {
+	out, err := cmd.CombinedOutput()
+	if err != nil {
 		p.t.Fatalf("recto %s: %v: %s", strings.Join(args, " "), err, out)
 	}
+	return string(out)
 }
 
 // gatedModel is a test server for a language model that holds back its responses while its gate is closed.

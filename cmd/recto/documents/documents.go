@@ -168,6 +168,7 @@ func printRecord(s cli.Session, r doc.Record, asJSON bool) error {
 	terminal.Fprintf(s.Out, "  %s (%.0f %% confidence), %s, read in %d ms\n", r.Result.Type, r.Result.TypeConfidence*100, cli.Plural(r.Result.Pages, "page"), r.Result.TimingsMS["total"])
 	printFields(s.Out, r.Result.Fields)
 	printPayment(s.Out, r)
+	printRoute(s.Out, *r.Result)
 	printReviewReasons(s.Out, r)
 	printSettlementAdvice(s.Out, r)
 	if r.Reason.Answering() {

@@ -123,6 +123,7 @@ func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, fi
 		terminal.Fprintf(s.Out, "%s  %s, %s, read in %d ms\n", r.File, r.Type, cli.Plural(r.Pages, "page"), r.TimingsMS["total"])
 		printFields(s.Out, r.Fields)
 		printPayment(s.Out, doc.Record{Result: r.Result})
+		printRoute(s.Out, *r.Result)
 		printNotes(s.Out, r.Result, r.AllHolds())
 		printVerdict(s.Out, typeOf(known, r), *r.Result, func(spec doc.FieldSpec) string { return remedies.advise(r, spec) })
 		suggestsModel = suggestsModel || o.Complete == nil && mayNeedModel(typeOf(known, r), *r.Result)

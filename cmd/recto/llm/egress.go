@@ -130,9 +130,17 @@ func printLedgerEntries(s cli.Session, entries []doc.EgressEntry, asJSON bool) e
 	}
 	for _, entry := range entries {
 		terminal.Fprintf(s.Out, "%s  %-16s %s  %s to %s, %d bytes of %s for %s: %s\n", entry.At.Local().Format("2006-01-02 15:04:05"), entry.ID,
-			orNoDocument(string(entry.Document)), entry.Model, entry.To, entry.Bytes, entry.Form, orNoDocument(strings.Join(entry.Fields, ", ")), describeOutcome(entry))
+			orNoDocument(string(entry.Document)), entry.Model+describeStep(entry.Step), entry.To, entry.Bytes, entry.Form, orNoDocument(strings.Join(entry.Fields, ", ")), describeOutcome(entry))
 	}
 	return nil
+}
+
+// describeStep returns the suffix that gives the position of a request's model in its route, or "" outside a route.
+func describeStep(step int) string {
+	if step == 0 {
+		return ""
+	}
+	return fmt.Sprintf(" at step %d", step)
 }
 
 // orNoDocument returns s, or "no document" if s is empty.
@@ -163,7 +171,7 @@ func describeOutcome(entry doc.EgressEntry) string {
 // request.
 func printOutboundRequest(s cli.Session, entry doc.SentRequest) {
 	terminal.Fprintf(s.Out, "to        %s (%s, %s)\nfor       %s of %s, %s from %s\nwhy       %s\nform      %s, %d bytes, SHA-256 %s\nat most   %.6f\n",
-		entry.To, entry.Provider, entry.Model, orNoDocument(strings.Join(entry.Fields, ", ")), orNoDocument(string(entry.Document)), entry.Type, entry.Source, entry.Why, entry.Form, entry.Bytes, entry.BodySHA256, float64(entry.Most.Micros)/1e6)
+		entry.To, entry.Provider, entry.Model+describeStep(entry.Step), orNoDocument(strings.Join(entry.Fields, ", ")), orNoDocument(string(entry.Document)), entry.Type, entry.Source, entry.Why, entry.Form, entry.Bytes, entry.BodySHA256, float64(entry.Most.Micros)/1e6)
 	for kind, n := range entry.Redacted {
 		terminal.Fprintf(s.Out, "replaced  %d × %s\n", n, kind)
 	}

@@ -145,6 +145,7 @@ func (h handlers) usageTable(r *api.Request, names titles) (out ui.AskedShare, e
 // ledgerEntryView converts an egress ledger entry to its view model.
 func ledgerEntryView(r *api.Request, entry doc.EgressEntry, currency string, names titles) ui.Departure {
 	out := ui.Departure{At: entry.At, Document: string(entry.Document), Model: entry.Model, Bytes: int64(entry.Bytes), Open: entry.Outcome == nil}
+	out.Step = entry.Step
 	if link := r.DocumentLink(entry.Document); link != nil && link.Name != link.ID { // the link to a missing document has its ID as name
 		out.DocumentName = link.Name
 	}

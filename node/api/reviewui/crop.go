@@ -15,6 +15,8 @@ type viewBuilder struct {
 	docType doc.Type
 	pages   []doc.Page
 	boxes   map[int][]ui.Box
+
+	differences modelDifferences
 }
 
 // valueView returns the view model of one extracted value for the review screen. It also records the box that

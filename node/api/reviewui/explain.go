@@ -29,11 +29,17 @@ func explanationView(docType doc.Type, field doc.Field, approved bool) *ui.Expla
 	if missing := accept.ExplainMissing(docType, field, types.ReliesOnLayouts(docType.Name)); missing != nil {
 		view.Rule = missing.Key
 	}
+	if !x.Accepted && isSettledByModels(field) {
+		view.Rule = accept.ModelsAgree.Code
+	}
 	for _, c := range x.Candidates {
 		view.Candidates = append(view.Candidates, ui.Candidate{By: string(c.By), Value: c.Value, Chosen: c.Chosen})
 	}
 	hasLayoutVerdict := slices.ContainsFunc(x.Evidence, func(f accept.Finding) bool { return !f.Superseded && isLayoutVerdict(f) })
 	for _, f := range x.Evidence {
+		if f.Reason == view.Rule && f.Reason == accept.ModelsAgree.Code {
+			continue // the rule has the same sentence
+		}
 		if hasLayoutVerdict && slices.Contains(partialLayoutChecks, f.Key) || approved && (isLayoutVerdict(f) || f.Reason == accept.Approved.Code) {
 			continue // a later finding has settled the question
 		}
@@ -42,6 +48,9 @@ func explanationView(docType doc.Type, field doc.Field, approved bool) *ui.Expla
 		}
 		if f.Reason == accept.Scored.Code || f.Key == "stored-accepted" {
 			continue // the confidence and the rule show these
+		}
+		if f.Effect == doc.EffectContradicts && slices.Contains(field.FailedChecks, f.Reason) && !slices.Contains(accept.OpenChecks(field), f.Reason) {
+			f.Superseded = true // by the agreement of two models
 		}
 		if f.Reason == accept.Derived || f.Key == "not-on-page_passed" {
 			f.Effect = "" // recorded as passed checks, although they confirm nothing
@@ -57,6 +66,9 @@ func explanationView(docType doc.Type, field doc.Field, approved bool) *ui.Expla
 // unverifiedReason returns the reason to show for an unverified value that failed no check: the evidence that it lacks, or
 // else the latest objection to it.
 func unverifiedReason(x *ui.Explanation) ui.ReviewReason {
+	if x.Rule == accept.ModelsAgree.Code {
+		return ui.ReviewReason{Key: "evidence", About: x.Rule}
+	}
 	if kind, ok := strings.CutPrefix(x.Rule, "missing_"); ok {
 		return ui.ReviewReason{Key: "unverified_" + kind}
 	}

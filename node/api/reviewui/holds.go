@@ -59,6 +59,8 @@ func (b *viewBuilder) addHolds(view *ui.Review, rec doc.Record) {
 		}
 		at := slices.IndexFunc(view.Check, func(v ui.Value) bool { return v.Name == h.Field })
 		switch {
+		case showsDifference(view, h):
+			continue
 		case hasOwnQuestion(rec, h):
 			if hold.Key = findingKey(h.Code.Reason()); !h.Code.Reason().IsControl() {
 				continue

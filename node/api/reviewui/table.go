@@ -43,7 +43,7 @@ func (b *viewBuilder) tableView(key string, field doc.Field, spec doc.FieldSpec,
 				continue
 			}
 			k := fmt.Sprintf("%sr%dc%d", key, n, column)
-			cells[column] = ui.Field{Key: k, Name: cell.Name, Kind: string(cell.Type), Value: cell.Value, Unit: cell.Unit, Page: cell.Page, Failed: cell.FailedChecks, Confidence: cell.Confidence}
+			cells[column] = ui.Field{Key: k, Name: cell.Name, Kind: string(cell.Type), Value: cell.Value, Unit: cell.Unit, Page: cell.Page, Failed: accept.OpenChecks(cell), Confidence: cell.Confidence}
 			if columns[column].Structured {
 				cells[column].Kind = kindOf(columns[column])
 			}
@@ -57,6 +57,7 @@ func (b *viewBuilder) tableView(key string, field doc.Field, spec doc.FieldSpec,
 			sheet.Why = append(sheet.Why, ui.ReviewReason{Key: "failed", About: name})
 		}
 	}
+	b.addTableDifferences(&sheet, field.Rows)
 	switch {
 	case needsReview && len(field.Rows) == 0:
 		sheet.Why = []ui.ReviewReason{{Key: "no_rows"}}

@@ -48,6 +48,11 @@ func paginateTables(r *api.Request, view *ui.Review, editable bool) {
 				isHidden[cell.Key] = true
 			}
 		}
+		table.Differences = slices.DeleteFunc(table.Differences, func(d ui.TableDifference) bool {
+			row := min(d.Row, pager.Total-1)
+			isHidden[d.Key] = row < from || row >= to
+			return isHidden[d.Key]
+		})
 		table.Pager, table.Rows = pager, table.Rows[from:to]
 		table.Factors, table.Doubted = table.Factors[from:to], table.Doubted[from:to]
 	}

@@ -59,10 +59,11 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 			view.Proposed = append(view.Proposed, value.Page)
 		}
 	}
-	b := viewBuilder{docType: docType, fields: result.Fields, pages: pages, boxes: map[int][]ui.Box{}}
+	b := viewBuilder{docType: docType, fields: result.Fields, pages: pages, boxes: map[int][]ui.Box{}, differences: differencesOf(rec)}
 	order, sums := map[string]reviewOrder{}, review.Sums(docType, result)
 	var others []ui.Value
 	for i, f := range result.Fields {
+		f = review.WithoutOffers(f) // they are shown with their models
 		approved := isApprovedOnScreen(rec, docType, f)
 		explanation := explanationView(docType, f, approved)
 		f.FailedChecks = relevantFailedChecks(f, sums)
@@ -72,12 +73,13 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 		}
 		key := fmt.Sprintf("f%d", i)
 		if f.Type == doc.Table || len(f.Rows) > 0 {
-			table := b.tableView(key, f, spec, result, waiting && !f.Accepted && docType.RequiresVerified(f.Name))
+			table := b.tableView(key, f, spec, result, waiting && !f.Accepted && docType.RequiresVerified(f.Name) || isInDispute(rec, f.Name))
 			table.Explanation, table.Doubt = explanation, table.Doubt && !approved
 			view.Tables = append(view.Tables, table)
 			continue
 		}
 		value := b.valueView(key, f, spec)
+		b.addOffers(&value, i)
 		value.Explanation, value.Unverified = explanation, value.Unverified && !approved
 		guessed := view.Unknown && result.Guess == nil // the values of an unknown type are guesses, so ask for the type first
 		if waiting {
@@ -89,13 +91,7 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 			continue
 		}
 		order[key] = reviewOrderOf(f)
-		value.Why, value.Crop = reviewReasons(f, value.Suggestion), b.cropAround(f)
-		if isAnomalous(rec, f.Name) {
-			value.Why = append(value.Why, historyReason)
-		}
-		if len(value.Why) == 0 && !isHeld(rec, f.Name) {
-			value.Why = []ui.ReviewReason{unverifiedReason(explanation)}
-		}
+		value.Why, value.Crop = reasonsToCheck(rec, f, value), b.cropAround(f)
 		view.Check = append(view.Check, value)
 	}
 	addMissingFields(&view, docType, rec, &b)
@@ -120,6 +116,21 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 	view.PreviewInputs = previewInputs(docType, result, sums)
 	view.Pages = b.pageViews(view.Check)
 	return view
+}
+
+// reasonsToCheck returns why the reviewer of rec is asked about f, which value shows.
+func reasonsToCheck(rec doc.Record, f doc.Field, value ui.Value) []ui.ReviewReason {
+	why := reviewReasons(f, value.Suggestion)
+	if len(value.Offers) > 0 && !slices.Contains(why, modelsDiffer) {
+		why = append(why, modelsDiffer)
+	}
+	if isAnomalous(rec, f.Name) {
+		why = append(why, historyReason)
+	}
+	if len(why) == 0 && !isHeld(rec, f.Name) {
+		return []ui.ReviewReason{unverifiedReason(value.Explanation)}
+	}
+	return why
 }
 
 // needsCheck reports whether the reviewer of the waiting document rec is asked about the value f.
@@ -177,34 +188,46 @@ func suggest(value *ui.Value, field doc.Field, asked []doc.LLMValue) {
 func addMissingFields(view *ui.Review, docType doc.Type, rec doc.Record, b *viewBuilder) {
 	result, waiting := *rec.Result, awaitsReview(rec)
 	for i, spec := range docType.Fields {
-		if result.Field(spec.Name) != nil {
+		key := fmt.Sprintf("m%d", i)
+		further := b.furtherValues(key, spec)
+		for _, value := range further {
+			addMissingValue(view, value, waiting)
+		}
+		if result.Field(spec.Name) != nil || len(further) > 0 {
 			continue
 		}
-		key := fmt.Sprintf("m%d", i)
 		expected := docType.RequiresPresent(spec) || types.IsCustom(docType) && docType.RequiresVerified(spec.Name) && !spec.Optional
 		if spec.Type == doc.Table {
-			view.Tables = append(view.Tables, b.tableView(key, doc.Field{Name: spec.Name, Type: doc.Table}, spec, result, waiting && expected))
+			view.Tables = append(view.Tables, b.tableView(key, doc.Field{Name: spec.Name, Type: doc.Table}, spec, result, waiting && expected || isInDispute(rec, spec.Name)))
 			continue
 		}
 		value := ui.Value{Key: key, Name: spec.Name, Title: fieldTitle(spec), Kind: kindOf(spec), Repeated: spec.Repeated, Required: spec.Required, Missing: true}
 		nothingFound := len(result.Fields) == 0 && rec.Review == nil && !docType.OpenKeys
-		if !waiting || !expected && !isAnomalous(rec, spec.Name) && !isHeld(rec, spec.Name) && !nothingFound {
-			view.Absent = append(view.Absent, value)
-			continue
-		}
-		value.Why = []ui.ReviewReason{{Key: "missing"}}
-		view.Check = append(view.Check, value)
+		b.addOffers(&value, -1)
+		addMissingValue(view, value, waiting && (expected || isAnomalous(rec, spec.Name) || isHeld(rec, spec.Name) || nothingFound || len(value.Offers) > 0))
 	}
+}
+
+// addMissingValue adds value, which the result lacks, to the values to check or else to the absent ones.
+func addMissingValue(view *ui.Review, value ui.Value, needsCheck bool) {
+	if !needsCheck {
+		view.Absent = append(view.Absent, value)
+		return
+	}
+	if value.Why = []ui.ReviewReason{{Key: "missing"}}; len(value.Offers) > 0 {
+		value.Why[0] = modelsDiffer
+	}
+	view.Check = append(view.Check, value)
 }
 
 // relevantFailedChecks returns the names of the validation checks that field failed, for display to the reviewer.
 // sums holds the document's arithmetic checks, such as net + tax = total. The check "sum" is left out if the
-// mismatch is harmless, as on a document that is already paid.
+// mismatch is harmless, as on a document that is already paid. So are the checks that two agreeing models have settled.
 func relevantFailedChecks(field doc.Field, sums []review.Sum) []string {
 	wrong := len(sums) == 0 || slices.ContainsFunc(sums, func(s review.Sum) bool {
 		return s.Wrong && !s.Paid && slices.ContainsFunc(slices.Concat(s.Terms, []review.Term{s.Total}), func(x review.Term) bool { return x.Field.Name == field.Name })
 	})
-	return slices.DeleteFunc(slices.Clone(field.FailedChecks), func(c string) bool { return c == "sum" && !wrong })
+	return slices.DeleteFunc(accept.OpenChecks(field), func(c string) bool { return c == "sum" && !wrong })
 }
 
 // reviewOrder is the sort key of a value to review: values with failed checks first, then reading order, and
@@ -240,13 +263,22 @@ func prepareSampleReview(view *ui.Review, result doc.Result, pages []doc.Page) {
 	for _, group := range view.Groups {
 		view.Check = append(view.Check, group.Values...)
 	}
-	view.Groups, view.Sums, view.Sources = nil, nil, nil
+	view.Groups, view.Sums, view.Sources, view.Steps = nil, nil, nil, nil
 	for i := range view.Tables {
-		view.Tables[i].Explanation = nil
+		table := &view.Tables[i]
+		if table.Explanation, table.Differences = nil, nil; table.Doubt && review.EndedInAgreement(result) {
+			table.Check, table.Preview = true, true // only the models vouch for these rows
+		}
+	}
+	for i := range view.Pages {
+		view.Pages[i].Boxes = slices.DeleteFunc(view.Pages[i].Boxes, func(b ui.Box) bool { return b.Offer })
+	}
+	for i := range view.Absent {
+		view.Absent[i].Offers = nil
 	}
 	for i := range view.Check {
 		value := &view.Check[i]
-		value.Explanation = nil
+		value.Explanation, value.Offers = nil, nil
 		var n int
 		if _, err := fmt.Sscanf(value.Key, "f%d", &n); err == nil && n < len(result.Fields) {
 			value.Crop = b.cropAround(result.Fields[n])

@@ -20,6 +20,7 @@ import { lastOne, remember, takeBack } from './last.js';
 import { showLateAnswer } from './late.js';
 import { showLearned, tellLearned } from './learned.js';
 import { objection, sayAt } from './objection.js';
+import { showChoices, switchReading } from './offers.js';
 import { onPainted } from './paint.js';
 import { forget, startPictures } from './pictures.js';
 import { letGo, pendingValue, startPointing } from './point.js';
@@ -46,7 +47,7 @@ const stays = () => 'stay' in desk.dataset; // opened outside the review queue
 const waits = () => desk.classList.contains('waits');
 
 // note keeps what was done in the browser, at once: the next key may be a reload.
-function note() { updatePreview(desk); drafts.save(desk); return true; }
+function note() { updatePreview(desk); showChoices(desk); drafts.save(desk); return true; }
 
 function say(what) { desk.querySelector('[data-saved]').textContent = what; }
 const ask = (what) => sayAt(desk, what);
@@ -68,6 +69,7 @@ function showSaved() {
 
 function focus(row) {
   if (entryOf(row)) { reach(row); return; }
+  row.closest('details')?.setAttribute('open', '');
   row.focus({ preventScroll: true });
   row.scrollIntoView({ block: 'nearest' });
 }
@@ -220,6 +222,7 @@ function followModel(isOutdated) {
     fresh.querySelector('[data-left-count]')?.replaceWith(desk.querySelector('[data-left-count]'));
     activate(fresh);
     if (wasClaimed) claims.edited();
+    showChoices(desk);
     drafts.save(desk);
     document.dispatchEvent(new CustomEvent('recto:swapped', { detail: { region: 'desk' } }));
   }, isOutdated);
@@ -329,7 +332,8 @@ function onKey(e) {
     return true;
   }
   if (cell) return grid.onGridKey(e, cell); // a key that changes rows raises recto:taken
-  if (e.key === 'Enter' && e.target.matches?.('[data-table], [data-several], [data-hold]')) { confirm(e.target); return true; }
+  if (e.key === 'Enter' && e.target.matches?.('[data-table], [data-several], [data-hold], [data-difference-in]')) { confirm(e.target); return true; }
+  if (['ArrowDown', 'ArrowUp'].includes(e.key) && e.target.matches?.('[data-difference-in]')) { switchReading(e.target); return true; }
   if (e.key === 'Enter' && !e.isTrusted && e.target === approve()) { approveAll(); return true; } // a deferred key presses no button
   if (e.key === 'Enter' && e.target.matches?.('.before, [name=acknowledge], [name=remember_buyer]')) { goOn(); return true; }
   if (e.target.matches?.('textarea') && (e.shiftKey || e.key.startsWith('Arrow'))) return false; // they edit the lines of JSON
@@ -375,6 +379,8 @@ function onClick(e) {
   if (fresh === e.target && fresh.selectionStart === fresh.selectionEnd) fresh.select(); // typing replaces it
   const chip = e.target.closest('[data-reading]');
   if (chip) takeReading(rowAt(chip), chip);
+  const difference = e.target.closest('[data-take-other]')?.closest('[data-difference-in]');
+  if (difference) { switchReading(difference); focus(difference); }
   const tag = e.target.closest('[data-remove-tag]');
   if (tag) { e.preventDefault(); removeTag(desk, tag.value, ask); }
   const to = e.target.closest('[data-to]')?.dataset.to;

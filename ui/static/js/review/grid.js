@@ -53,7 +53,7 @@ export function refreshTables(desk) {
 }
 
 // announceChange makes the review screen check and save a table whose rows were changed other than by typing.
-function announceChange(dock) {
+export function announceChange(dock) {
   steps.enterCell(dock);
   selection.showSelection(dock);
   entryOf(dock.querySelector('tbody')).dispatchEvent(new CustomEvent('recto:taken', { bubbles: true, detail: 'rows' }));
@@ -155,7 +155,7 @@ export function showUnconfirmedRows(desk) {
  * Removes the read-only rows of a table from the panel, because edits would outdate them.
  * @param {HTMLElement} dock the table's editor
  */
-function removePreview(dock) {
+export function removePreview(dock) {
   dock.closest('[data-desk]').querySelector(`[data-table="${CSS.escape(dock.dataset.dock)}"] [data-table-preview]`)?.remove();
 }
 
@@ -185,7 +185,7 @@ export function close(desk) {
 }
 
 // createRow adds an empty row above the row before, or at the end.
-function createRow(dock, before = null) {
+export function createRow(dock, before = null) {
   const row = [...dock.children].find((child) => child.matches('template')).content.firstElementChild.cloneNode(true);
   dock.querySelector('tbody').insertBefore(row, before);
   for (const cell of cellsOf(row)) prepare(cell);

@@ -45,6 +45,8 @@ export function objection(desk, { checks, focus }) {
   if (stamp && once(desk, 'hold')) { focus(stamp); sayAt(desk, text('js.hold_open')); return true; }
   const open = checks.find((row) => !('seen' in row.dataset) && 'item' in row.dataset && !changed(row) && (('required' in row.dataset && valueOf(row) === '') || row.querySelector('[data-failed]:not([hidden])')));
   if (open && once(desk, 'value')) { focus(open); sayAt(desk, text('js.open_still', titleOf(open))); return true; }
+  const difference = checks.find((row) => 'differenceIn' in row.dataset && !('seen' in row.dataset) && !row.querySelector('[aria-pressed=true]'));
+  if (difference && once(desk, 'difference')) { focus(difference); sayAt(desk, text('js.difference_open')); return true; }
   const mismatch = grid.showUnconfirmedRows(desk);
   if (mismatch) { sayAt(desk, text('js.lines_confirm', mismatch)); return true; }
   const asked = several.unanswered(desk);

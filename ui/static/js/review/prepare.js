@@ -2,6 +2,7 @@
 import { showTimes } from '../times.js';
 import { prepareExplanations } from './explain.js';
 import { prepareTables } from './grid.js';
+import { showChoices } from './offers.js';
 import { prepare, rowsOf, updateDecimals } from './rows.js';
 import { updatePreview } from './preview.js';
 
@@ -14,6 +15,7 @@ export function prepareDocument(desk) {
   for (const row of rowsOf(desk)) prepare(row);
   updateDecimals(desk);
   prepareTables(desk);
+  showChoices(desk);
   prepareExplanations(desk);
   showTimes(desk);
   updatePreview(desk);

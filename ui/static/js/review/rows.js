@@ -85,7 +85,7 @@ export function submittedValue(row) {
 }
 
 // format returns the text for a canonical value. In a table, a code has its name and a price at least two decimals.
-function format(row, value) {
+export function format(row, value) {
   const { kind, cell } = row.dataset;
   if (kind === 'json' && cell) return value; // a cell has one line
   if (kind === 'number' && cell?.endsWith('unit_price') && /^-?\d+(\.\d)?$/.test(value)) return show(kind, value + (value.includes('.') ? '0' : '.00'), how);
@@ -234,6 +234,7 @@ export function another(row) {
   next.querySelector('.why')?.remove();
   next.querySelector('.explain')?.remove();
   next.querySelector('.readings')?.remove();
+  next.querySelector('.offers')?.remove();
   next.dataset.was = next.dataset.field = '';
   next.removeAttribute('data-seen');
   next.classList.remove('changed', 'refused', 'replaced');
@@ -246,11 +247,12 @@ export function another(row) {
 // turn goes to the next or previous other reading.
 export function turn(row, by) {
   const state = stateOf(row);
-  const all = [row.dataset.was, ...[...row.querySelectorAll('[data-reading]')].map((chip) => chip.dataset.reading)];
+  const all = [{ reading: row.dataset.was }, ...[...row.querySelectorAll('[data-reading]')].map((chip) => chip.dataset)];
   if (all.length < 2) return false;
   state.reading = (state.reading + by + all.length) % all.length;
-  put(row, show(row.dataset.kind, all[state.reading], how));
-  entryOf(row).select();
+  const { reading, place = 'null' } = all[state.reading];
+  put(row, show(row.dataset.kind, reading, how), JSON.parse(place));
+  entryOf(row).select?.();
   return true;
 }
 

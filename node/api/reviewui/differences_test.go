@@ -1,0 +1,41 @@
+package reviewui
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/ui"
+)
+
+func TestView_AgreedValueIsNotDisputed(t *testing.T) {
+	t.Parallel()
+	docType := doc.Type{Name: "ticket", Fields: []doc.FieldSpec{{Name: "driver", Type: doc.Text}}}
+	driver := doc.Field{Name: "driver", Type: doc.Text, Value: "Ole", Source: doc.FromLLMCloud, Page: 1, Box: &doc.Box{1, 1, 9, 9}}
+	accept.Check(&driver, "other-label", false)
+	accept.RecordAgreement(&driver)
+	result := doc.Result{Type: "ticket", Fields: accept.Decide(docType, []doc.Field{driver})}
+	value := reviewView(doc.Record{State: doc.StateReview, Result: &result}, docType, nil).Check[0]
+	objects := func(e ui.Evidence) bool { return e.Effect == string(doc.EffectContradicts) && !e.Superseded }
+	if !slices.Equal(value.Why, []ui.ReviewReason{{Key: "evidence", About: "models-agree"}}) || slices.ContainsFunc(value.Explanation.Findings, objects) {
+		t.Errorf("the reasons are %+v, and the explanation is %+v", value.Why, value.Explanation)
+	}
+}
+
+func TestView_OffersAnotherModelsValueExceptInSpotChecks(t *testing.T) {
+	t.Parallel()
+	docType := doc.Type{Name: "ticket", Fields: []doc.FieldSpec{{Name: "driver", Type: doc.Text}}}
+	result := doc.Result{Type: "ticket", Steps: []doc.ModelStep{{Model: "large", Outcome: doc.StepUsed}}, Fields: []doc.Field{{
+		Name: "driver", Value: "Ole", Source: doc.FromLLMCloud, Accepted: true,
+		Alternatives: []doc.Alternative{{Value: "Eva", Model: "small", Page: 1, Box: &doc.Box{1, 1, 9, 9}}},
+	}}}
+	pages := []doc.Page{{Number: 1, Width: 800, Height: 1000}}
+	view := reviewView(doc.Record{State: doc.StateDone, Result: &result}, docType, pages)
+	if v := view.Groups[0].Values[0]; v.Reading.Model != "large" || len(v.Offers) != 1 || v.Offers[0].Value() != "Eva" || v.Offers[0].Crop == nil || v.Others != nil {
+		t.Errorf("the value is %+v", v)
+	}
+	if prepareSampleReview(&view, result, pages); view.Check[0].Offers != nil || len(view.Pages[0].Boxes) > 0 {
+		t.Errorf("the spot check shows %+v and the boxes %+v", view.Check[0], view.Pages[0].Boxes)
+	}
+}
