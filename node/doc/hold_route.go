@@ -139,6 +139,9 @@ func (r Record) clearanceOf(h ReviewHold) Clearance {
 	if _, entered := r.Review.Labels[h.Field]; spec.correction && entered {
 		return ClearedByCorrection
 	}
+	if f := r.Result.Field(h.Field); h.Code == HoldModelsDiffer && f != nil && f.Type == Table && f.Source == FromPerson {
+		return ClearedByCorrection // a table has no label
+	}
 	return ""
 }
 

@@ -27,7 +27,7 @@ func (r Result) UnverifiedFields() []string {
 }
 
 // WithoutUnverified returns a copy of the result without unverified values. An unverified table is omitted entirely,
-// and so are the totals if any amount is unverified.
+// and so are the totals if any amount is unverified. The copy lacks what other models of a route have read.
 func (r Result) WithoutUnverified() Result {
 	if r.Payment != nil {
 		r.Payment = new(r.Payment.withoutUnverified(r.Fields))
@@ -40,10 +40,19 @@ func (r Result) WithoutUnverified() Result {
 		rows := make([][]Field, len(f.Rows))
 		for n, row := range f.Rows {
 			rows[n] = slices.DeleteFunc(slices.Clone(row), Field.isUnverified)
+			for c := range rows[n] {
+				rows[n][c].removeOffers()
+			}
 		}
 		r.Fields[i].Rows = rows
+		r.Fields[i].removeOffers()
 	}
 	return r
+}
+
+// removeOffers removes the alternatives that other models of a route have read. Copies of f are not affected.
+func (f *Field) removeOffers() {
+	f.Alternatives = slices.DeleteFunc(slices.Clone(f.Alternatives), func(a Alternative) bool { return a.Model != "" })
 }
 
 // isUnverified reports whether the field has an extracted value that nothing has verified. A value is verified if

@@ -37,3 +37,13 @@ func TestResult_InDoubt(t *testing.T) {
 		}
 	}
 }
+
+func TestWithoutUnverified_LeavesOutOtherModelsReadings(t *testing.T) {
+	t.Parallel()
+	value := doc.Field{Name: "code", Value: "A", Accepted: true, Alternatives: []doc.Alternative{{Value: "B", Model: "small"}}}
+	r := doc.Result{Fields: []doc.Field{value, {Name: "goods", Accepted: true, Rows: [][]doc.Field{{value}}}}, OtherValues: []doc.Field{value}}
+	got := r.WithoutUnverified()
+	if len(got.OtherValues)+len(got.Fields[0].Alternatives)+len(got.Fields[1].Rows[0][0].Alternatives) > 0 || value.Alternatives[0].Value != "B" {
+		t.Errorf("%+v became %+v", r, got)
+	}
+}
