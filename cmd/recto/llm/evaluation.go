@@ -20,7 +20,7 @@ import (
 func (f *llmFlags) evaluate(ctx context.Context, s cli.Session, c *client.Client, names []string) error {
 	options, route := f.evaluation, f.route
 	if route.Models = names; len(names) > 1 || route.Compare || route.Type != "" {
-		options.Route = &route
+		options = doc.EvaluationOptions{Documents: options.Documents, Route: &route}
 	}
 	return evaluateProvider(ctx, s, c, names[0], options, f.yes)
 }
