@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/internal/agreement"
 	"github.com/recto-edge/recto/node/llm/prompt"
@@ -146,115 +145,5 @@ func settleByAgreement(f *doc.Field) {
 	for i := range f.Parts {
 		accept.RecordAgreement(&f.Parts[i])
 		f.Parts[i] = accept.AsPart(f.Parts[i])
-	}
-}
-
-// offerOtherAnswers adds the values in which the other models differ to the result, for a reviewer to choose. If the route
-// compares, each difference is a doubt too.
-func (w *walk) offerOtherAnswers() {
-	w.out.OtherValues = nil
-	hasChanged := false
-	for _, other := range w.answers {
-		if other == w.shown || !other.whole || other.isEmpty() && !w.Compare {
-			continue
-		}
-		if w.Compare && other.statement != w.shown.statement {
-			w.out.AddHolds(doc.ReviewHold{Code: doc.HoldModelsDiffer})
-			hasChanged = true
-		}
-		for _, s := range w.shown.specs {
-			if len(agreement.Compare([]doc.FieldSpec{s}, w.shown.values, other.values)) > 0 {
-				w.offerField(s, other)
-				hasChanged = true
-			}
-		}
-	}
-	if hasChanged && w.Compare {
-		w.out.Agreement = nil
-		w.decide()
-		w.deriveRoute(routeOf(w.shown.source))
-	}
-}
-
-// offerField marks where the result differs from the other answer in field s, about which the models disagree.
-func (w *walk) offerField(s doc.FieldSpec, other *reading) {
-	hold := doc.ReviewHold{Code: doc.HoldModelsDiffer, Field: s.Name}
-	w.out.Fields = cloneFields(w.out.Fields)
-	for i, d := range agreement.Compare([]doc.FieldSpec{s}, w.out.Fields, other.values) {
-		if i == 0 && len(d.Other) > 0 {
-			hold.Page, hold.Box = d.Other[0].Page, d.Other[0].Box
-		}
-		if d.Row < 0 {
-			w.addOtherValue(s, d.Other, other.model)
-			continue
-		}
-		alternative := doc.Alternative{Confidence: modelOnlyConfidence, Model: other.model, Source: other.source}
-		if len(d.Other) > 0 {
-			alternative.Value, alternative.Page, alternative.Box = d.Other[0].Value, d.Other[0].Page, d.Other[0].Box
-		}
-		for _, f := range w.placesOf(s, d) {
-			isKnown := func(a doc.Alternative) bool { return a.Value == alternative.Value }
-			if f.Alternatives = slices.Clone(f.Alternatives); slices.ContainsFunc(f.Alternatives, isKnown) {
-				known := &f.Alternatives[slices.IndexFunc(f.Alternatives, isKnown)]
-				known.Model, known.Page, known.Box = alternative.Model, alternative.Page, alternative.Box
-			} else {
-				f.Alternatives = append(f.Alternatives, alternative)
-			}
-			if w.Compare && f.Value != "" {
-				accept.RecordValue(f, accept.ModelsDiffer, alternative.Value, 0)
-			}
-		}
-	}
-	if w.Compare {
-		w.out.AddHolds(hold)
-	}
-}
-
-// placesOf returns the values or cells of the result that difference d concerns. Where a row lacks the cell, it adds
-// an empty one, which counts as absent because its source is no model.
-func (w *walk) placesOf(s doc.FieldSpec, d agreement.Difference) (out []*doc.Field) {
-	for i, f := range w.out.Fields {
-		if f.Name == s.Name {
-			out = append(out, &w.out.Fields[i])
-		}
-	}
-	if !isTable(s) {
-		return out[d.Row : d.Row+1]
-	}
-	row := &out[0].Rows[d.Row]
-	if d.Column != "" && !validate.HasField(*row, d.Column) {
-		empty := doc.Field{Name: d.Column, Type: s.Columns[validate.Column(s, d.Column)].Type, Source: doc.FromText, Method: methodAsked}
-		*row = validate.SortCells(s, append(*row, empty))
-	}
-	out = nil
-	for c, cell := range *row {
-		if d.Column == "" || cell.Name == d.Column {
-			out = append(out, &(*row)[c])
-		}
-	}
-	return out
-}
-
-// maxOtherRows limits the rows of one field in doc.Result.OtherValues, because a stored result has a size limit.
-const maxOtherRows = 100
-
-// addOtherValue adds a value or a table row that only the named model has read to the result's other values.
-func (w *walk) addOtherValue(s doc.FieldSpec, cells []doc.Field, model string) {
-	var plain []doc.Field
-	for _, f := range cells {
-		plain = append(plain, doc.Field{Name: f.Name, Type: f.Type, Value: f.Value, Page: f.Page, Box: f.Box, Source: f.Source, Method: methodAsked})
-	}
-	offers := w.out.OtherValues
-	i := slices.IndexFunc(offers, func(f doc.Field) bool { return f.Name == s.Name && f.Model == model })
-	switch {
-	case !isTable(s) && len(valuesOf(offers, s.Name)) < maxOtherRows:
-		plain[0].Model = model
-		w.out.OtherValues = append(offers, plain[0])
-	case !isTable(s):
-	case i < 0:
-		table := doc.Field{Name: s.Name, Type: doc.Table, Source: plain[0].Source, Method: methodAsked, Model: model, Rows: [][]doc.Field{plain}}
-		w.out.OtherValues = append(offers, table)
-	case len(offers[i].Rows) < maxOtherRows:
-		offers[i].Rows = append(offers[i].Rows, plain)
 	}
 }

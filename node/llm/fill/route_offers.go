@@ -1,0 +1,139 @@
+package fill
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/rules/validate"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/internal/agreement"
+)
+
+// This file adds the values of the answers that the result does not contain, for a reviewer to choose.
+
+// maxOffers limits the differences in one field for which the other value is offered, because a stored result has a size limit.
+const maxOffers = 200
+
+// offerOtherAnswers adds the values in which the other models differ to the result, for a reviewer to choose. If the route
+// compares, each difference is a doubt too.
+func (w *walk) offerOtherAnswers() {
+	w.out.OtherValues = nil
+	hasChanged := false
+	for _, other := range w.answers {
+		if other == w.shown || !other.whole || other.isEmpty() && !w.Compare {
+			continue
+		}
+		if w.Compare && other.statement != w.shown.statement {
+			w.out.AddHolds(doc.ReviewHold{Code: doc.HoldModelsDiffer})
+			hasChanged = true
+		}
+		for _, s := range w.shown.specs {
+			if len(agreement.Compare([]doc.FieldSpec{s}, w.shown.values, other.values)) > 0 {
+				w.offerField(s, other)
+				hasChanged = true
+			}
+		}
+	}
+	if hasChanged && w.Compare {
+		w.out.Agreement = nil
+		w.decide()
+		w.deriveRoute(routeOf(w.shown.source))
+	}
+}
+
+// offerField marks where the result differs from the other answer in field s, about which the models disagree.
+func (w *walk) offerField(s doc.FieldSpec, other *reading) {
+	w.out.Fields = cloneFields(w.out.Fields)
+	differences := agreement.Compare([]doc.FieldSpec{s}, w.out.Fields, other.values)
+	for i, d := range differences {
+		if d.Row < 0 {
+			if i < maxOffers {
+				w.addOtherValue(s, d.Other, other.model)
+			}
+			continue
+		}
+		offer := doc.Alternative{Confidence: modelOnlyConfidence, Model: other.model, Source: other.source}
+		if len(d.Other) > 0 {
+			offer.Value, offer.Page, offer.Box = d.Other[0].Value, d.Other[0].Page, d.Other[0].Box
+		}
+		for _, f := range w.placesOf(s, d) {
+			if i < maxOffers {
+				addOffer(f, offer)
+			}
+			if w.Compare && f.Value != "" {
+				accept.RecordValue(f, accept.ModelsDiffer, offer.Value, 0)
+			}
+		}
+	}
+	if !w.Compare {
+		return
+	}
+	hold := doc.ReviewHold{Code: doc.HoldModelsDiffer, Field: s.Name}
+	if len(differences) > 0 && len(differences[0].Other) > 0 {
+		hold.Page, hold.Box = differences[0].Other[0].Page, differences[0].Other[0].Box
+	}
+	if len(differences) > maxOffers {
+		hold.Text = fmt.Sprintf("Two language models differ in %d places, of which only the first %d show both values. Check the whole list against the page.",
+			len(differences), maxOffers)
+	}
+	w.out.AddHolds(hold)
+}
+
+// addOffer adds offer to the alternatives of f, or completes the one that has the same value.
+func addOffer(f *doc.Field, offer doc.Alternative) {
+	f.Alternatives = slices.Clone(f.Alternatives)
+	i := slices.IndexFunc(f.Alternatives, func(a doc.Alternative) bool { return a.Value == offer.Value })
+	if i < 0 {
+		f.Alternatives = append(f.Alternatives, offer)
+		return
+	}
+	known := &f.Alternatives[i]
+	known.Model, known.Page, known.Box = offer.Model, offer.Page, offer.Box
+}
+
+// placesOf returns the values or cells of the result that difference d concerns. Where a row lacks the cell, it adds
+// an empty one, which counts as absent because its source is no model.
+func (w *walk) placesOf(s doc.FieldSpec, d agreement.Difference) (out []*doc.Field) {
+	for i, f := range w.out.Fields {
+		if f.Name == s.Name {
+			out = append(out, &w.out.Fields[i])
+		}
+	}
+	if !isTable(s) {
+		return out[d.Row : d.Row+1]
+	}
+	row := &out[0].Rows[d.Row]
+	if d.Column != "" && !validate.HasField(*row, d.Column) {
+		empty := doc.Field{Name: d.Column, Type: s.Columns[validate.Column(s, d.Column)].Type, Source: doc.FromText, Method: methodAsked}
+		*row = validate.SortCells(s, append(*row, empty))
+	}
+	out = nil
+	for c, cell := range *row {
+		if d.Column == "" || cell.Name == d.Column {
+			out = append(out, &(*row)[c])
+		}
+	}
+	return out
+}
+
+// addOtherValue adds a value or a table row that only the named model has read to the result's other values.
+func (w *walk) addOtherValue(s doc.FieldSpec, cells []doc.Field, model string) {
+	var plain []doc.Field
+	for _, f := range cells {
+		plain = append(plain, doc.Field{
+			Name: f.Name, Type: f.Type, Value: f.Value, Currency: f.Currency, Unit: f.Unit, Page: f.Page, Box: f.Box, Source: f.Source, Method: methodAsked,
+		})
+	}
+	offers := w.out.OtherValues
+	switch i := slices.IndexFunc(offers, func(f doc.Field) bool { return f.Name == s.Name && f.Model == model }); {
+	case !isTable(s):
+		plain[0].Model = model
+		w.out.OtherValues = append(offers, plain[0])
+	case i < 0:
+		table := doc.Field{Name: s.Name, Type: doc.Table, Source: plain[0].Source, Method: methodAsked, Model: model, Rows: [][]doc.Field{plain}}
+		w.out.OtherValues = append(offers, table)
+	default:
+		offers[i].Rows = append(offers[i].Rows, plain)
+	}
+}
