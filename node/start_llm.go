@@ -23,8 +23,8 @@ func (n *Node) startLLM(context.Context) error {
 		Gate: egress.Config{
 			Member: n.id.Node, Dir: filepath.Join(n.cfg.Data, "egress"), State: n.members.State(), Store: store, Metrics: n.metrics,
 			Silence: n.members.Control().TimeSinceLeaderContact, Key: n.cfg.Cloud.Key, Secrets: n.secrets, Duty: n.members.LeaderContext, Logger: n.log.With("component", "egress"),
-			Usage: n.db.Index(),
-			Gone:  func(id doc.ID) bool { _, erased := n.record.Tombstone(id); return erased },
+			Usage: n.db.Index(), NodesWithoutRoutes: n.members.NodesWithoutModelRoutes,
+			Gone: func(id doc.ID) bool { _, erased := n.record.Tombstone(id); return erased },
 			Report: func(text string, healthy bool) {
 				switch {
 				case text == "":
@@ -53,7 +53,7 @@ func (n *Node) startLLM(context.Context) error {
 func (n *Node) retiringModels() (models []doc.Provider) {
 	settings, _ := n.gate.Settings().Get() // the gate reports settings that cannot be read
 	for _, p := range settings.Providers {
-		if p.On && egress.IsRetiring(p, time.Now()) {
+		if egress.IsInUse(settings, p) && egress.IsRetiring(p, time.Now()) {
 			models = append(models, p)
 		}
 	}

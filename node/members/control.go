@@ -31,6 +31,7 @@ const (
 	skillRenew       = "renew-log"            // can continue with a recreated document log
 	skillAccessScope = "sight"                // enforces users' access scopes
 	skillSecurity    = "security-policy"      // enforces the security policy and suspensions, and fetches rotated keys ahead
+	skillModelRoutes = "model-routes"         // follows routes of language models, and rules for single models
 	skillCompressed  = "compressed-revisions" // reads compressed revisions in the log and the archive
 )
 
@@ -53,6 +54,9 @@ func (m *Members) MaxResultCells() int {
 // NodesWithoutAccessScopes returns the sorted names of the other nodes whose version does not enforce access scopes and so shows
 // all documents to every user.
 func (m *Members) NodesWithoutAccessScopes() []string { return m.nodesLacking(skillAccessScope) }
+
+// NodesWithoutModelRoutes returns the sorted names of the other nodes whose version ignores routes of language models.
+func (m *Members) NodesWithoutModelRoutes() []string { return m.nodesLacking(skillModelRoutes) }
 
 // RequireSecurityFeatures returns Conflict while a node's version lacks the security policy, suspensions and key rotation.
 func (m *Members) RequireSecurityFeatures() error {
@@ -111,7 +115,7 @@ func ControlConfig(cfg Config) (cluster.Config, error) {
 	control := cluster.Config{
 		Dir: filepath.Join(cfg.Dir, controlDir), NodeID: cfg.Node, ClusterID: cfg.Cluster, Name: cfg.Address.DisplayName(),
 		Listen: peer, Advertise: cfg.Address.Advertise, Route: route, Version: cfg.Version, Levels: Levels,
-		Skills:  []string{skillOCR, skillRenew, skillAccessScope, skillSecurity, skillCompressed},
+		Skills:  []string{skillOCR, skillRenew, skillAccessScope, skillSecurity, skillCompressed, skillModelRoutes},
 		Workers: cfg.Workers, Logger: cfg.Logger.With("component", "control"),
 		CheckJoin: cfg.CheckJoin,
 	}

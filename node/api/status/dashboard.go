@@ -135,7 +135,7 @@ func summariseCost(llm doc.LLMStatus) *DashboardCost {
 	cost := &DashboardCost{Currency: llm.Settings.Currency, Today: llm.Spent.Today, Month: llm.Spent.Month, Stopped: llm.Stopped != nil}
 	cost.Possible = llm.Spent.PossibleMonth
 	for _, limit := range llm.Caps {
-		if limit.Type != "" || limit.Source != "" {
+		if limit.Type != "" || limit.Source != "" || limit.Provider != "" {
 			continue
 		}
 		cost.Reached = cost.Reached || limit.Reached || limit.Spent >= limit.Micros

@@ -44,7 +44,11 @@ func (b allocations) period(c doc.SpendingLimit) string {
 // limitKey returns the allocation table's key for the spending limit c in the current day or month. The key
 // excludes the amount, so that spending still counts after the limit is changed.
 func (b allocations) limitKey(c doc.SpendingLimit) string {
-	return b.period(c) + "|" + c.Type + "|" + c.Source
+	key := b.period(c) + "|" + c.Type + "|" + c.Source
+	if c.Provider != "" { // the other keys are those of earlier releases
+		key += "|" + c.Provider
+	}
+	return key
 }
 
 // totalAllocated returns the sum of all nodes' allocations under the spending limit with the given key, in

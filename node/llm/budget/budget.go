@@ -118,14 +118,25 @@ func (h *reservation) commitCost(micros int64) {
 	})
 }
 
+// Scope holds the properties of a request that select its spending limits.
+type Scope struct{ Type, Source, Provider string }
+
+// IsUnder reports whether the spending limit c applies to the request.
+func (s Scope) IsUnder(c doc.SpendingLimit) bool {
+	return (c.Type == "" || c.Type == s.Type) && (c.Source == "" || c.Source == s.Source) && (c.Provider == "" || c.Provider == s.Provider)
+}
+
+// IsOverall reports whether the spending limit c covers all requests. Nothing is spent without such a limit.
+func IsOverall(c doc.SpendingLimit) bool { return Scope{}.IsUnder(c) }
+
 // Reserve sets money aside for one LLM request before it is sent. micros is the amount, in millionths of the
-// currency unit. It counts against every spending limit in caps that applies to the document's type and source. If
+// currency unit. It counts against every spending limit in caps that applies to the request's scope. If
 // a limit is exhausted, the error names the limit and when it resets. If its remainder is only reserved, the cause
 // of the error is ErrReserved.
 //
 // Call commit once with the actual cost. Until then the whole reservation counts as spent.
-func (p *Budget) Reserve(ctx context.Context, caps doc.SpendingLimits, docType, source string, micros int64) (commit func(micros int64), err error) {
-	h, err := p.reserve(ctx, caps, docType, source, micros)
+func (p *Budget) Reserve(ctx context.Context, caps doc.SpendingLimits, scope Scope, micros int64) (commit func(micros int64), err error) {
+	h, err := p.reserve(ctx, caps, scope, micros)
 	if err != nil {
 		return nil, err
 	}
@@ -133,26 +144,26 @@ func (p *Budget) Reserve(ctx context.Context, caps doc.SpendingLimits, docType, 
 }
 
 // reserve sets money aside for one LLM request, and implements Reserve. micros is the amount, in millionths of the
-// currency unit. It counts against every spending limit in caps that applies to docType and source. It fails
+// currency unit. It counts against every spending limit in caps that applies to scope. It fails
 // unless caps has a limit that covers all requests. It retries if another node changes the budget allocations at
 // the same time.
-func (p *Budget) reserve(ctx context.Context, caps doc.SpendingLimits, docType, source string, micros int64) (*reservation, error) {
+func (p *Budget) reserve(ctx context.Context, caps doc.SpendingLimits, scope Scope, micros int64) (*reservation, error) {
 	if micros == 0 {
 		return &reservation{p: p}, nil
 	}
 	var applicable doc.SpendingLimits
 	hasOverall := false
 	for _, c := range caps {
-		if (c.Type == "" || c.Type == docType) && (c.Source == "" || c.Source == source) {
+		if scope.IsUnder(c) {
 			applicable = append(applicable, c)
-			hasOverall = hasOverall || (c.Type == "" && c.Source == "")
+			hasOverall = hasOverall || IsOverall(c)
 		}
 	}
 	if !hasOverall {
 		return nil, &doc.Error{Code: doc.Forbidden, Detail: doc.DetailCloudCap,
 			Message: "no overall spending limit is set for LLM requests: set one with recto llm limits, for example recto llm limits month=10"}
 	}
-	applicable = withTrackingLimits(applicable)
+	applicable = withTrackingLimits(applicable, scope.Provider)
 	unlock, err := p.lockAllocation(ctx)
 	if err != nil {
 		return nil, err
@@ -284,6 +295,9 @@ func (b allocations) limitReachedError(c doc.SpendingLimit) error {
 	}
 	if c.Source != "" {
 		scope += " from " + c.Source
+	}
+	if c.Provider != "" {
+		scope += " for " + c.Provider
 	}
 	until := b.resetTime(c)
 	return &doc.Error{Code: doc.Forbidden, Detail: doc.DetailCloudCap, Until: &until, Message: fmt.Sprintf(

@@ -10,13 +10,16 @@ import (
 // unlimited is the amount of a limit that only tracks spending. It is small enough that sums do not overflow.
 const unlimited = math.MaxInt64 / 4
 
-// withTrackingLimits returns the spending limits in caps, extended so that total spending per day and per month is
-// always recorded. Spending is recorded only under a limit. So if caps lacks an overall daily or monthly limit,
-// one with an unlimited amount is added.
-func withTrackingLimits(caps doc.SpendingLimits) doc.SpendingLimits {
+// withTrackingLimits returns caps, extended so that the spending per day and per month is always recorded, in total and
+// for the named provider. Spending is recorded only under a limit, so each missing limit is added with an unlimited amount.
+// A limit that is set later then counts what has been spent in its period.
+func withTrackingLimits(caps doc.SpendingLimits, provider string) doc.SpendingLimits {
 	for _, per := range []string{doc.CapDay, doc.CapMonth} {
-		if !slices.ContainsFunc(caps, func(c doc.SpendingLimit) bool { return c.Per == per && c.Type == "" && c.Source == "" }) {
-			caps = append(caps, doc.SpendingLimit{Per: per, Micros: unlimited})
+		for _, name := range []string{"", provider} {
+			tracking := doc.SpendingLimit{Per: per, Provider: name, Micros: unlimited}
+			if !slices.ContainsFunc(caps, func(c doc.SpendingLimit) bool { c.Micros = unlimited; return c == tracking }) {
+				caps = append(caps, tracking)
+			}
 		}
 	}
 	return caps

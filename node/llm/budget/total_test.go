@@ -23,7 +23,7 @@ func TestPurse_KnowsWhatADayAndAMonthCost(t *testing.T) {
 	ask := func(cost int64) {
 		t.Helper()
 		for {
-			settle, err := mine.Reserve(t.Context(), doc.SpendingLimits{{Per: doc.CapMonth, Micros: 1_000_000}}, "invoice", "http", 1000)
+			settle, err := mine.Reserve(t.Context(), doc.SpendingLimits{{Per: doc.CapMonth, Micros: 1_000_000}}, Scope{Type: "invoice", Source: "http"}, 1000)
 			if doc.CodeOf(err) == doc.Unavailable { // the answer was lost on the way
 				here.catchUp(len(w.log))
 				continue
@@ -59,7 +59,7 @@ func TestOtherNodesSeeTrueSpendingAndReachedLimit(t *testing.T) {
 	t.Parallel()
 	state, caps := settingtest.New(), doc.SpendingLimits{{Per: doc.CapMonth, Micros: 1_000_000}}
 	a, b := New(Config{Member: "a", State: state}), New(Config{Member: "b", State: state})
-	settle, err := a.Reserve(t.Context(), caps, "invoice", "http", 1000)
+	settle, err := a.Reserve(t.Context(), caps, Scope{Type: "invoice", Source: "http"}, 1000)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -71,7 +71,7 @@ func TestOtherNodesSeeTrueSpendingAndReachedLimit(t *testing.T) {
 		t.Errorf("the other node reports %+v, %v", got, err)
 	}
 	for _, micros := range []int64{2_000_000, 1000} { // a later request that fits ends the alert
-		_, refusal := a.Reserve(t.Context(), caps, "invoice", "http", micros)
+		_, refusal := a.Reserve(t.Context(), caps, Scope{Type: "invoice", Source: "http"}, micros)
 		if got, err := b.LimitUsage(caps); err != nil || got[0].Reached != (micros > 1000) || got[0].Reached != (refusal != nil) {
 			t.Errorf("after reserving %d (%v): %+v, %v", micros, refusal, got, err)
 		}
@@ -80,7 +80,7 @@ func TestOtherNodesSeeTrueSpendingAndReachedLimit(t *testing.T) {
 
 // overallSpending returns what would count towards an overall daily and monthly limit.
 func overallSpending(b *Budget) (doc.LLMSpending, error) {
-	usage, err := b.LimitUsage(withTrackingLimits(nil))
+	usage, err := b.LimitUsage(withTrackingLimits(nil, ""))
 	if err != nil {
 		return doc.LLMSpending{}, err
 	}
@@ -101,14 +101,14 @@ func TestReservationsOnlyDelay(t *testing.T) {
 	}
 	wantRefusal := func(when string, node *Budget, isReached bool) {
 		t.Helper()
-		_, refusal := node.Reserve(t.Context(), caps, "invoice", "http", 600)
+		_, refusal := node.Reserve(t.Context(), caps, Scope{Type: "invoice", Source: "http"}, 600)
 		usage, err := node.LimitUsage(caps)
 		must(err)
 		if refusal == nil || errors.Is(refusal, ErrReserved) == isReached || usage[0].Reached != isReached {
 			t.Errorf("%s: %v, with %+v", when, refusal, usage)
 		}
 	}
-	settle, err := a.Reserve(t.Context(), caps, "invoice", "http", 600)
+	settle, err := a.Reserve(t.Context(), caps, Scope{Type: "invoice", Source: "http"}, 600)
 	must(err)
 	wantRefusal("behind the node's own request", a, false)
 	wantRefusal("behind another node's request", b, false)
@@ -118,8 +118,41 @@ func TestReservationsOnlyDelay(t *testing.T) {
 
 	settle(100)
 	must(a.ReportSpending(t.Context()))
-	_, err = b.Reserve(t.Context(), caps, "invoice", "http", 900)
+	_, err = b.Reserve(t.Context(), caps, Scope{Type: "invoice", Source: "http"}, 900)
 	must(err)
 	clock = clock.Add(pendingExpiry)
 	wantRefusal("after the death of a node with a request", a, true)
+}
+
+// A model's limit counts its requests on all nodes, also those from before the limit was set, and no other model's.
+func TestLimitOfOneModel(t *testing.T) {
+	t.Parallel()
+	state, caps := settingtest.New(), doc.SpendingLimits{{Per: doc.CapMonth, Micros: 1_000_000}}
+	a, b := New(Config{Member: "a", State: state}), New(Config{Member: "b", State: state})
+	spend := func(node *Budget, caps doc.SpendingLimits, model string) error {
+		settle, err := node.Reserve(t.Context(), caps, Scope{Provider: model}, 400)
+		if err != nil {
+			return err
+		}
+		settle(400)
+		return node.ReportSpending(t.Context())
+	}
+	limited := append(doc.SpendingLimits{{Per: doc.CapMonth, Provider: "large", Micros: 1000}}, caps...)
+	if err := errors.Join(spend(a, caps, "large"), spend(a, limited, "cheap"), spend(b, limited, "large")); err != nil {
+		t.Fatal(err)
+	}
+	for _, node := range []*Budget{a, b} {
+		if err := spend(node, limited, "large"); doc.DetailOf(err) != doc.DetailCloudCap || errors.Is(err, ErrReserved) {
+			t.Errorf("beyond the model's limit: %v", err)
+		}
+	}
+	if err := spend(b, limited, "cheap"); err != nil {
+		t.Errorf("another model: %v", err)
+	}
+	if got, err := b.LimitUsage(limited); err != nil || got[0].Spent != 800 || !got[0].Reached || got[1].Spent != 1600 || got[1].Reached {
+		t.Errorf("the usage is %+v, %v", got, err)
+	}
+	if err := spend(a, doc.SpendingLimits{{Per: doc.CapMonth, Provider: "cheap", Micros: 1_000_000}}, "cheap"); doc.DetailOf(err) != doc.DetailCloudCap {
+		t.Errorf("without an overall limit: %v", err)
+	}
 }

@@ -48,6 +48,8 @@ type Config struct {
 	// Report is called with the status text and health whenever they change. The text is empty while no model is
 	// in use. It may be nil.
 	Report func(text string, well bool)
+	// NodesWithoutRoutes returns the names of the nodes whose release ignores routes. It may be nil.
+	NodesWithoutRoutes func() []string
 	// Metrics counts LLM requests. It may be nil.
 	Metrics Metrics
 	Logger  *slog.Logger
@@ -194,7 +196,8 @@ func (g *Gate) reserveAndLog(ctx context.Context, p permit) (number uint64, comm
 	if err := g.checkNotErased(p.sent.Document); err != nil {
 		return 0, nil, err
 	}
-	if commit, err = g.cfg.Purse.Reserve(ctx, p.settings.Caps, p.sent.Type, p.sent.Source, p.sent.Most.Micros); err != nil {
+	scope := budget.Scope{Type: p.sent.Type, Source: p.sent.Source, Provider: p.sent.Provider}
+	if commit, err = g.cfg.Purse.Reserve(ctx, p.settings.Caps, scope, p.sent.Most.Micros); err != nil {
 		return 0, nil, err
 	}
 	if number, err = g.ledger.logIntent(ctx, p); err != nil {

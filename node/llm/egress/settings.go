@@ -35,8 +35,8 @@ func defaultSettings() doc.LLMSettings {
 }
 
 // stored returns the handle for reading and writing the LLM settings in the cluster's replicated state.
-func (s Settings) stored() setting.Setting[doc.LLMSettings] {
-	return setting.New[doc.LLMSettings](s.state, stateKind, keySettings)
+func (s Settings) stored() setting.Setting[storedSettings] {
+	return setting.New[storedSettings](s.state, stateKind, keySettings)
 }
 
 // emergencyStop returns the handle for reading and writing the emergency stop in the cluster's replicated state.
@@ -48,17 +48,7 @@ func (s Settings) emergencyStop() setting.Setting[doc.EmergencyStop] {
 // Get returns the current settings.
 func (s Settings) Get() (doc.LLMSettings, error) {
 	stored, version, err := s.stored().Get()
-	return withRevision(stored, version), err
-}
-
-// withRevision prepares LLM settings that were read from the replicated state. It returns stored with its Revision
-// set to version. A version of 0 means that nothing was ever stored, and yields the default settings.
-func withRevision(stored doc.LLMSettings, version uint64) doc.LLMSettings {
-	if version == 0 {
-		return defaultSettings()
-	}
-	stored.Revision = version
-	return stored
+	return stored.unpack(version), err
 }
 
 // Change modifies the LLM settings by calling change on them, stores the result if it is valid, and returns it.
@@ -67,31 +57,39 @@ func withRevision(stored doc.LLMSettings, version uint64) doc.LLMSettings {
 // password masked.
 func (s Settings) Change(ctx context.Context, revision uint64, change func(*doc.LLMSettings) error) (doc.LLMSettings, error) {
 	var current doc.LLMSettings
-	err := s.stored().Update(ctx, func(stored doc.LLMSettings, version uint64, decodeErr error) (doc.LLMSettings, error) {
+	err := s.stored().Update(ctx, func(stored storedSettings, version uint64, decodeErr error) (storedSettings, error) {
 		if decodeErr != nil {
-			return current, decodeErr
+			return stored, decodeErr
 		}
-		current = withRevision(stored, version)
+		before := stored.unpack(version)
+		current = before
 		if revision != 0 && revision != current.Revision {
-			return current, doc.Errorf(doc.Conflict, "the settings have been changed by someone else: reload them and try again")
+			return stored, doc.Errorf(doc.Conflict, "the settings have been changed by someone else: reload them and try again")
 		}
 		current.Providers, current.Policy.Rules, current.Caps = slices.Clone(current.Providers), slices.Clone(current.Policy.Rules), slices.Clone(current.Caps)
+		current.Wait, current.Routes = slices.Clone(current.Wait), slices.Clone(current.Routes)
 		if err := change(&current); err != nil {
-			return current, err
+			return stored, err
 		}
 		for i, r := range current.Policy.Rules { // earlier releases know only the stored values
 			current.Policy.Rules[i].Allow = doc.ParseDisclosure(string(r.Allow))
 		}
-		return current, Validate(current)
+		if err := reconcileModels(before, &current); err != nil {
+			return stored, err
+		}
+		return packSettings(current), Validate(current)
 	})
 	if err == nil {
 		current, err = s.Get()
 	}
-	return maskProxy(current), err
+	return forClient(current), err
 }
 
-// maskProxy returns s without the password of its proxy.
-func maskProxy(s doc.LLMSettings) doc.LLMSettings {
+// forClient returns s without the password of its proxy. See restoreOmitted for the empty list of routes.
+func forClient(s doc.LLMSettings) doc.LLMSettings {
+	if s.Routes == nil && hasModelSettings(s) {
+		s.Routes = []doc.ModelRoute{}
+	}
 	s.Proxy = outbound.MaskURL(s.Proxy)
 	return s
 }
@@ -120,7 +118,7 @@ func (s Settings) Stopped() *doc.EmergencyStop {
 }
 
 // Set replaces the settings with s. It returns a Conflict error unless s.Revision is the current revision. A proxy
-// as Status returns it keeps its password.
+// as Status returns it keeps its password. If s.Routes is nil, the routes stay.
 func (g *Gate) Set(ctx context.Context, s doc.LLMSettings) (doc.LLMSettings, error) {
 	if before, _ := g.settings.Get(); len(before.Providers) > 0 && len(s.Providers) == 0 {
 		// This comes first, so that no document finishes in between. It has no effect while a model remains.
@@ -133,8 +131,12 @@ func (g *Gate) Set(ctx context.Context, s doc.LLMSettings) (doc.LLMSettings, err
 			return doc.Errorf(doc.Conflict, "settings already exist: edit the current settings and include their revision")
 		}
 		proxy, err := outbound.UnmaskURL(s.Proxy, current.Proxy, outbound.MaskURL)
-		*current = s
-		current.Proxy = proxy
+		next := s
+		next.Proxy = proxy
+		if restoreOmitted(&next, *current); err == nil && addsModelSettings(*current, next) {
+			err = g.requireUpgradedNodes()
+		}
+		*current = next
 		return err
 	})
 }

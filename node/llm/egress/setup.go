@@ -2,12 +2,14 @@ package egress
 
 import (
 	"cmp"
+	"fmt"
 	"net/url"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/budget"
 )
 
 // NewProvider returns the enabled provider that setup describes. It starts from the provider in current that has
@@ -24,6 +26,7 @@ func NewProvider(current doc.LLMSettings, setup doc.LLMSetup) (doc.Provider, err
 		p = current.Providers[i]
 		p.Prices, p.Pictures = cmp.Or(p.Prices, preset.Prices), cmp.Or(p.Pictures, preset.Pictures)
 	}
+	p.Standby = false
 	p.On, p.Prices, p.TimeoutSeconds = true, cmp.Or(setup.Prices, p.Prices), cmp.Or(setup.TimeoutSeconds, p.TimeoutSeconds)
 	p.RateLimits = cmp.Or(setup.RateLimits, p.RateLimits)
 	for _, o := range current.Providers {
@@ -129,8 +132,9 @@ func baseURL(p doc.Provider, address string) string {
 
 // ApplySetup puts the provider p from NewProvider into settings, and returns the result without its Test.
 //
-// For an external provider it also replaces the overall monthly limit and the rule for all documents. All other
-// limits and rules stay. Other external providers are disabled, because the new rule would apply to them too.
+// For an external provider it also replaces the overall monthly limit, and the provider's rule for all documents. Other
+// providers keep their consent, and all other limits and rules stay. Unless a route applies to all types, the other
+// external providers go on standby, so that p takes their place.
 func ApplySetup(settings *doc.LLMSettings, p doc.Provider, setup doc.LLMSetup) (doc.LLMSetupResult, error) {
 	if settings.MaxPages = cmp.Or(setup.MaxPages, settings.MaxPages); settings.MaxPages == 0 && len(settings.Providers) == 0 {
 		settings.MaxPages = doc.AllPages
@@ -144,33 +148,62 @@ func ApplySetup(settings *doc.LLMSettings, p doc.Provider, setup doc.LLMSetup) (
 	} else {
 		settings.Providers = append(settings.Providers, p)
 	}
+	if !IsInUse(*settings, p) {
+		out.Warnings = append(out.Warnings, fmt.Sprintf("%s is in no route, so it is not asked: add it with recto llm route", p.Name))
+	} else if _, isRouted := routeWith(*settings, p.Name); !isRouted && len(settings.Routes) > 0 {
+		out.Warnings = append(out.Warnings, fmt.Sprintf("%s is in no route, so it is asked only about the types without one: see recto llm route", p.Name))
+	}
 	if p.LAN {
 		return out, nil
 	}
+	_, allHaveRoutes := settings.RouteFor("")
+	hasOthers, othersAreInUse := false, false
 	for i, o := range settings.Providers {
-		if o.On && !o.LAN && !sameName(o) {
-			settings.Providers[i].On, out.Disabled = false, append(out.Disabled, o.Name)
+		if o.LAN || sameName(o) {
+			continue
 		}
+		if o.On && !o.Standby && !allHaveRoutes {
+			settings.Providers[i].Standby, out.Disabled = true, append(out.Disabled, o.Name)
+		}
+		hasOthers, othersAreInUse = true, othersAreInUse || IsInUse(*settings, settings.Providers[i])
 	}
+	out.Stricter = storeConsent(settings, p.Name, setup.Send.Disclosure(), hasOthers)
 
-	rule := doc.EgressRule{Allow: setup.Send.Disclosure()}
-	rules := slices.DeleteFunc(slices.Clone(settings.Policy.Rules), func(r doc.EgressRule) bool { return r == doc.EgressRule{Allow: r.Allow} })
-	out.Stricter = slices.DeleteFunc(slices.Clone(rules), func(r doc.EgressRule) bool { return rule.Allow.Within(r.Allow) })
-	settings.Policy.Rules = slices.Insert(rules, 0, rule)
-
-	if out.MonthlyLimit = cmp.Or(setup.MonthlyLimit, monthlyLimit(*settings)); out.MonthlyLimit == 0 {
+	former := monthlyLimit(*settings)
+	if out.MonthlyLimit = cmp.Or(setup.MonthlyLimit, former); out.MonthlyLimit == 0 {
 		return out, doc.Errorf(doc.Invalid, "the monthly limit is missing: enter an amount above zero")
 	}
-	settings.Caps = slices.DeleteFunc(slices.Clone(settings.Caps), isMonthlyLimit)
-	settings.Caps = slices.Insert(settings.Caps, 0, doc.SpendingLimit{Per: doc.CapMonth, Micros: out.MonthlyLimit})
+	if othersAreInUse && out.MonthlyLimit != former {
+		out.Warnings = append(out.Warnings, fmt.Sprintf(
+			"the monthly limit of all external models together has changed from %s to %s: limit a single model with recto llm limits --model",
+			budget.FormatMicros(former), budget.FormatMicros(out.MonthlyLimit)))
+	}
+	limit := doc.SpendingLimit{Per: doc.CapMonth, Micros: out.MonthlyLimit}
+	RemoveLimit(settings, limit)
+	settings.Caps = slices.Insert(settings.Caps, 0, limit)
 	return out, nil
 }
 
-func isMonthlyLimit(c doc.SpendingLimit) bool { return c.Per == doc.CapMonth && isGlobalCap(c) }
+// storeConsent makes level the named model's rule for all documents, and returns the stricter rules that still apply to
+// the model. The rule of the only external model is shared, so that it also covers a model that is added later.
+func storeConsent(settings *doc.LLMSettings, model string, level doc.DisclosureLevel, hasOthers bool) (stricter []doc.EgressRule) {
+	if hasOthers {
+		SetRule(settings, doc.EgressRule{Provider: model, Allow: level})
+	} else {
+		rules := slices.DeleteFunc(slices.Clone(settings.Policy.Rules), isForAllDocuments)
+		settings.Policy.Rules = slices.Insert(rules, 0, doc.EgressRule{Allow: level})
+	}
+	return slices.DeleteFunc(slices.Clone(settings.Policy.Rules), func(r doc.EgressRule) bool {
+		return r.Provider != "" && r.Provider != model || level.Within(r.Allow)
+	})
+}
+
+// IsMonthlyLimit reports whether c is the overall monthly limit.
+func IsMonthlyLimit(c doc.SpendingLimit) bool { return c.Per == doc.CapMonth && budget.IsOverall(c) }
 
 // monthlyLimit returns the overall monthly spending limit, or 0 if there is none.
 func monthlyLimit(settings doc.LLMSettings) int64 {
-	if i := slices.IndexFunc(settings.Caps, isMonthlyLimit); i >= 0 {
+	if i := slices.IndexFunc(settings.Caps, IsMonthlyLimit); i >= 0 {
 		return settings.Caps[i].Micros
 	}
 	return 0

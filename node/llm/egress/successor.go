@@ -33,6 +33,7 @@ func (g *Gate) NewSuccessor(settings doc.LLMSettings, old doc.Provider, r doc.LL
 		return p, "", doc.Errorf(doc.Invalid, "%s already uses the model %s: enter the name of the new model", old.Name, p.Model)
 	}
 	p.On, p.URL, p.RateLimits, p.TimeoutSeconds = true, old.URL, old.RateLimits, old.TimeoutSeconds
+	p.Standby = old.Standby
 	p.Confirms = old.Confirms && !old.LAN // the size of a model on the LAN is unknown
 	p.Abilities.Pictures, p.Abilities.Batch, p.Abilities.Grammar = old.Abilities.Pictures, old.Abilities.Batch, old.Abilities.Grammar
 	if p.Pictures = cmp.Or(p.Pictures, &imageTokenBound); old.Pictures == nil {
@@ -42,9 +43,11 @@ func (g *Gate) NewSuccessor(settings doc.LLMSettings, old doc.Provider, r doc.LL
 		return p, "", doc.Errorf(doc.Invalid, "the prices of %s are unknown: enter the prices per million input and output tokens", p.Model)
 	}
 	// The name stays if an administrator chose it, if the configuration has a key under either name, or if the new name
-	// belongs to another endpoint.
+	// belongs to another endpoint. It also stays if routes, rules or limits refer to either name: they then keep applying,
+	// with the spending so far, and also after a rollback.
 	other, isTaken := settings.Provider(p.Name)
-	if old.Name != presetOf(old.Model).Name || g.cfg.Key(old.Name) != g.cfg.Key(p.Name) || isTaken && other.URL != p.URL {
+	isFixed := old.Name != presetOf(old.Model).Name || IsReferenced(settings, old.Name) || IsReferenced(settings, p.Name)
+	if isFixed || g.cfg.Key(old.Name) != g.cfg.Key(p.Name) || isTaken && other.URL != p.URL {
 		p.Name = old.Name
 	} else if g.cfg.Key(old.Name) == "" {
 		key = g.apiKey(old)

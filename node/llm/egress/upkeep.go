@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/budget"
 )
 
 const (
@@ -66,22 +67,26 @@ func (g *Gate) Status() (doc.LLMStatus, error) {
 	if err != nil {
 		return doc.LLMStatus{}, err
 	}
-	out := doc.LLMStatus{Settings: maskProxy(s), Stopped: g.settings.Stopped(), Keys: map[string]bool{}, Warnings: Warnings(s, time.Now()), Presets: presets}
+	out := doc.LLMStatus{Settings: forClient(s), Stopped: g.settings.Stopped(), Keys: map[string]bool{}, Warnings: Warnings(s, time.Now()), Presets: presets}
 	for _, p := range s.Providers {
 		hasKey := g.apiKey(p) != ""
 		out.Keys[p.Name] = hasKey
-		if p.On && !p.LAN && !hasKey {
+		if p.LAN || !IsInUse(s, p) {
+			continue
+		}
+		if !hasKey {
 			out.Warnings = append(out.Warnings, fmt.Sprintf("there is no API key for %s: set it with recto llm models key %s", p.Name, p.Name))
 		}
-		allowsImages := slices.ContainsFunc(s.Policy.Rules, func(r doc.EgressRule) bool { return r.Allow == doc.CloudImage })
-		if p.On && !p.LAN && allowsImages && (!p.Abilities.Pictures || p.Pictures == nil) {
+		rules := s.Policy.For(p.Name).Rules
+		allowsImages := slices.ContainsFunc(rules, func(r doc.EgressRule) bool { return r.Allow == doc.CloudImage })
+		if allowsImages && (!p.Abilities.Pictures || p.Pictures == nil) {
 			out.Warnings = append(out.Warnings, fmt.Sprintf("%s receives no page images, although a rule allows them: choose images in recto llm setup", p.Name))
 		}
-		if p.On && !p.LAN && len(s.Policy.Rules) == 0 {
+		if len(rules) == 0 {
 			out.Warnings = append(out.Warnings, fmt.Sprintf("%s is enabled, but no policy rule allows sending data: see recto llm policy", p.Name))
 		}
 	}
-	if external := slices.IndexFunc(s.Providers, func(p doc.Provider) bool { return p.On && !p.LAN }); external >= 0 && !slices.ContainsFunc(s.Caps, isGlobalCap) {
+	if external := slices.IndexFunc(s.Providers, func(p doc.Provider) bool { return p.On && !p.LAN }); external >= 0 && !slices.ContainsFunc(s.Caps, budget.IsOverall) {
 		out.Warnings = append(out.Warnings, fmt.Sprintf("%s is enabled, but no overall spending limit is set: recto llm limits month=10", s.Providers[external].Name))
 	}
 	if out.Caps, err = g.cfg.Purse.LimitUsage(s.Caps); err != nil {
@@ -92,10 +97,6 @@ func (g *Gate) Status() (doc.LLMStatus, error) {
 	}
 	return out, nil
 }
-
-// isGlobalCap reports whether a spending limit covers all requests. External providers are not used without such a
-// limit.
-func isGlobalCap(c doc.SpendingLimit) bool { return c.Type == "" && c.Source == "" }
 
 // reportStatus passes the gate's status text to Config.Report if the text has changed.
 func (g *Gate) reportStatus() {
@@ -109,7 +110,7 @@ func (g *Gate) reportStatus() {
 	}
 	var enabled []string
 	for _, p := range s.Settings.Providers {
-		if p.On {
+		if IsInUse(s.Settings, p) {
 			enabled = append(enabled, p.Name)
 		}
 	}

@@ -20,6 +20,14 @@ func Validate(s doc.LLMSettings) error {
 	if err := validateProviders(s.Providers); err != nil {
 		return err
 	}
+	if err := validateRoutes(s); err != nil {
+		return err
+	}
+	for _, name := range modelsWithRules(s) {
+		if _, ok := s.Provider(name); !ok {
+			return doc.Errorf(doc.Invalid, "there is no model called %s: see recto llm ls", name)
+		}
+	}
 	for _, w := range s.Wait {
 		for _, at := range []string{w.From, w.Due} {
 			if _, err := time.Parse("15:04", at); err != nil {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/egress"
 )
 
 // ApproveModel enables the named model, with its pending change if it has one, and returns the new settings. Whether the
@@ -15,7 +16,10 @@ func (s *Service) ApproveModel(ctx context.Context, name string) (doc.LLMSetting
 		if !ok {
 			return doc.Errorf(doc.NotFound, "there is no model called %s: see recto llm ls", name)
 		}
-		p.On = true
+		// Approving a change leaves a model on standby; approving the model itself does not.
+		live, _ := settings.Provider(name)
+		isChange := slices.ContainsFunc(settings.Trying, func(o doc.Provider) bool { return o.Name == name })
+		p.On, p.Standby = true, live.Standby && isChange
 		settings.Before = slices.Clone(settings.Providers)
 		if i := slices.IndexFunc(settings.Providers, func(o doc.Provider) bool { return o.Name == name }); i >= 0 {
 			settings.Providers[i] = p
@@ -68,11 +72,16 @@ func (s *Service) RejectModel(ctx context.Context, name string) (doc.LLMSettings
 }
 
 // RollBack rolls the LLM providers back to their settings before the last model approval. Calling it again undoes
-// the rollback.
+// the rollback. It refuses to drop a model that a route, rule or limit names.
 func (s *Service) RollBack(ctx context.Context) (doc.LLMSettings, error) {
 	return s.Settings().Change(ctx, 0, func(settings *doc.LLMSettings) error {
 		if settings.Before == nil {
 			return doc.Errorf(doc.Conflict, "no model has been approved yet, so there is nothing to roll back")
+		}
+		for _, p := range settings.Providers {
+			if !slices.ContainsFunc(settings.Before, func(o doc.Provider) bool { return o.Name == p.Name }) && egress.IsReferenced(*settings, p.Name) {
+				return doc.Errorf(doc.Conflict, "a rollback would remove %s, which a route, rule or limit names: remove that model first", p.Name)
+			}
 		}
 		settings.Providers, settings.Before = settings.Before, settings.Providers
 		return nil

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/store/setting"
 )
@@ -171,7 +172,7 @@ func (s *Service) Proofs(ctx context.Context) ([]doc.ModelValidation, error) {
 	for _, p := range settings.Providers {
 		for _, t := range types {
 			c := fill.MeasureConfirmations(combinedReviews{s.cfg.Learner, s}, p, t.Name)
-			if !p.On || c.Values == 0 && !c.Inherited {
+			if !egress.IsInUse(settings, p) || c.Values == 0 && !c.Inherited {
 				continue
 			}
 			v := doc.ModelValidation{Provider: p.Name, Type: t.Name, Confirms: true, Answers: c.Values, Right: c.Values - c.Wrong}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/budget"
 	"github.com/recto-edge/recto/node/llm/fill"
 )
 
@@ -55,7 +56,7 @@ func (s *Service) Forecast(ctx context.Context, docType string, documents int) (
 		out.Minutes = float64(l.took[len(l.took)/2]) * float64(out.Questions) / assumedConcurrency / float64(time.Minute/time.Millisecond)
 	}
 	for _, c := range st.Caps {
-		if left := max(0, c.Micros-c.Drawn); c.Source == "" && (c.Type == "" || c.Type == docType) && (out.Left == nil || left < *out.Left) {
+		if left := max(0, c.Micros-c.Drawn); (budget.Scope{Type: docType}).IsUnder(c.CloudCap) && (out.Left == nil || left < *out.Left) {
 			out.Left = &left
 		}
 	}

@@ -44,7 +44,7 @@ func (s *Service) Now(context.Context) []doc.Connection {
 // addLimitAlert marks c, the connection to the model of p, as failing while a spending limit refuses requests. Any other
 // failure takes precedence.
 func addLimitAlert(c *doc.Connection, p doc.Provider, st doc.LLMStatus) {
-	i := slices.IndexFunc(st.Caps, func(u doc.SpendingLimitUsage) bool { return u.Reached })
+	i := slices.IndexFunc(st.Caps, func(u doc.SpendingLimitUsage) bool { return u.Reached && (u.Provider == "" || u.Provider == p.Name) })
 	if i < 0 || p.LAN || c.State != doc.ConnectionOK {
 		return
 	}
@@ -62,7 +62,7 @@ func (s *Service) availability() []doc.Connection {
 	}
 	var out []doc.Connection
 	for _, p := range st.Settings.Providers {
-		if !p.On {
+		if !egress.IsInUse(st.Settings, p) {
 			continue
 		}
 		c := doc.Connection{Kind: doc.KindModel, Name: p.Name, At: p.URL, State: doc.ConnectionOK, Cause: missingSetup(st, p)}
@@ -123,7 +123,7 @@ func (s *Service) errorSummary() string {
 	}
 	var out []string
 	for _, p := range settings.Providers {
-		if t, ok := provider.SharedOutage(s.cfg.Gate.State, p).Lookup(); ok && p.On {
+		if t, ok := provider.SharedOutage(s.cfg.Gate.State, p).Lookup(); ok && egress.IsInUse(settings, p) {
 			out = append(out, t.Cause.Error())
 		}
 	}
@@ -135,13 +135,12 @@ func (s *Service) errorSummary() string {
 // settings. It returns nil if nothing is missing.
 func missingSetup(st doc.LLMStatus, p doc.Provider) *doc.Cause {
 	allows := func(r doc.EgressRule) bool { return r.Allow != doc.CloudNever }
-	forAll := func(c doc.SpendingLimit) bool { return c.Type == "" && c.Source == "" }
 	switch {
 	case p.LAN:
 		return nil
-	case !slices.ContainsFunc(st.Settings.Policy.Rules, allows):
+	case !slices.ContainsFunc(st.Settings.Policy.For(p.Name).Rules, allows):
 		return doc.NewCause("model_no_rule", "%[1]s is enabled, but no policy rule allows sending data", "set one with recto llm policy invoice=redacted", p.Name)
-	case !slices.ContainsFunc(st.Settings.Caps, forAll):
+	case !slices.ContainsFunc(st.Settings.Caps, budget.IsOverall):
 		return doc.NewCause("model_no_cap", "%[1]s is enabled, but no overall spending limit is set", "set one with recto llm limits month=10", p.Name)
 	}
 	return nil

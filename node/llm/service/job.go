@@ -11,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/burst"
+	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/internal/pace"
 )
@@ -36,8 +37,9 @@ func (s *Service) MayHaveJobs() bool {
 	return len(enabledModels(settings)) > 0 || s.backlog.jobCount() > 0
 }
 
+// enabledModels returns the enabled models, except those that are asked about no type.
 func enabledModels(settings doc.LLMSettings) []doc.Provider {
-	return slices.DeleteFunc(slices.Clone(settings.Providers), func(p doc.Provider) bool { return !p.On })
+	return slices.DeleteFunc(slices.Clone(settings.Providers), func(p doc.Provider) bool { return !egress.IsInUse(settings, p) })
 }
 
 // RunJob sends the requests of r, a revision that awaits a model, and stores the result. If the requests have to wait,

@@ -50,11 +50,12 @@ func TestSetup(t *testing.T) {
 		}
 		settings := s.currentSettings()
 		p, _ := settings.Provider(doc.DefaultLLM)
-		if len(settings.Providers) != 2 || settings.Providers[0].On || !p.On || !p.Confirms || p.Ends != "" ||
+		if len(settings.Providers) != 2 || !settings.Providers[0].On || !settings.Providers[0].Standby || !p.On || !p.Confirms || p.Ends != "" ||
 			p.Abilities.Pictures != (send == doc.SendImages) {
 			t.Errorf("%s: the providers are %+v", send, settings.Providers)
 		}
-		if want := []doc.EgressRule{{Allow: send.Disclosure()}, never}; !slices.Equal(settings.Policy.Rules, want) {
+		want := []doc.EgressRule{{Provider: "far", Allow: doc.CloudText}, never, {Provider: p.Name, Allow: send.Disclosure()}}
+		if !slices.Equal(settings.Policy.Rules, want) {
 			t.Errorf("%s: the rules are %+v, want %+v", send, settings.Policy.Rules, want)
 		}
 		if want := (doc.SpendingLimits{{Per: doc.CapMonth, Micros: 5_000_000}, daily}); !slices.Equal(settings.Caps, want) {

@@ -1,0 +1,240 @@
+package egress
+
+import (
+	"encoding/json"
+	"math/rand/v2"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
+)
+
+func externalModel(name string) doc.Provider {
+	return doc.Provider{Name: name, Kind: doc.ProviderCompatible, URL: "https://llm.example/v1", Model: name, On: true, Confirms: true}
+}
+
+// newSettingsGate returns a gate that can only edit its settings. They have the local model small, and the external models
+// a and b, which may receive unredacted text.
+func newSettingsGate(t *testing.T) *Gate {
+	t.Helper()
+	g := &Gate{settings: NewSettings(settingtest.New())}
+	small := externalModel("small")
+	small.LAN, small.Confirms = true, false
+	mustEdit(t, g, func(s *doc.LLMSettings) {
+		s.Providers, s.Policy.Rules = []doc.Provider{small, externalModel("a"), externalModel("b")}, []doc.EgressRule{{Allow: doc.CloudPage}}
+	})
+	return g
+}
+
+// edit changes the settings as a client does.
+func edit(t *testing.T, g *Gate, change func(*doc.LLMSettings)) (doc.LLMSettings, error) {
+	t.Helper()
+	s, err := g.settings.Get()
+	if err != nil {
+		t.Fatal(err)
+	}
+	s = forClient(s)
+	change(&s)
+	return g.Set(t.Context(), s)
+}
+
+func mustEdit(t *testing.T, g *Gate, change func(*doc.LLMSettings)) doc.LLMSettings {
+	t.Helper()
+	s, err := edit(t, g, change)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+// dropNewMembers removes from s what release 0.14.0 does not know.
+func dropNewMembers(s *doc.LLMSettings) {
+	s.Routes = nil
+	for i := range s.Providers {
+		s.Providers[i].Standby = false
+	}
+	for i := range s.Policy.Rules {
+		s.Policy.Rules[i].Provider = ""
+	}
+	for i := range s.Caps {
+		s.Caps[i].Provider = ""
+	}
+	for i := range s.Wait {
+		s.Wait[i].Provider = ""
+	}
+}
+
+func TestInvalidRoutesAndRulesAreRefused(t *testing.T) {
+	t.Parallel()
+	g := newSettingsGate(t)
+	route := func(compare bool, models ...string) func(*doc.LLMSettings) {
+		return func(s *doc.LLMSettings) { s.Routes = []doc.ModelRoute{{Models: models, Compare: compare}} }
+	}
+	mustEdit(t, g, route(false, "a", "b"))
+	for want, change := range map[string]func(*doc.LLMSettings){
+		"has no model":         route(false),
+		"name a second model":  route(true, "a"),
+		"no model called c":    route(false, "a", "c"),
+		"names a twice":        route(false, "a", "b", "a"),
+		"listed twice":         func(s *doc.LLMSettings) { s.Routes = append(s.Routes, s.Routes...) },
+		"the same model":       func(s *doc.LLMSettings) { s.Providers[2].Model, s.Providers[2].URL = "a", "https://LLM.example/v1/" },
+		"b cannot be removed":  func(s *doc.LLMSettings) { s.Providers = s.Providers[:2] },
+		"no model called typo": func(s *doc.LLMSettings) { s.Caps[0].Provider = "typo" },
+		"no policy applies":    func(s *doc.LLMSettings) { SetRule(s, doc.EgressRule{Provider: "small", Allow: doc.CloudNever}) },
+	} {
+		if _, err := edit(t, g, change); doc.CodeOf(err) != doc.Invalid || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want an error with %q", err, want)
+		}
+	}
+	if err := g.RemoveRoute(t.Context(), "invoice"); doc.CodeOf(err) != doc.NotFound {
+		t.Errorf("removing a route that is not set: %v", err)
+	}
+}
+
+func TestRouteWarnings(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		models  string
+		compare bool
+		level   doc.DisclosureLevel // of a
+		want    []string
+	}{
+		{"small a b", false, doc.CloudPage, nil},
+		{"a small", true, doc.CloudPage, nil},
+		{"a small", false, doc.CloudPage, []string{"small may not confirm values and follows a"}},
+		{"small a", false, doc.CloudMasked, []string{"a receives only redacted text", "no model in the route for all types may confirm"}},
+		{"a b", true, doc.CloudNever, []string{"a may receive nothing", "cannot compare"}},
+		{"off", false, doc.CloudPage, []string{"off is disabled", "no usable model"}},
+	} {
+		s := mustEdit(t, newSettingsGate(t), func(s *doc.LLMSettings) {
+			s.Providers = append(s.Providers, externalModel("off"))
+			s.Providers[3].On, s.Routes = false, []doc.ModelRoute{{Models: strings.Fields(c.models), Compare: c.compare}}
+			SetRule(s, doc.EgressRule{Provider: "a", Allow: c.level})
+		})
+		if got := RouteWarnings(s); !slices.EqualFunc(got, c.want, strings.Contains) {
+			t.Errorf("%s with %s: got %q, want %q", c.models, c.level, got, c.want)
+		}
+	}
+}
+
+func TestDisclosureOf(t *testing.T) {
+	t.Parallel()
+	s := doc.LLMSettings{Routes: []doc.ModelRoute{{Type: "receipt"}}, Policy: doc.EgressPolicy{Rules: []doc.EgressRule{
+		{Provider: "a", Allow: doc.CloudImage}, {Provider: "b", Allow: doc.CloudNever}, {Type: "identity", Allow: doc.CloudNever},
+		{Type: "receipt", Allow: doc.CloudMasked}, {Source: "mail", Allow: doc.CloudMasked},
+	}}}
+	for typeName, want := range map[string]Disclosure{
+		// The model accepts no images.
+		"":        {doc.CloudPage, []doc.EgressRule{{Type: "identity", Allow: doc.CloudNever}, {Source: "mail", Allow: doc.CloudMasked}}},
+		"receipt": {Level: doc.CloudMasked},
+	} {
+		if got := DisclosureOf(s, externalModel("a"), typeName); !reflect.DeepEqual(got, want) {
+			t.Errorf("%q: got %+v, want %+v", typeName, got, want)
+		}
+	}
+}
+
+func addModelSettings(s *doc.LLMSettings) {
+	s.Providers[1].Standby = true
+	SetRule(s, doc.EgressRule{Provider: "b", Allow: doc.CloudImage})
+	s.Caps = append(s.Caps, doc.SpendingLimit{Per: doc.CapMonth, Provider: "b", Micros: 5})
+	s.Wait = []doc.DeferralRule{{Provider: "b", From: "20:00", Due: "07:00"}}
+}
+
+func TestEarlierClientKeepsWhatItDoesNotKnow(t *testing.T) {
+	t.Parallel()
+	g := newSettingsGate(t)
+	mustEdit(t, g, addModelSettings)
+	want := mustEdit(t, g, func(s *doc.LLMSettings) { s.Routes = []doc.ModelRoute{{Models: []string{"small", "b"}}} })
+	got := mustEdit(t, g, func(s *doc.LLMSettings) { dropNewMembers(s); s.MaxPages = 7 })
+	if want.MaxPages, want.Revision = 7, got.Revision; !reflect.DeepEqual(got, want) {
+		t.Errorf("got %+v, want %+v", got, want)
+	}
+	rules := []doc.EgressRule{{Allow: doc.CloudMasked}}
+	if got = mustEdit(t, g, func(s *doc.LLMSettings) { dropNewMembers(s); s.Policy.Rules = rules }); !slices.Equal(got.Policy.Rules, rules) {
+		t.Errorf("after replacing the rules for all documents, the rules are %+v", got.Policy.Rules)
+	}
+	// A current client can undo everything, also once there is no route.
+	mustEdit(t, g, func(s *doc.LLMSettings) { s.Routes = []doc.ModelRoute{} })
+	got = mustEdit(t, g, func(s *doc.LLMSettings) { s.Providers[1].Standby, s.Caps, s.Wait = false, s.Caps[:1], nil })
+	if got.Routes != nil || hasModelSettings(got) {
+		t.Errorf("the settings are %+v", got)
+	}
+}
+
+func TestRemovedModelLeavesNoConsent(t *testing.T) {
+	t.Parallel()
+	g := newSettingsGate(t)
+	mustEdit(t, g, func(s *doc.LLMSettings) { addModelSettings(s); s.Before = slices.Clone(s.Providers) })
+	got := mustEdit(t, g, func(s *doc.LLMSettings) { s.Providers = s.Providers[:2] })
+	if names := modelsWithRules(got); !slices.Equal(names, []string{"a"}) || len(got.Before) != 2 {
+		t.Errorf("the settings are %+v", got)
+	}
+	if got = mustEdit(t, g, func(s *doc.LLMSettings) { SetRule(s, doc.EgressRule{}) }); len(got.Policy.Rules) > 0 {
+		t.Errorf("after withdrawing the consent for all models, the rules are %+v", got.Policy.Rules)
+	}
+}
+
+func TestRoutesNeedUpgradedNodes(t *testing.T) {
+	t.Parallel()
+	g := newSettingsGate(t)
+	g.cfg.NodesWithoutRoutes = func() []string { return []string{"attic"} }
+	_, ruleErr := edit(t, g, addModelSettings)
+	for _, err := range []error{ruleErr, g.SetRoute(t.Context(), doc.ModelRoute{Models: []string{"a"}})} {
+		if doc.CodeOf(err) != doc.Invalid || !strings.Contains(err.Error(), "attic") {
+			t.Errorf("got %v, want a refusal that names the node", err)
+		}
+	}
+	mustEdit(t, g, func(s *doc.LLMSettings) { s.MaxPages = 7 })
+}
+
+func randomSettings(r *rand.Rand, s *doc.LLMSettings) {
+	pick := func(names ...string) string { return names[r.IntN(len(names))] }
+	s.Policy.Rules, s.Routes, s.Providers[1].Standby = nil, []doc.ModelRoute{}, r.IntN(5) == 0
+	for range r.IntN(5) {
+		s.Policy.Rules = append(s.Policy.Rules, doc.EgressRule{
+			Type: pick("", "", "invoice"), Field: pick("", "", "iban"), Source: pick("", "", "mail"), Provider: pick("", "a", "b"),
+			Allow: doc.CloudForms[r.IntN(len(doc.CloudForms))],
+		})
+	}
+	if r.IntN(3) == 0 {
+		s.Routes = []doc.ModelRoute{{Type: pick("", "invoice"), Models: []string{pick("small", "a", "b")}}}
+	}
+}
+
+// A node of release 0.14.0 reads the same entry after a downgrade, or during a rolling upgrade.
+func TestEarlierNodeSendsNoMoreThanIsAllowed(t *testing.T) {
+	t.Parallel()
+	g, r, sending := newSettingsGate(t), testenv.Rand(t, 1, 2), 0
+	for range 2000 {
+		s := mustEdit(t, g, func(s *doc.LLMSettings) { randomSettings(r, s) })
+		earlier, _ := setting.New[doc.LLMSettings](g.settings.state, stateKind, keySettings).Lookup()
+		dropNewMembers(&earlier)
+		for i, p := range s.Providers[1:] {
+			if !p.On {
+				t.Fatalf("%s is no longer enabled", p.Name)
+			}
+			for n := 0; n < 8 && earlier.Providers[i+1].On; n++ {
+				docType, field, source := []string{"receipt", "invoice"}[n&1], []string{"total", "iban"}[n>>1&1], []string{"http", "mail"}[n>>2]
+				allowed := s.Policy.For(p.Name).MaxDisclosure(docType, field, source)
+				if route, ok := s.RouteFor(docType); ok && !slices.Contains(route.Models, p.Name) || !ok && p.Standby {
+					allowed = doc.CloudNever
+				}
+				if sent := earlier.Policy.MaxDisclosure(docType, field, source); !sent.Within(allowed) {
+					raw, _ := json.Marshal(s)
+					t.Fatalf("%s receives %s of %s.%s@%s, but may receive %s: %s", p.Name, sent, docType, field, source, allowed, raw)
+				} else if sent != doc.CloudNever {
+					sending++
+				}
+			}
+		}
+	}
+	if sending == 0 {
+		t.Error("the earlier release never sends anything")
+	}
+}
