@@ -49,6 +49,32 @@ func (c *Client) SetLLMConfirms(ctx context.Context, provider string, confirms b
 	return c.send(ctx, http.MethodPut, cloudPath+"/providers/"+segment(provider)+"/confirms", doc.LLMConfirms{Confirms: confirms}, nil)
 }
 
+// LLMRoutes returns the routes of language models, with what each step has done and any warnings.
+func (c *Client) LLMRoutes(ctx context.Context) (doc.ModelRoutes, error) {
+	var out doc.ModelRoutes
+	err := c.get(ctx, cloudPath+"/routes", nil, &out)
+	return out, err
+}
+
+// SetLLMRoute sets the route for route.Type, or for all types if that is empty, and returns all routes.
+func (c *Client) SetLLMRoute(ctx context.Context, route doc.ModelRoute) (doc.ModelRoutes, error) {
+	var out doc.ModelRoutes
+	err := c.send(ctx, http.MethodPut, cloudPath+"/routes", route, &out)
+	return out, err
+}
+
+// RemoveLLMRoute removes the route of the named type, or the route for all types if docType is empty. It returns the
+// remaining routes.
+func (c *Client) RemoveLLMRoute(ctx context.Context, docType string) (doc.ModelRoutes, error) {
+	var out doc.ModelRoutes
+	q := url.Values{}
+	if docType != "" {
+		q.Set("type", docType)
+	}
+	err := c.call(ctx, request{method: http.MethodDelete, path: cloudPath + "/routes", query: q}, &out)
+	return out, err
+}
+
 // SetLLMKey sets the API key of an LLM provider on all nodes. An empty key removes it.
 func (c *Client) SetLLMKey(ctx context.Context, provider, key string) error {
 	return c.send(ctx, http.MethodPut, cloudPath+"/providers/"+segment(provider)+"/key", doc.LLMKey{Key: key}, nil)

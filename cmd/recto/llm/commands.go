@@ -14,11 +14,13 @@ var (
 		{Usage: "ls", Summary: "show the models, policy, spending limits and warnings (default)"},
 		{Usage: "setup", Summary: "choose a provider, API key, monthly limit and what may be sent, then test and enable the model. " +
 			"In a script, add --send and pipe the key into the command"},
+		{Usage: "route [NAME]…", Summary: "set the order in which models are asked, each only while a doubt remains. " +
+			"Without names, show the routes, what each model receives, and what each step has done"},
 		{Usage: "policy [TYPE.FIELD@SOURCE=LEVEL]…", Summary: "set what may be sent to external models: " +
 			"invoice=redacted all.iban=never all@folder=never. " +
-			"LEVEL is never, redacted-excerpt, redacted-crops, redacted, unredacted or images; an empty LEVEL removes the rule"},
+			"LEVEL is never, redacted-excerpt, redacted-crops, redacted, unredacted or images; an empty LEVEL removes the rule. With --model, the rules apply to that model only"},
 		{Usage: "limits [PERIOD.TYPE@SOURCE=AMOUNT]…", Summary: "set spending limits: month=10 day.receipt=0.50 month@folder=2. " +
-			"An empty AMOUNT removes the limit", Alias: "caps"},
+			"An empty AMOUNT removes the limit. With --model, only that model's requests count", Alias: "caps"},
 		{Usage: "stop", Summary: "stop all requests on all nodes immediately"},
 		{Usage: "resume", Summary: "allow requests again after stop"},
 	}
@@ -31,7 +33,7 @@ var (
 		{Usage: "approve NAME", Summary: "enable the model, and apply a change to another model or server"},
 		{Usage: "discard NAME", Summary: "discard the evaluation and the unapproved settings", Alias: "drop"},
 		{Usage: "rollback", Summary: "restore the model settings from before the last approval or replacement", Alias: "back"},
-		{Usage: "on NAME", Summary: "enable a model"},
+		{Usage: "on NAME", Summary: "enable a model, or end its standby"},
 		{Usage: "off NAME", Summary: "disable a model"},
 		{Usage: "confirms NAME on|off", Summary: "set whether values on which a model and Recto agree are accepted without review"},
 		{Usage: "validation", Summary: "show how many of each model's confirmations reviewers found right", Alias: "proof"},
@@ -47,7 +49,7 @@ var (
 		{Usage: "forecast N [TYPE]", Summary: "estimate the cost of N documents"},
 		{Usage: "pages [N|all]", Summary: "set how many pages of a document a model may receive"},
 		{Usage: "defer [TYPE@SOURCE:PRIORITY=FROM-DUE]…", Summary: "defer requests to certain hours: " +
-			"invoice=20:00-07:00 all:batch=22:00-06:00. Empty hours remove the rule", Alias: "wait"},
+			"invoice=20:00-07:00 all:batch=22:00-06:00. Empty hours remove the rule. With --model, only that model's requests wait", Alias: "wait"},
 		{Usage: "retry", Summary: "repeat the requests of the documents that no model could read", Alias: "again"},
 		{Usage: "release [TYPE]", Summary: "let the documents that wait for a model go on without it, with a warning in their results"},
 	}

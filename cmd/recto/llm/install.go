@@ -278,6 +278,11 @@ func (l localSetup) serve(ctx context.Context) error {
 
 // uninstall implements "recto llm local uninstall".
 func (l localSetup) uninstall(ctx context.Context) error {
+	if l.root == "" {
+		if err := checkNotInRoute(ctx, l.connect, localProviderName); err != nil {
+			return err
+		}
+	}
 	if !l.noService {
 		installed, err := l.service.Remove(ctx)
 		if err != nil {

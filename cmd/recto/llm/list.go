@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
@@ -42,9 +43,33 @@ func printLLMSettings(ctx context.Context, s cli.Session, c *client.Client, asJS
 	if len(settings.Providers)+len(settings.Policy.Rules)+len(status.Caps)+len(settings.Wait) == 0 && settings.MaxPages == 0 {
 		return nil // nothing is set up
 	}
+	if len(settings.Routes) > 0 {
+		printLine("routes")
+	}
+	for _, route := range settings.Routes {
+		printLine("  %s: %s", formatSelector(route.Type, "", ""), describeRoute(route))
+	}
+	printRules(printLine, status)
+	for _, w := range slices.Concat(status.Warnings, egress.RouteWarnings(settings)) {
+		printLine("! %s", w)
+	}
+	return nil
+}
+
+// forModel returns the note after a rule that applies only to the named model, or "" if model is empty.
+func forModel(model string) string {
+	if model == "" {
+		return ""
+	}
+	return " for " + model
+}
+
+// printRules prints the policy, the page limit, the spending limits and the deferral rules.
+func printRules(printLine func(format string, args ...any), status doc.LLMStatus) {
+	settings := status.Settings
 	printLine("policy for external models")
 	for _, r := range settings.Policy.Rules {
-		printLine("  %s=%s", formatSelector(r.Type, r.Field, r.Source), r.Allow.Name())
+		printLine("  %s=%s%s", formatSelector(r.Type, r.Field, r.Source), r.Allow.Name(), forModel(r.Provider))
 	}
 	if len(settings.Policy.Rules) == 0 {
 		printLine("  nothing may be sent; add a rule with recto llm policy invoice=redacted")
@@ -57,7 +82,8 @@ func printLLMSettings(ctx context.Context, s cli.Session, c *client.Client, asJS
 		if u.Reached {
 			reached = "; REACHED: the rest does not cover a request"
 		}
-		printLine("  %s=%s, %s of it spent%s", name, formatMicros(u.Micros, settings.Currency), formatMicros(u.Spent, settings.Currency), reached)
+		printLine("  %s=%s%s, %s of it spent%s", name, formatMicros(u.Micros, settings.Currency), forModel(u.Provider),
+			formatMicros(u.Spent, settings.Currency), reached)
 	}
 	if possible := status.Spent.PossibleMonth; possible > 0 {
 		printLine("  including up to %s of unconfirmed costs this month", formatMicros(possible, settings.Currency))
@@ -73,12 +99,8 @@ func printLLMSettings(ctx context.Context, s cli.Session, c *client.Client, asJS
 		if w.Priority != "" {
 			name += ":" + string(w.Priority)
 		}
-		printLine("  %s=%s-%s", name, w.From, w.Due)
+		printLine("  %s=%s-%s%s", name, w.From, w.Due, forModel(w.Provider))
 	}
-	for _, w := range status.Warnings {
-		printLine("! %s", w)
-	}
-	return nil
 }
 
 // printProviders prints a line for each LLM provider using printLine, and the current error of each enabled provider that
@@ -106,6 +128,11 @@ func printProviders(printLine func(format string, args ...any), status doc.LLMSt
 		}
 		if m.Confirms {
 			price += ", may confirm values"
+		}
+		if state == "on" && !egress.IsInUse(settings, m) {
+			price += ", on standby: no route names it"
+		} else if state == "on" && m.Standby {
+			price += ", on standby except in its routes"
 		}
 		printLine("  %-3s  %-12s %s, %s, %s, %s", state, m.Name, m.Model, m.URL, where, price+describeRateLimits(m.RateLimits))
 		if k := slices.IndexFunc(status.Models, func(c doc.Connection) bool { return state == "on" && c.Name == m.Name && c.Cause != nil }); k >= 0 {

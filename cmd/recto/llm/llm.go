@@ -35,6 +35,8 @@ type llmFlags struct {
 	// local holds the flags of install, serve and uninstall.
 	local localFlags
 	setup setupFlags
+	// removesRoute makes route remove a route.
+	removesRoute bool
 	// confirms is the choice whether a model that is being set up may confirm values, or nil if none was made.
 	confirms *bool
 }
@@ -44,9 +46,10 @@ func (f *llmFlags) register(fs *flag.FlagSet) {
 	f.fs = fs
 	f.local.register(fs)
 	f.setup.register(fs)
+	fs.BoolVar(&f.removesRoute, "remove", false, "route: remove the route")
 	fs.BoolVar(&f.provider.Confirms, "confirms", false, "add, setup: the model is large enough to confirm values (default: on for the large presets, and for every external model in setup)")
 	fs.StringVar(&f.provider.URL, "endpoint", "", "add, setup: base URL of the model's API, such as http://10.0.0.5:11434/v1; install: use the llama-server that already runs at this URL")
-	fs.StringVar(&f.provider.Model, "model", "", "add, setup, replace: the provider's name for the model; for Azure, the deployment; install, serve: a built-in model (default: granite-3.3-2b)")
+	fs.StringVar(&f.provider.Model, "model", "", "add, setup, replace: the provider's name for the model; for Azure, the deployment; install, serve: a built-in model (default: granite-3.3-2b); policy, limits, defer: the only model to which the rules apply")
 	fs.StringVar(&f.kind, "kind", "", "add: type of API, one of openai, azure or compatible")
 	fs.BoolVar(&f.provider.LAN, "lan", false, "add, setup: the model runs on your own network, so it is free and needs no policy rule")
 	fs.StringVar(&f.prices[0], "price-in", "", "add, setup, replace: price per million input tokens, such as 2.50")
@@ -96,6 +99,8 @@ func runLLM(ctx context.Context, s cli.Session, args []string, minArgs int) erro
 	switch {
 	case subcommand == "ls" && len(rest) == 0:
 		return printLLMSettings(ctx, s, c, f.asJSON)
+	case subcommand == "route":
+		return f.runRoute(ctx, s, c, rest)
 	case subcommand == "setup" && len(rest) == 0:
 		return f.setUpModel(ctx, s, c)
 	case subcommand == "confirms" && len(rest) == 2:
@@ -133,12 +138,10 @@ func runLLM(ctx context.Context, s cli.Session, args []string, minArgs int) erro
 			return err
 		}
 		return printLLMSettings(ctx, s, c, f.asJSON)
-	case subcommand == "policy" && len(rest) > 0:
-		return updateLLMSettings(ctx, s, c, func(settings *doc.LLMSettings) error { return setEgressRules(settings, rest) })
-	case subcommand == "limits" && len(rest) > 0:
-		return updateLLMSettings(ctx, s, c, func(settings *doc.LLMSettings) error { return setSpendingLimits(settings, rest) })
-	case subcommand == "defer" && len(rest) > 0:
-		return updateLLMSettings(ctx, s, c, func(settings *doc.LLMSettings) error { return setDeferralRules(settings, rest) })
+	case ruleSetters[subcommand] != nil && len(rest) > 0:
+		return updateLLMSettings(ctx, s, c, func(settings *doc.LLMSettings) error {
+			return ruleSetters[subcommand](settings, f.provider.Model, rest)
+		})
 	case subcommand == "pages" && len(rest) == 1:
 		return updateLLMSettings(ctx, s, c, func(settings *doc.LLMSettings) (err error) {
 			settings.MaxPages, err = parsePageLimit(rest[0])
@@ -146,7 +149,7 @@ func runLLM(ctx context.Context, s cli.Session, args []string, minArgs int) erro
 		})
 	case subcommand == "forecast" && (len(rest) == 1 || len(rest) == 2):
 		return printCostForecast(ctx, s, c, rest, f.asJSON)
-	case subcommand == "policy", subcommand == "limits", subcommand == "defer", subcommand == "pages" && len(rest) == 0:
+	case ruleSetters[subcommand] != nil, subcommand == "pages" && len(rest) == 0:
 		return printLLMSettings(ctx, s, c, f.asJSON)
 	case len(rest) == 1:
 		return f.runProviderCommand(ctx, s, c, subcommand, rest[0])
@@ -188,7 +191,7 @@ func (f *llmFlags) runProviderCommand(ctx context.Context, s cli.Session, c *cli
 				settings.Providers = slices.Delete(settings.Providers, i, i+1)
 				return nil
 			}
-			settings.Providers[i].On = subcommand == "on"
+			settings.Providers[i].On, settings.Providers[i].Standby = subcommand == "on", false
 			return nil
 		})
 	}

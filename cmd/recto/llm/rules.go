@@ -4,13 +4,13 @@ import (
 	"context"
 	"fmt"
 	"math"
-	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
@@ -41,23 +41,31 @@ func formatSelector(docType, field, source string) string {
 	return out
 }
 
+// ruleSetters holds the subcommands that edit rules. Each applies its arguments to the rules of the named model, or to
+// those of all models if model is empty.
+var ruleSetters = map[string]func(settings *doc.LLMSettings, model string, args []string) error{
+	"policy": setEgressRules, "limits": setSpendingLimits, "defer": setDeferralRules,
+}
+
+// modelFlag returns the flag that selects the rules of the named model, after a space, or "" for those of all models.
+func modelFlag(model string) string {
+	if model == "" {
+		return ""
+	}
+	return " --model " + model
+}
+
 // setEgressRules applies arguments such as invoice=redacted to the rules for what may be sent to an LLM. An empty
 // value removes the rule.
-func setEgressRules(settings *doc.LLMSettings, args []string) error {
+func setEgressRules(settings *doc.LLMSettings, model string, args []string) error {
 	for _, arg := range args {
 		selector, form, ok := strings.Cut(arg, "=")
 		if !ok {
 			return fmt.Errorf("invalid rule %q: use the form invoice=redacted", arg)
 		}
-		r := doc.EgressRule{Allow: doc.ParseDisclosure(form)}
+		r := doc.EgressRule{Allow: doc.ParseDisclosure(form), Provider: model}
 		r.Type, r.Field, r.Source = parseSelector(selector)
-		rules := &settings.Policy.Rules
-		*rules = slices.DeleteFunc(*rules, func(other doc.EgressRule) bool {
-			return other.Type == r.Type && other.Field == r.Field && other.Source == r.Source
-		})
-		if form != "" {
-			*rules = append(*rules, r)
-		}
+		egress.SetRule(settings, r)
 	}
 	return nil
 }
@@ -87,18 +95,16 @@ func describePageLimit(maxPages int) string {
 
 // setSpendingLimits applies arguments such as month=10 to the LLM spending limits. An empty amount removes the
 // limit.
-func setSpendingLimits(settings *doc.LLMSettings, args []string) error {
+func setSpendingLimits(settings *doc.LLMSettings, model string, args []string) error {
 	for _, arg := range args {
 		selector, amount, ok := strings.Cut(arg, "=")
 		if !ok {
 			return fmt.Errorf("invalid spending limit %q: use the form month=10", arg)
 		}
-		var c doc.SpendingLimit
+		c := doc.SpendingLimit{Provider: model}
 		// The first part is the period: day.receipt@folder.
 		c.Per, c.Type, c.Source = parseSelector(selector)
-		settings.Caps = slices.DeleteFunc(settings.Caps, func(other doc.SpendingLimit) bool {
-			return other.Per == c.Per && other.Type == c.Type && other.Source == c.Source
-		})
+		egress.RemoveLimit(settings, c)
 		if amount == "" {
 			continue
 		}
@@ -113,19 +119,17 @@ func setSpendingLimits(settings *doc.LLMSettings, args []string) error {
 
 // setDeferralRules updates the rules that allow LLM requests to be postponed. Each argument selects documents and
 // gives a time window, as in invoice=20:00-07:00. An argument with nothing after "=" removes the rule.
-func setDeferralRules(settings *doc.LLMSettings, args []string) error {
+func setDeferralRules(settings *doc.LLMSettings, model string, args []string) error {
 	for _, arg := range args {
 		selector, hours, ok := strings.Cut(arg, "=")
 		if !ok {
 			return fmt.Errorf("invalid rule %q: use the form invoice=20:00-07:00", arg)
 		}
-		var w doc.DeferralRule
+		w := doc.DeferralRule{Provider: model}
 		selector, priority, _ := strings.Cut(selector, ":")
 		w.Priority = doc.Priority(priority)
 		w.Type, _, w.Source = parseSelector(selector)
-		settings.Wait = slices.DeleteFunc(settings.Wait, func(other doc.DeferralRule) bool {
-			return other.Type == w.Type && other.Source == w.Source && other.Priority == w.Priority
-		})
+		egress.RemoveDeferral(settings, w)
 		if hours == "" {
 			continue
 		}

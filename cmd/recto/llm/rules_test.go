@@ -12,21 +12,21 @@ import (
 func TestCloud_RulesAndCapsAsTyped(t *testing.T) {
 	t.Parallel()
 	now := doc.LLMSettings{Caps: doc.SpendingLimits{{Per: doc.CapMonth, Micros: 10_000_000}}}
-	if err := setEgressRules(&now, []string{"invoice=text", "all.iban=never", "@folder=never", "invoice=crop", "receipt=text", "receipt="}); err != nil {
+	if err := setEgressRules(&now, "", []string{"invoice=text", "all.iban=never", "@folder=never", "invoice=crop", "receipt=text", "receipt="}); err != nil {
 		t.Fatal(err)
 	}
 	want := []doc.EgressRule{{Field: "iban", Allow: doc.CloudNever}, {Source: "folder", Allow: doc.CloudNever}, {Type: "invoice", Allow: doc.CloudCrop}}
 	if !slices.Equal(now.Policy.Rules, want) {
 		t.Errorf("rules %+v", now.Policy.Rules)
 	}
-	if err := setSpendingLimits(&now, []string{"month=5", "day.receipt=0,50", "day@folder=2", "day@folder="}); err != nil {
+	if err := setSpendingLimits(&now, "", []string{"month=5", "day.receipt=0,50", "day@folder=2", "day@folder="}); err != nil {
 		t.Fatal(err)
 	}
 	if caps := (doc.SpendingLimits{{Per: doc.CapMonth, Micros: 5_000_000}, {Per: doc.CapDay, Type: "receipt", Micros: 500_000}}); !slices.Equal(now.Caps, caps) {
 		t.Errorf("caps %+v", now.Caps)
 	}
 	for _, bad := range []string{"month=much", "month", "month=-1", "month=NaN"} {
-		if err := setSpendingLimits(&now, []string{bad}); err == nil {
+		if err := setSpendingLimits(&now, "", []string{bad}); err == nil {
 			t.Errorf("%q is taken", bad)
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
@@ -23,7 +24,7 @@ type setupFlags struct{ provider, limit, send, pages string }
 // register defines the flags on flags.
 func (f *setupFlags) register(flags *flag.FlagSet) {
 	flags.StringVar(&f.provider, "provider", "", "setup: openai, azure, or compatible for any other server with OpenAI's API (default: openai)")
-	flags.StringVar(&f.limit, "limit", "", "setup: monthly spending limit, such as 10 (default: the current limit, at first 10 USD)")
+	flags.StringVar(&f.limit, "limit", "", "setup: monthly spending limit of all external models together, such as 10 (default: the current limit, at first 10 USD)")
 	flags.StringVar(&f.send, "send", "", "setup: what the model may receive, one of redacted (text), unredacted (text), or images (unredacted text and page images)")
 	flags.StringVar(&f.pages, "pages", "", "setup: how many pages of a document the model may receive, or all (default: the current limit, at first all)")
 }
@@ -151,7 +152,7 @@ func (f *llmFlags) askSetup(ctx context.Context, prompter *cli.Prompter, status 
 	}
 	current := ""
 	for _, c := range status.Settings.Caps {
-		if c.Per == doc.CapMonth && c.Type == "" && c.Source == "" {
+		if egress.IsMonthlyLimit(c) {
 			current = strings.TrimSpace(formatMicros(c.Micros, ""))
 		}
 	}
@@ -194,16 +195,13 @@ func (q *questions) choose(ctx context.Context, answer *string, menu, fallback s
 	})
 }
 
-// consentTexts describe the choices of consent.
-var consentTexts = map[doc.LLMConsent]string{doc.SendRedacted: "redacted text", doc.SendText: "unredacted text", doc.SendImages: "unredacted text and page images"}
-
 // printSetup prints what a setup has changed, and what limits its effect.
 func printSetup(w io.Writer, result doc.LLMSetupResult) error {
 	p := result.Provider
 	if err := printProviderTest(w, result.Test); err != nil {
 		return err
 	}
-	lines := []string{fmt.Sprintf("%s is enabled at %s, and may receive %s", p.Name, p.URL, consentTexts[result.Send])}
+	lines := []string{fmt.Sprintf("%s is enabled at %s, and may receive %s", p.Name, p.URL, disclosureTexts[result.Send.Disclosure()])}
 	if !p.LAN {
 		lines[0] += fmt.Sprintf(", for at most %s a month", formatMicros(result.MonthlyLimit, result.Currency))
 	}
@@ -222,11 +220,12 @@ func printSetup(w io.Writer, result doc.LLMSetupResult) error {
 		lines = append(lines, "no policy or spending limit applies to a local model, so make sure that its server does not forward requests to a cloud")
 	}
 	for _, name := range result.Disabled {
-		lines = append(lines, fmt.Sprintf("! %s was disabled, because your consent does not cover it; to use it too, run: recto llm models on %s", name, name))
+		lines = append(lines, fmt.Sprintf("! %s is now on standby, and is asked only where a route names it; to use both, run: recto llm route %[1]s %s", name, p.Name))
 	}
 	for _, r := range result.Stricter {
 		selector := formatSelector(r.Type, r.Field, r.Source)
-		lines = append(lines, fmt.Sprintf("! the stricter rule %s=%s still applies; to remove it, run: recto llm policy %s=", selector, r.Allow.Name(), selector))
+		lines = append(lines, fmt.Sprintf("! the stricter rule %s=%s still applies; to remove it, run: recto llm policy%s %s=",
+			selector, r.Allow.Name(), modelFlag(r.Provider), selector))
 	}
 	for _, warning := range result.Warnings {
 		lines = append(lines, "! "+warning)
