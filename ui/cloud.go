@@ -40,6 +40,10 @@ type LLMSettings struct {
 	SetUp        *LLMSetupResult // the user has just set up a model
 	DefaultModel string          // the model that the setup uses unless another is entered
 
+	Routing   ModelRouting
+	RouteForm *RouteForm // the form for a route is open, with these values
+	Deferrals []DeferralRule
+
 	Models  []LLMModel
 	Editing *LLMModel // the form for this model is open
 	Rules   []EgressRule
@@ -68,7 +72,7 @@ type LLMSetupResult struct {
 	Name     string
 	Confirms bool     // its agreement accepts values
 	Stricter bool     // existing rules allow less than the user chose
-	Disabled []string // other external models
+	Disabled []string // other external models, which are now on standby
 }
 
 // LLMModel is a configured LLM provider and model.
@@ -91,6 +95,11 @@ type LLMModel struct {
 	Why string
 	// when that state began
 	Since time.Time
+
+	Standby  bool // the model is asked only where a route names it
+	IsUnused bool // the model is enabled, but is asked about no type
+	// MonthlyLimit is the model's own monthly limit in Currency, as a decimal, or empty.
+	MonthlyLimit, Currency string
 
 	Redacted bool // Confirms has no effect, because the policy allows the model no unredacted text
 
@@ -133,6 +142,7 @@ type TrialPlan struct {
 	Documents, Of int
 	// Most is the maximum cost, formatted. Why is set if there is nothing to evaluate, and gives the reason.
 	Most, Why string
+	Route     *RouteForm // the route to evaluate, or nil for a single model
 }
 
 // LLMForecast predicts the LLM requests, time and cost for a number of documents, based on the most recent
@@ -156,6 +166,10 @@ type ModelTrial struct {
 	Ended, Approved bool
 	Cost, Error     string
 	Fields          []EvaluationField
+
+	Route               *RouteForm // the evaluated route, or nil for a single model
+	Steps               []RouteStep
+	Passed, PassedWrong int // as in doc.Evaluation
 }
 
 // EvaluationField holds an LLM's evaluation counts for one field.
@@ -166,9 +180,9 @@ type EvaluationField struct {
 	Right, Wrong, None, Accepted, Missed int
 }
 
-// LLMSelector describes what a rule or limit applies to: the titles of a document type and a field, and an intake
-// channel. An empty part matches everything.
-type LLMSelector struct{ Type, Field, Source string }
+// LLMSelector describes what a rule or limit applies to: the titles of a document type and a field, an intake
+// channel and a model. An empty part matches everything.
+type LLMSelector struct{ Type, Field, Source, Model string }
 
 // EgressRule is a rule for what data may be sent to an LLM.
 type EgressRule struct {

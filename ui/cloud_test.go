@@ -53,6 +53,8 @@ func (a *asked) Status() (doc.LLMStatus, error) {
 	return doc.LLMStatus{Settings: a.settings, Trials: a.trials, Stopped: a.stopped, Spent: a.spent, Caps: a.caps, Models: models, Unanswered: a.unanswered, Backlog: a.backlog}, nil
 }
 
+func (*asked) Routes(context.Context) (doc.ModelRoutes, error) { return doc.ModelRoutes{}, nil }
+
 func (a *asked) Stop(_ context.Context, by string) error {
 	a.mu.Lock()
 	defer a.mu.Unlock()

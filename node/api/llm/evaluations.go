@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 	"net/url"
+	"strings"
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
@@ -128,6 +129,10 @@ func evaluationViews(status doc.LLMStatus, names titles) []ui.ModelTrial {
 		view := ui.ModelTrial{
 			Name: t.Provider, Model: t.Model, At: t.At, Documents: t.Documents, Asked: t.Asked, Ended: t.Ended, Approved: t.Approved,
 			Cost: formatMicros(t.Cost.Micros, status.Settings.Currency), Error: t.Error,
+		}
+		if t.Route != nil {
+			view.Name, view.Route, view.Passed, view.PassedWrong = strings.Join(t.Route.Models, ", "), routeForm(*t.Route), t.Passed, t.PassedWrong
+			view.Steps = stepViews(t.Steps, status.Settings.Currency, names)
 		}
 		for _, f := range t.Fields {
 			view.Fields = append(view.Fields, ui.EvaluationField{Type: names.ofType(f.Type), Field: names.ofField(f.Type, f.Field), Right: f.Right, Wrong: f.Wrong, None: f.None, Accepted: f.Accepted, Missed: f.Missed})

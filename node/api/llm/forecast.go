@@ -35,6 +35,9 @@ func (h handlers) settingsPage(r *api.Request) error {
 	if r.Query("setup") != "" {
 		return h.renderPage(r, ui.LLMSettings{Setup: setupForm(nil)})
 	}
+	if r.Query("route") != "" {
+		return h.editRoutePage(r, r.Query("type"))
+	}
 	if r.Query("documents") == "" {
 		return h.renderPage(r, ui.LLMSettings{})
 	}

@@ -39,6 +39,7 @@ type Gate interface {
 	// ReleaseBacklog lets waiting documents go on without a model's answer.
 	ReleaseBacklog(ctx context.Context, selected doc.LLMRelease) (doc.LLMReleaseResult, error)
 
+	Router
 	Evaluator
 	// Entries returns egress ledger entries, newest first, for one document or, if id is empty, for all.
 	Entries(ctx context.Context, id doc.ID, limit int) ([]doc.EgressEntry, error)
@@ -78,7 +79,7 @@ type Types func(context.Context) ([]doc.Type, error)
 // Routes returns the API routes and the settings page for LLM providers and the egress ledger.
 func Routes(gate Gate, types Types) []api.Route {
 	h := handlers{gate, types}
-	return slices.Concat(h.pageRoutes(), h.evaluationRoutes(), []api.Route{
+	return slices.Concat(h.pageRoutes(), h.routerRoutes(), h.evaluationRoutes(), []api.Route{
 		{Method: "GET", Path: cloudPath, Perm: auth.StatusRead, Handle: h.getStatus, Summary: "Get the LLM settings and status", Answer: doc.LLMStatus{}},
 		{Method: "GET", Path: cloudPath + "/forecast", Perm: auth.StatusRead, Long: true, Handle: h.getForecast, Summary: "Forecast LLM costs", Answer: doc.ModelForecast{}, Query: []api.Query{
 			{Name: "documents", About: "Number of documents to forecast. Must be given."}, {Name: "type", About: "Base the forecast only on documents of this type."},

@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -24,7 +25,7 @@ const (
 // pageRoutes returns the routes of the LLM settings page and its forms.
 func (h handlers) pageRoutes() []api.Route {
 	form := func(path, action, about string, do func(*api.Request, url.Values) error) api.Route {
-		isLong := slices.Contains([]string{"cloud.test", "cloud.trial", "cloud.again", "cloud.release", "cloud.setup"}, action)
+		isLong := slices.Contains([]string{"cloud.test", "cloud.trial", "cloud.again", "cloud.release", "cloud.setup", actionSetRoute}, action)
 		return api.Route{Method: "POST", Path: "/cloud" + path, Perm: auth.Maintain, Page: true, Action: action, Summary: about, Long: isLong, Handle: func(r *api.Request) error {
 			v, err := r.Form()
 			if err == nil {
@@ -76,6 +77,13 @@ func (h handlers) pageRoutes() []api.Route {
 		form("/models/:name/on", "cloud.set", "Enable an LLM provider", func(r *api.Request, _ url.Values) error { return h.switchModel(r, true) }),
 		form("/models/:name/off", "cloud.set", "Disable an LLM provider", func(r *api.Request, _ url.Values) error { return h.switchModel(r, false) }),
 		form("/models/:name/remove", "cloud.set", "Remove an LLM provider", h.removeModel),
+		form("/routes", actionSetRoute, "Set a route of LLMs", h.setRouteForm),
+		form("/routes/remove", actionRemoveRoute, "Remove a route of LLMs", func(r *api.Request, v url.Values) error {
+			return h.removeRoute(r, v.Get("type"))
+		}),
+		form("/routes/plan", "cloud.test", "Estimate the cost of evaluating a route of LLMs", h.planRouteEvaluationForm),
+		form("/routes/try", "cloud.trial", "Start evaluating a route of LLMs", h.startRouteEvaluationForm),
+		form("/deferral", "cloud.set", "Set a time window for LLM requests", h.setDeferralRule),
 		form("/rules", "cloud.set", "Set a disclosure rule", h.setEgressRule),
 		form("/pages", "cloud.set", "Set the page limit of LLM requests", h.setPageLimit),
 		form("/caps", "cloud.set", "Set the monthly spending limit", h.setMonthlyLimit),
@@ -198,9 +206,11 @@ func (h handlers) updateProvider(r *api.Request, fn func(settings *doc.LLMSettin
 	})
 }
 
-// switchModel enables or disables the provider named in the path.
+// switchModel enables or disables the provider named in the path, and ends its standby.
 func (h handlers) switchModel(r *api.Request, on bool) error {
-	return h.updateProvider(r, func(settings *doc.LLMSettings, i int) { settings.Providers[i].On = on })
+	return h.updateProvider(r, func(settings *doc.LLMSettings, i int) {
+		settings.Providers[i].On, settings.Providers[i].Standby = on, false
+	})
 }
 
 // removeModel removes the LLM provider named in the URL path from the settings.
@@ -210,15 +220,12 @@ func (h handlers) removeModel(r *api.Request, _ url.Values) error {
 	})
 }
 
-// setEgressRule replaces the rule for what may be sent to an LLM for the form's document type. An empty form
-// removes the rule.
+// setEgressRule replaces the rule for what may be sent to an LLM for the form's document type and model. An empty
+// level removes the rule.
 func (h handlers) setEgressRule(r *api.Request, form url.Values) error {
-	rule := doc.EgressRule{Type: form.Get("type"), Allow: doc.DisclosureLevel(form.Get("form"))}
+	rule := doc.EgressRule{Type: form.Get("type"), Allow: doc.DisclosureLevel(form.Get("form")), Provider: form.Get("model")}
 	return h.updateSettings(r, func(settings *doc.LLMSettings) error {
-		settings.Policy.Rules = slices.DeleteFunc(settings.Policy.Rules, func(o doc.EgressRule) bool { return o.Type == rule.Type && o.Field == "" && o.Source == "" })
-		if rule.Allow != "" {
-			settings.Policy.Rules = append(settings.Policy.Rules, rule)
-		}
+		egress.SetRule(settings, rule)
 		return nil
 	})
 }
@@ -237,15 +244,29 @@ func (h handlers) setPageLimit(r *api.Request, form url.Values) (err error) {
 	})
 }
 
-// setMonthlyLimit replaces the overall monthly spending limit with the form's amount.
-func (h handlers) setMonthlyLimit(r *api.Request, form url.Values) error {
-	micros, err := parseAmount(form.Get("month"))
-	if err != nil {
+// setMonthlyLimit replaces the monthly spending limit of the form's model, or else the overall one. An empty amount
+// removes the limit of a model.
+func (h handlers) setMonthlyLimit(r *api.Request, form url.Values) (err error) {
+	limit := doc.SpendingLimit{Per: doc.CapMonth, Provider: form.Get("model")}
+	isRemoval := limit.Provider != "" && strings.TrimSpace(form.Get("month")) == ""
+	if limit.Micros, err = parseAmount(form.Get("month")); err != nil && !isRemoval {
 		return err
 	}
 	return h.updateSettings(r, func(settings *doc.LLMSettings) error {
-		settings.Caps = slices.DeleteFunc(settings.Caps, func(o doc.SpendingLimit) bool { return o.Per == doc.CapMonth && o.Type == "" && o.Source == "" })
-		settings.Caps = append(settings.Caps, doc.SpendingLimit{Per: doc.CapMonth, Micros: micros})
+		if egress.RemoveLimit(settings, limit); !isRemoval {
+			settings.Caps = append(settings.Caps, limit)
+		}
+		return nil
+	})
+}
+
+// setDeferralRule replaces the time window for the form's document type and model. Empty times remove it.
+func (h handlers) setDeferralRule(r *api.Request, form url.Values) error {
+	rule := doc.DeferralRule{Type: form.Get("type"), Provider: form.Get("model"), From: form.Get("from"), Due: form.Get("due")}
+	return h.updateSettings(r, func(settings *doc.LLMSettings) error {
+		if egress.RemoveDeferral(settings, rule); rule.From != "" || rule.Due != "" {
+			settings.Wait = append(settings.Wait, rule)
+		}
 		return nil
 	})
 }

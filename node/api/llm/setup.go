@@ -27,7 +27,7 @@ func (h handlers) runSetup(r *api.Request, setup doc.LLMSetup) (doc.LLMSetupResu
 		detail += " limit=" + formatMicros(out.MonthlyLimit, out.Currency)
 	}
 	if len(out.Disabled) > 0 {
-		detail += " disabled=" + strings.Join(out.Disabled, ",")
+		detail += " standby=" + strings.Join(out.Disabled, ",")
 	}
 	r.SetAuditSubject(out.Provider.Name)
 	r.SetAuditDetail(detail)

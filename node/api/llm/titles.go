@@ -33,6 +33,6 @@ func (all titles) ofField(docType, name string) string {
 }
 
 // selector returns what a disclosure rule or spending limit applies to.
-func (all titles) selector(docType, field, source string) ui.LLMSelector {
-	return ui.LLMSelector{Type: all.ofType(docType), Field: all.ofField(docType, field), Source: source}
+func (all titles) selector(docType, field, source, model string) ui.LLMSelector {
+	return ui.LLMSelector{Type: all.ofType(docType), Field: all.ofField(docType, field), Source: source, Model: model}
 }

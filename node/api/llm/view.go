@@ -39,6 +39,9 @@ func (h handlers) renderPage(r *api.Request, view ui.LLMSettings) error {
 	view.Waiting, view.StallCause = st.Backlog.Waiting+st.Backlog.Deferred, r.Translate(st.Backlog.Cause)
 	addModels(r, &view, st)
 	addRulesAndLimits(&view, st, names)
+	if err := h.addRoutes(r, &view, st.Settings, names); err != nil {
+		return err
+	}
 	if view.Setup == nil && len(view.Models) == 0 {
 		view.Setup = setupForm(nil)
 	}
@@ -75,8 +78,9 @@ func addModels(r *api.Request, view *ui.LLMSettings, st doc.LLMStatus) {
 	for n, p := range slices.Concat(s.Providers, s.Trying) {
 		m := ui.LLMModel{Name: p.Name, Model: p.Model, At: p.URL, Changed: n >= len(s.Providers), LAN: p.LAN, DefaultTimeout: defaultTimeoutSeconds(p.LAN)}
 		m.On, m.Confirms = p.On && !m.Changed, p.Confirms
-		m.Retiring, m.Successor = m.On && egress.IsRetiring(p, time.Now()), p.Successor
-		m.Redacted = p.Confirms && !p.LAN && !allowsUnredacted(s.Policy)
+		m.IsUnused, m.Standby, m.Currency = m.On && !egress.IsInUse(s, p), m.On && p.Standby, s.Currency
+		m.Retiring, m.Successor = m.On && !m.IsUnused && egress.IsRetiring(p, time.Now()), p.Successor
+		m.Redacted = p.Confirms && !p.LAN && !allowsUnredacted(s.Policy.For(p.Name))
 		m.Concurrent, m.RequestsPerMinute, m.TokensPerMinute = p.RateLimits.Concurrent, p.RateLimits.RequestsPerMinute, p.RateLimits.TokensPerMinute
 		if p.TimeoutSeconds > 0 {
 			m.Timeout = strconv.Itoa(p.TimeoutSeconds)
@@ -110,17 +114,31 @@ func addRulesAndLimits(view *ui.LLMSettings, st doc.LLMStatus, names titles) {
 	if st.Spent.PossibleMonth > 0 {
 		view.PossibleCost = formatMicros(st.Spent.PossibleMonth, view.Currency)
 	}
-	for _, rule := range st.Settings.Policy.Rules {
-		view.Rules = append(view.Rules, ui.EgressRule{LLMSelector: names.selector(rule.Type, rule.Field, rule.Source), Form: string(rule.Allow)})
-	}
+	view.Rules = ruleViews(st.Settings.Policy.Rules, names)
 	for _, c := range st.Caps {
 		view.Caps = append(view.Caps, ui.SpendingLimit{
-			LLMSelector: names.selector(c.Type, "", c.Source), Per: c.Per, Amount: formatMicros(c.Micros, view.Currency), Spent: formatMicros(c.Spent, view.Currency),
+			LLMSelector: names.selector(c.Type, "", c.Source, c.Provider), Per: c.Per,
+			Amount: formatMicros(c.Micros, view.Currency), Spent: formatMicros(c.Spent, view.Currency),
 		})
-		if c.Per == doc.CapMonth && c.Type == "" && c.Source == "" {
-			view.MonthlyLimit = strings.TrimSpace(formatMicros(c.Micros, ""))
+		switch amount := strings.TrimSpace(formatMicros(c.Micros, "")); {
+		case egress.IsMonthlyLimit(c.CloudCap):
+			view.MonthlyLimit = amount
+		case view.Editing != nil && c.CloudCap == doc.SpendingLimit{Per: doc.CapMonth, Provider: view.Editing.Name, Micros: c.Micros}:
+			view.Editing.MonthlyLimit = amount
 		}
 	}
+	for _, w := range st.Settings.Wait {
+		selector := names.selector(w.Type, "", w.Source, w.Provider)
+		view.Deferrals = append(view.Deferrals, ui.DeferralRule{LLMSelector: selector, Priority: string(w.Priority), From: w.From, Due: w.Due})
+	}
+}
+
+// ruleViews converts disclosure rules to their view models.
+func ruleViews(rules []doc.EgressRule, names titles) (out []ui.EgressRule) {
+	for _, r := range rules {
+		out = append(out, ui.EgressRule{LLMSelector: names.selector(r.Type, r.Field, r.Source, r.Provider), Form: string(r.Allow)})
+	}
+	return out
 }
 
 // usageTable returns the view of how many documents needed an LLM request, with a row per type and a cell per

@@ -9,7 +9,11 @@ operations:
   PUT /api/v1/cloud: Replaces all LLM settings. Get the current settings first and send them back with your changes.
   POST /api/v1/cloud/setup: >-
     Tests the model without document data and enables it. If the test fails, nothing changes. For an external model it replaces
-    the overall monthly limit and the rule for all documents, and disables other external models. Other limits and rules stay.
+    the overall monthly limit and the model's rule for all documents. Other external models keep their consent, and go on standby
+    unless a route applies to all types. Other limits and rules stay.
+  GET /api/v1/cloud/routes: Includes what each step has done with recent documents.
+  PUT /api/v1/cloud/routes: Replaces the route of the same type. Each external model receives only what the policy allows it. All nodes must run version 0.15.0 or later.
+  DELETE /api/v1/cloud/routes: The type then follows the route for all types. Without that route, the enabled models that are not on standby stand in for each other.
   POST /api/v1/cloud/providers/{name}/replace: >-
     Tests the successor without document data, and changes nothing if the test fails. The endpoint, API key, policy, spending limits,
     rate limits and timeout stay, and waiting documents resume. A rollback undoes the replacement.
@@ -37,7 +41,8 @@ schemas:
   doc.CloudSettings:
     description: The LLM settings.
     properties:
-      providers: The models, in the order in which they are tried. On-premises models come first.
+      providers: The models. A model that a route names cannot be removed.
+      routes: The routes of models. If a PUT request lacks this member, the routes stay, and so do the standby of models and the provider of unchanged rules. An empty list removes the routes.
       trying: Changed models that await approval. Until then the entry of the same name in providers is used.
       before: The models before the last approval, for rollback.
       policy: Which data may be sent to external providers.
@@ -57,7 +62,7 @@ schemas:
       url: Base URL, such as https://api.openai.com/v1.
       model: Model name; for Azure, the deployment name.
       "on": True if the model is enabled.
-      lan: True for an on-premises model. It is tried first, is exempt from the policy and must not have a public address.
+      lan: True for an on-premises model. It is exempt from the policy, and must not have a public address.
       abilities: Features that the model supports.
       prices: Prices. Without them, no request is sent to an external provider.
       pictures: Token cost of images. Without it, no image is sent to an external provider.
@@ -66,6 +71,35 @@ schemas:
       timeout_seconds: "Time limit for one request, at most 3600. Default: 600 for a local model, 30 for an external one."
       rate_limits: Limits on the requests of the whole cluster to this model.
       confirms: True if the model is an independent second reader. A value on which it agrees with local extraction is accepted.
+      standby: True if the model is asked only where a route names it.
+  doc.ModelRoute:
+    description: The order in which LLMs are asked. A further model is asked only while a doubt remains, or if the one before has failed.
+    properties:
+      type: Document type. Absent for all types without a route of their own.
+      models: Names of the models, in order.
+      compare: True if two models always read the document. Each difference is a doubt.
+  doc.ModelRoutes:
+    description: The routes of LLMs, and what their steps have done.
+    properties:
+      routes: The routes that are set.
+      default: Names of the models that stand in for each other where no route applies.
+      steps: The results of each step.
+      since: Start of the period that steps covers.
+      currency: ISO 4217 currency code of the costs.
+      warnings: Reasons why a route does less than may be expected.
+  doc.StepStatistics:
+    description: What one step of a route has done.
+    properties:
+      type: Document type of the route. Absent for all other types.
+      step: Position in the route, from 1.
+      provider: Name of the model.
+      asked: Number of documents about which the model was asked.
+      failed: Number of those for which it gave no usable answer.
+      micros: Cost of the step, in millionths of the currency.
+      ended: Number of documents whose result contains this step's answer.
+      agreed: Number of those in which the answer repeats an earlier one.
+      reviewed: Number of the documents that ended here and were reviewed.
+      corrected: Number of those in which a value was wrong.
   doc.LLMSetup:
     description: Everything that is needed to test an LLM and enable it.
     properties:
@@ -114,7 +148,7 @@ schemas:
       currency: ISO 4217 currency code of the limit.
       test: Result of the connection test.
       stricter: Existing rules that allow less than was chosen, and still apply.
-      disabled: Names of other external models that were disabled.
+      disabled: Names of other external models that were put on standby.
       warnings: Warnings for the administrator.
   doc.LLMReplacement:
     description: The model that takes the place of another one at the same endpoint.
@@ -166,6 +200,7 @@ schemas:
       type: Document type. Empty matches all.
       field: Field name. Empty matches all.
       source: Channel, such as http or folder. Empty matches all.
+      provider: Name of the only model to which the rule applies. Absent for all external models.
       allow: "Disclosure level. Responses have the code in brackets, and requests may have either: never, redacted-excerpt (text), redacted-crops (crop), redacted (masked), unredacted (page) or images (image)."
   doc.SpendingLimit:
     description: A spending limit for the whole cluster. Every limit that matches a request applies.
@@ -173,6 +208,7 @@ schemas:
       per: "Period: day or month, in UTC."
       type: Document type. Empty matches all.
       source: Channel. Empty matches all.
+      provider: Name of the only model whose requests count. Absent for all models.
       micros: Limit in millionths of the configured currency.
   doc.DeferralRule:
     description: A daily time window to which the LLM requests of matching documents are deferred.
@@ -180,6 +216,7 @@ schemas:
       type: Document type. Empty matches all.
       source: Channel. Empty matches all.
       priority: Priority with which the document was submitted. Absent matches all.
+      provider: Name of the only model whose requests are deferred. Absent for all models.
       from: Start of the window in local time, such as 20:00.
       due: Local time beyond which no document waits, such as 06:00.
   doc.Cost:
