@@ -62,6 +62,8 @@ func (a *asked) Stop(_ context.Context, by string) error {
 	return nil
 }
 
+func (*asked) RouteEvaluations() ([]doc.Evaluation, error) { return nil, nil }
+
 func (a *asked) Resume(context.Context) error {
 	a.mu.Lock()
 	defer a.mu.Unlock()

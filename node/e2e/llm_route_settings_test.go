@@ -58,7 +58,8 @@ func TestRouteSettingsInTheBrowser(t *testing.T) {
 		t.Fatalf("the routes are %+v", got)
 	}
 
-	p.awaitLetters(p.uploadLetter(1, doc.Normal))
+	letter := p.uploadLetter(1, doc.Normal)
+	p.awaitLetters(letter)
 	p.command("", "llm", "route", "compatible-gpt-4o", "--type", "receipt")
 	b.do("limit one model", chromedp.Navigate(site+"/cloud?edit=compatible-gpt-4o"), chromedp.SendKeys(chromedp.CSS("#add [name=month]"), "3\r"))
 	shows("main", "All types · compatible-gpt-4o")
@@ -68,7 +69,7 @@ func TestRouteSettingsInTheBrowser(t *testing.T) {
 	shows("#deferral dl", "compatible-gpt-4o20:00–07:00")
 	shows("#steps tbody", "1. local-small-local")
 	shows("#routes .notice", "receives only redacted text")
-	eval[bool](b, `document.querySelector('#routes').scrollIntoView() ?? true`)
+	eval[bool](b, `document.querySelector('#routes').scrollIntoView(), true`)
 	b.shot("llm-routes")
 	var status doc.LLMStatus
 	p.ask(http.MethodGet, "/api/v1/llm", "", http.StatusOK, &status)
@@ -83,6 +84,19 @@ func TestRouteSettingsInTheBrowser(t *testing.T) {
 	if !slices.ContainsFunc(audit.Deeds, func(e doc.AuditEvent) bool { return e.About == "receipt" && strings.Contains(e.Detail, "gpt-4o") }) {
 		t.Errorf("the audit log has %+v", audit.Deeds)
 	}
+
+	p.review(letter, `{"fields":{"summary":"Another summary"},"approve":true}`)
+	b.do("evaluate the route", chromedp.Navigate(site+"/cloud?route=1"), chromedp.Click(chromedp.CSS("#route [formaction]")),
+		chromedp.Click(chromedp.CSS(`[action="/cloud/routes/try"] button`)), chromedp.WaitReady(chromedp.CSS("[data-trial]")))
+	p.until("the evaluation has ended", func() bool {
+		var all []doc.Evaluation
+		p.ask(http.MethodGet, "/api/v1/llm/route-evaluations", "", http.StatusOK, &all)
+		return len(all) == 1 && all[0].Ended
+	})
+	b.do("see its result", chromedp.Navigate(site+"/cloud"))
+	shows("[data-trial] tbody", "1. local-small-local")
+	shows(`[data-trial] [action="/cloud/routes"]`, "Save route")
+	b.shot("llm-route-evaluation")
 
 	p.ask(http.MethodPut, "/api/v1/llm/routes", `{"type":"leter","models":["compatible-gpt-6-luna"]}`, http.StatusBadRequest, nil)
 	p.ask(http.MethodPut, "/api/v1/llm/routes", `{"type":"letter","models":["compatible-gpt-6-luna"]}`, http.StatusOK, nil)

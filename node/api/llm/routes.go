@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
@@ -29,6 +30,9 @@ const (
 	actionSetRoute    = "cloud.route"
 	actionRemoveRoute = "cloud.route_remove"
 )
+
+// routeEvaluationShownFor is how long the page shows the result of evaluating a route.
+const routeEvaluationShownFor = 24 * time.Hour
 
 // routerRoutes returns the API routes for the routes of models.
 func (h handlers) routerRoutes() []api.Route {
@@ -122,7 +126,7 @@ func (h handlers) editRoutePage(r *api.Request, docType string) error {
 	return h.renderPage(r, ui.LLMSettings{RouteForm: routeForm(route)})
 }
 
-// addRoutes adds the routes and the statistics of their steps to view.
+// addRoutes adds the routes, their evaluations and the statistics of their steps to view.
 func (h handlers) addRoutes(r *api.Request, view *ui.LLMSettings, settings doc.LLMSettings, names titles) error {
 	if len(settings.Providers) == 0 {
 		return nil
@@ -141,6 +145,14 @@ func (h handlers) addRoutes(r *api.Request, view *ui.LLMSettings, settings doc.L
 	for _, route := range routes.Routes {
 		view.Routing.Routes = append(view.Routing.Routes, routeView(settings, route, names))
 	}
+	evaluations, err := h.RouteEvaluations()
+	if err != nil {
+		return err
+	}
+	evaluations = slices.DeleteFunc(evaluations, func(e doc.Evaluation) bool {
+		return time.Since(e.Seen) > routeEvaluationShownFor
+	})
+	view.Trials = append(view.Trials, evaluationViews(doc.LLMStatus{Settings: settings, Trials: evaluations}, names)...)
 	view.Routing.Since, view.Routing.Steps = routes.Since, stepViews(routes.Steps, routes.Currency, names)
 	if form := view.RouteForm; form != nil {
 		form.Steps = append(form.Steps, make([]string, max(0, len(settings.Providers)-len(form.Steps)))...)
