@@ -167,9 +167,9 @@ type ModelTrial struct {
 	Cost, Error     string
 	Fields          []EvaluationField
 
-	Route               *RouteForm // the evaluated route, or nil for a single model
-	Steps               []RouteStep
-	Passed, PassedWrong int // as in doc.Evaluation
+	Form                    *RouteForm // the evaluated route, or nil for a single model
+	Steps                   []RouteStep
+	Finished, FinishedWrong int // Passed and PassedWrong of doc.Evaluation
 }
 
 // EvaluationField holds an LLM's evaluation counts for one field.

@@ -10,6 +10,7 @@ func exampleCloud(frame Frame) LLMSettings {
 		SetUp: &LLMSetupResult{Name: "far", Confirms: true, Stricter: true, Disabled: []string{"odd"}},
 		Trials: []ModelTrial{
 			{Name: "far", At: time.Now(), Documents: 50, Asked: 50, Ended: true, Cost: "0.01", Fields: []EvaluationField{{"invoice", "total", 40, 2, 1, 30, 0}, {"invoice", "date", 40, 2, 1, 30, 1}}},
+			{Name: "lan, far", Ended: true, Form: &RouteForm{Steps: []string{"lan", "far"}}, Steps: []RouteStep{{Number: 1, Model: "lan"}}, Finished: 2},
 			{Name: "odd", Documents: 9, Asked: 2}, {Name: "lan", Ended: true, Error: "it ended"},
 		},
 		Models: []LLMModel{{Name: "lan", Model: "small", At: "10.0.0.5", On: true, LAN: true}, {Name: "far", Model: "large", At: "api.example", In: "1.00", Out: "2.00"}, {Name: "odd", Changed: true}},

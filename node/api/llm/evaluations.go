@@ -131,7 +131,8 @@ func evaluationViews(status doc.LLMStatus, names titles) []ui.ModelTrial {
 			Cost: formatMicros(t.Cost.Micros, status.Settings.Currency), Error: t.Error,
 		}
 		if t.Route != nil {
-			view.Name, view.Route, view.Passed, view.PassedWrong = strings.Join(t.Route.Models, ", "), routeForm(*t.Route), t.Passed, t.PassedWrong
+			view.Name, view.Form = strings.Join(t.Route.Models, ", "), routeForm(*t.Route)
+			view.Finished, view.FinishedWrong = t.Passed, t.PassedWrong
 			view.Steps = stepViews(t.Steps, status.Settings.Currency, names)
 		}
 		for _, f := range t.Fields {
