@@ -15,7 +15,8 @@ func isForAllDocuments(r doc.EgressRule) bool { return r.Type == "" && r.Field =
 //
 // The rule for all documents is either shared or divided among the models. Setting it for one model divides a shared rule,
 // so that the other external models keep their level. Removing it for all models also removes the divided rules that
-// allow anything.
+// allow anything. While no route is set and only one external model is in use, setting it for all models also sets that
+// model's own rule, as scripts that switch the model by a setup expect.
 func SetRule(s *doc.LLMSettings, rule doc.EgressRule) {
 	isShared := slices.ContainsFunc(s.Policy.Rules, func(r doc.EgressRule) bool { return isForAllDocuments(r) && r.Provider == "" })
 	if isForAllDocuments(rule) && isShared && rule.Provider != "" && rule.Allow != "" {
@@ -28,6 +29,14 @@ func SetRule(s *doc.LLMSettings, rule doc.EgressRule) {
 	})
 	if rule.Allow != "" {
 		s.Policy.Rules = append(s.Policy.Rules, rule)
+	}
+	inUse := slices.DeleteFunc(slices.Clone(s.Providers), func(p doc.Provider) bool { return p.LAN || !IsInUse(*s, p) })
+	if isForAllDocuments(rule) && rule.Provider == "" && rule.Allow != "" && len(s.Routes) == 0 && len(inUse) == 1 {
+		for i, r := range s.Policy.Rules {
+			if isForAllDocuments(r) && r.Provider == inUse[0].Name {
+				s.Policy.Rules[i].Allow = rule.Allow
+			}
+		}
 	}
 }
 
