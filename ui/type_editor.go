@@ -20,6 +20,7 @@ type TypeEdit struct {
 	Draft                        string // the type as JSON, which the script sends back unchanged
 	Schema                       string // the text of the second tab
 	Caption, Keywords, Equations string
+	Instructions                 string   // for the language model
 	Amounts                      []string // names of the fields that checks can use
 	Rows                         []FieldRow
 	Blank                        FieldRow // the template for a clicked field

@@ -258,6 +258,7 @@ type Type struct {
 	ByLayout      bool // two confirmed documents in a layout let later ones go straight through
 	OnRequest     bool // the type is never detected
 	AlwaysAsk     bool
+	Instructions  string // for the language model
 }
 
 // ModelUsage shows how many recent documents of a type were read without a language model.

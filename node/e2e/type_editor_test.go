@@ -205,10 +205,12 @@ func TestTypeEditor_SavesToOneType(t *testing.T) {
 	e.click("#save")
 	e.expect("[data-part=error]", "choose another title")
 	e.enter("#title", "Freight invoice")
+	e.enter("#instructions", "Use <our> reference.")
 	e.save()
 	e.expect("[data-part=saved]", "never detected")
 	saved := e.storedType("freight_invoice")
 	if f := saved.Fields[0]; f.Pointer != "/ourRef" || f.Description != "At the top" || !saved.OnRequest ||
+		saved.Instructions != "Use <our> reference." ||
 		!strings.Contains(string(saved.Schema), "12345678901234567890") || e.storedType("invoice").Schema != nil {
 		t.Errorf("saved %+v", saved)
 	}
@@ -222,7 +224,7 @@ func TestTypeEditor_SavesToOneType(t *testing.T) {
 		t.Errorf("the colleague's change is lost: %+v", now)
 	}
 	e.click("[data-part=error] [data-do=save]")
-	if now := e.storedType(saved.Name); len(now.Fields) != 2 {
+	if now := e.storedType(saved.Name); len(now.Fields) != 2 || now.Instructions != saved.Instructions {
 		t.Errorf("after overwriting, the type is %+v", now)
 	}
 }

@@ -252,3 +252,40 @@ func TestExtractCall_SavedType(t *testing.T) {
 		t.Errorf("with redaction: %+v, redacted %t", got.Usage, got.Redacted)
 	}
 }
+
+func TestTypeUpdate_Instructions(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	const instructions = "The picker is never the contact."
+	s := startSlipSite(t)
+	s.enableModel(false, doc.CloudPage)
+	all := s.finishSlips(8)
+	slip, err := s.admin.Type(t.Context(), "slip")
+	s.check(err)
+	slip.Instructions = instructions
+	s.check(s.admin.PutType(t.Context(), slip))
+	s.define("", "") // an import keeps the instructions
+
+	before := s.requests.Load()
+	added := s.submit(21)
+	if s.requests.Load() == before {
+		t.Error("a layout that was learned without the instructions has read a new slip alone")
+	}
+	preview, err := s.admin.PreviewEgress(t.Context(), added.ID)
+	s.check(err)
+	if len(preview.Sendings) == 0 || !bytes.Contains(preview.Sendings[0].Body, []byte(instructions)) {
+		t.Errorf("the preview lacks the instructions: %+v", preview)
+	}
+
+	before = s.requests.Load()
+	s.updateDocuments(s.owner, "slip", all...)
+	for n, old := range all {
+		s.await("the model has read the slip", func() bool { return !s.processed(old.ID).AwaitsModel() })
+		if r := s.processed(old.ID); r.State != doc.StateDone || r.IsApproved() != old.IsApproved() || !bytes.Equal(r.Data, old.Data) {
+			t.Errorf("slip %d is %s %v with %s, and had %s", n, r.State, r.ReviewReasons, r.Data, old.Data)
+		}
+	}
+	if s.requests.Load() == before {
+		t.Error("the update has not sent the slips that nobody has reviewed")
+	}
+}

@@ -35,6 +35,12 @@ func runTypes(ctx context.Context, s cli.Session, args []string) error {
 			o.alwaysAsk = &isOn
 			return err
 		})
+		const instructionsUsage = "with add: the `text` that a model receives, unredacted, with every request for the type's values; " +
+			"an empty text removes it"
+		fs.Func("instructions", instructionsUsage, func(text string) error {
+			o.instructions = &text
+			return nil
+		})
 		fs.Func("rename", "with add: keep the values of a renamed field or table.column, as `old=new`; repeatable", o.addRename)
 		fs.BoolVar(&o.isDryRun, "dry-run", false, "with add or update: list the values that would be lost, and change nothing")
 		fs.BoolVar(&discard, "discard", false, "with update: discard the values of removed fields and columns")
@@ -98,12 +104,13 @@ func listTypes(ctx context.Context, s cli.Session, c *client.Client, asJSON bool
 
 // addOptions holds the flags of "recto types add".
 type addOptions struct {
-	name      string // if not empty, replaces the name that the file gives
-	review    string // if not empty, becomes the type's review mode
-	detect    bool   // detect the type even if its schema resembles another type
-	alwaysAsk *bool  // nil if the flag is absent
-	isDryRun  bool
-	renamed   map[string]string // as for client.CheckType
+	name         string  // if not empty, replaces the name that the file gives
+	review       string  // if not empty, becomes the type's review mode
+	detect       bool    // detect the type even if its schema resembles another type
+	alwaysAsk    *bool   // nil if the flag is absent
+	instructions *string // nil if the flag is absent
+	isDryRun     bool
+	renamed      map[string]string // as for client.CheckType
 }
 
 func (o addOptions) addRename(text string) error {
@@ -142,6 +149,9 @@ func putType(ctx context.Context, s cli.Session, c *client.Client, path string, 
 	}
 	if o.alwaysAsk != nil {
 		t.AlwaysAsk = *o.alwaysAsk
+	}
+	if o.instructions != nil {
+		t.Instructions = strings.TrimSpace(*o.instructions)
 	}
 	check, err := checkType(ctx, s, c, t, o)
 	if err != nil {

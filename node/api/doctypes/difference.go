@@ -46,6 +46,9 @@ func summariseChanges(before, after doc.Type) []ui.Difference {
 	if before.AlwaysAsk != after.AlwaysAsk {
 		addDifference("always_ask")
 	}
+	if before.Instructions != after.Instructions {
+		addDifference("instructions")
+	}
 	if !slices.Equal(before.Checks, after.Checks) {
 		addDifference("checks")
 	}

@@ -214,7 +214,7 @@ func showDraft(view *ui.TypeEdit, t doc.Type, found *foundValues) error {
 	}
 	view.Draft, view.Schema, view.Caption = draft.String(), typedraft.JSON(t), cmp.Or(t.Title, titleFromName(t.Name))
 	view.Keywords, view.Equations = strings.Join(t.Keywords, ", "), strings.Join(t.Checks, "\n")
-	view.OnRequest, view.AlwaysAsk = t.OnRequest, t.AlwaysAsk
+	view.OnRequest, view.AlwaysAsk, view.Instructions = t.OnRequest, t.AlwaysAsk, t.Instructions
 	view.IsDefinedByFields = len(t.Schema) == 0 && len(t.Fields) > 0
 	view.LearnsFromModel = !view.IsDefinedByFields || types.IsCustom(t)
 	for _, f := range t.Fields {

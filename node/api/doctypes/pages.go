@@ -35,7 +35,7 @@ func typeView(t doc.Type) ui.Type {
 	v := ui.Type{
 		Name: t.Name, Caption: t.Title, Revision: t.Revision(),
 		Keywords: t.Keywords, Checks: t.Checks, OpenKeys: t.OpenKeys, OnRequest: t.OnRequest, AlwaysAsk: t.AlwaysAsk,
-		Fields: specs(t.Fields),
+		Instructions: t.Instructions, Fields: specs(t.Fields),
 	}
 	for i := range v.Fields {
 		v.Fields[i].Needed = t.RequiresVerified(v.Fields[i].Name)

@@ -25,7 +25,7 @@ func Adapt(before, after doc.Type) (doc.Type, error) {
 			return after, nil
 		}
 		after.Schema, after.OnRequest = before.Schema, after.OnRequest || before.OnRequest // such a client drops both
-		after.AlwaysAsk = after.AlwaysAsk || before.AlwaysAsk
+		after.AlwaysAsk, after.Instructions = after.AlwaysAsk || before.AlwaysAsk, cmp.Or(after.Instructions, before.Instructions)
 	}
 	c, err := compile(after.Schema)
 	if err != nil || len(after.Fields) == 0 { // Validate reports a type without fields

@@ -93,7 +93,9 @@ func (c Change) partsToRead(r doc.Record, t doc.Type, spec doc.FieldSpec, isCurr
 		})
 		isReviewed := r.IsApproved() && hasValue(stored, column) || stored != nil && stored.Source == doc.FromPerson
 		hasNewLabel := old.Title != now.Title && !hasValue(stored, column) // a title is also a label
-		return wasAdded && isCurrent || (wasAdded || !isReviewed) && (hasNewLabel || !readsAlike(old, now))
+		// The instructions describe every field.
+		isRedefined := hasNewLabel || !readsAlike(old, now) || c.Former.Instructions != t.Instructions
+		return wasAdded && isCurrent || (wasAdded || !isReviewed) && isRedefined
 	}
 	// Releases up to 0.12.0 reprocessed approved documents without reading their added fields.
 	wasSkipped := r.IsApproved() && stored == nil && !isCovered && len(r.Result.Added) == 0

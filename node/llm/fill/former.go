@@ -55,8 +55,12 @@ func (c *session) adoptFormerResponse(ctx context.Context, plan plan, q doc.LLMR
 }
 
 // mayHaveFormerResponse reports whether the stored result shows that the model of p has read all pages under
-// a former revision, or that a reading is outstanding. A user's type must not have changed since.
+// a former revision, or that a reading is outstanding. A user's type must not have changed since. Those revisions
+// sent no instructions.
 func (c *session) mayHaveFormerResponse(p doc.Provider) bool {
+	if c.document.Type.Instructions != "" {
+		return false
+	}
 	r := c.document.Record.Result
 	if r == nil || r.Type != c.document.Type.Name || r.HasWarning(doc.WarnLLMPageLimit) || r.HasWarning(doc.WarnLLMPagesUnread) {
 		return false

@@ -64,6 +64,7 @@ func TestResponseOfTheFormerReleaseIsUsedAgain(t *testing.T) {
 		"redacted":            {read, [][]byte{redacted}, 1},
 		"in several requests": {read, [][]byte{right, right}, 1},
 		"no longer cached":    {read, nil, 1},
+		"with instructions":   {read, [][]byte{right}, 1},
 	} {
 		cache, model := listedCache{&site{kept: map[string][]byte{}}}, answering(nil)
 		for i, entry := range c.cached {
@@ -72,6 +73,9 @@ func TestResponseOfTheFormerReleaseIsUsedAgain(t *testing.T) {
 		settings := doc.LLMSettings{Providers: []doc.Provider{reader}, Policy: pagePolicy, MaxPages: doc.AllPages}
 		filler := fill.New(fill.Config{Settings: func() (doc.LLMSettings, error) { return settings, nil }, Model: model, Answers: cache, Audit: -1})
 		d.Record.Result = &c.stored
+		if d.Type.Instructions = ""; name == "with instructions" {
+			d.Type.Instructions = "The seller is the chandlery."
+		}
 		for range 2 { // the second time, the stored result names the current revision
 			got := filler.Complete(t.Context(), d)
 			if d.Record.Result = &got; got.Route != doc.RouteLLMCloud || len(model.requests) != c.requests {

@@ -20,14 +20,15 @@ const Revision = 16
 
 // Headings of the sections of a request.
 const (
-	KindsHeading    = "--- kinds"
-	SchemaHeading   = "--- schema"
-	FieldsHeading   = "--- fields"
-	AnswerHeading   = "--- answer"
-	BeforeHeading   = "--- context: some earlier lines"
-	DocumentHeading = "--- document"
-	AfterHeading    = "--- context: the next lines"
-	EndHeading      = "--- end of document"
+	KindsHeading        = "--- kinds"
+	SchemaHeading       = "--- schema"
+	FieldsHeading       = "--- fields"
+	InstructionsHeading = "--- instructions for these fields"
+	AnswerHeading       = "--- answer"
+	BeforeHeading       = "--- context: some earlier lines"
+	DocumentHeading     = "--- document"
+	AfterHeading        = "--- context: the next lines"
+	EndHeading          = "--- end of document"
 )
 
 // ImageMark starts a line that is also attached as an image.
@@ -98,6 +99,8 @@ type Request struct {
 	// Schema is the JSON Schema that the pointers of Fields refer to. If it is nil, each field shows its own schema.
 	Schema []byte
 	Fields []doc.FieldSpec
+	// Instructions is the user's text about Fields; see doc.Type.Instructions. A request without Fields leaves it out.
+	Instructions string
 	// Skipped names those of Fields that the model is to leave empty. Unlike removing them, that keeps the beginning of
 	// the request the same for all documents of a type.
 	Skipped []string
@@ -132,6 +135,9 @@ func (r Request) Build() doc.LLMRequest {
 	var b strings.Builder
 	kinds := r.writeKinds(&b)
 	r.writeFields(&b)
+	if text := strings.TrimSpace(r.Instructions); text != "" && len(r.Fields) > 0 {
+		writeLines(&b, InstructionsHeading, []string{text})
+	}
 	schema, e := r.responseSchema(kinds)
 	writeLines(&b, AnswerHeading, r.answerNotes(e, len(kinds) > 0))
 

@@ -184,6 +184,7 @@ func (r *reader) build(ctx context.Context, p *part) doc.LLMRequest {
 	content := prompt.Request{
 		Fields: p.fields, Redacted: r.mask != nil, LineImages: r.cropLines(ctx, p.lines), Sections: r.sections(ctx, p.lines),
 		Fragment: p.isFragment, Before: texts(p.before), After: texts(p.after), UnlimitedUnions: r.Provider.Abilities.Grammar,
+		Instructions: r.Type.Instructions,
 	}
 	if !r.out.Excerpt && len(r.Type.Schema) <= maxSchemaBytes {
 		content.Schema = r.Type.Schema

@@ -162,10 +162,12 @@ func (j *job) finish(ctx context.Context, result doc.Result) (time.Duration, err
 	return 0, j.store(ctx, result)
 }
 
-// hasTypeChanged reports whether the fields of the document's type have changed since the request was prepared.
+// hasTypeChanged reports whether the fields or the instructions of the document's type have changed since the request
+// was prepared.
 func (j *job) hasTypeChanged(ctx context.Context) bool {
 	t, err := j.cfg.Types.Get(ctx, j.extracted.Type)
-	return err == nil && (!slices.Equal(t.Schema, j.docType.Schema) || !reflect.DeepEqual(t.Fields, j.docType.Fields))
+	return err == nil && (!slices.Equal(t.Schema, j.docType.Schema) || !reflect.DeepEqual(t.Fields, j.docType.Fields) ||
+		t.Instructions != j.docType.Instructions)
 }
 
 // localResult returns the result that the models are to complete. An earlier document in the queue may have taught the

@@ -58,6 +58,7 @@ schemas:
       on_request: If true, the type is never detected. A document gets it only if its sender or a reviewer chooses it.
       always_ask: If true, every document of a user's type is sent to the LLM, even if its layout is learned.
       kind: Whether the documents are read and checked as invoices. If it is omitted, a user's type keeps its stored kind. A type without a kind is an invoice if it has both a field with the hint payable and an amount or IBAN.
+      instructions: Text of up to 4,000 characters that the LLM receives, unredacted, with every request for the values of this type. Importing a schema keeps it.
       open_keys: If true, key-value pairs that match no field are reported too.
       two_people_from: Total from which two people must approve a document, as a decimal such as 5000. Applies to every currency that two_people_from_by_currency does not list.
       two_people_from_by_currency: Totals from which two people must approve a document, as decimals by ISO 4217 currency code. If two_people_from is empty, a document in any other currency always needs two approvals.

@@ -306,7 +306,7 @@ function handleInput({ target }) {
     else if (setting === 'checks') settings.checks = grid.splitList(target.value.replace(/[ \t]/g, ''));
     else settings[setting] = target.type === 'checkbox' ? target.checked : target.value.trim();
     markUnsaved();
-    if (setting === 'checks' || setting === 'kind') markStale(true);
+    if (['checks', 'kind', 'instructions'].includes(setting)) markStale(true);
   } else if (target.id === 'schema-text') {
     markEdited('schema');
   } else if (target.closest('#fields')) {
