@@ -66,7 +66,7 @@ func copyHolds(res *doc.Result, t doc.Type, builtIn doc.Result, names map[string
 			res.AddHolds(h)
 		}
 	}
-	locateAmounts(res, builtIn)
+	locateAmounts(res, builtIn, names)
 	isCredit := doc.IsCreditCode(lookup.FieldOrZero(builtIn.Fields, "type_code").Value)
 	if isCredit && !res.HasHold(doc.HoldUnclearKind) && heading.LabelKind(t.Title) != heading.CreditNote {
 		res.AddWarnings(doc.NewWarning(doc.WarnOtherHeading, creditNoteKind))
@@ -103,16 +103,16 @@ func reportDebit(res *doc.Result, t doc.Type, builtIn doc.Result) {
 	}
 }
 
-// locateAmounts copies the places of loose amounts from builtIn to the holds of res, for package recheck.
+// locateAmounts copies the places and the held fields of loose amounts from builtIn to the holds of res, for package recheck.
 // Equal amounts on a page share a hold, which gets no place, so that explaining one amount does not release the other.
-func locateAmounts(res *doc.Result, builtIn doc.Result) {
+func locateAmounts(res *doc.Result, builtIn doc.Result, names map[string]string) {
 	if !res.HasHold(doc.HoldLooseAmount) {
 		return
 	}
 	res.DescribeHolds(func(h *doc.ReviewHold) {
 		same := slices.DeleteFunc(slices.Clone(builtIn.Holds), func(o doc.ReviewHold) bool { return o.Text != h.Text })
 		if h.Code == doc.HoldLooseAmount && len(same) == 1 {
-			h.Page, h.Box, h.Quote = same[0].Page, same[0].Box, same[0].Quote
+			h.Field, h.Page, h.Box, h.Quote = names[same[0].Field], same[0].Page, same[0].Box, same[0].Quote
 		}
 	})
 }

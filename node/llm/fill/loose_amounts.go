@@ -5,6 +5,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/check/final/loose"
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/imported/recheck"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/prompt"
 )
@@ -28,4 +29,20 @@ func (m *merger) explainLooseAmounts() {
 			m.out.LooseAmounts[i].Role, m.out.LooseAmounts[i].Source = doc.TotalNote, m.source
 		}
 	}
+}
+
+// answerOnAmounts returns what package recheck needs to judge the loose amounts that a schema has inherited.
+func (m *merger) answerOnAmounts() *recheck.Answer {
+	effectOf := func(amount string) recheck.Effect {
+		switch effects := m.response.EffectsOf(amount); {
+		case len(effects) == 0:
+			return recheck.Unstated
+		case slices.Contains(effects, prompt.EffectChangesPayment):
+			return recheck.ChangesPayment
+		case m.response.IsInformation(amount):
+			return recheck.Information
+		}
+		return recheck.Unclear
+	}
+	return &recheck.Answer{Agreed: m.agreed, EffectOf: effectOf, IsInProse: m.isInProse}
 }

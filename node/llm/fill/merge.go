@@ -98,7 +98,7 @@ func (m *merger) merge() {
 		m.out.Empty = m.response.Empty
 	}
 	if m.isImported() && m.confirms && m.askedAlone == nil && len(m.response.UnreadPages) == 0 {
-		recheck.Apply(t, &m.out, m.document.Result.Fields)
+		recheck.ApplyWithAnswer(t, &m.out, m.document.Result.Fields, m.answerOnAmounts())
 	}
 	m.sortFields()
 	m.out.Fields = validate.Fields(t, m.out.Fields)

@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/internal/agreement"
 	"github.com/recto-edge/recto/node/llm/prompt"
+	"github.com/recto-edge/recto/node/llm/request"
 )
 
 // This file compares the answers of a route's models. The result always contains a single answer.
@@ -51,7 +52,7 @@ func (m *merger) reading() *reading {
 		}
 	}
 	var information []bool
-	for _, a := range m.document.Result.LooseAmounts {
+	for _, a := range request.LooseAmounts(m.document.Type, m.document.Result) {
 		information = append(information, m.response.IsInformation(a.Amount))
 	}
 	r.statement = fmt.Sprint(m.response.Kind, cmp.Or(m.response.Payment.Status, prompt.Unpaid), m.response.FurtherDocuments, information)

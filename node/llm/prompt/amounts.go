@@ -54,15 +54,18 @@ func (r *Request) AskAbout(loose []doc.LooseAmount) {
 	r.Amounts = slices.Compact(r.Amounts)
 }
 
-// IsInformation reports whether the model names the canonical amount, and each time as mere information.
-func (a Answer) IsInformation(amount string) (isNamed bool) {
+// EffectsOf returns the effects that the model states for the canonical amount.
+func (a Answer) EffectsOf(amount string) (effects []string) {
 	want, _ := doc.Thousandths(amount)
 	for _, stated := range a.Amounts {
 		if n, ok := doc.Thousandths(stated.Amount); ok && n == want {
-			if isNamed = true; stated.Effect != EffectInformation {
-				return false
-			}
+			effects = append(effects, stated.Effect)
 		}
 	}
-	return isNamed
+	return effects
+}
+
+// IsInformation reports whether the model names the canonical amount, and each time as mere information.
+func (a Answer) IsInformation(amount string) bool {
+	return slices.Equal(slices.Compact(a.EffectsOf(amount)), []string{EffectInformation})
 }

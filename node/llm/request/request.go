@@ -13,6 +13,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/find/fields"
+	"github.com/recto-edge/recto/internal/extract/imported/recheck"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/llm/prompt"
@@ -198,8 +199,8 @@ func (r *reader) build(ctx context.Context, p *part) doc.LLMRequest {
 		content.Kinds, content.FurtherDocuments = r.Kinds, r.asksForFurtherDocuments(p)
 	}
 	content.Payment = !r.out.Excerpt && prompt.AsksForPayment(p.fields)
-	if content.Payment && !content.Redacted && !r.out.Redacted {
-		content.AskAbout(r.Result.LooseAmounts)
+	if (content.Payment || r.Type.Schema != nil) && len(p.fields) > 0 && !r.out.Excerpt && !content.Redacted && !r.out.Redacted {
+		content.AskAbout(LooseAmounts(r.Type, r.Result))
 	}
 	q := content.Build()
 	q.Longest = p.room
@@ -213,6 +214,14 @@ func (r *reader) build(ctx context.Context, p *part) doc.LLMRequest {
 		q.Sending.Form = doc.CloudImage
 	}
 	return q
+}
+
+// LooseAmounts returns the loose amounts of the local result res, of type t, that a model may be asked to explain.
+func LooseAmounts(t doc.Type, res doc.Result) []doc.LooseAmount {
+	if t.Schema != nil {
+		return recheck.OpenAmounts(t, res)
+	}
+	return res.LooseAmounts
 }
 
 // egressRequest describes a request without fields or images for the policy and the egress log.

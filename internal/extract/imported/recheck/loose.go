@@ -11,13 +11,40 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
+// hasRole reports whether the loose amount that h holds is known not to change what to pay.
+func (c checker) hasRole(amount string, h doc.ReviewHold) bool {
+	if c.answer == nil || !c.isAskedAbout(h) {
+		return c.explainsAmount(amount, h)
+	}
+	n, _ := amountOf(doc.Field{Value: amount})
+	effect := c.answer.EffectOf(amount)
+	if effect == ChangesPayment {
+		return c.isDeducted(n) && c.explainsAmount(amount, h)
+	}
+	return c.explainsAmount(amount, h) || c.mayBeNote(n, h) && (effect == Information || effect == Unstated && c.isInColumn(n, h))
+}
+
+// isHeldAt reports whether f has the amount n, with either sign, and was read at the place of h.
+func isHeldAt(f doc.Field, n int64, h doc.ReviewHold) bool {
+	return hasAmount(f, n) && f.Page == h.Page && f.Box != nil && h.Box != nil && f.Box.Overlaps(*h.Box)
+}
+
+func hasAmount(f doc.Field, n int64) bool {
+	own, ok := amountOf(f)
+	return ok && value.Abs(own) == value.Abs(n)
+}
+
+// isDeducted reports whether the delivered amount due is the delivered total less n.
+func (c checker) isDeducted(n int64) bool {
+	total, hasTotal := c.invoice.amount(totals.FieldGross)
+	due, hasDue := c.invoice.amount(totals.FieldDue)
+	return hasTotal && hasDue && total-value.Abs(n) == due
+}
+
 // explainsAmount reports whether the amount that h holds is delivered from its place, and cannot change what to pay.
 func (c checker) explainsAmount(amount string, h doc.ReviewHold) bool {
 	want, _ := amountOf(doc.Field{Value: amount})
-	isHeld := func(f doc.Field) bool {
-		n, ok := amountOf(f)
-		return ok && value.Abs(n) == value.Abs(want) && f.Page == h.Page && f.Box != nil && h.Box != nil && f.Box.Overlaps(*h.Box)
-	}
+	isHeld := func(f doc.Field) bool { return isHeldAt(f, want, h) }
 	for _, f := range c.res.Fields {
 		if f.Type != doc.Table && isHeld(f) {
 			return c.explainsValue(f, h.Quote)
@@ -35,9 +62,7 @@ func (c checker) explainsAmount(amount string, h doc.ReviewHold) bool {
 // payment nor a debt. A schema for invoices needs the former, because a payment may be described in any words.
 func (c checker) explainsValue(f doc.Field, text string) bool {
 	n, _ := amountOf(f)
-	total, hasTotal := c.invoice.amount(totals.FieldGross)
-	due, hasDue := c.invoice.amount(totals.FieldDue)
-	if hasTotal && hasDue && total-value.Abs(n) == due {
+	if c.isDeducted(n) {
 		return true
 	}
 	return !c.isForInvoices && n > 0 && !slices.Contains(c.invoice.sums(), n) && !mayChangePayment(text) &&
@@ -58,7 +83,11 @@ func (c checker) isItem(row []doc.Field, cell doc.Field, text string) bool {
 
 // mayChangePayment reports whether text mentions a payment, a credit or a debt, or has no words that could show it.
 func mayChangePayment(text string) bool {
+	return !value.HasLetters(text, len("EUR")+1) || mentionsPayment(text)
+}
+
+// mentionsPayment reports whether text has a word for a payment, a credit or a debt.
+func mentionsPayment(text string) bool {
 	kinds := []locale.Kind{"previous balances", "balances", "overdue", "debts", "other invoices", "left to pay", "payments", "paid stamps"}
-	return !value.HasLetters(text, len("EUR")+1) || loose.MentionsDeduction(text) ||
-		slices.ContainsFunc(kinds, func(kind locale.Kind) bool { return locale.Has(kind, text) })
+	return loose.MentionsDeduction(text) || slices.ContainsFunc(kinds, func(kind locale.Kind) bool { return locale.Has(kind, text) })
 }

@@ -42,11 +42,17 @@ type checker struct {
 	extracted          []doc.Field
 	invoice, statement view
 	isForInvoices      bool
+	answer             *Answer // nil if no model has read the document
 }
 
 // Apply removes from res, a result of the imported type t, the inherited failures that do not apply to its values.
 // extracted holds the fields before the second reading. Call accept.Decide and DeriveRoute afterwards.
 func Apply(t doc.Type, res *doc.Result, extracted []doc.Field) {
+	ApplyWithAnswer(t, res, extracted, nil)
+}
+
+// ApplyWithAnswer is like Apply after a model that may confirm values has read the whole document. answer may be nil.
+func ApplyWithAnswer(t doc.Type, res *doc.Result, extracted []doc.Field, answer *Answer) {
 	if len(res.AllHolds()) == 0 && !slices.ContainsFunc(extracted, func(f doc.Field) bool { return len(f.FailedChecks) > 0 }) {
 		return
 	}
@@ -54,7 +60,7 @@ func Apply(t doc.Type, res *doc.Result, extracted []doc.Field) {
 		return
 	}
 	res.Fields = slices.Clone(res.Fields)
-	c := checker{docType: t, res: res, extracted: extracted, isForInvoices: mapping.IsForInvoices(t)}
+	c := checker{docType: t, res: res, extracted: extracted, isForInvoices: mapping.IsForInvoices(t), answer: answer}
 	c.invoice, c.statement = c.viewAs(types.Invoice), c.viewAs(types.BankStatement)
 	wasHeld := res.HasHold(doc.HoldFinalCheck, doc.HoldLooseAmount)
 	c.updateHolds()
@@ -129,7 +135,7 @@ func (c checker) isUnbalanced() bool {
 func (c checker) applies(w doc.Warning, h doc.ReviewHold) bool {
 	switch w.Code {
 	case doc.WarnLooseAmount:
-		return !c.explainsAmount(w.Params["amount"], h)
+		return !c.hasRole(w.Params["amount"], h)
 	case doc.WarnTaxRateMismatch:
 		return c.failsTaxRate()
 	case doc.WarnAmountNotPrinted:
