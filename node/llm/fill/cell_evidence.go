@@ -20,8 +20,8 @@ type cellEvidence struct {
 	beginsTotal bool // the first cell of a total that the list does not ask for
 	hasKey      bool // see findKeyedRows
 	isProduct   bool // a total that is the product of two other cells; the factors fit in either order
-	// Recto's own reading has the same words in the same column, or in another; and that reading is accepted.
-	ownAgrees, ownDiffers, isOwnReliable bool
+	// Recto's own reading has the same words in the same column, or in another.
+	ownAgrees, ownDiffers bool
 }
 
 // verdict reports whether the evidence confirms the cell, and returns the reason to dispute the cell, if any.
@@ -29,7 +29,7 @@ func (e cellEvidence) verdict() (isConfirmed bool, objection *accept.Reason) {
 	switch {
 	case e.Placement == pages.Misplaced && !e.IsUnreliable:
 		return false, accept.MisplacedCell
-	case e.Placement == pages.OtherHeading, e.ownDiffers && e.isOwnReliable:
+	case e.Placement == pages.OtherHeading:
 		return false, accept.OtherHeading
 	case e.beginsTotal:
 		return false, accept.TotalAsRow
@@ -54,15 +54,10 @@ func (l *tableLocator) collectEvidence(cell doc.Field, i, c int, isExact bool) c
 		case value.TrimZeros(own.Value) == key.value:
 			e.ownAgrees = true
 		case pages.IsNumeric(own.Type) && pages.IsNumeric(other.Type) && !own.Box.Overlaps(*cell.Box):
-			e.ownDiffers, e.isOwnReliable = true, isReliableCell(*own)
+			e.ownDiffers = true
 		}
 	}
 	return e
-}
-
-// isReliableCell reports whether a cell of Recto's own reading may contradict a model.
-func isReliableCell(own doc.Field) bool {
-	return own.Box != nil && !accept.IsGuessed(own) && (own.Accepted || slices.Contains(own.Checks, validate.Product))
 }
 
 func isLocatedCell(at *pages.Location) bool { return at != nil }

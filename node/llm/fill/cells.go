@@ -29,22 +29,20 @@ type modelTable struct {
 // tableLocator holds the state for locating one table.
 type tableLocator struct {
 	*merger
-	spec        doc.FieldSpec // with the types in which the columns are printed
-	answers     [][]*answer   // nil for an empty cell
-	found       pages.Table
-	validation  pages.TableValidation
-	omitted     pages.Omissions
-	ownCells    map[printedValue][]ownCell
-	hasKey      []bool        // by row; see findKeyedRows
-	conversions []*conversion // by column; see conversionOf
-	table       modelTable
+	spec       doc.FieldSpec // with the types in which the columns are printed
+	answers    [][]*answer   // nil for an empty cell
+	found      pages.Table
+	validation pages.TableValidation
+	omitted    pages.Omissions
+	ownCells   map[printedValue][]ownCell
+	hasKey     []bool // by row; see findKeyedRows
+	table      modelTable
 }
 
 // newTableLocator finds the model's rows for table s on the pages.
 func (m *merger) newTableLocator(s doc.FieldSpec, rows [][]request.Value) *tableLocator {
 	answers, texts := m.parseCells(s, rows)
 	l := &tableLocator{merger: m, spec: withDateColumns(s, rows), answers: answers, ownCells: m.indexOwnCells(s)}
-	l.conversions = make([]*conversion, len(s.Columns))
 	l.found = m.pages.Table(l.spec, texts)
 	l.validation = m.pages.ValidateTable(l.spec, l.found.Cells)
 	l.hasKey = l.findKeyedRows()
@@ -81,29 +79,7 @@ func (m *merger) checkTable(s doc.FieldSpec, l *tableLocator) modelTable {
 		l.omitted = l.found.Omissions() // without the rows of the nested lists
 	}
 	l.reportOmissions(&l.table.Field, l.omitted)
-	l.reportLeftOverFigure(s)
-	if len(s.Columns) == 1 {
-		m.reportSkippedItem(s, slices.Concat(l.table.Rows...), &l.table.Field)
-	}
 	return l.table
-}
-
-// reportSkippedItem records on f that the page lists more items for field s than the model's.
-func (m *merger) reportSkippedItem(s doc.FieldSpec, items []doc.Field, f *doc.Field) {
-	if !m.isCustom || !m.sawAll || len(m.response.UnreadPages) > 0 {
-		return
-	}
-	var places []pages.Location
-	for _, item := range items {
-		at, isLocated := m.locationOf(item)
-		if !isLocated {
-			return
-		}
-		places = append(places, at)
-	}
-	if skipped, found := m.pages.SkippedItem(s, places, m.document.Type.Fields); found {
-		accept.RecordValue(f, accept.RowMissing, skipped.Raw, 0)
-	}
 }
 
 // withDateColumns returns the table s in which each text column that holds only dates as YYYY-MM-DD has the type date,

@@ -101,19 +101,19 @@ func TestVerdict_OnGroups(t *testing.T) {
 	}
 	expectDoubts(t, "right", nested(berthRows(0, 1, 2), berthRows(3, 4)), "", "")
 	expectDoubts(t, "dropped", nested(berthRows(0, 2), berthRows(3, 4)), "/ports", "Plover")
-	expectDoubts(t, "other group", nested(berthRows(0, 1, 2, 3), berthRows(4)),
-		"/ports/0/rows/3/fee /ports/0/rows/3/quay /ports/0/rows/3/vessel", "another row")
 	wrong := berthRows(0, 1, 2)
 	wrong[1]["fee"] = 733.1
 	expectDoubts(t, "other row", nested(wrong, berthRows(3, 4)), "/ports/0/rows/1/fee", "another row")
 
 	d = withSchema(t, schemaWith(listProperty("rows", "", port+berthColumns)), page)
-	for last, want := range map[string]string{"Oban": "", "Leith": "/rows/4/port"} {
-		rows := berthRows(0, 1, 2, 3, 4)
-		for i, name := range []string{"Leith", "Leith", "Leith", "Oban", last} {
-			rows[i]["port"] = name
-		}
-		expectDoubts(t, "flat, "+last, judge(t, d, object{"rows": rows}), want, "")
+	rows := berthRows(0, 1, 2, 3, 4)
+	for i, name := range []string{"Leith", "Leith", "Leith", "Oban", "Oban"} {
+		rows[i]["port"] = name
+	}
+	expectDoubts(t, "flat", judge(t, d, object{"rows": rows}), "", "")
+	rows[4]["port"] = "Leith"
+	if got := judge(t, d, object{"rows": rows}).Values["/rows/4/port"]; got.Status == doc.ValueConfirmed {
+		t.Errorf("the heading of another group is %s", got.Status)
 	}
 }
 

@@ -7,10 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/check/coverage"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/locate"
-	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 )
@@ -26,7 +23,6 @@ func (l *tableLocator) reportOmissions(f *doc.Field, omitted pages.Omissions) {
 	if len(omitted.Missing) > 0 {
 		accept.RecordValue(f, accept.RowMissing, l.describePlaces("row", omitted.Missing), 0)
 	}
-	l.markOmittedOwnCells()
 	var cells []pages.Location
 	for i, row := range l.found.Findings {
 		for c, finding := range row {
@@ -38,70 +34,6 @@ func (l *tableLocator) reportOmissions(f *doc.Field, omitted pages.Omissions) {
 	if len(cells) > 0 {
 		accept.RecordValue(f, accept.CellMissing, l.describePlaces("cell", cells), 0)
 	}
-}
-
-// markOmittedOwnCells sets Finding.Omitted where the model leaves out a number that Recto has read reliably in the same row.
-// If a whole column is empty, the model's other cells cannot show where it is printed.
-func (l *tableLocator) markOmittedOwnCells() {
-	own, rowOn := l.out.Field(l.spec.Name), map[int]int{}
-	if own == nil || accept.IsGuessed(*own) {
-		return
-	}
-	for i, line := range l.found.Lines {
-		rowOn[line] = i
-	}
-	for c, column := range l.spec.Columns {
-		isFilled := func(row []*answer) bool { return row[c] != nil && row[c].Value != "" }
-		if !pages.IsNumeric(column.Type) || slices.ContainsFunc(l.answers, isFilled) {
-			continue
-		}
-		for _, row := range own.Rows {
-			cell := validate.Cell(row, column.Name)
-			if cell == nil || !isReliableCell(*cell) || magnitude(cell.Value) == 0 {
-				continue
-			}
-			at, isLocated := l.locationOf(*cell)
-			usesWords := func(o *pages.Location) bool { return o != nil && o.Box.Overlaps(at.Box) }
-			if i, isRow := rowOn[at.Row]; isLocated && isRow && !slices.ContainsFunc(l.found.Cells[i], usesWords) {
-				l.found.Findings[i][c].Omitted, l.found.Findings[i][c].IsUnreliable = &at, false
-			}
-		}
-	}
-}
-
-// reportLeftOverFigure records on the finished table that a figure in its columns belongs to no cell. A model may select
-// rows and shorten text, so this applies only to flat tables that have every printed row, and a place for each cell.
-func (l *tableLocator) reportLeftOverFigure(s doc.FieldSpec) {
-	f := &l.table.Field
-	isUnplaced := func(cell doc.Field) bool { return cell.Box == nil || cell.Raw == "" || len(cell.Parts) > 0 }
-	isComparable := l.isCustom && l.sawAll && len(l.response.UnreadPages) == 0 && l.found.IsGrid && !l.table.continues
-	if !isComparable || l.coverage != nil || hasFailedCheck(*f) || slices.ContainsFunc(slices.Concat(f.Rows...), isUnplaced) {
-		return
-	}
-	isOutsideGrid := func(cell pages.Finding) bool { return cell.Only != nil && !cell.IsGroup }
-	if slices.ContainsFunc(slices.Concat(l.found.Findings...), isOutsideGrid) {
-		return
-	}
-	words := coverage.NewDocument(l.words.Pages).Check(s, withoutRowPlaces(*f), l.out.Fields).Words
-	if i := slices.IndexFunc(words, func(w coverage.Finding) bool { return locate.IsMostlyDigits(w.Text) }); i >= 0 {
-		accept.RecordValue(f, accept.CellMissing, fmt.Sprintf("page %d: %s", words[i].Page, words[i].Text), 0)
-	}
-}
-
-// withoutRowPlaces returns a copy of table in which a derived cell has no place if its box includes other cells. A coded value,
-// such as "high" for "H", has the box of its row, which would make every printed column count as read.
-func withoutRowPlaces(table doc.Field) doc.Field {
-	table.Rows = slices.Clone(table.Rows)
-	for i, row := range table.Rows {
-		table.Rows[i] = slices.Clone(row)
-		for c, cell := range row {
-			isWithin := func(other doc.Field) bool { return *other.Box != *cell.Box && cell.Box.Union(*other.Box) == *cell.Box }
-			if accept.StatusOf(cell) == doc.ValueDerived && slices.ContainsFunc(row, isWithin) {
-				table.Rows[i][c].Box, table.Rows[i][c].Raw = nil, ""
-			}
-		}
-	}
-	return table
 }
 
 // describePlaces returns the number and pages of places, and the first text: "3 rows on pages 2-3, first: Fuel 7.20".

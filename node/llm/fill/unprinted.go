@@ -175,8 +175,7 @@ func (l *tableLocator) isUncheckable(column doc.FieldSpec, a answer, finding pag
 	case hasOtherFigure:
 		return !finding.IsVerbatim && column.Type != doc.Date && pages.AsksForDerivedValue(column)
 	case hasOptions(column) || isPrescribed(column, a.Value):
-		printsOtherOption := instead != nil && finding.IsVerbatim &&
-			(l.statesOther(column, a.Value, instead.Raw) || isPrescribed(column, instead.Raw))
+		printsOtherOption := instead != nil && finding.IsVerbatim && isPrescribed(column, instead.Raw)
 		return (isAbsent || !finding.IsGroup) && !printsOtherOption
 	case isCurrencyCode(a.Value) && !finding.IsVerbatim && isAbsent:
 		return true

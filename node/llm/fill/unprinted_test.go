@@ -143,14 +143,6 @@ func TestVerdict_HasNoDoubtAboutRightRows(t *testing.T) {
 	}
 }
 
-func TestVerdict_OnAFigureThatBelongsToNoCell(t *testing.T) {
-	t.Parallel()
-	schema := schemaWith(listProperty("rows", "", `"item":{"type":"string"},"cost":{"type":"number"}`))
-	page := []string{"Item | Cost", "Roofing | 840.50", "Glazing | 215.75", " | 18.00", "Gutters | 60.20"}
-	rows := []object{{"item": "Roofing", "cost": 840.5}, {"item": "Glazing", "cost": 215.75}, {"item": "Gutters", "cost": 60.2}}
-	expectDoubts(t, "a second cost", judge(t, withSchema(t, schema, page), object{"rows": rows}), "/rows", "18.00")
-}
-
 func TestStatus_GuessedColumnYieldsToTheModel(t *testing.T) {
 	t.Parallel()
 	d := withSchema(t, schemaWith(listProperty("rows", "", `"quantity":{"type":"number"},"unit":{"type":"string"}`)),

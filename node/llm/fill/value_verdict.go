@@ -25,7 +25,6 @@ type valueFacts struct {
 	rulesDiffer         bool // Recto read an unrelated value, without guessing
 	rulesAreAccepted    bool
 	isBelowOtherHeading bool
-	isAtOtherLabel      bool // and the field's own label has another value
 	isReadForOther      bool // see belongsToOther
 	isTakenByOther      bool // see isTakenByOther
 	exceedsAmountDue    bool // see exceedsAmountDue
@@ -38,7 +37,7 @@ func (f valueFacts) objection() *accept.Reason {
 		return nil
 	case f.isBelowOtherHeading:
 		return accept.OtherHeading
-	case f.isAtOtherLabel, f.rulesDiffer && f.isReadForOther:
+	case f.rulesDiffer && f.isReadForOther:
 		return accept.OtherLabel
 	case f.rulesDiffer && f.rulesAreAccepted:
 		return accept.AcceptedDiffers
@@ -60,7 +59,6 @@ func (m *merger) collectValueFacts(s doc.FieldSpec, a answer, own doc.Field) val
 		rulesDiffer:         isRead && !isSame && !isRelated,
 		rulesAreAccepted:    own.Accepted && !hasExactSource(own),
 		isBelowOtherHeading: pages.IsNumeric(s.Type) && m.pages.IsBelowOtherHeading(s, m.inNotation(a.Value)),
-		isAtOtherLabel:      m.isAtOtherLabel(s, a),
 		isReadForOther:      own.Box != nil && m.belongsToOther(s, a),
 		isTakenByOther:      m.isTakenByOther(s, a),
 		exceedsAmountDue:    m.exceedsAmountDue(a, own),

@@ -313,7 +313,7 @@ func (m *merger) propose(s doc.FieldSpec, a answer, old *doc.Field) doc.Field {
 		}
 	}
 	m.finder.Verify(&f)
-	for _, list := range m.checkNestedLists(s, []*doc.Field{&f}, []int{-1}) {
+	for _, list := range m.checkNestedLists(s, []*doc.Field{&f}) {
 		list.reportOmissions(&f, list.found.Omissions())
 	}
 	if m.interpret(s, &f, nil); !s.Structured {

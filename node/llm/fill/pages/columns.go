@@ -16,8 +16,7 @@ type mapping struct {
 	rows    []int    // of the model
 	columns []column // by property
 
-	hasSubheadings bool
-	isReliable     bool // most cells are in their places
+	isReliable bool // most cells are in their places
 }
 
 // column is the place of a property in a block.
@@ -47,7 +46,7 @@ func (t *tableMatcher) mapColumns() {
 		}
 		l := slices.MaxFunc(t.partsOf(line), func(a, b *tableLine) int { return cellsIn(a) - cellsIn(b) })
 		if t.byBlock[l.block] == nil {
-			t.byBlock[l.block] = &mapping{block: l.block, hasSubheadings: hasSubheadings(l.table)}
+			t.byBlock[l.block] = &mapping{block: l.block}
 		}
 		t.printed[i], t.byBlock[l.block].rows = l, append(t.byBlock[l.block].rows, i)
 	}

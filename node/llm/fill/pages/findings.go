@@ -73,8 +73,8 @@ func (t *tableMatcher) checkCells() [][]Finding {
 					finding.Omitted = t.findOmittedValue(i, c)
 				}
 			case t.isGroup[c] && len(t.found[i][c]) > 0:
-				*finding = t.checkGroup(i, c)
-			case isCopy[i] && len(t.found[i][c]) > 0, t.isOwnHeading(i, c):
+				finding.Placement, finding.Only = Elsewhere, t.placeInGroup(i, c)
+			case isCopy[i] && len(t.found[i][c]) > 0:
 				finding.Placement = Misplaced
 			case row[c] == nil && totals != nil:
 				finding.Placement, finding.Only = Elsewhere, &totals[i]
@@ -90,12 +90,6 @@ func (t *tableMatcher) checkCells() [][]Finding {
 		}
 	}
 	return out
-}
-
-// isOwnHeading reports whether cell c of row i is the heading of its column, which the model returned as a value.
-func (t *tableMatcher) isOwnHeading(i, c int) bool {
-	isHeader := t.printed[i] != nil && t.printed[i].tableRow().Kind == structure.RowHeader
-	return isHeader && value.Squash(t.cellText(i, c)) == value.Squash(t.specs[c].Name)
 }
 
 // findOmittedValue returns the value that the page prints for the empty cell c of row i, or nil. The property must
@@ -232,11 +226,9 @@ func (t *tableMatcher) checkUnplaced(i, c int, isRegular bool) Finding {
 	})
 	onLine := onLines(places, t.lines[i], t.lines[i]+1)
 	isInOtherColumn := slices.ContainsFunc(onLine, func(p Location) bool { return t.isInOtherColumn(i, c, p) })
-	switch detail, below := t.findInDetailLine(i, c, finding.Instead), t.findBelowColumn(i, c, free); {
+	switch below := t.findBelowColumn(i, c, free); {
 	case len(places) == 0:
 		finding.Placement = Absent
-	case detail != nil:
-		finding.Only = detail
 	case below != nil:
 		finding.Only, finding.Instead = below, nil
 	case isRegular && (finding.Instead != nil || len(free) == 0 || isInOtherColumn):
@@ -247,28 +239,6 @@ func (t *tableMatcher) checkUnplaced(i, c int, isRegular bool) Finding {
 		finding.Only = &free[0]
 	}
 	return finding
-}
-
-// findInDetailLine returns the location of cell c of row i in a remark about that row, or nil. The remark follows the
-// row or repeats its key. instead, the text in the cell's place, must be a phrase such as "see below".
-func (t *tableMatcher) findInDetailLine(i, c int, instead *Location) *Location {
-	if instead == nil || value.HasDigit(instead.Raw) || value.CountWords(instead.Raw) < 2 {
-		return nil
-	}
-	places := t.nearbyPlaces(i, c)
-	for d, keys := range t.found[i] {
-		if at := t.cells[i][d]; at != nil && len(keys) == 2 && len(at.Raw) >= longCell {
-			places = append(places, onLines(t.found[i][c], keys[1].Row, keys[1].Row+maxLineGap)...)
-		}
-	}
-	for _, p := range places {
-		l := t.partsOf(p.Row)[0]
-		isRemark := l.table == nil || l.tableRow().Kind == structure.RowNote
-		if isRemark && p.Row > t.lines[i] && len(t.onLine[p.Row]) == 0 {
-			return &p
-		}
-	}
-	return nil
 }
 
 // textOfRow returns the words from the line of row i to the next row, or nil if the row was not found. The last row has as
@@ -310,10 +280,10 @@ func (t *tableMatcher) hasTextInEmptyCell() bool {
 	return false
 }
 
-// findGroupTotals returns the location of property c for each row, if the list asks for totals, and each row stands for
-// a printed group that ends with that total. Otherwise it returns nil.
+// findGroupTotals returns the location of property c for each row, if each row stands for a printed group that ends with
+// that total. Otherwise it returns nil.
 func (t *tableMatcher) findGroupTotals(c int) (totals []Location) {
-	if len(t.rows) < 2 || !IsNumeric(t.specs[c].Type) || !mentions(t.spec, "totals") && !mentions(t.specs[c], "totals") {
+	if len(t.rows) < 2 || !IsNumeric(t.specs[c].Type) {
 		return nil
 	}
 	for i, line := range t.lines {

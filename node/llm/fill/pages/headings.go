@@ -108,7 +108,7 @@ func (t *tableMatcher) compareHeadings(m *mapping, scores headingScores) {
 		isForeign := func(word string) bool { return !slices.Contains(slices.Concat(t.labels[c]...), word) }
 		col.isPartlyNamed = own > 0 && count(scores, func(row []float64) bool { return row[c] > 0 }) == 1 &&
 			!slices.ContainsFunc(splitWords(m.table.Columns[col.column].Heading()), isForeign)
-		col.isBelowOtherHeading = isSwapped || headsOthers || isOtherYear(t.specs[c], m.table, col.column)
+		col.isBelowOtherHeading = isSwapped || headsOthers
 	}
 }
 
@@ -183,51 +183,3 @@ func (t *tableMatcher) placeInGroup(i, c int) *Location {
 	}
 	return nil
 }
-
-// checkGroup returns the finding about cell c of row i, whose property comes from the group headings. The cell is
-// misplaced if its text heads other rows of the table.
-func (t *tableMatcher) checkGroup(i, c int) Finding {
-	finding, places := Finding{Placement: Elsewhere, Only: t.placeInGroup(i, c)}, t.found[i][c]
-	if finding.Only != nil || len(t.groupsOf(i)) == 0 {
-		return finding
-	}
-	nearest := places[max(0, firstFrom(places, t.lines[i]+1)-1)]
-	l := t.lineIn(t.printed[i].block, nearest.Row)
-	if l != nil && l.tableRow().Kind == structure.RowGroup && (t.headsModelRows(i, c) || t.hasPlainGroups(l)) {
-		finding.Placement = Misplaced
-	}
-	return finding
-}
-
-// hasPlainGroups reports whether a group heading has no label, and its table has only one level of groups.
-func (t *tableMatcher) hasPlainGroups(heading *tableLine) bool {
-	return !t.byBlock[heading.block].hasSubheadings && !strings.Contains(heading.Text, ":")
-}
-
-// hasSubheadings reports whether table, which may be nil, has a group heading that no data row directly follows.
-func hasSubheadings(table *structure.Table) bool {
-	for n := 1; table != nil && n < len(table.Rows); n++ {
-		if table.Rows[n-1].Kind == structure.RowGroup && table.Rows[n].Kind != structure.RowData {
-			return true
-		}
-	}
-	return false
-}
-
-// headsModelRows reports whether a group heading of row i is of the sort that property c holds, and not a subheading:
-// it begins with the same word as a heading that the model gives rightly for another row.
-func (t *tableMatcher) headsModelRows(i, c int) bool {
-	if t.groupStarts[c] == nil {
-		t.groupStarts[c] = map[string]bool{}
-		for k := range t.rows {
-			if at := t.placeInGroup(k, c); at != nil {
-				t.groupStarts[c][firstWord(t.text.Rows[at.Row].Text)] = true
-			}
-		}
-	}
-	return slices.ContainsFunc(t.groupsOf(i), func(g structure.TableCell) bool {
-		return t.groupStarts[c][firstWord(g.Text)]
-	})
-}
-
-func firstWord(text string) string { return append(splitWords(text), "")[0] }

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/value"
-	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -24,20 +23,12 @@ type Table struct {
 	matcher *tableMatcher
 }
 
-// GroupLine returns the line of row i if that line is a group heading, or else -1.
-func (table Table) GroupLine(i int) int {
-	if l := table.matcher.printed[i]; l != nil && l.tableRow().Kind == structure.RowGroup {
-		return l.Index
-	}
-	return -1
-}
-
 // Table finds on the page the cells of a table that an LLM returned. s defines the table field, and rows holds the
 // model's rows.
 func (f *Finder) Table(s doc.FieldSpec, rows []Row) Table {
 	t := &tableMatcher{
 		Finder: f, spec: s, specs: s.Columns, scope: readScope(s), rows: rows,
-		owners: map[spot]int{}, occupied: map[int]bool{}, groupStarts: map[int]map[string]bool{},
+		owners: map[spot]int{}, occupied: map[int]bool{},
 	}
 	for _, spec := range s.Columns {
 		t.labels = append(t.labels, labelWords(spec))
@@ -82,9 +73,8 @@ type tableMatcher struct {
 	first, last int           // the least and greatest line of a row
 	printed     []*tableLine  // the line of each row in its block, or nil
 
-	byBlock     map[block]*mapping
-	isGroup     []bool                  // by property: its values are group headings
-	groupStarts map[int]map[string]bool // by property: the first words of those headings
+	byBlock map[block]*mapping
+	isGroup []bool // by property: its values are group headings
 
 	cells    [][]*Location // the chosen locations
 	findings [][]Finding
