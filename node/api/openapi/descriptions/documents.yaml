@@ -103,6 +103,7 @@ schemas:
       detected_type: The document type whose disclosure policy and spending limits applied.
       usage: Requests to language models, and their cost.
       redacted: True if redaction withheld text from the language model, which may therefore have missed values.
+      steps: The language models that were asked, in order.
   doc.AddedField:
     description: A field or column that was added or redefined after the document had finished. No approval covers its value.
     properties:
