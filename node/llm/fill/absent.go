@@ -37,6 +37,9 @@ func (m *merger) mergeRepeated(s doc.FieldSpec, values []request.Value) {
 			m.out.Fields, agreed = append(m.out.Fields, m.propose(s, a, nil)), false
 		}
 	}
+	if items := m.out.Fields[first:]; len(items) > 0 {
+		m.reportSkippedItem(s, items, &items[len(items)-1])
+	}
 	for _, f := range extracted {
 		switch agreed = false; {
 		case !m.sawAll || !m.isVisible(f):

@@ -60,6 +60,11 @@ func (l *tableLocator) collectEvidence(cell doc.Field, i, c int, isExact bool) c
 	return e
 }
 
+// isReliableCell reports whether a cell of Recto's own reading may contradict a model.
+func isReliableCell(own doc.Field) bool {
+	return own.Box != nil && !accept.IsGuessed(own) && (own.Accepted || slices.Contains(own.Checks, validate.Product))
+}
+
 func isLocatedCell(at *pages.Location) bool { return at != nil }
 
 // findKeyedRows reports for each row whether the page shows that its cells belong together: its key is located, and no cell

@@ -175,3 +175,16 @@ func TestVerdict_OnAWholeColumn(t *testing.T) {
 		expectDoubts(t, column, judge(t, withSchema(t, schema, page), object{"rows": rows}), want, "")
 	}
 }
+
+func TestVerdict_OnAnEmptyColumnThatRectoHasRead(t *testing.T) {
+	t.Parallel()
+	columns := []string{"description Drill Clamp", "unit_price 120 7", "amount 240 70", "quantity 2 10"}
+	schema, _ := costRows(columns...)
+	_, rows := costRows(columns[:3]...)
+	schema = strings.Replace(schema, `"rows":`, `"invoice_number":{"type":"string"},"line_items":`, 1)
+	d := withSchema(t, schema, []string{
+		"Fenwick Tools Ltd", "Invoice", "Invoice number: FT-7731", "Invoice date: 14 March 2026", "", "Description | Qty | Unit price | Amount",
+		"Drill | 2 | 120.00 | 240.00", "Clamp | 10 | 7.00 | 70.00", "", " | | Subtotal | 310.00", " | | VAT 20% | 62.00", " | | Total GBP | 372.00",
+	})
+	expectDoubts(t, "no quantity", judge(t, d, object{"invoice_number": "FT-7731", "line_items": rows}), "/line_items", "2 cells")
+}

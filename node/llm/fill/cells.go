@@ -79,7 +79,28 @@ func (m *merger) checkTable(s doc.FieldSpec, l *tableLocator) modelTable {
 		l.omitted = l.found.Omissions() // without the rows of the nested lists
 	}
 	l.reportOmissions(&l.table.Field, l.omitted)
+	if len(s.Columns) == 1 {
+		m.reportSkippedItem(s, slices.Concat(l.table.Rows...), &l.table.Field)
+	}
 	return l.table
+}
+
+// reportSkippedItem records on f that the page lists more items for field s than the model's.
+func (m *merger) reportSkippedItem(s doc.FieldSpec, items []doc.Field, f *doc.Field) {
+	if !m.isCustom || !m.sawAll || len(m.response.UnreadPages) > 0 {
+		return
+	}
+	var places []pages.Location
+	for _, item := range items {
+		at, isLocated := m.locationOf(item)
+		if !isLocated {
+			return
+		}
+		places = append(places, at)
+	}
+	if skipped, found := m.pages.SkippedItem(s, places, m.document.Type.Fields); found {
+		accept.RecordValue(f, accept.RowMissing, skipped.Raw, 0)
+	}
 }
 
 // withDateColumns returns the table s in which each text column that holds only dates as YYYY-MM-DD has the type date,

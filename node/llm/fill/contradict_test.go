@@ -23,11 +23,12 @@ func TestStatus_OfAValueThatItsLabelContradicts(t *testing.T) {
 		answers      []any // only the first is right
 	}{
 		{"renter", asText, []any{"Keller, Maria", "Maria Brandt"}},
-		{"tenant", asText, []any{"Maria Keller"}},
+		{"tenant", asText, []any{"Maria Keller", "John Brandt"}},
+		{"start", asText + `,"format":"date"`, []any{"2026-03-04", "2026-02-25"}},
 		{"start", asText + `,"format":"date","description":"the day it was signed"`, []any{"2026-02-25"}},
 		{"tenant", asText + `,"description":"the head lessee, who sublets"`, []any{"John Brandt"}},
-		{"status", asText + `,"enum":["active","terminated"]`, []any{"terminated"}},
-		{"pets_allowed", asBoolean, []any{false}},
+		{"status", asText + `,"enum":["active","terminated"]`, []any{"terminated", "active", cited{page[4], "active"}}},
+		{"pets_allowed", asBoolean, []any{false, true, cited{page[5], true}}},
 		{"deposit", asNumber, []any{1450, 0, 4471, cited{page[6], 145000}}},
 		{"balance", asNumber, []any{-320.5, cited{page[7], 320.5}}},
 		{"balance", asNumber + `,"description":"as a positive number"`, []any{cited{page[7], 320.5}}},
@@ -83,6 +84,26 @@ func TestVerdict_OnOneWrongCellOfAConvertedColumn(t *testing.T) {
 	}
 }
 
+func TestVerdict_OnAnEmptyList(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ name, description, pointer string }{
+		{"rows", "", "/rows"}, {"rows", "fees above 900", ""}, {"rows", "only tankers", ""}, {"seized_vessels", "", ""},
+	} {
+		d := withSchema(t, schemaWith(listProperty(c.name, c.description, berthColumns)), berths[:8])
+		expectDoubts(t, c.name+c.description, judge(t, d, object{c.name: []object{}}), c.pointer, "")
+	}
+}
+
+func TestVerdict_OnThePageAfterATotal(t *testing.T) {
+	t.Parallel()
+	schema, answer := schemaWith(listProperty("rows", "", berthColumns)), object{"rows": berthRows(0, 1, 2, 3, 4)}
+	next := append(slices.Clone(berths[:3]), "Heron | West | 18.20", "Tern | East | 77.35", "Skua | West | 41.15")
+	expectDoubts(t, "continued", judge(t, withSchema(t, schema, berths, next), answer), "/rows", "3 rows on page 2")
+	expectDoubts(t, "copy", judge(t, withSchema(t, schema, berths, berths), answer), "", "")
+	next[0] = "Planned visits"
+	expectDoubts(t, "other title", judge(t, withSchema(t, schema, berths, next), answer), "", "")
+}
+
 func TestVerdict_OnAPageBelowARepeatedTitle(t *testing.T) {
 	t.Parallel()
 	first := slices.Concat([]string{"Clerk: Ann Reid", berths[0]}, berths[2:6])
@@ -112,5 +133,17 @@ func TestVerdict_OnAnOmittedRowWithPlaceholders(t *testing.T) {
 		last := []string{berths[7] + " | " + mark + " | " + mark}
 		d := withSchema(t, schemaWith(listProperty("rows", "", columns)), slices.Concat(page, last))
 		expectDoubts(t, mark, judge(t, d, object{"rows": rows}), "/rows", "1 row on page 1")
+	}
+}
+
+func TestVerdict_OnANetResult(t *testing.T) {
+	t.Parallel()
+	schema := schemaWith(listProperty("rows", "", `"item":{"type":"string"},"amount":{"type":"number"}`))
+	rows := []object{{"item": "Salary", "amount": 3200}, {"item": "Bonus", "amount": 150}, {"item": "Pension", "amount": 96}}
+	for label, want := range map[string]string{"Net pay": "", "Nettolohn": "", "Net repairs": "/rows"} {
+		page := []string{
+			"Payslip", "", "Item | Amount", "Salary | 3200.00", "Bonus | 150.00", "Pension | 96.00", label + " | 3254.00",
+		}
+		expectDoubts(t, label, judge(t, withSchema(t, schema, page), object{"rows": rows}), want, "")
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 )
@@ -23,6 +24,7 @@ func (l *tableLocator) reportOmissions(f *doc.Field, omitted pages.Omissions) {
 	if len(omitted.Missing) > 0 {
 		accept.RecordValue(f, accept.RowMissing, l.describePlaces("row", omitted.Missing), 0)
 	}
+	l.markOmittedOwnCells()
 	var cells []pages.Location
 	for i, row := range l.found.Findings {
 		for c, finding := range row {
@@ -33,6 +35,35 @@ func (l *tableLocator) reportOmissions(f *doc.Field, omitted pages.Omissions) {
 	}
 	if len(cells) > 0 {
 		accept.RecordValue(f, accept.CellMissing, l.describePlaces("cell", cells), 0)
+	}
+}
+
+// markOmittedOwnCells sets Finding.Omitted where the model leaves out a number that Recto has read reliably in the same row.
+// If a whole column is empty, the model's other cells cannot show where it is printed.
+func (l *tableLocator) markOmittedOwnCells() {
+	own, rowOn := l.out.Field(l.spec.Name), map[int]int{}
+	if own == nil || accept.IsGuessed(*own) {
+		return
+	}
+	for i, line := range l.found.Lines {
+		rowOn[line] = i
+	}
+	for c, column := range l.spec.Columns {
+		isFilled := func(row []*answer) bool { return row[c] != nil && row[c].Value != "" }
+		if !pages.IsNumeric(column.Type) || slices.ContainsFunc(l.answers, isFilled) {
+			continue
+		}
+		for _, row := range own.Rows {
+			cell := validate.Cell(row, column.Name)
+			if cell == nil || !isReliableCell(*cell) || magnitude(cell.Value) == 0 {
+				continue
+			}
+			at, isLocated := l.locationOf(*cell)
+			usesWords := func(o *pages.Location) bool { return o != nil && o.Box.Overlaps(at.Box) }
+			if i, isRow := rowOn[at.Row]; isLocated && isRow && !slices.ContainsFunc(l.found.Cells[i], usesWords) {
+				l.found.Findings[i][c].Omitted, l.found.Findings[i][c].IsUnreliable = &at, false
+			}
+		}
 	}
 }
 

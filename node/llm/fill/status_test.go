@@ -253,6 +253,31 @@ func TestVerdict_QuotesADroppedRow(t *testing.T) {
 	}
 }
 
+// A small model tends to end a list after its first item.
+func TestVerdict_QuotesADroppedItemOfAList(t *testing.T) {
+	t.Parallel()
+	d := withSchema(t, `{"type":"object","properties":{"technician":{"type":"string"},
+		"faults":{"type":"array","items":{"type":"object","properties":{"fault":{"type":"string"}}}},"parts":{"type":"array","items":{"type":"string"}}}}`,
+		[]string{"Lift Service Record", "Technician: Tom Varley", "", "Faults found", "Door sensor dirty", "Cabin light broken", "Brake pad worn",
+			"Parts used", "LED tube", "Brake pad set", "The lift is back in service."})
+	faults, parts := []object{{"fault": "Door sensor dirty"}, {"fault": "Cabin light broken"}, {"fault": "Brake pad worn"}}, []string{"LED tube", "Brake pad set"}
+	for _, c := range []struct {
+		faults           []object
+		parts            []string
+		pointer, skipped string
+	}{
+		{faults, parts, "", ""},
+		{faults[:1], parts, "/faults", "Cabin light broken"},
+		{faults[1:], parts, "/faults", "Door sensor dirty"},
+		{faults, parts[:1], "/parts/0", "Brake pad set"},
+	} {
+		got := judge(t, d, object{"technician": "Tom Varley", "faults": c.faults, "parts": c.parts})
+		if doubtedPointers(got) != c.pointer || !strings.Contains(fmt.Sprint(got.Doubts), c.skipped) {
+			t.Errorf("%v and %q: doubts %+v", c.faults, c.parts, got.Doubts)
+		}
+	}
+}
+
 func TestVerdict_OnAValueThatTwoPropertiesShare(t *testing.T) {
 	t.Parallel()
 	d := withSchema(t, `{"type":"object","properties":{"policy":{"type":"string"},"plate":{"type":"string"},"claimant":{"type":"string"},

@@ -38,6 +38,9 @@ func (m *merger) mergeTable(s doc.FieldSpec, table modelTable) {
 		if m.agreed[s.Name] = extracted == nil; extracted != nil && m.isImported() && m.sawAll && m.isVisible(*extracted) {
 			m.yieldTable(extracted)
 		}
+		if m.sawAll && accept.Has(table.Field, accept.RowMissing) && m.out.Field(s.Name) == nil {
+			m.out.Fields, m.agreed[s.Name] = append(m.out.Fields, table.Field), false
+		}
 	case isSame && !m.isImported():
 		if mayConfirm && !table.hasTotals && table.unlocated == 0 && !table.continues && !slices.ContainsFunc(slices.Concat(extracted.Rows...), m.isPoorlyRead) {
 			m.confirmTable(extracted, accept.ReadersAgree, accept.ReadersAgree)

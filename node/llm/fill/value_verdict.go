@@ -25,6 +25,7 @@ type valueFacts struct {
 	rulesDiffer         bool // Recto read an unrelated value, without guessing
 	rulesAreAccepted    bool
 	isBelowOtherHeading bool
+	isAtOtherLabel      bool // and the field's own label has another value
 	isReadForOther      bool // see belongsToOther
 	isTakenByOther      bool // see isTakenByOther
 	exceedsAmountDue    bool // see exceedsAmountDue
@@ -37,7 +38,7 @@ func (f valueFacts) objection() *accept.Reason {
 		return nil
 	case f.isBelowOtherHeading:
 		return accept.OtherHeading
-	case f.rulesDiffer && f.isReadForOther:
+	case f.isAtOtherLabel, f.rulesDiffer && f.isReadForOther:
 		return accept.OtherLabel
 	case f.rulesDiffer && f.rulesAreAccepted:
 		return accept.AcceptedDiffers
@@ -59,6 +60,7 @@ func (m *merger) collectValueFacts(s doc.FieldSpec, a answer, own doc.Field) val
 		rulesDiffer:         isRead && !isSame && !isRelated,
 		rulesAreAccepted:    own.Accepted && !hasExactSource(own),
 		isBelowOtherHeading: pages.IsNumeric(s.Type) && m.pages.IsBelowOtherHeading(s, m.inNotation(a.Value)),
+		isAtOtherLabel:      m.isAtOtherLabel(s, a),
 		isReadForOther:      own.Box != nil && m.belongsToOther(s, a),
 		isTakenByOther:      m.isTakenByOther(s, a),
 		exceedsAmountDue:    m.exceedsAmountDue(a, own),

@@ -46,6 +46,22 @@ func TestVerdict_OnAPaidInvoice(t *testing.T) {
 	}
 }
 
+func TestStatus_ExactLabelOutranksAQualifiedLabel(t *testing.T) {
+	t.Parallel()
+	for _, separator := range []string{": GBP ", ": | "} {
+		page := []string{"Lease", "Previous monthly rent" + separator + "1,300.00", "Monthly rent" + separator + "1,450.00"}
+		d := withSchema(t, numberSchema("Lease", "monthly_rent", ""), page)
+		for answer, want := range map[int]string{1450: "confirmed []", 1300: "disputed [other-label]"} {
+			got := readOverHTTP(t, d, doc.AllPages, func(string) object { return object{"monthly_rent": answer} })
+			if status := describe(*got.Field("monthly_rent")); status != want {
+				t.Errorf("%d after %q is %s, want %s", answer, separator, status, want)
+			}
+		}
+		d = withSchema(t, schemaWith(`"monthly_rent":{"type":"number","description":"in the previous year"}`), page)
+		expectDoubts(t, "described", judge(t, d, object{"monthly_rent": 1300}), "", "")
+	}
+}
+
 func TestStatus_OfATextWithAnUnrelatedPassage(t *testing.T) {
 	t.Parallel()
 	page := []string{"Lease agreement", "The flat is in Berlin", "Her parents stand surety"}

@@ -56,10 +56,10 @@ func (table Table) Omissions() Omissions {
 			out.Unused = append(out.Unused, locate.WholeLine(l.Row))
 		}
 	}
-	if len(out.Missing) <= len(t.rows)-len(t.soundRows()) || !table.IsGrid {
+	if len(t.rows) > 0 && (len(out.Missing) <= len(t.rows)-len(t.soundRows()) || !table.IsGrid) {
 		out.Missing = nil
 	}
-	out.IsOtherSelection = len(out.Missing) > 0 && (t.maySelectRows() || slices.Contains(table.UnwantedTotals, true))
+	out.IsOtherSelection = len(out.Missing) > 0 && (request.maySelect || slices.Contains(table.UnwantedTotals, true))
 	return out
 }
 

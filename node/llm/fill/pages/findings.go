@@ -226,9 +226,11 @@ func (t *tableMatcher) checkUnplaced(i, c int, isRegular bool) Finding {
 	})
 	onLine := onLines(places, t.lines[i], t.lines[i]+1)
 	isInOtherColumn := slices.ContainsFunc(onLine, func(p Location) bool { return t.isInOtherColumn(i, c, p) })
-	switch below := t.findBelowColumn(i, c, free); {
+	switch detail, below := t.findInDetailLine(i, c, finding.Instead), t.findBelowColumn(i, c, free); {
 	case len(places) == 0:
 		finding.Placement = Absent
+	case detail != nil:
+		finding.Only = detail
 	case below != nil:
 		finding.Only, finding.Instead = below, nil
 	case isRegular && (finding.Instead != nil || len(free) == 0 || isInOtherColumn):
@@ -239,6 +241,28 @@ func (t *tableMatcher) checkUnplaced(i, c int, isRegular bool) Finding {
 		finding.Only = &free[0]
 	}
 	return finding
+}
+
+// findInDetailLine returns the location of cell c of row i in a remark about that row, or nil. The remark follows the
+// row or repeats its key. instead, the text in the cell's place, must be a phrase such as "see below".
+func (t *tableMatcher) findInDetailLine(i, c int, instead *Location) *Location {
+	if instead == nil || value.HasDigit(instead.Raw) || value.CountWords(instead.Raw) < 2 {
+		return nil
+	}
+	places := t.nearbyPlaces(i, c)
+	for d, keys := range t.found[i] {
+		if at := t.cells[i][d]; at != nil && len(keys) == 2 && len(at.Raw) >= longCell {
+			places = append(places, onLines(t.found[i][c], keys[1].Row, keys[1].Row+maxLineGap)...)
+		}
+	}
+	for _, p := range places {
+		l := t.partsOf(p.Row)[0]
+		isRemark := l.table == nil || l.tableRow().Kind == structure.RowNote
+		if isRemark && p.Row > t.lines[i] && len(t.onLine[p.Row]) == 0 {
+			return &p
+		}
+	}
+	return nil
 }
 
 // textOfRow returns the words from the line of row i to the next row, or nil if the row was not found. The last row has as

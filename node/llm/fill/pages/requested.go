@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/structure"
@@ -19,7 +18,11 @@ import (
 type rowRequest struct {
 	*tableMatcher
 	sections   map[*structure.Table]*section
+	isNamed    map[*structure.Table]bool // caches namesProperties
+	returned   map[string]bool           // the texts of the returned rows
+	maySelect  bool
 	start, end int // the lines that delimit a list outside tables
+	lastPage   int // to which the list is known to extend
 }
 
 // section is the part of a printed table that a list covers.
@@ -31,7 +34,10 @@ type section struct {
 }
 
 func (t *tableMatcher) newRequest() *rowRequest {
-	r := &rowRequest{tableMatcher: t, sections: map[*structure.Table]*section{}}
+	r := &rowRequest{
+		tableMatcher: t, sections: map[*structure.Table]*section{}, isNamed: map[*structure.Table]bool{},
+		returned: map[string]bool{}, maySelect: t.maySelectRows(),
+	}
 	for b, m := range t.byBlock {
 		sound := *m
 		if sound.rows = slices.DeleteFunc(slices.Clone(m.rows), t.isStray); b.table == nil || len(sound.rows) == 0 {
@@ -39,26 +45,60 @@ func (t *tableMatcher) newRequest() *rowRequest {
 		}
 		var returned []structure.Row
 		for _, i := range sound.rows {
-			returned = append(returned, t.printed[i].tableRow())
+			row := t.printed[i].tableRow()
+			returned, r.returned[row.Text()] = append(returned, row), true
 		}
 		s := &section{mapping: &sound, isExcluded: t.scope.filter(returned), isBeyondLimit: t.filterByNumber(returned)}
 		s.from, s.to = t.sectionOf(&sound)
 		s.sums, r.sections[b.table] = t.sumColumns(m, sound.rows), s
 	}
 	if len(t.onLine) > 0 {
-		r.start, r.end = t.findEnd(t.first, -1), t.findEnd(t.last, 1)
+		r.start, r.end, r.lastPage = t.findEnd(t.first, -1), t.findEnd(t.last, 1), t.text.Rows[t.last].Page
 	}
 	return r
 }
 
-// includes reports whether the list asks for the row at l, which fills the given number of columns.
+// includes reports whether the list asks for the row at l, which fills the given number of columns. Call it in page order.
 func (r *rowRequest) includes(l *tableLine, cells int) bool {
-	if row, s := l.tableRow(), r.sections[l.table]; s != nil {
+	row, s := l.tableRow(), r.sections[l.table]
+	switch {
+	case len(r.onLine) == 0:
+		return !r.maySelect && l.table != nil && r.namesProperties(l.table)
+	case r.isNetResult(l), len(yearsIn(l.Text)) == len(splitWords(l.Text)): // years head a further section
+		return false
+	case r.continuesOnLaterPage(l):
+		r.lastPage = l.Page
+		return true
+	case s != nil:
 		isSum := cells < minWideCells && r.isSum(s, l)
 		return s.from <= l.entry && l.entry <= s.to && !s.isExcluded(row) && !s.isBeyondLimit(row) && !isSum
 	}
 	isLoose := l.table == nil || !l.table.HasHeadings() || len(r.byBlock) > 1 || len(r.sections) == 0
 	return isLoose && r.start < l.Index && l.Index < r.end
+}
+
+// namesProperties reports whether the headings of table name most properties of the list.
+func (r *rowRequest) namesProperties(table *structure.Table) bool {
+	if _, isKnown := r.isNamed[table]; !isKnown {
+		named := count(r.scoreHeadings(table), func(scores []float64) bool { return slices.Contains(scores, 1) })
+		r.isNamed[table] = named > 1 && 3*named >= 2*len(r.specs) && 2*named > len(table.Columns)
+	}
+	return r.isNamed[table]
+}
+
+// continuesOnLaterPage reports whether l follows the list's last page below the same title and headings, even if a total
+// ends that page. A copy of a returned row does not count.
+func (r *rowRequest) continuesOnLaterPage(l *tableLine) bool {
+	last, row := r.printed[r.onLine[r.last][0]], l.tableRow()
+	s := r.sections[last.table]
+	if r.maySelect || s == nil || l.table == nil || !l.table.HasHeadings() || l.Page <= last.Page || l.Page > r.lastPage+1 {
+		return false
+	}
+	hasSameHeading := func(a, b structure.Column) bool { return a.Heading() == b.Heading() }
+	hasSameText := func(a, b structure.TableCell) bool { return a.Text == b.Text }
+	return l.table.Title == last.table.Title && slices.EqualFunc(l.table.Columns, last.table.Columns, hasSameHeading) &&
+		slices.EqualFunc(row.Groups, last.tableRow().Groups, hasSameText) && len(l.Cells) >= len(last.Cells) &&
+		!r.returned[row.Text()] && !s.isExcluded(row)
 }
 
 // findEnd returns the first line beyond the given line of the list at which a total, a header or a paragraph ends it.
@@ -76,12 +116,6 @@ func (t *tableMatcher) findEnd(line, step int) int {
 		}
 	}
 	return line
-}
-
-// hasTotalsLabel reports whether a line outside a table is labelled as a total or as an amount that is carried over.
-func hasTotalsLabel(line *layout.Row) bool {
-	return value.HasDigit(line.Text) && (locale.HasPrefix("sums", line.Text) ||
-		locale.HasPrefix("subtotals", line.Text) || locale.Has("carried over", line.Text))
 }
 
 // minWideCells is the number of cells from which a row that equals a sum is taken to do so by chance.
@@ -167,4 +201,10 @@ func restartsAt(table *structure.Table, n int) bool {
 	repeats := func(title string) bool { return title != "" && strings.HasPrefix(above.Text(), title) }
 	beginsPage := n > 1 && table.Rows[n-2].Page < row.Page
 	return !beginsPage || !repeats(table.Title) && !repeats(table.Rows[0].Text())
+}
+
+// isNetResult reports whether line follows the list and states what remains after deductions, as "Net pay"
+// does. Such a total is not the sum of its column.
+func (t *tableMatcher) isNetResult(line *tableLine) bool {
+	return line.Index > t.last && scopeWords()[value.Squash(line.TextOf(line.Cells[0]))] == "results"
 }

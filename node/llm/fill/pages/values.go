@@ -74,6 +74,26 @@ func (f *Finder) AfterLabel(s doc.FieldSpec) (Location, bool) {
 	return places[0], true
 }
 
+// IsAtOtherLabels reports whether text is printed only after labels with a colon that mean something other than field s.
+// Such a label has words besides the name of s, and neither the labels nor the description of s have any of them.
+func (f *Finder) IsAtOtherLabels(s doc.FieldSpec, text string) bool {
+	name, own := wordSet(s.Name), wordSet(strings.Join(append([]string{s.Title, s.Description}, s.Labels...), " "))
+	places := f.Find(s.Type, text)
+	return len(places) > 0 && len(places) == count(places, func(p Location) bool {
+		line := f.text.Rows[p.Row]
+		k := slices.IndexFunc(line.Tokens, func(t layout.Token) bool { return t.Box[2] > p.Box[0] })
+		if k > 1 && !strings.HasSuffix(line.Tokens[k-1].Text, ":") && len(value.FindCurrencies(line.Tokens[k-1].Text, value.Hints{})) > 0 {
+			k--
+		}
+		if k <= 0 || !strings.HasSuffix(line.Tokens[k-1].Text, ":") {
+			return false
+		}
+		label := slices.Clone(line.Tokens[line.CellOf(k-1).From:k])
+		label = slices.DeleteFunc(label, func(t layout.Token) bool { return t.Squash == "" || name[t.Squash] })
+		return len(label) > 0 && !slices.ContainsFunc(label, func(t layout.Token) bool { return own[t.Squash] })
+	})
+}
+
 // CountPlaces returns how often the document prints a text of type t. A line that repeats on each page counts once.
 func (f *Finder) CountPlaces(t doc.FieldType, text string) int {
 	type place struct {
