@@ -1,6 +1,8 @@
 package fields
 
 import (
+	"slices"
+
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/internal/extract/core/value"
@@ -30,6 +32,9 @@ func NewFinder(reading doc.Reading, t doc.Type) *Finder {
 	read := lesson.New
 	if len(t.Schema) > 0 { // extraction has already guessed its labels, and the values are known
 		read = lesson.NewWithoutGuesses
+	}
+	if !slices.ContainsFunc(reading.Pages, func(p doc.Page) bool { return p.Analysis != nil }) {
+		reading.Pages = new(layout.Analysis).Attach(reading.Pages) // or else each value would analyse the pages again
 	}
 	r := newReader(read(reading, t).Widened())
 	return &Finder{r, locate.New(r.page.Layout, r.page.Hints)}

@@ -27,6 +27,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/rules/sums"
 	"github.com/recto-edge/recto/internal/extract/rules/taxes"
 	"github.com/recto-edge/recto/internal/extract/rules/validate"
+	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -52,6 +53,7 @@ type reader struct {
 
 	dates  map[int]map[string]dateRole // by field index; see dateRoles
 	header *documentHeader             // see findHeader
+	tables *structure.TableSet         // see findTables
 
 	guesses []guess // see recordGuesses
 

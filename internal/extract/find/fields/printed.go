@@ -260,7 +260,7 @@ func (r *reader) findCellEdge(row *layout.Row, start, limit, step int) int {
 	if start == limit {
 		return limit
 	}
-	tables := structure.FindTables(r.page.Layout)
+	tables := r.findTables()
 	own, ok := tables.At(row.Page, row.Tokens[start].Box)
 	for i := start; ok && i != limit; i += step {
 		next, isInTable := tables.At(row.Page, row.Tokens[i+step].Box)
@@ -275,6 +275,15 @@ func (r *reader) findCellEdge(row *layout.Row, start, limit, step int) int {
 		}
 	}
 	return limit
+}
+
+// findTables returns the tables of the document. Even a cached structure.FindTables visits every page, which is too
+// slow to repeat for each cell.
+func (r *reader) findTables() *structure.TableSet {
+	if r.tables == nil {
+		r.tables = structure.FindTables(r.page.Layout)
+	}
+	return r.tables
 }
 
 // withSignCells adds a comparison sign or a credit mark that has a cell of its own beside the value in the tokens at.
