@@ -52,6 +52,8 @@ type Error struct {
 	Err   error      `json:"-"` // what caused it, for the log
 	// Rejection is set if Detail is DetailRejected, except in records of earlier releases. Read it with AsRejection.
 	Rejection Rejection `json:"rejection,omitzero"`
+	// Provider names the awaited model if Detail is DetailLLMQueued, except in records of earlier releases.
+	Provider string `json:"provider,omitempty"`
 }
 
 // Error implements error.

@@ -141,8 +141,8 @@ func (r *Result) WithdrawWarnings(isObsolete func(Warning, ReviewHold) bool) {
 	warnings, holds := []Warning{}, append([]ReviewHold{}, r.AllHolds()...)
 	for _, w := range r.AllWarnings() {
 		before := len(holds)
-		holds = slices.DeleteFunc(holds, func(h ReviewHold) bool { return w.raised(h) && isObsolete(w, h) })
-		if len(holds) == before || slices.ContainsFunc(holds, w.raised) {
+		holds = slices.DeleteFunc(holds, func(h ReviewHold) bool { return w.Raised(h) && isObsolete(w, h) })
+		if len(holds) == before || slices.ContainsFunc(holds, w.Raised) {
 			warnings = append(warnings, w)
 		}
 	}

@@ -301,7 +301,7 @@ func (c HoldCode) IsQuestion() bool { return c.spec().class == classQuestion }
 func (c HoldCode) IsAnomaly() bool { return c.spec().class == classAnomaly }
 
 // IsClearedBy reports whether the given event can clear h. Unlike [HoldCode.IsClearedBy], it considers the warning that
-// raised h.
+// Raised h.
 func (h ReviewHold) IsClearedBy(event Clearance) bool {
 	return h.Code.IsClearedBy(event) || event == ClearedByTypeChange && slices.Contains(h.Code.spec().typeChangeOf, h.Warning)
 }

@@ -48,8 +48,8 @@ func (w Warning) OnPage(number int) Warning {
 	return w.withParam("page", strconv.Itoa(number))
 }
 
-// raised reports whether h is a hold that w has raised.
-func (w Warning) raised(h ReviewHold) bool { return h.Warning == w.Code && h.Text == w.Text }
+// Raised reports whether h is a hold that w has raised.
+func (w Warning) Raised(h ReviewHold) bool { return h.Warning == w.Code && h.Text == w.Text }
 
 // Equal reports whether w and other have the same code and parameters. Their wording may differ.
 func (w Warning) Equal(other Warning) bool {

@@ -3,7 +3,6 @@ package service
 import (
 	"context"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -14,15 +13,10 @@ import (
 // On a route that an administrator has set, each step is a job of its own, for the model that its revision names. Every job
 // walks the route from the start, and finds the earlier answers in the cache.
 
-// The message of queuedReason consists of a model's name between these two texts.
-const (
-	queuedPrefix = "waiting for "
-	queuedSuffix = " to read the document"
-)
-
 // queuedReason returns the reason of a document that stays in StateReading for the named model.
 func queuedReason(model string) *doc.Error {
-	return &doc.Error{Code: doc.Unavailable, Detail: doc.DetailLLMQueued, Message: queuedPrefix + model + queuedSuffix}
+	message := "waiting for " + model + " to read the document"
+	return &doc.Error{Code: doc.Unavailable, Detail: doc.DetailLLMQueued, Provider: model, Message: message}
 }
 
 // awaitedModel returns the name of the model for which r waits, or was waiting before it was queued again. It returns ""
@@ -30,7 +24,7 @@ func queuedReason(model string) *doc.Error {
 func awaitedModel(r doc.Record) string {
 	switch {
 	case r.State == doc.StateReading && r.AwaitsModel():
-		return strings.TrimSuffix(strings.TrimPrefix(r.Reason.Message, queuedPrefix), queuedSuffix)
+		return r.Reason.Provider
 	case r.Result == nil:
 		return ""
 	case r.Result.AwaitedProvider() != "":

@@ -46,7 +46,7 @@ func OpenAmounts(t doc.Type, res doc.Result) (out []doc.LooseAmount) {
 	c := checker{invoice: view{names: mapping.Properties(t, types.Invoice)}}
 	for _, w := range res.AllWarnings() {
 		for _, h := range res.AllHolds() {
-			if h.Text == w.Text && c.isAskedAbout(h) {
+			if w.Raised(h) && c.isAskedAbout(h) {
 				out = append(out, doc.LooseAmount{Amount: w.Params["amount"], Text: h.Quote, Page: h.Page, Box: *h.Box})
 			}
 		}

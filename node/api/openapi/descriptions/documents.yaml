@@ -141,6 +141,7 @@ schemas:
       message: What is wrong and what to do, for people.
       until: Time from which a retry may succeed, if known.
       rejection: Why the document was rejected, if the detail is rejected. Absent in records of Recto 0.9.0 and earlier.
+      provider: The model for which the document waits, if the detail is llm_queued.
   doc.Rejection:
     description: Why a document was rejected.
     properties:
