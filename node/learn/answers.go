@@ -24,11 +24,13 @@ var flawedAnswer = []doc.WarningCode{
 	doc.WarnLLMRowsMissing, doc.WarnLLMRowsMerged,
 }
 
-// teachesByAnswer reports whether a model has read all of r, and nobody has reopened r since.
+// teachesByAnswer reports whether a model has read all of r, its route has accepted that answer, and nobody has reopened
+// r since.
 func teachesByAnswer(r doc.Record) bool {
 	result := r.Result
 	return r.State != doc.StateFailed && result != nil && len(result.NeedsModel) > 0 && !isReadByLayout(*result) &&
-		result.Split == nil && !slices.ContainsFunc(flawedAnswer, result.HasWarning)
+		result.Split == nil && !slices.ContainsFunc(flawedAnswer, result.HasWarning) &&
+		!result.HasHold(doc.HoldModelsDiffer, doc.HoldRouteUnfinished)
 }
 
 // isOnlyAnswered reports whether r teaches by a model's answer that nobody has confirmed.

@@ -37,3 +37,12 @@ func TestTeachingType_EndsWithARejection(t *testing.T) {
 		t.Error("a rejected document teaches")
 	}
 }
+
+func TestTeachesByAnswer_NotUnlessTheRouteAcceptsIt(t *testing.T) {
+	for code, want := range map[doc.HoldCode]bool{doc.HoldModelSample: true, doc.HoldModelsDiffer: false, doc.HoldRouteUnfinished: false} {
+		r := doc.Record{State: doc.StateDone, Result: &doc.Result{NeedsModel: []string{"payout"}, Holds: []doc.ReviewHold{{Code: code}}}}
+		if got := teachesByAnswer(r); got != want {
+			t.Errorf("with the hold %s: %t, want %t", code, got, want)
+		}
+	}
+}

@@ -115,6 +115,9 @@ func (w *walk) findDoubts(ctx context.Context) (fields []string, found bool) {
 			add(h.Field)
 		}
 	}
+	if w.out.NewSentence != nil && !w.isConfirmedReading() { // it holds nothing, because a second reader is to judge it
+		add("")
+	}
 	if w.isUsersType() {
 		for _, field := range w.findDoubtedValues() {
 			add(field)

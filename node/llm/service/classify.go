@@ -74,10 +74,24 @@ func (c Classifier) Complete(ctx context.Context, filler *fill.Filler, document 
 	if document.Result = extracted; extracted.Route == doc.RouteReview || filler.HasSecondReader(document) {
 		extracted = filler.Complete(ctx, document)
 	}
+	if extracted.AwaitedProvider() == "" { // the steps of a waiting document are those of its current route
+		extracted.Steps = slices.Concat(asUnused(classified.Steps), extracted.Steps)
+	}
 	extracted.TypeConfidence = guessedTypeConfidence
 	extracted.RemoveWarnings(doc.WarnTypeSuggested)
 	extracted.AddWarnings(suggestion)
 	return extracted
+}
+
+// asUnused returns a copy of the steps of a result that has been discarded.
+func asUnused(steps []doc.ModelStep) []doc.ModelStep {
+	steps = slices.Clone(steps)
+	for i, s := range steps {
+		if s.Outcome.IsUsed() {
+			steps[i].Outcome = doc.StepNotUsed
+		}
+	}
+	return steps
 }
 
 // adoptsType reports whether document d is extracted again as the type that a model suggests, which discards the values

@@ -1,7 +1,8 @@
 // Package agreement finds the differences between two answers about one document. It knows neither the page nor which
 // answer is right.
 //
-// Case, spacing, punctuation and the order of rows make no difference. Signs and the separators between digits do.
+// Case, spacing, punctuation and the order of a table's rows make no difference. Signs, the separators between digits and
+// the order of any other list do.
 package agreement
 
 import (
@@ -27,7 +28,12 @@ type Difference struct {
 func Compare(specs []doc.FieldSpec, shown, other []doc.Field) (out []Difference) {
 	for _, s := range specs {
 		left, right := rowsOf(s, shown), rowsOf(s, other)
-		left, right = withoutEqualRows(left, right)
+		onlyLeft, onlyRight := withoutEqualRows(left, right)
+		if s.Type != doc.Table && len(onlyLeft)+len(onlyRight) == 0 {
+			out = append(out, compareOrder(s, left, right)...)
+			continue
+		}
+		left, right = onlyLeft, onlyRight
 		partners := pairRows(s, left, right)
 		isPaired := make([]bool, len(right))
 		for i, own := range left {
@@ -41,6 +47,16 @@ func Compare(specs []doc.FieldSpec, shown, other []doc.Field) (out []Difference)
 			if !isPaired[k] {
 				out = append(out, Difference{Field: s.Name, Row: -1, Other: missing.cells})
 			}
+		}
+	}
+	return out
+}
+
+// compareOrder returns the positions at which two lists with the same items differ.
+func compareOrder(s doc.FieldSpec, shown, other []row) (out []Difference) {
+	for i, own := range shown {
+		if !slices.Equal(own.keys, other[i].keys) {
+			out = append(out, compareRows(s, own, other[i])...)
 		}
 	}
 	return out

@@ -26,7 +26,9 @@ func TestCompare_Values(t *testing.T) {
 		{number, "640", "640.00", true},
 		{number, "640", "-640", false},
 		{number, "0", "", false},
-		{structure, `{"a":[1,"X"],"b":null}`, `{"a":["x",1.0]}`, true},
+		{structure, `{"a":[1,"X"],"b":null}`, `{"a":[1.0,"x"]}`, true},
+		{structure, `[10,20,35]`, `[20,10,35]`, false},
+		{structure, `[10,null]`, `[null,10]`, false},
 		{structure, `[{"a":1,"b":2}]`, `[{"a":2,"b":1}]`, false},
 	} {
 		c.spec.Name = "f"
@@ -34,6 +36,13 @@ func TestCompare_Values(t *testing.T) {
 		if len(got) == 0 != c.isEqual {
 			t.Errorf("%q and %q: %+v", c.a, c.b, got)
 		}
+	}
+}
+
+func TestCompare_OrderOfAList(t *testing.T) {
+	specs, from, to := []doc.FieldSpec{{Name: "stops", Repeated: true}}, doc.Field{Name: "stops", Value: "Leith"}, doc.Field{Name: "stops", Value: "Oban"}
+	if got := Compare(specs, []doc.Field{from, to}, []doc.Field{to, from}); len(got) != 2 || got[0].Other[0].Value != "Oban" {
+		t.Errorf("%+v", got)
 	}
 }
 

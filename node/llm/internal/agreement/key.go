@@ -58,7 +58,8 @@ func withoutSpacing(folded string) string {
 	return string(out)
 }
 
-// structureKey is valueKey for a decoded JSON value. Absent members and the order of items make no difference.
+// structureKey is valueKey for a decoded JSON value. Absent members make no difference, but the position of an item
+// does, because it may stand for a column or a date.
 func structureKey(v any) string {
 	var parts []string
 	switch v := v.(type) {
@@ -69,12 +70,11 @@ func structureKey(v any) string {
 			}
 		}
 	case []any:
-		for _, item := range v {
+		for i, item := range v {
 			if key := structureKey(item); key != "" {
-				parts = append(parts, key)
+				parts = append(parts, strconv.Itoa(i)+":"+key)
 			}
 		}
-		slices.Sort(parts)
 	case string:
 		if key := valueKey(doc.FieldSpec{Type: doc.Text}, v); key != "" {
 			return strconv.Quote(key)
