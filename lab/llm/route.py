@@ -50,7 +50,7 @@ def extract(args: argparse.Namespace, folder: Path, large: str) -> tuple[list[An
     """Return the steps of the route and the values for the document in folder."""
     schema = folder / "schema.json"
     command = [
-        args.recto, "extract", "--json", *(["--schema", schema] if schema.exists() else []), folder / "document.txt",
+        args.recto, "extract", "--json", *(["--schema", str(schema)] if schema.exists() else []), str(folder / "document.txt"),
         "--llm", "lan", "--llm-endpoint", args.endpoint, "--llm-model", args.model, "--llm-timeout", "1h",
         "--llm-then", "compatible", "--llm-endpoint", large, "--llm-model", "large", "--llm-send", "unredacted",
     ]
