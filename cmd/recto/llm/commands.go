@@ -21,7 +21,8 @@ var (
 			"LEVEL is never, redacted-excerpt, redacted-crops, redacted, unredacted or images; an empty LEVEL removes the rule. With --model, the rules apply to that model only"},
 		{Usage: "limits [PERIOD.TYPE@SOURCE=AMOUNT]…", Summary: "set spending limits: month=10 day.receipt=0.50 month@folder=2. " +
 			"An empty AMOUNT removes the limit. With --model, only that model's requests count", Alias: "caps"},
-		{Usage: "stop", Summary: "stop all requests on all nodes immediately, until you run recto llm resume"},
+		{Usage: "stop", Summary: "stop all requests on all nodes immediately"},
+		{Usage: "resume", Summary: "allow requests again after stop"},
 	}
 	modelSubcommands = []cli.Subcommand{
 		{Usage: "add NAME", Summary: "add or change a model; gpt-4o, gpt-6-luna and ollama are presets"},
@@ -50,19 +51,19 @@ var (
 		{Usage: "defer [TYPE@SOURCE:PRIORITY=FROM-DUE]…", Summary: "defer requests to certain hours: " +
 			"invoice=20:00-07:00 all:batch=22:00-06:00. Empty hours remove the rule. With --model, only that model's requests wait", Alias: "wait"},
 		{Usage: "retry", Summary: "repeat the requests of the documents that no model could read", Alias: "again"},
-		{Usage: "resume", Summary: "allow requests again after recto llm stop"},
 		{Usage: "release [TYPE]", Summary: "let the documents that wait for a model go on without it, with a warning in their results"},
 	}
 )
 
 // LLM is the command "recto llm".
 var LLM = func() cli.Command {
-	c := newCommand("llm", "[SUBCOMMAND]", "configure language models, what may be sent to them, and spending limits", generalSubcommands)
+	// The first of the general subcommands is the default, so the help of "llm models" alone lists it.
+	c := newCommand("llm", "[SUBCOMMAND]", "show or configure language models, what may be sent to them, and spending limits", generalSubcommands[1:])
 	c.Alias = "cloud"
 	return c.With(
 		newCommand("llm models", "[SUBCOMMAND]", "add, test, evaluate, enable or remove models", slices.Concat(generalSubcommands[:1], modelSubcommands)),
 		newCommand("llm local", "SUBCOMMAND", "install and run a model on this machine", localSubcommands),
-		newCommand("llm requests", "SUBCOMMAND", "count, forecast, defer, retry, resume or release requests, and limit their pages", requestSubcommands),
+		newCommand("llm requests", "SUBCOMMAND", "count, forecast, defer, retry or release requests, and limit their pages", requestSubcommands),
 		Egress,
 	)
 }()
