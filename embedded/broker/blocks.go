@@ -17,7 +17,7 @@ import (
 )
 
 // checkedVersion is the nats-server whose block format and compaction the erasure of batches relies on.
-const checkedVersion = "2.15.2"
+const checkedVersion = "2.15.3"
 
 // BlockStarts returns the first sequence number of each block file in this node's replica of a stream, in ascending
 // order. It only reads the files, and fails on anything unexpected.
