@@ -125,9 +125,15 @@ type Record struct {
 	// Duplicate reports that the uploaded file had been received before. It is set only in the response to an upload
 	// that waits, and is never stored.
 	Duplicate bool `json:"duplicate,omitempty"`
-	// Data holds the values of Result in the shape of the type's JSON Schema, if it has one. It is derived for
-	// each response and delivery, and is never stored. The verdict below is also set for types without a schema.
+	// Data holds the plain values of Result: in the shape of the type's JSON Schema if it has one, and otherwise by the
+	// names of its fields. It is derived for each response and delivery, and is never stored.
 	Data json.RawMessage `json:"data,omitempty"`
+	// DataCurrency is the currency of the amounts in Data, if they have the same one. It is derived like Data.
+	DataCurrency string `json:"data_currency,omitempty"`
+	// Verdict states how far Data can be relied on. It is derived like Data.
+	Verdict ResultVerdict `json:"verdict,omitempty"`
+	// Payment states what to pay for an invoice that was not rejected. It is derived like Data.
+	Payment *PaymentInstruction `json:"payment,omitempty"`
 	// DataProblems lists the first reasons why Data is incomplete. It is derived like Data.
 	DataProblems []ExtractionProblem `json:"data_problems,omitempty"`
 	// DataDoubts lists the first reasons not to trust Data. It is derived like Data; see [Extraction.Doubts].

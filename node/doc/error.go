@@ -41,6 +41,9 @@ const (
 	DetailRejected    = "rejected" // by a person, who says why
 )
 
+// DetailBehind is the detail of the Unavailable error with which a node refuses a read that may be outdated.
+const DetailBehind = "behind"
+
 // Error is an error with a code and a text meant for the user. Anything that is
 // not an *Error is internal: logged, and shown as such.
 type Error struct {

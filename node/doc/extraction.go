@@ -2,10 +2,16 @@ package doc
 
 import "encoding/json"
 
-// Extraction is the content of one document in the shape of a JSON Schema that the caller supplied.
+// Extraction is the content of one document in the shape of a JSON Schema or of a document type.
 type Extraction struct {
 	// Data has the names, nesting and types of the schema.
 	Data json.RawMessage `json:"data"`
+	// DataCurrency is the currency of the amounts in Data, if they have the same one.
+	DataCurrency string `json:"data_currency,omitempty"`
+	// Verdict states how far Data can be relied on.
+	Verdict ResultVerdict `json:"verdict,omitempty"`
+	// Payment states what to pay, if the document was read as an invoice.
+	Payment *PaymentInstruction `json:"payment,omitempty"`
 	// Complete reports that Data is valid against the schema, and that every page was read, also by the language model
 	// if one is enabled. Otherwise Problems states why not.
 	Complete bool `json:"complete"`

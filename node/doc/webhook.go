@@ -20,6 +20,9 @@ type WebhookSetting struct {
 	OnlySure bool   `json:"only_sure,omitempty"`
 	CA       string `json:"ca,omitempty"`     // PEM of the trusted CA; empty for the system roots
 	Paused   bool   `json:"paused,omitempty"` // delivery is paused; events are queued
+	// Withdrawals requests a message when a delivered document stops matching States or Types. If it is nil in a request,
+	// a new webhook gets these messages, and an existing one keeps its setting.
+	Withdrawals *bool `json:"withdrawals,omitempty"`
 }
 
 // Webhook is a webhook's settings and delivery status.
@@ -47,6 +50,8 @@ type WebhookDelivery struct {
 	Status   int       `json:"status,omitempty"` // HTTP status; 0 if there was no response
 	TookMS   int64     `json:"took_ms"`
 	Trouble  string    `json:"trouble,omitempty"` // error; empty on success
+	// Withdrawn reports that the message withdrew the document.
+	Withdrawn bool `json:"withdrawn,omitempty"`
 }
 
 // String returns a short summary of the delivery status.

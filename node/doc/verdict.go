@@ -1,0 +1,51 @@
+package doc
+
+import "encoding/json"
+
+// ResultVerdict states in one word how far a program can rely on the values of a document. It is derived for each
+// response and delivery, and is never stored. A document without a result has no verdict.
+type ResultVerdict string
+
+// The verdicts. The first one that applies is given.
+const (
+	// VerdictRejected is the verdict on a document that was rejected or replaced. Its values must not be used.
+	VerdictRejected ResultVerdict = "rejected"
+	// VerdictIncomplete is the verdict on a result with a problem, such as a missing value or an unread page.
+	VerdictIncomplete ResultVerdict = "incomplete"
+	// VerdictDoubtful is the verdict on a result with a doubt.
+	VerdictDoubtful ResultVerdict = "doubtful"
+	// VerdictUnverified is the verdict on a result that has no doubt, but lacks a review that it needs.
+	VerdictUnverified ResultVerdict = "unverified"
+	// VerdictAccepted is the verdict on a result that needs no review, or that a reviewer has approved.
+	VerdictAccepted ResultVerdict = "accepted"
+)
+
+// ShortResult is the short view of a document: its values, the verdict on them and what to pay, without the evidence.
+// Its members have the names and the meanings of those of [Record].
+type ShortResult struct {
+	// ID, Revision and State are unset for a file that is extracted without being stored.
+	ID       ID     `json:"id,omitempty"`
+	Revision uint64 `json:"revision,omitempty"`
+	State    State  `json:"state,omitempty"`
+	Name     string `json:"name,omitempty"`
+	// Type is the type as which the document was read.
+	Type          string              `json:"type,omitempty"`
+	Verdict       ResultVerdict       `json:"verdict,omitempty"`
+	Reason        *Error              `json:"reason,omitempty"`
+	ReviewReasons []ReviewReason      `json:"review_reasons,omitempty"`
+	DataProblems  []ExtractionProblem `json:"data_problems,omitempty"`
+	DataDoubts    []ExtractionProblem `json:"data_doubts,omitempty"`
+	DataUnchecked []ExtractionProblem `json:"data_unchecked,omitempty"`
+	// InDoubt names the unverified values, as [Result.UnverifiedFields] does. It names a table in place of its cells.
+	InDoubt []string `json:"in_doubt,omitempty"`
+	// Warnings are remarks that are neither a problem nor a doubt.
+	Warnings     []string            `json:"warnings,omitempty"`
+	Payment      *PaymentInstruction `json:"payment,omitempty"`
+	DataCurrency string              `json:"data_currency,omitempty"`
+	Data         json.RawMessage     `json:"data,omitempty"`
+	Parent       ID                  `json:"parent,omitempty"`
+	Children     []ID                `json:"children,omitempty"`
+	Reference    string              `json:"reference,omitempty"`
+	Metadata     Metadata            `json:"metadata,omitempty"`
+	Duplicate    bool                `json:"duplicate,omitempty"`
+}
