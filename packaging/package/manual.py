@@ -24,6 +24,7 @@ EXTRAS = [
     "packaging/compose/*",
     "packaging/monitoring/alerts.yml",
     "packaging/monitoring/dashboard.json",
+    "packaging/recto.openvex.json",
     "packaging/samples/README.md",
     "packaging/samples/**/*.jpg",
     "packaging/samples/**/*.json",

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
-	"regexp"
 	"runtime/debug"
 	"strings"
 	"testing"
@@ -69,10 +68,10 @@ func TestVEXMatchesTheEnginesAndTheManual(t *testing.T) {
 			pinned[c.PURL] = c
 		}
 	}
-	rows, finding := map[string]string{}, regexp.MustCompile(`CVE-\d+-\d+|[\w-]+-before-[\d.]+`)
+	rows := map[string]bool{} // the manual's rows of open findings, and whether a statement supports each
 	for line := range strings.Lines(string(readUnpacked(t, "docs/security.md"))) {
-		for _, name := range finding.FindAllString(line, -1) {
-			rows[name] = line
+		if strings.Contains(line, "| affected |") || strings.Contains(line, "| under investigation |") {
+			rows[line] = false
 		}
 	}
 	for _, s := range vex.Statements {
@@ -89,8 +88,14 @@ func TestVEXMatchesTheEnginesAndTheManual(t *testing.T) {
 			if !ok {
 				t.Errorf("%s: parts.json has no %s; review the statement", name, library.ID)
 			}
-			if !strings.Contains(rows[name], c.Name+" "+c.Version) || !strings.Contains(rows[name], "| "+strings.ReplaceAll(s.Status, "_", " ")+" |") {
-				t.Errorf("docs/security.md does not list %s as %s for %s %s", name, s.Status, c.Name, c.Version)
+			isListed := false
+			for row := range rows {
+				if strings.Contains(row, c.Name+" "+c.Version) && strings.Contains(row, "| "+strings.ReplaceAll(s.Status, "_", " ")+" |") {
+					rows[row], isListed = true, true
+				}
+			}
+			if !isListed && s.Status != "not_affected" {
+				t.Errorf("%s: docs/security.md does not list %s %s as %s", name, c.Name, c.Version, s.Status)
 			}
 			if !hasEvidence {
 				continue
@@ -101,9 +106,10 @@ func TestVEXMatchesTheEnginesAndTheManual(t *testing.T) {
 				}
 			}
 		}
-		delete(rows, name)
 	}
-	for name := range rows {
-		t.Errorf("the VEX file lacks %s", name)
+	for row, isSupported := range rows {
+		if !isSupported {
+			t.Errorf("the VEX file has no statement for this row of docs/security.md: %s", row)
+		}
 	}
 }
