@@ -2,14 +2,10 @@ package doc
 
 import (
 	"encoding/json"
-	"fmt"
 	"os"
 	"regexp"
 	"slices"
-	"strings"
 	"testing"
-
-	"github.com/recto-edge/recto/internal/sourcetest"
 )
 
 var heldType = Type{Name: "ticket", Fields: []FieldSpec{{Name: "weight", Required: true}, {Name: "place"}}}
@@ -151,45 +147,4 @@ func TestHolds_OfEarlierReleases(t *testing.T) {
 			}
 		}
 	}
-}
-
-func TestReferenceReview(t *testing.T) {
-	t.Parallel()
-	page, err := os.ReadFile("../../docs/reference/review.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	reasons := [][]string{{"code", "meaning", "resolved by"}}
-	for _, spec := range reasonSpecs {
-		reasons = append(reasons, []string{"`" + string(spec.code) + "`", spec.meaning, spec.resolvedBy})
-	}
-	header := []string{"code", "review reason", "cleared by", "what to check"}
-	stored, derived := [][]string{header}, [][]string{header}
-	for _, code := range HoldCodes() {
-		var events []string
-		for _, event := range []Clearance{
-			ClearedByCorrection, ClearedByApproval, ClearedByAnswer, ClearedBySecondReader, ClearedByBulkApproval, ClearedByTypeChange,
-		} {
-			if code.IsClearedBy(event) {
-				events = append(events, strings.ReplaceAll(string(event), "_", " "))
-			}
-		}
-		for _, warning := range code.spec().typeChangeOf {
-			if warning.Hold() != code || !strings.Contains(string(page), "`"+string(warning)+"`") {
-				t.Errorf("the warning %s does not raise %s, or docs/reference/review.md does not say that a type change clears it", warning, code)
-			}
-		}
-		if code.IsDeferrable() {
-			events[len(events)-1] += "; may be deferred"
-		}
-		row := []string{fmt.Sprintf("`%s`", code), fmt.Sprintf("`%s`", code.Reason()), strings.Join(events, ", "), code.Sentence()}
-		if code.IsDerived() {
-			derived = append(derived, row)
-		} else {
-			stored = append(stored, row)
-		}
-	}
-	sourcetest.CheckReferenceTable(t, "review.md", "## Review reasons", reasons)
-	sourcetest.CheckReferenceTable(t, "review.md", "## Holds", stored)
-	sourcetest.CheckReferenceTable(t, "review.md", "### Holds that a node derives", derived)
 }

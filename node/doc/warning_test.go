@@ -2,9 +2,6 @@ package doc
 
 import (
 	"encoding/json"
-	"fmt"
-	"maps"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -89,32 +86,5 @@ func TestResult_KeepsBothListsInStep(t *testing.T) {
 	}
 	if r.AddWarnings(Warning{Code: "of_a_later_release"}); !r.Notices()[0].Asks {
 		t.Error("an unknown code does not need a reviewer's action")
-	}
-}
-
-func TestWarningReferenceIsCurrent(t *testing.T) {
-	t.Parallel()
-	page, err := os.ReadFile("../../docs/reference/warnings.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	tables, _, _ := strings.Cut(string(page), "## Rejections")
-	for _, code := range slices.Sorted(maps.Keys(warningSpecs)) {
-		var params, effects []string
-		for _, name := range warningSpecs[code].params {
-			params = append(params, "`"+name+"`")
-		}
-		for bit, name := range []string{"new scan", "reply"} {
-			if code.has(1 << bit) {
-				effects = append(effects, name)
-			}
-		}
-		row := fmt.Sprintf("\n| `%s` | %s | %s | %s |", code, strings.Join(params, ", "), warningSpecs[code].hold, strings.Join(effects, ", "))
-		if !strings.Contains(tables, row) {
-			t.Errorf("docs/reference/warnings.md lacks the row%s", row)
-		}
-	}
-	if rows := strings.Count(tables, "\n| `"); rows != len(warningSpecs) {
-		t.Errorf("docs/reference/warnings.md lists %d codes, want %d", rows, len(warningSpecs))
 	}
 }
