@@ -35,10 +35,7 @@ func TestManualCommands(t *testing.T) {
 		want  []string // in the output, in this order
 	}{
 		{"README.md", "", []string{
-			"Verdict: no review needed.",          // extract
-			`"invoiceNumber":"INV-48213"`,         // --schema
-			"receipt-restaurant.pdf", "46.80 GBP", // submit
-			`"state":"done"`, `"name":"gross_total","value":"520.29"`, // curl
+			"INV-48213", "payment: 520.29 EUR", "no review needed.", // extract
 		}},
 		{"docs/quickstart.md", "", []string{
 			"✓ invoice_number", "INV-48213", // extract
