@@ -38,7 +38,8 @@ func TestOnlyNodetestStartsNodesAndBrowsers(t *testing.T) {
 	}
 }
 
-// launchingScripts are the scripts that may run recto up; docs/develop/tests.md gives the reasons.
+// launchingScripts are the scripts that may run recto up: the launcher of the scripts in lab/llm, the recorder of old
+// releases, the user's demo, the test of a package, and the packet count in a network namespace.
 var launchingScripts = []string{
 	"lab/llm/launch.py", "node/e2e/testdata/releases/record.py", "packaging/demo.sh", "packaging/package/bare.sh", "packaging/quiet.sh",
 }
@@ -64,7 +65,7 @@ func TestOnlyListedScriptsStartNodes(t *testing.T) {
 		return err
 	})
 	if err != nil || !slices.Equal(found, launchingScripts) {
-		t.Errorf("the scripts %q run recto up, want %q; see docs/develop/tests.md (%v)", found, launchingScripts, err)
+		t.Errorf("the scripts %q run recto up, want %q; see launchingScripts (%v)", found, launchingScripts, err)
 	}
 }
 
