@@ -5,14 +5,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/payment"
 	documentsapi "github.com/recto-edge/recto/node/api/documents"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/internal/derive"
 	"github.com/recto-edge/recto/node/internal/former"
+	"github.com/recto-edge/recto/node/internal/outcome"
 	"github.com/recto-edge/recto/node/internal/preview"
 	"github.com/recto-edge/recto/node/llm/standalone"
 	"github.com/recto-edge/recto/node/reader"
@@ -20,7 +18,7 @@ import (
 	"github.com/recto-edge/recto/node/worker"
 )
 
-// extractor returns the handlers of the API call that extracts a file with a schema.
+// extractor returns the handlers of the API call that extracts a file without storing it.
 func (n *Node) extractor() documentsapi.Extractor {
 	return documentsapi.Extractor{Preview: n.preview, Type: n.types.Get, Permit: n.auth.PermitExtraction, Spool: func() (documentsapi.Spool, error) {
 		if n.members.DiskLow() {
@@ -30,21 +28,30 @@ func (n *Node) extractor() documentsapi.Extractor {
 	}}
 }
 
-// preview extracts a file or a stored document as req.Type, without storing anything.
+// errDetectedOutsideScope does not name the type, which the caller may not know.
+var errDetectedOutsideScope = doc.Errorf(doc.Forbidden, "the detected document type is outside your access scope: name a type, or send a schema")
+
+// preview extracts a file or a stored document as req.Type, or else as its detected type, without storing anything.
 func (n *Node) preview(ctx context.Context, req preview.Request) (out preview.Outcome, err error) {
 	u, policyTypes, err := n.previewSource(ctx, &req)
 	if err != nil {
 		return out, err
 	}
+	scope, detects := sight.FromContext(ctx), req.Type.Name == ""
 	saved, err := n.types.Get(ctx, req.Type.Name)
 	if err != nil && doc.CodeOf(err) != doc.NotFound {
 		return out, err
 	}
-	if u.IsSaved = err == nil && !req.IsAdHoc && sight.FromContext(ctx).CoversType(saved.Name); u.IsSaved {
-		req.From.Type = saved.Name
+	if u.IsSaved = detects || err == nil && !req.IsAdHoc && scope.CoversType(saved.Name); u.IsSaved {
+		req.From.Type = req.Type.Name
 	}
 	op := connect.Operation{Name: "extract", Start: time.Now()}
 	read, err := n.worker.ReadWithSchema(ctx, u, func(ctx context.Context, d reader.Document) doc.Result {
+		if detects {
+			if req.Type, saved = d.Type, d.Type; !scope.CoversType(d.Type.Name) {
+				return d.Result // no model is asked
+			}
+		}
 		start, unstored := time.Now(), standalone.Unstored(d, req.From)
 		unstored.Detected, unstored.WithoutModel = slices.Concat(d.Detected, policyTypes), req.WithoutModel
 		unstored.AsUpload = u.IsSaved || len(req.Type.Schema) == 0
@@ -55,6 +62,9 @@ func (n *Node) preview(ctx context.Context, req preview.Request) (out preview.Ou
 		}
 		return out.Result
 	})
+	if err == nil && detects && !scope.CoversType(req.Type.Name) {
+		err = errDetectedOutsideScope
+	}
 	op.Result, op.Err = read.Result, err
 	n.observeOperation(ctx, op)
 	if err != nil {
@@ -64,8 +74,8 @@ func (n *Node) preview(ctx context.Context, req preview.Request) (out preview.Ou
 		out.Result = n.formerResolver().ResolveResult(ctx, out.Result)
 	}
 	missesModel := out.Model == preview.ModelFailed || out.Model == preview.ModelNotAllowed && len(req.Type.Schema) > 0
-	out.Extraction, err = jsonschema.Extraction(req.Type, out.Result, read.DetectedType, missesModel)
-	return out, err
+	out.File = outcome.OfFile(req.Type, out.Result, read.DetectedType, missesModel)
+	return out, nil
 }
 
 // previewSource returns what to read for req. For a stored document, it completes req from the record, and returns the
@@ -112,16 +122,16 @@ func showPages(ctx context.Context, d reader.Document, result doc.Result, show f
 	}
 }
 
-// withData returns r with its progress, and its values in the shape of its type's JSON Schema, if it has one.
+// withData returns r with its progress and its derived members.
 func (n *Node) withData(ctx context.Context, r doc.Record) doc.Record {
-	all, _ := n.types.List(ctx) // without the types, the record has no data
-	if r = derive.WithCurrentNames(all, r); payment.IsMissing(r) {
-		result := *r.Result
-		result.Payment = derive.ForExport(all, r).Result.Payment
-		r.Result = &result
-	}
-	payment.AddBasis(&r)
-	return jsonschema.WithData(all, n.record.WithProgress(r), false)
+	all, _ := n.types.List(ctx) // without its type, the record has a problem in place of data
+	return outcome.Of(all, n.record.WithProgress(r), false)
+}
+
+// shortView returns the short view of withData(ctx, r).
+func (n *Node) shortView(ctx context.Context, r doc.Record) doc.ShortResult {
+	all, _ := n.types.List(ctx) // as in withData
+	return outcome.Short(all, n.record.WithProgress(r))
 }
 
 // formerResolver returns the resolver of references to the text of teaching documents.

@@ -10,7 +10,6 @@ import (
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
-	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/files"
 	"github.com/recto-edge/recto/node/export/rendition"
 	"github.com/recto-edge/recto/node/review"
@@ -53,7 +52,7 @@ func (d documents) completePayment(ctx context.Context, s *doc.Summary) error {
 	if doc.CodeOf(err) == doc.NotFound { // erased in the meantime
 		return nil
 	}
-	s.Payment = booking.PaymentOf(r, false)
+	s.Payment = d.n.withData(ctx, r).Payment
 	return err
 }
 

@@ -25,6 +25,7 @@ func (c *call) inspectResponse() {
 	}
 	res := c.Response()
 	sent := openapi.SentResponse{Operation: op, Status: res.StatusCode(), ContentType: string(res.Header.ContentType())}
+	sent.IsShort = c.Query(openapi.ViewParameter) == shortView
 	if sent.Streamed = res.IsBodyStream(); !sent.Streamed {
 		sent.Body = bytes.Clone(res.Body())
 	}

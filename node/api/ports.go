@@ -229,8 +229,10 @@ type Ports struct {
 	// if that cannot be determined. It may be nil.
 	ResolveDocument func(ctx context.Context, id doc.ID) error
 
-	// WithData returns r with its values in the shape of its type's JSON Schema, if it has one. It may be nil.
+	// WithData returns r with its data, its verdict and its payment instruction. It may be nil.
 	WithData func(ctx context.Context, r doc.Record) doc.Record
+	// ShortView returns the short view of what WithData returns.
+	ShortView func(ctx context.Context, r doc.Record) doc.ShortResult
 
 	// ResolveFormer returns r with the text of the earlier documents in the access scope that it refers to. It may be nil.
 	ResolveFormer func(ctx context.Context, r doc.Record) doc.Record

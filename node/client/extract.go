@@ -27,7 +27,8 @@ func (c *Client) Extract(ctx context.Context, r io.Reader, size int64, schema []
 	return out, err
 }
 
-// ExtractAs is like [Client.Extract], but uses a saved document type and what that type has learned.
+// ExtractAs is like [Client.Extract], but uses a saved document type and what that type has learned. If typeName is
+// empty, the node detects the type.
 func (c *Client) ExtractAs(ctx context.Context, r io.Reader, size int64, typeName string) (doc.Extraction, error) {
 	var out doc.Extraction
 	err := c.call(ctx, extractionRequest(r, size, "type", []byte(typeName)), &out)

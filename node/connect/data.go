@@ -4,16 +4,14 @@ import (
 	"context"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/internal/derive"
+	"github.com/recto-edge/recto/node/internal/outcome"
 )
 
-// WithData returns r as it is sent to other systems: without stale derived values, and with its values in the shape of
-// its type's JSON Schema, if it has one. See derive.ForExport and jsonschema.WithData.
+// WithData returns r as it is sent to other systems; see outcome.Of.
 func (s Site) WithData(ctx context.Context, r doc.Record, acceptedOnly bool) doc.Record {
-	if s.Types == nil {
-		return derive.ForExport(nil, r)
+	var all []doc.Type
+	if s.Types != nil {
+		all, _ = s.Types(ctx) // without its type, the record has a problem in place of data
 	}
-	all, _ := s.Types(ctx) // without the types, the record has no data
-	return jsonschema.WithData(all, derive.ForExport(all, r), acceptedOnly)
+	return outcome.Of(all, r, acceptedOnly)
 }

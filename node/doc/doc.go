@@ -128,8 +128,14 @@ type Record struct {
 	// Data holds the plain values of Result: in the shape of the type's JSON Schema if it has one, and otherwise by the
 	// names of its fields. It is derived for each response and delivery, and is never stored.
 	Data json.RawMessage `json:"data,omitempty"`
+	// HasSchema reports that Data has the shape of the type's JSON Schema. It is derived like Data.
+	HasSchema bool `json:"has_schema,omitempty"`
 	// DataCurrency is the currency of the amounts in Data, if they have the same one. It is derived like Data.
 	DataCurrency string `json:"data_currency,omitempty"`
+	// DataCurrencies has the currency of each amount in Data, by its JSON pointer, if the currencies differ.
+	DataCurrencies map[string]string `json:"data_currencies,omitempty"`
+	// DataUnits has the printed unit of each number in Data that has one, by its JSON pointer.
+	DataUnits map[string]string `json:"data_units,omitempty"`
 	// Verdict states how far Data can be relied on. It is derived like Data.
 	Verdict ResultVerdict `json:"verdict,omitempty"`
 	// Payment states what to pay for an invoice that was not rejected. It is derived like Data.

@@ -8,6 +8,10 @@ type Extraction struct {
 	Data json.RawMessage `json:"data"`
 	// DataCurrency is the currency of the amounts in Data, if they have the same one.
 	DataCurrency string `json:"data_currency,omitempty"`
+	// DataCurrencies has the currency of each amount in Data, by its JSON pointer, if the currencies differ.
+	DataCurrencies map[string]string `json:"data_currencies,omitempty"`
+	// DataUnits has the printed unit of each number in Data that has one, by its JSON pointer.
+	DataUnits map[string]string `json:"data_units,omitempty"`
 	// Verdict states how far Data can be relied on.
 	Verdict ResultVerdict `json:"verdict,omitempty"`
 	// Payment states what to pay, if the document was read as an invoice.
@@ -66,5 +70,8 @@ const (
 	ProblemNoModel     = "llm_not_asked"     // a language model is enabled, but received no request
 	ProblemFailedCheck = "failed_check"      // a table fails a check, such as its sum
 	ProblemMixed       = "several_documents" // the file holds more than one document
+	ProblemEmpty       = "empty"             // no value was found
+	ProblemUnknownType = "unknown_type"      // the type of a stored document is not available
+	ProblemFailed      = "failed"            // the latest processing of a stored document has failed
 	ProblemUnchecked   = "unchecked"         // the code of each entry in Extraction.Unchecked
 )

@@ -20,6 +20,34 @@ const (
 	VerdictAccepted ResultVerdict = "accepted"
 )
 
+// DerivedMembers holds the derived members of a [Record] under the same names, for outputs with a structure of their own.
+type DerivedMembers struct {
+	Verdict        ResultVerdict          `json:"verdict,omitempty"`
+	Payment        *PaymentInstruction    `json:"payment,omitempty"`
+	DataCurrency   string                 `json:"data_currency,omitempty"`
+	DataCurrencies map[string]string      `json:"data_currencies,omitempty"`
+	DataUnits      map[string]string      `json:"data_units,omitempty"`
+	Data           json.RawMessage        `json:"data,omitempty"`
+	DataProblems   []ExtractionProblem    `json:"data_problems,omitempty"`
+	DataDoubts     []ExtractionProblem    `json:"data_doubts,omitempty"`
+	DataUnchecked  []ExtractionProblem    `json:"data_unchecked,omitempty"`
+	DataStatuses   map[string]ValueStatus `json:"data_statuses,omitempty"`
+}
+
+// Derived returns the derived members of r.
+func (r Record) Derived() DerivedMembers {
+	return DerivedMembers{
+		r.Verdict, r.Payment, r.DataCurrency, r.DataCurrencies, r.DataUnits, r.Data, r.DataProblems, r.DataDoubts, r.DataUnchecked, r.DataStatuses,
+	}
+}
+
+// WithoutDerived returns r without the members that are derived for responses and deliveries, and are never stored.
+func (r Record) WithoutDerived() Record {
+	r.Data, r.HasSchema, r.DataCurrency, r.DataCurrencies, r.DataUnits, r.Verdict, r.Payment = nil, false, "", nil, nil, "", nil
+	r.DataProblems, r.DataDoubts, r.DataUnchecked, r.DataStatuses, r.Duplicate = nil, nil, nil, nil, false
+	return r
+}
+
 // ShortResult is the short view of a document: its values, the verdict on them and what to pay, without the evidence.
 // Its members have the names and the meanings of those of [Record].
 type ShortResult struct {
@@ -36,16 +64,20 @@ type ShortResult struct {
 	DataProblems  []ExtractionProblem `json:"data_problems,omitempty"`
 	DataDoubts    []ExtractionProblem `json:"data_doubts,omitempty"`
 	DataUnchecked []ExtractionProblem `json:"data_unchecked,omitempty"`
+	// Pending names the language model that has yet to read the document, as in [Result].
+	Pending string `json:"pending,omitempty"`
 	// InDoubt names the unverified values, as [Result.UnverifiedFields] does. It names a table in place of its cells.
 	InDoubt []string `json:"in_doubt,omitempty"`
 	// Warnings are remarks that are neither a problem nor a doubt.
-	Warnings     []string            `json:"warnings,omitempty"`
-	Payment      *PaymentInstruction `json:"payment,omitempty"`
-	DataCurrency string              `json:"data_currency,omitempty"`
-	Data         json.RawMessage     `json:"data,omitempty"`
-	Parent       ID                  `json:"parent,omitempty"`
-	Children     []ID                `json:"children,omitempty"`
-	Reference    string              `json:"reference,omitempty"`
-	Metadata     Metadata            `json:"metadata,omitempty"`
-	Duplicate    bool                `json:"duplicate,omitempty"`
+	Warnings       []string            `json:"warnings,omitempty"`
+	Payment        *PaymentInstruction `json:"payment,omitempty"`
+	DataCurrency   string              `json:"data_currency,omitempty"`
+	DataCurrencies map[string]string   `json:"data_currencies,omitempty"`
+	DataUnits      map[string]string   `json:"data_units,omitempty"`
+	Data           json.RawMessage     `json:"data,omitempty"`
+	Parent         ID                  `json:"parent,omitempty"`
+	Children       []ID                `json:"children,omitempty"`
+	Reference      string              `json:"reference,omitempty"`
+	Metadata       Metadata            `json:"metadata,omitempty"`
+	Duplicate      bool                `json:"duplicate,omitempty"`
 }

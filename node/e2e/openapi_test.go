@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/openapi"
 	"github.com/recto-edge/recto/node/api/openapi/openapitest"
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // checkOpenAPI checks that the node at url describes its whole API, and nothing that no longer exists. Missing
@@ -105,6 +106,7 @@ func checkNoStaleDescriptions(t *testing.T, routes []api.Route) {
 	t.Helper()
 	exists := map[string]bool{}
 	collectProperties(reflect.TypeFor[api.Failure](), exists)
+	collectProperties(reflect.TypeFor[doc.ShortResult](), exists)
 	for _, r := range routes {
 		if r.Page {
 			continue

@@ -64,25 +64,39 @@ func (l *jsonlWriter) writeUpload(r row) error {
 	if r.metadata != "" {
 		l.buf.WriteString(`,"` + l.freeKey("upload_", "metadata") + `":` + string(r.metadata))
 	}
-	if r.data != nil {
-		l.buf.WriteString(`,"` + l.freeKey("schema_", "data") + `":` + string(r.data))
-	}
-	for i, findings := range r.findings {
-		if err := l.writeVerdict("data_"+VerdictLists[i], findings, len(findings)); err != nil {
-			return err
-		}
-	}
-	return l.writeVerdict("data_statuses", r.dataStatuses, len(r.dataStatuses))
+	return l.writeDerived(r.derived)
 }
 
-// writeVerdict adds the list or map v, which has count entries, as a member with the given name, unless v is empty.
-func (l *jsonlWriter) writeVerdict(name string, v any, count int) error {
-	if count == 0 {
-		return nil
+// writeDerived adds the members of m that are not empty.
+func (l *jsonlWriter) writeDerived(m doc.DerivedMembers) error {
+	if m.Data != nil { // json.Marshal would escape HTML
+		l.buf.WriteString(`,"` + l.freeKey("schema_", "data") + `":` + string(m.Data))
 	}
-	raw, err := json.Marshal(v)
-	l.buf.WriteString(`,"` + l.freeKey("schema_", name) + `":` + string(raw))
-	return err
+	for _, member := range []struct {
+		name  string
+		value any
+		isSet bool
+	}{
+		{"data_currency", m.DataCurrency, m.DataCurrency != ""},
+		{"data_currencies", m.DataCurrencies, len(m.DataCurrencies) > 0},
+		{"data_units", m.DataUnits, len(m.DataUnits) > 0},
+		{"verdict", m.Verdict, m.Verdict != ""},
+		{"payment", m.Payment, m.Payment != nil},
+		{"data_problems", m.DataProblems, len(m.DataProblems) > 0},
+		{"data_doubts", m.DataDoubts, len(m.DataDoubts) > 0},
+		{"data_unchecked", m.DataUnchecked, len(m.DataUnchecked) > 0},
+		{"data_statuses", m.DataStatuses, len(m.DataStatuses) > 0},
+	} {
+		if !member.isSet {
+			continue
+		}
+		raw, err := json.Marshal(member.value)
+		if err != nil {
+			return err
+		}
+		l.buf.WriteString(`,"` + l.freeKey("schema_", member.name) + `":` + string(raw))
+	}
+	return nil
 }
 
 // freeKey returns name, with the prefix if a field or table of the document type has that name.

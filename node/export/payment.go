@@ -21,7 +21,7 @@ var paymentColumns = []column{
 var methodBasisColumn = column{"payment_method_basis", kindText}
 
 func methodBasis(r doc.Record) string {
-	return string(cmp.Or(booking.PaymentOf(r, false), &doc.PaymentInstruction{}).MethodBasis)
+	return string(cmp.Or(r.Payment, &doc.PaymentInstruction{}).MethodBasis)
 }
 
 // withPaymentColumns returns columns followed by added. A name that a field of t has gets a prefix.
@@ -37,7 +37,7 @@ func withPaymentColumns(columns []column, t doc.Type, added ...column) []column 
 
 // addPayment adds the values of paymentColumns to out, the finished row of r.
 func (f *File) addPayment(out *row, r doc.Record, unverified map[string]bool) {
-	p := cmp.Or(booking.PaymentOf(r, f.request.Sure), &doc.PaymentInstruction{})
+	p := cmp.Or(r.Payment, &doc.PaymentInstruction{})
 	add := func(value, member string) {
 		out.add(value, value != "" && unverified[booking.PaymentField(r.Result, member)])
 	}

@@ -52,10 +52,7 @@ type row struct {
 	// The caller's own values from the upload. They have no columns, so only JSON Lines has them.
 	reference string
 	metadata  doc.Metadata
-	// data has the values in the shape of the type's JSON Schema. Only JSON Lines uses these three members.
-	data         []byte
-	findings     [][]doc.ExtractionProblem // in the order of VerdictLists
-	dataStatuses map[string]doc.ValueStatus
+	derived   doc.DerivedMembers // only JSON Lines has them
 
 	kinds []columnKind // of each value; if nil, those of the columns apply
 }

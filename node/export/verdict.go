@@ -5,13 +5,13 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/internal/outcome"
 )
 
 // VerdictLists names the lists of a verdict, in the order of their columns and of the result of [Findings].
 var VerdictLists = []string{"problems", "doubts", "unchecked"}
 
-// Findings returns the lists of the verdict that jsonschema.WithData has added to r.
+// Findings returns the lists of the verdict that outcome.Of has added to r.
 func Findings(r doc.Record) [][]doc.ExtractionProblem {
 	return [][]doc.ExtractionProblem{r.DataProblems, r.DataDoubts, r.DataUnchecked}
 }
@@ -38,13 +38,13 @@ func withVerdictColumns(columns []column) []column {
 }
 
 // withVerdict returns r with its data and its verdict. The file of a single table repeats the verdict in each row, so it
-// gets only the codes and the pointers.
+// gets only the codes and the pointers, and no payment instruction.
 func (f *File) withVerdict(r doc.Record) doc.Record {
-	r = jsonschema.WithData(f.types, r, f.request.Sure)
+	r = outcome.Of(f.types, r, f.request.Sure)
 	if f.request.Table == "" {
 		return r
 	}
-	r.Data, r.DataStatuses = nil, nil
+	r.Data, r.DataCurrency, r.DataCurrencies, r.DataUnits, r.DataStatuses, r.Payment = nil, "", nil, nil, nil, nil
 	for _, findings := range Findings(r) {
 		for i := range findings {
 			findings[i].Message = ""
@@ -56,7 +56,7 @@ func (f *File) withVerdict(r doc.Record) doc.Record {
 // addVerdict adds the verdict of r to out, a finished row of the file's first table.
 func (f *File) addVerdict(out *row, r doc.Record) {
 	if f.encoder.layout == nestedTables {
-		out.data, out.findings, out.dataStatuses = r.Data, Findings(r), r.DataStatuses
+		out.derived = r.Derived()
 		return
 	}
 	for _, findings := range Findings(r) {

@@ -18,11 +18,15 @@ func (r *Reader) AnswerFirstDocument(w Words, q Question) (Output, error) {
 }
 
 // AnswerAndDetect is like AnswerFirstDocument, and also returns DetectType(w, detection), with which it shares its
-// work. An archive or e-mail has no type.
+// work. If q names no type, it returns the detected type of the output. An archive or e-mail has no type.
 func (r *Reader) AnswerAndDetect(w Words, q, detection Question) (Output, doc.Type, error) {
 	out, whole, err := r.answerFirstDocument(w, q)
 	if err != nil || len(out.Parts) > 0 {
 		return out, doc.Type{}, err
+	}
+	if q.Type == "" {
+		t, _ := lookup.Type(q.Types, out.Result.Type) // detection has chosen among these
+		return out, t, nil
 	}
 	found, err := whole.detectType(detection)
 	return out, found.typ, err
@@ -34,7 +38,12 @@ func (r *Reader) answerFirstDocument(w Words, q Question) (Output, *analysed, er
 	file.Pages, w.analysis = structure.Start(w.Reading.Pages)
 	whole, second := analyse(w), 0
 	var warnings []doc.Warning
-	if t, ok := lookup.Type(q.Types, q.Type); ok {
+	t, ok := lookup.Type(q.Types, q.Type)
+	if q.Type == "" && len(w.Reading.Pages) > 1 {
+		found, err := whole.detectType(q)
+		t, ok = found.typ, err == nil // answer returns the error
+	}
+	if ok {
 		file.Type = t
 		second, warnings = asImported(file, whole, q).EndOfFirst()
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/internal/outcome"
 )
 
 const numberAndTotal = `"properties":{"invoiceNumber":{"type":"string"},"total":{"type":"number"}}}`
@@ -27,7 +28,7 @@ func judgeAsSchema(t *testing.T, schema string, pages ...doc.Reading) doc.Extrac
 	if err != nil {
 		t.Fatal(err)
 	}
-	e, err := jsonschema.Extraction(typ, out.Result, "", false)
+	e, err := jsonschema.Judge(typ, doc.Record{Result: &out.Result}, false)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -132,7 +133,7 @@ func TestStoredSchemaMixesNoDocuments(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		got := jsonschema.WithData([]doc.Type{typ}, doc.Record{Result: &out.Result}, false)
+		got := outcome.Of([]doc.Type{typ}, doc.Record{Result: &out.Result}, false)
 		if data := string(got.Data); strings.Contains(data, "4798") || strings.Contains(data, "248.4") ||
 			len(got.DataProblems) != 1 || got.DataProblems[0].Code != doc.ProblemMixed {
 			t.Errorf("kept whole: %t: got %s, %+v", keptWhole, data, got.DataProblems)

@@ -23,6 +23,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/internal/outcome"
 )
 
 // randomPartsTable returns the page content of a table for partsSchema, and its rows. The cells are short and far apart, so
@@ -165,7 +166,7 @@ func TestWatermarksHoldEveryType(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			doubts := jsonschema.WithData(known, doc.Record{Result: &out.Result}, false).DataDoubts
+			doubts := outcome.Of(known, doc.Record{Result: &out.Result}, false).DataDoubts
 			isDoubt := slices.ContainsFunc(doubts, func(d doc.ExtractionProblem) bool {
 				return d.Code == string(doc.HoldNewMark) && strings.Contains(d.Message, text) && strings.Contains(d.Message, "A watermark")
 			})

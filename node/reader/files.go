@@ -198,9 +198,7 @@ func (r *Reader) bytes(ctx context.Context, in extract.Input, name string, body 
 			out.Result = r.completeResult(ctx, in, out, o.Complete)
 		}
 	}
-	if out.Result.Type == doc.TypeNotice { // only a node knows whether the invoice that a reminder refers to was received
-		out.Result.AddHolds(doc.ReviewHold{Code: doc.HoldUnmatched})
-	}
+	holdNotice(&out.Result)
 	var all []FileResult
 	whole := out.Result.Split == nil && out.Result.Pages > 0
 	if len(out.Parts) == 0 || whole || out.Result.Route == doc.RouteReview {
@@ -218,6 +216,13 @@ func (r *Reader) bytes(ctx context.Context, in extract.Input, name string, body 
 		all = append(all, r.part(ctx, in, name, p, o, depth+1)...)
 	}
 	return all
+}
+
+// holdNotice holds r if it is a reminder, because only a stored one is compared with the invoices that were received.
+func holdNotice(r *doc.Result) {
+	if r.Type == doc.TypeNotice {
+		r.AddHolds(doc.ReviewHold{Code: doc.HoldUnmatched})
+	}
 }
 
 // save stores d, which was read from in, through o.Save, and records the outcome in res.

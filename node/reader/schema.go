@@ -22,6 +22,7 @@ var builtInKnowledge = sync.OnceValues(func() (extract.Knowledge, error) { retur
 // ReadWithSchema extracts the file in as the type t that was converted from a JSON Schema. Of several documents of that
 // type in a PDF or an image, it extracts the first. It caches nothing.
 // in.Question is only used to detect the document's type, unless its Type names t: then its knowledge applies too.
+// If t is the zero value, the whole file is extracted as its detected type, with all of in.Question.
 // An archive or e-mail must contain one document.
 // complete is as in FileOptions. The result has either Error or Result.
 func (r *Reader) ReadWithSchema(ctx context.Context, in extract.Input, t doc.Type, complete func(context.Context, Document) doc.Result) FileResult {
@@ -56,9 +57,12 @@ func (r *Reader) readWithSchema(ctx context.Context, in extract.Input, o FileOpt
 	}
 	if res.Result, res.DetectedType = &out.Result, detected[0].Name; o.Complete != nil {
 		d := r.document(in, out)
-		d.SHA256, d.Type, d.Detected = res.SHA256, *o.Schema, detected
+		if d.SHA256, d.Type, d.Detected = res.SHA256, *o.Schema, detected; d.Type.Name == "" {
+			d.Type = detected[0]
+		}
 		out.Result = o.Complete(ctx, d)
 	}
+	holdNotice(&out.Result)
 	if o.Words {
 		res.Reading = &out.Reading
 	}
@@ -98,10 +102,12 @@ func (r *Reader) extractAndDetect(ctx context.Context, in extract.Input, t doc.T
 	if err != nil {
 		return extract.Output{}, nil, err
 	}
-	if in.Type == t.Name {
+	switch t.Name {
+	case "":
+	case in.Type:
 		in.Types = slices.DeleteFunc(slices.Clone(in.Types), func(saved doc.Type) bool { return saved.Name == t.Name })
 		in.Types = append(in.Types, t)
-	} else {
+	default:
 		all := slices.DeleteFunc(slices.Clone(types.Shipped()), func(shipped doc.Type) bool { return shipped.Name == t.Name })
 		in.Question = extract.Question{Type: t.Name, Types: append(all, t), Knowledge: known, Site: in.Site}
 	}

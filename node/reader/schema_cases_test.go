@@ -40,7 +40,7 @@ func TestSchemaTablesAreRightOrDoubted(t *testing.T) {
 			if res.Error != nil {
 				t.Fatal(res.Error)
 			}
-			got, err := jsonschema.Extraction(typ, *res.Result, "", false)
+			got, err := jsonschema.Judge(typ, doc.Record{Result: res.Result}, false)
 			if err != nil {
 				t.Fatal(err)
 			}

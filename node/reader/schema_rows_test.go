@@ -33,7 +33,7 @@ func readParts(t *testing.T, r *reader.Reader, name string, file []byte) []map[s
 		t.Fatal(res.Error)
 	}
 	var got doc.Extraction
-	if got, err = jsonschema.Extraction(typ, *res.Result, "", false); err != nil {
+	if got, err = jsonschema.Judge(typ, doc.Record{Result: res.Result}, false); err != nil {
 		t.Fatal(err)
 	}
 	if !got.Complete || len(got.Doubts) > 0 {

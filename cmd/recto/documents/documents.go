@@ -21,7 +21,7 @@ import (
 // and prints the extracted fields.
 func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 	var o client.SubmitOptions
-	var wait, asJSON bool
+	var wait, asJSON, short bool
 	var priority, split, stdinName string
 	connect, paths, err := s.ParseRemote(args, 1, -1, func(fs *flag.FlagSet) {
 		defineReferenceFlags(fs, &o)
@@ -31,9 +31,13 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 		fs.StringVar(&stdinName, "name", "stdin", "file name of the document that is read from standard input (-)")
 		fs.BoolVar(&wait, "wait", false, "wait until the documents are processed, print their fields, and exit with code 1 if a document fails; without this flag, code 0 only means that the files were stored")
 		fs.BoolVar(&asJSON, "json", false, "print one JSON object per line")
+		fs.BoolVar(&short, "short", false, "with --wait: "+shortUsage)
 	})
 	if err != nil {
 		return err
+	}
+	if short && !wait {
+		return s.UsageError("--short needs --wait: add --wait, or remove --short")
 	}
 	files, failed := findUploads(paths, s.Err)
 	if len(files) == 0 {
@@ -70,33 +74,53 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 			return err
 		}
 	}
-	for _, r := range receipts {
-		if !wait {
-			break
-		}
+	for i := 0; wait && i < len(receipts); i++ {
+		r := receipts[i]
 		rec, err := c.Wait(ctx, r.ID, func(e doc.Event) {
 			stage, done, total := progressOf(e)
 			p.Show(r.Name+" "+stage, done, total)
 		})
-		p.Done()
+		if p.Done(); err == nil {
+			err = printSubmitted(ctx, s, c, r, rec, asJSON, short)
+		}
 		if err != nil {
 			return err
 		}
 		if rec.State == doc.StateFailed || rec.State == doc.StateHeld && !rec.Reason.Answering() {
 			failed++
 		}
-		rec.Duplicate = r.Duplicate
-		if err := printRecord(s, rec, asJSON); err != nil {
-			return err
-		}
-		if r.Duplicate && o.Type != "" && rec.Result != nil && rec.Result.Type != o.Type {
-			terminal.Fprintf(s.Err, "%s was uploaded before, as type %s. To process it as %s, run: recto review --type %[3]s %[4]s\n", r.Name, rec.Result.Type, o.Type, r.ID)
-		}
+		warnIgnoredType(s, r, rec, o.Type)
 	}
 	if failed > 0 {
 		return errors.New(cli.Plural(failed, "file") + " could not be uploaded or processed")
 	}
 	return nil
+}
+
+// warnIgnoredType prints a warning if the upload r asked for another type than its existing document rec has.
+func warnIgnoredType(s cli.Session, r doc.Receipt, rec doc.Record, requested string) {
+	if r.Duplicate && requested != "" && rec.Result != nil && rec.Result.Type != requested {
+		_, _ = terminal.Fprintf(s.Err, "%s was uploaded before, as type %s. To process it as %s, run: recto review --type %[3]s %[4]s\n", r.Name, rec.Result.Type, requested, r.ID)
+	}
+}
+
+// printSubmitted prints rec, the processed document of the upload r.
+func printSubmitted(ctx context.Context, s cli.Session, c *client.Client, r doc.Receipt, rec doc.Record, asJSON, short bool) error {
+	if short {
+		return printShort(ctx, s, c, r.ID, r.Duplicate)
+	}
+	rec.Duplicate = r.Duplicate
+	return printRecord(s, rec, asJSON)
+}
+
+// printShort prints the short view of a document as JSON. isDuplicate reports that its file has just been uploaded again.
+func printShort(ctx context.Context, s cli.Session, c *client.Client, id doc.ID, isDuplicate bool) error {
+	short, err := c.GetShort(ctx, id)
+	if err != nil {
+		return err
+	}
+	short.Duplicate = isDuplicate
+	return cli.PrintJSON(s.Out, short)
 }
 
 // progressOf returns the stage of an event, and its progress in pages or in the parts of a model's reading.
@@ -169,6 +193,9 @@ func printRecord(s cli.Session, r doc.Record, asJSON bool) error {
 	printFields(s.Out, r.Result.Fields)
 	printPayment(s.Out, r)
 	printRoute(s.Out, *r.Result)
+	if r.Verdict != "" {
+		_, _ = terminal.Fprintf(s.Out, "  Verdict: %s.\n", r.Verdict)
+	}
 	printReviewReasons(s.Out, r)
 	printSettlementAdvice(s.Out, r)
 	if r.Reason.Answering() {
@@ -233,16 +260,23 @@ func runList(ctx context.Context, s cli.Session, args []string) error {
 
 // runShow implements "recto show": it prints one document's state and extracted fields.
 func runShow(ctx context.Context, s cli.Session, args []string) error {
-	var asJSON bool
+	var asJSON, short bool
 	e := explainer{s: s}
 	c, ids, err := s.Connect(args, 1, 1, func(fs *flag.FlagSet) {
 		fs.StringVar(&e.field, "explain", "", explainUsage)
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
+		fs.BoolVar(&short, "short", false, shortUsage)
 	})
 	if err != nil {
 		return err
 	}
 	defer c.Close()
+	if short && e.field != "" {
+		return s.UsageError("--explain cannot be combined with --short: remove one of them")
+	}
+	if short {
+		return printShort(ctx, s, c, doc.ID(ids[0]), false)
+	}
 	r, err := c.Get(ctx, doc.ID(ids[0]))
 	if err != nil {
 		return err

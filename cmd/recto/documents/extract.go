@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"flag"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -16,13 +17,16 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
+const shortUsage = "like --json, but only the values, the verdict and the payment instruction"
+
 // runExtract implements "recto extract": it extracts the fields of local files without a node and prints them.
 func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 	var o reader.FileOptions
 	fs := s.Flags()
 	schema := fs.String("schema", "", "JSON Schema `file`: print one JSON value in its shape for each document; exit code 3 if a result is incomplete")
-	strict := fs.Bool("strict", false, "with --schema: also exit with code 3 if a result has a doubt, such as a disputed value or a cancellation stamp")
-	failsUnchecked := fs.Bool("fail-unchecked", false, "like --strict, but also if a value cannot be checked, such as a calculated one")
+	var result resultFlags
+	fs.BoolVar(&result.isStrict, "strict", false, "exit with code 3 if a verdict is incomplete or doubtful, as for a disputed value or a cancellation stamp")
+	fs.BoolVar(&result.failsUnchecked, "fail-unchecked", false, "like --strict, but also if a value cannot be checked, such as a calculated one")
 	fs.StringVar(&o.Type, "type", "", "document type, such as invoice, receipt, identity, generic or a type from --types (default: detected)")
 	fs.StringVar(&o.TypesDir, "types", "", "`folder` with additional document type definitions (*.json)")
 	fs.StringVar(&o.Password, "password", "", "password for encrypted files")
@@ -33,6 +37,7 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 	fs.StringVar(&o.Suppliers, "suppliers", "", "`file` with the supplier list exported from your ERP system (CSV, Excel or .ods)")
 	explain := fs.String("explain", "", explainUsage)
 	fs.Bool("json", false, "print one JSON object per line; with --schema, it has the doubts, and each value's status, page, box and evidence")
+	fs.BoolVar(&result.isShort, "short", false, shortUsage)
 	var llm routeFlags
 	llm.register(fs)
 	var output outputFlags
@@ -41,17 +46,13 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 	if err != nil {
 		return err
 	}
+	if result.isShort {
+		_ = fs.Set("json", "true") // the flag is defined above
+	}
 	if o.DisableAVX2Kernel, err = cli.AVX2KernelDisabled(); err != nil {
 		return err
 	}
-	err = llm.parse(fs)
-	if err == nil && *schema != "" {
-		err = checkSchemaFlags(fs)
-	} else if err == nil && *strict {
-		err = errors.New("--strict needs --schema: add a schema, or remove --strict")
-	} else if err == nil && *failsUnchecked {
-		err = errors.New("--fail-unchecked needs --schema: add a schema, or remove --fail-unchecked")
-	}
+	err = cmp.Or(llm.parse(fs), checkResultFlags(fs))
 	convert, outputErr := output.parse(s, fs, paths)
 	if err = cmp.Or(err, outputErr); err != nil {
 		return s.UsageError(err.Error())
@@ -85,22 +86,35 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 		return convert.run(ctx, o, files, failed)
 	}
 	if o.Schema != nil {
-		p := schemaPrinter{s: s, options: o, files: files, strict: *strict, failsUnchecked: *failsUnchecked, failed: failed}
-		p.showsSteps = llm.isRoute()
+		p := schemaPrinter{resultFlags: result, s: s, options: o, files: files, showsSteps: llm.isRoute(), failed: failed}
 		return p.run(ctx)
 	}
-	return printExtracted(ctx, s, o, files, *explain, failed)
+	return printExtracted(ctx, s, o, files, *explain, result, failed)
+}
+
+// checkResultFlags returns an error if the flags in fs that shape the result cannot be combined.
+func checkResultFlags(fs *flag.FlagSet) error {
+	isSet := func(name string) bool { return fs.Lookup(name).Value.String() != fs.Lookup(name).DefValue }
+	for _, pair := range [][2]string{{"explain", "short"}, {"words", "short"}, {"explain", "strict"}, {"explain", "fail-unchecked"}} {
+		if isSet(pair[0]) && isSet(pair[1]) {
+			return fmt.Errorf("--%s cannot be combined with --%s: remove one of them", pair[0], pair[1])
+		}
+	}
+	if isSet("schema") {
+		return checkSchemaFlags(fs)
+	}
+	return nil
 }
 
 // printExtracted extracts and prints files. explain is the field to explain instead, or empty. failed is the number
 // of paths that have already failed.
-func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, files []string, explain string, failed int) (err error) {
+func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, files []string, explain string, flags resultFlags, failed int) (err error) {
 	known, err := jsonschema.LoadTypes(o.TypesDir)
 	if err != nil {
 		return err
 	}
 	e := explainer{s: s, field: explain}
-	suggestsModel, remedies := false, newAdviser(known, o.SiteFiles)
+	suggestsModel, hasFailure, remedies := false, false, newAdviser(known, o.SiteFiles)
 	o.Words = o.Words || !s.JSON() // the adviser needs them
 	p := cli.NewProgressBar(s.Err)
 	defer p.Done()
@@ -114,8 +128,15 @@ func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, fi
 		if explain != "" {
 			return e.explainFile(known, r)
 		}
-		if s.JSON() {
-			return cli.PrintJSON(s.Out, withVerdict(known, r))
+		t := typeOf(known, r)
+		outcome := r.Outcome(t, false)
+		judged := outcome.Record
+		hasFailure = hasFailure || judged.Verdict != "" && flags.fails(outcome.Full)
+		if flags.isShort {
+			return cli.PrintJSON(s.Out, outcome.Short)
+		}
+		if r.Result = judged.Result; s.JSON() {
+			return cli.PrintJSON(s.Out, fileOutput{r, judged.Derived()})
 		}
 		if r.Error != nil {
 			_, err := terminal.Fprintf(s.Out, "%s\n  cannot be read: %s\n\n", r.File, r.Error.Message)
@@ -123,11 +144,11 @@ func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, fi
 		}
 		terminal.Fprintf(s.Out, "%s  %s, %s, read in %d ms\n", r.File, r.Type, cli.Plural(r.Pages, "page"), r.TimingsMS["total"])
 		printFields(s.Out, r.Fields)
-		printPayment(s.Out, doc.Record{Result: r.Result})
+		printPayment(s.Out, judged)
 		printRoute(s.Out, *r.Result)
 		printNotes(s.Out, r.Result, r.AllHolds())
-		printVerdict(s.Out, typeOf(known, r), *r.Result, func(spec doc.FieldSpec) string { return remedies.advise(r, spec) })
-		suggestsModel = suggestsModel || o.Complete == nil && mayNeedModel(typeOf(known, r), *r.Result)
+		printVerdict(s.Out, t, judged, func(spec doc.FieldSpec) string { return remedies.advise(r, spec) })
+		suggestsModel = suggestsModel || o.Complete == nil && mayNeedModel(t, *r.Result)
 		_, err := fmt.Fprintln(s.Out)
 		return err
 	})
@@ -139,6 +160,9 @@ func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, fi
 	}
 	if err == nil && explain != "" {
 		err = e.finish()
+	}
+	if err == nil && hasFailure {
+		return exitIncomplete
 	}
 	return err
 }

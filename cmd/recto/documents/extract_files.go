@@ -62,11 +62,14 @@ func (f *outputFlags) parse(s cli.Session, fs *flag.FlagSet, paths []string) (c 
 	if format == "" {
 		return nil, errors.New("--output and --name need a format: add --format " + english.Or(rendition.Formats()))
 	}
+	if strings.EqualFold(format, "json") || strings.EqualFold(format, "jsonl") {
+		return nil, errors.New("--format writes the document as " + english.Or(rendition.Formats()) + ": for its values as JSON, use --json or --short")
+	}
 	if c.format, err = rendition.ParseFormat(format); err != nil {
 		return nil, err
 	}
 	fs.Visit(func(set *flag.Flag) {
-		if slices.Contains([]string{"schema", "explain", "words"}, set.Name) {
+		if slices.Contains([]string{"schema", "explain", "words", "short", "strict", "fail-unchecked"}, set.Name) {
 			err = fmt.Errorf("--%s cannot be combined with --format: remove one of them", set.Name)
 		}
 	})

@@ -157,7 +157,9 @@ func replay(t *testing.T, folder string, r recording, expected map[string]string
 	if err := json.Unmarshal([]byte(stdout), &out); err != nil {
 		t.Fatalf("%v: %s", err, stdout)
 	}
-	values = addLeaves(map[string]string{}, "", out.Data)
+	if values = map[string]string{}; out.Fields == nil {
+		addLeaves(values, "", out.Data)
+	}
 	for pointer, v := range out.Values {
 		if v.Box == nil {
 			unlocated = append(unlocated, pointer)

@@ -17,9 +17,19 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// exitIncomplete is the exit code of "recto extract --schema" if all files were read, but a result is incomplete or,
-// with --strict, has a doubt.
+// exitIncomplete is the exit code of "recto extract" if all files were read, but a result fails --strict or
+// --fail-unchecked, or is incomplete under --schema.
 const exitIncomplete = cli.ExitCode(3)
+
+// resultFlags select the view of a result, and the results that give exitIncomplete.
+type resultFlags struct {
+	isShort, isStrict, failsUnchecked bool
+}
+
+// fails reports whether the flags turn the findings in e into a failure.
+func (f resultFlags) fails(e doc.Extraction) bool {
+	return f.isStrict && jsonschema.FailsStrict(e) || f.failsUnchecked && jsonschema.FailsUnchecked(e)
+}
 
 // checkSchemaFlags returns an error if a flag in fs cannot be combined with --schema.
 func checkSchemaFlags(fs *flag.FlagSet) (err error) {
@@ -55,11 +65,10 @@ type schemaResult struct {
 
 // schemaPrinter prints the results of "recto extract --schema", and counts those that failed or are incomplete.
 type schemaPrinter struct {
+	resultFlags
 	s                         cli.Session
 	options                   reader.FileOptions
 	files                     []string // the arguments, with folders expanded
-	strict                    bool     // a doubt counts like an incomplete result
-	failsUnchecked            bool     // so does a doubt or an unchecked value
 	showsSteps                bool     // the run has several models
 	lines, failed, incomplete int
 	hasGaps                   bool // a result has a guessed value, or lacks one
@@ -98,20 +107,20 @@ func (p *schemaPrinter) print(r reader.FileResult) error {
 	if p.lines++; !slices.Contains(p.files, r.File) && !p.s.JSON() { // an archive or e-mail may shift the later lines
 		p.note("%s: is result %d", r.File, p.lines)
 	}
-	data := json.RawMessage("null")
+	data, outcome := json.RawMessage("null"), r.Outcome(*p.options.Schema, p.options.Complete != nil)
 	if r.Error != nil {
 		p.failed++
 		p.note("%s: cannot be read: %s", r.File, r.Error.Message)
 	} else {
-		extraction, err := jsonschema.Extraction(*p.options.Schema, *r.Result, r.DetectedType, p.options.Complete != nil)
-		if err != nil {
-			return err
-		}
-		out.Extraction, data = &extraction, extraction.Data
+		out.Extraction, data = &outcome.Full, outcome.Full.Data
 		if p.showsSteps {
 			p.noteRoute(r.File, *r.Result)
 		}
-		p.noteVerdict(r.File, extraction)
+		p.noteVerdict(r.File, outcome.Full)
+	}
+	if p.isShort {
+		outcome.Short.Name = out.File
+		return cli.PrintJSON(p.s.Out, outcome.Short)
 	}
 	if p.s.JSON() {
 		return cli.PrintJSON(p.s.Out, out)
@@ -141,7 +150,7 @@ func (p *schemaPrinter) noteVerdict(file string, e doc.Extraction) {
 		return f.Code == doc.ProblemMissing || f.Code == string(doc.ValueGuessed)
 	}
 	p.hasGaps = p.hasGaps || len(e.NotFound) > 0 || slices.ContainsFunc(slices.Concat(e.Problems, e.Doubts), isGap)
-	if !e.Complete || p.strict && jsonschema.FailsStrict(e) || p.failsUnchecked && jsonschema.FailsUnchecked(e) {
+	if !e.Complete || p.fails(e) {
 		p.incomplete++
 	}
 }

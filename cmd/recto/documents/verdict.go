@@ -13,35 +13,24 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// typeOf returns the type of a file among known. It returns the zero Type for a file that only contains other documents.
+// typeOf returns the type of a file among known. It returns the zero Type for a file that has failed, or only contains
+// other documents.
 func typeOf(known []doc.Type, r reader.FileResult) doc.Type {
-	if len(r.Fields) == 0 && (r.Pages == 0 || r.Split != nil && len(r.Split.Documents) > 0) {
+	if r.Result == nil || len(r.Fields) == 0 && (r.Pages == 0 || r.Split != nil && len(r.Split.Documents) > 0) {
 		return doc.Type{}
 	}
 	t, _ := types.Find(known, r.Type) // extraction has used the same types
 	return t
 }
 
-// judgedResult is what "recto extract --json" prints for a document: its result, and the verdict as in doc.Record.
-type judgedResult struct {
+// fileOutput is what "recto extract --json" prints for a file: its result, and the derived members as in doc.Record.
+type fileOutput struct {
 	reader.FileResult
-	Problems  []doc.ExtractionProblem    `json:"data_problems,omitempty"`
-	Doubts    []doc.ExtractionProblem    `json:"data_doubts,omitempty"`
-	Unchecked []doc.ExtractionProblem    `json:"data_unchecked,omitempty"`
-	Statuses  map[string]doc.ValueStatus `json:"data_statuses,omitempty"`
-}
-
-func withVerdict(known []doc.Type, r reader.FileResult) judgedResult {
-	if r.Result == nil || typeOf(known, r).Name == "" {
-		return judgedResult{FileResult: r}
-	}
-	judged := jsonschema.WithData(known, doc.Record{Result: r.Result}, false)
-	return judgedResult{r, judged.DataProblems, judged.DataDoubts, judged.DataUnchecked, judged.DataStatuses}
+	doc.DerivedMembers
 }
 
 // maxPrintedReasons is the number of reasons for review that fit on a screen, with their remedies.
@@ -57,19 +46,26 @@ var holdRemedies = map[doc.HoldCode]string{
 	doc.HoldOtherCompany:  "If the company is yours, add it to the file of --site.",
 }
 
-// printVerdict prints whether a document of type t needs review, and each reason with its remedy. advise returns
-// the master data that settles a field, or "".
-func printVerdict(w io.Writer, t doc.Type, r doc.Result, advise func(doc.FieldSpec) string) {
+// printVerdict prints the verdict on judged, a document of type t, and whether it needs review. It then prints each
+// reason for the review with its remedy, or else each finding. advise returns the master data that settles a field, or "".
+func printVerdict(w io.Writer, t doc.Type, judged doc.Record, advise func(doc.FieldSpec) string) {
 	adviceOn := func(field string) string {
 		spec, _ := t.Field(field)
 		return advise(spec)
 	}
+	r, verdict := *judged.Result, strings.TrimPrefix(string(judged.Verdict)+", ", ", ") // a container has no verdict
 	if r.Route != doc.RouteReview {
-		terminal.Fprintf(w, "  Verdict: no review needed.\n")
-		printTableDoubts(w, "  - ", r)
+		findings := groupFindings(slices.Concat(judged.DataProblems, judged.DataDoubts))
+		if len(findings) > 0 {
+			verdict += "but "
+		}
+		terminal.Fprintf(w, "  Verdict: %sno review needed.\n", verdict)
+		for _, finding := range findings {
+			printReason(w, finding)
+		}
 		return
 	}
-	terminal.Fprintf(w, "  Verdict: needs review.\n")
+	terminal.Fprintf(w, "  Verdict: %sneeds review.\n", verdict)
 	count := 0
 	report := func(reason string, remedies ...string) {
 		if count++; count <= maxPrintedReasons {

@@ -35,7 +35,7 @@ func TestSummariseVerdict_FitsOnAScreen(t *testing.T) {
 func TestUncheckedValuesFailOnlyOnRequest(t *testing.T) {
 	t.Parallel()
 	for failsUnchecked, want := range map[bool]int{false: 0, true: 1} {
-		p := schemaPrinter{s: cli.Session{Err: io.Discard}, strict: true, failsUnchecked: failsUnchecked}
+		p := schemaPrinter{s: cli.Session{Err: io.Discard}, resultFlags: resultFlags{isStrict: true, failsUnchecked: failsUnchecked}}
 		p.noteVerdict("a.pdf", doc.Extraction{Complete: true, Unchecked: []doc.ExtractionProblem{{Pointer: "/share"}}})
 		if p.incomplete != want {
 			t.Errorf("with the flag %t, %d files fail", failsUnchecked, p.incomplete)

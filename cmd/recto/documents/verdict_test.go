@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/reader"
 )
 
 func noAdvice(doc.FieldSpec) string { return "" }
@@ -22,9 +23,9 @@ func TestVerdictNamesEachReasonOnce(t *testing.T) {
 	r.AddHolds(doc.ReviewHold{Code: doc.HoldChangedValue, Field: "weight", Quote: "lb", Former: "kg", Page: 1, Box: &doc.Box{1, 1, 9, 9}})
 	var out strings.Builder
 	printNotes(&out, &r, r.AllHolds())
-	printVerdict(&out, ticket, r, noAdvice)
+	printVerdict(&out, ticket, reader.FileResult{Result: &r}.Outcome(ticket, false).Record, noAdvice)
 	want := `  note: 3 words of hidden text were ignored
-  Verdict: needs review.
+  Verdict: incomplete, needs review.
   - the PDF is damaged; the intact pages were read, others may be missing
   - ` + doc.HoldChangedValue.Sentence() + ` (weight, "lb", formerly "kg", page 1)
   - driver is unverified. Missing: a second source for this value, or enough reviews to accept it by its confidence.
@@ -69,12 +70,17 @@ func TestExplainNamesMissingEvidence(t *testing.T) {
 
 func TestVerdictNamesRowsThatMissTheTotal(t *testing.T) {
 	t.Parallel()
-	const line = "  - line_items failed the check sum: its rows do not add up to the total\n"
-	bill := doc.Type{Name: "bill", Fields: []doc.FieldSpec{{Name: "line_items", Type: doc.Table}}}
-	for route, verdict := range map[doc.Route]string{doc.RouteLocal: "no review needed", doc.RouteReview: "needs review"} {
+	bill := doc.Type{Name: "bill", Fields: []doc.FieldSpec{{Name: "line_items", Type: doc.Table, Columns: []doc.FieldSpec{{Name: "name", Type: doc.Text}}}}}
+	items := doc.Field{Name: "line_items", Type: doc.Table, Rows: [][]doc.Field{{{Name: "name", Value: "Nails", Source: doc.FromPerson}}}}
+	accept.Check(&items, accept.Sum, false)
+	for route, want := range map[doc.Route]string{
+		doc.RouteLocal:  "  Verdict: doubtful, but no review needed.\n  - /line_items: the list fails a check: ",
+		doc.RouteReview: "  Verdict: doubtful, needs review.\n  - line_items failed the check sum: its rows do not add up to the total\n",
+	} {
 		var out strings.Builder
-		printVerdict(&out, bill, doc.Result{Route: route, Fields: []doc.Field{{Name: "line_items", Type: doc.Table, FailedChecks: []string{accept.Sum}}}}, noAdvice)
-		if want := "  Verdict: " + verdict + ".\n" + line; out.String() != want {
+		r := reader.FileResult{Result: &doc.Result{Type: bill.Name, Route: route, Fields: []doc.Field{items}}}
+		printVerdict(&out, bill, r.Outcome(bill, false).Record, noAdvice)
+		if !strings.HasPrefix(out.String(), want) || strings.Count(out.String(), "\n") != 2 {
 			t.Errorf("got\n%swant\n%s", out.String(), want)
 		}
 	}

@@ -34,6 +34,7 @@ func (s *server) documentRoutes() []api.Route {
 		{Name: "metadata", About: openapi.MetadataDescription, Schema: openapi3.NewStringSchema()},
 		waitParameter("How long to wait for the result, such as 30s or 2m, at most 5m. If processing takes longer, the response is 202 " +
 			"as without wait. Requires the permission documents.read."),
+		api.ViewParameter(),
 	}
 	name := openapi.Parameter{Name: "id", In: openapi3.ParameterInPath, About: "File name, not a document ID.", Schema: openapi3.NewStringSchema().WithMaxLength(1024)}
 	return []api.Route{
@@ -61,7 +62,10 @@ func (s *server) documentRoutes() []api.Route {
 		{
 			Method: "GET", Path: base + "/:id", Perm: auth.Read, Sees: "document.view", Handle: s.get, Long: true,
 			Summary: "Get a document", Answer: doc.Record{},
-			Query: []api.Query{waitParameter("How long to wait for processing to end, such as 30s, at most 5m. Then the current state is returned.")},
+			Query: []api.Query{
+				waitParameter("How long to wait for processing to end, such as 30s, at most 5m. Then the current state is returned."),
+				api.ViewParameter(),
+			},
 		},
 		{Method: "GET", Path: base + "/:id/state", Perm: auth.Submit, Handle: s.standing, Summary: "Get a document's processing state", Answer: Standing{}},
 		{Method: "GET", Path: base + "/:id/revisions", Perm: auth.Read, Sees: "document.view", Handle: s.revisions, Summary: "List a document's revisions", Answer: []doc.Record{}},
@@ -111,6 +115,14 @@ func (s *server) get(c *api.Request) error {
 	}
 	if err != nil {
 		return err
+	}
+	return respondInView(c, rec)
+}
+
+// respondInView responds with rec in the view that the request asks for.
+func respondInView(c *api.Request, rec doc.Record) error {
+	if c.WantsShortView() {
+		return c.JSON(c.ShortView(rec))
 	}
 	return c.JSON(rec)
 }

@@ -21,6 +21,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/internal/outcome"
 	"github.com/recto-edge/recto/node/internal/preview"
 )
 
@@ -36,7 +37,7 @@ type Spool interface {
 	io.ReaderAt
 }
 
-// Extractor serves the API call that extracts a file with a JSON Schema and stores nothing.
+// Extractor serves the API call that extracts a file and stores nothing.
 type Extractor struct {
 	Preview func(context.Context, preview.Request) (preview.Outcome, error)
 	Type    func(ctx context.Context, name string) (doc.Type, error) // returns a saved type
@@ -52,12 +53,12 @@ func (e Extractor) Routes(editor doctypes.Editor) []api.Route {
 		return schema
 	}
 	typeName := openapi3.NewStringSchema()
-	typeName.Description = "The name of a saved document type, in place of a schema."
+	typeName.Description = "The name of a saved document type, in place of a schema. Without either, the type is detected, and must be in your access scope."
 	form := openapi3.NewObjectSchema().WithRequired([]string{"file"}).
 		WithProperty("file", part("The document.")).
 		WithProperty("schema", part("The JSON Schema, as a file or as text, up to 1 MB.")).
 		WithProperty("type", typeName)
-	form.Description = "A document, and either the schema or the saved type to whose shape it is extracted."
+	form.Description = "A document, and optionally the schema or the saved type to whose shape it is extracted."
 	running := make(chan struct{}, maxExtractions)
 	editor.Permit, editor.Preview = e.Permit, e.Preview
 	editor.Admit = func(c *api.Request, files doctypes.Files, run doctypes.PreviewFunc) error {
@@ -68,10 +69,11 @@ func (e Extractor) Routes(editor doctypes.Editor) []api.Route {
 	}
 	return append(editor.Routes(), api.Route{
 		Method: "POST", Path: api.Prefix + "/extract", Perm: auth.Submit, Of: api.ScopeAny, Action: "document.extract", Long: true,
-		Summary: "Extract a file with a JSON Schema", Upload: fiber.MIMEMultipartForm, Form: form, Answer: doc.Extraction{},
+		Summary: "Extract a file without storing it", Upload: fiber.MIMEMultipartForm, Form: form, Answer: doc.Extraction{},
 		Query: []api.Query{
-			{Name: "strict", About: "Respond with the status 422 if the result is incomplete or has a doubt.", Schema: openapi3.NewBoolSchema()},
+			{Name: "strict", About: "Respond with the status 422 if the verdict is incomplete or doubtful.", Schema: openapi3.NewBoolSchema()},
 			{Name: "fail_unchecked", About: "Like strict, but also if a value cannot be checked.", Schema: openapi3.NewBoolSchema()},
+			api.ViewParameter(),
 		},
 		OtherResponses: []openapi.Response{
 			{Status: fiber.StatusUnprocessableEntity, About: "The result fails strict or fail_unchecked.", Body: doc.Extraction{}},
@@ -81,25 +83,27 @@ func (e Extractor) Routes(editor doctypes.Editor) []api.Route {
 			if err != nil {
 				return err
 			}
-			if c.QueryBool("strict") && jsonschema.FailsStrict(out) ||
-				c.QueryBool("fail_unchecked") && jsonschema.FailsUnchecked(out) {
+			if c.QueryBool("strict") && jsonschema.FailsStrict(out.Extraction) ||
+				c.QueryBool("fail_unchecked") && jsonschema.FailsUnchecked(out.Extraction) {
 				c.SetStatus(fiber.StatusUnprocessableEntity)
 			}
-			return c.JSON(out)
+			if c.WantsShortView() {
+				return c.JSON(out.Short())
+			}
+			return c.JSON(out.Full())
 		},
 	})
 }
 
-// extract returns the content of a form's file in the shape of the form's schema or type.
-func (e Extractor) extract(c *api.Request, running chan struct{}) (out doc.Extraction, err error) {
+// extract returns the content of a form's file in the shape of the form's schema or type, or of its detected type.
+func (e Extractor) extract(c *api.Request, running chan struct{}) (out outcome.File, err error) {
 	err = e.admit(c, running, (*extractionForm).receive, func(ctx context.Context, form extractionForm) error {
 		req, err := e.requestFor(c, form)
 		if err != nil {
 			return err
 		}
-		outcome, err := e.Preview(ctx, req)
-		out = outcome.Extraction
-		out.Warnings = append(out.Warnings, jsonschema.UnstoredWarnings(req.Type, outcome.Result)...)
+		previewed, err := e.Preview(ctx, req)
+		out = previewed.File
 		return err
 	})
 	if err == nil {
@@ -148,6 +152,9 @@ func (e Extractor) requestFor(c *api.Request, form extractionForm) (req preview.
 		req.Type, req.IsAdHoc = *form.schema, true
 		return req, nil
 	}
+	if form.typeName == "" {
+		return req, nil
+	}
 	req.Type, err = e.Type(c.Context(), form.typeName)
 	if doc.CodeOf(err) == doc.NotFound || !sight.FromContext(c.Context()).CoversType(form.typeName) {
 		message := fmt.Sprintf("there is no document type %q", form.typeName)
@@ -176,9 +183,9 @@ func (f *extractionForm) request(c *api.Request) preview.Request {
 
 func (f *extractionForm) hasType() bool { return f.schema != nil || f.typeName != "" }
 
-// errExtractionForm is the error for any other body than a form with one file and one schema or type.
+// errExtractionForm is the error for any other body than a form with one file and at most one schema or type.
 var errExtractionForm = doc.Errorf(doc.Invalid,
-	"send a form with one part file and one part schema or type, as with curl -F file=@FILE -F schema=@SCHEMA")
+	"send a form with one part file and at most one part schema or type, as with curl -F file=@FILE -F schema=@SCHEMA")
 
 // receive reads the whole form.
 func (f *extractionForm) receive(c *api.Request) error {
@@ -189,7 +196,7 @@ func (f *extractionForm) receive(c *api.Request) error {
 	for parts := multipart.NewReader(c.Body(), params["boundary"]); ; {
 		part, err := parts.NextRawPart()
 		switch {
-		case errors.Is(err, io.EOF) && !c.BodyTruncated() && f.file != nil && f.hasType():
+		case errors.Is(err, io.EOF) && !c.BodyTruncated() && f.file != nil:
 			return nil
 		case errors.Is(err, io.EOF) && !c.BodyTruncated():
 			err = errExtractionForm

@@ -22,7 +22,7 @@ func (s *server) reviewRoutes() []api.Route {
 	return []api.Route{
 		{
 			Method: "POST", Path: base + "/review", Perm: auth.Review, Action: "document.review", Handle: s.review,
-			Summary: "Correct or approve a document", Body: doc.Correction{}, Answer: doc.Record{},
+			Summary: "Correct or approve a document", Body: doc.Correction{}, Answer: doc.Record{}, Query: []api.Query{api.ViewParameter()},
 			Params: []openapi.Parameter{{
 				Name: fiber.HeaderIfMatch, In: openapi3.ParameterInHeader, Schema: openapi3.NewStringSchema().WithMaxLength(32),
 				About: "Revision that was reviewed, as an alternative to revision in the body. The request fails with 409 if a newer one exists.",
@@ -56,7 +56,7 @@ func (s *server) review(c *api.Request) error {
 	}
 	c.SetAuditDetail(listReviewedFields(in))
 	c.SetHeader(fiber.HeaderETag, strconv.Quote(strconv.FormatUint(rec.Revision, 10)))
-	return c.JSON(rec)
+	return respondInView(c, rec)
 }
 
 // listReviewedFields returns the names of the fields and tables that a correction sets, without their values.

@@ -67,7 +67,7 @@ func (s *server) put(c *api.Request) error {
 	}
 	if settled, ok := s.await(c, []doc.Receipt{r}, wait); ok {
 		c.SetStatus(fiber.StatusOK)
-		return c.JSON(settled[0])
+		return respondInView(c, settled[0])
 	}
 	c.SetHeader(fiber.HeaderLocation, api.Prefix+"/documents/"+string(r.ID))
 	return c.JSON(r)
@@ -83,11 +83,19 @@ func (s *server) upload(c *api.Request) error {
 	if err != nil {
 		return err
 	}
-	if settled, ok := s.await(c, receipts, wait); ok {
-		c.SetStatus(fiber.StatusOK)
+	settled, ok := s.await(c, receipts, wait)
+	if !ok {
+		return c.JSON(receipts)
+	}
+	c.SetStatus(fiber.StatusOK)
+	if !c.WantsShortView() {
 		return c.JSON(settled)
 	}
-	return c.JSON(receipts)
+	short := make([]doc.ShortResult, len(settled))
+	for i, rec := range settled {
+		short[i] = c.ShortView(rec)
+	}
+	return c.JSON(short)
 }
 
 // receive takes the files of a form as they arrive. It gives their receipts when

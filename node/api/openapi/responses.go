@@ -7,9 +7,15 @@ import (
 	"strings"
 
 	"github.com/getkin/kin-openapi/openapi3"
+
+	"github.com/recto-edge/recto/node/doc"
 )
 
 const octetStream = "application/octet-stream"
+
+// ViewParameter is the name of the query parameter with which a caller asks for doc.ShortResult in place of the declared
+// response. The declared response is no union, because that would change the types of generated clients.
+const ViewParameter = "view"
 
 // Response describes a JSON response of an operation besides its usual one and its errors.
 type Response struct {
@@ -24,12 +30,18 @@ type SentResponse struct {
 	Status      int
 	ContentType string
 	Streamed    bool // the body is not available
+	IsShort     bool // the request has asked for the short view, which Operation does not declare
 	Body        []byte
 }
 
 // addResponses adds the success and error responses of r to op.
 func (g generator) addResponses(op *openapi3.Operation, r *Operation) error {
 	op.Responses = openapi3.NewResponsesWithCapacity(2)
+	if op.Parameters.GetByInAndName(openapi3.ParameterInQuery, ViewParameter) != nil {
+		if _, err := g.schemas.SchemaFor(doc.ShortResult{}); err != nil {
+			return err
+		}
+	}
 	usual := Response{Status: cmp.Or(r.Status, http.StatusOK), About: "Success.", Body: r.Response}
 	for _, described := range append([]Response{usual, {About: "An error.", Body: g.failure}}, r.OtherResponses...) {
 		response := openapi3.NewResponse().WithDescription(described.About)

@@ -97,6 +97,10 @@ func (d *Descriptions) customize(_ string, t reflect.Type, _ reflect.StructTag, 
 		schema.Enum = Enum([]doc.ValueStatus{
 			doc.ValueConfirmed, doc.ValuePrinted, doc.ValueDerived, doc.ValueGuessed, doc.ValueDisputed, doc.ValueNotOnPage,
 		})
+	case reflect.TypeFor[doc.ResultVerdict]():
+		schema.Enum = Enum([]doc.ResultVerdict{
+			doc.VerdictAccepted, doc.VerdictUnverified, doc.VerdictDoubtful, doc.VerdictIncomplete, doc.VerdictRejected,
+		})
 	case reflect.TypeFor[doc.Effect]():
 		schema.Enum = Enum([]doc.Effect{
 			doc.EffectProposes, doc.EffectSuggests, doc.EffectAmends, doc.EffectSupports,

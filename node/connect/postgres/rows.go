@@ -6,8 +6,7 @@ import (
 	"fmt"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/internal/derive"
+	"github.com/recto-edge/recto/node/internal/outcome"
 	"github.com/recto-edge/recto/node/store/record"
 )
 
@@ -29,7 +28,7 @@ func (p *targetDB) buildRows(ctx context.Context, revs []record.Revision) (batch
 }
 
 // buildBatchRows returns the rows for the latest revision of each document, plus a history row for every revision.
-// A document whose type is in types and has a JSON Schema gets its data.
+// A document whose type is in types gets its data.
 func buildBatchRows(revs []record.Revision, types ...doc.Type) (batchRows, error) {
 	c := batchRows{headers.newRows(), records.newRows(), fields.newRows(), items.newRows(), revisions.newRows()}
 	last := map[doc.ID]int{}
@@ -44,7 +43,7 @@ func buildBatchRows(revs []record.Revision, types ...doc.Type) (batchRows, error
 		if last[r.Record.ID] != i {
 			continue
 		}
-		if err := c.addDocument(jsonschema.WithData(types, derive.ForExport(types, r.Record), false)); err != nil {
+		if err := c.addDocument(outcome.Of(types, r.Record, false)); err != nil {
 			return c, err
 		}
 	}

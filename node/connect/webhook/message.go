@@ -9,7 +9,6 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/export/booking"
 )
 
 // maxMessageBytes limits the size of a message. Receivers reject large bodies, and can fetch the full document
@@ -32,26 +31,19 @@ type documentEvent struct {
 	Type     string     `json:"type,omitempty"`
 	Reason   string     `json:"reason,omitempty"` // why it is held or failed
 	Facts    *doc.Facts `json:"facts,omitempty"`
-	// Payment is the payment instruction of an invoice. It is omitted to fit the size limit only together with Facts.
-	Payment *doc.PaymentInstruction `json:"payment,omitempty"`
 	// Reference and Metadata are the caller's own values from the upload. They are never omitted to fit the size limit.
 	Reference string       `json:"reference,omitempty"`
 	Metadata  doc.Metadata `json:"metadata,omitempty"`
 	// Fields maps field names to values, with the values of a repeated field on separate lines. Tables holds the
-	// rows of table fields. Complete reports that nothing was omitted to fit the size limit.
+	// rows of table fields. Complete reports that nothing was omitted to fit the size limit, except for the statuses
+	// and for the data of a type without a JSON Schema, which repeats Fields and Tables.
 	Fields   map[string]string              `json:"fields,omitempty"`
 	Tables   map[string][]map[string]string `json:"tables,omitempty"`
 	Complete bool                           `json:"complete"`
-	// Data has the values in the shape of the type's JSON Schema, if it has one.
-	Data json.RawMessage `json:"data,omitempty"`
-	// DataProblems lists why Data is incomplete, as in doc.Record.
-	DataProblems []doc.ExtractionProblem `json:"data_problems,omitempty"`
-	// DataDoubts lists the reasons not to trust Data, as in doc.Record.
-	DataDoubts []doc.ExtractionProblem `json:"data_doubts,omitempty"`
-	// DataUnchecked lists the properties that cannot be checked, as in doc.Record.
-	DataUnchecked []doc.ExtractionProblem `json:"data_unchecked,omitempty"`
-	// DataStatuses has the status of each value. It is omitted first, which leaves the message complete.
-	DataStatuses map[string]doc.ValueStatus `json:"data_statuses,omitempty"`
+	// DerivedMembers has the data and its findings. The verdict and the payment instruction are never omitted to fit the size limit.
+	doc.DerivedMembers
+	// DataOmitted reports that Data, or its currencies and units, did not fit.
+	DataOmitted bool `json:"data_omitted,omitempty"`
 	// InDoubt lists the values that were neither accepted automatically nor confirmed by a person, as in
 	// doc.Result.
 	InDoubt []string `json:"in_doubt"`
@@ -63,18 +55,13 @@ type documentEvent struct {
 	ReviewDeferred bool `json:"review_deferred,omitempty"`
 }
 
-// buildMessage returns the JSON body of the webhook message for the document revision r. The same revision always
-// yields the same body. If the body is too large, it drops the statuses, then the tables, then the fields, then r.Data,
-// then the key values such as supplier and total. If acceptedOnly is set, values that are still unverified are left out, and only their
-// names are listed.
+// buildMessage returns the JSON body of the webhook message for the document revision r, which outcome.Of has returned.
+// The same revision always yields the same body. If acceptedOnly is set, values that are still unverified are left out,
+// and only their names are listed.
 func buildMessage(r doc.Record, acceptedOnly bool) ([]byte, error) {
 	event := documentEvent{Document: r.ID, Revision: r.Revision, State: r.State, File: r.Name, Type: r.Type, Complete: true, InDoubt: []string{}}
 	event.Reference, event.Metadata, event.ReviewDeferred = r.Reference, r.Metadata, r.IsReviewDeferred()
-	event.Data, event.DataProblems, event.DataDoubts, event.DataStatuses = r.Data, r.DataProblems, r.DataDoubts, r.DataStatuses
-	event.DataUnchecked, event.Payment = r.DataUnchecked, booking.PaymentOf(r, acceptedOnly)
-	if len(r.Data) > maxMessageBytes { // it cannot fit, so nothing is dropped for its sake
-		event.Data, event.DataStatuses, event.Complete = nil, nil, false
-	}
+	event.DerivedMembers = r.Derived()
 	if r.Reason != nil {
 		event.Reason = r.Reason.Message
 	}
@@ -103,15 +90,34 @@ func buildMessage(r doc.Record, acceptedOnly bool) ([]byte, error) {
 	return encodeWithinLimit(r, event)
 }
 
-// encodeWithinLimit encodes event, without as many of its members as the size limit requires.
+// encodeWithinLimit encodes event, without as many of its members as the size limit requires. Members that receivers of
+// earlier releases do not expect displace no other member: the verdict, the currency and the payment instruction may
+// exceed the limit by their size, and the data of a type without a JSON Schema gets only the room that is left.
 func encodeWithinLimit(r doc.Record, event documentEvent) ([]byte, error) {
-	if len(event.DataStatuses) > 0 {
-		if raw, err := encodeEvent(r, event); err != nil || len(raw) <= maxMessageBytes {
-			return raw, err
-		}
-		event.DataStatuses = nil
+	event.Verdict, event.DataCurrency, event.DataCurrencies, event.DataUnits = "", "", nil, nil
+	if !r.HasSchema {
+		event.Data = nil
+	} else if len(r.Data) > maxMessageBytes { // it cannot fit, so nothing is dropped for its sake
+		event.Data, event.DataStatuses, event.Complete = nil, nil, false
 	}
-	for _, shrink := range []func(){
+	if err := shrink(r, &event); err != nil {
+		return nil, err
+	}
+	event.Verdict, event.DataCurrency, event.Payment = r.Verdict, r.DataCurrency, r.Payment
+	withData := event
+	withData.Data, withData.DataCurrencies, withData.DataUnits = r.Data, r.DataCurrencies, r.DataUnits
+	if raw, err := encodeEvent(r, withData); err != nil || len(raw) <= maxMessageBytes {
+		return raw, err
+	}
+	event.DataOmitted = event.Data == nil && r.Data != nil || len(r.DataCurrencies)+len(r.DataUnits) > 0
+	return encodeEvent(r, event)
+}
+
+// shrink drops members of event until it fits: the statuses, the tables, the fields, the data, the key values such as
+// supplier and total, and the findings.
+func shrink(r doc.Record, event *documentEvent) error {
+	for i, drop := range []func(){
+		func() { event.DataStatuses = nil },
 		func() {
 			event.Tables = nil
 			event.InDoubt = slices.DeleteFunc(event.InDoubt, func(name string) bool { return strings.Contains(name, "[") })
@@ -121,14 +127,13 @@ func encodeWithinLimit(r doc.Record, event documentEvent) ([]byte, error) {
 		func() { event.Reason, event.Facts, event.Payment = "", nil, nil },
 		func() { event.DataProblems, event.DataDoubts, event.DataUnchecked = nil, nil, nil },
 	} {
-		raw, err := encodeEvent(r, event)
-		if err != nil || len(raw) <= maxMessageBytes {
-			return raw, err
+		if raw, err := encodeEvent(r, *event); err != nil || len(raw) <= maxMessageBytes {
+			return err
 		}
-		event.Complete = false
-		shrink()
+		event.Complete = event.Complete && i == 0
+		drop()
 	}
-	return encodeEvent(r, event)
+	return nil
 }
 
 // encodeEvent wraps a document event in its envelope and encodes it as JSON.

@@ -2,7 +2,9 @@ package webhook
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -82,7 +84,7 @@ func TestMessage_KeepsTheDoubtsWhenItShrinks(t *testing.T) {
 	}{{10, true, true, true}, {2000, false, true, true}, {9990, false, false, false}, {20_000, false, false, false}} {
 		r := doc.Record{
 			Data: []byte("[" + strings.Repeat("1,", c.values-1) + "1]"), DataStatuses: map[string]doc.ValueStatus{},
-			DataDoubts: []doc.ExtractionProblem{{Code: string(doc.HoldCancelled)}},
+			DataDoubts: []doc.ExtractionProblem{{Code: string(doc.HoldCancelled)}}, HasSchema: true,
 		}
 		for i := range c.values {
 			r.DataStatuses["/"+strconv.Itoa(i)] = doc.ValuePrinted
@@ -93,6 +95,36 @@ func TestMessage_KeepsTheDoubtsWhenItShrinks(t *testing.T) {
 			(got.Data.DataStatuses != nil) != c.hasStatuses || (got.Data.Data != nil) != c.hasData || got.Data.Complete != c.isComplete {
 			t.Errorf("%d values: %v, %.300s", c.values, err, raw)
 		}
+	}
+}
+
+func TestMessage_DataOfFieldsDisplacesNoOtherMember(t *testing.T) {
+	t.Parallel()
+	seen := map[string]bool{}
+	for size := 1; size < 2*maxMessageBytes; size += 37 {
+		text := strings.Repeat("x", size)
+		r := doc.Record{
+			Result:  &doc.Result{Fields: []doc.Field{{Name: "text", Value: text}}},
+			Payment: &doc.PaymentInstruction{Amount: "5.00"}, DataStatuses: map[string]doc.ValueStatus{"/text": doc.ValuePrinted},
+		}
+		var before, got struct{ Data documentEvent }
+		earlier, errBefore := buildMessage(r, false)
+		r.Verdict, r.DataCurrency, r.Data = doc.VerdictAccepted, "EUR", []byte(`{"text":"`+text+`"}`)
+		raw, err := buildMessage(r, false)
+		if err := errors.Join(errBefore, err, json.Unmarshal(earlier, &before), json.Unmarshal(raw, &got)); err != nil || len(raw) > 20*1024 {
+			t.Fatalf("%d bytes, %v", len(raw), err)
+		}
+		e := got.Data
+		if e.Verdict != r.Verdict || e.Payment == nil || e.DataCurrency != "EUR" || e.DataOmitted != (e.Data == nil) {
+			t.Fatalf("a text of %d bytes: %.300s", size, raw)
+		}
+		seen[fmt.Sprint(e.Complete, e.DataOmitted)] = true
+		if e.Verdict, e.DataCurrency, e.Data, e.DataOmitted = "", "", nil, false; !reflect.DeepEqual(e, before.Data) {
+			t.Fatalf("a text of %d bytes displaces a member: %.300s", size, raw)
+		}
+	}
+	if !seen["true false"] || !seen["true true"] || !seen["false true"] {
+		t.Errorf("complete and data_omitted were only %v", seen)
 	}
 }
 

@@ -18,6 +18,9 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
+// AdHocName is the name of the type that a schema has if it is sent with a file instead of being imported.
+const AdHocName = "schema"
+
 // Limits of a document type that Convert keeps to. doc.Type.Validate enforces them.
 const (
 	maxFields      = 500

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -20,16 +19,4 @@ func withPaymentDoubt(doubts []doc.ExtractionProblem, t doc.Type, fields []doc.F
 	}
 	spec, _ := t.Field(fields[i].Name)
 	return append(doubts, doc.ExtractionProblem{Code: code, Pointer: spec.Pointer, Message: accept.PaymentHinted.Text})
-}
-
-// paymentWarnings returns the reasons not to transfer the amount due of an invoice. Unlike a stored document, an
-// extraction has no payment instruction that shows them.
-func paymentWarnings(r doc.Result) (out []string) {
-	if r.Facts().Credit {
-		out = append(out, "this is a credit note: do not pay its amounts, even if they are positive")
-	}
-	if payment.Of(&r).Method == doc.PayByDirectDebit {
-		out = append(out, "the supplier collects the amount by direct debit: do not transfer it")
-	}
-	return out
 }

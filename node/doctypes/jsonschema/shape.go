@@ -41,6 +41,8 @@ type Value struct {
 	Unchecked  bool            `json:"unchecked,omitempty"`
 
 	objection string // why the value is disputed
+	currency  string // of an amount
+	unit      string // of a number
 }
 
 // Shape returns the values of r in the shape of t.Schema, and validates them.
@@ -48,22 +50,29 @@ type Value struct {
 // An absent value is null if the schema allows null, and is omitted otherwise; a required list or dictionary is empty.
 // An unverified guess of the rules that the schema does not allow counts as absent. Errors: Invalid, if t has no usable
 // schema.
-func Shape(t doc.Type, r doc.Result) (Shaped, error) {
+func Shape(t doc.Type, r doc.Result) (Shaped, error) { return shapeFields(t, len(t.Fields), r) }
+
+// shapeFields is like Shape for a type whose schema describes only its first fields; see withDerivedSchema.
+func shapeFields(t doc.Type, declared int, r doc.Result) (Shaped, error) {
 	if len(t.Schema) == 0 {
 		return Shaped{}, doc.Errorf(doc.Invalid, "document type %s has no JSON Schema: import the type from a schema", t.Name)
 	}
 	if len(t.Fields) == 0 { // a type that has only open keys
-		return Shaped{}, nil
+		return Shaped{Data: json.RawMessage("{}")}, nil
 	}
 	c, err := compile(t.Schema)
 	if err != nil {
 		return Shaped{}, err
 	}
 	s := shaper{values: map[string]Value{}, specs: map[*node]doc.FieldSpec{}, warnings: r.AllWarnings()}
-	s.bind(c.layout, t.Fields)
-	data, found := s.shape(c.layout, "", scope{fields: groupByName(r.Fields), empty: r.Empty})
-	if !found && c.layout.form != formRecord {
-		data, _ = absent(&node{summary: c.layout.summary, required: true}, nil)
+	layout := c.layout
+	if declared < len(t.Fields) {
+		layout = withUndeclared(layout, t.Fields[declared:])
+	}
+	s.bind(layout, t.Fields)
+	data, found := s.shape(layout, "", scope{fields: groupByName(r.Fields), empty: r.Empty})
+	if !found && layout.form != formRecord {
+		data, _ = absent(&node{summary: layout.summary, required: true}, nil)
 	}
 	problems, err := c.problems(data)
 	if data == nil && len(problems) > 0 {
@@ -295,7 +304,9 @@ func (s *shaper) value(spec doc.FieldSpec, pointer string, f doc.Field, in scope
 		if part := parts[relative]; len(part) > 0 && f.Source != doc.FromPerson {
 			from = part[0]
 		}
-		s.values[pointer+relative] = describeValue(f, from, in)
+		described := describeValue(f, from, in)
+		described.currency, described.unit = from.Currency, from.Unit
+		s.values[pointer+relative] = described
 	})
 	return v, true
 }

@@ -9,16 +9,18 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// judge returns the result of r in the shape of the schema of t, with everything that makes it incomplete or doubtful.
-// It is the only source of that verdict, for every type and output. A type that is defined by its fields gets a derived
-// schema and no data, because each output already has its fields.
-func judge(t doc.Type, r doc.Record, acceptedOnly bool) (doc.Extraction, error) {
+// Judge returns the values of r, which must have a result, in the shape of the schema of t, with everything that makes
+// them incomplete or doubtful. A type that is defined by its fields has a property for each field. If acceptedOnly is
+// set, unverified values count as absent, and so does a table that may lack rows; the doubts still concern all values.
+//
+// Outputs use package outcome, which also repairs r, and adds the verdict and the payment instruction.
+func Judge(t doc.Type, r doc.Record, acceptedOnly bool) (doc.Extraction, error) {
 	result, holds := *r.Result, r.OpenHolds()
 	out := doc.Extraction{Values: map[string]doc.ExtractedValue{}, Pages: result.Pages, Usage: result.Usage}
-	out.Redacted, out.Steps = result.Redacted, result.Steps
-	hasSchema := len(t.Schema) > 0
+	out.Redacted, out.Steps, out.Doubts = result.Redacted, result.Steps, outdatedGaps(t, r)
+	hasSchema, declared := len(t.Schema) > 0, len(t.Fields)
 	if !hasSchema {
-		t = withDerivedSchema(t)
+		t = withDerivedSchema(t, result)
 	}
 	if hasSchema && ListsDocuments(t) {
 		holds = slices.DeleteFunc(holds, concernsSeveralDocuments)
@@ -27,7 +29,7 @@ func judge(t doc.Type, r doc.Record, acceptedOnly bool) (doc.Extraction, error) 
 		result, out.Problems = withoutPagesFrom(result, page), []doc.ExtractionProblem{mixedProblem(page)}
 		holds = slices.DeleteFunc(holds, func(h doc.ReviewHold) bool { return h.Code == doc.HoldPossibleSplit && h.Page >= page })
 	}
-	shaped, err := Shape(t, result)
+	shaped, err := shapeFields(t, declared, result)
 	if err != nil {
 		return doc.Extraction{}, err
 	}
@@ -40,24 +42,38 @@ func judge(t doc.Type, r doc.Record, acceptedOnly bool) (doc.Extraction, error) 
 	out.Doubts = withLineItemDoubt(out.Doubts, t, result.LineItemStatus)
 	out.Doubts = slices.Concat(out.Doubts, waivedGaps(t, r, shaped), valueDoubts(t, shaped))
 	out.Unchecked = shaped.unchecked
+	kept := result
 	if acceptedOnly {
-		kept := result.WithoutUnverified()
+		kept = result.WithoutUnverified()
 		kept.Empty = nil // a model's word alone
-		if shaped, err = Shape(t, kept); err != nil {
+		if shaped, err = shapeFields(t, declared, kept); err != nil {
 			return doc.Extraction{}, err
 		}
 		shaped.Problems = append(shaped.Problems, withheldLists(t, result, kept)...)
 	}
 	reportShape(&out, shaped)
-	if !hasSchema {
-		out.Data = nil
+	out.DataUnits = unitsOf(shaped)
+	if len(statedCurrencies(kept)) == len(statedCurrencies(result)) { // the amounts repeat a currency that was left out
+		out.DataCurrency, out.DataCurrencies = currenciesOf(shaped, kept)
+	}
+	if len(out.Problems)+len(out.Values)+len(kept.Empty) == 0 { // a model's empty list is an answer
+		out.Problems = []doc.ExtractionProblem{{Code: doc.ProblemEmpty, Message: "no values were found"}}
+		if len(result.Fields) > len(kept.Fields) {
+			out.Problems[0].Message = "all values were left out as unverified"
+		}
 	}
 	out.Complete = len(out.Problems) == 0
 	return out, nil
 }
 
+// FailsStrict reports whether e is incomplete or has a doubt.
+func FailsStrict(e doc.Extraction) bool { return !e.Complete || len(e.Doubts) > 0 }
+
+// FailsUnchecked reports whether e is incomplete, has a doubt, or has a value that cannot be checked.
+func FailsUnchecked(e doc.Extraction) bool { return FailsStrict(e) || len(e.Unchecked) > 0 }
+
 // waivedGaps returns a doubt for each missing value that would have stopped r, if r was delivered without its review.
-// It leaves out the values that the schema requires, because shaped has a problem for each of them.
+// It leaves out an empty result and the values that the schema requires, because these are problems.
 func waivedGaps(t doc.Type, r doc.Record, shaped Shaped) (out []doc.ExtractionProblem) {
 	if r.State != doc.StateDone || r.Result.Route != doc.RouteReview || r.IsApproved() {
 		return nil
@@ -65,9 +81,9 @@ func waivedGaps(t doc.Type, r doc.Record, shaped Shaped) (out []doc.ExtractionPr
 	for _, reason := range r.ExtractionReasons(t) {
 		spec, _ := t.Field(reason.Field)
 		isSameGap := func(p Problem) bool {
-			return p.Missing && (reason.Field == "" || strings.HasPrefix(spec.Pointer+"/", p.Pointer+"/"))
+			return p.Missing && strings.HasPrefix(spec.Pointer+"/", p.Pointer+"/")
 		}
-		if reason.Code == doc.ReasonMissingField && !slices.ContainsFunc(shaped.Problems, isSameGap) {
+		if reason.Code == doc.ReasonMissingField && reason.Field != "" && !slices.ContainsFunc(shaped.Problems, isSameGap) {
 			out = append(out, doc.ExtractionProblem{
 				Code: string(doc.HoldMissingField), Pointer: spec.Pointer, Message: "no value was found",
 			})
@@ -115,6 +131,9 @@ func withheldLists(t doc.Type, all, kept doc.Result) (out []Problem) {
 var modelFailures = []doc.WarningCode{
 	doc.WarnLLMFailed, doc.WarnLLMReleased, doc.WarnLLMTimeout, doc.WarnLLMInjection, doc.WarnLLMValueInvalid,
 }
+
+// HasModelFailure reports whether a warning of r states that a language model failed to read it.
+func HasModelFailure(r doc.Result) bool { return slices.ContainsFunc(modelFailures, r.HasWarning) }
 
 // routineHolds ask for a review because of a setting or a sample, and say nothing about the document.
 var routineHolds = []doc.HoldCode{

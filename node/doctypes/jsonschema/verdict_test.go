@@ -38,6 +38,15 @@ func ledgerRows(pages ...int) doc.Field {
 	return table
 }
 
+func mustJudge(t *testing.T, typ doc.Type, r doc.Record, acceptedOnly bool) doc.Extraction {
+	t.Helper()
+	e, err := Judge(typ, r, acceptedOnly)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return e
+}
+
 func listFindings(findings []doc.ExtractionProblem) string {
 	var out []string
 	for _, f := range findings {
@@ -46,7 +55,7 @@ func listFindings(findings []doc.ExtractionProblem) string {
 	return strings.Join(out, " ")
 }
 
-func TestVerdictIsTheSameForFilesAndStoredDocuments(t *testing.T) {
+func TestFindingsAreTheSameForSchemasAndFields(t *testing.T) {
 	t.Parallel()
 	typ, deposit := mustConvert(t, ledgerSchema), fromModel("deposit", "5", 1)
 	failing, erased := ledgerRows(1), doc.Field{Name: "deposit", Type: doc.Number, Source: doc.FromText, Alternatives: []doc.Alternative{{Value: "5", Confidence: 0.95}}}
@@ -83,35 +92,35 @@ func TestVerdictIsTheSameForFilesAndStoredDocuments(t *testing.T) {
 			problems: doc.ProblemMixed, data: `{"rows":[{"debit":1}]}`,
 		},
 	} {
+		note := fromModel("note", "a remark", 1) // an empty result would have a problem of its own
+		note.Type = doc.Text
+		if c.data == "" {
+			c.fields = append(c.fields, note)
+		}
 		result := doc.Result{Type: typ.Name, Fields: c.fields}
 		result.AddHolds(c.holds...)
 		result.AddWarnings(c.warnings...)
-		got, err := Extraction(typ, result, "", false)
-		if err != nil || listFindings(got.Problems) != c.problems || listFindings(got.Doubts) != c.doubts || got.Complete != (c.problems == "") ||
-			c.data != "" && string(got.Data) != c.data || FailsStrict(got) != (c.problems+c.doubts != "") {
-			t.Errorf("%s: %v, %s, problems %+v, doubts %+v", name, err, got.Data, got.Problems, got.Doubts)
-		}
 		r := doc.Record{Result: &result}
-		stored := WithData([]doc.Type{typ}, r, false)
-		if !reflect.DeepEqual(stored.DataProblems, got.Problems) || !reflect.DeepEqual(stored.DataDoubts, got.Doubts) {
-			t.Errorf("%s, stored: problems %+v, doubts %+v", name, stored.DataProblems, stored.DataDoubts)
+		got := mustJudge(t, typ, r, false)
+		if listFindings(got.Problems) != c.problems || listFindings(got.Doubts) != c.doubts || got.Complete != (c.problems == "") ||
+			c.data != "" && string(got.Data) != c.data || FailsStrict(got) != (c.problems+c.doubts != "") {
+			t.Errorf("%s: %s, problems %+v, doubts %+v", name, got.Data, got.Problems, got.Doubts)
 		}
-		byFields := WithData([]doc.Type{{Name: typ.Name, Fields: ledgerFields}}, r, false)
-		want := stored
-		if want.Data = nil; c.problems != doc.ProblemMixed && !reflect.DeepEqual(byFields, want) {
-			t.Errorf("%s, defined by fields: got %+v, want %+v", name, byFields, want)
+		byFields := mustJudge(t, doc.Type{Name: typ.Name, Fields: ledgerFields}, r, false)
+		if c.problems != doc.ProblemMixed && !reflect.DeepEqual(byFields, got) {
+			t.Errorf("%s, defined by fields: got %+v, want %+v", name, byFields, got)
 		}
 		for pointer, v := range got.Values {
-			if v.Status == "" || stored.DataStatuses[pointer] != v.Status || (v.Evidence == "") != (v.Box == nil) {
-				t.Errorf("%s: %s is %+v, and stored as %s", name, pointer, v, stored.DataStatuses[pointer])
+			if v.Status == "" || (v.Evidence == "") != (v.Box == nil) {
+				t.Errorf("%s: %s is %+v", name, pointer, v)
 			}
 		}
-		if accepted := WithData([]doc.Type{typ}, r, true); listFindings(accepted.DataDoubts) != c.doubts || len(accepted.DataStatuses) > 0 {
-			t.Errorf("%s, accepted values only: %+v, %v", name, accepted.DataDoubts, accepted.DataStatuses)
+		if accepted := mustJudge(t, typ, r, true); listFindings(accepted.Doubts) != c.doubts || len(accepted.Values) > 0 || accepted.Complete {
+			t.Errorf("%s, accepted values only: %+v, %v", name, accepted.Doubts, accepted.Values)
 		}
 		r.Review, result.Fields = &doc.Review{Type: typ.Name}, approve(typ, c.fields)
-		if approved := WithData([]doc.Type{typ}, r, false); len(approved.DataProblems)+len(approved.DataDoubts) > 0 {
-			t.Errorf("%s, approved: problems %+v, doubts %+v", name, approved.DataProblems, approved.DataDoubts)
+		if approved := mustJudge(t, typ, r, false); FailsStrict(approved) {
+			t.Errorf("%s, approved: problems %+v, doubts %+v", name, approved.Problems, approved.Doubts)
 		}
 	}
 }
@@ -124,18 +133,6 @@ func approve(t doc.Type, fields []doc.Field) (out []doc.Field) {
 		out = append(out, f)
 	}
 	return accept.Decide(t, out)
-}
-
-func TestRecordCountsTheDoubtsThatItOmits(t *testing.T) {
-	t.Parallel()
-	typ := mustConvert(t, ledgerSchema)
-	result := doc.Result{Type: typ.Name, Fields: []doc.Field{fromModel("deposit", "5", 0), ledgerRows(make([]int, maxListedValues)...)}}
-	result.AddHolds(doc.ReviewHold{Code: doc.HoldCancelled, Quote: strings.Repeat("é", 999)})
-	got := WithData([]doc.Type{typ}, doc.Record{Result: &result}, false).DataDoubts
-	if len(got) != maxDataFindings || got[0].Code != string(doc.HoldCancelled) || len(got[0].Message) > maxMessageBytes+len("…") ||
-		got[len(got)-1].Message != "3 more are not listed" {
-		t.Errorf("got %+v", got)
-	}
 }
 
 func TestNotFoundLeavesOutMissingProperties(t *testing.T) {
@@ -153,7 +150,7 @@ func TestUncheckedValuesAreListedOnceAndAreNoDoubt(t *testing.T) {
 	typ, table := mustConvert(t, ledgerSchema), ledgerRows(0, 1, 0)
 	accept.ForCells(&table, func(cell *doc.Field) { accept.Record(cell, accept.Unchecked) })
 	result := doc.Result{Type: typ.Name, Fields: accept.Decide(typ, []doc.Field{table})}
-	got, err := Extraction(typ, result, "", false)
+	got, err := Judge(typ, doc.Record{Result: &result}, false)
 	if err != nil || listFindings(got.Unchecked) != "unchecked/rows/*/debit" || FailsStrict(got) || !FailsUnchecked(got) {
 		t.Fatalf("got %+v, %v", got, err)
 	}
@@ -163,12 +160,9 @@ func TestUncheckedValuesAreListedOnceAndAreNoDoubt(t *testing.T) {
 		}
 	}
 	r := doc.Record{Result: &result}
-	if stored := WithData([]doc.Type{typ}, r, false); !reflect.DeepEqual(stored.DataUnchecked, got.Unchecked) {
-		t.Errorf("stored: %+v", stored.DataUnchecked)
-	}
 	result.Fields = approve(typ, result.Fields)
-	if approved := WithData([]doc.Type{typ}, r, false); len(approved.DataUnchecked) > 0 {
-		t.Errorf("approved: %+v", approved.DataUnchecked)
+	if approved := mustJudge(t, typ, r, false); len(approved.Unchecked) > 0 {
+		t.Errorf("approved: %+v", approved.Unchecked)
 	}
 }
 
@@ -178,7 +172,7 @@ func TestManyDisputedCellsKeepTheirReason(t *testing.T) {
 	accept.ForCells(&table, func(cell *doc.Field) { accept.Record(cell, accept.MisplacedCell) })
 	accept.ForCells(&table, func(cell *doc.Field) { accept.Record(cell, accept.Inexact) })
 	typ := mustConvert(t, ledgerSchema)
-	got, err := Extraction(typ, doc.Result{Fields: accept.Decide(typ, []doc.Field{table})}, "", false)
+	got, err := Judge(typ, doc.Record{Result: &doc.Result{Fields: accept.Decide(typ, []doc.Field{table})}}, false)
 	if err != nil || len(got.Doubts) != 1 || strings.Count(got.Doubts[0].Message, accept.MisplacedCell.Text) != 1 ||
 		strings.Contains(got.Doubts[0].Message, accept.Inexact.Text) {
 		t.Errorf("got %+v, %v", got.Doubts, err)
@@ -188,12 +182,12 @@ func TestManyDisputedCellsKeepTheirReason(t *testing.T) {
 func TestMissingValuesOfAnUnreviewedDeliveryAreReportedOnce(t *testing.T) {
 	t.Parallel()
 	for want, needed := range map[string][]string{
-		"missing/deposit": {"deposit"}, "missing_field/rows": {"rows"}, "missing_field": nil,
+		"missing/deposit": {"deposit"}, "empty missing_field/rows": {"rows"}, "empty": nil,
 	} {
 		result := doc.Result{Type: "ledger", Route: doc.RouteReview, Holds: []doc.ReviewHold{}}
-		all := []doc.Type{{Name: result.Type, Fields: ledgerFields, Needed: needed}}
-		r := WithData(all, doc.Record{State: doc.StateDone, Result: &result}, false)
-		if got := listFindings(append(r.DataProblems, r.DataDoubts...)); got != want {
+		typ := doc.Type{Name: result.Type, Fields: ledgerFields, Needed: needed}
+		r := mustJudge(t, typ, doc.Record{State: doc.StateDone, Result: &result}, false)
+		if got := listFindings(append(r.Problems, r.Doubts...)); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
@@ -203,9 +197,9 @@ func TestBuiltInTypesHaveAVerdict(t *testing.T) {
 	t.Parallel()
 	for _, typ := range types.Shipped() {
 		result := doc.Result{Type: typ.Name, Holds: []doc.ReviewHold{{Code: doc.HoldCancelled}}}
-		r := WithData(types.Shipped(), doc.Record{Result: &result}, false)
-		if listFindings(r.DataDoubts) != "cancelled" || strings.Contains(listFindings(r.DataProblems), doc.ProblemInvalid) {
-			t.Errorf("%s: problems %+v, doubts %+v", typ.Name, r.DataProblems, r.DataDoubts)
+		r := mustJudge(t, typ, doc.Record{Result: &result}, false)
+		if listFindings(r.Doubts) != "cancelled" || strings.Contains(listFindings(r.Problems), doc.ProblemInvalid) {
+			t.Errorf("%s: problems %+v, doubts %+v", typ.Name, r.Problems, r.Doubts)
 		}
 	}
 }
@@ -219,7 +213,7 @@ func TestVerdictReportsFieldsThatWereNeverRead(t *testing.T) {
 		State: doc.StateDone, Review: &doc.Review{Type: typ.Name, Labels: map[string]string{"note": ""}},
 		Result: &doc.Result{Type: typ.Name, TypeRevision: "earlier", Fields: []doc.Field{table}},
 	}
-	doubts := WithData([]doc.Type{typ}, r, false).DataDoubts
+	doubts := mustJudge(t, typ, r, false).Doubts
 	if listFindings(doubts) != codeOutdated || !strings.HasSuffix(doubts[0].Message, ": deposit, rows (debit)") {
 		t.Errorf("before the update: %v", doubts)
 	}
@@ -229,7 +223,7 @@ func TestVerdictReportsFieldsThatWereNeverRead(t *testing.T) {
 		t.Errorf("with a restored field: %v", doubts)
 	}
 	r.Result.TypeRevision = typ.Revision()
-	if doubts = WithData([]doc.Type{typ}, r, false).DataDoubts; len(doubts) > 0 {
+	if doubts = mustJudge(t, typ, r, false).Doubts; len(doubts) > 0 {
 		t.Errorf("after the update: %v", doubts)
 	}
 }
@@ -244,28 +238,5 @@ func TestVerdictReportsUnreadFieldsAddedToBuiltInType(t *testing.T) {
 	typ.Fields = append([]doc.FieldSpec{{Name: "depot", Type: doc.Text}}, typ.Fields...)
 	if doubts := outdatedGaps(typ, r); len(doubts) != 1 || !strings.HasSuffix(doubts[0].Message, ": depot") {
 		t.Errorf("after an edit: %v", doubts)
-	}
-}
-
-func TestExtractionWarnsOfWhatItsDataDoesNotShow(t *testing.T) {
-	t.Parallel()
-	invoice := doc.Type{Name: doc.TypeBooked, Needed: []string{"currency"}, Fields: []doc.FieldSpec{{Name: "currency", Type: doc.Currency}}}
-	limited := mustConvert(t, `{"properties":{"pallets":{"type":"number","maximum":100}}}`)
-	for want, c := range map[string]struct {
-		typ   doc.Type
-		field doc.Field
-	}{
-		"":                     {invoice, doc.Field{Name: "currency", Value: "USD", Accepted: true}},
-		"unverified: currency": {invoice, doc.Field{Name: "currency", Value: "USD"}},
-		"credit note":          {invoice, doc.Field{Name: "type_code", Value: "381", Accepted: true}},
-		"direct debit":         {invoice, doc.Field{Name: "payment_method", Value: string(doc.PayByDirectDebit), Accepted: true}},
-		`"140" was left out`:   {limited, doc.Field{Name: "pallets", Value: "140"}},
-	} {
-		result := doc.Result{Type: c.typ.Name, Fields: []doc.Field{c.field, {Name: "gross_total", Value: "5.00", Accepted: true}}}
-		got, err := Extraction(c.typ, result, "", false)
-		got.Warnings = append(got.Warnings, UnstoredWarnings(c.typ, result)...)
-		if text := strings.Join(got.Warnings, "; "); err != nil || !strings.Contains(text, want) || want == "" && text != "" {
-			t.Errorf("got %q (%v), want %q", text, err, want)
-		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/export"
+	"github.com/recto-edge/recto/node/internal/outcome"
 )
 
 // addVerdict adds a source for each list of the verdict. all has the types of the exported documents.
@@ -14,7 +15,7 @@ func (c *catalogue) addVerdict(prefix string, all []doc.Type) {
 	for i, list := range export.VerdictLists {
 		c.add(prefix+list, c.translate("excel", list), export.Text, func(r *rowData) (string, string) {
 			if r.findings == nil {
-				r.findings = export.Findings(jsonschema.WithData(all, r.Record, false))
+				r.findings = export.Findings(outcome.Of(all, r.Record, false))
 			}
 			var lines []string
 			titles := jsonschema.Titles{Of: c.title}

@@ -5,12 +5,14 @@ import (
 	"io"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/outcome"
 	"github.com/recto-edge/recto/node/internal/typechange"
 )
 
 // Request asks for the extraction of a file or a stored document. Nothing is stored.
 type Request struct {
 	// Type need not be saved. What the saved type of that name has learned applies, within the caller's access scope.
+	// If Type is the zero value, the type is detected, and must be in that scope.
 	Type     doc.Type
 	File     *io.SectionReader
 	Document doc.ID      // used if File is nil
@@ -36,7 +38,7 @@ type Page struct {
 
 // Outcome is the answer to a Request.
 type Outcome struct {
-	doc.Extraction
+	outcome.File
 	Result     doc.Result
 	Reading    doc.Reading
 	Model      ModelUse

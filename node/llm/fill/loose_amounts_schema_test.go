@@ -72,9 +72,9 @@ func TestSchema_ModelExplainsLooseAmount(t *testing.T) {
 			if len(model.requests) != 1 || strings.Contains(model.requests[0].User, prompt.AmountsNote) != isAsked {
 				t.Errorf("%s, %s: asked about the amount: %t; holds %+v", title, name, !isAsked, d.Result.Holds)
 			}
-			out, err := jsonschema.Extraction(d.Type, got, "", true)
-			if err != nil || jsonschema.FailsStrict(out) == c.passes || got.HasHold(doc.HoldLooseAmount) == c.passes {
-				t.Errorf("%s, %s: got the doubts %+v and the error %v", title, name, out.Doubts, err)
+			out := verdictOn(t, d, got)
+			if jsonschema.FailsStrict(out) == c.passes || got.HasHold(doc.HoldLooseAmount) == c.passes {
+				t.Errorf("%s, %s: got the doubts %+v", title, name, out.Doubts)
 			}
 		}
 	}

@@ -166,7 +166,7 @@ var valueFindings = []string{
 // empty if the finding concerns several fields.
 func (w *walk) findDoubtedValues() (fields []string) {
 	t := w.document.Type
-	verdict, err := jsonschema.Extraction(t, w.out, "", false)
+	verdict, err := jsonschema.Judge(t, doc.Record{Result: &w.out}, false)
 	if err != nil {
 		return []string{""}
 	}

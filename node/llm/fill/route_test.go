@@ -12,6 +12,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	outputs "github.com/recto-edge/recto/node/internal/outcome"
 	"github.com/recto-edge/recto/node/llm/fill"
 )
 
@@ -87,11 +88,7 @@ func answeringFields(t *testing.T, answers map[string]string) *routeModels {
 
 func verdictOn(t *testing.T, d fill.Document, result doc.Result) doc.Extraction {
 	t.Helper()
-	got, err := jsonschema.Extraction(d.Type, result, "", true)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return got
+	return outputs.OfFile(d.Type, result, "", true).Extraction
 }
 
 // describeSteps returns the provider, the reason and the outcome of each step.

@@ -418,7 +418,7 @@ func TestSchema_PrintedNullIsDeliveredOrReported(t *testing.T) {
 			properties[fmt.Sprint("other", i)] = object{"type": "string"}
 		}
 		d := withSchema(t, string(marshal(t, object{"properties": properties})), []string{"Mail route", "Policy: null"})
-		got, err := jsonschema.Extraction(d.Type, readOverHTTP(t, d, doc.AllPages, func(string) object { return object{"policy": "null"} }), "", false)
+		got, err := jsonschema.Judge(d.Type, doc.Record{Result: new(readOverHTTP(t, d, doc.AllPages, func(string) object { return object{"policy": "null"} }))}, false)
 		isReported := slices.ContainsFunc(got.Doubts, func(p doc.ExtractionProblem) bool { return p.Pointer == "/policy" })
 		if err != nil || string(got.Data) != want || isReported != (want == `{}`) {
 			t.Errorf("%d other properties: %s, %+v, %v", others, got.Data, got.Doubts, err)
@@ -446,7 +446,7 @@ func TestSchema_SecondDocumentThatOnlyTheModelFinds(t *testing.T) {
 			isAsked <- strings.Contains(prompt, "further_documents")
 			return `{"fields": {"lessee": "Ada Quill", "rent": 700}, "passages": [], "further_documents": [2]}`
 		}}).Complete(t.Context(), d)
-		got, err := jsonschema.Extraction(d.Type, r, "", false)
+		got, err := jsonschema.Judge(d.Type, doc.Record{Result: &r}, false)
 		if err != nil || len(isAsked) == 0 || <-isAsked != c.isMixed || string(got.Data) != c.want || got.Complete == c.isMixed {
 			t.Errorf("%d pages as %s: %v, %s, %+v", len(c.pages), c.schema, err, got.Data, got.Problems)
 		}

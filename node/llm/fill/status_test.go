@@ -230,7 +230,7 @@ func judge(t *testing.T, d fill.Document, answer object) doc.Extraction {
 	t.Helper()
 	r := readOverHTTP(t, d, doc.AllPages, func(string) object { return answer })
 	expectShape(t, d, r, marshal(t, answer))
-	got, err := jsonschema.Extraction(d.Type, r, "", false)
+	got, err := jsonschema.Judge(d.Type, doc.Record{Result: &r}, false)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -35,7 +35,7 @@ func TestWeakModel_DisagreementIsADoubt(t *testing.T) {
 		fields[c.field] = c.answer
 		model := &scripted{response: string(marshal(t, object{"fields": fields}))}
 		r := fillerWith(&site{}, small, model).Complete(t.Context(), d)
-		got, err := jsonschema.Extraction(d.Type, r, "", false)
+		got, err := jsonschema.Judge(d.Type, doc.Record{Result: &r}, false)
 		if err != nil || !slices.Equal(r.Values(c.field), []string{c.shown}) || doubtedPointers(got) != c.doubts {
 			t.Errorf("%s answered with %v is %q, with the doubts %+v and the error %v", c.field, c.answer, r.Values(c.field), got.Doubts, err)
 		}
@@ -106,7 +106,7 @@ func TestWeakModel_KeepsCellsBelowTheirHeadings(t *testing.T) {
 	} {
 		model := &scripted{response: `{"fields":{"rows":[` + rows + `]}}`}
 		r := fillerWith(&site{}, doc.Provider{Name: "small", Model: "small", On: true, LAN: true}, model).Complete(t.Context(), d)
-		got, err := jsonschema.Extraction(d.Type, r, "", false)
+		got, err := jsonschema.Judge(d.Type, doc.Record{Result: &r}, false)
 		if err != nil || !slices.Equal(cellsOf(r), cellsOf(d.Result)) || (len(got.Doubts) == 0) != (rows == right) {
 			t.Errorf("%s: got %q, want %q; doubts %+v, error %v", name, cellsOf(r), cellsOf(d.Result), got.Doubts, err)
 		}

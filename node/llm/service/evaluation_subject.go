@@ -132,6 +132,6 @@ func isFreeOfDoubt(t doc.Type, result doc.Result) bool {
 	if !types.IsCustom(t) {
 		return result.Route != doc.RouteReview
 	}
-	verdict, err := jsonschema.Extraction(t, result, "", false)
-	return err == nil && len(verdict.Problems)+len(verdict.Doubts) == 0
+	verdict, err := jsonschema.Judge(t, doc.Record{Result: &result}, false)
+	return err == nil && !jsonschema.FailsStrict(verdict)
 }

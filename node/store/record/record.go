@@ -163,7 +163,7 @@ func (l *Log) Append(ctx context.Context, r doc.Record) (seq uint64, err error) 
 	if err != nil {
 		return 0, err
 	}
-	if r = l.unmask(r); r.Result != nil {
+	if r = l.unmask(r.WithoutDerived()); r.Result != nil {
 		r.Result = new(sight.WithoutFormerText(*r.Result))
 	}
 	if seq, err = q.Append(ctx, r); doc.CodeOf(err) == doc.Conflict && l.restorePredecessor(ctx, q, r) {

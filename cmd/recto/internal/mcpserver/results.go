@@ -2,62 +2,102 @@ package mcpserver
 
 import (
 	"encoding/json"
+	"regexp"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/booking"
 )
 
 // The types in this file are the node's responses without coordinates, timings and other details that would fill an
 // agent's context. The verdict precedes the values, so that a long result starts with the verdict.
 
+// assessment is the part of a result, apart from its values, that stored documents and extracted files share.
+type assessment struct {
+	Type    string            `json:"type,omitempty"`
+	Verdict doc.ResultVerdict `json:"verdict,omitempty"`
+	findings
+	Warnings   []string                `json:"warnings,omitempty"`
+	Redacted   bool                    `json:"redacted,omitempty"`
+	CreditNote bool                    `json:"credit_note,omitempty"`
+	Payment    *doc.PaymentInstruction `json:"payment,omitempty"`
+	Pages      int                     `json:"pages,omitempty"`
+}
+
+// values holds the values of a stored document or an extracted file.
+type values struct {
+	DataCurrency   string                     `json:"data_currency,omitempty"`
+	DataCurrencies map[string]string          `json:"data_currencies,omitempty"`
+	DataUnits      map[string]string          `json:"data_units,omitempty"`
+	Data           json.RawMessage            `json:"data,omitempty"`
+	Statuses       map[string]doc.ValueStatus `json:"statuses,omitzero"`
+}
+
+// rowIndex matches the index of a row in the JSON pointer of a cell.
+var rowIndex = regexp.MustCompile(`/\d+/`)
+
+// collapseColumns returns statuses with one entry, such as /items/*/price, for each column whose cells have the same status.
+func collapseColumns(statuses map[string]doc.ValueStatus) map[string]doc.ValueStatus {
+	if statuses == nil {
+		return nil
+	}
+	shared, isMixed := map[string]doc.ValueStatus{}, map[string]bool{}
+	for pointer, status := range statuses {
+		column := rowIndex.ReplaceAllString(pointer, "/*/")
+		isMixed[column] = isMixed[column] || shared[column] != "" && shared[column] != status
+		shared[column] = status
+	}
+	for pointer, status := range statuses {
+		if column := rowIndex.ReplaceAllString(pointer, "/*/"); isMixed[column] {
+			delete(shared, column)
+			shared[pointer] = status
+		}
+	}
+	return shared
+}
+
 // document is the state and the verdict of a stored document.
 type document struct {
 	ID            doc.ID             `json:"id"`
 	Name          string             `json:"name,omitempty"`
-	Type          string             `json:"type,omitempty"`
 	State         doc.State          `json:"state"`
 	Reason        *doc.Error         `json:"reason,omitempty"`
 	ReviewReasons []doc.ReviewReason `json:"review_reasons,omitempty"`
-	findings
-	Warnings       []string                `json:"warnings,omitempty"`
-	Redacted       bool                    `json:"redacted,omitempty"`
-	LineItemStatus doc.LineItemStatus      `json:"line_items_status,omitempty"`
-	CreditNote     bool                    `json:"credit_note,omitempty"`
-	Payment        *doc.PaymentInstruction `json:"payment,omitempty"`
-	Duplicates     []doc.Duplicate         `json:"duplicates,omitempty"`
-	Parent         doc.ID                  `json:"parent,omitempty"`
-	Children       []doc.ID                `json:"children,omitempty"`
-	Pages          int                     `json:"pages,omitempty"`
-	ReceivedAt     time.Time               `json:"received_at,omitzero"`
-	Reference      string                  `json:"reference,omitempty"`
-	Tags           []string                `json:"tags,omitempty"`
+	assessment
+	LineItemStatus doc.LineItemStatus `json:"line_items_status,omitempty"`
+	Duplicates     []doc.Duplicate    `json:"duplicates,omitempty"`
+	Parent         doc.ID             `json:"parent,omitempty"`
+	Children       []doc.ID           `json:"children,omitempty"`
+	ReceivedAt     time.Time          `json:"received_at,omitzero"`
+	Reference      string             `json:"reference,omitempty"`
+	Tags           []string           `json:"tags,omitempty"`
 }
 
 func newDocument(r doc.Record) document {
 	d := document{
-		ID: r.ID, Name: r.Name, Type: r.Type, State: r.State, Reason: r.Reason, ReviewReasons: r.ReviewReasons, findings: findingsOf(r),
+		ID: r.ID, Name: r.Name, State: r.State, Reason: r.Reason, ReviewReasons: r.ReviewReasons,
+		assessment: assessment{Type: r.Kind(), Verdict: r.Verdict, findings: findingsOf(r), Payment: r.Payment},
 		Duplicates: r.Twins, Parent: r.Parent, Children: r.Children, ReceivedAt: r.ReceivedAt, Reference: r.Reference, Tags: r.Tags,
 	}
 	if result := r.Result; result != nil {
-		d.Type, d.Pages, d.Warnings, d.Redacted, d.LineItemStatus = result.Type, result.Pages, result.Warnings, result.Redacted, result.LineItemStatus
+		d.Pages, d.Warnings, d.Redacted, d.LineItemStatus = result.Pages, result.Warnings, result.Redacted, result.LineItemStatus
 		d.CreditNote = result.Facts().Credit
-		if r.State != doc.StateFailed { // a rejected invoice must not be paid
-			d.Payment = result.Payment
-		}
+	}
+	if r.Verdict == "" { // a node of release 0.14.0 or earlier derives neither member
+		d.Payment = booking.PaymentOf(r, false)
 	}
 	return d
 }
 
-// documentWithValues has Data if the document's type has a JSON Schema, and otherwise Fields.
+// documentWithValues has Fields only if the node sends no data: the type was deleted, or the node runs an earlier release.
 type documentWithValues struct {
 	document
-	Data     json.RawMessage            `json:"data,omitempty"`
-	Fields   []field                    `json:"fields,omitempty"`
-	Statuses map[string]doc.ValueStatus `json:"statuses,omitempty"`
+	values
+	Fields []field `json:"fields,omitempty"`
 }
 
 func newDocumentWithValues(r doc.Record) documentWithValues {
-	d := documentWithValues{document: newDocument(r), Data: r.Data, Statuses: r.DataStatuses}
+	d := documentWithValues{document: newDocument(r), values: values{r.DataCurrency, r.DataCurrencies, r.DataUnits, r.Data, collapseColumns(r.DataStatuses)}}
 	if r.Result != nil && len(r.Data) == 0 {
 		d.Fields = newFields(r.Result.Fields)
 	}
@@ -97,25 +137,30 @@ type searchHit struct {
 
 type extraction struct {
 	Complete bool `json:"complete"`
-	findings
-	NotFound     []string                   `json:"not_found,omitempty"`
-	Warnings     []string                   `json:"warnings,omitempty"`
-	Redacted     bool                       `json:"redacted,omitempty"`
-	DetectedType string                     `json:"detected_type"`
-	Pages        int                        `json:"pages"`
-	Data         json.RawMessage            `json:"data"`
-	Statuses     map[string]doc.ValueStatus `json:"statuses"`
+	assessment
+	NotFound     []string `json:"not_found,omitempty"`
+	DetectedType string   `json:"detected_type"`
+	values
 }
 
-func newExtraction(e doc.Extraction) extraction {
-	out := extraction{
-		Complete: e.Complete, findings: findings{e.Problems, e.Doubts, e.Unchecked}, NotFound: e.NotFound, Warnings: e.Warnings,
-		Redacted: e.Redacted, DetectedType: e.DetectedType, Pages: e.Pages, Data: e.Data, Statuses: map[string]doc.ValueStatus{},
-	}
+// newExtraction converts e, which was extracted as the named type. The name is empty for a caller's schema.
+func newExtraction(e doc.Extraction, typeName string) extraction {
+	statuses := map[string]doc.ValueStatus{}
 	for pointer, v := range e.Values {
-		out.Statuses[pointer] = v.Status
+		statuses[pointer] = v.Status
 	}
-	return out
+	var invoice struct {
+		TypeCode string `json:"type_code"`
+	}
+	_ = json.Unmarshal(e.Data, &invoice) // data of another shape is no credit note
+	return extraction{
+		Complete: e.Complete, NotFound: e.NotFound, DetectedType: e.DetectedType,
+		assessment: assessment{
+			Type: typeName, Verdict: e.Verdict, findings: findings{e.Problems, e.Doubts, e.Unchecked}, Warnings: e.Warnings,
+			Redacted: e.Redacted, CreditNote: doc.IsCreditCode(invoice.TypeCode), Payment: e.Payment, Pages: e.Pages,
+		},
+		values: values{e.DataCurrency, e.DataCurrencies, e.DataUnits, e.Data, collapseColumns(statuses)},
+	}
 }
 
 type documentType struct {

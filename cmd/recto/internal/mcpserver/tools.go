@@ -38,13 +38,13 @@ func (s *server) listTypes(ctx context.Context, _ *mcp.CallToolRequest, _ struct
 
 type extractInput struct {
 	Path   string         `json:"path" jsonschema:"absolute path of the file"`
-	Type   string         `json:"type,omitempty" jsonschema:"name of a type from list_types; set either type or schema"`
+	Type   string         `json:"type,omitempty" jsonschema:"name of a type from list_types; without type and schema, Recto detects the type"`
 	Schema map[string]any `json:"schema,omitempty" jsonschema:"JSON Schema of the data; if Recto has no language model, properties must be named like the printed labels"`
 }
 
 func (s *server) extractFile(ctx context.Context, req *mcp.CallToolRequest, in extractInput) (*mcp.CallToolResult, error) {
-	if (in.Type == "") == (in.Schema == nil) {
-		return nil, errors.New("set either type or schema; list_types returns the types")
+	if in.Type != "" && in.Schema != nil {
+		return nil, errors.New("type and schema cannot be combined: set either type or schema, or neither to have the type detected")
 	}
 	var raw map[string]json.RawMessage // in.Schema has lost the order of its properties
 	if err := json.Unmarshal(req.Params.Arguments, &raw); err != nil {
@@ -56,15 +56,16 @@ func (s *server) extractFile(ctx context.Context, req *mcp.CallToolRequest, in e
 	}
 	defer file.Close()
 	var extracted doc.Extraction
-	if in.Type != "" {
+	if in.Schema == nil {
 		extracted, err = s.node.ExtractAs(ctx, file, size, in.Type)
+		in.Type = cmp.Or(in.Type, extracted.DetectedType)
 	} else {
 		extracted, err = s.node.Extract(ctx, file, size, raw["schema"])
 	}
 	if err != nil {
 		return nil, err
 	}
-	result := newExtraction(extracted)
+	result := newExtraction(extracted, in.Type)
 	return s.pages.respond(summariseExtraction(result), result)
 }
 

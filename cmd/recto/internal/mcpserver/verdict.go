@@ -41,23 +41,37 @@ func (f findings) summarise() string {
 	if len(f.Unchecked) > 0 {
 		sentences = append(sentences, "Some values cannot be checked: see unchecked.")
 	}
-	if f.isEmpty() {
-		return "Recto reports no problem or doubt, but has verified only the values with the status confirmed."
-	}
 	return strings.Join(sentences, " ")
+}
+
+// describeVerdict returns the sentence with which a summary begins.
+func describeVerdict(verdict doc.ResultVerdict) string {
+	if verdict == "" { // from a node of an earlier release
+		return "Recto has no verdict on this document: treat its values as unverified."
+	}
+	return "Verdict: " + string(verdict) + "."
+}
+
+const acceptedSummary = "Recto reports no problem or doubt, but has verified only the values with the status confirmed."
+
+// joinSentences joins the sentences that are not empty.
+func joinSentences(sentences ...string) string {
+	return strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), " ")
 }
 
 // summariseExtraction describes the verdict on a file that was not stored.
 func summariseExtraction(e extraction) string {
+	sentences := []string{describeVerdict(e.Verdict), e.summarise()}
 	if len(e.Warnings) > 0 {
-		return "Read the warnings before you use the data. " + e.summarise()
+		sentences = append(sentences, "Read the warnings before you use the data.")
 	}
-	return e.summarise()
-}
-
-// hasVerdict reports whether the node has judged r. It does not judge an archive, or a document of a deleted type.
-func hasVerdict(r doc.Record) bool {
-	return len(r.Data)+len(r.DataStatuses) > 0 || !findingsOf(r).isEmpty()
+	if e.Verdict == doc.VerdictUnverified {
+		sentences = append(sentences, "The values need review by a person.")
+	}
+	if e.Verdict == doc.VerdictAccepted && e.isEmpty() {
+		sentences = append(sentences, acceptedSummary)
+	}
+	return joinSentences(sentences...)
 }
 
 const unsettledSummary = "The invoice may be paid already, or collected by the supplier: its payment method is only assumed. " +
@@ -65,23 +79,24 @@ const unsettledSummary = "The invoice may be paid already, or collected by the s
 
 // summariseRecord describes the state and the verdict of a stored document.
 func summariseRecord(r doc.Record) string {
-	summary := describeState(r)
+	var sentences []string
+	if r.Verdict != "" || r.Result != nil && len(r.Children) == 0 {
+		sentences = append(sentences, describeVerdict(r.Verdict))
+	}
+	sentences = append(sentences, describeState(r))
 	if len(r.Children) > 0 {
-		summary += fmt.Sprintf(" It contains other documents (%d), each with its own state and verdict: call get_document for each ID in children.", len(r.Children))
+		sentences = append(sentences, fmt.Sprintf(
+			"It contains other documents (%d), each with its own state and verdict: call get_document for each ID in children.", len(r.Children)))
 	}
-	isUnsettled := (r.State == doc.StateDone || r.State == doc.StateReview) && payment.IsSettlementOpen(r.Result)
-	if isUnsettled {
-		summary += " " + unsettledSummary
+	if (r.State == doc.StateDone || r.State == doc.StateReview) && payment.IsSettlementOpen(r.Result) {
+		sentences = append(sentences, unsettledSummary)
+	} else if r.Verdict == doc.VerdictAccepted && findingsOf(r).isEmpty() {
+		sentences = append(sentences, acceptedSummary)
 	}
-	switch {
-	case r.Result == nil, r.State == doc.StateFailed, !r.IsProcessed():
-	case (r.State != doc.StateDone || isUnsettled) && findingsOf(r).isEmpty(): // "no problem" would contradict the summary
-	case hasVerdict(r):
-		summary += " " + findingsOf(r).summarise()
-	case len(r.Children) == 0:
-		summary += " Recto has no verdict on this document: treat its values as unverified."
+	if r.State != doc.StateFailed && r.IsProcessed() {
+		sentences = append(sentences, findingsOf(r).summarise())
 	}
-	return summary
+	return joinSentences(sentences...)
 }
 
 func describeState(r doc.Record) string {
@@ -96,7 +111,7 @@ func describeState(r doc.Record) string {
 		return "The document is on hold, and has no final result: see reason."
 	case r.State == doc.StateReview:
 		return "The document needs review by a person: see review_reasons."
-	case r.IsReviewDeferred():
+	case r.IsReviewDeferred(), r.Verdict == doc.VerdictUnverified:
 		return "The document was delivered, but still needs review by a person."
 	case len(r.Children) > 0: // its documents may still need review
 		return "The file was split or unpacked."

@@ -1,18 +1,24 @@
 package mcpserver
 
 import (
+	"context"
+	"maps"
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 )
 
 func TestOnlyFinishedDocumentsAreReportedWithoutProblem(t *testing.T) {
 	t.Parallel()
-	result, statuses := &doc.Result{}, map[string]doc.ValueStatus{"/total": doc.ValuePrinted}
+	slip := doc.Type{Name: "slip", Fields: []doc.FieldSpec{{Name: "total", Type: doc.Money}}}
+	result := &doc.Result{Type: slip.Name, Fields: []doc.Field{{Name: "total", Value: "5.00", Source: doc.FromPerson}}}
+	site := connect.Site{Types: func(context.Context) ([]doc.Type, error) { return []doc.Type{slip}, nil }}
 	for _, state := range doc.States {
-		summary := summariseRecord(doc.Record{State: state, Result: result, DataStatuses: statuses})
-		if strings.Contains(summary, "no problem") != (state == doc.StateDone) {
+		r := site.WithData(t.Context(), doc.Record{State: state, Result: result}, false)
+		summary := summariseRecord(r)
+		if strings.Contains(summary, "no problem") != (state == doc.StateDone) || !strings.HasPrefix(summary, "Verdict: "+string(r.Verdict)+".") {
 			t.Errorf("state %s: %s", state, summary)
 		}
 	}
@@ -34,7 +40,7 @@ func TestOnlyFinishedDocumentsAreReportedWithoutProblem(t *testing.T) {
 func TestSummariesMentionWarningsAndUnprocessedDocuments(t *testing.T) {
 	t.Parallel()
 	for want, got := range map[string]string{
-		"Read the warnings": summariseExtraction(extraction{Warnings: []string{"any"}}),
+		"Read the warnings": summariseExtraction(extraction{assessment: assessment{Warnings: []string{"any"}}}),
 		"still queued":      summariseList(doc.List{}, searchInput{Query: "stock"}),
 	} {
 		if !strings.Contains(got, want) {
@@ -46,7 +52,7 @@ func TestSummariesMentionWarningsAndUnprocessedDocuments(t *testing.T) {
 func TestDocumentWithoutValuesShowsACreditNote(t *testing.T) {
 	t.Parallel()
 	fields := []doc.Field{{Name: "type_code", Value: "381"}, {Name: "gross_total", Value: "5.00"}}
-	result := &doc.Result{Type: doc.TypeBooked, Fields: fields, Payment: &doc.PaymentInstruction{Amount: "-5.00"}}
+	result := &doc.Result{Type: doc.TypeBooked, Fields: fields, Payment: &doc.PaymentInstruction{Amount: "-5.00", Method: doc.PayByTransfer}}
 	for _, state := range []doc.State{doc.StateDone, doc.StateFailed} {
 		if d := newDocument(doc.Record{State: state, Result: result}); !d.CreditNote || (d.Payment == nil) != (state == doc.StateFailed) {
 			t.Errorf("state %s: got %+v", state, d)
@@ -58,12 +64,21 @@ func TestSummaryReportsAnUnansweredSettlement(t *testing.T) {
 	t.Parallel()
 	result := doc.Result{Type: doc.TypeBooked}
 	result.AddWarnings(doc.NewWarning(doc.WarnPaymentUnconfirmed, "5.00"))
-	r := doc.Record{State: doc.StateDone, Result: &result, Review: &doc.Review{}, DataStatuses: map[string]doc.ValueStatus{"/total": doc.ValuePrinted}}
+	r := doc.Record{State: doc.StateDone, Result: &result, Review: &doc.Review{}, Verdict: doc.VerdictAccepted}
 	if got := summariseRecord(r); !strings.Contains(got, "payment_method") || strings.Contains(got, "no problem") {
 		t.Errorf("approved without a method: %s", got)
 	}
 	result.Fields = []doc.Field{{Name: "payment_method", Value: "none", Source: doc.FromPerson}}
 	if got := summariseRecord(r); strings.Contains(got, "payment_method") {
 		t.Errorf("approved with a method: %s", got)
+	}
+}
+
+func TestStatusesOfAUniformColumnAreListedOnce(t *testing.T) {
+	t.Parallel()
+	const sure, guessed = doc.ValueConfirmed, doc.ValueGuessed
+	got := collapseColumns(map[string]doc.ValueStatus{"/total": sure, "/rows/0/a": sure, "/rows/1/a": sure, "/rows/0/b": sure, "/rows/1/b": guessed})
+	if !maps.Equal(got, map[string]doc.ValueStatus{"/total": sure, "/rows/*/a": sure, "/rows/0/b": sure, "/rows/1/b": guessed}) {
+		t.Errorf("got %v", got)
 	}
 }

@@ -9,8 +9,8 @@ import (
 	"github.com/recto-edge/recto/node/api/doctypes"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/internal/outcome"
 	"github.com/recto-edge/recto/node/internal/preview"
 	"github.com/recto-edge/recto/node/internal/typechange"
 )
@@ -52,7 +52,7 @@ func (r Reader) preview(ctx context.Context, req preview.Request) (out preview.O
 		}
 		req.Show(page)
 	}
-	out.Extraction, err = jsonschema.Extraction(req.Type, out.Result, "generic", false)
+	out.File = outcome.OfFile(req.Type, out.Result, "generic", false)
 	return out, err
 }
 

@@ -2,7 +2,7 @@ title: Documents
 
 tags:
   documents: Upload, list, download, review and erase documents.
-  extract: Extract a file with a JSON Schema, without storing it.
+  extract: Extract a file without storing it.
   export: Export documents as files.
   changes: List the documents that changed since a position.
   events: Follow changes to documents as server-sent events.
@@ -83,16 +83,54 @@ schemas:
       review_reasons: Why the document waits for review, the most serious reason first. Empty unless the document is in review or held for an LLM response.
       safeguards: What is remembered so that later changes cannot bypass a control. Present only if the total was lowered, the type was changed or a finding was acknowledged.
       duplicate: The same file had been received before. Only in the response to an upload with wait.
-      data: The values in the shape of the JSON Schema from which the document's type was imported, with reviewers' corrections. Absent for other types.
+      data: The plain values, with reviewers' corrections, by the names of the fields or in the shape of the type's JSON Schema. Absent without a result, and for a file that only contains other documents.
+      has_schema: True if data has the shape of the JSON Schema from which the document's type was imported.
+      data_currency: The currency of the amounts in data, if they have the same one.
+      data_currencies: The currency of each amount in data, by its JSON pointer. Only if the currencies differ.
+      data_units: The printed unit of each number in data that has one, by its JSON pointer.
+      verdict: "How far data can be relied on. The first that applies: rejected (or replaced), incomplete (there is a problem), doubtful (there is a doubt), unverified (a needed review is missing), accepted."
+      payment: What to pay for an invoice that was not rejected.
       data_problems: Up to ten reasons why the values are incomplete, such as a missing required value or an unread page. Absent if they are complete and valid.
       data_doubts: Up to ten reasons not to trust the values, such as a disputed value or a cancellation stamp. A reviewer's approval clears them.
       data_unchecked: Up to ten properties with values that cannot be checked against the page. They are not doubts.
       data_statuses: The status of each value, by its JSON pointer. For a type without a JSON Schema, the pointers of the verdict name fields, rows and columns, such as /line_items/0/quantity.
+  doc.ShortResult:
+    description: The response with view=short, which has the values of a document, the verdict and what to pay, without the evidence.
+    properties:
+      id: ID of the document. Absent for a file that is not stored, as are revision and state.
+      revision: Revision number, counted from 1.
+      state: Processing state.
+      name: File name.
+      type: The document type as which the file was read.
+      reason: Why the document is held or failed.
+      review_reasons: Why the document needs review, the most serious reason first.
+      data: The plain values, by the names of the fields or in the shape of the JSON Schema.
+      data_currency: The currency of the amounts in data, if they have the same one.
+      data_currencies: The currency of each amount in data, by its JSON pointer. Only if the currencies differ.
+      data_units: The printed unit of each number in data that has one, by its JSON pointer.
+      verdict: "How far data can be relied on. The first that applies: rejected (or replaced), incomplete (there is a problem), doubtful (there is a doubt), unverified (a needed review is missing), accepted."
+      payment: What to pay for an invoice that was not rejected.
+      data_problems: Up to ten reasons why the values are incomplete.
+      data_doubts: Up to ten reasons not to trust the values.
+      data_unchecked: Up to ten properties with values that cannot be checked against the page.
+      pending: The language model that has yet to read the document.
+      in_doubt: The names of the unverified fields, and of the tables with unverified cells.
+      warnings: Remarks that are neither a problem nor a doubt, such as that the document is a credit note.
+      parent: ID of the archive, email or batch that contained the document.
+      children: IDs of the documents found inside this archive, email or batch.
+      reference: Your own identifier from the upload.
+      metadata: Your own keys and values from the upload.
+      duplicate: The same file had been received before. Only in the response to an upload.
   doc.Extraction:
-    description: The content of a file in the shape of a JSON Schema.
+    description: The content of a file in the shape of a JSON Schema or of a document type.
     properties:
       data: The values, with the names, nesting and types of the schema. An absent value is null if the schema allows that, and is left out otherwise.
-      complete: True if data is valid against the schema, the file holds one document, and every page was read, also by the language model if one is enabled.
+      data_currency: The currency of the amounts in data, if they have the same one.
+      data_currencies: The currency of each amount in data, by its JSON pointer. Only if the currencies differ.
+      data_units: The printed unit of each number in data that has one, by its JSON pointer.
+      verdict: "How far data can be relied on. The first that applies: rejected (or replaced), incomplete (there is a problem), doubtful (there is a doubt), unverified (a needed review is missing), accepted."
+      payment: What to pay for an invoice that was not rejected.
+      complete: True if data has values and is valid against the schema, the file holds one document, and every page was read, also by the language model if one is enabled.
       values: The status and the origin of each string, number and boolean in data, by its JSON pointer.
       problems: Why the result is not complete.
       doubts: The reasons not to trust data, such as a disputed value, a failed sum or a cancellation stamp. They do not make the result incomplete.

@@ -65,7 +65,7 @@ func Validate(ctx context.Context, sent openapi.SentResponse) error {
 	if content == nil {
 		return fmt.Errorf("the content type %q is not declared", sent.ContentType)
 	}
-	if sent.Streamed || content.Schema.Value.Type.Is(openapi3.TypeString) {
+	if sent.Streamed || sent.IsShort || content.Schema.Value.Type.Is(openapi3.TypeString) {
 		return nil
 	}
 	return openapi3filter.ValidateResponse(ctx, &openapi3filter.ResponseValidationInput{

@@ -52,8 +52,15 @@ CREATE OR REPLACE VIEW recto.invoices AS
   FROM recto.headers h
   WHERE type = 'invoice' AND state IN ('done', 'review');
 
--- Records that an earlier release copied lack the payment instruction or its basis. This makes the reconciliation due that adds them.
-UPDATE recto.position SET compared_at = NULL WHERE to_regclass('recto.payments') IS NULL OR to_regclass('recto.payment_methods') IS NULL;
+-- Records that an earlier release copied lack the payment instruction, its basis or the verdict. This makes the reconciliation due that adds them.
+UPDATE recto.position SET compared_at = NULL
+  WHERE to_regclass('recto.payments') IS NULL OR to_regclass('recto.payment_methods') IS NULL OR to_regclass('recto.results') IS NULL;
+
+CREATE OR REPLACE VIEW recto.results AS
+  SELECT h.document, h.revision, h.type, h.state, h.name AS file, r.record->>'verdict' AS verdict, r.record->'data' AS data,
+         r.record->>'data_currency' AS data_currency, r.record->'data_currencies' AS data_currencies,
+         r.record->'data_units' AS data_units, r.record->'payment' AS payment
+  FROM recto.headers h JOIN recto.records r USING (document);
 
 -- A view of its own: a node of an earlier release could not replace recto.invoices if that had more columns.
 CREATE OR REPLACE VIEW recto.payments AS
@@ -83,16 +90,17 @@ CREATE OR REPLACE VIEW recto.reviews_waiting WITH (security_barrier) AS
   WHERE state = 'review' AND {{type is readable}}
   ORDER BY updated_at;
 
+-- A record without a verdict was copied by an earlier release, which had data only for a JSON Schema.
 CREATE OR REPLACE VIEW recto.schema_data AS
   SELECT h.document, h.type, h.state, h.name AS file, r.record->'data' AS data, r.record->'data_problems' AS problems
   FROM recto.headers h JOIN recto.records r USING (document)
-  WHERE r.record ? 'data';
+  WHERE r.record ? 'data' AND (r.record ? 'has_schema' OR NOT r.record ? 'verdict');
 
 -- A view of its own: a node of an earlier release could not replace schema_data if that had more columns.
 CREATE OR REPLACE VIEW recto.schema_verdicts AS
   SELECT document, record->'data_doubts' AS doubts, record->'data_statuses' AS statuses
   FROM recto.records
-  WHERE record ? 'data';
+  WHERE record ? 'data' AND (record ? 'has_schema' OR NOT record ? 'verdict');
 
 CREATE OR REPLACE VIEW recto.verdicts AS
   SELECT document, record->'data_problems' AS problems, record->'data_doubts' AS doubts,
@@ -139,6 +147,7 @@ DECLARE
     "invoices": "Invoices and credit notes. Amounts of credit notes are negative.",
     "payment_methods": "The payment method of each invoice and credit note, with its basis.",
     "payments": "The payment instruction of each invoice and credit note.",
+    "results": "The plain values, the verdict and the payment instruction of each document, as in the API.",
     "uploads": "Your own reference and metadata, for each document that was uploaded with them.",
     "schema_data": "Documents whose type was imported from a JSON Schema, with their values in its shape.",
     "schema_verdicts": "How far the values in schema_data can be trusted.",
@@ -247,6 +256,12 @@ DECLARE
     "compared_at": "When the copy was last compared with the documents in Recto.",
     "version": "Version of the tables.",
     "made_at": "When they were brought to that version.",
+    "results.verdict": "accepted, unverified, doubtful, incomplete or rejected. Null without a result.",
+    "results.data": "The plain values, by the names of the fields or in the shape of the JSON Schema.",
+    "results.data_currency": "The currency of the amounts in data, if they have the same one.",
+    "results.data_currencies": "The currency of each amount, by its JSON pointer, if the currencies differ.",
+    "results.data_units": "The printed unit of each number that has one, by its JSON pointer.",
+    "results.payment": "What to pay for an invoice that was not rejected.",
     "payment_methods.method": "transfer, direct_debit or none.",
     "payment_methods.method_basis": "stated by the invoice, reviewed (chosen by a reviewer) or assumed.",
     "payments.method": "transfer, direct_debit or none.",

@@ -22,6 +22,7 @@ import (
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/e2e/nodetest/memory"
 	"github.com/recto-edge/recto/node/export"
+	"github.com/recto-edge/recto/node/internal/outcome"
 	"github.com/recto-edge/recto/node/learn"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/service"
@@ -122,7 +123,7 @@ func (n *Node) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
 		return r, err
 	}
 	all, err := n.Types.List(ctx)
-	return jsonschema.WithData(all, r, false), err
+	return outcome.Of(all, r, false), err
 }
 
 // Words returns the text of a document's page, counted from 1.

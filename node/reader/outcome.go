@@ -1,0 +1,30 @@
+package reader
+
+import (
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/outcome"
+)
+
+// Outcome has the plain values of a file, the verdict on them and the payment instruction, as a node reports them.
+type Outcome struct {
+	Record doc.Record      // without an ID and a state
+	Full   doc.Extraction  // the response of POST /extract
+	Short  doc.ShortResult // the same with view=short
+}
+
+// Outcome returns the outcome of f, which was read as the type t. needsModel reports that the result is incomplete unless
+// a language model has read the file. A file that has failed has no verdict, and neither has a file that only contains
+// other documents, for which t is the zero value.
+func (f FileResult) Outcome(t doc.Type, needsModel bool) (out Outcome) {
+	switch {
+	case f.Error != nil:
+		out.Record.Result, out.Short.Reason = f.Result, f.Error
+	case t.Name == "":
+		out.Record.Result, out.Short.Type, out.Short.Warnings = f.Result, f.Type, f.Warnings
+	default:
+		file := outcome.OfFile(t, *f.Result, f.DetectedType, needsModel)
+		out = Outcome{Record: file.Record(), Full: file.Full(), Short: file.Short()}
+	}
+	out.Short.Name = f.File
+	return out
+}
