@@ -35,15 +35,15 @@ func TestManualCommands(t *testing.T) {
 		want  []string // in the output, in this order
 	}{
 		{"README.md", "", []string{
-			"INV-48213", "payment: 520.29 EUR", "no review needed.", // extract
+			"INV-48213", "payment: 520.29 EUR", "Verdict: accepted, no review needed.", // extract
 		}},
 		{"docs/quickstart.md", "", []string{
 			"✓ invoice_number", "INV-48213", // extract
-			"review: missing_field company",             // submit
-			"xsq0t5pbfyvdaq8c79ny8g5465  review",        // ls
-			"xsq0t5pbfyvdaq8c79ny8g5465  done",          // review
-			",Café Zimtfink,",                           // export
-			`"state":"done"`, `"value":"Café Zimtfink"`, // curl
+			"review: missing_field company",               // submit
+			"xsq0t5pbfyvdaq8c79ny8g5465  review",          // ls
+			"xsq0t5pbfyvdaq8c79ny8g5465  done",            // review
+			",Café Zimtfink,",                             // export
+			`"state":"done"`, `"company":"Café Zimtfink"`, // curl
 		}},
 		{"docs/tutorial.md", "", []string{
 			"review: missing_field net_weight",                                  // first ticket
@@ -58,7 +58,7 @@ func TestManualCommands(t *testing.T) {
 			`"state":"done"`, `"data_statuses":`, // upload
 		}},
 		{"docs/api.md", "", []string{
-			`"name":"gross_total","value":"520.29"`,     // PUT
+			`"gross_total":520.29`,                      // PUT
 			`"code":"missing_field","field":"company"`,  // POST
 			`"vendor":"Quillmere Packaging Ltd"`,        // list
 			`"state":"done"`, `"value":"Café Zimtfink"`, // review
