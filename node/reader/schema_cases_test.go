@@ -10,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 )
