@@ -33,6 +33,19 @@ type values struct {
 	Statuses       map[string]doc.ValueStatus `json:"statuses,omitzero"`
 }
 
+// view is the argument with which a caller chooses the size of a result.
+type view struct {
+	Short bool `json:"short,omitempty" jsonschema:"recommended: omit fields, which repeats data, and give one status for a column whose cells agree"`
+}
+
+// statuses returns the statuses of all values as v shows them.
+func (v view) statuses(all map[string]doc.ValueStatus) map[string]doc.ValueStatus {
+	if v.Short {
+		return collapseColumns(all)
+	}
+	return all
+}
+
 // rowIndex matches the index of a row in the JSON pointer of a cell.
 var rowIndex = regexp.MustCompile(`/\d+/`)
 
@@ -89,16 +102,16 @@ func newDocument(r doc.Record) document {
 	return d
 }
 
-// documentWithValues has Fields only if the node sends no data: the type was deleted, or the node runs an earlier release.
+// documentWithValues has Fields if the node sends no data, and in the full view of a type without a schema.
 type documentWithValues struct {
 	document
 	values
 	Fields []field `json:"fields,omitempty"`
 }
 
-func newDocumentWithValues(r doc.Record) documentWithValues {
-	d := documentWithValues{document: newDocument(r), values: values{r.DataCurrency, r.DataCurrencies, r.DataUnits, r.Data, collapseColumns(r.DataStatuses)}}
-	if r.Result != nil && len(r.Data) == 0 {
+func newDocumentWithValues(r doc.Record, v view) documentWithValues {
+	d := documentWithValues{document: newDocument(r), values: values{r.DataCurrency, r.DataCurrencies, r.DataUnits, r.Data, v.statuses(r.DataStatuses)}}
+	if r.Result != nil && (len(r.Data) == 0 || !v.Short && !r.HasSchema) {
 		d.Fields = newFields(r.Result.Fields)
 	}
 	return d
@@ -144,10 +157,10 @@ type extraction struct {
 }
 
 // newExtraction converts e, which was extracted as the named type. The name is empty for a caller's schema.
-func newExtraction(e doc.Extraction, typeName string) extraction {
+func newExtraction(e doc.Extraction, typeName string, v view) extraction {
 	statuses := map[string]doc.ValueStatus{}
-	for pointer, v := range e.Values {
-		statuses[pointer] = v.Status
+	for pointer, value := range e.Values {
+		statuses[pointer] = value.Status
 	}
 	var invoice struct {
 		TypeCode string `json:"type_code"`
@@ -159,7 +172,7 @@ func newExtraction(e doc.Extraction, typeName string) extraction {
 			Type: typeName, Verdict: e.Verdict, findings: findings{e.Problems, e.Doubts, e.Unchecked}, Warnings: e.Warnings,
 			Redacted: e.Redacted, CreditNote: doc.IsCreditCode(invoice.TypeCode), Payment: e.Payment, Pages: e.Pages,
 		},
-		values: values{e.DataCurrency, e.DataCurrencies, e.DataUnits, e.Data, collapseColumns(statuses)},
+		values: values{e.DataCurrency, e.DataCurrencies, e.DataUnits, e.Data, v.statuses(statuses)},
 	}
 }
 

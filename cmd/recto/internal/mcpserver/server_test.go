@@ -121,7 +121,7 @@ func (a agent) submit(path string, wanted ...string) (d document) {
 func TestServerWithARealNode(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
-	invoice := f.connect(t, "integration", sight.Scope{}, f.folder).submit("invoice.xml", `"invoice_number":"A-1"`, `"/invoice_number":"confirmed"`)
+	invoice := f.connect(t, "integration", sight.Scope{}, f.folder).submit("invoice.xml", `"value":"A-1"`, `"invoice_number":"A-1"`, `"/invoice_number":"confirmed"`)
 
 	t.Run("tools", func(t *testing.T) {
 		a := f.connect(t, "admin", sight.Scope{})
@@ -145,6 +145,9 @@ func TestServerWithARealNode(t *testing.T) {
 		a.call("extract_file", arguments{"path": "lease.pdf", "schema": schema}, "is incomplete", `"pointer":"/pet"`, `{"tenant":"Example Bakery Ltd","deposit":5550`)
 		a.call("extract_file", arguments{"path": "batch.pdf", "type": "invoice"}, "several documents")
 		a.call("extract_file", arguments{"path": "batch.pdf"}, "several documents")
+		if got := a.call("get_document", arguments{"id": invoice.ID, "short": true}, `"invoice_number":"A-1"`); strings.Contains(got[1], `"fields"`) {
+			t.Errorf("the short view has fields: %v", got)
+		}
 		a.call("extract_file", arguments{"path": "invoice.xml"}, `"type":"invoice"`, `"payment":{`, `"invoice_number":"A-1"`)
 		a.call("extract_file", arguments{"path": "lease.pdf", "type": "contract", "schema": schema}, "error", "either type or schema")
 	})

@@ -37,6 +37,7 @@ func (s *server) listTypes(ctx context.Context, _ *mcp.CallToolRequest, _ struct
 }
 
 type extractInput struct {
+	view
 	Path   string         `json:"path" jsonschema:"absolute path of the file"`
 	Type   string         `json:"type,omitempty" jsonschema:"name of a type from list_types; without type and schema, Recto detects the type"`
 	Schema map[string]any `json:"schema,omitempty" jsonschema:"JSON Schema of the data; if Recto has no language model, properties must be named like the printed labels"`
@@ -65,11 +66,12 @@ func (s *server) extractFile(ctx context.Context, req *mcp.CallToolRequest, in e
 	if err != nil {
 		return nil, err
 	}
-	result := newExtraction(extracted, in.Type)
+	result := newExtraction(extracted, in.Type, in.view)
 	return s.pages.respond(summariseExtraction(result), result)
 }
 
 type submitInput struct {
+	view
 	Path      string `json:"path" jsonschema:"absolute path of the file"`
 	Type      string `json:"type,omitempty" jsonschema:"name of a type from list_types; by default, Recto detects the type"`
 	Reference string `json:"reference,omitempty" jsonschema:"your own identifier for the document, such as an order number"`
@@ -99,7 +101,7 @@ func (s *server) submitDocument(ctx context.Context, _ *mcp.CallToolRequest, in 
 		summary += "Its result and verdict are not available, possibly because of the API key's role or access scope: " + err.Error()
 		return s.pages.respond(summary, receipt)
 	}
-	return s.pages.respond(summary+summariseRecord(record), newDocumentWithValues(record))
+	return s.pages.respond(summary+summariseRecord(record), newDocumentWithValues(record, in.view))
 }
 
 type documentInput struct {
@@ -107,12 +109,17 @@ type documentInput struct {
 	WaitSeconds uint   `json:"wait_seconds,omitempty" jsonschema:"how long to wait for processing; default 0, at most 50"`
 }
 
-func (s *server) getDocument(ctx context.Context, _ *mcp.CallToolRequest, in documentInput) (*mcp.CallToolResult, error) {
+type valuesInput struct {
+	documentInput
+	view
+}
+
+func (s *server) getDocument(ctx context.Context, _ *mcp.CallToolRequest, in valuesInput) (*mcp.CallToolResult, error) {
 	record, err := s.fetchRecord(ctx, in.ID, in.WaitSeconds)
 	if err != nil {
 		return nil, err
 	}
-	return s.pages.respond(summariseRecord(record), newDocumentWithValues(record))
+	return s.pages.respond(summariseRecord(record), newDocumentWithValues(record, in.view))
 }
 
 // fetchRecord returns a document once it is processed, or in its current state after waitSeconds.
