@@ -294,10 +294,12 @@ func (r Reader) amountAfterRate(spec doc.FieldSpec, rate labelledValue, l line) 
 	if !strings.HasSuffix(rate.Raw, "%") || strings.Contains(fieldText, "%") || locale.Has("shares", fieldText) {
 		return rate
 	}
+	isTax := locale.Has("taxes", spec.Title) // elsewhere, a whole number after a percentage may be a count or a limit
 	for ok := true; ok; l, ok = r.textUpToLabel(l.row, l.at.To) {
 		text, start := l.text(), l.row.Starts[l.at.From]
 		for _, a := range value.Find(doc.Money, text, r.Page.Hints) {
-			if raw := text[a.Start:a.End]; value.CentsForm.MatchString(raw) || strings.ContainsFunc(raw, isCurrencySymbol) {
+			if raw := text[a.Start:a.End]; value.CentsForm.MatchString(raw) || strings.ContainsFunc(raw, isCurrencySymbol) ||
+				isTax && raw == text && !strings.Contains(raw, "%") {
 				rate.Candidate = page.CandidateAt(l.row, spec.Type, start+a.Start, start+a.End, value.TrimZeros(a.Value))
 			}
 		}

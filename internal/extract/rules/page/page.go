@@ -104,7 +104,7 @@ func (r *Page) WithHints(h value.Hints) *Page {
 // findCandidates finds the typed candidates and computes the relations between them.
 func (r *Page) findCandidates() {
 	r.Candidates = r.markOddTotals(r.dropFalseAmounts(r.dropSpecimens(findCandidates(r.Layout, r.Hints))))
-	r.Candidates = r.markWholeAmounts(r.dropInformativeAmounts(r.Candidates))
+	r.Candidates = r.markUnformattedTotals(r.markWholeAmounts(r.dropInformativeAmounts(r.Candidates)))
 	r.Candidates = dropSuggestedTips(r.dropConvertedAmounts(r.dropLocalTaxSummary(r.Candidates)))
 	if slices.ContainsFunc(r.Fields, func(f doc.FieldSpec) bool { return f.Type == doc.Duration }) { // search for durations only if a field needs them
 		for _, rw := range r.Layout.Rows {
