@@ -3,6 +3,7 @@ package structure
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -16,7 +17,7 @@ func (s *sheet) locateHints(result *doc.Result) (hints []doc.Box) {
 	}
 	owner, entry := 0, 0
 	for _, f := range result.Fields {
-		if f.Method == Method {
+		if f.Method == Method || isDerived(f) {
 			continue
 		}
 		var extent doc.Box
@@ -37,6 +38,12 @@ func (s *sheet) locateHints(result *doc.Result) (hints []doc.Box) {
 		}
 	}
 	return hints
+}
+
+// isDerived reports whether table was put together from values that need not be printed as a table, as the taxes are
+// from the totals.
+func isDerived(table doc.Field) bool {
+	return table.Method == accept.Sum || table.Source == doc.FromXML && table.Name != "line_items"
 }
 
 // newHintedTable returns the table that has the lines of hint and up to three lines of headings, or nil.

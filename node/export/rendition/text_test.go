@@ -56,6 +56,20 @@ func TestTableOfTheResultSeparatesCloseValues(t *testing.T) {
 	}
 }
 
+func TestTaxesOfTheResultDoNotDivideTheTotals(t *testing.T) {
+	net, tax := line(0, 100, "Subtotal | 390.00"), line(0, 130, "VAT 10% | 39.00")
+	d := documentOf(scannedPage(slices.Concat(net, tax, line(0, 160, "Total | 429.00"))))
+	want := writeText(t, rendition.Markdown, d)
+	cells := []doc.Field{{Page: 1, Box: &tax[1].Box}, {Page: 1, Box: &net[1].Box}, {Page: 1, Box: &tax[2].Box}}
+	for _, taxes := range []doc.Field{{Method: "sum"}, {Source: doc.FromXML}} {
+		taxes.Name, taxes.Type, taxes.Rows = "taxes", doc.Table, [][]doc.Field{cells}
+		d.Result = &doc.Result{Fields: []doc.Field{taxes}}
+		if got := writeText(t, rendition.Markdown, d); got != want {
+			t.Errorf("got\n%s\nwant\n%s", got, want)
+		}
+	}
+}
+
 func TestColumnsAreReadOneAfterAnother(t *testing.T) {
 	for _, offset := range []int{0, 14} { // the lines of the columns need not be level
 		words := line(0, 0, "an introduction that is long enough to run across the gutters of all three columns")
