@@ -24,6 +24,9 @@ const (
 	guessConfidence  = 0.5
 )
 
+// minSuggestedConfidence is the probability from which the warning that no type fits names the closest type.
+const minSuggestedConfidence = 0.25
+
 // Decision is a document's type with the evidence and the rule that led to it.
 type Decision struct {
 	Type       string
@@ -86,7 +89,11 @@ func (d Decision) IsSure() bool { return d.Type != classify.Generic && d.Confide
 func (d Decision) Warnings() []doc.Warning {
 	switch closest := record(d.Evidence).get(Closest); {
 	case d.Type == classify.Generic && closest.Type != "":
-		return []doc.Warning{doc.NewWarning(doc.WarnNoTypeFits, closest.Type, 100*closest.Confidence)}
+		w := doc.NewWarning(doc.WarnNoTypeFits, closest.Type, 100*closest.Confidence)
+		if closest.Confidence < minSuggestedConfidence {
+			w.Text = "no document type fits this document: choose a type, or create one" // programs still get the parameters
+		}
+		return []doc.Warning{w}
 	case d.Confidence < classify.Sure:
 		return []doc.Warning{doc.NewWarning(doc.WarnTypeUncertain, d.Type, 100*d.Confidence)}
 	}
