@@ -4,6 +4,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
 	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/detect"
 	"github.com/recto-edge/recto/internal/extract/detect/classify"
 	"github.com/recto-edge/recto/internal/extract/find/fields"
@@ -15,28 +16,14 @@ import (
 // has as a built-in type. They are accepted as they would be there, provided that the document certainly is of that type.
 // byExamples names the fields that the confirmed examples have read. A table that the built-in type supplies was checked
 // there, and is removed from tables.
-func (d Document) fillFromBuiltIn(res *doc.Result, byExamples []string, tables map[string]fields.TableScope) {
-	t, intended := d.Type, mapping.IntendedType(d.Type)
-	if !mapping.Applies(t) || intended == "" && detect.IsHeadedAs(t, d.Pages) {
-		return // a lease or a payslip has totals of its own
-	}
-	all := builtInTypes(d.Types)
-	readAs := func(typeName string) doc.Result { return d.Stages.Extract(typeName, all) }
-	from := mapping.Source{Reading: doc.Reading{Pages: d.Pages}}
-	isDetected := mapping.Serves(d.Stages.Detect(all).Name, intended)
-	if isDetected {
-		from.Result = readAs("")
-		from.IsCertain = from.Result.TypeConfidence >= classify.Sure && !hasOtherHeading(from.Result)
-	} else if intended != "" {
-		from.Result, from.IsAssumed = readAs(intended), true
-	}
-	if !mapping.Serves(from.Result.Type, intended) {
+func (d Document) fillFromBuiltIn(res *doc.Result, byExamples []string, tables map[string]fields.TableScope, hints func() value.Hints) {
+	t := d.Type
+	from, ok := d.readAsBuiltIn()
+	if !ok {
 		return
 	}
-	if from.Result.Type == types.Receipt && mapping.WantsLineItems(t) {
-		asInvoice := readAs(types.Invoice)
-		from.Items = asInvoice.Field("line_items")
-	}
+	isDetected := !from.IsAssumed
+	from.Reading, from.Hints = doc.Reading{Pages: d.Pages}, hints
 	var names map[string]string
 	res.Fields, names = mapping.Fill(t, res.Fields, from)
 	for builtIn, name := range names {
@@ -55,6 +42,34 @@ func (d Document) fillFromBuiltIn(res *doc.Result, byExamples []string, tables m
 		holdPaid(res, t, from.Result, names[totals.FieldDue] != "")
 		reportDebit(res, t, from.Result)
 	}
+}
+
+// readAsBuiltIn extracts the document as the built-in type that fills the schema best: its own type, or else the one
+// that the schema is meant for. It returns false if there is no such type.
+func (d Document) readAsBuiltIn() (from mapping.Source, ok bool) {
+	t, intended := d.Type, mapping.IntendedType(d.Type)
+	if !mapping.Applies(t) {
+		return from, false
+	}
+	all := builtInTypes(d.Types)
+	detected, titled := d.Stages.Detect(all).Name, mapping.TitledType(t)
+	// A lease or a payslip has totals of its own.
+	isCommercial := mapping.IsCommercial(t) && (intended != "" || !detect.IsHeadedAs(t, d.Pages))
+	switch {
+	case isCommercial && mapping.Serves(detected, intended),
+		intended == "" && mapping.HasListedField(t, detected) && (detected != classify.Generic || titled == ""):
+		from.Result = d.Stages.Extract("", all)
+		from.IsCertain = from.Result.TypeConfidence >= classify.Sure && !hasOtherHeading(from.Result)
+	case isCommercial && intended != "":
+		from.Result, from.IsAssumed = d.Stages.Extract(intended, all), true
+	case intended == "" && titled != "":
+		from.Result, from.IsAssumed = d.Stages.Extract(titled, all), true
+	}
+	if from.Result.Type == types.Receipt && mapping.WantsLineItems(t) {
+		asInvoice := d.Stages.Extract(types.Invoice, all)
+		from.Items = asInvoice.Field("line_items")
+	}
+	return from, mapping.Serves(from.Result.Type, intended) || mapping.HasListedField(t, from.Result.Type)
 }
 
 // builtInTypes returns the built-in types, with the changes that an administrator made to them in all.

@@ -46,8 +46,9 @@ func (d Document) Complete(found *find.Found, plan split.Plan) (split.Plan, []do
 	before := doc.Result{Fields: slices.Clone(res.Fields)}
 	res.Fields = mapping.KeepPlausible(t.Fields, res.Fields)
 	d.fillNestedLists(res)
-	d.fillFromBuiltIn(res, found.ByExamples, found.Tables)
-	mapping.Reformat(t.Fields, res.Fields, sync.OnceValue(func() value.Hints { return fields.NewFinder(reading, t).Hints() }))
+	hints := sync.OnceValue(func() value.Hints { return fields.NewFinder(reading, t).Hints() })
+	d.fillFromBuiltIn(res, found.ByExamples, found.Tables, hints)
+	mapping.Reformat(t.Fields, res.Fields, hints)
 	restoreValues(t, res, before, found.ByExamples)
 	res.Fields = validate.Fields(t, res.Fields)
 	mapping.AddTimes(t.Fields, res.Fields, d.Pages)

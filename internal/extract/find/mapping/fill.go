@@ -15,8 +15,10 @@ import (
 
 // Source is a document as a built-in reader has read it.
 type Source struct {
-	Result  doc.Result // of a type for which Serves reports true
+	Result  doc.Result // of a built-in type
 	Reading doc.Reading
+	// Hints returns how the document writes its values.
+	Hints func() value.Hints
 	// IsCertain reports that the document certainly is of that type. The built-in rules verify nothing on other documents.
 	IsCertain bool
 	// IsAssumed reports that only the names of the properties suggest that type, and the document does not.
@@ -30,6 +32,7 @@ type Source struct {
 func Fill(t doc.Type, own []doc.Field, from Source) ([]doc.Field, map[string]string) {
 	matches, names := from.match(t), map[string]string{}
 	var out []doc.Field
+	labels := findLabels(layout.Arrange(from.Reading), matches)
 	for _, spec := range t.Fields {
 		found := slices.DeleteFunc(slices.Clone(own), func(f doc.Field) bool { return f.Name != spec.Name })
 		var m match
@@ -42,13 +45,23 @@ func Fill(t doc.Type, own []doc.Field, from Source) ([]doc.Field, map[string]str
 			found[0].Currency = from.currencyOf(spec, found[0])
 		}
 		losesRows := len(found) > 0 && (o.isGuess || !from.IsCertain) && hasMoreRows(found[0], f)
-		yieldsToLabel := ok && len(found) > 0 && (o.isGuess || from.isDisputedByLabel(m, found[0], f))
-		if !ok || losesRows || yieldsToLabel && outranksGuess(found[0], f) {
+		if !ok || losesRows || len(found) > 0 && (o.isGuess && outranksGuess(found[0], f) || spec.Repeated && isTaught(found[0])) {
 			out = append(out, found...)
 			continue
 		}
 		if !o.isGuess || names[o.Name] == "" {
 			names[o.Name] = spec.Name
+		}
+		if spec.Repeated {
+			for _, each := range from.all(o.Name) {
+				out = append(out, from.merge(spec, each, o, nil))
+			}
+			continue
+		}
+		if labelled, ok := from.preferLabelled(m, f, labels[spec.Name]); ok {
+			if f = labelled; f.Name != "" && names[f.Name] == "" { // the findings about that field concern the property too
+				names[f.Name] = spec.Name
+			}
 		}
 		out = append(out, from.merge(spec, f, o, found))
 	}
@@ -97,9 +110,14 @@ func (s Source) field(t *target) *doc.Field {
 	case f != nil || t.synonym.Parts == nil:
 		return f
 	case t.Type == doc.Table:
-		return s.joinRow(t)
+		return s.joinRows(t)
 	}
 	return s.joinAddress(t)
+}
+
+// all returns every value of the named built-in field.
+func (s Source) all(name string) []doc.Field {
+	return slices.DeleteFunc(slices.Clone(s.Result.Fields), func(f doc.Field) bool { return f.Name != name })
 }
 
 // find returns the first field of s that m may mean and can hold, and its option. A table has the columns of m.
@@ -127,7 +145,8 @@ func (s Source) find(m match) (doc.Field, option, bool) {
 				return out, o, true
 			}
 		case fits:
-			o.isGuess = o.isGuess || contradicts(m.spec, out)
+			isOneOfMany := o.Repeated && !m.spec.Repeated && len(s.all(o.Name)) > 1
+			o.isGuess = o.isGuess || isOneOfMany || contradicts(m.spec, out)
 			return out, o, true
 		}
 	}
@@ -185,18 +204,6 @@ func isTaught(f doc.Field) bool {
 // with a similar name. If both are the same text, the built-in reader delimits and parses it better.
 func outranksGuess(own, guess doc.Field) bool {
 	return isTaught(own) || own.Type != doc.Table && !accept.IsGuessed(own) && !overlaps(own, guess)
-}
-
-// isDisputedByLabel reports whether the specific name of m, such as "Gross Total", is the printed label of own, another
-// amount in the column of the total builtIn, on a document that may not be of the built-in type.
-func (s Source) isDisputedByLabel(m match, own, builtIn doc.Field) bool {
-	if s.IsCertain || builtIn.Type != doc.Money || !isNumeric(own.Type) || own.Box == nil || builtIn.Box == nil {
-		return false
-	}
-	amount, _ := convert(builtIn, m.spec)
-	isSame := value.Equal(own.Type, strings.TrimPrefix(own.Value, "-"), strings.TrimPrefix(amount, "-"))
-	isSpecific := len(splitName(m.spec.Name)) > 1 && !m.path.isGeneric()
-	return isSpecific && !isSame && own.Page == builtIn.Page && layout.InColumn(*own.Box, *builtIn.Box)
 }
 
 func overlaps(a, b doc.Field) bool {

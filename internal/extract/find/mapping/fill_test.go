@@ -1,35 +1,82 @@
 package mapping
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 )
 
 func TestPrintedLabelChoosesAmongTotals(t *testing.T) {
 	t.Parallel()
-	invoice := doc.Result{Type: types.Invoice, Fields: []doc.Field{
-		{Name: "gross_total", Type: doc.Money, Value: "799.00", Box: &doc.Box{500, 90, 560, 100}},
-	}}
-	for _, c := range []struct {
-		name      string
-		left      int
-		want      string
-		isCertain bool
-	}{
-		{"gross_total", 500, "940", false},
-		{"gross_total", 100, "799", false},
-		{"gross_total", 500, "799", true},
-		{"total_amount", 500, "799", false},
+	for _, c := range []struct{ name, line, want string }{
+		{"gross_total", "Gross Total          940.00", "940"},
+		{"gross_total", "Gross Total   940.00", "799"},
+		{"total_amount", "Total Amount         940.00", "799"},
 	} {
+		reading := papertest.Pages(c.line + "\nNet Total            799.00")
+		words := reading.Pages[0].Words
+		invoice := doc.Result{Type: types.Invoice, Fields: []doc.Field{
+			{Name: "gross_total", Type: doc.Money, Value: "799.00", Page: 1, Box: &words[len(words)-1].Box},
+		}}
 		typ := doc.Type{Fields: []doc.FieldSpec{{Name: c.name, Type: doc.Number}}}
-		own := []doc.Field{{Name: c.name, Type: doc.Number, Value: "940", Box: &doc.Box{c.left, 50, c.left + 60, 60}}}
-		if got, _ := Fill(typ, own, Source{Result: invoice, IsCertain: c.isCertain}); got[0].Value != c.want {
+		from := Source{Result: invoice, Reading: reading, Hints: func() value.Hints { return value.Hints{} }}
+		if got, _ := Fill(typ, nil, from); got[0].Value != c.want {
 			t.Errorf("%+v: got %s", c, got[0].Value)
 		}
 	}
+}
+
+// Each field and column of each built-in type fills the property of its name.
+func TestEveryBuiltInFieldFillsItsProperty(t *testing.T) {
+	t.Parallel()
+	for _, builtIn := range types.Shipped() {
+		if kindOf(builtIn.Name) == nil {
+			t.Errorf("synonyms.json lacks the type %s", builtIn.Name)
+			continue
+		}
+		own, read := doc.Type{}, doc.Result{Type: builtIn.Name}
+		for _, spec := range builtIn.Fields {
+			property := doc.FieldSpec{Name: spec.Name, Type: doc.Text, Repeated: spec.Repeated}
+			f := doc.Field{Name: spec.Name, Type: spec.Type, Value: spec.Name}
+			if spec.Type == doc.Table {
+				property.Type, f.Value, f.Rows = doc.Table, "", [][]doc.Field{nil}
+			}
+			for _, column := range spec.Columns {
+				property.Columns = append(property.Columns, doc.FieldSpec{Name: column.Name, Type: doc.Text})
+				f.Rows[0] = append(f.Rows[0], doc.Field{Name: column.Name, Type: column.Type, Value: column.Name, Source: doc.FromXML})
+			}
+			if own.Fields, read.Fields = append(own.Fields, property), append(read.Fields, f); spec.Repeated {
+				f.Value += " again"
+				read.Fields = append(read.Fields, f)
+			}
+		}
+		if !Applies(own) || !Serves(builtIn.Name, "") && !HasListedField(own, builtIn.Name) {
+			t.Errorf("a schema with the fields of %s is not read as that type", builtIn.Name)
+		}
+		got, _ := Fill(own, nil, Source{Result: read, IsCertain: true})
+		if got, want := describeFields(got), describeFields(read.Fields); got != want {
+			t.Errorf("%s:\n got %s\nwant %s", builtIn.Name, got, want)
+		}
+	}
+}
+
+// describeFields lists the names, values and cells of fs, and marks guesses.
+func describeFields(fs []doc.Field) string {
+	var out strings.Builder
+	for _, f := range fs {
+		out.WriteString(f.Name + "=" + f.Value + describeFields(slices.Concat(f.Rows...)))
+		if accept.IsGuessed(f) {
+			out.WriteString("?")
+		}
+		out.WriteString(";")
+	}
+	return out.String()
 }
 
 func TestReplaceGuessedCells(t *testing.T) {

@@ -2,7 +2,8 @@
 //
 // synonyms.json lists the usual names of each built-in field, such as vendor.name for seller_name. Only a property with
 // such a name can be accepted. Any other property is compared word by word with the names, titles, aliases and printed
-// labels of the built-in fields, using vocabulary.json, and its value is a guess.
+// labels of the built-in fields, using vocabulary.json, and its value is a guess. The value beside a property's exact label
+// outranks both.
 package mapping
 
 import (
@@ -18,21 +19,46 @@ import (
 // minGuesses is the number of guessed matches from which a schema is worth a reading as a built-in type.
 const minGuesses = 2
 
-// Applies reports whether the imported type t has properties that a built-in reader can fill.
+// Applies reports whether the imported type t has properties that any built-in reader can fill.
 func Applies(t doc.Type) bool {
+	return IsCommercial(t) || slices.ContainsFunc(loadSynonyms().Types, func(k *kind) bool { return HasListedField(t, k.Name) })
+}
+
+// IsCommercial reports whether t has properties of invoices, receipts, orders, delivery notes or bank statements.
+func IsCommercial(t doc.Type) bool {
 	intended := IntendedType(t)
 	return slices.ContainsFunc(loadSynonyms().Types, func(k *kind) bool {
+		if k.ListedOnly {
+			return false
+		}
 		matches := k.match(t.Fields)
 		isListed := slices.ContainsFunc(matches, func(m match) bool { return !m.options[0].isGuess })
 		return isListed || len(matches) >= minGuesses || len(matches) > 0 && k.Name == intended
 	})
 }
 
-// IntendedType returns the name of the built-in type that t is meant for, as its title or a property such as
+// HasListedField reports whether builtIn is another built-in type than those of IsCommercial, such as a contract, and t
+// asks for one of its fields.
+func HasListedField(t doc.Type, builtIn string) bool {
+	k := kindOf(builtIn)
+	return k != nil && k.ListedOnly && len(k.match(t.Fields)) > 0
+}
+
+// TitledType returns the built-in type that the title of t names and for which HasListedField is true, or "".
+func TitledType(t doc.Type) string {
+	for _, k := range loadSynonyms().Types {
+		if matchesAny(k.titles, key(t.Title)) && HasListedField(t, k.Name) {
+			return k.Name
+		}
+	}
+	return ""
+}
+
+// IntendedType returns the name of the commercial built-in type that t is meant for, as its title or a property such as
 // invoice_number shows, or "".
 func IntendedType(t doc.Type) string {
 	kinds := loadSynonyms().Types
-	if i := slices.IndexFunc(kinds, func(k *kind) bool { return k.titles.MatchString(key(t.Title)) }); i >= 0 {
+	if i := slices.IndexFunc(kinds, func(k *kind) bool { return !k.ListedOnly && k.titles.MatchString(key(t.Title)) }); i >= 0 {
 		return kinds[i].Name
 	}
 	for _, k := range kinds { // other documents quote the numbers of orders and deliveries
@@ -58,10 +84,10 @@ func IsForPayment(t doc.Type) bool {
 	return loadSynonyms().Payable.MatchString(strings.Join(splitName(t.Title+" "+schema.Description), " "))
 }
 
-// Serves reports whether a result of the built-in type detected can fill a schema for the type intended, which may be "".
+// Serves reports whether detected is a commercial built-in type that can fill a schema for the type intended, which may be "".
 func Serves(detected, intended string) bool {
 	k := kindOf(detected)
-	return k != nil && (intended == "" || intended == k.Name || intended == k.Also)
+	return k != nil && !k.ListedOnly && (intended == "" || intended == k.Name || intended == k.Also)
 }
 
 // WantsLineItems reports whether t has a property for line items.
@@ -69,10 +95,11 @@ func WantsLineItems(t doc.Type) bool {
 	return slices.ContainsFunc(kindOf(types.Invoice).match(t.Fields), func(m match) bool { return m.options[0].Name == lineItems })
 }
 
-// Names of built-in tables.
+// Names of built-in fields.
 const (
-	lineItems = "line_items"
-	taxes     = "taxes"
+	itemsTotal = "line_total"
+	lineItems  = "line_items"
+	taxes      = "taxes"
 )
 
 // WithoutStructured returns t without its structured fields and columns, which only a language model or a reviewer fills.

@@ -89,6 +89,7 @@ func (k *kind) assign(specs []doc.FieldSpec, targets []*target, areColumns bool)
 
 // What ranks the properties that have a listed name of the same field.
 const (
+	ownNameBonus   = 0.6
 	specificBonus  = 0.5
 	preferredBonus = 0.25
 )
@@ -97,6 +98,8 @@ func (m match) rank(o option) float64 {
 	switch {
 	case o.score < fitsListed:
 		return o.score
+	case !m.isColumn && m.keys[0] == o.ownKey:
+		return o.score + ownNameBonus
 	case o.synonym.prefer != nil:
 		if matchesAny(o.synonym.prefer, m.keys...) {
 			return o.score + preferredBonus
@@ -119,6 +122,9 @@ func (k *kind) findOptions(p property, targets []*target) match {
 		return !canHold(p.spec, t) || matchesAny(t.synonym.unless, p.spec.Title+" "+p.spec.Description) || !namesParty && isOtherParty(t)
 	})
 	m := match{property: p, options: listedOptions(p, targets)}
+	if k.ListedOnly {
+		targets = nil
+	}
 	if len(m.options) == 0 {
 		m.options = k.similarOption(p, targets, party)
 	}
@@ -141,7 +147,7 @@ func (k *kind) findOptions(p property, targets []*target) match {
 func canHold(spec doc.FieldSpec, t *target) bool {
 	switch {
 	case spec.Repeated:
-		return false
+		return t.Repeated && !isNumeric(spec.Type) && spec.Type != doc.Date && spec.Type != doc.YesNo
 	case spec.Structured:
 		return t.Type == doc.Table && isListOfDictionaries(spec)
 	case spec.Type == doc.Table || t.Type == doc.Table:
@@ -154,12 +160,14 @@ func canHold(spec doc.FieldSpec, t *target) bool {
 	return true
 }
 
-// listedOptions returns the targets that list the name of p in synonyms.json, or that have this name themselves.
+// listedOptions returns the target that has the name of p, followed by those that list the name in synonyms.json.
 func listedOptions(p property, targets []*target) []option {
 	var certain, similar []option
 	for _, t := range targets {
 		switch s := t.synonym; {
-		case matchesAny(s.names, p.keys...) || s.similar == nil && p.keys[0] == strings.ReplaceAll(t.Name, "_", ""):
+		case t.ownKey != "" && p.keys[0] == t.ownKey:
+			certain = slices.Insert(certain, 0, option{target: t, score: fitsListed})
+		case matchesAny(s.names, p.keys...):
 			certain = append(certain, option{target: t, score: fitsListed})
 		case matchesAny(s.similar, p.keys...):
 			similar = append(similar, option{target: t, score: fitsWhole + 0.5, isGuess: true})

@@ -123,6 +123,12 @@ func TestSimilarNames(t *testing.T) {
 		},
 		"purchase_order": {"po_number": "order_number", "sender": "buyer_name", "recipient": "supplier_name", "vendor.name": "supplier_name", "quote_number": ""},
 		"delivery_note":  {"po_number": "order_reference", "deliveryNoteNo": "delivery_note_number", "items[].qty_shipped": "line_items.quantity"},
+		"contract": {
+			"governing_law": "jurisdiction", "agreement.effectiveDate": "effective_date", "parties[].name": "parties.party", "laufzeit": "term",
+			"employee": "", "end_date": "", "payment_terms": "",
+		},
+		types.Identity:   {"passport_number": "number", "holder.last_name": "surname", "firstName": "given_names", "dob": "birth_date", "issue_date": ""},
+		"notice":         {"amount_due": "open_amount", "invoice_no": "about_invoice", "date": "sent_on", "total": ""},
 		"bank_statement": {"period.from": "period_start", "balance_at_end": "closing_balance", "bank_name": "", "total_deposits": ""},
 	} {
 		for name, want := range cases {

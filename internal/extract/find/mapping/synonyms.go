@@ -25,13 +25,16 @@ type synonyms struct {
 	Payable    *regexp.Regexp // matches the words in the title or description of a schema for invoices to pay
 }
 
-// kind is a built-in type whose values are mapped.
+// kind is a built-in type, with the words that name it.
 type kind struct {
 	Name    string
 	Titles  string            // matches the title of a schema that is meant for this type
 	Also    string            // another type whose schemas this type fills too
 	Words   map[string]string // what words of the vocabulary mean here: the issuer of an order is the buyer
 	Neutral []string          // words that name the document itself
+	// ListedOnly reports that only the names of its fields and their synonyms match. The labels of such a type are parts
+	// of sentences, or fit the properties of too many other documents.
+	ListedOnly bool `json:"listed_only"`
 
 	titles  *regexp.Regexp
 	targets func() []*target
@@ -47,6 +50,8 @@ type synonym struct {
 	Prefer  string            // matches the property that gets the field if several mean it
 	Unless  string            // matches the words in a title or description that give the name another meaning
 	Columns []synonym
+	// Repeated reports that a document may have the field several times, although the built-in type does not declare that.
+	Repeated bool
 
 	// A field that the built-in type lacks is made from others.
 	Type  doc.FieldType
@@ -60,6 +65,7 @@ type synonym struct {
 type target struct {
 	doc.FieldSpec
 	synonym synonym
+	ownKey  string // of its name; empty if the built-in type lacks the field
 	columns []*target
 	phrases func() phrases
 }
@@ -71,7 +77,9 @@ var loadSynonyms = sync.OnceValue(func() (s synonyms) {
 	shipped := types.Shipped()
 	for _, k := range s.Types {
 		t := shipped[slices.IndexFunc(shipped, func(t doc.Type) bool { return t.Name == k.Name })]
-		k.titles = regexp.MustCompile(k.Titles)
+		if k.Titles != "" {
+			k.titles = regexp.MustCompile(k.Titles)
+		}
 		k.targets = sync.OnceValue(func() []*target { return k.newTargets(s.Properties, t.Fields, false) })
 	}
 	return s
@@ -117,6 +125,9 @@ func (s synonyms) compile(list []synonym, prefix string) {
 func (k *kind) newTargets(list []synonym, specs []doc.FieldSpec, areColumns bool) (out []*target) {
 	add := func(spec doc.FieldSpec, s synonym) {
 		t := &target{FieldSpec: spec, synonym: s, columns: k.newTargets(s.Columns, spec.Columns, true)}
+		if t.Repeated = t.Repeated || s.Repeated; s.Type == "" {
+			t.ownKey = key(spec.Name)
+		}
 		t.phrases = sync.OnceValue(func() phrases { return k.newPhrases(t, areColumns) })
 		out = append(out, t)
 	}
@@ -125,6 +136,8 @@ func (k *kind) newTargets(list []synonym, specs []doc.FieldSpec, areColumns bool
 			spec, ok := doc.Type{Fields: specs}.Field(name)
 			if !ok {
 				spec = doc.FieldSpec{Name: name, Type: s.Type}
+			} else {
+				s.Type = ""
 			}
 			add(spec, s)
 		}
@@ -137,7 +150,7 @@ func (k *kind) newTargets(list []synonym, specs []doc.FieldSpec, areColumns bool
 	return out
 }
 
-// kindOf returns the named built-in type, or nil if its values are not mapped.
+// kindOf returns the named built-in type, or nil for any other name.
 func kindOf(name string) *kind {
 	kinds := loadSynonyms().Types
 	if i := slices.IndexFunc(kinds, func(k *kind) bool { return k.Name == name }); i >= 0 {

@@ -77,19 +77,23 @@ func withPrintedUnit(cell doc.Field) doc.Field {
 	return cell
 }
 
-// joinRow returns the table t with the fields that are its parts as its only row, or nil if the document has none.
-func (s Source) joinRow(t *target) *doc.Field {
-	var row []doc.Field
+// joinRows returns the table t, whose columns are the fields that are its parts, or nil if the document has none. It has
+// one row, or one for each value of a repeated field.
+func (s Source) joinRows(t *target) *doc.Field {
+	var rows [][]doc.Field
 	for _, name := range t.synonym.Parts {
-		if f := s.Result.Field(name); f != nil {
-			row = append(row, *f)
+		for i, f := range s.all(name) {
+			if i == len(rows) {
+				rows = append(rows, nil)
+			}
+			rows[i] = append(rows[i], f)
 		}
 	}
-	if len(row) == 0 {
+	if len(rows) == 0 {
 		return nil
 	}
-	first := row[0]
-	return &doc.Field{Name: t.Name, Type: doc.Table, Rows: [][]doc.Field{row}, Confidence: first.Confidence, Page: first.Page, Box: first.Box, Source: first.Source, Method: first.Method}
+	first := rows[0][0]
+	return &doc.Field{Name: t.Name, Type: doc.Table, Rows: rows, Confidence: first.Confidence, Page: first.Page, Box: first.Box, Source: first.Source, Method: first.Method}
 }
 
 func hasGuessedCell(table doc.Field) bool {
