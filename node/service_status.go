@@ -27,6 +27,11 @@ func (s statusAdapter) Overview(ctx context.Context) (doc.Overview, error) {
 	return s.n.db.Index().WithScope(sight.FromContext(ctx)).Overview(time.Now().UTC())
 }
 
+// CountTypes returns the number of documents of each type, limited to the caller's access scope.
+func (s statusAdapter) CountTypes(ctx context.Context) (map[string]int, error) {
+	return s.n.db.Index().WithScope(sight.FromContext(ctx)).CountTypes()
+}
+
 // dashboardSources returns the owners of the dashboard's figures.
 func (n *Node) dashboardSources() status.DashboardSources {
 	return status.DashboardSources{

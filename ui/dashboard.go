@@ -11,6 +11,8 @@ import (
 type Dashboard struct {
 	From string // first of the Days days that Success, Time, Tokens and WithoutModel cover
 	Days int
+	// UsesModels reports that a language model is set up, was used recently or is awaited. Otherwise its figures are hidden.
+	UsesModels bool
 
 	Succeeded, Failed, ReadWithoutModel int64 // documents
 	Unrecognised                        int64 // those of Succeeded whose type is uncertain

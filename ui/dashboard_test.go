@@ -8,7 +8,7 @@ import (
 func exampleDashboard() *Dashboard {
 	figure := Figure{Measurement: Measurement{0.5, true}, Unit: UnitShare, Trend: []TrendPoint{{Day: "2026-11-23"}, {HoursAgo: 2}, {}}}
 	return &Dashboard{
-		From: "2026-11-17", Days: 7, Succeeded: 1, Failed: 1, Success: figure, Backlog: CountFigure(3),
+		From: "2026-11-17", Days: 7, UsesModels: true, Succeeded: 1, Failed: 1, Success: figure, Backlog: CountFigure(3),
 		Costs: &Costs{Currency: "EUR", Today: 100, Month: 1_000_000, Limit: 1_000_000, Reached: true},
 		Cluster: &ClusterFigures{
 			Nodes: []NodeState{{"cellar", true, true}, {"attic", true, false}, {Name: "shed"}}, RemoteWorkers: 2,

@@ -25,6 +25,9 @@ func functions(m messages) template.FuncMap {
 		"byTitle":  m.byTitle,
 		"typeMenu": m.typeMenu,
 
+		"usedFirst":     m.usedFirst,
+		"mostUsedFirst": m.mostUsedFirst,
+
 		"exportFormats":   func() []string { return formatMenu(doc.ExportFormats) },
 		"templateFormats": func() []string { return formatMenu(doc.TemplateFormats()) },
 

@@ -2,6 +2,8 @@ package ui
 
 import (
 	"reflect"
+	"regexp"
+	"strings"
 	"testing"
 )
 
@@ -23,8 +25,29 @@ func TestTypeMenuOmitsTheSpecialisedType(t *testing.T) {
 		{Value: "order", Text: "Advertising order"}:              1,
 		{Value: "invoice", Text: "Invoice"}:                      1,
 	} {
-		if got := (messages{}).typeMenu([]Option{option}); len(got) != want {
+		if got := (messages{}).typeMenu(nil, []Option{option}); len(got) != want {
 			t.Errorf("%+v: the menu is %v, want %d entries", option, got, want)
 		}
+	}
+}
+
+func TestUsedTypesComeFirst(t *testing.T) {
+	t.Parallel()
+	counts := map[string]int{"receipt": 12, "invoice": 1, "order": 2}
+	var options []Option
+	view := Types{Frame: Frame{User: "anna", CountTypes: func() map[string]int { return counts }}}
+	for name, title := range map[string]string{"contract": "Contract", "invoice": "Invoice", "order": specialisedTitle, "receipt": "Receipt"} {
+		options, view.List = append(options, Option{Value: name, Text: title}), append(view.List, Type{Name: name, Caption: title})
+	}
+	var menu []string
+	for _, o := range (messages{}).typeMenu(counts, options) {
+		menu = append(menu, o.Value)
+	}
+	if want := []string{"invoice", "receipt", "order", "contract"}; !reflect.DeepEqual(menu, want) {
+		t.Errorf("the menu is %v, want %v", menu, want)
+	}
+	want := regexp.MustCompile(`(?s)/types/receipt.*12 documents.*/types/order.*2 documents.*/types/invoice.*1 document<.*/types/contract`)
+	if page := renderExample(t, PageTypes, view); !want.MatchString(page) || strings.Contains(page, "0 documents") {
+		t.Errorf("the page is %s", page)
 	}
 }

@@ -10,6 +10,8 @@ import (
 type Frame struct {
 	// ConnectionNames returns the display name of a connection or model. It may be nil.
 	ConnectionNames func(id string) string
+	// CountTypes returns the number of documents of each type that User may read. It may be nil.
+	CountTypes func() map[string]int
 
 	Title   string   // of the page; empty: the page's own
 	Section string   // which entry of the navigation is the current one

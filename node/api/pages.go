@@ -19,7 +19,7 @@ import (
 func (c *call) frame(section string) ui.Frame {
 	return ui.Frame{
 		Section: section, Path: c.Path(), User: c.who.Name, Role: string(c.who.Role), Tablet: c.who.Kind == auth.ByKey && c.session != nil, Version: c.s.cfg.Version, Health: c.healthView(),
-		SampleDocuments: c.countSamples(), DisplayName: c.displayName(), ConnectionNames: c.connectionName,
+		SampleDocuments: c.countSamples(), DisplayName: c.displayName(), ConnectionNames: c.connectionName, CountTypes: c.countTypes,
 		Scope: ui.Scope{Limited: c.limited(), Types: sight.FromContext(c.ctx).Types},
 		May: ui.May{
 			Submit: c.who.May(auth.Submit), Read: c.who.May(auth.Read), Retry: c.who.May(auth.Retry), Review: c.who.May(auth.Review),
@@ -105,6 +105,16 @@ func (c *call) countSamples() int {
 	}
 	n, _ := c.s.ports.CountSamples() // 0 if the index is unreadable, which the page's own content reports
 	return n
+}
+
+// countTypes returns the number of documents of each type in the caller's access scope, or nil if the caller may not
+// read documents.
+func (c *call) countTypes() map[string]int {
+	if c.s.ports.CountTypes == nil || !c.who.May(auth.Read) {
+		return nil
+	}
+	counts, _ := c.s.ports.CountTypes(c.ctx) // nil if the index is unreadable, which readiness reports
+	return counts
 }
 
 // displayName returns the display name of a signed-in user, or "" for any other caller.

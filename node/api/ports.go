@@ -246,6 +246,8 @@ type Ports struct {
 	ConnectionNames ConnectionNames
 	// CountSamples returns the number of sample documents. It may be nil.
 	CountSamples func() (int, error)
+	// CountTypes returns the number of documents of each type within the access scope in ctx. It may be nil.
+	CountTypes func(ctx context.Context) (map[string]int, error)
 }
 
 // Maintenance is the way to copies of everything the node keeps.

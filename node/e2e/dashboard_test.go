@@ -78,6 +78,17 @@ func TestDashboard(t *testing.T) {
 
 	s.upload("exact.xml", invoiceXML("A-1"))
 	s.upload("broken.pdf", []byte("%PDF-1.7 broken"))
+	s.await("the documents are shown", func() bool { return shownFigure(s.must(admin, "GET", "/", ""), "success") == 0.5 })
+	for _, name := range []string{"without_model", "tokens", "llm_backlog"} {
+		if tile := dashboardTile(s.must(admin, "GET", "/", ""), name); tile != "" {
+			t.Errorf("without a model, the overview has the tile %s", tile)
+		}
+	}
+	for a, want := range map[*actor]bool{reviewer: true, scoped: false} {
+		if got := strings.Contains(s.must(a, "GET", "/types", ""), ">1 document<"); got != want {
+			t.Errorf("the types page counts the invoice: %t, want %t", got, want)
+		}
+	}
 	model := httptest.NewServer(llmtest.New(llmtest.Config{}))
 	t.Cleanup(model.Close)
 	setup := doc.LLMSetup{Provider: doc.ProviderOpenAI, URL: model.URL, Key: "k", MonthlyLimit: 1e7, Send: doc.SendText}

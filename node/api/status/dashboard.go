@@ -154,7 +154,7 @@ var DashboardGauges = []telemetry.Gauge{
 		Help: "Processed documents that were received in the last 7 days (UTC), by outcome: succeeded or failed.",
 	},
 	{Name: "recto_recent_documents_unrecognised", Help: "Succeeded documents of the last 7 days that await review because their type is uncertain."},
-	{Name: "recto_recent_documents_without_model", Help: "Documents of the last 7 days that succeeded without a language model."},
+	{Name: "recto_recent_documents_without_model", Help: "Documents of the last 7 days that were recognised and read without a language model."},
 	{Name: "recto_recent_processing_seconds", Help: "Average processing time of the documents of the last 7 days, including language models."},
 	{Name: "recto_recent_tokens", Help: "Tokens of all LLM requests of the last 7 days."},
 	{

@@ -38,7 +38,7 @@ func (s DashboardSources) View(r *api.Request, counts doc.Overview) (*ui.Dashboa
 		return f
 	}
 	view := &ui.Dashboard{
-		From: d.From.Format(time.DateOnly), Days: len(d.Days),
+		From: d.From.Format(time.DateOnly), Days: len(d.Days), UsesModels: s.usesModels(d),
 		Succeeded: d.Total.Succeeded, Unrecognised: d.Total.Unrecognised, Failed: d.Total.Failed, ReadWithoutModel: d.Total.WithoutModel,
 		Success: figure(ui.UnitShare, successRate), Time: figure(ui.UnitMilliseconds, processingTime),
 		Tokens: figure(ui.UnitCount, tokensUsed), WithoutModel: figure(ui.UnitShare, shareWithoutModel),
@@ -58,6 +58,15 @@ func (s DashboardSources) View(r *api.Request, counts doc.Overview) (*ui.Dashboa
 		view.Cluster = clusterFigures(*d.Cluster)
 	}
 	return view, nil
+}
+
+// usesModels reports whether a language model is set up, or d shows that one was used or is awaited.
+func (s DashboardSources) usesModels(d Dashboard) bool {
+	if d.Total.Tokens > 0 || d.Cost != nil || d.Cluster != nil && d.Cluster.LLMBacklog.Waiting+d.Cluster.LLMBacklog.Deferred > 0 {
+		return true
+	}
+	llm, err := s.LLM()
+	return err != nil || len(llm.Settings.Providers) > 0
 }
 
 // clusterFigures converts c to its view model.

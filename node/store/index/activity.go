@@ -19,19 +19,20 @@ const ActivityDays = 7
 
 const secondsPerDay = 24 * 60 * 60
 
-// keyActivity holds the log position up to which the activity counters are valid. Earlier releases do not update them.
-var keyActivity = []byte("activity_3")
+// keyActivity holds the log position up to which the counters of activity and types are valid. Earlier releases do not
+// update them.
+var keyActivity = []byte("activity_4")
 
-// formerActivityKeys are the keyActivity of releases 0.12.0 and 0.13.0, which count differently. Each exists only if its
+// formerActivityKeys are the keyActivity of releases 0.12.0 to 0.14.0, which count differently. Each exists only if its
 // release has used the file since this one.
-var formerActivityKeys = [][]byte{[]byte("activity"), []byte("activity_2")}
+var formerActivityKeys = [][]byte{[]byte("activity"), []byte("activity_2"), []byte("activity_3")}
 
 // Activity holds the processing totals of a set of documents, each in its newest revision. It omits erased documents,
 // those that await a model, and emails, archives and batches whose parts are documents of their own.
 type Activity struct {
 	Succeeded    int64 `json:"succeeded"` // finished, awaiting review, or rejected after they were read
 	Failed       int64 `json:"failed"`
-	WithoutModel int64 `json:"without_model"` // those of Succeeded that have never needed a language model
+	WithoutModel int64 `json:"without_model"` // those of Succeeded that are recognised and have never needed a language model
 	Timed        int64 `json:"timed"`         // those of Succeeded whose processing time is known
 	Milliseconds int64 `json:"milliseconds"`  // total processing time of Timed
 	Tokens       int64 `json:"tokens"`        // in an unrestricted View.Activity: of all requests of the day
@@ -89,7 +90,7 @@ func activityOf(r row) (Activity, error) {
 	}
 	for _, reason := range summary.ReviewReasons {
 		if state == doc.StateReview && reason.Code == doc.ReasonUncertainType {
-			a.Unrecognised = 1
+			a.Unrecognised, a.WithoutModel = 1, 0
 		}
 	}
 	if summary.ProcessingMS != nil {
@@ -153,7 +154,7 @@ func eachRecentRow(tx *bbolt.Tx, now time.Time, visit func(key, encodedRow []byt
 	return nil
 }
 
-// prepareActivity counts the recent days again if an earlier release has changed the rows.
+// prepareActivity counts the recent days and the types again if an earlier release has changed the rows.
 func (d *DB) prepareActivity(tx *bbolt.Tx) error {
 	meta, c := tx.Bucket(bucketMeta), newCounts(tx.Bucket(bucketCounts))
 	valid := getUint(meta, keyActivity) == getUint(meta, keyApplied)
@@ -166,10 +167,14 @@ func (d *DB) prepareActivity(tx *bbolt.Tx) error {
 	if valid {
 		return nil
 	}
-	prefix := []byte{countActivity}
-	cursor := c.bucket.Cursor()
-	for k, _ := cursor.Seek(prefix); bytes.HasPrefix(k, prefix); k, _ = cursor.Next() {
-		c.delta[string(k)] = -int64(getUint(c.bucket, k))
+	for _, prefix := range [][]byte{{countActivity}, {countType}} {
+		cursor := c.bucket.Cursor()
+		for k, _ := cursor.Seek(prefix); bytes.HasPrefix(k, prefix); k, _ = cursor.Next() {
+			c.delta[string(k)] = -int64(getUint(c.bucket, k))
+		}
+	}
+	if err := tx.Bucket(bucketRows).ForEach(func(_, v []byte) error { return c.addType(v, +1) }); err != nil {
+		return err
 	}
 	if err := eachRecentRow(tx, time.Now(), func(k, v []byte) error { return c.addActivity(k, v, +1) }); err != nil {
 		return err

@@ -2,6 +2,7 @@ package index
 
 import (
 	"errors"
+	"maps"
 	"path/filepath"
 	"testing"
 	"time"
@@ -65,7 +66,7 @@ func TestActivity(t *testing.T) {
 
 	var all, invoices [ActivityDays]Activity
 	invoices[ActivityDays-1] = Activity{Succeeded: 2, WithoutModel: 1, Timed: 2, Milliseconds: 1100, Tokens: 150}
-	all[0], all[ActivityDays-1] = Activity{Succeeded: 1, WithoutModel: 1, Unrecognised: 1}, invoices[ActivityDays-1]
+	all[0], all[ActivityDays-1] = Activity{Succeeded: 1, Unrecognised: 1}, invoices[ActivityDays-1]
 	all[ActivityDays-1].Failed = 1
 	check := func(what string, count func(time.Time) ([ActivityDays]Activity, error), want [ActivityDays]Activity) {
 		t.Helper()
@@ -76,6 +77,24 @@ func TestActivity(t *testing.T) {
 	check("counters", d.Index().WithScope(sight.Scope{}).Activity, all)
 	check("scan", d.Index().WithScope(sight.Scope{}).scanActivity, all)
 	check("access scope", d.Index().WithScope(sight.Scope{Types: []string{"invoice"}}).Activity, invoices)
+
+	checkTypes := func(what string) {
+		t.Helper()
+		for _, c := range []struct {
+			scope sight.Scope
+			want  map[string]int
+		}{
+			{sight.Scope{}, map[string]int{"invoice": 4, "receipt": 1}},
+			{sight.Scope{Types: []string{"receipt"}}, map[string]int{"receipt": 1}},
+			{sight.Scope{Types: []string{"invoice"}, Sources: []string{"key:other"}}, map[string]int{"invoice": 4}},
+			{sight.Scope{Sources: []string{"key:other"}}, nil},
+		} {
+			if got, err := d.Index().WithScope(c.scope).CountTypes(); err != nil || !maps.Equal(got, c.want) {
+				t.Errorf("%s: the scope %s has the types %v, %v; want %v", what, c.scope, got, err, c.want)
+			}
+		}
+	}
+	checkTypes("counters")
 
 	for backlog, n := range map[listing.Status]int{listing.Unprocessed: 4, listing.AwaitingModel: 8} {
 		page, err := d.Index().WithScope(sight.Scope{}).Browse(listing.Query{Status: backlog})
@@ -88,9 +107,11 @@ func TestActivity(t *testing.T) {
 		"after an upgrade":           func(meta *bbolt.Bucket) error { return meta.Delete(keyActivity) },
 		"after a rollback to 0.12.0": func(meta *bbolt.Bucket) error { return putUint(meta, formerActivityKeys[0], revision) },
 		"after a rollback to 0.13.0": func(meta *bbolt.Bucket) error { return putUint(meta, formerActivityKeys[1], revision) },
+		"after a rollback to 0.14.0": func(meta *bbolt.Bucket) error { return putUint(meta, formerActivityKeys[2], revision) },
 	} {
 		err = d.Update(func(tx *bbolt.Tx) error {
 			putUint(tx.Bucket(bucketCounts), activityKey(now.Unix()/secondsPerDay, 0), 99)
+			putUint(tx.Bucket(bucketCounts), []byte(string(countType)+"contract"), 99)
 			waiting, _, _ := getRecord(tx.Bucket(bucketDocs), d, record(8).ID)
 			waiting.Result.Pending = ""
 			unmarked, err := encodeRow(waiting, listing.ModelUse{})
@@ -104,5 +125,6 @@ func TestActivity(t *testing.T) {
 			t.Fatal(err)
 		}
 		check(what, d.Index().WithScope(sight.Scope{}).Activity, all)
+		checkTypes(what)
 	}
 }

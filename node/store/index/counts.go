@@ -18,6 +18,7 @@ import (
 //	's' state      documents in that state
 //	'c'            done documents that are containers (see listing.Container)
 //	'x'            sample documents that are not erased
+//	't' type       documents of that type; see View.CountTypes
 //	'a' day, n     field n of that day's Activity    (days since 1970, 8 bytes)
 //	'r' hour       documents received in that hour   (hours since 1970, 8 bytes)
 //	'd' minute     documents settled in that minute  (minutes since 1970, 8 bytes)
@@ -25,6 +26,7 @@ import (
 // Days, hours and minutes long past are forgotten.
 const (
 	countState    = 's'
+	countType     = 't'
 	countActivity = 'a'
 	countHour     = 'r'
 	countMinute   = 'd'

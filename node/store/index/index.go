@@ -265,7 +265,8 @@ func (t *indexTx) apply(r doc.Record) error {
 		if places, err = t.sortKeysOfRow(k); err != nil {
 			return err
 		}
-		if err := errors.Join(t.counts.addActivity(k, t.rows.Get(k), -1), t.rows.Delete(k), t.byState.Delete(stateKey(old, k))); err != nil {
+		if err := errors.Join(t.counts.addActivity(k, t.rows.Get(k), -1), t.counts.addType(t.rows.Get(k), -1),
+			t.rows.Delete(k), t.byState.Delete(stateKey(old, k))); err != nil {
 			return err
 		}
 	}
@@ -280,7 +281,7 @@ func (t *indexTx) apply(r doc.Record) error {
 	key := rowKey(r)
 	t.counts.add(r, +1)
 	err = errors.Join(t.rows.Put(key, line), t.byState.Put(stateKey(r, key), nil), t.docs.Put([]byte(r.ID), t.db.Compress(body, key[:8:8])))
-	err = errors.Join(err, t.counts.addActivity(key, line, +1))
+	err = errors.Join(err, t.counts.addActivity(key, line, +1), t.counts.addType(line, +1))
 	err = errors.Join(err, t.heads.Put([]byte(r.ID), t.db.encodeEntry(r, t.heads.Get([]byte(r.ID)))), t.addToBlock(key, line, !known))
 	if err == nil {
 		var now [][]byte

@@ -64,7 +64,7 @@ schemas:
       succeeded: Documents that are done, wait for review, or were rejected after they were read.
       failed: Documents that could not be processed.
       unrecognised: Documents that count as succeeded, but wait for review because their type is uncertain. The success rate on the overview excludes them.
-      without_model: Documents that succeeded and have never needed a language model.
+      without_model: Documents that succeeded, are not `unrecognised`, and have never needed a language model.
       timed: Documents that succeeded and whose processing time is known.
       milliseconds: Total processing time of the timed documents, including language models.
       tokens: Input and output tokens of all requests in the request log. With a limited access scope, only those for the counted documents.
