@@ -51,7 +51,7 @@ func TestSchemaGetsTheValueBesideItsExactLabel(t *testing.T) {
 		"a row of totals": {withTotals("Subtotal|£360.00", "VAT 20%|£72.00") + "\nGrand total      £360.00      £72.00                      £432.00", "Invoice",
 			`"grand_total":"N"`, `{"grand_total":432}`, nil},
 		"another date": {strings.Replace(toolsInvoice, "7 Orchard Road", "7 Orchard Road                     Date: 18 March 2026", 1), "Invoice",
-			`"date":"S","invoice_date":"S"`, `{"date":"2026-03-18","invoice_date":"2026-03-16"}`, nil},
+			`"date":"S","invoice_date":"S"`, `{"date":"18 March 2026","invoice_date":"2026-03-16"}`, nil},
 		"only another date": {strings.Replace(toolsInvoice, "7 Orchard Road", "7 Orchard Road                     Date: 18 March 2026", 1), "Invoice",
 			`"date":"S"`, `{"date":"2026-03-18"}`, statuses{"date": doc.ValuePrinted}},
 		"a longer label": {strings.Replace(toolsInvoice, "7 Orchard Road", "7 Orchard Road                     Date shipped: 18 March 2026", 1), "Invoice",

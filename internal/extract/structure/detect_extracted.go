@@ -24,7 +24,8 @@ func (s *sheet) locateHints(result *doc.Result) (hints []doc.Box) {
 		for _, row := range f.Rows {
 			entry++
 			for _, cell := range row {
-				if cell.Page != s.page.Number || cell.Box == nil {
+				// A derived cell has the place of its origin: an item's tax rate may come from the totals.
+				if cell.Page != s.page.Number || cell.Box == nil || cell.Method == accept.Derived {
 					continue
 				}
 				owner++

@@ -70,6 +70,20 @@ func TestTaxesOfTheResultDoNotDivideTheTotals(t *testing.T) {
 	}
 }
 
+func TestTaxRateOfAnItemDoesNotDivideTheTotals(t *testing.T) {
+	item, tax := line(0, 130, "Screws | 2 | 390.00"), line(0, 230, "VAT 10% | | 39.00")
+	d := documentOf(scannedPage(slices.Concat(line(0, 100, "Item | Qty | Amount"), item,
+		line(0, 200, "Subtotal | | 390.00"), tax, line(0, 260, "Total | | 429.00"))))
+	cells := []doc.Field{{Page: 1, Box: &tax[1].Box, Method: "derived"}}
+	for _, w := range item {
+		cells = append(cells, doc.Field{Page: 1, Box: &w.Box})
+	}
+	d.Result = &doc.Result{Fields: []doc.Field{{Type: doc.Table, Rows: [][]doc.Field{cells}}}}
+	if got := writeText(t, rendition.Markdown, d); strings.Contains(got, "| Subtotal") != strings.Contains(got, "| Total") {
+		t.Errorf("got\n%s", got)
+	}
+}
+
 func TestColumnsAreReadOneAfterAnother(t *testing.T) {
 	for _, offset := range []int{0, 14} { // the lines of the columns need not be level
 		words := line(0, 0, "an introduction that is long enough to run across the gutters of all three columns")

@@ -153,8 +153,9 @@ func isCurrency(word string) bool {
 // It returns false if one of the labels has the value of builtIn, or if they leave the value open.
 func (s Source) preferLabelled(m match, builtIn doc.Field, labels []label) (doc.Field, bool) {
 	isPlain := slices.Contains([]doc.FieldType{doc.Money, doc.Date, doc.Identifier, doc.Name, doc.Text, doc.Duration}, builtIn.Type)
+	isPrinted := !slices.Contains(builtIn.Checks, accept.Derived) // the box of a calculated amount encloses its terms
 	if !isPlain || m.rival != nil || asksFor(m.spec, "adjusted") || builtIn.Source == doc.FromMRZ ||
-		slices.ContainsFunc(labels, func(l label) bool { return overlaps(l.printed, builtIn) }) {
+		isPrinted && slices.ContainsFunc(labels, func(l label) bool { return overlaps(l.printed, builtIn) }) {
 		return doc.Field{}, false
 	}
 	var printed, known []doc.Field // known: those that the built-in reader has as another sum
