@@ -50,6 +50,9 @@ func TestSchemaGetsTheValueBesideItsExactLabel(t *testing.T) {
 		"a tax after its base": {withTotals("Subtotal|£360.00", "VAT   £360.00|£72.00", "Total|£432.00"), "Invoice", `"vat":"N"`, `{"vat":72}`, nil},
 		"a row of totals": {withTotals("Subtotal|£360.00", "VAT 20%|£72.00") + "\nGrand total      £360.00      £72.00                      £432.00", "Invoice",
 			`"grand_total":"N"`, `{"grand_total":432}`, nil},
+		"a row of a tax summary": {toolsInvoice + "\n\n" + strings.Repeat(" ", 42) + "VAT               £1.00     N4     £0.00", "Invoice", `"vat":"N"`, `{"vat":72}`, nil},
+		"an amount due that is paid": {withTotals("Subtotal|£360.00", "VAT 20%|£72.00", "Amount due|£432.00", "Amount paid|£432.00", "Balance due|£0.00"),
+			"Invoice", `"amount_due":"N"`, `{"amount_due":0}`, nil},
 		"another date": {strings.Replace(toolsInvoice, "7 Orchard Road", "7 Orchard Road                     Date: 18 March 2026", 1), "Invoice",
 			`"date":"S","invoice_date":"S"`, `{"date":"18 March 2026","invoice_date":"2026-03-16"}`, nil},
 		"only another date": {strings.Replace(toolsInvoice, "7 Orchard Road", "7 Orchard Road                     Date: 18 March 2026", 1), "Invoice",
@@ -79,7 +82,7 @@ This Agreement is governed by the laws of the State of New York.`
 		"headed like its schema": {contract, "Service agreement", `"party":{"items":"S"},"governing_law":"S"`, `{"party":` + parties + `,"governing_law":"New York"}`, nil},
 		"parties as objects": {contract, "Contract", `"parties":{"items":{"properties":{"name":"S"}}}`,
 			`{"parties":[{"name":"Orlen Ridge Analytics, Inc."},{"name":"Thistlemoor Foods LLC"}]}`, nil},
-		"a labelled law": {contract + "\n\nGoverning law: England and Wales", "Contract", `"governing_law":"S"`, `{"governing_law":"England and Wales"}`, nil},
+		"a labelled law":     {contract + "\n\nGoverning law: England and Wales", "Contract", `"governing_law":"S"`, `{"governing_law":"England and Wales"}`, nil},
 		"one of the parties": {contract, "Contract", `"party":"S"`, `{"party":"Orlen Ridge Analytics, Inc."}`, statuses{"party": doc.ValueGuessed}},
 	} {
 		t.Run(name, c.run)

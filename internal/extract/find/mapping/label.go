@@ -111,7 +111,7 @@ func valuesAfter(text *layout.Text, row *layout.Row, at layout.Span) (values []d
 	if from < len(row.Tokens) {
 		first := layout.Span{From: from, To: row.CellOf(from).To}
 		hasColon, isInCell := strings.HasSuffix(row.Tokens[from-1].Text, ":"), from < row.CellOf(at.From).To
-		if isInCell && !hasColon && hasWords(row.TextOf(first)) {
+		if isInCell && !hasColon && hasWords(row.TextOf(first), 1) {
 			return nil, false
 		}
 		if isInCell || hasColon || value.HasDigit(row.TextOf(first)) {
@@ -120,7 +120,7 @@ func valuesAfter(text *layout.Text, row *layout.Row, at layout.Span) (values []d
 				if cell.From < first.To {
 					continue
 				}
-				if hasWords(row.TextOf(cell)) {
+				if hasWords(row.TextOf(cell), 3) { // another label, and not a tax code
 					break
 				}
 				if value.HasDigit(row.TextOf(cell)) {
@@ -140,9 +140,9 @@ func valuesAfter(text *layout.Text, row *layout.Row, at layout.Span) (values []d
 	return nil, false
 }
 
-// hasWords reports whether text has letters that are not a currency.
-func hasWords(text string) bool {
-	return slices.ContainsFunc(strings.Fields(text), func(word string) bool { return value.HasLetters(word, 1) && !isCurrency(word) })
+// hasWords reports whether text has a word of at least the given number of letters that is not a currency.
+func hasWords(text string, letters int) bool {
+	return slices.ContainsFunc(strings.Fields(text), func(word string) bool { return value.HasLetters(word, letters) && !isCurrency(word) })
 }
 
 func isCurrency(word string) bool {
@@ -154,7 +154,8 @@ func isCurrency(word string) bool {
 func (s Source) preferLabelled(m match, builtIn doc.Field, labels []label) (doc.Field, bool) {
 	isPlain := slices.Contains([]doc.FieldType{doc.Money, doc.Date, doc.Identifier, doc.Name, doc.Text, doc.Duration}, builtIn.Type)
 	isPrinted := !slices.Contains(builtIn.Checks, accept.Derived) // the box of a calculated amount encloses its terms
-	if !isPlain || m.rival != nil || asksFor(m.spec, "adjusted") || builtIn.Source == doc.FromMRZ ||
+	isDue := builtIn.Name == totals.FieldDue                      // a paid invoice may still print its former amount due
+	if !isPlain || isDue || m.rival != nil || asksFor(m.spec, "adjusted") || builtIn.Source == doc.FromMRZ ||
 		isPrinted && slices.ContainsFunc(labels, func(l label) bool { return overlaps(l.printed, builtIn) }) {
 		return doc.Field{}, false
 	}
@@ -183,9 +184,6 @@ func (s Source) preferLabelled(m match, builtIn doc.Field, labels []label) (doc.
 		return doc.Field{}, false
 	}
 	f := printed[0]
-	if builtIn.Name == totals.FieldDue { // a payment or a credit may follow the label
-		f = asGuess(f)
-	}
 	f.Alternatives = []doc.Alternative{{Value: builtIn.Value, Confidence: min(builtIn.Confidence, f.Confidence)}}
 	_, fits := convert(f, m.spec)
 	return f, fits
