@@ -17,7 +17,7 @@ func (s *sheet) locateHints(result *doc.Result) (hints []doc.Box) {
 	}
 	owner, entry := 0, 0
 	for _, f := range result.Fields {
-		if f.Method == Method || isDerived(f) {
+		if f.Method == Method || isDerived(f) && !s.hasHeadings(f) {
 			continue
 		}
 		var extent doc.Box
@@ -45,6 +45,25 @@ func (s *sheet) locateHints(result *doc.Result) (hints []doc.Box) {
 // from the totals.
 func isDerived(table doc.Field) bool {
 	return table.Method == accept.Sum || table.Source == doc.FromXML && table.Name != "line_items"
+}
+
+// hasHeadings reports whether a line of column headings stands directly above the cells of table, as in a tax summary.
+func (s *sheet) hasHeadings(table doc.Field) bool {
+	var extent doc.Box
+	for _, cell := range slices.Concat(table.Rows...) {
+		if cell.Page == s.page.Number && cell.Box != nil && cell.Method != accept.Derived {
+			extent = extent.Union(s.level(s.transform.ToStraight(doc.Place{Page: cell.Page, Box: *cell.Box}).Box))
+		}
+	}
+	if extent.Empty() {
+		return false
+	}
+	above := groupLines(s.freeWordsIn(doc.Box{extent[0] - s.ems(2), extent[1] - s.ems(4), extent[2] + s.ems(2), extent[1]}))
+	if len(above) == 0 {
+		return false
+	}
+	parts := above[len(above)-1].parts(s.phraseGap)
+	return len(parts) > 1 && !slices.ContainsFunc(parts, line.isFigure)
 }
 
 // newHintedTable returns the table that has the lines of hint and up to three lines of headings, or nil.

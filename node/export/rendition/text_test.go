@@ -70,6 +70,19 @@ func TestTaxesOfTheResultDoNotDivideTheTotals(t *testing.T) {
 	}
 }
 
+func TestPrintedTaxSummaryStaysATable(t *testing.T) {
+	row := line(0, 130, "10% | 390.00 39.00")
+	var cells []doc.Field
+	for _, w := range row {
+		cells = append(cells, doc.Field{Page: 1, Box: &w.Box})
+	}
+	d := documentOf(scannedPage(slices.Concat(line(0, 100, "Rate | Basis Tax"), row)))
+	d.Result = &doc.Result{Fields: []doc.Field{{Name: "taxes", Type: doc.Table, Method: "sum", Rows: [][]doc.Field{cells}}}}
+	if got := writeText(t, rendition.Markdown, d); !strings.Contains(got, "| 10% | 390.00 | 39.00 |") {
+		t.Errorf("got\n%s", got)
+	}
+}
+
 func TestTaxRateOfAnItemDoesNotDivideTheTotals(t *testing.T) {
 	item, tax := line(0, 130, "Screws | 2 | 390.00"), line(0, 230, "VAT 10% | | 39.00")
 	d := documentOf(scannedPage(slices.Concat(line(0, 100, "Item | Qty | Amount"), item,
