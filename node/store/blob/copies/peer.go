@@ -65,6 +65,13 @@ func (p *peer) avoided(now time.Time) bool {
 	return now.Before(p.until)
 }
 
+// hasFailed reports whether the last request to the node failed.
+func (p *peer) hasFailed() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.fails > 0
+}
+
 func (p *peer) failed() {
 	p.mu.Lock()
 	defer p.mu.Unlock()

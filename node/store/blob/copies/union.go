@@ -62,7 +62,7 @@ func (c *Copies) listNodes(ctx context.Context, s selection, fn func(blob.Info) 
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	ask, silent := c.split(v, v.others())
-	if !c.covered(v, silent) {
+	if !c.covered(v, silent) && (blob.GapsOf(ctx) != nil || !c.areDown(v, silent)) {
 		ask, silent = append(ask, silent...), nil
 	}
 	m := &merge{c: c, v: v, silent: silent, gaps: blob.GapsOf(ctx)}
@@ -79,6 +79,15 @@ func (c *Copies) listNodes(ctx context.Context, s selection, fn func(blob.Info) 
 		err = context.Cause(ctx) // a cancelled remote listing ends early, without an error
 	}
 	return err
+}
+
+// areDown reports whether each of the nodes has failed its last request and also misses the status polls. A listing
+// then fails at once, so that pages on a node without a quorum do not each wait for the same timeout.
+func (c *Copies) areDown(v *view, ids []string) bool {
+	return !slices.ContainsFunc(ids, func(id string) bool {
+		p := c.peer(id)
+		return p == nil || v.members[id].Up || !p.hasFailed()
+	})
 }
 
 // Names is List for those who need nothing but keys.
