@@ -43,7 +43,7 @@ func (n *Node) dashboardSources() status.DashboardSources {
 }
 
 // Missing returns the names of the components that are not ready.
-func (s statusAdapter) Missing() []string { return s.n.parts.missing() }
+func (s statusAdapter) Missing() []string { return s.n.members.Missing() }
 
 // Paused returns the progress of relearning the layouts, or "" if they are up to date.
 func (s statusAdapter) Paused() string {
@@ -56,7 +56,7 @@ func (s statusAdapter) Paused() string {
 // Status returns the node's identity, version, readiness, component states and limits. Component details and
 // connections are omitted for callers with a limited access scope.
 func (s statusAdapter) Status(ctx context.Context) (api.NodeStatus, error) {
-	missing, engines := s.n.parts.missing(), s.n.parts.engines()
+	missing, engines := s.Missing(), s.n.parts.engines()
 	store := s.n.storeGuard.Own.String()
 	if sight.FromContext(ctx).IsRestricted() { // details and connections reveal documents of all types
 		store = ""

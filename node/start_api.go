@@ -43,7 +43,7 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 	desk := &review.Dispatcher{Service: n.reviews, State: n.members.State()}
 	dashboard := n.dashboardSources()
 	s, err := core.NewServer(api.Config{
-		Deed: n.journal.Write, CanTell: n.journal.Ready, StrictReads: n.cfg.Audit.Strict, Sections: all.Sections(),
+		Deed: n.journal.Write, CanTell: n.journal.Ready, StrictReads: n.cfg.Audit.Strict, RequireCurrent: n.cfg.Cluster.RequireCurrent, Sections: all.Sections(),
 		Addr: n.cfg.Listen, CertFile: n.cfg.TLSCert, KeyFile: n.cfg.TLSKey, CertDir: filepath.Join(n.cfg.Data, "tls"),
 		PlainHTTP: n.cfg.PlainHTTP, TrustedProxies: proxies, Version: n.build.Version, MaxBytes: n.cfg.Limits.MaxBytes,
 		Logger: n.log.With("component", "api"), Metrics: promhttp.HandlerFor(n.metrics.Registry, promhttp.HandlerOpts{}), Observe: n.metrics.ObserveRequest,

@@ -3,7 +3,6 @@ package node
 import (
 	"context"
 	"io"
-	"math"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -28,7 +27,7 @@ func (n *Node) openBatches() {
 		Templates: n.templates, Translator: func(language string) export.Translator { return n.labels(language) },
 		State: n.members.State(), Store: n.store, Documents: n.exportSource(), Types: n.types, MasterData: n.masterData,
 		CatchUp: func(ctx context.Context) error {
-			if err := n.members.Reach(ctx, doc.Position{Log: math.MaxUint64, Control: math.MaxUint64}); err != nil {
+			if err := n.members.AwaitCurrent(ctx); err != nil {
 				return err
 			}
 			if err := n.books.WaitLoaded(ctx); err != nil {

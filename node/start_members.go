@@ -69,6 +69,7 @@ func (n *Node) startPeers(context.Context) error {
 	n.members.Handle("POST /train", members.Answering(n.models.HandleTrainerRequest))
 	a := members.Appliance{Copies: n.copies, Log: n.record, Work: n.worker, Ready: readiness{n.parts}, Workers: n.farm.Workers}
 	a.Health, a.Facts = n.health.Report, func() health.NodeFacts { return *n.localFacts.Load() }
+	a.Refresh = n.books.ReloadIfEdited
 	if b, ok := n.store.(*copies.Standby); ok {
 		a.Bucket = func() (int, string) { s := b.Status(); return int(s.Waiting), s.Why }
 	}

@@ -117,8 +117,17 @@ func (n *Node) startLog(ctx context.Context) error {
 		return err
 	}
 	n.onStop(partLog, func(context.Context) error { return n.record.Stop() })
-	return n.record.Start(ctx, q)
+	if err := n.record.Start(ctx, q); err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, firstReadCheckTimeout)
+	defer cancel()
+	_ = n.members.AwaitCurrent(ctx) // if it fails, responses are marked until a later check succeeds
+	return nil
 }
+
+// firstReadCheckTimeout limits how long the start waits so that the first responses of a ready node are current.
+const firstReadCheckTimeout = 3 * time.Second
 
 // openLog opens the broker's queue that holds the document log.
 func (n *Node) openLog(ctx context.Context) (*queue.Queue, error) {

@@ -91,8 +91,8 @@ func (s cluster) health() health.Report {
 	return health.NewReport(problems, time.Now(), time.Now())
 }
 
-func (s cluster) Position() doc.Position                    { return doc.Position{Log: 312, Control: 40} }
-func (s cluster) Reach(context.Context, doc.Position) error { return nil }
+func (s cluster) Position() doc.Position       { return doc.Position{Log: 312, Control: 40} }
+func (s cluster) CatchUp(context.Context) bool { return true }
 
 func machine(id, name string) doc.Member {
 	now := time.Now()

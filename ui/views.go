@@ -24,6 +24,7 @@ type Frame struct {
 	Types   []Option // document types to choose from when adding files
 	Version string   // of the program
 	Health  Health   // results of the health checks
+	Behind  bool     // the node may lack recent changes
 
 	DisplayName     string // of User; may be empty
 	SampleDocuments int    // number of sample documents

@@ -25,6 +25,7 @@ func runMCP(ctx context.Context, s cli.Session, args []string) error {
 	url := fs.String("url", os.Getenv("RECTO_URL"), "address of the node, or comma-separated addresses of several nodes; required (default: $RECTO_URL)")
 	key := fs.String("key", "", "API key whose role and access scope the agent gets; required (default: $RECTO_KEY)")
 	ca := fs.String("ca", os.Getenv("RECTO_CA"), "PEM `file` with the nodes' certificates or their certificate authority (default: $RECTO_CA)")
+	requireCurrent := cli.RequireCurrentFlag(fs)
 	options := mcpserver.Options{Version: s.Version}
 	fs.Func("folder", "`folder` whose files the agent may extract and submit; can be repeated (default: no file access)", func(path string) error {
 		options.Folders = append(options.Folders, path)
@@ -44,6 +45,7 @@ func runMCP(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	defer node.Close()
+	node.RequireCurrent = *requireCurrent
 	out, err := s.Stdout(cli.Text)
 	if err != nil {
 		return err

@@ -57,48 +57,28 @@ func (f *fakeCluster) Finalise(_ context.Context, by string) error {
 	return f.ask("finalise by %s", by)
 }
 
-// fakeMember stands somewhere and gets on when told.
+// fakeMember is a node that is current unless a test replaces its check.
 type fakeMember struct {
 	mu       sync.Mutex
 	standing doc.MemberState
 	at       doc.Position
-	moved    chan struct{} // closed and replaced when at changes
-	waits    chan struct{} // if set, told of each wait
+	check    func(context.Context) bool
 }
 
 func (f *fakeMember) Standing() doc.MemberState { f.mu.Lock(); defer f.mu.Unlock(); return f.standing }
 func (f *fakeMember) Position() doc.Position    { f.mu.Lock(); defer f.mu.Unlock(); return f.at }
 
-func (f *fakeMember) move(p doc.Position) {
+func (f *fakeMember) set(at doc.Position, check func(context.Context) bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.at = p; f.moved != nil {
-		close(f.moved)
-		f.moved = nil
-	}
+	f.at, f.check = at, check
 }
 
-func (f *fakeMember) Reach(ctx context.Context, p doc.Position) error {
-	for {
-		f.mu.Lock()
-		if f.at.Holds(p) {
-			f.mu.Unlock()
-			return nil
-		}
-		if f.moved == nil {
-			f.moved = make(chan struct{})
-		}
-		moved, waits := f.moved, f.waits
-		f.mu.Unlock()
-		if waits != nil {
-			waits <- struct{}{}
-		}
-		select {
-		case <-ctx.Done():
-			return context.Cause(ctx)
-		case <-moved:
-		}
-	}
+func (f *fakeMember) CatchUp(ctx context.Context) bool {
+	f.mu.Lock()
+	check := f.check
+	f.mu.Unlock()
+	return check == nil || check(ctx)
 }
 
 // three gives the world a cluster: two members called attic, one of them gone.

@@ -186,7 +186,7 @@ type RemoveOptions struct {
 }
 
 // Member is what this member knows of itself without asking anybody: nothing
-// here blocks, save Reach.
+// here blocks, save CatchUp.
 type Member interface {
 	// Standing is where this member stands: a draining one takes no new work, a
 	// removed one belongs to nothing any more.
@@ -194,10 +194,9 @@ type Member interface {
 	// Position is what this member's index and control state hold right now. After
 	// a write it holds that write.
 	Position() doc.Position
-	// Reach answers when index and control state hold at least p, or with an error
-	// when ctx ends before. A p beyond the end of everything known (the log was
-	// made anew) is reached.
-	Reach(ctx context.Context, p doc.Position) error
+	// CatchUp reports whether the node has applied every change that was acknowledged before the call. It waits
+	// briefly for a check that concurrent calls share, and returns false at once while checks fail.
+	CatchUp(ctx context.Context) bool
 }
 
 // Ports is everything the API needs from the node. Without Cluster there are no

@@ -154,7 +154,6 @@ func (c *call) run() (err error) {
 	if err := c.validate(); err != nil {
 		return err
 	}
-	c.catchUpForExport()
 	if c.route.namesDocument() {
 		if err := c.resolveDocument(c.document()); err != nil {
 			return err
@@ -172,7 +171,7 @@ func (c *call) run() (err error) {
 	if err := c.route.handler(c); err != nil {
 		return err
 	}
-	c.leavePosition()
+	c.setPosition()
 	return c.auditReadsBeforeResponse()
 }
 

@@ -27,6 +27,8 @@ type route struct {
 	sees    string // of a read that shows what documents say: document.view, document.download, document.export
 	of      string // what the caller's access scope must include; routes fills it in from requiredScope
 
+	reads readRule // routes fills it in from chooseReadRule
+
 	aliasOf *route // the route that serves this path, if it is an alias: see pathAliases
 
 	bulk     bool // the handler logs each document through Request.ChangeDocument
@@ -64,7 +66,7 @@ type call struct {
 	who     auth.Principal
 	session *auth.Session  // of a signed-in person, else nil
 	in      *body          // the only way to the request's body
-	behind  doc.Position   // what the sender has seen elsewhere and this member may lack
+	seenAt  doc.Position   // from PositionHeader
 	input   any            // the decoded JSON body: a pointer to the type of route.body
 	form    url.Values     // the body, once values has read it as a form
 	still   func() bool    // says whether the credentials still hold, for streams
@@ -75,6 +77,7 @@ type call struct {
 	refused map[doc.ID]int // status of those among several documents to which it was not done
 	trail   auditTrail
 
+	isBehind     bool        // the response has BehindHeader
 	disconnected atomic.Bool // set when Request.WhileConnected finds that the client has disconnected
 }
 
@@ -91,7 +94,7 @@ func (s *Server) routes() []route {
 		table = append(table, r.toInternal())
 	}
 	for i, r := range table {
-		table[i].of = r.requiredScope()
+		table[i].of, table[i].reads = r.requiredScope(), r.chooseReadRule()
 		if !r.page {
 			op := r.toOperation()
 			table[i].requestSpec = sync.OnceValues(op.ResolveRequest)

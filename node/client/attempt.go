@@ -32,7 +32,7 @@ func (c *Client) open(ctx context.Context, r request) (*http.Response, error) {
 			return res, err
 		}
 		failed = append(failed, err)
-		if ctx.Err() != nil || throttled(err) || (sent && !r.repeatable()) {
+		if ctx.Err() != nil || throttled(err) || (sent && !r.repeatable() && (r.once || !isRefusedAsBehind(err))) {
 			return nil, err
 		}
 	}
@@ -103,7 +103,7 @@ func (c *Client) attempt(ctx context.Context, r request, at int, more bool) (res
 		}
 		return nil, reached.Load(), unreachable(c.bases[at].Host, err)
 	}
-	c.keep(res)
+	reportBehind(ctx, res)
 	if res.StatusCode >= 300 && res.StatusCode != r.resultStatus {
 		defer res.Body.Close()
 		return nil, true, failure(res)

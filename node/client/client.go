@@ -8,8 +8,8 @@
 // Given the addresses of several members of a cluster it asks another one when
 // one cannot be reached or cannot answer, as long as asking twice does no harm:
 // reading never does, nor does sending a file again, since the same bytes are the
-// same document. What it has written it finds on every member: it keeps the
-// position of its writes and shows it with each request.
+// same document. Every node's response includes all acknowledged changes,
+// or reports that it may not: see [OnBehind] and [Client.RequireCurrent].
 package client
 
 import (
@@ -29,7 +29,6 @@ import (
 	"os"
 	"strconv"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -50,13 +49,13 @@ type Client struct {
 	key   string
 	// Person is who uses a key that several share, so that records can name them.
 	Person string
-	http   *http.Client
+	// RequireCurrent makes a node that may lack acknowledged changes refuse requests, with Unavailable and
+	// doc.DetailBehind. The client then tries its other addresses. Uploads, extraction and backups are never refused.
+	RequireCurrent bool
+	http           *http.Client
 	// patience is how long a member may be silent before the next one is asked:
 	// nothing of a body taken and no answer begun. Only when there is a next one.
 	patience struct{ read, write time.Duration }
-
-	mu       sync.Mutex
-	position doc.Position // of what was written through this client
 }
 
 // timeouts of the connection; how long an answer may take is up to the context.
@@ -203,26 +202,10 @@ func (c *Client) request(ctx context.Context, r request, at int, w *watch) (*htt
 			req.Header.Set("Recto-Person", c.Person)
 		}
 	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.position != (doc.Position{}) {
-		req.Header.Set(positionHeader, c.position.String())
+	if c.RequireCurrent {
+		req.Header.Set(requireCurrentHeader, "true")
 	}
 	return req, nil
-}
-
-// positionHeader carries how far a member was after a write.
-const positionHeader = "Recto-Position"
-
-// keep remembers the position of a write.
-func (c *Client) keep(res *http.Response) {
-	p, err := doc.ParsePosition(res.Header.Get(positionHeader))
-	if err != nil {
-		return // a read, or a node on its own
-	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.position = c.position.Max(p)
 }
 
 // reason is the part of a network error that tells people something.

@@ -42,7 +42,7 @@ func newMember(t *testing.T, answer http.HandlerFunc) *member {
 	m := &member{answer: answer}
 	m.Server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		m.mu.Lock()
-		m.asked = append(m.asked, r.Method+" "+r.Header.Get(positionHeader))
+		m.asked = append(m.asked, r.Method)
 		m.mu.Unlock()
 		m.answer(w, r)
 	}))
@@ -213,30 +213,48 @@ func TestSilentMemberIsLeft(t *testing.T) {
 	}
 }
 
-// What was written through one member is asked for with its position elsewhere.
-func TestPositionIsCarried(t *testing.T) {
-	t.Parallel()
-	position := "7.3"
-	first := newMember(t, func(w http.ResponseWriter, r *http.Request) {
-		w.Header().Set(positionHeader, position)
+// behind responds like a node that cannot catch up.
+func behind(w http.ResponseWriter, r *http.Request) {
+	w.Header().Set(behindHeader, "true")
+	if r.Header.Get(requireCurrentHeader) != "true" {
 		good(w, r)
-	})
-	second := newMember(t, good)
-	c := toMembers(t, first, second)
-	for _, position = range []string{"7.3", "6.4"} {
-		if _, err := c.Retry(t.Context(), "x", "", ""); err != nil {
-			t.Fatal(err)
+		return
+	}
+	w.WriteHeader(http.StatusServiceUnavailable)
+	fmt.Fprintf(w, `{"error":{"code":%q,"detail":%q,"message":"not now"}}`, doc.Unavailable, doc.DetailBehind)
+}
+
+func TestOnBehind_ReportsMarkedResponses(t *testing.T) {
+	t.Parallel()
+	missing := func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set(behindHeader, "true")
+		refuses(http.StatusNotFound, doc.NotFound)(w, r)
+	}
+	for name, tc := range map[string]struct {
+		answer http.HandlerFunc
+		want   int
+	}{"current": {good, 0}, "behind": {behind, 1}, "not found on a node that is behind": {missing, 1}} {
+		calls := 0
+		_, _ = toMembers(t, newMember(t, tc.answer)).Overview(OnBehind(t.Context(), func() { calls++ }))
+		if calls != tc.want {
+			t.Errorf("%s: %d notifications, want %d", name, calls, tc.want)
 		}
 	}
-	first.Close()
-	if _, err := c.Overview(t.Context()); err != nil {
-		t.Fatal(err)
+}
+
+func TestRequireCurrent_TriesTheOtherNodes(t *testing.T) {
+	t.Parallel()
+	ctx := OnBehind(t.Context(), func() { t.Error("a refusal was reported as an outdated response") })
+	lagging, current := newMember(t, behind), newMember(t, good)
+	c := toMembers(t, lagging, current)
+	c.RequireCurrent = true
+	if _, err := c.Retry(ctx, "x", "", ""); err != nil || !slices.Equal(current.asked, []string{http.MethodPost}) {
+		t.Errorf("a refused write: %v, and the next node received %q", err, current.asked)
 	}
-	if want := []string{"POST ", "POST 7.3"}; !slices.Equal(first.asked, want) {
-		t.Errorf("the first was asked %q, want %q", first.asked, want)
-	}
-	if want := []string{"GET 7.4"}; !slices.Equal(second.asked, want) {
-		t.Errorf("the second was asked %q, want %q", second.asked, want)
+	c = toMembers(t, lagging)
+	c.RequireCurrent = true
+	if _, err := c.Overview(ctx); !isRefusedAsBehind(err) {
+		t.Errorf("without a current node: %v", err)
 	}
 }
 

@@ -27,6 +27,9 @@ type Cluster struct {
 	// address founds the cluster, unless it has a token or another node answers.
 	Join  string `toml:"join"`
 	Token string `toml:"token"`
+	// RequireCurrent makes the node respond with 503 while it may lack acknowledged changes, instead of marking its
+	// responses.
+	RequireCurrent bool `toml:"require_current"`
 	// HolderPatience is for tests, see members.Config.
 	HolderPatience time.Duration `toml:"-"`
 }

@@ -58,7 +58,10 @@ type Log interface {
 	Up() bool                            // whether the log accepts appends
 	Applied() uint64                     // last sequence number that this node has applied
 	Reach(context.Context, uint64) error // waits until this node has applied the sequence number
-	Healthy(context.Context) error       // nil if this node can write to the log
+	HasOwnAppends() bool                 // whether this node has applied all that it has appended
+	// ConfirmedEnd returns the end of the log as a majority of its replicas confirms it.
+	ConfirmedEnd(context.Context) (uint64, error)
+	Healthy(context.Context) error // nil if this node can write to the log
 	SetMaxBytes(context.Context, int64) error
 	SetReplicas(ctx context.Context, n int, leaving []string) error
 	Recall(ctx context.Context, seq uint64) error // redelivers messages that consumers may have skipped
@@ -106,6 +109,8 @@ type Appliance struct {
 	// Health returns the latest health report, and Facts this node's own part of the facts behind it. Neither blocks.
 	Health func() health.Report
 	Facts  func() health.NodeFacts
+	// Refresh updates the caches that otherwise follow the shared state in the background.
+	Refresh func(context.Context)
 }
 
 // Members manages this node's membership of the cluster. Its methods are safe for concurrent use. Methods that
@@ -133,6 +138,7 @@ type Members struct {
 	admin        atomic.Pointer[queue.Admin] // administers all brokers; nil until the local broker is up
 	behind       atomic.Pointer[string]      // describes the lag of the local broker's replicas
 	health       brokerHealth
+	reads        readState
 }
 
 // Open joins a cluster if cfg.Join is set, and opens the control plane.
@@ -169,13 +175,14 @@ func (m *Members) Close(ctx context.Context) error {
 }
 
 // StartStatusExchange starts the exchange of status information with the other nodes. It serves the status of this node's
-// components in a, and polls the other nodes for theirs. Calling stop ends the polling.
+// components in a, and polls the other nodes for theirs. It also starts the checks behind CatchUp.
 func (m *Members) StartStatusExchange(a Appliance) (stop func()) {
 	m.appliance = a
+	stopChecks := m.startReadChecks()
 	m.registerPeerRoutes()
 	poller := background.New()
 	poller.Every(pollPeriod, m.pollPeers)
-	return poller.Stop
+	return func() { stopChecks(); poller.Stop() }
 }
 
 // Start starts the background work that manages cluster membership, until stop is called. It watches for nodes

@@ -29,6 +29,8 @@ type vitals struct {
 	Missing []string `json:"missing"`
 	Behind  string   `json:"behind,omitempty"` // describes the lag of the broker's replicas, if any
 	Version string   `json:"version"`
+	// IsCurrent is true if the node's last check of reads succeeded.
+	IsCurrent bool `json:"current,omitempty"`
 	// Workers is the number of documents that the node can process at once.
 	Workers int `json:"workers"`
 	// Busy is the number of workers in use.
@@ -214,9 +216,9 @@ func (m *Members) fetchVitals(ctx context.Context, id string) (peerStatus, error
 
 // localVitals returns this node's current status.
 func (m *Members) localVitals() vitals {
-	missing := m.appliance.Ready.Missing()
+	missing := m.Missing()
 	v := vitals{
-		Ready: len(missing) == 0, Missing: missing, Version: m.cfg.Version,
+		Ready: len(missing) == 0, Missing: missing, Version: m.cfg.Version, IsCurrent: m.isCurrent(),
 		Workers: m.cfg.Workers, Busy: m.appliance.Work.Busy(), Reading: m.appliance.Work.Reading(), Unstored: new(m.ownUnstoredCount()),
 		CertUntil: m.control.Status().CertUntil, IndexSeq: m.appliance.Log.Applied(),
 		Copies: m.copiesView(), Extent: m.appliance.Copies.ReplicationStatus(), LogWorks: m.appliance.Ready.Works(PartLog), LogRoom: m.logCapacity(), Now: time.Now().UTC(),
@@ -242,6 +244,7 @@ func (m *Members) Handle(pattern string, h http.Handler) { m.control.Handle(patt
 func (m *Members) registerPeerRoutes() {
 	m.Handle("/blobs/", m.appliance.Copies.Handler())
 	m.Handle("GET /vitals", http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { Answer(w, m.localVitals()) }))
+	m.Handle("GET "+readIndexPath, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { Answer(w, m.localReadReport(r.Context())) }))
 	m.Handle("POST /reset", http.HandlerFunc(m.serveReset))
 }
 

@@ -182,19 +182,3 @@ func (m *Members) NodeFacts() map[string]health.NodeFacts {
 	}
 	return facts
 }
-
-// Position returns how far this node has applied the log and the shared state.
-func (m *Members) Position() doc.Position {
-	return doc.Position{Log: m.appliance.Log.Applied(), Control: m.control.Status().Applied}
-}
-
-// Reach blocks until this node has caught up with position p in the document log and in the cluster's shared
-// state. If p lies beyond the current end of either, Reach waits only for that end.
-func (m *Members) Reach(ctx context.Context, p doc.Position) error {
-	if p.Control > m.control.Status().Applied {
-		if err := m.control.Barrier(ctx); err != nil {
-			return WrapControlError("catch up with the settings", err)
-		}
-	}
-	return m.appliance.Log.Reach(ctx, p.Log)
-}

@@ -124,7 +124,7 @@ func (s Session) execute(name string, args []string) int {
 		fmt.Fprintln(s.Err, "recto: stopping; interrupt again to exit immediately") // training stops between two steps only
 		stop()
 	})()
-	err := s.command.Run(ctx, s, args)
+	err := s.command.Run(s.warnIfBehind(ctx), s, args)
 	var code ExitCode
 	switch {
 	case errors.As(err, &code):

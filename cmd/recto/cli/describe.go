@@ -14,7 +14,7 @@ type Flag struct {
 	Name        string // without dashes
 	Value       string // placeholder of the value, such as FILE; empty for a boolean flag
 	Description string // includes the default value
-	Remote      bool   // selects the node to connect to: --url, --key, --ca or --data
+	Remote      bool   // configures the connection to a node, as --url does
 }
 
 // Syntax returns the flag as it is typed, such as "--config FILE".
@@ -38,7 +38,7 @@ func (c Command) Flags(sub *Subcommand) []Flag {
 			description += " (default: " + f.DefValue + ")"
 		}
 		// A command that lacks --url or --data defines the others of these flags itself, with its own descriptions.
-		remote := s.run.flags.Lookup("url") != nil && s.run.flags.Lookup("data") != nil && slices.Contains([]string{"url", "key", "ca", "data"}, f.Name)
+		remote := s.run.flags.Lookup("url") != nil && s.run.flags.Lookup("data") != nil && slices.Contains([]string{"url", "key", "ca", "data", requireCurrentFlag}, f.Name)
 		flags = append(flags, Flag{Name: f.Name, Value: strings.ToUpper(value), Description: description, Remote: remote})
 	})
 	return flags

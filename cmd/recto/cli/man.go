@@ -119,7 +119,7 @@ func formatManPage(groups []Group, version string, date time.Time) string {
 		}
 	}
 	p.WriteString(".SH ENVIRONMENT\n")
-	p.item("RECTO_URL, RECTO_KEY, RECTO_CA, RECTO_HOME", "The defaults of --url, --key, --ca and --data.")
+	p.item("RECTO_URL, RECTO_KEY, RECTO_CA, RECTO_HOME, RECTO_REQUIRE_CURRENT", "The defaults of --url, --key, --ca, --data and --require-current.")
 	p.item("RECTO_CONFIG", "The default of --config.")
 	p.item("RECTO_SECTION_KEY", "A key of the configuration file, such as RECTO_LISTEN or RECTO_LOG_LEVEL. A flag overrides the variable, which overrides the file.")
 	p.WriteString(".SH FILES\n")

@@ -1,11 +1,15 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"flag"
+	"fmt"
 	"io/fs"
 	"os"
 	"os/user"
+	"strconv"
+	"sync"
 
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
@@ -14,19 +18,49 @@ import (
 
 // remote holds the command-line flags that select the node to connect to: its URL, an API key, a CA certificate
 // file, and the data folder of a local node.
-type remote struct{ url, key, ca, data string }
+type remote struct {
+	url, key, ca, data string
+	requireCurrent     *bool
+}
 
-// flags defines --url, --key, --ca and --data on fs. These flags select the node to connect to.
+// flags defines --url, --key, --ca and --data, which select the node to connect to, and --require-current on fs.
 func (r *remote) flags(fs *flag.FlagSet) {
 	fs.StringVar(&r.url, "url", os.Getenv("RECTO_URL"), "address of the node, or comma-separated addresses of several nodes to try in turn (default: $RECTO_URL, or else the node of the data folder)")
 	fs.StringVar(&r.key, "key", "", "API key (default: $RECTO_KEY)")
 	fs.StringVar(&r.ca, "ca", os.Getenv("RECTO_CA"), "PEM `file` with the nodes' certificates or their certificate authority (default: $RECTO_CA)")
 	fs.StringVar(&r.data, "data", os.Getenv("RECTO_HOME"), "data `folder` of a node on this machine (default: $RECTO_HOME, ./recto-data or /var/lib/recto)")
+	r.requireCurrent = RequireCurrentFlag(fs)
 }
 
-// client returns an API client for the node at --url. Without a URL, it connects to the node on this machine,
-// using the address and API key stored in that node's data folder.
+const requireCurrentFlag = "require-current"
+
+// RequireCurrentFlag defines --require-current on fs, for client.Client.RequireCurrent.
+func RequireCurrentFlag(fs *flag.FlagSet) *bool {
+	text := os.Getenv("RECTO_REQUIRE_CURRENT")
+	isRequired, err := strconv.ParseBool(text)
+	isRequired = isRequired || err != nil && text != "" // a value such as "yes" must not allow outdated results
+	return fs.Bool(requireCurrentFlag, isRequired, "fail instead of warning if the node may lack recent changes (default: $RECTO_REQUIRE_CURRENT)")
+}
+
+// warnIfBehind returns a context whose requests print one warning if any response may lack recent changes.
+func (s Session) warnIfBehind(ctx context.Context) context.Context {
+	return client.OnBehind(ctx, sync.OnceFunc(func() {
+		_, _ = fmt.Fprintln(s.Err, "recto: warning: the result may be outdated, because the node cannot confirm that it has the latest changes")
+	}))
+}
+
+// client returns an API client that is configured by the flags.
 func (r *remote) client() (*client.Client, error) {
+	c, err := r.connect()
+	if err == nil {
+		c.RequireCurrent = *r.requireCurrent
+	}
+	return c, err
+}
+
+// connect returns an API client for the node at --url. Without a URL, it connects to the node on this machine,
+// using the address and API key stored in that node's data folder.
+func (r *remote) connect() (*client.Client, error) {
 	if r.key == "" {
 		r.key = os.Getenv("RECTO_KEY")
 	}

@@ -81,6 +81,9 @@ const introduction = `Recto extracts and validates data from invoices and other 
 Authenticate with an API key, as "Authorization: Bearer rk_…". Errors have the body Failure. Times are in RFC 3339
 format. Requests with unknown query parameters or JSON properties are rejected.
 
+A response includes every change that was acknowledged before the request began, or has the header
+"Recto-Behind: true". Send "Recto-Require-Current: true" to get 503 with the detail "behind" instead.
+
 Each operation's description ends with the permission that it needs. "public" needs no authentication, "known" any
 role, and "account" a signed-in user.`
 

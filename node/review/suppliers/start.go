@@ -58,6 +58,17 @@ func (b *Service) organisationDigest() (digest string) {
 // Reload applies pending changes of the suppliers and the invoice history without the usual delay.
 func (b *Service) Reload(ctx context.Context) error { return b.reloadSuppliers(ctx) }
 
+// ReloadIfEdited calls Reload if a user has changed the suppliers or the companies since the last reload. It leaves a
+// failure to the background task, which logs it and retries.
+func (b *Service) ReloadIfEdited(ctx context.Context) {
+	version := func(key string) uint64 { _, v, _ := b.cfg.State.Get(stateKind, key); return v }
+	loaded := b.known.Load().source
+	isEdited := loaded.companies != version(keyCompanies) || loaded.suppliers != version(keySuppliers) || loaded.forgotten != version(keyForgottenBuyers)
+	if isEdited && b.loaded.Load() {
+		_ = b.reloadSuppliers(ctx)
+	}
+}
+
 // Close stops the background tasks and waits for them.
 func (b *Service) Close() { b.work.Stop() }
 

@@ -52,6 +52,7 @@ func (q *Queue) AppendBatch(ctx context.Context, recs []doc.Record) ([]uint64, e
 		n := distinct(recs[start:])
 		for i, a := range q.appendDistinct(ctx, recs[start:start+n]) {
 			seqs[start+i] = a.seq
+			q.noteAppended(a.seq)
 			if a.err != nil {
 				errs = append(errs, fmt.Errorf("append %s revision %d: %w", recs[start+i].ID, recs[start+i].Revision, a.err))
 			}
@@ -64,6 +65,15 @@ func (q *Queue) AppendBatch(ctx context.Context, recs []doc.Record) ([]uint64, e
 		}
 	}
 	return seqs, errors.Join(errs...)
+}
+
+// HighestAppended returns the highest sequence number that Append or AppendBatch has returned. It does not block.
+func (q *Queue) HighestAppended() uint64 { return q.highest.Load() }
+
+func (q *Queue) noteAppended(seq uint64) {
+	for old := q.highest.Load(); seq > old && !q.highest.CompareAndSwap(old, seq); {
+		old = q.highest.Load()
+	}
 }
 
 // distinct says how many of recs, from the first, are of different documents: a

@@ -77,7 +77,8 @@ type Queue struct {
 	system  systemConn
 	appends chan *pending
 	unsaved unsavedRequeues
-	silent  atomic.Bool // the last commit was not answered
+	silent  atomic.Bool   // the last commit was not answered
+	highest atomic.Uint64 // see HighestAppended
 	stop    context.CancelFunc
 	stopped context.Context
 	owned   sync.WaitGroup

@@ -50,14 +50,10 @@ func (l *Log) has(id doc.ID) bool {
 	return isAccepted || isIndexed
 }
 
-// confirmedEnd returns the end of the log as a majority of its replicas confirms it. It retries until ctx is done.
+// confirmedEnd is like ConfirmedEnd, but retries until ctx is done.
 func (l *Log) confirmedEnd(ctx context.Context) (end uint64, err error) {
 	for {
-		err = errNotUp
-		if q := l.queue.Load(); q != nil {
-			end, err = q.ConfirmedEnd(ctx)
-		}
-		if err == nil || !background.Sleep(ctx, confirmRetryDelay) {
+		if end, err = l.ConfirmedEnd(ctx); err == nil || !background.Sleep(ctx, confirmRetryDelay) {
 			return end, err
 		}
 	}

@@ -63,24 +63,32 @@ func (l *Log) Depth(ctx context.Context) (map[doc.Priority]int, error) {
 	return q.Depth(ctx)
 }
 
-// Reach blocks until this node has applied the log up to seq, or to its end if that comes first.
+// Reach blocks until this node has indexed the log up to seq, and has notified the Listener of it.
 func (l *Log) Reach(ctx context.Context, seq uint64) error {
-	if seq <= l.index().Applied() {
-		return nil
+	if !l.Up() { // the index may belong to a log that is yet to be repaired
+		return errNotUp
 	}
-	q, err := l.currentQueue()
-	if err != nil {
+	if err := l.Wait(ctx, seq); err != nil {
 		return err
 	}
-	_, last, err := q.Bounds(ctx)
-	if err != nil || last < seq { // a former leader may have responded
-		limited, cancel := context.WithTimeout(ctx, resolveTimeout)
-		defer cancel()
-		if last, err = l.confirmedEnd(limited); err != nil && seq > l.index().Applied() {
-			return err
-		}
+	l.applying.Lock()
+	defer l.applying.Unlock()
+	return nil
+}
+
+// HasOwnAppends reports whether the index is complete and includes every append of this node. It does not block.
+func (l *Log) HasOwnAppends() bool {
+	q := l.queue.Load()
+	return q != nil && l.indexComplete() && q.HighestAppended() <= l.index().Applied()
+}
+
+// ConfirmedEnd returns the end of the log as a majority of its replicas confirms it. Errors: Unavailable.
+func (l *Log) ConfirmedEnd(ctx context.Context) (uint64, error) {
+	q, err := l.currentQueue()
+	if err != nil {
+		return 0, err
 	}
-	return l.Wait(ctx, min(seq, last))
+	return q.ConfirmedEnd(ctx)
 }
 
 // SetMaxBytes limits the size of the log. The limit must fit the smallest disk that holds a replica.

@@ -1,5 +1,6 @@
 // Everything a page does by itself. Each part looks whether the page has
 // something for it and does nothing otherwise; pages work without any of it.
+import { startBehindBanner } from './behind.js';
 import { startTimes } from './times.js';
 import { startMenus } from './menu.js';
 import { startSession } from './session.js';
@@ -16,7 +17,7 @@ import { startMany } from './many.js';
 import { startUndo } from './undo.js';
 
 const parts = { startLive, startTimes, startControls, startDialogs, startUpload, startFilters, startViewer, startKeys, startTarget, startMany, startUndo };
-for (const start of [startSession, startMenus, ...Object.values(parts)]) start();
+for (const start of [startBehindBanner, startSession, startMenus, ...Object.values(parts)]) start();
 const startReview = async () => (await import('./review/desk.js')).startDesk();
 document.addEventListener('recto:editable', async () => {
   delete document.documentElement.dataset.started;

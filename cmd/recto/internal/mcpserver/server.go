@@ -46,6 +46,7 @@ func Serve(ctx context.Context, node *client.Client, options Options, in io.Read
 	protocol := mcp.NewServer(&mcp.Implementation{Name: "recto", Title: "Recto", Version: options.Version}, &mcp.ServerOptions{
 		Instructions: instructions, Capabilities: &mcp.ServerCapabilities{Tools: &mcp.ToolCapabilities{}},
 	})
+	protocol.AddReceivingMiddleware(warnIfBehind)
 	s.addTools(protocol)
 	return protocol.Run(ctx, &mcp.IOTransport{Reader: io.NopCloser(in), Writer: nopCloser{out}})
 }
