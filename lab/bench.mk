@@ -33,6 +33,13 @@ bench-release: build $(LAST_RELEASE_BIN) ## Compare CPU time with the last relea
 	set -o pipefail; RECTO_PREVIOUS=$(PREVIOUS_BIN) RECTO_BIN="$$PWD/$(BIN)" \
 		$(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run TestAgainstRelease -v ./node/e2e | $(CHECK_FLOORS)
 
+READ_SECONDS ?= 2
+.PHONY: bench-reads
+bench-reads: build $(LAST_RELEASE_BIN) ## Compare the rate of concurrent reads on one and three nodes with the last release or PREVIOUS=path/to/recto, in rounds of READ_SECONDS=2
+	@$(GO) build -o $(CACHE)/chaos-run ./lab/chaos/cmd/chaos
+	$(REQUIRE_IDLE)
+	set -o pipefail; $(CACHE)/chaos-run -previous $(PREVIOUS_BIN) -bin $(BIN) -scenario read-rate -round $(READ_SECONDS)s | $(CHECK_FLOORS)
+
 bench-review: test-deps build ## Measure only the time to display the next document in review, over 200 documents (needs an idle machine)
 	$(REQUIRE_IDLE)
 	set -o pipefail; RECTO_BIN="$$PWD/$(BIN)" $(GO) test -tags bench -count=1 -timeout 60m -run 'TestP7' -v ./node/e2e | $(CHECK_FLOORS)

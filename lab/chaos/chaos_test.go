@@ -102,6 +102,24 @@ func TestSeeds(t *testing.T) {
 	}
 }
 
+// TestReads_AreLinearizable corrects and reads documents on all nodes, through pauses and partitions.
+func TestReads_AreLinearizable(t *testing.T) {
+	needsMachines(t)
+	ctx, cancel := context.WithTimeout(t.Context(), deadline.Journey)
+	defer cancel()
+	s, err := chaos.ReadsUnderFaults(ctx, chaos.Config{Volume: volume.Memory, Size: diskSize}, chaos.NewRecto(binary(t)))
+	for _, step := range s.Steps {
+		t.Logf("%s: %s", step.Text, step.Took.Round(100*time.Millisecond))
+	}
+	t.Logf("%+v", s.Reads)
+	if err != nil || s.Error != "" || len(s.Violations) > 0 {
+		t.Fatalf("%v\n%s\n%v", err, s.Error, s.Violations)
+	}
+	if s.Reads.StaleIfUnmarked == 0 {
+		t.Error("the history is linearizable even with the marked reads, so the faults have tested nothing")
+	}
+}
+
 // TestPlainJetStream_LosesAtPowerLoss shows that the harness finds loss where
 // there is some: JetStream with default settings acknowledges before it syncs.
 func TestPlainJetStream_LosesAtPowerLoss(t *testing.T) {

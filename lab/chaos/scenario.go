@@ -31,6 +31,7 @@ type Story struct {
 	Settled    time.Duration       `json:"settled"` // from the end of the load until everything was judged
 	Violations []history.Violation `json:"violations"`
 	Requests   *ModelRequests      `json:"model_requests,omitempty"`
+	Reads      *ReadCounts         `json:"reads,omitempty"`
 	Exported   int                 `json:"exported_invoices,omitempty"`
 	Error      string              `json:"error,omitempty"`
 }

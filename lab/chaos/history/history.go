@@ -75,6 +75,7 @@ const (
 	Revived   Kind = "revived"   // a node shows more of an erased document than its tombstone
 	Residue   Kind = "residue"   // a disk holds more of an erased document than its tombstone
 	Stuck     Kind = "stuck"     // enough members were there, and they did not go on
+	Stale     Kind = "stale"     // an unmarked read lacks a change that was acknowledged or read before it
 	Refused   Kind = "refused"   // a member never came back, or could not be asked at the end
 )
 

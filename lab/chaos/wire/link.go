@@ -3,6 +3,7 @@
 package wire
 
 import (
+	"encoding/binary"
 	"math/rand/v2"
 	"net/netip"
 	"os"
@@ -96,7 +97,7 @@ func (w *pipe) send(packet []byte) {
 	w.mu.Lock()
 	l := w.link
 	switch {
-	case l.Cut, l.Loss > 0 && w.random.Float64() < l.Loss, len(w.held) >= maxHeld:
+	case l.Cut, l.CutPort != 0 && usesPort(packet, l.CutPort), l.Loss > 0 && w.random.Float64() < l.Loss, len(w.held) >= maxHeld:
 		w.count.Lost++
 		w.mu.Unlock()
 		return
@@ -110,6 +111,12 @@ func (w *pipe) send(packet []byte) {
 	w.count.Passed++
 	w.mu.Unlock()
 	_, _ = w.to.dev.Write(packet) // a full device loses it, as networks do
+}
+
+// usesPort reports whether an IPv4 packet of TCP or UDP has port as its source or destination.
+func usesPort(packet []byte, port uint16) bool {
+	ports := packet[min(len(packet), 4*int(packet[0]&0x0f)):]
+	return len(ports) >= 4 && (binary.BigEndian.Uint16(ports) == port || binary.BigEndian.Uint16(ports[2:]) == port)
 }
 
 func (w *pipe) nudge() {

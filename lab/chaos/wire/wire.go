@@ -44,6 +44,8 @@ type Link struct {
 	Stall bool          `json:"stall,omitempty"` // they wait until the link is set again
 	Delay time.Duration `json:"delay,omitempty"` // each takes so much longer; their order is kept
 	Loss  float64       `json:"loss,omitempty"`  // this share of them vanishes, 0..1
+
+	CutPort uint16 `json:"cut_port,omitempty"` // the packets from or to this port vanish
 }
 
 // Net is a network. All methods may be called from many goroutines.

@@ -50,6 +50,7 @@ func run(ctx context.Context) error {
 	previous := flag.String("previous", "", "instead of seeds: upgrade nodes under load from this release to -bin; -scenario selects one run")
 	mb := flag.Int64("mb", 64, "of the scenario safe: megabytes of documents that the first box has before the others come")
 	kills := flag.Int("kills", 50, "of the scenario failover")
+	round := flag.Duration("round", 2*time.Second, "duration of each measurement of -scenario read-rate, which compares -bin with -previous")
 	flag.Parse()
 
 	abs := ""
@@ -80,6 +81,9 @@ func run(ctx context.Context) error {
 			return err
 		}
 	}
+	if *named == "read-rate" {
+		return compareReadRates(ctx, *previous, abs, *round)
+	}
 	if *previous != "" {
 		return runUpgrade(ctx, *previous, abs, *named, *out, k.Config)
 	}
@@ -89,8 +93,13 @@ func run(ctx context.Context) error {
 		}
 		return runScenario(ctx, *named, abs, *out, *kills, k.Config)
 	}
-	if *out != "" {
-		f, err := os.OpenFile(filepath.Join(*out, *system+".jsonl"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o644)
+	return runCampaign(ctx, k, *system, *out)
+}
+
+// runCampaign runs the seeds of k, prints the summary, and appends the reports to a file in the folder out, if set.
+func runCampaign(ctx context.Context, k chaos.Campaign, system, out string) error {
+	if out != "" {
+		f, err := os.OpenFile(filepath.Join(out, system+".jsonl"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o644)
 		if err != nil {
 			return err
 		}
@@ -106,7 +115,7 @@ func run(ctx context.Context) error {
 	if err == nil {
 		err = e
 	}
-	if err == nil && *system == "recto" && (s.Broken > 0 || s.Failed > 0) {
+	if err == nil && system == "recto" && (s.Broken > 0 || s.Failed > 0) {
 		err = fmt.Errorf("%d of %d runs broke a promise, %d gave no verdict: seeds %v", s.Broken, s.Runs, s.Failed, s.Bad)
 	}
 	return err

@@ -47,8 +47,8 @@ func runScenario(ctx context.Context, name, bin, out string, kills int, cfg chao
 	return errors.Join(err, writeReport(result, name, out))
 }
 
-// runUpgrade runs the scenarios that upgrade nodes under load from the released binary previous to bin: "rolling", which
-// needs no language model, and chaos.ModelUpgrades. If only is not empty, it names the one scenario to run.
+// runUpgrade runs the scenarios that upgrade nodes under load from the released binary previous to bin: "rolling" and
+// "reads", which need no language model, and chaos.ModelUpgrades. If only is not empty, it names the one scenario to run.
 func runUpgrade(ctx context.Context, previous, bin, only, out string, cfg chaos.Config) (failed error) {
 	previous, err := filepath.Abs(previous)
 	if err != nil {
@@ -66,6 +66,7 @@ func runUpgrade(ctx context.Context, previous, bin, only, out string, cfg chaos.
 		r.MixedReleases = true
 		return chaos.Rolling(ctx, cfg, r, bin, 0)
 	})
+	run("reads", func() (chaos.Story, error) { return chaos.ReadsBesideRelease(ctx, cfg, previous, bin) })
 	for _, u := range chaos.ModelUpgrades() {
 		run(u.Name, func() (chaos.Story, error) { return u.Run(ctx, cfg, previous, bin) })
 	}
@@ -73,6 +74,26 @@ func runUpgrade(ctx context.Context, previous, bin, only, out string, cfg chaos.
 		return fmt.Errorf("there is no upgrade scenario %q; choose one of %s", only, strings.Join(names, ", "))
 	}
 	return errors.Join(failed, ctx.Err())
+}
+
+// compareReadRates prints the rate at which bin serves concurrent reads, as a multiple of the rate of previous.
+func compareReadRates(ctx context.Context, previous, bin string, round time.Duration) error {
+	if previous == "" {
+		return errors.New("the scenario read-rate needs -previous")
+	}
+	previous, err := filepath.Abs(previous)
+	if err != nil {
+		return err
+	}
+	for _, nodes := range []int{1, 3} {
+		rates, err := chaos.MeasureReadRates(ctx, previous, bin, nodes, round)
+		if err != nil {
+			return err
+		}
+		fmt.Printf("nodes: %d; reads a second: %.0f, and %.0f with the previous release; ratios of the rounds: %.2f\n", nodes, rates.Current, rates.Previous, rates.Ratios)
+		fmt.Printf("figure: reads/nodes:%d/rate-ratio %.2f\n", nodes, rates.Ratios[len(rates.Ratios)/2])
+	}
+	return nil
 }
 
 // failureOf returns an error if a step of the scenario failed, or if the cluster lost or changed a document.
