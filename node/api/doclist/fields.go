@@ -34,7 +34,7 @@ func (b Builder) ShowFields(table *ui.DocumentTable, entries []listing.Entry, fi
 		if err != nil && doc.CodeOf(err) != doc.NotFound { // NotFound: the document has just left the user's scope
 			return err
 		}
-		row.Values = fieldValues(columns, rec.Result)
+		row.Values = fieldValues(columns, rec.WithDocumentCurrency().Result)
 	}
 	return nil
 }

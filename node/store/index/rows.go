@@ -48,6 +48,7 @@ func encodeRow(r doc.Record, use listing.ModelUse) ([]byte, error) {
 
 // encodeSummary returns the JSON summary in the row of a document.
 func encodeSummary(r doc.Record, use listing.ModelUse) ([]byte, error) {
+	r = r.WithDocumentCurrency()
 	details, shown := listing.DetailsOf(r), summarize(r)
 	if r.Result != nil {
 		details.Effort = details.WithModelUse(use)

@@ -21,8 +21,8 @@ import (
 // the indexes are valid is stored.
 var (
 	bucketSortKeys = []byte("sortkeys")
-	// keySortKeys differs from the key of 0.10.0, whose rows lack the party, number and date of most types.
-	keySortKeys = []byte("sortkeys-2")
+	// keySortKeys differs from the keys of earlier releases, whose rows upgradeRows must examine.
+	keySortKeys = []byte("sortkeys-3")
 	sortIndexes = []sortIndex{
 		{doc.ByAmount, 'a'}, {listing.ByDue, 'd'}, {doc.ByIssued, 'i'}, {listing.ByNumber, 'n'}, {bySignedAmount, 's'}, {doc.LeastSure, 'u'}, {doc.ByVendor, 'v'},
 	}

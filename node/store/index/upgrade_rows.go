@@ -13,8 +13,8 @@ import (
 // upgradeBatchRows is the number of rows that upgradeRows examines per transaction.
 const upgradeBatchRows = 5000
 
-// upgradeRows adds listing.Details and the facts of all types to the rows that an earlier version wrote, and recounts
-// the containers. It can be interrupted and repeated.
+// upgradeRows adds listing.Details, the facts of all types and corrected currencies to the rows that an earlier version
+// wrote, and recounts the containers. It can be interrupted and repeated.
 func upgradeRows(b *bbolt.DB, d *DB) error {
 	var containers uint64
 	for from := []byte{}; from != nil; {
@@ -24,7 +24,7 @@ func upgradeRows(b *bbolt.DB, d *DB) error {
 			k, v := c.Seek(from)
 			for n := 0; k != nil && n < upgradeBatchRows; n++ {
 				r, err := decodeRow(v)
-				if err == nil && (!bytes.Contains(r.summary, statusMark) || mayLackFacts(r)) {
+				if err == nil && (!bytes.Contains(r.summary, statusMark) || mayLackFacts(r) || mayHaveFormerCurrency(r)) {
 					r.summary, err = currentSummary(tx, d, doc.ID(k[8:]))
 					upgraded[string(k)] = r.encode()
 				}
@@ -54,6 +54,16 @@ func upgradeRows(b *bbolt.DB, d *DB) error {
 func mayLackFacts(r row) bool {
 	f, ok := decodeFacts(r.summary)
 	return ok && string(r.kind) != doc.TypeBooked && (f.Vendor == "" || f.Number == "" || f.Issued == "")
+}
+
+// mayHaveFormerCurrency reports whether the headline of a row may have another currency than its document.
+func mayHaveFormerCurrency(r row) bool {
+	f, _ := decodeFacts(r.summary)
+	if f.Currency != "" && !bytes.Contains(r.summary, []byte(" "+f.Currency+`"`)) {
+		return true
+	}
+	// The facts of another type may have their currency from an amount.
+	return string(r.kind) != doc.TypeBooked && bytes.Contains(r.summary, []byte(`"reviewed":true`))
 }
 
 // currentSummary returns the JSON summary of an indexed document as this version writes it.

@@ -47,3 +47,36 @@ func TestUpgrade_AddsFactsOfOtherTypes(t *testing.T) {
 		t.Errorf("an invoice with the same number has the duplicates %+v, %v", found, err)
 	}
 }
+
+// Release 0.14.0 indexed an amount in the currency with which it was read.
+func TestUpgrade_AppliesACorrectedCurrency(t *testing.T) {
+	t.Parallel()
+	invoice := done(t, record(1), noon, doc.Field{Name: "currency", Type: doc.Currency, Value: "CAD", Source: doc.FromPerson},
+		doc.Field{Name: "gross_total", Type: doc.Money, Value: "108.00", Currency: "USD", Raw: "$108.00"})
+	invoice.Result.Type = doc.TypeBooked
+	path := filepath.Join(t.TempDir(), "cache.db")
+	d, err := Open(path, cache.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	applyRecords(t, d.Index(), []doc.Record{invoice})
+	err = d.Update(func(tx *bbolt.Tx) error {
+		rows, meta := tx.Bucket(bucketRows), tx.Bucket(bucketMeta)
+		r, err := decodeRow(rows.Get(rowKey(invoice)))
+		if !bytes.Contains(r.summary, []byte("108.00 CAD")) {
+			t.Errorf("a new row is %s", r.summary)
+		}
+		r.summary = bytes.Replace(r.summary, []byte("108.00 CAD"), []byte("108.00 USD"), 1)
+		return errors.Join(err, rows.Put(rowKey(invoice), r.encode()), meta.Delete(keySortKeys), putUint(meta, []byte("sortkeys-2"), 1))
+	})
+	if err := errors.Join(err, d.Close()); err != nil {
+		t.Fatal(err)
+	}
+	if d, err = Open(path, cache.Options{}); err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = d.Close() }()
+	if list, err := d.Index().List(doc.Query{}); err != nil || len(list.Documents) != 1 || list.Documents[0].Headline != "108.00 CAD" {
+		t.Errorf("the list is %+v, %v", list.Documents, err)
+	}
+}
