@@ -15,8 +15,9 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// printFields prints extracted fields as aligned text. Each line has a field's name, value, confidence, source and
-// page number. A table field is printed row by row.
+// printFields prints extracted fields as aligned text. Each line has a field's name, value, source and page number,
+// and a tick if the value is verified. It omits the confidence, which does not decide that. A table field is printed
+// row by row.
 func printFields(w io.Writer, fields []doc.Field) {
 	width := 4
 	for _, f := range fields {
@@ -45,10 +46,10 @@ func printFields(w io.Writer, fields []doc.Field) {
 			where += ", confirmed by an LLM"
 		}
 		mark := " "
-		if f.Accepted {
+		if f.IsVerified() {
 			mark = "✓"
 		}
-		terminal.Fprintf(w, "%s %-*s  %-44s %5.1f %%  %s\n", mark, width, f.Name, cli.Clip(text, 44), f.Confidence*100, where)
+		terminal.Fprintf(w, "%s %-*s  %-44s  %s\n", mark, width, f.Name, cli.Clip(text, 44), where)
 	}
 }
 

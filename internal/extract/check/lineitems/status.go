@@ -67,7 +67,7 @@ func Describe(s doc.LineItemStatus) string {
 	case !s.IsIncomplete():
 		return ""
 	case s == doc.LineItemsMissing:
-		return "the line items are incomplete: no rows were found"
+		return "no line items were found; the document may print none"
 	case s == doc.LineItemsUnbalanced:
 		return "the line items are incomplete: no total confirms their amounts"
 	}

@@ -15,8 +15,10 @@ type MissingEvidence struct {
 // missingSentences describes the evidence that would accept each kind of value. The cross-checks that they summarise are
 // in package find/fields.
 var missingSentences = map[string]string{
-	"missing_layout": "Missing: two approved documents in this layout that have the value in the same place and format. " +
+	"missing_layout": "Missing: agreement with the approved documents in this layout, too few of which show the value in this place and format. " +
 		"Check the value against the page, and approve the document.",
+	"missing_optional": "Missing: a reviewer's check, because approved documents confirm only the fields that are required for automatic approval. " +
+		"Check the value against the page.",
 	"missing_total": "Missing: amounts that add up to this total, or its repetition as the amount to pay, without a competing total. " +
 		"Check that this is the final amount, including tax.",
 	"missing_amount": "Missing: a sum that links this amount to a confirmed total. " +
@@ -51,6 +53,9 @@ func ExplainMissing(t doc.Type, f doc.Field, byLayout bool) *MissingEvidence {
 	}
 	spec, _ := t.Field(f.Name)
 	key := "missing_" + missingKind(spec, f, byLayout)
+	if key == "missing_layout" && !t.RequiresVerified(f.Name) {
+		key = "missing_optional"
+	}
 	return &MissingEvidence{Key: key, Text: missingSentences[key]}
 }
 
