@@ -6,7 +6,7 @@ import "strings"
 type Explanation struct {
 	Name, Kind    string // of the field
 	Verified      bool   // accepted, and not only because the document was approved
-	Approved      bool   // a reviewer was asked to check the value, and approved the document
+	Approved      bool   // a reviewer was shown the value, and approved the document
 	Confidence    float64
 	Rule          string // the rule that decided, or the evidence that is missing: a key below "evidence" in the messages
 	Candidates    []Candidate

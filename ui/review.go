@@ -71,6 +71,7 @@ type Review struct {
 	Proposed []int    // pages on which other documents may begin
 	Holds    []Hold   // the holds that have no other question on the page
 	Notes    []string // notes about the file that need no action
+	Answered []string // the warnings whose questions reviewers have answered
 
 	Calculation *Calculation // nil unless the document is an invoice
 	// PreviewInputs names the fields and tables whose changes need a new preview.

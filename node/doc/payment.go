@@ -1,6 +1,9 @@
 package doc
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // PaymentMethod is the way in which an invoice is settled.
 type PaymentMethod string
@@ -56,16 +59,36 @@ func (p PaymentInstruction) TransferAmount() string {
 	return p.Amount
 }
 
-// withoutUnverified returns p without the members that it has copied from an unverified one of fs.
-func (p PaymentInstruction) withoutUnverified(fs []Field) PaymentInstruction {
-	omit := func(name string, member *string, fields ...string) {
-		isSource := func(f Field) bool { return f.isUnverified() && f.Value == *member && slices.Contains(fields, f.Name) }
-		if slices.ContainsFunc(fs, isSource) {
-			*member, p.Unverified = "", append(slices.Clip(p.Unverified), name)
+// SourceField returns the name of the field of r from which p has a member, or "" if there is none. member is a JSON
+// name: amount, currency, due_date or account.
+func (p PaymentInstruction) SourceField(r *Result, member string) string {
+	var names []string
+	switch member {
+	case "amount":
+		names = slices.Concat([]string{"due_total", "prepaid_total"}, grossNames)
+	case "currency":
+		names = currencyNames
+	case "due_date":
+		names = dueNames
+	case "account":
+		names = slices.DeleteFunc([]string{"iban", "account_number"}, func(name string) bool {
+			return !slices.Contains(r.Values(name), p.Account)
+		})
+	}
+	return cmp.Or(r.firstValue(names), &Field{}).Name
+}
+
+// WithoutUnverified returns p, the instruction of r, without the members whose source fields are unverified. It adds
+// their names to Unverified.
+func (p PaymentInstruction) WithoutUnverified(r *Result) PaymentInstruction {
+	omit := func(member string, value *string) {
+		if f := r.Field(p.SourceField(r, member)); *value != "" && f != nil && f.isUnverified() {
+			*value, p.Unverified = "", append(slices.Clip(p.Unverified), member)
 		}
 	}
-	omit("currency", &p.Currency, currencyNames...)
-	omit("due_date", &p.DueDate, dueNames...)
-	omit("account", &p.Account, "iban", "account_number")
+	omit("amount", &p.Amount)
+	omit("currency", &p.Currency)
+	omit("due_date", &p.DueDate)
+	omit("account", &p.Account)
 	return p
 }

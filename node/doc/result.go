@@ -38,7 +38,8 @@ type Field struct {
 	// Before is the confidence before this site's reviews moved it; 0: they did not.
 	Before   float64 `json:"confidence_before,omitempty"`
 	Accepted bool    `json:"accepted"`
-	// Passed says that the value is accepted only since somebody approved its document: nobody looked at it.
+	// Passed reports that the value no longer holds its document, which was approved, but is still unverified. Outputs
+	// clear Passed if the approval has verified the value; see [Review.Verified].
 	Passed       bool          `json:"passed,omitempty"`
 	Page         int           `json:"page,omitempty"` // 1 for the first; 0 when it stands on no page (XML)
 	Box          *Box          `json:"box,omitempty"`  // nil when it stands on no page

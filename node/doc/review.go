@@ -36,7 +36,8 @@ type Correction struct {
 	// Seen names the fields that the reviewer checked one by one, besides the corrected fields. Only these
 	// measure accuracy. If Seen is nil, an approval counts the unverified fields as checked, except for optional
 	// ones that fail a check. An approval also confirms the other required values (see [Review.Confirmed]), unless it
-	// comes from an API key that sets Seen. The other unverified values stay unverified.
+	// comes from an API key that sets Seen. Every approval of an opened document verifies its payment instruction. The
+	// other unverified values stay unverified.
 	Seen []string `json:"seen,omitempty"`
 	// Places says where values stand by name, as the person pointed at them; left out: where the
 	// pages have them.
@@ -73,6 +74,10 @@ type Review struct {
 	// Confirmed names the fields of Approved that were shown to the reviewer who approved the document. Supplier
 	// memory learns their values, but they do not count towards calibration or accuracy.
 	Confirmed []string `json:"confirmed,omitempty"`
+	// Verified holds the values that an approver was shown, by field name; a table has an empty entry. They count as
+	// verified while the document is done and the values are unchanged, and teach nothing. Verified is nil in stored
+	// reviews of releases up to 0.14.0.
+	Verified map[string]string `json:"verified,omitzero"`
 	// Unfound names labels that do not stand on the document: their values are
 	// used, and nothing is learned from them.
 	Unfound []string `json:"unfound,omitempty"`

@@ -5,9 +5,24 @@ import (
 	"slices"
 )
 
-// UnverifiedFields returns, in field order, the names of the unverified values: those neither accepted automatically nor
-// confirmed by a person. A table cell is named with its zero-based row, as in items[2].unit_price. If a table
-// itself is listed, it may have missing or spurious rows.
+// CheckUnchecked is the entry in [Field.Checks] of a value that cannot be checked against the page.
+const CheckUnchecked = "unchecked"
+
+// IsVerified reports whether f was accepted on its own evidence, or a reviewer entered, checked or was shown and approved
+// it. It is the only definition of "verified": such a value has the status [ValueConfirmed], and
+// [Result.UnverifiedFields] names all others. A structured value is unverified while one of its parts is in question.
+func (f Field) IsVerified() bool {
+	if f.Source == FromPerson {
+		return f.Accepted || len(f.FailedChecks) == 0 // an entered bank account may still be in question
+	}
+	return f.Accepted && !f.Passed && !slices.ContainsFunc(f.Parts, func(part Field) bool {
+		return !part.Accepted && (len(part.FailedChecks) > 0 || slices.Contains(part.Checks, CheckUnchecked))
+	})
+}
+
+// UnverifiedFields returns, in field order, the names of the values that are not verified; see [Field.IsVerified]. A
+// table cell is named with its zero-based row, as in items[2].unit_price. If a table itself is listed, it may have
+// missing or spurious rows. A repeated field is listed if any of its values is unverified.
 func (r Result) UnverifiedFields() []string {
 	out, named, rows := []string{}, map[string]bool{}, map[string]int{}
 	for _, f := range r.Fields {
@@ -30,7 +45,7 @@ func (r Result) UnverifiedFields() []string {
 // and so are the totals if any amount is unverified. The copy lacks what other models of a route have read.
 func (r Result) WithoutUnverified() Result {
 	if r.Payment != nil {
-		r.Payment = new(r.Payment.withoutUnverified(r.Fields))
+		r.Payment = new(r.Payment.WithoutUnverified(&r))
 	}
 	if slices.ContainsFunc(r.Fields, func(f Field) bool { return f.Type == Money && f.isUnverified() }) {
 		r.Totals = nil
@@ -55,9 +70,5 @@ func (f *Field) removeOffers() {
 	f.Alternatives = slices.DeleteFunc(slices.Clone(f.Alternatives), func(a Alternative) bool { return a.Model != "" })
 }
 
-// isUnverified reports whether the field has an extracted value that nothing has verified. A value is verified if
-// a person supplied it, or if it was accepted on its own evidence. A value that was accepted only because its
-// whole document was approved (Passed) is unverified. An empty field yields false.
-func (f Field) isUnverified() bool {
-	return (!f.Accepted || f.Passed) && f.Source != FromPerson && (f.Value != "" || len(f.Rows) > 0)
-}
+// isUnverified reports whether f has a value that is not verified. An empty field yields false.
+func (f Field) isUnverified() bool { return !f.IsVerified() && (f.Value != "" || len(f.Rows) > 0) }

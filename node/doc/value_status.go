@@ -5,7 +5,7 @@ type ValueStatus string
 
 // The statuses of a value.
 const (
-	// ValueConfirmed is the status of an accepted value: a reviewer, an exact source or an independent check confirms it.
+	// ValueConfirmed is the status of a verified value, and of no other; see [Field.IsVerified].
 	ValueConfirmed ValueStatus = "confirmed"
 	// ValuePrinted is the status of a value that the page prints. Nothing confirms that it is the one that was asked for.
 	ValuePrinted ValueStatus = "printed"

@@ -172,7 +172,7 @@ func WithModelValues(a induction.Answer) induction.Answer {
 // hasGuessedDate reports whether f is or contains a date for which neither the page nor the model has decided the order
 // of day and month.
 func hasGuessedDate(f doc.Field) bool {
-	return f.Type == doc.Date && accept.Has(f, accept.TwoReadings) && accept.StatusOf(f) == doc.ValueDisputed ||
+	return f.Type == doc.Date && !f.Accepted && accept.Has(f, accept.TwoReadings) && accept.StatusOf(f) == doc.ValueDisputed ||
 		slices.ContainsFunc(slices.Concat(f.Rows...), hasGuessedDate)
 }
 

@@ -29,7 +29,7 @@ const checkVendor = "vendor"
 // its canonical one. The revision is in review until its state is decided. Errors: Conflict (not read yet, or another revision is newer
 // than the one the person saw), Invalid (unknown field, a value of another form).
 func Correct(rec doc.Record, t doc.Type, reading doc.Reading, c doc.Correction, by string, at time.Time) (doc.Record, error) {
-	return edit{c, rec, rec}.apply(t, reading, by, at)
+	return edit{Correction: c, seen: rec, base: rec}.apply(t, reading, by, at)
 }
 
 // apply is Correct for the base of e.
@@ -39,6 +39,7 @@ func (e edit) apply(t doc.Type, reading doc.Reading, by string, at time.Time) (d
 		return doc.Record{}, notProcessedError(rec)
 	}
 	rec = derive.Repair(t, rec)
+	shown := derive.ShownValues(t, rec)
 	reading.Pages = new(layout.Analysis).Attach(reading.Pages) // shared by the readers below
 	finder := fields.NewFinder(reading, t)
 	hints := inputHints(*rec.Result, t, c, finder.Hints())
@@ -85,6 +86,7 @@ func (e edit) apply(t doc.Type, reading doc.Reading, by string, at time.Time) (d
 		return doc.Record{}, err
 	}
 	next.Result, next.Review, next.Once = &result, &review, c.Once
+	review.Verified = over(shown, e.shownValues(t, next, scope))
 	removeDecidedOffers(&next)
 	askAboutCorrection(rec.Result, &next, t, labels)
 	payment.Update(&next)
@@ -189,11 +191,12 @@ func unfound(fs []doc.Field, labels map[string]string) []string {
 	return out
 }
 
-// updateNotFoundWarnings gives r one warning for each value that a reviewer entered and that is not on the pages.
+// updateNotFoundWarnings gives r one warning for each value that a reviewer entered and that is not on the pages. A
+// currency gets none: pages seldom print its code, and it is learned for the supplier all the same.
 func updateNotFoundWarnings(r *doc.Result) {
 	warnings := slices.DeleteFunc(r.AllWarnings(), func(w doc.Warning) bool { return w.Code == doc.WarnValueNotFound })
 	for _, f := range r.Fields {
-		if slices.Contains(f.Checks, checkUnfound) {
+		if slices.Contains(f.Checks, checkUnfound) && f.Type != doc.Currency {
 			warnings = append(warnings, doc.NewWarning(doc.WarnValueNotFound, f.Name))
 		}
 	}

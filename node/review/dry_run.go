@@ -36,5 +36,5 @@ func (s *Service) DryRun(ctx context.Context, id doc.ID, c doc.Correction, by st
 		return DryRun{}, err
 	}
 	after, err := Correct(rec, t, words, c, by, time.Now().UTC())
-	return DryRun{Type: t, Before: derive.Repair(t, rec), After: after}, err
+	return DryRun{Type: t, Before: derive.ForDisplay(t, rec), After: derive.ForDisplay(t, after)}, err
 }

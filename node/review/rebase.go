@@ -23,6 +23,8 @@ type edit struct {
 	doc.Correction
 	seen doc.Record // the revision that the reviewer saw
 	base doc.Record // the revision that is corrected; it differs from seen only after a late answer
+
+	isBulk bool // the approver has not opened the document
 }
 
 // isLate reports whether a language model has changed the document since the reviewer saw it.

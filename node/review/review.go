@@ -129,7 +129,7 @@ func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	if err != nil {
 		return doc.Record{}, err
 	}
-	e := edit{c, seen, current}
+	e := edit{Correction: c, seen: seen, base: current, isBulk: bulk != nil}
 	if e.isLate() && bulk != nil {
 		return doc.Record{}, changedError(current)
 	}

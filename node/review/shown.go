@@ -1,16 +1,36 @@
 package review
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/derive"
 )
 
 // confirmsShownValues reports whether the correction c, which produced the revision next, confirms the required
 // values that it does not name. Every approval does, unless a program states exactly which fields were checked.
 func confirmsShownValues(c doc.Correction, next doc.Record) bool {
 	return c.Approve && (c.Seen == nil || next.IsByPerson())
+}
+
+// shownValues returns the values of next, of type t, that e verifies by approving them. These are the payment instruction
+// and, unless a program states what was checked, the values about which the approver was asked. A bulk approval verifies
+// none; for the grid, see markSeenInGrid.
+func (e edit) shownValues(t doc.Type, next doc.Record, scope reviewScope) map[string]string {
+	if !e.Approve || e.isBulk {
+		return nil
+	}
+	shown := derive.ShownPayment(e.seen.Result, next.Result)
+	for _, f := range next.Result.Fields {
+		isAsked := f.Passed && confirmsShownValues(e.Correction, next) && slices.Contains(scope.asked, f.Name)
+		if isAsked && (f.Type != doc.Table || derive.ShowsRows(t, f)) {
+			shown[f.Name] = doc.JoinValues(next.Result.Values(f.Name))
+		}
+	}
+	maps.DeleteFunc(shown, func(name, _ string) bool { return slices.Contains(scope.unseen, name) })
+	return shown
 }
 
 // confirmShownValues marks the values that are required for automatic approval as confirmed, in the approved

@@ -40,6 +40,7 @@ func updateToType(
 	if before.Review != nil && before.Review.Type == t.Name {
 		u.review = *before.Review
 		u.review.Labels, u.review.Approved = maps.Clone(u.review.Labels), maps.Clone(u.review.Approved)
+		u.review.Verified = maps.Clone(u.review.Verified)
 		before.Review = &u.review
 	}
 	u.result.Fields, u.result.Added = nil, nil
@@ -119,6 +120,7 @@ func (u *typeUpdate) wasAnswered() bool { return u.extracted.Usage.Questions > 0
 func (u *typeUpdate) forget(name string) {
 	delete(u.review.Labels, name)
 	delete(u.review.Approved, name)
+	delete(u.review.Verified, name)
 }
 
 func (u *typeUpdate) markAdded(field, column string, needsReview bool) {

@@ -64,7 +64,7 @@ func (p *TypePage) readRow(r *api.Request, t doc.Type, listed ui.Row) (ui.GridRo
 	}
 	var result *doc.Result
 	if rec.Result != nil && rec.Result.Type == t.Name {
-		result = derive.Repair(t, rec).Result
+		result = derive.ForDisplay(t, rec).Result
 		r.AuditViews(rec.ID)
 	}
 	row := docgrid.Row(t, listed.ID, rec.Name, result)

@@ -37,7 +37,7 @@ func (b *viewBuilder) valueView(key string, field doc.Field, spec doc.FieldSpec)
 			value.Others = append(value.Others, a.Value)
 		}
 	}
-	value.Unverified = !field.Accepted || field.Passed
+	value.Unverified = !field.IsVerified()
 	b.addBox(key, value.Title, field, false)
 	return value
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/derive"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -46,13 +47,14 @@ func TestView_ApprovedValues(t *testing.T) {
 	rec := permit(doc.StateDone,
 		doc.Field{Name: "zone", Value: "C", Accepted: true, Passed: true}, doc.Field{Name: "number", Value: "7", Accepted: true, Passed: true},
 		doc.Field{Name: "fees", Type: doc.Table, Accepted: true, Passed: true, Rows: [][]doc.Field{{{Name: "amount", Value: "1.00"}}}})
-	rec.Review = &doc.Review{Approved: map[string]string{"zone": "C", "number": "7"}, Confirmed: []string{"number"}}
-	view := reviewView(rec, permitType("number", "fees"), nil)
+	rec.Review = &doc.Review{Type: "permit", Approved: map[string]string{"zone": "C", "number": "7"}, Confirmed: []string{"number"}}
+	docType := permitType("number", "fees")
+	view := reviewView(derive.ForDisplay(docType, rec), docType, nil)
 	if got := grouped(view, true); !slices.Equal(got, []string{"zone"}) || view.Tables[0].Doubt || !view.Groups[0].Values[1].Explanation.Approved {
 		t.Errorf("unverified: %q; the table: %v", got, view.Tables[0].Doubt)
 	}
 	rec.Review.Confirmed = nil // as after a bulk approval
-	view = reviewView(rec, permitType("number", "fees"), nil)
+	view = reviewView(derive.ForDisplay(docType, rec), docType, nil)
 	if got := grouped(view, true); len(got) != 2 || !view.Tables[0].Doubt {
 		t.Errorf("after a bulk approval, unverified: %q; the table: %v", got, view.Tables[0].Doubt)
 	}
@@ -62,7 +64,7 @@ func TestExplanation_LayoutVerdictReplacesPartialChecks(t *testing.T) {
 	t.Parallel()
 	field := doc.Field{Name: "number", Value: "7", Checks: []string{accept.FoundOnPage, sameFormCheck}}
 	accept.Record(&field, accept.LayoutDiffers)
-	x := explanationView(permitType(), field, false)
+	x := explanationView(permitType(), field)
 	has := func(key string) bool {
 		return slices.ContainsFunc(x.Findings, func(f ui.Evidence) bool { return f.Key == key })
 	}

@@ -80,7 +80,7 @@ func (h Handlers) documentView(r *api.Request, rec doc.Record, editable bool) (u
 		docType = doc.Type{Name: rec.Kind(), OpenKeys: true} // deleted or not yet known; still show any extracted values
 	}
 	var view ui.Review
-	if rec = derive.Repair(docType, r.ResolveFormer(rec)); rec.Result != nil {
+	if rec = derive.ForDisplay(docType, r.ResolveFormer(rec)); rec.Result != nil {
 		view = h.resultView(r, rec, docType, editable)
 	}
 	view.ID, view.Name, view.Revision, view.State, view.Tags, view.Editable = string(rec.ID), rec.Name, rec.Revision, string(rec.State), rec.Tags, editable
@@ -119,6 +119,8 @@ func (h Handlers) resultView(r *api.Request, rec doc.Record, docType doc.Type, e
 		switch text := translate(w.Text); {
 		case review.IsContradiction(w.Code):
 			view.Contradictions = append(view.Contradictions, text)
+		case derive.IsAnswered(rec, w):
+			view.Answered = append(view.Answered, text)
 		case w.Code == doc.WarnLLMFailed && !r.Principal().May(auth.Maintain): // the cause names commands and settings
 			view.ModelFailed = true
 		case !slices.ContainsFunc(held, func(h doc.ReviewHold) bool { return h.Warning == w.Code }):

@@ -18,12 +18,11 @@ var partialLayoutChecks = []string{"vendor_passed", "template_passed", "same-for
 func isLayoutVerdict(f accept.Finding) bool { return strings.HasPrefix(f.Key, "layout-") }
 
 // explanationView returns the view model of why field has its value, and why that is accepted or unverified. field
-// must be as stored: evidence no longer accounts for a field whose checks were edited for display. approved is the
-// result of isApprovedOnScreen.
-func explanationView(docType doc.Type, field doc.Field, approved bool) *ui.Explanation {
-	x := accept.Explain(field)
+// must be as stored: evidence no longer accounts for a field whose checks were edited for display.
+func explanationView(docType doc.Type, field doc.Field) *ui.Explanation {
+	x, approved := accept.Explain(field), accept.Has(field, accept.Shown)
 	view := &ui.Explanation{
-		Name: field.Name, Kind: string(field.Type), Verified: x.Accepted && !field.Passed, Confidence: x.Confidence,
+		Name: field.Name, Kind: string(field.Type), Verified: field.IsVerified(), Confidence: x.Confidence,
 		Rule: x.Rule.Key(), Reconstructed: x.Reconstructed, Approved: approved,
 	}
 	if missing := accept.ExplainMissing(docType, field, types.ReliesOnLayouts(docType.Name)); missing != nil {
@@ -40,7 +39,7 @@ func explanationView(docType doc.Type, field doc.Field, approved bool) *ui.Expla
 		if f.Reason == view.Rule && f.Reason == accept.ModelsAgree.Code {
 			continue // the rule has the same sentence
 		}
-		if hasLayoutVerdict && slices.Contains(partialLayoutChecks, f.Key) || approved && (isLayoutVerdict(f) || f.Reason == accept.Approved.Code) {
+		if hasLayoutVerdict && slices.Contains(partialLayoutChecks, f.Key) || approved && (isLayoutVerdict(f) || f.By == doc.ByReviewer) {
 			continue // a later finding has settled the question
 		}
 		if f.Superseded && f.Effect != doc.EffectContradicts {

@@ -76,8 +76,8 @@ func fieldSources(result doc.Result, docType doc.Type) []ui.Field {
 		spec, _ := docType.Field(f.Name)
 		spec.Name = f.Name
 		source := ui.Field{
-			Key: fmt.Sprintf("f%d", i), Name: f.Name, Title: fieldTitle(spec), Kind: string(f.Type), Value: f.Value, Raw: f.Raw, Confidence: f.Confidence,
-			Accepted: f.Accepted && !f.Passed, Step: answeringStep(f), Source: string(f.Source), Method: f.Method, Model: f.Model,
+			Key: fmt.Sprintf("f%d", i), Name: f.Name, Title: fieldTitle(spec), Kind: string(f.Type), Value: f.Value, Raw: f.Raw,
+			Accepted: f.IsVerified(), Step: answeringStep(f), Source: string(f.Source), Method: f.Method, Model: f.Model,
 		}
 		out = append(out, source)
 	}

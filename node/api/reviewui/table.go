@@ -19,7 +19,7 @@ import (
 func (b *viewBuilder) tableView(key string, field doc.Field, spec doc.FieldSpec, result doc.Result, needsReview bool) ui.EditableTable {
 	sheet := ui.EditableTable{Table: ui.Table{Name: field.Name, Title: fieldTitle(spec), Confidence: field.Confidence, Source: string(field.Source), Page: field.Page}, Key: key, Check: needsReview}
 	sheet.Preview = needsReview && len(field.Rows) > 0 && types.IsCustom(b.docType) // no sum vouches for such rows
-	sheet.Doubt = !needsReview && len(field.Rows) > 0 && (!field.Accepted || field.Passed)
+	sheet.Doubt = !needsReview && len(field.Rows) > 0 && !field.IsVerified()
 	if stored := result.Field(field.Name); stored != nil { // field lacks the failed checks that the screen does not list
 		sheet.Inconsistent = review.HasInconsistentRows(*stored)
 		if accept.MissesTotal(*stored) {
@@ -50,7 +50,7 @@ func (b *viewBuilder) tableView(key string, field doc.Field, spec doc.FieldSpec,
 			b.addBox(k, fieldTitle(columns[column]), cell, true)
 		}
 		sheet.Rows, sheet.Factors = append(sheet.Rows, cells), append(sheet.Factors, review.PriceFactor(row))
-		sheet.Doubted = append(sheet.Doubted, !field.Accepted && slices.ContainsFunc(row, isDoubtful))
+		sheet.Doubted = append(sheet.Doubted, !field.IsVerified() && slices.ContainsFunc(row, isDoubtful))
 	}
 	for _, name := range field.FailedChecks {
 		if name != "sum" { // the editor shows the sum with its figures, and keeps it up to date

@@ -13,12 +13,13 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/derive"
 	"github.com/recto-edge/recto/ui"
 )
 
 // A table of more than maxWholeRows rows is shown in ranges of rowsPerRange rows.
 const (
-	maxWholeRows = 500
+	maxWholeRows = derive.MaxShownRows
 	rowsPerRange = 200
 )
 

@@ -64,8 +64,7 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 	var others []ui.Value
 	for i, f := range result.Fields {
 		f = review.WithoutOffers(f) // they are shown with their models
-		approved := isApprovedOnScreen(rec, docType, f)
-		explanation := explanationView(docType, f, approved)
+		explanation := explanationView(docType, f)
 		f.FailedChecks = relevantFailedChecks(f, sums)
 		spec, known := docType.Field(f.Name)
 		if !known {
@@ -74,13 +73,13 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 		key := fmt.Sprintf("f%d", i)
 		if f.Type == doc.Table || len(f.Rows) > 0 {
 			table := b.tableView(key, f, spec, result, waiting && !f.Accepted && docType.RequiresVerified(f.Name) || isInDispute(rec, f.Name))
-			table.Explanation, table.Doubt = explanation, table.Doubt && !approved
+			table.Explanation = explanation
 			view.Tables = append(view.Tables, table)
 			continue
 		}
 		value := b.valueView(key, f, spec)
 		b.addOffers(&value, i)
-		value.Explanation, value.Unverified = explanation, value.Unverified && !approved
+		value.Explanation = explanation
 		guessed := view.Unknown && result.Guess == nil // the values of an unknown type are guesses, so ask for the type first
 		if waiting {
 			suggest(&value, f, result.Asked)
@@ -151,18 +150,6 @@ func isOnlyNewAccount(rec doc.Record, f doc.Field) bool {
 	}
 	accept.Withdraw(&f, accept.AccountChanged)
 	return !accept.IsContested(f)
-}
-
-// isApprovedOnScreen reports whether field was accepted by a reviewer who was asked to check it, and who approved the
-// document without changing it.
-func isApprovedOnScreen(rec doc.Record, docType doc.Type, field doc.Field) bool {
-	if !field.Passed || rec.Review == nil {
-		return false
-	}
-	if field.Type == doc.Table { // a review does not list tables
-		return len(rec.Review.ConfirmedValues()) > 0 && docType.RequiresVerified(field.Name)
-	}
-	return slices.Contains(rec.Review.Confirmed, field.Name)
 }
 
 // isLayoutUnconfirmed reports whether result has values to check that further approvals of its layout would accept.

@@ -143,7 +143,7 @@ func (c *batchRows) addField(id *string, index int, f doc.Field) {
 		box = sqlText(fmt.Sprintf("{%d,%d,%d,%d}", f.Box[0], f.Box[1], f.Box[2], f.Box[3]))
 	}
 	c.fields.add(id, sqlInt(index), sqlText(f.Name), sqlText(string(f.Type)), sqlText(f.Value), num, date, sqlTextOrNull(f.Currency),
-		sqlReal(f.Confidence), sqlBool(f.Accepted), sqlText(string(f.Source)), page, box)
+		sqlReal(f.Confidence), sqlBool(f.IsVerified()), sqlText(string(f.Source)), page, box)
 }
 
 // addLineItems adds the rows of an extracted table, such as invoice lines, to the batch for the PostgreSQL items

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/check/lineitems"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -101,7 +102,7 @@ func withLineItemDoubt(doubts []doc.ExtractionProblem, t doc.Type, status doc.Li
 	if i < 0 || !status.IsIncomplete() || slices.ContainsFunc(doubts, isListed) {
 		return doubts
 	}
-	message := "the line items are incomplete: " + string(status)
+	message := lineitems.Describe(status)
 	return append(doubts, doc.ExtractionProblem{Code: doc.ProblemFailedCheck, Pointer: t.Fields[i].Pointer, Message: message})
 }
 
@@ -184,17 +185,16 @@ func isAboutNotation(check string) bool {
 func describeValue(f, part doc.Field, in scope) Value {
 	v := Value{
 		Field: f.Name, Page: part.Page, Box: part.Box, Evidence: part.Raw, Source: f.Source,
-		Confidence: part.Confidence, Accepted: part.Accepted || f.Accepted,
+		Confidence: part.Confidence,
 	}
 	part.Source = cmp.Or(part.Source, f.Source)
-	v.Status, v.Unchecked = accept.StatusOf(part), accept.IsUnchecked(part)
+	if f.Parts = []doc.Field{part}; f.IsVerified() { // a part shares the acceptance of the whole, unless it is in question
+		part = f
+	}
+	v.Accepted, v.Status, v.Unchecked = part.IsVerified(), accept.StatusOf(part), accept.IsUnchecked(part)
 	if v.Status == doc.ValueDisputed {
 		v.objection = describeObjections(part)
 	}
-	if f.Accepted && (v.Status != doc.ValueDisputed && !v.Unchecked || f.Passed) { // the parts are not decided one by one
-		v.Status, v.Unchecked = accept.StatusOf(f), false
-	}
-	v.Accepted = v.Accepted && !v.Unchecked
 	if in.table != nil {
 		v.Field = in.table.Name
 	}
@@ -205,7 +205,7 @@ func describeValue(f, part doc.Field, in scope) Value {
 		v.Status = doc.ValueDerived // an empty string claims no text
 	}
 	isData := f.Source == doc.FromXML || f.Source == doc.FromMRZ || f.Source == doc.FromBarcode || f.Source == doc.FromForm
-	if v.Status == doc.ValueNotOnPage || part.Box == nil && part.Page == 0 && !isData {
+	if v.Status == doc.ValueNotOnPage || v.Box == nil && v.Page == 0 && !isData {
 		v.Evidence = "" // earlier releases stored a model's own words
 	}
 	return v

@@ -125,14 +125,18 @@ func TestFindingsAreTheSameForSchemasAndFields(t *testing.T) {
 	}
 }
 
-// approve returns fields as they are after a reviewer has approved their document.
+// approve returns fields as they are after a reviewer was shown them, and has approved their document.
 func approve(t doc.Type, fields []doc.Field) (out []doc.Field) {
 	for _, f := range fields {
 		accept.Record(&f, accept.Approved)
 		accept.ForCells(&f, func(cell *doc.Field) { accept.Record(cell, accept.Approved) })
 		out = append(out, f)
 	}
-	return accept.Decide(t, out)
+	out = accept.Decide(t, out)
+	for i, f := range out {
+		out[i] = accept.VerifyShown(f)
+	}
+	return out
 }
 
 func TestNotFoundLeavesOutMissingProperties(t *testing.T) {

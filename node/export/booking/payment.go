@@ -10,43 +10,20 @@ import (
 )
 
 // PaymentOf returns the payment instruction that outputs show for r, or nil unless r is an invoice that was not
-// rejected. With acceptedOnly, it also leaves out and lists the members whose fields only an approval has passed.
+// rejected. With acceptedOnly, it leaves out and lists the unverified members; r must then come from derive.ForExport.
 func PaymentOf(r doc.Record, acceptedOnly bool) *doc.PaymentInstruction {
 	p := payment.Of(r.Result)
 	if p.Method == "" || r.State == doc.StateFailed {
 		return nil
 	}
-	if !acceptedOnly {
-		return &p
+	if acceptedOnly {
+		p = p.WithoutUnverified(r.Result)
 	}
-	unverified := r.Result.UnverifiedFields()
-	omit := func(member string, value *string) {
-		if *value != "" && slices.Contains(unverified, PaymentField(r.Result, member)) {
-			*value, p.Unverified = "", append(slices.Clone(p.Unverified), member)
-		}
-	}
-	omit(payment.MemberAmount, &p.Amount)
-	omit("currency", &p.Currency)
-	omit("due_date", &p.DueDate)
-	omit(payment.MemberAccount, &p.Account)
 	return &p
 }
 
 // PaymentField returns the field of r by which outputs mark a member of the payment instruction as unverified.
-func PaymentField(r *doc.Result, member string) string {
-	switch member {
-	case payment.MemberAccount:
-		return payment.AccountField(r).Name
-	case payment.MemberAmount:
-		for _, name := range []string{totals.FieldDue, totals.FieldPaid} {
-			if f := r.Field(name); f != nil && f.Value != "" {
-				return name
-			}
-		}
-		return totals.FieldGross
-	}
-	return member
-}
+func PaymentField(r *doc.Result, member string) string { return payment.Of(r).SourceField(r, member) }
 
 // MethodBasis returns the evidence for the payment method of b, or "" if b is a refund, to which no method applies.
 func (b Booking) MethodBasis() doc.MethodBasis {

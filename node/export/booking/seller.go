@@ -20,8 +20,7 @@ func isOnLaterPage(f, other *doc.Field) bool {
 // HasUnverifiedTaxID reports whether the seller's tax ID in v.Facts may be that of another company.
 func (v Invoice) HasUnverifiedTaxID() bool {
 	id := v.Field(v.FactField("vendor_tax_id"))
-	return id != nil && (isOnLaterPage(id, v.Field("seller_name")) ||
-		len(doc.Result{Fields: []doc.Field{*id}}.UnverifiedFields()) > 0)
+	return id != nil && (isOnLaterPage(id, v.Field("seller_name")) || !id.IsVerified())
 }
 
 // withoutAttachedVATID returns r, or a copy without the seller's VAT ID if that follows on a later page than the seller's

@@ -133,7 +133,7 @@ func itemise(d *documentData, byRate []billLine, translate export.Translator) []
 // count something else, and would give the line a price that the invoice does not state.
 func pricedQuantity(row []doc.Field) string {
 	for _, cell := range row {
-		if cell.Name == "quantity" && (cell.Accepted && !cell.Passed || booking.Cell(row, "unit_price") != "") {
+		if cell.Name == "quantity" && (cell.IsVerified() || booking.Cell(row, "unit_price") != "") {
 			return cell.Value
 		}
 	}

@@ -67,7 +67,7 @@ type documentData struct {
 	superseded bool // a correction in the same file replaces the invoice
 }
 
-// newDocumentData prepares r. A value that was shown to the reviewer who approved r does not count as unverified.
+// newDocumentData prepares r.
 func newDocumentData(r doc.Record) *documentData {
 	if r.Result == nil {
 		r.Result = &doc.Result{Type: r.Type}
@@ -76,7 +76,7 @@ func newDocumentData(r doc.Record) *documentData {
 	invoice := booking.NewInvoice(r.Result)
 	d := &documentData{Record: r, facts: invoice.Facts, invoice: invoice, unverified: map[string]bool{}}
 	for _, name := range r.Result.UnverifiedFields() {
-		d.unverified[name] = r.Review == nil || !slices.Contains(r.Review.Confirmed, name) || r.Review.Approved[name] != d.value(name)
+		d.unverified[name] = true
 	}
 	return d
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/internal/derive"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -98,8 +99,8 @@ func TestUnverifiedValues(t *testing.T) {
 	t.Parallel()
 	r := invoice("a")
 	r.Result.Field("seller_name").Accepted, r.Result.Field("invoice_date").Accepted = false, false
-	r.Review = &doc.Review{Approved: map[string]string{"seller_name": "Kranich", "invoice_date": "2026-11-09"}, Confirmed: []string{"seller_name"}}
-	f := newFixture(t, r)
+	r.Review = &doc.Review{Type: doc.TypeBooked, Verified: map[string]string{"seller_name": "Kranich"}}
+	f := newFixture(t, derive.ForExport(nil, r)) // as export.Source returns it
 	d := f.download(csvOf("", "field.seller_name", "field.invoice_date", "document.unverified"))
 	d.acceptedOnly = true
 	var file strings.Builder

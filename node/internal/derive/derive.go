@@ -4,6 +4,8 @@
 // Extraction decides which values are derived. Call Update whenever a reviewer or a language model has changed a
 // document's values. It never changes a value that is printed on its own, that a model read or that a reviewer entered,
 // and it never adds a value. Repair does the same for the revisions of releases that lacked this step.
+//
+// ForExport and ForDisplay give every reader the same view of a stored revision, whichever release stored it.
 package derive
 
 import (

@@ -128,23 +128,45 @@ func HasNegativeTax(r *doc.Result) bool {
 // checkNegativeTax is the check that the net total and the tax of an exported document fail if HasNegativeTax.
 const checkNegativeTax = "tax-sign"
 
-// ForExport returns the stored revision r as it may leave the node: repaired, and with an unverified net total and tax
-// if HasNegativeTax. A superseded amount due is unverified too. An invoice has its payment instruction.
-// all lists the document types.
+// ForExport returns the stored revision r as it may leave the node: as ForDisplay shows a finished document, and without
+// the warnings that reviewers have answered. all lists the document types. The result must not be stored.
 func ForExport(all []doc.Type, r doc.Record) doc.Record {
-	payment.AddBasis(&r)
-	if r = WithCurrentNames(all, r); !mayDifferInExport(r) {
+	if r.Result == nil {
 		return r
 	}
 	t, err := types.Find(all, r.Result.Type)
 	if err != nil {
 		t, _ = types.Find(types.Shipped(), r.Result.Type) // a deleted type has no equations
 	}
+	return withoutAnsweredWarnings(withLateChecks(t, asReviewed(t, r)))
+}
+
+// ForDisplay returns the stored revision r, of type t, as pages show it: repaired, with the values verified that its
+// approver was shown, and with its amounts in its currency. The result must not be stored.
+func ForDisplay(t doc.Type, r doc.Record) doc.Record {
+	if r.Result == nil {
+		return r
+	}
+	if r = asReviewed(t, r); r.State != doc.StateDone { // the review screen asks about the stored values
+		return r
+	}
+	return withLateChecks(t, r)
+}
+
+// asReviewed returns r, of type t, with everything that follows from its review.
+func asReviewed(t doc.Type, r doc.Record) doc.Record {
+	payment.AddBasis(&r)
+	return withoutCurrencyNote(withShownValues(t, Repair(t, r))).WithDocumentCurrency()
+}
+
+// withLateChecks returns r, of type t, with an unverified net total and tax if HasNegativeTax. A superseded amount due is
+// unverified too. An invoice has its payment instruction.
+func withLateChecks(t doc.Type, r doc.Record) doc.Record {
 	stored := r.Result
-	if r = Repair(t, r); HasNegativeTax(r.Result) {
+	if HasNegativeTax(r.Result) {
 		r.Result = withFailedCheck(t, *r.Result, checkNegativeTax, r.Result.FactField("net"), r.Result.FactField("tax"))
 	}
-	if totals.HasSupersededDue(r.Result) {
+	if (r.Review != nil || r.Result != stored || payment.IsMissing(r) || MayBeStale(r)) && totals.HasSupersededDue(r.Result) {
 		r.Result = withFailedCheck(t, *r.Result, accept.Sum, totals.FieldDue)
 	}
 	if r.Result != stored || payment.IsMissing(r) {
@@ -172,10 +194,4 @@ func WithCurrentNames(all []doc.Type, r doc.Record) doc.Record {
 		return typechange.WithCurrentNames(r, all[i])
 	}
 	return r
-}
-
-// mayDifferInExport reports whether ForExport could change a value of r.
-func mayDifferInExport(r doc.Record) bool {
-	return payment.IsMissing(r) || MayBeStale(r) || HasNegativeTax(r.Result) ||
-		r.Review != nil && totals.HasSupersededDue(r.Result)
 }

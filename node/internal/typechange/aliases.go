@@ -137,6 +137,7 @@ func RenameInReview(r doc.Review, from, to string) doc.Review {
 		return r
 	}
 	r.Labels, r.Approved = replaceKey(r.Labels, from, to), replaceKey(r.Approved, from, to)
+	r.Verified = replaceKey(r.Verified, from, to)
 	r.Confirmed, r.Unfound = replaceName(r.Confirmed, from, to), replaceName(r.Unfound, from, to)
 	r.Places, r.Read = replaceKey(r.Places, from, to), slices.Clone(r.Read)
 	for i, pick := range r.Read {

@@ -59,6 +59,8 @@ func TestDecide_AppliesTheFirstMatchingRule(t *testing.T) {
 	}{
 		{"new-account", []doc.Field{printed(reason(Reviewed), reason(NewAccount))}},
 		{"reviewed", []doc.Field{printed(reason(NewAccount), reason(Reviewed))}},
+		{"shown", []doc.Field{printed(fails(Sum), reason(Approved), reason(Shown))}},
+		{"new-account", []doc.Field{printed(reason(NewAccount), reason(Shown))}},
 		{"approved", []doc.Field{printed(fails(Sum), reason(Approved))}},
 		{"kept", []doc.Field{printed(proven, fails(Sum), reason(Kept))}},
 		{"failed-check", []doc.Field{amount(doc.FromXML, 1, fails("format"))}},

@@ -235,6 +235,9 @@ var (
 		Text: "A reviewer checked the table."})
 	Approved = define(Reason{Code: "document-approved", By: doc.ByReviewer, Effect: doc.EffectSupports, voids: []string{"new-account"},
 		Text: "The document was approved with this value."})
+	// Shown is recorded only in outputs, by VerifyShown.
+	Shown = define(Reason{Code: "shown", By: doc.ByReviewer, Effect: doc.EffectSupports,
+		Text: "The value was shown to the approver."})
 	Kept = define(Reason{Code: "kept", By: doc.ByReviewer, Effect: doc.EffectSupports,
 		Text: "A reviewer corrected other values and left this accepted value unchanged."})
 )

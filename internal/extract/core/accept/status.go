@@ -18,7 +18,7 @@ var (
 	ReadInContext = define(Reason{Code: "read-in-context", By: doc.ByModel, Effect: doc.EffectSupports,
 		check: "read-in-context",
 		Text:  "A language model read the value too. The text beside the value changes neither its sign nor its size."})
-	Unchecked = define(Reason{Code: "unchecked", By: doc.ByCheck, Effect: doc.EffectDoubts, check: "unchecked",
+	Unchecked = define(Reason{Code: "unchecked", By: doc.ByCheck, Effect: doc.EffectDoubts, check: doc.CheckUnchecked,
 		Text: "The value cannot be checked against the page, for example because it is calculated or coded."})
 )
 
@@ -27,7 +27,7 @@ func StatusOf(f doc.Field) doc.ValueStatus {
 	a := load(&f)
 	isData := isExact(f.Source) || f.Source == doc.FromForm
 	switch {
-	case f.Accepted:
+	case f.IsVerified():
 		return doc.ValueConfirmed
 	case IsUnchecked(f):
 		return doc.ValueDerived
@@ -47,11 +47,11 @@ func StatusOf(f doc.Field) doc.ValueStatus {
 	return doc.ValueNotOnPage
 }
 
-// FailedChecks returns the names of the checks that each of fs failed, by the name of the field. It leaves out values that a
-// reviewer has entered or checked, and the cells of tables. It returns nil if no check failed.
+// FailedChecks returns the names of the checks that each of fs failed, by the name of the field. It leaves out verified
+// values, and the cells of tables. It returns nil if no check failed.
 func FailedChecks(fs []doc.Field) (out map[string][]string) {
 	for _, f := range fs {
-		if f.Accepted && !f.Passed || f.Source == doc.FromPerson {
+		if f.IsVerified() {
 			continue
 		}
 		for _, name := range OpenChecks(f) {
@@ -75,7 +75,7 @@ func IsGuessed(f doc.Field) bool { return slices.Contains(f.Checks, GuessedLabel
 // IsUnchecked reports whether f cannot be checked against the page, and nothing else confirms or contradicts f. The
 // status of such a value is derived, because clients of earlier releases accept no further status.
 func IsUnchecked(f doc.Field) bool {
-	if f.Accepted || !slices.Contains(f.Checks, Unchecked.check) {
+	if f.IsVerified() || !slices.Contains(f.Checks, Unchecked.check) {
 		return false
 	}
 	a := load(&f)

@@ -53,7 +53,7 @@ func (v invoice) account() (account string, isSettled bool) {
 	case f.Value != "" && accept.Has(f, accept.NewAccount):
 		return "", false
 	case f.Value != "":
-		return f.Value, isVerified(f) || v.isApproved || len(accounts) == 1 && len(f.FailedChecks) == 0
+		return f.Value, isDecided(f) || v.isApproved || len(accounts) == 1 && len(f.FailedChecks) == 0
 	case len(accounts) == 0 || v.wasAccountRemoved() || IsPayeeRemembered(v.Result):
 		return "", true
 	}

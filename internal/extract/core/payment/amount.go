@@ -51,7 +51,7 @@ func (v invoice) unverifiedInputs(c totals.Calculation) []doc.Field {
 	default:
 		inputs = append(append(inputs, gross), Deductions(v.Result)...)
 	}
-	return slices.DeleteFunc(inputs, func(f doc.Field) bool { return f.Value == "" || isVerified(f) })
+	return slices.DeleteFunc(inputs, func(f doc.Field) bool { return f.Value == "" || isDecided(f) })
 }
 
 // Deductions returns the payments and deductions of the invoice r that have an amount.
@@ -64,4 +64,5 @@ func Deductions(r *doc.Result) (fs []doc.Field) {
 	return fs
 }
 
-func isVerified(f doc.Field) bool { return f.Accepted || f.Source == doc.FromPerson }
+// isDecided reports whether no reviewer has to be asked about f. doc.Field.IsVerified is stricter.
+func isDecided(f doc.Field) bool { return f.Accepted || f.Source == doc.FromPerson }

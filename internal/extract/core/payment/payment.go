@@ -114,7 +114,7 @@ func (v invoice) instruction() doc.PaymentInstruction {
 // isDisputed reports whether the named field has failed a check or has two readings, and no reviewer has settled that.
 func (v invoice) isDisputed(name string) bool {
 	f := v.field(name)
-	return f.Value != "" && !v.isApproved && !isVerified(f) &&
+	return f.Value != "" && !v.isApproved && !isDecided(f) &&
 		(len(f.FailedChecks) > 0 || accept.Has(f, accept.Ambiguous) || accept.Has(f, accept.ModelDisputes))
 }
 

@@ -95,7 +95,7 @@ func tableOf(spec doc.FieldSpec, f doc.Field) *ui.GridTable {
 	for _, fields := range f.Rows[:min(len(f.Rows), review.MaxGridTableRows)] {
 		cells := make([]ui.GridValue, len(table.Columns))
 		for i, column := range table.Columns {
-			if cells[i] = cellOf(column, fields); f.Accepted {
+			if cells[i] = cellOf(column, fields); f.IsVerified() {
 				cells[i].Doubt = ""
 			}
 		}

@@ -283,7 +283,7 @@ schemas:
       confidence: Confidence in the value, from 0 to 1.
       confidence_before: The model's confidence before it was adjusted, either by your organisation's reviews or because the value is unverified. Absent if it was not adjusted.
       accepted: True if the value is accepted; false if it is unverified.
-      passed: True if the value is accepted only because its document was approved, without the value itself being checked.
+      passed: True if the value is accepted only because its document was approved. It is still unverified, because the approver was not shown it, or because the document is not done.
       page: Page number, counted from 1. It is 0 or absent for a value that is on no page, such as one from XML.
       box: Position as [x0, y0, x1, y1] in pixels of the upright page image, from the top left corner. Absent for a value that is on no page.
       source: "Where the value came from: xml, form, barcode, mrz, text, ocr, llm-local, llm-cloud or person."

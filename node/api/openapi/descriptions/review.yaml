@@ -24,7 +24,7 @@ schemas:
       values: All correct values of repeated fields, by field name. An empty list means that the document has none.
       rows: Correct rows of tables by field name. Each row maps column names to values. Rows that do not add up are stored, with the failed check "product" on the line total or "sum" on the table.
       type: "Correct document type. Default: unchanged."
-      approve: If true, all values that are not corrected are approved.
+      approve: If true, all values that are not corrected are approved, and the payment instruction of an invoice is verified.
       acknowledge: Codes of the findings despite which the document is accepted, such as other_company. If omitted, a signed-in user's approval acknowledges the findings in review_reasons; an API key must name them.
       this_document_only: If true, an acknowledgement of other_company is not remembered. By default the buyer counts as your company on this invoice and on later invoices from the same supplier. Remembering needs access to all invoices.
       amount_roles: Roles for the loose amounts of the result. An approval makes the remaining loose amounts notes.
@@ -49,6 +49,7 @@ schemas:
       approved: Values that were approved with the document without being checked, by field name. They are used for learning only if confirmed names them.
       unapproved: True if the document has been corrected but not approved.
       confirmed: Names of the approved fields that the reviewer was shown. Recto learns the supplier's layout from them, but does not count them towards accuracy.
+      verified: Values that an approver was shown, by field name. A table has an empty entry. They are verified while the document is done and they are unchanged.
       unfound: Names of confirmed fields whose values do not occur in the document. They are not used for learning.
       places: Positions of values as marked by the reviewer, by field name.
       loose_amounts: The loose amounts to which reviewers have given a role.

@@ -185,7 +185,7 @@ func (n *Node) ResolveBankAccount(ctx context.Context, id doc.ID, answer doc.Acc
 
 // Export returns a machine-readable export.
 func (n *Node) Export(ctx context.Context, request doc.Export) (io.ReadCloser, error) {
-	file, err := export.Open(ctx, n.Log, n.Types, request)
+	file, err := export.Open(ctx, export.Source{Store: n.Log, Types: n.Types}, n.Types, request)
 	if err != nil {
 		return nil, err
 	}
