@@ -16,7 +16,9 @@ import (
 	"github.com/recto-edge/recto/embedded/durable"
 )
 
-// checkedVersion is the nats-server whose block format and compaction the erasure of batches relies on.
+// checkedVersion is the nats-server whose block format and compaction the erasure of batches relies on. Before changing
+// it, compare the record layout, removeMsgFromBlock, eraseMsg, syncBlocks and compaction in the server's filestore.go, and
+// the encoding of snapshots in its raft.go and store.go. SyncBlocks is not needed from 2.15.4 on.
 const checkedVersion = "2.15.3"
 
 // BlockStarts returns the first sequence number of each block file in this node's replica of a stream, in ascending
@@ -25,7 +27,7 @@ func (b *Broker) BlockStarts(stream string) ([]uint64, error) {
 	if server.VERSION != checkedVersion {
 		return nil, fmt.Errorf("the blocks of nats-server %s are unknown", server.VERSION)
 	}
-	paths, err := durable.Glob(filepath.Join(b.cfg.Dir, "jetstream", account, "streams", stream, "msgs"), "*.blk")
+	paths, err := durable.Glob(b.blockDir(stream), "*.blk")
 	if err != nil {
 		return nil, fmt.Errorf("list the blocks of %s: %w", stream, err)
 	}
@@ -41,6 +43,10 @@ func (b *Broker) BlockStarts(stream string) ([]uint64, error) {
 	}
 	slices.Sort(starts)
 	return starts, nil
+}
+
+func (b *Broker) blockDir(stream string) string {
+	return filepath.Join(b.cfg.Dir, "jetstream", account, "streams", stream, "msgs")
 }
 
 // readFirstSequence returns the sequence number of the first message in a block file, or io.EOF if it has none.

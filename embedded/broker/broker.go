@@ -73,6 +73,7 @@ type Broker struct {
 	cfg   Config
 	creds credentials
 	gate  *gate
+	dirs  dirSyncer
 
 	mu     sync.Mutex
 	run    *running // nil while stopped

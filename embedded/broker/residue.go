@@ -93,7 +93,7 @@ func (b *Broker) describeReplica(stream string) (server.StreamDetail, error) {
 
 // scanBlocks returns the deleted messages in a stream's files up to the sequence number last, and counts the others.
 func (b *Broker) scanBlocks(ctx context.Context, stream string, last uint64, deleted *deletions) (r Residue, remaining uint64, err error) {
-	paths, err := durable.Glob(filepath.Join(b.cfg.Dir, "jetstream", account, "streams", stream, "msgs"), "*.blk")
+	paths, err := durable.Glob(b.blockDir(stream), "*.blk")
 	if err != nil {
 		return Residue{}, 0, err
 	}

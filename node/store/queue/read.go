@@ -39,7 +39,7 @@ type directRequest struct {
 }
 
 // maxDirectBytes is the broker's default limit for the response to a directRequest. Requests state it, because
-// nats-server 2.15.2 reads that default without a lock, which races with a change of peers.
+// nats-server 2.15.3 reads that default without a lock, which races with a change of peers.
 const maxDirectBytes = 64 << 20
 
 // hint asks any copy for one message of a stream.

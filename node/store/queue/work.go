@@ -274,7 +274,7 @@ func (w *worker) restoreConsumer(ctx context.Context, lane string) {
 // fetchWait is how long a consumer may take to say whether it has something.
 const fetchWait = 2 * time.Second
 
-// The broker answers pullByCount from the consumer's count of waiting messages alone. In nats-server 2.15.2 that count
+// The broker answers pullByCount from the consumer's count of waiting messages alone. In nats-server 2.15.3 that count
 // is too low if a message was deleted while the consumer changed its leader. pullBySearch makes the consumer search
 // the log, but takes 20 ms in an empty lane, so each lane is searched only once in searchPeriod.
 const (
