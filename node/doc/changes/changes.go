@@ -36,6 +36,9 @@ type DocumentChange struct {
 	Type      string       `json:"type,omitempty"`
 	Reference string       `json:"reference,omitempty"`
 	Metadata  doc.Metadata `json:"metadata,omitempty"`
+	// Withdrawn reports that the document has left the caller's access scope. State is then erased, so that a client
+	// that does not know this member also removes the document. The document is listed again if it returns.
+	Withdrawn bool `json:"withdrawn,omitempty"`
 }
 
 // ChangeList is one page of the change feed, oldest change first.

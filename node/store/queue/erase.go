@@ -24,10 +24,15 @@ func (q *Queue) Erase(ctx context.Context, id doc.ID, seq uint64) error {
 // Compact compacts the log by deleting old revisions of a document, and returns how many it deleted. It deletes only
 // revisions that precede the sequence number seq and hold no extracted values. The deleted bytes are not
 // overwritten, because that would rewrite a whole block of the log each time. Revisions with values are kept so
-// that Erase can still overwrite them later.
+// that Erase can still overwrite them later. So are those whose type the document has lost, because they show in which
+// access scopes it has been.
 func (q *Queue) Compact(ctx context.Context, id doc.ID, seq uint64) (deleted int, err error) {
+	var last doc.Record // if it is unreadable, every revision with a type is kept
+	if e, err := q.next(ctx, id, seq); err == nil {
+		last, _ = e.record()
+	}
 	err = q.forEachBefore(ctx, id, seq, func(e entry) error {
-		if r, err := e.record(); err == nil && r.Result != nil {
+		if r, err := e.record(); err == nil && (r.Result != nil || r.Type != "" && (r.Type != last.Kind() || len(last.Children) > 0)) {
 			return nil
 		}
 		err := q.deleteMessage(ctx, id, deleteRequest{Seq: e.seq, KeepBytes: true})

@@ -12,8 +12,9 @@ const (
 	headerNode   = "Recto-Node"
 	headerWorker = "Recto-Worker"
 
-	headerErasedType   = "Recto-Erased-Type"
-	headerErasedSender = "Recto-Erased-Sender"
+	headerErasedType    = "Recto-Erased-Type"
+	headerErasedSender  = "Recto-Erased-Sender"
+	headerErasedHistory = "Recto-Erased-History"
 )
 
 // Origin names the machines that produced a revision. Only the log holds it, so it is empty for revisions that an
@@ -24,14 +25,16 @@ type Origin struct {
 
 	// ErasedType and ErasedSender are set for a tombstone. They decide in which access scopes the document was.
 	ErasedType, ErasedSender string
+	// ErasedHistory is set for a tombstone. It encodes the states and types that the document has had.
+	ErasedHistory string
 }
 
 // erasedKey is the context key of WithErased.
 type erasedKey struct{}
 
-// WithErased returns a context for appending the tombstone of a document that had the given type and sender.
-func WithErased(ctx context.Context, docType, sender string) context.Context {
-	return context.WithValue(ctx, erasedKey{}, Origin{ErasedType: docType, ErasedSender: sender})
+// WithErased returns a context for appending or restoring a tombstone with the members of erased that describe its document.
+func WithErased(ctx context.Context, erased Origin) context.Context {
+	return context.WithValue(ctx, erasedKey{}, erased)
 }
 
 // remoteWorkerKey is the context key of WithRemoteWorker.
@@ -51,9 +54,15 @@ func (q *Queue) setOrigin(ctx context.Context, h nats.Header) {
 	if name, ok := ctx.Value(remoteWorkerKey{}).(*string); ok && *name != "" {
 		h.Set(headerWorker, url.QueryEscape(*name))
 	}
+	setErased(ctx, h)
+}
+
+// setErased records the value of WithErased in a message's header.
+func setErased(ctx context.Context, h nats.Header) {
 	if erased, ok := ctx.Value(erasedKey{}).(Origin); ok {
 		h.Set(headerErasedType, url.QueryEscape(erased.ErasedType))
 		h.Set(headerErasedSender, url.QueryEscape(erased.ErasedSender))
+		h.Set(headerErasedHistory, url.QueryEscape(erased.ErasedHistory))
 	}
 }
 
@@ -63,5 +72,6 @@ func originOf(h nats.Header) (o Origin) {
 	o.Worker, _ = url.QueryUnescape(h.Get(headerWorker))
 	o.ErasedType, _ = url.QueryUnescape(h.Get(headerErasedType))
 	o.ErasedSender, _ = url.QueryUnescape(h.Get(headerErasedSender))
+	o.ErasedHistory, _ = url.QueryUnescape(h.Get(headerErasedHistory))
 	return o
 }

@@ -129,6 +129,7 @@ func (q *Queue) appendAfter(ctx context.Context, rec doc.Record, seq uint64) err
 	if err != nil {
 		return err
 	}
+	setErased(ctx, m.Header)
 	m.Header.Set(jetstream.ExpectedLastSubjSeqHeader, strconv.FormatUint(seq, 10))
 	m.Header.Set(jetstream.ExpectedLastSubjSeqSubjHeader, ofDocument(rec.ID))
 	_, err = q.publish(ctx, m)

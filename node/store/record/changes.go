@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"hash/crc32"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -18,6 +19,8 @@ import (
 const (
 	// maxChangeScan is the number of revisions after which a page of changes ends, even if it is not full.
 	maxChangeScan = 5000
+	// historyCost is the number of scanned revisions that reading a document's history counts as.
+	historyCost = 10
 	// changeTimeout limits how long reading one page waits for the log and the index.
 	changeTimeout = 20 * time.Second
 )
@@ -60,7 +63,8 @@ func revisionChecksum(r doc.Record) uint32 {
 }
 
 // Changes returns the documents in the context's access scope that changed after the position query.Since, in the order
-// of the log. A revision is left out if the document has a later one, which is then listed in its own place. Unless More
+// of the log. A document that has left the scope is listed as withdrawn.
+// A revision is left out if the document has a later one, which is then listed in its own place. Unless More
 // is set, the page reaches the end that the log had when Changes was called, on whichever node.
 //
 // Errors: Invalid, Conflict (the position has expired), Unavailable.
@@ -106,18 +110,18 @@ func (l *Log) readChanges(ctx context.Context, query changes.Query) (changes.Cha
 			return page, err
 		}
 		for _, r := range revs {
-			if page.More = len(page.Changes) >= limit || scanned == maxChangeScan; page.More {
+			if page.More = len(page.Changes) >= limit || scanned >= maxChangeScan; page.More {
 				break
 			}
-			change, listed, err := l.describeChange(ctx, r)
+			change, cost, err := l.describeChange(ctx, r)
 			if err != nil {
 				return page, err
 			}
-			if listed {
+			if change.ID != "" {
 				page.Changes = append(page.Changes, change)
 			}
 			at.Seq, at.checksum = r.Seq, revisionChecksum(r.Record)
-			scanned++
+			scanned += cost
 		}
 	}
 	page.Next = at.String()
@@ -179,31 +183,44 @@ func (l *Log) checksumAt(ctx context.Context, q *queue.Queue, seq uint64) (check
 	return checksum, true, err
 }
 
-// describeChange returns the entry of the change feed for r, which must be indexed. listed is false if the document has
-// a later revision or is outside the context's access scope.
-func (l *Log) describeChange(ctx context.Context, r Revision) (change changes.DocumentChange, listed bool, err error) {
+// describeChange returns the entry of the change feed for r, which must be indexed, and its cost in scanned revisions.
+// The entry is zero if the document has a later revision or has never been in the context's access scope.
+func (l *Log) describeChange(ctx context.Context, r Revision) (change changes.DocumentChange, cost int, err error) {
 	current, err := l.getUnscoped(r.Record.ID)
 	if err != nil {
-		return change, false, errRebuilding
-	}
-	if current.Revision > r.Record.Revision {
-		return change, false, nil
+		return change, 1, errRebuilding
 	}
 	rec, scope := r.Record, sight.FromContext(ctx)
-	if !scope.AllowsRecord(rec, l.index().Get) && !scope.Allows(r.Origin.ErasedType, r.Origin.ErasedSender) {
-		return change, false, nil
+	switch {
+	case current.Revision > rec.Revision:
+		return change, 1, nil
+	case scope.AllowsRecord(rec, l.index().Get) || scope.Allows(r.Origin.ErasedType, r.Origin.ErasedSender):
+		return changes.DocumentChange{
+			ID: rec.ID, Revision: rec.Revision, State: rec.Listed(), UpdatedAt: rec.UpdatedAt,
+			Name: scope.DisplayName(rec, l.index().Get), Type: rec.Kind(), Reference: rec.Reference, Metadata: rec.Metadata,
+		}, 1, nil
+	case len(scope.Types) == 0 || rec.Revision == 1: // the sender never changes
+		return change, 1, nil
+	case rec.State == doc.StateErased:
+		history, _ := ErasedHistory(r)
+		return describeWithdrawal(scope, rec.ID, append(history, OutlineOf(rec))), 1, nil
 	}
-	return changes.DocumentChange{
-		ID: rec.ID, Revision: rec.Revision, State: rec.Listed(), UpdatedAt: rec.UpdatedAt,
-		Name: scope.DisplayName(rec, l.index().Get), Type: rec.Kind(), Reference: rec.Reference, Metadata: rec.Metadata,
-	}, true, nil
+	history, err := l.History(ctx, rec.ID)
+	history = slices.DeleteFunc(history, func(o Outline) bool { return o.Revision >= rec.Revision })
+	return describeWithdrawal(scope, rec.ID, append(history, OutlineOf(rec))), historyCost, err
 }
 
-// withErasedScope returns the context for appending the tombstone of r. A tombstone has no type or sender, so without
-// them in its message the change feed could not report the erasure to a caller with a limited access scope.
-func withErasedScope(ctx context.Context, r doc.Record) context.Context {
-	if sight.IsContainer(r) { // its type alone does not put it in a scope
-		return queue.WithErased(ctx, "", r.Sender)
+// describeWithdrawal returns the entry for a document whose history ends outside scope, or the zero entry if none of its
+// revisions is in scope. The entry has the revision with which the document left, and so describes no later change.
+func describeWithdrawal(scope sight.Scope, id doc.ID, history []Outline) changes.DocumentChange {
+	left := history[len(history)-1]
+	for _, o := range slices.Backward(history[:len(history)-1]) {
+		if !o.Container && scope.CoversType(o.Type) {
+			return changes.DocumentChange{ID: id, Revision: left.Revision, State: doc.StateErased, UpdatedAt: left.UpdatedAt, Withdrawn: true}
+		}
+		if o.Revision > 0 { // an erasure leaves no numbers
+			left = o
+		}
 	}
-	return queue.WithErased(ctx, r.Kind(), r.Sender)
+	return changes.DocumentChange{}
 }

@@ -75,7 +75,14 @@ func (l *Log) appendTombstone(ctx context.Context, current doc.Record, by string
 		return doc.Record{}, 0, err
 	}
 	next = tombstone(next)
-	seq, err = l.appendUntilDecided(withErasedScope(ctx, current), next)
+	q, err := l.currentQueue()
+	if err == nil {
+		ctx, err = l.withErasedHistory(ctx, q, current)
+	}
+	if err != nil {
+		return doc.Record{}, 0, err
+	}
+	seq, err = l.appendUntilDecided(ctx, next)
 	if doc.CodeOf(err) == doc.Conflict {
 		if latest, seq, err := l.Latest(ctx, current.ID); err == nil && latest.State == doc.StateErased {
 			return latest, seq, nil

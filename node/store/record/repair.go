@@ -35,6 +35,15 @@ func (l *Log) repairFromArchive(ctx context.Context, q *queue.Queue, progress fu
 		if progress != nil {
 			progress("documents", rep.Documents, 0)
 		}
+		if r.State == doc.StateErased {
+			restored, err := l.restoreTombstone(ctx, q, r)
+			if restored {
+				rep.Restored++
+			}
+			if restored || err != nil {
+				return err
+			}
+		}
 		if batch = append(batch, r); len(batch) < restoreBatchSize {
 			return nil
 		}
