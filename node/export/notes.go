@@ -15,6 +15,14 @@ type cellNote struct{ sheet, row, column int32 }
 
 const maxNotes = 5000 // per table
 
+// notesDrawing is the element with which a worksheet refers to its notes.
+const notesDrawing = `<legacyDrawing r:id="rId1"/>`
+
+// notesContentType returns the element that declares the notes of the worksheet whose file has the given base name.
+func notesContentType(file string) string {
+	return `<Override PartName="/xl/notes/` + file + `.xml" ContentType="` + openXML + `officedocument.spreadsheetml.comments+xml"/>`
+}
+
 // add records a note for a cell, unless maxNotes has been reached.
 func (n *cellNotes) add(sheet, row, column int) {
 	if len(*n) < maxNotes {

@@ -34,7 +34,11 @@ func newParquetWriter(w io.Writer, t table) *parquetWriter {
 		root.Group[c.name] = parquet.Optional(parquetNodeFor(c.kind))
 		root.order = append(root.order, c.name)
 	}
-	return &parquetWriter{out: parquet.NewGenericWriter[any](w, parquet.NewSchema(t.name, root), parquet.Compression(&parquet.Zstd), parquet.CreatedBy("recto", "", "")), columns: t.columns}
+	return &parquetWriter{out: newParquetFile(w, parquet.NewSchema(t.name, root)), columns: t.columns}
+}
+
+func newParquetFile(w io.Writer, schema *parquet.Schema) *parquet.GenericWriter[any] {
+	return parquet.NewGenericWriter[any](w, schema, parquet.Compression(&parquet.Zstd), parquet.CreatedBy("recto", "", ""))
 }
 
 // orderedGroup is a Parquet group whose columns keep the given order instead of being sorted by name.

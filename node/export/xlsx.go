@@ -162,7 +162,7 @@ func (p *tableSheets) endSheet() error {
 		end += fmt.Sprintf(`<autoFilter ref="A1:%s%d"/>`, columnLetters(len(p.columns)-1), p.rows)
 	}
 	if len(p.notes.forSheet(p.sheetCount)) > 0 {
-		end += `<legacyDrawing r:id="rId1"/>`
+		end += notesDrawing
 	}
 	if _, err := p.buf.WriteString(end + `</worksheet>`); err != nil {
 		return err
@@ -281,7 +281,7 @@ func (s *xlsxWriter) finishWorkbook() error {
 			if len(p.notes.forSheet(i)) == 0 {
 				continue
 			}
-			fmt.Fprintf(&types, `<Override PartName="/xl/notes/%s.xml" ContentType="%sofficedocument.spreadsheetml.comments+xml"/>`, p.sheetFileName(i), openXML)
+			types.WriteString(notesContentType(p.sheetFileName(i)))
 			if err := s.writeNotes(p.sheetFileName(i), p.notes.forSheet(i)); err != nil {
 				return err
 			}

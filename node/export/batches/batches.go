@@ -9,6 +9,8 @@
 // in any other document, whatever has happened to the exported one. Identities that a manifest lacks, because an
 // earlier release wrote it or the document was corrected since, are stored as supplements before an erasure.
 //
+// An erasure removes a document's rows from the file, and leaves the header and the manifest; see edition.go.
+//
 // Documents are not modified. Their marks and warnings are derived from the manifests and the current records.
 package batches
 
@@ -64,7 +66,9 @@ type Service struct {
 	creating chan struct{}
 	// supplementing keeps concurrent erasures from storing the same missing identities.
 	supplementing sync.Mutex
-	revisions     sync.Map // revisionsIdentity by document ID
+	// rewriting admits one change of a file at a time, because each holds the file in memory.
+	rewriting sync.Mutex
+	revisions sync.Map // revisionsIdentity by document ID
 }
 
 // New returns a Service. It reads the stored batches when they are first needed.
@@ -94,13 +98,28 @@ func checkScope(ctx context.Context, docType string) error {
 // List returns the batches in the caller's access scope, newest first.
 func (s *Service) List(ctx context.Context) ([]accounting.Batch, error) {
 	headers, err := s.ledger.headers()
+	if err != nil {
+		return nil, err
+	}
+	keys, err := s.listKeys(ctx, Prefix)
+	if err != nil {
+		return nil, err
+	}
 	out := make([]accounting.Batch, 0, len(headers))
 	for _, h := range slices.Backward(headers) {
-		if checkScope(ctx, TypeOf(h.Batch)) == nil {
-			out = append(out, h.Batch)
+		if checkScope(ctx, TypeOf(h.Batch)) != nil {
+			continue
 		}
+		editions, err := s.readEditions(ctx, withPrefix(keys, h.folder()))
+		if err != nil {
+			return nil, err
+		}
+		if len(editions) > 0 {
+			h.Batch = editions[0].describe(h.Batch)
+		}
+		out = append(out, h.Batch)
 	}
-	return out, err
+	return out, nil
 }
 
 // Get returns a batch with its documents and warnings. Errors: NotFound, Forbidden.
@@ -111,6 +130,7 @@ func (s *Service) Get(ctx context.Context, number int) (accounting.BatchDetails,
 	}
 	out := accounting.BatchDetails{Batch: b.Batch, Omitted: []accounting.Omission{}, Changes: []accounting.Change{}, EarlierChanges: []accounting.Change{}}
 	out.TemplateDefinition = b.TemplateDefinition
+	erased := map[doc.ID]bool{}
 	for _, m := range b.Members {
 		r, invoice, err := s.lookUp(ctx, m.ID)
 		if err != nil {
@@ -119,8 +139,17 @@ func (s *Service) Get(ctx context.Context, number int) (accounting.BatchDetails,
 		out.Invoices = append(out.Invoices, b.withAmount(invoice, r))
 		if kind := m.changeIn(r); kind != "" {
 			out.Changes = append(out.Changes, accounting.Change{Invoice: invoice, Batch: number, Kind: kind})
-			out.FileDeleted = out.FileDeleted || kind == accounting.Erased
 		}
+		if r.State == doc.StateErased {
+			erased[m.ID] = true
+		}
+	}
+	current, err := s.currentEdition(ctx, b, erased)
+	if err != nil {
+		return out, err
+	}
+	if out.FileDeleted = len(current.Members) == 0; !out.FileDeleted {
+		out.Batch = current.describe(b.Batch)
 	}
 	for _, o := range b.Omitted {
 		_, invoice, err := s.lookUp(ctx, o.ID)
@@ -139,30 +168,67 @@ func (s *Service) Get(ctx context.Context, number int) (accounting.BatchDetails,
 	return out, nil
 }
 
-// Open returns a batch and its file, which the caller must close. Errors: NotFound (also if one of the documents
-// was erased), Forbidden (one of the documents has left the caller's access scope).
+// currentEdition returns the edition of b that lacks its erased members. It has no members if there is no such file.
+func (s *Service) currentEdition(ctx context.Context, b storedBatch, erased map[doc.ID]bool) (edition, error) {
+	if len(erased) == 0 {
+		return b.original(), nil
+	}
+	keys, err := s.listKeys(ctx, b.folder())
+	if err != nil || !slices.ContainsFunc(keys, isFile) {
+		return edition{}, err
+	}
+	editions, err := s.readEditions(ctx, keys)
+	if err != nil {
+		return edition{}, err
+	}
+	if len(editions) > 0 && !slices.ContainsFunc(editions[0].Members, func(m member) bool { return erased[m.ID] }) {
+		return editions[0], nil
+	}
+	lenient, _ := blob.AllowRetained(ctx) // the erasure reports what a bucket retains
+	return s.removeErased(lenient, b, erased)
+}
+
+// Open returns a batch and its file, which the caller must close. The file has no rows of erased documents. Errors:
+// NotFound (also if an erasure has deleted the file), Forbidden (one of the documents has left the caller's access scope).
 func (s *Service) Open(ctx context.Context, number int) (accounting.Batch, io.ReadCloser, error) {
 	b, err := s.ledger.batch(ctx, number)
 	if err != nil {
 		return accounting.Batch{}, nil, err
 	}
+	batch, file, err := s.openFile(ctx, b)
+	if isLost(err) && s.catchUp(ctx) == nil { // an erasure on another node may just have replaced the file
+		return s.openFile(ctx, b)
+	}
+	return batch, file, err
+}
+
+// openFile is one attempt of Open.
+func (s *Service) openFile(ctx context.Context, b storedBatch) (accounting.Batch, io.ReadCloser, error) {
+	erased := map[doc.ID]bool{}
 	for _, m := range b.Members {
 		r, invoice, err := s.lookUp(ctx, m.ID)
 		switch {
 		case err != nil:
 			return b.Batch, nil, err
 		case r.State == doc.StateErased:
-			return b.Batch, nil, doc.Errorf(doc.NotFound,
-				"the file of batch %d was deleted because one of its documents was erased: create a batch that includes already exported documents", number)
+			erased[m.ID] = true
 		case invoice.ID == "":
 			return b.Batch, nil, doc.Errorf(doc.Forbidden, "the file contains documents outside your access scope: ask a colleague who has access to all of them")
 		}
 	}
-	f, err := s.cfg.Store.Open(ctx, b.FileKey)
+	current, err := s.currentEdition(ctx, b, erased)
 	if err != nil {
-		return b.Batch, nil, fmt.Errorf("open the file of batch %d: %w", number, err)
+		return b.Batch, nil, err
 	}
-	return b.Batch, struct {
+	if len(current.Members) == 0 {
+		return b.Batch, nil, doc.Errorf(doc.NotFound,
+			"the file of batch %d was deleted because one of its documents was erased: create a batch that includes already exported documents", b.Number)
+	}
+	f, err := s.cfg.Store.Open(ctx, current.fileKey)
+	if err != nil {
+		return b.Batch, nil, fmt.Errorf("open the file of batch %d: %w", b.Number, err)
+	}
+	return current.describe(b.Batch), struct {
 		io.Reader
 		io.Closer
 	}{blob.Reader(f), f}, nil

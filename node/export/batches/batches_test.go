@@ -139,8 +139,8 @@ func TestErasure(t *testing.T) {
 	if err := f.otherNode().Purge(t.Context(), "a"); err != nil || f.objects("No-a") != nil {
 		t.Errorf("the erased invoice remains in %v: %v", f.objects("No-a"), err)
 	}
-	if _, err := f.file(t.Context(), 1); doc.CodeOf(err) != doc.NotFound || !strings.Contains(err.Error(), "erased") {
-		t.Errorf("download after the erasure: %v", err)
+	if file, err := f.file(t.Context(), 1); err != nil || !strings.Contains(file, "No-b") {
+		t.Errorf("download after the erasure: %q, %v", file, err)
 	}
 	if _, err := f.file(t.Context(), 2); err != nil {
 		t.Errorf("download of another batch: %v", err)

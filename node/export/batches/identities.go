@@ -215,7 +215,8 @@ func mergeSets(sets []*identitySet) map[doc.ID]storedIdentity {
 }
 
 // BeforeErase stores the identity of a document that is about to be erased, unless no batch contains the document or
-// the batch already has that identity. The caller must not erase the document after an error.
+// the batch already has that identity. It also stores what Purge needs to find the document's rows.
+// The caller must not erase the document after an error.
 func (s *Service) BeforeErase(ctx context.Context, id doc.ID) error {
 	all, err := s.ledger.load(ctx)
 	if err != nil {
@@ -224,6 +225,9 @@ func (s *Service) BeforeErase(ctx context.Context, id doc.ID) error {
 	var m member
 	for _, b := range all {
 		if found, ok := b.member(id); ok {
+			if err := s.saveMissingRows(ctx, b); err != nil {
+				return err
+			}
 			m = found
 		} else if m.ID == "" && b.replaces(id) {
 			m.ID = id

@@ -16,7 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
-// Prefix begins the keys of the batches' objects. Each batch has a folder with its manifest and its file.
+// Prefix begins the keys of the batches' objects. Each batch has a folder with its manifest, its file and any editions.
 const Prefix = "exports/"
 
 // The following names are part of the data format.
@@ -42,6 +42,8 @@ type manifest struct {
 	Identities *identitySet `json:"identities,omitempty"`
 	// TemplateDefinition is the template as it was when the batch was created, if it had one.
 	TemplateDefinition *accounting.ExportTemplate `json:"template,omitempty"`
+	// Rows has the number of rows of each member in the file of a template. It is nil in the batches of 0.14.0 and before.
+	Rows []int `json:"rows,omitempty"`
 	// Booked is set if the file and the totals have the amounts of bookings. It is unset in the batches of 0.10.0 and before.
 	Booked bool `json:"booked,omitempty"`
 }

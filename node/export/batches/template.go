@@ -114,6 +114,7 @@ func (s *Service) renderTemplate(ctx context.Context, p *plan) ([]byte, error) {
 		if refusal.Reason != "" { // a tag or another property has changed since the plan
 			return errOutdated
 		}
+		p.manifest.Rows = append(p.manifest.Rows, len(rows))
 		return sheet.WriteRows(0, rows)
 	})
 	if err != nil {

@@ -29,8 +29,8 @@ func TestBatchesOfAnotherType(t *testing.T) {
 	if got := summarise(p.Invoices, p.Omitted, p.Changes); err != nil || got != "d b!changed c!erased" {
 		t.Errorf("the next batch is %q: %v", got, err)
 	}
-	if _, err := f.file(t.Context(), 1); doc.CodeOf(err) != doc.NotFound {
-		t.Errorf("the file with an erased document: %v", err)
+	if file, err := f.file(t.Context(), 1); err != nil || !strings.Contains(file, "\nb,") || strings.Contains(file, "\nc,") {
+		t.Errorf("after an erasure, the file is %q: %v", file, err)
 	}
 	f.expectPreview("a") // a batch of invoices reports no change of a ticket
 	if b := f.create(newCSV); b.Type != "" || b.FileName != "invoices-0002.csv" {
