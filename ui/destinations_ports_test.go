@@ -126,11 +126,17 @@ func (l history) Wait(ctx context.Context, _ uint64) error { <-ctx.Done(); retur
 
 func (l history) Lag(context.Context, record.Position) (record.Lag, error) { return record.Lag{}, nil }
 
+func (l history) History(context.Context, doc.ID) ([]record.Outline, error) { return nil, nil }
+
+func (l history) AddArchived(_ context.Context, _ doc.ID, logged []record.Outline) ([]record.Outline, error) {
+	return logged, nil
+}
+
 // connected is what the site lends to its connections.
 func (s *site) connected() connect.Site {
 	return connect.Site{
 		Pages: &s.panels,
-		State: settingtest.New(), Log: history{s}, Document: documents{s}.Get, Types: s.types.List, How: s.connections,
+		State: settingtest.New(), Log: history{s}, Histories: history{s}, Document: documents{s}.Get, Types: s.types.List, How: s.connections,
 		OnDuty: func(ctx context.Context) (context.Context, func(), bool) { return ctx, func() {}, true }, Logger: slog.New(slog.DiscardHandler),
 	}
 }

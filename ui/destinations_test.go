@@ -77,9 +77,17 @@ func TestAReceiverIsTold(t *testing.T) {
 		t.Error("the secret is shown again")
 	}
 	b.open("/destinations/webhooks?edit=erp")
-	b.do("edit it", chromedp.Click(chromedp.CSS(`#add [name=only_sure]`)), chromedp.Click(chromedp.CSS(`#add .primary`)), chromedp.WaitReady(chromedp.CSS(`.notice.good`)))
+	const withdraws = `document.querySelector('#add [name=withdrawals]').checked`
+	if !eval[bool](b, withdraws) {
+		t.Error("a new webhook sends no withdrawals")
+	}
+	b.do("edit it", chromedp.Click(chromedp.CSS(`#add [name=only_sure]`)), chromedp.Click(chromedp.CSS(`#add [name=withdrawals]`)),
+		chromedp.Click(chromedp.CSS(`#add .primary`)), chromedp.WaitReady(chromedp.CSS(`.notice.good`)))
 	if list, err := s.hooks.List(t.Context()); err != nil || len(list) != 1 || !list[0].OnlySure || list[0].URL != receiver.URL || len(list[0].Private) != 1 {
 		t.Errorf("after editing, the webhooks are %+v (%v)", list, err)
+	}
+	if b.open("/destinations/webhooks?edit=erp"); eval[bool](b, withdraws) {
+		t.Error("the form has not disabled withdrawals")
 	}
 	b.open("/destinations/webhooks")
 	yesterday := time.Now().UTC().AddDate(0, 0, -1).Format(time.DateOnly) // just after midnight, nothing has changed today

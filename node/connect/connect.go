@@ -119,8 +119,10 @@ type Site struct {
 	State   setting.Store // shared by all nodes; values are encrypted
 	Log     Log
 	Records *record.Log // the whole document store, with which a Replica compares its copy
-	Cluster Cluster
-	Pages   *Pages // the settings pages, to which Connection.Routes adds a panel
+	// Histories shows which documents a receiver may hold.
+	Histories Histories
+	Cluster   Cluster
+	Pages     *Pages // the settings pages, to which Connection.Routes adds a panel
 	// Local returns the store of that name in this node's cache.
 	Local func(name string) LocalStore
 	Ready func() bool   // reports whether the document log is up and this node's index has caught up
@@ -186,6 +188,12 @@ type LocalStore interface {
 	Put(notes map[string][]byte) error    // atomic; a nil value deletes the key
 	// KeysAfter returns, in order, up to limit keys that have the prefix and sort after key.
 	KeysAfter(prefix, key string, limit int) ([]string, error)
+}
+
+// Histories reads the earlier revisions of documents. See the methods of record.Log.
+type Histories interface {
+	History(ctx context.Context, id doc.ID) ([]record.Outline, error)
+	AddArchived(ctx context.Context, id doc.ID, history []record.Outline) ([]record.Outline, error)
 }
 
 // Log is the document log.

@@ -94,6 +94,8 @@ type Field struct {
 	Label string
 	// Form is the kind of input, such as text, list or secret.
 	Form InputType
+	// IsOn makes a Switch default to on, in the flags and in the form that adds a system.
+	IsOn bool
 	// Control is the control of the web form, if a text box is not enough.
 	Control Control
 	// Fold names the collapsed section of the web form that holds the field: a message key in "fold". Empty: none.

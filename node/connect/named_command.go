@@ -41,6 +41,12 @@ type Call struct {
 // Flag returns the value of a flag of the command.
 func (c Call) Flag(name string) string { return c.flags.Lookup(name).Value.String() }
 
+// HasFlag reports whether the command line has a flag.
+func (c Call) HasFlag(name string) (found bool) {
+	c.flags.Visit(func(f *flag.Flag) { found = found || f.Name == name })
+	return found
+}
+
 // command returns the CLI command that manages this kind of integration, such as "recto connect syslog".
 func (n Named[S]) command() Command {
 	c := Command{Args: "[SUBCOMMAND]", Summary: n.Summary, FlagAliases: n.FlagAliases, Run: n.runCommand}
@@ -122,7 +128,7 @@ func (n Named[S]) defineFlags(fs *flag.FlagSet) {
 		switch {
 		case f.Flag == NoFlag:
 		case f.Form == Switch:
-			fs.Bool(f.flagName(), false, "add: "+f.About)
+			fs.Bool(f.flagName(), f.IsOn, "add: "+f.About)
 		case (f.Form == File || f.Form == Secret) && !strings.Contains(f.About, "`file`"):
 			fs.String(f.flagName(), "", "add: `file` that contains the "+f.About)
 		default:

@@ -89,7 +89,7 @@ func SelectOptions(options []ui.Option, values []string) []ui.Option {
 // fieldView returns the form control of field f. value is in the notation of the command's flags.
 func (s Site) fieldView(ctx context.Context, f Field, value string) (ui.SectionField, error) {
 	view := ui.SectionField{Name: f.Name, Label: f.Label, Form: cmp.Or(string(f.Control), string(f.Form)), Example: f.Example}
-	if f.Form != Secret {
+	if f.Form != Secret && (f.Form != Switch || value != "false") {
 		view.Value = value
 	}
 	switch f.Control {
@@ -204,7 +204,11 @@ func (t Router[S]) buildPanel(r *api.Request, view ui.SectionPage, values url.Va
 		if f.Control == NoControl || !view.Selected {
 			continue
 		}
-		field, err := t.site.fieldView(r.Context(), f, values.Get(f.Name))
+		value := values.Get(f.Name)
+		if f.IsOn && values == nil {
+			value = "true"
+		}
+		field, err := t.site.fieldView(r.Context(), f, value)
 		if err != nil {
 			return ui.Panel{}, err
 		}

@@ -114,7 +114,7 @@ func (m *Monitor) Report() Report {
 	report := NewReport(problems, checkedAt, m.now())
 	report.Notes, report.Encryption = notes(facts), listEncryption(facts)
 	if !facts.Removed {
-		report.Notes = append(report.Notes, skippedFileNotes(m.connections())...)
+		report.Notes = append(report.Notes, connectionNotes(m.connections())...)
 	}
 	backups := &report.Checks[slices.Index(Checks, Backups)]
 	backups.NotSetUp = backups.Status == OK && len(facts.BackupAges) == 0

@@ -1,10 +1,13 @@
 package webhook
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
 	"fmt"
+	"net/http"
+	"net/url"
 	"text/tabwriter"
 	"time"
 
@@ -18,6 +21,7 @@ func actions() []connect.Action {
 	return []connect.Action{
 		{Name: "ls", Summary: "list the webhooks and their delivery status (default)", Run: runList},
 		{Name: "add", Args: "NAME URL", Summary: "add a webhook, print its signing secret and send a test message", Run: runAdd},
+		{Name: "set", Args: "NAME", Summary: "enable withdrawals with --withdrawals, or disable them with --withdrawals=false", Run: runSet},
 		{Name: "test", Summary: "send a test message", Run: runTest},
 		{Name: "send", Args: "NAME DOCUMENT", Summary: "send the current state of a document", Run: runSend},
 		{Name: "pause", Summary: "pause delivery; events are queued", Done: "delivery is paused; to resume, run: recto connect webhook resume NAME"},
@@ -39,7 +43,9 @@ func runAdd(ctx context.Context, c connect.Call) error {
 	if err != nil {
 		return err
 	}
-	in.Name = c.Args[0]
+	if in.Name = c.Args[0]; !c.HasFlag("withdrawals") {
+		in.Withdrawals = nil // a node of an earlier release does not know the member
+	}
 	w, err := c.Client.AddWebhook(ctx, in)
 	if err != nil {
 		return connect.NameFlag(err, "receiver-ca")
@@ -52,6 +58,21 @@ func runAdd(ctx context.Context, c connect.Call) error {
 		fmt.Fprintln(c.Err, "the webhook was saved, and events are queued until it works:", err)
 	}
 	return nil
+}
+
+// runSet enables or disables a webhook's withdrawals.
+func runSet(ctx context.Context, c connect.Call) error {
+	for _, f := range fields[1:] {
+		if c.HasFlag(cmp.Or(f.Flag, f.Name)) != (f.Name == "withdrawals") {
+			return errors.New("set takes only --withdrawals or --withdrawals=false: change the other settings on the page Outputs")
+		}
+	}
+	enabled, method, text := true, http.MethodPut, " receives withdrawals, also of the documents that have left its filter already"
+	if c.Flag("withdrawals") == "false" {
+		enabled, method, text = false, http.MethodDelete, " receives no withdrawals"
+	}
+	err := c.Client.Call(ctx, method, "/api/v1/webhooks/"+url.PathEscape(c.Args[0])+"/withdrawals", nil, nil)
+	return c.PrintIfOK(err, connect.Result{"name": c.Args[0], "withdrawals": enabled}, c.Args[0]+text)
 }
 
 // runTest sends a test message to a webhook and prints the outcome.
@@ -69,7 +90,11 @@ func runSend(ctx context.Context, c connect.Call) error {
 	if err == nil && d.Trouble != "" {
 		err = errors.New("the receiver did not accept the message: " + d.Trouble)
 	}
-	return c.PrintIfOK(err, d, fmt.Sprintf("the receiver accepted the message: %d after %d ms", d.Status, d.TookMS))
+	what := "message"
+	if d.Withdrawn {
+		what = "withdrawal of a document outside the filter"
+	}
+	return c.PrintIfOK(err, d, fmt.Sprintf("the receiver accepted the %s: %d after %d ms", what, d.Status, d.TookMS))
 }
 
 // runReplay makes a webhook continue, or resend the events since the time in the flag --since.

@@ -1,7 +1,8 @@
 // Package webhook notifies other systems of document state changes, following Standard Webhooks 1.0. Each message
 // is retried until it is accepted or three days have passed, and the messages of one document arrive in order. A
 // slow or unreachable receiver does not delay others. A private address is contacted only if the webhook's
-// settings list it. A message may be delivered twice, with the same ID.
+// settings list it. A message may be delivered twice, with the same ID; different messages never share an ID. A
+// delivered document is withdrawn when it leaves the webhook's filter.
 package webhook
 
 import (
@@ -49,6 +50,10 @@ var fields = []connect.Field{
 	{
 		Name: "only_sure", Flag: "accepted-only", Form: connect.Switch, Fold: "more",
 		About: "omit values that were neither accepted by Recto nor confirmed by a reviewer",
+	},
+	{
+		Name: "withdrawals", Form: connect.Switch, IsOn: true, Fold: "more",
+		About: "send document.withdrawn when a delivered document stops matching --state or --type; also for set",
 	},
 	{Name: "ca", Flag: "receiver-ca", Label: "trust", Form: connect.File, Fold: "more", About: "PEM `file` with the certificate authority of the receiver"},
 }
@@ -143,6 +148,3 @@ func defaultBackoff(tries int) time.Duration {
 	steps := []time.Duration{5 * time.Second, 30 * time.Second, 2 * time.Minute, 10 * time.Minute, 30 * time.Minute, time.Hour, 2 * time.Hour, 4 * time.Hour}
 	return steps[min(tries-1, len(steps)-1)]
 }
-
-// defaultStates are the document states that trigger a message if the settings list none.
-var defaultStates = []doc.State{doc.StateReview, doc.StateDone, doc.StateFailed, doc.StateHeld, doc.StateErased}

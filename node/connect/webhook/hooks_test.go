@@ -31,6 +31,8 @@ type log struct {
 	id   string
 	revs []record.Revision
 	more chan struct{}
+	// removed has the sequence numbers of the revisions that only the archive has.
+	removed map[uint64]bool
 }
 
 func (l *log) End(context.Context) (record.Position, error) {
@@ -45,7 +47,11 @@ func (l *log) Behind(_ context.Context, at record.Position) ([]record.Revision, 
 	if at.Log != l.id {
 		at = record.Position{Log: l.id}
 	}
-	return slices.Clone(l.revs[at.Seq:min(int(at.Seq)+10, len(l.revs))]), at, nil
+	if at.Seq > uint64(len(l.revs)) {
+		at.Seq = 0
+	}
+	left := slices.DeleteFunc(slices.Clone(l.revs[at.Seq:]), func(r record.Revision) bool { return l.removed[r.Seq] })
+	return left[:min(10, len(left))], at, nil
 }
 
 func (l *log) Wait(ctx context.Context, seq uint64) error {
@@ -104,6 +110,7 @@ type box struct {
 	took    []string // ids, in their order
 	answer  func(id string) int
 	asked   int
+	bodies  [][]byte // of took
 }
 
 func receive(t *testing.T, answer func(id string) int) *box {
@@ -112,6 +119,7 @@ func receive(t *testing.T, answer func(id string) int) *box {
 	b.Server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		body, err := io.ReadAll(r.Body)
 		id := r.Header.Get("webhook-id")
+		id = id[:strings.LastIndex(id, "-")] // without the digest
 		b.mu.Lock()
 		b.asked++
 		b.mu.Unlock()
@@ -125,7 +133,7 @@ func receive(t *testing.T, answer func(id string) int) *box {
 			t.Errorf("message %s: body %q, signature %q", id, body, r.Header.Get("webhook-signature"))
 		}
 		if status < 300 {
-			b.took = append(b.took, id)
+			b.took, b.bodies = append(b.took, id), append(b.bodies, body)
 		}
 		w.Header().Set("Location", "/elsewhere")
 		w.WriteHeader(status)
@@ -165,9 +173,10 @@ func start(t *testing.T) *site {
 	t.Helper()
 	l := &log{id: "first", more: make(chan struct{})}
 	s := &site{log: l, Hooks: New(connect.Site{
-		State: settingtest.New(), Log: l, Logger: slog.New(slog.DiscardHandler), Document: l.last,
+		State: settingtest.New(), Log: l, Histories: l, Logger: slog.New(slog.DiscardHandler), Document: l.last,
 		OnDuty: func(ctx context.Context) (context.Context, func(), bool) { return ctx, func() {}, true },
 	}, func(int) time.Duration { return 20 * time.Millisecond })}
+	l.removed = map[uint64]bool{}
 	s.Start()
 	t.Cleanup(func() { s.Stop() })
 	return s

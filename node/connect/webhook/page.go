@@ -47,6 +47,8 @@ type deliveryRow struct {
 	// Status is the HTTP status of the response, and TookMS the duration in milliseconds.
 	Status, TookMS int
 	At             time.Time
+	// Withdrawn reports that the message withdrew the document.
+	Withdrawn bool
 }
 
 // Stored implements connect.Service.
@@ -57,6 +59,7 @@ func (h *Hooks) Stored(_ context.Context, name string) (doc.WebhookSetting, erro
 
 // SaveForm implements connect.Service. The outcome includes the secret of a new webhook.
 func (h *Hooks) SaveForm(r *api.Request, name string, in doc.WebhookSetting, page *ui.SectionPage) error {
+	in.Withdrawals = new(in.Withdrawals != nil && *in.Withdrawals) // a form omits an unticked box
 	if in.Name = name; page.Editing {
 		if err := h.update(r.Context(), in, r.Principal().String()); err != nil {
 			return err
@@ -112,7 +115,7 @@ func rowFromTest(name string, t doc.WebhookTestResult) *deliveryRow {
 
 // rowFromDelivery converts a delivery attempt to the named webhook into a row of the page's delivery table.
 func rowFromDelivery(name string, d doc.WebhookDelivery) *deliveryRow {
-	return &deliveryRow{To: name, Document: string(d.Document), State: string(d.State), Why: d.Trouble, Status: d.Status, TookMS: int(d.TookMS), At: d.At}
+	return &deliveryRow{To: name, Document: string(d.Document), State: string(d.State), Why: d.Trouble, Status: d.Status, TookMS: int(d.TookMS), At: d.At, Withdrawn: d.Withdrawn}
 }
 
 // ListOnPage implements connect.Service. It also lists the latest deliveries.

@@ -18,6 +18,7 @@ import (
 	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/record"
 )
 
 // newHTTPClient returns an HTTP client restricted by the webhook's connection policy.
@@ -57,21 +58,35 @@ func postSigned(ctx context.Context, c *http.Client, s storedSetting, id string,
 	return res.StatusCode, doc.NewCause("refused_message", "the receiver responded with %[1]s", "see its log", res.Status)
 }
 
-// messageID returns the value of the Webhook-Id header for the message about the document revision rec. Receivers
-// discard a message whose ID they have already seen. A manual resend therefore passes a non-empty suffix, to get a
-// new ID.
-func messageID(rec doc.Record, suffix string) string {
-	return strings.TrimSuffix(fmt.Sprintf("%s-%d-%s", rec.ID, rec.Revision, suffix), "-")
+// message is an encoded message about a document.
+type message struct {
+	about doc.WebhookDelivery
+	body  []byte
+	err   error // of the encoding
 }
 
-// sendRevision posts the message about the document revision rec to the webhook s, and returns the outcome. id is
-// the message's ID, for the Webhook-Id header.
-func sendRevision(ctx context.Context, c *http.Client, s storedSetting, rec doc.Record, id string) (out doc.WebhookDelivery, err error) {
-	begun := time.Now()
-	out = doc.WebhookDelivery{Document: rec.ID, Revision: rec.Revision, State: rec.State, At: begun.UTC()}
-	body, err := buildMessage(rec, s.OnlySure)
-	if err == nil {
-		out.Status, err = postSigned(ctx, c, s, id, body)
+// revisionMessage returns the message that delivers the revision rec.
+func revisionMessage(ctx context.Context, site connect.Site, s storedSetting, rec doc.Record) message {
+	body, err := buildMessage(site.WithData(ctx, rec, s.OnlySure), s.OnlySure)
+	return message{doc.WebhookDelivery{Document: rec.ID, Revision: rec.Revision, State: rec.State}, body, err}
+}
+
+// id returns the value of the Webhook-Id header. It ends with a digest of the body, because a revision number does not
+// identify a message: a restore reuses numbers, and settings change the body. Receivers may discard a message whose ID
+// they have seen, so a manual resend passes a non-empty round to get a new ID.
+func (m message) id(round string) string {
+	if round != "" {
+		round += "-"
+	}
+	digest := sha256.Sum256(m.body)
+	return fmt.Sprintf("%s-%d-%s%x", m.about.Document, m.about.Revision, round, digest[:12])
+}
+
+// send posts m to the webhook s, and returns the outcome. See id for round.
+func (m message) send(ctx context.Context, c *http.Client, s storedSetting, round string) (doc.WebhookDelivery, error) {
+	begun, out, err := time.Now(), m.about, m.err
+	if out.At = begun.UTC(); err == nil {
+		out.Status, err = postSigned(ctx, c, s, m.id(round), m.body)
 	}
 	if out.TookMS = time.Since(begun).Milliseconds(); err != nil {
 		out.Trouble = err.Error()
@@ -80,7 +95,7 @@ func sendRevision(ctx context.Context, c *http.Client, s storedSetting, rec doc.
 }
 
 // Resend resends a document's current revision to a webhook, once and from this node. A failed delivery is reported
-// in the result, not as an error.
+// in the result, not as an error. A webhook with withdrawals gets one if the revision is outside its filter.
 func (h *Hooks) Resend(ctx context.Context, name string, id doc.ID) (doc.WebhookDelivery, error) {
 	s, _, err := h.settings().Load(name)
 	if err != nil {
@@ -95,7 +110,11 @@ func (h *Hooks) Resend(ctx context.Context, name string, id doc.ID) (doc.Webhook
 		return doc.WebhookDelivery{}, err
 	}
 	defer c.CloseIdleConnections()
-	out, _ := sendRevision(ctx, c, s, h.site.WithData(ctx, rec, s.OnlySure), messageID(rec, strings.ToLower(rand.Text()))) // out includes the error
+	m := revisionMessage(ctx, h.site, s, rec)
+	if f := filterOf(s.WebhookSetting); s.sendsWithdrawals() && !f.matches(record.OutlineOf(rec)) {
+		m = newWithdrawal(f, record.Revision{Record: rec}).message(rec.ID, rec.UpdatedAt)
+	}
+	out, _ := m.send(ctx, c, s, strings.ToLower(rand.Text())) // out includes the error
 	return out, nil
 }
 

@@ -2,6 +2,7 @@ package webhook
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -27,6 +28,14 @@ type deliveryState struct {
 	Anew    time.Time        `json:"anew"`    // when a user last asked to resend messages; changes before then get new message IDs
 	Waiting []pendingMessage `json:"waiting"` // messages not delivered yet, in log order
 	Refused []doc.ID         `json:"refused"` // documents whose messages failed since the last success; at most unreachableAfter
+	// Last identifies the revision at At. A truncated log reuses its sequence number for another revision.
+	Last revisionID `json:"last,omitzero"`
+	// Withdraws reports that the revisions before At were checked for withdrawals. Earlier releases drop this member.
+	Withdraws bool `json:"withdraws,omitempty"`
+	// Sent is the sequence number up to which only withdrawals are still to be sent.
+	Sent uint64 `json:"sent,omitempty"`
+	// Checked is the position after which a revision can cause a withdrawal, even if it precedes Since or Sent.
+	Checked record.Position `json:"checked,omitzero"`
 	// Trouble is the error message of the last attempt, or "" if it succeeded.
 	Trouble string     `json:"trouble"`
 	Cause   *doc.Cause `json:"cause,omitempty"`  // of the last failure, while retries are queued
@@ -42,11 +51,19 @@ type deliveryState struct {
 	Latest []doc.WebhookDelivery `json:"latest,omitempty"` // recent delivery attempts, newest first
 }
 
+// revisionID identifies a revision independently of the log.
+type revisionID struct {
+	Document doc.ID    `json:"document"`
+	At       time.Time `json:"at"`
+}
+
 // pendingMessage is a message that is in flight or queued for delivery.
 type pendingMessage struct {
 	ID doc.ID `json:"document"`
-	// Seq is the sequence number of the document's revision in the document log.
-	Seq uint64 `json:"seq"`
+	// Seq is the sequence number of the document's revision in the document log. It is zero for a withdrawal, so that a
+	// node of an earlier release drops the message, and does not send the revision's values in its place.
+	Seq        uint64      `json:"seq"`
+	Withdrawal *withdrawal `json:"withdrawal,omitempty"`
 	// Tries is the number of failed attempts so far.
 	Tries int       `json:"tries"`
 	Made  time.Time `json:"made"`  // time of the revision
@@ -55,21 +72,53 @@ type pendingMessage struct {
 	Next time.Time `json:"next"`
 }
 
+// key returns the sequence number of the revision that caused m.
+func (m pendingMessage) key() uint64 {
+	if m.Withdrawal != nil {
+		return m.Withdrawal.Seq
+	}
+	return m.Seq
+}
+
 // loadState loads the webhook's saved delivery progress into r.state, or initialises it for a new webhook. If a
 // user has asked to resume delivery or to resend messages since the last save, it applies that request.
 func (r *dispatcher) loadState() {
 	r.state = readDeliveryState(r.site.State, r.set)
-	if replay := r.set.Again; replay.At.After(r.state.Replay) {
+	replay := r.set.Again
+	isReplay := replay.At.After(r.state.Replay)
+	if isReplay {
 		r.state.Replay, r.state.Off, r.state.Refused = replay.At, "", nil
 		for i := range r.state.Waiting {
 			r.state.Waiting[i].Next, r.state.Waiting[i].Since = time.Time{}, replay.At
 		}
-		if replay.Since != nil {
-			r.state.Anew, r.state.Abandoned = replay.At, nil
-			r.state.At, r.state.Since, r.state.Waiting, r.state.Cause, r.state.GivenUp = record.Position{}, *replay.Since, nil, nil, 0
-		}
 		r.dirty = true
 	}
+	if r.state.Withdraws != r.set.sendsWithdrawals() {
+		// A withdrawal that an earlier release has stored again has lost its content.
+		r.state.Waiting = slices.DeleteFunc(r.state.Waiting, func(m pendingMessage) bool { return m.Seq == 0 })
+		if r.state.Withdraws, r.dirty = !r.state.Withdraws, true; r.state.Withdraws {
+			r.state.catchUpWithdrawals(r.set)
+		}
+	}
+	if isReplay && replay.Since != nil {
+		r.state.restart(replay)
+	}
+}
+
+// restart returns to the start of the log, to resend the changes since the time that replay names. Withdrawals that
+// the receiver has not accepted yet are sent even if they are older.
+func (p *deliveryState) restart(replay replayRequest) {
+	if p.Checked.Log != p.At.Log || p.Checked.Seq < p.At.Seq {
+		p.Checked = p.At
+	}
+	for _, m := range p.Waiting {
+		p.Checked.Seq = min(p.Checked.Seq, max(m.key(), 1)-1)
+	}
+	if p.GivenUp > 0 {
+		p.Checked.Seq = 0
+	}
+	p.Anew, p.Abandoned, p.Sent, p.Last = replay.At, nil, 0, revisionID{}
+	p.At, p.Since, p.Waiting, p.Cause, p.GivenUp = record.Position{}, *replay.Since, nil, nil, 0
 }
 
 // deliveryStateOf returns a handle for reading and writing the delivery progress that is stored in state for the

@@ -51,6 +51,7 @@ type dispatcher struct {
 	ahead    []record.Revision // read from the log after state.At, not yet handled
 	inFlight map[uint64]bool   // log sequence numbers of messages in flight
 	results  chan deliveryResult
+	unsent   map[doc.ID]uint64 // revision numbers; see noteUnsent
 }
 
 // deliveryResult is the outcome of one delivery attempt.
@@ -62,7 +63,10 @@ type deliveryResult struct {
 }
 
 func newDispatcher(h *Hooks, s storedSetting) *dispatcher {
-	return &dispatcher{site: h.site, backoff: h.backoff, set: s, setStatus: h.setStatus, inFlight: map[uint64]bool{}, results: make(chan deliveryResult, maxInFlight)}
+	return &dispatcher{
+		site: h.site, backoff: h.backoff, set: s, setStatus: h.setStatus,
+		inFlight: map[uint64]bool{}, results: make(chan deliveryResult, maxInFlight), unsent: map[doc.ID]uint64{},
+	}
 }
 
 // isUnreachable reports whether enough documents have failed in a row for the receiver to count as down.
@@ -76,6 +80,9 @@ func (r *dispatcher) run(ctx context.Context) (err error) {
 	defer r.http.CloseIdleConnections()
 	r.loadState()
 	r.publishStatus()
+	if err := r.verifyPosition(ctx); err != nil {
+		return err
+	}
 	defer func() { r.saveState(ctx, true) }()
 	sendCtx, cancel := context.WithCancel(ctx)
 	defer func() { cancel(); r.drainResults() }()
@@ -141,7 +148,7 @@ func (r *dispatcher) nextRetry() (first int, at time.Time) {
 	first = -1
 	seen := map[doc.ID]bool{}
 	for i, w := range r.state.Waiting {
-		if !seen[w.ID] && !r.inFlight[w.Seq] && (first < 0 || w.Next.Before(at)) {
+		if !seen[w.ID] && !r.inFlight[w.key()] && (first < 0 || w.Next.Before(at)) {
 			first, at = i, w.Next
 		}
 		seen[w.ID] = true
@@ -154,14 +161,17 @@ func (r *dispatcher) nextRetry() (first int, at time.Time) {
 // revision, the message is dropped. sendCtx applies to the HTTP request, which continues after the call returns.
 func (r *dispatcher) retryPending(ctx, sendCtx context.Context, i int) error {
 	msg := r.state.Waiting[i]
+	if msg.Withdrawal != nil {
+		r.startSend(sendCtx, msg, doc.Record{})
+		return nil
+	}
 	at := record.Position{Log: r.state.At.Log, Seq: msg.Seq - 1}
 	revs, from, err := r.site.Log.Behind(ctx, at)
 	if err != nil {
 		return err
 	}
 	if from != at {
-		r.switchLog(from)
-		return nil
+		return r.switchLog(ctx, from)
 	}
 	if len(revs) == 0 || revs[0].Seq != msg.Seq { // superseded by a later revision
 		r.state.Waiting, r.dirty = slices.Delete(r.state.Waiting, i, i+1), true
@@ -172,7 +182,7 @@ func (r *dispatcher) retryPending(ctx, sendCtx context.Context, i int) error {
 }
 
 // consumeRevision reads the next revision from the document log, and returns false if there is none. If the
-// revision matches the webhook's filter, it queues a message and starts sending it. sendCtx applies to that HTTP
+// revision causes a message, it queues the message and starts sending it. sendCtx applies to that HTTP
 // request, which continues after the call returns. The message stays queued until it is delivered, so it is not
 // lost if this node fails.
 func (r *dispatcher) consumeRevision(ctx, sendCtx context.Context) (bool, error) {
@@ -182,39 +192,72 @@ func (r *dispatcher) consumeRevision(ctx, sendCtx context.Context) (bool, error)
 			return false, err
 		}
 		if from != r.state.At {
-			r.switchLog(from)
+			if err := r.switchLog(ctx, from); err != nil {
+				return false, err
+			}
 		}
 		if r.ahead = revs; len(revs) == 0 {
 			return false, nil
 		}
 	}
 	rev := r.ahead[0]
-	r.ahead = r.ahead[1:]
-	if r.matchesFilter(rev.Record) {
-		msg := pendingMessage{ID: rev.Record.ID, Seq: rev.Seq, Made: rev.Record.UpdatedAt, Since: time.Now().UTC()}
+	msg, isDue, err := r.messageFor(ctx, rev)
+	if err != nil {
+		return false, err
+	}
+	if isDue {
 		if !slices.ContainsFunc(r.state.Waiting, func(x pendingMessage) bool { return x.ID == msg.ID }) {
 			r.startSend(sendCtx, msg, rev.Record)
 		}
 		r.state.Waiting = append(r.state.Waiting, msg)
 	}
-	r.state.At.Seq, r.dirty = rev.Seq, true
+	r.noteUnsent(rev.Record)
+	r.ahead, r.dirty = r.ahead[1:], true
+	r.state.At.Seq, r.state.Last = rev.Seq, revisionID{rev.Record.ID, rev.Record.UpdatedAt}
 	if rev.Record.UpdatedAt.After(r.state.Seen) {
 		r.state.Seen = rev.Record.UpdatedAt
 	}
 	return true, nil
 }
 
-// startSend sends a message in a new goroutine. The outcome arrives on r.results, for handleResult.
+// messageFor returns the message that the revision rev causes, if any. Sample documents cause none.
+func (r *dispatcher) messageFor(ctx context.Context, rev record.Revision) (msg pendingMessage, isDue bool, err error) {
+	rec, f := rev.Record, filterOf(r.set.WebhookSetting)
+	msg = pendingMessage{ID: rec.ID, Made: rec.UpdatedAt, Since: time.Now().UTC()}
+	isPast := rev.Seq <= r.state.Sent || rec.UpdatedAt.Before(r.state.Since)
+	switch {
+	case rec.Channel == sample.Channel, slices.ContainsFunc(r.state.Waiting, func(m pendingMessage) bool { return m.key() == rev.Seq }):
+		return msg, false, nil
+	case f.matches(record.OutlineOf(rec)):
+		msg.Seq = rev.Seq
+		isForeign := rec.State == doc.StateErased && r.set.sendsWithdrawals() && !r.set.coversErased(rev)
+		return msg, !isPast && !isForeign, nil
+	case !r.set.sendsWithdrawals(), isPast && r.state.Checked.Log == r.state.At.Log && rev.Seq <= r.state.Checked.Seq:
+		return msg, false, nil
+	}
+	msg.Withdrawal = newWithdrawal(f, rev)
+	isDue, err = r.owesWithdrawal(ctx, rev, isPast)
+	return msg, isDue, err
+}
+
+// startSend sends a message in a new goroutine. rec is the revision to deliver, unless the message is a withdrawal. The
+// outcome arrives on r.results, for handleResult.
 func (r *dispatcher) startSend(sendCtx context.Context, msg pendingMessage, rec doc.Record) {
-	r.inFlight[msg.Seq] = true
-	idSuffix := ""
-	if rec.UpdatedAt.Before(r.state.Anew) {
-		idSuffix = strconv.FormatInt(r.state.Anew.Unix(), 36)
+	r.inFlight[msg.key()] = true
+	round := ""
+	if msg.Made.Before(r.state.Anew) {
+		round = strconv.FormatInt(r.state.Anew.Unix(), 36)
 	}
 	go func() { // drainResults waits for this goroutine
 		s := r.currentSetting()
-		d, err := sendRevision(sendCtx, r.http, s, r.site.WithData(sendCtx, rec, s.OnlySure), messageID(rec, idSuffix))
-		r.results <- deliveryResult{d, err, msg.Seq, sendCtx.Err() != nil && err != nil}
+		var m message
+		if msg.Withdrawal != nil {
+			m = msg.Withdrawal.message(msg.ID, msg.Made)
+		} else {
+			m = revisionMessage(sendCtx, r.site, s, rec)
+		}
+		d, err := m.send(sendCtx, r.http, s, round)
+		r.results <- deliveryResult{d, err, msg.key(), sendCtx.Err() != nil && err != nil}
 	}()
 }
 
@@ -239,7 +282,7 @@ func (r *dispatcher) drainResults() {
 // or disables the webhook.
 func (r *dispatcher) handleResult(result deliveryResult) {
 	delete(r.inFlight, result.seq)
-	i := slices.IndexFunc(r.state.Waiting, func(w pendingMessage) bool { return w.Seq == result.seq })
+	i := slices.IndexFunc(r.state.Waiting, func(w pendingMessage) bool { return w.key() == result.seq })
 	if result.unknown || i < 0 {
 		return
 	}
@@ -299,12 +342,36 @@ func (r *dispatcher) scheduleRetry(msg pendingMessage) pendingMessage {
 	return msg
 }
 
+// verifyPosition restarts the delivery if the log was truncated and has since grown past the webhook's position.
+func (r *dispatcher) verifyPosition(ctx context.Context) error {
+	at, last := r.state.At, r.state.Last
+	if last.Document == "" || at.Seq == 0 {
+		return nil
+	}
+	before := record.Position{Log: at.Log, Seq: at.Seq - 1}
+	revs, from, err := r.site.Log.Behind(ctx, before)
+	if err != nil || from != before || len(revs) == 0 || revs[0].Seq != at.Seq {
+		return err // consumeRevision notices a shorter or another log, and a removed revision proves nothing
+	}
+	if found := revs[0].Record; found.ID == last.Document && found.UpdatedAt.Equal(last.At) {
+		return nil
+	}
+	return r.switchLog(ctx, record.Position{Log: at.Log})
+}
+
 // switchLog restarts the webhook's delivery after the document log has been rebuilt. from is the start of the new
 // log, which holds the latest revision of each document in no particular order. Changes that may not have been
 // delivered from the old log are sent again.
-func (r *dispatcher) switchLog(from record.Position) {
+func (r *dispatcher) switchLog(ctx context.Context, from record.Position) error {
 	r.drainResults() // positions in the old log are invalid in the new one
 	if r.state.At != (record.Position{}) {
+		end, err := r.site.Log.End(ctx)
+		if err != nil {
+			return err
+		}
+		if r.state.Checked = end; r.state.At.Seq < r.state.Sent { // older withdrawals were being sent
+			r.state.Checked = from
+		}
 		r.state.Since = r.state.Seen.Add(-time.Minute)
 		for _, w := range r.state.Waiting {
 			if w.Made.Before(r.state.Since) {
@@ -312,24 +379,9 @@ func (r *dispatcher) switchLog(from record.Position) {
 			}
 		}
 	}
-	r.state.At, r.state.Waiting, r.ahead, r.dirty = from, nil, nil, true
-}
-
-// matchesFilter reports whether a revision passes the webhook's filters for time, state and document type.
-// Sample documents never pass.
-func (r *dispatcher) matchesFilter(rec doc.Record) bool {
-	states := r.set.States
-	if len(states) == 0 {
-		states = defaultStates
-	}
-	if rec.Channel == sample.Channel || rec.UpdatedAt.Before(r.state.Since) || !slices.Contains(states, rec.State) {
-		return false
-	}
-	typ := rec.Type
-	if rec.Result != nil {
-		typ = rec.Result.Type
-	}
-	return len(r.set.Types) == 0 || rec.State == doc.StateErased || slices.Contains(r.set.Types, typ)
+	clear(r.unsent)
+	r.state.At, r.state.Last, r.state.Sent, r.state.Waiting, r.ahead, r.dirty = from, revisionID{}, 0, nil, nil, true
+	return nil
 }
 
 // waitForWork blocks until an attempt completes, a retry is due or the log has a new revision.

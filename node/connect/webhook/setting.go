@@ -1,6 +1,7 @@
 package webhook
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/base64"
@@ -32,6 +33,8 @@ type storedSetting struct {
 	From record.Position `json:"from"` // end of the log at creation
 	// Again is the latest request to resume delivery or resend messages.
 	Again replayRequest `json:"again"`
+	// FormerFilters are the filters that the webhook had before. What they delivered is withdrawn when it next changes.
+	FormerFilters []filter `json:"former_filters,omitempty"`
 }
 
 // masked returns the settings without the secrets in the URL.
@@ -107,6 +110,9 @@ func (h *Hooks) Add(ctx context.Context, in doc.WebhookSetting, by string) (doc.
 	if err != nil {
 		return doc.Webhook{}, err
 	}
+	if in.Withdrawals == nil {
+		in.Withdrawals = new(true)
+	}
 	s := storedSetting{WebhookSetting: in, Secrets: []signingSecret{newSecret()}, Made: time.Now().UTC(), By: by, From: end}
 	if err := h.settings().At(s.Name).Put(ctx, s, 0); err != nil {
 		return doc.Webhook{}, err
@@ -127,9 +133,16 @@ func (h *Hooks) update(ctx context.Context, in doc.WebhookSetting, by string) er
 		return err
 	}
 	return h.settings().Change(ctx, in.Name, func(s *storedSetting) {
-		in.Paused = s.Paused
+		in.Paused, in.Withdrawals = s.Paused, cmp.Or(in.Withdrawals, s.Withdrawals)
+		s.rememberFilter(in, time.Now().UTC())
 		s.WebhookSetting, s.By = in, by
 	})
+}
+
+// SetWithdrawals enables or disables the event document.withdrawn. Enabling it also withdraws the documents that have
+// left the filter already.
+func (h *Hooks) SetWithdrawals(ctx context.Context, name string, enabled bool) error {
+	return h.settings().Change(ctx, name, func(s *storedSetting) { s.Withdrawals = &enabled })
 }
 
 // Remove deletes a webhook and its delivery state.

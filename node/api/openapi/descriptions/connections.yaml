@@ -103,6 +103,7 @@ schemas:
       only_sure: If true, unverified values are omitted from events. Their names are still listed.
       ca: PEM certificate of the authority that signed the server's certificate.
       paused: If true, delivery is paused and events are queued.
+      withdrawals: If true, the event document.withdrawn is sent when a delivered document stops matching states or types. It is true by default for a new webhook.
   doc.Webhook:
     description: A webhook's settings and delivery status.
     properties:
@@ -121,6 +122,7 @@ schemas:
       document: Document ID.
       revision: Revision of the document.
       state: State of the document in that revision.
+      withdrawn: True if the event was document.withdrawn.
       at: Time of the attempt.
       status: HTTP status of the receiver's response; 0 if there was none.
       took_ms: Duration in milliseconds.

@@ -391,8 +391,9 @@ schemas:
     properties:
       id: Document ID.
       revision: Revision number.
-      state: Processing state. It is erased if the document was erased, or replaced because its file was split differently.
+      state: Processing state. It is erased if the document was erased, withdrawn, or replaced because its file was split differently.
       updated_at: Time of the change.
+      withdrawn: True if the document has left your access scope. The entry then has no name, type, reference or metadata.
       name: File name.
       type: Document type.
       reference: Your own identifier from the upload.
@@ -617,7 +618,7 @@ schemas:
       omitted: The invoices that were left out, with the reason at that time.
       changes: The documents of this batch that have changed since.
       earlier_changes: Changes to documents of earlier batches that this batch reported when it was created.
-      file_deleted: True if the file was deleted because one of its documents was erased.
+      file_deleted: True if an erasure has deleted the file. Normally, it only removes the rows of the erased document.
       template_definition: The template as it was when the batch was created.
   accounting.FaultPage:
     description: The documents with wrong stored amounts among the next 500.

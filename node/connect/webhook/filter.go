@@ -1,0 +1,79 @@
+package webhook
+
+import (
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/record"
+)
+
+// filterOverlap is how long a replaced filter may still apply, because clocks differ and the leader restarts the
+// webhook in the background.
+const filterOverlap = time.Minute
+
+// defaultStates are the document states that trigger a message if the settings list none.
+var defaultStates = []doc.State{doc.StateReview, doc.StateDone, doc.StateFailed, doc.StateHeld, doc.StateErased}
+
+// filter selects the revisions that a webhook delivers.
+type filter struct {
+	States []doc.State `json:"states"`
+	Types  []string    `json:"types,omitempty"`
+	Until  time.Time   `json:"until,omitzero"` // when a former filter stopped applying
+}
+
+// filterOf returns the filter of a webhook.
+func filterOf(s doc.WebhookSetting) filter {
+	if len(s.States) == 0 {
+		s.States = defaultStates
+	}
+	return filter{States: s.States, Types: s.Types}
+}
+
+func (f filter) allowsType(name string) bool {
+	return len(f.Types) == 0 || slices.Contains(f.Types, name)
+}
+
+// matches reports whether a revision passes f. A tombstone has no type, so only its state counts.
+func (f filter) matches(o record.Outline) bool {
+	return slices.Contains(f.States, o.State) && (o.State == doc.StateErased || f.allowsType(o.Type))
+}
+
+// canLoseDocuments reports whether a delivered document can leave f for longer than it is being processed.
+func (f filter) canLoseDocuments() bool {
+	return len(f.Types) > 0 || slices.ContainsFunc(defaultStates, func(s doc.State) bool { return !slices.Contains(f.States, s) })
+}
+
+func (f filter) selectsSameAs(other filter) bool {
+	return slices.Equal(f.States, other.States) && slices.Equal(f.Types, other.Types)
+}
+
+// mayHaveSent reports whether a revision passes the webhook's filter, or one that the webhook had at that time.
+func (s storedSetting) mayHaveSent(o record.Outline) bool {
+	return filterOf(s.WebhookSetting).matches(o) ||
+		slices.ContainsFunc(s.FormerFilters, func(f filter) bool { return o.UpdatedAt.Before(f.Until) && f.matches(o) })
+}
+
+// coversErased reports whether the document of a tombstone has had a type that the webhook selects or has selected. If
+// the tombstone has no history, its last type decides, and without that type the result is true.
+func (s storedSetting) coversErased(tombstone record.Revision) bool {
+	history, known := record.ErasedHistory(tombstone)
+	if !known {
+		history = []record.Outline{{Type: tombstone.Origin.ErasedType}}
+	}
+	filters := append([]filter{filterOf(s.WebhookSetting)}, s.FormerFilters...)
+	return slices.ContainsFunc(history, func(o record.Outline) bool {
+		return !known && o.Type == "" || slices.ContainsFunc(filters, func(f filter) bool { return f.allowsType(o.Type) })
+	})
+}
+
+// rememberFilter adds the present filter to the former ones, unless the settings next have the same.
+func (s *storedSetting) rememberFilter(next doc.WebhookSetting, now time.Time) {
+	if old := filterOf(s.WebhookSetting); !old.selectsSameAs(filterOf(next)) {
+		old.Until = now.Add(filterOverlap)
+		s.FormerFilters = append(slices.DeleteFunc(s.FormerFilters, old.selectsSameAs), old)
+	}
+}
+
+// sendsWithdrawals reports whether the webhook has requested the event document.withdrawn.
+func (s storedSetting) sendsWithdrawals() bool { return s.Withdrawals != nil && *s.Withdrawals }
