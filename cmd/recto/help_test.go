@@ -114,7 +114,7 @@ func TestUsageErrors(t *testing.T) {
 		"llm local":              "recto llm local: missing argument SUBCOMMAND",
 		"tools":                  "recto tools: missing argument SUBCOMMAND",
 		"users ad anna":          `recto users: unknown subcommand "ad"; did you mean add?`,
-		"help webhook tset":      `recto connect webhook: unknown subcommand "tset"; did you mean test?`,
+		"help webhook tset":      `recto connect webhook: unknown subcommand "tset"; did you mean set or test?`,
 		"models invoice trian":   `recto learning models: unknown subcommand "trian"; did you mean train?`,
 		"users add anna -rol x":  "recto users add: unknown flag --rol; did you mean --role?",
 		"users add":              "recto users add: missing argument NAME",

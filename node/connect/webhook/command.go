@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"strings"
 	"text/tabwriter"
 	"time"
 
@@ -21,7 +22,7 @@ func actions() []connect.Action {
 	return []connect.Action{
 		{Name: "ls", Summary: "list the webhooks and their delivery status (default)", Run: runList},
 		{Name: "add", Args: "NAME URL", Summary: "add a webhook, print its signing secret and send a test message", Run: runAdd},
-		{Name: "set", Args: "NAME", Summary: "enable withdrawals with --withdrawals, or disable them with --withdrawals=false", Run: runSet},
+		{Name: "set", Args: "NAME", Summary: "enable withdrawals with --withdrawals, or disable them with --withdrawals=false", Flags: shareFlag, Run: runSet},
 		{Name: "test", Summary: "send a test message", Run: runTest},
 		{Name: "send", Args: "NAME DOCUMENT", Summary: "send the current state of a document", Run: runSend},
 		{Name: "pause", Summary: "pause delivery; events are queued", Done: "delivery is paused; to resume, run: recto connect webhook resume NAME"},
@@ -58,6 +59,12 @@ func runAdd(ctx context.Context, c connect.Call) error {
 		fmt.Fprintln(c.Err, "the webhook was saved, and events are queued until it works:", err)
 	}
 	return nil
+}
+
+// shareFlag lists the flag --withdrawals of the subcommand add also in the help of set.
+func shareFlag(fs *flag.FlagSet) {
+	f := fs.Lookup("withdrawals")
+	f.Usage = "add, set: " + strings.TrimPrefix(f.Usage, "add: ")
 }
 
 // runSet enables or disables a webhook's withdrawals.

@@ -53,7 +53,7 @@ var fields = []connect.Field{
 	},
 	{
 		Name: "withdrawals", Form: connect.Switch, IsOn: true, Fold: "more",
-		About: "send document.withdrawn when a delivered document stops matching --state or --type; also for set",
+		About: "send document.withdrawn when a delivered document stops matching --state or --type",
 	},
 	{Name: "ca", Flag: "receiver-ca", Label: "trust", Form: connect.File, Fold: "more", About: "PEM `file` with the certificate authority of the receiver"},
 }
