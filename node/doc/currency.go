@@ -112,7 +112,7 @@ func (c currencyChange) apply(fs []Field) []Field {
 	fs = slices.Clone(fs)
 	for i := range fs {
 		f := &fs[i]
-		if f.Type == Money && f.Value != "" && c.covers(*f) {
+		if (f.Type == Money || f.Currency != "") && f.Value != "" && c.covers(*f) {
 			f.Currency = c.to
 		}
 		f.Rows = slices.Clone(f.Rows)

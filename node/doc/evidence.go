@@ -2,7 +2,7 @@ package doc
 
 // Evidence is one entry in the record of why a field has its value and whether that value is accepted. The entries
 // of a field are in chronological order and are never changed. Each concerns the value that was chosen at that point.
-// docs/reference/acceptance.md lists the reasons.
+// docs/reference/codes.md lists the reasons.
 type Evidence struct {
 	By     EvidenceSource `json:"by"`
 	Effect Effect         `json:"effect"`
@@ -45,7 +45,7 @@ const (
 	EffectEstimates   Effect = "estimates"   // a new confidence, or the confidence that acceptance requires
 )
 
-// TypeEvidence is one finding about the type of a document. docs/reference/detection.md lists the reasons.
+// TypeEvidence is one finding about the type of a document. docs/reference/codes.md lists the reasons.
 type TypeEvidence struct {
 	Reason     string  `json:"reason"`
 	Type       string  `json:"type,omitempty"`  // the type that the finding speaks for

@@ -1,7 +1,7 @@
 package doc
 
 // WarningCode identifies a kind of warning. Codes and the names of their parameters are stable, and are described in
-// docs/reference/warnings.md. Clients must accept codes that they do not know.
+// docs/reference/codes.md. Clients must accept codes that they do not know.
 type WarningCode string
 
 // Warnings about a file as a whole.

@@ -16,7 +16,6 @@ import (
 )
 
 // Values that the page itself confirms are accepted regardless of the threshold learned from other vendors.
-// docs/reference/types.md lists the cross-checks.
 
 // Minimum confidences at which a single occurrence confirms a value, provided that the page has no competing
 // candidate.
