@@ -13,11 +13,11 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/connect/postgres/postgrestest"
-	"github.com/recto-edge/recto/node/doc"
 )
 
 // TestOneResult_UnderRandomActions corrects, approves, rejects, reopens, retypes and erases documents at random. After each
-// step, every route must give the same data, currency, verdict and payment instruction. RECTO_SEED sets the first seed,
+// step, every route must give the same data, currency, verdict and payment instruction, and the manual's receiver
+// must hold exactly the finished documents. RECTO_SEED sets the first seed,
 // RECTO_SEEDS their number, RECTO_STEPS the steps of a seed, and RECTO_BIN the binary, which may be a release.
 func TestOneResult_UnderRandomActions(t *testing.T) {
 	testenv.Slow(t)
@@ -59,6 +59,7 @@ type resultRun struct {
 	random    *rand.Rand
 	callTool  func(tool string, arguments plainJSON) (string, plainJSON)
 	delivered func(id, revision string) plainJSON
+	receiver  *manualReceiver
 	postgres  *postgrestest.Server
 	database  string
 	documents []*resultDocument
@@ -80,6 +81,8 @@ const depotSchema = `{"title":"Slip","type":"object","required":["slipNumber"],"
 func startResultRun(t *testing.T, postgres *postgrestest.Server, seed uint64, seen map[string]int) *resultRun {
 	r := &resultRun{resultSite: startResultSite(t), random: rand.New(rand.NewPCG(seed, 0)), postgres: postgres, seen: seen}
 	r.database, r.callTool, r.delivered = postgres.CreateDatabase(t), r.startAgent(), r.addWebhookForAllStates()
+	r.receiver = newManualReceiver(t)
+	r.receiver.connect(r.url, r.key)
 	r.command("", "types", "add", "--name", "slip", r.write("types/slip.json", depotSchema))
 	setting, err := json.Marshal(plainJSON{"dsn": postgres.DSN(r.database)})
 	r.must(err)
@@ -219,24 +222,8 @@ func (r *resultRun) checkStep(d *resultDocument) {
 	r.compare(d, routes)
 	r.checkMeaning(d)
 	r.checkReviewReachesAmounts(d)
-	r.checkReceiver()
+	r.receiver.expectFinished()
 	d.lastAction = ""
-}
-
-// checkReceiver checks that the manual's receiver holds exactly the finished documents.
-func (r *resultRun) checkReceiver() {
-	// PLUG IN manualReceiver HERE: connect it in startResultRun, and compare the results of await(r.finished()...).
-}
-
-// finished returns the documents that are done.
-func (r *resultRun) finished() (done []doc.Record) {
-	for _, d := range r.documents {
-		_, raw := r.request(http.MethodGet, "/documents/"+d.id+"?wait=120s", "", "")
-		if latest := decodePlain[doc.Record](r.t, raw); latest.State == doc.StateDone {
-			done = append(done, latest)
-		}
-	}
-	return done
 }
 
 // readStored returns the latest result of d on each route for stored documents.
