@@ -47,6 +47,9 @@ func (e *ear) start(t *testing.T) {
 		if err := json.NewDecoder(r.Body).Decode(&m); err != nil {
 			t.Error(err)
 		}
+		if m.Type == "document.withdrawn" { // heard has what was ever delivered
+			return
+		}
 		e.mu.Lock()
 		defer e.mu.Unlock()
 		e.heard[m.Data.Document] = m.Data.Facts
