@@ -71,7 +71,7 @@ func findingTable(t *testing.T) string {
 		declaredCodes(t, "extraction.go", "Problem"),
 		slices.DeleteFunc(declaredCodes(t, "value_status.go", "Value"), func(s string) bool { return !ValueStatus(s).IsDoubtful() }),
 		declaredCodes(t, "../doctypes/jsonschema/outdated.go", "code"),
-		declaredCodes(t, "../doctypes/jsonschema/delivery.go", "code"),
+		declaredCodes(t, "../internal/outcome/outcome.go", "code"),
 	)
 	var described []string
 	rows := [][]string{{"code", "kind", "meaning", "what to do"}}
