@@ -111,7 +111,7 @@ func TestSchemaGetsOnlyTheFirstOfTwoDocuments(t *testing.T) {
 	} {
 		got := judgeAsSchema(t, c.schema, c.pages...)
 		isMixed := slices.ContainsFunc(got.Problems, func(p doc.ExtractionProblem) bool { return p.Code == doc.ProblemMixed })
-		if isMixed != c.isMixed || got.Complete == isMixed || c.want != "" && string(got.Data) != c.want || got.Pages != len(c.pages) {
+		if isMixed != c.isMixed || got.Complete == (isMixed || len(got.Values) == 0) || c.want != "" && string(got.Data) != c.want || got.Pages != len(c.pages) {
 			t.Errorf("%s: got %s, %+v, %+v", name, got.Data, got.Problems, got.Doubts)
 		}
 	}

@@ -56,7 +56,7 @@ func TestSchemaGetsTheValueBesideItsExactLabel(t *testing.T) {
 		"another date": {strings.Replace(toolsInvoice, "7 Orchard Road", "7 Orchard Road                     Date: 18 March 2026", 1), "Invoice",
 			`"date":"S","invoice_date":"S"`, `{"date":"18 March 2026","invoice_date":"2026-03-16"}`, nil},
 		"only another date": {strings.Replace(toolsInvoice, "7 Orchard Road", "7 Orchard Road                     Date: 18 March 2026", 1), "Invoice",
-			`"date":"S"`, `{"date":"2026-03-18"}`, statuses{"date": doc.ValuePrinted}},
+			`"date":"S"`, `{"date":"2026-03-18"}`, statuses{"date": doc.ValueGuessed}},
 		"a longer label": {strings.Replace(toolsInvoice, "7 Orchard Road", "7 Orchard Road                     Date shipped: 18 March 2026", 1), "Invoice",
 			`"date":"S"`, `{"date":"2026-03-16"}`, confirmed("date")},
 		"a vendor's number": {strings.Replace(toolsInvoice, "7 Orchard Road", "7 Orchard Road                     Vendor: 100482", 1), "Invoice",
@@ -78,11 +78,12 @@ This Agreement is governed by the laws of the State of New York.`
 	const parties = `["Orlen Ridge Analytics, Inc.","Thistlemoor Foods LLC"]`
 	for name, c := range map[string]schemaCase{
 		"contract": {contract, "", `"parties":{"items":"S"},"effective_date":{"type":"string","format":"date"}`,
-			`{"parties":` + parties + `,"effective_date":"2026-01-15"}`, statuses{"effective_date": doc.ValuePrinted}},
+			`{"parties":` + parties + `,"effective_date":"2026-01-15"}`, statuses{"effective_date": doc.ValueGuessed}},
 		"headed like its schema": {contract, "Service agreement", `"party":{"items":"S"},"governing_law":"S"`, `{"party":` + parties + `,"governing_law":"New York"}`, nil},
 		"parties as objects": {contract, "Contract", `"parties":{"items":{"properties":{"name":"S"}}}`,
 			`{"parties":[{"name":"Orlen Ridge Analytics, Inc."},{"name":"Thistlemoor Foods LLC"}]}`, nil},
-		"a labelled law":     {contract + "\n\nGoverning law: England and Wales", "Contract", `"governing_law":"S"`, `{"governing_law":"England and Wales"}`, nil},
+		"a labelled law": {contract + "\n\nGoverning law: England and Wales", "Contract", `"governing_law":"S"`, `{"governing_law":"England and Wales"}`,
+			statuses{"governing_law": doc.ValuePrinted}},
 		"one of the parties": {contract, "Contract", `"party":"S"`, `{"party":"Orlen Ridge Analytics, Inc."}`, statuses{"party": doc.ValueGuessed}},
 	} {
 		t.Run(name, c.run)

@@ -27,7 +27,7 @@ const minErasedConfidence = 0.9
 
 // statusPhrases completes "the value is".
 var statusPhrases = map[doc.ValueStatus]string{
-	doc.ValueGuessed:   "guessed from a similar label",
+	doc.ValueGuessed:   "guessed from a similar label or from its context",
 	doc.ValueDisputed:  "disputed",
 	doc.ValueNotOnPage: "not on the page",
 }

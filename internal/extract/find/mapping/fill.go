@@ -44,6 +44,8 @@ func Fill(t doc.Type, own []doc.Field, from Source) ([]doc.Field, map[string]str
 		if ok && f.Type == doc.Money && len(found) > 0 && isTaught(found[0]) && found[0].Currency == "" {
 			found[0].Currency = from.currencyOf(spec, found[0])
 		}
+		isSimilarName := o.isGuess
+		o.isGuess = o.isGuess || ok && from.isOnlyInferred(f, labels[spec.Name])
 		losesRows := len(found) > 0 && (o.isGuess || !from.IsCertain) && hasMoreRows(found[0], f)
 		if !ok || losesRows || len(found) > 0 && (o.isGuess && outranksGuess(found[0], f) || spec.Repeated && isTaught(found[0])) {
 			out = append(out, found...)
@@ -59,6 +61,7 @@ func Fill(t doc.Type, own []doc.Field, from Source) ([]doc.Field, map[string]str
 			continue
 		}
 		if labelled, ok := from.preferLabelled(m, f, labels[spec.Name]); ok {
+			o.isGuess = isSimilarName || isVagueRival(f, labels[spec.Name])
 			if f = labelled; f.Name != "" && names[f.Name] == "" { // the findings about that field concern the property too
 				names[f.Name] = spec.Name
 			}
@@ -71,6 +74,13 @@ func Fill(t doc.Type, own []doc.Field, from Source) ([]doc.Field, map[string]str
 		}
 	}
 	return out, names
+}
+
+// isOnlyInferred reports whether f is an unverified value of a type without cross-checks, such as a contract, and stands at
+// none of the property's labels. Such a reader only picks the likeliest name or date from running text.
+func (s Source) isOnlyInferred(f doc.Field, labels []label) bool {
+	return kindOf(s.Result.Type).ListedOnly && !f.Accepted && f.Source != doc.FromMRZ && f.Source != doc.FromBarcode &&
+		!slices.ContainsFunc(labels, func(l label) bool { return overlaps(l.printed, f) })
 }
 
 // match returns the properties of t that mean a field of s.

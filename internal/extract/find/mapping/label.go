@@ -189,6 +189,12 @@ func (s Source) preferLabelled(m match, builtIn doc.Field, labels []label) (doc.
 	return f, fits
 }
 
+// isVagueRival reports whether the labels, which outrank builtIn, are too general to show that it is not meant. A bare
+// "Date" may belong to a delivery or a signature, whereas the sums show what a bare "Total" is.
+func isVagueRival(builtIn doc.Field, labels []label) bool {
+	return builtIn.Type != doc.Money && !slices.ContainsFunc(labels, func(l label) bool { return !l.isGeneric })
+}
+
 // isNextSum reports whether the built-in field other is the sum that shares its usual labels with the built-in field
 // name. Only then does the verification of other hold for a property that usually means name.
 func isNextSum(name, other string) bool {

@@ -159,7 +159,7 @@ schemas:
       accepted: True if the value is verified.
       status: >-
         How far the value can be trusted: confirmed by a check, an exact source or a reviewer; printed on the page; derived from a passage
-        or from other values; guessed from a similar label; disputed by a check or another reader; or not_on_page. The last three are doubts.
+        or from other values; guessed from a similar label or its context; disputed by a check or another reader; or not_on_page. The last three are doubts.
       unchecked: True if the value cannot be checked against the page. Its status is then derived.
   doc.ExtractionProblem:
     description: A reason why an extraction is incomplete or in doubt.
