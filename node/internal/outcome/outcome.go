@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
@@ -50,6 +51,7 @@ func build(all []doc.Type, r doc.Record, acceptedOnly bool, known ...doc.Extract
 	}
 	e.Complete = len(e.Problems) == 0
 	e.Verdict, e.Payment = decide(t, r, e), booking.PaymentOf(r, acceptedOnly)
+	e.Warnings = append(e.Warnings, passedWarnings(r)...)
 	if len(t.Schema) == 0 { // under a schema, extraction raises its own doubts and warnings
 		e.Warnings = append(e.Warnings, paymentWarnings(r.Result, e.Payment)...)
 	}
@@ -89,7 +91,7 @@ func decide(t doc.Type, r doc.Record, e doc.Extraction) doc.ResultVerdict {
 		return doc.VerdictIncomplete
 	case jsonschema.FailsStrict(e):
 		return doc.VerdictDoubtful
-	case lacksReview(t, r):
+	case lacksReview(t, r), isPaymentOpen(r.Result):
 		return doc.VerdictUnverified
 	}
 	return doc.VerdictAccepted
@@ -108,10 +110,32 @@ func lacksReview(t doc.Type, r doc.Record) bool {
 	return r.State != doc.StateDone || r.IsReviewDeferred() || needsReview && !r.IsApproved() && len(r.ExtractionReasons(t)) > 0
 }
 
+// isPaymentOpen reports whether r is an invoice with a question about its payment that an approval alone does not answer.
+func isPaymentOpen(r *doc.Result) bool {
+	return payment.IsSettlementOpen(r) || payment.MixesCurrencies(r)
+}
+
+// passedWarnings returns the warnings of r that still apply, although a review has cleared their holds.
+func passedWarnings(r doc.Record) (out []string) {
+	if r.Review == nil {
+		return nil
+	}
+	open := r.OpenHolds()
+	for _, w := range r.Result.AllWarnings() {
+		if w.Code.Hold() != "" && !slices.ContainsFunc(open, w.Raised) {
+			out = append(out, w.Text)
+		}
+	}
+	return out
+}
+
 // paymentWarnings returns the reasons not to transfer the amounts in the data of r, which keep their printed sign.
 func paymentWarnings(r *doc.Result, p *doc.PaymentInstruction) (out []string) {
 	if r.Facts().Credit {
 		out = append(out, "this is a credit note: do not pay its amounts, even if they are positive")
+	}
+	if payment.MixesCurrencies(r) {
+		out = append(out, "the amount due or a deduction is in another currency than the total: enter the amount due")
 	}
 	if p != nil && p.Method == doc.PayByDirectDebit {
 		out = append(out, "the supplier collects the amount by direct debit: do not transfer it")

@@ -68,7 +68,7 @@ func TestVerdict(t *testing.T) {
 		if again := Of(types.Shipped(), got, false); !reflect.DeepEqual(again, got) {
 			t.Errorf("%s: a second derivation gives %+v", name, again)
 		}
-		if got.Result = r.Result; !reflect.DeepEqual(got.WithoutDerived(), r) {
+		if got.Result, got.Review = r.Result, r.Review; !reflect.DeepEqual(got.WithoutDerived(), r) {
 			t.Errorf("%s: a derived member remains in %+v", name, got.WithoutDerived())
 		}
 	}

@@ -64,5 +64,18 @@ func Deductions(r *doc.Result) (fs []doc.Field) {
 	return fs
 }
 
+// MixesCurrencies reports whether the amount due or a deduction of the invoice r is printed in another currency than its
+// total, and no reviewer has entered the amount to pay. An approval does not settle that, because it converts nothing.
+func MixesCurrencies(r *doc.Result) bool {
+	v := invoice{Result: r}
+	gross, due := v.field(v.FactField("gross")), v.field(totals.FieldDue)
+	if !isInvoice(r) || gross.Currency == "" || gross.Source == doc.FromPerson || due.Source == doc.FromPerson {
+		return false
+	}
+	return slices.ContainsFunc(append(Deductions(r), due), func(f doc.Field) bool {
+		return f.Currency != "" && f.Currency != gross.Currency && f.Source != doc.FromPerson && !value.IsZeroAmount(f.Value)
+	})
+}
+
 // isDecided reports whether no reviewer has to be asked about f. doc.Field.IsVerified is stricter.
 func isDecided(f doc.Field) bool { return f.Accepted || f.Source == doc.FromPerson }

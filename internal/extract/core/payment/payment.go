@@ -86,7 +86,7 @@ func (v invoice) instruction() doc.PaymentInstruction {
 	switch amount := v.amount(c); {
 	case p.Method == doc.PayNothing:
 		p.Amount = c.Format(0)
-	case amount != "" && !v.isApproved && (len(v.unverifiedInputs(c)) > 0 || v.awaitsMethod()):
+	case amount != "" && (MixesCurrencies(v.Result) || !v.isApproved && (len(v.unverifiedInputs(c)) > 0 || v.awaitsMethod())):
 		p.Unverified = append(p.Unverified, MemberAmount)
 	case amount == c.Format(0):
 		p.Amount, p.Method = amount, doc.PayNothing

@@ -1,0 +1,55 @@
+package derive_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/outcome"
+)
+
+// withLastTotal returns printedInvoice with a further line among its totals.
+func withLastTotal(label, amount string) string {
+	return printedInvoice(1, "429.00\n"+strings.Repeat(" ", 33)+label+strings.Repeat(" ", 23-len(label+amount))+amount, "")
+}
+
+func TestApprovalDoesNotCombineTwoCurrencies(t *testing.T) {
+	t.Parallel()
+	n := startNode(t, nil)
+	n.submit("", withLastTotal("Amount due", "USD 550.00"))
+	r := n.review(anna, true, "")
+	warnings := strings.Join(outcome.Short(types.Shipped(), r).Warnings, "\n")
+	if r.Payment.Amount != "" || r.Verdict == doc.VerdictAccepted || !strings.Contains(warnings, "another currency") {
+		t.Errorf("after an approval: %s, %+v, warnings %q", r.Verdict, r.Payment, warnings)
+	}
+	if r = n.review(anna, true, "due_total=429.00"); r.Payment.Amount != "429.00" || r.Payment.Currency != "GBP" || r.Verdict != doc.VerdictAccepted {
+		t.Errorf("after the amount due was entered: %s, %+v", r.Verdict, r.Payment)
+	}
+}
+
+func TestUnansweredSettlementIsNotAccepted(t *testing.T) {
+	t.Parallel()
+	n := startNode(t, nil)
+	n.submit("", printedInvoice(1, "429.00", "Paid by card"))
+	r := n.review(program, true, "")
+	if short := outcome.Short(types.Shipped(), r); r.State != doc.StateDone || short.Verdict != doc.VerdictUnverified || len(short.Warnings) == 0 {
+		t.Errorf("approved without a method: %s, %s, warnings %q", r.State, short.Verdict, short.Warnings)
+	}
+	r = n.review(program, true, "payment_method=none")
+	if short := outcome.Short(types.Shipped(), r); short.Verdict != doc.VerdictAccepted || len(short.Warnings) > 0 {
+		t.Errorf("approved with a method: %s, warnings %q", short.Verdict, short.Warnings)
+	}
+}
+
+func TestNegativeWholeNumberBelowTheTotalIsAskedAbout(t *testing.T) {
+	t.Parallel()
+	for _, amount := range []string{"-50", "-5"} {
+		r := startNode(t, nil).submit("", withLastTotal("Goodwill", amount))
+		isAmount := func(a doc.LooseAmount) bool { return a.Amount == amount[1:]+".00" }
+		if r.State != doc.StateReview || !slices.ContainsFunc(r.Result.LooseAmounts, isAmount) {
+			t.Errorf("%s: %s, loose amounts %+v", amount, r.State, r.Result.LooseAmounts)
+		}
+	}
+}
