@@ -54,16 +54,16 @@ func (s storedSetting) mayHaveSent(o record.Outline) bool {
 		slices.ContainsFunc(s.FormerFilters, func(f filter) bool { return o.UpdatedAt.Before(f.Until) && f.matches(o) })
 }
 
-// coversErased reports whether the document of a tombstone has had a type that the webhook selects or has selected. If
-// the tombstone has no history, its last type decides, and without that type the result is true.
+// coversErased reports whether the document of a tombstone may have had a type that the webhook selects or has selected.
+// A tombstone without a history may have had any type, whatever its last one was.
 func (s storedSetting) coversErased(tombstone record.Revision) bool {
 	history, known := record.ErasedHistory(tombstone)
 	if !known {
-		history = []record.Outline{{Type: tombstone.Origin.ErasedType}}
+		return true
 	}
 	filters := append([]filter{filterOf(s.WebhookSetting)}, s.FormerFilters...)
 	return slices.ContainsFunc(history, func(o record.Outline) bool {
-		return !known && o.Type == "" || slices.ContainsFunc(filters, func(f filter) bool { return f.allowsType(o.Type) })
+		return slices.ContainsFunc(filters, func(f filter) bool { return f.allowsType(o.Type) })
 	})
 }
 

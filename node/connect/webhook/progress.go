@@ -36,6 +36,8 @@ type deliveryState struct {
 	Sent uint64 `json:"sent,omitempty"`
 	// Checked is the position after which a revision can cause a withdrawal, even if it precedes Since or Sent.
 	Checked record.Position `json:"checked,omitzero"`
+	// Owed is the position after which Since does not apply, because the receiver has not had those revisions.
+	Owed record.Position `json:"owed,omitzero"`
 	// Trouble is the error message of the last attempt, or "" if it succeeded.
 	Trouble string     `json:"trouble"`
 	Cause   *doc.Cause `json:"cause,omitempty"`  // of the last failure, while retries are queued
@@ -105,20 +107,30 @@ func (r *dispatcher) loadState() {
 	}
 }
 
-// restart returns to the start of the log, to resend the changes since the time that replay names. Withdrawals that
+// restart returns to the start of the log, to resend the changes since the time that replay names. Messages that
 // the receiver has not accepted yet are sent even if they are older.
 func (p *deliveryState) restart(replay replayRequest) {
 	if p.Checked.Log != p.At.Log || p.Checked.Seq < p.At.Seq {
 		p.Checked = p.At
 	}
+	if p.At.Log != "" && p.Owed.Log != p.At.Log || p.Owed.Seq < p.At.Seq {
+		p.Owed = record.Position{Log: p.At.Log, Seq: max(p.At.Seq, p.Sent)}
+	}
 	for _, m := range p.Waiting {
-		p.Checked.Seq = min(p.Checked.Seq, max(m.key(), 1)-1)
+		before := max(m.key(), 1) - 1
+		p.Checked.Seq, p.Owed.Seq = min(p.Checked.Seq, before), min(p.Owed.Seq, before)
 	}
 	if p.GivenUp > 0 {
 		p.Checked.Seq = 0
 	}
 	p.Anew, p.Abandoned, p.Sent, p.Last = replay.At, nil, 0, revisionID{}
 	p.At, p.Since, p.Waiting, p.Cause, p.GivenUp = record.Position{}, *replay.Since, nil, nil, 0
+}
+
+// isPast reports whether rev precedes the revisions that are to be delivered.
+func (p *deliveryState) isPast(rev record.Revision) bool {
+	isOwed := p.Owed != record.Position{} && p.Owed.Log == p.At.Log && rev.Seq > p.Owed.Seq
+	return rev.Seq <= p.Sent || !isOwed && rev.Record.UpdatedAt.Before(p.Since)
 }
 
 // deliveryStateOf returns a handle for reading and writing the delivery progress that is stored in state for the

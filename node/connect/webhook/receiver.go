@@ -224,7 +224,7 @@ func (r *dispatcher) consumeRevision(ctx, sendCtx context.Context) (bool, error)
 func (r *dispatcher) messageFor(ctx context.Context, rev record.Revision) (msg pendingMessage, isDue bool, err error) {
 	rec, f := rev.Record, filterOf(r.set.WebhookSetting)
 	msg = pendingMessage{ID: rec.ID, Made: rec.UpdatedAt, Since: time.Now().UTC()}
-	isPast := rev.Seq <= r.state.Sent || rec.UpdatedAt.Before(r.state.Since)
+	isPast := r.state.isPast(rev)
 	switch {
 	case rec.Channel == sample.Channel, slices.ContainsFunc(r.state.Waiting, func(m pendingMessage) bool { return m.key() == rev.Seq }):
 		return msg, false, nil
@@ -369,7 +369,7 @@ func (r *dispatcher) switchLog(ctx context.Context, from record.Position) error 
 		if err != nil {
 			return err
 		}
-		if r.state.Checked = end; r.state.At.Seq < r.state.Sent { // older withdrawals were being sent
+		if r.state.Checked, r.state.Owed = end, end; r.state.At.Seq < r.state.Sent { // older withdrawals were being sent
 			r.state.Checked = from
 		}
 		r.state.Since = r.state.Seen.Add(-time.Minute)

@@ -72,7 +72,7 @@ func (r *dispatcher) owesWithdrawal(ctx context.Context, rev record.Revision, is
 	if rec.State == doc.StateErased {
 		history, known := record.ErasedHistory(rev)
 		if !known {
-			return r.set.coversErased(rev), nil
+			return true, nil
 		}
 		return slices.ContainsFunc(history, func(o record.Outline) bool {
 			o.UpdatedAt = rec.ReceivedAt

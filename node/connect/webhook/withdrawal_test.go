@@ -188,12 +188,12 @@ func TestWithdrawals_NameNoErasedDocumentOfAnotherType(t *testing.T) {
 		e.whileStopped(func() {
 			e.log.change(1, "done:identity erased")
 			e.log.change(2, "done done:identity erased")
-			for i, lastType := range []string{"identity", "invoice", ""} { // the tombstones of earlier releases
+			for i, lastType := range []string{"identity", "invoice", ""} { // the tombstones of earlier releases, which lack the former types
 				e.log.change(3+i, "done erased")
 				e.log.revs[len(e.log.revs)-1].Origin = queue.Origin{ErasedType: lastType}
 			}
 		})
-		for i, messages := range []string{"", "3" + want, "", "2" + want, "2" + want} {
+		for i, messages := range []string{"", "3" + want, "2" + want, "2" + want, "2" + want} {
 			e.expect(1+i, messages)
 		}
 	}
@@ -288,6 +288,29 @@ func TestWithdrawals_ReplayDropsNone(t *testing.T) {
 	})
 	e.expect(1, "1done,2!rejected")
 	e.expect(3, "1done,2done,3!reopened")
+}
+
+func TestReplay_KeepsOlderMessagesThatWereNotDelivered(t *testing.T) {
+	t.Parallel()
+	e := startERP(t, finishedInvoices)
+	e.log.change(1, "done")
+	e.expect(1, "1done")
+	e.isDown.Store(true)
+	e.log.change(2, "done")
+	until(t, "a message waits", func() bool {
+		s, _, _ := e.settings().Load("erp")
+		return len(readDeliveryState(e.Hooks.site.State, s).Waiting) > 0
+	})
+	e.whileStopped(func() {
+		e.log.change(3, "done")
+		e.isDown.Store(false)
+		e.check(e.Replay(t.Context(), "erp", doc.WebhookReplay{Since: new(time.Now())}))
+		e.log.change(4, "done")
+		e.log.revs[len(e.log.revs)-1].Record.UpdatedAt = time.Now().Add(-time.Hour) // as a restore appends it
+	})
+	for n := 1; n <= 4; n++ {
+		e.expect(n, "1done")
+	}
 }
 
 func TestWithdrawals_AfterARebuiltOrTruncatedLog(t *testing.T) {
