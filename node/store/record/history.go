@@ -84,7 +84,7 @@ func (l *Log) withErasedHistory(ctx context.Context, q *queue.Queue, last doc.Re
 		history, err = l.AddArchived(ctx, last.ID, history)
 	}
 	if err != nil { // an unreadable revision must not prevent the erasure
-		l.log.Warn("the history of an erased document is unknown; webhooks decide by its last type", "document", last.ID, "error", err)
+		l.log.Warn("the history of an erased document is unknown; every webhook hears of the erasure", "document", last.ID, "error", err)
 		return queue.WithErased(ctx, origin), nil
 	}
 	var distinct []Outline

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"testing"
@@ -106,5 +107,39 @@ func TestHistory_OutlivesCompactionAndErasure(t *testing.T) {
 	}
 	if _, known := ErasedHistory(Revision{}); known {
 		t.Error("the tombstone of an earlier release has a history")
+	}
+}
+
+func TestReload_KeepsADecisionThatIsLaterThanTheBackup(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		decide func(*doc.Record)
+		stays  bool
+	}{
+		"rejected":  {func(r *doc.Record) { r.Reason = doc.Rejection{Code: doc.RejectedOther}.Reason("") }, true},
+		"reviewed":  {func(r *doc.Record) { r.Review = &doc.Review{At: r.UpdatedAt} }, true},
+		"processed": {func(*doc.Record) {}, false},
+	} {
+		l, _ := newSite(t).start()
+		ctx, id := t.Context(), submitIndexed(t, l, doc.Delivery{Name: name}).ID
+		first, err := l.Get(ctx, id)
+		if err != nil {
+			t.Fatal(err)
+		}
+		backedUp := first
+		backedUp.Revision, backedUp.State, backedUp.By = 5, doc.StateDone, "backup"
+		later, err := first.Next(doc.StateFailed, "node", first.UpdatedAt.Add(time.Hour))
+		if c.decide(&later); err == nil {
+			_, err = l.Append(ctx, later)
+		}
+		if err = errors.Join(err, l.archive.put(ctx, backedUp)); err != nil {
+			t.Fatal(err)
+		}
+		for range 2 {
+			_, err = l.Reload(ctx)
+			if got, _ := l.Get(ctx, id); err != nil || got.Revision < 5 || (got.By == "node") != c.stays {
+				t.Errorf("%s: revision %d by %s: %v", name, got.Revision, got.By, err)
+			}
+		}
 	}
 }

@@ -44,6 +44,9 @@ func (l *Log) repairFromArchive(ctx context.Context, q *queue.Queue, progress fu
 				return err
 			}
 		}
+		if kept, err := l.keepLaterDecision(ctx, q, r); kept || err != nil {
+			return err
+		}
 		if batch = append(batch, r); len(batch) < restoreBatchSize {
 			return nil
 		}
@@ -66,6 +69,31 @@ func (l *Log) repairFromArchive(ctx context.Context, q *queue.Queue, progress fu
 		return rep, err
 	}
 	return rep, l.saveMark(m)
+}
+
+// keepLaterDecision reports whether a reviewer has decided about a document since its archived revision was written,
+// although that has a higher number. The histories fork in this way if a newer backup is restored after work on an older
+// one. It then appends the document again above that number, so that no later repair prefers the archived revision.
+func (l *Log) keepLaterDecision(ctx context.Context, q *queue.Queue, archived doc.Record) (bool, error) {
+	if head, indexed := l.index().Head(archived.ID); !indexed || head.Revision >= archived.Revision || archived.State == doc.StateErased {
+		return false, nil
+	}
+	current, _, err := q.Latest(ctx, archived.ID)
+	if doc.CodeOf(err) == doc.NotFound {
+		return false, nil
+	}
+	if err != nil || current.Revision >= archived.Revision {
+		return false, err
+	}
+	isRejected := current.State == doc.StateFailed && current.Reason != nil && current.Reason.Detail == doc.DetailRejected
+	isReviewed := current.Review != nil && current.Review.At.After(archived.UpdatedAt)
+	if !current.UpdatedAt.After(archived.UpdatedAt) || !isRejected && !isReviewed {
+		return false, nil
+	}
+	l.log.Warn("a document was reviewed after its restored revision; keeping that review", "document", archived.ID)
+	current.Revision = archived.Revision + 1
+	_, err = q.Restore(ctx, current)
+	return true, err
 }
 
 // Rebuild takes ownership of q and rebuilds the log and the index from the archive, whether or not they appear
