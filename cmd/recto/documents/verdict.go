@@ -8,11 +8,11 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
-	"github.com/recto-edge/recto/internal/extract/check/lineitems"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
@@ -153,7 +153,7 @@ func mayNeedModel(t doc.Type, r doc.Result) bool {
 func printTableDoubts(w io.Writer, prefix string, r doc.Result) {
 	isPrintedBelow := r.LineItemStatus == doc.LineItemsUnbalanced && slices.ContainsFunc(r.Fields, accept.MissesTotal)
 	if r.LineItemStatus.IsIncomplete() && !isPrintedBelow {
-		terminal.Fprintf(w, "%s%s\n", prefix, lineitems.Describe(r.LineItemStatus))
+		terminal.Fprintf(w, "%s%s\n", prefix, jsonschema.DescribeLineItems(r.LineItemStatus))
 	}
 	for _, f := range r.Fields {
 		if accept.MissesTotal(f) {

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/check/lineitems"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -102,8 +101,21 @@ func withLineItemDoubt(doubts []doc.ExtractionProblem, t doc.Type, status doc.Li
 	if i < 0 || !status.IsIncomplete() || slices.ContainsFunc(doubts, isListed) {
 		return doubts
 	}
-	message := lineitems.Describe(status)
+	message := DescribeLineItems(status)
 	return append(doubts, doc.ExtractionProblem{Code: doc.ProblemFailedCheck, Pointer: t.Fields[i].Pointer, Message: message})
+}
+
+// DescribeLineItems returns an English clause about line items with the status s, or "" unless they are incomplete.
+func DescribeLineItems(s doc.LineItemStatus) string {
+	switch {
+	case !s.IsIncomplete():
+		return ""
+	case s == doc.LineItemsMissing:
+		return "no line items were found; the document may print none"
+	case s == doc.LineItemsUnbalanced:
+		return "the line items are incomplete: no total confirms their amounts"
+	}
+	return "the line items are incomplete: a part of the printed table is missing from the rows, or may be in the wrong row"
 }
 
 // fieldDoubts returns the doubts that no single value in the data shows: those about a table or a structured value

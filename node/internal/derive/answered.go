@@ -29,13 +29,13 @@ func IsAnswered(r doc.Record, w doc.Warning) bool {
 		r.Review = new(*r.Review)
 		r.Review.Unapproved = true
 	}
-	holds := slices.DeleteFunc(slices.Clone(r.Result.AllHolds()), func(h doc.ReviewHold) bool { return !w.Raised(h) })
-	if len(holds) == 0 { // a hold with the same cause stands for the warning
-		holds = []doc.ReviewHold{own}
+	hasSameCode := func(h doc.ReviewHold) bool { return h.Code == own.Code } // such a hold may stand for the warning
+	for _, concerns := range []func(doc.ReviewHold) bool{w.Raised, hasSameCode} {
+		if slices.ContainsFunc(r.Result.AllHolds(), concerns) {
+			return !slices.ContainsFunc(r.OpenHolds(), concerns)
+		}
 	}
-	r.Result = new(*r.Result)
-	r.Result.Holds = holds
-	return len(r.OpenHolds()) == 0
+	return r.IsApproved() && own.IsClearedBy(doc.ClearedByApproval)
 }
 
 // withoutAnsweredWarnings returns r without the warnings whose questions reviewers have answered. Their holds stay.

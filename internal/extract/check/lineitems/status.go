@@ -60,16 +60,3 @@ func addsUp(t doc.Type, spec doc.FieldSpec, table doc.Field, res doc.Result) boo
 	isGuess := accept.Has(table, accept.OnlyItem) && !accept.Has(table, accept.ReadersAgree)
 	return holds && !isGuess && !slices.Contains(table.FailedChecks, accept.Sum)
 }
-
-// Describe returns an English clause about line items with the status s, or "" unless they are incomplete.
-func Describe(s doc.LineItemStatus) string {
-	switch {
-	case !s.IsIncomplete():
-		return ""
-	case s == doc.LineItemsMissing:
-		return "no line items were found; the document may print none"
-	case s == doc.LineItemsUnbalanced:
-		return "the line items are incomplete: no total confirms their amounts"
-	}
-	return "the line items are incomplete: a part of the printed table is missing from the rows, or may be in the wrong row"
-}
