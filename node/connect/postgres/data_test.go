@@ -29,7 +29,7 @@ func TestViews_ShowSchemaDataUntilErasure(t *testing.T) {
 	r.Revision, r.Result.Holds = r.Revision+1, []doc.ReviewHold{{Code: doc.HoldCancelled}}
 	write(t, s, revs(r)...)
 	same(t, name, "SELECT doubts->0->>'code', statuses->>'/load/netWeight' FROM recto.schema_verdicts", "cancelled confirmed")
-	same(t, name, "SELECT problems->0->>'code', doubts->0->>'code' FROM recto.verdicts WHERE unchecked IS NULL", "invalid cancelled")
+	same(t, name, "SELECT verdicts.problems->0->>'code', doubts->0->>'code' FROM recto.verdicts JOIN recto.schema_data USING (document) WHERE unchecked IS NULL", "invalid cancelled")
 	r.Revision, r.State = r.Revision+1, doc.StateErased
 	write(t, s, revs(r)...)
 	same(t, name, query, "")
