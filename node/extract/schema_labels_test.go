@@ -84,6 +84,8 @@ This Agreement is governed by the laws of the State of New York.`
 			`{"parties":[{"name":"Orlen Ridge Analytics, Inc."},{"name":"Thistlemoor Foods LLC"}]}`, nil},
 		"a labelled law": {contract + "\n\nGoverning law: England and Wales", "Contract", `"governing_law":"S"`, `{"governing_law":"England and Wales"}`,
 			statuses{"governing_law": doc.ValuePrinted}},
+		"a labelled start": {contract + "\n\nStart date: January 15, 2026", "Contract", `"start_date":{"type":"string","format":"date"}`,
+			`{"start_date":"2026-01-15"}`, statuses{"start_date": doc.ValuePrinted}},
 		"one of the parties": {contract, "Contract", `"party":"S"`, `{"party":"Orlen Ridge Analytics, Inc."}`, statuses{"party": doc.ValueGuessed}},
 	} {
 		t.Run(name, c.run)

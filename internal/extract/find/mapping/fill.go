@@ -47,7 +47,8 @@ func Fill(t doc.Type, own []doc.Field, from Source) ([]doc.Field, map[string]str
 		isSimilarName := o.isGuess
 		o.isGuess = o.isGuess || ok && from.isOnlyInferred(f, labels[spec.Name])
 		losesRows := len(found) > 0 && (o.isGuess || !from.IsCertain) && hasMoreRows(found[0], f)
-		if !ok || losesRows || len(found) > 0 && (o.isGuess && outranksGuess(found[0], f) || spec.Repeated && isTaught(found[0])) {
+		keepsLabelled := o.isGuess && len(found) > 0 && kindOf(from.Result.Type).ListedOnly && spec.Type != doc.Table && !accept.IsGuessed(found[0])
+		if !ok || losesRows || keepsLabelled || len(found) > 0 && (o.isGuess && outranksGuess(found[0], f) || spec.Repeated && isTaught(found[0])) {
 			out = append(out, found...)
 			continue
 		}
