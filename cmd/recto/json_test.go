@@ -36,7 +36,7 @@ var notRun = map[string]string{
 var exampleArguments = map[string]string{
 	"export": "out.csv", "backup": "backup.tar", "backup restore": "backup.tar", "submit": "in/type.json", "types add": "in/type.json",
 	"suppliers import": "in/type.json --yes", "export batches preview": "--format csv", "export batches create": "--format csv",
-	"connect postgres set": "dsn", "users role": "1 reader",
+	"connect postgres set": "dsn", "users role": "1 reader", "connect webhook set": "1 --withdrawals",
 	"export templates add": "in/type.json",
 	"llm setup":            "--send text", "llm models confirms": "1 on",
 	"tools bundle new-key": "new", "tools bundle create": "in bundle.tar --key key", "tools bundle verify": "signed.tar --key key.pub",
