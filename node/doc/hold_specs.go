@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// HoldCode identifies a kind of [ReviewHold]. Codes are stable, and are described in docs/reference/review.md. Clients
+// HoldCode identifies a kind of [ReviewHold]. Codes are stable, and are described in docs/reference/codes.md. Clients
 // must accept codes that they do not know.
 type HoldCode string
 

@@ -69,7 +69,7 @@ type reasonSpec struct {
 	evidence func(Result, ReviewHold) (field, value string)
 
 	summary             string // see [ReasonCode.Summary]
-	meaning, resolvedBy string // Markdown, for docs/reference/review.md
+	meaning, resolvedBy string // Markdown, for docs/reference/codes.md
 }
 
 // reasonSpecs defines all reasons for review. docs/develop/extending.md describes how to add one.

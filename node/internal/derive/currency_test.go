@@ -31,7 +31,8 @@ func (n *testNode) expectCurrency(when, want string) {
 	list, err := n.Log.List(n.t.Context(), doc.Query{})
 	n.must(err)
 	entry := list.Documents[slices.IndexFunc(list.Documents, func(s doc.Summary) bool { return s.ID == n.id })]
-	if amounts < 7 || !strings.HasSuffix(entry.Headline, want) || r.Result.HasWarning(doc.WarnValueNotFound) {
+	isAboutCurrency := func(w doc.Warning) bool { return w.Code == doc.WarnValueNotFound && w.Params["field"] == "currency" }
+	if amounts < 7 || !strings.HasSuffix(entry.Headline, want) || slices.ContainsFunc(r.Result.AllWarnings(), isAboutCurrency) {
 		n.t.Errorf("%s: %d amounts, the headline %q and the warnings %q", when, amounts, entry.Headline, r.Result.Warnings)
 	}
 }
@@ -49,6 +50,17 @@ func TestCorrectedCurrencyReachesEveryAmount(t *testing.T) {
 		_, err := n.Reviews.Reopen(t.Context(), n.id, review.ActionRequest{By: anna})
 		n.must(err)
 		n.expectCurrency("undone", want)
+	}
+}
+
+func TestCorrectedCurrencyReachesEveryAmountAfterACorrectedTotal(t *testing.T) {
+	t.Parallel()
+	n := startNode(t, nil)
+	n.submit(doc.TypeBooked, strings.NewReplacer("    £", "GBP ", "VAT ID: DE129273398\n", "").Replace(printedInvoice(0, "429.00", "")))
+	n.review(anna, true, "gross_total=430.00")
+	for _, want := range []string{"EUR", "CAD", "GBP"} {
+		n.review(anna, true, "currency="+want)
+		n.expectCurrency("corrected", want)
 	}
 }
 
