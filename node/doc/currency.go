@@ -89,7 +89,9 @@ func (r *Result) currencyField() *Field {
 // in a former one, or in the only one. It returns the zero Field if there is none.
 func (r *Result) mainAmount(c currencyChange) Field {
 	if total := r.firstValue(grossNames); total != nil && total.Currency != "" {
-		i := slices.IndexFunc(r.Fields, func(f Field) bool { return f.Source != FromPerson && slices.Contains(c.former, f.Currency) && printedSign(f) != "" })
+		i := slices.IndexFunc(r.Fields, func(f Field) bool {
+			return f.Source != FromPerson && slices.Contains(c.former, f.Currency) && printedSign(f) != ""
+		})
 		if total.Source == FromPerson && i >= 0 { // an entered total no longer shows the printed sign
 			return r.Fields[i]
 		}

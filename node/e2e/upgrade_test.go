@@ -127,13 +127,27 @@ func (n upgradedNode) checkContents() {
 // volatileMembers names the JSON members that depend on the time of the request.
 var volatileMembers = []string{"used_at", "outlook"}
 
+// rewordedDoubts maps the former messages of derived doubts to today's.
+var rewordedDoubts = map[string]string{
+	"the line items are incomplete: missing":    "no line items were found; the document may print none",
+	"the value is guessed from a similar label": "the value is guessed from a similar label or from its context",
+}
+
+// isSupersededDue reports whether a release up to 0.11.0 served want as the accepted amount due of an invoice whose total
+// was corrected from 840 to 480, and got keeps that value as unverified, as exports do.
+func isSupersededDue(path string, want, got map[string]any) bool {
+	return strings.Contains(path, "done-corrected-840-to-480.pdf") && want["name"] == "due_total" && want["value"] == "840.00" &&
+		want["accepted"] == true && got["value"] == "840.00" && got["accepted"] == false
+}
+
 // findLosses describes each part of the JSON value want that got lacks or has changed. Objects may gain members.
 func findLosses(path string, want, got any) (losses []string) {
 	switch want := want.(type) {
 	case map[string]any:
 		if got, ok := got.(map[string]any); ok {
 			for name, member := range want {
-				if !slices.Contains(volatileMembers, name) {
+				isCorrected := isSupersededDue(path, want, got) && slices.Contains([]string{"accepted", "decided_by", "evidence"}, name)
+				if !slices.Contains(volatileMembers, name) && !isCorrected {
 					losses = append(losses, findLosses(path+"."+name, member, got[name])...)
 				}
 			}
@@ -145,6 +159,10 @@ func findLosses(path string, want, got any) (losses []string) {
 				losses = append(losses, findLosses(fmt.Sprintf("%s[%d]", path, i), want[i], got[i])...)
 			}
 			return losses
+		}
+	case string:
+		if reworded, ok := rewordedDoubts[want]; want == got || ok && reworded == got {
+			return nil
 		}
 	default:
 		if want == got {

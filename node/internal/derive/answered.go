@@ -39,7 +39,11 @@ func IsAnswered(r doc.Record, w doc.Warning) bool {
 }
 
 // withoutAnsweredWarnings returns r without the warnings whose questions reviewers have answered. Their holds stay.
+// A review of a release up to 0.14.0 keeps the warnings with which that release delivered the document.
 func withoutAnsweredWarnings(r doc.Record) doc.Record {
+	if r.Review == nil || r.Review.Verified == nil {
+		return r
+	}
 	return withoutWarnings(r, func(w doc.Warning) bool { return IsAnswered(r, w) })
 }
 

@@ -86,10 +86,12 @@ func withShownValues(t doc.Type, r doc.Record) doc.Record {
 	if r.Review == nil || r.Result == nil {
 		return r
 	}
-	review, result := *r.Review, *r.Result
-	review.Verified, result.Fields = ShownValues(t, r), slices.Clone(result.Fields)
+	review, result, shown := *r.Review, *r.Result, ShownValues(t, r)
+	if result.Fields = slices.Clone(result.Fields); review.Verified != nil { // nil marks the review of an earlier release
+		review.Verified = shown
+	}
 	for i, f := range result.Fields {
-		value, isListed := review.Verified[f.Name]
+		value, isListed := shown[f.Name]
 		wasShown := isListed && (value == f.Value || value == doc.JoinValues(result.Values(f.Name)) || f.Type == doc.Table && f.Passed)
 		if wasShown && r.State == doc.StateDone && r.IsApproved() && !f.IsVerified() {
 			f = accept.VerifyShown(f)
