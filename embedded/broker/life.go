@@ -115,8 +115,8 @@ func (r *running) stop() {
 	}
 	close(r.quit)
 	if replicates(r.cfg.Dir) {
-		// Shutdown alone would leave the store of a Raft group open if the group is just being created.
-		r.server.LameDuckShutdown()
+		r.awaitAssignments()
+		r.server.LameDuckShutdown() // transfers the leadership of its groups
 	}
 	r.server.Shutdown()
 	r.server.WaitForShutdown()

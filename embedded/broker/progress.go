@@ -91,3 +91,19 @@ func lastSequence(s server.StreamDetail) uint64 {
 	}
 	return s.State.LastSeq
 }
+
+// awaitAssignments waits briefly until the server has stopped receiving new streams and consumers. A shutdown leaves the
+// store of a Raft group open if the group is just being created.
+func (r *running) awaitAssignments() {
+	const system, quiet, limit = "$SYS", 100 * time.Millisecond, 5 * time.Second
+	meta := func() server.RaftzGroup {
+		return (*r.server.Raftz(&server.RaftzOptions{AccountFilter: system, GroupFilter: metaGroup}))[system][metaGroup]
+	}
+	for deadline := time.Now().Add(limit); time.Now().Before(deadline); {
+		before := meta()
+		time.Sleep(quiet)
+		if after := meta(); before.Applied >= after.Committed && before.PIndex == after.PIndex {
+			return
+		}
+	}
+}
