@@ -32,7 +32,7 @@ func TestPrintedLabelChoosesAmongTotals(t *testing.T) {
 	}
 }
 
-// Each field and column of each built-in type fills the property of its name.
+// Each verified field and column of each built-in type fills the property of its name, and is no guess.
 func TestEveryBuiltInFieldFillsItsProperty(t *testing.T) {
 	t.Parallel()
 	for _, builtIn := range types.Shipped() {
@@ -43,7 +43,7 @@ func TestEveryBuiltInFieldFillsItsProperty(t *testing.T) {
 		own, read := doc.Type{}, doc.Result{Type: builtIn.Name}
 		for _, spec := range builtIn.Fields {
 			property := doc.FieldSpec{Name: spec.Name, Type: doc.Text, Repeated: spec.Repeated}
-			f := doc.Field{Name: spec.Name, Type: spec.Type, Value: spec.Name}
+			f := doc.Field{Name: spec.Name, Type: spec.Type, Value: spec.Name, Accepted: true}
 			if spec.Type == doc.Table {
 				property.Type, f.Value, f.Rows = doc.Table, "", [][]doc.Field{nil}
 			}
@@ -62,6 +62,29 @@ func TestEveryBuiltInFieldFillsItsProperty(t *testing.T) {
 		got, _ := Fill(own, nil, Source{Result: read, IsCertain: true})
 		if got, want := describeFields(got), describeFields(read.Fields); got != want {
 			t.Errorf("%s:\n got %s\nwant %s", builtIn.Name, got, want)
+		}
+	}
+}
+
+// An unverified value that stands at none of its property's labels is a guess, unless the type has cross-checks or the
+// source is exact.
+func TestUnverifiedValueFromRunningTextIsGuessed(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		typ, field string
+		source     doc.Source
+		want       bool
+	}{
+		{"order", "advertiser", doc.FromText, true},
+		{"identity", "surname", doc.FromOCR, true},
+		{"identity", "surname", doc.FromMRZ, false},
+		{types.Invoice, "seller_name", doc.FromText, false},
+	} {
+		own := doc.Type{Fields: []doc.FieldSpec{{Name: c.field, Type: doc.Text}}}
+		read := doc.Result{Type: c.typ, Fields: []doc.Field{{Name: c.field, Type: doc.Text, Value: "Meyer", Source: c.source}}}
+		got, _ := Fill(own, nil, Source{Result: read, IsCertain: true})
+		if len(got) != 1 || got[0].Value != "Meyer" || accept.IsGuessed(got[0]) != c.want {
+			t.Errorf("%+v: got %s", c, describeFields(got))
 		}
 	}
 }
