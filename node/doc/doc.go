@@ -91,6 +91,10 @@ type Arrival struct {
 	ReturnPath  string    `json:"return_path,omitempty"` // of an e-mail whose sender the mail server named: <> for none
 	Reference   string    `json:"reference,omitempty"`   // the caller's own identifier, such as an order number
 	Metadata    Metadata  `json:"metadata,omitempty"`    // the caller's own keys and values
+	// Join is set if the sender stated that the files in this archive are one document.
+	Join JoinOrder `json:"join,omitempty"`
+	// Assembly is set if the document was made from the pages of Parent, and possibly of further documents.
+	Assembly *Assembly `json:"assembly,omitempty"`
 }
 
 // Record is a document as of one revision. A record is never edited: each
@@ -117,6 +121,11 @@ type Record struct {
 	// Replaced says that this is no document any more, since a person cut its file otherwise. It is kept as
 	// failed, and comes back when the file is cut as before.
 	Replaced bool `json:"replaced,omitempty"`
+	// ReplacedBy is the file whose Cut took the pages of a replaced document, unless that file is Parent.
+	ReplacedBy ID `json:"replaced_by,omitempty"`
+	// SharesPagesWith lists the other documents that contain pages of this one. It is set only in the response to an
+	// erasure, and is never stored.
+	SharesPagesWith []ID `json:"shares_pages_with,omitempty"`
 	// ReviewReasons lists why the document waits for review, the most serious reason first. A document that
 	// is held for a language model's response has reasons too; in other states the list is empty.
 	ReviewReasons []ReviewReason `json:"review_reasons,omitempty"`
@@ -178,7 +187,7 @@ func (r Record) Next(to State, by string, at time.Time) (Record, error) {
 		return Record{}, Errorf(Conflict, "document %s is %s and cannot become %s", r.ID, r.State, to)
 	}
 	r.Revision++
-	r.State, r.By, r.UpdatedAt, r.Reason, r.Once, r.Replaced = to, by, at, nil, "", false
+	r.State, r.By, r.UpdatedAt, r.Reason, r.Once, r.Replaced, r.ReplacedBy = to, by, at, nil, "", false, ""
 	if to != StateReview {
 		r.Assigned, r.ReviewReasons = nil, nil
 	}

@@ -78,6 +78,7 @@ const (
 	HoldSpotCheck          HoldCode = "spot_check"
 	HoldSecondApproval     HoldCode = "second_approval"
 	HoldReopened           HoldCode = "reopened"
+	HoldPagesDropped       HoldCode = "pages_dropped"
 )
 
 // Clearance is an event that can clear a hold. A high confidence never does.
@@ -249,6 +250,8 @@ var holdSpecs = map[HoldCode]holdSpec{
 		sentence: "The document needs two approvals. Another signed-in person has to approve it."},
 	HoldReopened: {reason: ReasonApprovalRequired, derived: true, approval: true, bulk: true, typeChange: true,
 		sentence: "The document was reopened. Approve it again."},
+	HoldPagesDropped: {reason: ReasonApprovalRequired, derived: true, approval: true,
+		sentence: "Pages with content were dropped from this document. Check that they are not needed."},
 }
 
 func isSplitAnswered(r Record, _ ReviewHold) bool   { return r.Cut != nil }

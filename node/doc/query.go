@@ -20,6 +20,8 @@ type Delivery struct {
 	ReturnPath  string    // of an e-mail: <anna@site.example>, where answers go; <> for none; empty: its header says it, or nothing does
 	Reference   string    // the caller's own identifier; see ValidateReference
 	Metadata    Metadata  // the caller's own keys and values
+	Join        JoinOrder // the file is an archive whose files are one document
+	Assembly    *Assembly // the pages from which the file was made
 }
 
 // Receipt is the answer to a delivery: bytes and intake record are durable.

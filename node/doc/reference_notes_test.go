@@ -81,6 +81,7 @@ var rejectionTexts = map[RejectionCode]string{
 	RejectedNotOurs:        "A reviewer found that the document is not for your organisation.",
 	RejectedOther:          "A reviewer had another reason.",
 	RejectedCorrected:      "The corrected invoice in `document` replaces this one.",
+	RejectedJoined:         "The pages were joined with those of another document.",
 	RejectedResplit:        "The file was split differently, and the pages belong to other documents.",
 	RejectedFraud:          "A reviewer marked the bank account as fraudulent.",
 	RejectedMissingInvoice: "The document is a reminder for an invoice that was never received.",

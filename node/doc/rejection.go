@@ -14,6 +14,7 @@ const (
 	RejectedOther          RejectionCode = "other"
 	RejectedCorrected      RejectionCode = "corrected"       // a corrected invoice replaces the document
 	RejectedResplit        RejectionCode = "resplit"         // the file was split differently
+	RejectedJoined         RejectionCode = "joined"          // the pages were joined with those of another document
 	RejectedFraud          RejectionCode = "fraud"           // the bank account is not the supplier's
 	RejectedMissingInvoice RejectionCode = "missing_invoice" // a reminder for an invoice that was never received
 )

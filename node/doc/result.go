@@ -162,6 +162,9 @@ type Result struct {
 	// OtherValues holds what only a model whose answer is not shown has read: values of fields that the result lacks, and
 	// tables with the rows that it lacks. They are offers for a reviewer, and no part of the result's data.
 	OtherValues []Field `json:"other_values,omitempty"`
+	// PageAccount has an entry for each page that is no content or shows a page number, in ascending order. Read it with
+	// EntryOfPage.
+	PageAccount []PageEntry `json:"page_account,omitempty"`
 }
 
 // Supplier is a supplier of the site as its list names them.

@@ -85,6 +85,9 @@ type Review struct {
 	Places map[string][]Place `json:"places,omitempty"`
 	// LooseAmounts lists the loose amounts to which reviewers have given a role.
 	LooseAmounts []LooseAmount `json:"loose_amounts,omitempty"`
+	// LastPageNotNeeded reports that the reviewer stated that documents in this layout are complete without their last
+	// page, such as terms of business.
+	LastPageNotNeeded bool `json:"last_page_not_needed,omitempty"`
 	// Read is what had been picked from words before anybody looked.
 	Read []Pick `json:"read,omitempty"`
 }

@@ -13,6 +13,8 @@ type SplitDocument struct {
 	Pages      []int   `json:"pages"`          // numbers in the batch, 1 for the first
 	Type       string  `json:"type,omitempty"` // document type its separator sheet asks for
 	Confidence float64 `json:"confidence"`     // that it begins where it does; 1 at a separator sheet
+	// From names the document of each of Pages. It is empty if all pages are the file's own; see [SplitDocument.Refs].
+	From []ID `json:"from,omitempty"`
 }
 
 // Boundary is a place between two pages where a document may begin.
@@ -21,8 +23,11 @@ type Boundary struct {
 	Confidence float64 `json:"confidence"`
 }
 
-// Cut is how a person cut a file into documents: it holds whenever the file is read again.
+// Cut is a person's edit of pages: the documents into which the pages of a file, and of any joined documents, were
+// arranged. It applies whenever the file is read again.
 type Cut struct {
 	Documents []SplitDocument `json:"documents"` // one with all pages: the file is a single document
 	By        string          `json:"by"`
+	// Omit lists the pages that the person dropped.
+	Omit []PageRef `json:"omit,omitempty"`
 }

@@ -56,6 +56,14 @@ const (
 	WarnPartsUnlisted   WarningCode = "parts_unlisted"
 )
 
+// Warnings about the printed page numbers, and about edits of pages.
+const (
+	WarnPagesMissing    WarningCode = "pages_missing"
+	WarnPageRepeated    WarningCode = "page_repeated"
+	WarnPagesOutOfOrder WarningCode = "pages_out_of_order"
+	WarnPageEditFailed  WarningCode = "page_edit_failed"
+)
+
 // Warnings about the document type and about splitting.
 const (
 	WarnNoTypeFits           WarningCode = "no_type_fits"

@@ -188,6 +188,23 @@ var warningSpecs = map[WarningCode]warningSpec{
 		hold: HoldPossibleSplit, params: []string{"page", "percent"},
 		format: "another document may begin on page %d, with a probability of %.0f %%: the file was not split",
 	},
+	WarnPagesMissing: {
+		hold: HoldIncomplete, params: []string{"missing", "count"}, effects: needsRescan,
+		format: "pages are missing: scan page %s of %d again",
+		short:  "pages are missing: scan page %s again",
+	},
+	WarnPageRepeated: {
+		hold: HoldIncomplete, params: []string{"page", "printed"}, effects: notifiesSender,
+		format: "page %d repeats the page with the number %d: drop one of the two",
+	},
+	WarnPagesOutOfOrder: {
+		hold: HoldIncomplete, params: []string{"page", "printed"}, effects: notifiesSender,
+		format: "the pages are out of order, because page %d has the number %d: put them in order",
+	},
+	WarnPageEditFailed: {
+		hold: HoldIncomplete, params: []string{"reason"},
+		format: "the pages could not be rearranged, and are unchanged: %s",
+	},
 	WarnSeparatorTypeUnknown: {
 		hold: noHold, params: []string{"page", "type"},
 		format: "the separator sheet before page %d asks for document type %q, which does not exist; the type is recognised instead",

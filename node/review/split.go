@@ -23,12 +23,12 @@ func isReplaced(r doc.Record) bool {
 	return r.Replaced || r.State == doc.StateFailed && r.Reason.AsRejection().Code == doc.RejectedResplit
 }
 
-// Cut splits a file into separate documents, as a reviewer specified. Each element of documents lists the pages of
+// EditPages splits a file into separate documents, as a reviewer specified. Each element of documents lists the pages of
 // one part. The file is processed again and each part becomes a document; a part with all pages is the file
 // itself. Parts of an earlier split that no longer apply are kept and marked as replaced. If the reviewer only
 // confirms that the file is a single document, the file is not processed again. Errors: NotFound, Conflict,
 // Invalid.
-func (s *Service) Cut(ctx context.Context, id doc.ID, req ActionRequest, documents []doc.SplitDocument) (doc.Record, error) {
+func (s *Service) EditPages(ctx context.Context, id doc.ID, req ActionRequest, documents []doc.SplitDocument, omit ...doc.PageRef) (doc.Record, error) {
 	if len(documents) == 1 && documents[0].Type == "" {
 		if single, err := s.confirmSingle(ctx, id, req, documents); single.ID != "" || err != nil {
 			return single, err
@@ -42,12 +42,12 @@ func (s *Service) Cut(ctx context.Context, id doc.ID, req ActionRequest, documen
 				}
 			}
 		}
-		return &doc.Cut{Documents: documents, By: req.By}, validateSplit(current, documents)
+		return &doc.Cut{Documents: documents, By: req.By, Omit: omit}, validateSplit(current, documents)
 	})
 }
 
-// UndoSplit reverts a file to how it was split before its last manual split. Errors: NotFound, Conflict.
-func (s *Service) UndoSplit(ctx context.Context, id doc.ID, req ActionRequest) (doc.Record, error) {
+// UndoPageEdit reverts a file to how it was split before its last manual split. Errors: NotFound, Conflict.
+func (s *Service) UndoPageEdit(ctx context.Context, id doc.ID, req ActionRequest) (doc.Record, error) {
 	if err := s.waitUntilProcessed(ctx, id); err != nil {
 		return doc.Record{}, err
 	}

@@ -54,7 +54,7 @@ func TestCut_NothingIsLost(t *testing.T) {
 		for _, pages := range all {
 			documents = append(documents, doc.SplitDocument{Pages: pages})
 		}
-		made, err := d.Cut(t.Context(), id, ActionRequest{By: "user:anna"}, documents)
+		made, err := d.EditPages(t.Context(), id, ActionRequest{By: "user:anna"}, documents)
 		if err != nil || made.State != doc.StateQueued || made.Cut.By != "user:anna" {
 			t.Fatalf("%v: %s %+v", err, made.State, made.Cut)
 		}
@@ -68,7 +68,7 @@ func TestCut_NothingIsLost(t *testing.T) {
 			t.Errorf("%s is %s", x, m.state(x))
 		}
 	}
-	if _, err := d.UndoSplit(t.Context(), id, ActionRequest{By: "user:anna"}); err != nil {
+	if _, err := d.UndoPageEdit(t.Context(), id, ActionRequest{By: "user:anna"}); err != nil {
 		t.Fatal(err)
 	}
 	if back := m.read(t, id); !slices.Equal(back, first) || m.state(first[0]) != doc.StateReview || m.state(second[0]) != doc.StateFailed {
@@ -90,7 +90,7 @@ func TestCut_UndoneLeavesNoTrace(t *testing.T) {
 	documents := []doc.SplitDocument{{Pages: []int{1}}, {Pages: []int{2}}}
 	cut := func() []doc.ID {
 		t.Helper()
-		if _, err := d.Cut(t.Context(), id, ActionRequest{By: "anna"}, documents); err != nil {
+		if _, err := d.EditPages(t.Context(), id, ActionRequest{By: "anna"}, documents); err != nil {
 			t.Fatal(err)
 		}
 		return m.read(t, id)
@@ -99,7 +99,7 @@ func TestCut_UndoneLeavesNoTrace(t *testing.T) {
 	if _, err := d.Review(t.Context(), children[0], doc.Correction{Approve: true}, "anna"); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := d.UndoSplit(t.Context(), id, ActionRequest{By: "anna"}); err != nil {
+	if _, err := d.UndoPageEdit(t.Context(), id, ActionRequest{By: "anna"}); err != nil {
 		t.Fatal(err)
 	}
 	m.read(t, id)
@@ -122,7 +122,7 @@ func TestCut_OneDocumentNeedsNoReading(t *testing.T) {
 	d, m, ids := openDesk(1)
 	r := m.revisions[ids[0]][0].Result
 	r.Pages, r.Split = 2, &doc.Split{Proposed: []doc.Boundary{{Page: 2}}}
-	got, err := d.Cut(t.Context(), ids[0], ActionRequest{By: "anna"}, []doc.SplitDocument{{Pages: []int{1, 2}}})
+	got, err := d.EditPages(t.Context(), ids[0], ActionRequest{By: "anna"}, []doc.SplitDocument{{Pages: []int{1, 2}}})
 	if err != nil || got.State != doc.StateReview || got.Cut == nil || got.Result.Split != nil {
 		t.Errorf("%v: %s, cut %+v, split %+v", err, got.State, got.Cut, got.Result.Split)
 	}
@@ -137,7 +137,7 @@ func TestCut_RefusesWhatWouldLosePages(t *testing.T) {
 		for _, p := range pages {
 			documents = append(documents, doc.SplitDocument{Pages: p})
 		}
-		if _, err := d.Cut(t.Context(), ids[0], ActionRequest{By: "anna"}, documents); doc.CodeOf(err) != doc.Invalid {
+		if _, err := d.EditPages(t.Context(), ids[0], ActionRequest{By: "anna"}, documents); doc.CodeOf(err) != doc.Invalid {
 			t.Errorf("%v: %v", pages, err)
 		}
 	}

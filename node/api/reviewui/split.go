@@ -46,9 +46,9 @@ func (h Handlers) splitFile(r *api.Request) error {
 	}
 	return h.applyAndRespond(r, func() (doc.Record, error) {
 		if in.Undo {
-			return h.Desk.UndoSplit(r.Context(), r.DocumentID(), in.toActionRequest(r))
+			return h.Desk.UndoPageEdit(r.Context(), r.DocumentID(), in.toActionRequest(r))
 		}
-		return h.Desk.Cut(r.Context(), r.DocumentID(), in.toActionRequest(r), in.Documents)
+		return h.Desk.EditPages(r.Context(), r.DocumentID(), in.toActionRequest(r), in.Documents)
 	})
 }
 
@@ -106,7 +106,7 @@ func (h Handlers) submitSplitForm(r *api.Request) error {
 	case "stay":
 		return r.Redirect("/review/" + string(id) + "/pages" + filterQueryString(filterFromForm(form), ""))
 	case "undo":
-		if _, err := h.Desk.UndoSplit(r.Context(), id, action); err != nil {
+		if _, err := h.Desk.UndoPageEdit(r.Context(), id, action); err != nil {
 			return err
 		}
 		return r.Redirect("/review")
@@ -120,7 +120,7 @@ func (h Handlers) submitSplitForm(r *api.Request) error {
 	if whole {
 		startPages = nil
 	}
-	updated, err := h.Desk.Cut(r.Context(), id, action, splitAtPages(rec, startPages))
+	updated, err := h.Desk.EditPages(r.Context(), id, action, splitAtPages(rec, startPages))
 	if err != nil {
 		return err
 	}
