@@ -8,17 +8,17 @@ import (
 	"github.com/recto-edge/recto/internal/extract/detect"
 	"github.com/recto-edge/recto/internal/extract/read"
 	"github.com/recto-edge/recto/internal/extract/structure"
-	"github.com/recto-edge/recto/internal/extract/structure/pageorder"
+	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
 )
 
 // analysed is a document with what its extractions as different types share: its structure and its detected type. It
 // is not safe for concurrent use.
 type analysed struct {
-	words     Words
-	filePages []doc.Page // with their analysis
-	pages     []doc.Page // the same, beginning with the head of the document
-	detected  *detection // the last detection without a requested type, or nil
+	words    Words
+	account  pageroles.Account // of the file's pages, which have their analysis
+	pages    []doc.Page        // the same pages, beginning with the head of the document
+	detected *detection        // the last detection without a requested type, or nil
 }
 
 // detection is the input and the outcome of the stage detect.
@@ -29,8 +29,8 @@ type detection struct {
 }
 
 func analyse(w Words) *analysed {
-	pages := structure.Analyse(w.Reading.Pages, w.analysis)
-	return &analysed{words: w, filePages: pages, pages: pageorder.HeadFirst(pages)}
+	account := pageroles.Of(structure.Analyse(w.Reading.Pages, w.analysis))
+	return &analysed{words: w, account: account, pages: account.HeadFirst()}
 }
 
 // collectFacts returns what exact sources state. Each extraction needs its own fields, to record evidence on them.

@@ -9,7 +9,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/check"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/papertest"
-	"github.com/recto-edge/recto/internal/extract/structure/pageorder"
+	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -80,7 +80,7 @@ func TestFirstPageWithContentStaysTheHead(t *testing.T) {
 		"contract with a code": withSeparatorCode(papertest.Pages(prose, prose)),
 		"only blank pages":     papertest.Pages("", ""),
 	} {
-		if head := pageorder.Head(file.Pages); head != 0 {
+		if head := pageroles.Of(file.Pages).Head(); head != 0 {
 			t.Errorf("%s: the head has the index %d", name, head)
 		}
 	}

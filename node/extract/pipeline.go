@@ -8,7 +8,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/detect"
 	"github.com/recto-edge/recto/internal/extract/detect/classify"
 	"github.com/recto-edge/recto/internal/extract/find"
-	"github.com/recto-edge/recto/internal/extract/structure/pageorder"
+	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -32,7 +32,7 @@ func DetectType(w Words, q Question) (doc.Type, error) {
 func (r *Reader) answer(a *analysed, q Question) (Output, error) {
 	w, sw := a.words, stopwatch.New()
 	if w.unpacked || w.isBatch() {
-		return r.listParts(w, q, sw), nil
+		return r.listParts(a, q, sw), nil
 	}
 	stop := sw.Stage("fields")
 	res, err := runStages(a, q)
@@ -57,7 +57,7 @@ func runStages(a *analysed, q Question) (doc.Result, error) {
 	}
 	found := find.Fields(d)
 	in := check.Input{
-		Document: d, Found: found, RequestedType: q.Type, Detection: detected.decision,
+		Document: d, Found: found, Account: a.account, RequestedType: q.Type, Detection: detected.decision,
 		Plan: a.words.plan.WithoutUsualPages(found.Match),
 	}
 	if len(d.Type.Schema) > 0 {
@@ -67,7 +67,8 @@ func runStages(a *analysed, q Question) (doc.Result, error) {
 }
 
 // listParts returns the output for an archive, e-mail or batch, which has parts instead of fields.
-func (r *Reader) listParts(w Words, q Question, sw *stopwatch.Stopwatch) Output {
+func (r *Reader) listParts(a *analysed, q Question, sw *stopwatch.Stopwatch) Output {
+	w := a.words
 	out := Output{Parts: slices.Clone(w.Parts), Result: doc.Result{Type: classify.Generic, Fields: []doc.Field{}}}
 	res := &out.Result
 	var warnings []doc.Warning
@@ -77,6 +78,7 @@ func (r *Reader) listParts(w Words, q Question, sw *stopwatch.Stopwatch) Output 
 			out.Parts[i].Type = d.Type
 		}
 		out.Reading, res.TypeConfidence, res.Pages, res.Models = w.Reading, 1, w.file.PageCount, r.modelsUsed(w.Reading)
+		res.PageAccount = a.account.Entries()
 	}
 	res.SetWarnings(slices.Concat(w.file.Warnings, warnings))
 	res.DeriveRoute(doc.Type{}, nil, doc.RouteLocal)
@@ -94,5 +96,5 @@ func (r *Reader) modelsUsed(reading doc.Reading) []string {
 
 // IsHeadedAs reports whether the heading of a document names the type t.
 func IsHeadedAs(t doc.Type, reading doc.Reading) bool {
-	return detect.IsHeadedAs(t, pageorder.HeadFirst(reading.Pages))
+	return detect.IsHeadedAs(t, pageroles.HeadFirst(reading.Pages))
 }

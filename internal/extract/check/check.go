@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/detect"
 	"github.com/recto-edge/recto/internal/extract/detect/split"
 	"github.com/recto-edge/recto/internal/extract/find"
+	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -19,6 +20,8 @@ import (
 type Input struct {
 	Document find.Document
 	Found    find.Found
+	// Account has the pages in the order of the file, and their roles.
+	Account pageroles.Account
 	// RequestedType is the name of the type that the sender asked for, or "".
 	RequestedType string
 	Detection     detect.Decision
@@ -31,6 +34,7 @@ type Input struct {
 // Result checks the values that were found, decides which are accepted, and adds every other cause for a review.
 func Result(in Input) doc.Result {
 	t, pages, res := in.Document.Type, in.Document.Pages, in.Found.Result
+	res.PageAccount = in.Account.Entries()
 	checkParties(in.Document, &res, in.Found)
 	in.Found.Learned.RecordThresholds(res.Fields)
 	res.Fields = withNoticeKind(t, res.Fields, pages, in.Found.RequestsAdvance)

@@ -6,7 +6,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/find"
 	"github.com/recto-edge/recto/internal/extract/rules/finding"
-	"github.com/recto-edge/recto/internal/extract/structure/pageorder"
+	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -14,7 +14,7 @@ import (
 // 0.14.0 or earlier, such as that for a copy or a deposit. A review removes holds, so the answer is also true for an
 // invoice that a later release has held and a reviewer has approved.
 func FindHiddenNotice(t doc.Type, res doc.Result, pages []doc.Page) bool {
-	if t.Name != types.Invoice || pageorder.Head(pages) == 0 {
+	if t.Name != types.Invoice || pageroles.Of(pages).Head() == 0 {
 		return false
 	}
 	hold := func(pages []doc.Page) (out doc.Result) {
@@ -25,7 +25,7 @@ func FindHiddenNotice(t doc.Type, res doc.Result, pages []doc.Page) bool {
 		holdPaymentStop(t, &out, pages)
 		return out
 	}
-	before, now := hold(pages), hold(pageorder.HeadFirst(pages))
+	before, now := hold(pages), hold(pageroles.HeadFirst(pages))
 	return slices.ContainsFunc(now.AllHolds(), func(h doc.ReviewHold) bool {
 		isDismissed := slices.ContainsFunc(res.DismissedHolds, func(d doc.DismissedHold) bool { return d.Hold.Code == h.Code })
 		return !before.HasHold(h.Code) && !res.HasHold(h.Code) && !isDismissed

@@ -17,7 +17,6 @@ import (
 	"github.com/recto-edge/recto/internal/extract/find/mapping"
 	"github.com/recto-edge/recto/internal/extract/learned/template"
 	"github.com/recto-edge/recto/internal/extract/structure/notice"
-	"github.com/recto-edge/recto/internal/extract/structure/pageorder"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 )
@@ -28,10 +27,10 @@ import (
 // EndOfFirst returns the page on which a second document begins in a file that was kept whole, or 0. The warnings are
 // about boundaries that may lie before that page.
 func (d Document) EndOfFirst() (second int, warnings []doc.Warning) {
-	if len(d.FilePages) < 2 || len(d.Facts.Invoice) > 0 || jsonschema.ListsDocuments(d.Type) {
+	if len(d.Account.Pages()) < 2 || len(d.Facts.Invoice) > 0 || jsonschema.ListsDocuments(d.Type) {
 		return 0, nil
 	}
-	plan := split.FindDocuments(d.FilePages).ProposeAll()
+	plan := split.FindDocuments(d.Account.Pages()).ProposeAll()
 	second = d.findSecondDocument(plan)
 	plan.Proposed = slices.DeleteFunc(plan.Proposed, func(b doc.Boundary) bool {
 		return second > 0 && b.Page >= second || b.Confidence < split.SplitAt && !mapping.IsForInvoices(d.Type)
@@ -43,8 +42,8 @@ func (d Document) EndOfFirst() (second int, warnings []doc.Warning) {
 // match do not have. It also returns plan, which then proposes that boundary. match may be nil.
 func (d Document) holdSecondDocument(plan split.Plan, match *template.Match) (split.Plan, []doc.ReviewHold) {
 	found := plan
-	if d.KeptWhole && len(plan.Documents)+len(d.Facts.Invoice) == 0 && len(d.FilePages) > 1 {
-		found = split.FindDocuments(d.FilePages).ProposeAll().WithoutUsualPages(match)
+	if d.KeptWhole && len(plan.Documents)+len(d.Facts.Invoice) == 0 && len(d.Account.Pages()) > 1 {
+		found = split.FindDocuments(d.Account.Pages()).ProposeAll().WithoutUsualPages(match)
 	}
 	page := d.findSecondDocument(found)
 	if page == 0 {
@@ -63,7 +62,7 @@ func (d Document) holdSecondDocument(plan split.Plan, match *template.Match) (sp
 // findSecondDocument returns the page on which a second document of the imported type begins, or 0. The zero plan
 // stands for a file that is known to be one document.
 func (d Document) findSecondDocument(plan split.Plan) int {
-	t, pages := d.Type, d.FilePages
+	t, pages := d.Type, d.Account.Pages()
 	if len(t.Schema) == 0 || len(pages) < 2 || len(plan.Documents) == 0 || jsonschema.ListsDocuments(t) {
 		return 0
 	}
@@ -142,9 +141,9 @@ var identifierName = regexp.MustCompile(`(?:^|_)(?:id|no|nr|num|ref|reference)$|
 // fields. Where plan proposes no boundary, one of those values must be an identifier. It returns 0 if there is no
 // such page.
 func (d Document) findSecondForm(plan split.Plan) int {
-	t, pages := d.Type, d.FilePages
+	t, pages := d.Type, d.Account.Pages()
 	var starts []int
-	head := pageorder.Head(pages)
+	head := d.Account.Head()
 	opening := firstLine(pages[head])
 	for n := head + 2; n <= len(pages); n++ {
 		if (n <= maxFormPages || plan.Proposes(n)) && firstLine(pages[n-1]) == opening && detect.ReadPage(pages[n-1]).Position.Number <= 1 {

@@ -15,14 +15,15 @@ import (
 	"github.com/recto-edge/recto/internal/extract/find/mapping"
 	"github.com/recto-edge/recto/internal/extract/learned/induction"
 	"github.com/recto-edge/recto/internal/extract/rules/validate"
+	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
 )
 
 // Document is a document of an imported type.
 type Document struct {
 	find.Document
-	// FilePages has all pages in the order of the file, whereas Pages begins with the head of the document.
-	FilePages []doc.Page
+	// Account has all pages in the order of the file, whereas Pages begins with the head of the document.
+	Account pageroles.Account
 	// KeptWhole reports that the sender has forbidden splitting the file.
 	KeptWhole bool
 	// Stages processes the document as another type.

@@ -97,7 +97,9 @@ func (r *Reader) analyseScan(ctx context.Context, page scannedPage, out *doc.Pag
 	}
 	out.Rotation = (out.Rotation + page.rotation) % 360
 	out.Turned, out.Skew = page.rotation, page.skew
-	out.Blank = out.Blank || len(page.words)+len(page.unread) == 0
+	isWordless := out.Blank || len(page.words)+len(page.unread) == 0
+	out.Blank = out.Blank || len(page.unread) == 0 && !legible.HasText(legible.Texts(page.words)) &&
+		!legible.HasInk(page.img, len(page.showThrough) > 0)
 	out.AddWarnings(page.unread...)
 	type findings struct {
 		Ticks    []doc.Tick
@@ -108,12 +110,12 @@ func (r *Reader) analyseScan(ctx context.Context, page scannedPage, out *doc.Pag
 	}
 	// Of the words printed over the image, only their number and their effect on the usual heights matter.
 	tickHeight, stampHeight := ticks.WordHeight(page.words), medianHeight(page.words)
-	operation := fmt.Sprintln("findings", len(page.words), tickHeight, stampHeight, out.Blank)
+	operation := fmt.Sprintln("findings", len(page.words), tickHeight, stampHeight, isWordless)
 	found, err := cached(r.regions, operation, page.img, func() (f findings, err error) {
 		defer sw.Stage("ocr")()
 		upright, stamps := ocr.Upright(page.img, page.rotation), doc.Page{Number: out.Number}
 		tooManyTicks := false
-		if !out.Blank {
+		if !isWordless {
 			f.Ticks, tooManyTicks = ticks.Find(upright, tickHeight)
 			f.Ticks = ticks.DropAt(f.Ticks, page.letters)
 			skew := layout.SkewOf(doc.Page{Source: doc.FromOCR, Words: page.shown, Skew: page.skew})

@@ -187,6 +187,8 @@ var Kinds = map[Kind]string{
 	"cashiers":              "labels of the cashier or the till",
 	"appendices":            "headings of pages that belong to the document before them: terms and conditions",
 	"enclosures":            "words in the headings of pages that a supplier encloses: terms, timesheets, payment slips",
+	"separator sheets":      "words with which the instructions on a separator sheet name it or its code",
+	"receipt stamps":        "the words of a stamp that only records the arrival of a document: received, mail room",
 
 	// Findings that hold a document for review. The first three kinds are plain words, without the pattern notation.
 	"cancellations":        "the text of a stamp that cancels a document: cancelled, void",

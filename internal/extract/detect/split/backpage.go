@@ -6,7 +6,6 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/structure/heading"
-	"github.com/recto-edge/recto/internal/extract/structure/pageorder"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -19,7 +18,7 @@ func (p printedPage) isBackOf(front printedPage, page doc.Page) bool {
 	}
 	words := 0
 	for _, w := range page.Words {
-		if w.Confidence < pageorder.ClearWord {
+		if w.Confidence < 0.95 {
 			continue
 		}
 		digits, letters := value.Counts(w.Text)
@@ -27,7 +26,7 @@ func (p printedPage) isBackOf(front printedPage, page doc.Page) bool {
 			words++
 		}
 		isAmount := digits > 0 && (heading.HasAmount(w.Text) || strings.ContainsFunc(w.Text, isCurrencySign))
-		if words > pageorder.MaxStampWords || isAmount && !front.id.prints(value.Squash(w.Text)) {
+		if words > 15 || isAmount && !front.id.prints(value.Squash(w.Text)) {
 			return false
 		}
 	}

@@ -15,7 +15,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/read/ocr/ticks"
 	"github.com/recto-edge/recto/internal/extract/structure"
-	"github.com/recto-edge/recto/internal/extract/structure/pageorder"
+	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -81,7 +81,7 @@ type source struct {
 
 // transcribe straightens the pages, and divides their text into lines, cells and tokens.
 func transcribe(words doc.Reading) *source {
-	words.Pages = pageorder.HeadFirst(words.Pages)
+	words.Pages = pageroles.HeadFirst(words.Pages)
 	words, transform := layout.Deskew(words)
 	s := &source{pages: words.Pages, transform: transform}
 	text := layout.Arrange(ticks.MergeIntoWords(words))

@@ -9,7 +9,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/learned/induction"
 	"github.com/recto-edge/recto/internal/extract/learned/template"
-	"github.com/recto-edge/recto/internal/extract/structure/pageorder"
+	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -44,7 +44,7 @@ type Contribution struct {
 // Learn returns the contribution of the document l, whose fields a reviewer confirmed, as the next document of m. It
 // does not change m.
 func (m *Memory) Learn(t doc.Type, l Lesson) *Contribution {
-	l.Reading.Pages = pageorder.HeadFirst(new(layout.Analysis).Attach(l.Reading.Pages)) // shared by the readers below
+	l.Reading.Pages = pageroles.HeadFirst(new(layout.Analysis).Attach(l.Reading.Pages)) // shared by the readers below
 	c := &Contribution{}
 	if slices.ContainsFunc(t.Fields, func(f doc.FieldSpec) bool { return learnsLabels(f) || learnsColumns(f) }) {
 		c.Text = newTextFilter(l.Reading)

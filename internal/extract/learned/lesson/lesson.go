@@ -20,7 +20,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/learned/trust"
-	"github.com/recto-edge/recto/internal/extract/structure/pageorder"
+	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -181,7 +181,7 @@ type preparedLesson struct {
 }
 
 func prepareLesson(t doc.Type, l Lesson, w Wording) *preparedLesson {
-	l.Reading.Pages = pageorder.HeadFirst(l.Reading.Pages)
+	l.Reading.Pages = pageroles.HeadFirst(l.Reading.Pages)
 	d := &preparedLesson{Lesson: l, r: NewWithLearnedLabels(l.Reading, t, func(string) Wording { return w }, true), right: map[int][]bool{}}
 	for i, spec := range t.Fields {
 		label, known := l.Labels[spec.Name]

@@ -256,6 +256,7 @@ schemas:
       line_items_status: "Whether the line items of an invoice are complete: complete, missing, unbalanced or partial. Absent for other types, and up to release 0.13.0."
       steps: The language models that were asked, in order.
       other_values: Values and rows that only another model of the route has read. They are offers for a reviewer, and no part of the data.
+      page_account: The pages that are no content or show a page number, in ascending order. Every other page is content. Absent in results of Recto 0.14.0 and earlier.
       payment: What to pay. Only invoices have it.
       payment_numbers: Long numbers on an invoice that nothing else explains. They are compared with the supplier's earlier invoices.
       company: Your organisation's company to which the document is addressed. Empty if unknown.
@@ -346,6 +347,13 @@ schemas:
       micros: Cost in millionths of the currency.
       currency: ISO 4217 currency code of the cost.
       local_tokens: The part of the input and output tokens that local models processed.
+  doc.PageEntry:
+    description: What a page is to its document.
+    properties:
+      page: The position of the page in the file, from 1.
+      role: "content, blank, separator (a separator sheet) or back (only a mail room's stamp). In case of doubt, a page is content. Treat an unknown role as content."
+      printed: The page number that the page shows. Absent if it shows none.
+      of: The page count that the page shows beside its number. Absent if it shows none.
   doc.Split:
     description: How a file was, or might be, split into documents. The file itself is unchanged.
     properties:

@@ -21,10 +21,12 @@ const (
 	edgeWidth      = 2   // pixels
 )
 
-// IsBlank reports whether pages are a scan in which every page is blank.
+// IsBlank reports whether pages are a scan in which no page has anything to read.
 func IsBlank(pages []doc.Page) bool {
 	return slices.ContainsFunc(pages, func(p doc.Page) bool { return p.Source == doc.FromOCR }) &&
-		!slices.ContainsFunc(pages, func(p doc.Page) bool { return !p.Blank || len(p.Symbols)+len(p.Form)+len(p.Warnings) > 0 })
+		!slices.ContainsFunc(pages, func(p doc.Page) bool {
+			return !p.Blank && len(p.Words) > 0 || len(p.Symbols)+len(p.Form)+len(p.Warnings) > 0
+		})
 }
 
 // Defects returns a warning for each defect of an upright page image: too dark, or text cut off at the left or

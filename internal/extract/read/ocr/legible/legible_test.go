@@ -76,7 +76,7 @@ func TestWrong(t *testing.T) {
 			}
 		}
 	}
-	scanned, printed := doc.Page{Source: doc.FromOCR, Blank: true}, doc.Page{Source: doc.FromOCR}
+	scanned, printed := doc.Page{Source: doc.FromOCR, Blank: true}, doc.Page{Source: doc.FromOCR, Words: []doc.Word{{Text: "Invoice"}}}
 	if !IsBlank([]doc.Page{scanned, scanned}) || IsBlank([]doc.Page{scanned, printed}) || IsBlank(nil) || IsBlank([]doc.Page{{Source: doc.FromOCR, Blank: true, Warnings: []string{"any warning"}}}) || IsBlank([]doc.Page{{Source: doc.FromText, Blank: true}}) {
 		t.Error("an empty scan is one with nothing on any page")
 	}
