@@ -66,8 +66,8 @@ func (g *gatherer) addLabels() {
 			once(Payment, receipt, row.Text[at[0]:at[1]])
 		}
 	}
-	if at := g.first.Position; at.Of > 0 && locale.Has("pages", at.text) {
-		once(PageNumber, invoice, at.text)
+	if at := g.first.Position; at.Of > 0 && locale.Has("pages", at.Text) {
+		once(PageNumber, invoice, at.Text)
 	}
 }
 

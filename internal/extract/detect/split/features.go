@@ -7,8 +7,8 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/pattern"
 	"github.com/recto-edge/recto/internal/extract/core/value"
-	"github.com/recto-edge/recto/internal/extract/detect"
 	"github.com/recto-edge/recto/internal/extract/detect/linear"
+	"github.com/recto-edge/recto/internal/extract/structure/pagenumber"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -76,7 +76,7 @@ func newSide(p doc.Page) *side {
 	}
 	s.tall = h / w
 	s.width, s.height, s.digits = max(right-s.left, 0), heights/max(float64(len(p.Words)), 1), digits/max(letters, 1)
-	at, lines := detect.ReadPosition(p), detect.Lines(p)
+	at, lines := pagenumber.Read(p), pagenumber.Lines(p)
 	s.number, s.of = at.Number, at.Of
 	for _, text := range lines[:min(len(lines), 12)] {
 		s.dated = s.dated || dateForms.MatchString(text)
