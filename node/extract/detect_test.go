@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/detect"
 	"github.com/recto-edge/recto/internal/extract/detect/split"
+	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
 )
@@ -137,7 +138,7 @@ func TestSplit_BillWithSpecimenAndAnnex(t *testing.T) {
 		for _, r := range c.pages {
 			pages = append(pages, r.Pages...)
 		}
-		plan := split.Find(pages)
+		plan := split.Find(pageroles.Of(pages))
 		if isOne := plan.Whole() && len(plan.Proposed) == 0; isOne != c.isOne || !slices.Equal(plan.Inserts, c.inserts) {
 			t.Errorf("%s: %+v", name, plan)
 		}

@@ -127,6 +127,12 @@ type Input struct {
 	AllText bool
 	// Whole keeps a file of several documents in one piece.
 	Whole bool
+	// IsPart states that the file was split from a batch automatically. It is not split again, but the result proposes
+	// the boundaries within it.
+	IsPart bool
+	// EarlierSplit is how the file was split automatically before, or nil. It is kept, so that reprocessing yields the same
+	// documents even if the rules have changed.
+	EarlierSplit *doc.Split
 	// Cut is how a person cut the file into documents: nobody looks for others. Pages that are
 	// in none of them are left out. nil: the pages say it.
 	Cut []doc.SplitDocument

@@ -7,6 +7,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/detect/split"
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/internal/extract/structure/pagenumber"
+	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -37,7 +38,7 @@ func findBoundaries(source doc.Source, readings ...doc.Reading) (starts []int) {
 		}
 		pages = append(pages, p)
 	}
-	plan := split.Find(pages)
+	plan := split.Find(pageroles.Of(pages))
 	for _, d := range plan.Documents[1:] {
 		starts = append(starts, d.Pages[0])
 	}

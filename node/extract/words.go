@@ -58,7 +58,7 @@ func (r *Reader) findParts(in Input, f read.File, w *Words) {
 	case len(in.Cut) > 0:
 		w.plan = split.By(in.Cut, f.PageCount)
 	case mayHaveParts && f.PageCount > 1:
-		w.plan = split.FindDocuments(pages)
+		w.plan = in.findDocuments(pages)
 	}
 	if w.isBatch() {
 		for _, d := range w.plan.Documents {
@@ -66,7 +66,7 @@ func (r *Reader) findParts(in Input, f read.File, w *Words) {
 			part.Type = d.Type
 			w.Parts = append(w.Parts, part)
 		}
-	} else if mayHaveParts {
+	} else if mayHaveParts && !in.IsPart {
 		w.Parts, w.unpacked = f.Parts, len(f.Parts) > 0 && decode.IsPortfolioCover(f.Reading.Pages)
 	}
 }

@@ -148,6 +148,12 @@ func (r *Reader) resultKey(in extract.Input) string {
 	if in.Whole {
 		revisions = append(revisions, "whole") // the result has no suggestions for splitting
 	}
+	if in.IsPart {
+		revisions = append(revisions, "part")
+	}
+	if in.EarlierSplit != nil {
+		revisions = append(revisions, fmt.Sprint("split ", in.EarlierSplit.Documents))
+	}
 	for _, d := range in.Cut {
 		revisions = append(revisions, fmt.Sprint("cut ", d.Pages, d.Type))
 	}

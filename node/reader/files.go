@@ -207,11 +207,11 @@ func (r *Reader) bytes(ctx context.Context, in extract.Input, name string, body 
 			res.Reading = &out.Reading
 		}
 		if o.Save != nil && (len(out.Parts) == 0 || whole) {
-			r.save(ctx, &res, in, rendition.Document{Reading: out.Reading, Result: res.Result, Title: filepath.Base(name), Part: depth > 0 && in.Whole}, o)
+			r.save(ctx, &res, in, rendition.Document{Reading: out.Reading, Result: res.Result, Title: filepath.Base(name), Part: in.IsPart}, o)
 		}
 		all = append(all, res)
 	}
-	in.Whole = out.Result.Split != nil // a document of a batch is one already
+	in.Whole, in.IsPart = false, out.Result.Split != nil
 	for _, p := range out.Parts {
 		all = append(all, r.part(ctx, in, name, p, o, depth+1)...)
 	}

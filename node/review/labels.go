@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/find/fields"
+	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 )
@@ -175,5 +176,5 @@ func vendorOf(t doc.Type, labels map[string]string, reading doc.Reading) string 
 			}
 		}
 	}
-	return fields.Vendor(reading)
+	return fields.Vendor(doc.Reading{Pages: pageroles.HeadFirst(reading.Pages)})
 }

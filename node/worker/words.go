@@ -218,7 +218,16 @@ func (w *Worker) extractionInput(ctx context.Context, r doc.Record) (in extract.
 	if err != nil {
 		return in, nil, err
 	}
+	isPart, err := w.isAutomaticPart(ctx, r)
+	if err != nil {
+		return in, nil, err
+	}
+	earlier, err := w.findEarlierSplit(ctx, r)
+	if err != nil {
+		return in, nil, err
+	}
 	if in, done, err = w.openInput(ctx, r); err == nil {
+		in.Whole, in.IsPart, in.EarlierSplit = in.Whole && !isPart, isPart, earlier
 		in.Question = extract.Question{Type: r.Type, Types: types, Knowledge: extract.Known(known), Site: w.cfg.Books.MasterData()}
 		in.KeptWhole = r.Split == doc.SplitNever && r.Channel != fromBatch
 	}

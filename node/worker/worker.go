@@ -32,6 +32,8 @@ type Log interface {
 	Append(ctx context.Context, r doc.Record) (seq uint64, err error)
 	// Latest returns a document's latest revision, also after its erasure. Errors: NotFound, Unavailable.
 	Latest(ctx context.Context, id doc.ID) (r doc.Record, seq uint64, err error)
+	// Revisions returns a document's revisions, oldest first. Errors: NotFound, Unavailable.
+	Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error)
 	// Submit accepts a document that was extracted from another document.
 	Submit(ctx context.Context, r io.Reader, d doc.Delivery) (doc.Receipt, error)
 	// PublishProgress publishes a document's progress to watchers.

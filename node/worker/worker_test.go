@@ -77,6 +77,11 @@ func (s *surroundings) Submit(context.Context, io.Reader, doc.Delivery) (doc.Rec
 func (s *surroundings) Latest(_ context.Context, id doc.ID) (doc.Record, uint64, error) {
 	return doc.Record{}, 0, doc.Errorf(doc.NotFound, "there is no document %s", id)
 }
+
+func (s *surroundings) Revisions(context.Context, doc.ID) ([]doc.Record, error) {
+	return s.appended, nil
+}
+
 func (s *surroundings) PublishProgress(doc.Event)                {}
 func (s *surroundings) DropIfErased(doc.Record)                  {}
 func (s *surroundings) List(context.Context) ([]doc.Type, error) { return types.Shipped(), nil }

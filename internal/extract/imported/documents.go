@@ -30,7 +30,7 @@ func (d Document) EndOfFirst() (second int, warnings []doc.Warning) {
 	if len(d.Account.Pages()) < 2 || len(d.Facts.Invoice) > 0 || jsonschema.ListsDocuments(d.Type) {
 		return 0, nil
 	}
-	plan := split.FindDocuments(d.Account.Pages()).ProposeAll()
+	plan := split.Find(d.Account).ProposeAll()
 	second = d.findSecondDocument(plan)
 	plan.Proposed = slices.DeleteFunc(plan.Proposed, func(b doc.Boundary) bool {
 		return second > 0 && b.Page >= second || b.Confidence < split.SplitAt && !mapping.IsForInvoices(d.Type)
@@ -43,7 +43,7 @@ func (d Document) EndOfFirst() (second int, warnings []doc.Warning) {
 func (d Document) holdSecondDocument(plan split.Plan, match *template.Match) (split.Plan, []doc.ReviewHold) {
 	found := plan
 	if d.KeptWhole && len(plan.Documents)+len(d.Facts.Invoice) == 0 && len(d.Account.Pages()) > 1 {
-		found = split.FindDocuments(d.Account.Pages()).ProposeAll().WithoutUsualPages(match)
+		found = split.Find(d.Account).ProposeAll().WithoutUsualPages(match)
 	}
 	page := d.findSecondDocument(found)
 	if page == 0 {

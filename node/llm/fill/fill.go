@@ -24,6 +24,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/learned/induction"
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/internal/extract/learned/trust"
+	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/internal/typechange"
 	"github.com/recto-edge/recto/node/llm/request"
@@ -174,10 +175,11 @@ func (a *Filler) Complete(ctx context.Context, d Document) doc.Result {
 // session holds the state of the LLM requests for one document.
 type session struct {
 	*Filler
-	document Document
-	settings doc.LLMSettings
-	words    doc.Reading
-	finder   *fields.Finder
+	document  Document
+	settings  doc.LLMSettings
+	words     doc.Reading // beginning with the head of the document
+	pageCount int         // of the file
+	finder    *fields.Finder
 	// out is the extraction result, updated as responses arrive.
 	out          doc.Result
 	kindsOffered []doc.Type // the types in the last request
@@ -230,6 +232,7 @@ func (c *session) loadWords(ctx context.Context) bool {
 		c.cfg.Logger.Warn("cannot load page text; skipping LLM requests", "id", c.document.Record.ID, "error", err)
 		return false
 	}
+	c.pageCount, c.words.Pages = len(c.words.Pages), pageroles.HeadFirst(c.words.Pages)
 	c.finder = fields.NewFinder(c.words, c.document.Type)
 	return true
 }
@@ -264,7 +267,7 @@ func (c *session) execute(ctx context.Context, plan plan) (*merger, error) {
 		}
 	case c.isImported() && c.out.HasWarning(doc.WarnLLMFailed): // the rules alone cannot fill a schema
 		c.out.RemoveWarnings(doc.WarnLLMPagesUnread)
-		c.out.AddWarnings(doc.NewWarning(doc.WarnLLMPagesUnread, plan.provider.Model, 0, len(c.words.Pages)))
+		c.out.AddWarnings(doc.NewWarning(doc.WarnLLMPagesUnread, plan.provider.Model, 0, c.pageCount))
 	}
 	return nil, err
 }

@@ -144,7 +144,7 @@ func (m *merger) settle(code doc.HoldCode) {
 // reportUnreadPages holds the document if the model did not read all of its pages.
 func (m *merger) reportUnreadPages() {
 	m.out.RemoveWarnings(doc.WarnLLMPagesUnread) // of an earlier provider
-	code, unread, count := doc.WarnLLMPageLimit, len(m.response.UnreadPages), len(m.words.Pages)
+	code, unread, count := doc.WarnLLMPageLimit, len(m.response.UnreadPages), m.pageCount
 	if m.response.Err != nil {
 		code = doc.WarnLLMPagesUnread
 	}
@@ -236,7 +236,7 @@ func (m *merger) compareStarts() {
 		split = *m.out.Split
 	}
 	for _, page := range m.response.FurtherDocuments {
-		if page > 1 && page <= len(m.words.Pages) && !slices.ContainsFunc(split.Proposed, func(b doc.Boundary) bool { return b.Page == page }) {
+		if page > max(1, m.words.Pages[0].Number) && page <= m.pageCount && !slices.ContainsFunc(split.Proposed, func(b doc.Boundary) bool { return b.Page == page }) {
 			split.Proposed = append(slices.Clone(split.Proposed), doc.Boundary{Page: page, Confidence: splitConfidence})
 			slices.SortFunc(split.Proposed, func(a, b doc.Boundary) int { return a.Page - b.Page })
 			m.out.Split = &split

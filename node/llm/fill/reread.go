@@ -12,7 +12,7 @@ import (
 // checkRows implements request.Input.CheckRows. It merges the lists into an empty result, so that the rows that are
 // requested again are exactly those that would be reported.
 func (c *session) checkRows(plan plan, response request.Response) map[string]request.Coverage {
-	scratch := &session{Filler: c.Filler, document: c.document, settings: c.settings, words: c.words, finder: c.finder}
+	scratch := &session{Filler: c.Filler, document: c.document, settings: c.settings, words: c.words, pageCount: c.pageCount, finder: c.finder}
 	lists := slices.DeleteFunc(slices.Clone(response.Fields), func(s doc.FieldSpec) bool {
 		return !isTable(s) && !s.Structured || c.isReviewed(s.Name)
 	})

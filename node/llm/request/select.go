@@ -159,11 +159,7 @@ func (r *reader) selectPages(allowsImages bool) {
 	} else if r.Settings.MaxPages == 0 {
 		left.bytes, left.images = formerMaxBytes, formerMaxImages
 	}
-	for rank := range pages {
-		i := max(rank-1, 0)
-		if rank == 1 {
-			i = len(pages) - 1
-		}
+	for rank, i := range r.rankPages() {
 		wantsImage := allowsImages && (isScan(text.Pages[i]) || r.Settings.MaxPages != 0 && r.hasMoreThanText(i))
 		if wantsImage && left.images > 0 {
 			pages[i] = r.addImage(pages[i], i)
@@ -189,6 +185,21 @@ func (r *reader) selectPages(allowsImages bool) {
 	for i, l := range r.lines {
 		r.lineIndex[l.row] = i
 	}
+}
+
+// rankPages returns the indexes of the pages: the first, the last with content, and then the others.
+func (r *reader) rankPages() (order []int) {
+	last := 0
+	for i := range r.Finder.Text().Pages {
+		if n := r.pageNumber(i); n > r.pageNumber(last) && r.Result.EntryOfPage(n).Role == doc.PageContent {
+			last = i
+		}
+		order = append(order, i)
+	}
+	if last == 0 {
+		return order
+	}
+	return slices.Insert(slices.Delete(order, last, last+1), 1, last)
 }
 
 // addTableImages adds the images of the pages whose tables have empty or merged cells, as long as the document still

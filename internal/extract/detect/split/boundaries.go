@@ -1,9 +1,8 @@
 package split
 
 import (
-	"sync"
-
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/rules/statement"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -27,35 +26,62 @@ func (p printedPage) continuesCount(before printedPage) bool {
 	return before.id.position > 0 && p.id.position == before.id.position+1 && p.id.of == before.id.of
 }
 
-// atBoundaries splits a file where a page is an invoice of its own, or where the learned model is sure that a
-// document ends. Blank pages and back pages stay with the page before them.
-func atBoundaries(pages []doc.Page) Plan {
-	var printed []printedPage
-	for i, p := range pages {
-		if len(p.Words) > 0 {
-			readOnce := sync.OnceValue(func() letterhead { return readLetterhead(p) })
-			page := printedPage{i + 1, newSide(p), identify(p), readOnce}
-			if len(printed) == 0 || !page.isBackOf(printed[len(printed)-1], p) {
-				printed = append(printed, page)
-			}
-		}
+// mayContinueCount reports whether the page's number belongs to the count of the page before, even if pages are missing,
+// repeated or swapped between them. A first page may be unnumbered.
+func (p printedPage) mayContinueCount(before printedPage) bool {
+	if before.id.position == 0 {
+		return p.id.position == 2 && !before.id.isLast
 	}
-	var plan Plan
-	starts := plan.findStarts(printed)
-	for n := 1; n <= len(pages); n++ {
+	return p.continuesCount(before) || p.id.position > 1 && !before.id.isLast && p.id.of == before.id.of
+}
+
+// showsOtherDocument reports whether p, which has little text, has a page number, or a heading, a number, a total or a
+// letterhead that front lacks. It may then be a short document.
+func (p printedPage) showsOtherDocument(front printedPage) bool {
+	hasOwnNumber := p.id.isInvoice() && p.id.number != "" && !front.id.prints(p.id.number)
+	return p.id.position > 0 || p.id.notice != "" || hasOwnNumber || front.id.compare(p.id).kind ||
+		p.id.total() > 0 && !front.id.printsAmount(p.id.total()) || front.id.isOfOtherOrganisation(p, front.letterhead())
+}
+
+// addDocuments adds the documents of r to the plan. It splits r where a page is an invoice of its own, or where the learned
+// model is sure that a document ends. Blank pages and backs stay with the page before them.
+//
+// It reports whether it has ignored boundaries, because r is one bank statement.
+func (plan *Plan) addDocuments(r run) (isStatement bool) {
+	var found Plan
+	var starts map[int]float64
+	if len(r.textPages()) > 1 {
+		starts = found.findStarts(r.printedPages())
+	}
+	if isStatement = len(starts)+len(found.Proposed) > 0 && r.isOneStatement(); isStatement {
+		found, starts = Plan{}, nil
+	}
+	plan.Proposed, plan.Invoices = append(plan.Proposed, found.Proposed...), append(plan.Invoices, found.Invoices...)
+	plan.Inserts = append(plan.Inserts, found.Inserts...)
+	plan.Documents = append(plan.Documents, Document{Type: r.Type, Confidence: r.Confidence})
+	for _, n := range r.Pages {
 		if sure, ok := starts[n]; ok {
 			plan.Documents = append(plan.Documents, Document{Confidence: sure})
 		}
 		last := &plan.Documents[len(plan.Documents)-1]
 		last.Pages = append(last.Pages, n)
 	}
-	return plan
+	return isStatement
+}
+
+// isOneStatement reports whether r is one bank statement, each page of which repeats the letterhead.
+func (r run) isOneStatement() bool {
+	var pages []doc.Page
+	for _, n := range r.textPages() {
+		pages = append(pages, r.account.Pages()[n-1])
+	}
+	return statement.Read(pages, false).SpansAllPages()
 }
 
 // findStarts returns the confidence that a document starts, for each page number at which the file is split. It adds
 // the uncertain boundaries and the inserts to the plan.
 func (plan *Plan) findStarts(pages []printedPage) map[int]float64 {
-	starts := map[int]float64{1: 1}
+	starts := map[int]float64{}
 	if len(pages) == 0 {
 		return starts
 	}
@@ -78,7 +104,11 @@ func (plan *Plan) findStarts(pages []printedPage) map[int]float64 {
 		if sure < ProposeAt && ended && !here.continuesCount(pages[i-1]) && current.isOfOtherOrganisation(here, first.letterhead()) {
 			sure = unsure
 		}
-		if before.number < before.of && here.side.number != before.number+1 { // pages are missing or out of order
+		if sure < ProposeAt && current.isOtherReceipt(here.id, alike(before.all, here.side.all)) {
+			sure = unsure
+		}
+		// The page is numbered as a continuation, or pages are missing or out of order.
+		if here.side.number > 1 || before.number < before.of && here.side.number != before.number+1 {
 			sure = min(sure, unsure)
 		}
 		switch {
@@ -111,14 +141,18 @@ func (id identity) findContinuation(pages []printedPage, from int) int {
 		position := max(last.id.position, 1) // a first page may be unnumbered
 		isCounted := page.position > 1 && (last.id.of == 0 || last.id.of == page.of) &&
 			(page.position == position+i-from+1 || page.position == position+pages[i].number-last.number)
-		carries := len(id.number) >= minDistinctive && page.prints(id.number) || id.labelled && page.labelled && page.number == id.number
 		switch {
 		case id.isContradictedBy(page):
-		case carries && (isCounted || i == from && page.appendix), isCounted && i == from && page.appendix:
+		case id.isCarriedBy(page) && (isCounted || i == from && page.appendix), isCounted && i == from && page.appendix:
 			return i
 		}
 	}
 	return -1
+}
+
+// isCarriedBy reports whether page repeats the number of the document id.
+func (id identity) isCarriedBy(page identity) bool {
+	return len(id.number) >= minDistinctive && page.prints(id.number) || id.labelled && page.labelled && page.number == id.number
 }
 
 // isContradictedBy reports whether page is another document, although it may cite id or continue its page numbers: it

@@ -18,8 +18,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// This file reads each page as an invoice of its own. A heading, a number and a total outweigh the learned model
-// and the page numbers, because a batch that was printed in one run is numbered throughout.
+// This file reads each page as an invoice of its own. A heading, a number and a total outweigh the learned model.
+// They raise a question even against the page numbers, because a batch that was printed in one run is numbered throughout.
 
 // invoiceType is the built-in type, so that the documents of a file do not depend on an organisation's own types.
 var invoiceType = sync.OnceValue(func() doc.Type {
@@ -54,6 +54,7 @@ type identity struct {
 
 	headings  []string // the squashed lines in large type
 	hasAmount bool
+	receipt   receiptSigns
 
 	// details reads the values on first use. That is costly, and most pages are decided without them, so conditions
 	// test them last.
@@ -78,7 +79,7 @@ func identify(p doc.Page) identity {
 	}
 	page := detect.ReadPage(p)
 	id, text, headings := identity{position: page.Position.Number, of: page.Position.Of, appendix: page.IsAppendix()}, page.Text, page.Headings
-	id.isLast = page.IsLast()
+	id.isLast, id.receipt = page.IsLast(), readReceiptSigns(text)
 	reading := doc.Reading{Pages: text.Pages}
 	var words strings.Builder
 	for _, row := range text.Rows {
@@ -184,6 +185,7 @@ func (id *identity) extend(page identity) {
 	if id.kind == heading.Unknown {
 		id.kind = page.kind
 	}
+	id.receipt.extend(page.receipt)
 	before, next := id.details, page.details
 	id.details = sync.OnceValue(func() details {
 		d := before()

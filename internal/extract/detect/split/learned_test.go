@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/internal/extract/detect/split"
+	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -41,7 +42,7 @@ func TestFindLearnedBoundaries(t *testing.T) {
 		invoicePage("Alpha Paper", "A-100200", 1, 2), invoicePage("Alpha Paper", "A-100200", 2, 2), {Number: 3, Width: 1654, Height: 2339, Blank: true},
 		invoicePage("Beta Tools", "77-88123", 1, 1), invoicePage("Gamma Foods", "G551144", 1, 3), invoicePage("Gamma Foods", "G551144", 2, 3), invoicePage("Gamma Foods", "G551144", 3, 3),
 	}
-	plan := split.Find(batch)
+	plan := split.Find(pageroles.Of(batch))
 	var got []string
 	for _, d := range plan.Documents {
 		got = append(got, fmt.Sprint(d.Pages))
@@ -68,7 +69,7 @@ func TestFindKeepsDocumentsWhole(t *testing.T) {
 		"a contract":          {sheetOf(prose...), sheetOf(prose...), sheetOf(prose...)},
 		"an unfinished count": {invoicePage("Alpha Paper", "A-100200", 1, 5), invoicePage("Beta Tools", "77-88123", 1, 1)},
 	} {
-		if plan := split.Find(file); len(plan.Documents) != 1 || !plan.Whole() {
+		if plan := split.Find(pageroles.Of(file)); len(plan.Documents) != 1 || !plan.Whole() {
 			t.Errorf("%s: split into %v", name, plan.Documents)
 		}
 	}

@@ -5,18 +5,8 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
 	"github.com/recto-edge/recto/internal/extract/learned/template"
-	"github.com/recto-edge/recto/internal/extract/rules/statement"
 	"github.com/recto-edge/recto/node/doc"
 )
-
-// FindDocuments returns the documents that the pages of a file show by themselves.
-func FindDocuments(pages []doc.Page) Plan {
-	plan := Find(pages)
-	if len(plan.Sheets) == 0 && (!plan.Whole() || len(plan.Proposed) > 0) && statement.Read(pages, false).SpansAllPages() {
-		return Plan{} // each page of a bank statement repeats the letterhead
-	}
-	return plan
-}
 
 // WithoutUsualPages returns p without the proposed boundaries before pages that the supplier's confirmed documents
 // have too. match may be nil.
@@ -53,8 +43,43 @@ func (p Plan) ProposeAll() Plan {
 			out.Proposed = append(out.Proposed, doc.Boundary{Page: d.Pages[0], Confidence: d.Confidence})
 		}
 	}
-	slices.SortFunc(out.Proposed, func(a, b doc.Boundary) int { return a.Page - b.Page })
+	out.sortProposals()
 	return out
+}
+
+// AsOneDocument returns the plan for a file of so many pages that must not be split again. It proposes each boundary of p.
+func (p Plan) AsOneDocument(pages int) Plan {
+	if len(p.Documents) == 0 {
+		return Plan{}
+	}
+	out, all := p.ProposeAll(), Document{Confidence: 1}
+	for n := 1; n <= pages; n++ {
+		all.Pages = append(all.Pages, n)
+	}
+	out.Documents, out.Sheets = []Document{all}, nil
+	return out
+}
+
+// Keeping returns the plan that divides the file as earlier did, so that its documents keep their IDs. It proposes the
+// boundaries of p that lie within those documents.
+func (p Plan) Keeping(earlier doc.Split) Plan {
+	out := Plan{Sheets: earlier.Sheets}
+	for _, d := range earlier.Documents {
+		out.Documents = append(out.Documents, Document{Pages: d.Pages, Type: d.Type, Confidence: d.Confidence})
+	}
+	for _, b := range p.ProposeAll().Proposed {
+		isInside := func(d Document) bool { return slices.Index(d.Pages, b.Page) > 0 }
+		if !slices.Contains(p.Sheets, b.Page-1) && slices.ContainsFunc(out.Documents, isInside) {
+			out.Proposed = append(out.Proposed, b)
+		}
+	}
+	return out
+}
+
+// sortProposals orders the proposed boundaries by page, and removes repetitions.
+func (p *Plan) sortProposals() {
+	slices.SortStableFunc(p.Proposed, func(a, b doc.Boundary) int { return a.Page - b.Page })
+	p.Proposed = slices.CompactFunc(p.Proposed, func(a, b doc.Boundary) bool { return a.Page == b.Page })
 }
 
 // Proposes reports whether p proposes a boundary before the page with the given number.

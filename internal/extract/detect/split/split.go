@@ -4,15 +4,12 @@
 //
 // It guarantees that every page is in exactly one document unless it is a
 // separator sheet, that blank pages stay with the document before or around them,
-// and that a file without a sign of a boundary stays whole. Sheets are certain;
-// what is only likely is proposed and not done. It knows nothing of files.
+// and that a file without a sign of a boundary stays whole. A boundary that is only likely is
+// proposed, and so is one before a page that is numbered as a continuation. Package pageroles decides what each page is.
 package split
 
 import (
-	"cmp"
-	"slices"
-
-	"github.com/recto-edge/recto/internal/extract/read/patchcode"
+	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -40,14 +37,27 @@ func (p Plan) Whole() bool {
 	return len(p.Documents) == 0 || len(p.Documents) == 1 && len(p.Sheets) == 0
 }
 
-// Find says which documents the pages of a file are: at its separator sheets or,
-// when it has none, at boundaries that the pages show by themselves.
-func Find(pages []doc.Page) Plan {
-	plan := atSheets(pages)
-	if len(plan.Sheets) > 0 || len(plan.Documents) != 1 || len(pages) == 1 {
-		return plan
+// Find returns the documents of a file. It divides the file at its separators, and seeks further boundaries between them.
+// It returns the zero plan for a file that is known to be one document.
+func Find(account pageroles.Account) Plan {
+	var plan Plan
+	runs := plan.joinContinuations(findRuns(account))
+	inRun := map[int]bool{}
+	for _, r := range runs {
+		if isStatement := plan.addDocuments(r); isStatement && len(r.Pages) == len(account.Pages()) {
+			return Plan{}
+		}
+		for _, n := range r.Pages {
+			inRun[n] = true
+		}
 	}
-	return atBoundaries(pages)
+	for n := 1; n <= len(account.Pages()); n++ {
+		if !inRun[n] {
+			plan.Sheets = append(plan.Sheets, n)
+		}
+	}
+	plan.sortProposals()
+	return plan
 }
 
 // By gives the documents that a person cut a file of so many pages into. Pages in none of them are
@@ -72,44 +82,4 @@ func By(cut []doc.SplitDocument, pages int) Plan {
 		}
 	}
 	return plan
-}
-
-// atSheets parts a file at its separator sheets.
-func atSheets(pages []doc.Page) Plan {
-	var plan Plan
-	cur := Document{Confidence: 1}
-	flush := func() {
-		if len(cur.Pages) == 0 {
-			return
-		}
-		if last := len(plan.Documents) - 1; last >= 0 && blank(pages, cur.Pages) {
-			plan.Documents[last].Pages = append(plan.Documents[last].Pages, cur.Pages...)
-		} else {
-			plan.Documents = append(plan.Documents, cur)
-		}
-		cur = Document{Confidence: 1}
-	}
-	for i, p := range pages {
-		typ, ok := patchcode.Separator(p)
-		if ok {
-			flush()
-			cur.Type = cmp.Or(typ, cur.Type)
-		}
-		if ok && len(p.Words) <= patchcode.SheetWords {
-			plan.Sheets = append(plan.Sheets, i+1)
-		} else {
-			cur.Pages = append(cur.Pages, i+1)
-		}
-	}
-	flush()
-	if d := plan.Documents; len(d) > 1 && blank(pages, d[0].Pages) {
-		d[1].Pages = append(d[0].Pages, d[1].Pages...)
-		plan.Documents = d[1:]
-	}
-	return plan
-}
-
-// blank says whether there is nothing on any of the numbered pages.
-func blank(pages []doc.Page, numbers []int) bool {
-	return !slices.ContainsFunc(numbers, func(n int) bool { return !pages[n-1].Blank })
 }
