@@ -1,10 +1,12 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	documentsapi "github.com/recto-edge/recto/node/api/documents"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
@@ -101,15 +103,16 @@ const maxShownPages = 6
 // showPages calls show with the images of the first pages of d, preferring those with values in result. It leaves out
 // a page that has no image, as in an XML invoice.
 func showPages(ctx context.Context, d reader.Document, result doc.Result, show func(preview.Page)) {
-	numbers := []int{1}
+	first := pageroles.FirstContentPage(result)
+	numbers := []int{first}
 	for _, f := range result.Fields {
 		for _, value := range append(slices.Concat(f.Rows...), f) {
-			numbers = append(numbers, max(1, value.Page))
+			numbers = append(numbers, cmp.Or(value.Page, first))
 		}
 	}
 	slices.Sort(numbers)
 	numbers = slices.Compact(numbers)
-	for number := 2; number <= len(d.Reading.Pages) && len(numbers) < maxShownPages; number++ {
+	for number := first + 1; number <= len(d.Reading.Pages) && len(numbers) < maxShownPages; number++ {
 		if at, isShown := slices.BinarySearch(numbers, number); !isShown { // the user may click further values
 			numbers = slices.Insert(numbers, at, number)
 		}

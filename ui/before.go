@@ -20,6 +20,7 @@ type DuplicateCandidate struct {
 	Headline   string
 	ReceivedAt time.Time
 	Pages      int // 0: data only, without pages
+	FirstPage  int // the number of its first page with content
 	// its key values next to those of the document under review
 	Facts []ComparisonRow
 }

@@ -186,6 +186,7 @@ type Page struct {
 	Number, Width, Height int
 	Turned                int // degrees clockwise it was turned to be upright
 	Blank                 bool
+	OpensHere             bool // the document begins on this page, after blank pages or a separator sheet
 	Boxes                 []Box
 	Found                 []Box // words that were looked for
 }

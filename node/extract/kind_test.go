@@ -192,8 +192,9 @@ func TestSplit_LaterPagesOfAnInvoice(t *testing.T) {
 		page        doc.Reading
 		split, asks bool
 	}{
-		"another invoice":    {page: chandlerBill(700, "^Invoice", "Invoice No: 58212", "Page 2 of 2"), split: true},
-		"its credit note":    {page: chandlerBill(200, "^Credit Note", "Credit note no: 7710", "Invoice No: 58211", "Page 2 of 2"), split: true},
+		"another invoice": {page: chandlerBill(700, "^Invoice", "Invoice No: 58212", "Page 1 of 1"), split: true},
+		"another invoice that is numbered as a continuation": {page: chandlerBill(700, "^Invoice", "Invoice No: 58212", "Page 2 of 2"), asks: true},
+		"its credit note":    {page: chandlerBill(200, "^Credit Note", "Credit note no: 7710", "Invoice No: 58211", "Page 2 of 2"), asks: true},
 		"an unknown heading": {page: chandlerBill(200, "^Goodwill Voucher", "Document No: 7710", "Page 2 of 2"), asks: true},
 		"a refund that cites": {page: headedPage("^Rebate", "Relates to 58211", "Date: 24 March 2026", "Description | Quantity | Unit price | Amount",
 			"Mooring rope | 1 | 50.00 | 50.00", "| | Subtotal | 50.00", "| | VAT 20% | 10.00", "| | Total | £60.00"), asks: true},

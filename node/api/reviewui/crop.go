@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/ui"
 )
@@ -160,12 +161,17 @@ func (b *viewBuilder) pageViews(toCheck []ui.Value) []ui.Page {
 		marked[value.Key] = true
 	}
 	var out []ui.Page
-	for _, page := range b.pages {
+	account := pageroles.Of(b.pages)
+	head := account.Head()
+	for index, page := range b.pages {
 		boxes := b.boxes[page.Number]
 		for i := range boxes {
 			boxes[i].Check = boxes[i].Check || marked[boxes[i].Key]
 		}
-		out = append(out, ui.Page{Number: page.Number, Width: page.Width, Height: page.Height, Turned: page.Rotation, Blank: page.Blank, Boxes: boxes})
+		out = append(out, ui.Page{
+			Number: page.Number, Width: page.Width, Height: page.Height, Turned: page.Rotation, Boxes: boxes,
+			Blank: account.Role(index) == doc.PageBlank, OpensHere: index == head && head > 0,
+		})
 	}
 	return out
 }

@@ -5,6 +5,7 @@ import (
 	"net/url"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
@@ -183,6 +184,7 @@ func (h Handlers) addSupplierChecks(ctx context.Context, view *ui.Review, rec do
 func compareDuplicate(rec, other doc.Record) ui.DuplicateCandidate {
 	a, b := rec.Result.Facts(), other.Result.Facts()
 	out := ui.DuplicateCandidate{ID: string(other.ID), Name: other.Name, ReceivedAt: other.ReceivedAt, Pages: other.Result.Pages, Headline: strings.TrimSpace(b.Vendor + " " + b.Number)}
+	out.FirstPage = pageroles.FirstContentPage(*other.Result)
 	for _, f := range []ui.ComparisonRow{
 		{Title: "seller", Own: a.Vendor, Other: b.Vendor}, {Title: "number", Own: a.Number, Other: b.Number},
 		{Title: "day", Own: a.Issued, Other: b.Issued}, {Title: "sum", Own: strings.TrimSpace(a.Gross + " " + a.Currency), Other: strings.TrimSpace(b.Gross + " " + b.Currency)},

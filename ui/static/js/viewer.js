@@ -157,6 +157,14 @@ const moved = (() => {
   };
 })();
 
+// showFirstPage scrolls past the blank pages and separator sheets before a document, unless the pages are scrolled already.
+function showFirstPage() {
+  const area = scroller();
+  const first = area?.querySelector('[data-opens-here]');
+  if (!first || area.scrollTop > 0) return;
+  area.scrollTo({ top: first.getBoundingClientRect().top - area.getBoundingClientRect().top, behavior: 'instant' });
+}
+
 // watch lays out the pages as soon as they are there, and whenever their room changes.
 const room = new ResizeObserver(() => layout());
 function watch() {
@@ -164,6 +172,7 @@ function watch() {
   if (!viewer()) return;
   room.observe(viewer());
   layout();
+  showFirstPage();
   showWords();
   watchPages();
 }

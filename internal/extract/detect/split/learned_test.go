@@ -75,13 +75,32 @@ func TestFindKeepsDocumentsWhole(t *testing.T) {
 	}
 }
 
-// TestFindAtSheetsOnly: who lays in sheets has said where documents end.
-func TestFindAtSheetsOnly(t *testing.T) {
-	plan := split.Find([]doc.Page{
-		invoicePage("Alpha Paper", "A-100200", 1, 1), invoicePage("Beta Tools", "77-88123", 1, 1), pages("#t")[0], invoicePage("Gamma Foods", "G551144", 1, 1),
-	})
-	if len(plan.Documents) != 2 || len(plan.Documents[0].Pages) != 2 {
-		t.Errorf("documents %v, want two, parted at the sheet", plan.Documents)
+func TestFindBetweenSheets(t *testing.T) {
+	sheet, alpha, beta := pages("#t")[0], invoicePage("Alpha Paper", "A-100200", 1, 1), invoicePage("Beta Tools", "77-88123", 1, 1)
+	gamma := func(page, of int) doc.Page { return invoicePage("Gamma Foods", "G551144", page, of) }
+	cites := sheetOf("Gamma Foods", "Invoice number G551144", "Page 2 of 2", "Total 400.00")
+	for name, c := range map[string]struct {
+		pages []doc.Page
+		want  string // the documents, the sheets and the proposed boundaries
+	}{
+		"a forgotten sheet":               {[]doc.Page{alpha, beta, sheet, gamma(1, 1)}, "[[1] [2] [4]] [3] []"},
+		"a sheet inside a document":       {[]doc.Page{gamma(1, 2), sheet, cites}, "[[1 3]] [2] []"},
+		"a page number, but no reference": {[]doc.Page{gamma(1, 2), sheet, gamma(2, 2)}, "[[1 2 3]] [] [3]"},
+		"a page is missing too":           {[]doc.Page{gamma(1, 3), sheet, gamma(3, 3)}, "[[1 2 3]] [] [3]"},
+		"after a complete document":       {[]doc.Page{alpha, sheet, gamma(2, 2)}, "[[1] [3]] [2] []"},
+	} {
+		plan := split.Find(pageroles.Of(c.pages))
+		var documents [][]int
+		for _, d := range plan.Documents {
+			documents = append(documents, d.Pages)
+		}
+		var proposed []int
+		for _, b := range plan.Proposed {
+			proposed = append(proposed, b.Page)
+		}
+		if got := fmt.Sprint(documents, plan.Sheets, proposed); got != c.want {
+			t.Errorf("%s: got %s, want %s", name, got, c.want)
+		}
 	}
 }
 

@@ -109,5 +109,15 @@ func (a Account) HeadFirst() []doc.Page {
 	return append(out, moved...)
 }
 
+// FirstContentPage returns the number of the first page of res that is content, or 1 if it has none.
+func FirstContentPage(res doc.Result) int {
+	for page := 1; page <= res.Pages; page++ {
+		if res.EntryOfPage(page).Role == doc.PageContent {
+			return page
+		}
+	}
+	return 1
+}
+
 // HeadFirst returns [Account.HeadFirst] for a caller that has only the stored pages of a file.
 func HeadFirst(pages []doc.Page) []doc.Page { return Of(pages).HeadFirst() }

@@ -4,11 +4,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
 )
 
-func TestIsBackOf(t *testing.T) {
-	scan := func(number int, text string, confidence float64) (printedPage, doc.Page) {
+func TestBacksStayWithTheirFronts(t *testing.T) {
+	scan := func(number int, text string, confidence float64) doc.Page {
 		p := doc.Page{Number: number, Width: 1000, Height: 1400, Source: doc.FromOCR}
 		for i, line := range strings.Split(text, "|") {
 			x := 100
@@ -17,9 +18,9 @@ func TestIsBackOf(t *testing.T) {
 				x += 12*len(w) + 10
 			}
 		}
-		return printedPage{number: number, id: identify(p), letterhead: func() letterhead { return readLetterhead(p) }}, p
+		return p
 	}
-	front, _ := scan(1, "Anker Tools Ltd|Invoice|Invoice number: 47110|Total 416.50", 1)
+	front := scan(1, "Anker Tools Ltd|Invoice|Invoice number: 47110|Total 416.50", 1)
 	for name, c := range map[string]struct {
 		number     int
 		text       string
@@ -34,7 +35,9 @@ func TestIsBackOf(t *testing.T) {
 		"letter":             {2, strings.Repeat("thank you for your letter|", 5), 1, false},
 		"after a blank back": {3, "Annual report", 1, false},
 	} {
-		if p, page := scan(c.number, c.text, c.confidence); p.isBackOf(front, page) != c.want {
+		pages := []doc.Page{front, {Number: 2, Blank: true}}
+		pages = append(pages[:c.number-1], scan(c.number, c.text, c.confidence))
+		if isBack := len(findRuns(pageroles.Of(pages))[0].printedPages()) == 1; isBack != c.want {
 			t.Errorf("%s: got %v", name, !c.want)
 		}
 	}
