@@ -212,7 +212,7 @@ func (m *mutation) judge(ctx context.Context, o *office, out *Outcome) (*doc.Res
 		for _, number := range part.Pages {
 			own = append(own, m.pages[number-1])
 		}
-		rec, err := m.process(ctx, o, upload{pages: own.reading(), whole: true})
+		rec, err := m.process(ctx, o, upload{pages: own.reading(), isPart: true})
 		if err != nil {
 			return nil, fmt.Errorf("process a part of %s, %s: %w", m.Name, m.change, err)
 		}

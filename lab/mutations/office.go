@@ -34,6 +34,7 @@ func newOffice(ctx context.Context, r *reader.Reader, companies []doc.Company) (
 type upload struct {
 	pages     doc.Reading
 	whole     bool // the file is not searched for further documents
+	isPart    bool // the file was split from a batch
 	truncated bool // the file had a further page, and is cut off before it
 }
 
@@ -49,7 +50,7 @@ func (o *office) extract(ctx context.Context, u upload, typeName string) (extrac
 		file, _, _ = bytes.Cut(blankPDF(n+1), fmt.Appendf(nil, "%d 0 obj", n+3))
 	}
 	return o.reader.Read(ctx, extract.Input{
-		Question: question, Name: "invoice.pdf", R: bytes.NewReader(file), Size: int64(len(file)), Reading: &u.pages, Whole: u.whole,
+		Question: question, Name: "invoice.pdf", R: bytes.NewReader(file), Size: int64(len(file)), Reading: &u.pages, Whole: u.whole, IsPart: u.isPart,
 	})
 }
 
