@@ -104,7 +104,8 @@ func (plan *Plan) findStarts(pages []printedPage) map[int]float64 {
 		if sure < ProposeAt && ended && !here.continuesCount(pages[i-1]) && current.isOfOtherOrganisation(here, first.letterhead()) {
 			sure = unsure
 		}
-		if sure < ProposeAt && current.isOtherReceipt(here.id, alike(before.all, here.side.all)) {
+		isReceipt := current.isOtherReceipt(here.id, alike(before.all, here.side.all))
+		if sure < ProposeAt && isReceipt {
 			sure = unsure
 		}
 		// The page is numbered as a continuation, or pages are missing or out of order.
@@ -118,7 +119,7 @@ func (plan *Plan) findStarts(pages []printedPage) map[int]float64 {
 			plan.Proposed = append(plan.Proposed, doc.Boundary{Page: here.number, Confidence: sure})
 		}
 		if sure >= ProposeAt {
-			if current.isOtherInvoice(here.id) {
+			if isReceipt || current.isOtherInvoice(here.id) {
 				plan.Invoices = append(plan.Invoices, here.number)
 			}
 			first, ended = here, false

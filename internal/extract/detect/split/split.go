@@ -25,7 +25,8 @@ type Plan struct {
 	Documents []Document
 	Sheets    []int          // numbers of the separator sheets, which are in no document
 	Proposed  []doc.Boundary // boundaries that are likely, and not split at
-	// Invoices holds the numbers of the pages after a boundary, proposed or not, that are an invoice or a credit note of their own.
+	// Invoices holds the numbers of the pages after a boundary, proposed or not, that are an invoice, a credit note or a
+	// receipt of their own.
 	Invoices []int
 	// Inserts holds the numbers of pages that belong to the document around them, but show another bill, such as a specimen.
 	Inserts []int
