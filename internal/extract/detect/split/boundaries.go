@@ -109,7 +109,7 @@ func (plan *Plan) findStarts(pages []printedPage) map[int]float64 {
 			sure = unsure
 		}
 		// The page is numbered as a continuation, or pages are missing or out of order.
-		if here.side.number > 1 || before.number < before.of && here.side.number != before.number+1 {
+		if here.id.position > 1 && here.id.of > 0 || here.mayContinueCount(pages[i-1]) || before.number < before.of && here.side.number != before.number+1 {
 			sure = min(sure, unsure)
 		}
 		switch {
