@@ -106,6 +106,10 @@ type Review struct {
 	Threshold string    // the amount from which the document needs two approvals; empty: it needs none
 	// ThresholdCurrency is the currency of Threshold; empty if Threshold applies to every currency.
 	ThresholdCurrency string
+
+	// MayDismissLastPage is set if the reviewer may state that the missing last page is not needed. LacksOptionalPage is set
+	// if such a statement has applied to the document.
+	MayDismissLastPage, LacksOptionalPage bool
 }
 
 // Hold is a reason for which a document waits, whatever the confidence of its values.
@@ -119,6 +123,8 @@ type Hold struct {
 	Page          int
 	Crop          *Crop
 	Routine       bool // the hold follows from a setting, and points at nothing on the page
+	// AboutPages is set if editing the pages repairs the cause. IsLastPage is set if only the last page is missing.
+	AboutPages, IsLastPage bool
 }
 
 // Headline holds the facts by which a user recognises a document. Who is the name of the party, such as the

@@ -88,6 +88,17 @@ func (r Result) HasHold(codes ...HoldCode) bool {
 	return slices.ContainsFunc(r.AllHolds(), func(h ReviewHold) bool { return slices.Contains(codes, h.Code) })
 }
 
+// LastPageHold returns the hold about missing pages if r lacks only its last page, which a reviewer may state is not
+// needed.
+func (r Result) LastPageHold() (ReviewHold, bool) {
+	for _, h := range r.Holds {
+		if h.Warning == WarnPagesMissing && h.Habit != "" {
+			return h, true
+		}
+	}
+	return ReviewHold{}, false
+}
+
 // AddHolds appends the holds that r does not have yet, and updates the route and the flags. Like the other methods that
 // change holds, it allocates a new slice, so copies of r are not affected.
 func (r *Result) AddHolds(holds ...ReviewHold) {

@@ -27,6 +27,9 @@ type Correction struct {
 	// ThisDocumentOnly limits an acknowledgement of ReasonOtherCompany to this document. By default it also holds for
 	// the supplier's later invoices to the same buyer.
 	ThisDocumentOnly bool `json:"this_document_only,omitempty"`
+	// LastPageNotNeeded states that later documents in this layout are complete without their last page, such as terms
+	// of business. It requires Approve, and a document that lacks only that page; see [Result.LastPageHold].
+	LastPageNotNeeded bool `json:"last_page_not_needed,omitempty"`
 	// Whole says that the file is one document, although another one may begin in it. That holds whenever it
 	// is read again.
 	Whole bool `json:"whole,omitempty"`

@@ -134,8 +134,10 @@ func (l *Learner) TemplateSource(result doc.Result) (doc.ID, bool) {
 }
 
 // DoubtUndone returns result, or a copy in which the values that depend on the template of an undone review are
-// unverified. A review can be undone while a document is being read with its template.
+// unverified. A review can be undone while a document is being read with its template. The copy also regains the hold
+// about a last page that such a review had dismissed.
 func (l *Learner) DoubtUndone(ctx context.Context, result *doc.Result) (*doc.Result, error) {
+	result = l.restorePageHolds(result)
 	if !l.isUndone(*result) {
 		return result, nil
 	}

@@ -146,6 +146,7 @@ func learnDocument(earlier *lesson.Memory, r doc.Record, t doc.Type, reading doc
 		l.Tables, l.ApprovedTables = slices.DeleteFunc(l.Tables, isPartial), slices.DeleteFunc(l.ApprovedTables, isPartial)
 		if out.Contribution = learn(t, l); out.Contribution.Sample != nil {
 			out.Contribution.Sample.Choices = terms.Choices(r, reading.Pages)
+			out.Contribution.Sample.OptionalLastPage = optionalLastPage(r)
 		}
 	}
 	learnExample(out.Contribution, r, t, l)

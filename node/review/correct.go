@@ -124,9 +124,11 @@ func reviewOf(rec doc.Record, t doc.Type, c doc.Correction, labels map[string]st
 	if old := rec.Review; old != nil && old.Type == t.Name {
 		out.Labels, out.Approved = over(old.Labels, out.Labels), over(old.Approved, unseen)
 		out.Read, out.Confirmed = old.Read, slices.Clone(old.Confirmed)
+		out.LastPageNotNeeded = old.LastPageNotNeeded && rec.IsApproved()
 	} else {
 		out.Read = append(picked(rec.Result.Fields), asked(*rec.Result)...)
 	}
+	out.LastPageNotNeeded = out.LastPageNotNeeded || c.LastPageNotNeeded && c.Approve
 	out.Places = mergeLocations(rec.Review, out, labels, c.Places)
 	maps.DeleteFunc(out.Approved, func(name, _ string) bool {
 		_, looked := out.Labels[name]

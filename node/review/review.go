@@ -129,6 +129,9 @@ func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	if err != nil {
 		return doc.Record{}, err
 	}
+	if err := checkLastPageStatement(ctx, seen, c); err != nil {
+		return doc.Record{}, err
+	}
 	e := edit{Correction: c, seen: seen, base: current, isBulk: bulk != nil}
 	if e.isLate() && bulk != nil {
 		return doc.Record{}, changedError(current)

@@ -24,6 +24,7 @@ func runReview(ctx context.Context, s cli.Session, args []string) error {
 			return nil
 		})
 		fs.BoolVar(&in.ThisDocumentOnly, "this-document-only", false, "do not remember an acknowledged buyer for later invoices")
+		fs.BoolVar(&in.LastPageNotNeeded, "last-page-not-needed", false, "with --approve, accept later documents in this layout without their last page")
 		fs.StringVar(&in.Type, "type", "", "change the document's type")
 		fs.Uint64Var(&in.Revision, "revision", 0, "fail if the document's current revision is not this number")
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")

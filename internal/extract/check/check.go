@@ -53,6 +53,7 @@ func Result(in Input) doc.Result {
 	}
 	booking := dismissWarnings(&res, bookingWarnings(in.RequestedType, t, res.Fields, pages), pages, approvals)
 	res.AddWarnings(slices.Concat(detection.Warnings(), in.Plan.Warnings(), in.Found.Unbalanced, booking)...)
+	checkPageNumbers(in, &res, approvals)
 	res.AddHolds(in.Found.LayoutChanges...)
 	holdWatermark(t, &res, pages)
 	holdPaymentStop(t, &res, pages)

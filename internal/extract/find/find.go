@@ -59,6 +59,8 @@ type Found struct {
 	ByExamples []string
 	// Tables has an entry, by name, for each table that must account for the words on its pages.
 	Tables map[string]fields.TableScope
+	// PageCountWordings lists the wordings that state the number of pages in the confirmed examples.
+	PageCountWordings []string
 }
 
 // Fields finds the values of d, and the marks that hold it whatever its values are, such as a cancellation stamp.
@@ -87,7 +89,7 @@ func Fields(d Document) Found {
 	found := Found{
 		Result: res, Sender: picked.Sender, Match: picked.Match, LayoutChanges: picked.Holds, Learned: learned,
 		RequestsAdvance: advance, Unbalanced: unbalanced, ByExamples: picked.ByExamples, Tables: picked.Tables,
-		AmountsUnopposed: picked.AmountsUnopposed,
+		AmountsUnopposed: picked.AmountsUnopposed, PageCountWordings: picked.PageCountWordings,
 	}
 	if picked.Template != nil {
 		found.Payable = picked.Template.Payable

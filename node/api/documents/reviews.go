@@ -60,11 +60,15 @@ func (s *server) review(c *api.Request) error {
 }
 
 // listReviewedFields returns the names of the fields and tables that a correction sets, without their values.
+// It also names the statement that the last page is not needed.
 func listReviewedFields(in *doc.Correction) string {
 	names := slices.Collect(maps.Keys(in.Fields))
 	names = slices.AppendSeq(names, maps.Keys(in.Values))
 	names = slices.AppendSeq(names, maps.Keys(in.Rows))
 	slices.Sort(names)
+	if in.LastPageNotNeeded {
+		names = append(names, review.AuditLastPage)
+	}
 	return strings.Join(names, " ")
 }
 

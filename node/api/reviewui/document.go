@@ -97,6 +97,7 @@ func (h Handlers) documentView(r *api.Request, rec doc.Record, editable bool) (u
 		return view, nil
 	}
 	h.showFindings(r.Context(), &view, rec)
+	view.MayDismissLastPage = review.MayDismissLastPage(r.Context(), rec)
 	return view, h.addSupplierChecks(r.Context(), &view, rec)
 }
 

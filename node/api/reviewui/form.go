@@ -86,6 +86,9 @@ func (h Handlers) approveForm(r *api.Request, form url.Values, action review.Act
 		return rec, err
 	}
 	correction.Seen = review.Questions(rec, t)
+	if correction.LastPageNotNeeded = form.Has("last_page_not_needed"); correction.LastPageNotNeeded {
+		r.SetAuditDetail(review.AuditLastPage)
+	}
 	return h.Desk.Review(review.WithAudit(ctx, r.ReopenDocument), rec.ID, correction, action.By)
 }
 

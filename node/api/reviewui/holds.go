@@ -48,18 +48,23 @@ func findingKey(code doc.ReasonCode) string { return "finding-" + string(code) }
 // addHolds adds one question to view for each hold of rec, and highlights its place. A hold about one of the values to
 // check becomes part of that value's question.
 func (b *viewBuilder) addHolds(view *ui.Review, rec doc.Record) {
+	view.LacksOptionalPage = slices.ContainsFunc(rec.Result.DismissedHolds, func(d doc.DismissedHold) bool {
+		return d.Hold.Warning == doc.WarnPagesMissing
+	})
 	for i, h := range shownHolds(rec) {
 		place := doc.Field{Page: h.Page, Box: h.Box}
 		hold := ui.Hold{
 			Key: fmt.Sprintf("h%d", i), Code: string(h.Code), Quote: h.Quote, Former: h.Former, Page: h.Page,
-			Routine: h.Code.Reason() == doc.ReasonApprovalRequired,
+			Routine:    h.Code.Reason() == doc.ReasonApprovalRequired,
+			AboutPages: slices.Contains([]doc.WarningCode{doc.WarnPagesMissing, doc.WarnPageRepeated, doc.WarnPagesOutOfOrder}, h.Warning),
 		}
+		hold.IsLastPage = hold.AboutPages && h.Habit != ""
 		if api.HasOwnText(h) {
 			hold.Text = h.Text
 		}
 		at := slices.IndexFunc(view.Check, func(v ui.Value) bool { return v.Name == h.Field })
 		switch {
-		case showsDifference(view, h):
+		case showsDifference(view, h), h.Warning == doc.WarnStatementPagesMissing && rec.Result.HasWarning(doc.WarnPagesMissing):
 			continue
 		case hasOwnQuestion(rec, h):
 			if hold.Key = findingKey(h.Code.Reason()); !h.Code.Reason().IsControl() {

@@ -268,6 +268,7 @@ var Kinds = map[Kind]string{
 	"invoice series":    "letters that begin the numbers of invoices and of no other documents: INV",
 	"reference words":   "words for a reference of any kind, which may introduce a number: ref",
 	"numbered matters":  "words before a number mark that make it the number of something else than an invoice: job, order",
+	"page references":   "words before the number of another page: see, turn to",
 	"page of":           "words between a page number and the page count",
 	"per cent":          "words for the sign %, case-sensitive",
 	"ordinals":          "ordinal suffixes after the day of a month: 1st, 1er",

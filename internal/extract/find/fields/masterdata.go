@@ -57,6 +57,8 @@ type Extraction struct {
 	ByExamples []string
 	// Tables has an entry, by name, for each table that must account for the words on its pages.
 	Tables map[string]TableScope
+	// PageCountWordings lists the wordings that state the number of pages in the confirmed examples.
+	PageCountWordings []string
 }
 
 // Extract is like ExtractWithMasterData, and also reports which layout template was used.
@@ -141,7 +143,7 @@ func (r *reader) extractFields(t doc.Type, knowledge lesson.Knowledge, rotation 
 		Fields: rotation.MapToOriginal(knowledge.AtSite(fs)), Sender: r.party.Sender(), Template: read, Match: r.match,
 		Holds: mapHoldsToOriginal(holds, rotation), Totals: mapLinesToOriginal(lines, rotation), Warnings: r.tableWarnings(t),
 		LooseAmounts: loose, Witnesses: r.listWitnesses(), ByExamples: r.byExamples,
-		Tables: tables, AmountsUnopposed: r.areAmountsUnopposed(fs, read),
+		Tables: tables, AmountsUnopposed: r.areAmountsUnopposed(fs, read), PageCountWordings: r.examples.PageCountWordings(),
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/structure/pagenumber"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -79,6 +80,32 @@ func loadNeighbours(examples []*Example, t doc.Type) map[*Example]*neighbour {
 	return loaded
 }
 
+// PageCountWordings returns the wordings of the texts that state the right number of pages in most of the examples that
+// were used. They let the check of page numbers recognise a layout in any language.
+func (r Reading) PageCountWordings() (wordings []string) {
+	if r.reader == nil {
+		return nil
+	}
+	examples := map[string]int{}
+	for _, n := range r.reader.near {
+		isSeen := map[string]bool{}
+		for _, l := range n.page.lines {
+			for _, c := range l.cells {
+				if len(c.tokens) < 3 || !c.tokens[len(c.tokens)-1].isNumber() {
+					continue
+				}
+				if count, wording := pagenumber.ParseCount(textOf(c.tokens)); count > 0 && count == n.Pages && !isSeen[wording] {
+					isSeen[wording] = true
+					if examples[wording]++; examples[wording] == len(r.reader.near)/2+1 {
+						wordings = append(wordings, wording)
+					}
+				}
+			}
+		}
+	}
+	return wordings
+}
+
 func (r *reader) samplesOf(field string) (samples []*sample) {
 	for _, n := range r.near {
 		if s := n.samples[field]; s != nil {
@@ -95,7 +122,7 @@ func (r *reader) checkOtherText() (doubts []Doubt) {
 		return []Doubt{{Reason: ReasonFewExamples}}
 	}
 	c := r.newComparison(whole)
-	changes := append(c.findChanges(), r.findMissingPages(whole)...)
+	changes := c.findChanges()
 	if len(whole) < minConfirmed { // one example does not show what varies
 		doubts = []Doubt{{Reason: ReasonFewExamples}}
 	} else {

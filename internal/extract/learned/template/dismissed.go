@@ -88,6 +88,34 @@ func (m *Match) DismissedBy(h doc.ReviewHold) (templates []string) {
 	return nil
 }
 
+// LastPageDismissedBy is like DismissedBy for the hold h about a missing last page, which only a reviewer's explicit
+// statement dismisses. It searches all samples, so that later reviews in the layout do not displace the statement.
+func (m *Match) LastPageDismissedBy(h doc.ReviewHold) (templates []string) {
+	if m == nil || m.set == nil || h.Habit == "" {
+		return nil
+	}
+	var newest *Sample
+	for _, s := range m.set.samples {
+		if s.OptionalLastPage == h.Habit && (newest == nil || newestFirst(s, newest) < 0) && m.hasIssuerAndLayoutOf(s) {
+			newest = s
+		}
+	}
+	if newest == nil {
+		return nil
+	}
+	return []string{ModelPrefix + newest.Digest()}
+}
+
+// hasIssuerAndLayoutOf reports whether the matched document has the layout of s, and comes from its issuer as far as s
+// identifies one.
+func (m *Match) hasIssuerAndLayoutOf(s *Sample) bool {
+	similar := similarity(s.Words, m.page.fingerprint())
+	if s.Supplier != "" {
+		return m.Certain && SupplierKey(s.Supplier) == SupplierKey(m.Supplier) && similar >= minSimilarity
+	}
+	return similar >= minSimilarity && (len(s.Marks) == 0 || m.set.gradeIssuer(s, m.page, m.page.cells(false)) >= weakEvidence)
+}
+
 // fingerprintHold returns the fingerprint of h, or 0 if h cannot be dismissed.
 func fingerprintHold(h doc.ReviewHold) hash {
 	words := fixedWords(h.Quote)

@@ -81,6 +81,8 @@ type Sample struct {
 	LaterPages [][]placedWord `json:"later_pages,omitempty"`
 	// Dismissed holds the sorted fingerprints of the doubts and holds that the reviewer dismissed.
 	Dismissed []hash `json:"dismissed,omitempty"`
+	// OptionalLastPage is the habit of the hold about the missing last page, if the reviewer stated that the page is not needed.
+	OptionalLastPage string `json:"optional_last_page,omitempty"`
 	// Choices holds what the reviewer chose for the payment instruction.
 	Choices []payment.Choice `json:"choices,omitempty"`
 	// Notes reports, by the digest of a loose amount, whether the reviewer found that it does not change what to pay.

@@ -7,7 +7,6 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/layout"
-	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
@@ -300,8 +299,10 @@ func keepOtherCells(schema Schema, rows, former [][]doc.Field) {
 	}
 }
 
-// pageCount matches the number of pages in "Page 1 of 3".
-var pageCount = locale.NewPattern(`(?i){pages}\W{0,2}\d{1,3} ?(?:/|\pL{2,3}) ?(\d{1,3})(?:\s|$)`)
+// HasRead reports whether this package has read any of fs.
+func HasRead(fs []doc.Field) bool {
+	return slices.ContainsFunc(fs, func(f doc.Field) bool { return f.Method == method })
+}
 
 // warnings returns the reasons not to trust the transactions. A missing balance needs no warning, because it is a
 // missing field.
@@ -325,14 +326,6 @@ func (s *Statement) warnings() (out []doc.Warning) {
 	}
 	if len(s.transactions) > maxRows {
 		out = append(out, doc.NewWarning(doc.WarnValuesTruncated, maxRows, len(s.transactions)))
-	}
-	if s.labelled { // the sum shows whether missing pages hold transactions
-		return out
-	}
-	for _, row := range s.text.Rows {
-		if m := pageCount.FindStringSubmatch(row.Text); m != nil && value.Int(m[1]) > len(s.text.Pages) {
-			return append(out, doc.NewWarning(doc.WarnStatementPagesMissing, len(s.text.Pages), value.Int(m[1])))
-		}
 	}
 	return out
 }

@@ -27,6 +27,7 @@ schemas:
       approve: If true, all values that are not corrected are approved, and the payment instruction of an invoice is verified.
       acknowledge: Codes of the findings despite which the document is accepted, such as other_company. If omitted, a signed-in user's approval acknowledges the findings in review_reasons; an API key must name them.
       this_document_only: If true, an acknowledgement of other_company is not remembered. By default the buyer counts as your company on this invoice and on later invoices from the same supplier. Remembering needs access to all invoices.
+      last_page_not_needed: If true, later documents in this layout and with the same page count do not wait if they lack only their last page, such as terms of business. It requires approve, a pages_missing hold that has a habit, and access to all documents of the type. Undoing the approval ends it.
       amount_roles: Roles for the loose amounts of the result. An approval makes the remaining loose amounts notes.
       whole: If true, the file is one document and is not split, also when it is reprocessed.
       revision: "Revision that was reviewed. If only language models have changed the document since, the correction is applied on top of their changes. The approval does not cover these, so the document may stay in review: check state and review_reasons. After any other change, the request fails with 409. Default: the latest."

@@ -13,7 +13,7 @@ import { recordContradictions, showContradictions } from './contradictions.js';
 import { describeForm } from './differences.js';
 import * as drafts from './drafts.js';
 import { keepFocus, toggleExplanation } from './explain.js';
-import { acknowledged, thisDocumentOnly } from './findings.js';
+import { acknowledged, lastPageNotNeeded, thisDocumentOnly } from './findings.js';
 import * as grid from './grid.js';
 import * as outbox from './outbox.js';
 import { lastOne, remember, takeBack } from './last.js';
@@ -152,7 +152,8 @@ function approveAll() {
   }
   const roles = amountRoles(desk);
   queue.noteApproval(desk);
-  decide('review', { approve: true, ...correction(desk), rows, ...(roles.length && { amount_roles: roles }), acknowledge: acknowledged(desk), this_document_only: thisDocumentOnly(desk) });
+  const lastPage = lastPageNotNeeded(desk) && { last_page_not_needed: true };
+  decide('review', { approve: true, ...correction(desk), rows, ...(roles.length && { amount_roles: roles }), ...lastPage, acknowledge: acknowledged(desk), this_document_only: thisDocumentOnly(desk) });
 }
 
 // goNext shows the next document: at once when it is ready. While the node is away the page stays, and says why.
@@ -332,6 +333,7 @@ function onKey(e) {
     return true;
   }
   if (cell) return grid.onGridKey(e, cell); // a key that changes rows raises recto:taken
+  if (e.key === 'Enter' && e.target.matches?.('[name=last_page_not_needed]')) { confirm(e.target.closest('[data-hold]')); return true; }
   if (e.key === 'Enter' && e.target.matches?.('[data-table], [data-several], [data-hold], [data-difference-in]')) { confirm(e.target); return true; }
   if (['ArrowDown', 'ArrowUp'].includes(e.key) && e.target.matches?.('[data-difference-in]')) { switchReading(e.target); return true; }
   if (e.key === 'Enter' && !e.isTrusted && e.target === approve()) { approveAll(); return true; } // a deferred key presses no button

@@ -11,6 +11,11 @@ export function thisDocumentOnly(desk) {
   return desk.querySelector('[type=checkbox][name=remember_buyer]:not(:checked)') !== null;
 }
 
+// lastPageNotNeeded reports whether the reviewer stated that documents in this layout are complete without their last page.
+export function lastPageNotNeeded(desk) {
+  return desk.querySelector('[name=last_page_not_needed]:checked') !== null;
+}
+
 // openBox returns the checkbox of the first finding that is not acknowledged. It skips a finding whose field
 // was corrected: the server checks the new value.
 export function openBox(desk) {
