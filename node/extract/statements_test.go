@@ -317,3 +317,12 @@ func TestStatementNumberAndHolder(t *testing.T) {
 		}
 	}
 }
+
+func TestStatementWithAMissingPageKeepsItsOwnWarning(t *testing.T) {
+	t.Parallel()
+	r := answerText(t, strings.Replace(britishStatement, "Page 1 of 1", "Page 1 of 3", 1))
+	want := []string{"pages are missing: scan page 2-3 of 3 again", "the file has only 1 of the statement's 3 pages; others may be missing"}
+	if !slices.Equal(r.Warnings, want) || !r.HasWarning(doc.WarnStatementPagesMissing) || r.Route != doc.RouteReview {
+		t.Errorf("got the route %s and the warnings %q", r.Route, r.Warnings)
+	}
+}

@@ -149,3 +149,16 @@ func TestExtractWithSchemaIsSilentOnlyAboutAPlainInvoice(t *testing.T) {
 		}
 	}
 }
+
+func TestExtractStrictFailsForAMissingPageWhateverTheModelSays(t *testing.T) {
+	setOpenAIEnvironment(t, "secret", "")
+	server := httptest.NewServer(llmtest.New(llmtest.Config{Respond: func(string) string { return `{"fields": {"deposit": 1450}, "passages": []}` }}))
+	defer server.Close()
+	for footer, want := range map[string]int{"Page 1 of 1": 0, "Page 1 of 2": int(exitIncomplete)} {
+		enterFolderWith(t, `{"properties": {"deposit": {"type": "number"}}}`, "The tenant pays 1450.00 as security.\n\n"+footer+"\n")
+		code, stdout, stderr := runWithSchema("--strict --llm openai --llm-send unredacted --llm-endpoint " + server.URL + " in.txt")
+		if code != want || strings.Contains(stderr, "scan page 2 of 2 again") != (want != 0) {
+			t.Errorf("%s: exit code %d, output:\n%s\nnotes:\n%s", footer, code, stdout, stderr)
+		}
+	}
+}

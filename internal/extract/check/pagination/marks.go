@@ -151,7 +151,7 @@ func isRepeat(m *mark, marks []*mark) bool {
 // grows from page to page.
 func shareCounts(marks []*mark) {
 	for start, end := 0, 1; start < len(marks); start, end = end, end+1 {
-		for end < len(marks) && continues(marks[end-1], marks[end]) {
+		for end < len(marks) && continues(marks[:end], marks[end]) {
 			end++
 		}
 		chain, votes, count := marks[start:end], map[int]int{}, 0
@@ -171,11 +171,15 @@ func shareCounts(marks []*mark) {
 	}
 }
 
-// continues reports whether the mark b belongs to the numbering of the mark a, which precedes it.
-func continues(a, b *mark) bool {
+// continues reports whether the mark b belongs to the numbering of the last of the marks before it.
+func continues(before []*mark, b *mark) bool {
+	a := before[len(before)-1]
 	if a.Of == b.Of || a.Of == 0 || b.Of == 0 {
 		count := max(a.Of, b.Of)
 		return b.Number > a.Number && (count == 0 || b.Number <= count)
+	}
+	if i := len(before) - 2; i >= 0 && before[i].Of == b.Of && before[i].Number == a.Number {
+		return false // a is on the back of the page that b follows
 	}
 	mayBeMisread := (a.page.isScan() || b.page.isScan()) && a.Wording == b.Wording
 	return b.Number == a.Number+1 && (mayBeMisread || a.Number == a.Of)

@@ -54,6 +54,7 @@ schemas:
       unfound: Names of confirmed fields whose values do not occur in the document. They are not used for learning.
       places: Positions of values as marked by the reviewer, by field name.
       loose_amounts: The loose amounts to which reviewers have given a role.
+      last_page_not_needed: True if the reviewer stated that documents in this layout are complete without their last page.
       read: Values that were extracted before the review.
   doc.LooseAmount:
     description: An amount on an invoice that belongs to no item, tax or total, or whose role is only assumed.
@@ -116,7 +117,7 @@ schemas:
       page: Number of the page concerned. Absent if the hold concerns the whole file.
       box: Where the cause is on the page, as x0, y0, x1, y1 in pixels.
       quote: The text that caused the hold.
-      habit: The cause without the amounts of this document. An approval accepts it for the supplier's later documents too.
+      habit: The cause without the amounts of this document. An approval accepts it for the supplier's later documents too. For pages_missing, that takes last_page_not_needed.
       former: For a change of the layout, what the approved documents have instead. Absent if the caller may not read them, after their erasure, and in exports and deliveries.
       former_ref: An opaque reference to the former text in the approved documents. It contains none of that text.
       text: An English sentence that says what to check.
