@@ -27,6 +27,7 @@ schemas:
       approve: If true, all values that are not corrected are approved, and the payment instruction of an invoice is verified.
       acknowledge: Codes of the findings despite which the document is accepted, such as other_company. If omitted, a signed-in user's approval acknowledges the findings in review_reasons; an API key must name them.
       this_document_only: If true, an acknowledgement of other_company is not remembered. By default the buyer counts as your company on this invoice and on later invoices from the same supplier. Remembering needs access to all invoices.
+      last_page_not_needed: If true, later documents in this layout and with the same page count do not wait if they lack only their last page, such as terms of business. It requires approve, a pages_missing hold that has a habit, and access to all documents of the type. Undoing the approval ends it.
       amount_roles: Roles for the loose amounts of the result. An approval makes the remaining loose amounts notes.
       whole: If true, the file is one document and is not split, also when it is reprocessed.
       revision: "Revision that was reviewed. If only language models have changed the document since, the correction is applied on top of their changes. The approval does not cover these, so the document may stay in review: check state and review_reasons. After any other change, the request fails with 409. Default: the latest."
@@ -53,6 +54,7 @@ schemas:
       unfound: Names of confirmed fields whose values do not occur in the document. They are not used for learning.
       places: Positions of values as marked by the reviewer, by field name.
       loose_amounts: The loose amounts to which reviewers have given a role.
+      last_page_not_needed: True if the reviewer stated that documents in this layout are complete without their last page.
       read: Values that were extracted before the review.
   doc.LooseAmount:
     description: An amount on an invoice that belongs to no item, tax or total, or whose role is only assumed.
@@ -115,7 +117,7 @@ schemas:
       page: Number of the page concerned. Absent if the hold concerns the whole file.
       box: Where the cause is on the page, as x0, y0, x1, y1 in pixels.
       quote: The text that caused the hold.
-      habit: The cause without the amounts of this document. An approval accepts it for the supplier's later documents too.
+      habit: The cause without the amounts of this document. An approval accepts it for the supplier's later documents too. For pages_missing, that takes last_page_not_needed.
       former: For a change of the layout, what the approved documents have instead. Absent if the caller may not read them, after their erasure, and in exports and deliveries.
       former_ref: An opaque reference to the former text in the approved documents. It contains none of that text.
       text: An English sentence that says what to check.
