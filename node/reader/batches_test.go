@@ -128,6 +128,7 @@ func describeDocument(res *doc.Result) string {
 }
 
 func TestStacksFromAFeeder(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	one := func(title string) string { return stackInvoice(title, 1, 1)[0] }
 	a, b, c, long := one("INVOICE"), stackInvoice("INVOICE", 2, 1)[0], stackInvoice("INVOICE", 3, 1)[0], stackInvoice("INVOICE", 4, 2)
@@ -167,7 +168,6 @@ func TestStacksFromAFeeder(t *testing.T) {
 			t.Run(form+"/"+name, func(t *testing.T) {
 				var scanner *reader.Reader
 				if form == "scan" {
-					testenv.Slow(t)
 					scanner = openReader(t)
 				}
 				path := filepath.Join(t.TempDir(), "stack.pdf")

@@ -32,7 +32,15 @@ func (p printedPage) mayContinueCount(before printedPage) bool {
 	if before.id.position == 0 {
 		return p.id.position == 2 && !before.id.isLast
 	}
-	return p.continuesCount(before) || p.id.position > 1 && !before.id.isLast && p.id.of == before.id.of
+	isNear := p.id.of > 0 || p.id.position <= before.id.position+maxInserts+1 // without a count, any figure may pass for a page number
+	return p.continuesCount(before) || p.id.position > 1 && isNear && !before.id.isLast && p.id.of == before.id.of
+}
+
+// needsQuestion reports whether only a person may split p from the page before: p is numbered as a continuation, begins with
+// an amount that is carried over, or follows an unfinished page count.
+func (p printedPage) needsQuestion(before printedPage) bool {
+	return p.id.position > 1 && p.id.of > 0 || p.mayContinueCount(before) || p.id.carriesOver && !p.id.isInvoice() ||
+		before.id.position < before.id.of && p.id.position != before.id.position+1
 }
 
 // showsOtherDocument reports whether p, which has little text, has a page number, or a heading, a number, a total or a
@@ -108,8 +116,7 @@ func (plan *Plan) findStarts(pages []printedPage) map[int]float64 {
 		if sure < ProposeAt && isReceipt {
 			sure = unsure
 		}
-		// The page is numbered as a continuation, or pages are missing or out of order.
-		if here.id.position > 1 && here.id.of > 0 || here.mayContinueCount(pages[i-1]) || before.number < before.of && here.side.number != before.number+1 {
+		if here.needsQuestion(pages[i-1]) {
 			sure = min(sure, unsure)
 		}
 		switch {

@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/detect"
@@ -55,6 +56,8 @@ type identity struct {
 	headings  []string // the squashed lines in large type
 	hasAmount bool
 	receipt   receiptSigns
+	// carriesOver reports that the first amount on the page is carried over from another page.
+	carriesOver bool
 
 	// details reads the values on first use. That is costly, and most pages are decided without them, so conditions
 	// test them last.
@@ -83,7 +86,9 @@ func identify(p doc.Page) identity {
 	reading := doc.Reading{Pages: text.Pages}
 	var words strings.Builder
 	for _, row := range text.Rows {
-		id.hasAmount = id.hasAmount || heading.HasAmount(row.Text)
+		if !id.hasAmount && heading.HasAmount(row.Text) {
+			id.hasAmount, id.carriesOver = true, locale.Has("carried over", row.Text)
+		}
 		for _, t := range row.Tokens {
 			words.WriteString(t.Squash + " ")
 		}

@@ -75,6 +75,16 @@ func TestFindKeepsDocumentsWhole(t *testing.T) {
 	}
 }
 
+func TestCarriedAmountNeedsAQuestion(t *testing.T) {
+	for label, isWhole := range map[string]bool{"Carried forward": true, "Deposit": false} {
+		page := sheetOf("Beta Tools", "Betastreet 4, Toolsville", "Phone 03077123", "Delivery note", "Date 05.02.2025", label+" 2900.00", "Total 3100.00")
+		page.Height /= 2 // the model is sure that another paper size begins another document
+		if plan := split.Find(pageroles.Of([]doc.Page{invoicePage("Alpha Paper", "A-100200", 1, 1), page})); plan.Whole() != isWhole {
+			t.Errorf("%s: %+v", label, plan)
+		}
+	}
+}
+
 func TestFindBetweenSheets(t *testing.T) {
 	sheet, alpha, beta := pages("#t")[0], invoicePage("Alpha Paper", "A-100200", 1, 1), invoicePage("Beta Tools", "77-88123", 1, 1)
 	gamma := func(page, of int) doc.Page { return invoicePage("Gamma Foods", "G551144", page, of) }
@@ -87,6 +97,7 @@ func TestFindBetweenSheets(t *testing.T) {
 		"a sheet inside a document":       {[]doc.Page{gamma(1, 2), sheet, cites}, "[[1 3]] [2] []"},
 		"a page number, but no reference": {[]doc.Page{gamma(1, 2), sheet, gamma(2, 2)}, "[[1 2 3]] [] [3]"},
 		"a page is missing too":           {[]doc.Page{gamma(1, 3), sheet, gamma(3, 3)}, "[[1 2 3]] [] [3]"},
+		"a figure that is no page number": {[]doc.Page{sheetOf("Alpha Paper", "Page 1"), sheet, sheetOf("Beta Tools", "155/00")}, "[[1] [3]] [2] []"},
 		"after a complete document":       {[]doc.Page{alpha, sheet, gamma(2, 2)}, "[[1] [3]] [2] []"},
 	} {
 		plan := split.Find(pageroles.Of(c.pages))
