@@ -85,9 +85,9 @@ func identify(p doc.Page) identity {
 	id.isLast, id.receipt = page.IsLast(), readReceiptSigns(text)
 	reading := doc.Reading{Pages: text.Pages}
 	var words strings.Builder
-	for _, row := range text.Rows {
+	for i, row := range text.Rows {
 		if !id.hasAmount && heading.HasAmount(row.Text) {
-			id.hasAmount, id.carriesOver = true, locale.Has("carried over", row.Text)
+			id.hasAmount, id.carriesOver = true, locale.Has("carried over", text.Rows[max(0, i-1)].Text+" "+row.Text)
 		}
 		for _, t := range row.Tokens {
 			words.WriteString(t.Squash + " ")
