@@ -54,6 +54,13 @@ func isSlantedLabel(p doc.Page, text string) bool {
 	})
 }
 
+// isDiagonalOnScan reports whether OCR has read w from large lettering that runs diagonally across p. No heading does.
+func isDiagonalOnScan(p doc.Page, w doc.Word) bool {
+	const minLetters, minShare = 4, 12 // one part in so many of the page's height
+	return p.Source == doc.FromOCR && utf8.RuneCountInString(w.Text) >= minLetters && minShare*w.Box.H() > p.Height &&
+		w.Box.W() < 2*w.Box.H() && w.Box.H() < 2*w.Box.W()
+}
+
 // findWatermark returns the first short overlay of the first page that matches. It skips large print that is also among the
 // page's words, where its context decides, and small images of several words, which are usually logos.
 func findWatermark(pages []doc.Page, matches func(text string) bool) (string, bool) {
@@ -76,7 +83,8 @@ func findWatermark(pages []doc.Page, matches func(text string) bool) (string, bo
 			return len(read) > 1 && m.Box.H() < p.Height/8 && slices.Contains(read, words[0])
 		})
 		isPrinted := slices.ContainsFunc(p.Words, func(w doc.Word) bool {
-			return w.Text == words[0] && (w.Size == 0 || float64(w.Size) >= largePoints*p.DPI/72 || w.Box.H() > 2*w.Box.W())
+			return w.Text == words[0] && !isDiagonalOnScan(p, w) &&
+				(w.Size == 0 || float64(w.Size) >= largePoints*p.DPI/72 || w.Box.H() > 2*w.Box.W())
 		})
 		if !isPrinted && !isLogo && distinct <= maxDistinctWords {
 			return text, true
