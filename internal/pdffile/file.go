@@ -75,6 +75,14 @@ func (f *File) load(number int) Object {
 
 // Pages returns the dictionaries of the pages. It moves the attributes that a page inherits into its dictionary.
 func (f *File) Pages() (pages []Dict) {
+	for _, o := range f.listPages() {
+		pages = append(pages, As[Dict](o))
+	}
+	return pages
+}
+
+// listPages is like Pages, but leaves the references to the pages unresolved.
+func (f *File) listPages() (pages Array) {
 	seen := map[Ref]bool{}
 	isRepeated := func(o Object) bool {
 		ref, isRef := o.(Ref)
@@ -94,7 +102,7 @@ func (f *File) Pages() (pages []Dict) {
 			}
 		}
 		if node["Kids"] == nil {
-			pages = append(pages, node)
+			pages = append(pages, o)
 		}
 		for _, kid := range As[Array](node["Kids"]) {
 			visit(kid, node, depth+1)

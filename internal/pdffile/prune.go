@@ -33,9 +33,14 @@ func Prune(ctx context.Context, data []byte) (pruned []byte, err error) {
 // PruneResources removes the unused resources of every page, form, annotation, pattern and font of a file that was split
 // from a batch, because the pages of a batch may share all their images. It reports whether the file lost an image, form or pattern.
 func (f *File) PruneResources(ctx context.Context) (changed bool, err error) {
+	return pruneResources(ctx, f.Trailer["Root"], removeStaleLinks)
+}
+
+// pruneResources removes the unused resources of all objects that root refers to. It first passes each dictionary to prepare.
+func pruneResources(ctx context.Context, root Object, prepare func(Dict)) (changed bool, err error) {
 	seen := map[Ref]bool{}
 	var graphics Array // used or not
-	for pending := (Array{f.Trailer["Root"]}); len(pending) > 0 && ctx.Err() == nil; {
+	for pending := (Array{root}); len(pending) > 0 && ctx.Err() == nil; {
 		o := pending[len(pending)-1]
 		pending = pending[:len(pending)-1]
 		if ref, ok := o.(Ref); ok {
@@ -45,7 +50,7 @@ func (f *File) PruneResources(ctx context.Context) (changed bool, err error) {
 			seen[ref] = true
 		}
 		dict, _ := splitContent(o)
-		removeStaleLinks(dict)
+		prepare(dict)
 		resources := As[Dict](dict["Resources"])
 		if own := slices.Concat(sortedValues(resources["XObject"]), sortedValues(resources["Pattern"])); len(own) > 0 {
 			named, err := findUsedNames(o, resources)

@@ -159,14 +159,22 @@ func appendName(b []byte, name Name) []byte {
 	return b
 }
 
+// format returns o as it is written, and queues the objects that it refers to.
+func (w *Writer) format(o Object) Literal { return Literal(w.appendObject(nil, o)) }
+
+// writePending writes all objects that are referred to.
+func (w *Writer) writePending() {
+	for ; len(w.pending) > 0; w.pending = w.pending[1:] {
+		w.Set(w.copies[w.pending[0]], Resolve(w.pending[0]))
+	}
+}
+
 // Close writes all objects that are still referred to, and the trailer with the given catalogue and information dictionary.
 // The file's identifier is a digest of its content.
 func (w *Writer) Close(root, info Object) error {
 	trailer := Dict{"Root": root, "Info": info}
 	w.appendObject(nil, trailer) // queues the references
-	for ; len(w.pending) > 0; w.pending = w.pending[1:] {
-		w.Set(w.copies[w.pending[0]], Resolve(w.pending[0]))
-	}
+	w.writePending()
 	id := Literal(fmt.Sprintf("<%X>", w.digest.Sum(nil)[:16]))
 	trailer["ID"], trailer["Size"] = Array{id, id}, len(w.offsets)+1
 	table := fmt.Appendf(nil, "xref\n0 %d\n0000000000 65535 f \n", len(w.offsets)+1)

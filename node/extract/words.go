@@ -62,7 +62,7 @@ func (r *Reader) findParts(in Input, f read.File, w *Words) {
 	}
 	if w.isBatch() {
 		for _, d := range w.plan.Documents {
-			part := r.files.PagesAsPart(in.forReading(), f, d.Pages)
+			part := r.files.PagesAsPart([]read.Source{{Input: in.forReading().Input, File: f}}, decode.SourcePages(0, d.Pages))
 			part.Type = d.Type
 			w.Parts = append(w.Parts, part)
 		}

@@ -31,7 +31,7 @@ func (b *pictureBook) add(ctx context.Context, f *File, n int) error {
 	if err != nil {
 		return err
 	}
-	dict, data, err := encodePicture(img)
+	pic, err := encodePicture(img)
 	if err != nil {
 		return err
 	}
@@ -45,19 +45,26 @@ func (b *pictureBook) add(ctx context.Context, f *File, n int) error {
 	b.objects = append(b.objects,
 		fmt.Appendf(nil, "<</Type /Page /Parent 2 0 R /MediaBox [0 0 %.2f %.2f] /Contents %d 0 R /Resources <</XObject <</I %d 0 R>>>>>>", w, h, id+1, id+2),
 		fmt.Appendf(nil, "<</Length %d>>\nstream\n%s\nendstream", len(content), content),
-		append(append(fmt.Appendf(nil, "<</Type /XObject /Subtype /Image /Width %d /Height %d %s /Length %d>>\nstream\n",
-			p.Width, p.Height, dict, len(data)), data...), "\nendstream"...))
+		append(append(fmt.Appendf(nil, "<</Type /XObject /Subtype /Image /Width %d /Height %d /ColorSpace /%s /BitsPerComponent %d /Filter /%s /Length %d>>\nstream\n",
+			p.Width, p.Height, pic.space, pic.bits, pic.filter, len(pic.data)), pic.data...), "\nendstream"...))
 	return nil
+}
+
+// encodedPicture is an image as a PDF stores it.
+type encodedPicture struct {
+	space, filter string
+	bits          int // per component
+	data          []byte
 }
 
 // encodePicture gives a picture as a PDF stores it: fax pages as bits and grey
 // ones as bytes, both without loss, colour as JPEG.
-func encodePicture(img image.Image) (dict string, data []byte, err error) {
+func encodePicture(img image.Image) (_ encodedPicture, err error) {
 	var out bytes.Buffer
 	gray, ok := img.(*image.Gray)
 	if !ok {
 		err = jpeg.Encode(&out, img, &jpeg.Options{Quality: bookQuality})
-		return "/ColorSpace /DeviceRGB /BitsPerComponent 8 /Filter /DCTDecode", out.Bytes(), err
+		return encodedPicture{"DeviceRGB", "DCTDecode", 8, out.Bytes()}, err
 	}
 	w, h := gray.Rect.Dx(), gray.Rect.Dy()
 	bits := 8
@@ -77,11 +84,11 @@ func encodePicture(img image.Image) (dict string, data []byte, err error) {
 			}
 		}
 		if _, err := z.Write(line); err != nil {
-			return "", nil, err
+			return encodedPicture{}, err
 		}
 	}
 	err = z.Close()
-	return fmt.Sprintf("/ColorSpace /DeviceGray /BitsPerComponent %d /Filter /FlateDecode", bits), out.Bytes(), err
+	return encodedPicture{"DeviceGray", "FlateDecode", bits, out.Bytes()}, err
 }
 
 func twoValued(img *image.Gray) bool {

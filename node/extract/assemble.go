@@ -1,0 +1,26 @@
+package extract
+
+import (
+	"context"
+
+	"github.com/recto-edge/recto/internal/extract/read"
+	"github.com/recto-edge/recto/internal/extract/read/decode"
+)
+
+// SourcePage identifies a page in a list of files.
+type SourcePage = decode.SourcePage
+
+// PagesAsPart returns the given pages of files, in that order, as one PDF whose bytes are the same every time. It reads
+// no page. The part has a Reading if the files have one, and if it is valid for the PDF. The part can be opened as long
+// as the files can be read.
+func (r *Reader) PagesAsPart(ctx context.Context, files []Input, pages []SourcePage) (Part, error) {
+	sources := make([]read.Source, len(files))
+	for i, in := range files {
+		in.Password = "" // the PDF would be stored unencrypted
+		var err error
+		if sources[i], err = r.files.OpenSource(ctx, in.forReading()); err != nil {
+			return Part{}, decode.CannotJoin(in.Name, err)
+		}
+	}
+	return r.files.PagesAsPart(sources, pages), nil
+}
