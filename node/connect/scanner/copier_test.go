@@ -32,6 +32,9 @@ type copier struct {
 	hurry    time.Duration // who asks for the next page sooner is told that there is none
 	jam      int           // at this page
 	cut      int           // this page breaks off
+	late     int           // this page is answered with 404 once
+	quits    int           // the job ends before this page, with paper in the feeder
+	mute     bool          // status requests fail
 	blind    bool          // it always reports an empty feeder
 	keeps    bool          // it counts as wrong to delete a job that is over
 
@@ -105,6 +108,10 @@ func (c *copier) capabilities(w http.ResponseWriter, _ *http.Request) {
 func (c *copier) status(w http.ResponseWriter, _ *http.Request) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	if c.mute {
+		w.WriteHeader(http.StatusInternalServerError)
+		return
+	}
 	state, feeder := "Idle", "ScannerAdfLoaded"
 	if c.number > 0 && !c.over {
 		state = "Processing"
@@ -150,12 +157,15 @@ func (c *copier) next(w http.ResponseWriter, _ *http.Request) {
 		left = 1 - c.given
 	}
 	switch c.asked++; {
-	case left == 0:
+	case left == 0, c.given == c.quits-1:
 		c.over = true
 		w.WriteHeader(max(c.end, http.StatusNotFound))
 		return
 	case c.jam > 0 && c.given == c.jam-1:
 		w.WriteHeader(http.StatusConflict)
+		return
+	case c.given == c.late-1 && c.asked == 1:
+		w.WriteHeader(http.StatusNotFound)
 		return
 	case c.asked <= c.notReady:
 		w.WriteHeader(c.code)

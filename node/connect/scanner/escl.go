@@ -22,6 +22,7 @@ const (
 	pageTimeout     = 5 * time.Minute // for one page, even in colour
 	retryDelay      = time.Second     // before retrying a scanner that is not ready
 	maxPageAttempts = 30              // small scanners process pages slowly
+	maxEndAttempts  = 3               // before believing a scanner that reports no more pages while it is still active
 	maxJobAttempts  = 10
 	controlTimeout  = 10 * time.Second // for status requests and deleting a job
 )
@@ -33,6 +34,7 @@ var (
 	errJam       = doc.NewCause("jam", "paper is jammed in the scanner", "clear the jam; the pages shown here were received, so scan only the others")
 	errCoverOpen = doc.NewCause("open", "the cover of the scanner is open", "close it, and scan the pages that are missing here")
 	errStopped   = doc.NewCause("stopped", "the scanner stopped before the feeder was empty", "scan the pages that are missing here")
+	errNoStatus  = doc.NewCause("no_status", "the scanner did not confirm that the feeder is empty", "check that all pages are here")
 )
 
 // esclClient is an eSCL client for a scanner whose capabilities have been fetched.
@@ -278,7 +280,12 @@ func (d *esclClient) nextPage(ctx context.Context, job *url.URL, o scanOptions, 
 		case s.jobAborted(job):
 			return nil, errStopped
 		case (gone || code == http.StatusConflict) && received > 0: // some scanners signal the end with 409
-			return nil, errNoMorePages
+			if attempts, outcome := d.judgeEnd(s); try >= attempts {
+				return nil, outcome
+			}
+			if !background.Sleep(ctx, retryDelay) {
+				return nil, ctx.Err()
+			}
 		case s.feederEmpty():
 			return nil, errEmpty
 		case code == http.StatusServiceUnavailable:
@@ -287,6 +294,23 @@ func (d *esclClient) nextPage(ctx context.Context, job *url.URL, o scanOptions, 
 			return nil, httpStatusError(code)
 		}
 	}
+}
+
+// judgeEnd evaluates the status of a scanner that has just reported the end of a feeder job, which some do while the next
+// page is not ready. It returns how often to request that page, and the outcome of the job if the page never arrives.
+func (d *esclClient) judgeEnd(s scannerStatus) (attempts int, outcome error) {
+	loaded, active := s.Feeder == "ScannerAdfLoaded" && !d.ignoreSensor, s.State == "Processing"
+	switch {
+	case loaded && active:
+		return maxPageAttempts, errStopped
+	case loaded:
+		return maxEndAttempts, errStopped
+	case s.State == "" && s.Feeder == "":
+		return maxEndAttempts, errNoStatus
+	case active: // the last sheet has left the feeder, but its image may not be ready
+		return maxEndAttempts, errNoMorePages
+	}
+	return 0, errNoMorePages
 }
 
 // deleteJob deletes a scan job to free the scanner for other users. completed indicates that the job delivered all

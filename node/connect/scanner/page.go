@@ -48,6 +48,7 @@ type pageView struct {
 	// Running is true while a scan is in progress.
 	Running bool
 	Ended   string // why the last scan ended early
+	Lost    int    // pages that were discarded by a restart or by expiry
 	Backs   bool   // back sides can be scanned now
 	Uneven  [2]int // counts of fronts and backs, if they differed
 	// Look is the ID of the preview image, if there is one.
@@ -100,6 +101,7 @@ func (d *scanService) Routes() []api.Route {
 		form("", "scan pages", d.handleScan),
 		form("/stop", "stop a scan", func(r *api.Request, _ url.Values) error { d.trayFor(r.Principal().String()).cancelScan(); return nil }),
 		form("/clear", "drop the pages that were scanned", func(r *api.Request, _ url.Values) error { d.trayFor(r.Principal().String()).clear(); return nil }),
+		form("/dismiss", "dismiss the warning about lost pages", func(r *api.Request, _ url.Values) error { d.trayFor(r.Principal().String()).dismissLoss(); return nil }),
 		change("remove", "drop a page that was scanned"), change("earlier", "put a page before the one in front of it"),
 		send, search,
 		api.Route{Method: "POST", Path: "/api/v1/" + kindName + "-search", Perm: auth.Maintain, Action: "scanner.find", Summary: "Discover scanners on the network", Answer: []Found{}, Handle: func(r *api.Request) error {
@@ -180,7 +182,7 @@ func (d *scanService) render(r *api.Request, v pageView) error {
 	}
 	wanted := t.lastOptions
 	v.Running, v.Sheets, v.Sent, v.Uneven = t.stop != nil, slices.Clone(t.pages), t.sent.ID, t.uneven
-	v.Backs = t.stop == nil && len(t.fronts) > 0
+	v.Backs, v.Lost = t.stop == nil && len(t.fronts) > 0, t.lost
 	if t.lastErr != nil {
 		v.Ended = t.lastErr.Error()
 	}

@@ -24,10 +24,11 @@ func TestPage(t *testing.T) {
 	if len(whole.From) != 3 || whole.Larger != 43 {
 		t.Errorf("to choose from: %+v, up to %d cm", whole.From, whole.Larger)
 	}
-	running, ended, uneven := whole, whole, whole
+	running, ended, uneven, lost := whole, whole, whole, whole
+	lost.Lost = 2
 	running.Running, ended.Ended, uneven.Uneven = true, errJam.Error(), [2]int{2, 1}
 	for want, v := range map[string]pageView{
-		"/scan/sheets/two/earlier": whole, "/scan/stop": running, "&lt;b&gt;": ended, "/scan/clear": uneven,
+		"/scan/sheets/two/earlier": whole, "/scan/stop": running, "&lt;b&gt;": ended, "/scan/clear": uneven, "/scan/dismiss": lost,
 		"/settings/inputs?kind=scanner": {Frame: admin, Searched: true},
 		"/login":                        {},
 		`data-poll="1"`:                 {Frame: admin, Scanners: whole.Scanners, Asking: true},

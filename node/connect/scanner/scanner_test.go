@@ -48,7 +48,8 @@ func newRig(t *testing.T, address string) *rig {
 	if err := s.Put(t.Context(), kindName, "copier", fmt.Appendf(nil, `{"setting":{"address":%q}}`, address), 0); err != nil {
 		t.Fatal(err)
 	}
-	r.scanService = newScanService(connect.Site{State: s, Logger: slog.New(slog.DiscardHandler), Deliver: connect.Intake{
+	counts := &localStore{values: map[string][]byte{}}
+	r.scanService = newScanService(connect.Site{State: s, Local: func(string) connect.LocalStore { return counts }, Logger: slog.New(slog.DiscardHandler), Deliver: connect.Intake{
 		MaxBytes: 40 << 20, Unfinished: intake.Unfinished, Room: func() (int64, error) { return 1 << 30, nil },
 		Spool: func() (connect.Spool, error) { return blob.NewSpoolFile(r.files) },
 		Submit: func(_ context.Context, in io.Reader, _ doc.Delivery) (out doc.Receipt, err error) {
@@ -122,6 +123,9 @@ func TestScan_QuirksOfRealScanners(t *testing.T) {
 		"a jam in the middle of a page":         {&copier{paper: 3, cut: 2, jam: 3}, oneSide, "1", errJam},
 		"Brother: not there when asked at once": {&copier{paper: 3, hurry: 3 * time.Millisecond, model: "Brother MFC-L2710DW"}, oneSide, "1 2 3", nil},
 		"HP: wants to be localhost":             {&copier{paper: 1, host: "localhost", location: "http://localhost", model: "HP LaserJet MFP M630"}, oneSide, "1", nil},
+		"404 before the third page":             {&copier{paper: 4, late: 3}, oneSide, "1 2 3 4", nil},
+		"a job that ends with paper left":       {&copier{paper: 4, quits: 3}, oneSide, "1 2", errStopped},
+		"no status":                             {&copier{paper: 2, mute: true}, oneSide, "1 2", errNoStatus},
 		"409 at the end":                        {&copier{paper: 2, end: 409}, oneSide, "1 2", nil},
 		"an empty feeder":                       {&copier{}, oneSide, "", errEmpty},
 		"no glass":                              {&copier{paper: 1, noGlass: true}, oneSide, "1", nil},

@@ -62,20 +62,20 @@ func (d *scanService) Start() {
 			abandoned := t.stop == nil && time.Since(t.used) > trayLifetime
 			t.mu.Unlock()
 			if abandoned {
-				t.clear()
+				t.abandon()
 				delete(d.trays, user)
 			}
 		}
 	})
 }
 
-// Stop implements connect.Connection. It discards pages that were not submitted.
+// Stop implements connect.Connection. It discards pages that were not submitted; their users see a warning after the restart.
 func (d *scanService) Stop() {
 	d.work.Stop()
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for _, t := range d.trays {
-		t.clear()
+		t.abandon()
 	}
 	clear(d.trays)
 	d.Connection.Stop()
@@ -88,9 +88,32 @@ func (d *scanService) trayFor(user string) *tray {
 	t := d.trays[user]
 	if t == nil {
 		t = &tray{used: time.Now(), lastOptions: scanOptions{DPI: 300, Colour: true}}
+		t.lost, t.store = d.loadPageCount(user), func(count int) { d.storePageCount(user, count) }
 		d.trays[user] = t
 	}
 	return t
+}
+
+// loadPageCount returns the number of unsubmitted pages that was last stored for a user.
+func (d *scanService) loadPageCount(user string) int {
+	values, err := d.site.Local(kindName).Get(user)
+	if err != nil {
+		d.site.Logger.Warn("cannot check whether scanned pages were lost", "error", err)
+		return 0
+	}
+	count, _ := strconv.Atoi(string(values[0])) // 0 if nothing is stored
+	return count
+}
+
+// storePageCount stores the number of a user's unsubmitted pages, which outlasts the pages themselves.
+func (d *scanService) storePageCount(user string, count int) {
+	var value []byte
+	if count > 0 {
+		value = []byte(strconv.Itoa(count))
+	}
+	if err := d.site.Local(kindName).Put(map[string][]byte{user: value}); err != nil {
+		d.site.Logger.Warn("cannot store the number of scanned pages; a restart would lose them without a warning", "error", err)
+	}
 }
 
 // cachedProbe returns the cached capabilities of the scanner s, whose configured name is name. It never blocks: if

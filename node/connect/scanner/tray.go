@@ -30,6 +30,20 @@ type tray struct {
 	interrupted bool               // the last pass ended early; the next one continues the stack
 	lastErr     error              // why the last pass ended early
 	sent        doc.Receipt        // receipt of the last submission
+
+	lost  int             // pages that were discarded by a restart or by expiry, until the user has dismissed that
+	store func(count int) // persists how many pages the user would miss after a restart
+}
+
+// persistCount stores the number of pages in the tray, and of those that it has lost. The caller must hold t.mu.
+func (t *tray) persistCount() { t.store(t.lost + len(t.pages)) }
+
+// dismissLoss ends the warning about lost pages.
+func (t *tray) dismissLoss() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.lost = 0
+	t.persistCount()
 }
 
 // scanPass specifies where the pages from one run of the scanner are inserted among the pages that the user has
@@ -115,12 +129,19 @@ func (t *tray) insertPage(s *scannedPage, o scanOptions, p *scanPass) {
 		at = t.indexOf(t.fronts[max(0, len(t.fronts)-t.backs)]) + 1
 	case p.after != "":
 		at = t.indexOf(p.after) + 1
+		if front := slices.Index(t.fronts, p.after); front >= 0 && t.awaitsBack(front) && o.From != sourceDuplex {
+			t.fronts = slices.Insert(t.fronts, front+1, s.ID) // a missed sheet, whose back comes with the others
+		}
 		p.after = s.ID
 	case o.From == sourceFeeder:
 		t.fronts = append(t.fronts, s.ID)
 	}
 	t.pages = slices.Insert(t.pages, at, s)
+	t.persistCount()
 }
+
+// awaitsBack reports whether the back of t.fronts[i] has not been received. The caller must hold t.mu.
+func (t *tray) awaitsBack(i int) bool { return i < len(t.fronts)-t.backs }
 
 // indexOf returns the index of the page with the given ID, or -1. The caller must hold t.mu.
 func (t *tray) indexOf(id string) int {
@@ -163,8 +184,17 @@ func (t *tray) editPage(id, action string) error {
 	case action == "remove":
 		t.pages[n].discard()
 		t.pages = slices.Delete(t.pages, n, n+1)
-		t.fronts = slices.DeleteFunc(t.fronts, func(f string) bool { return f == id })
+		if front := slices.Index(t.fronts, id); front >= 0 {
+			if !t.awaitsBack(front) {
+				t.backs--
+			}
+			t.fronts = slices.Delete(t.fronts, front, front+1)
+		}
+		t.persistCount()
 	case n > 0:
+		if front := slices.Index(t.fronts, id); front > 0 && t.fronts[front-1] == t.pages[n-1].ID && t.awaitsBack(front) {
+			t.fronts[front-1], t.fronts[front] = t.fronts[front], t.fronts[front-1]
+		}
 		t.pages[n-1], t.pages[n] = t.pages[n], t.pages[n-1]
 	}
 	return nil
@@ -199,7 +229,8 @@ func (t *tray) finishSubmit(pages []*scannedPage, receipt doc.Receipt, err error
 		s.discard()
 	}
 	t.preview.discard()
-	t.preview, t.fronts, t.backs, t.sent = nil, nil, 0, receipt
+	t.preview, t.fronts, t.backs, t.sent, t.lost = nil, nil, 0, receipt, 0
+	t.persistCount()
 }
 
 // cancelScan cancels a running scan. Pages already received are kept.
@@ -211,8 +242,15 @@ func (t *tray) cancelScan() {
 	}
 }
 
-// clear cancels a running scan and discards all pages and the preview.
+// clear discards all pages at the user's request.
 func (t *tray) clear() {
+	t.abandon()
+	t.dismissLoss()
+}
+
+// abandon cancels a running scan and discards all pages and the preview. Their stored count remains, so that the user's
+// next tray reports the loss.
+func (t *tray) abandon() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.stop != nil {
