@@ -30,12 +30,8 @@ type SubmitOptions struct {
 	Progress func(sent, size int64)
 }
 
-// Submit delivers one file: size bytes of r, or all of it when size is -1. It
-// answers when the node has made the file durable. A file that can be read again
-// (an io.ReaderAt that is an io.Seeker, such as an *os.File) is sent to another
-// member when one fails: the same bytes are the same document, so that it is
-// there once, however often it was sent.
-func (c *Client) Submit(ctx context.Context, name string, r io.Reader, size int64, o SubmitOptions) (doc.Receipt, error) {
+// query returns the options as the parameters of an upload.
+func (o SubmitOptions) query() url.Values {
 	q := url.Values{}
 	if o.Type != "" {
 		q.Set("type", o.Type)
@@ -52,8 +48,17 @@ func (c *Client) Submit(ctx context.Context, name string, r io.Reader, size int6
 	if o.Metadata != "" {
 		q.Set("metadata", string(o.Metadata))
 	}
+	return q
+}
+
+// Submit delivers one file: size bytes of r, or all of it when size is -1. It
+// answers when the node has made the file durable. A file that can be read again
+// (an io.ReaderAt that is an io.Seeker, such as an *os.File) is sent to another
+// member when one fails: the same bytes are the same document, so that it is
+// there once, however often it was sent.
+func (c *Client) Submit(ctx context.Context, name string, r io.Reader, size int64, o SubmitOptions) (doc.Receipt, error) {
 	req := request{
-		method: http.MethodPut, path: documents + "/" + segment(label(name)), query: q, size: size, media: "application/octet-stream", again: true,
+		method: http.MethodPut, path: documents + "/" + segment(label(name)), query: o.query(), size: size, media: "application/octet-stream", again: true,
 	}
 	req.body, req.once = beginnings(r, size)
 	if o.Progress != nil {

@@ -127,6 +127,8 @@ type Input struct {
 	AllText bool
 	// Whole keeps a file of several documents in one piece.
 	Whole bool
+	// Join is set if the file is the archive of a joined upload. Its only part is then a PDF of the pages of its files.
+	Join doc.JoinOrder
 	// Cut is how a person cut the file into documents: nobody looks for others. Pages that are
 	// in none of them are left out. nil: the pages say it.
 	Cut []doc.SplitDocument

@@ -53,7 +53,7 @@ func (in Input) forReading() read.Input {
 		Input: decode.Input{Name: in.Name, R: in.R, Size: in.Size, Password: in.Password, RefuseText: in.RefuseText, AllText: in.AllText},
 		// Without types, only the words are requested. Another type than the invoice may read any XML as text.
 		ExpectsInvoice: len(in.Types) > 0 && (in.Type == "" || in.Type == types.Invoice),
-		PictureOnly:    in.PictureOnly, Whole: in.Whole, Parallel: in.Parallel, Spare: in.Spare,
+		PictureOnly:    in.PictureOnly, Whole: in.Whole, Join: in.Join, Parallel: in.Parallel, Spare: in.Spare,
 		Reading: in.Reading, Regions: in.Regions, Progress: in.Progress,
 	}
 	if in.Share != nil {

@@ -239,6 +239,8 @@ func (in *Intake) checkDelivery(d doc.Delivery) (doc.Delivery, error) {
 		return d, doc.Errorf(doc.Invalid, "unknown priority %q: use one of %v", d.Priority, doc.Priorities)
 	case d.Split != "" && d.Split != doc.SplitNever:
 		return d, doc.Errorf(doc.Invalid, "split %q: use %q, or omit it", d.Split, doc.SplitNever)
+	case d.Join != "" && !slices.Contains(doc.JoinOrders, d.Join):
+		return d, doc.Errorf(doc.Invalid, "unknown order %q: use one of %v", d.Join, doc.JoinOrders)
 	case d.Parent != "" && !d.Parent.Valid():
 		return d, doc.Errorf(doc.Invalid, "not a document ID: %q", d.Parent)
 	case d.Type != "" && in.cfg.KnownType != nil && !in.cfg.KnownType(d.Type):

@@ -32,6 +32,7 @@ const (
 	skillAccessScope = "sight"                // enforces users' access scopes
 	skillSecurity    = "security-policy"      // enforces the security policy and suspensions, and fetches rotated keys ahead
 	skillModelRoutes = "model-routes"         // follows routes of language models, and rules for single models
+	skillJoinUploads = "joined-uploads"       // makes one document of the files of a joined upload
 	skillCompressed  = "compressed-revisions" // reads compressed revisions in the log and the archive
 )
 
@@ -57,6 +58,15 @@ func (m *Members) NodesWithoutAccessScopes() []string { return m.nodesLacking(sk
 
 // NodesWithoutModelRoutes returns the sorted names of the other nodes whose version ignores routes of language models.
 func (m *Members) NodesWithoutModelRoutes() []string { return m.nodesLacking(skillModelRoutes) }
+
+// RequireJoinedUploads returns Invalid while a node's version would make a document of each file of a joined upload. It
+// needs no quorum. The error is not a Conflict, which for an upload means that the document was erased.
+func (m *Members) RequireJoinedUploads() error {
+	if names := m.nodesLacking(skillJoinUploads); len(names) > 0 {
+		return doc.Errorf(doc.Invalid, "joining files needs version 0.15.0 on all nodes: upgrade or remove %s first", strings.Join(names, ", "))
+	}
+	return nil
+}
 
 // RequireSecurityFeatures returns Conflict while a node's version lacks the security policy, suspensions and key rotation.
 func (m *Members) RequireSecurityFeatures() error {
@@ -115,7 +125,7 @@ func ControlConfig(cfg Config) (cluster.Config, error) {
 	control := cluster.Config{
 		Dir: filepath.Join(cfg.Dir, controlDir), NodeID: cfg.Node, ClusterID: cfg.Cluster, Name: cfg.Address.DisplayName(),
 		Listen: peer, Advertise: cfg.Address.Advertise, Route: route, Version: cfg.Version, Levels: Levels,
-		Skills:  []string{skillOCR, skillRenew, skillAccessScope, skillSecurity, skillCompressed, skillModelRoutes},
+		Skills:  []string{skillOCR, skillRenew, skillAccessScope, skillSecurity, skillCompressed, skillModelRoutes, skillJoinUploads},
 		Workers: cfg.Workers, Logger: cfg.Logger.With("component", "control"),
 		CheckJoin: cfg.CheckJoin,
 	}

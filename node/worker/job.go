@@ -229,7 +229,7 @@ func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, out extract.Ou
 	for _, part := range out.Parts {
 		receipt, err := w.submitPart(ctx, part, doc.Delivery{
 			Name: part.Name, Channel: channel, Sender: rec.Sender, Type: cmp.Or(part.Type, rec.Type),
-			Priority: rec.Priority, Parent: rec.ID, Traceparent: rec.Traceparent, Reference: rec.Reference, Metadata: rec.Metadata,
+			Split: splittingOfParts(rec), Priority: rec.Priority, Parent: rec.ID, Traceparent: rec.Traceparent, Reference: rec.Reference, Metadata: rec.Metadata,
 		})
 		if code := doc.CodeOf(err); code == doc.Full || code == doc.Unavailable {
 			w.log.Warn("cannot store the document's parts; will retry", "id", rec.ID, "error", err)

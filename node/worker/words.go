@@ -221,6 +221,7 @@ func (w *Worker) extractionInput(ctx context.Context, r doc.Record) (in extract.
 	if in, done, err = w.openInput(ctx, r); err == nil {
 		in.Question = extract.Question{Type: r.Type, Types: types, Knowledge: extract.Known(known), Site: w.cfg.Books.MasterData()}
 		in.KeptWhole = r.Split == doc.SplitNever && r.Channel != fromBatch
+		in.Join = r.Join
 	}
 	return in, done, err
 }

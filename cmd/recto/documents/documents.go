@@ -6,8 +6,9 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"text/tabwriter"
 	"time"
 
@@ -23,11 +24,13 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 	var o client.SubmitOptions
 	var wait, asJSON, short bool
 	var priority, split, stdinName string
+	var join doc.JoinOrder
 	connect, paths, err := s.ParseRemote(args, 1, -1, func(fs *flag.FlagSet) {
 		defineReferenceFlags(fs, &o)
 		fs.StringVar(&o.Type, "type", "", "document type (default: detected)")
 		fs.StringVar(&priority, "priority", "", "processing priority: hi, norm or batch")
 		fs.StringVar(&split, "split", "", "set to never to keep a file that contains several documents in one piece")
+		fs.StringVar((*string)(&join), "join", "", joinUsage)
 		fs.StringVar(&stdinName, "name", "stdin", "file name of the document that is read from standard input (-)")
 		fs.BoolVar(&wait, "wait", false, "wait until the documents are processed, print their fields, and exit with code 1 if a document fails; without this flag, code 0 only means that the files were stored")
 		fs.BoolVar(&asJSON, "json", false, "print one JSON object per line")
@@ -39,8 +42,14 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 	if short && !wait {
 		return s.UsageError("--short needs --wait: add --wait, or remove --short")
 	}
-	files, failed := findUploads(paths, s.Err)
-	if len(files) == 0 {
+	if join != "" && !slices.Contains(doc.JoinOrders, join) {
+		return s.UsageError("--join needs the order of the pages: use --join append, interleave or interleave_reversed")
+	}
+	uploads, failed := groupUploads(s, paths, join)
+	if join != "" && failed > 0 {
+		return errors.New("nothing was uploaded, because the document would be incomplete")
+	}
+	if len(uploads) == 0 {
 		return errors.New("there is no file to upload: name a file, a folder that contains files, or - for standard input")
 	}
 	c, err := connect()
@@ -51,17 +60,17 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 	o.Priority, o.Split = doc.Priority(priority), doc.Splitting(split)
 	p := cli.NewProgressBar(s.Err)
 	defer p.Done()
-	receipts := make([]doc.Receipt, 0, len(files))
-	for i, f := range files {
-		p.Show("sending "+filepath.Base(f), i+1, len(files))
-		r, err := submitFile(ctx, s, c, f, stdinName, o)
+	receipts := make([]doc.Receipt, 0, len(uploads))
+	for i, files := range uploads {
+		p.Show("sending "+filepath.Base(files[0]), i+1, len(uploads))
+		r, err := submitUpload(ctx, s, c, files, stdinName, join, o)
 		if errors.Is(err, cli.ErrUsage) || err != nil && ctx.Err() != nil {
 			return cmp.Or(ctx.Err(), err)
 		}
 		if err != nil {
 			p.Done()
 			failed++
-			terminal.Fprintf(s.Err, "%s: %v\n", f, err)
+			terminal.Fprintf(s.Err, "%s: %v\n", strings.Join(files, ", "), err)
 			continue
 		}
 		receipts = append(receipts, r)
@@ -75,21 +84,14 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 		}
 	}
 	for i := 0; wait && i < len(receipts); i++ {
-		r := receipts[i]
-		rec, err := c.Wait(ctx, r.ID, func(e doc.Event) {
-			stage, done, total := progressOf(e)
-			p.Show(r.Name+" "+stage, done, total)
-		})
-		if p.Done(); err == nil {
-			err = printSubmitted(ctx, s, c, r, rec, asJSON, short)
-		}
+		rec, err := awaitUpload(ctx, s, c, p, receipts[i], asJSON, short)
 		if err != nil {
 			return err
 		}
 		if rec.State == doc.StateFailed || rec.State == doc.StateHeld && !rec.Reason.Answering() {
 			failed++
 		}
-		warnIgnoredType(s, r, rec, o.Type)
+		warnIgnoredType(s, receipts[i], rec, o.Type)
 	}
 	if failed > 0 {
 		return errors.New(cli.Plural(failed, "file") + " could not be uploaded or processed")
@@ -100,17 +102,24 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 // warnIgnoredType prints a warning if the upload r asked for another type than its existing document rec has.
 func warnIgnoredType(s cli.Session, r doc.Receipt, rec doc.Record, requested string) {
 	if r.Duplicate && requested != "" && rec.Result != nil && rec.Result.Type != requested {
-		_, _ = terminal.Fprintf(s.Err, "%s was uploaded before, as type %s. To process it as %s, run: recto review --type %[3]s %[4]s\n", r.Name, rec.Result.Type, requested, r.ID)
+		_, _ = terminal.Fprintf(s.Err, "%s was uploaded before, as type %s. To process it as %s, run: recto review --type %[3]s %[4]s\n", r.Name, rec.Result.Type, requested, rec.ID)
 	}
 }
 
-// printSubmitted prints rec, the processed document of the upload r.
-func printSubmitted(ctx context.Context, s cli.Session, c *client.Client, r doc.Receipt, rec doc.Record, asJSON, short bool) error {
-	if short {
-		return printShort(ctx, s, c, r.ID, r.Duplicate)
+// awaitUpload waits until the upload r is processed, and prints and returns its document.
+func awaitUpload(ctx context.Context, s cli.Session, c *client.Client, p *cli.Bar, r doc.Receipt, asJSON, short bool) (doc.Record, error) {
+	rec, err := c.WaitJoined(ctx, r.ID, func(e doc.Event) {
+		stage, done, total := progressOf(e)
+		p.Show(r.Name+" "+stage, done, total)
+	})
+	if p.Done(); err != nil {
+		return rec, err
 	}
-	rec.Duplicate = r.Duplicate
-	return printRecord(s, rec, asJSON)
+	rec.Duplicate = r.Duplicate || rec.ID != r.ID && rec.Parent != r.ID // the pages of a joined upload came under other names
+	if short {
+		return rec, printShort(ctx, s, c, rec.ID, rec.Duplicate)
+	}
+	return rec, printRecord(s, rec, asJSON)
 }
 
 // printShort prints the short view of a document as JSON. isDuplicate reports that its file has just been uploaded again.
@@ -133,15 +142,7 @@ func progressOf(e doc.Event) (stage string, done, total int) {
 
 // submitFile uploads the file at path, or standard input under the name stdinName, and returns the upload receipt.
 func submitFile(ctx context.Context, s cli.Session, c *client.Client, path, stdinName string, o client.SubmitOptions) (doc.Receipt, error) {
-	name := filepath.Base(path)
-	if path == cli.Stdio {
-		name = stdinName
-	}
-	// Standard input is read before the upload starts, because a node does not wait for a slow source such as a scanner.
-	if err := s.InputPath(&path); err != nil {
-		return doc.Receipt{}, err
-	}
-	f, err := os.Open(path)
+	name, f, err := openUpload(s, path, stdinName)
 	if err != nil {
 		return doc.Receipt{}, err
 	}

@@ -34,6 +34,9 @@ type Summary struct {
 
 // File reads the pages of a file and its e-invoice data. Errors are *doc.Error with a Detail, or the cause of ctx.
 func (r *Reader) File(ctx context.Context, in Input, sw *stopwatch.Stopwatch) (File, error) {
+	if in.Join != "" {
+		return r.joinFiles(ctx, in, sw)
+	}
 	stop := sw.Stage("open")
 	f, err := r.Open(ctx, in)
 	stop()

@@ -24,11 +24,16 @@ func (r *Reader) OpenSource(ctx context.Context, in Input) (Source, error) {
 	if err != nil {
 		return Source{}, err
 	}
+	return sourceOf(in, f), f.Close()
+}
+
+// sourceOf returns the source in, which is open as f.
+func sourceOf(in Input, f *decode.File) Source {
 	out := File{Summary: Summary{PageCount: f.NumPages, Warnings: slices.Clone(f.WarningDetails)}, Kind: f.Kind, Parts: f.Parts}
 	if in.Reading != nil {
 		out.Reading = *in.Reading
 	}
-	return Source{in.Input, out}, f.Close()
+	return Source{in.Input, out}
 }
 
 // PagesAsPart returns the given pages, in that order, as one PDF; see [decode.Assemble]. The part has a Reading if the

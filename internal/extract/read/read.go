@@ -44,6 +44,7 @@ type Input struct {
 
 	PictureOnly bool
 	Whole       bool
+	Join        doc.JoinOrder
 	Parallel    int
 	Spare       func() (done func(), ok bool)
 	Share       func(pages int) []Helper

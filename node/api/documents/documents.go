@@ -30,6 +30,7 @@ func (s *server) documentRoutes() []api.Route {
 		{Name: "type", About: "Document type. Default: detected.", Schema: openapi.PathSchema("type")},
 		{Name: "priority", About: "Processing priority: hi (someone is waiting), norm or batch. Default: norm.", Schema: openapi.PrioritySchema()},
 		{Name: "split", About: "The value never keeps a file with several documents in one piece.", Schema: openapi.SplitSchema()},
+		{Name: "join", About: openapi.JoinDescription, Schema: openapi.JoinSchema()},
 		{Name: "reference", About: "Your own identifier for the document, such as an order number.", Schema: openapi.ReferenceSchema()},
 		{Name: "metadata", About: openapi.MetadataDescription, Schema: openapi3.NewStringSchema()},
 		waitParameter("How long to wait for the result, such as 30s or 2m, at most 5m. If processing takes longer, the response is 202 " +
@@ -134,6 +135,7 @@ type Standing struct {
 	Revision uint64     `json:"revision"`
 	State    doc.State  `json:"state"`
 	Reason   *doc.Error `json:"reason,omitempty"` // why it is held or failed
+	Joined   doc.ID     `json:"joined,omitempty"` // the document that was made from a joined upload
 }
 
 // standing responds with the processing state of the document in the URL path, as JSON. The caller needs no read
@@ -144,7 +146,7 @@ func (s *server) standing(c *api.Request) error {
 	if err != nil {
 		return err
 	}
-	return c.JSON(Standing{ID: rec.ID, Revision: rec.Revision, State: rec.State, Reason: rec.Reason})
+	return c.JSON(Standing{ID: rec.ID, Revision: rec.Revision, State: rec.State, Reason: rec.Reason, Joined: joinedDocument(rec)})
 }
 
 // revisions responds with all revisions of the document in the URL path, as JSON.

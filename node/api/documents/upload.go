@@ -35,7 +35,7 @@ func (s *server) delivery(c *api.Request) (d doc.Delivery, err error) {
 		Type: c.Query("type"), Priority: doc.Priority(cmp.Or(c.Query("priority"), string(doc.Normal))), Split: doc.Splitting(c.Query("split")),
 	}
 	d.Traceparent = telemetry.Traceparent(c.Context())
-	d.Reference = c.Query("reference")
+	d.Reference, d.Join = c.Query("reference"), doc.JoinOrder(c.Query("join"))
 	d.Metadata, err = doc.ParseMetadata(c.Query("metadata"))
 	return d, err
 }
@@ -61,7 +61,12 @@ func (s *server) put(c *api.Request) error {
 		return err
 	}
 	d.Name = api.CleanFileName(name)
-	r, err := s.submit(c, c.Body(), d)
+	var r doc.Receipt
+	if d.Join != "" {
+		r, err = s.submitJoined(c, d, c.Body(), noMoreFiles)
+	} else {
+		r, err = s.submit(c, c.Body(), d)
+	}
 	if err != nil {
 		return err
 	}
@@ -111,12 +116,15 @@ func (s *server) receive(c *api.Request) ([]doc.Receipt, error) {
 	}
 	form := &form{reader: multipart.NewReader(c.Body(), params["boundary"]), delivery: delivery, s: s}
 	for {
-		part, err := form.reader.NextRawPart()
-		if errors.Is(err, io.EOF) && !c.BodyTruncated() {
+		part, err := form.nextPart(c)
+		if err != nil {
+			return nil, err
+		}
+		if part == nil {
 			break
 		}
-		if err != nil {
-			return nil, c.UploadError(err)
+		if form.delivery.Join != "" && part.FileName() != "" {
+			return form.takeJoined(c, part)
 		}
 		if err := form.take(c, part); err != nil {
 			return nil, err
@@ -134,6 +142,19 @@ type form struct {
 	reader   *multipart.Reader
 	delivery doc.Delivery
 	receipts []doc.Receipt
+}
+
+// nextPart returns the next field or file of the form, or nil after the last one.
+func (f *form) nextPart(c *api.Request) (*multipart.Part, error) {
+	part, err := f.reader.NextRawPart()
+	// A form that lacks its closing boundary yields an error that wraps io.EOF. Only a joined upload can then lose a part.
+	if (err == io.EOF || errors.Is(err, io.EOF) && f.delivery.Join == "") && !c.BodyTruncated() {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, c.UploadError(err)
+	}
+	return part, nil
 }
 
 func (f *form) take(c *api.Request, part *multipart.Part) error {
@@ -172,15 +193,17 @@ func (f *form) field(c *api.Request, part *multipart.Part) error {
 		f.delivery.Priority = doc.Priority(value)
 	case name == "split" && doc.Splitting(value) == doc.SplitNever:
 		f.delivery.Split = doc.SplitNever
+	case name == "join" && slices.Contains(doc.JoinOrders, doc.JoinOrder(value)):
+		f.delivery.Join = doc.JoinOrder(value)
 	case name == "reference":
 		f.delivery.Reference = value
 	case name == "metadata":
 		f.delivery.Metadata, err = doc.ParseMetadata(value)
 		return err
-	case name == "type", name == "priority", name == "split":
+	case name == "type", name == "priority", name == "split", name == "join":
 		return doc.Errorf(doc.Invalid, "form field %s: invalid value %q", name, value)
 	default:
-		return doc.Errorf(doc.Invalid, "unknown form field %q: use type, priority, split, reference, metadata, and files", name)
+		return doc.Errorf(doc.Invalid, "unknown form field %q: use type, priority, split, join, reference, metadata, and files", name)
 	}
 	return nil
 }
@@ -259,11 +282,10 @@ func (s *server) await(c *api.Request, receipts []doc.Receipt, d time.Duration) 
 	defer cancel()
 	out := make([]doc.Record, 0, len(receipts))
 	for _, r := range receipts {
-		rec, err := s.ports.Events.Wait(ctx, r.ID)
+		rec, err := s.awaitUpload(ctx, r)
 		if err != nil || !rec.IsProcessed() {
 			return nil, false
 		}
-		rec.Duplicate = r.Duplicate
 		out = append(out, rec)
 	}
 	return out, true

@@ -257,6 +257,7 @@ func uploadFormSchema() (*openapi3.Schema, error) {
 		Type      *openapi3.Schema `json:"type"`
 		Priority  *openapi3.Schema `json:"priority"`
 		Split     *openapi3.Schema `json:"split"`
+		Join      *openapi3.Schema `json:"join"`
 		Reference *openapi3.Schema `json:"reference"`
 		Metadata  *openapi3.Schema `json:"metadata"`
 		File      *openapi3.Schema `json:"file"`
@@ -264,6 +265,7 @@ func uploadFormSchema() (*openapi3.Schema, error) {
 		described(openapi3.NewStringSchema(), "Document type. Overrides the query parameter."),
 		described(PrioritySchema(), "Processing priority. Overrides the query parameter."),
 		described(SplitSchema(), "The value never keeps a file with several documents in one piece."),
+		described(JoinSchema(), JoinDescription+" Overrides the query parameter."),
 		described(ReferenceSchema(), "Your own identifier for all the files. Overrides the query parameter."),
 		described(openapi3.NewStringSchema(), MetadataDescription+" Overrides the query parameter."),
 		described(files, "The files, one part each."),
@@ -280,6 +282,16 @@ const MetadataDescription = `Your own keys and values, as a JSON object of strin
 // ReferenceSchema returns the schema of the caller's reference of an upload.
 func ReferenceSchema() *openapi3.Schema {
 	return openapi3.NewStringSchema().WithMaxLength(doc.MaxReferenceLength)
+}
+
+// JoinDescription describes an upload's join option.
+const JoinDescription = "Makes one document of all files, or of the files in one ZIP file, sorted by name. The value append keeps their order. " +
+	"The values interleave and interleave_reversed take the fronts and then the backs; with the latter, the last back comes first. " +
+	"The receipt is that of an archive of the files, whose only child is the document. With wait, the response is that document."
+
+// JoinSchema returns the schema of an upload's join option.
+func JoinSchema() *openapi3.Schema {
+	return openapi3.NewStringSchema().WithEnum(Enum(doc.JoinOrders)...)
 }
 
 // SplitSchema returns the schema of an upload's split option.

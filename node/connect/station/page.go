@@ -59,6 +59,9 @@ type pageView struct {
 // the device.
 type todayView struct {
 	ui.Frame
+	// IsDevice reports that the user has signed in as the device, so that files uploaded here appear among its scans.
+	IsDevice bool
+
 	Error       string
 	Key, Device string      // the station that is shown
 	Devices     []ui.Option // selectable stations; a signed-in device sees only itself
@@ -142,6 +145,7 @@ func (s *Stations) renderToday(r *api.Request, keyID, errMsg string) error {
 		return err
 	}
 	if principal := r.Principal(); principal.Role == auth.Station {
+		v.IsDevice = true
 		all = slices.DeleteFunc(all, func(x auth.StationView) bool { return x.Key != principal.ID })
 	}
 	chosen := max(0, slices.IndexFunc(all, func(x auth.StationView) bool { return x.Key == keyID }))

@@ -3,6 +3,7 @@
 // answer. What is not read yet stays in the tray on the next page, too.
 import { onEvent, progressText } from './live.js';
 import { stateText, text } from './texts.js';
+import { collect, startJoin } from './upload-join.js';
 
 const settled = ['review', 'done', 'held', 'failed', 'erased'];
 const read = ['review', 'done'];
@@ -53,14 +54,30 @@ function sum() {
  */
 export function add(files, type) {
   if (files.length) fold(false);
-  const uploads = files.map((file) => new Promise((resolve) => {
-    const item = line(file.name);
-    show(item, 'upload', text('js.waiting'));
-    waiting.push({ file, type, item, done: () => resolve(!['upload', 'failed'].includes(item.dataset.state)) });
-  }));
-  next();
-  return Promise.all(uploads);
+  return Promise.all(files.map((file) => enqueue(file.name, file, type)));
 }
+
+// addJoined uploads files as one document, and resolves to whether the node has accepted them.
+function addJoined(files, order) {
+  const form = new FormData();
+  form.append('join', order);
+  for (const file of files) form.append('file', file, file.name || 'document');
+  fold(false);
+  return enqueue(files.length > 1 ? text('js.join_name', files[0].name, files.length) : files[0].name, form, chosenType());
+}
+
+// enqueue uploads body, a file or the form of a joined upload, and resolves to whether the node has accepted it.
+function enqueue(name, body, type) {
+  return new Promise((resolve) => {
+    const item = line(name);
+    show(item, 'upload', text('js.waiting'));
+    waiting.push({ name, body, type, item, done: () => resolve(!['upload', 'failed'].includes(item.dataset.state)) });
+    next();
+  });
+}
+
+// receive uploads the files that the user has chosen or dropped, unless they are collected for one document.
+function receive(files, type) { if (!collect(files)) add(files, type); }
 
 function next() {
   while (sending < atOnce && waiting.length) {
@@ -70,15 +87,18 @@ function next() {
   }
 }
 
-// send delivers one file. XMLHttpRequest, because fetch does not tell how much
+// send delivers one upload. XMLHttpRequest, because fetch does not tell how much
 // of a body has been sent.
-function send({ file, type, item }) {
+function send({ name, body, type, item }) {
   const bar = item.querySelector('progress');
   return new Promise((resolve) => {
     const request = new XMLHttpRequest();
     const query = type ? `?type=${encodeURIComponent(type)}` : '';
-    request.open('PUT', `/api/v1/documents/${encodeURIComponent(file.name || 'document')}${query}`);
-    request.setRequestHeader('Content-Type', 'application/octet-stream');
+    if (body instanceof FormData) request.open('POST', `/api/v1/documents${query}`);
+    else {
+      request.open('PUT', `/api/v1/documents/${encodeURIComponent(name || 'document')}${query}`);
+      request.setRequestHeader('Content-Type', 'application/octet-stream');
+    }
     request.responseType = 'json';
     request.upload.onprogress = (e) => {
       if (!e.lengthComputable) return;
@@ -87,13 +107,14 @@ function send({ file, type, item }) {
       show(item, 'upload', `${done} %`, text('js.uploading'));
     };
     request.onload = () => {
-      if (request.status < 300 && request.response?.id) arrived(item, file.name, request.response);
+      const receipt = [request.response].flat()[0];
+      if (request.status < 300 && receipt?.id) arrived(item, name, receipt);
       else if (request.status === 401) location.reload();
       else show(item, 'failed', text('js.failed'), request.response?.error?.message ?? text('js.network'));
     };
     request.onerror = () => show(item, 'failed', text('js.failed'), text('js.network'));
     request.onloadend = resolve;
-    request.send(file);
+    request.send(body);
   });
 }
 
@@ -130,12 +151,25 @@ async function look(id) {
   if (answer.status === 404) { drop(id); return; }
   if (!answer.ok) return;
   const now = await answer.json();
+  if (now.joined) { followJoined(id, now.joined); return; }
   for (const item of items.get(id) ?? []) {
     if (Number(item.dataset.revision ?? 0) > now.revision) continue;
     item.dataset.revision = now.revision;
     show(item, now.state, stateText(now.state), now.reason?.message ?? item.dataset.note ?? '');
   }
   if (hears() && read.includes(now.state)) forget(id); // the lists have it: the next page need not tell
+}
+
+// followJoined moves the lines of a joined upload to the document that was made from its files.
+function followJoined(upload, id) {
+  const lines = items.get(upload) ?? [];
+  items.delete(upload);
+  forget(upload);
+  for (const item of lines) {
+    delete item.dataset.revision;
+    follow(item, item.querySelector('.tray-name').textContent, id);
+  }
+  if (lines.length) look(id);
 }
 
 // askOn looks again and again at what is under way, where no events come.
@@ -217,7 +251,7 @@ function listenForDrops() {
       own.requestSubmit();
       return;
     }
-    add([...e.dataTransfer.files], chosenType());
+    receive([...e.dataTransfer.files], chosenType());
   });
 }
 
@@ -226,7 +260,7 @@ export function startUpload() {
   if (!tray) return;
   const picker = document.querySelector('input[data-files]');
   let pickedType = ''; // of the button that opened the picker
-  const take = (input, type) => { add([...input.files], type || chosenType()); input.value = ''; };
+  const take = (input, type) => { receive([...input.files], type || chosenType()); input.value = ''; };
   picker.addEventListener('change', () => take(picker, pickedType));
   document.addEventListener('change', (e) => { if (e.target.matches('[data-drop-files]')) take(e.target); });
   document.addEventListener('click', (e) => {
@@ -237,6 +271,7 @@ export function startUpload() {
   });
   addEventListener('beforeunload', (e) => { if (sending) { e.preventDefault(); e.returnValue = text('js.leave'); } });
   onEvent(hear);
+  startJoin(addJoined);
   listenForDrops();
   recall();
 }

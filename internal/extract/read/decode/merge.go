@@ -11,12 +11,6 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// FileCopier is a PDFDocument that can write itself unencrypted, in the syntax that package pdffile reads.
-// A copy of more than limit bytes is an error.
-type FileCopier interface {
-	Copy(ctx context.Context, limit int) ([]byte, error)
-}
-
 // merger makes one PDF from the pages of several files.
 type merger struct {
 	out     *pdffile.Merger
@@ -69,11 +63,12 @@ func CannotJoin(name string, err error) error {
 	if !ok {
 		return fmt.Errorf("join %s: %w", name, err)
 	}
-	out := &doc.Error{Code: cause.Code, Detail: cause.Detail, Message: fmt.Sprintf("%s cannot be joined: %s", name, cause.Message), Err: cause.Err}
+	out := *cause
 	if cause.Detail == doc.DetailPassword { // a password would not help, because the result is stored unencrypted
-		out.Detail, out.Message = doc.DetailUnsupported, name+" cannot be joined: it has a password; save it without one"
+		out.Detail, out.Message = doc.DetailUnsupported, "it has a password; save it without one"
 	}
-	return out
+	out.Message = fmt.Sprintf("%s cannot be joined: %s", name, out.Message)
+	return &out
 }
 
 // checkSize returns an error if the result has become too large.
@@ -107,10 +102,7 @@ func (m *merger) addPDF(in Input, s selection) error {
 // parsePDF returns a copy of d, and the indices that the pages with the given numbers have in it. The copy is of the whole
 // file, because only that has the form fields and layers.
 func (m *merger) parsePDF(ctx context.Context, d PDFDocument, numbers []int) (*pdffile.File, []int, error) {
-	copier, ok := d.(interface {
-		FileCopier
-		PageCopier
-	})
+	copier, ok := d.(CopyablePDF)
 	if !ok {
 		return nil, nil, doc.Errorf(doc.Unavailable, "this PDF engine cannot extract pages from a file")
 	}

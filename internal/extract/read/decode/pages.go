@@ -77,12 +77,10 @@ func PagesOf(in Input, kind Kind, limits Limits, engine PDF, name string, pages 
 func Assemble(sources []Source, pages []SourcePage, limits Limits, engine PDF, name string) Part {
 	limits = limits.withDefaults()
 	return Part{Name: name, Kind: KindPDF, open: func() (io.ReadCloser, error) {
-		switch {
-		case len(pages) == 0:
-			return nil, noPages()
-		case len(pages) > limits.MaxPages:
-			return nil, tooManyPages(len(pages), limits.MaxPages)
-		case slices.ContainsFunc(pages, func(p SourcePage) bool { return p.Source < 0 || p.Source >= len(sources) }):
+		if err := limits.CheckPageCount(len(pages)); err != nil {
+			return nil, err
+		}
+		if slices.ContainsFunc(pages, func(p SourcePage) bool { return p.Source < 0 || p.Source >= len(sources) }) {
 			return nil, doc.Errorf(doc.Invalid, "a page belongs to none of the %d files", len(sources))
 		}
 		if source, numbers, ok := OnlySource(pages); ok {
@@ -94,6 +92,17 @@ func Assemble(sources []Source, pages []SourcePage, limits Limits, engine PDF, n
 		}
 		return io.NopCloser(bytes.NewReader(b)), nil
 	}}
+}
+
+// CheckPageCount returns an error if a document of count pages is empty or exceeds MaxPages.
+func (l Limits) CheckPageCount(count int) error {
+	if count == 0 {
+		return noPages()
+	}
+	if limit := l.withDefaults().MaxPages; count > limit {
+		return tooManyPages(count, limit)
+	}
+	return nil
 }
 
 // extractPages returns a PDF of some pages of one file.

@@ -541,6 +541,7 @@ schemas:
       revision: Number of the latest revision.
       state: Processing state.
       reason: Why the document is held or failed.
+      joined: ID of the document that was made from the files of this joined upload.
   documents.RetryRequest:
     description: Options for reprocessing a document.
     properties:
