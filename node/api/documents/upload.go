@@ -114,7 +114,8 @@ func (s *server) receive(c *api.Request) ([]doc.Receipt, error) {
 	if err != nil {
 		return nil, err
 	}
-	form := &form{reader: multipart.NewReader(c.Body(), params["boundary"]), delivery: delivery, s: s}
+	body := &formBody{src: c.Body(), closing: []byte("\n--" + params["boundary"] + "--")}
+	form := &form{body: body, reader: multipart.NewReader(body, params["boundary"]), delivery: delivery, s: s}
 	for {
 		part, err := form.nextPart(c)
 		if err != nil {
@@ -139,6 +140,7 @@ func (s *server) receive(c *api.Request) ([]doc.Receipt, error) {
 // form is an upload in progress.
 type form struct {
 	s        *server
+	body     *formBody
 	reader   *multipart.Reader
 	delivery doc.Delivery
 	receipts []doc.Receipt
@@ -147,8 +149,7 @@ type form struct {
 // nextPart returns the next field or file of the form, or nil after the last one.
 func (f *form) nextPart(c *api.Request) (*multipart.Part, error) {
 	part, err := f.reader.NextRawPart()
-	// A form that lacks its closing boundary yields an error that wraps io.EOF. Only a joined upload can then lose a part.
-	if (err == io.EOF || errors.Is(err, io.EOF) && f.delivery.Join == "") && !c.BodyTruncated() {
+	if errors.Is(err, io.EOF) && !c.BodyTruncated() && (f.body.isClosed || f.delivery.Join == "") {
 		return nil, nil
 	}
 	if err != nil {

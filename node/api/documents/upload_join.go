@@ -1,6 +1,7 @@
 package documents
 
 import (
+	"bytes"
 	"context"
 	"io"
 	"mime/multipart"
@@ -28,6 +29,24 @@ func (s *server) submitJoined(c *api.Request, d doc.Delivery, first io.Reader, r
 
 // noMoreFiles is the joinzip.NextFunc of an upload of one file.
 func noMoreFiles() (string, io.Reader, error) { return "", nil, io.EOF }
+
+// formBody detects the closing boundary of a form. Package multipart also reports io.EOF for a form that ends between two
+// files, which would cost a joined document its last pages.
+type formBody struct {
+	src      io.Reader
+	closing  []byte
+	window   []byte // the end of what was read
+	isClosed bool
+}
+
+// Read implements io.Reader.
+func (b *formBody) Read(p []byte) (int, error) {
+	n, err := b.src.Read(p)
+	b.window = append(b.window, p[:n]...)
+	b.isClosed = b.isClosed || bytes.Contains(b.window, b.closing)
+	b.window = append(b.window[:0], b.window[max(0, len(b.window)-len(b.closing)):]...)
+	return n, err
+}
 
 // takeJoined reads the rest of the form, from its first file on, as one document.
 func (f *form) takeJoined(c *api.Request, first *multipart.Part) ([]doc.Receipt, error) {

@@ -29,7 +29,7 @@ func TestReader_IsDeterministic(t *testing.T) {
 	t.Parallel()
 	long := strings.Repeat("front", 2*chunkSize)
 	b, err := pack(doc.JoinAppend, io.EOF, iotest.HalfReader(strings.NewReader(long)), iotest.DataErrReader(strings.NewReader("back")))
-	if id := doc.IDFromDigest(sha256.Sum256(b)); err != nil || id != "ZIPID" {
+	if id := doc.IDFromDigest(sha256.Sum256(b)); err != nil || id != "g204wffhn110skh3h6wscgtk2a" {
 		t.Errorf("the ID is %s, %v", id, err)
 	}
 	z, err := zip.NewReader(bytes.NewReader(b), int64(len(b)))
