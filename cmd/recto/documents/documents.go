@@ -88,7 +88,7 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 		if err != nil {
 			return err
 		}
-		if rec.State == doc.StateFailed || rec.State == doc.StateHeld && !rec.Reason.Answering() {
+		if rec.State == doc.StateFailed || rec.State == doc.StateErased || rec.State == doc.StateHeld && !rec.Reason.Answering() {
 			failed++
 		}
 		warnIgnoredType(s, receipts[i], rec, o.Type)

@@ -27,7 +27,11 @@ func (r *Reader) joinFiles(ctx context.Context, in Input, sw *stopwatch.Stopwatc
 		for n := range sources[i].File.PageCount {
 			pagesOfFiles[i] = append(pagesOfFiles[i], decode.SourcePage{Source: i, Page: n + 1})
 		}
-		warnings = append(warnings, slices.DeleteFunc(slices.Clone(sources[i].File.Warnings), isMarkedInPart)...)
+		for _, w := range sources[i].File.Warnings {
+			if !isMarkedInPart(w) {
+				warnings = append(warnings, w)
+			}
+		}
 	}
 	pages, err := doc.JoinPages(in.Join, pagesOfFiles)
 	if err == nil {
