@@ -133,6 +133,8 @@ type Input struct {
 	// EarlierSplit is how the file was split automatically before, or nil. It is kept, so that reprocessing yields the same
 	// documents even if the rules have changed.
 	EarlierSplit *doc.Split
+	// Join is set if the file is the archive of a joined upload. Its only part is then a PDF of the pages of its files.
+	Join doc.JoinOrder
 	// Cut is how a person cut the file into documents: nobody looks for others. Pages that are
 	// in none of them are left out. nil: the pages say it.
 	Cut []doc.SplitDocument
