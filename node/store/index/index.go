@@ -1,7 +1,6 @@
 package index
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -40,7 +39,7 @@ var (
 	bucketMeta   = []byte(cache.MetaBucket)
 	bucketDocs   = []byte("docs")   // ID → row key, compressed record (JSON)
 	bucketRows   = []byte("rows")   // row key → row
-	bucketKids   = []byte("kids")   // parent ID, child ID → nothing
+	bucketKids   = []byte("kids")   // see referrers.go
 	bucketCounts = []byte("counts") // see counts.go
 
 	keyApplied = []byte("applied")
@@ -105,7 +104,7 @@ func (x *Index) ApplyAll(changes []Change) error {
 			last = c.Seq
 		}
 		return errors.Join(t.counts.flush(), putUint(meta, keyApplied, last), putUint(meta, keyByState, last), putUint(meta, keyBlocks, last), putUint(meta, keyHeads, last), putUint(meta, keySortKeys, last), putUint(meta, keyDuplicates, last),
-			putUint(meta, keyActivity, last))
+			putUint(meta, keyActivity, last), putUint(meta, keyReferrers, last))
 	})
 	if err != nil {
 		return fmt.Errorf("index: %w", err)
@@ -158,32 +157,6 @@ func (x *Index) Find(id doc.ID) (r doc.Record, found bool, err error) {
 	return r, found, err
 }
 
-// Children gives the documents that were found inside document id, by ID.
-func (x *Index) Children(id doc.ID) ([]doc.Summary, error) {
-	var out []doc.Summary
-	err := x.db.View(func(tx *bbolt.Tx) error {
-		docs, rows := tx.Bucket(bucketDocs), tx.Bucket(bucketRows)
-		c := tx.Bucket(bucketKids).Cursor()
-		for k, _ := c.Seek([]byte(id)); bytes.HasPrefix(k, []byte(id)); k, _ = c.Next() {
-			child := k[len(id):]
-			r, err := decodeRow(rows.Get(rowKeyOf(docs.Get(child), child)))
-			if err != nil {
-				return err
-			}
-			var s doc.Summary
-			if err := json.Unmarshal(r.summary, &s); err != nil {
-				return fmt.Errorf("%w: %w", ErrDamaged, err)
-			}
-			out = append(out, s)
-		}
-		return nil
-	})
-	if err != nil {
-		return nil, fmt.Errorf("list children: %w", err)
-	}
-	return out, nil
-}
-
 // Swept gives what SetSwept was told last, "" after a Reset: how far intake has
 // compared its records with the log.
 func (x *Index) Swept() string {
@@ -219,7 +192,7 @@ func (x *Index) Reset() error {
 		}
 		meta := tx.Bucket(bucketMeta)
 		return errors.Join(tx.DeleteBucket(bucketByState), tx.DeleteBucket(bucketBlocks), tx.DeleteBucket(bucketHeads), tx.DeleteBucket(bucketSortKeys), tx.DeleteBucket(bucketDuplicates),
-			meta.Delete(keyApplied), meta.Delete(keyActivity), meta.Delete(keySwept), x.db.prepare(tx))
+			meta.Delete(keyApplied), meta.Delete(keyActivity), meta.Delete(keyReferrers), meta.Delete(keySwept), x.db.prepare(tx))
 	})
 	if errors.Is(err, ErrDamaged) {
 		err = x.db.Recreate()
@@ -296,10 +269,7 @@ func (t *indexTx) apply(r doc.Record) error {
 		}
 		t.docs.Tx().OnCommit(requestWipe)
 	}
-	if r.Parent != "" {
-		err = errors.Join(err, t.kids.Put([]byte(r.Parent+r.ID), nil))
-	}
-	return err
+	return errors.Join(err, t.updateReferrers(old, r))
 }
 
 // getRecord reads a document's record. Its value starts with the time part of its

@@ -343,29 +343,6 @@ func TestRowSaysWhatAPersonKnowsTheDocumentBy(t *testing.T) {
 	}
 }
 
-func TestChildren(t *testing.T) {
-	t.Parallel()
-	x := openTest(t).Index()
-	parent := record(1)
-	changes := []Change{{1, parent}}
-	for n := 2; n <= 4; n++ {
-		r := record(n)
-		r.Parent = parent.ID
-		changes = append(changes, Change{uint64(n), r}, Change{uint64(n + 10), done(t, r, noon)})
-	}
-	slices.SortFunc(changes, func(a, b Change) int { return cmp.Compare(a.Seq, b.Seq) })
-	if err := x.ApplyAll(changes); err != nil {
-		t.Fatal(err)
-	}
-	kids, err := x.Children(parent.ID)
-	if err != nil || len(kids) != 3 || kids[0].State != doc.StateDone {
-		t.Errorf("Children = %+v, %v", kids, err)
-	}
-	if kids, err := x.Children(docID(2)); err != nil || len(kids) != 0 {
-		t.Errorf("Children of a leaf = %+v, %v", kids, err)
-	}
-}
-
 func TestCountersForgetThePast(t *testing.T) {
 	t.Parallel()
 	d := openTest(t)

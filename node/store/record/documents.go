@@ -230,3 +230,16 @@ func (l *Log) forEachInState(state doc.State, fn func(doc.ID) error) error {
 		}
 	}
 }
+
+// Referrers returns the documents that name id as their parent, as a child or as a source of pages. It ignores access
+// scopes.
+func (l *Log) Referrers(_ context.Context, id doc.ID) ([]doc.ID, error) {
+	if !l.indexComplete() {
+		return nil, errRebuilding
+	}
+	ids, err := l.index().Referrers(id)
+	if errors.Is(err, cache.ErrDamaged) {
+		err = errRebuilding
+	}
+	return ids, err
+}
