@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"time"
@@ -12,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/export/files"
 	"github.com/recto-edge/recto/node/export/rendition"
+	"github.com/recto-edge/recto/node/internal/erasure"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/node/worker"
 )
@@ -138,7 +140,23 @@ func (r reviews) Erase(ctx context.Context, id doc.ID, by string) (doc.Record, e
 	if err != nil {
 		return doc.Record{}, err
 	}
-	return r.erase(ctx, id, func() (doc.Record, error) { return r.n.record.Erase(ctx, id, by) })
+	shared, lookupErr := r.n.erasures().SharedWith(ctx, id) // first, because the tombstone loses most links
+	tombstone, err := r.erase(ctx, id, func() (doc.Record, error) { return r.n.record.Erase(ctx, id, by) })
+	if err != nil {
+		return tombstone, err
+	}
+	if tombstone.SharesPagesWith = shared; lookupErr != nil {
+		r.n.log.Warn("cannot find the documents that contain pages of an erased document", "document", id, "error", lookupErr)
+		tombstone.Reason = cmp.Or(tombstone.Reason, &doc.Error{
+			Code: doc.Unavailable, Message: "other documents may contain its pages, which could not be checked: erase it again",
+		})
+	}
+	return tombstone, nil
+}
+
+// erasures returns the service that previews erasures.
+func (n *Node) erasures() erasure.Previewer {
+	return erasure.Previewer{Records: n.record, Check: n.keeper.CheckErasure, Pending: n.keeper.PendingErasures}
 }
 
 // erase prepares the erasure of the document id, and then performs it with do.

@@ -17,9 +17,27 @@ type BulkAction struct {
 	Refused []BulkFailure
 	// Incomplete lists the erased documents of which some data remains.
 	Incomplete []BulkFailure
+	// Shared lists the other documents that contain pages of those that are erased.
+	Shared SharedPages
 	// Changes lists what the page offers to undo, and Undoes names the action that made these changes.
 	Changes []BulkChange
 	Undoes  string
+}
+
+// SharedPages lists the other documents that contain pages of the documents of an erasure.
+type SharedPages struct {
+	Documents []SharingDocument
+	Blocked   []BulkFailure // those that must be retained
+	Hidden    int           // how many are outside the user's access scope
+	Error     string        // why the list is unknown
+}
+
+// SharingDocument is a document that contains pages of a document that is erased.
+type SharingDocument struct {
+	ID, Name   string
+	Replaced   bool
+	Requested  bool // its erasure awaits a second person
+	OtherPages int  // that erasing it would delete too
 }
 
 // BulkChange is a revision of a document that a bulk action created.

@@ -17,9 +17,18 @@ func (c *Client) Review(ctx context.Context, id doc.ID, correction doc.Correctio
 
 // Erase removes a document for good and gives the tombstone that stays. While some of the
 // document's data remains, as in a bucket with object lock, the tombstone's Reason says what and until when.
+// Its SharesPagesWith lists the other documents that still contain its pages.
 func (c *Client) Erase(ctx context.Context, id doc.ID) (doc.Record, error) {
 	var out doc.Record
 	err := c.call(ctx, request{method: http.MethodDelete, path: documents + "/" + segment(string(id))}, &out)
+	return out, err
+}
+
+// PreviewErasure returns the other documents that contain pages of a document, and whether each can be erased. It
+// changes nothing.
+func (c *Client) PreviewErasure(ctx context.Context, id doc.ID) (doc.ErasurePreview, error) {
+	var out doc.ErasurePreview
+	err := c.get(ctx, documents+"/"+segment(string(id))+"/erasure", nil, &out)
 	return out, err
 }
 

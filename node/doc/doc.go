@@ -126,6 +126,8 @@ type Record struct {
 	// SharesPagesWith lists the other documents that contain pages of this one. It is set only in the response to an
 	// erasure, and is never stored.
 	SharesPagesWith []ID `json:"shares_pages_with,omitempty"`
+	// SharesPagesWithHidden counts the documents that SharesPagesWith omits because of the caller's access scope.
+	SharesPagesWithHidden int `json:"shares_pages_with_hidden,omitempty"`
 	// ReviewReasons lists why the document waits for review, the most serious reason first. A document that
 	// is held for a language model's response has reasons too; in other states the list is empty.
 	ReviewReasons []ReviewReason `json:"review_reasons,omitempty"`

@@ -64,6 +64,7 @@ var silent = []struct{ method, path, why string }{
 	{"POST", `^/(upload|scan)|^/api/v1/documents$`, "the document itself says who delivered it, and when"},
 	{"PUT", `^/api/v1/documents/:id$`, "the document itself says who delivered it, and when"},
 	{"", `/claims?$|^/review$`, "keeps a document from others for minutes; what is decided leaves a line"},
+	{"GET", `^/api/v1/documents/:id/erasure$`, "asks first and changes nothing"},
 	{"POST", `^/many/`, "asks first and changes nothing"},
 }
 

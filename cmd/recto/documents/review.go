@@ -2,14 +2,12 @@ package documents
 
 import (
 	"context"
-	"errors"
 	"flag"
 	"fmt"
 	"strings"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 // runReview implements "recto review": it corrects or approves a document and prints the updated record.
@@ -63,33 +61,4 @@ func parseCorrections(correction *doc.Correction, args []string) (bad string) {
 		}
 	}
 	return ""
-}
-
-// runErase implements "recto erase": it erases the documents with the given IDs, and stops at the first error.
-func runErase(ctx context.Context, s cli.Session, args []string) error {
-	c, ids, err := s.Connect(args, 1, -1, nil)
-	if err != nil {
-		return err
-	}
-	defer c.Close()
-	erased, incomplete := []string{}, map[string]*doc.Error{}
-	for _, id := range ids {
-		var tombstone doc.Record
-		if tombstone, err = c.Erase(ctx, doc.ID(id)); err != nil {
-			err = fmt.Errorf("%s: %w", id, err)
-			break
-		}
-		if tombstone.Reason != nil {
-			incomplete[id] = tombstone.Reason
-			_, _ = terminal.Fprintf(s.ForText().Out, "%s is removed from Recto, but %s\n", id, tombstone.Reason.Message)
-			continue
-		}
-		erased = append(erased, id)
-		_, _ = terminal.Fprintf(s.ForText().Out, "%s is erased\n", id)
-	}
-	result := cli.Result{"erased": erased}
-	if len(incomplete) > 0 {
-		result["incomplete"] = incomplete
-	}
-	return errors.Join(err, s.Report(result, ""))
 }

@@ -7,7 +7,6 @@ package bulk
 
 import (
 	"context"
-	"errors"
 	"io"
 	"regexp"
 	"slices"
@@ -17,7 +16,6 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/doclist"
 	"github.com/recto-edge/recto/node/auth"
-	"github.com/recto-edge/recto/node/compliance/retention"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
@@ -37,6 +35,8 @@ type Ports struct {
 	Desk *review.Dispatcher
 	// CheckErasure returns an error if a legal hold or a retention period forbids erasing a document.
 	CheckErasure func(ctx context.Context, r doc.Record) error
+	// PreviewErasure returns the other documents that contain pages of the documents ids. It may be nil.
+	PreviewErasure func(ctx context.Context, ids ...doc.ID) (doc.ErasurePreview, error)
 	// ExportMarks returns the export batches that contain a document. It may be nil.
 	ExportMarks review.ExportMarks
 	// Export prepares an export file. It returns the file's description f, and a function that writes the content.
@@ -118,6 +118,11 @@ func (h handlers) apply(r *api.Request, outcome string, do step) (ui.BulkAction,
 	if err != nil {
 		return ui.BulkAction{}, err
 	}
+	return h.applyTo(r, ids, formValue, outcome, do), nil
+}
+
+// applyTo is like apply for the documents ids, in that order.
+func (h handlers) applyTo(r *api.Request, ids []doc.ID, formValue func(string) string, outcome string, do step) ui.BulkAction {
 	view := ui.BulkAction{Frame: r.Frame("documents"), Done: outcome, Undoes: outcome}
 	for _, id := range ids {
 		name := h.documentName(r.Context(), id)
@@ -135,7 +140,7 @@ func (h handlers) apply(r *api.Request, outcome string, do step) (ui.BulkAction,
 			view.Changes = append(view.Changes, ui.BulkChange{ID: string(id), Revision: revision})
 		}
 	}
-	return view, nil
+	return view
 }
 
 // failure describes why an action is not possible for a document. The description has the document's name in place
@@ -239,31 +244,4 @@ func (h handlers) tagSelected(r *api.Request) error {
 		}
 		return rec.Revision, err
 	})
-}
-
-// eraseSelected erases the selected documents, and lists those of which some data remains.
-func (h handlers) eraseSelected(r *api.Request) error {
-	var noLeader error
-	var incomplete []ui.BulkFailure
-	view, err := h.apply(r, "erased", func(ctx context.Context, id doc.ID, _ func(string) string) (uint64, error) {
-		if noLeader != nil { // every further document would wait for a leader again
-			return 0, noLeader
-		}
-		r.SetAuditDetail("")
-		name := h.documentName(ctx, id)
-		rec, err := h.Reviews.Erase(ctx, id, r.Principal().String())
-		if errors.Is(err, retention.ErrNoLeader) {
-			noLeader = err
-		}
-		if err == nil && rec.Reason != nil {
-			r.SetAuditDetail(rec.Reason.Message)
-			incomplete = append(incomplete, failure(r, id, name, rec.Reason))
-		}
-		return 0, err
-	})
-	if err != nil {
-		return err
-	}
-	view.Incomplete = incomplete
-	return r.Render(ui.PageMany, view)
 }

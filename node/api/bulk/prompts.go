@@ -2,15 +2,12 @@ package bulk
 
 import (
 	"cmp"
-	"errors"
 	"net/url"
 	"slices"
 	"strconv"
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
-	"github.com/recto-edge/recto/node/compliance/retention"
-	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -47,33 +44,6 @@ func (h handlers) redirectToNewType(r *api.Request) error {
 
 // promptTag prompts for the tag to add to the selected documents.
 func (h handlers) promptTag(r *api.Request) error { return h.renderPrompt(r, "tag", nil) }
-
-// promptErase prompts the user to confirm erasing the selected documents. It lists those that must be retained
-// separately, and leaves them out of the form.
-func (h handlers) promptErase(r *api.Request) error {
-	ids, _, err := selectedDocuments(r)
-	if err != nil {
-		return err
-	}
-	view := ui.BulkAction{Frame: r.Frame("documents"), Ask: "erase"}
-	for _, id := range ids {
-		rec, err := h.Documents.Get(r.Context(), id)
-		name := cmp.Or(rec.Name, string(id))
-		if err == nil {
-			err = h.CheckErasure(r.Context(), rec)
-		}
-		if errors.Is(err, retention.ErrNoLeader) {
-			return err
-		}
-		if doc.CodeOf(err) == doc.Conflict {
-			view.Refused = append(view.Refused, failure(r, id, name, err))
-			continue
-		}
-		view.Asked = append(view.Asked, ui.Link{ID: string(id), Name: name}) // erasing reports any other error
-	}
-	view.Count = len(view.Asked)
-	return r.Render(ui.PageMany, view)
-}
 
 // promptType prompts for the document type to apply to the selected documents.
 func (h handlers) promptType(r *api.Request) error {

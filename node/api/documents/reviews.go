@@ -36,6 +36,10 @@ func (s *server) reviewRoutes() []api.Route {
 			Method: "DELETE", Path: base, Perm: auth.Erase, Action: "document.erase", Handle: s.erase,
 			Summary: "Erase a document", Answer: doc.Record{},
 		},
+		{
+			Method: "GET", Path: base + "/erasure", Perm: auth.Erase, Handle: s.previewErasure,
+			Summary: "Preview the erasure of a document", Answer: doc.ErasurePreview{},
+		},
 	}
 }
 
@@ -81,6 +85,15 @@ func (s *server) compare(c *api.Request) error {
 		return err
 	}
 	return c.JSON(out)
+}
+
+// previewErasure responds with the other documents that contain pages of the document in the URL path.
+func (s *server) previewErasure(c *api.Request) error {
+	preview, err := s.ports.PreviewErasure(c.Context(), c.DocumentID())
+	if err != nil {
+		return err
+	}
+	return c.JSON(preview)
 }
 
 // erase erases the document in the URL path and responds with the record that remains.

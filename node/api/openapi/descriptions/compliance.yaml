@@ -75,6 +75,23 @@ schemas:
       reason: Reason for the hold.
       by: Who placed the hold.
       at: Time at which the hold was placed.
+  doc.ErasurePreview:
+    description: What erasing a document would leave behind.
+    properties:
+      blocked: The legal hold or retention period that forbids erasing the document itself, if any.
+      shares_pages_with: The other documents that contain pages of it, containers before their contents.
+      shares_pages_with_hidden: Number of such documents outside your access scope.
+  doc.RelatedDocument:
+    description: A document that contains pages of a document that is to be erased.
+    properties:
+      id: Document ID.
+      name: File name of the document.
+      state: State of the document.
+      replaced: True if the document was superseded by an edit of pages.
+      other_pages: Number of its further pages, which erasing it would delete too. Blank pages and separator sheets do not count, and a file without pages counts as one.
+      erase_first: True if it may be a container of the document. A container leaves a limited access scope once a document within it is erased.
+      blocked: The legal hold or retention period that forbids erasing it, if any.
+      requested_by: Who has asked to erase it, if that request awaits a second person.
   doc.Erasing:
     description: An erasure that awaits a second person's approval.
     properties:

@@ -14,7 +14,8 @@ operations:
   GET /api/v1/documents: Filters are combined with AND. To get the following page, pass next from the response as cursor.
   GET /api/v1/changes: Lists each changed document with its latest revision, in the order of the changes, including erasures. Store next after handling a page, and pass it as since. A position is valid on every node. If the document log was rebuilt, the response is 409 with the detail position_expired; then start again without since.
   GET /api/v1/documents/{id}: Returns the latest revision. The extracted values are in result.fields.
-  DELETE /api/v1/documents/{id}: Permanently removes the file, its values and what was learned from it. A tombstone without content remains. A legal hold or a running retention period prevents erasure, and the retention policy may require a second person.
+  DELETE /api/v1/documents/{id}: Permanently removes the file, its values and what was learned from it. A tombstone without content remains. A legal hold or a running retention period prevents erasure, and the retention policy may require a second person. The response lists in shares_pages_with the other documents that still contain its pages.
+  GET /api/v1/documents/{id}/erasure: Lists the other documents that contain pages of this one, such as its e-mail, its batch, its parts and joined documents. Nothing is erased. To erase them too, send DELETE for each in the order of the list, and for this document after those with erase_first.
   GET /api/v1/documents/{id}/state: Returns no extracted values, so it is available to callers who may upload but not read.
   GET /api/v1/documents/{id}/revisions: Oldest first. Responds with 503 if some revisions are not archived yet and the document log is unavailable.
   GET /api/v1/documents/{id}/original: Returns the bytes as they were uploaded. Supports If-None-Match.
@@ -81,6 +82,8 @@ schemas:
       model: Extraction model requested for reprocessing. Empty for the live model.
       replaced: True if the document was superseded because a reviewer split its file differently. Its state is then failed.
       review_reasons: Why the document waits for review, the most serious reason first. Empty unless the document is in review or held for an LLM response.
+      shares_pages_with: IDs of the other documents that still contain pages of this one. Only in the response to an erasure.
+      shares_pages_with_hidden: Number of such documents outside your access scope. Only in the response to an erasure.
       safeguards: What is remembered so that later changes cannot bypass a control. Present only if the total was lowered, the type was changed or a finding was acknowledged.
       duplicate: The same file had been received before. Only in the response to an upload with wait.
       data: The plain values, with reviewers' corrections, by the names of the fields or in the shape of the type's JSON Schema. Absent without a result, and for a file that only contains other documents.

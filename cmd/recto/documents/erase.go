@@ -1,0 +1,179 @@
+package documents
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/terminal"
+)
+
+// eraser holds the state of one run of "recto erase".
+type eraser struct {
+	session             cli.Session
+	client              *client.Client
+	withRelated, dryRun bool
+
+	attempted  []doc.ID
+	erased     []doc.ID
+	incomplete map[doc.ID]*doc.Error
+	refused    []error // with --with-related, which continues after a refusal
+	previews   map[doc.ID]doc.ErasurePreview
+}
+
+// runErase implements "recto erase": it erases the documents with the given IDs, and stops at the first error. It
+// prints the other documents that contain their pages.
+func runErase(ctx context.Context, s cli.Session, args []string) error {
+	e := eraser{session: s, erased: []doc.ID{}, incomplete: map[doc.ID]*doc.Error{}, previews: map[doc.ID]doc.ErasurePreview{}}
+	c, ids, err := s.Connect(args, 1, -1, func(fs *flag.FlagSet) {
+		fs.BoolVar(&e.withRelated, "with-related", false, "also erase the other documents that contain their pages, with all other pages of those")
+		fs.BoolVar(&e.dryRun, "dry-run", false, "erase nothing, and list the other documents that contain their pages")
+	})
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	e.client = c
+	for _, id := range ids {
+		if err = e.process(ctx, doc.ID(id)); err != nil {
+			err = fmt.Errorf("%s: %w", id, err)
+			break
+		}
+	}
+	result := cli.Result{"erased": e.erased}
+	if len(e.incomplete) > 0 {
+		result["incomplete"] = e.incomplete
+	}
+	if remaining := e.printRemaining(ids); len(remaining) > 0 {
+		result["related"] = remaining
+	}
+	return errors.Join(errors.Join(e.refused...), err, s.Report(result, ""))
+}
+
+// process previews the erasure of one document of the command line, and carries it out.
+func (e *eraser) process(ctx context.Context, id doc.ID) error {
+	if slices.Contains(e.attempted, id) && e.withRelated {
+		return nil
+	}
+	preview, err := e.client.PreviewErasure(ctx, id)
+	if err != nil && (e.withRelated || e.dryRun) { // a plain erasure also works on a node of an earlier release
+		return err
+	}
+	if e.dryRun || preview.Blocked == nil {
+		e.previews[id] = preview
+	}
+	switch {
+	case e.dryRun && preview.Blocked != nil:
+		e.printf("%s cannot be erased: %s\n", id, preview.Blocked.Message)
+		return nil
+	case e.dryRun:
+		e.printf("%s would be erased\n", id)
+		return nil
+	case !e.withRelated || preview.Blocked != nil:
+		return e.erase(ctx, id)
+	}
+	var first, last []doc.ID
+	for _, d := range preview.SharesPagesWith {
+		if d.EraseFirst {
+			first = append(first, d.ID)
+		} else {
+			last = append(last, d.ID)
+		}
+	}
+	for _, each := range slices.Concat(first, []doc.ID{id}, last) {
+		if slices.Contains(e.attempted, each) {
+			continue
+		}
+		// A Conflict is a legal hold, a retention period or a request for a second person, and concerns one document.
+		if err := e.erase(ctx, each); doc.CodeOf(err) == doc.Conflict {
+			e.refused = append(e.refused, fmt.Errorf("%s: %w", each, err))
+		} else if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// erase erases one document and prints the outcome.
+func (e *eraser) erase(ctx context.Context, id doc.ID) error {
+	e.attempted = append(e.attempted, id)
+	tombstone, err := e.client.Erase(ctx, id)
+	if err != nil {
+		return err
+	}
+	if preview, ok := e.previews[id]; ok && preview.SharesPagesWith == nil { // the preview has failed
+		for _, other := range tombstone.SharesPagesWith {
+			preview.SharesPagesWith = append(preview.SharesPagesWith, doc.RelatedDocument{ID: other})
+		}
+		preview.SharesPagesWithHidden = tombstone.SharesPagesWithHidden
+		e.previews[id] = preview
+	}
+	if tombstone.Reason != nil {
+		e.incomplete[id] = tombstone.Reason
+		e.printf("%s is removed from Recto, but %s\n", id, tombstone.Reason.Message)
+		return nil
+	}
+	e.erased = append(e.erased, id)
+	e.printf("%s is erased\n", id)
+	return nil
+}
+
+// printRemaining prints and returns, for each of ids, the documents that still contain its pages.
+func (e *eraser) printRemaining(ids []string) map[doc.ID]doc.ErasurePreview {
+	remaining, canEraseMore := map[doc.ID]doc.ErasurePreview{}, false
+	for _, arg := range ids {
+		id := doc.ID(arg)
+		preview := e.previews[id]
+		delete(e.previews, id) // an ID may be repeated
+		preview.SharesPagesWith = slices.DeleteFunc(preview.SharesPagesWith, func(d doc.RelatedDocument) bool {
+			return slices.Contains(e.erased, d.ID) || e.incomplete[d.ID] != nil
+		})
+		if len(preview.SharesPagesWith)+preview.SharesPagesWithHidden == 0 {
+			continue
+		}
+		remaining[id] = preview
+		e.printf("Other documents contain pages of %s:\n", id)
+		for _, d := range preview.SharesPagesWith {
+			e.printf("  %s  %s%s\n", d.ID, d.Name, relatedNotes(d))
+			canEraseMore = canEraseMore || d.Blocked == nil
+		}
+		if n := preview.SharesPagesWithHidden; n > 0 {
+			e.printf("  %d outside your access scope: ask an administrator\n", n)
+		}
+	}
+	if canEraseMore && !e.withRelated {
+		e.printf("To erase them too, with all their pages, add --with-related.\n")
+	}
+	return remaining
+}
+
+// relatedNotes returns what a user should know before erasing d, in parentheses after a space, or "".
+func relatedNotes(d doc.RelatedDocument) string {
+	var notes []string
+	if d.Replaced {
+		notes = append(notes, "replaced")
+	}
+	if d.OtherPages > 0 {
+		notes = append(notes, fmt.Sprintf("other pages that would be lost: %d", d.OtherPages))
+	}
+	if d.RequestedBy != "" {
+		notes = append(notes, "erasure requested by "+d.RequestedBy)
+	}
+	if d.Blocked != nil {
+		notes = append(notes, d.Blocked.Message)
+	}
+	if notes == nil {
+		return ""
+	}
+	return " (" + strings.Join(notes, "; ") + ")"
+}
+
+func (e *eraser) printf(format string, args ...any) {
+	_, _ = terminal.Fprintf(e.session.ForText().Out, format, args...)
+}

@@ -1,0 +1,115 @@
+package bulk
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/compliance/retention"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/erasure"
+	"github.com/recto-edge/recto/ui"
+)
+
+// promptErase prompts the user to confirm erasing the selected documents. It lists those that must be retained
+// separately, and leaves them out of the form. It offers to erase the other documents that contain their pages.
+func (h handlers) promptErase(r *api.Request) error {
+	ids, _, err := selectedDocuments(r)
+	if err != nil {
+		return err
+	}
+	view := ui.BulkAction{Frame: r.Frame("documents"), Ask: "erase"}
+	var erasable []doc.ID
+	for _, id := range ids {
+		rec, err := h.Documents.Get(r.Context(), id)
+		name := cmp.Or(rec.Name, string(id))
+		if err == nil {
+			err = h.CheckErasure(r.Context(), rec)
+		}
+		if errors.Is(err, retention.ErrNoLeader) {
+			return err
+		}
+		if doc.CodeOf(err) == doc.Conflict {
+			view.Refused = append(view.Refused, failure(r, id, name, err))
+			continue
+		}
+		if err == nil {
+			erasable = append(erasable, id)
+		}
+		view.Asked = append(view.Asked, ui.Link{ID: string(id), Name: name}) // erasing reports any other error
+	}
+	view.Count, view.Shared = len(view.Asked), h.previewSharedPages(r, erasable)
+	return r.Render(ui.PageMany, view)
+}
+
+// previewSharedPages returns the other documents that contain pages of the documents ids. A failure does not prevent
+// the erasure, but is shown.
+func (h handlers) previewSharedPages(r *api.Request, ids []doc.ID) ui.SharedPages {
+	if h.PreviewErasure == nil || len(ids) == 0 {
+		return ui.SharedPages{}
+	}
+	preview, err := h.PreviewErasure(r.Context(), ids...)
+	if err != nil {
+		return ui.SharedPages{Error: r.ErrorMessage(err)}
+	}
+	out := ui.SharedPages{Hidden: preview.SharesPagesWithHidden}
+	for _, d := range preview.SharesPagesWith {
+		name := cmp.Or(d.Name, string(d.ID))
+		if d.Blocked != nil {
+			out.Blocked = append(out.Blocked, failure(r, d.ID, name, d.Blocked))
+			continue
+		}
+		out.Documents = append(out.Documents, ui.SharingDocument{
+			ID: string(d.ID), Name: name, Replaced: d.Replaced, OtherPages: d.OtherPages, Requested: d.RequestedBy != "",
+		})
+	}
+	return out
+}
+
+// eraseSelected erases the selected documents. It lists those of which some data remains, and the other documents that
+// still contain their pages.
+func (h handlers) eraseSelected(r *api.Request) error {
+	ids, formValue, err := selectedDocuments(r)
+	if err != nil {
+		return err
+	}
+	erasure.SortContainersFirst(r.Context(), h.Documents.Get, ids)
+	var noLeader error
+	var incomplete []ui.BulkFailure
+	var erased, sharing []doc.ID
+	view := h.applyTo(r, ids, formValue, "erased", func(ctx context.Context, id doc.ID, _ func(string) string) (uint64, error) {
+		if noLeader != nil { // every further document would wait for a leader again
+			return 0, noLeader
+		}
+		r.SetAuditDetail("")
+		name := h.documentName(ctx, id)
+		rec, err := h.Reviews.Erase(ctx, id, r.Principal().String())
+		if errors.Is(err, retention.ErrNoLeader) {
+			noLeader = err
+		}
+		if err != nil {
+			return 0, err
+		}
+		if rec.Reason != nil {
+			r.SetAuditDetail(rec.Reason.Message)
+			incomplete = append(incomplete, failure(r, id, name, rec.Reason))
+		}
+		erased, sharing = append(erased, id), append(sharing, rec.SharesPagesWith...)
+		return 0, nil
+	})
+	view.Incomplete = incomplete
+	slices.Sort(sharing)
+	for _, id := range slices.Compact(sharing) {
+		if slices.Contains(erased, id) {
+			continue
+		}
+		if link := r.DocumentLink(id); link != nil {
+			view.Shared.Documents = append(view.Shared.Documents, ui.SharingDocument{ID: link.ID, Name: link.Name})
+		} else {
+			view.Shared.Hidden++
+		}
+	}
+	return r.Render(ui.PageMany, view)
+}

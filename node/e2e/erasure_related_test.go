@@ -1,0 +1,139 @@
+package e2e_test
+
+import (
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// mailWith returns an e-mail with one attachment.
+func mailWith(subject string, pdf []byte) []byte {
+	return fmt.Appendf(nil, "From: a@example.com\r\nTo: b@example.com\r\nSubject: %s\r\nMIME-Version: 1.0\r\n"+
+		"Content-Type: multipart/mixed; boundary=b\r\n\r\n--b\r\nContent-Type: application/pdf\r\n"+
+		"Content-Disposition: attachment; filename=stack.pdf\r\nContent-Transfer-Encoding: base64\r\n\r\n%s\r\n--b--\r\n",
+		subject, base64.StdEncoding.EncodeToString(pdf))
+}
+
+// mailedBatch is a batch of an invoice and a second document that arrived in two e-mails.
+type mailedBatch struct{ mail, forwarded, batch, invoice, second doc.ID }
+
+func (s *controlledSite) mailBatch(number, secondPage string) mailedBatch {
+	s.t.Helper()
+	pdf := pdfOfPages(testInvoice{number: number}.page(), bars+"\n", secondPage)
+	mail := s.upload("first.eml", mailWith("first", pdf))
+	forwarded, batch := s.upload("forwarded.eml", mailWith("forwarded", pdf)), s.processed(mail.Children[0])
+	if len(batch.Children) != 2 {
+		s.t.Fatalf("the batch has the parts %v", batch.Children)
+	}
+	return mailedBatch{mail.ID, forwarded.ID, batch.ID, s.processed(batch.Children[0]).ID, s.processed(batch.Children[1]).ID}
+}
+
+// wantErased checks that exactly the documents erased among all are erased.
+func (s *controlledSite) wantErased(b mailedBatch, erased ...doc.ID) {
+	s.t.Helper()
+	for name, id := range map[string]doc.ID{"mail": b.mail, "forwarded mail": b.forwarded, "batch": b.batch, "invoice": b.invoice, "second": b.second} {
+		if state := s.processed(id).State; (state == doc.StateErased) != slices.Contains(erased, id) {
+			s.t.Errorf("the %s is %s", name, state)
+		}
+	}
+}
+
+func idForm(ids ...doc.ID) string {
+	var values []string
+	for _, id := range ids {
+		values = append(values, "id="+string(id))
+	}
+	return strings.Join(values, "&")
+}
+
+func TestErasureNamesRelatedDocuments(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	s, ctx := newControlledSite(t), t.Context()
+	admin := s.key("admin", "")
+	anna, ben := s.person(admin, "anna", "operator", "invoice"), s.person(admin, "ben", "operator", "")
+
+	// A container with a receipt is outside Anna's access scope.
+	b := s.mailBatch("KW-1001", tillReceipt(21, "12:24", "41704"))
+	s.check(s.admin.Hold(ctx, b.forwarded, "lawsuit"))
+	preview, err := s.admin.PreviewErasure(ctx, b.invoice)
+	s.check(err)
+	var got []string
+	for _, d := range preview.SharesPagesWith {
+		got = append(got, fmt.Sprint(d.Name, " ", d.OtherPages, d.EraseFirst, d.Blocked != nil))
+	}
+	if want := []string{"first.eml 1 true false", "forwarded.eml 1 true true", "stack.pdf 1 true false"}; !slices.Equal(got, want) {
+		t.Errorf("the preview has %q, want %q", got, want)
+	}
+	for _, response := range []string{
+		s.must(anna, "GET", "/api/v1/documents/"+string(b.invoice)+"/erasure", ""),
+		s.must(anna, "POST", "/many/ask", idForm(b.invoice)),
+		s.must(anna, "DELETE", "/api/v1/documents/"+string(b.invoice), ""),
+	} {
+		isCounted := strings.Contains(response, `"shares_pages_with_hidden":3`) || strings.Contains(response, "3 such documents")
+		if !isCounted || strings.Contains(response, string(b.batch)) || strings.Contains(response, string(b.mail)) || strings.Contains(response, "stack") {
+			t.Errorf("the documents outside the access scope are named, or not counted: %s", response)
+		}
+	}
+	var tombstone doc.Record
+	s.check(json.Unmarshal([]byte(s.must(ben, "DELETE", "/api/v1/documents/"+string(b.invoice), "")), &tombstone))
+	if len(tombstone.SharesPagesWith) != 3 || s.processed(b.invoice).SharesPagesWith != nil {
+		t.Errorf("erasing again names %v", tombstone.SharesPagesWith)
+	}
+	page := s.must(ben, "POST", "/many/erase", idForm(b.invoice, b.batch, b.mail, b.forwarded))
+	if !strings.Contains(page, "still contain the erased pages") || !strings.Contains(page, "lawsuit") {
+		t.Errorf("the result does not name the e-mail under legal hold: %s", page)
+	}
+	s.wantErased(b, b.invoice, b.batch, b.mail)
+
+	// Anna sees containers of invoices only until she erases one of those invoices. Each erasure needs two people.
+	b = s.mailBatch("KW-2001", testInvoice{number: "KW-2002", net: 200}.page())
+	s.check(s.admin.SetRetention(ctx, doc.Retention{Two: true}))
+	all := idForm(b.invoice, b.batch, b.mail, b.forwarded)
+	s.must(ben, "POST", "/many/erase", all)
+	s.wantErased(b)
+	page = s.must(anna, "POST", "/many/ask", idForm(b.invoice))
+	for text, want := range map[string]int{`type="checkbox" name="id"`: 3, "erasure requested": 3, "Also holds 1 other page": 3} {
+		if n := strings.Count(page, text); n != want {
+			t.Errorf("the prompt has %q %d times, want %d", text, n, want)
+		}
+	}
+	s.must(anna, "POST", "/many/erase", all)
+	s.wantErased(b, b.invoice, b.batch, b.mail, b.forwarded)
+	if status, _ := s.send(s.key("reviewer", ""), "GET", "/api/v1/documents/"+string(b.second)+"/erasure", ""); status != http.StatusForbidden {
+		t.Errorf("a reviewer gets the status %d for a preview", status)
+	}
+}
+
+func TestEraseCommandNamesRelatedDocuments(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	p := newProcess(t)
+	p.start()
+	p.ready()
+	receipt, _ := p.upload("monday.pdf", batchPDF(shopInvoice("RE-1001", "119.00"), bars, shopInvoice("RE-1002", "238.00")))
+	p.settled(3)
+	parts := p.record(receipt.ID).Children
+	for _, step := range []struct {
+		flags         []string
+		want          string
+		part, inBatch bool // whether each is erased afterwards
+	}{
+		{[]string{"--dry-run"}, "monday.pdf (other pages that would be lost: 1)", false, false},
+		{nil, "is erased\nOther documents contain pages of " + string(parts[0]) + ":\n  " + string(receipt.ID), true, false},
+		{[]string{"--with-related"}, string(receipt.ID) + " is erased\n", true, true},
+	} {
+		out := p.command("", slices.Concat([]string{"erase", string(parts[0])}, step.flags)...)
+		isErased := func(id doc.ID) bool { return p.record(id).State == doc.StateErased }
+		if !strings.Contains(out, step.want) || isErased(parts[0]) != step.part || isErased(receipt.ID) != step.inBatch || isErased(parts[1]) {
+			t.Errorf("recto erase %v prints %q, want %q; the batch is %s", step.flags, out, step.want, p.record(receipt.ID).State)
+		}
+	}
+}
