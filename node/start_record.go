@@ -191,6 +191,7 @@ func (n *Node) openSuppliers() (err error) {
 	n.duplicates = duplicates.New(duplicates.Config{
 		Records: n.record, List: n.record, Slots: n.record, Decider: n.decider, Logger: n.log.With("component", "books"),
 		MasterData: n.masterData,
+		PageText:   func(ctx context.Context, r doc.Record) (doc.Reading, error) { return n.worker.PageText(ctx, r) }, // the worker starts later
 	})
 	n.books, err = suppliers.New(suppliers.Config{
 		Records: n.record, List: n.record, Digests: n.record, Slots: n.record, Decider: n.decider, State: n.members.State(), Objects: blob.ByteStore{Store: n.store},

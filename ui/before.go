@@ -22,6 +22,10 @@ type DuplicateCandidate struct {
 	Pages      int // 0: data only, without pages
 	// its key values next to those of the document under review
 	Facts []ComparisonRow
+	// Wording is the suffix of the message keys for documents other than invoices, or "".
+	Wording string
+	// OwnIncomplete and OtherIncomplete are set if only the document under review, or only this one, is incomplete.
+	OwnIncomplete, OtherIncomplete bool
 }
 
 // ComparisonRow is one row in the side-by-side comparison of two documents, such as their totals. Title is the row's

@@ -21,7 +21,7 @@ const (
 	ReasonLayoutChanged ReasonCode = "layout_changed"
 	// ReasonApprovalRequired means that no other reason applies, but nobody has approved the document yet.
 	ReasonApprovalRequired ReasonCode = "approval_required"
-	// ReasonDuplicate means that the invoice may be a duplicate of another one.
+	// ReasonDuplicate means that the document may be a duplicate of another one.
 	ReasonDuplicate ReasonCode = "duplicate"
 	// ReasonMissingInvoice means that a reminder refers to an invoice that was never received.
 	ReasonMissingInvoice ReasonCode = "missing_invoice"
@@ -103,8 +103,8 @@ var reasonSpecs = []reasonSpec{
 		meaning:    "no other reason applies: the document was reopened, or has a [hold](#holds) with this reason",
 		resolvedBy: "an approval"},
 	{code: ReasonDuplicate, severity: severityControl,
-		summary:    "The invoice looked like a duplicate of an earlier invoice.",
-		meaning:    "the invoice may be a duplicate",
+		summary:    "The document looked like a duplicate of an earlier document.",
+		meaning:    "the document may be a duplicate",
 		resolvedBy: "an answer"},
 	{code: ReasonMissingInvoice, severity: severityControl,
 		summary:    "A reminder referred to an invoice that was never received.",

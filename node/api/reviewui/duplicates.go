@@ -3,12 +3,15 @@ package reviewui
 import (
 	"context"
 	"net/url"
+	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/internal/docidentity"
 	"github.com/recto-edge/recto/node/internal/former"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
@@ -181,16 +184,34 @@ func (h Handlers) addSupplierChecks(ctx context.Context, view *ui.Review, rec do
 // compareDuplicate returns the view that compares the seller, number, date and total of a document with those of
 // an earlier one.
 func compareDuplicate(rec, other doc.Record) ui.DuplicateCandidate {
-	a, b := rec.Result.Facts(), other.Result.Facts()
-	out := ui.DuplicateCandidate{ID: string(other.ID), Name: other.Name, ReceivedAt: other.ReceivedAt, Pages: other.Result.Pages, Headline: strings.TrimSpace(b.Vendor + " " + b.Number)}
-	for _, f := range []ui.ComparisonRow{
+	rule, _ := docidentity.RuleOf(rec.Result)
+	a, b := rule.Facts(rec.Result), rule.Facts(other.Result)
+	out := ui.DuplicateCandidate{ID: string(other.ID), Name: other.Name, ReceivedAt: other.ReceivedAt, Headline: strings.TrimSpace(b.Vendor + " " + b.Number)}
+	rows := []ui.ComparisonRow{
 		{Title: "seller", Own: a.Vendor, Other: b.Vendor}, {Title: "number", Own: a.Number, Other: b.Number},
 		{Title: "day", Own: a.Issued, Other: b.Issued}, {Title: "sum", Own: strings.TrimSpace(a.Gross + " " + a.Currency), Other: strings.TrimSpace(b.Gross + " " + b.Currency)},
-	} {
+	}
+	if rec.Result.Type != doc.TypeBooked {
+		out.Wording = "_document"
+		rows = slices.DeleteFunc(rows, func(f ui.ComparisonRow) bool { return f.Own == "" && f.Other == "" })
+	}
+	if other.Result != nil { // nil if a document with a pending claim is still being processed
+		if out.Pages = other.Result.Pages; out.Pages != rec.Result.Pages && out.Pages > 0 && rec.Result.Pages > 0 {
+			rows = append(rows, ui.ComparisonRow{Title: "pages", Own: strconv.Itoa(rec.Result.Pages), Other: strconv.Itoa(out.Pages)})
+		}
+		own, earlier := isIncomplete(rec.Result), isIncomplete(other.Result)
+		out.OwnIncomplete, out.OtherIncomplete = own && !earlier, earlier && !own
+	}
+	for _, f := range rows {
 		f.Same = f.Own == f.Other
 		out.Facts = append(out.Facts, f)
 	}
 	return out
+}
+
+// isIncomplete reports whether parts of a document were missing, even if a reviewer has approved it.
+func isIncomplete(r *doc.Result) bool {
+	return slices.ContainsFunc(r.AllHolds(), func(h doc.ReviewHold) bool { return h.Code == doc.HoldIncomplete })
 }
 
 // accountGroups splits a bank account number into groups of four characters for display. A number that already

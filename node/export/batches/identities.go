@@ -122,7 +122,8 @@ func versionsOf(r doc.Record) []doc.ID { return identity.Answered(r, doc.TwinSam
 // update returns stored, the known identity of the exported document m, with what its current record r adds.
 func (x *identifier) update(ctx context.Context, m member, r doc.Record, stored storedIdentity) (storedIdentity, error) {
 	unchanged := m.hasValuesOf(r) && !r.Replaced
-	if unchanged && len(stored.Hashes) > 0 && len(r.Twins) == 0 {
+	// For other types than invoices, 0.14.0 stored only the hash of the ID.
+	if unchanged && len(stored.Hashes) > 1 && len(r.Twins) == 0 {
 		return stored, nil
 	}
 	hashes, err := x.identify(ctx, x.hashers[0], r)

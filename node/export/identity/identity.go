@@ -20,6 +20,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/invoiceno"
+	"github.com/recto-edge/recto/node/internal/docidentity"
 )
 
 // Hash is a truncated HMAC-SHA-256 whose lowest three bits are flags.
@@ -123,11 +124,11 @@ func (h *Hasher) sum(flags Hash, values ...string) Hash {
 //   - its supplier, date, total and any variant of its number, or no number;
 //   - its supplier, number and year, which is a weak match.
 //
-// A credit note never matches an invoice by its values.
+// A credit note never matches an invoice by its values. For other types, see byUniqueNumber.
 func (h *Hasher) Of(r doc.Record) Identity {
 	id := Identity{h.sum(0, "document", string(r.ID))}
 	if !isInvoice(r) {
-		return id
+		return Union(id, h.byUniqueNumber(r.Result))
 	}
 	v := valuesOf(r.Result)
 	if field := r.Result.Field("fiscal_id"); field != nil && FiscalKey(field.Value) != "" {
@@ -144,6 +145,27 @@ func (h *Hasher) Of(r doc.Record) Identity {
 		id = append(id, h.bySupplier(v, nameHash, name, nameFlags)...)
 	}
 	return Union(id)
+}
+
+// byUniqueNumber returns the hash of the type, issuer, date, total and number of a receipt, an order or a delivery
+// note. It returns nil if these values do not identify r: only the duplicate check can tell a copy without a unique
+// number from an equal purchase.
+func (h *Hasher) byUniqueNumber(r *doc.Result) Identity {
+	rule, ok := docidentity.RuleOf(r)
+	if !ok || !rule.HasUniqueNumber(r) {
+		return nil
+	}
+	f, known := rule.Facts(r), []string{docidentity.Number}
+	issuer := h.nameKey(f.Vendor)
+	for attribute, v := range map[string]string{docidentity.Issuer: issuer, docidentity.Date: f.Issued, docidentity.Total: f.DateTotalKey()} {
+		if v != "" {
+			known = append(known, attribute)
+		}
+	}
+	if !rule.IsMetBy(known...) {
+		return nil
+	}
+	return Identity{h.sum(0, "unique number", r.Type, issuer, f.Issued, f.Gross, doc.NumberKey(f.Number))}
 }
 
 func isInvoice(r doc.Record) bool { return r.Result != nil && r.Result.Type == doc.TypeBooked }

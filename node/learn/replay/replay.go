@@ -134,9 +134,9 @@ func review(ctx context.Context, node Node, rec doc.Record, l labelled, invoice 
 	for step := 0; step < maxReviewSteps && (rec.State == doc.StateReview || !approved); step++ {
 		switch {
 		case rec.HasUnresolvedDuplicate():
-			answer := doc.TwinFile
-			if l.docType == doc.TypeBooked {
-				answer = doc.TwinAnother
+			answer := doc.TwinAnother
+			if l.docType == doc.TypeNotice {
+				answer = doc.TwinFile
 			}
 			rec, err = node.ResolveDuplicate(ctx, rec.ID, doc.DuplicateResolution{Answer: answer})
 		case approved && l.docType == doc.TypeBooked && (rec.HasReason(doc.ReasonNewAccount) || rec.HasReason(doc.ReasonExpiredAccount)):

@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/invoiceno"
+	"github.com/recto-edge/recto/node/internal/docidentity"
 	"github.com/recto-edge/recto/node/review/ledger"
 )
 
@@ -49,13 +50,25 @@ type claim struct {
 
 // newClaim returns the claim for r, with its number, total and supplier hashed.
 func (b *Service) newClaim(r doc.Record) claim {
-	f, number := b.sellerFacts(r.Result.Facts()), invoiceno.Of(r.Result)
-	variants := number.Variants()
+	p := b.factsOf(r)
+	f, number := p.Facts, p.number()
+	variants, numberKey, sumKey := number.Variants(), doc.NumberKey(f.Number), f.DateTotalKey()
+	if p.rule.Requires(docidentity.Date) { // never an invoice, whose keys must stay those of earlier releases
+		numberKey, sumKey = qualifyKey(numberKey, p.docType, f.Issued), qualifyKey(sumKey, p.docType, f.Issued)
+	}
 	return claim{
-		ID: r.ID, Revision: r.Revision, Number: shortHash(doc.NumberKey(f.Number)), Sum: shortHash(f.DateTotalKey()),
+		ID: r.ID, Revision: r.Revision, Number: shortHash(numberKey), Sum: shortHash(sumKey),
 		Seller: shortHash(site.StoredNameKey(f.Vendor)), Tax: shortHash(value.Compact(f.TaxID)), Credit: f.Credit,
 		Series: shortHash(invoiceno.Unpadded(number.Series)), Full: shortHashes(variants.Full), Partial: shortHashes(variants.Partial),
 	}
+}
+
+// qualifyKey returns a key that only documents of one type and date share, or "" if key or date is empty.
+func qualifyKey(key, docType, date string) string {
+	if key == "" || date == "" {
+		return ""
+	}
+	return docType + " " + date + " " + key
 }
 
 // shortHashes returns the shortHash of each key.
@@ -92,21 +105,21 @@ func (c claim) duplicateSigns(other claim) []string {
 	switch {
 	case c.Credit != other.Credit || differentTaxID:
 	case number && total:
-		signs = []string{signNumber, signDate, signTotal}
+		signs = []string{docidentity.Number, docidentity.Date, docidentity.Total}
 	case number && seller:
-		signs = []string{signNumber}
+		signs = []string{docidentity.Number}
 	case total && seller && (c.Number == "" || other.Number == ""), total && variant && (seller || c.Tax != "" && c.Tax == other.Tax):
-		signs = []string{signDate, signTotal}
+		signs = []string{docidentity.Date, docidentity.Total}
 	}
 	if signs != nil && seller {
-		signs = append(signs, signSeller)
+		signs = append(signs, docidentity.Issuer)
 	}
 	return signs
 }
 
-// claimInvoice claims the number and total of r before it is finished. It returns the suspected duplicates:
+// claimDocument claims the number and total of r before it is finished. It returns the suspected duplicates:
 // documents that claimed the same values first or have been finished in the meantime.
-func (b *Service) claimInvoice(ctx context.Context, r doc.Record) ([]doc.Duplicate, error) {
+func (b *Service) claimDocument(ctx context.Context, r doc.Record) ([]doc.Duplicate, error) {
 	own := b.newClaim(r)
 	for _, hash := range []string{own.Number, own.Sum} {
 		if hash == "" {

@@ -2,10 +2,12 @@ package duplicates
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sample"
+	"github.com/recto-edge/recto/node/internal/docidentity"
 )
 
 // maxSuspectedDuplicates is the maximum number of suspected duplicates that are listed for one document at a time.
@@ -15,9 +17,9 @@ const maxSuspectedDuplicates = 3
 // only invoices of the same date are loaded, because dropReusedNumbers may keep only those.
 const maxLoadedMatches = 500
 
-// findDuplicates returns the finished documents that appear to be the same invoice as r.
+// findDuplicates returns the finished documents that appear to be the same document as r.
 func (b *Service) findDuplicates(ctx context.Context, r doc.Record) ([]duplicateMatch, error) {
-	own := b.invoiceFactsOf(r)
+	own := b.factsOf(r)
 	similar, err := b.findSimilar(own)
 	if err != nil {
 		return nil, fmt.Errorf("look for duplicates: %w", err)
@@ -30,9 +32,7 @@ func (b *Service) findDuplicates(ctx context.Context, r doc.Record) ([]duplicate
 		if len(out) >= maxLoadedMatches && s.Facts.Issued != own.Issued {
 			continue
 		}
-		// A finished document's number counts as accepted. The indexed facts rule out most candidates.
-		indexed := invoiceFacts{Facts: b.sellerFacts(*s.Facts), numberAccepted: s.Facts.Number != "", numberFromOCR: true}
-		if own.duplicateSigns(indexed) == nil && !own.mayMatchWithSeries(indexed) {
+		if !own.mayMatchIndexed(b.sellerFacts(*s.Facts)) {
 			continue
 		}
 		other, err := b.cfg.Records.Get(ctx, s.ID)
@@ -45,23 +45,43 @@ func (b *Service) findDuplicates(ctx context.Context, r doc.Record) ([]duplicate
 		if other.State != doc.StateDone || isSplitFrom(r, other) || isSplitFrom(other, r) {
 			continue
 		}
-		p := b.invoiceFactsOf(other)
-		p.numberAccepted = p.Number != ""
-		if signs := own.duplicateSigns(p); signs != nil {
+		signs, err := b.compare(ctx, &own, r, other)
+		if err != nil {
+			return nil, err
+		}
+		if signs != nil {
 			out = append(out, duplicateMatch{other, signs})
 		}
 	}
 	return dropReusedNumbers(own, out), nil
 }
 
+// compare returns the attributes in which r, whose facts are own, agrees with the finished document other, or nil if
+// they are not suspected duplicates. It reads the page text only if the time of a purchase can decide.
+func (b *Service) compare(ctx context.Context, own *documentFacts, r, other doc.Record) ([]string, error) {
+	if other.Result == nil || other.Result.Type != own.docType {
+		return nil, nil
+	}
+	o := b.factsOf(other).asFinished()
+	signs := own.duplicateSigns(o)
+	isDecided := signs != nil && own.numberUnique && o.numberUnique
+	if isDecided || !own.rule.Uses(docidentity.Time) || own.duplicateSigns(o, docidentity.Time) == nil {
+		return signs, nil
+	}
+	if err := errors.Join(b.loadTimes(ctx, own, r), b.loadTimes(ctx, &o, other)); err != nil {
+		return nil, err
+	}
+	return own.duplicateSigns(o), nil
+}
+
 // isSplitFrom reports whether part came from a file that a reviewer has split or joined. The two are never
 // duplicates: one takes the place of the other, although the index shows both as done for a moment.
 func isSplitFrom(part, file doc.Record) bool { return part.Parent == file.ID && file.Cut != nil }
 
-// findSimilar returns the indexed invoices that share a number, or a date and total, with own. The index has no
+// findSimilar returns the indexed documents of its type that share a number, or a date and total, with own. The index has no
 // series, so findSimilar looks up the number both with and without its series.
-func (b *Service) findSimilar(own invoiceFacts) ([]doc.Summary, error) {
-	similar, err := b.cfg.Records.FindDuplicates(own.Facts)
+func (b *Service) findSimilar(own documentFacts) ([]doc.Summary, error) {
+	similar, err := b.cfg.Records.FindDuplicates(own.docType, own.Facts)
 	other := own.number().String()
 	if own.series == "" {
 		other = own.number().SplitSeries().Text
@@ -69,7 +89,7 @@ func (b *Service) findSimilar(own invoiceFacts) ([]doc.Summary, error) {
 	if err != nil || other == own.Number {
 		return similar, err
 	}
-	more, err := b.cfg.Records.FindDuplicates(doc.Facts{Number: other})
+	more, err := b.cfg.Records.FindDuplicates(own.docType, doc.Facts{Number: other})
 	found := make(map[doc.ID]bool, len(similar))
 	for _, s := range similar {
 		found[s.ID] = true
@@ -96,7 +116,7 @@ const numberReuseThreshold = 2
 // dropReusedNumbers filters an invoice's suspected duplicates when the supplier appears to reuse invoice numbers.
 // That is assumed once reviewers have answered "a different invoice" on numberReuseThreshold of the matches. Only
 // the matches with the same issue date as the invoice are then returned. Otherwise all matches are returned.
-func dropReusedNumbers(invoice invoiceFacts, matched []duplicateMatch) []duplicateMatch {
+func dropReusedNumbers(invoice documentFacts, matched []duplicateMatch) []duplicateMatch {
 	markedDifferent := 0
 	for _, f := range matched {
 		for _, t := range f.Twins {
@@ -156,7 +176,7 @@ func (b *Service) dropOutdatedAnswers(ctx context.Context, r *doc.Record) error 
 			if err != nil && doc.CodeOf(err) != doc.NotFound {
 				return err
 			}
-			if err == nil && b.areDifferentInvoices(*r, other) {
+			if err == nil && b.areDifferentDocuments(*r, other) {
 				continue
 			}
 		}
@@ -166,14 +186,13 @@ func (b *Service) dropOutdatedAnswers(ctx context.Context, r *doc.Record) error 
 	return nil
 }
 
-// areDifferentInvoices reports whether r and other are invoices with different numbers that do not look like duplicates.
-func (b *Service) areDifferentInvoices(r, other doc.Record) bool {
-	if other.Result == nil || other.Result.Type != doc.TypeBooked {
+// areDifferentDocuments reports whether r and other are of one type, have different numbers, and do not look like duplicates.
+func (b *Service) areDifferentDocuments(r, other doc.Record) bool {
+	if other.Result == nil || other.Result.Type != r.Result.Type {
 		return false
 	}
-	p, o := b.invoiceFactsOf(r), b.invoiceFactsOf(other)
-	o.numberAccepted = true // as in findDuplicates
-	return p.Number != "" && o.Number != "" && !p.sameNumber(o) && p.duplicateSigns(o) == nil
+	p, o := b.factsOf(r), b.factsOf(other).asFinished()
+	return p.Number != "" && o.Number != "" && !p.sameNumber(o) && p.duplicateSigns(o, docidentity.Time) == nil
 }
 
 // duplicateAnswer returns the reviewer's answer on r about the suspected duplicate with the given ID, or "" if

@@ -10,28 +10,27 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/invoiceno"
 	"github.com/recto-edge/recto/node/doc/lookalike"
-)
-
-// Names of the matching attributes that suggest that two documents are duplicates.
-const (
-	signNumber = "number"
-	signSeller = "seller"
-	signDate   = "day"
-	signTotal  = "sum"
+	"github.com/recto-edge/recto/node/internal/docidentity"
 )
 
 // numberReusePeriod is the time after which a supplier may reuse an invoice number. Many suppliers restart their
 // numbering each year.
 const numberReusePeriod = 300 * 24 * time.Hour
 
-// invoiceFacts holds the values of a document that duplicate detection compares.
-type invoiceFacts struct {
+// documentFacts holds the values of a document that duplicate detection compares.
+type documentFacts struct {
 	doc.Facts
-	series string
-	// the invoice number is accepted, not unverified
+	docType string
+	rule    docidentity.Rule
+	series  string
+	// the number is accepted, not unverified
 	numberAccepted bool
+	numberUnique   bool     // see docidentity.Rule.HasUniqueNumber
 	numberFromOCR  bool     // characters of the number may be misread
 	accounts       []string // the bank accounts on the invoice; the index has none
+	items          []lineItem
+	times          []clockTime
+	hasTimes       bool // times was loaded
 }
 
 // sellerFacts returns f without a tax ID that does not identify the seller.
@@ -42,64 +41,97 @@ func (b *Service) sellerFacts(f doc.Facts) doc.Facts {
 	return f
 }
 
-// invoiceFactsOf returns the values of r that duplicate detection compares.
-func (b *Service) invoiceFactsOf(r doc.Record) invoiceFacts {
-	p := invoiceFacts{Facts: b.sellerFacts(r.Result.Facts()), series: invoiceno.Of(r.Result).Series}
+// factsOf returns the values of r that duplicate detection compares.
+func (b *Service) factsOf(r doc.Record) documentFacts {
+	rule, _ := docidentity.RuleOf(r.Result)
+	p := documentFacts{
+		Facts: b.sellerFacts(rule.Facts(r.Result)), docType: r.Result.Type, rule: rule,
+		series: invoiceno.Of(r.Result).Series, numberUnique: rule.HasUniqueNumber(r.Result),
+	}
+	if rule.Uses(docidentity.Rows) {
+		p.items = lineItemsOf(r.Result)
+	}
 	p.accounts = slices.Concat(r.Result.Values("iban"), r.Result.Values("account_number"), r.Result.OtherAccounts)
 	p.accounts = slices.DeleteFunc(p.accounts, func(account string) bool { return account == "" })
-	if f := r.Result.Field("invoice_number"); f != nil && f.Value != "" {
+	if f := r.Result.Field(r.Result.FactField("number")); f != nil && f.Value != "" {
 		p.numberAccepted, p.numberFromOCR = f.Accepted, f.Source == doc.FromOCR
 	}
 	return p
 }
 
+// asFinished returns p as the facts of a finished document. The number of a finished invoice counts as accepted.
+func (p documentFacts) asFinished() documentFacts {
+	if p.docType == doc.TypeBooked {
+		p.numberAccepted = p.Number != ""
+	}
+	return p
+}
+
 // number returns the invoice number with its series.
-func (p invoiceFacts) number() invoiceno.Number {
+func (p documentFacts) number() invoiceno.Number {
 	return invoiceno.Number{Series: p.series, Text: p.Number}
 }
 
-// duplicateSigns checks whether p and o appear to be the same invoice. If so, it returns the names of the
-// attributes that match: number, seller, date or total. It returns nil if the evidence is too weak to ask a
-// reviewer.
-func (p invoiceFacts) duplicateSigns(o invoiceFacts) []string {
-	if p.Credit != o.Credit {
-		return nil
+// duplicateSigns checks whether p and o appear to be the same document, by the rule of their type. If so, it returns
+// the names of the attributes that match. It returns nil if the evidence is too weak to ask a reviewer. assumed lists
+// attributes that count as matching, because they are not loaded yet.
+func (p documentFacts) duplicateSigns(o documentFacts, assumed ...string) []string {
+	number, total := p.sameNumber(o), p.sameTotal(o)
+	if p.Credit != o.Credit || !number && (!total || p.hasOtherNumber(o)) || !p.closeInTime(o) {
+		return nil // before the slow name comparison: hundreds of invoices a day may share an amount
 	}
-	total, number := p.sameTotal(o), p.sameNumber(o)
-	totalOnly := total && (!p.numberAccepted || !o.numberAccepted || p.numberMayBeMisread(o) ||
-		p.number().Variants().Match(o.number().Variants()))
-	if !number && !totalOnly {
-		return nil // skip the slow name comparison: hundreds of invoices a day may share an amount
-	}
-	seller := p.compareSupplier(o)
-	switch {
-	case number && seller == supplierSame && (total || p.closeInTime(o)), number && total && seller != supplierDifferent:
-	case totalOnly && seller == supplierSame:
-	default:
+	seller, clock, items := p.compareSupplier(o), compareLists(p.times, o.times, clockTime.matches), compareLineItems(p.items, o.items)
+	sameUniqueNumber := number && p.numberUnique && o.numberUnique
+	if seller == supplierDifferent || !sameUniqueNumber && (clock == differentValue || items == differentValue) {
 		return nil
 	}
 	var signs []string
 	for _, s := range []struct {
 		holds bool
 		name  string
-	}{{number, signNumber}, {seller == supplierSame, signSeller}, {p.Issued != "" && p.Issued == o.Issued, signDate}, {total, signTotal}} {
-		if s.holds {
+	}{
+		{number, docidentity.Number},
+		{seller == supplierSame, docidentity.Issuer},
+		{p.Issued != "" && p.Issued == o.Issued, docidentity.Date},
+		{total, docidentity.Total},
+		{clock == equalValue, docidentity.Time},
+		{items == equalValue, docidentity.Rows},
+	} {
+		if s.holds || slices.Contains(assumed, s.name) {
 			signs = append(signs, s.name)
 		}
+	}
+	if !p.rule.IsMetBy(signs...) {
+		return nil
 	}
 	return signs
 }
 
+// hasOtherNumber reports whether p and o have accepted numbers that cannot be readings or spellings of one number.
+func (p documentFacts) hasOtherNumber(o documentFacts) bool {
+	return p.numberAccepted && o.numberAccepted && !p.numberMayBeMisread(o) && !p.number().Variants().Match(o.number().Variants())
+}
+
+// mayMatchIndexed reports whether a finished document with the indexed facts f is worth loading.
+func (p documentFacts) mayMatchIndexed(f doc.Facts) bool {
+	indexed := documentFacts{Facts: f, docType: p.docType, numberFromOCR: true}.asFinished()
+	assumed := []string{docidentity.Time, docidentity.Rows}
+	if p.rule.IssuerField != "" {
+		assumed = append(assumed, docidentity.Issuer)
+	}
+	return p.duplicateSigns(indexed, assumed...) != nil || p.mayMatchWithSeries(indexed)
+}
+
 // mayMatchWithSeries reports whether indexed, whose series is unknown, would be a suspected duplicate of p in the
 // series with which the number of p begins.
-func (p invoiceFacts) mayMatchWithSeries(indexed invoiceFacts) bool {
+func (p documentFacts) mayMatchWithSeries(indexed documentFacts) bool {
 	indexed.series = p.number().SplitSeries().Series
 	return indexed.series != "" && p.duplicateSigns(indexed) != nil
 }
 
 // sameNumber reports whether p and o have the same invoice number, apart from separators, zero padding and a series
 // that only one of them states. If either number comes from OCR, letters that resemble digits count as equal.
-func (p invoiceFacts) sameNumber(o invoiceFacts) bool {
+func (p documentFacts) sameNumber(o documentFacts) bool {
 	if !p.number().Keys().Match(o.number().Keys()) {
 		return false
 	}
@@ -126,7 +158,7 @@ var ocrConfusions = []string{"17", "38", "08", "5S", "8B", "2Z", "6G", "06", "4A
 
 // numberMayBeMisread reports whether the invoice numbers of p and o could be the same number, truncated or with up
 // to two OCR errors.
-func (p invoiceFacts) numberMayBeMisread(o invoiceFacts) bool {
+func (p documentFacts) numberMayBeMisread(o documentFacts) bool {
 	a, b := doc.NumberKey(p.number().String()), doc.NumberKey(o.number().String())
 	if a == b {
 		return true
@@ -152,12 +184,12 @@ func (p invoiceFacts) numberMayBeMisread(o invoiceFacts) bool {
 }
 
 // sameTotal reports whether p and o have the same total and no conflicting currencies.
-func (p invoiceFacts) sameTotal(o invoiceFacts) bool {
+func (p documentFacts) sameTotal(o documentFacts) bool {
 	return p.DateTotalKey() != "" && p.DateTotalKey() == o.DateTotalKey() && (p.Currency == o.Currency || p.Currency == "" || o.Currency == "")
 }
 
 // closeInTime reports whether p and o were issued less than numberReusePeriod apart, or either date is unknown.
-func (p invoiceFacts) closeInTime(o invoiceFacts) bool {
+func (p documentFacts) closeInTime(o documentFacts) bool {
 	a, err := time.Parse(time.DateOnly, p.Issued)
 	b, err2 := time.Parse(time.DateOnly, o.Issued)
 	return err != nil || err2 != nil || a.Sub(b).Abs() < numberReusePeriod
@@ -174,7 +206,7 @@ const (
 
 // compareSupplier determines whether p and o come from the same supplier, by supplier number, then tax ID, then
 // name. Different names alone never prove different suppliers, because a name may be misread or be a brand.
-func (p invoiceFacts) compareSupplier(o invoiceFacts) supplierMatch {
+func (p documentFacts) compareSupplier(o documentFacts) supplierMatch {
 	if p.Supplier != "" && o.Supplier != "" { // both are in the organisation's supplier list
 		if p.Supplier == o.Supplier {
 			return supplierSame
@@ -198,7 +230,7 @@ func (p invoiceFacts) compareSupplier(o invoiceFacts) supplierMatch {
 
 // hasOtherNameAndAccount reports whether p and o have unrelated names and different bank accounts. A company number
 // that both show is then more likely the buyer's than that of one seller.
-func (p invoiceFacts) hasOtherNameAndAccount(o invoiceFacts) bool {
+func (p documentFacts) hasOtherNameAndAccount(o documentFacts) bool {
 	isShared := func(a string) bool {
 		return slices.ContainsFunc(o.accounts, func(b string) bool { return site.SameAccount(a, b) })
 	}

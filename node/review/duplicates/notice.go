@@ -8,6 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sample"
+	"github.com/recto-edge/recto/node/internal/docidentity"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/review/ledger"
 	"github.com/recto-edge/recto/node/sys/background"
@@ -33,20 +34,20 @@ const systemActor = "worker"
 // a question for a reviewer, because the reminder is the only sign that the invoice was lost.
 func (b *Service) linkNotice(next *doc.Record) error {
 	next.Twins = slices.DeleteFunc(next.Twins, func(t doc.Duplicate) bool { return t.Answer == doc.TwinBeside })
-	seller := invoiceFacts{Facts: b.sellerFacts(next.Result.Facts())}
+	seller := documentFacts{Facts: b.sellerFacts(next.Result.Facts())}
 	numbers := next.Result.Values(fieldAbout)
 	for _, number := range numbers {
-		similar, err := b.cfg.Records.FindDuplicates(doc.Facts{Number: number})
+		similar, err := b.cfg.Records.FindDuplicates(doc.TypeBooked, doc.Facts{Number: number})
 		if err != nil {
 			return fmt.Errorf("find the invoice of a notice: %w", err)
 		}
 		for _, s := range similar {
 			if s.State == doc.StateFailed || s.State == doc.StateErased || s.Channel == sample.Channel || s.Facts == nil ||
-				seller.compareSupplier(invoiceFacts{Facts: b.sellerFacts(*s.Facts)}) == supplierDifferent {
+				seller.compareSupplier(documentFacts{Facts: b.sellerFacts(*s.Facts)}) == supplierDifferent {
 				continue
 			}
 			if len(next.Twins) < maxSuspectedDuplicates {
-				next.Twins = append(next.Twins, doc.Duplicate{ID: s.ID, Signs: []string{signNumber}, Answer: doc.TwinBeside})
+				next.Twins = append(next.Twins, doc.Duplicate{ID: s.ID, Signs: []string{docidentity.Number}, Answer: doc.TwinBeside})
 			}
 		}
 	}

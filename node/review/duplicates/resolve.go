@@ -180,7 +180,7 @@ func (b *Service) OnErased(before doc.Record) {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), restoreTimeout)
 	defer cancel()
-	similar, err := b.cfg.Records.FindDuplicates(before.Result.Facts())
+	similar, err := b.cfg.Records.FindDuplicates(before.Result.Type, before.Result.Facts())
 	for _, s := range similar {
 		if s.State == doc.StateFailed && s.ID != before.ID {
 			err = errors.Join(err, b.restoreRejected(ctx, s.ID, before.ID, before.By, decision.Request{Reopen: true}))

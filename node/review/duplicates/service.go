@@ -1,7 +1,7 @@
-// Package duplicates finds invoices that were delivered more than once, records reviewers' decisions about them,
-// and links notices, such as payment reminders, to their invoices.
+// Package duplicates finds invoices, receipts, orders and delivery notes that were delivered more than once, records
+// reviewers' decisions about them, and links notices, such as payment reminders, to their invoices.
 //
-// It guarantees that an invoice is finished only once, however many files it arrived in and however many nodes
+// It guarantees that a document is finished only once, however many files it arrived in and however many nodes
 // process them concurrently, and that reviewers' decisions survive reprocessing, undo and erasure.
 package duplicates
 
@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/internal/docidentity"
 	"github.com/recto-edge/recto/node/review/ledger"
 	"github.com/recto-edge/recto/node/sys/background"
 )
@@ -27,6 +28,8 @@ type Config struct {
 	Logger  *slog.Logger
 	// MasterData returns the organisation's companies and the shared numbers. It may be nil.
 	MasterData func() *site.MasterData
+	// PageText returns the text of a document's pages. If it is nil, receipts are compared without their times.
+	PageText func(ctx context.Context, r doc.Record) (doc.Reading, error)
 }
 
 // Service checks documents for duplicates. It is safe for concurrent use.
@@ -64,7 +67,7 @@ func (b *Service) Refresh(ctx context.Context, r *doc.Record) (rejection *doc.Er
 	}
 	// A link from the time when the document was a notice is no answer to the duplicate question.
 	r.Twins = slices.DeleteFunc(r.Twins, func(t doc.Duplicate) bool { return t.Answer == doc.TwinBeside })
-	if r.Result.Type != doc.TypeBooked {
+	if !isChecked(*r) {
 		return nil, nil
 	}
 	others, err := b.findDuplicates(ctx, *r)
@@ -81,13 +84,13 @@ func (b *Service) Refresh(ctx context.Context, r *doc.Record) (rejection *doc.Er
 	return nil, nil
 }
 
-// Reserve claims the number of the invoice r across the cluster, just before r is marked as done. If another
-// invoice claimed that number first, Reserve adds a suspected duplicate to r. Errors: Unavailable.
+// Reserve claims the number of r across the cluster, just before r is marked as done. If another
+// document claimed that number first, Reserve adds a suspected duplicate to r. Errors: Unavailable.
 func (b *Service) Reserve(ctx context.Context, r *doc.Record) error {
-	if r.Result.Type != doc.TypeBooked {
+	if !isChecked(*r) {
 		return nil
 	}
-	duplicates, err := b.claimInvoice(ctx, *r)
+	duplicates, err := b.claimDocument(ctx, *r)
 	r.Twins = append(r.Twins, duplicates...)
 	return err
 }
@@ -99,7 +102,7 @@ func (b *Service) Questions(ctx context.Context, r doc.Record) ([]doc.Duplicate,
 	if r.Result != nil && r.Result.Type == doc.TypeNotice {
 		return slices.DeleteFunc(slices.Clone(r.Twins), func(t doc.Duplicate) bool { return t.Answer != "" }), nil
 	}
-	if r.Result == nil || r.Result.Type != doc.TypeBooked {
+	if !isChecked(r) {
 		return nil, nil
 	}
 	others, err := b.findDuplicates(ctx, r)
@@ -115,6 +118,12 @@ func (b *Service) Questions(ctx context.Context, r doc.Record) ([]doc.Duplicate,
 		}
 	}
 	return duplicates, nil
+}
+
+// isChecked reports whether documents of the type of r are checked for duplicates.
+func isChecked(r doc.Record) bool {
+	_, ok := docidentity.RuleOf(r.Result)
+	return ok
 }
 
 // containsDuplicate reports whether duplicates has an entry for the document with the given ID.

@@ -24,8 +24,8 @@ type Records interface {
 	Wait(ctx context.Context, seq uint64) error
 	// Applied returns the last log sequence number that this node has applied.
 	Applied() uint64
-	// FindDuplicates returns the documents that have the same invoice number as f, or the same date and total.
-	FindDuplicates(f doc.Facts) ([]doc.Summary, error)
+	// FindDuplicates returns the documents of a type that have the same number as f, or the same date and total.
+	FindDuplicates(docType string, f doc.Facts) ([]doc.Summary, error)
 }
 
 // Decider decides whether a revision is done or waits for review.

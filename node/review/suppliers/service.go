@@ -116,11 +116,10 @@ func (b *Service) Findings(r doc.Record) []doc.ReviewReason {
 // resolve. Another invoice from the same supplier, finished in the meantime, may also put the bank account of r in
 // question. Errors: Unavailable.
 func (b *Service) Reserve(ctx context.Context, r *doc.Record) error {
-	if r.Result.Type != doc.TypeBooked {
-		return nil
-	}
-	if err := b.awaitSupplier(ctx, *r); err != nil || b.checkAccounts(r) {
-		return err
+	if r.Result.Type == doc.TypeBooked {
+		if err := b.awaitSupplier(ctx, *r); err != nil || b.checkAccounts(r) {
+			return err
+		}
 	}
 	return b.cfg.Duplicates.Reserve(ctx, r)
 }

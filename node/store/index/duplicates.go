@@ -15,18 +15,20 @@ import (
 	"github.com/recto-edge/recto/node/doc/invoiceno"
 )
 
-// The duplicate index has two kinds of keys, by which the same invoice is found in another file:
+// The duplicate index has two kinds of keys, by which the same document is found in another file:
 //
 //	'n', hash of a spelling of the number, complement of the row key → nothing
 //	's', hash of date and total, complement of the row key → nothing
 //
-// The supplier is not part of the keys: OCR may spell its name differently, so names are compared rather than
-// looked up. As for the state index, the log position up to which the index is valid is stored.
+// Each hash also covers the document type. The supplier is not part of the keys: OCR may spell its name differently,
+// so names are compared rather than looked up. As for the state index, the log position up to which the index is
+// valid is stored.
 var (
 	bucketDuplicates = []byte("history")
-	keyDuplicates    = []byte("duplicates")
-	// keyLegacyDuplicates is the position of an index without unpadded numbers, which 0.9.0 and earlier write.
-	keyLegacyDuplicates = []byte("history")
+	keyDuplicates    = []byte("duplicates_by_type")
+	// legacyDuplicateKeys hold the position of an index that an earlier release wrote: up to 0.9.0 without unpadded
+	// numbers, and up to 0.14.0 only of invoices.
+	legacyDuplicateKeys = [][]byte{[]byte("history"), []byte("duplicates")}
 )
 
 const (
@@ -39,29 +41,27 @@ const (
 // 2026-001, and their invoices must not hide a duplicate.
 const maxSameDateAndTotal = 100
 
-// duplicateKeys returns the keys under which a document is entered in the index that finds duplicate invoices. They
-// are derived from the invoice number, and from the date and total. facts holds those values, and
-// rowKey is the document's key in the main index. It returns nil if docType is not the invoice type or facts is
-// nil.
+// duplicateKeys returns the keys under which a document is entered in the duplicate index. They are derived from its
+// type and its facts, which may be nil. rowKey is the document's key in the main index.
 func duplicateKeys(rowKey []byte, docType string, facts *doc.Facts) [][]byte {
-	if docType != doc.TypeBooked || facts == nil {
+	if facts == nil {
 		return nil
 	}
 	var out [][]byte
-	for _, p := range duplicateKeyPrefixes(*facts) {
+	for _, p := range duplicateKeyPrefixes(docType, *facts) {
 		out = append(out, append(p, complement(rowKey)...))
 	}
 	return out
 }
 
-// duplicateKeyPrefixes returns the key prefixes under which the index of duplicates lists the invoices that
-// resemble f: a hash of each spelling of the invoice number, and a hash of the date and total. A prefix is left
+// duplicateKeyPrefixes returns the key prefixes under which the index of duplicates lists the documents of a type that
+// resemble f: a hash of each spelling of the number, and a hash of the date and total. A prefix is left
 // out if f lacks its values.
-func duplicateKeyPrefixes(f doc.Facts) [][]byte {
+func duplicateKeyPrefixes(docType string, f doc.Facts) [][]byte {
 	var out [][]byte
 	add := func(mark byte, text string) {
 		if text != "" {
-			sum := sha256.Sum256([]byte(text))
+			sum := sha256.Sum256([]byte(docType + " " + text))
 			out = append(out, append([]byte{mark}, sum[:duplicateHashSize]...))
 		}
 	}
@@ -96,15 +96,15 @@ func recordDuplicateKeys(r doc.Record) [][]byte {
 	return duplicateKeys(rowKey(r), r.Result.Type, &f)
 }
 
-// FindDuplicates finds possible duplicates of the invoice whose key values are f. It returns all invoices
-// that have the same number, and the most recently received invoices that have the same date and total, whatever
+// FindDuplicates finds possible duplicates of the document whose key values are f. It returns all documents of the
+// type that have the same number, and the most recently received ones that have the same date and total, whatever
 // their state. Only the ID, state, type and facts of each summary are set.
-func (x *Index) FindDuplicates(f doc.Facts) ([]doc.Summary, error) {
+func (x *Index) FindDuplicates(docType string, f doc.Facts) ([]doc.Summary, error) {
 	var out []doc.Summary
 	err := x.db.View(func(tx *bbolt.Tx) error {
 		c, rows := tx.Bucket(bucketDuplicates).Cursor(), tx.Bucket(bucketRows)
 		seen := map[doc.ID]bool{}
-		for _, prefix := range duplicateKeyPrefixes(f) {
+		for _, prefix := range duplicateKeyPrefixes(docType, f) {
 			n := 0
 			for k, _ := c.Seek(prefix); bytes.HasPrefix(k, prefix) && (prefix[0] == byNumber || n < maxSameDateAndTotal); k, _ = c.Next() {
 				n++
@@ -147,7 +147,8 @@ func prepareDuplicateIndex(b *bbolt.DB, d *DB) error {
 	err := b.View(func(tx *bbolt.Tx) error {
 		meta := tx.Bucket(bucketMeta)
 		applied = getUint(meta, keyApplied)
-		current = tx.Bucket(bucketDuplicates) != nil && getUint(meta, keyDuplicates) == applied && meta.Get(keyLegacyDuplicates) == nil
+		current = tx.Bucket(bucketDuplicates) != nil && getUint(meta, keyDuplicates) == applied &&
+			!slices.ContainsFunc(legacyDuplicateKeys, func(k []byte) bool { return meta.Get(k) != nil })
 		return nil
 	})
 	if err != nil || current {
@@ -158,7 +159,10 @@ func prepareDuplicateIndex(b *bbolt.DB, d *DB) error {
 			return err
 		}
 		_, err := tx.CreateBucket(bucketDuplicates)
-		return errors.Join(err, tx.Bucket(bucketMeta).Delete(keyDuplicates), tx.Bucket(bucketMeta).Delete(keyLegacyDuplicates))
+		for _, k := range legacyDuplicateKeys {
+			err = errors.Join(err, tx.Bucket(bucketMeta).Delete(k))
+		}
+		return errors.Join(err, tx.Bucket(bucketMeta).Delete(keyDuplicates))
 	})
 	for from := []byte{}; from != nil && err == nil; {
 		var keys [][]byte
@@ -178,7 +182,7 @@ func prepareDuplicateIndex(b *bbolt.DB, d *DB) error {
 	return b.Update(func(tx *bbolt.Tx) error { return putUint(tx.Bucket(bucketMeta), keyDuplicates, applied) })
 }
 
-// nextDuplicateKeyBatch computes one batch of keys for rebuilding the index that finds duplicate invoices. It
+// nextDuplicateKeyBatch computes one batch of keys for rebuilding the duplicate index. It
 // reads document rows from b, starting at the row key from, and returns their index keys, sorted. next is the row
 // key at which the next batch starts, or nil after the last batch.
 func nextDuplicateKeyBatch(b *bbolt.DB, d *DB, from []byte) (keys [][]byte, next []byte, err error) {
@@ -190,7 +194,7 @@ func nextDuplicateKeyBatch(b *bbolt.DB, d *DB, from []byte) (keys [][]byte, next
 			if err != nil {
 				return err
 			}
-			if string(r.kind) != doc.TypeBooked {
+			if len(r.kind) == 0 { // erased, or not processed yet
 				continue
 			}
 			var s doc.Summary

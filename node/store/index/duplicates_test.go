@@ -29,7 +29,7 @@ func bill(n int, number, day, sum string) doc.Record {
 
 func alike(t *testing.T, x *Index, number, day, sum string) []doc.ID {
 	t.Helper()
-	found, err := x.FindDuplicates(doc.Facts{Number: number, Issued: day, Gross: sum})
+	found, err := x.FindDuplicates(doc.TypeBooked, doc.Facts{Number: number, Issued: day, Gross: sum})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -104,7 +104,7 @@ func TestAlike(t *testing.T) {
 	err := db.Update(func(tx *bbolt.Tx) error {
 		r := bill(1, "RE-001", "2026-03-11", "5.00")
 		unpadded := recordDuplicateKeys(r)[1]
-		return errors.Join(tx.Bucket(bucketDuplicates).Delete(unpadded), putUint(tx.Bucket(bucketMeta), keyLegacyDuplicates, 4))
+		return errors.Join(tx.Bucket(bucketDuplicates).Delete(unpadded), putUint(tx.Bucket(bucketMeta), legacyDuplicateKeys[0], 4))
 	})
 	check("with the keys of an earlier release", "RE-1", "", "", id())
 	if err := errors.Join(err, db.Close()); err != nil {

@@ -30,6 +30,8 @@ func TestUpgrade_AddsFactsOfOtherTypes(t *testing.T) {
 		if f, _ := decodeFacts(r.summary); f != (doc.Facts{}) {
 			t.Errorf("the downgraded row has the facts %+v", f)
 		}
+		err = errors.Join(err, (&indexTx{history: tx.Bucket(bucketDuplicates)}).updateDuplicateKeys(recordDuplicateKeys(note), nil),
+			putUint(meta, []byte("duplicates"), 1)) // 0.14.0 indexed only invoices
 		return errors.Join(err, rows.Put(rowKey(note), r.encode()), meta.Delete(keySortKeys), putUint(meta, []byte("sortkeys"), 1))
 	})
 	if err := errors.Join(err, d.Close()); err != nil {
@@ -43,8 +45,11 @@ func TestUpgrade_AddsFactsOfOtherTypes(t *testing.T) {
 	if err != nil || len(list.Documents) != 1 || list.Documents[0].Facts.Number != "70412" {
 		t.Errorf("the filter by date yields %+v, %v; want the delivery note", list.Documents, err)
 	}
-	if found, err := d.Index().FindDuplicates(note.Result.Facts()); err != nil || len(found) > 0 {
+	if found, err := d.Index().FindDuplicates(doc.TypeBooked, note.Result.Facts()); err != nil || len(found) > 0 {
 		t.Errorf("an invoice with the same number has the duplicates %+v, %v", found, err)
+	}
+	if found, err := d.Index().FindDuplicates(note.Result.Type, note.Result.Facts()); err != nil || len(found) != 1 {
+		t.Errorf("a copy of the delivery note has the duplicates %+v, %v; want the delivery note", found, err)
 	}
 }
 

@@ -28,9 +28,9 @@ func (l *Log) SetSlot(ctx context.Context, n int, value []byte, version uint64) 
 
 // FindDuplicates returns the documents in this node's index that may be duplicates of a document with the facts f. It
 // returns Unavailable while the index is being rebuilt.
-func (l *Log) FindDuplicates(f doc.Facts) ([]doc.Summary, error) {
+func (l *Log) FindDuplicates(docType string, f doc.Facts) ([]doc.Summary, error) {
 	if !l.indexComplete() {
 		return nil, errRebuilding
 	}
-	return l.index().FindDuplicates(f)
+	return l.index().FindDuplicates(docType, f)
 }

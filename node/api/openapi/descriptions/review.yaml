@@ -150,7 +150,7 @@ schemas:
     description: A suspected duplicate and the decision on it.
     properties:
       id: ID of the other document. Empty for a reminder whose invoice was never received.
-      signs: Attributes that match, such as number, seller, day (the date) and sum (the total).
+      signs: Attributes that match, such as number, seller, day (the date), sum (the total), time (of a purchase) and rows (line items).
       answer: "The decision: same, correction, another, book, file or missing; or beside for a reminder, statement or proof of payment that was filed with its invoice automatically. Empty until decided."
       by: Who decided.
       at: Time of the decision.

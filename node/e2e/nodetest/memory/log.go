@@ -64,12 +64,12 @@ func (l *Log) Revisions(_ context.Context, id doc.ID) (out []doc.Record, _ error
 	return out, nil
 }
 
-// FindDuplicates returns the documents that may be the invoice with the facts f.
-func (l *Log) FindDuplicates(f doc.Facts) ([]doc.Summary, error) {
+// FindDuplicates returns the documents of a type that may be the one with the facts f.
+func (l *Log) FindDuplicates(docType string, f doc.Facts) ([]doc.Summary, error) {
 	if l.index == nil {
-		return l.Node.FindDuplicates(f)
+		return l.Node.FindDuplicates(docType, f)
 	}
-	return l.index.FindDuplicates(f)
+	return l.index.FindDuplicates(docType, f)
 }
 
 // List returns a page of the documents that match q.

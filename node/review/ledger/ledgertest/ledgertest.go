@@ -103,7 +103,7 @@ func (m *Node) Applied() uint64 {
 }
 
 // FindDuplicates implements ledger.Records.
-func (m *Node) FindDuplicates(f doc.Facts) (out []doc.Summary, err error) {
+func (m *Node) FindDuplicates(docType string, f doc.Facts) (out []doc.Summary, err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	seen, latest := map[doc.ID]bool{}, map[doc.ID]*doc.Record{}
@@ -111,7 +111,7 @@ func (m *Node) FindDuplicates(f doc.Facts) (out []doc.Summary, err error) {
 		latest[m.Log[i].ID] = &m.Log[i]
 	}
 	for _, r := range m.Log[:m.At] {
-		if last := latest[r.ID]; !seen[r.ID] && last.Result != nil && last.Result.Type == doc.TypeBooked {
+		if last := latest[r.ID]; !seen[r.ID] && last.Result != nil && last.Result.Type == docType {
 			facts := last.Result.Facts()
 			if (invoiceno.Number{Text: f.Number}).Keys().Match(invoiceno.Number{Text: facts.Number}.Keys()) || f.DateTotalKey() == facts.DateTotalKey() {
 				out = append(out, doc.Summary{ID: r.ID, State: last.State, Type: last.Result.Type, Facts: &facts})
