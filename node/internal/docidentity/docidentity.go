@@ -74,14 +74,19 @@ func (rule Rule) Facts(r *doc.Result) doc.Facts {
 	return f
 }
 
-// minUniqueNumberLength is the length below which a number may be that of a till or a table.
-const minUniqueNumberLength = 4
+const (
+	// minUniqueNumberLength is the length below which a number may be that of a till or a table.
+	minUniqueNumberLength = 4
+	// minUniqueNumberConfidence admits a number that stands beside its label. Nothing on a receipt confirms its number,
+	// so that is rarely accepted.
+	minUniqueNumberConfidence = 0.8
+)
 
 // HasUniqueNumber reports whether the number of r can be trusted to tell r from the issuer's other documents of the
 // same day. Equal unique numbers outweigh a different time and different line items.
 func (rule Rule) HasUniqueNumber(r *doc.Result) bool {
 	f := r.Field(r.FactField("number"))
-	if f == nil || !f.Accepted {
+	if f == nil || !f.Accepted && f.Confidence < minUniqueNumberConfidence {
 		return false
 	}
 	key := doc.NumberKey(f.Value)

@@ -107,9 +107,17 @@ func (p documentFacts) duplicateSigns(o documentFacts, assumed ...string) []stri
 	return signs
 }
 
-// hasOtherNumber reports whether p and o have accepted numbers that cannot be readings or spellings of one number.
+// hasOtherNumber reports whether p and o have reliable numbers that cannot be readings or spellings of one number.
 func (p documentFacts) hasOtherNumber(o documentFacts) bool {
-	return p.numberAccepted && o.numberAccepted && !p.numberMayBeMisread(o) && !p.number().Variants().Match(o.number().Variants())
+	isReliable := p.numberAccepted && o.numberAccepted || p.docType != doc.TypeBooked && p.hasNearbyNumber(o)
+	return isReliable && !p.numberMayBeMisread(o) && !p.number().Variants().Match(o.number().Variants())
+}
+
+// hasNearbyNumber reports whether p and o have unique numbers that differ at most in their last two characters, as
+// those of two tickets that were bought in one minute do.
+func (p documentFacts) hasNearbyNumber(o documentFacts) bool {
+	a, b := doc.NumberKey(p.Number), doc.NumberKey(o.Number)
+	return p.numberUnique && o.numberUnique && len(a) == len(b) && a[:len(a)-2] == b[:len(b)-2]
 }
 
 // mayMatchIndexed reports whether a finished document with the indexed facts f is worth loading.

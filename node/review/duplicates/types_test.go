@@ -11,9 +11,10 @@ import (
 	"github.com/recto-edge/recto/node/review/ledger/ledgertest"
 )
 
-// document returns an extracted document with fields such as "total=27.84". A value that ends in "?" is unverified, and
-// of two values for a field the last one counts. The field text is the page text, with "|" between lines; its first
-// line is that of the date. The field rows has line items such as "4711x3 4712x5".
+// document returns an extracted document with fields such as "total=27.84". A value that ends in "?" is doubtful, one
+// that ends in "~" is likely but unverified, and of two values for a field the last one counts. The field text is
+// the page text, with "|" between lines; its first line is that of the date. The field rows has line items
+// such as "4711x3 4712x5".
 func document(docType string, fields ...string) doc.Record {
 	r := doc.Record{Revision: 3, State: doc.StateReading, Result: &doc.Result{Type: docType, Route: doc.RouteLocal}}
 	values := map[string]string{}
@@ -24,6 +25,9 @@ func document(docType string, fields ...string) doc.Record {
 	for name, value := range values {
 		value, unverified := strings.CutSuffix(value, "?")
 		f := doc.Field{Name: name, Value: value, Accepted: !unverified, Source: doc.FromOCR, Page: 1, Box: &doc.Box{0, 0, 50, 10}}
+		if likely, ok := strings.CutSuffix(value, "~"); ok {
+			f.Value, f.Accepted, f.Confidence = likely, false, 0.9
+		}
 		if name == "rows" {
 			f = doc.Field{Name: "line_items", Type: doc.Table}
 			for _, row := range strings.Fields(value) {
@@ -88,6 +92,9 @@ func TestAsksAboutOtherTypes(t *testing.T) {
 		"same purchase later, till number":  {receipt("number=3"), receipt("number=3", "text=21/11/2026 12:47"), false},
 		"same purchase later, phone number": {receipt("number=3507405?"), receipt("number=3507405?", "text=21/11/2026 12:47"), false},
 		"next ticket in the same minute":    {receipt("number=41704"), receipt("number=41705"), false},
+		"next ticket, unverified numbers":   {receipt("number=41704~"), receipt("number=41705~"), false},
+		"unverified number, misread time":   {receipt("number=41704~"), receipt("number=41704~", "text=21/11/2026 12:21"), true},
+		"unverified, badly misread number":  {receipt("number=41704~"), receipt("number=45704~"), true},
 		"neither number nor time":           {receipt("text=21/11/2026"), receipt("text=21/11/2026"), false},
 		"only opening hours":                {receipt("text=21/11|7:45 - 20:15|until 22:00"), receipt("text=21/11|7:45 - 20:15|until 22:00"), false},
 		"midnight with every date":          {receipt("text=21/11/2026 00:00:00"), receipt("text=21/11/2026 00:00:00"), false},
