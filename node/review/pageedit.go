@@ -1,0 +1,181 @@
+package review
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/internal/pageedit"
+	"github.com/recto-edge/recto/node/review/decision"
+)
+
+// EditPages arranges the pages of the file id, the anchor, and of any other documents into new documents. It splits,
+// joins, reorders and drops pages. Each page with content must be in one of documents, or in omit. A single document
+// with the anchor's pages in their order is the anchor itself.
+//
+// EditPages returns the anchor's queued revision. A worker then makes the documents, or rolls the edit back with the
+// warning page_edit_failed. The other sources, and the parts of an earlier edit that no longer apply, are kept and marked
+// as replaced. If the reviewer only confirms that the file is a single document, the file is not processed again.
+// Errors: NotFound, Conflict, Forbidden, Invalid, TooLarge.
+func (s *Service) EditPages(ctx context.Context, id doc.ID, req ActionRequest, documents []doc.SplitDocument, omit ...doc.PageRef) (doc.Record, error) {
+	cut, err := newCut(id, req.By, documents, omit)
+	if err != nil {
+		return doc.Record{}, err
+	}
+	if single, err := s.confirmSingle(ctx, id, req, cut); single.ID != "" || err != nil {
+		return single, err
+	}
+	return s.commitPageEdit(ctx, id, req, func(current doc.Record) (*doc.Cut, error) {
+		for _, d := range cut.Documents {
+			if d.Type != "" {
+				if _, err := s.reviewedType(ctx, current, d.Type); err != nil {
+					return nil, err
+				}
+			}
+		}
+		return cut, s.validateCut(ctx, current, cut)
+	})
+}
+
+// JoinDocuments makes one document from all pages of the document id and of the documents with, except separator
+// sheets. It is an edit of id; see [Service.EditPages].
+func (s *Service) JoinDocuments(ctx context.Context, id doc.ID, req ActionRequest, with []doc.ID, order doc.JoinOrder) (doc.Record, error) {
+	ids := append([]doc.ID{id}, with...)
+	switch {
+	case len(with) > pageedit.MaxSources:
+		return doc.Record{}, errTooManySources
+	case len(with) == 0 || len(slices.Compact(slices.Sorted(slices.Values(ids)))) < len(ids):
+		return doc.Record{}, doc.Errorf(doc.Invalid, "a join needs at least two documents: name each of them once")
+	}
+	return s.commitPageEdit(ctx, id, req, func(current doc.Record) (*doc.Cut, error) {
+		if pageedit.MakesParts(current) {
+			return nil, s.editedFurtherError(ctx, current)
+		}
+		files, err := s.loadSources(ctx, current, with)
+		if err != nil {
+			return nil, err
+		}
+		pages := make([][]doc.PageRef, len(ids))
+		for i, file := range ids {
+			pages[i] = pageedit.AllPages(files[file])
+		}
+		refs, err := doc.JoinPages(order, pages)
+		if err != nil {
+			return nil, err
+		}
+		refs = slices.DeleteFunc(refs, func(p doc.PageRef) bool {
+			return files[p.Document].Result.EntryOfPage(p.Page).Role == doc.PageSeparator
+		})
+		cut := &doc.Cut{Documents: []doc.SplitDocument{doc.DocumentOfPages(id, refs)}, By: req.By}
+		return cut, s.validateCut(ctx, current, cut)
+	})
+}
+
+// commitPageEdit stores the Cut that makeCut returns for the anchor's current revision, and queues the anchor. That
+// revision is the commit point: if this node dies afterwards, the worker changes the other documents.
+func (s *Service) commitPageEdit(ctx context.Context, id doc.ID, req ActionRequest, makeCut func(current doc.Record) (*doc.Cut, error)) (doc.Record, error) {
+	current, replayed, err := s.loadForUpdate(ctx, id, req.Revision, req.Once)
+	if err != nil {
+		return doc.Record{}, err
+	}
+	if replayed != nil {
+		return *replayed, s.SyncPageEdit(ctx, id)
+	}
+	if !current.State.Settled() {
+		return doc.Record{}, notProcessedError(current)
+	}
+	cut, err := makeCut(current)
+	if err != nil {
+		return doc.Record{}, err
+	}
+	next, err := current.Next(doc.StateQueued, req.By, time.Now().UTC())
+	if err != nil {
+		return doc.Record{}, err
+	}
+	next.Cut, next.Attempts, next.Once = cut, 0, req.Once
+	if err := s.checkPageEdit(ctx, current, next); err != nil {
+		return doc.Record{}, err
+	}
+	seq, err := s.Records.Append(ctx, next)
+	if err != nil {
+		return s.resolveAppendConflict(sight.Unrestricted(ctx), id, req.Once, err)
+	}
+	if err := s.Records.Wait(ctx, seq); err != nil {
+		return next, err
+	}
+	return next, s.SyncPageEdit(ctx, id)
+}
+
+// SyncPageEdit brings the sources and parts of the anchor id in line with its current edit. It leaves conflicts to the
+// worker, which waits or rolls the edit back. Errors: Unavailable.
+func (s *Service) SyncPageEdit(ctx context.Context, id doc.ID) error {
+	ctx = sight.Unrestricted(ctx)
+	anchor, err := s.Records.Get(ctx, id)
+	for err == nil && anchor.State != doc.StateErased {
+		synced := anchor.Cut
+		if err = s.syncDocuments(ctx, anchor); err != nil && doc.CodeOf(err) != doc.Conflict {
+			return err
+		}
+		// A rollback may have overtaken these changes.
+		if anchor, err = s.Records.Get(ctx, id); pageedit.Equal(anchor.Cut, synced) {
+			break
+		}
+	}
+	return err
+}
+
+// confirmSingle records that a file with a proposed split is a single document, without processing it again. It
+// returns a zero record if cut needs more than that.
+func (s *Service) confirmSingle(ctx context.Context, id doc.ID, req ActionRequest, cut *doc.Cut) (doc.Record, error) {
+	current, err := s.Records.Get(ctx, id)
+	if err != nil || current.Result == nil || current.State != doc.StateReview && current.State != doc.StateDone {
+		return doc.Record{}, err
+	}
+	current.Cut = cut
+	if !hasOnlyProposal(current) || pageedit.MakesParts(current) || cut.Documents[0].Type != "" {
+		return doc.Record{}, nil
+	}
+	return s.applyAction(ctx, id, req, func(current doc.Record) (doc.Record, error) {
+		if err := s.validateCut(ctx, current, cut); err != nil {
+			return current, err
+		}
+		next, err := current.Next(current.State, req.By, time.Now().UTC())
+		if err != nil {
+			return current, err
+		}
+		markSingleDocument(&next, req.By)
+		err = s.Decider.Decide(ctx, current, &next, decision.Request{Reopen: true})
+		return next, err
+	})
+}
+
+// hasOnlyProposal reports whether a split of r was proposed, but not made.
+func hasOnlyProposal(r doc.Record) bool {
+	return r.Result.Split != nil && len(r.Result.Split.Documents) == 0 && len(r.Result.Split.Proposed) > 0
+}
+
+// markSingleDocument records in r that a file with a proposed split is one document, and removes the proposal and
+// its warnings.
+func markSingleDocument(r *doc.Record, by string) {
+	if !hasOnlyProposal(*r) {
+		return
+	}
+	r.Cut = &doc.Cut{Documents: []doc.SplitDocument{doc.DocumentOfPages(r.ID, pageedit.AllPages(*r))}, By: by}
+	result := *r.Result
+	result.Split = nil
+	result.RemoveWarnings(doc.WarnPossibleSplit, doc.WarnLLMSplit)
+	r.Result = &result
+}
+
+// lastSettled returns the latest of revisions in which processing had ended with a result.
+func lastSettled(revisions []doc.Record) (doc.Record, error) {
+	for _, r := range slices.Backward(revisions) {
+		if r.State.Settled() && r.Result != nil {
+			return r, nil
+		}
+	}
+	return doc.Record{}, errors.New("the document has no revision from before the edit of its pages")
+}

@@ -1,0 +1,227 @@
+package review
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/internal/pageedit"
+	"github.com/recto-edge/recto/node/review/decision"
+)
+
+// This file has the steps with which a worker carries out an edit of pages. Each step is idempotent.
+
+// PreparePageEdit replaces and restores the documents that the edit of anchor concerns, and returns what is left to do.
+// The plan is valid after an error too, as far as IsPending is concerned. Errors: pageedit.ErrBusy, Conflict or TooLarge
+// if the edit cannot be carried out, Unavailable.
+func (s *Service) PreparePageEdit(ctx context.Context, anchor doc.Record) (plan pageedit.Plan, err error) {
+	revisions, err := s.Records.Revisions(ctx, anchor.ID)
+	if err != nil {
+		return plan, err
+	}
+	before, err := lastSettled(revisions)
+	if err != nil {
+		before = anchor // a restore may have brought back only the latest revision
+	}
+	isCarriedOut := !pageedit.MakesParts(anchor) || slices.EqualFunc(pageedit.Parts(anchor), anchor.Cut.Documents, pageedit.SamePages)
+	plan.IsPending = !pageedit.Equal(before.Cut, anchor.Cut)
+	sources := pageedit.Sources(anchor.ID, anchor.Cut)
+	switch {
+	case plan.IsPending:
+	case anchor.Cut == nil:
+		plan.Automatic = pageedit.Parts(anchor)
+		return plan, nil
+	case isCarriedOut && len(sources) > 0: // the sources may have been erased since
+		plan.KeepsParts = true
+		return plan, nil
+	}
+	if plan.Files, err = s.loadSources(ctx, anchor, sources); err != nil {
+		return plan, err
+	}
+	if plan.IsPending || !isCarriedOut {
+		if err := s.recheckPageEdit(ctx, before, anchor); err != nil {
+			return plan, err
+		}
+	}
+	if !pageedit.MakesParts(anchor) {
+		return plan, nil
+	}
+	plan.Assemblies = pageedit.Assemblies(anchor, plan.Files)
+	earlier := maps.Clone(plan.Files)
+	earlier[anchor.ID] = before
+	return plan, s.inherit(ctx, earlier, plan.Assemblies)
+}
+
+// recheckPageEdit looks for erasures since the edit of anchor was accepted, and then changes the other documents.
+func (s *Service) recheckPageEdit(ctx context.Context, before, anchor doc.Record) error {
+	changes, err := s.planChanges(ctx, anchor)
+	if err == nil {
+		err = s.checkErasures(ctx, before, anchor, changes)
+	}
+	if err != nil {
+		return err
+	}
+	return s.syncDocuments(ctx, anchor)
+}
+
+// holder is a document with its pages, as pages of the files of an edit.
+type holder struct {
+	doc.Record
+	pages []doc.PageRef
+}
+
+// currentDocuments returns the documents that have the pages of files: each file itself, or else its parts that are not
+// erased.
+func (s *Service) currentDocuments(ctx context.Context, files map[doc.ID]doc.Record) (holders []holder, err error) {
+	for _, id := range slices.Sorted(maps.Keys(files)) {
+		file := files[id]
+		parts := pageedit.Parts(file)
+		if len(parts) == 0 {
+			holders = append(holders, holder{file, pageedit.AllPages(file)})
+		}
+		for i, d := range parts {
+			part, err := s.Records.Get(sight.Unrestricted(ctx), file.Children[i])
+			if err != nil && doc.CodeOf(err) != doc.NotFound {
+				return nil, err
+			}
+			if err == nil && part.State != doc.StateErased {
+				holders = append(holders, holder{part, d.Refs(id)})
+			}
+		}
+	}
+	return holders, nil
+}
+
+// inherit adds to each of assemblies the findings about the documents that had its pages. files holds the anchor as it
+// was before the edit, and the sources.
+func (s *Service) inherit(ctx context.Context, files map[doc.ID]doc.Record, assemblies []doc.Assembly) error {
+	holders, err := s.currentDocuments(ctx, files)
+	if err != nil {
+		return err
+	}
+	owners := map[doc.PageRef]int{}
+	for i, a := range assemblies {
+		for _, p := range a.Sources {
+			owners[p] = i
+		}
+	}
+	for _, h := range holders {
+		taken := map[int][]int{} // the page numbers in h, by assembly
+		for n, p := range h.pages {
+			if i, ok := owners[p]; ok {
+				taken[i] = append(taken[i], n+1)
+			}
+		}
+		for i := range assemblies { // a document that is dropped whole passes on its findings too
+			if _, ok := taken[i]; !ok && len(taken) == 0 && slices.Contains(pageedit.DroppedPages(&assemblies[i]), h.pages[0]) && len(assemblies) == 1 {
+				taken[i] = nil
+			}
+		}
+		for i, pages := range taken {
+			findings, err := s.Decider.LastingFindings(ctx, h.Record, pages)
+			if err != nil {
+				return err
+			}
+			if h.Result != nil && hasXML(*h.Result) {
+				findings = append(findings, decision.XMLOmitted)
+			}
+			for _, f := range findings {
+				if !slices.ContainsFunc(assemblies[i].Inherited, func(x doc.ReviewHold) bool { return x.Code == f.Code && x.Text == f.Text }) {
+					assemblies[i].Inherited = append(assemblies[i].Inherited, f)
+				}
+			}
+		}
+	}
+	return nil
+}
+
+// AdoptPart restores the document id if it is replaced, because the edit of anchor has yielded its bytes again. a is its
+// assembly in this edit. Errors: pageedit.ErrBusy, Conflict if another edit has its pages, Unavailable.
+func (s *Service) AdoptPart(ctx context.Context, anchor doc.Record, id doc.ID, a doc.Assembly) error {
+	part, err := s.Records.Get(ctx, id)
+	switch {
+	case doc.CodeOf(err) == doc.NotFound:
+		return nil
+	case err != nil:
+		return err
+	case part.Parent == anchor.ID:
+		return s.applyChange(ctx, anchor, change{restorePart, id, &a})
+	case part.ReplacedBy != "":
+		return s.editedFurtherError(sight.NewContext(ctx, sight.Nobody), part)
+	case !pageedit.IsReplaced(part):
+		return nil
+	}
+	part = withAssembly(part, a) // another file had the same pages, and no longer needs them
+	part.Parent, part.Assembly.Inherited = anchor.ID, slices.Concat(part.Assembly.Inherited, a.Inherited)
+	next, err := s.restoredRevision(ctx, part, a.By)
+	if err == nil {
+		err = s.appendAndWait(ctx, next)
+	}
+	if doc.CodeOf(err) == doc.Conflict {
+		return pageedit.ErrBusy
+	}
+	return err
+}
+
+// RollBackPageEdit reverts the changes to other documents that the failed edit of anchor has made, and returns the
+// anchor's next revision: as it was before the edit, with a warning that states reason. After appending that revision, the
+// caller calls SyncPageEdit. Errors: pageedit.ErrBusy, Unavailable.
+func (s *Service) RollBackPageEdit(ctx context.Context, anchor doc.Record, reason string) (doc.Record, error) {
+	revisions, err := s.Records.Revisions(ctx, anchor.ID)
+	if err != nil {
+		return anchor, err
+	}
+	before, err := lastSettled(revisions)
+	if err != nil {
+		return anchor, err
+	}
+	next := before
+	next.Revision, next.By, next.UpdatedAt, next.Once = anchor.Revision+1, anchor.By, time.Now().UTC(), ""
+	made, err := s.madeParts(ctx, anchor.ID)
+	if err != nil {
+		return anchor, err
+	}
+	for _, id := range made {
+		if !slices.Contains(before.Children, id) {
+			if err := s.applyChange(ctx, next, change{kind: replacePart, id: id}); err != nil {
+				return anchor, err
+			}
+		}
+	}
+	if err := s.syncDocuments(ctx, next); err != nil {
+		return anchor, err
+	}
+	next.Result = new(*before.Result)
+	next.Result.RemoveWarnings(doc.WarnPageEditFailed)
+	next.Result.AddWarnings(doc.NewWarning(doc.WarnPageEditFailed, reason))
+	if next.State != doc.StateFailed {
+		next.State, next.Reason = doc.StateReview, nil
+	}
+	err = s.Decider.Decide(ctx, before, &next, decision.Request{Reopen: true})
+	return next, err
+}
+
+// madeParts returns the documents that were made from the pages of the anchor id, including those that an unfinished edit
+// has not yet listed as its children.
+func (s *Service) madeParts(ctx context.Context, id doc.ID) (parts []doc.ID, err error) {
+	if s.Lineage == nil {
+		return nil, nil
+	}
+	referrers, err := s.Lineage.Referrers(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	for _, other := range referrers {
+		r, err := s.Records.Get(ctx, other)
+		if err != nil && doc.CodeOf(err) != doc.NotFound {
+			return nil, err
+		}
+		if r.Parent == id && r.Channel == sight.BatchChannel {
+			parts = append(parts, other)
+		}
+	}
+	return parts, nil
+}

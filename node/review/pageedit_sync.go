@@ -1,0 +1,268 @@
+package review
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/internal/pageedit"
+	"github.com/recto-edge/recto/node/review/decision"
+)
+
+// This file replaces and restores the documents that an edit of pages concerns. The request and the worker both run it,
+// possibly at the same time, so every step first checks whether it is still due.
+
+// replacedMessage is the failure reason of a replaced document.
+const replacedMessage = "its pages belong to other documents now"
+
+// changeKind is what an edit does to another document. The changes are made in this order: all that can conflict come
+// first, and a restored document must not be a duplicate of one that is about to be replaced.
+type changeKind int
+
+const (
+	takeSource    changeKind = iota // a source, or a part of a source that is a batch, is replaced
+	replacePart                     // a part of an earlier edit is replaced
+	releaseSource                   // a source of an earlier edit is restored
+	restorePart                     // a part of an earlier edit is restored
+)
+
+// change is what an edit requires of the document id.
+type change struct {
+	kind changeKind
+	id   doc.ID
+	// assembly is set for restorePart.
+	assembly *doc.Assembly
+}
+
+// isDue reports whether r, the document of c, is not yet as the edit of anchor requires.
+func (c change) isDue(anchor, r doc.Record) bool {
+	isReplaced := pageedit.IsReplaced(r)
+	switch {
+	case r.State == doc.StateErased:
+		return false
+	case c.kind == takeSource:
+		return r.ReplacedBy != anchor.ID
+	case c.kind == releaseSource:
+		return r.ReplacedBy == anchor.ID
+	case r.Parent != anchor.ID: // the same pages had been delivered before
+		return false
+	case c.kind == replacePart:
+		return !isReplaced || r.ReplacedBy != ""
+	}
+	return isReplaced && r.ReplacedBy == "" || !slices.Equal(pageedit.DroppedPages(r.Assembly), pageedit.DroppedPages(c.assembly))
+}
+
+// planChanges returns what the edit of anchor requires of every document that is or ever was its source or its part.
+// Sources are in the order of their IDs, so that one of two concurrent edits gets all that they share.
+func (s *Service) planChanges(ctx context.Context, anchor doc.Record) ([]change, error) {
+	revisions, err := s.Records.Revisions(ctx, anchor.ID)
+	if err != nil {
+		return nil, err
+	}
+	changes, sources := map[doc.ID]change{}, map[doc.ID]changeKind{}
+	assemblies, err := s.assembliesOf(ctx, anchor)
+	if err != nil {
+		return nil, err
+	}
+	for _, r := range revisions {
+		for _, id := range pageedit.Sources(anchor.ID, r.Cut) {
+			sources[id] = releaseSource
+		}
+		for i, d := range pageedit.Parts(r) {
+			id, refs := r.Children[i], d.Refs(anchor.ID)
+			if k := slices.IndexFunc(assemblies, func(a doc.Assembly) bool { return slices.Equal(a.Sources, refs) }); k >= 0 {
+				changes[id] = change{restorePart, id, &assemblies[k]}
+			} else if _, ok := changes[id]; !ok {
+				changes[id] = change{kind: replacePart, id: id}
+			}
+		}
+	}
+	for _, id := range pageedit.Sources(anchor.ID, anchor.Cut) {
+		sources[id] = takeSource
+	}
+	for id, kind := range sources {
+		source, err := s.Records.Get(ctx, id)
+		if err != nil && doc.CodeOf(err) != doc.NotFound {
+			return nil, err
+		}
+		if c, isPart := changes[id]; isPart && kind == takeSource && source.Parent == anchor.ID {
+			return nil, doc.Errorf(doc.Conflict, "document %s is a part of document %s: use the pages of only one of the two", c.id, anchor.ID)
+		}
+		changes[id] = change{kind: kind, id: id}
+		if len(pageedit.Parts(source)) == 0 || kind == takeSource && pageedit.MakesParts(source) {
+			continue
+		}
+		for _, part := range source.Children {
+			if _, isSource := sources[part]; part == anchor.ID || isSource && kind == takeSource && sources[part] == takeSource {
+				return nil, doc.Errorf(doc.Conflict, "document %s is a part of document %s: use the pages of only one of the two", part, id)
+			} else if !isSource || kind == takeSource {
+				changes[part], sources[part] = change{kind: kind, id: part}, kind
+			}
+		}
+	}
+	return slices.SortedFunc(maps.Values(changes), func(a, b change) int { return cmp.Or(cmp.Compare(a.kind, b.kind), cmp.Compare(a.id, b.id)) }), nil
+}
+
+// assembliesOf returns the assembly of each part that anchor is to have, without what it inherits.
+func (s *Service) assembliesOf(ctx context.Context, anchor doc.Record) ([]doc.Assembly, error) {
+	if !pageedit.MakesParts(anchor) {
+		return nil, nil
+	}
+	files := map[doc.ID]doc.Record{anchor.ID: anchor}
+	for _, id := range pageedit.Sources(anchor.ID, anchor.Cut) {
+		source, err := s.Records.Get(ctx, id)
+		if err != nil {
+			return nil, err
+		}
+		files[id] = source
+	}
+	return pageedit.Assemblies(anchor, files), nil
+}
+
+// syncDocuments makes the changes that the edit of anchor requires. It stops at the first conflict.
+func (s *Service) syncDocuments(ctx context.Context, anchor doc.Record) error {
+	if anchor.Cut == nil && len(pageedit.Parts(anchor)) > 0 {
+		revisions, err := s.Records.Revisions(ctx, anchor.ID)
+		if err != nil {
+			return err
+		}
+		// Unless a person's edit is being undone, Recto has split the file, and those parts are the wanted ones.
+		if before, err := lastSettled(revisions); err == nil && before.Cut == nil {
+			anchor.Cut = &doc.Cut{Documents: pageedit.Parts(anchor)}
+		}
+	}
+	changes, err := s.planChanges(ctx, anchor)
+	if err != nil {
+		return err
+	}
+	for _, c := range changes {
+		if err := s.applyChange(ctx, anchor, c); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// maxChangeAttempts limits how often a change is repeated because its document has changed in the meantime.
+const maxChangeAttempts = 20
+
+// applyChange makes the change c for the edit of anchor, unless it has been made.
+func (s *Service) applyChange(ctx context.Context, anchor doc.Record, c change) error {
+	for range maxChangeAttempts {
+		r, err := s.Records.Get(ctx, c.id)
+		if doc.CodeOf(err) == doc.NotFound {
+			return nil
+		}
+		if err != nil || !c.isDue(anchor, r) {
+			return err
+		}
+		// The error may become a warning of the anchor, which names nothing that its readers may not see.
+		if err := s.checkConflicts(sight.NewContext(ctx, sight.Nobody), anchor, c, r); err != nil {
+			return err
+		}
+		next, err := s.changedRevision(ctx, anchor, c, r)
+		if err != nil {
+			return err
+		}
+		if err := s.appendAndWait(ctx, next); doc.CodeOf(err) != doc.Conflict {
+			return err
+		}
+		select { // until this node has indexed the other revision
+		case <-ctx.Done():
+			return context.Cause(ctx)
+		case <-time.After(25 * time.Millisecond):
+		}
+	}
+	return pageedit.ErrBusy
+}
+
+func (s *Service) appendAndWait(ctx context.Context, r doc.Record) error {
+	seq, err := s.Records.Append(ctx, r)
+	if err != nil {
+		return err
+	}
+	return s.Records.Wait(ctx, seq)
+}
+
+// changedRevision returns the revision of r that makes the change c.
+func (s *Service) changedRevision(ctx context.Context, anchor doc.Record, c change, r doc.Record) (doc.Record, error) {
+	by := anchor.By
+	if anchor.Cut != nil && anchor.Cut.By != "" && anchor.State != doc.StateQueued {
+		by = anchor.Cut.By
+	}
+	switch {
+	case c.kind == takeSource:
+		next := failedSuccessor(r, by, doc.Rejection{Code: doc.RejectedJoined}.Reason(replacedMessage))
+		next.Replaced, next.ReplacedBy = true, anchor.ID
+		return next, nil
+	case c.kind == replacePart:
+		next := failedSuccessor(r, by, doc.Rejection{Code: doc.RejectedResplit}.Reason(replacedMessage))
+		next.Replaced = true
+		return next, nil
+	case c.kind == restorePart && (r.ReplacedBy != "" || pageedit.MakesParts(r)):
+		return r, s.editedFurtherError(sight.NewContext(ctx, sight.Nobody), r)
+	case !r.State.Settled():
+		return r, pageedit.ErrBusy
+	case c.kind == restorePart:
+		r = withAssembly(r, *c.assembly)
+	}
+	return s.restoredRevision(ctx, r, by)
+}
+
+// failedSuccessor returns the revision after r in the state failed. A reviewer's rejection of r stays its reason.
+func failedSuccessor(r doc.Record, by string, reason *doc.Error) doc.Record {
+	if r.State == doc.StateFailed && r.Reason.AsRejection().Code != "" && !pageedit.IsReplaced(r) {
+		reason = r.Reason
+	}
+	r.Revision++ // Next has no transition from failed to failed
+	r.State, r.Reason, r.By, r.UpdatedAt = doc.StateFailed, reason, by, time.Now().UTC()
+	r.Once, r.Assigned, r.ReviewReasons, r.Replaced, r.ReplacedBy = "", nil, nil, false, ""
+	return r
+}
+
+// withAssembly returns the part r with the pages of a. It keeps what it has inherited. If further content was dropped,
+// its approvals no longer count.
+func withAssembly(r doc.Record, a doc.Assembly) doc.Record {
+	before := pageedit.DroppedPages(r.Assembly)
+	if r.Review != nil && slices.ContainsFunc(pageedit.DroppedPages(&a), func(p doc.PageRef) bool { return !slices.Contains(before, p) }) {
+		review := *r.Review
+		review.Unapproved, r.Review, r.Looks = true, &review, nil
+	}
+	if a.Inherited = nil; r.Assembly != nil {
+		a.Inherited = r.Assembly.Inherited
+	}
+	r.Assembly = &a
+	return r
+}
+
+// restoredRevision returns the revision after r in which r is as it was before it was replaced, if it was. It is done only
+// if it was done then, and still qualifies for approval.
+func (s *Service) restoredRevision(ctx context.Context, r doc.Record, by string) (doc.Record, error) {
+	revisions, err := s.Records.Revisions(ctx, r.ID)
+	if err != nil {
+		return r, err
+	}
+	var before doc.Record
+	if revisions = slices.DeleteFunc(slices.Clone(revisions), pageedit.IsReplaced); len(revisions) > 0 {
+		before = revisions[len(revisions)-1]
+	}
+	switch {
+	case before.State == doc.StateFailed:
+		return failedSuccessor(r, by, before.Reason), nil
+	case r.Result == nil || before.State == doc.StateHeld || before.Revision > 0 && !before.State.Settled():
+		return r.Next(doc.StateQueued, by, time.Now().UTC())
+	}
+	next, err := r.Next(doc.StateReview, by, time.Now().UTC())
+	if err != nil {
+		return r, err
+	}
+	// A part that only waited because of dropped pages need not wait once they are back.
+	wasHeldByEdit := len(before.ReviewReasons) == 1 && before.ReviewReasons[0] == decision.PagesDropped
+	next.Assigned = before.Assigned
+	err = s.Decider.Decide(ctx, r, &next, decision.Request{Reopen: before.State != doc.StateDone && !wasHeldByEdit})
+	return next, err
+}

@@ -1,0 +1,190 @@
+package worker
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"io"
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/internal/pageedit"
+	"github.com/recto-edge/recto/node/store/queue"
+)
+
+// PageEdits changes the other documents that a person's edit of pages concerns. Its methods are idempotent.
+type PageEdits interface {
+	// PreparePageEdit replaces the sources and obsolete parts of anchor, and returns what is left to do.
+	PreparePageEdit(ctx context.Context, anchor doc.Record) (pageedit.Plan, error)
+	// AdoptPart restores the existing document id, whose bytes the edit of anchor has yielded again.
+	AdoptPart(ctx context.Context, anchor doc.Record, id doc.ID, a doc.Assembly) error
+	// RollBackPageEdit restores the other documents, and returns the revision in which anchor is as before the edit.
+	RollBackPageEdit(ctx context.Context, anchor doc.Record, reason string) (doc.Record, error)
+	// SyncPageEdit brings the other documents in line with the current revision of the anchor id.
+	SyncPageEdit(ctx context.Context, id doc.ID) error
+}
+
+// pageEdit is the prepared edit of a job's document.
+type pageEdit struct {
+	pageedit.Plan
+	// refusal is why the edit cannot be carried out, if it cannot.
+	refusal error
+}
+
+// preparePageEdit prepares the edit of rec, if rec has or had parts. An error becomes the result of the job.
+func (w *Worker) preparePageEdit(ctx context.Context, rec doc.Record) (pageEdit, error) {
+	if w.cfg.PageEdits == nil || rec.Result == nil || rec.Cut == nil && len(pageedit.Parts(rec)) == 0 {
+		return pageEdit{}, nil
+	}
+	plan, err := w.cfg.PageEdits.PreparePageEdit(ctx, rec)
+	if code := doc.CodeOf(err); err == nil || (code == doc.Conflict || isPermanent(code)) && !errors.Is(err, pageedit.ErrBusy) {
+		return pageEdit{plan, err}, nil
+	}
+	return pageEdit{}, appendErrorOutcome(err)
+}
+
+// extractEdited extracts rec according to its edit. The caller must call done when it no longer needs the parts.
+func (w *Worker) extractEdited(ctx context.Context, rec doc.Record, edit *pageEdit, acceptText bool) (out extract.Output, done func(), err error) {
+	if edit.refusal != nil {
+		return out, func() {}, doc.Errorf(doc.Invalid, "%s", doc.MessageOf(edit.refusal))
+	}
+	if edit.KeepsParts {
+		return out, func() {}, nil
+	}
+	out, done, err = w.extractDocument(ctx, rec, acceptText)
+	switch split := out.Result.Split; {
+	case err != nil:
+	case len(edit.Automatic) > 0:
+		edit.KeepsParts = split == nil || !slices.EqualFunc(split.Documents, edit.Automatic, pageedit.SamePages)
+	case len(edit.Assemblies) == 0:
+	case split == nil:
+		err = doc.Errorf(doc.Invalid, "document %s has a password, which the new document would lack: upload it without a password", rec.ID)
+	default:
+		describeEdit(rec, &out.Result)
+		if pageedit.Rearranges(rec.ID, rec.Cut) {
+			releaseAnchor, releaseSources := done, func() {}
+			out.Parts, releaseSources, err = w.assembleParts(ctx, rec, edit.Files)
+			done = func() { releaseAnchor(); releaseSources() }
+		}
+	}
+	return out, done, err
+}
+
+// describeEdit completes result, the result of the anchor rec, with what extraction cannot know from one file.
+func describeEdit(rec doc.Record, result *doc.Result) {
+	split := *result.Split
+	split.Documents = slices.Clone(rec.Cut.Documents)
+	for i := range split.Documents {
+		split.Documents[i].Confidence = 1
+	}
+	// Extraction takes every unused page for a separator sheet.
+	split.Sheets = slices.DeleteFunc(slices.Clone(split.Sheets), func(n int) bool { return rec.Result.EntryOfPage(n).Role != doc.PageSeparator })
+	if result.Split = &split; result.PageAccount == nil {
+		result.PageAccount = rec.Result.PageAccount
+	}
+}
+
+// assembleParts returns a PDF for each document of the edit of anchor. files holds the anchor and its sources, which stay
+// open until done is called.
+func (w *Worker) assembleParts(ctx context.Context, anchor doc.Record, files map[doc.ID]doc.Record) (parts []extract.Part, done func(), err error) {
+	ctx, cancel := context.WithTimeout(ctx, w.cfg.FileTimeout)
+	defer cancel()
+	inputs, releases := map[doc.ID]extract.Input{}, []func(){}
+	done = func() {
+		for _, release := range releases {
+			release()
+		}
+	}
+	for id, file := range files {
+		in, release, err := w.openInput(ctx, file)
+		if err != nil {
+			return nil, done, err
+		}
+		if words, ok := w.cachedWords(ctx, file); ok {
+			in.Reading = &words
+		}
+		in.Name = anchor.Name // the new document is named after the anchor, whichever page comes first
+		inputs[id], releases = in, append(releases, release)
+	}
+	for _, d := range anchor.Cut.Documents {
+		var ids []doc.ID
+		var used []extract.Input
+		var pages []extract.SourcePage
+		for _, p := range d.Refs(anchor.ID) {
+			if !slices.Contains(ids, p.Document) {
+				ids, used = append(ids, p.Document), append(used, inputs[p.Document])
+			}
+			pages = append(pages, extract.SourcePage{Source: slices.Index(ids, p.Document), Page: p.Page})
+		}
+		part, err := w.jobReader(ctx).PagesAsPart(ctx, used, pages)
+		if err != nil {
+			return nil, done, err
+		}
+		part.Type = d.Type
+		parts = append(parts, part)
+	}
+	return parts, done, nil
+}
+
+// assemblyOf returns the assembly of part i of rec, whose new result is result, or nil unless the part consists of pages.
+func (e pageEdit) assemblyOf(rec doc.Record, result doc.Result, i int) *doc.Assembly {
+	switch {
+	case i < len(e.Assemblies):
+		return &e.Assemblies[i]
+	case result.Split != nil && i < len(result.Split.Documents):
+		return &doc.Assembly{Sources: result.Split.Documents[i].Refs(rec.ID)}
+	}
+	return nil
+}
+
+// openPart opens the bytes that are stored for a part of anchor with the assembly a, which may be nil.
+func openPart(anchor doc.Record, part extract.Part, a *doc.Assembly) (io.ReadCloser, error) {
+	r, err := part.Open()
+	if err != nil || a == nil || a.By == "" || !pageedit.NeedsMark(anchor, a.Sources) {
+		return r, err
+	}
+	defer r.Close()
+	pdf, err := io.ReadAll(r)
+	return io.NopCloser(bytes.NewReader(pageedit.Mark(pdf, anchor.ID, a.Sources))), err
+}
+
+// adoptPart restores the part id of anchor if an earlier edit has replaced it. An error is that of a refused part, or else
+// the result of the job.
+func (w *Worker) adoptPart(ctx context.Context, anchor doc.Record, id doc.ID, a doc.Assembly) error {
+	err := w.cfg.PageEdits.AdoptPart(ctx, anchor, id, a)
+	switch {
+	case errors.Is(err, pageedit.ErrBusy):
+		return queue.Snooze(conflictPause)
+	case doc.CodeOf(err) == doc.Conflict:
+		return doc.Errorf(doc.Invalid, "%s", doc.MessageOf(err))
+	}
+	return err
+}
+
+// keepParts appends the revision after reading in which the file has the same result and parts as before.
+func (w *Worker) keepParts(ctx context.Context, reading doc.Record) error {
+	next, err := reading.Next(doc.StateReview, byWorker, time.Now().UTC())
+	if err != nil {
+		return err
+	}
+	return w.decideAndAppend(ctx, reading, next, nil, nil)
+}
+
+// rollBackPageEdit appends the revision after reading in which the anchor is as it was before its edit, which has failed
+// for the given reason.
+func (w *Worker) rollBackPageEdit(ctx context.Context, reading doc.Record, reason *doc.Error) error {
+	w.log.Warn("cannot edit the document's pages; rolling back", "id", reading.ID, "code", reason.Code, "detail", reason.Detail)
+	next, err := w.cfg.PageEdits.RollBackPageEdit(ctx, reading, reason.Message)
+	if err != nil {
+		return err
+	}
+	if _, err := w.cfg.Log.Append(ctx, next); err != nil {
+		return err
+	}
+	if err := w.cfg.PageEdits.SyncPageEdit(ctx, next); err != nil { // the request may have replaced a source in the meantime
+		w.log.Warn("cannot check the sources of a rolled-back edit", "id", reading.ID, "error", err)
+	}
+	return nil
+}
