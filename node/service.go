@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/export/files"
 	"github.com/recto-edge/recto/node/export/rendition"
+	"github.com/recto-edge/recto/node/internal/pageedit"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/node/worker"
 )
@@ -77,6 +78,9 @@ func (d documents) Retry(ctx context.Context, id doc.ID, o api.RetryOptions) (do
 	}
 	if !now.State.Settled() {
 		return doc.Record{}, doc.Errorf(doc.Conflict, "document %s is %s: wait until it has been processed", id, now.State)
+	}
+	if err := pageedit.CheckNotReplaced(now); err != nil {
+		return doc.Record{}, err
 	}
 	if now, err = d.n.learner.AskFor(ctx, now, o.Model); err != nil {
 		return doc.Record{}, err

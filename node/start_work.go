@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/internal/testmode"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/pageedit"
 	"github.com/recto-edge/recto/node/llm/service"
 	"github.com/recto-edge/recto/node/members"
 	"github.com/recto-edge/recto/node/reader"
@@ -54,7 +55,7 @@ func (n *Node) startReading(context.Context) error {
 	})
 	n.worker = worker.New(worker.Config{
 		Reader: n.languages.Reader, Log: n.record, Store: n.store, Types: n.types,
-		Learner: workerLearner{n}, Reviews: workerReviews{n}, Books: n.books, Decider: n.decider, Asker: llmCompleter{n},
+		Learner: workerLearner{n}, Reviews: workerReviews{n}, PageEdits: workerPageEdits{n}, Books: n.books, Decider: n.decider, Asker: llmCompleter{n},
 		Members: n.members, Away: n.farm, Metrics: n.metrics, Pictures: n.db.Values(), Full: n.members.DiskLow, Paused: n.isRelearning, Before: delayReading,
 		Slots: n.cfg.WorkersOrCores(), FileTimeout: n.cfg.Limits.FileTimeout, Drain: n.cfg.DrainTimeout, Logger: n.log.With("component", "worker"),
 		SpoolDir: n.cfg.Data, ModelSlots: service.JobSlots, Self: n.id.Node, Limits: reading.Limits,
@@ -132,6 +133,32 @@ type workerReviews struct{ n *Node }
 // previous revision, into next, the new revision. It implements worker.Reviews.
 func (r workerReviews) PreserveReview(ctx context.Context, before doc.Record, next *doc.Record) error {
 	return r.n.reviews.PreserveReview(ctx, before, next)
+}
+
+// workerPageEdits adapts the node's review service to worker.PageEdits. A job can arrive before this node has indexed its
+// revision, and the service reads from the index.
+type workerPageEdits struct{ n *Node }
+
+func (e workerPageEdits) PreparePageEdit(ctx context.Context, anchor doc.Record) (pageedit.Plan, error) {
+	if err := e.n.record.WaitIndexed(ctx, anchor.ID, anchor.Revision); err != nil {
+		return pageedit.Plan{}, err
+	}
+	return e.n.reviews.PreparePageEdit(ctx, anchor)
+}
+
+func (e workerPageEdits) AdoptPart(ctx context.Context, anchor doc.Record, id doc.ID, a doc.Assembly) error {
+	return e.n.reviews.AdoptPart(ctx, anchor, id, a)
+}
+
+func (e workerPageEdits) RollBackPageEdit(ctx context.Context, anchor doc.Record, reason string) (doc.Record, error) {
+	return e.n.reviews.RollBackPageEdit(ctx, anchor, reason)
+}
+
+func (e workerPageEdits) SyncPageEdit(ctx context.Context, anchor doc.Record) error {
+	if err := e.n.record.WaitIndexed(ctx, anchor.ID, anchor.Revision); err != nil {
+		return err
+	}
+	return e.n.reviews.SyncPageEdit(ctx, anchor)
 }
 
 // registerWorkerHandlers registers the document processing endpoints that other nodes of the cluster call. Through

@@ -21,6 +21,7 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/internal/pageedit"
 	"github.com/recto-edge/recto/node/sys/telemetry"
 )
 
@@ -289,7 +290,7 @@ func (c *call) alone(r doc.Record) doc.Record {
 	}
 	r.Children = slices.DeleteFunc(slices.Clone(r.Children), hidden)
 	r.Twins = slices.DeleteFunc(slices.Clone(r.Twins), func(t doc.Duplicate) bool { return hidden(t.ID) })
-	return r
+	return pageedit.Without(r, hidden)
 }
 
 // document gives the path parameter id, checked by validate.

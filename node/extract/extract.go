@@ -128,7 +128,8 @@ type Input struct {
 	// Whole keeps a file of several documents in one piece.
 	Whole bool
 	// Cut is how a person cut the file into documents: nobody looks for others. Pages that are
-	// in none of them are left out. nil: the pages say it.
+	// in none of them are left out. nil: the pages say it. A document with pages of other files yields no part;
+	// see [Reader.PagesAsPart].
 	Cut []doc.SplitDocument
 	// Parallel is how many pages are read at the same time; 0 means one.
 	Parallel int

@@ -2,6 +2,7 @@ package extract
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/recto-edge/recto/internal/extract/core/stopwatch"
@@ -23,6 +24,8 @@ type Words struct {
 	unpacked bool               // an archive or e-mail: there is nothing but Parts
 	plan     split.Plan         // how the pages are split into documents
 	analysis *structure.Pending // what splitting derived from the pages
+	// isRearranged reports that a person has changed the order of the pages, or joined them with other files.
+	isRearranged bool
 	// spent is the time taken, keyed by processing stage.
 	spent map[string]time.Duration
 }
@@ -56,7 +59,7 @@ func (r *Reader) findParts(in Input, f read.File, w *Words) {
 	switch {
 	case in.Password != "" || in.PictureOnly:
 	case len(in.Cut) > 0:
-		w.plan = split.By(in.Cut, f.PageCount)
+		w.plan, w.isRearranged = split.By(ownPages(in.Cut), f.PageCount), slices.ContainsFunc(in.Cut, isRearranged)
 	case mayHaveParts && f.PageCount > 1:
 		w.plan = split.FindDocuments(pages)
 	}
@@ -69,6 +72,13 @@ func (r *Reader) findParts(in Input, f read.File, w *Words) {
 	} else if mayHaveParts {
 		w.Parts, w.unpacked = f.Parts, len(f.Parts) > 0 && decode.IsPortfolioCover(f.Reading.Pages)
 	}
+}
+
+func isRearranged(d doc.SplitDocument) bool { return len(d.From) > 0 || !slices.IsSorted(d.Pages) }
+
+// ownPages returns the documents of cut that have only the file's own pages. The caller makes the others.
+func ownPages(cut []doc.SplitDocument) []doc.SplitDocument {
+	return slices.DeleteFunc(slices.Clone(cut), func(d doc.SplitDocument) bool { return len(d.From) > 0 })
 }
 
 // IsTextOnly reports whether the page text is the file's entire content. It returns false if the file also has nested
@@ -84,4 +94,4 @@ func WordsFromPages(pages doc.Reading) Words {
 }
 
 // isBatch reports whether the file holds several documents, which are in Parts.
-func (w Words) isBatch() bool { return len(w.plan.Documents) > 0 && !w.plan.Whole() }
+func (w Words) isBatch() bool { return w.isRearranged || len(w.plan.Documents) > 0 && !w.plan.Whole() }

@@ -33,6 +33,7 @@ const (
 	skillSecurity    = "security-policy"      // enforces the security policy and suspensions, and fetches rotated keys ahead
 	skillModelRoutes = "model-routes"         // follows routes of language models, and rules for single models
 	skillCompressed  = "compressed-revisions" // reads compressed revisions in the log and the archive
+	skillPageEdits   = "page-edits"           // joins documents, and reorders and drops pages
 )
 
 // canAllReadCompressed reports whether every node can read compressed revisions.
@@ -62,6 +63,14 @@ func (m *Members) NodesWithoutModelRoutes() []string { return m.nodesLacking(ski
 func (m *Members) RequireSecurityFeatures() error {
 	if names := m.nodesLacking(skillSecurity); len(names) > 0 {
 		return doc.Errorf(doc.Conflict, "this change needs version 0.14.0 on all nodes: upgrade or remove %s first", strings.Join(names, ", "))
+	}
+	return nil
+}
+
+// RequirePageEdits returns Conflict while a node's version can only split files.
+func (m *Members) RequirePageEdits() error {
+	if names := m.nodesLacking(skillPageEdits); len(names) > 0 {
+		return doc.Errorf(doc.Conflict, "joining, reordering and dropping pages needs version 0.15.0 on all nodes: upgrade or remove %s first", strings.Join(names, ", "))
 	}
 	return nil
 }
@@ -115,7 +124,7 @@ func ControlConfig(cfg Config) (cluster.Config, error) {
 	control := cluster.Config{
 		Dir: filepath.Join(cfg.Dir, controlDir), NodeID: cfg.Node, ClusterID: cfg.Cluster, Name: cfg.Address.DisplayName(),
 		Listen: peer, Advertise: cfg.Address.Advertise, Route: route, Version: cfg.Version, Levels: Levels,
-		Skills:  []string{skillOCR, skillRenew, skillAccessScope, skillSecurity, skillCompressed, skillModelRoutes},
+		Skills:  []string{skillOCR, skillRenew, skillAccessScope, skillSecurity, skillCompressed, skillModelRoutes, skillPageEdits},
 		Workers: cfg.Workers, Logger: cfg.Logger.With("component", "control"),
 		CheckJoin: cfg.CheckJoin,
 	}

@@ -137,7 +137,7 @@ func (m *Members) memberView(o cluster.Member, log logReplication) doc.Node {
 		ID: o.ID, Name: o.Name, State: doc.NodeState(o.State), Since: o.Since, URL: o.API, Peer: o.Peer,
 		Version: o.Version, Levels: o.Levels, Workers: o.Workers, Missing: []string{},
 		Skills: slices.DeleteFunc(slices.Clone(o.Skills), func(s string) bool {
-			return s == skillRenew || s == skillAccessScope || s == skillSecurity || s == skillCompressed || s == skillModelRoutes
+			return s == skillRenew || s == skillAccessScope || s == skillSecurity || s == skillCompressed || s == skillModelRoutes || s == skillPageEdits
 		}),
 	}
 	h, up := m.peerStatuses.get(o.ID)

@@ -16,7 +16,7 @@ import (
 
 // Read returns the extraction result for a file, from the cache if possible.
 func (r *Reader) Read(ctx context.Context, in extract.Input) (extract.Output, error) {
-	cacheable := r.cache != nil && r.saved == nil && in.SHA256 != "" && !in.PictureOnly
+	cacheable := r.cache != nil && r.saved == nil && in.SHA256 != "" && !in.PictureOnly && !slices.ContainsFunc(in.Cut, hasOtherFiles)
 	key := ""
 	if cacheable {
 		key = r.resultKey(in)
@@ -44,6 +44,8 @@ func (r *Reader) Read(ctx context.Context, in extract.Input) (extract.Output, er
 	}
 	return out, nil
 }
+
+func hasOtherFiles(d doc.SplitDocument) bool { return len(d.From) > 0 }
 
 // ExtractFields extracts field values from a document's text, which an earlier call to Words returned. q specifies what
 // to extract. Answer opens no file.

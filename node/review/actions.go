@@ -46,6 +46,9 @@ func (s *Service) Reject(ctx context.Context, id doc.ID, req ActionRequest, reas
 		message += ": " + note
 	}
 	rejected, err := s.applyAction(ctx, id, req, func(current doc.Record) (doc.Record, error) {
+		if !current.State.Settled() && current.Cut != nil { // the edit of its pages would stay unfinished
+			return current, notProcessedError(current)
+		}
 		next, err := current.Next(doc.StateFailed, req.By, time.Now().UTC())
 		next.Reason = doc.Rejection{Code: doc.RejectionCode(reason), Note: note}.Reason(message)
 		return next, err

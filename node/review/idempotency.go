@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/pageedit"
 )
 
 // awaitEarlierAttempt waits until this node runs no other review of the document with idempotencyKey. The caller must
@@ -30,7 +31,7 @@ func (s *Service) awaitEarlierAttempt(ctx context.Context, id doc.ID, idempotenc
 
 // loadForUpdate returns a document's latest revision for a change by a caller who saw the revision expected (0:
 // any). Later revisions by language models are not a conflict. If a request with idempotencyKey was already applied,
-// replayed is the revision that it created. Errors: NotFound, Conflict (the document has changed).
+// replayed is the revision that it created. Errors: NotFound, Conflict (the document has changed, or is replaced).
 func (s *Service) loadForUpdate(ctx context.Context, id doc.ID, expected uint64, idempotencyKey string) (current doc.Record, replayed *doc.Record, err error) {
 	current, err = s.Records.Get(ctx, id)
 	if err != nil {
@@ -41,8 +42,10 @@ func (s *Service) loadForUpdate(ctx context.Context, id doc.ID, expected uint64,
 			return current, replayed, err
 		}
 	}
-	_, err = s.SeenRevision(ctx, current, expected)
-	return current, nil, err
+	if _, err := s.SeenRevision(ctx, current, expected); err != nil {
+		return current, nil, err
+	}
+	return current, nil, pageedit.CheckNotReplaced(current)
 }
 
 // SeenRevision returns the revision with the given number of the document whose latest revision is current, or current

@@ -2,7 +2,6 @@ package review
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"time"
 
@@ -28,7 +27,7 @@ func (s *Service) EditPages(ctx context.Context, id doc.ID, req ActionRequest, d
 	if single, err := s.confirmSingle(ctx, id, req, cut); single.ID != "" || err != nil {
 		return single, err
 	}
-	return s.commitPageEdit(ctx, id, req, func(current doc.Record) (*doc.Cut, error) {
+	return s.commitPageEdit(ctx, sight.FromContext(ctx), id, req, func(current doc.Record) (*doc.Cut, error) {
 		for _, d := range cut.Documents {
 			if d.Type != "" {
 				if _, err := s.reviewedType(ctx, current, d.Type); err != nil {
@@ -50,7 +49,7 @@ func (s *Service) JoinDocuments(ctx context.Context, id doc.ID, req ActionReques
 	case len(with) == 0 || len(slices.Compact(slices.Sorted(slices.Values(ids)))) < len(ids):
 		return doc.Record{}, doc.Errorf(doc.Invalid, "a join needs at least two documents: name each of them once")
 	}
-	return s.commitPageEdit(ctx, id, req, func(current doc.Record) (*doc.Cut, error) {
+	return s.commitPageEdit(ctx, sight.FromContext(ctx), id, req, func(current doc.Record) (*doc.Cut, error) {
 		if pageedit.MakesParts(current) {
 			return nil, s.editedFurtherError(ctx, current)
 		}
@@ -75,14 +74,17 @@ func (s *Service) JoinDocuments(ctx context.Context, id doc.ID, req ActionReques
 }
 
 // commitPageEdit stores the Cut that makeCut returns for the anchor's current revision, and queues the anchor. That
-// revision is the commit point: if this node dies afterwards, the worker changes the other documents.
-func (s *Service) commitPageEdit(ctx context.Context, id doc.ID, req ActionRequest, makeCut func(current doc.Record) (*doc.Cut, error)) (doc.Record, error) {
-	current, replayed, err := s.loadForUpdate(ctx, id, req.Revision, req.Once)
+// revision is the commit point: if this node dies afterwards, the worker changes the other documents. The anchor must be in
+// anchorScope, and the other documents in the scope of ctx.
+func (s *Service) commitPageEdit(
+	ctx context.Context, anchorScope sight.Scope, id doc.ID, req ActionRequest, makeCut func(current doc.Record) (*doc.Cut, error),
+) (doc.Record, error) {
+	current, replayed, err := s.loadForUpdate(sight.NewContext(ctx, anchorScope), id, req.Revision, req.Once)
 	if err != nil {
 		return doc.Record{}, err
 	}
 	if replayed != nil {
-		return *replayed, s.SyncPageEdit(ctx, id)
+		return *replayed, s.SyncPageEdit(ctx, current)
 	}
 	if !current.State.Settled() {
 		return doc.Record{}, notProcessedError(current)
@@ -101,30 +103,29 @@ func (s *Service) commitPageEdit(ctx context.Context, id doc.ID, req ActionReque
 	}
 	seq, err := s.Records.Append(ctx, next)
 	if err != nil {
-		return s.resolveAppendConflict(sight.Unrestricted(ctx), id, req.Once, err)
+		return s.resolveAppendConflict(sight.NewContext(ctx, anchorScope), id, req.Once, err)
 	}
 	if err := s.Records.Wait(ctx, seq); err != nil {
 		return next, err
 	}
-	return next, s.SyncPageEdit(ctx, id)
+	return next, s.SyncPageEdit(ctx, next)
 }
 
-// SyncPageEdit brings the sources and parts of the anchor id in line with its current edit. It leaves conflicts to the
-// worker, which waits or rolls the edit back. Errors: Unavailable.
-func (s *Service) SyncPageEdit(ctx context.Context, id doc.ID) error {
+// SyncPageEdit brings the sources and parts of anchor, which this node must have indexed, in line with its latest edit.
+// It leaves conflicts to the worker, which waits or rolls the edit back. Errors: Unavailable.
+func (s *Service) SyncPageEdit(ctx context.Context, anchor doc.Record) error {
 	ctx = sight.Unrestricted(ctx)
-	anchor, err := s.Records.Get(ctx, id)
-	for err == nil && anchor.State != doc.StateErased {
-		synced := anchor.Cut
-		if err = s.syncDocuments(ctx, anchor); err != nil && doc.CodeOf(err) != doc.Conflict {
+	for anchor.State != doc.StateErased {
+		if err := s.syncDocuments(ctx, anchor); err != nil && doc.CodeOf(err) != doc.Conflict {
 			return err
 		}
-		// A rollback may have overtaken these changes.
-		if anchor, err = s.Records.Get(ctx, id); pageedit.Equal(anchor.Cut, synced) {
-			break
+		latest, err := s.Records.Get(ctx, anchor.ID)
+		if err != nil || pageedit.Equal(latest.Cut, anchor.Cut) {
+			return err
 		}
+		anchor = latest // a rollback or another edit has overtaken these changes
 	}
-	return err
+	return nil
 }
 
 // confirmSingle records that a file with a proposed split is a single document, without processing it again. It
@@ -170,12 +171,17 @@ func markSingleDocument(r *doc.Record, by string) {
 	r.Result = &result
 }
 
-// lastSettled returns the latest of revisions in which processing had ended with a result.
-func lastSettled(revisions []doc.Record) (doc.Record, error) {
+// lastSettled returns the latest revision of anchor, up to anchor itself, in which processing had ended with a result.
+// It returns anchor if there is none, as after a restore of only the latest revision.
+func (s *Service) lastSettled(ctx context.Context, anchor doc.Record) (doc.Record, error) {
+	if anchor.State.Settled() {
+		return anchor, nil
+	}
+	revisions, err := s.Records.Revisions(ctx, anchor.ID)
 	for _, r := range slices.Backward(revisions) {
-		if r.State.Settled() && r.Result != nil {
+		if r.Revision < anchor.Revision && r.State.Settled() && r.Result != nil {
 			return r, nil
 		}
 	}
-	return doc.Record{}, errors.New("the document has no revision from before the edit of its pages")
+	return anchor, err
 }

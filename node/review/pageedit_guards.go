@@ -18,16 +18,16 @@ var errPartsOutOfScope = doc.Errorf(doc.Forbidden, "the file contains documents 
 // checkPageEdit returns an error unless the caller may change the anchor from the revision current to the edit in next.
 func (s *Service) checkPageEdit(ctx context.Context, current, next doc.Record) error {
 	all := sight.Unrestricted(ctx)
-	isNewKind := func(r doc.Record) bool { return r.Cut != nil && (len(r.Cut.Omit) > 0 || pageedit.Rearranges(r.ID, r.Cut)) }
+	isNewKind := func(r doc.Record) bool {
+		return r.Cut != nil && (len(r.Cut.Omit) > 0 || pageedit.Rearranges(r.ID, r.Cut))
+	}
 	if s.RequirePageEdits != nil && (isNewKind(current) || isNewKind(next)) {
 		if err := s.RequirePageEdits(); err != nil {
 			return err
 		}
 	}
-	if isNewKind(next) || pageedit.MakesParts(next) != pageedit.MakesParts(current) {
-		if err := s.checkHold(ctx, next.ID); err != nil {
-			return err
-		}
+	if err := s.checkHold(ctx, next.ID); err != nil {
+		return err
 	}
 	files, err := s.loadSources(all, next, pageedit.Sources(next.ID, next.Cut))
 	if err != nil {

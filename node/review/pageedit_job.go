@@ -18,13 +18,9 @@ import (
 // The plan is valid after an error too, as far as IsPending is concerned. Errors: pageedit.ErrBusy, Conflict or TooLarge
 // if the edit cannot be carried out, Unavailable.
 func (s *Service) PreparePageEdit(ctx context.Context, anchor doc.Record) (plan pageedit.Plan, err error) {
-	revisions, err := s.Records.Revisions(ctx, anchor.ID)
+	before, err := s.lastSettled(ctx, anchor)
 	if err != nil {
 		return plan, err
-	}
-	before, err := lastSettled(revisions)
-	if err != nil {
-		before = anchor // a restore may have brought back only the latest revision
 	}
 	isCarriedOut := !pageedit.MakesParts(anchor) || slices.EqualFunc(pageedit.Parts(anchor), anchor.Cut.Documents, pageedit.SamePages)
 	plan.IsPending = !pageedit.Equal(before.Cut, anchor.Cut)
@@ -115,11 +111,6 @@ func (s *Service) inherit(ctx context.Context, files map[doc.ID]doc.Record, asse
 				taken[i] = append(taken[i], n+1)
 			}
 		}
-		for i := range assemblies { // a document that is dropped whole passes on its findings too
-			if _, ok := taken[i]; !ok && len(taken) == 0 && slices.Contains(pageedit.DroppedPages(&assemblies[i]), h.pages[0]) && len(assemblies) == 1 {
-				taken[i] = nil
-			}
-		}
 		for i, pages := range taken {
 			findings, err := s.Decider.LastingFindings(ctx, h.Record, pages)
 			if err != nil {
@@ -170,11 +161,7 @@ func (s *Service) AdoptPart(ctx context.Context, anchor doc.Record, id doc.ID, a
 // anchor's next revision: as it was before the edit, with a warning that states reason. After appending that revision, the
 // caller calls SyncPageEdit. Errors: pageedit.ErrBusy, Unavailable.
 func (s *Service) RollBackPageEdit(ctx context.Context, anchor doc.Record, reason string) (doc.Record, error) {
-	revisions, err := s.Records.Revisions(ctx, anchor.ID)
-	if err != nil {
-		return anchor, err
-	}
-	before, err := lastSettled(revisions)
+	before, err := s.lastSettled(ctx, anchor)
 	if err != nil {
 		return anchor, err
 	}

@@ -63,15 +63,14 @@ func (s *Service) planChanges(ctx context.Context, anchor doc.Record) ([]change,
 	if err != nil {
 		return nil, err
 	}
-	changes, sources := map[doc.ID]change{}, map[doc.ID]changeKind{}
 	assemblies, err := s.assembliesOf(ctx, anchor)
 	if err != nil {
 		return nil, err
 	}
+	changes := map[doc.ID]change{}
+	var released []doc.ID
 	for _, r := range revisions {
-		for _, id := range pageedit.Sources(anchor.ID, r.Cut) {
-			sources[id] = releaseSource
-		}
+		released = append(released, pageedit.Sources(anchor.ID, r.Cut)...)
 		for i, d := range pageedit.Parts(r) {
 			id, refs := r.Children[i], d.Refs(anchor.ID)
 			if k := slices.IndexFunc(assemblies, func(a doc.Assembly) bool { return slices.Equal(a.Sources, refs) }); k >= 0 {
@@ -81,30 +80,38 @@ func (s *Service) planChanges(ctx context.Context, anchor doc.Record) ([]change,
 			}
 		}
 	}
-	for _, id := range pageedit.Sources(anchor.ID, anchor.Cut) {
-		sources[id] = takeSource
-	}
-	for id, kind := range sources {
-		source, err := s.Records.Get(ctx, id)
-		if err != nil && doc.CodeOf(err) != doc.NotFound {
+	slices.Sort(released)
+	for _, id := range slices.Compact(released) {
+		ids, err := s.withParts(ctx, id)
+		if err != nil {
 			return nil, err
 		}
-		if c, isPart := changes[id]; isPart && kind == takeSource && source.Parent == anchor.ID {
-			return nil, doc.Errorf(doc.Conflict, "document %s is a part of document %s: use the pages of only one of the two", c.id, anchor.ID)
+		for _, id := range ids {
+			changes[id] = change{kind: releaseSource, id: id}
 		}
-		changes[id] = change{kind: kind, id: id}
-		if len(pageedit.Parts(source)) == 0 || kind == takeSource && pageedit.MakesParts(source) {
-			continue
+	}
+	for _, source := range pageedit.Sources(anchor.ID, anchor.Cut) {
+		ids, err := s.withParts(ctx, source)
+		if err != nil {
+			return nil, err
 		}
-		for _, part := range source.Children {
-			if _, isSource := sources[part]; part == anchor.ID || isSource && kind == takeSource && sources[part] == takeSource {
-				return nil, doc.Errorf(doc.Conflict, "document %s is a part of document %s: use the pages of only one of the two", part, id)
-			} else if !isSource || kind == takeSource {
-				changes[part], sources[part] = change{kind: kind, id: part}, kind
+		for _, id := range ids {
+			if c, ok := changes[id]; id == anchor.ID || ok && c.kind != releaseSource {
+				return nil, doc.Errorf(doc.Conflict, "a file cannot be joined with one of its own parts: use either the file or its parts")
 			}
+			changes[id] = change{kind: takeSource, id: id}
 		}
 	}
 	return slices.SortedFunc(maps.Values(changes), func(a, b change) int { return cmp.Or(cmp.Compare(a.kind, b.kind), cmp.Compare(a.id, b.id)) }), nil
+}
+
+// withParts returns id and, if Recto has split that document, the IDs of its parts.
+func (s *Service) withParts(ctx context.Context, id doc.ID) ([]doc.ID, error) {
+	r, err := s.Records.Get(ctx, id)
+	if doc.CodeOf(err) == doc.NotFound || err == nil && (len(pageedit.Parts(r)) == 0 || r.Cut != nil) {
+		return []doc.ID{id}, nil
+	}
+	return append(slices.Compact(slices.Sorted(slices.Values(r.Children))), id), err
 }
 
 // assembliesOf returns the assembly of each part that anchor is to have, without what it inherits.
@@ -126,12 +133,11 @@ func (s *Service) assembliesOf(ctx context.Context, anchor doc.Record) ([]doc.As
 // syncDocuments makes the changes that the edit of anchor requires. It stops at the first conflict.
 func (s *Service) syncDocuments(ctx context.Context, anchor doc.Record) error {
 	if anchor.Cut == nil && len(pageedit.Parts(anchor)) > 0 {
-		revisions, err := s.Records.Revisions(ctx, anchor.ID)
+		before, err := s.lastSettled(ctx, anchor)
 		if err != nil {
 			return err
 		}
-		// Unless a person's edit is being undone, Recto has split the file, and those parts are the wanted ones.
-		if before, err := lastSettled(revisions); err == nil && before.Cut == nil {
+		if before.Cut == nil { // no edit is being undone, so the parts that Recto has found are the wanted ones
 			anchor.Cut = &doc.Cut{Documents: pageedit.Parts(anchor)}
 		}
 	}

@@ -1,6 +1,7 @@
 package review
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -17,39 +18,61 @@ func (s *Service) UndoPageEdit(ctx context.Context, id doc.ID, req ActionRequest
 	if err != nil {
 		return doc.Record{}, err
 	}
-	all := sight.Unrestricted(ctx)
-	anchorID, err := s.findAnchor(all, named)
+	all, scope := sight.Unrestricted(ctx), sight.FromContext(ctx)
+	anchorID, err := s.findAnchor(all, named, req.Once)
 	if err != nil {
 		return doc.Record{}, err
+	}
+	if anchorID == id {
+		if _, err := s.waitUntilProcessed(all, id); err != nil {
+			return doc.Record{}, err
+		}
+		return s.undoLastEdit(ctx, scope, id, req)
 	}
 	anchor, err := s.waitUntilProcessed(all, anchorID)
 	if err != nil {
 		return doc.Record{}, err
 	}
-	revisions, err := s.Records.Revisions(all, anchorID)
-	if err != nil {
-		return doc.Record{}, err
+	var replayed *doc.Record
+	if req.Once != "" {
+		if replayed, err = s.revisionByKey(all, anchor, req.Once); err != nil {
+			return doc.Record{}, err
+		}
 	}
-	if anchorID != id {
-		if !s.maySeeAnchor(ctx, revisions) {
-			return doc.Record{}, errPartsOutOfScope
-		}
-		if i := slices.IndexFunc(revisions, func(r doc.Record) bool { return req.Once != "" && r.Once == req.Once }); i >= 0 {
-			return revisions[i], s.SyncPageEdit(ctx, anchorID)
-		}
+	if replayed == nil {
+		isSource := named.ReplacedBy == anchorID
 		if _, err := s.SeenRevision(ctx, named, req.Revision); err != nil {
 			return doc.Record{}, err
 		}
-		isSource := named.ReplacedBy == anchorID
 		if isSource && anchor.State == doc.StateErased {
-			return s.releaseFromErasedAnchor(all, named, anchor, req)
+			return s.releaseFromErasedAnchor(ctx, named, anchor, req)
 		}
 		if anchor.Cut == nil || !isSource && !slices.Contains(anchor.Children, id) {
 			return doc.Record{}, notEditedError(id)
 		}
-		req.Revision = anchor.Revision
 	}
-	return s.commitPageEditOf(ctx, all, anchorID, req, func(current doc.Record) (*doc.Cut, error) {
+	if err := s.checkAnchorScope(ctx, anchorID); err != nil {
+		return doc.Record{}, err
+	}
+	if req.Revision = anchor.Revision; replayed != nil {
+		req.Revision = 0
+	}
+	undone, err := s.undoLastEdit(ctx, sight.Scope{}, anchorID, req)
+	undone.Name = scope.DisplayName(undone, func(id doc.ID) (doc.Record, bool) {
+		r, err := s.Records.Get(all, id)
+		return r, err == nil
+	})
+	return undone, err
+}
+
+// undoLastEdit gives the anchor id, which must be in anchorScope, the Cut that it had before its last edit. An edit that
+// was rolled back does not count.
+func (s *Service) undoLastEdit(ctx context.Context, anchorScope sight.Scope, id doc.ID, req ActionRequest) (doc.Record, error) {
+	return s.commitPageEdit(ctx, anchorScope, id, req, func(current doc.Record) (*doc.Cut, error) {
+		revisions, err := s.Records.Revisions(sight.Unrestricted(ctx), id)
+		if err != nil {
+			return nil, err
+		}
 		for _, r := range slices.Backward(revisions) {
 			switch {
 			case r.Result == nil || !r.State.Settled() || pageedit.Equal(r.Cut, current.Cut):
@@ -67,50 +90,59 @@ func notEditedError(id doc.ID) error {
 	return doc.Errorf(doc.Conflict, "document %s was not split manually", id)
 }
 
-// findAnchor returns the anchor of the last edit that concerned r, or r.ID if there was none.
-func (s *Service) findAnchor(ctx context.Context, r doc.Record) (doc.ID, error) {
-	if r.ReplacedBy != "" {
-		return r.ReplacedBy, nil
+// findAnchor returns the anchor of the last edit that concerned r, or r.ID if there was none. A repeated request, which
+// has the same idempotencyKey, gets the anchor that the first one got.
+func (s *Service) findAnchor(ctx context.Context, r doc.Record, idempotencyKey string) (doc.ID, error) {
+	revisions, err := s.Records.Revisions(ctx, r.ID)
+	if err != nil {
+		return "", err
 	}
-	if pageedit.MakesParts(r) {
+	hasKey := func(old doc.Record) bool { return idempotencyKey != "" && old.Once == idempotencyKey }
+	if slices.ContainsFunc(revisions, hasKey) {
 		return r.ID, nil
 	}
-	if r.Parent != "" && r.Assembly != nil && r.Assembly.By != "" {
-		return r.Parent, nil
-	}
-	revisions, err := s.Records.Revisions(ctx, r.ID)
-	for _, old := range slices.Backward(revisions) {
-		if old.ReplacedBy != "" { // a repeated request finds the source restored
-			return old.ReplacedBy, nil
+	for _, old := range revisions {
+		if old.ReplacedBy == "" || idempotencyKey == "" {
+			continue
 		}
-		if old.Cut != nil {
-			return r.ID, nil
+		ofAnchor, err := s.Records.Revisions(ctx, old.ReplacedBy)
+		if err != nil || slices.ContainsFunc(ofAnchor, hasKey) {
+			return old.ReplacedBy, err
 		}
 	}
-	if r.Parent != "" && r.Channel == sight.BatchChannel {
-		return r.Parent, err
+	isPart := r.Parent != "" && r.Channel == sight.BatchChannel
+	switch {
+	case r.ReplacedBy != "":
+		return r.ReplacedBy, nil
+	case pageedit.MakesParts(r) || !isPart:
+		return r.ID, nil
+	case (r.Assembly == nil || r.Assembly.By == "") && slices.ContainsFunc(revisions, func(old doc.Record) bool { return old.Cut != nil }):
+		return r.ID, nil
 	}
-	return r.ID, err
+	return r.Parent, nil
 }
 
-// maySeeAnchor reports whether the caller may see the anchor with the given revisions, or could before an edit made it
-// a container, which has no type of its own.
-func (s *Service) maySeeAnchor(ctx context.Context, revisions []doc.Record) bool {
+// checkAnchorScope returns Forbidden unless the caller may see the anchor id, or could before an edit made it a container,
+// which has no type of its own.
+func (s *Service) checkAnchorScope(ctx context.Context, id doc.ID) error {
+	if _, err := s.Records.Get(ctx, id); doc.CodeOf(err) != doc.NotFound {
+		return err
+	}
+	revisions, err := s.Records.Revisions(sight.Unrestricted(ctx), id)
 	for _, r := range slices.Backward(revisions) {
-		if r.State.Settled() && !sight.IsContainer(r) && sight.FromContext(ctx).Allows(r.Kind(), r.Sender) {
-			return true
-		}
 		if r.State.Settled() && !sight.IsContainer(r) {
+			if sight.FromContext(ctx).Allows(r.Kind(), r.Sender) {
+				return nil
+			}
 			break
 		}
 	}
-	_, err := s.Records.Get(ctx, revisions[0].ID)
-	return err == nil
+	return cmp.Or[error](err, errPartsOutOfScope)
 }
 
 // releaseFromErasedAnchor restores a source whose anchor was erased before the edit had made any document.
 func (s *Service) releaseFromErasedAnchor(ctx context.Context, source, anchor doc.Record, req ActionRequest) (doc.Record, error) {
-	made, err := s.madeParts(ctx, anchor.ID)
+	made, err := s.madeParts(sight.Unrestricted(ctx), anchor.ID)
 	if err != nil {
 		return doc.Record{}, err
 	}
@@ -119,7 +151,7 @@ func (s *Service) releaseFromErasedAnchor(ctx context.Context, source, anchor do
 	}
 	anchor.By = req.By
 	for _, id := range append(slices.Clone(source.Children), source.ID) {
-		if err := s.applyChange(ctx, anchor, change{kind: releaseSource, id: id}); err != nil {
+		if err := s.applyChange(sight.Unrestricted(ctx), anchor, change{kind: releaseSource, id: id}); err != nil {
 			return doc.Record{}, err
 		}
 	}

@@ -55,7 +55,7 @@ func (s *Service) loadSources(ctx context.Context, anchor doc.Record, ids []doc.
 			return nil, doc.Errorf(doc.Conflict, "document %s was erased, so its pages cannot be used", id)
 		case file.Result == nil && !file.State.Settled():
 			return nil, notProcessedError(file)
-		case file.Result == nil || file.Result.Pages == 0:
+		case file.Result == nil || file.Result.Pages == 0 || file.Join != "":
 			return nil, doc.Errorf(doc.Conflict, "document %s has no pages that could be edited", id)
 		}
 		if files[id], pages = file, pages+file.Result.Pages; len(ids) > 0 && pages > pageedit.MaxPages {

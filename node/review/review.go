@@ -19,6 +19,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/internal/derive"
+	"github.com/recto-edge/recto/node/internal/lineage"
 	"github.com/recto-edge/recto/node/internal/typechange"
 	"github.com/recto-edge/recto/node/review/decision"
 )
@@ -83,6 +84,10 @@ type Service struct {
 
 	// CheckHold returns a Conflict if a document is under legal hold. It may be nil.
 	CheckHold func(context.Context, doc.ID) error
+	// RequirePageEdits returns an error while a node's version can only split files. It may be nil.
+	RequirePageEdits func() error
+	// Lineage is needed to find erased pages. It may be nil.
+	Lineage lineage.Records
 
 	// Companies returns the organisation's own companies. It may be nil.
 	Companies func() []site.Company

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"io"
 	"time"
@@ -11,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/internal/pageedit"
 	"github.com/recto-edge/recto/node/internal/typechange"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/review/decision"
@@ -51,6 +53,10 @@ func (w *Worker) processJob(ctx context.Context, job queue.Job, prepare func(con
 	if err == nil {
 		defer done()
 	}
+	edit, err := w.preparePageEdit(ctx, rec)
+	if err != nil {
+		return err
+	}
 	rec.Attempts = job.Attempt
 	reading, err := rec.Next(doc.StateReading, byWorker, time.Now().UTC())
 	if err != nil {
@@ -69,9 +75,18 @@ func (w *Worker) processJob(ctx context.Context, job queue.Job, prepare func(con
 			return err
 		}
 		var done func()
-		out, done, err = w.extractDocument(ctx, reading, isChosenByUser(job.Record))
+		out, done, err = w.extractEdited(ctx, reading, &edit, isChosenByUser(job.Record))
 		defer done() // the parts of an archive are read from it
 	}
+	if err == nil && edit.KeepsParts {
+		return appendErrorOutcome(w.keepParts(ctx, reading))
+	}
+	return w.recordOutcome(ctx, reading, edit, out, err, job.LastAttempt || job.Exhausted)
+}
+
+// recordOutcome appends the revision that follows reading. out and err are the results of extraction. If lastAttempt is
+// set, a transient error fails the document.
+func (w *Worker) recordOutcome(ctx context.Context, reading doc.Record, edit pageEdit, out extract.Output, err error, lastAttempt bool) error {
 	var wait *doc.Error
 	if err == nil && len(out.Parts) == 0 {
 		out.Result, wait = w.planLLMRequests(ctx, reading, out.Result)
@@ -90,9 +105,12 @@ func (w *Worker) processJob(ctx context.Context, job queue.Job, prepare func(con
 	if isQueued {
 		return appendErrorOutcome(w.queueForModel(ctx, reading, wait))
 	}
-	next, retry := w.outcomeRevision(ctx, reading, out, err, job.LastAttempt || job.Exhausted)
+	next, retry := w.outcomeRevision(ctx, reading, edit, out, err, lastAttempt)
 	if retry != nil {
 		return retry
+	}
+	if edit.hasFailed(reading, next) {
+		return appendErrorOutcome(w.rollBackPageEdit(ctx, reading, next.Reason))
 	}
 	var hold *doc.Error
 	if out.Result.Pending != "" { // a local model's backlog must not keep a document from review
@@ -170,10 +188,10 @@ func (w *Worker) extractDocument(ctx context.Context, rec doc.Record, acceptText
 // outcomeRevision builds the document revision that records the outcome of a processing job. rec is the current
 // revision; out and err are the results of extraction. If err is transient, it is returned so that the job is
 // retried. If lastAttempt is set, a transient error fails the document instead.
-func (w *Worker) outcomeRevision(ctx context.Context, rec doc.Record, out extract.Output, err error, lastAttempt bool) (doc.Record, error) {
+func (w *Worker) outcomeRevision(ctx context.Context, rec doc.Record, edit pageEdit, out extract.Output, err error, lastAttempt bool) (doc.Record, error) {
 	now := time.Now().UTC()
 	if err == nil && len(out.Parts) > 0 {
-		return w.unpackParts(ctx, rec, out)
+		return w.unpackParts(ctx, rec, edit, out)
 	}
 	if err == nil {
 		next, err := rec.Next(doc.StateReview, byWorker, now)
@@ -215,7 +233,7 @@ const (
 
 // unpackParts submits the contents of an archive, e-mail, batch or PDF as separate documents and returns the
 // parent's next revision. Each part is durable before the parent is done.
-func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, out extract.Output) (doc.Record, error) {
+func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, edit pageEdit, out extract.Output) (doc.Record, error) {
 	next, err := rec.Next(doc.StateReview, byWorker, time.Now().UTC())
 	if err != nil {
 		return next, err
@@ -226,17 +244,26 @@ func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, out extract.Ou
 		channel = fromBatch
 	}
 	var refused *doc.Error
-	for _, part := range out.Parts {
-		receipt, err := w.submitPart(ctx, part, doc.Delivery{
+	for i, part := range out.Parts {
+		assembly := edit.assemblyOf(rec, out.Result, i)
+		receipt, err := w.submitPart(ctx, rec, part, doc.Delivery{
 			Name: part.Name, Channel: channel, Sender: rec.Sender, Type: cmp.Or(part.Type, rec.Type),
 			Priority: rec.Priority, Parent: rec.ID, Traceparent: rec.Traceparent, Reference: rec.Reference, Metadata: rec.Metadata,
+			Assembly: assembly,
 		})
+		if err == nil && receipt.Duplicate && len(edit.Assemblies) > 0 {
+			if err = w.cfg.PageEdits.AdoptPart(ctx, rec, receipt.ID, *assembly); errors.Is(err, pageedit.ErrBusy) {
+				return doc.Record{}, queue.Snooze(conflictPause)
+			} else if doc.CodeOf(err) == doc.Conflict {
+				return failedRevision(rec, reader.UserError(err))
+			}
+		}
 		if code := doc.CodeOf(err); code == doc.Full || code == doc.Unavailable {
 			w.log.Warn("cannot store the document's parts; will retry", "id", rec.ID, "error", err)
 			return doc.Record{}, queue.Snooze(storePause)
 		}
 		if doc.CodeOf(err) == doc.Conflict { // the part was erased, and stays so
-			id, err := partID(part)
+			id, err := partID(rec, part, assembly)
 			if err != nil {
 				return doc.Record{}, fmt.Errorf("unpack: %w", err)
 			}
@@ -262,9 +289,9 @@ func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, out extract.Ou
 	return next, err
 }
 
-// partID returns the document ID of a part's content.
-func partID(part extract.Part) (doc.ID, error) {
-	r, err := part.Open()
+// partID returns the document ID of a part of rec.
+func partID(rec doc.Record, part extract.Part, a *doc.Assembly) (doc.ID, error) {
+	r, err := openPart(rec, part, a)
 	if err != nil {
 		return "", err
 	}
@@ -276,15 +303,15 @@ func partID(part extract.Part) (doc.ID, error) {
 
 // submitPart submits one part of a container file as a new document, and caches its page text. If an earlier release
 // stored the same pages under another ID, the receipt has that ID: a part is neither duplicated nor restored after its erasure.
-func (w *Worker) submitPart(ctx context.Context, part extract.Part, d doc.Delivery) (doc.Receipt, error) {
-	r, err := part.Open()
+func (w *Worker) submitPart(ctx context.Context, rec doc.Record, part extract.Part, d doc.Delivery) (doc.Receipt, error) {
+	r, err := openPart(rec, part, d.Assembly)
 	if err != nil {
 		return doc.Receipt{}, err
 	}
 	defer r.Close()
 	if pruned, ok := r.(decode.PrunedPart); ok {
 		if _, _, err := w.cfg.Log.Latest(ctx, pruned.FormerID); doc.CodeOf(err) != doc.NotFound {
-			return doc.Receipt{ID: pruned.FormerID}, err
+			return doc.Receipt{ID: pruned.FormerID, Duplicate: true}, err
 		}
 	}
 	receipt, err := w.cfg.Log.Submit(ctx, r, d)

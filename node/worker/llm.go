@@ -98,7 +98,7 @@ func (w *Worker) handleModelJob(ctx, consuming context.Context, job queue.Job) e
 func (w *Worker) StoreLLMResult(ctx context.Context, rec doc.Record, extracted, completed doc.Result, deferral *doc.Error) error {
 	w.recheckModelValues(extracted, &completed)
 	if rec.State == doc.StateReading {
-		next, err := w.outcomeRevision(ctx, rec, extract.Output{Result: completed}, nil, true)
+		next, err := w.outcomeRevision(ctx, rec, pageEdit{}, extract.Output{Result: completed}, nil, true)
 		if err != nil {
 			return err
 		}

@@ -11,7 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/internal/pageedit"
-	"github.com/recto-edge/recto/node/store/queue"
+	"github.com/recto-edge/recto/node/reader"
 )
 
 // PageEdits changes the other documents that a person's edit of pages concerns. Its methods are idempotent.
@@ -22,8 +22,8 @@ type PageEdits interface {
 	AdoptPart(ctx context.Context, anchor doc.Record, id doc.ID, a doc.Assembly) error
 	// RollBackPageEdit restores the other documents, and returns the revision in which anchor is as before the edit.
 	RollBackPageEdit(ctx context.Context, anchor doc.Record, reason string) (doc.Record, error)
-	// SyncPageEdit brings the other documents in line with the current revision of the anchor id.
-	SyncPageEdit(ctx context.Context, id doc.ID) error
+	// SyncPageEdit brings the other documents in line with the latest revision of anchor.
+	SyncPageEdit(ctx context.Context, anchor doc.Record) error
 }
 
 // pageEdit is the prepared edit of a job's document.
@@ -48,7 +48,7 @@ func (w *Worker) preparePageEdit(ctx context.Context, rec doc.Record) (pageEdit,
 // extractEdited extracts rec according to its edit. The caller must call done when it no longer needs the parts.
 func (w *Worker) extractEdited(ctx context.Context, rec doc.Record, edit *pageEdit, acceptText bool) (out extract.Output, done func(), err error) {
 	if edit.refusal != nil {
-		return out, func() {}, doc.Errorf(doc.Invalid, "%s", doc.MessageOf(edit.refusal))
+		return out, func() {}, doc.Errorf(doc.Invalid, "%s", reader.UserError(edit.refusal).Message)
 	}
 	if edit.KeepsParts {
 		return out, func() {}, nil
@@ -79,8 +79,12 @@ func describeEdit(rec doc.Record, result *doc.Result) {
 	for i := range split.Documents {
 		split.Documents[i].Confidence = 1
 	}
-	// Extraction takes every unused page for a separator sheet.
-	split.Sheets = slices.DeleteFunc(slices.Clone(split.Sheets), func(n int) bool { return rec.Result.EntryOfPage(n).Role != doc.PageSeparator })
+	split.Sheets = slices.DeleteFunc(slices.Clone(split.Sheets), func(n int) bool { // extraction lists every page that it did not use
+		isUsed := func(d doc.SplitDocument) bool {
+			return slices.Contains(d.Refs(rec.ID), doc.PageRef{Document: rec.ID, Page: n})
+		}
+		return rec.Result.EntryOfPage(n).Role != doc.PageSeparator || slices.ContainsFunc(split.Documents, isUsed)
+	})
 	if result.Split = &split; result.PageAccount == nil {
 		result.PageAccount = rec.Result.PageAccount
 	}
@@ -150,17 +154,9 @@ func openPart(anchor doc.Record, part extract.Part, a *doc.Assembly) (io.ReadClo
 	return io.NopCloser(bytes.NewReader(pageedit.Mark(pdf, anchor.ID, a.Sources))), err
 }
 
-// adoptPart restores the part id of anchor if an earlier edit has replaced it. An error is that of a refused part, or else
-// the result of the job.
-func (w *Worker) adoptPart(ctx context.Context, anchor doc.Record, id doc.ID, a doc.Assembly) error {
-	err := w.cfg.PageEdits.AdoptPart(ctx, anchor, id, a)
-	switch {
-	case errors.Is(err, pageedit.ErrBusy):
-		return queue.Snooze(conflictPause)
-	case doc.CodeOf(err) == doc.Conflict:
-		return doc.Errorf(doc.Invalid, "%s", doc.MessageOf(err))
-	}
-	return err
+// hasFailed reports whether next, the outcome of processing the anchor reading, means that its new edit has failed.
+func (e pageEdit) hasFailed(reading, next doc.Record) bool {
+	return e.IsPending && next.Reason != nil && (pageedit.MakesParts(reading) || e.refusal != nil)
 }
 
 // keepParts appends the revision after reading in which the file has the same result and parts as before.

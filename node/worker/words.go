@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/internal/pageedit"
 	"github.com/recto-edge/recto/node/reader"
 )
 
@@ -101,6 +102,9 @@ func (w *Worker) Answer(ctx context.Context, r doc.Record) (doc.Result, error) {
 	if err != nil {
 		return out.Result, err
 	}
+	if pageedit.MakesParts(r) && out.Result.Split != nil {
+		describeEdit(r, &out.Result)
+	}
 	return w.completeInteractively(ctx, r, out.Result), nil
 }
 
@@ -118,7 +122,7 @@ func (w *Worker) Extract(ctx context.Context, r doc.Record) (doc.Result, error) 
 	}
 	defer done()
 	out, err := w.cfg.Reader().Read(ctx, in)
-	if err == nil && len(out.Parts) > 0 {
+	if err == nil && (len(out.Parts) > 0 || pageedit.MakesParts(r)) {
 		err = doc.Errorf(doc.Conflict, "document %s has not been processed yet", r.ID)
 	}
 	return out.Result, err

@@ -131,6 +131,8 @@ type Config struct {
 	Types   Types
 	Learner Learner
 	Reviews Reviews
+	// PageEdits may be nil if nobody edits pages.
+	PageEdits PageEdits
 	// the organisation's companies and suppliers
 	Books    MasterData
 	Decider  Decider

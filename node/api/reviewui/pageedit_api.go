@@ -69,10 +69,24 @@ func resolveSources(r *api.Request, ids []doc.ID) error {
 // dropped pages in the audit event of r.
 func auditPageEdit(r *api.Request) func(anchor doc.Record, err error) (doc.Record, error) {
 	return func(anchor doc.Record, err error) (doc.Record, error) {
-		if err == nil {
-			r.SetAuditDetail(describePageEdit(anchor))
+		if err != nil {
+			return anchor, err
 		}
-		return anchor, err
+		r.SetAuditDetail(describePageEdit(anchor))
+		// An undo concerns the sources in the result, which is still that of the undone edit.
+		cut := &doc.Cut{Documents: pageedit.Parts(anchor)}
+		if anchor.Cut != nil {
+			cut.Documents = slices.Concat(cut.Documents, anchor.Cut.Documents)
+		}
+		for _, id := range append(pageedit.Sources(anchor.ID, cut), anchor.ID) {
+			if id == r.DocumentID() {
+				continue
+			}
+			if err := r.ChangeDocument(id, func() error { return nil }); err != nil { // the request's own event has the detail
+				r.LogWarning("audit event of a source", err)
+			}
+		}
+		return anchor, nil
 	}
 }
 

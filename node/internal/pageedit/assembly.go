@@ -62,3 +62,54 @@ func neighbours(file doc.Record, page int, owners map[doc.PageRef]int, count int
 	}
 	return indexes
 }
+
+// Without returns r without its references to the pages of the documents for which isHidden returns true. A hidden page
+// keeps its position, as the zero PageRef or as page 0.
+func Without(r doc.Record, isHidden func(doc.ID) bool) doc.Record {
+	known := map[doc.ID]bool{"": false, r.ID: false}
+	hides := func(id doc.ID) bool {
+		if _, ok := known[id]; !ok {
+			known[id] = isHidden(id)
+		}
+		return known[id]
+	}
+	if hides(r.ReplacedBy) {
+		r.ReplacedBy = ""
+	}
+	if r.Assembly != nil {
+		a := *r.Assembly
+		a.Sources = slices.Clone(a.Sources)
+		for i, p := range a.Sources {
+			if hides(p.Document) {
+				a.Sources[i] = doc.PageRef{}
+			}
+		}
+		a.Omitted = slices.DeleteFunc(slices.Clone(a.Omitted), func(p doc.OmittedPage) bool { return hides(p.Document) })
+		r.Assembly = &a
+	}
+	if r.Cut != nil {
+		omit := slices.DeleteFunc(slices.Clone(r.Cut.Omit), func(p doc.PageRef) bool { return hides(p.Document) })
+		r.Cut = &doc.Cut{Documents: withoutPages(r.Cut.Documents, hides), By: r.Cut.By, Omit: omit}
+	}
+	if r.Result != nil && r.Result.Split != nil && len(r.Result.Split.Documents) > 0 {
+		result, split := *r.Result, *r.Result.Split
+		split.Documents = withoutPages(split.Documents, hides)
+		result.Split, r.Result = &split, &result
+	}
+	return r
+}
+
+// withoutPages returns a copy of documents in which the pages of hidden documents are page 0 of no document.
+func withoutPages(documents []doc.SplitDocument, isHidden func(doc.ID) bool) []doc.SplitDocument {
+	documents = slices.Clone(documents)
+	for i, d := range documents {
+		d.Pages, d.From = slices.Clone(d.Pages), slices.Clone(d.From)
+		for k, id := range d.From {
+			if isHidden(id) {
+				d.Pages[k], d.From[k] = 0, ""
+			}
+		}
+		documents[i] = d
+	}
+	return documents
+}

@@ -17,7 +17,7 @@ var totalFields = slices.Concat(doc.FactFields("gross"), doc.FactFields("net"))
 
 // secondApprovalReason returns the review reason if the document r needs two-person approval, and otherwise nil.
 // Earlier revisions count too: the largest total that r ever had is compared with the limit of every document type
-// and every currency that r ever had.
+// and every currency that r ever had. So does a document from which r has pages.
 func (d *Decider) secondApprovalReason(ctx context.Context, r doc.Record) (*doc.ReviewReason, error) {
 	if isContainer(r) {
 		return nil, nil
@@ -43,6 +43,9 @@ func (d *Decider) secondApprovalReason(ctx context.Context, r doc.Record) (*doc.
 				return &doc.ReviewReason{Code: doc.ReasonSecondApproval, Value: limit, Currency: currency}, nil
 			}
 		}
+	}
+	if h, ok := inheritedHold(r, doc.HoldSecondApproval); ok {
+		return &doc.ReviewReason{Code: doc.ReasonSecondApproval, Value: h.Quote}, nil
 	}
 	return nil, nil
 }

@@ -99,6 +99,9 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 	if err := d.keepHolds(ctx, prev, next, req); err != nil {
 		return err
 	}
+	if err := d.addInheritedHolds(ctx, prev, next); err != nil {
+		return err
+	}
 	if d.Templates != nil && next.Review == nil {
 		result, err := d.Templates.DoubtUndone(ctx, next.Result)
 		if err != nil {
@@ -181,6 +184,12 @@ func (d *Decider) reasons(ctx context.Context, r *doc.Record, req Request) ([]do
 		if !explained(reason, reasons) && !(req.Dismiss && isDismissible(*r, reason.Code)) {
 			reasons = append(reasons, reason)
 		}
+	}
+	if hasDroppedPages(*r) {
+		reasons = append(reasons, PagesDropped)
+	}
+	if isContainer(*r) { // its approvals count again if an edit of its pages is undone
+		return reasons, nil
 	}
 	second, err := d.secondApprovalReason(ctx, *r)
 	if err != nil {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/pageedit"
 )
 
 // safeguardsOf returns a copy of the history that approval controls keep on r: its largest amount, former types
@@ -91,7 +92,7 @@ func (d *Decider) typesBeforeSplit(ctx context.Context, prev, next doc.Record) (
 		return nil, nil
 	}
 	types := typesOf(file)
-	for _, id := range file.Children {
+	for _, id := range slices.Concat(file.Children, pageedit.Sources(file.ID, file.Cut)) {
 		part, err := d.Records.Get(ctx, id)
 		if doc.CodeOf(err) == doc.NotFound {
 			continue

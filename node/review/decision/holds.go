@@ -41,6 +41,9 @@ func (d *Decider) OpenHolds(ctx context.Context, r doc.Record) ([]doc.ReviewHold
 			holds = append(holds, HoldFor(reason))
 		}
 	}
+	if hasDroppedPages(r) {
+		holds = append(holds, plainHold(doc.HoldPagesDropped))
+	}
 	if r.ID.Sampled() && (r.Review == nil || r.Review.Unapproved && len(r.Review.Labels) == 0) {
 		holds = append(holds, doc.ReviewHold{Code: doc.HoldSpotCheck, Text: doc.HoldSpotCheck.Sentence()})
 	}
@@ -49,6 +52,9 @@ func (d *Decider) OpenHolds(ctx context.Context, r doc.Record) ([]doc.ReviewHold
 
 // HoldFor returns the hold behind a review reason that no hold of the document's result explains.
 func HoldFor(reason doc.ReviewReason) doc.ReviewHold {
+	if reason == PagesDropped {
+		return plainHold(doc.HoldPagesDropped)
+	}
 	code := reason.Code.Hold()
 	return doc.ReviewHold{Code: code, Field: reason.Field, Quote: reason.Value, Text: cmp.Or(code.Sentence(), reason.Value, string(code))}
 }

@@ -69,7 +69,9 @@ func (d *Decider) LastingFindings(ctx context.Context, source doc.Record, pages 
 	return holds, err
 }
 
-func plainHold(code doc.HoldCode) doc.ReviewHold { return doc.ReviewHold{Code: code, Text: code.Sentence()} }
+func plainHold(code doc.HoldCode) doc.ReviewHold {
+	return doc.ReviewHold{Code: code, Text: code.Sentence()}
+}
 
 func inheritedBy(r doc.Record) []doc.ReviewHold {
 	if r.Assembly == nil {

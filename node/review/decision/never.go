@@ -67,13 +67,13 @@ func isWithReviewers(prev, next doc.Record) bool {
 
 // stopsUnreviewedDelivery reports whether r, which has the given review reasons, waits even if its type is never
 // reviewed. The setting covers doubts about the content of a document of that type. It does not cover a doubt about the
-// type itself, what was found under another type, two-person approval, or a question about other documents or suppliers.
+// type itself, what was found under another type, two-person approval, dropped pages, or a question about other documents or suppliers.
 func stopsUnreviewedDelivery(r doc.Record, reasons []doc.ReviewReason) bool {
 	isOutsideSetting := func(reason doc.ReviewReason) bool {
 		if reason.Code == doc.ReasonUncertainType {
 			return r.Type != r.Result.Type // otherwise the sender has named the type
 		}
-		return reason.Code.IsMandatory()
+		return reason.Code.IsMandatory() || reason == PagesDropped
 	}
 	return slices.ContainsFunc(reasons, isOutsideSetting) ||
 		slices.ContainsFunc(r.OpenHolds(), func(h doc.ReviewHold) bool { return h.FormerType != "" && h.FormerType != r.Result.Type }) ||

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/pageedit"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/sys/background"
 )
@@ -62,6 +63,8 @@ func LoadForUpdate(
 		err = doc.Errorf(doc.Conflict, "document %s has since been changed by %s (it is at revision %d now): reload it", id, r.By, r.Revision)
 	case r.Result == nil:
 		err = doc.Errorf(doc.Conflict, "document %s has not been processed yet", id)
+	default:
+		err = pageedit.CheckNotReplaced(r)
 	}
 	return r, false, err
 }

@@ -78,7 +78,7 @@ func Start(t testing.TB, companies ...doc.Company) *Node {
 	})
 	n.worker = worker.New(worker.Config{
 		Reader: func() *reader.Reader { return r }, Log: n.jobs, Store: objects, Types: n.Types, Learner: n.Learner,
-		Reviews: n.Reviews, Books: n.Suppliers, Decider: n.Decider, Asker: n.llm, Members: noPeers{}, Metrics: noMetrics{},
+		Reviews: n.Reviews, PageEdits: n.Reviews, Books: n.Suppliers, Decider: n.Decider, Asker: n.llm, Members: noPeers{}, Metrics: noMetrics{},
 		Pictures: db.Values(), Before: func(context.Context) {}, Slots: 1, FileTimeout: deadline.Event, Logger: silent,
 	})
 	late.Worker = n.worker
