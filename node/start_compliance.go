@@ -64,7 +64,8 @@ func (n *Node) EraseExpired(ctx context.Context, now time.Time) (int, error) {
 // openRetention starts the retention service and makes the review service check legal holds.
 func (n *Node) openRetention() {
 	n.keeper = retention.Open(retention.Config{
-		State: n.members.State(), Documents: retentionDocuments{documents{n}}, OnDuty: n.members.LeaderContext, Tell: n.journal.Write, Logger: n.log.With("component", "keeping"),
+		Lineage: n.record,
+		State:   n.members.State(), Documents: retentionDocuments{documents{n}}, OnDuty: n.members.LeaderContext, Tell: n.journal.Write, Logger: n.log.With("component", "keeping"),
 		CheckStore: n.storeOwner.CheckErasure, Sync: n.members.State().Sync, Undelivered: n.undelivered, GroupSize: 32,
 	})
 	n.reviews.CheckHold = n.keeper.CheckHold

@@ -24,6 +24,7 @@ func (n *Node) openBatches() {
 		DisplayName: func(principal string) string { return n.auth.DisplayName(principal) },
 	})
 	n.batches = batches.New(batches.Config{
+		Lineage:   n.record,
 		Templates: n.templates, Translator: func(language string) export.Translator { return n.labels(language) },
 		State: n.members.State(), Store: n.store, Documents: n.exportSource(), Types: n.types, MasterData: n.masterData,
 		CatchUp: func(ctx context.Context) error {

@@ -18,10 +18,7 @@ var errPartsOutOfScope = doc.Errorf(doc.Forbidden, "the file contains documents 
 // checkPageEdit returns an error unless the caller may change the anchor from the revision current to the edit in next.
 func (s *Service) checkPageEdit(ctx context.Context, current, next doc.Record) error {
 	all := sight.Unrestricted(ctx)
-	isNewKind := func(r doc.Record) bool {
-		return r.Cut != nil && (len(r.Cut.Omit) > 0 || pageedit.Rearranges(r.ID, r.Cut))
-	}
-	if s.RequirePageEdits != nil && (isNewKind(current) || isNewKind(next)) {
+	if s.RequirePageEdits != nil && (pageedit.IsMoreThanSplit(current) || pageedit.IsMoreThanSplit(next)) {
 		if err := s.RequirePageEdits(); err != nil {
 			return err
 		}
@@ -57,7 +54,7 @@ func (s *Service) checkChange(ctx context.Context, anchor doc.Record, c change) 
 	if err != nil || !c.isDue(anchor, r) {
 		return err
 	}
-	if _, err := s.Records.Get(ctx, c.id); doc.CodeOf(err) == doc.NotFound && c.kind != restorePart {
+	if _, err := s.Records.Get(ctx, c.id); doc.CodeOf(err) == doc.NotFound {
 		return errPartsOutOfScope
 	}
 	return s.checkConflicts(ctx, anchor, c, r)

@@ -28,7 +28,6 @@ func (s *Service) PreparePageEdit(ctx context.Context, anchor doc.Record) (plan 
 	switch {
 	case plan.IsPending:
 	case anchor.Cut == nil:
-		plan.Automatic = pageedit.Parts(anchor)
 		return plan, nil
 	case isCarriedOut && len(sources) > 0: // the sources may have been erased since
 		plan.KeepsParts = true

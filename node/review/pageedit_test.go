@@ -132,7 +132,7 @@ func TestCut_RefusesWhatWouldLosePages(t *testing.T) {
 	t.Parallel()
 	d, m, ids := openDesk(1)
 	m.revisions[ids[0]][0].Result.Pages = 3
-	for _, pages := range [][][]int{{{1}, {2}}, {{1, 2}, {2, 3}}, {{1, 2, 3, 4}}, {{2, 1}, {3}}, {{1, 2, 3}, {}}, {}} {
+	for _, pages := range [][][]int{{{1}, {2}}, {{1, 2}, {2, 3}}, {{1, 2, 3, 4}}, {{1, 1, 2, 3}}, {{1, 2, 3}, {}}, {}} {
 		var documents []doc.SplitDocument
 		for _, p := range pages {
 			documents = append(documents, doc.SplitDocument{Pages: p})

@@ -75,7 +75,7 @@ func (w *Worker) processJob(ctx context.Context, job queue.Job, prepare func(con
 			return err
 		}
 		var done func()
-		out, done, err = w.extractEdited(ctx, reading, &edit, isChosenByUser(job.Record))
+		out, done, err = w.extractEdited(ctx, reading, edit, isChosenByUser(job.Record))
 		defer done() // the parts of an archive are read from it
 	}
 	if err == nil && edit.KeepsParts {

@@ -46,7 +46,7 @@ func (w *Worker) preparePageEdit(ctx context.Context, rec doc.Record) (pageEdit,
 }
 
 // extractEdited extracts rec according to its edit. The caller must call done when it no longer needs the parts.
-func (w *Worker) extractEdited(ctx context.Context, rec doc.Record, edit *pageEdit, acceptText bool) (out extract.Output, done func(), err error) {
+func (w *Worker) extractEdited(ctx context.Context, rec doc.Record, edit pageEdit, acceptText bool) (out extract.Output, done func(), err error) {
 	if edit.refusal != nil {
 		return out, func() {}, doc.Errorf(doc.Invalid, "%s", reader.UserError(edit.refusal).Message)
 	}
@@ -54,12 +54,9 @@ func (w *Worker) extractEdited(ctx context.Context, rec doc.Record, edit *pageEd
 		return out, func() {}, nil
 	}
 	out, done, err = w.extractDocument(ctx, rec, acceptText)
-	switch split := out.Result.Split; {
-	case err != nil:
-	case len(edit.Automatic) > 0:
-		edit.KeepsParts = split == nil || !slices.EqualFunc(split.Documents, edit.Automatic, pageedit.SamePages)
-	case len(edit.Assemblies) == 0:
-	case split == nil:
+	switch {
+	case err != nil || len(edit.Assemblies) == 0:
+	case out.Result.Split == nil:
 		err = doc.Errorf(doc.Invalid, "document %s has a password, which the new document would lack: upload it without a password", rec.ID)
 	default:
 		describeEdit(rec, &out.Result)

@@ -10,6 +10,8 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sample"
+	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/internal/lineage"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -111,12 +113,12 @@ func retainedUntil(settings doc.Retention, r doc.Record, now time.Time) (lastDay
 // revisions of r that had a type whose retention period is still running. If the document was completed with such
 // a type, it returns a Conflict, because other systems may have booked the document. If the document had the type
 // only before completion, the type may have been misread. Erasure is then allowed with two-person approval, and
-// needsTwoPeople is true.
+// needsTwoPeople is true. After an edit of pages, the documents that had the pages count as earlier revisions.
 func (k *Manager) checkEarlierTypes(ctx context.Context, settings doc.Retention, r doc.Record, now time.Time) (needsTwoPeople bool, err error) {
 	if len(settings.Rules) == 0 {
 		return false, nil
 	}
-	revisions, err := k.cfg.Documents.Revisions(ctx, r.ID)
+	revisions, err := k.revisionsOfPages(ctx, r)
 	if err != nil {
 		return false, err
 	}
@@ -131,6 +133,28 @@ func (k *Manager) checkEarlierTypes(ctx context.Context, settings doc.Retention,
 		needsTwoPeople = true
 	}
 	return needsTwoPeople, nil
+}
+
+// revisionsOfPages returns the revisions of r and, if a person has arranged its pages, those of the other documents that
+// had any of them.
+func (k *Manager) revisionsOfPages(ctx context.Context, r doc.Record) ([]doc.Record, error) {
+	all, err := k.cfg.Documents.Revisions(ctx, r.ID)
+	isArranged := r.Assembly != nil && r.Assembly.By != "" || r.Cut != nil && !sight.IsContainer(r)
+	if err != nil || k.cfg.Lineage == nil || !isArranged {
+		return all, err
+	}
+	relatives, err := lineage.Relatives(ctx, k.cfg.Lineage, r.ID)
+	if err != nil {
+		return nil, err
+	}
+	for _, relative := range relatives {
+		revisions, err := k.cfg.Lineage.Revisions(sight.Unrestricted(ctx), relative.ID)
+		if err != nil {
+			return nil, err
+		}
+		all = slices.Concat(all, slices.DeleteFunc(slices.Clone(revisions), func(rev doc.Record) bool { return rev.Result == nil || sight.IsContainer(rev) }))
+	}
+	return all, nil
 }
 
 // erasureRequests returns the stored erasure requests that wait for a second user's approval, by document ID.

@@ -21,6 +21,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/internal/lineage"
 	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
 )
@@ -50,6 +51,8 @@ type Documents interface {
 type Config struct {
 	State     setting.Store
 	Documents Documents
+	// Lineage is needed to protect pages that an edit has moved into a document of another type. It may be nil.
+	Lineage lineage.Records
 	// Sync waits until State has every change that the leader has committed. It fails if no leader is reachable.
 	Sync func(context.Context) error
 	// OnDuty reports whether this node currently runs the leader tasks.

@@ -29,6 +29,7 @@ import (
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/datev"
 	"github.com/recto-edge/recto/node/export/templates"
+	"github.com/recto-edge/recto/node/internal/lineage"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/setting"
 )
@@ -48,6 +49,8 @@ type Config struct {
 	Store     blob.Store
 	Documents Documents
 	Types     export.Types
+	// Lineage is needed to recognise an exported invoice after an edit of its pages. It may be nil.
+	Lineage lineage.Records
 	// CatchUp waits until State, Documents and MasterData reflect everything that the cluster has acknowledged.
 	CatchUp func(context.Context) error
 	// MasterData returns the organisation's companies and the shared numbers. It may be nil.

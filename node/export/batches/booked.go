@@ -16,6 +16,8 @@ type bookings struct {
 	exported map[doc.ID]lastExport
 	invoices []bookedInvoice
 	index    identity.Index // of invoices
+	// successors holds, for each document that an edit of pages has made, the indexes of the invoices that it replaces.
+	successors map[doc.ID][]int
 }
 
 // bookedInvoice is a document that an earlier batch contains, or in whose place it contains a correction.
@@ -35,6 +37,13 @@ func (b *bookings) add(ctx context.Context, m member, r doc.Record) error {
 	current, err := b.update(ctx, m, r, b.stored[m.ID])
 	if err != nil {
 		return err
+	}
+	successors, err := b.findSuccessors(ctx, m, r)
+	if err != nil {
+		return err
+	}
+	for _, id := range successors {
+		b.successors[id] = append(b.successors[id], len(b.invoices))
 	}
 	b.index.Add(len(b.invoices), current.Hashes)
 	b.invoices = append(b.invoices, bookedInvoice{
@@ -82,6 +91,11 @@ func (b *bookings) findOriginal(ctx context.Context, c candidate) (doc.ID, error
 	}
 	repeats := func(other bookedInvoice) bool {
 		return other.id != c.ID && !distinct[other.id] && !slices.Contains(other.distinct, c.ID)
+	}
+	for _, i := range b.successors[c.ID] {
+		if repeats(b.invoices[i]) {
+			return b.invoices[i].id, nil
+		}
 	}
 	for i := range b.index.Strong(c.probe.Hashes) {
 		if repeats(b.invoices[i]) {

@@ -164,7 +164,7 @@ func (s *Service) newBookings(ctx context.Context, req accounting.BatchRequest, 
 		return nil, lost
 	}
 	x, err := s.newIdentifier(ctx, persistent) // after the sets, so that it has all their keys
-	return &bookings{identifier: x, stored: mergeSets(sets), exported: past.exported}, err
+	return &bookings{identifier: x, stored: mergeSets(sets), exported: past.exported, successors: map[doc.ID][]int{}}, err
 }
 
 // offerInvoices passes the invoices that match q, and all exported ones, to the planner. Unless repeat is set, it

@@ -27,8 +27,6 @@ type Plan struct {
 	IsPending bool
 	// KeepsParts reports that the anchor's result and children must stay as they are.
 	KeepsParts bool
-	// Automatic is how Recto split the file earlier. A different split would put pages into a second document.
-	Automatic []doc.SplitDocument
 	// Files holds the anchor and its sources by ID.
 	Files map[doc.ID]doc.Record
 	// Assemblies has an element for each document of the edit. It is empty if the anchor is itself the only document.
@@ -57,6 +55,11 @@ func isPlain(file doc.ID, refs []doc.PageRef) bool {
 // Rearranges reports whether cut, which may be nil, joins documents or changes the order of pages.
 func Rearranges(anchor doc.ID, cut *doc.Cut) bool {
 	return cut != nil && slices.ContainsFunc(cut.Documents, func(d doc.SplitDocument) bool { return !isPlain(anchor, d.Refs(anchor)) })
+}
+
+// IsMoreThanSplit reports whether the Cut of anchor joins, reorders or drops pages, which releases up to 0.14.0 cannot.
+func IsMoreThanSplit(anchor doc.Record) bool {
+	return anchor.Cut != nil && len(anchor.Cut.Omit) > 0 || Rearranges(anchor.ID, anchor.Cut)
 }
 
 // MakesParts reports whether the Cut of anchor yields new documents. Otherwise the anchor is a document itself.

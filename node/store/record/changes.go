@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/changes"
 	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/internal/pageedit"
 	"github.com/recto-edge/recto/node/store/queue"
 )
 
@@ -195,10 +196,14 @@ func (l *Log) describeChange(ctx context.Context, r Revision) (change changes.Do
 	case current.Revision > rec.Revision:
 		return change, 1, nil
 	case scope.AllowsRecord(rec, l.index().Get) || scope.Allows(r.Origin.ErasedType, r.Origin.ErasedSender):
-		return changes.DocumentChange{
+		change = changes.DocumentChange{
 			ID: rec.ID, Revision: rec.Revision, State: rec.Listed(), UpdatedAt: rec.UpdatedAt,
 			Name: scope.DisplayName(rec, l.index().Get), Type: rec.Kind(), Reference: rec.Reference, Metadata: rec.Metadata,
-		}, 1, nil
+		}
+		if rec.State == doc.StateDone && pageedit.IsMoreThanSplit(rec) { // a new document has taken its place
+			change.State, change.Withdrawn = doc.StateErased, true
+		}
+		return change, 1, nil
 	case len(scope.Types) == 0 || rec.Revision == 1: // the sender never changes
 		return change, 1, nil
 	case rec.State == doc.StateErased:

@@ -46,6 +46,7 @@ schemas:
       priority: "Processing priority: hi (someone is waiting), norm (the default) or batch."
       split: The value never if the sender forbade splitting the file into documents; otherwise empty.
       parent: ID of the archive, email or batch that contained this document.
+      assembly: The pages from which the document was made. Absent unless it was split off, joined or rearranged.
       received_at: Time of receipt.
       traceparent: W3C trace context of the upload.
       origin: Bucket object from which the document was imported.
@@ -69,7 +70,8 @@ schemas:
       updated_at: Time at which this revision was created.
       by: "Who created this revision: intake, worker, a user or an API key."
       children: IDs of the documents found inside this archive, email or batch.
-      cut: How a reviewer split the file into documents. Absent if nobody did.
+      cut: How a reviewer arranged the file's pages into documents. Absent if nobody did.
+      replaced_by: ID of the document whose edit took the pages of this replaced document. The new documents are its children.
       result: Extraction result. Absent until the document has been processed.
       review: What reviewers confirmed or corrected. Absent until the first review.
       assigned: Who is to review the document, if it was assigned.
@@ -358,16 +360,34 @@ schemas:
       pages: Page numbers in the file, counted from 1.
       type: Document type that the separator sheet specifies.
       confidence: Confidence that the document begins at its first page, from 0 to 1. It is 1 after a separator sheet.
+      from: ID of the document that has each of the pages. Absent if all pages are the file's own. A page outside your access scope is page 0.
+  doc.PageRef:
+    description: A page of a document.
+    properties:
+      document: ID of the document. In a request, empty means the document in the path. In a response, it means a document outside your access scope.
+      page: Page number, counted from 1.
+  doc.OmittedPage:
+    description: A page that was left out of a document.
+    properties:
+      role: "What the page is: content, back, blank or separator."
+  doc.Assembly:
+    description: How a document was made from the pages of other documents.
+    properties:
+      sources: The origin of each page, in order.
+      omitted: The pages that were left out. If one has content, the document waits for an approval.
+      by: Who edited the pages. Absent if Recto split the file by itself.
+      inherited: The findings about the earlier documents that still apply.
   doc.Boundary:
     description: A page on which another document may begin.
     properties:
       page: Page number, counted from 1.
       confidence: Confidence that a document begins here, from 0 to 1.
   doc.Cut:
-    description: A reviewer's split of a file, which also applies when the file is reprocessed.
+    description: A reviewer's arrangement of pages into documents, which also applies when the file is reprocessed.
     properties:
       documents: The documents. A single entry with all pages means that the file is one document.
-      by: Who split the file.
+      by: Who edited the pages.
+      omit: The pages that were dropped.
   doc.Receipt:
     description: Confirmation that an uploaded file is stored durably.
     properties:

@@ -7,6 +7,8 @@ operations:
   POST /api/v1/documents/{id}/review: Corrects fields, approves the document, or both. Send the revision that was reviewed to get 409 if the document has changed since. The document stays in review while review_reasons remain.
   POST /api/v1/review/claims: Returns the most urgent documents and reserves them for the caller for five minutes.
   PUT /api/v1/documents/{id}/claim: Reserves the document for another five minutes. If someone else has claimed it, the response is 409 and names them.
+  POST /api/v1/documents/{id}/parts: Returns the queued document. Once it has been processed, its children are the new documents, or its result has the warning page_edit_failed.
+  POST /api/v1/documents/{id}/join: Returns the queued document. Once it has been processed, its child is the joined document, or its result has the warning page_edit_failed. The other documents are kept as replaced.
   POST /api/v1/documents/{id}/reject: Ends work on a document. The sender can see the reason.
   POST /api/v1/documents/{id}/reopen: Also reverts what was learned from that review.
   GET /api/v1/documents/{id}/template: The confirmed document is looked up on each request, so it is omitted once it is erased.
@@ -207,10 +209,16 @@ schemas:
       reason: One of unreadable, incomplete, duplicate, not_ours and other.
       note: Explanation in words.
   reviewui.Cutting:
-    description: How to split a file into documents.
+    description: How to arrange pages into documents.
     properties:
-      documents: The documents and their pages. A single entry with all pages keeps the file in one piece.
-      undo: If true, reverts the last split.
+      documents: The documents and their pages, in any order. A single entry with all pages in their order keeps the file in one piece.
+      omit: The pages to drop. Every page with content must be here or in a document. Blank pages and separator sheets may be left out.
+      undo: If true, reverts the last edit. The path may also name a document that the edit made or replaced.
+  reviewui.Joining:
+    description: The documents to join with the document in the path, which comes first.
+    properties:
+      with: IDs of the other documents, in order. At most 100.
+      order: "append (the default), interleave for fronts and backs, or interleave_reversed if the last back comes first."
   reviewui.Assigning:
     description: To whom a document is assigned.
     properties:
