@@ -43,6 +43,8 @@ func TestBulkApproval_FollowsTheTable(t *testing.T) {
 		case doc.HoldSecondApproval, doc.HoldInconsistentRows: // TestSafeguards_Approvals and TestBulkApproval_RefusesInconsistentRows
 			continue
 		case doc.HoldReopened:
+		case doc.HoldPagesDropped:
+			m.revisions[r.ID][0].Assembly = &doc.Assembly{Omitted: []doc.OmittedPage{{Role: doc.PageContent}}}
 		case doc.HoldUnverifiedField:
 			r.Result.Fields[0].Accepted = false
 		case doc.HoldMissingField:

@@ -170,6 +170,9 @@ func (w *Worker) keepParts(ctx context.Context, reading doc.Record) error {
 func (w *Worker) rollBackPageEdit(ctx context.Context, reading doc.Record, reason *doc.Error) error {
 	w.log.Warn("cannot edit the document's pages; rolling back", "id", reading.ID, "code", reason.Code, "detail", reason.Detail)
 	next, err := w.cfg.PageEdits.RollBackPageEdit(ctx, reading, reason.Message)
+	if doc.CodeOf(err) == doc.Conflict && !errors.Is(err, pageedit.ErrBusy) { // another edit has taken a former source
+		next, err = failedRevision(reading, reason)
+	}
 	if err != nil {
 		return err
 	}

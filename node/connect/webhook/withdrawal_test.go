@@ -340,3 +340,12 @@ func TestMessageID_StandsForOneMessage(t *testing.T) {
 		t.Errorf("four messages have the IDs %q, and a retry of the first has %q", all, retry)
 	}
 }
+
+func TestWithdrawalReason_AnchorOfAJoinIsReplaced(t *testing.T) {
+	t.Parallel()
+	anchor := doc.Record{Arrival: doc.Arrival{ID: "a"}, State: doc.StateQueued, Result: &doc.Result{Type: "invoice", Pages: 1}}
+	anchor.Cut = &doc.Cut{Documents: []doc.SplitDocument{{Pages: []int{1, 1}, From: []doc.ID{"a", "b"}}}}
+	if got := withdrawalReason(filter{States: defaultStates}, anchor); got != "replaced" {
+		t.Errorf("got %q, want replaced", got)
+	}
+}

@@ -57,7 +57,9 @@ func TestTypeChangeClearsOnlyWhatTheTableSays(t *testing.T) {
 		for _, byReviewer := range []bool{true, false} {
 			r := doc.Record{State: doc.StateReview, Result: result("invoice gross_total=119.00")}
 			var l invoiceLedger
-			if code.IsDerived() {
+			if code == doc.HoldPagesDropped {
+				r.Assembly = &doc.Assembly{Omitted: []doc.OmittedPage{{Role: doc.PageContent}}}
+			} else if code.IsDerived() {
 				l.reason = doc.ReviewReason{Code: code.Reason(), Value: "x"}
 			} else {
 				r.Result.AddHolds(doc.ReviewHold{Code: code, Field: "gross_total", Quote: "x", Text: "Check it."})
