@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/export/files"
 	"github.com/recto-edge/recto/node/export/rendition"
 	"github.com/recto-edge/recto/node/internal/erasure"
+	"github.com/recto-edge/recto/node/internal/pageedit"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/node/worker"
 )
@@ -79,6 +80,9 @@ func (d documents) Retry(ctx context.Context, id doc.ID, o api.RetryOptions) (do
 	}
 	if !now.State.Settled() {
 		return doc.Record{}, doc.Errorf(doc.Conflict, "document %s is %s: wait until it has been processed", id, now.State)
+	}
+	if err := pageedit.CheckNotReplaced(now); err != nil {
+		return doc.Record{}, err
 	}
 	if now, err = d.n.learner.AskFor(ctx, now, o.Model); err != nil {
 		return doc.Record{}, err

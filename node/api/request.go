@@ -21,6 +21,7 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/internal/pageedit"
 	"github.com/recto-edge/recto/node/sys/telemetry"
 )
 
@@ -291,7 +292,7 @@ func (c *call) alone(r doc.Record) doc.Record {
 	r.Twins = slices.DeleteFunc(slices.Clone(r.Twins), func(t doc.Duplicate) bool { return hidden(t.ID) })
 	shared := slices.DeleteFunc(slices.Clone(r.SharesPagesWith), hidden)
 	r.SharesPagesWith, r.SharesPagesWithHidden = shared, len(r.SharesPagesWith)-len(shared)
-	return r
+	return pageedit.Without(r, hidden)
 }
 
 // document gives the path parameter id, checked by validate.

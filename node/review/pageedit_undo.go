@@ -1,0 +1,181 @@
+package review
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/internal/pageedit"
+)
+
+// UndoPageEdit reverts the last edit of pages, and returns the anchor's queued revision. id is the anchor, a document that
+// the edit made, or a source that it replaced; req.Revision refers to id. Errors: NotFound, Conflict, Forbidden.
+func (s *Service) UndoPageEdit(ctx context.Context, id doc.ID, req ActionRequest) (doc.Record, error) {
+	named, err := s.Records.Get(ctx, id)
+	if err != nil {
+		return doc.Record{}, err
+	}
+	all, scope := sight.Unrestricted(ctx), sight.FromContext(ctx)
+	anchorID, err := s.findAnchor(all, named, req.Once)
+	if err != nil {
+		return doc.Record{}, err
+	}
+	if anchorID == id {
+		if _, err := s.waitUntilProcessed(all, id); err != nil {
+			return doc.Record{}, err
+		}
+		return s.undoLastEdit(ctx, scope, id, req)
+	}
+	anchor, err := s.waitUntilProcessed(all, anchorID)
+	if err != nil {
+		return doc.Record{}, err
+	}
+	var replayed *doc.Record
+	if req.Once != "" {
+		if replayed, err = s.revisionByKey(all, anchor, req.Once); err != nil {
+			return doc.Record{}, err
+		}
+	}
+	if replayed == nil {
+		isSource := named.ReplacedBy == anchorID
+		if _, err := s.SeenRevision(ctx, named, req.Revision); err != nil {
+			return doc.Record{}, err
+		}
+		if isSource && anchor.State == doc.StateErased {
+			return s.releaseFromErasedAnchor(ctx, named, anchor, req)
+		}
+		if anchor.Cut == nil || !isSource && !slices.Contains(anchor.Children, id) {
+			return doc.Record{}, notEditedError(id)
+		}
+	}
+	if err := s.checkAnchorScope(ctx, anchorID); err != nil {
+		return doc.Record{}, err
+	}
+	if req.Revision = anchor.Revision; replayed != nil {
+		req.Revision = 0
+	}
+	undone, err := s.undoLastEdit(ctx, sight.Scope{}, anchorID, req)
+	undone.Name = scope.DisplayName(undone, func(id doc.ID) (doc.Record, bool) {
+		r, err := s.Records.Get(all, id)
+		return r, err == nil
+	})
+	return undone, err
+}
+
+// undoLastEdit gives the anchor id, which must be in anchorScope, the Cut that it had before its last edit. An edit that
+// was rolled back does not count.
+func (s *Service) undoLastEdit(ctx context.Context, anchorScope sight.Scope, id doc.ID, req ActionRequest) (doc.Record, error) {
+	return s.commitPageEdit(ctx, anchorScope, id, req, func(current doc.Record) (*doc.Cut, error) {
+		revisions, err := s.Records.Revisions(sight.Unrestricted(ctx), id)
+		if err != nil {
+			return nil, err
+		}
+		for _, r := range slices.Backward(revisions) {
+			switch {
+			case r.Result == nil || !r.State.Settled() || pageedit.Equal(r.Cut, current.Cut):
+			case r.Cut == nil && len(pageedit.Parts(r)) > 0:
+				return &doc.Cut{Documents: pageedit.Parts(r), By: req.By}, nil
+			default:
+				return r.Cut, nil
+			}
+		}
+		return nil, notEditedError(id)
+	})
+}
+
+func notEditedError(id doc.ID) error {
+	return doc.Errorf(doc.Conflict, "document %s was not split manually", id)
+}
+
+// findAnchor returns the anchor of the last edit that concerned r, or r.ID if there was none. A repeated request, which
+// has the same idempotencyKey, gets the anchor that the first one got.
+func (s *Service) findAnchor(ctx context.Context, r doc.Record, idempotencyKey string) (doc.ID, error) {
+	revisions, err := s.Records.Revisions(ctx, r.ID)
+	if err != nil {
+		return "", err
+	}
+	hasKey := func(old doc.Record) bool { return idempotencyKey != "" && old.Once == idempotencyKey }
+	if slices.ContainsFunc(revisions, hasKey) {
+		return r.ID, nil
+	}
+	for _, old := range revisions {
+		if old.ReplacedBy == "" || idempotencyKey == "" {
+			continue
+		}
+		ofAnchor, err := s.Records.Revisions(ctx, old.ReplacedBy)
+		if err != nil || slices.ContainsFunc(ofAnchor, hasKey) {
+			return old.ReplacedBy, err
+		}
+	}
+	isPart := r.Parent != "" && r.Channel == sight.BatchChannel
+	switch {
+	case r.ReplacedBy != "":
+		return r.ReplacedBy, nil
+	case pageedit.MakesParts(r) || !isPart:
+		return r.ID, nil
+	case (r.Assembly == nil || r.Assembly.By == "") && slices.ContainsFunc(revisions, func(old doc.Record) bool { return old.Cut != nil }):
+		return r.ID, nil
+	}
+	return r.Parent, nil
+}
+
+// checkAnchorScope returns Forbidden unless the caller may see the anchor id, or could before an edit made it a container,
+// which has no type of its own.
+func (s *Service) checkAnchorScope(ctx context.Context, id doc.ID) error {
+	if _, err := s.Records.Get(ctx, id); doc.CodeOf(err) != doc.NotFound {
+		return err
+	}
+	revisions, err := s.Records.Revisions(sight.Unrestricted(ctx), id)
+	for _, r := range slices.Backward(revisions) {
+		if r.State.Settled() && !sight.IsContainer(r) {
+			if sight.FromContext(ctx).Allows(r.Kind(), r.Sender) {
+				return nil
+			}
+			break
+		}
+	}
+	return cmp.Or[error](err, errPartsOutOfScope)
+}
+
+// releaseFromErasedAnchor restores a source whose anchor was erased before the edit had made any document.
+func (s *Service) releaseFromErasedAnchor(ctx context.Context, source, anchor doc.Record, req ActionRequest) (doc.Record, error) {
+	made, err := s.madeParts(sight.Unrestricted(ctx), anchor.ID)
+	if err != nil {
+		return doc.Record{}, err
+	}
+	if len(made) > 0 {
+		return doc.Record{}, doc.Errorf(doc.Conflict, "document %s was erased, so its pages cannot be used", anchor.ID)
+	}
+	anchor.By = req.By
+	for _, id := range append(slices.Clone(source.Children), source.ID) {
+		if err := s.applyChange(sight.Unrestricted(ctx), anchor, change{kind: releaseSource, id: id}); err != nil {
+			return doc.Record{}, err
+		}
+	}
+	return s.Records.Get(ctx, source.ID)
+}
+
+// processingWaitTimeout limits the wait for a file that is being processed.
+const processingWaitTimeout = 20 * time.Second
+
+// waitUntilProcessed waits up to processingWaitTimeout for a file's processing to end, and returns the file.
+func (s *Service) waitUntilProcessed(ctx context.Context, id doc.ID) (doc.Record, error) {
+	ctx, cancel := context.WithTimeout(ctx, processingWaitTimeout)
+	defer cancel()
+	tick := time.NewTicker(100 * time.Millisecond)
+	defer tick.Stop()
+	for {
+		current, err := s.Records.Get(ctx, id)
+		if err != nil || current.State.Settled() {
+			return current, err
+		}
+		select {
+		case <-ctx.Done():
+			return current, notProcessedError(current)
+		case <-tick.C:
+		}
+	}
+}
