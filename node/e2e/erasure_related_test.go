@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -110,6 +111,43 @@ func TestErasureNamesRelatedDocuments(t *testing.T) {
 	if status, _ := s.send(s.key("reviewer", ""), "GET", "/api/v1/documents/"+string(b.second)+"/erasure", ""); status != http.StatusForbidden {
 		t.Errorf("a reviewer gets the status %d for a preview", status)
 	}
+}
+
+func TestErasureNamesJoinedDocuments(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	s, ctx := newControlledSite(t), t.Context()
+	front := s.upload("front.pdf", testInvoice{number: "KW-3001"}.pdf()).ID
+	mail := s.upload("back.eml", mailWith("back", pdfOfPages(typed("Terms of business", "Goods remain our property until they are paid."))))
+	back := s.processed(mail.Children[0]).ID
+	_, err := s.admin.Join(ctx, front, []doc.ID{back}, doc.JoinAppend, client.EditOptions{})
+	s.check(err)
+	joined := s.processed(s.processed(front).Children[0]).ID
+	names := map[doc.ID]string{front: "front", back: "back", mail.ID: "mail", joined: "joined"}
+	check := func(when string, wanted map[doc.ID]string) {
+		t.Helper()
+		for id, want := range wanted {
+			preview, err := s.admin.PreviewErasure(ctx, id)
+			var got []string
+			for _, d := range preview.SharesPagesWith {
+				got = append(got, fmt.Sprint(names[d.ID], "+", d.OtherPages))
+			}
+			if slices.Sort(got); err != nil || strings.Join(got, " ") != want {
+				t.Errorf("%s, the pages of %s are in %v, error %v; want %s", when, names[id], got, err, want)
+			}
+		}
+	}
+	all := map[doc.ID]string{front: "joined+1", back: "joined+1 mail+0", mail.ID: "back+0 joined+1", joined: "back+0 front+0 mail+0"}
+	check("after the join", all)
+	_, err = s.admin.UndoPageEdit(ctx, front, client.EditOptions{})
+	s.check(err)
+	s.await("the join is undone", func() bool { return s.processed(joined).Replaced && !s.processed(back).Replaced })
+	check("after the undo", all)
+	tombstone, err := s.admin.Erase(ctx, joined)
+	if err != nil || len(tombstone.SharesPagesWith) != 3 {
+		t.Errorf("the erasure names %v, error %v", tombstone.SharesPagesWith, err)
+	}
+	check("after the erasure", map[doc.ID]string{front: "", back: "mail+0", joined: "back+0 front+0 mail+0"})
 }
 
 func TestEraseCommandNamesRelatedDocuments(t *testing.T) {
