@@ -34,6 +34,9 @@ func (m manyReviews) Erase(ctx context.Context, id doc.ID, by string) (doc.Recor
 // retainedName is the name of a document that must not be erased.
 const retainedName = "retained.pdf"
 
+// partName is the name of a document whose pages are also in other documents.
+const partName = "monday, pages 3-4.pdf"
+
 func (s *site) many() bulk.Ports {
 	return bulk.Ports{
 		Documents: documents{s}, Reviews: manyReviews{erasing{s}, reviews{s.desk().Service}}, Types: s.types, People: s.auth.ListUsers,
@@ -43,6 +46,17 @@ func (s *site) many() bulk.Ports {
 				return doc.Errorf(doc.Conflict, "%s must be kept until %s", r.ID, "2036-12-31")
 			}
 			return nil
+		},
+		PreviewErasure: func(ctx context.Context, ids ...doc.ID) (doc.ErasurePreview, error) {
+			r, err := documents{s}.Get(ctx, ids[0])
+			if err != nil || r.Name != partName {
+				return doc.ErasurePreview{}, err
+			}
+			return doc.ErasurePreview{SharesPagesWithHidden: 2, SharesPagesWith: []doc.RelatedDocument{
+				{ID: "mail", Name: "scans.eml", Blocked: doc.Errorf(doc.Conflict, "%s must be kept until %s", "mail", "2036-12-31")},
+				{ID: "batch", Name: "monday.pdf", OtherPages: 11, RequestedBy: "user:ben"},
+				{ID: "part", Name: "monday, page 3.pdf", Replaced: true},
+			}}, nil
 		},
 		Export: func(_ context.Context, ask doc.Export, _ func(string, string) string) (doc.File, func(context.Context, io.Writer) error, error) {
 			s.mu.Lock()
@@ -130,6 +144,26 @@ func TestErasePromptNamesRetainedDocuments(t *testing.T) {
 		!document.querySelector('dialog[open] :is(button, [name=id])')`)
 	b.do("cancel", chromedp.Click(chromedp.CSS(`dialog[open] [data-cancel]`)))
 	b.until("the list is as before", `!document.querySelector('dialog[open]') && location.search !== ''`)
+}
+
+// The prompt for erasing offers the other documents with the same pages, and selects none of them by itself.
+func TestErasePromptOffersRelatedDocuments(t *testing.T) {
+	t.Parallel()
+	s, b := signedIn(t)
+	s.mu.Lock()
+	id := s.put(partName, doc.StateDone, nil, nil, time.Now().UTC())
+	s.mu.Unlock()
+	b.open("/documents?q=monday")
+	b.tick(id)
+	b.bulkAction("/many/ask")
+	const submitted = `new FormData(document.querySelector('dialog[open] form')).getAll('id').join()`
+	b.until("only the document is selected", `document.querySelector('dialog[open] [data-shared]') && `+submitted+` === '`+string(id)+`'`)
+	b.do("select the batch", chromedp.Click(chromedp.CSS(`dialog[open] [data-shared] label`)))
+	b.until("the batch is selected too", submitted+` === '`+string(id)+`,batch'`)
+	b.shot("many-erase-related")
+	if unnamed := b.unnamed(); len(unnamed) > 0 {
+		t.Errorf("controls without a name: %v", unnamed)
+	}
 }
 
 // A list that somebody needs again is kept under a name, in three steps, and goes with one.
