@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
 )
 
 // mailWith returns an e-mail with one attachment.
@@ -59,7 +60,8 @@ func TestErasureNamesRelatedDocuments(t *testing.T) {
 	t.Parallel()
 	s, ctx := newControlledSite(t), t.Context()
 	admin := s.key("admin", "")
-	anna, ben := s.person(admin, "anna", "operator", "invoice"), s.person(admin, "ben", "operator", "")
+	anna, ben := s.person(admin, "anna", "operator", ""), s.person(admin, "ben", "operator", "")
+	s.check(s.admin.SetUserScope(ctx, "anna", sight.Scope{Types: []string{"invoice", "generic"}}.Clean())) // containers are generic
 
 	// A container with a receipt is outside Anna's access scope.
 	b := s.mailBatch("KW-1001", tillReceipt(21, "12:24", "41704"))
