@@ -136,7 +136,8 @@ type Input struct {
 	// Join is set if the file is the archive of a joined upload. Its only part is then a PDF of the pages of its files.
 	Join doc.JoinOrder
 	// Cut is how a person cut the file into documents: nobody looks for others. Pages that are
-	// in none of them are left out. nil: the pages say it.
+	// in none of them are left out. nil: the pages say it. A document with pages of other files yields no part;
+	// see [Reader.PagesAsPart].
 	Cut []doc.SplitDocument
 	// Parallel is how many pages are read at the same time; 0 means one.
 	Parallel int

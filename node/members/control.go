@@ -32,8 +32,8 @@ const (
 	skillAccessScope = "sight"                // enforces users' access scopes
 	skillSecurity    = "security-policy"      // enforces the security policy and suspensions, and fetches rotated keys ahead
 	skillModelRoutes = "model-routes"         // follows routes of language models, and rules for single models
-	skillJoinUploads = "joined-uploads"       // makes one document of the files of a joined upload
 	skillCompressed  = "compressed-revisions" // reads compressed revisions in the log and the archive
+	skillPageEdits   = "page-edits"           // joins uploads and documents, and reorders and drops pages
 )
 
 // canAllReadCompressed reports whether every node can read compressed revisions.
@@ -62,7 +62,7 @@ func (m *Members) NodesWithoutModelRoutes() []string { return m.nodesLacking(ski
 // RequireJoinedUploads returns Invalid while a node's version would make a document of each file of a joined upload. It
 // needs no quorum. The error is not a Conflict, which for an upload means that the document was erased.
 func (m *Members) RequireJoinedUploads() error {
-	if names := m.nodesLacking(skillJoinUploads); len(names) > 0 {
+	if names := m.nodesLacking(skillPageEdits); len(names) > 0 {
 		return doc.Errorf(doc.Invalid, "joining files needs version 0.15.0 on all nodes: upgrade or remove %s first", strings.Join(names, ", "))
 	}
 	return nil
@@ -72,6 +72,14 @@ func (m *Members) RequireJoinedUploads() error {
 func (m *Members) RequireSecurityFeatures() error {
 	if names := m.nodesLacking(skillSecurity); len(names) > 0 {
 		return doc.Errorf(doc.Conflict, "this change needs version 0.14.0 on all nodes: upgrade or remove %s first", strings.Join(names, ", "))
+	}
+	return nil
+}
+
+// RequirePageEdits returns Conflict while a node's version can only split files.
+func (m *Members) RequirePageEdits() error {
+	if names := m.nodesLacking(skillPageEdits); len(names) > 0 {
+		return doc.Errorf(doc.Conflict, "joining, reordering and dropping pages needs version 0.15.0 on all nodes: upgrade or remove %s first", strings.Join(names, ", "))
 	}
 	return nil
 }
@@ -125,7 +133,7 @@ func ControlConfig(cfg Config) (cluster.Config, error) {
 	control := cluster.Config{
 		Dir: filepath.Join(cfg.Dir, controlDir), NodeID: cfg.Node, ClusterID: cfg.Cluster, Name: cfg.Address.DisplayName(),
 		Listen: peer, Advertise: cfg.Address.Advertise, Route: route, Version: cfg.Version, Levels: Levels,
-		Skills:  []string{skillOCR, skillRenew, skillAccessScope, skillSecurity, skillCompressed, skillModelRoutes, skillJoinUploads},
+		Skills:  []string{skillOCR, skillRenew, skillAccessScope, skillSecurity, skillCompressed, skillModelRoutes, skillPageEdits},
 		Workers: cfg.Workers, Logger: cfg.Logger.With("component", "control"),
 		CheckJoin: cfg.CheckJoin,
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/pageedit"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/sys/background"
 )
@@ -24,8 +25,8 @@ type Records interface {
 	Wait(ctx context.Context, seq uint64) error
 	// Applied returns the last log sequence number that this node has applied.
 	Applied() uint64
-	// FindDuplicates returns the documents that have the same invoice number as f, or the same date and total.
-	FindDuplicates(f doc.Facts) ([]doc.Summary, error)
+	// FindDuplicates returns the documents of a type that have the same number as f, or the same date and total.
+	FindDuplicates(docType string, f doc.Facts) ([]doc.Summary, error)
 }
 
 // Decider decides whether a revision is done or waits for review.
@@ -62,6 +63,8 @@ func LoadForUpdate(
 		err = doc.Errorf(doc.Conflict, "document %s has since been changed by %s (it is at revision %d now): reload it", id, r.By, r.Revision)
 	case r.Result == nil:
 		err = doc.Errorf(doc.Conflict, "document %s has not been processed yet", id)
+	default:
+		err = pageedit.CheckNotReplaced(r)
 	}
 	return r, false, err
 }
