@@ -6,6 +6,9 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -14,9 +17,11 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/doc/changes"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
 // editSite is a controlled site on which pages are edited.
@@ -355,7 +360,7 @@ func (s *editSite) testExport() {
 	s.check(err)
 	joined := s.join(s.file(testInvoice{number: "OTHER-7", net: 700, date: "05.11.2026"}.page()).ID, booked.ID)
 	status, body := s.send(s.key("admin", ""), "POST", documentPath(joined.ID)+"/review",
-		`{"approve":true,"fields":{"invoice_number":"OTHER-7","issue_date":"2026-11-05"}}`)
+		`{"approve":true,"fields":{"invoice_number":"OTHER-7","invoice_date":"2026-11-05"}}`)
 	if json.Unmarshal([]byte(body), &joined) != nil || joined.State != doc.StateDone {
 		s.t.Fatalf("the joined invoice is not done: %d %v %.300s", status, joined.ReviewReasons, body)
 	}
@@ -420,5 +425,85 @@ func TestPageEdit_SurvivesKill(t *testing.T) {
 	}
 	if live := slices.DeleteFunc(p.all(), func(d doc.Summary) bool { return d.State == doc.StateErased }); len(live) != 10 {
 		t.Errorf("%d documents are listed, want 5 anchors and 5 joined documents", len(live))
+	}
+}
+
+// Joins that reach different nodes at the same time have one winner, and any node can undo it.
+func TestPageEdit_ThreeNodes(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	site := nodetest.Start(t, 3)
+	s := &editSite{controlledSite: &controlledSite{t: t, site: site, admin: site.Members[0]}}
+	for range 3 {
+		shared, anchors := s.file(s.notePage()), []doc.Record{s.file(s.notePage()), s.file(s.notePage()), s.file(s.notePage())}
+		queued := make([]doc.Record, len(anchors))
+		var wg sync.WaitGroup
+		for i, a := range anchors {
+			wg.Go(func() {
+				queued[i], _ = site.Members[i].Join(t.Context(), a.ID, []doc.ID{shared.ID}, "", client.EditOptions{})
+			}) // or is refused
+		}
+		wg.Wait()
+		var joined []doc.ID
+		for i, a := range anchors {
+			s.await("the first node has the join", func() bool { a = s.processed(a.ID); return a.Revision >= queued[i].Revision })
+			if joined = append(joined, a.Children...); len(a.Children) == 0 && a.Result.HasWarning(doc.WarnPageEditFailed) != (queued[i].ID != "") {
+				t.Errorf("a loser is %s with the warnings %v", a.State, a.Result.Warnings)
+			}
+		}
+		if len(joined) != 1 {
+			t.Fatalf("the joins made %v, want one document", joined)
+		}
+		s.processed(joined[0])
+		_, err := site.Members[2].UndoPageEdit(t.Context(), joined[0], client.EditOptions{})
+		s.check(err)
+		s.await("the undo has restored the source", func() bool { return !s.processed(shared.ID).Replaced && s.processed(joined[0]).Replaced })
+	}
+}
+
+// An edit whose PDF cannot be stored is rolled back.
+func TestPageEdit_RollsBack(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	site := nodetest.New(t, func(c *config.Config) { c.Limits.MaxPages = 2 })
+	s := &editSite{controlledSite: &controlledSite{t: t, site: site, admin: site.Add()}}
+	site.Settle()
+	a, b := s.file(s.notePage(), s.notePage()), s.approve(s.file(s.notePage(), s.notePage()).ID)
+	// The first document is stored before the second exceeds the limit.
+	documents := []doc.SplitDocument{{Pages: []int{1}}, {Pages: []int{2, 1, 2}, From: []doc.ID{a.ID, b.ID, b.ID}}}
+	_, err := s.admin.EditPages(t.Context(), a.ID, documents, nil, client.EditOptions{})
+	s.check(err)
+	if a = s.processed(a.ID); a.State != doc.StateReview || a.Cut != nil || len(a.Children) > 0 || !a.Result.HasWarning(doc.WarnPageEditFailed) {
+		t.Errorf("the anchor is %s with %v and the warnings %v", a.State, a.Children, a.Result.Warnings)
+	}
+	list, err := s.admin.List(t.Context(), doc.Query{})
+	s.check(err)
+	live := slices.DeleteFunc(list.Documents, func(d doc.Summary) bool { return d.State == doc.StateErased })
+	if b = s.processed(b.ID); b.State != doc.StateDone || len(live) != 2 {
+		t.Errorf("the source is %s, and %d documents are listed", b.State, len(live))
+	}
+	s.refused(s.tryUndo(a.ID))
+}
+
+func TestPageEdit_KeepsXMLAndPasswords(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	s := &editSite{controlledSite: newControlledSite(t)}
+	content, err := os.ReadFile("../../packaging/samples/e-invoice.pdf")
+	s.check(err)
+	note := s.file(s.notePage())
+	s.refused(s.tryJoin(s.upload("e-invoice.pdf", content).ID, note.ID))
+
+	plain := filepath.Join(t.TempDir(), "plain.pdf")
+	s.check(os.WriteFile(plain, pdfOfPages(s.notePage(), s.notePage()), 0o600))
+	if content, err = exec.CommandContext(t.Context(), "qpdf", "--encrypt", "sesame", "owner", "256", "--", plain, "-").Output(); err != nil {
+		t.Skipf("qpdf cannot encrypt a file: %v", err)
+	}
+	locked := s.upload("locked.pdf", content)
+	s.made(s.admin.Retry(t.Context(), locked.ID, "", "sesame"))
+	for _, message := range []string{s.refused(s.tryJoin(note.ID, locked.ID)), s.refused(s.tryCut(locked.ID, 0, []int{1}, []int{2}))} {
+		if !strings.Contains(message, "password") {
+			t.Errorf("the refusal does not mention the password: %s", message)
+		}
 	}
 }
