@@ -24,16 +24,15 @@ func (s *Service) PreparePageEdit(ctx context.Context, anchor doc.Record) (plan 
 	}
 	isCarriedOut := !pageedit.MakesParts(anchor) || slices.EqualFunc(pageedit.Parts(anchor), anchor.Cut.Documents, pageedit.SamePages)
 	plan.IsPending = !pageedit.Equal(before.Cut, anchor.Cut)
-	sources := pageedit.Sources(anchor.ID, anchor.Cut)
 	switch {
 	case plan.IsPending:
 	case anchor.Cut == nil:
 		return plan, nil
-	case isCarriedOut && len(sources) > 0: // the sources may have been erased since
+	case isCarriedOut && pageedit.Rearranges(anchor.ID, anchor.Cut): // the sources may have been erased since
 		plan.KeepsParts = true
 		return plan, nil
 	}
-	if plan.Files, err = s.loadSources(ctx, anchor, sources); err != nil {
+	if plan.Files, err = s.loadSources(ctx, anchor, pageedit.Sources(anchor.ID, anchor.Cut)); err != nil {
 		return plan, err
 	}
 	if plan.IsPending || !isCarriedOut {

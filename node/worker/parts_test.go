@@ -44,7 +44,7 @@ func TestPartOfAnEarlierReleaseKeepsItsID(t *testing.T) {
 	w.cfg.Log, batch.State = log, doc.StateReading
 	out, done, err := w.extractDocument(t.Context(), batch, false)
 	defer done()
-	next, err := w.outcomeRevision(t.Context(), batch, out, err, true)
+	next, err := w.outcomeRevision(t.Context(), batch, pageEdit{}, out, err, true)
 	if err != nil || len(log.submitted) != 1 || !slices.Equal(next.Children, []doc.ID{log.erased, log.submitted[0]}) {
 		t.Errorf("submitted %v, parts %v, error %v; want only page 2 to be submitted", log.submitted, next.Children, err)
 	}

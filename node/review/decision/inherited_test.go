@@ -1,6 +1,8 @@
 package decision_test
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -39,7 +41,7 @@ func TestLastingFindings_HoldTheNewDocument(t *testing.T) {
 		case err != nil:
 			t.Fatal(err)
 		case c.want == "" && r.State == doc.StateDone:
-		case r.State != doc.StateReview || len(holds) != 1 || holds[0].Code != c.want || holds[0].Quote != "" || holds[0].Text == "secret":
+		case r.State != doc.StateReview || len(r.ReviewReasons) != 1 || holds[0].Code != c.want || strings.Contains(fmt.Sprint(holds), "secret"):
 			t.Errorf("%s: the new document is %s with %+v, want the hold %q", name, r.State, holds, c.want)
 		}
 	}
