@@ -174,7 +174,7 @@ func (s *editSite) testJoinAndUndo() {
 }
 
 func (s *editSite) testReorder() {
-	file := s.file(s.notePage(), testInvoice{number: "ORDER-1"}.page())
+	file := s.file(s.notePage(), testInvoice{number: "KW-4712"}.page())
 	ordered := s.made(s.tryCut(file.ID, 0, []int{2, 1}))[0]
 	if number := ordered.Result.Field("invoice_number"); number == nil || number.Page != 1 || ordered.Result.Pages != 2 {
 		s.t.Errorf("reordered: %+v", number)
