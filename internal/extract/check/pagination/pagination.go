@@ -72,16 +72,17 @@ func Check(d Document) (r Report) {
 // checkNumbering adds to r the faults among marks, which have the same count. They may be several copies of a document.
 func (f *file) checkNumbering(marks []*mark, r *Report) {
 	var distinct []*mark
+	runs := f.splitRuns(marks)
+	if len(slices.Concat(runs...)) == len(marks) && !slices.ContainsFunc(runs, f.isFaulty) {
+		return
+	}
 	for _, m := range marks {
 		i := slices.IndexFunc(distinct, func(o *mark) bool { return o.Number == m.Number && o.page.hasSameText(m.page) })
 		if i < 0 {
 			distinct = append(distinct, m)
-		} else if !f.isInCopy(m, marks) {
+		} else if !isInCopy(m, distinct[i], runs) {
 			r.Repeated = append(r.Repeated, m.numbered())
 		}
-	}
-	if runs := f.splitRuns(marks); len(runs) > 1 && !slices.ContainsFunc(runs, f.isFaulty) {
-		return
 	}
 	for _, run := range f.splitRuns(distinct) {
 		if missing, at := f.findMissing(run); missing != nil {
@@ -98,15 +99,13 @@ func (f *file) isFaulty(run []*mark) bool {
 	return missing != nil || findMisplaced(run) != nil
 }
 
-// isInCopy reports whether m, which repeats an earlier one of marks, belongs to a further copy of the document: a
-// complete one, or one that is marked as a copy.
-func (f *file) isInCopy(m *mark, marks []*mark) bool {
-	runs := f.splitRuns(marks)
-	i := slices.IndexFunc(runs, func(run []*mark) bool { return slices.Contains(run, m) })
-	if i < 0 {
-		return m.page.isMarkedAsCopy()
+// isInCopy reports whether m, which repeats original, belongs to a copy that is marked as such. The mark may be only on
+// the first page of its run.
+func isInCopy(m, original *mark, runs [][]*mark) bool {
+	if i := slices.IndexFunc(runs, func(run []*mark) bool { return slices.Contains(run, m) }); i > 0 {
+		m, original = runs[i][0], runs[0][0]
 	}
-	return !slices.ContainsFunc(runs, f.isFaulty) || runs[i][0].page.isMarkedAsCopy() || m.page.isMarkedAsCopy()
+	return m.page.isMarkedAsCopy() && !original.page.isMarkedAsCopy()
 }
 
 // splitRuns divides marks where the numbering begins again. It leaves out a number that recurs anywhere else.

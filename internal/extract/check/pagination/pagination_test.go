@@ -100,6 +100,7 @@ func TestCheck_FindsMishaps(t *testing.T) {
 		"a Page 1 of 2;b Page 2 of 2;b Page 2 of 2":               "3 repeats 2",
 		"a Page 1 of 3;b Page 2 of 3;a Page 1 of 3;c Page 3 of 3": "3 repeats 1",
 		"a Page 1 of 3;a Page 1 of 3;c Page 3 of 3":               "missing [2] of 3, 2 repeats 1",
+		"a Page 1 of 2;b Page 2 of 2;a Page 1 of 2":               "3 repeats 1",
 		"a Page 1;b Page 2;b Page 2":                              "3 repeats 2",
 		"a Page 1 of 3;c Page 3 of 3;b Page 2 of 3":               "2 is 3",
 		"b Page 2 of 2;a Page 1 of 2":                             "1 is 2",
@@ -135,6 +136,27 @@ func TestCheck_PassesCompleteDocuments(t *testing.T) {
 		"a Page 1 of 3;b Page 2 of 3;c Page 2 of 3", "a Page 1;b Page 7;c Page 3",
 	), doc.FromOCR)
 	expect(t, complete("a Page 1 of 3;blank;c Page 3 of 3"), doc.FromText)
+}
+
+func TestCheck_TellsACopyFromARepeatedPage(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		list   string
+		marked []int // the indexes of the pages that are marked as copies
+		want   string
+	}{
+		{"a Page 1 of 2;b Page 2 of 2;a Page 1 of 2", []int{2}, ""},
+		{"a Page 1 of 2;a Page 1 of 2;b Page 2 of 2;b Page 2 of 2", []int{1, 3}, ""},
+		{"a Page 1 of 2;b Page 2 of 2;b Page 2 of 2", []int{0, 1, 2}, "3 repeats 2"},
+	} {
+		pages := pagesOf(c.list, doc.FromText)
+		for _, i := range c.marked {
+			pages[i].Words = append(pages[i].Words, doc.Word{Text: "COPY", Confidence: 1, Line: 99, Box: doc.Box{900, 100, 960, 120}})
+		}
+		if got := describe(Check(Document{Account: pageroles.Of(pages)})); got != c.want {
+			t.Errorf("%s: got %q, want %q", c.list, got, c.want)
+		}
+	}
 }
 
 func TestCheck_ReadsWordings(t *testing.T) {
