@@ -118,9 +118,9 @@ func (f *file) mayStandIn(p *page) bool {
 }
 
 // mayBeBack reports whether p follows a scanned page, and shows neither a number, nor that page's letterhead, nor more
-// than a stamp, a note or show-through.
+// than a stamp, a note or show-through. A page that could not be read may show anything.
 func (f *file) mayBeBack(p *page) bool {
-	if p.index == 0 || len(p.candidates) > 0 || !f.pages[p.index-1].isScan() {
+	if p.index == 0 || len(p.candidates) > 0 || p.HasWarning(doc.WarnPageUnreadable) || !f.pages[p.index-1].isScan() {
 		return p.role == doc.PageBack
 	}
 	return p.role == doc.PageBack || p.countClearWords() <= maxPictureWords && p.countWordsInPlace(f.pages[p.index-1]) < minSharedWords

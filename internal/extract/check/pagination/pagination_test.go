@@ -138,6 +138,25 @@ func TestCheck_PassesCompleteDocuments(t *testing.T) {
 	expect(t, complete("a Page 1 of 3;blank;c Page 3 of 3"), doc.FromText)
 }
 
+func TestCheck_TakesAnUnreadablePageForTheMissingOne(t *testing.T) {
+	t.Parallel()
+	pages, w := pagesOf("a Page 1 of 2;blank", doc.FromOCR), doc.NewWarning(doc.WarnPageUnreadable, "timeout")
+	pages[1].Warnings, pages[1].WarningDetails = []string{w.Text}, []doc.Warning{w}
+	if got := describe(Check(Document{Account: pageroles.Of(pages)})); got != "" {
+		t.Errorf("got %q", got)
+	}
+}
+
+func TestCheck_IgnoresATableOfContents(t *testing.T) {
+	t.Parallel()
+	contents := func(last int) string {
+		return fmt.Sprintf("Contents%sScope    1\nTerm     %d", strings.Repeat("\n", 53), last)
+	}
+	if got := Check(Document{Account: pageroles.Of(papertest.Pages(contents(1), contents(3)).Pages)}); got.Numbered != nil {
+		t.Errorf("got %+v", got)
+	}
+}
+
 func TestCheck_TellsACopyFromARepeatedPage(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {

@@ -193,7 +193,8 @@ func (r rowReader) readCell(i int) (c Candidate, ok bool) {
 			return c, true
 		}
 		isOutermost := r.row.Index == 0 || r.row.Index == len(r.text.Rows)-1
-		return c, isOutermost && (len(r.row.Cells) == 1 || c.isNearEdge() && !heading.HasAmount(r.row.Text))
+		endsColumn := len(r.row.Cells) > 1 && bareNumber.MatchString(r.text.TextAbove(r.row, span)) // as in a table of contents
+		return c, isOutermost && !endsColumn && (len(r.row.Cells) == 1 || c.isNearEdge() && !heading.HasAmount(r.row.Text))
 	}
 	at, isBare := parse(bareOf.FindStringSubmatch(cell))
 	if !isBare {
