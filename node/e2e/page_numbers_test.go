@@ -172,7 +172,7 @@ func TestPageNumbers_EveryOutputReportsTheHold(t *testing.T) {
 	for output, c := range map[string]struct{ text, marker string }{
 		"station": {s.must(anna, "GET", "/station", ""), `data-paper="again"`},
 		"review":  {s.must(anna, "GET", "/review/"+string(r.ID), ""), `href="/review/` + string(r.ID) + `/pages" data-edit-pages`},
-		"result":  {s.must(anna, "GET", "/api/v1/documents/"+string(r.ID)+"/result", ""), `"verdict":"incomplete"`},
+		"result":  {s.must(anna, "GET", "/api/v1/documents/"+string(r.ID)+"?view=short", ""), `"verdict":"incomplete"`},
 		"export":  {string(lines), `"verdict":"incomplete"`},
 	} {
 		text := strings.NewReplacer("\u2068", "", "\u2069", "").Replace(c.text)
@@ -211,7 +211,10 @@ func TestLastPageNotNeeded_InTheBrowser(t *testing.T) {
 		return !desk || 'decidedNow' in desk.dataset;
 	})()`)
 	s.await("the approval is stored", func() bool { return s.processed(first.ID).IsApproved() })
-	s.wantAuditEvent("document.review", func(e doc.AuditEvent) bool { return strings.Contains(e.Detail, "last_page_not_needed") })
+	s.await("the audit log has the statement", func() bool {
+		events, _, _ := s.admin.AuditEvents(t.Context(), map[string][]string{"action": {"document.review"}})
+		return slices.ContainsFunc(events, func(e doc.AuditEvent) bool { return strings.Contains(e.Detail, "last_page_not_needed") })
+	})
 	later := front(2)
 	if later.State != doc.StateDone || len(later.Result.DismissedHolds) != 1 {
 		t.Fatalf("the later invoice is %s with %s", later.State, describeHolds(later))

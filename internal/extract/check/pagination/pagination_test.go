@@ -149,8 +149,8 @@ func TestCheck_TakesAnUnreadablePageForTheMissingOne(t *testing.T) {
 
 func TestCheck_IgnoresATableOfContents(t *testing.T) {
 	t.Parallel()
-	contents := func(last int) string {
-		return fmt.Sprintf("Contents%sScope    1\nTerm     %d", strings.Repeat("\n", 53), last)
+	contents := func(n int) string {
+		return fmt.Sprintf("Contents  Page\nScope     %d\nPrice     4%sRisk      5\nTerm      %[1]d", n, strings.Repeat("\n", 51))
 	}
 	if got := Check(Document{Account: pageroles.Of(papertest.Pages(contents(1), contents(3)).Pages)}); got.Numbered != nil {
 		t.Errorf("got %+v", got)

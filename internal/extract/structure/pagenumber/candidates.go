@@ -188,13 +188,15 @@ func (r rowReader) readCell(i int) (c Candidate, ok bool) {
 	if m := bareNumber.FindStringSubmatch(cell); m != nil {
 		at, _ := parse([]string{cell, m[1] + m[2], ""})
 		c = r.newCandidate(at, BareNumber, span)
+		if len(r.row.Cells) > 1 && r.isInColumnOfNumbers(span) {
+			return c, false
+		}
 		if c.Y < detailsShare && r.isBelowLabel(span) {
 			c.Form = Labelled
 			return c, true
 		}
 		isOutermost := r.row.Index == 0 || r.row.Index == len(r.text.Rows)-1
-		endsColumn := len(r.row.Cells) > 1 && bareNumber.MatchString(r.text.TextAbove(r.row, span)) // as in a table of contents
-		return c, isOutermost && !endsColumn && (len(r.row.Cells) == 1 || c.isNearEdge() && !heading.HasAmount(r.row.Text))
+		return c, isOutermost && (len(r.row.Cells) == 1 || c.isNearEdge() && !heading.HasAmount(r.row.Text))
 	}
 	at, isBare := parse(bareOf.FindStringSubmatch(cell))
 	if !isBare {
@@ -218,6 +220,15 @@ func (r rowReader) readCell(i int) (c Candidate, ok bool) {
 // isBelowLabel reports whether the cell above span is a word for "page".
 func (r rowReader) isBelowLabel(span layout.Span) bool {
 	return locale.Is("pages", r.text.TextAbove(r.row, span))
+}
+
+// isInColumnOfNumbers reports whether span has a number directly above or below it, as in a table of contents.
+func (r rowReader) isInColumnOfNumbers(span layout.Span) bool {
+	return bareNumber.MatchString(r.text.TextAbove(r.row, span)) || slices.ContainsFunc(r.text.Below(r.row, 1), func(below *layout.Row) bool {
+		return slices.ContainsFunc(below.Cells, func(cell layout.Span) bool {
+			return layout.InColumn(below.BoxOf(cell), r.row.BoxOf(span)) && bareNumber.MatchString(below.TextOf(cell))
+		})
+	})
 }
 
 // isValue reports whether cell i follows a label, or belongs to a row with an amount.
