@@ -54,6 +54,7 @@ func runStages(a *analysed, q Question) (doc.Result, error) {
 	d := find.Document{
 		Type: detected.typ, Pages: a.pages, Facts: a.collectFacts(), Inserts: a.words.plan.Inserts,
 		Types: q.Types, Site: q.Site, Learned: q.knowledge().Of,
+		LacksPages: func() bool { return check.LacksPages(a.account, a.words.plan.Inserts) },
 	}
 	found := find.Fields(d)
 	in := check.Input{

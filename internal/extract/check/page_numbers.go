@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/learned/template"
 	"github.com/recto-edge/recto/internal/extract/rules/statement"
+	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -17,9 +18,6 @@ import (
 // missing, repeated or out of order. approvals may dismiss the hold about a missing last page, and may be nil.
 func checkPageNumbers(in Input, res *doc.Result, approvals *template.Match) {
 	pages := in.Account.Pages()
-	if slices.ContainsFunc(pages, func(p doc.Page) bool { return p.Blocks != nil }) {
-		return // Recto has laid out the pages of an office file itself
-	}
 	report := pagination.Check(pagination.Document{Account: in.Account, Inserts: in.Document.Inserts, Wordings: in.Found.PageCountWordings})
 	res.PageAccount = withPrintedNumbers(res.PageAccount, report.Numbered)
 	if len(in.Document.Facts.Invoice) > 0 {
@@ -66,6 +64,11 @@ func checkPageNumbers(in Input, res *doc.Result, approvals *template.Match) {
 	for _, at := range report.Misplaced {
 		raise(doc.NewWarning(doc.WarnPagesOutOfOrder, at.Page, at.Number), at, "")
 	}
+}
+
+// LacksPages reports whether the printed numbers show that pages are missing. inserts is as in find.Document.
+func LacksPages(account pageroles.Account, inserts []int) bool {
+	return len(pagination.Check(pagination.Document{Account: account, Inserts: inserts}).Gaps) > 0
 }
 
 // withPrintedNumbers returns the page account with the numbers of the numbered pages.

@@ -29,6 +29,8 @@ type Document struct {
 	Facts read.Facts
 	// Inserts holds the numbers of the pages that show another bill, such as a specimen.
 	Inserts []int
+	// LacksPages reports whether the page numbers show that pages are missing. It may be nil.
+	LacksPages func() bool
 	// Types lists all document types.
 	Types []doc.Type
 	// Site is the organisation's master data. It may be nil.
@@ -71,7 +73,7 @@ func Fields(d Document) Found {
 		learned = d.Learned(t.Name)
 	}
 	picked, notes := pick(mapping.WithoutStructured(t), d.Facts, withoutInserts(d.Pages, d.Inserts), learned, d.Site)
-	fs, unbalanced := withTransactions(t, &picked, d.Pages, d.Site)
+	fs, unbalanced := withTransactions(d, &picked)
 	flags := flagsOf(t, fs, d.Facts.Invoice, d.Pages)
 	advance := requestsAdvance(flags)
 	fs = withPaymentDetails(d, fs, advance)

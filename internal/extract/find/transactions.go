@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
@@ -15,10 +14,8 @@ import (
 // withTransactions returns the fields of picked with the period, balances and transactions of a bank statement, and
 // the reasons to review them. If the type t does not describe a statement, it returns them unchanged. Otherwise it
 // removes from picked the warnings about the rows that it replaces.
-func withTransactions(t doc.Type, picked *fields.Extraction, pages []doc.Page,
-	masterData *site.MasterData,
-) ([]doc.Field, []doc.Warning) {
-	fs := picked.Fields
+func withTransactions(d Document, picked *fields.Extraction) ([]doc.Field, []doc.Warning) {
+	t, pages, fs := d.Type, d.Pages, picked.Fields
 	schema, ok := statement.SchemaOf(t)
 	if !ok {
 		return fs, nil
@@ -28,7 +25,8 @@ func withTransactions(t doc.Type, picked *fields.Extraction, pages []doc.Page,
 	if t.Name != types.BankStatement && !s.IsBankStatement() { // a custom type may be for a ledger
 		return fs, nil
 	}
-	header := fields.Extract(doc.Reading{Pages: s.WithoutDescriptions(pages)}, t, lesson.Knowledge{}, masterData).Fields
+	s.LacksPages = d.LacksPages != nil && d.LacksPages()
+	header := fields.Extract(doc.Reading{Pages: s.WithoutDescriptions(pages)}, t, lesson.Knowledge{}, d.Site).Fields
 	fs, warnings := s.Apply(schema, withHeaderValues(t, fs, header, s), finder)
 	var kept []doc.Warning
 	for _, w := range picked.Warnings {

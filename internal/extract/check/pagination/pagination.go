@@ -10,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/structure/pagenumber"
 	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // Document is the input of Check.
@@ -56,6 +57,9 @@ func (r Report) LacksOnlyLastPage() bool {
 
 // Check reads the page numbers of d, and reports the pages that are missing, repeated or out of order.
 func Check(d Document) (r Report) {
+	if slices.ContainsFunc(d.Account.Pages(), func(p doc.Page) bool { return p.Blocks != nil }) {
+		return r // Recto has laid out the pages of an office file itself
+	}
 	f := newFile(d)
 	marks := f.readMarks(d.Wordings)
 	for _, numbering := range groupByCount(marks) {

@@ -128,8 +128,9 @@ func (s *Statement) Apply(schema Schema, fs []doc.Field, page Verifier) ([]doc.F
 	own = s.transform.MapToOriginal(append(own, s.periodFields(schema)...))
 	hasClearDates := (!s.orderUnclear || page.Hints().Order != value.Guessed) &&
 		!slices.ContainsFunc(s.transactions, func(t *transaction) bool { return !t.date.isLegible() || !t.valueDate.isLegible() })
+	isWhole := s.labelled || !s.LacksPages // other balances may be those of a page
 	for i := range own {
-		if isPrinted && len(warnings) == 0 {
+		if isPrinted && isWhole && len(warnings) == 0 {
 			confirm(&own[i], hasClearDates)
 		}
 		verify(&own[i], page)

@@ -24,6 +24,8 @@ import (
 type Statement struct {
 	// Title is the heading that names the document as a statement, or "".
 	Title string
+	// LacksPages is set by the caller if the page numbers show that pages are missing.
+	LacksPages bool
 
 	text             *layout.Text
 	transform        layout.Transform
