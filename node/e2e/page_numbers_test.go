@@ -3,6 +3,7 @@ package e2e_test
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -15,6 +16,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
@@ -141,7 +143,8 @@ func TestPageNumbers_HoldAFeedersMishapsInScans(t *testing.T) {
 		if err := os.WriteFile(path, c.file, 0o600); err != nil {
 			t.Fatal(err)
 		}
-		got := files.File(t.Context(), extract.Input{PictureOnly: true}, path, reader.FileOptions{})[0]
+		in := extract.Input{PictureOnly: true, Question: extract.Question{Types: types.Shipped()}}
+		got := files.File(t.Context(), in, path, reader.FileOptions{})[0]
 		if got.Error != nil || pageHolds(got.Result) != c.want {
 			t.Errorf("%s: got %+v, %v; want %q", name, got.Result, got.Error, c.want)
 		}
@@ -156,12 +159,14 @@ func TestPageNumbers_EveryOutputReportsTheHold(t *testing.T) {
 	s.check(err)
 	scanner := newActor("Copier", "station", "")
 	scanner.key = station.Secret
-	request, err := http.NewRequestWithContext(t.Context(), http.MethodPost, s.url+"/api/v1/documents?name=scan.pdf", bytes.NewReader(file))
+	request, err := http.NewRequestWithContext(t.Context(), http.MethodPut, s.url+"/api/v1/documents/scan.pdf", bytes.NewReader(file))
 	s.check(err)
 	request.Header.Set("Authorization", "Bearer "+station.Secret)
 	response, err := scanner.http.Do(request)
 	s.check(err)
-	s.check(response.Body.Close())
+	if s.check(response.Body.Close()); response.StatusCode != http.StatusAccepted {
+		t.Fatalf("the station's upload has the status %s", response.Status)
+	}
 	r, anna := s.upload("scan.pdf", file), s.person(s.key("admin", ""), "anna", "admin", "")
 
 	exported, err := s.admin.Export(t.Context(), doc.Export{Format: "jsonl", Query: doc.Query{State: doc.StateReview}})
@@ -181,8 +186,9 @@ func TestPageNumbers_EveryOutputReportsTheHold(t *testing.T) {
 		}
 	}
 	schema := []byte(`{"properties": {"delivery_note_number": {"type": "string"}}}`)
-	if _, err := s.admin.ExtractStrict(t.Context(), bytes.NewReader(file), int64(len(file)), schema); err == nil || !strings.Contains(err.Error(), message) {
-		t.Errorf("a strict extraction returns %v", err)
+	strict, err := s.admin.ExtractStrict(t.Context(), bytes.NewReader(file), int64(len(file)), schema)
+	if !errors.Is(err, client.ErrDoubtful) || strict.Complete || !strings.Contains(fmt.Sprint(strict.Problems), message) {
+		t.Errorf("a strict extraction returns %+v, %v", strict, err)
 	}
 	if r, err = s.admin.Review(t.Context(), r.ID, doc.Correction{Type: "invoice"}); err != nil || pageHolds(r.Result) != "pages are missing: "+message {
 		t.Errorf("after a change of type: %+v, %v", r.Result, err)
