@@ -10,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/structure/pagenumber"
 	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // Document is the input of Check.
@@ -56,6 +57,9 @@ func (r Report) LacksOnlyLastPage() bool {
 
 // Check reads the page numbers of d, and reports the pages that are missing, repeated or out of order.
 func Check(d Document) (r Report) {
+	if slices.ContainsFunc(d.Account.Pages(), func(p doc.Page) bool { return p.Blocks != nil }) {
+		return r // Recto has laid out the pages of an office file itself
+	}
 	f := newFile(d)
 	marks := f.readMarks(d.Wordings)
 	for _, numbering := range groupByCount(marks) {
@@ -72,16 +76,17 @@ func Check(d Document) (r Report) {
 // checkNumbering adds to r the faults among marks, which have the same count. They may be several copies of a document.
 func (f *file) checkNumbering(marks []*mark, r *Report) {
 	var distinct []*mark
+	runs := f.splitRuns(marks)
+	if len(slices.Concat(runs...)) == len(marks) && !slices.ContainsFunc(runs, f.isFaulty) {
+		return
+	}
 	for _, m := range marks {
 		i := slices.IndexFunc(distinct, func(o *mark) bool { return o.Number == m.Number && o.page.hasSameText(m.page) })
 		if i < 0 {
 			distinct = append(distinct, m)
-		} else if !f.isInCopy(m, marks) {
+		} else if !isInCopy(m, distinct[i], runs) {
 			r.Repeated = append(r.Repeated, m.numbered())
 		}
-	}
-	if runs := f.splitRuns(marks); len(runs) > 1 && !slices.ContainsFunc(runs, f.isFaulty) {
-		return
 	}
 	for _, run := range f.splitRuns(distinct) {
 		if missing, at := f.findMissing(run); missing != nil {
@@ -98,15 +103,13 @@ func (f *file) isFaulty(run []*mark) bool {
 	return missing != nil || findMisplaced(run) != nil
 }
 
-// isInCopy reports whether m, which repeats an earlier one of marks, belongs to a further copy of the document: a
-// complete one, or one that is marked as a copy.
-func (f *file) isInCopy(m *mark, marks []*mark) bool {
-	runs := f.splitRuns(marks)
-	i := slices.IndexFunc(runs, func(run []*mark) bool { return slices.Contains(run, m) })
-	if i < 0 {
-		return m.page.isMarkedAsCopy()
+// isInCopy reports whether m, which repeats original, belongs to a copy that is marked as such. The mark may be only on
+// the first page of its run.
+func isInCopy(m, original *mark, runs [][]*mark) bool {
+	if i := slices.IndexFunc(runs, func(run []*mark) bool { return slices.Contains(run, m) }); i > 0 {
+		m, original = runs[i][0], runs[0][0]
 	}
-	return !slices.ContainsFunc(runs, f.isFaulty) || runs[i][0].page.isMarkedAsCopy() || m.page.isMarkedAsCopy()
+	return m.page.isMarkedAsCopy() && !original.page.isMarkedAsCopy()
 }
 
 // splitRuns divides marks where the numbering begins again. It leaves out a number that recurs anywhere else.
