@@ -23,6 +23,9 @@ type DocumentInfo struct {
 	Exports        []ExportMark
 	ExportsUnknown bool // the export batches could not be read
 
+	Origin       PageOrigin
+	CanEditPages bool
+
 	Parent      *Link
 	Children    []Link
 	Related     []RelatedDocument

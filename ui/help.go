@@ -23,7 +23,7 @@ type Manual struct {
 // helpTopics maps the name of a page to its section of the manual.
 var helpTopics = map[string]string{
 	PageOverview: "operate.md#dashboard", PageSettings: "concepts.md#the-web-interface", PagePanels: "concepts.md#the-web-interface",
-	PageQueue: "review.md#why-a-document-waits", PageReview: "review.md#check-and-correct-values", PageStack: "review.md#split-reject-assign-or-tag",
+	PageQueue: "review.md#why-a-document-waits", PageReview: "review.md#check-and-correct-values", PageEditPages: "pages.md#edit-pages",
 	PageDocuments: "review.md#find-and-approve-documents-in-the-list", PageMany: "review.md#find-and-approve-documents-in-the-list",
 	PageReports:   "learning.md#measure-your-own-documents",
 	PageSuppliers: "suppliers.md#enter-your-company-and-suppliers", PageCompany: "suppliers.md#enter-your-company-and-suppliers", PageSupplier: "suppliers.md#new-bank-accounts",

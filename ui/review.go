@@ -6,7 +6,6 @@ import "time"
 const (
 	PageQueue  = "queue"
 	PageReview = "review"
-	PageStack  = "stack"
 )
 
 // Queue is the data of the reviewer's start page, which summarises the review queue.
@@ -67,7 +66,6 @@ type Review struct {
 	Note     string   // note from the user who assigned it
 	NoteBy   string
 	Cut      string   // file that this reviewer has just split; empty: none
-	Stack    string   // file whose pages can be split and merged; empty: none
 	Proposed []int    // pages on which other documents may begin
 	Holds    []Hold   // the holds that have no other question on the page
 	Notes    []string // notes about the file that need no action
@@ -205,20 +203,3 @@ type Crop struct {
 
 // Rect is a rectangle on a page.
 type Rect struct{ X, Y, W, H int }
-
-// SplitForm is the data of the page on which a file is split into documents.
-type SplitForm struct {
-	Frame
-	Way
-	ID, Name string
-	Revision uint64
-	Asked    bool // a split has been proposed and not yet decided
-	Pages    []SplitPage
-}
-
-// SplitPage is one page of a file.
-type SplitPage struct {
-	Number int
-	Begins bool // a document begins here
-	Sheet  bool // a separator sheet, which belongs to no document
-}

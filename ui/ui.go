@@ -43,7 +43,7 @@ var pages = []string{
 	PagePeople, PageKeys, PageAccount, PageWelcome, PageSees, PageCloud,
 	PageTypeEdit, PageMany, PageReports,
 	PageQueue, PageReview, PagePanels,
-	PageStack, PageAudit, PageSuppliers, PageSupplier, PageDatev, PageRetention,
+	PageEditPages, PageAudit, PageSuppliers, PageSupplier, PageDatev, PageRetention,
 	PageExports, PageExportBatch, PageExportTemplateEdit, PageDownload,
 	PageSettings, PageCompany, PageApproval, PageManual, PageLanguages,
 }

@@ -37,7 +37,7 @@ func example() map[string]any {
 		PageCloud:   exampleCloud(frame), PageSuppliers: exampleSuppliers(frame), PageSupplier: exampleSupplier(frame),
 		PagePeople: examplePeople(frame), PageKeys: exampleKeys(frame), PageSees: exampleSees(frame), PageAccount: Account{Frame: frame, Error: "no", Mismatch: true, Done: "password", Languages: []Option{{}}, Passkeys: []Passkey{{ID: "x", Name: "phone", AddedAt: time.Now()}}}, PageWelcome: Welcome{Name: "carla", Error: "no", Mismatch: true},
 
-		PagePanels: examplePanels(frame),
+		PagePanels: examplePanels(frame), PageEditPages: examplePageEditor(frame),
 
 		PageLanguages: OCRLanguages{
 			Frame: frame, Error: "no", Saved: true, Shared: true,

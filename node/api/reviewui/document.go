@@ -90,9 +90,8 @@ func (h Handlers) documentView(r *api.Request, rec doc.Record, editable bool) (u
 	if err := h.addTypeAndAssigneeOptions(r, &view); err != nil {
 		return view, err
 	}
-	if r.Principal().May(auth.Review) && isReviewable(rec) {
-		view.Stack = h.visibleID(r, splittableFileID(rec))
-	}
+	view.CanEditPages = r.Principal().May(auth.Review) && hasPages(rec) && (isReviewable(rec) || hasReversibleDecision(rec))
+	h.addPageOrigin(r, &view, rec)
 	if !editable {
 		return view, nil
 	}

@@ -67,6 +67,9 @@ func describeSender(sender string, userName, connectionName func(string) string)
 // events returns the events of a document, newest first. revisions is oldest first and not empty.
 func (b historyBuilder) events(revisions []doc.Record, exports []ui.ExportMark) []ui.Event {
 	key, sender := describeSender(revisions[0].Sender, b.name, b.connectionName)
+	if assembly := revisions[0].Assembly; assembly != nil && assembly.By != "" {
+		key, sender = "pages_assembled", b.name(assembly.By)
+	}
 	out := []ui.Event{{Key: key, By: sender, At: revisions[0].ReceivedAt}}
 	previous := doc.Record{State: doc.StateQueued}
 	for _, rec := range revisions {
@@ -118,6 +121,8 @@ func (b historyBuilder) userEvents(previous, rec doc.Record) []ui.Event {
 	switch {
 	case rec.State == doc.StateErased:
 		return []ui.Event{{Key: "erased"}}
+	case rec.Replaced && rec.ReplacedBy != "":
+		return []ui.Event{{Key: "pages_taken"}}
 	case rec.Replaced:
 		return []ui.Event{{Key: "split"}}
 	case listing.StatusOf(rec) == listing.Duplicate:
@@ -125,7 +130,9 @@ func (b historyBuilder) userEvents(previous, rec doc.Record) []ui.Event {
 	case rec.State == doc.StateFailed:
 		return []ui.Event{{Key: "rejected", Note: b.reason(rec)}}
 	case !rec.State.Settled() && !reflect.DeepEqual(rec.Cut, previous.Cut):
-		return []ui.Event{{Key: "split"}}
+		return []ui.Event{pageEditEvent(rec)}
+	case previous.Replaced:
+		return []ui.Event{{Key: "pages_restored"}}
 	case !rec.State.Settled():
 		return []ui.Event{{Key: "reprocessed"}}
 	case previous.State == doc.StateFailed, previous.Review != nil && rec.Kind() == previous.Kind() && reviewTime(rec).Before(reviewTime(previous)):

@@ -52,7 +52,7 @@ func (b *viewBuilder) addHolds(view *ui.Review, rec doc.Record) {
 		place := doc.Field{Page: h.Page, Box: h.Box}
 		hold := ui.Hold{
 			Key: fmt.Sprintf("h%d", i), Code: string(h.Code), Quote: h.Quote, Former: h.Former, Page: h.Page,
-			Routine: h.Code.Reason() == doc.ReasonApprovalRequired,
+			Routine: h.Code.Reason() == doc.ReasonApprovalRequired && h.Code != doc.HoldPagesDropped,
 		}
 		if api.HasOwnText(h) {
 			hold.Text = h.Text

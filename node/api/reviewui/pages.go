@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
 )
@@ -76,6 +77,17 @@ func justSplitID(r *api.Request) string {
 		return string(id)
 	}
 	return ""
+}
+
+// visibleID returns id if the caller may see the document with that ID, and "" otherwise. This keeps pages from
+// linking to a scanned batch outside the caller's access scope.
+func (h Handlers) visibleID(r *api.Request, id string) string {
+	if id != "" && sight.FromContext(r.Context()).IsRestricted() {
+		if _, err := h.Desk.Records.Get(r.Context(), doc.ID(id)); err != nil {
+			return ""
+		}
+	}
+	return id
 }
 
 // maxPages limits the pages that are searched for a reference to a pro forma invoice.

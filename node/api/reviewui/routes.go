@@ -100,7 +100,7 @@ func Routes(h Handlers) []api.Route {
 		Name: "reevaluate", Schema: openapi3.NewBoolSchema(),
 		About: "Reprocess the waiting document if later reviews answer its questions. The response has its latest revision.",
 	}}
-	return append(slices.Concat(h.supplierCheckRoutes(), h.tagRoutes(), h.tableRoutes(), h.inboxRoutes()), []api.Route{
+	return append(slices.Concat(h.supplierCheckRoutes(), h.tagRoutes(), h.tableRoutes(), h.inboxRoutes(), h.pageEditorRoutes()), []api.Route{
 		{Method: "POST", Path: "/api/v1/review/claims", Perm: auth.Review, Action: "review.claim", Summary: "Claim the next documents to review", Body: ClaimRequest{}, Answer: []review.Claim{}, Handle: h.claimNext},
 		{Method: "PUT", Path: base + "/claim", Perm: auth.Review, Action: "review.claim", Summary: "Claim a document or extend the claim", Query: claimParams, Answer: review.Claim{}, Handle: h.extendClaim},
 		{Method: "DELETE", Path: base + "/claim", Perm: auth.Review, Action: "review.free", Summary: "Release a claim on a document", Status: 204, Handle: h.releaseClaim},
@@ -114,8 +114,6 @@ func Routes(h Handlers) []api.Route {
 		{Method: "POST", Path: "/review", Perm: auth.Review, Page: true, Action: "review.claim", Summary: "Claim the next document to review", Handle: h.startReview},
 		{Method: "GET", Path: "/review/:id", Perm: auth.Review, Sees: "document.view", Prefetch: true, Page: true, Summary: "Show the review screen", Query: filterParams, Handle: h.reviewPage},
 		{Method: "POST", Path: "/review/:id/preview", Perm: auth.Review, Sees: "document.view", Page: true, Summary: "Preview a correction", Handle: h.previewCorrection},
-		{Method: "GET", Path: "/review/:id/pages", Perm: auth.Review, Sees: "document.view", Page: true, Summary: "Show the page that splits a file", Query: filterParams, Handle: h.splitPage},
-		{Method: "POST", Path: "/review/:id/pages", Perm: auth.Review, Page: true, Action: "document.cut", Summary: "Split a file, or undo the split", Handle: h.submitSplitForm},
 		{Method: "POST", Path: "/review/:id", Perm: auth.Review, Page: true, Action: "document.review", Summary: "Approve, reject or assign a document and continue", Handle: h.submitReviewForm},
 	}...)
 }

@@ -28,7 +28,7 @@ startTypeKey();
 if (document.querySelector('[data-desk]')) await startReview();
 if (document.querySelector('[data-queue]')) (await import('./review/last.js')).startQueue();
 if (document.querySelector('[data-list-undo]')) (await import('./review/last.js')).startListUndo();
-if (document.querySelector('[data-stack-page]')) (await import('./review/last.js')).startStack();
+if (document.querySelector('[data-page-editor]')) (await import('./page-editor/editor.js')).startPageEditor();
 if (document.querySelector('[data-limits]')) (await import('./limits.js')).startLimits();
 if (document.querySelector('[data-template-editor], [data-template-choice]')) (await import('./export-template.js')).startTemplates();
 if (document.querySelector('[data-type-editor]')) (await import('./type-editor/editor.js')).startTypeEditor();

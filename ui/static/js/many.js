@@ -36,7 +36,13 @@ function startSelection(bar) {
     }
     bar.hidden = count === 0;
     bar.querySelector('[data-many-count]').textContent = text('js.ticked', count);
+    bar.querySelector('[data-join]')?.toggleAttribute('disabled', count < 2);
   }
+  bar.addEventListener('formdata', (e) => { // Join takes the documents in the order in which they were selected
+    const ids = e.formData.getAll('id');
+    e.formData.delete('id');
+    for (const id of new Set([...selected, ...ids])) if (ids.includes(id)) e.formData.append('id', id);
+  });
   document.addEventListener('change', (e) => {
     if (!e.target.matches('[data-tick-all], [data-tick]')) return;
     for (const box of e.target.matches('[data-tick]') ? [e.target] : boxes()) selected[e.target.checked ? 'add' : 'delete'](box.value);

@@ -54,6 +54,6 @@ export function startUndo() {
     const form = /** @type {HTMLFormElement} */ (e.target);
     const action = e.submitter?.getAttribute('formaction') ?? form.getAttribute('action') ?? '';
     const changesDocument = form.getAttribute('method') === 'post' && /^\/(documents|review)\/\w{26}/.test(action);
-    if (changesDocument && !e.defaultPrevented && !form.closest('[data-stack-page]')) remember(null);
+    if (changesDocument && !e.defaultPrevented) remember(null);
   });
 }

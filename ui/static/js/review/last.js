@@ -3,7 +3,7 @@ import { text } from '../texts.js';
 import { lastOne, remember, rememberResult } from '../undo.js';
 import { showContradictions } from './contradictions.js';
 import { name, onSent, pending } from './outbox.js';
-import { addressOf, carryLater, parseFilter } from './way.js';
+import { addressOf, carryLater } from './way.js';
 
 export { lastOne, remember };
 
@@ -95,15 +95,4 @@ export function startQueue() {
   showContradictions();
   // The forms are replaced whenever the filter or the inbox changes.
   document.addEventListener('submit', (e) => { if (e.target.matches('[method=post][action="/review"]')) carryLater([e.target]); });
-}
-
-// startStack has a cut remembered, as any decision.
-export function startStack() {
-  const form = document.querySelector('[data-stack-page] form');
-  carryLater([form]);
-  for (const kind of ['keydown', 'keypress']) form.addEventListener(kind, (e) => { if (e.key === 'Enter' && e.target.matches('[name=begin]')) e.preventDefault(); }); // nothing is cut by it
-  form.addEventListener('submit', (e) => {
-    const said = new FormData(form, e.submitter);
-    remember(said.get('do') ? null : { id: location.pathname.split('/')[2], path: 'parts', wish: parseFilter(said.get('filter')) });
-  });
 }

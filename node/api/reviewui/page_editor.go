@@ -1,0 +1,190 @@
+package reviewui
+
+import (
+	"context"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/getkin/kin-openapi/openapi3"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/review"
+)
+
+// editResultTimeout limits how long saving waits for the new documents. After that, the user sees the file's progress.
+const editResultTimeout = 8 * time.Second
+
+// pageEditorRoutes returns the routes of the page editor.
+func (h Handlers) pageEditorRoutes() []api.Route {
+	const base = "/review/:id/pages"
+	query := append(filterParameters(), api.Query{
+		Name: "join", About: "The IDs of documents whose pages are added, separated by commas.", Schema: openapi3.NewStringSchema(),
+	})
+	return []api.Route{
+		{Method: "GET", Path: base, Perm: auth.Review, Sees: "document.view", Page: true, Summary: "Show the page editor", Query: query, Handle: h.showPageEditor},
+		{Method: "POST", Path: base + "/preview", Perm: auth.Review, Sees: "document.view", Page: true, Summary: "Rearrange pages in the editor without saving", Handle: h.previewPageEdit},
+		{Method: "POST", Path: base, Perm: auth.Review, Page: true, Action: "document.cut", Summary: "Save an edit of pages, or undo it", Handle: h.submitPageEdit},
+		{Method: "POST", Path: "/many/join", Perm: auth.Review, Page: true, Action: "document.ask", Summary: "Open the selected documents in the page editor", Handle: h.joinSelected},
+	}
+}
+
+// joinSelected opens the page editor with the pages of the selected documents.
+func (h Handlers) joinSelected(r *api.Request) error {
+	form, err := r.Form()
+	if err != nil {
+		return err
+	}
+	ids := slices.DeleteFunc(slices.Clone(form["id"]), func(id string) bool { return !doc.ID(id).Valid() })
+	if len(ids) == 0 {
+		return r.Redirect("/documents")
+	}
+	return r.Redirect("/review/" + ids[0] + "/pages?join=" + strings.Join(ids[1:], ","))
+}
+
+// showPageEditor renders the arrangement that contains the pages of the document in the path, with those of the documents
+// in the query parameter "join".
+func (h Handlers) showPageEditor(r *api.Request) error {
+	opened, err := h.requestedDocument(r)
+	if err != nil {
+		return err
+	}
+	if !hasPages(opened) && r.Query("join") == "" {
+		return r.Redirect("/documents/" + string(opened.ID))
+	}
+	e, err := h.openEditor(r, opened)
+	if err != nil {
+		return err
+	}
+	if join := r.Query("join"); join != "" {
+		for id := range strings.SplitSeq(join, ",") {
+			if err := e.add(doc.ID(id), false); err != nil {
+				return err
+			}
+		}
+		e.applyPrintedJoin()
+	}
+	return e.render()
+}
+
+// previewPageEdit applies one change to the arrangement in the form, and renders the editor again. It stores nothing.
+func (h Handlers) previewPageEdit(r *api.Request) error {
+	form, err := r.Form()
+	if err != nil {
+		return err
+	}
+	e, err := h.editorFromForm(r, form)
+	if err != nil {
+		return err
+	}
+	switch {
+	case form.Has("add"):
+		replaces := form.Get("replace") != ""
+		if err := e.add(doc.ID(form.Get("add")), replaces); err != nil {
+			return err
+		}
+		if !replaces {
+			e.applyPrintedJoin()
+		}
+	case form.Has("remove"):
+		e.remove(doc.ID(form.Get("remove")))
+	case form.Has("order"):
+		e.applyJoin(form.Get("order"))
+	case form.Get("do") == "sort":
+		e.sortByPrintedNumber()
+	}
+	return e.render()
+}
+
+// submitPageEdit saves the arrangement in the form, or undoes the last edit. If the arrangement is refused, the editor
+// shows it again with the reason.
+func (h Handlers) submitPageEdit(r *api.Request) error {
+	form, err := r.Form()
+	if err != nil {
+		return err
+	}
+	if form.Get("do") == "undo" {
+		return h.undoPageEdit(r, form)
+	}
+	e, err := h.editorFromForm(r, form)
+	if err != nil {
+		return err
+	}
+	id := e.anchor.ID
+	switch {
+	case form.Get("do") == "stay":
+		return r.Redirect("/review/" + string(id) + "/pages" + filterQueryString(e.filter, ""))
+	case len(e.problems) > 0: // pages have become unavailable, so this is not what the user saw
+		r.SetStatus(http.StatusConflict)
+		return e.render()
+	}
+	pages := slices.Clone(e.pages)
+	for i := range pages {
+		pages[i].Begins = pages[i].Begins && form.Get("do") != "whole"
+	}
+	documents, omit := pages.Edit(e.anchor)
+	action := review.ActionRequest{Revision: e.revision, Once: form.Get("once"), By: r.Principal().String()}
+	updated, err := h.Desk.EditPages(r.Context(), id, action, documents, omit...)
+	if err != nil {
+		if doc.CodeOf(err) == doc.Internal {
+			r.LogWarning("edit pages", err)
+		}
+		e.failure, e.revision = r.ShowError(err), e.anchor.Revision // the user now knows of any newer revision
+		return e.render()
+	}
+	if len(documents) == 1 && updated.State.Settled() { // its review continues
+		return r.Redirect("/review/" + string(id) + filterQueryString(e.filter, ""))
+	}
+	h.Desk.Release(r.Context(), id, reviewerOf(r))
+	if !form.Has("page") || len(documents) > 1 && hasProposedSplit(e.anchor) { // a question of the review queue was answered
+		return h.redirectToNextAfterSplit(r, filterFromForm(form, id), id)
+	}
+	return h.redirectToEditResult(r, id)
+}
+
+// undoPageEdit undoes the last edit of the pages of the file in the path.
+func (h Handlers) undoPageEdit(r *api.Request, form url.Values) error {
+	if _, err := h.requestedDocument(r); err != nil {
+		return err
+	}
+	revision := formRevision(form)
+	if n := r.QueryInt("revision"); n > 0 { // the buttons of the document page share one form
+		revision = uint64(n)
+	}
+	action := review.ActionRequest{Revision: revision, Once: form.Get("once"), By: r.Principal().String()}
+	if _, err := h.Desk.UndoPageEdit(r.Context(), r.DocumentID(), action); err != nil {
+		return err
+	}
+	if staysOnDocument(form) {
+		return h.redirectToEditResult(r, r.DocumentID())
+	}
+	return r.Redirect("/review")
+}
+
+// redirectToEditResult redirects to the one document that an edit of the file id has made. If there are several, or they
+// are not ready in time, it redirects to the file, whose page lists them.
+func (h Handlers) redirectToEditResult(r *api.Request, id doc.ID) error {
+	ctx, cancel := context.WithTimeout(r.Context(), editResultTimeout)
+	defer cancel()
+	tick := time.NewTicker(100 * time.Millisecond)
+	defer tick.Stop()
+	for {
+		if file, err := h.Desk.Records.Get(ctx, id); err == nil && file.State.Settled() {
+			if !isArranged(file) || len(file.Children) != 1 {
+				return r.Redirect("/documents/" + string(id))
+			}
+			if child, err := h.Documents.Get(ctx, file.Children[0]); err == nil && !child.Replaced {
+				return r.Redirect("/documents/" + string(child.ID))
+			}
+		}
+		select {
+		case <-ctx.Done():
+			return r.Redirect("/documents/" + string(id))
+		case <-tick.C:
+		}
+	}
+}

@@ -1,0 +1,91 @@
+package reviewui
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/recto-edge/recto/node/api/reviewui/internal/arrangement"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
+	"github.com/recto-edge/recto/ui"
+)
+
+const (
+	maxCandidates = 12 // documents that the editor offers to add
+	joinExample   = 6  // pages that illustrate an order
+)
+
+// render responds with the page editor.
+func (e *pageEditor) render() error {
+	view := ui.PageEditor{
+		Frame: e.r.Frame("review"), Way: filterView(e.filter), ID: string(e.anchor.ID), Name: e.anchor.Name, Opened: string(e.opened),
+		Revision: e.revision, Asked: hasProposedSplit(e.anchor) && len(e.sources) == 1, Error: e.failure, Problems: e.problems, Search: e.search,
+	}
+	sources := map[doc.ID]ui.PageSource{}
+	for i, rec := range e.sources {
+		sources[rec.ID] = ui.PageSource{ID: string(rec.ID), Name: rec.Name, Letter: sourceLetter(i), Pages: rec.Result.Pages}
+		view.Sources = append(view.Sources, sources[rec.ID])
+		if rec.ID != e.r.DocumentID() {
+			e.r.AuditViews(rec.ID)
+		}
+	}
+	current := max(0, e.pages.Index(e.current))
+	for i, p := range e.pages {
+		view.Pages = append(view.Pages, ui.EditorPage{
+			Key: e.key(p.Ref), Source: sources[p.Ref.Document], Number: p.Ref.Page, Position: i + 1,
+			Role: string(p.Entry.Role), Printed: p.Entry.Printed, Of: p.Entry.Of, Begins: p.Begins && i > 0, Dropped: p.Dropped, Current: i == current,
+		})
+	}
+	e.addJoins(&view, sources)
+	e.addCandidates(&view)
+	return e.r.Render(ui.PageEditPages, view)
+}
+
+// sourceLetter returns the label of the source with index i: A to Z, then AA, AB and so on.
+func sourceLetter(i int) string {
+	letter := string(rune('A' + i%26))
+	if i < 26 {
+		return letter
+	}
+	return sourceLetter(i/26-1) + letter
+}
+
+// addJoins adds the ways to combine two sources.
+func (e *pageEditor) addJoins(view *ui.PageEditor, sources map[doc.ID]ui.PageSource) {
+	joins := e.joins()
+	printed, hasPrinted := arrangement.PrintedJoin(joins)
+	for _, j := range joins {
+		choice := ui.JoinChoice{
+			Value: joinName(j), Order: string(j.Order), First: sources[j.First], More: len(j.Pages) > joinExample,
+			Chosen: e.pages.HasOrderOf(j.Pages), Printed: hasPrinted && joinName(j) == joinName(printed),
+		}
+		for _, p := range j.Pages[:min(joinExample, len(j.Pages))] {
+			choice.Example = append(choice.Example, sources[p.Ref.Document].Letter+strconv.Itoa(p.Ref.Page))
+		}
+		view.Joins = append(view.Joins, choice)
+	}
+}
+
+// addCandidates adds the newest documents that match the search and whose pages can be added. If they cannot be listed,
+// the editor still works, and says so.
+func (e *pageEditor) addCandidates(view *ui.PageEditor) {
+	text := []rune(e.search)
+	filter := doc.Query{Text: string(text[:min(len(text), maxSearchLength)])}
+	page, err := e.h.Documents.Browse(e.r.Context(), listing.Query{Filter: filter, Limit: 4 * maxCandidates})
+	if err != nil {
+		view.SearchError = e.r.ErrorMessage(err)
+		return
+	}
+	shown := slices.Concat(e.sourceIDs(), e.anchor.Children)
+	var found doc.List
+	for _, entry := range page.Entries {
+		if entry.Pages == 0 || entry.State == doc.StateErased || slices.Contains(shown, entry.ID) || len(found.Documents) == maxCandidates {
+			continue
+		}
+		found.Documents, found.Matched = append(found.Documents, entry.Summary), found.Matched+1
+		view.Candidates = append(view.Candidates, ui.PageCandidate{
+			ID: string(entry.ID), Name: entry.Name, Headline: entry.Headline, Pages: entry.Pages, ReceivedAt: entry.ReceivedAt,
+		})
+	}
+	e.r.AuditSearch(filter, found)
+}
