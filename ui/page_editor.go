@@ -90,11 +90,12 @@ type PageOrigin struct {
 	Dropped    []SourcePages // without blank pages and separator sheets
 	EditedBy   string        // empty unless a person edited the pages
 	Successors []Link        // the documents that replaced this one
-
-	// UndoID and UndoRevision identify the file whose last edit the user can undo, if any.
-	UndoID       string
-	UndoRevision uint64
+	IsJoined   bool          // an edit of another document took the pages
+	CanUndo    bool
 }
+
+// IsReplaced reports whether the page says what replaced the document, instead of its general reason.
+func (o PageOrigin) IsReplaced() bool { return o.IsJoined || len(o.Successors) > 0 }
 
 // SourcePages lists pages of another document. ID is empty if the document was erased, or the user may not see it.
 type SourcePages struct {

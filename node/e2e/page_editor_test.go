@@ -161,50 +161,51 @@ func thumbnail(page int) string { return fmt.Sprintf(`[data-page="%d"] [data-thu
 
 func TestPageEditor_JoinsFrontsAndBacksInFiveClicks(t *testing.T) {
 	t.Parallel()
-	s := newEditorSession(t)
-	for _, numbered := range []bool{true, false} {
-		page := func(topic string, n int) string {
-			if numbered {
-				return reportPage(topic, fmt.Sprintf("Page %d of 4", n))
-			}
-			return reportPage("old "+topic, "")
-		}
-		fronts, backs := s.add("fronts.pdf", page("roof", 1), page("doors", 3)), s.add("backs.pdf", page("cellar", 4), page("walls", 2))
-		s.open("/documents")
-		s.clicks = 0
-		s.click(`[data-tick][value="` + string(backs) + `"]`) // the wrong one first
-		s.click(`[data-tick][value="` + string(fronts) + `"]`)
-		s.click(`[data-join]`)
-		if !numbered {
-			s.expectPages("A1 A2 B1 B2")
-			s.click(`[name=order][value="interleave_reversed.` + string(fronts) + `"]`)
-		}
-		s.expectPages("B1 A2 B2 A1")
-		s.inspect(fmt.Sprint("join-", numbered))
-		s.click(`[data-save]`)
-		joined := s.savedDocument()
-		expectSources(t, joined, pageOf(fronts, 1), pageOf(backs, 2), pageOf(fronts, 2), pageOf(backs, 1))
-		if s.clicks > 5 || joined.Parent != fronts {
-			t.Errorf("the join took %d clicks, and its anchor is %s; want at most 5, and %s", s.clicks, joined.Parent, fronts)
-		}
-		if !numbered {
-			return
-		}
-		s.waitFor(`document.querySelectorAll('[data-page-sources] a').length === 2 && document.querySelector('[data-page-edit]').textContent.includes('anna')`)
-		s.inspect("joined")
-		s.open("/review/" + string(joined.ID) + "/pages")
-		s.expectPages("A1 B2 A2 B1")
+	t.Run("numbered", func(t *testing.T) { testJoinInBrowser(t, true) })
+	t.Run("plain", func(t *testing.T) { testJoinInBrowser(t, false) })
+}
 
-		s.open("/documents/" + string(backs))
-		s.waitFor(`document.querySelector('[data-replaced] a').pathname === '/documents/` + string(joined.ID) + `'`)
-		s.inspect("replaced")
-		s.click(`[data-undo-pages]`)
-		s.p.until("undo restores the sources", func() bool {
-			file := s.p.record(fronts)
-			return file.State.Settled() && len(file.Children) == 0 && !s.p.record(backs).Replaced && s.p.record(joined.ID).Replaced
-		})
-		s.waitFor(`location.pathname === '/documents/` + string(fronts) + `'`)
+// testJoinInBrowser joins fronts with reversed backs, and undoes that. Only numbered pages show their order.
+func testJoinInBrowser(t *testing.T, numbered bool) {
+	s := newEditorSession(t)
+	page := func(topic string, n int) string {
+		if numbered {
+			return reportPage(topic, fmt.Sprintf("Page %d of 4", n))
+		}
+		return reportPage(topic, "")
 	}
+	fronts, backs := s.add("fronts.pdf", page("roof", 1), page("doors", 3)), s.add("backs.pdf", page("cellar", 4), page("walls", 2))
+	s.open("/documents")
+	s.clicks = 0
+	s.click(`[data-tick][value="` + string(backs) + `"]`) // the wrong one first
+	s.click(`[data-tick][value="` + string(fronts) + `"]`)
+	s.click(`[data-join]`)
+	if !numbered {
+		s.expectPages("A1 A2 B1 B2")
+		s.click(`[name=order][value="interleave_reversed.` + string(fronts) + `"]`)
+	}
+	s.expectPages("B1 A2 B2 A1")
+	s.inspect(fmt.Sprint("join-", numbered))
+	s.click(`[data-save]`)
+	joined := s.savedDocument()
+	expectSources(t, joined, pageOf(fronts, 1), pageOf(backs, 2), pageOf(fronts, 2), pageOf(backs, 1))
+	if s.clicks > 5 || joined.Parent != fronts {
+		t.Errorf("the join took %d clicks, and its anchor is %s; want at most 5, and %s", s.clicks, joined.Parent, fronts)
+	}
+	s.waitFor(`document.querySelectorAll('[data-page-sources] a').length === 2 && document.querySelector('[data-page-edit]').textContent.includes('anna')`)
+	s.inspect("joined")
+	s.open("/review/" + string(joined.ID) + "/pages")
+	s.expectPages("A1 B2 A2 B1")
+
+	s.open("/documents/" + string(backs))
+	s.waitFor(`document.querySelector('[data-replaced] a').pathname === '/documents/` + string(joined.ID) + `'`)
+	s.inspect("replaced")
+	s.click(`[data-undo-pages]`)
+	s.p.until("undo restores the sources", func() bool {
+		file := s.p.record(fronts)
+		return file.State.Settled() && len(file.Children) == 0 && !s.p.record(backs).Replaced && s.p.record(joined.ID).Replaced
+	})
+	s.waitFor(`document.querySelector('[data-doc="` + string(backs) + `"]') && !document.querySelector('[data-replaced]')`)
 }
 
 func TestPageEditor_Mouse(t *testing.T) {

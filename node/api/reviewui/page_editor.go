@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/review"
 )
 
@@ -128,7 +129,7 @@ func (h Handlers) submitPageEdit(r *api.Request) error {
 	}
 	documents, omit := pages.Edit(e.anchor)
 	action := review.ActionRequest{Revision: e.revision, Once: form.Get("once"), By: r.Principal().String()}
-	updated, err := h.Desk.EditPages(r.Context(), id, action, documents, omit...)
+	updated, err := auditPageEdit(r)(h.Desk.EditPages(r.Context(), id, action, documents, omit...))
 	if err != nil {
 		if doc.CodeOf(err) == doc.Internal {
 			r.LogWarning("edit pages", err)
@@ -146,9 +147,10 @@ func (h Handlers) submitPageEdit(r *api.Request) error {
 	return h.redirectToEditResult(r, id)
 }
 
-// undoPageEdit undoes the last edit of the pages of the file in the path.
+// undoPageEdit undoes the last edit of pages that concerned the document in the path.
 func (h Handlers) undoPageEdit(r *api.Request, form url.Values) error {
-	if _, err := h.requestedDocument(r); err != nil {
+	rec, err := h.requestedDocument(r)
+	if err != nil {
 		return err
 	}
 	revision := formRevision(form)
@@ -156,13 +158,16 @@ func (h Handlers) undoPageEdit(r *api.Request, form url.Values) error {
 		revision = uint64(n)
 	}
 	action := review.ActionRequest{Revision: revision, Once: form.Get("once"), By: r.Principal().String()}
-	if _, err := h.Desk.UndoPageEdit(r.Context(), r.DocumentID(), action); err != nil {
+	anchor, err := auditPageEdit(r)(h.Desk.UndoPageEdit(r.Context(), rec.ID, action))
+	switch {
+	case err != nil:
 		return err
+	case !staysOnDocument(form):
+		return r.Redirect("/review")
+	case rec.ReplacedBy != "":
+		return r.Redirect("/documents/" + string(rec.ID))
 	}
-	if staysOnDocument(form) {
-		return h.redirectToEditResult(r, r.DocumentID())
-	}
-	return r.Redirect("/review")
+	return h.redirectToEditResult(r, anchor.ID)
 }
 
 // redirectToEditResult redirects to the one document that an edit of the file id has made. If there are several, or they
@@ -172,19 +177,40 @@ func (h Handlers) redirectToEditResult(r *api.Request, id doc.ID) error {
 	defer cancel()
 	tick := time.NewTicker(100 * time.Millisecond)
 	defer tick.Stop()
-	for {
-		if file, err := h.Desk.Records.Get(ctx, id); err == nil && file.State.Settled() {
-			if !isArranged(file) || len(file.Children) != 1 {
-				return r.Redirect("/documents/" + string(id))
-			}
-			if child, err := h.Documents.Get(ctx, file.Children[0]); err == nil && !child.Replaced {
-				return r.Redirect("/documents/" + string(child.ID))
-			}
+	for ctx.Err() == nil {
+		if result, ok := h.editResult(ctx, id); ok {
+			return r.Redirect("/documents/" + string(result))
 		}
 		select {
 		case <-ctx.Done():
-			return r.Redirect("/documents/" + string(id))
 		case <-tick.C:
 		}
 	}
+	if h.visibleID(r, string(id)) == "" {
+		return r.Redirect("/documents")
+	}
+	return r.Redirect("/documents/" + string(id))
+}
+
+// editResult returns the document that shows the outcome of an edit of the file id, once the caller can see it. An edited
+// file has no type, so it may have left the caller's access scope; a new document enters the scope when it is classified.
+func (h Handlers) editResult(ctx context.Context, id doc.ID) (doc.ID, bool) {
+	file, err := h.Desk.Records.Get(sight.Unrestricted(ctx), id)
+	if err != nil || !file.State.Settled() {
+		return "", false
+	}
+	candidates := []doc.ID{id}
+	switch {
+	case !isArranged(file) || file.Result.HasWarning(doc.WarnPageEditFailed):
+	case len(file.Children) == 1:
+		candidates = file.Children
+	default:
+		candidates = append(candidates, file.Children[0])
+	}
+	for _, candidate := range candidates {
+		if rec, err := h.Desk.Records.Get(ctx, candidate); err == nil && !rec.Replaced {
+			return candidate, true
+		}
+	}
+	return "", false
 }

@@ -10,6 +10,8 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/reviewui/internal/arrangement"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/internal/pageedit"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
 )
@@ -32,14 +34,14 @@ type pageEditor struct {
 	failure  string // why saving failed
 }
 
-// hasPages reports whether rec has pages that can be shown.
+// hasPages reports whether rec has pages that can be shown. An archive of files that were uploaded as one document has none.
 func hasPages(rec doc.Record) bool {
-	return rec.Result != nil && rec.Result.Pages > 0 && rec.State != doc.StateErased
+	return rec.Result != nil && rec.Result.Pages > 0 && rec.State != doc.StateErased && rec.Join == ""
 }
 
 // isArranged reports whether the children of rec were made from its pages.
 func isArranged(rec doc.Record) bool {
-	return hasPages(rec) && rec.Result.Split != nil && len(rec.Result.Split.Documents) > 0
+	return hasPages(rec) && len(pageedit.Parts(rec)) > 0
 }
 
 func hasProposedSplit(rec doc.Record) bool {
@@ -74,11 +76,11 @@ func (h Handlers) anchorOf(r *api.Request, rec doc.Record) (doc.Record, error) {
 // pagesInAnchor returns the pages of rec as the arrangement of the anchor refers to them.
 func (e *pageEditor) pagesInAnchor(rec doc.Record) arrangement.List {
 	i := slices.Index(e.anchor.Children, rec.ID)
-	if i < 0 || !isArranged(e.anchor) || i >= len(e.anchor.Result.Split.Documents) {
+	if i < 0 || !isArranged(e.anchor) {
 		return arrangement.PagesOf(rec)
 	}
 	var pages arrangement.List
-	for _, ref := range e.anchor.Result.Split.Documents[i].Refs(e.anchor.ID) {
+	for _, ref := range pageedit.Parts(e.anchor)[i].Refs(e.anchor.ID) {
 		pages = append(pages, arrangement.Page{Ref: ref})
 	}
 	return pages
@@ -96,13 +98,7 @@ func (h Handlers) openEditor(r *api.Request, opened doc.Record) (*pageEditor, er
 		return e, nil
 	}
 	e.pages = arrangement.Current(anchor)
-	ids := []doc.ID{anchor.ID}
-	if anchor.Cut != nil {
-		for _, ref := range anchor.Cut.Omit {
-			ids = append(ids, ref.Document)
-		}
-	}
-	if err := e.loadSources(ids); err != nil {
+	if err := e.loadSources([]doc.ID{anchor.ID}); err != nil {
 		return nil, err
 	}
 	own := e.pagesInAnchor(opened)
@@ -183,7 +179,10 @@ func (e *pageEditor) loadSources(ids []doc.ID) error {
 		if _, done := counts[id]; done {
 			continue
 		}
-		source, ok, err := e.h.visibleDocument(e.r, id)
+		if len(counts) > pageedit.MaxSources {
+			return doc.Errorf(doc.TooLarge, "a document can be joined with at most %d others: join them in several steps", pageedit.MaxSources)
+		}
+		source, ok, err := e.loadDocument(id)
 		if err != nil {
 			return err
 		}
@@ -197,6 +196,16 @@ func (e *pageEditor) loadSources(ids []doc.ID) error {
 		e.report("unavailable", "")
 	}
 	return nil
+}
+
+// loadDocument is like visibleDocument, but also finds a document that another node has only just acknowledged.
+func (e *pageEditor) loadDocument(id doc.ID) (doc.Record, bool, error) {
+	if id.Valid() {
+		if err := e.r.ResolveDocuments(id); err != nil {
+			return doc.Record{}, false, err
+		}
+	}
+	return e.h.visibleDocument(e.r, id)
 }
 
 func (e *pageEditor) report(key, name string) {
@@ -215,7 +224,7 @@ func (e *pageEditor) sourceIDs() []doc.ID {
 
 // add inserts the pages of a document in place of the selected page, or else at the end of the selected page's document.
 func (e *pageEditor) add(id doc.ID, replaces bool) error {
-	rec, ok, err := e.h.visibleDocument(e.r, id)
+	rec, ok, err := e.loadDocument(id)
 	switch {
 	case err != nil:
 		return err
@@ -268,7 +277,7 @@ func (e *pageEditor) applyJoin(name string) {
 	}
 	e.pages, e.current = joins[i].Pages, doc.PageRef{}
 	first := e.sources[slices.Index(e.sourceIDs(), joins[i].First)]
-	if first.ID != e.anchor.ID && !isArranged(e.anchor) && !isArranged(first) && first.Assembly == nil && first.Channel != batchChannel {
+	if first.ID != e.anchor.ID && !isArranged(e.anchor) && !isArranged(first) && first.Channel != sight.BatchChannel {
 		e.anchor, e.revision = first, first.Revision
 	}
 }

@@ -7,11 +7,9 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/pageedit"
 	"github.com/recto-edge/recto/ui"
 )
-
-// batchChannel is the channel of documents that were made from the pages of another file.
-const batchChannel = "batch"
 
 // addPageOrigin adds to view where the pages of rec came from or went, as far as the caller may see the other documents.
 func (h Handlers) addPageOrigin(r *api.Request, view *ui.Review, rec doc.Record) {
@@ -25,27 +23,34 @@ func (h Handlers) addPageOrigin(r *api.Request, view *ui.Review, rec doc.Record)
 			}
 			known[id] = other
 		}
-		return other, hasPages(other)
+		return other, other.ID != "" && other.State != doc.StateErased
 	}
 	origin := &view.Origin
-	var anchorID doc.ID
+	if rec.State == doc.StateErased {
+		return
+	}
+	if rec.Assembly != nil {
+		origin.Sources, origin.Dropped = groupBySource(rec.Assembly.Sources, lookup), groupBySource(pageedit.DroppedPages(rec.Assembly), lookup)
+	}
 	switch {
 	case rec.Replaced:
-		anchorID = cmp.Or(rec.ReplacedBy, rec.Parent)
-		if anchor, ok := lookup(anchorID); ok {
+		if anchor, ok := lookup(cmp.Or(rec.ReplacedBy, rec.Parent)); ok {
 			origin.Successors = successorsOf(rec, anchor, lookup)
 		}
-	case rec.Assembly != nil && rec.State != doc.StateErased:
-		origin.Sources, origin.Dropped = groupBySource(rec.Assembly.Sources, lookup), droppedPages(*rec.Assembly, lookup)
-		if rec.Assembly.By != "" {
-			anchorID, origin.EditedBy = rec.Parent, h.displayName(rec.Assembly.By)
-		}
-	case isArranged(rec) && rec.Cut != nil:
-		anchorID, origin.EditedBy = rec.ID, h.displayName(rec.Cut.By)
+		origin.IsJoined = rec.ReplacedBy != ""
+		origin.CanUndo = origin.IsJoined
+	case pageedit.MakesParts(rec):
+		origin.EditedBy, origin.CanUndo = h.displayName(rec.Cut.By), rec.State.Settled()
+	case rec.Assembly != nil && rec.Assembly.By != "":
+		origin.EditedBy, origin.CanUndo = h.displayName(rec.Assembly.By), !h.isJoinedUpload(r, rec)
 	}
-	if anchor, ok := lookup(anchorID); ok && anchor.Cut != nil && anchor.State.Settled() && r.Principal().May(auth.Review) {
-		origin.UndoID, origin.UndoRevision = string(anchor.ID), anchor.Revision
-	}
+	origin.CanUndo = origin.CanUndo && r.Principal().May(auth.Review)
+}
+
+// isJoinedUpload reports whether rec was made from files that were uploaded as one document, which no undo separates.
+func (h Handlers) isJoinedUpload(r *api.Request, rec doc.Record) bool {
+	parent, ok, _ := h.visibleDocument(r, rec.Parent) // after an error, the undo itself reports it
+	return ok && parent.Join != ""
 }
 
 // successorsOf returns the documents of anchor that have pages of the replaced document rec, or else anchor itself.
@@ -54,14 +59,12 @@ func successorsOf(rec, anchor doc.Record, lookup func(doc.ID) (doc.Record, bool)
 		return ref.Document == rec.ID || rec.Assembly != nil && slices.Contains(rec.Assembly.Sources, ref)
 	}
 	var links []ui.Link
-	if isArranged(anchor) && len(anchor.Children) == len(anchor.Result.Split.Documents) {
-		for i, d := range anchor.Result.Split.Documents {
-			if !slices.ContainsFunc(d.Refs(anchor.ID), isOwn) || len(links) == maxChildren {
-				continue
-			}
-			if child, ok := lookup(anchor.Children[i]); ok {
-				links = append(links, ui.Link{ID: string(child.ID), Name: child.Name})
-			}
+	for i, d := range pageedit.Parts(anchor) {
+		if !slices.ContainsFunc(d.Refs(anchor.ID), isOwn) || len(links) == maxChildren {
+			continue
+		}
+		if child, ok := lookup(anchor.Children[i]); ok {
+			links = append(links, ui.Link{ID: string(child.ID), Name: child.Name})
 		}
 	}
 	if len(links) == 0 {
@@ -85,17 +88,6 @@ func groupBySource(refs []doc.PageRef, lookup func(doc.ID) (doc.Record, bool)) [
 		out[i].Pages = append(out[i].Pages, ref.Page)
 	}
 	return out
-}
-
-// droppedPages returns the dropped pages that have anything on them, by document.
-func droppedPages(assembly doc.Assembly, lookup func(doc.ID) (doc.Record, bool)) []ui.SourcePages {
-	var refs []doc.PageRef
-	for _, page := range assembly.Omitted {
-		if page.Role != doc.PageBlank && page.Role != doc.PageSeparator {
-			refs = append(refs, page.PageRef)
-		}
-	}
-	return groupBySource(refs, lookup)
 }
 
 // pageEditEvent names the edit of pages that the revision rec stores.
