@@ -10,11 +10,15 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// putNumbered adds a waiting document whose pages have the given printed numbers.
+// putNumbered adds a waiting document whose pages have the given printed numbers. A page with 0 is blank.
 func (s *site) putNumbered(name string, printed ...int) doc.ID {
 	result := &doc.Result{Type: "generic", Pages: len(printed)}
 	for i, n := range printed {
-		result.PageAccount = append(result.PageAccount, doc.PageEntry{Page: i + 1, Role: doc.PageContent, Printed: n, Of: 4})
+		entry := doc.PageEntry{Page: i + 1, Role: doc.PageContent, Printed: n, Of: 4}
+		if n == 0 {
+			entry = doc.PageEntry{Page: i + 1, Role: doc.PageBlank}
+		}
+		result.PageAccount = append(result.PageAccount, entry)
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -41,4 +45,20 @@ func TestPageEditor_FollowsPrintedNumbers(t *testing.T) {
 	c.until("the pages are in printed order", editorShows("B1 A2 B2 A1"))
 	c.do("undo", chromedp.KeyEvent("z", chromedp.KeyModifiers(chromedp.ModifierCtrl)))
 	c.until("the sorting is undone", editorShows("A1 A2 B1 B2"))
+}
+
+func TestPageEditor_DropsBlankPages(t *testing.T) {
+	t.Parallel()
+	s, c := openDesk(t)
+	id := s.putNumbered("duplex.pdf", 1, 0)
+	c.open(fmt.Sprintf("/review/%s/pages", id))
+	c.do("drop blank pages", chromedp.Click(chromedp.CSS(`[data-act=blanks]`)))
+	c.until("the blank page is dropped", `[...document.querySelectorAll('[name=drop]:checked')].map((box) => box.value).join() === '2'`)
+	c.shot("pages-blank")
+	c.do("save", chromedp.Click(chromedp.CSS(`[data-save]`)))
+	s.moved(id, doc.StateQueued)
+	rec, err := records{documents{s}}.Get(t.Context(), id)
+	if err != nil || len(rec.Cut.Omit) != 1 || rec.Cut.Omit[0].Page != 2 {
+		t.Errorf("%v: the edit is %+v, want page 2 dropped", err, rec.Cut)
+	}
 }

@@ -93,7 +93,7 @@ func (s *editorSession) click(selector string) {
 	s.do("click "+selector, chromedp.MouseClickXY(s.pointIn(selector, 0.5)))
 }
 
-func (s *editorSession) press(keys string, modifiers ...input.Modifier) {
+func (s *editorSession) press(keys string, modifiers ...chromedp.Modifier) {
 	s.t.Helper()
 	s.do("press "+strconv.Quote(keys), chromedp.KeyEvent(keys, chromedp.KeyModifiers(modifiers...)))
 }
@@ -211,7 +211,7 @@ func testJoinInBrowser(t *testing.T, numbered bool) {
 func TestPageEditor_Mouse(t *testing.T) {
 	t.Parallel()
 	s := newEditorSession(t)
-	id := s.add("report.pdf", reportPage("roof", ""), "", reportPage("doors", ""), reportPage("walls", ""), reportPage("cellar", ""))
+	id := s.add("report.pdf", reportPage("roof", ""), reportPage("garden", ""), reportPage("doors", ""), reportPage("walls", ""), reportPage("cellar", ""))
 	s.reads("de", s.origin)
 	s.open("/documents/" + string(id))
 	s.click(`[data-edit-pages]`)
@@ -223,7 +223,7 @@ func TestPageEditor_Mouse(t *testing.T) {
 		chromedp.MouseEvent(input.DispatchMouseEventTypeMouseMoved, x1, y1, chromedp.ButtonLeft),
 		chromedp.MouseEvent(input.DispatchMouseEventTypeMouseReleased, x1, y1, chromedp.ButtonLeft, chromedp.ClickCount(1)))
 	s.expectPages("A1 A2 A4 A3 A5")
-	s.click(`[data-act=blanks]`)
+	s.click(`[data-page="2"] [name=drop]`)
 	s.click(`[data-page="5"] [name=begin]`)
 	s.click(thumbnail(3))
 	s.click(`[data-act=later]`)
@@ -260,8 +260,8 @@ func TestPageEditor_Mouse(t *testing.T) {
 	s.click(`[data-save]`)
 	expectSources(t, s.savedDocument(), pageOf(id, 1), pageOf(id, 4), pageOf(rescanID, 1), pageOf(id, 5))
 	s.waitFor(`document.querySelector('[data-hold=pages_dropped]')`)
-	if got := eval[string](s.tab, `[...document.querySelectorAll('.dropped-pages a')].map((a) => a.pathname).join()`); got != documentPath(id)+"/pages/3.jpg" {
-		t.Errorf("the dropped pages are %q, want page 3", got)
+	if got := eval[string](s.tab, `[...document.querySelectorAll('.dropped-pages a')].map((a) => a.pathname).join()`); got != documentPath(id)+"/pages/2.jpg,"+documentPath(id)+"/pages/3.jpg" {
+		t.Errorf("the dropped pages are %q, want pages 2 and 3", got)
 	}
 	s.inspect("dropped")
 }
@@ -276,11 +276,11 @@ func TestPageEditor_KeyboardOnly(t *testing.T) {
 	s.open("/review/" + string(missing) + "/pages")
 	s.expectPages("A1")
 	s.open("/review/" + string(id) + "/pages")
-	s.press(kb.ArrowRight, input.ModifierCtrl)
+	s.press(kb.ArrowRight, chromedp.ModifierCtrl)
 	s.expectPages("A2 A1 A3")
 	s.press(kb.End + "s")
 	s.expectPages("A2 A1 | A3")
-	s.press("z", input.ModifierCtrl)
+	s.press("z", chromedp.ModifierCtrl)
 	s.press(kb.Delete)
 	s.expectPages("A2 A1 (A3)")
 	s.press(kb.Enter)
@@ -294,15 +294,9 @@ func TestPageEditor_KeyboardOnly(t *testing.T) {
 	s.waitFor(`document.querySelectorAll('[name=add]').length === 1`)
 	s.press(kb.Tab + kb.Tab + kb.Enter)
 	s.expectPages("A2 A1 (A3) B1")
-	for range 10 {
-		if eval[bool](s.tab, `document.activeElement.value === 'sort'`) {
-			break
-		}
-		s.press(kb.Tab, input.ModifierShift)
-	}
-	s.press(kb.Enter)
+	s.press(kb.ArrowLeft+kb.ArrowLeft, chromedp.ModifierCtrl)
 	s.expectPages("A2 B1 A1 (A3)")
-	s.press(kb.Enter, input.ModifierCtrl)
+	s.press(kb.Enter, chromedp.ModifierCtrl)
 	expectSources(t, s.savedDocument(), pageOf(id, 2), pageOf(missing, 1), pageOf(id, 1))
 }
 
@@ -326,7 +320,7 @@ func TestPageEditor_300Pages(t *testing.T) {
 	if loaded := eval[int](s.tab, `[...document.querySelectorAll('[data-thumb] img')].filter((image) => image.naturalWidth).length`); loaded > 150 {
 		t.Errorf("%d of 300 thumbnails were loaded, although most were never near the screen", loaded)
 	}
-	s.press(kb.Enter, input.ModifierCtrl)
+	s.press(kb.Enter, chromedp.ModifierCtrl)
 	file := s.savedDocument()
 	if file.ID != id || len(file.Children) != 2 || len(file.Cut.Documents[0].Pages) != 299 || file.Cut.Documents[0].Pages[1] != 300 {
 		t.Errorf("saving led to %s with the documents %v and the edit %+v", file.Name, file.Children, file.Cut)

@@ -31,6 +31,9 @@ func (h Handlers) addPageOrigin(r *api.Request, view *ui.Review, rec doc.Record)
 	}
 	if rec.Assembly != nil {
 		origin.Sources, origin.Dropped = groupBySource(rec.Assembly.Sources, lookup), groupBySource(pageedit.DroppedPages(rec.Assembly), lookup)
+		if slices.ContainsFunc(origin.Sources, func(s ui.SourcePages) bool { return s.ID == string(rec.Parent) }) {
+			view.Parent = nil // it would be listed twice
+		}
 	}
 	switch {
 	case rec.Replaced:
