@@ -252,7 +252,7 @@ func TestPageEditor_Mouse(t *testing.T) {
 	hold := documentPath(rescanID) + "/hold"
 	s.p.ask(http.MethodPut, hold, `{"reason":"lawsuit"}`, http.StatusNoContent, nil)
 	s.click(`[data-save]`)
-	s.waitFor(`document.querySelector('[data-problems] .bad')`)
+	s.waitFor(`document.querySelector('[data-problems] .bad')?.textContent.includes('rescan.pdf')`)
 	s.expectPages(arranged)
 	s.inspect("refused")
 	s.p.ask(http.MethodDelete, hold, "", http.StatusNoContent, nil)

@@ -134,7 +134,7 @@ func (h Handlers) submitPageEdit(r *api.Request) error {
 		if doc.CodeOf(err) == doc.Internal {
 			r.LogWarning("edit pages", err)
 		}
-		e.failure, e.revision = r.ShowError(err), e.anchor.Revision // the user now knows of any newer revision
+		e.failure, e.revision = e.withSourceNames(r.ShowError(err)), e.anchor.Revision // the user now knows of any newer revision
 		return e.render()
 	}
 	if len(documents) == 1 && updated.State.Settled() { // its review continues

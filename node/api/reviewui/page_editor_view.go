@@ -3,6 +3,7 @@ package reviewui
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/recto-edge/recto/node/api/reviewui/internal/arrangement"
 	"github.com/recto-edge/recto/node/doc"
@@ -39,6 +40,16 @@ func (e *pageEditor) render() error {
 	e.addJoins(&view, sources)
 	e.addCandidates(&view)
 	return e.r.Render(ui.PageEditPages, view)
+}
+
+// withSourceNames returns a message with the names of the sources in place of their IDs, which the editor does not show.
+func (e *pageEditor) withSourceNames(message string) string {
+	var pairs []string
+	for _, source := range e.sources {
+		id := string(source.ID)
+		pairs = append(pairs, id, source.Name, strings.ToUpper(id[:1])+id[1:], source.Name) // an ID may begin the sentence
+	}
+	return strings.NewReplacer(pairs...).Replace(message)
 }
 
 // sourceLetter returns the label of the source with index i: A to Z, then AA, AB and so on.

@@ -47,6 +47,9 @@ func (h Handlers) addPageOrigin(r *api.Request, view *ui.Review, rec doc.Record)
 	case rec.Assembly != nil && rec.Assembly.By != "":
 		origin.EditedBy, origin.CanUndo = h.displayName(rec.Assembly.By), !h.isJoinedUpload(r, rec)
 	}
+	if origin.IsReplaced() {
+		view.Status = "replaced" // lists hide it as they hide erased documents, but its file is still there
+	}
 	origin.CanUndo = origin.CanUndo && r.Principal().May(auth.Review)
 }
 
