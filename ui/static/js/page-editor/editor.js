@@ -253,7 +253,9 @@ export function startPageEditor() {
   });
   root.addEventListener('click', onClick);
   root.addEventListener('dblclick', (e) => { if (e.target.closest('[data-thumb]')) actions.enlarge(); });
-  document.addEventListener('keydown', onKey);
+  let handled = false; // a key that opens a dialog must not also type into it
+  document.addEventListener('keydown', (e) => { onKey(e); handled = e.defaultPrevented; });
+  document.addEventListener('keypress', (e) => { if (handled) e.preventDefault(); });
   root.addEventListener('change', (e) => {
     if (!e.target.matches('[data-upload-page]')) return;
     addFile(e.target.files[0]);
