@@ -13,7 +13,12 @@ import (
 // shownHolds returns the holds of rec that the page presents: the open holds of a waiting document or of one
 // whose type is never reviewed, and the deferred holds of a finished one.
 func shownHolds(rec doc.Record) []doc.ReviewHold {
-	return slices.DeleteFunc(rec.OpenHolds(), func(h doc.ReviewHold) bool {
+	holds := rec.OpenHolds()
+	isAboutDroppedPages := func(h doc.ReviewHold) bool { return h.Code == doc.HoldPagesDropped }
+	if slices.Contains(rec.ReviewReasons, decision.PagesDropped) && !slices.ContainsFunc(holds, isAboutDroppedPages) {
+		holds = append(holds, decision.HoldFor(decision.PagesDropped)) // derived, so the result does not store it
+	}
+	return slices.DeleteFunc(holds, func(h doc.ReviewHold) bool {
 		return !awaitsReview(rec) && !decision.IsWaived(rec) && (rec.State != doc.StateDone || !h.Deferred)
 	})
 }
