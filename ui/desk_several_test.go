@@ -77,7 +77,7 @@ func TestReview_CutAsProposed(t *testing.T) {
 	c.key("look", "3")
 	c.until("the pages are there, cut as proposed", `document.documentElement.dataset.started !== undefined && document.querySelector('[name=begin][value="2"]')?.checked`)
 	c.shot("cut-pages")
-	c.do("Enter on the page and on its scissors", chromedp.KeyEvent("\r"), chromedp.Focus(chromedp.CSS(`[name=begin][value="2"]`)), chromedp.KeyEvent("\r"))
+	c.do("Enter on the page and on its scissors", chromedp.KeyEvent("\r"), chromedp.KeyEvent("\x1b"), chromedp.Focus(chromedp.CSS(`[name=begin][value="2"]`)), chromedp.KeyEvent("\r"))
 	if rec, err := (records{documents{s}}).Get(t.Context(), first); err != nil || rec.State != doc.StateReview {
 		t.Fatalf("%v: cut by Enter, it is %s", err, rec.State)
 	}
