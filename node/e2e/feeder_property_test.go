@@ -31,8 +31,8 @@ func TestPages_UnderFeederMishaps(t *testing.T) {
 				f.node.ready()
 				f.readClean()
 				random := testenv.Rand(t, uint64(i), 0)
-				for step := range envNumber("RECTO_STEPS", len(feederMishaps)) {
-					f.check(f.jam(random, feederMishaps[step%len(feederMishaps)]))
+				for step := range int(envNumber("RECTO_STEPS", uint64(len(orderMishaps)))) {
+					f.check(f.jam(random, orderMishaps[step%len(orderMishaps)]))
 				}
 			})
 		}
@@ -46,13 +46,13 @@ const (
 	patchSheet
 )
 
-// feederMishap changes the order of a document's pages, and names the warning that reports the change.
-type feederMishap struct {
+// orderMishap changes the order of a document's pages, and names the warning that reports the change.
+type orderMishap struct {
 	warning doc.WarningCode
 	apply   func(pages []int, random *rand.Rand) []int
 }
 
-var feederMishaps = []feederMishap{
+var orderMishaps = []orderMishap{
 	{"", func(pages []int, _ *rand.Rand) []int { return pages }},
 	{doc.WarnPagesMissing, func(pages []int, random *rand.Rand) []int {
 		i := random.IntN(len(pages))
@@ -101,7 +101,7 @@ func (f *feeder) readClean() {
 }
 
 // jam applies m to the document, and inserts blank pages and separator sheets.
-func (f *feeder) jam(random *rand.Rand, m feederMishap) feederStack {
+func (f *feeder) jam(random *rand.Rand, m orderMishap) feederStack {
 	s := feederStack{entries: m.apply(f.cleanOrder(), random), warning: m.warning}
 	extra := random.IntN(3)
 	if m.warning == "" {
@@ -143,7 +143,7 @@ func (f *feeder) check(s feederStack) {
 
 // repair puts the pages of file in order, drops all others, and adds a new scan of each missing page.
 func (f *feeder) repair(file doc.ID, entries []int) []doc.Record {
-	var keep, omit []doc.PageRef
+	keep, omit := []doc.PageRef{}, []doc.PageRef{}
 	for _, n := range f.cleanOrder() {
 		ref := doc.PageRef{Document: file, Page: slices.Index(entries, n) + 1}
 		if ref.Page == 0 {
