@@ -48,6 +48,7 @@ schemas:
       split: The value never if the sender forbade splitting the file into documents; otherwise empty.
       parent: ID of the archive, email or batch that contained this document.
       assembly: The pages from which the document was made. Absent unless it was split off, joined or rearranged.
+      join: The order in which the files of this archive became one document, its only child. Absent unless they were uploaded as one document.
       received_at: Time of receipt.
       traceparent: W3C trace context of the upload.
       origin: Bucket object from which the document was imported.
