@@ -61,7 +61,8 @@ func (w *Worker) extractEdited(ctx context.Context, rec doc.Record, edit pageEdi
 	default:
 		describeEdit(rec, &out.Result)
 		if pageedit.Rearranges(rec.ID, rec.Cut) {
-			releaseAnchor, releaseSources := done, func() {}
+			releaseAnchor := done
+			var releaseSources func()
 			out.Parts, releaseSources, err = w.assembleParts(ctx, rec, edit.Files)
 			done = func() { releaseAnchor(); releaseSources() }
 		}

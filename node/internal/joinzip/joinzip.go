@@ -60,7 +60,7 @@ func (r *reader) Read(p []byte) (int, error) {
 // beginFile starts the entry of the next file. After the last file, it ends the archive and returns io.EOF.
 func (r *reader) beginFile() (err error) {
 	r.name, r.content, err = r.next()
-	if err == io.EOF { // an error that only wraps io.EOF reports a truncated upload
+	if err == io.EOF { //nolint:errorlint // an error that only wraps io.EOF reports a truncated upload
 		if err := r.archive.Close(); err != nil {
 			return err
 		}
@@ -77,7 +77,7 @@ func (r *reader) beginFile() (err error) {
 
 func (r *reader) copyChunk() error {
 	n, err := io.CopyN(r.entry, r.content, chunkSize)
-	if r.size += n; err != io.EOF {
+	if r.size += n; err != io.EOF { //nolint:errorlint // as in beginFile
 		return err
 	}
 	if r.content = nil; r.size == 0 {
