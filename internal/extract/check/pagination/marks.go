@@ -76,6 +76,11 @@ func (f *file) compare(a, b pagenumber.Candidate) int {
 
 // isEvidence reports whether the candidate c on p can be relied on.
 func (f *file) isEvidence(p *page, c pagenumber.Candidate, wordings []string) bool {
+	isPlausible := c.Of <= len(f.pages)+maxSurplus
+	if c.IsClear && c.IsInText {
+		_, advances := f.compareWithNeighbours(p, c)
+		return advances || isPlausible && c.Number == p.index+1
+	}
 	if !c.IsClear || c.Form == pagenumber.LabelledCount {
 		return c.IsClear
 	}
@@ -89,7 +94,6 @@ func (f *file) isEvidence(p *page, c pagenumber.Candidate, wordings []string) bo
 		return true
 	}
 	isConstant, advances := f.compareWithNeighbours(p, c)
-	isPlausible := c.Of <= len(f.pages)+maxSurplus
 	switch c.Form {
 	case pagenumber.Labelled:
 		return !isConstant

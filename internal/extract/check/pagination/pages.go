@@ -14,8 +14,7 @@ import (
 
 // file holds the pages of a document in the order of its file, without blank pages and separator sheets.
 type file struct {
-	pages   []*page
-	isBlank map[int]bool // by page number
+	pages []*page
 }
 
 type page struct {
@@ -28,10 +27,10 @@ type page struct {
 }
 
 func newFile(d Document) *file {
-	f := &file{isBlank: map[int]bool{}}
+	f := &file{}
 	for i, p := range d.Account.Pages() {
 		next := &page{Page: p, index: len(f.pages), role: d.Account.Role(i)}
-		if f.isBlank[p.Number] = next.role == doc.PageBlank; f.isBlank[p.Number] || next.role == doc.PageSeparator {
+		if next.role == doc.PageBlank || next.role == doc.PageSeparator {
 			continue
 		}
 		if !slices.Contains(d.Inserts, p.Number) {
@@ -155,20 +154,6 @@ func (f *file) countPagesAfter(run []*mark) (n int) {
 			break
 		}
 		if f.mayStandIn(p) && (n > 0 || p.belongsTo(run)) {
-			n++
-		}
-	}
-	return n
-}
-
-// countIntendedBlanks returns the number of blank pages between a and b if they are part of the numbering, as before a
-// chapter. That takes a file that is no scan, and whose last numbered page has no blank back.
-func (f *file) countIntendedBlanks(a, b, last *mark) (n int) {
-	if a.page.isScan() || f.isBlank[last.page.Number+1] {
-		return 0
-	}
-	for number := a.page.Number + 1; number < b.page.Number; number++ {
-		if f.isBlank[number] {
 			n++
 		}
 	}

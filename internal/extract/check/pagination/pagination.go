@@ -143,7 +143,7 @@ const maxUncountedGap = 3
 // findMissing returns the numbers that run lacks, and the mark next to the first of them.
 func (f *file) findMissing(run []*mark) (missing []int, at *mark) {
 	sorted := slices.SortedFunc(slices.Values(run), func(a, b *mark) int { return a.Number - b.Number })
-	first, last, count := run[0], run[len(run)-1], run[0].count
+	first, count := run[0], run[0].count
 	add := func(from, to, standIns int, beside *mark) {
 		if n := to - from + 1 - standIns; n > 0 && (count > 0 || n <= maxUncountedGap) {
 			for number := from; number <= to; number++ { // the stand-ins may be any of them
@@ -160,7 +160,7 @@ func (f *file) findMissing(run []*mark) (missing []int, at *mark) {
 	}
 	for i, m := range sorted[1:] {
 		a, b := sorted[i].page.index, m.page.index
-		standIns := f.countStandIns(min(a, b)+1, max(a, b)) + f.countIntendedBlanks(sorted[i], m, last)
+		standIns := f.countStandIns(min(a, b)+1, max(a, b))
 		add(sorted[i].Number+1, m.Number-1, standIns, sorted[i])
 	}
 	if highest := sorted[len(sorted)-1]; highest.Number < count {

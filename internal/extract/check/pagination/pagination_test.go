@@ -135,7 +135,39 @@ func TestCheck_PassesCompleteDocuments(t *testing.T) {
 		"a Page 1 of 3;b Page 7 of 3;c Page 3 of 3", "a Page 1 of 3;b Page 3 of 3;c Page 3 of 3", "a Page 1 of 3;b Page 1 of 3;c Page 3 of 3",
 		"a Page 1 of 3;b Page 2 of 3;c Page 2 of 3", "a Page 1;b Page 7;c Page 3",
 	), doc.FromOCR)
-	expect(t, complete("a Page 1 of 3;blank;c Page 3 of 3"), doc.FromText)
+}
+
+func TestCheck_NoBlankPageStandsIn(t *testing.T) {
+	t.Parallel()
+	expect(t, map[string]string{
+		"a Page 1 of 3;blank;c Page 3 of 3":       "missing [2] of 3",
+		"a Strana 1/3;blank;c Strana 3/3":         "missing [2] of 3",
+		"a Page 1;blank;c Page 3":                 "missing [2] of 0",
+		"a Page 1 of 4;blank;blank;d Page 4 of 4": "missing [2 3] of 4",
+	}, doc.FromText, doc.FromOCR)
+}
+
+func TestCheck_IgnoresPagesInItemsAndSentences(t *testing.T) {
+	t.Parallel()
+	for _, line := range []string{
+		"Advertisement, page 3 of 48", "Advertisement, page 3 of 48, Bath Chronicle", "Advertisement, Page 3 of 48", "Advertisement, page 1 of 4",
+		"Advertisement 12/2026 - Page 2 of 4", "Anzeige Ausgabe 51, Seite 1 von 48", "Page 3 of 48, Bath Chronicle",
+		"Advertisement Page 1 of 2    1    250.00", "Advertisement    Page 3 of 48    250.00",
+	} {
+		// In the second layout, the line is among the last rows of the page.
+		for _, rest := range []string{"\nGoods remain ours until paid\nCinder Road Dudley\n...\nThank you", "\n...\nThank you"} {
+			pages := papertest.Pages("Pellwick Fixings Limited\nInvoice 41207" + strings.Repeat("\n", 20) + line + rest).Pages
+			if got := describe(Check(Document{Account: pageroles.Of(pages)})); got != "" {
+				t.Errorf("%s: got %q", line, got)
+			}
+		}
+	}
+	expect(t, map[string]string{
+		"a >Invoice 4711 - Page 1 of 2":                               "missing [2] of 2",
+		"a >Invoice 4711 - Page 1 of 9;c >Invoice 4711 - Page 3 of 9": "missing [2 4 5 6 7 8 9] of 9",
+		"a Pellwick, page 1 of 2":                                     "missing [2] of 2",
+		"a Page 17 of 18":                                             "missing [1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 18] of 18",
+	}, doc.FromText, doc.FromOCR)
 }
 
 func TestCheck_TakesAnUnreadablePageForTheMissingOne(t *testing.T) {

@@ -36,6 +36,9 @@ type Candidate struct {
 	X, Y float64
 	// InMargin reports that the text is in the header or footer.
 	InMargin bool
+	// IsInText reports that the number and its count share a cell with other words in the body of the page. They may then
+	// refer to another publication, so the file must confirm them.
+	IsInText bool
 	// IsClear is false if OCR may have misread the text.
 	IsClear bool
 }
@@ -149,7 +152,11 @@ func (r rowReader) findLabelled() (found []Candidate, hasLabel bool) {
 		if at.Of == 0 {
 			c.Form = Labelled
 		}
-		if c.isOwnNumber(before, after) {
+		hasWords := strings.ContainsFunc(before+after, isCased)
+		isInBody := !c.isNearEdge() && r.row.Index >= marginRows
+		c.IsInText = c.Of > 0 && hasWords && isInBody
+		isLineItem := heading.HasAmount(line[end:]) && (hasWords || isInBody)
+		if !isLineItem && c.isOwnNumber(before, after, r.row.Index == len(r.text.Rows)-1) {
 			found = append(found, c)
 		}
 	}
@@ -158,7 +165,7 @@ func (r rowReader) findLabelled() (found []Candidate, hasLabel bool) {
 
 // isOwnNumber reports whether the labelled number c, which stands between two texts in its cell, is the number of its
 // page and no reference to another.
-func (c Candidate) isOwnNumber(before, after string) bool {
+func (c Candidate) isOwnNumber(before, after string, isLastRow bool) bool {
 	followsWord := strings.LastIndexFunc(before, isCased) >= 0 && !strings.ContainsFunc(before[strings.LastIndexFunc(before, isCased):], isSeparator)
 	standsAlone := !strings.ContainsFunc(before+after, isCased)
 	if c.Of == 0 {
@@ -167,7 +174,7 @@ func (c Candidate) isOwnNumber(before, after string) bool {
 		return hasWord && (standsAlone && c.Y < detailsShare || c.InMargin && !followsWord && !goesOn && !refersToPage(before))
 	}
 	words := strings.Fields(before)
-	isSentence := followsWord && (unicode.IsLower([]rune(words[len(words)-1])[0]) || unicode.IsLower([]rune(c.Text)[0]) && !c.InMargin)
+	isSentence := followsWord && (unicode.IsLower([]rune(words[len(words)-1])[0]) || unicode.IsLower([]rune(c.Text)[0]) && c.IsInText && !isLastRow)
 	return !isSentence && !refersToPage(before) && (c.InMargin || !strings.ContainsFunc(after, unicode.IsLower))
 }
 
