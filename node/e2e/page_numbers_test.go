@@ -34,7 +34,10 @@ type numberedDocument struct {
 }
 
 // pdf returns a file with the pages that have the given numbers.
-func (d numberedDocument) pdf(numbers ...int) []byte {
+func (d numberedDocument) pdf(numbers ...int) []byte { return pdfOfPages(d.pages(numbers...)...) }
+
+// pages returns the content streams of the pages that have the given numbers.
+func (d numberedDocument) pages(numbers ...int) []string {
 	count, issuer := d.itemPages, "Bei Spiel GmbH;Weg 1, 24103 Kiel;VAT ID: DE129273398;IBAN: "+germanIBAN(7)
 	if d.closing != "" {
 		count++
@@ -57,7 +60,7 @@ func (d numberedDocument) pdf(numbers ...int) []byte {
 		}
 		pages = append(pages, content.String()+fmt.Sprintf("BT /F 9 Tf 480 50 Td (Page %d of %d) Tj ET\n", n, count))
 	}
-	return pdfOfPages(pages...)
+	return pages
 }
 
 func (d numberedDocument) body(page int) []string {
@@ -127,6 +130,63 @@ func TestPageNumbers_HoldAFeedersMishaps(t *testing.T) {
 		if first := r.Result.EntryOfPage(1); first.Printed != 1 || first.Of < 2 {
 			t.Errorf("%s: the account of page 1 is %+v", name, first)
 		}
+	}
+}
+
+func TestPageNumbers_HoldAPartOfABatch(t *testing.T) {
+	t.Parallel()
+	s := &editSite{controlledSite: newControlledSite(t)}
+	note := func(number int, pages ...int) []string {
+		return numberedDocument{title: "Delivery note", number: number, itemPages: 3}.pages(pages...)
+	}
+	sheet := []string{printed(t, "")}
+	parts := s.made(s.upload("stack.pdf", batchPDF(slices.Concat(note(1, 1, 2, 3), sheet, note(2, 1, 3), sheet, note(3, 1, 2, 3))...)), nil)
+	if len(parts) != 3 {
+		t.Fatalf("the batch has %d parts", len(parts))
+	}
+	for i, want := range []string{"", "pages are missing: scan page 2 of 3 again", ""} {
+		if got := pageHolds(parts[i].Result); got != want || want != "" && parts[i].State != doc.StateReview {
+			t.Errorf("part %d is %s with the holds %q, want %q", i+1, parts[i].State, got, want)
+		}
+	}
+}
+
+// withInvoiceXML returns file, which pdfOfPages has made, with an incremental update that embeds xml.
+func withInvoiceXML(file []byte, xml string) []byte {
+	previous := bytes.LastIndex(file, []byte("\nxref\n")) + 1
+	xref := ""
+	for _, o := range []struct {
+		number int
+		body   string
+	}{
+		{1, "<</Type /Catalog /Pages 2 0 R /Names <</EmbeddedFiles <</Names [(factur-x.xml) 98 0 R]>>>> /AF [98 0 R]>>"},
+		{98, "<</Type /Filespec /F (factur-x.xml) /UF (factur-x.xml) /AFRelationship /Data /EF <</F 99 0 R>>>>"},
+		{99, fmt.Sprintf("<</Type /EmbeddedFile /Subtype /text#2Fxml /Length %d>>\nstream\n%s\nendstream", len(xml), xml)},
+	} {
+		xref += fmt.Sprintf("%d 1\n%010d 00000 n \n", o.number, len(file))
+		file = fmt.Appendf(file, "%d 0 obj\n%s\nendobj\n", o.number, o.body)
+	}
+	return fmt.Appendf(file, "xref\n%strailer\n<</Size 100 /Root 1 0 R /Prev %d>>\nstartxref\n%d\n%%%%EOF\n", xref, previous, len(file))
+}
+
+func TestPageNumbers_DoNotHoldAnEInvoice(t *testing.T) {
+	t.Parallel()
+	const xml = `<CrossIndustryInvoice xmlns="urn:un:unece:uncefact:data:standard:CrossIndustryInvoice:100">
+<ExchangedDocument><ID>NR-41003</ID><TypeCode>380</TypeCode>
+<IssueDateTime><DateTimeString format="102">20261116</DateTimeString></IssueDateTime></ExchangedDocument>
+<SupplyChainTradeTransaction><ApplicableHeaderTradeAgreement><SellerTradeParty><Name>Bei Spiel GmbH</Name></SellerTradeParty>
+</ApplicableHeaderTradeAgreement><ApplicableHeaderTradeSettlement><InvoiceCurrencyCode>EUR</InvoiceCurrencyCode>
+<SpecifiedTradeSettlementHeaderMonetarySummation><TaxBasisTotalAmount>14400.00</TaxBasisTotalAmount>
+<TaxTotalAmount currencyID="EUR">2736.00</TaxTotalAmount><GrandTotalAmount>17136.00</GrandTotalAmount>
+</SpecifiedTradeSettlementHeaderMonetarySummation></ApplicableHeaderTradeSettlement></SupplyChainTradeTransaction></CrossIndustryInvoice>`
+	s := newControlledSite(t)
+	r := s.upload("hybrid.pdf", withInvoiceXML(slices.Clone(feederMishaps["invoice without its middle"].file), xml))
+	isFromXML := slices.ContainsFunc(r.Result.Fields, func(f doc.Field) bool { return f.Source == doc.FromXML })
+	if !isFromXML || pageHolds(r.Result) != "" || r.Result.HasWarning(doc.WarnPagesMissing) {
+		t.Errorf("read from XML: %v, with %s", isFromXML, describeHolds(r))
+	}
+	if got := r.Result.EntryOfPage(2); got.Printed != 3 || got.Of != 3 {
+		t.Errorf("the account of page 2 is %+v", got)
 	}
 }
 
