@@ -234,13 +234,14 @@ func (s *editSite) testJoinOfBatches() {
 	if len(parts) != 4 || parts[1].Assembly.Sources[0] != (doc.PageRef{Document: fronts.ID, Page: 3}) {
 		s.t.Fatalf("the files have %d parts", len(parts))
 	}
-	joined := s.made(s.admin.Join(s.t.Context(), fronts.ID, []doc.ID{backs.ID}, doc.JoinInterleaveReversed, client.EditOptions{}))[0]
+	joined := s.made(s.admin.Join(s.t.Context(), fronts.ID, []doc.ID{backs.ID}, doc.JoinInterleaveReversed, client.EditOptions{}))
 	want := []doc.PageRef{{Document: fronts.ID, Page: 1}, {Document: backs.ID, Page: 3}, {Document: fronts.ID, Page: 3}, {Document: backs.ID, Page: 1}}
 	isReplaced := func(r doc.Record) bool { return s.processed(r.ID).Replaced }
-	if !slices.Equal(joined.Assembly.Sources, want) || len(slices.DeleteFunc(slices.Clone(parts), isReplaced)) > 0 {
-		s.t.Errorf("joined %v, or a part remains", joined.Assembly.Sources)
+	if len(joined) != 2 || !slices.Equal(joined[0].Assembly.Sources, want[:2]) || !slices.Equal(joined[1].Assembly.Sources, want[2:]) ||
+		len(slices.DeleteFunc(slices.Clone(parts), isReplaced)) > 0 {
+		s.t.Errorf("joined %+v, or a part remains", joined)
 	}
-	if s.made(s.tryUndo(joined.ID)); slices.ContainsFunc(append(parts, backs), isReplaced) {
+	if s.made(s.tryUndo(joined[0].ID)); slices.ContainsFunc(append(parts, backs), isReplaced) {
 		s.t.Error("the undo has not restored all parts")
 	}
 }

@@ -15,6 +15,8 @@ func (in Input) findDocuments(pages []doc.Page) split.Plan {
 		return plan.AsOneDocument(len(pages))
 	case in.EarlierSplit != nil && fitsPages(*in.EarlierSplit, len(pages)):
 		return plan.Keeping(*in.EarlierSplit)
+	case in.IsJoined:
+		return plan.OnlyAtSheets()
 	}
 	return plan
 }

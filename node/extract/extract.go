@@ -127,9 +127,12 @@ type Input struct {
 	AllText bool
 	// Whole keeps a file of several documents in one piece.
 	Whole bool
-	// IsPart states that the file was split from a batch automatically. It is not split again, but the result proposes
-	// the boundaries within it.
+	// IsPart states that the file was split from a batch automatically, or assembled from several files. It is not split
+	// again, but the result proposes the boundaries within it.
 	IsPart bool
+	// IsJoined states that the file has the pages of several files that were sent as one document. It is split only at
+	// separator sheets, and the result proposes its other boundaries.
+	IsJoined bool
 	// EarlierSplit is how the file was split automatically before, or nil. It is kept, so that reprocessing yields the same
 	// documents even if the rules have changed.
 	EarlierSplit *doc.Split

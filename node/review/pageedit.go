@@ -39,8 +39,8 @@ func (s *Service) EditPages(ctx context.Context, id doc.ID, req ActionRequest, d
 	})
 }
 
-// JoinDocuments makes one document from all pages of the document id and of the documents with, except separator
-// sheets. It is an edit of id; see [Service.EditPages].
+// JoinDocuments makes one document from all pages of the document id and of the documents with, or several if
+// separator sheets divide the pages. It is an edit of id; see [Service.EditPages].
 func (s *Service) JoinDocuments(ctx context.Context, id doc.ID, req ActionRequest, with []doc.ID, order doc.JoinOrder) (doc.Record, error) {
 	ids := append([]doc.ID{id}, with...)
 	switch {
@@ -65,10 +65,7 @@ func (s *Service) JoinDocuments(ctx context.Context, id doc.ID, req ActionReques
 		if err != nil {
 			return nil, err
 		}
-		refs = slices.DeleteFunc(refs, func(p doc.PageRef) bool {
-			return files[p.Document].Result.EntryOfPage(p.Page).Role == doc.PageSeparator
-		})
-		cut := &doc.Cut{Documents: []doc.SplitDocument{doc.DocumentOfPages(id, refs)}, By: req.By}
+		cut := &doc.Cut{Documents: pageedit.DivideAtSeparators(id, refs, files), By: req.By}
 		return cut, s.validateCut(ctx, current, cut)
 	})
 }

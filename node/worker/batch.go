@@ -7,16 +7,20 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// isAutomaticPart reports whether Recto has split r from a batch by itself. No person has then stated that r is one document.
-func (w *Worker) isAutomaticPart(ctx context.Context, r doc.Record) (bool, error) {
-	if r.Channel != fromBatch || r.Split == doc.SplitNever || r.Assembly != nil && r.Assembly.By != "" {
+// mayHideBoundaries reports whether r is a part that may consist of several documents: Recto has split it from a batch by
+// itself, or its pages come from several files, which may be the fronts and backs of a whole stack.
+func (w *Worker) mayHideBoundaries(ctx context.Context, r doc.Record) (bool, error) {
+	if r.Channel != fromBatch || r.Split == doc.SplitNever {
 		return false, nil
+	}
+	if a := r.Assembly; a != nil && a.By != "" {
+		return slices.ContainsFunc(a.Sources, func(p doc.PageRef) bool { return p.Document != a.Sources[0].Document }), nil
 	}
 	batch, _, err := w.cfg.Log.Latest(ctx, r.Parent)
 	if doc.CodeOf(err) == doc.NotFound {
 		return true, nil
 	}
-	return batch.Cut == nil && batch.Join == "", err
+	return batch.Cut == nil, err
 }
 
 // findEarlierSplit returns how Recto has split r by itself before, or nil. A split by other rules would add documents with

@@ -222,7 +222,11 @@ func (w *Worker) extractionInput(ctx context.Context, r doc.Record) (in extract.
 	if err != nil {
 		return in, nil, err
 	}
-	isPart, err := w.isAutomaticPart(ctx, r)
+	isPart, err := w.mayHideBoundaries(ctx, r)
+	if err != nil {
+		return in, nil, err
+	}
+	isJoined, err := w.isJoinedFile(ctx, r)
 	if err != nil {
 		return in, nil, err
 	}
@@ -234,7 +238,7 @@ func (w *Worker) extractionInput(ctx context.Context, r doc.Record) (in extract.
 		in.Whole, in.IsPart, in.EarlierSplit = in.Whole && !isPart, isPart, earlier
 		in.Question = extract.Question{Type: r.Type, Types: types, Knowledge: extract.Known(known), Site: w.cfg.Books.MasterData()}
 		in.KeptWhole = r.Split == doc.SplitNever && r.Channel != fromBatch
-		in.Join = r.Join
+		in.Join, in.IsJoined = r.Join, isJoined
 	}
 	return in, done, err
 }

@@ -43,7 +43,7 @@ func (r *Reader) joinFiles(ctx context.Context, in Input, sw *stopwatch.Stopwatc
 	// The PDF shows an Office file as images, so its exact words reach the document only as a reading of all pages.
 	if slices.ContainsFunc(sources, func(s Source) bool { return s.File.isLaidOut() }) {
 		for i, s := range sources {
-			one := Input{Input: s.Input, Whole: true, Parallel: in.Parallel, Spare: in.Spare, Regions: in.Regions}
+			one := Input{Input: s.Input, Parallel: in.Parallel, Spare: in.Spare, Regions: in.Regions}
 			if sources[i].File, err = r.File(ctx, one, sw); err != nil {
 				return File{}, decode.CannotJoin(s.Input.Name, err)
 			}

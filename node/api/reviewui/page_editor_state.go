@@ -242,7 +242,7 @@ func (e *pageEditor) add(id doc.ID, replaces bool) error {
 	if replaces {
 		e.pages = e.pages.Replace(e.current, pages)
 	} else {
-		e.pages = e.pages.Append(pages, e.current)
+		e.pages = e.pages.Append(pages.DividedAtSeparators(), e.current)
 	}
 	e.current, e.search = pages[0].Ref, ""
 	return e.loadSources(e.sourceIDs())

@@ -60,6 +60,24 @@ func (p Plan) AsOneDocument(pages int) Plan {
 	return out
 }
 
+// OnlyAtSheets returns the plan that splits the file only where p does so at a separator sheet. It proposes the other
+// boundaries of p.
+func (p Plan) OnlyAtSheets() Plan {
+	out := p
+	out.Documents, out.Proposed = nil, slices.Clone(p.Proposed)
+	for i, d := range p.Documents {
+		if i == 0 || slices.Contains(p.Sheets, d.Pages[0]-1) {
+			out.Documents = append(out.Documents, d)
+			continue
+		}
+		last := &out.Documents[len(out.Documents)-1]
+		last.Pages = slices.Concat(last.Pages, d.Pages)
+		out.Proposed = append(out.Proposed, doc.Boundary{Page: d.Pages[0], Confidence: d.Confidence})
+	}
+	out.sortProposals()
+	return out
+}
+
 // Keeping returns the plan that divides the file as earlier did, so that its documents keep their IDs. It proposes the
 // boundaries of p that lie within those documents.
 func (p Plan) Keeping(earlier doc.Split) Plan {

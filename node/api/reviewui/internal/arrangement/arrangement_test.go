@@ -2,6 +2,7 @@ package arrangement
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -71,6 +72,20 @@ func TestList_AppendAndReplace(t *testing.T) {
 	expect(t, replaced, "a1 a2 | (a3) b1 a4")
 	if documents, _ := replaced.Edit(file("a", "- - - -")); len(documents) != 2 {
 		t.Errorf("the boundary at a dropped page was lost: %v", documents)
+	}
+}
+
+func TestJoins_SeparatorsSeparate(t *testing.T) {
+	t.Parallel()
+	fronts, backs := file("a", "- separator -"), file("b", "blank blank blank")
+	want := map[string]string{"a": "a1 b1 (a2) b2 | a3 b3", "b": "b1 a1 b2 (a2) b3 | a3"}
+	for _, stored := range [][]doc.SplitDocument{nil, {{Pages: []int{1}}, {Pages: []int{3}}}} {
+		fronts.Result.Split = &doc.Split{Documents: stored}
+		joins := Current(fronts).WithAllPagesOf(fronts).Append(PagesOf(backs), doc.PageRef{}).Joins("a", "b")
+		for first, pages := range want {
+			i := slices.IndexFunc(joins, func(j Join) bool { return j.First == doc.ID(first) && j.Order == doc.JoinInterleave })
+			expect(t, joins[i].Pages, pages)
+		}
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/pageedit"
 )
 
 // Join is one way to combine the pages of two documents.
@@ -16,7 +17,7 @@ type Join struct {
 
 // Joins returns the distinct ways to combine the pages of a and b, which are all pages of l. Dropped pages stay dropped.
 // Only appending keeps the boundaries between documents: those of a file of fronts or backs were found without every
-// second page, so interleaving keeps those of the fronts only.
+// second page, so interleaving keeps those of the fronts only. Separator sheets separate in either file.
 func (l List) Joins(a, b doc.ID) []Join {
 	pagesOf := func(id doc.ID) List {
 		pages := slices.DeleteFunc(slices.Clone(l), func(p Page) bool { return p.Ref.Document != id })
@@ -36,10 +37,26 @@ func (l List) Joins(a, b doc.ID) []Join {
 			for i, p := range pages {
 				pages[i].Begins = p.Begins && (order == doc.JoinAppend || p.Ref.Document == ids[0])
 			}
-			out = append(out, Join{First: ids[0], Order: order, Pages: pages})
+			out = append(out, Join{First: ids[0], Order: order, Pages: List(pages).DividedAtSeparators()})
 		}
 	}
 	return out
+}
+
+// DividedAtSeparators returns l with a new document after each separator sheet.
+func (l List) DividedAtSeparators() List {
+	l = slices.Clone(l)
+	entries := make([]doc.PageEntry, len(l))
+	for i, p := range l {
+		entries[i] = p.Entry
+	}
+	for _, start := range pageedit.FindStarts(entries) {
+		for i := start - 1; !pageedit.HasContent(entries[i].Role); i-- {
+			l[i].Begins = false // the blank pages before start would become a document
+		}
+		l[start].Begins = true
+	}
+	return l
 }
 
 // HasOrderOf reports whether l and other have the same pages in the same order.
