@@ -287,7 +287,7 @@ func ReferenceSchema() *openapi3.Schema {
 // JoinDescription describes an upload's join option.
 const JoinDescription = "Makes one document of all files, or of the files in one ZIP file, sorted by name. The value append keeps their order. " +
 	"The values interleave and interleave_reversed take the fronts and then the backs; with the latter, the last back comes first. " +
-	"The receipt is that of an archive of the files, whose only child is the document. With wait, the response is that document."
+	"The receipt is that of an archive of the files, whose only child is the joined file, which separator sheets may split. With wait, the response is that file."
 
 // JoinSchema returns the schema of an upload's join option.
 func JoinSchema() *openapi3.Schema {
