@@ -1,9 +1,12 @@
 package api
 
-import "github.com/recto-edge/recto/node/doc"
+import (
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/review/decision"
+)
 
 // HasOwnText reports whether h is shown with its stored text instead of the current sentence of its code.
 func HasOwnText(h doc.ReviewHold) bool {
 	isWatermark := h.Code == doc.HoldNewMark && h.Text != "" && h.Text != h.Code.Sentence()
-	return h.Warning != "" || h.Code.Sentence() == "" || isWatermark
+	return h.Warning != "" || h.Code.Sentence() == "" || isWatermark || decision.IsInherited(h)
 }

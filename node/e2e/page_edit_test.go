@@ -111,6 +111,8 @@ func TestPageEdit(t *testing.T) {
 		{"JoinAndUndo", (*editSite).testJoinAndUndo}, {"Reorder", (*editSite).testReorder}, {"Drop", (*editSite).testDrop},
 		{"Parts", (*editSite).testParts}, {"Batches", (*editSite).testJoinOfBatches}, {"Concurrent", (*editSite).testConcurrentJoins},
 		{"LegalHold", (*editSite).testLegalHold}, {"Scope", (*editSite).testScope}, {"Safeguards", (*editSite).testSafeguards},
+		{"Decisions", (*editSite).testDecisions}, {"SharedParts", (*editSite).testSharedParts}, {"ErasedSource", (*editSite).testErasedSource},
+		{"Deliveries", (*editSite).testDeliveries}, {"Feed", (*editSite).testFeedWithdrawsSources}, {"UndoSteps", (*editSite).testUndoStepsBack},
 		{"Erasure", (*editSite).testErasure}, {"Export", (*editSite).testExport}, {"Retention", (*editSite).testRetention},
 	} {
 		t.Run(c.name, func(t *testing.T) { // in order, on one node
@@ -270,7 +272,9 @@ func (s *editSite) testLegalHold() {
 	a, b := s.file(s.notePage()), s.file(s.notePage())
 	for _, held := range []doc.ID{a.ID, b.ID} {
 		s.check(s.admin.Hold(s.t.Context(), held, "lawsuit"))
-		s.refused(s.tryJoin(a.ID, b.ID))
+		if message := s.refused(s.tryJoin(a.ID, b.ID)); !strings.Contains(message, "cannot be edited") {
+			s.t.Errorf("the refusal is not about the edit: %s", message)
+		}
 		s.check(s.admin.Release(s.t.Context(), held))
 	}
 	joined := s.join(a.ID, b.ID)

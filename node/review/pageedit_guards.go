@@ -99,10 +99,13 @@ func (s *Service) checkHold(ctx context.Context, id doc.ID) error {
 		return nil
 	}
 	err := s.CheckHold(ctx, id)
-	if doc.CodeOf(err) == doc.Conflict && sight.FromContext(ctx).Equal(sight.Nobody) { // the reason of the hold is not for everybody
+	switch {
+	case doc.CodeOf(err) != doc.Conflict:
+		return err
+	case sight.FromContext(ctx).Equal(sight.Nobody): // the document may be outside the reader's access scope
 		return doc.Errorf(doc.Conflict, "one of the documents is under legal hold")
 	}
-	return err
+	return doc.Errorf(doc.Conflict, "the pages of document %s cannot be edited, because it is under legal hold: have the hold released first", id)
 }
 
 // checkFormats returns Conflict if the edit of anchor would take the password or the XML from one of files. An e-invoice

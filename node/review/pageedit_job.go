@@ -1,6 +1,7 @@
 package review
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -46,7 +47,8 @@ func (s *Service) PreparePageEdit(ctx context.Context, anchor doc.Record) (plan 
 	plan.Assemblies = pageedit.Assemblies(anchor, plan.Files)
 	earlier := maps.Clone(plan.Files)
 	earlier[anchor.ID] = before
-	return plan, s.inherit(ctx, earlier, plan.Assemblies)
+	plan.Joined, err = s.inherit(ctx, anchor, earlier, plan.Assemblies)
+	return plan, err
 }
 
 // recheckPageEdit looks for erasures since the edit of anchor was accepted, and then changes the other documents.
@@ -65,6 +67,7 @@ func (s *Service) recheckPageEdit(ctx context.Context, before, anchor doc.Record
 type holder struct {
 	doc.Record
 	pages []doc.PageRef
+	file  doc.ID // the file that the document is, or is a part of
 }
 
 // currentDocuments returns the documents that have the pages of files: each file itself, or else its parts that are not
@@ -74,7 +77,7 @@ func (s *Service) currentDocuments(ctx context.Context, files map[doc.ID]doc.Rec
 		file := files[id]
 		parts := pageedit.Parts(file)
 		if len(parts) == 0 {
-			holders = append(holders, holder{file, pageedit.AllPages(file)})
+			holders = append(holders, holder{file, pageedit.AllPages(file), id})
 		}
 		for i, d := range parts {
 			part, err := s.Records.Get(sight.Unrestricted(ctx), file.Children[i])
@@ -82,19 +85,19 @@ func (s *Service) currentDocuments(ctx context.Context, files map[doc.ID]doc.Rec
 				return nil, err
 			}
 			if err == nil && part.State != doc.StateErased {
-				holders = append(holders, holder{part, d.Refs(id)})
+				holders = append(holders, holder{part, d.Refs(id), id})
 			}
 		}
 	}
 	return holders, nil
 }
 
-// inherit adds to each of assemblies the findings about the documents that had its pages. files holds the anchor as it
-// was before the edit, and the sources.
-func (s *Service) inherit(ctx context.Context, files map[doc.ID]doc.Record, assemblies []doc.Assembly) error {
+// inherit adds to each of assemblies the findings about the documents that had its pages, and returns the attributes of
+// those that have pages of other files. files holds the anchor as it was before the edit, and the sources.
+func (s *Service) inherit(ctx context.Context, anchor doc.Record, files map[doc.ID]doc.Record, assemblies []doc.Assembly) (map[int]pageedit.Attributes, error) {
 	holders, err := s.currentDocuments(ctx, files)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	owners := map[doc.PageRef]int{}
 	for i, a := range assemblies {
@@ -102,33 +105,78 @@ func (s *Service) inherit(ctx context.Context, files map[doc.ID]doc.Record, asse
 			owners[p] = i
 		}
 	}
+	givers := map[doc.PageRef]doc.Record{} // the document that had a page within the page's own file
 	for _, h := range holders {
 		taken := map[int][]int{} // the page numbers in h, by assembly
 		for n, p := range h.pages {
 			if i, ok := owners[p]; ok {
 				taken[i] = append(taken[i], n+1)
 			}
+			if p.Document == h.file {
+				givers[p] = h.Record
+			}
 		}
 		for i, pages := range taken {
-			findings, err := s.Decider.LastingFindings(ctx, h.Record, pages)
+			findings, err := s.findingsAbout(ctx, anchor, h.Record, pages)
 			if err != nil {
-				return err
+				return nil, err
 			}
-			if h.Result != nil && hasXML(*h.Result) {
-				findings = append(findings, decision.XMLOmitted)
-			}
-			for _, f := range findings {
-				if !slices.ContainsFunc(assemblies[i].Inherited, func(x doc.ReviewHold) bool { return x.Code == f.Code && x.Text == f.Text }) {
-					assemblies[i].Inherited = append(assemblies[i].Inherited, f)
-				}
-			}
+			addInherited(&assemblies[i], findings)
 		}
 	}
-	return nil
+	joined := map[int]pageedit.Attributes{}
+	for i, a := range assemblies {
+		if !slices.ContainsFunc(a.Sources, func(p doc.PageRef) bool { return p.Document != anchor.ID }) {
+			continue
+		}
+		var sources []doc.Record
+		for _, p := range a.Sources {
+			r, ok := givers[p]
+			if !ok { // an earlier edit has dropped the page
+				r = files[p.Document]
+			}
+			if !slices.ContainsFunc(sources, func(x doc.Record) bool { return x.ID == r.ID }) {
+				sources = append(sources, r)
+			}
+		}
+		var holds []doc.ReviewHold
+		joined[i], holds = mergeDeliveries(anchor, sources)
+		addInherited(&assemblies[i], holds)
+	}
+	return joined, nil
 }
 
-// AdoptPart restores the document id if it is replaced, because the edit of anchor has yielded its bytes again. a is its
-// assembly in this edit. Errors: pageedit.ErrBusy, Conflict if another edit has its pages, Unavailable.
+// findingsAbout returns the holds that a document of the edit of anchor inherits with the given pages of source.
+func (s *Service) findingsAbout(ctx context.Context, anchor, source doc.Record, pages []int) ([]doc.ReviewHold, error) {
+	findings, err := s.Decider.LastingFindings(ctx, source, pages)
+	if err != nil {
+		return nil, err
+	}
+	if source.Result != nil && hasXML(*source.Result) {
+		findings = append(findings, decision.XMLOmitted)
+	}
+	last, err := s.lastOwnRevision(ctx, source.ID)
+	if last.hasDecision() {
+		findings = append(findings, decision.EarlierDecision(last.Record, anchor))
+	}
+	return findings, err
+}
+
+// addInherited adds to a the holds that it lacks.
+func addInherited(a *doc.Assembly, holds []doc.ReviewHold) {
+	for _, h := range holds {
+		isSame := func(x doc.ReviewHold) bool {
+			return x.Code == h.Code && x.Text == h.Text && x.FormerType == h.FormerType && (x.Quote == h.Quote || h.Code.Reason().IsControl())
+		}
+		if !slices.ContainsFunc(a.Inherited, isSame) {
+			a.Inherited = append(a.Inherited, h)
+		}
+	}
+}
+
+// AdoptPart restores the document id if it is replaced, because anchor has yielded its bytes again, by an edit or by an
+// automatic split. a is its assembly in anchor. Errors: pageedit.ErrBusy, Conflict if anchor is edited and another edit
+// has the document's pages, Unavailable.
 func (s *Service) AdoptPart(ctx context.Context, anchor doc.Record, id doc.ID, a doc.Assembly) error {
 	part, err := s.Records.Get(ctx, id)
 	switch {
@@ -136,6 +184,8 @@ func (s *Service) AdoptPart(ctx context.Context, anchor doc.Record, id doc.ID, a
 		return nil
 	case err != nil:
 		return err
+	case !pageedit.MakesParts(anchor) && (part.Parent == anchor.ID || part.ReplacedBy != ""):
+		return nil // a joined part links to the document that has its pages
 	case part.Parent == anchor.ID:
 		return s.applyChange(ctx, anchor, change{restorePart, id, &a})
 	case part.ReplacedBy != "":
@@ -145,7 +195,7 @@ func (s *Service) AdoptPart(ctx context.Context, anchor doc.Record, id doc.ID, a
 	}
 	part = withAssembly(part, a) // another file had the same pages, and no longer needs them
 	part.Parent, part.Assembly.Inherited = anchor.ID, slices.Concat(part.Assembly.Inherited, a.Inherited)
-	next, err := s.restoredRevision(ctx, part, a.By)
+	next, err := s.restoredRevision(ctx, part, cmp.Or(a.By, anchor.By))
 	if err == nil {
 		err = s.appendAndWait(ctx, next)
 	}

@@ -99,7 +99,13 @@ func (s *Service) planChanges(ctx context.Context, anchor doc.Record) ([]change,
 			if c, ok := changes[id]; id == anchor.ID || ok && c.kind != releaseSource {
 				return nil, doc.Errorf(doc.Conflict, "a file cannot be joined with one of its own parts: use either the file or its parts")
 			}
-			changes[id] = change{kind: takeSource, id: id}
+			part, err := s.Records.Get(ctx, id)
+			if err != nil && doc.CodeOf(err) != doc.NotFound {
+				return nil, err
+			}
+			if id == source || err != nil || part.Parent == source || part.ReplacedBy == anchor.ID { // another file's part stays with that file
+				changes[id] = change{kind: takeSource, id: id}
+			}
 		}
 	}
 	return slices.SortedFunc(maps.Values(changes), func(a, b change) int { return cmp.Or(cmp.Compare(a.kind, b.kind), cmp.Compare(a.id, b.id)) }), nil
@@ -206,9 +212,7 @@ func (s *Service) changedRevision(ctx context.Context, anchor doc.Record, c chan
 		next.Replaced, next.ReplacedBy = true, anchor.ID
 		return next, nil
 	case c.kind == replacePart:
-		next := failedSuccessor(r, by, doc.Rejection{Code: doc.RejectedResplit}.Reason(replacedMessage))
-		next.Replaced = true
-		return next, nil
+		return s.obsoleteRevision(ctx, r, by)
 	case c.kind == restorePart && (r.ReplacedBy != "" || pageedit.MakesParts(r)):
 		return r, s.editedFurtherError(sight.NewContext(ctx, sight.Nobody), r)
 	case !r.State.Settled():
@@ -217,6 +221,40 @@ func (s *Service) changedRevision(ctx context.Context, anchor doc.Record, c chan
 		r = withAssembly(r, *c.assembly)
 	}
 	return s.restoredRevision(ctx, r, by)
+}
+
+// obsoleteRevision returns the revision after r, a part that its file no longer needs. If another file has the same part,
+// r becomes that file's. Otherwise r is replaced.
+func (s *Service) obsoleteRevision(ctx context.Context, r doc.Record, by string) (doc.Record, error) {
+	var referrers []doc.ID
+	if s.Lineage != nil {
+		var err error
+		if referrers, err = s.Lineage.Referrers(ctx, r.ID); err != nil {
+			return r, err
+		}
+	}
+	for _, id := range slices.Sorted(slices.Values(referrers)) {
+		file, err := s.Records.Get(ctx, id)
+		if err != nil && doc.CodeOf(err) != doc.NotFound {
+			return r, err
+		}
+		parts, i := pageedit.Parts(file), slices.Index(file.Children, r.ID)
+		if id == r.Parent || i < 0 || len(parts) == 0 || pageedit.IsReplaced(file) ||
+			file.Cut != nil && !slices.ContainsFunc(file.Cut.Documents, func(d doc.SplitDocument) bool { return pageedit.SamePages(d, parts[i]) }) {
+			continue
+		}
+		if !r.State.Settled() {
+			return r, pageedit.ErrBusy
+		}
+		a := *cmp.Or(r.Assembly, &doc.Assembly{})
+		a.Sources = parts[i].Refs(id)
+		r.Revision++
+		r.Parent, r.Assembly, r.By, r.UpdatedAt, r.Once = id, &a, by, time.Now().UTC(), ""
+		return r, nil
+	}
+	next := failedSuccessor(r, by, doc.Rejection{Code: doc.RejectedResplit}.Reason(replacedMessage))
+	next.Replaced = true
+	return next, nil
 }
 
 // failedSuccessor returns the revision after r in the state failed. A reviewer's rejection of r stays its reason.
@@ -246,7 +284,7 @@ func withAssembly(r doc.Record, a doc.Assembly) doc.Record {
 }
 
 // restoredRevision returns the revision after r in which r is as it was before it was replaced, if it was. It is done only
-// if it was done then, and still qualifies for approval.
+// if it was done then, still qualifies for approval, and no reviewer has decided about its pages in the meantime.
 func (s *Service) restoredRevision(ctx context.Context, r doc.Record, by string) (doc.Record, error) {
 	revisions, err := s.Records.Revisions(ctx, r.ID)
 	if err != nil {
@@ -255,6 +293,13 @@ func (s *Service) restoredRevision(ctx context.Context, r doc.Record, by string)
 	var before doc.Record
 	if revisions = slices.DeleteFunc(slices.Clone(revisions), pageedit.IsReplaced); len(revisions) > 0 {
 		before = revisions[len(revisions)-1]
+	}
+	if pageedit.IsReplaced(r) && !sight.IsContainer(r) {
+		holds, err := s.decisionsSince(ctx, r, r.UpdatedAt)
+		if err != nil {
+			return r, err
+		}
+		decision.HoldRestored(&r, holds)
 	}
 	switch {
 	case before.State == doc.StateFailed:

@@ -66,24 +66,39 @@ func (s *Service) UndoPageEdit(ctx context.Context, id doc.ID, req ActionRequest
 }
 
 // undoLastEdit gives the anchor id, which must be in anchorScope, the Cut that it had before its last edit. An edit that
-// was rolled back does not count.
+// was rolled back or undone does not count.
 func (s *Service) undoLastEdit(ctx context.Context, anchorScope sight.Scope, id doc.ID, req ActionRequest) (doc.Record, error) {
-	return s.commitPageEdit(ctx, anchorScope, id, req, func(current doc.Record) (*doc.Cut, error) {
+	return s.commitPageEdit(ctx, anchorScope, id, req, func(doc.Record) (*doc.Cut, error) {
 		revisions, err := s.Records.Revisions(sight.Unrestricted(ctx), id)
 		if err != nil {
 			return nil, err
 		}
-		for _, r := range slices.Backward(revisions) {
-			switch {
-			case r.Result == nil || !r.State.Settled() || pageedit.Equal(r.Cut, current.Cut):
-			case r.Cut == nil && len(pageedit.Parts(r)) > 0:
-				return &doc.Cut{Documents: pageedit.Parts(r), By: req.By}, nil
-			default:
-				return r.Cut, nil
-			}
+		cuts := cutsInEffect(revisions, req.By)
+		if len(cuts) < 2 {
+			return nil, notEditedError(id)
 		}
-		return nil, notEditedError(id)
+		return cuts[len(cuts)-2], nil
 	})
+}
+
+// cutsInEffect returns the arrangements that led to the latest of a file's revisions, oldest first. A return to the
+// preceding arrangement cancels the edit in between. The unedited file is nil or, if Recto has split it, a Cut by by.
+func cutsInEffect(revisions []doc.Record, by string) (cuts []*doc.Cut) {
+	for _, r := range revisions {
+		switch n := len(cuts); {
+		case r.Result == nil || !r.State.Settled():
+		case r.Cut == nil && len(pageedit.Parts(r)) > 0:
+			cuts = []*doc.Cut{{Documents: pageedit.Parts(r), By: by}}
+		case r.Cut == nil:
+			cuts = []*doc.Cut{nil}
+		case n > 0 && pageedit.Equal(cuts[n-1], r.Cut):
+		case n > 1 && pageedit.Equal(cuts[n-2], r.Cut):
+			cuts = cuts[:n-1]
+		default:
+			cuts = append(cuts, r.Cut)
+		}
+	}
+	return cuts
 }
 
 func notEditedError(id doc.ID) error {

@@ -244,9 +244,17 @@ func (s *Service) reviewedType(ctx context.Context, r doc.Record, name string) (
 
 // PreserveReview preserves a reviewer's corrections when a document is processed again, so that extraction never
 // overrides a reviewer. before is the revision with the review. next is the newly extracted revision, which is
-// updated in place. PreserveReview does nothing if the document type has changed. After an error, next lacks the
+// updated in place. The corrections lapse if the document type has changed. After an error, next lacks the
 // corrections and must not be stored. If the type has been edited, a finished document also keeps its other values.
 func (s *Service) PreserveReview(ctx context.Context, before doc.Record, next *doc.Record) error {
+	if err := s.preserveCorrections(ctx, before, next); err != nil {
+		return err
+	}
+	return s.holdRestoredFile(ctx, before, next)
+}
+
+// preserveCorrections applies the review of before to next.
+func (s *Service) preserveCorrections(ctx context.Context, before doc.Record, next *doc.Record) error {
 	if next.Result == nil {
 		return nil
 	}

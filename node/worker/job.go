@@ -246,12 +246,16 @@ func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, edit pageEdit,
 	var refused *doc.Error
 	for i, part := range out.Parts {
 		assembly := edit.assemblyOf(rec, out.Result, i)
+		stated, isJoined := edit.Joined[i]
+		if !isJoined {
+			stated = pageedit.Attributes{Type: rec.Type, Reference: rec.Reference, Metadata: rec.Metadata}
+		}
 		receipt, err := w.submitPart(ctx, rec, part, doc.Delivery{
-			Name: part.Name, Channel: channel, Sender: rec.Sender, Type: cmp.Or(part.Type, rec.Type),
-			Priority: rec.Priority, Parent: rec.ID, Traceparent: rec.Traceparent, Reference: rec.Reference, Metadata: rec.Metadata,
+			Name: part.Name, Channel: channel, Sender: rec.Sender, Type: cmp.Or(part.Type, stated.Type),
+			Priority: rec.Priority, Parent: rec.ID, Traceparent: rec.Traceparent, Reference: stated.Reference, Metadata: stated.Metadata,
 			Split: splittingOfParts(rec), Assembly: assembly,
 		})
-		if err == nil && receipt.Duplicate && len(edit.Assemblies) > 0 {
+		if err == nil && receipt.Duplicate && assembly != nil && w.cfg.PageEdits != nil {
 			if err = w.cfg.PageEdits.AdoptPart(ctx, rec, receipt.ID, *assembly); errors.Is(err, pageedit.ErrBusy) {
 				return doc.Record{}, queue.Snooze(conflictPause)
 			} else if doc.CodeOf(err) == doc.Conflict {

@@ -18,7 +18,7 @@ import (
 type PageEdits interface {
 	// PreparePageEdit replaces the sources and obsolete parts of anchor, and returns what is left to do.
 	PreparePageEdit(ctx context.Context, anchor doc.Record) (pageedit.Plan, error)
-	// AdoptPart restores the existing document id, whose bytes the edit of anchor has yielded again.
+	// AdoptPart restores the existing document id, whose bytes an edit or a split of anchor has yielded again.
 	AdoptPart(ctx context.Context, anchor doc.Record, id doc.ID, a doc.Assembly) error
 	// RollBackPageEdit restores the other documents, and returns the revision in which anchor is as before the edit.
 	RollBackPageEdit(ctx context.Context, anchor doc.Record, reason string) (doc.Record, error)

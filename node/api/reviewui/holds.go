@@ -60,7 +60,7 @@ func (b *viewBuilder) addHolds(view *ui.Review, rec doc.Record) {
 		place := doc.Field{Page: h.Page, Box: h.Box}
 		hold := ui.Hold{
 			Key: fmt.Sprintf("h%d", i), Code: string(h.Code), Quote: h.Quote, Former: h.Former, Page: h.Page,
-			Routine:    h.Code.Reason() == doc.ReasonApprovalRequired && h.Code != doc.HoldPagesDropped,
+			Routine:    h.Code.Reason() == doc.ReasonApprovalRequired && h.Code != doc.HoldPagesDropped && !decision.IsInherited(h),
 			AboutPages: slices.Contains([]doc.WarningCode{doc.WarnPagesMissing, doc.WarnPageRepeated, doc.WarnPagesOutOfOrder}, h.Warning),
 		}
 		hold.IsLastPage = hold.AboutPages && h.Habit != ""

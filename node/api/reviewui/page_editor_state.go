@@ -61,12 +61,17 @@ func (h Handlers) visibleDocument(r *api.Request, id doc.ID) (rec doc.Record, ok
 }
 
 // anchorOf returns the file whose arrangement has the pages of rec: the file that replaced rec, or the file from which
-// rec was made. It returns rec if there is no such file that the caller may see.
+// rec was made. It returns rec if there is no such file that the caller may see, or if one of its sources is erased.
 func (h Handlers) anchorOf(r *api.Request, rec doc.Record) (doc.Record, error) {
 	if isArranged(rec) && !rec.Replaced {
 		return rec, nil
 	}
 	file, ok, err := h.visibleDocument(r, cmp.Or(rec.ReplacedBy, rec.Parent))
+	for _, id := range pageedit.Sources(file.ID, file.Cut) {
+		if source, _, err := h.visibleDocument(r, id); err != nil || source.State == doc.StateErased && !rec.Replaced {
+			return rec, err
+		}
+	}
 	if ok && hasPages(file) && (rec.Replaced || isArranged(file) && slices.Contains(file.Children, rec.ID)) {
 		return file, nil
 	}

@@ -21,6 +21,7 @@ type graph struct {
 	historyRead, expanded map[doc.ID]bool
 	anchors               map[doc.ID][]doc.ID // the files whose edits may have taken a document's pages
 	lastPage              map[doc.ID]int      // the highest page number that any record shows
+	joined                map[doc.ID]bool     // the documents with pages of several files
 	sources, uses         map[doc.PageRef][]doc.PageRef
 	files, containers     map[doc.ID]map[doc.ID]bool
 }
@@ -28,7 +29,7 @@ type graph struct {
 func newGraph(records Records) *graph {
 	return &graph{
 		records: records, loaded: map[doc.ID]doc.Record{}, historyRead: map[doc.ID]bool{}, expanded: map[doc.ID]bool{},
-		anchors: map[doc.ID][]doc.ID{}, lastPage: map[doc.ID]int{},
+		anchors: map[doc.ID][]doc.ID{}, lastPage: map[doc.ID]int{}, joined: map[doc.ID]bool{},
 		sources: map[doc.PageRef][]doc.PageRef{}, uses: map[doc.PageRef][]doc.PageRef{},
 		files: map[doc.ID]map[doc.ID]bool{}, containers: map[doc.ID]map[doc.ID]bool{},
 	}
@@ -52,6 +53,7 @@ func (g *graph) addPages(id doc.ID, sources []doc.PageRef) {
 	g.lastPage[id] = max(g.lastPage[id], len(sources))
 	for i, source := range sources {
 		page := doc.PageRef{Document: id, Page: i + 1}
+		g.joined[id] = g.joined[id] || source.Document != sources[0].Document
 		if source.Document != id && !slices.Contains(g.sources[page], source) {
 			g.sources[page], g.uses[source] = append(g.sources[page], source), append(g.uses[source], page)
 			g.lastPage[source.Document] = max(g.lastPage[source.Document], source.Page)

@@ -23,6 +23,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/store/wipe"
 )
 
 // Records provides access to document records.
@@ -88,7 +89,8 @@ func Relatives(ctx context.Context, records Records, ids ...doc.ID) ([]Relative,
 }
 
 // ErasedPages returns those of pages that belong to an erased document, each with the ID of that document. The erasure
-// of a file from which a page was taken does not count, because the parts of a batch outlive the batch.
+// of a file that was split does not count, because the parts of a batch outlive the batch. The erasure of a document that
+// was joined counts, unless its retention period had ended: the joined document has a period of its own.
 // Errors: Unavailable.
 func ErasedPages(ctx context.Context, records Records, pages []doc.PageRef) (map[doc.PageRef]doc.ID, error) {
 	ctx, g := sight.Unrestricted(ctx), newGraph(records)
@@ -99,6 +101,13 @@ func ErasedPages(ctx context.Context, records Records, pages []doc.PageRef) (map
 	for _, page := range pages {
 		origins := reachable(g.sources[page], g.sources)
 		var owners []doc.ID
+		for p := range reachable([]doc.PageRef{page}, g.sources) {
+			for _, source := range g.sources[p] {
+				if g.joined[p.Document] && g.loaded[source.Document].By != wipe.RetentionActor {
+					owners = append(owners, source.Document)
+				}
+			}
+		}
 		for p := range reachable([]doc.PageRef{page}, g.sources, g.uses) {
 			if origins[p] && p != page {
 				continue

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/wipe"
 )
 
 // archive is an in-memory Records that notes which documents were read.
@@ -175,7 +176,14 @@ func TestJoinAndUndo(t *testing.T) {
 	a := joined()
 	a.erase("a")
 	a.wantRelatives(t, "b", "j+2 m+0")
-	a.wantErased(t, "j1 j2 b2", "")
+	a.wantErased(t, "j1 j2 b2", "j1:a")
+
+	a = joined()
+	a.edit("j", false, "k=j1 j2", "l=j3")
+	a.erase("b")
+	a.wantErased(t, "j1 j2 k2 l1", "j2:b k2:b")
+	a.revisions["b"][0].By = wipe.RetentionActor
+	a.wantErased(t, "j1 j2 k2 l1", "")
 }
 
 func TestFileInSeveralContainers(t *testing.T) {

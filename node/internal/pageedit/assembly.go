@@ -85,6 +85,12 @@ func Without(r doc.Record, isHidden func(doc.ID) bool) doc.Record {
 			}
 		}
 		a.Omitted = slices.DeleteFunc(slices.Clone(a.Omitted), func(p doc.OmittedPage) bool { return hides(p.Document) })
+		a.Inherited = slices.Clone(a.Inherited)
+		for i, h := range a.Inherited {
+			if h.Code == doc.HoldUnspecified && (h.Quote == "" || hides(doc.ID(h.Quote))) { // it may have a source's ID and type
+				a.Inherited[i].Quote, a.Inherited[i].FormerType = "", ""
+			}
+		}
 		r.Assembly = &a
 	}
 	if r.Cut != nil {

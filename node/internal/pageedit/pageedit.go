@@ -31,6 +31,14 @@ type Plan struct {
 	Files map[doc.ID]doc.Record
 	// Assemblies has an element for each document of the edit. It is empty if the anchor is itself the only document.
 	Assemblies []doc.Assembly
+	// Joined has the attributes of each document with pages of other files, by its index in Assemblies.
+	Joined map[int]Attributes
+}
+
+// Attributes are what a sender has stated about a document.
+type Attributes struct {
+	Type, Reference string
+	Metadata        doc.Metadata
 }
 
 // Sources returns the sorted IDs of the documents besides anchor that give pages to cut, which may be nil.

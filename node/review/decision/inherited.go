@@ -9,7 +9,7 @@ import (
 )
 
 // This file keeps an edit of pages from clearing what was found about the documents that had the pages. An inherited
-// hold quotes nothing, because its reader may have no access to those documents.
+// hold quotes none of their content, because its reader may have no access to those documents.
 
 // PagesDropped is the review reason of a document from which content was dropped.
 var PagesDropped = doc.ReviewReason{Code: doc.ReasonApprovalRequired, Value: string(doc.HoldPagesDropped)}
@@ -53,6 +53,8 @@ func (d *Decider) LastingFindings(ctx context.Context, source doc.Record, pages 
 		switch {
 		case h.Code == doc.HoldCancelled || h.Code == doc.HoldAdvancePayment:
 			holds = append(holds, plainHold(h.Code))
+		case IsInherited(h) && !slices.ContainsFunc(holds, func(x doc.ReviewHold) bool { return x.Text == h.Text }): // from an undo
+			holds = append(holds, doc.ReviewHold{Code: h.Code, Text: h.Text})
 		case slices.Contains(damageWarnings, h.Warning) && (h.Page == 0 || slices.Contains(pages, h.Page)):
 			holds = append(holds, damagedSource)
 		}
@@ -104,19 +106,30 @@ func (d *Decider) addInheritedHolds(ctx context.Context, prev doc.Record, next *
 	if err != nil {
 		return err
 	}
-	result := *next.Result
-	for _, h := range slices.Concat(inheritedBy(*next), holds) {
+	addToResult(next, slices.Concat(inheritedBy(*next), holds))
+	return nil
+}
+
+// addToResult adds to the result of r the inherited holds that apply, and that it lacks.
+func addToResult(r *doc.Record, holds []doc.ReviewHold) {
+	result := *r.Result
+	for _, h := range holds {
+		if h.Text == otherTypeText && h.FormerType == result.Type {
+			continue
+		}
+		if IsEarlierDecision(h) && h.FormerType != result.Type {
+			h.Quote = ""
+		}
 		isOwn := func(own doc.ReviewHold) bool {
-			return own.Code == h.Code && (h.Code.Reason().IsControl() || own.Text == h.Text) ||
+			return own.Code == h.Code && (h.Code.Reason().IsControl() || own.Text == h.Text && (h.Quote == "" || own.Quote == h.Quote)) ||
 				h.Text == damagedSource.Text && slices.Contains(damageWarnings, own.Warning)
 		}
 		if !h.Code.IsDerived() && !slices.ContainsFunc(result.AllHolds(), isOwn) {
 			h.FormerType = containerType // it outlasts reprocessing, and no review mode waives it
 			result.AddHolds(h)
-			next.Result = &result
+			r.Result = &result
 		}
 	}
-	return nil
 }
 
 // findingsOfParts returns the lasting findings about the parts of prev, if a person has made the whole file, next, one

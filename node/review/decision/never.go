@@ -76,7 +76,9 @@ func stopsUnreviewedDelivery(r doc.Record, reasons []doc.ReviewReason) bool {
 		return reason.Code.IsMandatory() || reason == PagesDropped
 	}
 	return slices.ContainsFunc(reasons, isOutsideSetting) ||
-		slices.ContainsFunc(r.OpenHolds(), func(h doc.ReviewHold) bool { return h.FormerType != "" && h.FormerType != r.Result.Type }) ||
+		slices.ContainsFunc(r.OpenHolds(), func(h doc.ReviewHold) bool {
+			return h.FormerType != "" && h.FormerType != r.Result.Type || IsInherited(h)
+		}) ||
 		slices.ContainsFunc(safeguardsOf(r).FormerTypes, func(f doc.FormerType) bool { return len(f.Findings) > 0 })
 }
 

@@ -200,7 +200,7 @@ func (l *Log) describeChange(ctx context.Context, r Revision) (change changes.Do
 			ID: rec.ID, Revision: rec.Revision, State: rec.Listed(), UpdatedAt: rec.UpdatedAt,
 			Name: scope.DisplayName(rec, l.index().Get), Type: rec.Kind(), Reference: rec.Reference, Metadata: rec.Metadata,
 		}
-		if rec.State == doc.StateDone && pageedit.IsMoreThanSplit(rec) { // a new document has taken its place
+		if rec.Replaced || rec.State == doc.StateDone && pageedit.IsMoreThanSplit(rec) { // a new document has taken its place
 			change.State, change.Withdrawn = doc.StateErased, true
 		}
 		return change, 1, nil
