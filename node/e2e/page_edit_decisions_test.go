@@ -27,8 +27,14 @@ func (s *editSite) testDecisions() {
 		{"/review", `{"approve":true,"fields":{"payment_method":"none"}}`, true}, {"/reject", `{"reason":"not_ours"}`, true},
 		{"/reopen", `{}`, true}, {"/reject", `{"reason":"incomplete"}`, false}, {"/review", `{"approve":true}`, false},
 	} {
+		decide := func(id doc.ID) {
+			s.must(admin, "POST", documentPath(id)+c.path, c.body)
+			if c.path == "/reopen" && s.processed(id).State == doc.StateDone { // the first request has only undone the approval
+				s.must(admin, "POST", documentPath(id)+c.path, c.body)
+			}
+		}
 		a := s.finish(testInvoice{number: fmt.Sprint("DECIDED-", i), net: 1000 + 10*i})
-		s.must(admin, "POST", documentPath(a.ID)+c.path, c.body)
+		decide(a.ID)
 		joined := s.join(a.ID, s.file(s.notePage()).ID)
 		if waitsForDecision(joined) != c.isKept {
 			s.t.Errorf("%s %s, then a join: %s with %s", c.path, c.body, joined.State, describeHolds(joined))
@@ -39,7 +45,7 @@ func (s *editSite) testDecisions() {
 
 		a, note := s.finish(testInvoice{number: fmt.Sprint("UNDONE-", i), net: 1100 + 10*i}), s.approve(s.file(s.notePage()).ID)
 		joined = s.approve(s.join(a.ID, note.ID).ID)
-		s.must(admin, "POST", documentPath(joined.ID)+c.path, c.body)
+		decide(joined.ID)
 		s.made(s.tryUndo(joined.ID))
 		for _, r := range []doc.Record{s.processed(a.ID), s.processed(note.ID)} {
 			if waitsForDecision(r) != c.isKept {
