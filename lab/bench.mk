@@ -118,6 +118,11 @@ bench-statuses: ## Measure --strict and the statuses on the published outputs of
 	$(if $(ANSWERS),,$(call need-data,model_outputs))
 	set -o pipefail; RECTO_ANSWERS=$(call quote,$(abspath $(ANSWERS))) $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run $(if $(ANSWERS),TestRecordedAnswersBenchmark,TestModelOutputsBenchmark) -v ./node/llm/fill | $(CHECK_FLOORS)
 
+.PHONY: bench-page-numbers
+bench-page-numbers: compiler $(WASM_COMPILED) ## Count the real PDFs that the check of page numbers holds, unaltered and after a feeder's mishap (needs all sets of whole PDFs)
+	$(call need-data,real_invoices real_series)
+	set -o pipefail; $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 120m -v ./lab/pagenumbers | $(CHECK_FLOORS)
+
 .PHONY: bench-planted-errors
 bench-planted-errors: ## Plant errors in a model's responses for public documents, and count those that the statuses report (needs data sets)
 	set -o pipefail; RECTO_WORDS="$$PWD/.cache/statuses" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 60m -run TestPlantedErrorsBenchmark -v ./node/llm/fill | $(CHECK_FLOORS)

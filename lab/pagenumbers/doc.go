@@ -1,2 +1,2 @@
-// Package pagenumbers measures the check of printed page numbers on real documents. It has only tests.
+// Package pagenumbers measures the check of printed page numbers on real documents. Run it with make bench NAME=page-numbers.
 package pagenumbers
