@@ -159,6 +159,8 @@ type Record struct {
 	DataUnchecked []ExtractionProblem `json:"data_unchecked,omitempty"`
 	// DataStatuses has the status of each string, number and boolean in Data, by its JSON pointer. It is derived like Data.
 	DataStatuses map[string]ValueStatus `json:"data_statuses,omitempty"`
+	// DataHandwritten lists the JSON pointers of the handwritten values in Data. It is derived like Data.
+	DataHandwritten []string `json:"data_handwritten,omitempty"`
 }
 
 // First makes revision 1 of the document that a delivers.

@@ -53,6 +53,8 @@ type ExtractedValue struct {
 	Status     ValueStatus `json:"status"`
 	// Unchecked reports that Recto cannot check the value against the page. Status is then ValueDerived.
 	Unchecked bool `json:"unchecked,omitempty"`
+	// Handwritten reports that the page has the value in handwriting.
+	Handwritten bool `json:"handwritten,omitempty"`
 }
 
 // ExtractionProblem is a reason why an Extraction is incomplete or in doubt.

@@ -21,6 +21,8 @@ type ReviewHold struct {
 	// FormerRef is an opaque reference to Former in the confirmed documents. A node stores only FormerRef, and supplies
 	// Former to callers who may read those documents.
 	FormerRef string `json:"former_ref,omitempty"`
+	// Area is set if the cause is only text in an area that a person may declare free to vary.
+	Area *TextArea `json:"area,omitempty"`
 	// Habit describes the cause without the amounts of this document, if an approval accepts it for the supplier's later
 	// documents too.
 	Habit string `json:"habit,omitempty"`

@@ -36,6 +36,8 @@ type LayoutReason struct {
 	Column string `json:"column,omitempty"`
 	// Quote is the text of the document that is in question, if there is any.
 	Quote string `json:"quote,omitempty"`
+	// Area is set if the reason is only text in an area that a person may declare free to vary.
+	Area *TextArea `json:"area,omitempty"`
 }
 
 // The codes of the reasons that do not come from aligning the document.

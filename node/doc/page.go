@@ -56,6 +56,14 @@ type Word struct {
 	// a word that is printed over a scan.
 	Source Source `json:"source,omitempty"`
 
+	// Handwritten reports that OCR takes the word for handwriting.
+	Handwritten bool `json:"handwritten,omitempty"`
+	// Struck reports that a straight line runs through the word, which contains a digit.
+	Struck bool `json:"struck,omitempty"`
+	// Weakest is the lowest probability that OCR gave to a character of the word. In print, only letters and digits
+	// count. It is 0 if it was not measured.
+	Weakest float32 `json:"weakest,omitempty"`
+
 	// The remaining members come from the file. They are zero for words that OCR or an earlier release read.
 
 	// Size is the font size in pixels of the upright image.
@@ -121,6 +129,8 @@ type Page struct {
 	Skew *float64 `json:"skew,omitempty"`
 	// Rulings are the horizontal and vertical lines on the page, and the edges of shaded areas.
 	Rulings []Box `json:"rulings,omitempty"`
+	// Ink holds the areas of a scan that look like writing, but in which OCR has read no word.
+	Ink []Box `json:"ink,omitempty"`
 	// Blocks is the structure that the file states, in reading order. It is nil for PDFs and images.
 	Blocks []Block `json:"blocks,omitempty"`
 	// Mirrored is set while the extraction rules work on a right-to-left page whose boxes are flipped horizontally.

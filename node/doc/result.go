@@ -50,6 +50,8 @@ type Field struct {
 	FailedChecks []string      `json:"failed_checks,omitempty"`
 	Alternatives []Alternative `json:"alternatives,omitempty"`
 	Rows         [][]Field     `json:"rows,omitempty"` // for tables: one slice of fields a row
+	// Handwritten reports that the page has the value in handwriting.
+	Handwritten bool `json:"handwritten,omitempty"`
 	// Evidence is the record from which Value, Confidence, Before, Accepted, Passed, Checks and FailedChecks are
 	// derived, and DecidedBy names the rule that accepted the value or did not. Table cells and results of earlier
 	// releases have neither.

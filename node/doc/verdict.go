@@ -22,29 +22,31 @@ const (
 
 // DerivedMembers holds the derived members of a [Record] under the same names, for outputs with a structure of their own.
 type DerivedMembers struct {
-	Verdict        ResultVerdict          `json:"verdict,omitempty"`
-	Payment        *PaymentInstruction    `json:"payment,omitempty"`
-	DataCurrency   string                 `json:"data_currency,omitempty"`
-	DataCurrencies map[string]string      `json:"data_currencies,omitempty"`
-	DataUnits      map[string]string      `json:"data_units,omitempty"`
-	Data           json.RawMessage        `json:"data,omitempty"`
-	DataProblems   []ExtractionProblem    `json:"data_problems,omitempty"`
-	DataDoubts     []ExtractionProblem    `json:"data_doubts,omitempty"`
-	DataUnchecked  []ExtractionProblem    `json:"data_unchecked,omitempty"`
-	DataStatuses   map[string]ValueStatus `json:"data_statuses,omitempty"`
+	Verdict         ResultVerdict          `json:"verdict,omitempty"`
+	Payment         *PaymentInstruction    `json:"payment,omitempty"`
+	DataCurrency    string                 `json:"data_currency,omitempty"`
+	DataCurrencies  map[string]string      `json:"data_currencies,omitempty"`
+	DataUnits       map[string]string      `json:"data_units,omitempty"`
+	Data            json.RawMessage        `json:"data,omitempty"`
+	DataProblems    []ExtractionProblem    `json:"data_problems,omitempty"`
+	DataDoubts      []ExtractionProblem    `json:"data_doubts,omitempty"`
+	DataUnchecked   []ExtractionProblem    `json:"data_unchecked,omitempty"`
+	DataStatuses    map[string]ValueStatus `json:"data_statuses,omitempty"`
+	DataHandwritten []string               `json:"data_handwritten,omitempty"`
 }
 
 // Derived returns the derived members of r.
 func (r Record) Derived() DerivedMembers {
 	return DerivedMembers{
 		r.Verdict, r.Payment, r.DataCurrency, r.DataCurrencies, r.DataUnits, r.Data, r.DataProblems, r.DataDoubts, r.DataUnchecked, r.DataStatuses,
+		r.DataHandwritten,
 	}
 }
 
 // WithoutDerived returns r without the members that are derived for responses and deliveries, and are never stored.
 func (r Record) WithoutDerived() Record {
 	r.Data, r.HasSchema, r.DataCurrency, r.DataCurrencies, r.DataUnits, r.Verdict, r.Payment = nil, false, "", nil, nil, "", nil
-	r.DataProblems, r.DataDoubts, r.DataUnchecked, r.DataStatuses, r.Duplicate = nil, nil, nil, nil, false
+	r.DataProblems, r.DataDoubts, r.DataUnchecked, r.DataStatuses, r.DataHandwritten, r.Duplicate = nil, nil, nil, nil, nil, false
 	return r
 }
 
@@ -64,6 +66,8 @@ type ShortResult struct {
 	DataProblems  []ExtractionProblem `json:"data_problems,omitempty"`
 	DataDoubts    []ExtractionProblem `json:"data_doubts,omitempty"`
 	DataUnchecked []ExtractionProblem `json:"data_unchecked,omitempty"`
+	// DataHandwritten lists the JSON pointers of the handwritten values.
+	DataHandwritten []string `json:"data_handwritten,omitempty"`
 	// Pending names the language model that has yet to read the document, as in [Result].
 	Pending string `json:"pending,omitempty"`
 	// InDoubt names the unverified values, as [Result.UnverifiedFields] does. It names a table in place of its cells.
