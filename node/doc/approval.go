@@ -31,23 +31,23 @@ func (t Type) Open(fs []Field, labels map[string]string) bool {
 }
 
 // ReviewReasons returns the reasons why a document of this type needs human review. fs holds its extracted fields.
-// There is one reason for each field that is required for automatic approval but is missing or unverified. labels
-// holds the values that a reviewer has entered, by field name; those fields are skipped. A document with no values
-// at all gets one general reason.
+// There is one reason for each field that is required for automatic approval but is missing or unverified, and for
+// each unread entry. labels holds the values that a reviewer has entered, by field name; those fields are skipped. A
+// document with no values at all gets one general reason.
 func (t Type) ReviewReasons(fs []Field, labels map[string]string) []ReviewReason {
 	var reasons []ReviewReason
 	for _, s := range t.Fields {
 		if _, ok := labels[s.Name]; ok {
 			continue
 		}
-		found, unverified := false, false
+		found, unverified, unread := false, false, false
 		for _, f := range fs {
 			if f.Name == s.Name {
-				found, unverified = true, unverified || !f.Accepted
+				found, unverified, unread = true, unverified || !f.Accepted, unread || f.IsUnreadEntry()
 			}
 		}
 		switch {
-		case unverified && t.RequiresVerified(s.Name):
+		case unread || unverified && t.RequiresVerified(s.Name):
 			reasons = append(reasons, ReviewReason{Code: ReasonUnverifiedField, Field: s.Name})
 		case !found && t.RequiresPresent(s):
 			reasons = append(reasons, ReviewReason{Code: ReasonMissingField, Field: s.Name})

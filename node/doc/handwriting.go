@@ -6,7 +6,7 @@ import "slices"
 const (
 	// CheckLegible fails if OCR is unsure of a character of the value.
 	CheckLegible = "legible"
-	// CheckNotStruck fails if a line runs through the number.
+	// CheckNotStruck fails if a line runs through the number, or handwriting has joined its printed digits.
 	CheckNotStruck = "not-struck-out"
 	// CheckEntryRead fails if the field has no value, but writing follows its label. Page and Box locate the writing.
 	CheckEntryRead = "entry-read"
@@ -20,4 +20,10 @@ func (f Field) NeedsImage() bool {
 	return !f.IsVerified() && slices.ContainsFunc(f.FailedChecks, func(check string) bool {
 		return check == CheckLegible || check == CheckNotStruck || check == CheckEntryRead || check == CheckSignatureSeen
 	})
+}
+
+// IsUnreadEntry reports whether f has no value, although the page has writing in its place. Such a field holds its
+// document for review, even if it is optional.
+func (f Field) IsUnreadEntry() bool {
+	return f.Value == "" && f.Type != Table && !f.Accepted && f.NeedsImage()
 }

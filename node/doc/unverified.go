@@ -70,5 +70,8 @@ func (f *Field) removeOffers() {
 	f.Alternatives = slices.DeleteFunc(slices.Clone(f.Alternatives), func(a Alternative) bool { return a.Model != "" })
 }
 
-// isUnverified reports whether f has a value that is not verified. An empty field yields false.
-func (f Field) isUnverified() bool { return !f.IsVerified() && (f.Value != "" || len(f.Rows) > 0) }
+// isUnverified reports whether f has a value that is not verified. An empty field yields false, unless it is an
+// unread entry.
+func (f Field) isUnverified() bool {
+	return !f.IsVerified() && (f.Value != "" || len(f.Rows) > 0 || f.IsUnreadEntry())
+}

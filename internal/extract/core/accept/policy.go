@@ -49,6 +49,8 @@ var policy = []Rule{
 		func(s *subject) bool { return s.has(ReviewDeferred) }},
 	{"confirmed-account", true, "The bank account was in question and is now confirmed.",
 		func(s *subject) bool { return s.has(AccountConfirmed) }},
+	{"handwritten", false, "The value is handwritten. Earlier documents, or a language model that saw only the result of OCR, cannot confirm it.",
+		func(s *subject) bool { return s.field.Handwritten && !s.confirmsHandwriting() }},
 	{"validated-model", true, "A language model that may confirm values read the value, and a sum, the page or earlier reviews confirm it.",
 		func(s *subject) bool { return s.has(ValidatedModelAgrees) || s.has(ValidatedModelRead) }},
 	{"usual-value", true, "Reviews show that your documents reliably have this currency or country.",

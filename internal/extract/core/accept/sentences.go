@@ -81,6 +81,9 @@ func (r Rule) Key() string { return "rule_" + r.Code }
 
 // describeEvidence returns the sentence for e, which is not a proposal, and its key in Sentences.
 func describeEvidence(e doc.Evidence) (key, text string) {
+	if r := inkDoubts[e.Reason]; r != nil && e.Effect == doc.EffectContradicts { // the stored check of a table cell
+		return r.Code, r.Text
+	}
 	if r := reasonsByCode[e.Reason]; r != nil && (r.Effect == e.Effect || r.Effect == doc.EffectDoubts && e.By == doc.ByStoredResult) {
 		// also a check that is named after its reason
 		return r.Code, r.Text

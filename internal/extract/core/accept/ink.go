@@ -1,0 +1,84 @@
+package accept
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// Doubts about the ink of a value, which only package check/ink records. Each is a failed check that doc.Field.NeedsImage
+// reports. A table has the evidence of its cells.
+var (
+	Illegible = inkDoubt("illegible", doc.CheckLegible,
+		"A character of the value is not clearly legible.")
+	StruckOut = inkDoubt("struck-out", doc.CheckNotStruck,
+		"The number is struck out, or was changed by hand.")
+	EntryUnread = inkDoubt("entry-unread", doc.CheckEntryRead,
+		"Something is written in this field, but Recto could not read it.")
+	SignatureUnseen = inkDoubt("signature-unseen", doc.CheckSignatureSeen,
+		"Recto only looks for ink in the place of a signature, and cannot confirm whether the document is signed.")
+)
+
+// inkDoubts holds the reasons that inkDoubt has defined, by the name of their check.
+var inkDoubts = map[string]*Reason{}
+
+func inkDoubt(code, check, text string) *Reason {
+	inkDoubts[check] = define(Reason{Code: code, By: doc.ByCheck, Effect: doc.EffectContradicts, check: check, Text: text})
+	return inkDoubts[check]
+}
+
+// ReadFromImage settles all doubts about the ink of a value, and package check/ink raises none afterwards. It accepts
+// nothing. It is also a named check, which a table cell keeps.
+var ReadFromImage = define(Reason{
+	Code: "read-from-image", By: doc.ByModel, Effect: doc.EffectSupports, check: "read-from-image", clearsVoided: true,
+	voids: []string{
+		doc.CheckLegible, doc.CheckNotStruck, doc.CheckEntryRead, doc.CheckSignatureSeen,
+		"illegible", "struck-out", "entry-unread", "signature-unseen",
+	},
+	Text: "A language model read the value from the image of the page, without the result of OCR.",
+})
+
+// handwriting reopens the decision about a table cell that was accepted before it was known to be handwritten.
+var handwriting = define(Reason{Code: "handwriting", By: doc.ByCheck, Effect: doc.EffectSupports, voids: []string{"stored-accepted"},
+	Text: "The page has the value in handwriting."})
+
+// MarkHandwritten sets f.Handwritten, which limits the evidence that can accept f.
+func MarkHandwritten(f *doc.Field) {
+	if !f.Handwritten {
+		f.Handwritten = true
+		Record(f, handwriting)
+	}
+}
+
+// IsInkCheck reports whether the named check concerns the ink of a value.
+func IsInkCheck(check string) bool { return inkDoubts[check] != nil }
+
+// IsReadFromImage reports whether a language model has read the field, cell or part f from the image of its page.
+func IsReadFromImage(f doc.Field) bool { return slices.Contains(f.Checks, ReadFromImage.check) }
+
+// IsConfirmedByArithmetic reports whether a sum, a product or a check digit shows that the characters of f were read
+// correctly.
+func IsConfirmedByArithmetic(f doc.Field) bool {
+	a := load(&f)
+	return a.isConfirmedByArithmetic()
+}
+
+func (a *assessment) isConfirmedByArithmetic() bool {
+	isArithmetic := func(check string) bool {
+		return slices.Contains([]string{Sum, Product, CheckDigit, "iban", "vat"}, check) || strings.Contains(check, "=")
+	}
+	return !slices.ContainsFunc(a.failed, isArithmetic) && (slices.ContainsFunc(a.checks, isArithmetic) ||
+		slices.ContainsFunc([]*Reason{TotalConfirmed, AmountConfirmed, BalanceConfirmed, CalculationConfirmed}, a.has))
+}
+
+// confirmsHandwriting reports whether s has evidence from its own document or from the supplier list, or a model's
+// reading of its image. Earlier documents only show where a value stands, and not that a pen was read correctly.
+func (s *subject) confirmsHandwriting() bool {
+	isOwnProof := func(code string) bool {
+		r := reasonsByCode[code]
+		return r.check == Proven && r.By != doc.ByTemplate
+	}
+	return s.hasCheck(ReadFromImage.check) || s.addsUp || s.isFactor || s.isConfirmedByArithmetic() ||
+		s.has(BuiltInAccepted) || s.has(storedAccepted) || s.hasCheck(Proven) && slices.ContainsFunc(s.reasons, isOwnProof)
+}
