@@ -49,7 +49,7 @@ func wasAnswered(r doc.Record) bool { return wasRead(r) && !usedLayout(r) }
 // fields that are never printed are asked for alone; c.askedAlone lists them.
 func (c *session) readByLayout() bool {
 	d := c.document
-	c.layout = induction.Read(c.examples, d.Type, d.Record.ID, c.words)
+	c.layout = induction.Read(c.examples, d.Type, d.Record.ID, c.words, nil)
 	doubts := c.layoutDoubts()
 	if !slices.ContainsFunc(c.providers(), func(p doc.Provider) bool {
 		plan, ok := c.planRequest(p)

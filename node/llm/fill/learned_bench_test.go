@@ -168,7 +168,7 @@ func (s realSeries) measure(t *testing.T, files *filereader.Reader, half string)
 		if byVendor[r.Vendor]++; r.Vendor != "" && byVendor[r.Vendor] > 2 {
 			laterOfVendor++
 		}
-		examples := induction.Read(n.examples, n.docType, doc.ID(r.ID), *words).Examples
+		examples := induction.Read(n.examples, n.docType, doc.ID(r.ID), *words, nil).Examples
 		if examples >= 2 {
 			laterOfLayout++
 		}

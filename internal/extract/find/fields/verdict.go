@@ -131,6 +131,9 @@ func mapHoldsToOriginal(holds []doc.ReviewHold, transform layout.Transform) []do
 		if h.Box != nil {
 			holds[i].Box = new(transform.ToOriginal(doc.Place{Page: h.Page, Box: *h.Box}).Box)
 		}
+		if a := h.Area; a != nil {
+			holds[i].Area = &doc.TextArea{ID: a.ID, Page: a.Page, Box: transform.ToOriginal(doc.Place{Page: a.Page, Box: a.Box}).Box}
+		}
 	}
 	return holds
 }

@@ -62,7 +62,7 @@ func TestRead_DoubtsAChange(t *testing.T) {
 			r, d := trained(t, series)
 			for _, c := range changes {
 				text := regexp.MustCompile(c.pattern).ReplaceAllString(d.Pages[0], c.text)
-				if len(Read(r.examples, r.docType, "new", wordsOf(text)).Doubts) == 0 {
+				if len(Read(r.examples, r.docType, "new", wordsOf(text), nil).Doubts) == 0 {
 					t.Errorf("%s raises no doubt:\n%s", c.name, text)
 				}
 			}
@@ -98,7 +98,7 @@ func TestRead_DoubtsTheWholeDocument(t *testing.T) {
 		"another scale":  wordsOf(strings.Replace(text, "thousands", "millions", 1)),
 		"revised amount": wordsOf(text + "Revised fees: 120\n"),
 	} {
-		if got := Read(r.examples, r.docType, "new", words); !got.HasGeneralDoubt() || last(got.Doubts).Reason != ReasonNewText {
+		if got := Read(r.examples, r.docType, "new", words, nil); !got.HasGeneralDoubt() || last(got.Doubts).Reason != ReasonNewText {
 			t.Errorf("%s: doubts %v", name, got.Doubts)
 		}
 	}

@@ -179,7 +179,7 @@ func (r *reader) findChangedValue(x change) *finding {
 // Hold returns the hold that asks a reviewer about d, and reports whether d is a change. The hold has no text of
 // another document.
 func (d Doubt) Hold() (doc.ReviewHold, bool) {
-	h := doc.ReviewHold{Code: d.Change, Field: d.Field, Page: d.Page, Quote: d.Text, FormerRef: d.Former}
+	h := doc.ReviewHold{Code: d.Change, Field: d.Field, Page: d.Page, Quote: d.Text, FormerRef: d.Former, Area: d.Area}
 	if !d.Box.Empty() {
 		h.Box = &d.Box
 	}

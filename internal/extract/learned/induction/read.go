@@ -20,18 +20,22 @@ type reader struct {
 	docType  doc.Type
 	near     []*neighbour // nearest first
 	findings map[string]*finding
+	freeIDs  []string // of the areas in which text may vary
 }
+
+// FreeAreas returns the IDs of the areas that a person has declared free in the layout of an example. It may be nil.
+type FreeAreas func(nearest *Example) []string
 
 // Read reads the document id of type t by the most similar examples, which are ordered oldest first. The document's own
 // example is left out. Read is safe for concurrent use, and fastest if it receives the same pointers each time.
-func Read(examples []*Example, t doc.Type, id doc.ID, words doc.Reading) Reading {
+func Read(examples []*Example, t doc.Type, id doc.ID, words doc.Reading, free FreeAreas) Reading {
 	if len(examples) == 0 || isTooLong(t, words) {
 		return Reading{Doubts: []Doubt{{Reason: ReasonUnknownLayout}}}
 	}
-	return read(examples, t, id, transcribe(words))
+	return read(examples, t, id, transcribe(words), free)
 }
 
-func read(examples []*Example, t doc.Type, id doc.ID, from *source) Reading {
+func read(examples []*Example, t doc.Type, id doc.ID, from *source, free FreeAreas) Reading {
 	r := &reader{source: from, page: newPage(from.transcript), docType: t, findings: map[string]*finding{}}
 	r.page.source = from
 	out := Reading{Values: map[string]Value{}, reader: r}
@@ -45,6 +49,9 @@ func read(examples []*Example, t doc.Type, id doc.ID, from *source) Reading {
 	}
 	if len(r.near) == 0 {
 		return Reading{Doubts: []Doubt{{Reason: ReasonUnknownLayout}}}
+	}
+	if free != nil {
+		r.freeIDs = free(chosen[0])
 	}
 	out.Newest = slices.MaxFunc(chosen, compareAge).ID
 	out.Layout = examples[founder(examples, slices.Index(examples, chosen[0]))].ID

@@ -117,7 +117,7 @@ func BenchmarkRead(b *testing.B) {
 				cache.get(last(r.examples), r.docType).samples["v"].table() // fills the cache
 			}
 			for i := 0; b.Loop(); i++ {
-				if doubts := Read(r.examples, r.docType, "new", documents[i%len(documents)]).Doubts; doubts != nil {
+				if doubts := Read(r.examples, r.docType, "new", documents[i%len(documents)], nil).Doubts; doubts != nil {
 					b.Fatal(doubts)
 				}
 			}

@@ -62,6 +62,8 @@ type Doubt struct {
 	Box  doc.Box
 	// Former is a Reference to the text that the examples print instead, if any.
 	Former string
+	// Area is set if the doubt ends when a person declares that area free.
+	Area *doc.TextArea
 }
 
 // Value is what the examples read for one field.

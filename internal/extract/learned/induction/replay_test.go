@@ -44,6 +44,7 @@ type replay struct {
 	testing.TB
 	docType  doc.Type
 	examples []*Example
+	free     []string // the IDs of the free areas
 	// course has an M for each request, a dot for each document read alone, and an X if that reading was wrong.
 	course string
 	log    []string
@@ -117,7 +118,9 @@ func (r *replay) teach(d document, a Answer) {
 	r.examples = append(r.examples, stored)
 }
 
-func (r *replay) read(d document) Reading { return read(r.examples, r.docType, "new", d.source) }
+func (r *replay) read(d document) Reading {
+	return read(r.examples, r.docType, "new", d.source, func(*Example) []string { return r.free })
+}
 
 func listValues(fields []doc.Field) (values []string) {
 	for _, f := range fields {

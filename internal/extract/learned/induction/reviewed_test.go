@@ -168,7 +168,7 @@ func TestRead_SingleValuesOfLongDocuments(t *testing.T) {
 			result := doc.Result{Fields: []doc.Field{{Name: "v", Type: doc.Number, Value: fmt.Sprint(700 + n)}}}
 			a := Answer{ID: doc.ID(fmt.Sprint(n)), Result: result, IsConfirmed: true, IsAccepted: true}
 			r.examples = append(r.examples, Learn(r.docType, words, a))
-		} else if got := Read(r.examples, r.docType, "new", words); got.Doubts != nil || got.Values["v"].Fields[0].Value != "702" {
+		} else if got := Read(r.examples, r.docType, "new", words, nil); got.Doubts != nil || got.Values["v"].Fields[0].Value != "702" {
 			t.Errorf("got %+v with the doubts %v", got.Values, got.Doubts)
 		}
 	}
