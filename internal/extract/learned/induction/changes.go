@@ -18,37 +18,54 @@ type change struct {
 	tokens []*token // of the document; nil if text is only missing
 	former []*token // of the nearest example
 	gaps   []hash
+	area   *area // in which a person may allow the change, or nil
 }
 
 // findChanges returns the new text that the examples' variation does not explain, and the text that every example
-// prints and the document lacks. No variation explains a word such as "cancelled", not even that of a value.
-func (c *comparison) findChanges() (changes []change) {
-	isReported := map[*token]bool{}
+// prints and the document lacks. Those in a free area are returned separately. Neither variation nor a free area
+// explains a word such as "cancelled", not even that of a value.
+func (c *comparison) findChanges(areas *areaJudge) (changes, permitted []change) {
+	add := func(x change, locate func([]*token) (*area, bool), text []*token) {
+		var isFree bool
+		if x.area, isFree = locate(text); isFree {
+			permitted = append(permitted, x)
+		} else {
+			changes = addChange(changes, x)
+		}
+	}
+	isReported, isHeld := map[*token]bool{}, map[*token]bool{}
 	for _, p := range c.phrases {
 		words := c.findNewWords(p)
+		warns := slices.ContainsFunc(words, isWarning)
 		isNew := len(words) > 0 || p.key == 0 && slices.ContainsFunc(p.tokens, c.isNewNumber) || c.isStray(p)
-		if isNew && (!c.explains(p, words) || slices.ContainsFunc(words, isWarning)) {
-			changes = addChange(changes, change{code: c.classify(p, words), tokens: p.tokens, gaps: p.gaps})
-			mark(isReported, p.tokens)
+		if !isNew || !warns && c.explains(p, words) {
+			continue
+		}
+		x := change{code: c.classify(p, words), tokens: p.tokens, gaps: p.gaps}
+		if mark(isReported, p.tokens); warns || c.isStray(p) || p.altersTitle(words) {
+			mark(isHeld, p.tokens)
+			changes = addChange(changes, x)
+		} else {
+			add(x, areas.locateNew, p.tokens)
 		}
 	}
 	for _, p := range c.phrases { // text that the examples print elsewhere is still new in a blank
 		if text := c.findFilledBlank(p); text != nil && !isReported[text[0]] {
-			changes = addChange(changes, change{code: doc.HoldNewText, tokens: text})
+			add(change{code: doc.HoldNewText, tokens: text}, areas.locateNew, text)
 		}
 	}
 	for _, t := range c.page.tokens {
-		if isWarning(t) && c.isNewWord(t) && !isReported[t] {
+		if isWarning(t) && c.isNewWord(t) && !isHeld[t] {
 			changes = addChange(changes, change{code: doc.HoldNewHeading, tokens: t.cell.tokens})
 		}
 	}
-	for _, t := range filter(c.findChangedConstants(), func(t *token) bool { return !isReported[t] }) {
-		changes = addChange(changes, change{code: doc.HoldNewText, tokens: t.line().tokens})
+	for _, t := range filter(c.findChangedConstants(), func(t *token) bool { return !isReported[t] || t.isTick() }) {
+		add(change{code: doc.HoldNewText, tokens: t.line().tokens}, areas.locateNew, []*token{t})
 	}
 	for _, p := range filter(c.examples[0].phrases, c.isGone) {
-		changes = addChange(changes, change{code: doc.HoldMissingText, former: p.words, gaps: p.gaps})
+		add(change{code: doc.HoldMissingText, former: p.words, gaps: p.gaps}, areas.locateMissing, p.words)
 	}
-	return changes
+	return changes, permitted
 }
 
 var (
@@ -71,11 +88,10 @@ func (c *comparison) isNewNumber(t *token) bool {
 // classify returns the hold for the new words of p. Only the review of plain text may be deferred.
 func (c *comparison) classify(p *phrase, words []*token) doc.HoldCode {
 	isLarge := sizeOf(p.tokens...).exceeds(typeSize{height: c.usualHeight})
-	altersTitle := len(words) < len(p.words) && isLetterhead(p.words)
 	switch kind := p.kindOf(words); {
-	case kind == kindCapitals || isLarge || altersTitle || slices.ContainsFunc(words, isWarning):
+	case kind == kindCapitals || isLarge || p.altersTitle(words) || slices.ContainsFunc(words, isWarning):
 		return doc.HoldNewHeading
-	case c.isOnFurtherPage(p):
+	case c.isOnFurtherPage(p.line()):
 		return doc.HoldPageCount
 	case kind == kindDeduction:
 		return doc.HoldChangedAmounts
@@ -83,11 +99,17 @@ func (c *comparison) classify(p *phrase, words []*token) doc.HoldCode {
 	return doc.HoldNewText
 }
 
-// addChange appends next to changes, or merges it with a change in the same gap.
+// altersTitle reports whether the new words are a part of the issuer's name or of the title.
+func (p *phrase) altersTitle(words []*token) bool {
+	return len(words) > 0 && len(words) < len(p.words) && isLetterhead(p.words)
+}
+
+// addChange appends next to changes, or merges it with a change in the same gap, unless their areas differ.
 func addChange(changes []change, next change) []change {
 	const maxChanges = 8 // of each code
 	i := slices.IndexFunc(changes, func(old change) bool {
 		return slices.ContainsFunc(old.gaps, func(name hash) bool { return slices.Contains(next.gaps, name) }) &&
+			(old.area == nil || next.area == nil || old.area == next.area) &&
 			(next.tokens == nil || next.tokens[0].line().index <= last(old.tokens).line().index+1)
 	})
 	if i < 0 {
@@ -99,6 +121,9 @@ func addChange(changes []change, next change) []change {
 	old := &changes[i]
 	if len(old.tokens) < maxQuoted {
 		old.tokens = slices.Concat(old.tokens, next.tokens)
+	}
+	if next.area == nil {
+		old.area = nil
 	}
 	if old.former == nil {
 		old.former = next.former

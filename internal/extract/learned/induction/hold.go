@@ -93,7 +93,7 @@ func findUnit(t *token) *token {
 func (r *reader) describeChanges(c *comparison, changes []change) (doubts []Doubt) {
 	for _, x := range slices.DeleteFunc(slices.Clone(changes), r.continuesDoubtedText) {
 		d := r.newDoubt(ReasonNewText, x.code, x.tokens)
-		if x.former != nil {
+		if d.Area = r.describeArea(x.area); x.former != nil {
 			d.Former = newReference(c.examples[0].neighbour, x.former)
 		}
 		if f := r.findValueBelow(c.examples[0].neighbour, x); f != nil {

@@ -129,13 +129,16 @@ func (r *reader) checkOtherText() (doubts []Doubt) {
 		return []Doubt{{Reason: ReasonFewExamples}}
 	}
 	c := r.newComparison(whole)
-	changes := c.findChanges()
+	areas := r.newAreaJudge(c)
+	changes, permitted := c.findChanges(areas)
 	if len(whole) < minConfirmed { // one example does not show what varies
 		doubts = []Doubt{{Reason: ReasonFewExamples}}
 	} else {
 		doubts = r.describeChanges(c, changes)
 	}
-	r.checkAssumedValues(c, changes)
+	r.checkAssumedValues(c, func(spec doc.FieldSpec) []change {
+		return append(filter(permitted, func(x change) bool { return areas.mayState(spec, x) }), changes...)
+	})
 	if text := findNewOverlay(r.pages, whole); text != "" {
 		doubts = append(doubts, Doubt{Reason: ReasonNewText, Change: doc.HoldNewMark, Text: text})
 	}
@@ -143,14 +146,14 @@ func (r *reader) checkOtherText() (doubts []Doubt) {
 }
 
 // checkAssumedValues doubts the values without a place that a change, a limit or a new row may contradict.
-func (r *reader) checkAssumedValues(c *comparison, changes []change) {
+func (r *reader) checkAssumedValues(c *comparison, changesFor func(doc.FieldSpec) []change) {
 	for _, spec := range r.docType.Fields {
 		f := r.findings[spec.Name]
 		if !f.isAssumed || !f.isPlausible() {
 			continue
 		}
 		needsNumber := isNumeric(spec.Type) || spec.Type == doc.Date
-		if slices.ContainsFunc(changes, func(x change) bool {
+		if slices.ContainsFunc(changesFor(spec), func(x change) bool {
 			return f.hasValue() || slices.ContainsFunc(x.tokens, func(t *token) bool { return t.isNumber() || !needsNumber })
 		}) {
 			f.reason = ReasonNewText

@@ -63,6 +63,7 @@ type comparison struct {
 	wording
 	page         *page
 	examples     []wording
+	isPrinted    map[hash]bool     // the keys of the document's phrases
 	pairs        map[hash]bool     // of all text of the document
 	printed      frequencies       // of all text of the examples
 	around       frequencies       // of the text around their values
@@ -80,7 +81,7 @@ type comparison struct {
 func (r *reader) newComparison(near []*neighbour) *comparison {
 	c := &comparison{
 		page: r.page, largest: map[hash]typeSize{}, valueCells: map[*cell]bool{}, valueLines: map[*line]bool{},
-		valueTexts: map[string]bool{}, variations: map[gap]*variation{}, sizes: map[gap]int{},
+		valueTexts: map[string]bool{}, variations: map[gap]*variation{}, sizes: map[gap]int{}, isPrinted: map[hash]bool{},
 	}
 	c.phrases, c.pairs = splitPhrases(r.page, r.valueTokens()), pairsOf(r.page.tokens)
 	c.usualHeight = slices.MinFunc(r.page.lines, func(a, b *line) int { return a.height - b.height }).height
@@ -98,9 +99,8 @@ func (r *reader) newComparison(near []*neighbour) *comparison {
 		values, lacking := n.valueTokens(r.docType, r.findings)
 		c.addExample(n, values, lacking)
 	}
-	isPrinted := map[hash]bool{}
 	for _, p := range c.phrases {
-		isPrinted[p.key] = true
+		c.isPrinted[p.key] = true
 	}
 	for _, w := range append([]wording{c.wording}, c.examples...) {
 		for _, p := range w.phrases {
@@ -108,7 +108,7 @@ func (r *reader) newComparison(near []*neighbour) *comparison {
 		}
 		markEntries(w.phrases)
 		linkLabels(w.phrases)
-		nameGaps(w.phrases, func(p *phrase) bool { return p.isFixed && isPrinted[p.key] && !c.isData(p) })
+		nameGaps(w.phrases, func(p *phrase) bool { return p.isFixed && c.isPrinted[p.key] && !c.isData(p) })
 	}
 	for _, e := range c.examples {
 		c.addVariation(e)
@@ -202,7 +202,7 @@ func (c *comparison) explains(p *phrase, words []*token) bool {
 	const factor, slack = 3, 2
 	kind, old := p.kindOf(words), filter(p.words, func(t *token) bool { return !slices.Contains(words, t) })
 	extendsFixed := len(old) > 1 && c.around.phrases[keyOf(old)] == len(c.examples)
-	if !c.isData(p) && extendsFixed || kind == kindProse && c.isOnFurtherPage(p) {
+	if !c.isData(p) && extendsFixed || kind == kindProse && c.isOnFurtherPage(p.line()) {
 		return false
 	}
 	isRemark := c.remarkLabels[p.label] && (kind == kindProse || kind == kindName)
@@ -241,8 +241,8 @@ func (c *comparison) findFilledBlank(p *phrase) []*token {
 	return rest
 }
 
-func (c *comparison) isOnFurtherPage(p *phrase) bool {
-	return !slices.ContainsFunc(c.examples, func(e wording) bool { return p.line().page < e.Pages })
+func (c *comparison) isOnFurtherPage(l *line) bool {
+	return !slices.ContainsFunc(c.examples, func(e wording) bool { return l.page < e.Pages })
 }
 
 // isGone reports whether the document lacks wording that every example has in common with the example's phrase p. A
