@@ -74,6 +74,9 @@ func (m messages) auditDetail(event AuditEvent) string {
 		}
 		return fmt.Sprintf(m["audit.detail_approval"], strings.Join(byType, "; "))
 	}
+	if area, ok := strings.CutPrefix(event.Detail, "area="); ok {
+		return fmt.Sprintf(m["audit.detail_area"], area)
+	}
 	if mode, ok := strings.CutPrefix(event.Detail, "review="); ok {
 		return cmp.Or(m["review_mode."+mode], mode)
 	}

@@ -43,6 +43,38 @@ func (c *Client) Compare(ctx context.Context, id doc.ID, models []string) (doc.C
 	return out, err
 }
 
+// FreeArea lets the text vary in an area of a document's layout. area is the ID of a doc.TextArea that a hold or a
+// layout reason of the document offers. Errors: Invalid if the document offers no such area.
+func (c *Client) FreeArea(ctx context.Context, id doc.ID, area string) (doc.FreeArea, error) {
+	var out doc.FreeArea
+	err := c.send(ctx, http.MethodPost, documents+"/"+segment(string(id))+"/free-areas", map[string]string{"area": area}, &out)
+	return out, err
+}
+
+// UnfreeArea undoes FreeArea. id is any document of the layout. Errors: NotFound if the area is not free.
+func (c *Client) UnfreeArea(ctx context.Context, id doc.ID, area string) error {
+	return c.call(ctx, request{method: http.MethodDelete, path: documents + "/" + segment(string(id)) + "/free-areas/" + segment(area)}, nil)
+}
+
+// LayoutAreas holds the areas of one learned layout.
+type LayoutAreas struct {
+	// ID is a document of the layout, and Name is its file name.
+	ID   doc.ID `json:"id"`
+	Name string `json:"name"`
+	// Free lists the areas in which text may vary, and Changing the others that caused the most requests and reviews.
+	Free     []doc.FreeArea     `json:"free_areas"`
+	Changing []doc.ChangingArea `json:"changing_areas"`
+}
+
+// LayoutAreas returns the areas of each layout that a document type has learned.
+func (c *Client) LayoutAreas(ctx context.Context, typeName string) ([]LayoutAreas, error) {
+	var out struct {
+		Layouts []LayoutAreas `json:"layouts"`
+	}
+	err := c.get(ctx, ofType(typeName, "/layouts"), nil, &out)
+	return out.Layouts, err
+}
+
 func ofType(name, rest string) string { return prefix + "/types/" + segment(name) + rest }
 
 // Models gives the models of a type and what the background training does.

@@ -26,6 +26,10 @@ const Kind = typeKind
 
 // Catalogue holds the built-in and custom document types. It is safe for concurrent use.
 type Catalogue struct {
+	// BeforeDelete, if not nil, removes the settings that belong to a type. If it fails, the type is not deleted. Set it
+	// before the first call of Delete.
+	BeforeDelete func(ctx context.Context, name string) error
+
 	state setting.Store
 
 	mu     sync.Mutex
@@ -144,6 +148,11 @@ func (c *Catalogue) Delete(ctx context.Context, name, user string) error {
 		old, err := c.parseCached(name, raw)
 		if err != nil {
 			old = doc.Type{Name: name}
+		}
+		if c.BeforeDelete != nil {
+			if err := c.BeforeDelete(ctx, name); err != nil {
+				return err
+			}
 		}
 		if err := c.state.Delete(ctx, typeKind, name); err != nil {
 			return err

@@ -243,17 +243,20 @@ func joinOverlapping(groups [][]doc.ID) [][]doc.ID {
 }
 
 // ForgetLayout stops the present reviews and answers of a layout's documents from teaching, on all nodes. The documents and
-// their reviews are unchanged, and memory is rebuilt in the background.
+// their reviews are unchanged, the layout's free areas are removed, and memory is rebuilt in the background.
 func (l *Learner) ForgetLayout(ctx context.Context, documents []doc.ID) error {
-	reviews := reviewTimes{}
+	reviews, typeName := reviewTimes{}, ""
 	for _, id := range documents {
 		r, ok := l.cfg.Documents.Known(id)
 		if at, teaches := taughtAt(r); ok && teaches {
-			reviews[id] = at
+			reviews[id], typeName = at, teachingType(r)
 		}
 	}
 	if len(reviews) == 0 {
 		return nil
+	}
+	if err := l.forgetFreeAreas(ctx, typeName, documents); err != nil { // first, while the examples identify the layout
+		return err
 	}
 	stored := setting.New[reviewTimes](l.cfg.State, kindForgotten, string(documents[0]))
 	err := stored.Update(ctx, func(old reviewTimes, _ uint64, _ error) (reviewTimes, error) {

@@ -183,7 +183,7 @@ func (d *Dispatcher) isConfirmedNow(ctx context.Context, r doc.Record, dryRun do
 	if err != nil || t.Revision() != r.Result.TypeRevision { // reprocessing would send a request
 		return false, err
 	}
-	reading := induction.Read(known.Memory.Examples, t, r.ID, words, nil)
+	reading := known.Memory.ReadByExamples(t, r.ID, words)
 	causesRequest := func(d induction.Doubt) bool { return d.Reason != induction.ReasonNotPrinted }
 	if slices.ContainsFunc(reading.Doubts, causesRequest) && slices.Contains(r.Result.Models, induction.Reader) {
 		return false, nil

@@ -17,12 +17,17 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// LayoutStore lists and forgets the layouts of a document type.
+// LayoutStore lists and forgets the layouts of a document type, and stores their free areas.
 type LayoutStore interface {
 	// TypeLayouts returns the documents from which a type has learned, grouped by layout, newest first.
 	TypeLayouts(typeName string) [][]doc.ID
 	// ForgetLayout stops the documents from teaching.
 	ForgetLayout(ctx context.Context, documents []doc.ID) error
+	// FreeAreas returns the free areas of the layout that the documents have taught.
+	FreeAreas(typeName string, documents []doc.ID) []doc.FreeArea
+	// FreeArea lets the text vary in an area that r offers, and UnfreeArea undoes that in the layout of r.
+	FreeArea(ctx context.Context, r doc.Record, area, by string) (doc.FreeArea, error)
+	UnfreeArea(ctx context.Context, r doc.Record, area string) error
 }
 
 // TypeLayoutList lists the layouts of a document type.
@@ -45,6 +50,9 @@ type TypeLayout struct {
 	LastSent        *LayoutDocument `json:"last_sent,omitempty"`
 	LastFailedAudit *LayoutDocument `json:"last_failed_audit,omitempty"`
 	Suspects        []doc.ID        `json:"to_reprocess,omitempty"`
+
+	FreeAreas     []doc.FreeArea     `json:"free_areas,omitempty"`
+	ChangingAreas []doc.ChangingArea `json:"changing_areas,omitempty"`
 }
 
 // LayoutDocument is a document that its layout did not read alone.
@@ -74,12 +82,12 @@ func LayoutRoutes(
 		return page.Render(r, ui.TabLayouts, message)
 	}
 	const path, action = "/types/:type/layouts", "type.forget_layout"
-	return []api.Route{
+	return append([]api.Route{
 		{Method: "GET", Path: api.Prefix + path, Perm: auth.TypesRead, Summary: "List the layouts that a document type has learned", Answer: TypeLayoutList{}, Handle: h.list},
 		{Method: "DELETE", Path: api.Prefix + path + "/:layout", Perm: auth.Learn, Action: action, Summary: "Delete a layout of a document type", Status: 204, Handle: h.delete},
 		{Method: "GET", Path: path, Perm: auth.TypesRead, Page: true, Summary: "Show a document type's layouts", Handle: doctypes.RedirectToTab(ui.TabLayouts)},
 		forms.Form{Path: path, Perm: auth.Learn, Action: action, Summary: "Delete a layout of a document type", Do: h.deleteByForm, Again: showError}.Route(),
-	}
+	}, h.freeAreaRoutes(showError)...)
 }
 
 // groupsOf returns the documents of each layout of t. The layouts of other types belong to suppliers.
@@ -101,11 +109,12 @@ func (h layoutHandlers) visibleLayouts(r *api.Request, t doc.Type) []TypeLayout 
 		if err != nil || newest.Result == nil {
 			continue
 		}
+		free, changing := h.areasOf(r, t.Name, l)
 		out = append(out, TypeLayout{
 			ID: newest.ID, Name: newest.Name, Documents: l.Examples, Reviewed: l.Reviewed,
 			Processed: l.Processed, ReadAlone: l.ReadAlone, Audits: l.Audits, AuditsAgreed: l.AuditsAgreed,
 			LastSent: h.describeDocument(r, l.LastSent), LastFailedAudit: h.describeDocument(r, l.LastFailedAudit),
-			Suspects: l.Suspects,
+			Suspects: l.Suspects, FreeAreas: free, ChangingAreas: changing,
 		})
 	}
 	return out

@@ -10,7 +10,7 @@ import (
 
 // DigestName is the name under which the document index stores the result of Digest. Raise its number when a change
 // alters what entryOf returns or how it is encoded.
-const DigestName = "layouts1"
+const DigestName = "layouts2"
 
 // Digest returns what a Tracker needs of r at start-up, or nil if r does not count.
 func Digest(r doc.Record, _ []byte) []byte {
@@ -29,6 +29,7 @@ type entry struct {
 	outcome          doc.LayoutOutcome // empty if the result does not record it
 	isReviewed       bool
 	isUnchecked      bool // the document is neither approved, rejected nor being reprocessed
+	areas            []changedArea
 }
 
 // entryOf returns the entry of r, or nil if r has no result of a type with its own layouts.
@@ -43,6 +44,8 @@ func entryOf(r doc.Record) *entry {
 	if use := r.Result.Layout; use != nil {
 		e.layout, e.outcome = use.ID, use.Outcome
 	}
+	e.areas = changedAreas(r.Result)
+	e.areas = e.areas[:min(len(e.areas), maxAreas)]
 	return e
 }
 
@@ -50,6 +53,7 @@ func (e *entry) code(c *codec.Codec) {
 	c.Strings((*string)(&e.layout), &e.typeName, &e.sender, (*string)(&e.outcome))
 	c.Time(&e.receivedAt)
 	c.Flags(&e.isReviewed, &e.isUnchecked)
+	codec.Slice(c, &e.areas, (*changedArea).code)
 }
 
 func (e *entry) isAudit() bool { return e.outcome == doc.LayoutAuditAgreed || e.isFailedAudit() }

@@ -21,6 +21,13 @@ type Layout struct {
 	// Suspects lists the unchecked documents that the layout read between a failed audit and the audit before it,
 	// newest first.
 	Suspects []doc.ID
+	// Areas lists the areas whose text has caused requests or reviews, the most first. Each is located in the latest
+	// document that offers it.
+	Areas []doc.ChangingArea
+	// Teachers lists the documents that taught the layout, including those outside the access scope.
+	Teachers []doc.ID
+
+	areaIndex map[string]int // positions in Areas, by ID
 }
 
 // summarise returns a Layout for each group of examples, without counting the examples.
@@ -28,6 +35,7 @@ type Layout struct {
 func summarise(groups [][]doc.ID, entries []*entry, scope sight.Scope) []Layout {
 	layouts, layoutOf := make([]Layout, len(groups)), map[doc.ID]*Layout{}
 	for i, group := range groups {
+		layouts[i].Teachers = group
 		for _, id := range group {
 			layoutOf[id] = &layouts[i]
 		}
@@ -42,6 +50,9 @@ func summarise(groups [][]doc.ID, entries []*entry, scope sight.Scope) []Layout 
 	nextAuditFailed := map[*Layout]bool{}
 	for _, e := range entries {
 		l := cmp.Or(layoutOf[e.id], layoutOf[e.layout])
+		if l != nil && scope.Allows(e.typeName, e.sender) {
+			l.countAreas(e)
+		}
 		if l == nil || e.outcome == "" {
 			continue
 		}
@@ -55,6 +66,9 @@ func summarise(groups [][]doc.ID, entries []*entry, scope sight.Scope) []Layout 
 		if nextAuditFailed[l] && e.reliesOnLayout() {
 			l.Suspects = append(l.Suspects, e.id)
 		}
+	}
+	for i := range layouts {
+		layouts[i].sortAreas()
 	}
 	return layouts
 }

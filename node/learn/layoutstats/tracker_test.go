@@ -2,6 +2,7 @@ package layoutstats
 
 import (
 	"context"
+	"errors"
 	"reflect"
 	"slices"
 	"strconv"
@@ -54,8 +55,8 @@ var allExamples = []doc.ID{"6", "3", "1", "0"}
 func TestLayouts_CountsEachLayout(t *testing.T) {
 	want := []Layout{{
 		Newest: "6", Examples: 4, Processed: 8, ReadAlone: 4, Audits: 2, AuditsAgreed: 1,
-		LastSent: "1", LastFailedAudit: "6", Suspects: []doc.ID{"5", "4"},
-	}, {Newest: "99999", Examples: 1}}
+		LastSent: "1", LastFailedAudit: "6", Suspects: []doc.ID{"5", "4"}, Teachers: allExamples,
+	}, {Newest: "99999", Examples: 1, Teachers: []doc.ID{"99999"}}}
 	if got := loadHistory(t, allExamples).Layouts("permit", sight.Scope{}); !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
@@ -65,7 +66,7 @@ func TestLayouts_RespectsTheAccessScope(t *testing.T) {
 	own := newRecord(4, doc.LayoutReadAlone)
 	own.Sender = "user:ben"
 	got := loadHistory(t, allExamples, own).Layouts("permit", sight.Scope{Sources: []string{own.Sender}})[0]
-	want := Layout{Newest: "4", Processed: 1, ReadAlone: 1, Suspects: []doc.ID{"4"}}
+	want := Layout{Newest: "4", Processed: 1, ReadAlone: 1, Suspects: []doc.ID{"4"}, Teachers: allExamples}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
@@ -103,5 +104,38 @@ func TestTracker_KeepsOnlyTheLatestDocuments(t *testing.T) {
 	got, stored := tracker.Layouts("permit", sight.Scope{})[0], len(tracker.byType["permit"])
 	if got.Processed != maxDocuments || got.Audits > 0 || stored > maxDocuments+trimSlack {
 		t.Errorf("got %+v from %d entries", got, stored)
+	}
+}
+
+func TestLayouts_RanksTheChangingAreas(t *testing.T) {
+	remarks, footer := doc.TextArea{ID: "remarks", Page: 1, Box: doc.Box{1, 2, 30, 40}}, doc.TextArea{ID: "footer", Page: 2}
+	changed := func(n int, outcome doc.LayoutOutcome, isHeld bool, areas ...doc.TextArea) doc.Record {
+		r := newRecord(n, outcome)
+		for _, area := range areas {
+			r.Result.Layout.Reasons = append(r.Result.Layout.Reasons, doc.LayoutReason{Area: &area})
+			if isHeld {
+				r.Result.Holds = append(r.Result.Holds, doc.ReviewHold{Area: &area})
+			}
+		}
+		return r
+	}
+	hidden := changed(13, doc.LayoutSent, false, footer)
+	hidden.Sender = "user:bob"
+	tracker := New(func(string) [][]doc.ID { return [][]doc.ID{{"0"}} }, func(doc.ID) (doc.Record, bool) { return doc.Record{}, false })
+	err := tracker.Load(t.Context(), func(_ context.Context, _ string, visit func(doc.ID, []byte) error) (err error) {
+		for _, r := range []doc.Record{
+			changed(10, doc.LayoutSent, false, remarks, remarks), changed(11, doc.LayoutUncertain, true, remarks),
+			changed(12, doc.LayoutSent, false, footer), hidden,
+		} {
+			err = errors.Join(err, visit(r.ID, Digest(r, nil)))
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := []doc.ChangingArea{{TextArea: remarks, Document: "11", Requests: 1, Reviews: 1}, {TextArea: footer, Document: "12", Requests: 1}}
+	if got := tracker.Layouts("permit", sight.Scope{Sources: []string{"user:ada"}})[0].Areas; !slices.Equal(got, want) {
+		t.Errorf("got %+v, want %+v", got, want)
 	}
 }

@@ -76,9 +76,9 @@ type Config struct {
 	IsReviewed func(ctx context.Context, typeName string) bool
 	// MasterData returns the organisation's companies and suppliers. It may be nil.
 	MasterData func() *site.MasterData
-	// Examples returns what answers and reviews have taught about the layouts of a user's type, oldest first, and
-	// the audits among those documents. If it is nil, no layout is learned.
-	Examples func(ctx context.Context, typeName string) ([]*induction.Example, []lesson.Audit)
+	// Memory returns what answers, reviews and audits have taught about the layouts of a user's type, or nil. If
+	// Memory itself is nil, no layout is learned.
+	Memory func(ctx context.Context, typeName string) *lesson.Memory
 }
 
 // Filler fills the unverified fields of documents with language models. It is safe for concurrent use.
@@ -192,6 +192,7 @@ type session struct {
 	hasSent      bool       // a request has been passed to a model
 	sending      sync.Mutex // guards out.Usage and deferReason while requests run
 
+	memory     *lesson.Memory // may be nil
 	examples   []*induction.Example
 	layout     induction.Reading // what the examples make of the document
 	askedAlone []string          // the fields to ask for, if the layout reads all others

@@ -22,7 +22,7 @@ import (
 // learnsLayouts reports whether a model's answer about the document teaches its layout.
 func (c *session) learnsLayouts() bool {
 	d := c.document
-	return c.cfg.Examples != nil && !d.isTrial() && !d.isAdHoc() && !d.Type.OpenKeys && !isApproved(d.Record) && c.isUsersType()
+	return c.cfg.Memory != nil && !d.isTrial() && !d.isAdHoc() && !d.Type.OpenKeys && !isApproved(d.Record) && c.isUsersType()
 }
 
 // isUsersType reports whether the document's type is imported or user-defined. Only readByLayout spares it a reading.
@@ -31,7 +31,10 @@ func (c *session) isUsersType() bool { return c.isImported() || types.IsCustom(c
 // loadExamples loads the examples of the document's type, and reports whether there are any.
 func (c *session) loadExamples(ctx context.Context) bool {
 	if c.learnsLayouts() && !c.document.IsEdited {
-		c.examples, c.audits = c.cfg.Examples(ctx, c.document.Type.Name)
+		c.memory = c.cfg.Memory(ctx, c.document.Type.Name)
+	}
+	if c.memory != nil {
+		c.examples, c.audits = c.memory.Examples, c.memory.Audits
 	}
 	return len(c.examples) > 0
 }
@@ -49,7 +52,7 @@ func wasAnswered(r doc.Record) bool { return wasRead(r) && !usedLayout(r) }
 // fields that are never printed are asked for alone; c.askedAlone lists them.
 func (c *session) readByLayout() bool {
 	d := c.document
-	c.layout = induction.Read(c.examples, d.Type, d.Record.ID, c.words, nil)
+	c.layout = c.memory.ReadByExamples(d.Type, d.Record.ID, c.words)
 	doubts := c.layoutDoubts()
 	if !slices.ContainsFunc(c.providers(), func(p doc.Provider) bool {
 		plan, ok := c.planRequest(p)
@@ -118,7 +121,7 @@ func (c *session) layoutDoubts() (doubts []doc.LayoutReason) {
 		return []doc.LayoutReason{{Code: string(induction.ReasonUnknownLayout)}}
 	}
 	for _, d := range c.layout.Doubts {
-		doubts = append(doubts, doc.LayoutReason{Code: string(d.Reason), Field: d.Field, Column: d.Column, Quote: d.Text})
+		doubts = append(doubts, doc.LayoutReason{Code: string(d.Reason), Field: d.Field, Column: d.Column, Quote: d.Text, Area: d.Area})
 	}
 	for _, s := range c.document.Type.Fields {
 		switch v := c.layout.Values[s.Name]; {

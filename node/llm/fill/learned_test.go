@@ -88,7 +88,9 @@ func (n *learningNode) complete(id doc.ID, words doc.Reading, response string) o
 	if n.isCompared {
 		o.want = n.dataOf(fill.New(cfg).Complete(n.t.Context(), d))
 	}
-	cfg.Examples = func(context.Context, string) ([]*induction.Example, []lesson.Audit) { return n.examples, n.audits }
+	cfg.Memory = func(context.Context, string) *lesson.Memory {
+		return &lesson.Memory{Examples: n.examples, Audits: n.audits}
+	}
 	if n.filler == nil {
 		n.filler = fill.New(cfg)
 	}

@@ -16,7 +16,6 @@ import (
 	"time"
 
 	masterdata "github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/learned/induction"
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/internal/typechange"
@@ -144,7 +143,7 @@ func New(c Config) *Service {
 	s.models.Pacer = pace.New(c.Cluster)
 	fillCfg := fill.Config{Settings: s.effectiveSettings, Model: s.models, Answers: c.Answers, Reviews: combinedReviews{c.Learner, s}, Logger: c.Logger}
 	fillCfg.Types = func(ctx context.Context) ([]doc.Type, error) { return c.Types.List(ctx) }
-	fillCfg.Examples, fillCfg.MasterData = s.layoutExamples, c.MasterData
+	fillCfg.Memory, fillCfg.MasterData = s.layoutMemory, c.MasterData
 	fillCfg.Concurrency, fillCfg.MaxCells = fill.ConcurrentParts, c.MaxCells
 	fillCfg.TypeHistory, fillCfg.IsReviewed = c.TypeHistory, s.isReviewed
 	s.filler = fill.New(fillCfg)
@@ -163,13 +162,13 @@ func (s *Service) isReviewed(ctx context.Context, typeName string) bool {
 	return !isNever || err != nil
 }
 
-// layoutExamples implements fill.Config.Examples.
-func (s *Service) layoutExamples(ctx context.Context, typeName string) ([]*induction.Example, []lesson.Audit) {
+// layoutMemory implements fill.Config.Memory.
+func (s *Service) layoutMemory(ctx context.Context, typeName string) *lesson.Memory {
 	known, err := s.cfg.Learner.With(ctx, typeName, doc.AsLive, true)
-	if err != nil || known.Memory == nil { // the live model needs no loading, so With does not fail
-		return nil, nil
+	if err != nil { // the live model needs no loading, so With does not fail
+		return nil
 	}
-	return known.Memory.Examples, known.Memory.Audits
+	return known.Memory
 }
 
 // Close stops all background work and closes the egress gate.

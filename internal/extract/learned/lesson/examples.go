@@ -30,7 +30,7 @@ func (m *Memory) ReadByConfirmed(t doc.Type, words doc.Reading) induction.Readin
 	if m == nil || len(m.confirmed) == 0 || !types.ReliesOnLayouts(t.Name) {
 		return induction.Reading{}
 	}
-	return induction.Read(m.confirmed, t, "", words, nil)
+	return induction.Read(m.confirmed, t, "", words, m.FreeAreasOf)
 }
 
 // ResolveReference returns the text to which a doc.ReviewHold.FormerRef refers, and the document that prints it. Both

@@ -39,6 +39,7 @@ type Memory struct {
 	Forms []*Form `json:"-"`
 
 	confirmed []*induction.Example // see ReadByConfirmed
+	free      []FreeArea           // see WithFreeAreas
 
 	key atomic.Pointer[string] // cached result of Fingerprint, or nil
 	own map[*VendorMemory]bool // vendors not shared with another Memory; nil means all
@@ -120,6 +121,9 @@ func (m *Memory) Fingerprint() string {
 		return *k
 	}
 	key := keyOf([]any{m.Vendors, m.Wording}, m.Templates.Digest())
+	if len(m.free) > 0 {
+		key = keyOf(m.free, key)
+	}
 	m.key.Store(&key)
 	return key
 }

@@ -325,6 +325,7 @@ schemas:
       field: Name of the field. Absent if the reason concerns the whole document.
       column: Name of the table column, if the reason concerns one.
       quote: The text of the document that is in question.
+      area: Present if the reason is only text in an area that you may declare free to vary.
   doc.Agreement:
     description: The agreement of local extraction and an independent LLM on all required values. It teaches the supplier's template.
     properties:

@@ -8,6 +8,8 @@ operations:
   PUT /api/v1/types/{type}/schema: The body is a JSON Schema of an object, up to 1 MB. Its properties become fields, and an array of objects becomes a table. A type that resembles another one, such as the invoice, gets on_request unless detect is true. Waiting documents of this type, of no type, or with its heading are reprocessed.
   GET /api/v1/types/{type}/layouts: The list is empty for a type whose layouts belong to suppliers, such as invoice.
   DELETE /api/v1/types/{type}/layouts/{layout}: The reviews and the model's answers for the layout's documents no longer teach. The documents are unchanged, and later ones teach the layout again.
+  POST /api/v1/documents/{id}/free-areas: Applies to all documents in this document's layout. A hold or a layout reason of the document must offer the area, and your access scope must include its type. Stamps and warning words in the area still hold a document, but other notices do not. Documents that wait only for the area are reprocessed. Repeating the request returns the earlier choice.
+  DELETE /api/v1/documents/{id}/free-areas/{area}: The document is any document of the layout, such as the one whose ID the list of layouts gives. Documents that have finished are unchanged.
   GET /api/v1/types/{type}/changes: Newest first.
   POST /api/v1/types/{type}/try: Extracts existing documents with the draft definition and compares the results. Nothing is stored.
   POST /api/v1/types/{type}/check: Compares an edited definition with the stored documents. Nothing is stored. To keep the values of renamed fields, name them in renamed, and save the definition in the response.
@@ -18,6 +20,7 @@ operations:
 
 parameters:
   /api/v1/types/{type}/layouts/{layout}: ID of the layout, as in the list of the type's layouts.
+  /api/v1/documents/{id}/free-areas/{area}: ID of the area, as in the layout's free_areas.
 
 schemas:
   learning.TypeLayoutList:
@@ -39,6 +42,36 @@ schemas:
       last_sent: The latest document that the layout could not read alone, with the reasons. Audits do not count.
       last_failed_audit: The latest audit in which the LLM disagreed with the layout.
       to_reprocess: IDs of the unapproved documents that the layout read between an audit that disagreed and the audit before it, newest first. Reprocessing sends them to the LLM.
+      free_areas: The areas in which a person has allowed the text to vary, oldest first.
+      changing_areas: Up to five other areas whose text has caused the most LLM requests and reviews, the most first.
+  learning.FreeAreaRequest:
+    description: The area in which text may vary.
+    properties:
+      area: ID of an area that a hold or a layout reason of the document offers.
+  doc.TextArea:
+    description: A place between the fixed texts of a learned layout.
+    properties:
+      id: ID of the area. It is the same in all documents of the layout, and reveals no text.
+      page: Number of the page that shows the area in this document.
+      box: Where the area is on that page, as x0, y0, x1, y1 in pixels.
+  doc.FreeArea:
+    description: An area of a learned layout in which a person has allowed the text to vary.
+    properties:
+      id: ID of the area.
+      page: Number of the page that shows the area in the document.
+      box: Where the area is on that page, as x0, y0, x1, y1 in pixels.
+      document: ID of the document on which the choice was made. Absent if it was erased, or lies outside your access scope.
+      by: The user or API key that made the choice.
+      at: Time of the choice.
+  doc.ChangingArea:
+    description: An area of a learned layout whose text has changed, and that is not free to vary.
+    properties:
+      id: ID of the area.
+      page: Number of the page that shows the area in the document.
+      box: Where the area is on that page, as x0, y0, x1, y1 in pixels.
+      document: ID of the latest document that offers the area.
+      requests: Number of documents that were sent to the LLM with a change in the area.
+      reviews: Number of documents that were held for review with a change in the area.
   learning.LayoutDocument:
     description: A document that its layout did not read alone.
     properties:
