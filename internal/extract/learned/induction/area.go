@@ -68,8 +68,9 @@ type segment struct {
 type areaMap struct {
 	page     *page
 	segments map[*line][]segment // from left to right
-	values   map[*cell]bool
-	tables   map[int]bool // the numbers of the tables whose rows the type asks for
+	values   map[*cell]border    // the field of each cell with a value
+	inBlock  map[border]bool     // the fields whose text is followed by further lines, as a name in an address is
+	lastRows map[int]int         // the last line of each table whose rows the type asks for, by its number
 	found    map[areaName][]*area
 }
 
@@ -82,18 +83,26 @@ type fieldText struct {
 
 func newAreaMap(p *page, phrases []*phrase, values []fieldText, isBorder func(*phrase) bool) *areaMap {
 	m := &areaMap{
-		page: p, segments: map[*line][]segment{}, values: map[*cell]bool{}, tables: map[int]bool{},
-		found: map[areaName][]*area{},
+		page: p, segments: map[*line][]segment{}, values: map[*cell]border{}, lastRows: map[int]int{},
+		inBlock: map[border]bool{}, found: map[areaName][]*area{},
 	}
 	for _, v := range values {
+		name := fieldBorder(v.field)
+		if n := len(v.tokens); n > 0 && !v.isRow && v.tokens[0].isWord() {
+			c := v.tokens[n-1].cell
+			m.inBlock[name] = c.below != nil && c.below.continues(c)
+		}
 		for _, t := range v.tokens {
-			if c := t.cell; !m.values[c] {
-				m.values[c], m.tables[c.Table] = true, m.tables[c.Table] || v.isRow && c.Table > 0
-				m.segments[c.line] = append(m.segments[c.line], segment{c.tokens, fieldBorder(v.field), true, true})
+			if c := t.cell; m.values[c] == 0 {
+				m.values[c] = name
+				m.segments[c.line] = append(m.segments[c.line], segment{c.tokens, name, true, true})
+			}
+			if i := t.line().index; v.isRow && t.cell.Table > 0 {
+				m.lastRows[t.cell.Table] = max(m.lastRows[t.cell.Table], i)
 			}
 		}
 	}
-	for _, p := range filter(phrases, func(p *phrase) bool { return p.key != 0 && !m.values[p.cell()] }) {
+	for _, p := range filter(phrases, func(p *phrase) bool { return p.key != 0 && m.values[p.cell()] == 0 }) {
 		m.segments[p.line()] = append(m.segments[p.line()], segment{p.tokens, borderOf(p.key), isBorder(p), false})
 	}
 	for _, segments := range m.segments {
@@ -259,17 +268,28 @@ func (m *areaMap) isTight(a *area) bool {
 	return fixed <= maxFixedLines && !fillsPage
 }
 
-// touchesValue reports whether c may be the label, the unit, the next line or a further row of a value.
-func (m *areaMap) touchesValue(c *cell) bool {
+// touchesValue reports whether c may be the label, the unit, the next line or a further row of a value. The next line
+// of a block that example has too is other text.
+func (m *areaMap) touchesValue(c *cell, example *areaMap) bool {
 	const maxDistance = 6 // line heights
 	cells := c.line.cells
-	isClose := func(o *cell) bool { return m.values[o] && o.line.isCloseTo(c.line) }
+	isValue := func(o *cell) bool { return m.values[o] != 0 }
+	isClose := func(o *cell) bool { return isValue(o) && o.line.isCloseTo(c.line) }
 	followsLabel := func(o *cell) bool {
 		return o.index > 0 && slices.ContainsFunc(m.bordersIn(o.line), func(s segment) bool {
 			return !s.isValue && s.tokens[0].cell == o.line.cells[o.index-1]
 		})
 	}
-	return m.values[c] || m.tables[c.Table] || isClose(c.above) || isClose(c.below) && !followsLabel(c.below) ||
-		c != last(cells) && m.values[cells[c.index+1]] ||
-		c.index > 0 && m.values[cells[c.index-1]] && -c.overlap(cells[c.index-1].span) < maxDistance*c.line.height
+	return isValue(c) || m.isInRequestedTable(c) ||
+		isClose(c.above) && !(c.continues(c.above) && example.inBlock[m.values[c.above]]) ||
+		isClose(c.below) && !followsLabel(c.below) ||
+		c != last(cells) && isValue(cells[c.index+1]) ||
+		c.index > 0 && isValue(cells[c.index-1]) && -c.overlap(cells[c.index-1].span) < maxDistance*c.line.height
+}
+
+// isInRequestedTable reports whether c is part of a table that the type asks for. Package structure also counts
+// footnotes, which follow the last row and have no numeric cell.
+func (m *areaMap) isInRequestedTable(c *cell) bool {
+	end, ok := m.lastRows[c.Table]
+	return ok && (c.line.index <= end || slices.ContainsFunc(c.line.cells, (*cell).isNumeric))
 }

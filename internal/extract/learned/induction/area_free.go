@@ -15,6 +15,7 @@ import (
 type areaJudge struct {
 	*comparison
 	free      []areaName
+	mayOffer  bool // no value is astray, so that none can be inside an area unnoticed
 	own       func() *areaMap
 	ofExample []func() *areaMap
 	bodySize  func() typeSize
@@ -25,27 +26,48 @@ func (r *reader) newAreaJudge(c *comparison) *areaJudge {
 	if !types.IsCustom(r.docType) {
 		return nil
 	}
-	j := &areaJudge{comparison: c, bodySize: sync.OnceValue(c.findBodySize)}
+	j := &areaJudge{comparison: c, bodySize: sync.OnceValue(c.findBodySize), mayOffer: true}
+	for _, f := range r.findings {
+		j.mayOffer = j.mayOffer && f.reason != ReasonNotFound && f.reason != ReasonAmbiguous && f.reason != ReasonRows
+	}
 	for _, id := range r.freeIDs {
 		if name, ok := parseAreaName(id); ok {
 			j.free = append(j.free, name)
 		}
 	}
-	j.own = sync.OnceValue(func() *areaMap { return newAreaMap(c.page, c.phrases, r.fieldTexts(), c.isBorder) })
+	borders := sync.OnceValue(c.findBorders)
+	isBorder := func(p *phrase) bool { return borders()[p.key] && !c.isData(p) }
+	j.own = sync.OnceValue(func() *areaMap { return newAreaMap(c.page, c.phrases, r.fieldTexts(), isBorder) })
 	for _, e := range c.examples {
 		j.ofExample = append(j.ofExample, sync.OnceValue(func() *areaMap {
-			return newAreaMap(e.page, e.phrases, e.fieldTexts(r.docType, r.findings), c.isBorder)
+			return newAreaMap(e.page, e.phrases, e.fieldTexts(r.docType, r.findings), isBorder)
 		}))
 	}
 	return j
 }
 
-// isUsual reports whether p is wording that most examples print. One deviating example then moves no border.
-func (c *comparison) isUsual(p *phrase) bool {
-	return 3*c.around.phrases[p.key] > 2*len(c.examples) && !c.isData(p)
+// findBorders returns the keys of the document's phrases that most examples print, so that one deviating example moves
+// no border. A phrase that a page repeats a varying number of times is part of a table, and does not divide it.
+func (c *comparison) findBorders() map[hash]bool {
+	const maxExtra = 1 // a repetition by chance
+	least, most := map[hash]int{}, map[hash]int{}
+	for _, w := range append([]wording{c.wording}, c.examples...) {
+		onPage, repeats := map[[2]int]int{}, map[hash]int{}
+		for _, p := range w.phrases {
+			at := [2]int{p.line().page, int(p.key)}
+			onPage[at]++
+			repeats[p.key] = max(repeats[p.key], onPage[at])
+		}
+		for key, n := range repeats {
+			least[key], most[key] = min(cmp.Or(least[key], n), n), max(most[key], n)
+		}
+	}
+	borders := map[hash]bool{}
+	for key := range c.isPrinted {
+		borders[key] = 2*c.around.phrases[key] > len(c.examples) && most[key] <= least[key]+maxExtra
+	}
+	return borders
 }
-
-func (c *comparison) isBorder(p *phrase) bool { return c.isPrinted[p.key] && c.isUsual(p) }
 
 // findBodySize returns the median type size of the document's lines, or that of its smallest value if that is larger.
 func (c *comparison) findBodySize() typeSize {
@@ -117,12 +139,15 @@ func (j *areaJudge) locateMissing(text []*token) (_ *area, isFree bool) {
 
 // locate returns the document's area that holds text in m, and reports whether the area is free.
 func (j *areaJudge) locate(m *areaMap, text []*token) (_ *area, isFree bool) {
-	if slices.ContainsFunc(text, func(t *token) bool { return m.touchesValue(t.cell) }) {
+	if slices.ContainsFunc(text, func(t *token) bool { return m.touchesValue(t.cell, j.ofExample[0]()) }) {
 		return nil, false
 	}
 	find := func(name areaName) *area {
 		a, own := m.find(name), j.own().find(name)
-		if a == nil || own == nil || !a.contains(text[0]) || !a.contains(last(text)) || !m.isTight(a) || !j.own().isTight(own) {
+		if a == nil || own == nil || !a.contains(text[0]) || !a.contains(last(text)) {
+			return nil
+		}
+		if !m.isTight(a) || !j.own().isTight(own) {
 			return nil
 		}
 		return own
@@ -132,15 +157,15 @@ func (j *areaJudge) locate(m *areaMap, text []*token) (_ *area, isFree bool) {
 			return a, true
 		}
 	}
-	if a := m.areaAt(text[0]); a != nil && !j.spansFixedText(a.areaName) {
+	if a := m.areaAt(text[0]); a != nil && j.mayOffer && !j.spansMoreInExample(a.areaName) {
 		return find(a.areaName), false
 	}
 	return nil, false
 }
 
-// spansFixedText reports whether the nearest example has more fixed text in the named area than one change replaces, or
-// has fixed text that the document merely prints differently, as after a misreading or another line break.
-func (j *areaJudge) spansFixedText(name areaName) bool {
+// spansMoreInExample reports whether the nearest example has a value in the named area, more fixed text than one change
+// replaces, or fixed text that the document merely prints differently, as after a misreading or another line break.
+func (j *areaJudge) spansMoreInExample(name areaName) bool {
 	const maxLines = 3
 	a := j.ofExample[0]().find(name)
 	if a == nil {
@@ -154,7 +179,7 @@ func (j *areaJudge) spansFixedText(name areaName) bool {
 			}
 		}
 	}
-	return len(lines) > maxLines
+	return len(lines) > maxLines || !j.ofExample[0]().isTight(a)
 }
 
 var stampWords = sync.OnceValue(func() map[string]bool { return squashedWords("copies", "paid stamps") })
@@ -233,6 +258,19 @@ func (r *reader) describeArea(a *area) *doc.TextArea {
 		box[2] = boxOf(a.right)[0]
 	}
 	box[2], box[3] = max(box[2], box[0]+1), max(box[3], box[1]+1)
-	at := r.transform.ToOriginal(doc.Place{Page: cmp.Or(p.Number, a.page+1), Box: box.Union(boxOf(slices.Concat(a.runs...)...))})
+	text := boxOf(slices.Concat(a.runs...)...)
+	box = box.Union(text)
+	for _, l := range filter([]*line{a.upper, a.lower}, func(l *line) bool { return l != nil && !text.Empty() }) {
+		for _, c := range l.cells { // in staggered columns, a border's line may reach into the area's height
+			switch b := boxOf(c.tokens...); {
+			case 3*(min(b[3], box[3])-max(b[1], box[1])) < b.H():
+			case b[0] >= text[2]:
+				box[2] = min(box[2], b[0])
+			case b[2] <= text[0]:
+				box[0] = max(box[0], b[2])
+			}
+		}
+	}
+	at := r.transform.ToOriginal(doc.Place{Page: cmp.Or(p.Number, a.page+1), Box: box})
 	return &doc.TextArea{ID: a.String(), Page: at.Page, Box: at.Box}
 }
