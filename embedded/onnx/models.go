@@ -6,7 +6,7 @@ import _ "embed"
 // from, under which licence, what was changed and how they measure.
 const (
 	Detector   = "det" // finds lines of text: image 1×3×H×W → probability map 1×1×H×W
-	Recogniser = "rec" // reads a line: strip 1×3×32×W, W a multiple of 8 → 1×(W/8)×N, the classes with the blank first, features and scripts
+	Recogniser = "rec" // reads a line: strip 1×3×32×W, W a multiple of 8 → 1×(W/8)×N, the classes with the blank first, features, scripts and the backbone's features
 	Han        = "han" // reads Chinese and Japanese: features 1×T×120 → 1×T×3, best class, its posterior, that of the space
 )
 
@@ -35,6 +35,9 @@ var spelling string
 //go:embed models/scripts.onnx
 var scriptHead []byte
 
+//go:embed models/backbone.onnx
+var backbone []byte
+
 //go:embed models/han.onnx
 var han []byte
 
@@ -43,7 +46,7 @@ var hanCharset string
 
 var models = map[string]model{
 	Detector:   {[][]byte{detector}, "fetch_name_0", "efa6da8deae0a575"},
-	Recogniser: {[][]byte{recogniser, scriptHead}, "steps", "9c187bbdfdff1cb4"},
+	Recogniser: {[][]byte{recogniser, scriptHead, backbone}, "steps_with_backbone", "4b15e890c387e268"},
 	Han:        {[][]byte{han}, "steps", "62ce3c13670b97ba"},
 }
 

@@ -98,7 +98,7 @@ func TestDigestNamesTheBytes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, files := range map[string][]string{onnx.Detector: {"det"}, onnx.Recogniser: {"rec", "scripts"}, onnx.Han: {"han"}} {
+	for name, files := range map[string][]string{onnx.Detector: {"det"}, onnx.Recogniser: {"rec", "scripts", "backbone"}, onnx.Han: {"han"}} {
 		n, err := rt.Net(name)
 		if err != nil {
 			t.Fatal(err)

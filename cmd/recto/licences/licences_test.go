@@ -29,7 +29,7 @@ func TestEveryModuleIsThere(t *testing.T) {
 			t.Errorf("the licence of %s is missing: make licences", m)
 		}
 	}
-	for _, part := range []string{"PaddleOCR", "SROIE", "The PDFium Authors", "FreeType", "zxing-cpp", "Microsoft Corporation", "Rich Felker", "The Go Authors", "Mozilla Public License"} {
+	for _, part := range []string{"PaddleOCR", "SROIE", "DHSD", "OpenStreetMap", "The PDFium Authors", "FreeType", "zxing-cpp", "Microsoft Corporation", "Rich Felker", "The Go Authors", "Mozilla Public License"} {
 		if !strings.Contains(all.String(), part) {
 			t.Errorf("nothing is said of %s", part)
 		}

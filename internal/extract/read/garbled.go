@@ -51,7 +51,7 @@ func (r *Reader) repairGarbledWords(ctx context.Context, src pageSource) (words 
 		if read[i].Text == "" && utf8.RuneCountInString(src.Words[g.Index].Text) > maxSymbolLength {
 			return nil, false, nil
 		}
-		w.Text, w.Confidence, w.Source = read[i].Text, read[i].Confidence, doc.FromOCR
+		w.Text, w.Confidence, w.Weakest, w.Source = read[i].Text, read[i].Confidence, read[i].Weakest, doc.FromOCR
 	}
 	return slices.DeleteFunc(words, func(w doc.Word) bool { return w.Text == "" }), true, nil
 }

@@ -38,6 +38,7 @@ func (r *Reader) readPage(ctx context.Context, in Input, page *decode.Page, file
 	src := pageSource{page, file, sw}
 	if page.TextOK && !in.PictureOnly {
 		if trusted, err := r.readTextPage(ctx, in, src, &out); trusted || err != nil {
+			dropExplainedInk(&out)
 			return out, err
 		}
 	}
@@ -50,6 +51,7 @@ func (r *Reader) readPage(ctx context.Context, in Input, page *decode.Page, file
 	}
 	if err == nil {
 		r.findScannedCodes(ctx, in, scanned, &out, sw)
+		dropExplainedInk(&out)
 	}
 	return out, err
 }

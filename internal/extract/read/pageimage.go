@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/stopwatch"
 	"github.com/recto-edge/recto/internal/extract/read/decode"
+	"github.com/recto-edge/recto/internal/extract/read/ink"
 	"github.com/recto-edge/recto/internal/extract/read/ocr"
 	"github.com/recto-edge/recto/internal/extract/read/ocr/grey"
 	"github.com/recto-edge/recto/internal/extract/read/ocr/legible"
@@ -107,6 +108,7 @@ func (r *Reader) analyseScan(ctx context.Context, page scannedPage, out *doc.Pag
 		Overlays []string
 		Marks    []doc.Mark
 		Rulings  []doc.Box
+		Ink      []doc.Box
 	}
 	// Of the words printed over the image, only their number and their effect on the usual heights matter.
 	tickHeight, stampHeight := ticks.WordHeight(page.words), medianHeight(page.words)
@@ -114,13 +116,14 @@ func (r *Reader) analyseScan(ctx context.Context, page scannedPage, out *doc.Pag
 	found, err := cached(r.regions, operation, page.img, func() (f findings, err error) {
 		defer sw.Stage("ocr")()
 		upright, stamps := ocr.Upright(page.img, page.rotation), doc.Page{Number: out.Number}
-		tooManyTicks := false
+		tooManyTicks, shades := false, grey.Of(upright)
+		skew := layout.SkewOf(doc.Page{Source: doc.FromOCR, Words: page.shown, Skew: page.skew})
 		if !isWordless {
 			f.Ticks, tooManyTicks = ticks.Find(upright, tickHeight)
 			f.Ticks = ticks.DropAt(f.Ticks, page.letters)
-			skew := layout.SkewOf(doc.Page{Source: doc.FromOCR, Words: page.shown, Skew: page.skew})
-			f.Rulings = rulings.FindInScan(grey.Of(upright), page.shown, stampHeight, skew)
+			f.Rulings = rulings.FindInScan(shades, page.shown, stampHeight, skew)
 		}
+		f.Ink = ink.Find(shades, ink.Page{Explained: append(boxesOf(page.shown), page.showThrough...), TextHeight: stampHeight, Skew: skew})
 		err = r.readStamps(ctx, scannedStamps(upright, page, stampHeight), func(b doc.Box) doc.Box { return b }, &stamps)
 		f.Defects, f.Overlays, f.Marks = legible.Defects(upright, page.words), stamps.Overlays, stamps.Marks
 		if tooManyTicks {
@@ -133,6 +136,9 @@ func (r *Reader) analyseScan(ctx context.Context, page scannedPage, out *doc.Pag
 	}
 	out.Ticks, out.Overlays = ticks.DropLetters(found.Ticks, page.words, false), append(slices.Clip(out.Overlays), found.Overlays...)
 	out.Marks, out.Rulings = append(out.Marks, found.Marks...), found.Rulings
+	if !out.Blank {
+		out.Ink = found.Ink
+	}
 	out.AddWarnings(found.Defects...)
 	return r.lookCloser(ctx, page, out, sw)
 }

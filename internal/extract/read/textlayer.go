@@ -39,7 +39,7 @@ func (r *Reader) verifyTextLayer(ctx context.Context, in Input, src pageSource, 
 	if out.Words, trusted, err = r.repairGarbledWords(ctx, src); !trusted || in.exact {
 		return nil, trusted, err
 	}
-	if uncovered, err = r.readUncoveredText(ctx, src); warnIfIncomplete(out, err) != nil {
+	if uncovered, out.Ink, err = r.readUncoveredText(ctx, src); warnIfIncomplete(out, err) != nil {
 		return nil, true, fmt.Errorf("read text outside the text layer of page %d: %w", src.Number, err)
 	}
 	if len(uncovered) > 0 {
@@ -154,27 +154,32 @@ func (r *Reader) readRegion(ctx context.Context, img image.Image, upright bool) 
 	})
 }
 
-// readUncoveredText runs OCR on the regions that the text layer does not cover and returns the words found there.
-func (r *Reader) readUncoveredText(ctx context.Context, src pageSource) (found []doc.Word, err error) {
+// readUncoveredText runs OCR on the regions that the text layer does not cover and returns the words found there, and
+// the writing that remains unread.
+func (r *Reader) readUncoveredText(ctx context.Context, src pageSource) (found []doc.Word, unread []doc.Box, err error) {
 	for _, b := range src.Rest {
 		img, err := src.renderLazy(ctx, func(ctx context.Context) (decode.LazyImage, error) { return src.RestImage(ctx, b) })
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		stop := src.sw.Stage("ocr")
 		words, err := r.readRegion(ctx, img, true)
+		if err == nil {
+			words = slices.DeleteFunc(words, func(w doc.Word) bool { return w.Confidence < minExtraConfidence })
+			unread, err = r.appendRegionInk(unread, img, words, medianHeight(src.Words))
+		}
 		if stop(); err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		moveWords(words, img.Bounds().Min)
 		for _, w := range words {
-			if w.Confidence >= minExtraConfidence && !slices.ContainsFunc(src.Words, func(t doc.Word) bool { return BoxesOverlap(t.Box, w.Box) }) {
+			if !slices.ContainsFunc(src.Words, func(t doc.Word) bool { return BoxesOverlap(t.Box, w.Box) }) {
 				w.Source = doc.FromOCR
 				found = append(found, w)
 			}
 		}
 	}
-	return found, nil
+	return found, unread, nil
 }
 
 // BoxesOverlap reports whether the box of a text layer word and that of an OCR word overlap by more than a third

@@ -67,6 +67,10 @@ func Deskew(r doc.Reading) (doc.Reading, Transform) {
 		for k := range marks {
 			marks[k].Box = transform.toStraight(marks[k].Box)
 		}
+		r.Pages[i].Ink = slices.Clone(p.Ink)
+		for k, b := range p.Ink {
+			r.Pages[i].Ink[k] = transform.toStraight(b)
+		}
 		r.Pages[i].Rulings, r.Pages[i].Blocks = transform.mapRulings(p.Rulings), transform.mapBlocks(p.Blocks)
 		r.Pages[i].Mirrored = p.Mirrored || mirrored
 		r.Pages[i].Words, r.Pages[i].Ticks, r.Pages[i].Marks, t.pages[p.Number] = words, ticks, marks, transform

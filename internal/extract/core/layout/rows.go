@@ -162,13 +162,20 @@ func newRow(words []doc.Word, wordHeight int, order func(cell []doc.Word), borde
 	return r
 }
 
-// cellLength returns how many of words, which are ordered from left to right, precede the first wide gap.
+// cellLength returns how many of words, which are ordered from left to right, precede the first wide gap, or the first
+// change between a printed and a handwritten number.
 func cellLength(words []doc.Word, wordHeight int) int {
 	n := 1
-	for n < len(words) && words[n].Box[0]-words[n-1].Box[2] <= max(wordHeight, words[n].Box.H())*maxGapAfter(words[n-1].Text)/10 {
+	for n < len(words) && words[n].Box[0]-words[n-1].Box[2] <= max(wordHeight, words[n].Box.H())*maxGapAfter(words[n-1].Text)/10 &&
+		!isChangeOfHand(&words[n-1], &words[n]) {
 		n++
 	}
 	return n
+}
+
+// isChangeOfHand reports whether a and b contain digits and only one of them is handwritten, so that they are not one number.
+func isChangeOfHand(a, b *doc.Word) bool {
+	return a.Handwritten != b.Handwritten && value.HasDigit(a.Text) && value.HasDigit(b.Text)
 }
 
 // cellOrder returns a function that puts the words of a cell of p, which are ordered by their boxes, into reading order.

@@ -10,7 +10,7 @@ import (
 
 // ReadBoxes recognises the level text in each of boxes, without detecting lines. The boxes are relative to the top left
 // corner of img. The result has one word for each box, which may contain spaces, and is empty if nothing is legible
-// or the text is not Latin.
+// or the text is not Latin. The text is taken for print.
 func (e *Engine) ReadBoxes(ctx context.Context, img image.Image, boxes []doc.Box) ([]doc.Word, error) {
 	lines := make([]line, len(boxes))
 	for i, b := range boxes {
@@ -31,11 +31,11 @@ func (e *Engine) ReadBoxes(ctx context.Context, img image.Image, boxes []doc.Box
 			continue
 		}
 		var texts []string
-		confidence := 1.0
+		confidence, weakest := 1.0, 1.0
 		for _, w := range l.words {
-			texts, confidence = append(texts, w.text), min(confidence, w.conf)
+			texts, confidence, weakest = append(texts, w.text), min(confidence, w.conf), min(weakest, w.findWeakest())
 		}
-		words[i] = doc.Word{Text: strings.Join(texts, " "), Box: boxes[i], Confidence: confidence}
+		words[i] = doc.Word{Text: strings.Join(texts, " "), Box: boxes[i], Confidence: confidence, Weakest: roundWeakest(weakest)}
 	}
 	return words, nil
 }

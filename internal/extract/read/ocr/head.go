@@ -2,6 +2,7 @@ package ocr
 
 import (
 	"github.com/recto-edge/recto/internal/extract/read/ocr/alphabet"
+	"github.com/recto-edge/recto/internal/extract/read/ocr/handwriting"
 )
 
 // The script head is a small part of the recogniser that labels each step of a line with the script of the word at
@@ -30,31 +31,35 @@ const (
 	likely       = 0.5 // posterior from which a step is not Latin, once the page is known to have another script
 )
 
-// step is the script head's result for one position of a line.
+// step is the result of the script head and of the handwriting layer for one position of a line.
 type step struct {
 	class    alphabet.Script // the most likely class but Latin
 	foreign  float32         // the posterior of all classes but Latin
 	capital  rune            // one of headCapitals, or 0
 	capitalP float32
+
+	handwriting float32 // see handwriting.Score
 }
 
 // steps are the steps of a line, from left to right.
 type steps []step
 
 // headWidth returns the number of values for each step that follow the posteriors of the Latin characters.
-func headWidth() int { return neckFeatures + len(headClasses) + 1 + len(headCapitals) }
+func headWidth() int {
+	return neckFeatures + len(headClasses) + 1 + len(headCapitals) + handwriting.Features
+}
 
 // splitOutput divides the recogniser's output into the posteriors of the Latin classes, the features from which they
-// were computed, and the script head's result. It reuses out for the posteriors.
+// were computed, and the results of the other layers. It reuses out for the posteriors.
 func splitOutput(out []float32, classes int) (posteriors, features []float32, head steps) {
 	width := classes + headWidth()
 	head = make(steps, len(out)/width)
 	features = make([]float32, 0, len(head)*neckFeatures)
 	for t := range head {
-		row := out[t*width:][:width]
+		row, backbone := out[t*width:][:width-handwriting.Features], out[(t+1)*width-handwriting.Features:]
 		features = append(features, row[classes:][:neckFeatures]...)
 		scripts, capitals := row[classes+neckFeatures:][:len(headClasses)], row[classes+neckFeatures+len(headClasses):]
-		head[t] = step{class: headClasses[1+argmax(scripts[1:])], foreign: 1 - scripts[0]}
+		head[t] = step{class: headClasses[1+argmax(scripts[1:])], foreign: 1 - scripts[0], handwriting: handwriting.Score(backbone)}
 		if c := argmax(capitals); c > 0 {
 			head[t].capital, head[t].capitalP = headCapitals[c-1], capitals[c]
 		}

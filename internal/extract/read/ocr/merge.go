@@ -63,7 +63,7 @@ func (p *page) mergeExternal(ctx context.Context, script alphabet.Script, l line
 		out = append(out, words...)
 	}
 	for i := range out {
-		out[i].chars = nil
+		out[i].mergedWeakest, out[i].chars = out[i].findWeakest(), nil
 		// Both recognisers may read the legal form ООО as zeros, with which no number begins.
 		if script == alphabet.Cyrillic && out[i].text == "000" && len(out) > 1 && (i == 0 || !hasDigit(out[i-1].text)) {
 			out[i].text = "ООО"

@@ -20,6 +20,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/internal/extract/core/direction"
+	"github.com/recto-edge/recto/internal/extract/read/ocr/handwriting"
 	"github.com/recto-edge/recto/internal/extract/read/scratch"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -96,7 +97,7 @@ func New(cfg Config) *Engine {
 		digests = append(digests, cfg.Han.Digest())
 	}
 	return &Engine{
-		cfg: cfg, charset: []rune(cfg.Charset), digests: digests,
+		cfg: cfg, charset: []rune(cfg.Charset), digests: append(digests, handwriting.Digest()),
 		hanCharset: sync.OnceValue(func() []rune { return []rune(cfg.HanCharset) }),
 		spelling: sync.OnceValue(func() *spelling {
 			usual, err := newSpelling(cfg.Spelling)
@@ -192,6 +193,7 @@ func (e *Engine) readImage(ctx context.Context, r raster, orient func(*page, con
 	}
 	w, h := p.r.size()
 	lines = legibleLines(lines)
+	markPen(p.r, lines)
 	angle, isMeasured := measureSkew(lines)
 	if slope := math.Tan(angle); isMeasured {
 		out.Skew = &slope
@@ -199,7 +201,10 @@ func (e *Engine) readImage(ctx context.Context, r raster, orient func(*page, con
 	for i, row := range rows(lines, angle) {
 		for _, l := range row {
 			for _, x := range l.words {
-				out.Words = append(out.Words, doc.Word{Text: x.text, Box: l.box(x, w, h), Confidence: x.conf, Line: i})
+				out.Words = append(out.Words, doc.Word{
+					Text: x.text, Box: l.box(x, w, h), Confidence: x.conf, Line: i,
+					Handwritten: x.handwritten, Struck: x.struck, Weakest: roundWeakest(x.findWeakest()),
+				})
 				out.Letters = l.appendClearEnds(out.Letters, x)
 			}
 		}
@@ -227,6 +232,7 @@ func (e *Engine) readLine(ctx context.Context, r raster, q quad) (line, error) {
 	defer stripBuffers.Put(got.strip.data)
 	l := line{quad: q, n: len(got.chars), unit: q.w / float64(got.strip.w), stretch: got.stretch, head: got.head, features: got.features}
 	l.words, l.conf = spell(got.strip, got.chars)
+	l.separateHandwriting(r, got.strip)
 	l.baseline = got.strip.findBaseline()
 	return l, nil
 }

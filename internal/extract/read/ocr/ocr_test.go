@@ -330,7 +330,7 @@ func TestSeveralAtOnce(t *testing.T) {
 func TestDigestsNameAllModels(t *testing.T) {
 	t.Parallel()
 	for i, d := range engine(t).Digests() {
-		name := []string{"det", "rec", "spelling", "han"}[i]
+		name := []string{"det", "rec", "spelling", "han", "handwriting"}[i]
 		if len(d) != len(name)+len("@sha256:")+16 || !strings.HasPrefix(d, name+"@sha256:") {
 			t.Errorf("digest %q", d)
 		}

@@ -50,6 +50,9 @@ type word struct {
 	text           string
 	conf           float64 // geometric mean of its characters' posteriors, 0..1
 	x0, y0, x1, y1 float64
+
+	handwritten, struck bool
+	mergedWeakest       float64 // the result of findWeakest before mergeExternal dropped chars
 }
 
 // spell joins characters to words and measures where their ink is. It erases the rulings from s.ink.
@@ -103,14 +106,23 @@ func measure(chars []char, ink []bool, w int, left, right float64) word {
 }
 
 // spell sets text and confidence by the word's characters.
-func (w *word) spell() {
-	var logs float64
-	text := make([]rune, len(w.chars))
-	for i, c := range w.chars {
-		logs += math.Log(math.Max(c.p, 1e-6))
+func (w *word) spell() { w.text, w.conf = textOf(w.chars), confidenceOf(w.chars) }
+
+func textOf(chars []char) string {
+	text := make([]rune, len(chars))
+	for i, c := range chars {
 		text[i] = c.r
 	}
-	w.text, w.conf = string(text), math.Exp(logs/float64(len(w.chars)))
+	return string(text)
+}
+
+// confidenceOf returns the geometric mean of the posteriors of chars.
+func confidenceOf(chars []char) float64 {
+	var logs float64
+	for _, c := range chars {
+		logs += math.Log(math.Max(c.p, 1e-6))
+	}
+	return math.Exp(logs / float64(len(chars)))
 }
 
 // columns counts the ink of each column, away from the upper and lower edge
