@@ -52,23 +52,17 @@ schemas:
     description: A place between the fixed texts of a learned layout.
     properties:
       id: ID of the area. It is the same in all documents of the layout, and reveals no text.
-      page: Number of the page that shows the area in this document.
+      page: Number of the page that shows the area in the document.
       box: Where the area is on that page, as x0, y0, x1, y1 in pixels.
   doc.FreeArea:
     description: An area of a learned layout in which a person has allowed the text to vary.
     properties:
-      id: ID of the area.
-      page: Number of the page that shows the area in the document.
-      box: Where the area is on that page, as x0, y0, x1, y1 in pixels.
       document: ID of the document on which the choice was made. Absent if it was erased, or lies outside your access scope.
       by: The user or API key that made the choice.
       at: Time of the choice.
   doc.ChangingArea:
     description: An area of a learned layout whose text has changed, and that is not free to vary.
     properties:
-      id: ID of the area.
-      page: Number of the page that shows the area in the document.
-      box: Where the area is on that page, as x0, y0, x1, y1 in pixels.
       document: ID of the latest document that offers the area.
       requests: Number of documents that were sent to the LLM with a change in the area.
       reviews: Number of documents that were held for review with a change in the area.
