@@ -234,7 +234,7 @@ func waitsOnlyForValues(r doc.Record) bool {
 	untouched := r.Review == nil && r.Assigned == nil && (r.By == releaseActor || r.By == doc.ByModels)
 	isKept := func(h doc.ReviewHold) bool { return h.FormerType != "" && h.FormerType != r.Kind() } // reprocessing cannot end it
 	isLearnable := r.HasReason(doc.ReasonUnverifiedField) || r.HasReason(doc.ReasonMissingField) ||
-		r.HasReason(doc.ReasonLayoutChanged) || r.Result != nil && r.Result.HasHold(doc.HoldNotPayable)
+		r.HasReason(doc.ReasonLayoutChanged) || r.Result != nil && r.Result.HasHold(doc.HoldNotPayable, doc.HoldUnclearKind)
 	return r.State == doc.StateReview && r.Result != nil && untouched && !slices.ContainsFunc(r.OpenHolds(), isKept) &&
 		isLearnable && !slices.ContainsFunc(r.ReviewReasons, func(reason doc.ReviewReason) bool { return reason.Code.IsControl() })
 }

@@ -7,17 +7,16 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/detect"
 	"github.com/recto-edge/recto/internal/extract/detect/classify"
-	"github.com/recto-edge/recto/internal/extract/find/fields"
+	"github.com/recto-edge/recto/internal/extract/find"
 	"github.com/recto-edge/recto/internal/extract/find/mapping"
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// fillFromBuiltIn adds to res, the result for a type that was imported from a JSON Schema, the values that the document
+// fillFromBuiltIn adds to found, the result for a type that was imported from a JSON Schema, the values that the document
 // has as a built-in type. They are accepted as they would be there, provided that the document certainly is of that type.
-// byExamples names the fields that the confirmed examples have read. A table that the built-in type supplies was checked
-// there, and is removed from tables.
-func (d Document) fillFromBuiltIn(res *doc.Result, byExamples []string, tables map[string]fields.TableScope, hints func() value.Hints) {
-	t := d.Type
+// A table that the built-in type supplies was checked there, and is removed from found.Tables.
+func (d Document) fillFromBuiltIn(found *find.Found, hints func() value.Hints) {
+	t, res, tables := d.Type, &found.Result, found.Tables
 	from, ok := d.readAsBuiltIn()
 	if !ok {
 		return
@@ -38,7 +37,8 @@ func (d Document) fillFromBuiltIn(res *doc.Result, byExamples []string, tables m
 		}
 	}
 	if isDetected && len(names) > 0 {
-		copyHolds(res, t, from.Result, names, byExamples, mapping.IsForInvoices(t) || from.IsCertain)
+		copyHolds(res, t, from.Result, names, found.ByExamples, mapping.IsForInvoices(t) || from.IsCertain)
+		dismissKind(res, t, from.Result, found.Match)
 		holdPaid(res, t, from.Result, names[totals.FieldDue] != "")
 		reportDebit(res, t, from.Result)
 	}

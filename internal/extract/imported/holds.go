@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/detect"
 	"github.com/recto-edge/recto/internal/extract/find"
 	"github.com/recto-edge/recto/internal/extract/find/mapping"
+	"github.com/recto-edge/recto/internal/extract/learned/template"
 	"github.com/recto-edge/recto/internal/extract/rules/finding"
 	"github.com/recto-edge/recto/internal/extract/rules/terms"
 	"github.com/recto-edge/recto/internal/extract/structure/heading"
@@ -71,6 +72,30 @@ func copyHolds(res *doc.Result, t doc.Type, builtIn doc.Result, names map[string
 	if isCredit && !res.HasHold(doc.HoldUnclearKind) && heading.LabelKind(t.Title) != heading.CreditNote {
 		res.AddWarnings(doc.NewWarning(doc.WarnOtherHeading, creditNoteKind))
 	}
+}
+
+// dismissKind withdraws from res the question whether it is an invoice or a credit note, if a reviewer has approved a
+// document of match with the same headings despite that question. Anything in builtIn that suggests a credit keeps it open.
+func dismissKind(res *doc.Result, t doc.Type, builtIn doc.Result, match *template.Match) {
+	kind := lookup.FieldOrZero(builtIn.Fields, "type_code")
+	isNegative := func(name string) bool { return value.Hundredths(lookup.FieldOrZero(builtIn.Fields, name).Value) < 0 }
+	if !res.HasWarning(doc.WarnKindUnclear) || kind.Accepted || kind.Value != heading.Invoice.Code() ||
+		isNegative(totals.FieldGross) || isNegative(totals.FieldDue) || match.MayBeNamesake(t, res.Fields) {
+		return
+	}
+	var values []string
+	for _, f := range res.Fields {
+		values = append(values, f.Value)
+	}
+	templates := match.KindDismissedBy(kind.Raw, values)
+	res.WithdrawWarnings(func(w doc.Warning, h doc.ReviewHold) bool {
+		if w.Code != doc.WarnKindUnclear || templates == nil {
+			return false
+		}
+		h.Page, h.Box, h.Quote = kind.Page, kind.Box, kind.Raw
+		res.DismissedHolds = append(res.DismissedHolds, doc.DismissedHold{Hold: h, Templates: templates, Params: w.Params})
+		return true
+	})
 }
 
 // holdPaid holds res if its type t asks what to pay, and builtIn shows a payment that the values of res do not show.

@@ -37,6 +37,9 @@ func (p *Page) learnDismissed(t doc.Type, s *Sample, c Confirmation) (out []hash
 		if key := fingerprintHold(h); key != 0 && s.HasValues() && !wasMisread {
 			out = append(out, key)
 		}
+		if h.Warning == doc.WarnKindUnclear && h.Field == "" && len(t.Schema) > 0 && s.HasValues() {
+			out = append(out, fingerprintKind(h.Quote))
+		}
 	}
 	return sortedSet(out, len(out))
 }
