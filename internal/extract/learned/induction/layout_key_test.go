@@ -26,7 +26,7 @@ func TestLayoutKey_MatchesOnlyItsLayout(t *testing.T) {
 		return doc.Reading{Pages: []doc.Page{page}}
 	}
 	exampleOf := func(form, remark string) *Example {
-		return Learn(doc.Type{Name: "record"}, wordsOf(form, remark), Answer{ID: doc.ID(form[:3] + remark)})
+		return Learn(doc.Type{Fields: []doc.FieldSpec{{Name: "site", Type: doc.Text}}}, wordsOf(form, remark), Answer{ID: doc.ID(form[:3] + remark)})
 	}
 	examples := []*Example{exampleOf(crane, "gate locked"), exampleOf(boiler, "gate locked"), exampleOf(boiler, "flue swept")}
 	words := wordsOf(crane, "Mara Oswell attended")
