@@ -86,6 +86,9 @@ func (a approved) accepts(f doc.Field, t doc.Type) bool {
 // they are, else as they were read then.
 func (a approved) standing(now []doc.Field, name string) []doc.Field {
 	read := doc.Result{Fields: now}
+	if f := read.Field(name); f != nil && f.IsUnreadEntry() && a.values[name] == "" {
+		return nil // the approval has left the field empty
+	}
 	if values := read.Values(name); len(values) > 0 && values[0] == a.values[name] || doc.JoinValues(values) == a.values[name] {
 		return fieldsNamed(now, name)
 	}
@@ -138,6 +141,7 @@ func confirm(fs []doc.Field, t doc.Type, spec doc.FieldSpec, label string, finde
 		}
 		if locate(&f, t, finder); len(read) > 0 && !spec.Repeated {
 			corrected := read[0]
+			f.Handwritten = corrected.Handwritten // unless ink.MarkEntered finds the new value in print
 			accept.Propose(&corrected, f)
 			f = corrected
 		}

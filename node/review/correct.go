@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/check/ink"
 	"github.com/recto-edge/recto/internal/extract/check/lineitems"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/layout"
@@ -74,6 +75,7 @@ func (e edit) apply(t doc.Type, reading doc.Reading, by string, at time.Time) (d
 	}
 	result, review = confirmed, derive.Relabel(review, rec.Result.Fields, confirmed.Fields)
 	applyLocations(result.Fields, reading, c.Places)
+	ink.MarkEntered(result.Fields, reading.Pages)
 	applyPrintedUnits(result.Fields, finder)
 	applyUnits(result.Fields, c, finder.Hints())
 	approve(&result, t, c, scope)
@@ -100,8 +102,11 @@ func (e edit) apply(t doc.Type, reading doc.Reading, by string, at time.Time) (d
 }
 
 // approve accepts the tables of r that the reviewer checked. If c is an approval, it also accepts the values about which
-// the reviewer was asked.
+// the reviewer was asked, and removes the unread entries that the reviewer has left empty.
 func approve(r *doc.Result, t doc.Type, c doc.Correction, scope reviewScope) {
+	r.Fields = slices.DeleteFunc(r.Fields, func(f doc.Field) bool {
+		return c.Approve && f.IsUnreadEntry() && !slices.Contains(scope.unseen, f.Name)
+	})
 	for i := range r.Fields {
 		f := &r.Fields[i]
 		if f.Type == doc.Table && slices.Contains(scope.checked, f.Name) {
@@ -251,6 +256,7 @@ func keep(r *doc.Record, t doc.Type, reading doc.Reading, before []doc.Field) {
 	result = approved{r.Review.Approved, before}.confirm(result, t, r.Review.Labels, fields.NewFinder(reading, t), r.Result.Fields)
 	r.Review = new(derive.Relabel(*r.Review, before, result.Fields))
 	applyLocations(result.Fields, reading, r.Review.Places)
+	ink.MarkEntered(result.Fields, reading.Pages)
 	keepUnits(result.Fields, before, r.Review.Labels)
 	result.LooseAmounts = withAnswers(result.LooseAmounts, r.Review.LooseAmounts)
 	updateNotFoundWarnings(&result)

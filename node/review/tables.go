@@ -199,7 +199,7 @@ func buildRow(table doc.FieldSpec, cells map[string]string, origin []doc.Field, 
 			accept.Withdraw(&f, rowChecks...)
 		}
 		if f.Unit, f.Currency = unit, currency; before != nil {
-			f.Unit, f.Currency = cmp.Or(unit, before.Unit), cmp.Or(currency, before.Currency)
+			f.Unit, f.Currency, f.Handwritten = cmp.Or(unit, before.Unit), cmp.Or(currency, before.Currency), before.Handwritten
 		}
 		row = append(row, f)
 	}

@@ -1,11 +1,12 @@
-// Package check is the last stage of extraction. It tests the values against the master data and the reliability of
-// their pages, has package accept decide on each, and raises the holds that send a document to review.
+// Package check is the last stage of extraction. It tests the values against the master data, their ink and the
+// reliability of their pages, has package accept decide on each, and raises the holds that send a document to review.
 package check
 
 import (
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/check/final"
+	"github.com/recto-edge/recto/internal/extract/check/ink"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/types"
@@ -40,6 +41,7 @@ func Result(in Input) doc.Result {
 	res.Fields = withNoticeKind(t, res.Fields, pages, in.Found.RequestsAdvance)
 	res.AddWarnings(doubtUnreliablePages(t, res.Fields, pages)...)
 	doubtUncalculated(res.Fields, in.Document.Facts.Warnings)
+	res.Fields = ink.CheckValues(t, ink.ProposeSignatures(t, res.Fields, pages), pages)
 
 	if res.Fields = accept.Decide(t, res.Fields); res.Fields == nil {
 		res.Fields = []doc.Field{}
@@ -71,6 +73,7 @@ func Result(in Input) doc.Result {
 	if in.Found.AmountsUnopposed && final.ConfirmCalculation(t, &res, pages) {
 		final.Apply(t, &res, pages)
 	}
+	res.Fields = ink.AddUnreadEntries(t, res.Fields, pages, in.Found.Labels) // last, so that no check takes an entry for a zero
 	res.DeriveRoute(t, nil, doc.RouteLocal)
 	locateHolds(t, &res, pages)
 

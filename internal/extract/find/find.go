@@ -63,6 +63,8 @@ type Found struct {
 	Tables map[string]fields.TableScope
 	// PageCountWordings lists the wordings that state the number of pages in the confirmed examples.
 	PageCountWordings []string
+	// Labels has the places of the printed labels, by field name.
+	Labels map[string][]doc.Place
 }
 
 // Fields finds the values of d, and the marks that hold it whatever its values are, such as a cancellation stamp.
@@ -91,7 +93,7 @@ func Fields(d Document) Found {
 	found := Found{
 		Result: res, Sender: picked.Sender, Match: picked.Match, LayoutChanges: picked.Holds, Learned: learned,
 		RequestsAdvance: advance, Unbalanced: unbalanced, ByExamples: picked.ByExamples, Tables: picked.Tables,
-		AmountsUnopposed: picked.AmountsUnopposed, PageCountWordings: picked.PageCountWordings,
+		AmountsUnopposed: picked.AmountsUnopposed, PageCountWordings: picked.PageCountWordings, Labels: picked.Labels,
 	}
 	if picked.Template != nil {
 		found.Payable = picked.Template.Payable

@@ -119,19 +119,23 @@ func DescribeLineItems(s doc.LineItemStatus) string {
 }
 
 // fieldDoubts returns the doubts that no single value in the data shows: those about a table or a structured value
-// as a whole, such as a missing row, and about a value that a model erased.
+// as a whole, such as a missing row, about an unread entry, and about a value that a model erased.
 func fieldDoubts(t doc.Type, fields []doc.Field) (out []doc.ExtractionProblem) {
 	for _, f := range fields {
 		spec, ok := t.Field(f.Name)
 		doubt := doc.ExtractionProblem{Code: string(doc.ValueDisputed), Pointer: spec.Pointer}
 		switch {
 		case !ok || !isImported(spec) || f.Source == doc.FromPerson:
+		case f.IsUnreadEntry():
+			doubt.Code, doubt.Message = doc.ProblemFailedCheck, "the value is missing: "+describeObjections(f)
+			out = append(out, doubt)
 		case f.Type == doc.Table && repeatsChecksOfCells(f):
 		case f.Type == doc.Table && accept.StatusOf(f) == doc.ValueDisputed:
 			if doubt.Message = "the list is disputed: " + describeObjections(f); len(f.FailedChecks) > 0 {
 				doubt.Code, doubt.Message = doc.ProblemFailedCheck, "the list fails a check: "+describeObjections(f)
 			}
 			out = append(out, doubt)
+		case len(f.Parts) > 0 && inheritsOnlyInkDoubts(f):
 		case len(f.Parts) > 0 && f.Value != "" && accept.StatusOf(f) == doc.ValueDisputed:
 			doubt.Message = "the value is disputed: " + describeObjections(f)
 			out = append(out, doubt)
@@ -146,11 +150,17 @@ func fieldDoubts(t doc.Type, fields []doc.Field) (out []doc.ExtractionProblem) {
 // repeatsChecksOfCells reports whether a table fails only the checks that it inherits from its cells, whose statuses decide
 // whether there is a doubt.
 func repeatsChecksOfCells(table doc.Field) bool {
-	isOwn := func(check string) bool { return !isAboutNotation(check) }
+	isOwn := func(check string) bool { return !isAboutNotation(check) && !accept.IsInkCheck(check) }
 	isOmitted := func(cell doc.Field) bool { return cell.Value == "" && len(accept.OpenChecks(cell)) > 0 }
 	failed := accept.OpenChecks(table)
 	return len(failed) > 0 && !slices.ContainsFunc(failed, isOwn) && !accept.Has(table, accept.ModelDisputes) &&
 		!slices.ContainsFunc(slices.Concat(table.Rows...), isOmitted)
+}
+
+// inheritsOnlyInkDoubts reports whether the structured value f is disputed only for the ink of parts, which have their own doubts.
+func inheritsOnlyInkDoubts(f doc.Field) bool {
+	return slices.ContainsFunc(f.Parts, doc.Field.NeedsImage) && !accept.Has(f, accept.ModelDisputes) &&
+		!slices.ContainsFunc(accept.OpenChecks(f), func(check string) bool { return !accept.IsInkCheck(check) })
 }
 
 // isErased reports whether a model emptied f although another reader had found a value that was more than a guess.
@@ -197,7 +207,7 @@ func isAboutNotation(check string) bool {
 func describeValue(f, part doc.Field, in scope) Value {
 	v := Value{
 		Field: f.Name, Page: part.Page, Box: part.Box, Evidence: part.Raw, Source: f.Source,
-		Confidence: part.Confidence,
+		Confidence: part.Confidence, Handwritten: part.Handwritten,
 	}
 	part.Source = cmp.Or(part.Source, f.Source)
 	if f.Parts = []doc.Field{part}; f.IsVerified() { // a part shares the acceptance of the whole, unless it is in question

@@ -39,6 +39,8 @@ type Value struct {
 	Accepted   bool            `json:"accepted"`
 	Status     doc.ValueStatus `json:"status"`
 	Unchecked  bool            `json:"unchecked,omitempty"`
+	// Handwritten reports that the page has the value in handwriting.
+	Handwritten bool `json:"handwritten,omitempty"`
 
 	objection string // why the value is disputed
 	currency  string // of an amount
@@ -175,7 +177,7 @@ func (s *shaper) shape(n *node, pointer string, in scope) (any, bool) {
 			}
 		}
 	}
-	switch isEmpty := slices.Contains(in.empty, spec.Name); {
+	switch isEmpty := slices.Contains(in.empty, spec.Name) && !slices.ContainsFunc(in.fields[spec.Name], doc.Field.IsUnreadEntry); {
 	case len(items) > 0, isEmpty && n.kinds == kindArray:
 		return items, true
 	case isEmpty && n.kinds&kindString != 0:
@@ -194,7 +196,8 @@ func (s *shaper) record(n *node, pointer string, in scope) (_ *object, found boo
 		}
 		v, ok := s.shape(child, childPointer(pointer, child.key), in)
 		if found = found || ok; !ok {
-			if in.table == nil && child.form != formRecord && !child.conditional {
+			if in.table == nil && child.form != formRecord && !child.conditional &&
+				!slices.ContainsFunc(in.fields[s.specs[child].Name], doc.Field.IsUnreadEntry) {
 				s.notFound = append(s.notFound, child.pointer)
 			}
 			v, ok = absent(child, v)
@@ -273,7 +276,7 @@ func (s *shaper) reportLeftOut(pointer string, f doc.Field, in scope) {
 // value returns the JSON value of f and records its origin. It returns false if f counts as absent.
 func (s *shaper) value(spec doc.FieldSpec, pointer string, f doc.Field, in scope) (any, bool) {
 	byModel := f.Source == doc.FromLLMLocal || f.Source == doc.FromLLMCloud
-	if f.Value == "" && !byModel {
+	if f.Value == "" && !byModel || f.IsUnreadEntry() {
 		return nil, false
 	}
 	if !byModel && !f.Accepted && f.Source != doc.FromPerson && Check(spec, f.Value) != nil {

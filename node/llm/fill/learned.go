@@ -200,7 +200,10 @@ func (c *session) takeValue(s doc.FieldSpec, v induction.Value) {
 	own := induction.ValuesOf(c.out, s)
 	isSettled := len(own) > 0 && fields.HaveSameData(own, v.Fields) && !slices.ContainsFunc(slices.Concat(own, slices.Concat(own[0].Rows...)), isUnverified)
 	isExact := func(f doc.Field) bool { return hasExactSource(f) && !accept.IsGuessed(f) }
-	if c.isReviewed(s.Name) || isSettled || slices.ContainsFunc(own, isExact) {
+	isOnlyInk := func(f doc.Field) bool { // earlier documents do not show whether this one is signed, or has an entry
+		return f.Box != nil && accept.HasInkDoubt(f, accept.SignatureUnseen) || f.IsUnreadEntry() && !slices.ContainsFunc(v.Fields, hasPlace)
+	}
+	if c.isReviewed(s.Name) || isSettled || slices.ContainsFunc(own, isExact) || slices.ContainsFunc(own, isOnlyInk) {
 		return
 	}
 	if v.Empty && c.isImported() && !slices.Contains(c.out.Empty, s.Name) {
@@ -236,6 +239,7 @@ func (c *session) takeValue(s doc.FieldSpec, v induction.Value) {
 }
 
 func isUnverified(f doc.Field) bool { return !f.Accepted }
+func hasPlace(f doc.Field) bool     { return f.Box != nil }
 
 // recordWitnesses names the confirmed neighbours in the result, so that undoing their reviews reopens this document.
 func (c *session) recordWitnesses() {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/internal/extract/check/final"
+	"github.com/recto-edge/recto/internal/extract/check/ink"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/detect/classify"
@@ -125,9 +126,11 @@ func (c *session) sortFields() {
 	slices.SortStableFunc(c.out.Fields, func(a, b doc.Field) int { return order[a.Name] - order[b.Name] })
 }
 
-// decide derives the acceptance of the result's fields from their evidence. It replaces the fields, so pointers to
-// them become stale.
-func (c *session) decide() { c.out.Fields = accept.Decide(c.document.Type, c.out.Fields) }
+// decide derives the acceptance of the result's fields from their evidence and their ink. It replaces the fields, so
+// pointers to them become stale.
+func (c *session) decide() {
+	c.out.Fields = accept.Decide(c.document.Type, ink.CheckValues(c.document.Type, c.out.Fields, c.words.Pages))
+}
 
 // deriveRoute repeats the final check, and updates the route of the result. answeredBy becomes the route if the
 // result no longer needs a review.

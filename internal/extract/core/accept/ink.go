@@ -51,6 +51,21 @@ func MarkHandwritten(f *doc.Field) {
 	}
 }
 
+// HasInkDoubt reports whether the field, cell or part f has one of the doubts about its ink.
+func HasInkDoubt(f doc.Field, doubt *Reason) bool {
+	return slices.Contains(f.FailedChecks, doubt.check)
+}
+
+// SetInkDoubt records one of the doubts about the ink of f if it applies, and withdraws it otherwise.
+func SetInkDoubt(f *doc.Field, doubt *Reason, applies bool) {
+	switch has := HasInkDoubt(*f, doubt); {
+	case applies && !has:
+		Record(f, doubt)
+	case has && !applies:
+		Withdraw(f, doubt.check)
+	}
+}
+
 // IsInkCheck reports whether the named check concerns the ink of a value.
 func IsInkCheck(check string) bool { return inkDoubts[check] != nil }
 
@@ -79,6 +94,9 @@ func (s *subject) confirmsHandwriting() bool {
 		r := reasonsByCode[code]
 		return r.check == Proven && r.By != doc.ByTemplate
 	}
-	return s.hasCheck(ReadFromImage.check) || s.addsUp || s.isFactor || s.isConfirmedByArithmetic() ||
+	isOpen := func(member doc.Field) bool { return member.Handwritten && !IsReadFromImage(member) }
+	members := slices.Concat(slices.Concat(s.field.Rows...), s.field.Parts)
+	isReadFromImage := s.hasCheck(ReadFromImage.check) || len(members) > 0 && !slices.ContainsFunc(members, isOpen)
+	return isReadFromImage || s.addsUp || s.isFactor || s.isConfirmedByArithmetic() ||
 		s.has(BuiltInAccepted) || s.has(storedAccepted) || s.hasCheck(Proven) && slices.ContainsFunc(s.reasons, isOwnProof)
 }

@@ -93,6 +93,8 @@ var Kinds = map[Kind]string{
 	"issued":              "words next to a date label that mark the document's own date, or add the time",
 	"issue words":         "words that make any short label the label of the date of issue",
 	"other events":        "words in the label of a date of something else than the invoice: an order, a delivery, a payment, a stamp",
+	"signature labels":    "words in the label of a place for a signature, or in the name of a field that asks whether it is signed",
+	"not about signing":   "words with which the name of a field asks something else than whether a document is signed: required",
 	"signatures":          "words beside the date on which somebody signs or approves a document",
 	"before days":         "neutral words before a date: the",
 	"rounding":            "words for a cash rounding difference",

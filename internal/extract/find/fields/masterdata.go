@@ -59,6 +59,8 @@ type Extraction struct {
 	Tables map[string]TableScope
 	// PageCountWordings lists the wordings that state the number of pages in the confirmed examples.
 	PageCountWordings []string
+	// Labels has the places of the printed labels, by field name.
+	Labels map[string][]doc.Place
 }
 
 // Extract is like ExtractWithMasterData, and also reports which layout template was used.
@@ -142,7 +144,7 @@ func (r *reader) extractFields(t doc.Type, knowledge lesson.Knowledge, rotation 
 	return Extraction{
 		Fields: rotation.MapToOriginal(knowledge.AtSite(fs)), Sender: r.party.Sender(), Template: read, Match: r.match,
 		Holds: mapHoldsToOriginal(holds, rotation), Totals: mapLinesToOriginal(lines, rotation), Warnings: r.tableWarnings(t),
-		LooseAmounts: loose, Witnesses: r.listWitnesses(), ByExamples: r.byExamples,
+		LooseAmounts: loose, Witnesses: r.listWitnesses(), ByExamples: r.byExamples, Labels: r.labelPlaces(t, rotation),
 		Tables: tables, AmountsUnopposed: r.areAmountsUnopposed(fs, read), PageCountWordings: r.examples.PageCountWordings(),
 	}
 }

@@ -41,6 +41,9 @@ func Fill(t doc.Type, own []doc.Field, from Source) ([]doc.Field, map[string]str
 		}
 		found = from.withoutMisreadings(spec, m, found)
 		f, o, ok := from.find(m)
+		if !ok && len(found) == 0 {
+			found = from.unreadEntry(m)
+		}
 		if ok && f.Type == doc.Money && len(found) > 0 && isTaught(found[0]) && found[0].Currency == "" {
 			found[0].Currency = from.currencyOf(spec, found[0])
 		}
@@ -162,6 +165,18 @@ func (s Source) find(m match) (doc.Field, option, bool) {
 		}
 	}
 	return doc.Field{}, option{}, false
+}
+
+// unreadEntry returns the unread entry of the built-in field that m certainly means as the field of m, or nil.
+func (s Source) unreadEntry(m match) []doc.Field {
+	for _, o := range m.options {
+		if f := s.Result.Field(o.Name); f != nil && f.IsUnreadEntry() && !o.isGuess && m.spec.Type != doc.Table {
+			entry := *f
+			entry.Name, entry.Type = m.spec.Name, m.spec.Type
+			return []doc.Field{entry}
+		}
+	}
+	return nil
 }
 
 // currencyOf returns the currency with which the built-in reader has read own, an amount of the field spec. It returns

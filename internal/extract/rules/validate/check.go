@@ -22,6 +22,9 @@ func Fields(t doc.Type, fs []doc.Field) []doc.Field {
 	out := slices.Clone(fs)
 	for i := range out {
 		f := &out[i]
+		if f.IsUnreadEntry() {
+			continue
+		}
 		switch f.Type {
 		case doc.Table:
 			checkRows(f)

@@ -1,0 +1,208 @@
+package ink
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// The probabilities that OCR must give to the weakest character of a legible word.
+const (
+	minHandwritten = 0.98
+	minPrinted     = 0.8
+)
+
+// maxCorrectionGap is the greatest distance between a printed number and its correction, in heights of the number.
+const maxCorrectionGap = 3
+
+// CheckValues returns fs, the fields of a document of type t, with the handwritten values marked, and with a doubt about
+// each value that is illegible or struck out, or that assumes a signature. It can be repeated after the values have
+// changed, and then withdraws the doubts that no longer apply.
+func CheckValues(t doc.Type, fs []doc.Field, pages []doc.Page) []doc.Field {
+	fs = slices.Clone(fs)
+	doubtAssumedSignatures(t, fs)
+	if !slices.ContainsFunc(pages, hasSignals) {
+		return fs
+	}
+	s := newScan(pages)
+	for i := range fs {
+		switch spec, _ := t.Field(fs[i].Name); {
+		case spec.Role() == doc.RoleDocumentKind: // a heading is not transcribed
+		case fs[i].Type == doc.Table:
+			s.checkTable(&fs[i], fs)
+		default:
+			s.checkValue(&fs[i], context{fields: fs})
+		}
+	}
+	return fs
+}
+
+// MarkEntered sets Handwritten in those of fs, and of their cells, that a reviewer has entered and that have a place on
+// the pages. It modifies the elements of fs.
+func MarkEntered(fs []doc.Field, pages []doc.Page) {
+	if !slices.ContainsFunc(pages, hasSignals) {
+		return
+	}
+	s := newScan(pages)
+	mark := func(f *doc.Field) {
+		if words := s.wordsOf(*f); f.Source == doc.FromPerson && len(words) > 0 {
+			f.Handwritten = isHandwritten(words)
+		}
+	}
+	for i := range fs {
+		if f := &fs[i]; f.Type != doc.Table {
+			mark(f)
+		} else if f.Source == doc.FromPerson {
+			accept.ForCells(f, mark)
+			f.Handwritten = slices.ContainsFunc(slices.Concat(f.Rows...), func(cell doc.Field) bool { return cell.Handwritten })
+		}
+	}
+}
+
+// context is what the surroundings of a value add to its own evidence.
+type context struct {
+	fields      []doc.Field // of the document; nil in a table
+	isInTable   bool
+	isConfirmed bool // by the sum of its column, or the product of its row
+}
+
+// checkTable checks the cells of table, which is one of the fields fs.
+func (s scan) checkTable(table *doc.Field, fs []doc.Field) {
+	columns := balancedColumns(*table, fs)
+	rows := make([][]doc.Field, len(table.Rows))
+	for i, row := range table.Rows {
+		hasProduct := slices.ContainsFunc(row, func(cell doc.Field) bool { return slices.Contains(cell.Checks, accept.Product) }) &&
+			!slices.ContainsFunc(row, func(cell doc.Field) bool { return isFactor(cell) && cell.Method == accept.Derived })
+		rows[i] = slices.Clone(row)
+		for k, cell := range row {
+			s.checkValue(&rows[i][k], context{isInTable: true, isConfirmed: slices.Contains(columns, cell.Name) || hasProduct && isFactor(cell)})
+		}
+	}
+	if len(rows) > 0 {
+		table.Rows = rows
+	}
+	inherit(table, slices.Concat(rows...))
+}
+
+func isFactor(cell doc.Field) bool { return cell.Name == "quantity" || cell.Name == "unit_price" }
+
+// balancedColumns returns the names of the columns of table that add up to one of the printed amounts among fs.
+func balancedColumns(table doc.Field, fs []doc.Field) []string {
+	if accept.Has(table, accept.OnlyItem) {
+		return nil
+	}
+	var amounts []string
+	for _, f := range fs {
+		if f.Type == doc.Money && f.Method != accept.Derived {
+			amounts = append(amounts, f.Value)
+		}
+	}
+	table.FailedChecks = nil // ColumnsAddingUpTo would refuse the table for the doubts of an earlier call
+	accept.ForCells(&table, func(cell *doc.Field) { cell.FailedChecks = nil })
+	return table.ColumnsAddingUpTo(amounts)
+}
+
+// checkValue checks a single value, a cell, or the parts of a structured value.
+func (s scan) checkValue(f *doc.Field, in context) {
+	switch {
+	case !isTranscribed(*f):
+	case len(f.Parts) > 0 && f.Value != "":
+		in.isInTable = in.isInTable || strings.HasPrefix(f.Value, "[")
+		f.Parts = slices.Clone(f.Parts)
+		for i := range f.Parts {
+			s.checkValue(&f.Parts[i], in)
+			f.Parts[i] = accept.AsPart(f.Parts[i])
+		}
+		inherit(f, f.Parts)
+	default:
+		if words := s.wordsOf(*f); len(words) > 0 {
+			s.checkWords(f, words, in)
+		}
+	}
+}
+
+// isTranscribed reports whether f may repeat words that OCR has read. The box of a calculated value only encloses its terms.
+func isTranscribed(f doc.Field) bool {
+	return slices.Contains([]doc.Source{"", doc.FromOCR, doc.FromText, doc.FromLLMLocal, doc.FromLLMCloud}, f.Source) &&
+		f.Method != accept.Derived && f.Method != methodSignature
+}
+
+// checkWords records what the words from which f was read show about f.
+func (s scan) checkWords(f *doc.Field, words []doc.Word, in context) {
+	byHand := isHandwritten(words)
+	if byHand {
+		accept.MarkHandwritten(f)
+	}
+	if accept.IsReadFromImage(*f) {
+		return
+	}
+	if f.Value == "" && byHand && !accept.IsGuessed(*f) { // a language model found no value in the result of OCR
+		accept.Record(f, accept.EntryUnread)
+	}
+	hasDigit := value.HasDigit(f.Value)
+	isWeak := func(w doc.Word) bool {
+		if byHand {
+			return w.Weakest > 0 && w.Weakest < minHandwritten
+		}
+		return hasDigit && !in.isInTable && value.HasDigit(w.Text) && w.Weakest > 0 && w.Weakest < minPrinted
+	}
+	isIllegible := f.Value != "" && slices.ContainsFunc(words, isWeak) && !in.isConfirmed && !accept.IsConfirmedByArithmetic(*f)
+	isStruck := slices.ContainsFunc(words, func(w doc.Word) bool { return w.Struck })
+	accept.SetInkDoubt(f, accept.Illegible, isIllegible)
+	accept.SetInkDoubt(f, accept.StruckOut, hasDigit && (isStruck || !value.HasLetters(f.Value, 1) && s.isJoinedByHand(*f, words, in)))
+}
+
+// isHandwritten reports whether at least half of the characters of words are handwritten.
+func isHandwritten(words []doc.Word) bool {
+	byHand, all := 0, 0
+	for _, w := range words {
+		n := utf8.RuneCountInString(w.Text)
+		if all += n; w.Handwritten {
+			byHand += n
+		}
+	}
+	return byHand > 0 && 2*byHand >= all
+}
+
+// isJoinedByHand reports whether the number f, which was read from words, has printed digits and handwritten ones. Outside
+// a table, a handwritten number directly beside f counts too, unless it is another value. A single digit there is often a tick.
+func (s scan) isJoinedByHand(f doc.Field, words []doc.Word, in context) bool {
+	hasDigits := func(byHand bool) bool {
+		return slices.ContainsFunc(words, func(w doc.Word) bool { return w.Handwritten == byHand && value.HasDigit(w.Text) })
+	}
+	box := s.boxOf(f)
+	isCorrection := func(w doc.Word) bool {
+		gap := max(w.Box[0]-box[2], box[0]-w.Box[2])
+		return w.Handwritten && gap <= maxCorrectionGap*box.H() && layout.Overlap(w.Box, box) > 0.5 &&
+			countDigits(w.Text) > max(1, len(w.Text)/2) && !s.isExtracted(f.Page, w.Box, in.fields)
+	}
+	return hasDigits(false) && (hasDigits(true) || !in.isInTable && slices.ContainsFunc(s.page(f.Page).Words, isCorrection))
+}
+
+func countDigits(text string) (n int) {
+	for _, r := range text {
+		if unicode.IsDigit(r) {
+			n++
+		}
+	}
+	return n
+}
+
+// inherit gives a table or a structured value the mark and the doubts of its members.
+func inherit(whole *doc.Field, members []doc.Field) {
+	if slices.ContainsFunc(members, func(f doc.Field) bool { return f.Handwritten }) {
+		accept.MarkHandwritten(whole)
+	}
+	if accept.IsReadFromImage(*whole) {
+		return
+	}
+	for _, doubt := range []*accept.Reason{accept.Illegible, accept.StruckOut} {
+		accept.SetInkDoubt(whole, doubt, slices.ContainsFunc(members, func(f doc.Field) bool { return accept.HasInkDoubt(f, doubt) }))
+	}
+}
