@@ -21,7 +21,7 @@ func TestFailedChecksColumn(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if last := len(rows[0]) - 1 - len(VerdictLists); rows[0][last] != "failed_checks" || rows[1][last] != "line_items:sum" {
+		if last := slices.Index(rows[0], "data_problems") - 1; rows[0][last] != "failed_checks" || rows[1][last] != "line_items:sum" {
 			t.Errorf("accepted only %t: the column before the verdict is %s with %q", acceptedOnly, rows[0][last], rows[1][last])
 		}
 	}

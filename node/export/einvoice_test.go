@@ -51,7 +51,7 @@ func TestAddedStatementColumnsComeLast(t *testing.T) {
 		t.Fatal(err)
 	}
 	for i, want := range [][]string{{"in_doubt", "account_number", "period_end"}, {"", "4411", "2026-03-31"}} {
-		if got := rows[i][len(rows[i])-len(VerdictLists)-len(want):][:len(want)]; !slices.Equal(got, want) {
+		if got := rows[i][slices.Index(rows[0], "data_problems")-len(want):][:len(want)]; !slices.Equal(got, want) {
 			t.Errorf("row %d ends with %q, want %q", i, got, want)
 		}
 	}

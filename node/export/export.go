@@ -88,7 +88,7 @@ func New(docs Documents, req doc.Export, typ doc.Type) (*File, error) {
 		f.tables = all
 	}
 	if f.encoder.layout != nestedTables {
-		f.tables[0].columns = withVerdictColumns(f.tables[0].columns)
+		f.tables[0].columns = withDataColumns(f.tables[0].columns, VerdictLists...)
 	}
 	if f.hasPayments = req.Table == "" && (typ.Name == "" || typ.Name == doc.TypeBooked); f.hasPayments {
 		f.tables[0].columns = withPaymentColumns(f.tables[0].columns, typ, paymentColumns...)
@@ -101,6 +101,9 @@ func New(docs Documents, req doc.Export, typ doc.Type) (*File, error) {
 	}
 	if f.hasPayments {
 		f.tables[0].columns = withPaymentColumns(f.tables[0].columns, typ, methodBasisColumn)
+	}
+	if f.encoder.layout != nestedTables {
+		f.tables[0].columns = withDataColumns(f.tables[0].columns, "handwritten")
 	}
 	if f.encoder.open == nil {
 		return nil, doc.Errorf(doc.Invalid, "unknown format %q: use %s", req.Format, english.Or(doc.ExportFormats))
@@ -157,6 +160,9 @@ func (f *File) writeDocument(out formatWriter, r doc.Record) error {
 			}
 			if i == 0 && f.hasPayments {
 				row.add(methodBasis(r), false)
+			}
+			if i == 0 {
+				f.addHandwritten(&row, r)
 			}
 			if err := out.writeRow(i, row); err != nil {
 				return err

@@ -86,6 +86,7 @@ func (l *jsonlWriter) writeDerived(m doc.DerivedMembers) error {
 		{"data_doubts", m.DataDoubts, len(m.DataDoubts) > 0},
 		{"data_unchecked", m.DataUnchecked, len(m.DataUnchecked) > 0},
 		{"data_statuses", m.DataStatuses, len(m.DataStatuses) > 0},
+		{"data_handwritten", m.DataHandwritten, len(m.DataHandwritten) > 0},
 	} {
 		if !member.isSet {
 			continue

@@ -21,7 +21,7 @@ func TestIncompleteLineItemsAreStatedInEachRow(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		last, doubts := len(rows[0])-1, rows[1][slices.Index(rows[0], "data_doubts")]
+		last, doubts := slices.Index(rows[0], "data_handwritten")-1, rows[1][slices.Index(rows[0], "data_doubts")]
 		if table == "" {
 			last-- // the basis of the payment method follows
 		}

@@ -25,9 +25,9 @@ func formatFindings(findings []doc.ExtractionProblem) string {
 	return strings.Join(lines, "\n")
 }
 
-// withVerdictColumns returns columns followed by those of the verdict. A name that is taken gets a prefix.
-func withVerdictColumns(columns []column) []column {
-	for _, list := range VerdictLists {
+// withDataColumns returns columns followed by one for each of the named lists about the data. A name that is taken gets a prefix.
+func withDataColumns(columns []column, lists ...string) []column {
+	for _, list := range lists {
 		name := "data_" + list
 		for slices.ContainsFunc(columns, func(c column) bool { return c.name == name }) {
 			name = "schema_" + name
@@ -44,13 +44,28 @@ func (f *File) withVerdict(r doc.Record) doc.Record {
 	if f.request.Table == "" {
 		return r
 	}
-	r.Data, r.DataCurrency, r.DataCurrencies, r.DataUnits, r.DataStatuses, r.Payment = nil, "", nil, nil, nil, nil
+	r.Data, r.DataCurrency, r.DataCurrencies, r.DataUnits, r.DataStatuses, r.DataHandwritten, r.Payment = nil, "", nil, nil, nil, nil, nil
 	for _, findings := range Findings(r) {
 		for i := range findings {
 			findings[i].Message = ""
 		}
 	}
 	return r
+}
+
+// addHandwritten adds the last column to out, a row of the file's first table: the pointers of the handwritten values of r,
+// or in the file of a single table, the names of the row's handwritten cells.
+func (f *File) addHandwritten(out *row, r doc.Record) {
+	if f.encoder.layout == nestedTables {
+		return // addVerdict has added the derived members
+	}
+	entries := slices.Clip(r.DataHandwritten)
+	for _, cell := range out.fields {
+		if f.request.Table != "" && cell.Handwritten {
+			entries = append(entries, cell.Name)
+		}
+	}
+	out.add(strings.Join(entries, "\n"), false)
 }
 
 // addVerdict adds the verdict of r to out, a finished row of the file's first table.

@@ -30,7 +30,7 @@ func printFields(w io.Writer, fields []doc.Field) {
 				cells := make([]string, 0, len(row))
 				for _, c := range row {
 					if text := formatCell(c); text != "" {
-						cells = append(cells, c.Name+"="+withCodeName(f.Name+"."+c.Name, text))
+						cells = append(cells, c.Name+"="+withCodeName(f.Name+"."+c.Name, text)+noteHandwriting(c))
 					}
 				}
 				terminal.Fprintf(w, "  %-*s    %s\n", width, "", strings.Join(cells, "  "))
@@ -42,6 +42,12 @@ func printFields(w io.Writer, fields []doc.Field) {
 		if f.Page > 0 {
 			where += fmt.Sprintf(", page %d", f.Page)
 		}
+		if f.Handwritten {
+			where += ", handwritten"
+		}
+		if f.IsUnreadEntry() {
+			text = "(unreadable)"
+		}
 		if slices.Contains(f.Checks, doc.CheckModelAgrees) {
 			where += ", confirmed by an LLM"
 		}
@@ -51,6 +57,14 @@ func printFields(w io.Writer, fields []doc.Field) {
 		}
 		terminal.Fprintf(w, "%s %-*s  %-44s  %s\n", mark, width, f.Name, cli.Clip(text, 44), where)
 	}
+}
+
+// noteHandwriting returns the note that follows a handwritten cell, or "".
+func noteHandwriting(cell doc.Field) string {
+	if cell.Handwritten {
+		return " (handwritten)"
+	}
+	return ""
 }
 
 // printPayment prints the payment instruction of r on one line, if r has one.

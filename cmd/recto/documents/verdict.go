@@ -141,8 +141,8 @@ func mayNeedModel(t doc.Type, r doc.Result) bool {
 	}
 	return len(r.AllHolds()) > 0 || slices.ContainsFunc(r.ReviewReasons(t), func(reason doc.ReviewReason) bool {
 		f := r.Field(reason.Field)
-		if reason.Code == doc.ReasonUnverifiedField && f != nil { // a second reader settles neither a failed check nor an ambiguous page
-			return len(f.FailedChecks) == 0 && !accept.Has(*f, accept.Ambiguous) && f.Type != doc.Currency
+		if reason.Code == doc.ReasonUnverifiedField && f != nil { // a second reader settles no ambiguous page, and only the checks of ink
+			return f.NeedsImage() || len(f.FailedChecks) == 0 && !accept.Has(*f, accept.Ambiguous) && f.Type != doc.Currency
 		}
 		return reason.Code == doc.ReasonMissingField
 	})

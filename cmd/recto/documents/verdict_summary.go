@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 )
 
 // Limits that keep the verdict on one document within a screen.
@@ -14,7 +15,7 @@ const (
 	maxFindingLines  = 10  // problems, doubts and warnings together
 	maxFindingLength = 240 // characters of a doubt or a warning; a problem ends with its remedy, and is never cut
 	maxPointerWidth  = 50  // characters of the pointers that share a message
-	maxPropertyWidth = 140 // characters of the properties that are unchecked, or were not found
+	maxPropertyWidth = 140 // characters of the properties that are unchecked or handwritten, or were not found
 )
 
 // summariseVerdict returns the lines that describe the verdict on e. It returns none if every property has a confirmed
@@ -44,6 +45,9 @@ func summariseVerdict(e doc.Extraction) (lines []string) {
 	}
 	if len(unchecked) > 0 {
 		lines = append(lines, "unchecked: "+listPointers(unchecked, maxPropertyWidth))
+	}
+	if handwritten := jsonschema.ListHandwritten(e); len(handwritten) > 0 {
+		lines = append(lines, "handwritten: "+listPointers(handwritten, maxPropertyWidth))
 	}
 	if len(e.NotFound) > 0 {
 		lines = append(lines, "not found: "+listPointers(e.NotFound, maxPropertyWidth))

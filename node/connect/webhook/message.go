@@ -98,7 +98,7 @@ func encodeWithinLimit(r doc.Record, event documentEvent) ([]byte, error) {
 	if !r.HasSchema {
 		event.Data = nil
 	} else if len(r.Data) > maxMessageBytes { // it cannot fit, so nothing is dropped for its sake
-		event.Data, event.DataStatuses, event.Complete = nil, nil, false
+		event.Data, event.DataStatuses, event.DataHandwritten, event.Complete = nil, nil, nil, false
 	}
 	if err := shrink(r, &event); err != nil {
 		return nil, err
@@ -113,11 +113,11 @@ func encodeWithinLimit(r doc.Record, event documentEvent) ([]byte, error) {
 	return encodeEvent(r, event)
 }
 
-// shrink drops members of event until it fits: the statuses, the tables, the fields, the data, the key values such as
-// supplier and total, and the findings.
+// shrink drops members of event until it fits: the statuses and the list of handwritten values, the tables, the fields,
+// the data, the key values such as supplier and total, and the findings.
 func shrink(r doc.Record, event *documentEvent) error {
 	for i, drop := range []func(){
-		func() { event.DataStatuses = nil },
+		func() { event.DataStatuses, event.DataHandwritten = nil, nil },
 		func() {
 			event.Tables = nil
 			event.InDoubt = slices.DeleteFunc(event.InDoubt, func(name string) bool { return strings.Contains(name, "[") })

@@ -66,6 +66,17 @@ func Judge(t doc.Type, r doc.Record, acceptedOnly bool) (doc.Extraction, error) 
 	return out, nil
 }
 
+// ListHandwritten returns the JSON pointers of the handwritten values of e, in alphabetical order.
+func ListHandwritten(e doc.Extraction) (pointers []string) {
+	for pointer, v := range e.Values {
+		if v.Handwritten {
+			pointers = append(pointers, pointer)
+		}
+	}
+	slices.Sort(pointers)
+	return pointers
+}
+
 // FailsStrict reports whether e is incomplete or has a doubt.
 func FailsStrict(e doc.Extraction) bool { return !e.Complete || len(e.Doubts) > 0 }
 
@@ -98,7 +109,7 @@ func reportShape(out *doc.Extraction, shaped Shaped) {
 	for pointer, v := range shaped.Values {
 		out.Values[pointer] = doc.ExtractedValue{
 			Page: v.Page, Box: v.Box, Evidence: v.Evidence, Source: v.Source, Confidence: v.Confidence,
-			Accepted: v.Accepted, Status: v.Status, Unchecked: v.Unchecked,
+			Accepted: v.Accepted, Status: v.Status, Unchecked: v.Unchecked, Handwritten: v.Handwritten,
 		}
 	}
 	for _, p := range shaped.Problems {

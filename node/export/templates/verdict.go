@@ -10,7 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/internal/outcome"
 )
 
-// addVerdict adds a source for each list of the verdict. all has the types of the exported documents.
+// addVerdict adds a source for each list of the verdict, and for the handwritten values. all has the types of the exported documents.
 func (c *catalogue) addVerdict(prefix string, all []doc.Type) {
 	for i, list := range export.VerdictLists {
 		c.add(prefix+list, c.translate("excel", list), export.Text, func(r *rowData) (string, string) {
@@ -29,6 +29,9 @@ func (c *catalogue) addVerdict(prefix string, all []doc.Type) {
 			return strings.Join(lines, "\n"), ""
 		})
 	}
+	c.add(prefix+"handwritten", c.translate("excel", "handwritten"), export.Text, func(r *rowData) (string, string) {
+		return strings.Join(outcome.Of(all, r.Record, false).DataHandwritten, "\n"), ""
+	})
 }
 
 // defaultVerdictSources returns the sources of the verdict, if documents of typ can finish with open holds.

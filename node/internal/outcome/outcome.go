@@ -59,7 +59,7 @@ func build(all []doc.Type, r doc.Record, acceptedOnly bool, known ...doc.Extract
 	r.Verdict, r.Payment, r.HasSchema = e.Verdict, e.Payment, len(t.Schema) > 0
 	r.Data, r.DataCurrency, r.DataCurrencies, r.DataUnits = e.Data, e.DataCurrency, e.DataCurrencies, e.DataUnits
 	r.DataProblems, r.DataDoubts, r.DataUnchecked = limitFindings(e.Problems), limitFindings(e.Doubts), limitFindings(e.Unchecked)
-	if len(e.Values) > 0 {
+	if r.DataHandwritten = jsonschema.ListHandwritten(e); len(e.Values) > 0 {
 		r.DataStatuses = make(map[string]doc.ValueStatus, len(e.Values))
 	}
 	for pointer, v := range e.Values {

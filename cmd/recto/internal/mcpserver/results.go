@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/export/booking"
 )
 
@@ -31,6 +32,7 @@ type values struct {
 	DataUnits      map[string]string          `json:"data_units,omitempty"`
 	Data           json.RawMessage            `json:"data,omitempty"`
 	Statuses       map[string]doc.ValueStatus `json:"statuses,omitzero"`
+	Handwritten    []string                   `json:"data_handwritten,omitempty"`
 }
 
 // view is the argument with which a caller chooses the size of a result.
@@ -110,7 +112,8 @@ type documentWithValues struct {
 }
 
 func newDocumentWithValues(r doc.Record, v view) documentWithValues {
-	d := documentWithValues{document: newDocument(r), values: values{r.DataCurrency, r.DataCurrencies, r.DataUnits, r.Data, v.statuses(r.DataStatuses)}}
+	d := documentWithValues{document: newDocument(r)}
+	d.values = values{r.DataCurrency, r.DataCurrencies, r.DataUnits, r.Data, v.statuses(r.DataStatuses), r.DataHandwritten}
 	if r.Result != nil && (len(r.Data) == 0 || !v.Short && !r.HasSchema) {
 		d.Fields = newFields(r.Result.Fields)
 	}
@@ -172,7 +175,7 @@ func newExtraction(e doc.Extraction, typeName string, v view) extraction {
 			Type: typeName, Verdict: e.Verdict, findings: findings{e.Problems, e.Doubts, e.Unchecked}, Warnings: e.Warnings,
 			Redacted: e.Redacted, CreditNote: doc.IsCreditCode(invoice.TypeCode), Payment: e.Payment, Pages: e.Pages,
 		},
-		values: values{e.DataCurrency, e.DataCurrencies, e.DataUnits, e.Data, v.statuses(statuses)},
+		values: values{e.DataCurrency, e.DataCurrencies, e.DataUnits, e.Data, v.statuses(statuses), jsonschema.ListHandwritten(e)},
 	}
 }
 

@@ -99,6 +99,7 @@ schemas:
       data_problems: Up to ten reasons why the values are incomplete, such as a missing required value or an unread page. Absent if they are complete and valid.
       data_doubts: Up to ten reasons not to trust the values, such as a disputed value or a cancellation stamp. A reviewer's approval clears them.
       data_unchecked: Up to ten properties with values that cannot be checked against the page. They are not doubts.
+      data_handwritten: The JSON pointers of the values that the document has in handwriting.
       data_statuses: The status of each value, by its JSON pointer. For a type without a JSON Schema, the pointers of the verdict name fields, rows and columns, such as /line_items/0/quantity.
   doc.ShortResult:
     description: The response with view=short, which has the values of a document, the verdict and what to pay, without the evidence.
@@ -119,6 +120,7 @@ schemas:
       data_problems: Up to ten reasons why the values are incomplete.
       data_doubts: Up to ten reasons not to trust the values.
       data_unchecked: Up to ten properties with values that cannot be checked against the page.
+      data_handwritten: The JSON pointers of the values that the document has in handwriting.
       pending: The language model that has yet to read the document.
       in_doubt: The names of the unverified fields, and of the tables with unverified cells.
       warnings: Remarks that are neither a problem nor a doubt, such as that the document is a credit note.
@@ -167,6 +169,7 @@ schemas:
         How far the value can be trusted: confirmed by a check, an exact source or a reviewer; printed on the page; derived from a passage
         or from other values; guessed from a similar label or its context; disputed by a check or another reader; or not_on_page. The last three are doubts.
       unchecked: True if the value cannot be checked against the page. Its status is then derived.
+      handwritten: True if the page has the value in handwriting.
   doc.ExtractionProblem:
     description: A reason why an extraction is incomplete or in doubt.
     properties:
@@ -300,6 +303,7 @@ schemas:
       failed_checks: Names of the checks that the value failed.
       alternatives: Other candidates for the value.
       rows: Rows of a table, each a list of its cells.
+      handwritten: True if the page has the value in handwriting. A table is marked if one of its cells is.
       evidence: The record from which the value, its confidence, its checks and its acceptance are derived, in chronological order. Absent for table cells and for results of releases up to 0.9.0.
       decided_by: "Code of the rule that accepted the value or left it unverified, such as exact-source, cross-checked, above-threshold, reviewed, failed-check or unconfirmed. The manual lists all rules under Acceptance of values; later releases may add more. Absent where evidence is absent."
       parts: The strings, numbers and booleans within a structured value, each named by its relative JSON pointer.

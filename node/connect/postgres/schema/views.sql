@@ -108,6 +108,11 @@ CREATE OR REPLACE VIEW recto.verdicts AS
   FROM recto.records
   WHERE record ?| ARRAY['data', 'data_problems', 'data_doubts', 'data_statuses'];
 
+CREATE OR REPLACE VIEW recto.handwritten_values AS
+  SELECT document, jsonb_array_elements_text(record->'data_handwritten') AS pointer
+  FROM recto.records
+  WHERE record ? 'data_handwritten';
+
 CREATE OR REPLACE VIEW recto.deferred_reviews WITH (security_barrier) AS
   SELECT h.document, h.type, h.name AS file, h.done_at, r.record->'result'->'holds' AS holds
   FROM recto.headers h JOIN recto.records r USING (document)
@@ -152,6 +157,7 @@ DECLARE
     "schema_data": "Documents whose type was imported from a JSON Schema, with their values in its shape.",
     "schema_verdicts": "How far the values in schema_data can be trusted.",
     "verdicts": "How far the values of each document can be trusted, for all document types.",
+    "handwritten_values": "One row for each value that a document has in handwriting.",
     "deferred_reviews": "Documents that were delivered with unverified values, and that nobody has approved yet.",
     "counted": "Documents that sums count: they are done, and one that arrived twice is here once.",
     "spend_by_vendor_month": "What was spent, by supplier and month of the invoice. An invoice that arrived twice counts once.",
@@ -180,6 +186,7 @@ DECLARE
     "doubts": "The reasons not to trust the data. Null if there is none.",
     "unchecked": "The properties whose values cannot be checked against the page. Null if there is none.",
     "statuses": "The status of each value in the data, by its JSON pointer.",
+    "pointer": "The JSON pointer of the value in the data.",
     "sha256": "SHA-256 of the original file.",
     "bytes": "Size of the original file.",
     "pages": "Number of pages.",
