@@ -105,7 +105,7 @@ func TestSchema_DoubtsInk(t *testing.T) {
 		if got := describe(r.Fields); got != c.want || strings.Join(doubtedPointers(e), " ") != c.doubt {
 			t.Errorf("%s: got %q with %+v, want %q with a doubt about %q", c.name, got, e.Doubts, c.want, c.doubt)
 		}
-		if got := slices.Contains(jsonschema.ListHandwritten(e), "/quantity"); got != strings.Contains(c.quantity, "~") {
+		if got := slices.Contains(jsonschema.ListHandwritten(e), "/quantity"); got != strings.Contains(c.want, "quantity handwritten") {
 			t.Errorf("%s: the quantity is listed as handwritten: %t", c.name, got)
 		}
 	}
