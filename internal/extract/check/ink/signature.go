@@ -15,7 +15,7 @@ import (
 const methodSignature = "signature"
 
 const (
-	// signatureConfidence is the share of right proposals, measured on 46 signature lines of scanned forms.
+	// signatureConfidence orders the values for review. No acceptance depends on it.
 	signatureConfidence = 0.7
 	// maxLabelWords is the length of the longest label of a signature. A longer text is a sentence about signing.
 	maxLabelWords = 6

@@ -511,6 +511,7 @@ schemas:
       zone: Words of the machine-readable zone of an identity document.
       symbols: Barcodes and QR codes on the page.
       ticks: Checkboxes on the page.
+      ink: The areas of a scan that look like writing, but in which OCR has read no word.
       form: Filled-in form fields.
       warnings: Warnings about the page, for people.
       warning_details: The same warnings with codes and parameters, for programs. Absent in pages that Recto 0.9.0 or earlier read.
@@ -553,6 +554,9 @@ schemas:
       box: Position as [x0, y0, x1, y1] in pixels of the upright page image, from the top left corner.
       confidence: Uncalibrated recognition confidence, from 0 to 1.
       line: Index of the word's text line on the page, from top to bottom.
+      handwritten: True if OCR takes the word for handwriting.
+      struck: True if a straight line runs through the word, which contains a digit.
+      weakest: The lowest probability that OCR gave to a character of the word. Absent if it was not measured.
       size: Font size in pixels. Absent, like font, style and order, for words that OCR read.
       font: Number of the font on the page, counted from 1.
       style: "Sum of the styles: 1 bold, 2 italic, 4 superscript and 8 struck out."
