@@ -123,6 +123,20 @@ func (l *Learner) FreeArea(ctx context.Context, r doc.Record, areaID, by string)
 	return area.FreeArea, err
 }
 
+// IsAreaFree reports whether an area that the document r offers has been freed since r was read.
+func (l *Learner) IsAreaFree(ctx context.Context, r doc.Record, areaID string) bool {
+	stored, _ := l.storedAreas(r.Result.Type).Lookup()
+	if !slices.ContainsFunc(stored, func(a storedArea) bool { return a.ID == areaID }) {
+		return false
+	}
+	words, err := l.cfg.Documents.Reading(ctx, r)
+	if err != nil {
+		return false
+	}
+	nearest := induction.Nearest(l.Memory(r.Result.Type).AllExamples(), r.ID, words)
+	return nearest != nil && slices.ContainsFunc(stored, func(a storedArea) bool { return a.ID == areaID && a.Layout.Matches(nearest) })
+}
+
 // UnfreeArea undoes FreeArea in the layout of the document r, which need not offer the area. It changes no document.
 // Errors: NotFound, Unavailable.
 func (l *Learner) UnfreeArea(ctx context.Context, r doc.Record, areaID string) error {
