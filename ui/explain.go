@@ -1,6 +1,10 @@
 package ui
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+)
 
 // Explanation shows why a field has its value, and why the value is accepted or unverified.
 type Explanation struct {
@@ -39,8 +43,31 @@ func (m messages) evidence(key, check string) (string, error) {
 	return m.text(key)
 }
 
+// inkSentences maps each check of a value's ink to the message key of its failure.
+var inkSentences = map[string]string{
+	doc.CheckLegible: "evidence.illegible", doc.CheckNotStruck: "evidence.struck-out",
+	doc.CheckEntryRead: "evidence.entry-unread", doc.CheckSignatureSeen: "evidence.signature-unseen",
+}
+
+// InkDoubt returns the message key of the doubt about the ink of f, or "" if there is none. Of several doubts it
+// returns one that is more specific than poor legibility.
+func InkDoubt(f doc.Field) (key string) {
+	if !f.NeedsImage() {
+		return ""
+	}
+	for _, check := range f.FailedChecks {
+		if sentence, ok := inkSentences[check]; ok && (key == "" || check != doc.CheckLegible) {
+			key = sentence
+		}
+	}
+	return key
+}
+
 // why returns the sentence for a failed check.
 func (m messages) why(check string) (string, error) {
+	if key, ok := inkSentences[check]; ok {
+		return m.text(key)
+	}
 	for _, key := range []string{check + "_failed", check} { // some checks are named after their reason
 		if m["evidence."+key] != "" {
 			return m.evidence(key, check)

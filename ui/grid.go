@@ -19,10 +19,11 @@ type GridColumn struct {
 
 // GridRow is a document in a Grid.
 type GridRow struct {
-	ID, Name string
-	Pages    int
-	Notes    []string    // translated sentences
-	Cells    []GridValue // one for each column; nil if the document has no values
+	ID, Name  string
+	Pages     int
+	FirstPage int         // the first page that has content
+	Notes     []string    // translated sentences
+	Cells     []GridValue // one for each column; nil if the document has no values
 
 	// The remaining fields are set only for stored documents.
 	Revision               uint64
@@ -38,6 +39,10 @@ type GridValue struct {
 	Place  string // the page and the box, as five numbers; empty if unknown
 	Doubt  string // a message key; empty if there is no doubt
 	Table  *GridTable
+
+	Handwritten bool
+	NeedsImage  bool       // Doubt concerns the ink, so the row is not ticked until the user has selected the cell
+	Images      []PageCrop // of the entries that are handwritten or have such a doubt
 }
 
 // GridText is a canonical value with its currency or unit.

@@ -58,6 +58,7 @@ var icons = map[string]string{
 	"scissors": `<circle cx="6" cy="6.5" r="2.8"/><circle cx="6" cy="17.5" r="2.8"/><path d="M8.3 8.2 20 17.5M8.3 15.8 20 6.5"/>`,
 	"down":     `<path d="M6 4h12M6 8h12"/><path d="M12 11v9M8 16.5l4 4 4-4"/>`,
 	"folder":   `<path d="M3.5 6h6l2 2.5h9V19h-17z"/>`,
+	"pen":      `<path d="m4 20 1-4.5L16.5 4 20 7.5 8.5 19zM14 6.5l3.5 3.5"/>`,
 	"history":  `<path d="M5 12a7.5 7.5 0 1 0 2.4-5.5"/><path d="M4.5 3.5v4.2h4.2M12 8v4.3l3 1.8"/>`,
 
 	"undo-edit":  `<path d="M8.5 5 4 9.5 8.5 14"/><path d="M4 9.5h10.5a5 5 0 0 1 0 10H10"/>`,

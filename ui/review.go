@@ -123,6 +123,14 @@ type Hold struct {
 	Routine       bool // the hold follows from a setting, and points at nothing on the page
 	// AboutPages is set if editing the pages repairs the cause. IsLastPage is set if only the last page is missing.
 	AboutPages, IsLastPage bool
+	// Area is set on the first hold in an area of the layout that the reviewer may declare free to vary.
+	Area *AreaOffer
+}
+
+// AreaOffer is the choice "Text here may vary".
+type AreaOffer struct {
+	ID     string
+	IsFree bool // a user has already made the choice
 }
 
 // Headline holds the facts by which a user recognises a document. Who is the name of the party, such as the
@@ -174,6 +182,8 @@ type Value struct {
 	NotPrinted bool
 	// Unverified reports that neither validation nor a reviewer has confirmed the value.
 	Unverified bool
+	// Handwritten reports that the page has the value in handwriting, and Unread that OCR could not read the entry.
+	Handwritten, Unread bool
 	// Explanation is nil for a missing value and in a spot check.
 	Explanation *Explanation
 
@@ -205,6 +215,7 @@ type Crop struct {
 	X, Y, W, H          int    // the region shown
 	Box                 [4]int // of the value
 	Label               *Rect  // the printed label, if it is too far from the value
+	IsTall              bool   // the region has several lines: handwriting with its margins, or an area of a layout
 }
 
 // Rect is a rectangle on a page.

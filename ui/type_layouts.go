@@ -14,6 +14,7 @@ type TypeLayouts struct {
 	AlwaysAsk               bool
 	Incomplete              bool // the node is still loading the statistics
 	MayDelete, MayReprocess bool
+	MayFreeAreas            bool
 	List                    []TypeLayout
 }
 
@@ -26,6 +27,18 @@ type TypeLayout struct {
 	LastSent, LastFailedAudit *LayoutDocument
 	SuspectCount              int
 	Suspects                  []Link // the newest of them
+	ChangingAreas, FreeAreas  []LayoutArea
+}
+
+// LayoutArea is an area of a layout whose text changes.
+type LayoutArea struct {
+	ID    string
+	Image *PageCrop // nil if no document that shows the area is available
+	// Requests and Reviews count the documents that an area that is not free has sent to a model or to review.
+	Requests, Reviews int
+	// By is the user who freed the area, and At the time.
+	By string
+	At time.Time
 }
 
 // Percent returns the share of documents that the layout read alone, rounded down.

@@ -15,10 +15,12 @@ func exampleTypeLayouts(frame Frame) TypeLayouts {
 		Reasons: []LayoutReason{{Code: "heading_changed", Subjects: []LayoutSubject{{"Total", "2025"}}}},
 	}
 	return TypeLayouts{
-		Frame: frame, Name: "permit", MayDelete: true, MayReprocess: true, AlwaysAsk: true,
+		Frame: frame, Name: "permit", MayDelete: true, MayReprocess: true, MayFreeAreas: true, AlwaysAsk: true,
 		List: []TypeLayout{{Link: link, Documents: 1}, {
 			Link: link, Documents: 4, Reviewed: 2, Processed: 20, ReadAlone: 15, Audits: 2, AuditsAgreed: 1,
 			LastSent: sent, LastFailedAudit: sent, SuspectCount: 3, Suspects: []Link{link},
+			ChangingAreas: []LayoutArea{{ID: "a1", Image: NewAreaCrop(doc.ID(link.ID), doc.TextArea{Page: 1, Box: doc.Box{9, 9, 90, 30}}), Requests: 1, Reviews: 2}},
+			FreeAreas:     []LayoutArea{{ID: "a2", By: "Anna", At: time.Now()}},
 		}},
 	}
 }

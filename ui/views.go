@@ -199,6 +199,7 @@ type Box struct {
 	Cell         bool // of a table
 	Check        bool // the value awaits review
 	Offer        bool // another model has read the value here
+	Area         bool // an area of the layout whose text may be declared free to vary
 }
 
 // NewBox makes the box x0, y0, x1, y1 of a field, a little larger than the
@@ -227,6 +228,8 @@ type Field struct {
 	Method      string
 	Model       string
 	Failed      []string
+	Handwritten bool
+	Image       *PageCrop // of a table cell that is handwritten or has a doubt about its ink
 }
 
 // Table is a field with rows.

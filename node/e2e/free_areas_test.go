@@ -30,6 +30,15 @@ func withRemark(d seriestest.Document, n int) seriestest.Document {
 	return d.Replace("Keep this record", remarks[n]+"\n\nKeep this record")
 }
 
+// fieldsOfSeries returns the values of d as the fields of a correction.
+func fieldsOfSeries(d seriestest.Document) map[string]*string {
+	fields := map[string]*string{}
+	for name, v := range d.Data {
+		fields[name] = new(fmt.Sprint(v))
+	}
+	return fields
+}
+
 // areaSite is a node on which a reviewer teaches the layouts of one type.
 type areaSite struct {
 	*testing.T
@@ -64,11 +73,8 @@ func (s *areaSite) process(d seriestest.Document, want doc.State) doc.Record {
 func (s *areaSite) teach() (ids []doc.ID) {
 	for range 2 {
 		d := s.next()
-		rec, fields := s.process(d, doc.StateReview), map[string]*string{}
-		for name, v := range d.Data {
-			fields[name] = new(fmt.Sprint(v))
-		}
-		_, err := s.member.Review(s.Context(), rec.ID, doc.Correction{Approve: true, Fields: fields})
+		rec := s.process(d, doc.StateReview)
+		_, err := s.member.Review(s.Context(), rec.ID, doc.Correction{Approve: true, Fields: fieldsOfSeries(d)})
 		s.must(err)
 		ids = append(ids, rec.ID)
 	}

@@ -68,6 +68,8 @@ type layoutHandlers struct {
 	store  LayoutStore
 	stats  *layoutstats.Tracker
 	record func(context.Context, doc.ID) (doc.Record, error)
+	// displayName returns the name of the user who freed an area.
+	displayName func(by string) string
 }
 
 // LayoutRoutes adds the layouts to page, and returns their routes. record returns a document, or an error if it
@@ -76,7 +78,7 @@ func LayoutRoutes(
 	page *doctypes.TypePage, store LayoutStore, stats *layoutstats.Tracker,
 	record func(context.Context, doc.ID) (doc.Record, error),
 ) []api.Route {
-	h := layoutHandlers{handlers{types: page.Types}, store, stats, record}
+	h := layoutHandlers{handlers{types: page.Types}, store, stats, record, page.DisplayName}
 	page.AddSection(ui.TabLayouts, h.addLayouts)
 	showError := func(r *api.Request, _ url.Values, message string) error {
 		return page.Render(r, ui.TabLayouts, message)

@@ -19,6 +19,7 @@ func (h layoutHandlers) addLayouts(r *api.Request, t doc.Type, page *ui.TypePage
 		Frame: page.Frame, Name: t.Name,
 		OfSuppliers: !types.ReliesOnLayouts(t.Name), AlwaysAsk: t.AlwaysAsk, Incomplete: !h.stats.IsLoaded(),
 		MayDelete: r.Principal().May(auth.Learn), MayReprocess: r.Principal().May(auth.Retry),
+		MayFreeAreas: r.Principal().May(auth.Review),
 	}
 	for _, l := range h.visibleLayouts(r, t) {
 		row := ui.TypeLayout{
@@ -31,6 +32,14 @@ func (h layoutHandlers) addLayouts(r *api.Request, t doc.Type, page *ui.TypePage
 			if rec, err := h.record(r.Context(), id); err == nil {
 				row.Suspects = append(row.Suspects, documentLink(id, rec.Name))
 			}
+		}
+		for _, a := range l.ChangingAreas {
+			row.ChangingAreas = append(row.ChangingAreas, ui.LayoutArea{
+				ID: a.ID, Image: ui.NewAreaCrop(a.Document, a.TextArea), Requests: a.Requests, Reviews: a.Reviews,
+			})
+		}
+		for _, a := range l.FreeAreas {
+			row.FreeAreas = append(row.FreeAreas, ui.LayoutArea{ID: a.ID, Image: ui.NewAreaCrop(a.Document, a.TextArea), By: h.displayName(a.By), At: a.At})
 		}
 		view.List = append(view.List, row)
 	}

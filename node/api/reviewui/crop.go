@@ -38,7 +38,10 @@ func (b *viewBuilder) valueView(key string, field doc.Field, spec doc.FieldSpec)
 			value.Others = append(value.Others, a.Value)
 		}
 	}
-	value.Unverified = !field.IsVerified()
+	value.Unverified, value.Handwritten, value.Unread = !field.IsVerified(), field.Handwritten, field.IsUnreadEntry()
+	if ui.ShowsInk(field) {
+		value.Crop = b.cropAround(field)
+	}
 	b.addBox(key, value.Title, field, false)
 	return value
 }
@@ -76,6 +79,9 @@ func (b *viewBuilder) cropAround(field doc.Field) *ui.Crop {
 		return nil
 	}
 	page, valueBox := b.pages[field.Page-1], *field.Box
+	if ui.ShowsInk(field) {
+		return b.cropInk(field)
+	}
 	lineHeight := valueBox.H()
 	for _, w := range page.Words {
 		if w.Box[0] >= valueBox[0] && w.Box[1] >= valueBox[1]-2 && w.Box[3] <= valueBox[3]+2 && w.Box.H() > 0 {
@@ -103,6 +109,33 @@ func (b *viewBuilder) cropAround(field doc.Field) *ui.Crop {
 		crop.W, crop.X = crop.W+crop.X-start, start
 	}
 	return crop
+}
+
+// maxInkLabelLines is the greatest distance, in heights of a handwritten entry, at which its crop includes the label.
+const maxInkLabelLines = 8
+
+// cropInk returns the region that shows a handwritten entry with its margins, and its printed label if that is near.
+func (b *viewBuilder) cropInk(field doc.Field) *ui.Crop {
+	box, region := *field.Box, ui.InkRegion(field)
+	minX := box[0] - maxInkLabelLines*box.H()
+	if label := labelBox(b.pages[field.Page-1], box, box.H(), minX); !label.Empty() && label[0] >= minX {
+		start := min(region.X, max(label[0]-box.H()/4, 0))
+		region.X, region.W = start, region.X+region.W-start
+	}
+	return b.cropRegion(field.Page, region, box)
+}
+
+// cropRegion returns the part of region that lies on a page, with an outline around box. It returns nil if the size of
+// the page is unknown.
+func (b *viewBuilder) cropRegion(number int, region ui.Rect, box doc.Box) *ui.Crop {
+	if number < 1 || number > len(b.pages) || b.pages[number-1].Width == 0 {
+		return nil
+	}
+	page := b.pages[number-1]
+	return &ui.Crop{
+		Page: number, Width: page.Width, Height: page.Height, Box: box, IsTall: true,
+		X: region.X, Y: region.Y, W: min(region.W, page.Width-region.X), H: min(region.H, page.Height-region.Y),
+	}
 }
 
 // labelAbove returns the box of the first word of a label that stands directly above a value of a user-defined type.

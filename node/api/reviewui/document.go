@@ -96,6 +96,7 @@ func (h Handlers) documentView(r *api.Request, rec doc.Record, editable bool) (u
 		return view, nil
 	}
 	h.showFindings(r.Context(), &view, rec)
+	h.updateAreaOffers(r.Context(), view.Holds, rec)
 	view.MayDismissLastPage = review.MayDismissLastPage(r.Context(), rec)
 	return view, h.addSupplierChecks(r.Context(), &view, rec)
 }

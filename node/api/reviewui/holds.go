@@ -1,11 +1,13 @@
 package reviewui
 
 import (
+	"context"
 	"fmt"
 	"slices"
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/ui"
 )
@@ -88,11 +90,36 @@ func (b *viewBuilder) addHolds(view *ui.Review, rec doc.Record) {
 				hold.Title = fieldTitle(spec)
 			}
 			hold.Crop = b.cropAround(place)
+			if h.Area != nil && !slices.ContainsFunc(view.Holds, func(o ui.Hold) bool { return o.Area != nil && o.Area.ID == h.Area.ID }) {
+				b.offerArea(&hold, *h.Area)
+			}
 			view.Holds = append(view.Holds, hold)
 		}
 		b.addBox(hold.Key, "", place, false)
 		if boxes := b.boxes[h.Page]; h.Box != nil && len(boxes) > 0 && boxes[len(boxes)-1].Key == hold.Key {
 			boxes[len(boxes)-1].Check = true
+		}
+	}
+}
+
+// offerArea adds the choice "Text here may vary" to hold, and shows the whole area in its crop and on the page.
+func (b *viewBuilder) offerArea(hold *ui.Hold, area doc.TextArea) {
+	hold.Area, hold.Crop = &ui.AreaOffer{ID: area.ID}, b.cropRegion(area.Page, ui.AreaRegion(area.Box), area.Box)
+	box := ui.NewBox(hold.Key, "", "", area.Box, false)
+	box.Area = true
+	b.boxes[area.Page] = append(b.boxes[area.Page], box)
+}
+
+// updateAreaOffers marks the areas of holds that are already free. The choice affects the whole layout, so it removes
+// the offers for a user whose access scope has only some documents of the type.
+func (h Handlers) updateAreaOffers(ctx context.Context, holds []ui.Hold, rec doc.Record) {
+	for i, hold := range holds {
+		switch {
+		case hold.Area == nil:
+		case !sight.FromContext(ctx).CoversType(rec.Result.Type):
+			holds[i].Area = nil
+		case h.IsAreaFree != nil:
+			hold.Area.IsFree = h.IsAreaFree(ctx, rec, hold.Area.ID)
 		}
 	}
 }

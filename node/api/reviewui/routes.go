@@ -47,6 +47,8 @@ type Handlers struct {
 	Duplicates DuplicateChecks
 
 	Templates Templates // may be nil
+	// IsAreaFree reports whether an area that a document offers has been freed. It may be nil.
+	IsAreaFree func(ctx context.Context, rec doc.Record, area string) bool
 	// ExportMarks returns the export batches that contain a document. It may be nil.
 	ExportMarks func(ctx context.Context, id doc.ID) ([]accounting.ExportMark, error)
 }

@@ -44,6 +44,7 @@ func (b *viewBuilder) tableView(key string, field doc.Field, spec doc.FieldSpec,
 			}
 			k := fmt.Sprintf("%sr%dc%d", key, n, column)
 			cells[column] = ui.Field{Key: k, Name: cell.Name, Kind: string(cell.Type), Value: cell.Value, Unit: cell.Unit, Page: cell.Page, Failed: accept.OpenChecks(cell), Confidence: cell.Confidence}
+			cells[column].Handwritten, cells[column].Image = cell.Handwritten, ui.NewInkCrop(b.differences.document, cell)
 			if columns[column].Structured {
 				cells[column].Kind = kindOf(columns[column])
 			}

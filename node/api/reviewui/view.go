@@ -72,7 +72,8 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 		}
 		key := fmt.Sprintf("f%d", i)
 		if f.Type == doc.Table || len(f.Rows) > 0 {
-			table := b.tableView(key, f, spec, result, waiting && !f.Accepted && docType.RequiresVerified(f.Name) || isInDispute(rec, f.Name))
+			isOpen := !f.Accepted && docType.RequiresVerified(f.Name) || hasOpenInk(f)
+			table := b.tableView(key, f, spec, result, waiting && isOpen || isInDispute(rec, f.Name))
 			table.Explanation = explanation
 			view.Tables = append(view.Tables, table)
 			continue
@@ -104,8 +105,8 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 		view.Absent = nil
 	}
 	slices.SortStableFunc(view.Check, func(a, b ui.Value) int { return order[a.Key].compare(order[b.Key]) })
-	for i := len(view.Check) - 1; i > 0; i-- { // show identical crops only once
-		if a, b := view.Check[i-1].Crop, view.Check[i].Crop; a != nil && b != nil && a.Page == b.Page && a.Box == b.Box {
+	for i := len(view.Check) - 1; i > 0; i-- { // show identical crops of print only once
+		if a, b := view.Check[i-1].Crop, view.Check[i].Crop; a != nil && b != nil && a.Page == b.Page && a.Box == b.Box && !b.IsTall {
 			view.Check[i].Crop = nil
 		}
 	}
@@ -136,8 +137,11 @@ func reasonsToCheck(rec doc.Record, f doc.Field, value ui.Value) []ui.ReviewReas
 func needsCheck(rec doc.Record, docType doc.Type, f doc.Field) bool {
 	isOpen := !f.Accepted && docType.RequiresVerified(f.Name) && !rec.Result.IsCovered(f.Name, rec.OpenHolds()) && !isOnlyNewAccount(rec, f)
 	breaksSum := !f.Accepted && slices.Contains(f.FailedChecks, accept.Sum) // also an optional amount, such as a prepayment
-	return isOpen || breaksSum || isAnomalous(rec, f.Name) || isHeld(rec, f.Name)
+	return isOpen || breaksSum || hasOpenInk(f) || isAnomalous(rec, f.Name) || isHeld(rec, f.Name)
 }
+
+// hasOpenInk reports whether f, even if it is optional, is an entry that the reviewer has to compare with its image.
+func hasOpenInk(f doc.Field) bool { return !f.Accepted && (f.Handwritten || f.NeedsImage()) }
 
 // isOnlyNewAccount reports whether the question about a new or expired account of rec is about f, and nothing else doubts
 // f. Confirming the value would not answer that question.
@@ -153,7 +157,11 @@ func isOnlyNewAccount(rec doc.Record, f doc.Field) bool {
 }
 
 // isLayoutUnconfirmed reports whether result has values to check that further approvals of its layout would accept.
+// Approvals do not accept handwriting.
 func isLayoutUnconfirmed(docType doc.Type, result doc.Result) bool {
+	if slices.ContainsFunc(result.Fields, hasOpenInk) {
+		return false
+	}
 	return types.ReliesOnLayouts(docType.Name) && slices.ContainsFunc(result.Fields, func(f doc.Field) bool {
 		return !f.Accepted && docType.RequiresVerified(f.Name) && len(f.FailedChecks) == 0 && !accept.Has(f, accept.LayoutDiffers)
 	})

@@ -15,6 +15,7 @@ import { startDialogs } from './dialogs.js';
 import { startTarget } from './target.js';
 import { startMany } from './many.js';
 import { startUndo } from './undo.js';
+import './page-crop.js';
 
 const parts = { startLive, startTimes, startControls, startDialogs, startUpload, startFilters, startViewer, startKeys, startTarget, startMany, startUndo };
 for (const start of [startBehindBanner, startSession, startMenus, ...Object.values(parts)]) start();

@@ -32,14 +32,15 @@ func Row(t doc.Type, id, name string, result *doc.Result) ui.GridRow {
 	if result == nil {
 		return row
 	}
-	row.Pages = result.Pages
+	row.Pages, row.FirstPage = result.Pages, firstContentPage(*result)
 	for _, spec := range t.Fields {
-		cell, found := cellOf(columnOf(spec), result.Fields), result.Field(spec.Name)
+		cell, found := cellOf(id, columnOf(spec), result.Fields), result.Field(spec.Name)
 		switch {
 		case found == nil && t.RequiresPresent(spec):
 			cell.Doubt = "grid.missing"
 		case found != nil && len(found.Rows) > 0:
-			cell.Table = tableOf(spec, *found)
+			cell.Table = tableOf(id, spec, *found)
+			cell.NeedsImage, cell.Images = false, nil // each of the table's cells has its own
 			if cell.Doubt == "" && slices.ContainsFunc(cell.Table.Rows, hasDoubt) {
 				cell.Doubt = "grid.doubted_cells"
 			}
@@ -47,6 +48,16 @@ func Row(t doc.Type, id, name string, result *doc.Result) ui.GridRow {
 		row.Cells = append(row.Cells, cell)
 	}
 	return row
+}
+
+// firstContentPage returns the first page that is neither blank, a separator sheet nor the back of a sheet, or else 1.
+func firstContentPage(result doc.Result) int {
+	for page := 1; page <= result.Pages; page++ {
+		if role := result.EntryOfPage(page).Role; role != doc.PageBlank && role != doc.PageSeparator && role != doc.PageBack {
+			return page
+		}
+	}
+	return 1
 }
 
 func hasDoubt(cells []ui.GridValue) bool {
@@ -63,8 +74,8 @@ func columnOf(spec doc.FieldSpec) ui.GridColumn {
 	return column
 }
 
-// cellOf returns the cell with those of fields that belong to column.
-func cellOf(column ui.GridColumn, fields []doc.Field) ui.GridValue {
+// cellOf returns the cell with those fields of the document id that belong to column.
+func cellOf(id string, column ui.GridColumn, fields []doc.Field) ui.GridValue {
 	cell := ui.GridValue{Column: column}
 	for _, f := range fields {
 		if f.Name != column.Name {
@@ -76,8 +87,15 @@ func cellOf(column ui.GridColumn, fields []doc.Field) ui.GridValue {
 		if b := f.Box; b != nil && cell.Place == "" {
 			cell.Place = fmt.Sprint(f.Page, b[0], b[1], b[2], b[3])
 		}
-		// A table or an empty value has no place of its own.
-		if status := accept.StatusOf(f); status.IsDoubtful() && (f.Value != "" || status != doc.ValueNotOnPage) {
+		if image := ui.NewInkCrop(id, f); image != nil {
+			cell.Images = append(cell.Images, *image)
+		}
+		cell.Handwritten = cell.Handwritten || f.Handwritten
+		switch status := accept.StatusOf(f); {
+		case cell.NeedsImage: // an earlier value of the repeated field has that doubt
+		case f.NeedsImage():
+			cell.NeedsImage, cell.Doubt = true, ui.InkDoubt(f)
+		case status.IsDoubtful() && (f.Value != "" || status != doc.ValueNotOnPage): // a table or an empty value has no place of its own
 			cell.Doubt = "value_status." + string(status) + "_means"
 		}
 		if !column.IsRepeated {
@@ -87,7 +105,7 @@ func cellOf(column ui.GridColumn, fields []doc.Field) ui.GridValue {
 	return cell
 }
 
-func tableOf(spec doc.FieldSpec, f doc.Field) *ui.GridTable {
+func tableOf(id string, spec doc.FieldSpec, f doc.Field) *ui.GridTable {
 	table := &ui.GridTable{Total: len(f.Rows)}
 	for _, column := range review.TableColumns(spec, f.Rows) {
 		table.Columns = append(table.Columns, columnOf(column))
@@ -95,8 +113,8 @@ func tableOf(spec doc.FieldSpec, f doc.Field) *ui.GridTable {
 	for _, fields := range f.Rows[:min(len(f.Rows), review.MaxGridTableRows)] {
 		cells := make([]ui.GridValue, len(table.Columns))
 		for i, column := range table.Columns {
-			if cells[i] = cellOf(column, fields); f.IsVerified() {
-				cells[i].Doubt = ""
+			if cells[i] = cellOf(id, column, fields); f.IsVerified() {
+				cells[i].Doubt, cells[i].NeedsImage = "", false
 			}
 		}
 		table.Rows = append(table.Rows, cells)

@@ -68,11 +68,11 @@ function showPage(id, number, count) {
  * @param {HTMLElement} cell
  */
 export async function showPlace(cell) {
-  const { document: id, pages } = rowOf(cell).dataset;
+  const { document: id, pages, firstPage } = rowOf(cell).dataset;
   const { href, textContent } = rowOf(cell).querySelector('a');
   const place = placeOf(cell);
   Object.assign(pane.querySelector('a'), { href, textContent });
-  showPage(id, place?.page ?? (id === shown.id ? shown.number : 1), Number(pages));
+  showPage(id, place?.page ?? (id === shown.id ? shown.number : Number(firstPage)), Number(pages));
   outline(place?.box);
   await shown.loaded;
   centreOutline();

@@ -51,11 +51,11 @@ export function begin(next) {
   if (!('stay' in desk.dataset)) edited();
 }
 
-// edited claims a waiting document, unless that has happened already.
-export function edited() {
+// edited claims a waiting document, unless that has happened already. It resolves once its request has ended.
+export async function edited() {
   if (!desk || claiming || 'decided' in desk.dataset) return;
   claiming = true;
-  hold();
+  await hold();
 }
 
 // wanted reports whether this page has requested a claim on its document.

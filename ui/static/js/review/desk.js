@@ -4,6 +4,7 @@ import { text } from '../texts.js';
 import { onEvent } from '../live.js';
 import { isSignedOut, onSessionChange } from '../session.js';
 import { openDocument } from '../viewer.js';
+import { toggleArea } from './areas.js';
 import { answerOf, ends } from './before.js';
 import { amountRoles, choosePayee, confirmAmounts, keepCalculation, roleForKey, visibleParts } from './calculation.js';
 import * as claims from './claims.js';
@@ -394,6 +395,7 @@ function onClick(e) {
   if (payee) { choosePayee(desk, payee); claims.edited(); note(); goOn(); }
   const said = several.answerOf(e);
   if (said && said !== 'look') answer(said);
+  if (e.target.closest('[data-toggle-area]') && e.detail < 2) toggleArea(desk, e.target.closest('[data-area]')); // a double click would undo the choice
   if (e.target.closest('[data-undo]')) takeBack(say);
   if (e.target.closest('[data-open-table]')) toggleTable(e.target.closest('[data-table]'));
   if (e.target.closest('[data-close-table]')) toggleTable();

@@ -230,7 +230,7 @@ export function another(row) {
   next.id = `field-more${++added}`;
   entry.id = `in-more${added}`;
   next.querySelector('label').htmlFor = entry.id;
-  for (const crops of next.querySelectorAll('.crops')) crops.remove();
+  for (const part of next.querySelectorAll('.crops, .handwritten')) part.remove();
   next.querySelector('.why')?.remove();
   next.querySelector('.explain')?.remove();
   next.querySelector('.readings')?.remove();
