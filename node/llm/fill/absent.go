@@ -15,6 +15,9 @@ import (
 // mergeRepeated compares the model's values for the repeated field s with the extracted ones. The result has the model's
 // values in their order, followed by the extracted values that the model lacks, unless the field is imported.
 func (m *merger) mergeRepeated(s doc.FieldSpec, values []request.Value) {
+	if len(values) > 0 || m.mayConfirm() {
+		m.dropUnreadEntry(s.Name)
+	}
 	isOwn := func(f doc.Field) bool { return f.Name == s.Name }
 	extracted := slices.DeleteFunc(slices.Clone(m.out.Fields), func(f doc.Field) bool { return !isOwn(f) })
 	m.out.Fields = slices.DeleteFunc(m.out.Fields, isOwn)
@@ -59,11 +62,14 @@ func (m *merger) mergeRepeated(s doc.FieldSpec, values []request.Value) {
 
 // mergeAbsent handles the field s, which according to the model the document does not state.
 func (m *merger) mergeAbsent(s doc.FieldSpec) {
+	if m.mayConfirm() { // a weaker model may just have failed to read the entry
+		m.dropUnreadEntry(s.Name)
+	}
 	f := m.out.Field(s.Name)
 	switch {
 	case f == nil:
 		m.agreed[s.Name] = true
-	case !m.sawPlaceOf(*f):
+	case !m.sawPlaceOf(*f), f.IsUnreadEntry():
 	case m.isImported() && m.yieldsToAbsence(*f):
 		m.clear(f)
 	case m.isImported():

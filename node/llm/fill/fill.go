@@ -192,12 +192,13 @@ type session struct {
 	hasSent      bool       // a request has been passed to a model
 	sending      sync.Mutex // guards out.Usage and deferReason while requests run
 
-	memory     *lesson.Memory // may be nil
-	examples   []*induction.Example
-	layout     induction.Reading // what the examples make of the document
-	askedAlone []string          // the fields to ask for, if the layout reads all others
-	audits     []lesson.Audit
-	isAudit    bool // the model is asked only to check the layout
+	memory       *lesson.Memory // may be nil
+	examples     []*induction.Example
+	layout       induction.Reading // what the examples make of the document
+	layoutValues []doc.Field       // see judgeLayoutValues
+	askedAlone   []string          // the fields to ask for, if the layout reads all others
+	audits       []lesson.Audit
+	isAudit      bool // the model is asked only to check the layout
 }
 
 // newSession returns a session for d with the current settings. It logs an error that it returns.
@@ -248,6 +249,7 @@ func (c *session) reportUnsent() {
 
 // execute sends the requests of a plan and merges the response. A failure adds a warning to the result.
 func (c *session) execute(ctx context.Context, plan plan) (*merger, error) {
+	plan.inkPages = c.inkPages(plan.provider, plan.fields)
 	response, err := c.read(ctx, plan)
 	if err == nil && plan.whole && c.isEmptyReading(response) {
 		err = doc.Errorf(doc.Invalid, "the response contains no values")
@@ -277,6 +279,7 @@ func (c *session) execute(ctx context.Context, plan plan) (*merger, error) {
 func (c *session) read(ctx context.Context, plan plan) (request.Response, error) {
 	in := c.input(plan.provider)
 	in.Fields, in.Why, in.Step, in.WithoutOCR = plan.fields, plan.why, plan.step, plan.withoutOCR
+	in.InkPages = plan.inkPages
 	if plan.whole && c.askedAlone == nil {
 		in.Listed = c.listedFields()
 	}

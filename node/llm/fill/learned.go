@@ -53,6 +53,7 @@ func wasAnswered(r doc.Record) bool { return wasRead(r) && !usedLayout(r) }
 func (c *session) readByLayout() bool {
 	d := c.document
 	c.layout = c.memory.ReadByExamples(d.Type, d.Record.ID, c.words)
+	c.layoutValues = c.judgeLayoutValues()
 	doubts := c.layoutDoubts()
 	if !slices.ContainsFunc(c.providers(), func(p doc.Provider) bool {
 		plan, ok := c.planRequest(p)
@@ -132,7 +133,7 @@ func (c *session) layoutDoubts() (doubts []doc.LayoutReason) {
 			doubts = append(doubts, doc.LayoutReason{Code: doc.LayoutReasonConflict, Field: s.Name})
 		}
 	}
-	return doubts
+	return append(doubts, c.inkDoubts()...)
 }
 
 // fieldsIn returns the names of the fields that the reasons concern, in the order of the type.

@@ -31,6 +31,7 @@ func (c *session) compareLayout(p doc.Provider) {
 		isVerified := v.State == induction.Verified && !c.layout.HasGeneralDoubt()
 		isDisputed := slices.ContainsFunc(answer, func(f doc.Field) bool { return accept.StatusOf(f) == doc.ValueDisputed })
 		switch {
+		case slices.ContainsFunc(withCells(answer), accept.IsReadFromImage): // the layout has only the result of OCR
 		case !isSame && v.IsCorrected, isRespelled && v.WasCorrected:
 			c.takeCorrection(s, v, answer)
 		case (isSame || isRespelled && isVerified) && v.IsConfirmed() && !isDisputed && (p.Confirms || isVerified):

@@ -90,6 +90,7 @@ func (m *merger) merge() {
 	}
 	requested := slices.DeleteFunc(slices.Clone(m.response.Fields), func(s doc.FieldSpec) bool { return m.isReviewed(s.Name) })
 	m.mergeValues(requested)
+	m.settleInk()
 	m.decide() // tables depend on the accepted amounts
 	m.mergeTables(requested)
 	m.dropInventedCells()
@@ -101,6 +102,7 @@ func (m *merger) merge() {
 	if m.isImported() && m.confirms && m.askedAlone == nil && len(m.response.UnreadPages) == 0 {
 		recheck.ApplyWithAnswer(t, &m.out, m.document.Result.Fields, m.answerOnAmounts())
 	}
+	m.settleInk()
 	m.sortFields()
 	m.out.Fields = validate.Fields(t, m.out.Fields)
 	m.decide()

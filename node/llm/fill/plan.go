@@ -28,6 +28,7 @@ type plan struct {
 	step     int    // position in the route
 	// withoutOCR means that a scan is sent as images alone, where that is allowed.
 	withoutOCR bool
+	inkPages   []int // see request.Input.InkPages
 }
 
 // isAdHoc reports whether d came with a type that has learned nothing.
@@ -50,6 +51,9 @@ func (a *Filler) HasSecondReader(d Document) bool {
 
 func (c *session) mayRequest() bool {
 	return slices.ContainsFunc(c.providers(), func(p doc.Provider) bool {
+		if len(c.inkFields(p)) > 0 {
+			return true
+		}
 		if c.readsWhole(p) {
 			return c.needsReading()
 		}
@@ -68,16 +72,22 @@ func (c *session) readsWhole(p doc.Provider) bool {
 
 // planRequest returns what the model of p is asked, or false if a request would not help.
 func (c *session) planRequest(p doc.Provider) (plan, bool) {
-	t := c.document.Type
+	t, inked := c.document.Type, c.inkFields(p)
 	if c.readsWhole(p) {
 		asksKind := !c.isImported() || c.document.Record.Type != t.Name && c.document.Detected == nil
 		whole := plan{provider: p, fields: c.readingFields(), whole: true, why: "reading of the whole document"}
 		whole.asksKind = asksKind && c.document.Update == nil
-		return whole, c.needsReading() && !c.isKnownScan()
+		return whole, len(inked) > 0 || c.needsReading() && !c.isKnownScan()
 	}
 	open := c.allowed(p, c.openFields())
 	if !slices.ContainsFunc(open, c.isNewInLayout) && !c.document.isTrial() && !MeasureConfirmations(c.cfg.Reviews, p, t.Name).Inherited {
 		open = nil // the model could only repeat what reviewers have confirmed
+	}
+	for _, s := range t.Fields {
+		isOpen := slices.ContainsFunc(open, func(o doc.FieldSpec) bool { return o.Name == s.Name })
+		if !isOpen && slices.Contains(inked, s.Name) && c.out.Split == nil && c.out.TypeConfidence >= classify.Sure {
+			open = append(open, s)
+		}
 	}
 	why, requested := c.describeOpen(open), open
 	if key := c.keyFields(p); len(key) > 0 && c.isNewSupplier() {

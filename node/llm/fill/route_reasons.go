@@ -28,6 +28,7 @@ func (w *walk) reasonToAsk(ctx context.Context, p doc.Provider) (doc.ModelStep, 
 	if len(w.steps) > 0 {
 		last = w.steps[len(w.steps)-1].Outcome
 	}
+	inked := w.inkFields(p)
 	switch readings := w.countWholeReadings(); {
 	case !w.hasBegun, !w.escalates && last == "":
 		return because(doc.StepFirst, nil)
@@ -35,14 +36,14 @@ func (w *walk) reasonToAsk(ctx context.Context, p doc.Provider) (doc.ModelStep, 
 		return because(doc.StepComparison, nil)
 	case w.Compare && readings > 1, last == doc.StepAgreed:
 		return doc.ModelStep{}, false
-	case w.isConfirmedReading() && (w.shown.hasFinding || !w.mayConfirmPages(p)):
+	case w.isConfirmedReading() && (w.shown.hasFinding || !w.mayConfirmPages(p) && len(inked) == 0):
 		return doc.ModelStep{}, false
 	case last == doc.StepFailed:
 		return because(doc.StepFallback, nil)
 	case !w.escalates:
 		return because(doc.StepDoubt, nil)
 	}
-	if fields, found := w.findDoubts(ctx); found {
+	if fields, found := w.findDoubts(ctx, inked); found {
 		return because(doc.StepDoubt, fields)
 	}
 	if fields := w.findUnconfirmed(); len(fields) > 0 {
@@ -104,7 +105,9 @@ func (w *walk) isUnfinished() bool {
 }
 
 // findDoubts reports whether the result has a doubt that another model could settle, and returns the fields concerned.
-func (w *walk) findDoubts(ctx context.Context) (fields []string, found bool) {
+// inked names the fields whose doubts about ink that model could settle.
+func (w *walk) findDoubts(ctx context.Context, inked []string) (fields []string, found bool) {
+	fields, found = slices.Clone(inked), len(inked) > 0
 	add := func(field string) {
 		if found = true; field != "" && !slices.Contains(fields, field) {
 			fields = append(fields, field)
@@ -120,7 +123,9 @@ func (w *walk) findDoubts(ctx context.Context) (fields []string, found bool) {
 	}
 	if w.isUsersType() {
 		for _, field := range w.findDoubtedValues() {
-			add(field)
+			if f := w.out.Field(field); f == nil || !hasOnlyInkDoubts(*f) {
+				add(field)
+			}
 		}
 	}
 	if w.countsUnverified(ctx) {

@@ -112,7 +112,7 @@ func (m *merger) sawIllegible(p doc.Page) bool {
 // explainUnplaced records what the page shows of answer a, a cell that is not printed in its row and column. A model
 // cites no passage for a cell, so the words in the cell's place or in its row serve as one.
 func (l *tableLocator) explainUnplaced(column doc.FieldSpec, a *answer, finding pages.Finding) {
-	if finding.Row != nil && l.explainByRow(column, a, finding) {
+	if l.placeInkCell(a, finding.Instead) || finding.Row != nil && l.explainByRow(column, a, finding) {
 		return
 	}
 	switch {

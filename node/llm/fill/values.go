@@ -86,6 +86,9 @@ func (m *merger) readAnswer(s doc.FieldSpec, v request.Value) bool {
 		m.compareWithLabel(s, &a, v.Printed != "")
 	}
 	if ok {
+		if extracted != nil && extracted.NeedsImage() && m.sawInk(*extracted) && !isSameValue(s, a.Value, extracted.Value) {
+			m.placeInkAnswer(s, &a, *extracted)
+		}
 		a.isInvented = m.isInvented(s, a, v.Printed)
 		m.answers[s.Name] = a
 	}
@@ -106,6 +109,8 @@ func (m *merger) mergeValue(s doc.FieldSpec, a answer, breaksSum bool) {
 	switch {
 	case f == nil:
 		m.fillIn(s, a, breaksSum)
+	case f.IsUnreadEntry() && m.sawInk(*f):
+		m.fillInEntry(s, *f, a, breaksSum)
 	case isInferredPayment(*f) && m.paymentStatus() == prompt.Paid && m.followsFromTotal(s, a.Value):
 		// Both readers find a payment, so the printed amount was due before it.
 	case m.isNumberWithPrefix(s, *f, a):
@@ -232,7 +237,7 @@ func (m *merger) confirm(s doc.FieldSpec, f *doc.Field, a answer) {
 	}
 	m.interpret(s, f, nil)
 	score := value.RoundConfidence(scoreSame + scoreWidth*f.Confidence)
-	isPrinted := a.support > uncheckable || slices.Contains(f.Checks, accept.FoundOnPage)
+	isPrinted := a.support > uncheckable || slices.Contains(f.Checks, accept.FoundOnPage) || f.NeedsImage() && f.Box != nil && m.sawInk(*f)
 	isSound := !isFromModel(*f) && !m.isInSentence(s, *f) && !m.isRepeatedAnswer(s, *f) &&
 		!m.awaitsPaymentStatus(*f) && !m.isStrayNumber(s, *f) && !m.isStrayName(s, *f, a) && !isUnconfirmedInference(*f)
 	mayRepeatName := s.Type == doc.Name && m.plan.provider.LAN && m.response.Excerpt // the excerpt shows the name that the rules chose
@@ -268,7 +273,7 @@ func (m *merger) record(v doc.LLMValue) {
 // a document that may finish without a review of that value.
 func (m *merger) mayReplace(s doc.FieldSpec, f doc.Field, a answer) bool {
 	isCredible := a.support > uncheckable || !f.Accepted && m.sawImages()
-	hidesFinding := len(findings(f)) > 0 && s.Type != doc.Money // a finding about an amount concerns the totals, and is kept
+	hidesFinding := len(m.findingsOf(f)) > 0 && s.Type != doc.Money // a finding about an amount concerns the totals, and is kept
 	isUnchecked := !m.document.Type.RequiresVerified(s.Name) && (f.Accepted || a.isInvented || m.failsOwnCheck(a))
 	return m.leads() && isCredible && !hidesFinding && !isUnchecked && !m.isProtected(f, false) && !m.isOwnName(s, a.Value)
 }
@@ -276,6 +281,11 @@ func (m *merger) mayReplace(s doc.FieldSpec, f doc.Field, a answer) bool {
 // findings returns the failed checks of f that concern the document, and not how the value was read.
 func findings(f doc.Field) []string {
 	return slices.DeleteFunc(slices.Clone(f.FailedChecks), accept.ConcernsReading)
+}
+
+// findingsOf is like findings, but leaves out the doubts about ink if the model has seen it.
+func (m *merger) findingsOf(f doc.Field) []string {
+	return slices.DeleteFunc(findings(f), func(check string) bool { return accept.IsInkCheck(check) && m.sawInk(f) })
 }
 
 // failsOwnCheck reports whether answer a has wrong check digits or does not match the pattern of its field.
@@ -294,7 +304,7 @@ func (m *merger) replace(s doc.FieldSpec, f *doc.Field, a answer) {
 	proposal.Alternatives = append([]doc.Alternative{{Value: old.Value, Confidence: old.Confidence}}, others...)
 	overrule(f, proposal)
 	accept.Record(f, accept.ReadersDiffer)
-	for _, name := range findings(old) {
+	for _, name := range m.findingsOf(old) {
 		accept.Check(f, name, false)
 	}
 	m.countAmount(s, a.Value)

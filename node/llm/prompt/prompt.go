@@ -73,6 +73,7 @@ const (
 const (
 	lineNote     = "The images show the lines marked [image], in order. Copy from them what the text lacks."
 	pageNote     = "Where the text of a page differs from its image, the image is right."
+	inkNote      = "Read handwritten entries too, as well as you can. Ignore what is crossed out."
 	fragmentNote = `This is one part of a longer document, whose other parts are read separately. Give only the values in this part. Give the rows and list entries that begin in this part, completed from the next lines, and none that begin in the context. If a list within a row continues from the context, repeat that row with only the new entries.`
 	// SkippedNote precedes the names of Request.Skipped.
 	SkippedNote = "Not needed, leave empty: "
@@ -118,6 +119,8 @@ type Request struct {
 	Sections []Section
 	// LineImages are the JPEG images of the lines that start with ImageMark.
 	LineImages [][]byte
+	// Handwriting means that the image of a page may have handwritten or crossed-out values.
+	Handwriting bool
 	// Fragment means that other requests cover the rest of the document. Before and After are lines from that rest.
 	Fragment      bool
 	Before, After []string
@@ -146,6 +149,7 @@ func (r Request) Build() doc.LLMRequest {
 	writeLines(&b, AfterHeading, r.After)
 	b.WriteString(strings.Join(applicable([]note{
 		{true, EndHeading}, {len(r.LineImages) > 0, lineNote}, {len(images) > len(r.LineImages), pageNote},
+		{r.Handwriting && len(images) > 0, inkNote},
 		{len(r.Amounts) > 0, AmountsNote + strings.Join(r.Amounts, ", ")},
 		{len(r.Skipped) > 0, SkippedNote + strings.Join(r.Skipped, ", ")}, {r.Fragment, fragmentNote},
 	}), "\n"))

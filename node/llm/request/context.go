@@ -142,3 +142,8 @@ func (r *reader) walk(from, step, count int, accept func(line) bool) (indexes []
 func (l line) isOutsideLists() bool {
 	return l.tableRow == nil || len(l.tableRow.table.header) == 0 && !l.tableRow.is(structure.RowGroup)
 }
+
+// contextTexts returns the texts of the lines that surround a part. Of Input.InkPages, it keeps only column headings.
+func (r *reader) contextTexts(lines []line) []string {
+	return texts(filter(lines, func(l line) bool { return !r.isInked(l) || l.tableRow.is(structure.RowHeader) }))
+}

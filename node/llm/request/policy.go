@@ -34,6 +34,11 @@ func (in Input) PageDisclosure() doc.DisclosureLevel {
 	return doc.CloudNever
 }
 
+// AllowsPageImages reports whether the provider may receive whole pages as images. It needs no Finder.
+func (in Input) AllowsPageImages() bool {
+	return in.acceptsImages() && in.PageDisclosure() == doc.CloudImage
+}
+
 // policyTypes returns the types whose policy must allow a request. Anybody can name a schema, so the name of a schema
 // that came with the file allows nothing.
 func (in Input) policyTypes() []doc.Type {

@@ -63,6 +63,9 @@ type Input struct {
 
 	// WithoutOCR sends the image of a scan without its OCR text, as always for a type without a schema.
 	WithoutOCR bool
+	// InkPages are the numbers of the scanned pages on which OCR cannot be trusted with a requested value. Each goes as an
+	// image without its OCR text. InkPages must be empty unless AllowsPageImages.
+	InkPages []int
 
 	// Document, Source, Why, Trial and Step go into doc.EgressRequest.
 	Document    doc.ID
@@ -184,8 +187,8 @@ const maxSchemaBytes = 64_000
 func (r *reader) build(ctx context.Context, p *part) doc.LLMRequest {
 	content := prompt.Request{
 		Fields: p.fields, Redacted: r.mask != nil, LineImages: r.cropLines(ctx, p.lines), Sections: r.sections(ctx, p.lines),
-		Fragment: p.isFragment, Before: texts(p.before), After: texts(p.after), UnlimitedUnions: r.Provider.Abilities.Grammar,
-		Instructions: r.Type.Instructions,
+		Fragment: p.isFragment, Before: r.contextTexts(p.before), After: r.contextTexts(p.after), UnlimitedUnions: r.Provider.Abilities.Grammar,
+		Instructions: r.Type.Instructions, Handwriting: slices.ContainsFunc(p.lines, r.isInked),
 	}
 	if !r.out.Excerpt && len(r.Type.Schema) <= maxSchemaBytes {
 		content.Schema = r.Type.Schema
@@ -254,13 +257,16 @@ func (r *reader) sections(ctx context.Context, lines []line) (out []prompt.Secti
 			r.out.UnreadPages = append(r.out.UnreadPages, s.Page)
 		}
 		// A model repeats the OCR errors in the text, so its agreement with local extraction would prove less.
-		if s.Image != nil && (r.Type.Schema == nil || r.WithoutOCR) && isScan(r.Finder.Text().Pages[page[0].row.Page]) {
+		if s.Image != nil && (r.Type.Schema == nil || r.WithoutOCR || r.isInked(page[0])) && isScan(r.Finder.Text().Pages[page[0].row.Page]) {
 			s.Lines, r.out.ImagesOnly = nil, append(r.out.ImagesOnly, s.Page)
 		}
 		out = append(out, s)
 	}
 	return out
 }
+
+// isInked reports whether l is on one of InkPages, and that page goes as an image.
+func (r *reader) isInked(l line) bool { return l.onImage && slices.Contains(r.InkPages, l.page) }
 
 func fieldNames(specs []doc.FieldSpec) (names []string) {
 	for _, s := range specs {

@@ -55,7 +55,7 @@ func (r *reader) selectLines() {
 // unknown. A local model needs minutes for whole pages, so for it a value with a candidate counts as known.
 func (r *reader) prefersExcerpt() bool {
 	unknown := filter(r.Fields, func(s doc.FieldSpec) bool { return !r.Provider.LAN || r.Result.Field(s.Name) == nil })
-	return !r.Provider.Confirms && r.Type.Schema == nil && len(unknown) <= 1 && !slices.ContainsFunc(r.Fields, isList)
+	return len(r.InkPages) == 0 && !r.Provider.Confirms && r.Type.Schema == nil && len(unknown) <= 1 && !slices.ContainsFunc(r.Fields, isList)
 }
 
 // selectOpening selects the first lines, which identify a document.
