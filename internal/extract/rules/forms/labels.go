@@ -111,7 +111,8 @@ func boxNumberInCell(rw *layout.Row, cell layout.Span) string {
 // cells directly below it.
 func stackedLabels(text *layout.Text, rw *layout.Row, cell layout.Span) []printedLabel {
 	box, label, words := rw.BoxOf(cell), rw.TextOf(cell), cell.To-cell.From
-	if value.HasDigit(label) || !longEnoughForLabel(label) || words > maxLabelWords {
+	hasValue := value.HasDigit(label) || strings.Contains(label, ": ")
+	if hasValue || !longEnoughForLabel(label) || words > maxLabelWords {
 		return nil
 	}
 	var out []printedLabel
