@@ -30,6 +30,9 @@ type otherTypeCase struct {
 	Period          []string
 	MayWait         bool `json:"may_wait"` // a document that waits for review also passes
 	Finishes, Waits bool
+	// Repeats is set if an earlier case prints the same document in another layout. The document must then get the
+	// duplicate question, and the other expectations apply on an empty node.
+	Repeats bool
 }
 
 // TestOtherTypes submits statements, orders, delivery notes, receipts and documents of user-defined types,
@@ -63,6 +66,13 @@ func replayOtherTypes(t *testing.T, record *outcomes.Record, exports bool) {
 				}
 			}
 			r := s.submit(c.File)
+			if c.Repeats {
+				if !r.HasReason(doc.ReasonDuplicate) {
+					t.Error("the repeated document is not reported as a duplicate")
+				}
+				empty := &seriesReplay{t: t, m: nodetest.StartReplayer(t, false), folder: s.folder}
+				r = empty.submit(c.File)
+			}
 			record.Check(t, c.Kind+"/"+c.File, c.check(t, r))
 			if exports {
 				s.wantExported(r, doc.ByFacts{IssuedFrom: c.Period[0], IssuedTo: c.Period[1]})
