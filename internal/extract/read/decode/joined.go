@@ -84,7 +84,7 @@ func (u *unpacker) listFiles(in Input, isUpload bool) (files []Input, err error)
 // readEntry returns the content of a file in a ZIP archive. Package zip fails if it exceeds the declared size.
 func (u *unpacker) readEntry(f *zip.File) ([]byte, error) {
 	if f.Flags&1 != 0 {
-		return nil, doc.Unreadable(doc.DetailPassword, "the file is encrypted", nil)
+		return nil, doc.Unreadable(doc.DetailPassword, "the file is encrypted; give its password and retry", nil)
 	}
 	r, err := f.Open()
 	if err != nil {
