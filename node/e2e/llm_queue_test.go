@@ -128,7 +128,8 @@ func TestLLMQueue_BacklogBlocksNothingAndKeepsPriority(t *testing.T) {
 func TestLLMQueue_RateLimitOutageAndCrashOnlyDelay(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	p, model := startedProcess(t), llmtest.NewLimited(newLetterModel(), llmtest.Capacity{Status: http.StatusServiceUnavailable})
+	letters := newLetterModel()
+	p, model := startedProcess(t), llmtest.NewLimited(letters, llmtest.Capacity{Status: http.StatusServiceUnavailable})
 	p.setUpLetters(model, false, doc.RateLimits{})
 	var ids []doc.ID
 	for n := range 12 {
@@ -145,8 +146,15 @@ func TestLLMQueue_RateLimitOutageAndCrashOnlyDelay(t *testing.T) {
 	p.until("the backlog is known again", func() bool { return p.queue().LLM.Waiting == len(ids) })
 	model.SetCapacity(llmtest.Capacity{Requests: 2, Window: 3 * time.Second})
 	p.awaitLetters(ids...)
-	const probes = 1
-	if usage := model.Usage(); usage.Throttled == 0 || usage.Billed != len(ids)+probes {
+	for n := range ids {
+		isOther := func(r llmtest.Request) bool { return !strings.Contains(string(r.Body), fmt.Sprintf("L%05d", n)) }
+		if billed := len(slices.DeleteFunc(slices.Clone(letters.Requests()), isOther)); billed != 1 {
+			t.Errorf("letter %d was billed %d times", n, billed)
+		}
+	}
+	// One sample request ends the outage. A letter that meets the rate limit repeatedly causes another.
+	const maxSamples = 3
+	if usage := model.Usage(); usage.Throttled == 0 || usage.Billed > len(ids)+maxSamples {
 		t.Errorf("%+v for %d letters", usage, len(ids))
 	}
 }
