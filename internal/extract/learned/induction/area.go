@@ -215,7 +215,11 @@ func (m *areaMap) wrapsInto(t *token) bool {
 
 // areaAt returns the smallest area that contains t, or nil if t is a border.
 func (m *areaMap) areaAt(t *token) *area {
+	const maxSearches = 1000 // bounds the time for a long document that has changed everywhere
 	find := func(kind areaKind, from, to border) *area {
+		if _, isKnown := m.found[areaName{kind: kind, from: from, to: to}]; !isKnown && len(m.found) >= maxSearches {
+			return nil
+		}
 		all := m.findAll(kind, from, to)
 		if i := slices.IndexFunc(all, func(a *area) bool { return a.contains(t) }); i >= 0 {
 			return all[i]
@@ -252,7 +256,7 @@ func (m *areaMap) nextBorders(l *line, direction int) []segment {
 }
 
 // isTight reports whether a is a plausible area. Its borders may have moved apart, so it must hold no value, little
-// text that has become fixed since it was named, and not the most of a page, unless that is a table.
+// text that has become fixed since it was named, and not most of a page, unless that is a table.
 func (m *areaMap) isTight(a *area) bool {
 	const maxFixedLines, maxLinesOfFullPage = 3, 15
 	fixed, text := 0, 0

@@ -15,7 +15,8 @@ import (
 type areaJudge struct {
 	*comparison
 	free      []areaName
-	mayOffer  bool // no value is astray, so that none can be inside an area unnoticed
+	mayOffer  bool              // no value is astray, so that none can be inside an area unnoticed
+	isTooWide map[areaName]bool // caches spansMoreInExample
 	own       func() *areaMap
 	ofExample []func() *areaMap
 	bodySize  func() typeSize
@@ -26,7 +27,7 @@ func (r *reader) newAreaJudge(c *comparison) *areaJudge {
 	if !types.IsCustom(r.docType) {
 		return nil
 	}
-	j := &areaJudge{comparison: c, bodySize: sync.OnceValue(c.findBodySize), mayOffer: true}
+	j := &areaJudge{comparison: c, bodySize: sync.OnceValue(c.findBodySize), mayOffer: true, isTooWide: map[areaName]bool{}}
 	for _, f := range r.findings {
 		j.mayOffer = j.mayOffer && f.reason != ReasonNotFound && f.reason != ReasonAmbiguous && f.reason != ReasonRows
 	}
@@ -110,7 +111,9 @@ func (n *neighbour) fieldTexts(t doc.Type, findings map[string]*finding) (texts 
 				texts = append(texts, fieldText{spec.Name, l.tokens, true})
 			}
 		case s.isPrinted():
-			i := slices.IndexFunc(s.places, func(p *place) bool { return len(f.tokens) > 0 && p.start().line().key == f.tokens[0].line().key })
+			i := slices.IndexFunc(s.places, func(p *place) bool {
+				return len(f.tokens) > 0 && p.start().line().key == f.tokens[0].line().key
+			})
 			if i < 0 {
 				i = slices.IndexFunc(s.places, func(p *place) bool { return slices.Contains(s.answer.Cited, p.start().index) })
 			}
@@ -157,10 +160,20 @@ func (j *areaJudge) locate(m *areaMap, text []*token) (_ *area, isFree bool) {
 			return a, true
 		}
 	}
-	if a := m.areaAt(text[0]); a != nil && j.mayOffer && !j.spansMoreInExample(a.areaName) {
-		return find(a.areaName), false
+	if !j.mayOffer {
+		return nil, false
 	}
-	return nil, false
+	a := m.areaAt(text[0])
+	if a == nil {
+		return nil, false
+	}
+	if _, ok := j.isTooWide[a.areaName]; !ok {
+		j.isTooWide[a.areaName] = j.spansMoreInExample(a.areaName)
+	}
+	if j.isTooWide[a.areaName] {
+		return nil, false
+	}
+	return find(a.areaName), false
 }
 
 // spansMoreInExample reports whether the nearest example has a value in the named area, more fixed text than one change
@@ -197,7 +210,9 @@ func (j *areaJudge) isStamp(text []*token) bool {
 			}
 		}
 	}
-	return stampWords()[all] || sizeOf(text...).exceeds(j.bodySize())
+	// The margin is smaller than in typeSize.exceeds, because capitals do not fill the height of a line.
+	size, body := sizeOf(text...), j.bodySize()
+	return stampWords()[all] || 5*size.height >= 6*body.height && 5*size.width >= 6*body.width
 }
 
 // mayState reports whether the text of x, which is in a free area, may state the value of a field that has no place in
