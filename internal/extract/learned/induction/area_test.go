@@ -216,3 +216,47 @@ func TestRead_OffersNoAreaThatFillsAPage(t *testing.T) {
 		}
 	}
 }
+
+func TestRead_FreeAreaDoesNotHideARowOrAWrappedName(t *testing.T) {
+	const schema = `{"type":"object","properties":{"buyer":` + textSchema + `,"v":`
+	list := func(n int, afterName, afterRows string) document {
+		buyer := []string{"Arlow Tiles", "Brint Foods", "Casker Tools", "Dunlin Print"}[n]
+		d := generated(formSeries{write: func(f *form) any {
+			f.line("Buyer:     %s\n%s\n", buyer, afterName)
+			plainTable.write(f)
+			f.line("%s", afterRows)
+			return nil
+		}}.document(n))
+		d.data["buyer"] = buyer
+		return d
+	}
+	r := newReplay(t, schema+rowsSchema("")+`}}`)
+	for n := range minSupport {
+		r.teach(list(n, "", ""), reviewed)
+	}
+	r.freeArea(list(3, "\n"+newNews, ""))
+	r.freeArea(list(3, "", "\n\n"+newNews))
+	if doubts := r.read(list(3, "\nOPEN DAY SOON", "\n\nSwallows nest here")).Doubts; len(doubts) > 0 {
+		t.Errorf("with free text: doubts %v", doubts)
+	}
+	for name, d := range map[string]document{
+		"name": list(3, "           and Partners", ""), "row": list(3, "", fmt.Sprintf(threeColumns, "Peas", "ca. twelve", "none")),
+	} {
+		if len(r.read(d).Doubts) == 0 {
+			t.Errorf("%s: no doubt", name)
+		}
+	}
+}
+
+func TestRead_OptionalRemarkInAFreeArea(t *testing.T) {
+	const note = "$0\nHandling note:      "
+	r := teachBulletins(t)
+	r.freeArea(bulletin(2, "card.", note+"keep dry and store upright"))
+	for text, want := range map[string]bool{
+		"lift with two straps only,\n" + strings.Repeat(" ", 20) + "never by the lid": false, "this order was cancelled": true,
+	} {
+		if got := r.read(bulletin(3, "card.", note+text)); got.HasGeneralDoubt() != want {
+			t.Errorf("%q: doubts %v", text, got.Doubts)
+		}
+	}
+}

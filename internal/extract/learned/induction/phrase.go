@@ -20,7 +20,6 @@ type phrase struct {
 	isInRow bool   // of a table that the type does not ask for
 	isFixed bool   // every example prints the phrase
 	isEntry bool   // the phrase fills in a form's field that the type does not ask for
-	label   hash   // the key of the phrase that introduces this one, or 0
 	gaps    []hash // the names of the place between the fixed phrases
 }
 
@@ -188,7 +187,6 @@ func nameGaps(phrases []*phrase, isAnchor func(*phrase) bool) {
 			}
 		}
 	}
-	heads := map[*cell]*phrase{} // the cell of a row, by itself and by the lines into which it wraps
 	var wrapped *cell
 	for i, p := range phrases {
 		if i > 0 && (p.cell() == wrapped || p.continuesSentence(phrases[i-1])) {
@@ -196,15 +194,8 @@ func nameGaps(phrases []*phrase, isAnchor func(*phrase) bool) {
 		} else if p.gaps == nil {
 			p.gaps = []hash{between[p]}
 		}
-		c := p.cell()
-		if c.Heading != 0 && len(c.line.cells) > 1 {
+		if c := p.cell(); c.Heading != 0 && len(c.line.cells) > 1 {
 			p.gaps = append(p.gaps, c.Heading)
-		}
-		if p.isInRow {
-			heads[c] = p
-		} else if head := heads[c.above]; head != nil && !p.isFixed && c.continues(c.above) &&
-			count(head.line().cells, func(o *cell) bool { return o.overlap(c.span) > 0 }) == 1 {
-			p.gaps, heads[c] = append(p.gaps, head.gaps[0].with(head.cell().index)), head
 		}
 	}
 }

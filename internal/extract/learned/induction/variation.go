@@ -61,20 +61,19 @@ func (v *variation) expectsNew(kind textKind) bool {
 // comparison holds a document and its examples.
 type comparison struct {
 	wording
-	page         *page
-	examples     []wording
-	isPrinted    map[hash]bool     // the keys of the document's phrases
-	pairs        map[hash]bool     // of all text of the document
-	printed      frequencies       // of all text of the examples
-	around       frequencies       // of the text around their values
-	largest      map[hash]typeSize // by word
-	usualHeight  int               // of the document's lines
-	valueTexts   map[string]bool   // the squashed tokens of the document's single values
-	valueCells   map[*cell]bool    // of those tokens
-	valueLines   map[*line]bool    // of all values, including tables
-	remarkLabels map[hash]bool
-	variations   map[gap]*variation
-	sizes        map[gap]int // the number of the document's new words
+	page        *page
+	examples    []wording
+	isPrinted   map[hash]bool     // the keys of the document's phrases
+	pairs       map[hash]bool     // of all text of the document
+	printed     frequencies       // of all text of the examples
+	around      frequencies       // of the text around their values
+	largest     map[hash]typeSize // by word
+	usualHeight int               // of the document's lines
+	valueTexts  map[string]bool   // the squashed tokens of the document's single values
+	valueCells  map[*cell]bool    // of those tokens
+	valueLines  map[*line]bool    // of all values, including tables
+	variations  map[gap]*variation
+	sizes       map[gap]int // the number of the document's new words
 }
 
 // newComparison prepares the comparison of the document with near, which must not be empty.
@@ -107,13 +106,11 @@ func (r *reader) newComparison(near []*neighbour) *comparison {
 			p.isFixed = p.key != 0 && c.around.phrases[p.key] == len(near)
 		}
 		markEntries(w.phrases)
-		linkLabels(w.phrases)
 		nameGaps(w.phrases, func(p *phrase) bool { return p.isFixed && c.isPrinted[p.key] && !c.isData(p) })
 	}
 	for _, e := range c.examples {
 		c.addVariation(e)
 	}
-	c.remarkLabels = c.findRemarkLabels()
 	for _, p := range c.phrases {
 		words := c.findNewWords(p)
 		for _, name := range p.gaps {
@@ -197,17 +194,13 @@ func (c *comparison) findNewWords(p *phrase) []*token {
 }
 
 // explains reports whether the examples differ from each other in the place of p, by text of the same kind as the new
-// words, and of a similar length and type size. Remarks may be anywhere.
+// words, and of a similar length and type size.
 func (c *comparison) explains(p *phrase, words []*token) bool {
 	const factor, slack = 3, 2
 	kind, old := p.kindOf(words), filter(p.words, func(t *token) bool { return !slices.Contains(words, t) })
 	extendsFixed := len(old) > 1 && c.around.phrases[keyOf(old)] == len(c.examples)
 	if !c.isData(p) && extendsFixed || kind == kindProse && c.isOnFurtherPage(p.line()) {
 		return false
-	}
-	isRemark := c.remarkLabels[p.label] && (kind == kindProse || kind == kindName)
-	if isRemark && !c.valueLines[p.line()] && c.classify(p, words) == doc.HoldNewText {
-		return true
 	}
 	if kind == kindNumber && c.isStray(p) {
 		kind = kindLoneNumber

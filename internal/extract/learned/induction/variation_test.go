@@ -53,7 +53,7 @@ func TestRead_OptionalLines(t *testing.T) {
 		isDoubt  map[string]bool
 	}{
 		"remark": {remarks, map[string]bool{
-			note + "lift with two straps only," + wrap + "never by the lid or the handles": false,
+			note + "lift with two straps only," + wrap + "never by the lid or the handles": true,
 			note + "this order was cancelled":                                              true,
 			remarks[0] + wrap + "DISPUTED":                                                 true,
 			remarks[0] + "\nAll amounts are in thousands.":                                 true,
