@@ -55,6 +55,8 @@ type formMutation struct {
 	random *rand.Rand
 	pages  sheets
 	change string
+	// upperBorder is the row above the footer of the unedited form. FormRunner.FreeAreas frees the area below it.
+	upperBorder int
 
 	want        map[string]string // the only values with which the form may finish unmarked
 	needsReview bool              // the form must not finish unmarked
@@ -65,7 +67,8 @@ type formMutation struct {
 }
 
 func newFormMutation(s *subject, random *rand.Rand) *formMutation {
-	return &formMutation{subject: s, random: random, pages: newSheets(s.Pages), want: maps.Clone(s.Labels)}
+	pages := newSheets(s.Pages)
+	return &formMutation{subject: s, random: random, pages: pages, upperBorder: len(pages[0].rows) - 2, want: maps.Clone(s.Labels)}
 }
 
 // describe records what the edit did, and returns true.

@@ -31,6 +31,7 @@ type Form struct {
 type FormRunner struct {
 	history  History
 	mode     doc.ReviewMode
+	edits    []formEdit
 	subjects []*subject
 }
 
@@ -49,7 +50,7 @@ const minThresholdReviews = 30
 // NewFormRunner returns a FormRunner whose reviewer has confirmed every value on the given number of forms of each
 // series. The last third of each series is kept for mutations; the other forms are repeated with new numbers as needed.
 func NewFormRunner(ctx context.Context, r *reader.Reader, series []Series, reviews int) (*FormRunner, error) {
-	runner := &FormRunner{history: History(fmt.Sprintf("%d reviews", reviews)), mode: doc.ReviewUncertain}
+	runner := &FormRunner{history: History(fmt.Sprintf("%d reviews", reviews)), mode: doc.ReviewUncertain, edits: formEdits}
 	for _, s := range series {
 		o, err := newOffice(ctx, r, nil)
 		if err != nil {
@@ -120,7 +121,7 @@ func (r *FormRunner) SetMode(ctx context.Context, mode doc.ReviewMode) error {
 
 // Edits returns the edits of forms, the harmful ones first. A new remark is harmless only where reviews are deferred.
 func (r *FormRunner) Edits() (edits []Edit) {
-	for _, e := range formEdits {
+	for _, e := range r.edits {
 		if e.name != remarkEdit || r.mode == doc.ReviewAfterwards {
 			edits = append(edits, Edit{Name: e.name, Harmful: e.harmful})
 		}
@@ -138,7 +139,7 @@ func (r *FormRunner) Controls(context.Context) (out []Outcome, _ error) {
 
 // Run applies an edit from Edits to a form that the seed selects, and returns the outcome.
 func (r *FormRunner) Run(ctx context.Context, edit Edit, seed uint64) (Outcome, error) {
-	apply := formEdits[slices.IndexFunc(formEdits, func(e formEdit) bool { return e.name == edit.Name })].apply
+	apply := r.edits[slices.IndexFunc(r.edits, func(e formEdit) bool { return e.name == edit.Name })].apply
 	const attempts = 8 // an edit may choose a field that it cannot change
 	for _, n := range newRandom(edit, seed, 0).Perm(attempts * len(r.subjects)) {
 		s := r.subjects[n%len(r.subjects)]

@@ -21,6 +21,8 @@ type office struct {
 	*memory.Services
 	reader *reader.Reader
 	pages  map[doc.ID]doc.Reading
+	// freeAreas applies to all types. The office holds them itself, because its learner is never started.
+	freeAreas []lesson.FreeArea
 }
 
 // newOffice returns an office of the given companies that has no documents.
@@ -43,6 +45,14 @@ func (o *office) extract(ctx context.Context, u upload, typeName string) (extrac
 	question, err := o.Question(ctx, typeName)
 	if err != nil {
 		return extract.Output{}, err
+	}
+	if len(o.freeAreas) > 0 {
+		known := extract.Known{}
+		for name, k := range o.Learner.Knowledge() {
+			k.Memory = k.Memory.WithFreeAreas(o.freeAreas)
+			known[name] = k
+		}
+		question.Knowledge = known
 	}
 	n := len(u.pages.Pages)
 	file := blankPDF(n)

@@ -25,17 +25,18 @@ import (
 
 // options holds the flags.
 type options struct {
-	binary    string
-	shuffle   uint64
-	without   string
-	errorRate float64
-	variation float64
-	points    bool
-	words     string
-	seed      uint64
-	noModel   bool
-	first     int
-	verbose   bool
+	binary     string
+	shuffle    uint64
+	without    string
+	errorRate  float64
+	variation  float64
+	points     bool
+	freesAreas bool
+	words      string
+	seed       uint64
+	noModel    bool
+	first      int
+	verbose    bool
 }
 
 func main() {
@@ -47,6 +48,7 @@ func main() {
 	flag.Uint64Var(&o.seed, "seed", 1, "`seed` of the teacher's errors and variations")
 	flag.Float64Var(&o.variation, "vary", 0, "`share` of the properties that the model spells differently, such as 0.2")
 	flag.BoolVar(&o.points, "point", false, "with -no-model: the reviewer also points at options and booleans")
+	flag.BoolVar(&o.freesAreas, "free-areas", false, "let the text vary in each area that review offers, or that the type's page lists")
 	flag.StringVar(&o.words, "words", "", "run the node in this process, and cache the pages' words in this `folder`")
 	flag.BoolVar(&o.noModel, "no-model", false, "use no model: a reviewer corrects and approves the documents that wait")
 	flag.IntVar(&o.first, "first", 0, "upload only this `number` of documents of each series")

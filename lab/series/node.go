@@ -25,7 +25,7 @@ import (
 
 const anyPort = "127.0.0.1:0" // as the peer address, it also lets the node choose its broker's port
 
-// node is the measured node. Only commands and routes that 0.12.0 has may be used on it.
+// node is the measured node. Only commands and routes that 0.12.0 has may be used on it, except for -free-areas.
 type node struct {
 	options
 	folder   string

@@ -38,6 +38,9 @@ func (n *node) replay(ctx context.Context, s series) (outcomes []outcome, err er
 		}
 		n.model.expect(taught, s.properties)
 		o, err := n.process(ctx, t, filepath.Join(s.folder, d.File), d.Data, taught)
+		if err == nil && n.freesAreas && o.requests > 0 {
+			err = n.freeListedAreas(ctx, t)
+		}
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", d.File, err)
 		}
@@ -88,6 +91,11 @@ func (n *node) process(ctx context.Context, t doc.Type, file string, right any, 
 		correction := correctionOf(t, got, taught.Data)
 		if n.points && rec.Result != nil {
 			if err := n.pointAtOptions(ctx, t, rec, taught, &correction); err != nil {
+				return o, err
+			}
+		}
+		if n.freesAreas {
+			if err := n.freeOfferedAreas(ctx, rec); err != nil {
 				return o, err
 			}
 		}

@@ -107,6 +107,9 @@ func (o options) figuresOf(name string, s score) []figure {
 	case o.noModel:
 		teacher = "typing-reviewer"
 	}
+	if o.freesAreas {
+		teacher += "-freeing"
+	}
 	if o.shuffle != 0 || o.without != "" || o.errorRate+o.variation > 0 {
 		teacher += "-varied"
 	}

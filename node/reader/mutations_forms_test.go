@@ -3,6 +3,7 @@ package reader_test
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -35,6 +36,12 @@ func TestMutationsOfForms(t *testing.T) {
 				runMutations(t, runner, 96, 70)
 			})
 		}
+		t.Run(fmt.Sprintf("%d-free-areas", reviews), func(t *testing.T) {
+			if err := errors.Join(runner.SetMode(t.Context(), doc.ReviewUncertain), runner.FreeAreas(t.Context())); err != nil {
+				t.Fatal(err)
+			}
+			runMutations(t, runner, 50, 70)
+		})
 	}
 }
 
