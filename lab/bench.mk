@@ -123,6 +123,11 @@ bench-page-numbers: compiler $(WASM_COMPILED) ## Count the real PDFs that the ch
 	$(call need-data,real_invoices real_series)
 	set -o pipefail; $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 120m -v ./lab/pagenumbers | $(CHECK_FLOORS)
 
+.PHONY: bench-handwriting
+bench-handwriting: compiler $(WASM_COMPILED) ## Count the words that OCR takes for handwritten or struck out, in print and on filled-in forms (needs handwriting, sroie and funsd)
+	$(call need-data,handwriting sroie funsd)
+	set -o pipefail; $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -v ./lab/handwriting | $(CHECK_FLOORS)
+
 .PHONY: bench-planted-errors
 bench-planted-errors: ## Plant errors in a model's responses for public documents, and count those that the statuses report (needs data sets)
 	set -o pipefail; RECTO_WORDS="$$PWD/.cache/statuses" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 60m -run TestPlantedErrorsBenchmark -v ./node/llm/fill | $(CHECK_FLOORS)

@@ -34,6 +34,7 @@ type scannedPage struct {
 	letters  []image.Point // see ocr.Page.Letters
 
 	showThrough []doc.Box // see ocr.Page.ShowThrough
+	discarded   []doc.Box // see ocr.Page.Discarded
 }
 
 // readPageImage runs OCR on a whole page.
@@ -67,7 +68,7 @@ func (r *Reader) scan(ctx context.Context, src pageSource, prepare func(context.
 		return page, fmt.Errorf("recognise page %d: %w", src.Number, err)
 	}
 	page.shown, page.words, page.rotation, page.unread = read.Words, read.Words, read.Rotation, read.Warnings
-	page.skew, page.letters, page.showThrough = read.Skew, read.Letters, read.ShowThrough
+	page.skew, page.letters, page.showThrough, page.discarded = read.Skew, read.Letters, read.ShowThrough, read.Discarded
 	return page, nil
 }
 
@@ -123,7 +124,9 @@ func (r *Reader) analyseScan(ctx context.Context, page scannedPage, out *doc.Pag
 			f.Ticks = ticks.DropAt(f.Ticks, page.letters)
 			f.Rulings = rulings.FindInScan(shades, page.shown, stampHeight, skew)
 		}
-		f.Ink = ink.Find(shades, ink.Page{Explained: append(boxesOf(page.shown), page.showThrough...), TextHeight: stampHeight, Skew: skew})
+		f.Ink = ink.Find(shades, ink.Page{
+			Explained: append(boxesOf(page.shown), page.showThrough...), Discarded: page.discarded, TextHeight: stampHeight, Skew: skew,
+		})
 		err = r.readStamps(ctx, scannedStamps(upright, page, stampHeight), func(b doc.Box) doc.Box { return b }, &stamps)
 		f.Defects, f.Overlays, f.Marks = legible.Defects(upright, page.words), stamps.Overlays, stamps.Marks
 		if tooManyTicks {

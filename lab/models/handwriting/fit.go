@@ -47,7 +47,7 @@ func standardise(examples []example) (mean, deviation []float64) {
 // fit returns the weights of a logistic regression with an L2 penalty, followed by the bias. It uses stochastic gradient
 // descent, and modifies examples.
 func fit(examples []example, rng *rand.Rand) []float64 {
-	const epochs, firstRate, penalty = 40, 0.002, 0.001
+	const epochs, firstRate, penalty = 40, 0.002, 0.002
 	mean, deviation := standardise(examples)
 	weights, bias := make([]float64, len(mean)), 0.0
 	for epoch := range epochs {

@@ -62,6 +62,9 @@ func (g generator) composeLine() (image.Image, []span, error) {
 	g.addRulings(canvas, all)
 	margin := func() int { return int(float64(all.Dy()) * g.between(0.08, 0.42)) }
 	all = image.Rect(all.Min.X-margin(), all.Min.Y-margin(), all.Max.X+margin(), all.Max.Y+margin()).Intersect(canvas.Rect)
+	if g.chance(0.3) { // the detector's box is wider around short text
+		all.Min.X, all.Max.X = all.Min.X-margin(), all.Max.X+margin()
+	}
 	for i, s := range spans {
 		spans[i].from, spans[i].to = (s.from-float64(all.Min.X))/float64(all.Dx()), (s.to-float64(all.Min.X))/float64(all.Dx())
 	}
@@ -87,7 +90,7 @@ func (g generator) addRulings(canvas *image.Alpha, text image.Rectangle) {
 func (g generator) write() *image.Alpha {
 	var ink *image.Alpha
 	switch n := g.Float64(); {
-	case n < 0.55:
+	case n < 0.5:
 		ink = pick(g, g.names).ink
 		if part := ink.Rect; g.chance(0.6) { // as short as a number
 			width := min(part.Dx(), int(float64(part.Dy())*g.between(1, 4)))
@@ -127,19 +130,34 @@ func (g generator) print() (*image.Alpha, error) {
 	if g.chance(0.15) {
 		g.applyDotMatrix(text)
 	}
-	if b := text.Rect; g.chance(0.06) { // struck-out print remains print
-		text = crop(text, b.Inset(-12))
-		y := func() float64 { return float64(b.Min.Y) + float64(b.Dy())*g.between(0.2, 0.8) }
-		drawStroke(text, []point{{float64(b.Min.X - 10), y()}, {float64(b.Max.X + 10), y()}}, g.between(1, 2.5))
-		text = trim(text)
+	if g.chance(0.12) {
+		text = g.addPenMark(text)
 	}
 	b := text.Rect
 	b.Max.X = b.Min.X + 1 + int(float64(b.Dx())*pick(g, []float64{1, 1, 1, 0.6, 0.8, 1.2}))
 	return scale(text, b), nil
 }
 
+// addPenMark returns text with a stroke through it, or with a part of a tick or a circle. Such text remains print.
+func (g generator) addPenMark(text *image.Alpha) *image.Alpha {
+	b := text.Rect
+	at := func(x, y float64) point {
+		return point{float64(b.Min.X) + x*float64(b.Dx()), float64(b.Min.Y) + y*float64(b.Dy())}
+	}
+	stroke := []point{at(-0.1, g.between(0.2, 0.8)), at(1.1, g.between(0.2, 0.8))}
+	if x := g.Float64(); g.chance(0.5) {
+		stroke = []point{at(x+g.between(-0.3, 0.3), -0.5), at(x, 0.5), at(x+g.between(-0.3, 0.3), 1.5)}
+	}
+	text = crop(text, b.Inset(-10))
+	drawStroke(text, stroke, g.between(1, 2.5))
+	return trim(text)
+}
+
 // text returns a few words and numbers. The words are those of the handwriting, so that the layer cannot learn a language.
 func (g generator) text() string {
+	if g.chance(0.15) { // as in a column of quantities
+		return g.fill(pick(g, []string{"1", "1", "9", "9", "99", "A", "9."}))
+	}
 	var parts []string
 	for range 1 + g.IntN(2) {
 		switch w := g.word(); g.IntN(8) {

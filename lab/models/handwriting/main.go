@@ -28,7 +28,7 @@ import (
 func main() {
 	data := flag.String("data", datadir.Root(), "folder of the data sets")
 	fonts := flag.String("fonts", "", "folder into which the packages of fonts.txt were unpacked")
-	lines := flag.Int("lines", 9000, "number of lines to train on")
+	lines := flag.Int("lines", 12000, "number of lines to train on")
 	out := flag.String("out", "internal/extract/read/ocr/handwriting/weights.txt", "file for the weights")
 	graph := flag.String("graph", "", "write backbone.onnx to this file, and do not train")
 	flag.Parse()

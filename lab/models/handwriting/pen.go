@@ -37,7 +37,7 @@ type point struct{ x, y float64 }
 func (g generator) simulateWriting(text string) *image.Alpha {
 	const unit = 5 // pixels for each unit of a glyph
 	ink := image.NewAlpha(image.Rect(0, 0, 900, canvasHeight))
-	slant, width, tremor, radius := g.between(-0.15, 0.5), g.between(0.6, 1.25), g.between(0.25, 0.55), g.between(1, 3.2)
+	slant, width, tremor, radius := g.between(-0.15, 0.5), g.between(0.6, 1.25), g.between(0.15, 0.55), g.between(1, 3.2)
 	x, y := 60.0, 55.0
 	for _, r := range text {
 		if glyphs[r] == nil {

@@ -77,8 +77,11 @@ func (g generator) scan(ink *image.Alpha) (image.Image, error) {
 	}
 	pen := pick(g, [][3]float64{{0, 0, 0}, {0, 0, 0}, {30, 30, 30}, {70, 70, 70}, {130, 130, 130}, {30, 50, 160}, {90, 80, 170}, {180, 40, 40}})
 	paper, noise := pick(g, []float64{255, 255, 255, 240, 215, 185}), pick(g, []float64{0, 0, 3, 8})
-	img := image.NewRGBA(bounds)
+	img, isInverted := image.NewRGBA(bounds), g.chance(0.03)
 	for i, v := range ink.Pix {
+		if isInverted {
+			v = 255 - v
+		}
 		grain := noise * g.NormFloat64()
 		shade := func(c int) uint8 { return uint8(max(0, min(255, paper*(1-float64(v)/255*(1-pen[c]/255))+grain))) }
 		img.SetRGBA(i%ink.Stride, i/ink.Stride, color.RGBA{shade(0), shade(1), shade(2), 255})

@@ -19,7 +19,7 @@ const (
 )
 
 // border is the number of empty cells around a grid, which spare the checks of bounds.
-const border = 2
+const border = 3
 
 // grid is an image reduced to square cells, each of which is inked if one of its pixels is.
 type grid struct {
@@ -33,7 +33,7 @@ type grid struct {
 
 // newGrid binarises img by comparing each pixel with the paper around it.
 func newGrid(img *image.Gray, step, textHeight int) *grid {
-	const inkBrightness = 0.7 // relative to the paper
+	const inkBrightness = 0.75 // relative to the paper
 	w, h, tile := img.Rect.Dx(), img.Rect.Dy(), (2*textHeight+7)/8*8
 	g := &grid{w: w/step + 1 + 2*border, h: h/step + 1 + 2*border, step: step, unit: float64(textHeight) / float64(step), bounds: img.Rect}
 	g.cells = scratch.Bytes.Get(g.w * g.h)
@@ -79,17 +79,29 @@ func (g *grid) markRunsAlong(along, aside int, slope float64, traced uint8, minR
 		}
 		run = g.follow(append(run[:0], int(start)), int(start), along, aside, slope, traced)
 		run = g.follow(run, int(start), -along, -aside, slope, traced)
-		isRuling := float64(len(run)) >= minRuling*g.unit
+		length := float64(len(run)) / g.unit
+		isRuling := length >= 2*minRuling || length >= minRuling && g.isThin(run, aside)
 		for _, at := range run {
 			if g.cells[at] |= traced; isRuling { // with its ragged edges
 				g.cells[at-aside] |= removed
 				g.cells[at] |= removed
 				g.cells[at+aside] |= removed
-			} else if float64(len(run)) >= minEdge*g.unit {
+			} else if length >= minEdge {
 				g.cells[at] |= straight
 			}
 		}
 	}
+}
+
+// isThin reports whether much of run has paper on both sides, unlike the joined loops of small writing.
+func (g *grid) isThin(run []int, aside int) bool {
+	free := 0
+	for _, at := range run {
+		if (g.cells[at-border*aside]|g.cells[at+border*aside])&inked == 0 {
+			free++
+		}
+	}
+	return 2*free >= len(run)
 }
 
 // follow appends to run the inked cells after at. A run moves aside to stay on the ink, but no further than a slightly
@@ -128,10 +140,12 @@ func (g *grid) erase(r image.Rectangle) {
 type piece struct {
 	bounds          image.Rectangle // in cells, without the border
 	cells, straight int
+	grainy          int // cells that are one cell of paper away from other ink
 }
 
-// findWriting returns the boxes of the pieces of ink that look like writing, in pixels.
-func (g *grid) findWriting() (found []doc.Box) {
+// findWriting returns the boxes of the pieces of ink that look like writing, and of those that may be a part of
+// it, in pixels.
+func (g *grid) findWriting() (writing, fragments []doc.Box) {
 	var stack []int
 	for _, start := range g.ink {
 		if g.cells[start]&(inked|removed) != inked {
@@ -142,18 +156,28 @@ func (g *grid) findWriting() (found []doc.Box) {
 		for stack = append(stack, int(start)); len(stack) > 0; {
 			at := stack[len(stack)-1]
 			stack = g.appendNeighbours(stack[:len(stack)-1], at)
-			x, y := at%g.w-border, at/g.w-border
-			p.bounds, p.cells = p.bounds.Union(image.Rect(x, y, x+1, y+1)), p.cells+1
-			if g.cells[at]&straight != 0 {
-				p.straight++
-			}
+			g.addCell(&p, at)
 		}
-		if p.isWriting(g.unit) {
-			r := image.Rectangle{p.bounds.Min.Mul(g.step), p.bounds.Max.Mul(g.step)}.Intersect(g.bounds)
-			found = append(found, doc.Box{r.Min.X, r.Min.Y, r.Max.X, r.Max.Y})
+		r := image.Rectangle{p.bounds.Min.Mul(g.step), p.bounds.Max.Mul(g.step)}.Intersect(g.bounds)
+		switch box := (doc.Box{r.Min.X, r.Min.Y, r.Max.X, r.Max.Y}); {
+		case p.isWriting(g.unit):
+			writing = append(writing, box)
+		case p.isFragment(g.unit):
+			fragments = append(fragments, box)
 		}
 	}
-	return found
+	return writing, fragments
+}
+
+func (g *grid) addCell(p *piece, at int) {
+	x, y := at%g.w-border, at/g.w-border
+	p.bounds, p.cells = p.bounds.Union(image.Rect(x, y, x+1, y+1)), p.cells+1
+	if g.cells[at]&straight != 0 {
+		p.straight++
+	}
+	if (g.cells[at+2]&^g.cells[at+1]|g.cells[at+2*g.w]&^g.cells[at+g.w])&inked != 0 {
+		p.grainy++
+	}
 }
 
 // appendNeighbours appends the inked cells around at to stack, and removes them from g.
@@ -170,9 +194,16 @@ func (g *grid) appendNeighbours(stack []int, at int) []int {
 }
 
 // isWriting reports whether p has the size and the curves of writing. Tick boxes, frames, bars and solid areas consist of
-// straight edges. unit is the text height in cells.
+// straight edges, and shading is grainy. unit is the text height in cells.
 func (p piece) isWriting(unit float64) bool {
-	const maxStraight = 0.85
+	const maxStraight, maxGrainy = 0.85, 0.22
 	w, h := float64(p.bounds.Dx())/unit, float64(p.bounds.Dy())/unit
-	return h >= minHeight && h <= maxHeight && w >= minWidth && float64(p.straight) <= maxStraight*float64(p.cells)
+	return h >= minHeight && h <= maxHeight && w >= minWidth && float64(p.straight) <= maxStraight*float64(p.cells) &&
+		float64(p.grainy) <= maxGrainy*float64(p.cells)
+}
+
+// isFragment reports whether p has the size of a small letter or of a single stroke.
+func (p piece) isFragment(unit float64) bool {
+	w, h := float64(p.bounds.Dx())/unit, float64(p.bounds.Dy())/unit
+	return h >= minFragment && max(w, h) <= maxFragment
 }

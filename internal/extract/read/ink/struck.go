@@ -12,6 +12,7 @@ type Window func(r image.Rectangle) *image.Gray
 // line is a straight line across a word.
 type line struct {
 	x, y, slope float64 // a point, and pixels down for each pixel right
+	waver       int     // pixels by which the ink may lie above or below
 }
 
 // IsStruck reports whether an unbroken straight line crosses the middle of the word at box and, unlike a ruling, ends
@@ -36,12 +37,17 @@ func IsStruck(window Window, box image.Rectangle) bool {
 
 // findLines returns the lines through the middle of box that are darker than level from end to end.
 func findLines(img *image.Gray, box image.Rectangle, level uint8) (found []line) {
-	const minCover = 0.94
+	const minCover, maxOffset, maxRise = 0.94, 0.2, 0.8 // the offset from the middle and the rise are in heights
 	w, h := float64(box.Dx()), float64(box.Dy())
-	for middle := 6; middle <= 14; middle++ { // in twentieths of the height
-		for rise := -12; rise <= 12; rise++ { // in fifteenths of the height
-			l := line{float64(box.Min.X) + w/2, float64(box.Min.Y) + h*float64(middle)/20, h * float64(rise) / 15 / w}
-			if l.isInked(img, level, box.Min.X, box.Max.X, minCover) {
+	waver, inset := 0, 0
+	if w >= 2*h { // with this tolerance, a line fits through the characters of a shorter word by chance
+		waver, inset = (box.Dy()/18+1)/2, box.Dy()/10
+	}
+	step := max(1, h/40, float64(waver))
+	for offset := -maxOffset * h; offset <= maxOffset*h; offset += step {
+		for rise := -maxRise * h; rise <= maxRise*h; rise += step {
+			l := line{float64(box.Min.X) + w/2, float64(box.Min.Y) + h/2 + offset, rise / w, waver}
+			if l.isInked(img, level, box.Min.X+inset, box.Max.X-inset, minCover) {
 				found = append(found, l)
 			}
 		}
@@ -58,10 +64,11 @@ func strokeLevel(img *image.Gray, box image.Rectangle) uint8 {
 
 // isInked reports whether at least the given share of the pixels of l between the columns from and to is darker than level.
 func (l line) isInked(img *image.Gray, level uint8, from, to int, share float64) bool {
+	isDark := func(x, y int) bool { return image.Pt(x, y).In(img.Rect) && img.Pix[img.PixOffset(x, y)] < level }
 	allowed := int((1 - share) * float64(to-from))
 	for x := from; x < to && allowed >= 0; x++ {
-		at := image.Pt(x, int(math.Floor(l.y+l.slope*(float64(x)-l.x))))
-		if !at.In(img.Rect) || img.Pix[img.PixOffset(at.X, at.Y)] >= level {
+		y := int(math.Floor(l.y + l.slope*(float64(x)-l.x)))
+		if !isDark(x, y) && !isDark(x, y-l.waver) && !isDark(x, y+l.waver) {
 			allowed--
 		}
 	}

@@ -133,6 +133,8 @@ type Page struct {
 	Letters []image.Point
 	// ShowThrough holds the places of the lines that are printed on the other side of the sheet, which Words lacks.
 	ShowThrough []doc.Box
+	// Discarded holds the places of illegible handwriting and of words in a script that could not be read.
+	Discarded []doc.Box
 }
 
 // ErrIncomplete is wrapped by the error about a LineRecogniser that failed, so that lines are missing.
@@ -188,6 +190,7 @@ func (e *Engine) readImage(ctx context.Context, r raster, orient func(*page, con
 	for _, q := range p.showThrough {
 		out.ShowThrough = append(out.ShowThrough, q.box())
 	}
+	found := p.locateWriting(lines)
 	if out.Warnings, err = p.readScripts(ctx, lines); err != nil {
 		return Page{}, err
 	}
@@ -209,6 +212,7 @@ func (e *Engine) readImage(ctx context.Context, r raster, orient func(*page, con
 			}
 		}
 	}
+	out.Discarded = dropRead(found, out.Words)
 	direction.Order(out.Words)
 	return out, nil
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/read/ink"
 	"github.com/recto-edge/recto/internal/extract/read/ocr/handwriting"
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // describe returns the text of l between the pixels x0 and x1 of its strip, with its score for handwriting.
@@ -41,11 +42,29 @@ func markPen(r raster, lines []line) {
 	}
 }
 
-// isStruck reports whether a line runs through the word w of l, on the upright image r.
+// isStruck reports whether a line runs through the word w of l on the upright image r, or through the number in w if w
+// also has a label or a unit.
 func (l line) isStruck(r raster, w word) bool {
+	const reach = 2.5 * stepWidth // from the middle of a character; the box of w may include ink of a neighbour
+	const minDigits = 3
 	width, height := r.size()
-	b := l.box(w, width, height)
-	return hasDigit(w.text) && ink.IsStruck(r.greyWindow, image.Rect(b[0], b[1], b[2], b[3]))
+	isStruckBetween := func(x0, x1 float64) bool {
+		part := w
+		part.x0, part.x1 = max(w.x0, x0), min(w.x1, x1)
+		b := l.box(part, width, height)
+		return ink.IsStruck(r.greyWindow, image.Rect(b[0], b[1], b[2], b[3]))
+	}
+	first, last := slices.IndexFunc(w.chars, func(c char) bool { return unicode.IsDigit(c.r) }), len(w.chars)-1
+	if first < 0 {
+		return hasDigit(w.text) && isStruckBetween(w.x0, w.x1) // the words of a LineRecogniser have no chars
+	}
+	if isStruckBetween(w.chars[0].x-reach, w.chars[last].x+reach) {
+		return true
+	}
+	for !unicode.IsDigit(w.chars[last].r) {
+		last--
+	}
+	return w.hasLetter() && countDigits(w.chars) >= minDigits && isStruckBetween(w.chars[first].x-stepWidth, w.chars[last].x+stepWidth)
 }
 
 // separateHandwriting divides each word of l in which handwriting adjoins a printed number or label. s is the strip of l.
@@ -67,31 +86,68 @@ func (l *line) separateHandwriting(r raster, s strip) {
 
 // splitAtHandwriting returns the printed and the handwritten part of w from left to right, or nil if w is all of a kind.
 func (l line) splitAtHandwriting(r raster, s strip, cols []int, w word) []word {
-	var best handwriting.Split
-	var at int
-	var end, start float64                // of the left and the right part
-	gaps := make([]float64, len(w.chars)) // before each character
-	for i := 1; i < len(w.chars); i++ {
-		from, to := gap(cols, w.chars[i-1].x, w.chars[i].x)
-		gaps[i] = (to - from) / stripHeight
-		split := handwriting.Split{Left: l.describe(textOf(w.chars[:i]), w.x0, from), Right: l.describe(textOf(w.chars[i:]), to, w.x1)}
-		if from > w.x0 && to < w.x1 && split.Evidence() > best.Evidence() {
-			best, at, end, start = split, i, from, to
+	locateGap := func(after int) (from, to float64) {
+		from, to = gap(cols, w.chars[after].x, w.chars[after+1].x)
+		return max(w.x0, min(w.x1, from)), max(w.x0, min(w.x1, to))
+	}
+	divide := func(after int) []word {
+		from, to := locateGap(after)
+		return []word{measure(slices.Clip(w.chars[:after+1]), s.ink, s.w, w.x0, from), measure(w.chars[after+1:], s.ink, s.w, to, w.x1)}
+	}
+	splits := make([]handwriting.Split, len(w.chars)-1)
+	for i := range splits {
+		from, to := locateGap(i)
+		splits[i] = handwriting.Split{Left: l.describe(textOf(w.chars[:i+1]), w.x0, from), Right: l.describe(textOf(w.chars[i+1:]), to, w.x1)}
+		splits[i].Right.Gap = (to - from) / stripHeight
+	}
+	at := handwriting.ChooseSplit(splits, func(i int, left bool) bool {
+		parts := divide(i)
+		if !left {
+			parts = parts[1:]
+		}
+		return l.isStruck(r, parts[0]) && !l.isStruck(r, w)
+	})
+	if at < 0 {
+		return nil
+	}
+	parts := divide(at)
+	if w.chars[at+1].r == '-' && l.isStruck(r, parts[0]) { // the end of the stroke is no minus sign of the new number
+		parts[0].chars, parts[1].chars = slices.Clip(w.chars[:at+2]), w.chars[at+2:]
+		parts[0].spell()
+		parts[1].spell()
+	}
+	return parts
+}
+
+// locateWriting returns the places of the words on lines that may be discarded later: those that are clearly handwritten,
+// and those that are certainly in another script. Other illegible lines are usually noise.
+func (p *page) locateWriting(lines []line) (found []doc.Box) {
+	width, height := p.r.size()
+	for _, l := range lines {
+		_, foreign := l.script()
+		for _, w := range l.words {
+			if foreign > 0 && l.isLegible() || l.describe(w.text, w.x0, w.x1).IsClearlyWritten() {
+				found = append(found, l.box(w, width, height))
+			}
 		}
 	}
-	if at == 0 {
-		return nil
+	return found
+}
+
+// dropRead returns the boxes of which words cover less than half, or nil if there are none.
+func dropRead(boxes []doc.Box, words []doc.Word) (unread []doc.Box) {
+	for _, b := range boxes {
+		covered := 0
+		for _, w := range words {
+			if w.Box.Overlaps(b) {
+				covered += (min(b[2], w.Box[2]) - max(b[0], w.Box[0])) * (min(b[3], w.Box[3]) - max(b[1], w.Box[1]))
+			}
+		}
+		if 2*covered < b.W()*b.H() {
+			unread = append(unread, b)
+		}
 	}
-	left, right := measure(w.chars[:at:at], s.ink, s.w, w.x0, end), measure(w.chars[at:], s.ink, s.w, start, w.x1)
-	best.Left.Struck, best.Right.Struck, best.Right.Gap = l.isStruck(r, left), l.isStruck(r, right), gaps[at]
-	printGaps := gaps[at+1:]
-	if best.IsLeftPrinted() {
-		printGaps = gaps[1:at]
-	}
-	if !best.IsCertain(slices.Max(append([]float64{-1}, printGaps...))) {
-		return nil
-	}
-	return []word{left, right}
+	return unread
 }
 
 // findWeakest returns doc.Word.Weakest for w. If another reading has disputed or confirmed w, its confidence counts too.

@@ -16,17 +16,23 @@ type Word struct {
 	Struck bool
 }
 
+// IsClearlyWritten reports whether w is handwriting, judging by w alone.
+func (w Word) IsClearlyWritten() bool {
+	const minScore = 4
+	return w.Score >= minScore && w.Steps >= usualSteps
+}
+
 // The costs are in the unit of Score, for a word of usualSteps.
 const (
 	usualSteps = 8
-	entryCost  = 1.5 // of each run of handwritten words, on a page that may be all print
-	changeCost = 2   // of a change between print and handwriting within a phrase
+	entryCost  = 1.25 // of each run of handwritten words, on a page that may be all print
+	changeCost = 1.5  // of a change between print and handwriting within a phrase
 )
 
 // On a page that was evidently filled in or corrected by hand, a lower score suffices.
 const (
-	filledInShare     = 0.06 // of the steps of the page
-	filledInThreshold = -1.5
+	filledInShare    = 0.06 // of the steps of the page
+	filledInDiscount = 1.25
 )
 
 // Classify reports for each word of each line of a page whether it is handwritten. A short word shows too little by
@@ -47,7 +53,7 @@ func Classify(lines [][]Word) [][]bool {
 		return out
 	}
 	for i, words := range lines {
-		out[i] = classifyLine(words, filledInThreshold, 0)
+		out[i] = classifyLine(words, threshold-filledInDiscount, 0)
 	}
 	return out
 }
@@ -66,7 +72,7 @@ func chooseThreshold(words []Word) float64 {
 	if slices.Sort(scores); len(scores) >= minWords {
 		median = max(clean, min(poor, scores[len(scores)/2]))
 	}
-	return 4 + 0.6*median
+	return 3.6 + 0.6*median
 }
 
 // classifyLine returns the assignment of words to print and handwriting with the most evidence, by Viterbi's algorithm.

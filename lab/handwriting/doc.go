@@ -1,0 +1,2 @@
+// Package handwriting holds the benchmark of OCR's signals for handwriting: make bench NAME=handwriting.
+package handwriting
