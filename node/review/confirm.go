@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/check/ink"
 	"github.com/recto-edge/recto/internal/extract/check/lineitems"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/payment"
@@ -56,6 +57,7 @@ func (a approved) confirm(r doc.Result, t doc.Type, labels map[string]string, fi
 			markApproved(f)
 		}
 	}
+	ink.CheckCalculated(out.Fields)
 	out.Fields = decideValues(t, out.Fields)
 	payment.Store(&out)
 	lineitems.Update(t, &out)

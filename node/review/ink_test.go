@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
@@ -53,6 +54,26 @@ func TestCorrect_HandwrittenForm(t *testing.T) {
 			if f := r.Result.Field("remarks"); f != nil && f.Value == "" {
 				t.Errorf("%s: the approved result keeps the empty entry", c.data)
 			}
+		}
+	}
+}
+
+func TestCorrect_StruckOutTotalSettlesTheAmountDue(t *testing.T) {
+	t.Parallel()
+	typ := papertest.Type(t, types.Invoice)
+	pages := papertest.Scan("Thornwick Joinery Ltd", "Invoice", "Invoice number: TJ-20418", "Subtotal|£640.00", "VAT 20%|£128.00", "Total|=£768.00")
+	read, err := extract.New(extract.Config{}).Answer(extract.WordsFromPages(pages), extract.Question{Type: typ.Name, Types: types.Shipped()})
+	if err != nil || !papertest.Field(read.Result.Fields, "due_total").NeedsImage() {
+		t.Fatalf("got %+v, %v", read.Result.Fields, err)
+	}
+	for _, total := range []string{"768.00", "690.00"} {
+		c := doc.Correction{Fields: map[string]*string{"gross_total": &total}}
+		next, err := Correct(doc.Record{State: doc.StateReview, Result: &read.Result}, typ, pages, c, "anna", time.Now())
+		if err != nil {
+			t.Fatal(err)
+		}
+		if due := papertest.Field(next.Result.Fields, "due_total"); due.Value != total || due.NeedsImage() {
+			t.Errorf("%s: got %+v", total, due)
 		}
 	}
 }

@@ -21,7 +21,8 @@ const (
 )
 
 // AddUnreadEntries returns fs, the fields of a document of type t, with an unread entry for each field that has no value,
-// but writing after one of its labels; see doc.Field.IsUnreadEntry. labels has the places of the labels, by field name.
+// but writing after one of its labels; see doc.Field.IsUnreadEntry. A value that was only calculated, such as an amount
+// due, is kept with the same doubt. labels has the places of the labels, by field name.
 func AddUnreadEntries(t doc.Type, fs []doc.Field, pages []doc.Page, labels map[string][]doc.Place) []doc.Field {
 	if len(labels) == 0 || !slices.ContainsFunc(pages, hasSignals) {
 		return fs
@@ -35,25 +36,36 @@ func AddUnreadEntries(t doc.Type, fs []doc.Field, pages []doc.Page, labels map[s
 		return 1
 	}
 	for _, spec := range slices.SortedStableFunc(slices.Values(t.Fields), func(a, b doc.FieldSpec) int { return isOptional(a) - isOptional(b) }) {
-		if spec.Type == doc.Table || slices.ContainsFunc(fs, func(f doc.Field) bool { return f.Name == spec.Name }) {
+		i := slices.IndexFunc(fs, func(f doc.Field) bool { return f.Name == spec.Name })
+		if spec.Type == doc.Table || i >= 0 && fs[i].Method != accept.Derived {
 			continue
 		}
-		for _, label := range labels[spec.Name] {
-			label = s.transform.ToStraight(label)
-			writing := s.findWriting(label.Page, s.placeBeside(label), label.Box.H(), fs)
-			if writing.Empty() {
-				continue
-			}
-			f := doc.Field{Name: spec.Name, Type: spec.Type, Source: doc.FromOCR, Method: methodEntry}
-			if s.setPlace(&f, doc.Place{Page: label.Page, Box: writing}); isHandwritten(s.wordsOf(f)) {
-				accept.MarkHandwritten(&f)
-			}
-			accept.Record(&f, accept.EntryUnread)
-			fs = insert(t, fs, accept.Decide(t, []doc.Field{f})[0])
-			break
+		at, ok := s.findEntry(labels[spec.Name], fs)
+		if !ok {
+			continue
 		}
+		f := doc.Field{Name: spec.Name, Type: spec.Type, Source: doc.FromOCR, Method: methodEntry}
+		if i >= 0 {
+			f, fs = fs[i], slices.Concat(fs[:i], fs[i+1:])
+		}
+		if s.setPlace(&f, at); i < 0 && isHandwritten(s.wordsOf(f)) {
+			accept.MarkHandwritten(&f)
+		}
+		accept.Record(&f, accept.EntryUnread)
+		fs = insert(t, fs, accept.Decide(t, []doc.Field{f})[0])
 	}
 	return fs
+}
+
+// findEntry returns the place of the writing after the first of labels that has any, unless it belongs to a value in fs.
+func (s scan) findEntry(labels []doc.Place, fs []doc.Field) (doc.Place, bool) {
+	for _, label := range labels {
+		label = s.transform.ToStraight(label)
+		if writing := s.findWriting(label.Page, s.placeBeside(label), label.Box.H(), fs); !writing.Empty() {
+			return doc.Place{Page: label.Page, Box: writing}, true
+		}
+	}
+	return doc.Place{}, false
 }
 
 // placeBeside returns the space to the right of label, up to the next printed word on its line. Punctuation, leaders and

@@ -6,7 +6,7 @@
 //  3. A number that is struck out, or that handwriting has joined, is a doubt (values.go).
 //  4. Ink proposes whether a form is signed, and never confirms it (signature.go).
 //
-// The rules are narrow on purpose. Testing all printed characters, the cells of printed tables, or the ink around
+// The rules are narrow on purpose. Testing printed names and addresses, the cells of printed tables, or the ink around
 // extracted values puts too many correct scans in doubt.
 //
 // CheckValues and ProposeSignatures only record evidence, so call accept.Decide afterwards.

@@ -92,6 +92,7 @@ func TestSchema_DoubtsInk(t *testing.T) {
 		{"print", "614", "", "", ""},
 		{"weak printed digit", "?614", "", "quantity legible", "/quantity"},
 		{"weak printed letter", "614", "?damp box", "", ""},
+		{"weak digit in printed prose", "614", "left at gate ?12", "", ""},
 		{"legible handwriting", "~570", "", "quantity handwritten", ""},
 		{"illegible number", "?~570", "", "quantity handwritten, quantity legible", "/quantity"},
 		{"illegible word", "614", "~damp ?~box", "remarks handwritten, remarks legible", "/remarks"},
@@ -240,11 +241,12 @@ func TestInvoice_SumsConfirmCharactersButNoStroke(t *testing.T) {
 		{doors, "£768.00", "", "", true},
 		{doors, "?£768.00", "", "", true},
 		{doors, "?~£768.00", "", "currency handwritten, currency legible, gross_total handwritten", true}, // no sum confirms the sign
-		{doors, "=£768.00", "", "gross_total not-struck-out", false},
+		{doors, "=£768.00", "", "gross_total not-struck-out, due_total not-struck-out", false},
 		{"Oak ?2x4|?2|£300.00|£600.00", "£768.00", "", "", true},
 		{"Oak doors|?~2|£300.00|?~£600.00", "£768.00", "", "line_items handwritten, [quantity handwritten, line_total handwritten]", true},
 		{"Oak doors|2|£300.00|=£600.00", "£768.00", "", "line_items not-struck-out, [line_total not-struck-out]", true},
 		{doors, "£768.00", "Due date: ######", "due_date entry-read", true},
+		{doors, "£768.00", "Amount due: ######", "due_total entry-read", true}, // it would only repeat the total
 	} {
 		pages := invoice(c.item, c.total, c.order)
 		if c.order != "" { // the terms would supply the date
@@ -288,6 +290,7 @@ func TestCheckValues_JudgesAModelsValues(t *testing.T) {
 		"from text: x handwritten, x legible":  at(number, 0, accept.ReadersAgree),
 		"from the image: x handwritten":        at(number, 0, accept.Illegible, accept.ReadFromImage),
 		"erased: x handwritten, x entry-read":  at(doc.Field{Type: doc.Text}, 1, accept.Illegible),
+		"logo: x handwritten":                  at(doc.Field{Type: doc.Name, Value: "KG"}, 1, accept.KnownSupplier),
 		"check digits: ":                       iban,
 		"structured: x handwritten, x legible": whole,
 	} {

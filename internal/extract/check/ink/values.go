@@ -18,6 +18,9 @@ const (
 	minPrinted     = 0.8
 )
 
+// minProseWords is the number of words from which a value may be a name or an address, and not a code or a quantity.
+const minProseWords = 3
+
 // maxCorrectionGap is the greatest distance between a printed number and its correction, in heights of the number.
 const maxCorrectionGap = 3
 
@@ -40,8 +43,25 @@ func CheckValues(t doc.Type, fs []doc.Field, pages []doc.Page) []doc.Field {
 			s.checkValue(&fs[i], context{fields: fs})
 		}
 	}
+	CheckCalculated(fs)
 	return fs
 }
+
+// CheckCalculated gives each calculated value in fs the doubt of a struck-out term, such as the total that an amount due
+// repeats, until a reviewer has settled the term. It modifies the elements of fs.
+func CheckCalculated(fs []doc.Field) {
+	for i, f := range fs {
+		if f.Method != accept.Derived || accept.IsReadFromImage(f) {
+			continue
+		}
+		accept.SetInkDoubt(&fs[i], accept.StruckOut, slices.ContainsFunc(fs, func(term doc.Field) bool {
+			return term.Method != accept.Derived && term.Type == f.Type && accept.HasInkDoubt(term, accept.StruckOut) &&
+				!accept.Has(term, accept.Reviewed) && term.Page == f.Page && overlap(term.Box, f.Box)
+		}))
+	}
+}
+
+func overlap(a, b *doc.Box) bool { return a != nil && b != nil && a.Overlaps(*b) }
 
 // MarkEntered sets Handwritten in those of fs, and of their cells, that a reviewer has entered and that have a place on
 // the pages. It modifies the elements of fs.
@@ -146,16 +166,22 @@ func (s scan) checkWords(f *doc.Field, words []doc.Word, in context) {
 		accept.Record(f, accept.EntryUnread)
 	}
 	hasDigit := value.HasDigit(f.Value)
+	testsPrint := hasDigit && !in.isInTable && !isProse(f.Value)
 	isWeak := func(w doc.Word) bool {
 		if byHand {
 			return w.Weakest > 0 && w.Weakest < minHandwritten
 		}
-		return hasDigit && !in.isInTable && value.HasDigit(w.Text) && w.Weakest > 0 && w.Weakest < minPrinted
+		return testsPrint && value.HasDigit(w.Text) && w.Weakest > 0 && w.Weakest < minPrinted
 	}
-	isIllegible := f.Value != "" && slices.ContainsFunc(words, isWeak) && !in.isConfirmed && !accept.IsConfirmedByArithmetic(*f)
+	isIllegible := f.Value != "" && slices.ContainsFunc(words, isWeak) && !in.isConfirmed && !accept.IsSpellingConfirmed(*f)
 	isStruck := slices.ContainsFunc(words, func(w doc.Word) bool { return w.Struck })
 	accept.SetInkDoubt(f, accept.Illegible, isIllegible)
 	accept.SetInkDoubt(f, accept.StruckOut, hasDigit && (isStruck || !value.HasLetters(f.Value, 1) && s.isJoinedByHand(*f, words, in)))
+}
+
+// isProse reports whether text consists mainly of words, as a name or an address does.
+func isProse(text string) bool {
+	return len(strings.Fields(text)) >= minProseWords && value.HasLetters(text, countDigits(text)+1)
 }
 
 // isHandwritten reports whether at least half of the characters of words are handwritten.

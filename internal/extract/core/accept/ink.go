@@ -72,19 +72,24 @@ func IsInkCheck(check string) bool { return inkDoubts[check] != nil }
 // IsReadFromImage reports whether a language model has read the field, cell or part f from the image of its page.
 func IsReadFromImage(f doc.Field) bool { return slices.Contains(f.Checks, ReadFromImage.check) }
 
-// IsConfirmedByArithmetic reports whether a sum, a product or a check digit shows that the characters of f were read
-// correctly.
-func IsConfirmedByArithmetic(f doc.Field) bool {
-	a := load(&f)
-	return a.isConfirmedByArithmetic()
+// spellingProofs are the cross-checks that a misread character would have failed.
+var spellingProofs = []*Reason{
+	TotalConfirmed, AmountConfirmed, BalanceConfirmed, CalculationConfirmed, SellerConfirmed, KnownSupplier, KnownName,
 }
 
-func (a *assessment) isConfirmedByArithmetic() bool {
+// IsSpellingConfirmed reports whether a sum, a product or a check digit shows that the characters of f were read
+// correctly. So does a second source for a supplier's name, whose logo often looks like handwriting.
+func IsSpellingConfirmed(f doc.Field) bool {
+	a := load(&f)
+	return a.isSpellingConfirmed()
+}
+
+func (a *assessment) isSpellingConfirmed() bool {
 	isArithmetic := func(check string) bool {
 		return slices.Contains([]string{Sum, Product, CheckDigit, "iban", "vat"}, check) || strings.Contains(check, "=")
 	}
 	return !slices.ContainsFunc(a.failed, isArithmetic) && (slices.ContainsFunc(a.checks, isArithmetic) ||
-		slices.ContainsFunc([]*Reason{TotalConfirmed, AmountConfirmed, BalanceConfirmed, CalculationConfirmed}, a.has))
+		slices.ContainsFunc(spellingProofs, a.has))
 }
 
 // confirmsHandwriting reports whether s has evidence from its own document or from the supplier list, or a model's
@@ -97,6 +102,6 @@ func (s *subject) confirmsHandwriting() bool {
 	isOpen := func(member doc.Field) bool { return member.Handwritten && !IsReadFromImage(member) }
 	members := slices.Concat(slices.Concat(s.field.Rows...), s.field.Parts)
 	isReadFromImage := s.hasCheck(ReadFromImage.check) || len(members) > 0 && !slices.ContainsFunc(members, isOpen)
-	return isReadFromImage || s.addsUp || s.isFactor || s.isConfirmedByArithmetic() ||
+	return isReadFromImage || s.addsUp || s.isFactor || s.isSpellingConfirmed() ||
 		s.has(BuiltInAccepted) || s.has(storedAccepted) || s.hasCheck(Proven) && slices.ContainsFunc(s.reasons, isOwnProof)
 }
