@@ -461,3 +461,20 @@ func TestPreview_ShowsTheBytesAndSendsNone(t *testing.T) {
 		t.Error("it left")
 	}
 }
+
+func TestGate_ListsADocumentsRequestsBeforeTheirNodeHasPublishedItsHead(t *testing.T) {
+	s := newSite(t)
+	s.open(1_000_000)
+	if err := s.ask(question(), body(10)); err != nil {
+		t.Fatal(err)
+	}
+	state := settingtest.New()
+	other := egress.Open(egress.Config{
+		Member: "n2", Dir: t.TempDir(), State: state, Store: s.store, Purse: budget.New(budget.Config{Member: "n2", State: state}),
+		Secrets: state, Logger: slog.New(slog.DiscardHandler),
+	})
+	defer other.Close()
+	if entries, err := other.Entries(t.Context(), invoice, 10); err != nil || len(entries) != 1 {
+		t.Errorf("the other node lists %+v: %v", entries, err)
+	}
+}

@@ -17,17 +17,25 @@ import (
 // Entries lists the outbound LLM requests recorded in the egress log, newest first. It returns at most limit
 // requests. If id is not empty, only requests about that document are listed.
 func (g *Gate) Entries(ctx context.Context, id doc.ID, limit int) ([]doc.EgressEntry, error) {
-	heads, err := g.lastEntryNumbers()
-	if err != nil {
-		return nil, err
+	// A document's requests are sought in all logs, because a node publishes its first head only after a delay.
+	startAfter := map[string]string{entryPrefix: ""}
+	if id == "" {
+		heads, err := g.lastEntryNumbers()
+		if err != nil {
+			return nil, err
+		}
+		clear(startAfter)
+		for nodeID, last := range heads {
+			prefix, after := nodePrefix(nodeID), ""
+			if last > uint64(2*limit) { // each request also has an outcome entry
+				after = fmt.Sprintf("%s%012d", prefix, last-uint64(2*limit))
+			}
+			startAfter[prefix] = after
+		}
 	}
 	var out []doc.EgressEntry
-	for nodeID, last := range heads {
-		after := ""
-		if id == "" && last > uint64(2*limit) { // each request also has an outcome entry
-			after = fmt.Sprintf("%s%012d", nodePrefix(nodeID), last-uint64(2*limit))
-		}
-		found, err := g.readRequests(ctx, nodePrefix(nodeID), after, id)
+	for prefix, after := range startAfter {
+		found, err := g.readRequests(ctx, prefix, after, id)
 		if err != nil {
 			return nil, err
 		}
@@ -53,7 +61,7 @@ func (g *Gate) lastEntryNumbers() (map[string]uint64, error) {
 // that document are returned.
 func (g *Gate) readRequests(ctx context.Context, prefix, startAfter string, id doc.ID) ([]doc.EgressEntry, error) {
 	var out []doc.EgressEntry
-	indexByNumber := map[uint64]int{}
+	indexByID := map[string]int{}
 	keys, err := g.listEntryKeys(ctx, prefix, startAfter, id)
 	if err != nil {
 		return nil, err
@@ -64,9 +72,9 @@ func (g *Gate) readRequests(ctx context.Context, prefix, startAfter string, id d
 			return nil, err
 		}
 		if e.Sent != nil {
-			indexByNumber[e.Number] = len(out)
+			indexByID[doc.EgressEntryID(e.Member, e.Number)] = len(out)
 			out = append(out, doc.EgressEntry{ID: doc.EgressEntryID(e.Member, e.Number), At: e.At, Sent: *e.Sent})
-		} else if i, ok := indexByNumber[e.Of]; ok {
+		} else if i, ok := indexByID[doc.EgressEntryID(e.Member, e.Of)]; ok {
 			out[i].Outcome = e.Outcome
 		}
 	}
