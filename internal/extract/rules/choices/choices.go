@@ -98,7 +98,7 @@ func (r *Reader) candidatesFor(field int, spec doc.FieldSpec) []page.Scored {
 	case role == doc.RoleLetterhead && (spec.Type == doc.Name || spec.Type == doc.Address):
 		return r.letterheadCandidates(field, spec)
 	}
-	return r.Page.Rank(field)
+	return r.Page.RankIf(field, forms.Reader{Page: r.Page}.IsOwnValue)
 }
 
 // letterheadCandidates returns the names or addresses at the top of the page, ranked as candidate values for a

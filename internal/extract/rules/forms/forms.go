@@ -248,7 +248,7 @@ func (r Reader) reachesRightEdge(last doc.Box, pageIndex int) bool {
 // or else the first number below it. On a line with both a meter number and a meter reading, the meter number
 // comes first. The result has at most one element.
 func (r Reader) readNumber(m page.LabelMatch, spec doc.FieldSpec) []labelledValue {
-	for beside, ok := r.textRightOf(m); ok; beside, ok = r.textUpToLabel(beside.row, beside.at.To) {
+	for beside, ok := r.textRightOf(m); ok && r.isOwnText(m, beside); beside, ok = r.textUpToLabel(beside.row, beside.at.To) {
 		if f, ok := r.numberInLine(m, spec, beside, page.RightOf); ok {
 			return []labelledValue{r.amountAfterRate(spec, f, beside)}
 		}

@@ -34,7 +34,7 @@ func (r Reader) textRightOf(m page.LabelMatch) (line, bool) {
 	}
 	l, ok := r.textUpToLabel(row, from)
 	nextBox := boxNumber.MatchString(l.text()) && slices.ContainsFunc(r.Page.LabelsOnRow(row), func(o page.LabelMatch) bool { return o.At.From == l.at.To })
-	return l, ok && (!nextBox || r.belongsToPrevious(row, from))
+	return l, ok && (!nextBox || r.belongsToPrevious(row, from)) && r.isOwnText(m, l)
 }
 
 // beginsNextStatedCell reports whether the file states that the tokens i-1 and i of row are in neighbouring cells.
@@ -128,8 +128,17 @@ func (r Reader) endBeforeLabel(row *layout.Row, from, to int) int {
 // maxInlineValueWords is the maximum number of words in a value that follows its label without a colon or gap.
 const maxInlineValueWords = 3
 
-// textBelow returns the first line of text below the label m, in its column, or false if there is none nearby.
+// textBelow returns the first line of text below the label m, or false if there is none that may be its value.
 func (r Reader) textBelow(m page.LabelMatch) (line, bool) {
+	cell, ok := r.cellBelow(m)
+	if !ok || !r.isOwnText(m, cell) {
+		return line{}, false
+	}
+	return r.textUpToLabel(cell.row, cell.at.From)
+}
+
+// cellBelow returns the first cell below the label m, in its column, or false if there is none nearby.
+func (r Reader) cellBelow(m page.LabelMatch) (line, bool) {
 	labelBox, h := m.Row.BoxOf(m.At), r.Page.Layout.Heights[m.Row.Page]
 	for _, b := range r.Page.Layout.Below(m.Row, 4) {
 		if b.Box[1]-labelBox[3] > page.Reach*h {
@@ -137,7 +146,7 @@ func (r Reader) textBelow(m page.LabelMatch) (line, bool) {
 		}
 		for _, c := range cellsUnder(b, labelBox) {
 			if box := b.BoxOf(c); box[0] >= labelBox[0]-4*h && box[1] >= labelBox[1]+h/2 && !isLabelNote(b.TextOf(c)) {
-				return r.textUpToLabel(b, c.From)
+				return line{b, c}, true
 			}
 		}
 	}

@@ -42,6 +42,9 @@ func (r Reader) readPair(p Pair, label page.Label, spec doc.FieldSpec) (page.Sco
 		anchor, relation = p.label[len(p.label)-1], page.Below
 	}
 	m, first := page.LabelMatch{Label: label, Row: anchor.row, At: anchor.at, Sim: 1, Edge: true}, p.value[0]
+	if len(p.label) == 1 && p.isBelow && !r.isOwnText(m, first) {
+		return page.Scored{}, false
+	}
 	var found []labelledValue
 	switch spec.Type {
 	case doc.Text, doc.Address:

@@ -12,14 +12,23 @@ import (
 // value once.
 func (r *Page) Rank(field int) []Scored { return r.selectBest(r.Found(field)) }
 
+// RankIf is like Rank, but uses only those values at a label for which isOwn returns true.
+func (r *Page) RankIf(field int, isOwn func(LabelMatch, Scored) bool) []Scored {
+	return r.selectBest(r.foundIf(field, isOwn))
+}
+
 // Found returns the scored candidate values for the field at the given index of the document type, unordered. A
 // value appears once for each label or rule that yields it.
 func (r *Page) Found(field int) []Scored {
+	return r.foundIf(field, func(LabelMatch, Scored) bool { return true })
+}
+
+func (r *Page) foundIf(field int, isOwn func(LabelMatch, Scored) bool) []Scored {
 	spec := r.Fields[field]
 	var out []Scored
 	for _, m := range r.Matches {
 		if m.Field == field {
-			out = append(out, r.CandidatesBeside(m, spec)...)
+			out = append(out, slices.DeleteFunc(r.CandidatesBeside(m, spec), func(c Scored) bool { return !isOwn(m, c) })...)
 		}
 	}
 	if r.Wide && wideTypes[spec.Type] || spec.Role() != doc.RoleNone || spec.Type == doc.IBAN || spec.Type == doc.VATID || spec.Type == doc.Email {
