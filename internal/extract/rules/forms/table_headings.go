@@ -5,6 +5,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/rules/grid"
@@ -201,7 +202,8 @@ func scoreHeading(spec doc.FieldSpec, k int, levels []string) (score float64) {
 		return strings.HasPrefix(l, "!") || value.Squash(l) == ""
 	})
 	for rank, label := range column.Labels {
-		score = max(score, scoreLabelAsHeading(label, levels)+firstLabelBonus/float64(rank+1))
+		own := min(scoreLabelAsHeading(label, levels), limitBySigns(column, label, heading))
+		score = max(score, own+firstLabelBonus/float64(rank+1))
 	}
 	if score >= minNamedScore {
 		return score
@@ -241,6 +243,31 @@ func scoreLabelAsHeading(label string, levels []string) float64 {
 	return 0
 }
 
+// limitBySigns returns the highest score that heading can have for label, a label of column. A sign such as "#" or "$"
+// makes the match inexact. A per cent sign changes the meaning, unless it is a note in brackets or column holds shares.
+func limitBySigns(column doc.FieldSpec, label, heading string) float64 {
+	hasPercent := func(text string) bool { return strings.ContainsAny(text, "%‰") }
+	described := column.Title + " " + column.Description
+	isShare := hasPercent(described) || locale.Has("shares", described)
+	switch {
+	case column.Type == doc.Percent, signsOf(label) == signsOf(heading), hasPercent(heading) && isShare:
+		return exactHeading
+	case hasPercent(label) && !hasPercent(heading), !hasPercent(label) && hasPercent(printedLabel{text: heading}.withoutNote()):
+		return labelInHeading
+	}
+	return headingWithNote
+}
+
+// signsOf returns the signs in text that have a meaning, unlike punctuation and the marks of footnotes.
+func signsOf(text string) string {
+	return strings.Map(func(r rune) rune {
+		if strings.ContainsRune("%‰#±+<>≤≥", r) || isCurrencySymbol(r) {
+			return r
+		}
+		return -1
+	}, text)
+}
+
 // holdsType reports whether at least half of the filled cells in column c of rows are values of the column spec.
 // If needsWords is set, a mere number is not text.
 func (r Reader) holdsType(rows []structure.Row, c int, spec doc.FieldSpec, needsWords bool) bool {
@@ -267,12 +294,20 @@ func (r Reader) guessRemainingColumns(spec doc.FieldSpec, t mappedTable, groups 
 	}
 	guessed := slices.Clone(t.columns)
 	mapRemainingColumns(spec, guessed)
+	guessed[0].isGuessed = guessed[0].isGuessed && !isRowHeadings(spec, t.columns)
 	for c, col := range guessed {
 		isNew := col.spec != t.columns[c].spec && !groups.fills(col.spec)
 		if isNew && r.holdsType(t.body, c, spec.Columns[col.spec], c > 0) {
 			t.columns[c] = col
 		}
 	}
+}
+
+// isRowHeadings reports whether the first printed column can only be the first defined one. It has no heading, as the
+// names of rows often do, and headings match all other columns of both tables one to one.
+func isRowHeadings(spec doc.FieldSpec, columns []column) bool {
+	return columns[0].Heading() == "" && isTextType(spec.Columns[0].Type) && !hasColumn(columns, 0) &&
+		len(columns) == len(spec.Columns) && countNamed(columns) == len(columns)-1
 }
 
 // figureHeadings returns the normalised labels of all columns of figures in the built-in types.

@@ -36,6 +36,7 @@ const termAnd, termNumber, termPercent = "&", "#", "%"
 var (
 	wrappedWord  = regexp.MustCompile(`(\pL)[-‐\x{ad}] (\p{Ll})`)
 	compoundUnit = regexp.MustCompile(` ((?:\p{Ll}{1,3}|\p{Sc})/\pL+)$`)
+	columnNumber = regexp.MustCompile(`^\pL\d{1,2}[:.)] `)
 	termPattern  = regexp.MustCompile(`[\pL\pM]+\.?|\p{Nd}+|[&#%/()\[\]]`)
 )
 
@@ -54,7 +55,7 @@ func parseTerms(levels ...string) (terms []term) {
 			default:
 				t := newTerm(word, i == 0, i == len(words)-1 || strings.Contains("([", words[i+1]))
 				isCount := i == 0 && t.text == termNumber && len(words) > 2 && locale.Is("joining words", words[1])
-				if t.level = level; depth > 0 || isCount { // "Number of farms"
+				if t.level = level; depth > 0 || isCount || i == 0 && columnNumber.MatchString(text) { // "Number of farms", "Q1: Farms"
 					t.role = termNote
 				} else if i > 0 && words[i-1] == "/" && !value.HasDigit(word) { // "Cost/kg" does not mean "Cost"
 					t.role = termName
