@@ -168,6 +168,35 @@ func (a *alignment) isOtherEntry(t *token) bool {
 	})
 }
 
+// isNextLabel reports whether t begins a label or other fixed text, which the cues reach because the entry is blank.
+// Each sample prints that text apart from its value, and at least as often as the document.
+func (a *alignment) isNextLabel(t *token) bool {
+	if t != t.cell.first() || !t.isWord() {
+		return false
+	}
+	phrase, label := leadingPhrase(t.cell), keyOf(labelOf(t))
+	key := keyOf(phrase)
+	occurrences := func(p *page, own []*place) int {
+		return count(p.tokens, func(o *token) bool {
+			isValue := func(at *place) bool { return slices.Contains(at.tokens, o) }
+			return o.key == t.key && o == o.cell.first() && keyOf(leadingPhrase(o.cell)) == key && !slices.ContainsFunc(own, isValue)
+		})
+	}
+	here := occurrences(t.line().text, nil)
+	followsOwnLabel := func(p *place) bool { return label != 0 && p.frame[partLabel] == label }
+	return !slices.ContainsFunc(a.samples, func(s *sample) bool {
+		return occurrences(s.page, s.places) < here || !last(phrase).endsLabel() && slices.ContainsFunc(s.places, followsOwnLabel)
+	})
+}
+
+// leadingPhrase returns the tokens of c up to and including its first colon, or all tokens.
+func leadingPhrase(c *cell) []*token {
+	if i := slices.IndexFunc(c.tokens, (*token).endsLabel); i >= 0 {
+		return c.tokens[:i+1]
+	}
+	return c.tokens
+}
+
 // isAlwaysRepeated reports whether each sample prints its value in two places that the cues do not tell apart.
 func (a *alignment) isAlwaysRepeated() bool {
 	for i, s := range a.samples {
@@ -304,8 +333,8 @@ func isPlaceholder(text string) bool {
 // isZero reports whether a value is zero or empty.
 func isZero(v string) bool { return strings.Trim(v, "0.") == "" }
 
-// isFixedText reports whether the cell of t is printed beside the value in all examples. It is then a label that has
-// moved into the place of a missing value.
+// isFixedText reports whether the cell of t is printed beside the value in all examples. It may then have moved into
+// the place of a missing value.
 func isFixedText(t *token, places []*place) bool {
 	return t == t.cell.first() && t.isWord() && !slices.ContainsFunc(places, func(p *place) bool {
 		return !p.sample.page.phrases[t.cell.key] || p.start().cell.key == t.cell.key

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -25,14 +26,14 @@ func locateInBlock(tokens []*token) (at blockPosition) {
 	return at
 }
 
-// mayBeDisplaced reports whether f is a new name without a label, in a block with another number of lines than in the
+// mayBeDisplaced reports whether f is a new text without a label, in a block with another number of lines than in the
 // supporting examples. A further line, such as a contact person above a company, may have taken the value's place.
 func mayBeDisplaced(spec doc.FieldSpec, f *finding, samples []*sample) bool {
 	if f.reason != "" || len(f.tokens) == 0 || len(f.rows) > 0 || hasOptions(spec) || spec.Type == doc.Date {
 		return false
 	}
 	start := f.tokens[0]
-	if !start.isWord() || start != start.cell.first() || slices.ContainsFunc(f.tokens, (*token).isNumber) {
+	if start != start.cell.first() || !isWording(spec, f.tokens) {
 		return false
 	}
 	at := locateInBlock(f.tokens)
@@ -52,6 +53,19 @@ func mayBeDisplaced(spec doc.FieldSpec, f *finding, samples []*sample) bool {
 			usual := locateInBlock(p.tokens)
 			return usual == at || usual == blockPosition{}
 		})
+	})
+}
+
+// isWording reports whether tokens are a name, or a line such as a street or a town with its postcode. The shape of a
+// code, a date or a quantity already shows whether the right line was read.
+func isWording(spec doc.FieldSpec, tokens []*token) bool {
+	const minLetters = 3
+	if !slices.ContainsFunc(tokens, (*token).isNumber) {
+		return tokens[0].isWord()
+	}
+	return !isNumeric(spec.Type) && !isNamed(spec, tokens[0]) && slices.ContainsFunc(tokens, func(t *token) bool {
+		isPartOfCode := t.isAttached() && t != tokens[0] || len(t.rest()) > 1 && t.rest()[1].isAttached()
+		return t.isWord() && t.key != calendar && !isPartOfCode && value.HasLetters(t.text, minLetters)
 	})
 }
 

@@ -73,6 +73,9 @@ func readSingle(p *page, spec doc.FieldSpec, samples []*sample) finding {
 		return readUnprinted(p, spec, samples)
 	}
 	out := a.readAt(winner, most)
+	if out.value != "" && !out.isKnown && !hasOptions(spec) && a.isNextLabel(winner) {
+		return readUnprinted(p, spec, samples)
+	}
 	isElsewhere := out.value == "" || out.reason == ReasonContext
 	if isElsewhere && most < unusualBelow*usual && printed < len(samples) {
 		return readUnprinted(p, spec, samples)
