@@ -199,7 +199,7 @@ func describeObjections(f doc.Field) string {
 
 // isAboutNotation reports whether a check concerns only how a value is printed. A table inherits such checks from its cells.
 func isAboutNotation(check string) bool {
-	return check == accept.Inexact.Code || check == accept.TwoReadings.Code
+	return check == accept.Inexact.Code || check == accept.TwoReadings.Code || check == accept.MixedShapes.Code
 }
 
 // describeValue returns the origin and the status of one string, number or boolean. It comes from part, which is f itself

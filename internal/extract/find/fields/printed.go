@@ -133,6 +133,31 @@ func (r *reader) verifyTable(table *doc.Field, settled value.Doubts) {
 		}
 	}
 	RecordDoubts(table, all)
+	if !isItems {
+		r.doubtMisshapenCells(spec, table)
+	}
+}
+
+// doubtMisshapenCells doubts the scanned cells of table that OCR has probably misread, judging by their column.
+func (r *reader) doubtMisshapenCells(spec doc.FieldSpec, table *doc.Field) {
+	isScanned := map[int]bool{}
+	for i, p := range r.page.Layout.Pages {
+		isScanned[r.page.PageNumber(i)] = layout.SourceOf(p) == doc.FromOCR
+	}
+	columns := map[string][]*doc.Field{}
+	for _, row := range table.Rows {
+		for i, cell := range row {
+			if isScanned[cell.Page] && cell.Box != nil && cell.Value != "" && cell.Source != doc.FromPerson && !isCalculated(cell, row) {
+				columns[cell.Name] = append(columns[cell.Name], &row[i])
+			}
+		}
+	}
+	for _, column := range spec.Columns {
+		for _, cell := range forms.FindMisshapen(columns[column.Name]) {
+			accept.Record(cell, accept.MixedShapes)
+			accept.Record(table, accept.MixedShapes)
+		}
+	}
 }
 
 // findNotations returns the conventions of each column of rows, by its name.
