@@ -1,6 +1,7 @@
 package ui_test
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -9,7 +10,7 @@ import (
 )
 
 // A click sets a field's format and whole label. A clicked value that its label does not find stays in the preview.
-func TestClickedValues_ReachTheFirstReview(t *testing.T) {
+func TestClickedValues_BecomeCorrections(t *testing.T) {
 	t.Parallel()
 	page := printed(
 		[]any{150, "Price circular"},
@@ -29,7 +30,6 @@ func TestClickedValues_ReachTheFirstReview(t *testing.T) {
 		t.Fatalf("reported as missed: %s; the result: %s", got, eval[string](b, `document.querySelector("#result").textContent`))
 	}
 	made := e.save(s, "price_circular")
-	b.do("review the example", chromedp.Click(chromedp.CSS(`[data-review-example]`)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-doc]`)))
 	// The page has no currency, so 538,27 is not an amount.
 	for name, want := range map[string]doc.FieldType{"account": doc.Identifier, "net_due_on": doc.Number, "pune_depot": doc.Number, "pune_depot_2": doc.Number} {
 		if f, _ := made.Field(name); f.Type != want {
@@ -37,7 +37,7 @@ func TestClickedValues_ReachTheFirstReview(t *testing.T) {
 		}
 	}
 
-	// The review starts with the missed value, as a correction with its place. The page has a decimal comma.
+	// Once the document is read, each click is a correction with its place. The page has a decimal comma.
 	rec, err := documents{s}.Get(t.Context(), id)
 	if err != nil {
 		t.Fatal(err)
@@ -48,12 +48,13 @@ func TestClickedValues_ReachTheFirstReview(t *testing.T) {
 	}
 	s.move(id, doc.StateReading, nil)
 	s.move(id, doc.StateReview, &result)
-	b.until("the clicked value is filled in", `document.querySelector('[data-item=pune_depot_2].changed input')?.value.replace(/\D/g, '') === '2071'`)
-	b.do("load the module", chromedp.Evaluate[chromedp.Void](`void import(document.querySelector('script[type=module]').src.replace('app.js', 'review/rows.js')).then((m) => { window.rows = m; })`))
-	b.until("the module is loaded", `window.rows !== undefined`)
-	const want = `{"fields":{"pune_depot_2":"207.1"},"values":{},"places":{"pune_depot_2":[{"page":1,"box":[1000,420,1125,446]}]},"seen":["pune_depot_2"]}`
-	if got := eval[string](b, `JSON.stringify(rows.correction(document.querySelector('[data-desk]')))`); got != want {
-		t.Errorf("the correction is %s, want %s", got, want)
+	b.until("the clicks are stored", `!document.querySelector('[data-progress]').textContent`)
+	if rec, err = (documents{s}).Get(t.Context(), id); err != nil || rec.Review == nil {
+		t.Fatalf("the document has no correction: %v", err)
+	}
+	place := doc.Place{Page: 1, Box: doc.Box{1000, 420, 1125, 446}}
+	if r := rec.Review; r.Labels["pune_depot_2"] != "207.1" || !slices.Equal(r.Places["pune_depot_2"], []doc.Place{place}) || rec.IsApproved() {
+		t.Errorf("the correction is %+v", r)
 	}
 }
 

@@ -50,14 +50,14 @@ function sum() {
  * Uploads files, and shows their progress in the tray.
  * @param {File[]} files
  * @param {string} type the name of their type, or ''
- * @returns {Promise<boolean[]>} whether the node has accepted each file
+ * @returns {Promise<string[]>} the document of each file, or '' if the node has not accepted it
  */
 export function add(files, type) {
   if (files.length) fold(false);
   return Promise.all(files.map((file) => enqueue(file.name, file, type)));
 }
 
-// addJoined uploads files as one document, and resolves to whether the node has accepted them.
+// addJoined uploads files as one document, and resolves like enqueue.
 function addJoined(files, order) {
   const form = new FormData();
   form.append('join', order);
@@ -66,12 +66,12 @@ function addJoined(files, order) {
   return enqueue(files.length > 1 ? text('js.join_name', files[0].name, files.length) : files[0].name, form, chosenType());
 }
 
-// enqueue uploads body, a file or the form of a joined upload, and resolves to whether the node has accepted it.
+// enqueue uploads body, a file or the form of a joined upload, and resolves to its document, or to ''.
 function enqueue(name, body, type) {
   return new Promise((resolve) => {
     const item = line(name);
     show(item, 'upload', text('js.waiting'));
-    waiting.push({ name, body, type, item, done: () => resolve(!['upload', 'failed'].includes(item.dataset.state)) });
+    waiting.push({ name, body, type, item, done: () => resolve(['upload', 'failed'].includes(item.dataset.state) ? '' : item.dataset.received) });
     next();
   });
 }
@@ -120,6 +120,7 @@ function send({ name, body, type, item }) {
 
 // arrived follows a document that the node has taken.
 function arrived(item, name, receipt) {
+  item.dataset.received = receipt.id;
   item.dataset.note = receipt.duplicate ? text('js.duplicate') : '';
   item.querySelector('progress').removeAttribute('value');
   show(item, receipt.state, stateText(receipt.state), item.dataset.note);

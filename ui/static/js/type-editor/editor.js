@@ -3,10 +3,11 @@ import { placeOf, rowOf, startGrid } from '../grid/grid.js';
 import { text } from '../texts.js';
 import { add as uploadFiles } from '../upload.js';
 import { chosen, files, gridRows, requestBody, showGrid } from './documents.js';
+import { storeClicks } from './examples.js';
 import * as grid from './grid.js';
 import { confirmLosses } from './losses.js';
 import { showPlace, startPages, zoomPages } from './pages.js';
-import { cancel, fetchCurrent, isBusy, part, post, replaceParts, showStatus, untilIdle } from './requests.js';
+import { cancel, fetchCurrent, isBusy, part, post, replaceParts, showFailure, showStatus, untilIdle } from './requests.js';
 
 const pollInterval = 2000; // milliseconds, while documents are updated
 const byId = (id) => document.getElementById(id);
@@ -16,11 +17,14 @@ const wantedRow = () => editor.querySelector('[data-do=point][aria-pressed=true]
 
 /** @type {Set<File>} */
 const notUploaded = new Set();
+/** @type {Map<File, string>} The documents that files have become. */
+const uploaded = new Map();
 let shownSource = ''; // the option whose pages are shown
 let edited = ''; // 'rows' or 'schema' if that has changed since the server rendered it
 let settings = {}; // the members of the type that were edited since the server rendered it
 const earlierSettings = {}; // edits that the draft has already, and that also apply to proposed fields
 let isUnsaved = false;
+let isStoringClicks = false;
 let poll;
 let selectedCell; // in the grid of documents
 
@@ -152,10 +156,33 @@ function offerUpload() {
 /** @returns {Promise<boolean>} whether there were files to upload, and the node has accepted them all */
 async function uploadChosen() {
   const sent = byId('upload').checked ? [...notUploaded] : [];
-  const accepted = await uploadFiles(sent, savedName());
-  sent.filter((_, i) => accepted[i]).forEach((file) => notUploaded.delete(file));
+  const isClicked = (file) => grid.openClicks().some(({ source }) => files.get(source) === file);
+  sent.sort((a, b) => isClicked(b) - isClicked(a)); // the editor waits until these are read
+  const ids = await uploadFiles(sent, savedName());
+  sent.forEach((file, i) => { if (ids[i] && notUploaded.delete(file)) uploaded.set(file, ids[i]); });
   offerUpload();
-  return sent.length > 0 && accepted.every(Boolean);
+  return sent.length > 0 && ids.every(Boolean);
+}
+
+/**
+ * Stores the clicked values as examples of the saved type, and reports a failure unless a label finds the value.
+ * @param {string[]} examples the stored documents to which saving has given the type
+ */
+async function storeExamples(examples) {
+  const [clicks, lost] = [grid.exampleClicks(), []];
+  if (!clicks.length) return;
+  isStoringClicks = true;
+  showStatus(text('js.editor_storing_clicks'));
+  for (const source of new Set(clicks.map((click) => click.source))) {
+    const own = clicks.filter((click) => click.source === source);
+    const id = files.has(source) ? uploaded.get(files.get(source)) : source;
+    const isNew = files.has(source) || examples.includes(source);
+    if (id && id !== 'sample' && await storeClicks(id, savedName(), own, isNew)) grid.forgetClicks(source);
+    else lost.push(...own.filter((click) => click.isMissed !== false).map((click) => click.value));
+  }
+  isStoringClicks = false;
+  markStale();
+  if (lost.length) showFailure(text('js.editor_clicks_lost', lost.join(', ')));
 }
 
 /** @param {HTMLElement} button has the version to overwrite after a conflict */
@@ -177,14 +204,14 @@ async function save(button) {
   [isUnsaved, document.title] = [false, page.title];
   grid.settleKinds();
   history.replaceState(null, '', `/types/${savedName()}/edit`);
-  const clicks = grid.openClicks().filter((click) => examples.includes(click.source));
-  if (clicks.length) await (await import('../review/clicked.js')).carryOverClicks(editor.dataset.user, clicks);
   replaceParts(page, 'saved');
   showUpdate(page, false);
   editor.querySelector('[data-after-save]').focus({ preventScroll: true });
   part('saved').scrollIntoView({ block: 'center' });
+  const hasUploaded = await uploadChosen();
+  await storeExamples(examples);
   const hasWarning = editor.querySelector('[data-on-request], [data-part=error] > *');
-  if (await uploadChosen() && isNew && !hasWarning && !isUnsaved) openTypePage();
+  if (hasUploaded && isNew && !hasWarning && !isUnsaved) openTypePage();
 }
 
 /** Opens the page of the saved type, which repeats the number of reprocessed documents. */
@@ -359,7 +386,7 @@ export function startTypeEditor() {
   });
   addEventListener('focus', refreshModel);
   document.addEventListener('visibilitychange', refreshModel);
-  addEventListener('beforeunload', (e) => { if (isUnsaved && byId('save')) e.preventDefault(); });
+  addEventListener('beforeunload', (e) => { if (isStoringClicks || (isUnsaved && byId('save'))) e.preventDefault(); });
   startPages(editor, handleValueClick);
   showUpdate(null, false);
   const isPending = () => 'pending' in part('update').dataset; // a save may bring a newer count first

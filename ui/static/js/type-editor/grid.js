@@ -1,9 +1,10 @@
 // The grid of fields. Each row keeps the server's JSON in data-row, and an edit changes only the edited member.
 import { text } from '../texts.js';
 
-/** @typedef {{source: string, value: string, place: {page: number, box: number[]}, label: string, kind: string}} Click */
+/** @typedef {{source: string, value: string, place: {page: number, box: number[]}, label: string, kind: string, isMissed?: boolean}} Click */
+/** @typedef {Click & {name: string, field: string}} FieldClick */
 
-/** @type {WeakMap<Element, Click[]>} The clicked values of each row that no preview has found yet. */
+/** @type {WeakMap<Element, Click[]>} The clicked values of each row that are not stored yet, at most one for each document. */
 const clicks = new WeakMap();
 /** @type {WeakSet<Element>} Rows that were named before there was a document. The first preview gives them a kind. */
 const undecided = new WeakSet();
@@ -95,8 +96,8 @@ export function rememberRows(previewed, focused) {
       if (awaitsValue && (old ? undecided.has(old) : addsNames)) undecided.add(row);
       if (!old) continue;
       if (!previewed) valueCell(row).replaceWith(valueCell(old).cloneNode(true));
-      const isMissed = valueCell(row).querySelector('[data-missed]');
-      clicks.set(row, (clicks.get(old) ?? []).filter((click) => isMissed || click.source !== previewed));
+      const isMissed = valueCell(row).querySelector('[data-missed]') !== null;
+      clicks.set(row, (clicks.get(old) ?? []).map((click) => (click.source === previewed ? { ...click, isMissed } : click)));
       if (!old.querySelector('.def-more').hidden) toggleSettings(row);
       if (focused.closest('.def-row') === old) successor = row.querySelector(selector);
     }
@@ -123,9 +124,20 @@ export function removeRow(row) {
   row.remove();
 }
 
-/** @returns {(Click & {name: string, field: string})[]} the clicks that no preview has confirmed, with their rows */
-export const openClicks = () => allRows().flatMap((row) => (clicks.get(row) ?? [])
-  .map((click) => ({ ...click, name: dataOf(row).name, field: row.dataset.field, kind: row.dataset.kind })));
+const clicksOf = (row) => (clicks.get(row) ?? [])
+  .map((click) => ({ ...click, name: dataOf(row).name, field: row.dataset.field, kind: row.dataset.kind }));
+
+/** @returns {FieldClick[]} the clicks that are not stored yet, with their rows */
+export const openClicks = () => allRows().flatMap(clicksOf);
+
+/** @returns {FieldClick[]} those of the open clicks that give the whole value of a field, unlike a cell or a list's item */
+export const exampleClicks = () => allRows()
+  .filter((row) => !dataOf(row).repeated && !row.closest('[data-kind=table]') && row.dataset.kind !== 'group').flatMap(clicksOf);
+
+/** @param {string} source the document whose clicks are stored */
+export function forgetClicks(source) {
+  for (const row of allRows()) clicks.set(row, (clicks.get(row) ?? []).filter((click) => click.source !== source));
+}
 
 function setControl(row, name, value) {
   control(row, name).value = value;
@@ -181,7 +193,7 @@ export function applyClick(click, wanted) {
  */
 export function mergeClickedRow(row) {
   const other = findNamed(dataOf(row).name, row);
-  if (!other || dataOf(row).key || !clicks.has(row)) return;
+  if (!other || dataOf(row).key || !clicks.get(row)?.length) return;
   addLabels(other, dataOf(row).labels);
   clicks.set(other, [...clicks.get(other) ?? [], ...clicks.get(row)]);
   clicks.delete(row);

@@ -49,7 +49,8 @@ function lock(controller, isCancellable) {
   document.querySelector('[data-do=cancel]').hidden = !isCancellable;
 }
 
-function showFailure(message) {
+/** @param {string} [message] by default, that the node is unreachable */
+export function showFailure(message) {
   const notice = document.querySelector('template[data-error]').content.cloneNode(true);
   if (message) notice.querySelector('span').textContent = message;
   part('error').replaceChildren(notice);
