@@ -133,7 +133,7 @@ func (s series) fieldRows(tables []Row) (rows []Row) {
 			}
 			// A table of one row looks like values below their labels.
 			isColumn := len(values) < len(s) && slices.ContainsFunc(tables, func(t Row) bool { return hasName(t.Children, f.label) })
-			if isColumn || d != s[0] && len(values) < 2 {
+			if isColumn || d != s[0] && len(values) < 2 || len(f.options) == 0 && s.isBoilerplate(values) {
 				continue
 			}
 			r := s.labelledRow(f.label, values)

@@ -16,6 +16,7 @@ type document struct {
 	Example
 	heading string
 	fields  []printedField // in reading order
+	dates   []printedField // within other text, with the words before them as their label
 	tables  []*structure.Table
 	words   wordSet
 }
@@ -51,8 +52,36 @@ func newDocument(ex Example) *document {
 			d.fields = append(d.fields, printedField{label: label, value: strings.Join(lines, "\n"), row: start.Row.Index})
 		}
 	}
-	slices.SortStableFunc(d.fields, func(a, b printedField) int { return a.row - b.row })
+	d.sortFields()
+	d.dates = d.findDatesInText(text)
 	return d
+}
+
+func (d *document) sortFields() {
+	slices.SortStableFunc(d.fields, func(a, b printedField) int { return a.row - b.row })
+}
+
+// findDatesInText returns the dates on the first page that follow words, and belong to neither a field nor a table.
+func (d *document) findDatesInText(text *layout.Text) (dates []printedField) {
+	const maxLabelWords = 3
+	for _, row := range text.Rows {
+		if row.Page > 0 {
+			break
+		}
+		for _, cell := range row.Cells {
+			printed := row.TextOf(cell)
+			found := value.FindDates(printed, value.Hints{})
+			if _, isInTable := structure.FindTables(text).At(row.Page, row.Tokens[cell.From].Box); isInTable || len(found) == 0 {
+				continue
+			}
+			words, date := strings.Fields(printed[:found[0].Start]), printed[found[0].Start:found[0].End]
+			label := strings.TrimRight(strings.Join(words[max(0, len(words)-maxLabelWords):], " "), " :")
+			if label != "" && !slices.ContainsFunc(d.fields, func(f printedField) bool { return strings.Contains(f.value, date) }) {
+				dates = append(dates, printedField{label: label, value: date, row: row.Index})
+			}
+		}
+	}
+	return dates
 }
 
 // field returns the first field of d that has the label, or the zero field.
@@ -86,7 +115,29 @@ func newSeries(first Example, others []Example) series {
 			s = append(s, d)
 		}
 	}
+	s.addChangingDates()
 	return s
+}
+
+// addChangingDates makes a field of each date within other text that differs between the documents.
+func (s series) addChangingDates() {
+	for _, d := range s {
+		for _, date := range d.dates {
+			differs := func(other printedField) bool { return other.label == date.label && other.value != date.value }
+			isUnique := !slices.ContainsFunc(d.dates, differs)
+			if isUnique && slices.ContainsFunc(s, func(other *document) bool { return slices.ContainsFunc(other.dates, differs) }) {
+				d.fields = append(d.fields, date)
+			}
+		}
+		d.sortFields()
+	}
+}
+
+// isBoilerplate reports whether values, which a label has in the documents, are always the same sentence or slogan.
+func (s series) isBoilerplate(values []string) bool {
+	const minDocuments, minWords = 3, 4
+	return len(values) >= max(minDocuments, len(s)) && len(slices.Compact(slices.Clone(values))) == 1 &&
+		len(strings.Fields(values[0])) >= minWords && !value.HasDigit(values[0])
 }
 
 // isFixed reports whether most documents print all words of text.

@@ -38,6 +38,21 @@ func TestProposeTakesVaryingTextForAValue(t *testing.T) {
 	}
 }
 
+func TestProposeTakesAChangingDateAndNoSlogan(t *testing.T) {
+	t.Parallel()
+	priceList := func(date string) Example {
+		return exampleOf(typeset(
+			textLine{0, 44, "Price List"}, textLine{60, 22, "All prices are valid from " + date},
+			textLine{60, 22, "These terms were agreed on 2 May 2019"}, textLine{60, 22, "Our motto:|Quality that you can trust"},
+			textLine{30, 22, "Keeper:|Ann Lee"},
+		))
+	}
+	proposed := must(Propose(priceList("14 March 2026"), priceList("21 March 2026"), priceList("28 March 2026")))
+	if got, want := outline(must(Rows(proposed))), "Are valid from=date, Keeper=text"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
 func TestProposeReadsCheckboxes(t *testing.T) {
 	t.Parallel()
 	reading := typeset(
