@@ -127,6 +127,7 @@ func TestMixedShapesInAScanAreADoubt(t *testing.T) {
 		{"codes", "string", codes, doc.FromOCR, 0},
 		{"a word after a code", "string", codes + "_North", doc.FromOCR, 1},
 		{"a note after a code", "string", codes + "_(old)", doc.FromOCR, 0},
+		{"a usual word", "string", "MEAL MEAL MEAL TAXI MEAL MEAL MEAL MEAL_VOUCHER", doc.FromOCR, 0},
 		{"a text layer", "string", codes + "_North", doc.FromText, 0},
 	} {
 		rows := []string{"Depot|Reading"}

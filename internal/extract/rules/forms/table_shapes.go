@@ -103,23 +103,26 @@ func median[T int | float64](values []T) T {
 }
 
 const (
-	minCodes      = 6 // that show the shape of a column
-	codesPerOther = 6 // the fewest codes for each cell of another shape
+	minCodes         = 6 // that show the shape of a column
+	minDistinctCodes = 3 // unlike a word that most rows repeat
+	maxLetterCode    = 4 // characters of a code without a digit
+	codesPerOther    = 6 // the fewest codes for each cell of another shape
 )
 
 // findJoinedWords returns the cells that have a word beside their code, in a column of codes of one shape. That word
 // probably belongs to the next or the previous column.
 func findJoinedWords(column []*doc.Field) (joined []*doc.Field) {
-	shapes, usual := map[string]int{}, ""
+	shapes, distinct, usual := map[string]int{}, map[string]bool{}, ""
 	for _, f := range column {
 		if shape := shapeOfCode(f.Raw); shape != "" && (f.Type == doc.Text || f.Type == doc.Identifier) {
+			distinct[f.Raw] = true
 			if shapes[shape]++; shapes[shape] > shapes[usual] {
 				usual = shape
 			}
 		}
 	}
 	codes := count(column, func(f *doc.Field) bool { return shapeOfCode(f.Raw) != "" })
-	if shapes[usual] < minCodes || codes < codesPerOther*(len(column)-codes) {
+	if shapes[usual] < minCodes || len(distinct) < minDistinctCodes || codes < codesPerOther*(len(column)-codes) {
 		return nil
 	}
 	isWord := func(text string) bool { // unlike a footnote's mark, a note in brackets or the dash of a range
@@ -139,12 +142,13 @@ func findJoinedWords(column []*doc.Field) (joined []*doc.Field) {
 	return joined
 }
 
-// shapeOfCode returns text with 9 for each digit and A for each letter, or "" unless text is one word with a digit or in
-// capitals. A number of up to three digits, or with decimals, is a quantity and no code.
+// shapeOfCode returns text with 9 for each digit and A for each letter, or "" unless text is one word with a digit, or a
+// few capitals. A number of up to three digits, or with decimals, is a quantity and no code.
 func shapeOfCode(text string) string {
 	digits, letters := value.Counts(text)
 	isQuantity := letters == 0 && (digits <= 3 || strings.Count(text, ".")+strings.Count(text, ",") == 1)
-	if isQuantity || strings.Contains(text, " ") || digits == 0 && (text != strings.ToUpper(text) || text == strings.ToLower(text)) || digits+letters < 2 {
+	isAbbreviation := letters <= maxLetterCode && text == strings.ToUpper(text) && text != strings.ToLower(text)
+	if isQuantity || strings.Contains(text, " ") || digits == 0 && !isAbbreviation || digits+letters < 2 {
 		return ""
 	}
 	return strings.Map(func(r rune) rune {
