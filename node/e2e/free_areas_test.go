@@ -143,6 +143,19 @@ func (s *areaSite) expectAudited(action, area string) {
 	})
 }
 
+// submitForm frees an area, or undoes that, as the tab of the layouts does.
+func (s *areaSite) submitForm(do string, id doc.ID, area string) {
+	s.Helper()
+	access, err := node.LocalAccess(s.member.Data)
+	s.must(err)
+	browser := &rights{t: s.T, url: access.URL, http: &http.Client{Timeout: patience}}
+	form := url.Values{"do": {do}, "document": {string(id)}, "area": {area}}
+	browser.send(access.Key, http.MethodPost, "/types/"+areaType+"/free-areas", form.Encode(), http.StatusOK)
+	if free := s.areas().Free; (len(free) == 1) != (do == "free") {
+		s.Fatalf("after the form with %q: %+v", do, free)
+	}
+}
+
 func TestFreeArea_ChosenByAReviewer(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
@@ -190,8 +203,9 @@ func TestFreeArea_ChosenByAReviewer(t *testing.T) {
 		t.Errorf("a second undo: %v", err)
 	}
 
-	_, err = reviewer.FreeArea(ctx, passed.ID, area)
-	s.must(err)
+	s.submitForm("free", passed.ID, area)
+	s.submitForm("undo", s.areas().ID, area)
+	s.submitForm("free", passed.ID, area)
 	s.must(s.member.Call(ctx, http.MethodDelete, "/api/v1/types/"+areaType+"/layouts/"+string(s.areas().ID), nil, nil))
 	s.teach()
 	s.hold(3)
