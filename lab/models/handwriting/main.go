@@ -52,6 +52,9 @@ func run(ctx context.Context, training, fonts string, lines int, out string) err
 	if g.names, err = loadNames(training); err != nil {
 		return fmt.Errorf("load the handwritten names: %w; set RECTO_DATA or -data (docs/develop/data.md)", err)
 	}
+	if fonts == "" {
+		return errors.New("no fonts were given; set -fonts (lab/models/README.md)")
+	}
 	if g.fonts, err = loadFonts(fonts); err != nil {
 		return fmt.Errorf("load the fonts: %w; set -fonts (lab/models/README.md)", err)
 	}

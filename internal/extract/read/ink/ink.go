@@ -5,6 +5,7 @@ package ink
 import (
 	"cmp"
 	"image"
+	"math"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -13,8 +14,11 @@ import (
 // MaxAreas is the largest number of areas that Find returns.
 const MaxAreas = 100
 
-// maxPieces limits the time that joining takes on a page of noise.
-const maxPieces = 1000
+// Limits of the time and memory for a large page of noise.
+const (
+	maxPieces = 1000
+	maxCells  = 9 << 20
+)
 
 // Sizes in text heights.
 const (
@@ -43,7 +47,8 @@ type Page struct {
 func Find(img *image.Gray, p Page) []doc.Box {
 	const linesPerPage, minTextHeight, cellsPerHeight = 100, 8, 11
 	height := max(minTextHeight, cmp.Or(p.TextHeight, max(img.Rect.Dx(), img.Rect.Dy())/linesPerPage))
-	g := newGrid(img, max(1, height/cellsPerHeight), height)
+	minStep := 1 + int(math.Sqrt(float64(img.Rect.Dx()*img.Rect.Dy())/maxCells))
+	g := newGrid(img, max(minStep, height/cellsPerHeight), height)
 	defer g.release()
 	g.markRuns(p.Skew)
 	for _, b := range p.Explained {

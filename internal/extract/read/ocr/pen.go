@@ -47,6 +47,9 @@ func markPen(r raster, lines []line) {
 func (l line) isStruck(r raster, w word) bool {
 	const reach = 2.5 * stepWidth // from the middle of a character; the box of w may include ink of a neighbour
 	const minDigits = 3
+	if math.Abs(math.Remainder(l.quad.angle, math.Pi)) > math.Pi/4 { // a sideways 1 is a level line itself
+		return false
+	}
 	width, height := r.size()
 	isStruckBetween := func(x0, x1 float64) bool {
 		part := w

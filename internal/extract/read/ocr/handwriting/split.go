@@ -65,10 +65,10 @@ func (s Split) dividesNumber() bool {
 // mayBeCorrection reports whether s may lie between a struck-out number and its replacement. The stroke raises the
 // score of the print, so a small difference suffices.
 func (s Split) mayBeCorrection() bool {
-	const minDifference, minScore = 2, -3
+	const minDifference, minScore, digitSteps = 2, -3, 3
 	printed, written := s.parts()
-	return written.Score >= max(minScore, printed.Score+minDifference) && (written.Steps >= usualSteps-1 || s.Right.Gap >= minGap) && s.dividesNumber() &&
-		hasTwoDigits.MatchString(printed.Text)
+	isSeparate := written.Steps >= usualSteps-1 || written.Steps >= digitSteps && s.Right.Gap >= minGap
+	return written.Score >= max(minScore, printed.Score+minDifference) && isSeparate && s.dividesNumber() && hasTwoDigits.MatchString(printed.Text)
 }
 
 // evidence returns 0 unless s lies after a label or between two numbers, and the parts differ clearly. The result is
