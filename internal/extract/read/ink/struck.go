@@ -16,10 +16,11 @@ type line struct {
 }
 
 // IsStruck reports whether an unbroken straight line crosses the middle of the word at box and, unlike a ruling, ends
-// near the word. It is false for a word that is too short to judge, such as a single digit.
+// near the word. It is false for a word that is too short to judge, such as a single digit, or so small that its
+// characters run together.
 func IsStruck(window Window, box image.Rectangle) bool {
-	const minAspect, minRulingCover, rulingHeights = 1.5, 0.9, 4
-	if box.Empty() || float64(box.Dx()) < minAspect*float64(box.Dy()) {
+	const minHeight, minAspect, minRulingCover, rulingHeights = 10, 1.5, 0.9, 4
+	if box.Dy() < minHeight || float64(box.Dx()) < minAspect*float64(box.Dy()) {
 		return false
 	}
 	img := window(box.Inset(-box.Dy() / 4))
