@@ -41,6 +41,7 @@ type GridValue struct {
 	Table  *GridTable
 
 	Handwritten bool
+	Unread      bool       // OCR could not read the entry
 	NeedsImage  bool       // Doubt concerns the ink, so the row is not ticked until the user has selected the cell
 	Images      []PageCrop // of the entries that are handwritten or have such a doubt
 }

@@ -108,4 +108,7 @@ func TestHandwriting_GridTicksNoDoubtUnseen(t *testing.T) {
 	c.until("only the third row is ticked", ticked+` === '2'`)
 	c.key("select the remaining doubt of the first row", kb.PageUp+kb.PageUp+left)
 	c.until("the first row is ticked too", ticked+` === '0,2'`)
+	c.key("correct the struck-out number", "570\r")
+	c.until("the corrected row is ticked again, and still has the unread entry",
+		rows+`[0].querySelector('[data-name=count] data').value === '570' && `+rows+`[0].innerText.includes('could not be read') && `+ticked+` === '0,2'`)
 }

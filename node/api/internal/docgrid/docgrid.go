@@ -90,7 +90,7 @@ func cellOf(id string, column ui.GridColumn, fields []doc.Field) ui.GridValue {
 		if image := ui.NewInkCrop(id, f); image != nil {
 			cell.Images = append(cell.Images, *image)
 		}
-		cell.Handwritten = cell.Handwritten || f.Handwritten
+		cell.Handwritten, cell.Unread = cell.Handwritten || f.Handwritten, cell.Unread || f.IsUnreadEntry()
 		switch status := accept.StatusOf(f); {
 		case cell.NeedsImage: // an earlier value of the repeated field has that doubt
 		case f.NeedsImage():
