@@ -123,9 +123,14 @@ func balancedColumns(table doc.Field, fs []doc.Field) []string {
 			amounts = append(amounts, f.Value)
 		}
 	}
-	table.FailedChecks = nil // ColumnsAddingUpTo would refuse the table for the doubts of an earlier call
-	accept.ForCells(&table, func(cell *doc.Field) { cell.FailedChecks = nil })
-	return table.ColumnsAddingUpTo(amounts)
+	// Only the values are added, because ColumnsAddingUpTo would refuse the table for the doubts of an earlier call.
+	values := make([][]doc.Field, len(table.Rows))
+	for i, row := range table.Rows {
+		for _, cell := range row {
+			values[i] = append(values[i], doc.Field{Name: cell.Name, Type: cell.Type, Value: cell.Value})
+		}
+	}
+	return doc.Field{Type: doc.Table, Rows: values}.ColumnsAddingUpTo(amounts)
 }
 
 // checkValue checks a single value, a cell, or the parts of a structured value.
