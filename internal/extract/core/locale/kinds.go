@@ -127,6 +127,7 @@ var Kinds = map[Kind]string{
 	"denials":             "words for no, next to a checkbox or alone",
 	"reminders":           "headings of payment reminders",
 	"statements":          "headings of account statements, which list open or paid items",
+	"refusal stamps":      "words that on their own mark a form as refused or suspended, as on a stamp",
 	"paid stamps":         "words that on their own mark an invoice as paid, as on a stamp",
 	"before stamps":       "words that may precede the word for paid on a stamp: status, already",
 	"not all paid":        "words before the word for paid that indicate a partial or unrelated payment, or a blank to fill in: partly, duty, amount",

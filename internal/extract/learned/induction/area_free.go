@@ -195,24 +195,26 @@ func (j *areaJudge) spansMoreInExample(name areaName) bool {
 	return len(lines) > maxLines || !j.ofExample[0]().isTight(a)
 }
 
-var stampWords = sync.OnceValue(func() map[string]bool { return squashedWords("copies", "paid stamps") })
+var stampWords = sync.OnceValue(func() map[string]bool { return squashedWords("copies", "paid stamps", "refusal stamps") })
 
-// isStamp reports whether text is in large type, is a mark such as "copy", or has a new warning of one or more words.
+// isStamp reports whether text is in large type, is a short text with a mark such as "copy", or has a new warning of one
+// or more words.
 func (j *areaJudge) isStamp(text []*token) bool {
 	const maxWarning = 4 // words
-	words, all := filter(text, (*token).isWording), ""
-	for i, t := range words {
-		all += t.squashed
+	words := filter(text, (*token).isWording)
+	for i := range words {
 		joined := ""
 		for k, next := range firstN(words[i:], maxWarning) {
-			if joined += next.squashed; k > 0 && warningWords()[joined] && j.printed.pairs[keyOf(words[i+k-1:i+k+1])] == 0 {
+			joined += next.squashed
+			isNewWarning := k > 0 && warningWords()[joined] && j.printed.pairs[keyOf(words[i+k-1:i+k+1])] == 0
+			if isNewWarning || len(words) <= maxWarning && stampWords()[joined] {
 				return true
 			}
 		}
 	}
 	// The margin is smaller than in typeSize.exceeds, because capitals do not fill the height of a line.
 	size, body := sizeOf(text...), j.bodySize()
-	return stampWords()[all] || 5*size.height >= 6*body.height && 5*size.width >= 6*body.width
+	return 5*size.height >= 6*body.height && 5*size.width >= 6*body.width
 }
 
 // mayState reports whether the text of x, which is in a free area, may state the value of a field that has no place in
