@@ -85,6 +85,18 @@ func doubtedPointers(e doc.Extraction) (pointers []string) {
 	return pointers
 }
 
+func TestCheckValues_TakesALoneCurrencySignForPrint(t *testing.T) {
+	t.Parallel()
+	box := doc.Box{10, 10, 20, 30}
+	for text, want := range map[string]string{"$": "", "7": "entry handwritten, entry legible"} {
+		pages := []doc.Page{{Number: 1, Source: doc.FromOCR, Words: []doc.Word{{Text: text, Box: box, Handwritten: true, Weakest: 0.87}}}}
+		fs := []doc.Field{{Name: "entry", Value: text, Page: 1, Box: &box, Source: doc.FromOCR}}
+		if got := describe(accept.Decide(doc.Type{}, ink.CheckValues(doc.Type{}, fs, pages))); got != want {
+			t.Errorf("%s: got %q, want %q", text, got, want)
+		}
+	}
+}
+
 func TestSchema_DoubtsInk(t *testing.T) {
 	t.Parallel()
 	typ := slipType(t, remarks)

@@ -189,8 +189,12 @@ func isProse(text string) bool {
 	return len(strings.Fields(text)) >= minProseWords && value.HasLetters(text, countDigits(text)+1)
 }
 
-// isHandwritten reports whether at least half of the characters of words are handwritten.
+// isHandwritten reports whether at least half of the characters of words are handwritten. A lone currency sign is
+// too little to tell.
 func isHandwritten(words []doc.Word) bool {
+	if len(words) == 1 && utf8.RuneCountInString(words[0].Text) == 1 && len(value.FindCurrencies(words[0].Text, value.Hints{})) > 0 {
+		return false
+	}
 	byHand, all := 0, 0
 	for _, w := range words {
 		n := utf8.RuneCountInString(w.Text)
