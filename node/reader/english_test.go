@@ -25,6 +25,8 @@ type englishCase struct {
 	File  string
 	Right map[string]string
 	Rows  [][]any
+	// Proposed lists the pages before which a split must be proposed. The file is then split there.
+	Proposed []int
 
 	Type       string
 	Values     map[string][]string // the spellings that count as right
@@ -50,6 +52,11 @@ func runEnglishCases(t *testing.T, cases []englishCase, check func(*testing.T, e
 				path = englishFiles + path
 			}
 			documents := r.File(t.Context(), in, path, FileOptions{})
+			if len(c.Proposed) > 0 {
+				cut := in
+				cut.Cut = cutAsProposed(t, documents, c.Proposed)
+				documents = r.File(t.Context(), cut, path, FileOptions{})
+			}
 			for _, d := range documents {
 				if d.Error != nil {
 					t.Fatal(d.Error)
@@ -58,6 +65,24 @@ func runEnglishCases(t *testing.T, cases []englishCase, check func(*testing.T, e
 			check(t, c, documents)
 		})
 	}
+}
+
+// cutAsProposed returns the parts of a file that has stayed whole, and for which a split is proposed before the given pages.
+func cutAsProposed(t *testing.T, documents []FileResult, pages []int) (parts []doc.SplitDocument) {
+	t.Helper()
+	res := documents[0].Result
+	if len(documents) != 1 || res == nil || res.Split == nil ||
+		!slices.EqualFunc(res.Split.Proposed, pages, func(b doc.Boundary, page int) bool { return b.Page == page }) {
+		t.Fatalf("want a proposal to split before the pages %v, got %+v", pages, documents)
+	}
+	for page := 1; page <= res.Pages; page++ {
+		if page == 1 || slices.Contains(pages, page) {
+			parts = append(parts, doc.SplitDocument{Confidence: 1})
+		}
+		part := &parts[len(parts)-1]
+		part.Pages = append(part.Pages, page)
+	}
+	return parts
 }
 
 func loadEnglishCases(t *testing.T, name string) (cases []englishCase) {
