@@ -238,6 +238,9 @@ func (r *reader) findDoubtsWith(f *doc.Field, hasLabel bool, hints value.Hints) 
 	if reliesOnLayouts && (forms.HasOpenCentury(*f) || hasLabel && forms.Reader{Page: r.page}.MayContinue(*f)) {
 		verified.Doubts |= value.TwoReadings
 	}
+	if hasLabel && (forms.Reader{Page: r.page}).HasOpenAnswer(*f) {
+		verified.Doubts |= value.TwoReadings
+	}
 	return verified.Doubts
 }
 

@@ -49,42 +49,6 @@ func (r Reader) tickedChoices(label page.LabelMatch, spec doc.FieldSpec) []label
 	return out
 }
 
-// readYesNo reads the value of a yes/no form field. m is the field's label on the page, and spec is its
-// definition. The value comes from a pair of checkboxes, the label's own checkbox or a written word.
-func (r Reader) readYesNo(m page.LabelMatch, spec doc.FieldSpec) []labelledValue {
-	result := func(l line, yes bool, relation page.Relation) []labelledValue {
-		c := candidateFromLines(spec.Type, l)
-		c.Value = yesOrNo(yes)
-		return []labelledValue{{Candidate: c, relation: relation}}
-	}
-	options, relation := r.findOptions(m)
-	var empty []labelledValue
-	for _, o := range options {
-		if v, ok := value.Canonical(doc.YesNo, o.text(), r.Page.Hints); ok && o.on {
-			return result(o.line, v == "yes", relation)
-		} else if ok {
-			empty = append(empty, result(o.line, v != "yes", relation)...) // "[ ] yes"
-		}
-	}
-	switch next := skipBrackets(m.Row, m.At.To); {
-	case len(empty) > 1:
-		return nil // neither box is ticked
-	case len(empty) == 1:
-		return empty
-	case followsCheckbox(m):
-		return result(lineOf(m.Row, m.At.From-1, m.At.From), isChecked(m.Row, m.At.From-1), page.RightOf)
-	case next < len(m.Row.Tokens) && isCheckbox(m.Row, next) && m.Row.CellOf(next).To == next+1:
-		return result(lineOf(m.Row, next, next+1), isChecked(m.Row, next), page.RightOf)
-	}
-	if first, relation, ok := r.firstValueLine(m); ok {
-		word, _, _ := strings.Cut(first.text(), ",")
-		if v, ok := value.Canonical(doc.YesNo, word, r.Page.Hints); ok {
-			return result(first, v == "yes", relation)
-		}
-	}
-	return nil
-}
-
 func yesOrNo(yes bool) string {
 	if yes {
 		return "yes"
