@@ -246,3 +246,34 @@ func TestFreeArea_SparesRequests(t *testing.T) {
 		t.Errorf("after the undo, a remark causes no request: %+v", rec.Result.Layout)
 	}
 }
+
+func TestFreeArea_OnThreeNodes(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	site := nodetest.Start(t, 3)
+	s := &areaSite{T: t, site: site, member: site.Members[0]}
+	s.must(s.member.ImportSchema(t.Context(), areaType, json.RawMessage(seriestest.Simple[1].Schema)))
+	s.teach()
+	held, area := s.hold(0)
+	_, err := site.Members[1].FreeArea(t.Context(), held.ID, area)
+	s.must(err)
+	expectFree := func(want int) {
+		for _, m := range site.Members {
+			s.member = m
+			if free := s.areas().Free; len(free) != want {
+				t.Fatalf("%s lists the free areas %+v, want %d", s.member.Name, free, want)
+			}
+		}
+	}
+	expectFree(1)
+	for n, m := range site.Members {
+		s.member = m
+		s.process(withRemark(s.next(), 1+n), doc.StateDone)
+	}
+	s.must(site.Members[2].UnfreeArea(t.Context(), held.ID, area))
+	expectFree(0)
+	for n, m := range site.Members {
+		s.member = m
+		s.hold(4 + n)
+	}
+}
