@@ -21,6 +21,8 @@ type Document struct {
 	transform layout.Transform
 	tables    *structure.TableSet
 	strips    map[strip][]*layout.Row
+
+	handwriting [][]doc.Box // the handwritten words, by page index
 }
 
 // strip is a horizontal band of the page with the given number, by which lines are indexed.
@@ -39,6 +41,7 @@ func NewDocument(pages []doc.Page) *Document {
 // FromText prepares pages that are already straightened and arranged. All places are then those of text.
 func FromText(text *layout.Text) *Document {
 	d := &Document{text: text, tables: structure.FindTables(text), strips: map[strip][]*layout.Row{}}
+	d.handwriting = findHandwriting(text.Pages)
 	for _, row := range d.text.Rows {
 		for n := row.Box[1] / stripHeight; n <= row.Box[3]/stripHeight; n++ {
 			at := strip{d.pageNumber(row.Page), n}

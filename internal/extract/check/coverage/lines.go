@@ -83,7 +83,7 @@ func (c *checker) checkRecordLine(b *block, l *line) {
 		switch {
 		case p.at.Table != nil && !c.ownRows[rowAt(p.at)] && !p.isIn(structure.RowData): // of a table beside this one
 		case len(l.cells) == 1 && strings.HasSuffix(p.text, ":"): // the label of a group
-		case p.after != nil && !p.after.isFigure && value.HasLetters(p.text, 2):
+		case p.after != nil && !p.after.isFigure && value.HasLetters(p.text, 2), c.continuesHandwriting(b, l, p):
 			c.addWords(l, p)
 		case col == nil, isFilled && c.isInUnreadColumn(p):
 			b.unread = append(b.unread, p)
@@ -122,7 +122,8 @@ func (c *checker) checkFreeLine(at surroundings, l *line) bool {
 	row, isOwn := rowAt(p.at), c.ownTables[p.at.Table]
 	figures := count(inside, func(p phrase) bool { return isFigure(p.text) && at.columnAt(p.box).hasFigures() })
 	inFigureColumns := count(inside, func(p phrase) bool { return at.columnAt(p.box).hasFigures() })
-	isData, isLikeRecord := isOwn && p.isIn(structure.RowData), slices.ContainsFunc(at.entries, l.hasCellsOf)
+	isData := isOwn && p.isIn(structure.RowData)
+	isLikeRecord := slices.ContainsFunc(at.entries, l.hasCellsOf) || c.isUnalignedRecord(at, l)
 	list := &c.report.Rows
 	switch {
 	case p.isIn(structure.RowTotal) && c.isRecordNamedTotal(at, l):
