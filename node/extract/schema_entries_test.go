@@ -33,6 +33,10 @@ func TestValueStaysWithItsLabel(t *testing.T) {
 		{"remarks", "Remarks:\nChecked by: G. Hartnell", `{}`},
 		{"remarks", "Remarks:                     Inspector: G. Hartnell", `{}`},
 		{"remarks", "Remarks\nInspector     G. Hartnell", `{}`},
+		{"company", "Company:\nBadge size    Large", `{}`},
+		{"company", "Company:\nFirst visit?        Yes", `{}`},
+		{"phone", "Phone:\nEmergency phone:   0113 496 0000", `{}`},
+		{"mileage", "Mileage:\nMax mileage:  900", `{}`},
 		{"mileage", "Mileage:\nAxles: 3", `{}`},
 		{"mileage", "Mileage:                     Axles: 3", `{}`},
 		{"next_service", "Next service:\nPrinted: 3 May 2026", `{}`},
@@ -60,6 +64,44 @@ func TestValueStaysWithItsLabel(t *testing.T) {
 		got := judgeAsSchema(t, `{"type":"object","properties":{`+strings.Join(properties, ",")+`}}`, page)
 		if string(got.Data) != c.want {
 			t.Errorf("%s\ngot %s, want %s", c.page, got.Data, c.want)
+		}
+	}
+}
+
+func TestTextThatMayBeAnotherEntry(t *testing.T) {
+	t.Parallel()
+	const (
+		text, date = `{"type":"string"}`, `{"type":"string","format":"date"}`
+		choice     = `{"type":"string","enum":["Standard","Express"]}`
+		boxes      = "\n☐ Standard    ☒ Express"
+	)
+	for _, c := range []struct {
+		name, schema, page, want string
+		isDoubted                bool
+	}{
+		{"ship_to", text, "Ship to:\nAttn: Tom Vale\nElm Ltd\n4 Elm Road", "Attn: Tom Vale Elm Ltd 4 Elm Road", false},
+		{"subject", text, "Subject:                RE: Roof repair", "RE: Roof repair", false},
+		{"next_service", date, "Next service:                      4 Elm Road\n3 May 2026                         Leeds", "2026-05-03", false},
+		{"service", choice, "Service: which do you need?" + boxes, "Express", false},
+		{"service", text, "Service: which do you need?" + boxes, "Express", false},
+		{"service", choice, "Service: Standard" + boxes, "Standard", false},
+		{"depot", text, "Depot:\nEastfield", "Eastfield", false},
+
+		{"course", text, "\nCourse:\nFirst Aid: Level 2", "First Aid: Level 2", true},
+		{"course", text, "Course:                 First Aid: Level 2", "First Aid: Level 2", true},
+		{"next_service", date, "Next service: week 19\n3 May 2026", "2026-05-03", true},
+		{"service", choice, "Service: Overnight" + boxes, "Express", true},
+		{"depot", text, "Depot:                  Name: Ida Berg", "Name: Ida Berg", true},
+		{"depot", text, "Depot:                  Carrier\nEastfield               Swift", "Carrier", true},
+		{"depot", text, "Depot:\nFirst visit?", "First visit?", true},
+		{"depot", text, "Depot:\nBadge colour        Green", "Badge colour", true},
+		{"depot", text, "Code:         F1\nDepot:\nBadge colour", "Badge colour", true},
+		{"depot", text, "Home depot: Eastfield\nCode: F1\nAxles: 3\nSeats: 2\nDepot:", "Eastfield", true},
+	} {
+		page := papertest.Pages("Vehicle Inspection Report\n\nDriver: Ines Marlowe\n" + c.page)
+		got := judgeAsSchema(t, fmt.Sprintf(`{"type":"object","properties":{%q:%s}}`, c.name, c.schema), page)
+		if string(got.Data) != fmt.Sprintf("{%q:%q}", c.name, c.want) || (len(got.Doubts) > 0) != c.isDoubted {
+			t.Errorf("%s\ngot %s with the doubts %v", c.page, got.Data, got.Doubts)
 		}
 	}
 }

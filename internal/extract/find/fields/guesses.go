@@ -5,11 +5,32 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
+	"github.com/recto-edge/recto/internal/extract/rules/forms"
+	"github.com/recto-edge/recto/internal/extract/rules/page"
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// guess is a value whose printed label only resembles the name of its field.
+// guess is a value whose printed label only resembles the name of its field, or that may belong to another entry.
 type guess struct{ field, value string }
+
+// isGuess reports whether c, the chosen candidate of the field i of t, is a guess.
+func (r *reader) isGuess(t doc.Type, i int, c page.Scored) bool {
+	spec, form := t.Fields[i], forms.Reader{Page: r.page}
+	switch {
+	case c.Recalled:
+		return false
+	case r.lesson.Guessed.HasLabel(spec.Name, c.LabelForm):
+		return true
+	case len(t.Schema) == 0:
+		return false
+	}
+	if !spec.Repeated && r.hasLongerLabel(spec, c) {
+		if _, isBlank := form.BlankEntryDistance(c); isBlank {
+			return true
+		}
+	}
+	return form.MayBeOtherEntry(i, c)
+}
 
 // recordGuesses marks, in place, the values and cells in fs that rest on a guessed label alone. Only a type that was
 // imported from a schema delivers that status.

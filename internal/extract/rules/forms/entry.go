@@ -44,10 +44,16 @@ func (r Reader) reachesNextEntry(m page.LabelMatch, l line) bool {
 		if cell.From < first || cell.From > l.at.From || !r.beginsEntry(m, line{row, cell}) {
 			return false
 		}
-		left := row.BoxOf(cell)[0]
-		isClose := left-row.Tokens[cell.From-1].Box[2] < page.ColumnGap*r.Page.Layout.Heights[row.Page]
-		return cell.From > first || endsWithColon(line{row, cell}) || !isClose && !r.isValueColumn(m, left)
+		entry := line{row, cell}
+		return cell.From > first || endsWithColon(entry) || !r.standsAsValue(m, entry) && !r.mayBeTextBeside(m, entry)
 	})
+}
+
+// standsAsValue reports whether l, which follows the label m on its row, is close to m or where other labels have
+// their values.
+func (r Reader) standsAsValue(m page.LabelMatch, l line) bool {
+	left := l.box()[0]
+	return left-l.row.Tokens[l.at.From-1].Box[2] < page.ColumnGap*r.Page.Layout.Heights[l.row.Page] || r.isValueColumn(m, left)
 }
 
 // beginsEntry reports whether l begins with a label and a colon. "Name:" and the labels of the same field only
@@ -88,35 +94,61 @@ var instructions = sync.OnceValue(func() (phrases []string) {
 })
 
 // mayBeAnswer reports whether the text beside the label m may be an answer. An instruction is none, nor is a unit or a
-// note above the figure that the field requires.
+// note above the figure or the tick boxes that the field requires.
 func (r Reader) mayBeAnswer(m page.LabelMatch, beside, below line) bool {
-	text := beside.text()
+	text, cell := beside.text(), below.row.TextOf(below.row.CellOf(below.at.From))
 	switch spec := r.Page.Fields[m.Field]; {
 	case spec.Type == doc.YesNo:
 		word, _, _ := strings.Cut(text, ",")
 		_, ok := value.Canonical(doc.YesNo, word, r.Page.Hints)
 		return ok
-	case (holdsFigures(spec) || spec.Type == doc.Date) && isFigure(below.row.TextOf(below.row.CellOf(below.at.From))):
+	case spec.Type == doc.Date && isFigure(cell):
+		return len(value.FindDates(text, r.Page.Hints)) > 0 || statesNoValue(text)
+	case holdsFigures(spec) && isFigure(cell):
 		return value.HasDigit(text) || statesNoValue(text)
+	case mayHaveOptions(spec) && hasCheckbox(below.row, below.at):
+		isChoice := func(l line) bool {
+			found := r.valueFromLines(spec, []line{l}, page.Below)
+			return len(found) > 0 && !r.Page.Score(spec, found[0].Candidate, page.Features{}).Unfit
+		}
+		group, _ := r.optionSpan(below.row, below.at.From)
+		if slices.ContainsFunc(splitOptions(group), func(o option) bool { return o.at.From < o.at.To && isChoice(o.line) }) {
+			return isChoice(beside) && !isInstruction(text) || statesNoValue(text)
+		}
 	}
-	words := " " + strings.Join(normalisedWords(text), " ") + " "
-	return !slices.ContainsFunc(instructions(), func(phrase string) bool { return strings.Contains(words, " "+phrase+" ") })
+	return !isInstruction(text)
 }
+
+// mayHaveOptions reports whether the field allows only certain values. An enumeration is a text with a pattern.
+func mayHaveOptions(spec doc.FieldSpec) bool {
+	return spec.Type == doc.Choice || spec.Type == doc.Text && spec.Pattern != ""
+}
+
+// isInstruction reports whether text asks for an answer.
+func isInstruction(text string) bool {
+	words := " " + strings.Join(normalisedWords(text), " ") + " "
+	return isQuestion(text) || slices.ContainsFunc(instructions(), func(phrase string) bool { return strings.Contains(words, " "+phrase+" ") })
+}
+
+func isQuestion(text string) bool { return strings.HasSuffix(text, "?") }
+
+// labelLeft returns the left edge of the cell in which the label m begins.
+func labelLeft(m page.LabelMatch) int { return m.Row.BoxOf(m.Row.CellOf(m.At.From))[0] }
 
 // isNextEntry reports whether l, which is below the label m, is part of an entry whose label is left-aligned with m.
 func (r Reader) isNextEntry(m page.LabelMatch, l line) bool {
 	cell := line{l.row, l.row.CellOf(l.at.From)}
-	if !r.startsAt(cell, m.Row.BoxOf(m.Row.CellOf(m.At.From))[0]) {
+	if !r.startsAt(cell, labelLeft(m)) {
 		return false
 	}
-	if hasMark(m, colonMarks) { // otherwise m may be a heading above the details of its value
-		return r.beginsEntry(m, cell)
+	if hasMark(m, colonMarks) && r.beginsEntry(m, cell) { // without a colon, m may be a heading above the details of its value
+		return !r.mayBeTextBelow(m, cell)
 	}
 	if cell.at.To == len(l.row.Tokens) || !mayBeLabel(cell) {
 		return false
 	}
 	next := l.row.BoxOf(l.row.CellOf(cell.at.To))
-	return len(cellsUnder(m.Row, next)) == 0 && r.isValueColumn(m, next[0])
+	return len(cellsUnder(m.Row, next)) == 0 && (isQuestion(cell.text()) || r.isValueColumn(m, next[0]))
 }
 
 // followsOtherLabel reports whether l is the value, or one of the tick boxes, of a label in its own row.
@@ -137,9 +169,8 @@ func (r Reader) followsOtherLabel(l line) bool {
 
 // isValueColumn reports whether another label that is left-aligned with m has its value beside it, starting at x.
 func (r Reader) isValueColumn(m page.LabelMatch, x int) bool {
-	first, last := r.Page.RowsOfPage(m.Row.Page)
-	left := m.Row.BoxOf(m.Row.CellOf(m.At.From))[0]
-	return slices.ContainsFunc(r.Page.Layout.Rows[first:last+1], func(row *layout.Row) bool {
+	left := labelLeft(m)
+	return slices.ContainsFunc(r.rowsOfPage(m), func(row *layout.Row) bool {
 		k := slices.IndexFunc(row.Cells, func(c layout.Span) bool { return r.startsAt(line{row, c}, x) })
 		if row == m.Row || k < 1 {
 			return false
