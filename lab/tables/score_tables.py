@@ -10,6 +10,8 @@ FOLDER holds labels.jsonl, files/ID.pdf (or an image) and schemas/ID.json. Each 
   merged              the columns with merged cells, which the comparison with peers ignores
 
 Texts are compared by their letters and digits, and numbers by value. The order of rows is not scored.
+Some tables are excerpts, for which Recto rightly reports missing pages. A table with no other finding counts as passed,
+whether it is right or faulty, so that the excerpts still test the checks of tables.
 The peers take no schema, so they are compared with Recto's Markdown, ignoring headings and surplus rows.
 """
 import argparse
@@ -134,7 +136,9 @@ def place_columns(rows: list[dict[tuple[int, int], Value]], wanted: list[dict[in
 
 def extract(recto: str, table: Table, file: File) -> Outcome:
     done = run(recto, 'extract', '--workers', 1, '--json', '--strict', '--schema', table.schema, file, allowed=(0, EXIT_DOUBT))
-    return Outcome(table.is_right(json.loads(done.stdout.partition('\n')[0]).get('data') or {}), done.returncode == 0)
+    result = json.loads(done.stdout.partition('\n')[0])
+    codes = {finding['code'] for key in ('problems', 'doubts') for finding in result.get(key) or []}
+    return Outcome(table.is_right(result.get('data') or {}), done.returncode == 0 or codes == {'pages_missing'})
 
 
 def read_markdown(recto: str, file: File) -> list[Grid]:
