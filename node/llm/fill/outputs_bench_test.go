@@ -122,7 +122,7 @@ func (s *routeScore) replay(t *testing.T, d fill.Document, outputs map[string]mo
 	if !ok {
 		t.Fatalf("no answer was used: %q", result.Warnings)
 	}
-	got, first := verdictOn(t, d, result), outputs[settings.Providers[0].Name]
+	got, first := withoutMissingPages(verdictOn(t, d, result)), outputs[settings.Providers[0].Name]
 	passes, isWrong := !jsonschema.FailsStrict(got), len(outputs[step.Provider].Errors) > 0
 	if len(first.Errors) == 0 {
 		s.passed.add(passes && !isWrong)
@@ -138,6 +138,16 @@ func (s *routeScore) replay(t *testing.T, d fill.Document, outputs map[string]mo
 			first.ID, settings.Routes[0].Compare, describeSteps(result), len(first.Errors) > 0, isWrong, findingCodes(got))
 	}
 	return got
+}
+
+// withoutMissingPages returns e without the problem that pages are missing. Three documents are excerpts, and that problem
+// would stop their right and their faulty answers alike.
+func withoutMissingPages(e doc.Extraction) doc.Extraction {
+	others := slices.DeleteFunc(slices.Clone(e.Problems), func(p doc.ExtractionProblem) bool { return p.Code == string(doc.WarnPagesMissing) })
+	if len(others) < len(e.Problems) {
+		e.Problems, e.Complete = others, len(others) == 0
+	}
+	return e
 }
 
 func (s *routeScore) report(t *testing.T, set, name string) {
