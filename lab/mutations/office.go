@@ -49,7 +49,7 @@ func (o *office) extract(ctx context.Context, u upload, typeName string) (extrac
 	if len(o.freeAreas) > 0 {
 		known := extract.Known{}
 		for name, k := range o.Learner.Knowledge() {
-			k.Memory = k.Memory.WithFreeAreas(o.freeAreas)
+			k.Memory = lesson.WithFreeAreas(k.Memory, o.freeAreas)
 			known[name] = k
 		}
 		question.Knowledge = known

@@ -8,7 +8,10 @@ import (
 )
 
 // SourcePage identifies a page in a list of files.
-type SourcePage = decode.SourcePage
+type SourcePage struct {
+	Source int // index in the list
+	Page   int // from 1
+}
 
 // PagesAsPart returns the given pages of files, in that order, as one PDF whose bytes are the same every time. It reads
 // no page. The part has a Reading if the files have one, and if it is valid for the PDF. The part can be opened as long
@@ -22,5 +25,9 @@ func (r *Reader) PagesAsPart(ctx context.Context, files []Input, pages []SourceP
 			return Part{}, decode.CannotJoin(in.Name, err)
 		}
 	}
-	return r.files.PagesAsPart(sources, pages), nil
+	selected := make([]decode.SourcePage, len(pages))
+	for i, p := range pages {
+		selected[i] = decode.SourcePage(p)
+	}
+	return r.files.PagesAsPart(sources, selected), nil
 }

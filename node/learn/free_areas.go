@@ -50,7 +50,7 @@ func (l *Learner) memoryWithFreeAreas(typeName string, s *typeState) *lesson.Mem
 		for _, a := range stored {
 			areas = append(areas, lesson.FreeArea{ID: a.ID, Layout: a.Layout})
 		}
-		s.freed = freedMemory{plain, plain.WithFreeAreas(areas), raw}
+		s.freed = freedMemory{plain, lesson.WithFreeAreas(plain, areas), raw}
 	}
 	return s.freed.freed
 }
