@@ -4,7 +4,8 @@ image: ""                   # such as registry.example/recto:0.15.0; empty: rect
 imagePullSecrets: []        # such as [{name: registry}]
 
 nodes: 1                    # 1, 3 or 5, each on a machine of its own
-minReadySeconds: 60         # how long an upgraded node catches up before the next one restarts
+minReadySeconds: 60         # how long an upgraded node catches up before the next one restarts;
+                            # before Kubernetes 1.34, also the delay until a node receives requests after any outage
 # Adds nodes under sustained CPU load, and never removes any. Needs nodes: 3, a metrics server and a machine for each node.
 autoscaling:
   enabled: false

@@ -22,6 +22,7 @@ EXTRAS = [
     "packaging/chart/values.yaml",
     "packaging/compose.yml",
     "packaging/compose/*",
+    "packaging/keepalived.conf",
     "packaging/monitoring/alerts.yml",
     "packaging/monitoring/dashboard.json",
     "packaging/recto.openvex.json",
@@ -29,6 +30,7 @@ EXTRAS = [
     "packaging/samples/**/*.jpg",
     "packaging/samples/**/*.json",
     "packaging/samples/**/*.pdf",
+    "packaging/tesseract.Dockerfile",
 ]
 LINK = re.compile(r"(!?\[([^\[\]]*)\])\(([^)#:]+)(#[^)]*)?\)")
 

@@ -29,7 +29,7 @@ operations:
   DELETE /api/v1/cluster/members/{member}: A running node first hands over its data. The cluster status shows the progress.
   POST /api/v1/cluster/finalise: Enables the features of the new version once all nodes run it. This cannot be undone.
   POST /api/v1/workers: Returns the command that starts a remote worker, which processes documents but stores none.
-  POST /api/v1/backup: Streams everything that the node stores as a tar archive.
+  POST /api/v1/backup: Streams everything that the node stores as a tar archive. If originals are missing or damaged, the response is aborted after the archive, whose file end.json gives the reasons.
   POST /api/v1/restore: Send the tar archive as the request body. It is merged into the running node.
 
 schemas:
