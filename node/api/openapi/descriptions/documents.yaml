@@ -11,7 +11,7 @@ operations:
   POST /api/v1/documents: Send the files as multipart/form-data, with the fields type, priority, split, reference and metadata before them. The response is sent once all files are stored durably; processing continues in the background. The same bytes are always the same document, so an upload can be repeated safely.
   PUT /api/v1/documents/{id}: Send the bytes of one file as the request body. The last path segment is the file name. The response is sent once the file is stored durably, and its Location header names the document. If wait is given and processing ends in time, the response is 200 with a single record. Scan stations may authenticate with HTTP Basic.
   POST /api/v1/extract: Send the parts file and schema as multipart/form-data. The file is read whole, as one document, and enabled language models are asked under the disclosure policy and spending limits of its detected type. The response is sent when it has been read, after at most 30 minutes. Neither the file nor the result is stored. Check complete before you use data.
-  GET /api/v1/documents: Filters are combined with AND. To get the following page, pass next from the response as cursor.
+  GET /api/v1/documents: Filters are combined with AND. To get the following page, pass next from the response as cursor. Documents may be approved or erased between pages, but a document whose sorted value changes meanwhile can be missed or listed twice. Approval changes its place in order=unsure, and erasure removes its values. order=amount ignores the sign of a credit note. An upload with the state received is stored and can be fetched from every node, but is listed only once it is queued.
   GET /api/v1/changes: Lists each changed document with its latest revision, in the order of the changes, including erasures. Store next after handling a page, and pass it as since. A position is valid on every node. If the document log was rebuilt, the response is 409 with the detail position_expired; then start again without since.
   GET /api/v1/documents/{id}: Returns the latest revision. The extracted values are in result.fields.
   DELETE /api/v1/documents/{id}: Permanently removes the file, its values and what was learned from it. A tombstone without content remains. A legal hold or a running retention period prevents erasure, and the retention policy may require a second person. The response lists in shares_pages_with the other documents that still contain its pages.
@@ -415,7 +415,7 @@ schemas:
       duplicate: True if the same bytes were uploaded before. The ID is then that of the existing document.
       reference: Your own identifier from the upload, such as an order number.
       metadata: Your own keys and values from the upload.
-      reference_ignored: The file had been received before with another reference or other metadata. The document keeps those of its first upload.
+      reference_ignored: The file had been received before with another reference or other metadata. The document keeps those of its first upload. With wait, the response lacks this member, so compare its reference with the one that you sent.
   changes.ChangeList:
     description: One page of the change feed.
     properties:
@@ -429,7 +429,7 @@ schemas:
       revision: Revision number.
       state: Processing state. It is erased if the document was erased, withdrawn, or replaced because its file was split differently.
       updated_at: Time of the change.
-      withdrawn: True if the document has left your access scope. The entry then has no name, type, reference or metadata.
+      withdrawn: True if the document has left your access scope, or if its pages were joined, reordered or dropped. Such a document may return. The entry then has no name, type, reference or metadata.
       name: File name.
       type: Document type.
       reference: Your own identifier from the upload.
