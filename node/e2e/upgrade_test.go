@@ -42,6 +42,7 @@ func TestUpgrade(t *testing.T) {
 		n.checkSchemaAndDeferredReview()
 		n.checkModelJobAndLessons()
 		n.checkPaymentAnswers()
+		n.checkSettlementAndFreeArea()
 	})
 }
 
@@ -65,6 +66,7 @@ func TestUpgrade_Rebuild(t *testing.T) {
 		n.checkSchemaAndDeferredReview()
 		n.checkModelJobAndLessons()
 		n.checkPaymentAnswers()
+		n.checkSettlementAndFreeArea()
 	})
 }
 
@@ -287,5 +289,21 @@ func (n upgradedNode) checkPaymentAnswers() {
 	}
 	if pay := r.Result.Payment; pay == nil || pay.Amount != "476.00" || pay.Account != "DE02100500000054540402" {
 		n.t.Errorf("the payment instruction is %+v, want 476.00 to the chosen account", pay)
+	}
+}
+
+// checkSettlementAndFreeArea checks that a supplier's answer about settlement and a layout's free area still take
+// effect. The folders before 0.15.0 have neither.
+func (n upgradedNode) checkSettlementAndFreeArea() {
+	if _, recorded := n.Documents["done-after-settlement-answer.pdf"]; !recorded {
+		return
+	}
+	r := n.deliver("next-settlement-answer.pdf", "invoice", n.archived("next-settlement-answer.pdf"))
+	if pay := r.Result.Payment; r.State != doc.StateDone || pay == nil || pay.Method != "none" {
+		n.t.Errorf("an invoice whose settlement was answered is %s with the instruction %+v, want done with nothing to pay", r.State, pay)
+	}
+	r = n.deliver("next-free-area.pdf", "ticket", n.archived("next-free-area.pdf"))
+	if r.State != doc.StateDone || r.IsReviewDeferred() {
+		n.t.Errorf("a ticket with other text in a free area is %s with the holds %v, want done without a later review", r.State, r.Result.Holds)
 	}
 }

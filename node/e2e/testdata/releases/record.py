@@ -111,15 +111,16 @@ MAX_PLAIN_REVISION = 4 << 20  # bytes; a larger revision is stored compressed
 DISCLAIMER: Line = (9, 60, 330, "This is not a VAT invoice")
 CHOSEN_IBAN = "DE02100500000054540402"
 HARMLESS_AMOUNT = "Pallet pool EUR 25.00"
+PAID_NOTE = "This invoice has been paid by credit card."
 DATEV_SETTINGS = {"consultant": "1001", "client": "1", "year": "2026-01-01", "expense": "3400"}
 # The responses that are recorded beside those about each document.
 PATHS = ("documents", "types/ticket", "types/ticket/changes", "suppliers", "companies", "retention", "users", "api-keys",
          "export/batches", "export/templates/ledger", "types/lease", "egress", "types/permit/layouts", "api-keys/policy",
-         "types/gate_pass", "types/berths", "types/waybill", "security-policy")
+         "types/gate_pass", "types/berths", "types/waybill", "security-policy", "types/ticket/layouts")
 # Responses of which only these members are recorded, because the others depend on the time or are advice.
 SETTINGS = {"llm": ("settings",), "types/ticket/targets": ("targets",), "buckets": ("name", "setting"),
             "types/permit/targets": ("targets",), "ocr/languages": ("languages",),
-            "webhooks": ("name", "url", "states", "types", "private", "paused")}
+            "webhooks": ("name", "url", "states", "types", "private", "paused", "withdrawals")}
 BATCHES = 4
 WAITING_DOCUMENT = "reading-awaits-model.txt"  # changes as soon as the next release starts
 
@@ -178,6 +179,11 @@ def ticket(day: int) -> list[Line]:
     for i, (label, value) in enumerate(values):
         lines += [(11, 60, 660 - 24 * i, label + ":"), (11, 220, 660 - 24 * i, value)]
     return lines
+
+
+def remarked_ticket(day: int, remark: str) -> list[Line]:
+    """Returns the page of a weighing ticket with a remark above its footer."""
+    return [*ticket(day), (11, 60, 300, remark)]
 
 
 def permit(serial: int) -> list[Line]:
@@ -357,6 +363,40 @@ def add_payment_answers(node: Node) -> None:
     node.submit("any-direct-debit.pdf", pdf([*invoice(26), (11, 60, 330, "Zahlungsart: Lastschrift")]))
 
 
+def add_settlement_answer(node: Node) -> None:
+    """Adds an invoice that says it is paid, the answer that nothing is to be paid, and an invoice that relies on that answer."""
+    document = node.submit("done-settlement-answer.pdf", pdf(two_account_invoice(18, PAID_NOTE)))
+    node.run("review", document, "payment_method=none", "--approve")
+    node.submit("done-after-settlement-answer.pdf", pdf(two_account_invoice(19, PAID_NOTE)))
+
+
+def add_page_edits(node: Node) -> None:
+    """Adds two joined files, a document with a dropped page, one that lacks a page, and one whose last page is not needed."""
+    def add_sheets(name: str, *sheets: tuple[int, int]) -> str:
+        pages = [[(14, 60, 780, "Gate pass"), (11, 60, 740, f"Pass number: GP-{number}"), (11, 60, 720, "Driver: Carl Brook"),
+                  (9, 270, 40, f"Page {page} of 2")] for number, page in sheets]
+        return node.submit(name, pdf(*pages), "--type", "gate_pass", "--split", "never")
+
+    def edit(document: str, action: str, body: object, name: str) -> None:
+        node.request(f"documents/{document}/{action}", body)
+        node.documents[name] = node.await_record(document, lambda record: record.get("children"))["children"][0]
+        node.await_record(node.documents[name], lambda record: record["state"] in ("review", "done"))
+
+    front, back = add_sheets("any-joined-front.pdf", (3101, 1)), add_sheets("failed-joined-back.pdf", (3101, 2))
+    edit(front, "join", {"with": [back]}, "any-joined.pdf")
+    repeated = add_sheets("any-repeated-page.pdf", (3102, 1), (3102, 2), (3102, 2))
+    edit(repeated, "split", {"documents": [{"pages": [1, 2]}], "omit": [{"page": 3}]}, "any-dropped-page.pdf")
+    add_sheets("review-missing-page.pdf", (3103, 2))
+    node.run("review", add_sheets("done-last-page-not-needed.pdf", (3104, 1)), "--approve", "--last-page-not-needed")
+
+
+def add_free_area(node: Node) -> None:
+    """Adds a ticket with a remark, and lets the text in the remark's area vary."""
+    document = node.submit("any-free-area.pdf", pdf(remarked_ticket(20, "Unloaded beside the old kiln")), "--type", "ticket")
+    holds = json.loads(node.request(f"documents/{document}"))["result"]["holds"]
+    node.request(f"documents/{document}/free-areas", {"area": next(hold["area"]["id"] for hold in holds if "area" in hold)})
+
+
 def add_security_settings(node: Node) -> None:
     """Adds a suspended user, an integration key and session limits, and encrypts the stored secrets with a new key."""
     node.request("users", {"name": "carla", "role": "reviewer", "password": PASSWORD})
@@ -388,7 +428,7 @@ def add_unexported(node: Node) -> None:
 
 def add_lease(node: Node, server: str) -> None:
     """Adds a type from a JSON Schema, and text files that a local model reads. It answers one during its review."""
-    node.run("types", "add", "-", "--name", "lease", stdin=json.dumps(LEASE_SCHEMA).encode())
+    node.run("types", "add", "-", "--name", "lease", "--instructions", "The rent is monthly.", stdin=json.dumps(LEASE_SCHEMA).encode())
     node.run("llm", "setup", "--lan", "--endpoint", server + "/v1", "--model", "fake", "--confirms", "--send", "unredacted", "--pages", "50")
     node.run("llm", "policy", "invoice=redacted", "ticket=redacted-excerpt", "identity=never")
     node.run("llm", "limits", "month=10", "day.receipt=0.50")
@@ -426,9 +466,11 @@ def add_permits(node: Node) -> None:
 
 def add_waiting_job(node: Node, server: str) -> None:
     """Adds a document whose request to an external model is unanswered when the node stops, so that its job stays in the log."""
-    node.run("llm", "models", "add", "external", "--kind", "compatible", "--endpoint", server + "/v1", "--model", "fake",
+    node.run("llm", "models", "add", "external", "--kind", "compatible", "--endpoint", server + "/v1", "--model", "fake-large",
              "--price-in", "1", "--price-out", "1", "--timeout", "10m", "--confirms", "--requests-per-minute", "60")
-    node.run("llm", "policy", "lease=unredacted")
+    node.run("llm", "policy", "--model", "external", "lease=unredacted")
+    node.run("llm", "limits", "--model", "external", "month=4")
+    node.run("llm", "route", node.run("llm", "ls")["settings"]["providers"][0]["name"], "external", "--compare", "--type", "waybill")
     node.run("llm", "models", "on", "external")
     node.submit_held(WAITING_DOCUMENT, WAITING_LINE)
     node.run("llm", "models", "off", "external")
@@ -511,6 +553,9 @@ def main() -> None:
             add_batches(node)
             add_unexported(node)
             add_payment_answers(node)
+            add_settlement_answer(node)
+            add_page_edits(node)
+            add_free_area(node)
             add_renamed_field(node)
             add_connections(node, f"http://127.0.0.1:{server.server_port}")
             add_security_settings(node)
@@ -525,7 +570,9 @@ def main() -> None:
         shutil.rmtree(node.data / "engines")  # large, and unpacked from the binary at each start
         unseen = {"next-ticket.pdf": ticket(18), "repeated-invoice.pdf": [*invoice(2), (9, 60, 300, "Vielen Dank")],
                   "next-permit.pdf": permit(7), "next-dismissed-doubt.pdf": [*invoice(23), DISCLAIMER],
-                  "next-payment-answers.pdf": two_account_invoice(17, HARMLESS_AMOUNT)}
+                  "next-payment-answers.pdf": two_account_invoice(17, HARMLESS_AMOUNT),
+                  "next-settlement-answer.pdf": two_account_invoice(20, PAID_NOTE),
+                  "next-free-area.pdf": remarked_ticket(21, "Tipped behind the workshop")}
         for name, page in unseen.items():
             (folder / name).write_bytes(pdf(page))
         with gzip.GzipFile(target, "wb", mtime=0) as packed, tarfile.open(fileobj=packed, mode="w") as archive:
