@@ -58,9 +58,12 @@ func ModelUpgrades() []ModelUpgrade {
 	return []ModelUpgrade{
 		{
 			Name: "layouts-and-exports", nodes: 3, fault: down, isPaidOnce: true,
-			before: []upgradeStep{(*upgradeRun).teachLayouts, (*upgradeRun).addInvoices, (*upgradeRun).teachSuppliers},
-			steps:  []upgradeStep{follower, leader, rest, report, restore, (*upgradeRun).checkLayouts},
-			after:  []upgradeStep{(*upgradeRun).checkSuppliers, (*upgradeRun).checkExports},
+			before: []upgradeStep{
+				(*upgradeRun).addWebhook, (*upgradeRun).teachLayouts, (*upgradeRun).addInvoices,
+				(*upgradeRun).stopReceiver, (*upgradeRun).teachSuppliers,
+			},
+			steps: []upgradeStep{follower, leader, rest, (*upgradeRun).restoreReceiver, report, restore, (*upgradeRun).checkLayouts},
+			after: []upgradeStep{(*upgradeRun).checkSuppliers, (*upgradeRun).checkExports, (*upgradeRun).checkWebhook},
 		},
 		{
 			Name: "outage-ends-midway", nodes: 3, fault: down,
@@ -93,6 +96,7 @@ func ModelUpgrades() []ModelUpgrade {
 type upgradeRun struct {
 	*story
 	provider     *provider
+	receiver     *receiver
 	older, newer string // binaries
 	limit        int64
 	isBatched    bool
@@ -107,6 +111,8 @@ func (u ModelUpgrade) Run(ctx context.Context, cfg Config, older, newer string) 
 	r.MixedReleases, r.HasModel = true, true
 	p := startProvider()
 	defer p.server.Close()
+	hook := startReceiver()
+	defer hook.server.Close()
 	s, err := newStory(ctx, u.Name, cfg, r, u.nodes, proseRate)
 	if err != nil {
 		return Story{Name: u.Name, Error: err.Error()}, err
@@ -118,7 +124,7 @@ func (u ModelUpgrade) Run(ctx context.Context, cfg Config, older, newer string) 
 		}
 		return d
 	}
-	run := &upgradeRun{story: s, provider: p, older: older, newer: newer, isBatched: u.isBatched, isPaidOnce: u.isPaidOnce}
+	run := &upgradeRun{story: s, provider: p, receiver: hook, older: older, newer: newer, isBatched: u.isBatched, isPaidOnce: u.isPaidOnce}
 	err = run.prepare(u)
 	for _, step := range slices.Concat(u.steps, []upgradeStep{(*upgradeRun).checkOutcome}, u.after) {
 		if err == nil {
