@@ -5,5 +5,5 @@ import "embed"
 
 // Files holds the Markdown pages of the manual and the files that they link to.
 //
-//go:embed *.md *.csv *.svg develop/*.md reference/*.md images/*.png
+//go:embed *.md *.csv develop/*.md reference/*.md images/*.png
 var Files embed.FS

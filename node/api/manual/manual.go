@@ -13,7 +13,7 @@ import (
 )
 
 // mediaTypes holds the content types of the files that pages link to, by extension.
-var mediaTypes = map[string]string{".png": "image/png", ".svg": "image/svg+xml", ".csv": "text/csv; charset=utf-8"}
+var mediaTypes = map[string]string{".png": "image/png", ".csv": "text/csv; charset=utf-8"}
 
 // Routes returns the routes of the manual. URLs mirror the file names, so relative links work unchanged.
 func Routes() []api.Route {
