@@ -28,7 +28,7 @@ operations:
   POST /api/v1/export/batches/preview: Returns the invoices, totals, omissions and warnings of the batch that the same request would create. Nothing is stored.
   POST /api/v1/export/batches: Exports the done invoices that match the filters and that no earlier batch of the same format contains. The response is sent once the batch is durable. It is 409 with the detail empty_batch if there is nothing to export. After 503 the batch may exist, so check the list.
   GET /api/v1/export/batches: Newest first.
-  GET /api/v1/export/batches/{batch}/file: Always returns the same bytes. Erasing one of the batch's documents deletes the file, and the response is then 404.
+  GET /api/v1/export/batches/{batch}/file: Returns the same bytes until one of the batch's documents is erased, which removes its rows from the file. The response is 404 once all documents are erased, or if the file could not be rewritten.
   GET /api/v1/documents/{id}/exports: Oldest first. The list is empty if the document is in no batch.
   POST /api/v1/export/datev/omissions: Takes the same filters and body as POST /api/v1/export/datev.
   GET /api/v1/events: "The stream begins with a hello event, followed by revision and progress events. While a model reads a long document, progress events have `part` and `parts`. Missed events are not replayed: after reconnecting, fetch the current state."
