@@ -21,10 +21,10 @@ import (
 )
 
 var (
-	// manualMention matches a page of the manual, named by its file or by its URL in the web interface.
-	manualMention = regexp.MustCompile(`(?:\bdocs|/manual)/([\w/-]+\.md(?:#[\w-]+)?)`)
+	// manualMention matches a page of the manual, named by its file, by its URL in the web interface, or as a help topic.
+	manualMention = regexp.MustCompile(`(?:\bdocs/|/manual/|\bManual: +")([\w/-]+\.md(?:#[\w-]+)?)`)
 	// mentioningFile matches the files, other than Markdown, whose comments and texts can name a page of the manual.
-	mentioningFile = regexp.MustCompile(`(\.(go|html|js|mk|py|sh|toml|ya?ml)|Makefile|Dockerfile)$`)
+	mentioningFile = regexp.MustCompile(`(\.(go|html|js|mk|py|sh|toml|ya?ml)|Makefile|Dockerfile|\b(en|de|fr)(\.\w+)?\.json)$`)
 	// notInAnchor matches the characters of a heading that GitHub omits from its anchor.
 	notInAnchor = regexp.MustCompile(`[^\pL\pN_ -]`)
 )
@@ -127,6 +127,8 @@ func TestFindBrokenLinks(t *testing.T) {
 		"docs/a.md":        {Data: []byte("## A type's `max_size`\n## Fixed\n## Fixed\n```sh\n# comment\n```\n[a](../README.md) [b](../gone.go)\n")},
 		"ui/page.html":     {Data: []byte(`<a href="/manual/a.md#fixed"></a> <a href="/manual/a.md#gone"></a>`)},
 		"ui/page.go":       {Data: []byte("// See docs/a.md and docs/gone.md.")},
+		"ui/de.json":       {Data: []byte(`{"hint": "Siehe docs/a.md#weg."}`)},
+		"ui/section.go":    {Data: []byte(`Listing{Manual: "a.md#fixed"}, Listing{Manual: "a.md#moved"}`)},
 		"ui/testdata/x.md": {Data: []byte("[a](fixture.md)")},
 	}
 	want := []link{
@@ -134,8 +136,10 @@ func TestFindBrokenLinks(t *testing.T) {
 		{"README.md", "gone.png"},
 		{"README.md", "docs/a.md#comment"},
 		{"docs/a.md", "gone.go"},
+		{"ui/de.json", "docs/a.md#weg"},
 		{"ui/page.go", "docs/gone.md"},
 		{"ui/page.html", "docs/a.md#gone"},
+		{"ui/section.go", "docs/a.md#moved"},
 	}
 	if got, err := findBrokenLinks(files); err != nil || !slices.Equal(got, want) {
 		t.Errorf("got %v, %v; want %v", got, err, want)
