@@ -119,6 +119,7 @@ include node/connect/oidc/provider.mk
 include node/connect/oidc/keycloak.mk
 include node/export/ubl/rules.mk
 include node/e2e/axe.mk
+include node/e2e/screenshots.mk
 include cmd/recto/internal/mcpserver/inspector.mk
 include node/export/rendition/testdata/verapdf/verapdf.mk
 
