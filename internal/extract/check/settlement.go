@@ -1,6 +1,8 @@
 package check
 
 import (
+	"sync"
+
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/totals"
@@ -15,7 +17,9 @@ func (r termsReader) recordMethod(implied doc.PaymentMethod) {
 	if !payment.IsCodeField(r.Type, payment.FieldMethod) || implied != doc.PayByTransfer && !isZeroInferred {
 		return
 	}
-	words := r.text.Settlement(r.res)
+	words := r.text.Signs(r.res)
+	// Only the supplier's earlier answers need the digests. They are compared before r.res changes.
+	settlement := sync.OnceValue(func() terms.Settlement { return r.text.Settlement(r.res) })
 	place, question := words.Debit.Place, doc.NewWarning(doc.WarnDebitUnconfirmed)
 	switch {
 	case words.StatesPaid || place.Raw == "" && words.Method.Raw == "" && payment.IsHinted(r.res):
@@ -28,12 +32,12 @@ func (r termsReader) recordMethod(implied doc.PaymentMethod) {
 	var answer payment.Choice
 	var model, rival string
 	if !r.isEInvoice() || place.Raw != "" { // without such words, the data of an e-invoice decides
-		answer, model = r.findChoice(payment.FieldMethod, words.IsAnsweredBy)
+		answer, model = r.findChoice(payment.FieldMethod, func(c payment.Choice) bool { return settlement().IsAnsweredBy(c) })
 	}
 	if model != "" {
-		_, rival = r.findChoice(payment.FieldMethod, func(c payment.Choice) bool { return words.IsDisputedBy(c, answer.Value) })
+		_, rival = r.findChoice(payment.FieldMethod, func(c payment.Choice) bool { return settlement().IsDisputedBy(c, answer.Value) })
 	} else if words.Debit.Finding == terms.Stated {
-		_, rival = r.findChoice(payment.FieldMethod, words.IsDebitOverruledBy)
+		_, rival = r.findChoice(payment.FieldMethod, func(c payment.Choice) bool { return settlement().IsDebitOverruledBy(c) })
 	}
 	switch {
 	case model != "" && rival == "" && (!isZeroInferred || answer.Value == string(doc.PayNothing)):

@@ -64,7 +64,7 @@ func (v *invoice) collectSettlementSigns() (signs []settlementSign) {
 	asInvoice.Type = doc.TypeBooked
 	p, due, method := payment.Proposed(&asInvoice), v.field(dueField), v.field(payment.FieldMethod)
 	if p.Method == doc.PayNothing {
-		isStamped := accept.Has(due, accept.PaymentStated) && v.paymentText().Settlement(&v.Result).StatesPaid
+		isStamped := accept.Has(due, accept.PaymentStated) && v.paymentText().Signs(&v.Result).StatesPaid
 		isStated := (isStamped || accept.Has(due, accept.PaymentAgreed)) && !isContradicted(due)
 		isZeroPrinted := due.Value != "" && signed(due.Value) == 0 && (isExact(due) || v.isPrintedInPlace(due))
 		add((v.isPaymentInferred() || payment.IsTotalReadAsPayment(v.Fields) && !isZeroPrinted) && !isStated, true, due)
@@ -73,7 +73,7 @@ func (v *invoice) collectSettlementSigns() (signs []settlementSign) {
 	if p.Method == doc.PayByDirectDebit && (method.Name == "" || accept.Has(method, accept.PaymentTerms)) {
 		return nil // plainly stated
 	}
-	words, isPayable := v.paymentText().Settlement(&v.Result), signed(p.Amount) > 0
+	words, isPayable := v.paymentText().Signs(&v.Result), signed(p.Amount) > 0
 	isCredit := signed(p.Amount) < 0
 	add(isPayable && words.Notice.Raw != "", true, words.Notice)
 	if mark, ok := notice.FindPaymentStop(v.text.Pages); ok {

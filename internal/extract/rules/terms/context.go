@@ -57,7 +57,7 @@ func concernsMethod(text string) bool {
 // isProse reports whether text is a full sentence, and not a label or a greeting.
 func isProse(text string) bool {
 	const minWords = 3
-	return len(strings.Fields(text)) >= minWords && strings.TrimRight(text, ".!") != text
+	return strings.TrimRight(text, ".!") != text && len(strings.Fields(text)) >= minWords
 }
 
 // HaveSameWording reports whether a and b have words, and differ at most in numbers, months and weekdays.

@@ -33,14 +33,15 @@ var (
 	wrappedLine   = pattern.New(`(:)\s*\n|\n\s*(\p{Ll})`)
 )
 
-// withData returns s with the signs in the notes, the payment terms and the payment means text of the e-invoice res.
-func (s Settlement) withData(res *doc.Result) Settlement {
-	lines := listDataLines(res)
+// readWithData applies read to t, and to the notes, the payment terms and the payment means text of the e-invoice res, and
+// merges the results.
+func (t *Text) readWithData(res *doc.Result, read func(*Text, *doc.Result) Settlement) Settlement {
+	s, lines := read(t, res), listDataLines(res)
 	if len(lines) == 0 {
 		return s
 	}
 	text := Read([]doc.Page{typeset(lines)})
-	data := text.readSettlement(res)
+	data := read(text, res)
 	if data.StatesPaid {
 		data.Notice = data.Mention // data has no column headings
 	}

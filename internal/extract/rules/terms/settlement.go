@@ -8,8 +8,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Settlement is what the words of an invoice say about how it is settled. Its places are zero if there are no such words.
-type Settlement struct {
+// Signs is what the words of an invoice say about how it is settled. Its places are zero if there are no such words.
+type Signs struct {
 	Debit Statement
 	// Method locates a named card, cash, cash on delivery or unknown method.
 	Method doc.Field
@@ -21,17 +21,34 @@ type Settlement struct {
 	Mention doc.Field
 	// StatesPaid reports whether words state that the whole of this invoice is paid or must not be paid.
 	StatesPaid bool
+}
+
+// Settlement holds the signs of an invoice, with the digests by which a reviewer's answer applies to later invoices.
+type Settlement struct {
+	Signs
 
 	words, values, context string // see payment.Choice
 	hasWords               bool
 	namesPeriod            bool // see paidNote.namesPeriod
 }
 
-// Settlement reads the words about the settlement of the invoice res, on its pages and in its e-invoice data.
-func (t *Text) Settlement(res *doc.Result) Settlement { return t.readSettlement(res).withData(res) }
+// Signs reads the words about the settlement of the invoice res, on its pages and in its e-invoice data.
+func (t *Text) Signs(res *doc.Result) Signs { return t.readWithData(res, (*Text).readSigns).Signs }
+
+// Settlement is like Signs, and adds the digests, which take longer than the signs.
+func (t *Text) Settlement(res *doc.Result) Settlement {
+	return t.readWithData(res, (*Text).readSettlement)
+}
 
 func (t *Text) readSettlement(res *doc.Result) Settlement {
-	s := Settlement{Debit: t.DirectDebit(), context: t.Context(payment.FieldMethod)}
+	s := t.readSigns(res)
+	s.words, s.values, s.context = s.words+t.digest(concernsMethod), t.digestValues(res, s), t.Context(payment.FieldMethod)
+	return s
+}
+
+// readSigns returns a Settlement whose digests are incomplete.
+func (t *Text) readSigns(res *doc.Result) Settlement {
+	s := Settlement{Signs: Signs{Debit: t.DirectDebit()}}
 	if s.Debit.Finding == Stated && payment.StatesTransfer(res) {
 		s.Debit.Finding = Unclear
 	}
@@ -63,18 +80,18 @@ func (t *Text) readSettlement(res *doc.Result) Settlement {
 		}
 	}
 	s.hasWords = len(wordings) > 0 || s.Debit.Finding != Absent
-	s.words = "words" + hashWordings(wordings) + string(s.Debit.Finding) + t.digest(concernsMethod)
-	s.values = t.digestValues(res, s)
+	s.words = "words" + hashWordings(wordings) + string(s.Debit.Finding)
 	return s
 }
 
 // isLineItem reports whether place is in a line item of res, where "card" names goods that vary between invoices.
 func isLineItem(res *doc.Result, place doc.Field) bool {
 	items := res.Field("line_items")
+	overlaps := func(cell doc.Field) bool {
+		return cell.Box != nil && cell.Page == place.Page && cell.Box.Overlaps(*place.Box)
+	}
 	return items != nil && !methodOnly.MatchString(place.Raw) && !locale.Has("money taken", place.Raw) &&
-		slices.ContainsFunc(slices.Concat(items.Rows...), func(cell doc.Field) bool {
-			return cell.Box != nil && cell.Page == place.Page && cell.Box.Overlaps(*place.Box)
-		})
+		slices.ContainsFunc(items.Rows, func(row []doc.Field) bool { return slices.ContainsFunc(row, overlaps) })
 }
 
 // Choice returns what to remember of a reviewer's answer.

@@ -72,13 +72,16 @@ func (t *Text) digestValues(res *doc.Result, words Settlement) string {
 		switch {
 		case paidPhrase.MatchString(s.text):
 			wordings = append(wordings, t.describeLabel(s, facts))
-		case isLineItem(res, t.fieldAt(s)):
 		case isShort && (hasAny(s.text, "payment statuses", "status labels", "paid statuses") || namesOtherMethod(s.text)):
-			wordings = append(wordings, t.describeLabel(s, facts))
+			if !isLineItem(res, t.fieldAt(s)) {
+				wordings = append(wordings, t.describeLabel(s, facts))
+			}
 		case locale.Is("open statuses", s.text), hasAny(s.text, "overdue", "debts"),
 			words.hasWords && hasAny(s.text, "left to pay", "balances", "open statuses", "refunds", "money received", "money taken"),
 			words.StatesPaid && isShort && locale.Has("title warnings", s.text):
-			wordings = append(wordings, describeValue(t.withValue(s), facts))
+			if !isLineItem(res, t.fieldAt(s)) {
+				wordings = append(wordings, describeValue(t.withValue(s), facts))
+			}
 		}
 	}
 	return hashWordings(wordings)
