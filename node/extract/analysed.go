@@ -39,7 +39,12 @@ func (a *analysed) collectFacts() read.Facts {
 }
 
 // detectType returns the type of the document. It repeats a detection only among other types or confirmed layouts.
-func (a *analysed) detectType(q Question) (found detection, err error) {
+func (a *analysed) detectType(q Question) (detection, error) {
+	return a.detectTypeWith(q, a.collectFacts)
+}
+
+// detectTypeWith is like detectType for a caller that has collected the facts. It does not modify them.
+func (a *analysed) detectTypeWith(q Question, facts func() read.Facts) (found detection, err error) {
 	candidates, err := q.Asked()
 	if err != nil {
 		return found, err
@@ -48,7 +53,7 @@ func (a *analysed) detectType(q Question) (found detection, err error) {
 	if a.detected != nil && isSameRequest(a.detected.request, found.request) {
 		return *a.detected, nil
 	}
-	found.typ, found.decision, err = detect.Type(found.request, a.collectFacts(), a.pages)
+	found.typ, found.decision, err = detect.Type(found.request, facts(), a.pages)
 	if err == nil && q.Type == "" {
 		a.detected = &found
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/detect"
 	"github.com/recto-edge/recto/internal/extract/detect/classify"
 	"github.com/recto-edge/recto/internal/extract/find"
+	"github.com/recto-edge/recto/internal/extract/read"
 	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -47,12 +48,13 @@ func (r *Reader) answer(a *analysed, q Question) (Output, error) {
 
 // runStages is the pipeline after read and structure: detect, find, check.
 func runStages(a *analysed, q Question) (doc.Result, error) {
-	detected, err := a.detectType(q)
+	facts := a.collectFacts()
+	detected, err := a.detectTypeWith(q, func() read.Facts { return facts })
 	if err != nil {
 		return doc.Result{}, err
 	}
 	d := find.Document{
-		Type: detected.typ, Pages: a.pages, Facts: a.collectFacts(), Inserts: a.words.plan.Inserts,
+		Type: detected.typ, Pages: a.pages, Facts: facts, Inserts: a.words.plan.Inserts,
 		Types: q.Types, Site: q.Site, Learned: q.knowledge().Of,
 		LacksPages: func() bool { return check.LacksPages(a.account, a.words.plan.Inserts) },
 	}
