@@ -1,7 +1,6 @@
 package structure
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -10,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/direction"
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -94,7 +94,7 @@ func chooseSeparator(a, b *word, printed string, keepsLines bool) string {
 
 // wrappedWord matches a line break after the hyphen of a name or a code, or within an incomplete e-mail address. A
 // hyphen before a small letter may stand for a part of a word, as in "pre- and post-war".
-var wrappedWord = regexp.MustCompile(`\p{Ll}-\n\p{Lu}|\pL-\n\d|\w@(?:[\w-]+[-.])?\n[a-z]`)
+var wrappedWord = pattern.New(`\p{Ll}-\n\p{Lu}|\pL-\n\d|\w@(?:[\w-]+[-.])?\n[a-z]`)
 
 // readingOrder returns neighbouring words of a line in the order in which they are read.
 func (s *sheet) readingOrder(words line) line {

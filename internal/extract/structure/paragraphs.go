@@ -2,21 +2,21 @@ package structure
 
 import (
 	"math"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
 
 var (
-	bullet     = regexp.MustCompile(`^[•●○◦▪■□◆◇►▶➢➤✓✔‣⁃·∙*\x{e000}-\x{f8ff}]$`)
-	dash       = regexp.MustCompile(`^[-–—]$`)
-	enumerator = regexp.MustCompile(`^(?:\d{1,3}[.)]|\(?(?:\d{1,2}|[a-z]|[ivx]{2,4})\)|[a-z]\.|[ivx]{2,4}\.)$`)
+	bullet     = pattern.New(`^[•●○◦▪■□◆◇►▶➢➤✓✔‣⁃·∙*\x{e000}-\x{f8ff}]$`)
+	dash       = pattern.New(`^[-–—]$`)
+	enumerator = pattern.New(`^(?:\d{1,3}[.)]|\(?(?:\d{1,2}|[a-z]|[ivx]{2,4})\)|[a-z]\.|[ivx]{2,4}\.)$`)
 	// sectionNumber matches the number of a heading.
-	sectionNumber = regexp.MustCompile(`^(?:\d{1,2}(?:\.\d{1,2})+\.?|\d{1,2}\.?|[IVX]{1,4}\.|[A-Z]\.)$`)
+	sectionNumber = pattern.New(`^(?:\d{1,2}(?:\.\d{1,2})+\.?|\d{1,2}\.?|[IVX]{1,4}\.|[A-Z]\.)$`)
 )
 
 func isMarker(text string) bool {
@@ -166,10 +166,10 @@ func isSetApart(l, other line) bool {
 }
 
 // caption matches the start of a figure's or table's caption, which is often set like a heading.
-var caption = regexp.MustCompile(`(?i)^(?:fig|tab|abb|diagram|chart|graph|exhibit)\pL*\.? ?\pL?\.?\d|^\pL+:\s.`)
+var caption = pattern.New(`(?i)^(?:fig|tab|abb|diagram|chart|graph|exhibit)\pL*\.? ?\pL?\.?\d|^\pL+:\s.`)
 
 // postcode matches the start of the last line of an address, which is often bold.
-var postcode = regexp.MustCompile(`^\d{3} ?\d{2} `)
+var postcode = pattern.New(`^\d{3} ?\d{2} `)
 
 // headingLevel returns the level of p as a heading, or 0. Larger type makes a heading, and so does a short text that stands
 // apart in bold, in capitals or in another font.

@@ -1,11 +1,11 @@
 package structure
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -22,8 +22,8 @@ const (
 )
 
 var (
-	placeholder = regexp.MustCompile(`^#?\pL(?:/|\. ?)\pL\.?$`)
-	period      = regexp.MustCompile(`^(?:\d\d?[-./]){0,2}(?:19|20)\d\d(?:[-/]\d{2,4}){0,2}$|^\d\d?[-./]\d\d?[-./]\d\d$`)
+	placeholder = pattern.New(`^#?\pL(?:/|\. ?)\pL\.?$`)
+	period      = pattern.New(`^(?:\d\d?[-./]){0,2}(?:19|20)\d\d(?:[-/]\d{2,4}){0,2}$|^\d\d?[-./]\d\d?[-./]\d\d$`)
 )
 
 func classifyContent(text string) content {

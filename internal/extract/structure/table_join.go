@@ -1,13 +1,13 @@
 package structure
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -305,7 +305,7 @@ func widenRows(rows []Row, width int) []Row {
 	return selectColumns(rows, append([]int{0}, slices.Repeat([]int{-1}, width-1)...))
 }
 
-var numberedCaption = regexp.MustCompile(`(?i)^(?:tab(?:le|elle|leau|ella|la|el)?|exhibit)\.? ?\pL?\.?\d`)
+var numberedCaption = pattern.New(`(?i)^(?:tab(?:le|elle|leau|ella|la|el)?|exhibit)\.? ?\pL?\.?\d`)
 
 // isCaption reports whether text is the caption of a new table.
 func isCaption(text string) bool {

@@ -1,10 +1,10 @@
 package structure
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 )
 
@@ -12,10 +12,10 @@ import (
 
 var (
 	// columnNumber captures the digits or the letter of "3", "(3)", "(c)" or "3=1+2".
-	columnNumber = regexp.MustCompile(`^(?:[(\[]?(\d\d?)[)\].]?|[(\[]([a-zA-Z])[)\]])(?: ?\(?=.+| ?\(.+[-+x×*/].+\))?$`)
+	columnNumber = pattern.New(`^(?:[(\[]?(\d\d?)[)\].]?|[(\[]([a-zA-Z])[)\]])(?: ?\(?=.+| ?\(.+[-+x×*/].+\))?$`)
 	// unitOrYear matches "(1000 ha)", "$'000" and "2019 %".
-	unitOrYear  = regexp.MustCompile(`^\(10+ ?\pL+\.?\)$|^[^\d.,]+000\D*$|^(?:19|20)\d\d(?:[-–/]\d{2,4})? ?[^\d.,\s]\D*$`)
-	numberRange = regexp.MustCompile(`^\d[\d.,]* ?(?:[-–—]|\pL{1,3}) ?\d[\d.,]*\D{0,5}$`)
+	unitOrYear  = pattern.New(`^\(10+ ?\pL+\.?\)$|^[^\d.,]+000\D*$|^(?:19|20)\d\d(?:[-–/]\d{2,4})? ?[^\d.,\s]\D*$`)
+	numberRange = pattern.New(`^\d[\d.,]* ?(?:[-–—]|\pL{1,3}) ?\d[\d.,]*\D{0,5}$`)
 )
 
 // areColumnNumbers reports whether texts count the columns of a table. Only numbers in brackets may leave out the first

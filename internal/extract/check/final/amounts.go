@@ -2,12 +2,12 @@ package final
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
 	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/read"
@@ -55,7 +55,7 @@ func (v *invoice) checkAmountsArePrinted() (failures []Failure) {
 }
 
 // negativeMark matches what may make an amount negative.
-var negativeMark = regexp.MustCompile(`[\p{Pd}−(<△▲]|(?i:cr)\b`)
+var negativeMark = pattern.New(`[\p{Pd}−(<△▲]|(?i:cr)\b`)
 
 // hasUnprintedSign reports whether the total f is negative, although it is printed without a sign, and not on a credit
 // note. The other amounts take their signs from the sums.

@@ -2,13 +2,13 @@ package final
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -26,7 +26,7 @@ func (e entry) field() doc.Field {
 }
 
 // minusSign matches the sign of a negative amount at the end of a row.
-var minusSign = regexp.MustCompile(`\t\S{0,3} ?[-−–(]\D{0,4}\d[^\t]*$|\d ?(?:[-−]|CR)\D{0,4}$`)
+var minusSign = pattern.New(`\t\S{0,3} ?[-−–(]\D{0,4}\d[^\t]*$|\d ?(?:[-−]|CR)\D{0,4}$`)
 
 func (e entry) signedValue() int64 {
 	if minusSign.MatchString(e.row.Text) {
@@ -45,7 +45,7 @@ func (v *invoice) amountsOn(row *layout.Row, f doc.Field) []number {
 	})
 }
 
-var decimalsEnd = regexp.MustCompile(`[.,·٫]\p{Nd}{1,2}\P{Nd}*$`)
+var decimalsEnd = pattern.New(`[.,·٫]\p{Nd}{1,2}\P{Nd}*$`)
 
 // hasDecimals reports whether the amount f is printed with decimals.
 func hasDecimals(f doc.Field) bool {

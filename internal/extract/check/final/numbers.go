@@ -2,11 +2,11 @@ package final
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/read"
 	"github.com/recto-edge/recto/node/doc"
@@ -26,13 +26,13 @@ type number struct {
 }
 
 var (
-	digitGroups = regexp.MustCompile(`\p{Nd}+(?:[.,'’·٫٬]\p{Nd}+)*`)
+	digitGroups = pattern.New(`\p{Nd}+(?:[.,'’·٫٬]\p{Nd}+)*`)
 	// numberGap matches what may separate the parts of one number within a cell.
-	numberGap = regexp.MustCompile(`^\p{Zs}?[.,]?\p{Zs}?$`)
+	numberGap = pattern.New(`^\p{Zs}?[.,]?\p{Zs}?$`)
 	// closedEnd matches the end of a text that no further digits continue: decimals, a date or a reference.
-	closedEnd   = regexp.MustCompile(`(?:\p{Nd} ?[.,·٫] ?(?:\p{Nd}{1,2}|\p{Nd}{4})|[\pL\p{Nd}][-/]\p{Nd}+|#\p{Nd}+)$`)
-	percentSign = regexp.MustCompile(`^\s?[%٪％]`)
-	centsEnd    = regexp.MustCompile(`[.,·٫]\p{Nd}{2}$`)
+	closedEnd   = pattern.New(`(?:\p{Nd} ?[.,·٫] ?(?:\p{Nd}{1,2}|\p{Nd}{4})|[\pL\p{Nd}][-/]\p{Nd}+|#\p{Nd}+)$`)
+	percentSign = pattern.New(`^\s?[%٪％]`)
+	centsEnd    = pattern.New(`[.,·٫]\p{Nd}{2}$`)
 )
 
 // numbersOn returns the numbers on the given rows.

@@ -1,17 +1,17 @@
 package final
 
 import (
-	"regexp"
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
 	"github.com/recto-edge/recto/node/doc"
 )
 
 var (
 	// leadingGroups and trailingGroups match the two lines of an amount that wraps at a thousands separator.
-	leadingGroups  = regexp.MustCompile(`^(?:\p{Sc}|[A-Z]{3})? ?-?[1-9]\d{0,2}(?:[\p{Zs}.,'’]\d{3})*[.,'’]?$`)
-	trailingGroups = regexp.MustCompile(`^\d{3}(?:[\p{Zs}.,'’]\d{3})*(?:[.,](?:\d\d|-))?(?: ?\D{1,3})?$`)
+	leadingGroups  = pattern.New(`^(?:\p{Sc}|[A-Z]{3})? ?-?[1-9]\d{0,2}(?:[\p{Zs}.,'’]\d{3})*[.,'’]?$`)
+	trailingGroups = pattern.New(`^\d{3}(?:[\p{Zs}.,'’]\d{3})*(?:[.,](?:\d\d|-))?(?: ?\D{1,3})?$`)
 )
 
 // checkAmountsAreWhole fails for a total whose cell has further digits directly above or below it.
@@ -32,7 +32,7 @@ func (v *invoice) wrapsAfter(i int, column doc.Box) bool {
 	if i < 0 || i+1 >= len(v.text.Rows) {
 		return false
 	}
-	find := func(row *layout.Row, part *regexp.Regexp) int {
+	find := func(row *layout.Row, part *pattern.Pattern) int {
 		return slices.IndexFunc(row.Cells, func(cell layout.Span) bool {
 			return layout.InColumn(row.BoxOf(cell), column) && part.MatchString(row.TextOf(cell))
 		})

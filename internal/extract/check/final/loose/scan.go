@@ -1,11 +1,11 @@
 package loose
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/digits"
@@ -35,19 +35,19 @@ type amount struct {
 }
 
 var (
-	number = regexp.MustCompile(`\p{Nd}{1,3}(?:\p{Zs}\p{Nd}{3})+\b(?:[.,]\p{Nd}+)*|\p{Nd}+(?:[.,'’·٫٬]\p{Nd}+)*`)
+	number = pattern.New(`\p{Nd}{1,3}(?:\p{Zs}\p{Nd}{3})+\b(?:[.,]\p{Nd}+)*|\p{Nd}+(?:[.,'’·٫٬]\p{Nd}+)*`)
 	// amountForm captures the whole units, the decimal separator and the decimals.
-	amountForm = regexp.MustCompile(`^(0|[1-9]\d{0,11}|[1-9]\d{0,2}(?:,\d\d){0,3}(?:\D\d{3}){1,3})(?:([.,·٫])(\d{1,2}))?$`)
+	amountForm = pattern.New(`^(0|[1-9]\d{0,11}|[1-9]\d{0,2}(?:,\d\d){0,3}(?:\D\d{3}){1,3})(?:([.,·٫])(\d{1,2}))?$`)
 	// thousandthsForm is amountForm for the currencies with three decimals.
-	thousandthsForm = regexp.MustCompile(`^(\d{1,12}|\d{1,3}(?:\D\d{3}){1,3})([.,·٫])(\d{3})$`)
-	dashForCents    = regexp.MustCompile(`^[.,]\p{Pd}{1,2}`)
+	thousandthsForm = pattern.New(`^(\d{1,12}|\d{1,3}(?:\D\d{3}){1,3})([.,·٫])(\d{3})$`)
+	dashForCents    = pattern.New(`^[.,]\p{Pd}{1,2}`)
 	// codeStart and codeEnd match the neighbours that make a number part of a reference, a time or a range.
-	codeStart = regexp.MustCompile(`(?:[\pL/#]|§ ?|\d:|\pL-|\d\p{Pd}|\d \p{Pd} )$`)
-	codeEnd   = regexp.MustCompile(`^(?:[\pL/]|:\d|\.? ?\p{Pd} ?\d)`)
+	codeStart = pattern.New(`(?:[\pL/#]|§ ?|\d:|\pL-|\d\p{Pd}|\d \p{Pd} )$`)
+	codeEnd   = pattern.New(`^(?:[\pL/]|:\d|\.? ?\p{Pd} ?\d)`)
 	// minusStart and minusEnd match a minus sign that touches an amount, unlike a dash in a sentence or a range.
-	minusStart = regexp.MustCompile(`(?:^|[^\d\p{Pd}.,])[-−–]$`)
-	minusEnd   = regexp.MustCompile(`^[-−](?:\s|$)`)
-	percent    = regexp.MustCompile(`^\s?[%٪％]`)
+	minusStart = pattern.New(`(?:^|[^\d\p{Pd}.,])[-−–]$`)
+	minusEnd   = pattern.New(`^[-−](?:\s|$)`)
+	percent    = pattern.New(`^\s?[%٪％]`)
 )
 
 // scanRow returns the amounts other than zero in a row.

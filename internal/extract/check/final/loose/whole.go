@@ -1,11 +1,11 @@
 package loose
 
 import (
-	"regexp"
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -14,7 +14,7 @@ import (
 var requestedNumber = locale.NewPattern(`(?i)(?:{paying verbs}|{transfer verbs}|{limiting}):? \d`)
 
 // trailingNegative matches a last cell that is a negative whole number.
-var trailingNegative = regexp.MustCompile(`\t[-−–]\d+$`)
+var trailingNegative = pattern.New(`\t[-−–]\d+$`)
 
 // mayHaveBareAmount reports whether row has words or a sign that make a whole number an amount even if the total has decimals.
 func mayHaveBareAmount(row *layout.Row) bool {

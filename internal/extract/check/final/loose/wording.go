@@ -1,12 +1,12 @@
 package loose
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 )
 
@@ -20,11 +20,11 @@ var (
 	additionWords = locale.NewPattern(`(?i){additions}|{tips}|{duties}|{fees}|{surcharges}|{carriage}`)
 	threshold     = locale.NewPattern(`(?i){thresholds}\s*$`)
 
-	sentenceEnd = regexp.MustCompile(`(?:\p{Ll}{5}|\d|\d ?(?:\p{Sc}|[A-Z]{3}))[.!;] \p{Lu}`)
+	sentenceEnd = pattern.New(`(?:\p{Ll}{5}|\d|\d ?(?:\p{Sc}|[A-Z]{3}))[.!;] \p{Lu}`)
 	// rateStart and rateEnd match the signs around a unit price or an exchange rate.
-	rateStart = regexp.MustCompile(`(?:(?:^|[\s\d])[@x×*àá]|\b1(?:[.,]0+)? ?\S{1,3} ?=) ?$`)
-	rateEnd   = regexp.MustCompile(`^ ?(?:/ ?\d* ?\pL|[x×*] ?\d)`)
-	meridiem  = regexp.MustCompile(`(?i)^ ?[ap]\.?m\b`)
+	rateStart = pattern.New(`(?:(?:^|[\s\d])[@x×*àá]|\b1(?:[.,]0+)? ?\S{1,3} ?=) ?$`)
+	rateEnd   = pattern.New(`^ ?(?:/ ?\d* ?\pL|[x×*] ?\d)`)
+	meridiem  = pattern.New(`(?i)^ ?[ap]\.?m\b`)
 )
 
 const (
