@@ -52,11 +52,14 @@ func (l *Language) MayHave(k Kind, s string) bool {
 	if !Has(k, s) {
 		return false
 	}
+	if l.Has(k, s) {
+		return true
+	}
 	foreign := slices.DeleteFunc(strings.Fields(s), func(word string) bool {
 		word = strings.TrimFunc(word, noLetter)
 		return slices.ContainsFunc(l.entries(), func(e *Entry) bool { return e.lists(word) })
 	})
-	return l.Has(k, s) || Has(k, strings.Join(foreign, " "))
+	return Has(k, strings.Join(foreign, " "))
 }
 
 // entryPatterns holds a *Pattern for each entry and word list that has been used.

@@ -22,10 +22,13 @@ var placeholder = pattern.New(`\{-?[a-z][a-z ]{2,}-?\}`)
 // placeholder matches any word of that list, in any language. A hyphen allows the word to be part of a longer one:
 // "{-taxes}" also matches at the end of a word. The expression is compiled on first use, which panics if expr or a
 // list name is invalid.
-func NewPattern(expr string) *Pattern {
+func NewPattern(expr string) *Pattern { return newPatternByScript(func(bool) string { return expr }) }
+
+// newPatternByScript is like NewPattern for an expression that has a variant for Latin text; see pattern.LazyByScript.
+func newPatternByScript(expr func(latinOnly bool) string) *Pattern {
 	expand := func(latinOnly bool) func() string {
 		return func() string {
-			return placeholder.ReplaceAllStringFunc(expr, func(s string) string { return cachedListExpr(Kind(s[1:len(s)-1]), latinOnly) })
+			return placeholder.ReplaceAllStringFunc(expr(latinOnly), func(s string) string { return cachedListExpr(Kind(s[1:len(s)-1]), latinOnly) })
 		}
 	}
 	return &Pattern{pattern.LazyByScript(expand(false), expand(true))}
@@ -56,12 +59,26 @@ type kindMatchers struct {
 	words           func() map[string]bool
 }
 
+// mark matches a character that HasPrefix and Is ignore around a word.
+const mark = `(?i:[^\p{Latin}\p{Greek}\p{Cyrillic}\p{Lo}\d])`
+
+// latinMark returns mark for Latin text. Compiling mark takes longer than compiling most word lists.
+var latinMark = sync.OnceValue(func() string { return pattern.RestrictToLatin(mark) })
+
+func marksExpr(latinOnly bool) string {
+	if latinOnly {
+		return latinMark() + `*`
+	}
+	return mark + `*`
+}
+
 var matchersByKind = sync.OnceValue(func() map[Kind]*kindMatchers {
-	const marks = `[^\p{Latin}\p{Greek}\p{Cyrillic}\p{Lo}\d]*`
 	out := map[Kind]*kindMatchers{}
 	for k := range Kinds {
 		word := "{" + string(k) + "}"
-		out[k] = &kindMatchers{NewPattern(`(?i)` + word), NewPattern(`(?i)^` + marks + word), NewPattern(`(?i)^` + marks + word + marks + `$`),
+		begins := func(latinOnly bool) string { return `(?i)^` + marksExpr(latinOnly) + word }
+		is := func(latinOnly bool) string { return begins(latinOnly) + marksExpr(latinOnly) + `$` }
+		out[k] = &kindMatchers{NewPattern(`(?i)` + word), newPatternByScript(begins), newPatternByScript(is),
 			sync.OnceValue(func() map[string]bool {
 				set := map[string]bool{}
 				for _, w := range Words(k) {

@@ -5,11 +5,14 @@
 package pattern
 
 import (
+	"fmt"
 	"regexp"
+	"regexp/syntax"
 	"slices"
 	"strings"
 	"sync"
 	"testing"
+	"unicode/utf8"
 )
 
 // Pattern is a regular expression with a DFA prefilter.
@@ -75,6 +78,28 @@ func LazyByScript(build, buildLatin func() string) *Pattern {
 	p := Lazy(build)
 	p.latin = Lazy(buildLatin)
 	return p
+}
+
+// latinRanges holds the characters of the texts for which variantFor chooses the Latin expression. Invalid bytes count as
+// utf8.RuneError.
+var latinRanges = [...][2]rune{{0, latinEnd - 1}, {0x2000, 0x2fff}, {utf8.RuneError, utf8.RuneError}}
+
+// RestrictToLatin returns a character class that agrees with class on the texts for which LazyByScript uses its second
+// expression, and that compiles faster. It panics if class is not a class of several characters.
+func RestrictToLatin(class string) string {
+	re, err := syntax.Parse(class, syntax.Perl)
+	if err != nil || re.Op != syntax.OpCharClass {
+		panic("pattern: not a character class: " + class)
+	}
+	var ranges []byte
+	for r := range slices.Chunk(re.Rune, 2) {
+		for _, latin := range latinRanges {
+			if lo, hi := max(r[0], latin[0]), min(r[1], latin[1]); lo <= hi {
+				ranges = fmt.Appendf(ranges, `\x{%X}-\x{%X}`, lo, hi) // in capitals, because package locale takes {fffd} for a word list
+			}
+		}
+	}
+	return `(?-i:[` + string(ranges) + `])`
 }
 
 // variantFor returns the pattern to run on s.

@@ -93,3 +93,19 @@ func FuzzPattern(f *testing.F) {
 		}
 	})
 }
+
+func TestRestrictToLatinAgreesOnLatinText(t *testing.T) {
+	t.Parallel()
+	const class = `(?i:[^\p{Latin}\p{Greek}\p{Lo}\d])`
+	p := LazyByScript(func() string { return `(?i)^` + class + `$` }, func() string { return `(?i)^` + RestrictToLatin(class) + `$` })
+	re := regexp.MustCompile(`(?i)^` + class + `$`)
+	texts := []string{"\x80", "\xc5", "\xe2", "\xe2\x80"}
+	for r := range rune(0x10000) {
+		texts = append(texts, string(r))
+	}
+	for _, s := range texts {
+		if got, want := p.MatchString(s), re.MatchString(s); got != want {
+			t.Errorf("MatchString(%q) = %t, want %t", s, got, want)
+		}
+	}
+}
