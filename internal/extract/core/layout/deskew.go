@@ -39,7 +39,7 @@ func Deskew(r doc.Reading) (doc.Reading, Transform) {
 	t := Transform{map[int]pageTransform{}}
 	r.Pages = slices.Clone(r.Pages)
 	for i, p := range r.Pages {
-		skew, mirrored := SkewOf(p), !p.Mirrored && direction.IsRightToLeft(p.Words)
+		skew, mirrored := SkewOf(p), !p.Mirrored && mayBeRightToLeft(p.Words) && direction.IsRightToLeft(p.Words)
 		if size := math.Abs(skew); size < minSkew || size > maxSkew || p.Skew == nil && size < minEstimatedSkew {
 			skew = 0
 		}
@@ -106,6 +106,19 @@ func (t Transform) MapToOriginal(fs []doc.Field) []doc.Field {
 		}
 	}
 	return fs
+}
+
+// mayBeRightToLeft rules out most pages by their bytes. The rules deskew each page many times.
+func mayBeRightToLeft(words []doc.Word) bool {
+	const hebrewLead, symbolLead = 0xd6, 0xe2 // the first bytes of U+0590, and of punctuation and symbols
+	for i := range words {
+		for _, c := range []byte(words[i].Text) {
+			if c >= hebrewLead && c != symbolLead {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // SkewOf returns the slope of the text lines on p, in pixels down per pixel right, as the reader measured it in the image.

@@ -86,7 +86,7 @@ func FindDates(s string, h Hints) []DateSpan {
 		forms = forms[separatedForms:]
 	}
 	for _, form := range forms {
-		for m := findFrom(form, s, 0); m != nil; {
+		for m := findFrom(form.finder, s, 0); m != nil; {
 			d, ok := form.parseMatch(s, m, h)
 			follows := slices.ContainsFunc(out, func(o DateSpan) bool { return o.End == d.Start-1 }) // the second of a range
 			if ok && !isInsideLongerToken(s, d.Start, d.End, follows) && !slices.ContainsFunc(out, func(o DateSpan) bool { return o.overlaps(d.Start, d.End) }) {
@@ -96,7 +96,7 @@ func FindDates(s string, h Hints) []DateSpan {
 			if !ok && form.parts == "dny" { // "9 Datum 19. Januar 2026": a failed match must not hide a date
 				next = m[5]
 			}
-			m = findFrom(form, s, next)
+			m = findFrom(form.finder, s, next)
 		}
 	}
 	return out

@@ -95,4 +95,7 @@ func parseMonthName(name string) int {
 
 // IsMonth reports whether s is exactly a month name or its abbreviation. Near matches do not count: Gent and Mayen
 // are towns.
-func IsMonth(s string) bool { return months()[Squash(s)] > 0 || monthPrefixes()[Squash(s)] > 0 }
+func IsMonth(s string) bool {
+	s = Squash(s)
+	return months()[s] > 0 || monthPrefixes()[s] > 0
+}

@@ -47,10 +47,12 @@ func Squash(s string) string {
 		case r >= 'A' && r <= 'Z':
 			out = append(out, byte(r)+'a'-'A')
 		case r >= '‐' && r <= '‧', r == '€': // dashes, quotation marks and bullets
-		case r >= latinEnd:
+		case isUnchangedBySquash(r):
+			out = utf8.AppendRune(out, r)
+		case r >= alphabetsEnd:
 			return squashUnicode(s)
 		case r >= 0x80:
-			out = append(out, squashedLatin()[r]...)
+			out = append(out, squashedAlphabets()[r]...)
 		}
 	}
 	if string(out) == s {
@@ -59,12 +61,21 @@ func Squash(s string) string {
 	return string(out)
 }
 
+// isUnchangedBySquash reports whether r is a common Chinese character, a kana or a Hangul syllable.
+func isUnchangedBySquash(r rune) bool {
+	return r >= 'ぁ' && (r <= 'ゖ' || r >= 'ァ' && r <= 'ヺ' || r == 'ー' || r >= '一' && r <= '龥' || r >= '가' && r <= '힣')
+}
+
 // latinEnd is the first code point after Latin Extended-B.
 const latinEnd = 0x250
 
-// squashedLatin returns the result of Squash for each Latin character.
-var squashedLatin = sync.OnceValue(func() *[latinEnd]string {
-	var table [latinEnd]string
+// alphabetsEnd is the first code point after the Latin, Greek, Cyrillic, Hebrew and Arabic letters. Squash drops the marks
+// of these scripts, so their characters do not combine.
+const alphabetsEnd = 0x700
+
+// squashedAlphabets returns the result of Squash for each character below alphabetsEnd.
+var squashedAlphabets = sync.OnceValue(func() *[alphabetsEnd]string {
+	var table [alphabetsEnd]string
 	for r := range table {
 		table[r] = squashUnicode(string(rune(r)))
 	}

@@ -284,7 +284,8 @@ func (r *Reader) percentagesOn(rw *layout.Row) (out []float64) {
 }
 
 // adjustPrices returns each of the prices with each of the percentages added as a tax, and deducted as a discount.
-func adjustPrices(prices, percentages []float64) (out []float64) {
+func adjustPrices(prices, percentages []float64) []float64 {
+	out := make([]float64, 0, 2*len(prices)*len(percentages))
 	for _, p := range prices {
 		for _, rate := range percentages {
 			out = append(out, p*(1+rate/100), p*(1-rate/100))
