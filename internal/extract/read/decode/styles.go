@@ -45,7 +45,7 @@ func (v *view) separateStruck(words []PDFWord, strokes []PDFRect) (out []PDFWord
 		v.markStruck(words, strokes)
 		return words
 	}
-	var parts []PDFWord
+	parts := make([]PDFWord, 0, len(words))
 	starts := make([]int, len(words)+1) // of each word in parts
 	for i, w := range words {
 		var crossing []PDFRect
@@ -62,6 +62,7 @@ func (v *view) separateStruck(words []PDFWord, strokes []PDFRect) (out []PDFWord
 		starts[i+1] = len(parts)
 	}
 	v.markStruck(parts, strokes)
+	out = slices.Grow(out, len(words))
 	for i := range words {
 		own := parts[starts[i]:starts[i+1]]
 		if !slices.ContainsFunc(own, func(w PDFWord) bool { return w.Style&doc.StyleStruck != 0 }) {

@@ -282,7 +282,11 @@ func extent(values []float64) (middle, size float64) {
 // for a small n.
 func nthLowest(values []float64, n int, sign float64) float64 {
 	lowest, limit := make([]float64, 0, 4*(n+1)), math.Inf(1)
-	for _, v := range values {
+	ordered := slices.All(values)
+	if sign*values[0] > sign*values[len(values)-1] { // values lie along a mark, so starting at its low end rules out most
+		ordered = slices.Backward(values)
+	}
+	for _, v := range ordered {
 		if v *= sign; v >= limit {
 			continue
 		}

@@ -2,6 +2,7 @@ package ticks
 
 import (
 	"image"
+	"iter"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -32,27 +33,49 @@ type solidArea struct {
 // newSolidArea extends b downwards to the end of its ink, because every row of a solid box resembles its bottom side.
 func newSolidArea(p *inkMap, img *image.Gray, b doc.Box) solidArea {
 	a := solidArea{ink: p, img: img, box: b}
-	a.brightness = Median(a.pixels(b))
+	a.brightness = a.medianBrightness()
 	for 10*a.box.H() < 12*b.W() && a.darkFraction(doc.Box{b[0], a.box[3], b[2], a.box[3] + 1}) > touchingInk {
 		a.box[3]++
 	}
 	return a
 }
 
-// pixels returns the brightness of the pixels of b that are in the image.
-func (a solidArea) pixels(b doc.Box) (out []int) {
-	for y := max(b[1], 0); y < min(b[3], a.ink.h); y++ {
-		for x := max(b[0], 0); x < min(b[2], a.ink.w); x++ {
-			out = append(out, int(a.img.Pix[y*a.img.Stride+x]))
+// pixels yields the brightness of the pixels of b that are in the image.
+func (a solidArea) pixels(b doc.Box) iter.Seq[int] {
+	return func(yield func(int) bool) {
+		for y := max(b[1], 0); y < min(b[3], a.ink.h); y++ {
+			for x := max(b[0], 0); x < min(b[2], a.ink.w); x++ {
+				if !yield(int(a.img.Pix[y*a.img.Stride+x])) {
+					return
+				}
+			}
 		}
 	}
-	return out
+}
+
+// medianBrightness returns the Median of the pixels of the area, without sorting them.
+func (a solidArea) medianBrightness() (median int) {
+	var counts [256]int
+	all := 0
+	for v := range a.pixels(a.box) {
+		counts[v]++
+		all++
+	}
+	for upTo := counts[0]; upTo <= all/2 && upTo < all; upTo += counts[median] {
+		median++
+	}
+	return median
 }
 
 // darkFraction returns the fraction of b that is ink, or about as dark as the area.
 func (a solidArea) darkFraction(b doc.Box) float64 {
-	dark := slices.DeleteFunc(a.pixels(b), func(v int) bool { return darker*float64(v) > float64(a.brightness) })
-	return max(a.ink.inkFraction(b), float64(len(dark))/float64(b.W()*b.H()))
+	dark := 0
+	for v := range a.pixels(b) {
+		if darker*float64(v) <= float64(a.brightness) {
+			dark++
+		}
+	}
+	return max(a.ink.inkFraction(b), float64(dark)/float64(b.W()*b.H()))
 }
 
 // surroundings returns the darkFraction of the lines at distance d to the left, right, top and bottom of the area.
@@ -76,7 +99,7 @@ func (a solidArea) isBoxByItself() bool {
 	if left, right, _, _ := a.surroundings(max(2, a.box.W()/4)); left > someInk || right > inkBehind {
 		return false
 	}
-	if inside := a.pixels(innerHalf(a.box)); slices.Max(inside)-slices.Min(inside) >= markedBy {
+	if inside := slices.Collect(a.pixels(innerHalf(a.box))); slices.Max(inside)-slices.Min(inside) >= markedBy {
 		return true
 	}
 	left, right, top, bottom := a.surroundings(1)

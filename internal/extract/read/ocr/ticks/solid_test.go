@@ -4,7 +4,10 @@ import (
 	"image"
 	"image/color"
 	"image/draw"
+	"slices"
 	"testing"
+
+	"github.com/recto-edge/recto/node/doc"
 )
 
 func shade(x, y, w, h int, brightness uint8) func(*image.Gray) {
@@ -38,6 +41,23 @@ func TestFindTellsSolidShapesFromBoxes(t *testing.T) {
 		}
 		if got != tc.want {
 			t.Errorf("%s: found %q, want %q", name, got, tc.want)
+		}
+	}
+}
+
+func TestMedianBrightnessAgreesWithSorting(t *testing.T) {
+	t.Parallel()
+	const side = 12
+	img := image.NewGray(image.Rect(0, 0, side, side))
+	for i := range img.Pix {
+		img.Pix[i] = uint8(i * i % 6 * 51)
+	}
+	for width := range side + 2 {
+		for height := range side + 2 {
+			a := solidArea{ink: &inkMap{w: side, h: side}, img: img, box: doc.Box{1, -1, 1 + width, height - 1}}
+			if got, want := a.medianBrightness(), Median(slices.Collect(a.pixels(a.box))); got != want {
+				t.Errorf("medianBrightness of %v = %d, want %d", a.box, got, want)
+			}
 		}
 	}
 }
