@@ -41,14 +41,17 @@ func (f *fuzzyLabels) add(l Label) {
 }
 
 // appendSimilar appends to out, in ascending order, the indexes of the labels that may be within limit edits of a text.
-func (f *fuzzyLabels) appendSimilar(out []int32, text labelShape, limit int) []int32 {
+// The labels are longer than the text by extra bytes, which may be negative.
+func (f *fuzzyLabels) appendSimilar(out []int32, text labelShape, extra, limit int) []int32 {
+	// An edit adds at most one character and removes at most one. The edits that make up for the length do only one of these.
+	maxAdded, maxRemoved := limit-max(-extra, 0), limit-max(extra, 0)
 	for end, c := range text.ends {
 		for _, l := range f.byEnd[end][endBucket(c)] {
 			if bits.OnesCount64(l.letters^text.letters) > 2*limit || l.ends[end] != c {
 				continue
 			}
-			// An edit adds at most one character and removes at most one.
-			if !l.isASCII || !text.isASCII || max(bits.OnesCount64(l.letters&^text.letters), bits.OnesCount64(text.letters&^l.letters)) <= limit {
+			if !l.isASCII || !text.isASCII ||
+				bits.OnesCount64(l.letters&^text.letters) <= maxAdded && bits.OnesCount64(text.letters&^l.letters) <= maxRemoved {
 				out = append(out, l.index)
 			}
 		}

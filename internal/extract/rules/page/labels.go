@@ -113,7 +113,7 @@ func (x *LabelIndex) lookup(s string) (found []Label, sim float64) {
 	limit, shape := 1+len(s)/9, shapeOf(s)
 	best, buffer := limit+1, make([]int32, 0, 16)
 	for n := len(s) - limit; n <= len(s)+limit && n < len(x.length); n++ {
-		for _, i := range x.length[n].appendSimilar(buffer, shape, limit) {
+		for _, i := range x.length[n].appendSimilar(buffer, shape, n-len(s), limit) {
 			l := x.length[n].labels[i]
 			switch d := value.Distance(s, l.Form, limit); {
 			case d > limit:
