@@ -10,7 +10,7 @@ import (
 // keeps its checks but not its evidence.
 var (
 	GuessedLabel = define(Reason{Code: "guessed-label", By: doc.ByRules, Effect: doc.EffectDoubts, check: "guessed-label",
-		Text: "The printed label only resembles the name of the field."})
+		Text: "The printed label only resembles the name of the field, or the page does not show which text belongs to the label."})
 	ModelTaught = define(Reason{Code: "model-taught", By: doc.ByTemplate, Effect: doc.EffectSupports, check: "model-taught",
 		Text: "The value was read as a language model read it on earlier documents in this layout. Nobody has confirmed those."})
 	UsualReading = define(Reason{Code: "usual-reading", By: doc.ByModel, Effect: doc.EffectSupports, check: "usual-reading",

@@ -10,7 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// guess is a value whose printed label only resembles the name of its field, or that may belong to another entry.
+// guess is a value whose printed label only resembles the name of its field, or that may be cut or belong to another entry.
 type guess struct{ field, value string }
 
 // isGuess reports whether c, the chosen candidate of the field i of t, is a guess.
@@ -29,7 +29,7 @@ func (r *reader) isGuess(t doc.Type, i int, c page.Scored) bool {
 			return true
 		}
 	}
-	return form.MayBeOtherEntry(i, c)
+	return form.HasOpenExtent(i, c)
 }
 
 // recordGuesses marks, in place, the values and cells in fs that rest on a guessed label alone. Only a type that was

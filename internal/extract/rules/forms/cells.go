@@ -55,19 +55,21 @@ func hasOnlyHeadings(row *layout.Row) bool {
 	if !isHeaderRow(row) || slices.ContainsFunc(row.Cells, func(c layout.Span) bool { return !mayBeLabel(line{row, c}) }) {
 		return false
 	}
-	isUsual := func(word string) bool { return word == "number" || synonymGroups(word) != nil }
 	headings, lastHeading, areAdjacent := 0, -1, false
 	for i, cell := range row.Cells {
 		words := significantWords(row.TextOf(cell))
 		if len(row.Cells) > 2 { // of two cells, one may be a name such as "Acme Services"
 			words = words[max(0, len(words)-1):]
 		}
-		if len(words) > 0 && count(words, isUsual) == len(words) {
+		if len(words) > 0 && count(words, isUsualWord) == len(words) {
 			headings, lastHeading, areAdjacent = headings+1, i, areAdjacent || i > 0 && lastHeading == i-1
 		}
 	}
 	return areAdjacent && 2*headings > len(row.Cells)
 }
+
+// isUsualWord reports whether word often occurs in labels and headings.
+func isUsualWord(word string) bool { return word == "number" || synonymGroups(word) != nil }
 
 // recordGuess records that cell was assigned to column without a heading that names it. Only the columns of an imported
 // schema have a status that shows this.

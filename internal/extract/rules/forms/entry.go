@@ -52,8 +52,12 @@ func (r Reader) reachesNextEntry(m page.LabelMatch, l line) bool {
 // standsAsValue reports whether l, which follows the label m on its row, is close to m or where other labels have
 // their values.
 func (r Reader) standsAsValue(m page.LabelMatch, l line) bool {
-	left := l.box()[0]
-	return left-l.row.Tokens[l.at.From-1].Box[2] < page.ColumnGap*r.Page.Layout.Heights[l.row.Page] || r.isValueColumn(m, left)
+	return r.followsClosely(l) || r.isValueColumn(m, l.box()[0])
+}
+
+// followsClosely reports whether l is too close to the text on its left to be in another column of the page.
+func (r Reader) followsClosely(l line) bool {
+	return l.box()[0]-l.row.Tokens[l.at.From-1].Box[2] < page.ColumnGap*r.Page.Layout.Heights[l.row.Page]
 }
 
 // beginsEntry reports whether l begins with a label and a colon. "Name:" and the labels of the same field only

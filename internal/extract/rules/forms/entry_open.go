@@ -31,8 +31,9 @@ func hasValuePrefix(l line) bool {
 	return slices.ContainsFunc(valuePrefixes(), func(word string) bool { return value.Squash(word) == value.Squash(label) })
 }
 
-// MayBeOtherEntry reports whether the page leaves it open if c, a candidate of the field, belongs to another entry.
-func (r Reader) MayBeOtherEntry(field int, c page.Scored) bool {
+// HasOpenExtent reports whether the page leaves it open which text belongs to the label of c, a candidate of the field:
+// c may belong to another entry, or be only the beginning of the value.
+func (r Reader) HasOpenExtent(field int, c page.Scored) bool {
 	if c.Relation != page.RightOf && c.Relation != page.Below || c.At.From >= c.At.To {
 		return false
 	}
@@ -40,12 +41,13 @@ func (r Reader) MayBeOtherEntry(field int, c page.Scored) bool {
 	cell := line{row, row.CellOf(c.At.From)}
 	for _, m := range slices.Backward(r.Page.Matches) {
 		switch {
-		case m.Field != field || m.Form != c.LabelForm || !hasMark(m, colonMarks):
+		case m.Field != field || m.Form != c.LabelForm || !isClearLabel(m):
 		case c.Relation == page.RightOf && m.Row == row && m.At.To <= c.At.From:
-			return !sameCell(m, cell) && r.isOpenBeside(m, cell)
+			return !sameCell(m, cell) && r.isOpenBeside(m, cell) || r.mayWrap(m, c)
 		case c.Relation == page.Below:
 			if below, ok := r.cellBelow(m); ok && r.beginsValueAt(below, cell) {
-				return r.isOpenBelow(m, below)
+				return hasMark(m, colonMarks) && r.isOpenBelow(m, below) || r.isBelowOnlyByWords(m, below) ||
+					r.mayFollowBlankEntry(m, below) || r.mayWrap(m, c)
 			}
 		}
 	}
@@ -58,28 +60,23 @@ func (r Reader) beginsValueAt(first, cell line) bool {
 		r.isCloseBelow(first.row, first.box(), cell.row, page.Reach)
 }
 
-// isOpenBeside is MayBeOtherEntry for a later cell on the row of the label m.
+// isOpenBeside reports whether cell, a later cell on the row of the label m, may belong to another entry.
 func (r Reader) isOpenBeside(m page.LabelMatch, cell line) bool {
-	if r.standsAsValue(m, cell) || hasValuePrefix(cell) {
+	switch {
+	case !hasMark(m, colonMarks):
+		return r.mayBeNextLabel(m, cell)
+	case hasValuePrefix(cell):
 		return false
-	}
-	if containsLabel(cell) && !strings.Contains(cell.text(), "://") {
+	case containsLabel(cell) && !strings.Contains(cell.text(), "://") && !r.standsAsValue(m, cell):
 		return true
 	}
-	below, ok := r.nextLine(line{m.Row, m.Row.CellOf(m.At.From)})
-	if !ok || containsLabel(below) || hasCheckbox(below.row, below.at) || r.hasOnlyLabels(below.row, below.at.From, below.at.To) {
-		return false
-	}
-	if holdsFigures(r.Page.Fields[m.Field]) {
-		return isFigure(below.text()) && !isFigure(cell.text())
-	}
-	return r.labelsText(m) && mayBeLabel(cell) && len(cellsUnder(below.row, cell.box())) > 0
+	return r.mayBeOtherColumn(m, cell)
 }
 
 // maxBareLabelWords is the maximum number of words in a label that has neither a colon nor a value.
 const maxBareLabelWords = 3
 
-// isOpenBelow is MayBeOtherEntry for the cell below the label m.
+// isOpenBelow reports whether cell, which is below the label m and its colon, may be another entry.
 func (r Reader) isOpenBelow(m page.LabelMatch, cell line) bool {
 	if beside, ok := r.textRightOf(m); ok {
 		switch text, spec := beside.text(), r.Page.Fields[m.Field]; {
@@ -97,13 +94,11 @@ func (r Reader) isOpenBelow(m page.LabelMatch, cell line) bool {
 		return !hasValuePrefix(cell) || !r.continuesBelow(cell)
 	case isQuestion(cell.text()):
 		return true
-	case !mayBeLabel(cell) || cell.at.To-cell.at.From > maxBareLabelWords || r.continuesBelow(cell):
+	case !mayBeLabel(cell) || cell.at.To-cell.at.From > maxBareLabelWords || r.continuesBelow(cell) || cell.at.To == len(cell.row.Tokens):
 		return false
-	case cell.at.To < len(cell.row.Tokens):
-		next := line{cell.row, cell.row.CellOf(cell.at.To)}
-		return len(cellsUnder(m.Row, next.box())) == 0 && !containsLabel(next)
 	}
-	return !r.beginsParagraph(m) && r.hasValueColumn(m)
+	next := line{cell.row, cell.row.CellOf(cell.at.To)}
+	return len(cellsUnder(m.Row, next.box())) == 0 && !containsLabel(next)
 }
 
 // mayBeTextBeside reports whether cell, which begins like an entry and follows the label m at a distance, may be the

@@ -197,7 +197,8 @@ func maxTokenHeight(l line) float64 {
 func (r Reader) firstValueLine(m page.LabelMatch) (line, page.Relation, bool) {
 	beside, isBeside := r.textRightOf(m)
 	under, isUnder := r.textBelow(m)
-	if isBeside && (sameCell(m, beside) && (m.Edge || value.HasDigit(beside.text())) || !(isUnder && (valueIsBelow(m, beside, under) || r.Page.IsBoxLabel(m)))) {
+	if isBeside && (sameCell(m, beside) && (m.Edge || value.HasDigit(beside.text())) ||
+		!(isUnder && (valueIsBelow(m, beside, under) || r.Page.IsBoxLabel(m) || r.isBelowOnlyByWords(m, under)))) {
 		return beside, page.RightOf, true
 	}
 	return under, page.Below, isUnder
