@@ -152,13 +152,19 @@ func similarityTo(f doc.FieldSpec) func(label string) float64 {
 			}
 			penalty := inflectionPenalty*float64(stems-countMatching(words, labelWords, differsByAffix)) + synonymPenalty*float64(n-stems) // "insurer" is not "insured"
 			score := float64(n)/float64(len(words)) - extraWordPenalty*float64(max(0, len(labelWords)-n)) - penalty
-			if hasNumberWord(names[i]) && hasNumberWord(label) {
-				score += extraWordPenalty / 2 // prefer "Invoice no." to "Invoice"
+			if hasNumberWord(names[i]) && hasNumberWord(label) || endsWithSameShortWord(names[i], label) {
+				score += extraWordPenalty / 2 // prefer "Invoice no." to "Invoice", and "Lab report ID" to "Test report"
 			}
 			best = max(best, score)
 		}
 		return best
 	}
+}
+
+// endsWithSameShortWord reports whether name and label end with the same word, which significantWords drops as too short.
+func endsWithSameShortWord(name, label string) bool {
+	a, b := normalisedWords(name), normalisedWords(label)
+	return len(a) > 1 && len(b) > 1 && a[len(a)-1] == b[len(b)-1] && utf8.RuneCountInString(a[len(a)-1]) < minStemLen
 }
 
 // isLooseMatch reports whether the title of f has only one significant word, and label uses that word for something else:
