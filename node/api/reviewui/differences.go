@@ -36,7 +36,27 @@ type modelDifferences struct {
 
 func differencesOf(rec doc.Record) modelDifferences {
 	final, _ := rec.Result.FinalStep()
-	return modelDifferences{all: review.Differences(*rec.Result), document: string(rec.ID), model: final.Model}
+	all := slices.Concat(review.Differences(*rec.Result), findOCRDifferences(rec.Result.Fields))
+	return modelDifferences{all: all, document: string(rec.ID), model: final.Model}
+}
+
+// findOCRDifferences returns what OCR has read in each cell of fields that only a language model has read from the
+// image. A single value shows that reading among its alternatives.
+func findOCRDifferences(fields []doc.Field) (out []review.Difference) {
+	for i, f := range fields {
+		for n, row := range f.Rows {
+			for _, cell := range row {
+				own := slices.IndexFunc(cell.Alternatives, func(a doc.Alternative) bool { return a.Model == "" })
+				if own >= 0 && cell.NeedsImage() && accept.IsSoleReading(cell) {
+					other := doc.Field{Name: cell.Name, Type: cell.Type, Value: cell.Alternatives[own].Value, Page: cell.Page, Box: cell.Box}
+					out = append(out, review.Difference{
+						Kind: review.OtherValue, Field: f.Name, Index: i, Row: n, Column: cell.Name, Shown: []doc.Field{cell}, Other: []doc.Field{other},
+					})
+				}
+			}
+		}
+	}
+	return out
 }
 
 // where returns the differences in the named field that satisfy matches.

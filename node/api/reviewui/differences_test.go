@@ -39,3 +39,22 @@ func TestView_OffersAnotherModelsValueExceptInSpotChecks(t *testing.T) {
 		t.Errorf("the spot check shows %+v and the boxes %+v", view.Check[0], view.Pages[0].Boxes)
 	}
 }
+
+func TestView_OffersWhatOCRReadInAHandwrittenCell(t *testing.T) {
+	t.Parallel()
+	docType := doc.Type{Name: "slip", Fields: []doc.FieldSpec{{Name: "items", Type: doc.Table, Columns: []doc.FieldSpec{{Name: "quantity", Type: doc.Number}}}}}
+	cell := doc.Field{
+		Name: "quantity", Type: doc.Number, Value: "215", Source: doc.FromLLMCloud, Page: 1, Box: &doc.Box{1, 1, 9, 9},
+		Alternatives: []doc.Alternative{{Value: "275"}},
+	}
+	ordinary := cell
+	accept.RecordSoleReading(&cell)
+	result := doc.Result{Type: "slip", Steps: []doc.ModelStep{{Model: "large", Outcome: doc.StepUsed}}, Fields: []doc.Field{
+		{Name: "items", Type: doc.Table, Source: doc.FromLLMCloud, Rows: [][]doc.Field{{ordinary}, {cell}}},
+	}}
+	view := reviewView(doc.Record{State: doc.StateReview, Result: &result}, docType, []doc.Page{{Number: 1, Width: 800, Height: 1000}})
+	got := view.Tables[0].Differences
+	if len(got) != 1 || got[0].Row != 1 || got[0].Shown.Model != "large" || got[0].Shown.Value() != "215" || got[0].Other.Model != "" || got[0].Other.Value() != "275" {
+		t.Errorf("the differences are %+v", got)
+	}
+}

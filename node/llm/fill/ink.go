@@ -5,6 +5,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/check/ink"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/learned/induction"
 	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
@@ -31,7 +32,8 @@ func hasOnlyInkDoubts(f doc.Field) bool {
 func (c *session) seesImages(p doc.Provider) bool { return c.input(p).AllowsPageImages() }
 
 // inkFields returns the names of the fields in the result whose doubts about ink are worth a request to p. An optional
-// value of a built-in type is not, unless it makes the document wait.
+// value of a built-in type is not, unless it makes the document wait. Nor is another model's sole reading, unless the
+// agreement of p would count.
 func (c *session) inkFields(p doc.Provider) (names []string) {
 	d := c.document
 	if !c.seesImages(p) || d.Update != nil || isApproved(d.Record) || d.Type.Name == identityType || wasFinishedLongAgo(d.Record) {
@@ -40,7 +42,8 @@ func (c *session) inkFields(p doc.Provider) (names []string) {
 	for _, f := range c.out.Fields {
 		_, isDefined := d.Type.Field(f.Name)
 		matters := c.isUsersType() || d.Type.RequiresVerified(f.Name) || f.IsUnreadEntry()
-		if f.NeedsImage() && isDefined && matters && !c.isReviewed(f.Name) && !slices.Contains(names, f.Name) {
+		maySettle := p.Confirms || !slices.ContainsFunc(withCells([]doc.Field{f}), accept.IsSoleReading)
+		if f.NeedsImage() && isDefined && matters && maySettle && !c.isReviewed(f.Name) && !slices.Contains(names, f.Name) {
 			names = append(names, f.Name)
 		}
 	}
@@ -111,28 +114,41 @@ func (m *merger) sawInk(f doc.Field) bool {
 // maxCoincidentLength is the length up to which a value is often printed elsewhere on its page by coincidence.
 const maxCoincidentLength = 4
 
-// placeInkAnswer makes a, which differs from the doubted value own, a value that cannot be checked: OCR's text can
-// neither confirm nor refute it. It takes the place of own, unless it is clearly found at its own.
+// placeInkAnswer handles answer a, which differs from the value own that awaits an image. Unless OCR has read a too, it
+// is a sole reading, and takes the place of own.
 func (m *merger) placeInkAnswer(s doc.FieldSpec, a *answer, own doc.Field) {
-	isFound := a.support >= printedOther &&
-		(sharesWords(a.Field, own) || m.isAtLabel(s, a.Field) || len(a.Value) > maxCoincidentLength)
-	if !isFound {
-		a.Page, a.Box, a.Raw = own.Page, own.Box, ""
+	switch isPrinted := a.support >= printedOther; {
+	case isPrinted && (sharesWords(a.Field, own) || m.isAtLabel(s, a.Field)): // such as a correction
+		if own.NeedsImage() {
+			a.support, a.objection = uncheckable, nil
+		}
+	case isPrinted && len(a.Value) > maxCoincidentLength: // other words, which are judged as for any answer
+	default:
+		a.takePlace(own)
+		a.isSoleReading = !accept.HasInkDoubt(own, accept.SignatureUnseen) // ink only proposes, and is no reader that differs
 	}
-	a.support, a.objection = uncheckable, nil
 }
 
-// placeInkCell is like placeInkAnswer for a cell in whose place OCR has read other words, if any. It reports whether
-// those words are in doubt and the model has seen them.
-func (m *merger) placeInkCell(a *answer, instead *pages.Location) bool {
-	if instead == nil || len(m.plan.inkPages) == 0 {
+// takePlace makes a the model's sole reading of the place of own. OCR's text can neither confirm nor refute it.
+func (a *answer) takePlace(own doc.Field) {
+	a.Page, a.Box, a.Raw = own.Page, own.Box, ""
+	a.support, a.objection, a.isSoleReading = uncheckable, nil, true
+}
+
+// placeOnInk is like placeInkAnswer for an answer in whose place OCR has read other words, if any. It reports whether
+// those words await an image and the model has seen them. They then become the alternative.
+func (m *merger) placeOnInk(a *answer, instead *pages.Location) bool {
+	if instead == nil || len(m.response.Images) == 0 {
 		return false
 	}
 	own := doc.Field{Type: a.Type, Value: instead.Raw, Source: doc.FromOCR}
-	if m.setLocation(&own, *instead); !m.sawInk(own) || !m.judgeInk([]doc.Field{own})[0].NeedsImage() {
+	if m.setLocation(&own, *instead); !slices.Contains(m.response.Images, own.Page) || !awaitsImage(m.judgeInk([]doc.Field{own})[0]) {
 		return false
 	}
-	a.Page, a.Box, a.Raw, a.support = own.Page, own.Box, "", uncheckable
+	a.takePlace(own)
+	if read, ok := value.Canonical(a.Type, instead.Raw, m.finder.Hints()); ok {
+		a.Alternatives = []doc.Alternative{{Value: read, Confidence: notOnPageConfidence}}
+	}
 	return true
 }
 
@@ -183,7 +199,7 @@ func (m *merger) settleCells(s doc.FieldSpec, table *doc.Field, judged, answer d
 // settleValue records that the model has read f, a value of its answer, from the image. judged is f as package ink sees it.
 func (m *merger) settleValue(f *doc.Field, judged doc.Field) {
 	repeatsStruckWords := f.Raw != "" && slices.Contains(judged.FailedChecks, doc.CheckNotStruck) // the model has overlooked the stroke
-	if f.Value == "" || !awaitsImage(judged) || repeatsStruckWords || !m.sawInk(judged) {
+	if f.Value == "" || accept.IsSoleReading(*f) || !awaitsImage(judged) || repeatsStruckWords || !m.sawInk(judged) {
 		return
 	}
 	if slices.Contains(judged.FailedChecks, doc.CheckSignatureSeen) {

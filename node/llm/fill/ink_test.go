@@ -91,6 +91,10 @@ func describeRequests(m *routeModels, number string) string {
 	return strings.Join(out, " ")
 }
 
+func offers(f doc.Field, v string) bool {
+	return slices.ContainsFunc(f.Alternatives, func(a doc.Alternative) bool { return a.Value == v })
+}
+
 func TestInk_AlongTheRoute(t *testing.T) {
 	t.Parallel()
 	type answers = map[string]any
@@ -107,11 +111,20 @@ func TestInk_AlongTheRoute(t *testing.T) {
 	}{
 		{"agreement confirms", illegibleEntry, routeOf("a", "b"), answers{"a": 4718}, "a:image", "4718", doc.ValueConfirmed},
 		{"legible handwriting", legibleEntry, routeOf("a"), answers{"a": 4718}, "a:image", "4718", doc.ValueConfirmed},
-		{"another reading is not printed", illegibleEntry, routeOf("a"), answers{"a": 4713}, "a:image", "4713", doc.ValueDerived},
-		{"the entry is read", unreadEntry, routeOf("a"), answers{"a": 570}, "a:image", "570", doc.ValueDerived},
+		{"another reading stays in doubt", illegibleEntry, routeOf("a"), answers{"a": 4713}, "a:image", "4713", inDoubt},
+		{"another reading of legible handwriting", legibleEntry, routeOf("a"), answers{"a": 4713}, "a:image", "4713", inDoubt},
+		{"a second model agrees", illegibleEntry, routeOf("a", "b", "c"), answers{"a": 4713, "b": 4713}, "a:image b:image", "4713", doc.ValueDerived},
+		{"a second model agrees with OCR", illegibleEntry, routeOf("a", "b", "c"), answers{"a": 4713, "b": 4718}, "a:image b:image", "4718", doc.ValueConfirmed},
+		{"a second model differs", illegibleEntry, routeOf("a", "b"), answers{"a": 4713, "b": 4716}, "a:image b:image", "4716", inDoubt},
+		{"a second model sees no image", illegibleEntry, withImagesFor(routeOf("a", "b"), "a"), answers{"a": 4713}, "a:image", "4713", inDoubt},
+		{"a second model is weak", illegibleEntry, withImagesFor(routeOf("a", "small"), "a", "small"), answers{"a": 4713}, "a:image", "4713", inDoubt},
+		{"one model reads the entry", unreadEntry, routeOf("a"), answers{"a": 570}, "a:image", "570", inDoubt},
+		{"two models read the entry", unreadEntry, routeOf("a", "b"), answers{"a": 570, "b": 570}, "a:image b:image", "570", doc.ValueDerived},
 		{"the entry is empty", unreadEntry, routeOf("a"), answers{"a": "null"}, "a:image", "", ""},
 		{"a weak model reads no entry", unreadEntry, withImagesFor(routeOf("small"), "small"), answers{"small": "null"}, "small:image", "", inDoubt},
-		{"the correction is read", struckEntry, routeOf("a"), answers{"a": 570}, "a:image", "570", doc.ValueDerived},
+		{"one model reads the correction", struckEntry, routeOf("a"), answers{"a": 570}, "a:image", "570", inDoubt},
+		{"two models read the correction", struckEntry, routeOf("a", "b"), answers{"a": 570, "b": 570}, "a:image b:image", "570", doc.ValueDerived},
+		{"two models overlook the stroke", struckEntry, routeOf("a", "b"), answers{"a": 4718, "b": 4718}, "a:image b:image", "4718", inDoubt},
 		{"the stroke is overlooked", struckEntry, routeOf("a"), answers{"a": 4718}, "a:image", "4718", inDoubt},
 		{"text settles nothing", illegibleEntry, withImagesFor(routeOf("a", "b")), answers{"a": 4718}, "a:text", "4718", inDoubt},
 		{"text hides no entry", unreadEntry, withImagesFor(routeOf("a")), answers{"a": "null"}, "a:text", "", inDoubt},
@@ -138,6 +151,9 @@ func TestInk_AlongTheRoute(t *testing.T) {
 				}
 				if f.Value != c.value || accept.StatusOf(*f) != c.status || f.NeedsImage() != (c.status == inDoubt) || f.Box == nil {
 					t.Errorf("got %q, %s, want %q, %s: %+v", f.Value, accept.StatusOf(*f), c.value, c.status, f)
+				}
+				if f.Value == "4713" && !offers(*f, "4718") {
+					t.Errorf("the reading of OCR is not among the alternatives %+v", f.Alternatives)
 				}
 			})
 		}
@@ -181,16 +197,21 @@ func TestInk_ALayoutDoesNotReadItAlone(t *testing.T) {
 	}
 }
 
-// completeSlip lets a model that sees images, or only text, answer a scanned form; see papertest.Scan.
-func completeSlip(t *testing.T, properties, answer string, seesImages bool, lines ...string) (doc.Result, doc.Extraction) {
+// slipFor returns a scanned form with the lines, whose schema has the properties; see papertest.Scan.
+func slipFor(t *testing.T, properties string, lines ...string) fill.Document {
 	t.Helper()
 	docType, err := jsonschema.Convert([]byte(`{"type":"object","properties":{`+properties+`}}`), "slip")
 	if err != nil {
 		t.Fatal(err)
 	}
-	settings := routeOf("a")
+	return scanned(t, docType, papertest.Scan(append([]string{"Goods received slip", "Ferrow Vale Stores, loading bay", ""}, lines...)...))
+}
+
+// completeSlip lets a model that sees images, or only text, answer the form of slipFor.
+func completeSlip(t *testing.T, properties, answer string, seesImages bool, lines ...string) (doc.Result, doc.Extraction) {
+	t.Helper()
+	settings, d := routeOf("a"), slipFor(t, properties, lines...)
 	settings.Providers[0].Abilities.Pictures = seesImages
-	d := scanned(t, docType, papertest.Scan(append([]string{"Goods received slip", "Ferrow Vale Stores, loading bay", ""}, lines...)...))
 	result := answeringFields(t, map[string]string{"a": answer}).complete(t, settings, d)
 	return result, verdictOn(t, d, result)
 }
@@ -221,11 +242,56 @@ func TestInk_OnlyAnImageSettlesSignaturesAndCells(t *testing.T) {
 	}
 }
 
-func TestInk_AnotherReadingOfACellIsNotPrinted(t *testing.T) {
+func TestInk_AnotherReadingNeedsASecondReader(t *testing.T) {
 	t.Parallel()
-	const answer = `{"items":[{"article":"Bolts","quantity":140},{"article":"Nuts","quantity":215},{"article":"Washers","quantity":90}]}`
-	result, verdict := completeSlip(t, itemsProperty, answer, true, itemLines...)
-	if cell := result.Fields[0].Rows[1][1]; string(verdict.Data) != answer || accept.StatusOf(cell) != doc.ValueDerived || findingCodes(verdict) != "" {
-		t.Errorf("%s with the findings %q: %s, %+v", verdict.Data, findingCodes(verdict), accept.StatusOf(cell), cell)
+	const (
+		items  = `"items":[{"article":"Bolts","quantity":140},{"article":"Nuts","quantity":215},{"article":"Washers","quantity":90}]`
+		driver = `"driver":{"type":"string"}`
+	)
+	for _, c := range []struct {
+		name, properties, answer string
+		lines                    []string
+		ofOCR                    string // the alternative
+	}{
+		{"cell", itemsProperty, items, itemLines, "275"},
+		{"legible cell", itemsProperty, items, []string{itemLines[0], itemLines[1], "Nuts|~275", itemLines[3]}, "275"},
+		{"name", driver, `"driver":"Marlowe"`, []string{"Driver:|~?Marlone"}, "Marlone"},
+		{"name without a label", driver, `"driver":"Marlowe Hendricks"`, []string{"~Marlone ~Hendricks"}, "Marlone Hendricks"},
+	} {
+		answer := "{" + c.answer + "}"
+		d := slipFor(t, c.properties, c.lines...)
+		for models, want := range map[string]string{"a": "disputed", "a b": ""} {
+			result := answeringFields(t, map[string]string{"a": answer, "b": answer}).complete(t, routeOf(strings.Fields(models)...), d)
+			verdict, f := verdictOn(t, d, result), result.Fields[0]
+			if f.Type == doc.Table {
+				f = f.Rows[1][1]
+			}
+			if string(verdict.Data) != answer || findingCodes(verdict) != want || f.Accepted || want != "" && !offers(f, c.ofOCR) {
+				t.Errorf("%s, read by %s: %s with the findings %q, want %q: %+v", c.name, models, verdict.Data, findingCodes(verdict), want, f)
+			}
+		}
+	}
+}
+
+func TestInk_ASumConfirmsAnotherReading(t *testing.T) {
+	t.Parallel()
+	words := papertest.Scan("Thornwick Joinery Ltd", "", "Invoice", "Invoice number: TJ-20418", "Invoice date: 17 March 2026", "",
+		"Subtotal|£640.00", "VAT 20%|£128.00", "Total|~?£763.00")
+	for total, wantDoubt := range map[string]bool{"768.00": false, "769.00": true} {
+		answer := `{"invoice_number":"TJ-20418","net_total":"640.00","tax_total":"128.00","gross_total":"` + total + `"}`
+		result := answeringFields(t, map[string]string{"a": answer}).complete(t, routeOf("a"), scanned(t, papertest.Type(t, types.Invoice), words))
+		if f := papertest.Field(result.Fields, "gross_total"); f.NeedsImage() != wantDoubt || !wantDoubt && f.Value != total {
+			t.Errorf("%s: %+v", total, f)
+		}
+	}
+}
+
+func TestInk_CheckDigitsConfirmAnotherReading(t *testing.T) {
+	t.Parallel()
+	docType := doc.Type{Name: "mandate", Fields: []doc.FieldSpec{{Name: "iban", Type: doc.IBAN, Labels: []string{"IBAN"}}}}
+	d := scanned(t, docType, papertest.Scan("Mandate", "Wexcombe Water Board", "IBAN:|~?DE89370400440532018000"))
+	result := answeringFields(t, map[string]string{"a": `{"iban":"DE89370400440532013000"}`}).complete(t, routeOf("a"), d)
+	if f := papertest.Field(result.Fields, "iban"); !d.Result.Fields[0].NeedsImage() || f.Value != "DE89370400440532013000" || len(f.FailedChecks) > 0 {
+		t.Errorf("got %+v after %+v", f, d.Result.Fields)
 	}
 }

@@ -50,7 +50,7 @@ func (m *merger) mergeCells(s doc.FieldSpec, f *doc.Field, table modelTable) {
 				if m.confirms && table.isSound[i][c] {
 					accept.RecordFigure(own, accept.ReadersAgree, agreedConfidence)
 				}
-			case len(cell.FailedChecks) > 0: // the row does not show it
+			case len(cell.FailedChecks) > 0 && !accept.IsSoleReading(cell): // the row does not show it
 			case own == nil:
 				row = append(row, cell)
 			case own.Accepted:

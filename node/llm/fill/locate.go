@@ -52,7 +52,8 @@ type answer struct {
 	support   support
 	objection *accept.Reason // why the page contradicts the value, or nil
 
-	isInvented bool // see merger.isInvented
+	isInvented    bool // see merger.isInvented
+	isSoleReading bool // see accept.RecordSoleReading
 }
 
 // parse returns the answer for v, a value of field s, without a location. It returns false if v does not fit the
@@ -377,6 +378,9 @@ func (m *merger) toField(a answer) doc.Field {
 	}
 	if a.objection != nil {
 		accept.Record(&f, a.objection)
+	}
+	if a.isSoleReading {
+		accept.RecordSoleReading(&f)
 	}
 	return f
 }

@@ -38,9 +38,13 @@ func (m *merger) explainUnprinted(s doc.FieldSpec, a *answer) {
 	} else if pages.IsNumeric(s.Type) && m.isAggregate(a.Value) {
 		a.support, a.Raw = inPassage, ""
 	} else if at, found := m.pages.FindMisread(a.Value, nil); found {
-		m.supportBy(a, at, uncheckable)
-	} else if isZero(*a) || pages.AsksForDerivedValue(s) && !isoDate.MatchString(a.Value) || m.sawIllegiblePage() {
+		if !m.placeOnInk(a, &at) {
+			m.supportBy(a, at, uncheckable)
+		}
+	} else if isZero(*a) || pages.AsksForDerivedValue(s) && !isoDate.MatchString(a.Value) {
 		a.support = uncheckable
+	} else if m.sawIllegiblePage() {
+		a.support, a.isSoleReading = uncheckable, len(m.plan.inkPages) > 0
 	}
 }
 
@@ -112,7 +116,7 @@ func (m *merger) sawIllegible(p doc.Page) bool {
 // explainUnplaced records what the page shows of answer a, a cell that is not printed in its row and column. A model
 // cites no passage for a cell, so the words in the cell's place or in its row serve as one.
 func (l *tableLocator) explainUnplaced(column doc.FieldSpec, a *answer, finding pages.Finding) {
-	if l.placeInkCell(a, finding.Instead) || finding.Row != nil && l.explainByRow(column, a, finding) {
+	if l.placeOnInk(a, finding.Instead) || finding.Row != nil && l.explainByRow(column, a, finding) {
 		return
 	}
 	switch {

@@ -86,7 +86,7 @@ func (m *merger) readAnswer(s doc.FieldSpec, v request.Value) bool {
 		m.compareWithLabel(s, &a, v.Printed != "")
 	}
 	if ok {
-		if extracted != nil && extracted.NeedsImage() && m.sawInk(*extracted) && !isSameValue(s, a.Value, extracted.Value) {
+		if extracted != nil && awaitsImage(*extracted) && m.sawInk(*extracted) && !isSameValue(s, a.Value, extracted.Value) {
 			m.placeInkAnswer(s, &a, *extracted)
 		}
 		a.isInvented = m.isInvented(s, a, v.Printed)

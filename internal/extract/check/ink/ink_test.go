@@ -97,6 +97,25 @@ func TestCheckValues_TakesALoneCurrencySignForPrint(t *testing.T) {
 	}
 }
 
+func TestCheckValues_TestsOnlyThePrintedWordsOfTheValue(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ line, value, want string }{
+		{"?1000 Sansome Street, CA 94111", "94111", ""},
+		{"1000 Sansome Street, CA ?94111", "94111", "entry legible"},
+		{"Code ?60-16-13 Account 49021616", "60-16-13 49021616", "entry legible"},
+		{"?17 March 2026", "2026-03-17", "entry legible"},
+		{"?3.9.22 2022", "2022-09-03", "entry legible"},
+		{"?1,200 200", "1200.00", "entry legible"},
+	} {
+		pages := papertest.Scan(c.line).Pages
+		box := pages[0].Words[0].Box.Union(pages[0].Words[len(pages[0].Words)-1].Box)
+		fs := []doc.Field{{Name: "entry", Value: c.value, Page: 1, Box: &box, Source: doc.FromOCR}}
+		if got := describe(ink.CheckValues(doc.Type{}, fs, pages)); got != c.want {
+			t.Errorf("%s in %q: got %q, want %q", c.value, c.line, got, c.want)
+		}
+	}
+}
+
 func TestSchema_DoubtsInk(t *testing.T) {
 	t.Parallel()
 	typ := slipType(t, remarks)

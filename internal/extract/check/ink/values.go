@@ -8,7 +8,9 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -40,11 +42,19 @@ func CheckValues(t doc.Type, fs []doc.Field, pages []doc.Page) []doc.Field {
 		case fs[i].Type == doc.Table:
 			s.checkTable(&fs[i], fs)
 		default:
-			s.checkValue(&fs[i], context{fields: fs})
+			s.checkValue(&fs[i], context{fields: fs, isConfirmed: accept.IsSoleReading(fs[i]) && fitsSum(t, fs, i)})
 		}
 	}
 	CheckCalculated(fs)
 	return fs
+}
+
+// fitsSum reports whether fs[i], which only a language model has read, adds up with amounts that OCR has read.
+func fitsSum(t doc.Type, fs []doc.Field, i int) bool {
+	f := fs[i]
+	fs = slices.Clone(fs)
+	fs[i] = doc.Field{Name: f.Name, Type: f.Type, Value: f.Value, Page: f.Page, Box: f.Box} // its evidence would make the sum circular
+	return slices.ContainsFunc(validate.SumsWith(t, fs, f.Name), validate.SumResult.Confirms)
 }
 
 // CheckCalculated gives each calculated value in fs the doubt of a struck-out term, such as the total that an amount due
@@ -89,8 +99,11 @@ func MarkEntered(fs []doc.Field, pages []doc.Page) {
 type context struct {
 	fields      []doc.Field // of the document; nil in a table
 	isInTable   bool
-	isConfirmed bool // by the sum of its column, or the product of its row
+	isConfirmed bool // by an equation, the sum of its column, or the product of its row
 }
+
+// confirms reports whether a sum, a product or a check digit shows that the characters of f were read correctly.
+func (in context) confirms(f doc.Field) bool { return in.isConfirmed || accept.IsSpellingConfirmed(f) }
 
 // checkTable checks the cells of table, which is one of the fields fs.
 func (s scan) checkTable(table *doc.Field, fs []doc.Field) {
@@ -119,7 +132,7 @@ func balancedColumns(table doc.Field, fs []doc.Field) []string {
 	}
 	var amounts []string
 	for _, f := range fs {
-		if f.Type == doc.Money && f.Method != accept.Derived {
+		if f.Type == doc.Money && f.Method != accept.Derived && !accept.IsSoleReading(f) {
 			amounts = append(amounts, f.Value)
 		}
 	}
@@ -146,6 +159,9 @@ func (s scan) checkValue(f *doc.Field, in context) {
 		}
 		inherit(f, f.Parts)
 	default:
+		if accept.IsSoleReading(*f) && in.confirms(*f) {
+			accept.SetInkDoubt(f, accept.Illegible, false)
+		}
 		if words := s.wordsOf(*f); len(words) > 0 {
 			s.checkWords(f, words, in)
 		}
@@ -172,16 +188,33 @@ func (s scan) checkWords(f *doc.Field, words []doc.Word, in context) {
 	}
 	hasDigit := value.HasDigit(f.Value)
 	testsPrint := hasDigit && !in.isInTable && !isProse(f.Value)
-	isWeak := func(w doc.Word) bool {
-		if byHand {
-			return w.Weakest > 0 && w.Weakest < minHandwritten
-		}
-		return testsPrint && value.HasDigit(w.Text) && w.Weakest > 0 && w.Weakest < minPrinted
-	}
-	isIllegible := f.Value != "" && slices.ContainsFunc(words, isWeak) && !in.isConfirmed && !accept.IsSpellingConfirmed(*f)
+	isWeak := byHand && hasWeakWord(words, minHandwritten) || !byHand && testsPrint && hasWeakWord(findNumberWords(f.Value, words), minPrinted)
+	isIllegible := f.Value != "" && isWeak && !in.confirms(*f)
 	isStruck := slices.ContainsFunc(words, func(w doc.Word) bool { return w.Struck })
 	accept.SetInkDoubt(f, accept.Illegible, isIllegible)
 	accept.SetInkDoubt(f, accept.StruckOut, hasDigit && (isStruck || !value.HasLetters(f.Value, 1) && s.isJoinedByHand(*f, words, in)))
+}
+
+// hasWeakWord reports whether OCR gave a character of words less than the given probability.
+func hasWeakWord(words []doc.Word, least float32) bool {
+	return slices.ContainsFunc(words, func(w doc.Word) bool { return w.Weakest > 0 && w.Weakest < least })
+}
+
+// findNumberWords returns those of words that may have supplied the digits of the value v. The box of a postcode or an
+// account often encloses its whole line, whose other numbers say nothing about v.
+func findNumberWords(v string, words []doc.Word) []doc.Word {
+	numbers := slices.DeleteFunc(slices.Clone(words), func(w doc.Word) bool { return !value.HasDigit(w.Text) })
+	var own []doc.Word
+	digits, spelled := site.Digits(v), ""
+	for _, w := range numbers {
+		if part := site.Digits(w.Text); strings.Contains(digits, part) || strings.Contains(part, digits) {
+			own, spelled = append(own, w), spelled+part
+		}
+	}
+	if !strings.Contains(spelled, digits) { // v has another notation, as a date has
+		return numbers
+	}
+	return own
 }
 
 // isProse reports whether text consists mainly of words, as a name or an address does.

@@ -29,6 +29,10 @@ func isSettledByAgreement(passed []string, failed string) bool {
 // RecordAgreement withdraws the doubts about f that the agreement of two models settles, if f has any. A value that is not
 // on the page then counts as unchecked.
 func RecordAgreement(f *doc.Field) {
+	if IsSoleReading(*f) {
+		SetInkDoubt(f, Illegible, false)
+		Record(f, ModelsAgree)
+	}
 	isAbsentFromPage := f.Value != "" && f.Type != doc.Table && (StatusOf(*f) == doc.ValueNotOnPage || slices.Contains(f.FailedChecks, FoundOnPage))
 	if isAbsentFromPage {
 		Record(f, Unchecked)

@@ -28,8 +28,8 @@ func inkDoubt(code, check, text string) *Reason {
 	return inkDoubts[check]
 }
 
-// ReadFromImage settles all doubts about the ink of a value, and package check/ink raises none afterwards. It accepts
-// nothing. It is also a named check, which a table cell keeps.
+// ReadFromImage settles all earlier doubts about the ink of a value, and package check/ink raises none afterwards. It
+// accepts nothing. It is also a named check, which a table cell keeps.
 var ReadFromImage = define(Reason{
 	Code: "read-from-image", By: doc.ByModel, Effect: doc.EffectSupports, check: "read-from-image", clearsVoided: true,
 	voids: []string{
@@ -72,16 +72,28 @@ func IsInkCheck(check string) bool { return inkDoubts[check] != nil }
 // IsReadFromImage reports whether a language model has read the field, cell or part f from the image of its page.
 func IsReadFromImage(f doc.Field) bool { return slices.Contains(f.Checks, ReadFromImage.check) }
 
+// RecordSoleReading records that a language model has read f from the image, where OCR has read another value or none.
+// f stays illegible until a second model agrees (RecordAgreement), a sum or check digit confirms it, or it is reviewed.
+func RecordSoleReading(f *doc.Field) {
+	Record(f, ReadFromImage)
+	Record(f, Illegible)
+}
+
+// IsSoleReading reports whether the field, cell or part f still has the doubt of RecordSoleReading.
+func IsSoleReading(f doc.Field) bool { return IsReadFromImage(f) && HasInkDoubt(f, Illegible) }
+
 // spellingProofs are the cross-checks that a misread character would have failed.
 var spellingProofs = []*Reason{
 	TotalConfirmed, AmountConfirmed, BalanceConfirmed, CalculationConfirmed, SellerConfirmed, KnownSupplier, KnownName,
+	KnownAccount,
 }
 
 // IsSpellingConfirmed reports whether a sum, a product or a check digit shows that the characters of f were read
-// correctly. So does a second source for a supplier's name, whose logo often looks like handwriting.
+// correctly. So does a second source for a supplier's name, whose logo often looks like handwriting, and for an account
+// the supplier list or a reviewer's earlier choice.
 func IsSpellingConfirmed(f doc.Field) bool {
 	a := load(&f)
-	return a.isSpellingConfirmed()
+	return a.isSpellingConfirmed() || a.has(PaymentChoice) && f.Type != doc.Money
 }
 
 func (a *assessment) isSpellingConfirmed() bool {
