@@ -2,6 +2,7 @@ package learn
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -24,6 +25,13 @@ func readInvoiceFrom(t *testing.T, source doc.Source, memory *lesson.Memory, sup
 	words := papertest.Pages(fmt.Sprintf("%s\n7 Kiln Road\nDerby DE21 4AW\n\nInvoice\nInvoice number: A721%[2]d\n"+
 		"Invoice date: 1%[2]d October 2026\n\nSubtotal     £%[2]d00.00\nTotal        £%[2]d00.00\n\n%s", supplier, n, note))
 	words.Pages[0].Source = source
+	for i, w := range words.Pages[0].Words { // the prefixes of papertest.Scan
+		if text, isWeak := strings.CutPrefix(w.Text, "?"); isWeak {
+			words.Pages[0].Words[i].Text, words.Pages[0].Words[i].Weakest = text, 0.5
+		} else if text, isStruck := strings.CutPrefix(w.Text, "="); isStruck {
+			words.Pages[0].Words[i].Text, words.Pages[0].Words[i].Struck = text, true
+		}
+	}
 	d := find.Document{
 		Type: papertest.Type(t, types.Invoice), Pages: words.Pages,
 		Learned: func(string) lesson.Knowledge { return lesson.Knowledge{Memory: memory} },
@@ -59,6 +67,8 @@ func TestPaymentChoicesHoldForTheSupplier(t *testing.T) {
 			"This debt is assigned to Wend Finance.", "asks"},
 		"second IBAN": {iban + otherIBAN, set("iban", new("NL91ABNA0417164300")), "asks", plain + " NL91ABNA0417164300",
 			"Pay only our factor.", "asks"},
+		"illegible account": {"Sort code 60-16-13 Account number ?49021616\n", doc.Correction{}, "asks", plain + " 60-16-13 49021616",
+			second, "asks"},
 		"domestic account": {iban + first, set("iban", nil), "asks", plain + " 60-16-13 49021616", second, "asks"},
 		"buyer's account": {"Payment method: direct debit\n" + iban, set("iban", nil), "asks", "direct_debit standard",
 			"Your direct debit has failed.", "asks"},
@@ -98,6 +108,24 @@ func TestPaymentChoicesHoldForTheSupplier(t *testing.T) {
 			expect(supplier, 5, c.note+c.addition, c.withAddition)
 			expect("Bramholt Timber Ltd", 6, c.note, c.before)
 		})
+	}
+}
+
+func TestAccountWithADoubtAboutInkIsInQuestion(t *testing.T) {
+	const struck = "Sort code 60-16-13 Account number =49021616"
+	for note, want := range map[string]string{
+		struck: "asks",
+		"Sort code 60-16-13 Account number ?49021616":                                 "asks",
+		"IBAN =DE89370400440532013000":                                                "asks",
+		"IBAN ?DE89370400440532013000":                                                "transfer standard DE89370400440532013000",
+		"Pay Wend Bank, Derby ?94111, Account No. 512-828-157":                        "transfer standard 512-828-157",
+		"The total will be collected by direct debit from your account.\n\n" + struck: "direct_debit standard",
+	} {
+		res, _ := readInvoiceWithNote(t, nil, "Corngarth Fittings Ltd", 3, note)
+		questions := slices.DeleteFunc(slices.Clone(res.Holds), func(h doc.ReviewHold) bool { return h.Code == doc.HoldUncertainType })
+		if got := describePayment(res); got != want || want == "asks" && (len(questions) != 1 || questions[0].Box == nil) {
+			t.Errorf("%q: got %q with the holds %+v, want %q", note, got, res.Holds, want)
+		}
 	}
 }
 

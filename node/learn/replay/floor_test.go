@@ -26,7 +26,7 @@ type score struct {
 var realInvoiceFloors = map[string]score{
 	"real_invoices":         {Counts: Counts{Documents: 90, Right: 88, StraightThrough: 71}},
 	"real_invoices_abroad":  {Counts: Counts{Documents: 15, Right: 15, StraightThrough: 10}},
-	"real_invoices_english": {Counts: Counts{Documents: 42, Right: 28, StraightThrough: 13}, MissingAccount: 1}, // its digits are illegible
+	"real_invoices_english": {Counts: Counts{Documents: 42, Right: 28, StraightThrough: 12}},
 }
 
 func TestRealInvoicesStayAboveTheFloor(t *testing.T) {

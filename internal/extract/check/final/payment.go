@@ -56,25 +56,29 @@ func (v *invoice) checkTaxTreatment(p doc.PaymentInstruction) []Failure {
 	return nil
 }
 
-// checkPayee asks which account to pay if the invoice has several, or a notice puts its account in question. A new IBAN
-// has a question of its own.
+// checkPayee asks which account to pay if the invoice has several, if its account is illegible or struck out, or if a
+// notice puts that account in question. A new IBAN has a question of its own.
 func (v *invoice) checkPayee(p doc.PaymentInstruction) []Failure {
 	f, accounts := payment.AccountField(&v.Result), payment.Accounts(&v.Result)
 	isRemembered := payment.IsPayeeRemembered(&v.Result) && (f.Value == "" || accept.Has(f, accept.PaymentChoice))
-	if signed(p.Amount) <= 0 || isRemembered || accept.Has(f, accept.NewAccount) {
+	isTransfer := p.Method == doc.PayByTransfer
+	hasInkDoubt := isTransfer && f.Value != "" && f.NeedsImage() // the instruction would lack the account
+	if signed(p.Amount) <= 0 || isRemembered && !hasInkDoubt || accept.Has(f, accept.NewAccount) {
 		return nil
 	}
 	ask := func(cause doc.Field) []Failure {
 		return []Failure{{Field: cmp.Or(f.Name, accountField), Warning: doc.NewWarning(doc.WarnPayeeUnconfirmed), cause: cause}}
 	}
+	if hasInkDoubt {
+		return ask(f)
+	}
 	if v.field(grossField).Source == doc.FromXML { // the data selects the account
-		if other := v.paymentText().FindOtherPayee(&v.Result); other.Raw != "" && p.Method == doc.PayByTransfer {
+		if other := v.paymentText().FindOtherPayee(&v.Result); other.Raw != "" && isTransfer {
 			return ask(other)
 		}
 		return nil
 	}
 	isPayees := f.Source == doc.FromBarcode || accept.Has(f, accept.KnownAccount)
-	isTransfer := p.Method == doc.PayByTransfer
 	for _, n := range v.paymentText().Notices(accounts[:min(len(accounts), 1)], p.Currency) {
 		if n.Kind == terms.MayBeBuyers && !isPayees || n.Kind != terms.MayBeBuyers && isTransfer {
 			return ask(n.Place)
