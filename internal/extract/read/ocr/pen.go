@@ -159,9 +159,12 @@ func (w word) findWeakest() float64 {
 		return min(w.conf, cmp.Or(w.mergedWeakest, 1))
 	}
 	weakest := 1.0
-	for _, c := range w.chars {
-		if w.handwritten || unicode.IsLetter(c.r) || unicode.IsDigit(c.r) {
+	label := measureLabel(w.chars)
+	for i, c := range w.chars {
+		if w.handwritten {
 			weakest = min(weakest, c.p)
+		} else if i >= label && (unicode.IsLetter(c.r) || unicode.IsDigit(c.r)) {
+			weakest = min(weakest, rateInContext(w.chars, i))
 		}
 	}
 	switch own := confidenceOf(w.chars); {
@@ -171,6 +174,32 @@ func (w word) findWeakest() float64 {
 		return max(weakest, w.conf)
 	}
 	return weakest
+}
+
+// measureLabel returns the length of the label that is joined to the number in chars, such as "Date:" in
+// "Date:03.09.2022", or 0. A weak letter of the label says nothing about the number.
+func measureLabel(chars []char) int {
+	const minLength = 3 // before the colon; two letters may be the misread hour of a time
+	colon := slices.IndexFunc(chars, func(c char) bool { return c.r == ':' })
+	if colon < minLength || countDigits(chars[:colon]) > 0 || countDigits(chars[colon:]) == 0 {
+		return 0
+	}
+	return colon + 1
+}
+
+// rateInContext returns the probability that the printed character chars[i] is right. Many typefaces have one shape for
+// a zero and the letter O, and only a zero fits within a number. Beside a letter it may be either, as in "PO123".
+func rateInContext(chars []char, i int) float64 {
+	c := chars[i]
+	if c.r != '0' || i == 0 || !unicode.IsDigit(chars[i-1].r) || i+1 < len(chars) && unicode.IsLetter(chars[i+1].r) {
+		return c.p
+	}
+	for _, other := range c.others {
+		if unicode.ToUpper(other.r) == 'O' {
+			c.p += other.p
+		}
+	}
+	return min(c.p, 1)
 }
 
 // roundWeakest rounds p down to four decimals, but not to 0, which means that it was not measured.

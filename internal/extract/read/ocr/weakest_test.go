@@ -27,3 +27,37 @@ func TestFindWeakest(t *testing.T) {
 		t.Error("a very weak character counts as not measured")
 	}
 }
+
+func TestFindWeakest_ConsidersTheContextOfPrint(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		text      string
+		at        int  // the index of the weak character
+		rival     rune // which has the rest of its probability
+		isCounted bool
+	}{
+		{"Bill#:536988", 2, '1', false},
+		{"No.:1220615", 8, '8', true},
+		{"IO:30", 0, '1', true},
+		{"Total:", 1, 'a', true},
+		{"A1B:30", 0, '4', true},
+		{"JI20018", 3, 'O', false},
+		{"81100", 4, 'O', false},
+		{"81100", 4, '8', true},
+		{"P0123", 1, 'O', true},
+		{"120Z", 2, 'O', true},
+	} {
+		var w word
+		for _, r := range c.text {
+			w.chars = append(w.chars, char{letter: letter{r: r, p: 1}})
+		}
+		w.chars[c.at].p, w.chars[c.at].others = 0.5, []letter{{r: c.rival, p: 0.5}}
+		w.spell()
+		if got := w.findWeakest(); (got < 1) != c.isCounted {
+			t.Errorf("%+v: got %v", c, got)
+		}
+		if w.handwritten = true; w.findWeakest() != 0.5 {
+			t.Errorf("%+v: got %v for handwriting", c, w.findWeakest())
+		}
+	}
+}
