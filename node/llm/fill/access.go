@@ -16,6 +16,27 @@ func Access(settings doc.LLMSettings, d Document) (pages, excerpt bool) {
 	return pages, pages || excerpt
 }
 
+// DisclosesMoreAs reports whether an external model could receive more of document d if its type were t, because of
+// the policy or of the routes. It also reports true if the settings cannot be read.
+func (a *Filler) DisclosesMoreAs(d Document, t doc.Type) bool {
+	if t.Name == d.Type.Name {
+		return false
+	}
+	own, err := a.newSession(d)
+	if err != nil {
+		return true
+	}
+	d.Type = t
+	other := &session{Filler: a, document: d, settings: own.settings, out: d.Result}
+	return slices.ContainsFunc(other.providers(), func(p doc.Provider) bool {
+		allowed := own.input(p)
+		if !slices.ContainsFunc(own.providers(), func(q doc.Provider) bool { return q.Name == p.Name }) {
+			allowed.Settings.Policy = doc.EgressPolicy{} // allows nothing
+		}
+		return other.input(p).DisclosesMoreThan(allowed)
+	})
+}
+
 // AnsweredBy returns the first of the providers whose model has contributed to r.
 func AnsweredBy(providers []doc.Provider, r doc.Result) (doc.Provider, bool) {
 	for _, p := range providers {

@@ -39,6 +39,19 @@ func (in Input) AllowsPageImages() bool {
 	return in.acceptsImages() && in.PageDisclosure() == doc.CloudImage
 }
 
+// DisclosesMoreThan reports whether the provider may see more for any field of in than it may for the strictest field of
+// other. It needs no Finder.
+func (in Input) DisclosesMoreThan(other Input) bool {
+	for _, field := range append(fieldNames(in.Type.Fields), kindField) {
+		level := in.disclosure(field)
+		exceeds := func(name string) bool { return !level.Within(other.disclosure(name)) }
+		if slices.ContainsFunc(append(fieldNames(other.Type.Fields), kindField), exceeds) {
+			return true
+		}
+	}
+	return false
+}
+
 // policyTypes returns the types whose policy must allow a request. Anybody can name a schema, so the name of a schema
 // that came with the file allows nothing.
 func (in Input) policyTypes() []doc.Type {

@@ -34,7 +34,8 @@ func (s *Service) classifyAndFill(ctx context.Context, filler *fill.Filler, docu
 
 // Complete uses LLMs to fill in a document's missing or unverified fields, and returns the new result. A second reader
 // names the type in its reading. Any other model is asked for the type first, if the type is uncertain. A document that
-// is extracted again as the model's type always goes to review.
+// is extracted again as the model's type always goes to review. A type under which more would leave the network is only
+// suggested, so that no model can loosen the policy or the route.
 func (c Classifier) Complete(ctx context.Context, filler *fill.Filler, document fill.Document) doc.Result {
 	hasReader := filler.HasSecondReader(document)
 	if !hasReader && !document.Result.IsTypeUncertain() || document.Result.Split != nil {
@@ -59,7 +60,7 @@ func (c Classifier) Complete(ctx context.Context, filler *fill.Filler, document 
 	}
 	suggested := types[i]
 	suggestion := doc.NewWarning(doc.WarnTypeSuggested, classified.Guess.Model, cmp.Or(suggested.Title, suggested.Name))
-	if !adoptsType(document, suggested, hasReader) {
+	if !adoptsType(document, suggested, hasReader) || filler.DisclosesMoreAs(document, suggested) {
 		classified.RemoveWarnings(doc.WarnTypeSuggested)
 		classified.AddWarnings(suggestion)
 		return classified
