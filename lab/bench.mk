@@ -124,8 +124,8 @@ bench-page-numbers: compiler $(WASM_COMPILED) ## Count the real PDFs that the ch
 	set -o pipefail; $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 120m -v ./lab/pagenumbers | $(CHECK_FLOORS)
 
 .PHONY: bench-handwriting
-bench-handwriting: compiler $(WASM_COMPILED) ## Count the words that OCR takes for handwritten or struck out, in print and on filled-in forms (needs handwriting, sroie and funsd)
-	$(call need-data,handwriting sroie funsd)
+bench-handwriting: compiler $(WASM_COMPILED) ## Count the words that OCR takes for handwritten or struck out, and the doubts about ink on printed scans (needs data sets)
+	$(call need-data,handwriting sroie funsd my_receipts real_invoices real_invoices_abroad real_invoices_english)
 	set -o pipefail; $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -v ./lab/handwriting | $(CHECK_FLOORS)
 
 .PHONY: bench-planted-errors

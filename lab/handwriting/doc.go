@@ -1,2 +1,3 @@
-// Package handwriting holds the benchmark of OCR's signals for handwriting: make bench NAME=handwriting.
+// Package handwriting holds the benchmark of OCR's signals for handwriting, and of the doubts that they cause on printed
+// scans: make bench NAME=handwriting.
 package handwriting
