@@ -1,6 +1,7 @@
 package queue
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -19,6 +20,9 @@ type Progress struct {
 
 // copiesPoll is how often the broker is asked how far it is.
 const copiesPoll = 100 * time.Millisecond
+
+// stalledPatience is the least time between two elections in groups whose shrinking has stalled.
+const stalledPatience = 5 * time.Second
 
 // SetReplicas brings the log, and what belongs to it, to n copies, each on another
 // member, and waits until they are current; consumers follow their stream. It may be
@@ -74,6 +78,7 @@ func (q *Queue) setReplicas(ctx context.Context, stream string, n int, progress 
 		return err
 	}
 	var last Progress
+	elected := time.Now()
 	return repeat(ctx, q.cfg.Timeout, func(ctx context.Context) error {
 		s, err := q.js.Stream(ctx, stream)
 		if err != nil {
@@ -85,16 +90,22 @@ func (q *Queue) setReplicas(ctx context.Context, stream string, n int, progress 
 				return err
 			}
 		}
-		p, err := q.copies(ctx, stream, n)
+		p, stepDowns, err := q.copies(ctx, stream, n)
 		if err != nil {
 			return err
+		}
+		if n == 1 && len(stepDowns) > 0 && time.Since(elected) > stalledPatience {
+			elected = time.Now()
+			for _, subject := range stepDowns {
+				_ = ask(ctx, q.nc, subject, struct{}{}, nil) // a group that stays stalled is asked again
+			}
 		}
 		if p != last {
 			last = p
 			progress(p)
 		}
 		if p.Have != n || p.Note != "" {
-			return errNotYet
+			return fmt.Errorf("%w: %s", errNotYet, cmp.Or(p.Note, "waiting for the replicas to catch up"))
 		}
 		return nil
 	})
@@ -121,13 +132,17 @@ func (q *Queue) looseConsumers(ctx context.Context, stream string) error {
 	return list.Err()
 }
 
-// copies says how many copies of a stream and of its consumers are current.
-func (q *Queue) copies(ctx context.Context, stream string, n int) (Progress, error) {
+// copies returns how many replicas of a stream and of its consumers are current. stepDowns has the subjects that make
+// the leaders of stalled groups step down.
+func (q *Queue) copies(ctx context.Context, stream string, n int) (p Progress, stepDowns []string, err error) {
 	var s streamAnswer
 	if err := ask(ctx, q.nc, "$JS.API.STREAM.INFO."+stream, struct{}{}, &s); err != nil {
-		return Progress{}, err
+		return Progress{}, nil, err
 	}
-	p := Progress{Stream: stream, Want: n, Note: s.Cluster.moving()}
+	if s.Cluster.isStalled() {
+		stepDowns = append(stepDowns, "$JS.API.STREAM.LEADER.STEPDOWN."+stream)
+	}
+	p = Progress{Stream: stream, Want: n, Note: s.Cluster.moving()}
 	p.Have, p.Lag = s.Cluster.current()
 	var list struct {
 		Consumers []struct {
@@ -136,14 +151,25 @@ func (q *Queue) copies(ctx context.Context, stream string, n int) (Progress, err
 		} `json:"consumers"`
 	}
 	if err := ask(ctx, q.nc, "$JS.API.CONSUMER.LIST."+stream, struct{}{}, &list); err != nil {
-		return Progress{}, err
+		return Progress{}, nil, err
 	}
 	for _, c := range list.Consumers {
 		if have, _ := c.Cluster.current(); p.Note == "" && (have != n || c.Cluster.Desired != nil) {
 			p.Note = "waiting for consumer " + c.Name
 		}
+		if c.Cluster.isStalled() {
+			stepDowns = append(stepDowns, "$JS.API.CONSUMER.LEADER.STEPDOWN."+stream+"."+c.Name)
+		}
 	}
-	return p, nil
+	return p, stepDowns, nil
+}
+
+// isStalled reports whether a shrinking group waits for a quorum although one follower is current. The leader removes
+// the follower that lags most. In an idle group a lost follower does not lag, and counts as online for minutes, so the
+// leader may choose the live follower, which it cannot spare. After an election, the lost follower lags.
+func (c clusterAnswer) isStalled() bool {
+	current, _ := c.current()
+	return c.Desired != nil && c.Desired.Status != nil && c.Desired.Status.Type == "quorum" && current > 1
 }
 
 // current counts the copies that are current, and gives how far the slowest one is

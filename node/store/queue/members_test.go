@@ -447,3 +447,31 @@ func TestSilentWorkerLosesItsJob(t *testing.T) {
 		t.Fatalf("the document is %+v", rec)
 	}
 }
+
+// An idle log shrinks at once after a follower was lost, although the brokers count it as online for minutes.
+func TestIdleLogShrinksAfterLoss(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	c := newCluster(t, "a", "b", "c")
+	work(t, c.queues["a"], quickRedelivery(2), func(context.Context, queue.Job) error { return nil })
+	c.append("a", record(0))
+	c.spread("a", 3)
+	stay := c.leader()
+	lost := c.other(stay)
+	c.Isolate(t, lost)
+	until(t, "the loss is noticed", func() bool {
+		servers, _ := c.admins[stay].Replicas(long(t))
+		noticed := 0
+		for _, server := range servers {
+			for _, r := range server.Streams {
+				if slices.ContainsFunc(r.Followers, func(f queue.Follower) bool { return f.Name == lost && !f.Current }) {
+					noticed++
+				}
+			}
+		}
+		meta, err := c.admins[stay].Meta(long(t))
+		return noticed == 2 && err == nil && meta.Leader != "" && meta.Leader != lost // by the leaders of both streams
+	})
+	c.spread(stay, 1)
+	c.present(stay, 0, 1)
+}

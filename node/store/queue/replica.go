@@ -169,6 +169,7 @@ type clusterAnswer struct {
 			Name string `json:"name"`
 		} `json:"replicas"`
 		Status *struct {
+			Type        string `json:"type"`
 			Description string `json:"description"`
 			Err         string `json:"err"`
 		} `json:"status"`
