@@ -38,6 +38,7 @@ func TestValueStaysWithItsLabel(t *testing.T) {
 		{"phone", "Phone:\nEmergency phone:   0113 496 0000", `{}`},
 		{"mileage", "Mileage:\nMax mileage:  900", `{}`},
 		{"mileage", "Mileage:\nAxles: 3", `{}`},
+		{"remarks depot", "\nRemarks:\nChecked by: G. Hartnell\nDepot: Eastfield", `{"depot":"Eastfield"}`},
 		{"mileage", "Mileage:                     Axles: 3", `{}`},
 		{"next_service", "Next service:\nPrinted: 3 May 2026", `{}`},
 		{"next_service", "Next service:                Printed: 3 May 2026", `{}`},
@@ -88,6 +89,13 @@ func TestTextThatMayBeAnotherEntry(t *testing.T) {
 		{"depot", text, "Depot:\nEastfield", "Eastfield", false},
 
 		{"course", text, "\nCourse:\nFirst Aid: Level 2", "First Aid: Level 2", true},
+		{"notes", text, "\nNotes:\nWork done: new valve\nStill to do: a test", "Work done: new valve Still to do: a test", true},
+		{"notes", text, "Notes:                  Mon: valve removed\n                        Tue: valve fitted", "Mon: valve removed", true},
+		{"notes", text, "Notes: The valve is new, and these parts are still\nneeded: two seals", "The valve is new, and these parts are still", true},
+		{"next_service", date, "\nNext service:\nAgreed: 3 May 2026", "2026-05-03", true},
+		{"next_service", date, "Next service:           on: 3 May 2026", "2026-05-03", true},
+		{"next_service", date, "Next service: ______ Printed: 3 May 2026", "2026-05-03", true},
+		{"depot", text, "\nEastfield\nDepot\n\nSwift\nCarrier", "Swift Carrier", true},
 		{"course", text, "Course:                 First Aid: Level 2", "First Aid: Level 2", true},
 		{"next_service", date, "Next service: week 19\n3 May 2026", "2026-05-03", true},
 		{"service", choice, "Service: Overnight" + boxes, "Express", true},
@@ -102,6 +110,21 @@ func TestTextThatMayBeAnotherEntry(t *testing.T) {
 		got := judgeAsSchema(t, fmt.Sprintf(`{"type":"object","properties":{%q:%s}}`, c.name, c.schema), page)
 		if string(got.Data) != fmt.Sprintf("{%q:%q}", c.name, c.want) || (len(got.Doubts) > 0) != c.isDoubted {
 			t.Errorf("%s\ngot %s with the doubts %v", c.page, got.Data, got.Doubts)
+		}
+	}
+}
+
+func TestFormTextIsNoBuiltInValue(t *testing.T) {
+	t.Parallel()
+	const order = "Work Order\n\nOrder number: WO-1182\n\n"
+	for _, c := range []struct{ name, kind, page, want string }{
+		{"amount", "number", "Incident Report\n\n5. Date:       2026-11-16\n6. Amount:     125.5\n7. Weight:     42", `"amount":125.5`},
+		{"customer", "string", order + "Customer:\nAlder Foods Ltd          Account: 4471", `"customer":"Alder Foods Ltd"`},
+		{"hours", "number", order + "Hours:\nTotal: 3.5", `"hours":3.5`},
+	} {
+		schema := fmt.Sprintf(`{"type":"object","properties":{"order_number":{"type":"string"},%q:{"type":%q}}}`, c.name, c.kind)
+		if got := judgeAsSchema(t, schema, papertest.Pages(c.page)); !strings.Contains(string(got.Data), c.want) {
+			t.Errorf("%s\ngot %s, want %s", c.page, got.Data, c.want)
 		}
 	}
 }

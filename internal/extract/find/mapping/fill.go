@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
+	"github.com/recto-edge/recto/internal/extract/rules/forms"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -32,14 +33,15 @@ type Source struct {
 func Fill(t doc.Type, own []doc.Field, from Source) ([]doc.Field, map[string]string) {
 	matches, names := from.match(t), map[string]string{}
 	var out []doc.Field
-	labels := findLabels(layout.Arrange(from.Reading), matches)
+	text := layout.Arrange(from.Reading)
+	labels := findLabels(text, matches)
 	for _, spec := range t.Fields {
 		found := slices.DeleteFunc(slices.Clone(own), func(f doc.Field) bool { return f.Name != spec.Name })
 		var m match
 		if i := slices.IndexFunc(matches, func(m match) bool { return m.spec.Name == spec.Name }); i >= 0 {
 			m = matches[i]
 		}
-		found = from.withoutMisreadings(spec, m, found)
+		found = from.withoutMisreadings(text, spec, m, found)
 		f, o, ok := from.find(m)
 		if !ok && len(found) == 0 {
 			found = from.unreadEntry(m)
@@ -48,7 +50,7 @@ func Fill(t doc.Type, own []doc.Field, from Source) ([]doc.Field, map[string]str
 			found[0].Currency = from.currencyOf(spec, found[0])
 		}
 		isSimilarName := o.isGuess
-		o.isGuess = o.isGuess || ok && from.isOnlyInferred(f, labels[spec.Name])
+		o.isGuess = o.isGuess || ok && (from.isOnlyInferred(f, labels[spec.Name]) || (!f.Accepted || !from.IsCertain) && forms.IsFormText(text, f))
 		losesRows := len(found) > 0 && (o.isGuess || !from.IsCertain) && hasMoreRows(found[0], f)
 		keepsLabelled := o.isGuess && len(found) > 0 && kindOf(from.Result.Type).ListedOnly && spec.Type != doc.Table && !accept.IsGuessed(found[0])
 		if !ok || losesRows || keepsLabelled || len(found) > 0 && (o.isGuess && outranksGuess(found[0], f) || spec.Repeated && isTaught(found[0])) {
@@ -239,7 +241,7 @@ func overlaps(a, b doc.Field) bool {
 // withoutMisreadings returns found, the values that the labels of spec gave, without those that s shows to be something
 // else: a cell of a table, or for a guessed label the value of another field. m is the match of spec, or zero.
 // An assumed reading removes nothing, and only a certain reading removes rows.
-func (s Source) withoutMisreadings(spec doc.FieldSpec, m match, found []doc.Field) []doc.Field {
+func (s Source) withoutMisreadings(text *layout.Text, spec doc.FieldSpec, m match, found []doc.Field) []doc.Field {
 	if s.IsAssumed || spec.Type == doc.Table && !s.IsCertain {
 		return found
 	}
@@ -264,9 +266,20 @@ func (s Source) withoutMisreadings(spec doc.FieldSpec, m match, found []doc.Fiel
 				return other.Name != taxes && s.IsCertain && isCellOf(other, own) // "VAT 20 %" is a row of taxes
 			}
 			isMeant := slices.ContainsFunc(m.options, func(o option) bool { return o.Name == other.Name })
-			return isGuess && !isMeant && (other.Accepted || other.Type == doc.Name) && other.Type != doc.Currency && overlaps(own, other)
+			return isGuess && !isMeant && (other.Accepted || other.Type == doc.Name) && other.Type != doc.Currency && overlaps(own, other) &&
+				!s.mayBeOwnEntry(text, spec, own)
 		})
 	})
+}
+
+// mayBeOwnEntry reports whether own stands at the exact label of spec, in a document whose built-in reading is too weak to
+// overrule that label. The value then keeps its doubt.
+func (s Source) mayBeOwnEntry(text *layout.Text, spec doc.FieldSpec, own doc.Field) bool {
+	if s.IsCertain && (s.Result.Type == types.Invoice || s.Result.Type == types.Receipt) {
+		return false
+	}
+	labels := findLabels(text, []match{{property: kindOf(s.Result.Type).newProperty(spec, false)}})
+	return slices.ContainsFunc(labels[spec.Name], func(l label) bool { return overlaps(l.printed, own) })
 }
 
 // maxGuessConfidence limits the confidence in a value whose property only resembles its built-in field.

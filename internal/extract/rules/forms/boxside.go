@@ -70,11 +70,11 @@ func (r Reader) findOwnBoxes(m page.LabelMatch) (boxes line, isOpen bool) {
 	for to < len(parts) && parts[to].isBoxes != parts[to-1].isBoxes {
 		to++
 	}
-	switch r.findBoxSide(parts[from:to], parts) {
+	switch group := parts[from:to]; r.findBoxSide(group, parts) {
 	case sideBefore:
 		return before, false
 	case sideAfter:
-		return after, false
+		return after, r.mayPrecedeLabels(group)
 	default:
 		return cmp.Or(before, after), true
 	}
@@ -84,12 +84,40 @@ func (r Reader) findOwnBoxes(m page.LabelMatch) (boxes line, isOpen bool) {
 func (r Reader) findBoxSide(group, row []rowPart) boxSide {
 	byEnds, byGaps := sideByEnds(group), r.sideByGaps(group)
 	switch {
+	case byEnds == sideAfter && r.hasIntroduction(group): // the options begin and end with a checkbox
+		if byGaps == sideBefore {
+			return sideBefore
+		}
+		return sideUnknown
 	case byEnds == sideUnknown:
 		return cmp.Or(byGaps, r.sideByLabels(group), sideByEnds(row))
 	case byGaps != sideUnknown && byGaps != byEnds:
 		return sideUnknown
 	}
 	return byEnds
+}
+
+// hasIntroduction reports whether group begins with a text such as "Options:", which has a colon unlike the next text,
+// and is not the label of a yes/no field.
+func (r Reader) hasIntroduction(group []rowPart) bool {
+	return len(group) > 2 && endsWithColon(group[0].line) && !endsWithColon(group[2].line) && !r.hasYesNoLabel(group[0].line)
+}
+
+// mayPrecedeLabels reports whether the checkboxes of group, which seem to follow their labels, may precede them. The
+// first text may be an introduction without a colon, or the label of the checkbox that ends the row above.
+func (r Reader) mayPrecedeLabels(group []rowPart) bool {
+	first := group[0]
+	if r.sideByGaps(group) == sideAfter || endsWithColon(first.line) {
+		return false
+	}
+	if len(group) > 3 && !r.hasYesNoLabel(first.line) {
+		return true
+	}
+	if top, _ := r.Page.RowsOfPage(first.row.Page); first.at.From > 0 || first.row.Index == top {
+		return false
+	}
+	above, _ := splitRow(page.LabelMatch{Row: r.Page.Layout.Rows[first.row.Index-1]})
+	return len(above) > 2 && above[len(above)-1].isBoxes && (above[0].isBoxes || above[1].isBoxes && r.hasIntroduction(above))
 }
 
 // sideByEnds returns the side of the checkboxes if only one end of parts is a checkbox.

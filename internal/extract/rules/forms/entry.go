@@ -45,6 +45,9 @@ func (r Reader) reachesNextEntry(m page.LabelMatch, l line) bool {
 			return false
 		}
 		entry := line{row, cell}
+		if cell.From == first && r.mayIntroduceFigure(m, entry) {
+			return false
+		}
 		return cell.From > first || endsWithColon(entry) || !r.standsAsValue(m, entry) && !r.mayBeTextBeside(m, entry)
 	})
 }
@@ -146,7 +149,7 @@ func (r Reader) isNextEntry(m page.LabelMatch, l line) bool {
 		return false
 	}
 	if hasMark(m, colonMarks) && r.beginsEntry(m, cell) { // without a colon, m may be a heading above the details of its value
-		return !r.mayBeTextBelow(m, cell)
+		return !r.mayBeValueBelow(m, cell)
 	}
 	if cell.at.To == len(l.row.Tokens) || !mayBeLabel(cell) {
 		return false

@@ -39,19 +39,53 @@ func (r Reader) HasOpenExtent(field int, c page.Scored) bool {
 	}
 	row := r.Page.Layout.Rows[c.Row]
 	cell := line{row, row.CellOf(c.At.From)}
+	if isItemNumber(line{row, c.At}) {
+		return true
+	}
 	for _, m := range slices.Backward(r.Page.Matches) {
 		switch {
 		case m.Field != field || m.Form != c.LabelForm || !isClearLabel(m):
 		case c.Relation == page.RightOf && m.Row == row && m.At.To <= c.At.From:
-			return !sameCell(m, cell) && r.isOpenBeside(m, cell) || r.mayWrap(m, c)
+			return !sameCell(m, cell) && r.isOpenBeside(m, cell) || r.skipsOtherText(m, c) || r.mayWrap(m, c)
 		case c.Relation == page.Below:
 			if below, ok := r.cellBelow(m); ok && r.beginsValueAt(below, cell) {
 				return hasMark(m, colonMarks) && r.isOpenBelow(m, below) || r.isBelowOnlyByWords(m, below) ||
-					r.mayFollowBlankEntry(m, below) || r.mayWrap(m, c)
+					r.mayFollowBlankEntry(m, below) || r.mayBeCaption(m, below) || r.mayWrap(m, c)
 			}
 		}
 	}
 	return false
+}
+
+// IsFormText reports whether f, a value in text, looks like the title of a form or the number of one of its items.
+func IsFormText(text *layout.Text, f doc.Field) bool {
+	if f.Type == doc.Name {
+		words := strings.Fields(f.Value)
+		return len(words) > 0 && documentNoun.MatchString(words[len(words)-1]) && !value.LegalForm.MatchString(f.Value)
+	}
+	return f.Box != nil && slices.ContainsFunc(text.Rows, func(row *layout.Row) bool {
+		return text.Pages[row.Page].Number == f.Page && slices.ContainsFunc(row.Cells, func(c layout.Span) bool {
+			first := lineOf(row, c.From, c.From+1)
+			return first.box().Overlaps(*f.Box) && strings.HasPrefix(first.text(), f.Raw) && isItemNumber(first)
+		})
+	})
+}
+
+// isItemNumber reports whether l is only the number before a label, as in "7. Weight:".
+func isItemNumber(l line) bool {
+	text, next := l.text(), l.at.To
+	return boxNumber.MatchString(text) && strings.ContainsAny(text, ".)") && l.at.From == l.row.CellOf(l.at.From).From &&
+		next < len(l.row.Tokens) && value.HasLetters(l.row.Tokens[next].Text, 2)
+}
+
+// skipsOtherText reports whether another label, or an answer such as "n/a", is between the label m and c on their row.
+func (r Reader) skipsOtherText(m page.LabelMatch, c page.Scored) bool {
+	from := skipPunctuation(m.Row, skipBrackets(m.Row, m.At.To))
+	if from >= c.At.From || !hasMark(m, colonMarks) || hasCheckbox(m.Row, layout.Span{From: from, To: len(m.Row.Tokens)}) {
+		return false
+	}
+	between := lineOf(m.Row, from, c.At.From)
+	return r.beginsEntry(m, between) || statesNoValue(lineOf(m.Row, from, min(c.At.From, m.Row.CellOf(from).To)).text())
 }
 
 // beginsValueAt reports whether first is cell, or begins the group of tick boxes that includes cell.
@@ -78,6 +112,9 @@ const maxBareLabelWords = 3
 
 // isOpenBelow reports whether cell, which is below the label m and its colon, may be another entry.
 func (r Reader) isOpenBelow(m page.LabelMatch, cell line) bool {
+	if r.startsAt(cell, labelLeft(m)) && r.beginsEntry(m, cell) {
+		return !r.takesWords(m) || !hasValuePrefix(cell) || !r.continuesBelow(cell)
+	}
 	if beside, ok := r.textRightOf(m); ok {
 		switch text, spec := beside.text(), r.Page.Fields[m.Field]; {
 		case mayHaveOptions(spec):
@@ -90,8 +127,6 @@ func (r Reader) isOpenBelow(m page.LabelMatch, cell line) bool {
 	switch {
 	case !r.labelsText(m) || !r.startsAt(cell, labelLeft(m)):
 		return false
-	case r.beginsEntry(m, cell):
-		return !hasValuePrefix(cell) || !r.continuesBelow(cell)
 	case isQuestion(cell.text()):
 		return true
 	case !mayBeLabel(cell) || cell.at.To-cell.at.From > maxBareLabelWords || r.continuesBelow(cell) || cell.at.To == len(cell.row.Tokens):
@@ -102,7 +137,7 @@ func (r Reader) isOpenBelow(m page.LabelMatch, cell line) bool {
 }
 
 // mayBeTextBeside reports whether cell, which begins like an entry and follows the label m at a distance, may be the
-// text of m: no other label begins in its column, and m has no text below it.
+// text of m: no other entry begins in its column, and m has no text below it.
 func (r Reader) mayBeTextBeside(m page.LabelMatch, cell line) bool {
 	if !r.mayBeText(m, cell) || !hasValuePrefix(cell) && r.hasValueColumn(m) {
 		return false
@@ -112,26 +147,73 @@ func (r Reader) mayBeTextBeside(m page.LabelMatch, cell line) bool {
 	}
 	return !slices.ContainsFunc(r.rowsOfPage(m), func(row *layout.Row) bool {
 		return row != m.Row && slices.ContainsFunc(row.Cells, func(c layout.Span) bool {
-			return r.startsAt(line{row, c}, cell.box()[0]) && containsLabel(line{row, c})
+			mayContinue := row.Index > m.Row.Index && c.From == 0 && !r.beginsWithField(line{row, c})
+			return r.startsAt(line{row, c}, cell.box()[0]) && containsLabel(line{row, c}) && !mayContinue
 		})
 	})
 }
 
-// mayBeTextBelow reports whether cell, which begins like an entry and is left-aligned below the label m, may be the text
-// of m: plain lines continue it, or it forms a paragraph with m.
-func (r Reader) mayBeTextBelow(m page.LabelMatch, cell line) bool {
-	if !r.mayBeText(m, cell) {
+// mayIntroduceFigure reports whether cell, which begins like an entry and follows the label m, may begin the figure that
+// m requires: cell begins in lower case, as "km: 42" does, and m does not.
+func (r Reader) mayIntroduceFigure(m page.LabelMatch, cell line) bool {
+	return r.takesFigure(m) && startsLowerCase(cell) && !startsLowerCase(labelCell(m)) && !r.beginsWithField(cell)
+}
+
+// mayBeValueBelow reports whether cell, which begins like an entry and is left-aligned below the label m, may be the value
+// of m: plain lines continue it, or the page sets it apart from the other entries.
+func (r Reader) mayBeValueBelow(m page.LabelMatch, cell line) bool {
+	isText := r.mayBeText(m, cell)
+	if isText && r.continuesBelow(cell) {
+		return true
+	}
+	if !isText && (!r.takesFigure(m) || r.beginsWithField(cell) || !value.HasDigit(cell.text())) {
 		return false
 	}
-	_, hasNext := r.nextLine(cell)
-	return r.continuesBelow(cell) || !hasNext && r.beginsParagraph(m)
+	if first, ok := r.cellBelow(m); !ok || first != cell {
+		return false
+	}
+	return r.hasOtherFont(labelCell(m), cell) || r.followsValueBelowLabel(m) || r.beginsParagraph(m) && !r.leadsToField(cell)
+}
+
+// followsValueBelowLabel reports whether the previous entry in the column of the label m has its value below its label,
+// while no entry of a field in that column has its value beside its label.
+func (r Reader) followsValueBelowLabel(m page.LabelMatch) (found bool) {
+	for _, peer := range r.peerLabels(m) {
+		_, isBeside := r.plainTextBeside(peer)
+		if isBeside && r.beginsWithField(peer) {
+			return false
+		}
+		if peer.row.Index < m.Row.Index {
+			_, isBelow := r.plainTextBelow(peer)
+			found = isBelow && !isBeside
+		}
+	}
+	return found
+}
+
+// leadsToField reports whether the entry of a field is among the lines that directly follow l.
+func (r Reader) leadsToField(l line) bool {
+	for next, ok := r.nextLine(l); ok; next, ok = r.nextLine(next) {
+		if r.beginsWithField(next) {
+			return true
+		}
+	}
+	return false
 }
 
 // mayBeText reports whether m labels a text, and cell has words after its colon and is the entry of no other field.
 func (r Reader) mayBeText(m page.LabelMatch, cell line) bool {
-	isLabel := func(o page.LabelMatch) bool { return o.At.From == cell.at.From && o.Edge }
-	return m.Field >= 0 && (r.labelsText(m) || r.Page.Fields[m.Field].Type == doc.Address) && !endsWithColon(cell) &&
-		!hasCheckbox(cell.row, cell.at) && !slices.ContainsFunc(r.Page.LabelsOnRow(cell.row), isLabel)
+	return m.Field >= 0 && r.takesWords(m) && !endsWithColon(cell) && !hasCheckbox(cell.row, cell.at) && !r.beginsWithField(cell)
+}
+
+// takesFigure reports whether the field of the label m is a number, an amount or a date.
+func (r Reader) takesFigure(m page.LabelMatch) bool {
+	return m.Field >= 0 && (holdsFigures(r.Page.Fields[m.Field]) || r.Page.Fields[m.Field].Type == doc.Date)
+}
+
+// beginsWithField reports whether l begins with the whole label of a field.
+func (r Reader) beginsWithField(l line) bool {
+	return slices.ContainsFunc(r.Page.LabelsOnRow(l.row), func(o page.LabelMatch) bool { return o.At.From == l.at.From && o.Edge })
 }
 
 // nextLine returns the left-aligned cell on the line directly below l.

@@ -16,6 +16,9 @@ import (
 // blankLineGap is the distance between two lines, in word heights, from which an empty line may separate them.
 const blankLineGap = 1.8
 
+// minCaptionLead is the number of word heights by which a caption is nearer to the text above it than to the text below.
+const minCaptionLead = 0.5
+
 // mayFollowBlankEntry reports whether the entry of the label m may be blank, so that cell, the text below m, is a footer,
 // a note or a heading.
 func (r Reader) mayFollowBlankEntry(m page.LabelMatch, cell line) bool {
@@ -31,7 +34,7 @@ func (r Reader) mayFollowBlankEntry(m page.LabelMatch, cell line) bool {
 	}
 	peers := r.peerLabels(m)
 	isUsual, isFurther := r.compareDistance(label, cell, peers)
-	if !isUsual && (isFurther || r.gapBetween(label, cell) >= blankLineGap) {
+	if isFar := r.gapBetween(label, cell) >= blankLineGap; isFurther && isFar || !isUsual && (isFurther || isFar) {
 		return true
 	}
 	isIndented := cell.box()[0] > label.box()[0] && !r.startsAt(cell, label.box()[0])
@@ -39,6 +42,20 @@ func (r Reader) mayFollowBlankEntry(m page.LabelMatch, cell line) bool {
 		beside, ok := r.plainTextBeside(peer)
 		isAtTabStop := ok && beside.at.From == beside.row.CellOf(beside.at.From).From
 		return isAtTabStop || ok && !isUsual && cell.at.To-cell.at.From > maxBareLabelWords
+	})
+}
+
+// mayBeCaption reports whether the label m may be printed below its value: m has no colon, and the plain text above m is
+// clearly nearer than the text below.
+func (r Reader) mayBeCaption(m page.LabelMatch, below line) bool {
+	label := labelCell(m)
+	if first, _ := r.Page.RowsOfPage(m.Row.Page); m.Row.Index == first || hasMark(m, colonMarks) {
+		return false
+	}
+	row := r.Page.Layout.Rows[m.Row.Index-1]
+	return slices.ContainsFunc(cellsUnder(row, label.box()), func(c layout.Span) bool {
+		above := line{row, c}
+		return value.HasAlnum(above.text()) && !r.beginsWithLabel(above) && r.gapBetween(above, label)+minCaptionLead < r.gapBetween(label, below)
 	})
 }
 

@@ -35,7 +35,10 @@ func (r Reader) mayWrap(m page.LabelMatch, c page.Scored) bool {
 	isHanging := c.Relation == page.RightOf && next.box()[0] > label.box()[0] && !r.startsAt(next, label.box()[0]) &&
 		(r.sharesEdge(next, first) || next.box()[0] > m.Row.BoxOf(m.At)[2])
 	if r.beginsWithLabel(next) {
-		return isHanging && startsLowerCase(next)
+		return isHanging && startsLowerCase(next) || r.mayContinueProse(last, next, isHanging)
+	}
+	if r.headsCheckboxes(next) && !r.startsAt(next, first.box()[0]) {
+		return false
 	}
 	if isHanging {
 		return true
@@ -49,6 +52,23 @@ func (r Reader) mayWrap(m page.LabelMatch, c page.Scored) bool {
 	}
 	isAddress := spec.Type == doc.Address || locale.Has("addresses", m.Row.TextOf(m.At))
 	return r.gapBetween(last, next) < blankLineGap && (startsLowerCase(next) || isUnfinished(last) || isAddress)
+}
+
+// mayContinueProse reports whether next, which begins like an entry, may be a further line of the text that ends with
+// last: next completes the sentence of last, or is a sentence itself.
+func (r Reader) mayContinueProse(last, next line, isHanging bool) bool {
+	if !containsLabel(next) || r.beginsWithField(next) || r.gapBetween(last, next) > lineGap {
+		return false
+	}
+	isProse := last.at.To-last.at.From >= minProseWords
+	isSentence := next.at.To-next.at.From > maxBareLabelWords && strings.HasSuffix(next.text(), ".")
+	return isProse && startsLowerCase(next) || isSentence && (isProse || isHanging || strings.HasSuffix(last.text(), "."))
+}
+
+// headsCheckboxes reports whether l is the heading of a column of tick boxes without captions.
+func (r Reader) headsCheckboxes(l line) bool {
+	below, ok := r.cellUnder(l.row, l.box())
+	return ok && l.at.To-l.at.From <= maxBareLabelWords && below.at.To-below.at.From == 1 && hasCheckbox(below.row, below.at)
 }
 
 // isUnfinished reports whether l ends in a comma or a hyphen, or is running text without a full stop.
