@@ -15,16 +15,17 @@ import (
 // mergeRepeated compares the model's values for the repeated field s with the extracted ones. The result has the model's
 // values in their order, followed by the extracted values that the model lacks, unless the field is imported.
 func (m *merger) mergeRepeated(s doc.FieldSpec, values []request.Value) {
-	if len(values) > 0 || m.mayConfirm() {
+	isOwn := func(f doc.Field) bool { return f.Name == s.Name }
+	fillsEntry := len(values) > 0 && slices.ContainsFunc(m.out.Fields, func(f doc.Field) bool { return isOwn(f) && f.IsUnreadEntry() && m.sawInk(f) })
+	if fillsEntry {
 		m.dropUnreadEntry(s.Name)
 	}
-	isOwn := func(f doc.Field) bool { return f.Name == s.Name }
 	extracted := slices.DeleteFunc(slices.Clone(m.out.Fields), func(f doc.Field) bool { return !isOwn(f) })
 	m.out.Fields = slices.DeleteFunc(m.out.Fields, isOwn)
 	first, agreed := len(m.out.Fields), true
 	for _, v := range values {
 		a, ok := m.locate(s, v, 0)
-		if ok {
+		if a.isSoleReading = a.isSoleReading || fillsEntry; ok {
 			m.listed = append(m.listed, a.Field)
 		}
 		switch k := slices.IndexFunc(extracted, func(f doc.Field) bool { return isSameValue(s, a.Value, f.Value) }); {
@@ -45,7 +46,9 @@ func (m *merger) mergeRepeated(s doc.FieldSpec, values []request.Value) {
 	}
 	for _, f := range extracted {
 		switch agreed = false; {
-		case !m.sawAll || !m.isVisible(f):
+		case !m.sawAll || !m.isVisible(f), f.IsUnreadEntry():
+		case f.NeedsImage():
+			m.disputeAbsent(&f)
 		case m.isImported() && m.yieldsToAbsence(f) && first < len(m.out.Fields):
 			shown := &m.out.Fields[first]
 			shown.Alternatives = append(slices.Clone(shown.Alternatives), doc.Alternative{Value: f.Value, Confidence: f.Confidence})
@@ -62,14 +65,11 @@ func (m *merger) mergeRepeated(s doc.FieldSpec, values []request.Value) {
 
 // mergeAbsent handles the field s, which according to the model the document does not state.
 func (m *merger) mergeAbsent(s doc.FieldSpec) {
-	if m.mayConfirm() { // a weaker model may just have failed to read the entry
-		m.dropUnreadEntry(s.Name)
-	}
 	f := m.out.Field(s.Name)
 	switch {
 	case f == nil:
 		m.agreed[s.Name] = true
-	case !m.sawPlaceOf(*f), f.IsUnreadEntry():
+	case !m.sawPlaceOf(*f), f.IsUnreadEntry(): // see dropEmptyEntries
 	case m.isImported() && m.yieldsToAbsence(*f):
 		m.clear(f)
 	case m.isImported():
@@ -113,8 +113,12 @@ func (m *merger) remove(f doc.Field) {
 	m.record(doc.LLMValue{Field: f.Name, Score: scoreOther, Read: pickOf(f)})
 }
 
-// clear empties the imported field f, which the model does not find, and keeps its value as the first alternative.
+// clear empties the imported field f, which the model does not find, and keeps its value as the first alternative. A
+// value with a doubt about its ink becomes an unread entry.
 func (m *merger) clear(f *doc.Field) {
+	if f.NeedsImage() && !accept.HasInkDoubt(*f, accept.SignatureUnseen) {
+		defer accept.Record(f, accept.EntryUnread)
+	}
 	f.Alternatives = append([]doc.Alternative{{Value: f.Value, Confidence: f.Confidence}}, f.Alternatives...)
 	accept.RecordValue(f, accept.ModelAmends, "", 0)
 	accept.Record(f, accept.ModelFindsNone)

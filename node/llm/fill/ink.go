@@ -114,18 +114,21 @@ func (m *merger) sawInk(f doc.Field) bool {
 // maxCoincidentLength is the length up to which a value is often printed elsewhere on its page by coincidence.
 const maxCoincidentLength = 4
 
-// placeInkAnswer handles answer a, which differs from the value own that awaits an image. Unless OCR has read a too, it
-// is a sole reading, and takes the place of own.
+// placeInkAnswer handles answer a, which differs from the value own that awaits an image. If own has a doubt, a is a sole
+// reading even where OCR has read it too: a part of own, or words elsewhere, say nothing about the entry.
 func (m *merger) placeInkAnswer(s doc.FieldSpec, a *answer, own doc.Field) {
 	switch isPrinted := a.support >= printedOther; {
 	case isPrinted && (sharesWords(a.Field, own) || m.isAtLabel(s, a.Field)): // such as a correction
 		if own.NeedsImage() {
-			a.support, a.objection = uncheckable, nil
+			a.support, a.objection, a.isSoleReading = uncheckable, nil, true
 		}
-	case isPrinted && len(a.Value) > maxCoincidentLength: // other words, which are judged as for any answer
+	case isPrinted && len(a.Value) > maxCoincidentLength: // other words, which keep their place
+		a.isSoleReading = a.isSoleReading || own.NeedsImage()
 	default:
 		a.takePlace(own)
-		a.isSoleReading = !accept.HasInkDoubt(own, accept.SignatureUnseen) // ink only proposes, and is no reader that differs
+	}
+	if accept.HasInkDoubt(own, accept.SignatureUnseen) { // ink only proposes, and is no reader that differs
+		a.isSoleReading = false
 	}
 }
 
@@ -155,6 +158,17 @@ func (m *merger) placeOnInk(a *answer, instead *pages.Location) bool {
 // dropUnreadEntry removes the unread entry of the named field, if the model has seen it.
 func (m *merger) dropUnreadEntry(name string) {
 	m.out.Fields = slices.DeleteFunc(m.out.Fields, func(f doc.Field) bool { return f.Name == name && f.IsUnreadEntry() && m.sawInk(f) })
+}
+
+// dropEmptyEntries removes the unread entries that two models, whose answers a and b are equal, have both seen empty. A
+// model that may not confirm values may just have failed to read the entry.
+func (w *walk) dropEmptyEntries(a, b *reading) {
+	seesEmpty := func(r *reading, f doc.Field) bool {
+		return r.confirms && slices.Contains(r.imagesOnly, f.Page) && slices.Contains(r.absent, f.Name)
+	}
+	w.out.Fields = slices.DeleteFunc(slices.Clone(w.out.Fields), func(f doc.Field) bool {
+		return f.IsUnreadEntry() && seesEmpty(a, f) && seesEmpty(b, f)
+	})
 }
 
 // fillInEntry replaces the unread entry of field s by answer a. The entry stays if fillIn leaves a out.

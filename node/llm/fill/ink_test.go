@@ -120,7 +120,9 @@ func TestInk_AlongTheRoute(t *testing.T) {
 		{"a second model is weak", illegibleEntry, withImagesFor(routeOf("a", "small"), "a", "small"), answers{"a": 4713}, "a:image", "4713", inDoubt},
 		{"one model reads the entry", unreadEntry, routeOf("a"), answers{"a": 570}, "a:image", "570", inDoubt},
 		{"two models read the entry", unreadEntry, routeOf("a", "b"), answers{"a": 570, "b": 570}, "a:image b:image", "570", doc.ValueDerived},
-		{"the entry is empty", unreadEntry, routeOf("a"), answers{"a": "null"}, "a:image", "", ""},
+		{"one model sees no entry", unreadEntry, routeOf("a"), answers{"a": "null"}, "a:image", "", inDoubt},
+		{"two models see no entry", unreadEntry, routeOf("a", "b"), answers{"a": "null", "b": "null"}, "a:image b:image", "", ""},
+		{"only the second model sees no entry", unreadEntry, routeOf("a", "b"), answers{"a": 570, "b": "null"}, "a:image b:image", "", inDoubt},
 		{"a weak model reads no entry", unreadEntry, withImagesFor(routeOf("small"), "small"), answers{"small": "null"}, "small:image", "", inDoubt},
 		{"one model reads the correction", struckEntry, routeOf("a"), answers{"a": 570}, "a:image", "570", inDoubt},
 		{"two models read the correction", struckEntry, routeOf("a", "b"), answers{"a": 570, "b": 570}, "a:image b:image", "570", doc.ValueDerived},
@@ -293,5 +295,28 @@ func TestInk_CheckDigitsConfirmAnotherReading(t *testing.T) {
 	result := answeringFields(t, map[string]string{"a": `{"iban":"DE89370400440532013000"}`}).complete(t, routeOf("a"), d)
 	if f := papertest.Field(result.Fields, "iban"); !d.Result.Fields[0].NeedsImage() || f.Value != "DE89370400440532013000" || len(f.FailedChecks) > 0 {
 		t.Errorf("got %+v after %+v", f, d.Result.Fields)
+	}
+}
+
+func TestInk_OneModelEndsNoDoubtWithAnotherAnswer(t *testing.T) {
+	t.Parallel()
+	const properties = `"site":{"type":"string"},"driver":{"type":"string"}`
+	for _, c := range []struct{ name, entry, answer string }{
+		{"a part", "~?Hohenprie ~Bnitz", `"Hohenprie"`},
+		{"words from elsewhere", "~?Hohenprie ~Bnitz", `"Cement"`},
+		{"words from elsewhere for an unread entry", "#######", `"Cement"`},
+		{"null for an illegible value", "~?Hohenprie ~Bnitz", "null"},
+		{"null for an unread entry", "#######", "null"},
+		{"null for a struck-out number", "=40871", "null"},
+	} {
+		answer := `{"site":"Tannery Row","driver":` + c.answer + "}"
+		d := slipFor(t, properties, "Site:|Tannery Row", "Driver:|"+c.entry, "", "", "", "Cement")
+		for models, wantDoubt := range map[string]bool{"a": true, "a b": false} {
+			result := answeringFields(t, map[string]string{"a": answer, "b": answer}).complete(t, routeOf(strings.Fields(models)...), d)
+			f, codes := papertest.Field(result.Fields, "driver"), findingCodes(verdictOn(t, d, result))
+			if f.NeedsImage() != wantDoubt || (codes != "") != wantDoubt {
+				t.Errorf("%s, from %s: got the findings %q: %+v", c.name, models, codes, f)
+			}
+		}
 	}
 }

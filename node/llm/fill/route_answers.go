@@ -21,6 +21,7 @@ type reading struct {
 	step   int
 	specs  []doc.FieldSpec // the fields that were requested
 	values []doc.Field
+	absent []string // the names of the fields for which the model answered that there is no value
 	// statement is what the model says about the document as a whole.
 	statement string
 	whole     bool // see plan.whole
@@ -48,6 +49,9 @@ func (m *merger) reading() *reading {
 		r.specs = append(r.specs, s)
 		if a, ok := m.answers[s.Name]; ok {
 			r.values = append(r.values, a.Field)
+		}
+		if values, isAnswered := m.response.Values[s.Name]; isAnswered && len(values) == 0 {
+			r.absent = append(r.absent, s.Name)
 		}
 	}
 	var information []bool
@@ -91,6 +95,7 @@ func (w *walk) weigh(r *reading, before doc.Result) {
 		}
 		if step.Outcome = doc.StepInconclusive; r.confirms && w.areIndependent(r, other) {
 			step.Outcome = doc.StepAgreed
+			w.dropEmptyEntries(r, other)
 			w.withdrawDoubts(r)
 			return
 		}
