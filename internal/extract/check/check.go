@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/check/ink"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/detect"
 	"github.com/recto-edge/recto/internal/extract/detect/split"
@@ -74,6 +75,9 @@ func Result(in Input) doc.Result {
 		final.Apply(t, &res, pages)
 	}
 	res.Fields = ink.AddUnreadEntries(t, res.Fields, pages, in.Found.Labels) // last, so that no check takes an entry for a zero
+	if res.HasWarning(doc.WarnPayeeUnconfirmed) && len(payment.Accounts(&res)) == 0 {
+		res.Fields = ink.AddUnreadIBAN(t, res.Fields, pages) // shows the reviewer why, and sends the image to a model
+	}
 	res.DeriveRoute(t, nil, doc.RouteLocal)
 	locateHolds(t, &res, pages)
 

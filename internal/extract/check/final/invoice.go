@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/recto-edge/recto/internal/extract/check/ink"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
@@ -49,6 +50,7 @@ type invoice struct {
 	allNumbers func() []number
 	// paymentText returns the sentences of all pages.
 	paymentText func() *terms.Text
+	unreadIBAN  func() (doc.Field, bool)
 }
 
 func newInvoice(t doc.Type, res doc.Result, pages []doc.Page) *invoice {
@@ -57,6 +59,7 @@ func newInvoice(t doc.Type, res doc.Result, pages []doc.Page) *invoice {
 	v.Totals = v.calculation.Lines
 	v.allNumbers = sync.OnceValue(func() []number { return v.numbersOn(v.text.Rows) })
 	v.paymentText = sync.OnceValue(func() *terms.Text { return terms.Read(pages) })
+	v.unreadIBAN = func() (doc.Field, bool) { return ink.FindUnreadIBAN(pages) }
 	return v
 }
 

@@ -63,6 +63,12 @@ func (v *invoice) checkPayee(p doc.PaymentInstruction) []Failure {
 	isRemembered := payment.IsPayeeRemembered(&v.Result) && (f.Value == "" || accept.Has(f, accept.PaymentChoice))
 	isTransfer := p.Method == doc.PayByTransfer
 	hasInkDoubt := isTransfer && f.Value != "" && f.NeedsImage() // the instruction would lack the account
+	hasNoValidAccount := len(accounts) == 0 || len(accounts) == 1 && slices.Contains(f.FailedChecks, "iban")
+	if isTransfer && hasNoValidAccount && v.field(grossField).Source != doc.FromXML {
+		if entry, ok := v.unreadIBAN(); ok {
+			f, hasInkDoubt = entry, true
+		}
+	}
 	if signed(p.Amount) <= 0 || isRemembered && !hasInkDoubt || accept.Has(f, accept.NewAccount) {
 		return nil
 	}

@@ -163,7 +163,7 @@ func (s scan) checkValue(f *doc.Field, in context) {
 			accept.SetInkDoubt(f, accept.Illegible, false)
 		}
 		if words := s.wordsOf(*f); len(words) > 0 {
-			s.checkWords(f, words, in)
+			s.checkWords(f, append(words, s.findAccountParts(*f)...), in)
 		}
 	}
 }
@@ -189,7 +189,7 @@ func (s scan) checkWords(f *doc.Field, words []doc.Word, in context) {
 	hasDigit := value.HasDigit(f.Value)
 	testsPrint := hasDigit && !in.isInTable && !isProse(f.Value)
 	isWeak := byHand && hasWeakWord(words, minHandwritten) || !byHand && testsPrint && hasWeakWord(findNumberWords(f.Value, words), minPrinted)
-	isIllegible := f.Value != "" && isWeak && !in.confirms(*f)
+	isIllegible := f.Value != "" && (isWeak || lacksDigits(*f)) && !in.confirms(*f)
 	isStruck := slices.ContainsFunc(words, func(w doc.Word) bool { return w.Struck })
 	accept.SetInkDoubt(f, accept.Illegible, isIllegible)
 	accept.SetInkDoubt(f, accept.StruckOut, hasDigit && (isStruck || !value.HasLetters(f.Value, 1) && s.isJoinedByHand(*f, words, in)))
