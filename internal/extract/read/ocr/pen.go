@@ -5,6 +5,7 @@ import (
 	"image"
 	"math"
 	"slices"
+	"strings"
 	"unicode"
 
 	"github.com/recto-edge/recto/internal/extract/read/ink"
@@ -39,7 +40,40 @@ func markPen(r raster, lines []line) {
 		for k, isHandwritten := range flags {
 			lines[i].words[k].handwritten, lines[i].words[k].struck = isHandwritten, described[i][k].Struck
 		}
+		lines[i].markStruckGroups(r)
 	}
+}
+
+// markStruckGroups marks the words of each long number in groups, such as an IBAN, that one line runs through, alone or
+// with the rest of l. Judged by a single group, that line would pass for a ruling.
+func (l line) markStruckGroups(r raster) {
+	const minDigits, maxBankCode = 10, 4 // the bank code has letters in a British IBAN
+	isGroup := func(w word) bool {
+		return hasDigit(w.text) || len(w.text) <= maxBankCode && !strings.ContainsFunc(w.text, func(c rune) bool { return !unicode.IsUpper(c) })
+	}
+	for from := 0; from < len(l.words); from++ {
+		to, digits := from, 0
+		for ; to < len(l.words) && isGroup(l.words[to]); to++ {
+			digits += countDigits(l.words[to].chars)
+		}
+		groups := l.words[from:to]
+		isStruck := func(words []word) bool { return l.isStruck(r, spanOf(words, groups[0])) }
+		if digits >= minDigits && len(l.words) > 1 && (isStruck(groups) || len(groups) < len(l.words) && isStruck(l.words)) {
+			for k := range groups {
+				groups[k].struck = groups[k].struck || hasDigit(groups[k].text)
+			}
+		}
+		from = to
+	}
+}
+
+// spanOf returns one word with the characters and the width of words, and the height of like.
+func spanOf(words []word, like word) word {
+	span := word{x0: words[0].x0, y0: like.y0, x1: words[len(words)-1].x1, y1: like.y1}
+	for _, w := range words {
+		span.text, span.chars = span.text+w.text, append(span.chars, w.chars...)
+	}
+	return span
 }
 
 // isStruck reports whether a line runs through the word w of l on the upright image r, or through the number in w if w

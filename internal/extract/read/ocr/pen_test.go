@@ -40,6 +40,20 @@ func TestCorrectionByHandIsMarked(t *testing.T) {
 	check("region", words, err)
 }
 
+func TestStrokeThroughGroupsIsMarked(t *testing.T) {
+	t.Parallel()
+	const lineHeight = 80
+	words, _, err := engine(t).Read(t.Context(), picture(t, "testdata/struck-groups.png"))
+	var got [4]bool // a stroke through an IBAN, a stroke through its label too, a ruling, an underline
+	for _, w := range words {
+		line := (w.Box[1] + w.Box[3]) / 2 / lineHeight
+		got[line] = got[line] || w.Struck
+	}
+	if want := [4]bool{true, true, false, false}; err != nil || got != want {
+		t.Errorf("the struck-out lines are %v, want %v; error %v", got, want, err)
+	}
+}
+
 func TestWordsInAnotherScriptAreLocated(t *testing.T) {
 	t.Parallel()
 	page := readScan(t, engine(t), "ru-mixed", 0)
