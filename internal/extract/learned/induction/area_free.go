@@ -20,6 +20,8 @@ type areaJudge struct {
 	own       func() *areaMap
 	ofExample []func() *areaMap
 	bodySize  func() typeSize
+	source    *source
+	fonts     map[int]font // caches bodyFont
 }
 
 // newAreaJudge returns nil for a built-in type, which has no areas.
@@ -27,7 +29,10 @@ func (r *reader) newAreaJudge(c *comparison) *areaJudge {
 	if !types.IsCustom(r.docType) {
 		return nil
 	}
-	j := &areaJudge{comparison: c, bodySize: sync.OnceValue(c.findBodySize), mayOffer: true, isTooWide: map[areaName]bool{}}
+	j := &areaJudge{
+		comparison: c, source: r.source, bodySize: sync.OnceValue(c.findBodySize), mayOffer: true,
+		isTooWide: map[areaName]bool{}, fonts: map[int]font{},
+	}
 	for _, f := range r.findings {
 		j.mayOffer = j.mayOffer && f.reason != ReasonNotFound && f.reason != ReasonAmbiguous && f.reason != ReasonRows
 	}
@@ -193,28 +198,6 @@ func (j *areaJudge) spansMoreInExample(name areaName) bool {
 		}
 	}
 	return len(lines) > maxLines || !j.ofExample[0]().isTight(a)
-}
-
-var stampWords = sync.OnceValue(func() map[string]bool { return squashedWords("copies", "paid stamps", "refusal stamps") })
-
-// isStamp reports whether text is in large type, is a short text with a mark such as "copy", or has a new warning of one
-// or more words.
-func (j *areaJudge) isStamp(text []*token) bool {
-	const maxWarning = 4 // words
-	words := filter(text, (*token).isWording)
-	for i := range words {
-		joined := ""
-		for k, next := range firstN(words[i:], maxWarning) {
-			joined += next.squashed
-			isNewWarning := k > 0 && warningWords()[joined] && j.printed.pairs[keyOf(words[i+k-1:i+k+1])] == 0
-			if isNewWarning || len(words) <= maxWarning && stampWords()[joined] {
-				return true
-			}
-		}
-	}
-	// The margin is smaller than in typeSize.exceeds, because capitals do not fill the height of a line.
-	size, body := sizeOf(text...), j.bodySize()
-	return 5*size.height >= 6*body.height && 5*size.width >= 6*body.width
 }
 
 // mayState reports whether the text of x, which is in a free area, may state the value of a field that has no place in

@@ -36,7 +36,7 @@ func (c *comparison) findChanges(areas *areaJudge) (changes, permitted []change)
 	isReported, isHeld := map[*token]bool{}, map[*token]bool{}
 	for _, p := range c.phrases {
 		words := c.findNewWords(p)
-		warns := slices.ContainsFunc(words, isWarning)
+		warns := slices.ContainsFunc(words, isWarning) || len(words) > 0 && !p.isInRow && c.hasNewWarning(p.words)
 		isNew := len(words) > 0 || p.key == 0 && slices.ContainsFunc(p.tokens, c.isNewNumber) || c.isStray(p)
 		if !isNew || !warns && c.explains(p, words) {
 			continue
