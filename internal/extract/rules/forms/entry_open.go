@@ -163,7 +163,7 @@ func (r Reader) mayIntroduceFigure(m page.LabelMatch, cell line) bool {
 // of m: plain lines continue it, or the page sets it apart from the other entries.
 func (r Reader) mayBeValueBelow(m page.LabelMatch, cell line) bool {
 	isText := r.mayBeText(m, cell)
-	if isText && r.continuesBelow(cell) {
+	if _, hasNext := r.nextLine(cell); isText && (r.continuesBelow(cell) || !hasNext && r.beginsParagraph(m)) {
 		return true
 	}
 	if !isText && (!r.takesFigure(m) || r.beginsWithField(cell) || !value.HasDigit(cell.text())) {
@@ -172,33 +172,35 @@ func (r Reader) mayBeValueBelow(m page.LabelMatch, cell line) bool {
 	if first, ok := r.cellBelow(m); !ok || first != cell {
 		return false
 	}
-	return r.hasOtherFont(labelCell(m), cell) || r.followsValueBelowLabel(m) || r.beginsParagraph(m) && !r.leadsToField(cell)
+	return r.hasOtherFont(labelCell(m), cell) || r.hasValuesBelowLabels(m) || r.beginsParagraph(m) && !r.leadsToField(m, cell)
 }
 
-// followsValueBelowLabel reports whether the previous entry in the column of the label m has its value below its label,
-// while no entry of a field in that column has its value beside its label.
-func (r Reader) followsValueBelowLabel(m page.LabelMatch) (found bool) {
+// hasValuesBelowLabels reports whether other fields in the column of the label m have their values below their labels,
+// and none beside.
+func (r Reader) hasValuesBelowLabels(m page.LabelMatch) (found bool) {
 	for _, peer := range r.peerLabels(m) {
 		_, isBeside := r.plainTextBeside(peer)
 		if isBeside && r.beginsWithField(peer) {
 			return false
 		}
-		if peer.row.Index < m.Row.Index {
-			_, isBelow := r.plainTextBelow(peer)
-			found = isBelow && !isBeside
-		}
+		_, isBelow := r.plainTextBelow(peer)
+		found = found || isBelow && !isBeside && r.beginsWithField(peer)
 	}
 	return found
 }
 
-// leadsToField reports whether the entry of a field is among the lines that directly follow l.
-func (r Reader) leadsToField(l line) bool {
-	for next, ok := r.nextLine(l); ok; next, ok = r.nextLine(next) {
-		if r.beginsWithField(next) {
+// leadsToField reports whether the entry of a field follows cell, in lines that are spaced like the label m and cell.
+func (r Reader) leadsToField(m page.LabelMatch, cell line) bool {
+	reach := pitch(labelCell(m), cell) + r.Page.Layout.Heights[m.Row.Page]/2
+	for {
+		next, ok := r.cellUnder(cell.row, cell.box())
+		if !ok || pitch(cell, next) > reach {
+			return false
+		}
+		if cell = next; r.beginsWithField(cell) {
 			return true
 		}
 	}
-	return false
 }
 
 // mayBeText reports whether m labels a text, and cell has words after its colon and is the entry of no other field.
