@@ -3,6 +3,7 @@ package mutations
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/learned/induction"
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
@@ -29,9 +30,8 @@ var freeAreaEdits = []formEdit{
 // FreeAreas has the reviewer choose "Text here may vary" for a remark above the footer of each type. The following
 // mutations plant text in and around that area.
 func (r *FormRunner) FreeAreas(ctx context.Context) error {
-	isDone := map[*office]bool{}
 	for _, s := range r.subjects {
-		if isDone[s.office] || s.outcome.Verdict != Right {
+		if s.office.freeAreas != nil || s.outcome.Verdict != Right {
 			continue
 		}
 		m := newFormMutation(s, nil)
@@ -40,23 +40,15 @@ func (r *FormRunner) FreeAreas(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if isDone[s.office] = s.freeOfferedAreas(m, rec.Result); !isDone[s.office] {
+		i := slices.IndexFunc(rec.Result.Holds, func(h doc.ReviewHold) bool { return h.Area != nil })
+		if i < 0 {
 			return fmt.Errorf("%s with a remark offers no area: %s", s.Name, describeReasons(rec))
 		}
+		key := induction.NewLayoutKey(s.office.Learner.Memory(s.docType.Name).AllExamples(), "", m.pages.reading())
+		s.office.freeAreas = []lesson.FreeArea{{ID: rec.Result.Holds[i].Area.ID, Layout: key}}
 	}
 	r.edits = freeAreaEdits
 	return nil
-}
-
-// freeOfferedAreas has the reviewer choose "Text here may vary" wherever res offers it, and reports whether res does.
-func (s *subject) freeOfferedAreas(m *formMutation, res *doc.Result) (isOffered bool) {
-	for _, h := range res.Holds {
-		if h.Area != nil {
-			key := induction.NewLayoutKey(s.office.Learner.Memory(s.docType.Name).AllExamples(), "", m.pages.reading())
-			s.office.freeAreas, isOffered = append(s.office.freeAreas, lesson.FreeArea{ID: h.Area.ID, Layout: key}), true
-		}
-	}
-	return isOffered
 }
 
 func addFreeText(m *formMutation) bool {

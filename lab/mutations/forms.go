@@ -64,11 +64,7 @@ func NewFormRunner(ctx context.Context, r *reader.Reader, series []Series, revie
 			x := &subject{Form: form, docType: s.Type, office: o}
 			m := newFormMutation(x, nil)
 			m.describe("no edit")
-			x.control, x.outcome, err = runner.judge(ctx, m)
-			if err == nil && x.freeOfferedAreas(m, x.control) { // an entry that the reviewed forms share by chance
-				x.control, x.outcome, err = runner.judge(ctx, m)
-			}
-			if err != nil {
+			if x.control, x.outcome, err = runner.judge(ctx, m); err != nil {
 				return nil, err
 			}
 			runner.subjects = append(runner.subjects, x)

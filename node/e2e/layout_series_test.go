@@ -143,12 +143,10 @@ func (s *seriesReplay) wantHold(n int, code doc.HoldCode, rest string) {
 
 func TestSeriesOfServiceReports(t *testing.T) {
 	s := replaySeries(t, "service")
-	s.wantHold(3, doc.HoldChangedText, `"Blast chiller"`) // the earlier reports agree on this entry, and on the next
-	s.wantHold(4, doc.HoldChangedText, `"Planned"`)
-	if wrapped := s.records[3]; len(wrapped.ReviewReasons) > 2 {
+	if wrapped := s.records[3]; len(wrapped.Result.Holds) > 0 || len(wrapped.ReviewReasons) > 1 {
 		t.Errorf("a wrapped name leads to %v %s", wrapped.ReviewReasons, describeHolds(wrapped))
 	}
-	s.wantFinished(5, 14)
+	s.wantFinished(4, 14)
 	s.wantHold(15, doc.HoldNewMark, `"CANCELLED"`)
 	s.wantHold(16, doc.HoldMissingValue, "visit_date")
 	s.wantHold(17, doc.HoldChangedAmounts, `"Less goodwill`)

@@ -65,7 +65,7 @@ func TestReviewMode_DeliversAtOnceUntilChecksPileUp(t *testing.T) {
 	raw, err := os.ReadFile("testdata/series/service/type.json")
 	n.must(err, json.Unmarshal(raw, &docType), n.PutType(ctx, docType))
 	n.setReviewMode(serviceReport, doc.ReviewAfterwards)
-	for _, number := range []int{1, 10} { // they show that the equipment varies
+	for number := 1; number <= 2; number++ {
 		r := n.submitServiceReport(number)
 		if r.State != doc.StateReview {
 			t.Fatalf("report %d, in an unknown layout, is %s", number, r.State)

@@ -273,7 +273,7 @@ func (m *areaMap) isTight(a *area) bool {
 }
 
 // touchesValue reports whether c may be the label, the unit, the next line or a further row of a value. The next line
-// of a block that example has too is other text, and so is an entry with its own label that example fills in too.
+// of a block that example has too is other text.
 func (m *areaMap) touchesValue(c *cell, example *areaMap) bool {
 	const maxDistance = 6 // line heights
 	cells := c.line.cells
@@ -284,17 +284,8 @@ func (m *areaMap) touchesValue(c *cell, example *areaMap) bool {
 			return !s.isValue && s.tokens[0].cell == o.line.cells[o.index-1]
 		})
 	}
-	isNextEntry := func() bool {
-		return followsLabel(c.above) && slices.ContainsFunc(m.bordersIn(c.line), func(s segment) bool {
-			if s.isValue || s.tokens[0].cell.index != c.index-1 {
-				return false
-			}
-			entry := example.find(areaName{kind: areaAfter, from: s.name})
-			return entry != nil && len(entry.runs) > 0
-		})
-	}
 	return isValue(c) || m.isInRequestedTable(c) ||
-		isClose(c.above) && !(c.continues(c.above) && example.inBlock[m.values[c.above]]) && !isNextEntry() ||
+		isClose(c.above) && !(c.continues(c.above) && example.inBlock[m.values[c.above]]) ||
 		isClose(c.below) && !followsLabel(c.below) ||
 		c != last(cells) && isValue(cells[c.index+1]) ||
 		c.index > 0 && isValue(cells[c.index-1]) && -c.overlap(cells[c.index-1].span) < maxDistance*c.line.height

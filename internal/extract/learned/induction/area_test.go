@@ -263,17 +263,3 @@ func TestRead_OptionalRemarkInAFreeArea(t *testing.T) {
 		}
 	}
 }
-
-func TestRead_OffersTheEntryBelowAValue(t *testing.T) {
-	for usual, want := range map[string]int{"Breakdown": 1, "": 0} {
-		const entry = "$0\nVisit type:     "
-		r := newReplay(t, bulletinSchema)
-		for n := range minConfirmed {
-			r.teach(bulletin(n, "EUR", entry+usual), reviewed)
-		}
-		d := bulletin(2, "EUR", entry+"Planned")
-		if areas := r.offeredAreas(d); len(areas) != want || !r.read(d).HasGeneralDoubt() {
-			t.Errorf("after %q: got the areas %v, want %d", usual, areas, want)
-		}
-	}
-}

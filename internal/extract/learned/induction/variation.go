@@ -10,7 +10,7 @@ import (
 
 // This file derives from the examples which text is fixed, and where and how the other text varies.
 
-// maxCoincidence is the number of examples that may have the same entry by chance, if another example differs.
+// maxCoincidence is the number of examples that may have the same entry by chance.
 const maxCoincidence = 3
 
 // wording is the text of a document without its values.
@@ -48,7 +48,7 @@ type variation struct {
 	novel   int         // the number of examples with words that no other prints
 	size    int         // the most such words of one example
 	largest typeSize
-	isData  bool // the gap holds numbers or rows, which may differ even if the examples agree
+	isData  bool // the gap holds numbers, rows or an entry, which may differ even if the examples agree
 }
 
 // expectsNew reports whether new text of a kind is usual in the gap. A sentence or a line in capitals may be a notice,
@@ -132,9 +132,8 @@ func (c *comparison) addExample(n *neighbour, values, lacking map[*token]bool) {
 	c.examples = append(c.examples, e)
 }
 
-// isData reports whether p is a number, a table's cell, or an entry in which the examples differ.
 func (c *comparison) isData(p *phrase) bool {
-	return p.key == 0 || p.isInRow || p.isEntry && !p.isFixed && c.around.phrases[p.key] <= maxCoincidence
+	return p.key == 0 || p.isInRow || p.isEntry && c.around.phrases[p.key] <= maxCoincidence
 }
 
 func (c *comparison) addVariation(e wording) {
@@ -165,7 +164,7 @@ func (c *comparison) addVariation(e wording) {
 				texts[g], sizes[g] = texts[g].mix(p.key), sizes[g]+len(own)
 				v := c.variations[g]
 				v.size, v.largest = max(v.size, sizes[g]), v.largest.union(sizeOf(p.tokens...))
-				v.isData = v.isData || p.key == 0 || p.isInRow || kind == kindNumber
+				v.isData = v.isData || c.isData(p) || kind == kindNumber
 			}
 		}
 	}

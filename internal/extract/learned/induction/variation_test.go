@@ -81,7 +81,7 @@ func TestRead_OptionalLines(t *testing.T) {
 	}
 }
 
-func TestRead_EntryVariesOnlyIfTheExamplesDiffer(t *testing.T) {
+func TestRead_RefusalInAnEntryIsADoubt(t *testing.T) {
 	withRemark := func(n int, text string) document {
 		return bulletin(n, "Warden:.*", "Warden:         "+[]string{"Ann Cole", "Bob Dunn"}[n%2]+"\nRemarks:        "+text)
 	}
@@ -94,19 +94,10 @@ func TestRead_EntryVariesOnlyIfTheExamplesDiffer(t *testing.T) {
 	}
 	const usual = "Stored in a dry place"
 	same, different := teach(usual, usual), teach(usual, "Lid was badly scratched")
-	for text, want := range map[string][2]bool{
-		usual: {false, false}, "Drum slightly dented": {true, false}, "Wet": {true, false},
-		"Do not use": {true, true}, "Failed on retest": {true, true},
-	} {
+	for text, want := range map[string]bool{usual: false, "Do not use": true, "Failed on retest": true} {
 		d := withRemark(3, text)
-		if got := [2]bool{same.read(d).HasGeneralDoubt(), different.read(d).HasGeneralDoubt()}; got != want {
+		if got := [2]bool{same.read(d).HasGeneralDoubt(), different.read(d).HasGeneralDoubt()}; got != [2]bool{want, want} {
 			t.Errorf("%q: doubts after equal and after different remarks: %v, want %v", text, got, want)
 		}
-	}
-	if !same.read(withRemark(3, "")).HasGeneralDoubt() {
-		t.Error("no doubt about a missing remark")
-	}
-	if areas := same.offeredAreas(withRemark(3, "Wet")); len(areas) != 1 {
-		t.Errorf("got the areas %v, want one", areas)
 	}
 }
