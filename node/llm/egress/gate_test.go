@@ -462,7 +462,7 @@ func TestPreview_ShowsTheBytesAndSendsNone(t *testing.T) {
 	}
 }
 
-func TestGate_ListsADocumentsRequestsBeforeTheirNodeHasPublishedItsHead(t *testing.T) {
+func TestGate_ListsRequestsBeforeTheirNodeHasPublishedItsHead(t *testing.T) {
 	s := newSite(t)
 	s.open(1_000_000)
 	if err := s.ask(question(), body(10)); err != nil {
@@ -474,7 +474,9 @@ func TestGate_ListsADocumentsRequestsBeforeTheirNodeHasPublishedItsHead(t *testi
 		Secrets: state, Logger: slog.New(slog.DiscardHandler),
 	})
 	defer other.Close()
-	if entries, err := other.Entries(t.Context(), invoice, 10); err != nil || len(entries) != 1 {
-		t.Errorf("the other node lists %+v: %v", entries, err)
+	for _, id := range []doc.ID{invoice, ""} {
+		if entries, err := other.Entries(t.Context(), id, 10); err != nil || len(entries) != 1 {
+			t.Errorf("for the document %q, the other node lists %+v: %v", id, entries, err)
+		}
 	}
 }

@@ -17,17 +17,20 @@ import (
 // Entries lists the outbound LLM requests recorded in the egress log, newest first. It returns at most limit
 // requests. If id is not empty, only requests about that document are listed.
 func (g *Gate) Entries(ctx context.Context, id doc.ID, limit int) ([]doc.EgressEntry, error) {
-	// A document's requests are sought in all logs, because a node publishes its first head only after a delay.
 	startAfter := map[string]string{entryPrefix: ""}
 	if id == "" {
 		heads, err := g.lastEntryNumbers()
 		if err != nil {
 			return nil, err
 		}
+		nodeIDs, err := g.listNodesWithEntries(ctx)
+		if err != nil {
+			return nil, err
+		}
 		clear(startAfter)
-		for nodeID, last := range heads {
+		for _, nodeID := range nodeIDs {
 			prefix, after := nodePrefix(nodeID), ""
-			if last > uint64(2*limit) { // each request also has an outcome entry
+			if last := heads[nodeID]; last > uint64(2*limit) { // each request also has an outcome entry
 				after = fmt.Sprintf("%s%012d", prefix, last-uint64(2*limit))
 			}
 			startAfter[prefix] = after
@@ -43,6 +46,24 @@ func (g *Gate) Entries(ctx context.Context, id doc.ID, limit int) ([]doc.EgressE
 	}
 	slices.SortFunc(out, func(a, b doc.EgressEntry) int { return cmp.Or(b.At.Compare(a.At), cmp.Compare(b.ID, a.ID)) })
 	return out[:min(limit, len(out))], nil
+}
+
+// listNodesWithEntries returns the nodes that have entries in the blob store, by reading one key of each. The heads
+// may lack a node, because it publishes its first head only after a delay, and can die before that.
+func (g *Gate) listNodesWithEntries(ctx context.Context) ([]string, error) {
+	const afterAllEntries = "z" // the name of an entry begins with a digit
+	var nodeIDs []string
+	for after := ""; ; {
+		nodeID := ""
+		err := g.cfg.Store.List(ctx, entryPrefix, after, func(i blob.Info) error {
+			nodeID, _, _ = strings.Cut(strings.TrimPrefix(i.Key, entryPrefix), "/")
+			return blob.Stop
+		})
+		if err != nil || nodeID == "" {
+			return nodeIDs, err
+		}
+		nodeIDs, after = append(nodeIDs, nodeID), nodePrefix(nodeID)+afterAllEntries
+	}
 }
 
 // lastEntryNumbers returns the approximate number of the last egress log entry of each node that has a log.
