@@ -127,7 +127,7 @@ func (m *merger) placeInkAnswer(s doc.FieldSpec, a *answer, own doc.Field) {
 	default:
 		a.takePlace(own)
 	}
-	if accept.HasInkDoubt(own, accept.SignatureUnseen) { // ink only proposes, and is no reader that differs
+	if accept.HasInkDoubt(own, accept.SignatureUnseen) { // a proposed signature is not a reading, so the model cannot dispute it
 		a.isSoleReading = false
 	}
 }

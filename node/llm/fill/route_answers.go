@@ -21,7 +21,7 @@ type reading struct {
 	step   int
 	specs  []doc.FieldSpec // the fields that were requested
 	values []doc.Field
-	absent []string // the names of the fields for which the model answered that there is no value
+	absent []string // the fields that the model reported as empty
 	// statement is what the model says about the document as a whole.
 	statement string
 	whole     bool // see plan.whole
