@@ -289,12 +289,4 @@ func isPaymentsColumn(c grid.Column) bool {
 }
 
 // isTaxColumn reports whether the heading names a tax itself, rather than amounts with or without tax.
-func isTaxColumn(c grid.Column) bool {
-	words := strings.Fields(c.Heading())
-	for i, w := range words {
-		if taxes.HasKeyword(w) && (i == 0 || !locale.Is("with or without", words[i-1])) {
-			return true
-		}
-	}
-	return false
-}
+func isTaxColumn(c grid.Column) bool { return taxes.IsHeading(c.Heading()) }

@@ -213,7 +213,7 @@ func (r *Reader) summaryAmounts() [][]page.Candidate {
 			rates := r.page.CandidatesOnRow(i, doc.Percent)
 			on := slices.DeleteFunc(r.page.CandidatesOnRow(i, doc.Money), func(c page.Candidate) bool { return c.Minor() <= 0 || page.OverlapsAny(c.At, rates) })
 			if len(on) > 0 && len(on) <= maxRowAmounts && !r.hasOtherRate(rw) {
-				r.amounts[i] = on
+				r.amounts[i] = r.withoutUnitPrices(rw, on)
 			}
 		}
 	}

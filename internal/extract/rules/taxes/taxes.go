@@ -117,13 +117,14 @@ func (r *Reader) Find() []Row {
 		next := r.page.Layout.Below(rw, 1)
 		nearKeyword := r.HasKeywordNear(rw.Index, Reach) || len(next) > 0 && r.HasKeywordNear(next[0].Index, 0)
 		rates := r.page.CandidatesOnRow(rw.Index, doc.Percent)
-		found := matchTaxesOnRow(rates, amounts, nearKeyword)
+		possible := r.withoutUnitPrices(rw, amounts)
+		found := matchTaxesOnRow(rates, amounts, possible, nearKeyword)
 		if found == nil && nearKeyword { // a percentage may be printed beside the table
-			found = matchTaxesOnRow(r.BareRates(rw), amounts, nearKeyword)
+			found = matchTaxesOnRow(r.BareRates(rw), amounts, possible, nearKeyword)
 		}
 		if found == nil && nearKeyword && len(rates) == 0 { // a small amount can also look like a rate
 			rates = r.ratesInColumnHeadings(rw, amounts)
-			found = matchTaxesOnRow(rates, amounts, nearKeyword)
+			found = matchTaxesOnRow(rates, amounts, possible, nearKeyword)
 		}
 		r.addRows(found...)
 		r.addRows(r.findSecondHalves(found)...)
@@ -132,7 +133,7 @@ func (r *Reader) Find() []Row {
 			continue
 		}
 		for basis := range slices.Chunk(r.page.AmountsAround(rw, Reach), 1) { // the first basis that fits
-			if t, ok := matchRateBasisAmount(rates, basis, amounts); ok {
+			if t, ok := matchRateBasisAmount(rates, basis, possible); ok {
 				t.nearKeyword = nearKeyword
 				near = append(near, t)
 				break
@@ -146,20 +147,21 @@ func (r *Reader) Find() []Row {
 	return r.taxes
 }
 
-// matchTaxesOnRow finds the taxes printed on one text row, given the rates and amounts on that row. A tax is a
-// rate and two amounts, where the rate times one amount equals the other. A row may hold several taxes.
+// matchTaxesOnRow finds the taxes printed on one text row, given its rates, its amounts as bases, and those of its
+// amounts that may be taxes. The rate times the basis equals the tax. A row may hold several taxes.
 // nearKeyword states whether a word such as "VAT" is on or near the row, and is copied into each result.
-func matchTaxesOnRow(rates, amounts []page.Candidate, nearKeyword bool) (out []Row) {
+func matchTaxesOnRow(rates, bases, amounts []page.Candidate, nearKeyword bool) (out []Row) {
 	rates = slices.DeleteFunc(slices.Clone(rates), exceedsMaxRate)
 	for {
-		t, ok := matchRateBasisAmount(rates, amounts, amounts)
+		t, ok := matchRateBasisAmount(rates, bases, amounts)
 		if !ok {
 			return out
 		}
 		t.nearKeyword = nearKeyword
 		out = append(out, t)
 		rates = slices.DeleteFunc(rates, func(c page.Candidate) bool { return c.At == t.Rate.At || !strings.Contains(c.Raw, "%") })
-		amounts = slices.DeleteFunc(slices.Clone(amounts), func(c page.Candidate) bool { return c.At == t.Basis.At || c.At == t.Amount.At })
+		isUsed := func(c page.Candidate) bool { return c.At == t.Basis.At || c.At == t.Amount.At }
+		bases, amounts = slices.DeleteFunc(slices.Clone(bases), isUsed), slices.DeleteFunc(slices.Clone(amounts), isUsed)
 	}
 }
 

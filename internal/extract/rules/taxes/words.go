@@ -2,6 +2,7 @@ package taxes
 
 import (
 	"sort"
+	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
@@ -30,6 +31,17 @@ var (
 
 // HasKeyword reports whether text contains a word for a sales tax or VAT.
 func HasKeyword(text string) bool { return locale.Has("taxes", text) }
+
+// IsHeading reports whether a column's heading names a tax itself, rather than amounts with or without tax.
+func IsHeading(heading string) bool {
+	words := strings.Fields(heading)
+	for i, w := range words {
+		if HasKeyword(w) && (i == 0 || !locale.Is("with or without", words[i-1])) {
+			return true
+		}
+	}
+	return false
+}
 
 // DeniesExemption reports whether text names a tax exemption only to state that it does not apply: "Reverse charge: No".
 func DeniesExemption(text string) bool { return denied.MatchString(text) }
