@@ -36,6 +36,14 @@ func (n *Node) startHealth(context.Context) error {
 	return nil
 }
 
+// currentHealth returns the results of the health checks for a user, who may just have waited for the node to be ready.
+func (n *Node) currentHealth() health.Report {
+	if len(n.members.Missing()) == 0 {
+		n.health.ConfirmReady(context.Background(), n.collectFacts)
+	}
+	return n.health.Report()
+}
+
 // collectFacts returns the facts that the health checks examine, and publishes this node's own to the other nodes.
 func (n *Node) collectFacts(ctx context.Context) (health.Facts, error) {
 	local := n.collectLocalFacts(ctx)

@@ -247,3 +247,22 @@ func TestEveryCheckIsDocumentedAndAlerted(t *testing.T) {
 		}
 	}
 }
+
+func TestMonitor_ReadyNodeIsNotReportedAsStarting(t *testing.T) {
+	t.Parallel()
+	m, starting := newTestMonitor(), healthyFacts()
+	starting.Cluster.Members[0].Ready, starting.Cluster.Members[0].Missing = false, []string{"index: starting"}
+	if got := m.after(0, starting); !strings.Contains(got, "not_ready") {
+		t.Fatalf("problems of a node that starts: %q", got)
+	}
+	collected := 0
+	for range 2 {
+		m.ConfirmReady(t.Context(), func(context.Context) (Facts, error) {
+			collected++
+			return healthyFacts(), nil
+		})
+	}
+	if problems := m.Report().Problems; len(problems) > 0 || collected != 1 {
+		t.Errorf("facts were collected %d times, want once; problems: %v", collected, problems)
+	}
+}

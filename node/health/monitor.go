@@ -24,6 +24,8 @@ type Monitor struct {
 	log         *slog.Logger
 	now         func() time.Time
 
+	checking sync.Mutex // held while facts are collected and stored, so that older facts never replace newer ones
+
 	mu        sync.Mutex
 	facts     Facts
 	checkedAt time.Time
@@ -40,9 +42,7 @@ func NewMonitor(connections func() []doc.Connection, log *slog.Logger) *Monitor 
 // Run collects facts and evaluates them every few seconds until ctx ends. It logs the start and end of each problem.
 func (m *Monitor) Run(ctx context.Context, collect func(context.Context) (Facts, error)) {
 	for period := time.Duration(0); background.Sleep(ctx, period); {
-		limited, cancel := context.WithTimeout(ctx, pollTimeout)
-		facts, err := collect(limited)
-		cancel()
+		facts, err := m.check(ctx, collect)
 		if period = testmode.Interval(pollPeriod); ctx.Err() != nil {
 			return
 		}
@@ -50,10 +50,31 @@ func (m *Monitor) Run(ctx context.Context, collect func(context.Context) (Facts,
 			m.log.Warn("cannot collect the facts for the health checks; retrying", "error", err)
 			continue
 		}
-		m.update(facts)
 		if facts.Cluster.Leader == "" || slices.ContainsFunc(facts.Cluster.Members, func(n doc.Node) bool { return n.Up && !n.Ready }) {
 			period = fastPollPeriod
 		}
+	}
+}
+
+// check collects facts and stores their evaluation.
+func (m *Monitor) check(ctx context.Context, collect func(context.Context) (Facts, error)) (Facts, error) {
+	m.checking.Lock()
+	defer m.checking.Unlock()
+	limited, cancel := context.WithTimeout(ctx, pollTimeout)
+	defer cancel()
+	facts, err := collect(limited)
+	if err == nil && ctx.Err() == nil {
+		m.update(facts)
+	}
+	return facts, err
+}
+
+// ConfirmReady tells the monitor that this node is ready. If the last facts say otherwise, it runs the checks at once,
+// so that the next report does not contradict the node's readiness.
+func (m *Monitor) ConfirmReady(ctx context.Context, collect func(context.Context) (Facts, error)) {
+	view := m.Facts().Cluster
+	if slices.ContainsFunc(view.Members, func(n doc.Node) bool { return n.ID == view.Self && !n.Ready }) {
+		_, _ = m.check(ctx, collect) // Run retries, and logs the error
 	}
 }
 
