@@ -96,9 +96,13 @@ func TestSentenceQuestionsThePayment(t *testing.T) {
 		"PayPal transaction ID: 8XY12345AB678901C":                                    true,
 		"Payment method: PayPal Express":                                              true,
 		"On 28 March 2026 the total will be collected by direct debit.":               false,
-		"Credit of £400.00 applied":                                                   true,
-		"We accept Visa.":                                                             false,
-		"Delivered to 300 Kiln Road":                                                  false,
+		"Credit -50":                 true,
+		"Gutschrift: -25":            true,
+		"Store at -18":               false,
+		"Payment reference 2026-114": false,
+		"Credit of £400.00 applied":  true,
+		"We accept Visa.":            false,
+		"Delivered to 300 Kiln Road": false,
 	} {
 		got := answerWithMemory(t, papertest.Type(t, "invoice"), nil, joineryInvoice("below", text))
 		if got.HasHold(doc.HoldLooseAmount, doc.HoldFinalCheck) != want {

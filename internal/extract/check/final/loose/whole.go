@@ -13,8 +13,8 @@ import (
 // requestedNumber matches the words that introduce an amount to pay, such as "pay only", and the start of its number.
 var requestedNumber = locale.NewPattern(`(?i)(?:{paying verbs}|{transfer verbs}|{limiting}):? \d`)
 
-// trailingNegative matches a last cell that is a negative whole number.
-var trailingNegative = pattern.New(`\t[-−–]\d+$`)
+// trailingNegative matches a negative whole number at the end of a row.
+var trailingNegative = pattern.New(`[\t ][-−–]\d+$`)
 
 // mayHaveBareAmount reports whether row has words or a sign that make a whole number an amount even if the total has decimals.
 func mayHaveBareAmount(row *layout.Row) bool {
@@ -31,7 +31,8 @@ func (f *finder) isRequested(a *amount) bool {
 
 // isMoney reports whether a, a whole number without a currency, is an amount rather than a count or a reference: it has
 // thousands separators, continues the column of the total, or is the subject of a deduction. If the total has decimals,
-// a is an amount only after a word for a deposit or a request to pay, or as a negative figure below the amount due.
+// a is an amount only after a word for a deposit or a request to pay, or as a negative figure below the amount due or
+// after a word for a deduction.
 func (f *finder) isMoney(a *amount) bool {
 	next, _, _ := strings.Cut(strings.TrimSpace(a.after), " ")
 	if value.IsUnit(strings.TrimRight(next, ".,;")) {
@@ -39,7 +40,7 @@ func (f *finder) isMoney(a *amount) bool {
 	}
 	const maxDay, labelWords = 31, 3
 	mayBeDeducted := a.value > maxDay*unit && a.value <= f.Due
-	if mayBeDeducted && f.isRequested(a) {
+	if mayBeDeducted && f.isRequested(a) || a.value <= f.Due && a.isLabelledDeduction() {
 		return true
 	}
 	if f.WholeTotal == nil {
@@ -61,6 +62,11 @@ func (f *finder) isMoney(a *amount) bool {
 	last := strings.Join(words[max(0, len(words)-1):], "")
 	isLabelled := locale.Has("less", last) || locale.Has("left to pay", last) && !value.HasLetters(next, 1)
 	return mayBeDeducted && (isLabelled || MentionsDeduction(text) || statesPayment(text) || f.hasRemainder(a))
+}
+
+// isLabelledDeduction reports whether a is negative, and ends a cell that names a deduction, as in "Credit -50".
+func (a *amount) isLabelledDeduction() bool {
+	return a.isNegative && a.after == "" && (MentionsDeduction(a.before) || paymentWords.MatchString(a.before))
 }
 
 // isJustBelow reports whether a continues the column of the figure in box, on the given page.
