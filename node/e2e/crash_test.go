@@ -94,7 +94,7 @@ func (p *process) holds(want map[doc.ID]string) {
 		}
 		r := p.record(id)
 		if r.Result == nil || r.Result.Field("invoice_number") == nil || r.Result.Field("invoice_number").Value != number {
-			p.t.Errorf("document %s: state %s, no invoice number %s in its result", id, r.State, number)
+			p.t.Errorf("document %s: state %s (%v), no invoice number %s in its result", id, r.State, r.Reason, number)
 		}
 	}
 }
