@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -30,7 +31,9 @@ type Minio struct {
 	Addr     string // host:port
 	bin, dir string
 	flags    []string
-	cmd      *exec.Cmd
+
+	mu  sync.Mutex // guards cmd: a proxy's goroutine may still be killing the server when the test restarts it
+	cmd *exec.Cmd
 }
 
 // MinioBinary returns the path of the server that "make minio" installs, or of the one in RECTO_MINIO.
@@ -75,6 +78,8 @@ func LaunchMinio(t *testing.T, bin string, flags ...string) *Minio {
 // Start starts the server process and waits until its health check passes.
 func (m *Minio) Start(t *testing.T) {
 	t.Helper()
+	m.mu.Lock()
+	defer m.mu.Unlock()
 	m.cmd = exec.Command(m.bin, append([]string{"server", m.dir, "--address", m.Addr, "--quiet"}, m.flags...)...)
 	m.cmd.Env = append(os.Environ(), "MINIO_ROOT_USER="+MinioUser, "MINIO_ROOT_PASSWORD="+MinioSecret,
 		"MINIO_BROWSER=off", "MINIO_UPDATE=off", "MINIO_CI_CD=1", "GOMAXPROCS=2", "HOME="+m.dir)
@@ -112,6 +117,8 @@ func (m *Minio) Start(t *testing.T) {
 
 // Kill kills the server without a clean shutdown and waits for the process to exit.
 func (m *Minio) Kill() {
+	m.mu.Lock()
+	defer m.mu.Unlock()
 	if m.cmd.ProcessState == nil {
 		_ = m.cmd.Process.Kill()
 		_ = m.cmd.Wait() // killed: always an error
