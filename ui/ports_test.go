@@ -199,8 +199,19 @@ func (s events) Subscribe(ctx context.Context, id doc.ID) (<-chan doc.Event, err
 	return ch, nil
 }
 
+// Wait returns the document once it is processed, or as it is when ctx ends.
 func (s events) Wait(ctx context.Context, id doc.ID) (doc.Record, error) {
-	return documents(s).Get(ctx, id)
+	for {
+		rec, err := documents(s).Get(ctx, id)
+		if err != nil || rec.IsProcessed() {
+			return rec, err
+		}
+		select {
+		case <-ctx.Done():
+			return rec, nil
+		case <-time.After(20 * time.Millisecond):
+		}
+	}
 }
 
 type status struct{ *site }
