@@ -276,6 +276,8 @@ func TestLastPageNotNeeded_InTheBrowser(t *testing.T) {
 		desk?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', ctrlKey: true, bubbles: true }));
 		return !desk || 'decidedNow' in desk.dataset;
 	})()`)
+	// The page opens the inbox by itself, which would replace a page that the test has opened meanwhile.
+	b.do("the review ends", chromedp.WaitVisible(chromedp.CSS(`[data-queue]`)))
 	s.await("the approval is stored", func() bool { return s.processed(first.ID).IsApproved() })
 	s.await("the audit log has the statement", func() bool {
 		events, _, _ := s.admin.AuditEvents(t.Context(), map[string][]string{"action": {"document.review"}})
