@@ -200,8 +200,8 @@ vulncheck: compiler ## Check the Go of releases and the libraries for known vuln
 lint-deps: npm
 	$(call debian,shellcheck python3-venv)
 
-# Release 0.14.0.
-LAST_RELEASE    := 23bd8164
+# Release 0.15.0.
+LAST_RELEASE    := db427644b
 APIDIFF_VERSION := v0.0.0-20261211212107-2c960c75c82f
 APIDIFF_BIN     := $(CACHE)/apidiff/$(APIDIFF_VERSION)/apidiff
 # Checks that the supported Go packages are compatible with the last release.

@@ -5,7 +5,7 @@ Usage: record.py RECTO
 
 The result is VERSION.tar.gz beside this script. It contains the folder data, the file manifest.json with the API
 responses of the release, and documents that the node has not seen. All documents and secrets are made up.
-The language models, the webhook and the bucket are switched off before the node stops, so the test contacts no server.
+The language models, the webhooks and the bucket are switched off before the node stops, so the test contacts no server.
 """
 
 import gzip
@@ -49,7 +49,7 @@ Trans date    Post date    Description             Amount
 GREEK_INVOICE = """<html><head><meta charset="utf-8"></head><body><h2>Αιγαίο Εργαλεία Α.Ε.</h2><p>Οδός Λιμένος 4, 18531 Πειραιάς</p>
 <h1>Τιμολόγιο</h1><p>Αριθμός τιμολογίου: 2041</p><p>Ημερομηνία: 21/10/2026</p><table><tr><td>Καθαρή αξία</td><td>100,00 €</td></tr>
 <tr><td>ΦΠΑ 24%</td><td>24,00 €</td></tr><tr><td>Σύνολο</td><td>124,00 €</td></tr></table></body></html>"""
-SUPPLIERS = "Lieferantennummer;Name;Ort;USt-IdNr.\n70011;Quellmoor Dichtungen GmbH;Oldenburg;DE999999995\n70012;Fuchsbau Logistik AG;Bonn;\n"
+SUPPLIERS = "Lieferantennummer;Name;Ort;USt-IdNr.;Zahlsperre\n70011;Quellmoor Dichtungen GmbH;Oldenburg;DE999999995;\n70012;Fuchsbau Logistik AG;Bonn;;A\n"
 TICKET_TYPE = {"name": "ticket", "title": "Weighing ticket", "fields": [
     {"name": "number", "type": "identifier", "labels": ["Ticket number"]},
     {"name": "date", "type": "date", "labels": ["Date"]},
@@ -121,7 +121,7 @@ PATHS = ("documents", "types/ticket", "types/ticket/changes", "suppliers", "comp
 SETTINGS = {"llm": ("settings",), "types/ticket/targets": ("targets",), "buckets": ("name", "setting"),
             "types/permit/targets": ("targets",), "ocr/languages": ("languages",),
             "webhooks": ("name", "url", "states", "types", "private", "paused", "withdrawals")}
-BATCHES = 4
+BATCHES = 5
 WAITING_DOCUMENT = "reading-awaits-model.txt"  # changes as soon as the next release starts
 
 
@@ -208,12 +208,12 @@ def model_response(prompt: str) -> object:
 
 
 class FakeServer(BaseHTTPRequestHandler):
-    """FakeServer acts as a language model and as the receiver of a webhook. It refuses requests for a bucket."""
+    """FakeServer acts as a language model and as the receiver of webhooks. It refuses withdrawals, and requests for a bucket."""
 
     def do_POST(self) -> None:
         request = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
         if self.path == "/webhook":
-            self.respond(200, {})
+            self.respond(503 if request["type"] == "document.withdrawn" else 200, {})
             return
         answer = model_response(json.dumps(request["messages"]))
         self.respond(200, {"choices": [{"message": {"role": "assistant", "content": json.dumps(answer)}, "finish_reason": "stop"}],
@@ -370,6 +370,11 @@ def add_settlement_answer(node: Node) -> None:
     node.submit("done-after-settlement-answer.pdf", pdf(two_account_invoice(19, PAID_NOTE)))
 
 
+def add_settled_batch(node: Node) -> None:
+    """Adds a batch for Xero that contains open and paid invoices."""
+    node.run("export", "batches", "create", "--template", "xero", "--vendor", "Weidling", str(node.data.parent / "batch-xero.csv"))
+
+
 def add_page_edits(node: Node) -> None:
     """Adds two joined files, a document with a dropped page, one that lacks a page, and one whose last page is not needed."""
     def add_sheets(name: str, *sheets: tuple[int, int]) -> str:
@@ -477,8 +482,19 @@ def add_waiting_job(node: Node, server: str) -> None:
 
 
 def add_connections(node: Node, server: str) -> None:
-    node.run("connect", "webhook", "add", "erp", server + "/webhook", "--type", "invoice", "--state", "done", "--private", "127.0.0.1")
+    """Adds a webhook with an undelivered withdrawal, a webhook that declines withdrawals, and a bucket."""
+    flags = (server + "/webhook", "--type", "invoice", "--state", "done", "--private", "127.0.0.1")
+    node.run("connect", "webhook", "add", "erp", *flags)
+    node.run("connect", "webhook", "add", "archive", *flags, "--withdrawals=false")
+    node.request(f"documents/{node.submit('failed-rejected.pdf', pdf(invoice(27)))}/reject", {"reason": "other", "note": "not ours"})
+    for _ in range(120):
+        if any(webhook["waiting"] for webhook in json.loads(node.request("webhooks"))):
+            break
+        time.sleep(1)
+    else:
+        sys.exit("the rejected invoice was not withdrawn")
     node.run("connect", "webhook", "pause", "erp")
+    node.run("connect", "webhook", "pause", "archive")
     node.run("connect", "bucket", "add", "scans", server + "/inbox/scans/", "--kind", "s3", "--region", "test", "--access-key", "recto",
              "--secret", "-", "--result-pdf", "--kms-key", "scans", "--anyway", stdin=b"made-up secret")
     node.run("connect", "bucket", "pause", "scans")
@@ -554,6 +570,7 @@ def main() -> None:
             add_unexported(node)
             add_payment_answers(node)
             add_settlement_answer(node)
+            add_settled_batch(node)
             add_page_edits(node)
             add_free_area(node)
             add_renamed_field(node)
