@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/recto-edge/recto/node/store/backup"
 )
 
 // list gives the files of the folder and of the subfolders that name a type.
@@ -38,8 +40,8 @@ func (f *Folder) list() ([]string, error) {
 	return names, nil
 }
 
-// withoutProtected returns names without the protected files, and reports each of those as a problem. It compares the
-// files themselves, because a path may be relative or lead through a link.
+// withoutProtected returns names without the protected files and scheduled backups, and reports each of those as a
+// problem. It compares the protected files themselves, because a path may be relative or lead through a link.
 func (f *Folder) withoutProtected(names []string) []string {
 	if len(names) == 0 {
 		return names
@@ -52,7 +54,8 @@ func (f *Folder) withoutProtected(names []string) []string {
 	}
 	return slices.DeleteFunc(names, func(name string) bool {
 		info, err := os.Lstat(filepath.Join(f.cfg.Dir, name))
-		if err != nil || !slices.ContainsFunc(protected, func(p os.FileInfo) bool { return os.SameFile(p, info) }) {
+		_, isBackup := backup.ParseFileName(filepath.Base(name))
+		if err != nil || !isBackup && !slices.ContainsFunc(protected, func(p os.FileInfo) bool { return os.SameFile(p, info) }) {
 			return false
 		}
 		f.trouble.folders = append(f.trouble.folders, name+" is not imported because it is one of Recto's own files: move it to another folder")

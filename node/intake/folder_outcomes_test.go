@@ -165,3 +165,17 @@ func TestFolderLeavesProtectedFiles(t *testing.T) {
 		t.Errorf("the reported problem is %q", problem)
 	}
 }
+
+func TestFolderLeavesBackups(t *testing.T) {
+	t.Parallel()
+	const earlier, current = "recto-20260101-020000-full.tar", "recto-20260102-020000-nightly-0a1b2c3d-next.tar.age"
+	problem := ""
+	b := newBox(t, func(c *FolderConfig) { c.Report = func(text string) { problem = text } })
+	b.write(earlier, "all documents")
+	b.write(current, "more documents")
+	b.importAll()
+	b.want("imported", nil, earlier, current)
+	if !strings.Contains(problem, earlier+" is not imported") {
+		t.Errorf("the reported problem is %q", problem)
+	}
+}

@@ -7,6 +7,7 @@ package backups
 
 import (
 	"context"
+	"crypto/rand"
 	"crypto/sha256"
 	"embed"
 	"encoding/hex"
@@ -24,6 +25,7 @@ import (
 	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -46,9 +48,10 @@ var Kind = connect.Named[Schedule]{
 		{Name: "private", Example: "10.0.0.5", Form: connect.List, Fold: "network", About: "comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16"},
 		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, Fold: "network", About: "certificate (PEM) of the server's certificate authority"},
 	},
-	ExtendPage: addBackupLists,
-	LastRuns:   lastRuns,
-	Figures:    map[string]string{"age_seconds": "Age of the last backup that can be restored, or -1 if there is none."},
+	CheckOnNode: checkOnNode,
+	ExtendPage:  addBackupLists,
+	LastRuns:    lastRuns,
+	Figures:     map[string]string{"age_seconds": "Age of the last backup that can be restored, or -1 if there is none."},
 	Measure: func(state json.RawMessage) map[string]float64 {
 		var m scheduleState
 		if json.Unmarshal(state, &m) != nil || m.Good.IsZero() {
@@ -85,6 +88,7 @@ type Schedule struct {
 	Trust string `json:"trust,omitempty"`
 
 	spool func() (connect.Spool, error) // creates a temporary file; set by Run
+	files ownership                     // set by Run
 }
 
 // DisplayAddress returns the folder or bucket URL to which backups are written. It implements connect.System.
@@ -157,7 +161,8 @@ func (s Schedule) Test(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	const name, text = "recto-test", "recto was here"
+	const text = "recto was here"
+	name := "recto-test-" + rand.Text() // tests of one destination may overlap
 	if err := p.put(ctx, name, strings.NewReader(text)); err != nil {
 		return err
 	}
@@ -169,6 +174,8 @@ func (s Schedule) Test(ctx context.Context) error {
 
 // scheduleState records the outcome of recent backups. It is persisted so that another node can take over.
 type scheduleState struct {
+	ownership
+
 	Of    string    `json:"of,omitempty"`   // digest of the settings; a change retries a failed backup at once
 	At    string    `json:"at,omitempty"`   // destination; a new one has no backups yet
 	To    string    `json:"to,omitempty"`   // public keys; earlier backups cannot be decrypted with a new one
@@ -231,7 +238,9 @@ func (s Schedule) Run(ctx context.Context, t *connect.Task) error {
 	s.spool = t.Spool
 	var state scheduleState
 	t.LoadState(&state)
-	state = state.forSettings(s)
+	isShared := s.findSharer(t.Name(), connect.StoredSettings[Schedule](t.Site().State, health.BackupKind)) != ""
+	state = state.forSettings(s).withOwner(ownerName(t.Site().Cluster.ID(), t.Name()), isShared)
+	s.files = state.ownership
 	var listed time.Time
 	for ; ctx.Err() == nil; background.Sleep(ctx, pollInterval) {
 		state = state.resetIfReachable(ctx, s)
@@ -279,8 +288,8 @@ func (m scheduleState) describeFailure(err error) error {
 	return doc.NewCause("backup_failed", "the last backup that can be restored is from %[1]s", "%[2]s", m.Good.UTC().Format("2006-01-02 15:04 UTC"), err.Error())
 }
 
-// Parts of a backup's file name: the prefix, a timestamp, the suffix for full or incremental, and an extension if
-// encrypted.
+// Parts of a backup's file name: the prefix, a timestamp, the owner, the suffix for full or incremental, and an
+// extension if encrypted. backup.ParseFileName recognises these names.
 const (
 	namePrefix        = "recto-"
 	fullSuffix        = "-full.tar"
@@ -304,7 +313,8 @@ func (s Schedule) nextBackupName(existing []string, lastSuccess, now time.Time) 
 	}
 	hasBase := slices.ContainsFunc(existing, func(n string) bool { return strings.HasPrefix(n, namePrefix+lastSuccess.UTC().Format(timestampLayout)) })
 	full = !hasBase || since == 0 || since >= intOrDefault(s.Full, 7)
-	name = namePrefix + now.UTC().Format(timestampLayout) + map[bool]string{true: fullSuffix, false: incrementalSuffix}[full]
+	name = strings.TrimSuffix(namePrefix+now.UTC().Format(timestampLayout)+"-"+s.files.Owner, "-")
+	name += map[bool]string{true: fullSuffix, false: incrementalSuffix}[full]
 	if s.To != "" {
 		name += encryptedSuffix
 	}

@@ -84,7 +84,7 @@ func keepsAndRestores(t *testing.T, s Schedule) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	names, err := backupNames(t.Context(), there)
+	names, err := s.backupNames(t.Context(), there)
 	if err != nil {
 		t.Fatal(err)
 	}

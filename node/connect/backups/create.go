@@ -29,7 +29,7 @@ func (s Schedule) createBackup(
 	if err != nil {
 		return err
 	}
-	existing, err := backupNames(ctx, dest)
+	existing, err := s.backupNames(ctx, dest)
 	if err != nil {
 		return err
 	}

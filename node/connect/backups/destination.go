@@ -19,6 +19,7 @@ import (
 	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/backup"
 	"github.com/recto-edge/recto/node/store/blob/s3err"
 )
 
@@ -62,12 +63,13 @@ func (s Schedule) openDestination() (destination, error) {
 
 // isBackupName reports whether name is the file name of a backup.
 func isBackupName(name string) bool {
-	return strings.HasPrefix(name, namePrefix) && (strings.Contains(name, fullSuffix) || strings.Contains(name, incrementalSuffix))
+	_, ok := backup.ParseFileName(name)
+	return ok
 }
 
-// backupNames returns the names of the backups in dest, oldest first.
-func backupNames(ctx context.Context, dest destination) ([]string, error) {
-	sizes, err := dest.list(ctx)
+// backupNames returns the names of the schedule's backups in dest, oldest first.
+func (s Schedule) backupNames(ctx context.Context, dest destination) ([]string, error) {
+	sizes, err := s.files.listOwned(ctx, dest)
 	return slices.Sorted(maps.Keys(sizes)), err
 }
 
@@ -119,6 +121,9 @@ func (f folderDestination) list(context.Context) (map[string]int64, error) {
 			continue
 		}
 		info, err := e.Info()
+		if errors.Is(err, fs.ErrNotExist) { // another schedule has just deleted its file
+			continue
+		}
 		if err != nil {
 			return nil, f.explain(err)
 		}

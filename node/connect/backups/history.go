@@ -46,7 +46,7 @@ func (h *history) withListing(ctx context.Context, s Schedule) *history {
 	if err != nil {
 		return h
 	}
-	sizes, err := dest.list(ctx)
+	sizes, err := s.files.listOwned(ctx, dest)
 	if err != nil {
 		return h
 	}

@@ -30,7 +30,7 @@ func TestIncompleteBackups_AreKeptAndExpireNothing(t *testing.T) {
 		}
 		state = state.withIncomplete(ctx, s, saved.name)
 	}
-	names, err := backupNames(ctx, folderDestination(s.Address))
+	names, err := s.backupNames(ctx, folderDestination(s.Address))
 	want := []string{"recto-20261101-020000-full.tar", "recto-20261104-020000-full.tar", "recto-20261105-020000-full.tar"}
 	if err != nil || !slices.Equal(names, want) {
 		t.Errorf("the folder has %v, want %v: %v", names, want, err)

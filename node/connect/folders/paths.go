@@ -22,36 +22,22 @@ var sharedFolders = []string{"/", "/home", "/media", "/mnt", "/opt", "/srv", "/t
 // lies in a hidden folder.
 func isSystemFolder(path string) bool {
 	return slices.Contains(sharedFolders, path) || filepath.Dir(path) == "/home" || strings.Contains(path, "/.") ||
-		slices.ContainsFunc(systemTrees, func(tree string) bool { return isWithin(path, tree) })
-}
-
-// isWithin reports whether path is dir or lies below it. Both are clean, and dir is not the root.
-func isWithin(path, dir string) bool { return path == dir || strings.HasPrefix(path, dir+"/") }
-
-// resolvePath returns the absolute path without symbolic links. Parts that do not exist are kept as they are.
-func resolvePath(path string) string {
-	if absolute, err := filepath.Abs(path); err == nil {
-		path = absolute
-	}
-	if resolved, err := filepath.EvalSymlinks(path); err == nil {
-		return resolved
-	}
-	if parent := filepath.Dir(path); parent != path {
-		return filepath.Join(resolvePath(parent), filepath.Base(path))
-	}
-	return path
+		slices.ContainsFunc(systemTrees, func(tree string) bool { return connect.IsWithin(path, tree) })
 }
 
 // checkOnNode returns Invalid if this node must not watch the named folder. all holds the unpaused folders by name.
 func checkOnNode(site connect.Site, name string, all map[string]Folder) error {
 	folder := all[name]
-	path, data := folder.DisplayAddress(), resolvePath(site.Deliver.DataFolder)
-	if target := resolvePath(path); target != path {
+	path, data := folder.DisplayAddress(), connect.ResolvePath(site.Deliver.DataFolder)
+	if target := connect.ResolvePath(path); target != path {
 		return doc.Errorf(doc.Invalid, "%s cannot be watched because it leads through a symbolic link: enter its target, %s", path, target)
 	}
-	holdsProgram := slices.ContainsFunc(site.Deliver.ProgramFolders, func(dir string) bool { return resolvePath(dir) == path })
-	if holdsProgram || isWithin(path, data) || isWithin(data, path) {
+	holdsProgram := slices.ContainsFunc(site.Deliver.ProgramFolders, func(dir string) bool { return connect.ResolvePath(dir) == path })
+	if holdsProgram || connect.IsWithin(path, data) || connect.IsWithin(data, path) {
 		return doc.Errorf(doc.Invalid, "%s cannot be watched because it holds Recto's own files: choose a folder that holds only incoming documents", path)
+	}
+	if slices.ContainsFunc(site.BackupFolders(), func(dir string) bool { return connect.IsWithin(dir, path) }) {
+		return doc.Errorf(doc.Invalid, "%s cannot be watched because backups are stored there: choose another folder", path)
 	}
 	var watched []string
 	for other, f := range all {
@@ -61,13 +47,11 @@ func checkOnNode(site connect.Site, name string, all map[string]Folder) error {
 	}
 	for _, c := range site.How() {
 		if c.Kind == doc.KindFolder {
-			watched = append(watched, resolvePath(c.At))
-		} else if c.Kind == "backups" && filepath.IsAbs(c.At) && resolvePath(c.At) == path {
-			return doc.Errorf(doc.Invalid, "%s cannot be watched because backups are stored there: choose another folder", path)
+			watched = append(watched, connect.ResolvePath(c.At))
 		}
 	}
 	for _, dir := range watched {
-		if path == dir || isWithin(path, dir+"/done") || isWithin(path, dir+"/failed") {
+		if path == dir || connect.IsWithin(path, dir+"/done") || connect.IsWithin(path, dir+"/failed") {
 			return doc.Errorf(doc.Invalid, "%s is already watched: choose another folder", dir)
 		}
 	}

@@ -9,18 +9,22 @@ import (
 
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 func TestWhichFoldersMayBeWatched(t *testing.T) {
 	t.Parallel()
-	root := resolvePath(t.TempDir())
+	root := connect.ResolvePath(t.TempDir())
 	if err := os.Symlink(root, filepath.Join(root, "link")); err != nil {
 		t.Fatal(err)
 	}
+	state := settingtest.New()
+	state.Seed("backups", "nightly", []byte(`{"paused":true,"setting":{"address":"`+root+`/link/backup/daily/"}}`))
 	site := connect.Site{
+		State:   state,
 		Deliver: connect.Intake{DataFolder: root + "/link/recto/data", ProgramFolders: []string{root + "/keys"}},
 		How: func() []doc.Connection {
-			return []doc.Connection{{Kind: doc.KindFolder, At: root + "/configured"}, {Kind: "backups", At: root + "/backup/"}}
+			return []doc.Connection{{Kind: doc.KindFolder, At: root + "/configured"}}
 		},
 	}
 	for path, want := range map[string]string{
@@ -36,6 +40,7 @@ func TestWhichFoldersMayBeWatched(t *testing.T) {
 		root + "/recto/data/x":  "own files",
 		root + "/keys":          "own files",
 		root + "/link/scans":    "symbolic link",
+		root + "/backup/daily":  "backups",
 		root + "/backup":        "backups",
 		root + "/configured/":   "already watched",
 		root + "/other/done":    "already watched",
