@@ -120,3 +120,15 @@ func (c *Client) SupplierSettings(ctx context.Context) (doc.SupplierSettings, er
 func (c *Client) SetSupplierSettings(ctx context.Context, settings doc.SupplierSettings) error {
 	return c.send(ctx, http.MethodPut, "/api/v1/suppliers/settings", settings, nil)
 }
+
+// WordingSettings returns whether invoices wait for a reader of their wording.
+func (c *Client) WordingSettings(ctx context.Context) (doc.WordingSettings, error) {
+	var out doc.WordingSettings
+	err := c.get(ctx, "/api/v1/suppliers/wording", nil, &out)
+	return out, err
+}
+
+// SetWordingSettings sets whether invoices wait for a reader of their wording, on all nodes.
+func (c *Client) SetWordingSettings(ctx context.Context, settings doc.WordingSettings) error {
+	return c.send(ctx, http.MethodPut, "/api/v1/suppliers/wording", settings, nil)
+}

@@ -16,6 +16,8 @@ type Extraction struct {
 	Verdict ResultVerdict `json:"verdict,omitempty"`
 	// Payment states what to pay, if the document was read as an invoice.
 	Payment *PaymentInstruction `json:"payment,omitempty"`
+	// Wording is the status of an invoice's [Result.Wording].
+	Wording WordingStatus `json:"wording,omitempty"`
 	// Complete reports that Data is valid against the schema, and that every page was read, also by the language model
 	// if one is enabled. Otherwise Problems states why not.
 	Complete bool `json:"complete"`

@@ -72,6 +72,7 @@ const (
 	HoldPaymentBlock       HoldCode = "payment_block"
 	HoldOtherCompany       HoldCode = "other_company"
 	HoldFirstInvoice       HoldCode = "first_invoice"
+	HoldUnreadWording      HoldCode = "unread_wording"
 	HoldMissingTax         HoldCode = "missing_tax"
 	HoldUnusualNumber      HoldCode = "unusual_number"
 	HoldUnusualAmounts     HoldCode = "unusual_amounts"
@@ -242,6 +243,9 @@ var holdSpecs = map[HoldCode]holdSpec{
 		sentence: "The invoice number does not fit the supplier's earlier numbers. Check it against the page."},
 	HoldUnusualAmounts: {reason: ReasonUnusualAmounts, derived: true, class: classAnomaly, correction: true, approval: true, typeChange: true,
 		sentence: "The amounts do not add up as on the supplier's earlier invoices. Check the totals and the amount due."},
+
+	HoldUnreadWording: {reason: ReasonUnreadWording, derived: true, approval: true, secondReader: true, typeChange: true,
+		sentence: "Nobody has read this wording yet. Check whether it changes what to pay, to whom or how."},
 
 	HoldSpotCheck: {reason: ReasonApprovalRequired, derived: true, correction: true, approval: true,
 		sentence: "The document was selected for a spot check. Check its values one by one."},

@@ -19,6 +19,8 @@ const (
 	ReasonWarning ReasonCode = "warning"
 	// ReasonLayoutChanged means that the document differs from the approved documents in its layout.
 	ReasonLayoutChanged ReasonCode = "layout_changed"
+	// ReasonUnreadWording means that nobody has read the wording of a payable invoice; see [Result.Wording].
+	ReasonUnreadWording ReasonCode = "unread_wording"
 	// ReasonApprovalRequired means that no other reason applies, but nobody has approved the document yet.
 	ReasonApprovalRequired ReasonCode = "approval_required"
 	// ReasonDuplicate means that the document may be a duplicate of another one.
@@ -98,6 +100,10 @@ var reasonSpecs = []reasonSpec{
 		summary:    "The document differed from the approved documents in its layout, or had a watermark.",
 		meaning:    "the document differs from the approved documents in its layout; `value` quotes the change",
 		resolvedBy: "see [Holds](#holds)"},
+	{code: ReasonUnreadWording, severity: severityDoubt, mandatory: true,
+		summary:    "Nobody had read the wording of the invoice.",
+		meaning:    "nobody has read the [wording](payment.md#unread-wording) of a payable invoice; `result.wording` has the lines",
+		resolvedBy: "an approval of the opened invoice"},
 	{code: ReasonApprovalRequired, severity: severityDoubt, hold: HoldReopened,
 		summary:    "The document needed an approval.",
 		meaning:    "no other reason applies: the document was reopened, or has a [hold](#holds) with this reason",

@@ -149,8 +149,12 @@ type Result struct {
 	Payment *PaymentInstruction `json:"payment,omitempty"`
 	// LooseAmounts lists the amounts on an invoice that needed a role, including those that now have one.
 	LooseAmounts []LooseAmount `json:"loose_amounts,omitempty"`
-	// NewSentence locates the first sentence on an invoice that the confirmed invoices in its layout lack. It holds
-	// nothing, but a language model reads such an invoice.
+	// Wording states whether anybody has read the free text of an invoice. It is nil for other types, for invoices with
+	// nothing to pay, and in results of earlier releases.
+	Wording *Wording `json:"wording,omitempty"`
+	// NewSentence is set only in results of Recto 0.15.0 and earlier.
+	//
+	// Deprecated: Use Wording.
 	NewSentence *Place `json:"new_sentence,omitempty"`
 	// Added lists the fields and columns that were read after the document had finished. An approval empties the list.
 	Added []AddedField `json:"added_fields,omitempty"`

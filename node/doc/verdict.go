@@ -73,15 +73,17 @@ type ShortResult struct {
 	// InDoubt names the unverified values, as [Result.UnverifiedFields] does. It names a table in place of its cells.
 	InDoubt []string `json:"in_doubt,omitempty"`
 	// Warnings are remarks that are neither a problem nor a doubt.
-	Warnings       []string            `json:"warnings,omitempty"`
-	Payment        *PaymentInstruction `json:"payment,omitempty"`
-	DataCurrency   string              `json:"data_currency,omitempty"`
-	DataCurrencies map[string]string   `json:"data_currencies,omitempty"`
-	DataUnits      map[string]string   `json:"data_units,omitempty"`
-	Data           json.RawMessage     `json:"data,omitempty"`
-	Parent         ID                  `json:"parent,omitempty"`
-	Children       []ID                `json:"children,omitempty"`
-	Reference      string              `json:"reference,omitempty"`
-	Metadata       Metadata            `json:"metadata,omitempty"`
-	Duplicate      bool                `json:"duplicate,omitempty"`
+	Warnings []string            `json:"warnings,omitempty"`
+	Payment  *PaymentInstruction `json:"payment,omitempty"`
+	// Wording is the status of an invoice's [Result.Wording].
+	Wording        WordingStatus     `json:"wording,omitempty"`
+	DataCurrency   string            `json:"data_currency,omitempty"`
+	DataCurrencies map[string]string `json:"data_currencies,omitempty"`
+	DataUnits      map[string]string `json:"data_units,omitempty"`
+	Data           json.RawMessage   `json:"data,omitempty"`
+	Parent         ID                `json:"parent,omitempty"`
+	Children       []ID              `json:"children,omitempty"`
+	Reference      string            `json:"reference,omitempty"`
+	Metadata       Metadata          `json:"metadata,omitempty"`
+	Duplicate      bool              `json:"duplicate,omitempty"`
 }

@@ -36,3 +36,31 @@ func runReviewFirst(ctx context.Context, s cli.Session, c *client.Client, args [
 	_, err = fmt.Fprintln(s.Out, "Review the first invoice of each supplier:", state)
 	return err
 }
+
+// runReviewWording implements "recto suppliers review-wording". args is empty, or holds "on" or "off".
+func runReviewWording(ctx context.Context, s cli.Session, c *client.Client, args []string, asJSON bool) error {
+	var settings doc.WordingSettings
+	var err error
+	switch {
+	case len(args) == 0:
+		settings, err = c.WordingSettings(ctx)
+	case args[0] == "on" || args[0] == "off":
+		settings.AllowUnread = args[0] == "off"
+		err = c.SetWordingSettings(ctx, settings)
+	default:
+		_, _ = fmt.Fprintf(s.Err, "recto suppliers review-wording: invalid value %q: use on or off\n", args[0])
+		return cli.ErrUsage
+	}
+	if err != nil {
+		return err
+	}
+	if asJSON {
+		return cli.PrintJSON(s.Out, settings)
+	}
+	state := "on"
+	if settings.AllowUnread {
+		state = "off. Invoices can finish although nobody has read them, so do not pay from Recto's results."
+	}
+	_, err = fmt.Fprintln(s.Out, "Review unread wording:", state)
+	return err
+}

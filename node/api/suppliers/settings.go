@@ -12,6 +12,8 @@ import (
 type SettingsStore interface {
 	Settings() (doc.SupplierSettings, error)
 	SetSettings(ctx context.Context, settings doc.SupplierSettings) error
+	WordingSettings() doc.WordingSettings
+	SetWordingSettings(ctx context.Context, settings doc.WordingSettings) error
 }
 
 // getSettings responds with the review settings as JSON.

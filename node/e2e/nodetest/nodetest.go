@@ -39,6 +39,9 @@ type Site struct {
 	dir    string
 	logs   *launch.Log
 	change func(*config.Config)
+	// ReviewsWording keeps the default, under which an invoice waits until its wording has been read. Otherwise the first
+	// node switches that off when it first starts. Set it before Add.
+	ReviewsWording bool
 
 	mu      sync.Mutex // whoever delivers documents asks for Running meanwhile
 	Members []*Member
@@ -83,6 +86,18 @@ func New(t *testing.T, change func(*config.Config)) *Site {
 func Start(t *testing.T, n int) *Site {
 	t.Helper()
 	s := New(t, nil)
+	for range n {
+		s.Add()
+	}
+	s.Settle()
+	return s
+}
+
+// StartWithDefaults is like Start, but an invoice waits until its wording has been read, as in production.
+func StartWithDefaults(t *testing.T, n int) *Site {
+	t.Helper()
+	s := New(t, nil)
+	s.ReviewsWording = true
 	for range n {
 		s.Add()
 	}
@@ -190,7 +205,8 @@ func (m *Member) config() config.Config {
 func (m *Member) TryStart(ctx context.Context) error {
 	cfg := m.config()
 	log := slog.New(unasked{slog.NewTextHandler(m.site.logs, nil)}).With("box", m.Name)
-	n, c, err := StartNode(ctx, cfg, Options{Logger: log})
+	isFounding := m.Client == nil && m.joining[0] == ""
+	n, c, err := StartNode(ctx, cfg, Options{Logger: log, AllowUnread: isFounding && !m.site.ReviewsWording})
 	if err != nil {
 		return err
 	}

@@ -17,6 +17,8 @@ import (
 type Options struct {
 	Logger     *slog.Logger // nil: silent
 	SavedWords string       // see node.Node.SaveWordsIn
+	// AllowUnread sets doc.WordingSettings.AllowUnread once the node is ready.
+	AllowUnread bool
 }
 
 // StartNode starts a node in this process, and returns it with an admin's client once it is ready. The caller stops
@@ -28,6 +30,9 @@ func StartNode(ctx context.Context, cfg config.Config, o Options) (n *node.Node,
 	n.SaveWordsIn(o.SavedWords)
 	if err = n.Start(ctx, io.Discard); err == nil {
 		c, err = launch.Connect(cfg.Data)
+	}
+	if err == nil && o.AllowUnread {
+		err = launch.AllowUnreadWording(ctx, c)
 	}
 	if err != nil {
 		return nil, nil, errors.Join(err, n.Stop(context.WithoutCancel(ctx)))

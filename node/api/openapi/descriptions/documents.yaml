@@ -53,6 +53,7 @@ schemas:
       traceparent: W3C trace context of the upload.
       origin: Bucket object from which the document was imported.
       return_path: Envelope sender of an email; <> if it had none.
+      covering_text: Subject and text of the email to which the document was attached.
       reference: Your own identifier from the upload, such as an order number.
       metadata: Your own keys and values from the upload.
   doc.Origin:
@@ -116,6 +117,7 @@ schemas:
       data_currencies: The currency of each amount in data, by its JSON pointer. Only if the currencies differ.
       data_units: The printed unit of each number in data that has one, by its JSON pointer.
       verdict: "How far data can be relied on. The first that applies: rejected (or replaced), incomplete (there is a problem), doubtful (there is a doubt), unverified (a needed review is missing), accepted."
+      wording: "Whether anybody has read the free text of a payable invoice: unread, read or none."
       payment: What to pay for an invoice that was not rejected.
       data_problems: Up to ten reasons why the values are incomplete.
       data_doubts: Up to ten reasons not to trust the values.
@@ -137,6 +139,7 @@ schemas:
       data_currencies: The currency of each amount in data, by its JSON pointer. Only if the currencies differ.
       data_units: The printed unit of each number in data that has one, by its JSON pointer.
       verdict: "How far data can be relied on. The first that applies: rejected (or replaced), incomplete (there is a problem), doubtful (there is a doubt), unverified (a needed review is missing), accepted."
+      wording: "Whether anybody has read the free text of a payable invoice: unread, read or none."
       payment: What to pay for an invoice that was not rejected.
       complete: True if data has values and is valid against the schema, the file holds one document, and every page was read, also by the language model if one is enabled.
       values: The status and the origin of each string, number and boolean in data, by its JSON pointer.
@@ -271,7 +274,8 @@ schemas:
       company: Your organisation's company to which the document is addressed. Empty if unknown.
       dismissed_holds: The holds that were not raised, because reviewers had dismissed them on earlier documents.
       loose_amounts: The amounts on an invoice that needed a role, including those that now have one.
-      new_sentence: Place of the first sentence on an invoice that the confirmed invoices in its layout lack.
+      new_sentence: Only in results of Recto 0.15.0 and earlier. Use wording.
+      wording: Whether anybody has read the free text of a payable invoice.
       holds: What keeps the document in review besides missing and unverified values. Absent in results of Recto 0.10.0 and earlier.
       flags: "Findings that require review regardless of the values: cancelled or advance_payment."
       attachments: Files that are embedded in an e-invoice. Download the nth from /api/v1/documents/{id}/attachments/{n}.

@@ -10,6 +10,7 @@ operations:
   POST /api/v1/suppliers/import: Send a supplier list exported from your ERP system as the request body. Nothing changes until the list is applied by its digest.
   POST /api/v1/suppliers/use: Applies a previewed list, or restores an earlier one.
   PUT /api/v1/suppliers/settings: Applies to invoices that are processed or reviewed afterwards. Finished invoices are not reopened.
+  PUT /api/v1/suppliers/wording: Applies to waiting and later invoices. Finished invoices are not reopened.
   DELETE /api/v1/suppliers/buyers/{buyer}: The next invoice to this buyer waits for review again. Finished invoices are unchanged.
   DELETE /api/v1/suppliers/{supplier}/layouts/{layout}: The reviews of the layout's invoices no longer teach. The invoices are unchanged, and later reviews teach the layout again.
   DELETE /api/v1/suppliers/{supplier}: Also removes the supplier from stored lists.
@@ -66,6 +67,28 @@ schemas:
     description: Review settings that apply to all suppliers.
     properties:
       review_first_invoice: "If true, an invoice waits for review while its supplier has no finished invoice. Default: false."
+  doc.WordingSettings:
+    description: Whether invoices wait for a reader of their wording.
+    properties:
+      allow_unread: "If true, invoices can finish although nobody has read their wording. Only for organisations that pay nothing from Recto. Default: false."
+  doc.Wording:
+    description: Whether anybody has read the free text of an invoice, any word of which may change what is to be paid.
+    properties:
+      status: "unread, read, or none for an e-invoice that states its payment method and has no text to read."
+      read_by: "Who has read the wording: person, model or earlier_invoice."
+      cause: "Why the invoice needs or needed a reader: settled_otherwise, method_assumed, first_invoice, new_words or not_compared."
+      lines: The lines that no earlier invoice accounts for. They remain after they were read.
+      more_lines: Number of further lines that are not listed.
+      method: Payment method of the earlier invoices with which the wording was compared.
+      templates: The earlier invoices on which the other lines were read, named as in models.
+  doc.WordingLine:
+    description: A line of text that needs a reader.
+    properties:
+      text: Text of the line.
+      source: "Where the line stands: page, note (of an e-invoice) or email."
+      page: Page number, starting at 1.
+      box: Position on the page.
+      words: The unread words of the line, in lower case and without accents.
   site.Company:
     description: One of your organisation's own companies.
     properties:

@@ -14,6 +14,7 @@ import (
 	"sync"
 
 	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/child"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
@@ -48,6 +49,9 @@ type Node struct {
 	Peer   string   // address for other nodes
 	Flags  []string // further flags
 	Env    []string // nil: the environment of this process
+	// ReviewsWording keeps the default, under which an invoice waits until its wording has been read. Otherwise
+	// WaitReady switches that off.
+	ReviewsWording bool
 }
 
 // Command returns the node's command, for StartCommand, or for a node that is to outlive this process.
@@ -69,7 +73,7 @@ func (n Node) Command() *exec.Cmd {
 func (n Node) Start(output io.Writer) (*Process, error) {
 	p, err := supervise(n.Command(), output, child.Start)
 	if err == nil {
-		p.data = n.Data
+		p.data, p.allowsUnread = n.Data, !n.ReviewsWording
 	}
 	return p, err
 }
@@ -112,7 +116,23 @@ func (p *Process) checkReady(ctx context.Context) error {
 	if err == nil && len(missing) > 0 {
 		err = fmt.Errorf("the node is not ready: %q", missing)
 	}
+	if err == nil && p.allowsUnread {
+		err = AllowUnreadWording(ctx, c)
+	}
 	return err
+}
+
+// AllowUnreadWording lets invoices finish although nobody has read their wording. It does nothing on a release that
+// lacks the setting.
+func AllowUnreadWording(ctx context.Context, c *client.Client) error {
+	settings, err := c.WordingSettings(ctx)
+	if doc.CodeOf(err) == doc.NotFound || settings.AllowUnread {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	return c.SetWordingSettings(ctx, doc.WordingSettings{AllowUnread: true})
 }
 
 // Connect returns an admin's client of the node in the folder data. The client is valid until the node restarts.

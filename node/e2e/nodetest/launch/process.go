@@ -19,6 +19,8 @@ type Process struct {
 	data    string // empty after StartCommand
 	exited  chan struct{}
 	err     error // set before exited is closed
+
+	allowsUnread bool // see Node.ReviewsWording
 }
 
 // StartCommand starts cmd by calling start, which may place it in a network namespace, and must make it end with this

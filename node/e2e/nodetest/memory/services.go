@@ -72,6 +72,9 @@ func connect(ctx context.Context, r review.Reader, companies []doc.Company, log 
 	if err != nil {
 		return nil, err
 	}
+	if err := s.SetWordingSettings(ctx, doc.WordingSettings{AllowUnread: true}); err != nil {
+		return nil, err
+	}
 	s.Decider.Ledger, log.applying = s.Suppliers, s.Suppliers.Changed
 	target := reader.DefaultTarget
 	learning := learn.Config{
@@ -96,6 +99,11 @@ func connect(ctx context.Context, r review.Reader, companies []doc.Company, log 
 	s.Suppliers.Start()
 	defer s.Suppliers.Close() // callers reload the suppliers before each document
 	return s, s.Suppliers.WaitLoaded(ctx)
+}
+
+// SetWordingSettings sets whether invoices wait for a reader of their wording. At first they do not.
+func (s *Services) SetWordingSettings(ctx context.Context, settings doc.WordingSettings) error {
+	return s.Suppliers.SetWordingSettings(ctx, settings)
 }
 
 // Question returns what extraction needs besides a file. An empty typeName lets it detect the type.

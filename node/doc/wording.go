@@ -1,0 +1,94 @@
+package doc
+
+// Wording states whether anybody has read the free text of an invoice, any word of which may change what is to be paid.
+// On a node, an invoice with unread wording waits with [ReasonUnreadWording].
+type Wording struct {
+	Status WordingStatus `json:"status"`
+	// ReadBy is set if Status is WordingRead.
+	ReadBy WordingReader `json:"read_by,omitempty"`
+	// Cause states why the invoice needs, or needed, a reader of its own.
+	Cause WordingCause `json:"cause,omitempty"`
+	// Lines holds the lines that no earlier invoice accounts for, in reading order. They remain after they were read.
+	// An invoice can be unread without any lines; the reviewer then reads its pages.
+	Lines []WordingLine `json:"lines,omitempty"`
+	// MoreLines counts the further lines that Lines has no room for.
+	MoreLines int `json:"more_lines,omitempty"`
+	// Method is the payment method of the earlier invoices with which the wording was compared.
+	Method PaymentMethod `json:"method,omitempty"`
+	// Templates names the earlier invoices on which the other lines were read, as [Result.Models] does.
+	Templates []string `json:"templates,omitempty"`
+}
+
+// IsUnread reports whether the wording still needs a reader. w may be nil.
+func (w *Wording) IsUnread() bool { return w != nil && w.Status == WordingUnread }
+
+// WordingStatus states whether the wording of an invoice has been read. Clients must accept values that they do not know.
+type WordingStatus string
+
+// The statuses of an invoice's wording.
+const (
+	WordingUnread WordingStatus = "unread"
+	WordingRead   WordingStatus = "read"
+	// WordingNone means that an e-invoice states its payment method, and has no text that needs a reader.
+	WordingNone WordingStatus = "none"
+)
+
+// WordingReader identifies who has read the wording of an invoice.
+type WordingReader string
+
+// The readers of an invoice's wording.
+const (
+	ReadByPerson WordingReader = "person" // a reviewer opened and approved the invoice
+	ReadByModel  WordingReader = "model"  // a language model that may confirm values found nothing that changes the payment
+	// ReadOnEarlierInvoice means that all words were read on invoices of the supplier that were settled in the same way.
+	ReadOnEarlierInvoice WordingReader = "earlier_invoice"
+)
+
+// WordingCause states why an invoice needs a reader. Clients must accept values that they do not know.
+type WordingCause string
+
+// The causes. The first one that applies is given.
+const (
+	// WordingSettledOtherwise means that a reviewer chose another payment method for an invoice with such words.
+	WordingSettledOtherwise WordingCause = "settled_otherwise"
+	// WordingMethodAssumed is like WordingFirstInvoice for an invoice that states no payment method.
+	WordingMethodAssumed WordingCause = "method_assumed"
+	// WordingFirstInvoice means that nobody has read an invoice of the supplier that was settled in the same way.
+	WordingFirstInvoice WordingCause = "first_invoice"
+	// WordingNewWords means that the supplier's read invoices lack some of the words.
+	WordingNewWords WordingCause = "new_words"
+	// WordingNotCompared means that the comparison with earlier invoices is missing or no longer holds, for example
+	// because an approval was undone, or the supplier or the method was corrected. The lines are then incomplete.
+	WordingNotCompared WordingCause = "not_compared"
+)
+
+// WordingSource states where a line of an invoice's wording stands.
+type WordingSource string
+
+// The sources of wording.
+const (
+	WordingOnPage  WordingSource = "page"
+	WordingInNote  WordingSource = "note"  // a note, the payment terms or the payment means text of an e-invoice
+	WordingInEmail WordingSource = "email" // the subject or the body of the covering email
+)
+
+// WordingLine is a line of text that needs a reader.
+type WordingLine struct {
+	Text   string        `json:"text"`
+	Source WordingSource `json:"source"`
+	// Page and Box locate a line on a page.
+	Page int  `json:"page,omitempty"`
+	Box  *Box `json:"box,omitempty"`
+	// Words lists the unread words of the line, in lower case and without accents.
+	Words []string `json:"words,omitempty"`
+}
+
+// WordingSettings states whether invoices wait for a reader of their wording. The zero value is the default.
+type WordingSettings struct {
+	// AllowUnread lets invoices finish although nobody has read their wording. It is for organisations that pay nothing
+	// from Recto. WordingSettledOtherwise and WordingMethodAssumed still hold an invoice.
+	AllowUnread bool `json:"allow_unread"`
+}
+
+// IsWordingApproved reports whether a reviewer has opened and approved r, which counts as reading its wording.
+func (r Record) IsWordingApproved() bool { return r.IsApproved() && !r.Review.InBulk }
