@@ -1,6 +1,8 @@
 package users
 
 import (
+	"errors"
+
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
@@ -90,8 +92,8 @@ func (h handlers) welcomePage(r *api.Request) error {
 }
 
 // setPasswordByLink handles the form on which a user chooses a password after opening a one-time link. It uses up
-// the link, stores the password and signs the user in. A user with a second factor is sent to the sign-in page
-// instead.
+// the link, stores the password and signs the user in. A user who must set up a second factor gets its QR code
+// first, and a user who has one is sent to the sign-in page.
 func (h handlers) setPasswordByLink(r *api.Request) error {
 	form, err := r.Form()
 	if err != nil {
@@ -103,6 +105,9 @@ func (h handlers) setPasswordByLink(r *api.Request) error {
 		return r.Render(ui.PageWelcome, view)
 	}
 	err = r.SignIn(h.auth.RedeemLink(r.Context(), view.Name, view.Token, form.Get("password")))
+	if missing, ok := errors.AsType[*auth.EnrolmentRequiredError](err); ok {
+		return r.Render(ui.PageLogin, ui.Login{Next: "/", Name: view.Name, Enrol: missing.Token, Key: missing.Key, Picture: ui.PNG(missing.Picture)})
+	}
 	if doc.DetailOf(err) == auth.DetailCode {
 		return r.Redirect("/login")
 	}
