@@ -46,7 +46,7 @@ type Access = local.Access
 func LocalAccess(dir string) (Access, error) { return local.Local(dir) }
 
 func (n *Node) grantAccess(ctx context.Context, url, cert string) error {
-	return local.Grant(ctx, n.auth, n.cfg.Data, "Command line on "+n.cfg.Address().DisplayName(), url, cert)
+	return local.Grant(ctx, n.auth, n.cfg.Data, local.KeyName(n.cfg.Address().DisplayName()), url, cert)
 }
 
 // Build says what was built.

@@ -9,8 +9,10 @@ import (
 	"strings"
 	"time"
 
+	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/auth/local"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/members"
@@ -94,6 +96,7 @@ func (n *Node) startBroker(ctx context.Context) error {
 func (n *Node) startMembers(context.Context) error {
 	keys := background.New()
 	keys.Go(n.renewLocalKey)
+	keys.Every(time.Second, n.revokeRemovedNodeKeys)
 	stop := n.members.Start()
 	n.onStop("members", func(context.Context) error { stop(); keys.Stop(); return nil })
 	n.members.AcceptJoinSecret(n.auditMembership)
@@ -137,6 +140,28 @@ func (n *Node) renewLocalKey(ctx context.Context) {
 		if err := n.grantAccess(ctx, n.server.URL(), n.server.Fingerprint()); err != nil {
 			n.log.Warn("renewing the local API key failed; local programs have no key until the next start", "error", err)
 		}
+	}
+}
+
+// revokeRemovedNodeKeys makes the leader delete the command line keys of the nodes that have left the cluster.
+func (n *Node) revokeRemovedNodeKeys(ctx context.Context) {
+	if !n.members.Control().Leads() {
+		return
+	}
+	var removed, present []string
+	for _, m := range n.members.Control().Members() {
+		if m.State == cluster.Removed {
+			removed = append(removed, m.Name)
+		} else {
+			present = append(present, m.Name)
+		}
+	}
+	revoked, err := local.RevokeRemoved(ctx, n.auth, removed, present)
+	if err != nil {
+		n.log.Debug("cannot revoke the API key of a removed node; retrying", "error", err)
+	}
+	for _, key := range revoked {
+		n.auditAutomatic(ctx, doc.AuditEvent{By: "recto", Action: "key.delete", About: key.ID, Detail: key.Name})
 	}
 }
 

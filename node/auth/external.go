@@ -103,6 +103,9 @@ func (a *Auth) provisionAccount(ctx context.Context, ext ExternalUser) (account,
 	if err := ext.Role.Validate(); err != nil {
 		return account{}, err
 	}
+	if ext.Role == Admin {
+		ext.Sees = sight.Scope{} // admins see all documents
+	}
 	name, err := a.reserveName(ctx, ext)
 	if err != nil {
 		return account{}, err

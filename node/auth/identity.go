@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -27,6 +28,8 @@ type owner struct {
 	// From is the identity provider as kind:name, such as ldap:house.
 	From  string `json:"from"`
 	Login string `json:"login,omitempty"` // current name at the provider
+	// Since is when the name was reserved. Releases up to 0.15.0 did not record it.
+	Since time.Time `json:"since,omitzero"`
 }
 
 // identity returns a digest of issuer and subject, or "" if there is no subject.
@@ -124,7 +127,10 @@ func (a *Auth) reserve(ctx context.Context, name string, known bool, ext Externa
 		message := fmt.Sprintf("the user name %q belongs to another account: an admin has to remove that account first, with recto users rm", name)
 		return &doc.Error{Code: doc.Conflict, Detail: "name_taken", Message: message, Err: errNameTaken}
 	}
-	next := owner{Identity: ext.identity(), From: ext.From, Login: ext.Name}
+	next := owner{Identity: ext.identity(), From: ext.From, Login: ext.Name, Since: old.Since}
+	if !found {
+		next.Since = a.cfg.Clock().UTC()
+	}
 	if !known && next.Identity != "" {
 		if err := a.save(ctx, KindIdentity, next.Identity, name, 0); err != nil {
 			return err

@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
@@ -30,10 +31,27 @@ func (a *Auth) AccessScope(p Principal) sight.Scope {
 	if err != nil {
 		return sight.Nobody // corrupt entry: fail closed
 	}
-	if s.IsRestricted() {
-		s.Sources = append(s.Sources, own)
+	if !s.IsRestricted() {
+		return s
 	}
-	return s
+	var since time.Time // the ID of a key is never used again
+	if p.Kind == ByPassword {
+		if since, err = a.nameHeldSince(p.ID); err != nil {
+			return s
+		}
+	}
+	return s.WithOwn(own, since)
+}
+
+// nameHeldSince returns when the present user of that name got the name. The account of an external user is created
+// again whenever the user's groups change, so the reservation of the name counts instead.
+func (a *Auth) nameHeldSince(name string) (time.Time, error) {
+	acc, _, err := a.account(name)
+	if err != nil || acc.From == "" {
+		return acc.CreatedAt, err
+	}
+	o, _, _, err := a.ownerOf(name)
+	return o.Since, err
 }
 
 // loadScope returns the stored access scope of a principal such as user:anna, or the unrestricted zero value if
@@ -136,10 +154,13 @@ func validateScope(s sight.Scope) error {
 	return nil
 }
 
+// AllDocuments is the item of a group's access scope that allows all documents.
+const AllDocuments = "*"
+
 // parseScopes parses the text in g.Sees, which specifies the documents that each user group may see. It returns
 // the access scopes, keyed by group name. An example of the text is "Personnel = contract, identity; Mail room =
 // key:4k2m". An item with a colon names a source of documents, such as an API key; any other item names a document
-// type.
+// type, and "*" stands for all documents.
 func (g Groups) parseScopes() (map[string]sight.Scope, error) {
 	out := map[string]sight.Scope{}
 	for part := range strings.SplitSeq(g.Sees, ";") {
@@ -159,6 +180,9 @@ func (g Groups) parseScopes() (map[string]sight.Scope, error) {
 		if s = s.Clean(); group == "" || !s.IsRestricted() {
 			return nil, doc.Errorf(doc.Invalid, "%q is not a valid access scope for a group: use the form Personnel = contract, identity; Mail room = key:4k2m", part)
 		}
+		if slices.Contains(s.Types, AllDocuments) {
+			s = sight.Scope{}
+		}
 		if err := validateScope(s); err != nil {
 			return nil, err
 		}
@@ -169,22 +193,31 @@ func (g Groups) parseScopes() (map[string]sight.Scope, error) {
 
 // AccessScope returns which documents a user may see, given the groups that the user belongs to. The result is the
 // union of the scopes configured for those groups. If none of them has a scope, the scope configured for the
-// wildcard group "*" applies. If that is missing too, the user may see all documents.
+// wildcard group "*" applies. If that is missing too, the user sees no documents, unless no group is limited.
 func (g Groups) AccessScope(groups []string) sight.Scope {
 	all, err := g.parseScopes()
 	if err != nil {
 		return sight.Nobody // cannot happen: validated when it was set
 	}
 	var out sight.Scope
+	isAnyLimited := false
 	for name, s := range all {
-		if slices.ContainsFunc(groups, func(group string) bool { return sameGroup(group, name) }) {
-			out.Types, out.Sources = append(out.Types, s.Types...), append(out.Sources, s.Sources...)
+		isAnyLimited = isAnyLimited || s.IsRestricted()
+		if !slices.ContainsFunc(groups, func(group string) bool { return sameGroup(group, name) }) {
+			continue
 		}
+		if !s.IsRestricted() {
+			return s
+		}
+		out.Types, out.Sources = append(out.Types, s.Types...), append(out.Sources, s.Sources...)
 	}
-	if !out.IsRestricted() {
-		out = all["*"]
+	if out.IsRestricted() || !isAnyLimited {
+		return out.Clean()
 	}
-	return out.Clean()
+	if others, ok := all[everybody]; ok {
+		return others
+	}
+	return sight.Nobody
 }
 
 // HasSameAccess reports whether the external user ext still has the role and access scope that were stored for u at

@@ -65,12 +65,17 @@ func TestGroupsSee(t *testing.T) {
 		groups []string
 		want   sight.Scope
 	}{
-		{[]string{"staff"}, sight.Scope{}},
+		{[]string{"staff"}, sight.Nobody},
 		{[]string{"cn=personnel,ou=groups"}, sight.Scope{Types: []string{"contract", "letter"}}},
 		{[]string{"mail room", "cn=personnel,ou=groups"}, sight.Scope{Types: []string{"contract", "letter"}, Sources: []string{"folder:/srv/a b", "key:4k2m"}}},
 	} {
 		if got := g.AccessScope(c.groups); !got.Equal(c.want) {
 			t.Errorf("%q see %+v, want %+v", c.groups, got, c.want)
+		}
+	}
+	for _, all := range []string{"", "Board = *", g.Sees + "; * = *", g.Sees + "; staff = invoice; Finance = *"} {
+		if got := (Groups{Sees: all}).AccessScope([]string{"staff", "finance"}); got.IsRestricted() {
+			t.Errorf("%q allows only %v", all, got)
 		}
 	}
 	g.Sees += "; * = invoice"

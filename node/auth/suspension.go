@@ -38,28 +38,32 @@ func (a *Auth) SuspendUser(ctx context.Context, name string) error {
 	if err != nil || a.isSuspended(name) {
 		return err
 	}
-	if err := a.checkSuspendable(acc.User); err != nil {
+	if err := a.checkAnotherAdmin(acc.User); err != nil {
 		return err
 	}
 	if err := a.save(ctx, KindSuspension, name, a.cfg.Clock().UTC(), 0); err != nil {
 		return err
 	}
-	if err := a.checkSuspendable(acc.User); err != nil { // another node has suspended the other admin meanwhile
+	if err := a.checkAnotherAdmin(acc.User); err != nil { // another node has suspended the other admin meanwhile
 		return errors.Join(err, a.store.Delete(ctx, KindSuspension, name))
 	}
 	return nil
 }
 
-// checkSuspendable returns Conflict if user is an admin, and no other local admin could sign in to reinstate user.
-func (a *Auth) checkSuspendable(user User) error {
+// checkAnotherAdmin returns Conflict if user is an admin, and no other local admin can sign in. An admin who is merely
+// invited can replace only another invited admin.
+func (a *Auth) checkAnotherAdmin(user User) error {
 	if user.Role != Admin {
 		return nil
 	}
+	canReplace := func(u User) bool {
+		return u.isActiveLocalAdmin() && (!u.Invited || user.Invited) && u.Name != user.Name
+	}
 	users, err := a.ListUsers()
-	if err != nil || slices.ContainsFunc(users, func(u User) bool { return u.isActiveLocalAdmin() && !u.Invited && u.Name != user.Name }) {
+	if err != nil || slices.ContainsFunc(users, canReplace) {
 		return err
 	}
-	return doc.Errorf(doc.Conflict, "%s is the only admin: add another admin first", user.Name)
+	return doc.Errorf(doc.Conflict, "%s is the only admin who can sign in: add another admin, and let them choose a password first", user.Name)
 }
 
 // ReinstateUser ends a suspension. The user's API keys work again, but earlier sessions do not. Errors: NotFound.
@@ -79,16 +83,21 @@ func (a *Auth) deleteSuspension(ctx context.Context, name string) error {
 	if !a.isSuspended(name) {
 		return nil
 	}
+	if err := a.deleteKeysOf(ctx, name); err != nil {
+		return err
+	}
+	return a.store.Delete(ctx, KindSuspension, name)
+}
+
+// deleteKeysOf revokes the API keys that the named user created, directly or through other keys.
+func (a *Auth) deleteKeysOf(ctx context.Context, name string) error {
 	keys, err := a.ListKeys()
 	for _, key := range keys {
 		if key.Owner == name {
 			err = errors.Join(err, a.DeleteKey(ctx, key.ID))
 		}
 	}
-	if err != nil {
-		return err
-	}
-	return a.store.Delete(ctx, KindSuspension, name)
+	return err
 }
 
 // findKeyOwner returns the user who created key, directly or through other keys. It returns "" for a key that goes

@@ -194,7 +194,7 @@ func (a *Auth) SetRole(ctx context.Context, name string, role Role) error {
 			return err
 		}
 		if acc.Role == Admin && role != Admin {
-			if err := a.anotherAdmin(acc.Name); err != nil {
+			if err := a.checkAnotherAdmin(acc.User); err != nil {
 				return err
 			}
 		}
@@ -212,22 +212,28 @@ func (a *Auth) SignOutEverywhere(ctx context.Context, name string) error {
 	})
 }
 
-// DeleteUser removes a user and with it all sessions. The last admin stays:
+// DeleteUser removes a user and with it all sessions and API keys. The last admin stays:
 // Conflict.
 func (a *Auth) DeleteUser(ctx context.Context, name string) error {
 	a.admins.Lock()
 	defer a.admins.Unlock()
 	acc, _, err := a.account(name)
 	if _, _, reserved := a.store.Get(KindOwner, cleanName(name)); reserved && doc.CodeOf(err) == doc.NotFound {
+		if err := a.deleteKeysOf(ctx, cleanName(name)); err != nil {
+			return err
+		}
 		return a.deleteUserData(ctx, cleanName(name)) // of an external user who was signed out
 	}
 	if err != nil {
 		return err
 	}
 	if acc.Role == Admin && acc.From == "" {
-		if err := a.anotherAdmin(acc.Name); err != nil {
+		if err := a.checkAnotherAdmin(acc.User); err != nil {
 			return err
 		}
+	}
+	if err := a.deleteKeysOf(ctx, acc.Name); err != nil { // first, so that the removal can be repeated after an error
+		return err
 	}
 	if err := errors.Join(a.RemoveTOTP(ctx, acc.Name), a.store.Delete(ctx, KindUser, acc.Name)); err != nil {
 		return fmt.Errorf("delete user %q: %w", acc.Name, err)
@@ -235,18 +241,6 @@ func (a *Auth) DeleteUser(ctx context.Context, name string) error {
 	_ = a.deleteUserData(ctx, acc.Name)                               // else when a later user of this name is added
 	_ = a.store.Delete(ctx, KindUse, string(ByPassword)+":"+acc.Name) // left over, it would only be shown of a later user of this name
 	return nil
-}
-
-// anotherAdmin says that somebody else can still let people in while other systems are away.
-func (a *Auth) anotherAdmin(than string) error {
-	users, err := a.ListUsers()
-	if err != nil {
-		return err
-	}
-	if slices.ContainsFunc(users, func(u User) bool { return u.isActiveLocalAdmin() && u.Name != than }) {
-		return nil
-	}
-	return doc.Errorf(doc.Conflict, "%s is the only admin: add another admin first", than)
 }
 
 // account loads a user, or NotFound.

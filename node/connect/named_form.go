@@ -12,6 +12,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -47,7 +48,7 @@ func splitTrimmed(s, separator string) []string {
 }
 
 // joinScopes returns the rows of a GroupScopes control as "GROUP = A, B; GROUP = C". A half-filled row is kept, so
-// that validation refuses it: dropping the row would let the group see all documents.
+// that validation refuses it: dropping the row could let the group see all documents.
 func joinScopes(form url.Values, name string) string {
 	var rows []string
 	for i, group := range form[name+".group"] {
@@ -126,7 +127,7 @@ func (s Site) fieldView(ctx context.Context, f Field, value string) (ui.SectionF
 			return view, err
 		}
 		sources, err := s.ScopeSources()
-		view.Scopes = scopeRows(value, append(types, sources...))
+		view.Scopes = scopeRows(value, slices.Concat([]ui.Option{{Value: auth.AllDocuments}}, types, sources))
 		return view, err
 	}
 	return view, nil

@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/auth/local"
+	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
@@ -62,6 +64,10 @@ func TestSite_DeadFounderCanBeRemoved(t *testing.T) {
 	s.Until("the removal is in the audit log", func(ctx context.Context) bool {
 		events, _, err := m.AuditEvents(ctx, url.Values{"action": {"member.remove"}})
 		return err == nil && slices.ContainsFunc(events, func(d doc.AuditEvent) bool { return d.Status/100 == 2 })
+	})
+	s.Until("the removed node's key is revoked", func(ctx context.Context) bool {
+		keys, err := m.Keys(ctx)
+		return err == nil && !slices.ContainsFunc(keys, func(k client.Key) bool { return k.Name == local.KeyName(founder.Name) })
 	})
 	if check, err := m.CheckAuditLog(t.Context()); err != nil || len(check.Problems) > 0 {
 		t.Errorf("audit check: %+v, %v", check, err)

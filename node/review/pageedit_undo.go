@@ -146,7 +146,7 @@ func (s *Service) checkAnchorScope(ctx context.Context, id doc.ID) error {
 	revisions, err := s.Records.Revisions(sight.Unrestricted(ctx), id)
 	for _, r := range slices.Backward(revisions) {
 		if r.State.Settled() && !sight.IsContainer(r) {
-			if sight.FromContext(ctx).Allows(r.Kind(), r.Sender) {
+			if sight.FromContext(ctx).At(r.ReceivedAt).Allows(r.Kind(), r.Sender) {
 				return nil
 			}
 			break

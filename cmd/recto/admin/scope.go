@@ -26,7 +26,7 @@ func describeScope(scope sight.Scope) string {
 	if !scope.IsRestricted() {
 		return "all documents"
 	}
-	return strings.Join(append(scope.Types, scope.Sources...), ", ")
+	return scope.String()
 }
 
 // describeOptionalScope is like describeScope, and treats nil as unlimited.

@@ -8,6 +8,7 @@ import (
 	"io"
 	"net"
 	"net/url"
+	"strings"
 	"text/tabwriter"
 	"time"
 
@@ -82,9 +83,23 @@ func runUsers(ctx context.Context, s cli.Session, args []string) error {
 	case len(rest) == 1 && rest[0] == "policy":
 		return runPolicy(ctx, s, c, flags, asJSON)
 	case len(rest) == 2 && rest[0] == "rm":
-		return report(cli.Result{"name": rest[1], "removed": true}, rest[1]+" removed", c.DeleteUser(ctx, rest[1]))
+		return report(cli.Result{"name": rest[1], "removed": true}, rest[1]+" removed", removeUser(ctx, s, c, rest[1]))
 	}
 	return s.UnknownSubcommand()
+}
+
+// removeUser removes a user, and names the API keys that were revoked with the user.
+func removeUser(ctx context.Context, s cli.Session, c *client.Client, name string) error {
+	keys, err := c.Keys(ctx)
+	if err == nil {
+		err = c.DeleteUser(ctx, name)
+	}
+	for _, k := range keys {
+		if err == nil && strings.EqualFold(k.Owner, name) {
+			terminal.Fprintf(s.Err, "The API key %s (%s) was revoked.\n", k.ID, k.Name)
+		}
+	}
+	return err
 }
 
 // printPasswordLink creates a one-time link with which the user chooses a password. Only the link goes to standard

@@ -237,6 +237,9 @@ func (s Site) addAccessControl(data *templateData, translate func(group, word st
 		if scope == nil {
 			return nil
 		}
+		if scope.Equal(sight.Nobody) {
+			return []string{translate("sees", "only_own")}
+		}
 		for _, t := range scope.Types {
 			out = append(out, cmp.Or(data.titles[t], t))
 		}

@@ -109,7 +109,7 @@ func startOpenLDAP(t *testing.T) Directory {
 	}
 	d := Directory{
 		Address: "ldap://" + porttest.Addr(t), User: "cn=recto," + suffix, Password: "secret", Base: "ou=people," + suffix,
-		Groups: auth.Groups{Reviewers: "Accounting", Sees: "Personnel = contract"}, Private: []string{"127.0.0.1"}, Trust: string(cert),
+		Groups: auth.Groups{Reviewers: "Accounting", Sees: "Personnel = contract; * = *"}, Private: []string{"127.0.0.1"}, Trust: string(cert),
 	}
 	server := exec.Command("/usr/sbin/slapd", "-f", dir+"/slapd.conf", "-h", d.Address, "-d", "0")
 	if err := child.Start(server); err != nil {

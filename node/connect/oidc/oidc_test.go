@@ -38,7 +38,7 @@ func TestAuthorize(t *testing.T) {
 		{"malformed claim", Provider{Address: entra, Groups: scoped}, `{"groups":[{"name":"Personnel"}]}`, "groups_missing"},
 		{"missing claim decides the role", Provider{Address: entra, Groups: auth.Groups{Readers: "staff"}}, `{}`, "groups_missing"},
 		{"missing claim can only lower the role", Provider{Address: entra, Groups: auth.Groups{Admins: "it", Readers: "*", Sees: "* = invoice"}}, `{}`, "reader invoice"},
-		{"empty claim", Provider{Address: entra, Groups: scoped}, `{"groups":[]}`, "reader *"},
+		{"empty claim", Provider{Address: entra, Groups: scoped}, `{"groups":[]}`, "reader own uploads only"},
 		{"no role", Provider{Address: entra, Groups: auth.Groups{Readers: "staff"}}, `{"groups":["other"]}`, "no_role"},
 		{"Google without domains", Provider{Address: google, Groups: everybody}, `{"hd":"site.example"}`, "domain_required"},
 		{"personal Microsoft accounts", Provider{Address: "https://login.microsoftonline.com/9188040d-6c67-4c5b-b112-36a304b66dad/v2.0", Groups: everybody}, `{}`, "domain_required"},

@@ -21,7 +21,7 @@ func (s Scope) CoversType(docType string) bool { return s.Allows(docType, "") }
 // AllowsRecord reports whether the access scope s allows access to the document r. If r is a container (an archive,
 // e-mail or batch), s must also allow every document inside it. lookup fetches the records of those documents.
 func (s Scope) AllowsRecord(r doc.Record, lookup Lookup) bool {
-	return s.Allows(r.Kind(), r.Sender) && (!IsContainer(r) || s.AllowsParts(r, lookup))
+	return s.For(r, lookup).Allows(r.Kind(), r.Sender) && (!IsContainer(r) || s.AllowsParts(r, lookup))
 }
 
 // IsContainer reports whether a document has no content besides its parts, unlike a PDF with attachments.
@@ -37,12 +37,12 @@ func (s Scope) AllowsParts(r doc.Record, lookup Lookup) bool { return s.seesPart
 // seesParts reports whether the access scope includes every document nested in r. It reports false if a part
 // cannot be looked up or is nested more than depth levels deep.
 func (s Scope) seesParts(r doc.Record, lookup Lookup, depth int) bool {
-	if s.Allows("", r.Sender) {
+	if s.For(r, lookup).Allows("", r.Sender) {
 		return true
 	}
 	for _, id := range r.Children {
 		part, ok := lookup(id)
-		if !ok || depth == 0 || !s.Allows(part.Kind(), part.Sender) || !s.seesParts(part, lookup, depth-1) {
+		if !ok || depth == 0 || !s.For(part, lookup).Allows(part.Kind(), part.Sender) || !s.seesParts(part, lookup, depth-1) {
 			return false
 		}
 	}
@@ -53,7 +53,7 @@ func (s Scope) seesParts(r doc.Record, lookup Lookup, depth int) bool {
 // scanned batch is named after the batch file. If the user may not see the batch, that part of the name is hidden,
 // as in "batch, pages 3-4.pdf". lookup fetches the batch's record.
 func (s Scope) DisplayName(r doc.Record, lookup Lookup) string {
-	if r.Channel != BatchChannel || r.Parent == "" || r.Name == "" || s.Allows("", r.Sender) {
+	if r.Channel != BatchChannel || r.Parent == "" || r.Name == "" || s.For(r, lookup).Allows("", r.Sender) {
 		return r.Name
 	}
 	if batch, ok := lookup(r.Parent); ok && s.AllowsRecord(batch, lookup) {

@@ -8,6 +8,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"time"
 )
 
 // Sight is an access scope, which defines the documents that a user may see. A document is allowed if its type is
@@ -17,6 +18,8 @@ import (
 type Sight struct {
 	Types   []string `json:"types,omitempty"`
 	Sources []string `json:"sources,omitempty"` // senders as in records: key:4k2m, user:anna, bucket:scans, folder:/srv/in
+
+	ownSince time.Time // if not zero, the last of Sources is the caller, and counts from this time; see WithOwn
 }
 
 // Scope is the preferred name of Sight, which stays the declared name because the OpenAPI document uses it.
@@ -41,6 +44,9 @@ func (s Scope) Allows(docType, sender string) bool {
 func (s Scope) String() string {
 	if !s.IsRestricted() {
 		return "*"
+	}
+	if s.Equal(Nobody) {
+		return "own uploads only"
 	}
 	return strings.Join(slices.Concat(s.Types, s.Sources), ", ")
 }

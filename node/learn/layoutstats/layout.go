@@ -50,7 +50,7 @@ func summarise(groups [][]doc.ID, entries []*entry, scope sight.Scope) []Layout 
 	nextAuditFailed := map[*Layout]bool{}
 	for _, e := range entries {
 		l := cmp.Or(layoutOf[e.id], layoutOf[e.layout])
-		if l != nil && scope.Allows(e.typeName, e.sender) {
+		if l != nil && scope.At(e.receivedAt).Allows(e.typeName, e.sender) {
 			l.countAreas(e)
 		}
 		if l == nil || e.outcome == "" {
@@ -59,7 +59,7 @@ func summarise(groups [][]doc.ID, entries []*entry, scope sight.Scope) []Layout 
 		if e.isAudit() {
 			nextAuditFailed[l] = e.isFailedAudit()
 		}
-		if !scope.Allows(e.typeName, e.sender) {
+		if !scope.At(e.receivedAt).Allows(e.typeName, e.sender) {
 			continue
 		}
 		l.count(e)

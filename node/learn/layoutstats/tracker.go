@@ -127,7 +127,7 @@ func (t *Tracker) Layouts(typeName string, scope sight.Scope) []Layout {
 	layouts := summarise(groups, t.latestEntries(typeName), scope)
 	for i, group := range groups {
 		for _, id := range slices.Backward(group) {
-			if e := t.findExample(typeName, id); e != nil && scope.Allows(e.typeName, e.sender) {
+			if e := t.findExample(typeName, id); e != nil && scope.At(e.receivedAt).Allows(e.typeName, e.sender) {
 				layouts[i].countExample(e)
 			}
 		}

@@ -195,7 +195,7 @@ func (l *Log) describeChange(ctx context.Context, r Revision) (change changes.Do
 	switch {
 	case current.Revision > rec.Revision:
 		return change, 1, nil
-	case scope.AllowsRecord(rec, l.index().Get) || scope.Allows(r.Origin.ErasedType, r.Origin.ErasedSender):
+	case scope.AllowsRecord(rec, l.index().Get) || scope.At(rec.ReceivedAt).Allows(r.Origin.ErasedType, r.Origin.ErasedSender):
 		change = changes.DocumentChange{
 			ID: rec.ID, Revision: rec.Revision, State: rec.Listed(), UpdatedAt: rec.UpdatedAt,
 			Name: scope.DisplayName(rec, l.index().Get), Type: rec.Kind(), Reference: rec.Reference, Metadata: rec.Metadata,

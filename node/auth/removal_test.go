@@ -1,0 +1,68 @@
+package auth
+
+import (
+	"errors"
+	"testing"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
+)
+
+func TestNewUserDoesNotInheritUploads(t *testing.T) {
+	t.Parallel()
+	a, _, clock := setup(t)
+	ctx, contracts := t.Context(), sight.Scope{Types: []string{"contract"}}
+	sees := func(s Session, received time.Time) bool {
+		return a.AccessScope(s.Principal).At(received).Allows("invoice", "user:carla")
+	}
+	mustUser(t, a, "carla", Reviewer)
+	first := clock.Now()
+	requireOK(t, a.DeleteUser(ctx, "carla"))
+	clock.Add(time.Hour)
+	mustUser(t, a, "carla", Reviewer)
+	requireOK(t, a.SetUserScope(ctx, "carla", contracts))
+	second := clock.Now()
+	if s := mustLogin(t, a, "carla"); sees(s, first) || !sees(s, second) {
+		t.Errorf("a local user sees earlier uploads: %v, and her own: %v", sees(s, first), sees(s, second))
+	}
+
+	requireOK(t, a.DeleteUser(ctx, "carla"))
+	clock.Add(time.Hour)
+	external, third := externalUser("carla", "1"), clock.Now()
+	external.Sees = sight.Nobody
+	wantSignInAs(t, a, external, "carla")
+	requireOK(t, a.Deprovision(ctx, external))
+	clock.Add(time.Hour)
+	if s := wantSignInAs(t, a, external, "carla"); sees(s, second) || !sees(s, third) {
+		t.Errorf("an external user sees earlier uploads: %v, and her own: %v", sees(s, second), sees(s, third))
+	}
+}
+
+func TestInvitedAdminReplacesNoAdmin(t *testing.T) {
+	t.Parallel()
+	a, _, _ := setup(t)
+	ctx := t.Context()
+	mustUser(t, a, "anna", Admin)
+	_, err := a.AddUser(ctx, "ben", Admin)
+	requireOK(t, err)
+	wantCode(t, "demote", a.SetRole(ctx, "anna", Reader), doc.Conflict)
+	wantCode(t, "delete", a.DeleteUser(ctx, "anna"), doc.Conflict)
+	requireOK(t, a.SetPassword(ctx, "ben", goodPassword))
+	requireOK(t, a.SetRole(ctx, "anna", Reader))
+}
+
+func TestRemovingAUserRevokesTheirKeys(t *testing.T) {
+	t.Parallel()
+	a, _, _ := setup(t)
+	ctx, external := t.Context(), externalUser("dora", "1")
+	mustUser(t, a, "carla", Reviewer)
+	wantSignInAs(t, a, external, "dora")
+	_, other := createKeyBy(t, a, "user:ben")
+	parent, direct := createKeyBy(t, a, "user:carla")
+	_, derived := createKeyBy(t, a, "key:"+parent.ID)
+	_, signedOut := createKeyBy(t, a, "user:dora")
+	requireOK(t, errors.Join(a.DeleteUser(ctx, "carla"), a.Deprovision(ctx, external), a.DeleteUser(ctx, "dora")))
+	wantUsable(t, a, false, direct, derived, signedOut)
+	wantUsable(t, a, true, other)
+}
