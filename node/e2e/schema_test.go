@@ -127,8 +127,8 @@ func TestExtractCall(t *testing.T) {
 	}
 
 	settings := secondReaderSettings(server.URL, false)
-	settings.KeepBodiesDays, settings.Policy.Rules = 30, append(settings.Policy.Rules, doc.EgressRule{Type: "invoice", Allow: doc.CloudNever})
-	_, err = s.SetLLMSettings(ctx, settings)
+	settings.KeepBodiesDays = 30
+	settings, err = s.SetLLMSettings(ctx, settings)
 	s.check(err)
 	got := extract(repairTicket)
 	if want := `{"ticketNumber":"RT-4471","customer":{"city":"Quenborough"},"payment":"card"}`; string(got.Data) != want || !got.Complete || got.Usage.Micros == 0 {
@@ -136,6 +136,12 @@ func TestExtractCall(t *testing.T) {
 	}
 	if sent := model.Requests(); len(sent) != 1 || !strings.Contains(string(sent[0].Body), "barter") {
 		t.Errorf("want one request with the options of the enum, got %d", len(sent))
+	}
+	settings.Policy.Rules = append(settings.Policy.Rules, doc.EgressRule{Type: "invoice", Allow: doc.CloudNever})
+	_, err = s.SetLLMSettings(ctx, settings)
+	s.check(err)
+	if got = extract(repairTicket + "\nSecond visit\n"); len(model.Requests()) != 1 {
+		t.Errorf("a file of uncertain type, which may be an invoice: %d requests, %+v", len(model.Requests()), got)
 	}
 	if got = extract(string(nodetest.Invoice("R-1"))); got.DetectedType != "invoice" || got.Complete || len(model.Requests()) != 1 {
 		t.Errorf("an invoice, which the policy keeps from the model: %d requests, %+v", len(model.Requests()), got)

@@ -18,6 +18,8 @@ type Output struct {
 	Result  doc.Result
 	Reading doc.Reading
 	Parts   []Part // of an archive, e-mail or batch: the files in it, and no fields; and documents that a PDF encloses
+	// IsDetectionUncertain is set by AnswerAndDetect if the type that it detects beside a requested one is uncertain.
+	IsDetectionUncertain bool
 }
 
 // Answer says what the words of a document mean: its type and fields. An archive,
@@ -26,8 +28,14 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) { return r.answer(a
 
 // DetectType returns the type that Answer would give a document, without extracting its fields.
 func DetectType(w Words, q Question) (doc.Type, error) {
+	t, _, err := DetectTypeAndCertainty(w, q)
+	return t, err
+}
+
+// DetectTypeAndCertainty is like DetectType, and also reports whether the type is specific and needs no review.
+func DetectTypeAndCertainty(w Words, q Question) (t doc.Type, isCertain bool, err error) {
 	found, err := analyse(w).detectType(q)
-	return found.typ, err
+	return found.typ, found.decision.IsSure(), err
 }
 
 func (r *Reader) answer(a *analysed, q Question) (Output, error) {

@@ -29,6 +29,7 @@ func (r *Reader) AnswerAndDetect(w Words, q, detection Question) (Output, doc.Ty
 		return out, t, nil
 	}
 	found, err := whole.detectType(detection)
+	out.IsDetectionUncertain = !found.decision.IsSure()
 	return out, found.typ, err
 }
 

@@ -17,6 +17,8 @@ type Document struct {
 	// document would have had otherwise, followed by the types of the documents into which it would have been split.
 	Type     doc.Type
 	Detected []doc.Type
+	// IsDetectionUncertain reports whether any of the types in Detected is uncertain.
+	IsDetectionUncertain bool
 	// PageImage returns an upright page as JPEG. The first page is 1.
 	PageImage func(ctx context.Context, page int) ([]byte, error)
 	// ScaledPageImage is like PageImage, but the image is at most width pixels wide.

@@ -57,6 +57,7 @@ func (r *Reader) readWithSchema(ctx context.Context, in extract.Input, o FileOpt
 	}
 	if res.Result, res.DetectedType = &out.Result, detected[0].Name; o.Complete != nil {
 		d := r.document(in, out)
+		d.IsDetectionUncertain = out.IsDetectionUncertain
 		if d.SHA256, d.Type, d.Detected = res.SHA256, *o.Schema, detected; d.Type.Name == "" {
 			d.Type = detected[0]
 		}
@@ -122,14 +123,15 @@ func (r *Reader) extractAndDetect(ctx context.Context, in extract.Input, t doc.T
 	detected := []doc.Type{whole}
 	if eachPart && len(words.Reading.Pages) > 1 {
 		in.Whole, in.Reading = false, &words.Reading
-		detected, err = r.appendTypesOfParts(ctx, detected, in, detection)
+		detected, err = r.appendTypesOfParts(ctx, detected, in, detection, &out)
 	}
 	return out, detected, err
 }
 
 // appendTypesOfParts appends the types that detected lacks of the documents into which in is split, in their order.
+// It notes an uncertain type in out.
 func (r *Reader) appendTypesOfParts(
-	ctx context.Context, detected []doc.Type, in extract.Input, detection extract.Question,
+	ctx context.Context, detected []doc.Type, in extract.Input, detection extract.Question, out *extract.Output,
 ) ([]doc.Type, error) {
 	split, err := r.engine.Words(ctx, in)
 	if err != nil {
@@ -139,10 +141,11 @@ func (r *Reader) appendTypesOfParts(
 		if p.Reading == nil {
 			continue
 		}
-		t, err := extract.DetectType(extract.WordsFromPages(*p.Reading), detection)
+		t, isCertain, err := extract.DetectTypeAndCertainty(extract.WordsFromPages(*p.Reading), detection)
 		if err != nil {
 			return nil, err
 		}
+		out.IsDetectionUncertain = out.IsDetectionUncertain || !isCertain
 		if !slices.ContainsFunc(detected, func(seen doc.Type) bool { return seen.Name == t.Name }) {
 			detected = append(detected, t)
 		}

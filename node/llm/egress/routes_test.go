@@ -248,3 +248,18 @@ func TestRuleForAllModelsReachesTheOnlyModelInUse(t *testing.T) {
 		t.Errorf("the former model may receive %s, and the chosen one %s", former, chosen)
 	}
 }
+
+func TestRemovingTheRouteLeavesUnusedModelsOnStandby(t *testing.T) {
+	t.Parallel()
+	g := newSettingsGate(t)
+	mustEdit(t, g, func(s *doc.LLMSettings) { s.Routes = []doc.ModelRoute{{Models: []string{"small", "a"}}} })
+	if err := g.RemoveRoute(t.Context(), ""); err != nil {
+		t.Fatal(err)
+	}
+	s, _ := g.settings.Get()
+	for _, p := range s.Providers {
+		if want := p.Name != "b"; !p.On || IsInUse(s, p) != want {
+			t.Errorf("%+v: want it enabled, and in use: %v", p, want)
+		}
+	}
+}

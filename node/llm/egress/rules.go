@@ -101,8 +101,13 @@ func reconcileModels(before doc.LLMSettings, s *doc.LLMSettings) error {
 			forgetModel(s, p.Name)
 		}
 	}
+	former, hadRoute := before.RouteFor("")
+	_, hasRoute := s.RouteFor("")
 	for i, p := range s.Providers {
-		s.Providers[i].Standby = p.Standby && p.On
+		// A model that the route for all types left out must not take over when that route is removed.
+		earlier, _ := before.Provider(p.Name)
+		wasLeftOut := hadRoute && !hasRoute && earlier.On && !slices.Contains(former.Models, p.Name)
+		s.Providers[i].Standby = (p.Standby || wasLeftOut) && p.On
 	}
 	for _, r := range s.Policy.Rules {
 		if p, _ := s.Provider(r.Provider); p.LAN && !slices.Contains(before.Policy.Rules, r) {

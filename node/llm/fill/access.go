@@ -3,6 +3,7 @@ package fill
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/detect/classify"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -16,6 +17,17 @@ func Access(settings doc.LLMSettings, d Document) (pages, excerpt bool) {
 	return pages, pages || excerpt
 }
 
+// IsTypeUncertain reports whether d may be of any type, as far as the policy is concerned. It examines the result
+// before any model's answer, so that no model can loosen the policy.
+func (d Document) IsTypeUncertain() bool {
+	isGeneric := func(t doc.Type) bool { return t.Name == classify.Generic }
+	if d.IsTypeGuessed || isGeneric(d.Type) || slices.ContainsFunc(d.Detected, isGeneric) {
+		return true
+	}
+	confidence := d.Result.TypeConfidence // zero before extraction
+	return !isApproved(d.Record) && (d.Result.IsTypeUncertain() || confidence > 0 && confidence < classify.Sure)
+}
+
 // DisclosesMoreAs reports whether an external model could receive more of document d if its type were t, because of
 // the policy or of the routes. It also reports true if the settings cannot be read.
 func (a *Filler) DisclosesMoreAs(d Document, t doc.Type) bool {
@@ -26,7 +38,7 @@ func (a *Filler) DisclosesMoreAs(d Document, t doc.Type) bool {
 	if err != nil {
 		return true
 	}
-	d.Type = t
+	d.Type, d.IsTypeGuessed = t, d.IsTypeUncertain()
 	other := &session{Filler: a, document: d, settings: own.settings, out: d.Result}
 	return slices.ContainsFunc(other.providers(), func(p doc.Provider) bool {
 		allowed := own.input(p)

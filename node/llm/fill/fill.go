@@ -103,6 +103,8 @@ type Document struct {
 	AsUpload     bool // a model is asked only if it would be for an upload
 	IsEdited     bool // Type is not saved, so that the answers for the saved type teach nothing
 	WithoutModel bool // no model is asked
+	// IsTypeGuessed means that Type or Detected is uncertain, although Result does not show that.
+	IsTypeGuessed bool
 	// Update is how the type has been edited since the document finished. Complete sets it.
 	Update *typechange.Change
 
@@ -319,6 +321,7 @@ func (c *session) input(p doc.Provider) request.Input {
 	return request.Input{
 		Finder: c.finder, Type: d.Type, Detected: d.Detected, Result: c.out, Provider: p, Settings: c.settings,
 		Document: d.Record.ID, Source: d.Record.Channel, Trial: d.isTrial(), Picture: d.Picture, Logger: c.cfg.Logger,
+		IsTypeUncertain: d.IsTypeUncertain(),
 	}
 }
 

@@ -74,7 +74,13 @@ func (in Input) disclosure(field string) doc.DisclosureLevel {
 		types = append(types, t.Name)
 		applying.Rules = append(applying.Rules, doc.EgressRule{Allow: policy.MaxDisclosure(t.Name, field, in.Source)})
 	}
+	if in.IsTypeUncertain { // the document may be of a type that no rule names
+		applying.Rules = append(applying.Rules, doc.EgressRule{Allow: policy.MaxDisclosure("", field, in.Source)})
+	}
 	for _, rule := range policy.Rules {
+		if in.IsTypeUncertain && !slices.Contains(types, rule.Type) && (rule.Source == "" || rule.Source == in.Source) {
+			applying.Rules = append(applying.Rules, doc.EgressRule{Allow: rule.Allow}) // any line may show a field of that type
+		}
 		_, isOwn := in.Type.Field(rule.Field)
 		coversField := rule.Field == field || in.Type.Schema != nil && !isOwn && rule.Field != kindField
 		if coversField && slices.Contains(types, rule.Type) && (rule.Source == "" || rule.Source == in.Source) {

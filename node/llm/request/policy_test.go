@@ -218,3 +218,30 @@ func TestManualShowsWhatIsSent(t *testing.T) {
 		}
 	}
 }
+
+func TestUncertainTypeGetsTheStrictestRule(t *testing.T) {
+	t.Parallel()
+	all := doc.EgressRule{Allow: doc.CloudPage}
+	for name, c := range map[string]struct {
+		rules []doc.EgressRule
+		want  doc.DisclosureLevel
+	}{
+		"no rule by type":       {[]doc.EgressRule{all}, doc.CloudPage},
+		"another type":          {[]doc.EgressRule{all, {Type: "identity", Allow: doc.CloudNever}}, doc.CloudNever},
+		"another type's field":  {[]doc.EgressRule{all, {Type: "payslip", Field: "salary", Allow: doc.CloudMasked}}, doc.CloudMasked},
+		"only the guessed type": {[]doc.EgressRule{{Type: "receipt", Allow: doc.CloudPage}}, doc.CloudNever},
+		"another source":        {[]doc.EgressRule{all, {Type: "identity", Source: "fax", Allow: doc.CloudNever}}, doc.CloudPage},
+		"another model":         {[]doc.EgressRule{all, {Type: "identity", Provider: "other", Allow: doc.CloudNever}}, doc.CloudPage},
+	} {
+		in := scanned(t, "receipt", doc.CloudPage, receiptLines...)
+		if in.Settings.Policy.Rules = c.rules; in.PageDisclosure() != doc.CloudPage {
+			t.Errorf("%s: a certain receipt gets %s", name, in.PageDisclosure())
+		}
+		if in.IsTypeUncertain = true; in.PageDisclosure() != c.want {
+			t.Errorf("%s: got %s, want %s", name, in.PageDisclosure(), c.want)
+		}
+		if in.Provider.LAN = true; in.PageDisclosure() != doc.CloudImage {
+			t.Errorf("%s: a local model gets %s", name, in.PageDisclosure())
+		}
+	}
+}

@@ -50,6 +50,8 @@ type Input struct {
 	Type   doc.Type
 	// Detected are the types that Recto detects in a file that came with a schema. Their policy applies.
 	Detected []doc.Type
+	// IsTypeUncertain means that the document may be of any type, so that the strictest rule of all types applies.
+	IsTypeUncertain bool
 	// Kinds are the types from which the model chooses. Without Fields, it receives only the first lines.
 	Kinds  []doc.Type
 	Fields []doc.FieldSpec

@@ -65,7 +65,7 @@ func (c Classifier) Complete(ctx context.Context, filler *fill.Filler, document 
 		classified.AddWarnings(suggestion)
 		return classified
 	}
-	document.Type = suggested
+	document.Type, document.IsTypeGuessed = suggested, document.IsTypeUncertain()
 	extracted, err := c.Extractor.ExtractWithType(ctx, document.Record, document.Type)
 	if err != nil {
 		c.Logger.Warn("cannot extract document as the type suggested by the model", "id", document.Record.ID, "type", classified.Guess.Type, "error", err)

@@ -227,7 +227,8 @@ func Unstored(d reader.Document, from doc.Arrival) fill.Document {
 	}
 	return fill.Document{
 		Record: doc.First(from), Type: d.Type, Result: d.Result, Picture: picture, Detected: d.Detected,
-		Words: func(context.Context) (doc.Reading, error) { return d.Reading, nil },
+		IsTypeGuessed: d.IsDetectionUncertain,
+		Words:         func(context.Context) (doc.Reading, error) { return d.Reading, nil },
 	}
 }
 
