@@ -71,3 +71,15 @@ func (n *Node) openRetention() {
 	n.reviews.CheckHold = n.keeper.CheckHold
 	n.onStop("keeping", func(context.Context) error { n.keeper.Close(); return nil })
 }
+
+// mislistedNoticePeriod is how long after an upgrade the health report mentions wrong entries in earlier proofs of erasure.
+const mislistedNoticePeriod = 30 * 24 * time.Hour
+
+// countMislisted returns how many stored documents an earlier release listed as erased, if the upgrade was recent.
+func (n *Node) countMislisted() int {
+	count, corrected, err := n.db.Index().Mislisted()
+	if err != nil || time.Since(corrected) > mislistedNoticePeriod { // readiness reports an unreadable index
+		return 0
+	}
+	return count
+}

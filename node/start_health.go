@@ -57,7 +57,7 @@ func (n *Node) collectFacts(ctx context.Context) (health.Facts, error) {
 	return health.Facts{
 		HoldsMissing: suspension == owner.AfterTakeover, FolderCopied: suspension == owner.AfterCopy,
 		Cluster: view, Nodes: n.members.NodeFacts(), BackupAges: n.backupAges(), Documents: overview.ByState, LLMBacklog: n.llmBacklog(),
-		Erasures: health.ErasureFacts(n.record.ErasureSummary()),
+		Erasures: health.ErasureFacts(n.record.ErasureSummary()), Mislisted: n.countMislisted(),
 		Retiring: n.retiringModels(), LayoutSuspects: n.countLayoutSuspects(), BackupEncryption: backups.ListEncryption(n.secrets),
 		Removed: n.members.Control().Status().Removed != "",
 	}, nil

@@ -70,9 +70,9 @@ for package in $packages; do
 	*) names=. ;;
 	esac
 	from_release "$api" "$apidiff" -w /dev/stdout "$module/$package"
-	# Revision is the version of extraction, which is meant to change.
+	# Revision is the version of extraction, which is meant to change. The changelog explains the removal of Record.Listed.
 	changes=$("$apidiff" -allow-internal -incompatible "$api" "$module/$current" | sed -nE "$unmove s|$module/$package\.||g
-		/: changed from (.+) to \1$/d; /^- Revision: value changed/d; /^- (\(\*)?($names)/p")
+		/: changed from (.+) to \1$/d; /^- Revision: value changed/d; /^- Record\.Listed: removed/d; /^- (\(\*)?($names)/p")
 	if [ -n "$changes" ]; then
 		printf 'apidiff: %s is incompatible with %s:\n%s\n' "$current" "$release" "$changes"
 		status=1

@@ -22,10 +22,18 @@ type Retention struct {
 	Waiting          []HeldDocument // erasures that await a second approval
 	Delayed          []doc.ErasureDelay
 
+	Entered RetentionInput // what the dialog for a period shows
+
 	Search    string // text with which the user looks for a document to put on hold
 	Searched  bool
 	Found     []HeldDocument // the first matches; At is their time of arrival
 	MoreFound bool
+}
+
+// RetentionInput is a retention period as a user has entered it.
+type RetentionInput struct {
+	Type, Years, Days string
+	Erase             bool
 }
 
 // RetentionRule is the retention period of one document type; "*" stands for all other types.

@@ -17,6 +17,7 @@ func Filters() []Query {
 	return []Query{
 		{"q", "Words that must all occur in the name, ID, field values or page text. Quotation marks enclose a phrase.", openapi3.NewStringSchema().WithMaxLength(200)},
 		{"state", "Only documents in this state.", openapi3.NewStringSchema().WithEnum(openapi.Enum(doc.States)...)},
+		{"role", "Only stored documents with this role. Without it, state=failed omits replaced documents.", openapi3.NewStringSchema().WithEnum(openapi.Enum(doc.DocumentRoles)...)},
 		{"type", "Only documents of this type.", openapi.PathSchema("type")},
 		{"channel", "Only documents that arrived through this channel, such as http, folder or cli.", openapi3.NewStringSchema().WithMaxLength(64)},
 		{"reviewed", "If true, only documents that a person has reviewed.", openapi3.NewBoolSchema()},
@@ -49,7 +50,7 @@ func ParseFilters(get func(name string) string) (doc.Query, error) {
 		ByFacts:  doc.ByFacts{Vendor: get("vendor"), IssuedFrom: get("issued_from"), IssuedTo: get("issued_to"), Least: get("least"), Most: get("most")},
 		Order:    doc.Order(get("order")),
 	}
-	q.Reference = get("reference")
+	q.Reference, q.Role = get("reference"), doc.DocumentRole(get("role"))
 	var err error
 	if q.Since, err = parseBound(get("from"), 0); err != nil {
 		return q, err

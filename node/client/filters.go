@@ -13,7 +13,7 @@ func filterQuery(q doc.Query) url.Values {
 	for name, value := range map[string]string{
 		"q": q.Text, "state": string(q.State), "type": q.Type, "channel": q.Channel, "bucket": q.Bucket, "tag": q.Tag,
 		"vendor": q.Vendor, "issued_from": q.IssuedFrom, "issued_to": q.IssuedTo, "least": q.Least, "most": q.Most,
-		"reference": q.Reference, "from": formatBound(q.Since, 0), "to": formatBound(q.Until, -1), "order": string(q.Order),
+		"role": string(q.Role), "reference": q.Reference, "from": formatBound(q.Since, 0), "to": formatBound(q.Until, -1), "order": string(q.Order),
 	} {
 		if value != "" {
 			values.Set(name, value)

@@ -130,6 +130,9 @@ type Record struct {
 	SharesPagesWith []ID `json:"shares_pages_with,omitempty"`
 	// SharesPagesWithHidden counts the documents that SharesPagesWith omits because of the caller's access scope.
 	SharesPagesWithHidden int `json:"shares_pages_with_hidden,omitempty"`
+	// RemainingDuplicates lists the stored documents that are, or may be, duplicates of this one. It is set only in the
+	// response to an erasure, and is never stored.
+	RemainingDuplicates []ID `json:"remaining_duplicates,omitempty"`
 	// ReviewReasons lists why the document waits for review, the most serious reason first. A document that
 	// is held for a language model's response has reasons too; in other states the list is empty.
 	ReviewReasons []ReviewReason `json:"review_reasons,omitempty"`
@@ -141,6 +144,8 @@ type Record struct {
 	// Data holds the plain values of Result: in the shape of the type's JSON Schema if it has one, and otherwise by the
 	// names of its fields. It is derived for each response and delivery, and is never stored.
 	Data json.RawMessage `json:"data,omitempty"`
+	// Role is empty for an erased document. It is derived like Data.
+	Role DocumentRole `json:"role,omitempty"`
 	// HasSchema reports that Data has the shape of the type's JSON Schema. It is derived like Data.
 	HasSchema bool `json:"has_schema,omitempty"`
 	// DataCurrency is the currency of the amounts in Data, if they have the same one. It is derived like Data.
@@ -168,14 +173,6 @@ type Record struct {
 // First makes revision 1 of the document that a delivers.
 func First(a Arrival) Record {
 	return Record{Arrival: a, Revision: 1, State: StateQueued, UpdatedAt: a.ReceivedAt, By: "intake"}
-}
-
-// Listed is the state under which people find a document: what is no document any more did not fail.
-func (r Record) Listed() State {
-	if r.Replaced {
-		return StateErased
-	}
-	return r.State
 }
 
 // Kind is the type that a document was read as or, before that, delivered as; empty: none that is known.

@@ -8,6 +8,9 @@ type ErasurePreview struct {
 	SharesPagesWith []RelatedDocument `json:"shares_pages_with"`
 	// SharesPagesWithHidden counts such documents outside the caller's access scope.
 	SharesPagesWithHidden int `json:"shares_pages_with_hidden,omitempty"`
+	// Duplicates lists the documents in the caller's access scope that are, or may be, duplicates of it. One of them may
+	// be the invoice that is to be paid.
+	Duplicates []RelatedDocument `json:"duplicates,omitempty"`
 }
 
 // RelatedDocument is a document that contains pages of a document that is to be erased.
@@ -16,6 +19,8 @@ type RelatedDocument struct {
 	Name     string `json:"name"`
 	State    State  `json:"state"`
 	Replaced bool   `json:"replaced,omitempty"`
+	// Role states whether it is a document, a container or a replaced document.
+	Role DocumentRole `json:"role,omitempty"`
 	// OtherPages counts its further pages, which erasing it would delete too. Blank pages do not count.
 	OtherPages int `json:"other_pages"`
 	// EraseFirst is set if it may be a container of the document. A container leaves a limited access scope once a

@@ -53,6 +53,8 @@ type Query struct {
 	Channel string // empty: any
 	Bucket  string // name of the bucket it was taken from; empty: any
 	Tag     string // that people gave it, regardless of case; empty: any
+	// Role selects the stored documents with this role; empty for any. StateFailed alone omits replaced documents.
+	Role DocumentRole
 	// Reference selects the documents with exactly this reference; empty for any.
 	Reference string
 	// Reviewed asks for those only that a person has looked at.
@@ -155,10 +157,12 @@ type Summary struct {
 	Assigned   string    `json:"assigned,omitempty"`  // user or role that is to look at it
 	Looks      []string  `json:"looks,omitempty"`     // who approved it already, where two people have to
 	Questions  int       `json:"questions,omitempty"` // that models were asked about it
-	Parts      int       `json:"parts,omitempty"`     // documents that were found in it: it is none itself
+	Parts      int       `json:"parts,omitempty"`     // documents that were found in it
 	Tags       []string  `json:"tags,omitempty"`      // that people gave it
 	Found      *Excerpt  `json:"found,omitempty"`     // where its pages say what was looked for, if its values do not
 
+	// Role is empty for an erased document.
+	Role DocumentRole `json:"role,omitempty"`
 	// Payment is the payment instruction of an invoice that was not rejected.
 	Payment *PaymentInstruction `json:"payment,omitempty"`
 	// ReviewReasons lists why the document waits for review.
@@ -205,7 +209,7 @@ type Event struct {
 
 // Overview counts documents for the first page a person sees.
 type Overview struct {
-	ByState  map[State]int `json:"by_state"`
+	ByState  map[State]int `json:"by_state"` // replaced documents count as "replaced", and not as failed
 	Total    int           `json:"total"`
 	LastHour int           `json:"last_hour"` // settled within the last 60 minutes
 	Today    int           `json:"today"`     // received since midnight UTC

@@ -72,6 +72,33 @@ const (
 	DelayDelivery   DelayReason = "delivery"   // a destination has not received its latest revision
 )
 
+// RetentionPreview describes what automatic erasure would have done by a given time, if no document changed until then.
+type RetentionPreview struct {
+	At time.Time `json:"at"`
+	// Count is the number of Documents.
+	Count int `json:"count"`
+	// Documents lists the documents that would be erased.
+	Documents []ExpiredDocument `json:"documents"`
+	// Protected counts the expired documents that a legal hold or the period of an earlier type keeps.
+	Protected int `json:"protected"`
+	// Delayed counts the expired documents that would be erased once they are finished and delivered.
+	Delayed []ErasureDelay `json:"delayed,omitempty"`
+	// Shortened counts the stored documents whose retention period a proposed policy shortens or removes.
+	Shortened int `json:"shortened,omitempty"`
+	// NeedsConfirmation reports that a proposed policy shortens a period, or erases more documents automatically.
+	NeedsConfirmation bool `json:"needs_confirmation,omitempty"`
+	// Incomplete reports that the preview has reached its limit of documents or time, so the numbers are lower bounds.
+	Incomplete bool `json:"incomplete,omitempty"`
+}
+
+// ExpiredDocument is a document that automatic erasure would erase.
+type ExpiredDocument struct {
+	ID         ID           `json:"id"`
+	Type       string       `json:"type,omitempty"`
+	Role       DocumentRole `json:"role"`
+	ReceivedAt time.Time    `json:"received_at"`
+}
+
 // Tombstone is the record that remains of an erased document, as proof of the erasure.
 type Tombstone struct {
 	Document   ID        `json:"document"`

@@ -51,3 +51,19 @@ func CanMove(from, to State) bool { return slices.Contains(transitions[from], to
 func (s State) Settled() bool {
 	return s == StateReview || s == StateDone || s == StateHeld || s == StateFailed || s == StateErased
 }
+
+// DocumentRole states whether the values of a stored file count. It is independent of the file's [State].
+type DocumentRole string
+
+// The roles of a stored file.
+const (
+	// AsDocument is the role of a file whose values count. A PDF with attachments has this role.
+	AsDocument DocumentRole = "document"
+	// AsContainer is the role of an e-mail, an archive, a batch or an edited file. Its children have the values.
+	AsContainer DocumentRole = "container"
+	// AsReplaced is the role of a former document whose pages an edit has given to other documents.
+	AsReplaced DocumentRole = "replaced"
+)
+
+// DocumentRoles lists all roles.
+var DocumentRoles = []DocumentRole{AsDocument, AsContainer, AsReplaced}

@@ -33,13 +33,14 @@ type DerivedMembers struct {
 	DataUnchecked   []ExtractionProblem    `json:"data_unchecked,omitempty"`
 	DataStatuses    map[string]ValueStatus `json:"data_statuses,omitempty"`
 	DataHandwritten []string               `json:"data_handwritten,omitempty"`
+	Role            DocumentRole           `json:"role,omitempty"`
 }
 
 // Derived returns the derived members of r.
 func (r Record) Derived() DerivedMembers {
 	return DerivedMembers{
 		r.Verdict, r.Payment, r.DataCurrency, r.DataCurrencies, r.DataUnits, r.Data, r.DataProblems, r.DataDoubts, r.DataUnchecked, r.DataStatuses,
-		r.DataHandwritten,
+		r.DataHandwritten, r.Role,
 	}
 }
 
@@ -47,6 +48,7 @@ func (r Record) Derived() DerivedMembers {
 func (r Record) WithoutDerived() Record {
 	r.Data, r.HasSchema, r.DataCurrency, r.DataCurrencies, r.DataUnits, r.Verdict, r.Payment = nil, false, "", nil, nil, "", nil
 	r.DataProblems, r.DataDoubts, r.DataUnchecked, r.DataStatuses, r.DataHandwritten, r.Duplicate = nil, nil, nil, nil, nil, false
+	r.Role = ""
 	return r
 }
 
@@ -58,6 +60,8 @@ type ShortResult struct {
 	Revision uint64 `json:"revision,omitempty"`
 	State    State  `json:"state,omitempty"`
 	Name     string `json:"name,omitempty"`
+	// Role is unset for an erased document, and for a file that is not stored.
+	Role DocumentRole `json:"role,omitempty"`
 	// Type is the type as which the document was read.
 	Type          string              `json:"type,omitempty"`
 	Verdict       ResultVerdict       `json:"verdict,omitempty"`

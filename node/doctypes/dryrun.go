@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 )
 
 // Documents provides read access to stored documents.
@@ -104,7 +105,7 @@ func verdictRank(v doc.Verdict) int {
 func (t DryRunner) compareDocument(ctx context.Context, row doc.Summary, current, draft doc.Type) (doc.DryRunDocument, bool, error) {
 	out := doc.DryRunDocument{ID: row.ID, Name: cmp.Or(row.Headline, row.Name), Verdict: doc.SameAsBefore}
 	r, err := t.Documents.Get(ctx, row.ID)
-	if err != nil || r.Result == nil || len(r.Children) > 0 {
+	if err != nil || r.Result == nil || !lifecycle.IsCurrent(r) {
 		return out, false, err
 	}
 	before := doc.Result{}

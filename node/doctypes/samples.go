@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 )
 
 // maxSamples is the number of documents for which a dry run shows all extracted values.
@@ -23,7 +24,7 @@ func (t DryRunner) extractSamples(ctx context.Context, draft doc.Type, examples 
 		}
 		seen[id] = true
 		r, err := t.Documents.Get(ctx, id)
-		if err != nil || r.Result == nil || len(r.Children) > 0 {
+		if err != nil || r.Result == nil || lifecycle.IsContainer(r) {
 			return
 		}
 		res, err := t.Reader.ExtractWithType(ctx, r, draft)

@@ -133,7 +133,7 @@ func (s *editSite) testFeedWithdrawsSources() {
 	s.join(a.ID, b.ID)
 	feed, err = s.admin.Changes(s.t.Context(), changes.Query{Since: feed.Next})
 	s.check(err)
-	if !slices.ContainsFunc(feed.Changes, func(c changes.DocumentChange) bool { return c.ID == b.ID && c.State == doc.StateErased && c.Withdrawn }) {
+	if !slices.ContainsFunc(feed.Changes, func(c changes.DocumentChange) bool { return c.ID == b.ID && c.State != doc.StateErased && c.Withdrawn }) {
 		s.t.Errorf("the feed does not withdraw the source: %+v", feed.Changes)
 	}
 }

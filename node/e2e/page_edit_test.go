@@ -140,7 +140,9 @@ func (s *editSite) testJoinAndUndo() {
 	feed, err = s.admin.Changes(ctx, changes.Query{Since: feed.Next})
 	s.check(err)
 	for _, id := range []doc.ID{a.ID, b.ID} {
-		if !slices.ContainsFunc(feed.Changes, func(c changes.DocumentChange) bool { return c.ID == id && c.State == doc.StateErased }) {
+		if !slices.ContainsFunc(feed.Changes, func(c changes.DocumentChange) bool {
+			return c.ID == id && c.Withdrawn && c.Role != doc.AsDocument && c.State != doc.StateErased
+		}) {
 			s.t.Errorf("the feed does not withdraw %s: %+v", id, feed.Changes)
 		}
 		s.await("the audit log has the join", func() bool {
@@ -428,7 +430,7 @@ func TestPageEdit_SurvivesKill(t *testing.T) {
 			t.Errorf("killed after %s: %d new documents, or a source remains", step.name, len(parts))
 		}
 	}
-	if live := slices.DeleteFunc(p.all(), func(d doc.Summary) bool { return d.State == doc.StateErased }); len(live) != 10 {
+	if live := slices.DeleteFunc(p.all(), func(d doc.Summary) bool { return d.Role == doc.AsReplaced }); len(live) != 10 {
 		t.Errorf("%d documents are listed, want 5 anchors and 5 joined documents", len(live))
 	}
 }
@@ -483,7 +485,7 @@ func TestPageEdit_RollsBack(t *testing.T) {
 	}
 	list, err := s.admin.List(t.Context(), doc.Query{})
 	s.check(err)
-	live := slices.DeleteFunc(list.Documents, func(d doc.Summary) bool { return d.State == doc.StateErased })
+	live := slices.DeleteFunc(list.Documents, func(d doc.Summary) bool { return d.Role == doc.AsReplaced })
 	if b = s.processed(b.ID); b.State != doc.StateDone || len(live) != 2 {
 		t.Errorf("the source is %s, and %d documents are listed", b.State, len(live))
 	}

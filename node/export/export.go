@@ -105,6 +105,7 @@ func New(docs Documents, req doc.Export, typ doc.Type) (*File, error) {
 	if f.encoder.layout != nestedTables {
 		f.tables[0].columns = withDataColumns(f.tables[0].columns, "handwritten")
 	}
+	f.addRoleColumn()
 	if f.encoder.open == nil {
 		return nil, doc.Errorf(doc.Invalid, "unknown format %q: use %s", req.Format, english.Or(doc.ExportFormats))
 	}
@@ -164,6 +165,7 @@ func (f *File) writeDocument(out formatWriter, r doc.Record) error {
 			if i == 0 {
 				f.addHandwritten(&row, r)
 			}
+			f.addRole(&row, i, r)
 			if err := out.writeRow(i, row); err != nil {
 				return err
 			}

@@ -3,6 +3,7 @@ package export
 import (
 	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/invoicekind"
 )
@@ -30,10 +31,11 @@ func kindCell(r doc.Record, unverified map[string]bool) (string, bool) {
 	return string(invoicekind.Of(r.Result)), unverified[invoicekind.CodeField]
 }
 
-// signedGrossCell returns booking.SignedTotal, and whether it is unverified.
+// signedGrossCell returns booking.SignedTotal, and whether it is unverified. It is empty for a document that counts in no
+// total.
 func signedGrossCell(r doc.Record, unverified map[string]bool) (string, bool) {
 	total := booking.SignedTotal(r.Result)
-	if total == "" {
+	if total == "" || !lifecycle.CountsInTotals(r) {
 		return "", false
 	}
 	negated := total != totals.BeforeDeductions(r.Result)

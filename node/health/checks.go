@@ -80,6 +80,8 @@ type Facts struct {
 	// over without the legal holds, or runs on a copy of its data folder.
 	HoldsMissing, FolderCopied bool
 	Erasures                   ErasureFacts
+	// Mislisted is the number of stored documents that an earlier release listed as erased. It is 0 a month after the upgrade.
+	Mislisted int
 	// LayoutSuspects counts, by type, the documents to reprocess because an audit of their layout disagreed.
 	LayoutSuspects map[string]int
 	// BackupEncryption holds the encryption of new backups by schedule name.

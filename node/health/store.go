@@ -56,10 +56,14 @@ func (l *problemList) checkErasure(f Facts) {
 }
 
 // notes returns the facts that an administrator should know, although they are no problems.
-func notes(f Facts) []string {
-	if f.Erasures.Locked == 0 {
-		return nil
+func notes(f Facts) (out []string) {
+	if f.Erasures.Locked > 0 {
+		out = append(out, fmt.Sprintf("The bucket locks objects of erased documents (%d). Recto deletes them as the locks end, the last on %s UTC.",
+			f.Erasures.Locked, f.Erasures.Until.UTC().Format(time.DateTime)))
 	}
-	return []string{fmt.Sprintf("The bucket locks objects of erased documents (%d). Recto deletes them as the locks end, the last on %s UTC.",
-		f.Erasures.Locked, f.Erasures.Until.UTC().Format(time.DateTime))}
+	if f.Mislisted > 0 {
+		out = append(out, fmt.Sprintf("Before the upgrade, the proof of erasure listed replaced documents (%d) that were still stored. "+
+			"Download the proof again. Automatic erasure now covers them, and recto ls --role replaced lists those that remain.", f.Mislisted))
+	}
+	return out
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 )
 
 // curveSteps are the precision targets that an organisation can choose from.
@@ -36,7 +37,7 @@ func (m Models) Curve(ctx context.Context, typeName string, index Index) (doc.Ta
 func recordsWithResults(list doc.List, index Index) []doc.Record {
 	var latest []doc.Record
 	for _, s := range list.Documents {
-		if r, ok := index.Get(s.ID); ok && r.Result != nil && len(r.Children) == 0 {
+		if r, ok := index.Get(s.ID); ok && r.Result != nil && lifecycle.IsCurrent(r) {
 			latest = append(latest, r)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/internal/lineage"
 	"github.com/recto-edge/recto/node/internal/pageedit"
@@ -29,8 +30,8 @@ func (s *Service) lastOwnRevision(ctx context.Context, id doc.ID) (last ownRevis
 	wasFinished := false
 	for _, r := range revisions {
 		switch {
-		case pageedit.IsReplaced(r):
-		case r.Result == nil || !r.State.Settled() || sight.IsContainer(r):
+		case lifecycle.IsReplaced(r):
+		case r.Result == nil || !r.State.Settled() || lifecycle.IsContainer(r):
 			wasFinished = false
 		default:
 			last = ownRevision{r, wasFinished && r.State == doc.StateReview}
@@ -66,7 +67,7 @@ func (s *Service) decisionsSince(ctx context.Context, r doc.Record, since time.T
 // holdRestoredFile holds next, in which a file that had parts in the revision before is one document again, if a reviewer
 // has decided about those parts. Processing also discards the file's own rejection or reopening, so these hold it too.
 func (s *Service) holdRestoredFile(ctx context.Context, before doc.Record, next *doc.Record) error {
-	if len(pageedit.Parts(before)) == 0 || next.Result == nil || sight.IsContainer(*next) {
+	if len(pageedit.Parts(before)) == 0 || next.Result == nil || lifecycle.IsContainer(*next) {
 		return nil
 	}
 	own, err := s.lastOwnRevision(sight.Unrestricted(ctx), before.ID)

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/internal/pageedit"
 )
@@ -65,9 +66,9 @@ func (s *Service) checkConflicts(ctx context.Context, anchor doc.Record, c chang
 	switch {
 	case c.kind == restorePart || c.kind == releaseSource:
 		return nil
-	case pageedit.IsReplaced(r) && r.ReplacedBy == "":
+	case lifecycle.IsReplaced(r) && r.ReplacedBy == "":
 		return pageedit.CheckNotReplaced(r)
-	case pageedit.IsReplaced(r):
+	case lifecycle.IsReplaced(r):
 		return s.editedFurtherError(ctx, r)
 	case c.kind == takeSource && !r.State.Settled() && (!pageedit.MakesParts(r) || anchor.ID < r.ID):
 		return pageedit.ErrBusy // of two edits that need each other's anchor, only one may wait

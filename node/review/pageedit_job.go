@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/internal/pageedit"
 	"github.com/recto-edge/recto/node/review/decision"
@@ -190,7 +191,7 @@ func (s *Service) AdoptPart(ctx context.Context, anchor doc.Record, id doc.ID, a
 		return s.applyChange(ctx, anchor, change{restorePart, id, &a})
 	case part.ReplacedBy != "":
 		return s.editedFurtherError(sight.NewContext(ctx, sight.Nobody), part)
-	case !pageedit.IsReplaced(part):
+	case !lifecycle.IsReplaced(part):
 		return nil
 	}
 	part = withAssembly(part, a) // another file had the same pages, and no longer needs them

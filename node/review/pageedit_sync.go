@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/internal/pageedit"
 	"github.com/recto-edge/recto/node/review/decision"
@@ -40,7 +41,7 @@ type change struct {
 
 // isDue reports whether r, the document of c, is not yet as the edit of anchor requires.
 func (c change) isDue(anchor, r doc.Record) bool {
-	isReplaced := pageedit.IsReplaced(r)
+	isReplaced := lifecycle.IsReplaced(r)
 	switch {
 	case r.State == doc.StateErased:
 		return false
@@ -239,7 +240,7 @@ func (s *Service) obsoleteRevision(ctx context.Context, r doc.Record, by string)
 			return r, err
 		}
 		parts, i := pageedit.Parts(file), slices.Index(file.Children, r.ID)
-		if id == r.Parent || i < 0 || len(parts) == 0 || pageedit.IsReplaced(file) ||
+		if id == r.Parent || i < 0 || len(parts) == 0 || lifecycle.IsReplaced(file) ||
 			file.Cut != nil && !slices.ContainsFunc(file.Cut.Documents, func(d doc.SplitDocument) bool { return pageedit.SamePages(d, parts[i]) }) {
 			continue
 		}
@@ -259,7 +260,7 @@ func (s *Service) obsoleteRevision(ctx context.Context, r doc.Record, by string)
 
 // failedSuccessor returns the revision after r in the state failed. A reviewer's rejection of r stays its reason.
 func failedSuccessor(r doc.Record, by string, reason *doc.Error) doc.Record {
-	if r.State == doc.StateFailed && r.Reason.AsRejection().Code != "" && !pageedit.IsReplaced(r) {
+	if r.State == doc.StateFailed && r.Reason.AsRejection().Code != "" && !lifecycle.IsReplaced(r) {
 		reason = r.Reason
 	}
 	r.Revision++ // Next has no transition from failed to failed
@@ -291,10 +292,10 @@ func (s *Service) restoredRevision(ctx context.Context, r doc.Record, by string)
 		return r, err
 	}
 	var before doc.Record
-	if revisions = slices.DeleteFunc(slices.Clone(revisions), pageedit.IsReplaced); len(revisions) > 0 {
+	if revisions = slices.DeleteFunc(slices.Clone(revisions), lifecycle.IsReplaced); len(revisions) > 0 {
 		before = revisions[len(revisions)-1]
 	}
-	if pageedit.IsReplaced(r) && !sight.IsContainer(r) {
+	if lifecycle.IsReplaced(r) && !lifecycle.IsContainer(r) {
 		holds, err := s.decisionsSince(ctx, r, r.UpdatedAt)
 		if err != nil {
 			return r, err

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 )
 
 // read does what a worker does with a file that a person cut: children for its documents.
@@ -104,8 +105,8 @@ func TestCut_UndoneLeavesNoTrace(t *testing.T) {
 	}
 	m.read(t, id)
 	for _, child := range children {
-		if r, err := m.Get(t.Context(), child); err != nil || !r.Replaced || r.Listed() != doc.StateErased {
-			t.Errorf("%v: %s is listed as %s", err, child, r.Listed())
+		if r, err := m.Get(t.Context(), child); err != nil || !r.Replaced || lifecycle.RoleOf(r) != doc.AsReplaced {
+			t.Errorf("%v: %s has the role %s", err, child, lifecycle.RoleOf(r))
 		}
 	}
 	all := m.revisions[children[1]]

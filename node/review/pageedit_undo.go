@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/internal/pageedit"
 )
@@ -145,7 +146,7 @@ func (s *Service) checkAnchorScope(ctx context.Context, id doc.ID) error {
 	}
 	revisions, err := s.Records.Revisions(sight.Unrestricted(ctx), id)
 	for _, r := range slices.Backward(revisions) {
-		if r.State.Settled() && !sight.IsContainer(r) {
+		if r.State.Settled() && !lifecycle.IsContainer(r) {
 			if sight.FromContext(ctx).At(r.ReceivedAt).Allows(r.Kind(), r.Sender) {
 				return nil
 			}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/internal/lineage"
 	"github.com/recto-edge/recto/node/internal/pageedit"
 )
@@ -73,7 +74,7 @@ func (s *Service) validateCut(ctx context.Context, anchor doc.Record, cut *doc.C
 	if err != nil {
 		return err
 	}
-	if len(files) == 1 && anchor.Result.Pages < 2 && len(anchor.Children) == 0 {
+	if len(files) == 1 && anchor.Result.Pages < 2 && !lifecycle.HasParts(anchor) {
 		return doc.Errorf(doc.Conflict, "document %s has no pages that could be split", anchor.ID)
 	}
 	used := map[doc.PageRef]bool{}

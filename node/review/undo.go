@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 )
 
 // ErrStillProcessing is the Conflict that Undo returns until a document has been processed as its new type.
@@ -45,7 +46,7 @@ func (s *Service) Undo(ctx context.Context, id doc.ID, req ActionRequest, marks 
 	}
 	req.Revision = 0
 	switch {
-	case isDecision(before, action) || isTypeChange(before, action) && len(current.Children) == 0:
+	case isDecision(before, action) || isTypeChange(before, action) && !lifecycle.IsContainer(current):
 		if err := checkNotExported(ctx, action, marks); err != nil {
 			return doc.Record{}, err
 		}
@@ -107,7 +108,7 @@ func isDecision(before, action doc.Record) bool {
 
 // isTypeChange reports whether the revision action, which follows before, has a document processed as another type.
 func isTypeChange(before, action doc.Record) bool {
-	return action.State == doc.StateQueued && action.Type != "" && action.Type != before.Result.Type && len(before.Children) == 0
+	return action.State == doc.StateQueued && action.Type != "" && action.Type != before.Result.Type && !lifecycle.IsContainer(before)
 }
 
 func isSameAssignment(a, b *doc.Assignment) bool {

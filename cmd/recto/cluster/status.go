@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/cmd/recto/doctor"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
@@ -64,7 +65,7 @@ func runStatus(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	terminal.Fprintf(s.Out, "%s:", cli.Plural(o.Total, "document"))
-	for _, state := range doc.States {
+	for _, state := range listing.CountedStates {
 		if n := o.ByState[state]; n > 0 {
 			terminal.Fprintf(s.Out, "  %s %d", state, n)
 		}

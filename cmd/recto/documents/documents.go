@@ -15,6 +15,7 @@ import (
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
@@ -179,7 +180,7 @@ func printRecord(s cli.Session, r doc.Record, asJSON bool) error {
 	if asJSON {
 		return cli.PrintJSON(s.Out, r)
 	}
-	terminal.Fprintf(s.Out, "%s  %s  %s", r.Name, r.ID, r.State)
+	terminal.Fprintf(s.Out, "%s  %s  %s", r.Name, r.ID, stateWord(r.State, lifecycle.RoleOf(r)))
 	if r.Reference != "" {
 		_, _ = terminal.Fprintf(s.Out, "  reference %s", r.Reference)
 	}
@@ -209,14 +210,23 @@ func printRecord(s cli.Session, r doc.Record, asJSON bool) error {
 	return err
 }
 
+// stateWord returns the word that shows a document's state to people. A replaced document has not failed.
+func stateWord(state doc.State, role doc.DocumentRole) string {
+	if role == doc.AsReplaced {
+		return string(role)
+	}
+	return string(state)
+}
+
 // runList implements "recto ls": it prints the documents that match the filter flags, as a table or as JSON.
 func runList(ctx context.Context, s cli.Session, args []string) error {
 	var q doc.Query
-	var state string
+	var state, role string
 	var asJSON bool
 	c, _, err := s.Connect(args, 0, 0, func(fs *flag.FlagSet) {
 		fs.StringVar(&q.Text, "q", "", "only documents with these words in their name, ID, field values or page text")
 		fs.StringVar(&state, "state", "", "only documents in this state")
+		fs.StringVar(&role, "role", "", "only documents with this role: document, container or replaced")
 		fs.StringVar(&q.Type, "type", "", "only documents of this type")
 		fs.StringVar(&q.Reference, "reference", "", "only documents that were uploaded with this reference")
 		fs.IntVar(&q.Limit, "n", 50, "maximum number of documents to list")
@@ -226,7 +236,7 @@ func runList(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	defer c.Close()
-	q.State = doc.State(state)
+	q.State, q.Role = doc.State(state), doc.DocumentRole(role)
 	l, err := c.List(ctx, q)
 	if err != nil {
 		return err
@@ -248,7 +258,7 @@ func runList(ctx context.Context, s cli.Session, args []string) error {
 		} else if d.Headline != "" {
 			name += "  " + d.Headline
 		}
-		terminal.Fprintf(w, "%s\t%s\t%s\t%d\t%s\t%s\t\n", d.ID, d.State, d.Type, d.Pages, d.ReceivedAt.Local().Format(time.DateTime), cli.Clip(name, 70))
+		terminal.Fprintf(w, "%s\t%s\t%s\t%d\t%s\t%s\t\n", d.ID, stateWord(d.State, d.Role), d.Type, d.Pages, d.ReceivedAt.Local().Format(time.DateTime), cli.Clip(name, 70))
 	}
 	if err := w.Flush(); err != nil {
 		return err

@@ -13,7 +13,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/detect"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
@@ -118,7 +118,7 @@ func (e *explainer) explainFile(all []doc.Type, r reader.FileResult) error {
 
 // explainRecord prints the report for a stored document, and for the documents that it contains.
 func (e *explainer) explainRecord(ctx context.Context, c *client.Client, r doc.Record) error {
-	if !sight.IsContainer(r) {
+	if !lifecycle.IsContainer(r) {
 		if err := e.explainOwnValues(ctx, c, r); err != nil {
 			return err
 		}

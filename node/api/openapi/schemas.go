@@ -76,6 +76,8 @@ func (d *Descriptions) customize(_ string, t reflect.Type, _ reflect.StructTag, 
 	switch t {
 	case reflect.TypeFor[doc.State]():
 		schema.Enum = Enum(doc.States)
+	case reflect.TypeFor[doc.DocumentRole]():
+		schema.Enum = Enum(doc.DocumentRoles)
 	case reflect.TypeFor[doc.Metadata]():
 		*schema = *openapi3.NewObjectSchema().WithAdditionalProperties(openapi3.NewStringSchema())
 	case reflect.TypeFor[json.RawMessage]():

@@ -266,8 +266,13 @@ func (h Pages) findDocuments(r *api.Request) error {
 }
 
 // renderPage renders the retention page, with errorMessage if that is not empty.
-func (h Pages) renderPage(r *api.Request, _ url.Values, errorMessage string) error {
-	return h.render(r, ui.Retention{Error: errorMessage})
+func (h Pages) renderPage(r *api.Request, form url.Values, errorMessage string) error {
+	return h.render(r, ui.Retention{Error: errorMessage, Entered: enteredRule(form)})
+}
+
+// enteredRule returns what the user has entered in the dialog for a period.
+func enteredRule(form url.Values) ui.RetentionInput {
+	return ui.RetentionInput{Type: form.Get("type"), Years: form.Get("years"), Days: form.Get("days"), Erase: form.Get("erase") != ""}
 }
 
 // render completes view with the retention rules and legal holds, and renders it.

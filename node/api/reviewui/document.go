@@ -6,7 +6,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/internal/derive"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/node/store/search"
@@ -21,7 +21,7 @@ func (h Handlers) documentPage(r *api.Request) error {
 		return err
 	}
 	frame := r.Frame("documents")
-	canEdit := frame.May.Review && isReviewable(rec) && !sight.IsContainer(rec)
+	canEdit := frame.May.Review && isReviewable(rec) && !lifecycle.IsContainer(rec)
 	view, err := h.documentView(r, rec, canEdit && (awaitsReview(rec) || r.Query("edit") != ""))
 	if err != nil {
 		return err
@@ -69,7 +69,7 @@ func isReviewable(rec doc.Record) bool {
 
 // hasReversibleDecision reports whether a reviewer has approved or rejected the document.
 func hasReversibleDecision(rec doc.Record) bool {
-	rejected := rec.Reason != nil && rec.Reason.Detail == doc.DetailRejected && !rec.Replaced
+	rejected := rec.Reason != nil && rec.Reason.Detail == doc.DetailRejected && !lifecycle.IsReplaced(rec)
 	return rec.Result != nil && (rejected || rec.State == doc.StateDone && rec.Review != nil)
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/doclist"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/ui"
 )
@@ -121,9 +122,9 @@ func (b historyBuilder) userEvents(previous, rec doc.Record) []ui.Event {
 	switch {
 	case rec.State == doc.StateErased:
 		return []ui.Event{{Key: "erased"}}
-	case rec.Replaced && rec.ReplacedBy != "":
+	case lifecycle.IsReplaced(rec) && rec.ReplacedBy != "":
 		return []ui.Event{{Key: "pages_taken"}}
-	case rec.Replaced:
+	case lifecycle.IsReplaced(rec):
 		return []ui.Event{{Key: "split"}}
 	case listing.StatusOf(rec) == listing.Duplicate:
 		return []ui.Event{{Key: "duplicate", Note: b.reason(rec)}}
@@ -131,7 +132,7 @@ func (b historyBuilder) userEvents(previous, rec doc.Record) []ui.Event {
 		return []ui.Event{{Key: "rejected", Note: b.reason(rec)}}
 	case !rec.State.Settled() && !reflect.DeepEqual(rec.Cut, previous.Cut):
 		return []ui.Event{pageEditEvent(rec)}
-	case previous.Replaced:
+	case lifecycle.IsReplaced(previous):
 		return []ui.Event{{Key: "pages_restored"}}
 	case !rec.State.Settled():
 		return []ui.Event{{Key: "reprocessed"}}

@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/review"
 )
@@ -208,7 +209,7 @@ func (h Handlers) editResult(ctx context.Context, id doc.ID) (doc.ID, bool) {
 		candidates = append(candidates, file.Children[0])
 	}
 	for _, candidate := range candidates {
-		if rec, err := h.Desk.Records.Get(ctx, candidate); err == nil && !rec.Replaced {
+		if rec, err := h.Desk.Records.Get(ctx, candidate); err == nil && !lifecycle.IsReplaced(rec) {
 			return candidate, true
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/reviewui/internal/arrangement"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/internal/pageedit"
 	"github.com/recto-edge/recto/node/review"
@@ -63,16 +64,16 @@ func (h Handlers) visibleDocument(r *api.Request, id doc.ID) (rec doc.Record, ok
 // anchorOf returns the file whose arrangement has the pages of rec: the file that replaced rec, or the file from which
 // rec was made. It returns rec if there is no such file that the caller may see, or if one of its sources is erased.
 func (h Handlers) anchorOf(r *api.Request, rec doc.Record) (doc.Record, error) {
-	if isArranged(rec) && !rec.Replaced {
+	if isArranged(rec) && !lifecycle.IsReplaced(rec) {
 		return rec, nil
 	}
 	file, ok, err := h.visibleDocument(r, cmp.Or(rec.ReplacedBy, rec.Parent))
 	for _, id := range pageedit.Sources(file.ID, file.Cut) {
-		if source, _, err := h.visibleDocument(r, id); err != nil || source.State == doc.StateErased && !rec.Replaced {
+		if source, _, err := h.visibleDocument(r, id); err != nil || source.State == doc.StateErased && !lifecycle.IsReplaced(rec) {
 			return rec, err
 		}
 	}
-	if ok && hasPages(file) && (rec.Replaced || isArranged(file) && slices.Contains(file.Children, rec.ID)) {
+	if ok && hasPages(file) && (lifecycle.IsReplaced(rec) || isArranged(file) && slices.Contains(file.Children, rec.ID)) {
 		return file, nil
 	}
 	return rec, err

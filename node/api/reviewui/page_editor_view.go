@@ -90,7 +90,7 @@ func (e *pageEditor) addCandidates(view *ui.PageEditor) {
 	shown := slices.Concat(e.sourceIDs(), e.anchor.Children)
 	var found doc.List
 	for _, entry := range page.Entries {
-		if entry.Pages == 0 || entry.State == doc.StateErased || slices.Contains(shown, entry.ID) || len(found.Documents) == maxCandidates {
+		if entry.Pages == 0 || entry.State == doc.StateErased || entry.Role == doc.AsReplaced || slices.Contains(shown, entry.ID) || len(found.Documents) == maxCandidates {
 			continue
 		}
 		found.Documents, found.Matched = append(found.Documents, entry.Summary), found.Matched+1

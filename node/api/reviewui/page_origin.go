@@ -7,6 +7,8 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
+	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/internal/pageedit"
 	"github.com/recto-edge/recto/ui"
 )
@@ -36,7 +38,7 @@ func (h Handlers) addPageOrigin(r *api.Request, view *ui.Review, rec doc.Record)
 		}
 	}
 	switch {
-	case rec.Replaced:
+	case lifecycle.IsReplaced(rec):
 		if anchor, ok := lookup(cmp.Or(rec.ReplacedBy, rec.Parent)); ok {
 			origin.Successors = successorsOf(rec, anchor, lookup)
 		}
@@ -47,8 +49,8 @@ func (h Handlers) addPageOrigin(r *api.Request, view *ui.Review, rec doc.Record)
 	case rec.Assembly != nil && rec.Assembly.By != "":
 		origin.EditedBy, origin.CanUndo = h.displayName(rec.Assembly.By), !h.isJoinedUpload(r, rec)
 	}
-	if origin.IsReplaced() {
-		view.Status = "replaced" // lists hide it as they hide erased documents, but its file is still there
+	if origin.IsReplaced() { // also the edited file, which lists show as a container
+		view.Status = string(listing.Replaced)
 	}
 	origin.CanUndo = origin.CanUndo && r.Principal().May(auth.Review)
 }

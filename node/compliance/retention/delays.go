@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/store/setting"
 )
@@ -49,7 +50,7 @@ const maxNesting = 5
 // stays with its parts, because splitting it differently needs its file.
 func (s *sweep) unfinishedReason(ctx context.Context, r doc.Record, depth int) (doc.DelayReason, error) {
 	switch {
-	case r.Listed() == doc.StateErased:
+	case lifecycle.IsErased(r), lifecycle.IsReplaced(r):
 		return "", nil
 	case !r.State.Settled(), r.State == doc.StateHeld && r.Reason.Answering():
 		return doc.DelayProcessing, nil

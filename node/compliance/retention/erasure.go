@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/internal/lineage"
@@ -139,7 +140,7 @@ func (k *Manager) checkEarlierTypes(ctx context.Context, settings doc.Retention,
 // had any of them.
 func (k *Manager) revisionsOfPages(ctx context.Context, r doc.Record) ([]doc.Record, error) {
 	all, err := k.cfg.Documents.Revisions(ctx, r.ID)
-	isArranged := r.Assembly != nil && r.Assembly.By != "" || r.Cut != nil && !sight.IsContainer(r)
+	isArranged := r.Assembly != nil && r.Assembly.By != "" || r.Cut != nil && !lifecycle.IsContainer(r)
 	if err != nil || k.cfg.Lineage == nil || !isArranged {
 		return all, err
 	}
@@ -152,7 +153,7 @@ func (k *Manager) revisionsOfPages(ctx context.Context, r doc.Record) ([]doc.Rec
 		if err != nil {
 			return nil, err
 		}
-		all = slices.Concat(all, slices.DeleteFunc(slices.Clone(revisions), func(rev doc.Record) bool { return rev.Result == nil || sight.IsContainer(rev) }))
+		all = slices.Concat(all, slices.DeleteFunc(slices.Clone(revisions), func(rev doc.Record) bool { return rev.Result == nil || lifecycle.IsContainer(rev) }))
 	}
 	return all, nil
 }

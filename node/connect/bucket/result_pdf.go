@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 )
 
 // pdfSuffix ends the key of every result PDF, so that none is imported as a new document.
@@ -56,7 +56,7 @@ func (w *watcher) syncPDFs(ctx context.Context, key string, e *objectRecord, r R
 	}
 	for _, d := range append([]doc.Record{r.Record}, r.Documents...) {
 		pdf := ResultPDF{Document: d.ID, Key: w.pdfKey(key, r, d.ID)}
-		if d.Result == nil || d.Replaced || sight.IsContainer(d) || !w.setting.ResultPDF && !obsolete[pdf.Key] {
+		if d.Result == nil || !lifecycle.IsCurrent(d) || !w.setting.ResultPDF && !obsolete[pdf.Key] {
 			continue
 		}
 		if pdf.Error, err = w.writePDF(ctx, pdf.Key, e, d); err != nil {
@@ -84,8 +84,8 @@ func (w *watcher) existingPDFs(ctx context.Context, key string, e *objectRecord,
 	for _, written := range e.PDFs {
 		keys[written.Key] = true
 	}
-	isErased := func(d doc.Record) bool { return d.Listed() == doc.StateErased }
-	if !w.setting.ResultPDF || !isErased(r.Record) && !slices.ContainsFunc(r.Documents, isErased) {
+	hasLostPDF := func(d doc.Record) bool { return lifecycle.IsErased(d) || lifecycle.IsReplaced(d) }
+	if !w.setting.ResultPDF || !hasLostPDF(r.Record) && !slices.ContainsFunc(r.Documents, hasLostPDF) {
 		return keys, nil
 	}
 	base := strings.TrimSuffix(w.pdfKey(key, r, r.ID), pdfSuffix)

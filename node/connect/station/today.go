@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sight"
 )
 
@@ -158,7 +159,7 @@ func scanStatusOf(r doc.Record) (ScanStatus, bool) {
 		p.Pages = r.Result.Pages
 	}
 	switch {
-	case r.Listed() == doc.StateErased || len(r.Children) > 0 && r.State == doc.StateDone:
+	case lifecycle.IsErased(r), lifecycle.IsReplaced(r), lifecycle.IsContainer(r) && r.State == doc.StateDone:
 		return p, false
 	case !r.State.Settled():
 		p.State = scanArrived
@@ -175,7 +176,7 @@ func scanStatusOf(r doc.Record) (ScanStatus, bool) {
 				p.State, p.Why = scanRescan, append(p.Why, n.Text)
 			}
 		}
-		if len(r.Children) > 0 { // an e-mail of which a part was skipped
+		if lifecycle.IsContainer(r) { // an e-mail of which a part was skipped
 			p.State, p.Why = scanFailed, slices.Clone(r.Result.Warnings)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/internal/pageedit"
 	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/node/store/wipe"
@@ -47,7 +48,7 @@ func withdrawalReason(f filter, r doc.Record) string {
 		return "erased"
 	case !f.allowsType(r.Kind()):
 		return "other_type"
-	case r.Replaced, pageedit.MakesParts(r) && !slices.EqualFunc(pageedit.Parts(r), r.Cut.Documents, pageedit.SamePages):
+	case lifecycle.IsReplaced(r), pageedit.AwaitsParts(r):
 		return "replaced"
 	case r.Reason.AsRejection().Code != "":
 		return "rejected"

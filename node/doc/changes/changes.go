@@ -30,14 +30,17 @@ type Query struct {
 type DocumentChange struct {
 	ID        doc.ID       `json:"id"`
 	Revision  uint64       `json:"revision"`
-	State     doc.State    `json:"state"` // as in lists: a part that a new split replaced is erased
+	State     doc.State    `json:"state"`
 	UpdatedAt time.Time    `json:"updated_at"`
 	Name      string       `json:"name,omitempty"`
 	Type      string       `json:"type,omitempty"`
 	Reference string       `json:"reference,omitempty"`
 	Metadata  doc.Metadata `json:"metadata,omitempty"`
-	// Withdrawn reports that the document has left the caller's access scope. State is then erased, so that a client
-	// that does not know this member also removes the document. The document is listed again if it returns.
+	// Role is empty for an erased document.
+	Role doc.DocumentRole `json:"role,omitempty"`
+	// Withdrawn reports that an edit has given the document's pages to other documents, or that the document has left the
+	// caller's access scope. In the second case State is erased, because the caller must not learn the true state. The
+	// document is listed again if it returns.
 	Withdrawn bool `json:"withdrawn,omitempty"`
 }
 

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/export/invoicekind"
 )
 
@@ -23,6 +23,8 @@ const (
 	Rejected Status = "rejected"
 	// Container is a finished email, archive or split file whose parts are separate documents.
 	Container Status = "container"
+	// Replaced is a former document whose pages an edit has given to other documents. Its state is failed.
+	Replaced = Status(doc.AsReplaced)
 )
 
 // The backlogs. A query may select them like a status, but their documents have several states.
@@ -43,17 +45,21 @@ func (s Status) BacklogStates() []doc.State { return backlogStates[s] }
 var Statuses = []Status{
 	Status(doc.StateReview), Status(doc.StateDone), Duplicate, Rejected, Status(doc.StateFailed), Status(doc.StateHeld),
 	Unprocessed, AwaitingModel,
-	Status(doc.StateReading), Status(doc.StateQueued), Status(doc.StateReceived), Container, Status(doc.StateErased),
+	Status(doc.StateReading), Status(doc.StateQueued), Status(doc.StateReceived), Container, Replaced, Status(doc.StateErased),
 }
+
+// CountedStates lists the keys of doc.Overview.ByState.
+var CountedStates = append(slices.Clone(doc.States), doc.State(Replaced))
 
 // StatusOf returns the status of a document.
 func StatusOf(r doc.Record) Status {
-	state := r.Listed()
-	switch {
-	case state == doc.StateDone && sight.IsContainer(r):
+	switch role := lifecycle.RoleOf(r); {
+	case role == doc.AsReplaced:
+		return Replaced
+	case role == doc.AsContainer && r.State == doc.StateDone:
 		return Container
-	case state != doc.StateFailed || r.Reason == nil || r.Reason.Detail != doc.DetailRejected:
-		return Status(state)
+	case lifecycle.ProgressOf(r) != lifecycle.Rejected:
+		return Status(r.State)
 	case r.Reason.AsRejection().Code == doc.RejectedDuplicate:
 		return Duplicate
 	}
@@ -61,14 +67,14 @@ func StatusOf(r doc.Record) Status {
 }
 
 // refinedStates maps each status that is not a state to the state that it refines.
-var refinedStates = map[Status]doc.State{Duplicate: doc.StateFailed, Rejected: doc.StateFailed, Container: doc.StateDone}
+var refinedStates = map[Status]doc.State{Duplicate: doc.StateFailed, Rejected: doc.StateFailed, Replaced: doc.StateFailed, Container: doc.StateDone}
 
 // State returns the state of the documents that have this status.
 func (s Status) State() doc.State { return cmp.Or(refinedStates[s], doc.State(s)) }
 
 // Hidden reports whether lists leave out documents of this status, unless a query asks for the status or finds the
 // documents by name or tag.
-func (s Status) Hidden() bool { return s == Container || s == Status(doc.StateErased) }
+func (s Status) Hidden() bool { return s == Container || s == Replaced || s == Status(doc.StateErased) }
 
 // Details holds what lists and reports need to know about a document besides its doc.Summary.
 type Details struct {
@@ -103,7 +109,7 @@ func DetailsOf(r doc.Record) Details {
 	d.AwaitsModel = r.AwaitsModel()
 	d.MissedModel = r.Result != nil && (r.Result.HasWarning(doc.WarnLLMFailed) || r.Result.HasWarning(doc.WarnLLMReleased))
 	d.Answered = r.Paid != nil || slices.ContainsFunc(r.Twins, func(t doc.Duplicate) bool { return t.Answer != "" && t.Answer != doc.TwinBeside })
-	if d.Status.State() != doc.StateFailed && !d.Status.Hidden() {
+	if lifecycle.CountsInTotals(r) {
 		d.Payable = invoicekind.SignedTotal(r.Result)
 		d.AmountDue = reducedAmountDue(r.Result, d.Payable)
 	}
@@ -168,11 +174,12 @@ type Query struct {
 // Selection selects the documents that a report counts. They are visited newest first or, if DueFrom is set, by due
 // date.
 type Selection struct {
-	State   doc.State // empty: any
-	Type    string    // empty: any
-	Since   time.Time // received then or later; zero: any
-	Until   time.Time // received before; zero: any
-	DueFrom string    // due on this date or later, such as 2026-11-23; empty: with or without a due date
+	State   doc.State        // empty: any
+	Role    doc.DocumentRole // as in doc.Query
+	Type    string           // empty: any
+	Since   time.Time        // received then or later; zero: any
+	Until   time.Time        // received before; zero: any
+	DueFrom string           // due on this date or later, such as 2026-11-23; empty: with or without a due date
 }
 
 // MaxTotalled is the largest number of matching documents that a list counts and adds up.

@@ -42,7 +42,7 @@ func TestDetailsOf(t *testing.T) {
 		"duplicate":            {failed(doc.DetailRejected, "it was delivered before: document x"), Details{Status: Duplicate}},
 		"rejected":             {failed(doc.DetailRejected, "it is not meant for us"), Details{Status: Rejected}},
 		"damaged":              {failed(doc.DetailDamaged, "the file is damaged"), Details{Status: "failed"}},
-		"replaced part":        {replaced, Details{Status: "erased"}},
+		"replaced part":        {replaced, Details{Status: "replaced"}},
 		"email":                {doc.Record{State: doc.StateDone, Children: []doc.ID{"a"}}, Details{Status: Container}},
 		"failed archive":       {doc.Record{State: doc.StateFailed, Children: []doc.ID{"a"}}, Details{Status: "failed"}},
 		"split file":           {split, Details{Status: Container}},

@@ -4,6 +4,7 @@ import (
 	"regexp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 )
 
 // Lookup returns the current record of a document. It reports false if the record is missing or unreadable.
@@ -21,12 +22,7 @@ func (s Scope) CoversType(docType string) bool { return s.Allows(docType, "") }
 // AllowsRecord reports whether the access scope s allows access to the document r. If r is a container (an archive,
 // e-mail or batch), s must also allow every document inside it. lookup fetches the records of those documents.
 func (s Scope) AllowsRecord(r doc.Record, lookup Lookup) bool {
-	return s.For(r, lookup).Allows(r.Kind(), r.Sender) && (!IsContainer(r) || s.AllowsParts(r, lookup))
-}
-
-// IsContainer reports whether a document has no content besides its parts, unlike a PDF with attachments.
-func IsContainer(r doc.Record) bool {
-	return len(r.Children) > 0 && (r.Result == nil || r.Result.Pages == 0 || r.Result.Split != nil && len(r.Result.Split.Documents) > 0)
+	return s.For(r, lookup).Allows(r.Kind(), r.Sender) && (!lifecycle.IsContainer(r) || s.AllowsParts(r, lookup))
 }
 
 // AllowsParts reports whether the access scope s allows access to every document nested in r, such as the

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sample"
 )
 
@@ -14,7 +15,7 @@ const inUsePeriod = 90 * 24 * time.Hour
 // Awaits reports whether a later batch is expected to export r: r is finished, its type is being exported in batches,
 // and no batch contains r or a correction of r.
 func (s *Service) Awaits(ctx context.Context, r doc.Record) (bool, error) {
-	if r.State != doc.StateDone || r.Result == nil || len(r.Children) > 0 || r.Channel == sample.Channel {
+	if r.State != doc.StateDone || r.Result == nil || !lifecycle.IsCurrent(r) || r.Channel == sample.Channel {
 		return false, nil
 	}
 	all, err := s.ledger.load(ctx)

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/internal/lineage"
 )
@@ -13,7 +14,7 @@ import (
 // current record is r. They are the same invoice, whatever values they have.
 func (b *bookings) findSuccessors(ctx context.Context, m member, r doc.Record) ([]doc.ID, error) {
 	records := b.s.cfg.Lineage
-	if records == nil || !r.Replaced && !sight.IsContainer(r) && r.State != doc.StateErased {
+	if records == nil || lifecycle.IsCurrent(r) {
 		return nil, nil
 	}
 	ctx = sight.Unrestricted(ctx)

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/export/identity"
 	"github.com/recto-edge/recto/node/store/blob"
@@ -121,7 +122,7 @@ func versionsOf(r doc.Record) []doc.ID { return identity.Answered(r, doc.TwinSam
 
 // update returns stored, the known identity of the exported document m, with what its current record r adds.
 func (x *identifier) update(ctx context.Context, m member, r doc.Record, stored storedIdentity) (storedIdentity, error) {
-	unchanged := m.hasValuesOf(r) && !r.Replaced
+	unchanged := m.hasValuesOf(r) && !lifecycle.IsReplaced(r)
 	// For other types than invoices, 0.14.0 stored only the hash of the ID.
 	if unchanged && len(stored.Hashes) > 1 && len(r.Twins) == 0 {
 		return stored, nil
@@ -131,7 +132,7 @@ func (x *identifier) update(ctx context.Context, m member, r doc.Record, stored 
 		return stored, err
 	}
 	// A split, a join or a new type discards corrections, so the other revisions may be all that the new document matches.
-	sameIdentity := len(stored.Hashes) > 0 && hashes.Includes(stored.Hashes) && !r.Replaced
+	sameIdentity := len(stored.Hashes) > 0 && hashes.Includes(stored.Hashes) && !lifecycle.IsReplaced(r)
 	if !unchanged && !sameIdentity && r.Revision > 0 && r.State != doc.StateErased {
 		earlier, err := x.identifyRevisions(ctx, m, r)
 		if err != nil {

@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/internal/english"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/booking"
@@ -182,7 +183,7 @@ func (s *Service) offerInvoices(ctx context.Context, p *plan, q doc.Query, repea
 			p.planner.AddExported(r, true)
 			return booked.add(ctx, last.member, r)
 		}
-		if r.Listed() == doc.StateErased || r.Channel == sample.Channel {
+		if lifecycle.IsErased(r) || lifecycle.IsReplaced(r) || r.Channel == sample.Channel {
 			return nil
 		}
 		c, err := booked.newCandidate(ctx, r)

@@ -101,7 +101,7 @@ func (s *Service) sweepFiles(ctx context.Context) error {
 	}
 	erased := map[doc.ID]bool{}
 	err = export.ForEachByID(sight.Unrestricted(ctx), s.cfg.Documents, doc.Query{State: doc.StateErased}, "", func(r doc.Record) error {
-		erased[r.ID] = r.State == doc.StateErased // the query also finds the former parts of a split file
+		erased[r.ID] = true
 		return nil
 	})
 	if err != nil || len(erased) == 0 {

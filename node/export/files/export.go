@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/export/filename"
 	"github.com/recto-edge/recto/node/export/rendition"
 )
@@ -85,7 +85,7 @@ func (e *exporter) addDocuments(ctx context.Context) error {
 			return err
 		}
 		for _, r := range found {
-			if r.Listed() == doc.StateErased || r.Result != nil && sight.IsContainer(r) {
+			if lifecycle.IsErased(r) || lifecycle.IsReplaced(r) || r.Result != nil && lifecycle.IsContainer(r) {
 				continue
 			}
 			if err := e.addDocument(ctx, r.ID); err != nil {

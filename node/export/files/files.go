@@ -7,6 +7,7 @@ import (
 	"io"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/export/filename"
 	"github.com/recto-edge/recto/node/export/rendition"
@@ -97,7 +98,7 @@ func (s Service) exportable(ctx context.Context, id doc.ID) (doc.Record, error) 
 		return rec, &doc.Error{Code: doc.Conflict, Detail: rec.Reason.Detail, Message: "the document could not be processed: " + rec.Reason.Message}
 	case rec.Result == nil:
 		return rec, doc.Errorf(doc.Conflict, "the document has not been processed yet: try again later")
-	case sight.IsContainer(rec) && rec.Result.Pages == 0:
+	case lifecycle.IsContainer(rec) && rec.Result.Pages == 0:
 		return rec, doc.Errorf(doc.Invalid, "the file has no pages of its own: export the documents that it contains")
 	}
 	return rec, nil

@@ -107,7 +107,7 @@ func awaitsReview(r doc.Record) bool {
 // selection asks for its state.
 func (d *Download) reasonUnfinished(r doc.Record) booking.Reason {
 	switch status := listing.StatusOf(r); {
-	case status == listing.Container || r.Replaced:
+	case status == listing.Container, status == listing.Replaced:
 		return booking.Container
 	case r.State == doc.StateDone, r.State == d.selection.Query.State, d.selection.Unreviewed && awaitsReview(r):
 		return ""

@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/invoicekind"
@@ -213,7 +214,7 @@ func (c *catalogue) addReadable(typ doc.Type, all []doc.Type) {
 	})
 	add("kind", export.Text, func(r *rowData) (string, string) { return c.kindOf(r), invoicekind.CodeField })
 	add("signed_gross", export.Money, func(r *rowData) (string, string) {
-		total := booking.SignedTotal(r.Result)
+		total := r.signedTotal()
 		if total != totals.BeforeDeductions(r.Result) && r.unverified[invoicekind.CodeField] {
 			return total, invoicekind.CodeField
 		}
@@ -226,6 +227,14 @@ func (c *catalogue) addReadable(typ doc.Type, all []doc.Type) {
 		}
 		return c.unverifiedTitles(r, slices.DeleteFunc(slices.Clone(typ.Fields), func(f doc.FieldSpec) bool { return f.Type != doc.Table })), ""
 	})
+}
+
+// signedTotal returns the amount that the document adds to a total, or "" if it counts in none.
+func (r *rowData) signedTotal() string {
+	if !lifecycle.CountsInTotals(r.Record) {
+		return ""
+	}
+	return booking.SignedTotal(r.Result)
 }
 
 // Write streams the workbook to w. After an error the file is unfinished.

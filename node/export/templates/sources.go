@@ -262,7 +262,7 @@ func (c *catalogue) addProperties(typ doc.Type, displayName func(string) string)
 	}
 	if hasCreditNotes(typ) {
 		add("kind", export.Text, c.kindOf)
-		add("signed_total", export.Money, func(r *rowData) string { return booking.SignedTotal(r.Result) })
+		add("signed_total", export.Money, (*rowData).signedTotal)
 	}
 	if typ.Name == doc.TypeBooked || typ.Name == "" {
 		c.addPayment()

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/internal/lineage"
 )
@@ -71,7 +72,7 @@ func (p Previewer) Preview(ctx context.Context, ids ...doc.ID) (doc.ErasurePrevi
 			continue
 		}
 		related := doc.RelatedDocument{
-			ID: r.ID, Name: r.Name, State: r.State, Replaced: r.Replaced, OtherPages: relative.OtherPages,
+			ID: r.ID, Name: r.Name, State: r.State, Role: lifecycle.RoleOf(r), Replaced: lifecycle.IsReplaced(r), OtherPages: relative.OtherPages,
 			EraseFirst: depths.of(ctx, relative.ID) > ownDepth, RequestedBy: requestedBy[r.ID],
 		}
 		if err == nil {

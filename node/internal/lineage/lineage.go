@@ -22,6 +22,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/store/wipe"
 )
@@ -55,7 +56,7 @@ func Relatives(ctx context.Context, records Records, ids ...doc.ID) ([]Relative,
 		if err != nil {
 			return nil, err
 		}
-		if referrers, err := records.Referrers(ctx, id); err == nil && len(referrers)+len(r.Children) == 0 && r.Parent+r.ReplacedBy == "" {
+		if referrers, err := records.Referrers(ctx, id); err == nil && len(referrers) == 0 && !lifecycle.HasParts(r) && r.Parent+r.ReplacedBy == "" {
 			continue // most documents stand alone, so their revisions need not be read
 		}
 		pages, err := g.content(ctx, id, g.expand)

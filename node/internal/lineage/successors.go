@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sight"
 )
 
@@ -27,7 +28,7 @@ func Successors(ctx context.Context, records Records, id doc.ID, head int) ([]do
 		}
 		var ids []doc.ID
 		for p := range copies {
-			if r := g.loaded[p.Document]; g.exists(p.Document) && r.ID != id && !g.isErased(r.ID) && r.State != doc.StateFailed && !sight.IsContainer(r) {
+			if r := g.loaded[p.Document]; g.exists(p.Document) && r.ID != id && lifecycle.CountsInTotals(r) {
 				ids = append(ids, r.ID)
 			}
 		}

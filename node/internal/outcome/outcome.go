@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/internal/derive"
@@ -41,7 +42,10 @@ func Of(all []doc.Type, r doc.Record, acceptedOnly bool) doc.Record {
 func build(all []doc.Type, r doc.Record, acceptedOnly bool, known ...doc.ExtractionProblem) (doc.Record, doc.Extraction) {
 	isDuplicate := r.Duplicate // set by the upload
 	r = derive.ForExport(all, r.WithoutDerived())
-	if r.Duplicate = isDuplicate; r.Result == nil || len(r.Children) > 0 && (r.Result.Split != nil || len(r.Result.Fields) == 0) {
+	if r.ID != "" { // a file that is not stored has no role
+		r.Role = lifecycle.RoleOf(r)
+	}
+	if r.Duplicate = isDuplicate; r.Result == nil || lifecycle.IsContainer(r) {
 		return r, doc.Extraction{}
 	}
 	t, e := judge(all, r, acceptedOnly)
@@ -98,7 +102,7 @@ func decide(t doc.Type, r doc.Record, e doc.Extraction) doc.ResultVerdict {
 }
 
 func isRejected(r doc.Record) bool {
-	return r.State == doc.StateFailed && (r.Replaced || r.Reason != nil && r.Reason.Detail == doc.DetailRejected)
+	return lifecycle.IsReplaced(r) || lifecycle.ProgressOf(r) == lifecycle.Rejected
 }
 
 // lacksReview reports whether r, of the type t, is not finished, or was delivered without the review that it needs.

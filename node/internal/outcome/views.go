@@ -15,7 +15,7 @@ func Short(all []doc.Type, r doc.Record) doc.ShortResult {
 
 func shorten(r doc.Record, e doc.Extraction) doc.ShortResult {
 	out := doc.ShortResult{
-		ID: r.ID, Revision: r.Revision, State: r.State, Name: r.Name, Type: r.Kind(), Reason: r.Reason, ReviewReasons: r.ReviewReasons,
+		ID: r.ID, Revision: r.Revision, State: r.State, Role: r.Role, Name: r.Name, Type: r.Kind(), Reason: r.Reason, ReviewReasons: r.ReviewReasons,
 		Verdict: r.Verdict, Payment: r.Payment, Data: r.Data, DataCurrency: r.DataCurrency, DataCurrencies: r.DataCurrencies, DataUnits: r.DataUnits,
 		DataProblems: r.DataProblems, DataDoubts: r.DataDoubts, DataUnchecked: r.DataUnchecked, DataHandwritten: r.DataHandwritten, Warnings: e.Warnings,
 		Parent: r.Parent, Children: r.Children, Reference: r.Reference, Metadata: r.Metadata, Duplicate: r.Duplicate,

@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 )
 
 // Limits of an edit that takes pages from several documents.
@@ -95,7 +96,7 @@ func SamePages(a, b doc.SplitDocument) bool {
 
 // Parts returns the pages of each of the children of file, or nil unless file was split.
 func Parts(file doc.Record) []doc.SplitDocument {
-	if file.Result == nil || file.Result.Split == nil || len(file.Children) == 0 || len(file.Result.Split.Documents) != len(file.Children) {
+	if file.Result == nil || file.Result.Split == nil || !lifecycle.HasParts(file) || len(file.Result.Split.Documents) != len(file.Children) {
 		return nil
 	}
 	return file.Result.Split.Documents
@@ -130,16 +131,15 @@ func DroppedPages(a *doc.Assembly) []doc.PageRef {
 	return refs
 }
 
-// IsReplaced reports whether the pages of r belong to other documents now. Records of earlier releases show this only
-// in their failure reason.
-func IsReplaced(r doc.Record) bool {
-	return r.Replaced || r.State == doc.StateFailed && r.Reason.AsRejection().Code == doc.RejectedResplit
+// AwaitsParts reports whether the Cut of anchor yields documents that have yet to be made.
+func AwaitsParts(anchor doc.Record) bool {
+	return MakesParts(anchor) && !slices.EqualFunc(Parts(anchor), anchor.Cut.Documents, SamePages)
 }
 
 // CheckNotReplaced returns Conflict if r is replaced. Any change except an erasure would bring it back beside the
 // document that has its pages.
 func CheckNotReplaced(r doc.Record) error {
-	if IsReplaced(r) {
+	if lifecycle.IsReplaced(r) {
 		return doc.Errorf(doc.Conflict, "document %s was replaced when its pages were edited: use the new document, or undo the edit", r.ID)
 	}
 	return nil

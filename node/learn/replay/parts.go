@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 )
 
 // waitForParts returns the processed document id, or the documents into which the node has split or unpacked the file.
@@ -15,7 +15,7 @@ func waitForParts(ctx context.Context, node Node, id doc.ID) ([]doc.Record, erro
 	if err != nil {
 		return nil, err
 	}
-	if !sight.IsContainer(rec) {
+	if !lifecycle.IsContainer(rec) {
 		return []doc.Record{rec}, nil
 	}
 	var parts []doc.Record

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/listing"
 )
 
@@ -35,7 +36,7 @@ func (s *Service) StepStatistics(ctx context.Context) (steps []doc.StepStatistic
 		case doc.CodeOf(err) == doc.NotFound: // erased since it was listed
 		case err != nil:
 			return nil, since, err
-		case r.Result != nil && !r.Replaced:
+		case r.Result != nil && !lifecycle.IsReplaced(r):
 			route, _ := settings.RouteFor(r.Result.Type)
 			isCorrected := listing.DetailsOf(r).Corrections > 0
 			tally.add(route.Type, *r.Result, r.IsApproved() || isCorrected, isCorrected)

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/internal/preview"
 	"github.com/recto-edge/recto/node/internal/typechange"
@@ -33,7 +34,7 @@ func (s *Service) scanOutdated(ctx context.Context, t doc.Type, visit func(doc.R
 		isSettled := r.Result != nil && (r.State == doc.StateDone || r.State == doc.StateReview)
 		isReopened := typechange.WasFinished(r) &&
 			slices.Contains(r.ReviewReasons, doc.ReviewReason{Code: doc.ReasonApprovalRequired})
-		return !isSettled || isReopened || sight.IsContainer(r) || r.Result.TypeRevision == revision || visit(r)
+		return !isSettled || isReopened || lifecycle.IsContainer(r) || r.Result.TypeRevision == revision || visit(r)
 	})
 }
 
@@ -103,7 +104,7 @@ func (s *Service) FindLosses(ctx context.Context, draft doc.Type) (losses []type
 		return nil, nil
 	}
 	err = s.scan(ctx, doc.Query{Type: draft.Name}, func(r doc.Record) bool {
-		if r.State != doc.StateFailed && !sight.IsContainer(r) {
+		if r.State != doc.StateFailed && !lifecycle.IsContainer(r) {
 			losses = typechange.CountLosses(losses, risks, r)
 		}
 		return true

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 )
 
 // An anomaly is a difference between an invoice and its supplier's history that suggests a misread value, such as
@@ -14,7 +15,7 @@ import (
 // openAnomalies returns the anomalies of r that no reviewer has resolved, including those that have outlasted a change
 // of type. r must have a result. Errors: Unavailable.
 func (d *Decider) openAnomalies(ctx context.Context, r doc.Record) ([]doc.ReviewReason, error) {
-	if !d.usesLedger(r) || isContainer(r) {
+	if !d.usesLedger(r) || lifecycle.IsContainer(r) {
 		return nil, nil
 	}
 	anomalies, err := d.unresolved(ctx, r, d.Ledger.Anomalies(r))

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 )
 
 // requiredApprovals is the number of people who approve a document at or above the two-person threshold.
@@ -19,7 +20,7 @@ var totalFields = slices.Concat(doc.FactFields("gross"), doc.FactFields("net"))
 // Earlier revisions count too: the largest total that r ever had is compared with the limit of every document type
 // and every currency that r ever had. So does a document from which r has pages.
 func (d *Decider) secondApprovalReason(ctx context.Context, r doc.Record) (*doc.ReviewReason, error) {
-	if isContainer(r) {
+	if lifecycle.IsContainer(r) {
 		return nil, nil
 	}
 	history := safeguardsOf(r)

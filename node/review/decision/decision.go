@@ -11,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/doc/sight"
 )
@@ -188,7 +189,7 @@ func (d *Decider) reasons(ctx context.Context, r *doc.Record, req Request) ([]do
 	if hasDroppedPages(*r) {
 		reasons = append(reasons, PagesDropped)
 	}
-	if isContainer(*r) { // its approvals count again if an edit of its pages is undone
+	if lifecycle.IsContainer(*r) { // its approvals count again if an edit of its pages is undone
 		return reasons, nil
 	}
 	second, err := d.secondApprovalReason(ctx, *r)
@@ -227,7 +228,7 @@ func isDismissible(r doc.Record, code doc.ReasonCode) bool {
 
 // extractionReasons returns the reasons that follow from the open holds and the fields of r.
 func (d *Decider) extractionReasons(ctx context.Context, r doc.Record) ([]doc.ReviewReason, error) {
-	if isContainer(r) {
+	if lifecycle.IsContainer(r) {
 		return r.ExtractionReasons(doc.Type{}), nil
 	}
 	if r.Review == nil && r.Result.Route != doc.RouteReview {
@@ -242,8 +243,3 @@ func (d *Decider) extractionReasons(ctx context.Context, r doc.Record) ([]doc.Re
 
 // containerType is the type of archives, emails and batches.
 const containerType = "generic"
-
-// isContainer reports whether r is an archive, an email or a batch. Its parts are decided separately.
-func isContainer(r doc.Record) bool {
-	return len(r.Children) > 0 && len(r.Result.Fields) == 0 && r.Result.Type == containerType
-}

@@ -65,7 +65,7 @@ func (ledger) Findings(r doc.Record) (found []doc.ReviewReason) {
 // result parses "invoice gross_total=100 ?due_total=100 !cancelled": ? marks an unverified value, ! a flag.
 func result(text string) *doc.Result {
 	words := strings.Fields(text)
-	r := &doc.Result{Type: words[0], Route: doc.RouteLocal}
+	r := &doc.Result{Type: words[0], Pages: 1, Route: doc.RouteLocal}
 	for _, word := range words[1:] {
 		if code, ok := strings.CutPrefix(word, "!"); ok {
 			r.Flags = append(r.Flags, doc.ReviewReason{Code: doc.ReasonCode(code)})

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 )
 
 // A finding holds a document although its values may all be right. Most findings end when a reviewer
@@ -13,7 +14,7 @@ import (
 // findings returns the reasons for reviewing r that do not concern the accuracy of its values, such as a duplicate
 // or a new bank account. It covers the current type of r, and includes acknowledged reasons.
 func (d *Decider) findings(r doc.Record) []doc.ReviewReason {
-	if isContainer(r) {
+	if lifecycle.IsContainer(r) {
 		return nil
 	}
 	var parties []doc.ReviewReason
@@ -48,7 +49,7 @@ func (d *Decider) questions(r doc.Record) []doc.ReviewReason {
 // OpenFindings returns the findings about r that a reviewer has yet to acknowledge. They include the
 // questions that were open when the type of r changed, which cannot be answered under the new type.
 func (d *Decider) OpenFindings(r doc.Record) []doc.ReviewReason {
-	if r.Result == nil || isContainer(r) {
+	if r.Result == nil || lifecycle.IsContainer(r) {
 		return nil
 	}
 	current := d.findings(r)

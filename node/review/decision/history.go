@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/internal/pageedit"
 )
 
@@ -45,7 +46,7 @@ func (d *Decider) recordSafeguards(ctx context.Context, prev doc.Record, next *d
 	if s.FormerCurrencies = slices.DeleteFunc(s.FormerCurrencies, func(c string) bool { return c == currency }); len(s.FormerCurrencies) == 0 {
 		s.FormerCurrencies = nil
 	}
-	if prev.Result != nil && prev.Result.Type != next.Result.Type && !isContainer(prev) {
+	if prev.Result != nil && prev.Result.Type != next.Result.Type && !lifecycle.IsContainer(prev) {
 		anomalies, err := d.openAnomalies(ctx, prev)
 		if err != nil {
 			return err
@@ -108,7 +109,7 @@ func (d *Decider) typesBeforeSplit(ctx context.Context, prev, next doc.Record) (
 // typesOf returns the current type of r, unless r is a container, and its former types.
 func typesOf(r doc.Record) []string {
 	var types []string
-	if r.Result != nil && !isContainer(r) {
+	if r.Result != nil && !lifecycle.IsContainer(r) {
 		types = append(types, r.Result.Type)
 	}
 	for _, f := range safeguardsOf(r).FormerTypes {

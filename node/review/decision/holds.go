@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sight"
 )
 
@@ -27,7 +28,7 @@ func (d *Decider) OpenHolds(ctx context.Context, r doc.Record) ([]doc.ReviewHold
 	stored := r.OpenHolds()
 	holds = append(holds, stored...)
 	fromExtraction, err := d.extractionReasons(ctx, r)
-	if err == nil && len(fromExtraction) == 0 && !isContainer(r) && (r.Review == nil || r.Review.Type != r.Result.Type) {
+	if err == nil && len(fromExtraction) == 0 && !lifecycle.IsContainer(r) && (r.Review == nil || r.Review.Type != r.Result.Type) {
 		var t doc.Type // the type may require more fields than it did when r was routed
 		t, err = d.Types.Get(ctx, r.Result.Type)
 		fromExtraction = t.ReviewReasons(r.Result.Fields, nil)
@@ -72,7 +73,7 @@ func holdsBehind(r doc.Record, reason doc.ReviewReason) []doc.ReviewHold {
 // since they were raised. Extraction looks for most causes only under some types, so it would not raise them again.
 // Payment controls, such as a cancellation, are kept by recordSafeguards instead.
 func (d *Decider) keepHolds(ctx context.Context, prev doc.Record, next *doc.Record, req Request) error {
-	if prev.Result == nil || isContainer(prev) || isContainer(*next) {
+	if prev.Result == nil || lifecycle.IsContainer(prev) || lifecycle.IsContainer(*next) {
 		return nil
 	}
 	result, changed := *next.Result, prev.Result.Type != next.Result.Type

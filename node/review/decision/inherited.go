@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/internal/pageedit"
 )
 
@@ -94,12 +95,12 @@ func inheritedHold(r doc.Record, code doc.HoldCode) (doc.ReviewHold, bool) {
 // hasDroppedPages reports whether content was dropped from r, and nobody has approved r since.
 func hasDroppedPages(r doc.Record) bool {
 	_, isInherited := inheritedHold(r, doc.HoldPagesDropped)
-	return (isInherited || len(pageedit.DroppedPages(r.Assembly)) > 0) && !r.IsApproved() && (r.Result == nil || !isContainer(r))
+	return (isInherited || len(pageedit.DroppedPages(r.Assembly)) > 0) && !r.IsApproved() && (r.Result == nil || !lifecycle.IsContainer(r))
 }
 
 // addInheritedHolds adds to the result of next, which follows prev, the holds that next has inherited.
 func (d *Decider) addInheritedHolds(ctx context.Context, prev doc.Record, next *doc.Record) error {
-	if isContainer(*next) {
+	if lifecycle.IsContainer(*next) {
 		return nil
 	}
 	holds, err := d.findingsOfParts(ctx, prev, next)

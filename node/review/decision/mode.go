@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sight"
 )
 
@@ -26,7 +27,7 @@ type Index interface {
 
 // modeOf returns the type of r and its review mode. A container and a document of a deleted type have the default mode.
 func (d *Decider) modeOf(ctx context.Context, r doc.Record) (doc.Type, doc.ReviewMode, error) {
-	if d.Modes == nil || isContainer(r) {
+	if d.Modes == nil || lifecycle.IsContainer(r) {
 		return doc.Type{}, doc.ReviewUncertain, nil
 	}
 	t, err := d.Types.Get(ctx, r.Result.Type)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 )
 
 // This file implements the review mode never. The mode waives the review of a document, and changes none of its holds
@@ -84,7 +85,7 @@ func stopsUnreviewedDelivery(r doc.Record, reasons []doc.ReviewReason) bool {
 
 // IsWaived reports whether r is done only because its type is never reviewed. Its holds are still open.
 func IsWaived(r doc.Record) bool {
-	return r.State == doc.StateDone && r.Result != nil && r.Result.Route == doc.RouteReview && !isContainer(r) &&
+	return r.State == doc.StateDone && r.Result != nil && r.Result.Route == doc.RouteReview && !lifecycle.IsContainer(r) &&
 		r.Result.Holds != nil && (r.Review == nil || r.Review.Unapproved) &&
 		len(r.Twins) == 0 // a reminder that a reviewer has filed also keeps its holds
 }

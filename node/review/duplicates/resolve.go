@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/review/ledger"
@@ -152,7 +153,7 @@ func (b *Service) UndoDecision(ctx context.Context, before, after doc.Record) er
 // does nothing if the document is not currently rejected for that reason.
 func (b *Service) restoreRejected(ctx context.Context, id, cause doc.ID, actor string, req decision.Request) error {
 	r, err := b.cfg.Records.Get(ctx, id)
-	if doc.CodeOf(err) == doc.NotFound || err == nil && (r.State != doc.StateFailed || r.Replaced || !r.Reason.AsRejection().RefersTo(cause)) {
+	if doc.CodeOf(err) == doc.NotFound || err == nil && (r.State != doc.StateFailed || lifecycle.IsReplaced(r) || !r.Reason.AsRejection().RefersTo(cause)) {
 		return nil // no longer rejected because of that document
 	}
 	if err != nil {

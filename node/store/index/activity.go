@@ -67,7 +67,7 @@ func processingTime(r *doc.Result) *int {
 // activityOf returns what the document in a row adds to the totals.
 func activityOf(r row) (Activity, error) {
 	state := doc.States[r.state]
-	if state != doc.StateDone && state != doc.StateReview && state != doc.StateFailed {
+	if state != doc.StateDone && state != doc.StateReview && state != doc.StateFailed || r.isReplaced() {
 		return Activity{}, nil
 	}
 	var summary struct {

@@ -39,6 +39,9 @@ func (v View) Browse(q listing.Query) (out listing.Page, err error) {
 	if q.Status.BacklogStates() != nil {
 		q.Filter.State = ""
 	}
+	if q.Status == listing.Replaced {
+		q.Filter.Role = doc.AsReplaced
+	}
 	b := browser{db: v.x.db, query: q, filter: newFilter(q.Filter)}
 	b.filter.sight = v.sight
 	err = b.db.pages.Find(b.filter.query, func(found *pages.Found) error {
@@ -142,7 +145,7 @@ func (b *browser) countFromCounters() (n int, known bool) {
 	containers := int(getUint(counts, keyContainers))
 	switch b.query.Status {
 	case "":
-		return s.count(counts, -1) - s.count(counts, int(erasedState)) - containers, true
+		return s.count(counts, -1) - s.count(counts, int(erasedState)) - int(getUint(counts, keyReplaced)) - containers, true
 	case listing.Container:
 		return containers, true
 	case listing.Status(doc.StateDone):
@@ -289,6 +292,7 @@ func decodeEntry(r row) (e listing.Entry, err error) {
 	if err := json.Unmarshal(r.summary, &e); err != nil {
 		return e, fmt.Errorf("%w: %w", ErrDamaged, err)
 	}
+	e.Role = r.role()
 	return e, nil
 }
 

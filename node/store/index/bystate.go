@@ -49,10 +49,10 @@ func prepareByState(tx *bbolt.Tx) error {
 	return putUint(meta, keyByState, getUint(meta, keyApplied))
 }
 
-// stateKey returns the key of document r in the index of documents by state. The key is one byte for the state
-// under which lists show the document, followed by rowKey, the document's key in the main index.
+// stateKey returns the key of document r in the index of documents by state. The key is one byte for the
+// document's state, followed by rowKey, the document's key in the main index.
 func stateKey(r doc.Record, rowKey []byte) []byte {
-	return append([]byte{byte(slices.Index(doc.States, r.Listed()))}, rowKey...)
+	return append([]byte{byte(slices.Index(doc.States, r.State))}, rowKey...)
 }
 
 // rowIterator iterates over rows of the document index, newest document first. Each call returns the key and value

@@ -8,6 +8,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/sample"
 )
@@ -15,7 +16,7 @@ import (
 // Counters are kept in the transaction that changes a row, so that the first page
 // a person sees costs the same with ten documents and with ten million:
 //
-//	's' state      documents in that state
+//	's' state      documents in that state; see countedState
 //	'c'            done documents that are containers (see listing.Container)
 //	'x'            sample documents that are not erased
 //	't' type       documents of that type; see View.CountTypes
@@ -57,7 +58,7 @@ func (c *counts) add(r doc.Record, n int64) {
 		c.delta[string(keySamples)] += n
 	}
 	hour, minute := r.ReceivedAt.Unix()/3600, r.UpdatedAt.Unix()/60
-	c.delta[string(countState)+string(r.Listed())] += n
+	c.delta[string(countState)+string(countedState(r.State, lifecycle.RoleOf(r)))] += n
 	c.delta[string(timeKey(countHour, hour))] += n
 	if listing.StatusOf(r) == listing.Container {
 		c.delta[string(keyContainers)] += n
@@ -118,7 +119,7 @@ func (x *Index) Overview(now time.Time) (doc.Overview, error) {
 	o := doc.Overview{ByState: map[doc.State]int{}}
 	err := x.db.View(func(tx *bbolt.Tx) error {
 		b := tx.Bucket(bucketCounts)
-		for _, s := range doc.States {
+		for _, s := range listing.CountedStates {
 			if n := int(getUint(b, append([]byte{countState}, s...))); n > 0 {
 				o.ByState[s] = n
 				o.Total += n

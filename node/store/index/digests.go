@@ -103,10 +103,8 @@ func (f filter) excludesEntry(entry []byte) bool {
 	if details == nil {
 		return false
 	}
-	state := doc.States[entry[0]]
-	mayBeListedAsErased := state == doc.StateFailed && f.state == int(erasedState) // see doc.Record.Listed
 	kind, _ := cutPart(details)
-	return f.state >= 0 && int(entry[0]) != f.state && !mayBeListedAsErased || len(f.kind) > 0 && !bytes.Equal(f.kind, kind)
+	return f.state >= 0 && int(entry[0]) != f.state || len(f.kind) > 0 && !bytes.Equal(f.kind, kind)
 }
 
 // Digest is a digest of the document ID.

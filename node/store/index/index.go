@@ -104,7 +104,7 @@ func (x *Index) ApplyAll(changes []Change) error {
 			last = c.Seq
 		}
 		return errors.Join(t.counts.flush(), putUint(meta, keyApplied, last), putUint(meta, keyByState, last), putUint(meta, keyBlocks, last), putUint(meta, keyHeads, last), putUint(meta, keySortKeys, last), putUint(meta, keyDuplicates, last),
-			putUint(meta, keyActivity, last), putUint(meta, keyReferrers, last))
+			putUint(meta, keyActivity, last), putUint(meta, keyReferrers, last), putUint(meta, keyRoles, last))
 	})
 	if err != nil {
 		return fmt.Errorf("index: %w", err)
@@ -192,7 +192,7 @@ func (x *Index) Reset() error {
 		}
 		meta := tx.Bucket(bucketMeta)
 		return errors.Join(tx.DeleteBucket(bucketByState), tx.DeleteBucket(bucketBlocks), tx.DeleteBucket(bucketHeads), tx.DeleteBucket(bucketSortKeys), tx.DeleteBucket(bucketDuplicates),
-			meta.Delete(keyApplied), meta.Delete(keyActivity), meta.Delete(keyReferrers), meta.Delete(keySwept), x.db.prepare(tx))
+			meta.Delete(keyApplied), meta.Delete(keyActivity), meta.Delete(keyReferrers), meta.Delete(keyRoles), meta.Delete(keySwept), x.db.prepare(tx))
 	})
 	if errors.Is(err, ErrDamaged) {
 		err = x.db.Recreate()

@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/store/search/pages"
 )
 
@@ -169,7 +170,7 @@ func (s *scan) take(k []byte, r row) (bool, error) {
 // count gives the number of documents in a state; -1: in all.
 func (s *scan) count(counts *bbolt.Bucket, state int) int {
 	n := 0
-	for i, name := range doc.States {
+	for i, name := range listing.CountedStates {
 		if state < 0 || state == i {
 			n += int(getUint(counts, append([]byte{countState}, name...)))
 		}

@@ -61,6 +61,9 @@ func (e extension) Load(b *bbolt.DB) error {
 	if err := errors.Join(prepareSortIndexes(b, e.db), prepareDuplicateIndex(b, e.db), b.Update(e.db.dropErasedValues), b.Update(e.db.prepareReferrers)); err != nil {
 		return err
 	}
+	if err := prepareRoles(b, e.db); err != nil {
+		return err
+	}
 	if err := b.Update(e.db.prepareActivity); err != nil { // after prepareSortIndexes, which may rewrite rows
 		return err
 	}

@@ -8,6 +8,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 )
 
 // fieldsMark precedes the fields of a record's result. It cannot occur inside a string, where quotes are escaped.
@@ -28,7 +29,7 @@ func (x *Index) FindOutline(id doc.ID) (r doc.Record, found bool, err error) {
 // Result.Split describes its parts.
 func (d *DB) decodeOutline(body []byte) (r doc.Record, err error) {
 	before, _, ok := bytes.Cut(body, fieldsMark)
-	if ok && json.Unmarshal(slices.Concat(before, []byte("}}")), &r) == nil && r.Result != nil && len(r.Children) == 0 {
+	if ok && json.Unmarshal(slices.Concat(before, []byte("}}")), &r) == nil && r.Result != nil && !lifecycle.HasParts(r) {
 		return r, nil
 	}
 	return d.decodeRecord(body)

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/doc/sight"
@@ -42,7 +43,7 @@ func encodeRow(r doc.Record, use listing.ModelUse) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	state := byte(slices.Index(doc.States, r.Listed()))
+	state := byte(slices.Index(doc.States, r.State))
 	return row{state, []byte(r.Kind()), []byte(r.Channel), summary, searchText(r)}.encode(), nil
 }
 
@@ -111,6 +112,7 @@ func decodeRow(b []byte) (row, error) {
 // filter is a doc.Query made ready to be compared with rows.
 type filter struct {
 	state         int // index in doc.States; -1: any
+	role          doc.DocumentRole
 	kind, channel []byte
 	query         search.Query
 	pages         *pages.Found // documents on whose pages it stands
@@ -143,18 +145,21 @@ func newFilter(q doc.Query) filter {
 	f.orAgreed, f.deferred, f.reference = q.OrAgreed, q.ReviewDeferred, q.Reference
 	if q.State != "" {
 		f.state = slices.Index(doc.States, q.State)
+	} else if q.Role == doc.AsReplaced {
+		f.state = int(failedState) // spares a scan of all rows
 	}
+	f.role = q.Role
 	return f
 }
 
 // counted says whether the counters know how many rows match.
 func (f filter) counted() bool {
 	return !f.sight.IsRestricted() && f.since+f.until == "" && f.facts == (doc.ByFacts{}) && f.bucket+f.reference == "" && len(f.tag)+len(f.kind) == 0 && len(f.channel) == 0 && len(f.query) == 0 &&
-		!f.reviewed && !f.deferred
+		!f.reviewed && !f.deferred && f.role == ""
 }
 
 func (f filter) matches(key []byte, r row) bool {
-	if f.state >= 0 && int(r.state) != f.state ||
+	if f.state >= 0 && int(r.state) != f.state || !f.matchesRole(r) ||
 		len(f.kind) > 0 && !bytes.Equal(f.kind, r.kind) ||
 		len(f.channel) > 0 && !bytes.Equal(f.channel, r.channel) ||
 		r.state == erasedState && string(r.channel) == sample.Channel ||
@@ -206,7 +211,7 @@ func searchText(r doc.Record) []byte {
 
 func summarize(r doc.Record) doc.Summary {
 	s := doc.Summary{
-		ID: r.ID, Name: r.Name, State: r.Listed(), Type: r.Type, Channel: r.Channel, Bucket: r.Bucket(), Size: r.Size,
+		ID: r.ID, Name: r.Name, State: r.State, Role: lifecycle.RoleOf(r), Type: r.Type, Channel: r.Channel, Bucket: r.Bucket(), Size: r.Size,
 		ReceivedAt: r.ReceivedAt, UpdatedAt: r.UpdatedAt, Revision: r.Revision,
 		Reviewed: r.Review != nil, Agreed: r.IsAgreed(), Priority: r.Priority, Parts: len(r.Children), Tags: r.Tags, ReviewReasons: r.ReviewReasons,
 		Reference: r.Reference, ReviewDeferred: r.IsReviewDeferred(),

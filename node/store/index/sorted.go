@@ -56,7 +56,7 @@ func decodeSummary(tx *bbolt.Tx, db *DB, r row) (doc.Summary, error) {
 	if err := json.Unmarshal(r.summary, &s); err != nil {
 		return s, fmt.Errorf("%w: %w", ErrDamaged, err)
 	}
-	if s.Facts != nil || s.Pages == 0 && !doc.States[r.state].Settled() { // not extracted yet
+	if s.Role = r.role(); s.Facts != nil || s.Pages == 0 && !doc.States[r.state].Settled() { // not extracted yet
 		return s, nil
 	}
 	rec, found, err := getRecord(tx.Bucket(bucketDocs), db, s.ID)

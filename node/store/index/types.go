@@ -12,7 +12,7 @@ import (
 
 // countedType returns the type under which the document in r is counted, or "" if the list of documents omits it.
 func countedType(r row) (string, error) {
-	if r.state == erasedState {
+	if r.state == erasedState || r.isReplaced() {
 		return "", nil
 	}
 	if bytes.Contains(r.summary, partsMark) {
@@ -40,8 +40,8 @@ func (c *counts) addType(encodedRow []byte, sign int64) error {
 	return err
 }
 
-// CountTypes returns the number of documents of each type that has any, without erased documents and containers. It
-// reads only counters, unless the access scope names sources: then it scans all rows and caches the result, which
+// CountTypes returns the number of documents of each type that has any, without erased and replaced ones and containers.
+// It reads only counters, unless the access scope names sources: then it scans all rows and caches the result, which
 // callers must not modify.
 func (v View) CountTypes() (map[string]int, error) {
 	if len(v.sight.Sources) > 0 {

@@ -183,7 +183,7 @@ func (v View) scanOverview(now time.Time) (doc.Overview, error) {
 				return err
 			}
 			state := doc.States[r.state]
-			o.ByState[state]++
+			o.ByState[countedState(state, r.role())]++
 			o.Total++
 			received := time.Unix(0, int64(binary.BigEndian.Uint64(k)))
 			if ago := hour - received.Unix()/3600; ago >= 0 && ago < int64(len(o.PerHour)) {

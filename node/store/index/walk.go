@@ -13,7 +13,7 @@ import (
 // Walk calls visit for each document that s selects, until visit returns false. It reads in short transactions and
 // calls visit between them, so a document that changes during the walk may be missed or seen twice.
 func (v View) Walk(s listing.Selection, visit func(listing.Entry) bool) error {
-	f := newFilter(doc.Query{State: s.State, Type: s.Type, Since: s.Since, Until: s.Until})
+	f := newFilter(doc.Query{State: s.State, Role: s.Role, Type: s.Type, Since: s.Since, Until: s.Until})
 	f.sight = v.sight
 	position := []byte{}
 	if s.DueFrom == "" {

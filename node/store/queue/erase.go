@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 )
 
 // Erase removes all revisions of a document before the sequence number seq from the log and overwrites their bytes
@@ -32,7 +33,7 @@ func (q *Queue) Compact(ctx context.Context, id doc.ID, seq uint64) (deleted int
 		last, _ = e.record()
 	}
 	err = q.forEachBefore(ctx, id, seq, func(e entry) error {
-		if r, err := e.record(); err == nil && (r.Result != nil || r.Type != "" && (r.Type != last.Kind() || len(last.Children) > 0)) {
+		if r, err := e.record(); err == nil && (r.Result != nil || r.Type != "" && (r.Type != last.Kind() || lifecycle.HasParts(last))) {
 			return nil
 		}
 		err := q.deleteMessage(ctx, id, deleteRequest{Seq: e.seq, KeepBytes: true})

@@ -12,8 +12,8 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/changes"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/internal/pageedit"
 	"github.com/recto-edge/recto/node/store/queue"
 )
 
@@ -197,12 +197,10 @@ func (l *Log) describeChange(ctx context.Context, r Revision) (change changes.Do
 		return change, 1, nil
 	case scope.AllowsRecord(rec, l.index().Get) || scope.At(rec.ReceivedAt).Allows(r.Origin.ErasedType, r.Origin.ErasedSender):
 		change = changes.DocumentChange{
-			ID: rec.ID, Revision: rec.Revision, State: rec.Listed(), UpdatedAt: rec.UpdatedAt,
+			ID: rec.ID, Revision: rec.Revision, State: rec.State, Role: lifecycle.RoleOf(rec), UpdatedAt: rec.UpdatedAt,
 			Name: scope.DisplayName(rec, l.index().Get), Type: rec.Kind(), Reference: rec.Reference, Metadata: rec.Metadata,
 		}
-		if rec.Replaced || rec.State == doc.StateDone && pageedit.IsMoreThanSplit(rec) { // a new document has taken its place
-			change.State, change.Withdrawn = doc.StateErased, true
-		}
+		change.Withdrawn = change.Role == doc.AsReplaced || change.Role == doc.AsContainer && rec.Cut != nil
 		return change, 1, nil
 	case len(scope.Types) == 0 || rec.Revision == 1: // the sender never changes
 		return change, 1, nil

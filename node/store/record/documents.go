@@ -205,7 +205,7 @@ func (l *Log) EachErased(ctx context.Context, fn func(doc.Record)) error {
 	}
 	return l.forEachInState(doc.StateErased, func(id doc.ID) error {
 		r, err := l.getUnscoped(id)
-		if err == nil && r.State == doc.StateErased { // a document that was replaced by its parts is listed as erased
+		if err == nil && r.State == doc.StateErased {
 			fn(r)
 		}
 		return cmp.Or(err, ctx.Err())

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/store/queue"
 )
 
@@ -29,7 +29,7 @@ type Outline struct {
 
 // OutlineOf returns the outline of the revision r.
 func OutlineOf(r doc.Record) Outline {
-	return Outline{State: r.State, Type: r.Kind(), Container: sight.IsContainer(r), Revision: r.Revision, UpdatedAt: r.UpdatedAt}
+	return Outline{State: r.State, Type: r.Kind(), Container: lifecycle.IsContainer(r), Revision: r.Revision, UpdatedAt: r.UpdatedAt}
 }
 
 // History returns the outlines of a document's revisions that the log has, oldest first.
@@ -73,7 +73,7 @@ func (l *Log) AddArchived(ctx context.Context, id doc.ID, history []Outline) ([]
 // sender, and the earlier revisions are removed, so only its message can show who may have received the document.
 func (l *Log) withErasedHistory(ctx context.Context, q *queue.Queue, last doc.Record) (context.Context, error) {
 	origin := queue.Origin{ErasedSender: last.Sender}
-	if !sight.IsContainer(last) {
+	if !lifecycle.IsContainer(last) {
 		origin.ErasedType = last.Kind()
 	}
 	history, err := loggedHistory(ctx, q, last.ID)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 )
 
 // findings holds the lists of the node's verdict, unchanged.
@@ -80,11 +81,11 @@ const unsettledSummary = "The invoice may be paid already, or collected by the s
 // summariseRecord describes the state and the verdict of a stored document.
 func summariseRecord(r doc.Record) string {
 	var sentences []string
-	if r.Verdict != "" || r.Result != nil && len(r.Children) == 0 {
+	if r.Verdict != "" || r.Result != nil && !lifecycle.IsContainer(r) {
 		sentences = append(sentences, describeVerdict(r.Verdict))
 	}
 	sentences = append(sentences, describeState(r))
-	if len(r.Children) > 0 {
+	if lifecycle.HasParts(r) {
 		sentences = append(sentences, fmt.Sprintf(
 			"It contains other documents (%d), each with its own state and verdict: call get_document for each ID in children.", len(r.Children)))
 	}
@@ -113,7 +114,7 @@ func describeState(r doc.Record) string {
 		return "The document needs review by a person: see review_reasons."
 	case r.IsReviewDeferred(), r.Verdict == doc.VerdictUnverified:
 		return "The document was delivered, but still needs review by a person."
-	case len(r.Children) > 0: // its documents may still need review
+	case lifecycle.IsContainer(r): // its documents may still need review
 		return "The file was split or unpacked."
 	case r.IsApproved():
 		return "A reviewer has approved the document."

@@ -81,12 +81,14 @@ schemas:
       blocked: The legal hold or retention period that forbids erasing the document itself, if any.
       shares_pages_with: The other documents that contain pages of it, containers before their contents.
       shares_pages_with_hidden: Number of such documents outside your access scope.
+      duplicates: The documents in your access scope that are, or may be, duplicates of it. One of them may be the invoice that is to be paid.
   doc.RelatedDocument:
     description: A document that contains pages of a document that is to be erased.
     properties:
       id: Document ID.
       name: File name of the document.
       state: State of the document.
+      role: It is document, container or replaced.
       replaced: True if the document was superseded by an edit of pages.
       other_pages: Number of its further pages, which erasing it would delete too. Blank pages and separator sheets do not count, and a file without pages counts as one.
       erase_first: True if it may be a container of the document. A container leaves a limited access scope once a document within it is erased.

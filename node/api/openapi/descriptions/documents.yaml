@@ -74,6 +74,7 @@ schemas:
       by: "Who created this revision: intake, worker, a user or an API key."
       children: IDs of the documents found inside this archive, email or batch.
       cut: How a reviewer arranged the file's pages into documents. Absent if nobody did.
+      role: It is document if the values count, container for an email, archive, batch or edited file, and replaced if an edit gave the pages to other documents. Absent if the document is erased.
       replaced_by: ID of the document whose edit took the pages of this replaced document. The new documents are its children.
       result: Extraction result. Absent until the document has been processed.
       review: What reviewers confirmed or corrected. Absent until the first review.
@@ -87,6 +88,7 @@ schemas:
       replaced: True if the document was superseded because a reviewer split its file differently. Its state is then failed.
       review_reasons: Why the document waits for review, the most serious reason first. Empty unless the document is in review or held for an LLM response.
       shares_pages_with: IDs of the other documents that still contain pages of this one. Only in the response to an erasure.
+      remaining_duplicates: IDs of the stored documents that are, or may be, duplicates of this one. Only in the response to an erasure.
       shares_pages_with_hidden: Number of such documents outside your access scope. Only in the response to an erasure.
       safeguards: What is remembered so that later changes cannot bypass a control. Present only if the total was lowered, the type was changed or a finding was acknowledged.
       duplicate: The same file had been received before. Only in the response to an upload with wait.
@@ -105,6 +107,7 @@ schemas:
   doc.ShortResult:
     description: The response with view=short, which has the values of a document, the verdict and what to pay, without the evidence.
     properties:
+      role: It is document if the values count, container for an email, archive, batch or edited file, and replaced if an edit gave the pages to other documents. Absent if the document is erased.
       id: ID of the document. Absent for a file that is not stored, as are revision and state.
       revision: Revision number, counted from 1.
       state: Processing state.
@@ -431,9 +434,10 @@ schemas:
     properties:
       id: Document ID.
       revision: Revision number.
-      state: Processing state. It is erased if the document was erased, withdrawn, or replaced because its file was split differently.
+      state: Processing state. It is also erased if the document has left your access scope.
+      role: It is document if the values count, container for an email, archive, batch or edited file, and replaced if an edit gave the pages to other documents. Absent if the document is erased.
       updated_at: Time of the change.
-      withdrawn: True if the document has left your access scope, or if its pages were joined, reordered or dropped. Such a document may return. The entry then has no name, type, reference or metadata.
+      withdrawn: True if the document has left your access scope, in which case the entry has no name, type, reference or metadata, or if an edit has given its pages to other documents. Such a document may return.
       name: File name.
       type: Document type.
       reference: Your own identifier from the upload.
@@ -449,6 +453,7 @@ schemas:
   doc.Summary:
     description: A document as a row of the list.
     properties:
+      role: It is document if the values count, container for an email, archive, batch or edited file, and replaced if an edit gave the pages to other documents. Absent if the document is erased.
       id: Document ID.
       name: File name.
       state: Processing state.

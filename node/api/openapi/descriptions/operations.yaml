@@ -176,7 +176,7 @@ schemas:
   doc.Overview:
     description: Document counts.
     properties:
-      by_state: Number of documents in each state.
+      by_state: Number of documents in each state. Replaced documents count as replaced, and not as failed.
       total: Number of all documents.
       last_hour: Number of documents whose processing ended in the last 60 minutes.
       today: Number of documents received since midnight UTC.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/store/search"
 	"github.com/recto-edge/recto/node/store/wipe"
 	"github.com/recto-edge/recto/node/sys/background"
@@ -147,7 +148,7 @@ func (w *backlog) popReread() (doc.ID, bool) {
 
 // Changed queues a document for indexing after a new revision. It does not block.
 func (s *Store) Changed(r doc.Record) {
-	if r.Result == nil && r.Listed() != doc.StateErased {
+	if r.Result == nil && !lifecycle.IsErased(r) {
 		return
 	}
 	s.backlog.updateAndWake(func() {
@@ -282,11 +283,11 @@ func (k *indexer) indexDocuments(ctx context.Context, ids []doc.ID) (lost []doc.
 		switch {
 		case err != nil:
 			k.backlog.deferFullScan()
-		case r.Listed() == doc.StateErased:
+		case lifecycle.IsErased(r):
 			drop = append(drop, key)
 			if wipe.IsExpired(r) {
 				k.expired.Add(time.Now())
-			} else if r.State == doc.StateErased {
+			} else {
 				k.erased = true
 			}
 		case have[0] && r.By != byWorker: // a reviewer changed values, not the text
@@ -308,7 +309,7 @@ func (k *indexer) indexDocuments(ctx context.Context, ids []doc.ID) (lost []doc.
 // lookupText returns a document's page text from this node's cache or, if askPeers is true, from another node, and
 // whether it was found.
 func (k *indexer) lookupText(ctx context.Context, r doc.Record, askPeers bool) (string, bool) {
-	if len(r.Children) > 0 {
+	if lifecycle.IsContainer(r) {
 		return "", true // a split file is found through its parts
 	}
 	if words, ok := k.Reader.CachedPageText(r); ok {
@@ -349,7 +350,7 @@ func (k *indexer) rereadDocument(ctx context.Context, id doc.ID) bool {
 		return doc.CodeOf(err) == doc.NotFound
 	}
 	key := string(search.Key(r.ReceivedAt, r.ID))
-	if have, err := k.hasTexts([]string{key}); err != nil || have[0] || r.Result == nil || r.Listed() == doc.StateErased {
+	if have, err := k.hasTexts([]string{key}); err != nil || have[0] || r.Result == nil || lifecycle.IsErased(r) {
 		return err == nil
 	}
 	text, ok := k.lookupText(ctx, r, true)
@@ -370,7 +371,7 @@ func (k *indexer) rereadDocument(ctx context.Context, id doc.ID) bool {
 	if !ok || err != nil {
 		k.backlog.deferFullScan()
 	}
-	if latest, err := k.Documents.Get(ctx, id); err == nil && latest.Listed() == doc.StateErased {
+	if latest, err := k.Documents.Get(ctx, id); err == nil && lifecycle.IsErased(latest) {
 		k.Changed(latest)
 	}
 	return true
@@ -388,7 +389,7 @@ func (k *indexer) isAssignedHere(id doc.ID) bool {
 func (s *Store) Answers(documents Documents, reader Reader) func(context.Context, TextRequest) (Answer, error) {
 	return func(ctx context.Context, req TextRequest) (Answer, error) {
 		r, err := documents.Get(ctx, req.ID)
-		if err != nil || r.Listed() == doc.StateErased {
+		if err != nil || lifecycle.IsErased(r) {
 			return Answer{}, err
 		}
 		if text, ok := s.getText(string(search.Key(r.ReceivedAt, r.ID))); ok {
