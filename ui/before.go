@@ -27,6 +27,8 @@ type DuplicateCandidate struct {
 	Wording string
 	// OwnIncomplete and OtherIncomplete are set if only the document under review, or only this one, is incomplete.
 	OwnIncomplete, OtherIncomplete bool
+	// AccountsDiffer is set if the document under review has a bank account that this one lacks.
+	AccountsDiffer bool
 }
 
 // ComparisonRow is one row in the side-by-side comparison of two documents, such as their totals. Title is the row's
@@ -50,6 +52,10 @@ type UnexpectedAccount struct {
 	Unexplained, Missing bool
 	// OutOfScope is set if the user's access scope hides the supplier's other accounts.
 	OutOfScope bool
+	// IsRejected is set if the account was rejected as fraud. RejectedID and RejectedName identify the rejected
+	// document, if the user may see it.
+	IsRejected               bool
+	RejectedID, RejectedName string
 }
 
 // KnownAccount is a bank account on file for a supplier.

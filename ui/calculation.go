@@ -45,6 +45,8 @@ type PayeeAccount struct{ Field, Number string }
 type Preview struct {
 	Values  map[string]string // the values that differ from the stored ones, by field
 	Problem string            // why the changes cannot be applied, if they cannot
+	// HasTaxConflict reports that an approval would be questioned, because the tax does not match the stated rates.
+	HasTaxConflict bool
 }
 
 func (c *Calculation) hasRow(match func(CalculationRow) bool) bool {

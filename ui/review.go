@@ -98,6 +98,7 @@ type Review struct {
 
 	Before  *DuplicateCheck    // possible duplicate; nil: none
 	Account *UnexpectedAccount // a bank account that is not the supplier's
+	Wording *WordingQuestion   // text that nobody has read; nil: none
 
 	Findings  []Finding // the open findings, then the acknowledged ones
 	Anomalies []string  // reason codes for differences from the supplier's history; keys below "finding" in the messages

@@ -26,7 +26,7 @@ func Filters() []Query {
 		{"bucket", "Only documents imported from the bucket with this name.", text},
 		{"tag", "Only documents with this tag.", text},
 		{"reference", "Only documents that were uploaded with exactly this reference.", openapi.ReferenceSchema()},
-		{"vendor", "Only documents whose issuer's name contains this text.", text},
+		{"vendor", "Only documents whose issuer's name contains this text, regardless of case and accents.", text},
 		{"issued_from", "Only documents dated on or after this date (YYYY-MM-DD).", text},
 		{"issued_to", "Only documents dated on or before this date (YYYY-MM-DD).", text},
 		{"least", "Minimum gross amount, such as 1234.50.", text},

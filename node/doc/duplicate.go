@@ -50,6 +50,9 @@ type TwinSaid struct {
 	Once     string            `json:"once,omitempty"`     // idempotency key
 	Of       ID                `json:"of,omitempty"`       // the other document; defaults to the suspected one
 	Answer   DuplicateDecision `json:"answer"`             // same, correction or another; for a payment reminder whose invoice was never received: book, file or missing
+	// Correction holds values to save before the answer. If they change the question, the answer is refused with
+	// [DetailQuestionChanged].
+	Correction *Correction `json:"correction,omitempty"`
 }
 
 // AccountReply is the request body with a reviewer's decision on a bank account that is not on file for the
@@ -61,6 +64,9 @@ type AccountReply struct {
 	Once     string          `json:"once,omitempty"`
 	Answer   AccountDecision `json:"answer"`          // right (the account is correct), once (accept it this time only) or fraud
 	Asked    string          `json:"asked,omitempty"` // who at the supplier confirmed it
+	// Correction holds values to save before the answer. If they raise another question, the answer is refused with
+	// [DetailQuestionChanged].
+	Correction *Correction `json:"correction,omitempty"`
 }
 
 // AccountDecision is a reviewer's decision on a bank account that is not on file for the supplier.
@@ -152,6 +158,8 @@ type AccountVerification struct {
 	Unexplained bool `json:"unexplained,omitempty"`
 	// Missing is set if Account was on the supplier's earlier invoices and is not on the document.
 	Missing bool `json:"missing,omitempty"`
+	// RejectedWith is a document that a reviewer has rejected as fraud because of Account. Account cannot be accepted then.
+	RejectedWith ID `json:"rejected_with,omitempty"`
 }
 
 // KnownAccount is a bank account on file for a supplier.

@@ -41,6 +41,10 @@ const (
 	DetailRejected    = "rejected" // by a person, who says why
 )
 
+// DetailQuestionChanged is the detail of the Conflict that refuses an answer because the values that came with it change
+// the question. The values are saved.
+const DetailQuestionChanged = "question_changed"
+
 // DetailBehind is the detail of the Unavailable error with which a node refuses a read that may be outdated.
 const DetailBehind = "behind"
 

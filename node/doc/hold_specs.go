@@ -69,6 +69,7 @@ const (
 	HoldMissingInvoice     HoldCode = "missing_invoice"
 	HoldUnconfirmedAccount HoldCode = "unconfirmed_account"
 	HoldExpiredAccount     HoldCode = "expired_account"
+	HoldRejectedAccount    HoldCode = "rejected_account"
 	HoldPaymentBlock       HoldCode = "payment_block"
 	HoldOtherCompany       HoldCode = "other_company"
 	HoldFirstInvoice       HoldCode = "first_invoice"
@@ -230,6 +231,8 @@ var holdSpecs = map[HoldCode]holdSpec{
 		sentence: "The payment details are new for this supplier. Confirm them with the supplier before you pay."},
 	HoldExpiredAccount: {reason: ReasonExpiredAccount, derived: true, class: classQuestion,
 		sentence: "The bank account is no longer valid according to your supplier list. Confirm it with the supplier before you pay."},
+	HoldRejectedAccount: {reason: ReasonRejectedAccount, derived: true, class: classQuestion,
+		sentence: "The bank account was rejected as fraud on another document. Do not pay it."},
 	HoldPaymentBlock: {reason: ReasonBlockedSupplier, derived: true, answer: acknowledges(ReasonBlockedSupplier),
 		sentence: "The supplier is blocked. Check whether the invoice may be paid."},
 	HoldOtherCompany: {reason: ReasonOtherCompany, derived: true, answer: acknowledges(ReasonOtherCompany),

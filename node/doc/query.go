@@ -4,6 +4,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/recto-edge/recto/node/doc/accents"
 )
 
 // Delivery is what a channel says about bytes it hands to intake.
@@ -117,7 +119,7 @@ func (q ByFacts) Validate() error {
 
 // Match says whether facts are what is asked for.
 func (q ByFacts) Match(f Facts) bool {
-	if q.Vendor != "" && !strings.Contains(strings.ToLower(f.Vendor), strings.ToLower(q.Vendor)) ||
+	if q.Vendor != "" && !strings.Contains(accents.Fold(f.Vendor), accents.Fold(q.Vendor)) ||
 		(q.IssuedFrom != "" || q.IssuedTo != "") && f.Issued == "" ||
 		q.IssuedFrom != "" && f.Issued < q.IssuedFrom || q.IssuedTo != "" && f.Issued > q.IssuedTo {
 		return false

@@ -31,6 +31,8 @@ const (
 	ReasonNewAccount ReasonCode = "new_account"
 	// ReasonExpiredAccount means that the supplier list marks the bank account as no longer valid.
 	ReasonExpiredAccount ReasonCode = "expired_account"
+	// ReasonRejectedAccount means that a reviewer has rejected another document as fraud because of the same bank account.
+	ReasonRejectedAccount ReasonCode = "rejected_account"
 	// ReasonBlockedSupplier means that the supplier list marks the supplier as blocked.
 	ReasonBlockedSupplier ReasonCode = "blocked_supplier"
 	// ReasonOtherCompany means that the invoice is addressed to none of the organisation's companies.
@@ -124,6 +126,10 @@ var reasonSpecs = []reasonSpec{
 		summary:    "The bank account was no longer valid according to your supplier list.",
 		meaning:    "the bank account is no longer used",
 		resolvedBy: "an answer"},
+	{code: ReasonRejectedAccount, severity: severityFraud,
+		summary:    "The bank account had been rejected as fraud.",
+		meaning:    "the bank account was [rejected as fraud](../suppliers.md#accounts-rejected-as-fraud) on another document",
+		resolvedBy: "a rejection, a corrected account, or reopening the other document"},
 	{code: ReasonBlockedSupplier, severity: severityFraud, hold: HoldPaymentBlock, mandatory: true,
 		summary:    "The supplier was blocked.",
 		meaning:    "the supplier list blocks the supplier",

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accents"
 )
 
 // Values of QueueFilter.Assignee besides the name of a user or role.
@@ -32,7 +33,7 @@ func ReasonCodes(s doc.Summary) []doc.ReasonCode {
 // matches reports whether a document has the filter's type, supplier and reason, and is not to be skipped.
 func (w QueueFilter) matches(s doc.Summary) bool {
 	return (w.Type == "" || s.Type == w.Type) &&
-		(w.Supplier == "" || s.Facts != nil && strings.EqualFold(s.Facts.Vendor, w.Supplier)) &&
+		(w.Supplier == "" || s.Facts != nil && accents.Fold(s.Facts.Vendor) == accents.Fold(w.Supplier)) &&
 		(w.Reason == "" || slices.Contains(ReasonCodes(s), w.Reason)) &&
 		!slices.Contains(w.Skip, s.ID)
 }

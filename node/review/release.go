@@ -106,6 +106,9 @@ func (rl *Releaser) releaseType(ctx context.Context, typeName string, known less
 // reevaluationTimeout for the new result. Errors: NotFound, Conflict (another reviewer has the document), Unavailable.
 func (d *Dispatcher) Reevaluate(ctx context.Context, id doc.ID, reviewer Reviewer) (doc.Record, error) {
 	r, err := d.Records.Get(ctx, id)
+	if err == nil && d.checkUnclaimed(id, reviewer.By) == nil {
+		r, err = d.addNewQuestions(ctx, r)
+	}
 	if err != nil || !waitsOnlyForValues(r) {
 		return r, err
 	}

@@ -100,12 +100,17 @@ type Service struct {
 // since c.Revision, c is applied on top of their changes. Errors: NotFound, Conflict (not processed yet, or changed by
 // somebody else since the reviewer saw it), Invalid (unknown field, or a value that the field cannot hold).
 func (s *Service) Review(ctx context.Context, id doc.ID, c doc.Correction, by string) (doc.Record, error) {
+	return s.reviewLatest(ctx, id, c, by, false)
+}
+
+// reviewLatest is Review. If staysOpen is set, the document stays in review even if no reason is left.
+func (s *Service) reviewLatest(ctx context.Context, id doc.ID, c doc.Correction, by string, staysOpen bool) (doc.Record, error) {
 	done, err := s.awaitEarlierAttempt(ctx, id, c.Once)
 	if err != nil {
 		return doc.Record{}, err
 	}
 	defer done()
-	next, err := s.review(ctx, id, c, by, nil)
+	next, err := s.review(ctx, id, c, by, nil, staysOpen)
 	if doc.CodeOf(err) != doc.Conflict || c.Revision == 0 {
 		return next, err
 	}
@@ -113,12 +118,12 @@ func (s *Service) Review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	if current, getErr := s.Records.Get(ctx, id); getErr != nil || current.By != doc.ByModels {
 		return next, err
 	}
-	return s.review(ctx, id, c, by, nil)
+	return s.review(ctx, id, c, by, nil, staysOpen)
 }
 
 // review applies a reviewer's correction or approval on behalf of the user by, and returns the new revision. bulk is
 // nil for a document that the reviewer opened.
-func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by string, bulk *bulkApproval) (doc.Record, error) {
+func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by string, bulk *bulkApproval, staysOpen bool) (doc.Record, error) {
 	current, replayed, err := s.loadForUpdate(ctx, id, c.Revision, c.Once)
 	if err != nil {
 		return doc.Record{}, err
@@ -161,7 +166,9 @@ func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by st
 		return doc.Record{}, err
 	}
 	s.warnAboutContradictions(t, words, *current.Result, next.Result)
-	request := decision.Request{Approve: c.Approve, Acknowledge: c.Acknowledge, RememberBuyer: !c.ThisDocumentOnly && MayRememberBuyer(ctx)}
+	request := decision.Request{
+		Approve: c.Approve, Acknowledge: c.Acknowledge, RememberBuyer: !c.ThisDocumentOnly && MayRememberBuyer(ctx), Reopen: staysOpen,
+	}
 	if !c.Approve && prev.State == doc.StateHeld && prev.AwaitsLocalModel() && current.Result.Pending != "" {
 		request.Hold = prev.Reason // only an approval ends the cross-check
 	}

@@ -11,6 +11,8 @@ import (
 type Register interface {
 	// UndoDecision is called when a reviewer's decision is revoked, with the revisions before and after.
 	UndoDecision(ctx context.Context, before, after doc.Record) error
+	// RestoreDisplaced restores, through audit, the documents that were rejected in favour of r, if r is now rejected.
+	RestoreDisplaced(ctx context.Context, r doc.Record, audit func(id doc.ID, change func() error) error) error
 }
 
 // notifyRevoked notifies the register of duplicates and bank accounts, if there is one, that a reviewer's decision

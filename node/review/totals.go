@@ -122,7 +122,22 @@ func askAboutCorrection(before *doc.Result, next *doc.Record, t doc.Type, entere
 		isOther := func(c conflict) bool { return c.field != totals.FieldDue }
 		known = append(known, slices.DeleteFunc(conflictsOf(t, next.Result), isOther)...)
 	}
+	if hasMisreadRate(before, next.Result) {
+		c := totals.Of(next.Result)
+		known = append(known, conflict{totals.FieldTax, [2]string{c.Format(c.Net), c.Format(c.Tax)}})
+	}
 	holdForConflicts(next, t, known)
+}
+
+// hasMisreadRate reports whether the tax rates of the corrected invoice after are no evidence against its amounts: they
+// have no row that the reviewer could correct, and they were read with a net total or a tax that did not add up.
+func hasMisreadRate(before, after *doc.Result) bool {
+	if _, hasTable := totals.ListedTax(after); hasTable {
+		return false
+	}
+	return slices.ContainsFunc(before.Fields, func(f doc.Field) bool {
+		return (f.Name == totals.FieldNet || f.Name == totals.FieldTax) && slices.Contains(f.FailedChecks, accept.Sum)
+	})
 }
 
 // askAboutReprocessing holds next if the values that it keeps from the review of before conflict with the newly

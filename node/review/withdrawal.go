@@ -10,7 +10,8 @@ import (
 )
 
 // ReopenAfterRejection reopens the invoices that relied on the answers of an invoice which the revision r has rejected:
-// r itself, or an invoice that r replaces as a correction. It does nothing for any other revision, and may be repeated.
+// r itself, or an invoice that r replaces as a correction. If r itself is rejected, the documents that it displaced are
+// restored. It does nothing for any other revision, and may be repeated.
 func (s *Service) ReopenAfterRejection(ctx context.Context, r doc.Record) error {
 	ctx = sight.Unrestricted(context.WithoutCancel(ctx))
 	withdraw := func(invoice doc.Record) error {
@@ -20,6 +21,9 @@ func (s *Service) ReopenAfterRejection(ctx context.Context, r doc.Record) error 
 		return s.withdrawAnswers(ctx, invoice, r.By)
 	}
 	errs := []error{withdraw(r)}
+	if s.Books != nil {
+		errs = append(errs, s.Books.RestoreDisplaced(ctx, r, func(id doc.ID, change func() error) error { return auditChange(ctx, id, change) }))
+	}
 	for _, other := range r.Twins {
 		if other.Answer != doc.TwinCorrection {
 			continue

@@ -137,6 +137,7 @@ func (h Handlers) resultView(r *api.Request, rec doc.Record, docType doc.Type, e
 		prepareSampleReview(&view, *rec.Result, pages)
 	} else {
 		addCalculation(&view, rec, docType, pages, editable)
+		reconcileRounding(&view, rec.Result)
 	}
 	use := h.templateUse(r, rec)
 	view.TemplateID, view.TemplateNumber = string(use.Document), use.Number

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/payment"
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
@@ -53,10 +55,7 @@ func (h Handlers) supplierCheckRoutes() []api.Route {
 // resolveDuplicate records the decision on a suspected duplicate from the JSON body and responds with the updated
 // record.
 func (h Handlers) resolveDuplicate(r *api.Request) error {
-	rec, err := h.Duplicates.Answer(r.Context(), r.DocumentID(), *r.Input().(*doc.DuplicateResolution), r.Principal().String())
-	if err == nil {
-		rec, err = h.reopenAfterDecision(r, rec)
-	}
+	rec, err := h.answerDuplicate(r, *r.Input().(*doc.DuplicateResolution))
 	if err != nil {
 		return err
 	}
@@ -66,10 +65,7 @@ func (h Handlers) resolveDuplicate(r *api.Request) error {
 // resolveAccount records the decision on an unexpected bank account from the JSON body and responds with the
 // updated record.
 func (h Handlers) resolveAccount(r *api.Request) error {
-	rec, err := h.Books.ResolveAccount(r.Context(), r.DocumentID(), *r.Input().(*doc.AccountResolution), r.Principal().String())
-	if err == nil {
-		rec, err = h.reopenAfterDecision(r, rec)
-	}
+	rec, err := h.answerAccount(r, *r.Input().(*doc.AccountResolution))
 	if err != nil {
 		return err
 	}
@@ -83,11 +79,14 @@ func (h Handlers) resolveDuplicateForm(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	answer, otherID, _ := strings.Cut(form.Get("answer"), " ")
-	rec, err := h.Duplicates.Answer(r.Context(), r.DocumentID(), doc.DuplicateResolution{Revision: formRevision(form), Of: doc.ID(otherID), Answer: doc.DuplicateDecision(answer)}, r.Principal().String())
-	if err == nil {
-		rec, err = h.reopenAfterDecision(r, rec)
+	values, err := h.enteredValues(r, form)
+	if err != nil {
+		return err
 	}
+	answer, otherID, _ := strings.Cut(form.Get("answer"), " ")
+	rec, err := h.answerDuplicate(r, doc.DuplicateResolution{
+		Revision: formRevision(form), Of: doc.ID(otherID), Answer: doc.DuplicateDecision(answer), Correction: values,
+	})
 	if err != nil {
 		return err
 	}
@@ -101,10 +100,13 @@ func (h Handlers) resolveAccountForm(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	rec, err := h.Books.ResolveAccount(r.Context(), r.DocumentID(), doc.AccountResolution{Revision: formRevision(form), Answer: doc.AccountDecision(form.Get("answer")), Asked: form.Get("asked")}, r.Principal().String())
-	if err == nil {
-		rec, err = h.reopenAfterDecision(r, rec)
+	values, err := h.enteredValues(r, form)
+	if err != nil {
+		return err
 	}
+	rec, err := h.answerAccount(r, doc.AccountResolution{
+		Revision: formRevision(form), Answer: doc.AccountDecision(form.Get("answer")), Asked: form.Get("asked"), Correction: values,
+	})
 	if err != nil {
 		return err
 	}
@@ -174,6 +176,11 @@ func (h Handlers) addSupplierChecks(ctx context.Context, view *ui.Review, rec do
 	if a := former.LimitAccounts(ctx, h.Books.Account(rec)); a != nil {
 		view.Account = &ui.UnexpectedAccount{Supplier: a.Supplier, Printed: accountGroups(a.Account), Country: a.Country, Phone: a.Phone, Expired: a.Expired, Others: a.Others}
 		view.Account.Unexplained, view.Account.Missing = a.Unexplained, a.Missing
+		if view.Account.IsRejected = a.RejectedWith != ""; view.Account.IsRejected {
+			if other, err := h.Desk.Records.Get(ctx, a.RejectedWith); err == nil { // otherwise outside the access scope
+				view.Account.RejectedID, view.Account.RejectedName = string(other.ID), other.Name
+			}
+		}
 		view.Account.OutOfScope = !sight.FromContext(ctx).CoversType(doc.TypeBooked)
 		for _, k := range a.Known {
 			view.Account.Known = append(view.Account.Known, ui.KnownAccount{Groups: accountGroups(k.Account), Trusted: k.Trusted, Expired: k.Expired})
@@ -182,8 +189,8 @@ func (h Handlers) addSupplierChecks(ctx context.Context, view *ui.Review, rec do
 	return nil
 }
 
-// compareDuplicate returns the view that compares the seller, number, date and total of a document with those of
-// an earlier one.
+// compareDuplicate returns the view that compares the seller, number, date, total and accounts of a document with
+// those of an earlier one.
 func compareDuplicate(rec, other doc.Record) ui.DuplicateCandidate {
 	rule, _ := docidentity.RuleOf(rec.Result)
 	a, b := rule.Facts(rec.Result), rule.Facts(other.Result)
@@ -200,15 +207,38 @@ func compareDuplicate(rec, other doc.Record) ui.DuplicateCandidate {
 		if out.Pages = other.Result.Pages; out.Pages != rec.Result.Pages && out.Pages > 0 && rec.Result.Pages > 0 {
 			rows = append(rows, ui.ComparisonRow{Title: "pages", Own: strconv.Itoa(rec.Result.Pages), Other: strconv.Itoa(out.Pages)})
 		}
+		if row, differs := compareAccounts(rec.Result, other.Result); row.Own+row.Other != "" && rec.Result.Type == doc.TypeBooked {
+			rows, out.AccountsDiffer = append(rows, row), differs
+		}
 		out.FirstPage = pageroles.FirstContentPage(*other.Result)
 		own, earlier := isIncomplete(rec.Result), isIncomplete(other.Result)
 		out.OwnIncomplete, out.OtherIncomplete = own && !earlier, earlier && !own
 	}
 	for _, f := range rows {
-		f.Same = f.Own == f.Other
+		f.Same = f.Same || f.Own == f.Other
 		out.Facts = append(out.Facts, f)
 	}
 	return out
+}
+
+// compareAccounts returns the row that compares the bank accounts of two invoices, and reports whether own has an
+// account that other lacks.
+func compareAccounts(own, other *doc.Result) (row ui.ComparisonRow, hasNew bool) {
+	a, b := payment.Accounts(own), payment.Accounts(other)
+	exceeds := func(these, those []string) bool {
+		return slices.ContainsFunc(these, func(x string) bool {
+			return !slices.ContainsFunc(those, func(y string) bool { return site.SameAccount(x, y) })
+		})
+	}
+	format := func(accounts []string) string {
+		var out []string
+		for _, account := range accounts {
+			out = append(out, strings.Join(accountGroups(account), " "))
+		}
+		return strings.Join(out, ", ")
+	}
+	hasNew = exceeds(a, b)
+	return ui.ComparisonRow{Title: "account", Own: format(a), Other: format(b), Same: !hasNew && !exceeds(b, a)}, hasNew
 }
 
 // isIncomplete reports whether parts of a document were missing, even if a reviewer has approved it.

@@ -23,7 +23,7 @@ func filterParameters() []api.Query {
 			Schema: openapi3.NewStringSchema().WithMaxLength(maxSearchLength),
 		},
 		{Name: "type", About: "Only documents of this type."},
-		{Name: "supplier", About: "Only documents whose supplier has this name, regardless of case. To match part of a name, use q."},
+		{Name: "supplier", About: "Only documents whose supplier has this name, regardless of case and accents. To match part of a name, use q."},
 		{Name: "reason", About: "Only documents that wait for this reason, such as new_account or duplicate."},
 		{Name: "assignee", About: "Only documents assigned to this user or role, or one of me, none and any. Default: me or none."},
 		{Name: "mine", About: "Only documents assigned to the caller.", Schema: openapi3.NewBoolSchema()},

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/internal/derive"
@@ -32,10 +33,8 @@ func (h Handlers) submitReviewForm(r *api.Request) error {
 			return err
 		}
 		return redirectBack(r, form)
-	case "reject":
-		_, err = h.Desk.Reject(ctx, id, action, form.Get("reason"), form.Get("note"))
-	case "assign":
-		_, err = h.Desk.Assign(r.Context(), id, action, form.Get("to"), cmp.Or(form.Get("assign_note"), form.Get("note")))
+	case "reject", "assign":
+		err = h.rejectOrAssignForm(r, form)
 	case "type":
 		if _, err := h.Desk.Review(ctx, id, doc.Correction{Type: form.Get("type"), Seen: []string{}, Revision: action.Revision, Once: action.Once}, by); err != nil {
 			return err
@@ -51,7 +50,7 @@ func (h Handlers) submitReviewForm(r *api.Request) error {
 		var rec doc.Record
 		rec, err = h.approveForm(r, form, action)
 		isInterrupted := action.Revision != 0 && rec.Revision > action.Revision+1 // a language model answered meanwhile
-		if err == nil && (rec.State == doc.StateReview && (isInterrupted || len(h.Desk.Decider.OpenFindings(rec)) > 0) || hasContradiction(rec)) {
+		if err == nil && (rec.State == doc.StateReview && (isInterrupted || h.hasOpenControls(rec)) || hasContradiction(rec)) {
 			return redirectBack(r, form)
 		}
 	}
@@ -65,21 +64,69 @@ func (h Handlers) submitReviewForm(r *api.Request) error {
 	return h.redirectToNext(r, filterFromForm(form, id))
 }
 
-// approveForm approves the document in the path with the values of a submitted review form.
-func (h Handlers) approveForm(r *api.Request, form url.Values, action review.ActionRequest) (doc.Record, error) {
+// hasOpenControls reports whether rec has a question to answer or a finding to acknowledge.
+func (h Handlers) hasOpenControls(rec doc.Record) bool {
+	return len(review.OpenQuestions(rec)) > 0 || len(h.Desk.Decider.OpenFindings(rec)) > 0
+}
+
+// rejectOrAssignForm saves the values of a submitted review form, and rejects or assigns the document in the path.
+func (h Handlers) rejectOrAssignForm(r *api.Request, form url.Values) error {
+	values, err := h.enteredValues(r, form)
+	if err != nil {
+		return err
+	}
+	change := Change{Revision: formRevision(form), Once: form.Get("once")}
+	if form.Get("do") == "reject" {
+		_, err = h.reject(r, Rejection{change, form.Get("reason"), form.Get("note"), values})
+	} else {
+		_, err = h.assign(r, Assigning{change, form.Get("to"), cmp.Or(form.Get("assign_note"), form.Get("note")), values})
+	}
+	return err
+}
+
+// shownRecord returns the document in the path as a review form of the given revision showed it, and its type.
+func (h Handlers) shownRecord(r *api.Request, revision uint64) (doc.Record, doc.Type, error) {
 	ctx := r.Context()
 	rec, err := h.Desk.Records.Get(ctx, r.DocumentID())
 	if err != nil || rec.Result == nil {
-		return rec, err
+		return rec, doc.Type{}, err
 	}
-	if seen, err := h.Desk.SeenRevision(ctx, rec, action.Revision); err == nil {
+	if seen, err := h.Desk.SeenRevision(ctx, rec, revision); err == nil {
 		rec = seen
 	} else if doc.CodeOf(err) != doc.Conflict { // Review tells a conflict from a repeated request
-		return rec, err
+		return rec, doc.Type{}, err
 	}
 	t, err := h.Desk.Types.Get(ctx, rec.Kind())
 	if err == nil {
-		rec = derive.Repair(t, rec) // as the form showed the document
+		rec = derive.Repair(t, rec)
+	}
+	return rec, t, nil
+}
+
+// enteredValues returns what the reviewer has entered in a review form that was submitted without an approval, or nil
+// if that is nothing.
+func (h Handlers) enteredValues(r *api.Request, form url.Values) (*doc.Correction, error) {
+	rec, t, err := h.shownRecord(r, formRevision(form))
+	if err != nil || rec.Result == nil {
+		return nil, err
+	}
+	c := correctionFromForm(*rec.Result, form, review.ActionRequest{})
+	c.Approve, c.Seen = false, []string{}
+	if addChosenMethod(&c, rec, t, form) != nil { // only an approval needs the method
+		delete(c.Fields, payment.FieldMethod)
+	}
+	if len(c.Fields)+len(c.Values)+len(c.AmountRoles)+len(c.Acknowledge) == 0 && !c.Whole {
+		return nil, nil
+	}
+	return &c, nil
+}
+
+// approveForm approves the document in the path with the values of a submitted review form.
+func (h Handlers) approveForm(r *api.Request, form url.Values, action review.ActionRequest) (doc.Record, error) {
+	ctx := r.Context()
+	rec, t, err := h.shownRecord(r, action.Revision)
+	if err != nil || rec.Result == nil {
+		return rec, err
 	}
 	correction := correctionFromForm(*rec.Result, form, action)
 	if err := addChosenMethod(&correction, rec, t, form); err != nil {

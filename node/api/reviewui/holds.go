@@ -33,7 +33,7 @@ func hasOwnQuestion(rec doc.Record, h doc.ReviewHold) bool {
 	}
 	switch h.Code {
 	case doc.HoldNewAccount:
-		return rec.HasReason(doc.ReasonNewAccount) || rec.HasReason(doc.ReasonExpiredAccount)
+		return slices.ContainsFunc(rec.ReviewReasons, isAccountReason)
 	case doc.HoldLooseAmount: // only the invoice type has a calculation with buttons
 		return awaitsReview(rec) && rec.Result.Type == doc.TypeBooked && h.Box != nil && slices.ContainsFunc(rec.Result.LooseAmounts,
 			func(a doc.LooseAmount) bool { return a.Role == "" && a.IsAt(h.Page, *h.Box) })
@@ -41,6 +41,11 @@ func hasOwnQuestion(rec doc.Record, h doc.ReviewHold) bool {
 		return rec.HasReason(doc.ReasonBlockedSupplier)
 	}
 	return h.Code.IsClearedBy(doc.ClearedByAnswer)
+}
+
+// isAccountReason reports whether reason is the question about a bank account.
+func isAccountReason(reason doc.ReviewReason) bool {
+	return slices.Contains([]doc.ReasonCode{doc.ReasonNewAccount, doc.ReasonExpiredAccount, doc.ReasonRejectedAccount}, reason.Code)
 }
 
 // isHeld reports whether rec waits with an open hold about the named field, which the reviewer must therefore check.

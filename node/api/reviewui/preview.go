@@ -60,6 +60,10 @@ func previewView(run review.DryRun) ui.Review {
 		isUnchanged := func(old review.Sum) bool { return old.Comes == s.Comes && old.Total.Value == s.Total.Value }
 		return involves(s, toCheck) || !slices.ContainsFunc(stored, isUnchanged)
 	})
+	reconcileRounding(&view, after)
+	view.Preview.HasTaxConflict = slices.ContainsFunc(run.After.OpenHolds(), func(h doc.ReviewHold) bool {
+		return h.Code == doc.HoldTotalsConflict && h.Field == totals.FieldTax
+	})
 	return view
 }
 

@@ -79,12 +79,16 @@ type (
 		Change
 		Reason string `json:"reason"` // unreadable, incomplete, duplicate, not_ours or other
 		Note   string `json:"note,omitempty"`
+		// Correction holds values to save before the rejection.
+		Correction *doc.Correction `json:"correction,omitempty"`
 	}
 	// Assigning is the request body for assigning a document to a reviewer.
 	Assigning struct {
 		Change
 		To   string `json:"to"` // a user or a role; "" unassigns
 		Note string `json:"note,omitempty"`
+		// Correction holds values to save before the assignment.
+		Correction *doc.Correction `json:"correction,omitempty"`
 	}
 )
 
@@ -176,18 +180,12 @@ func (c Change) toActionRequest(r *api.Request) review.ActionRequest {
 
 // rejectDocument rejects the document in the path for the reason in the JSON body.
 func (h Handlers) rejectDocument(r *api.Request) error {
-	in := r.Input().(*Rejection)
-	return h.applyAndRespond(r, func() (doc.Record, error) {
-		return h.Desk.Reject(review.WithAudit(r.Context(), r.ReopenDocument), r.DocumentID(), in.toActionRequest(r), in.Reason, in.Note)
-	})
+	return h.applyAndRespond(r, func() (doc.Record, error) { return h.reject(r, *r.Input().(*Rejection)) })
 }
 
 // assignDocument assigns the document in the path to the user or role in the JSON body.
 func (h Handlers) assignDocument(r *api.Request) error {
-	in := r.Input().(*Assigning)
-	return h.applyAndRespond(r, func() (doc.Record, error) {
-		return h.Desk.Assign(r.Context(), r.DocumentID(), in.toActionRequest(r), in.To, in.Note)
-	})
+	return h.applyAndRespond(r, func() (doc.Record, error) { return h.assign(r, *r.Input().(*Assigning)) })
 }
 
 // reopenDocument undoes the last approval or rejection of the document in the path.

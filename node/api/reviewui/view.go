@@ -112,6 +112,7 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 	}
 	addSettlementQuestion(&view, rec, docType)
 	b.addHolds(&view, rec)
+	b.addWordingQuestion(&view, rec)
 	view.Sums = wrongSums(sums, func(s review.Sum) bool { return involves(s, view.Check) })
 	view.PreviewInputs = previewInputs(docType, result, sums)
 	view.Pages = b.pageViews(view.Check)
@@ -147,7 +148,7 @@ func hasOpenInk(f doc.Field) bool { return !f.Accepted && (f.Handwritten || f.Ne
 // f. Confirming the value would not answer that question.
 func isOnlyNewAccount(rec doc.Record, f doc.Field) bool {
 	isAsked := slices.ContainsFunc(rec.ReviewReasons, func(r doc.ReviewReason) bool {
-		return r.Field == f.Name && (r.Code == doc.ReasonNewAccount || r.Code == doc.ReasonExpiredAccount)
+		return r.Field == f.Name && isAccountReason(r)
 	})
 	if !isAsked || !accept.Has(f, accept.NewAccount) {
 		return false

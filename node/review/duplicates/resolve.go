@@ -51,6 +51,9 @@ func (b *Service) Answer(ctx context.Context, id doc.ID, answer doc.DuplicateRes
 	if discarded := other.State == doc.StateFailed || other.State == doc.StateErased; discarded && answer.Answer == doc.TwinSame {
 		return r, doc.Errorf(doc.Conflict, "document %s was rejected or erased, so this one cannot be its duplicate: one of the two must be posted", otherID)
 	}
+	if r.State == doc.StateFailed && answer.Answer == doc.TwinCorrection {
+		return r, doc.Errorf(doc.Conflict, "document %s was rejected, so it cannot replace another document: reopen it first", id)
+	}
 	next, err := r.Next(doc.StateReview, by, now())
 	if err != nil {
 		return r, err
@@ -145,6 +148,9 @@ func (b *Service) UndoDecision(ctx context.Context, before, after doc.Record) er
 			errs = append(errs, b.restoreRejected(ctx, t.ID, before.ID, after.By, decision.Request{}))
 		}
 	}
+	if before.State == doc.StateFailed && after.State != doc.StateFailed {
+		errs = append(errs, b.replaceAgain(ctx, after))
+	}
 	return errors.Join(errs...)
 }
 
@@ -173,10 +179,10 @@ func (b *Service) restoreRejected(ctx context.Context, id, cause doc.ID, actor s
 
 // OnErased must be called when a document has been erased; before is its last revision before the erasure.
 // Documents that were rejected as duplicates of the erased document go back to review, because they may be the only
-// copies left.
+// copies left. So do the invoices that it replaced, even if it was still waiting.
 func (b *Service) OnErased(before doc.Record) {
 	b.Changed(doc.Record{Arrival: doc.Arrival{ID: before.ID}, State: doc.StateErased})
-	if before.Result == nil || before.State != doc.StateDone {
+	if before.Result == nil || before.State != doc.StateDone && (before.State != doc.StateReview || len(replacedBy(before)) == 0) {
 		return
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), restoreTimeout)

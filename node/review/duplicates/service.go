@@ -77,6 +77,7 @@ func (b *Service) Refresh(ctx context.Context, r *doc.Record) (rejection *doc.Er
 	if reason := earlierRejection(*r, others); reason != nil {
 		return reason, nil
 	}
+	dropLapsedReplacements(r, others)
 	if err := b.dropOutdatedAnswers(ctx, r); err != nil {
 		return nil, err
 	}

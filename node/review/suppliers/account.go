@@ -23,7 +23,9 @@ func (b *Service) SupplierReasons(r doc.Record) []doc.ReviewReason {
 	q, blocked := b.assessSupplier(r)
 	if q != nil {
 		reason := doc.ReviewReason{Code: doc.ReasonNewAccount, Value: printedAccount(q)}
-		if q.Expired {
+		if q.RejectedWith != "" {
+			reason.Code = doc.ReasonRejectedAccount
+		} else if q.Expired {
 			reason.Code = doc.ReasonExpiredAccount
 		}
 		for _, name := range []string{domesticField, accountField} {
@@ -84,13 +86,16 @@ func (b *Service) assessSupplier(r doc.Record) (q *doc.AccountVerification, bloc
 			q = c.accountQuestion(own, r.Paid, invoice)
 		}
 	}
+	if q == nil && invoice {
+		q = b.replacedAccountQuestion(r, own, candidates)
+	}
 	f := r.Result.Field(accountField)
 	flagged := o.iban != "" && f != nil && clip(f.Value) == o.iban && slices.Contains(f.FailedChecks, site.AccountChanged) && !isAnswered(r.Paid, o.iban)
 	if q == nil && flagged && (len(candidates) == 0 || accountIndex(own.supplier.Accounts, o.iban) < 0) {
 		// Extraction recognised the supplier by something that is in no field, or the account is the organisation's own.
 		q = &doc.AccountVerification{Supplier: o.name, Account: o.iban, Known: []doc.KnownAccount{}}
 	}
-	return cmp.Or(q, changed), blocked
+	return b.withRejection(cmp.Or(q, changed), r.ID, own, candidates), blocked
 }
 
 // isAnswered reports whether a reviewer has accepted one of the given bank accounts for a document. decision is

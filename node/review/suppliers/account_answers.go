@@ -20,9 +20,15 @@ func (b *Service) ResolveAccount(ctx context.Context, id doc.ID, reply doc.Accou
 	if err != nil || replayed {
 		return r, err
 	}
+	if r.State == doc.StateFailed {
+		return r, doc.Errorf(doc.Conflict, "document %s was rejected, so its bank account cannot be decided: reopen it first", id)
+	}
 	q := b.Account(r)
 	if q == nil {
 		return r, doc.Errorf(doc.Conflict, "the bank account on document %s needs no confirmation", id)
+	}
+	if q.RejectedWith != "" && (reply.Answer == doc.AccountRight || reply.Answer == doc.AccountOnce) {
+		return r, doc.Errorf(doc.Conflict, "the account %s cannot be accepted, because it was rejected as fraud on another document: if that was a mistake, reopen that document", q.Account)
 	}
 	if reply.Asked = strings.TrimSpace(reply.Asked); len(reply.Asked) > 200 {
 		return r, doc.Errorf(doc.Invalid, "the name of the contact is longer than 200 bytes")

@@ -11,7 +11,7 @@ import (
 
 // DigestName is the name under which the document index stores the result of Digest. Raise its number when a change
 // alters what contributionOf returns or how it is encoded: each node then derives the digests again, once.
-const DigestName = "suppliers2"
+const DigestName = "suppliers3"
 
 // Digest returns what the revision r contributes to the history of invoices, in the form from which the history is
 // loaded at start-up. previous is the digest of the revision before r.
@@ -36,10 +36,15 @@ func isBeingProcessed(r doc.Record) bool {
 type contribution struct {
 	observation
 	finished
+	// rejectedAccount is set, and nothing else, for a document that was rejected as fraud.
+	rejectedAccount string
 }
 
-// contributionOf returns the contribution of r, or nil if r is not a finished invoice.
+// contributionOf returns the contribution of r, or nil if r is neither a finished invoice nor rejected as fraud.
 func contributionOf(r doc.Record) *contribution {
+	if account := rejectedAccount(r); account != "" {
+		return &contribution{rejectedAccount: account}
+	}
 	if r.State != doc.StateDone || r.Result == nil || r.Result.Type != doc.TypeBooked || r.Channel == sample.Channel {
 		return nil
 	}
@@ -49,7 +54,7 @@ func contributionOf(r doc.Record) *contribution {
 		o.iban, o.others, payment = "", "", nil // right for this invoice only
 	}
 	facts := r.Result.Facts()
-	return &contribution{o, finished{
+	return &contribution{observation: o, finished: finished{
 		unixNano(r.ReceivedAt), clip(facts.Number), clip(facts.Issued), listing.DetailsOf(r).Payable, traitsOf(r), payment, buyerAnswerOf(r),
 	}}
 }
@@ -58,6 +63,7 @@ func (x *contribution) code(c *codec.Codec) {
 	o, f := &x.observation, &x.finished
 	c.Strings(&o.number, &o.name, &o.vat, &o.taxNo, &o.registerNo, &o.currency, &o.iban, &o.others)
 	c.Flags(&o.scanned, &o.nameChecked, &o.vatChecked, &o.answered, &o.vatApproved)
+	c.Strings(&x.rejectedAccount)
 	codec.Int(c, &f.received)
 	c.Strings(&f.number, &f.issued, &f.payable)
 	f.traits.code(c)

@@ -38,6 +38,7 @@ func TestDigest_HoldsEveryField(t *testing.T) {
 			&paymentDetails{[]unique.Handle[doc.PaymentNumber]{number}, true, true, true},
 			&buyerAnswer{addressee{fieldBuyerVAT, "Buyer AG", otherVAT}, "id", "Ours AG", "anna", time.Unix(9, 0).UTC()},
 		},
+		newAccount,
 	}
 	checkAllSet(t, "contribution", reflect.ValueOf(want))
 	var got contribution
@@ -52,7 +53,7 @@ func TestDigest_ChangesOnlyWithItsName(t *testing.T) {
 	r := bill(1, ankerName, "iban="+oldAccount, "vat="+ankerVAT, "other="+thirdAccount, "net_total=0.80", "tax_total=0.20")
 	r.Result.PaymentNumbers = []doc.PaymentNumber{{Number: "4711", Place: doc.PlacePayment}}
 	sum := sha256.Sum256(Digest(r, nil))
-	if got, want := fmt.Sprintf("%s %x", DigestName, sum[:6]), "suppliers2 9ea5f59e3173"; got != want {
+	if got, want := fmt.Sprintf("%s %x", DigestName, sum[:6]), "suppliers3 ad8a1b17b5f6"; got != want {
 		t.Errorf("got %q, want %q: if the digest has changed, raise DigestName", got, want)
 	}
 }

@@ -178,8 +178,9 @@ type history struct {
 	byKey    map[string][]*profile
 	byNumber map[string][]*profile     // by site.NumberKey, including the numbers that identify no seller
 	buyers   map[string][]*buyerAnswer // by addressee.key
-	version  uint64                    // counts changes to the set of profiles
-	followed map[doc.ID]bool           // documents that the log reported during the initial scan; nil afterwards
+	rejected rejectedAccounts
+	version  uint64          // counts changes to the set of profiles
+	followed map[doc.ID]bool // documents that the log reported during the initial scan; nil afterwards
 }
 
 func newHistory() *history {
@@ -248,6 +249,10 @@ func (h *history) snapshot() []*profile {
 // set replaces the contribution of a document to the history by c, which may be nil. The invoice joins the group of
 // invoices with the same supplier details, and leaves any other group. The caller must hold h.mu.
 func (h *history) set(id doc.ID, c *contribution) {
+	if h.rejected.set(id, ""); c != nil && c.rejectedAccount != "" {
+		h.rejected.set(id, c.rejectedAccount)
+		c = nil
+	}
 	old := h.byDoc[id]
 	if old != nil {
 		old.habits.count(old.invoices[id].traits, -1)

@@ -34,6 +34,8 @@ type Duplicates interface {
 	Reserve(ctx context.Context, r *doc.Record) error
 	// UndoDecision restores the invoices that a reviewer's undone decision had replaced.
 	UndoDecision(ctx context.Context, before, after doc.Record) error
+	// RestoreDisplaced restores the documents that were rejected in favour of r, if r is now rejected.
+	RestoreDisplaced(ctx context.Context, r doc.Record, audit func(id doc.ID, change func() error) error) error
 }
 
 // Digests provides the results of Digest that the document index has stored.
@@ -133,6 +135,11 @@ func (b *Service) UndoDecision(ctx context.Context, before, after doc.Record) er
 		err = b.setAccountConfirmed(sight.Unrestricted(ctx), observe(before), p.Account, false)
 	}
 	return errors.Join(err, b.cfg.Duplicates.UndoDecision(ctx, before, after))
+}
+
+// RestoreDisplaced restores, through audit, the documents that were rejected in favour of r, if r is now rejected.
+func (b *Service) RestoreDisplaced(ctx context.Context, r doc.Record, audit func(id doc.ID, change func() error) error) error {
+	return b.cfg.Duplicates.RestoreDisplaced(ctx, r, audit)
 }
 
 // OnErased removes an erased document from the supplier history. before is its last revision before the erasure.

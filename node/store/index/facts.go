@@ -13,6 +13,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accents"
 )
 
 // sortRange is a range of entries in one of the indexes that sort documents by supplier, date or amount. It
@@ -24,7 +25,7 @@ type sortRange struct {
 	// mark is the first byte of the index's keys, which identifies the index, such as 'a' for amount.
 	mark     byte
 	from, to float64 // bounds of the numeric sort value, inclusive
-	text     []byte  // substring of the supplier name
+	text     string  // substring of the supplier name, without case and accents
 }
 
 // maxNarrowRange is the largest number of documents in a sortRange that are read individually. For a larger range,
@@ -37,7 +38,7 @@ func (f filter) sortRanges() []sortRange {
 	var out []sortRange
 	none := math.Nextafter(sortLast, 0)
 	if f.facts.Vendor != "" {
-		out = append(out, sortRange{mark: 'v', text: []byte(strings.ToLower(f.facts.Vendor))})
+		out = append(out, sortRange{mark: 'v', text: accents.Fold(f.facts.Vendor)})
 	}
 	if f.facts.IssuedFrom+f.facts.IssuedTo != "" {
 		s := sortRange{mark: 'i', from: math.Inf(-1), to: -1}
@@ -67,16 +68,16 @@ func (f filter) sortRanges() []sortRange {
 func (s sortRange) forEach(tx *bbolt.Tx, fn func(complement []byte) bool) {
 	c := tx.Bucket(bucketSortKeys).Cursor()
 	end := sortKeyPrefix(s.mark, s.to)
-	var behind []byte
+	var behind, matched []byte
 	k, _ := c.Seek(sortKeyPrefix(s.mark, s.from))
 	for len(k) > len(end)+rowKeySize && bytes.Compare(k[:len(end)], end) <= 0 {
 		name := k[:len(k)-rowKeySize-1]
-		if !bytes.Contains(name[len(end):], s.text) {
+		if s.text != "" && !bytes.Equal(name, matched) && !strings.Contains(accents.Fold(string(name[len(end):])), s.text) {
 			behind = append(append(behind[:0], name...), 1) // skip the other documents with this name
 			k, _ = c.Seek(behind)
 			continue
 		}
-		if !fn(k[len(k)-rowKeySize:]) {
+		if matched = name; !fn(k[len(k)-rowKeySize:]) {
 			return
 		}
 		k, _ = c.Next()

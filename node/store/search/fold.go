@@ -7,6 +7,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/recto-edge/recto/node/doc/accents"
 	"github.com/recto-edge/recto/node/doc/digits"
 )
 
@@ -69,12 +70,6 @@ func foldWithOffsets(out []byte, offsets []int, text []byte) ([]byte, []int) {
 	return out, offsets
 }
 
-// transliterations maps letters that have no removable accent to their usual ASCII spelling.
-var transliterations = map[rune]string{
-	'ß': "ss", 'ø': "o", 'æ': "ae", 'œ': "oe", 'ł': "l", 'đ': "d", 'ð': "d", 'þ': "th", 'ı': "i",
-	'ς': "σ", 'ى': "ي", 'ی': "ي", 'ة': "ه", 'ک': "ك", 'ـ': "",
-}
-
 // isOtherScript reports whether r lies outside the blocks of Latin letters, punctuation and symbols.
 func isOtherScript(r rune) bool {
 	return r >= 0x370 && r < 0x1d00 || r >= 0x2e80 && r != utf8.RuneError
@@ -108,12 +103,5 @@ func foldRune(r rune) string {
 	if !unicode.IsLetter(r) && !unicode.IsDigit(r) {
 		return " "
 	}
-	r = unicode.ToLower(r)
-	if s, ok := transliterations[r]; ok {
-		return s
-	}
-	if parts := norm.NFD.PropertiesString(string(r)).Decomposition(); parts != nil {
-		r, _ = utf8.DecodeRune(parts)
-	}
-	return string(r)
+	return accents.FoldLetter(r)
 }

@@ -6,7 +6,7 @@ import { startMenus } from './menu.js';
 import { startSession } from './session.js';
 import { startLive } from './live.js';
 import { startUpload } from './upload.js';
-import { startFilters } from './filters.js';
+import { startBackLink, startFilters } from './filters.js';
 import { startViewer } from './viewer.js';
 import { startKeys } from './keys.js';
 import { startTypeKey } from './type-key.js';
@@ -17,7 +17,7 @@ import { startMany } from './many.js';
 import { startUndo } from './undo.js';
 import './page-crop.js';
 
-const parts = { startLive, startTimes, startControls, startDialogs, startUpload, startFilters, startViewer, startKeys, startTarget, startMany, startUndo };
+const parts = { startLive, startTimes, startControls, startDialogs, startUpload, startFilters, startBackLink, startViewer, startKeys, startTarget, startMany, startUndo };
 for (const start of [startBehindBanner, startSession, startMenus, ...Object.values(parts)]) start();
 const startReview = async () => (await import('./review/desk.js')).startDesk();
 document.addEventListener('recto:editable', async () => {

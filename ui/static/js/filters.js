@@ -2,6 +2,27 @@
 // that it can be kept, sent, and gone back to.
 import { swap } from './live.js';
 
+const listKey = 'recto-list';
+
+// startBackLink leads from a document back to the document list as this tab has last shown it, with its filters and order.
+export function startBackLink() {
+  const rememberList = () => {
+    try { sessionStorage.setItem(listKey, location.search); } catch { /* storage is disabled: the link leads to all documents */ }
+  };
+  if (location.pathname === '/documents') {
+    document.addEventListener('click', rememberList, true); // the next page may start before this one is hidden
+    addEventListener('pagehide', rememberList);
+    return;
+  }
+  const restore = () => {
+    const link = document.querySelector('[data-back-to-list]');
+    try { if (link) link.search = sessionStorage.getItem(listKey) ?? ''; } catch { /* as above */ }
+  };
+  restore();
+  document.addEventListener('recto:swapped', restore);
+  document.addEventListener('recto:editable', restore);
+}
+
 export function startFilters() {
   const form = document.querySelector('[data-filters]');
   if (!form) return;

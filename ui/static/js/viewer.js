@@ -204,9 +204,25 @@ function listen() {
 const savedKey = 'recto-saved';
 
 // openDocument replaces this page with a document's page, which confirms once that the changes were saved, if they were.
-export function openDocument(id, saved) {
-  try { if (saved) sessionStorage.setItem(savedKey, id); } catch { /* storage is disabled: the history shows the change */ }
+export function openDocument(id, saved, message) {
+  try {
+    if (saved) sessionStorage.setItem(savedKey, id);
+    if (message) sessionStorage.setItem(`${savedKey}/${id}`, message);
+  } catch { /* storage is disabled: the history shows the change */ }
   location.replace(`/documents/${id}`);
+}
+
+/**
+ * Returns, once, the message with which openDocument has opened a document.
+ * @param {string} id
+ * @returns {?string}
+ */
+export function takeMessage(id) {
+  try {
+    const message = sessionStorage.getItem(`${savedKey}/${id}`);
+    sessionStorage.removeItem(`${savedKey}/${id}`);
+    return message;
+  } catch { return null; }
 }
 
 function confirmSave() {

@@ -167,12 +167,14 @@ schemas:
       once: Idempotency key. Repeating the request with the same key changes nothing and returns the first response.
       of: "ID of the other document. Default: the suspected duplicate."
       answer: "The decision: same (a duplicate), correction (corrects the other document) or another (a different document). For a reminder without its invoice: book (book it as the invoice), file (no further action) or missing (reject it and request the invoice)."
+      correction: "Values to save first, without `approve` and `type`. If they change the question, only they are saved, and the request fails with 409 and the detail `question_changed`."
   doc.AccountReply:
     description: A reviewer's decision on a bank account that is not on file for the supplier.
     properties:
       revision: "Revision that was reviewed. The request fails with 409 if a newer one exists. Default: the latest."
       once: Idempotency key. Repeating the request with the same key changes nothing and returns the first response.
       answer: "The decision: right (confirmed with the supplier and trusted from now on), once (accepted for this document only) or fraud (the document is rejected)."
+      correction: "Values to save first, without `approve` and `type`. If they put another account in question, only they are saved, and the request fails with 409 and the detail `question_changed`."
       asked: Who at the supplier confirmed the account.
   doc.AccountDecisionRecord:
     description: A recorded decision on a bank account that was not on file for the supplier.
@@ -212,6 +214,7 @@ schemas:
     properties:
       reason: One of unreadable, incomplete, duplicate, not_ours and other.
       note: Explanation in words.
+      correction: Values to save first, without `approve` and `type`.
   reviewui.Cutting:
     description: How to arrange pages into documents.
     properties:
@@ -228,6 +231,7 @@ schemas:
     properties:
       to: Name of a user or role. An empty string removes the assignment.
       note: Note for the reviewer.
+      correction: Values to save first, without `approve` and `type`.
   reviewui.Tagging:
     description: Changes to a document's tags.
     properties:

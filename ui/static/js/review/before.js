@@ -2,8 +2,9 @@
 import { text } from '../texts.js';
 import { sayAt } from './objection.js';
 import { isRepeatedKey } from './repeat.js';
+import { changed, rowsOf } from './rows.js';
 
-// ends says whether an answer settles a document, whatever else is open. After others the browser sends the form itself.
+// ends says whether an answer settles a document, whatever else is open.
 export const ends = ({ answer }) => ['same', 'missing', 'book', 'file', 'fraud'].includes(answer);
 
 // answerOf gives the request that a button stands for; nothing for other buttons.
@@ -14,6 +15,19 @@ export function answerOf(button, desk) {
   return [button.dataset.answers, { answer, ...(of && { of }), ...(asked && { asked }) }];
 }
 
+/**
+ * Marks the questions about values that the reviewer has changed. The node evaluates these questions again.
+ * @param {HTMLElement} desk
+ */
+export function markEditedQuestions(desk) {
+  for (const question of desk.querySelectorAll('[data-depends-on]')) {
+    const names = question.dataset.dependsOn.split(' ');
+    const isEdited = rowsOf(desk).some((row) => names.includes(row.dataset.item) && changed(row));
+    question.toggleAttribute('data-edited', isEdited);
+    question.querySelector('[data-question-edited]').hidden = !isEdited;
+  }
+}
+
 // 1, 2 and 3 press the buttons of the question whether a document came before, unless somebody types or another question is open.
 document.addEventListener('keydown', (e) => {
   if (!'123'.includes(e.key) || e.ctrlKey || e.altKey || e.metaKey || e.target.closest?.('input, textarea, select, [data-several], [data-loose], dialog')) return;
@@ -21,7 +35,8 @@ document.addEventListener('keydown', (e) => {
   if (!button) return;
   e.preventDefault();
   e.stopPropagation(); // elsewhere these keys set the size of the pages
-  if (!isRepeatedKey(e)) button.click();
+  if (e.target.closest?.('[data-account]')) button.closest('[data-before]').focus(); // its answers may be out of sight
+  else if (!isRepeatedKey(e)) button.click();
 }, true);
 
 // Enter behind the name of who confirmed an account approves nothing: it leads to the answers.

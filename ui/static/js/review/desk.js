@@ -3,24 +3,25 @@
 import { text } from '../texts.js';
 import { onEvent } from '../live.js';
 import { isSignedOut, onSessionChange } from '../session.js';
-import { openDocument } from '../viewer.js';
+import { openDocument, takeMessage } from '../viewer.js';
 import { toggleArea } from './areas.js';
-import { answerOf, ends } from './before.js';
-import { amountRoles, choosePayee, confirmAmounts, keepCalculation, roleForKey, visibleParts } from './calculation.js';
+import { answerOf, ends, markEditedQuestions } from './before.js';
+import { choosePayee, confirmAmounts, keepCalculation, roleForKey, visibleParts } from './calculation.js';
 import * as claims from './claims.js';
 import { choose, choosing, onChoosingKey } from './choose.js';
 import { settle, showRefusal } from './conflict.js';
 import { recordContradictions, showContradictions } from './contradictions.js';
 import { describeForm } from './differences.js';
 import * as drafts from './drafts.js';
+import { entriesOf, hasChanges } from './entries.js';
 import { keepFocus, toggleExplanation } from './explain.js';
-import { acknowledged, lastPageNotNeeded, thisDocumentOnly } from './findings.js';
+import { lastPageNotNeeded } from './findings.js';
 import * as grid from './grid.js';
 import * as outbox from './outbox.js';
 import { lastOne, remember, takeBack } from './last.js';
 import { showLateAnswer } from './late.js';
 import { showLearned, tellLearned } from './learned.js';
-import { objection, sayAt } from './objection.js';
+import { objection, sayAt, showInvalidEntry } from './objection.js';
 import { showChoices, switchReading } from './offers.js';
 import { onPainted } from './paint.js';
 import { forget, startPictures } from './pictures.js';
@@ -28,18 +29,20 @@ import { letGo, pendingValue, startPointing } from './point.js';
 import { prepareDocument } from './prepare.js';
 import * as queue from './queue.js';
 import { guardClicks, isRepeatedKey, noteShown } from './repeat.js';
-import { another, changed, correction, entryOf, mark, reach, revert, rowsOf, setDisplayed, turn, typedIn, valueOf } from './rows.js';
+import { another, changed, entryOf, mark, reach, revert, rowsOf, setDisplayed, turn, typedIn, valueOf } from './rows.js';
 import { clearSelection } from './selection.js';
 import * as several from './several.js';
 import { updatePreview } from './preview.js';
 import { addTags, removeTag } from './tags.js';
 import { retype, startType } from './type.js';
 import { later, wishOf } from './way.js';
+import { chooseMethod, showMethod, showMoreLines } from './wording.js';
 
 let desk;
 let acted = 0; // when the key or click came that decided
 let heard = Promise.resolve(); // what came back from the node is dealt with, one after the other
 let applied = false; // the node has stored the last decision on this document
+let outcome = null; // the node's response to that decision
 
 const checks = () => [...desk.querySelectorAll('[data-check]')];
 const approve = () => desk.querySelector('[data-approve]');
@@ -48,7 +51,7 @@ const stays = () => 'stay' in desk.dataset; // opened outside the review queue
 const waits = () => desk.classList.contains('waits');
 
 // note keeps what was done in the browser, at once: the next key may be a reload.
-function note() { updatePreview(desk); showChoices(desk); drafts.save(desk); return true; }
+function note() { updatePreview(desk); showChoices(desk); markEditedQuestions(desk); showMethod(desk); drafts.save(desk); return true; }
 
 function say(what) { desk.querySelector('[data-saved]').textContent = what; }
 const ask = (what) => sayAt(desk, what);
@@ -72,7 +75,7 @@ function focus(row) {
   if (entryOf(row)) { reach(row); return; }
   row.closest('details')?.setAttribute('open', '');
   row.focus({ preventScroll: true });
-  row.scrollIntoView({ block: 'nearest' });
+  row.scrollIntoView({ block: row.offsetHeight > (row.closest('[data-panel]')?.clientHeight ?? Infinity) ? 'start' : 'nearest' });
 }
 
 // goOn focuses the next value that nobody looked at, or Approve. First come the questions about the document as a whole,
@@ -99,7 +102,18 @@ function answerAmounts(question, { parts = visibleParts(question), asCalculated 
   else goOn([...question.querySelectorAll('[data-check]')].at(-1));
 }
 
+// confirmWording confirms the payment that the question about unread wording shows. If nothing else is open, that
+// approves the invoice, so that a run of invoices takes one key each.
+function confirmWording(question) {
+  if (showMoreLines(question)) return;
+  question.dataset.seen = '';
+  note();
+  if (checks().every((row) => 'seen' in row.dataset)) approveAll();
+  else goOn(question);
+}
+
 function confirm(row) {
+  if ('wording' in row.dataset) { confirmWording(row); return; }
   if ('loose' in row.dataset && !row.querySelector(':checked')) { ask(text('js.loose_open')); return; }
   if ('item' in row.dataset && valueOf(row) === null) { mark(row); focus(row); return; }
   row.dataset.seen = '';
@@ -112,28 +126,73 @@ function confirm(row) {
   else goOn(row);
 }
 
-async function decide(path, body, label) {
+/**
+ * Sends a decision, and goes on to the next document.
+ * @param {string} path the route below the document
+ * @param {Object} body
+ * @param {{label: (string|undefined), mayStay: (boolean|undefined)}} [options] mayStay is set if the document may still
+ *   need its reviewer, so that the screen waits for the node's response
+ */
+async function decide(path, body, { label, mayStay } = {}) {
   if (waits() || 'decidedNow' in desk.dataset) return; // on its way already
   desk.dataset.decidedNow = '';
   const { user, doc: id, revision } = desk.dataset;
   const entry = { id, user, path, label, name: desk.dataset.title, draft: drafts.snapshot(desk), ...describeForm(desk), body: { revision: Number(revision), once: outbox.name(), ...body } };
+  entry.needsColleague = desk.querySelector('[data-elsewhere]') !== null;
+  entry.isAwaited = Boolean(mayStay);
   remember({ id, path, revision: Number(revision) + 1, wish: wishOf(desk) });
   const was = desk;
   const kept = outbox.add(entry).then(() => drafts.forget(was));
-  await (stays() ? showOutcome(kept) : goNext());
+  await (stays() || mayStay ? showOutcome(kept) : goNext());
   await kept;
 }
 
-// showOutcome waits until a decision has reached the node, and then shows the document's new state. If the decision
-// was not applied, the page stays as it is, with the reason.
+/**
+ * Sends a decision other than an approval together with the reviewer's entries.
+ * @param {string} path
+ * @param {Object} body
+ * @param {string} [answer] the label of the button, if the decision answers a question
+ */
+function saveAndDecide(path, body, answer) {
+  if (defer(() => saveAndDecide(path, body, answer))) return;
+  const isInvalid = showInvalidEntry(desk, focus);
+  const isRejection = path === 'reject' || body.answer === 'fraud'; // which an entry that is no value must not prevent
+  if (isInvalid && !isRejection) return;
+  const entries = isInvalid ? null : entriesOf(desk);
+  const goesOn = Boolean(answer) && !ends(body);
+  const isSent = entries && (hasChanges(entries) || (goesOn && entries.seen.length > 0));
+  if (answer) queue.noteApproval(desk);
+  decide(path, { ...body, ...(isSent && { correction: entries }) }, { label: answer, mayStay: goesOn || Boolean(answer && isSent) });
+}
+
+const isQuestionChanged = (news) => news?.body?.error?.detail === 'question_changed';
+
+// showOutcome waits until a decision has reached the node, and then shows the document's new state or, in the queue,
+// the next document. If the decision was not applied, the page stays as it is, with the reason.
 async function showOutcome(stored) {
   ask('');
+  outcome = null;
   desk.classList.add('waits');
   await stored;
   do { await outbox.empty(); await heard; } while (outbox.pending().length);
-  if (desk.querySelector('[data-ask]').hidden) { openDocument(desk.dataset.doc, applied); return; }
+  if (isQuestionChanged(outcome)) { await showAgain(text('js.question_changed')); return; }
+  const message = desk.querySelector('[data-ask]');
+  const isRefused = outcome?.ok === false && outcome.status !== 409;
+  if (isRefused && outcome.entry.body.correction) { await showAgain(message.textContent); return; } // the entries may be saved
+  if (!stays() && !isRefused) { await (outcome?.body?.state === 'review' ? showAgain('') : goNext()); return; }
+  if (message.hidden) { openDocument(desk.dataset.doc, applied); return; }
   desk.classList.remove('waits');
   delete desk.dataset.decidedNow;
+}
+
+// showAgain shows the latest revision of the open document, which still needs its reviewer, with a message.
+async function showAgain(message) {
+  const { doc: id, left } = desk.dataset;
+  if (stays()) { openDocument(id, false, message); return; }
+  const found = await queue.load(id, wishOf(desk)).catch(() => null);
+  if (!found) { location.reload(); return; }
+  show(found, Number(left));
+  ask(message);
 }
 
 // defer runs action once the node has read the clicked value, and reports whether it has to wait. If the click took no
@@ -146,15 +205,8 @@ function defer(action) {
 function approveAll() {
   if (defer(approveAll)) return;
   if (waits() || objection(desk, { checks: checks(), focus })) return;
-  const rows = {};
-  for (const dock of desk.querySelectorAll('[data-dock]')) {
-    const now = grid.rowsOfTable(dock);
-    if (now) rows[dock.dataset.dock] = now;
-  }
-  const roles = amountRoles(desk);
   queue.noteApproval(desk);
-  const lastPage = lastPageNotNeeded(desk) && { last_page_not_needed: true };
-  decide('review', { approve: true, ...correction(desk), rows, ...(roles.length && { amount_roles: roles }), ...lastPage, acknowledge: acknowledged(desk), this_document_only: thisDocumentOnly(desk) });
+  decide('review', { approve: true, ...entriesOf(desk), ...(lastPageNotNeeded(desk) && { last_page_not_needed: true }) });
 }
 
 // goNext shows the next document: at once when it is ready. While the node is away the page stays, and says why.
@@ -236,6 +288,8 @@ const awaitsModel = () => desk.querySelector('[data-model-reading]') !== null;
 async function begin() {
   const now = document.querySelector('[data-desk]');
   activate(now);
+  const message = takeMessage(now.dataset.doc);
+  if (message) ask(message);
   if (awaitsModel()) followModel(); // the answer may have arrived while the document was loading
   const start = () => { if (!stays() || (!desk.querySelector('.found') && desk.querySelector('[data-check], .before'))) goOn(null); };
   start(); // outside the queue, neither Approve nor a value takes the focus from a search result
@@ -349,16 +403,15 @@ function onSubmit(e) {
   const dialog = desk.querySelector('dialog[open]');
   if (dialog && !dialog.contains(e.submitter)) { e.preventDefault(); return; } // a key in a dialog never approves
   const whole = answerOf(e.submitter, desk);
-  if (whole && !ends(whole[1])) return; // the page shows what is left of the document, or the next one
   e.preventDefault();
   if (waits()) return;
   const form = new FormData(desk, e.submitter);
   dialog?.close();
-  if (whole) { decide(...whole, e.submitter.textContent.trim()); return; }
+  if (whole) { saveAndDecide(...whole, e.submitter.textContent.trim()); return; }
   switch (e.submitter?.value) {
     case 'skip': later.add(desk.dataset.doc); goNext(); break;
-    case 'reject': decide('reject', { reason: form.get('reason'), note: form.get('note') }); break;
-    case 'assign': decide('assign', { to: form.get('to'), note: form.get('assign_note') }); break;
+    case 'reject': saveAndDecide('reject', { reason: form.get('reason'), note: form.get('note') }); break;
+    case 'assign': saveAndDecide('assign', { to: form.get('to'), note: form.get('assign_note') }); break;
     case 'tag': addTags(desk, ask).then((done) => { if (done) goOn(); }); break;
     case 'type': retype(desk, { ask, show: (found) => show(found, Number(desk.dataset.left)) }); break;
     default: approveAll();
@@ -393,6 +446,10 @@ function onClick(e) {
   if (amounts) answerAmounts(amounts, { parts: [...amounts.querySelectorAll('[data-check]')], asCalculated: true });
   const payee = e.target.closest('[data-payee]');
   if (payee) { choosePayee(desk, payee); claims.edited(); note(); goOn(); }
+  const wording = e.target.closest('[data-wording]');
+  if (e.target.closest('[data-wording-unchanged]')) confirmWording(wording);
+  const method = e.target.closest('[data-method]');
+  if (method) { chooseMethod(desk, method.ariaPressed === 'true' ? '' : method.dataset.method); claims.edited(); note(); focus(wording); }
   const said = several.answerOf(e);
   if (said && said !== 'look') answer(said);
   if (e.target.closest('[data-toggle-area]') && e.detail < 2) toggleArea(desk, e.target.closest('[data-area]')); // a double click would undo the choice
@@ -406,18 +463,29 @@ function isInterrupted({ entry, body }) {
   return body?.revision > entry.body.revision + 1 && (body.review_reasons ?? []).some((reason) => reason.code !== 'second_approval');
 }
 
+// hasOpenQuestion reports whether a document has a question that no approval answers.
+function hasOpenQuestion(record) {
+  const questions = ['duplicate', 'missing_invoice', 'new_account', 'expired_account', 'rejected_account'];
+  return (record?.review_reasons ?? []).some(({ code }) => questions.includes(code));
+}
+
 // hear takes what became of a decision.
 async function hear(news) {
   showSaved();
   if (!news) return;
-  if (news.entry?.id === desk.dataset.doc) applied = news.ok === true;
+  const isShown = news.entry?.id === desk.dataset.doc;
+  if (isShown) [applied, outcome] = [news.ok === true, news];
   const reason = news.body?.error?.message ?? '';
-  if (news.status === 409) {
+  if (isQuestionChanged(news)) {
+    remember(null);
+    await outbox.chosen(news.entry);
+    if (!waits() || !isShown) ask(text('js.question_returned', news.entry.name)); // sent by an earlier page
+  } else if (news.status === 409) {
     const said = await settle(news.entry, reason);
     if (said) ask(said);
   } else if (news.ok === false) {
     await drafts.putBack(news.entry);
-    if (!stays()) { // a message on the form would disappear with the form
+    if (!stays() && !(isShown && news.entry.isAwaited)) { // a message on the form would disappear with the form
       await queue.again(news.entry.id, wishOf(desk));
       await showRefusal(news.entry, reason);
     }
@@ -427,6 +495,9 @@ async function hear(news) {
     if (hasConflict || isInterrupted(news)) {
       ask(hasConflict ? text('js.totals_returned', news.entry.name) : text('js.late_returned', news.entry.name));
       await queue.again(news.entry.id, wishOf(desk));
+    } else if (hasOpenQuestion(news.body) && !news.entry.needsColleague) {
+      await queue.again(news.entry.id, wishOf(desk));
+      ask(text('js.question_returned', news.entry.name));
     }
     recordContradictions(news.entry, news.body);
     if (news.entry.id !== desk.dataset.doc) showContradictions(desk.dataset.doc);

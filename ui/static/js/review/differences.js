@@ -35,7 +35,9 @@ const padDecimals = (value) => value.replace(/^-?\d+\.\d{3}$/, '$&0');
 const isSameCell = (a = '', b = '') => padDecimals(a) === padDecimals(b);
 const isSameRow = (a, b) => columnsOf(a, b).every((column) => isSameCell(a[column], b[column]));
 
-const isChangedByMe = ({ entry: { body } }, name) => name in { ...body.fields, ...body.values, ...body.rows };
+// An approval is itself a correction. Any other decision may have one.
+const valuesIn = (body) => body.correction ?? body;
+const isChangedByMe = ({ entry: { body } }, name) => name in { ...valuesIn(body).fields, ...valuesIn(body).values, ...valuesIn(body).rows };
 
 /**
  * Reports whether the stored revision has other values or rows in the named field than the reviewer saw.
@@ -56,7 +58,7 @@ function isChangedByThem({ seen, now }, name) {
  * @returns {Row[]}
  */
 function mergeTable({ entry, seen, now }, name) {
-  const [base, mine, theirs] = [tableOf(seen, name), entry.body.rows[name], tableOf(now, name)];
+  const [base, mine, theirs] = [tableOf(seen, name), valuesIn(entry.body).rows[name], tableOf(now, name)];
   const isInPlace = (row, i) => isSameRow(row, base[i]) || !base.some((other) => isSameRow(row, other));
   if (![mine, theirs].every((rows) => rows.length === base.length && rows.every(isInPlace))) return mine;
   return mine.map((row, i) => {
@@ -79,15 +81,17 @@ function mergeTable({ entry, seen, now }, name) {
 export function rebase(conflict) {
   const { path, body } = conflict.entry;
   const { revision } = conflict.now;
-  if (path !== 'review') return { ...body, revision };
+  if (path !== 'review' && !body.correction) return { ...body, revision };
   const applies = (name) => isChangedByMe(conflict, name) || !isChangedByThem(conflict, name);
-  return {
-    ...body,
-    revision,
-    seen: body.seen.filter(applies),
-    places: Object.fromEntries(Object.entries(body.places).filter(([name]) => applies(name))),
-    rows: Object.fromEntries(Object.keys(body.rows).map((name) => [name, mergeTable(conflict, name)])),
+  const mine = valuesIn(body);
+  const rebased = {
+    ...mine,
+    seen: mine.seen.filter(applies),
+    places: Object.fromEntries(Object.entries(mine.places).filter(([name]) => applies(name))),
+    rows: Object.fromEntries(Object.keys(mine.rows).map((name) => [name, mergeTable(conflict, name)])),
   };
+  if (path === 'review') return { ...rebased, revision };
+  return { ...body, revision, correction: hasOtherType(conflict) ? undefined : rebased };
 }
 
 // These review reasons ask nothing beyond the values, whose changes the dialog lists.

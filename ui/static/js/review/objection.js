@@ -5,6 +5,7 @@ import * as grid from './grid.js';
 import { panelOf } from './panel.js';
 import { changed, mark, rowsOf, valueOf } from './rows.js';
 import * as several from './several.js';
+import { unreadWording } from './wording.js';
 
 const titleOf = (row) => row.querySelector('label, h2').firstChild.textContent.trim();
 
@@ -23,12 +24,22 @@ function once(desk, what) {
   return true;
 }
 
+/**
+ * Points out the first value or cell that cannot be saved, and reports whether there is one.
+ * @param {HTMLElement} desk
+ * @param {function(HTMLElement): void} focus
+ * @returns {boolean}
+ */
+export function showInvalidEntry(desk, focus) {
+  const refused = rowsOf(desk).find((row) => valueOf(row) === null);
+  if (refused) { mark(refused); focus(refused); return true; }
+  return Boolean(grid.showInvalidCell(desk));
+}
+
 // objection says whether something stands in the way: a value that is none, or, once, what is missing or
 // wrong, a question about the document as a whole, or another document that may begin in the file.
 export function objection(desk, { checks, focus }) {
-  const refused = rowsOf(desk).find((row) => valueOf(row) === null);
-  if (refused) { mark(refused); focus(refused); return true; }
-  if (grid.showInvalidCell(desk)) return true;
+  if (showInvalidEntry(desk, focus)) return true;
   const late = desk.querySelector('[data-late]:not([data-seen])');
   if (late && once(desk, 'late')) { focus(late); sayAt(desk, text('js.late_open')); return true; }
   const unseen = 'sample' in desk.dataset && checks.find((row) => 'item' in row.dataset && !('seen' in row.dataset));
@@ -39,8 +50,10 @@ export function objection(desk, { checks, focus }) {
   if (loose) { focus(loose); sayAt(desk, text('js.loose_open')); return true; }
   const method = checks.find((row) => row.querySelector('[data-must-choose]')?.value === '');
   if (method) { focus(method); sayAt(desk, text('js.method_open')); return true; }
-  const question = desk.querySelector('.before:not([data-finding])');
+  const question = desk.querySelector('.before:not([data-finding], [data-edited])');
   if (question && once(desk, 'before')) { question.focus(); sayAt(desk, text('js.before_open')); return true; }
+  const wording = unreadWording(desk);
+  if (wording && once(desk, 'wording')) { focus(wording); sayAt(desk, text('js.wording_open')); return true; }
   const stamp = checks.find((row) => ['new_mark', 'new_heading'].includes(row.dataset.hold) && !('seen' in row.dataset));
   if (stamp && once(desk, 'hold')) { focus(stamp); sayAt(desk, text('js.hold_open')); return true; }
   const open = checks.find((row) => !('seen' in row.dataset) && 'item' in row.dataset && !changed(row) && (('required' in row.dataset && valueOf(row) === '') || row.querySelector('[data-failed]:not([hidden])')));

@@ -84,7 +84,7 @@ function showPreview(desk, preview) {
   }
   for (const part of panel.querySelectorAll('[data-previewed]')) {
     const fresh = preview.querySelector(`[data-previewed=${part.dataset.previewed}]`);
-    if (fresh?.innerHTML !== part.innerHTML) part.replaceChildren(...fresh?.childNodes ?? []);
+    if (fresh?.innerHTML !== part.innerHTML) part.replaceChildren(...fresh?.cloneNode(true).childNodes ?? []);
   }
   const lists = preview.querySelectorAll('[data-calculation-rows]');
   panel.querySelectorAll('[data-calculation-rows]').forEach((list, i) => { if (lists[i]) arrangeRows(list, lists[i]); });

@@ -25,7 +25,7 @@ const isEarly = (e) => e.timeStamp - shownAt < settleTime;
  * @returns {boolean}
  */
 export function isRepeatedKey(e) {
-  const pressesButton = e.key === 'Enter' && !e.ctrlKey && !e.metaKey && e.target.matches?.('a, summary, button:not([data-approve])');
+  const pressesButton = e.key === 'Enter' && !e.ctrlKey && !e.metaKey && e.target.matches?.('a, summary, button:not([data-approve], [data-wording-unchanged])');
   return e.repeat || (isEarly(e) && !pressesButton);
 }
 
@@ -35,6 +35,7 @@ export function isRepeatedKey(e) {
  * @returns {string}
  */
 function actionOf(e) {
+  if (e.target.closest?.('[data-desk] [data-wording-unchanged]')) return 'approve';
   const button = e.target.closest?.('[data-desk] :is(button[value]:not([type=button]), [data-answer])');
   return button ? button.dataset.answer ?? button.value.split(' ')[0] : '';
 }

@@ -1,0 +1,34 @@
+package review
+
+import (
+	"context"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// SaveValues stores the values that a reviewer has entered before an action other than an approval, such as an answer
+// or an assignment. The document stays in review, so that nothing is delivered between the two steps. req identifies
+// that action. SaveValues returns the revision that the reviewer saw, and the new revision. Errors: those of Review.
+func (s *Service) SaveValues(ctx context.Context, id doc.ID, c doc.Correction, req ActionRequest) (seen, saved doc.Record, err error) {
+	if c.Approve || c.Type != "" {
+		return seen, saved, doc.Errorf(doc.Invalid, "a correction that accompanies another action can neither approve nor change the type: send it as a review")
+	}
+	if c.Revision, c.Once = req.Revision, ""; req.Once != "" {
+		c.Once = req.Once + "/values"
+	}
+	if saved, err = s.reviewLatest(ctx, id, c, req.By, true); err != nil {
+		return seen, saved, err
+	}
+	revisions, err := s.Records.Revisions(ctx, id)
+	if err != nil {
+		return seen, saved, err
+	}
+	i := slices.IndexFunc(revisions, func(r doc.Record) bool {
+		return r.Revision == req.Revision || req.Revision == 0 && r.Revision+1 == saved.Revision
+	})
+	if i < 0 {
+		return seen, saved, changedError(saved)
+	}
+	return revisions[i], saved, nil
+}

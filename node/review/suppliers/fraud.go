@@ -1,0 +1,105 @@
+package suppliers
+
+import (
+	"context"
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/core/site"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// rejectedAccount returns the account because of which a reviewer has rejected r as fraud, or "".
+func rejectedAccount(r doc.Record) string {
+	if r.State != doc.StateFailed || r.Paid == nil || r.Paid.Answer != doc.AccountFraud || r.Paid.Missing {
+		return ""
+	}
+	return r.Paid.Account
+}
+
+// rejectedAccounts holds the accounts of the documents that are rejected as fraud. It is part of the history, so
+// reopening or erasing such a document removes its account.
+type rejectedAccounts struct {
+	byDoc map[doc.ID]string
+	byKey map[string][]doc.ID // by site.AccountKey, in the order of the IDs
+}
+
+// set replaces the rejected account of a document. An empty account removes it.
+func (x *rejectedAccounts) set(id doc.ID, account string) {
+	if old, ok := x.byDoc[id]; ok {
+		key := site.AccountKey(old)
+		if x.byKey[key] = slices.DeleteFunc(x.byKey[key], func(other doc.ID) bool { return other == id }); len(x.byKey[key]) == 0 {
+			delete(x.byKey, key)
+		}
+		delete(x.byDoc, id)
+	}
+	if account == "" {
+		return
+	}
+	if x.byDoc == nil {
+		x.byDoc, x.byKey = map[doc.ID]string{}, map[string][]doc.ID{}
+	}
+	key := site.AccountKey(account)
+	at, _ := slices.BinarySearch(x.byKey[key], id)
+	x.byDoc[id], x.byKey[key] = account, slices.Insert(x.byKey[key], at, id)
+}
+
+// find returns a document other than except that was rejected because of account, or "".
+func (x *rejectedAccounts) find(account string, except doc.ID) doc.ID {
+	for _, id := range x.byKey[site.AccountKey(account)] {
+		if id != except && site.SameAccount(x.byDoc[id], account) {
+			return id
+		}
+	}
+	return ""
+}
+
+// withRejection returns the question about an account on the document id that a reviewer has rejected as fraud on
+// another document, whoever the supplier is. If there is no such account, it returns q, the document's other question,
+// which may be nil. own and candidates are the document's details and its possible suppliers.
+func (b *Service) withRejection(q *doc.AccountVerification, id doc.ID, own *profile, candidates []candidate) *doc.AccountVerification {
+	var accounts []string
+	for _, a := range own.supplier.Accounts {
+		accounts = append(accounts, a.Number)
+	}
+	if q != nil && !q.Missing {
+		accounts = append(accounts, q.Account)
+	}
+	b.history.mu.RLock()
+	defer b.history.mu.RUnlock()
+	for _, account := range accounts {
+		if other := b.history.rejected.find(account, id); other != "" {
+			supplier := candidate{Supplier: own.supplier}
+			if supplier.Accounts = nil; len(candidates) > 0 {
+				supplier = candidates[0]
+			}
+			q = supplier.question(account, nil)
+			q.RejectedWith = other
+			break
+		}
+	}
+	return q
+}
+
+// replacedAccountQuestion returns the question about the account of r, if r replaces an invoice that had other
+// accounts and no possible supplier has the account on file. The replaced invoice has left the history, so a forged
+// correction of a supplier's only invoice would otherwise count as a first invoice.
+func (b *Service) replacedAccountQuestion(r doc.Record, own *profile, candidates []candidate) *doc.AccountVerification {
+	if slices.ContainsFunc(candidates, func(c candidate) bool { return len(c.Accounts) > 0 }) {
+		return nil
+	}
+	for _, t := range r.Twins {
+		if t.Answer != doc.TwinCorrection {
+			continue
+		}
+		replaced, err := b.cfg.Records.Get(context.Background(), t.ID)
+		if err != nil || replaced.Result == nil || rejectedAccount(replaced) != "" {
+			continue // erased in the meantime
+		}
+		var earlier candidate
+		b.read(b.known.Load(), func(d *directory) { earlier.Supplier = d.profileOf(observe(replaced)).supplier })
+		if q := earlier.accountQuestion(own, r.Paid, true); q != nil {
+			return q
+		}
+	}
+	return nil
+}
