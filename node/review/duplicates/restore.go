@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/review/decision"
 )
 
@@ -14,7 +15,7 @@ import (
 // that r replaced as a correction count again. A copy of r with another bank account returns to review, because it may
 // be the genuine invoice. Each change runs through audit. RestoreDisplaced may be repeated.
 func (b *Service) RestoreDisplaced(ctx context.Context, r doc.Record, audit func(id doc.ID, change func() error) error) error {
-	if code := r.Reason.AsRejection().Code; r.State != doc.StateFailed || r.Result == nil || r.Replaced ||
+	if code := r.Reason.AsRejection().Code; r.State != doc.StateFailed || r.Result == nil || lifecycle.IsReplaced(r) ||
 		code == "" || code == doc.RejectedCorrected { // its pages or its own correction take its place
 		return nil
 	}
