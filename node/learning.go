@@ -63,6 +63,7 @@ func (n *Node) prepareLearning(ctx context.Context) error {
 	n.reviews.Lineage, n.reviews.RequirePageEdits = n.record, n.members.RequirePageEdits
 	n.reviews.Companies, n.decider.Templates = n.books.Companies, n.learner
 	n.decider.Modes, n.decider.Index = n.learner, n.record
+	n.decider.Wordings, n.decider.WordingPolicy = n.learner, n.books
 	ctx, cancel := context.WithTimeout(ctx, loadPatience)
 	defer cancel()
 	n.learner.Load(ctx)
@@ -85,11 +86,13 @@ func (n *Node) startLearning(ctx context.Context) error {
 		Dispatcher: &review.Dispatcher{Service: n.reviews, State: n.members.State()},
 		Knowledge:  n.learner.Knowledge, Logger: n.log.With("component", "learning"),
 	}
+	wordingReleaser := &review.WordingReleaser{Dispatcher: releaser.Dispatcher, Memory: n.learner.Memory, Logger: releaser.Logger}
 	work := background.New()
 	work.Go(n.loadLayoutStats)
 	work.Every(review.ReleaseInterval, func(ctx context.Context) {
 		if !n.isRelearning() {
 			releaser.Run(ctx)
+			wordingReleaser.Run(ctx)
 		}
 	})
 	n.onStop(partLearning, func(context.Context) error {

@@ -1,6 +1,7 @@
 package e2e_test
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
 	"strings"
@@ -8,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
 // payable returns an e-invoice of Papier GmbH with one payment means for each account.
@@ -16,7 +18,7 @@ func payable(number string, accounts ...string) []byte {
 	for _, a := range accounts {
 		means += fmt.Sprintf(`<cac:PaymentMeans><cbc:PaymentMeansCode>58</cbc:PaymentMeansCode><cac:PayeeFinancialAccount><cbc:ID>%s</cbc:ID></cac:PayeeFinancialAccount></cac:PaymentMeans>`, a)
 	}
-	return []byte(strings.Replace(string(invoiceXML(number)), "<cac:LegalMonetaryTotal>", means+"<cac:LegalMonetaryTotal>", 1))
+	return []byte(strings.Replace(string(invoiceXML(number)), nodetest.PaymentMeans, cmp.Or(means, nodetest.PaymentMeans), 1))
 }
 
 // TestNewAccountWithoutAList follows one supplier through straight-through invoices, a restart and an import.

@@ -21,8 +21,8 @@ func TestStart_DoesNotReadTheArchive(t *testing.T) {
 	m := s.Members[0]
 	send := func(n int, iban string) doc.ID {
 		payment := `<cac:PaymentMeans><cbc:PaymentMeansCode>58</cbc:PaymentMeansCode><cac:PayeeFinancialAccount><cbc:ID>` + iban +
-			`</cbc:ID></cac:PayeeFinancialAccount></cac:PaymentMeans><cac:LegalMonetaryTotal>`
-		body := bytes.Replace(nodetest.Invoice(fmt.Sprint("R-", 1000+n)), []byte("<cac:LegalMonetaryTotal>"), []byte(payment), 1)
+			`</cbc:ID></cac:PayeeFinancialAccount></cac:PaymentMeans>`
+		body := bytes.Replace(nodetest.Invoice(fmt.Sprint("R-", 1000+n)), []byte(nodetest.PaymentMeans), []byte(payment), 1)
 		r, err := m.Submit(t.Context(), "invoice.xml", bytes.NewReader(body), int64(len(body)), client.SubmitOptions{})
 		if err != nil {
 			t.Fatal(err)

@@ -198,19 +198,6 @@ func TestLooseAmountIsAskedOnce(t *testing.T) {
 	}
 }
 
-func TestNewSentenceInKnownLayoutIsLocated(t *testing.T) {
-	t.Parallel()
-	invoice, first := papertest.Type(t, "invoice"), joineryInvoice("below", "We value your custom greatly.")
-	memory := lesson.NewMemory(invoice, []lesson.Lesson{approveUnchanged(t, first)})
-	for want, next := range map[bool]doc.Reading{
-		false: withText(first, "Wall", "Tall"), true: joineryInvoice("below", "Payable in U.S. funds."),
-	} {
-		if got := answerWithMemory(t, invoice, memory, next); (got.NewSentence != nil) != want {
-			t.Errorf("got %v, want a new sentence: %t", got.NewSentence, want)
-		}
-	}
-}
-
 func TestCreditIncludingTaxIsNotTheTax(t *testing.T) {
 	t.Parallel()
 	bill := storageBill("Subtotal=2000.00", "Total=2000.00", "Credit memo 118 for 140.00 EUR including tax has been applied. Please remit 1860.00")

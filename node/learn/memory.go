@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
+	"github.com/recto-edge/recto/internal/extract/learned/wording"
 	"github.com/recto-edge/recto/internal/extract/rules/terms"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sample"
@@ -47,7 +48,7 @@ const (
 
 // learnerVersion must be raised when a change alters what is learned from a review. A node then learns all documents
 // again before it processes any.
-const learnerVersion = 8
+const learnerVersion = 9
 
 // maxRemembered is how many reviewed documents of a type are remembered and
 // trained on, the newest first.
@@ -146,6 +147,7 @@ func learnDocument(earlier *lesson.Memory, r doc.Record, t doc.Type, reading doc
 		l.Tables, l.ApprovedTables = slices.DeleteFunc(l.Tables, isPartial), slices.DeleteFunc(l.ApprovedTables, isPartial)
 		if out.Contribution = learn(t, l); out.Contribution.Sample != nil {
 			out.Contribution.Sample.Choices = terms.Choices(r, reading.Pages)
+			out.Contribution.Sample.Wording = wording.Learn(r, reading.Pages)
 			out.Contribution.Sample.OptionalLastPage = optionalLastPage(r)
 		}
 	}

@@ -75,7 +75,7 @@ func TestPaymentChoicesHoldForTheSupplier(t *testing.T) {
 		"mentioned debit": {"Direct Debit\n", set("payment_method", new("direct_debit")), "asks", "direct_debit standard",
 			"Please transfer the total.", "asks"},
 		"unstated debit": {"", set("payment_method", new("direct_debit")), plain, "direct_debit standard",
-			"Please transfer the total.", plain},
+			"Please transfer the total.", "asks"},
 		"debit in unknown words": {"We help ourselves.\n", set("payment_method", new("direct_debit")), plain, "direct_debit standard",
 			"That has now ended.", "asks"},
 		"reverse charge": {"", set("tax_treatment", new("reverse_charge")), plain, "transfer reverse_charge",

@@ -49,7 +49,7 @@ func TestSettlementIsAskedAndRemembered(t *testing.T) {
 		"learned zero":          {{"Paid     Yes", asks, none}, {"Paid     Not yet", asks, approve}, {"Paid     Not yet", asks, transfer}},
 		"new balance":           {{"Paid by card", asks, none}, {"Balance due   TOTAL\n\nPaid by card", asks, transfer}},
 		"contradiction":         {{paid, asks, none}, {paid, none + chose, transfer}, {paid, asks, ""}},
-		"paid without a trace":  {{due, transfer + assumed, none}, {due, transfer + assumed, ""}},
+		"paid without a trace":  {{due, transfer + assumed, none}, {due, asks, transfer}, {due, transfer + chose, ""}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			invoice, memory := papertest.Type(t, types.Invoice), &lesson.Memory{}

@@ -126,6 +126,7 @@ func reviewOf(rec doc.Record, t doc.Type, c doc.Correction, labels map[string]st
 		return doc.Review{}, err
 	}
 	out := doc.Review{Type: t.Name, Labels: over(seen, labels), Approved: unseen, Unapproved: !c.Approve && !rec.IsApproved()}
+	out.InBulk = rec.IsApproved() && rec.Review.InBulk && !c.Approve
 	if old := rec.Review; old != nil && old.Type == t.Name {
 		out.Labels, out.Approved = over(old.Labels, out.Labels), over(old.Approved, unseen)
 		out.Read, out.Confirmed = old.Read, slices.Clone(old.Confirmed)

@@ -1,6 +1,7 @@
 package review
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -143,6 +144,10 @@ func (s *Service) reopenDependant(ctx context.Context, id doc.ID, u undoneReview
 			return err
 		}
 		result := u.withdrawFrom(r)
+		if w := u.withdrawWording(r); s.Decider.HoldsForWording(w) {
+			result = new(*cmp.Or(result, r.Result))
+			result.Wording = w
+		}
 		if result == nil {
 			return nil
 		}

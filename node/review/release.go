@@ -105,6 +105,9 @@ func (rl *Releaser) releaseType(ctx context.Context, typeName string, known less
 // revision. Unlike a Releaser, it covers every type, and the reviewer's own claim is not an obstacle. It waits up to
 // reevaluationTimeout for the new result. Errors: NotFound, Conflict (another reviewer has the document), Unavailable.
 func (d *Dispatcher) Reevaluate(ctx context.Context, id doc.ID, reviewer Reviewer) (doc.Record, error) {
+	if err := d.releaseIfRead(ctx, id, reviewer.By); err != nil {
+		return doc.Record{}, err
+	}
 	r, err := d.Records.Get(ctx, id)
 	if err == nil && d.checkUnclaimed(id, reviewer.By) == nil {
 		r, err = d.addNewQuestions(ctx, r)

@@ -165,6 +165,9 @@ func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	if err != nil {
 		return doc.Record{}, err
 	}
+	if bulk != nil {
+		next.Review.InBulk = !current.IsWordingApproved()
+	}
 	s.warnAboutContradictions(t, words, *current.Result, next.Result)
 	request := decision.Request{
 		Approve: c.Approve, Acknowledge: c.Acknowledge, RememberBuyer: !c.ThisDocumentOnly && MayRememberBuyer(ctx), Reopen: staysOpen,

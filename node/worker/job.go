@@ -253,7 +253,7 @@ func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, edit pageEdit,
 		receipt, err := w.submitPart(ctx, rec, part, doc.Delivery{
 			Name: part.Name, Channel: channel, Sender: rec.Sender, Type: cmp.Or(part.Type, stated.Type),
 			Priority: rec.Priority, Parent: rec.ID, Traceparent: rec.Traceparent, Reference: stated.Reference, Metadata: stated.Metadata,
-			Split: splittingOfParts(rec), Assembly: assembly,
+			Split: splittingOfParts(rec), Assembly: assembly, CoveringText: decode.JoinCoveringTexts(rec.CoveringText, part.CoveringText),
 		})
 		if err == nil && receipt.Duplicate && assembly != nil && w.cfg.PageEdits != nil {
 			if err = w.cfg.PageEdits.AdoptPart(ctx, rec, receipt.ID, *assembly); errors.Is(err, pageedit.ErrBusy) {

@@ -139,4 +139,5 @@ func printReviewReasons(w io.Writer, r doc.Record) {
 			terminal.Fprintf(w, "  review: %s\n", strings.Join(strings.Fields(string(reason.Code)+" "+reason.Field+" "+reason.Value), " "))
 		}
 	}
+	printWording(w, r)
 }

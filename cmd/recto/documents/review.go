@@ -35,7 +35,12 @@ func runReview(ctx context.Context, s cli.Session, args []string) error {
 		_, _ = fmt.Fprintf(s.Err, "recto review: invalid correction %q: use FIELD=VALUE, FIELD+=VALUE for each value of a repeated field, or FIELD= when the document has no such value\n", bad)
 		return cli.ErrUsage
 	}
-	r, err := c.Review(ctx, doc.ID(rest[0]), in)
+	var r doc.Record
+	if len(rest) == 1 && !in.Approve && in.Type == "" && len(in.Acknowledge) == 0 && !in.LastPageNotNeeded {
+		r, err = c.Get(ctx, doc.ID(rest[0])) // shows what there is to review
+	} else {
+		r, err = c.Review(ctx, doc.ID(rest[0]), in)
+	}
 	if err != nil {
 		return err
 	}

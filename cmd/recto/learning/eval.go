@@ -5,7 +5,6 @@ import (
 	"path/filepath"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
-	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/learn/training"
 )
 
@@ -35,8 +34,9 @@ func runEval(ctx context.Context, s cli.Session, args []string) error {
 	fs.StringVar(&o.Site, "site", "", "JSON `file` with your own companies, which are never taken for the seller and whose country is the default")
 	fs.StringVar(&o.Suppliers, "suppliers", "", "`file` with the supplier list exported from your ERP system (CSV, Excel or .ods)")
 	replaying := fs.Bool("replay", false, "process the documents in date order on a temporary node, and correct each one that waits from its labels; --site defaults to DIR/site.json")
-	var settings doc.SupplierSettings
+	var settings replaySettings
 	fs.BoolVar(&settings.ReviewFirstInvoice, "review-first", false, "with --replay: review the first invoice of each supplier")
+	fs.BoolVar(&settings.AllowUnread, "allow-unread", false, "with --replay: let invoices finish although nobody has read their wording")
 	asJSON := fs.Bool("json", false, "print the report as JSON")
 	dirs, err := s.Parse(fs, args, 1, 1)
 	if err != nil {

@@ -26,22 +26,28 @@ import (
 )
 
 // replayFlags lists the flags of "recto learning eval" that apply to a replay.
-var replayFlags = []string{"replay", "review-first", "site", "suppliers", "only", "limit", "languages", "readings", "json"}
+var replayFlags = []string{"replay", "review-first", "allow-unread", "site", "suppliers", "only", "limit", "languages", "readings", "json"}
 
 // checkReplayFlags returns an Invalid error if a flag that was set in fs does not apply to the chosen mode.
 func checkReplayFlags(fs *flag.FlagSet, replaying bool) (err error) {
 	fs.Visit(func(f *flag.Flag) {
 		if replaying && !slices.Contains(replayFlags, f.Name) {
 			err = doc.Errorf(doc.Invalid, "--%s does not apply to a replay: omit it or --replay", f.Name)
-		} else if !replaying && f.Name == "review-first" {
-			err = doc.Errorf(doc.Invalid, "--review-first applies only to a replay: add --replay")
+		} else if !replaying && (f.Name == "review-first" || f.Name == "allow-unread") {
+			err = doc.Errorf(doc.Invalid, "--%s applies only to a replay: add --replay", f.Name)
 		}
 	})
 	return err
 }
 
+// replaySettings holds the settings of a replay's node.
+type replaySettings struct {
+	doc.SupplierSettings
+	doc.WordingSettings
+}
+
 // replayFolder replays the labelled folder dir on a temporary node with the given settings.
-func replayFolder(ctx context.Context, s cli.Session, dir string, o training.EvalOptions, settings doc.SupplierSettings) (report replay.Report, err error) {
+func replayFolder(ctx context.Context, s cli.Session, dir string, o training.EvalOptions, settings replaySettings) (report replay.Report, err error) {
 	isSelected, err := eval.Saying(o.Only)
 	if err != nil {
 		return report, err
@@ -60,7 +66,9 @@ func replayFolder(ctx context.Context, s cli.Session, dir string, o training.Eva
 		return report, err
 	}
 	err = withTemporaryNode(ctx, s.Version, o, func(n *node.Node, c *client.Client) error {
-		if err := errors.Join(setCompanies(ctx, c, o.Site), importSuppliers(ctx, c, o.Suppliers), c.SetSupplierSettings(ctx, settings)); err != nil {
+		err := errors.Join(setCompanies(ctx, c, o.Site), importSuppliers(ctx, c, o.Suppliers),
+			c.SetSupplierSettings(ctx, settings.SupplierSettings), c.SetWordingSettings(ctx, settings.WordingSettings))
+		if err != nil {
 			return err
 		}
 		report, err = replay.Run(ctx, c, cases, replay.Options{Limit: o.Limit, Before: func(file string, i, total int) error {

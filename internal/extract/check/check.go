@@ -8,7 +8,6 @@ import (
 	"github.com/recto-edge/recto/internal/extract/check/final"
 	"github.com/recto-edge/recto/internal/extract/check/ink"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/detect"
@@ -64,9 +63,6 @@ func Result(in Input) doc.Result {
 	res.AddHolds(in.Found.LayoutChanges...)
 	holdWatermark(t, &res, pages)
 	holdPaymentStop(t, &res, pages)
-	if t.Name == types.Invoice {
-		res.NewSentence = in.Found.Match.FindNewSentence(layout.Arrange(doc.Reading{Pages: pages}), res.Fields)
-	}
 	final.ApplyWithLayout(t, &res, pages, approvals, in.Found.Payable)
 	if dismissHabits(&res, approvals) {
 		final.Apply(t, &res, pages)
@@ -80,6 +76,7 @@ func Result(in Input) doc.Result {
 	}
 	res.DeriveRoute(t, nil, doc.RouteLocal)
 	locateHolds(t, &res, pages)
+	recordWording(in.Document, &res, in.Found.Learned.Memory)
 
 	calibrateUnverified(res.Fields)
 	res.TypeConfidence, res.TypeEvidence, res.TypeDecidedBy = detection.Confidence, detection.Evidence, detection.Rule

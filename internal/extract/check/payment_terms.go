@@ -63,12 +63,17 @@ func (r termsReader) wasCollectedBefore() bool {
 	return latest.Value == string(doc.PayByDirectDebit) && !r.text.RequestsTransfer()
 }
 
+// loadMemory returns what was learned about invoices, or nil.
+func (r termsReader) loadMemory() *lesson.Memory {
+	if r.isEInvoice() { // its values were found without loading what was learned
+		return r.Learned(r.Type.Name).Memory
+	}
+	return r.memory
+}
+
 // findChoice returns the newest choice for the invoice's supplier that fits. model is empty if there is none.
 func (r termsReader) findChoice(field string, fits func(payment.Choice) bool) (choice payment.Choice, model string) {
-	memory, vat := r.memory, lookup.FieldOrZero(r.res.Fields, "seller_vat_id").Value
-	if r.isEInvoice() { // its values were found without loading what was learned
-		memory = r.Learned(r.Type.Name).Memory
-	}
+	memory, vat := r.loadMemory(), lookup.FieldOrZero(r.res.Fields, "seller_vat_id").Value
 	if memory == nil {
 		return payment.Choice{}, ""
 	}
@@ -80,7 +85,7 @@ func (r termsReader) findChoice(field string, fits func(payment.Choice) bool) (c
 // recordTaxTreatment sets the treatment that a reviewer chose, or else the treatment that s states or mentions.
 func (r termsReader) recordTaxTreatment(stated doc.TaxTreatment, s terms.Statement) {
 	const name = payment.FieldTaxTreatment
-	choice, model := r.findChoice(name, func(c payment.Choice) bool { return c.Context == r.text.Context(name) })
+	choice, model := r.findChoice(name, func(c payment.Choice) bool { return c.Context == r.text.TaxContext() })
 	switch {
 	case !payment.IsCodeField(r.Type, name):
 	case model != "":

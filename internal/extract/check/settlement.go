@@ -20,6 +20,13 @@ func (r termsReader) recordMethod(implied doc.PaymentMethod) {
 	words := r.text.Signs(r.res)
 	// Only the supplier's earlier answers need the digests. They are compared before r.res changes.
 	settlement := sync.OnceValue(func() terms.Settlement { return r.text.Settlement(r.res) })
+	history := sync.OnceValue(r.findWording)
+	lines := sync.OnceValue(func() []doc.WordingLine {
+		return append(r.text.ListPageWording(r.res), terms.ListNoteWording(r.res)...)
+	})
+	isAnswer := func(c payment.Choice) bool {
+		return settlement().IsAnsweredBy(c, func() bool { return history().Repeats(lines(), r.text, doc.PaymentMethod(c.Value)) })
+	}
 	place, question := words.Debit.Place, doc.NewWarning(doc.WarnDebitUnconfirmed)
 	switch {
 	case words.StatesPaid || place.Raw == "" && words.Method.Raw == "" && payment.IsHinted(r.res):
@@ -32,15 +39,17 @@ func (r termsReader) recordMethod(implied doc.PaymentMethod) {
 	var answer payment.Choice
 	var model, rival string
 	if !r.isEInvoice() || place.Raw != "" { // without such words, the data of an e-invoice decides
-		answer, model = r.findChoice(payment.FieldMethod, func(c payment.Choice) bool { return settlement().IsAnsweredBy(c) })
+		answer, model = r.findChoice(payment.FieldMethod, isAnswer)
 	}
 	if model != "" {
 		_, rival = r.findChoice(payment.FieldMethod, func(c payment.Choice) bool { return settlement().IsDisputedBy(c, answer.Value) })
 	} else if words.Debit.Finding == terms.Stated {
 		_, rival = r.findChoice(payment.FieldMethod, func(c payment.Choice) bool { return settlement().IsDebitOverruledBy(c) })
 	}
+	isTransfer := answer.Value == string(doc.PayByTransfer) || model == "" && words.Debit.Finding != terms.Stated
+	isContradicted := isTransfer && !r.isEInvoice() && len(history()) > 0 && history().HasOtherAnswer(r.res, lines())
 	switch {
-	case model != "" && rival == "" && (!isZeroInferred || answer.Value == string(doc.PayNothing)):
+	case model != "" && !isContradicted && rival == "" && (!isZeroInferred || answer.Value == string(doc.PayNothing)):
 		r.addTerm(payment.FieldMethod, answer.Value, place, accept.PaymentChoice)
 		hold, _ := question.Hold()
 		hold.Field, hold.Page, hold.Box, hold.Quote, hold.Habit = payment.FieldMethod, place.Page, place.Box, place.Raw, payment.AnsweredHabit
@@ -49,7 +58,7 @@ func (r termsReader) recordMethod(implied doc.PaymentMethod) {
 			r.settleAmountDue()
 		}
 	case isZeroInferred: // there is no amount to transfer or to collect
-	case rival != "" || words.Debit.Finding == terms.Absent && r.wasCollectedBefore():
+	case rival != "" || isContradicted || words.Debit.Finding == terms.Absent && r.wasCollectedBefore():
 		r.addTerm(payment.FieldMethod, string(implied), place, accept.Ambiguous)
 	case words.Debit.Finding == terms.Stated:
 		r.addTerm(payment.FieldMethod, string(doc.PayByDirectDebit), words.Debit.Place, accept.PaymentTerms)

@@ -127,7 +127,8 @@ func (p Invoice) Text() string {
 
 // XML returns the invoice as a UBL file.
 func (p Invoice) XML() []byte {
-	var taxScheme, payment, lines string
+	var taxScheme, lines string
+	payment := "<cac:PaymentMeans><cbc:PaymentMeansCode>30</cbc:PaymentMeansCode></cac:PaymentMeans>"
 	if p.vendor != 0 {
 		taxScheme = `<cac:PostalAddress><cbc:StreetName>Hafenweg 12</cbc:StreetName><cbc:CityName>Kiel</cbc:CityName><cbc:PostalZone>24103</cbc:PostalZone></cac:PostalAddress>
 <cac:PartyTaxScheme><cbc:CompanyID>` + p.vatID() + `</cbc:CompanyID><cac:TaxScheme><cbc:ID>VAT</cbc:ID></cac:TaxScheme></cac:PartyTaxScheme>`

@@ -34,6 +34,7 @@ Invoice No: PL-%d
 Invoice date: %d October 2026
 Bill to: Norvane Hotels Ltd
 Payment terms: Net 30
+Payment method: bank transfer
 
 Description              Qty        Price         Amount
 Folding table              2      £145.00        £290.00

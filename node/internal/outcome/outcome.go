@@ -54,6 +54,9 @@ func build(all []doc.Type, r doc.Record, acceptedOnly bool, known ...doc.Extract
 		e.Problems = []doc.ExtractionProblem{{Code: doc.ProblemFailed, Message: "processing has failed: see reason"}}
 	}
 	e.Complete = len(e.Problems) == 0
+	if w := r.Result.Wording; w != nil {
+		e.Wording = w.Status
+	}
 	e.Verdict, e.Payment = decide(t, r, e), booking.PaymentOf(r, acceptedOnly)
 	e.Warnings = append(e.Warnings, passedWarnings(r)...)
 	if len(t.Schema) == 0 { // under a schema, extraction raises its own doubts and warnings

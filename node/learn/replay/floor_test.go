@@ -33,10 +33,7 @@ func TestRealInvoicesStayAboveTheFloor(t *testing.T) {
 	testenv.Slow(t)
 	for set, floor := range realInvoiceFloors {
 		t.Run(set, func(t *testing.T) {
-			var outcomes []Outcome
-			for _, o := range listOffices(t, testenv.Data(t, set)) {
-				outcomes = append(outcomes, replayWithCommand(t, "--only", o.only, o.dir).Documents...)
-			}
+			outcomes := replaySet(t, set)
 			got := scoreOf(outcomes)
 			t.Logf("result: %+v\n floor: %+v", got, floor)
 			// The file has each document's outcome when the floor was last raised, and nothing that the documents print.
@@ -63,6 +60,30 @@ func TestRealInvoicesStayAboveTheFloor(t *testing.T) {
 			}
 		})
 	}
+}
+
+// unreadFloors has the number of invoices of each set that must finish alone where unread wording is allowed.
+var unreadFloors = map[string]int{"real_invoices": 0, "real_invoices_abroad": 0, "real_invoices_english": 0}
+
+func TestRealInvoicesStayAboveTheFloorWithoutAReader(t *testing.T) {
+	testenv.Slow(t)
+	for set, floor := range unreadFloors {
+		t.Run(set, func(t *testing.T) {
+			got := scoreOf(replaySet(t, set, "--allow-unread"))
+			if t.Logf("result: %+v", got); got.StraightThrough < floor || got.StraightThroughWrong+got.WrongAccepted+got.MissingAccount > 0 {
+				t.Errorf("want at least %d invoices that finish alone, and no wrong value", floor)
+			}
+		})
+	}
+}
+
+// replaySet replays each office of the named set with the given flags.
+func replaySet(t *testing.T, set string, flags ...string) (outcomes []Outcome) {
+	t.Helper()
+	for _, o := range listOffices(t, testenv.Data(t, set)) {
+		outcomes = append(outcomes, replayWithCommand(t, slices.Concat(flags, []string{"--only", o.only, o.dir})...).Documents...)
+	}
+	return outcomes
 }
 
 // office is a labelled folder whose documents are replayed on a node of their own.

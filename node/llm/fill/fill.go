@@ -74,6 +74,8 @@ type Config struct {
 	TypeHistory typechange.History
 	// IsReviewed reports whether unverified values send a document of the named type to review. If it is nil, they do not.
 	IsReviewed func(ctx context.Context, typeName string) bool
+	// NeedsReader reports whether an invoice with the given wording needs a reader. If it is nil, none does.
+	NeedsReader func(*doc.Wording) bool
 	// MasterData returns the organisation's companies and suppliers. It may be nil.
 	MasterData func() *site.MasterData
 	// Memory returns what answers, reviews and audits have taught about the layouts of a user's type, or nil. If
@@ -321,7 +323,7 @@ func (c *session) input(p doc.Provider) request.Input {
 	return request.Input{
 		Finder: c.finder, Type: d.Type, Detected: d.Detected, Result: c.out, Provider: p, Settings: c.settings,
 		Document: d.Record.ID, Source: d.Record.Channel, Trial: d.isTrial(), Picture: d.Picture, Logger: c.cfg.Logger,
-		IsTypeUncertain: d.IsTypeUncertain(),
+		IsTypeUncertain: d.IsTypeUncertain(), MethodToCheck: c.methodToCheck(p),
 	}
 }
 

@@ -40,18 +40,6 @@ func TestReading_ExplainsLooseAmountOnlyExplicitly(t *testing.T) {
 	}
 }
 
-func TestReading_KnownLayoutIsReadForANewSentence(t *testing.T) {
-	t.Parallel()
-	invoice := extracted(t, doc.FromText, nil, firstInvoice).Type
-	for want, sentence := range []*doc.Place{nil, {Page: 1}} {
-		d, model := extracted(t, doc.FromText, &invoice, firstInvoice), answering(nil)
-		d.Result.Models, d.Result.NewSentence, d.Result.Route = []string{template.ModelPrefix + "known"}, sentence, doc.RouteLocal
-		if readWith(t, model, doc.CloudPage, d); len(model.requests) != want {
-			t.Errorf("got %d requests, want %d", len(model.requests), want)
-		}
-	}
-}
-
 func TestReading_CannotConfirmAnAssumedRole(t *testing.T) {
 	t.Parallel()
 	lines := slices.Clone(firstInvoice)

@@ -106,7 +106,8 @@ func (m *merger) merge() {
 	m.sortFields()
 	m.out.Fields = validate.Fields(t, m.out.Fields)
 	m.decide()
-	if m.deriveRoute(answeredBy); m.out.Route != doc.RouteReview {
+	m.deriveRoute(answeredBy)
+	if m.recordReader(); m.out.Route != doc.RouteReview {
 		m.recordAgreement(requested)
 	}
 }

@@ -57,7 +57,7 @@ func (m *merger) comparePayment() {
 	switch status := m.paymentStatus(); {
 	case status == prompt.Paid && !isSettled:
 		m.disputePayment(due, passage, value.PadDecimals("0", value.CurrencyDecimals(total.Currency)))
-	case status == prompt.PartlyPaid && !deductsPayment:
+	case status == prompt.PartlyPaid && !deductsPayment, m.response.Payment.Status == prompt.OtherSettlement:
 		m.disputePayment(due, passage, "")
 	case status == prompt.Unpaid && isInferredPayment(*due) && m.sawPlaceOf(*due):
 		m.disputePayment(due, "", total.Value)

@@ -155,11 +155,11 @@ func (c *session) isKnownScan() bool {
 // isScan reports whether the words of a page were read by OCR.
 func isScan(p doc.Page) bool { return p.Source == doc.FromOCR && !p.Blank }
 
-// addsToKnownLayout reports whether a document in a known layout is worth a reading: it waits or has a new sentence, and a
+// addsToKnownLayout reports whether a document in a known layout is worth a reading: it waits or has unread wording, and a
 // second reader can settle every reason.
 func (c *session) addsToKnownLayout() bool {
-	hasNewSentence := c.out.NewSentence != nil && !wasFinishedLongAgo(c.document.Record)
-	return (c.out.Route == doc.RouteReview || hasNewSentence) && !slices.ContainsFunc(c.out.Fields, c.needsReviewer) &&
+	isUnread := c.awaitsReader() && !wasFinishedLongAgo(c.document.Record)
+	return (c.out.Route == doc.RouteReview || isUnread) && !slices.ContainsFunc(c.out.Fields, c.needsReviewer) &&
 		!slices.ContainsFunc(c.out.AllHolds(), func(h doc.ReviewHold) bool { return !c.maySettle(h) })
 }
 

@@ -49,6 +49,9 @@ func (w *walk) reasonToAsk(ctx context.Context, p doc.Provider) (doc.ModelStep, 
 	if fields := w.findUnconfirmed(); len(fields) > 0 {
 		return because(doc.StepUnconfirmed, fields)
 	}
+	if w.awaitsReader() && !w.isConfirmedReading() && w.mayConfirmPages(p) {
+		return because(doc.StepDoubt, nil)
+	}
 	return doc.ModelStep{}, false
 }
 
@@ -117,9 +120,6 @@ func (w *walk) findDoubts(ctx context.Context, inked []string) (fields []string,
 		if w.isNewHold(h) || !w.isConfirmedReading() && w.maySettle(h) {
 			add(h.Field)
 		}
-	}
-	if w.out.NewSentence != nil && !w.isConfirmedReading() { // it holds nothing, because a second reader is to judge it
-		add("")
 	}
 	if w.isUsersType() {
 		for _, field := range w.findDoubtedValues() {

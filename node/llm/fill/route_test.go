@@ -8,7 +8,6 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
@@ -280,17 +279,6 @@ func TestRoute_Invoices(t *testing.T) {
 		got := models.complete(t, routeOf("a", "b"), extracted(t, doc.FromText, nil, firstInvoice))
 		if describeSteps(got) != c.steps || got.Route != c.route || got.Field("gross_total").Value != "120.00" {
 			t.Errorf("%s: %s, route %s, total %s", c.name, describeSteps(got), got.Route, got.Field("gross_total").Value)
-		}
-	}
-}
-
-func TestRoute_NewSentenceReachesTheLargeModel(t *testing.T) {
-	t.Parallel()
-	for _, sentence := range []*doc.Place{nil, {Page: 1}} {
-		d, models := acceptedInvoice(t), answeringFields(t, map[string]string{"small": `{"gross_total":"238.00"}`})
-		d.Result.NewSentence, d.Record.ReceivedAt = sentence, time.Now()
-		if models.complete(t, routeOf("small", "b"), d); slices.Contains(models.names(), "b") != (sentence != nil) {
-			t.Errorf("new sentence %v: asked %v", sentence, models.names())
 		}
 	}
 }

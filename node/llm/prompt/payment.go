@@ -16,10 +16,12 @@ const (
 	Unpaid     PaymentStatus = "unpaid"
 	PartlyPaid PaymentStatus = "partly_paid"
 	Paid       PaymentStatus = "paid"
+	// OtherSettlement means that the wording changes the payment in another way; see Request.MethodToCheck.
+	OtherSettlement PaymentStatus = "other"
 )
 
-// paymentStatuses is ordered by the amount paid.
-var paymentStatuses = []PaymentStatus{Unpaid, PartlyPaid, Paid}
+// paymentStatuses is ordered by precedence. OtherSettlement is last, and is offered only with a note of wordingNotes.
+var paymentStatuses = []PaymentStatus{Unpaid, PartlyPaid, Paid, OtherSettlement}
 
 // Payment is the member "payment" of a response.
 type Payment struct {
@@ -34,13 +36,25 @@ const DueField = "due_total"
 const paymentNote = `"payment": "status" is paid or partly_paid only if the document states that this invoice ` +
 	`has already been paid, otherwise unpaid. "text" quotes that statement.`
 
+// wordingNotes ask whether the wording of an invoice contradicts a payment method.
+var wordingNotes = map[doc.PaymentMethod]string{
+	doc.PayByTransfer: `Read every note and stamp. "status" is other if any of them means that the buyer is not simply to transfer the ` +
+		`amount due to the seller: it is collected, offset, waived, on hold, reduced, increased or payable to someone else.`,
+	doc.PayByDirectDebit: `Read every note and stamp. "status" is other unless the seller will collect the whole amount due of this ` +
+		`invoice by direct debit, without any condition or exception.`,
+}
+
 // AsksForPayment reports whether a whole reading of fields asks whether the document has been paid.
 func AsksForPayment(fields []doc.FieldSpec) bool {
 	return slices.ContainsFunc(fields, func(s doc.FieldSpec) bool { return s.Name == DueField && !isImported(s) })
 }
 
-func paymentSchema() string {
-	status := `{"type":"string","enum":` + string(Marshal(paymentStatuses)) + "}"
+func (r Request) paymentSchema() string {
+	offered := paymentStatuses
+	if r.MethodToCheck == "" {
+		offered = offered[:len(offered)-1]
+	}
+	status := `{"type":"string","enum":` + string(Marshal(offered)) + "}"
 	return objectSchema(property("status", status), property("text", stringSchema))
 }
 
@@ -51,6 +65,8 @@ func parsePayment(raw json.RawMessage) (p Payment) {
 		raw, p.Passage = Lookup(members, "status"), strings.TrimSpace(Text(Lookup(members, "text")))
 	}
 	switch status := strings.ToLower(strings.TrimSpace(Text(raw))); {
+	case status == string(OtherSettlement):
+		p.Status = OtherSettlement
 	case strings.Contains(status, "part"):
 		p.Status = PartlyPaid
 	case status == string(Unpaid) || strings.HasPrefix(status, "not") && strings.HasSuffix(status, "paid"):

@@ -109,6 +109,8 @@ type Request struct {
 	FurtherDocuments bool
 	// Payment asks whether the document has been paid.
 	Payment bool
+	// MethodToCheck, if set with Payment, also asks whether any wording contradicts that method or changes the payment.
+	MethodToCheck doc.PaymentMethod
 	// Amounts lists the printed amounts that the model is to explain; see AskAbout.
 	Amounts []string
 	// Redacted allows a placeholder in place of a number.
@@ -187,7 +189,7 @@ func (r Request) answerNotes(e *encoder, hasKinds bool) []string {
 		{has(func(s doc.FieldSpec) bool { return s.Type == doc.Currency || s.Type == doc.Country }), codesNote},
 		{has(func(s doc.FieldSpec) bool { return s.Type == doc.Table }), rowsNote},
 		{asksForPassages(r.Fields), passagesNote}, {has(func(s doc.FieldSpec) bool { return s.Repeated }), itemsNote},
-		{r.Payment, paymentNote},
+		{r.Payment, paymentNote}, {r.Payment && r.MethodToCheck != "", wordingNotes[r.MethodToCheck]},
 		{r.FurtherDocuments && !has(isImported), furtherNote}, {r.FurtherDocuments && has(isImported), secondNote},
 	})
 }

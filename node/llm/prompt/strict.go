@@ -84,7 +84,7 @@ func (r Request) responseSchema(kinds []string) (string, *encoder) {
 		answer = append(answer, property("passages", arraySchema(objectSchema(property("field", stringSchema), property("text", stringSchema)))))
 	}
 	if r.Payment {
-		answer = append(answer, property("payment", paymentSchema()))
+		answer = append(answer, property("payment", r.paymentSchema()))
 	}
 	if len(r.Amounts) > 0 {
 		answer = append(answer, property(AmountsMember, amountsSchema()))

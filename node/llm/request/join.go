@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/prompt"
@@ -26,6 +27,7 @@ func (r *reader) join() (conflicts *part) {
 			out.FurtherDocuments = append(out.FurtherDocuments, p.answer.FurtherDocuments...)
 		}
 	}
+	out.CheckedMethod = r.findCheckedMethod()
 	conflicts = &part{}
 	var pages []int
 	for _, s := range out.Fields {
@@ -188,4 +190,21 @@ func (r *reader) joinList(s doc.FieldSpec, parts []*part) []Value {
 		entries[0].absorb(next, merge(entries[0].JSON, next.JSON, next.from))
 	}
 	return []Value{entries[0].Value}
+}
+
+// findCheckedMethod returns MethodToCheck if the model has made a statement on payment for every line, and otherwise "".
+func (r *reader) findCheckedMethod() doc.PaymentMethod {
+	if r.MethodToCheck == "" || r.out.Excerpt || r.out.Redacted || r.mask != nil {
+		return ""
+	}
+	checked := map[*layout.Row]bool{}
+	for _, p := range r.answered {
+		for _, l := range p.lines {
+			checked[l.row] = checked[l.row] || prompt.AsksForPayment(p.fields) && p.answer.Payment.Status != ""
+		}
+	}
+	if slices.ContainsFunc(r.lines, func(l line) bool { return !checked[l.row] }) {
+		return ""
+	}
+	return r.MethodToCheck
 }

@@ -85,6 +85,8 @@ type Config struct {
 	TypeHistory typechange.History
 	// IsNeverReviewed reports whether the named type has the review setting never. It may be nil.
 	IsNeverReviewed func(ctx context.Context, typeName string) (bool, error)
+	// NeedsReader is fill.Config.NeedsReader.
+	NeedsReader func(*doc.Wording) bool
 	// MasterData returns the organisation's companies and suppliers. It may be nil.
 	MasterData func() *masterdata.MasterData
 	Cluster    pace.Cluster // nil: the rate limits apply to this process alone
@@ -145,7 +147,7 @@ func New(c Config) *Service {
 	fillCfg.Types = func(ctx context.Context) ([]doc.Type, error) { return c.Types.List(ctx) }
 	fillCfg.Memory, fillCfg.MasterData = s.layoutMemory, c.MasterData
 	fillCfg.Concurrency, fillCfg.MaxCells = fill.ConcurrentParts, c.MaxCells
-	fillCfg.TypeHistory, fillCfg.IsReviewed = c.TypeHistory, s.isReviewed
+	fillCfg.TypeHistory, fillCfg.IsReviewed, fillCfg.NeedsReader = c.TypeHistory, s.isReviewed, c.NeedsReader
 	s.filler = fill.New(fillCfg)
 	fillCfg.Concurrency = 1 // a preview lists its requests in order
 	fillCfg.Model, fillCfg.Logger = previewClient{s.models.Client}, slog.New(slog.DiscardHandler)

@@ -62,7 +62,10 @@ func Open(ctx context.Context, route Route, documentTypes []doc.Type) (*Model, e
 	if err := m.connect(ctx, route.Steps); err != nil {
 		return nil, errors.Join(err, m.Close())
 	}
-	m.filler = fill.New(fill.Config{Settings: m.settings, Model: m, Audit: -1, Types: m.types.List, Concurrency: fill.ConcurrentParts})
+	m.filler = fill.New(fill.Config{
+		Settings: m.settings, Model: m, Audit: -1, Types: m.types.List, Concurrency: fill.ConcurrentParts,
+		NeedsReader: (*doc.Wording).IsUnread,
+	})
 	return m, nil
 }
 

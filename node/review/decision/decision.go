@@ -62,6 +62,9 @@ type Decider struct {
 	Templates Templates // may be nil
 	Modes     Modes     // nil: every type has the default review mode
 	Index     Index     // required with Modes
+
+	Wordings      Wordings      // nil: no invoice waits for a reader
+	WordingPolicy WordingPolicy // required with Wordings
 }
 
 // Request describes what the author of a revision asks for. The zero value asks for nothing.
@@ -125,7 +128,7 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 		return err
 	}
 	next.MarkClearedHolds()
-	reasons, err := d.reasons(ctx, next, req)
+	reasons, err := d.reasons(ctx, next, req, d.updateWording(ctx, prev, next, req))
 	if err == nil {
 		reasons, err = d.deferByMode(ctx, prev, next, req, reasons)
 	}
@@ -171,7 +174,8 @@ func (d *Decider) usesLedger(r doc.Record) bool {
 }
 
 // reasons returns every reason that holds r for review, the most serious first, and updates the approvals of r.
-func (d *Decider) reasons(ctx context.Context, r *doc.Record, req Request) ([]doc.ReviewReason, error) {
+// unread has the reason that the wording of r gives, if any.
+func (d *Decider) reasons(ctx context.Context, r *doc.Record, req Request, unread []doc.ReviewReason) ([]doc.ReviewReason, error) {
 	anomalies, err := d.openAnomalies(ctx, *r)
 	if err != nil {
 		return nil, err
@@ -186,6 +190,7 @@ func (d *Decider) reasons(ctx context.Context, r *doc.Record, req Request) ([]do
 			reasons = append(reasons, reason)
 		}
 	}
+	reasons = append(reasons, unread...)
 	if hasDroppedPages(*r) {
 		reasons = append(reasons, PagesDropped)
 	}

@@ -42,6 +42,9 @@ func (d *Decider) OpenHolds(ctx context.Context, r doc.Record) ([]doc.ReviewHold
 			holds = append(holds, HoldFor(reason))
 		}
 	}
+	if d.AwaitsReader(ctx, r) {
+		holds = append(holds, plainHold(doc.HoldUnreadWording))
+	}
 	if hasDroppedPages(r) {
 		holds = append(holds, plainHold(doc.HoldPagesDropped))
 	}

@@ -21,3 +21,10 @@ func (b *Service) WordingSettings() doc.WordingSettings {
 func (b *Service) SetWordingSettings(ctx context.Context, settings doc.WordingSettings) error {
 	return setting.New[doc.WordingSettings](b.cfg.State, stateKind, keyWording).Overwrite(ctx, settings)
 }
+
+// IsFinished reports whether the invoice id is done, or was done before its current reprocessing.
+func (b *Service) IsFinished(id doc.ID) bool {
+	b.history.mu.RLock()
+	defer b.history.mu.RUnlock()
+	return b.history.byDoc[id] != nil
+}

@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/learned/tablelayout"
+	"github.com/recto-edge/recto/internal/extract/learned/wording"
 	"github.com/recto-edge/recto/internal/extract/locate"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -85,6 +86,8 @@ type Sample struct {
 	OptionalLastPage string `json:"optional_last_page,omitempty"`
 	// Choices holds what the reviewer chose for the payment instruction.
 	Choices []payment.Choice `json:"choices,omitempty"`
+	// Wording is set if the document is an invoice whose wording was read.
+	Wording *wording.Reading `json:"wording,omitempty"`
 	// Notes reports, by the digest of a loose amount, whether the reviewer found that it does not change what to pay.
 	Notes map[uint64]bool `json:"notes,omitempty"`
 	// Deprecated: Remarks is no longer learned or used. See Dismissed.

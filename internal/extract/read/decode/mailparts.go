@@ -167,6 +167,7 @@ func (u *unpacker) collectMessage(header mail.Header, folder string, depth int, 
 	u.skipLogos(logos)
 	attached := slices.Clone(u.parts[first:])
 	u.mergeInvoiceCopies(header, first)
+	m.addCoveringText(u.parts[first:])
 	u.addBody(m, folder+bodyName, attached)
 	return u.ctx.Err()
 }

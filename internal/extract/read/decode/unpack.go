@@ -23,7 +23,9 @@ type Part struct {
 	Type string // document type that the container asks for; empty: that of the container
 	// Reading is what was read of its pages already; nil: nothing.
 	Reading *doc.Reading
-	open    func() (io.ReadCloser, error)
+	// CoveringText is the subject and the text of the email to which the part was attached.
+	CoveringText string
+	open         func() (io.ReadCloser, error)
 }
 
 // Open reads the part, as long as the container's Input.R can be read. It never

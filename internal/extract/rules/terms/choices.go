@@ -37,8 +37,7 @@ func Choices(r doc.Record, pages []doc.Page) (choices []payment.Choice) {
 	hasCategory := lookup.FieldOrZero(res.Fields, totals.FieldTaxes).Source == doc.FromPerson &&
 		slices.ContainsFunc(c.Taxes, func(t totals.Tax) bool { return t.Category != "" })
 	if c.Tax == 0 && (hasCategory || isChosen(payment.FieldTaxTreatment, doc.WarnReverseChargeUnconfirmed)) {
-		context := text.Context(payment.FieldTaxTreatment)
-		add(payment.Choice{Field: payment.FieldTaxTreatment, Value: string(p.TaxTreatment), Context: context})
+		add(payment.Choice{Field: payment.FieldTaxTreatment, Value: string(p.TaxTreatment), Context: text.TaxContext()})
 	}
 	isException := r.Paid != nil && r.Paid.Answer == doc.AccountOnce
 	replaced := replacedIBAN(r)

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/locale"
-	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 )
 
@@ -33,18 +32,11 @@ func StripDigests(context string) string {
 	return findings
 }
 
-// Context returns the payment.Choice.Context of a choice of the payment method or the tax treatment: the finding, and a
-// digest of the sentences on that subject.
-func (t *Text) Context(field string) string {
-	if field == payment.FieldTaxTreatment {
-		return string(t.ReverseCharge().Finding) + t.digest(func(text string) bool {
-			return hasAny(text, "reverse charge", "tax free", "intra community")
-		})
-	}
-	finding := t.DirectDebit().Finding
-	return string(finding) + t.digest(func(text string) bool {
-		// Without a finding, any sentence may have been the reviewer's reason.
-		return concernsMethod(text) || finding == Absent && (isProse(text) || hasAny(text, "payments", "method labels", "debit verbs"))
+// TaxContext returns the payment.Choice.Context of a choice of the tax treatment: the finding, and a digest of the
+// sentences on that subject.
+func (t *Text) TaxContext() string {
+	return string(t.ReverseCharge().Finding) + t.digest(func(text string) bool {
+		return hasAny(text, "reverse charge", "tax free", "intra community")
 	})
 }
 

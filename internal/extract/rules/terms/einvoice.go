@@ -56,7 +56,7 @@ func (t *Text) readWithData(res *doc.Result, read func(*Text, *doc.Result) Settl
 	s.Notice, s.Method = pickPlace(s.Notice, unplace(data.Notice)), pickPlace(s.Method, unplace(data.Method))
 	s.Status, s.Mention = pickPlace(s.Status, unplace(data.Status)), pickPlace(s.Mention, unplace(data.Mention))
 	s.StatesPaid, s.namesPeriod, s.hasWords = s.StatesPaid || data.StatesPaid, s.namesPeriod || data.namesPeriod, true
-	s.words, s.values, s.context = s.words+data.words, s.values+data.values, s.context+data.context
+	s.words, s.values = s.words+data.words, s.values+data.values
 	return s
 }
 

@@ -27,9 +27,9 @@ type Signs struct {
 type Settlement struct {
 	Signs
 
-	words, values, context string // see payment.Choice
-	hasWords               bool
-	namesPeriod            bool // see paidNote.namesPeriod
+	words, values string // see payment.Choice
+	hasWords      bool
+	namesPeriod   bool // see paidNote.namesPeriod
 }
 
 // Signs reads the words about the settlement of the invoice res, on its pages and in its e-invoice data.
@@ -42,7 +42,7 @@ func (t *Text) Settlement(res *doc.Result) Settlement {
 
 func (t *Text) readSettlement(res *doc.Result) Settlement {
 	s := t.readSigns(res)
-	s.words, s.values, s.context = s.words+t.digest(concernsMethod), t.digestValues(res, s), t.Context(payment.FieldMethod)
+	s.words, s.values = s.words+t.digest(concernsMethod), t.digestValues(res, s)
 	return s
 }
 
@@ -96,23 +96,24 @@ func isLineItem(res *doc.Result, place doc.Field) bool {
 
 // Choice returns what to remember of a reviewer's answer.
 func (s Settlement) Choice(method doc.PaymentMethod) payment.Choice {
-	return payment.Choice{Field: payment.FieldMethod, Value: string(method), Words: s.words, Values: s.values, Context: s.context}
+	return payment.Choice{Field: payment.FieldMethod, Value: string(method), Words: s.words, Values: s.values}
 }
 
-// IsAnsweredBy reports whether the earlier answer c holds for s. A method that the words do not name depends on all
-// sentences of the invoice, because any of them may have been the reason for it, or may take a payment back.
-func (s Settlement) IsAnsweredBy(c payment.Choice) bool {
+// IsAnsweredBy reports whether the earlier answer c holds for s. A method that the words do not name depends on the whole
+// wording, any part of which may have been the reason for it, or may take a payment back. repeatsWording reports whether
+// the invoice has the wording of those that got the answer.
+func (s Settlement) IsAnsweredBy(c payment.Choice, repeatsWording func() bool) bool {
 	if c.Words != s.words || c.Values != s.values {
 		return false
 	}
 	switch doc.PaymentMethod(c.Value) {
 	case doc.PayNothing:
-		return s.StatesPaid && c.Context == s.context
+		return s.StatesPaid && repeatsWording()
 	case doc.PayByDirectDebit:
-		return s.Method.Raw != "" || c.Context == s.context
+		return s.Method.Raw != "" || repeatsWording()
 	}
 	// Overruling "paid" is an exception for one invoice, and the next period that is named may be the invoice's own.
-	return !s.StatesPaid && !s.namesPeriod && (s.hasWords || c.Context == s.context)
+	return !s.StatesPaid && !s.namesPeriod && (s.hasWords || repeatsWording())
 }
 
 // IsDisputedBy reports whether c gives another answer to the words of s than the method does.

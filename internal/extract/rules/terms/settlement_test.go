@@ -94,6 +94,9 @@ func TestPaymentStatus(t *testing.T) {
 	}
 }
 
+// repeats stands for an invoice without new words, so that only the signs and their values decide.
+func repeats() bool { return true }
+
 func TestAnswersDependOnValues(t *testing.T) {
 	const column, dateColumn = "Order     Paid\nWeb       ", "Order     Date paid\nWeb       "
 	const paid, card = "Paid by card\n\n\n\n", "Payment method: Card\n\n\n\n"
@@ -114,7 +117,7 @@ func TestAnswersDependOnValues(t *testing.T) {
 	} {
 		choice := readSettlement(c.answered).Choice(c.method)
 		for _, text := range append(c.others, c.same) {
-			if got := readSettlement(text).IsAnsweredBy(choice); got != (text == c.same) {
+			if got := readSettlement(text).IsAnsweredBy(choice, repeats); got != (text == c.same) {
 				t.Errorf("%s for %q answers %q: %t", c.method, c.answered, text, got)
 			}
 		}
@@ -133,7 +136,7 @@ func TestStatusBelowOtherLabels(t *testing.T) {
 func TestAnswerHoldsOnlyForTheSameShare(t *testing.T) {
 	answer := readSettlement("Deposit paid: 50%").Choice(doc.PayByTransfer)
 	for text, want := range map[string]bool{"Deposit paid: 50%": true, "Deposit paid: 100%": false} {
-		if got := readSettlement(text).IsAnsweredBy(answer); got != want {
+		if got := readSettlement(text).IsAnsweredBy(answer, repeats); got != want {
 			t.Errorf("%q is answered: %t, want %t", text, got, want)
 		}
 	}

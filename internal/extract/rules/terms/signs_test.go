@@ -56,7 +56,7 @@ func TestAnswerToPaidPeriodIsNotRemembered(t *testing.T) {
 		"Rechnung am 03.10.2026 bezahlt": true,
 	} {
 		s := readSettlement(text)
-		if got := s.IsAnsweredBy(s.Choice(doc.PayNothing)); got != want || s.IsAnsweredBy(s.Choice(doc.PayByTransfer)) || s.Notice.Raw == "" {
+		if got := s.IsAnsweredBy(s.Choice(doc.PayNothing), repeats); got != want || s.IsAnsweredBy(s.Choice(doc.PayByTransfer), repeats) || s.Notice.Raw == "" {
 			t.Errorf("%q: nothing to pay is remembered is %t, want %t: %+v", text, got, want, s)
 		}
 	}
@@ -68,7 +68,7 @@ func TestAnswerDependsOnEInvoiceNotes(t *testing.T) {
 	}
 	choice := read("").Choice(doc.PayByTransfer)
 	for note, want := range map[string]bool{"Thank you for your order.": true, "Already paid.": false, "A 50% deposit has been received.": false} {
-		if got := read(note).IsAnsweredBy(choice); got != want {
+		if got := read(note).IsAnsweredBy(choice, repeats); got != want {
 			t.Errorf("%q: is answered is %t, want %t", note, got, want)
 		}
 	}

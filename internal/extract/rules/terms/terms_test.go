@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/papertest"
+	"github.com/recto-edge/recto/node/doc"
 )
 
 func readText(text string) *Text { return Read(papertest.Pages(text).Pages) }
@@ -173,7 +173,8 @@ func TestContextFollowsTheWording(t *testing.T) {
 	const iban = "NL91ABNA0417164300"
 	describe := func(text string) string {
 		page := readText(text)
-		return page.Context(payment.FieldMethod) + page.Context(payment.FieldTaxTreatment) + page.AccountContext([]string{iban}, "EUR")
+		method := readSettlement(text).Choice(doc.PayByTransfer)
+		return method.Words + method.Values + page.TaxContext() + page.AccountContext([]string{iban}, "EUR")
 	}
 	for _, c := range []struct {
 		before, after string
@@ -182,8 +183,6 @@ func TestContextFollowsTheWording(t *testing.T) {
 		{"Direct Debit: £12.00 on Monday, 3rd May (A-17)", "Direct Debit: £1,400.50 on Friday, 21st June (B-18)", true},
 		{"Thank you.", "Merry Christmas.", true},
 		{"IBAN " + iban, "Second bank: IBAN " + iban, true},
-		{"We help ourselves on 3 May.", "We help ourselves on 4 June.", true},
-		{"We help ourselves on 3 May.", "Thank you.", false},
 		{"Payment method: Zuzzle", "Payment method: Wend", false},
 		{"Direct Debit", "Direct Debit on hold", false},
 		{"From your next invoice we collect by Direct Debit.", "Direct Debit: 14 January 2027", false},

@@ -91,7 +91,7 @@ func connect(ctx context.Context, r review.Reader, companies []doc.Company, log 
 	}
 	s.Learner = learn.New(learning)
 	s.Learner.Load(ctx)
-	s.Decider.Modes = s.Learner
+	s.Decider.Modes, s.Decider.Wordings, s.Decider.WordingPolicy = s.Learner, s.Learner, s.Suppliers
 	s.Reviews = &review.Service{
 		Records: log, Reader: r, Types: s.Types, Learner: s.Learner, Books: s.Suppliers, Decider: s.Decider,
 		TypeHistory: s.Types.Changes, Companies: s.Suppliers.Companies,

@@ -1,0 +1,40 @@
+package learn
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/internal/extract/learned/template"
+	"github.com/recto-edge/recto/internal/extract/learned/wording"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// wordingPatience is how long a decision waits until this node has learned the invoices that another node relied on.
+const wordingPatience = 2 * time.Second
+
+// UpdateWording returns the wording of r, which must have a result, as the supplier's read invoices now account for it.
+// It returns nil if r needs no reader. An invoice stops counting as soon as this node has indexed its undo, rejection or
+// erasure.
+func (l *Learner) UpdateWording(ctx context.Context, r doc.Record) *doc.Wording {
+	if !wording.NeedsReader(r.Result) {
+		return nil
+	}
+	history := l.findWording(r.Result)
+	isMissing := func(name string) bool { return !history.Has(name) }
+	if w := r.Result.Wording; w != nil && !r.IsWordingApproved() && slices.ContainsFunc(w.Templates, isMissing) {
+		waiting, cancel := context.WithTimeout(ctx, wordingPatience)
+		defer cancel()
+		if l.WaitCurrent(waiting) == nil { // otherwise the invoice needs a reader of its own
+			history = l.findWording(r.Result)
+		}
+	}
+	return history.Update(r)
+}
+
+func (l *Learner) findWording(res *doc.Result) wording.History {
+	forgotten := l.forgottenReviews()
+	return l.templatesOf(doc.TypeBooked).FindWording(wording.SupplierOf(res), func(s *template.Sample) bool {
+		return l.cfg.Documents == nil || l.isCurrent(s, forgotten)
+	})
+}

@@ -1,0 +1,46 @@
+package fill
+
+import (
+	"github.com/recto-edge/recto/internal/extract/core/payment"
+	"github.com/recto-edge/recto/internal/extract/learned/wording"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/prompt"
+)
+
+// This file lets a model that may confirm values read the wording of an invoice.
+
+// awaitsReader reports whether the result has unread wording that a model may read. A model does not receive the data of
+// an e-invoice, and cannot overrule a reviewer's answer.
+func (c *session) awaitsReader() bool {
+	w := c.out.Wording
+	return w.IsUnread() && w.Cause != doc.WordingSettledOtherwise && !wording.IsEInvoice(&c.out) &&
+		c.cfg.NeedsReader != nil && c.cfg.NeedsReader(w)
+}
+
+// methodToCheck returns the payment method against which the model of p checks the wording, or "" if it is not asked.
+func (c *session) methodToCheck(p doc.Provider) doc.PaymentMethod {
+	stored := c.document.Record.Result
+	isRepeated := stored != nil && stored.Wording != nil && stored.Wording.ReadBy == doc.ReadByModel // and so is cached
+	if !p.Confirms || c.out.Wording == nil || !c.awaitsReader() && !isRepeated {
+		return ""
+	}
+	return c.out.Wording.Method
+}
+
+// recordReader records that the model has read the wording, if it saw all pages and found that nothing on them changes
+// the payment.
+func (m *merger) recordReader() {
+	method := m.response.CheckedMethod
+	isHarmless := m.response.Payment.Status == prompt.Unpaid || m.agreesOnPartPayment()
+	if method == "" || !m.confirms || len(m.response.UnreadPages) > 0 || !isHarmless || payment.Proposed(&m.out).Method != method {
+		return
+	}
+	w := *m.out.Wording
+	w.Status, w.ReadBy = doc.WordingRead, doc.ReadByModel
+	m.out.Wording = &w
+}
+
+// agreesOnPartPayment reports whether the model has found a part payment, and the amount due that deducts it.
+func (m *merger) agreesOnPartPayment() bool {
+	return m.response.Payment.Status == prompt.PartlyPaid && m.agreed[prompt.DueField]
+}

@@ -1,0 +1,62 @@
+package decision
+
+import (
+	"context"
+
+	"github.com/recto-edge/recto/internal/extract/core/payment"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// Wordings knows the wording that has been read on each supplier's invoices.
+type Wordings interface {
+	// UpdateWording returns the current wording of r, or nil if r needs no reader.
+	UpdateWording(ctx context.Context, r doc.Record) *doc.Wording
+}
+
+// WordingPolicy knows which invoices need a reader.
+type WordingPolicy interface {
+	// WordingSettings returns the settings for unread wording.
+	WordingSettings() doc.WordingSettings
+	// IsFinished reports whether the invoice id is done, or was done before its current reprocessing.
+	IsFinished(id doc.ID) bool
+}
+
+// HoldsForWording reports whether an invoice with the wording w waits for a reader. w may be nil.
+func (d *Decider) HoldsForWording(w *doc.Wording) bool {
+	if d.WordingPolicy == nil || !w.IsUnread() {
+		return false
+	}
+	return w.Cause == doc.WordingSettledOtherwise || w.Cause == doc.WordingMethodAssumed || !d.WordingPolicy.WordingSettings().AllowUnread
+}
+
+// AwaitsReader reports whether r, which must have a result, would wait for a reader if it were decided now.
+func (d *Decider) AwaitsReader(ctx context.Context, r doc.Record) bool {
+	return d.checksWording(r) && d.HoldsForWording(d.Wordings.UpdateWording(ctx, r))
+}
+
+// checksWording reports whether r can wait for a reader. Sample documents teach nothing, and so never do.
+func (d *Decider) checksWording(r doc.Record) bool { return d.Wordings != nil && d.usesLedger(r) }
+
+// updateWording updates the wording of next, the revision that follows prev, and returns the reason for review that it
+// gives, if any. A finished invoice may have been paid, so it is held again only if it is reopened or is now to be paid
+// differently.
+func (d *Decider) updateWording(ctx context.Context, prev doc.Record, next *doc.Record, req Request) []doc.ReviewReason {
+	if !d.checksWording(*next) {
+		return nil
+	}
+	result := *next.Result
+	result.Wording = d.Wordings.UpdateWording(ctx, *next)
+	next.Result = &result
+	if !d.HoldsForWording(result.Wording) {
+		return nil
+	}
+	before, after := payment.Proposed(prev.Result), payment.Proposed(next.Result)
+	isKept := !req.Reopen && d.WordingPolicy.IsFinished(next.ID)
+	if isKept && before.Method == after.Method && before.Amount == after.Amount {
+		if prev.Result.Wording != nil && !prev.Result.Wording.IsUnread() {
+			result.Wording = prev.Result.Wording
+		}
+		return nil
+	}
+	return []doc.ReviewReason{{Code: doc.ReasonUnreadWording}}
+}

@@ -1,0 +1,120 @@
+package review
+
+import (
+	"context"
+	"log/slog"
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/internal/extract/core/payment"
+	"github.com/recto-edge/recto/internal/extract/learned/lesson"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/review/ledger"
+)
+
+// wordingWindow is how long after a change the waiting invoices are tested again. Some may have been in progress during
+// the change.
+const wordingWindow = 3 * time.Second
+
+// WordingReleaser finishes the invoices that wait only for a reader, once their wording has been read on another invoice
+// or the settings allow it. Every node runs one. A WordingReleaser is not safe for concurrent use.
+type WordingReleaser struct {
+	Dispatcher *Dispatcher
+	// Memory returns what this node has learned about a type, or nil.
+	Memory func(typeName string) *lesson.Memory
+	Logger *slog.Logger
+
+	memory   *lesson.Memory
+	settings doc.WordingSettings
+	changed  time.Time
+	tested   map[doc.ID]bool // since the change; nil once all are
+}
+
+// Run tests the waiting invoices if memory or the settings have changed.
+func (rl *WordingReleaser) Run(ctx context.Context) {
+	d := rl.Dispatcher
+	if memory, settings := rl.Memory(doc.TypeBooked), d.Decider.WordingPolicy.WordingSettings(); memory != rl.memory || settings != rl.settings {
+		rl.memory, rl.settings, rl.changed, rl.tested = memory, settings, time.Now(), map[doc.ID]bool{}
+	}
+	if rl.tested == nil {
+		return
+	}
+	ctx, isComplete := sight.Unrestricted(ctx), time.Since(rl.changed) > wordingWindow
+	q := doc.Query{Type: doc.TypeBooked, State: doc.StateReview, Limit: ledger.ScanBatch, CountTo: 1}
+	for more := true; more; more = q.Cursor != "" {
+		list, err := d.Records.List(ctx, q)
+		if err != nil {
+			return // the index is being built
+		}
+		for _, s := range list.Documents {
+			if rl.tested[s.ID] || !waitsOnlyForReader(s.ReviewReasons) {
+				continue
+			}
+			err := d.releaseIfRead(ctx, s.ID, "")
+			switch code := doc.CodeOf(err); {
+			case ctx.Err() != nil:
+				return
+			case code == doc.Conflict || code == doc.Unavailable:
+				isComplete = false
+				continue
+			case err != nil && code != doc.NotFound:
+				rl.Logger.Warn("cannot test whether a waiting invoice still needs a reader", "id", s.ID, "error", err)
+			}
+			rl.tested[s.ID] = true
+		}
+		q.Cursor = list.Next
+	}
+	if isComplete {
+		rl.tested = nil
+	}
+}
+
+func waitsOnlyForReader(reasons []doc.ReviewReason) bool {
+	return slices.ContainsFunc(reasons, func(r doc.ReviewReason) bool { return r.Code == doc.ReasonUnreadWording }) &&
+		!slices.ContainsFunc(reasons, func(r doc.ReviewReason) bool {
+			return r.Code != doc.ReasonUnreadWording && r.Code != doc.ReasonFirstInvoice
+		})
+}
+
+// releaseIfRead decides about an invoice again if it waits only for a reader, and no longer needs one. It leaves an
+// invoice that a user has changed, assigned or reopened, or that a model has yet to read. It returns Conflict if a reviewer
+// other than claimant has claimed the invoice, or if it has changed meanwhile.
+func (d *Dispatcher) releaseIfRead(ctx context.Context, id doc.ID, claimant string) error {
+	r, err := d.Records.Get(ctx, id)
+	if err != nil || r.State != doc.StateReview || r.Result == nil || !waitsOnlyForReader(r.ReviewReasons) {
+		return err
+	}
+	isUntouched := r.Review == nil && r.Assigned == nil && (r.By == releaseActor || r.By == doc.ByModels)
+	if !isUntouched || r.Result.Pending != "" || d.Decider.AwaitsReader(ctx, r) {
+		return nil
+	}
+	if err := d.checkUnclaimed(id, claimant); err != nil {
+		return err
+	}
+	next, err := r.Next(doc.StateReview, releaseActor, time.Now().UTC())
+	if err != nil {
+		return err
+	}
+	if err := d.Decider.Decide(ctx, r, &next, decision.Request{}); err != nil {
+		return err
+	}
+	seq, err := d.Records.Append(ctx, next)
+	if err != nil {
+		return err
+	}
+	return d.Records.Wait(ctx, seq)
+}
+
+// withdrawWording returns the wording of r without what the review u had read, or nil if r does not rely on that.
+func (u undoneReview) withdrawWording(r doc.Record) *doc.Wording {
+	w := r.Result.Wording
+	if w == nil || w.ReadBy != doc.ReadOnEarlierInvoice || !slices.Contains(w.Templates, u.model) {
+		return nil
+	}
+	if u.answers != nil && u.answers.corrected.Method == w.Method && u.answers.corrected.Amount == payment.Proposed(u.answers.original).Amount {
+		return nil
+	}
+	return &doc.Wording{Status: doc.WordingUnread, Cause: doc.WordingNotCompared, Method: w.Method}
+}
