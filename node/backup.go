@@ -7,16 +7,48 @@ import (
 	"io"
 	"time"
 
+	"github.com/recto-edge/recto/node/connect/backups"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/recovery"
 	"github.com/recto-edge/recto/node/export/batches"
+	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/store/backup"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/restore"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // Backup writes everything the node keeps to w, or what came since a backup of then.
 func (n *Node) Backup(ctx context.Context, w io.Writer, after time.Time) error {
+	started := time.Now().UTC()
+	if err := n.writeBackup(ctx, w, after); err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, noteBackupTimeout)
+	defer cancel()
+	if err := n.lastDownload().Overwrite(ctx, started); err != nil { // a backup needs no quorum
+		n.log.Warn("cannot record the time of the backup; health may still report that it is missing", "error", err)
+	}
+	return nil
+}
+
+const noteBackupTimeout = 2 * time.Second
+
+// lastDownload returns the start time of the last complete backup that was made without a schedule.
+func (n *Node) lastDownload() setting.Setting[time.Time] {
+	return setting.New[time.Time](n.members.State(), backups.StatusKind, "downloaded")
+}
+
+// backupFacts returns the facts that decide whether health reports documents without a backup.
+func (n *Node) backupFacts() health.BackupFacts {
+	facts := health.BackupFacts{Declined: backups.IsDeclined(n.secrets)}
+	facts.HasDocuments, _ = n.db.Index().HasDocuments() // readiness reports an index that cannot be read
+	facts.Downloaded, _ = n.lastDownload().Lookup()
+	return facts
+}
+
+// writeBackup implements Backup. Schedules call it directly, because their backup counts only once it is stored.
+func (n *Node) writeBackup(ctx context.Context, w io.Writer, after time.Time) error {
 	// Damaged files are set aside and no longer listed, so the backup would not notice that it lacks them.
 	if gaps := blob.GapsOf(ctx); gaps != nil {
 		if view, err := n.members.View(ctx); err == nil && view.Copies.Damaged > 0 {
@@ -69,6 +101,11 @@ func (n *Node) Restore(ctx context.Context, r io.Reader, opts recovery.RestoreOp
 	out.Objects, out.Report = objects, &report
 	if err != nil || opts.More {
 		return out, err
+	}
+	if !report.ExportsUnknownSince.IsZero() { // before the documents can be exported
+		if err := n.batches.NoteRestore(ctx, report.ExportsUnknownSince); err != nil {
+			return out, err
+		}
 	}
 	// The backup may record that this node's command line key was deleted.
 	if err := n.grantAccess(ctx, n.server.URL(), n.server.Fingerprint()); err != nil {

@@ -112,7 +112,7 @@ func (n *Node) connectorServices() connect.Site {
 			_, err := documents{n}.Retry(ctx, id, api.RetryOptions{Password: password, By: by})
 			return err
 		},
-		Journal: func() *audit.Log { return n.journal }, Health: n.health.Report, Backup: n.Backup, Copied: n.replicaPosition,
+		Journal: func() *audit.Log { return n.journal }, Health: n.health.Report, Backup: n.writeBackup, Copied: n.replicaPosition,
 		Waiting: func(context.Context) (connect.ReviewBacklog, error) { return connect.CountReviewBacklog(n.db.Index()) }, In: all.Translations, Deliver: connect.Intake{
 			Listen: n.cfg.Station, Member: n.cfg.Address().DisplayName(), MaxBytes: n.cfg.Limits.MaxBytes, Auth: n.auth,
 			Submit: documents{n}.Submit, Unfinished: intake.Unfinished, Foreign: decode.Foreign, Temporary: intake.Temporary,

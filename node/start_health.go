@@ -40,6 +40,7 @@ func (n *Node) startHealth(context.Context) error {
 func (n *Node) currentHealth() health.Report {
 	if len(n.members.Missing()) == 0 {
 		n.health.ConfirmReady(context.Background(), n.collectFacts)
+		n.health.ConfirmBackup(context.Background(), n.backupFacts(), n.collectFacts)
 	}
 	return n.health.Report()
 }
@@ -59,6 +60,7 @@ func (n *Node) collectFacts(ctx context.Context) (health.Facts, error) {
 		Cluster: view, Nodes: n.members.NodeFacts(), BackupAges: n.backupAges(), Documents: overview.ByState, LLMBacklog: n.llmBacklog(),
 		Erasures: health.ErasureFacts(n.record.ErasureSummary()), Mislisted: n.countMislisted(),
 		Retiring: n.retiringModels(), LayoutSuspects: n.countLayoutSuspects(), BackupEncryption: backups.ListEncryption(n.secrets),
+		Backup:  n.backupFacts(),
 		Removed: n.members.Control().Status().Removed != "",
 	}, nil
 }

@@ -18,5 +18,6 @@ type BackupRow struct {
 	Full  bool
 	Error string // why the attempt failed, in English; empty for a stored backup
 
-	Incomplete bool // the stored backup lacks objects
+	Incomplete  bool // the stored backup lacks objects
+	Unencrypted bool // Recto has not encrypted the stored backup
 }

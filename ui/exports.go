@@ -20,6 +20,8 @@ type Exports struct {
 	All       bool            // include invoices that were already exported
 	// NeedsSettings is set if the format is DATEV but its settings are missing.
 	NeedsSettings bool
+	// RestoredFrom is the time of a restored backup, if the batch may repeat batches that were made later.
+	RestoredFrom time.Time
 	// Digest identifies the preview. It is empty if there is no preview.
 	Digest                     string
 	AlreadyExported            int

@@ -41,21 +41,22 @@ func (s Section) pageNames() []string {
 // SectionPage is the data of the standard panel that lists and adds the connections of a Section.
 type SectionPage struct {
 	Frame
-	Kind, At       string // section name, and URL path of its forms
-	Link           string // address of the page with this panel selected
-	Selected       bool   // only the selected panel has a form
-	Error          string
-	Tried, Trouble string // the connection that was just tested, and its error
-	List           []Connection
-	Origin         string         // scheme and host of this installation
-	Name           string         // as entered
-	Editing        bool           // the form changes an existing connection
-	Fields         []SectionField // always visible
-	Folds          []SectionFold
-	Configured     []Connection // set in a node's configuration, and so read-only
-	Backups        []BackupList
-	SeparateEdit   bool // the form that edits a connection is submitted to At/NAME/edit
-	Unsaved        bool // the submitted settings were not saved, so the form stays open
+	Kind, At        string // section name, and URL path of its forms
+	Link            string // address of the page with this panel selected
+	Selected        bool   // only the selected panel has a form
+	Error           string
+	Tried, Trouble  string // the connection that was just tested, and its error
+	List            []Connection
+	Origin          string         // scheme and host of this installation
+	Name            string         // as entered
+	Editing         bool           // the form changes an existing connection
+	Fields          []SectionField // always visible
+	Folds           []SectionFold
+	Configured      []Connection // set in a node's configuration, and so read-only
+	Backups         []BackupList
+	BackupsDeclined bool // an admin has declined scheduled backups
+	SeparateEdit    bool // the form that edits a connection is submitted to At/NAME/edit
+	Unsaved         bool // the submitted settings were not saved, so the form stays open
 	// Outcome describes the action just performed, and Details the connections, for the section's own template.
 	Outcome, Details any
 }

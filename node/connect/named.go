@@ -54,6 +54,8 @@ type Named[S any] struct {
 	// CheckOnNode, if set, validates the settings of the named system against this node and against all unpaused
 	// systems of the kind. It is called before settings are saved or tested, and by Task.CheckOnNode.
 	CheckOnNode func(site Site, name string, all map[string]S) error
+	// Warning, if set, returns what the command prints after it has saved settings that are valid but risky, or "".
+	Warning func(S) string
 	// ExtendPage, if set, adds content to the kind's page. It is called once, with the systems in order of name.
 	ExtendPage func(site Site, systems []SystemState[S], view *ui.SectionPage)
 	// Measure computes the metrics in Figures from the state that a system saved with Task.SaveState.

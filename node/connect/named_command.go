@@ -178,6 +178,9 @@ func (n Named[S]) addSystem(ctx context.Context, call Call) error {
 	if err != nil {
 		return NameFlag(err, "trust")
 	}
+	if n.Warning != nil && n.Warning(setting) != "" {
+		_, _ = fmt.Fprintln(s.Err, "warning:", n.Warning(setting))
+	}
 	if !s.WantsJSON() {
 		_, _ = fmt.Fprintln(s.Out, name, "is set")
 	}

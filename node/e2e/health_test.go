@@ -74,6 +74,7 @@ func TestHealth_TenFailures(t *testing.T) {
 	receiver := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
 	t.Cleanup(receiver.Close)
 	h.request(http.MethodPost, "webhooks", doc.WebhookSetting{Name: "erp", URL: receiver.URL, Private: []string{"127.0.0.1"}})
+	h.request(http.MethodPut, "backup/decision", map[string]bool{"declined": true})
 	original := h.upload("first")
 	h.a.until("a span names its node", spansNameNode.Load)
 	h.awaitHealthy()

@@ -72,6 +72,7 @@ type Facts struct {
 	Nodes   map[string]NodeFacts // by node ID
 	// BackupAges holds the age of the last good backup by schedule name. It is negative if there is no backup yet.
 	BackupAges map[string]time.Duration
+	Backup     BackupFacts
 	Documents  map[doc.State]int // number of documents in each state
 	LLMBacklog doc.LLMBacklog
 	Retiring   []doc.Provider // the enabled models that their provider retires soon, or has retired
@@ -151,6 +152,7 @@ func evaluate(f Facts) []Problem {
 	l.checkQuorum(f.Cluster)
 	l.checkCopies(f.Cluster)
 	l.checkBackupAges(f.BackupAges)
+	l.checkMissingBackup(f)
 	l.checkQueue(f.Documents, f.LLMBacklog)
 	l.checkLanguages(f)
 	l.checkRetirements(f.Retiring)

@@ -23,7 +23,7 @@ const (
 	Integrity    Check = "integrity"    // all nodes use one store, and no stored file is missing or damaged
 	Disk         Check = "disk"         // every node has free disk space
 	Certificates Check = "certificates" // no certificate has expired or is about to
-	Backups      Check = "backups"      // scheduled backups succeed and are recent
+	Backups      Check = "backups"      // documents have a backup, and scheduled backups succeed and are recent
 	Connections  Check = "connections"  // connections to external systems work
 	AuditLog     Check = "audit_log"    // every node can write the audit log
 	Queue        Check = "queue"        // queued documents are being processed
@@ -84,7 +84,7 @@ type Problem struct {
 type Result struct {
 	Name   Check  `json:"name"`
 	Status Status `json:"status"`
-	// NotSetUp means that the check has nothing to examine, because no backup is scheduled. Status is then OK.
+	// NotSetUp means that no backup is scheduled, and that no document needs one. Status is then OK.
 	NotSetUp bool `json:"not_set_up,omitempty"`
 }
 

@@ -78,6 +78,14 @@ func (m *Monitor) ConfirmReady(ctx context.Context, collect func(context.Context
 	}
 }
 
+// ConfirmBackup runs the checks at once if the last facts about backups differ from current, so that a report reflects
+// an upload or a decision that was just made.
+func (m *Monitor) ConfirmBackup(ctx context.Context, current BackupFacts, collect func(context.Context) (Facts, error)) {
+	if m.Facts().Backup != current {
+		_, _ = m.check(ctx, collect) // Run retries, and logs the error
+	}
+}
+
 // update evaluates facts and stores the result.
 func (m *Monitor) update(facts Facts) {
 	now := m.now()

@@ -67,6 +67,10 @@ func runBackup(ctx context.Context, s cli.Session, args []string) error {
 	} else if files[0], err = saveBackup(files[0], write); err != nil {
 		return fmt.Errorf("the backup failed and was not saved: %w", err)
 	}
+	if recipients == "" {
+		_, _ = fmt.Fprintln(s.Err, "warning: this backup is not encrypted, so whoever can read it can read all documents: "+
+			"create a key with recto backup --new-key FILE, and pass it with --to")
+	}
 	result := cli.Result{"file": files[0], "bytes": size, "incremental": basePath != "", "encrypted": recipients != "", "incomplete": append([]string{}, end.Incomplete...)}
 	if len(end.MissingOriginals) > 0 {
 		result["missing_originals"] = end.MissingOriginals

@@ -177,5 +177,9 @@ func formatRestoreReport(report recovery.RestoreReport) string {
 	for _, item := range report.SetUpAgain {
 		lines = append(lines, fmt.Sprintf("  %s: %s\n", strings.TrimSpace(item.Kind+" "+item.Name), item.Action))
 	}
+	if since := report.ExportsUnknownSince; !since.IsZero() {
+		lines = append(lines, "\nExport batches made after "+since.UTC().Format("2006-01-02 15:04 UTC")+
+			" are not in this backup. The next batch may repeat their documents, so it needs --after-restore.\n")
+	}
 	return strings.Join(lines, "")
 }

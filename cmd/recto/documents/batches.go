@@ -40,6 +40,7 @@ func runBatches(ctx context.Context, s cli.Session, args []string) error {
 		fs.StringVar(&b.request.Language, "language", "", "preview, create: language of the template's default headings, en, de or fr (default: en)")
 		fs.StringVar(&datevFile, "datev", "", "preview, create: use the DATEV settings in this JSON `file` instead of those stored on the node")
 		fs.BoolVar(&b.request.All, "all", false, "preview, create: also include documents that an earlier batch of this format contains")
+		fs.BoolVar(&b.request.AfterRestore, "after-restore", false, "create: confirm a batch that may repeat batches made after the restored backup")
 		fs.StringVar(&b.query.IssuedFrom, "issued-from", "", "preview, create: only documents dated on or after this date (YYYY-MM-DD)")
 		fs.StringVar(&b.query.IssuedTo, "issued-to", "", "preview, create: only documents dated on or before this date")
 		fs.StringVar(&b.query.Vendor, "vendor", "", "preview, create: only documents whose issuer's name contains this text")

@@ -40,6 +40,10 @@ func printPreview(w io.Writer, p accounting.BatchPreview, all bool) {
 	case p.AlreadyExported > 0:
 		terminal.Fprintf(w, "Already exported: %s\n", cli.Plural(p.AlreadyExported, nounFor(p.Type)))
 	}
+	if !p.RestoredFrom.IsZero() {
+		terminal.Fprintf(w, "Warning: a backup from %s was restored. These documents may have been exported since, "+
+			"so the batch needs --after-restore.\n", p.RestoredFrom.Local().Format(time.DateTime))
+	}
 	printChanges(w, p.Changes)
 	printOmissions(w, p.Omitted)
 	printInvoices(w, p.Invoices)

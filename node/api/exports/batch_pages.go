@@ -70,6 +70,7 @@ func selectedType(types []ui.ExportType, all []accounting.ExportTemplate, reques
 // format or template.
 func parseSelection(r *api.Request, value func(string) string, choice string) (doc.Query, accounting.BatchRequest) {
 	req := accounting.BatchRequest{Format: doc.ExportFormat(choice), Language: r.Language(), All: value("all") == "true", Expect: value("expect")}
+	req.AfterRestore = value("after_restore") == "true"
 	if id, ok := strings.CutPrefix(choice, templateChoice); ok {
 		req.Format, req.Template = "", id
 	}
@@ -114,6 +115,7 @@ func (h Batches) renderList(r *api.Request, value func(string) string, message s
 		view.Error = r.ShowError(err)
 		return r.Render(ui.PageExports, view)
 	}
+	view.RestoredFrom = p.RestoredFrom
 	view.Digest, view.AlreadyExported, view.Totals = p.Digest, p.AlreadyExported, totalsView(p.Totals)
 	view.Invoices, view.Omitted, view.Changes = invoicesView(p.Invoices), omissionsView(p.Omitted, view.May.Review), changesView(p.Changes)
 	return r.Render(ui.PageExports, view)

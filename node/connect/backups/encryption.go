@@ -31,6 +31,15 @@ func ListEncryption(state setting.Store) map[string]health.EncryptionStatus {
 	return statuses
 }
 
+// encryptionWarning returns a warning if the schedule has no key, or "".
+func (s Schedule) encryptionWarning() string {
+	if s.To != "" || s.KMSKey != "" {
+		return ""
+	}
+	return "Recto does not encrypt these backups, so whoever can read them can read all documents: " +
+		"create a key with recto backup --new-key FILE, and pass it with --to"
+}
+
 // verifyEncryption deletes the named backup and returns an error if the server has ignored the KMS key.
 func (b bucketDestination) verifyEncryption(ctx context.Context, name string) error {
 	if b.kmsKey == "" {

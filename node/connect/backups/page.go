@@ -14,7 +14,8 @@ import (
 )
 
 // addBackupLists adds the list of backups of each schedule to the page.
-func addBackupLists(_ connect.Site, schedules []connect.SystemState[Schedule], view *ui.SectionPage) {
+func addBackupLists(site connect.Site, schedules []connect.SystemState[Schedule], view *ui.SectionPage) {
+	view.BackupsDeclined = IsDeclined(site.State)
 	for _, s := range schedules {
 		list := savedBackupList(s)
 		list.Schedule = s.Name
@@ -52,6 +53,7 @@ func (s Schedule) backupList(h *history, partial ...string) ui.BackupList {
 		stamp := strings.TrimPrefix(name, namePrefix)
 		if at, err := time.Parse(timestampLayout, stamp[:min(len(stamp), len(timestampLayout))]); err == nil {
 			row := ui.BackupRow{At: at, File: name, Size: h.Sizes[name], Full: isFullBackup(name)}
+			row.Unencrypted = !strings.HasSuffix(name, encryptedSuffix) && s.KMSKey == ""
 			if row.Incomplete = slices.Contains(partial, name); !row.Incomplete {
 				names = append(names, name)
 			}

@@ -13,6 +13,9 @@ const FormatDatev doc.ExportFormat = "datev"
 // DetailEmptyBatch is the doc.Error detail of a request for a batch that would contain no invoice.
 const DetailEmptyBatch = "empty_batch"
 
+// DetailAfterRestore is the doc.Error detail of a request for a batch that needs BatchRequest.AfterRestore.
+const DetailAfterRestore = "after_restore"
+
 // BatchRequest holds the options of an export batch.
 type BatchRequest struct {
 	// Format may be empty if Template is set.
@@ -26,6 +29,8 @@ type BatchRequest struct {
 	Datev *doc.Datev `json:"datev,omitempty"`
 	// Expect is the Digest of a preview. If it is set, the batch is created only if it still matches that preview.
 	Expect string `json:"expect,omitempty"`
+	// AfterRestore confirms a batch whose preview has RestoredFrom.
+	AfterRestore bool `json:"after_restore,omitempty"`
 }
 
 // Invoice identifies a document by its current values. They are empty if the document is erased. ID is empty too
@@ -92,6 +97,8 @@ type BatchPreview struct {
 	AlreadyExported int `json:"already_exported"`
 	// Digest identifies the invoices and their values, for BatchRequest.Expect.
 	Digest string `json:"digest"`
+	// RestoredFrom is the time of a restored backup, if the documents may be in batches that were made later and are lost.
+	RestoredFrom time.Time `json:"restored_from,omitzero"`
 	// Type is the type of the documents. It is empty for invoices.
 	Type string `json:"type,omitempty"`
 }

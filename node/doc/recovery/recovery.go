@@ -5,6 +5,7 @@ package recovery
 import (
 	"fmt"
 	"strings"
+	"time"
 )
 
 // RestoreOptions control how a backup is restored.
@@ -23,6 +24,8 @@ type RestoreReport struct {
 	Incomplete []string `json:"incomplete,omitempty"`
 	// MissingOriginals holds the IDs of the documents whose originals are neither in the backups nor on the node.
 	MissingOriginals []string `json:"missing_originals,omitempty"`
+	// ExportsUnknownSince is the time of a backup of another cluster. Export batches made there since then are lost.
+	ExportsUnknownSince time.Time `json:"exports_unknown_since,omitzero"`
 }
 
 // KeptItem is a setting or document that a restore left unchanged, because the node's own version took precedence

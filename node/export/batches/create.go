@@ -33,7 +33,7 @@ const (
 var errOutdated = doc.Errorf(doc.Conflict, "the batch was not created because its documents kept changing: try again")
 
 // Create stores the next batch and returns it once it is durable. by identifies the caller. Errors: Invalid,
-// TooLarge, Conflict (nothing to export, or req.Expect does not match), Unavailable (the batch may exist).
+// TooLarge, Conflict (nothing to export, no req.AfterRestore, or req.Expect does not match), Unavailable (the batch may exist).
 func (s *Service) Create(ctx context.Context, q doc.Query, req accounting.BatchRequest, by string) (accounting.BatchDetails, error) {
 	select {
 	case s.creating <- struct{}{}:
@@ -61,6 +61,8 @@ func (s *Service) tryCreate(ctx context.Context, q doc.Query, req accounting.Bat
 	case len(p.Invoices) == 0:
 		return out, &doc.Error{Code: doc.Conflict, Detail: accounting.DetailEmptyBatch,
 			Message: "no batch was created because there is no document to export: the preview lists what is left out"}
+	case !p.RestoredFrom.IsZero() && !req.AfterRestore:
+		return out, afterRestoreError(p.RestoredFrom)
 	case req.Expect != "" && req.Expect != p.Digest:
 		return out, doc.Errorf(doc.Conflict, "no batch was created because the documents have changed since the preview: check the new preview")
 	}

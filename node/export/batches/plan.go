@@ -149,6 +149,11 @@ func (s *Service) planOnce(ctx context.Context, q doc.Query, req accounting.Batc
 	p.applyTemplate()
 	decided := p.planner.Decide()
 	p.divide(decided)
+	if !req.All { // the caller asks for repetitions
+		if err := s.checkRestore(ctx, p, past); err != nil {
+			return nil, err
+		}
+	}
 	if writer != nil {
 		p.file, err = writer.File(decided)
 	}

@@ -11,6 +11,15 @@ func (x *Index) CountSamples() (n int, err error) {
 	return n, err
 }
 
+// HasDocuments reports whether a document is stored that is neither erased nor a sample.
+func (x *Index) HasDocuments() (found bool, err error) {
+	err = x.db.View(func(tx *bbolt.Tx) error {
+		found = !hasOnlySamples(tx)
+		return nil
+	})
+	return found, err
+}
+
 // hasOnlySamples reports whether every document that is not erased is a sample.
 func hasOnlySamples(tx *bbolt.Tx) bool {
 	counts, s := tx.Bucket(bucketCounts), scan{}

@@ -93,6 +93,9 @@ var rules = map[string]rule{
 	doc.KindPostgres + "/setting": {label: doc.KindPostgres},
 	doc.KindBucket:                {label: doc.KindBucket},
 
+	"backup_status":  {policy: nodeOnly}, // a restored cluster needs backups of its own
+	"export_restore": {policy: nodeOnly},
+
 	"seal":       {policy: nodeOnly},
 	"store":      {policy: nodeOnly}, // see packages location and owner
 	kindProgress: {policy: nodeOnly},

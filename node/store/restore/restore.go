@@ -96,6 +96,9 @@ func (t Target) Restore(ctx context.Context, r io.Reader, opts recovery.RestoreO
 			return 0, report, err
 		}
 	}
+	if !from.isOwn {
+		report.ExportsUnknownSince = from.At
+	}
 	report.Kept = slices.Concat(m.kept, report.Kept)
 	report.SetUpAgain, err = t.undecryptable(ctx)
 	return contents.Objects, report, err

@@ -54,6 +54,7 @@ type source struct {
 	lineage lineage
 	// extendsChain is set if the backup is of another cluster and all earlier objects are here.
 	extendsChain bool
+	isOwn        bool           // this cluster made the backup
 	state        *cluster.State // the backup's settings
 }
 
@@ -81,7 +82,7 @@ func (t Target) checkSource(contents backup.Contents, opts recovery.RestoreOptio
 		return source{}, doc.Errorf(doc.Invalid, "the settings in this backup cannot be read: %w", err)
 	}
 	from := source{Manifest: contents.Manifest, lineage: lineageOf(state.Entries()), state: state}
-	if _, own := t.Control.Member(from.Node); own {
+	if _, from.isOwn = t.Control.Member(from.Node); from.isOwn {
 		return from, nil // the base was made from this cluster's own objects
 	}
 	var until time.Time

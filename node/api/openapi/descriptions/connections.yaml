@@ -72,6 +72,10 @@ schemas:
       count: Number of queued items; -1 if unknown.
       of: "What is counted: messages, changes, files or documents."
       oldest: Time at which the oldest item was queued.
+  backups.Decision:
+    description: The answer to the health warning about documents without a backup.
+    properties:
+      declined: If true, health does not warn about documents without a backup. Failing schedules are still reported.
   connect.ScheduledRun:
     description: One run of a backup schedule.
     properties:

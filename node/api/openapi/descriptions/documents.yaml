@@ -605,6 +605,7 @@ schemas:
       language: "Language of the template's default headings: en, de or fr. Default: the user's language or the Accept-Language header."
       all: If true, invoices that an earlier batch of this format contains are included again.
       datev: "DATEV settings for this batch. Default: those stored on the DATEV page. The setting skip is implied."
+      after_restore: Confirms a batch whose preview has restored_from. Without it, such a batch is refused with the detail after_restore.
       expect: The digest of a preview. If the invoices or warnings have changed since that preview, no batch is created.
   accounting.Invoice:
     description: A document with its current values. An erased document has only its ID.
@@ -641,6 +642,7 @@ schemas:
       totals: Totals by currency.
       omitted: The selected invoices that would be left out.
       changes: Changes to exported documents that no batch of this format has reported yet, regardless of the filters.
+      restored_from: The time of a restored backup, if the documents may be in batches that were made later and are lost.
       already_exported: Number of selected invoices that an earlier batch of this format contains.
       type: Type of the documents. Absent for invoices.
       digest: Identifies this preview. Pass it as expect when creating the batch.

@@ -125,7 +125,7 @@ schemas:
     properties:
       name: One of nodes, quorum, copies, integrity, disk, certificates, backups, connections, audit_log, queue and languages. Later versions may add checks.
       status: One of ok, warning and critical, or unknown if the node has collected no facts in the last minute.
-      not_set_up: True for the check backups if no backup is scheduled. The status is then ok.
+      not_set_up: True for the check backups if no backup is scheduled, but there are no documents, a recent backup exists or an admin has declined. The status is then ok.
   health.Problem:
     description: A fault that a health check found.
     properties:
@@ -413,6 +413,7 @@ schemas:
       set_up_again: Settings whose secrets the node cannot decrypt.
       incomplete: Why the backup may lack objects, as recorded when it was made.
       missing_originals: IDs of the documents whose originals are neither in the restored backups nor on the node.
+      exports_unknown_since: The time of the backup, if it is of another cluster. Export batches made there since then are lost, so the next batch needs after_restore.
   recovery.KeptItem:
     description: A setting or document whose state on the node took precedence over the backup.
     properties:
