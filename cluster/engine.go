@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -125,9 +126,16 @@ func (c *Cluster) Epoch() uint64 {
 // Backup writes the state to w, but for what belongs to the cluster itself: its
 // members, its authority and its tokens. It may be called at any time.
 func (c *Cluster) Backup(w io.Writer) error {
+	return c.BackupWithout(w, func(_, _ string) bool { return false })
+}
+
+// BackupWithout is like Backup, but leaves out the entries for which omit returns true.
+func (c *Cluster) BackupWithout(w io.Writer, omit func(kind, key string) bool) error {
 	c.fsm.mu.RLock()
 	defer c.fsm.mu.RUnlock()
-	if err := c.fsm.view().public().Write(w); err != nil {
+	state := c.fsm.view().public()
+	maps.DeleteFunc(state.entries, func(at place, _ Entry) bool { return omit(at.kind, at.key) })
+	if err := state.Write(w); err != nil {
 		return fmt.Errorf("backup: %w", err)
 	}
 	return nil

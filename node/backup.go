@@ -7,6 +7,7 @@ import (
 	"io"
 	"time"
 
+	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/connect/backups"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/recovery"
@@ -55,8 +56,9 @@ func (n *Node) writeBackup(ctx context.Context, w io.Writer, after time.Time) er
 			gaps.Add("files that are damaged on every node were left out (see recto health)")
 		}
 	}
+	control := func(w io.Writer) error { return n.members.Control().BackupWithout(w, auth.IsSessionKey) }
 	source := backup.Source{
-		Version: n.build.Version, Node: n.id.Node, Control: n.members.Control().Backup, Referenced: batches.Prefix,
+		Version: n.build.Version, Node: n.id.Node, Control: control, Referenced: batches.Prefix,
 		Index: n.record.BackupIndex(), Tombstone: n.record.Tombstone,
 	}
 	if cluster, differs := n.storeGuard.Status(); differs {

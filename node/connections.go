@@ -104,10 +104,7 @@ func (n *Node) connectorServices() connect.Site {
 		SearchablePDF: func(ctx context.Context, id doc.ID) (connect.TempFile, error) {
 			return n.files().OpenForStorage(ctx, id)
 		},
-		Upgrading: func() bool {
-			all := n.members.Control().Members()
-			return slices.ContainsFunc(all, func(m cluster.Member) bool { return m.State != cluster.Removed && m.Version != n.build.String() })
-		},
+		Upgrading: n.isUpgrading,
 		Unlock: func(ctx context.Context, id doc.ID, password, by string) error {
 			_, err := documents{n}.Retry(ctx, id, api.RetryOptions{Password: password, By: by})
 			return err
@@ -125,6 +122,12 @@ func (n *Node) connectorServices() connect.Site {
 			},
 		},
 	}
+}
+
+// isUpgrading reports whether another node runs a different version.
+func (n *Node) isUpgrading() bool {
+	all := n.members.Control().Members()
+	return slices.ContainsFunc(all, func(m cluster.Member) bool { return m.State != cluster.Removed && m.Version != n.build.String() })
 }
 
 // startConnectors returns a function that starts connectors, the integrations with external systems. stage is a

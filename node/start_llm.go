@@ -23,7 +23,7 @@ func (n *Node) startLLM(context.Context) error {
 		Gate: egress.Config{
 			Member: n.id.Node, Dir: filepath.Join(n.cfg.Data, "egress"), State: n.members.State(), Store: store, Metrics: n.metrics,
 			Silence: n.members.Control().TimeSinceLeaderContact, Key: n.cfg.Cloud.Key, Secrets: n.secrets, Duty: n.members.LeaderContext, Logger: n.log.With("component", "egress"),
-			Usage: n.db.Index(), NodesWithoutRoutes: n.members.NodesWithoutModelRoutes,
+			Usage: n.db.Index(), NodesWithoutRoutes: n.members.NodesWithoutModelRoutes, Upgrading: n.isUpgrading,
 			Gone: func(id doc.ID) bool { _, erased := n.record.Tombstone(id); return erased },
 			Report: func(text string, healthy bool) {
 				switch {

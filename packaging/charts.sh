@@ -41,6 +41,13 @@ expect_lines 0 successThreshold 1.33 nodes=1
 expect_lines 0 successThreshold 1.34 nodes=3
 expect_lines 0 replicas: 1.34 nodes=3,autoscaling.enabled=true
 expect_lines 0 keda.sh 1.34 workers.most=2,workers.autoscaler=cpu
+expect_lines 1 'kind: NetworkPolicy' 1.34 nodes=1
+expect_lines 0 RECTO_TLS_CERT 1.34 nodes=1
+expect_lines 2 'key: ca.crt' 1.34 monitoring.enabled=true,workers.most=2
+expect_lines 1 kubernetes.io/tls 1.34 monitoring.enabled=true
+expect_lines 0 kubernetes.io/tls 1.34 monitoring.enabled=true,tlsSecret=own
+expect_lines 0 insecureSkipVerify 1.34 monitoring.enabled=true
+expect_lines 0 unsafeSsl 1.34 workers.most=2
 if [ "$(sed -n 's/^appVersion: //p' packaging/chart/Chart.yaml)" != "$(sed -n 's/^version: //p' packaging/chart/Chart.yaml)" ]; then
 	echo "Chart.yaml: appVersion, the tag of the default image, differs from version" && exit 1
 fi

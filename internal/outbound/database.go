@@ -24,7 +24,7 @@ func NewDatabase(attempts []*tls.Config) Database {
 			continue
 		}
 		d.offersTLS = true
-		d.verifies = d.verifies && (!cfg.InsecureSkipVerify || cfg.VerifyPeerCertificate != nil || cfg.VerifyConnection != nil)
+		d.verifies = d.verifies && VerifiesServer(cfg)
 		cfg.MinVersion = max(cfg.MinVersion, tls.VersionTLS12)
 		if cfg.RootCAs == nil {
 			cfg.RootCAs, _ = d.policy.rootsFor(Target{}) // only a target's own CA can be invalid
@@ -34,6 +34,11 @@ func NewDatabase(attempts []*tls.Config) Database {
 		}
 	}
 	return d
+}
+
+// VerifiesServer reports whether a client with cfg checks the server's certificate.
+func VerifiesServer(cfg *tls.Config) bool {
+	return !cfg.InsecureSkipVerify || cfg.VerifyPeerCertificate != nil || cfg.VerifyConnection != nil
 }
 
 // Check returns an error if nothing may be sent over c, and records or ends the warning about its server.

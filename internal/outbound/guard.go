@@ -3,6 +3,7 @@ package outbound
 import (
 	"net/netip"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -110,4 +111,10 @@ func parsePrefixes(list []string) ([]netip.Prefix, error) {
 		out = append(out, p.Masked())
 	}
 	return out, nil
+}
+
+// IsLoopbackHost reports whether a host name or address without a port refers to this machine. It resolves no name.
+func IsLoopbackHost(host string) bool {
+	addr, err := netip.ParseAddr(host)
+	return strings.EqualFold(host, "localhost") || err == nil && addr.Unmap().IsLoopback()
 }

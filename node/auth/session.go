@@ -44,6 +44,10 @@ const renewEvery = time.Minute
 
 const settingSessionKey = "session_key"
 
+// IsSessionKey reports whether an entry of the control state is the key that signs sessions. Backups omit it, because
+// it is never restored, and would let their readers sign in.
+func IsSessionKey(kind, key string) bool { return kind == KindSetting && key == settingSessionKey }
+
 var errSession = &doc.Error{Code: doc.Unauthorized, Message: "the session has ended: sign in again"}
 
 // Login checks a password and opens a session. addr is where the guess comes

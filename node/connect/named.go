@@ -54,6 +54,9 @@ type Named[S any] struct {
 	// CheckOnNode, if set, validates the settings of the named system against this node and against all unpaused
 	// systems of the kind. It is called before settings are saved or tested, and by Task.CheckOnNode.
 	CheckOnNode func(site Site, name string, all map[string]S) error
+	// Prepare, if set, completes the settings that are about to be saved. stored is zero for a new system. It lets a
+	// default change for new systems only.
+	Prepare func(updated, stored S) S
 	// Warning, if set, returns what the command prints after it has saved settings that are valid but risky, or "".
 	Warning func(S) string
 	// ExtendPage, if set, adds content to the kind's page. It is called once, with the systems in order of name.
@@ -282,8 +285,12 @@ func (s *namedConnection[S]) setSystem(ctx context.Context, name string, in S, b
 			e.Saved.End = end
 		}
 	}
-	if e.Setting, err = s.withSecrets(in, e.Setting); err != nil {
+	stored := e.Setting
+	if e.Setting, err = s.withSecrets(in, stored); err != nil {
 		return err
+	}
+	if s.Prepare != nil {
+		e.Setting = s.Prepare(e.Setting, stored)
 	}
 	if err := asSystem(e.Setting).Check(); err != nil {
 		return err

@@ -14,6 +14,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 	"github.com/recto-edge/recto/node/llm/llmtest"
@@ -143,4 +144,9 @@ func TestDefaults_DeclineAndConfirmInTheBrowser(t *testing.T) {
 	}
 	b.do("confirm the batch", chromedp.Click(chromedp.CSS(`[name=after_restore]`)), chromedp.Click(chromedp.CSS(`#create-batch button`)),
 		chromedp.WaitReady(chromedp.CSS(`[href$="/batches/1/file"]`)))
+
+	p.command("", "backup", saved+".2")
+	if raw, err := os.ReadFile(saved + ".2"); err != nil || !containsText(raw, auth.KindUser) || containsText(raw, "session_key") {
+		t.Errorf("a backup must have the users, but not the key that signs their sessions: %v", err)
+	}
 }

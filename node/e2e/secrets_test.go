@@ -66,6 +66,8 @@ func TestSite_KeepsSecretsOutOfBackups(t *testing.T) {
 	cloud, err := m.LLMStatus(t.Context())
 	if err == nil {
 		cloud.Settings.Providers = []doc.Provider{{Name: "cloud", Kind: doc.ProviderOpenAI, URL: other.URL + "/v1", Model: "m", Prices: &doc.Prices{}}}
+		secrets["a proxy"] = "opensesame-of-the-proxy"
+		cloud.Settings.Proxy = "http://recto:" + secrets["a proxy"] + "@" + other.Listener.Addr().String()
 		_, err = m.SetLLMSettings(t.Context(), cloud.Settings)
 	}
 	secrets["a model"] = "opensesame-of-the-model"

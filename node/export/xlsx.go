@@ -14,6 +14,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode/utf16"
+	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -231,15 +233,32 @@ func (p *tableSheets) writeCell(col int, kind columnKind, styleOffset int, v str
 // excelEscape matches Excel's _xHHHH_ character escapes, which must themselves be escaped in literal text.
 var excelEscape = regexp.MustCompile(`_(x[0-9A-Fa-f]{4}_)`)
 
-// writeTextCell writes v as an inline string, which Excel never evaluates as a formula. Long text is truncated to
-// maxChars.
+// writeTextCell writes v as an inline string, which Excel never evaluates as a formula. Long text is shortened.
 func (p *tableSheets) writeTextCell(col, style int, v string) {
-	if r := []rune(v); len(r) > maxChars {
-		v = string(r[:maxChars])
-	}
+	v = shortenCell(v)
 	fmt.Fprintf(p.buf, `<c r="%s%d" s="%d" t="inlineStr"><is><t xml:space="preserve">`, columnLetters(col), p.rows, style)
 	_ = xml.EscapeText(p.buf, []byte(excelEscape.ReplaceAllString(v, "_x005F_$1"))) // a write error resurfaces on Flush
 	_, _ = p.buf.WriteString(`</t></is></c>`)
+}
+
+// shortenedMark ends the text of a cell that lacks the rest of its value.
+const shortenedMark = " […]"
+
+// shortenCell returns v, or its beginning and shortenedMark if v exceeds maxChars. Excel counts UTF-16 code units.
+func shortenCell(v string) string {
+	if len(v) <= maxChars {
+		return v
+	}
+	units, end, room := 0, 0, maxChars-utf8.RuneCountInString(shortenedMark)
+	for i, r := range v {
+		if units <= room {
+			end = i
+		}
+		if units += utf16.RuneLen(r); units > maxChars {
+			return v[:end] + shortenedMark
+		}
+	}
+	return v
 }
 
 // columnLetters returns the name of the column with zero-based index i: A, B … Z, AA and so on.

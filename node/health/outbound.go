@@ -1,6 +1,9 @@
 package health
 
 import (
+	"net/url"
+	"slices"
+
 	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -23,4 +26,10 @@ func (l *problemList) checkOutbound(node *doc.Node, warnings []outbound.Warning)
 		}
 		l.add(Connections, Warning, w.Code, node, format, node.Name, w.Server).ID += "/" + w.Server
 	}
+}
+
+// isPlainText reports whether address is the URL of an unencrypted connection to another machine.
+func isPlainText(address string) bool {
+	u, err := url.Parse(address)
+	return err == nil && slices.Contains([]string{"http", "tcp", "udp"}, u.Scheme) && !outbound.IsLoopbackHost(u.Hostname())
 }

@@ -26,3 +26,14 @@ func TestOutboundWarningsAndEncryption(t *testing.T) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }
+
+func TestPlainTextIsNoted(t *testing.T) {
+	t.Parallel()
+	for address, want := range map[string]int{
+		"http://10.0.0.5:8000/v1": 1, "udp://logs.example:514": 1, "https://erp.example": 0, "http://127.0.0.1:8430": 0, "/srv/scans": 0,
+	} {
+		if notes := connectionNotes([]doc.Connection{{Kind: doc.KindModel, Name: "gpu", At: address}}); len(notes) != want {
+			t.Errorf("%s has the notes %q", address, notes)
+		}
+	}
+}

@@ -17,6 +17,9 @@ disk:
   class: ""                 # empty: the cluster's default
 # The name of your own Secret, whose key "secret" holds the join secret. Empty: the chart generates one.
 existingSecret: ""
+# The name of your own Secret with the nodes' HTTPS certificate for RELEASE.NAMESPACE.svc, as tls.crt, tls.key and ca.crt.
+# Empty: the chart generates one if Prometheus or KEDA must verify the nodes. Set it if you deploy with helm template.
+tlsSecret: ""
 # Settings of all nodes, as in docs/reference/configuration.md, except data, listen and plain_http
 config: |
   [log]
@@ -58,11 +61,11 @@ monitoring:
   enabled: false
   secret: recto-prometheus  # with key (recto keys add prometheus --role reader)
   labels: {}                # by which your Prometheus selects monitors and rules
-  tlsConfig: {}             # empty: do not verify the certificates, which the nodes generate themselves
+  tlsConfig: {}             # empty: verify the certificate with the authority in tlsSecret
   rules: ""                 # --set-file monitoring.rules=alerts.yml
 
 networkPolicy:
-  enabled: false            # only nodes and workers may reach the cluster ports
+  enabled: true             # only nodes and workers may reach the cluster ports
   from: []                  # the peers that may reach the Service's ports; empty: all
 
 # Workers process documents and store none.

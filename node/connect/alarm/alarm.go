@@ -43,9 +43,14 @@ var Kind = connect.Named[Recipients]{
 		{Name: "language", Example: "en", Form: connect.Text, Control: connect.LanguageChoice, Fold: "more", About: "language of the messages: en, de or fr"},
 		{Name: "format", Form: connect.Text, Control: connect.Choice, Choices: append([]string{""}, chatFormats...), Fold: "more", About: "format of chat messages: text or teams (default: detected from the address)"},
 		{Name: "helo", Example: "recto.site.example", Form: connect.Text, Fold: "network", About: "host name that Recto sends to the mail server with EHLO (default: the node's fully qualified name, or else the sender's domain)"},
+		{
+			Name: "encryption", Form: connect.Text, Control: connect.Choice, Choices: []string{"", encryptionRequired, encryptionNone}, Fold: "network",
+			About: "for smtp://, required (the default), or none to send plain text to a server that --private lists",
+		},
 		{Name: "private", Example: "10.0.0.5", Form: connect.List, Fold: "network", About: "comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16"},
 		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, Fold: "network", About: "certificate (PEM) of the server's certificate authority"},
 	},
+	Prepare: Recipients.withEncryption,
 }.Kind()
 
 const (
@@ -74,6 +79,9 @@ type Recipients struct {
 	Helo string `json:"helo,omitempty"`
 	// Format is the format of chat messages: text or teams. If it is empty, it is detected from Address.
 	Format string `json:"format,omitempty"`
+	// Encryption is required or none for an smtp:// address. It is empty in the settings of releases up to 0.15.0, which
+	// fall back to plain text if the server is listed in Private.
+	Encryption string `json:"encryption,omitempty"`
 	// Private lists the private IP addresses and ranges that Recto may connect to.
 	Private []string `json:"private,omitempty"`
 	// Trust is the certificate (PEM) of the server's certificate authority.
@@ -119,6 +127,9 @@ func (a Recipients) Check() error {
 	}
 	if u.Scheme == "https" {
 		return a.dialTarget().Check()
+	}
+	if err := a.checkEncryption(u); err != nil {
+		return err
 	}
 	if a.Helo != "" && !hostNamePattern.MatchString(a.Helo) {
 		return doc.Errorf(doc.Invalid, "%q is not a host name for EHLO: use the form recto.site.example", a.Helo)

@@ -36,8 +36,8 @@ type recipientRejectedError struct{ error }
 // Unwrap returns the underlying error.
 func (e recipientRejectedError) Unwrap() error { return e.error }
 
-// sendSMTP delivers env to the mail server. The connection must be encrypted, unless the server's address is listed
-// in a.Private. A password or token is never sent over an unencrypted connection.
+// sendSMTP delivers env to the mail server. The connection must be encrypted, unless mayOmitTLS
+// allows plain text. A password or token is never sent over an unencrypted connection.
 //
 // It uses go-mail's SMTP client directly, because gomail.Client cannot send with an empty envelope sender.
 func (a Recipients) sendSMTP(ctx context.Context, env envelope) error {
@@ -55,7 +55,7 @@ func (a Recipients) sendSMTP(ctx context.Context, env envelope) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, sendTimeout)
 	defer cancel()
-	conn, tlsConfig, allowPlain, err := a.dialSMTP(ctx, u)
+	conn, tlsConfig, isListed, err := a.dialSMTP(ctx, u)
 	if err != nil {
 		return err
 	}
@@ -72,12 +72,14 @@ func (a Recipients) sendSMTP(ctx context.Context, env envelope) error {
 	if err := c.Hello(cmp.Or(a.Helo, defaultHelo(hostname, domainOf(from.Address), conn.LocalAddr()))); err != nil {
 		return explainSMTPError(err)
 	}
-	if hasStartTLS, _ := c.Extension("STARTTLS"); hasStartTLS && tlsConfig != nil {
+	wantsPlain := a.Encryption == encryptionNone && a.mayOmitTLS(isListed)
+	if hasStartTLS, _ := c.Extension("STARTTLS"); hasStartTLS && tlsConfig != nil && !wantsPlain {
 		if err := c.StartTLS(tlsConfig); err != nil {
 			return explainSMTPError(err)
 		}
-	} else if tlsConfig != nil && (!allowPlain || a.Password != "" || token != "") {
-		return doc.NewCause("not_encrypted", "the mail server does not offer encryption", "use one that does, or within your network enter its IP address and no password")
+	} else if tlsConfig != nil && !a.mayOmitTLS(isListed) {
+		return doc.NewCause("not_encrypted", "the mail server does not offer encryption",
+			"use one that does, or within your network set the encryption to none, and enter its IP address and no password")
 	}
 	if err := a.signIn(c, u.Hostname(), token); err != nil {
 		return err
@@ -95,8 +97,8 @@ func (a Recipients) sendSMTP(ctx context.Context, env envelope) error {
 }
 
 // dialSMTP connects to the mail server at u. tlsConfig is the configuration for STARTTLS, or nil if the connection
-// already uses TLS. allowPlain reports whether an unencrypted connection is acceptable.
-func (a Recipients) dialSMTP(ctx context.Context, u *url.URL) (conn net.Conn, tlsConfig *tls.Config, allowPlain bool, err error) {
+// already uses TLS. isListed reports whether a.Private lists the server.
+func (a Recipients) dialSMTP(ctx context.Context, u *url.URL) (conn net.Conn, tlsConfig *tls.Config, isListed bool, err error) {
 	if u.Scheme == "smtps" {
 		conn, err = a.dialTarget().Dial(ctx, "tcp", u.Host)
 		return conn, nil, false, err

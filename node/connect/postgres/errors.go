@@ -71,6 +71,10 @@ func (p *targetDB) classifyError(err error) error {
 		return &dbError{kindConfig, refusal.Error()}
 	}
 	var pg *pgconn.PgError
+	if text := p.networkErrorText(err); !errors.As(err, &pg) && (strings.Contains(text, "x509:") || strings.Contains(text, "refused TLS")) {
+		return &dbError{kindUnavailable, fmt.Sprintf("Postgres at %s cannot be verified (%s): enable TLS there and add sslrootcert=FILE "+
+			"for your own authority, or add sslmode=disable to accept plain text", p.name, text)}
+	}
 	if !errors.As(err, &pg) {
 		return &dbError{kindUnavailable, fmt.Sprintf("Postgres at %s cannot be reached: %s", p.name, p.networkErrorText(err))}
 	}

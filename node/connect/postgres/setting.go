@@ -147,6 +147,10 @@ func (s *Sink) applySetting() {
 // force is true, the setting is saved even if the database is unavailable. by identifies the user who makes the
 // change.
 func (s *Sink) Set(ctx context.Context, dsn string, force bool, by string) (doc.Postgres, error) {
+	dsn, err := s.completeDSN(dsn)
+	if err != nil {
+		return doc.Postgres{}, err
+	}
 	out, testErr := s.Test(ctx, dsn)
 	if doc.CodeOf(testErr) == doc.Invalid || testErr != nil && !force {
 		return out, testErr
@@ -160,6 +164,15 @@ func (s *Sink) Set(ctx context.Context, dsn string, force bool, by string) (doc.
 	}
 	s.applySetting()
 	return out, nil
+}
+
+// completeDSN applies withVerifiedTLS to a connection string that an admin has entered. It leaves "" unchanged.
+func (s *Sink) completeDSN(dsn string) (string, error) {
+	if dsn == "" {
+		return "", nil
+	}
+	current, _ := s.stored().Lookup()
+	return withVerifiedTLS(dsn, current.DSN)
 }
 
 // createTables creates Recto's tables in the database with the connection string dsn, so that they exist as soon
@@ -189,6 +202,10 @@ var errRollback = errors.New("connection test rolled back")
 // Test checks a database by creating the tables and writing a document in a transaction that it rolls back. With
 // an empty dsn it tests the configured database.
 func (s *Sink) Test(ctx context.Context, dsn string) (doc.Postgres, error) {
+	dsn, err := s.completeDSN(dsn)
+	if err != nil {
+		return doc.Postgres{}, err
+	}
 	if dsn == "" {
 		p := s.db.Load()
 		if p == nil {

@@ -186,14 +186,11 @@ func (s *mdnsSearch) results() []Found {
 			scheme, defaultPort = "https", 443
 		}
 		host, at := s.from[name].String(), strings.Trim(cmp.Or(txtValues["rs"], "eSCL"), "/")
-		address := host
-		if port := int(srv.Port); scheme == "https" || port != defaultPort || at != "eSCL" {
-			address = scheme + "://" + host
-			if port != defaultPort {
-				address += ":" + strconv.Itoa(port)
-			}
-			address += "/" + at
+		address := scheme + "://" + host
+		if port := int(srv.Port); port != defaultPort {
+			address += ":" + strconv.Itoa(port)
 		}
+		address += "/" + at
 		model := cmp.Or(txtValues["ty"], unescapeDNS(instance))
 		short := strings.Trim(invalidNameChars.ReplaceAllString(strings.ToLower(model), "-"), "-")
 		out = append(out, Found{Name: cmp.Or(short[:min(len(short), 40)], "scanner"), Model: model, Address: address})

@@ -27,8 +27,9 @@ var namedKind = connect.Named[Scanner]{
 	Name: kindName, Summary: "add network scanners (eSCL) for scanning from the browser", Texts: texts, Apart: true,
 	Listing: connect.Listing{Group: connect.Inputs, Icon: "scan", Manual: "inputs.md#scan-from-the-browser"},
 	Actions: []connect.Action{{Name: "find", Summary: "search the local network for scanners", Run: runFind}},
+	Prepare: Scanner.withScheme,
 	Fields: []connect.Field{
-		{Name: "address", Example: "10.0.0.20", Form: connect.Text, About: "scanner's IP address or URL"},
+		{Name: "address", Example: "10.0.0.20", Form: connect.Text, About: "scanner's IP address for HTTPS, or its URL"},
 		{Name: "sensor", Form: connect.Text, Control: connect.Choice, Choices: []string{"", ignoreSensor}, Fold: "more", About: "set to ignore if the scanner reports an empty feeder although it holds paper"},
 		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, Fold: "network", About: "certificate (PEM) of the scanner or its certificate authority, for HTTPS"},
 	},
@@ -69,6 +70,24 @@ func (s Scanner) Check() error {
 		return err
 	}
 	return target.Check()
+}
+
+// withScheme returns s with https:// in front of a new address that has no scheme. A stored address without a scheme
+// is from a release up to 0.15.0, and means HTTP.
+func (s Scanner) withScheme(stored Scanner) Scanner {
+	u, _, err := s.endpoint()
+	if err == nil && s.Address != stored.Address && !strings.Contains(s.Address, "://") && !outbound.IsLoopbackHost(u.Hostname()) {
+		u.Scheme = "https"
+		s.Address = u.String()
+	}
+	return s
+}
+
+// hasAddress reports whether address leads to the same eSCL service as the address of s.
+func (s Scanner) hasAddress(address string) bool {
+	own, _, ownErr := s.endpoint()
+	other, _, otherErr := Scanner{Address: address}.endpoint()
+	return ownErr == nil && otherErr == nil && own.String() == other.String()
 }
 
 // endpoint returns the URL of the scanner's eSCL service and a connection policy that allows the configured IP

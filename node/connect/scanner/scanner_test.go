@@ -390,3 +390,18 @@ func TestScanner_Addresses(t *testing.T) {
 		t.Errorf("a web server is no scanner: %v", err)
 	}
 }
+
+func TestScanner_NewAddressUsesHTTPS(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ typed, stored, want string }{
+		{"10.0.0.20", "", "https://10.0.0.20/eSCL"},
+		{"10.0.0.20", "10.0.0.21", "https://10.0.0.20/eSCL"},
+		{"10.0.0.20", "10.0.0.20", "10.0.0.20"},
+		{"http://10.0.0.20", "", "http://10.0.0.20"},
+		{"127.0.0.1:8080", "", "127.0.0.1:8080"},
+	} {
+		if got := (Scanner{Address: c.typed}).withScheme(Scanner{Address: c.stored}); got.Address != c.want {
+			t.Errorf("%q after %q: got %q, want %q", c.typed, c.stored, got.Address, c.want)
+		}
+	}
+}

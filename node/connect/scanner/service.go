@@ -282,7 +282,7 @@ func (d *scanService) discoverNew(ctx context.Context) ([]Found, error) {
 	configured := slices.Collect(maps.Values(namedKind.Settings(d.site)))
 	out := []Found{}
 	for _, f := range all {
-		if slices.ContainsFunc(configured, func(s Scanner) bool { return s.Address == f.Address }) {
+		if slices.ContainsFunc(configured, func(s Scanner) bool { return s.hasAddress(f.Address) }) {
 			continue
 		}
 		baseName := f.Name

@@ -50,6 +50,8 @@ type Config struct {
 	Report func(text string, well bool)
 	// NodesWithoutRoutes returns the names of the nodes whose release ignores routes. It may be nil.
 	NodesWithoutRoutes func() []string
+	// Upgrading reports whether another node runs a different version. It may be nil.
+	Upgrading func() bool
 	// Metrics counts LLM requests. It may be nil.
 	Metrics Metrics
 	Logger  *slog.Logger

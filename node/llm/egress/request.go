@@ -73,7 +73,11 @@ var allowedHeaders = []string{"Content-Type", "Accept"}
 // error.
 func (f *activeRequest) roundTrip(ctx context.Context, r *http.Request) (*http.Response, error) {
 	// A reused connection could go on sending after an emergency stop, or lead to an outdated address.
-	t, err := targetOf(f.p.provider, f.p.settings.Proxy).Transport(0)
+	proxy, err := f.g.completeProxy(f.p.settings.Proxy)
+	if err != nil && !f.p.provider.LAN {
+		return nil, err
+	}
+	t, err := targetOf(f.p.provider, proxy).Transport(0)
 	if err != nil {
 		return nil, err
 	}

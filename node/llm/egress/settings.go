@@ -126,7 +126,17 @@ func (g *Gate) Set(ctx context.Context, s doc.LLMSettings) (doc.LLMSettings, err
 			return before, err
 		}
 	}
-	return g.settings.Change(ctx, s.Revision, func(current *doc.LLMSettings) error {
+	isEncrypted := g.mayEncryptProxy(s.Proxy)
+	if isEncrypted {
+		var err error
+		if s.Proxy, err = g.encryptProxy(ctx, s.Proxy); err != nil {
+			return doc.LLMSettings{}, err
+		}
+	}
+	saved, err := g.settings.Change(ctx, s.Revision, func(current *doc.LLMSettings) error {
+		if isEncrypted {
+			current.Proxy = s.Proxy // so that it is not taken for an edited or the former URL
+		}
 		if s.Revision == 0 && current.Revision != 0 {
 			return doc.Errorf(doc.Conflict, "settings already exist: edit the current settings and include their revision")
 		}
@@ -139,6 +149,10 @@ func (g *Gate) Set(ctx context.Context, s doc.LLMSettings) (doc.LLMSettings, err
 		*current = next
 		return err
 	})
+	if err == nil {
+		err = g.deleteOtherProxies(ctx, saved.Proxy)
+	}
+	return saved, err
 }
 
 // removal returns the entry that records the removal of the last model.

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/budget"
 )
@@ -109,12 +110,12 @@ func presetFor(setup doc.LLMSetup) doc.Provider {
 
 // baseURL returns the base URL of the API at address, which may be a host alone or the URL of chat completions.
 func baseURL(p doc.Provider, address string) string {
-	switch {
-	case strings.Contains(address, "://"):
-	case p.LAN:
-		address = "http://" + address
-	default:
-		address = "https://" + address
+	if !strings.Contains(address, "://") {
+		scheme := "https://"
+		if u, err := url.Parse(scheme + address); err == nil && p.LAN && outbound.IsLoopbackHost(u.Hostname()) {
+			scheme = "http://"
+		}
+		address = scheme + address
 	}
 	u, err := url.Parse(address)
 	if err != nil {

@@ -24,7 +24,8 @@ func TestNewProvider(t *testing.T) {
 			doc.LLMSetup{Provider: doc.ProviderCompatible, Model: "Org/Big:70B", URL: "llm.example/api/v1/chat/completions", Prices: &doc.Prices{}},
 			"compatible-org-big-70b", "https://llm.example/api/v1", "",
 		},
-		{doc.LLMSetup{Provider: doc.ProviderCompatible, LAN: true, Model: "big", URL: "gpu:8000"}, "local-big", "http://gpu:8000/v1", ""},
+		{doc.LLMSetup{Provider: doc.ProviderCompatible, LAN: true, Model: "big", URL: "gpu:8000"}, "local-big", "https://gpu:8000/v1", ""},
+		{doc.LLMSetup{Provider: doc.ProviderCompatible, LAN: true, Model: "big", URL: "localhost:8000"}, "local-big", "http://localhost:8000/v1", ""},
 	} {
 		c.setup.Send = doc.SendText
 		p, err := NewProvider(doc.LLMSettings{}, c.setup)

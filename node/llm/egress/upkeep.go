@@ -32,7 +32,7 @@ func (g *Gate) upkeep(ctx context.Context) {
 	if !isLeader {
 		return
 	}
-	err := g.cfg.Purse.StartNextDay(leaderCtx)
+	err := errors.Join(g.cfg.Purse.StartNextDay(leaderCtx), g.migrateProxy(leaderCtx))
 	if time.Since(g.swept) > sweepPeriod {
 		g.swept = time.Now()
 		err = errors.Join(err, g.sweep(leaderCtx))

@@ -111,6 +111,7 @@ var setupActions = map[string]struct{ label, action string }{
 	"backups":        {"backups", "no scheduled backup is made until you add it again: recto backup schedule add NAME ADDRESS"},
 	"station":        {"station", "enable email, SFTP or FTPS delivery again under Settings, Inputs, Scanners and copiers"},
 	kindLLMKey:       {"llm_key", "enter the provider's key again: recto llm models key NAME"},
+	"cloud-proxy":    {"llm_proxy", "enter the proxy of the LLM settings again, with its password"},
 	auth.KindSecond:  {"second_factor", "the user's codes no longer work; reset them: recto users lost NAME"},
 	kindHostKey:      {"host_key", "a new key replaces it: confirm the new fingerprint on scanners and copiers"},
 }

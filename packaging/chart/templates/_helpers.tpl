@@ -79,3 +79,14 @@ imagePullSecrets: {{ toJson . }}
 {{- $units := dict "" 1 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "P" 1e15 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 "Pi" 1125899906842624 }}
 {{- mulf (regexFind "^[0-9.]+" (toString .)) (get $units (regexFind "[A-Za-z]*$" (toString .))) | int64 }}
 {{- end }}
+
+{{/* recto.tlsSecret returns the name of the Secret with the nodes' HTTPS certificate and its authority. It is empty if none is set, and neither Prometheus nor KEDA needs one. */}}
+{{- define "recto.tlsSecret" -}}
+{{- $forPrometheus := and (.Values.monitoring).enabled (not (.Values.monitoring).tlsConfig) }}
+{{- $forKEDA := and (gt (int .Values.workers.most) 0) (eq (.Values.workers.autoscaler | default "keda") "keda") }}
+{{- if .Values.tlsSecret }}
+{{- .Values.tlsSecret }}
+{{- else if or $forPrometheus $forKEDA }}
+{{- printf "%s-https" .Release.Name }}
+{{- end }}
+{{- end }}

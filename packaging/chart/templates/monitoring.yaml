@@ -14,7 +14,13 @@ spec:
       scheme: https
       interval: 10s
       authorization: {credentials: {name: {{ .Values.monitoring.secret | default "recto-prometheus" | quote }}, key: key}}
-      tlsConfig: {{ .Values.monitoring.tlsConfig | default (dict "insecureSkipVerify" true) | toJson }}
+      {{- if .Values.monitoring.tlsConfig }}
+      tlsConfig: {{ toJson .Values.monitoring.tlsConfig }}
+      {{- else }}
+      tlsConfig:
+        serverName: {{ $name }}.{{ .Release.Namespace }}.svc
+        ca: {secret: {name: {{ include "recto.tlsSecret" . }}, key: ca.crt}}
+      {{- end }}
 {{- with .Values.monitoring.rules }}
 {{- /* The operator names the job after the Service. */}}
 {{- $rules := replace "job=\"recto\"" (printf "job=%q" $name) . | fromYaml }}

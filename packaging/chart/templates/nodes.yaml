@@ -3,6 +3,7 @@
 {{- $stations := include "recto.stations" . | fromJson }}
 {{- $config := .Values.config | default "" }}
 {{- $secret := .Values.existingSecret | default (printf "%s-join" $name) }}
+{{- $tls := include "recto.tlsSecret" . }}
 {{- $minReady := .Values.minReadySeconds | default 60 | int }}
 {{- /* Two nodes on one machine would fail together. */}}
 {{- $spread := dict "requiredDuringSchedulingIgnoredDuringExecution" (list (dict "topologyKey" "kubernetes.io/hostname" "labelSelector" (dict "matchLabels" $labels))) }}
@@ -82,6 +83,10 @@ spec:
             {{- with .Values.trustedProxies }}
             - {name: RECTO_TRUSTED_PROXIES, value: {{ join "," . | quote }}}
             {{- end }}
+            {{- if $tls }}
+            - {name: RECTO_TLS_CERT, value: /run/https/tls.crt}
+            - {name: RECTO_TLS_KEY, value: /run/https/tls.key}
+            {{- end }}
             {{- range .Values.env }}
             - {{ toJson . }}
             {{- end }}
@@ -111,6 +116,9 @@ spec:
             - {name: data, mountPath: /data}
             - {name: config, mountPath: /etc/recto}
             - {name: join, mountPath: /run/join, readOnly: true}
+            {{- if $tls }}
+            - {name: https, mountPath: /run/https, readOnly: true}
+            {{- end }}
             - {name: tmp, mountPath: /tmp}
             {{- range .Values.extraVolumeMounts }}
             - {{ toJson . }}
@@ -118,6 +126,9 @@ spec:
       volumes:
         - {name: config, configMap: {name: {{ $name }}}}
         - {name: join, secret: {secretName: {{ $secret }}, items: [{key: secret, path: secret}]}}
+        {{- if $tls }}
+        - {name: https, secret: {secretName: {{ $tls }}}}
+        {{- end }}
         - {name: tmp, emptyDir: {}}
         {{- range .Values.extraVolumes }}
         - {{ toJson . }}

@@ -55,7 +55,9 @@ kind: TriggerAuthentication
 metadata:
   name: {{ $name }}-workers
 spec:
-  secretTargetRef: [{parameter: token, name: {{ .Values.workers.secret }}, key: key}]
+  secretTargetRef:
+    - {parameter: token, name: {{ .Values.workers.secret }}, key: key}
+    - {parameter: ca, name: {{ include "recto.tlsSecret" . }}, key: ca.crt}
 ---
 apiVersion: keda.sh/v1alpha1
 kind: ScaledObject
@@ -73,6 +75,5 @@ spec:
         valueLocation: waiting
         targetValue: {{ .Values.workers.waiting | quote }}
         authMode: bearer
-        unsafeSsl: "true" # the nodes make their own certificates
 {{- end }}
 {{- end }}

@@ -12,6 +12,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/modelcontextprotocol/go-sdk/mcp"
+
+	"github.com/recto-edge/recto/node/doc"
 )
 
 const (
@@ -32,10 +34,16 @@ type longResult struct {
 	summary string
 	parts   [][]string // the text blocks of each part
 	expiry  *time.Timer
+	about   []doc.ID // the stored documents whose content the result has
 }
 
 // respond returns the first part of a result that consists of a summary, details as JSON, and further text blocks.
 func (p *pager) respond(summary string, details any, texts ...string) (*mcp.CallToolResult, error) {
+	return p.respondAbout(nil, summary, details, texts...)
+}
+
+// respondAbout is like respond, for a result with the content of stored documents.
+func (p *pager) respondAbout(about []doc.ID, summary string, details any, texts ...string) (*mcp.CallToolResult, error) {
 	var encoded strings.Builder
 	encoder := json.NewEncoder(&encoded)
 	encoder.SetEscapeHTML(false)
@@ -46,7 +54,7 @@ func (p *pager) respond(summary string, details any, texts ...string) (*mcp.Call
 	if len(parts) == 1 {
 		return textResult(summary, parts[0]), nil
 	}
-	r := &longResult{id: rand.Text()[:10], summary: summary, parts: parts}
+	r := &longResult{id: rand.Text()[:10], summary: summary, parts: parts, about: about}
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if len(p.results) == maxLongResults {
@@ -62,6 +70,29 @@ func (p *pager) remove(r *longResult) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.results = slices.DeleteFunc(p.results, func(other *longResult) bool { return other == r })
+}
+
+// recheck calls check for each stored document of a long result, and discards the result unless check confirms that the
+// document may still be read. An error of check leaves the result for another attempt.
+func (p *pager) recheck(id string, check func(doc.ID) (isReadable bool, err error)) error {
+	p.mu.Lock()
+	results := slices.Clone(p.results)
+	p.mu.Unlock()
+	i := slices.IndexFunc(results, func(r *longResult) bool { return r.id == id })
+	if i < 0 {
+		return nil // part reports it
+	}
+	for _, document := range results[i].about {
+		isReadable, err := check(document)
+		if err != nil {
+			return err
+		}
+		if !isReadable {
+			p.remove(results[i])
+			return fmt.Errorf("the result was discarded, because document %s is erased or no longer accessible", document)
+		}
+	}
+	return nil
 }
 
 // part returns part n of a long result, counted from 1.

@@ -185,6 +185,9 @@ func TestServerWithARealNode(t *testing.T) {
 		if want, _ := io.ReadAll(body); first[2]+second[1] != string(want) {
 			t.Error("the parts differ from the node's Markdown")
 		}
+		_, err = f.admin.Erase(t.Context(), id)
+		check(t, err)
+		a.call("continue_result", json.RawMessage(regexp.MustCompile(`\{.*\}`).FindString(first[0])), "error", "discarded")
 	})
 	t.Run("reader", func(t *testing.T) {
 		a := f.connect(t, "reader", sight.Scope{}, f.folder)

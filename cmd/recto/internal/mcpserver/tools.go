@@ -101,7 +101,7 @@ func (s *server) submitDocument(ctx context.Context, _ *mcp.CallToolRequest, in 
 		summary += "Its result and verdict are not available, possibly because of the API key's role or access scope: " + err.Error()
 		return s.pages.respond(summary, receipt)
 	}
-	return s.pages.respond(summary+summariseRecord(record), newDocumentWithValues(record, in.view))
+	return s.pages.respondAbout([]doc.ID{record.ID}, summary+summariseRecord(record), newDocumentWithValues(record, in.view))
 }
 
 type documentInput struct {
@@ -119,7 +119,7 @@ func (s *server) getDocument(ctx context.Context, _ *mcp.CallToolRequest, in val
 	if err != nil {
 		return nil, err
 	}
-	return s.pages.respond(summariseRecord(record), newDocumentWithValues(record, in.view))
+	return s.pages.respondAbout([]doc.ID{record.ID}, summariseRecord(record), newDocumentWithValues(record, in.view))
 }
 
 // fetchRecord returns a document once it is processed, or in its current state after waitSeconds.
@@ -152,7 +152,7 @@ func (s *server) getMarkdown(ctx context.Context, _ *mcp.CallToolRequest, in doc
 		return result, encodeErr
 	}
 	summary += " The verdict concerns the extracted values. The Markdown is unverified text, without reviewers' corrections."
-	return s.pages.respond(summary, newDocument(record), text)
+	return s.pages.respondAbout([]doc.ID{record.ID}, summary, newDocument(record), text)
 }
 
 func (s *server) fetchMarkdown(ctx context.Context, id doc.ID) (string, error) {
@@ -189,7 +189,9 @@ func (s *server) searchDocuments(ctx context.Context, _ *mcp.CallToolRequest, in
 		}
 	}
 	result := searchResult{NextCursor: list.Next, Documents: []searchHit{}}
+	var about []doc.ID
 	for _, found := range list.Documents {
+		about = append(about, found.ID)
 		record, err := s.node.Get(ctx, found.ID) // the list has no verdicts
 		if err != nil {
 			return nil, fmt.Errorf("cannot get the verdict of document %s (%w): search again", found.ID, err)
@@ -200,7 +202,7 @@ func (s *server) searchDocuments(ctx context.Context, _ *mcp.CallToolRequest, in
 		}
 		result.Documents = append(result.Documents, hit)
 	}
-	return s.pages.respond(summariseList(list, in), result)
+	return s.pages.respondAbout(about, summariseList(list, in), result)
 }
 
 func summariseList(list doc.List, in searchInput) string {
@@ -226,6 +228,16 @@ type continueInput struct {
 	Part   int    `json:"part" jsonschema:"number of the part, from 1"`
 }
 
-func (s *server) continueResult(_ context.Context, _ *mcp.CallToolRequest, in continueInput) (*mcp.CallToolResult, error) {
+func (s *server) continueResult(ctx context.Context, _ *mcp.CallToolRequest, in continueInput) (*mcp.CallToolResult, error) {
+	err := s.pages.recheck(in.Result, func(id doc.ID) (bool, error) {
+		record, err := s.node.Get(ctx, id)
+		if code := doc.CodeOf(err); code == doc.NotFound || code == doc.Unauthorized || code == doc.Forbidden {
+			return false, nil
+		}
+		return record.State != doc.StateErased, err
+	})
+	if err != nil {
+		return nil, err
+	}
 	return s.pages.part(in.Result, in.Part)
 }
