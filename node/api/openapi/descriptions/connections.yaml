@@ -346,6 +346,7 @@ schemas:
       client_secret: OAuth 2 client secret. It is never returned; omit it to keep the stored value.
       refresh_token: OAuth 2 refresh token. Without one, the client itself must have permission to send. It is never returned; omit it to keep the stored value.
       helo: "Host name for the EHLO command. Default: the node's fully qualified name, or else the sender's domain."
+      encryption: "For smtp://, required or none. Default: the stored value for an unchanged address, and otherwise required, except on loopback."
       format: "Format of chat messages: text, or teams for an Adaptive Card. Default: detected from the address."
       daily: Time of the daily summary in the node's local time, such as 08:00.
       answer: Names of the mailbox connections whose senders get a reply about unreadable files; smtp for mail received directly.
