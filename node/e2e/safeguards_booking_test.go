@@ -250,6 +250,7 @@ func (b *bookingRun) export(format doc.ExportFormat) []accounting.Omission {
 	if len(preview.Invoices) == 0 {
 		return preview.Omitted
 	}
+	req.AfterRestore = !preview.RestoredFrom.IsZero() // the run restores only backups that have all batches
 	batch, err := b.admin.CreateBatch(b.t.Context(), q, req)
 	b.check(err)
 	for _, invoice := range batch.Invoices {

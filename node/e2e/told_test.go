@@ -49,6 +49,7 @@ func TestTold_WhatWaits(t *testing.T) {
 		t.Fatal("the letter is not acknowledged")
 	}
 	p.settled(1)
+	p.command("", "backup", "schedule", "decline") // or an alert may arrive too
 	site := "http://" + p.addr
 	b.signUp(p, site)
 	b.reads("de", site)
