@@ -42,6 +42,9 @@ func recordPaymentDetails(t doc.Type, res *doc.Result, reading doc.Reading, mast
 	if len(text.Rows) == 0 {
 		return
 	}
+	res.Fields = slices.DeleteFunc(slices.Clone(res.Fields), func(f doc.Field) bool { // a learned layout may repeat that mistake
+		return f.Source != doc.FromXML && IsIBANFragment(res, f)
+	})
 	res.PaymentNumbers = paymentNumbers(res, text, details, masterData)
 	domestic := slices.DeleteFunc(slices.Clone(res.OtherAccounts), site.LooksLikeIBAN)
 	if len(domestic) > 0 && lookup.Field(res.Fields, domesticField) == nil {
@@ -55,6 +58,12 @@ func recordPaymentDetails(t doc.Type, res *doc.Result, reading doc.Reading, mast
 			res.Fields = append(res.Fields, f)
 		}
 	}
+}
+
+// IsIBANFragment reports whether f is a VAT ID that is only the beginning of an IBAN of the invoice res.
+func IsIBANFragment(res *doc.Result, f doc.Field) bool {
+	return f.Type == doc.VATID &&
+		value.BeginsIBAN(f.Value, slices.Concat(res.Values(ibanField), res.Values(find.DebitedField), res.OtherAccounts))
 }
 
 // otherAccounts returns the additional bank accounts of an invoice: those in its fields fs, in its payment codes and

@@ -41,6 +41,9 @@ func findMissedSafeguards(t doc.Type, r doc.Record, pages []doc.Page) (faults []
 		add(payment.FieldAccount, "The page does not show that this number is a bank account. Check the account.")
 	}
 	for _, f := range r.Result.Fields {
+		if check.IsIBANFragment(r.Result, f) {
+			add(f.Name, "The VAT ID is only the beginning of the IBAN. Remove it from the invoice and from the supplier.")
+		}
 		affectsPayment := t.RequiresVerified(f.Name) || f.Type == doc.Money || f.Name == payment.FieldAccount || f.Name == r.Result.FactField("due_on")
 		if affectsPayment && accept.DependsOnThreshold(f) && accept.IsContested(f) {
 			add(f.Name, "The value was accepted for its confidence, despite a doubt. Compare it with the page.")

@@ -127,3 +127,16 @@ func TestPaymentThatADueDateHid(t *testing.T) {
 		}
 	}
 }
+
+func TestVATIDThatBeginsTheIBANIsListed(t *testing.T) {
+	t.Parallel()
+	for vat, want := range map[string]string{"CZ4808000000": "seller_vat_id", "CZ25596641": ""} {
+		v := loadStoredInvoices(t)["control-plain"]
+		res := v.Record.Result
+		res.Fields = []doc.Field{{Name: "seller_vat_id", Type: doc.VATID, Value: vat}, {Name: "iban", Value: "CZ4808000000001920001453"}}
+		res.OtherAccounts, v.Words.Pages = nil, nil
+		if got := v.listFields(t); got != want {
+			t.Errorf("with the VAT ID %s, the invoice is listed for %q, want %q", vat, got, want)
+		}
+	}
+}

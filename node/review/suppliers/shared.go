@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/site"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 )
 
 // The number of unrelated sellers that must print a number before it identifies none of them. A VAT ID needs more,
@@ -30,10 +31,15 @@ func (o observation) numberKeys() []string {
 }
 
 // sharedNumbers returns the sorted keys of the numbers that several unrelated sellers print on finished invoices.
-// A number in the imported supplier list always identifies its supplier.
+// A number in the imported supplier list identifies its supplier, unless it is the beginning of an IBAN, which releases
+// up to 0.15.0 could read as a VAT ID, and which many customers of a bank share.
 func (d *directory) sharedNumbers() []string {
 	var shared []string
 	for key, all := range d.history.byNumber {
+		if slices.ContainsFunc(all, func(p *profile) bool { return p.hasIBANFragment(key) }) {
+			shared = append(shared, key)
+			continue
+		}
 		if len(all) < sellersSharingNumber {
 			continue
 		}
@@ -47,6 +53,11 @@ func (d *directory) sharedNumbers() []string {
 	}
 	slices.Sort(shared)
 	return shared
+}
+
+// hasIBANFragment reports whether the VAT ID of o has the given site.NumberKey, and is only the beginning of an IBAN of o.
+func (o observation) hasIBANFragment(key string) bool {
+	return value.BeginsIBAN(o.vat, o.accounts()) && site.NumberKey(o.vat) == key
 }
 
 // listsNumber reports whether the imported supplier list has the number of p whose site.NumberKey is key.

@@ -200,3 +200,19 @@ func TestNoSupplierIsSplitBeforeTheHistoryIsLoaded(t *testing.T) {
 	f.check(f.Reload(t.Context()))
 	f.wantSuppliers("Eva Malá")
 }
+
+func TestBeginningOfAnIBANJoinsNoSuppliers(t *testing.T) {
+	t.Parallel()
+	const fragment = "CZ4808000000"
+	f := newFixture(t)
+	for i, seller := range [][2]string{{"Eva Malá", "CZ4808000000001920001453"}, {"Jan Kovář", "CZ4808000000001920011153"}} {
+		r := invoice(i, seller[0], "2018-0002", "2018-03-11", []string{"1.00", "2.00"}[i], with("seller_vat_id", fragment), with("iban", seller[1]))
+		if r = f.process(r); r.State != doc.StateDone {
+			t.Errorf("the invoice of %s waits: %+v", seller[0], r.ReviewReasons)
+		}
+	}
+	if f.MasterData().IdentifiesSeller(fragment, "Eva Malá") {
+		t.Errorf("%s identifies a seller", fragment)
+	}
+	f.wantSuppliers("Eva Malá, Jan Kovář")
+}

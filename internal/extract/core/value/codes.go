@@ -35,7 +35,7 @@ func FindCodes(ft doc.FieldType, s string, h Hints) []Found {
 			}
 			v, ok = Canonical(ft, s[start:end], h)
 		}
-		if ok {
+		if ok && (ft != doc.VATID || !groupedIBAN.MatchString(s[start:])) {
 			out = append(out, Found{v, start, end})
 		} else if end = start + 1 + strings.IndexAny(s[start:], " \t"); end == start {
 			break
@@ -43,6 +43,17 @@ func FindCodes(ft doc.FieldType, s string, h Hints) []Found {
 		m = findFrom(codeForms[ft], s, end)
 	}
 	return out
+}
+
+// groupedIBAN matches the start of an IBAN in groups of four, even if it is misread. No VAT ID has so many digits.
+var groupedIBAN = pattern.New(`^[A-Z]{2}\d\d(?: \d{4}){3}`)
+
+// BeginsIBAN reports whether the VAT ID vat is only the beginning of one of accounts.
+func BeginsIBAN(vat string, accounts []string) bool {
+	vat = Compact(vat)
+	return vat != "" && slices.ContainsFunc(accounts, func(account string) bool {
+		return len(account) > len(vat) && strings.HasPrefix(account, vat) && IBANLength(account[:2]) > 0
+	})
 }
 
 // Compact returns only the letters and digits of s, in upper case.

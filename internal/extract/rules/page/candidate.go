@@ -44,7 +44,7 @@ func findCandidates(l *layout.Text, h value.Hints) []Candidate {
 		out = slices.DeleteFunc(out, func(c Candidate) bool { return c.Type == doc.IBAN && c.Row == wrapped.Row && c.At.Overlaps(wrapped.At) })
 		out = append(out, wrapped)
 	}
-	return out
+	return withoutFragments(out)
 }
 
 // findCandidatesInRow implements findCandidates for the row r of l.
