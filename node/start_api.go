@@ -65,7 +65,7 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 			exportsapi.DatevPages{Settings: datev.Settings{State: n.members.State(), MasterData: n.masterData}, Documents: n.exportSource()}.Routes(),
 			exportsapi.Faults{Finder: faults.Finder{
 				Documents: n.record, Types: n.types, Marks: n.batches.Marks, CachedWords: n.cachedWords, Words: n.worker.PageText,
-				Joins: n.books.UnverifiedJoins,
+				EInvoice: n.worker.EInvoice, Joins: n.books.UnverifiedJoins,
 			}}.Routes(),
 			exportsapi.Batches{Service: n.batches, Templates: n.templates, DisplayName: n.auth.DisplayName}.Routes(),
 			samples.Handlers{Documents: documents{n}, Erase: reviews{n.reviews, n}.Erase}.Routes(),

@@ -47,6 +47,9 @@ type PaymentInstruction struct {
 	// Account is the payee's IBAN or domestic account.
 	Account      string       `json:"account,omitempty"`
 	TaxTreatment TaxTreatment `json:"tax_treatment"`
+	// SplitPayment reports that a Polish e-invoice requires a split payment, by which the bank credits the tax to the
+	// supplier's VAT account. Amount includes that tax.
+	SplitPayment bool `json:"split_payment,omitempty"`
 	// Unverified lists the JSON names of the members that are empty because their values are unverified.
 	Unverified []string `json:"unverified,omitempty"`
 }

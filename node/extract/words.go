@@ -87,6 +87,9 @@ func (w Words) IsTextOnly() bool {
 	return len(w.Parts)+len(w.file.Invoice)+len(w.file.Warnings) == 0 && !w.unpacked
 }
 
+// EInvoice returns the fields of the e-invoice that the file is or contains, or nil. The caller must not modify them.
+func (w Words) EInvoice() []doc.Field { return w.file.Invoice }
+
 // WordsFromPages wraps already recognised pages in a Words value. The value describes a file with a single document,
 // and with no nested files or e-invoice data.
 func WordsFromPages(pages doc.Reading) Words {

@@ -34,6 +34,17 @@ func (w *Worker) PageText(ctx context.Context, r doc.Record) (doc.Reading, error
 	return words, err
 }
 
+// EInvoice reads the e-invoice data of a document from its file again. It returns nil if the file has none.
+func (w *Worker) EInvoice(ctx context.Context, r doc.Record) ([]doc.Field, error) {
+	in, done, err := w.openInput(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	defer done()
+	words, err := w.cfg.Reader().Words(ctx, in)
+	return words.EInvoice(), err
+}
+
 // loadWords returns a document's page text from the cache, from another node, or by reading the file.
 func (w *Worker) loadWords(ctx context.Context, r doc.Record) (doc.Reading, error) {
 	if words, ok := w.cachedWords(ctx, r); ok {

@@ -71,7 +71,7 @@ func previewView(run review.DryRun) ui.Review {
 func previewInputs(docType doc.Type, result doc.Result, sums []review.Sum) (names []string) {
 	if docType.Name == doc.TypeBooked {
 		names = slices.Concat(amountOrder(docType, &result, totals.Calculation{}), instructionFields,
-			[]string{totals.FieldTaxes, "type_code", "payment_means_code", "debited_iban"})
+			[]string{totals.FieldTaxes, "type_code", "payment_parts", "payment_means_code", "debited_iban"})
 	}
 	for _, formula := range derive.Formulas(docType, result.Fields) {
 		names = append(names, formula.Field)

@@ -39,6 +39,8 @@ type Finder struct {
 	// CachedWords returns the words of a document if this node has them, and Words reads them again.
 	CachedWords func(r doc.Record) (doc.Reading, bool)
 	Words       func(ctx context.Context, r doc.Record) (doc.Reading, error)
+	// EInvoice reads the e-invoice data of a document again.
+	EInvoice func(ctx context.Context, r doc.Record) ([]doc.Field, error)
 	// Joins returns the wrongly joined suppliers, regardless of the access scope. It may be nil.
 	Joins func(ctx context.Context) ([]suppliers.UnverifiedJoin, error)
 }
@@ -102,20 +104,27 @@ func (f Finder) findJoins(ctx context.Context) (found []accounting.JoinedSupplie
 }
 
 // checkAgainstPages returns the safeguards that r has missed, if r has the invoice type t. It leaves out failures
-// that the result already reports to its reviewer. wasReread reports that the words of r were not cached.
+// that the result already reports to its reviewer. wasReread reports that the file of r had to be read.
 func (f Finder) checkAgainstPages(ctx context.Context, t doc.Type, r doc.Record) (faults []accounting.Fault, wasReread bool) {
 	if r.Result == nil || r.Result.Type != t.Name {
 		return nil, false
 	}
+	var err error
 	words, isCached := f.CachedWords(r)
-	if !isCached {
-		var err error
-		if words, err = f.Words(ctx, r); err != nil {
-			reason := "The pages could not be read, so check the amounts yourself: " + err.Error()
-			return []accounting.Fault{{Kind: accounting.Unchecked, Reason: reason}}, true
-		}
+	if wasReread = !isCached; wasReread {
+		words, err = f.Words(ctx, r)
 	}
-	return findMissedSafeguards(t, r, words.Pages), !isCached
+	if err == nil && lacksPaymentParts(r.Result) {
+		var data []doc.Field
+		data, err = f.EInvoice(ctx, r)
+		r, faults = withPaymentParts(r, data)
+		wasReread = true
+	}
+	if err != nil {
+		reason := "The pages could not be read, so check the amounts yourself: " + err.Error()
+		return []accounting.Fault{{Kind: accounting.Unchecked, Reason: reason}}, true
+	}
+	return append(faults, findMissedSafeguards(t, r, words.Pages)...), wasReread
 }
 
 // withoutOutdatedEvidence returns the result of r for the final check. Releases up to 0.13.0 recognised fewer names of

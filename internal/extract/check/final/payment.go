@@ -79,7 +79,7 @@ func (v *invoice) checkPayee(p doc.PaymentInstruction) []Failure {
 		return ask(f)
 	}
 	if v.field(grossField).Source == doc.FromXML { // the data selects the account
-		if other := v.paymentText().FindOtherPayee(&v.Result); other.Raw != "" && isTransfer {
+		if other, ok := v.findOtherPayee(); ok && isTransfer {
 			return ask(other)
 		}
 		return nil

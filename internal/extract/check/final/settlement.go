@@ -32,8 +32,10 @@ func UnansweredSettlement(t doc.Type, res doc.Result, pages []doc.Page) (Failure
 // checkSettlement turns the signs about settlement into at most one question. Only a reviewer's choice of the method
 // answers it. A zero balance is no sign if a second statement or an independent reading verifies it.
 func (v *invoice) checkSettlement() []Failure {
-	signs := v.collectSettlementSigns()
-	if len(signs) == 0 || payment.IsMethodChosen(&v.Result) {
+	signs, isSplit := v.collectPartSigns()
+	signs = append(v.collectSettlementSigns(), signs...)
+	// An answer that was remembered for the same words does not cover other parts.
+	if len(signs) == 0 || payment.IsMethodChosen(&v.Result) && (!isSplit || isReviewed(v.field(payment.FieldMethod))) {
 		return nil
 	}
 	question := Failure{Field: payment.FieldMethod, Warning: doc.NewWarning(doc.WarnDebitUnconfirmed), cause: signs[0].place}
@@ -82,7 +84,6 @@ func (v *invoice) collectSettlementSigns() (signs []settlementSign) {
 	// A copy of the type, and a result of an earlier release, lack even a debit that is plainly stated.
 	add(!isCredit && (words.Debit.Finding == terms.Unclear || words.Debit.Finding == terms.Stated), false, words.Debit.Place)
 	add(!isCredit && words.Method.Raw != "", false, words.Method)
-	add(isPayable && payment.StatesOtherMeans(&v.Result), false, v.field(payment.FieldMeansCode))
 	add(isPayable && words.Status.Raw != "", true, words.Status)
 	add(isPayable && payment.IsHinted(&v.Result), true, words.Mention)
 	add(!isCredit && accept.Has(method, accept.Ambiguous), false, method) // earlier answers do not fit

@@ -86,7 +86,9 @@ func TestAssignmentInEInvoiceData(t *testing.T) {
 	for note, want := range map[string]bool{
 		assigned + " Zahlungen nur auf IBAN DE02 1203 0000 0000 2020 51.": true,
 		assigned + " Zahlungen nur auf IBAN DE89 3704 0044 0532 0130 00.": false,
-		assigned: false, "Weitere Bankverbindung: DE02 1203 0000 0000 2020 51": false,
+		assigned: false, "Weitere Bankverbindung: DE02 1203 0000 0000 2020 51": true,
+		"Bankverbindungen: DE02 1203 0000 0000 2020 51, DE89 3704 0044 0532 0130 00":                         false,
+		"Our bank details have changed. Pay to NL91ABNA0417164300, and no longer to DE89370400440532013000.": true,
 	} {
 		res := doc.Result{Type: types.Invoice}
 		for name, v := range map[string]string{grossField: "120.00", dueField: "120.00", "iban": "DE89370400440532013000", "notes": note} {

@@ -9,6 +9,7 @@ const (
 	FieldDebited      = "debited_iban"
 	FieldMeansCode    = "payment_means_code"
 	FieldMeansText    = "payment_means_text"
+	FieldSplitPayment = "split_payment"
 	FieldMethod       = "payment_method"
 	FieldTaxTreatment = "tax_treatment"
 )

@@ -51,13 +51,6 @@ func IsZeroInferred(r *doc.Result) bool {
 
 func isZero(amount string) bool { return amount != "" && strings.Trim(amount, "-0.") == "" }
 
-// StatesOtherMeans reports whether the e-invoice r has the code of a payment means that is neither a transfer nor a direct
-// debit, such as cash, a card, a cheque, an online service or a set-off.
-func StatesOtherMeans(r *doc.Result) bool {
-	code := lookup.FieldOrZero(r.Fields, FieldMeansCode).Value
-	return !StatesTransfer(r) && !slices.Contains(slices.Concat(undefinedCodes, giroCodes, directDebitCodes), code)
-}
-
 // IsSettlementOpen reports whether r is an invoice that raised the question about settlement, and no reviewer chose a
 // method. An approval does not change that.
 func IsSettlementOpen(r *doc.Result) bool {

@@ -3,7 +3,9 @@
 package payment
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
@@ -96,7 +98,7 @@ func (v invoice) instruction() doc.PaymentInstruction {
 	if p.Method == doc.PayByTransfer && v.isCollectionUndisputed() {
 		p.Method = doc.PayByDirectDebit
 	}
-	p.MethodBasis = v.basisOf(p.Method)
+	p.MethodBasis, p.SplitPayment = v.basisOf(p.Method), v.field(FieldSplitPayment).Value == "yes"
 	if v.isDisputed(v.FactField("currency")) {
 		p.Currency, p.Unverified = "", append(p.Unverified, MemberCurrency)
 	}
@@ -118,33 +120,15 @@ func (v invoice) isDisputed(name string) bool {
 		(len(f.FailedChecks) > 0 || accept.Has(f, accept.Ambiguous) || accept.Has(f, accept.ModelDisputes))
 }
 
-// Payment means (UNTDID 4461) by which the supplier collects the amount.
-var (
-	directDebitCodes = []string{"49", "59"}
-	cardCodes        = []string{"48", "54", "55"}
-)
-
-// Payment means that leave the default, a transfer, in place.
-var (
-	undefinedCodes = []string{"", "1", "ZZZ"}
-	giroCodes      = []string{"2", "31", "45", "50", "52", "56", "93", "94", "95"} // ACH, bank and postal transfers
-)
-
-// StatesTransfer reports whether the e-invoice r has the payment means code of a transfer.
-func StatesTransfer(r *doc.Result) bool {
-	return slices.Contains([]string{"30", "42", "58"}, lookup.FieldOrZero(r.Fields, FieldMeansCode).Value)
-}
-
 func (v invoice) method() doc.PaymentMethod {
 	if stated := doc.PaymentMethod(v.field(FieldMethod).Value); slices.Contains(methods, stated) {
 		return stated
 	}
-	code := v.field(FieldMeansCode).Value
-	isCardOnly := slices.Contains(cardCodes, code) && AccountField(v.Result).Value == ""
-	if slices.Contains(directDebitCodes, code) || isCardOnly || !StatesTransfer(v.Result) && v.field(FieldDebited).Value != "" {
-		return doc.PayByDirectDebit
+	stated := Judge(v.Result).Method
+	if stated == doc.PayNothing && strings.HasPrefix(v.amount(totals.Of(v.Result)), "-") {
+		return doc.PayByTransfer // a credit note keeps its amount, to be set off
 	}
-	return doc.PayByTransfer
+	return cmp.Or(stated, doc.PayByTransfer)
 }
 
 // taxTreatment prefers a reviewer's choice, then a reviewer's tax categories, and then what the document states.

@@ -35,11 +35,13 @@ var cfdi = format{
 		"exchange_rate":     "[@Moneda!=MXN|XXX]@TipoCambio",
 		"preceding_invoice": "CfdiRelacionados/CfdiRelacionado@UUID",
 		"payment_terms":     "@CondicionesDePago",
+		"payment_schedule":  "@MetodoPago",
 		"net_total":         "+@SubTotal-@Descuento",
 		"tax_total":         "Impuestos@TotalImpuestosTrasladados =0",
 		"withholding_total": "+Impuestos@TotalImpuestosRetenidos+Complemento/ImpuestosLocales@TotaldeRetenciones",
 		"gross_total":       "@Total",
 	},
+	payment:          cfdiPayment,
 	withheld:         []query{"Impuestos@TotalImpuestosRetenidos", "+Complemento/ImpuestosLocales@TotaldeRetenciones"},
 	grossAdjustments: []query{"+Complemento/ImpuestosLocales@TotaldeTraslados"},
 	taxes: []rowMapping{{"Impuestos/Traslados/Traslado", queries{
@@ -106,9 +108,10 @@ var nfe = format{
 		"included_tax_total": brTotals + "/vICMS",
 		"withholding_total":  "+" + brInvoice + "total/retTrib/vRetPIS|vRetCOFINS|vRetCSLL|vIRRF|vRetPrev",
 		"gross_total":        brTotals + "/vNF",
-		"notes":              brInvoice + "infAdic/infCpl",
 	},
-	dueDates: []string{brInvoice + "cobr/dup/dVenc"},
+	payment:  nfePayment,
+	dueDates: datesAt(brInvoice + "cobr/dup/dVenc"),
+	notes:    []string{brInvoice + "infAdic/infCpl", brInvoice + "infAdic/obsCont/xTexto", brInvoice + "pag/detPag/xPag"},
 	// Exempted ICMS may be deducted. On imports, the taxes that prices otherwise include are added, and the
 	// import duty may already be in the prices.
 	grossAdjustments: []query{

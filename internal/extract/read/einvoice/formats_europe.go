@@ -46,16 +46,17 @@ var ksef = format{
 		"paid_total":             "Fa[Platnosc/Zaplacono=1]/P_15 +Fa/Platnosc/ZaplataCzesciowa/KwotaZaplatyCzesciowej",
 		"due_total":              "Fa/Rozliczenie/DoZaplaty +" + plOverpaid + "-" + plOverpaid, // zero if overpaid
 		"overpaid_total":         plOverpaid,
-		"notes":                  "Fa/PrzyczynaKorekty Stopka/Informacje/StopkaFaktury",
 
 		"tax_total_in_tax_currency": "+Fa/P_14_1W|P_14_2W|P_14_3W|P_14_4W",
 	},
-	dueDates:     []string{"Fa/Platnosc/TerminPlatnosci/Termin"},
+	payment:      ksefPayment,
+	dueDates:     ksefDueDates,
+	notes:        []string{"Fa/PrzyczynaKorekty", "Fa/DodatkowyOpis[NrWiersza!]/Klucz|Wartosc", "Stopka/Informacje/StopkaFaktury"},
 	taxCurrency:  "PLN",
 	roundsTotals: true,
 	dueAdjustments: []query{
 		"+Fa/Rozliczenie/Obciazenia/Kwota", "-Fa/Rozliczenie/Odliczenia/Kwota", "-Fa/Platnosc/ZaplataCzesciowa/KwotaZaplatyCzesciowej",
-		"+" + plOverpaid, "-" + plOverpaid,
+		"-Fa[Platnosc/Zaplacono=1]/P_15", "+" + plOverpaid, "-" + plOverpaid,
 	},
 	taxes: []rowMapping{
 		ksefTax("1", "=23", "=S"), ksefTax("2", "=8", "=S"), ksefTax("3", "=5", "=S"),
@@ -155,9 +156,12 @@ var fatturaPA = format{
 		"stamp_duty":             itStamp,
 		"gross_total":            itDocument + "/ImportoTotaleDocumento +" + itSummary + "/ImponibileImporto|Imposta",
 		"due_total":              "+" + itPayment + "ImportoPagamento",
-		"notes":                  itDocument + "/Causale",
+		"cash_discount_amount":   "+" + itPayment + "ScontoPagamentoAnticipato",
+		"cash_discount_date":     itPayment + "DataLimitePagamentoAnticipato",
 	},
-	dueDates: []string{itPayment + "DataScadenzaPagamento"},
+	payment:  fatturaPAPayment,
+	dueDates: fatturaPADueDates,
+	notes:    []string{itDocument + "/Causale"},
 	withheld: []query{"+" + itWithheld, "+" + itSplitVAT},
 	grossAdjustments: []query{
 		itStamp, itDocument + "/Arrotondamento", "+" + itSummary + "/Arrotondamento",
@@ -177,7 +181,6 @@ var fatturaPA = format{
 		"unit_discount":    "+ScontoMaggiorazione[Tipo=SC]/Importo-ScontoMaggiorazione[Tipo=MG]/Importo",
 	}}},
 	attachments: []attachmentMapping{{path: "FatturaElettronicaBody/Allegati", name: "NomeAttachment", format: "FormatoAttachment", data: "Attachment"}},
-	directDebit: "FatturaElettronicaBody/DatiPagamento/DettaglioPagamento[ModalitaPagamento=MP09|MP10|MP11|MP16|MP17|MP19|MP20|MP21]/ModalitaPagamento",
 	codes: map[string]map[string]string{"category": {
 		"N1": "O", "N2": "O", "N2.1": "O", "N2.2": "O", "N3": "Z", "N3.1": "G", "N3.2": "K", "N3.3": "G", "N3.4": "G", "N3.5": "Z",
 		"N3.6": "Z", "N4": "E", "N5": "E", "N6": "AE", "N6.1": "AE", "N6.2": "AE", "N6.3": "AE", "N6.4": "AE", "N6.5": "AE",
@@ -254,10 +257,12 @@ var facturae = format{
 		"gross_total":            esTotals + "InvoiceTotal",
 		"prepaid_total":          esTotals + "TotalPaymentsOnAccount",
 		"due_total":              esTotals + "TotalExecutableAmount",
-		"notes":                  esInvoice + "AdditionalData/InvoiceAdditionalInformation",
+		"payment_terms":          esPayment + "CollectionAdditionalInformation",
 	},
 	roundsTotals: true,
-	dueDates:     []string{esPayment + "InstallmentDueDate", esFactorPayment + "InstallmentDueDate"},
+	payment:      facturaePayment,
+	dueDates:     datesAt(esPayment+"InstallmentDueDate", esFactorPayment+"InstallmentDueDate"),
+	notes:        []string{esInvoice + "AdditionalData/InvoiceAdditionalInformation", esInvoice + "LegalLiterals/LegalReference"},
 	withheld:     []query{esTotals + "TotalTaxesWithheld"},
 	dueAdjustments: []query{
 		"-" + esTotals + "Subsidies/Subsidy/SubsidyAmount", "-" + esTotals + "AmountsWithheld/WithholdingAmount",
@@ -278,8 +283,7 @@ var facturae = format{
 		path: esInvoice + "AdditionalData/RelatedDocuments/Attachment", name: "AttachmentDescription", format: "AttachmentFormat",
 		data: "AttachmentData", plainText: "[AttachmentEncoding=NONE]",
 	}},
-	directDebit: esInvoice + "PaymentDetails/Installment[PaymentMeans=02]/PaymentMeans",
-	codes:       map[string]map[string]string{"tax_type": {"01": "IVA", "02": "IPSI", "03": "IGIC"}},
+	codes: map[string]map[string]string{"tax_type": {"01": "IVA", "02": "IPSI", "03": "IGIC"}},
 }
 
 // Path fragments of ebInterface.
@@ -331,9 +335,11 @@ var ebInterface = format{
 		"prepaid_total":          "PrepaidAmount",
 		"rounding":               "RoundingAmount",
 		"due_total":              "PayableAmount",
-		"notes":                  "Comment",
+		"payment_means_text":     "PaymentMethod/Comment",
 	},
-	dueDates:         []string{"PaymentConditions/DueDate"},
+	payment:          ebInterfacePayment,
+	dueDates:         datesAt("PaymentConditions/DueDate"),
+	notes:            []string{"Comment", "Details/HeaderDescription|FooterDescription"},
 	grossAdjustments: []query{"+Tax/OtherTax/TaxAmount|Amount"},
 	dueAdjustments:   []query{"+Details/BelowTheLineItem/LineItemAmount"},
 	taxes: []rowMapping{
@@ -346,6 +352,5 @@ var ebInterface = format{
 		"line_total": "LineItemAmount", "allowances": "+" + atAdjustments + "ReductionListLineItem/Amount",
 		"charges": "+" + atAdjustments + "SurchargeListLineItem|OtherVATableTaxListLineItem/Amount|TaxAmount",
 	}}},
-	directDebit: "PaymentMethod/DirectDebit|SEPADirectDebit",
-	codes:       map[string]map[string]string{"vat_id": {"ATU00000000": "", "00000000": ""}}, // placeholders for "none"
+	codes: map[string]map[string]string{"vat_id": {"ATU00000000": "", "00000000": ""}}, // placeholders for "none"
 }

@@ -31,6 +31,7 @@ func (b *builder) parseInvoice(root *markup.Node) {
 		b.table(g.name, b.tableRows(root, g))
 	}
 	b.addWithheldTaxes(root)
+	b.addPaymentParts(b.standardParts(root))
 	b.applyReviewRules(standardReviewRules, root)
 	b.addAttachments(root, embeddedFiles)
 }

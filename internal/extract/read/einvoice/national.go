@@ -7,6 +7,7 @@ import (
 
 	"golang.org/x/text/language"
 
+	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/read/markup"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -37,10 +38,12 @@ type format struct {
 	taxes, lines  []rowMapping
 	attachments   []attachmentMapping
 
-	// directDebit is the path of an element that exists if the seller collects the amount.
-	directDebit string
-	// dueDates are the paths of the due dates, one for each instalment. The first path with a value is used.
-	dueDates []string
+	// payment returns the payment parts of the file whose root is n. It may add the fields that no query can express.
+	payment func(b *builder, n *markup.Node) []payment.Part
+	// dueDates returns the due dates, one for each instalment. It is nil if the format has none.
+	dueDates func(n *markup.Node) []string
+	// notes are the paths of the free texts, which become the lines of the field notes.
+	notes []string
 	// taxCurrency is the currency of the field tax_total_in_tax_currency.
 	taxCurrency string
 
@@ -98,7 +101,8 @@ var (
 		{"line_total", doc.Money}, {"allowance_total", doc.Money}, {"charge_total", doc.Money}, {"net_total", doc.Money},
 		{"tax_total", doc.Money}, {"included_tax_total", doc.Money}, {"withholding_total", doc.Money}, {"split_payment_total", doc.Money},
 		{"stamp_duty", doc.Money}, {"gross_total", doc.Money}, {"prepaid_total", doc.Money}, {"paid_total", doc.Money},
-		{"rounding", doc.Money}, {"due_total", doc.Money}, {"overpaid_total", doc.Money}, {"notes", doc.Text},
+		{"rounding", doc.Money}, {"due_total", doc.Money}, {"overpaid_total", doc.Money},
+		{"payment_means_text", doc.Text}, {"payment_schedule", doc.Identifier},
 	}
 	nationalTax = []fieldType{
 		{"rate", doc.Percent}, {"basis", doc.Money}, {"amount", doc.Money}, {"category", doc.Identifier},
@@ -164,15 +168,17 @@ func (b *builder) parseNational(f *format, n *markup.Node) error {
 		b.addFullAddress(party[0])
 	}
 	b.addNationalAccounts(n, f.fields["iban"])
-	if f.directDebit != "" && len(selectNodes(n, f.directDebit)) > 0 {
-		b.add("payment_means_code", doc.Identifier, "49") // a direct debit in UNTDID 4461
-	}
 	b.fields = append(b.fields, b.mapFields(f, n, "", nationalBody, f.fields)...)
+	for _, path := range f.notes {
+		b.addLines("notes", selectValues(n, path)...)
+	}
+	parts := f.payment(b, n)
 	b.addNationalTaxes(b.mapRows(f, n, nationalTax, f.taxes))
 	b.addTaxInLocalCurrency(f, n)
 	b.addAdjustments(b.nationalAdjustments(f, n))
 	b.addNationalDueDate(f, n)
 	b.table("line_items", b.mapRows(f, n, nationalLine, f.lines))
+	b.addPaymentParts(parts)
 	b.applyReviewRules(f.reviewIf, n)
 	b.addAttachments(n, f.attachments)
 	return nil
@@ -219,17 +225,10 @@ func (b *builder) mapRows(f *format, n *markup.Node, types []fieldType, mappings
 // addNationalAccounts adds the first account that the paths in q select as iban or account_number, and further
 // valid IBANs as its alternatives.
 func (b *builder) addNationalAccounts(n *markup.Node, q query) {
-	country := ""
-	if f := b.find("seller_country"); f != nil {
-		country = f.Value
-	}
 	seen := map[string]bool{}
 	for path := range strings.FieldsSeq(string(q)) {
 		for _, account := range selectValues(n, path) {
-			account = noBlanks(account)
-			if doc.ValidIBAN(country + account) { // a Polish account number is the IBAN without its country code
-				account = country + account
-			}
+			account = b.completeAccount(account)
 			switch first := b.find("iban"); {
 			case seen[account]:
 			case first == nil && looksLikeIBAN(account):

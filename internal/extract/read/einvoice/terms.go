@@ -83,14 +83,36 @@ func (b *builder) addNationalDueDate(f *format, n *markup.Node) {
 		b.warnings = append(b.warnings, doc.NewWarning(doc.WarnEInvoiceOverpaid, b.find("overpaid_total").Value))
 		return
 	}
-	for _, path := range f.dueDates {
-		if dates := selectValues(n, path); len(dates) > 0 {
-			if !b.addInstalments(dates) {
-				b.add("due_date", doc.Date, dates[0])
-			}
-			return
-		}
+	if f.dueDates == nil {
+		return
 	}
+	if dates := f.dueDates(n); len(dates) > 0 && !b.addInstalments(dates) {
+		b.add("due_date", doc.Date, dates[0])
+	}
+}
+
+// datesAt returns a function for format.dueDates that selects the values at the first of paths that has any.
+func datesAt(paths ...string) func(*markup.Node) []string {
+	return func(n *markup.Node) []string {
+		for _, path := range paths {
+			if dates := selectValues(n, path); len(dates) > 0 {
+				return dates
+			}
+		}
+		return nil
+	}
+}
+
+// addDays returns the date that follows from by a number of days, or "" if either is missing or invalid.
+func addDays(from, days string) string {
+	const maxDays = 999
+	from, _ = isoDate(from)
+	date, err := time.Parse(time.DateOnly, from)
+	count, countErr := strconv.Atoi(days)
+	if err != nil || countErr != nil || count < 0 || count > maxDays {
+		return ""
+	}
+	return date.AddDate(0, 0, count).Format(time.DateOnly)
 }
 
 // ambiguousConfidence is the confidence of a value that the file states but that may mean something else.

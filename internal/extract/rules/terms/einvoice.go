@@ -60,8 +60,8 @@ func (t *Text) readWithData(res *doc.Result, read func(*Text, *doc.Result) Settl
 	return s
 }
 
-// FindOtherPayee locates an assignment, on the pages or in the texts of the e-invoice res, that directs the payment to an
-// IBAN other than the payee's.
+// FindOtherPayee locates an assignment or a change of account, on the pages or in the texts of the e-invoice res, that
+// directs the payment to an IBAN other than the payee's.
 func (t *Text) FindOtherPayee(res *doc.Result) doc.Field {
 	if place := t.findAssignmentToOther(res); place.Raw != "" {
 		return place
@@ -74,7 +74,7 @@ func (t *Text) FindOtherPayee(res *doc.Result) doc.Field {
 
 func (t *Text) findAssignmentToOther(res *doc.Result) doc.Field {
 	for i, s := range t.sentences {
-		if !isAssignment(s) {
+		if !isAssignment(s) && !announcesChange(s.text) {
 			continue
 		}
 		for _, near := range t.sentences[i:min(i+2, len(t.sentences))] {

@@ -229,6 +229,7 @@ schemas:
       method_basis: "The evidence for the method: stated (by the invoice), reviewed (a reviewer chose it, for this invoice or for the supplier's same words) or assumed."
       account: The payee's IBAN or domestic account.
       tax_treatment: "Who owes the tax: standard (the supplier) or reverse_charge (the buyer)."
+      split_payment: A Polish e-invoice requires a split payment, by which the bank credits the tax to the supplier's VAT account.
       unverified: The members that are empty because their values are unverified.
   doc.PaymentNumber:
     description: A long number on an invoice that may say where the money goes, but was not recognised as a bank account.
