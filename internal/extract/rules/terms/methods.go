@@ -37,7 +37,7 @@ func (t *Text) namedMethods() (named []sentence) {
 		if debitMention.MatchString(s.text) {
 			continue
 		}
-		if method := unknownMethod(s); method != "" {
+		if method := t.findUnknownMethod(s); method != "" {
 			named = append(named, sentence{strings.TrimSpace(method), s.first, s.last})
 		} else if t.namesChosenService(s) || t.namesCashOnDelivery(s) {
 			named = append(named, s)
@@ -63,14 +63,14 @@ func (t *Text) namesCashOrCard(p layout.Piece) bool {
 		!hasAny(dropOtherMethods(method), "payment options", "hypotheticals", "negations")
 }
 
-// offersOwnPayment reports whether method, which names a card, a service or cash, also lets the buyer pay by a transfer,
-// a cheque or on account. Outside a list, the word for a transfer is a part of a service's name: "Klarna Überweisung".
+// offersOwnPayment reports whether method, which names a card, a service or cash, also lets the buyer pay by a transfer
+// or on account. Outside a list, the word for a transfer is a part of a service's name: "Klarna Überweisung".
 func offersOwnPayment(method string) bool {
 	rest, hasAlternative := dropOtherMethods(method), locale.Has("alternatives", method)
 	if !hasAlternative && !strings.ContainsAny(method, ",/") {
 		return locale.Has("transfers", rest) && !serviceName.MatchString(method)
 	}
-	return hasAny(rest, "transfers", "buyer methods") || hasAlternative && value.HasDigit(rest)
+	return hasAny(rest, "transfers", "on account") || hasAlternative && value.HasDigit(rest)
 }
 
 func isTickedMethod(text string) bool {
@@ -126,23 +126,6 @@ func (t *Text) namesChosenService(s sentence) bool {
 	}
 	isShort := len(strings.Fields(s.text)) <= maxLabelWords && !strings.ContainsAny(s.text, ",/@")
 	return serviceNumber.MatchString(s.text[at[0][1]:]) || isShort && locale.Has("method labels", s.text+"\n"+t.labelsOf(s.first))
-}
-
-// unknownMethod returns the payment method that s labels, unless the buyer is known to make such a payment. Otherwise it
-// returns "".
-func unknownMethod(s sentence) string {
-	label, method, isLabelled := strings.Cut(s.text, ":")
-	if !isLabelled || !locale.Is("method headings", strings.TrimSpace(label)) {
-		return ""
-	}
-	if method == "" {
-		method = beside(s.last, 1)
-	}
-	if !value.HasLetters(method, 2) || value.HasDigit(method) || strings.Contains(method, ":") || debitMention.MatchString(": "+method) ||
-		hasAny(method, "transfers", "buyer methods") {
-		return ""
-	}
-	return method
 }
 
 // StatesTransfer reports whether the invoice requests or labels a transfer, and names no other method.

@@ -32,11 +32,11 @@ func TestServicesAndAlternatives(t *testing.T) {
 		true: {
 			"Zahlungsart: SOFORT Überweisung", "Zahlungsart     Sofort-Überweisung", "Zahlungsart: Klarna Überweisung",
 			"Zahlungsart: Überweisung (giropay)", "Zahlungsart: Kredit- oder Debitkarte", "Payment method     Credit or debit card",
-			"Payment: cash or card", "Mode de paiement : Zuzzle ou Wizzle",
+			"Payment: cash or card", "Mode de paiement : Zuzzle ou Wizzle", "Payment method: card or cheque",
 		},
 		false: {
 			"Zahlungsart: Überweisung", "Zahlungsart: Überweisung sofort", "Zahlungsart: Kreditkarte oder Überweisung",
-			"Zahlungsart: PayPal / Überweisung", "Payment method: card or cheque", "Terms: COD or net 30", "Zahlungsart: Karte oder Rechnung",
+			"Zahlungsart: PayPal / Überweisung", "Terms: COD or net 30", "Zahlungsart: Karte oder Rechnung",
 		},
 	} {
 		for _, text := range texts {
