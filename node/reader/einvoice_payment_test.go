@@ -295,7 +295,9 @@ func TestPaymentOfUBL(t *testing.T) {
 	means := func(id, code, account string) string {
 		return "PaymentMeans(ID=" + id + " PaymentMeansCode=" + code + " PayeeFinancialAccount(ID=" + account + ")) "
 	}
-	term := func(id, amount string) string { return "PaymentTerms(PaymentMeansID=" + id + " Amount=" + amount + ") " }
+	term := func(id, amount string) string {
+		return "PaymentTerms(PaymentMeansID=" + id + " Amount=" + amount + ") "
+	}
 	first := means("a", "58", germanIBAN)
 	checkPayments(t, "ubl_invoice", withMeans("cac:PaymentMeans"), []paymentCase{
 		{first, transfer, ""},

@@ -25,17 +25,30 @@ type paymentDetails struct {
 }
 
 // readPaymentDetails returns the payment details in text, that of an invoice with the values fs.
+// An account for clients' money counts only if the invoice has no other.
 func readPaymentDetails(text *layout.Text, fs []doc.Field) paymentDetails {
+	d := readAccountsExcept(text, fs, "accounts debited", "trust accounts")
+	if len(d.payees) == 0 && len(d.debited) > 0 && lookup.FieldOrZero(fs, ibanField).Value == "" {
+		return readAccountsExcept(text, fs, "accounts debited")
+	}
+	return d
+}
+
+// readAccountsExcept implements readPaymentDetails. An account with a word of one of the given kinds is no payee's.
+func readAccountsExcept(text *layout.Text, fs []doc.Field, kinds ...locale.Kind) paymentDetails {
+	isExcluded := func(s string) bool {
+		return slices.ContainsFunc(kinds, func(k locale.Kind) bool { return locale.Has(k, s) })
+	}
 	evidence := collectAccountEvidence(text, fs)
 	var d paymentDetails
 	var lines []site.Line
 	for _, row := range text.Rows {
-		payee, debit := splitDebits(text, row)
+		payee, debit := splitDebits(text, row, isExcluded)
 		d.payees = append(d.payees, ibansInRow(text, row, payee)...)
 		d.debited = append(d.debited, ibansInRow(text, row, debit)...)
 		lines = append(lines, site.Line{Row: row.Index, Text: payee})
 		if payee != "" {
-			lines = append(lines, labelledFromAbove(text, row)...)
+			lines = append(lines, labelledFromAbove(text, row, isExcluded)...)
 		}
 		if debit != "" {
 			accounts, numbers := evidence.ReadPaymentDetails([]site.Line{{Row: row.Index, Text: debit}})
@@ -60,16 +73,16 @@ func readPaymentDetails(text *layout.Text, fs []doc.Field) paymentDetails {
 const leastAccountDigits = 3
 
 // splitDebits divides the text of row into the cells about an account to be debited, and the others.
-func splitDebits(text *layout.Text, row *layout.Row) (payee, debit string) {
+func splitDebits(text *layout.Text, row *layout.Row, isDebited func(string) bool) (payee, debit string) {
 	if digits, _ := value.Counts(row.Text); digits < leastAccountDigits {
 		return row.Text, ""
 	}
-	if locale.Has("accounts debited", row.Text) {
+	if isDebited(row.Text) {
 		return "", row.Text
 	}
 	var payees, debits []string
 	for _, cell := range row.Cells {
-		if own := row.TextOf(cell); value.HasDigit(own) && locale.Has("accounts debited", text.TextAbove(row, cell)) {
+		if own := row.TextOf(cell); value.HasDigit(own) && isDebited(text.TextAbove(row, cell)) {
 			debits = append(debits, own)
 		} else {
 			payees = append(payees, own)
@@ -80,14 +93,14 @@ func splitDebits(text *layout.Text, row *layout.Row) (payee, debit string) {
 
 // labelledFromAbove returns a line for each cell of row that begins with a number and has words above it: a column
 // heading, or the end of a sentence that wraps.
-func labelledFromAbove(text *layout.Text, row *layout.Row) (out []site.Line) {
+func labelledFromAbove(text *layout.Text, row *layout.Row, isDebited func(string) bool) (out []site.Line) {
 	for _, cell := range row.Cells {
 		own := row.TextOf(cell)
 		if digits, _ := value.Counts(own); digits < leastAccountDigits || value.LeadingDigits(own) == 0 {
 			continue
 		}
 		above := text.TextAbove(row, cell)
-		if label := above[strings.LastIndexAny(above, "0123456789")+1:]; value.HasLetters(label, 2) && !locale.Has("accounts debited", above) {
+		if label := above[strings.LastIndexAny(above, "0123456789")+1:]; value.HasLetters(label, 2) && !isDebited(above) {
 			out = append(out, site.Line{Row: row.Index, Text: label + " " + own})
 		}
 	}

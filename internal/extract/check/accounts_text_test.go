@@ -32,7 +32,7 @@ func TestPaymentDetails(t *testing.T) {
 		"Bank account: DE76 9999 0000 0000 0815 00":                               iban,
 		"Payments: Elm, 07-01-16 / 70012288":                                      "footer 07-01-16 / 70012288",
 		"Cheques to PO Box 88213":                                                 "payment 88213",
-		"Client account 70012288 sort code 30-91-54":                              "payment 30-91-54 70012288",
+		"Client account 70012288 sort code 30-91-54":                              "30-91-54 70012288",
 		"Pay online at pay.example/i/70012288":                                    "",
 		"BG: 731-4402":                                                            "payment 731-4402",
 		"Godkänd för F-skatt\nBG: 731-4402":                                       "731-4402",

@@ -59,6 +59,7 @@ func Result(in Input) doc.Result {
 	}
 	booking := dismissWarnings(&res, bookingWarnings(in.RequestedType, t, res.Fields, pages), pages, approvals)
 	res.AddWarnings(slices.Concat(detection.Warnings(), in.Plan.Warnings(), in.Found.Unbalanced, booking)...)
+	holdAfterCoverLetter(t, &res, pages, approvals)
 	checkPageNumbers(in, &res, approvals)
 	res.AddHolds(in.Found.LayoutChanges...)
 	holdWatermark(t, &res, pages)

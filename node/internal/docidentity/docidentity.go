@@ -33,7 +33,7 @@ type Rule struct {
 // each day, and the deliveries and call-offs of one order may all bear its number.
 var rules = map[string]Rule{
 	doc.TypeBooked:   {AnyOf: [][]string{{Number, Issuer}, {Number, Date, Total}, {Issuer, Date, Total}}},
-	"receipt":        {AnyOf: [][]string{{Number, Date, Total}, {Date, Total, Time}, {Number, Issuer, Date, Time}}},
+	"receipt":        {AnyOf: [][]string{{Number, Date, Total}, {Date, Total, Time}, {Issuer, Date, Total}, {Number, Issuer, Date, Time}}},
 	"purchase_order": {AnyOf: [][]string{{Number, Issuer, Date}, {Number, Date, Total}}, IssuerField: "buyer_name"},
 	"order":          {AnyOf: [][]string{{Number, Date, Total}}},
 	"delivery_note":  {AnyOf: [][]string{{Number, Issuer, Date}, {Number, Date, Rows}}, ReferenceField: "order_reference"},

@@ -166,6 +166,7 @@ func TestFindAppliesTheFinalCheck(t *testing.T) {
 				Marks:       func(context.Context, doc.ID) ([]accounting.ExportMark, error) { return nil, nil },
 				CachedWords: func(doc.Record) (doc.Reading, bool) { return doc.Reading{}, false },
 				Words:       func(context.Context, doc.Record) (doc.Reading, error) { return c.Words, readErr },
+				EInvoice:    func(context.Context, doc.Record) ([]doc.Field, error) { return nil, nil },
 			}.Find(t.Context(), "")
 			if got := fmt.Sprint(page.Documents); err != nil || !strings.Contains(got, want) || want == "" && len(page.Documents) > 0 {
 				t.Errorf("%s: got %s, %v; want %q", c.Record.Name, got, err, want)

@@ -37,6 +37,9 @@ func findMissedSafeguards(t doc.Type, r doc.Record, pages []doc.Page) (faults []
 	if !wasAsked && check.FindHiddenNotice(t, *r.Result, pages) {
 		add("type_code", "A blank page or a separator sheet hid the heading. Check whether this is a copy, a draft, a deposit or a pro forma invoice.")
 	}
+	if r.Review == nil && check.FindNoticeAfterLetter(t, *r.Result, pages) {
+		add("type_code", "A cover letter hid the heading. Check whether this is a copy, a draft, a deposit or a pro forma invoice.")
+	}
 	if check.HasMisreadAccount(r.Result, pages) {
 		add(payment.FieldAccount, "The page does not show that this number is a bank account. Check the account.")
 	}

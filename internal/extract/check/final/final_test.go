@@ -176,3 +176,22 @@ func TestPricedItemExplainsTermOfNetTotal(t *testing.T) {
 		}
 	}
 }
+
+func TestTaxMustBeTheLabelledOne(t *testing.T) {
+	t.Parallel()
+	const amounts = "net=950.00@950.00 gross=1045.00@1,045.00 "
+	for _, c := range []struct {
+		page, tax string
+		isHeld    bool
+	}{
+		{"Xyz 10%=95.00;VAT 0%=0.00", "tax=95.00@95.00", true},
+		{"VAT=0.00", "tax=95.00", true},
+		{"VAT 10%=95.00;VAT 0%=0.00", "tax=95.00@95.00", false},
+		{"Xyz 10%=95.00", "tax=95.00@95.00", false},
+	} {
+		pages := pageWith("Subtotal=950.00;" + c.page + ";Total=1,045.00")
+		if got := Check(papertest.Type(t, types.Invoice), acceptedAs(t, pages, amounts+c.tax), pages); (len(got) > 0) != c.isHeld {
+			t.Errorf("%s: got %v, want a failure: %t", c.page, got, c.isHeld)
+		}
+	}
+}

@@ -5,10 +5,12 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/rules/page"
 	"github.com/recto-edge/recto/internal/extract/rules/terms"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -84,6 +86,11 @@ func (v *invoice) checkPayee(p doc.PaymentInstruction) []Failure {
 		}
 		return nil
 	}
+	if isTransfer && len(accounts) == 0 {
+		if unassigned, ok := v.findUnassignedAccount(); ok && len(v.checkSettlement()) == 0 { // a direct debit is asked about first
+			return ask(unassigned)
+		}
+	}
 	isPayees := f.Source == doc.FromBarcode || accept.Has(f, accept.KnownAccount)
 	for _, n := range v.paymentText().Notices(accounts[:min(len(accounts), 1)], p.Currency) {
 		if n.Kind == terms.MayBeBuyers && !isPayees || n.Kind != terms.MayBeBuyers && isTransfer {
@@ -96,6 +103,22 @@ func (v *invoice) checkPayee(p doc.PaymentInstruction) []Failure {
 		return ask(f)
 	}
 	return nil
+}
+
+// findUnassignedAccount locates an IBAN that was left out only because its row has words such as "from your account",
+// although its label does not give it to the buyer.
+func (v *invoice) findUnassignedAccount() (place doc.Field, found bool) {
+	for _, row := range v.text.Rows {
+		if !locale.Has("accounts debited", row.Text) {
+			continue
+		}
+		for _, iban := range value.FindCodes(doc.IBAN, row.Text, value.Hints{}) {
+			if !page.HasPayersLabel(v.text, row, row.SpanAt(iban.Start, iban.End).From) {
+				return doc.Field{Raw: value.Tidy(row.Text), Page: v.text.Pages[row.Page].Number, Box: &row.Box}, true
+			}
+		}
+	}
+	return doc.Field{}, false
 }
 
 // checkAmountToPay requires the amount of p to be the amount due, or to follow from verified amounts without a gap.

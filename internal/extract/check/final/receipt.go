@@ -110,14 +110,14 @@ func (v *invoice) findExcessPayment(total doc.Field) (printed string) {
 	return printed
 }
 
-// findAddedTip returns a tip below the total if another row prints the sum of both, or else "". A suggested tip has no
-// such row, or has that sum in its own row.
+// findAddedTip returns a tip below the total that the total lacks, or else "". Either another row prints the sum of both,
+// or the tip is the only one, and nothing shows it to be suggested or included.
 func (v *invoice) findAddedTip(total doc.Field) string {
 	at := v.rowsAt(total)
 	if len(at) == 0 {
 		return ""
 	}
-	var tips []number
+	var tips, plain []number
 	others := map[int64]bool{}
 	for _, row := range v.text.Rows[at[0].Index+1:] {
 		hasCurrency := len(findNumbers(row.Text)) == 1 && len(value.FindCurrencies(row.Text, value.Hints{})) > 0
@@ -128,7 +128,10 @@ func (v *invoice) findAddedTip(total doc.Field) string {
 			continue
 		}
 		if others[amounts[0].values[0]] = true; locale.Has("tips", row.Text) {
-			tips = append(tips, amounts[0])
+			if tips = append(tips, amounts[0]); !strings.Contains(row.Text, "%") && !locale.Has("including", row.Text) &&
+				!locale.Has("thereof", row.Text) && !locale.Has("tip suggestions", row.Text) {
+				plain = append(plain, amounts[0])
+			}
 		}
 	}
 	for _, tip := range tips {
@@ -136,7 +139,20 @@ func (v *invoice) findAddedTip(total doc.Field) string {
 			return tip.text
 		}
 	}
-	return ""
+	if len(tips) != 1 || len(plain) != 1 {
+		return ""
+	}
+	tip := plain[0].values[0]
+	isIncluded := func(row *layout.Row) bool { // the tip, or the subtotal without it, also stands above the total
+		return slices.ContainsFunc(v.numbersOn([]*layout.Row{row}), func(n number) bool {
+			isSubtotal := locale.Has("sums", row.Text) || locale.Has("subtotals", row.Text)
+			return n.equals(tip) && locale.Has("tips", row.Text) || n.equals(magnitude(total.Value)-tip) && isSubtotal
+		})
+	}
+	if slices.ContainsFunc(v.text.Rows[:at[0].Index], isIncluded) {
+		return ""
+	}
+	return plain[0].text
 }
 
 // findUnknownSettlement returns the first row below the total that repeats it with an unknown word, and so may pay it

@@ -153,7 +153,7 @@ func (v *invoice) isTaxConfirmed(byLayout bool) bool {
 		return locale.HasPrefix("duties", row.Text) && len(v.amountsOn(row, tax)) == 1
 	})
 	isLikely := (hasRate || hasPosition) && 100*amount <= maxUsualPercent*net &&
-		!v.hasLabel(tax, "tips") && !v.hasLabel(tax, "previous balances")
+		!v.hasLabel(tax, "tips") && !v.hasLabel(tax, "previous balances") && v.findLabelledTax().Name == ""
 	return !isDuty && (v.hasLabel(tax, "taxes") || isLikely)
 }
 

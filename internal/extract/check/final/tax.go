@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/rules/validate"
@@ -16,6 +18,10 @@ import (
 // checkTax requires the tax to fit the printed rates, or to deviate as on an approved invoice of the supplier.
 func (v *invoice) checkTax() []Failure {
 	tax, rates := v.field(taxField), v.printedRates()
+	// A printed amount gets the question about its role instead; see isTaxConfirmed.
+	if labelled := v.findLabelledTax(); labelled.Name != "" && !v.isPrintedInPlace(tax) && !v.awaitsReview(taxField) {
+		return []Failure{{Field: taxField, Warning: doc.NewWarning(doc.WarnAmountUnconfirmed, tax.Value), cause: labelled}}
+	}
 	if tax.Name == "" || v.awaitsReview(taxField) || v.awaitsReview(netField) || len(rates) == 0 || v.taxFits(rates) {
 		return nil
 	}
@@ -25,6 +31,31 @@ func (v *invoice) checkTax() []Failure {
 		return nil
 	}
 	return []Failure{failure}
+}
+
+// findLabelledTax returns the tax that the totals label as zero, if the result has another tax and no line with such a
+// label has an amount. Otherwise it returns a zero Field. Any other labelled amount that the result lacks is loose.
+func (v *invoice) findLabelledTax() (zero doc.Field) {
+	tax := v.field(taxField)
+	if signed(tax.Value) == 0 || isExact(tax) {
+		return doc.Field{}
+	}
+	rows, total := v.totalsBlock()
+	for _, row := range rows {
+		if !locale.Has("taxes", row.Text) || locale.Has("with or without", row.Text) {
+			continue
+		}
+		for _, n := range v.numbersOn([]*layout.Row{row}) {
+			switch {
+			case n.isPercent || len(n.values) == 0 || !layout.InColumn(n.box, *total.Box):
+			case n.values[0] != 0:
+				return doc.Field{}
+			default:
+				zero = doc.Field{Name: taxField, Raw: value.Tidy(row.Text), Page: n.page, Box: &n.box}
+			}
+		}
+	}
+	return zero
 }
 
 // taxHabit describes how the tax deviates from rates. It returns "" if the tax may be misread: unless the printed

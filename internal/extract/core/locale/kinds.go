@@ -241,6 +241,8 @@ var Kinds = map[Kind]string{
 	"term fillers":      "words before that event which do not identify it: the, date, receipt",
 	"invoice events":    "names of the invoice as that event, and words that begin another part of the sentence: invoice, without",
 	"deliveries":        "names of the delivery as that event: delivery, goods",
+	"trust accounts":    "words that mark a bank account as one for clients' money, which is paid only if there is no other: escrow",
+	"tip suggestions":   "words that mark a tip as merely suggested: suggested, optional",
 	"payment options":   "words that offer a payment method: you can, we accept",
 	"offer hints":       "words that occur both in offers of a direct debit and in statements: set up, available",
 	"alternatives":      "words between two payment methods: or",

@@ -228,7 +228,7 @@ func classifyLabel(label string) labelKind {
 		return bankCodeLabel
 	case endsInPostBox.MatchString(label): // not a purchase order
 		return unknownLabel
-	case customersAccount.MatchString(label) && !locale.Has("accounts debited", label): // a solicitor's client account is at a bank
+	case customersAccount.MatchString(label) && !locale.Has("accounts debited", label) && !locale.Has("trust accounts", label): // a solicitor's client account is at a bank
 		return referenceLabel
 	case endsInAccount.MatchString(label):
 	case endsInPaymentCue.MatchString(label) && !locale.Has("bank accounts", label) && !locale.Has("bank codes", label):

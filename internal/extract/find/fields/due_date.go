@@ -3,6 +3,7 @@ package fields
 import (
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/rules/page"
 	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
@@ -11,8 +12,8 @@ import (
 // termsConfidence is the confidence in a due date that is calculated from the payment terms.
 const termsConfidence = 0.8
 
-// withDueDateFromTerms returns fs with a due date calculated from the invoice date and the payment terms, if the
-// document prints none. Such a date is not added where it would need a review, nor to a credit note.
+// withDueDateFromTerms returns fs with a due date calculated from the payment terms and the date on which they start,
+// if the document prints none. Such a date is not added where it would need a review, nor to a credit note.
 func (r *reader) withDueDateFromTerms(t doc.Type, fs []doc.Field) []doc.Field {
 	issueField, dueField := r.page.FieldWithRole(doc.RoleIssueDate), r.page.FieldWithRole(doc.RoleDueDate)
 	if issueField < 0 || dueField < 0 {
@@ -23,7 +24,10 @@ func (r *reader) withDueDateFromTerms(t doc.Type, fs []doc.Field) []doc.Field {
 		return fs
 	}
 	term, ok := r.page.PaymentTerm()
-	due := term.DueDate(valueOfField(fs, t.Fields[issueField].Name))
+	starts := map[payment.TermStart]string{
+		payment.FromInvoice: valueOfField(fs, t.Fields[issueField].Name), payment.FromDelivery: valueOfField(fs, "delivery_date"),
+	}
+	due := term.DueDate(starts[term.Start])
 	if !ok || due == "" {
 		return fs
 	}

@@ -20,14 +20,24 @@ func (r *Page) Accounts(field int) []Scored {
 }
 
 // IsPayeeAccount reports whether the bank account c could be the account to which the invoice must be paid. It is false
-// for your organisation's own accounts. It is also false if nearby text marks the account as one to be debited or
-// as holding third-party money.
+// for your organisation's own accounts. It is also false if nearby text marks the account as one to be debited or,
+// beside another account, as holding third-party money.
 func (r *Page) IsPayeeAccount(c Candidate) bool {
-	rw := r.Layout.Rows[c.Row]
-	cell := rw.CellOf(c.At.From)
-	return !locale.Has("accounts debited", rw.Text) && (c.At.From != cell.From || !locale.Has("accounts debited", r.Layout.TextAbove(rw, cell))) &&
-		!HasPayersLabel(r.Layout, rw, c.At.From) &&
-		r.Site.CompanyByIdentifier(site.Identifier{Kind: site.ByAccount, Value: c.Value}) == nil
+	isOffered := func(c Candidate) bool {
+		return !r.isMarkedAs(c, "accounts debited") && !HasPayersLabel(r.Layout, r.Layout.Rows[c.Row], c.At.From) &&
+			r.Site.CompanyByIdentifier(site.Identifier{Kind: site.ByAccount, Value: c.Value}) == nil
+	}
+	isOfficeAccount := func(o Candidate) bool {
+		return o.Type == doc.IBAN && !r.isMarkedAs(o, "trust accounts") && isOffered(o)
+	}
+	return isOffered(c) && (!r.isMarkedAs(c, "trust accounts") || !slices.ContainsFunc(r.Candidates, isOfficeAccount))
+}
+
+// isMarkedAs reports whether the row of the account c, or the label above c, has a word of the given kind.
+func (r *Page) isMarkedAs(c Candidate, kind locale.Kind) bool {
+	row := r.Layout.Rows[c.Row]
+	cell := row.CellOf(c.At.From)
+	return locale.Has(kind, row.Text) || c.At.From == cell.From && locale.Has(kind, r.Layout.TextAbove(row, cell))
 }
 
 // HasPayersLabel reports whether the account that begins at a token of row is labelled as the buyer's.

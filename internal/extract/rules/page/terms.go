@@ -1,6 +1,7 @@
 package page
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -8,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/pattern"
+	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -15,8 +17,10 @@ import (
 // PaymentTerm is the time that an invoice allows for payment in full, and the cell that states it.
 type PaymentTerm struct {
 	Days int
-	Row  *layout.Row
-	At   layout.Span
+	// Start is the event from which the days count.
+	Start payment.TermStart
+	Row   *layout.Row
+	At    layout.Span
 }
 
 // maxTermDays is the longest plausible payment term.
@@ -29,8 +33,8 @@ var (
 	clauseEnd = pattern.New(`[,;.] `)
 )
 
-// PaymentTerm returns the days from the invoice date that the payment terms allow. It returns false if the document
-// states no term, several terms, or a term that counts from the end of a month or names a date itself.
+// PaymentTerm returns the days that the payment terms allow. It returns false if the document states no term, several
+// terms, or a term that counts from the end of a month or names a date itself.
 func (r *Page) PaymentTerm() (PaymentTerm, bool) {
 	var net, others []PaymentTerm
 	for _, row := range r.Layout.Rows {
@@ -40,11 +44,11 @@ func (r *Page) PaymentTerm() (PaymentTerm, bool) {
 			if len(days) > 0 && (locale.Has("month ends", text) || len(value.FindDates(text, r.Hints)) > 0) {
 				return PaymentTerm{}, false
 			}
-			for _, n := range days {
-				if isNet {
-					net = append(net, PaymentTerm{n, row, cell})
+			for _, term := range days {
+				if term.Row, term.At = row, cell; isNet {
+					net = append(net, term)
 				} else {
-					others = append(others, PaymentTerm{n, row, cell})
+					others = append(others, term)
 				}
 			}
 		}
@@ -55,29 +59,30 @@ func (r *Page) PaymentTerm() (PaymentTerm, bool) {
 	if len(net) == 0 || slices.ContainsFunc(net, func(t PaymentTerm) bool { return t.Days != net[0].Days || t.Days > maxTermDays }) {
 		return PaymentTerm{}, false
 	}
-	return net[0], true
+	return slices.MaxFunc(net, func(a, b PaymentTerm) int { return cmp.Compare(a.Start, b.Start) }), true // "Net 30" may omit the event
 }
 
-// termsInCell returns the payment terms, in days, in text, which is cell k of row. isNet reports whether the term has
+// termsInCell returns the payment terms, without their places, in text, which is cell k of row. isNet reports whether the term has
 // the unmistakable form "Net 30".
-func (r *Page) termsInCell(row *layout.Row, k int, text string) (days []int, isNet bool) {
+func (r *Page) termsInCell(row *layout.Row, k int, text string) (days []PaymentTerm, isNet bool) {
 	if !value.HasLetters(text, 3) {
 		return nil, false
 	}
 	if locale.Has("due at once", text) {
-		return []int{0}, false
+		return []PaymentTerm{{Start: payment.FindTermStart(text, "")}}, false
 	}
 	if !value.HasDigit(text) {
 		return nil, false
 	}
-	if m := netDays.FindStringSubmatch(text); m != nil {
-		return []int{value.Int(m[1])}, true
+	if m := netDays.FindStringSubmatchIndex(text); m != nil {
+		rest := strings.TrimPrefix(strings.ToLower(text[m[3]:]), " days")
+		return []PaymentTerm{{Days: value.Int(text[m[2]:m[3]]), Start: payment.FindTermStart(text, rest)}}, true
 	}
 	for clause := range strings.SplitSeq(clauseEnd.ReplaceAllString(text, "\n"), "\n") {
 		for _, d := range value.Find(doc.Duration, clause, r.Hints) {
 			count, unit, _ := strings.Cut(d.Value, " ")
 			if strings.HasPrefix(unit, "day") && !isOtherDeadline(clause) && r.isAboutPayment(row, k, text) {
-				days = append(days, value.Int(count))
+				days = append(days, PaymentTerm{Days: value.Int(count), Start: payment.FindTermStart(clause, clause[d.End:])})
 			}
 		}
 	}
@@ -123,7 +128,7 @@ func (r *Page) withOrderOfDueDate() *Page {
 		to, _ := value.Canonical(doc.Date, due[0].Raw, h)
 		return to != "" && term.DueDate(from) == to
 	}
-	if !ok || fits(true) == fits(false) {
+	if !ok || term.Start != payment.FromInvoice || fits(true) == fits(false) {
 		return r
 	}
 	h := r.Hints
@@ -131,9 +136,9 @@ func (r *Page) withOrderOfDueDate() *Page {
 	return r.WithHints(h)
 }
 
-// DueDate returns the due date of an invoice issued on a date, both as YYYY-MM-DD, or "" if issued is no such date.
-func (t PaymentTerm) DueDate(issued string) string {
-	date, err := time.Parse(time.DateOnly, issued)
+// DueDate returns the due date of a term that starts on a date, both as YYYY-MM-DD, or "" if start is no such date.
+func (t PaymentTerm) DueDate(start string) string {
+	date, err := time.Parse(time.DateOnly, start)
 	if err != nil {
 		return ""
 	}

@@ -136,7 +136,21 @@ func (r *Reader) calculate(opening block, lines []step) *calculation {
 		closed++
 	}
 	c.steps, c.after = c.steps[:closed], lines[closed:]
+	r.markChargesBesideZeroTax(c)
 	return c
+}
+
+// markChargesBesideZeroTax turns the steps of c that only have a percentage into charges, if every line that is labelled as
+// a tax is zero: "Service 10% 95.00; VAT 0% 0.00". The name of a town still labels a local tax.
+func (r *Reader) markChargesBesideZeroTax(c *calculation) {
+	if len(c.lines(roleTax)) > 0 || !slices.ContainsFunc(c.steps, func(s step) bool { return s.role == roleTax }) {
+		return
+	}
+	for i, s := range c.steps {
+		if s.role == roleRated && !r.namesPlace(s.entry) {
+			c.steps[i].role = roleCharge
+		}
+	}
 }
 
 // repeats reports whether s states the running sum, exactly or rounded. pending are the steps since the last result,

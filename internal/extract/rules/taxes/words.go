@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/rules/page"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -74,7 +75,21 @@ func (r *Reader) isOtherCharge(rw *layout.Row) bool {
 		return true
 	}
 	return r.page.AmountsOn(rw) == 1 && len(r.page.CandidatesOnRow(rw.Index, doc.Percent)) == 1 && !r.HasKeywordNear(rw.Index, 0) &&
-		(EndsInFee(rw.Text) || IsNamedDiscount(rw.Text) || IsFreight(rw.Text))
+		(EndsInFee(rw.Text) || IsNamedDiscount(rw.Text) || IsFreight(rw.Text) || r.labelsOnlyZeroTaxNear(rw))
+}
+
+// labelsOnlyZeroTaxNear reports whether a row near rw labels a tax of zero, and no row labels another amount as a tax.
+func (r *Reader) labelsOnlyZeroTaxNear(rw *layout.Row) (isNear bool) {
+	for _, l := range r.Lines() {
+		if len(l.Amounts) == 0 || locale.Has("with or without", l.Text) {
+			continue
+		}
+		if l.Amounts[len(l.Amounts)-1].Minor() != 0 {
+			return false
+		}
+		isNear = isNear || l.Page == rw.Page && value.Abs(l.Index-rw.Index) <= Reach
+	}
+	return isNear
 }
 
 // isWithholding reports whether the only rate on rw is that of a withholding tax.

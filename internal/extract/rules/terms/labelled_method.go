@@ -14,6 +14,9 @@ import (
 // maxShortMethod is the number of words up to which a text without a colon, or after a bare "Payment:", is a method.
 const maxShortMethod = 2
 
+// colons are the characters between a label and its value.
+const colons = ":： "
+
 // accountPhrase matches the words of a value that means payment on account: "on invoice", "30 days net", "bank".
 var accountPhrase = locale.NewPattern(`(?i){on account}|{advance terms}|{due at once}|{month ends}|{method fillers}`)
 
@@ -25,10 +28,12 @@ func (t *Text) findUnknownMethod(s sentence) string {
 		return ""
 	}
 	hasColon := strings.HasSuffix(label, ":") || strings.HasPrefix(rest, ":") || strings.HasPrefix(rest, "：")
-	rest = strings.TrimLeft(rest, ":： ")
+	rest = strings.TrimLeft(rest, colons)
 	values := []string{rest}
-	if _, own, _ := cutMethodLabel(s.first.Text); methodLabel.MatchString(s.first.Text) && strings.Trim(own, ":： ") == "" {
-		values = []string{beside(s.first, 1), cmp.Or(rest, t.neighbour(s.first, 1))} // the label fills its cell
+	if _, own, _ := cutMethodLabel(s.first.Text); methodLabel.MatchString(s.first.Text) && strings.Trim(own, colons) == "" {
+		// The label fills its cell, and its colon may stand apart.
+		right := cmp.Or(strings.TrimLeft(beside(s.first, 1), colons), beside(s.first, 2))
+		values = []string{right, cmp.Or(rest, t.neighbour(s.first, 1))}
 	} else if !hasColon && !isShortValue(rest) {
 		return ""
 	}

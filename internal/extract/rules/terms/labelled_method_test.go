@@ -1,8 +1,10 @@
 package terms
 
 import (
+	"slices"
 	"strings"
 	"testing"
+	"unicode"
 
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 )
@@ -15,6 +17,7 @@ func TestLabelledMethodMustBeKnown(t *testing.T) {
 			"Payment method: Set-off", "Payment method: Set-off against account", "Payment method: Voucher 4471", "Payment method: Cheque",
 			"Method of payment Kwikpay", "Payment method     Kwikpay", "Payment method\nKwikpay", "Date: 17.03.2026 Payment method: Kwikpay",
 			"Způsob platby / Payment method: Zápočtem", "Payment method: not by bank transfer", "Forma płatności: kompensata", "支払方法：相殺",
+			"Forma úhrady     :     Zápočtem",
 		},
 		false: {
 			"Způsob platby: Převodem", "Forma úhrady: peněžní převod", "Forma úhrady:     Převodním příkazem", "Způsob platby: Inkasem",
@@ -23,7 +26,7 @@ func TestLabelledMethodMustBeKnown(t *testing.T) {
 			"Payment method: Net 30", "Payment method: Bank transfer to Elm Bank", "Payment method: EFT", "Payment: due within 30 days of completion",
 			"Payment method     Due date\nBank transfer      16.04.2026", "Payment method:     Due date:", "Late payment: interest applies",
 			"You can change your payment method in your account.", "Forma płatności: przelew 14 dni", "Modalità di pagamento: 30 gg DF FM",
-			"Forma de pago: 30 días", "支払方法：銀行振込",
+			"Forma de pago: 30 días", "支払方法：銀行振込", "Forma úhrady     :     BANK.PŘEVODEM\n\nČíslo",
 		},
 	} {
 		for _, text := range texts {
@@ -32,6 +35,15 @@ func TestLabelledMethodMustBeKnown(t *testing.T) {
 			}
 		}
 	}
+}
+
+// asPrinted returns the words of text from left to right.
+func asPrinted(text string) string {
+	words := strings.Fields(text)
+	if unicode.In([]rune(text)[0], unicode.Hebrew, unicode.Arabic) {
+		slices.Reverse(words)
+	}
+	return strings.Join(words, " ")
 }
 
 func TestEveryLanguageWithAMethodLabelKnowsATransfer(t *testing.T) {
@@ -44,7 +56,7 @@ func TestEveryLanguageWithAMethodLabelKnowsATransfer(t *testing.T) {
 			t.Errorf("%s has no word for a transfer", labels[0])
 			continue
 		}
-		known, unknown := labels[0]+": "+strings.Trim(transfers[0], "-"), labels[0]+": Zuzzle"
+		known, unknown := asPrinted(labels[0]+": "+strings.Trim(transfers[0], "-")), asPrinted(labels[0]+": Zuzzle")
 		if readSettlement(known).Method.Raw != "" || readSettlement(unknown).Method.Raw == "" {
 			t.Errorf("want a question about %q, and none about %q", unknown, known)
 		}

@@ -24,10 +24,11 @@ func TestNamedMethods(t *testing.T) {
 			"Please pay the driver in cash on delivery.", "Shipping method: DHL cash on delivery", "Versandart: DHL Nachnahme",
 			"Lieferung per Nachnahme, bitte nicht überweisen.", "Levering onder rembours", "Payment method: ☒ Cash ☐ Card ☐ Transfer",
 			"[ ] Transfer     [X] Card", "Payment method: Cash ☒ Transfer ☐", "Zahlungsart: Sofortüberweisung", "Pagamento: POS",
+			"Payment method: cash, cheque",
 		},
 		false: {
 			"Payment method: Bank transfer", "Zahlungsart: PayPal oder Überweisung", "Pay online with PayPal", "Forma úhrady: převodem",
-			"Zahlungsart: Kauf auf Rechnung", "Payment methods: cash, card", "Payment method: cash, cheque", "Terms: 2% cash discount",
+			"Zahlungsart: Kauf auf Rechnung", "Payment methods: cash, card", "Terms: 2% cash discount",
 			"Graphics card     120.00", "Cod     12.00", "Payment method: Direct Debit", "Forma úhrady: hotově / převodem",
 			"We accept cash on delivery.", "Vorkasse, Nachnahme, PayPal", "Keine Lieferung per Nachnahme.", "Montant remboursé",
 			"If goods are sent cash on delivery, the buyer bears the cost.", "Payment method: ☐ Cash on delivery ☒ Transfer",
