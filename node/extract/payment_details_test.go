@@ -60,8 +60,9 @@ func TestChargeBesideZeroTaxIsNoTax(t *testing.T) {
                           VAT 0%                 £0.00
                           Total              £1,045.00
 `, ""))
-		if facts := res.Facts(); strings.Trim(facts.Tax, "0.") != "" || facts.Gross != "1045.00" {
-			t.Errorf("%s: got the tax %q and the total %q", label, facts.Tax, facts.Gross)
+		if facts := res.Facts(); strings.Trim(facts.Tax, "0.") != "" || facts.Gross != "1045.00" ||
+			!slices.Equal(res.Values("charge_total"), []string{"95.00"}) {
+			t.Errorf("%s: got the tax %q, the charge %q and the total %q", label, facts.Tax, res.Values("charge_total"), facts.Gross)
 		}
 	}
 }

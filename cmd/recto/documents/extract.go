@@ -136,7 +136,7 @@ func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, fi
 			return cli.PrintJSON(s.Out, outcome.Short)
 		}
 		if r.Result = judged.Result; s.JSON() {
-			return cli.PrintJSON(s.Out, fileOutput{r, judged.Derived()})
+			return cli.PrintJSON(s.Out, fileOutput{r, judged.Derived(), judged.ReviewReasons})
 		}
 		if r.Error != nil {
 			_, err := terminal.Fprintf(s.Out, "%s\n  cannot be read: %s\n\n", r.File, r.Error.Message)

@@ -31,6 +31,7 @@ func typeOf(known []doc.Type, r reader.FileResult) doc.Type {
 type fileOutput struct {
 	reader.FileResult
 	doc.DerivedMembers
+	ReviewReasons []doc.ReviewReason `json:"review_reasons,omitempty"`
 }
 
 // maxPrintedReasons is the number of reasons for review that fit on a screen, with their remedies.

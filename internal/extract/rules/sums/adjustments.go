@@ -145,6 +145,7 @@ func (r *Reader) findAdjustments() (out []adjustment) {
 			added := carriage || taxes.AddedStart.MatchString(text) || isNamedFee(text) && r.followsLineItems(amount)
 			bracketed := strings.HasPrefix(text, "(") // a note on a discount already in the price
 			taken := taxes.TakenStart.MatchString(text) || taxes.IsNamedDiscount(text) && r.followsLineItems(amount)
+			added = added || !taken && amount.Minor() > 0 && r.taxes.IsRatedBesideZeroTax(rw) && r.followsLineItems(amount)
 			if (added || taken) && !bracketed && cell.From < amount.At.From {
 				out = append(out, adjustment{withoutSign(amount), added, carriage})
 				break

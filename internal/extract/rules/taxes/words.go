@@ -74,12 +74,20 @@ func (r *Reader) isOtherCharge(rw *layout.Row) bool {
 	if IsAdjustment(rw.Text) || IsServiceCharge(rw.Text) || r.isWithholding(rw) {
 		return true
 	}
-	return r.page.AmountsOn(rw) == 1 && len(r.page.CandidatesOnRow(rw.Index, doc.Percent)) == 1 && !r.HasKeywordNear(rw.Index, 0) &&
-		(EndsInFee(rw.Text) || IsNamedDiscount(rw.Text) || IsFreight(rw.Text) || r.labelsOnlyZeroTaxNear(rw))
+	return r.isRatedWithoutKeyword(rw) && (EndsInFee(rw.Text) || IsNamedDiscount(rw.Text) || IsFreight(rw.Text)) || r.IsRatedBesideZeroTax(rw)
 }
 
-// labelsOnlyZeroTaxNear reports whether a row near rw labels a tax of zero, and no row labels another amount as a tax.
-func (r *Reader) labelsOnlyZeroTaxNear(rw *layout.Row) (isNear bool) {
+// isRatedWithoutKeyword reports whether rw has one amount and one percentage, and names no tax.
+func (r *Reader) isRatedWithoutKeyword(rw *layout.Row) bool {
+	return r.page.AmountsOn(rw) == 1 && len(r.page.CandidatesOnRow(rw.Index, doc.Percent)) == 1 && !r.HasKeywordNear(rw.Index, 0)
+}
+
+// IsRatedBesideZeroTax reports whether rw has an amount with a percentage that cannot be the tax, because a row nearby labels
+// a tax of zero, and no row labels another amount as a tax.
+func (r *Reader) IsRatedBesideZeroTax(rw *layout.Row) (isNear bool) {
+	if !r.isRatedWithoutKeyword(rw) {
+		return false
+	}
 	for _, l := range r.Lines() {
 		if len(l.Amounts) == 0 || locale.Has("with or without", l.Text) {
 			continue
