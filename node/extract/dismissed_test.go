@@ -8,6 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
+	"github.com/recto-edge/recto/internal/extract/learned/wording"
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/internal/extract/rules/terms"
 	"github.com/recto-edge/recto/node/doc"
@@ -44,6 +45,8 @@ func learnApproval(t *testing.T, reading doc.Reading) *lesson.Memory {
 		choice := terms.Read(reading.Pages).Settlement(&res).Choice(doc.PayNothing)
 		choice.Supplier = res.SellerName()
 		learned.Sample.Choices = append(learned.Sample.Choices, choice)
+		res.Fields = append(res.Fields, doc.Field{Name: "payment_method", Value: string(doc.PayNothing), Source: doc.FromPerson})
+		learned.Sample.Wording = wording.Learn(doc.Record{Result: &res, Review: &doc.Review{Type: res.Type}}, reading.Pages)
 	}
 	m.Add(invoice, learned)
 	return m

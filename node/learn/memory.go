@@ -48,7 +48,7 @@ const (
 
 // learnerVersion must be raised when a change alters what is learned from a review. A node then learns all documents
 // again before it processes any.
-const learnerVersion = 9
+const learnerVersion = 10
 
 // maxRemembered is how many reviewed documents of a type are remembered and
 // trained on, the newest first.

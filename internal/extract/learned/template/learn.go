@@ -71,7 +71,6 @@ type Sample struct {
 	Vocabulary []hash                  `json:"other,omitempty"`   // words of the other pages that have values, sorted
 	Cells      []hash                  `json:"cells,omitempty"`   // the cells under which the sample is indexed
 	Phrases    []hash                  `json:"phrases,omitempty"`
-	Wordings   []hash                  `json:"wordings,omitempty"` // of the payment phrases
 	Currencies []hash                  `json:"currencies,omitempty"`
 	Negative   bool                    `json:"negative,omitempty"` // a negative amount is printed
 	// LabelledAsBuyer means that the reviewer confirmed the supplier although its name follows a label for the buyer.
@@ -90,6 +89,8 @@ type Sample struct {
 	Wording *wording.Reading `json:"wording,omitempty"`
 	// Notes reports, by the digest of a loose amount, whether the reviewer found that it does not change what to pay.
 	Notes map[uint64]bool `json:"notes,omitempty"`
+	// Deprecated: Wordings is no longer learned or used. See Wording.
+	Wordings []hash `json:"-"`
 	// Deprecated: Remarks is no longer learned or used. See Dismissed.
 	Remarks []string `json:"remarks,omitempty"`
 	// TotalTerms lead from the net amount and the tax to the total, and DueTerms from the total to the amount due.
@@ -137,7 +138,7 @@ const (
 func Learn(p *Page, t doc.Type, c Confirmation) *Sample {
 	s := &Sample{ID: c.ID, At: c.At.UTC(), Supplier: c.Supplier, Fields: map[string]*fieldSample{}, Words: p.fingerprint(),
 		Currencies: p.findCurrencies(), Negative: p.findNegativeAmount() != nil}
-	s.Phrases, s.Wordings = p.findPhrases()
+	s.Phrases = p.findPhrases()
 	pages := map[int]bool{}
 	for _, spec := range t.Fields {
 		label, known := c.Values[spec.Name]

@@ -116,10 +116,8 @@ func (m *Match) comparableSamples() (samples []*Sample, samePhrases bool) {
 	if len(samples) == 0 {
 		return nil, false
 	}
-	phrases, wordings := m.page.findPhrases()
-	same := slices.DeleteFunc(slices.Clone(samples), func(s *Sample) bool {
-		return !slices.Equal(s.Phrases, phrases) && (len(s.Wordings) == 0 || !slices.Equal(s.Wordings, wordings))
-	})
+	phrases := m.page.findPhrases()
+	same := slices.DeleteFunc(slices.Clone(samples), func(s *Sample) bool { return !slices.Equal(s.Phrases, phrases) })
 	if len(same) > 0 {
 		return same, true
 	}
