@@ -54,7 +54,7 @@ func TestEnglishSequences(t *testing.T) {
 	}
 }
 
-// playSequenceStep plays and checks a step, and returns its outcome before any review.
+// playSequenceStep plays and checks a step, and returns its outcome before any review. A wait for a reader does not count.
 func playSequenceStep(t *testing.T, m nodetest.Replayer, step sequenceStep) string {
 	t.Helper()
 	file, err := os.ReadFile(englishFiles + step.File)
@@ -65,7 +65,7 @@ func playSequenceStep(t *testing.T, m nodetest.Replayer, step sequenceStep) stri
 	if err != nil || rec.Result == nil {
 		t.Fatalf("%s is %s: %v", step.File, rec.State, err)
 	}
-	waits, wrong := rec.State == doc.StateReview, step.compare(rec.Result)
+	waits, wrong := rec.State == doc.StateReview && !waitsOnlyForReader(rec), step.compare(rec.Result)
 	switch {
 	case step.Confirm != nil:
 		if rec, err = m.Review(t.Context(), rec.ID, doc.Correction{Fields: step.Confirm, Approve: true}); err != nil || rec.State != doc.StateDone {
@@ -76,6 +76,7 @@ func playSequenceStep(t *testing.T, m nodetest.Replayer, step sequenceStep) stri
 	case wrong != nil && (!step.OrWaits || !waits):
 		t.Errorf("%s is %s: %v", step.File, rec.State, wrong)
 	}
+	passReader(t, m, rec)
 	if len(step.Right) == 0 {
 		return outcomes.Route(waits)
 	}

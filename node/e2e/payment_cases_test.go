@@ -57,6 +57,7 @@ func TestPaymentCases(t *testing.T) {
 	for _, n := range nodes {
 		t.Run(n.Name, func(t *testing.T) {
 			node := nodetest.StartReplayer(t, n.Name == "learned-labels", n.Companies...)
+			succeed(t, node.SetWordingSettings(t.Context(), doc.WordingSettings{}))
 			for _, c := range n.Cases {
 				t.Run(c.Name, func(t *testing.T) {
 					for i, d := range c.Documents {
@@ -100,15 +101,19 @@ func paintQRCode(text string) string {
 	return out.String() + "f"
 }
 
-// follow uploads d, approves it if the case requires that, and checks the result. It returns the outcome before any review.
+// follow uploads d, approves it if the case requires that, and checks the result. It returns the outcome before any review,
+// in which a wait for a reader does not count.
 func (d caseDocument) follow(t *testing.T, node nodetest.Replayer, name string) (outcome string) {
 	r, err := node.Process(t.Context(), name+".pdf", d.print(), client.SubmitOptions{Reference: name})
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Logf("%s: %s %v %v", name, r.State, r.ReviewReasons, r.OpenHolds())
-	outcome = outcomes.Route(r.State != doc.StateDone)
-	if d.Waits && r.State != doc.StateReview {
+	waits := r.State != doc.StateDone && !waitsOnlyForReader(r)
+	if outcome = outcomes.Route(waits); d.Approve == nil {
+		r = passReader(t, node, r)
+	}
+	if d.Waits && (!waits || r.State != doc.StateReview) {
 		t.Errorf("%s is %s, want a review", name, r.State)
 	}
 	if d.Proposes != "" && r.Result.Payment.Method != d.Proposes {

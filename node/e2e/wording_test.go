@@ -362,3 +362,20 @@ func TestWording_CoveringEmail(t *testing.T) {
 	s.approve(s.submit("new_words", "Our office has moved upstairs."))
 	s.submit("done", "Our office has moved upstairs.")
 }
+
+// waitsOnlyForReader reports whether nothing but its unread wording keeps r from finishing.
+func waitsOnlyForReader(r doc.Record) bool {
+	return slices.Equal(r.ReviewReasons, []doc.ReviewReason{{Code: doc.ReasonUnreadWording}})
+}
+
+// passReader returns r, after a plain approval if r waits only for a reader. Tests of values use it, so that a reader who
+// overlooks everything cannot make them pass.
+func passReader(t *testing.T, node nodetest.Replayer, r doc.Record) doc.Record {
+	t.Helper()
+	if !waitsOnlyForReader(r) {
+		return r
+	}
+	r, err := node.Review(t.Context(), r.ID, doc.Correction{Approve: true})
+	succeed(t, err)
+	return r
+}
