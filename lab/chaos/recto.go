@@ -196,6 +196,9 @@ func (r *Recto) Ready(ctx context.Context, m *Member) error {
 	if err != nil || r.client(m) == nil {
 		return err
 	}
+	if err := launch.AllowUnreadWording(ctx, x); err != nil {
+		return err
+	}
 	// Ready is who takes documents. A run begins when all are whole as well.
 	v, err := x.Cluster(ctx)
 	for _, member := range v.Members {

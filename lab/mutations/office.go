@@ -28,7 +28,9 @@ type office struct {
 // newOffice returns an office of the given companies that has no documents.
 func newOffice(ctx context.Context, r *reader.Reader, companies []doc.Company) (o *office, err error) {
 	o = &office{reader: r, pages: map[doc.ID]doc.Reading{}}
-	o.Services, err = memory.Connect(ctx, o, companies)
+	if o.Services, err = memory.Connect(ctx, o, companies); err == nil {
+		o.Decider.Wordings = nil // a wait for a reader would hide the faults of the other checks
+	}
 	return o, err
 }
 

@@ -102,6 +102,7 @@ func textInvoice(seller, heading, sign, note string, n, misprint int) string {
 %[2]s number: TG-%[3]d
 %[2]s date: 14 April 2026
 Due date: 14 May 2026
+Payment method: bank transfer
 
 Description          Quantity   Unit price   Amount
 Sealed unit          2          %[4]d.00       %[5]d.00

@@ -22,6 +22,9 @@ import (
 
 // process is the built binary running as a node.
 type process struct {
+	// keepsWordingSetting keeps ready from allowing unread wording, which it otherwise does once.
+	keepsWordingSetting bool
+
 	t       *testing.T
 	bin     string // the binary to run; empty: this build
 	data    string
@@ -107,8 +110,20 @@ func (p *process) ready() {
 			p.t.Fatalf("the node has exited: %v", p.running.Wait())
 		}
 		code, _, err := p.call(http.MethodGet, "/readyz", nil)
-		return err == nil && code == http.StatusOK
+		return err == nil && code == http.StatusOK && (p.keepsWordingSetting || p.allowUnreadWording())
 	})
+}
+
+// allowUnreadWording lets invoices finish although nobody has read their wording, and reports whether that is settled. An
+// earlier release lacks the setting.
+func (p *process) allowUnreadWording() bool {
+	const path = "/api/v1/suppliers/wording"
+	code, body, err := p.call(http.MethodGet, path, nil)
+	if err == nil && code == http.StatusOK && !bytes.Contains(body, []byte("true")) {
+		code, _, err = p.call(http.MethodPut, path, strings.NewReader(`{"allow_unread":true}`))
+	}
+	p.keepsWordingSetting = err == nil && code == http.StatusOK
+	return err == nil && code != http.StatusServiceUnavailable
 }
 
 // call sends one request with the local key and gives status and body.

@@ -178,6 +178,7 @@ func runManualScript(t *testing.T, script string) string {
 		}
 	}
 	p := newProcess(t)
+	p.keepsWordingSetting = true
 	p.start()
 	p.ready()
 

@@ -67,7 +67,8 @@ func (v testInvoice) page() string {
 		text(11, 330, 480-16*i, row.label)
 		text(11, 460, 480-16*i, fmt.Sprintf("%d,00 EUR", row.euros))
 	}
-	text(11, 72, 380, "Zahlbar bis 18.11.2026 ohne Abzug per \\334berweisung:")
+	text(11, 72, 410, `Zahlungsart: \334berweisung`)
+	text(11, 72, 380, "Zahlbar bis 18.11.2026 ohne Abzug auf das Konto:")
 	text(11, 72, 365, "IBAN "+or(v.iban, germanIBAN(1)))
 	if v.stamp != "" {
 		text(32, 330, 640, v.stamp)

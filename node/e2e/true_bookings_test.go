@@ -154,8 +154,11 @@ func (p trueBookingRun) reviewIfWaiting(v *generatedInvoice) error {
 	switch v.record = p.processed(v.record.ID); {
 	case v.record.Result == nil:
 		return fmt.Errorf("the file was not read: %w", v.record.Reason)
-	case v.record.State == doc.StateDone:
-		v.history += "\nfinished without review"
+	case v.record.State == doc.StateDone, waitsOnlyForReader(v.record):
+		if v.history += "\nfinished without a correction"; v.record.State != doc.StateDone {
+			p.node.review(v.record.ID, `{"approve":true}`)
+			v.record = p.confirmNewAccount(p.processed(v.record.ID))
+		}
 		p.effective["finished"]++
 		p.effective["finished as "+v.Supplier.Format]++
 		return nil

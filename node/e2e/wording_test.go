@@ -4,8 +4,10 @@ import (
 	"bytes"
 	"context"
 	"encoding/base64"
+	"errors"
 	"fmt"
 	"net/http"
+	"net/http/httptest"
 	"slices"
 	"strings"
 	"testing"
@@ -15,6 +17,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 	"github.com/recto-edge/recto/node/e2e/nodetest/memory/memnode"
+	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 
 const (
@@ -378,4 +381,26 @@ func passReader(t *testing.T, node nodetest.Replayer, r doc.Record) doc.Record {
 	r, err := node.Review(t.Context(), r.ID, doc.Correction{Approve: true})
 	succeed(t, err)
 	return r
+}
+
+func TestWording_AModelThatMayConfirmIsAReader(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	const supplier = "Oxbow Ropes"
+	files, labels := make([][]byte, 2), llmtest.Labels{}
+	for i := range files {
+		files[i], labels[fmt.Sprint(i)] = chandlerInvoice(supplier, i)
+	}
+	model := llmtest.New(llmtest.Config{Labels: labels})
+	server := httptest.NewServer(model)
+	t.Cleanup(server.Close)
+	n := memnode.Start(t)
+	_, err := n.SetLLMSettings(t.Context(), secondReaderSettings(server.URL, false))
+	succeed(t, errors.Join(err, n.SetWordingSettings(t.Context(), doc.WordingSettings{})))
+	for i, want := range []doc.WordingReader{doc.ReadByModel, doc.ReadOnEarlierInvoice} {
+		r, err := n.Process(t.Context(), "invoice.pdf", files[i], client.SubmitOptions{Type: doc.TypeBooked})
+		if succeed(t, err); r.State != doc.StateDone || r.Result.Wording.ReadBy != want || len(model.Requests()) != 1 {
+			t.Fatalf("invoice %d is %s for %v with %+v after %d requests", i, r.State, r.ReviewReasons, r.Result.Wording, len(model.Requests()))
+		}
+	}
 }

@@ -25,7 +25,7 @@ func harbourInvoice(n int, numberLabel string, notes ...string) []byte {
 		fmt.Sprintf("Your order:|PO-700%d", n), fmt.Sprintf("Berth:|BX-450%d", n), "",
 		"Description|Quantity|Unit price|Amount", "Work|1|" + euros(7000) + "|" + euros(7000), "Parts|1|" + euros(3000) + "|" + euros(3000), "",
 		"||Net total|" + euros(10000), "||VAT 19%|" + euros(1900), "||Total|" + euros(11900), "",
-		"IBAN: " + germanIBAN(7), "", "Bei Spiel GmbH, Weg 1, 24103 Kiel",
+		"Payment method: bank transfer", "IBAN: " + germanIBAN(7), "", "Bei Spiel GmbH, Weg 1, 24103 Kiel",
 	}) {
 		for k, cell := range strings.Split(line, "|") {
 			fmt.Fprintf(&content, "BT /F 10 Tf %d %d Td (%s) Tj ET\n", 60+130*k, 800-14*i, cell)

@@ -116,6 +116,7 @@ func page(number string, cents int) string {
 	for i, line := range []string{
 		"Papier GmbH", "Musterweg 1, 50667 Köln", "Invoice", "Invoice number: " + number, "Invoice date: 2026-11-23",
 		"Net amount EUR " + net, "VAT 19 % EUR " + tax, "Total amount EUR " + total, "Payable within 30 days without deduction.",
+		"Payment method: bank transfer",
 	} {
 		line = strings.ReplaceAll(line, "ö", "\\366") // WinAnsi
 		fmt.Fprintf(&b, "1 0 0 1 72 %d Tm (%s) Tj\n", 760-i*28, line)

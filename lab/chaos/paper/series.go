@@ -49,7 +49,7 @@ func MakeInvoice(i int) Prose {
 	p := makeForm("invoice", number, values,
 		"Quellmoor Dichtungen GmbH", "Torfgasse 3, 26122 Oldenburg", "VAT ID: DE999999995", "", "Invoice",
 		"Invoice number: "+number, fmt.Sprintf("Invoice date: 2026-10-%02d", 1+i%28), "",
-		"Net amount EUR "+net, "VAT 19 % EUR "+tax, "Total amount EUR "+printed)
+		"Net amount EUR "+net, "VAT 19 % EUR "+tax, "Total amount EUR "+printed, "", "Payment method: bank transfer")
 	p.IsMisprinted = printed != total
 	return p
 }

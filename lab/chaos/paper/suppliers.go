@@ -87,7 +87,7 @@ func (s Supplier) MakeInvoice(i int) Prose {
 	lines := slices.Concat([]string{
 		s.name, s.street, "", "Bill to:", Buyer, "Am Wehr 9, 34117 Kassel", "", "Invoice", "Invoice date: " + date,
 		"Invoice number: " + number, "", "Net amount EUR " + net, "VAT 19 % EUR " + tax, "Total amount EUR " + total,
-	}, footer, []string{"", "", s.name + ", " + s.street})
+	}, footer, []string{"", "Payment method: bank transfer", "", s.name + ", " + s.street})
 	edits := strings.NewReplacer(s.edits...)
 	for n, line := range lines {
 		lines[n] = edits.Replace(line)
