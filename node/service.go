@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
+	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/files"
 	"github.com/recto-edge/recto/node/export/rendition"
 	"github.com/recto-edge/recto/node/internal/erasure"
@@ -51,16 +52,19 @@ func (d documents) List(ctx context.Context, q doc.Query) (doc.List, error) {
 	return list, err
 }
 
-// completePayment adds the payment instruction to the summary of an invoice that an earlier release stored or indexed.
+// completePayment derives the payment instruction in the summary of an invoice that an earlier release may have stored
+// without one, or approved with an assumed method.
 func (d documents) completePayment(ctx context.Context, s *doc.Summary) error {
-	if s.Type != doc.TypeBooked || s.Payment != nil && s.Payment.MethodBasis != "" || s.State != doc.StateDone && s.State != doc.StateReview {
+	isFinal := s.Payment != nil && s.Payment.MethodBasis != "" &&
+		(s.Payment.MethodBasis != doc.MethodAssumed || !s.Reviewed || s.State != doc.StateDone)
+	if s.Type != doc.TypeBooked || isFinal || s.State != doc.StateDone && s.State != doc.StateReview {
 		return nil
 	}
 	r, err := d.n.exportSource().Get(ctx, s.ID)
 	if doc.CodeOf(err) == doc.NotFound { // erased in the meantime
 		return nil
 	}
-	s.Payment = d.n.withData(ctx, r).Payment
+	s.Payment = booking.PaymentOf(r, false)
 	return err
 }
 

@@ -8,9 +8,11 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/batches"
+	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/datev"
 	"github.com/recto-edge/recto/node/export/templates"
 	"github.com/recto-edge/recto/node/export/ubl"
+	"github.com/recto-edge/recto/node/internal/lag"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -28,6 +30,9 @@ func (n *Node) openBatches() {
 		Templates: n.templates, Translator: func(language string) export.Translator { return n.labels(language) },
 		State: n.members.State(), Store: n.store, Documents: n.exportSource(), Types: n.types, MasterData: n.masterData,
 		CatchUp: func(ctx context.Context) error {
+			if err := lag.RequireCurrent(ctx); err != nil {
+				return err
+			}
 			if err := n.members.AwaitCurrent(ctx); err != nil {
 				return err
 			}
@@ -79,8 +84,12 @@ func (x exportAdapter) Export(ctx context.Context, req doc.Export, translate fun
 	return f.File, f.Write, nil
 }
 
-// UBL returns a document as UBL XML. It fails with Conflict if the document was rejected or is a duplicate.
+// UBL returns a document as UBL XML. That format must state the amount to pay, so it fails with Conflict for an invoice
+// whose payment is withheld.
 func (x exportAdapter) UBL(ctx context.Context, id doc.ID) ([]byte, error) {
+	if err := lag.RequireCurrent(ctx); err != nil {
+		return nil, err
+	}
 	r, err := x.n.exportSource().Get(ctx, id)
 	if err != nil {
 		return nil, err
@@ -88,10 +97,16 @@ func (x exportAdapter) UBL(ctx context.Context, id doc.ID) ([]byte, error) {
 	if r.State == doc.StateFailed && r.Reason != nil { // rejected, or a duplicate of a booked document
 		return nil, &doc.Error{Code: doc.Conflict, Message: "this document is not posted: " + r.Reason.Error()}
 	}
+	if why := booking.WhyWithheld(r); why != "" && r.Result != nil && r.Kind() == doc.TypeBooked {
+		return nil, doc.Errorf(doc.Conflict, "the invoice %s", why.Explanation())
+	}
 	return ubl.Write(ubl.WithBuyerVATID(r, x.n.masterData().Companies()))
 }
 
 // Datev returns the documents that match q as a DATEV booking batch.
 func (x exportAdapter) Datev(ctx context.Context, q doc.Query, settings doc.Datev) ([]byte, error) {
+	if err := lag.RequireCurrent(ctx); err != nil {
+		return nil, err
+	}
 	return datev.Batch(ctx, x.n.exportSource(), q, settings)
 }

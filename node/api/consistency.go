@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/lag"
 )
 
 // A response includes every change that was acknowledged before its request began, or has BehindHeader.
@@ -22,11 +23,6 @@ const (
 
 // noQuorumWait limits how long the election of a leader can delay an upload.
 const noQuorumWait = 500 * time.Millisecond
-
-var errBehind = &doc.Error{
-	Code: doc.Unavailable, Detail: doc.DetailBehind,
-	Message: "this node may lack recent changes: try again in a few seconds, or use another node",
-}
 
 // readRule is how a route depends on the node being current.
 type readRule int
@@ -77,7 +73,7 @@ func (c *call) catchUp() (err error) {
 	c.Set(BehindHeader, "true")
 	isDemanded := strings.EqualFold(c.Get(RequireCurrentHeader), "true")
 	if isDemanded && rule != readNoQuorum || c.s.cfg.RequireCurrent && rule == readCurrent {
-		return errBehind
+		return lag.ErrBehind
 	}
 	return nil
 }

@@ -21,6 +21,8 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/export/booking"
+	"github.com/recto-edge/recto/node/internal/lag"
 	"github.com/recto-edge/recto/node/internal/pageedit"
 	"github.com/recto-edge/recto/node/sys/telemetry"
 )
@@ -138,7 +140,7 @@ func (c *call) run() (err error) {
 	if err := c.authenticate(); err != nil {
 		return err
 	}
-	c.ctx = sight.NewContext(c.ctx, c.s.auth.AccessScope(c.who))
+	c.ctx = sight.NewContext(lag.NewContext(c.ctx, c.isBehind), c.s.auth.AccessScope(c.who))
 	switch {
 	case c.who.May(c.route.perm):
 	case c.who.Kind == auth.Anonymous:
@@ -252,7 +254,8 @@ func (c *call) param(name string) (string, error) {
 
 // lasting is a context for what goes on after the handler: it ends with the server, and sees what who asked sees.
 func (c *call) lasting() context.Context {
-	return sight.NewContext(telemetry.WithTraceparent(c.s.open, telemetry.Traceparent(c.ctx)), sight.FromContext(c.ctx))
+	ctx := lag.NewContext(telemetry.WithTraceparent(c.s.open, telemetry.Traceparent(c.ctx)), c.isBehind)
+	return sight.NewContext(ctx, sight.FromContext(c.ctx))
 }
 
 // JSON answers with v. Of a document's record it leaves out other documents that who asks may not see.
@@ -264,6 +267,8 @@ func (c *call) JSON(v any) error {
 		for i, r := range records {
 			records[i] = c.forResponse(r)
 		}
+	case doc.List:
+		v = booking.WithGatedSummaries(records, c.isBehind)
 	}
 	if list := reflect.ValueOf(v); list.Kind() == reflect.Slice && list.IsNil() {
 		v = []any{} // the OpenAPI document declares an array, not null
@@ -274,7 +279,7 @@ func (c *call) JSON(v any) error {
 // forResponse returns r with its data, and without the documents that the caller may not see.
 func (c *call) forResponse(r doc.Record) doc.Record {
 	r = c.resolveFormer(r)
-	if c.s.ports.WithData != nil {
+	if r.Behind = c.isBehind; c.s.ports.WithData != nil {
 		r = c.s.ports.WithData(c.ctx, r)
 	}
 	if sight.FromContext(c.ctx).IsRestricted() {

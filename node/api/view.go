@@ -24,6 +24,7 @@ func (r *Request) WantsShortView() bool { return r.Query(openapi.ViewParameter) 
 
 // ShortView returns the short view of rec, without the documents that the caller may not see.
 func (r *Request) ShortView(rec doc.Record) doc.ShortResult {
+	rec.Behind = r.c.isBehind
 	short := r.c.s.ports.ShortView(r.c.ctx, r.c.resolveFormer(rec))
 	if sight.FromContext(r.c.ctx).IsRestricted() {
 		visible := r.c.alone(rec)

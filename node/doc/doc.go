@@ -141,6 +141,9 @@ type Record struct {
 	// Duplicate reports that the uploaded file had been received before. It is set only in the response to an upload
 	// that waits, and is never stored.
 	Duplicate bool `json:"duplicate,omitempty"`
+	// Behind reports that the responding node may lack later changes to the document. The verdict is then not accepted,
+	// and the payment instruction has no amount. It is never stored.
+	Behind bool `json:"behind,omitempty"`
 	// Data holds the plain values of Result: in the shape of the type's JSON Schema if it has one, and otherwise by the
 	// names of its fields. It is derived for each response and delivery, and is never stored.
 	Data json.RawMessage `json:"data,omitempty"`
@@ -156,7 +159,8 @@ type Record struct {
 	DataUnits map[string]string `json:"data_units,omitempty"`
 	// Verdict states how far Data can be relied on. It is derived like Data.
 	Verdict ResultVerdict `json:"verdict,omitempty"`
-	// Payment states what to pay for an invoice that was not rejected. It is derived like Data.
+	// Payment states what to pay for an invoice that was not rejected. It has an amount only while the invoice is done.
+	// It is derived like Data.
 	Payment *PaymentInstruction `json:"payment,omitempty"`
 	// DataProblems lists the first reasons why Data is incomplete. It is derived like Data.
 	DataProblems []ExtractionProblem `json:"data_problems,omitempty"`

@@ -14,7 +14,7 @@ type Extraction struct {
 	DataUnits map[string]string `json:"data_units,omitempty"`
 	// Verdict states how far Data can be relied on.
 	Verdict ResultVerdict `json:"verdict,omitempty"`
-	// Payment states what to pay, if the document was read as an invoice.
+	// Payment states what to pay, if the document was read as an invoice. It has an amount only if the verdict is accepted.
 	Payment *PaymentInstruction `json:"payment,omitempty"`
 	// Wording is the status of an invoice's [Result.Wording].
 	Wording WordingStatus `json:"wording,omitempty"`

@@ -133,6 +133,9 @@ func (r Record) clearanceOf(h ReviewHold) Clearance {
 	if !r.isReviewed() {
 		return ""
 	}
+	if r.Result.asksForMethod(h) {
+		return r.Review.clearanceOfSettlement()
+	}
 	if spec.approval && r.IsApproved() {
 		return ClearedByApproval
 	}

@@ -15,6 +15,20 @@ const (
 	PayNothing       PaymentMethod = "none"         // nothing remains to be paid
 )
 
+// asksForMethod reports whether h, a hold of r, asks how an invoice is settled. A copy of the invoice type has no method
+// to choose.
+func (r Result) asksForMethod(h ReviewHold) bool {
+	return r.Type == TypeBooked && !r.predatesHolds() && (h.Warning == WarnPaymentUnconfirmed || h.Warning == WarnDebitUnconfirmed)
+}
+
+// clearanceOfSettlement returns what has cleared the question about settlement, or "". Only a chosen method does.
+func (r Review) clearanceOfSettlement() Clearance {
+	if slices.Contains([]PaymentMethod{PayByTransfer, PayByDirectDebit, PayNothing}, PaymentMethod(r.Labels["payment_method"])) {
+		return ClearedByCorrection
+	}
+	return ""
+}
+
 // MethodBasis is the evidence for the method of a payment instruction.
 type MethodBasis string
 
@@ -37,7 +51,7 @@ const (
 // PaymentInstruction states what to pay for an invoice. Every output copies it.
 type PaymentInstruction struct {
 	// Amount is what remains payable, without the balance of earlier invoices. It is canonical, negative for a credit
-	// note, and empty if the document does not establish it.
+	// note, and empty if the document does not establish it. Outputs leave it empty until the invoice is done.
 	Amount   string        `json:"amount,omitempty"`
 	Currency string        `json:"currency,omitempty"`
 	DueDate  string        `json:"due_date,omitempty"`

@@ -29,8 +29,8 @@ var warningNotes = map[WarningCode]string{
 	WarnRoleAssumed:        "[Give the amount a role](acceptance.md#evidence-for-a-role). A language model cannot confirm it.",
 	WarnLooseAmount:        "[Give the amount a role](acceptance.md#loose-amounts).",
 	WarnTaxRateMismatch:    "See [tax and its rates](acceptance.md#tax-and-its-rates).",
-	WarnPaymentUnconfirmed: "Choose the [settlement](payment.md#settlement).",
-	WarnDebitUnconfirmed:   "Choose the [settlement](payment.md#settlement). Under a schema for invoices to pay, a stated direct debit raises it too.",
+	WarnPaymentUnconfirmed: "Choose the [settlement](payment.md#settlement): an approval does not clear this on an invoice.",
+	WarnDebitUnconfirmed:   "Choose the [settlement](payment.md#settlement): an approval does not clear this on an invoice. Under a schema for invoices to pay, a stated direct debit raises it too.",
 	WarnDebitMentioned:     "Raised under a schema that is not for invoices to pay.",
 	WarnPayeeUnconfirmed:   "See [the account](payment.md#the-account).",
 
@@ -69,7 +69,7 @@ var findingRows = [][]string{
 	{string(ValueDisputed), "doubt", "The value fails a check, or another reader contradicts it.", "Confirm or correct the value."},
 	{string(ValueNotOnPage), "doubt", "The page has neither the value nor a passage that supports it.", "Confirm or correct the value."},
 	{ProblemFailedCheck, "doubt", "A table fails a check: for example, a row is missing, or a column does not add up.", "Correct the table."},
-	{"outdated", "doubt", "A field or column is empty, and the type was edited after the document was read.", "[Update the document](types.md#updating-documents)."},
+	{"outdated", "neither", "A field or column is empty, and the type was edited after the document was read.", "[Update the document](types.md#updating-documents)."},
 	{ProblemUnchecked, "neither", "Recto cannot check the value against the page, for example because it is calculated.", "Check the value yourself."},
 	{"more", "last entry", "A stored document lists at most ten entries. This entry counts the rest.", "Read `data_statuses`, which has every value."},
 }

@@ -14,7 +14,7 @@ const (
 	VerdictIncomplete ResultVerdict = "incomplete"
 	// VerdictDoubtful is the verdict on a result with a doubt.
 	VerdictDoubtful ResultVerdict = "doubtful"
-	// VerdictUnverified is the verdict on a result that has no doubt, but lacks a review that it needs.
+	// VerdictUnverified is the verdict on a result that has no doubt, but lacks a review that it needs, or may be outdated.
 	VerdictUnverified ResultVerdict = "unverified"
 	// VerdictAccepted is the verdict on a result that needs no review, or that a reviewer has approved.
 	VerdictAccepted ResultVerdict = "accepted"
@@ -48,7 +48,7 @@ func (r Record) Derived() DerivedMembers {
 func (r Record) WithoutDerived() Record {
 	r.Data, r.HasSchema, r.DataCurrency, r.DataCurrencies, r.DataUnits, r.Verdict, r.Payment = nil, false, "", nil, nil, "", nil
 	r.DataProblems, r.DataDoubts, r.DataUnchecked, r.DataStatuses, r.DataHandwritten, r.Duplicate = nil, nil, nil, nil, nil, false
-	r.Role = ""
+	r.Role, r.Behind = "", false
 	return r
 }
 
@@ -76,6 +76,8 @@ type ShortResult struct {
 	Pending string `json:"pending,omitempty"`
 	// InDoubt names the unverified values, as [Result.UnverifiedFields] does. It names a table in place of its cells.
 	InDoubt []string `json:"in_doubt,omitempty"`
+	// LineItemStatus states whether the line items of an invoice are complete, as in [Result].
+	LineItemStatus LineItemStatus `json:"line_items_status,omitempty"`
 	// Warnings are remarks that are neither a problem nor a doubt.
 	Warnings []string            `json:"warnings,omitempty"`
 	Payment  *PaymentInstruction `json:"payment,omitempty"`

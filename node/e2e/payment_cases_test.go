@@ -27,6 +27,8 @@ type caseDocument struct {
 	// Want holds cells of the CSV export of all types. The document may wait instead, unless Finishes is set.
 	Want            outputRow
 	Finishes, Waits bool
+	// StaysOpen states that Approve does not answer the question, so that the document must still wait.
+	StaysOpen bool
 	// NoTransfer forbids that the document finishes as a transfer.
 	NoTransfer bool
 	// Proposes is the payment method that the document must have even while it waits.
@@ -126,8 +128,8 @@ func (d caseDocument) follow(t *testing.T, node nodetest.Replayer, name string) 
 		}
 		r = confirmNewAccount(t, node, r)
 	}
-	if r.State != doc.StateDone {
-		if d.Finishes || d.Approve != nil || r.State != doc.StateReview {
+	if r.State != doc.StateDone || d.StaysOpen {
+		if d.Finishes || d.Approve != nil && !d.StaysOpen || r.State != doc.StateReview {
 			t.Errorf("%s is %s: %v %v", name, r.State, r.ReviewReasons, r.OpenHolds())
 		}
 		return outcome

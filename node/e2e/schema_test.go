@@ -231,11 +231,11 @@ func TestImportedTypeDeliversItsShape(t *testing.T) {
 	}
 	r = s.process(strings.Replace(repairTicket, "4471", "4472", 1), "repair_ticket")
 	r, err = s.Review(ctx, r.ID, doc.Correction{Approve: true, Fields: map[string]*string{"ticket_number": nil}})
-	if s.check(err); len(r.DataProblems) != 1 || r.DataProblems[0].Pointer != "/ticketNumber" {
-		t.Errorf("approved without a required value: %+v", r.DataProblems)
+	if s.check(err); r.Verdict != doc.VerdictAccepted || len(r.DataUnchecked) != 1 || r.DataUnchecked[0].Pointer != "/ticketNumber" {
+		t.Errorf("approved without a required value: %+v", r.Derived())
 	}
 	s.site.Until("the webhook names the missing value", func(context.Context) bool {
-		return len(messages) > 0 && bytes.Contains(<-messages, []byte(`"data_problems":[{"code":"missing","pointer":"/ticketNumber"`))
+		return len(messages) > 0 && bytes.Contains(<-messages, []byte(`"data_unchecked":[{"code":"missing","pointer":"/ticketNumber"`))
 	})
 }
 

@@ -69,35 +69,24 @@ func TestSettlementAnswerEndsWithItsInvoice(t *testing.T) {
 	})
 }
 
-func TestApprovalWithoutMethodIsVisible(t *testing.T) {
+func TestApprovalWithoutMethodKeepsTheQuestion(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	s, ctx := newControlledSite(t), t.Context()
-	approve := func(n int, note string) doc.Record {
-		r := s.upload(fmt.Sprint(n, ".pdf"), harbourInvoice(n, "Invoice number:", "|"+note))
-		if !payment.IsSettlementOpen(r.Result) || r.State != doc.StateReview {
-			t.Fatalf("invoice %d is %s with %+v, want the question", n, r.State, r.Result.Payment)
-		}
+	clerk := s.person(s.key("admin", ""), "ben", "reviewer", "")
+	const note = "This invoice has been paid.|||Amount due 119.00 EUR"
+	for i, note := range []string{note, strings.Replace(note, "119", "238", 1), "Payment method: Credit card"} { // no approval is remembered
+		r := s.upload(fmt.Sprint(i+1, ".pdf"), harbourInvoice(i+1, "Invoice number:", "|"+note))
 		r, err := s.admin.Review(ctx, r.ID, doc.Correction{Approve: true})
 		s.check(err)
-		return r
-	}
-	const note = "This invoice has been paid.|||Amount due 119.00 EUR"
-	r := approve(1, note)
-	if p := r.Result.Payment; r.State != doc.StateDone || p.TransferAmount() != "119.00" || p.MethodBasis != doc.MethodAssumed ||
-		!r.Result.HasWarning(doc.WarnPaymentUnconfirmed) {
-		t.Fatalf("the invoice is %s with %+v and the warnings %q", r.State, p, r.Result.Warnings)
-	}
-	s.expectInExports(r, map[string]string{
-		"UBL": "transfer (assumed)", "DATEV": "berweisung (unterstellt)", "xero": "(payment method assumed)",
-		"quickbooks": "(payment method assumed)", "csv": ",assumed", "jsonl": `"assumed"`,
-	})
-	approve(2, strings.Replace(note, "119", "238", 1)) // the approval was not remembered
-	approve(3, "Payment method: Credit card")
-	clerk := s.person(s.key("admin", ""), "ben", "reviewer", "")
-	for path, want := range map[string]string{"/documents": "Direct debit (assumed)", "/documents/" + string(r.ID): "Settlement assumed"} {
-		if page := s.must(clerk, "GET", path, ""); !strings.Contains(page, want) {
-			t.Errorf("%s lacks %q", path, want)
+		if !payment.IsSettlementOpen(r.Result) || r.State != doc.StateReview || r.Result.Payment.Amount != "" {
+			t.Fatalf("invoice %d is %s with %+v, want the question", i+1, r.State, r.Result.Payment)
+		}
+		if _, err := s.admin.UBL(ctx, r.ID); doc.CodeOf(err) != doc.Conflict {
+			t.Errorf("the UBL export of invoice %d gives %v, want a conflict", i+1, err)
+		}
+		if page := s.must(clerk, "GET", "/review/"+string(r.ID), ""); !strings.Contains(page, "Choose how the invoice is settled.") {
+			t.Errorf("the review screen does not ask how invoice %d is settled", i+1)
 		}
 	}
 }

@@ -131,7 +131,6 @@ var volatileMembers = []string{"used_at", "outlook"}
 
 // rewordedDoubts maps the former messages of derived doubts to today's.
 var rewordedDoubts = map[string]string{
-	"the line items are incomplete: missing":    "no line items were found; the document may print none",
 	"the value is guessed from a similar label": "the value is guessed from a similar label or from its context",
 }
 
@@ -142,11 +141,37 @@ func isSupersededDue(path string, want, got map[string]any) bool {
 		want["accepted"] == true && got["value"] == "840.00" && got["accepted"] == false
 }
 
+// dropSupersededMembers removes from want, a document as a release up to 0.15.0 served it, the amount to pay unless the
+// document is done, the doubts that today leave the verdict alone, and the verdict that only those doubts had caused.
+func dropSupersededMembers(want map[string]any) {
+	if state, ok := want["state"]; ok && state != "done" {
+		result, _ := want["result"].(map[string]any)
+		for _, owner := range []map[string]any{want, result} {
+			if instruction, ok := owner["payment"].(map[string]any); ok {
+				delete(instruction, "amount")
+				delete(instruction, "unverified")
+			}
+		}
+	}
+	doubts, hasDoubts := want["data_doubts"].([]any)
+	want["data_doubts"] = slices.DeleteFunc(doubts, func(entry any) bool {
+		doubt := plainJSON(entry.(map[string]any))
+		return doubt.text("code") == "outdated" || strings.HasPrefix(doubt.text("pointer"), "/line_items") ||
+			doubt.text("pointer") == "/prepaid_total" && plainJSON(want).text("payment", "method_basis") == "reviewed"
+	})
+	if len(want["data_doubts"].([]any)) == 0 {
+		if delete(want, "data_doubts"); hasDoubts && want["verdict"] == "doubtful" {
+			want["verdict"] = map[bool]string{true: "accepted", false: "unverified"}[want["state"] == "done"]
+		}
+	}
+}
+
 // findLosses describes each part of the JSON value want that got lacks or has changed. Objects may gain members.
 func findLosses(path string, want, got any) (losses []string) {
 	switch want := want.(type) {
 	case map[string]any:
 		if got, ok := got.(map[string]any); ok {
+			dropSupersededMembers(want)
 			for name, member := range want {
 				isCorrected := isSupersededDue(path, want, got) && slices.Contains([]string{"accepted", "decided_by", "evidence"}, name)
 				if !slices.Contains(volatileMembers, name) && !isCorrected {

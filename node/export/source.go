@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/internal/derive"
+	"github.com/recto-edge/recto/node/internal/lag"
 )
 
 // Store reads documents as they are stored.
@@ -51,6 +52,7 @@ func (s Source) prepare(ctx context.Context, records []doc.Record) error {
 	}
 	for i, r := range records {
 		records[i] = derive.ForExport(all, r)
+		records[i].Behind = lag.IsBehind(ctx)
 	}
 	return nil
 }

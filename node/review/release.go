@@ -157,9 +157,12 @@ func (d *Dispatcher) requeueIfOutdated(ctx context.Context, id doc.ID, known les
 	}
 	typed.Result = &results[0]
 	benefits, err := d.Decider.WouldDefer(ctx, typed)
+	if err == nil && !benefits {
+		benefits, err = d.Decider.WouldFinish(ctx, typed)
+	}
 	wasReadByLayout := slices.Contains(r.Result.Models, induction.Reader) // a dry run cannot repeat that reading
 	isShownNext := claimant != ""
-	benefits = benefits || supersedes(results[0], *r.Result) || isShownNext && acceptsMore(results[0], *r.Result)
+	benefits = benefits || hasOtherValues(results[0], *r.Result) || isShownNext && acceptsMore(results[0], *r.Result)
 	benefits = benefits && !wasReadByLayout
 	if err == nil && !benefits && (wasReadByLayout || len(r.Result.NeedsModel) > 0) {
 		benefits, err = d.isConfirmedNow(ctx, r, results[0], known, words)
@@ -209,11 +212,11 @@ func (d *Dispatcher) isConfirmedNow(ctx context.Context, r doc.Record, dryRun do
 	}), nil
 }
 
-// supersedes reports whether the result of a dry run needs no review, or has other values than the stored result. A
+// hasOtherValues reports whether the result of a dry run has other values than the stored result. A
 // dry run sends no LLM requests, so its values are not compared with a result that an LLM completed.
-func supersedes(dryRun, stored doc.Result) bool {
+func hasOtherValues(dryRun, stored doc.Result) bool {
 	differs := func(f doc.Field) bool { return !slices.Equal(dryRun.Values(f.Name), stored.Values(f.Name)) }
-	return dryRun.Route != doc.RouteReview || len(stored.Asked) == 0 && slices.ContainsFunc(dryRun.Fields, differs)
+	return len(stored.Asked) == 0 && slices.ContainsFunc(dryRun.Fields, differs)
 }
 
 // acceptsMore reports whether a dry run accepts a value that is unverified in the stored result, which no LLM has read.

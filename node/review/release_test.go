@@ -20,7 +20,9 @@ type dryRuns struct {
 func (d *dryRuns) Answers(context.Context, doc.Record, doc.Reading, []lesson.Knowledge) ([]doc.Result, error) {
 	d.count++
 	if d.accepts {
-		return []doc.Result{{}}, nil
+		return []doc.Result{{Type: slipType.Name, Fields: []doc.Field{
+			{Name: "company", Value: "Papier GmbH", Accepted: true}, {Name: "amount", Value: "12.50", Accepted: true},
+		}}}, nil
 	}
 	return []doc.Result{{Route: doc.RouteReview}}, nil
 }
@@ -107,7 +109,7 @@ func TestOnlyTheClaimantHasADocumentEvaluatedAgain(t *testing.T) {
 	}
 }
 
-func TestSupersedesWithOtherValues(t *testing.T) {
+func TestHasOtherValues(t *testing.T) {
 	waiting := func(value string, asked ...doc.LLMValue) doc.Result {
 		return doc.Result{Route: doc.RouteReview, Fields: []doc.Field{{Name: "number", Value: value}}, Asked: asked}
 	}
@@ -118,8 +120,8 @@ func TestSupersedesWithOtherValues(t *testing.T) {
 		"same value": {waiting("7"), false}, "other value": {waiting("Page"), true}, "no value": {doc.Result{}, true},
 		"value from an LLM": {waiting("8", doc.LLMValue{}), false},
 	} {
-		if got := supersedes(waiting("7"), c.stored); got != c.want {
-			t.Errorf("%s: supersedes = %t, want %t", name, got, c.want)
+		if got := hasOtherValues(waiting("7"), c.stored); got != c.want {
+			t.Errorf("%s: hasOtherValues = %t, want %t", name, got, c.want)
 		}
 	}
 }

@@ -14,15 +14,17 @@ func TestApprovalLeavesUnaskedValuesUnverified(t *testing.T) {
 		seen       []string
 		unverified []string
 	}{
-		"browser":            {[]string{"invoice_number"}, []string{"line_items", "prepaid_total", "order_reference"}},
+		"browser":            {[]string{"invoice_number"}, []string{"line_items", "order_reference"}},
 		"checked one by one": {[]string{"line_items", "prepaid_total"}, []string{"order_reference"}},
-		"without seen":       {nil, []string{"line_items", "prepaid_total"}},
+		"without seen":       {nil, []string{"line_items"}},
 	} {
 		o := newOpenInvoice(t, "", itemsOf("348.00", "348.00"),
 			doc.Field{Name: "prepaid_total", Type: doc.Money, Value: "-39.00", Source: doc.FromText, FailedChecks: []string{"sum"}},
-			doc.Field{Name: "order_reference", Type: doc.Identifier, Value: "K4711", Source: doc.FromText})
+			doc.Field{Name: "order_reference", Type: doc.Identifier, Value: "K4711", Source: doc.FromText, Box: &doc.Box{}})
 		first := o.log.revisions[openID][0]
-		first.Result.Field("due_total").Method = "label"
+		if first.Result.Field("due_total").Method = "label"; !slices.Contains(Questions(first, doc.Type{Needed: []string{""}}), "prepaid_total") {
+			t.Errorf("%s: the reviewer is not asked about the optional amount that fails its check: %v", name, first.ReviewReasons)
+		}
 		approved := o.send(doc.Correction{Approve: true, Seen: c.seen}, "user:anna")
 		reprocessed := first
 		if err := o.PreserveReview(t.Context(), approved, &reprocessed); err != nil {

@@ -86,6 +86,8 @@ type answerer struct {
 func (a answerer) Plan(_ context.Context, _ doc.Record, read doc.Result, _ func(context.Context) (doc.Reading, error)) (doc.Result, *doc.Error) {
 	read.Supplier = &doc.Supplier{Number: "70001", Name: "Nordlicht"} // as reading proved
 	read.Route, read.Fields = doc.RouteLLMCloud, []doc.Field{
+		{Name: "party", Type: doc.Name, Value: "Nordlicht", Source: doc.FromLLMCloud, Accepted: true},
+		{Name: "effective_date", Type: doc.Date, Value: "2026-03-01", Source: doc.FromLLMCloud, Accepted: true},
 		{Name: "seller_name", Type: doc.Name, Value: "Some Factor Ltd", Source: doc.FromLLMCloud, Accepted: true},
 		{Name: "iban", Type: doc.IBAN, Value: a.account, Source: doc.FromLLMCloud, Accepted: true},
 	}

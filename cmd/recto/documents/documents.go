@@ -6,6 +6,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"io"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -177,6 +178,11 @@ func printReceipt(s cli.Session, r doc.Receipt, asJSON bool) error {
 
 // printRecord prints a document's state, extracted fields and reasons for review, as text or as JSON.
 func printRecord(s cli.Session, r doc.Record, asJSON bool) error {
+	return printRecordWith(s, r, asJSON, printPayment)
+}
+
+// printRecordWith is like printRecord. payments prints the lines about the payment.
+func printRecordWith(s cli.Session, r doc.Record, asJSON bool, payments func(io.Writer, doc.Record)) error {
 	if asJSON {
 		return cli.PrintJSON(s.Out, r)
 	}
@@ -193,7 +199,7 @@ func printRecord(s cli.Session, r doc.Record, asJSON bool) error {
 	}
 	terminal.Fprintf(s.Out, "  %s (%.0f %% confidence), %s, read in %d ms\n", r.Result.Type, r.Result.TypeConfidence*100, cli.Plural(r.Result.Pages, "page"), r.Result.TimingsMS["total"])
 	printFields(s.Out, r.Result.Fields)
-	printPayment(s.Out, r)
+	payments(s.Out, r)
 	printRoute(s.Out, *r.Result)
 	if r.Verdict != "" {
 		_, _ = terminal.Fprintf(s.Out, "  Verdict: %s.\n", r.Verdict)

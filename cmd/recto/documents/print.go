@@ -69,7 +69,18 @@ func noteHandwriting(cell doc.Field) string {
 
 // printPayment prints the payment instruction of r on one line, if r has one.
 func printPayment(w io.Writer, r doc.Record) {
-	p := booking.PaymentOf(r, false)
+	printInstruction(w, "payment", booking.PaymentOf(r, false))
+}
+
+// printProposal prints what the invoice r would order once it is done, if it waits for a reviewer.
+func printProposal(w io.Writer, r doc.Record) {
+	if r.State == doc.StateReview && !payment.IsSettlementOpen(r.Result) {
+		printInstruction(w, "proposed, not payable yet", new(payment.Proposed(r.Result)))
+	}
+}
+
+// printInstruction prints p on one line after label, unless p is nil or empty.
+func printInstruction(w io.Writer, label string, p *doc.PaymentInstruction) {
 	if p == nil || p.Amount == "" && len(p.Unverified) == 0 {
 		return
 	}
@@ -90,7 +101,7 @@ func printPayment(w io.Writer, r doc.Record) {
 	add(!isRefund, "method "+string(p.MethodBasis))
 	add(p.TaxTreatment == doc.TaxReverseCharge, "reverse charge")
 	add(len(p.Unverified) > 0, strings.Join(p.Unverified, " and ")+" left out as unverified")
-	terminal.Fprintf(w, "  payment: %s\n", strings.Join(parts, ", "))
+	terminal.Fprintf(w, "  %s: %s\n", label, strings.Join(parts, ", "))
 }
 
 // printSettlementAdvice prints how to answer the question about the settlement of r, if no reviewer has answered it.
@@ -98,7 +109,7 @@ func printSettlementAdvice(w io.Writer, r doc.Record) {
 	if r.State != doc.StateReview && r.State != doc.StateDone || !payment.IsSettlementOpen(r.Result) {
 		return
 	}
-	terminal.Fprintf(w, "  settlement: unanswered. An approval without a method only assumes one.\n"+
+	terminal.Fprintf(w, "  settlement: unanswered. An approval does not answer this, and nothing is payable until you choose a method.\n"+
 		"    To answer: recto review %s payment_method=METHOD --approve (METHOD is transfer, direct_debit or none)\n", r.ID)
 }
 

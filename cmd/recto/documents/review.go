@@ -4,6 +4,7 @@ import (
 	"context"
 	"flag"
 	"fmt"
+	"io"
 	"strings"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
@@ -44,7 +45,10 @@ func runReview(ctx context.Context, s cli.Session, args []string) error {
 	if err != nil {
 		return err
 	}
-	return printRecord(s, r, asJSON)
+	return printRecordWith(s, r, asJSON, func(w io.Writer, r doc.Record) {
+		printPayment(w, r)
+		printProposal(w, r)
+	})
 }
 
 // parseCorrections parses command-line corrections of field values into correction. FIELD=VALUE sets a field.

@@ -20,6 +20,14 @@ func shownHolds(rec doc.Record) []doc.ReviewHold {
 	if slices.Contains(rec.ReviewReasons, decision.PagesDropped) && !slices.ContainsFunc(holds, isAboutDroppedPages) {
 		holds = append(holds, decision.HoldFor(decision.PagesDropped)) // derived, so the result does not store it
 	}
+	for _, reason := range rec.ReviewReasons {
+		isStated := func(h doc.ReviewHold) bool {
+			return h.Text == reason.Value && (reason.Field == "" || h.Field == reason.Field)
+		}
+		if reason.Code == doc.ReasonWarning && !slices.ContainsFunc(holds, isStated) { // a finding of the verdict
+			holds = append(holds, doc.ReviewHold{Code: reason.Code.Hold(), Field: reason.Field, Text: reason.Value})
+		}
+	}
 	return slices.DeleteFunc(holds, func(h doc.ReviewHold) bool {
 		return !awaitsReview(rec) && !decision.IsWaived(rec) && (rec.State != doc.StateDone || !h.Deferred)
 	})

@@ -11,7 +11,8 @@ import (
 
 // asksForMethod reports whether the reviewer of rec, of type docType, has to choose how the invoice is settled.
 func asksForMethod(rec doc.Record, docType doc.Type) bool {
-	return payment.IsCodeField(docType, payment.FieldMethod) && isHeld(rec, payment.FieldMethod)
+	return payment.IsCodeField(docType, payment.FieldMethod) && awaitsReview(rec) &&
+		(isHeld(rec, payment.FieldMethod) || slices.ContainsFunc(rec.OpenHolds(), payment.IsSettlementQuestion))
 }
 
 // addSettlementQuestion adds the choice of the payment method to the values to check, if rec waits for it. The choice

@@ -72,7 +72,7 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 		}
 		key := fmt.Sprintf("f%d", i)
 		if f.Type == doc.Table || len(f.Rows) > 0 {
-			isOpen := !f.Accepted && docType.RequiresVerified(f.Name) || hasOpenInk(f)
+			isOpen := !f.Accepted && docType.RequiresVerified(f.Name) || hasOpenInk(f) || isInQuestion(rec, f.Name)
 			table := b.tableView(key, f, spec, result, waiting && isOpen || isInDispute(rec, f.Name))
 			table.Explanation = explanation
 			view.Tables = append(view.Tables, table)
@@ -138,7 +138,14 @@ func reasonsToCheck(rec doc.Record, f doc.Field, value ui.Value) []ui.ReviewReas
 func needsCheck(rec doc.Record, docType doc.Type, f doc.Field) bool {
 	isOpen := !f.Accepted && docType.RequiresVerified(f.Name) && !rec.Result.IsCovered(f.Name, rec.OpenHolds()) && !isOnlyNewAccount(rec, f)
 	breaksSum := !f.Accepted && slices.Contains(f.FailedChecks, accept.Sum) // also an optional amount, such as a prepayment
-	return isOpen || breaksSum || hasOpenInk(f) || isAnomalous(rec, f.Name) || isHeld(rec, f.Name)
+	return isOpen || isInQuestion(rec, f.Name) || breaksSum || hasOpenInk(f) || isAnomalous(rec, f.Name) || isHeld(rec, f.Name)
+}
+
+// isInQuestion reports whether rec waits because of a doubt about the named field, which may be optional.
+func isInQuestion(rec doc.Record, field string) bool {
+	return slices.ContainsFunc(rec.ReviewReasons, func(r doc.ReviewReason) bool {
+		return r.Field == field && (r.Code == doc.ReasonUnverifiedField || r.Code == doc.ReasonWarning)
+	})
 }
 
 // hasOpenInk reports whether f, even if it is optional, is an entry that the reviewer has to compare with its image.

@@ -9,10 +9,10 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// codeOutdated is the code of the doubt that values may be absent only because they have never been looked for.
+// codeOutdated is the code of the remark that values may be absent only because they have never been looked for.
 const codeOutdated = "outdated"
 
-// outdatedGaps returns a doubt if an earlier definition of t has read the stored document r, and a field or column of t
+// outdatedGaps returns a remark if an earlier definition of t has read the stored document r, and a field or column of t
 // is empty. Of a built-in type, whose definition changes with each release, only those that a user has added count.
 func outdatedGaps(t doc.Type, r doc.Record) []doc.ExtractionProblem {
 	if !r.State.Settled() || r.Result.TypeRevision == "" {

@@ -17,7 +17,7 @@ import (
 func Judge(t doc.Type, r doc.Record, acceptedOnly bool) (doc.Extraction, error) {
 	result, holds := *r.Result, r.OpenHolds()
 	out := doc.Extraction{Values: map[string]doc.ExtractedValue{}, Pages: result.Pages, Usage: result.Usage}
-	out.Redacted, out.Steps, out.Doubts = result.Redacted, result.Steps, outdatedGaps(t, r)
+	out.Redacted, out.Steps, out.Unchecked = result.Redacted, result.Steps, outdatedGaps(t, r)
 	hasSchema, declared := len(t.Schema) > 0, len(t.Fields)
 	if !hasSchema {
 		t = withDerivedSchema(t, result)
@@ -38,11 +38,11 @@ func Judge(t doc.Type, r doc.Record, acceptedOnly bool) (doc.Extraction, error) 
 	reportNotes(&out, r)
 	if !r.IsApproved() {
 		out.Doubts = append(withPaymentDoubt(out.Doubts, t, result.Fields), fieldDoubts(t, result.Fields)...)
+		out.Doubts = withLineItemDoubt(out.Doubts, t, result.LineItemStatus)
 	}
-	out.Doubts = withLineItemDoubt(out.Doubts, t, result.LineItemStatus)
-	out.Doubts = slices.Concat(out.Doubts, waivedGaps(t, r, shaped), valueDoubts(t, shaped))
-	out.Unchecked = shaped.unchecked
-	kept := result
+	out.Doubts = slices.Concat(out.Doubts, waivedGaps(t, r, shaped), valueDoubts(unapprovedFields(t, r), shaped))
+	out.Unchecked = append(out.Unchecked, shaped.unchecked...)
+	kept, approved := result, reviewedProblems(t, r, shaped.Problems)
 	if acceptedOnly {
 		kept = result.WithoutUnverified()
 		kept.Empty = nil // a model's word alone
@@ -51,19 +51,47 @@ func Judge(t doc.Type, r doc.Record, acceptedOnly bool) (doc.Extraction, error) 
 		}
 		shaped.Problems = append(shaped.Problems, withheldLists(t, result, kept)...)
 	}
-	reportShape(&out, shaped)
+	reportShape(&out, shaped, approved)
 	out.DataUnits = unitsOf(shaped)
 	if len(statedCurrencies(kept)) == len(statedCurrencies(result)) { // the amounts repeat a currency that was left out
 		out.DataCurrency, out.DataCurrencies = currenciesOf(shaped, kept)
 	}
-	if len(out.Problems)+len(out.Values)+len(kept.Empty) == 0 { // a model's empty list is an answer
+	switch {
+	case len(out.Problems)+len(out.Values)+len(kept.Empty) > 0: // a model's empty list is an answer
+	case len(result.Fields) > len(kept.Fields):
+		out.Problems = []doc.ExtractionProblem{{Code: doc.ProblemEmpty, Message: "all values were left out as unverified"}}
+	case !r.IsApproved():
 		out.Problems = []doc.ExtractionProblem{{Code: doc.ProblemEmpty, Message: "no values were found"}}
-		if len(result.Fields) > len(kept.Fields) {
-			out.Problems[0].Message = "all values were left out as unverified"
-		}
 	}
 	out.Complete = len(out.Problems) == 0
 	return out, nil
+}
+
+// unapprovedFields returns t with only the fields of r whose doubts no approval has settled. A reviewer is asked about
+// every doubtful value, except one that was added afterwards. Releases up to 0.14.0 did not record what they showed.
+func unapprovedFields(t doc.Type, r doc.Record) doc.Type {
+	if r.IsApproved() && r.Review.Verified != nil {
+		t.Fields = slices.DeleteFunc(slices.Clone(t.Fields), func(spec doc.FieldSpec) bool {
+			return !slices.ContainsFunc(r.Result.Added, func(a doc.AddedField) bool { return a.Field == spec.Name })
+		})
+	}
+	return t
+}
+
+// reviewedProblems returns those of problems that a reviewer of r has settled: all of them after an approval, and
+// otherwise the missing values that the reviewer has stated to be absent.
+func reviewedProblems(t doc.Type, r doc.Record, problems []Problem) []Problem {
+	if r.IsApproved() {
+		return problems
+	}
+	isAbsent := map[string]bool{}
+	if r.Review != nil && r.Review.Type == t.Name {
+		for _, spec := range t.Fields {
+			label, ok := r.Review.Labels[spec.Name]
+			isAbsent[spec.Pointer] = ok && label == ""
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(problems), func(p Problem) bool { return !p.Missing || !isAbsent[p.Pointer] })
 }
 
 // ListHandwritten returns the JSON pointers of the handwritten values of e, in alphabetical order.
@@ -103,8 +131,9 @@ func waivedGaps(t doc.Type, r doc.Record, shaped Shaped) (out []doc.ExtractionPr
 	return out
 }
 
-// reportShape adds the data, its values and its violations of the schema to out.
-func reportShape(out *doc.Extraction, shaped Shaped) {
+// reportShape adds the data, its values and its violations of the schema to out. The violations that a reviewer
+// has settled are no problems, and are listed as unchecked.
+func reportShape(out *doc.Extraction, shaped Shaped, approved []Problem) {
 	out.Data, out.NotFound = shaped.Data, shaped.NotFound
 	for pointer, v := range shaped.Values {
 		out.Values[pointer] = doc.ExtractedValue{
@@ -112,12 +141,20 @@ func reportShape(out *doc.Extraction, shaped Shaped) {
 			Accepted: v.Accepted, Status: v.Status, Unchecked: v.Unchecked, Handwritten: v.Handwritten,
 		}
 	}
+	isApproved := map[Problem]bool{}
+	for _, p := range approved {
+		isApproved[p] = true
+	}
 	for _, p := range shaped.Problems {
 		problem := doc.ExtractionProblem{Code: doc.ProblemInvalid, Pointer: p.Pointer, Message: p.Message}
 		if p.Missing {
 			problem.Code = doc.ProblemMissing
 		}
-		out.Problems = append(out.Problems, problem)
+		if isApproved[p] {
+			out.Unchecked = append(out.Unchecked, problem)
+		} else {
+			out.Problems = append(out.Problems, problem)
+		}
 	}
 }
 

@@ -217,7 +217,7 @@ func TestVerdictReportsFieldsThatWereNeverRead(t *testing.T) {
 		State: doc.StateDone, Review: &doc.Review{Type: typ.Name, Labels: map[string]string{"note": ""}},
 		Result: &doc.Result{Type: typ.Name, TypeRevision: "earlier", Fields: []doc.Field{table}},
 	}
-	doubts := mustJudge(t, typ, r, false).Doubts
+	doubts := mustJudge(t, typ, r, false).Unchecked
 	if listFindings(doubts) != codeOutdated || !strings.HasSuffix(doubts[0].Message, ": deposit, rows (debit)") {
 		t.Errorf("before the update: %v", doubts)
 	}
@@ -227,7 +227,7 @@ func TestVerdictReportsFieldsThatWereNeverRead(t *testing.T) {
 		t.Errorf("with a restored field: %v", doubts)
 	}
 	r.Result.TypeRevision = typ.Revision()
-	if doubts = mustJudge(t, typ, r, false).Doubts; len(doubts) > 0 {
+	if doubts = mustJudge(t, typ, r, false).Unchecked; len(doubts) > 0 {
 		t.Errorf("after the update: %v", doubts)
 	}
 }

@@ -9,19 +9,6 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// PaymentOf returns the payment instruction that outputs show for r, or nil unless r is an invoice that was not
-// rejected. With acceptedOnly, it leaves out and lists the unverified members; r must then come from derive.ForExport.
-func PaymentOf(r doc.Record, acceptedOnly bool) *doc.PaymentInstruction {
-	p := payment.Of(r.Result)
-	if p.Method == "" || r.State == doc.StateFailed {
-		return nil
-	}
-	if acceptedOnly {
-		p = p.WithoutUnverified(r.Result)
-	}
-	return &p
-}
-
 // PaymentField returns the field of r by which outputs mark a member of the payment instruction as unverified.
 func PaymentField(r *doc.Result, member string) string { return payment.Of(r).SourceField(r, member) }
 

@@ -22,8 +22,6 @@ type Planner struct {
 	Period doc.ByFacts
 	// Format may be nil.
 	Format Format
-	// AlsoState is a state besides done in which documents are booked, if any.
-	AlsoState doc.State
 
 	// candidates are the documents that may go into the export, and exported those of earlier batches.
 	candidates, exported []*Entry
@@ -44,14 +42,16 @@ func (p *Planner) newEntry(r doc.Record) *Entry {
 func (p *Planner) Add(r doc.Record, id identity.Identity, replaced bool) *Entry {
 	e := p.newEntry(r)
 	e.identity = id
-	switch {
+	switch withheld := WhyWithheld(r); {
 	case e.IsVoid():
 	case replaced:
 		e.Why, e.replacedEarlier = Replaced, true
-	case r.State != doc.StateDone && r.State != p.AlsoState && e.Why != SuspectedDuplicate:
+	case withheld == Waiting:
 		e.Why = Waiting
 	case !p.Period.Match(r.Result.Facts()):
 		e.Why = OutsideYear
+	case withheld != "":
+		e.LeaveOut(withheld)
 	}
 	p.candidates = append(p.candidates, e)
 	return e

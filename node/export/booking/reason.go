@@ -9,6 +9,7 @@ const (
 	Failed             Reason = "failed"            // could not be processed
 	Container          Reason = "container"         // split into separate documents
 	Waiting            Reason = "waiting"           // not done yet
+	SettlementOpen     Reason = "settlement"        // finished by an earlier release without an answer about its settlement
 	SuspectedDuplicate Reason = "doubled"           // undecided duplicate
 	Duplicate          Reason = "duplicate"         // the export already books the same invoice
 	NotPayable         Reason = "not_payable"       // a pro forma invoice, or a type code that requests no payment
@@ -31,6 +32,7 @@ var explanations = map[Reason]string{
 	Failed:             "could not be processed: open the document to see why",
 	Container:          "was split into separate documents",
 	Waiting:            "is waiting for review or still being processed",
+	SettlementOpen:     "may be paid already or collected by the supplier: choose its payment method",
 	SuspectedDuplicate: "is a suspected duplicate: review it",
 	Duplicate:          "repeats another invoice: reject one of them",
 	NotPayable:         "is a pro forma invoice or another document that is not payable",

@@ -75,7 +75,6 @@ func buildBatch(ctx context.Context, docs export.Documents, q doc.Query, setting
 		return nil, err
 	}
 	planner, hasher := b.NewPlanner(), identity.NewHasher(nil)
-	planner.AlsoState = q.State
 	err = export.ForEachByID(ctx, docs, q, "", func(r doc.Record) error {
 		if r.Channel != sample.Channel {
 			planner.Add(r, hasher.Of(r), false)

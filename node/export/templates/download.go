@@ -19,6 +19,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/booking"
+	"github.com/recto-edge/recto/node/internal/lag"
 )
 
 const (
@@ -148,6 +149,9 @@ type visitor func(doc.Record, [][]export.Cell, Refusal) error
 
 // walkAll visits all selected documents.
 func (d *Download) walkAll(ctx context.Context, visit visitor) (err error) {
+	if HasBillLines(d.Template) && lag.IsBehind(ctx) { // a bill cannot be written without its amount
+		return lag.ErrBehind
+	}
 	if d.decided == nil {
 		if d.decided, err = d.compareInvoices(ctx, d.selection.Query, math.MaxInt); err != nil {
 			return err

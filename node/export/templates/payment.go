@@ -33,7 +33,8 @@ func (d *documentData) payment() doc.PaymentInstruction {
 func (d *documentData) withholds(source string) bool {
 	switch source {
 	case amountDueSource:
-		return d.payment().Method == doc.PayByDirectDebit || slices.Contains(d.payment().Unverified, payment.MemberAmount)
+		isVoid := d.Kind() == doc.TypeBooked && d.payment().Method == ""
+		return isVoid || d.payment().Method == doc.PayByDirectDebit || slices.Contains(d.payment().Unverified, payment.MemberAmount)
 	case accountSource:
 		return slices.Contains(d.payment().Unverified, payment.MemberAccount)
 	}

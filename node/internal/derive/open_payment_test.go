@@ -21,7 +21,7 @@ func TestApprovalDoesNotCombineTwoCurrencies(t *testing.T) {
 	n.submit("", withLastTotal("Amount due", "USD 550.00"))
 	r := n.review(anna, true, "")
 	warnings := strings.Join(outcome.Short(types.Shipped(), r).Warnings, "\n")
-	if r.Payment.Amount != "" || r.Verdict == doc.VerdictAccepted || !strings.Contains(warnings, "another currency") {
+	if r.State != doc.StateReview || r.Payment.Amount != "" || r.Verdict == doc.VerdictAccepted || !strings.Contains(warnings, "another currency") {
 		t.Errorf("after an approval: %s, %+v, warnings %q", r.Verdict, r.Payment, warnings)
 	}
 	if r = n.review(anna, true, "due_total=429.00"); r.Payment.Amount != "429.00" || r.Payment.Currency != "GBP" || r.Verdict != doc.VerdictAccepted {
@@ -29,13 +29,18 @@ func TestApprovalDoesNotCombineTwoCurrencies(t *testing.T) {
 	}
 }
 
-func TestUnansweredSettlementIsNotAccepted(t *testing.T) {
+func TestApprovalDoesNotAnswerTheSettlement(t *testing.T) {
 	t.Parallel()
 	n := startNode(t, nil)
 	n.submit("", printedInvoice(1, "429.00", "Paid by card"))
 	r := n.review(program, true, "")
-	if short := outcome.Short(types.Shipped(), r); r.State != doc.StateDone || short.Verdict != doc.VerdictUnverified || len(short.Warnings) == 0 {
-		t.Errorf("approved without a method: %s, %s, warnings %q", r.State, short.Verdict, short.Warnings)
+	namesMethod := func(p doc.ExtractionProblem) bool { return strings.Contains(p.Message, "payment_method") }
+	if r.State != doc.StateReview || r.Payment.Amount != "" || !slices.ContainsFunc(r.DataDoubts, namesMethod) ||
+		!slices.Contains(r.ReviewReasons, doc.ReviewReason{Code: doc.ReasonMissingField, Field: "payment_method"}) {
+		t.Errorf("approved without a method: %s for %v, %+v", r.State, r.ReviewReasons, r.Derived())
+	}
+	if r = n.review(program, true, "payment_method="); r.State != doc.StateReview {
+		t.Errorf("approved with an empty method: %s", r.State)
 	}
 	r = n.review(program, true, "payment_method=none")
 	if short := outcome.Short(types.Shipped(), r); short.Verdict != doc.VerdictAccepted || len(short.Warnings) > 0 {

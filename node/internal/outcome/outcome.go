@@ -1,6 +1,8 @@
 // Package outcome builds what every output reports about a document: its plain values with their currency, its
 // problems, doubts and statuses, one verdict, and the payment instruction. Commands, the API, webhooks, buckets, exports
 // and Postgres copy these members, and derive none of their own. Nothing that this package derives is stored.
+//
+// The verdict also decides whether a document may finish: see ReviewReasons.
 package outcome
 
 import (
@@ -9,12 +11,14 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/payment"
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/internal/derive"
+	"github.com/recto-edge/recto/node/internal/lag"
 )
 
 // Limits on doc.Record.DataProblems, DataDoubts and DataUnchecked, so that they fit into a webhook message.
@@ -22,6 +26,18 @@ const (
 	maxFindings     = 10
 	maxMessageBytes = 400
 )
+
+// Reasons for review that no hold states. They are translated as server messages.
+const (
+	mixedCurrenciesText = "the amount due or a deduction is in another currency than the total: enter the amount due"
+	invalidDataText     = "a value is missing or is not allowed by the schema of the document type: correct it, or approve the document as it is"
+)
+
+// unansweredSettlement tells the sender of an approval what is still missing.
+var unansweredSettlement = doc.ExtractionProblem{
+	Code: string(doc.HoldMissingField), Pointer: "/" + payment.FieldMethod,
+	Message: "an approval does not state how the invoice is settled: set the field payment_method to transfer, direct_debit or none",
+}
 
 // codeMore is the code of the last entry in a list of problems or doubts that was shortened.
 const codeMore = "more"
@@ -40,15 +56,17 @@ func Of(all []doc.Type, r doc.Record, acceptedOnly bool) doc.Record {
 // build returns Of(all, r, acceptedOnly), and the same members with their evidence and without limits. known lists
 // problems that r does not show.
 func build(all []doc.Type, r doc.Record, acceptedOnly bool, known ...doc.ExtractionProblem) (doc.Record, doc.Extraction) {
-	isDuplicate := r.Duplicate // set by the upload
+	isDuplicate, isBehind := r.Duplicate, r.Behind // set by the request
 	r = derive.ForExport(all, r.WithoutDerived())
-	if r.ID != "" { // a file that is not stored has no role
+	if r.Duplicate, r.Behind = isDuplicate, isBehind; r.ID != "" { // a file that is not stored has no role
 		r.Role = lifecycle.RoleOf(r)
 	}
-	if r.Duplicate = isDuplicate; r.Result == nil || lifecycle.IsContainer(r) {
-		return r, doc.Extraction{}
+	if r.Result == nil || lifecycle.IsContainer(r) {
+		return withoutPayment(r), doc.Extraction{}
 	}
-	t, e := judge(all, r, acceptedOnly)
+	judged := withFilingAsApproval(r)
+	t, e := judge(all, judged, acceptedOnly)
+	e.Doubts = withSettlement(e.Doubts, r)
 	e.Problems = append(e.Problems, known...)
 	if r.State == doc.StateFailed && !isRejected(r) && len(e.Problems) == 0 {
 		e.Problems = []doc.ExtractionProblem{{Code: doc.ProblemFailed, Message: "processing has failed: see reason"}}
@@ -57,13 +75,16 @@ func build(all []doc.Type, r doc.Record, acceptedOnly bool, known ...doc.Extract
 	if w := r.Result.Wording; w != nil {
 		e.Wording = w.Status
 	}
-	e.Verdict, e.Payment = decide(t, r, e), booking.PaymentOf(r, acceptedOnly)
-	e.Warnings = append(e.Warnings, passedWarnings(r)...)
+	r.Verdict = decide(t, judged, e)
+	e.Verdict, e.Payment, r = r.Verdict, booking.PaymentOf(r, acceptedOnly), booking.WithGatedResult(r)
+	if e.Warnings = append(e.Warnings, passedWarnings(r)...); r.Behind {
+		e.Warnings = append(e.Warnings, lag.ErrBehind.Message)
+	}
 	if len(t.Schema) == 0 { // under a schema, extraction raises its own doubts and warnings
 		e.Warnings = append(e.Warnings, paymentWarnings(r.Result, e.Payment)...)
 	}
 
-	r.Verdict, r.Payment, r.HasSchema = e.Verdict, e.Payment, len(t.Schema) > 0
+	r.Payment, r.HasSchema = e.Payment, len(t.Schema) > 0
 	r.Data, r.DataCurrency, r.DataCurrencies, r.DataUnits = e.Data, e.DataCurrency, e.DataCurrencies, e.DataUnits
 	r.DataProblems, r.DataDoubts, r.DataUnchecked = limitFindings(e.Problems), limitFindings(e.Doubts), limitFindings(e.Unchecked)
 	if r.DataHandwritten = jsonschema.ListHandwritten(e); len(e.Values) > 0 {
@@ -75,6 +96,36 @@ func build(all []doc.Type, r doc.Record, acceptedOnly bool, known ...doc.Extract
 	return r, e
 }
 
+// withSettlement returns doubts as the question about the settlement of r changes them. An approval leaves the question
+// open, and the answer "nothing to pay" confirms a payment that was only inferred.
+func withSettlement(doubts []doc.ExtractionProblem, r doc.Record) []doc.ExtractionProblem {
+	switch {
+	case r.IsApproved() && payment.IsSettlementOpen(r.Result):
+		return append(doubts, unansweredSettlement)
+	case payment.IsMethodChosen(r.Result) && payment.IsPaymentDerived(r.Result.Fields) && payment.Of(r.Result).Method == doc.PayNothing:
+		return slices.DeleteFunc(doubts, func(d doc.ExtractionProblem) bool { return d.Pointer == "/"+totals.FieldPaid })
+	}
+	return doubts
+}
+
+// withoutPayment returns the container r without the instruction that was read from its pages, which its parts have.
+func withoutPayment(r doc.Record) doc.Record {
+	if r.Result != nil && r.Result.Payment != nil {
+		r.Result = new(*r.Result)
+		r.Result.Payment = nil
+	}
+	return r
+}
+
+// withFilingAsApproval returns r with an approval if it is a reminder that a reviewer has filed as it is.
+func withFilingAsApproval(r doc.Record) doc.Record {
+	isFiled := slices.ContainsFunc(r.Twins, func(d doc.Duplicate) bool { return d.Answer == doc.TwinFile })
+	if isFiled && r.State == doc.StateDone && !r.IsApproved() && r.Result.Type != doc.TypeBooked {
+		r.Review = &doc.Review{Type: r.Result.Type, Verified: map[string]string{}}
+	}
+	return r
+}
+
 // judge returns the type of r and the values of r in its shape. If that is impossible, there is a problem and no data.
 func judge(all []doc.Type, r doc.Record, acceptedOnly bool) (doc.Type, doc.Extraction) {
 	t, err := types.Find(all, r.Result.Type)
@@ -82,11 +133,25 @@ func judge(all []doc.Type, r doc.Record, acceptedOnly bool) (doc.Type, doc.Extra
 		message := fmt.Sprintf("the document type %q is not available: if it was deleted, choose another type", r.Result.Type)
 		return t, doc.Extraction{Problems: []doc.ExtractionProblem{{Code: doc.ProblemUnknownType, Message: message}}}
 	}
-	e, err := jsonschema.Judge(t, r, acceptedOnly)
+	e, err := judgeLineItems(t, r, acceptedOnly)
 	if err != nil {
 		e.Problems = []doc.ExtractionProblem{{Code: doc.ProblemInvalid, Message: err.Error()}}
 	}
+	e.Doubts = slices.DeleteFunc(e.Doubts, func(d doc.ExtractionProblem) bool {
+		isRemark := d.Code == string(doc.ValueDisputed) && isSendersIdentifier(t, r.Result.Field(fieldAt(t, d.Pointer)))
+		if isRemark {
+			e.Unchecked = append(e.Unchecked, d)
+		}
+		return isRemark
+	})
 	return t, e
+}
+
+// isSendersIdentifier reports whether f is an identifier that t does not require, copied from the data of an e-invoice.
+// If it fails a check, it is still what the supplier has sent, and no reviewer could read it better. f may be nil.
+func isSendersIdentifier(t doc.Type, f *doc.Field) bool {
+	return f != nil && f.Source == doc.FromXML && !t.RequiresVerified(f.Name) &&
+		slices.Contains([]doc.FieldType{doc.VATID, doc.Identifier, doc.IBAN}, f.Type)
 }
 
 // decide returns the verdict on r, a document of the type t whose findings are in e.
@@ -98,7 +163,7 @@ func decide(t doc.Type, r doc.Record, e doc.Extraction) doc.ResultVerdict {
 		return doc.VerdictIncomplete
 	case jsonschema.FailsStrict(e):
 		return doc.VerdictDoubtful
-	case lacksReview(t, r), isPaymentOpen(r.Result):
+	case lacksReview(t, r), r.Behind, payment.MixesCurrencies(r.Result):
 		return doc.VerdictUnverified
 	}
 	return doc.VerdictAccepted
@@ -115,11 +180,6 @@ func lacksReview(t doc.Type, r doc.Record) bool {
 		return needsReview
 	}
 	return r.State != doc.StateDone || r.IsReviewDeferred() || needsReview && !r.IsApproved() && len(r.ExtractionReasons(t)) > 0
-}
-
-// isPaymentOpen reports whether r is an invoice with a question about its payment that an approval alone does not answer.
-func isPaymentOpen(r *doc.Result) bool {
-	return payment.IsSettlementOpen(r) || payment.MixesCurrencies(r)
 }
 
 // passedWarnings returns the warnings of r that still apply, although a review has cleared their holds.
@@ -142,7 +202,7 @@ func paymentWarnings(r *doc.Result, p *doc.PaymentInstruction) (out []string) {
 		out = append(out, "this is a credit note: do not pay its amounts, even if they are positive")
 	}
 	if payment.MixesCurrencies(r) {
-		out = append(out, "the amount due or a deduction is in another currency than the total: enter the amount due")
+		out = append(out, mixedCurrenciesText)
 	}
 	if p != nil && p.Method == doc.PayByDirectDebit {
 		out = append(out, "the supplier collects the amount by direct debit: do not transfer it")

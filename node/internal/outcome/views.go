@@ -24,7 +24,7 @@ func shorten(r doc.Record, e doc.Extraction) doc.ShortResult {
 	if r.Result == nil {
 		return out
 	}
-	if out.Pending = r.Result.Pending; r.Verdict == "" { // a container, whose warnings name the files that were left out
+	if out.Pending, out.LineItemStatus = r.Result.Pending, r.Result.LineItemStatus; r.Verdict == "" { // a container, whose warnings name the files that were left out
 		out.Warnings = r.Result.Warnings
 	}
 	for _, name := range r.Result.UnverifiedFields() {
@@ -38,7 +38,8 @@ func shorten(r doc.Record, e doc.Extraction) doc.ShortResult {
 // File is the outcome of a file that is extracted without being stored.
 type File struct {
 	doc.Extraction
-	record doc.Record
+	record  doc.Record
+	docType doc.Type
 }
 
 // OfFile returns the outcome of r, a result of the type t. detected is the type that the file would have had
@@ -48,11 +49,12 @@ func OfFile(t doc.Type, r doc.Result, detected string, hasModel bool) File {
 	if hasModel && r.Usage.Questions == 0 && !jsonschema.HasModelFailure(r) {
 		known = []doc.ExtractionProblem{{Code: doc.ProblemNoModel, Message: "the model was not asked: check its status, and retry"}}
 	}
-	var f File
+	f := File{docType: t}
 	f.record, f.Extraction = build([]doc.Type{t}, doc.Record{Result: &r}, false, known...)
 	if f.DetectedType = detected; r.Route == doc.RouteReview {
 		f.record.ReviewReasons = f.record.ExtractionReasons(t)
 	}
+	f.record.ReviewReasons = withFindings(f.record.ReviewReasons, t, f.record, f.Extraction)
 	return f
 }
 
@@ -67,7 +69,7 @@ func (f File) Short() doc.ShortResult { return shorten(f.record, f.Extraction) }
 func (f File) Full() doc.Extraction {
 	var names []string
 	for _, reason := range f.record.ReviewReasons {
-		if reason.Code == doc.ReasonUnverifiedField {
+		if reason.Code == doc.ReasonUnverifiedField && f.docType.RequiresVerified(reason.Field) {
 			names = append(names, reason.Field)
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/internal/outcome"
 )
 
 // Types looks up document types.
@@ -231,19 +232,32 @@ func isDismissible(r doc.Record, code doc.ReasonCode) bool {
 	})
 }
 
-// extractionReasons returns the reasons that follow from the open holds and the fields of r.
+// extractionReasons returns the reasons that follow from the result of r: its open holds, its fields, and whatever else
+// would keep its verdict from being accepted.
 func (d *Decider) extractionReasons(ctx context.Context, r doc.Record) ([]doc.ReviewReason, error) {
 	if lifecycle.IsContainer(r) {
 		return r.ExtractionReasons(doc.Type{}), nil
 	}
-	if r.Review == nil && r.Result.Route != doc.RouteReview {
-		return nil, nil
-	}
 	t, err := d.Types.Get(ctx, r.Result.Type)
-	if doc.CodeOf(err) == doc.NotFound { // the type was deleted after processing
+	switch {
+	case doc.CodeOf(err) == doc.NotFound: // the type was deleted after processing
 		return []doc.ReviewReason{{Code: doc.ReasonUncertainType, Value: r.Result.Type}}, nil
+	case err != nil:
+		return nil, err
+	case r.Review == nil && r.Result.Route != doc.RouteReview && d.Modes != nil && d.Modes.ReviewMode(t) == doc.ReviewNever:
+		return nil, nil // only the verdict reports the findings
 	}
-	return r.ExtractionReasons(t), err
+	return outcome.ReviewReasons(t, r), nil
+}
+
+// WouldFinish reports whether r, which has a new result, would need no review. It considers only the extraction.
+// Errors: Unavailable.
+func (d *Decider) WouldFinish(ctx context.Context, r doc.Record) (bool, error) {
+	if r.Result.Route == doc.RouteReview {
+		return false, nil
+	}
+	reasons, err := d.extractionReasons(ctx, r)
+	return err == nil && len(reasons) == 0, err
 }
 
 // containerType is the type of archives, emails and batches.

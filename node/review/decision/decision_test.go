@@ -19,9 +19,9 @@ func (types) Get(_ context.Context, name string) (doc.Type, error) {
 	case "invoice":
 		return doc.Type{Name: name, TwoFrom: "5000", Needed: []string{"gross_total", "due_total"}, Fields: []doc.FieldSpec{{Name: "gross_total"}, {Name: "due_total", Optional: true}}}, nil
 	case "bill":
-		return doc.Type{Name: name, TwoFromByCurrency: map[string]string{"EUR": "5000", "CZK": "120000"}}, nil
+		return doc.Type{Name: name, OpenKeys: true, TwoFromByCurrency: map[string]string{"EUR": "5000", "CZK": "120000"}}, nil
 	case "receipt", "generic":
-		return doc.Type{Name: name}, nil
+		return doc.Type{Name: name, OpenKeys: true}, nil
 	}
 	return doc.Type{}, doc.Errorf(doc.NotFound, "there is no type %s", name)
 }
@@ -73,7 +73,7 @@ func result(text string) *doc.Result {
 		}
 		word, unverified := strings.CutPrefix(word, "?")
 		name, value, _ := strings.Cut(word, "=")
-		r.Fields = append(r.Fields, doc.Field{Name: name, Value: value, Accepted: !unverified})
+		r.Fields = append(r.Fields, doc.Field{Name: name, Value: value, Accepted: !unverified, Box: &doc.Box{}})
 	}
 	if t, _ := (types{}).Get(context.Background(), r.Type); t.Open(r.Fields, nil) || len(r.Flags) > 0 {
 		r.Route = doc.RouteReview

@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/internal/outcome"
 )
 
 // This file applies a type's review mode to the holds of a document: it adds a hold, or defers holds.
@@ -114,7 +115,7 @@ func (d *Decider) CountDeferred(ctx context.Context, typeName string) (int, erro
 // the extraction. Errors: Unavailable.
 func (d *Decider) WouldDefer(ctx context.Context, r doc.Record) (bool, error) {
 	t, mode, err := d.modeOf(ctx, r)
-	if err != nil || mode != doc.ReviewAfterwards || !mayDefer(r.Result.Holds, r.Result.ReviewReasons(t)) {
+	if err != nil || mode != doc.ReviewAfterwards || !mayDefer(r.Result.Holds, outcome.ReviewReasons(t, r)) {
 		return false, err
 	}
 	unchecked, err := d.CountDeferred(ctx, t.Name)
@@ -134,8 +135,10 @@ const (
 // OutcomeWith returns what the given review mode would have done to r, the revision with which processing ended under
 // any mode. t is the type of r. It assumes that no deliveries had piled up.
 func OutcomeWith(mode doc.ReviewMode, t doc.Type, r doc.Record) Outcome {
-	if IsWaived(r) {
-		r.State, r.ReviewReasons = doc.StateReview, r.ExtractionReasons(t)
+	if r.State == doc.StateDone && !lifecycle.IsContainer(r) && !r.IsApproved() && len(r.Twins) == 0 {
+		if waived := outcome.ReviewReasons(t, r); len(waived) > 0 {
+			r.State, r.ReviewReasons = doc.StateReview, waived
+		}
 	}
 	holds := slices.DeleteFunc(r.OpenHolds(), func(h doc.ReviewHold) bool {
 		return h.Code == doc.HoldReviewAll || h.Code == doc.HoldDeferralLimit

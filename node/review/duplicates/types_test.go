@@ -32,7 +32,7 @@ func document(docType string, fields ...string) doc.Record {
 			f = doc.Field{Name: "line_items", Type: doc.Table}
 			for _, row := range strings.Fields(value) {
 				article, quantity, _ := strings.Cut(row, "x")
-				f.Rows = append(f.Rows, []doc.Field{{Name: "article_no", Value: article}, {Name: "quantity", Value: quantity}})
+				f.Rows = append(f.Rows, []doc.Field{{Name: "article_no", Value: article, Box: &doc.Box{}}, {Name: "quantity", Value: quantity, Box: &doc.Box{}}})
 			}
 		}
 		if value != "" {

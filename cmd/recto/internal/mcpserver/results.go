@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/export/booking"
 )
@@ -98,7 +99,7 @@ func newDocument(r doc.Record) document {
 		d.Pages, d.Warnings, d.Redacted, d.LineItemStatus = result.Pages, result.Warnings, result.Redacted, result.LineItemStatus
 		d.CreditNote = result.Facts().Credit
 	}
-	if r.Verdict == "" { // a node of release 0.14.0 or earlier derives neither member
+	if r.Verdict == "" && !lifecycle.IsContainer(r) { // a node of release 0.14.0 or earlier derives neither member
 		d.Payment = booking.PaymentOf(r, false)
 	}
 	return d

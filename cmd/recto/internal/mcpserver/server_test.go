@@ -158,7 +158,12 @@ func TestServerWithARealNode(t *testing.T) {
 		a.call("get_document_markdown", arguments{"id": broken.ID}, "error", "has failed")
 		child, err := f.admin.Wait(t.Context(), a.submit("batch.pdf", "other documents (2)").Children[0], nil)
 		check(t, err)
-		doubts, _ := json.Marshal(child.DataDoubts) // the invoice has no line items
+		a.call("get_document", arguments{"id": child.ID}, "Verdict: accepted.", `"line_items_status":"missing"`)
+		cancelled := []byte("Invoice\n\nMarrowgate Fixings Ltd\n\nInvoice number: MF-2041\nInvoice date: 14 October 2026\n\n" +
+			"Subtotal: 400.00 GBP\nVAT 20 %: 80.00 GBP\nTotal: 480.00 GBP\n\nThis invoice has been cancelled.\n")
+		child, err = f.admin.Wait(t.Context(), a.submit(f.write(t, "cancelled.txt", cancelled), "see doubts").ID, nil)
+		check(t, err)
+		doubts, _ := json.Marshal(child.DataDoubts)
 		for tool, args := range map[string]arguments{"get_document": {"id": child.ID}, "get_document_markdown": {"id": child.ID}, "search_documents": {"type": "invoice"}} {
 			a.call(tool, args, "see doubts", `"doubts":`+string(doubts))
 		}

@@ -75,7 +75,7 @@ func summariseExtraction(e extraction) string {
 	return joinSentences(sentences...)
 }
 
-const unsettledSummary = "The invoice may be paid already, or collected by the supplier: its payment method is only assumed. " +
+const unsettledSummary = "The invoice may be paid already, or collected by the supplier: it has no amount to pay, and an approval does not change that. " +
 	"Before it is paid, a person must choose under Settlement on the review screen, or set the field payment_method."
 
 // summariseRecord describes the state and the verdict of a stored document.
@@ -112,6 +112,8 @@ func describeState(r doc.Record) string {
 		return "The document is on hold, and has no final result: see reason."
 	case r.State == doc.StateReview:
 		return "The document needs review by a person: see review_reasons."
+	case r.Behind:
+		return "The document was finished, but may have changed since: ask again before you use it."
 	case r.IsReviewDeferred(), r.Verdict == doc.VerdictUnverified:
 		return "The document was delivered, but still needs review by a person."
 	case lifecycle.IsContainer(r): // its documents may still need review

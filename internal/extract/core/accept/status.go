@@ -108,5 +108,6 @@ func (a *assessment) isContradiction(check string) bool {
 // not show that, because doubts about a printed value set it too.
 func (a *assessment) isInferred(f doc.Field) bool {
 	isReadByRules := f.Box != nil && a.reader == doc.ByRules
-	return a.has(Inferred) || f.Method == Derived || a.hasCheck(Derived) && !isReadByRules
+	isFromSign := f.Type == doc.Currency && f.Box == nil && a.reader == doc.ByRules // as GBP follows from the amounts' £
+	return a.has(Inferred) || f.Method == Derived || isFromSign || a.hasCheck(Derived) && !isReadByRules
 }

@@ -57,22 +57,6 @@ func IsSettlementOpen(r *doc.Result) bool {
 	return isInvoice(r) && slices.ContainsFunc(r.Holds, IsSettlementQuestion) && !IsMethodChosen(r)
 }
 
-// awaitsMethod reports whether the question about settlement still holds the invoice, unless it is approved.
-func (v invoice) awaitsMethod() bool {
-	return IsSettlementOpen(v.Result) && !slices.ContainsFunc(v.Holds, func(h doc.ReviewHold) bool {
-		_, isCorrected := v.review.Labels[h.Field]
-		return IsSettlementQuestion(h) && isCorrected
-	})
-}
-
-// isCollectionUndisputed reports whether a review approved the warning that the supplier may collect the invoice, without
-// choosing or clearing the method. Programs for 0.14.0 confirm a direct debit that way, and would otherwise pay twice.
-func (v invoice) isCollectionUndisputed() bool {
-	_, isLabelled := v.review.Labels[FieldMethod]
-	return v.isApproved && v.review.Type != "" && !isLabelled && !IsMethodChosen(v.Result) &&
-		slices.ContainsFunc(v.Holds, func(h doc.ReviewHold) bool { return h.Warning == doc.WarnDebitUnconfirmed })
-}
-
 // basisOf returns the evidence for method, which is that of the invoice's instruction.
 func (v invoice) basisOf(method doc.PaymentMethod) doc.MethodBasis {
 	f, isStated := v.field(FieldMethod), false

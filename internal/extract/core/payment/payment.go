@@ -1,5 +1,6 @@
 // Package payment derives the payment instruction of an invoice from its decided fields. It is the only code that
-// chooses the amount to pay and the payee's account: every output copies the result of Of.
+// chooses the amount to pay and the payee's account: every output copies the result of Of, through
+// booking.PaymentOf, which withholds the amount of an invoice that is not done.
 package payment
 
 import (
@@ -88,15 +89,12 @@ func (v invoice) instruction() doc.PaymentInstruction {
 	switch amount := v.amount(c); {
 	case p.Method == doc.PayNothing:
 		p.Amount = c.Format(0)
-	case amount != "" && (MixesCurrencies(v.Result) || !v.isApproved && (len(v.unverifiedInputs(c)) > 0 || v.awaitsMethod())):
+	case amount != "" && (MixesCurrencies(v.Result) || !v.isApproved && (len(v.unverifiedInputs(c)) > 0 || IsSettlementOpen(v.Result))):
 		p.Unverified = append(p.Unverified, MemberAmount)
 	case amount == c.Format(0):
 		p.Amount, p.Method = amount, doc.PayNothing
 	default:
 		p.Amount = amount
-	}
-	if p.Method == doc.PayByTransfer && v.isCollectionUndisputed() {
-		p.Method = doc.PayByDirectDebit
 	}
 	p.MethodBasis, p.SplitPayment = v.basisOf(p.Method), v.field(FieldSplitPayment).Value == "yes"
 	if v.isDisputed(v.FactField("currency")) {

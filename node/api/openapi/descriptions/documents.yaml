@@ -92,13 +92,14 @@ schemas:
       shares_pages_with_hidden: Number of such documents outside your access scope. Only in the response to an erasure.
       safeguards: What is remembered so that later changes cannot bypass a control. Present only if the total was lowered, the type was changed or a finding was acknowledged.
       duplicate: The same file had been received before. Only in the response to an upload with wait.
+      behind: The responding node may lack later changes. The verdict is then not accepted, and the payment instruction has no amount.
       data: The plain values, with reviewers' corrections, by the names of the fields or in the shape of the type's JSON Schema. Absent without a result, and for a file that only contains other documents.
       has_schema: True if data has the shape of the JSON Schema from which the document's type was imported.
       data_currency: The currency of the amounts in data, if they have the same one.
       data_currencies: The currency of each amount in data, by its JSON pointer. Only if the currencies differ.
       data_units: The printed unit of each number in data that has one, by its JSON pointer.
-      verdict: "How far data can be relied on. The first that applies: rejected (or replaced), incomplete (there is a problem), doubtful (there is a doubt), unverified (a needed review is missing), accepted."
-      payment: What to pay for an invoice that was not rejected.
+      verdict: "How far data can be relied on. The first that applies: rejected (or replaced), incomplete (there is a problem), doubtful (there is a doubt), unverified (a needed review is missing, or the node is behind), accepted."
+      payment: What to pay for an invoice that was not rejected. It has an amount only if the invoice is done or, for a file that is not stored, accepted.
       data_problems: Up to ten reasons why the values are incomplete, such as a missing required value or an unread page. Absent if they are complete and valid.
       data_doubts: Up to ten reasons not to trust the values, such as a disputed value or a cancellation stamp. A reviewer's approval clears them.
       data_unchecked: Up to ten properties with values that cannot be checked against the page. They are not doubts.
@@ -119,12 +120,13 @@ schemas:
       data_currency: The currency of the amounts in data, if they have the same one.
       data_currencies: The currency of each amount in data, by its JSON pointer. Only if the currencies differ.
       data_units: The printed unit of each number in data that has one, by its JSON pointer.
-      verdict: "How far data can be relied on. The first that applies: rejected (or replaced), incomplete (there is a problem), doubtful (there is a doubt), unverified (a needed review is missing), accepted."
+      verdict: "How far data can be relied on. The first that applies: rejected (or replaced), incomplete (there is a problem), doubtful (there is a doubt), unverified (a needed review is missing, or the node is behind), accepted."
       wording: "Whether anybody has read the free text of a payable invoice: unread, read or none."
-      payment: What to pay for an invoice that was not rejected.
+      payment: What to pay for an invoice that was not rejected. It has an amount only if the invoice is done or, for a file that is not stored, accepted.
       data_problems: Up to ten reasons why the values are incomplete.
       data_doubts: Up to ten reasons not to trust the values.
       data_unchecked: Up to ten properties with values that cannot be checked against the page.
+      line_items_status: "Whether the line items of an invoice are complete: complete, missing, unbalanced or partial. Incomplete rows may be left out of data."
       data_handwritten: The JSON pointers of the values that the document has in handwriting.
       pending: The language model that has yet to read the document.
       in_doubt: The names of the unverified fields, and of the tables with unverified cells.
@@ -141,9 +143,9 @@ schemas:
       data_currency: The currency of the amounts in data, if they have the same one.
       data_currencies: The currency of each amount in data, by its JSON pointer. Only if the currencies differ.
       data_units: The printed unit of each number in data that has one, by its JSON pointer.
-      verdict: "How far data can be relied on. The first that applies: rejected (or replaced), incomplete (there is a problem), doubtful (there is a doubt), unverified (a needed review is missing), accepted."
+      verdict: "How far data can be relied on. The first that applies: rejected (or replaced), incomplete (there is a problem), doubtful (there is a doubt), unverified (a needed review is missing, or the node is behind), accepted."
       wording: "Whether anybody has read the free text of a payable invoice: unread, read or none."
-      payment: What to pay for an invoice that was not rejected.
+      payment: What to pay for an invoice that was not rejected. It has an amount only if the invoice is done or, for a file that is not stored, accepted.
       complete: True if data has values and is valid against the schema, the file holds one document, and every page was read, also by the language model if one is enabled.
       values: The status and the origin of each string, number and boolean in data, by its JSON pointer.
       problems: Why the result is not complete.
@@ -480,7 +482,7 @@ schemas:
       tags: Tags that users gave the document.
       found: Where the search terms occur in the page text, if they do not occur in the values.
       review_reasons: Why the document waits for review.
-      payment: What to pay for an invoice. Absent for other types, and after a rejection.
+      payment: What to pay for an invoice. It has an amount only if the invoice is done. Absent for other types, and after a rejection.
       review_deferred: True if the document was delivered unchecked because its type reviews changes afterwards, and nobody has approved it yet.
       reference: Your own identifier from the upload, such as an order number.
       metadata: Your own keys and values from the upload.

@@ -56,6 +56,11 @@ CREATE OR REPLACE VIEW recto.invoices AS
 UPDATE recto.position SET compared_at = NULL
   WHERE to_regclass('recto.payments') IS NULL OR to_regclass('recto.payment_methods') IS NULL OR to_regclass('recto.results') IS NULL;
 
+-- Releases up to 0.15.0 copied the amount to pay of an invoice that waits. The reconciliation removes it.
+UPDATE recto.position SET compared_at = NULL
+  WHERE EXISTS (SELECT FROM recto.headers h JOIN recto.records r USING (document)
+                WHERE h.type = 'invoice' AND h.state <> 'done' AND r.record#>'{result,payment,amount}' IS NOT NULL);
+
 CREATE OR REPLACE VIEW recto.results AS
   SELECT h.document, h.revision, h.type, h.state, h.name AS file, r.record->>'verdict' AS verdict, r.record->'data' AS data,
          r.record->>'data_currency' AS data_currency, r.record->'data_currencies' AS data_currencies,
@@ -66,7 +71,7 @@ CREATE OR REPLACE VIEW recto.results AS
 CREATE OR REPLACE VIEW recto.payments AS
   SELECT h.document, h.vendor, h.number, h.state = 'done' AS checked, p.method,
          CASE WHEN h.state = 'done' AND p.method <> 'direct_debit' THEN p.amount END AS transfer_amount,
-         p.amount, p.currency, CASE WHEN p.due_date IS NOT NULL THEN h.due_on END AS due_on, p.account, p.tax_treatment,
+         CASE WHEN h.state = 'done' THEN p.amount END AS amount, p.currency, CASE WHEN p.due_date IS NOT NULL THEN h.due_on END AS due_on, p.account, p.tax_treatment,
          CASE WHEN p.method IS NULL THEN ARRAY['amount', 'account'] ELSE p.unverified END AS unverified
   FROM recto.headers h JOIN recto.records r USING (document)
   LEFT JOIN LATERAL jsonb_to_record(r.record->'result'->'payment')
@@ -273,7 +278,7 @@ DECLARE
     "payment_methods.method_basis": "stated by the invoice, reviewed (chosen by a reviewer) or assumed.",
     "payments.method": "transfer, direct_debit or none.",
     "payments.transfer_amount": "The amount to transfer. Null for a direct debit, and until the invoice is done.",
-    "payments.amount": "What remains payable by any method. Negative for a credit note.",
+    "payments.amount": "What remains payable by any method. Negative for a credit note. Null until the invoice is done.",
     "payments.account": "IBAN or domestic account of the payee.",
     "payments.tax_treatment": "standard, or reverse_charge if the buyer owes the tax.",
     "payments.unverified": "The columns that are null because their values are unverified.",

@@ -143,9 +143,9 @@ func (s *Cluster) SetSlot(_ context.Context, n int, v []byte, version uint64) er
 // Types supplies a minimal invoice type to a decision.Decider.
 type Types struct{}
 
-// Get returns the invoice type, whatever the name.
-func (Types) Get(context.Context, string) (doc.Type, error) {
-	return doc.Type{Name: "invoice", Fields: []doc.FieldSpec{{Name: "invoice_number", Type: doc.Identifier}}}, nil
+// Get returns a type with the given name, an invoice number and any further values.
+func (Types) Get(_ context.Context, name string) (doc.Type, error) {
+	return doc.Type{Name: name, OpenKeys: true, Fields: []doc.FieldSpec{{Name: "invoice_number", Type: doc.Identifier}}}, nil
 }
 
 // Invoice returns invoice n as it is just after extraction, with all values accepted. It omits empty values.
@@ -153,7 +153,7 @@ func Invoice(n int, seller, number, day, sum string, change ...func(*doc.Record)
 	r := doc.Record{Arrival: doc.Arrival{ID: doc.ID(fmt.Sprintf("%026d", n)), Name: fmt.Sprintf("%d.pdf", n)}, Revision: 3, State: doc.StateReading, Result: &doc.Result{Type: "invoice", Route: doc.RouteLocal}}
 	for _, f := range [][2]string{{"seller_name", seller}, {"invoice_number", number}, {"invoice_date", day}, {"gross_total", sum}, {"currency", "EUR"}} {
 		if f[1] != "" {
-			r.Result.Fields = append(r.Result.Fields, doc.Field{Name: f[0], Value: f[1], Accepted: true, Source: doc.FromText})
+			r.Result.Fields = append(r.Result.Fields, doc.Field{Name: f[0], Value: f[1], Accepted: true, Source: doc.FromText, Box: &doc.Box{}})
 		}
 	}
 	for _, c := range change {
@@ -165,7 +165,7 @@ func Invoice(n int, seller, number, day, sum string, change ...func(*doc.Record)
 // With returns an option of Invoice that adds an accepted field.
 func With(name, value string) func(*doc.Record) {
 	return func(r *doc.Record) {
-		r.Result.Fields = append(r.Result.Fields, doc.Field{Name: name, Value: value, Accepted: true})
+		r.Result.Fields = append(r.Result.Fields, doc.Field{Name: name, Value: value, Accepted: true, Box: &doc.Box{}})
 	}
 }
 
