@@ -64,7 +64,9 @@ def score_table(labels: list[Label], table: Label) -> Counter[str]:
 def main(recto: str, data: str, labels: str) -> None:
     """Extract the labelled invoices, and print those that are wrong and the totals."""
     invoices = {str(Path(data, x["file"])): x["rows"] for x in map(json.loads, Path(labels).read_text().splitlines())}
-    run = subprocess.run([recto, "extract", "--json", *invoices], stdout=subprocess.PIPE, text=True, check=True)
+    run = subprocess.run([recto, "extract", "--json", *invoices], stdout=subprocess.PIPE, text=True, check=False)
+    if run.returncode not in (0, 3):  # a doubtful or incomplete result is scored like any other
+        sys.exit(f"recto extract exited with {run.returncode}")
     fields = {x["file"]: x.get("fields") or [] for x in map(json.loads, run.stdout.strip().split("\n"))}
     total: Counter[str] = Counter()
     for file, rows in invoices.items():

@@ -55,7 +55,7 @@ def extract(args: argparse.Namespace, folder: Path, large: str) -> tuple[list[An
         "--llm-then", "compatible", "--llm-endpoint", large, "--llm-model", "large", "--llm-send", "unredacted",
     ]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
-    if done.returncode != 0:
+    if done.returncode not in (0, 3):  # a doubtful result is scored like any other
         sys.exit(f"recto extract failed on {folder.name}: {done.stderr}")
     out = json.loads(done.stdout)
     if schema.exists():

@@ -174,7 +174,7 @@ class Recto:
     def extract(self, url: str, lines: list[str]) -> subprocess.CompletedProcess[str]:
         (self.work / "schema.json").write_text(json.dumps(SCHEMA))
         (self.work / "note.txt").write_text("\n".join(lines) + "\n")
-        return self.run("extract", "--llm", "lan", "--llm-endpoint", url, "--llm-model", MODEL,
+        return self.run("extract", "--accept-doubts", "--llm", "lan", "--llm-endpoint", url, "--llm-model", MODEL,
                         "--schema", str(self.work / "schema.json"), str(self.work / "note.txt"))
 
 

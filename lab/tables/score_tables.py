@@ -25,7 +25,7 @@ import tempfile
 import unicodedata
 from typing import Any, NamedTuple
 
-EXIT_DOUBT = 3  # of recto extract --strict
+EXIT_DOUBT = 3  # of recto extract
 
 # Each peer runs in a process of its own, with its default settings.
 PEERS = {

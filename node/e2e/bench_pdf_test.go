@@ -58,7 +58,7 @@ func extractCosts(t *testing.T, bin string, files []string) (total time.Duration
 	cmd := exec.Command(bin, append([]string{"extract", "--json", "--workers", "1"}, files...)...)
 	cmd.Stderr = os.Stderr
 	out, err := cmd.Output()
-	if err != nil {
+	if err != nil && !isUnusableResult(cmd) {
 		t.Fatalf("recto extract: %v", err)
 	}
 	total = cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()

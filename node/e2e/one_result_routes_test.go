@@ -148,12 +148,19 @@ func (s resultSite) newCommand(args ...string) *exec.Cmd {
 // runJSON returns the first JSON object that a command prints. If the command fails, the object has only its error.
 func (s resultSite) runJSON(args ...string) plainJSON {
 	s.t.Helper()
-	out, err := s.newCommand(args...).Output()
-	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
+	cmd := s.newCommand(args...)
+	out, err := cmd.Output()
+	if exit, ok := errors.AsType[*exec.ExitError](err); !ok {
+		s.must(err)
+	} else if !isUnusableResult(cmd) {
 		return plainJSON{"error": string(exit.Stderr)}
 	}
-	s.must(err)
 	return decodePlain[plainJSON](s.t, out)
+}
+
+// isUnusableResult reports whether cmd is "recto extract", and has printed a doubtful or incomplete result.
+func isUnusableResult(cmd *exec.Cmd) bool {
+	return len(cmd.Args) > 1 && cmd.Args[1] == "extract" && cmd.ProcessState.ExitCode() == 3
 }
 
 // exported returns a document's object in a JSON Lines export, or nil. query is empty, or begins with an ampersand.

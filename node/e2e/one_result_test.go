@@ -51,7 +51,7 @@ func TestOneResult_Cases(t *testing.T) {
 		code    int
 	}{
 		"accepted":   {plain, 0},
-		"unverified": {textInvoice("Brindle Supplies Inc.", "Invoice", "$", "", 30, 0), 0},
+		"unverified": {textInvoice("Brindle Supplies Inc.", "Invoice", "$", "", 30, 0), 3},
 		"doubtful":   {textInvoice("Pellam Outdoor Ltd", "Invoice", "GBP ", "", 30, 7), 3},
 		"incomplete": {"Nothing here is labelled.\n", 3},
 	} {

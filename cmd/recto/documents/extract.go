@@ -23,9 +23,10 @@ const shortUsage = "like --json, but only the values, the verdict and the paymen
 func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 	var o reader.FileOptions
 	fs := s.Flags()
-	schema := fs.String("schema", "", "JSON Schema `file`: print one JSON value in its shape for each document; exit code 3 if a result is incomplete")
+	schema := fs.String("schema", "", "JSON Schema `file`: print one JSON value in its shape for each document")
 	var result resultFlags
-	fs.BoolVar(&result.isStrict, "strict", false, "exit with code 3 if a verdict is incomplete or doubtful, as for a disputed value or a cancellation stamp")
+	fs.BoolVar(&result.acceptsDoubts, "accept-doubts", false, "exit with code 0 despite a doubtful verdict (default: code 3, as for an incomplete one)")
+	fs.BoolVar(&result.isStrict, "strict", false, "exit with code 3 unless every verdict is accepted; with --schema, unverified passes too")
 	fs.BoolVar(&result.failsUnchecked, "fail-unchecked", false, "like --strict, but also if a value cannot be checked, such as a calculated one")
 	fs.StringVar(&o.Type, "type", "", "document type, such as invoice, receipt, identity, generic or a type from --types (default: detected)")
 	fs.StringVar(&o.TypesDir, "types", "", "`folder` with additional document type definitions (*.json)")
@@ -95,7 +96,10 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 // checkResultFlags returns an error if the flags in fs that shape the result cannot be combined.
 func checkResultFlags(fs *flag.FlagSet) error {
 	isSet := func(name string) bool { return fs.Lookup(name).Value.String() != fs.Lookup(name).DefValue }
-	for _, pair := range [][2]string{{"explain", "short"}, {"words", "short"}, {"explain", "strict"}, {"explain", "fail-unchecked"}} {
+	for _, pair := range [][2]string{
+		{"explain", "short"}, {"words", "short"}, {"explain", "strict"}, {"explain", "fail-unchecked"},
+		{"accept-doubts", "strict"}, {"accept-doubts", "fail-unchecked"},
+	} {
 		if isSet(pair[0]) && isSet(pair[1]) {
 			return fmt.Errorf("--%s cannot be combined with --%s: remove one of them", pair[0], pair[1])
 		}
@@ -131,7 +135,7 @@ func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, fi
 		t := typeOf(known, r)
 		outcome := r.Outcome(t, false)
 		judged := outcome.Record
-		hasFailure = hasFailure || judged.Verdict != "" && flags.fails(outcome.Full)
+		hasFailure = hasFailure || flags.fails(outcome.Full, true)
 		if flags.isShort {
 			return cli.PrintJSON(s.Out, outcome.Short)
 		}
@@ -163,7 +167,7 @@ func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, fi
 		err = e.finish()
 	}
 	if err == nil && hasFailure {
-		return exitIncomplete
+		return exitUnusable
 	}
 	return err
 }

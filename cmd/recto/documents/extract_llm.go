@@ -126,7 +126,7 @@ func closeModel(s cli.Session, model *standalone.Model, outcome error) error {
 	if n := model.FailedRequests(); n > 0 {
 		err = errors.Join(fmt.Errorf("%s to the model failed: the notes on the affected files give the reason", cli.Plural(n, "request")), err)
 	}
-	if err != nil && errors.Is(outcome, exitIncomplete) {
+	if err != nil && errors.Is(outcome, exitUnusable) {
 		return err
 	}
 	return errors.Join(outcome, err)

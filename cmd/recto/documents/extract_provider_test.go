@@ -86,7 +86,7 @@ func TestExtractUsesTheServerOfTheKey(t *testing.T) {
 	proxy := httptest.NewServer(model) // so that no fault can send a request beyond this machine
 	defer proxy.Close()
 	setOpenAIEnvironment(t, "secret", url)
-	code, stdout, stderr := runWithSchema("--llm gpt-4o --llm-send unredacted --llm-proxy " + proxy.URL + " a.md")
+	code, stdout, stderr := runWithSchema("--accept-doubts --llm gpt-4o --llm-send unredacted --llm-proxy " + proxy.URL + " a.md")
 	if n := len(model.Requests()); code != cli.ExitOK || !strings.Contains(stdout, "L-17") || n != 1 {
 		t.Errorf("exit code %d after %d requests, want one and no connection test:\n%s%s", code, n, stdout, stderr)
 	}
@@ -96,7 +96,7 @@ func TestExtractTestsTheModelAfterARejection(t *testing.T) {
 	enterLeaseFolder(t)
 	t.Setenv(llmKeyVariable, "secret")
 	model, url := serveLease(t, llmtest.Model{ID: "reasoner", Efforts: []string{"low"}}, map[string]string{})
-	code, stdout, stderr := runWithSchema("--llm reasoner --llm-send unredacted --llm-endpoint " + url + " a.md a.md")
+	code, stdout, stderr := runWithSchema("--accept-doubts --llm reasoner --llm-send unredacted --llm-endpoint " + url + " a.md a.md")
 	if code != cli.ExitOK || strings.Count(stdout, "L-17") != 2 {
 		t.Errorf("exit code %d after %d requests:\n%s%s", code, len(model.Requests()), stdout, stderr)
 	}
@@ -130,7 +130,7 @@ func TestExtractKeepsWithinLimitsOnSchemas(t *testing.T) {
 	// Without an enforced schema, a model can give a value that the schema forbids.
 	_, url := serveLease(t, llmtest.Model{ID: "m", Plain: true, Service: llmtest.NoFormats}, map[string]string{"party3": "cat", "size": "tenant"})
 	code, stdout, stderr := runWithSchema("--llm m --llm-send unredacted --llm-endpoint " + url + " a.md")
-	if code != int(exitIncomplete) || !strings.Contains(stdout, `"party3":"cat"`) || !strings.Contains(stderr, "/size: the value does not match the schema") {
+	if code != int(exitUnusable) || !strings.Contains(stdout, `"party3":"cat"`) || !strings.Contains(stderr, "/size: the value does not match the schema") {
 		t.Errorf("an invalid value gives exit code %d:\n%s%s", code, stdout, stderr)
 	}
 }

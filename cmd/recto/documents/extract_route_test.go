@@ -70,7 +70,7 @@ func TestExtractWalksARoute(t *testing.T) {
 		{name: "limit of the first", first: "L-17", afterFirst: "--llm-limit 0.000001", steps: []doc.StepOutcome{doc.StepFailed, doc.StepUsed}, note: "spending limit of this run"},
 		{name: "limit of the second", first: "X-99", afterSecond: "--llm-limit 0.000001", code: cli.ExitFailed, steps: []doc.StepOutcome{doc.StepUsed, doc.StepFailed}, note: "A request to large failed"},
 		{name: "agreement", first: "L-17", afterSecond: "--llm-compare --strict", steps: []doc.StepOutcome{doc.StepNotUsed, doc.StepAgreed}, note: "compares two answers"},
-		{name: "difference", first: "Lease", afterSecond: "--llm-compare --strict", code: int(exitIncomplete), steps: []doc.StepOutcome{doc.StepNotUsed, doc.StepUsed}, note: "doubt: "},
+		{name: "difference", first: "Lease", afterSecond: "--llm-compare --strict", code: int(exitUnusable), steps: []doc.StepOutcome{doc.StepNotUsed, doc.StepUsed}, note: "doubt: "},
 	} {
 		small, large := startRouteServer(t, "small", c.first), startRouteServer(t, "large", "L-17")
 		small.QueueFaults(c.fault, c.fault)

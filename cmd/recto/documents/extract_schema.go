@@ -17,18 +17,24 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// exitIncomplete is the exit code of "recto extract" if all files were read, but a result fails --strict or
-// --fail-unchecked, or is incomplete under --schema.
-const exitIncomplete = cli.ExitCode(3)
+// exitUnusable is the exit code of "recto extract" if all files were read, but a result fails; see resultFlags.fails.
+const exitUnusable = cli.ExitCode(3)
 
-// resultFlags select the view of a result, and the results that give exitIncomplete.
+// resultFlags select the view of a result, and the results that give exitUnusable.
 type resultFlags struct {
-	isShort, isStrict, failsUnchecked bool
+	isShort, acceptsDoubts, isStrict, failsUnchecked bool
 }
 
-// fails reports whether the flags turn the findings in e into a failure.
-func (f resultFlags) fails(e doc.Extraction) bool {
-	return f.isStrict && jsonschema.FailsStrict(e) || f.failsUnchecked && jsonschema.FailsUnchecked(e)
+// fails reports whether the verdict on e gives exitUnusable. hasType reports that e was read as a built-in or saved
+// type. Under a bare schema, nothing states which values need to be verified, so no flag demands that.
+func (f resultFlags) fails(e doc.Extraction, hasType bool) bool {
+	switch {
+	case e.Verdict == doc.VerdictIncomplete, f.failsUnchecked && len(e.Unchecked) > 0:
+		return true
+	case e.Verdict == doc.VerdictDoubtful:
+		return !f.acceptsDoubts
+	}
+	return e.Verdict == doc.VerdictUnverified && hasType && (f.isStrict || f.failsUnchecked)
 }
 
 // checkSchemaFlags returns an error if a flag in fs cannot be combined with --schema.
@@ -96,7 +102,7 @@ func (p *schemaPrinter) run(ctx context.Context) error {
 	case p.failed > 0:
 		return errors.New(cli.Plural(p.failed, "file") + " could not be read")
 	case p.incomplete > 0:
-		return exitIncomplete
+		return exitUnusable
 	}
 	return nil
 }
@@ -150,7 +156,7 @@ func (p *schemaPrinter) noteVerdict(file string, e doc.Extraction) {
 		return f.Code == doc.ProblemMissing || f.Code == string(doc.ValueGuessed)
 	}
 	p.hasGaps = p.hasGaps || len(e.NotFound) > 0 || slices.ContainsFunc(slices.Concat(e.Problems, e.Doubts), isGap)
-	if !e.Complete || p.fails(e) {
+	if p.fails(e, false) {
 		p.incomplete++
 	}
 }

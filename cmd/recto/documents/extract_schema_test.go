@@ -57,7 +57,7 @@ func TestExtractWithSchema(t *testing.T) {
 	}{
 		{"a.md b.xml", cli.ExitOK, a + b, "a.md: 2 values: 2 printed\na.md: not found: /pets\n"},
 		{"--strict a.md", cli.ExitOK, a, "/pets\nA language model would read more"},
-		{"blank.txt b.xml", int(exitIncomplete), `{"rent":5,"pets":null}` + "\n" + b, "blank.txt: /leaseNumber: the required value was not found"},
+		{"blank.txt b.xml", int(exitUnusable), `{"rent":5,"pets":null}` + "\n" + b, "blank.txt: /leaseNumber: the required value was not found"},
 		{"junk.bin missing.pdf b.xml", cli.ExitFailed, "null\nnull\n" + b, "junk.bin: cannot be read"},
 		{"in", cli.ExitFailed, "null\n" + strings.Replace(b, "L-18", "L-2", 1), "in/a.txt: skipped"},
 		{"--type invoice a.md", cli.ExitUsage, "", "cannot be combined"},
@@ -127,7 +127,7 @@ func TestExtractWithSchemaReportsWrongAnswers(t *testing.T) {
 		if err := json.Unmarshal([]byte(stdout), &got); err != nil || got.Extraction == nil {
 			t.Fatalf("%s%s: %v", stdout, stderr, err)
 		}
-		if isDoubted := c.doubt != ""; !got.Complete || (code == int(exitIncomplete)) != isDoubted || strings.Contains(stderr, "doubt: "+c.doubt) != isDoubted ||
+		if isDoubted := c.doubt != ""; !got.Complete || (code == int(exitUnusable)) != isDoubted || strings.Contains(stderr, "doubt: "+c.doubt) != isDoubted ||
 			got.Values[c.doubt].Evidence != "" || strings.Contains(stderr, "would read more") {
 			t.Errorf("%q: exit code %d, output:\n%s\nnotes:\n%s", c.doubt, code, stdout, stderr)
 		}
@@ -143,8 +143,9 @@ func TestExtractWithSchemaIsSilentOnlyAboutAPlainInvoice(t *testing.T) {
 		t.Errorf("a plain invoice: exit code %d, output:\n%s\nnotes:\n%s", code, stdout, stderr)
 	}
 	enterFolderWith(t, schema, invoice+"\nThis invoice has been cancelled.\n")
-	for args, want := range map[string]int{"in.txt": cli.ExitOK, "--strict in.txt": int(exitIncomplete)} {
-		if code, _, stderr := runWithSchema(args); code != want || !strings.Contains(stderr, "doubt: The document is marked as cancelled") {
+	for args, want := range map[string]int{"in.txt": int(exitUnusable), "--strict in.txt": int(exitUnusable), "--accept-doubts in.txt": cli.ExitOK} {
+		if code, stdout, stderr := runWithSchema(args); code != want || !strings.Contains(stdout, "MF-2041") ||
+			!strings.Contains(stderr, "doubt: The document is marked as cancelled") {
 			t.Errorf("%s: exit code %d, notes:\n%s", args, code, stderr)
 		}
 	}
@@ -154,7 +155,7 @@ func TestExtractStrictFailsForAMissingPageWhateverTheModelSays(t *testing.T) {
 	setOpenAIEnvironment(t, "secret", "")
 	server := httptest.NewServer(llmtest.New(llmtest.Config{Respond: func(string) string { return `{"fields": {"deposit": 1450}, "passages": []}` }}))
 	defer server.Close()
-	for footer, want := range map[string]int{"Page 1 of 1": 0, "Page 1 of 2": int(exitIncomplete)} {
+	for footer, want := range map[string]int{"Page 1 of 1": 0, "Page 1 of 2": int(exitUnusable)} {
 		enterFolderWith(t, `{"properties": {"deposit": {"type": "number"}}}`, "The tenant pays 1450.00 as security.\n\n"+footer+"\n")
 		code, stdout, stderr := runWithSchema("--strict --llm openai --llm-send unredacted --llm-endpoint " + server.URL + " in.txt")
 		if code != want || strings.Contains(stderr, "scan page 2 of 2 again") != (want != 0) {

@@ -48,22 +48,16 @@ var holdRemedies = map[doc.HoldCode]string{
 }
 
 // printVerdict prints the verdict on judged, a document of type t, and whether it needs review. It then prints each
-// reason for the review with its remedy, or else each finding. advise returns the master data that settles a field, or "".
+// reason for the review with its remedy. advise returns the master data that settles a field, or "".
 func printVerdict(w io.Writer, t doc.Type, judged doc.Record, advise func(doc.FieldSpec) string) {
 	adviceOn := func(field string) string {
 		spec, _ := t.Field(field)
 		return advise(spec)
 	}
 	r, verdict := *judged.Result, strings.TrimPrefix(string(judged.Verdict)+", ", ", ") // a container has no verdict
-	if r.Route != doc.RouteReview {
-		findings := groupFindings(slices.Concat(judged.DataProblems, judged.DataDoubts))
-		if len(findings) > 0 {
-			verdict += "but "
-		}
+	if r.Route != doc.RouteReview && len(judged.ReviewReasons) == 0 {
 		terminal.Fprintf(w, "  Verdict: %sno review needed.\n", verdict)
-		for _, finding := range findings {
-			printReason(w, finding)
-		}
+		printTableDoubts(w, "  note: ", r)
 		return
 	}
 	terminal.Fprintf(w, "  Verdict: %sneeds review.\n", verdict)
@@ -76,9 +70,12 @@ func printVerdict(w io.Writer, t doc.Type, judged doc.Record, advise func(doc.Fi
 	for _, h := range r.AllHolds() {
 		report(describeHold(h), holdRemedies[h.Code], adviceOn(h.Field))
 	}
-	for _, reason := range r.ReviewReasons(t) {
+	for _, reason := range judged.ReviewReasons {
+		isHold := func(h doc.ReviewHold) bool { return h.Text == reason.Value }
 		switch f := r.Field(reason.Field); {
 		case reason.Field != "" && slices.ContainsFunc(r.AllHolds(), func(h doc.ReviewHold) bool { return h.Field == reason.Field }):
+		case reason.Code == doc.ReasonWarning && !slices.ContainsFunc(r.AllHolds(), isHold):
+			report(strings.TrimPrefix(reason.Field+": "+reason.Value, ": "))
 		case f != nil && accept.MissesTotal(*f):
 		case reason.Code == doc.ReasonUnverifiedField && f != nil:
 			cause, remedy := explainUnverified(t, *f)

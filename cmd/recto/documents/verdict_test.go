@@ -74,7 +74,7 @@ func TestVerdictNamesRowsThatMissTheTotal(t *testing.T) {
 	items := doc.Field{Name: "line_items", Type: doc.Table, Rows: [][]doc.Field{{{Name: "name", Value: "Nails", Source: doc.FromPerson}}}}
 	accept.Check(&items, accept.Sum, false)
 	for route, want := range map[doc.Route]string{
-		doc.RouteLocal:  "  Verdict: doubtful, but no review needed.\n  - /line_items: the list fails a check: ",
+		doc.RouteLocal:  "  Verdict: doubtful, needs review.\n  - line_items failed the check sum: its rows do not add up to the total\n",
 		doc.RouteReview: "  Verdict: doubtful, needs review.\n  - line_items failed the check sum: its rows do not add up to the total\n",
 	} {
 		var out strings.Builder
