@@ -14,6 +14,7 @@ const PageAudit = "audit"
 type Audit struct {
 	Frame
 	Name, Document, About, Action, From, To string // filters from the request: user, document ID, other target, action, and first and last date
+	Zone                                    string // time zone of From and To; empty: UTC
 	// options of the action filter
 	Kinds []Option
 	// user names suggested for the filter
@@ -40,9 +41,9 @@ type AuditEvent struct {
 	Detail       string   // what was set; for a search, the number of documents found
 	Found        []string // the first documents found
 	ID, Document string   // document ID and name; empty if the target is not a document
-	// the request was refused or failed
-	Refused    bool
-	Unfinished bool // started, and no outcome is recorded
+	// Refused reports that the request was not allowed or not valid, and Failed that the node could not serve it.
+	Refused, Failed bool
+	Unfinished      bool // started, and no outcome is recorded
 	// network address of the client
 	From string
 }
@@ -53,10 +54,14 @@ func (m messages) auditDetail(event AuditEvent) string {
 	group, _, _ := strings.Cut(event.Action, ".")
 	switch group {
 	case "user", "key":
-		if name, ok := strings.CutPrefix(event.Detail, "display_name="); ok {
-			return m["names.full"] + m["waiting.colon"] + name
+		parts := strings.Split(event.Detail, "; ")
+		for i, part := range parts {
+			parts[i] = cmp.Or(m.first("people.is_"+part, "people.demand_"+part, "audit.detail_"+part), part)
+			if name, ok := strings.CutPrefix(part, "display_name="); ok {
+				parts[i] = m["names.full"] + m["waiting.colon"] + name
+			}
 		}
-		return cmp.Or(m.first("people.is_"+event.Detail, "people.demand_"+event.Detail), event.Detail)
+		return strings.Join(parts, "; ")
 	case "export":
 		fileName, _, _ := strings.Cut(event.Detail, " sha256:")
 		return fileName

@@ -14,7 +14,10 @@ type BulkAction struct {
 	Done    string   // the action that was carried out: "read", "approved", "erased", "undone" and so on; empty: none yet
 	Count   int      // documents affected, or that would be
 	Pending int      // approved documents that wait for a second approval
+	Error   string   // why the answer to Ask was refused
 	Refused []BulkFailure
+	// NeedSecondPerson counts the documents whose erasure a second person must confirm.
+	NeedSecondPerson int
 	// Incomplete lists the erased documents of which some data remains.
 	Incomplete []BulkFailure
 	// Shared lists the other documents that contain pages of those that are erased.

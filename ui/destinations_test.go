@@ -31,7 +31,7 @@ func TestABucketIsConnected(t *testing.T) {
 	if text := eval[string](b, `document.querySelector('.notice.bad').textContent`); !strings.Contains(text, "is unreachable") {
 		t.Errorf("it says %q", text)
 	}
-	if url := eval[string](b, `document.querySelector('#add [name=url]').value`); url != "https://minio.example:9000/inbox/scans/" {
+	if url := eval[string](b, `document.querySelector('#add [name=url]').value`); url != "minio.example:9000/inbox/scans/" {
 		t.Errorf("what was typed became %q", url)
 	}
 	if secret := eval[string](b, `document.querySelector('#add [name=secret]').value`); secret != "" {
@@ -45,7 +45,9 @@ func TestABucketIsConnected(t *testing.T) {
 	s.buckets.mu.Unlock()
 	b.open("/destinations/buckets?edit=scans")
 	b.do("change it: it stays paused", chromedp.Click(chromedp.CSS(`#add .primary`)), chromedp.WaitReady(chromedp.CSS(`.abilities`)), chromedp.WaitReady(chromedp.CSS(`[action="/destinations/buckets/scans/resume"]`)))
-	b.do("remove it", chromedp.Click(chromedp.CSS(`.folk summary`)), chromedp.Click(chromedp.CSS(`[action="/destinations/buckets/scans/remove"] button`)), chromedp.WaitReady(chromedp.CSS(`.kind-panel:not(:has(.systems)) > #add`)))
+	b.do("remove it", chromedp.Click(chromedp.CSS(`.folk summary`)))
+	b.confirmRemoval(`[action="/destinations/buckets/scans/remove"]`)
+	b.do("see the empty panel", chromedp.WaitReady(chromedp.CSS(`.kind-panel:not(:has(.systems)) > #add`)))
 }
 
 // A receiver is added, its secret shown once, and a message sent again.

@@ -82,6 +82,8 @@ type Keys struct {
 	Name    string
 	Error   string
 	New     *Secret // just created; shown only once
+	// NewestKey lets the server recognise the form for a new key if it is submitted twice.
+	NewestKey string
 
 	StationExtract bool        // devices may extract files with a schema
 	MaxDays        PolicyField // maximum lifetime of a key
@@ -117,7 +119,6 @@ type Account struct {
 	Frame
 	Languages []Option
 	Error     string
-	Mismatch  bool         // the two new passwords were not the same
 	Done      string       // what was just changed: password, language, second
 	Second    bool         // has a second factor
 	Key       string       // secret of a new second factor, to be confirmed with a code
@@ -141,6 +142,5 @@ type Welcome struct {
 	Frame
 	Name, Token string
 	Error       string
-	Mismatch    bool
 	Closed      bool // the link is not valid
 }

@@ -54,13 +54,22 @@ func TestAColleagueJoins(t *testing.T) {
 	anna.open("/people")
 	anna.do("remove carla", chromedp.Click(chromedp.CSS(`tr:nth-child(2) summary`)), chromedp.WaitVisible(chromedp.CSS(`[action="/people/carla/remove"]`)))
 	anna.shot("people-change")
-	anna.do("remove carla", chromedp.Click(chromedp.CSS(`[action="/people/carla/remove"] button`)))
+	anna.confirmRemoval(`[action="/people/carla/remove"]`)
 	anna.until("carla is gone", `document.readyState === 'complete' && !document.querySelector('[action="/people/carla/remove"]')`)
 	if users, err := s.auth.ListUsers(); err != nil || len(users) != 1 {
 		t.Errorf("users %+v, %v", users, err)
 	}
-	anna.do("remove oneself, the only admin", chromedp.Click(chromedp.CSS(`.folk summary`)), chromedp.Click(chromedp.CSS(`[action="/people/anna/remove"] button`)), chromedp.WaitReady(chromedp.CSS(`.notice.bad`)))
+	anna.do("remove oneself, the only admin", chromedp.Click(chromedp.CSS(`.folk summary`)))
+	anna.confirmRemoval(`[action="/people/anna/remove"]`)
+	anna.do("see the refusal", chromedp.WaitReady(chromedp.CSS(`.notice.bad`)))
 	anna.expect("409")
+}
+
+// confirmRemoval clicks a form's button for removing something, and then the confirmation, which that click reveals.
+func (b *tab) confirmRemoval(form string) {
+	b.t.Helper()
+	b.do("ask to remove", chromedp.Click(chromedp.CSS(form+" summary")))
+	b.do("confirm", chromedp.Click(chromedp.CSS(form+" details[open] button")))
 }
 
 // A new key is shown once, with lines that work as they stand.
@@ -84,7 +93,8 @@ func TestAKeyIsReadyToUse(t *testing.T) {
 	if text, status := get(t, req); status != http.StatusOK || !strings.Contains(text, "documents") {
 		t.Errorf("%s answers %d, %s", line, status, text)
 	}
-	b.open("/keys")
+	b.until("the page has started", `'started' in document.documentElement.dataset`)
+	b.do("reload", chromedp.Reload(), chromedp.WaitReady(chromedp.CSS(`html[data-started] main:not(:has(.notice))`)))
 	if text := eval[string](b, `document.querySelector('.folk').textContent`); !strings.Contains(text, "bookkeeping") || strings.Contains(text, secret) || strings.Count(text, "Never") > 1 {
 		t.Errorf("the list says %q", text)
 	}
@@ -92,7 +102,8 @@ func TestAKeyIsReadyToUse(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.open("/keys")
-	b.do("remove a key", chromedp.Click(chromedp.CSS(`.folk summary`)), chromedp.Click(chromedp.CSS(`.folk .menu-body button`)))
+	b.do("remove a key", chromedp.Click(chromedp.CSS(`.folk summary`)))
+	b.confirmRemoval(`.folk [action$="/remove"]`)
 	b.until("one key is left", `document.readyState === 'complete' && document.querySelectorAll('.folk tbody tr').length === 1`)
 }
 

@@ -14,7 +14,7 @@ func example() map[string]any {
 	cell := Field{Key: "f1r0c0", Name: "amount", Title: "Amount", Kind: "money", Value: "1.00", Failed: []string{"product"}, Page: 1}
 	row := Row{ID: "x", Name: "a.pdf", State: "failed", Reason: "it is damaged", ReceivedAt: time.Now()}
 	return map[string]any{
-		PageSetup: Setup{Token: "t", Error: "no", Mismatch: true}, PageLogin: Login{Next: "/", Error: "no", NeedsSetup: true},
+		PageSetup: Setup{Token: "t", Error: "no"}, PageLogin: Login{Next: "/", Error: "no", NeedsSetup: true},
 		PageOverview:  Overview{Frame: frame, Missing: []string{"broker"}, Total: 2, Latest: DocumentTable{Rows: []Row{row}}, Ours: &CompanyPrompt{Name: "Brise", Place: "Hamburg", Senders: 4}, Dashboard: exampleDashboard()},
 		PageDocuments: Documents{Frame: frame, Query: Query{Text: "a"}, Table: exampleTable(row), Export: "/api/v1/export"},
 		PageTypes:     Types{Frame: frame, List: []Type{{Name: "receipt", Caption: "Receipt", Fields: make([]Spec, 12)}}},
@@ -35,7 +35,7 @@ func example() map[string]any {
 		PageReview:  exampleReview(frame, cell),
 		PageError:   Error{Frame: frame, Status: 500, Message: "oops", RequestID: "id"},
 		PageCloud:   exampleCloud(frame), PageSuppliers: exampleSuppliers(frame), PageSupplier: exampleSupplier(frame),
-		PagePeople: examplePeople(frame), PageKeys: exampleKeys(frame), PageSees: exampleSees(frame), PageAccount: Account{Frame: frame, Error: "no", Mismatch: true, Done: "password", Languages: []Option{{}}, Passkeys: []Passkey{{ID: "x", Name: "phone", AddedAt: time.Now()}}}, PageWelcome: Welcome{Name: "carla", Error: "no", Mismatch: true},
+		PagePeople: examplePeople(frame), PageKeys: exampleKeys(frame), PageSees: exampleSees(frame), PageAccount: Account{Frame: frame, Error: "no", Done: "password", Languages: []Option{{}}, Passkeys: []Passkey{{ID: "x", Name: "phone", AddedAt: time.Now()}}}, PageWelcome: Welcome{Name: "carla", Error: "no"},
 
 		PagePanels: examplePanels(frame), PageEditPages: examplePageEditor(frame),
 

@@ -55,8 +55,6 @@ type Setup struct {
 	Error string // what was wrong with the attempt before
 	Done  bool   // there is a user already
 
-	Mismatch bool // the two passwords were not the same
-
 	NewDisplayName string // as previously entered
 }
 

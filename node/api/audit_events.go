@@ -3,7 +3,6 @@ package api
 import (
 	"cmp"
 	"context"
-	"errors"
 	"log/slog"
 	"reflect"
 	"slices"
@@ -17,7 +16,6 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/outcome"
 	"github.com/recto-edge/recto/node/doc/sight"
 )
 
@@ -47,9 +45,9 @@ func (c *call) requireAuditLog() error {
 }
 
 // writeAuditEvents writes the audit events of a finished request. The response waits for the events of a change;
-// reads are written in the background. An event that cannot be written goes to the node's log instead. failure
-// is the request's error; if it leaves the outcome unknown, only the intent stays in the log.
-func (c *call) writeAuditEvents(startedAt time.Time, status int, failure error) {
+// reads are written in the background. An event that cannot be written goes to the node's log instead. status
+// is that of the response, which decides only whether a read has shown anything.
+func (c *call) writeAuditEvents(startedAt time.Time, status int) {
 	unauthenticated := c.who.Kind == auth.Anonymous && (c.route.perm != auth.Public || status == fiber.StatusTooManyRequests)
 	if c.s.cfg.Deed == nil || unauthenticated && !c.trail.intended {
 		return
@@ -59,24 +57,21 @@ func (c *call) writeAuditEvents(startedAt time.Time, status int, failure error) 
 			c.s.auditReadAsync(event, c.id)
 		}
 	}
-	if !c.audited() {
-		return
+	if c.audited() {
+		c.logOutcomes()
 	}
-	event := c.changeEvent(startedAt, status)
-	for _, id := range c.targetDocuments() {
-		if !c.trail.logged[id] && !errors.Is(failure, outcome.ErrUnknown) {
-			event.Document, event.Status = id, cmp.Or(c.refused[id], status)
-			c.logOutcome(event)
-		}
-	}
-	c.trail.outcomes.Wait()
 }
 
-// changeEvent builds the audit event for a request that changes something. status is the HTTP status to record.
+// changeEvent builds the audit event for a request that changes something. status is the code of its outcome.
 // The caller fills in the event's Document field.
 func (c *call) changeEvent(startedAt time.Time, status int) doc.AuditEvent {
 	event := c.newAuditEvent(startedAt, cmp.Or(c.did, c.route.action), status)
 	event.About, event.Detail = c.about, cmp.Or(c.detail, c.submittedRole())
+	if id := c.Params("key"); event.About == "" && id != "" {
+		if key := string(auth.ByKey) + ":" + id; c.s.auth.AccountName(key) != key {
+			event.About, event.Detail = c.s.auth.AccountName(key), cmp.Or(event.Detail, key)
+		}
+	}
 	if event.Action == "session.open" && event.About == event.Name { // successful sign-in: the event already names the user
 		event.About = ""
 	}
@@ -94,7 +89,7 @@ func (c *call) changeEvent(startedAt time.Time, status int) doc.AuditEvent {
 
 // newAuditEvent returns an audit event for action with the caller's identity and IP address filled in.
 func (c *call) newAuditEvent(startedAt time.Time, action string, status int) doc.AuditEvent {
-	by := c.who.String()
+	by := cmp.Or(c.actor, c.who.String())
 	return doc.AuditEvent{At: startedAt.UTC(), By: by, Name: c.s.auth.AccountName(by), Action: action, Status: status, From: c.from}
 }
 
@@ -175,7 +170,9 @@ func (c *call) readEvents(startedAt time.Time, status int) (out []doc.AuditEvent
 			if event.Document = doc.ID(strings.Clone(string(id))); id == "" && event.Action != ActionSearch { // an export of several documents
 				event.About = c.exportSubject()
 			}
-			event.Status = cmp.Or(c.refused[id], event.Status)
+			if cause := c.refused[id]; cause != nil {
+				event.Status = fail(cause, c.id).status
+			}
 			out = append(out, event)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"log/slog"
 	"mime"
+	"net/url"
 	"slices"
 	"sync"
 	"time"
@@ -12,7 +13,6 @@ import (
 	"github.com/gofiber/fiber/v2"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/outcome"
 )
 
 // A change is written to the audit log twice: as an intent with status 102 before anything is changed, and with its
@@ -31,6 +31,10 @@ type auditTrail struct {
 	intended bool            // an intent may have been written, so an outcome must follow
 	logged   map[doc.ID]bool // documents of a bulk action whose outcome is written or being written
 	failure  error           // why the intent for a document of a bulk action could not be written
+	// hasOutcome reports whether outcome is the result of the request's change; see Request.Audit.
+	hasOutcome bool
+	outcome    error
+	submitted  url.Values // the form as the browser sent it, which handlers may not change
 	// outcomes waits for the outcome events that are being written in the background.
 	outcomes sync.WaitGroup
 }
@@ -40,18 +44,22 @@ func (c *call) audited() bool {
 	return c.s.cfg.Deed != nil && !slices.Contains(unauditedActions, c.route.action)
 }
 
+// readAuditedForm reads the form of an audited page, because the form names what is changed.
+func (c *call) readAuditedForm() error {
+	media, _, _ := mime.ParseMediaType(c.Get(fiber.HeaderContentType)) // without a valid type there is no form
+	if !c.audited() || !c.route.page || c.route.upload != "" || media != fiber.MIMEApplicationForm {
+		return nil
+	}
+	_, err := c.values()
+	return err
+}
+
 // logIntent writes an intent event to the audit log before the request's handler runs. An intent event records
 // that a change is about to be made. Bulk actions, sign-ins and requests that change nothing are skipped.
 func (c *call) logIntent() error {
 	// A session takes effect when its cookie is sent, which is after its outcome is logged.
 	if !c.audited() || c.route.bulk || c.route.action == "session.open" {
 		return nil
-	}
-	media, _, _ := mime.ParseMediaType(c.Get(fiber.HeaderContentType)) // without a valid type there is no form
-	if c.route.page && c.route.upload == "" && media == fiber.MIMEApplicationForm {
-		if _, err := c.values(); err != nil { // the form names what is changed
-			return err
-		}
 	}
 	if c.worksWithoutAuditLog() {
 		_ = c.writeIntent(urgentIntentTimeout, c.targetDocuments()) // logOutcome reports it if the outcome cannot be written either
@@ -80,8 +88,15 @@ func (c *call) writeIntent(timeout time.Duration, ids []doc.ID) error {
 	return nil
 }
 
-// logOutcome writes the outcome of a change in the background; writeAuditEvents waits for it before the response is sent.
-func (c *call) logOutcome(event doc.AuditEvent) {
+// logOutcome writes the result of a change in the background; logOutcomes waits for it before the response is sent.
+func (c *call) logOutcome(id doc.ID, result error) {
+	if event, ok := c.outcomeEvent(id, result); ok {
+		c.writeInBackground(event)
+	}
+}
+
+// writeInBackground writes the event of a change, and adds the write to those that logOutcomes waits for.
+func (c *call) writeInBackground(event doc.AuditEvent) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(c.ctx), auditWriteTimeout)
 	c.trail.outcomes.Go(func() {
 		defer cancel()
@@ -102,29 +117,24 @@ func (r *Request) ChangeDocument(id doc.ID, change func() error) error {
 	if c.trail.failure == nil {
 		c.trail.failure = c.writeIntent(intentTimeout, []doc.ID{id})
 	}
-	err, status := c.trail.failure, fiber.StatusOK
+	err := c.trail.failure
 	if err == nil {
 		err = change()
-	}
-	if err != nil {
-		status = fail(err, c.id).status
 	}
 	if c.trail.logged == nil {
 		c.trail.logged = map[doc.ID]bool{}
 	}
 	c.trail.logged[id] = true
-	if errors.Is(err, outcome.ErrUnknown) {
-		return err
-	}
-	event := c.changeEvent(c.trail.start, status)
-	event.Document = id
-	c.logOutcome(event)
+	c.logOutcome(id, err)
 	return err
 }
 
 // ReopenDocument is like ChangeDocument, but logs the change as "document.reopen", whatever the request's own action is.
 func (r *Request) ReopenDocument(id doc.ID, change func() error) error {
 	defer r.SetAuditAction(r.c.did)
+	if !r.c.trail.logged[id] {
+		defer func() { delete(r.c.trail.logged, id) }() // the request's own change of the document is another event
+	}
 	r.SetAuditAction("document.reopen")
 	return r.ChangeDocument(id, change)
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
+	"github.com/recto-edge/recto/internal/extract/core/entered"
 	"github.com/recto-edge/recto/node/api/openapi"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -52,6 +53,14 @@ func ParseFilters(get func(name string) string) (doc.Query, error) {
 	}
 	q.Reference, q.Role = get("reference"), doc.DocumentRole(get("role"))
 	var err error
+	for _, amount := range []*string{&q.Least, &q.Most} {
+		if *amount == "" || doc.IsDecimal(*amount) {
+			continue
+		}
+		if *amount, err = entered.ParseAmount(*amount, entered.Notation{}); err != nil {
+			return q, err
+		}
+	}
 	if q.Since, err = parseBound(get("from"), 0); err != nil {
 		return q, err
 	}

@@ -3,6 +3,7 @@ package api
 import (
 	"log/slog"
 
+	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -36,15 +37,20 @@ func (r *Request) AuditViews(ids ...doc.ID) {
 // AuditFailure records for the audit log that a request about several documents failed for document id.
 func (r *Request) AuditFailure(id doc.ID, cause error) {
 	if r.c.refused == nil {
-		r.c.refused = map[doc.ID]int{}
+		r.c.refused = map[doc.ID]error{}
 	}
-	r.c.refused[id] = fail(cause, r.c.id).status
+	r.c.refused[id] = cause
 }
 
 // AuditSignInName records in the audit event of a sign-in which account was tried, even if the attempt fails. name
 // is the user name that was typed. It is left out if no such account exists, because it may be a password typed
 // into the wrong field.
 func (r *Request) AuditSignInName(name string) { r.c.about = r.c.s.auth.UserName(name) }
+
+// AuditUser attributes the audit event to the named user, who has proved their identity but has no session yet.
+func (r *Request) AuditUser(name string) {
+	r.c.actor = string(auth.ByPassword) + ":" + r.c.s.auth.UserName(name)
+}
 
 // AuditSearch adds the results of a search to its audit event. The search terms are omitted, because they
 // are document content and the audit log outlives the documents.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/gofiber/fiber/v2"
 
+	"github.com/recto-edge/recto/internal/extract/core/entered"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/ui"
@@ -72,6 +73,11 @@ func (s *Server) LabelTranslator(language string) func(group, word string) strin
 // Language returns the user's language.
 func (r *Request) Language() string { return r.c.language() }
 
+// Notation returns how the user writes amounts.
+func (r *Request) Notation() entered.Notation {
+	return entered.Notation{DecimalComma: r.c.s.ui.In(r.c.language()).Word("language", "decimal") == ","}
+}
+
 // EscapeFormula prefixes cell with an apostrophe if a spreadsheet would otherwise interpret it as a formula (CSV
 // injection).
 func EscapeFormula(cell string) string {
@@ -110,8 +116,10 @@ func (c *call) stream(contentType, name string, write func(context.Context, io.W
 }
 
 // FormError turns err into a message to show beside a form. If the user can correct the error, FormError sets the
-// response status and returns the translated message. Otherwise it returns "" and err.
+// response status and returns the translated message. Otherwise it returns "" and err. Either way, err
+// becomes the outcome in the audit event.
 func (r *Request) FormError(err error) (string, error) {
+	r.c.recordOutcome(err)
 	var throttled *auth.Throttled
 	switch doc.CodeOf(err) {
 	case doc.Unauthorized, doc.Invalid, doc.Conflict, doc.NotFound, doc.Unavailable:
@@ -133,8 +141,9 @@ func (r *Request) FormError(err error) (string, error) {
 func (r *Request) ErrorMessage(err error) string { return r.c.sentence(fail(err, r.c.id).body.Message) }
 
 // ShowError sets the response status and headers for err and returns its translated message, for a page that
-// displays the error next to a form.
+// displays the error next to a form. err becomes the outcome in the audit event.
 func (r *Request) ShowError(err error) string {
+	r.c.recordOutcome(err)
 	f := r.c.translateError(err)
 	r.c.Status(f.status)
 	if f.status != fiber.StatusUnauthorized { // WWW-Authenticate is meant for programs

@@ -9,6 +9,9 @@ import (
 
 // Route is an HTTP route that a subpackage supplies through Ports.More. The server adds authentication, permission
 // and scope checks, validation, audit events and the OpenAPI description.
+//
+// A route that changes something has an Action. Its JSON handler returns the error of the change; the handler of a
+// page passes that error to Request.Audit.
 type Route struct {
 	Method  string
 	Path    string          // in Fiber's syntax: /api/v1/hooks/:name

@@ -16,12 +16,21 @@ func (r *Request) Origin() string { return r.c.BaseURL() }
 func (r *Request) ClientIP() string { return r.c.from }
 
 // SignIn completes a sign-in by sending the session's cookie to the browser. Pass it both results of the call that
-// opened the session. If err is not nil, SignIn does nothing and returns err.
+// opened the session. If err is not nil, SignIn does nothing and returns err. A successful sign-in is the outcome in the
+// audit event, unless there is one already.
 func (r *Request) SignIn(session auth.Session, err error) error {
 	if err == nil {
-		r.c.enter(session)
+		r.StartSession(session)
 	}
 	return err
+}
+
+// DeviceType returns the document type that was chosen for the calling scanner or copier, or "".
+func (r *Request) DeviceType() string {
+	if r.c.who.Kind != auth.ByKey || r.c.who.Role != auth.Station {
+		return ""
+	}
+	return r.c.s.auth.StationType(r.c.who.ID)
 }
 
 // ValidateScope returns an error if the access scope names a document type that does not exist.
@@ -40,8 +49,12 @@ func (c *call) language() string {
 	return ui.MatchLanguage(c.Get(fiber.HeaderAcceptLanguage))
 }
 
-// StartSession makes session the request's session and sends its cookie.
-func (r *Request) StartSession(session auth.Session) { r.c.enter(session) }
+// StartSession makes session the request's session and sends its cookie. The sign-in is the outcome in the audit
+// event, unless there is one already.
+func (r *Request) StartSession(session auth.Session) {
+	r.c.recordOutcome(nil)
+	r.c.enter(session)
+}
 
 // Session returns the caller's session, or nil if the request has none.
 func (r *Request) Session() *auth.Session { return r.c.session }

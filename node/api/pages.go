@@ -38,7 +38,7 @@ func (c *call) render(page string, view any) error {
 		return err
 	}
 	c.Set(fiber.HeaderContentType, fiber.MIMETextHTMLCharsetUTF8)
-	return c.Send(out.Bytes())
+	return c.Send(c.keepInput(out.Bytes()))
 }
 
 // pageFailure renders an error for a person.

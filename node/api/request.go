@@ -35,6 +35,7 @@ func (s *Server) handle(r *route) fiber.Handler {
 		defer done()
 		err := c.run()
 		if err != nil {
+			c.recordOutcome(err)
 			c.refuse(err)
 		}
 		c.inspectResponse()
@@ -162,6 +163,9 @@ func (c *call) run() (err error) {
 			return err
 		}
 	}
+	if err := c.readAuditedForm(); err != nil {
+		return err
+	}
 	if err := c.requireAuditLog(); err != nil {
 		return err
 	}
@@ -173,6 +177,9 @@ func (c *call) run() (err error) {
 	}
 	if err := c.route.handler(c); err != nil {
 		return err
+	}
+	if !c.route.page {
+		c.recordOutcome(nil)
 	}
 	c.setPosition()
 	return c.auditReadsBeforeResponse()
@@ -240,7 +247,7 @@ func (c *call) end(err error) {
 		level = slog.LevelDebug
 	}
 	c.s.log.LogAttrs(c.ctx, level, "request", attrs...)
-	c.writeAuditEvents(c.trail.start, status, err)
+	c.writeAuditEvents(c.trail.start, status)
 }
 
 // param gives a path parameter, decoded.

@@ -64,17 +64,18 @@ type call struct {
 	id      string          // names the request in answers and logs
 	from    string          // the client's IP address: see Server.clientAddress
 	who     auth.Principal
-	session *auth.Session  // of a signed-in person, else nil
-	in      *body          // the only way to the request's body
-	seenAt  doc.Position   // from PositionHeader
-	input   any            // the decoded JSON body: a pointer to the type of route.body
-	form    url.Values     // the body, once values has read it as a form
-	still   func() bool    // says whether the credentials still hold, for streams
-	about   string         // what the audit log says beside, see Request.About
-	detail  string         // and what was set, see Request.Detail
-	did     string         // what was done, when that is less than route.action
-	saw     []doc.ID       // see Request.Saw
-	refused map[doc.ID]int // status of those among several documents to which it was not done
+	session *auth.Session    // of a signed-in person, else nil
+	in      *body            // the only way to the request's body
+	seenAt  doc.Position     // from PositionHeader
+	input   any              // the decoded JSON body: a pointer to the type of route.body
+	form    url.Values       // the body, once values has read it as a form
+	still   func() bool      // says whether the credentials still hold, for streams
+	about   string           // what the audit log says beside, see Request.About
+	detail  string           // and what was set, see Request.Detail
+	did     string           // what was done, when that is less than route.action
+	saw     []doc.ID         // see Request.Saw
+	refused map[doc.ID]error // why it was not done to some of several documents
+	actor   string           // see Request.AuditUser
 	trail   auditTrail
 
 	isBehind     bool        // the response has BehindHeader

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"mime"
 	"net/http"
 	"net/url"
@@ -154,6 +155,6 @@ func (c *call) values() (url.Values, error) {
 	if err != nil {
 		return nil, doc.Errorf(doc.Invalid, "the form is not encoded correctly")
 	}
-	c.form = v
+	c.form, c.trail.submitted = v, maps.Clone(v)
 	return v, nil
 }

@@ -86,19 +86,22 @@ func (a *Auth) verifyLinkToken(acc account, token string) error {
 	return nil
 }
 
-// RedeemLink sets the password that the user chose and signs the user in. A link works once, but a rejected password
-// does not consume it. Errors: Forbidden, Invalid.
-func (a *Auth) RedeemLink(ctx context.Context, name, token, password string) (Session, error) {
+// SetPasswordByLink sets the password that the user chose. A link works once, but a rejected password does not
+// consume it. Errors: Forbidden, Invalid.
+func (a *Auth) SetPasswordByLink(ctx context.Context, name, token, password string) error {
 	if err := a.CheckLink(name, token); err != nil { // before the costly hash
-		return Session{}, err
+		return err
 	}
 	err := a.setPassword(ctx, name, password, func(acc account) error { return a.verifyLinkToken(acc, token) })
 	if doc.CodeOf(err) == doc.Conflict {
-		return Session{}, errLink // used concurrently
+		return errLink // used concurrently
 	}
-	if err != nil {
-		return Session{}, err
-	}
+	return err
+}
+
+// OpenSessionAfterPassword signs in a user who has just chosen a password, unless a second factor is required.
+// Errors: *MFARequiredError, *EnrolmentRequiredError.
+func (a *Auth) OpenSessionAfterPassword(ctx context.Context, name string) (Session, error) {
 	acc, _, err := a.account(name)
 	if err == nil {
 		err = a.requireSecondFactor(ctx, acc)

@@ -30,14 +30,17 @@ func TestALinkLetsANewUserChooseAPassword(t *testing.T) {
 	wantCode(t, "a link that was replaced", a.CheckLink("carla", first.Token), doc.Forbidden)
 	wantCode(t, "somebody else's link", a.CheckLink("anna", link.Token), doc.Forbidden)
 	wantCode(t, "a link of nobody", a.CheckLink("nobody", link.Token), doc.Forbidden)
-	_, err = a.RedeemLink(t.Context(), "carla", link.Token, "short")
+	err = a.SetPasswordByLink(t.Context(), "carla", link.Token, "short")
 	wantCode(t, "a weak password", err, doc.Invalid)
-	s, err := a.RedeemLink(t.Context(), "carla", link.Token, goodPassword)
+	if err := a.SetPasswordByLink(t.Context(), "carla", link.Token, goodPassword); err != nil {
+		t.Fatal(err)
+	}
+	s, err := a.OpenSessionAfterPassword(t.Context(), "carla")
 	if err != nil || s.Principal.Name != "carla" || s.Principal.Role != Reviewer {
 		t.Fatalf("session %+v, %v", s, err)
 	}
 	mustLogin(t, a, "carla")
-	_, err = a.RedeemLink(t.Context(), "carla", link.Token, goodPassword+"!")
+	err = a.SetPasswordByLink(t.Context(), "carla", link.Token, goodPassword+"!")
 	wantCode(t, "a used link", err, doc.Forbidden)
 	users, err := a.ListUsers()
 	if err != nil || users[1].Invited {
@@ -85,7 +88,7 @@ func TestALinkUsedTwiceAtOnceSetsOnePassword(t *testing.T) {
 	var wg sync.WaitGroup
 	errs := make([]error, 8)
 	for i := range errs {
-		wg.Go(func() { _, errs[i] = a.RedeemLink(t.Context(), "carla", link.Token, goodPassword) })
+		wg.Go(func() { errs[i] = a.SetPasswordByLink(t.Context(), "carla", link.Token, goodPassword) })
 	}
 	wg.Wait()
 	good := 0

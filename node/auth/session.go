@@ -218,6 +218,9 @@ func (a *Auth) Logout(ctx context.Context, token string) error {
 		return nil
 	}
 	ends := time.Unix(c.Start, 0).Add(c.lifetime())
+	if c.Station != "" { // a tablet's session has no lifetime, and any of its tokens may have been renewed just now
+		ends = a.cfg.Clock().Add(tabletIdleTimeout)
+	}
 	if !ends.After(a.cfg.Clock()) {
 		return nil
 	}

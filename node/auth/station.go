@@ -27,6 +27,8 @@ type StationLogin struct {
 	// Hash is the hash of the password.
 	Hash string   `json:"hash"`
 	From []string `json:"from,omitempty"` // local addresses that may upload without a password
+	// Type is the document type of the uploads over HTTPS that name none. The other protocols name it in the destination.
+	Type string `json:"type,omitempty"`
 }
 
 const (
@@ -64,7 +66,7 @@ func (a *Auth) IssueStationLogin(ctx context.Context, keyID string, from []strin
 		if from == nil {
 			from = old.From
 		}
-		return login, password, a.save(ctx, KindStation, login, StationLogin{Key: keyID, Hash: hash, From: from}, version)
+		return login, password, a.save(ctx, KindStation, login, StationLogin{Key: keyID, Hash: hash, From: from, Type: old.Type}, version)
 	}
 	name := deriveLoginName(owner.Name)
 	for n := 1; n < maxLoginSuffix; n++ {
@@ -109,6 +111,23 @@ func (a *Auth) UpdateStation(ctx context.Context, keyID, name string, from []str
 	return a.save(ctx, KindKey, keyID, key, keyVersion)
 }
 
+// SetStationType sets the document type of a station's uploads over HTTPS, or none if docType is empty. keyID is the ID
+// of its API key. Errors: NotFound.
+func (a *Auth) SetStationType(ctx context.Context, keyID, docType string) error {
+	login, credentials, version := a.findStationLogin(keyID)
+	if login == "" {
+		return doc.Errorf(doc.NotFound, "there is no API key %q", keyID)
+	}
+	credentials.Type = docType
+	return a.save(ctx, KindStation, login, credentials, version)
+}
+
+// StationType returns the document type of a station's uploads over HTTPS, or "" if it has none.
+func (a *Auth) StationType(keyID string) string {
+	_, credentials, _ := a.findStationLogin(keyID)
+	return credentials.Type
+}
+
 var notInLogin = regexp.MustCompile(`[^a-z0-9]+`)
 
 // deriveLoginName converts a station's name to a login name that can be typed on any panel: "Empfang, 2. Stock"
@@ -131,6 +150,7 @@ func deriveLoginName(name string) string {
 // has no login.
 func (a *Auth) findStationLogin(keyID string) (login string, s StationLogin, version uint64) {
 	for login, raw := range a.store.List(KindStation) {
+		s = StationLogin{} // Unmarshal keeps the members that an entry lacks
 		if json.Unmarshal(raw, &s) == nil && s.Key == keyID {
 			version, _, err := a.load(KindStation, login, &s)
 			if err == nil {

@@ -31,7 +31,7 @@ func TestSuspensionBlocksSignIn(t *testing.T) {
 	wantCode(t, "a wrong password reveals nothing", err, doc.Unauthorized)
 	_, err = a.OpenSession(ctx, "anna")
 	wantCode(t, "passkey", err, doc.Forbidden)
-	_, err = a.RedeemLink(ctx, "anna", link.Token, "another long password")
+	err = a.SetPasswordByLink(ctx, "anna", link.Token, "another long password")
 	wantCode(t, "link", err, doc.Forbidden)
 	_, err = a.Enrol(ctx, enrolment.Token, enrolment.Key, "000000", officeAddress)
 	wantCode(t, "second step", err, doc.Unauthorized)

@@ -54,7 +54,7 @@ func (a *Auth) resumeTablet(ctx context.Context, token string, c claims) (Sessio
 	now, seen := a.cfg.Clock(), time.Unix(c.Seen, 0)
 	var s StationLogin
 	_, found, err := a.load(KindStation, c.Station, &s)
-	if err != nil || !found || now.Sub(seen) >= tabletIdleTimeout || !hmac.Equal([]byte(c.Proof), []byte(passwordFingerprint(s))) {
+	if err != nil || !found || a.isRevoked(c.ID) || now.Sub(seen) >= tabletIdleTimeout || !hmac.Equal([]byte(c.Proof), []byte(passwordFingerprint(s))) {
 		return Session{}, errSession
 	}
 	p, err := a.stationPrincipal(s)

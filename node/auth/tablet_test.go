@@ -44,3 +44,26 @@ func TestTablet(t *testing.T) {
 	_, err = a.Resume(t.Context(), s.Token)
 	wantCode(t, "after a new password", err, doc.Unauthorized)
 }
+
+func TestTabletSignsOut(t *testing.T) {
+	t.Parallel()
+	a, _, c := setup(t)
+	k, _, err := a.CreateKey(t.Context(), "user:anna", "Copier", Station, time.Time{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	login, password, err := a.IssueStationLogin(t.Context(), k.ID, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := a.Login(t.Context(), login, password, "10.0.0.9")
+	if err != nil {
+		t.Fatal(err)
+	}
+	c.Add(30 * 24 * time.Hour) // far beyond the lifetime of a user's session
+	if err := a.Logout(t.Context(), s.Token); err != nil {
+		t.Fatal(err)
+	}
+	_, err = a.Resume(t.Context(), s.Token)
+	wantCode(t, "after signing out", err, doc.Unauthorized)
+}

@@ -124,6 +124,12 @@ func (a *Auth) matchTOTPStep(key, code string) (uint64, bool) {
 
 var errCode = &doc.Error{Code: doc.Invalid, Message: "this code is wrong or already used: enter the current code from your authenticator app"}
 
+var errUnreadableTOTP = &doc.Error{
+	Code: doc.Forbidden,
+	Message: "your code cannot be checked, because the secret of your authenticator app cannot be decrypted, as after a restore: " +
+		"ask an admin to reset your second factor",
+}
+
 // SetTOTP stores the TOTP secret key for the named user, provided that code is currently valid for it.
 func (a *Auth) SetTOTP(ctx context.Context, name, key, code string) error {
 	step, ok := a.matchTOTPStep(key, code)
@@ -218,6 +224,9 @@ func (a *Auth) ConfirmTOTP(ctx context.Context, token, code, addr string) (Sessi
 	}
 	s, version, err := a.totpOf(acc.Name).Get()
 	if version == 0 || err != nil {
+		if a.HasTOTP(acc.Name) {
+			return Session{}, errUnreadableTOTP
+		}
 		return Session{}, errSession
 	}
 	step, ok := a.matchTOTPStep(s.Key, code)

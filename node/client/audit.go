@@ -9,18 +9,31 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// AuditEvents returns audit log events, newest first, and reports whether there are older ones. The filters are those of
-// GET /api/v1/audit.
-func (c *Client) AuditEvents(ctx context.Context, filters url.Values) (events []doc.AuditEvent, more bool, err error) {
-	var out struct {
-		Deeds []doc.AuditEvent `json:"deeds"`
-		More  bool             `json:"more"`
-	}
-	err = c.get(ctx, prefix+"/audit/entries", filters, &out)
+// AuditPage is a part of the audit log.
+type AuditPage struct {
+	// Events holds the events, newest first.
+	Events []doc.AuditEvent `json:"deeds"`
+	// More reports whether there are older events.
+	More bool `json:"more"`
+	// Limited reports that the caller has a limited access scope, so events outside it are left out.
+	Limited bool `json:"limited"`
+}
+
+// AuditPage returns the newest audit events that match the filters of GET /api/v1/audit.
+func (c *Client) AuditPage(ctx context.Context, filters url.Values) (AuditPage, error) {
+	var out AuditPage
+	err := c.get(ctx, prefix+"/audit/entries", filters, &out)
 	if doc.CodeOf(err) == doc.NotFound { // older nodes have only this admin route
 		err = c.get(ctx, prefix+"/audit", filters, &out)
 	}
-	return out.Deeds, out.More, err
+	return out, err
+}
+
+// AuditEvents returns audit log events, newest first, and reports whether there are older ones. The filters are those of
+// GET /api/v1/audit.
+func (c *Client) AuditEvents(ctx context.Context, filters url.Values) (events []doc.AuditEvent, more bool, err error) {
+	page, err := c.AuditPage(ctx, filters)
+	return page.Events, page.More, err
 }
 
 // CheckAuditLog verifies the whole audit log and reports missing or modified entries.

@@ -45,6 +45,11 @@ func (c *Client) Hold(ctx context.Context, id doc.ID, reason string) error {
 	return c.send(ctx, http.MethodPut, documents+"/"+segment(string(id))+"/hold", map[string]string{"reason": reason}, nil)
 }
 
+// WithdrawErasure withdraws the request to erase a document that awaits a second person.
+func (c *Client) WithdrawErasure(ctx context.Context, id doc.ID) error {
+	return c.call(ctx, request{method: http.MethodDelete, path: documents + "/" + segment(string(id)) + "/erasure"}, nil)
+}
+
 // Release lifts the legal hold on a document.
 func (c *Client) Release(ctx context.Context, id doc.ID) error {
 	return c.call(ctx, request{method: http.MethodDelete, path: documents + "/" + segment(string(id)) + "/hold"}, nil)

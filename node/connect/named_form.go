@@ -227,7 +227,7 @@ func (t Router[S]) buildPanel(r *api.Request, view ui.SectionPage, values url.Va
 
 // SaveForm implements Service.
 func (s *namedConnection[S]) SaveForm(r *api.Request, name string, in S, view *ui.SectionPage) error {
-	if err := s.setSystem(r.Context(), name, in, r.Principal().String()); err != nil {
+	if err := s.setSystem(r.Context(), name, in, r.Principal().String()); r.Audit(err) != nil {
 		return err
 	}
 	return s.ShowTest(r, name, view)

@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -103,7 +104,7 @@ func (t Router[S]) Form(suffix, action, summary string, do FormAction) api.Route
 	pattern := t.named.pagePattern()
 	handle := func(r *api.Request, name string, form url.Values) (string, error) {
 		var page ui.SectionPage
-		if err := do(r, name, form, &page); err != nil || page.Tried == "" && page.Outcome == nil {
+		if err := r.Audit(do(r, name, form, &page)); err != nil || page.Tried == "" && page.Outcome == nil {
 			return panelLink(t.named.Name, t.named.Listing), err
 		}
 		return "", t.renderOutcome(r, page, name)
@@ -162,12 +163,17 @@ func (t Router[S]) saveForm(r *api.Request, form url.Values) (string, error) {
 	if _, err := t.service.Stored(r.Context(), name); err == nil && !editing {
 		return "", forms.NameTaken(name)
 	}
+	for _, f := range t.named.Fields {
+		if f.Control == StateChoices && !form.Has(f.Name) { // no states would be stored as the default, which is all of them
+			return "", doc.Errorf(doc.Invalid, "tick at least one state")
+		}
+	}
 	page, values := ui.SectionPage{Editing: editing}, t.named.flagValues(form)
 	in, err := t.named.parseSettings(values)
 	if err == nil {
 		err = t.service.SaveForm(r, name, in, &page)
 	}
-	if err != nil {
+	if r.Audit(err) != nil {
 		return "", err
 	}
 	r.SaveConnectionName(name, forms.TypedName(form))

@@ -268,6 +268,7 @@ func (f *Folder) look(ctx context.Context, name string) time.Duration {
 	case errors.As(err, &not):
 		if now.Sub(a.changed) < f.cfg.MaxAge {
 			a.retry = now.Add(quiet)
+			f.noteUnfinished(a, not.why, now)
 			return f.note(a, not.why, quiet)
 		}
 		err = doc.Errorf(doc.Invalid, "the file was never finished: %s, and it did not change for %s", not.why, f.cfg.MaxAge)

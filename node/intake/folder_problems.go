@@ -19,6 +19,7 @@ const (
 	maxListedProblems = 3               // problems listed in a report; the rest are counted
 	rewriteWindow     = 2 * time.Minute // a file that reappears within this time may have more pages
 	maxQuietPeriod    = time.Minute
+	stalledAfter      = 5 * time.Minute // an unfinished file that has not changed for this long is reported
 	outdatedShown     = time.Hour
 	contentSampleSize = 512 // bytes sampled to recognise a file again
 	maxComparedBytes  = 256 << 20
@@ -73,6 +74,16 @@ func (f *Folder) reportProblems() {
 		f.trouble.lastReport = text
 		f.cfg.Report(text)
 	}
+}
+
+// noteUnfinished records a problem for an unfinished file that nothing seems to be writing any more.
+func (f *Folder) noteUnfinished(a *arriving, why string, now time.Time) {
+	if now.Sub(a.changed) < stalledAfter {
+		return
+	}
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	a.trouble = "the file is unfinished and no longer changes (" + why + "): save it again, or it will be moved to failed/"
 }
 
 // describeFileError returns a message for the administrator that explains why a file or folder cannot be read.

@@ -65,3 +65,19 @@ func TestFileThatGrowsPageByPage(t *testing.T) {
 		t.Errorf("%q", b.door.got)
 	}
 }
+
+func TestTruncatedFileIsReportedBeforeItFails(t *testing.T) {
+	report := ""
+	b := newBox(t, func(c *FolderConfig) { c.Report = func(s string) { report = s } })
+	b.write("scan.pdf", "%PDF-1.7\n1 0 obj\n")
+	b.after(0)
+	if b.after(time.Minute); report != "" {
+		t.Errorf("a file that may still be arriving is reported: %s", report)
+	}
+	if b.after(stalledAfter); !strings.HasPrefix(report, "scan.pdf: the file is unfinished") {
+		t.Errorf("the report is %q, want the truncated file", report)
+	}
+	if b.after(time.Hour); report != "" {
+		t.Errorf("a file in failed/ is still reported: %s", report)
+	}
+}

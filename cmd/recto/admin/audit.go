@@ -11,11 +11,50 @@ import (
 	"net/url"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
+
+// convertDates replaces the dates in the filters from and to by the times at which those days begin and end in zone.
+func convertDates(filters url.Values, zone *time.Location) {
+	for name, days := range map[string]int{"from": 0, "to": 1} {
+		if day, err := time.ParseInLocation(time.DateOnly, filters.Get(name), zone); err == nil {
+			filters.Set(name, day.AddDate(0, 0, days).Format(time.RFC3339))
+		}
+	}
+}
+
+// printAuditPage prints audit events, and says which events the page leaves out.
+func printAuditPage(s cli.Session, page client.AuditPage, asJSON bool) error {
+	if page.Limited {
+		fmt.Fprintln(s.Err, "your access scope is limited, so events about other documents, erased documents and most settings are hidden")
+	}
+	if asJSON {
+		return cli.PrintJSON(s.Out, page.Events)
+	}
+	for _, event := range page.Events {
+		outcome := ""
+		switch {
+		case event.Status >= http.StatusInternalServerError:
+			outcome = "  failed: " + strconv.Itoa(event.Status)
+		case event.Status >= http.StatusBadRequest:
+			outcome = "  refused: " + strconv.Itoa(event.Status)
+		case event.Status == http.StatusProcessing:
+			outcome = "  started, outcome unknown"
+		}
+		subject := strings.TrimSpace(cli.Clip(cmp.Or(string(event.Document), event.About), 60) + " " + cli.Clip(event.Detail, 80))
+		at := event.At.Local().Format(time.DateTime)
+		terminal.Fprintf(s.Out, "%s  %-16s %-20s %s%s\n", at, cli.Clip(event.Name, 40), event.Action, subject, outcome)
+	}
+	if page.More {
+		fmt.Fprintln(s.Err, "there are older events: list them with --limit, --from or --to")
+	}
+	return nil
+}
 
 // runAudit implements "recto audit": it lists audit events, verifies the audit log or prints the procedure
 // documentation.
@@ -40,26 +79,14 @@ func runAudit(ctx context.Context, s cli.Session, args []string) error {
 	defer c.Close()
 	switch strings.Join(rest, " ") {
 	case "", "ls":
-		events, more, err := c.AuditEvents(ctx, filters)
+		if !asJSON { // the list shows local times, and JSON has UTC
+			convertDates(filters, time.Local)
+		}
+		page, err := c.AuditPage(ctx, filters)
 		if err != nil {
 			return err
 		}
-		if asJSON {
-			return cli.PrintJSON(s.Out, events)
-		}
-		for _, event := range events {
-			outcome := ""
-			if event.Status >= 400 {
-				outcome = "  refused: " + strconv.Itoa(event.Status)
-			} else if event.Status == http.StatusProcessing {
-				outcome = "  started, outcome unknown"
-			}
-			terminal.Fprintf(s.Out, "%s  %-16s %-20s %s%s\n", event.At.Local().Format("2006-01-02 15:04:05"), cli.Clip(event.Name, 40), event.Action, strings.TrimSpace(cli.Clip(cmp.Or(string(event.Document), event.About), 60)+" "+cli.Clip(event.Detail, 80)), outcome)
-		}
-		if more {
-			fmt.Fprintln(s.Err, "there are older events: list them with --limit, --from or --to")
-		}
-		return nil
+		return printAuditPage(s, page, asJSON)
 	case "check":
 		result, err := c.CheckAuditLog(ctx)
 		if err != nil {

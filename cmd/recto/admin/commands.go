@@ -63,6 +63,7 @@ var Retention = cli.Command{
 		{Usage: "set TYPE PERIOD", Summary: "keep documents of a type for years after the year of their arrival (8), or for days (7d); 0 removes the period"},
 		{Usage: "hold ID REASON…", Summary: "place a legal hold on a document"},
 		{Usage: "release ID", Summary: "release a legal hold"},
+		{Usage: "withdraw ID", Summary: "withdraw an erasure that awaits a second person"},
 		{Usage: "waive-holds REASON…", Summary: "resume erasure without the legal holds that a takeover or a copied data folder may lack"},
 	},
 	Run: runRetention,

@@ -70,6 +70,11 @@ func runRetention(ctx context.Context, s cli.Session, args []string) error {
 			return err
 		}
 		return s.Report(cli.Result{"id": words[1], "held": false}, "")
+	case len(rest) == 2 && words[0] == "withdraw":
+		if err := c.WithdrawErasure(ctx, doc.ID(words[1])); err != nil {
+			return err
+		}
+		return s.Report(cli.Result{"id": words[1], "withdrawn": true}, "")
 	case len(rest) >= 2 && words[0] == "waive-holds":
 		if err := c.WaiveHolds(ctx, strings.Join(rest[1:], " ")); err != nil {
 			return err

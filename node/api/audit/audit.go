@@ -13,6 +13,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	_ "time/tzdata" // a container may have no time zones
 
 	"github.com/getkin/kin-openapi/openapi3"
 
@@ -60,6 +61,8 @@ type handlers struct {
 type Answer struct {
 	Deeds []doc.AuditEvent `json:"deeds"`          // newest first
 	More  bool             `json:"more,omitempty"` // older events exist
+	// Limited reports that the caller has a limited access scope, so events outside it are left out.
+	Limited bool `json:"limited,omitempty"`
 }
 
 // Routes returns the page, CSV and API routes of the audit log.
@@ -69,7 +72,9 @@ func Routes(auditLog Log, users UserLister, documents Documents) []api.Route {
 		{Name: "name", About: "Only events by the user or API key with this name."}, {Name: "document", About: "Only events about the document with this ID."},
 		{Name: "about", About: "Only events with this target, such as a document type or a user."},
 		{Name: "action", About: "Only this action, such as document.review, or all actions with this prefix, such as document."},
-		{Name: "from", About: "First date to include (YYYY-MM-DD)."}, {Name: "to", About: "Last date to include (YYYY-MM-DD)."},
+		{Name: "from", About: "First date to include (YYYY-MM-DD), or the first time (RFC 3339)."},
+		{Name: "to", About: "Last date to include (YYYY-MM-DD), or the first time to leave out (RFC 3339)."},
+		{Name: "zone", About: "Time zone of the dates in from and to, such as Europe/Berlin. Default: UTC."},
 		{Name: "limit", About: "Maximum number of events. Default: 200.", Schema: openapi3.NewIntegerSchema().WithMin(1).WithMax(10_000)},
 	}
 	return []api.Route{
@@ -82,7 +87,17 @@ func Routes(auditLog Log, users UserLister, documents Documents) []api.Route {
 	}
 }
 
-// parseQuery parses the request's filters into an audit log query. Dates are in UTC.
+// parseZone returns the time zone in which the request's dates are meant. The page sends the browser's zone, in which it
+// shows all times.
+func parseZone(r *api.Request) (*time.Location, error) {
+	zone, err := time.LoadLocation(r.Query("zone"))
+	if err != nil {
+		return nil, doc.Errorf(doc.Invalid, "%q is not a known time zone: use a name such as Europe/Berlin", r.Query("zone"))
+	}
+	return zone, nil
+}
+
+// parseQuery parses the request's filters into an audit log query.
 func parseQuery(r *api.Request, limit int) (doc.AuditQuery, error) {
 	q := doc.AuditQuery{Name: strings.TrimSpace(r.Query("name")), Document: doc.ID(strings.TrimSpace(r.Query("document"))), About: strings.TrimSpace(r.Query("about")), Action: r.Query("action"), Limit: limit}
 	if id := doc.ID(q.About); id.Valid() && q.Document == "" { // the page has one input for both
@@ -90,6 +105,10 @@ func parseQuery(r *api.Request, limit int) (doc.AuditQuery, error) {
 	}
 	if q.Document != "" && !q.Document.Valid() {
 		return q, doc.Errorf(doc.Invalid, "%q is not a valid document ID", string(q.Document))
+	}
+	zone, err := parseZone(r)
+	if err != nil {
+		return q, err
 	}
 	for _, bound := range []struct {
 		name string
@@ -100,7 +119,10 @@ func parseQuery(r *api.Request, limit int) (doc.AuditQuery, error) {
 		if text == "" {
 			continue
 		}
-		at, err := time.Parse(time.DateOnly, text)
+		if *bound.into, err = time.Parse(time.RFC3339, text); err == nil {
+			continue
+		}
+		at, err := time.ParseInLocation(time.DateOnly, text, zone)
 		if err != nil {
 			return q, doc.Errorf(doc.Invalid, "%q is not a valid date: use the format 2026-11-23", text)
 		}
@@ -178,7 +200,7 @@ func (h handlers) listJSON(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	out := Answer{}
+	out := Answer{Limited: sight.FromContext(r.Context()).IsRestricted()}
 	if out.Deeds, out.More, err = h.visibleEvents(r, q); err != nil {
 		return err
 	}
@@ -219,7 +241,7 @@ func (h handlers) renderPage(r *api.Request, check *ui.AuditLogCheck) error {
 	if err != nil {
 		return err
 	}
-	view := ui.Audit{Frame: r.Frame("people"), Name: q.Name, Document: string(q.Document), About: q.About, Action: q.Action, From: r.Query("from"), To: r.Query("to"), Check: check}
+	view := ui.Audit{Frame: r.Frame("people"), Name: q.Name, Document: string(q.Document), About: q.About, Action: q.Action, From: r.Query("from"), To: r.Query("to"), Zone: r.Query("zone"), Check: check}
 	events, more, err := h.visibleEvents(r, q)
 	if err != nil {
 		return err
@@ -233,7 +255,9 @@ func (h handlers) renderPage(r *api.Request, check *ui.AuditLogCheck) error {
 				names[event.Document] = string(event.Document)
 			}
 		}
-		line := ui.AuditEvent{At: event.At, Name: event.Name, Action: event.Action, About: event.About, Detail: event.Detail, ID: string(event.Document), Document: names[event.Document], Refused: event.Status >= 400, Unfinished: event.Status == http.StatusProcessing, From: event.From}
+		line := ui.AuditEvent{At: event.At, Name: event.Name, Action: event.Action, About: event.About, Detail: event.Detail, ID: string(event.Document), Document: names[event.Document], From: event.From}
+		line.Unfinished, line.Failed = event.Status == http.StatusProcessing, event.Status >= http.StatusInternalServerError
+		line.Refused = event.Status >= http.StatusBadRequest && !line.Failed
 		if event.Action == "document.search" {
 			count, ids, _ := strings.Cut(event.Detail, ":")
 			line.Detail, line.Found = count, strings.Fields(ids)
@@ -242,7 +266,9 @@ func (h handlers) renderPage(r *api.Request, check *ui.AuditLogCheck) error {
 	}
 	groups := slices.Clone(actionGroups)
 	for _, s := range r.Sections() {
-		groups = append(groups, s.Name)
+		if !slices.Contains(groups, s.Name) {
+			groups = append(groups, s.Name)
+		}
 	}
 	for _, k := range groups {
 		view.Kinds = append(view.Kinds, ui.Option{Value: k, Selected: k == q.Action})
@@ -268,15 +294,22 @@ func (h handlers) exportCSV(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	caller := r.Principal().String()
-	return r.Stream("text/csv; charset=utf-8", "recto-audit.csv", func(ctx context.Context, out io.Writer) error {
+	zone, err := parseZone(r)
+	if err != nil {
+		return err
+	}
+	caller, name := r.Principal().String(), "recto-audit.csv"
+	if sight.FromContext(r.Context()).IsRestricted() {
+		name = "recto-audit-limited.csv"
+	}
+	return r.Stream("text/csv; charset=utf-8", name, func(ctx context.Context, out io.Writer) error {
 		w, hidden := csv.NewWriter(out), h.hidden(ctx, caller)
 		if err := w.Write([]string{"time", "person", "action", "document", "about", "status", "from", "detail"}); err != nil {
 			return err
 		}
 		for event, err := range h.auditLog.All(ctx, q) {
 			if err == nil && !hidden(event) {
-				err = w.Write([]string{event.At.Format(time.RFC3339), api.EscapeFormula(event.Name), event.Action, string(event.Document), api.EscapeFormula(event.About), strconv.Itoa(normaliseStatus(event.Status)), event.From, api.EscapeFormula(event.Detail)})
+				err = w.Write([]string{event.At.In(zone).Format(time.RFC3339), api.EscapeFormula(event.Name), event.Action, string(event.Document), api.EscapeFormula(event.About), strconv.Itoa(normaliseStatus(event.Status)), event.From, api.EscapeFormula(event.Detail)})
 			}
 			if err != nil {
 				return err
@@ -287,7 +320,7 @@ func (h handlers) exportCSV(r *api.Request) error {
 	})
 }
 
-// normaliseStatus maps every 2xx and 3xx status to 200, so that a form's redirect appears as a success.
+// normaliseStatus maps every 2xx and 3xx status to 200, because releases up to 0.15.0 recorded a form's redirect.
 func normaliseStatus(status int) int {
 	if status >= 200 && status < 400 {
 		return 200

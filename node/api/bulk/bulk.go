@@ -7,6 +7,7 @@ package bulk
 
 import (
 	"context"
+	"errors"
 	"io"
 	"regexp"
 	"slices"
@@ -16,6 +17,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/doclist"
 	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
@@ -35,6 +37,8 @@ type Ports struct {
 	Desk *review.Dispatcher
 	// CheckErasure returns an error if a legal hold or a retention period forbids erasing a document.
 	CheckErasure func(ctx context.Context, r doc.Record) error
+	// NeedsSecondPerson reports whether the user by can only request the erasure of a document. It may be nil.
+	NeedsSecondPerson func(ctx context.Context, r doc.Record, by string) bool
 	// PreviewErasure returns the other documents that contain pages of the documents ids. It may be nil.
 	PreviewErasure func(ctx context.Context, ids ...doc.ID) (doc.ErasurePreview, error)
 	// ExportMarks returns the export batches that contain a document. It may be nil.
@@ -131,6 +135,10 @@ func (h handlers) applyTo(r *api.Request, ids []doc.ID, formValue func(string) s
 			revision, err = do(r.Context(), id, formValue)
 			return err
 		})
+		if _, isDeferred := errors.AsType[*audit.Deferred](err); isDeferred {
+			view.NeedSecondPerson++
+			continue
+		}
 		if err != nil {
 			view.Refused = append(view.Refused, failure(r, id, name, err))
 			continue
@@ -233,15 +241,26 @@ func (h handlers) assignSelected(r *api.Request) error {
 
 // tagSelected adds the form's comma-separated tags to the selected documents.
 func (h handlers) tagSelected(r *api.Request) error {
-	return h.applyAndRender(r, "tagged", func(ctx context.Context, id doc.ID, formValue func(string) string) (uint64, error) {
+	var invalid []error
+	view, err := h.apply(r, "tagged", func(ctx context.Context, id doc.ID, formValue func(string) string) (uint64, error) {
 		before, err := h.Documents.Get(ctx, id)
 		if err != nil {
 			return 0, err
 		}
 		rec, err := h.Desk.Tag(ctx, id, review.ActionRequest{By: r.Principal().String()}, strings.Split(formValue("tag"), ","), nil)
+		if doc.CodeOf(err) == doc.Invalid {
+			invalid = append(invalid, err)
+		}
 		if slices.Equal(rec.Tags, before.Tags) {
 			return 0, err
 		}
 		return rec.Revision, err
 	})
+	if err != nil {
+		return err
+	}
+	if view.Count == 0 && len(invalid) == len(view.Refused) { // the user has to correct the tag
+		return h.renderPrompt(r, ui.BulkAction{Ask: "tag", Error: r.ShowError(invalid[0])})
+	}
+	return r.Render(ui.PageMany, view)
 }

@@ -37,6 +37,9 @@ func (h handlers) promptErase(r *api.Request) error {
 		}
 		if err == nil {
 			erasable = append(erasable, id)
+			if h.NeedsSecondPerson != nil && h.NeedsSecondPerson(r.Context(), rec, r.Principal().String()) {
+				view.NeedSecondPerson++
+			}
 		}
 		view.Asked = append(view.Asked, ui.Link{ID: string(id), Name: name}) // erasing reports any other error
 	}

@@ -12,13 +12,13 @@ import (
 )
 
 // renderPrompt renders a page that lists the selected documents and asks the user a question before a bulk action
-// runs. prompt identifies the question, such as which tag to add. options are the possible answers.
-func (h handlers) renderPrompt(r *api.Request, prompt string, options []ui.Option) error {
+// runs. view has the question, such as which tag to add, and its possible answers.
+func (h handlers) renderPrompt(r *api.Request, view ui.BulkAction) error {
 	ids, _, err := selectedDocuments(r)
 	if err != nil {
 		return err
 	}
-	view := ui.BulkAction{Frame: r.Frame("documents"), Ask: prompt, Options: options, Count: len(ids)}
+	view.Frame, view.Count = r.Frame("documents"), len(ids)
 	for _, id := range ids {
 		view.Asked = append(view.Asked, ui.Link{ID: string(id), Name: h.documentName(r.Context(), id)})
 	}
@@ -43,7 +43,9 @@ func (h handlers) redirectToNewType(r *api.Request) error {
 }
 
 // promptTag prompts for the tag to add to the selected documents.
-func (h handlers) promptTag(r *api.Request) error { return h.renderPrompt(r, "tag", nil) }
+func (h handlers) promptTag(r *api.Request) error {
+	return h.renderPrompt(r, ui.BulkAction{Ask: "tag"})
+}
 
 // promptType prompts for the document type to apply to the selected documents.
 func (h handlers) promptType(r *api.Request) error {
@@ -55,7 +57,7 @@ func (h handlers) promptType(r *api.Request) error {
 	for _, t := range types {
 		options = append(options, ui.Option{Value: t.Name, Text: cmp.Or(t.Title, t.Name)})
 	}
-	return h.renderPrompt(r, "type", options)
+	return h.renderPrompt(r, ui.BulkAction{Ask: "type", Options: options})
 }
 
 // promptAssignee prompts for the reviewer to whom the selected documents are assigned.
@@ -70,5 +72,5 @@ func (h handlers) promptAssignee(r *api.Request) error {
 			options = append(options, ui.Option{Value: u.Name, Text: cmp.Or(u.DisplayName, u.Name)})
 		}
 	}
-	return h.renderPrompt(r, "person", options)
+	return h.renderPrompt(r, ui.BulkAction{Ask: "person", Options: options})
 }

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"strconv"
 	"strings"
 	"time"
 
@@ -100,7 +101,9 @@ func (s *server) member(c *api.Request) (doc.Node, error) {
 	if err != nil {
 		return doc.Node{}, err
 	}
-	return findMember(v.Members, name)
+	node, err := findMember(v.Members, name)
+	c.SetAuditSubject(node.Name)
+	return node, err
 }
 
 // findMember returns the cluster node whose ID or name equals name. A match by ID wins. Names are compared
@@ -171,7 +174,13 @@ func (s *server) drain(c *api.Request) error {
 	if err != nil {
 		return err
 	}
-	return s.ports.Cluster.Drain(c.Context(), m.ID, *on, c.Principal().String())
+	return s.setDraining(c, m, *on)
+}
+
+// setDraining starts or stops draining a node, and records which of the two in the audit event.
+func (s *server) setDraining(c *api.Request, node doc.Node, on bool) error {
+	c.SetAuditDetail("draining=" + strconv.FormatBool(on))
+	return s.ports.Cluster.Drain(c.Context(), node.ID, on, c.Principal().String())
 }
 
 // removeMember removes the node named in the URL path from the cluster. The query parameter "force" gives up data

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/ui"
@@ -47,7 +48,7 @@ func (s *server) inviteForm(c *api.Request) error {
 	}
 	view := ui.Invite{Frame: c.Frame("cluster")}
 	t, err := s.ports.Cluster.Token(c.Context(), ttl, c.Principal().String())
-	if err != nil {
+	if c.Audit(err) != nil {
 		if view.Error, err = s.formError(c, err); err != nil {
 			return err
 		}
@@ -78,10 +79,7 @@ func (s *server) drainForm(c *api.Request) error {
 	if err != nil {
 		return err
 	}
-	if err := s.ports.Cluster.Drain(c.Context(), m.ID, v.Get("on") == "true", c.Principal().String()); err != nil {
-		return err
-	}
-	return c.Redirect("/status")
+	return forms.Redirect(c, "/status", s.setDraining(c, m, v.Get("on") == "true"))
 }
 
 // removal builds the page that asks the user to confirm the removal of a cluster node. It also returns that node,
@@ -131,8 +129,9 @@ func (s *server) removeForm(c *api.Request) error {
 	if err != nil {
 		return err
 	}
+	c.SetAuditSubject(m.Name)
 	view.Force = v.Get("force") == "true"
-	if err := s.ports.Cluster.Remove(c.Context(), m.ID, api.RemoveOptions{Force: view.Force, By: c.Principal().String()}); err != nil {
+	if err := s.ports.Cluster.Remove(c.Context(), m.ID, api.RemoveOptions{Force: view.Force, By: c.Principal().String()}); c.Audit(err) != nil {
 		if view.Error, err = s.formError(c, err); err != nil {
 			return err
 		}
@@ -153,7 +152,7 @@ func (s *server) finalisePage(c *api.Request) error {
 // finaliseForm finalises a cluster upgrade after the user has confirmed, and redirects to the status page. If
 // that is refused, it shows the confirmation page with the reason.
 func (s *server) finaliseForm(c *api.Request) error {
-	if err := s.ports.Cluster.Finalise(c.Context(), c.Principal().String()); err != nil {
+	if err := s.ports.Cluster.Finalise(c.Context(), c.Principal().String()); c.Audit(err) != nil {
 		view := ui.Confirm{Frame: c.Frame("cluster"), What: "finalise", Action: "/cluster/finalise"}
 		if view.Error, err = s.formError(c, err); err != nil {
 			return err

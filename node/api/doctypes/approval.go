@@ -1,11 +1,13 @@
 package doctypes
 
 import (
+	"cmp"
 	"maps"
 	"net/url"
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/entered"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
@@ -64,17 +66,25 @@ func limitRows(form url.Values, name string) []ui.CurrencyLimit {
 }
 
 // withFormLimits returns t with the limits that the form sets for it.
-func withFormLimits(t doc.Type, form url.Values) (doc.Type, error) {
+func withFormLimits(t doc.Type, form url.Values, notation entered.Notation) (_ doc.Type, err error) {
+	parse := func(text, stored string) string {
+		if text = strings.TrimSpace(text); text == "" || text == stored || err != nil { // the form shows a stored limit as a decimal
+			return text
+		}
+		text, err = entered.ParseAmount(text, notation)
+		return text
+	}
 	switch always := form.Has("always." + t.Name); {
 	case form.Has("threshold"): // the single-type form of release 0.9
-		t.TwoFrom = strings.TrimSpace(form.Get("threshold"))
+		t.TwoFrom = parse(form.Get("threshold"), t.TwoFrom)
 	case form.Has("threshold." + t.Name):
-		t.TwoFrom, t.TwoFromByCurrency = strings.TrimSpace(form.Get("threshold."+t.Name)), map[string]string{}
+		stored := t.TwoFromByCurrency
+		t.TwoFrom, t.TwoFromByCurrency = parse(form.Get("threshold."+t.Name), t.TwoFrom), map[string]string{}
 		for _, row := range limitRows(form, t.Name) {
 			if _, twice := t.TwoFromByCurrency[row.Currency]; twice {
 				return t, doc.Errorf(doc.Invalid, "the currency %s has two limits; remove one", row.Currency)
 			}
-			t.TwoFromByCurrency[row.Currency] = row.Amount
+			t.TwoFromByCurrency[row.Currency] = parse(row.Amount, stored[row.Currency])
 		}
 	case always == (form.Get("stored."+t.Name) != ""): // a type without a total, whose box is unchanged
 	case always:
@@ -82,7 +92,7 @@ func withFormLimits(t doc.Type, form url.Values) (doc.Type, error) {
 	default:
 		t.TwoFrom, t.TwoFromByCurrency = "", nil
 	}
-	return t, t.Validate()
+	return t, cmp.Or(err, t.Validate())
 }
 
 // setApprovalLimits validates the whole form, and then stores the types whose limits the user changed. The other types
@@ -95,7 +105,7 @@ func (s *server) setApprovalLimits(r *api.Request, form url.Values) (string, err
 		if err != nil {
 			return "", err
 		}
-		t, err := withFormLimits(stored, form)
+		t, err := withFormLimits(stored, form, r.Notation())
 		if err != nil {
 			return "", err
 		}
@@ -104,14 +114,15 @@ func (s *server) setApprovalLimits(r *api.Request, form url.Values) (string, err
 			changed, names, limits = append(changed, t), append(names, name), append(limits, now)
 		}
 	}
-	if len(changed) > 0 {
-		r.SetAuditSubject(strings.Join(names, "; "))
-		r.SetAuditDetail("two_people_from=" + strings.Join(limits, "; "))
+	if len(changed) == 0 {
+		r.AuditUnchanged()
 	}
-	for _, t := range changed {
-		if err := s.ports.Types.Put(r.Context(), t, r.Principal().String()); err != nil {
+	for i, t := range changed {
+		if err := r.Audit(s.ports.Types.Put(r.Context(), t, r.Principal().String())); err != nil {
 			return "", err
 		}
+		r.SetAuditSubject(strings.Join(names[:i+1], "; "))
+		r.SetAuditDetail("two_people_from=" + strings.Join(limits[:i+1], "; "))
 	}
 	return approvalPath + "?saved=1", nil
 }

@@ -99,7 +99,7 @@ func (e Editor) Routes() []api.Route {
 func showingErrors(fill func(*api.Request, *ui.TypeEdit) error) func(*api.Request) error {
 	return func(r *api.Request) error {
 		view := ui.TypeEdit{Frame: r.Frame("")}
-		if err := fill(r, &view); doc.CodeOf(err) == doc.Internal {
+		if err := r.Audit(fill(r, &view)); doc.CodeOf(err) == doc.Internal {
 			return err
 		} else if err != nil {
 			view.Error = r.ShowError(err)

@@ -51,6 +51,7 @@ func (e Editor) save(r *api.Request, view *ui.TypeEdit) error {
 			return err
 		}
 	}
+	r.AuditDone()
 	changesDetection := isNew || !slices.Equal(t.Keywords, stored.Keywords) || t.OnRequest != stored.OnRequest
 	if changesDetection && r.Principal().May(auth.Retry) {
 		if view.Reprocessed, err = e.reprocess(r, t.Name, form.Examples, view); err != nil {

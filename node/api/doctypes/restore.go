@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/internal/typechange"
 	"github.com/recto-edge/recto/ui"
@@ -30,8 +31,9 @@ func (p *TypePage) restore(r *api.Request) error {
 		return err
 	}
 	if question == nil {
-		return r.Redirect(ui.TypeTabPath(name, ui.TabFields))
+		return forms.Redirect(r, ui.TypeTabPath(name, ui.TabFields), nil)
 	}
+	r.AuditUnchanged()
 	r.SetStatus(http.StatusConflict)
 	return p.render(r, ui.TypePage{Tab: ui.TabFields, Restore: question})
 }

@@ -2,6 +2,7 @@ package documents
 
 import (
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -17,8 +18,6 @@ func (s *server) retryForm(c *api.Request) error {
 		return err
 	}
 	o := api.RetryOptions{Type: v.Get("type"), Password: v.Get("password"), By: c.Principal().String()}
-	if _, err := s.ports.Documents.Retry(c.Context(), id, o); err != nil {
-		return err
-	}
-	return c.Redirect("/documents/" + string(id))
+	_, err = s.ports.Documents.Retry(c.Context(), id, o)
+	return forms.Redirect(c, "/documents/"+string(id), err)
 }

@@ -34,6 +34,7 @@ func (s *server) delivery(c *api.Request) (d doc.Delivery, err error) {
 		Channel: channelHTTP, Sender: c.Principal().String(),
 		Type: c.Query("type"), Priority: doc.Priority(cmp.Or(c.Query("priority"), string(doc.Normal))), Split: doc.Splitting(c.Query("split")),
 	}
+	d.Type = cmp.Or(d.Type, c.DeviceType())
 	d.Traceparent = telemetry.Traceparent(c.Context())
 	d.Reference, d.Join = c.Query("reference"), doc.JoinOrder(c.Query("join"))
 	d.Metadata, err = doc.ParseMetadata(c.Query("metadata"))

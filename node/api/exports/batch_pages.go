@@ -129,7 +129,7 @@ func (h Batches) createFromPage(r *api.Request) error {
 	}
 	q, req := parseSelection(r, form.Get, form.Get("format"))
 	b, err := h.createAudited(r, q, req)
-	if err != nil {
+	if r.Audit(err) != nil {
 		return h.renderList(r, form.Get, r.ShowError(err))
 	}
 	return r.Redirect("/exports/" + strconv.Itoa(b.Number))

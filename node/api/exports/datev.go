@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
@@ -128,10 +129,7 @@ func (h DatevPages) saveSettings(r *api.Request) error {
 			set.Keys = map[string]string{}
 		}
 	})
-	if err != nil {
-		return err
-	}
-	return r.Redirect("/datev")
+	return forms.Redirect(r, "/datev", err)
 }
 
 // saveSupplierAccounts stores the creditor and expense accounts that the form assigns to suppliers.
@@ -151,14 +149,11 @@ func (h DatevPages) saveSupplierAccounts(r *api.Request) error {
 			}
 		}
 	})
-	if err != nil {
-		return err
-	}
 	month := ""
 	if m, err := time.Parse(monthLayout, form.Get("month")); err == nil {
 		month = "?month=" + m.Format(monthLayout)
 	}
-	return r.Redirect("/datev" + month)
+	return forms.Redirect(r, "/datev"+month, err)
 }
 
 // downloadBatch sends the month's DATEV batch file. It skips invoices that cannot be booked, which the page has

@@ -130,7 +130,7 @@ func (h Templates) saveFromPage(r *api.Request) error {
 	if err == nil {
 		t, err = h.saveAudited(r, draft.ID, draft)
 	}
-	if err != nil {
+	if r.Audit(err) != nil {
 		return h.renderEditor(r, draft, ui.TemplateEditor{Back: form.Get("back"), TaxCodes: form.Get("tax_codes"), Error: r.ShowError(err)})
 	}
 	path, rawQuery, _ := strings.Cut(form.Get("back"), "?")
@@ -146,7 +146,7 @@ func (h Templates) saveFromPage(r *api.Request) error {
 }
 
 func (h Templates) deleteFromPage(r *api.Request) error {
-	if err := h.deleteAudited(r); err != nil {
+	if err := r.Audit(h.deleteAudited(r)); err != nil {
 		return err
 	}
 	return r.Redirect(editorPath)

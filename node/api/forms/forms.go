@@ -1,7 +1,7 @@
 // Package forms handles HTML form submissions in the same way for all pages.
 //
 // A successful submission redirects, so that reloading the page repeats nothing. An error that the user can
-// correct is shown on the original page, together with the user's input.
+// correct is shown on the original page, into which the server puts the user's input again.
 package forms
 
 import (
@@ -17,8 +17,9 @@ type Form struct {
 	Path, Action, Summary string
 	Perm                  auth.Permission
 	// Do processes the submitted values and returns the URL to redirect to, or "" if it rendered a page itself.
+	// Its error is the outcome in the audit event. Before it renders a page, it must call Request.Audit.
 	Do func(r *api.Request, form url.Values) (next string, err error)
-	// Again renders the form's page again, with the submitted values and the error message.
+	// Again renders the form's page again, with the error message.
 	Again func(r *api.Request, form url.Values, errorMessage string) error
 }
 
@@ -47,6 +48,15 @@ func (f Form) handle(r *api.Request) error {
 	}
 	if next == "" {
 		return nil
+	}
+	return Redirect(r, next, nil)
+}
+
+// Redirect records err, the result of a form's change, as the outcome in the audit event. It redirects to next if the
+// change was made, and otherwise returns err.
+func Redirect(r *api.Request, next string, err error) error {
+	if err := r.Audit(err); err != nil {
+		return err
 	}
 	return r.Redirect(next)
 }

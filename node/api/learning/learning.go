@@ -225,12 +225,10 @@ func (h handlers) activateOrTrain(r *api.Request) error {
 		return err
 	}
 	if form.Get("do") == "train" {
+		r.SetAuditAction("model.train")
 		_, err = h.models.Train(r.Context(), name, r.Principal().String())
 	} else {
 		_, err = h.models.Activate(r.Context(), name, form.Get("model"), r.Principal().String())
 	}
-	if err != nil {
-		return err
-	}
-	return r.Redirect(ui.TypeTabPath(name, ui.TabSettings))
+	return forms.Redirect(r, ui.TypeTabPath(name, ui.TabSettings), err)
 }

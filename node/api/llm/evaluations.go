@@ -69,6 +69,7 @@ func (h handlers) planEvaluation(r *api.Request) error {
 	if err != nil {
 		return err
 	}
+	r.AuditUnchanged()
 	return r.JSON(out)
 }
 
@@ -105,6 +106,7 @@ func (h handlers) planEvaluationForm(r *api.Request, _ url.Values) error {
 	if err != nil {
 		return err
 	}
+	r.AuditUnchanged()
 	if err := h.renderPage(r, ui.LLMSettings{Plan: &ui.TrialPlan{Name: name, Documents: p.Documents, Of: p.Of, Most: formatMicros(p.Most, p.Currency), Why: p.Why}}); err != nil {
 		return err
 	}

@@ -8,7 +8,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/entered"
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/egress"
@@ -36,11 +38,9 @@ func (h handlers) pageRoutes() []api.Route {
 			case errors.Is(err, errRendered):
 				return nil
 			case errors.As(err, &known):
-				return h.renderPage(r, ui.LLMSettings{Error: r.ErrorMessage(err)})
-			case err != nil:
-				return err
+				return h.renderPage(r, ui.LLMSettings{Error: r.ShowError(err)})
 			}
-			return r.Redirect("/cloud")
+			return forms.Redirect(r, "/cloud", err)
 		}}
 	}
 	return []api.Route{
@@ -90,7 +90,8 @@ func (h handlers) pageRoutes() []api.Route {
 	}
 }
 
-// errRendered signals that a form handler has rendered its own page, so no redirect follows.
+// errRendered signals that a form handler has rendered its own page, so no redirect follows. The handler
+// must have recorded the outcome for the audit log.
 var errRendered = errors.New("shown")
 
 // updateSettings applies fn to the current LLM settings and saves them. A concurrent change causes a Conflict
@@ -159,7 +160,7 @@ func (h handlers) testModel(r *api.Request, _ url.Values) error {
 		return err
 	}
 	t, err := h.TestConnection(r.Context(), name)
-	if err != nil {
+	if r.Audit(err) != nil {
 		return err
 	}
 	if err := h.renderPage(r, ui.LLMSettings{Trial: &ui.CloudTrial{Name: t.Provider, Answer: t.Answer, Right: t.Right, Took: t.TookMS, Pages: string(t.Pages)}}); err != nil {
@@ -172,7 +173,7 @@ func (h handlers) testModel(r *api.Request, _ url.Values) error {
 // number.
 func (h handlers) retryUnansweredForm(r *api.Request, _ url.Values) error {
 	got, err := h.RetryUnanswered(r.Context())
-	if err != nil {
+	if r.Audit(err) != nil {
 		return err
 	}
 	if err := h.renderPage(r, ui.LLMSettings{AskedAgain: true, Again: got.Documents}); err != nil {
@@ -208,6 +209,7 @@ func (h handlers) updateProvider(r *api.Request, fn func(settings *doc.LLMSettin
 
 // switchModel enables or disables the provider named in the path, and ends its standby.
 func (h handlers) switchModel(r *api.Request, on bool) error {
+	r.SetAuditDetail("on=" + strconv.FormatBool(on))
 	return h.updateProvider(r, func(settings *doc.LLMSettings, i int) {
 		settings.Providers[i].On, settings.Providers[i].Standby = on, false
 	})
@@ -215,6 +217,7 @@ func (h handlers) switchModel(r *api.Request, on bool) error {
 
 // removeModel removes the LLM provider named in the URL path from the settings.
 func (h handlers) removeModel(r *api.Request, _ url.Values) error {
+	r.SetAuditDetail("removed")
 	return h.updateProvider(r, func(settings *doc.LLMSettings, i int) {
 		settings.Providers = slices.Delete(settings.Providers, i, i+1)
 	})
@@ -224,6 +227,8 @@ func (h handlers) removeModel(r *api.Request, _ url.Values) error {
 // level removes the rule.
 func (h handlers) setEgressRule(r *api.Request, form url.Values) error {
 	rule := doc.EgressRule{Type: form.Get("type"), Allow: doc.DisclosureLevel(form.Get("form")), Provider: form.Get("model")}
+	r.SetAuditSubject(rule.Provider)
+	r.SetAuditDetail("type=" + rule.Type + " allow=" + string(rule.Allow))
 	return h.updateSettings(r, func(settings *doc.LLMSettings) error {
 		egress.SetRule(settings, rule)
 		return nil
@@ -249,11 +254,14 @@ func (h handlers) setPageLimit(r *api.Request, form url.Values) (err error) {
 func (h handlers) setMonthlyLimit(r *api.Request, form url.Values) (err error) {
 	limit := doc.SpendingLimit{Per: doc.CapMonth, Provider: form.Get("model")}
 	isRemoval := limit.Provider != "" && strings.TrimSpace(form.Get("month")) == ""
-	if limit.Micros, err = parseAmount(form.Get("month")); err != nil && !isRemoval {
+	if limit.Micros, err = entered.ParseMicros(form.Get("month"), r.Notation()); err != nil && !isRemoval {
 		return err
 	}
 	return h.updateSettings(r, func(settings *doc.LLMSettings) error {
+		r.SetAuditSubject(limit.Provider)
+		r.SetAuditDetail("limit=none")
 		if egress.RemoveLimit(settings, limit); !isRemoval {
+			r.SetAuditDetail("limit=" + formatMicros(limit.Micros, settings.Currency))
 			settings.Caps = append(settings.Caps, limit)
 		}
 		return nil

@@ -32,5 +32,5 @@ func (h handlers) runRelease(r *api.Request, selected doc.LLMRelease) (doc.LLMRe
 	out, err := h.ReleaseBacklog(r.Context(), selected)
 	r.SetAuditSubject(selected.Type)
 	r.SetAuditDetail(fmt.Sprintf("documents: %d", out.Documents))
-	return out, err
+	return out, r.Audit(err)
 }

@@ -15,7 +15,7 @@ func (h handlers) runReplacement(r *api.Request, replacement doc.LLMReplacement)
 	if err != nil {
 		return out, err
 	}
-	if out, err = h.ReplaceModel(r.Context(), name, replacement); err == nil {
+	if out, err = h.ReplaceModel(r.Context(), name, replacement); r.Audit(err) == nil {
 		r.SetAuditDetail(fmt.Sprintf("successor=%s endpoint=%s confirms=%t", out.Provider.Model, out.Provider.URL, out.Provider.Confirms))
 	}
 	return out, err
@@ -36,7 +36,7 @@ func (h handlers) replaceModel(r *api.Request) error {
 
 // replaceModelForm replaces a provider as the form describes, and renders the page with the result of the test.
 func (h handlers) replaceModelForm(r *api.Request, form url.Values) error {
-	prices, err := parsePrices(form)
+	prices, err := parsePrices(form, r.Notation())
 	if err != nil {
 		return err
 	}

@@ -77,13 +77,13 @@ func (h handlers) deleteRoute(r *api.Request) error {
 func (h handlers) setRoute(r *api.Request, route doc.ModelRoute) error {
 	r.SetAuditSubject(cmp.Or(route.Type, "all"))
 	r.SetAuditDetail(fmt.Sprintf("models=%s compare=%t", strings.Join(route.Models, ","), route.Compare))
-	return h.SetRoute(r.Context(), route)
+	return r.Audit(h.SetRoute(r.Context(), route))
 }
 
 // removeRoute removes the route of a type, and records the type in the audit event.
 func (h handlers) removeRoute(r *api.Request, docType string) error {
 	r.SetAuditSubject(cmp.Or(docType, "all"))
-	return h.RemoveRoute(r.Context(), docType)
+	return r.Audit(h.RemoveRoute(r.Context(), docType))
 }
 
 // parseRoute returns the route that a submitted form describes. Steps without a model are skipped.
@@ -193,6 +193,7 @@ func (h handlers) planRouteEvaluationForm(r *api.Request, form url.Values) error
 	if err != nil {
 		return h.showRouteError(r, route, err)
 	}
+	r.AuditUnchanged()
 	plan := ui.TrialPlan{
 		Name: strings.Join(route.Models, ", "), Route: routeForm(route), Documents: p.Documents, Of: p.Of, Most: formatMicros(p.Most, p.Currency), Why: p.Why,
 	}

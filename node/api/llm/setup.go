@@ -2,11 +2,10 @@ package llm
 
 import (
 	"fmt"
-	"math"
 	"net/url"
-	"strconv"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/entered"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/egress"
@@ -16,7 +15,7 @@ import (
 // runSetup tests and enables a model, and records the consent in the audit event.
 func (h handlers) runSetup(r *api.Request, setup doc.LLMSetup) (doc.LLMSetupResult, error) {
 	out, err := h.Setup(r.Context(), setup)
-	if err != nil {
+	if r.Audit(err) != nil {
 		return out, err
 	}
 	detail := fmt.Sprintf("endpoint=%s send=%s confirms=%t", out.Provider.URL, out.Send, out.Provider.Confirms)
@@ -51,7 +50,7 @@ func (h handlers) setUpModelForm(r *api.Request) error {
 		return err
 	}
 	var out doc.LLMSetupResult
-	setup, err := parseSetup(form)
+	setup, err := parseSetup(form, r.Notation())
 	if err == nil {
 		out, err = h.runSetup(r, setup)
 	}
@@ -86,7 +85,7 @@ func (h handlers) addDisabledModelForm(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	setup, err := parseSetup(form)
+	setup, err := parseSetup(form, r.Notation())
 	if err == nil {
 		err = h.addDisabledModel(r, setup)
 	}
@@ -111,7 +110,7 @@ func (h handlers) addDisabledModel(r *api.Request, setup doc.LLMSetup) error {
 		return nil
 	})
 	r.SetAuditSubject(p.Name)
-	if key := strings.TrimSpace(setup.Key); err == nil && key != "" {
+	if key := strings.TrimSpace(setup.Key); r.Audit(err) == nil && key != "" {
 		return h.SetKey(r.Context(), p.Name, key)
 	}
 	return err
@@ -130,7 +129,7 @@ func setupForm(form url.Values) *ui.LLMSetup {
 }
 
 // parseSetup returns the setup that a submitted form describes.
-func parseSetup(form url.Values) (setup doc.LLMSetup, err error) {
+func parseSetup(form url.Values, notation entered.Notation) (setup doc.LLMSetup, err error) {
 	f := setupForm(form)
 	setup = doc.LLMSetup{Provider: doc.ProviderKind(f.Provider), URL: f.URL, Model: f.Model, Key: form.Get("key"), Send: doc.LLMConsent(f.Send)}
 	if f.Provider == lanProvider {
@@ -138,35 +137,26 @@ func parseSetup(form url.Values) (setup doc.LLMSetup, err error) {
 		setup.TimeoutSeconds, err = parseTimeout(form)
 		return setup, err
 	}
-	if setup.MonthlyLimit, err = parseAmount(f.Limit); err != nil {
+	if setup.MonthlyLimit, err = entered.ParseMicros(f.Limit, notation); err != nil {
 		return setup, err
 	}
 	if setup.MonthlyLimit == 0 {
 		return setup, doc.Errorf(doc.Invalid, "the monthly limit is missing: enter an amount above zero")
 	}
-	setup.Prices, err = parsePrices(form)
+	setup.Prices, err = parsePrices(form, notation)
 	return setup, err
 }
 
 // parsePrices returns the prices in a submitted form, or nil if it has none.
-func parsePrices(form url.Values) (prices *doc.Prices, err error) {
+func parsePrices(form url.Values, notation entered.Notation) (prices *doc.Prices, err error) {
 	if form.Get("price_in") == "" && form.Get("price_out") == "" {
 		return nil, nil
 	}
-	prices = &doc.Prices{}
-	if prices.In, err = parseAmount(form.Get("price_in")); err == nil {
-		prices.Out, err = parseAmount(form.Get("price_out"))
+	prices, notation.IsPrice = &doc.Prices{}, true
+	if prices.In, err = entered.ParseMicros(form.Get("price_in"), notation); err == nil {
+		prices.Out, err = entered.ParseMicros(form.Get("price_out"), notation)
 	}
 	return prices, err
-}
-
-// parseAmount parses a decimal amount into millionths of a currency unit.
-func parseAmount(text string) (int64, error) {
-	amount, err := strconv.ParseFloat(strings.Replace(strings.TrimSpace(text), ",", ".", 1), 64)
-	if err != nil || amount < 0 || amount > 1e9 || math.IsNaN(amount) {
-		return 0, doc.Errorf(doc.Invalid, "%q is not a valid amount: use the format 10.00", text)
-	}
-	return int64(math.Round(amount * 1e6)), nil
 }
 
 // changeConfirms sets whether the provider named in the path may confirm values.

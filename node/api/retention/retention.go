@@ -83,7 +83,7 @@ func (h Pages) Routes() []api.Route {
 			return h.saveRules(r, *r.Input().(*doc.Retention))
 		}},
 		{Method: "PUT", Path: holdPath, Perm: auth.Erase, Action: "document.hold", Summary: "Place a legal hold on a document", Body: HoldRequest{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
-			return h.Keeper.Hold(r.Context(), r.DocumentID(), r.Input().(*HoldRequest).Reason, r.Principal().String())
+			return h.placeHold(r, r.DocumentID(), r.Input().(*HoldRequest).Reason)
 		}},
 		{Method: "DELETE", Path: holdPath, Perm: auth.Maintain, Action: "document.release", Summary: "Release a legal hold", Status: http.StatusNoContent, Handle: func(r *api.Request) error {
 			return h.Keeper.Release(r.Context(), r.DocumentID())
@@ -99,15 +99,32 @@ func (h Pages) Routes() []api.Route {
 		form("/country", "keeping.set", "Apply a country's retention periods", auth.Maintain, h.applyCountryForm),
 		form("/two", "keeping.set", "Set two-person approval of erasure", auth.Maintain, h.setTwoPersonForm),
 		form("/hold", "document.hold", "Place a legal hold", auth.Erase, func(r *api.Request, values url.Values) error {
-			return h.Keeper.Hold(r.Context(), doc.ID(strings.TrimSpace(values.Get("document"))), values.Get("reason"), r.Principal().String())
+			return h.placeHold(r, doc.ID(strings.TrimSpace(values.Get("document"))), values.Get("reason"))
 		}),
 		form("/waive-holds", "cluster.waive_holds", "Waive missing legal holds", auth.Maintain, func(r *api.Request, values url.Values) error {
 			return h.waiveHolds(r, values.Get("reason"))
+		}),
+		{
+			Method: "DELETE", Path: "/api/v1/documents/:id/erasure", Perm: auth.Erase, Action: "document.erase_withdraw", Status: http.StatusNoContent,
+			Summary: "Withdraw an erasure that awaits a second person",
+			Handle:  func(r *api.Request) error { return h.Keeper.WithdrawErasure(r.Context(), r.DocumentID()) },
+		},
+		form("/withdraw", "document.erase_withdraw", "Withdraw an erasure", auth.Erase, func(r *api.Request, values url.Values) error {
+			return h.Keeper.WithdrawErasure(r.Context(), doc.ID(values.Get("document")))
 		}),
 		form("/release", "document.release", "Release a legal hold", auth.Maintain, func(r *api.Request, values url.Values) error {
 			return h.Keeper.Release(r.Context(), doc.ID(values.Get("document")))
 		}),
 	}
+}
+
+// placeHold places a legal hold on a document, and adds its reason to the audit event.
+func (h Pages) placeHold(r *api.Request, id doc.ID, reason string) error {
+	err := h.Keeper.Hold(r.Context(), id, reason, r.Principal().String())
+	if err == nil {
+		r.SetAuditDetail(strings.TrimSpace(reason))
+	}
+	return err
 }
 
 // maxWaiverReason is the length, in characters, of the longest reason for a waiver.

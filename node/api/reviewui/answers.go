@@ -17,6 +17,9 @@ var errQuestionChanged = &doc.Error{
 	Message: "the values were saved, but the answer was not, because the values change the question: check the document again",
 }
 
+// actionCorrect is the audit action of values that are saved together with a decision.
+const actionCorrect = "document.correct"
+
 // decisionStep applies a reviewer's decision to the revision that req names.
 type decisionStep func(ctx context.Context, req review.ActionRequest) (doc.Record, error)
 
@@ -40,7 +43,13 @@ func (h Handlers) saveAndDecide(r *api.Request, change Change, values *doc.Corre
 	}
 	seen, saved, err := h.Desk.SaveValues(ctx, current.ID, *values, req)
 	if err != nil || saved.State == doc.StateFailed { // an earlier answer may rule the corrected document out
+		if err == nil {
+			r.SetAuditAction(actionCorrect) // the decision is not made
+		}
 		return saved, err
+	}
+	if saved.Revision != seen.Revision {
+		r.AuditStep(actionCorrect, current.ID) // even if the decision is refused
 	}
 	if choose != nil {
 		if saved.Revision != seen.Revision+1 { // a language model has added values that the reviewer has not seen
@@ -78,7 +87,7 @@ func (h Handlers) answerDuplicate(r *api.Request, answer doc.DuplicateResolution
 		return decide, nil
 	}
 	rec, err := h.saveAndDecide(r, Change{answer.Revision, answer.Once}, answer.Correction, decide, choose)
-	if err != nil {
+	if r.Audit(err) != nil {
 		return rec, err
 	}
 	return h.reopenAfterDecision(r, rec)
@@ -122,7 +131,7 @@ func (h Handlers) answerAccount(r *api.Request, answer doc.AccountResolution) (d
 		values = withoutAccounts(*values)
 	}
 	rec, err := h.saveAndDecide(r, Change{answer.Revision, answer.Once}, values, decide, choose)
-	if err != nil {
+	if r.Audit(err) != nil {
 		return rec, err
 	}
 	return h.reopenAfterDecision(r, rec)
@@ -148,6 +157,7 @@ func (h Handlers) reject(r *api.Request, in Rejection) (doc.Record, error) {
 
 // assign saves the values in the request, and assigns the document in the path.
 func (h Handlers) assign(r *api.Request, in Assigning) (doc.Record, error) {
+	r.SetAuditDetail(in.To)
 	return h.saveAndDecide(r, in.Change, in.Correction, func(ctx context.Context, req review.ActionRequest) (doc.Record, error) {
 		return h.Desk.Assign(ctx, r.DocumentID(), req, in.To, in.Note)
 	}, nil)

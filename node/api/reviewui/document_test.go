@@ -104,9 +104,9 @@ func TestHistory(t *testing.T) {
 	add(doc.StateReview, "user:anna", func(r *doc.Record) { r.Assigned = &doc.Assignment{To: "ben", At: at} })
 	add(doc.StateReview, "user:anna", func(r *doc.Record) { r.Tags = []string{"urgent"} })
 	add(doc.StateReview, "user:ben", func(r *doc.Record) {
-		r.Result, r.Review, r.Looks = total("2.00"), &doc.Review{At: at}, []doc.Approval{{By: "user:ben", At: at}}
+		r.Result, r.Review, r.Looks = total("2.00"), &doc.Review{Type: "bill", At: at}, []doc.Approval{{By: "user:ben", At: at}}
 	})
-	add(doc.StateDone, "user:anna", func(r *doc.Record) { r.Review = &doc.Review{At: at} })
+	add(doc.StateDone, "user:anna", func(r *doc.Record) { r.Review = &doc.Review{Type: "bill", At: at} })
 	exports := []ui.ExportMark{{Batch: 7, At: at.Add(time.Second)}}
 	add(doc.StateReview, "user:anna", func(r *doc.Record) { r.Review = revisions[5].Review })
 	add(doc.StateFailed, "user:anna", func(r *doc.Record) {

@@ -29,32 +29,35 @@ func (h Handlers) submitReviewForm(r *api.Request) error {
 	switch form.Get("do") {
 	case "reopen":
 		r.SetAuditAction("document.reopen")
-		if _, err := h.Desk.Reopen(ctx, id, action); err != nil {
+		if _, err := h.Desk.Reopen(ctx, id, action); r.Audit(err) != nil {
 			return err
 		}
 		return redirectBack(r, form)
 	case "reject", "assign":
+		r.SetAuditAction("document." + form.Get("do"))
 		err = h.rejectOrAssignForm(r, form)
 	case "type":
-		if _, err := h.Desk.Review(ctx, id, doc.Correction{Type: form.Get("type"), Seen: []string{}, Revision: action.Revision, Once: action.Once}, by); err != nil {
+		if _, err := h.Desk.Review(ctx, id, doc.Correction{Type: form.Get("type"), Seen: []string{}, Revision: action.Revision, Once: action.Once}, by); r.Audit(err) != nil {
 			return err
 		}
 		return redirectBack(r, form)
 	case "tag":
-		if _, err := h.Desk.Tag(r.Context(), id, action, strings.Split(form.Get("tag"), ","), nil); err != nil {
+		r.SetAuditAction("document.tag")
+		if _, err := h.Desk.Tag(r.Context(), id, action, strings.Split(form.Get("tag"), ","), nil); r.Audit(err) != nil {
 			return err
 		}
 		return redirectBack(r, form)
 	case "skip":
+		r.AuditUnchanged()
 	default:
 		var rec doc.Record
 		rec, err = h.approveForm(r, form, action)
 		isInterrupted := action.Revision != 0 && rec.Revision > action.Revision+1 // a language model answered meanwhile
-		if err == nil && (rec.State == doc.StateReview && (isInterrupted || h.hasOpenControls(rec)) || hasContradiction(rec)) {
+		if r.Audit(err) == nil && (rec.State == doc.StateReview && (isInterrupted || h.hasOpenControls(rec)) || hasContradiction(rec)) {
 			return redirectBack(r, form)
 		}
 	}
-	if err != nil {
+	if r.Audit(err) != nil {
 		return err
 	}
 	h.Desk.Release(r.Context(), id, reviewerOf(r))

@@ -140,12 +140,18 @@ func (b historyBuilder) userEvents(previous, rec doc.Record) []ui.Event {
 		return []ui.Event{{Key: "reopened"}}
 	}
 	out := slices.Concat(b.correctionEvents(previous, rec), answerEvents(previous, rec), b.routingEvents(previous, rec))
-	switch {
-	case rec.State == doc.StateDone && previous.State != doc.StateDone:
-		out = append(out, ui.Event{Key: "approved"})
-	case rec.State == doc.StateReview && slices.ContainsFunc(rec.Looks, func(a doc.Approval) bool {
+	hasFinished := rec.State == doc.StateDone && previous.State != doc.StateDone
+	hasNewApproval := slices.ContainsFunc(rec.Looks, func(a doc.Approval) bool {
 		return !slices.ContainsFunc(previous.Looks, func(old doc.Approval) bool { return old.By == a.By && old.At.Equal(a.At) })
-	}):
+	})
+	switch {
+	case hasFinished && !rec.IsApproved():
+		out = append(out, ui.Event{Key: "finished_unapproved"})
+	case hasFinished && (hasNewApproval || !previous.IsApproved() || reviewTime(rec).After(reviewTime(previous))):
+		out = append(out, ui.Event{Key: "approved"})
+	case hasFinished: // by an answer, after an earlier approval
+		out = append(out, ui.Event{Key: "finished"})
+	case rec.State == doc.StateReview && hasNewApproval:
 		out = append(out, ui.Event{Key: "first_approval"})
 	case len(out) > 0:
 	case reviewTime(rec).After(reviewTime(previous)):

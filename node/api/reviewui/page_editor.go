@@ -119,8 +119,10 @@ func (h Handlers) submitPageEdit(r *api.Request) error {
 	id := e.anchor.ID
 	switch {
 	case form.Get("do") == "stay":
+		r.AuditUnchanged()
 		return r.Redirect("/review/" + string(id) + "/pages" + filterQueryString(e.filter, ""))
 	case len(e.problems) > 0: // pages have become unavailable, so this is not what the user saw
+		r.AuditUnchanged()
 		r.SetStatus(http.StatusConflict)
 		return e.render()
 	}

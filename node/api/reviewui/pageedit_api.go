@@ -69,7 +69,7 @@ func resolveSources(r *api.Request, ids []doc.ID) error {
 // dropped pages in the audit event of r.
 func auditPageEdit(r *api.Request) func(anchor doc.Record, err error) (doc.Record, error) {
 	return func(anchor doc.Record, err error) (doc.Record, error) {
-		if err != nil {
+		if r.Audit(err) != nil {
 			return anchor, err
 		}
 		r.SetAuditDetail(describePageEdit(anchor))

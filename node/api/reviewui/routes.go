@@ -199,7 +199,7 @@ func (h Handlers) reopenDocument(r *api.Request) error {
 // and its ETag.
 func (h Handlers) applyAndRespond(r *api.Request, change func() (doc.Record, error)) error {
 	rec, err := change()
-	if err != nil {
+	if r.Audit(err) != nil {
 		return err
 	}
 	h.Desk.Release(r.Context(), rec.ID, reviewerOf(r))

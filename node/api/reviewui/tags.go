@@ -41,7 +41,7 @@ func (h Handlers) updateTagsForm(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	if _, err := h.Desk.Tag(r.Context(), r.DocumentID(), review.ActionRequest{By: r.Principal().String()}, strings.Split(form.Get("tag"), ","), form["remove"]); err != nil {
+	if _, err := h.Desk.Tag(r.Context(), r.DocumentID(), review.ActionRequest{By: r.Principal().String()}, strings.Split(form.Get("tag"), ","), form["remove"]); r.Audit(err) != nil {
 		return err
 	}
 	return r.Redirect("/documents/" + string(r.DocumentID()))

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sample"
@@ -43,11 +44,12 @@ func (h Handlers) addSamples(r *api.Request) error {
 		return err
 	}
 	if len(present.Documents) > 0 {
+		r.AuditUnchanged()
 		return r.Redirect("/")
 	}
 	for _, f := range samples.Files(time.Now()) {
 		delivery := doc.Delivery{Name: f.Name, Channel: sample.Channel, Sender: r.Principal().String(), Priority: doc.Normal, Split: doc.SplitNever}
-		if _, err := h.Documents.Submit(r.Context(), bytes.NewReader(f.Content), delivery); err != nil {
+		if _, err := h.Documents.Submit(r.Context(), bytes.NewReader(f.Content), delivery); r.Audit(err) != nil {
 			return err
 		}
 	}
@@ -60,10 +62,7 @@ func (h Handlers) removeSamples(r *api.Request) error {
 	for _, d := range present.Documents {
 		err = errors.Join(err, h.eraseSample(r, d.ID))
 	}
-	if err != nil {
-		return err
-	}
-	return r.Redirect("/")
+	return forms.Redirect(r, "/", err)
 }
 
 // eraseAttempts is how often an erasure is tried. It conflicts with each revision that processing adds meanwhile,

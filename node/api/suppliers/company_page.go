@@ -76,8 +76,12 @@ func (h handlers) companyForm(r *api.Request, form values) (string, error) {
 		return companyPath, h.books.SetCompanies(r.Context(), slices.Delete(companies, at, at+1))
 	case do == "proposed":
 		c, _, err := h.books.Proposed(r.Context())
-		if err != nil || c == nil || c.Name != form.Get("name") {
-			return companyPath, err // already answered on another page
+		if err != nil {
+			return "", err
+		}
+		if c == nil || c.Name != form.Get("name") { // already answered on another page
+			r.AuditUnchanged()
+			return companyPath, nil
 		}
 		next = *c
 	}

@@ -139,7 +139,7 @@ func formatAccounts(accounts []string) string {
 // previewImportForm parses an uploaded supplier list and renders the page with a preview of the changes.
 func (h handlers) previewImportForm(r *api.Request) error {
 	out, err := h.importFromForm(r)
-	if err != nil {
+	if r.Audit(err) != nil {
 		errorMessage, err := r.FormError(err)
 		if err != nil {
 			return err

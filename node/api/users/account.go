@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/ui"
@@ -11,6 +12,9 @@ import (
 
 // languageNames maps language codes to each language's own name.
 var languageNames = map[string]string{"en": "English", "de": "Deutsch", "fr": "Français"}
+
+// errPasswordsDiffer refuses a form in which the new password and its repetition differ.
+var errPasswordsDiffer = doc.Errorf(doc.Invalid, "the passwords do not match")
 
 // accountPage renders the signed-in user's account page.
 func (h handlers) accountPage(r *api.Request) error {
@@ -43,10 +47,10 @@ func (h handlers) changePassword(r *api.Request) error {
 		return err
 	}
 	if form.Get("password") != form.Get("again") {
-		return h.renderAccount(r, ui.Account{Mismatch: true})
+		return h.renderAccount(r, ui.Account{Error: r.ShowError(errPasswordsDiffer)})
 	}
 	name := r.Principal().ID
-	if err = h.auth.ChangePassword(r.Context(), name, form.Get("old"), form.Get("password"), r.ClientIP()); err == nil {
+	if err = r.Audit(h.auth.ChangePassword(r.Context(), name, form.Get("old"), form.Get("password"), r.ClientIP())); err == nil {
 		err = r.SignIn(h.auth.OpenSession(r.Context(), name))
 	}
 	if err != nil {
@@ -69,15 +73,13 @@ func (h handlers) setLanguage(r *api.Request) error {
 	if language != "" && !ui.SupportsLanguage(language) {
 		return doc.Errorf(doc.Invalid, "the language %q is not supported", language)
 	}
-	if err := h.auth.SetLanguage(r.Context(), r.Principal().ID, language); err != nil {
-		return err
-	}
-	return r.Redirect("/account?done=language")
+	r.SetAuditDetail(language)
+	return forms.Redirect(r, "/account?done=language", h.auth.SetLanguage(r.Context(), r.Principal().ID, language))
 }
 
 // signOutEverywhere ends all of the user's sessions and redirects to the sign-in page.
 func (h handlers) signOutEverywhere(r *api.Request) error {
-	if err := h.auth.SignOutEverywhere(r.Context(), r.Principal().ID); err != nil {
+	if err := r.Audit(h.auth.SignOutEverywhere(r.Context(), r.Principal().ID)); err != nil {
 		return err
 	}
 	r.SignOut()
@@ -100,11 +102,15 @@ func (h handlers) setPasswordByLink(r *api.Request) error {
 		return err
 	}
 	view := ui.Welcome{Name: form.Get("name"), Token: form.Get("token")}
+	r.AuditSignInName(view.Name)
 	if form.Get("password") != form.Get("again") {
-		view.Mismatch = true
+		view.Error = r.ShowError(errPasswordsDiffer)
 		return r.Render(ui.PageWelcome, view)
 	}
-	err = r.SignIn(h.auth.RedeemLink(r.Context(), view.Name, view.Token, form.Get("password")))
+	if err = r.Audit(h.auth.SetPasswordByLink(r.Context(), view.Name, view.Token, form.Get("password"))); err == nil {
+		r.AuditUser(view.Name)
+		err = r.SignIn(h.auth.OpenSessionAfterPassword(r.Context(), view.Name))
+	}
 	if missing, ok := errors.AsType[*auth.EnrolmentRequiredError](err); ok {
 		return r.Render(ui.PageLogin, ui.Login{Next: "/", Name: view.Name, Enrol: missing.Token, Key: missing.Key, Picture: ui.PNG(missing.Picture)})
 	}
@@ -134,9 +140,10 @@ func (h handlers) setUpTOTP(r *api.Request) error {
 	view, name := ui.Account{}, r.Principal().ID
 	var totp auth.TOTPSetup
 	if key := form.Get("key"); key == "" {
+		r.AuditUnchanged()
 		totp, err = h.auth.NewTOTP(name)
 	} else {
-		codeErr := h.auth.SetTOTP(r.Context(), name, key, form.Get("code"))
+		codeErr := r.Audit(h.auth.SetTOTP(r.Context(), name, key, form.Get("code")))
 		if codeErr == nil {
 			return r.Redirect("/account?done=second")
 		}
@@ -156,7 +163,7 @@ func (h handlers) setUpTOTP(r *api.Request) error {
 func (h handlers) disableTOTP(r *api.Request) error {
 	err := h.auth.CheckFactorRemoval(r.Principal().ID, len(h.deps.Passkeys.List(r.Principal().ID)))
 	if err == nil {
-		err = h.auth.RemoveTOTP(r.Context(), r.Principal().ID)
+		err = r.Audit(h.auth.RemoveTOTP(r.Context(), r.Principal().ID))
 	}
 	if err != nil {
 		view := ui.Account{}

@@ -3,6 +3,7 @@ package users
 import (
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/gofiber/fiber/v2"
@@ -175,7 +176,7 @@ func (s *server) me(c *api.Request) error { return s.identity(c) }
 // ownPassword changes the caller's own password, starts a new session and responds with the caller's identity.
 func (s *server) ownPassword(c *api.Request) error {
 	in := c.Input().(*PasswordRequest)
-	if err := s.auth.ChangePassword(c.Context(), c.Principal().ID, in.Old, in.New, c.ClientIP()); err != nil {
+	if err := c.Audit(s.auth.ChangePassword(c.Context(), c.Principal().ID, in.Old, in.New, c.ClientIP())); err != nil {
 		return err
 	}
 	sess, err := s.auth.OpenSession(c.Context(), c.Principal().ID)
@@ -212,7 +213,7 @@ func (s *server) createUser(c *api.Request) error {
 		return err
 	}
 	u, err := add()
-	if err == nil && in.DisplayName != "" {
+	if c.Audit(err) == nil && in.DisplayName != "" {
 		err = s.auth.SetDisplayName(c.Context(), u.Name, in.DisplayName)
 		u.DisplayName = s.auth.UserDisplayName(u.Name)
 	}
@@ -246,20 +247,27 @@ func (s *server) changeUser(c *api.Request) error {
 	if in.Password == nil && in.Role == nil && in.DisplayName == nil {
 		return doc.Errorf(doc.Invalid, "specify a password, a role, or both")
 	}
-	if in.DisplayName != nil {
-		if err := s.auth.SetDisplayName(c.Context(), name, *in.DisplayName); err != nil {
-			return err
+	var changed []string // the audit event names what was changed, even if a later part is refused
+	change := func(detail string, apply func() error) {
+		if err != nil {
+			return
 		}
+		if err = apply(); err == nil {
+			changed = append(changed, detail)
+			c.SetAuditDetail(strings.Join(changed, "; "))
+			c.AuditDone()
+		}
+	}
+	if in.DisplayName != nil {
+		change("display_name="+*in.DisplayName, func() error { return s.auth.SetDisplayName(c.Context(), name, *in.DisplayName) })
 	}
 	if in.Role != nil {
-		if err := s.auth.SetRole(c.Context(), name, *in.Role); err != nil {
-			return err
-		}
+		change(string(*in.Role), func() error { return s.auth.SetRole(c.Context(), name, *in.Role) })
 	}
 	if in.Password != nil {
-		return s.auth.SetPassword(c.Context(), name, *in.Password)
+		change("password", func() error { return s.auth.SetPassword(c.Context(), name, *in.Password) })
 	}
-	return nil
+	return err
 }
 
 // deleteUser deletes the user named in the URL path.

@@ -92,6 +92,11 @@ func (h handlers) removePasskey(r *api.Request) error {
 	if err != nil {
 		return err
 	}
+	for _, key := range h.deps.Passkeys.List(r.Principal().ID) {
+		if key.ID == id {
+			r.SetAuditSubject(key.Name)
+		}
+	}
 	return h.deps.Passkeys.Remove(r.Context(), r.Principal().ID, id)
 }
 
@@ -103,9 +108,11 @@ func (h handlers) enrolTOTP(r *api.Request) error {
 		return err
 	}
 	next := api.Local(form.Get("next"))
-	signInErr := r.SignIn(h.auth.Enrol(r.Context(), form.Get("enrol"), form.Get("key"), form.Get("code"), r.ClientIP()))
+	r.AuditSignInName(form.Get("name"))
+	signInErr := r.Audit(r.SignIn(h.auth.Enrol(r.Context(), form.Get("enrol"), form.Get("key"), form.Get("code"), r.ClientIP())))
 	switch {
 	case signInErr == nil:
+		r.SetAuditSubject(r.Principal().Name)
 		return r.Redirect(next)
 	case doc.CodeOf(signInErr) == doc.Unauthorized: // the enrolment expired
 		return r.Redirect("/login")

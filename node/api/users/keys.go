@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/ui"
@@ -27,6 +28,7 @@ func (h handlers) renderKeys(r *api.Request, view ui.Keys) error {
 	if err != nil {
 		return err
 	}
+	view.NewestKey = forms.NewestKey(list)
 	slices.Reverse(list)
 	view.Frame, view.StationExtract = r.Frame(menuSection), h.auth.KeyPolicy().StationExtract
 	if view.Roles == nil {
@@ -73,12 +75,15 @@ func (h handlers) createKey(r *api.Request, form url.Values) (string, error) {
 	if err != nil || !slices.Contains(keyLifetimeDays, n) {
 		return "", doc.Errorf(doc.Invalid, "choose how long the key is valid")
 	}
+	if err := forms.CheckKeyIsNew(h.auth, form); err != nil {
+		return "", err
+	}
 	var expires time.Time
 	if n > 0 {
 		expires = time.Now().AddDate(0, 0, n)
 	}
 	key, secret, err := h.auth.CreateKey(r.Context(), r.Principal().String(), form.Get("name"), auth.Role(form.Get("role")), expires)
-	if err != nil {
+	if r.Audit(err) != nil {
 		return "", err
 	}
 	return "", h.renderKeys(r, ui.Keys{New: &ui.Secret{Name: key.Name, Role: string(key.Role), Secret: secret, Origin: r.Origin()}})

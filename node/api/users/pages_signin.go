@@ -3,9 +3,8 @@ package users
 import (
 	"errors"
 
-	"github.com/gofiber/fiber/v2"
-
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/ui"
@@ -18,7 +17,7 @@ func (s *server) signInPages() []api.Route {
 		{Method: "POST", Path: "/setup", Perm: auth.Public, Action: "user.setup", Handle: s.setupForm, Page: true, Summary: "Create the first administrator"},
 		{Method: "GET", Path: "/login", Perm: auth.Public, Handle: s.loginPage, Page: true, Summary: "Sign in"},
 		{Method: "POST", Path: "/login", Perm: auth.Public, Action: "session.open", Handle: s.loginForm, Page: true, Summary: "Sign in"},
-		{Method: "POST", Path: "/logout", Perm: auth.Account, Action: "session.close", Handle: s.logoutForm, Page: true, Summary: "Sign out"},
+		{Method: "POST", Path: "/logout", Perm: auth.Known, Of: api.ScopeAny, Action: "session.close", Handle: s.logoutForm, Page: true, Summary: "Sign out"},
 	}
 }
 
@@ -36,8 +35,7 @@ func (s *server) setupForm(c *api.Request) error {
 	}
 	view := ui.Setup{Token: v.Get("token"), Name: v.Get("name"), NewDisplayName: v.Get("display_name")}
 	if v.Get("password") != v.Get("again") {
-		view.Mismatch = true
-		c.SetStatus(fiber.StatusBadRequest)
+		view.Error = c.ShowError(errPasswordsDiffer)
 		return c.Render(ui.PageSetup, view)
 	}
 	var sess auth.Session
@@ -47,7 +45,9 @@ func (s *server) setupForm(c *api.Request) error {
 	if err == nil {
 		sess, err = s.auth.Setup(c.Context(), view.Token, view.Name, v.Get("password"))
 	}
-	if err == nil {
+	if c.Audit(err) == nil {
+		c.AuditUser(view.Name)
+		c.SetAuditSubject(sess.Principal.Name)
 		err = s.auth.SetDisplayName(c.Context(), view.Name, view.NewDisplayName)
 	}
 	if err != nil {
@@ -82,13 +82,13 @@ func (s *server) loginForm(c *api.Request) error {
 	}
 	var half *auth.MFARequiredError
 	if errors.As(err, &half) { // the password was right: the page asks for the code alone
-		c.SetAuditAction(actionSignInBegun)
+		auditPasswordAccepted(c)
 		view.Half, view.OnlyKey = half.Token, half.Passkey
 		return c.Render(ui.PageLogin, view)
 	}
 	var missing *auth.EnrolmentRequiredError
 	if errors.As(err, &missing) {
-		c.SetAuditAction(actionSignInBegun)
+		auditPasswordAccepted(c)
 		view.Enrol, view.Key, view.Picture = missing.Token, missing.Key, ui.PNG(missing.Picture)
 		return c.Render(ui.PageLogin, view)
 	}
@@ -125,11 +125,18 @@ func (s *server) formError(c *api.Request, err error) (string, error) {
 
 // logoutForm ends the caller's session and redirects to the sign-in page.
 func (s *server) logoutForm(c *api.Request) error {
-	if err := s.logout(c); err != nil {
-		return err
+	next := "/login"
+	switch {
+	case c.Session() == nil:
+		return doc.Errorf(doc.Invalid, "an API key has no session to end")
+	case c.Principal().Kind == auth.ByKey: // the tablet beside a copier
+		next += "?next=/station"
 	}
-	return c.Redirect("/login")
+	return forms.Redirect(c, next, s.logout(c))
 }
 
-// actionSignInBegun is the audit action for a correct password when the second factor is still required.
-const actionSignInBegun = "session.begin"
+// auditPasswordAccepted records a correct password for which the second factor is still required.
+func auditPasswordAccepted(c *api.Request) {
+	c.SetAuditAction("session.begin")
+	c.AuditDone()
+}

@@ -135,7 +135,7 @@ func (h handlers) addUser(r *api.Request, form url.Values) (string, error) {
 		return "", err
 	}
 	u, err := h.auth.AddUser(r.Context(), name, auth.Role(form.Get("role")))
-	if err == nil {
+	if r.Audit(err) == nil {
 		r.SetAuditSubject(u.Name)
 		err = h.auth.SetDisplayName(r.Context(), u.Name, displayName)
 	}
@@ -149,7 +149,7 @@ func (h handlers) addUser(r *api.Request, form url.Values) (string, error) {
 // The link is shown only once. The returned redirect URL is always empty.
 func (h handlers) renderNewLink(r *api.Request, name string) (string, error) {
 	link, err := h.auth.NewLink(r.Context(), name)
-	if err != nil {
+	if r.Audit(err) != nil {
 		return "", err
 	}
 	return "", h.renderUsers(r, ui.UserList{Link: &ui.PasswordLink{User: h.auth.UserDisplayName(link.User), URL: r.Origin() + link.Path(), Expires: link.Expires}})

@@ -4,6 +4,7 @@ import (
 	"net/url"
 
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -28,10 +29,7 @@ func (h handlers) saveView(r *api.Request) error {
 	}
 	asked.Del("cursor")
 	view := auth.View{Name: form.Get("name"), Query: asked.Encode()}
-	if err := h.auth.SaveView(r.Context(), r.Principal().ID, view); err != nil {
-		return err
-	}
-	return r.Redirect("/documents?" + view.Query)
+	return forms.Redirect(r, "/documents?"+view.Query, h.auth.SaveView(r.Context(), r.Principal().ID, view))
 }
 
 // deleteView deletes one of the user's saved views and redirects to the document list.
@@ -40,8 +38,5 @@ func (h handlers) deleteView(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	if err := h.auth.DeleteView(r.Context(), r.Principal().ID, form.Get("name")); err != nil {
-		return err
-	}
-	return r.Redirect("/documents")
+	return forms.Redirect(r, "/documents", h.auth.DeleteView(r.Context(), r.Principal().ID, form.Get("name")))
 }

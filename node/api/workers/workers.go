@@ -57,7 +57,7 @@ func Routes(pool Pool, depth func(context.Context) (map[doc.Priority]int, error)
 				return err
 			}
 			t, err := pool.Invite(r.Context(), form.Get("name"), r.Principal().String())
-			if err != nil {
+			if r.Audit(err) != nil {
 				return err
 			}
 			return r.Render(ui.PageInvite, ui.Invite{Frame: r.Frame("cluster"), Worker: true, Command: t.Command, Note: t.Note})

@@ -33,3 +33,19 @@ func TestIntentAndOutcomeAreOneEvent(t *testing.T) {
 		t.Errorf("Feed: %+v, %v", fed, err)
 	}
 }
+
+func TestCancelledIntentLeavesNoEvent(t *testing.T) {
+	t.Parallel()
+	intent := doc.AuditEvent{At: time.Now().UTC(), By: "user:anna", Action: "user.second", Status: http.StatusProcessing}
+	cancellation := CancelIntent(intent)
+	if n := countOutcomes([]doc.AuditEvent{intent, cancellation}); n != 0 {
+		t.Errorf("counted %d events, want none", n)
+	}
+	if events := dropCompletedIntents([]doc.AuditEvent{intent, cancellation}); len(events) != 0 {
+		t.Errorf("a reader gets %+v", events)
+	}
+	// A feed that has already delivered the intent must deliver its end, but not under the intended action.
+	if events := dropCompletedIntents([]doc.AuditEvent{cancellation}); len(events) != 1 || events[0].Action == intent.Action {
+		t.Errorf("a feed gets %+v", events)
+	}
+}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sample"
@@ -185,13 +186,39 @@ func authenticatedIdentity(by string) string {
 func (k *Manager) requireSecondApproval(ctx context.Context, id doc.ID, by string, now time.Time) error {
 	request := k.erasureRequests().At(string(id))
 	first, version, err := request.Get()
-	if version != 0 && err == nil && now.Sub(first.At) < erasureRequestTTL && authenticatedIdentity(first.By) != authenticatedIdentity(by) {
+	if version != 0 && err == nil && first.isConfirmedBy(by, now) {
 		return request.Delete(ctx)
 	}
 	if err := request.Put(ctx, erasureRequest{By: by, At: now.UTC()}, version); err != nil {
 		return err
 	}
-	return doc.Errorf(doc.Conflict, "request recorded: %s will be erased when a second person also erases it", id)
+	message := fmt.Sprintf("request recorded: %s will be erased when a second person also erases it", id)
+	return &doc.Error{Code: doc.Conflict, Message: message, Err: &audit.Deferred{Action: "document.erase_request", Message: message}}
+}
+
+// NeedsSecondPerson reports whether by can only request the erasure of r, because a second person must confirm it.
+func (k *Manager) NeedsSecondPerson(ctx context.Context, r doc.Record, by string) bool {
+	now := time.Now()
+	needsTwoPeople, err := k.checkProtection(ctx, r, now)
+	first, _ := k.erasureRequests().At(string(r.ID)).Lookup()
+	return err == nil && needsTwoPeople && !first.isConfirmedBy(by, now)
+}
+
+// isConfirmedBy reports whether by is the second person for the request at the time now.
+func (e erasureRequest) isConfirmedBy(by string, now time.Time) bool {
+	return now.Sub(e.At) < erasureRequestTTL && authenticatedIdentity(e.By) != authenticatedIdentity(by)
+}
+
+// WithdrawErasure deletes the request to erase a document that awaits a second person. Errors: NotFound.
+func (k *Manager) WithdrawErasure(ctx context.Context, id doc.ID) error {
+	request := k.erasureRequests().At(string(id))
+	if _, err := k.cfg.Documents.Get(ctx, id); err != nil { // also outside the caller's access scope
+		return err
+	}
+	if !request.Exists() {
+		return doc.Errorf(doc.NotFound, "nobody has requested the erasure of %s", id)
+	}
+	return request.Delete(ctx)
 }
 
 // PendingErasures returns the erasure requests that await a second approval, newest first.

@@ -57,7 +57,7 @@ func (s service) SaveForm(r *api.Request, name string, in formSetting, page *ui.
 		in.Results, in.NoTags = doc.ResultsNone, true
 	}
 	t, err := s.Set(r.Context(), name, in.BucketSetting, r.Principal().String())
-	why, err := unavailableMessage(err)
+	why, err := unavailableMessage(r.Audit(err))
 	page.Outcome, page.Unsaved = testResultView(name, t, why), why != ""
 	return err
 }

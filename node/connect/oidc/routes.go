@@ -95,7 +95,8 @@ func (s signInHandler) redirectToProvider(r *api.Request, provider, next string,
 // that scope.
 func (s signInHandler) retryWithoutOfflineAccess(r *api.Request, f authFlow) error {
 	r.SetAuditSubject(f.Provider + ": asked again without " + oidc.ScopeOfflineAccess)
-	return s.redirectToProvider(r, f.Provider, f.Next, false)
+	r.SetAuditAction("session.redirect") // nobody is signed in yet
+	return r.Audit(s.redirectToProvider(r, f.Provider, f.Next, false))
 }
 
 // setFlowCookie sets the browser cookie that holds the state of a single sign-on in progress. The browser sends it

@@ -77,8 +77,8 @@ func (c connection) pageRoutes() []api.Route {
 			view, err := do(r, v)
 			var known *doc.Error
 			switch {
-			case errors.As(err, &known):
-				view.Error = known.Message
+			case errors.As(r.Audit(err), &known):
+				view.Error = r.ShowError(err)
 			case err != nil:
 				return err
 			case view.Tried == "":

@@ -87,7 +87,7 @@ func (d *scanService) Routes() []api.Route {
 	send.Long = true
 	search := forms.Form{Path: scanPath + "/find", Action: "scanner.find", Summary: "search the network for scanners", Perm: auth.Maintain, Again: redisplay, Do: func(r *api.Request, _ url.Values) (string, error) {
 		found, err := d.discoverNew(r.Context())
-		if err != nil {
+		if r.Audit(err) != nil {
 			return "", err
 		}
 		return "", d.render(r, pageView{Searched: true, Found: found})

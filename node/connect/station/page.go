@@ -40,6 +40,10 @@ type pageView struct {
 	Weak bool // plaintext or legacy ciphers are allowed
 	// List holds the configured devices.
 	List []auth.StationView
+	// DeviceTypes holds the document type of each device's uploads over HTTPS, by the ID of its key.
+	DeviceTypes map[string]string
+	// NewestKey lets the server recognise the form for a new device if it is submitted twice.
+	NewestKey string
 	// Latest holds the most recent upload attempts.
 	Latest []UploadAttempt
 	// New holds the settings of the device that is being set up, if any.
@@ -106,10 +110,7 @@ func (s *Stations) pageRoutes() []api.Route {
 		add, test,
 		forms.Form{Path: setupPath + "/protocols", Action: "station.protocols", Summary: "Enable or disable delivery protocols", Perm: auth.Maintain, Again: s.renderProtocolError, Do: s.saveProtocols}.Route(),
 		{Method: "GET", Path: todayPath + "/separator.pdf", Perm: auth.Submit, Page: true, Summary: "Download a separator sheet", Handle: s.sendSeparatorSheet},
-		act("edit", "station.edit", "Change a device's name or addresses", func(r *api.Request, key string, v url.Values) (string, error) {
-			r.SetAuditDetail(strings.TrimSpace(v.Get("device") + " " + v.Get("from")))
-			return setupPath, s.site.Deliver.Auth.UpdateStation(r.Context(), key, v.Get("device"), connect.SplitList(v.Get("from")))
-		}),
+		act("edit", "station.edit", "Change a device's name or addresses", s.handleEdit),
 		{Method: "GET", Path: todayPath, Perm: auth.Submit, Page: true, Summary: "what became of today's scans of a device", Handle: func(r *api.Request) error {
 			return s.renderToday(r, r.Query("key"), "")
 		}},
@@ -125,7 +126,7 @@ func (s *Stations) pageRoutes() []api.Route {
 		{Method: "GET", Path: todayPath + "/password", Perm: auth.Submit, Page: true, Summary: "the same page, when it is loaded again", Handle: func(r *api.Request) error { return r.Redirect(todayPath) }},
 		act("password", "station.password", "make a new short password for the devices of a station", func(r *api.Request, key string, v url.Values) (string, error) {
 			login, password, err := s.site.Deliver.Auth.IssueStationLogin(r.Context(), key, nil)
-			if err != nil {
+			if r.Audit(err) != nil {
 				return "", err
 			}
 			return "", s.render(r, pageView{New: s.buildSetup(r, deviceSetup{Name: v.Get("name"), Key: key, Login: login, Password: password, Way: v.Get("way")})})
@@ -170,6 +171,9 @@ func (s *Stations) renderToday(r *api.Request, keyID, errMsg string) error {
 // the device. The returned redirect URL is always empty.
 func (s *Stations) handleAdd(r *api.Request, v url.Values) (string, error) {
 	a := s.site.Deliver.Auth
+	if err := cmp.Or(forms.CheckKeyIsNew(a, v), s.checkType(r.Context(), v.Get("type"))); err != nil {
+		return "", err
+	}
 	key, _, err := a.CreateKey(r.Context(), r.Principal().String(), v.Get("name"), auth.Station, time.Time{})
 	if err != nil {
 		return "", err
@@ -179,11 +183,40 @@ func (s *Stations) handleAdd(r *api.Request, v url.Values) (string, error) {
 		from = typed
 	}
 	login, password, err := a.IssueStationLogin(r.Context(), key.ID, from)
-	if err != nil {
+	if err == nil && v.Get("way") == "https" {
+		err = a.SetStationType(r.Context(), key.ID, v.Get("type"))
+	}
+	if r.Audit(err) != nil {
 		_ = a.DeleteKey(r.Context(), key.ID) // do not leave an unusable station behind
 		return "", err
 	}
 	return "", s.render(r, pageView{New: s.buildSetup(r, deviceSetup{Name: key.Name, Key: key.ID, Login: login, Password: password, Way: v.Get("way"), Type: v.Get("type")})})
+}
+
+// handleEdit changes the name, the addresses and the document type of the device whose API key has the ID key.
+func (s *Stations) handleEdit(r *api.Request, key string, v url.Values) (string, error) {
+	a := s.site.Deliver.Auth
+	if err := s.checkType(r.Context(), v.Get("type")); err != nil {
+		return "", err
+	}
+	r.SetAuditDetail(strings.Join(strings.Fields(v.Get("device")+" "+v.Get("from")+" "+v.Get("type")), " "))
+	err := a.UpdateStation(r.Context(), key, v.Get("device"), connect.SplitList(v.Get("from")))
+	if r.Audit(err) == nil && v.Has("type") {
+		err = a.SetStationType(r.Context(), key, v.Get("type"))
+	}
+	return setupPath, err
+}
+
+// checkType returns an Invalid error unless name is empty or the name of a document type.
+func (s *Stations) checkType(ctx context.Context, name string) error {
+	if name == "" {
+		return nil
+	}
+	types, err := s.site.Types(ctx)
+	if err == nil && !slices.ContainsFunc(types, func(t doc.Type) bool { return t.Name == name }) {
+		return doc.Errorf(doc.Invalid, "there is no document type %q", name)
+	}
+	return err
 }
 
 // handleTest shows whether a test upload from a newly set up scanner or copier has arrived. It renders the setup
@@ -192,7 +225,7 @@ func (s *Stations) handleAdd(r *api.Request, v url.Values) (string, error) {
 func (s *Stations) handleTest(r *api.Request, v url.Values) (string, error) {
 	n := s.buildSetup(r, deviceSetup{Name: v.Get("name"), Key: v.Get("key"), Login: v.Get("login"), Password: v.Get("password"), Way: v.Get("way"), Type: v.Get("type"), Tested: true})
 	var err error
-	if n.First, err = s.latestArrival(r.Context(), n.Key, n.Way); err != nil {
+	if n.First, err = s.latestArrival(r.Context(), n.Key, n.Way); r.Audit(err) != nil {
 		return "", err
 	}
 	return "", s.render(r, pageView{New: n})
@@ -300,6 +333,14 @@ func (s *Stations) buildPanel(r *api.Request, v pageView) (ui.Panel, error) {
 		return ui.Panel{}, err
 	}
 	v.Frame, v.Today = r.Frame(connect.Menu), r.Origin()+todayPath
+	keys, err := s.site.Deliver.Auth.ListKeys()
+	if err != nil {
+		return ui.Panel{}, err
+	}
+	v.NewestKey, v.DeviceTypes = forms.NewestKey(keys), map[string]string{}
+	for _, device := range current.Stations {
+		v.DeviceTypes[device.Key] = s.site.Deliver.Auth.StationType(device.Key)
+	}
 	s.addProtocolForm(&v)
 	listen := s.site.Deliver.Listen
 	v.Weak = len(current.Ways) > 0 && (listen.Plain || listen.OldCiphers)

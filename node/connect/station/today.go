@@ -164,7 +164,7 @@ func scanStatusOf(r doc.Record) (ScanStatus, bool) {
 	case !r.State.Settled():
 		p.State = scanArrived
 	case r.Reason != nil && r.Reason.Detail == doc.DetailPassword:
-		p.State = scanNeedsPassword
+		p.State, p.Why = scanNeedsPassword, []string{r.Reason.Message}
 	case r.State == doc.StateFailed:
 		p.State = scanFailed
 		if r.Reason != nil {

@@ -192,7 +192,14 @@ func TestTablet_InTheBrowser(t *testing.T) {
 			t.Errorf("the page does not say %q:\n%s", want, text)
 		}
 	}
+	do("enter a wrong password", chromedp.SendKeys(chromedp.CSS(`[data-paper] input[type=password]`), "wrong\r"))
+	s.Until("the page says that the password is wrong", func(context.Context) bool {
+		text, err := chromedp.Run(ctx, chromedp.Evaluate[string](`document.querySelector('.board')?.textContent ?? ''`))
+		return err == nil && strings.Contains(text, "The password is wrong")
+	})
 	do("open the file", chromedp.SendKeys(chromedp.CSS(`[data-paper] input[type=password]`), "secret"), chromedp.Click(chromedp.CSS(`[data-paper=password] .primary`)),
 		chromedp.WaitReady(chromedp.CSS(`.board:not(:has([data-paper=password])):not(:has([data-paper=arrived]))`)))
 	shot("opened")
+	do("sign out", chromedp.Click(chromedp.CSS(`[action="/logout"] button`)), chromedp.WaitReady(chromedp.CSS(`[data-station-hint]`)))
+	do("stay signed out", chromedp.Navigate(access.URL+"/station"), chromedp.WaitReady(chromedp.CSS(`[data-station-hint]`)))
 }

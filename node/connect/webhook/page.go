@@ -61,7 +61,7 @@ func (h *Hooks) Stored(_ context.Context, name string) (doc.WebhookSetting, erro
 func (h *Hooks) SaveForm(r *api.Request, name string, in doc.WebhookSetting, page *ui.SectionPage) error {
 	in.Withdrawals = new(in.Withdrawals != nil && *in.Withdrawals) // a form omits an unticked box
 	if in.Name = name; page.Editing {
-		if err := h.update(r.Context(), in, r.Principal().String()); err != nil {
+		if err := h.update(r.Context(), in, r.Principal().String()); r.Audit(err) != nil {
 			return err
 		}
 		return h.ShowTest(r, name, page)

@@ -12,7 +12,7 @@ import (
 )
 
 // Statuses returns the status of all webhooks from the shared state, without contacting any receiver.
-func (h *Hooks) Statuses(context.Context) []doc.Connection {
+func (h *Hooks) Statuses(ctx context.Context) []doc.Connection {
 	out := []doc.Connection{}
 	for _, e := range h.settings().List("") {
 		name, s := e.Key, e.Value
@@ -23,9 +23,31 @@ func (h *Hooks) Statuses(context.Context) []doc.Connection {
 			})
 			continue
 		}
-		out = append(out, connectionStatus(s, readDeliveryState(h.site.State, s)))
+		state := readDeliveryState(h.site.State, s)
+		c := connectionStatus(s, state)
+		if s.Paused || state.Off != "" {
+			c.Waits = h.stoppedBacklog(ctx, state, c.Waits)
+		}
+		out = append(out, c)
 	}
 	return out
+}
+
+// stoppedBacklog returns what a paused or disabled webhook has yet to handle: its queued messages, which may be nil, and
+// the changes that it has not read. It returns nil if there is neither.
+func (h *Hooks) stoppedBacklog(ctx context.Context, state deliveryState, queued *doc.Backlog) *doc.Backlog {
+	lag, err := h.site.Log.Lag(ctx, state.At)
+	switch {
+	case err != nil:
+		return &doc.Backlog{Count: -1, Of: "changes"}
+	case lag.Revisions == 0:
+		return queued
+	}
+	backlog := &doc.Backlog{Count: int64(lag.Revisions), Of: "changes", Oldest: &lag.Oldest}
+	if queued != nil {
+		backlog.Count, backlog.Oldest = backlog.Count+queued.Count, queued.Oldest
+	}
+	return backlog
 }
 
 // slowThreshold is how long a message may be in flight before its receiver is reported as slow.

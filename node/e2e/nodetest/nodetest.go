@@ -15,6 +15,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -71,6 +72,11 @@ func New(t *testing.T, change func(*config.Config)) *Site {
 	t.Cleanup(func() {
 		for _, m := range s.Members {
 			m.Stop()
+		}
+		for line := range strings.Lines(s.Logs()) {
+			if strings.Contains(line, api.MissingOutcomeMessage) {
+				t.Errorf("call Request.Audit or Request.AuditUnchanged in this route: %s", line)
+			}
 		}
 		if t.Failed() {
 			t.Logf("end of the nodes' logs:\n%s", s.logs.Tail(12000))

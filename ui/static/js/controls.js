@@ -52,6 +52,9 @@ function showCurrent() {
 
 export function startControls() {
   showCurrent();
+  // The page answers a form. Reloading it must load this address, and not submit the form again.
+  const reload = document.querySelector('[data-reload]')?.dataset.reload;
+  if (reload) history.replaceState(null, '', reload);
   document.addEventListener('click', (e) => {
     if (e.target.closest('[data-theme-toggle]')) toggleTheme();
     if (e.target.matches('[data-select]')) e.target.select();

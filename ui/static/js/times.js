@@ -24,4 +24,18 @@ export function showTimes(root) {
   for (const element of root.querySelectorAll('time[datetime]')) show(element);
 }
 
-export function startTimes() { showTimes(document); }
+// sendZone makes a form filter by the dates that the reader sees. A link with dates of another zone is loaded again.
+function sendZone(input) {
+  const zone = full.resolvedOptions().timeZone;
+  if (!zone || zone === 'Etc/Unknown' || zone === (input.value || 'UTC')) return;
+  input.value = zone;
+  const address = new URL(location.href);
+  if (!address.searchParams.get('from') && !address.searchParams.get('to')) return;
+  address.searchParams.set('zone', zone);
+  location.replace(address);
+}
+
+export function startTimes() {
+  showTimes(document);
+  document.querySelectorAll('input[data-zone]').forEach(sendZone);
+}

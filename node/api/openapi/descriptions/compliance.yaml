@@ -22,6 +22,7 @@ schemas:
     properties:
       deeds: The events, newest first.
       more: True if older events exist.
+      limited: True if the caller's access scope is limited. Events outside it, and all events about erased documents, are left out.
   doc.Deed:
     description: "An audit event: an action that a user or API key performed or attempted."
     properties:

@@ -1,0 +1,115 @@
+package e2e_test
+
+import "regexp"
+
+// formCase says how TestForms submits an invalid value to the route of a form. The texts may name a fixture, such as
+// {review} for the ID of a document that awaits review.
+type formCase struct {
+	route string
+	// page shows the form. After a space follows the form that is posted to get the page, if any.
+	page string
+	// invalid replaces some of the values. The test changes all other controls, and types nonsense into text boxes.
+	invalid string
+	// If the test cannot get the form from a page, it sends only invalid to path, and checks only the audit log.
+	path, why string
+}
+
+// connectionKinds are the kinds of connection that share the standard panel. A blank name is refused before any
+// connection is tested.
+var connectionKinds = []string{"alarm", "backups", "buckets", "folders", "ldap", "mailbox", "oidc", "scanner", "syslog", "traces", "webhooks"}
+
+// formCases lists the forms in which a user enters something.
+var formCases = []formCase{
+	{route: "/setup", path: "/setup", invalid: "name=x&password=a&again=b", why: "shown only without users"},
+	{route: "/login", page: "/login"},
+	{route: "/login/second", path: "/login/second", invalid: "code=1", why: "has only a code"},
+	{route: "/welcome", page: "{invitation}", invalid: "again=another"},
+	{route: "/account/password", page: "/account", invalid: "again=another"},
+	{route: "/account/language", page: "/account", invalid: "language=xx"},
+	{route: "/account/second", page: "/account/second start=1"},
+	{route: "/people", page: "/people"},
+	{route: "/people/:user/name", page: "/people", invalid: "display_name={long}"},
+	{route: "/people/:user/role", page: "/people", invalid: "role=none"},
+	{route: "/people/:user/sees", page: "/people/ben/sees", invalid: "type=none"},
+	{route: "/people/policy", page: "/people"},
+	{route: "/people/second", page: "/people", invalid: "second=none"},
+	{route: "/keys", page: "/keys", invalid: "name={long}"},
+	{route: "/keys/:key/sees", page: "/keys/{key}/sees", invalid: "type=none"},
+	{route: "/keys/lifetime", page: "/keys"},
+
+	{route: "/cloud/setup", page: "/cloud?setup=1", invalid: "provider=openai"},
+	{route: "/cloud/models", page: "/cloud?setup=1", invalid: "provider=openai"},
+	{route: "/cloud/models/:name/key", path: "/cloud/models/none/key", invalid: "key=x", why: "has only a secret"},
+	{route: "/cloud/models/:name/timeout", page: "/cloud?edit={model}"},
+	{route: "/cloud/models/:name/limits", page: "/cloud?edit={model}"},
+	{route: "/cloud/models/:name/confirms", path: "/cloud/models/none/confirms", invalid: "confirms=on", why: "has no invalid value"},
+	{route: "/cloud/models/:name/replace", path: "/cloud/models/{model}/replace", invalid: "price_in=x", why: "needs a retiring model"},
+	{route: "/cloud/caps", page: "/cloud"},
+	{route: "/cloud/caps", page: "/cloud?edit={model}"},
+	{route: "/cloud/rules", page: "/cloud", invalid: "form=all"},
+	{route: "/cloud/pages", page: "/cloud"},
+	{route: "/cloud/deferral", page: "/cloud"},
+	{route: "/cloud/routes", page: "/cloud?route=1", invalid: "type=No+type"},
+	{route: "/cloud/routes/plan", page: "/cloud?route=1", invalid: "type=No+type"},
+
+	{route: "/destinations/postgres", page: "/destinations/postgres", invalid: "dsn=%3A"},
+	{route: "/destinations/webhooks/:webhook/edit", page: "/destinations/webhooks?edit=erp", invalid: "url=%25&states=done"},
+	{route: "/destinations/webhooks/:webhook/replay", page: "/destinations/webhooks"},
+	{route: "/destinations/stations", page: "/destinations/stations"},
+	{route: "/destinations/stations/:key/edit", page: "/destinations/stations"},
+	{route: "/destinations/stations/:key/password", path: "/destinations/stations/none/password", invalid: "way=https", why: "has no invalid value"},
+	{route: "/destinations/stations/protocols", page: "/destinations/stations"},
+	{route: "/station/password", path: "/station/password", invalid: "id={review}", why: "has only a password"},
+	{route: "/scan", path: "/scan", invalid: "dpi=1", why: "needs a scanner"},
+	{route: "/scan/send", path: "/scan/send", invalid: "name=x", why: "needs a scanner"},
+	{route: "/cluster/add", page: "/cluster/add", invalid: "ttl=never"},
+	{route: "/cluster/workers", page: "/status", invalid: "name={long}"},
+	{route: "/cluster/members/:member/remove", path: "/cluster/members/none/remove", invalid: "force=true", why: "needs a lost node"},
+
+	{route: "/retention", page: "/retention", invalid: "years=8&days=7"},
+	{route: "/retention/country", page: "/retention", invalid: "country=XX"},
+	{route: "/retention/hold", page: "/retention/find?q=" + secretWord, invalid: "reason=+"},
+	{route: "/retention/waive-holds", path: "/retention/waive-holds", invalid: "reason=+", why: "needs a takeover"},
+	{route: "/settings/approval", page: "/settings/approval"},
+	{route: "/settings/languages", path: "/settings/languages", invalid: "language=none", why: "has no invalid value"},
+	{route: "/suppliers", page: "/suppliers", invalid: "name=+"},
+	{route: "/suppliers/:supplier", page: "/suppliers/{supplier}", invalid: "name=+"},
+	{route: "/suppliers/:supplier/same", path: "/suppliers/{supplier}/same", invalid: "as=none", why: "needs a similar supplier"},
+	{route: "/suppliers/us", page: "/settings/company"},
+	{route: "/suppliers/import", path: "/suppliers/import?digest=none", invalid: "name=x", why: "a browser cannot keep a file"},
+	{route: "/datev/vendors", page: "/datev"},
+	{route: "/datev", page: "/datev"},
+	{route: "/export-templates", page: "/export-templates/edit?type=invoice", invalid: "name=+"},
+	{route: "/exports", path: "/exports", invalid: "format=none", why: "has only the previewed selection"},
+
+	{route: "/views", page: "/documents?state=review", invalid: "name={long}"},
+	{route: "/upload", path: "/upload", invalid: "type=none", why: "a browser cannot keep a file"},
+	{route: "/documents/:id/tags", path: "/documents/{done}/tags", invalid: "tag={long}", why: "needs a document that cannot be edited"},
+	{route: "/documents/:id/retry", path: "/documents/{done}/retry", invalid: "type=none", why: "has only a password"},
+	{route: "/review/:id", page: "/review/{review}"},
+	{route: "/review/:id/before", path: "/review/{review}/before", invalid: "answer=none", why: "a button of the review form"},
+	{route: "/review/:id/account", path: "/review/{review}/account", invalid: "answer=none", why: "a button of the review form"},
+	{route: "/review/:id/pages", path: "/review/{review}/pages", invalid: "do=undo", why: "keeps its own state"},
+	{route: "/many/tag", page: "/many/mark id={review}", invalid: "tag={long}"},
+	{route: "/many/read", path: "/many/read", invalid: "id={review}&type=none", why: "has no invalid value"},
+	{route: "/many/assign", path: "/many/assign", invalid: "id=none&to=ben", why: "has no invalid value"},
+	{route: "/many/erase", path: "/many/erase", invalid: "id=none", why: "has no invalid value"},
+	{route: "/many/download/files", page: "/many/download id={done}", invalid: "name=%7Bnone"},
+
+	{route: "/new-type", path: "/new-type", invalid: "draft=x", why: "the editor's script keeps the draft"},
+	{route: "/types/:type/edit", path: "/types/invoice/edit", invalid: "draft=x", why: "the editor's script keeps the draft"},
+	{route: "/types/:type/targets", page: "/types/invoice/targets", invalid: "review=none"},
+	{route: "/types/:type/changes", path: "/types/invoice/changes", invalid: "digest=none", why: "has no invalid value"},
+}
+
+// acceptsAnyInput matches the routes of forms that have controls, but nothing to refuse: a single tick box, and previews.
+var acceptsAnyInput = regexp.MustCompile(`^/(retention/two|suppliers/settings|settings/(wording|languages/reset)|many/download(/file)?)$|/preview$`)
+
+// buttonRoutes matches the routes of forms in which nothing can be entered.
+var buttonRoutes = regexp.MustCompile(`^/destinations/.*/(test|pause|resume|remove|off|reconcile|secret|documents/:id)$` +
+	`|^/(backup/decision|logout|review|samples|samples/remove|views/remove|keys/policy|keys/:key/remove|export-templates/:template/delete)$` +
+	`|^/account/(leave|second/off|passkeys/:key/remove)$|^/people/:user/(link|remove|second|suspend|reinstate)$` +
+	`|^/cloud/(again|back|release|resume|stop|routes/(remove|try)|models/:name/(approve|drop|off|on|plan|remove|test|try))$` +
+	`|^/cluster/(finalise|members/:member/drain)$|^/retention/(release|withdraw)$|^/scan/(clear|dismiss|find|stop|sheets/.*)$` +
+	`|^/many/(approve|as|ask|examples|excel|join|mark|to|undo)$|^/types/:type/(free-areas|layouts|models|update)$` +
+	`|^/suppliers/(use|:supplier/(forget|forget-layout|trust))$|^/settings/company/forget-buyer$`)
