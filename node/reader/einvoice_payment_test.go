@@ -323,7 +323,7 @@ func TestPaymentOfCII(t *testing.T) {
 	means := func(code, account string) string {
 		return "SpecifiedTradeSettlementPaymentMeans(TypeCode=" + code + " PayeePartyCreditorFinancialAccount(IBANID=" + account + ")) "
 	}
-	const instalment = "SpecifiedTradePaymentTerms(PartialPaymentAmount=50.00) "
+	const instalment = "SpecifiedTradePaymentTerms(PartialPaymentAmount=650.00) "
 	twoAccounts := means("58", germanIBAN) + means("58", italianIBAN)
 	checkPayments(t, "cii", withMeans("ram:SpecifiedTradeSettlementPaymentMeans"), []paymentCase{
 		{twoAccounts, "transfer stated 1300.00", "iban=" + germanIBAN},
@@ -331,5 +331,9 @@ func TestPaymentOfCII(t *testing.T) {
 		{means("58", germanIBAN) + means("59", ""), asksMethod, ""},
 		{means("10", ""), asksMethod, ""},
 		{twoAccounts + instalment + instalment, asksPayee, ""},
+		{means("58", germanIBAN) + instalment + instalment, "transfer stated 1300.00", ""},
+		{means("59", "") + instalment + instalment, "direct_debit stated 1300.00", ""},
+		{means("58", germanIBAN) + instalment, asksIfPaid, ""},
+		{means("58", germanIBAN) + "SpecifiedTradePaymentTerms(Description=2%~Skonto PartialPaymentAmount=1274.00)", "transfer stated 1300.00", ""},
 	})
 }

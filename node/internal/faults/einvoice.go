@@ -23,7 +23,6 @@ func withPaymentParts(r doc.Record, data []doc.Field) (doc.Record, []accounting.
 	current.Fields = slices.Clone(current.Fields)
 	for _, f := range data {
 		if slices.Contains([]string{payment.FieldParts, totals.FieldDue, "due_adjustment"}, f.Name) && current.Field(f.Name) == nil {
-			f.Accepted = true
 			current.Fields = append(current.Fields, f)
 		}
 	}

@@ -1,8 +1,6 @@
 package einvoice
 
 import (
-	"cmp"
-	"math/big"
 	"slices"
 	"strings"
 
@@ -61,38 +59,82 @@ func codedPart(codes map[payment.Means][]string, code, amount, account string) p
 	return p
 }
 
-// standardParts returns the open parts of a UBL or CII invoice. Several payment means without amounts are alternatives,
-// so of those with the same method only the first counts, unless the invoice has instalments.
+// standardParts returns the open parts of a UBL or CII invoice. Several payment means are alternatives, so of those with the
+// same method only the first counts, unless the invoice has instalments.
 func (b *builder) standardParts(root *markup.Node) (parts []payment.Part) {
-	instalments := slices.DeleteFunc(b.paymentTerms(root), func(t paymentTerm) bool { return !t.partial || t.discount })
-	amounts, seen := b.amountsByMeans(root), map[payment.Means]bool{}
+	instalments := b.findInstalments(root)
+	byMeans, seen := map[string][]string{}, map[payment.Means]bool{}
+	for _, i := range instalments {
+		byMeans[i.meansID] = append(byMeans[i.meansID], i.amount)
+	}
+	var unlinked []payment.Part
 	for _, n := range root.All(strings.TrimSuffix(means, "/"), "PaymentMeans") {
 		p := payment.StandardPart(
 			noBlanks(n.Str("TypeCode|PaymentMeansCode")),
 			query("PayeePartyCreditorFinancialAccount/IBANID|ProprietaryID PayeeFinancialAccount/ID").evaluate(n),
 			query("PayerPartyDebtorFinancialAccount/IBANID PaymentMandate/PayerFinancialAccount/ID").evaluate(n),
 		)
-		if amount, due := amounts[n.Str("ID")], b.amount("due_total"); amount != nil && (due == nil || amount.Cmp(due) != 0) {
-			p.Amount = formatDecimal(amount)
+		if id := n.Str("ID"); id != "" && len(byMeans[id]) > 0 {
+			parts = append(parts, withAmounts(p, byMeans[id])...)
+			delete(byMeans, id)
+		} else if len(instalments) > 0 || !seen[p.Means] {
+			unlinked, seen[p.Means] = append(unlinked, p), true
 		}
-		if p.Amount != "" || len(instalments) > 1 || !seen[p.Means] {
-			parts, seen[p.Means] = append(parts, p), true
+	}
+	var amounts []string
+	for _, i := range instalments {
+		if byMeans[i.meansID] != nil {
+			amounts = append(amounts, i.amount)
 		}
+	}
+	return append(parts, assignAmounts(unlinked, amounts)...)
+}
+
+// instalment is a payment term of UBL or CII for a part of the amount due.
+type instalment struct {
+	amount  string // empty if the term states only a share
+	meansID string
+}
+
+// findInstalments returns the terms without a discount that state an amount or a share. It returns nil if one of them has
+// the whole amount due, because the others are then alternatives.
+func (b *builder) findInstalments(root *markup.Node) (out []instalment) {
+	due := b.amount("due_total")
+	for _, n := range root.All(strings.TrimSuffix(terms, "/"), "PaymentTerms") {
+		if t := readPaymentTerm(n); !t.partial || t.discount {
+			continue
+		}
+		i := instalment{n.Str("PartialPaymentAmount|Amount"), n.Str("PaymentMeansID")}
+		if amount, ok := decimal(i.amount); ok && due != nil && amount.Cmp(due) == 0 {
+			return nil
+		}
+		out = append(out, i)
+	}
+	return out
+}
+
+// withAmounts returns a copy of p for each amount.
+func withAmounts(p payment.Part, amounts []string) (parts []payment.Part) {
+	for _, amount := range amounts {
+		p.Amount = amount
+		parts = append(parts, p)
 	}
 	return parts
 }
 
-// amountsByMeans returns the sums of the UBL payment terms by the ID of the payment means to which they refer.
-func (b *builder) amountsByMeans(root *markup.Node) map[string]*big.Rat {
-	amounts := map[string]*big.Rat{}
-	for _, n := range root.All("PaymentTerms") {
-		id := n.Str("PaymentMeansID")
-		amount, ok := decimal(n.Str("Amount"))
-		if ok && id != "" && n.Str("SettlementDiscountPercent|SettlementDiscountAmount") == "" {
-			amounts[id] = add(cmp.Or(amounts[id], zero), amount)
-		}
+// assignAmounts returns the parts for instalments that name no means. The means of a single part applies to all of
+// them. Several parts lose their own amounts, and precede the instalments.
+func assignAmounts(parts []payment.Part, amounts []string) []payment.Part {
+	if len(amounts) == 0 {
+		return parts
 	}
-	return amounts
+	if len(parts) == 1 {
+		return withAmounts(parts[0], amounts)
+	}
+	for i := range parts {
+		parts[i].Amount = ""
+	}
+	return append(parts, withAmounts(payment.Part{}, amounts)...)
 }
 
 // addLines adds texts, one in each line, to the named text field.

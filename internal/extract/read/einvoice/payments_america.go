@@ -40,19 +40,5 @@ func nfePayment(_ *builder, n *markup.Node) (parts []payment.Part) {
 	if len(billed) == 0 {
 		billed = selectValues(n, brInvoice+"cobr/fat/vLiq")
 	}
-	if len(billed) == 0 {
-		return parts
-	}
-	var instalment payment.Part
-	if len(parts) == 1 {
-		instalment, parts = parts[0], nil
-	}
-	for i := range parts {
-		parts[i].Amount = ""
-	}
-	for _, amount := range billed {
-		instalment.Amount = amount
-		parts = append(parts, instalment)
-	}
-	return parts
+	return assignAmounts(parts, billed)
 }

@@ -126,19 +126,24 @@ func (b *builder) paymentTerms(root *markup.Node) []paymentTerm {
 	}
 	var out []paymentTerm
 	for _, n := range root.All(strings.TrimSuffix(terms, "/"), "PaymentTerms") {
-		t := paymentTerm{due: cmp.Or(n.Str("DueDateDateTime"+day), n.Str("PaymentDueDate|InstallmentDueDate"))}
-		t.partial = n.Str("PartialPaymentAmount|PartialPaymentPercent|Amount|PaymentPercent|InstallmentDueDate") != ""
-		d := n.First("ApplicableTradePaymentDiscountTerms")
-		t.discount = d != nil || n.Str("SettlementDiscountPercent|SettlementDiscountAmount") != ""
-		if period := d.First("BasisPeriodMeasure"); period.Attr("unitCode") == "DAY" {
-			t.days, _ = strconv.Atoi(period.Value())
-		}
-		out = append(out, t.withDiscountFromText(n.Str("Description|Note")))
+		out = append(out, readPaymentTerm(n))
 	}
 	for _, n := range root.All("PaymentMeans/PaymentDueDate") {
 		out = append(out, paymentTerm{due: n.Value()})
 	}
 	return out
+}
+
+// readPaymentTerm returns the payment term in the element n.
+func readPaymentTerm(n *markup.Node) paymentTerm {
+	t := paymentTerm{due: cmp.Or(n.Str("DueDateDateTime"+day), n.Str("PaymentDueDate|InstallmentDueDate"))}
+	t.partial = n.Str("PartialPaymentAmount|PartialPaymentPercent|Amount|PaymentPercent|InstallmentDueDate") != ""
+	d := n.First("ApplicableTradePaymentDiscountTerms")
+	t.discount = d != nil || n.Str("SettlementDiscountPercent|SettlementDiscountAmount") != ""
+	if period := d.First("BasisPeriodMeasure"); period.Attr("unitCode") == "DAY" {
+		t.days, _ = strconv.Atoi(period.Value())
+	}
+	return t.withDiscountFromText(n.Str("Description|Note"))
 }
 
 // withDiscountFromText returns t updated with any discount that the terms text mentions.

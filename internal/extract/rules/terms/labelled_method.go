@@ -23,30 +23,43 @@ var accountPhrase = locale.NewPattern(`(?i){on account}|{advance terms}|{due at 
 // findUnknownMethod returns the payment method that s labels, unless it is a known transfer or direct debit. Otherwise it
 // returns "".
 func (t *Text) findUnknownMethod(s sentence) string {
-	label, rest, ok := cutMethodLabel(s.text)
-	if !ok {
-		return ""
-	}
-	hasColon := strings.HasSuffix(label, ":") || strings.HasPrefix(rest, ":") || strings.HasPrefix(rest, "：")
-	rest = strings.TrimLeft(rest, colons)
-	values := []string{rest}
-	if _, own, _ := cutMethodLabel(s.first.Text); methodLabel.MatchString(s.first.Text) && strings.Trim(own, colons) == "" {
-		// The label fills its cell, and its colon may stand apart.
-		right := cmp.Or(strings.TrimLeft(beside(s.first, 1), colons), beside(s.first, 2))
-		values = []string{right, cmp.Or(rest, t.neighbour(s.first, 1))}
-	} else if !hasColon && !isShortValue(rest) {
-		return ""
-	}
+	values, isBare := t.findMethodValues(s)
 	if slices.ContainsFunc(values, isKnownMethod) {
 		return ""
 	}
-	isTerm := func(method string) bool { return !isShortValue(method) || value.HasDigit(method) }
 	i := slices.IndexFunc(values, func(method string) bool { return value.HasLetters(method, 2) && !strings.HasSuffix(method, ":") })
-	// A bare "Payment:" also introduces terms and amounts.
-	if i < 0 || strings.HasSuffix(label, ":") && isTerm(values[i]) || values[i] != rest && strings.Contains(values[i], ":") {
+	if i < 0 || isBare && (!isShortValue(values[i]) || value.HasDigit(values[i])) || len(values) > 1 && strings.Contains(values[i], ":") {
 		return ""
 	}
 	return values[i]
+}
+
+// labelsPaymentOnAccount reports whether s labels a method that means a transfer without naming one, such as "Invoice".
+func (t *Text) labelsPaymentOnAccount(s sentence) bool {
+	values, _ := t.findMethodValues(s)
+	return slices.ContainsFunc(values, func(method string) bool {
+		return locale.Has("on account", method) && isKnownMethod(method) && !debitMention.MatchString(": "+method) &&
+			!hasAny(method, "alternatives", "transfers", "transfer verbs") && !strings.ContainsAny(method, ",/")
+	})
+}
+
+// findMethodValues returns the texts that may be the value of a method label in s: the rest of s, or the cells beside and
+// below a label that fills its cell. isBare reports a label such as "Payment:", which also introduces terms and amounts.
+func (t *Text) findMethodValues(s sentence) (values []string, isBare bool) {
+	label, rest, ok := cutMethodLabel(s.text)
+	if !ok {
+		return nil, false
+	}
+	isBare = strings.HasSuffix(label, ":")
+	text := strings.TrimLeft(rest, colons)
+	if _, own, _ := cutMethodLabel(s.first.Text); methodLabel.MatchString(s.first.Text) && strings.Trim(own, colons) == "" {
+		right := cmp.Or(strings.TrimLeft(beside(s.first, 1), colons), beside(s.first, 2)) // the colon may stand apart
+		return []string{dropUnticked(right), dropUnticked(cmp.Or(text, t.neighbour(s.first, 1)))}, isBare
+	}
+	if hasColon := isBare || text != rest; !hasColon && !isShortValue(text) {
+		return nil, false
+	}
+	return []string{dropUnticked(text)}, isBare
 }
 
 // cutMethodLabel returns the last label of a payment method in text, and what follows it. It reports false if there is

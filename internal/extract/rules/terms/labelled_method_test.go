@@ -17,7 +17,7 @@ func TestLabelledMethodMustBeKnown(t *testing.T) {
 			"Payment method: Set-off", "Payment method: Set-off against account", "Payment method: Voucher 4471", "Payment method: Cheque",
 			"Method of payment Kwikpay", "Payment method     Kwikpay", "Payment method\nKwikpay", "Date: 17.03.2026 Payment method: Kwikpay",
 			"Způsob platby / Payment method: Zápočtem", "Payment method: not by bank transfer", "Forma płatności: kompensata", "支払方法：相殺",
-			"Forma úhrady     :     Zápočtem",
+			"Forma úhrady     :     Zápočtem", "Payment method: ☒ Voucher ☐ Transfer",
 		},
 		false: {
 			"Způsob platby: Převodem", "Forma úhrady: peněžní převod", "Forma úhrady:     Převodním příkazem", "Způsob platby: Inkasem",
@@ -59,6 +59,17 @@ func TestEveryLanguageWithAMethodLabelKnowsATransfer(t *testing.T) {
 		known, unknown := asPrinted(labels[0]+": "+strings.Trim(transfers[0], "-")), asPrinted(labels[0]+": Zuzzle")
 		if readSettlement(known).Method.Raw != "" || readSettlement(unknown).Method.Raw == "" {
 			t.Errorf("want a question about %q, and none about %q", unknown, known)
+		}
+	}
+}
+
+func TestPaymentOnAccountStatesATransfer(t *testing.T) {
+	for text, want := range map[string]bool{
+		"Zahlungsart: Kauf auf Rechnung": true, "Payment method     EFT": true, "Forma úhrady: bankou": true,
+		"Payment method: Net 30": false, "Payment method: Set-off against account": false, "Zahlungsart: Karte oder Rechnung": false,
+	} {
+		if got := readText(text).StatesTransfer(); got != want {
+			t.Errorf("%q: states a transfer is %t, want %t", text, got, want)
 		}
 	}
 }

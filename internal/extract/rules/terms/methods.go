@@ -136,6 +136,9 @@ func (t *Text) StatesTransfer() bool {
 			hasAny(text, "transfers", "transfer verbs", "method labels", "paying verbs", "payment options", "payment services", "cash on delivery"))
 	}
 	return !slices.ContainsFunc(t.sentences, offersOther) && slices.ContainsFunc(t.sentences, func(s sentence) bool {
+		if t.labelsPaymentOnAccount(s) {
+			return true
+		}
 		text := dropUnticked(s.text)
 		if !hasAny(text, "transfers", "transfer verbs") || hasAny(text, "alternatives", "negations", "hypotheticals") ||
 			!isProse(text) && strings.ContainsAny(text, ",/") && locale.Has("other methods", transferName.ReplaceAllString(text, " ")) {
