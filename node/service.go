@@ -1,7 +1,6 @@
 package node
 
 import (
-	"cmp"
 	"context"
 	"io"
 	"time"
@@ -153,23 +152,12 @@ func (r reviews) Erase(ctx context.Context, id doc.ID, by string) (doc.Record, e
 	if err != nil {
 		return doc.Record{}, err
 	}
-	shared, lookupErr := r.n.erasures().SharedWith(ctx, id) // first, because the tombstone loses most links
-	tombstone, err := r.erase(ctx, id, func() (doc.Record, error) { return r.n.record.Erase(ctx, id, by) })
-	if err != nil {
-		return tombstone, err
-	}
-	if tombstone.SharesPagesWith = shared; lookupErr != nil {
-		r.n.log.Warn("cannot find the documents that contain pages of an erased document", "document", id, "error", lookupErr)
-		tombstone.Reason = cmp.Or(tombstone.Reason, &doc.Error{
-			Code: doc.Unavailable, Message: "other documents may contain its pages, which could not be checked: erase it again",
-		})
-	}
-	return tombstone, nil
+	return r.erase(ctx, id, func() (doc.Record, error) { return r.n.record.Erase(ctx, id, by) })
 }
 
 // erasures returns the service that previews erasures.
 func (n *Node) erasures() erasure.Previewer {
-	return erasure.Previewer{Records: n.record, Check: n.keeper.CheckErasure, Pending: n.keeper.PendingErasures}
+	return erasure.Previewer{Records: n.record, FindDuplicates: n.db.Index().FindDuplicates, NewCheck: n.keeper.NewErasureCheck, Pending: n.keeper.PendingErasures}
 }
 
 // erase prepares the erasure of the document id, and then performs it with do.

@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/compliance/retention"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/review"
 )
@@ -55,6 +56,22 @@ func (k retentionDocuments) Walk(ctx context.Context, s listing.Selection, visit
 	return k.n.record.Walk(ctx, s, visit)
 }
 
+// Referrers implements retention.Documents.
+func (k retentionDocuments) Referrers(ctx context.Context, id doc.ID) ([]doc.ID, error) {
+	return k.n.record.Referrers(ctx, id)
+}
+
+// Get implements retention.Documents. Retention needs none of the derived members.
+func (k retentionDocuments) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
+	return k.n.record.Get(ctx, id)
+}
+
+// IsErased implements retention.Documents.
+func (k retentionDocuments) IsErased(id doc.ID) bool {
+	head, _ := k.n.db.Index().Head(id)
+	return lifecycle.IsErased(head)
+}
+
 // EraseExpired runs the automatic erasure of expired documents once, as the leader does every hour, and returns the
 // number of erased documents. Retention periods are evaluated at the time now.
 func (n *Node) EraseExpired(ctx context.Context, now time.Time) (int, error) {
@@ -64,8 +81,7 @@ func (n *Node) EraseExpired(ctx context.Context, now time.Time) (int, error) {
 // openRetention starts the retention service and makes the review service check legal holds.
 func (n *Node) openRetention() {
 	n.keeper = retention.Open(retention.Config{
-		Lineage: n.record,
-		State:   n.members.State(), Documents: retentionDocuments{documents{n}}, OnDuty: n.members.LeaderContext, Tell: n.journal.Write, Logger: n.log.With("component", "keeping"),
+		State: n.members.State(), Documents: retentionDocuments{documents{n}}, OnDuty: n.members.LeaderContext, Tell: n.journal.Write, Logger: n.log.With("component", "keeping"),
 		CheckStore: n.storeOwner.CheckErasure, Sync: n.members.State().Sync, Undelivered: n.undelivered, GroupSize: 32,
 	})
 	n.reviews.CheckHold = n.keeper.CheckHold

@@ -47,7 +47,7 @@ func (n *Node) managementRoutes(desk *review.Dispatcher) []api.Route {
 		settings.KeyRotationRoutes(n.rotateSecretsKey),
 		learning.LayoutRoutes(page, n.learner, n.layouts, n.record.Get),
 		bulk.Routes(bulk.Ports{Documents: documents{n}, Reviews: reviews{n.reviews, n}, Types: n.types, People: n.auth.ListUsers, Desk: desk, CheckErasure: n.keeper.CheckErasure,
-			NeedsSecondPerson: n.keeper.NeedsSecondPerson, PreviewErasure: n.erasures().Preview, ExportMarks: n.batches.Marks, Export: exportAdapter{n}.Export}), reports.Routes(n.record, n.types), workers.Routes(n.farm, n.record.Depth, n.members.UnstoredCount, n.gate.Backlog))
+			NeedsSecondPerson: n.keeper.NeedsSecondPerson, PreviewErasure: n.erasures().Preview, ListRelated: n.erasures().ListRelated, ExportMarks: n.batches.Marks, Export: exportAdapter{n}.Export}), reports.Routes(n.record, n.types), workers.Routes(n.farm, n.record.Depth, n.members.UnstoredCount, n.gate.Backlog))
 }
 
 // typeEditor returns the services behind the page that edits document types. The extractor adds the preview.

@@ -39,6 +39,7 @@ type SharedPages struct {
 type SharingDocument struct {
 	ID, Name   string
 	Replaced   bool
+	Duplicate  bool // it has the same content in another file
 	Requested  bool // its erasure awaits a second person
 	OtherPages int  // that erasing it would delete too
 }

@@ -22,7 +22,12 @@ type Retention struct {
 	Waiting          []HeldDocument // erasures that await a second approval
 	Delayed          []doc.ErasureDelay
 
-	Entered RetentionInput // what the dialog for a period shows
+	Change *RetentionChange  // awaits the user's confirmation
+	Titles map[string]string // of the document types, by name
+
+	PreviewDay string // as entered
+	Preview    *doc.RetentionPreview
+	Expired    []HeldDocument // the first documents of Preview; At is their time of arrival
 
 	Search    string // text with which the user looks for a document to put on hold
 	Searched  bool
@@ -30,10 +35,12 @@ type Retention struct {
 	MoreFound bool
 }
 
-// RetentionInput is a retention period as a user has entered it.
-type RetentionInput struct {
-	Type, Years, Days string
-	Erase             bool
+// RetentionChange is a change of retention rules that shortens a period or erases more documents.
+type RetentionChange struct {
+	Action  string   // the path to which the form is submitted again
+	Fields  []Option // of the form: Text is the name
+	Rules   []doc.RetentionRule
+	Preview doc.RetentionPreview
 }
 
 // RetentionRule is the retention period of one document type; "*" stands for all other types.

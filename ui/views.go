@@ -316,4 +316,5 @@ type Error struct {
 	Status    int
 	Message   string
 	RequestID string
+	Stored    []string // the names of the files that a refused upload had stored
 }

@@ -73,3 +73,6 @@ func (g *generatedTexts) CachedPageText(r doc.Record) (doc.Reading, bool) {
 func (*generatedTexts) RereadPages(context.Context, doc.Record) (doc.Reading, error) {
 	return doc.Reading{}, errors.ErrUnsupported // every text is cached
 }
+
+// UnreadText implements pages.Reader. The generated documents are no e-mails.
+func (*generatedTexts) UnreadText(context.Context, doc.Record) (string, error) { return "", nil }

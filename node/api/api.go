@@ -28,6 +28,7 @@ import (
 	"time"
 
 	"github.com/gofiber/fiber/v2"
+	"github.com/valyala/fasthttp"
 
 	"github.com/recto-edge/recto/node/api/certs"
 	"github.com/recto-edge/recto/node/api/listener"
@@ -179,6 +180,9 @@ func New(cfg Config, a *auth.Auth, p Ports) (*Server, error) {
 		TrustedProxies:               cfg.TrustedProxies.toStrings(),
 	})
 	s.app.Server().CloseOnShutdown = true
+	s.app.Server().HeaderReceived = func(*fasthttp.RequestHeader) fasthttp.RequestConfig {
+		return fasthttp.RequestConfig{ReadTimeout: cfg.Stall} // the server reads the start of a body before the handler runs
+	}
 	s.app.Server().Handler = s.outermost(s.app.Server().Handler)
 	for _, r := range s.table {
 		s.register(r)

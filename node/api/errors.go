@@ -32,7 +32,18 @@ type FailureBody struct {
 	Detail    string   `json:"detail,omitempty"`
 	Message   string   `json:"message"`
 	RequestID string   `json:"request_id"`
+	// Stored lists the files that a refused upload had stored before the error.
+	Stored []doc.Receipt `json:"stored,omitempty"`
 }
+
+// PartialUploadError is the error of an upload that had already stored some of its files.
+type PartialUploadError struct {
+	Err    error
+	Stored []doc.Receipt
+}
+
+func (e *PartialUploadError) Error() string { return e.Err.Error() }
+func (e *PartialUploadError) Unwrap() error { return e.Err }
 
 // failure is an error on its way to a client.
 type failure struct {
@@ -48,6 +59,11 @@ func fail(err error, id string) failure {
 		throttled *auth.Throttled
 		fib       *fiber.Error
 	)
+	if partial, ok := errors.AsType[*PartialUploadError](err); ok {
+		f := fail(partial.Err, id)
+		f.body.Stored = partial.Stored
+		return f
+	}
 	switch {
 	case errors.As(err, &throttled):
 		f := coding(&doc.Error{Code: doc.Unavailable, Detail: auth.DetailThrottled, Message: throttled.Error()}, id)

@@ -47,6 +47,9 @@ func (s *Server) pageFailure(c *call, f failure) error {
 	if f.status >= fiber.StatusInternalServerError {
 		view.RequestID = f.body.RequestID
 	}
+	for _, receipt := range f.body.Stored {
+		view.Stored = append(view.Stored, receipt.Name)
+	}
 	c.Status(f.status)
 	return c.render(ui.PageError, view)
 }

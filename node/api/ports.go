@@ -48,7 +48,7 @@ type Reviews interface {
 	Review(ctx context.Context, id doc.ID, c doc.Correction, by string) (doc.Record, error)
 	// Compare reads a document with each of models and keeps nothing of it.
 	Compare(ctx context.Context, id doc.ID, models []string) (doc.Comparison, error)
-	// Erase removes a document for good and gives the tombstone that stays. Its SharesPagesWith ignores access scopes.
+	// Erase removes a document for good and gives the tombstone that stays.
 	Erase(ctx context.Context, id doc.ID, by string) (doc.Record, error)
 }
 
@@ -234,6 +234,8 @@ type Ports struct {
 	ShortView func(ctx context.Context, r doc.Record) doc.ShortResult
 	// PreviewErasure returns the other documents that contain pages of the documents ids.
 	PreviewErasure func(ctx context.Context, ids ...doc.ID) (doc.ErasurePreview, error)
+	// ListRelated is like PreviewErasure, but does not check legal holds and retention periods. It may be nil.
+	ListRelated func(ctx context.Context, ids ...doc.ID) (doc.ErasurePreview, error)
 
 	// ResolveFormer returns r with the text of the earlier documents in the access scope that it refers to. It may be nil.
 	ResolveFormer func(ctx context.Context, r doc.Record) doc.Record

@@ -303,7 +303,7 @@ func (c *call) alone(r doc.Record) doc.Record {
 	r.Children = slices.DeleteFunc(slices.Clone(r.Children), hidden)
 	r.Twins = slices.DeleteFunc(slices.Clone(r.Twins), func(t doc.Duplicate) bool { return hidden(t.ID) })
 	shared := slices.DeleteFunc(slices.Clone(r.SharesPagesWith), hidden)
-	r.SharesPagesWith, r.SharesPagesWithHidden = shared, len(r.SharesPagesWith)-len(shared)
+	r.SharesPagesWith, r.SharesPagesWithHidden = shared, r.SharesPagesWithHidden+len(r.SharesPagesWith)-len(shared)
 	return pageedit.Without(r, hidden)
 }
 

@@ -195,6 +195,33 @@ func TestStalledUploadIsGivenUp(t *testing.T) {
 	}
 }
 
+func TestUploadMayPauseAfterItsFirstBytes(t *testing.T) {
+	t.Parallel()
+	const headerTimeout = 500 * time.Millisecond
+	w := start(t, func(c *Config) { c.Header = headerTimeout })
+	c, r := w.raw()
+	fmt.Fprintf(c, "PUT %s/a.pdf HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer %s\r\nContent-Length: 60000\r\n\r\n%s",
+		docs, w.keys[auth.Operator], strings.Repeat("x", 1000))
+	time.Sleep(2 * headerTimeout)
+	fmt.Fprint(c, strings.Repeat("x", 59_000))
+	wantStatus(t, "paused", readAnswer(t, r), 202)
+}
+
+func TestRefusedFormNamesTheStoredFiles(t *testing.T) {
+	t.Parallel()
+	w := start(t, func(c *Config) { c.MaxFiles = 2 })
+	a, b, empty := [3]string{"file", "a.pdf", "one"}, [3]string{"file", "b.pdf", "two"}, [3]string{"file", "c.pdf", ""}
+	for want, files := range map[string][][3]string{"a.pdf b.pdf": {a, b, a}, "a.pdf": {a, empty, b}, "": {empty, a}} {
+		var names []string
+		for _, receipt := range w.post(docs, files...).failure(t).Stored {
+			names = append(names, receipt.Name)
+		}
+		if got := strings.Join(names, " "); got != want {
+			t.Errorf("the error names %q, want %q", got, want)
+		}
+	}
+}
+
 // An intake that answers before the end must not make the server acknowledge.
 func TestAcknowledgedOnlyWhenReadToTheEnd(t *testing.T) {
 	t.Parallel()

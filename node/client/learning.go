@@ -3,6 +3,7 @@ package client
 import (
 	"context"
 	"net/http"
+	"net/url"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -21,6 +22,15 @@ func (c *Client) Review(ctx context.Context, id doc.ID, correction doc.Correctio
 func (c *Client) Erase(ctx context.Context, id doc.ID) (doc.Record, error) {
 	var out doc.Record
 	err := c.call(ctx, request{method: http.MethodDelete, path: documents + "/" + segment(string(id))}, &out)
+	return out, err
+}
+
+// EraseAfterPreview is like Erase, but the tombstone does not list the related documents, which PreviewErasure has
+// returned. Use it to erase many parts of one file.
+func (c *Client) EraseAfterPreview(ctx context.Context, id doc.ID) (doc.Record, error) {
+	var out doc.Record
+	query := url.Values{"list_related": {"false"}}
+	err := c.call(ctx, request{method: http.MethodDelete, path: documents + "/" + segment(string(id)), query: query}, &out)
 	return out, err
 }
 

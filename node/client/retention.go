@@ -3,6 +3,7 @@ package client
 import (
 	"context"
 	"net/http"
+	"net/url"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -32,6 +33,24 @@ func (c *Client) Retention(ctx context.Context) (RetentionStatus, error) {
 // SetRetention changes the retention settings.
 func (c *Client) SetRetention(ctx context.Context, settings doc.Retention) error {
 	return c.send(ctx, http.MethodPut, keepingPath, settings, nil)
+}
+
+// PreviewRetention returns what automatic erasure would have erased by the end of a day (YYYY-MM-DD; empty for today).
+func (c *Client) PreviewRetention(ctx context.Context, day string) (doc.RetentionPreview, error) {
+	var out doc.RetentionPreview
+	query := url.Values{}
+	if day != "" {
+		query.Set("at", day)
+	}
+	err := c.get(ctx, prefix+"/retention/preview", query, &out)
+	return out, err
+}
+
+// PreviewRetentionChange returns the effect that settings would have after their notice period. It saves nothing.
+func (c *Client) PreviewRetentionChange(ctx context.Context, settings doc.Retention) (doc.RetentionPreview, error) {
+	var out doc.RetentionPreview
+	err := c.send(ctx, http.MethodPost, prefix+"/retention/preview", settings, &out)
+	return out, err
 }
 
 // WaiveHolds resumes erasure without the legal holds that the cluster may lack after it took over its store, or after

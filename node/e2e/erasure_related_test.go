@@ -72,9 +72,14 @@ func TestErasureNamesRelatedDocuments(t *testing.T) {
 	for _, d := range preview.SharesPagesWith {
 		got = append(got, fmt.Sprint(d.Name, " ", d.OtherPages, d.EraseFirst, d.Blocked != nil))
 	}
-	if want := []string{"first.eml 1 true false", "forwarded.eml 1 true true", "stack.pdf 1 true false"}; !slices.Equal(got, want) {
+	if want := []string{"first.eml 1 true true", "forwarded.eml 1 true true", "stack.pdf 1 true true"}; !slices.Equal(got, want) {
 		t.Errorf("the preview has %q, want %q", got, want)
 	}
+	status, refusal := s.send(anna, "DELETE", "/api/v1/documents/"+string(b.invoice), "")
+	if status != http.StatusConflict || strings.Contains(refusal, "lawsuit") || strings.Contains(refusal, string(b.forwarded)) {
+		t.Errorf("erasing an invoice whose e-mail is on hold, outside the access scope: %d %s", status, refusal)
+	}
+	s.check(s.admin.Release(ctx, b.forwarded))
 	for _, response := range []string{
 		s.must(anna, "GET", "/api/v1/documents/"+string(b.invoice)+"/erasure", ""),
 		s.must(anna, "POST", "/many/ask", idForm(b.invoice)),
@@ -90,11 +95,12 @@ func TestErasureNamesRelatedDocuments(t *testing.T) {
 	if len(tombstone.SharesPagesWith) != 3 || s.processed(b.invoice).SharesPagesWith != nil {
 		t.Errorf("erasing again names %v", tombstone.SharesPagesWith)
 	}
+	s.check(s.admin.Hold(ctx, b.second, "lawsuit"))
 	page := s.must(ben, "POST", "/many/erase", idForm(b.invoice, b.batch, b.mail, b.forwarded))
 	if !strings.Contains(page, "still contain the erased pages") || !strings.Contains(page, "lawsuit") {
-		t.Errorf("the result does not name the e-mail under legal hold: %s", page)
+		t.Errorf("the result does not name the files that a legal hold protects: %s", page)
 	}
-	s.wantErased(b, b.invoice, b.batch, b.mail)
+	s.wantErased(b, b.invoice)
 
 	// Anna sees containers of invoices only until she erases one of those invoices. Each erasure needs two people.
 	b = s.mailBatch("KW-2001", testInvoice{number: "KW-2002", net: 200}.page())

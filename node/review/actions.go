@@ -33,7 +33,7 @@ var Reasons = map[string]string{
 const maxNote = 1000
 
 // Reject marks a document as failed, with one of Reasons and an optional note. The invoices that relied on its
-// answers are reopened. Errors: NotFound, Conflict, Invalid.
+// answers are reopened. Errors: NotFound, Conflict (also for a container whose documents still count), Invalid.
 func (s *Service) Reject(ctx context.Context, id doc.ID, req ActionRequest, reason, note string) (doc.Record, error) {
 	message, ok := Reasons[reason]
 	if !ok {
@@ -48,6 +48,9 @@ func (s *Service) Reject(ctx context.Context, id doc.ID, req ActionRequest, reas
 	rejected, err := s.applyAction(ctx, id, req, func(current doc.Record) (doc.Record, error) {
 		if !current.State.Settled() && current.Cut != nil { // the edit of its pages would stay unfinished
 			return current, notProcessedError(current)
+		}
+		if err := s.checkPartsDecided(ctx, current); err != nil {
+			return current, err
 		}
 		next, err := current.Next(doc.StateFailed, req.By, time.Now().UTC())
 		next.Reason = doc.Rejection{Code: doc.RejectionCode(reason), Note: note}.Reason(message)

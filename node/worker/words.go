@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
+	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
@@ -79,6 +80,18 @@ func (w *Worker) CachedPageText(r doc.Record) (doc.Reading, bool) {
 		return doc.Reading{}, true
 	}
 	return w.cfg.Reader().CachedPagesAnyModel(r.SHA256)
+}
+
+// UnreadText returns the text of an e-mail or an archive that is on none of the pages, such as a covering note.
+func (w *Worker) UnreadText(ctx context.Context, r doc.Record) (string, error) {
+	ctx, cancel := context.WithTimeout(ctx, w.cfg.FileTimeout)
+	defer cancel()
+	in, done, err := w.openInput(ctx, r)
+	if err != nil {
+		return "", err
+	}
+	defer done()
+	return decode.UnreadText(ctx, decode.Input{Name: in.Name, R: in.R, Size: in.Size}, decode.Limits{})
 }
 
 // RereadPages reads a document's pages again, or returns Unavailable if no slot is free. It bypasses the cache, so

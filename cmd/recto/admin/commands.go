@@ -61,6 +61,7 @@ var Retention = cli.Command{
 	Subcommands: []cli.Subcommand{
 		{Usage: "ls", Summary: "show the retention periods, legal holds and pending erasures (default)"},
 		{Usage: "set TYPE PERIOD", Summary: "keep documents of a type for years after the year of their arrival (8), or for days (7d); 0 removes the period"},
+		{Usage: "preview", Summary: "list the documents that automatic erasure would erase by the date --at"},
 		{Usage: "hold ID REASON…", Summary: "place a legal hold on a document"},
 		{Usage: "release ID", Summary: "release a legal hold"},
 		{Usage: "withdraw ID", Summary: "withdraw an erasure that awaits a second person"},

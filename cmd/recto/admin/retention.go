@@ -18,9 +18,12 @@ import (
 
 // runRetention implements "recto retention": it shows and sets retention periods, and places and releases legal holds.
 func runRetention(ctx context.Context, s cli.Session, args []string) error {
-	var erase, asJSON bool
+	var erase, yes, asJSON bool
+	var at string
 	c, rest, err := s.Connect(args, 0, -1, func(fs *flag.FlagSet) {
 		fs.BoolVar(&erase, "erase", false, "set: erase documents of this type automatically, a month after a period in years, or after a period in days once they are delivered")
+		fs.BoolVar(&yes, "yes", false, "set: do not ask before shortening a period or erasing automatically")
+		fs.StringVar(&at, "at", "", "preview: the `date` up to whose end erasures are listed, such as 2035-02-01; the default is today")
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
@@ -38,6 +41,8 @@ func runRetention(ctx context.Context, s cli.Session, args []string) error {
 		}
 		printRetention(s.Out, status)
 		return nil
+	case len(rest) == 1 && words[0] == "preview":
+		return previewRetention(ctx, s, c, at, asJSON)
 	case len(rest) == 3 && words[0] == "set":
 		rule, err := parseRetentionRule(words[1], words[2])
 		if err != nil {
@@ -48,6 +53,9 @@ func runRetention(ctx context.Context, s cli.Session, args []string) error {
 		status.Rules = slices.DeleteFunc(status.Rules, func(r doc.RetentionRule) bool { return r.Type == words[1] })
 		if hasPeriod {
 			status.Rules = append(status.Rules, rule)
+		}
+		if err := confirmRetention(ctx, s, c, status.Keeping, yes); err != nil {
+			return err
 		}
 		if err := c.SetRetention(ctx, status.Keeping); err != nil {
 			return err

@@ -20,7 +20,7 @@ type eraser struct {
 	client              *client.Client
 	withRelated, dryRun bool
 
-	attempted  []doc.ID
+	attempted  map[doc.ID]bool
 	erased     []doc.ID
 	incomplete map[doc.ID]*doc.Error
 	refused    []error // with --with-related, which continues after a refusal
@@ -30,7 +30,7 @@ type eraser struct {
 // runErase implements "recto erase": it erases the documents with the given IDs, and stops at the first error. It
 // prints the other documents that contain their pages.
 func runErase(ctx context.Context, s cli.Session, args []string) error {
-	e := eraser{session: s, erased: []doc.ID{}, incomplete: map[doc.ID]*doc.Error{}, previews: map[doc.ID]doc.ErasurePreview{}}
+	e := eraser{session: s, attempted: map[doc.ID]bool{}, erased: []doc.ID{}, incomplete: map[doc.ID]*doc.Error{}, previews: map[doc.ID]doc.ErasurePreview{}}
 	c, ids, err := s.Connect(args, 1, -1, func(fs *flag.FlagSet) {
 		fs.BoolVar(&e.withRelated, "with-related", false, "also erase the other documents that contain their pages, with all other pages of those")
 		fs.BoolVar(&e.dryRun, "dry-run", false, "erase nothing, and list the other documents that contain their pages")
@@ -58,7 +58,7 @@ func runErase(ctx context.Context, s cli.Session, args []string) error {
 
 // process previews the erasure of one document of the command line, and carries it out.
 func (e *eraser) process(ctx context.Context, id doc.ID) error {
-	if slices.Contains(e.attempted, id) && e.withRelated {
+	if e.attempted[id] && e.withRelated {
 		return nil
 	}
 	preview, err := e.client.PreviewErasure(ctx, id)
@@ -87,7 +87,7 @@ func (e *eraser) process(ctx context.Context, id doc.ID) error {
 		}
 	}
 	for _, each := range slices.Concat(first, []doc.ID{id}, last) {
-		if slices.Contains(e.attempted, each) {
+		if e.attempted[each] {
 			continue
 		}
 		// A Conflict is a legal hold, a retention period or a request for a second person, and concerns one document.
@@ -102,14 +102,21 @@ func (e *eraser) process(ctx context.Context, id doc.ID) error {
 
 // erase erases one document and prints the outcome.
 func (e *eraser) erase(ctx context.Context, id doc.ID) error {
-	e.attempted = append(e.attempted, id)
-	tombstone, err := e.client.Erase(ctx, id)
+	e.attempted[id] = true
+	erase := e.client.Erase
+	if e.withRelated {
+		erase = e.client.EraseAfterPreview
+	}
+	tombstone, err := erase(ctx, id)
 	if err != nil {
 		return err
 	}
 	if preview, ok := e.previews[id]; ok && preview.SharesPagesWith == nil { // the preview has failed
 		for _, other := range tombstone.SharesPagesWith {
 			preview.SharesPagesWith = append(preview.SharesPagesWith, doc.RelatedDocument{ID: other})
+		}
+		for _, other := range tombstone.RemainingDuplicates {
+			preview.Duplicates = append(preview.Duplicates, doc.RelatedDocument{ID: other})
 		}
 		preview.SharesPagesWithHidden = tombstone.SharesPagesWithHidden
 		e.previews[id] = preview
@@ -124,16 +131,26 @@ func (e *eraser) erase(ctx context.Context, id doc.ID) error {
 	return nil
 }
 
-// printRemaining prints and returns, for each of ids, the documents that still contain its pages.
+// printRemaining prints and returns, for each of ids, its duplicates and the documents that still contain its pages.
 func (e *eraser) printRemaining(ids []string) map[doc.ID]doc.ErasurePreview {
 	remaining, canEraseMore := map[doc.ID]doc.ErasurePreview{}, false
+	erased := map[doc.ID]bool{}
+	for _, id := range e.erased {
+		erased[id] = true
+	}
+	isErased := func(d doc.RelatedDocument) bool { return erased[d.ID] || e.incomplete[d.ID] != nil }
 	for _, arg := range ids {
 		id := doc.ID(arg)
 		preview := e.previews[id]
 		delete(e.previews, id) // an ID may be repeated
-		preview.SharesPagesWith = slices.DeleteFunc(preview.SharesPagesWith, func(d doc.RelatedDocument) bool {
-			return slices.Contains(e.erased, d.ID) || e.incomplete[d.ID] != nil
-		})
+		preview.SharesPagesWith, preview.Duplicates = slices.DeleteFunc(preview.SharesPagesWith, isErased), slices.DeleteFunc(preview.Duplicates, isErased)
+		if len(preview.Duplicates) > 0 {
+			remaining[id] = preview
+			e.printf("Other documents may be duplicates of %s. Check them, and erase each by its ID:\n", id)
+		}
+		for _, d := range preview.Duplicates {
+			e.printf("  %s  %s%s\n", d.ID, d.Name, relatedNotes(d))
+		}
 		if len(preview.SharesPagesWith)+preview.SharesPagesWithHidden == 0 {
 			continue
 		}

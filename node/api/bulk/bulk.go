@@ -41,6 +41,8 @@ type Ports struct {
 	NeedsSecondPerson func(ctx context.Context, r doc.Record, by string) bool
 	// PreviewErasure returns the other documents that contain pages of the documents ids. It may be nil.
 	PreviewErasure func(ctx context.Context, ids ...doc.ID) (doc.ErasurePreview, error)
+	// ListRelated is like PreviewErasure, but does not check legal holds and retention periods. It may be nil.
+	ListRelated func(ctx context.Context, ids ...doc.ID) (doc.ErasurePreview, error)
 	// ExportMarks returns the export batches that contain a document. It may be nil.
 	ExportMarks review.ExportMarks
 	// Export prepares an export file. It returns the file's description f, and a function that writes the content.

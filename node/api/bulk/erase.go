@@ -58,7 +58,7 @@ func (h handlers) previewSharedPages(r *api.Request, ids []doc.ID) ui.SharedPage
 		return ui.SharedPages{Error: r.ErrorMessage(err)}
 	}
 	out := ui.SharedPages{Hidden: preview.SharesPagesWithHidden}
-	for _, d := range preview.SharesPagesWith {
+	for i, d := range slices.Concat(preview.SharesPagesWith, preview.Duplicates) {
 		name := cmp.Or(d.Name, string(d.ID))
 		if d.Blocked != nil {
 			out.Blocked = append(out.Blocked, failure(r, d.ID, name, d.Blocked))
@@ -66,6 +66,7 @@ func (h handlers) previewSharedPages(r *api.Request, ids []doc.ID) ui.SharedPage
 		}
 		out.Documents = append(out.Documents, ui.SharingDocument{
 			ID: string(d.ID), Name: name, Replaced: d.Replaced, OtherPages: d.OtherPages, Requested: d.RequestedBy != "",
+			Duplicate: i >= len(preview.SharesPagesWith),
 		})
 	}
 	return out
@@ -81,7 +82,8 @@ func (h handlers) eraseSelected(r *api.Request) error {
 	erasure.SortContainersFirst(r.Context(), h.Documents.Get, ids)
 	var noLeader error
 	var incomplete []ui.BulkFailure
-	var erased, sharing []doc.ID
+	var erased []doc.ID
+	related, lookupErr := h.listRelated(r, ids) // first, because tombstones lose most links
 	view := h.applyTo(r, ids, formValue, "erased", func(ctx context.Context, id doc.ID, _ func(string) string) (uint64, error) {
 		if noLeader != nil { // every further document would wait for a leader again
 			return 0, noLeader
@@ -99,20 +101,30 @@ func (h handlers) eraseSelected(r *api.Request) error {
 			r.SetAuditDetail(rec.Reason.Message)
 			incomplete = append(incomplete, failure(r, id, name, rec.Reason))
 		}
-		erased, sharing = append(erased, id), append(sharing, rec.SharesPagesWith...)
+		erased = append(erased, id)
 		return 0, nil
 	})
 	view.Incomplete = incomplete
-	slices.Sort(sharing)
-	for _, id := range slices.Compact(sharing) {
-		if slices.Contains(erased, id) {
-			continue
-		}
-		if link := r.DocumentLink(id); link != nil {
-			view.Shared.Documents = append(view.Shared.Documents, ui.SharingDocument{ID: link.ID, Name: link.Name})
+	if len(erased) < len(ids) {
+		related, lookupErr = h.listRelated(r, erased)
+	}
+	if view.Shared.Hidden = related.SharesPagesWithHidden; lookupErr != nil {
+		view.Shared.Error = r.ErrorMessage(lookupErr)
+	}
+	for i, d := range slices.Concat(related.SharesPagesWith, related.Duplicates) {
+		if link := r.DocumentLink(d.ID); link != nil {
+			view.Shared.Documents = append(view.Shared.Documents, ui.SharingDocument{ID: link.ID, Name: link.Name, Duplicate: i >= len(related.SharesPagesWith)})
 		} else {
 			view.Shared.Hidden++
 		}
 	}
 	return r.Render(ui.PageMany, view)
+}
+
+// listRelated returns the duplicates of the documents ids, and the other documents that contain their pages.
+func (h handlers) listRelated(r *api.Request, ids []doc.ID) (doc.ErasurePreview, error) {
+	if h.ListRelated == nil || len(ids) == 0 {
+		return doc.ErasurePreview{}, nil
+	}
+	return h.ListRelated(r.Context(), ids...)
 }

@@ -1,6 +1,7 @@
 package documents
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strconv"
@@ -35,6 +36,10 @@ func (s *server) reviewRoutes() []api.Route {
 		{
 			Method: "DELETE", Path: base, Perm: auth.Erase, Action: "document.erase", Handle: s.erase,
 			Summary: "Erase a document", Answer: doc.Record{},
+			Query: []api.Query{{
+				Name: "list_related", Schema: openapi3.NewBoolSchema(),
+				About: "If false, the response does not list the related documents. That is faster if you erase many parts of one file.",
+			}},
 		},
 		{
 			Method: "GET", Path: base + "/erasure", Perm: auth.Erase, Handle: s.previewErasure,
@@ -102,9 +107,27 @@ func (s *server) previewErasure(c *api.Request) error {
 
 // erase erases the document in the URL path and responds with the record that remains.
 func (s *server) erase(c *api.Request) error {
+	var related doc.ErasurePreview
+	var lookupErr error
+	if isWanted, err := strconv.ParseBool(c.Query("list_related")); (isWanted || err != nil) && s.ports.ListRelated != nil {
+		related, lookupErr = s.ports.ListRelated(c.Context(), c.DocumentID()) // first, because the tombstone loses most links
+	}
 	rec, err := s.ports.Reviews.Erase(c.Context(), c.DocumentID(), c.Principal().String())
 	if err != nil {
 		return err
+	}
+	rec.SharesPagesWithHidden = related.SharesPagesWithHidden
+	for _, d := range related.SharesPagesWith {
+		rec.SharesPagesWith = append(rec.SharesPagesWith, d.ID)
+	}
+	for _, d := range related.Duplicates {
+		rec.RemainingDuplicates = append(rec.RemainingDuplicates, d.ID)
+	}
+	if lookupErr != nil {
+		c.LogWarning("related documents", lookupErr)
+		rec.Reason = cmp.Or(rec.Reason, &doc.Error{
+			Code: doc.Unavailable, Message: "other documents may contain its pages, which could not be checked: erase it again",
+		})
 	}
 	if rec.Reason != nil { // some of its data remains
 		c.SetAuditDetail(rec.Reason.Message)

@@ -105,7 +105,7 @@ func (s *server) upload(c *api.Request) error {
 }
 
 // receive takes the files of a form as they arrive. It gives their receipts when
-// all of them are durable, or none.
+// all of them are durable. After an error, an *api.PartialUploadError names those that are.
 func (s *server) receive(c *api.Request) ([]doc.Receipt, error) {
 	media, params, err := mime.ParseMediaType(c.Header(fiber.HeaderContentType))
 	if err != nil || media != fiber.MIMEMultipartForm || params["boundary"] == "" {
@@ -120,7 +120,7 @@ func (s *server) receive(c *api.Request) ([]doc.Receipt, error) {
 	for {
 		part, err := form.nextPart(c)
 		if err != nil {
-			return nil, err
+			return nil, form.withStored(err)
 		}
 		if part == nil {
 			break
@@ -129,7 +129,7 @@ func (s *server) receive(c *api.Request) ([]doc.Receipt, error) {
 			return form.takeJoined(c, part)
 		}
 		if err := form.take(c, part); err != nil {
-			return nil, err
+			return nil, form.withStored(err)
 		}
 	}
 	if len(form.receipts) == 0 {
@@ -145,6 +145,14 @@ type form struct {
 	reader   *multipart.Reader
 	delivery doc.Delivery
 	receipts []doc.Receipt
+}
+
+// withStored adds the files that the form has stored so far to err.
+func (f *form) withStored(err error) error {
+	if len(f.receipts) == 0 {
+		return err
+	}
+	return &api.PartialUploadError{Err: err, Stored: f.receipts}
 }
 
 // nextPart returns the next field or file of the form, or nil after the last one.

@@ -77,7 +77,7 @@ func (h Pages) Routes() []api.Route {
 			return pagePath, do(r, values)
 		}}.Route()
 	}
-	return []api.Route{
+	return append(h.previewRoutes(), []api.Route{
 		{Method: "GET", Path: apiPath, Perm: auth.Keeping, Summary: "Get the retention policy", Answer: Outlook{}, Handle: h.getRetention},
 		{Method: "PUT", Path: apiPath, Perm: auth.Maintain, Action: "keeping.set", Summary: "Set the retention policy", Body: doc.Retention{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
 			return h.saveRules(r, *r.Input().(*doc.Retention))
@@ -95,8 +95,8 @@ func (h Pages) Routes() []api.Route {
 		{Method: "GET", Path: pagePath, Perm: auth.Keeping, Page: true, Summary: "Show the retention policy", Handle: func(r *api.Request) error { return h.renderPage(r, nil, "") }},
 		{Method: "GET", Path: pagePath + "/erased.csv", Perm: auth.Keeping, Page: true, Long: true, Query: dateParams, Summary: "Download proof of erasure", Handle: h.exportErasures},
 		{Method: "GET", Path: pagePath + "/find", Perm: auth.Erase, Sees: "document.search", Page: true, Summary: "Find a document for a legal hold", Handle: h.findDocuments},
-		form("", "keeping.set", "Set a retention period", auth.Maintain, h.setRuleForm),
-		form("/country", "keeping.set", "Apply a country's retention periods", auth.Maintain, h.applyCountryForm),
+		h.ruleForm("", "Set a retention period", parseRuleForm),
+		h.ruleForm("/country", "Apply a country's retention periods", parseCountryForm),
 		form("/two", "keeping.set", "Set two-person approval of erasure", auth.Maintain, h.setTwoPersonForm),
 		form("/hold", "document.hold", "Place a legal hold", auth.Erase, func(r *api.Request, values url.Values) error {
 			return h.placeHold(r, doc.ID(strings.TrimSpace(values.Get("document"))), values.Get("reason"))
@@ -115,7 +115,7 @@ func (h Pages) Routes() []api.Route {
 		form("/release", "document.release", "Release a legal hold", auth.Maintain, func(r *api.Request, values url.Values) error {
 			return h.Keeper.Release(r.Context(), doc.ID(values.Get("document")))
 		}),
-	}
+	}...)
 }
 
 // placeHold places a legal hold on a document, and adds its reason to the audit event.
@@ -212,50 +212,6 @@ func (h Pages) saveRules(r *api.Request, policy doc.Retention) error {
 	return nil
 }
 
-// replaceRule replaces the retention rule for rule.Type in policy. A rule without a positive period only removes
-// the old rule.
-func replaceRule(policy *doc.Retention, rule doc.RetentionRule) {
-	policy.Rules = slices.DeleteFunc(policy.Rules, func(old doc.RetentionRule) bool { return old.Type == rule.Type })
-	if rule.Years > 0 || rule.Days > 0 {
-		policy.Rules = append(policy.Rules, rule)
-	}
-}
-
-// setRuleForm sets or removes the retention rule of the form's document type.
-func (h Pages) setRuleForm(r *api.Request, form url.Values) error {
-	rule := doc.RetentionRule{Type: form.Get("type"), Erase: form.Get("erase") != ""}
-	if years := form.Get("years"); years != "" {
-		var err error
-		if rule.Years, err = strconv.Atoi(years); err != nil {
-			return doc.Errorf(doc.Invalid, "%q is not a valid number of years", years)
-		}
-	}
-	if days := form.Get("days"); days != "" {
-		var err error
-		if rule.Days, err = strconv.Atoi(days); err != nil {
-			return doc.Errorf(doc.Invalid, "%q is not a valid number of days", days)
-		}
-	}
-	return h.updateRules(r, func(policy *doc.Retention) { replaceRule(policy, rule) })
-}
-
-// applyCountryForm applies the preset retention periods of the form's country.
-func (h Pages) applyCountryForm(r *api.Request, form url.Values) error {
-	all, err := retention.StatutoryRules()
-	if err != nil {
-		return err
-	}
-	rules, ok := all[form.Get("country")]
-	if !ok {
-		return doc.Errorf(doc.Invalid, "choose a country")
-	}
-	return h.updateRules(r, func(policy *doc.Retention) {
-		for _, rule := range rules {
-			replaceRule(policy, rule)
-		}
-	})
-}
-
 // setTwoPersonForm turns two-person approval of erasures on or off.
 func (h Pages) setTwoPersonForm(r *api.Request, form url.Values) error {
 	return h.updateRules(r, func(policy *doc.Retention) { policy.Two = form.Get("two") != "" })
@@ -283,13 +239,8 @@ func (h Pages) findDocuments(r *api.Request) error {
 }
 
 // renderPage renders the retention page, with errorMessage if that is not empty.
-func (h Pages) renderPage(r *api.Request, form url.Values, errorMessage string) error {
-	return h.render(r, ui.Retention{Error: errorMessage, Entered: enteredRule(form)})
-}
-
-// enteredRule returns what the user has entered in the dialog for a period.
-func enteredRule(form url.Values) ui.RetentionInput {
-	return ui.RetentionInput{Type: form.Get("type"), Years: form.Get("years"), Days: form.Get("days"), Erase: form.Get("erase") != ""}
+func (h Pages) renderPage(r *api.Request, _ url.Values, errorMessage string) error {
+	return h.render(r, ui.Retention{Error: errorMessage})
 }
 
 // render completes view with the retention rules and legal holds, and renders it.
@@ -305,6 +256,7 @@ func (h Pages) render(r *api.Request, view ui.Retention) error {
 		return err
 	}
 	titles := map[string]string{}
+	view.Titles = titles
 	for _, t := range types {
 		titles[t.Name] = cmp.Or(t.Title, t.Name)
 		view.Types = append(view.Types, ui.Option{Value: t.Name, Text: titles[t.Name]})

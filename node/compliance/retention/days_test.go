@@ -89,7 +89,7 @@ func TestDays_EraseNothingUnfinishedOrUndelivered(t *testing.T) {
 	}
 	want := []doc.ErasureDelay{
 		{Reason: doc.DelayDelivery, Destination: "webhook erp", Documents: 1, Oldest: "stuck"}, {Reason: doc.DelayFailed, Documents: 1, Oldest: "unreadable"},
-		{Reason: doc.DelayProcessing, Documents: 2, Oldest: "queued"}, {Reason: doc.DelayReview, Documents: 3, Oldest: "e-mail"},
+		{Reason: doc.DelayProcessing, Documents: 2, Oldest: "queued"}, {Reason: doc.DelayReview, Documents: 2, Oldest: "password"},
 	}
 	if got, err := k.Delays(t.Context()); err != nil || !slices.Equal(got, want) {
 		t.Errorf("delays %+v, want %+v (%v)", got, want, err)

@@ -15,10 +15,11 @@ import (
 // A period in days can end while a document is still on its way. This file decides whether automatic erasure must wait
 // for a document, and records the reasons.
 
-// isStillNeeded reports whether the expired document r must outlast the period in days of rule, and counts the reason.
-func (s *sweep) isStillNeeded(ctx context.Context, r doc.Record, rule doc.RetentionRule) (bool, error) {
+// isStillNeeded reports whether the expired document r is unfinished or undelivered, and counts the reason. r is also
+// needed until the time fetchedBy.
+func (s *sweep) isStillNeeded(ctx context.Context, r doc.Record, fetchedBy time.Time) (bool, error) {
 	if s.holdError(r.ID) != nil {
-		return true, nil // not a delay: legal holds are listed by themselves
+		return false, nil // not a delay: its protection keeps it, and legal holds are listed by themselves
 	}
 	reason, err := s.unfinishedReason(ctx, r, maxNesting)
 	if err != nil {
@@ -28,7 +29,7 @@ func (s *sweep) isStillNeeded(ctx context.Context, r doc.Record, rule doc.Retent
 		s.delays.add(delayKey{reason: reason}, r)
 		return true, nil
 	}
-	if s.now.Before(retentionEnd(rule, r.UpdatedAt)) {
+	if s.now.Before(fetchedBy) {
 		return true, nil // a program that polls gets the whole period to fetch a late result
 	}
 	destination := s.unreachable
@@ -49,14 +50,14 @@ const maxNesting = 5
 // unfinishedReason returns why the document r or a document within it is not finished, or "" if all are. A container
 // stays with its parts, because splitting it differently needs its file.
 func (s *sweep) unfinishedReason(ctx context.Context, r doc.Record, depth int) (doc.DelayReason, error) {
-	switch {
-	case lifecycle.IsErased(r), lifecycle.IsReplaced(r):
+	switch progress := lifecycle.ProgressOf(r); {
+	case lifecycle.IsErased(r), lifecycle.IsReplaced(r), s.preview.isErased(r.ID):
 		return "", nil
-	case !r.State.Settled(), r.State == doc.StateHeld && r.Reason.Answering():
+	case progress == lifecycle.Processing:
 		return doc.DelayProcessing, nil
-	case r.State == doc.StateReview, r.State == doc.StateHeld, r.IsReviewDeferred():
+	case progress == lifecycle.Review, r.IsReviewDeferred():
 		return doc.DelayReview, nil
-	case r.State == doc.StateFailed && r.Result == nil: // a rejected document or a duplicate has a result
+	case progress == lifecycle.Failed && r.Result == nil:
 		return doc.DelayFailed, nil
 	case depth == 0:
 		return "", nil

@@ -10,14 +10,10 @@ import (
 
 	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/doc/sample"
-	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/internal/lineage"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
-// This file decides whether a document may be erased: it checks legal holds, retention periods and two-person approval.
+// This file authorises erasures. It checks a document's protection, and two-person approval.
 
 // AuthoriseErasure checks whether document r may be erased now. by identifies the user who requests the erasure.
 // It returns nil if so, and otherwise a Conflict with the reason. If two-person approval is required, the first
@@ -30,6 +26,15 @@ func (k *Manager) AuthoriseErasure(ctx context.Context, r doc.Record, by string)
 func (k *Manager) CheckErasure(ctx context.Context, r doc.Record) error {
 	_, err := k.checkProtection(ctx, r, time.Now())
 	return err
+}
+
+// NewErasureCheck returns a function like CheckErasure for the documents of one request. It reads their relatives once.
+func (k *Manager) NewErasureCheck(ctx context.Context) (func(context.Context, doc.Record) error, error) {
+	p, err := k.currentProtection(ctx, time.Now())
+	return func(ctx context.Context, r doc.Record) error {
+		_, err := p.check(ctx, r)
+		return err
+	}, err
 }
 
 // ErrNoLeader is wrapped by the Unavailable error of a check that could not obtain the leader's state.
@@ -67,96 +72,42 @@ func (k *Manager) holdError(id doc.ID) error {
 // whether erasing the document needs two people. Only a legal hold protects a sample document. Every erasure passes
 // this check, which uses the leader's current state.
 func (k *Manager) checkProtection(ctx context.Context, r doc.Record, now time.Time) (needsTwoPeople bool, err error) {
-	if err := k.syncState(ctx); err != nil {
-		return false, err
-	}
-	if k.cfg.CheckStore != nil {
-		if err := k.cfg.CheckStore(ctx); err != nil {
-			return false, err
-		}
-	}
-	if err := k.holdError(r.ID); err != nil || r.Channel == sample.Channel {
-		return false, err
-	}
-	s, _, err := k.rules().Get()
+	p, err := k.currentProtection(ctx, now)
 	if err != nil {
 		return false, err
 	}
-	if last, retained := retainedUntil(s.Retention, r, now); retained {
-		return false, doc.Errorf(doc.Conflict, "%s must be kept until %s", r.ID, last)
+	return p.check(ctx, r)
+}
+
+// currentProtection returns the protection that the leader's current state gives at the time now.
+func (k *Manager) currentProtection(ctx context.Context, now time.Time) (*protection, error) {
+	if err := k.prepareErasure(ctx); err != nil {
+		return nil, err
 	}
-	typeUncertain, err := k.checkEarlierTypes(ctx, s.Retention, r, now)
-	return s.Two || typeUncertain, err
+	s, _, err := k.rules().Get()
+	return k.newProtection(s.Retention, now), err
+}
+
+// prepareErasure obtains the leader's current state, and returns an error if the store permits no erasure.
+func (k *Manager) prepareErasure(ctx context.Context) error {
+	if err := k.syncState(ctx); err != nil || k.cfg.CheckStore == nil {
+		return err
+	}
+	return k.cfg.CheckStore(ctx)
 }
 
 // authoriseErasureAt checks whether document r may be erased at the time now. by identifies who requests the
 // erasure. It returns a Conflict if the document is under legal hold, is within its retention period, or still
-// needs a second user's approval. Automatic erasure needs no second approval.
+// needs a second user's approval.
 func (k *Manager) authoriseErasureAt(ctx context.Context, r doc.Record, by string, now time.Time) error {
 	if r.State == doc.StateErased {
 		return nil
 	}
 	needsTwoPeople, err := k.checkProtection(ctx, r, now)
-	if err != nil || by == automaticActor || !needsTwoPeople {
+	if err != nil || !needsTwoPeople {
 		return err
 	}
 	return k.requireSecondApproval(ctx, r.ID, by, now)
-}
-
-// retainedUntil returns the last day (YYYY-MM-DD) on which document r must be kept, under the retention rule for
-// its document type. retained is true if the retention period is still running at the time now.
-func retainedUntil(settings doc.Retention, r doc.Record, now time.Time) (lastDay string, retained bool) {
-	rule, _ := ruleForType(settings, r.Kind())
-	end := retentionEnd(rule, r.ReceivedAt)
-	return end.Add(-time.Nanosecond).Format(time.DateOnly), hasPeriod(rule) && now.Before(end)
-}
-
-// checkEarlierTypes stops users from erasing a document early by changing its document type. It looks for
-// revisions of r that had a type whose retention period is still running. If the document was completed with such
-// a type, it returns a Conflict, because other systems may have booked the document. If the document had the type
-// only before completion, the type may have been misread. Erasure is then allowed with two-person approval, and
-// needsTwoPeople is true. After an edit of pages, the documents that had the pages count as earlier revisions.
-func (k *Manager) checkEarlierTypes(ctx context.Context, settings doc.Retention, r doc.Record, now time.Time) (needsTwoPeople bool, err error) {
-	if len(settings.Rules) == 0 {
-		return false, nil
-	}
-	revisions, err := k.revisionsOfPages(ctx, r)
-	if err != nil {
-		return false, err
-	}
-	for _, rev := range revisions {
-		last, retained := retainedUntil(settings, rev, now)
-		if !retained || rev.Kind() == "" {
-			continue
-		}
-		if rev.State == doc.StateDone {
-			return false, doc.Errorf(doc.Conflict, "%s was completed as %s, and so must be kept until %s", r.ID, rev.Kind(), last)
-		}
-		needsTwoPeople = true
-	}
-	return needsTwoPeople, nil
-}
-
-// revisionsOfPages returns the revisions of r and, if a person has arranged its pages, those of the other documents that
-// had any of them.
-func (k *Manager) revisionsOfPages(ctx context.Context, r doc.Record) ([]doc.Record, error) {
-	all, err := k.cfg.Documents.Revisions(ctx, r.ID)
-	isArranged := r.Assembly != nil && r.Assembly.By != "" || r.Cut != nil && !lifecycle.IsContainer(r)
-	if err != nil || k.cfg.Lineage == nil || !isArranged {
-		return all, err
-	}
-	relatives, err := lineage.Relatives(ctx, k.cfg.Lineage, r.ID)
-	if err != nil {
-		return nil, err
-	}
-	for _, relative := range relatives {
-		revisions, err := k.cfg.Lineage.Revisions(sight.Unrestricted(ctx), relative.ID)
-		if err != nil {
-			return nil, err
-		}
-		all = slices.Concat(all, slices.DeleteFunc(slices.Clone(revisions), func(rev doc.Record) bool { return rev.Result == nil || lifecycle.IsContainer(rev) }))
-	}
-	return all, nil
 }
 
 // erasureRequests returns the stored erasure requests that wait for a second user's approval, by document ID.

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/outcome"
 	"github.com/recto-edge/recto/node/store/wipe"
@@ -85,23 +86,23 @@ func nextErasureByDays(r doc.RetentionRule, since, now time.Time) time.Time {
 	return now.UTC().Add(sweepInterval).Truncate(time.Minute)
 }
 
-// countDocuments counts the documents that one retention rule covers and that arrived in [since, until). typ is
+// countDocuments counts the current documents that one retention rule covers and that arrived in [since, until). typ is
 // the rule's document type. If typ is defaultRuleType, it counts the documents of all types that have no rule of
 // their own in settings.
 func (k *Manager) countDocuments(ctx context.Context, settings doc.Retention, typ string, since, until time.Time) (n int, err error) {
-	matched := func(typ string, state doc.State) int {
-		list, listErr := k.cfg.Documents.List(ctx, doc.Query{Type: typ, State: state, Since: since, Until: until, Limit: 1})
+	matched := func(typ string) int {
+		list, listErr := k.cfg.Documents.List(ctx, doc.Query{Type: typ, Role: doc.AsDocument, Since: since, Until: until, Limit: 1})
 		err = cmp.Or(err, listErr)
 		return list.Matched
 	}
 	if typ != defaultRuleType {
-		n = matched(typ, "")
+		n = matched(typ)
 		return n, err
 	}
-	n = matched("", "") - matched("", doc.StateErased) // erased documents no longer have a type
+	n = matched("")
 	for _, r := range settings.Rules {
 		if r.Type != defaultRuleType {
-			n -= matched(r.Type, "")
+			n -= matched(r.Type)
 		}
 	}
 	return max(n, 0), err
@@ -131,12 +132,14 @@ var errRulesChanged = errors.New("the retention rules changed during the run")
 
 // sweep is one run of automatic erasure.
 type sweep struct {
-	*Manager
-	settings doc.Retention
-	version  uint64 // of settings
-	now      time.Time
+	*protection
+	since   map[string]time.Time // see storedRules
+	version uint64               // of the rules
+	preview *dryRun              // nil if the sweep erases
 
 	group []doc.Record // expired documents that are erased together
+	// related lists the documents that are linked to erased ones, and may be followers without heirs.
+	related []doc.ID
 
 	erased      int
 	failed      int
@@ -155,19 +158,41 @@ func (k *Manager) EraseExpired(ctx context.Context, now time.Time) (erased int, 
 		return 0, err
 	}
 	stored, version, err := k.rules().Get()
-	s := &sweep{Manager: k, settings: stored.Retention, version: version, now: now, delays: delayCounts{}}
-	for _, r := range stored.Rules {
-		if due, ok := dueDocuments(r, stored.Since[r.Type], now); ok && err == nil {
-			err = s.applyRule(ctx, r, due)
-		}
+	if err == nil && len(stored.Rules) > 0 {
+		err = k.startFollowing(ctx)
 	}
-	if err == nil {
+	if err != nil {
+		return 0, err
+	}
+	s := &sweep{protection: k.newProtection(stored.Retention, now), since: stored.Since, version: version, delays: delayCounts{}}
+	if err = s.run(ctx); err == nil {
 		err = k.storeDelays(ctx, s.delays.list())
 	}
 	if s.failed > 0 {
 		err = errors.Join(err, fmt.Errorf("%d expired documents could not be erased; the first: %w", s.failed, s.firstErr))
 	}
 	return s.erased, err
+}
+
+// run erases the expired documents, and then their followers. An error ends the sweep.
+func (s *sweep) run(ctx context.Context) error {
+	var cutoff time.Time // nothing that arrived later has expired
+	for _, r := range s.settings.Rules {
+		due, ok := dueDocuments(r, s.since[r.Type], s.now)
+		if !ok {
+			continue
+		}
+		if due.Until.After(cutoff) {
+			cutoff = due.Until
+		}
+		if err := s.applyRule(ctx, r, due); err != nil {
+			return err
+		}
+	}
+	if cutoff.IsZero() {
+		return nil
+	}
+	return s.eraseFollowers(ctx, cutoff)
 }
 
 const listPageSize = 200
@@ -192,18 +217,38 @@ func dueDocuments(r doc.RetentionRule, since, now time.Time) (due listing.Select
 	return due, r.Erase
 }
 
-// applyRule erases the documents of due that the retention rule r covers. It lists them by state, so that its cost
-// does not grow with the number of tombstones. An error ends the sweep.
+// dueRule returns the rule for the type typ, and whether it erases a document that arrived at the given time.
+func (s *sweep) dueRule(typ string, arrival time.Time) (doc.RetentionRule, bool) {
+	rule, _ := ruleForType(s.settings, typ)
+	due, ok := dueDocuments(rule, s.since[rule.Type], s.now)
+	return rule, ok && arrival.Before(due.Until) && !arrival.Before(due.Since)
+}
+
+// applyRule erases the current documents of due that the retention rule r covers.
 func (s *sweep) applyRule(ctx context.Context, r doc.RetentionRule, due listing.Selection) error {
-	for _, due.State = range doc.States {
-		if due.State == doc.StateErased {
+	due.Role = doc.AsDocument
+	return s.walkStored(ctx, due, func(d listing.Entry) error {
+		if own, _ := ruleForType(s.settings, d.Type); own != r {
+			return nil
+		}
+		rec, err := s.cfg.Documents.Get(ctx, d.ID)
+		if err != nil {
+			return s.countFailure(ctx, d.ID, err)
+		}
+		return s.visitDocument(ctx, rec)
+	})
+}
+
+// walkStored calls visit for the stored documents of a selection, and erases what visit adds to the group. It lists them by
+// state, so that its cost does not grow with the number of tombstones.
+func (s *sweep) walkStored(ctx context.Context, selection listing.Selection, visit func(listing.Entry) error) error {
+	for _, selection.State = range doc.States {
+		if selection.State == doc.StateErased {
 			continue
 		}
 		var visitErr error
-		err := s.cfg.Documents.Walk(ctx, due, func(d listing.Entry) bool {
-			if own, _ := ruleForType(s.settings, d.Type); own == r {
-				visitErr = s.visit(ctx, d.ID, r)
-			}
+		err := s.cfg.Documents.Walk(ctx, selection, func(d listing.Entry) bool {
+			visitErr = visit(d)
 			return visitErr == nil
 		})
 		if err := cmp.Or(visitErr, err); err != nil {
@@ -216,18 +261,24 @@ func (s *sweep) applyRule(ctx context.Context, r doc.RetentionRule, due listing.
 	return nil
 }
 
-// visit adds a document to the group unless it is still needed, and erases the group once that is full. It returns an
+// visitDocument adds r to the group if it is a current document that has expired and is no longer needed. It returns an
 // error only if the sweep must end.
-func (s *sweep) visit(ctx context.Context, id doc.ID, rule doc.RetentionRule) error {
-	rec, err := s.cfg.Documents.Get(ctx, id)
-	skip := rec.State == doc.StateErased
+func (s *sweep) visitDocument(ctx context.Context, r doc.Record) error {
+	arrival, err := s.arrivalOf(ctx, r, map[doc.ID]time.Time{})
+	rule, isDue := s.dueRule(r.Kind(), arrival)
+	skip := !isDue || !lifecycle.IsCurrent(r)
 	if err == nil && !skip && rule.Days > 0 {
-		skip, err = s.isStillNeeded(ctx, rec, rule)
+		skip, err = s.isStillNeeded(ctx, r, retentionEnd(rule, r.UpdatedAt))
 	}
 	if err != nil || skip {
-		return s.countFailure(ctx, id, err)
+		return s.countFailure(ctx, r.ID, err)
 	}
-	if s.group = append(s.group, rec); len(s.group) < s.cfg.GroupSize {
+	return s.addToGroup(ctx, r)
+}
+
+// addToGroup adds r to the group, and erases the group once that is full. It returns an error only if the sweep must end.
+func (s *sweep) addToGroup(ctx context.Context, r doc.Record) error {
+	if s.group = append(s.group, r); len(s.group) < s.cfg.GroupSize {
 		return nil
 	}
 	return s.eraseGroup(ctx)
@@ -237,14 +288,19 @@ func (s *sweep) visit(ctx context.Context, id doc.ID, rule doc.RetentionRule) er
 // document log and the index. It returns an error only if the sweep must end.
 func (s *sweep) eraseGroup(ctx context.Context) (end error) {
 	erased, errs := make([]bool, len(s.group)), make([]error, len(s.group))
+	erase := s.eraseAndAudit
+	if s.preview != nil {
+		erase = s.pretendToErase
+	}
 	var wg sync.WaitGroup
 	for i, rec := range s.group {
-		wg.Go(func() { erased[i], errs[i] = s.eraseAndAudit(ctx, rec) })
+		wg.Go(func() { erased[i], errs[i] = erase(ctx, rec) })
 	}
 	wg.Wait()
 	for i, rec := range s.group {
 		if erased[i] {
 			s.erased++
+			errs[i] = s.addRelated(ctx, rec)
 		}
 		end = cmp.Or(end, s.countFailure(ctx, rec.ID, errs[i]))
 	}
@@ -262,6 +318,8 @@ func (s *sweep) countFailure(ctx context.Context, id doc.ID, err error) error {
 	}
 	if err != nil {
 		s.failed, s.firstErr = s.failed+1, cmp.Or(s.firstErr, err)
+	}
+	if err != nil && s.preview == nil {
 		s.cfg.Logger.Warn("cannot erase expired document", "document", id, "error", err)
 	}
 	if doc.CodeOf(err) != doc.Unavailable {
@@ -278,7 +336,10 @@ const outcomeTimeout = 20 * time.Second
 // eraseAndAudit erases one expired document, unless it is protected, and writes audit events before and after.
 func (s *sweep) eraseAndAudit(ctx context.Context, rec doc.Record) (erased bool, err error) {
 	id := rec.ID
-	if err := s.authoriseErasureAt(ctx, rec, automaticActor, s.now); err != nil {
+	if err = s.prepareErasure(ctx); err == nil {
+		_, err = s.check(ctx, rec) // automatic erasure needs no second person
+	}
+	if err != nil {
 		if doc.CodeOf(err) == doc.Conflict { // under legal hold, or its type has changed
 			return false, nil
 		}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
@@ -33,10 +34,21 @@ func (d documents) Revisions(_ context.Context, id doc.ID) ([]doc.Record, error)
 	return []doc.Record{d[id]}, nil
 }
 
+func (d documents) IsErased(id doc.ID) bool { return lifecycle.IsErased(d[id]) }
+
+func (d documents) Referrers(_ context.Context, id doc.ID) (ids []doc.ID, _ error) {
+	for _, r := range d {
+		if r.Parent == id || slices.Contains(r.Children, id) {
+			ids = append(ids, r.ID)
+		}
+	}
+	return ids, nil
+}
+
 func (d documents) List(_ context.Context, q doc.Query) (out doc.List, _ error) {
 	for _, id := range slices.Sorted(maps.Keys(d)) {
 		r := d[id]
-		if q.Type != "" && q.Type != r.Type || q.State != "" && q.State != r.State || !q.Until.IsZero() && !r.ReceivedAt.Before(q.Until) || r.ReceivedAt.Before(q.Since) {
+		if q.Role != "" && q.Role != lifecycle.RoleOf(r) || q.Type != "" && q.Type != r.Type || q.State != "" && q.State != r.State || !q.Until.IsZero() && !r.ReceivedAt.Before(q.Until) || r.ReceivedAt.Before(q.Since) {
 			continue
 		}
 		out.Documents = append(out.Documents, doc.Summary{ID: r.ID, Type: r.Type, State: r.State, UpdatedAt: r.UpdatedAt})
@@ -46,7 +58,7 @@ func (d documents) List(_ context.Context, q doc.Query) (out doc.List, _ error) 
 }
 
 func (d documents) Walk(ctx context.Context, s listing.Selection, visit func(listing.Entry) bool) error {
-	list, err := d.List(ctx, doc.Query{State: s.State, Type: s.Type, Since: s.Since, Until: s.Until})
+	list, err := d.List(ctx, doc.Query{State: s.State, Role: s.Role, Type: s.Type, Since: s.Since, Until: s.Until})
 	for _, summary := range list.Documents {
 		if !visit(listing.Entry{Summary: summary}) {
 			break

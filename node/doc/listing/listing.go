@@ -73,7 +73,7 @@ var refinedStates = map[Status]doc.State{Duplicate: doc.StateFailed, Rejected: d
 func (s Status) State() doc.State { return cmp.Or(refinedStates[s], doc.State(s)) }
 
 // Hidden reports whether lists leave out documents of this status, unless a query asks for the status or finds the
-// documents by name or tag.
+// documents by text or tag.
 func (s Status) Hidden() bool { return s == Container || s == Replaced || s == Status(doc.StateErased) }
 
 // Details holds what lists and reports need to know about a document besides its doc.Summary.

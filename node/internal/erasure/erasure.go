@@ -1,6 +1,6 @@
-// Package erasure describes what an erasure leaves behind: the other documents that contain the same pages, as far as
-// the caller may see them, and whether they can be erased too. It erases nothing, so each of those documents passes
-// the checks of its own erasure.
+// Package erasure describes what an erasure leaves behind: the other documents that contain the same pages, and
+// its duplicates, as far as the caller may see them, and whether they can be erased too. It erases nothing, so each
+// of those documents passes the checks of its own erasure.
 package erasure
 
 import (
@@ -21,8 +21,10 @@ const lookupTimeout = 8 * time.Second
 // Previewer previews erasures.
 type Previewer struct {
 	Records lineage.Records
-	// Check returns a Conflict if a legal hold or a retention period forbids erasing a document.
-	Check func(ctx context.Context, r doc.Record) error
+	// FindDuplicates returns the documents of a type that have the same number, or the same date and total.
+	FindDuplicates func(docType string, f doc.Facts) ([]doc.Summary, error)
+	// NewCheck returns a function that returns a Conflict if a legal hold or a retention period forbids erasing a document.
+	NewCheck func(context.Context) (func(context.Context, doc.Record) error, error)
 	// Pending returns the erasures that await a second person.
 	Pending func(ctx context.Context) []doc.ErasureRequest
 }
@@ -33,66 +35,93 @@ func (p Previewer) relatives(ctx context.Context, ids ...doc.ID) ([]lineage.Rela
 	return lineage.Relatives(ctx, p.Records, ids...)
 }
 
-// SharedWith returns the other documents that contain pages of the document id, in every access scope.
-func (p Previewer) SharedWith(ctx context.Context, id doc.ID) (ids []doc.ID, err error) {
-	relatives, err := p.relatives(ctx, id)
-	for _, r := range relatives {
-		ids = append(ids, r.ID)
-	}
-	return ids, err
-}
-
 // Preview describes the erasure of the documents ids, which may be erased already. Blocked is that of the first
 // document that has a reason. Errors: NotFound, Unavailable.
 func (p Previewer) Preview(ctx context.Context, ids ...doc.ID) (doc.ErasurePreview, error) {
+	check, err := p.NewCheck(ctx)
+	if refusal := asRefusal(err); refusal != nil { // all erasure is suspended
+		check, err = func(context.Context, doc.Record) error { return refusal }, nil
+	}
+	if err != nil {
+		return doc.ErasurePreview{}, err
+	}
+	return p.describe(ctx, ids, check)
+}
+
+// ListRelated is like Preview, but does not check whether any document is protected.
+func (p Previewer) ListRelated(ctx context.Context, ids ...doc.ID) (doc.ErasurePreview, error) {
+	return p.describe(ctx, ids, func(context.Context, doc.Record) error { return nil })
+}
+
+// describe implements Preview with the given check of a document's protection.
+func (p Previewer) describe(ctx context.Context, ids []doc.ID, check func(context.Context, doc.Record) error) (doc.ErasurePreview, error) {
+	blocked := func(r doc.Record) (*doc.Error, error) {
+		err := check(ctx, r)
+		if refusal := asRefusal(err); refusal != nil {
+			return refusal, nil
+		}
+		return nil, err
+	}
 	out, depths, ownDepth := doc.ErasurePreview{SharesPagesWith: []doc.RelatedDocument{}}, newDepths(p.Records.Get), 0
+	var affected []doc.Record
 	for _, id := range ids {
 		r, err := p.Records.Get(ctx, id)
-		if err == nil && out.Blocked == nil && r.State != doc.StateErased {
-			out.Blocked, err = p.blocked(ctx, r)
+		if err == nil && out.Blocked == nil && !lifecycle.IsErased(r) {
+			out.Blocked, err = blocked(r)
 		}
 		if err != nil {
 			return out, err
 		}
-		ownDepth = max(ownDepth, depths.of(ctx, id))
+		affected, ownDepth = append(affected, r), max(ownDepth, depths.of(ctx, id))
 	}
 	relatives, err := p.relatives(ctx, ids...)
-	if err != nil || len(relatives) == 0 {
+	if err != nil {
+		return out, err
+	}
+	slices.SortStableFunc(relatives, func(a, b lineage.Relative) int { return depths.of(ctx, b.ID) - depths.of(ctx, a.ID) })
+	for _, relative := range relatives {
+		affected = append(affected, relative.Record)
+	}
+	duplicates, err := p.findDuplicates(sight.Unrestricted(ctx), affected)
+	if err != nil || len(relatives)+len(duplicates) == 0 {
 		return out, err
 	}
 	requestedBy := map[doc.ID]string{}
 	for _, request := range p.Pending(ctx) {
 		requestedBy[request.Document] = request.By
 	}
-	slices.SortStableFunc(relatives, func(a, b lineage.Relative) int { return depths.of(ctx, b.ID) - depths.of(ctx, a.ID) })
-	for _, relative := range relatives {
-		r, err := p.Records.Get(ctx, relative.ID) // in the caller's access scope, which may mask the name
+	for i, other := range slices.Concat(relatives, duplicates) {
+		r, err := p.Records.Get(ctx, other.ID) // in the caller's access scope, which may mask the name
 		if doc.CodeOf(err) == doc.NotFound {
 			out.SharesPagesWithHidden++
 			continue
 		}
 		related := doc.RelatedDocument{
-			ID: r.ID, Name: r.Name, State: r.State, Role: lifecycle.RoleOf(r), Replaced: lifecycle.IsReplaced(r), OtherPages: relative.OtherPages,
-			EraseFirst: depths.of(ctx, relative.ID) > ownDepth, RequestedBy: requestedBy[r.ID],
+			ID: r.ID, Name: r.Name, State: r.State, Role: lifecycle.RoleOf(r), Replaced: lifecycle.IsReplaced(r), OtherPages: other.OtherPages,
+			RequestedBy: requestedBy[r.ID],
 		}
 		if err == nil {
-			related.Blocked, err = p.blocked(ctx, r)
+			related.Blocked, err = blocked(r)
 		}
 		if err != nil {
 			return out, err
 		}
-		out.SharesPagesWith = append(out.SharesPagesWith, related)
+		if i < len(relatives) {
+			related.EraseFirst = depths.of(ctx, r.ID) > ownDepth
+			out.SharesPagesWith = append(out.SharesPagesWith, related)
+		} else {
+			out.Duplicates = append(out.Duplicates, related)
+		}
 	}
 	return out, nil
 }
 
-// blocked returns the reason why r must not be erased, or nil.
-func (p Previewer) blocked(ctx context.Context, r doc.Record) (*doc.Error, error) {
-	err := p.Check(ctx, r)
+// asRefusal returns err if it is a reason why a document must not be erased, and otherwise nil.
+func asRefusal(err error) *doc.Error {
 	if refusal, ok := errors.AsType[*doc.Error](err); ok && refusal.Code == doc.Conflict {
-		return refusal, nil
+		return refusal
 	}
-	return nil, err
+	return nil
 }
 
 // SortContainersFirst sorts ids so that each e-mail, archive or batch precedes the documents within it. In any other

@@ -20,6 +20,7 @@ type graph struct {
 	loaded                map[doc.ID]doc.Record // the zero record if there is no such document
 	historyRead, expanded map[doc.ID]bool
 	anchors               map[doc.ID][]doc.ID // the files whose edits may have taken a document's pages
+	erasedParts           map[doc.ID][]doc.ID // the tombstones that name a document as their parent
 	lastPage              map[doc.ID]int      // the highest page number that any record shows
 	joined                map[doc.ID]bool     // the documents with pages of several files
 	sources, uses         map[doc.PageRef][]doc.PageRef
@@ -29,7 +30,7 @@ type graph struct {
 func newGraph(records Records) *graph {
 	return &graph{
 		records: records, loaded: map[doc.ID]doc.Record{}, historyRead: map[doc.ID]bool{}, expanded: map[doc.ID]bool{},
-		anchors: map[doc.ID][]doc.ID{}, lastPage: map[doc.ID]int{}, joined: map[doc.ID]bool{},
+		erasedParts: map[doc.ID][]doc.ID{}, anchors: map[doc.ID][]doc.ID{}, lastPage: map[doc.ID]int{}, joined: map[doc.ID]bool{},
 		sources: map[doc.PageRef][]doc.PageRef{}, uses: map[doc.PageRef][]doc.PageRef{},
 		files: map[doc.ID]map[doc.ID]bool{}, containers: map[doc.ID]map[doc.ID]bool{},
 	}
@@ -87,6 +88,9 @@ func (g *graph) load(ctx context.Context, id doc.ID) error {
 	}
 	g.loaded[id] = r
 	g.addRevision(r)
+	if g.isErased(id) && r.Parent != "" {
+		g.erasedParts[r.Parent] = append(g.erasedParts[r.Parent], id)
+	}
 	switch {
 	case r.Assembly != nil:
 		g.addPages(id, r.Assembly.Sources)

@@ -49,9 +49,16 @@ type Relative struct {
 // Relatives returns the other documents that contain pages of any of the documents ids, oldest first. Those may be
 // erased already. Errors: NotFound, Unavailable.
 func Relatives(ctx context.Context, records Records, ids ...doc.ID) ([]Relative, error) {
-	ctx, g := sight.Unrestricted(ctx), newGraph(records)
+	return NewFamily(records).Relatives(ctx, ids...)
+}
+
+// Relatives is like the function [Relatives].
+func (f *Family) Relatives(ctx context.Context, ids ...doc.ID) ([]Relative, error) {
+	ctx, g, records := sight.Unrestricted(ctx), f.graph, f.graph.records
 	var own []doc.PageRef
+	isOwn := map[doc.ID]bool{}
 	for _, id := range ids {
+		isOwn[id] = true
 		r, err := records.Get(ctx, id)
 		if err != nil {
 			return nil, err
@@ -75,7 +82,7 @@ func Relatives(ctx context.Context, records Records, ids ...doc.ID) ([]Relative,
 	}
 	var out []Relative
 	for _, id := range holders {
-		if !g.exists(id) || g.isErased(id) || slices.Contains(ids, id) {
+		if !g.exists(id) || g.isErased(id) || isOwn[id] {
 			continue
 		}
 		pages, err := g.content(ctx, id, g.load)

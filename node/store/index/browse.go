@@ -230,14 +230,26 @@ func (b *browser) matches(key []byte, r row) (bool, error) {
 	if b.query.Status != "" && status != b.query.Status && !isInBacklog(r, b.query.Status) {
 		return false, nil
 	}
-	if b.query.Status == "" && status.Hidden() {
-		// The page text of a split file does not count: the search finds that text in the parts.
-		foundByName := len(b.filter.query) > 0 && b.filter.query.MatchesValues(r.text)
-		if !foundByName && len(b.filter.tag) == 0 {
+	if b.query.Status == "" && status.Hidden() && len(b.filter.tag) == 0 {
+		if len(b.filter.query) == 0 || status == listing.Container && !b.filter.query.MatchesValues(r.text) && b.isFoundInParts(key) {
 			return false, nil
 		}
 	}
 	return b.filter.matchesDetails(b.tx, b.db, r)
+}
+
+// isFoundInParts reports whether the search finds the page text of a part of the container with the given row key. The
+// list then shows that part instead.
+func (b *browser) isFoundInParts(key []byte) bool {
+	id, docs, c := key[8:], b.tx.Bucket(bucketDocs), b.tx.Bucket(bucketKids).Cursor()
+	for k, _ := c.Seek(id); bytes.HasPrefix(k, id); k, _ = c.Next() {
+		partKey := rowKeyOf(docs.Get(k[len(id):]), k[len(id):])
+		part, err := decodeRow(b.tx.Bucket(bucketRows).Get(partKey))
+		if err == nil && part.role() == doc.AsDocument && b.filter.pages.Has(partKey) {
+			return true
+		}
+	}
+	return false
 }
 
 var awaitsModelMark = []byte(`"awaits_model":true`)

@@ -94,6 +94,7 @@ func (u *unpacker) addMailFile(f mailFile, depth int) error {
 		u.parts = append(u.parts, memoryPart(f.name, KindOffice, f.data))
 	case kind == "" && (strings.EqualFold(path.Ext(f.name), ".csv") || f.mediaType == "text/csv") && u.letter != nil:
 		u.skip(f.name, reasonTable)
+		u.addUnreadText(&letter{plain: decodeText(f.data, f.charset)})
 	case isTextFile(f, kind):
 		u.addTextFile(f)
 	case kind == "" && (harmless.MatchString(f.name) || ancillaryType.MatchString(f.mediaType)), kind == KindXML && receipts.Match(head):
@@ -143,6 +144,7 @@ func (u *unpacker) addTextFile(f mailFile) {
 		u.omit(doc.WarnPartOmitted, f.name, errorText(officeError(err)))
 	case len(amountsIn(text)) == 0:
 		u.skip(f.name, reasonNoAmount)
+		u.addUnreadText(&body)
 	default:
 		u.parts = append(u.parts, body.part(f.name))
 	}
@@ -158,6 +160,9 @@ func (u *unpacker) collectMessage(header mail.Header, folder string, depth int, 
 	defer func() { u.letter = enclosing }()
 	if err := walk(); err != nil {
 		return err
+	}
+	if u.addUnreadText(m); u.unread != nil {
+		return u.ctx.Err()
 	}
 	logos := u.removeLogos(m)
 	if depth == 1 && !u.mbox && len(u.parts) == 0 {

@@ -51,6 +51,8 @@ type unpacker struct {
 	letter    *letter      // the message being unpacked; nil outside a message
 	outermost letter       // the outermost message, if it has no attached document
 	ornaments []Part       // the logos of outermost
+
+	unread *strings.Builder // set only by UnreadText
 }
 
 // omit notes that something was left out that may be a document: a person has to know.

@@ -69,6 +69,24 @@ schemas:
       destination: For the reason delivery, the destination that has not received the documents, such as webhook erp.
       documents: Number of documents.
       oldest: ID of the document that arrived first.
+  doc.RetentionPreview:
+    description: What automatic erasure would have erased by a given time, if no document changed until then.
+    properties:
+      at: The time up to which erasures are previewed.
+      count: Number of documents that would be erased.
+      documents: The documents that would be erased, oldest first.
+      protected: Number of expired documents that a legal hold or the period of an earlier type keeps.
+      delayed: The expired documents that would be erased once they are finished and delivered.
+      shortened: Number of stored documents whose retention period the proposed policy shortens or removes.
+      needs_confirmation: True if the proposed policy shortens a period, or erases more documents automatically. Otherwise the documents are listed only if at is given.
+      incomplete: True if the preview reached its limit of 10,000 documents or 20 seconds, or could not examine a document. The numbers are then lower bounds.
+  doc.ExpiredDocument:
+    description: A document that automatic erasure would erase.
+    properties:
+      id: Document ID.
+      type: Document type.
+      role: It is document, container or replaced.
+      received_at: Time at which the document arrived.
   doc.Hold:
     description: A legal hold, which prevents a document from being erased.
     properties:

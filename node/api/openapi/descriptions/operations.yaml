@@ -100,6 +100,7 @@ schemas:
   api.FailureBody:
     description: What went wrong.
     properties:
+      stored: The files that a refused upload of several files had stored before the error. They are processed as usual.
       code: One of invalid, not_found, conflict, unauthorized, forbidden, too_large, full (no storage space), unavailable (retry later) and internal.
       detail: Machine-readable cause, if there is a specific one, such as unknown_type or truncated.
       message: What is wrong and what to do, for people. The wording may change.

@@ -26,6 +26,8 @@ type Reader interface {
 	// CachedPageText returns a document's text if this node has it cached. The text of a password-protected file must
 	// not be stored, so for such a file it returns an empty reading and true.
 	CachedPageText(r doc.Record) (doc.Reading, bool)
+	// UnreadText returns the text of an e-mail or an archive that is on none of the pages. It opens the file.
+	UnreadText(ctx context.Context, r doc.Record) (string, error)
 	// RereadPages reads a document's pages again. Errors: Unavailable while there is other work.
 	RereadPages(ctx context.Context, r doc.Record) (doc.Reading, error)
 }
@@ -148,7 +150,7 @@ func (w *backlog) popReread() (doc.ID, bool) {
 
 // Changed queues a document for indexing after a new revision. It does not block.
 func (s *Store) Changed(r doc.Record) {
-	if r.Result == nil && !lifecycle.IsErased(r) {
+	if !hasText(r) && !lifecycle.IsErased(r) {
 		return
 	}
 	s.backlog.updateAndWake(func() {
@@ -252,13 +254,16 @@ func (k *indexer) scanAll(ctx context.Context) bool {
 		if err != nil {
 			return false
 		}
-		var toIndex []doc.ID
+		var toIndex, toOpen []doc.ID // opening many files here would delay the deletion of erased texts
 		for i, d := range list.Documents {
-			if erased := d.State == doc.StateErased; erased == have[i] && (erased || d.Pages > 0) {
+			switch erased := d.State == doc.StateErased; {
+			case d.Parts > 0 && !k.hasTextOfParent(keys[i]):
+				toOpen = append(toOpen, d.ID)
+			case erased == have[i] && (erased || d.Pages > 0):
 				toIndex = append(toIndex, d.ID)
 			}
 		}
-		k.backlog.queueReread(false, k.indexDocuments(ctx, toIndex)...)
+		k.backlog.queueReread(false, append(k.indexDocuments(ctx, toIndex), toOpen...)...)
 		if ctx.Err() != nil {
 			return false
 		}
@@ -306,12 +311,50 @@ func (k *indexer) indexDocuments(ctx context.Context, ids []doc.ID) (lost []doc.
 	return lost
 }
 
-// lookupText returns a document's page text from this node's cache or, if askPeers is true, from another node, and
-// whether it was found.
-func (k *indexer) lookupText(ctx context.Context, r doc.Record, askPeers bool) (string, bool) {
-	if lifecycle.IsContainer(r) {
-		return "", true // a split file is found through its parts
+// hasText reports whether r has been read, or is a file that failed and may still have text, such as an e-mail without
+// attachments.
+func hasText(r doc.Record) bool { return r.Result != nil || hasUnreadText(r) }
+
+// hasUnreadText reports whether r may be an e-mail or an archive with text that is on no page.
+func hasUnreadText(r doc.Record) bool {
+	if r.Result == nil {
+		return r.State == doc.StateFailed && (lifecycle.HasParts(r) || r.Reason != nil && r.Reason.Detail == doc.DetailNoPages)
 	}
+	return r.Result.Pages == 0 && lifecycle.HasParts(r) || r.Result.HasWarning(doc.WarnPartSkipped)
+}
+
+// hasTextOfParent reports whether the text of a document with parts is stored. Up to 0.15.0, it was stored as empty, so
+// it is never empty now.
+func (k *indexer) hasTextOfParent(key string) bool {
+	text, _ := k.getText(key)
+	return text != ""
+}
+
+// lookupText returns all text of a document, and whether it was found. See lookupPageText for askPeers.
+func (k *indexer) lookupText(ctx context.Context, r doc.Record, askPeers bool) (text string, ok bool) {
+	if hasPages := r.Result != nil && (r.Result.Pages > 0 || !lifecycle.HasParts(r)); hasPages {
+		if text, ok = k.lookupPageText(ctx, r, askPeers); !ok {
+			return "", false
+		}
+	}
+	return k.completeText(ctx, r, text)
+}
+
+// completeText returns the page text of r followed by its other text. It reports false if the file cannot be opened.
+func (k *indexer) completeText(ctx context.Context, r doc.Record, text string) (string, bool) {
+	if hasUnreadText(r) {
+		unread, err := k.Reader.UnreadText(ctx, r)
+		return text + " " + unread, err == nil
+	}
+	if text == "" && lifecycle.HasParts(r) {
+		return " ", true // see hasTextOfParent
+	}
+	return text, true
+}
+
+// lookupPageText returns a document's page text from this node's cache or, if askPeers is true, from another node, and
+// whether it was found.
+func (k *indexer) lookupPageText(ctx context.Context, r doc.Record, askPeers bool) (string, bool) {
 	if words, ok := k.Reader.CachedPageText(r); ok {
 		return search.Text(words.Pages), true
 	}
@@ -322,7 +365,7 @@ func (k *indexer) lookupText(ctx context.Context, r doc.Record, askPeers bool) (
 	defer cancel()
 	for _, id := range k.Members.Up() {
 		var a Answer
-		if err := k.Members.Post(ctx, id, PathText, TextRequest{r.ID}, maxText, &a); err == nil && a.Found {
+		if err := k.Members.Post(ctx, id, PathText, TextRequest{r.ID}, maxText, &a); err == nil && a.Found && (a.Text != "" || !lifecycle.HasParts(r)) {
 			return a.Text, true
 		}
 	}
@@ -350,7 +393,7 @@ func (k *indexer) rereadDocument(ctx context.Context, id doc.ID) bool {
 		return doc.CodeOf(err) == doc.NotFound
 	}
 	key := string(search.Key(r.ReceivedAt, r.ID))
-	if have, err := k.hasTexts([]string{key}); err != nil || have[0] || r.Result == nil || lifecycle.IsErased(r) {
+	if have, err := k.hasTexts([]string{key}); err != nil || have[0] && (!lifecycle.HasParts(r) || k.hasTextOfParent(key)) || !hasText(r) {
 		return err == nil
 	}
 	text, ok := k.lookupText(ctx, r, true)
@@ -360,7 +403,7 @@ func (k *indexer) rereadDocument(ctx context.Context, id doc.ID) bool {
 		case code == doc.Unavailable || ctx.Err() != nil:
 			return false
 		case err == nil || code == doc.Invalid: // Invalid: it needs its password and is not searchable
-			text, ok = search.Text(words.Pages), true
+			text, ok = k.completeText(ctx, r, search.Text(words.Pages))
 		default:
 			k.log.Warn("cannot reread document for search index; will retry", "id", id, "error", err)
 		}

@@ -247,6 +247,8 @@ func (s site) CachedPageText(r doc.Record) (doc.Reading, bool) {
 	return words(text), ok
 }
 
+func (s site) UnreadText(context.Context, doc.Record) (string, error) { return "covering note", nil }
+
 func (s site) RereadPages(_ context.Context, r doc.Record) (doc.Reading, error) {
 	s.again <- r.ID
 	return words("Commerzbank"), nil

@@ -1,0 +1,47 @@
+package decode
+
+import (
+	"archive/zip"
+	"context"
+	"strings"
+
+	"github.com/recto-edge/recto/internal/extract/read/office"
+)
+
+// maxUnreadText limits the result of UnreadText, in bytes.
+const maxUnreadText = 4 << 20
+
+// UnreadText returns the text of an e-mail or an archive that may become no document's page: the addresses, subjects and
+// bodies of its messages, and the text files that are skipped. It returns "" for any other file, and what it has found
+// so far for a damaged one. The error is only that of ctx.
+func UnreadText(ctx context.Context, in Input, limits Limits) (string, error) {
+	limits = limits.withDefaults()
+	u := &unpacker{ctx: ctx, limits: limits, left: limits.MaxUnpacked, unread: &strings.Builder{}}
+	_ = guard("read the text of "+in.Name, func() error { // processing has reported any fault of the file
+		switch kind, _ := sniff(in.R, in.Size); kind {
+		case KindMail:
+			return u.unpackMail(in.R, in.Size, "", 1)
+		case KindArchive:
+			if z, err := zip.NewReader(in.R, in.Size); err != nil || office.Recognise(z) == "" {
+				return u.archive(in.R, in.Size, "", 1)
+			}
+		}
+		return nil
+	})
+	return u.unread.String(), context.Cause(ctx)
+}
+
+// addUnreadText adds the headers and the body of m to the result of UnreadText, if that function is running.
+func (u *unpacker) addUnreadText(m *letter) {
+	if u.unread == nil || u.unread.Len() >= maxUnreadText {
+		return
+	}
+	body, _ := m.text() // the headers are still worth finding
+	for _, text := range []string{decoded(m.header.Get("From")), decoded(m.header.Get("To")), decoded(m.header.Get("Cc")), decoded(m.header.Get("Subject")), body} {
+		for word := range strings.FieldsSeq(text) {
+			if u.unread.Len()+len(word) < maxUnreadText {
+				u.unread.WriteString(word + " ")
+			}
+		}
+	}
+}
