@@ -97,13 +97,16 @@ func (c *call) logOutcome(id doc.ID, result error) {
 
 // writeInBackground writes the event of a change, and adds the write to those that logOutcomes waits for.
 func (c *call) writeInBackground(event doc.AuditEvent) {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(c.ctx), auditWriteTimeout)
-	c.trail.outcomes.Go(func() {
-		defer cancel()
-		if err := c.s.cfg.Deed(ctx, event); err != nil {
-			c.s.log.Error("audit log write failed; the action is recorded only here", slog.String("request_id", c.id), slog.Any("error", err))
-		}
-	})
+	c.trail.outcomes.Go(func() { c.s.writeOutcome(c.ctx, event, c.id) })
+}
+
+// writeOutcome writes the event of a change, even if ctx has ended. A failure goes to the node's log.
+func (s *Server) writeOutcome(ctx context.Context, event doc.AuditEvent, requestID string) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), auditWriteTimeout)
+	defer cancel()
+	if err := s.cfg.Deed(ctx, event); err != nil {
+		s.log.Error("audit log write failed; the action is recorded only here", slog.String("request_id", requestID), slog.Any("error", err))
+	}
 }
 
 // ChangeDocument calls change, which modifies document id as one step of a bulk action. It writes an audit event

@@ -76,6 +76,23 @@ func (c *call) logOutcomes() {
 	c.trail.outcomes.Wait()
 }
 
+// deferOutcome returns the function that writes the outcome of an action which is carried out while its response is
+// streamed, such as a backup. The function may be called after the handler has returned.
+func (c *call) deferOutcome() func(result error) {
+	if !c.audited() {
+		return func(error) {}
+	}
+	s, ctx, requestID := c.s, c.ctx, c.id
+	event, _ := c.outcomeEvent("", nil)
+	c.trail.logged = map[doc.ID]bool{"": true}
+	return func(result error) {
+		if result != nil {
+			event.Status = fail(result, requestID).status
+		}
+		s.writeOutcome(ctx, event, requestID)
+	}
+}
+
 // outcomeEvent returns the audit event for a change with the given result, or false if none needs to be written.
 func (c *call) outcomeEvent(id doc.ID, result error) (doc.AuditEvent, bool) {
 	event := c.changeEvent(c.trail.start, cmp.Or(c.route.status, fiber.StatusOK))

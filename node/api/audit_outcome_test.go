@@ -1,7 +1,9 @@
 package api
 
 import (
+	"context"
 	"errors"
+	"io"
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
@@ -14,6 +16,13 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
+
+// streamWith returns a handler that streams a file, and ends it with err.
+func streamWith(err error) func(*Request) error {
+	return func(r *Request) error {
+		return r.Stream("text/plain", "file", func(context.Context, io.Writer) error { return err })
+	}
+}
 
 func TestAuditOutcomeDoesNotDependOnTheStatus(t *testing.T) {
 	t.Parallel()
@@ -30,7 +39,9 @@ func TestAuditOutcomeDoesNotDependOnTheStatus(t *testing.T) {
 		"a deferred change": {func(*Request) error {
 			return &doc.Error{Code: doc.Conflict, Err: &audit.Deferred{Action: "thing.request"}}
 		}, "thing.request 202"},
-		"no outcome": {func(r *Request) error { return r.Redirect("/") }, ""},
+		"a complete stream": {streamWith(nil), "thing.set 200"},
+		"a broken stream":   {streamWith(errors.New("the disk has failed")), "thing.set 500"},
+		"no outcome":        {func(r *Request) error { return r.Redirect("/") }, ""},
 	} {
 		var nodeLog strings.Builder
 		log, accounts := &auditLog{}, auth.New(auth.Config{}, settingtest.New())
@@ -40,8 +51,11 @@ func TestAuditOutcomeDoesNotDependOnTheStatus(t *testing.T) {
 			t.Fatal(err)
 		}
 		res, err := s.app.Test(httptest.NewRequestWithContext(t.Context(), http.MethodPost, "/thing", nil), -1)
-		if err != nil || res.Body.Close() != nil {
-			t.Fatal(err)
+		if err == nil {
+			err = res.Body.Close()
+		}
+		if (err != nil) != (name == "a broken stream") {
+			t.Fatalf("%s: the request ends with %v", name, err)
 		}
 		want := slices.DeleteFunc([]string{"thing.set 102", c.outcome}, func(event string) bool { return event == "" })
 		if events := log.reset(false); !slices.Equal(events, want) {

@@ -95,6 +95,7 @@ func (c *call) stream(contentType, name string, write func(context.Context, io.W
 	r, w := io.Pipe()
 	s, id, path := c.s, c.id, c.route.path
 	ctx, cancel := context.WithCancel(c.lasting())
+	logOutcome := c.deferOutcome()
 	s.streams.Add(1)
 	go func() { // ends when write returns or fasthttp closes the reader
 		defer s.streams.Done()
@@ -106,6 +107,7 @@ func (c *call) stream(contentType, name string, write func(context.Context, io.W
 			}
 		}()
 		err := write(ctx, w)
+		logOutcome(err)
 		if err != nil {
 			s.log.Error("streaming response aborted", slog.String("request_id", id), slog.String("route", path), slog.Any("error", err))
 		}
