@@ -49,6 +49,7 @@ func readDocx(p *officePackage) (Document, error) {
 		r.ground = colour.Unknown // Word displays the colour, but does not print it
 	}
 	body = body.First("document/body")
+	dropInstructionContent(body)
 	r.noteDrawings(body)
 	r.numbering = newWordNumbering(parts["numbering"], r.styles)
 	for kind, first := range map[string]string{"footnote": "1", "endnote": "i"} {

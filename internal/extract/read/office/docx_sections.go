@@ -61,6 +61,7 @@ func (r *wordReader) loadPart(name string) *markup.Node {
 	links, linkErr := r.pkg.relations(name)
 	root := tree.First("*")
 	r.parts[name], r.linksOf[root], r.err = root, targetsByID(links), cmp.Or(err, linkErr)
+	dropInstructionContent(root)
 	r.noteDrawings(root)
 	if root != nil && !r.loaded.add(measureNode(root)+elementSize*len(links)) {
 		r.err = errExpansion

@@ -74,6 +74,7 @@ func (c *sheetConverter) addSheet(name string, lines []Line, layout sheetLayout)
 		return err
 	}
 	slices.SortStableFunc(lines, func(a, b Line) int { return a.Number - b.Number })
+	newMerges(layout.merged).dropCovered(lines)
 	if len(drawing.tickBoxes) > maxTickBoxes {
 		c.omit(omittedControl)
 	} else {

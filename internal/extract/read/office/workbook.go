@@ -1,5 +1,11 @@
 package office
 
+import (
+	"iter"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
 // Workbook is an open Excel workbook, in the format .xlsx or .xls.
 type Workbook struct {
 	Sheets []Sheet // visible sheets only
@@ -13,10 +19,11 @@ type Workbook struct {
 // Uses1904 reports whether the workbook counts the days of its dates from 1904, as Excel for the Mac did.
 func (b *Workbook) Uses1904() bool { return b.uses1904 }
 
-// Lines calls visit for each row of the sheet s, stopping at the first error. Each sheet can be read once.
-func (b *Workbook) Lines(s Sheet, visit func(Line) error) error {
-	_, err := b.readSheet(s, visit)
-	return err
+// Lines calls visit for each row of the sheet s, stopping at the first error. Each sheet can be read once. The rows
+// include covered cells, because a file lists its merged ranges last; the caller drops them with the returned Merges.
+func (b *Workbook) Lines(s Sheet, visit func(Line) error) (*Merges, error) {
+	layout, err := b.readSheet(s, visit)
+	return newMerges(layout.merged), err
 }
 
 // Sheet is a sheet of a workbook.
@@ -47,6 +54,24 @@ type Value struct {
 	runs      []textRun  // the parts of Text that have their own font
 	result    formulaResult
 	isPicture bool // the cell displays an image or other rich data in place of its error
+}
+
+// Parts yields the consecutive parts of v.Text, and whether each is struck out.
+func (v Value) Parts() iter.Seq2[string, bool] {
+	return func(yield func(string, bool) bool) {
+		at := 0
+		part := func(to int, font textFormat) bool {
+			text := v.Text[at:to]
+			at = to
+			return text == "" || yield(text, font.style&doc.StyleStruck != 0)
+		}
+		for _, r := range v.runs {
+			if !part(r.from, v.font) || !part(r.to, r.font) {
+				return
+			}
+		}
+		part(len(v.Text), v.font)
+	}
 }
 
 // textRun is the bytes [from, to) of a cell's text, and their font.
