@@ -96,7 +96,7 @@ func Engines(all []doc.Connection) (out []api.Engine) {
 		switch {
 		case c.Kind == doc.KindFolder || c.Kind == doc.KindModel:
 			continue
-		case c.IsFailing() || c.Cause != nil && c.Cause.Code != CauseWithdrawalsOff:
+		case c.IsFailing() || c.Cause != nil:
 			state = "behind" // degraded, but the node still counts as ready
 		case c.State == doc.ConnectionStarting:
 			state = "starting"

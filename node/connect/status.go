@@ -7,9 +7,6 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// CauseWithdrawalsOff is the cause of a working webhook that should request withdrawals. It is advice, not a fault.
-const CauseWithdrawalsOff = "withdrawals_off"
-
 // FolderStatus returns the status of a watched folder, in the form used for connections. path is the folder, and
 // node is the node that watches it. starting is true while the watcher is starting up. problem, if not empty,
 // explains why not all files are imported, and makes the status an error.

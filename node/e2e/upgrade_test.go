@@ -38,6 +38,7 @@ func TestUpgrade(t *testing.T) {
 		n.checkAuditLog()
 		n.checkContents()
 		n.checkCredentials()
+		n.checkWebhooks()
 		n.checkWorkContinues()
 		n.checkSchemaAndDeferredReview()
 		n.checkModelJobAndLessons()
@@ -236,6 +237,17 @@ func (n upgradedNode) checkCredentials() {
 	}
 	if _, err := erp.Get(n.t.Context(), n.Documents["done-ticket-13.pdf"]); doc.CodeOf(err) != doc.NotFound {
 		n.t.Errorf("reading a ticket with the API key for invoices gives the error %v, want NotFound", err)
+	}
+}
+
+// checkWebhooks checks that every webhook sends withdrawals, except the one that has declined them.
+func (n upgradedNode) checkWebhooks() {
+	var webhooks []doc.Webhook
+	n.ask(http.MethodGet, "/api/v1/webhooks", "", http.StatusOK, &webhooks)
+	for _, w := range webhooks {
+		if w.Withdrawals == nil || *w.Withdrawals != (w.Name != "archive") {
+			n.t.Errorf("the webhook %s has the wrong setting for withdrawals: %+v", w.Name, w)
+		}
 	}
 }
 

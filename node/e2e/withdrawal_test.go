@@ -23,7 +23,6 @@ import (
 	"github.com/recto-edge/recto/node/doc/recovery"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
-	"github.com/recto-edge/recto/node/health"
 )
 
 // finishInvoice uploads an invoice, approves it if necessary, and returns it.
@@ -135,11 +134,6 @@ func TestManualReceiver_HoldsTheFinishedInvoices(t *testing.T) {
 	}
 
 	n.must(n.Call(ctx, http.MethodDelete, "/api/v1/webhooks/erp/withdrawals", nil, nil))
-	n.site.Until("health recommends withdrawals", func(ctx context.Context) bool {
-		var report health.Report
-		return n.Call(ctx, http.MethodGet, "/api/v1/health", nil, &report) == nil && len(report.ProblemsOf(health.Connections)) == 0 &&
-			strings.Contains(strings.Join(report.Notes, " "), "webhook set erp --withdrawals")
-	})
 	steps[0](kept.ID)
 	later := n.finishInvoice("LATER")
 	erp.expectOnly(kept, later)

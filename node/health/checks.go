@@ -339,10 +339,10 @@ func (l *problemList) checkQueue(documents map[doc.State]int, llm doc.LLMBacklog
 }
 
 // connectionNotes returns a note for each working bucket that has skipped something, such as empty or erased files, and
-// for each working webhook that should request withdrawals, and for each unencrypted connection.
+// for each unencrypted connection.
 func connectionNotes(connections []doc.Connection) (notes []string) {
 	for _, c := range connections {
-		if (c.Kind == doc.KindBucket || c.Kind == "webhook") && c.State == doc.ConnectionOK && c.Cause != nil {
+		if c.Kind == doc.KindBucket && c.State == doc.ConnectionOK && c.Cause != nil {
 			notes = append(notes, c.DisplayName()+": "+c.Cause.Error())
 		}
 		if isPlainText(c.At) {

@@ -39,11 +39,6 @@ func (f filter) matches(o record.Outline) bool {
 	return slices.Contains(f.States, o.State) && (o.State == doc.StateErased || f.allowsType(o.Type))
 }
 
-// canLoseDocuments reports whether a delivered document can leave f for longer than it is being processed.
-func (f filter) canLoseDocuments() bool {
-	return len(f.Types) > 0 || slices.ContainsFunc(defaultStates, func(s doc.State) bool { return !slices.Contains(f.States, s) })
-}
-
 func (f filter) selectsSameAs(other filter) bool {
 	return slices.Equal(f.States, other.States) && slices.Equal(f.Types, other.Types)
 }
@@ -75,5 +70,5 @@ func (s *storedSetting) rememberFilter(next doc.WebhookSetting, now time.Time) {
 	}
 }
 
-// sendsWithdrawals reports whether the webhook has requested the event document.withdrawn.
-func (s storedSetting) sendsWithdrawals() bool { return s.Withdrawals != nil && *s.Withdrawals }
+// sendsWithdrawals reports whether the webhook sends the event document.withdrawn. Only an explicit choice disables it.
+func (s storedSetting) sendsWithdrawals() bool { return s.Withdrawals == nil || *s.Withdrawals }

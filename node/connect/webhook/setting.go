@@ -40,6 +40,7 @@ type storedSetting struct {
 // masked returns the settings without the secrets in the URL.
 func (s storedSetting) masked() doc.WebhookSetting {
 	s.URL = outbound.MaskWebhookURL(s.URL)
+	s.Withdrawals = new(s.sendsWithdrawals())
 	return s.WebhookSetting
 }
 
@@ -110,9 +111,7 @@ func (h *Hooks) Add(ctx context.Context, in doc.WebhookSetting, by string) (doc.
 	if err != nil {
 		return doc.Webhook{}, err
 	}
-	if in.Withdrawals == nil {
-		in.Withdrawals = new(true)
-	}
+	in.Withdrawals = cmp.Or(in.Withdrawals, new(true)) // a node of 0.15.0 sends none unless they are requested
 	s := storedSetting{WebhookSetting: in, Secrets: []signingSecret{newSecret()}, Made: time.Now().UTC(), By: by, From: end}
 	if err := h.settings().At(s.Name).Put(ctx, s, 0); err != nil {
 		return doc.Webhook{}, err

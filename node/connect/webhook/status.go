@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -87,10 +86,6 @@ func connectionStatus(s storedSetting, state deliveryState) doc.Connection {
 		if c.State == doc.ConnectionTrouble {
 			c.Since = backlog.Oldest
 		}
-	}
-	if c.State == doc.ConnectionOK && !s.sendsWithdrawals() && filterOf(s.WebhookSetting).canLoseDocuments() {
-		c.Cause = doc.NewCause(connect.CauseWithdrawalsOff, "its receiver is not notified when a delivered document leaves the filter",
-			"once it handles document.withdrawn, run recto connect webhook set %[1]s --withdrawals", s.Name)
 	}
 	return c
 }

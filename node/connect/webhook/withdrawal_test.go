@@ -214,7 +214,7 @@ func TestWithdrawals_WaitInOrderAndSurviveTheirRevision(t *testing.T) {
 	e.expect(1, "1done,2!reprocessing,4done,5!reopened")
 }
 
-func TestWithdrawals_OptInCatchesUp(t *testing.T) {
+func TestWithdrawals_EnablingCatchesUp(t *testing.T) {
 	t.Parallel()
 	in := finishedInvoices
 	in.Withdrawals = new(false)
@@ -223,18 +223,29 @@ func TestWithdrawals_OptInCatchesUp(t *testing.T) {
 	e.log.change(2, "done review done")
 	e.log.change(3, "-queued -reading -done review") // as in a rebuilt log
 	e.expect(1, "1done")
-	if c := e.Statuses(t.Context())[0]; c.IsFailing() || c.Cause == nil || c.Cause.Code != connect.CauseWithdrawalsOff {
-		t.Errorf("the status is %+v, want the advice", c)
-	}
 	e.whileStopped(func() { e.check(e.SetWithdrawals(t.Context(), "erp", true)) })
 	e.expect(1, "1done,2!rejected")
 	e.expect(2, "1done,3done")
 	e.expect(3, "4!reopened")
-	if c := e.Statuses(t.Context())[0]; c.Cause != nil {
-		t.Errorf("the status is %+v, want no advice", c)
-	}
-	if c := connectionStatus(storedSetting{}, deliveryState{}); c.Cause != nil {
-		t.Errorf("a webhook without a filter gets the advice %v", c.Cause)
+}
+
+// Up to 0.14.0, neither the settings nor the progress of a webhook mention withdrawals.
+func TestWithdrawals_BeginAtTheUpgrade(t *testing.T) {
+	t.Parallel()
+	in := finishedInvoices
+	in.Withdrawals = new(false)
+	e := startERP(t, in)
+	e.log.change(1, "done rejected")
+	e.log.change(2, "done")
+	e.expect(1, "1done")
+	e.whileStopped(func() {
+		e.check(e.settings().Change(t.Context(), "erp", func(s *storedSetting) { s.Withdrawals = nil }))
+	})
+	e.log.change(2, "rejected")
+	e.expect(1, "1done,2!rejected")
+	e.expect(2, "1done,2!rejected")
+	if shown, err := e.Stored(t.Context(), "erp"); err != nil || shown.Withdrawals == nil || !*shown.Withdrawals {
+		t.Errorf("the form would show withdrawals as disabled: %+v, %v", shown, err)
 	}
 }
 

@@ -107,7 +107,7 @@ schemas:
       only_sure: If true, unverified values are omitted from events. Their names are still listed.
       ca: PEM certificate of the authority that signed the server's certificate.
       paused: If true, delivery is paused and events are queued.
-      withdrawals: If true, the event document.withdrawn is sent when a delivered document stops matching states or types. It is true by default for a new webhook.
+      withdrawals: If true, the event document.withdrawn is sent when a delivered document stops matching states or types. It is true by default.
   doc.Webhook:
     description: A webhook's settings and delivery status.
     properties:
