@@ -102,6 +102,20 @@ type ListImport struct {
 	Conflicts *Conflicts // nil: none
 	Choices   []ColumnChoice
 	Undecided bool // the user must confirm the columns in Choices before using the list
+
+	Unused       []string // headings of the columns that are not used
+	Statuses     []ListStatus
+	MoreStatuses int
+	HasUnknown   bool          // the user must state the meaning of a status before using the list
+	Unblocked    []SupplierRow // the suppliers whose blocks the list lifts
+	// Shown holds the values of the form's columns and statuses on which the preview is based.
+	Shown []string
+}
+
+// ListStatus is a distinct status in a supplier list. Meaning is active, blocked, ignored or unknown.
+type ListStatus struct {
+	Key, Heading, Value, Meaning string
+	Count                        int
 }
 
 // ColumnChoice offers the columns of a supplier list that could hold one field: "number" or "name".

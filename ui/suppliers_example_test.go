@@ -11,8 +11,9 @@ func exampleSuppliers(frame Frame) Suppliers {
 		Lists:     []ImportedList{{Digest: "x", Name: "a.csv", By: "anna", At: time.Now(), Count: 400, Used: true}, {Digest: "y", Name: "b.csv", At: time.Now()}},
 		Conflicts: conflicts,
 		Import: &ListImport{
-			Conflicts: conflicts,
-			Digest:    "x", Name: "a.csv", Rows: 9, Count: 6, New: 3, Changed: 2, Missing: 1, Left: 2, Accounts: []ChangedAccount{{"Anker KG", "DE07", "PL12"}},
+			Conflicts: conflicts, Unused: []string{"Notiz"}, Unblocked: []SupplierRow{row}, MoreStatuses: 2, Shown: []string{"Status:=ignored"},
+			Statuses: []ListStatus{{Key: "Status:", Heading: "Status", Meaning: "ignored", Count: 1}, {Key: "Status:I", Heading: "Status", Value: "I", Meaning: "unknown", Count: 2}},
+			Digest:   "x", Name: "a.csv", Rows: 9, Count: 6, New: 3, Changed: 2, Missing: 1, Left: 2, Accounts: []ChangedAccount{{"Anker KG", "DE07", "PL12"}},
 			Columns: []ComparisonRow{{Own: "Konto", Title: "number", Other: "70005"}, {Own: "Notiz"}}, First: []SupplierRow{row}, Doubts: true,
 			Notes: []ImportNote{{Line: 2, Value: "DE05", Reason: "account"}, {Sheet: "Vendors", Line: 7, Value: "Café Möwe", Reason: "customer", Row: true}},
 		},

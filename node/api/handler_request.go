@@ -34,6 +34,12 @@ func (r *Request) Param(name string) (string, error) { return r.c.param(name) }
 // Query returns the value of a query parameter, or "".
 func (r *Request) Query(name string) string { return r.c.Query(name) }
 
+// QueryValues returns all query parameters, including the repeated ones.
+func (r *Request) QueryValues() url.Values {
+	all, _ := url.ParseQuery(string(r.c.Request().URI().QueryString())) // a malformed parameter is left out
+	return all
+}
+
 // Header returns the value of a request header, or "".
 func (r *Request) Header(name string) string { return r.c.Get(name) }
 

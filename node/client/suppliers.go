@@ -51,7 +51,15 @@ func (c *Client) ImportSuppliers(ctx context.Context, name string, r io.Reader, 
 // ImportSuppliersWithColumns is like ImportSuppliers, but takes the supplier number and name from the selected
 // columns. The Choices of a preview list the columns that could be meant.
 func (c *Client) ImportSuppliersWithColumns(ctx context.Context, name string, r io.Reader, size int64, columns doc.ColumnSelection) (doc.SupplierImport, error) {
-	query := url.Values{"name": {name}}
+	return c.ImportSuppliersWithOptions(ctx, name, r, size, doc.SupplierListOptions{Columns: columns})
+}
+
+// ImportSuppliersWithOptions is like ImportSuppliers, but answers the questions in the Choices and Statuses of a preview.
+func (c *Client) ImportSuppliersWithOptions(ctx context.Context, name string, r io.Reader, size int64, o doc.SupplierListOptions) (doc.SupplierImport, error) {
+	query, columns := url.Values{"name": {name}}, o.Columns
+	for key, meaning := range o.Statuses {
+		query.Add("status", key+"="+string(meaning))
+	}
 	if columns.Number != "" {
 		query.Set("number_column", columns.Number)
 	}

@@ -118,6 +118,11 @@ type SupplierImport struct {
 	Conflicts *SupplierConflicts `json:"conflicts,omitempty"`
 	// Choices lists the supplier fields that more than one column of the list could hold.
 	Choices []ColumnChoice `json:"choices,omitempty"`
+	// Statuses lists the distinct statuses in the list, and MoreStatuses counts the rarest ones that exceed its limit.
+	Statuses     []SupplierStatus `json:"statuses,omitempty"`
+	MoreStatuses int              `json:"more_statuses,omitempty"`
+	// Unblocked lists every supplier whose block the list lifts.
+	Unblocked []UnblockedSupplier `json:"unblocked,omitempty"`
 }
 
 // ColumnChoice lists the columns of a supplier list that could hold one supplier field.

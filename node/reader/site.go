@@ -49,6 +49,11 @@ func (f MasterDataFiles) Open(note func(string)) (*site.MasterData, error) {
 		}
 		if suppliers = r.Suppliers; note != nil {
 			note(fmt.Sprintf("%d suppliers from %d rows; %d rows were skipped, and %d values are unverified", len(suppliers), r.Rows, len(r.Skipped), len(r.Doubts)))
+			for _, s := range r.Statuses {
+				if s.Meaning == doc.MeaningUnknown {
+					note(fmt.Sprintf("the status %q is unknown, so its suppliers count as blocked: write active or blocked in the list", s.Key))
+				}
+			}
 		}
 	}
 	if len(about.Companies)+len(suppliers) == 0 {

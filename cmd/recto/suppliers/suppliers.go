@@ -7,7 +7,9 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"io"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"text/tabwriter"
 	"time"
@@ -22,11 +24,12 @@ import (
 func runSuppliers(ctx context.Context, s cli.Session, args []string) error {
 	var yes, asJSON bool
 	var flags supplierFlags
-	var columns doc.ColumnSelection
+	var options doc.SupplierListOptions
 	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
 		fs.BoolVar(&yes, "yes", false, "import: apply the list without asking for confirmation")
-		fs.StringVar(&columns.Number, "number-column", "", "import: take the supplier number from this `column`, given by heading or number")
-		fs.StringVar(&columns.Name, "name-column", "", "import: take the name from this `column`, given by heading or number")
+		fs.StringVar(&options.Columns.Number, "number-column", "", "import: take the supplier number from this `column`, given by heading or number")
+		fs.StringVar(&options.Columns.Name, "name-column", "", "import: take the name from this `column`, given by heading or number")
+		fs.Func("status", "import: state the meaning of a status as `HEADING:VALUE=MEANING`, with active, blocked or ignored; repeatable", options.AddStatus)
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 		flags.register(fs)
 	})
@@ -50,7 +53,7 @@ func runSuppliers(ctx context.Context, s cli.Session, args []string) error {
 		return runReviewWording(ctx, s, c, rest[1:], asJSON)
 	case len(rest) != 2:
 	case subcommand == "import":
-		return importSuppliers(ctx, s, c, rest[1], columns, yes, asJSON)
+		return importSuppliers(ctx, s, c, rest[1], options, yes, asJSON)
 	case subcommand == "use":
 		return restoreSupplierList(ctx, s, c, rest[1])
 	case subcommand == "add":
@@ -186,8 +189,8 @@ func restoreSupplierList(ctx context.Context, s cli.Session, c *client.Client, d
 }
 
 // importSuppliers uploads the supplier list in the file at path and prints a preview of the changes. It then asks
-// for confirmation and applies the list. If yes is true, it does not ask.
-func importSuppliers(ctx context.Context, s cli.Session, c *client.Client, path string, columns doc.ColumnSelection, yes, asJSON bool) error {
+// about unknown statuses and for confirmation, and applies the list. If yes is true, it does not ask.
+func importSuppliers(ctx context.Context, s cli.Session, c *client.Client, path string, options doc.SupplierListOptions, yes, asJSON bool) error {
 	name, fromStdin := filepath.Base(path), path == cli.Stdio
 	if fromStdin {
 		name = "stdin"
@@ -204,26 +207,37 @@ func importSuppliers(ctx context.Context, s cli.Session, c *client.Client, path 
 	if err != nil {
 		return err
 	}
-	preview, err := c.ImportSuppliersWithColumns(ctx, name, f, info.Size(), columns)
+	upload := func() (doc.SupplierImport, error) {
+		return c.ImportSuppliersWithOptions(ctx, name, io.NewSectionReader(f, 0, info.Size()), info.Size(), options)
+	}
+	preview, err := upload()
 	if err != nil {
 		return err
 	}
-	if asJSON {
-		err = cli.PrintJSON(s.Out, preview)
-	} else {
+	in, unknown := bufio.NewReader(s.In), unknownStatuses(preview)
+	if len(unknown) > 0 && !yes && !fromStdin && !asJSON {
 		printImport(s, preview)
+		if err := askMeanings(s, in, unknown, &options); err != nil {
+			return err
+		}
+		if preview, err = upload(); err != nil {
+			return err
+		}
 	}
-	if err != nil {
+	if !asJSON {
+		printImport(s, preview)
+	} else if err := cli.PrintJSON(s.Out, preview); err != nil {
 		return err
 	}
+	warnOfUnknownStatuses(s, unknownStatuses(preview))
 	if !yes && fromStdin {
 		return errors.New("nothing was changed, because standard input holds the list and cannot confirm it: add --yes")
 	}
 	if !yes {
 		fmt.Fprint(s.Err, "Use this list? [y/N] ")
-		line, err := bufio.NewReader(s.In).ReadString('\n')
+		line, err := in.ReadString('\n')
 		if err != nil && line == "" || !strings.EqualFold(strings.TrimSpace(line), "y") {
-			return errors.New("the import was cancelled; nothing was changed")
+			return errImportCancelled
 		}
 	}
 	return c.ActivateSupplierList(ctx, preview.Digest, preview.Name)
@@ -237,6 +251,9 @@ var importNotes = map[string]string{
 	"date-order":   "day and month could be swapped: check the date, or write it as YYYY-MM-DD",
 	"which-number": "both columns could hold the supplier number: the first is used. Choose one with --number-column",
 	"which-name":   "both columns could hold the name: the first is used. Choose one with --name-column",
+	"struck":       "struck out: stored as a former account",
+	"status":       "unknown status: blocks the supplier until you state its meaning",
+	"unused-flag":  "this column is not used: check whether it marks blocked suppliers",
 }
 
 // printImport prints the preview of a supplier import: totals, changed accounts, column mapping, warnings and
@@ -246,11 +263,18 @@ func printImport(s cli.Session, x doc.SupplierImport) {
 	for _, a := range x.Accounts {
 		terminal.Fprintf(s.Out, "  ! %s: %s instead of %s\n", a.Supplier, strings.Join(a.Now, ","), strings.Join(a.Before, ","))
 	}
+	var unused []string
 	for _, col := range x.Columns {
 		if col.Field != "" {
 			terminal.Fprintf(s.Out, "  %-10s from %q, such as %s\n", col.Field, col.Heading, cli.Clip(col.Example, 40))
+		} else {
+			unused = append(unused, strconv.Quote(cli.Clip(cmp.Or(col.Heading, col.Example), 40)))
 		}
 	}
+	if len(unused) > 0 {
+		terminal.Fprintf(s.Out, "  not used: %s\n", strings.Join(unused, ", "))
+	}
+	printStatuses(s, x)
 	for _, n := range x.Notes {
 		if !n.Row {
 			terminal.Fprintf(s.Out, "  ! line %d: %s: %s\n", n.Line, cli.Clip(n.Value, 130), importNotes[n.Reason])

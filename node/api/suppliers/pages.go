@@ -81,6 +81,9 @@ func importPreviewView(preview doc.SupplierImport) *ui.ListImport {
 	}
 	for _, c := range preview.Columns {
 		out.Columns = append(out.Columns, ui.ComparisonRow{Own: c.Heading, Title: c.Field, Other: c.Example})
+		if c.Field == "" && c.Heading != "" {
+			out.Unused = append(out.Unused, c.Heading)
+		}
 	}
 	for _, c := range preview.Choices {
 		choice := ui.ColumnChoice{Field: c.Field}
@@ -96,6 +99,7 @@ func importPreviewView(preview doc.SupplierImport) *ui.ListImport {
 	for _, n := range preview.Left {
 		out.Left += n
 	}
+	addStatusesView(out, preview)
 	return out
 }
 
@@ -149,27 +153,21 @@ func (h handlers) previewImportForm(r *api.Request) error {
 	return h.renderList(r, listPageState{preview: &out})
 }
 
-// importFromForm previews the uploaded file or, if the URL has a digest, repeats that preview with the columns that
-// the form selects.
+// importFromForm previews the uploaded file or, if the URL has a digest, repeats that preview with the answers in
+// the form.
 func (h handlers) importFromForm(r *api.Request) (doc.SupplierImport, error) {
 	if digest := r.Query("digest"); digest != "" {
 		form, err := r.Form()
 		if err != nil {
 			return doc.SupplierImport{}, err
 		}
-		columns := doc.ColumnSelection{Number: form.Get("number_column"), Name: form.Get("name_column")}
-		return h.books.ChooseColumns(r.Context(), digest, api.CleanFileName(form.Get("name")), columns)
+		return h.repeatPreview(r, digest, form)
 	}
 	name, raw, err := r.File(maxListBytes)
 	if err != nil {
 		return doc.SupplierImport{}, err
 	}
-	return h.books.ImportColumns(r.Context(), name, raw, doc.ColumnSelection{})
-}
-
-// applyListForm applies the supplier list that the form names and returns the URL to redirect to.
-func (h handlers) applyListForm(r *api.Request, form values) (string, error) {
-	return "/suppliers", h.books.Use(r.Context(), form.Get("digest"), form.Get("name"), r.Principal().String())
+	return h.books.ImportWithOptions(r.Context(), name, raw, doc.SupplierListOptions{})
 }
 
 // addSupplierForm creates a supplier from the form and returns the URL of its page.

@@ -9,6 +9,8 @@ import (
 	"context"
 	"slices"
 
+	"github.com/getkin/kin-openapi/openapi3"
+
 	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/forms"
@@ -38,11 +40,11 @@ type Suppliers interface {
 
 // ListImporter imports supplier lists exported by other software.
 type ListImporter interface {
-	// ImportColumns parses a list and returns the changes that it would make, without applying them.
-	ImportColumns(ctx context.Context, name string, raw []byte, columns doc.ColumnSelection) (doc.SupplierImport, error)
-	// ChooseColumns repeats the preview that has the given digest with other columns.
-	ChooseColumns(ctx context.Context, digest, name string, columns doc.ColumnSelection) (doc.SupplierImport, error)
-	// Use applies a list that ImportColumns parsed, or restores an earlier list.
+	// ImportWithOptions parses a list and returns the changes that it would make, without applying them.
+	ImportWithOptions(ctx context.Context, name string, raw []byte, o doc.SupplierListOptions) (doc.SupplierImport, error)
+	// RepeatPreview repeats the preview that has the given digest with other answers.
+	RepeatPreview(ctx context.Context, digest, name string, o doc.SupplierListOptions) (doc.SupplierImport, error)
+	// Use applies a list that ImportWithOptions parsed, or restores an earlier list.
 	Use(ctx context.Context, digest, name, by string) error
 }
 
@@ -93,6 +95,8 @@ var importQuery = []api.Query{
 	{Name: "name", About: "File name of the list."},
 	{Name: "number_column", About: "Heading or number (1 for the first) of the column with the supplier number. Default: detected."},
 	{Name: "name_column", About: "Heading or number of the column with the supplier's name. Default: detected."},
+	{Name: "status", Schema: openapi3.NewArraySchema().WithItems(openapi3.NewStringSchema()),
+		About: "Meaning of a status: its key, an equals sign, and active, blocked or ignored. Repeatable. It also applies to later lists, once this list is used."},
 }
 
 // handlers implements the company and supplier routes.
@@ -130,7 +134,7 @@ func Routes(service Service, layouts Layouts) []api.Route {
 		{Method: "GET", Path: "/suppliers", Perm: auth.Read, Page: true, Summary: "List suppliers", Handle: func(r *api.Request) error { return h.renderList(r, listPageState{}) }},
 		{Method: "POST", Path: "/suppliers/import", Perm: auth.Suppliers, Page: true, Action: "suppliers.import", Summary: "Preview a supplier list", Long: true, Handle: h.previewImportForm},
 		{Method: "GET", Path: "/suppliers/import", Perm: auth.Read, Page: true, Summary: "List suppliers when an import preview is reloaded", Handle: func(r *api.Request) error { return r.Redirect("/suppliers") }},
-		withoutTimeout(form("/suppliers/use", "suppliers.use", "Apply a supplier list", h.applyListForm)),
+		withoutTimeout(forms.Form{Path: "/suppliers/use", Perm: auth.Suppliers, Action: "suppliers.use", Summary: "Apply a supplier list", Do: h.applyListForm, Again: h.renderRefusedList}.Route()),
 		form("/suppliers/settings", "suppliers.settings", "Save the review settings for suppliers", h.settingsForm),
 		form("/suppliers", "suppliers.add", "Add a supplier", h.addSupplierForm),
 		{Method: "GET", Path: "/suppliers/:supplier", Perm: auth.Read, Page: true, Summary: "Show a supplier", Handle: func(r *api.Request) error { return h.renderSupplier(r, nil, "") }},
@@ -192,7 +196,11 @@ func (h handlers) previewImport(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	out, err := h.books.ImportColumns(r.Context(), name, raw, doc.ColumnSelection{Number: r.Query("number_column"), Name: r.Query("name_column")})
+	options, err := parseListOptions(r.QueryValues())
+	if err != nil {
+		return err
+	}
+	out, err := h.books.ImportWithOptions(r.Context(), name, raw, options)
 	if err != nil {
 		return err
 	}

@@ -24,13 +24,13 @@ const (
 // the file's name and raw its content. Import stores the list but changes no supplier; call Use to apply it.
 // Errors: Invalid, TooLarge.
 func (b *Service) Import(ctx context.Context, name string, raw []byte) (doc.SupplierImport, error) {
-	return b.ImportColumns(ctx, name, raw, doc.ColumnSelection{})
+	return b.ImportWithOptions(ctx, name, raw, doc.SupplierListOptions{})
 }
 
-// ImportColumns is like Import, but takes the supplier number and name from the selected columns.
-func (b *Service) ImportColumns(ctx context.Context, name string, raw []byte, columns doc.ColumnSelection) (doc.SupplierImport, error) {
+// ImportWithOptions is like Import, but follows a user's answers about the columns and the statuses.
+func (b *Service) ImportWithOptions(ctx context.Context, name string, raw []byte, o doc.SupplierListOptions) (doc.SupplierImport, error) {
 	k := b.known.Load()
-	report, err := list.Read(name, raw, list.Options{Ours: k.companies, Columns: columns})
+	report, err := list.Read(name, raw, list.Options{Ours: k.companies, Columns: o.Columns, Statuses: o.Statuses, Remembered: k.manifest.Statuses})
 	if err != nil {
 		return doc.SupplierImport{}, err
 	}
@@ -39,7 +39,9 @@ func (b *Service) ImportColumns(ctx context.Context, name string, raw []byte, co
 	}
 	report.Suppliers = slices.DeleteFunc(report.Suppliers, k.isDeleted)
 	out := b.diffImport(k, report.Suppliers)
-	out.Conflicts = b.conflictsWith(k, report.Suppliers)
+	next := k.withList(report.Suppliers)
+	out.Conflicts, out.Unblocked = b.conflicts(b.suspects(next)), findUnblocked(k, next)
+	out.Statuses, out.MoreStatuses = report.Statuses, report.MoreStatuses
 	out.Name, out.Rows, out.Count, out.Left = name, report.Rows, len(report.Suppliers), map[string]int{}
 	for _, c := range report.Columns {
 		out.Columns = append(out.Columns, doc.ImportedColumn{Heading: c.Heading, Field: string(c.Field), Example: c.Example})
@@ -51,23 +53,17 @@ func (b *Service) ImportColumns(ctx context.Context, name string, raw []byte, co
 	for _, s := range report.Suppliers[:min(previewRows, len(report.Suppliers))] {
 		out.First = append(out.First, supplierLine(&entry{id: idOf(s), Supplier: s}))
 	}
-	if err := b.deleteStagedLists(ctx); err != nil {
-		return out, err
-	}
-	out.Digest, err = b.storeObjectAt(ctx, stagedPrefix, report.Suppliers)
-	if err == nil && len(out.Choices) > 0 {
-		err = b.cfg.Objects.Put(ctx, stagedPrefix+out.Digest+stagedFileSuffix, raw)
-	}
+	out.Digest, err = b.stageList(ctx, k, report, raw)
 	return out, err
 }
 
 // stagedFileSuffix ends the key of an uploaded file. The file is stored beside its staged list if the preview
-// offers a choice of columns, and is deleted with that list.
+// offers a choice of columns or meanings, and is deleted with that list.
 const stagedFileSuffix = "-file"
 
-// ChooseColumns repeats the last preview with other columns. digest identifies that preview, which must have
+// RepeatPreview repeats the last preview with other answers. digest identifies that preview, which must have
 // offered a choice, and name is the file's name. Errors: Invalid, NotFound.
-func (b *Service) ChooseColumns(ctx context.Context, digest, name string, columns doc.ColumnSelection) (doc.SupplierImport, error) {
+func (b *Service) RepeatPreview(ctx context.Context, digest, name string, o doc.SupplierListOptions) (doc.SupplierImport, error) {
 	if err := checkDigest(digest); err != nil {
 		return doc.SupplierImport{}, err
 	}
@@ -75,7 +71,7 @@ func (b *Service) ChooseColumns(ctx context.Context, digest, name string, column
 	if err != nil {
 		return doc.SupplierImport{}, &doc.Error{Code: doc.NotFound, Message: "this list is no longer stored: import the file again", Err: err}
 	}
-	return b.ImportColumns(ctx, name, raw, columns)
+	return b.ImportWithOptions(ctx, name, raw, o)
 }
 
 // checkDigest returns an Invalid error unless digest has the form of a list's digest.
@@ -150,16 +146,14 @@ func hasNewAccount(updated, current site.Supplier) bool {
 	})
 }
 
-// conflictsWith previews the effect of importing a supplier list. It returns the finished invoices that would then
-// contradict the list, for example because their bank account is not listed. k holds the current suppliers, into
-// which the imported ones would be merged.
-func (b *Service) conflictsWith(k *supplierSnapshot, imported []site.Supplier) *doc.SupplierConflicts {
+// withList returns the suppliers as they would be after the import of a list.
+func (k *supplierSnapshot) withList(imported []site.Supplier) *supplierSnapshot {
 	next := supplierSnapshot{companies: k.companies, manifest: k.manifest, edits: k.edits, list: mergeWithEarlier(slices.Clone(imported), k.list)}
 	next.edits.Changed = maps.Clone(k.edits.Changed)
 	next.edits.applyListChanges(k.list, next.list)
 	next.indexList()
 	next.indexEdits()
-	return b.conflicts(b.suspects(&next))
+	return &next
 }
 
 // sameSupplier reports whether a and b have the same name, number, VAT IDs, address, phone numbers, block status
@@ -194,6 +188,10 @@ func (b *Service) Use(ctx context.Context, digest, name, by string) error {
 	if err := b.loadObjectAt(ctx, key, &all); err != nil {
 		return &doc.Error{Code: doc.NotFound, Message: "this list is no longer stored: import the file again", Err: err}
 	}
+	answers, err := b.loadStagedAnswers(ctx, digest)
+	if err != nil {
+		return err
+	}
 	if !earlier { // an earlier list is restored unchanged
 		all = mergeWithEarlier(all, k.list)
 		mergedDigest, err := b.storeObject(ctx, all)
@@ -204,6 +202,7 @@ func (b *Service) Use(ctx context.Context, digest, name, by string) error {
 	}
 	return b.updateManifest(ctx, func(k *supplierSnapshot, h *supplierManifest, e *supplierEdits) error {
 		e.applyListChanges(k.list, all)
+		h.rememberStatuses(answers)
 		l := doc.SupplierList{Digest: digest, Name: cmp.Or(clip(name), "suppliers"), At: now(), By: by, Count: len(all), Used: true}
 		for i := range h.Kept {
 			if h.Kept[i].Digest == digest {

@@ -44,6 +44,8 @@ type supplierManifest struct {
 	Kept  []doc.SupplierList `json:"kept,omitempty"`  // the active list and earlier ones, newest first
 	Edits string             `json:"edits,omitempty"` // digest of the object with the manual edits
 	Salt  string             `json:"salt,omitempty"`  // for the hashes of deleted suppliers
+	// Statuses holds the meanings that users have stated for the statuses in lists; see list.Report.Answers.
+	Statuses map[string]doc.StatusMeaning `json:"statuses,omitempty"`
 }
 
 // activeDigest returns the digest of the active supplier list, or "" if there is none.

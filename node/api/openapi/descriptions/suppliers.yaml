@@ -200,6 +200,24 @@ schemas:
       used: True if the list is in use.
       conflicts: Finished invoices that would contradict the supplier data.
       choices: Supplier fields that more than one column could hold. To choose, repeat the request with number_column or name_column.
+      statuses: The 200 most frequent statuses. To state a meaning, repeat the request with status.
+      more_statuses: Number of further statuses.
+      unblocked: Every supplier whose block the list lifts.
+  doc.SupplierStatus:
+    description: A distinct value in a column that states, or may state, whether a supplier is blocked.
+    properties:
+      key: The heading, a colon and the value.
+      heading: Column heading, or the column's number if it has none.
+      value: The value, which may be empty.
+      count: Number of rows with this value.
+      meaning: One of active (lifts a block), blocked, ignored (changes nothing) and unknown (blocks until the meaning is stated).
+      chosen: True if a user has stated the meaning, for this list or an earlier one.
+  doc.UnblockedSupplier:
+    description: A supplier whose block a list lifts.
+    properties:
+      id: Supplier ID.
+      number: Supplier number.
+      name: Name of the supplier.
   doc.ColumnChoice:
     description: The columns of a supplier list that could hold one supplier field.
     properties:
@@ -219,7 +237,7 @@ schemas:
       sheet: Name of the worksheet.
       line: Line number in the file or worksheet.
       value: The value concerned.
-      reason: One of account, vat, country, cut-short, twice, too-long, date, date-order, which-number, which-name, customer, ours, total, hidden, no-name and shifted.
+      reason: One of account, vat, country, cut-short, twice, too-long, date, date-order, struck, status, unused-flag, which-number, which-name, customer, ours, total, hidden, no-name and shifted.
       row: True if the whole row was skipped.
   doc.AccountChange:
     description: A supplier whose bank accounts differ in a new list.

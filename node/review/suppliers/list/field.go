@@ -58,6 +58,11 @@ const (
 	Cut        Reason = "cut-short" // a spreadsheet rounded the number: 4.99E+11
 	TooLong    Reason = "too-long"  // the value exceeds site.MaxText
 	BadDate    Reason = "date"      // the end of a block or of an account is not a date
+	StruckOut  Reason = "struck"    // the account is struck out, and counts as a former account
+	// UnknownStatus means that the meaning of a status is not known. The value is the key of the status.
+	UnknownStatus Reason = "status"
+	// UnusedFlag means that an unrecognised column may mark blocked suppliers. The value is its heading.
+	UnusedFlag Reason = "unused-flag"
 	// AmbiguousDate means that no date in the table shows whether the day or the month comes first.
 	AmbiguousDate Reason = "date-order"
 

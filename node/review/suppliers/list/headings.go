@@ -20,7 +20,11 @@ import (
 //	ambiguous  headings of the supplier number that may also head a bank account number
 //	former     words in the heading of an account that is no longer valid
 //	yes, no    values of flags
+//	blank      values that stand for an empty cell
 //	blocks     values of a status column that block a supplier
+//	payable    values of a status column that lift a block
+//	block_stems, unrelated_stems
+//	           parts of an unrecognised heading that suggest a payment block, and that rule one out
 //	kinds      by the heading of a row type column, a program's codes for rows that are not suppliers
 //	totals     words that begin a summary row under the list
 //	ledgers    by their headings, programs that number customers and suppliers in one ledger,
@@ -48,6 +52,13 @@ type vocabulary struct {
 	No     []string `json:"no"`
 	// Blocks lists the status values that mark a supplier as blocked, such as "on hold".
 	Blocks []string `json:"blocks"`
+	// Payable lists the status values that lift a block, such as "active".
+	Payable []string `json:"payable"`
+	// Blank lists the values that stand for an empty cell, such as "NULL".
+	Blank []string `json:"blank"`
+	// BlockStems and UnrelatedStems list parts of headings that suggest a payment block, and that rule one out.
+	BlockStems     []string `json:"block_stems"`
+	UnrelatedStems []string `json:"unrelated_stems"`
 	// Kinds describes columns that hold a row's type. Others lists the codes for rows that are not suppliers.
 	Kinds []struct {
 		Headings []string `json:"headings"`
@@ -94,7 +105,7 @@ var loadVocabulary = sync.OnceValue(func() *vocabulary {
 			}
 		}
 	}
-	lists := [][]string{w.Around, w.Customers, w.Ambiguous, w.Former, w.Yes, w.No, w.Blocks, w.Totals, w.Days}
+	lists := [][]string{w.Around, w.Customers, w.Ambiguous, w.Former, w.Yes, w.No, w.Blocks, w.Payable, w.Blank, w.BlockStems, w.UnrelatedStems, w.Totals, w.Days}
 	for _, kind := range w.Kinds {
 		lists = append(lists, kind.Headings, kind.Others)
 	}

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"golang.org/x/net/html"
+
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // htmlTable is a table element that is being read.
@@ -12,7 +14,7 @@ type htmlTable struct {
 	sheet        int // index in the sheetSet
 	row          row
 	column, span int // position and width of the open cell; span is 0 outside a cell
-	text         []byte
+	text         cellText
 	spannedUntil map[int]int // by column, the last line that a cell of an earlier row covers
 }
 
@@ -22,9 +24,11 @@ func parseHTML(name, text string) ([]table, error) {
 	const maxNesting = 100
 	var sheets sheetSet
 	var open []*htmlTable
+	styles := newHTMLStyles(text)
 	z := html.NewTokenizer(strings.NewReader(text))
 	for inScript := false; z.Next() != html.ErrorToken; { // reading a string fails only at its end
 		token := z.Token()
+		styles.pass(token)
 		isStart := token.Type == html.StartTagToken || token.Type == html.SelfClosingTagToken
 		switch {
 		case isStart && token.Data == "table":
@@ -35,7 +39,7 @@ func parseHTML(name, text string) ([]table, error) {
 		case len(open) == 0:
 		case token.Type == html.TextToken:
 			if t := open[len(open)-1]; t.span > 0 && !inScript {
-				t.text = append(t.text, token.Data...)
+				t.text.write(token.Data, styles.isStruck())
 			}
 		case isStart || token.Type == html.EndTagToken:
 			if err := open[len(open)-1].readTag(token, isStart, &sheets); err != nil {
@@ -50,6 +54,8 @@ func parseHTML(name, text string) ([]table, error) {
 	switch tables := sheets.filledTables(); {
 	case len(open) > 0:
 		return nil, damagedWorkbookError()
+	case styles.sheet.Err() != nil:
+		return nil, doc.Errorf(doc.TooLarge, "the styles of %s are too complex to find struck-out accounts: save the list as .xlsx", name)
 	case len(tables) == 0:
 		return nil, notTableError(name)
 	default:
@@ -62,7 +68,7 @@ func parseHTML(name, text string) ([]table, error) {
 func (t *htmlTable) readTag(tag html.Token, isStart bool, sheets *sheetSet) error {
 	switch tag.Data {
 	case "br", "p", "div":
-		t.text = append(t.text, ' ')
+		t.text.write(" ", false)
 	case "td", "th":
 		if t.closeCell(); isStart {
 			t.openCell(tag)
@@ -98,8 +104,11 @@ func (t *htmlTable) openCell(tag html.Token) {
 
 // closeCell stores the text of the open cell, if there is one.
 func (t *htmlTable) closeCell() {
-	t.row.setCell(t.column, normaliseCell(string(t.text)))
-	t.column, t.span, t.text = t.column+t.span, 0, t.text[:0]
+	if t.span > 0 {
+		t.row.setText(t.column, &t.text)
+		t.row.setRowsBelow(t.column, t.spannedUntil[t.column]-t.row.line)
+	}
+	t.column, t.span, t.text = t.column+t.span, 0, cellText{}
 }
 
 // htmlAttribute returns the value of the named attribute, or "".

@@ -25,6 +25,9 @@ type rowImporter struct {
 	last     int            // supplier index of the previous row, or -1
 
 	merged map[int]map[site.Account]bool // accounts of the suppliers that have several rows, by index
+
+	statuses []*statusColumn // of the current table
+	tally    statusTally
 }
 
 // fieldValues returns the non-empty cells of row r that hold the supplier field f. Several columns may hold the
@@ -73,7 +76,9 @@ func (t *rowImporter) importTable(sheet string, c columns, rows []row) {
 		cells = max(full, len(c.heading))
 	}
 	usual := medianFilledCells(rows)
+	t.statuses = t.findStatusColumns(rows)
 	for _, r := range rows {
+		t.followMerges(r)
 		t.dropLongValues(r)
 		switch name := c.supplierName(r); {
 		case r.countFilled() == 0:
@@ -104,7 +109,7 @@ func (t *rowImporter) dropLongValues(r row) {
 			if field == Account || field == Former {
 				limit *= accountsPerCell
 			}
-			if field != Blocked && slices.Contains(columns, k) && utf8.RuneCountInString(cell) > limit {
+			if !isStatusField(field) && slices.Contains(columns, k) && utf8.RuneCountInString(cell) > limit {
 				t.flagValue(r, abbreviate(cell), TooLong)
 				r.cells[k] = ""
 			}
@@ -178,13 +183,10 @@ func (t *rowImporter) importRow(r row, name string) {
 	k, seen := t.byNumber[number]
 	switch {
 	case number != "" && seen && (name == "" || k < t.earlier || site.SameName(name, t.Suppliers[k].Name)):
-		t.addAccounts(k, accounts)
-		if blocked := t.blocked(r); blocked != nil && !t.Suppliers[k].IsBlocked() {
-			t.Suppliers[k].Blocked = blocked
-		}
+		t.continueSupplier(k, r, accounts)
 		return
 	case name == "" && number == "" && len(accounts) > 0 && t.last >= 0: // a row that only adds an account
-		t.addAccounts(t.last, accounts)
+		t.continueSupplier(t.last, r, accounts)
 		return
 	case name == "":
 		t.skipRow(r, number, HasNoName)
@@ -196,7 +198,7 @@ func (t *rowImporter) importRow(r row, name string) {
 	case number != "" && seen:
 		t.flagValue(r, number, Twice)
 	}
-	s := site.Supplier{Number: number, Accounts: accounts, DaysToPay: parsePaymentDays(t.fieldValue(r, Days)), Blocked: t.blocked(r)}
+	s := site.Supplier{Number: number, Accounts: accounts, DaysToPay: parsePaymentDays(t.fieldValue(r, Days))}
 	s.Name, s.Street, s.Town, s.Country = name, t.fieldValue(r, Street), t.fieldValue(r, Town), country
 	if short := t.companyName(r); short != "" && short != name {
 		s.Also = []string{short}
@@ -214,10 +216,18 @@ func (t *rowImporter) importRow(r row, name string) {
 		t.last = -1
 		return
 	}
-	t.last = len(t.Suppliers)
+	t.last, s.Blocked = len(t.Suppliers), t.blocked(r, false)
 	t.Suppliers = append(t.Suppliers, s)
 	if number != "" && !seen {
 		t.byNumber[number] = t.last
+	}
+}
+
+// continueSupplier adds the accounts and the block in row r to the imported supplier at the given index.
+func (t *rowImporter) continueSupplier(index int, r row, accounts []site.Account) {
+	t.addAccounts(index, accounts)
+	if blocked := t.blocked(r, true); blocked != nil && !t.Suppliers[index].IsBlocked() {
+		t.Suppliers[index].Blocked = blocked
 	}
 }
 

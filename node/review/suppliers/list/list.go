@@ -8,7 +8,6 @@ package list
 
 import (
 	"bytes"
-	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -29,6 +28,9 @@ type Options struct {
 	Ours []site.Company // the organisation's own companies; their rows are skipped
 	// Columns selects columns of the first table that names suppliers.
 	Columns doc.ColumnSelection
+	// Statuses holds the meanings that a user has stated for this list, by the keys of the statuses. Remembered holds the
+	// Answers of earlier reports.
+	Statuses, Remembered map[string]doc.StatusMeaning
 }
 
 // Report is the result of reading a supplier list.
@@ -36,14 +38,19 @@ type Report struct {
 	Suppliers []site.Supplier `json:"suppliers"`
 	Encoding  string          `json:"encoding,omitempty"` // of a text file: utf-8, windows-1252 …
 	Rows      int             `json:"rows"`               // non-empty rows, without headings
-	Columns   []Column        `json:"columns"`            // the columns that were used
+	Columns   []Column        `json:"columns"`            // Field is Nothing for those that were not used
 	Skipped   []Skip          `json:"skipped,omitempty"`  // rows that are not suppliers
 	Doubts    []Skip          `json:"doubts,omitempty"`   // supplier values that were dropped or look wrong
 	// Choices lists the fields that several columns of the first table of suppliers could hold.
 	Choices []doc.ColumnChoice `json:"choices,omitempty"`
+	// Statuses lists the most frequent statuses, and MoreStatuses counts the others.
+	Statuses     []doc.SupplierStatus `json:"statuses,omitempty"`
+	MoreStatuses int                  `json:"more_statuses,omitempty"`
+	// Answers holds those of Options.Statuses that later lists should follow, under keys that reveal no text.
+	Answers map[string]doc.StatusMeaning `json:"-"`
 }
 
-// Column describes a column that was used and the field it was mapped to.
+// Column describes a column and the field it was mapped to.
 type Column struct {
 	Sheet   string `json:"sheet,omitempty"` // set for a workbook
 	Place   int    `json:"place"`           // 1-based column number
@@ -63,7 +70,7 @@ type Skip struct {
 // Read parses the supplier list in b. The file name is used only in messages. Errors have the code Invalid or
 // TooLarge and explain what to do.
 func Read(name string, b []byte, o Options) (Report, error) {
-	out := Report{Suppliers: []site.Supplier{}, Columns: []Column{}}
+	out := Report{Suppliers: []site.Supplier{}, Columns: []Column{}, Answers: map[string]doc.StatusMeaning{}}
 	if len(b) > MaxBytes {
 		return out, doc.Errorf(doc.TooLarge, "%s is %d MB: the limit for a supplier list is %d MB", name, len(b)>>20, MaxBytes>>20)
 	}
@@ -72,6 +79,7 @@ func Read(name string, b []byte, o Options) (Report, error) {
 		return out, err
 	}
 	t := &rowImporter{Report: &out, ours: site.New(o.Ours, nil), byNumber: map[string]int{}, last: -1, merged: map[int]map[site.Account]bool{}}
+	t.tally = newStatusTally(o)
 	for _, x := range tables {
 		c, rows, ok := detectColumns(x)
 		if !ok {
@@ -93,6 +101,7 @@ func Read(name string, b []byte, o Options) (Report, error) {
 			out.Doubts = slices.Insert(out.Doubts, doubts, c.describeAmbiguities(x.sheet)...)
 		}
 	}
+	out.Statuses, out.MoreStatuses = t.tally.summarise()
 	return out, out.validate(name, tables)
 }
 
@@ -130,20 +139,43 @@ func notTableError(name string) error {
 	return doc.Errorf(doc.Invalid, "%s is not a table: export the list of suppliers as .xlsx or CSV", name)
 }
 
-// describeColumns returns the mapped columns for the report, in column order.
+// describeColumns returns the columns for the report, in column order. It omits unused columns without values.
 func (c columns) describeColumns(sheet string, rows []row) []Column {
 	var out []Column
-	for f, ks := range c.at {
-		for _, k := range ks {
-			col := Column{Sheet: sheet, Place: k + 1, Field: f, Example: clipValue(cmp.Or(sampleColumn(rows, k)...))}
-			if k < len(c.heading) {
-				col.Heading = c.heading[k]
-			}
+	fields := c.fieldsByColumn()
+	for k := range c.width(rows) {
+		col := Column{Sheet: sheet, Place: k + 1, Field: fields[k]}
+		if i := slices.IndexFunc(rows, func(r row) bool { return r.cell(k) != "" }); i >= 0 {
+			col.Example = clipValue(rows[i].cell(k))
+		}
+		if k < len(c.heading) {
+			col.Heading = clipValue(c.heading[k])
+		}
+		if col.Field != Nothing || col.Example != "" {
 			out = append(out, col)
 		}
 	}
-	slices.SortFunc(out, func(a, b Column) int { return a.Place - b.Place })
 	return out
+}
+
+// fieldsByColumn returns the field of each column that is used.
+func (c columns) fieldsByColumn() map[int]Field {
+	fields := map[int]Field{}
+	for f, ks := range c.at {
+		for _, k := range ks {
+			fields[k] = f
+		}
+	}
+	return fields
+}
+
+// width returns the number of columns of a table with the given data rows.
+func (c columns) width(rows []row) int {
+	width := len(c.heading)
+	for _, r := range rows {
+		width = max(width, len(r.cells))
+	}
+	return width
 }
 
 // describeAmbiguities returns a warning for each pair of columns that could hold the same field.

@@ -25,6 +25,18 @@ type row struct {
 	line   int // 1-based line in the file
 	cells  []string
 	hidden bool
+	// struck holds the cells with struck-out text, and rowsBelow the number of further rows that a merged cell spans.
+	// Both are by column, and usually nil.
+	struck    map[int]struckCell
+	rowsBelow map[int]int
+}
+
+// cell returns the text in a column, or "".
+func (r row) cell(column int) string {
+	if column < len(r.cells) {
+		return r.cells[column]
+	}
+	return ""
 }
 
 // countFilled returns the number of non-empty cells.

@@ -50,6 +50,17 @@ func (r *row) setCell(column int, text string) {
 	r.cells[column] = text
 }
 
+// setRowsBelow records that the cell in a column spans count further rows.
+func (r *row) setRowsBelow(column, count int) {
+	if count <= 0 || r.cell(column) == "" {
+		return
+	}
+	if r.rowsBelow == nil {
+		r.rowsBelow = map[int]int{}
+	}
+	r.rowsBelow[column] = min(count, maxSheetRows)
+}
+
 // formatNumberText is like formatNumberCell for a number that is stored as text. It returns other text unchanged.
 func formatNumberText(text, format string) string {
 	n, err := strconv.ParseFloat(text, 64)

@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"cmp"
 	"errors"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -55,15 +56,33 @@ func readSheets(book *office.Workbook) ([]table, error) {
 	for _, s := range book.Sheets {
 		sheet := sheets.addSheet(cmp.Or(s.Name, "1"))
 		var limitErr error
-		err := book.Lines(s, func(l office.Line) error {
+		merges, err := book.Lines(s, func(l office.Line) error {
 			limitErr = sheets.addRow(sheet, convertSheetRow(l))
 			return limitErr
 		})
 		if err != nil {
 			return nil, workbookError(s.Name, cmp.Or(limitErr, err))
 		}
+		sheets.tables[sheet].applyMerges(merges)
 	}
 	return sheets.filledTables(), nil
+}
+
+// applyMerges empties the cells that merged ranges cover, and records how far the other cells extend.
+func (t *table) applyMerges(merges *office.Merges) {
+	slices.SortStableFunc(t.rows, func(a, b row) int { return a.line - b.line })
+	for i := range t.rows {
+		r := &t.rows[i]
+		for k := range r.cells {
+			if r.cells[k] != "" && merges.Covers(r.line, k) {
+				r.cells[k] = ""
+				delete(r.struck, k)
+			}
+			r.setRowsBelow(k, merges.RowsBelow(r.line, k))
+		}
+		r.cells = r.cells[:r.trimmedLen()]
+	}
+	t.rows = slices.DeleteFunc(t.rows, func(r row) bool { return len(r.cells) == 0 })
 }
 
 // damagedWorkbookError returns the error for a workbook that ends early or cannot be opened.
@@ -73,8 +92,8 @@ func damagedWorkbookError() error {
 
 // memorySize returns the approximate number of bytes that r occupies if its cells share no text.
 func (r row) memorySize() int {
-	const rowBytes, cellBytes = 40, 16
-	size := rowBytes
+	const rowBytes, cellBytes, entryBytes = 56, 16, 64
+	size := rowBytes + entryBytes*(len(r.struck)+len(r.rowsBelow))
 	for _, c := range r.cells {
 		size += cellBytes + len(c)
 	}
@@ -96,12 +115,16 @@ func workbookError(part string, err error) error {
 func convertSheetRow(l office.Line) row {
 	r := row{line: l.Number, hidden: l.Hidden}
 	for _, v := range l.Values {
+		var text cellText
+		for part, isStruck := range v.Parts() {
+			text.write(part, isStruck)
+		}
 		switch {
 		case v.Text == "" || v.Failed:
 		case v.IsNumber:
-			r.setCell(v.Column, formatNumberCell(v))
+			r.setText(v.Column, text.withText(formatNumberCell(v)))
 		default:
-			r.setCell(v.Column, normaliseCell(v.Text))
+			r.setText(v.Column, &text)
 		}
 	}
 	return r

@@ -1,16 +1,14 @@
 package list
 
 import (
-	"archive/zip"
 	"cmp"
 	"encoding/xml"
 	"io"
+	"strconv"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/read/markup"
 	"github.com/recto-edge/recto/internal/extract/read/office"
-	"github.com/recto-edge/recto/node/doc"
 )
 
 // maxSheetRows bounds the row numbers and repeat counts in a sheet, so that their sums cannot overflow.
@@ -51,48 +49,79 @@ func attribute(e xml.StartElement, name string) string {
 	return ""
 }
 
-// innerText returns the normalised text of nodes and their descendants.
-func innerText(nodes ...*markup.Node) string {
-	var b strings.Builder
-	var write func(*markup.Node)
-	write = func(n *markup.Node) {
+// innerText returns the text of nodes and their descendants. isStruck reports whether an element strikes out its text,
+// given whether its parent does; inherited applies to the parent of nodes.
+func innerText(nodes []*markup.Node, inherited bool, isStruck func(n *markup.Node, inherited bool) bool) *cellText {
+	text := &cellText{}
+	var write func(*markup.Node, bool)
+	write = func(n *markup.Node, struck bool) {
 		if n.Name == "p" || n.Name == "s" || n.Name == "tab" || n.Name == "line-break" {
-			b.WriteByte(' ')
+			text.write(" ", false)
 		}
-		b.WriteString(n.Text)
+		struck = isStruck(n, struck)
+		text.write(n.Text, struck)
 		for _, k := range n.Kids {
-			write(k)
-			b.WriteString(k.Tail)
+			write(k, struck)
+			text.write(k.Tail, struck)
 		}
 	}
 	for _, n := range nodes {
-		write(n)
+		write(n, inherited)
 	}
-	return normaliseCell(b.String())
+	return text
+}
+
+// intAttribute returns the value of an attribute as a number from 0 to maxColumns.
+func intAttribute(e xml.StartElement, name string) int {
+	n, _ := strconv.Atoi(attribute(e, name)) // 0 if it is missing
+	return min(max(n, 0), maxColumns)
+}
+
+// excelXMLStyles holds the styles of an Excel 2003 XML workbook, and those of the columns of its current sheet.
+type excelXMLStyles struct {
+	formats map[string]string // number formats by style ID
+	strikes strikeStyles
+	columns columnStyles
+	current string // ID of the style that is being read
+}
+
+// readElement processes the start tag e.
+func (s *excelXMLStyles) readElement(e xml.StartElement) {
+	switch e.Name.Local {
+	case "Worksheet":
+		s.columns, s.current = nil, ""
+	case "Column":
+		s.columns.add("", intAttribute(e, "Index")-1-len(s.columns))
+		s.columns.add(attribute(e, "StyleID"), 1+intAttribute(e, "Span"))
+	case "Style":
+		s.current = attribute(e, "ID")
+		s.strikes[s.current] = strikeStyle{parent: attribute(e, "Parent")}
+	case "Font":
+		if line := attribute(e, "StrikeThrough"); line != "" && s.current != "" {
+			s.strikes.set(s.current, line != "0")
+		}
+	case "NumberFormat":
+		if format := attribute(e, "Format"); len(format) <= maxNumberFormat {
+			s.formats[s.current] = format
+		}
+	}
 }
 
 // parseExcelXML returns a table for each visible, non-empty sheet of an Excel 2003 XML workbook. name is used in
 // errors.
 func parseExcelXML(name, text string) ([]table, error) {
 	var sheets sheetSet
-	sheet, line, style, formats := -1, 0, "", map[string]string{}
+	sheet, line, styles := -1, 0, &excelXMLStyles{formats: map[string]string{}, strikes: strikeStyles{}}
 	root, err := streamRows(strings.NewReader(text), "Row", func(e xml.StartElement) {
-		switch e.Name.Local {
-		case "Worksheet":
+		if styles.readElement(e); e.Name.Local == "Worksheet" {
 			sheet, line = sheets.addSheet(cmp.Or(attribute(e, "Name"), "1")), 0
-		case "Style":
-			style = attribute(e, "ID")
-		case "NumberFormat":
-			if format := attribute(e, "Format"); len(format) <= maxNumberFormat {
-				formats[style] = format
-			}
 		}
 	}, func(n *markup.Node) error {
 		if sheet < 0 {
 			return nil
 		}
 		line = max(line+1, min(n.Int("Index"), maxSheetRows))
-		return sheets.addRow(sheet, convertExcelXMLRow(n, line, formats))
+		return sheets.addRow(sheet, convertExcelXMLRow(n, line, styles))
 	})
 	if err != nil {
 		return nil, workbookError(name, err)
@@ -105,101 +134,24 @@ func parseExcelXML(name, text string) ([]table, error) {
 	return sheets.filledTables(), nil
 }
 
-// convertExcelXMLRow converts a Row element. formats holds the number formats by style ID.
-func convertExcelXMLRow(n *markup.Node, line int, formats map[string]string) row {
+// convertExcelXMLRow converts a Row element.
+func convertExcelXMLRow(n *markup.Node, line int, styles *excelXMLStyles) row {
 	r, column := row{line: line, hidden: n.Attr("Hidden") == "1"}, 0
 	for cell := range n.At("Cell") {
 		column = max(column, min(cell.Int("Index"), maxColumns+1)-1)
-		switch data := cell.First("Data"); {
-		case data == nil, data.Attr("Type") == "Error":
-		case data.Attr("Type") == "Number":
-			r.setCell(column, formatNumberText(innerText(data), formats[cell.Attr("StyleID")]))
+		data := cell.First("Data")
+		isStruck := styles.strikes.isStruck(cmp.Or(cell.Attr("StyleID"), n.Attr("StyleID"), styles.columns.at(column)), false)
+		isStruck = isStruck && data.First("S") == nil // the style of a cell with several fonts is that of its first character
+		text := innerText(cell.All("Data"), isStruck, func(n *markup.Node, inherited bool) bool { return inherited || n.Name == "S" })
+		switch data.Attr("Type") {
+		case "Error":
+		case "Number":
+			r.setText(column, text.withText(formatNumberText(text.String(), styles.formats[cell.Attr("StyleID")])))
 		default:
-			r.setCell(column, innerText(data))
+			r.setText(column, text)
 		}
+		r.setRowsBelow(column, cell.Int("MergeDown"))
 		column += 1 + min(max(cell.Int("MergeAcross"), 0), maxColumns)
 	}
 	return r
-}
-
-// parseODS returns a table for each visible, non-empty sheet of an OpenDocument spreadsheet.
-func parseODS(z *zip.Reader) ([]table, error) {
-	const part = "content.xml"
-	if isEncryptedODS(z) {
-		return nil, doc.Errorf(doc.Invalid, "the workbook is password-protected: save it without a password and import that")
-	}
-	content, err := z.Open(part)
-	if err != nil {
-		return nil, workbookError(part, err)
-	}
-	defer func() { _ = content.Close() }() // the archive is in memory
-	if info, err := content.Stat(); err != nil || info.Size() < 0 || info.Size() > office.MaxUnpacked {
-		return nil, workbookError(part, cmp.Or(err, office.ErrLarge))
-	}
-	var sheets sheetSet
-	sheet, line, style, hiddenStyles := -1, 0, "", map[string]bool{}
-	_, err = streamRows(content, "table-row", func(e xml.StartElement) {
-		switch e.Name.Local {
-		case "style":
-			style = attribute(e, "name")
-		case "table-properties":
-			hiddenStyles[style] = attribute(e, "display") == "false"
-		case "table":
-			if sheet, line = -1, 0; !hiddenStyles[attribute(e, "style-name")] {
-				sheet = sheets.addSheet(cmp.Or(attribute(e, "name"), "1"))
-			}
-		}
-	}, func(n *markup.Node) error {
-		r, first := convertODSRow(n), line+1
-		line += min(max(n.Int("number-rows-repeated"), 1), maxSheetRows)
-		for r.line = first; r.line <= line && sheet >= 0 && len(r.cells) > 0; r.line++ {
-			if err := sheets.addRow(sheet, r); err != nil {
-				return err
-			}
-		}
-		return nil
-	})
-	if err != nil {
-		return nil, workbookError(part, err)
-	}
-	return sheets.filledTables(), nil
-}
-
-// isEncryptedODS reports whether the manifest of an OpenDocument file lists encrypted parts.
-func isEncryptedODS(z *zip.Reader) bool {
-	const maxManifestBytes = 1 << 20
-	f, err := z.Open("META-INF/manifest.xml")
-	if err != nil {
-		return false
-	}
-	defer func() { _ = f.Close() }() // the archive is in memory
-	manifest, err := io.ReadAll(io.LimitReader(f, maxManifestBytes))
-	return err == nil && strings.Contains(string(manifest), "encryption-data")
-}
-
-// convertODSRow converts a table-row element, without setting its line.
-func convertODSRow(n *markup.Node) row {
-	r, column := row{hidden: n.Attr("visibility") == "collapse" || n.Attr("visibility") == "filter"}, 0
-	for cell := range n.At("table-cell|covered-table-cell") {
-		text, end := odsCellText(cell), column+min(max(cell.Int("number-columns-repeated"), 1), maxColumns)
-		for ; text != "" && column < min(end, maxColumns); column++ {
-			r.setCell(column, text)
-		}
-		column = end
-	}
-	return r
-}
-
-// odsCellText returns the stored value of a cell, however the sheet displays it, or "" for a formula error.
-func odsCellText(cell *markup.Node) string {
-	shown := innerText(cell.All("p")...)
-	switch {
-	case cell.Attr("formula") != "" && (strings.HasPrefix(shown, "#") || strings.HasPrefix(shown, "Err:")):
-		return ""
-	case cell.Attr("value") != "" && strings.HasPrefix(shown, "0") && value.DigitsOnly(shown):
-		return formatNumberText(cell.Attr("value"), strings.Repeat("0", len(shown)))
-	case cell.Attr("value") != "":
-		return formatNumberText(cell.Attr("value"), "")
-	}
-	return cmp.Or(cell.Attr("date-value"), cell.Attr("boolean-value"), shown)
 }
