@@ -99,11 +99,12 @@ type Download struct {
 	// is the number of documents that this choice would add.
 	Unreviewed      bool
 	UnreviewedCount int
-	Included        int
-	Omitted         ExportRows
-	Preview         TemplatePreview
-	Error           string
-	Files           FilesForm
+	BillFiles
+	Included int
+	Omitted  ExportRows
+	Preview  TemplatePreview
+	Error    string
+	Files    FilesForm
 }
 
 // FilesForm is the form that exports documents as a ZIP file of PDF, text or Markdown files.
@@ -140,6 +141,9 @@ func (d Download) selection() url.Values {
 	maps.Copy(query, d.Filters)
 	if d.Unreviewed {
 		query.Set("unreviewed", "true")
+	}
+	if d.Settled {
+		query.Set("bills", "settled")
 	}
 	return query
 }

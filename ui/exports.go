@@ -18,6 +18,7 @@ type Exports struct {
 	Template  *ExportTemplate // the selected one, if any
 	From, To  string          // range of invoice dates
 	All       bool            // include invoices that were already exported
+	BillFiles
 	// NeedsSettings is set if the format is DATEV but its settings are missing.
 	NeedsSettings bool
 	// RestoredFrom is the time of a restored backup, if the batch may repeat batches that were made later.
@@ -31,15 +32,25 @@ type Exports struct {
 	Error                      string
 }
 
+// BillFiles describes the two files of a template that keeps paid and debited bills apart from the open ones.
+type BillFiles struct {
+	HasBills     bool // the template has two files
+	Settled      bool // the page shows the file of the settled bills
+	SettledCount int  // otherwise, the number of bills that belong in that file
+}
+
 // ExportType is a document type of which the user may create batches.
 type ExportType struct{ Name, Title string }
 
 // ExportBatchPage is the data of the page of one export batch.
 type ExportBatchPage struct {
 	Frame
-	Batch       ExportBatch
-	Notes       string // of the batch's template
-	FileDeleted bool   // one of the documents was erased
+	Batch ExportBatch
+	Notes string // of the batch's template
+	// SettledCount is the number of bills that belong in a batch of their own, and SettledFormat selects its template.
+	SettledCount  int
+	SettledFormat string
+	FileDeleted   bool // one of the documents was erased
 	// Changes concern the batch's own documents, and EarlierChanges those of earlier batches.
 	Invoices, Omitted, Changes, EarlierChanges ExportRows
 }
@@ -50,7 +61,7 @@ type ExportBatch struct {
 	Type              string
 	Format, CreatedBy string
 	Template          string // name; empty if the batch has none
-	All               bool
+	All, Settled      bool
 	CreatedAt         time.Time
 	Documents         int
 	Totals            []ExportTotal

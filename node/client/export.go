@@ -56,7 +56,7 @@ func exportQuery(req doc.Export) url.Values {
 	req.Query.Since, req.Query.Until = dateOf(req.Query.Since), dateOf(req.Query.Until)
 	q := filterQuery(req.Query)
 	for name, value := range map[string]string{
-		"format": string(req.Format), "table": req.Table, "after": string(req.After), "language": req.Language,
+		"format": string(req.Format), "table": req.Table, "after": string(req.After), "language": req.Language, "bills": string(req.Bills),
 	} {
 		if value != "" {
 			q.Set(name, value)

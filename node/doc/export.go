@@ -79,7 +79,18 @@ type Export struct {
 	// Unreviewed adds the documents that wait for review to an export with a template, which otherwise contains only
 	// finished documents. Exports without a template always contain them.
 	Unreviewed bool
+	// Bills selects one of the two files of a template such as xero. If it is empty, a settled bill fails the export.
+	Bills Bills
 }
+
+// Bills selects one of the two files for accounting software that cannot mark an imported bill as settled.
+type Bills string
+
+// The files of bills.
+const (
+	BillsOpen    Bills = "open"    // the bills that are to be transferred
+	BillsSettled Bills = "settled" // the bills that are paid or collected by direct debit
+)
 
 // File holds the file name and the media type (MIME type) of a streamed export file.
 type File struct{ Name, Media string }

@@ -132,7 +132,11 @@ func (s *controlledSite) expectInExports(r doc.Record, want map[string]string) {
 				Vendors: []doc.DatevVendor{{Name: "Bei Spiel GmbH", Account: "70001"}},
 			})
 		case "xero", "quickbooks":
-			file, err = s.admin.ExportWithTemplate(ctx, request, format, false)
+			bills := request
+			if r.Result.Payment.Method != doc.PayByTransfer {
+				bills.Bills = doc.BillsSettled
+			}
+			file, err = s.admin.ExportWithTemplate(ctx, bills, format, false)
 		default:
 			file, err = s.admin.Export(ctx, doc.Export{Format: doc.ExportFormat(format), Query: request.Query})
 		}

@@ -111,7 +111,11 @@ func (p trueBookingRun) accountingOutputs(v *generatedInvoice) []accountingOutpu
 	ctx, request := p.t.Context(), doc.Export{Query: doc.Query{Type: doc.TypeBooked, Reference: v.Number}}
 	template := func(parse rowParser, name string, want map[string]int) output {
 		return output{name: name, want: want, read: func() ([]outputRow, error) {
-			return parse.read(p.admin.ExportWithTemplate(ctx, request, name, false))
+			selection := request
+			if name != "default" && v.instruction().Method != doc.PayByTransfer {
+				selection.Bills = doc.BillsSettled
+			}
+			return parse.read(p.admin.ExportWithTemplate(ctx, selection, name, false))
 		}}
 	}
 	_, tax := v.NetAndTax()

@@ -104,6 +104,7 @@ func New(docs Documents, req doc.Export, typ doc.Type) (*File, error) {
 	}
 	if f.encoder.layout != nestedTables {
 		f.tables[0].columns = withDataColumns(f.tables[0].columns, "handwritten")
+		f.tables[0].columns = withVerdictColumn(f.tables[0].columns)
 	}
 	f.addRoleColumn()
 	if f.encoder.open == nil {
@@ -164,6 +165,9 @@ func (f *File) writeDocument(out formatWriter, r doc.Record) error {
 			}
 			if i == 0 {
 				f.addHandwritten(&row, r)
+			}
+			if i == 0 && f.encoder.layout != nestedTables {
+				row.add(string(r.Verdict), false)
 			}
 			f.addRole(&row, i, r)
 			if err := out.writeRow(i, row); err != nil {

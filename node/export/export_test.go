@@ -119,8 +119,8 @@ func TestCSV_KeepsTextsFromBecomingFormulas(t *testing.T) {
 	}
 	id := string(bill(0).ID)
 	want := [][]string{
-		{"document", "file", "state", "type", "received_at", "updated_at", "pages", "confidence", "reviewed_by", "number", "seller_name", "date", "total", "party", "field_state", "currency", "tags", "in_doubt", "review_deferred", "data_problems", "data_doubts", "data_unchecked", "data_handwritten", "role"},
-		{id, "'=cmd|'/c calc'!A0.pdf", "done", "bill", "2026-11-23T12:00:00Z", "2026-11-23T12:00:00Z", "2", "0.900", "", "0012E5", "Müller & Söhne <GmbH>", "2026-11-02", "-1234.50", "Ada\nBob", "'-SUM(A1)", "EUR", "", "", "", "", "", "", "", "document"},
+		{"document", "file", "state", "type", "received_at", "updated_at", "pages", "confidence", "reviewed_by", "number", "seller_name", "date", "total", "party", "field_state", "currency", "tags", "in_doubt", "review_deferred", "data_problems", "data_doubts", "data_unchecked", "data_handwritten", "verdict", "role"},
+		{id, "'=cmd|'/c calc'!A0.pdf", "done", "bill", "2026-11-23T12:00:00Z", "2026-11-23T12:00:00Z", "2", "0.900", "", "0012E5", "Müller & Söhne <GmbH>", "2026-11-02", "-1234.50", "Ada\nBob", "'-SUM(A1)", "EUR", "", "", "", "", "", "", "", "accepted", "document"},
 	}
 	if d := cmp.Diff(want, got); d != "" {
 		t.Error(d)
@@ -130,8 +130,8 @@ func TestCSV_KeepsTextsFromBecomingFormulas(t *testing.T) {
 		t.Fatal(err)
 	}
 	want = [][]string{
-		{"document", "row", "description", "quantity", "field_row", "in_doubt", "quantity_unit", "data_problems", "data_doubts", "data_unchecked", "data_handwritten"},
-		{id, "1", "'@home", "0.333", "A", "", "", "", "", "", ""}, {id, "2", "tab\there", "", "", "", "", "", "", "", ""},
+		{"document", "row", "description", "quantity", "field_row", "in_doubt", "quantity_unit", "data_problems", "data_doubts", "data_unchecked", "data_handwritten", "verdict"},
+		{id, "1", "'@home", "0.333", "A", "", "", "", "", "", "", "accepted"}, {id, "2", "tab\there", "", "", "", "", "", "", "", "", "accepted"},
 	}
 	if d := cmp.Diff(want, items); d != "" {
 		t.Error(d)

@@ -37,6 +37,15 @@ func withDataColumns(columns []column, lists ...string) []column {
 	return columns
 }
 
+// withVerdictColumn returns columns followed by that of the verdict, which gets a prefix if its name is taken.
+func withVerdictColumn(columns []column) []column {
+	name := "verdict"
+	for slices.ContainsFunc(columns, func(c column) bool { return c.name == name }) {
+		name = "document_" + name
+	}
+	return append(columns, column{name, kindText})
+}
+
 // withVerdict returns r with its data and its verdict. The file of a single table repeats the verdict in each row, so it
 // gets only the codes and the pointers, and no payment instruction.
 func (f *File) withVerdict(r doc.Record) doc.Record {
@@ -53,7 +62,7 @@ func (f *File) withVerdict(r doc.Record) doc.Record {
 	return r
 }
 
-// addHandwritten adds the last column to out, a row of the file's first table: the pointers of the handwritten values of r,
+// addHandwritten adds a column to out, a row of the file's first table: the pointers of the handwritten values of r,
 // or in the file of a single table, the names of the row's handwritten cells.
 func (f *File) addHandwritten(out *row, r doc.Record) {
 	if f.encoder.layout == nestedTables {

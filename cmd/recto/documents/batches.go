@@ -45,6 +45,7 @@ func runBatches(ctx context.Context, s cli.Session, args []string) error {
 		fs.StringVar(&b.query.IssuedTo, "issued-to", "", "preview, create: only documents dated on or before this date")
 		fs.StringVar(&b.query.Vendor, "vendor", "", "preview, create: only documents whose issuer's name contains this text")
 		fs.StringVar(&b.query.Tag, "tag", "", "preview, create: only documents with this tag")
+		registerBillsFlag(fs, &b.request.Bills, "preview, create: ")
 		fs.BoolVar(&b.asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
@@ -103,7 +104,7 @@ func (b batchCommand) preview(ctx context.Context) error {
 }
 
 // create creates a batch and, unless path is empty, downloads its file. If there is nothing to export, it prints
-// the omissions and warnings before it fails.
+// the omissions and warnings before it fails. Paid and debited bills may get a second batch.
 func (b batchCommand) create(ctx context.Context, path string) error {
 	if extension := doc.ExportFormat(strings.TrimPrefix(filepath.Ext(path), ".")); slices.Contains(doc.ExportFormats, extension) {
 		b.request.Format = cmp.Or(b.request.Format, extension)
@@ -114,6 +115,9 @@ func (b batchCommand) create(ctx context.Context, path string) error {
 	created, err := b.client.CreateBatch(ctx, b.query, b.request)
 	if coded := (*doc.Error)(nil); errors.As(err, &coded) && coded.Detail == accounting.DetailEmptyBatch {
 		p, previewErr := b.client.PreviewBatch(ctx, b.query, b.request)
+		if previewErr == nil && b.wantsSettled(p.Omitted, path) {
+			return b.createOnlySettled(ctx, p, path)
+		}
 		if previewErr == nil {
 			printPreview(b.Err, p, b.request.All)
 		}
@@ -126,11 +130,20 @@ func (b batchCommand) create(ctx context.Context, path string) error {
 	if path == "-" {
 		report = b.Err
 	}
-	if err := b.print(report, created, func(w io.Writer) { printBatch(w, created) }); err != nil || path == "" {
-		return err
+	all := createdBatches{BatchDetails: created}
+	if path != "" {
+		err = b.saveCreated(ctx, created.Number, path)
 	}
-	if _, err := b.download(ctx, created.Number, path); err != nil {
-		return fmt.Errorf("batch %d was created, but its file was not saved (run recto export batches download %[1]d FILE): %w", created.Number, err)
+	if err == nil && b.wantsSettled(created.Omitted, path) {
+		all.SettledBatch, all.SettledFile, err = b.createSettled(ctx, path)
+	}
+	return errors.Join(b.printCreated(report, all), err)
+}
+
+// saveCreated saves the file of a batch that the command has just created.
+func (b batchCommand) saveCreated(ctx context.Context, number int, path string) error {
+	if _, err := b.download(ctx, number, path); err != nil {
+		return fmt.Errorf("batch %d was created, but its file was not saved (run recto export batches download %[1]d FILE): %w", number, err)
 	}
 	return nil
 }

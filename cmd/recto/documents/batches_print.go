@@ -27,8 +27,16 @@ func printBatchList(w io.Writer, all []accounting.Batch) {
 	terminal.Fprintf(w, "%6s  %-7s  %-19s  %9s  %s\n", "NUMBER", "FORMAT", "CREATED", "DOCUMENTS", "TOTALS")
 	for _, b := range all {
 		terminal.Fprintf(w, "%6d  %-7s  %s  %9d  %s\n", b.Number, b.Format, b.CreatedAt.Local().Format(time.DateTime), b.Documents,
-			strings.TrimSpace(formatTotals(b.Totals)+"  "+cmp.Or(b.TemplateName, b.Type)))
+			strings.TrimSpace(formatTotals(b.Totals)+"  "+cmp.Or(describeTemplate(b), b.Type)))
 	}
+}
+
+// describeTemplate returns the name of a batch's template, if it has one, and which of its files the batch is.
+func describeTemplate(b accounting.Batch) string {
+	if b.Settled {
+		return b.TemplateName + ", paid or debited"
+	}
+	return b.TemplateName
 }
 
 // printPreview prints a preview. all reports whether the request includes invoices that were already exported.
@@ -50,7 +58,7 @@ func printPreview(w io.Writer, p accounting.BatchPreview, all bool) {
 }
 
 func printBatch(w io.Writer, b accounting.BatchDetails) {
-	terminal.Fprintf(w, "Batch %d (%s): %s\n", b.Number, cmp.Or(b.TemplateName, string(b.Format)), formatCount(b.Type, b.Documents, b.Totals))
+	terminal.Fprintf(w, "Batch %d (%s): %s\n", b.Number, cmp.Or(describeTemplate(b.Batch), string(b.Format)), formatCount(b.Type, b.Documents, b.Totals))
 	terminal.Fprintf(w, "File: %s, SHA-256 %s\n", b.FileName, b.SHA256)
 	if b.FileDeleted {
 		terminal.Fprintf(w, "The file was deleted because one of its documents was erased.\n")
@@ -68,7 +76,11 @@ func printChanges(w io.Writer, changes []accounting.Change) {
 
 func printOmissions(w io.Writer, omitted []accounting.Omission) {
 	for _, o := range omitted {
-		terminal.Fprintf(w, "Left out: %s %s\n", formatInvoice(o.Invoice), o.Message)
+		if isSettled(o) {
+			terminal.Fprintf(w, "Separate file: %s %s\n", formatInvoice(o.Invoice), o.Message)
+		} else {
+			terminal.Fprintf(w, "Left out: %s %s\n", formatInvoice(o.Invoice), o.Message)
+		}
 	}
 }
 

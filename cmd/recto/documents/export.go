@@ -37,6 +37,7 @@ func runExport(ctx context.Context, s cli.Session, args []string) error {
 		fs.StringVar(&template, "template", "", "use the export template with this ID or name, such as default, xero or quickbooks")
 		fs.BoolVar(&skip, "skip", false, "with --template, "+perDocument+": list and leave out the documents that cannot be exported, instead of failing")
 		fs.BoolVar(&request.Unreviewed, "unreviewed", false, "with --template: include the documents that wait for review")
+		registerBillsFlag(fs, &request.Bills, "with --template: ")
 		fs.StringVar(&request.Table, "table", "", "write one row for each row of this table field, such as line_items")
 		fs.StringVar(&state, "state", "", "only documents in this state")
 		fs.StringVar(&request.Query.Text, "q", "", "only documents with these words in their name, ID, field values or page text")
@@ -78,6 +79,8 @@ func runExport(ctx context.Context, s cli.Session, args []string) error {
 	}
 	filesFormat, notFiles := rendition.ParseFormat(format)
 	switch {
+	case template == "" && request.Bills != "":
+		return s.UsageError("--bills needs --template")
 	case format != "" && notFiles == nil:
 		if template+datevFile+invoiceID+order+request.Table+request.Language != "" || request.Sure || request.Readable || request.Unreviewed {
 			return s.UsageError("--format " + format + " writes whole documents: use it only with filters, --name, --skip and --after")

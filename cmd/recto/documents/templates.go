@@ -123,20 +123,43 @@ func putTemplate(ctx context.Context, s cli.Session, c *client.Client, path stri
 	return s.Report(t, "Saved the export template %s (%s).\n", t.Name, t.ID)
 }
 
-// exportWithTemplate saves the file of a template, and lists the documents that it leaves out on standard error.
+// exportWithTemplate saves the file of a template. Unless the request selects one of them, it saves the settled bills of
+// a template such as xero in a second file.
 func exportWithTemplate(ctx context.Context, s cli.Session, c *client.Client, request doc.Export, template, path string, skip bool) error {
+	savesBoth := request.Bills == "" && path != cli.Stdio
+	if savesBoth {
+		request.Bills = doc.BillsOpen
+	}
+	size, report, err := saveTemplateFile(ctx, s, c, request, template, path, skip)
+	if err != nil {
+		return err
+	}
+	result := cli.Result{"file": path, "bytes": size, "omitted_count": report.OmittedCount, "omitted": report.Omitted}
+	if savesBoth && report.SettledCount > 0 {
+		request.Bills, path = doc.BillsSettled, settledPath(path, "")
+		if _, _, err := saveTemplateFile(ctx, s, c, request, template, path, skip); err != nil {
+			return fmt.Errorf("the open bills were saved, but not the paid and debited ones: %w", err)
+		}
+		result["settled_file"] = path
+		printSettledFile(s.Err, path)
+	}
+	return s.Report(result, "")
+}
+
+// saveTemplateFile saves one file of a template, and lists the documents that it leaves out on standard error.
+func saveTemplateFile(ctx context.Context, s cli.Session, c *client.Client, request doc.Export, template, path string, skip bool) (
+	size int64, report accounting.TemplateReport, err error,
+) {
 	in, err := c.ExportWithTemplate(ctx, request, template, skip)
 	if err != nil {
-		return err
+		return 0, report, err
 	}
 	defer in.Close()
-	size, err := saveExport(s, path, in)
-	if err != nil {
-		return err
+	if size, err = saveExport(s, path, in); err != nil {
+		return 0, report, err
 	}
-	report, err := c.TemplateOmissions(ctx, request, template)
-	if err != nil {
-		return fmt.Errorf("the file was saved, but the documents that it leaves out cannot be listed: %w", err)
+	if report, err = c.TemplateOmissions(ctx, request, template); err != nil {
+		return 0, report, fmt.Errorf("the file was saved, but the documents that it leaves out cannot be listed: %w", err)
 	}
 	printOmissions(s.Err, report.Omitted)
 	if more := report.OmittedCount - len(report.Omitted); more > 0 {
@@ -145,5 +168,5 @@ func exportWithTemplate(ctx context.Context, s cli.Session, c *client.Client, re
 	if report.UnreviewedCount > 0 {
 		terminal.Fprintf(s.Err, "To include the documents that wait for review, pass --unreviewed.\n")
 	}
-	return s.Report(cli.Result{"file": path, "bytes": size, "omitted_count": report.OmittedCount, "omitted": report.Omitted}, "")
+	return size, report, nil
 }

@@ -72,7 +72,7 @@ func parseSelection(r *api.Request, value func(string) string, choice string) (d
 	req := accounting.BatchRequest{Format: doc.ExportFormat(choice), Language: r.Language(), All: value("all") == "true", Expect: value("expect")}
 	req.AfterRestore = value("after_restore") == "true"
 	if id, ok := strings.CutPrefix(choice, templateChoice); ok {
-		req.Format, req.Template = "", id
+		req.Format, req.Template, req.Bills = "", id, doc.Bills(value("bills"))
 	}
 	return doc.Query{Type: value("type"), ByFacts: doc.ByFacts{IssuedFrom: value("issued_from"), IssuedTo: value("issued_to")}}, req
 }
@@ -99,6 +99,10 @@ func (h Batches) renderList(r *api.Request, value func(string) string, message s
 	view := ui.Exports{Frame: r.Frame("documents"), Type: docType, Types: types, Format: choice, Error: message}
 	view.From, view.To, view.All = q.IssuedFrom, q.IssuedTo, req.All
 	view.Templates, view.Template = templatesView(offered, req.Template)
+	view.HasBills = slices.ContainsFunc(offered, func(t accounting.ExportTemplate) bool { return t.ID == req.Template && templates.SeparatesSettled(t) })
+	if view.Settled = view.HasBills && req.Bills == doc.BillsSettled; !view.Settled {
+		req.Bills = "" // the user may just have chosen another template
+	}
 	for _, b := range existing {
 		if batches.TypeOf(b) == docType {
 			view.Batches = append(view.Batches, h.batchView(b))
@@ -116,6 +120,7 @@ func (h Batches) renderList(r *api.Request, value func(string) string, message s
 		return r.Render(ui.PageExports, view)
 	}
 	view.RestoredFrom = p.RestoredFrom
+	view.SettledCount = countSettled(p.Omitted)
 	view.Digest, view.AlreadyExported, view.Totals = p.Digest, p.AlreadyExported, totalsView(p.Totals)
 	view.Invoices, view.Omitted, view.Changes = invoicesView(p.Invoices), omissionsView(p.Omitted, view.May.Review), changesView(p.Changes)
 	return r.Render(ui.PageExports, view)
@@ -147,15 +152,26 @@ func (h Batches) batchPage(r *api.Request) error {
 	}
 	return r.Render(ui.PageExportBatch, ui.ExportBatchPage{
 		Frame: r.Frame("documents"), Batch: h.batchView(b.Batch), FileDeleted: b.FileDeleted, Notes: notes,
+		SettledCount: countSettled(b.Omitted), SettledFormat: templateChoice + b.Template,
 		Invoices: invoicesView(b.Invoices), Omitted: omissionsView(b.Omitted, false), Changes: changesView(b.Changes), EarlierChanges: changesView(b.EarlierChanges),
 	})
 }
 
 func (h Batches) batchView(b accounting.Batch) ui.ExportBatch {
 	return ui.ExportBatch{
-		Type: batches.TypeOf(b), Number: b.Number, Format: string(b.Format), All: b.All, CreatedAt: b.CreatedAt, CreatedBy: h.DisplayName(b.CreatedBy),
+		Type: batches.TypeOf(b), Number: b.Number, Format: string(b.Format), All: b.All, Settled: b.Settled, CreatedAt: b.CreatedAt, CreatedBy: h.DisplayName(b.CreatedBy),
 		Documents: b.Documents, Totals: totalsView(b.Totals), FileName: b.FileName, Size: b.Size, SHA256: b.SHA256, Template: b.TemplateName,
 	}
+}
+
+// countSettled returns the number of omitted bills that belong in the file of settled bills.
+func countSettled(omitted []accounting.Omission) (n int) {
+	for _, o := range omitted {
+		if o.Reason == accounting.ReasonSettled {
+			n++
+		}
+	}
+	return n
 }
 
 func totalsView(totals []accounting.Total) (out []ui.ExportTotal) {

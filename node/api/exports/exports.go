@@ -107,6 +107,10 @@ func exportParams() []api.Query {
 		api.Query{Name: "template", About: templateParamAbout + " The template sets the format, the document type and the columns."},
 		api.Query{Name: "skip", About: "With a template: if true, documents that it cannot represent are left out. Otherwise the request fails and names them.", Schema: openapi3.NewBoolSchema()},
 		api.Query{Name: "unreviewed", About: "With a template: if true, documents that wait for review are included. Otherwise the file contains only finished documents, or those in the given state.", Schema: openapi3.NewBoolSchema()},
+		api.Query{
+			Name: "bills", Schema: openapi3.NewStringSchema().WithEnum(string(doc.BillsOpen), string(doc.BillsSettled)),
+			About: "With a template for Xero or QuickBooks: the open bills, or those that are paid or debited. Without this parameter, a settled bill counts as one that the template cannot represent.",
+		},
 		api.Query{Name: "table", About: "Name of a table field, such as line_items. The file then has one row per row of that table.", Schema: openapi3.NewStringSchema().WithPattern("^[a-z][a-z0-9_]{0,62}$")},
 		api.Query{Name: "sure", About: "If true, unverified values are omitted. The column in_doubt still names their fields.", Schema: openapi3.NewBoolSchema()},
 		api.Query{Name: "readable", About: "If true, the Excel file is laid out for people: translated headings, with supplier, number, dates and amounts first.", Schema: openapi3.NewBoolSchema()},

@@ -175,7 +175,7 @@ func (h Templates) openDownload(r *api.Request) (*templates.Download, error) {
 	if format := doc.ExportFormat(r.Query("format")); format != "" && format != x.Template.Format {
 		return nil, doc.Errorf(doc.Invalid, "the template %q writes %s, not %s: omit the format", x.Template.Name, x.Template.Format, format)
 	}
-	return h.Service.NewDownload(x, doc.Export{Query: q, Sure: r.QueryBool("sure"), Unreviewed: r.QueryBool("unreviewed")})
+	return h.Service.NewDownload(x, doc.Export{Query: q, Sure: r.QueryBool("sure"), Unreviewed: r.QueryBool("unreviewed"), Bills: doc.Bills(r.Query("bills"))})
 }
 
 // download streams the file of a template. Unless the caller allows omissions, it first checks that there are none.

@@ -9,7 +9,7 @@ import (
 
 // recordedFilters lists the query parameters whose values the audit log records. None takes text from a document.
 var recordedFilters = []string{
-	"action", "after", "archive", "batch", "bucket", "channel", "complete", "document", "format", "from", "id",
+	"action", "after", "archive", "batch", "bills", "bucket", "channel", "complete", "document", "format", "from", "id",
 	"issued_from", "issued_to", "language", "limit", "month", "order", "readable", "reviewed", "rows", "skip", "state",
 	"status", "sure", "table", "template", "to", "type", "unreviewed",
 }

@@ -16,6 +16,9 @@ const DetailEmptyBatch = "empty_batch"
 // DetailAfterRestore is the doc.Error detail of a request for a batch that needs BatchRequest.AfterRestore.
 const DetailAfterRestore = "after_restore"
 
+// ReasonSettled is the Omission.Reason of a bill that belongs in the file of [doc.BillsSettled].
+const ReasonSettled = "settled"
+
 // BatchRequest holds the options of an export batch.
 type BatchRequest struct {
 	// Format may be empty if Template is set.
@@ -25,6 +28,8 @@ type BatchRequest struct {
 	Language string `json:"language,omitempty"`
 	// All also includes the invoices that an earlier batch of the same format or destination contains.
 	All bool `json:"all,omitempty"`
+	// Bills selects one of the two files of a template such as xero. The default is the open bills.
+	Bills doc.Bills `json:"bills,omitempty"`
 	// Datev replaces the stored DATEV settings for this batch.
 	Datev *doc.Datev `json:"datev,omitempty"`
 	// Expect is the Digest of a preview. If it is set, the batch is created only if it still matches that preview.
@@ -119,6 +124,8 @@ type Batch struct {
 	Template     string `json:"template,omitempty"`
 	TemplateName string `json:"template_name,omitempty"`
 	Destination  string `json:"destination,omitempty"`
+	// Settled reports that the batch holds the bills that are paid or collected by direct debit.
+	Settled bool `json:"settled,omitempty"`
 	// Type is the type of the batch's documents. It is empty for invoices.
 	Type string `json:"type,omitempty"`
 }

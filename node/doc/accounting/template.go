@@ -84,6 +84,8 @@ type TemplateReport struct {
 	OmittedCount int `json:"omitted_count"`
 	// UnreviewedCount is the number of omitted documents that doc.Export.Unreviewed would add.
 	UnreviewedCount int `json:"unreviewed_count"`
+	// SettledCount is the number of omitted bills that belong in the file of doc.BillsSettled.
+	SettledCount int `json:"settled_count,omitempty"`
 	// Omitted lists the first 1000 documents that are left out.
 	Omitted []Omission `json:"omitted"`
 }

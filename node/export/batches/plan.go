@@ -298,7 +298,11 @@ func (p *plan) divide(decided []*booking.Entry) {
 	digest := sha256.New()
 	digest.Write(p.template.encoded())
 	for i, e := range decided {
-		c, invoice, reason := p.candidates[i], p.described[i], e.Why
+		reason, isListed := p.template.assignFile(e)
+		if !isListed {
+			continue
+		}
+		c, invoice := p.candidates[i], p.described[i]
 		m := c.member
 		if reason == "" || reason == booking.Replaced {
 			p.manifest.Identities.Documents[m.ID] = c.identity

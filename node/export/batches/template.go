@@ -18,12 +18,15 @@ type templateState struct {
 	renderer   *templates.Renderer
 	refusals   map[doc.ID]templates.Refusal
 	footprints map[doc.ID]templates.Footprint
+	// settled holds the settled bills, if the template keeps them apart. selectsSettled is set if they are the batch's members.
+	settled        map[doc.ID]bool
+	selectsSettled bool
 }
 
 // openTemplate returns the template that req names, if any, and sets the type of q and the format of req to the template's.
 func (s *Service) openTemplate(ctx context.Context, q *doc.Query, req *accounting.BatchRequest) (*templateState, error) {
 	if req.Template == "" {
-		return nil, nil
+		return nil, templates.CheckBills(accounting.ExportTemplate{}, req.Bills)
 	}
 	x, err := s.cfg.Templates.Open(ctx, req.Template, q.Type, s.cfg.Translator(req.Language))
 	switch {
@@ -33,7 +36,10 @@ func (s *Service) openTemplate(ctx context.Context, q *doc.Query, req *accountin
 		return nil, doc.Errorf(doc.Invalid, "the template %q writes %s, not %s: omit the format", x.Template.Name, x.Template.Format, req.Format)
 	}
 	q.Type, req.Format = x.Template.Type, x.Template.Format
-	return &templateState{x, map[doc.ID]templates.Refusal{}, map[doc.ID]templates.Footprint{}}, nil
+	return &templateState{
+		renderer: x, refusals: map[doc.ID]templates.Refusal{}, footprints: map[doc.ID]templates.Footprint{},
+		settled: map[doc.ID]bool{}, selectsSettled: req.Bills == doc.BillsSettled,
+	}, templates.CheckBills(x.Template, req.Bills)
 }
 
 // sharesMarks reports whether the invoices of an earlier batch count as exported for a batch of this template and format.
@@ -56,6 +62,7 @@ func (t *templateState) offer(r doc.Record) {
 		t.refusals[r.ID] = refusal
 	}
 	t.footprints[r.ID] = t.renderer.Footprint(rows)
+	t.settled[r.ID] = templates.SeparatesSettled(t.renderer.Template) && templates.IsSettled(r)
 }
 
 // applyTemplate makes the planner leave out the invoices that the plan's template has refused.
@@ -111,7 +118,8 @@ func (s *Service) renderTemplate(ctx context.Context, p *plan) ([]byte, error) {
 	}
 	err = export.ForEachByID(ctx, plannedDocuments{s.cfg.Documents, p.manifest.Members}, doc.Query{}, "", func(r doc.Record) error {
 		rows, refusal := p.template.renderer.Rows(r)
-		if refusal.Reason != "" { // a tag or another property has changed since the plan
+		isMisplaced := templates.SeparatesSettled(p.template.renderer.Template) && templates.IsSettled(r) != p.template.selectsSettled
+		if refusal.Reason != "" || isMisplaced { // a tag or another property has changed since the plan
 			return errOutdated
 		}
 		p.manifest.Rows = append(p.manifest.Rows, len(rows))

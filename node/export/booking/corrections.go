@@ -107,7 +107,7 @@ func checkCorrections(entries []*Entry) {
 		var replaced []*Entry
 		replaced, e.Why = refs.replacedBy(e)
 		for _, original := range replaced {
-			original.Why = Replaced
+			original.Why, original.ReplacedBy = Replaced, e.ID
 		}
 	}
 }

@@ -18,6 +18,8 @@ type Entry struct {
 	ID doc.ID
 	// Why is the reason why the document is left out, or "" if it is booked.
 	Why Reason
+	// ReplacedBy is the correction in the same export that takes the place of the invoice, if any.
+	ReplacedBy doc.ID
 	// Supplier identifies the supplier within the export. It is the name, unless the format knows an account.
 	Supplier string
 	// Foreign is set if the invoice belongs in the books of another company, and so affects no other invoice.

@@ -47,8 +47,8 @@ type Download struct {
 	decided decisions
 }
 
-// NewDownload prepares the file of the documents that req selects. It uses the fields Query, IDs, Sure and
-// Unreviewed. Errors: Invalid.
+// NewDownload prepares the file of the documents that req selects. It uses the fields Query, IDs, Sure,
+// Unreviewed and Bills. Errors: Invalid.
 func (s *Service) NewDownload(x *Renderer, req doc.Export) (*Download, error) {
 	if req.Sure && HasBillLines(x.Template) {
 		return nil, doc.Errorf(doc.Invalid, "unverified values cannot be omitted from bill lines, which must add up: the file contains only finished invoices")
@@ -56,8 +56,11 @@ func (s *Service) NewDownload(x *Renderer, req doc.Export) (*Download, error) {
 	if req.Unreviewed && HasBillLines(x.Template) {
 		return nil, doc.Errorf(doc.Invalid, "bill lines are posted, so they cannot include unreviewed invoices: approve the invoices first")
 	}
+	if err := CheckBills(x.Template, req.Bills); err != nil {
+		return nil, err
+	}
 	x.acceptedOnly, req.Query.Type = req.Sure, x.Template.Type
-	file := doc.File{Name: FileStem(x.Template) + "." + string(x.Template.Format), Media: x.Template.Format.MediaType()}
+	file := doc.File{Name: BillsFileStem(x.Template, req.Bills) + "." + string(x.Template.Format), Media: x.Template.Format.MediaType()}
 	return &Download{File: file, Renderer: x, selection: req, documents: s.cfg.Documents, omitsSamples: func(ctx context.Context) (bool, error) {
 		if !HasBillLines(x.Template) || req.Query.Channel == sample.Channel {
 			return false, nil
@@ -134,12 +137,19 @@ func (d *Download) render(r doc.Record, decided decisions) ([][]export.Cell, Ref
 	if reason != "" {
 		return nil, Refusal{Reason: reason}
 	}
-	return d.Rows(r)
+	rows, refusal := d.Rows(r)
+	if refusal.Reason == "" && d.selection.Bills != doc.BillsSettled && SeparatesSettled(d.Template) && IsSettled(r) {
+		return nil, Refusal{Reason: Settled}
+	}
+	return rows, refusal
 }
 
 // isFailure reports whether a refusal fails a download that does not allow omissions. Unfinished documents are left out
 // without an error, except from a file that will be posted. A replaced invoice is no error: its correction is in the file.
 func (d *Download) isFailure(refusal Refusal) bool {
+	if refusal.Reason == Settled {
+		return d.selection.Bills != doc.BillsOpen
+	}
 	unfinished := slices.Contains([]booking.Reason{booking.Waiting, booking.Rejected, booking.Failed, booking.Container}, refusal.Reason)
 	return refusal.Reason != "" && refusal.Reason != booking.Replaced && (!unfinished || HasBillLines(d.Template))
 }
@@ -168,6 +178,9 @@ func (d *Download) walk(ctx context.Context, q doc.Query, decided decisions, vis
 		return err
 	}
 	return export.ForEach(ctx, d.documents, q, d.selection.IDs, func(r doc.Record) error {
+		if d.selection.Bills == doc.BillsSettled && !IsSettled(r) {
+			return nil
+		}
 		rows, refusal := d.render(r, decided)
 		if omitsSamples && r.Channel == sample.Channel {
 			refusal = Refusal{Reason: Sample}
@@ -185,6 +198,9 @@ func (d *Download) Report(ctx context.Context) (accounting.TemplateReport, error
 	err := d.walkAll(ctx, func(r doc.Record, _ [][]export.Cell, refusal Refusal) error {
 		if refusal.Reason == booking.Waiting && awaitsReview(r) && AllowsUnreviewed(d.Template) {
 			report.UnreviewedCount++
+		}
+		if refusal.Reason == Settled {
+			report.SettledCount++
 		}
 		if refusal.Reason == "" {
 			report.Included++

@@ -30,6 +30,7 @@ type fixture struct {
 	types   typeList
 	records recordList
 	list    *site.MasterData
+	bills   doc.Bills
 }
 
 func newFixture(t *testing.T, records ...doc.Record) *fixture {
@@ -123,7 +124,7 @@ func (f *fixture) download(t accounting.ExportTemplate) *Download {
 	if err != nil {
 		f.t.Fatal(err)
 	}
-	d, err := f.NewDownload(x, doc.Export{})
+	d, err := f.NewDownload(x, doc.Export{Bills: f.bills})
 	if err != nil {
 		f.t.Fatal(err)
 	}

@@ -246,6 +246,9 @@ func TestFormatsAgree(t *testing.T) {
 		g, peculiarity := generate(random)
 		seen[peculiarity]++
 		f.records = recordList{invoice("a", append(g.values, "currency=EUR", "seller_vat_id=DE999812346", "buyer_name=Nord", "buyer_vat_id=DE999900016")...)}
+		if f.bills = ""; peculiarity == "paid" {
+			f.bills = doc.BillsSettled
+		}
 		files := map[string]posted{
 			"datev": f.postWithDATEV(), "ubl": f.postWithUBL(), "xero": f.postWithTemplate("xero"), "quickbooks": f.postWithTemplate("quickbooks"),
 		}

@@ -15,6 +15,7 @@ import (
 const (
 	amountDueSource = documentPrefix + "amount_due"
 	accountSource   = documentPrefix + "bank_account"
+	methodSource    = documentPrefix + "payment_method"
 	basisSource     = documentPrefix + "payment_method_basis"
 )
 

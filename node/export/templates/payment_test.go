@@ -18,6 +18,9 @@ func TestBillsNameTheBasisOfTheMethod(t *testing.T) {
 		r := invoice("a")
 		r.Result.Payment = &p
 		f := newFixture(t, r)
+		if p.Method != doc.PayByTransfer {
+			f.bills = doc.BillsSettled
+		}
 		for _, name := range []string{"xero", "quickbooks"} {
 			template := f.builtIn(name)
 			if got, omitted := f.file(template); !strings.Contains(got, want) {

@@ -46,6 +46,7 @@ func (r Refusal) Omission(invoice accounting.Invoice) accounting.Omission {
 		TooLong:       fmt.Sprintf("has a value that is too long for the column %q: post it manually", r.Column),
 		CreditNote:    "is a credit note, which the template excludes: post it manually",
 		NoTaxCode:     "has a tax rate without a tax code: add the code to the template",
+		Settled:       "is paid or debited, and belongs in the file of settled bills (--bills settled, or bills=settled)",
 		Sample:        "is a sample document",
 		FileFull:      "exceeds the template's maximum number of rows: export it in another file",
 	}[r.Reason]

@@ -61,11 +61,18 @@ func (f *fixture) templateRows(name string) []map[string]string {
 	template.Format = doc.ExportCSV
 	renderer, err := s.Prepare(ctx, template, untranslated)
 	f.check(err)
-	download, err := s.NewDownload(renderer, doc.Export{})
-	f.check(err)
-	var out strings.Builder
-	f.check(download.Write(ctx, &out, true))
-	return f.rows(out.String())
+	var rows []map[string]string
+	for _, bills := range []doc.Bills{doc.BillsOpen, doc.BillsSettled} {
+		if templates.CheckBills(template, bills) != nil {
+			continue
+		}
+		download, err := s.NewDownload(renderer, doc.Export{Bills: bills})
+		f.check(err)
+		var out strings.Builder
+		f.check(download.Write(ctx, &out, true))
+		rows = append(rows, f.rows(out.String())...)
+	}
+	return rows
 }
 
 func (f *fixture) plainRow() map[string]string {

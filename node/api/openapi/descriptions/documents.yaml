@@ -607,6 +607,7 @@ schemas:
       template: ID or name of an export template.
       language: "Language of the template's default headings: en, de or fr. Default: the user's language or the Accept-Language header."
       all: If true, invoices that an earlier batch of this format contains are included again.
+      bills: "For Xero and QuickBooks: open (the default) or settled. A batch of open bills omits the paid and debited ones with the reason settled."
       datev: "DATEV settings for this batch. Default: those stored on the DATEV page. The setting skip is implied."
       after_restore: Confirms a batch whose preview has restored_from. Without it, such a batch is refused with the detail after_restore.
       expect: The digest of a preview. If the invoices or warnings have changed since that preview, no batch is created.
@@ -666,6 +667,7 @@ schemas:
       template: ID of the export template, if the batch has one.
       template_name: Name that the template had.
       destination: Destination that the template had.
+      settled: True if the batch holds the bills that are paid or collected by direct debit.
   accounting.BatchDetails:
     description: A stored export batch with its documents and warnings.
     properties:

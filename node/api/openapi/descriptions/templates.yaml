@@ -59,4 +59,5 @@ schemas:
       included: Number of documents in the file.
       omitted_count: Number of documents that are left out.
       unreviewed_count: Number of omitted documents that wait for review, and that `unreviewed=true` would add.
+      settled_count: Number of omitted bills that `bills=settled` would export.
       omitted: The first 1000 documents that are left out.
