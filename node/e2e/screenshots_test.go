@@ -65,6 +65,7 @@ func captureSamples(c camera) {
 	c.click(`[action="/samples"] button`)
 	c.p.settled(3)
 	c.p.command("", append([]string{"submit", "--wait"}, c.samplePaths("invoice-scanned.pdf")...)...)
+	c.p.command("", "review", c.findDocument("invoice-scanned.pdf"), "--approve") // a supplier's first invoice needs a reader
 	c.resize(680)
 	c.open("/")
 	c.save("overview.png", "Success rate", "1 of 1 ready", "Quillmere Packaging Ltd", "Start review")

@@ -65,10 +65,9 @@ func TestSettledBillsHaveTheirOwnFile(t *testing.T) {
 	}
 	expectFile("bills-settled-0003.csv", "PAID-4")
 
-	n.send(n.admin, "POST", "/exports", "format=template:quickbooks", http.StatusSeeOther)
-	if page := n.send(n.admin, "GET", "/exports/4", "", http.StatusOK); !strings.Contains(page, "bills=settled") {
+	if page := n.send(n.admin, "POST", "/exports", "format=template:quickbooks", http.StatusOK); !strings.Contains(page, "bills=settled") {
 		t.Error("the page of a batch does not lead to the settled bills")
 	}
-	n.send(n.admin, "POST", "/exports", "format=template:quickbooks&bills=settled", http.StatusSeeOther)
+	n.send(n.admin, "POST", "/exports", "format=template:quickbooks&bills=settled", http.StatusOK)
 	expectBills("batch 5", n.send(n.admin, "GET", "/api/v1/export/batches/5/file", "", http.StatusOK), "DEBIT-2 PAID-3 PAID-4")
 }

@@ -53,7 +53,7 @@ func (b *Service) ImportWithOptions(ctx context.Context, name string, raw []byte
 	for _, s := range report.Suppliers[:min(previewRows, len(report.Suppliers))] {
 		out.First = append(out.First, supplierLine(&entry{id: idOf(s), Supplier: s}))
 	}
-	out.Digest, err = b.stageList(ctx, k, report, raw)
+	out.Digest, err = b.stageList(ctx, report, raw)
 	return out, err
 }
 

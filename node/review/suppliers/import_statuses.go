@@ -3,8 +3,6 @@ package suppliers
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"maps"
 	"slices"
@@ -22,14 +20,11 @@ const (
 
 // stageList stores a previewed list with the user's answers, and returns its digest. It also stores the uploaded file
 // raw if the preview may be repeated with other answers.
-func (b *Service) stageList(ctx context.Context, k *supplierSnapshot, report list.Report, raw []byte) (string, error) {
+func (b *Service) stageList(ctx context.Context, report list.Report, raw []byte) (string, error) {
 	if err := b.deleteStagedLists(ctx); err != nil {
 		return "", err
 	}
 	digest, err := b.storeObjectAt(ctx, stagedPrefix, report.Suppliers)
-	if err == nil && slices.ContainsFunc(k.manifest.Kept, func(l doc.SupplierList) bool { return l.Digest == digest }) {
-		digest, err = b.restage(ctx, digest)
-	}
 	if err == nil && len(report.Choices)+len(report.Statuses) > 0 {
 		err = b.cfg.Objects.Put(ctx, stagedPrefix+digest+stagedFileSuffix, raw)
 	}
@@ -41,18 +36,6 @@ func (b *Service) stageList(ctx context.Context, k *supplierSnapshot, report lis
 		return "", err
 	}
 	return digest, b.cfg.Objects.Put(ctx, stagedPrefix+digest+stagedAnswersSuffix, answers)
-}
-
-// restage copies a staged list to another digest. Use would take the digest of an earlier list as a request to restore
-// that list, and so lift later blocks that the preview has promised to keep.
-func (b *Service) restage(ctx context.Context, digest string) (string, error) {
-	content, err := b.cfg.Objects.Get(ctx, stagedPrefix+digest)
-	if err != nil {
-		return "", err
-	}
-	sum := sha256.Sum256([]byte(digest))
-	other := hex.EncodeToString(sum[:])
-	return other, b.cfg.Objects.Put(ctx, stagedPrefix+other, content)
 }
 
 // loadStagedAnswers returns the meanings that a user has stated for the staged list with the given digest.

@@ -260,6 +260,10 @@ func (b *Service) storeObjectAt(ctx context.Context, prefix string, v any) (stri
 	}
 	var out bytes.Buffer
 	z := gzip.NewWriter(&out)
+	if prefix == stagedPrefix {
+		// With the digest of an earlier list, Use would restore that list, and lift later blocks that the preview has kept.
+		z.Comment = "staged"
+	}
 	if _, err := z.Write(raw); err != nil {
 		return "", err
 	}
