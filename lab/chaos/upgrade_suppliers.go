@@ -107,6 +107,7 @@ func (u *upgradeRun) answerQuestions(ctx context.Context, p paper.Prose, r doc.R
 }
 
 // checkSuppliers checks that new invoices of each supplier need neither the model nor a review, and are paid rightly.
+// Only the wording of a supplier without an approved invoice may need a reader, once.
 func (u *upgradeRun) checkSuppliers() error {
 	return u.step("the suppliers' layouts and answers still apply", func(ctx context.Context) error {
 		return u.withoutModel(ctx, func() (err error) {
@@ -124,6 +125,9 @@ func (u *upgradeRun) checkSupplier(ctx context.Context, s paper.Supplier) error 
 	for i := range checkedInvoices {
 		p := s.MakeInvoice(teachingInvoices + i)
 		r, err := u.process(ctx, p)
+		if err == nil && i == 0 && s.IsNeverApproved && len(r.ReviewReasons) == 1 && r.HasReason(doc.ReasonUnreadWording) {
+			r, err = u.r.client(u.c.Members()[0]).Review(ctx, r.ID, doc.Correction{Approve: true})
+		}
 		if err == nil {
 			err = checkStraightThrough(s, r)
 		}

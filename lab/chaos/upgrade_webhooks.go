@@ -69,7 +69,7 @@ func (r *receiver) store(header http.Header, body []byte) error {
 	if err := json.Unmarshal(body, &message); err != nil {
 		return err
 	}
-	if message.Type != "document.done" {
+	if message.Type != "document.done" && message.Type != "document.withdrawn" {
 		return fmt.Errorf("the webhook for finished documents has sent %s about %s", message.Type, message.Data.Document)
 	}
 	r.revisions[message.Data.Document] = max(r.revisions[message.Data.Document], message.Data.Revision)

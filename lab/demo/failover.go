@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"time"
 
@@ -32,7 +33,7 @@ func (d *demo) showFailover(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	d.announce("Uploading %d documents to the nodes in turn.", uploadCount)
+	d.announce("Uploading %d more documents to the nodes in turn.", uploadCount-len(d.earlier))
 	before, err := d.uploadFirstHalf(ctx, c)
 	if err != nil {
 		return err
@@ -69,7 +70,7 @@ func (d *demo) uploadFirstHalf(ctx context.Context, c *client.Client) ([]upload,
 	if err != nil {
 		return nil, err
 	}
-	finished, err := d.uploadAll(ctx, generateInvoices(0, uploadCount/2-len(files)))
+	finished, err := d.uploadAll(ctx, generateInvoices(len(d.earlier), uploadCount/2-len(files)-len(d.earlier)))
 	if err != nil {
 		return nil, err
 	}
@@ -77,7 +78,7 @@ func (d *demo) uploadFirstHalf(ctx context.Context, c *client.Client) ([]upload,
 		return nil, err
 	}
 	unfinished, err := d.uploadAll(ctx, files)
-	return append(finished, unfinished...), err
+	return slices.Concat(d.earlier, finished, unfinished), err
 }
 
 // readSamples returns the PDF files in dir.

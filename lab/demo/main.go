@@ -48,14 +48,15 @@ type demo struct {
 	began     time.Time
 	processes []*process
 	nodes     []*node
-	key       string // an admin's API key
+	earlier   []upload // before the failover
+	key       string   // an admin's API key
 }
 
 func (d *demo) run(ctx context.Context) error {
 	if err := d.prepareFolder(); err != nil {
 		return err
 	}
-	steps := []func(context.Context) error{d.startCluster, d.showFailover}
+	steps := []func(context.Context) error{d.startCluster, d.showFirstInvoice, d.showFailover}
 	if d.minio != "" && d.postgres != "" {
 		steps = append(steps, d.showServices)
 	}

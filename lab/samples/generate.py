@@ -22,6 +22,7 @@ def main() -> None:
     """Generate all files."""
     write_files("packaging/samples", {
         "invoice-scanned.pdf": scans.invoice(),
+        "next/invoice-next.pdf": scans.next_invoice(),
         "receipt-cafe.pdf": scans.cafe(),
         "receipt-restaurant.pdf": scans.restaurant(),
         "passport-specimen.jpg": scans.passport(),

@@ -1,4 +1,4 @@
-"""The samples that are images: an invoice, two receipts and a passport."""
+"""The samples that are images: an invoice, two receipts and a passport. The invoice's successor has text."""
 
 import math
 
@@ -14,14 +14,18 @@ from sheet import (
     jpeg,
     load_font,
     scan_pdf,
+    text_pdf,
 )
 
 DPI = 200
 SCRIPT = "DancingScript-Bold.otf"
 
 
-def invoice() -> bytes:
-    """Return an English invoice that was folded and punched before it was scanned."""
+def invoice_sheet(details: str, cartons: int, tapes: int) -> Sheet:
+    """Return the page of an English invoice. details has a line for each of its numbers and dates."""
+    amounts = (cartons * 1.38, tapes * 3.25)
+    net = sum(amounts)
+    tax = round(net * 0.23, 2)
     s = Sheet()
     s.write(57, 76, "Quillmere Packaging Ltd", 19, BOLD)
     s.write(57, 96, "27 Tanners Road\nKilkenny R95 X2K7\nIreland\naccounts@quillmere.example\nVAT number: IE7418529M")
@@ -29,20 +33,20 @@ def invoice() -> bytes:
     s.write(57, 232, "Bill to", font=BOLD)
     s.write(57, 247, "Ashgrove Tea Company Ltd\n5 Weavers Lane\nGalway H91 T4C8\nIreland")
     s.write(340, 232, "Invoice number\nInvoice date\nOrder number\nDelivery date\nDue date")
-    s.write(538, 232, "INV-48213\n14 May 2025\nPO-7716\n13 May 2025\n13 June 2025", align=RIGHT)
+    s.write(538, 232, details, align=RIGHT)
     for x, align, heading, cells in (
         (57, LEFT, "Description", "Shipping cartons, double wall\nPaper packing tape, brown"),
-        (345, RIGHT, "Quantity", "250\n24"),
+        (345, RIGHT, "Quantity", f"{cartons}\n{tapes}"),
         (420, RIGHT, "Unit price", "1.38\n3.25"),
         (470, RIGHT, "VAT", "23%\n23%"),
-        (538, RIGHT, "Amount", "345.00\n78.00"),
+        (538, RIGHT, "Amount", "\n".join(f"{amount:.2f}" for amount in amounts)),
     ):
         s.write(x, 350, heading, font=BOLD, align=align)
         s.write(x, 376, cells, align=align)
     s.write(380, 426, "Subtotal\nVAT 23%")
-    s.write(538, 426, "423.00\n97.29", align=RIGHT)
+    s.write(538, 426, f"{net:.2f}\n{tax:.2f}", align=RIGHT)
     s.write(380, 464, "Total EUR", 12, BOLD)
-    s.write(538, 464, "520.29", 12, BOLD, RIGHT)
+    s.write(538, 464, f"{net + tax:.2f}", 12, BOLD, RIGHT)
     s.write(57, 590, "Payment details", font=BOLD)
     s.write(57, 605, "Please pay by bank transfer within 30 days.\nAccount name: Quillmere Packaging Ltd")
     s.write(57, 635, "IBAN: IE56 QUMB 9981 7241 7362 58\nBIC: QUMBIE2D")
@@ -50,7 +54,17 @@ def invoice() -> bytes:
     s.write(57, 792, "The companies on this page are invented.", 9)
     for y in (358, 404, 762):
         s.rule(y)
-    image = s.render(DPI)
+    return s
+
+
+def next_invoice() -> bytes:
+    """Return the supplier's next invoice, as a PDF with a text layer."""
+    return text_pdf([invoice_sheet("INV-48377\n11 June 2025\nPO-7802\n10 June 2025\n11 July 2025", 400, 36)])
+
+
+def invoice() -> bytes:
+    """Return an English invoice that was folded and punched before it was scanned."""
+    image = invoice_sheet("INV-48213\n14 May 2025\nPO-7716\n13 May 2025\n13 June 2025", 250, 24).render(DPI)
     draw = ImageDraw.Draw(image)
     draw.polygon([(1345, 185), (1420, 150), (1495, 185), (1420, 220)], 190)
     draw.polygon([(1345, 192), (1417, 226), (1417, 310), (1345, 275)], 130)

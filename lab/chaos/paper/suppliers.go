@@ -18,6 +18,8 @@ type Supplier struct {
 	Lesson          string // what a node has to learn
 	IsTaughtByModel bool
 	NeedsLayout     bool // a learned layout must read the invoices
+	// IsNeverApproved is set if the lesson needs no approval, so that nobody may have read the supplier's wording.
+	IsNeverApproved bool
 
 	index        int
 	name, street string
@@ -35,13 +37,13 @@ func Suppliers() []Supplier {
 			edits: []string{"Invoice number:", "Booked under"}, footer: []string{"Carriage at the owner's risk"},
 		},
 		{
-			Lesson: "a layout from a model", IsTaughtByModel: true, NeedsLayout: true,
+			Lesson: "a layout from a model", IsTaughtByModel: true, NeedsLayout: true, IsNeverApproved: true,
 			name: "Erlenbach Werkzeuge GmbH", street: "Schmiedgasse 7, 89073 Ulm",
 			edits: []string{"Invoice date:", "Written"}, footer: []string{"Tools are sharpened in our workshop"},
 			values: map[string]string{"iban": ""}, // two readers agree only if the model answers every required field
 		},
 		{
-			Lesson: "a confirmed new account", name: "Tannhof Verpackung KG", street: "Lagerring 2, 36037 Fulda",
+			Lesson: "a confirmed new account", IsNeverApproved: true, name: "Tannhof Verpackung KG", street: "Lagerring 2, 36037 Fulda",
 			firstFooter: []string{"IBAN: DE02120300000000202051"}, footer: []string{"IBAN: DE89370400440532013000"},
 			values: map[string]string{"iban": "DE89370400440532013000"},
 		},
