@@ -23,8 +23,8 @@ const readmeRoot = "../.."
 var alarmingOutput = regexp.MustCompile(`(?im)^[^{\n]*\b(?:note:|review:|waits:|needs review|warn|error|panic|fail|` +
 	`cannot|unverified|unchecked|doubt|missing|incomplete|deprecated).*|"(?:warnings|holds|review_reasons)":\[[^]]+`)
 
-// TestManualCommands runs the shell commands of each introductory page against a new node, and compares
-// their output with the output that the page shows.
+// TestManualCommands runs the shell commands of each introductory page against a new node with the default
+// settings, and compares their output with the output that the page shows.
 func TestManualCommands(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
@@ -39,9 +39,10 @@ func TestManualCommands(t *testing.T) {
 		}},
 		{"docs/quickstart.md", "", []string{
 			"✓ invoice_number", "INV-48213", // extract
-			"review: missing_field company",               // submit
-			"xsq0t5pbfyvdaq8c79ny8g5465  review",          // ls
-			"xsq0t5pbfyvdaq8c79ny8g5465  done",            // review
+			"review: missing_field company",                                 // submit
+			"xsq0t5pbfyvdaq8c79ny8g5465  review",                            // ls
+			"xsq0t5pbfyvdaq8c79ny8g5465  done",                              // review
+			"review: unread_wording", "invoice-next.pdf", "  done  invoice", // a supplier's first two invoices
 			",Café Zimtfink,",                             // export
 			`"state":"done"`, `"company":"Café Zimtfink"`, // curl
 		}},
@@ -58,7 +59,7 @@ func TestManualCommands(t *testing.T) {
 			`"state":"done"`, `"data_statuses":`, // upload
 		}},
 		{"docs/api.md", "", []string{
-			`"gross_total":520.29`,                      // PUT
+			`"code":"unread_wording"`, `"gross_total":822.87`, // PUT
 			`"code":"missing_field","field":"company"`,  // POST
 			`"vendor":"Quillmere Packaging Ltd"`,        // list
 			`"state":"done"`, `"value":"Café Zimtfink"`, // review

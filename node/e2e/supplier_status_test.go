@@ -84,7 +84,7 @@ func TestSupplierStatuses_Browser(t *testing.T) {
 		"return document.body.dispatchEvent(new DragEvent('drop', { dataTransfer: files, bubbles: true, cancelable: true })); })()")
 	b.do("wait for the preview", chromedp.WaitReady(chromedp.CSS(`#use-list`)))
 	b.shot("supplier-statuses-unknown")
-	if eval[bool](b, `!!document.querySelector('`+use+`') || !document.querySelector('[data-unused]').textContent.includes('Buyer')`) {
+	if eval[bool](b, `!!document.querySelector('`+use+`') || !document.querySelector('[data-unused-columns]').innerText.includes('Buyer')`) {
 		t.Fatal("the preview offers the import before its questions are answered, or does not name the unused column")
 	}
 	choose("Status:A", "blocked")
