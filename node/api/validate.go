@@ -67,10 +67,11 @@ func (c *call) validate() error {
 
 func (c *call) knownParams(values url.Values) error {
 	for name, v := range values {
-		if !slices.ContainsFunc(c.route.params, func(p openapi.Parameter) bool { return p.In == openapi3.ParameterInQuery && p.Name == name }) {
+		at := slices.IndexFunc(c.route.params, func(p openapi.Parameter) bool { return p.In == openapi3.ParameterInQuery && p.Name == name })
+		if at < 0 {
 			return doc.Errorf(doc.Invalid, "unknown parameter %q", name)
 		}
-		if len(v) > 1 {
+		if schema := c.route.params[at].Schema; len(v) > 1 && (schema == nil || !schema.Type.Is(openapi3.TypeArray)) {
 			return doc.Errorf(doc.Invalid, "parameter %q is given more than once", name)
 		}
 	}

@@ -56,6 +56,9 @@ type Value struct {
 	isPicture bool // the cell displays an image or other rich data in place of its error
 }
 
+// LacksResult reports whether v has a formula whose result the workbook does not store.
+func (v Value) LacksResult() bool { return v.result == resultMissing }
+
 // Parts yields the consecutive parts of v.Text, and whether each is struck out.
 func (v Value) Parts() iter.Seq2[string, bool] {
 	return func(yield func(string, bool) bool) {

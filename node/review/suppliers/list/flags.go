@@ -11,9 +11,9 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/value"
 )
 
-// isBlank reports whether a cell is empty, a dash or a database's word for a missing value.
+// isBlank reports whether a cell is empty, a dash or a database's word for a missing value. The error #N/A is not blank.
 func isBlank(cell string) bool {
-	return strings.Trim(cell, " -–") == "" || containsWord(loadVocabulary().Blank, cell)
+	return strings.Trim(cell, " -–") == "" || cell[0] != '#' && containsWord(loadVocabulary().Blank, cell)
 }
 
 // isNo reports whether a cell is blank, zero or a word for "no".

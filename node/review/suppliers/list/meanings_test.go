@@ -49,6 +49,7 @@ func TestOnlyKnownStatusesLiftABlock(t *testing.T) {
 		{"Active", "|", "--", ""},
 		{"Inactive", "F|T|F", "LBL", ""},
 		{"On hold", "0.0|1.0|NULL|-1|0,00", "LBLBL", ""},
+		{"On hold", "n/a|#N/A", "LB", "On hold:#N/A"},
 		{"Zahlsperre", "|A|N|*", "LBBB", "Zahlsperre:A Zahlsperre:N Zahlsperre:*"},
 		{"Blocked until", "|31.12.2020|31.12.2998|for good", "LLBB", "Blocked until:for good"},
 		{"Payment stop", "no|yes|no", "-B-", "Payment stop:yes"},

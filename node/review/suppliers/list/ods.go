@@ -2,6 +2,7 @@ package list
 
 import (
 	"archive/zip"
+	"bytes"
 	"cmp"
 	"encoding/xml"
 	"errors"
@@ -137,12 +138,22 @@ func convertODSRow(n *markup.Node, styles *odsStyles) row {
 			if len(texts[isStruck].all) == 0 {
 				break
 			}
+			if cell.Attr("formula") != "" && isODSError(texts[isStruck].all) {
+				r.failed = append(r.failed, column)
+				continue
+			}
 			r.setText(column, texts[isStruck])
 			r.setRowsBelow(column, cell.Int("number-rows-spanned")-1)
 		}
 		column = end
 	}
 	return r
+}
+
+// isODSError reports whether the text of a cell with a formula is an error.
+func isODSError(text []byte) bool {
+	text = bytes.TrimSpace(text)
+	return bytes.HasPrefix(text, []byte("#")) || bytes.HasPrefix(text, []byte("Err:"))
 }
 
 // odsCellText returns the value of a cell with what is struck out. isStruck reports whether the cell's style strikes out.
@@ -154,11 +165,11 @@ func odsCellText(cell *markup.Node, isStruck bool, styles *odsStyles) *cellText 
 	return text
 }
 
-// odsCellValue returns the stored value of a cell that displays the text shown, or "" for a formula error.
+// odsCellValue returns the stored value of a cell that displays the text shown.
 func odsCellValue(cell *markup.Node, shown string) string {
 	switch {
-	case cell.Attr("formula") != "" && (strings.HasPrefix(shown, "#") || strings.HasPrefix(shown, "Err:")):
-		return ""
+	case cell.Attr("formula") != "" && isODSError([]byte(shown)):
+		return shown
 	case cell.Attr("value") != "" && strings.HasPrefix(shown, "0") && value.DigitsOnly(shown):
 		return formatNumberText(cell.Attr("value"), strings.Repeat("0", len(shown)))
 	case cell.Attr("value") != "":

@@ -29,6 +29,8 @@ type row struct {
 	// Both are by column, and usually nil.
 	struck    map[int]struckCell
 	rowsBelow map[int]int
+	// failed lists the columns whose formulas have an error or no result. Their cells are empty.
+	failed []int
 }
 
 // cell returns the text in a column, or "".

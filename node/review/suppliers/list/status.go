@@ -22,6 +22,8 @@ const (
 	maxStatuses = 200
 	// maxCodes is the largest number of distinct values in an unrecognised column that may hold statuses.
 	maxCodes = 20
+	// formulaError is the status of a cell whose formula has failed. An empty cell could lift a block.
+	formulaError = "#ERROR"
 )
 
 // isStatusField reports whether a field states whether a supplier is blocked.
@@ -139,6 +141,9 @@ func (t *rowImporter) blocked(r row, continues bool) (blocked *bool) {
 		cell := r.cell(c.index)
 		if r.line <= c.mergedUntil {
 			cell = c.merged
+		}
+		if cell == "" && slices.Contains(r.failed, c.index) {
+			cell = formulaError
 		}
 		if cell == "" && continues {
 			continue

@@ -32,13 +32,17 @@ func pack(t *testing.T, files ...string) []byte {
 }
 
 // xlsxList returns a workbook with the given rows, whose cells are separated by vertical bars. A cell that begins with a
-// tilde has a struck style, and one that begins with "<" consists of runs.
+// tilde has a struck style, and one that begins with "<" is a whole element or consists of runs.
 func xlsxList(t *testing.T, merges string, rows ...string) []byte {
 	t.Helper()
 	sheet := "<worksheet><sheetData>"
 	for _, row := range rows {
 		sheet += "<row>"
 		for cell := range strings.SplitSeq(row, "|") {
+			if strings.HasPrefix(cell, "<c") {
+				sheet += cell
+				continue
+			}
 			text, isStruck := strings.CutPrefix(cell, "~")
 			if !strings.HasPrefix(text, "<") {
 				text = "<t>" + text + "</t>"
@@ -115,6 +119,20 @@ func TestStruckRowLiftsNoBlock(t *testing.T) {
 	r := read(t, "list.xlsx", xlsxList(t, "", "Name|Status", "~Alder Ltd|Active", "Birch Ltd|~Active", "Cedar Ltd|~Blocked", "Elm Ltd|Active"))
 	if got := blocks(r); got != "--BL" {
 		t.Errorf("got %s", got)
+	}
+}
+
+func TestFailedFormulaLiftsNoBlock(t *testing.T) {
+	t.Parallel()
+	for name, file := range map[string][]byte{
+		"xlsx":           xlsxList(t, "", "Name|Blocked", `Alder Ltd|<c t="e"><f>A9</f><v>#N/A</v></c>`),
+		"xlsx no result": xlsxList(t, "", "Name|Blocked", "Alder Ltd|<c><f>A9</f></c>"),
+		"ods":            odsList(t, "", `<table-row><table-cell><p>Alder Ltd</p></table-cell><table-cell/><table-cell formula="A9" value="0"><p>#N/A</p></table-cell></table-row>`),
+		"XML":            excelXMLList("", `<Row><Cell><Data>Alder Ltd</Data></Cell><Cell/><Cell><Data Type="Error">#N/A</Data></Cell></Row>`),
+	} {
+		if r := read(t, name, file); blocks(r) != "B" || r.Statuses[0].Meaning != "unknown" {
+			t.Errorf("%s: got %s with %v", name, blocks(r), r.Statuses)
+		}
 	}
 }
 

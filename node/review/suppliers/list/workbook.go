@@ -93,7 +93,7 @@ func damagedWorkbookError() error {
 // memorySize returns the approximate number of bytes that r occupies if its cells share no text.
 func (r row) memorySize() int {
 	const rowBytes, cellBytes, entryBytes = 56, 16, 64
-	size := rowBytes + entryBytes*(len(r.struck)+len(r.rowsBelow))
+	size := rowBytes + entryBytes*(len(r.struck)+len(r.rowsBelow)) + cellBytes*len(r.failed)
 	for _, c := range r.cells {
 		size += cellBytes + len(c)
 	}
@@ -120,7 +120,9 @@ func convertSheetRow(l office.Line) row {
 			text.write(part, isStruck)
 		}
 		switch {
-		case v.Text == "" || v.Failed:
+		case v.Failed || v.LacksResult():
+			r.failed = append(r.failed, v.Column)
+		case v.Text == "":
 		case v.IsNumber:
 			r.setText(v.Column, text.withText(formatNumberCell(v)))
 		default:

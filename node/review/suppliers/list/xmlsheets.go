@@ -145,6 +145,7 @@ func convertExcelXMLRow(n *markup.Node, line int, styles *excelXMLStyles) row {
 		text := innerText(cell.All("Data"), isStruck, func(n *markup.Node, inherited bool) bool { return inherited || n.Name == "S" })
 		switch data.Attr("Type") {
 		case "Error":
+			r.failed = append(r.failed, column)
 		case "Number":
 			r.setText(column, text.withText(formatNumberText(text.String(), styles.formats[cell.Attr("StyleID")])))
 		default:
