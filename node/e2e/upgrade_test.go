@@ -173,6 +173,9 @@ func findLosses(path string, want, got any) (losses []string) {
 	case map[string]any:
 		if got, ok := got.(map[string]any); ok {
 			dropSupersededMembers(want)
+			if want["state"] == "erased" && got["role"] == "replaced" { // 0.15.0 listed a replaced document as erased
+				want["state"] = "failed"
+			}
 			for name, member := range want {
 				isCorrected := isSupersededDue(path, want, got) && slices.Contains([]string{"accepted", "decided_by", "evidence"}, name)
 				if !slices.Contains(volatileMembers, name) && !isCorrected {
