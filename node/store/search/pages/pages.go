@@ -38,6 +38,8 @@ var (
 	bucketBits  = []byte("bits")  // search.Key → trigram bitmap, for documents in no segment
 	bucketMeta  = []byte("meta")
 	keyComplete = []byte("whole") // present while the file is closed and no document lacks its text
+	// valueComplete is the value of keyComplete. Up to 0.15.0 it was 1, and documents with parts or replaced ones had no text.
+	valueComplete = []byte{2}
 )
 
 // Store is the full-text index file. It is safe for concurrent use. A nil Store has no documents.
@@ -89,7 +91,7 @@ func (s *Store) openOrRecreate() error {
 	s.bolt = db
 	return db.Update(func(tx *bbolt.Tx) error {
 		meta := tx.Bucket(bucketMeta)
-		if meta.Get(keyComplete) == nil {
+		if !bytes.Equal(meta.Get(keyComplete), valueComplete) {
 			s.backlog.requestFullScan()
 		}
 		return meta.Delete(keyComplete)
@@ -132,7 +134,7 @@ func (s *Store) Close() error {
 	var err error
 	if s.backlog.isEmpty() {
 		s.bolt.NoFreelistSync = false // without a stored freelist, the next start reads the whole file
-		err = s.bolt.Update(func(tx *bbolt.Tx) error { return tx.Bucket(bucketMeta).Put(keyComplete, []byte{1}) })
+		err = s.bolt.Update(func(tx *bbolt.Tx) error { return tx.Bucket(bucketMeta).Put(keyComplete, valueComplete) })
 	}
 	err = errors.Join(err, s.bolt.Close())
 	s.bolt = nil

@@ -233,7 +233,7 @@ func (s site) List(context.Context, doc.Query) (out doc.List, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, r := range s.records {
-		out.Documents = append(out.Documents, doc.Summary{ID: r.ID, ReceivedAt: r.ReceivedAt, State: r.State, Pages: 1})
+		out.Documents = append(out.Documents, doc.Summary{ID: r.ID, ReceivedAt: r.ReceivedAt, State: r.State, Pages: 1, Parts: len(r.Children)})
 	}
 	return out, nil
 }
@@ -304,6 +304,33 @@ func TestKeep(t *testing.T) {
 			t.Fatal("the words of an erased document are found")
 		}
 		<-time.After(10 * time.Millisecond)
+	}
+}
+
+// Release 0.15.0 stored an empty text for a document with parts, and none for a replaced one.
+func TestUpgrade_IndexesContainersAndReplacedDocuments(t *testing.T) {
+	t.Parallel()
+	mail, replaced := record(0), record(1)
+	mail.Children, mail.Result.Pages = []doc.ID{record(2).ID}, 0
+	replaced.State, replaced.Replaced = doc.StateFailed, true
+	path := filepath.Join(t.TempDir(), "pages.db")
+	old, err := Open(path, slog.New(slog.DiscardHandler))
+	if err != nil {
+		t.Fatal(err)
+	}
+	err = errors.Join(old.updateTexts(map[string]string{keyOf(mail): ""}, nil), old.withDB(func(db *bbolt.DB) error {
+		return db.Update(func(tx *bbolt.Tx) error { return tx.Bucket(bucketMeta).Put(keyComplete, []byte{1}) })
+	}))
+	if err := errors.Join(err, old.Close()); err != nil {
+		t.Fatal(err)
+	}
+	s := open(t, path)
+	at := site{mu: &sync.Mutex{}, records: []doc.Record{mail, replaced}, remembered: map[doc.ID]string{replaced.ID: "note"}}
+	defer s.StartIndexer(Config{Documents: at, Reader: at, Members: at, Self: "self"})()
+	for end := time.Now().Add(30 * time.Second); len(find(t, s, "note")) != 2; <-time.After(10 * time.Millisecond) {
+		if time.Now().After(end) {
+			t.Fatalf("found %v, want both documents", find(t, s, "note"))
+		}
 	}
 }
 
