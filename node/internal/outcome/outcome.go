@@ -148,10 +148,11 @@ func judge(all []doc.Type, r doc.Record, acceptedOnly bool) (doc.Type, doc.Extra
 }
 
 // isSendersIdentifier reports whether f is an identifier that t does not require, copied from the data of an e-invoice.
-// If it fails a check, it is still what the supplier has sent, and no reviewer could read it better. f may be nil.
+// If it fails a check, it is still what the supplier has sent, and no reviewer could read it better. A bank account
+// does not count, because money would follow it. f may be nil.
 func isSendersIdentifier(t doc.Type, f *doc.Field) bool {
 	return f != nil && f.Source == doc.FromXML && !t.RequiresVerified(f.Name) &&
-		slices.Contains([]doc.FieldType{doc.VATID, doc.Identifier, doc.IBAN}, f.Type)
+		(f.Type == doc.VATID || f.Type == doc.Identifier) && f.Name != payment.FieldAccount
 }
 
 // decide returns the verdict on r, a document of the type t whose findings are in e.

@@ -88,6 +88,20 @@ func TestEveryFindingHasAReasonThatAnApprovalEnds(t *testing.T) {
 	}
 }
 
+func TestFaultyAccountOfAnEInvoiceWaitsEvenIfItIsOptional(t *testing.T) {
+	t.Parallel()
+	typ := invoiceType()
+	typ.Needed = []string{"gross_total"}
+	for _, account := range []doc.Field{disputed("iban", doc.IBAN, "DE00100500000054540402"), disputed("account_number", doc.Identifier, "54540402")} {
+		r := doc.Record{State: doc.StateReview, Result: invoice()}
+		account.Source = doc.FromXML
+		r.Result.Fields = append(r.Result.Fields, account)
+		if got := listReasons(ReviewReasons(typ, r)); got != "unverified_field "+account.Name {
+			t.Errorf("%s: the reasons are %q", account.Name, got)
+		}
+	}
+}
+
 func TestOptionalLineItemsLeaveTheVerdictAlone(t *testing.T) {
 	t.Parallel()
 	required := invoiceType()
