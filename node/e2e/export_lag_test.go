@@ -50,7 +50,11 @@ func TestExport_IsCurrentOrReportsItsLag(t *testing.T) {
 	}
 	lagging.until("the export is current", func() bool { return isExported() && !lag.isBehind })
 
+	if id := lagging.all()[0].ID; lagging.record(id).State != doc.StateDone {
+		lagging.ask(http.MethodPost, "/api/v1/documents/"+string(id)+"/review", `{"approve":true}`, http.StatusOK, &doc.Record{})
+	}
 	nodes[0].kill()
 	nodes[1].kill()
 	lagging.until("the last node exports what it has, and reports its lag", func() bool { return isExported() && lag.isBehind })
+	expectNoPayment(t, lagging)
 }
