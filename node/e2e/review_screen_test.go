@@ -9,6 +9,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
 // reviewScreen is the review screen of a node, in the browser of the reviewer anna.
@@ -31,10 +32,15 @@ func openReviewScreen(t *testing.T, role string) reviewScreen {
 // expect waits until a script is true. A page that is being replaced counts as false.
 func (c reviewScreen) expect(what, script string) {
 	c.t.Helper()
-	c.site.site.Until(what, func(context.Context) bool {
+	ctx, cancel := context.WithTimeout(c.t.Context(), patience)
+	defer cancel()
+	if !nodetest.Poll(ctx, func() bool {
 		ok, err := chromedp.Run(c.ctx, chromedp.Evaluate[bool](`Boolean(`+script+`)`))
 		return err == nil && ok
-	})
+	}) {
+		c.shot("failed-" + c.t.Name())
+		c.t.Fatalf("timed out waiting until %s; the page shows:\n%s", what, eval[string](c.tab, `document.body.innerText`))
+	}
 }
 
 // shows waits until the first element that matches selector contains text, regardless of spaces.

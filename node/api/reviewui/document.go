@@ -106,7 +106,7 @@ func (h Handlers) documentView(r *api.Request, rec doc.Record, editable bool) (u
 func (h Handlers) resultView(r *api.Request, rec doc.Record, docType doc.Type, editable bool) ui.Review {
 	find := search.Parse(r.Query("find"))
 	pages := h.loadPages(r.Context(), rec, rec.Result.Pages)
-	view := reviewView(rec, docType, pages)
+	view := reviewView(h.withoutAllowedWording(rec), docType, pages)
 	paginateTables(r, &view, editable)
 	for i, page := range pages {
 		for _, at := range find.Boxes(page.Words) {

@@ -14,6 +14,15 @@ import (
 // wordingKey links the question about unread wording to its boxes on the pages.
 const wordingKey = "wording"
 
+// withoutAllowedWording returns rec without its unread wording if an admin has switched the question about it off.
+func (h Handlers) withoutAllowedWording(rec doc.Record) doc.Record {
+	if h.Books != nil && h.Books.WordingSettings().AllowUnread && !rec.HasReason(doc.ReasonUnreadWording) {
+		rec.Result = new(*rec.Result)
+		rec.Result.Wording = nil
+	}
+	return rec
+}
+
 // addWordingQuestion adds the question about unread wording to the view of a waiting invoice, and marks its lines on
 // the pages. Every approval counts as reading, so the question appears beside any other reason for review.
 func (b *viewBuilder) addWordingQuestion(view *ui.Review, rec doc.Record) {
