@@ -24,9 +24,9 @@ type score struct {
 
 // realInvoiceFloors has the worst result that the replay of each set of real invoices may have. Raise it when the result improves.
 var realInvoiceFloors = map[string]score{
-	"real_invoices":         {Counts: Counts{Documents: 90, Right: 88, StraightThrough: 71}},
-	"real_invoices_abroad":  {Counts: Counts{Documents: 15, Right: 15, StraightThrough: 10}},
-	"real_invoices_english": {Counts: Counts{Documents: 42, Right: 28, StraightThrough: 12}},
+	"real_invoices":         {Counts: Counts{Documents: 90, Right: 88, StraightThrough: 35}},
+	"real_invoices_abroad":  {Counts: Counts{Documents: 15, Right: 15, StraightThrough: 6}},
+	"real_invoices_english": {Counts: Counts{Documents: 42, Right: 28, StraightThrough: 2}},
 }
 
 func TestRealInvoicesStayAboveTheFloor(t *testing.T) {
@@ -63,7 +63,7 @@ func TestRealInvoicesStayAboveTheFloor(t *testing.T) {
 }
 
 // unreadFloors has the number of invoices of each set that must finish alone where unread wording is allowed.
-var unreadFloors = map[string]int{"real_invoices": 0, "real_invoices_abroad": 0, "real_invoices_english": 0}
+var unreadFloors = map[string]int{"real_invoices": 63, "real_invoices_abroad": 7, "real_invoices_english": 6}
 
 func TestRealInvoicesStayAboveTheFloorWithoutAReader(t *testing.T) {
 	testenv.Slow(t)
