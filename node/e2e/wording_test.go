@@ -364,6 +364,7 @@ func TestWording_CoveringEmail(t *testing.T) {
 	}
 	s.approve(s.submit("new_words", "Our office has moved upstairs."))
 	s.submit("done", "Our office has moved upstairs.")
+	s.submit("new_words", strings.Repeat("Our office has moved upstairs.\r\n", 600)+squaredUp)
 }
 
 // waitsOnlyForReader reports whether nothing but its unread wording keeps r from finishing.

@@ -2,12 +2,14 @@ package wording
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
 	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/internal/extract/rules/terms"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -68,7 +70,11 @@ func (h History) Update(r doc.Record) *doc.Wording {
 		return &w
 	}
 	email := terms.ListTextWording(res, r.CoveringText, doc.WordingInEmail)
-	if w.ReadBy == doc.ReadByModel && w.Method == payment.Proposed(res).Method && !h.HasOtherAnswer(res, w.Lines) {
+	isCut := strings.Contains(r.CoveringText, decode.CoveringTextOmitted)
+	if isCut { // no earlier invoice can account for the rest of the email
+		w.MoreLines = max(w.MoreLines, 1)
+	}
+	if w.ReadBy == doc.ReadByModel && !isCut && w.Method == payment.Proposed(res).Method && !h.HasOtherAnswer(res, w.Lines) {
 		if unread, templates := h.vouchingFor(res).removeRead(email, w.Templates); len(unread) == 0 {
 			w.Templates = templates
 			return &w
@@ -91,7 +97,7 @@ func (h History) Has(template string) bool {
 // judge returns w, the wording of res, without the words that h accounts for, and with its status and its cause.
 func (h History) judge(res *doc.Result, w doc.Wording) *doc.Wording {
 	p, vouching := payment.Proposed(res), h.vouchingFor(res)
-	isExempt := len(w.Lines)+len(w.Templates) == 0 && hasStatedData(res)
+	isExempt := len(w.Lines)+w.MoreLines+len(w.Templates) == 0 && hasStatedData(res)
 	w.Lines, w.Templates = vouching.removeRead(w.Lines, w.Templates)
 	w.Status, w.ReadBy, w.Method = doc.WordingUnread, "", p.Method
 	switch {

@@ -9,8 +9,8 @@ import (
 // maxCoveringText limits Part.CoveringText, in bytes.
 const maxCoveringText = 16 << 10
 
-// CoveringTextOmitted is the last line of a covering text that is incomplete.
-const CoveringTextOmitted = "[The rest of the email is not shown. Read it in the original.]"
+// CoveringTextOmitted stands in a covering text for the lines that it lacks.
+const CoveringTextOmitted = "[…]"
 
 // addCoveringText puts the subject and the body of m before the covering text of each of parts, which were attached to m.
 func (m *letter) addCoveringText(parts []Part) {
