@@ -218,7 +218,9 @@ func TestReview_NextPagesAreReady(t *testing.T) {
 // A finished document that was changed by mistake is finished again after undo, with what it said before.
 func TestReview_UndoOfAFinishedDocument(t *testing.T) {
 	t.Parallel()
-	s, c := openDesk(t)
+	s, c := openDesk(t, func(r *doc.Result, _ []doc.Page) { // a document with a doubt would wait after the undo
+		r.Fields = slices.DeleteFunc(slices.Clone(r.Fields), func(f doc.Field) bool { return len(f.FailedChecks) > 0 })
+	})
 	id := s.ids[invoiceName]
 	c.open("/review/" + string(id))
 	c.settle()
