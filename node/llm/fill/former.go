@@ -33,6 +33,9 @@ func (c *session) adoptFormerResponse(ctx context.Context, plan plan, q doc.LLMR
 	if !canList || !coversAll || isLaterStep || c.document.Fresh || c.document.isTrial() || !c.mayHaveFormerResponse(plan.provider) {
 		return CacheEntry{}, false
 	}
+	if c.methodToCheck(plan.provider) != "" { // those revisions did not ask about the wording
+		return CacheEntry{}, false
+	}
 	keys, err := cache.Keys(ctx, "answers/"+string(c.document.Record.ID)+"/")
 	if err != nil {
 		c.cfg.Logger.Warn("cannot list cached LLM responses; the request may be repeated", "id", c.document.Record.ID, "error", err)

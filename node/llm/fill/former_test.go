@@ -85,6 +85,23 @@ func TestResponseOfTheFormerReleaseIsUsedAgain(t *testing.T) {
 	}
 }
 
+func TestResponseOfTheFormerReleaseHasNotReadTheWording(t *testing.T) {
+	t.Parallel()
+	d := extracted(t, doc.FromText, nil, firstInvoice)
+	d.Result.Wording = &doc.Wording{Status: doc.WordingUnread, Cause: doc.WordingFirstInvoice, Method: doc.PayByTransfer}
+	d.Record.Result = &doc.Result{Type: "invoice", Models: []string{"gpt-4o/prompt@14"}}
+	cache := listedCache{&site{kept: map[string][]byte{"answers/a/0.json": formerResponse(t, d.Type, "Tarnwick Chandlery")}}}
+	model := answering(nil)
+	settings := doc.LLMSettings{Providers: []doc.Provider{reader}, Policy: pagePolicy, MaxPages: doc.AllPages}
+	fill.New(fill.Config{
+		Settings: func() (doc.LLMSettings, error) { return settings, nil }, Model: model, Answers: cache, Audit: -1,
+		NeedsReader: (*doc.Wording).IsUnread,
+	}).Complete(t.Context(), d)
+	if len(model.requests) != 1 {
+		t.Errorf("got %d requests, want one that asks about the wording", len(model.requests))
+	}
+}
+
 func TestBatchResponseOfTheFormerRelease(t *testing.T) {
 	t.Parallel()
 	const sparse = `{"kind":"invoice","fields":{"seller_name":"Tarnwick Chandlery","invoice_number":"47"},"passages":[]}`

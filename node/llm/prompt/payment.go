@@ -36,10 +36,11 @@ const DueField = "due_total"
 const paymentNote = `"payment": "status" is paid or partly_paid only if the document states that this invoice ` +
 	`has already been paid, otherwise unpaid. "text" quotes that statement.`
 
-// wordingNotes ask whether the wording of an invoice contradicts a payment method.
+// wordingNotes ask whether the wording of an invoice contradicts a payment method. They depend on what the rules have
+// read, and so follow the document.
 var wordingNotes = map[doc.PaymentMethod]string{
-	doc.PayByTransfer: `Read every note and stamp. "status" is other if any of them means that the buyer is not simply to transfer the ` +
-		`amount due to the seller: it is collected, offset, waived, on hold, reduced, increased or payable to someone else.`,
+	doc.PayByTransfer: `"status" is other if any note or stamp means not to transfer the amount due to the seller: ` +
+		`it is collected, offset, waived, on hold, changed or owed to another.`,
 	doc.PayByDirectDebit: `Read every note and stamp. "status" is other unless the seller will collect the whole amount due of this ` +
 		`invoice by direct debit, without any condition or exception.`,
 }

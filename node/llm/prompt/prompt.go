@@ -151,7 +151,7 @@ func (r Request) Build() doc.LLMRequest {
 	writeLines(&b, AfterHeading, r.After)
 	b.WriteString(strings.Join(applicable([]note{
 		{true, EndHeading}, {len(r.LineImages) > 0, lineNote}, {len(images) > len(r.LineImages), pageNote},
-		{r.Handwriting && len(images) > 0, inkNote},
+		{r.Handwriting && len(images) > 0, inkNote}, {r.Payment && r.MethodToCheck != "", wordingNotes[r.MethodToCheck]},
 		{len(r.Amounts) > 0, AmountsNote + strings.Join(r.Amounts, ", ")},
 		{len(r.Skipped) > 0, SkippedNote + strings.Join(r.Skipped, ", ")}, {r.Fragment, fragmentNote},
 	}), "\n"))
@@ -189,7 +189,7 @@ func (r Request) answerNotes(e *encoder, hasKinds bool) []string {
 		{has(func(s doc.FieldSpec) bool { return s.Type == doc.Currency || s.Type == doc.Country }), codesNote},
 		{has(func(s doc.FieldSpec) bool { return s.Type == doc.Table }), rowsNote},
 		{asksForPassages(r.Fields), passagesNote}, {has(func(s doc.FieldSpec) bool { return s.Repeated }), itemsNote},
-		{r.Payment, paymentNote}, {r.Payment && r.MethodToCheck != "", wordingNotes[r.MethodToCheck]},
+		{r.Payment, paymentNote},
 		{r.FurtherDocuments && !has(isImported), furtherNote}, {r.FurtherDocuments && has(isImported), secondNote},
 	})
 }
