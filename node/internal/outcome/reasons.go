@@ -19,7 +19,7 @@ func ReviewReasons(t doc.Type, r doc.Record) []doc.ReviewReason {
 	if r.Review != nil || r.Result.Route == doc.RouteReview {
 		reasons = r.ExtractionReasons(t)
 	}
-	r.State = doc.StateDone
+	r.State = doc.StateDone // of a copy that is never stored
 	_, e := build([]doc.Type{t}, r, false)
 	return withFindings(reasons, t, r, e)
 }
