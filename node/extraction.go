@@ -139,5 +139,5 @@ func (n *Node) shortView(ctx context.Context, r doc.Record) doc.ShortResult {
 
 // formerResolver returns the resolver of references to the text of teaching documents.
 func (n *Node) formerResolver() former.Resolver {
-	return former.Resolver{Memory: n.learner.Memory, Document: n.record.Get, Account: n.books.Account}
+	return former.Resolver{Memory: n.learner.Memory, Document: n.record.Get, Account: n.books.Account, QuoteEmail: n.learner.QuoteEmail}
 }

@@ -51,7 +51,7 @@ func (n *Node) prepareLearning(ctx context.Context) error {
 		Documents: learn.IndexSource{
 			Index: n.db.Index(), Digests: n.record.EachDigest, Complete: n.record.IsIndexComplete, Words: n.worker.PageText, CachedWords: n.cachedWords, Types: n.types,
 		},
-		Shipped: shipped, Parallel: n.cfg.WorkersOrCores(), TypeKind: doctypes.Kind,
+		Shipped: shipped, Parallel: n.cfg.WorkersOrCores(), TypeKind: doctypes.Kind, CoveringText: n.worker.CoveringText,
 		Usual: doc.Target{Precision: reader.DefaultTarget.Precision, Delta: reader.DefaultTarget.Delta, MinGroups: reader.DefaultTarget.MinGroups, Apart: reader.DefaultTarget.Apart},
 		After: n.cfg.Learn.After, Quiet: n.cfg.Learn.Quiet,
 		Changed: n.showLearning, Turn: n.members.LeaderContext, Logger: n.log.With("component", "learning"),

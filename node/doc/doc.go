@@ -95,8 +95,8 @@ type Arrival struct {
 	Join JoinOrder `json:"join,omitempty"`
 	// Assembly is set if the document was made from the pages of Parent, and possibly of further documents.
 	Assembly *Assembly `json:"assembly,omitempty"`
-	// CoveringText is the subject and the text of the email to which the document was attached.
-	CoveringText string `json:"covering_text,omitempty"`
+	// CoveringEmail is set if the document, or a file that contained it, was attached to an email.
+	CoveringEmail *CoveringEmail `json:"covering_email,omitempty"`
 }
 
 // Record is a document as of one revision. A record is never edited: each

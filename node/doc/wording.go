@@ -11,6 +11,9 @@ type Wording struct {
 	// Lines holds the lines that no earlier invoice accounts for, in reading order. They remain after they were read.
 	// An invoice can be unread without any lines; the reviewer then reads its pages.
 	Lines []WordingLine `json:"lines,omitempty"`
+	// EmailLines counts the lines of the covering email that no earlier invoice accounts for. Their text is stored only
+	// in the email. A node adds them to Lines in its responses, while the wording is unread.
+	EmailLines int `json:"email_lines,omitempty"`
 	// MoreLines counts the further lines that Lines has no room for.
 	MoreLines int `json:"more_lines,omitempty"`
 	// Method is the payment method of the earlier invoices with which the wording was compared.
@@ -81,6 +84,14 @@ type WordingLine struct {
 	Box  *Box `json:"box,omitempty"`
 	// Words lists the unread words of the line, in lower case and without accents.
 	Words []string `json:"words,omitempty"`
+}
+
+// CoveringEmail refers to the subject and the text of the email to which a document was attached.
+type CoveringEmail struct {
+	// Document is the email, or the archive or mailbox file that contains it.
+	Document ID `json:"document"`
+	// SHA256 is the hexadecimal digest of the text. It identifies the email among several in Document.
+	SHA256 string `json:"sha256"`
 }
 
 // WordingSettings states whether invoices wait for a reader of their wording. The zero value is the default.

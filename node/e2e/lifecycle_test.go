@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
 // lifeKind is one kind of stored file.
@@ -180,6 +181,31 @@ func (s *lifeSite) checkSweeps(cases []lifeCase, exported doc.ID) {
 	}
 	folder := &process{data: s.admin.Data}
 	s.await("no byte of the pages remains", func() bool { return len(folder.holding(t, "Zinnober")) == 0 })
+}
+
+// TestLifeCycle_ErasedEmailLeavesNoText erases only the file with an e-mail, whose invoice stays.
+func TestLifeCycle_ErasedEmailLeavesNoText(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	site := nodetest.Start(t, 1)
+	member := atMember(t, site, site.Members[0])
+	s, folder := &lifeSite{&editSite{controlledSite: member}, member.key("admin", "")}, &process{data: site.Members[0].Data}
+	for _, kind := range lifeKinds {
+		if !strings.HasPrefix(kind.name, "e-mail") {
+			continue
+		}
+		file, heir, word := kind.build(s, s.newInvoice())
+		s.settle(file)
+		_, err := s.admin.Erase(t.Context(), file)
+		s.check(err)
+		s.await(kind.name+": no byte of its text remains", func() bool {
+			return len(folder.holding(t, word))+len(folder.holding(t, strings.ToLower(word))) == 0
+		})
+		if !s.isStored(heir) || strings.Contains(s.must(s.api, "GET", documentPath(heir), ""), word) {
+			t.Errorf("%s: its invoice is gone, or still shows the text", kind.name)
+		}
+	}
+	s.checkOutputsAgree("after erasing the e-mails")
 }
 
 func TestLifeCycle_Duplicates(t *testing.T) {

@@ -367,6 +367,45 @@ func TestWording_CoveringEmail(t *testing.T) {
 	s.submit("new_words", strings.Repeat("Our office has moved upstairs.\r\n", 600)+squaredUp)
 }
 
+func TestWording_ErasedEmailLeavesNoText(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	s := startWordingSite(t, 1)
+	m, folder := s.Members[0], &process{data: s.Members[0].Data}
+	s.approve(s.submit("first_invoice", ""))
+	plain := s.submit("done", "please find our invoice attached.")
+	approved, waiting := s.submit("new_words", "Regards from zinnoberweg."), s.submit("new_words", "Settled through zinnoberplatz.")
+	s.approve(approved)
+
+	m.Stop() // the text must come from the email's file
+	s.StartAll(m)
+	s.Settle()
+	r, err := m.Get(t.Context(), waiting.ID)
+	if succeed(t, err); len(r.Result.Wording.Lines) != 1 || r.Result.Wording.Lines[0].Text != "Settled through zinnoberplatz." {
+		t.Fatalf("after a restart, the wording is %+v", r.Result.Wording)
+	}
+	if len(folder.holding(t, "zinnober")) == 0 {
+		t.Fatal("the test cannot find the stored emails")
+	}
+	for _, invoice := range []doc.Record{plain, approved, waiting} {
+		_, err := m.Erase(t.Context(), invoice.Parent)
+		succeed(t, err)
+	}
+	s.Until("no byte of the emails remains", func(context.Context) bool { return len(folder.holding(t, "zinnober")) == 0 })
+	r, err = m.Get(t.Context(), waiting.ID)
+	if succeed(t, err); len(r.Result.Wording.Lines) > 0 || r.Result.Wording.MoreLines == 0 {
+		t.Errorf("after the erasure, the wording is %+v", r.Result.Wording)
+	}
+	for id, want := range map[doc.ID]doc.State{plain.ID: doc.StateDone, approved.ID: doc.StateDone, waiting.ID: doc.StateReview} {
+		_, err := m.Retry(t.Context(), id, "", "")
+		succeed(t, err)
+		if r, err := m.Wait(t.Context(), id, nil); err != nil || r.State != want || r.HasReason(doc.ReasonUnreadWording) != (id == waiting.ID) {
+			t.Errorf("after reprocessing, an invoice is %s for %v, want %s: %v", r.State, r.ReviewReasons, want, err)
+		}
+	}
+	s.approve(waiting)
+}
+
 // waitsOnlyForReader reports whether nothing but its unread wording keeps r from finishing.
 func waitsOnlyForReader(r doc.Record) bool {
 	return slices.Equal(r.ReviewReasons, []doc.ReviewReason{{Code: doc.ReasonUnreadWording}})

@@ -46,7 +46,7 @@ func learnApproval(t *testing.T, reading doc.Reading) *lesson.Memory {
 		choice.Supplier = res.SellerName()
 		learned.Sample.Choices = append(learned.Sample.Choices, choice)
 		res.Fields = append(res.Fields, doc.Field{Name: "payment_method", Value: string(doc.PayNothing), Source: doc.FromPerson})
-		learned.Sample.Wording = wording.Learn(doc.Record{Result: &res, Review: &doc.Review{Type: res.Type}}, reading.Pages)
+		learned.Sample.Wording = wording.Learn(doc.Record{Result: &res, Review: &doc.Review{Type: res.Type}}, reading.Pages, "")
 	}
 	m.Add(invoice, learned)
 	return m

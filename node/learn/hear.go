@@ -15,11 +15,11 @@ import (
 // Reviewed takes in a review at once: the next document of the vendor profits.
 // before is the record as it was. Learning is asked for when there is enough new. It says what
 // later documents are read with that those before were not.
-func (l *Learner) Reviewed(_ context.Context, before, now doc.Record, t doc.Type, reading doc.Reading) lesson.Learned {
+func (l *Learner) Reviewed(ctx context.Context, before, now doc.Record, t doc.Type, reading doc.Reading) lesson.Learned {
 	if teachingType(now) == "" {
 		return lesson.Learned{}
 	}
-	learned := l.remember(now, t, reading)
+	learned := l.remember(now, t, reading, l.loadCoveringText(ctx, now))
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	s := l.stateOf(t.Name)

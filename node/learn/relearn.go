@@ -131,7 +131,7 @@ func (r *relearning) resolve(ctx context.Context, x teacher, earlier *lesson.Mem
 	case loaded.err != nil:
 		r.l.log.Warn("cannot read a reviewed document; its layout is left out until it can be read", "id", x.ID, "error", loaded.err)
 	default:
-		return learnDocument(earlier, loaded.record, r.t, loaded.words)
+		return learnDocument(earlier, loaded.record, r.t, loaded.words, r.l.loadCoveringText(ctx, loaded.record))
 	}
 	return x
 }

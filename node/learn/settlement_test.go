@@ -87,7 +87,7 @@ func TestSettlementIsAskedAndRemembered(t *testing.T) {
 					t.Errorf("invoice %d after the answer %q: %+v, holds: %v", i, s.answer, p, r.OpenHolds())
 				}
 				r.State = doc.StateDone
-				memory.Add(invoice, learnDocument(memory, r, invoice, words).Contribution)
+				memory.Add(invoice, learnDocument(memory, r, invoice, words, "").Contribution)
 			}
 		})
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/learned/template"
 	"github.com/recto-edge/recto/internal/extract/learned/wording"
+	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -29,7 +30,24 @@ func (l *Learner) UpdateWording(ctx context.Context, r doc.Record) *doc.Wording 
 			history = l.findWording(r.Result)
 		}
 	}
-	return history.Update(r)
+	return history.Update(r, l.loadCoveringText(ctx, r))
+}
+
+// QuoteEmail returns the wording of r, which must have one, with the unread lines of its covering email. The result is
+// only for display, and must not be stored.
+func (l *Learner) QuoteEmail(ctx context.Context, r doc.Record) *doc.Wording {
+	return l.findWording(r.Result).QuoteEmail(r.Result, l.loadCoveringText(ctx, r))
+}
+
+// loadCoveringText returns the text of the email that covers r, if r is an invoice.
+func (l *Learner) loadCoveringText(ctx context.Context, r doc.Record) string {
+	switch {
+	case r.CoveringEmail == nil || r.Result == nil || r.Result.Type != doc.TypeBooked:
+		return ""
+	case l.cfg.CoveringText == nil:
+		return decode.CoveringTextOmitted
+	}
+	return l.cfg.CoveringText(ctx, r)
 }
 
 func (l *Learner) findWording(res *doc.Result) wording.History {

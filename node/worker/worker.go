@@ -167,6 +167,7 @@ type Worker struct {
 	files     openFileCache
 	viewLocks *keyedMutex // serialises the loading of text for viewing, per document
 	viewed    viewCache
+	covering  coveringCache
 	cleanup   *background.Group
 
 	stopped     context.Context // done once Stop was called
@@ -229,4 +230,5 @@ func (w *Worker) Forget(r doc.Record) {
 	w.cfg.Reader().EvictPages(r.SHA256)
 	w.files.invalidate(r.SHA256)
 	w.viewed.remove(r.SHA256)
+	w.covering.remove(r.ID)
 }

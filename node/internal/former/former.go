@@ -23,14 +23,20 @@ type Resolver struct {
 	Document func(context.Context, doc.ID) (doc.Record, error)
 	// Account returns the open question about a document's bank account, or nil.
 	Account func(doc.Record) *doc.AccountVerification
+	// QuoteEmail returns the wording of an invoice with the unread lines of its covering email. Whoever may read the
+	// invoice sees these lines, because an approval counts as reading them.
+	QuoteEmail func(context.Context, doc.Record) *doc.Wording
 }
 
-// ResolveRecord returns r with the former text in its holds and review reasons.
+// ResolveRecord returns r with the former text in its holds and review reasons, and with the unread lines of its email.
 func (x Resolver) ResolveRecord(ctx context.Context, r doc.Record) doc.Record {
 	if r.Result == nil {
 		return r
 	}
 	result := x.ResolveResult(ctx, *r.Result)
+	if result.Wording.IsUnread() && result.Wording.EmailLines > 0 {
+		result.Wording = x.QuoteEmail(ctx, r)
+	}
 	r.Result, r.ReviewReasons = &result, slices.Clone(r.ReviewReasons)
 	for _, h := range r.OpenHolds() {
 		i := slices.Index(r.ReviewReasons, doc.ReviewReason{Code: doc.ReasonLayoutChanged, Field: h.Field})

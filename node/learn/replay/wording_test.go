@@ -102,7 +102,7 @@ func (p *planter) loadHistory(ctx context.Context, supplier wording.Supplier) (h
 		r, err := p.Get(ctx, id)
 		must(p.t, err)
 		if r.IsApproved() && wording.SupplierOf(r.Result).Matches(supplier) {
-			if reading := wording.Learn(r, p.loadPages(ctx, r)); reading != nil {
+			if reading := wording.Learn(r, p.loadPages(ctx, r), ""); reading != nil {
 				history = append(history, wording.Entry{Reading: reading, Template: string(id)})
 			}
 		}
@@ -135,7 +135,11 @@ func withSentence(pages []doc.Page, sentence string) []doc.Page {
 }
 
 // modelFloor is the number of real invoices that must finish alone with a model that may confirm values.
-const modelFloor = 92
+const modelFloor = 94
+
+// modelMissingAccounts is the number of those that may lack their account. On one scan, OCR misses the account's label,
+// and the fake model cannot supply the number, because testdata/payments.json has only its digest.
+const modelMissingAccounts = 1
 
 // TestRealInvoicesWithAModelAsReader replays the real invoices with a fake model that answers from their labels. That
 // measures the mechanism, and says nothing about any real model.
@@ -170,9 +174,14 @@ func TestRealInvoicesWithAModelAsReader(t *testing.T) {
 			outcomes = append(outcomes, report.Documents...)
 		}
 	}
+	for _, o := range outcomes {
+		if o.StraightThrough && o.Payment != nil && o.Payment.MissingAccount {
+			t.Log(describeOutcome(o))
+		}
+	}
 	got := scoreOf(outcomes)
-	if t.Logf("result: %+v", got); got.StraightThrough < modelFloor || got.StraightThroughWrong > 0 {
-		t.Errorf("want at least %d invoices that finish alone, none of them wrong", modelFloor)
+	if t.Logf("result: %+v", got); got.StraightThrough < modelFloor || got.StraightThroughWrong > 0 || got.MissingAccount > modelMissingAccounts {
+		t.Errorf("want at least %d invoices that finish alone, none wrong, and at most %d without an account", modelFloor, modelMissingAccounts)
 	}
 }
 

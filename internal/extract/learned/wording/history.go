@@ -56,7 +56,8 @@ func hasStatedData(res *doc.Result) bool {
 
 // Update returns the wording of r for its current values, its review, its covering email and h, none of which need be
 // those from the time of extraction. It needs no pages, because it only removes lines that have been read since.
-func (h History) Update(r doc.Record) *doc.Wording {
+// The result counts the lines of coveringText, but holds none of its words, so that erasing the email leaves no copy.
+func (h History) Update(r doc.Record, coveringText string) *doc.Wording {
 	res := r.Result
 	if !NeedsReader(res) {
 		return nil
@@ -69,14 +70,14 @@ func (h History) Update(r doc.Record) *doc.Wording {
 		w.Status, w.ReadBy = doc.WordingRead, doc.ReadByPerson
 		return &w
 	}
-	email := terms.ListTextWording(res, r.CoveringText, doc.WordingInEmail)
-	isCut := strings.Contains(r.CoveringText, decode.CoveringTextOmitted)
+	email := terms.ListTextWording(res, coveringText, doc.WordingInEmail)
+	isCut := strings.Contains(coveringText, decode.CoveringTextOmitted)
 	if isCut { // no earlier invoice can account for the rest of the email
 		w.MoreLines = max(w.MoreLines, 1)
 	}
 	if w.ReadBy == doc.ReadByModel && !isCut && w.Method == payment.Proposed(res).Method && !h.HasOtherAnswer(res, w.Lines) {
 		if unread, templates := h.vouchingFor(res).removeRead(email, w.Templates); len(unread) == 0 {
-			w.Templates = templates
+			w.Templates, w.EmailLines = templates, 0
 			return &w
 		}
 	}
@@ -84,9 +85,25 @@ func (h History) Update(r doc.Record) *doc.Wording {
 	if slices.ContainsFunc(w.Templates, func(name string) bool { return !vouching.Has(name) }) {
 		w.Cause, w.Templates = doc.WordingNotCompared, nil // the lines that these invoices accounted for were not kept
 	}
-	isEmail := func(line doc.WordingLine) bool { return line.Source == doc.WordingInEmail }
-	w.Lines = append(email, slices.DeleteFunc(slices.Clone(w.Lines), isEmail)...)
-	return h.judge(res, w)
+	w.Lines = append(email, w.Lines...)
+	judged := h.judge(res, w)
+	count := len(judged.Lines)
+	judged.Lines = slices.DeleteFunc(judged.Lines, func(line doc.WordingLine) bool { return line.Source == doc.WordingInEmail })
+	judged.EmailLines = count - len(judged.Lines)
+	return judged
+}
+
+// QuoteEmail returns the wording of res, which must have one, for display: with the unread lines of coveringText. The
+// lines of an email that is gone count as further lines.
+func (h History) QuoteEmail(res *doc.Result, coveringText string) *doc.Wording {
+	w := *res.Wording
+	lines, _ := h.vouchingFor(res).removeRead(terms.ListTextWording(res, coveringText, doc.WordingInEmail), nil)
+	lines = lines[:min(len(lines), maxLines)]
+	if strings.Contains(coveringText, decode.CoveringTextOmitted) {
+		w.MoreLines += max(w.EmailLines-len(lines), 0)
+	}
+	w.Lines = append(lines, w.Lines...)
+	return &w
 }
 
 // Has reports whether the named invoice is in h.

@@ -53,9 +53,9 @@ func (s Supplier) Matches(other Supplier) bool {
 	return s.Name != "" && s.Name == other.Name
 }
 
-// Learn returns what the invoice r with the given pages teaches. It returns nil if nobody has read r itself, if its
-// settlement is still open, or if it is a credit note.
-func Learn(r doc.Record, pages []doc.Page) *Reading {
+// Learn returns what the invoice r with the given pages and covering email teaches. It returns nil if nobody has read
+// r itself, if its settlement is still open, or if it is a credit note.
+func Learn(r doc.Record, pages []doc.Page, coveringText string) *Reading {
 	isReadByModel := r.IsAgreed() && r.Result.Wording != nil && r.Result.Wording.ReadBy == doc.ReadByModel
 	if !r.IsWordingApproved() && !isReadByModel || r.Result.Type != doc.TypeBooked {
 		return nil
@@ -67,7 +67,7 @@ func Learn(r doc.Record, pages []doc.Page) *Reading {
 	text := terms.Read(pages)
 	lines := slices.Concat(text.ListPageWording(res), terms.ListNoteWording(res))
 	if r.IsWordingApproved() { // a model does not receive the email
-		lines = append(lines, terms.ListTextWording(res, r.CoveringText, doc.WordingInEmail)...)
+		lines = append(lines, terms.ListTextWording(res, coveringText, doc.WordingInEmail)...)
 	}
 	isExplained := p.Method == doc.PayNothing && text.Signs(res).StatesPaid // these words raise the question by themselves
 	reading := &Reading{
