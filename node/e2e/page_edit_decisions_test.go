@@ -33,7 +33,13 @@ func (s *editSite) testDecisions() {
 				s.must(admin, "POST", documentPath(id)+c.path, c.body)
 			}
 		}
-		a := s.finish(testInvoice{number: fmt.Sprint("DECIDED-", i), net: 1000 + 10*i})
+		decided := testInvoice{number: fmt.Sprint("DECIDED-", i), net: 1000 + 10*i}
+		undone := testInvoice{number: fmt.Sprint("UNDONE-", i), net: 1100 + 10*i}
+		if strings.Contains(c.body, "payment_method") { // the supplier's later invoices would ask about their settlement
+			decided.seller, decided.vatID, decided.iban = "Quellmoor Beschlag GmbH", "DE999700119", germanIBAN(7001)
+			undone.seller, undone.vatID, undone.iban = "Tannrieth Seilerei GmbH", "DE999700225", germanIBAN(7002)
+		}
+		a := s.finish(decided)
 		decide(a.ID)
 		joined := s.join(a.ID, s.file(s.notePage()).ID)
 		if waitsForDecision(joined) != c.isKept {
@@ -43,7 +49,7 @@ func (s *editSite) testDecisions() {
 			s.t.Errorf("%s %s, then a join and its undo: the source is done", c.path, c.body)
 		}
 
-		a, note := s.finish(testInvoice{number: fmt.Sprint("UNDONE-", i), net: 1100 + 10*i}), s.approve(s.file(s.notePage()).ID)
+		a, note := s.finish(undone), s.approve(s.file(s.notePage()).ID)
 		joined = s.approve(s.join(a.ID, note.ID).ID)
 		decide(joined.ID)
 		s.made(s.tryUndo(joined.ID))

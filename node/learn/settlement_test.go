@@ -66,9 +66,9 @@ func TestSettlementIsAskedAndRemembered(t *testing.T) {
 				if s.answer == "" {
 					continue
 				}
-				c, basis := doc.Correction{Approve: true}, doc.MethodAssumed
+				c := doc.Correction{Approve: true}
 				if s.answer != approve {
-					c.Fields, basis = map[string]*string{payment.FieldMethod: &s.answer}, doc.MethodReviewed
+					c.Fields = map[string]*string{payment.FieldMethod: &s.answer}
 				}
 				r := doc.Record{State: doc.StateReview, Result: &res}
 				r.ID = doc.ID(total)
@@ -77,13 +77,18 @@ func TestSettlementIsAskedAndRemembered(t *testing.T) {
 					t.Fatal(err)
 				}
 				p := r.Result.Payment
-				if s.answer == approve && res.HasWarning(doc.WarnDebitUnconfirmed) && p.Method != doc.PayByDirectDebit {
-					t.Errorf("invoice %d may be collected, but a plain approval gives %+v", i, p)
+				if s.answer == approve {
+					if !slices.ContainsFunc(r.OpenHolds(), payment.IsSettlementQuestion) {
+						t.Errorf("invoice %d: a plain approval has answered the question: %+v", i, p)
+					}
+					r.State = doc.StateDone // as releases up to 0.15.0 stored it, which must teach no answer
+					memory.Add(invoice, learnDocument(memory, r, invoice, words).Contribution)
+					continue
 				}
 				if p.Method == doc.PayNothing {
 					total = "0.00"
 				}
-				if p.MethodBasis != basis || p.Amount != total || s.answer != approve && string(p.Method) != s.answer || len(r.OpenHolds()) > 0 {
+				if p.MethodBasis != doc.MethodReviewed || p.Amount != total || string(p.Method) != s.answer || len(r.OpenHolds()) > 0 {
 					t.Errorf("invoice %d after the answer %q: %+v, holds: %v", i, s.answer, p, r.OpenHolds())
 				}
 				r.State = doc.StateDone
