@@ -10,6 +10,8 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
 	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/read/einvoice"
+	"github.com/recto-edge/recto/internal/extract/rules/terms"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/reader"
@@ -20,6 +22,7 @@ const (
 	asksMethod = string(doc.WarnDebitUnconfirmed)
 	asksIfPaid = string(doc.WarnPaymentUnconfirmed)
 	asksPayee  = string(doc.WarnPayeeUnconfirmed)
+	asksIfCopy = string(doc.WarnEInvoiceSpecial)
 )
 
 const (
@@ -336,4 +339,78 @@ func TestPaymentOfCII(t *testing.T) {
 		{means("58", germanIBAN) + instalment, asksIfPaid, ""},
 		{means("58", germanIBAN) + "SpecifiedTradePaymentTerms(Description=2%~Skonto PartialPaymentAmount=1274.00)", "transfer stated 1300.00", ""},
 	})
+}
+
+func TestStatementsBesideThePaymentMeansOfUBL(t *testing.T) {
+	t.Parallel()
+	const transfer = "transfer stated 1008.00"
+	means := func(code, holder, more string) string {
+		return "PaymentMeans(PaymentMeansCode=" + code + " PayeeFinancialAccount(ID=" + germanIBAN + " Name=" + holder + ") " + more + ") "
+	}
+	plain, factor := means("30", "", ""), "PayeeParty(PartyName(Name=Bibby~Factors))"
+	checkPayments(t, "ubl_invoice", withMeans("cac:PaymentMeans"), []paymentCase{
+		{plain + "PrepaidPayment(PaidAmount=500.00)", asksIfPaid, ""},
+		{plain + "PrepaidPayment(PaidAmount=half)", asksIfPaid, ""},
+		{plain + "PrepaidPayment(PaidAmount=0.00)", transfer, ""},
+		{plain + "CopyIndicator=true", asksIfCopy, ""},
+		{plain + "CopyIndicator=false", transfer, ""},
+		{means("30", "", "PaymentMandate(ID=M1)"), asksMethod, ""},
+		{means("1", "", "PaymentMandate(ID=M1)"), asksMethod, ""},
+		{means("58", "", "PaymentMandate(PayerFinancialAccount(ID="+italianIBAN+"))"), asksMethod, ""},
+		{means("30", "", "PaymentMandate(ID=)"), transfer, ""},
+		{means("59", "", "PaymentMandate(ID=M1)") + factor, "direct_debit stated 1008.00", ""},
+		{plain + factor, asksPayee, ""},
+		{plain + "PayeeParty(PartyLegalEntity(RegistrationName=Bibby~Factors))", asksPayee, ""},
+		{means("30", "NordPaper", "") + factor, asksPayee, ""},
+		{means("30", "BIBBY~FACTORS", "") + factor, transfer, "payee_name=Bibby~Factors"},
+		{plain + "PayeeParty(PartyName(Name=NordPaper))", transfer, ""},
+		{plain + means("30", "", "InstructionNote=Already~paid.~Do~not~pay."), asksIfPaid, ""},
+	})
+}
+
+func TestStatementsBesideThePaymentMeansOfCII(t *testing.T) {
+	t.Parallel()
+	const transfer = "transfer stated 1300.00"
+	means := func(code, holder, text string) string {
+		return "SpecifiedTradeSettlementPaymentMeans(TypeCode=" + code + " Information=" + text +
+			" PayeePartyCreditorFinancialAccount(IBANID=" + germanIBAN + " AccountName=" + holder + ")) "
+	}
+	const factor, mandate = "PayeeTradeParty(Name=Faktorbank~AG)", "SpecifiedTradePaymentTerms(DirectDebitMandateID=M1)"
+	plain := means("58", "", "")
+	checkPayments(t, "cii", withMeans("ram:SpecifiedTradeSettlementPaymentMeans"), []paymentCase{
+		{plain + "SpecifiedAdvancePayment(PaidAmount=4.46)", transfer, ""}, // the prepaid total
+		{plain + "SpecifiedAdvancePayment(PaidAmount=4.46) SpecifiedAdvancePayment(PaidAmount=500.00)", asksIfPaid, ""},
+		{plain + mandate, asksMethod, ""},
+		{mandate, asksMethod, ""},
+		{means("59", "", "") + mandate, "direct_debit stated 1300.00", ""},
+		{plain + factor, asksPayee, ""},
+		{means("58", "Faktorbank~AG", "") + factor, transfer, ""},
+		{plain + "PayeeTradeParty(Name=Bäckerbedarf~Süd~GmbH)", transfer, ""},
+		{means("58", "", "Überweisung") + means("58", "", "Bereits~bezahlt."), asksIfPaid, ""},
+	})
+	checkPayments(t, "cii", before("</rsm:ExchangedDocument>"), []paymentCase{
+		{"CopyIndicator(Indicator=true)", asksIfCopy, ""},
+		{"CopyIndicator(Indicator=false)", transfer, ""},
+	})
+}
+
+func TestEveryPaymentMeansTextIsWording(t *testing.T) {
+	t.Parallel()
+	const named = `<PaymentMeans><PaymentMeansCode name="%s">30</PaymentMeansCode><InstructionNote>%s</InstructionNote></PaymentMeans>`
+	file, err := os.ReadFile("../../internal/extract/read/einvoice/testdata/ubl_invoice.xml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	means := fmt.Sprintf(named, "Credit transfer", "Squared at the counter") + fmt.Sprintf(named, "Netted against rebate", "Squared at the counter")
+	parsed, err := einvoice.ParseFile("invoice.xml", []byte(strings.Replace(string(file), "<cac:PaymentMeans>", means+"<cac:PaymentMeans>", 1)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	counts := map[string]int{}
+	for _, line := range terms.ListNoteWording(&doc.Result{Type: types.Invoice, Fields: parsed.Fields}) {
+		counts[line.Text]++
+	}
+	if counts["Netted against rebate"] != 1 || counts["Squared at the counter"] != 1 {
+		t.Errorf("the wording is %v, want the second name and the note once each", counts)
+	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/read/markup"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -31,7 +32,7 @@ func (b *builder) parseInvoice(root *markup.Node) {
 		b.table(g.name, b.tableRows(root, g))
 	}
 	b.addWithheldTaxes(root)
-	b.addPaymentParts(b.standardParts(root))
+	b.addPaymentParts(b.withConflictingParts(root, b.standardParts(root)))
 	b.applyReviewRules(standardReviewRules, root)
 	b.addAttachments(root, embeddedFiles)
 }
@@ -61,6 +62,9 @@ func (b *builder) pathFor(e fieldMapping) string {
 // which are relative to the element n.
 func (b *builder) fieldText(n *markup.Node, e fieldMapping) string {
 	paths := strings.Fields(b.pathFor(e))
+	if e.name == payment.FieldMeansText { // each payment means can have a name and a note
+		return joinDistinctValues(n, paths)
+	}
 	if sep, ok := joinSeparators[e.name]; ok {
 		var parts []string
 		for _, k := range n.All(paths...) {

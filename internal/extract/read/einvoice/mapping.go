@@ -66,7 +66,7 @@ var partyFields = []fieldMapping{
 }
 
 var bodyFields = []fieldMapping{
-	{"payee_name", doc.Name, settlement + "PayeeTradeParty/Name", "PayeeParty/PartyName/Name"},
+	{"payee_name", doc.Name, settlement + "PayeeTradeParty/Name", "PayeeParty/PartyName/Name PayeeParty/PartyLegalEntity/RegistrationName"},
 	{"buyer_reference", doc.Text, agreement + "BuyerReference", "BuyerReference"},
 	{"order_reference", doc.Text, agreement + "BuyerOrderReferencedDocument" + id, "OrderReference/ID"},
 	{"seller_order_reference", doc.Text, agreement + "SellerOrderReferencedDocument" + id, "OrderReference/SalesOrderID"},

@@ -30,6 +30,8 @@ func unauthorisedIf(path, marker string) reviewRule {
 var standardReviewRules = []reviewRule{
 	testIf("ExchangedDocumentContext|SpecifiedExchangedDocumentContext/TestIndicator[Indicator=true|1]"),
 	testIf("[ProfileExecutionID=2]/UUID[@schemeName=CUFE-SHA384|CUDE-SHA384]"), // Colombia's test environment
+	specialIf("[CopyIndicator=true|1]", "CopyIndicator"),
+	specialIf(head+"CopyIndicator[Indicator=true|1]", "CopyIndicator"),
 }
 
 // applyReviewRules adds the warning of each rule that matches n. A match sends the invoice to review by lowering the
