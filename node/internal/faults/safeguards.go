@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/rules/terms"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/export/booking"
 )
 
 // findMissedSafeguards returns the reasons for which r, an invoice of type t, would wait or have another account if it
@@ -29,7 +30,11 @@ func findMissedSafeguards(t doc.Type, r doc.Record, pages []doc.Page) (faults []
 		}
 	}
 	isListed := slices.ContainsFunc(faults, func(f accounting.Fault) bool { return f.Field == payment.FieldMethod })
-	if !isListed && hasHintBehindDueDate(r.Result, pages) {
+	switch {
+	case isListed:
+	case booking.WhyWithheld(r) == booking.SettlementOpen: // the approval has confirmed the amounts, so the final check may pass
+		add(payment.FieldMethod, "The invoice was approved without a payment method. Choose how it is settled.")
+	case hasHintBehindDueDate(r.Result, pages):
 		add(payment.FieldMethod, "The page suggests a payment, although it has a later due date. Check how the invoice is settled.")
 	}
 	// A review removes the hold for a heading. Only releases that raise that hold store the basis of the method.

@@ -4,11 +4,14 @@ import (
 	"compress/gzip"
 	"encoding/json"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/internal/extract/check/final"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/payment"
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
@@ -137,6 +140,32 @@ func TestVATIDThatBeginsTheIBANIsListed(t *testing.T) {
 		res.OtherAccounts, v.Words.Pages = nil, nil
 		if got := v.listFields(t); got != want {
 			t.Errorf("with the VAT ID %s, the invoice is listed for %q, want %q", vat, got, want)
+		}
+	}
+}
+
+// Release 0.15.0 finished "Paid by card" with nothing to pay if it was approved without a method.
+func TestApprovalWithoutMethodIsListed(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		state        doc.State
+		method, want string
+	}{{doc.StateDone, "", "payment_method"}, {doc.StateDone, "none", ""}, {doc.StateReview, "", ""}} {
+		v := loadStoredInvoices(t)["control-plain"]
+		v.Record.State, v.Record.Review = c.state, &doc.Review{}
+		res := v.Record.Result
+		res.Fields = slices.DeleteFunc(res.Fields, func(f doc.Field) bool { return f.Name == totals.FieldDue })
+		res.Fields = append(res.Fields,
+			doc.Field{Name: totals.FieldPaid, Type: doc.Money, Value: res.Facts().Gross, Source: doc.FromPerson, Accepted: true},
+			doc.Field{Name: totals.FieldDue, Type: doc.Money, Value: "0.00", Source: doc.FromPerson, Accepted: true})
+		if c.method != "" {
+			res.Fields = append(res.Fields, doc.Field{Name: payment.FieldMethod, Value: c.method, Source: doc.FromPerson})
+		}
+		res.AddWarnings(doc.NewWarning(doc.WarnPaymentUnconfirmed, res.Facts().Gross))
+		totals.Store(res)
+		payment.Store(res)
+		if got := v.listFields(t); got != c.want {
+			t.Errorf("in the state %s with the method %q, the invoice is listed for %q, want %q", c.state, c.method, got, c.want)
 		}
 	}
 }
