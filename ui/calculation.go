@@ -47,6 +47,8 @@ type Preview struct {
 	Problem string            // why the changes cannot be applied, if they cannot
 	// HasTaxConflict reports that an approval would be questioned, because the tax does not match the stated rates.
 	HasTaxConflict bool
+	// HasUnexplainedDue reports that accounting exports would leave the invoice out, because nothing explains its amount due.
+	HasUnexplainedDue bool
 }
 
 func (c *Calculation) hasRow(match func(CalculationRow) bool) bool {

@@ -8,6 +8,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/booking"
 )
 
 func TestWordingScreen_OneKeyForEachInvoice(t *testing.T) {
@@ -76,5 +77,27 @@ func TestWordingScreen_OneKeyForEachInvoice(t *testing.T) {
 	operator := s.person(s.key("admin", ""), "olga", "operator", "")
 	if status, _ := s.send(operator, "POST", "/settings/wording", "review_wording=true"); status != http.StatusForbidden {
 		t.Errorf("an operator's change of the setting has the status %d, want 403", status)
+	}
+}
+
+func TestWordingScreen_OtherAmountCanBeBooked(t *testing.T) {
+	t.Parallel()
+	c := openReviewScreen(t, "admin")
+	s := c.site
+	s.check(s.admin.SetWordingSettings(t.Context(), doc.WordingSettings{}))
+	r := s.upload("1.pdf", harbourInvoice(1, "Invoice number:", "|Please pay by bank transfer.", "|A part was squared up at the counter"))
+	c.open("/review/", r.ID)
+	c.enter("due_total", "100")
+	c.shows(`[data-unexplained-due]`, "accounting exports will leave the invoice out")
+
+	c.click(`[data-other-amount]`)
+	c.click(`[data-add-amount][open] [data-to=credit_total]`)
+	c.enter("credit_total", "19")
+	c.expect("the credit explains the amount due",
+		`document.querySelector('[data-preview-status=current]') && !document.querySelector('[data-unexplained-due]')`)
+	c.approveAnyway()
+	r = c.stored(r.ID, "the invoice is done", isDone)
+	if r.Result.Payment.Amount != "100.00" || booking.HasUnexplainedDue(r) {
+		t.Errorf("the invoice has %+v to pay, with the calculation %+v", r.Result.Payment, r.Result.Totals)
 	}
 }

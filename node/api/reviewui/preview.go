@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/doclist"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/internal/derive"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
@@ -64,6 +65,7 @@ func previewView(run review.DryRun) ui.Review {
 	view.Preview.HasTaxConflict = slices.ContainsFunc(run.After.OpenHolds(), func(h doc.ReviewHold) bool {
 		return h.Code == doc.HoldTotalsConflict && h.Field == totals.FieldTax
 	})
+	view.Preview.HasUnexplainedDue = booking.HasUnexplainedDue(run.After)
 	return view
 }
 

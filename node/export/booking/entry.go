@@ -78,6 +78,9 @@ func newEntry(r doc.Record) *Entry {
 	return e
 }
 
+// HasUnexplainedDue reports whether accounting formats leave r out because its amount due does not follow from its total.
+func HasUnexplainedDue(r doc.Record) bool { return newEntry(r).Why == DueDiffers }
+
 func (e *Entry) describeInvoice(r doc.Record) {
 	v := NewInvoice(r.Result)
 	e.kind, e.Supplier, e.number = invoicekind.Of(r.Result), v.Facts.Vendor, invoiceno.Of(v.Result)

@@ -36,7 +36,7 @@ import { updatePreview } from './preview.js';
 import { addTags, removeTag } from './tags.js';
 import { retype, startType } from './type.js';
 import { later, wishOf } from './way.js';
-import { chooseMethod, showMethod, showMoreLines } from './wording.js';
+import { chooseMethod, offerAmounts, showMethod, showMoreLines } from './wording.js';
 
 let desk;
 let acted = 0; // when the key or click came that decided
@@ -448,6 +448,7 @@ function onClick(e) {
   if (payee) { choosePayee(desk, payee); claims.edited(); note(); goOn(); }
   const wording = e.target.closest('[data-wording]');
   if (e.target.closest('[data-wording-unchanged]')) confirmWording(wording);
+  if (e.target.closest('[data-other-amount]')) offerAmounts(desk);
   const method = e.target.closest('[data-method]');
   if (method) { chooseMethod(desk, method.ariaPressed === 'true' ? '' : method.dataset.method); claims.edited(); note(); focus(wording); }
   const said = several.answerOf(e);

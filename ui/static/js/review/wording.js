@@ -54,6 +54,17 @@ export function chooseMethod(desk, method) {
 }
 
 /**
+ * Offers the amounts that can change what is due. An amount due that nothing explains could not be booked.
+ * @param {HTMLElement} desk
+ */
+export function offerAmounts(desk) {
+  const list = panelOf(desk).querySelector('[data-add-amount]');
+  list.open = true;
+  list.querySelector('summary').focus();
+  list.scrollIntoView({ block: 'nearest' });
+}
+
+/**
  * Shows in the question which payment method the reviewer has chosen.
  * @param {HTMLElement} desk
  */
