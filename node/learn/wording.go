@@ -21,13 +21,13 @@ func (l *Learner) UpdateWording(ctx context.Context, r doc.Record) *doc.Wording 
 	if !wording.NeedsReader(r.Result) {
 		return nil
 	}
-	history := l.findWording(r.Result)
+	history := l.findWording(r)
 	isMissing := func(name string) bool { return !history.Has(name) }
 	if w := r.Result.Wording; w != nil && !r.IsWordingApproved() && slices.ContainsFunc(w.Templates, isMissing) {
 		waiting, cancel := context.WithTimeout(ctx, wordingPatience)
 		defer cancel()
 		if l.WaitCurrent(waiting) == nil { // otherwise the invoice needs a reader of its own
-			history = l.findWording(r.Result)
+			history = l.findWording(r)
 		}
 	}
 	return history.Update(r, l.loadCoveringText(ctx, r))
@@ -50,9 +50,11 @@ func (l *Learner) loadCoveringText(ctx context.Context, r doc.Record) string {
 	return l.cfg.CoveringText(ctx, r)
 }
 
-func (l *Learner) findWording(res *doc.Result) wording.History {
+// findWording returns the other read invoices of the supplier of r. The sample of r itself is still current while its
+// approval is being undone.
+func (l *Learner) findWording(r doc.Record) wording.History {
 	forgotten := l.forgottenReviews()
-	return l.templatesOf(doc.TypeBooked).FindWording(wording.SupplierOf(res), func(s *template.Sample) bool {
-		return l.cfg.Documents == nil || l.isCurrent(s, forgotten)
+	return l.templatesOf(doc.TypeBooked).FindWording(wording.SupplierOf(r.Result), func(s *template.Sample) bool {
+		return doc.ID(s.ID) != r.ID && (l.cfg.Documents == nil || l.isCurrent(s, forgotten))
 	})
 }
