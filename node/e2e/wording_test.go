@@ -27,7 +27,9 @@ const (
 )
 
 // wordedInvoice returns the nth invoice of Brindlow Ltd, with the given notes below its totals.
-func wordedInvoice(n int, notes ...string) []byte {
+func wordedInvoice(n int, notes ...string) []byte { return page(wordedLines(n, notes...)...) }
+
+func wordedLines(n int, notes ...string) [][3]any {
 	net := 50000 + 1500*n
 	lines := [][3]any{
 		{60, 795, "Brindlow Ltd"}, {60, 780, "1 Tannery Row"}, {60, 766, "Lincoln LN5 7AB"}, {60, 752, "VAT No. GB980780684"},
@@ -41,7 +43,7 @@ func wordedInvoice(n int, notes ...string) []byte {
 	for i, note := range notes {
 		lines = append(lines, [3]any{60, 350 - 30*i, note})
 	}
-	return page(lines...)
+	return lines
 }
 
 // wordingStep is an invoice in a series, what must happen to it, and what the reviewer then does.

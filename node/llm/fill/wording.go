@@ -1,6 +1,8 @@
 package fill
 
 import (
+	"slices"
+
 	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/learned/wording"
 	"github.com/recto-edge/recto/node/doc"
@@ -10,18 +12,23 @@ import (
 // This file lets a model that may confirm values read the wording of an invoice.
 
 // awaitsReader reports whether the result has unread wording that a model may read. A model does not receive the data of
-// an e-invoice, and cannot overrule a reviewer's answer.
+// an e-invoice or the text of overlays, and cannot overrule a reviewer's answer.
 func (c *session) awaitsReader() bool {
 	w := c.out.Wording
-	return w.IsUnread() && w.Cause != doc.WordingSettledOtherwise && !wording.IsEInvoice(&c.out) &&
+	return w.IsUnread() && w.Cause != doc.WordingSettledOtherwise && !wording.IsEInvoice(&c.out) && !hasOverlayText(w) &&
 		c.cfg.NeedsReader != nil && c.cfg.NeedsReader(w)
+}
+
+// hasOverlayText reports whether w has a line from an annotation, or from a stamp or a watermark in the text layer.
+func hasOverlayText(w *doc.Wording) bool {
+	return slices.ContainsFunc(w.Lines, func(l doc.WordingLine) bool { return l.Source == doc.WordingOnPage && l.Box == nil })
 }
 
 // methodToCheck returns the payment method against which the model of p checks the wording, or "" if it is not asked.
 func (c *session) methodToCheck(p doc.Provider) doc.PaymentMethod {
 	stored := c.document.Record.Result
 	isRepeated := stored != nil && stored.Wording != nil && stored.Wording.ReadBy == doc.ReadByModel // and so is cached
-	if !p.Confirms || c.out.Wording == nil || !c.awaitsReader() && !isRepeated {
+	if !p.Confirms || c.out.Wording == nil || hasOverlayText(c.out.Wording) || !c.awaitsReader() && !isRepeated {
 		return ""
 	}
 	return c.out.Wording.Method

@@ -84,3 +84,12 @@ func TestWording_ReachesTheLargeModel(t *testing.T) {
 		}
 	}
 }
+
+func TestWording_AModelIsNoReaderOfAnnotations(t *testing.T) {
+	t.Parallel()
+	d := withUnreadWording(t)
+	d.Result.Wording.Lines = []doc.WordingLine{{Text: "Send no money", Source: doc.WordingOnPage, Page: 1}}
+	if got, _ := readWording(t, routeOf("large"), d, "unpaid"); !got.Wording.IsUnread() {
+		t.Errorf("got %+v", got.Wording)
+	}
+}

@@ -15,6 +15,7 @@ import (
 
 // Text is the text of an invoice, divided into sentences.
 type Text struct {
+	pages     []doc.Page // as they were read
 	layout    *layout.Text
 	transform layout.Transform
 	sentences []sentence
@@ -29,7 +30,7 @@ type sentence struct {
 // Read divides pages into sentences.
 func Read(pages []doc.Page) *Text {
 	straight, transform := layout.Deskew(doc.Reading{Pages: pages})
-	t := &Text{layout: layout.Arrange(straight), transform: transform}
+	t := &Text{pages: pages, layout: layout.Arrange(straight), transform: transform}
 	var open []int // the sentences that may continue in the current row
 	for _, row := range t.layout.Rows {
 		var begun []int

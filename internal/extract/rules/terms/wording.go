@@ -45,7 +45,7 @@ func (t *Text) ListPageWording(res *doc.Result) (lines []doc.WordingLine) {
 			lines = append(lines, doc.WordingLine{Text: p.Raw, Source: doc.WordingOnPage, Page: p.Page, Box: p.Box, Words: words})
 		}
 	}
-	return lines
+	return append(lines, t.listOverlayWording(values)...)
 }
 
 // isScanned reports whether OCR has read any of the cell p, as it does for a logo or a stamp on a page with text.
@@ -65,10 +65,15 @@ func (t *Text) addNames(names map[string]bool) {
 	}
 }
 
-// ListPageWords returns all words on the pages, including those of values and item rows.
+// ListPageWords returns all words on the pages, including those of values, item rows and overlays.
 func (t *Text) ListPageWords() (words []string) {
 	for _, s := range t.sentences {
-		words = append(words, listWords(s.text)...)
+		words = append(words, listAllWords(s.text)...)
+	}
+	for _, page := range t.pages {
+		for _, line := range splitLines(strings.Join(page.Overlays, "\n")) {
+			words = append(words, listAllWords(line)...)
+		}
 	}
 	return words
 }
@@ -90,14 +95,22 @@ func ListTextWording(res *doc.Result, text string, source doc.WordingSource) (li
 	if text == "" {
 		return nil
 	}
-	values := collectValues(res)
+	all := splitLines(text)
+	values, amounts := collectValues(res), collectAmounts(res, all)
+	for _, line := range all {
+		if words := append(values.listOtherWords(line, nil), amounts.listOthers(line)...); len(words) > 0 {
+			lines = append(lines, doc.WordingLine{Text: line, Source: source, Words: words})
+		}
+	}
+	return lines
+}
+
+// splitLines divides text without a layout into sentences of at most maxLineWords words.
+func splitLines(text string) (lines []string) {
 	for paragraph := range strings.Lines(text) {
 		for _, sentence := range splitSentences(paragraph) {
 			for part := range slices.Chunk(strings.Fields(sentence), maxLineWords) {
-				line := strings.Join(part, " ")
-				if words := values.listOtherWords(line, nil); len(words) > 0 {
-					lines = append(lines, doc.WordingLine{Text: line, Source: source, Words: words})
-				}
+				lines = append(lines, strings.Join(part, " "))
 			}
 		}
 	}
@@ -132,6 +145,9 @@ func collectValues(res *doc.Result) invoiceValues {
 					v.addWords(cell.Value)
 				}
 			}
+		}
+		if f.Type == doc.Identifier { // a note may repeat a reference
+			v.addWords(strings.Join(slices.DeleteFunc(splitWords(f.Value), func(word string) bool { return !value.HasDigit(word) }), " "))
 		}
 		isParty := strings.HasPrefix(f.Name, "seller_") || strings.HasPrefix(f.Name, "buyer_")
 		switch {
@@ -207,8 +223,8 @@ func (v invoiceValues) listOtherWords(line string, own []string) []string {
 	if isContactLine(line) {
 		own = append(own, listNames(line)...)
 	}
-	line = stripAddresses(line)
 	isValue := func(word string) bool { return v.anywhere[word] || slices.Contains(own, word) }
+	line = separateGluedWords(stripAddresses(line), isValue)
 	words := slices.DeleteFunc(listWords(line), func(word string) bool { return isValue(word) || isFormWord(word) })
 	if len(words) > 0 && !slices.ContainsFunc(words, value.HasDigit) && isRoutine(line, v.method, isValue) {
 		return nil

@@ -19,7 +19,48 @@ const (
 	minPhraseWords   = 4 // of a line in which a percentage is a word
 )
 
-var percentage = pattern.New(`\d+(?:[.,]\d+)? ?%`)
+var (
+	percentage   = pattern.New(`\d+(?:[.,]\d+)? ?%`)
+	alphanumeric = pattern.New(`[\pL\pM\d]+`)
+	dateOrAmount = pattern.New(`^(?:\d\d?[./-]\d\d?[./-]|\d{4}-\d\d-\d\d|[\d.,]+[.,]\d\d\b)`)
+)
+
+// separateGluedWords returns text with spaces around the words that touch a number, as in "Paid03.09.2026". It leaves
+// references, such as "INV20260001", and what isValue reports, which may be nil.
+func separateGluedWords(text string, isValue func(word string) bool) string {
+	const digits = "0123456789"
+	if !strings.ContainsAny(text, digits) {
+		return text
+	}
+	var out strings.Builder
+	from := 0
+	for _, at := range alphanumeric.FindAllStringIndex(text, -1) {
+		token := text[at[0]:at[1]]
+		letters := strings.Trim(token, digits)
+		if letters == token || utf8.RuneCountInString(letters) < minWordLetters || value.HasDigit(letters) {
+			continue
+		}
+		start := at[0] + strings.Index(token, letters)
+		end := start + len(letters)
+		isReference := isValue != nil && isValue(value.Squash(token)) || !resemblesWord(letters, text[end:])
+		if !isReference || isPaymentWord(letters) {
+			out.WriteString(text[from:start] + " " + letters + " ")
+			from = end
+		}
+	}
+	return out.String() + text[from:]
+}
+
+// resemblesWord reports whether letters, which touch a number and precede rest, are a word and not the prefix of a reference.
+func resemblesWord(letters, rest string) bool {
+	const minLetters, minCapitals = 4, 6
+	n := utf8.RuneCountInString(letters)
+	return n >= minLetters && (isCapitalised(letters) || letters == strings.ToLower(letters) ||
+		n >= minCapitals && letters == strings.ToUpper(letters) || dateOrAmount.MatchString(rest))
+}
+
+// listAllWords is like listWords, and includes the words that touch a number.
+func listAllWords(text string) []string { return listWords(separateGluedWords(text, nil)) }
 
 // splitWords returns the runs of letters and digits in text, without case and accents. Letters that are spaced out, as
 // in a stamp, form one word.
