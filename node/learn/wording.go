@@ -36,7 +36,7 @@ func (l *Learner) UpdateWording(ctx context.Context, r doc.Record) *doc.Wording 
 // QuoteEmail returns the wording of r, which must have one, with the unread lines of its covering email. The result is
 // only for display, and must not be stored.
 func (l *Learner) QuoteEmail(ctx context.Context, r doc.Record) *doc.Wording {
-	return l.findWording(r.Result).QuoteEmail(r.Result, l.loadCoveringText(ctx, r))
+	return l.findWording(r).QuoteEmail(r.Result, l.loadCoveringText(ctx, r))
 }
 
 // loadCoveringText returns the text of the email that covers r, if r is an invoice.
