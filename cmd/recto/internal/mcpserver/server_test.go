@@ -158,6 +158,9 @@ func TestServerWithARealNode(t *testing.T) {
 		a.call("get_document_markdown", arguments{"id": broken.ID}, "error", "has failed")
 		child, err := f.admin.Wait(t.Context(), a.submit("batch.pdf", "other documents (2)").Children[0], nil)
 		check(t, err)
+		a.call("get_document", arguments{"id": child.ID}, "Verdict: unverified.", `[{"code":"unread_wording"}]`) // its method is assumed
+		_, err = f.admin.Review(t.Context(), child.ID, doc.Correction{Approve: true})
+		check(t, err)
 		a.call("get_document", arguments{"id": child.ID}, "Verdict: accepted.", `"line_items_status":"missing"`)
 		cancelled := []byte("Invoice\n\nMarrowgate Fixings Ltd\n\nInvoice number: MF-2041\nInvoice date: 14 October 2026\n\n" +
 			"Subtotal: 400.00 GBP\nVAT 20 %: 80.00 GBP\nTotal: 480.00 GBP\n\nThis invoice has been cancelled.\n")
