@@ -262,8 +262,11 @@ func TestRetentionPage_ShowsTheEffectBeforeSaving(t *testing.T) {
 			}
 		}
 		s.must(s.api, "POST", "/retention", "type=invoice&days=7&erase=true&confirmed=true")
-		if page := s.must(s.api, "GET", "/retention/preview?at=2200-01-01", ""); !strings.Contains(page, "/documents/"+string(id)) {
-			s.t.Error("the preview lacks the invoice")
+		s.check(s.admin.Hold(s.t.Context(), s.settle(s.file(s.newInvoice().page).ID).ID, "lawsuit"))
+		page := s.must(s.api, "GET", "/retention/preview?at=2200-01-01", "")
+		erased, kept := textBetween(page, "Documents that would be erased", "</section>"), textBetween(page, "would be kept", "</section>")
+		if !strings.Contains(erased, "/documents/"+string(id)) || !strings.Contains(kept, "legal hold") || strings.Contains(kept, "/documents/") {
+			s.t.Errorf("the preview would erase %q, and keep %q", erased, kept)
 		}
 		if response := s.must(s.key("auditor", "receipt"), "GET", "/api/v1/retention/preview?at=2200-01-01", ""); !strings.Contains(response, `"count":0`) {
 			s.t.Errorf("the preview ignores the access scope: %s", response)
