@@ -268,12 +268,11 @@ func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, edit pageEdit,
 			return doc.Record{}, queue.Snooze(storePause)
 		}
 		if doc.CodeOf(err) == doc.Conflict { // the part was erased, and stays so
-			id, err := partID(rec, part, assembly)
-			if err != nil {
-				return doc.Record{}, fmt.Errorf("unpack: %w", err)
-			}
-			next.Children = append(next.Children, id)
-			continue
+			receipt.State = doc.StateErased
+			receipt.ID, err = partID(rec, part, assembly)
+		}
+		if err == nil && receipt.State == doc.StateErased {
+			err = w.warnOfErasedPart(ctx, rec, receipt.ID, part, &out.Result)
 		}
 		if isPermanent(doc.CodeOf(err)) { // the other files are still submitted
 			refused = cmp.Or(refused, partRefused(part, err))
@@ -315,8 +314,8 @@ func (w *Worker) submitPart(ctx context.Context, rec doc.Record, part extract.Pa
 	}
 	defer r.Close()
 	if pruned, ok := r.(decode.PrunedPart); ok {
-		if _, _, err := w.cfg.Log.Latest(ctx, pruned.FormerID); doc.CodeOf(err) != doc.NotFound {
-			return doc.Receipt{ID: pruned.FormerID, Duplicate: true}, err
+		if former, _, err := w.cfg.Log.Latest(ctx, pruned.FormerID); doc.CodeOf(err) != doc.NotFound {
+			return doc.Receipt{ID: pruned.FormerID, State: former.State, Duplicate: true}, err
 		}
 	}
 	receipt, err := w.cfg.Log.Submit(ctx, r, d)

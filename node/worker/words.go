@@ -82,7 +82,8 @@ func (w *Worker) CachedPageText(r doc.Record) (doc.Reading, bool) {
 	return w.cfg.Reader().CachedPagesAnyModel(r.SHA256)
 }
 
-// UnreadText returns the text of an e-mail or an archive that is on none of the pages, such as a covering note.
+// UnreadText returns the text of an e-mail or an archive that is on none of the pages, such as a covering note or
+// an attachment that was erased before it arrived.
 func (w *Worker) UnreadText(ctx context.Context, r doc.Record) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, w.cfg.FileTimeout)
 	defer cancel()
@@ -91,7 +92,12 @@ func (w *Worker) UnreadText(ctx context.Context, r doc.Record) (string, error) {
 		return "", err
 	}
 	defer done()
-	return decode.UnreadText(ctx, decode.Input{Name: in.Name, R: in.R, Size: in.Size}, decode.Limits{})
+	text, err := decode.UnreadText(ctx, decode.Input{Name: in.Name, R: in.R, Size: in.Size}, decode.Limits{})
+	if err != nil {
+		return "", err
+	}
+	erased, err := w.erasedPartsText(ctx, r, in)
+	return text + erased, err
 }
 
 // RereadPages reads a document's pages again, or returns Unavailable if no slot is free. It bypasses the cache, so

@@ -52,12 +52,16 @@ func (k *Manager) syncState(ctx context.Context) error {
 	return nil
 }
 
-// CheckHold returns a Conflict if a document is under legal hold, and Unavailable if no leader is reachable.
+// CheckHold returns a Conflict if a document is under legal hold, or has pages of a container or a replaced document that
+// is. It returns Unavailable if no leader is reachable.
 func (k *Manager) CheckHold(ctx context.Context, id doc.ID) error {
 	if err := k.syncState(ctx); err != nil {
 		return err
 	}
-	return k.holdError(id)
+	if err := k.holdError(id); err != nil {
+		return err
+	}
+	return k.newProtection(doc.Retention{}, time.Now()).checkInheritedHold(ctx, id, id)
 }
 
 // holdError returns a Conflict if this node's state has a legal hold on a document.

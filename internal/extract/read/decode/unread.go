@@ -37,7 +37,11 @@ func (u *unpacker) addUnreadText(m *letter) {
 		return
 	}
 	body, _ := m.text() // the headers are still worth finding
-	for _, text := range []string{decoded(m.header.Get("From")), decoded(m.header.Get("To")), decoded(m.header.Get("Cc")), decoded(m.header.Get("Subject")), body} {
+	texts := []string{decoded(m.header.Get("From")), decoded(m.header.Get("To")), decoded(m.header.Get("Cc")), decoded(m.header.Get("Subject")), body}
+	if plain := strings.Join(strings.Fields(string(m.plain)), " "); !strings.Contains(body, plain) { // it may differ from the HTML version
+		texts = append(texts, plain)
+	}
+	for _, text := range texts {
 		for word := range strings.FieldsSeq(text) {
 			if u.unread.Len()+len(word) < maxUnreadText {
 				u.unread.WriteString(word + " ")

@@ -4,7 +4,9 @@ import (
 	"context"
 	"hash/crc32"
 	"maps"
+	"path"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -320,7 +322,8 @@ func hasUnreadText(r doc.Record) bool {
 	if r.Result == nil {
 		return r.State == doc.StateFailed && (lifecycle.HasParts(r) || r.Reason != nil && r.Reason.Detail == doc.DetailNoPages)
 	}
-	return r.Result.Pages == 0 && lifecycle.HasParts(r) || r.Result.HasWarning(doc.WarnPartSkipped)
+	isMail := strings.EqualFold(path.Ext(r.Name), ".eml") || strings.EqualFold(path.Ext(r.Name), ".msg") // its pages show one version of its body
+	return isMail || r.Result.Pages == 0 && lifecycle.HasParts(r) || r.Result.HasWarning(doc.WarnPartSkipped)
 }
 
 // hasTextOfParent reports whether the text of a document with parts is stored. Up to 0.15.0, it was stored as empty, so
