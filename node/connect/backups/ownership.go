@@ -80,12 +80,15 @@ func (s Schedule) findSharer(name string, all map[string]Schedule) string {
 	return ""
 }
 
-// checkOnNode returns Invalid if the named schedule would write into a watched folder, or move to the destination of
-// another schedule.
+// checkOnNode returns Invalid if the named schedule would write into the data folder or a watched folder, or move to the
+// destination of another schedule.
 func checkOnNode(site connect.Site, name string, all map[string]Schedule) error {
 	s, stored := all[name], connect.StoredSettings[Schedule](site.State, health.BackupKind)
 	if other := s.findSharer(name, stored); other != "" && stored[name].Address != s.Address {
 		return doc.Errorf(doc.Invalid, "the schedule %s already stores its backups there: choose another folder, or a subfolder", other)
+	}
+	if data := site.Deliver.DataFolder; data != "" && connect.IsWithin(s.location(), connect.ResolvePath(data)) {
+		return doc.Errorf(doc.Invalid, "backups cannot be stored in the data folder %s: choose a folder outside it", data)
 	}
 	for _, watched := range site.WatchedFolders() {
 		if connect.IsWithin(s.location(), watched) {

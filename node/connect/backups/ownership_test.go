@@ -79,7 +79,11 @@ func TestWhichDestinationsMayBeUsed(t *testing.T) {
 	site := connect.Site{State: state, How: func() []doc.Connection {
 		return []doc.Connection{{Kind: doc.KindFolder, At: root + "/configured"}}
 	}}
+	site.Deliver.DataFolder = root + "/link/data"
 	for address, want := range map[string]string{
+		root + "/data":                         "data folder",
+		root + "/link/data/blobs":              "data folder",
+		root + "/data-backups":                 "",
 		root + "/backup/weekly":                "",
 		root + "/scans2":                       "",
 		"https://s3.example/backups/other":     "",
