@@ -35,6 +35,7 @@ type auditTrail struct {
 	hasOutcome bool
 	outcome    error
 	submitted  url.Values // the form as the browser sent it, which handlers may not change
+	effects    int        // the number of events that AuditEffect has written
 	// outcomes waits for the outcome events that are being written in the background.
 	outcomes sync.WaitGroup
 }
@@ -111,7 +112,7 @@ func (s *Server) writeOutcome(ctx context.Context, event doc.AuditEvent, request
 
 // ChangeDocument calls change, which modifies document id as one step of a bulk action. It writes an audit event
 // before and after the call, so a crash leaves only the latest steps without a recorded result. If the first event
-// cannot be written, change is not called.
+// cannot be written, change is not called. If change calls AuditUnchanged, that applies only to this document.
 func (r *Request) ChangeDocument(id doc.ID, change func() error) error {
 	c := r.c
 	if !c.audited() {
@@ -120,15 +121,19 @@ func (r *Request) ChangeDocument(id doc.ID, change func() error) error {
 	if c.trail.failure == nil {
 		c.trail.failure = c.writeIntent(intentTimeout, []doc.ID{id})
 	}
-	err := c.trail.failure
+	err, hadOutcome := c.trail.failure, c.trail.hasOutcome
 	if err == nil {
 		err = change()
+	}
+	result := err
+	if err == nil && errors.Is(c.trail.outcome, errUnchanged) && !hadOutcome {
+		result, c.trail.outcome, c.trail.hasOutcome = errUnchanged, nil, false
 	}
 	if c.trail.logged == nil {
 		c.trail.logged = map[doc.ID]bool{}
 	}
 	c.trail.logged[id] = true
-	c.logOutcome(id, err)
+	c.logOutcome(id, result)
 	return err
 }
 

@@ -49,6 +49,25 @@ func (r *Request) AuditStep(action string, id doc.ID) {
 	}
 }
 
+// AuditEffect writes an audit event of its own for a change that the request has made as a consequence of its main change.
+func (r *Request) AuditEffect(action, subject, detail string) {
+	if r.c.audited() {
+		r.c.trail.effects++ // the log merges events that have the same time
+		event := r.c.newAuditEvent(r.c.trail.start.Add(time.Duration(r.c.trail.effects)), action, fiber.StatusOK)
+		event.About, event.Detail = subject, detail
+		r.c.writeInBackground(event)
+	}
+}
+
+// AuditIfChanged is like Audit for an idempotent call. If the call has succeeded and isChanged is false, it is like
+// AuditUnchanged.
+func (r *Request) AuditIfChanged(isChanged bool, err error) error {
+	if err == nil && !isChanged {
+		r.AuditUnchanged()
+	}
+	return r.Audit(err)
+}
+
 // recordOutcome keeps err as the outcome of the request, unless there is one already.
 func (c *call) recordOutcome(err error) {
 	if !c.trail.hasOutcome {

@@ -50,10 +50,13 @@ func (c *call) language() string {
 }
 
 // StartSession makes session the request's session and sends its cookie. The sign-in is the outcome in the audit
-// event, unless there is one already.
+// event, unless there is one already. If it follows another action, such as accepting an invitation, it is an event of its own.
 func (r *Request) StartSession(session auth.Session) {
 	r.c.recordOutcome(nil)
 	r.c.enter(session)
+	if r.c.route.perm == auth.Public && r.c.route.action != "session.open" {
+		r.AuditEffect("session.open", "", "")
+	}
 }
 
 // Session returns the caller's session, or nil if the request has none.

@@ -15,6 +15,9 @@ const KindSuspension = "suspension"
 
 var errSuspended = &doc.Error{Code: doc.Forbidden, Detail: "suspended", Message: "this account is suspended: ask an admin to reinstate it"}
 
+// IsSuspended reports whether the named user is suspended.
+func (a *Auth) IsSuspended(name string) bool { return a.isSuspended(cleanName(name)) }
+
 func (a *Auth) isSuspended(name string) bool {
 	_, _, suspended := a.store.Get(KindSuspension, name)
 	return suspended
@@ -89,13 +92,17 @@ func (a *Auth) deleteSuspension(ctx context.Context, name string) error {
 	return a.store.Delete(ctx, KindSuspension, name)
 }
 
-// deleteKeysOf revokes the API keys that the named user created, directly or through other keys.
-func (a *Auth) deleteKeysOf(ctx context.Context, name string) error {
+// KeysOf returns the API keys that the named user created, directly or through other keys.
+func (a *Auth) KeysOf(name string) ([]Key, error) {
 	keys, err := a.ListKeys()
+	return slices.DeleteFunc(keys, func(key Key) bool { return key.Owner != cleanName(name) }), err
+}
+
+// deleteKeysOf revokes the API keys of the named user.
+func (a *Auth) deleteKeysOf(ctx context.Context, name string) error {
+	keys, err := a.KeysOf(name)
 	for _, key := range keys {
-		if key.Owner == name {
-			err = errors.Join(err, a.DeleteKey(ctx, key.ID))
-		}
+		err = errors.Join(err, a.DeleteKey(ctx, key.ID))
 	}
 	return err
 }

@@ -39,3 +39,12 @@ func TestScopesSurviveTheForm(t *testing.T) {
 		t.Errorf("got %q, want %q", got, stored)
 	}
 }
+
+// After an error, the form shows a group that has no scope yet, and an empty row after it.
+func TestGroupWithoutAScopeSurvivesTheForm(t *testing.T) {
+	t.Parallel()
+	rows := scopeRows(joinScopes(url.Values{"sees.group": {"cn=temps,dc=site"}}, "sees"), nil)
+	if len(rows) != 2 || rows[0].Group != "cn=temps,dc=site" || len(rows[0].Options) > 0 || rows[1].Group != "" {
+		t.Errorf("the rows are %+v", rows)
+	}
+}

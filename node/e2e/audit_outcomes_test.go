@@ -60,12 +60,14 @@ func TestAuditLogRecordsOutcomes(t *testing.T) {
 	s.check(err)
 	s.wantAudited(anna, "DELETE", "/api/v1/api-keys/"+key.Key.ID, "", "anna key.delete 204 erp key:"+key.Key.ID)
 
+	checkAuditedUsers(s, admin, anna)
+
 	s.must(admin, "PUT", "/api/v1/second-factor", `{"required":"all"}`)
 	ben, invitation := newActor("ben", "", ""), s.invite(admin, "ben").Encode()
 	s.wantAudited(ben, "POST", "/welcome", strings.Replace(invitation, "again=", "again=x", 1), "anonymous user.password 400 ben")
 	page := s.wantAudited(ben, "POST", "/welcome", invitation, "ben user.password 200 ben")
 	s.wantAudited(ben, "POST", "/welcome", invitation, "anonymous user.password 403 ben")
-	s.wantAudited(ben, "POST", "/login/second", s.enrolmentForm(page).Encode(), "ben user.second 200 ben")
+	s.wantAudited(ben, "POST", "/login/second", s.enrolmentForm(page).Encode(), "ben user.second 200 ben", "ben session.open 200")
 	if result, err := s.admin.CheckAuditLog(t.Context()); err != nil || len(result.Problems) > 0 {
 		t.Errorf("the log does not verify: %+v, %v", result, err)
 	}
@@ -98,6 +100,33 @@ func checkAuditedDocuments(s *controlledSite, anna, bert *actor) {
 		s.t.Errorf("the second person is told to wait for another: %s", visibleText(page))
 	}
 	s.wantAudited(anna, "POST", "/many/erase", "id="+id, "anna document.erase 200")
+	s.wantAudited(anna, "POST", "/many/erase", "id="+id)
+	s.wantAudited(anna, "DELETE", "/api/v1/documents/"+id, "")
+
+	s.must(anna, "POST", "/retention/two", "two=")
+	other := string(s.upload("b.pdf", testInvoice{number: "B-1", net: 8000}.pdf()).ID)
+	s.wantAudited(anna, "POST", "/many/erase", "id="+id+"&id="+other, "anna document.erase 200")
+}
+
+// checkAuditedUsers checks that the audit log has all effects of a change to a user, and no change that had none.
+func checkAuditedUsers(s *controlledSite, admin, anna *actor) {
+	invitation := s.invite(admin, "ivy").Encode()
+	s.wantAudited(newActor("ivy", "", ""), "POST", "/welcome", invitation, "ivy user.password 200 ivy", "ivy session.open 200")
+	s.wantAudited(anna, "POST", "/api/v1/users/ivy/reinstate", "")
+	s.wantAudited(anna, "DELETE", "/api/v1/users/ivy/second", "")
+	s.wantAudited(anna, "POST", "/people/ivy/second", "confirm=1")
+	s.wantAudited(anna, "POST", "/people/ivy/suspend", "confirm=1", "anna user.suspend 200 ivy")
+	s.wantAudited(anna, "POST", "/people/ivy/suspend", "confirm=1")
+	s.wantAudited(anna, "POST", "/api/v1/users/ivy/reinstate", "", "anna user.reinstate 204 ivy")
+	s.wantAudited(anna, "POST", "/api/v1/users/nobody/reinstate", "", "anna user.reinstate 404 nobody")
+
+	carl, want := s.person(admin, "carl", "admin", ""), []string{"anna user.delete 204 carl"}
+	for _, name := range []string{"first", "second"} {
+		var created struct{ Key struct{ ID string } }
+		s.check(json.Unmarshal([]byte(s.must(carl, "POST", "/api/v1/api-keys", `{"role":"reader","name":"`+name+`"}`)), &created))
+		want = append(want, "anna key.delete 200 "+name+" key:"+created.Key.ID)
+	}
+	s.wantAudited(anna, "DELETE", "/api/v1/users/carl", "", want...)
 }
 
 // checkAuditReader checks the filters of the audit log, and what a reader with a limited scope is told.
@@ -108,6 +137,16 @@ func checkAuditReader(s *controlledSite, admin, anna *actor) {
 		s.check(json.Unmarshal([]byte(s.must(reader, "GET", "/api/v1/audit/entries", "")), &answer))
 		if page := s.must(reader, "GET", "/audit", ""); strings.Contains(page, "entries are hidden") != isLimited || answer.Limited != isLimited {
 			s.t.Errorf("%s is told that entries are hidden: %t, on the page %.300s", reader.name, answer.Limited, visibleText(page))
+		}
+	}
+	for reader, want := range map[*actor]int{limited: http.StatusForbidden, anna: http.StatusOK} { // a proof with gaps would be false
+		for _, path := range []string{"/retention/erased.csv", "/api/v1/retention/erased"} {
+			if status, _ := s.send(reader, "GET", path, ""); status != want {
+				s.t.Errorf("%s gets status %d for %s, want %d", reader.name, status, path, want)
+			}
+		}
+		if page := s.must(reader, "GET", "/retention", ""); strings.Contains(page, "Your access is limited") != (reader == limited) {
+			s.t.Errorf("%s sees the page %s", reader.name, visibleText(page))
 		}
 	}
 	options := textBetween(s.must(anna, "GET", "/audit", ""), `<select name="action">`, "</select>")

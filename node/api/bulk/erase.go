@@ -90,12 +90,16 @@ func (h handlers) eraseSelected(r *api.Request) error {
 		}
 		r.SetAuditDetail("")
 		name := h.documentName(ctx, id)
+		before, _ := h.Documents.Get(ctx, id) // Erase reports any error
 		rec, err := h.Reviews.Erase(ctx, id, r.Principal().String())
 		if errors.Is(err, retention.ErrNoLeader) {
 			noLeader = err
 		}
 		if err != nil {
 			return 0, err
+		}
+		if before.State == doc.StateErased {
+			r.AuditUnchanged()
 		}
 		if rec.Reason != nil {
 			r.SetAuditDetail(rec.Reason.Message)

@@ -112,8 +112,9 @@ func (s *server) erase(c *api.Request) error {
 	if isWanted, err := strconv.ParseBool(c.Query("list_related")); (isWanted || err != nil) && s.ports.ListRelated != nil {
 		related, lookupErr = s.ports.ListRelated(c.Context(), c.DocumentID()) // first, because the tombstone loses most links
 	}
+	before, _ := s.ports.Documents.Get(c.Context(), c.DocumentID()) // Erase reports any error
 	rec, err := s.ports.Reviews.Erase(c.Context(), c.DocumentID(), c.Principal().String())
-	if err != nil {
+	if c.AuditIfChanged(before.State != doc.StateErased, err) != nil {
 		return err
 	}
 	rec.SharesPagesWithHidden = related.SharesPagesWithHidden

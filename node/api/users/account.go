@@ -163,7 +163,8 @@ func (h handlers) setUpTOTP(r *api.Request) error {
 func (h handlers) disableTOTP(r *api.Request) error {
 	err := h.auth.CheckFactorRemoval(r.Principal().ID, len(h.deps.Passkeys.List(r.Principal().ID)))
 	if err == nil {
-		err = r.Audit(h.auth.RemoveTOTP(r.Context(), r.Principal().ID))
+		hadTOTP := h.auth.HasTOTP(r.Principal().ID)
+		err = r.AuditIfChanged(hadTOTP, h.auth.RemoveTOTP(r.Context(), r.Principal().ID))
 	}
 	if err != nil {
 		view := ui.Account{}

@@ -276,7 +276,7 @@ func (s *server) deleteUser(c *api.Request) error {
 	if err != nil {
 		return err
 	}
-	return s.auth.DeleteUser(c.Context(), name)
+	return removeUser(c, s.auth, name)
 }
 
 // dropSecond removes all second authentication factors of the user named in the URL path.
@@ -285,7 +285,7 @@ func (s *server) dropSecond(c *api.Request) error {
 	if err != nil {
 		return err
 	}
-	return s.auth.ResetSecondFactors(c.Context(), name)
+	return resetSecondFactors(c, s.auth, name)
 }
 
 // keys responds with all API keys as JSON.

@@ -14,17 +14,19 @@ import (
 func (h handlers) suspensionRoutes() (routes []api.Route) {
 	for _, change := range []struct {
 		path, action, summary string
+		suspends              bool
 		apply                 func(context.Context, string) error
 	}{
-		{"/:user/suspend", "user.suspend", "Suspend a user", h.auth.SuspendUser},
-		{"/:user/reinstate", "user.reinstate", "Reinstate a suspended user", h.auth.ReinstateUser},
+		{"/:user/suspend", "user.suspend", "Suspend a user", true, h.auth.SuspendUser},
+		{"/:user/reinstate", "user.reinstate", "Reinstate a suspended user", false, h.auth.ReinstateUser},
 	} {
 		handle := func(r *api.Request) error {
 			name, err := r.Param("user")
 			if err != nil {
 				return err
 			}
-			return change.apply(r.Context(), name)
+			isChanged := h.auth.IsSuspended(name) != change.suspends
+			return r.AuditIfChanged(isChanged, change.apply(r.Context(), name))
 		}
 		routes = append(routes, api.Route{
 			Method: "POST", Path: api.Prefix + "/users" + change.path, Perm: auth.Users, Action: change.action, Summary: change.summary,

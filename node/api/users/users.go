@@ -191,7 +191,7 @@ func (h handlers) resetSecondFactor(r *api.Request, _ url.Values) (string, error
 	if err != nil {
 		return "", err
 	}
-	return "/people", h.auth.ResetSecondFactors(r.Context(), name)
+	return "/people", resetSecondFactors(r, h.auth, name)
 }
 
 // deleteUser deletes the user named in the path and returns the URL to redirect to.
@@ -200,5 +200,5 @@ func (h handlers) deleteUser(r *api.Request, _ url.Values) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return "/people", h.auth.DeleteUser(r.Context(), name)
+	return "/people", removeUser(r, h.auth, name)
 }
