@@ -139,5 +139,17 @@ func (n *Node) shortView(ctx context.Context, r doc.Record) doc.ShortResult {
 
 // formerResolver returns the resolver of references to the text of teaching documents.
 func (n *Node) formerResolver() former.Resolver {
-	return former.Resolver{Memory: n.learner.Memory, Document: n.record.Get, Account: n.books.Account, QuoteEmail: n.learner.QuoteEmail}
+	return former.Resolver{Memory: n.learner.Memory, Document: n.record.Get, Account: n.books.Account, QuoteEmail: n.learner.QuoteEmail, HidesEmail: n.hidesCoveringEmail}
+}
+
+// hidesCoveringEmail reports whether the access scope of ctx hides an email that delivered r.
+func (n *Node) hidesCoveringEmail(ctx context.Context, r doc.Record) bool {
+	if !sight.FromContext(ctx).IsRestricted() {
+		return false
+	}
+	_, emails := n.worker.CoveringText(ctx, r)
+	return slices.ContainsFunc(emails, func(id doc.ID) bool {
+		_, err := n.record.Get(ctx, id)
+		return err != nil
+	})
 }

@@ -300,9 +300,6 @@ func (c *call) alone(r doc.Record) doc.Record {
 	if hidden(r.Parent) {
 		r.Parent = ""
 	}
-	if r.CoveringEmail != nil && hidden(r.CoveringEmail.Document) {
-		r.CoveringEmail = nil
-	}
 	r.Children = slices.DeleteFunc(slices.Clone(r.Children), hidden)
 	r.Twins = slices.DeleteFunc(slices.Clone(r.Twins), func(t doc.Duplicate) bool { return hidden(t.ID) })
 	shared := slices.DeleteFunc(slices.Clone(r.SharesPagesWith), hidden)

@@ -95,8 +95,6 @@ type Arrival struct {
 	Join JoinOrder `json:"join,omitempty"`
 	// Assembly is set if the document was made from the pages of Parent, and possibly of further documents.
 	Assembly *Assembly `json:"assembly,omitempty"`
-	// CoveringEmail is set if the document, or a file that contained it, was attached to an email.
-	CoveringEmail *CoveringEmail `json:"covering_email,omitempty"`
 }
 
 // Record is a document as of one revision. A record is never edited: each

@@ -24,8 +24,6 @@ type Delivery struct {
 	Metadata    Metadata  // the caller's own keys and values
 	Join        JoinOrder // the file is an archive whose files are one document
 	Assembly    *Assembly // the pages from which the file was made
-	// CoveringEmail refers to the email to which the file was attached.
-	CoveringEmail *CoveringEmail
 }
 
 // Receipt is the answer to a delivery: bytes and intake record are durable.

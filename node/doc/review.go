@@ -74,7 +74,8 @@ type Review struct {
 	// Unapproved reports that the document has been corrected but not approved, so the holds that need an approval are
 	// still open. Earlier releases never set it: each of their reviews ended these holds.
 	Unapproved bool `json:"unapproved,omitempty"`
-	// InBulk reports that the document was approved only together with others, so that nobody has read its wording.
+	// InBulk reports that the document was approved only together with others, or by a reviewer who may not see its
+	// covering email, so that nobody has read its wording.
 	InBulk bool `json:"in_bulk,omitempty"`
 	// Confirmed names the fields of Approved that were shown to the reviewer who approved the document. Supplier
 	// memory learns their values, but they do not count towards calibration or accuracy.

@@ -86,14 +86,6 @@ type WordingLine struct {
 	Words []string `json:"words,omitempty"`
 }
 
-// CoveringEmail refers to the subject and the text of the email to which a document was attached.
-type CoveringEmail struct {
-	// Document is the email, or the archive or mailbox file that contains it.
-	Document ID `json:"document"`
-	// SHA256 is the hexadecimal digest of the text. It identifies the email among several in Document.
-	SHA256 string `json:"sha256"`
-}
-
 // WordingSettings states whether invoices wait for a reader of their wording. The zero value is the default.
 type WordingSettings struct {
 	// AllowUnread lets invoices finish although nobody has read their wording. It is for organisations that pay nothing

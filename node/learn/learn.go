@@ -65,8 +65,9 @@ type Config struct {
 	Changed   func()                   // called when Trouble or Progress may have changed; may be nil
 	Parallel  int                      // documents whose words are loaded at the same time; 0: 1
 	TypeKind  string                   // the kind of the settings in State that define document types
-	// CoveringText returns the text of the email to which a document was attached. If it is nil, emails count as missing.
-	CoveringText func(context.Context, doc.Record) string
+	// CoveringText returns the text of the emails that delivered a document, and the documents that contain those
+	// emails. It may be nil where no email is read.
+	CoveringText func(context.Context, doc.Record) (string, []doc.ID)
 	// Turn says whether training is this member's duty now. The context it gives
 	// ends when that is over, and what is written under it is refused then; done is
 	// called after the training. nil: it always is.

@@ -7,7 +7,6 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/learned/template"
 	"github.com/recto-edge/recto/internal/extract/learned/wording"
-	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -41,13 +40,11 @@ func (l *Learner) QuoteEmail(ctx context.Context, r doc.Record) *doc.Wording {
 
 // loadCoveringText returns the text of the email that covers r, if r is an invoice.
 func (l *Learner) loadCoveringText(ctx context.Context, r doc.Record) string {
-	switch {
-	case r.CoveringEmail == nil || r.Result == nil || r.Result.Type != doc.TypeBooked:
+	if l.cfg.CoveringText == nil || r.Result == nil || r.Result.Type != doc.TypeBooked {
 		return ""
-	case l.cfg.CoveringText == nil:
-		return decode.CoveringTextOmitted
 	}
-	return l.cfg.CoveringText(ctx, r)
+	text, _ := l.cfg.CoveringText(ctx, r)
+	return text
 }
 
 // findWording returns the other read invoices of the supplier of r. The sample of r itself is still current while its

@@ -72,6 +72,9 @@ type Learner interface {
 
 // Service applies reviewers' corrections and decisions. It is safe for concurrent use.
 type Service struct {
+	// HidesEmail reports whether a covering email of a document lies outside the access scope of the context. It may be nil.
+	HidesEmail func(context.Context, doc.Record) bool
+
 	Records Records
 	Reader  Reader
 	Types   Types
@@ -165,7 +168,7 @@ func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	if err != nil {
 		return doc.Record{}, err
 	}
-	if bulk != nil {
+	if bulk != nil || c.Approve && s.hidesUnreadEmail(ctx, next) {
 		next.Review.InBulk = !current.IsWordingApproved()
 	}
 	s.warnAboutContradictions(t, words, *current.Result, next.Result)
@@ -187,10 +190,8 @@ func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	if err := s.Decider.Decide(ctx, prev, &next, request); err != nil {
 		return doc.Record{}, err
 	}
-	if bulk != nil {
-		if err := bulk.check(next); err != nil {
-			return doc.Record{}, err
-		}
+	if err := checkApproval(c, bulk, next); err != nil {
+		return doc.Record{}, err
 	}
 	defer s.Learner.Reviewing(id)()
 	seq, err := s.Records.Append(ctx, next)

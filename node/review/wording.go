@@ -107,6 +107,28 @@ func (d *Dispatcher) releaseIfRead(ctx context.Context, id doc.ID, claimant stri
 	return d.Records.Wait(ctx, seq)
 }
 
+// hidesUnreadEmail reports whether the approver of next may not see lines of its covering email that need a reader.
+func (s *Service) hidesUnreadEmail(ctx context.Context, next doc.Record) bool {
+	if s.HidesEmail == nil || s.Decider.Wordings == nil || !s.HidesEmail(ctx, next) {
+		return false
+	}
+	next.Review = nil // as it is without this approval
+	w := s.Decider.Wordings.UpdateWording(ctx, next)
+	return w.IsUnread() && w.EmailLines+w.MoreLines > 0
+}
+
+// checkApproval returns an error if c approves the decided revision next, but the approver has seen too little for that.
+// bulk is nil unless the approver has not opened the document.
+func checkApproval(c doc.Correction, bulk *bulkApproval, next doc.Record) error {
+	if bulk != nil {
+		return bulk.check(next)
+	}
+	if c.Approve && next.Review != nil && next.Review.InBulk && next.HasReason(doc.ReasonUnreadWording) {
+		return doc.Errorf(doc.Forbidden, "the covering email of this invoice is unread, and outside your access scope: ask a colleague who has access to it to approve the invoice")
+	}
+	return nil
+}
+
 // withdrawWording returns the wording of r without what the review u had read, or nil if r does not rely on that.
 func (u undoneReview) withdrawWording(r doc.Record) *doc.Wording {
 	w := r.Result.Wording

@@ -2,109 +2,178 @@ package worker
 
 import (
 	"context"
-	"crypto/sha256"
-	"fmt"
+	"slices"
 	"sync"
 
 	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/extract"
 )
 
-const (
-	// maxCoveringDepth limits the nested documents whose emails cover one attachment.
-	maxCoveringDepth = 8
-	// maxCoveringCache limits the text in a coveringCache, in bytes.
-	maxCoveringCache = 32 << 20
-)
+// maxCoveringCache limits the size of a coveringCache, in bytes.
+const maxCoveringCache = 32 << 20
 
-// coveringEmailOf returns the reference to the email that covers a part of rec, or nil.
-func coveringEmailOf(rec doc.Record, part extract.Part) *doc.CoveringEmail {
-	if part.CoveringText == "" {
-		return rec.CoveringEmail
-	}
-	return &doc.CoveringEmail{Document: rec.ID, SHA256: digestText(part.CoveringText)}
-}
-
-func digestText(text string) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(text))) }
-
-// CoveringText returns the subject and the text of the emails to which r was attached, regardless of the access scope.
-// It reads them from their original files, which hold the only stored copy. [decode.CoveringTextOmitted] stands for
-// an email that is erased or cannot be read. Callers must not store the text.
-func (w *Worker) CoveringText(ctx context.Context, r doc.Record) (text string) {
+// CoveringText returns the subjects and the texts of the emails that delivered any page of r, and the documents that
+// contain those emails. It reads their original files, which hold the only stored copy, regardless of the access scope.
+// [decode.CoveringTextOmitted] stands for a container that is erased or cannot be read. Callers must not store the text.
+func (w *Worker) CoveringText(ctx context.Context, r doc.Record) (text string, emails []doc.ID) {
 	ctx = sight.Unrestricted(ctx)
-	for ref, depth := r.CoveringEmail, 0; ref != nil; depth++ {
-		email, _, err := w.cfg.Log.Latest(ctx, ref.Document)
-		var texts map[string]string
-		if err == nil && email.State != doc.StateErased && depth < maxCoveringDepth {
-			texts, err = w.loadCoveringTexts(ctx, email)
-		}
-		if err != nil {
-			w.log.Warn("cannot read the covering email of a document", "id", r.ID, "email", ref.Document, "error", err)
-		}
-		outer, ok := texts[ref.SHA256]
-		if !ok {
-			return decode.JoinCoveringTexts(decode.CoveringTextOmitted, text)
-		}
-		text, ref = decode.JoinCoveringTexts(outer, text), email.CoveringEmail
+	s := coveringSearch{worker: w, seen: map[doc.ID]bool{r.ID: true}}
+	isMerged := func(warning doc.Warning) bool { return warning.Code == doc.WarnPartsMerged }
+	if r.Result != nil && slices.ContainsFunc(r.Result.WarningDetails, isMerged) { // this spares opening other files
+		s.addText(ctx, r, r.ID)
 	}
-	return text
+	s.addOrigins(ctx, r)
+	if s.err != nil {
+		w.log.Warn("cannot read the covering email of a document", "id", r.ID, "error", s.err)
+	}
+	return s.text, s.emails
 }
 
-// loadCoveringTexts returns the covering texts of the parts of email, by digest.
-func (w *Worker) loadCoveringTexts(ctx context.Context, email doc.Record) (map[string]string, error) {
-	if texts, ok := w.covering.get(email.ID); ok {
-		return texts, nil
+// coveringSearch follows the pages of a document back to the files in which they arrived.
+type coveringSearch struct {
+	worker *Worker
+	seen   map[doc.ID]bool
+	text   string
+	emails []doc.ID
+	err    error // the last one
+}
+
+// addOrigins adds the texts that cover the documents whose pages r has, and the text that covers r in its container.
+func (s *coveringSearch) addOrigins(ctx context.Context, r doc.Record) {
+	if r.Assembly == nil && r.Channel == fromArchive {
+		if container, ok := s.load(ctx, r.Parent); ok {
+			if s.addText(ctx, container, r.ID); s.visit(container.ID) {
+				s.addOrigins(ctx, container)
+			}
+		}
+		return
 	}
+	sources := []doc.ID{r.Parent} // all that tombstones and the parts of earlier releases name
+	if r.Assembly != nil {
+		for _, page := range r.Assembly.Sources {
+			sources = append(sources, page.Document)
+		}
+	}
+	for _, id := range sources {
+		if id == "" || !s.visit(id) {
+			continue
+		}
+		if source, ok := s.load(ctx, id); ok {
+			if source.State != doc.StateErased { // the parts of a batch outlive the batch
+				s.addText(ctx, source, id)
+			}
+			s.addOrigins(ctx, source)
+		}
+	}
+}
+
+// visit reports whether the search reaches the document id for the first time.
+func (s *coveringSearch) visit(id doc.ID) bool {
+	isNew := !s.seen[id]
+	s.seen[id] = true
+	return isNew
+}
+
+func (s *coveringSearch) load(ctx context.Context, id doc.ID) (doc.Record, bool) {
+	r, _, err := s.worker.cfg.Log.Latest(ctx, id)
+	if err != nil {
+		s.text, s.err = decode.JoinCoveringTexts(decode.CoveringTextOmitted, s.text), err
+	}
+	return r, err == nil
+}
+
+// addText adds the text in file that covers the document id, which is a part of file or file itself.
+func (s *coveringSearch) addText(ctx context.Context, file doc.Record, id doc.ID) {
+	text := decode.CoveringTextOmitted
+	if file.State != doc.StateErased {
+		texts, err := s.worker.loadCoveringTexts(ctx, file)
+		if err != nil {
+			s.err = err
+		} else if found, ok := texts[id]; ok || len(texts) == 0 || id == file.ID {
+			text = found
+		}
+	}
+	if s.text = decode.JoinCoveringTexts(text, s.text); text != "" && text != decode.CoveringTextOmitted {
+		s.emails = append(s.emails, file.ID)
+	}
+}
+
+// loadCoveringTexts returns the covering text of each document in file. It is empty if file contains no email.
+func (w *Worker) loadCoveringTexts(ctx context.Context, file doc.Record) (map[doc.ID]string, error) {
 	ctx, cancel := context.WithTimeout(ctx, w.cfg.FileTimeout)
 	defer cancel()
-	in, done, err := w.openInput(ctx, email)
+	unlock, err := w.viewLocks.lock(ctx, "covering/"+file.SHA256) // its parts are decided at the same time
+	if err != nil {
+		return nil, err
+	}
+	defer unlock()
+	texts, ok := w.covering.get(file.ID)
+	if !ok {
+		if texts, err = w.readCoveringTexts(ctx, file); err == nil {
+			w.covering.put(file.ID, texts)
+		}
+	}
+	return texts, err
+}
+
+func (w *Worker) readCoveringTexts(ctx context.Context, file doc.Record) (map[doc.ID]string, error) {
+	in, done, err := w.openInput(ctx, file)
 	if err != nil {
 		return nil, err
 	}
 	defer done()
-	in.SHA256 = "" // cached words have no parts
+	messages, err := decode.ReadMessages(ctx, decode.Input{Name: in.Name, R: in.R, Size: in.Size})
+	if err != nil || messages.Text == "" {
+		return nil, err
+	}
+	in.SHA256, in.Cut = "", nil // cached words have no parts
 	words, err := w.cfg.Reader().Words(ctx, in)
 	if err != nil {
 		return nil, err
 	}
-	return w.covering.put(email.ID, words.Parts), nil
+	texts := map[doc.ID]string{}
+	if len(words.Reading.Pages) > 0 && messages.HasPDF { // the pages are not the body, but an invoice's PDF
+		texts[file.ID] = messages.Text
+	}
+	for _, part := range words.Parts {
+		id, err := partID(file, part, nil)
+		if err != nil {
+			return nil, err
+		}
+		texts[id] = decode.JoinCoveringTexts(texts[id], part.CoveringText)
+	}
+	return texts, nil
 }
 
 // coveringCache holds covering texts in memory, so that an email is not unpacked again for each of its attachments.
 // The zero value is ready for use.
 type coveringCache struct {
 	mu    sync.Mutex
-	texts map[doc.ID]map[string]string // by document, then by digest
-	size  int                          // of all texts that were added since the cache was last emptied
+	texts map[doc.ID]map[doc.ID]string // by file, then by document
+	size  int                          // of all that was added since the cache was last emptied
 }
 
-func (c *coveringCache) get(id doc.ID) (map[string]string, bool) {
+func (c *coveringCache) get(id doc.ID) (map[doc.ID]string, bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	texts, ok := c.texts[id]
 	return texts, ok
 }
 
-// put caches and returns the covering texts of the parts of a document. A full cache is emptied first.
-func (c *coveringCache) put(id doc.ID, parts []extract.Part) map[string]string {
-	texts, size := map[string]string{}, 0
-	for _, part := range parts {
-		if digest := digestText(part.CoveringText); part.CoveringText != "" && texts[digest] == "" {
-			texts[digest], size = part.CoveringText, size+len(digest)+len(part.CoveringText)
-		}
-	}
-	if len(texts) == 0 {
-		return nil
+// put caches the covering texts of a file. A full cache is emptied first.
+func (c *coveringCache) put(id doc.ID, texts map[doc.ID]string) {
+	const overhead = 128 // bytes for each entry of a map
+	size := overhead
+	for _, text := range texts {
+		size += overhead + len(text)
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.size += size; c.texts == nil || c.size > maxCoveringCache {
-		c.texts, c.size = map[doc.ID]map[string]string{}, size
+		c.texts, c.size = map[doc.ID]map[doc.ID]string{}, size
 	}
 	c.texts[id] = texts
-	return texts
 }
 
 func (c *coveringCache) remove(id doc.ID) {

@@ -243,7 +243,6 @@ func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, edit pageEdit,
 	if out.Result.Split != nil {
 		channel = fromBatch
 	}
-	w.covering.put(rec.ID, out.Parts)
 	var refused *doc.Error
 	for i, part := range out.Parts {
 		assembly := edit.assemblyOf(rec, out.Result, i)
@@ -254,7 +253,7 @@ func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, edit pageEdit,
 		receipt, err := w.submitPart(ctx, rec, part, doc.Delivery{
 			Name: part.Name, Channel: channel, Sender: rec.Sender, Type: cmp.Or(part.Type, stated.Type),
 			Priority: rec.Priority, Parent: rec.ID, Traceparent: rec.Traceparent, Reference: stated.Reference, Metadata: stated.Metadata,
-			Split: splittingOfParts(rec), Assembly: assembly, CoveringEmail: coveringEmailOf(rec, part),
+			Split: splittingOfParts(rec), Assembly: assembly,
 		})
 		if err == nil && receipt.Duplicate && assembly != nil && w.cfg.PageEdits != nil {
 			if err = w.cfg.PageEdits.AdoptPart(ctx, rec, receipt.ID, *assembly); errors.Is(err, pageedit.ErrBusy) {

@@ -23,9 +23,10 @@ type Resolver struct {
 	Document func(context.Context, doc.ID) (doc.Record, error)
 	// Account returns the open question about a document's bank account, or nil.
 	Account func(doc.Record) *doc.AccountVerification
-	// QuoteEmail returns the wording of an invoice with the unread lines of its covering email. Whoever may read the
-	// invoice sees these lines, because an approval counts as reading them.
+	// QuoteEmail returns the wording of an invoice with the unread lines of its covering email.
 	QuoteEmail func(context.Context, doc.Record) *doc.Wording
+	// HidesEmail reports whether a covering email of a document lies outside the access scope of the context.
+	HidesEmail func(context.Context, doc.Record) bool
 }
 
 // ResolveRecord returns r with the former text in its holds and review reasons, and with the unread lines of its email.
@@ -35,7 +36,7 @@ func (x Resolver) ResolveRecord(ctx context.Context, r doc.Record) doc.Record {
 	}
 	result := x.ResolveResult(ctx, *r.Result)
 	if result.Wording.IsUnread() && result.Wording.EmailLines > 0 {
-		result.Wording = x.QuoteEmail(ctx, r)
+		result.Wording = x.resolveWording(ctx, r)
 	}
 	r.Result, r.ReviewReasons = &result, slices.Clone(r.ReviewReasons)
 	for _, h := range r.OpenHolds() {
@@ -50,6 +51,16 @@ func (x Resolver) ResolveRecord(ctx context.Context, r doc.Record) doc.Record {
 		}
 	}
 	return r
+}
+
+// resolveWording returns the wording of r with the unread lines of its email. Hidden lines count as further lines.
+func (x Resolver) resolveWording(ctx context.Context, r doc.Record) *doc.Wording {
+	if !x.HidesEmail(ctx, r) {
+		return x.QuoteEmail(ctx, r)
+	}
+	w := *r.Result.Wording
+	w.MoreLines += w.EmailLines
+	return &w
 }
 
 // ResolveResult returns r with the former text in its holds.

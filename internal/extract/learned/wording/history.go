@@ -71,7 +71,7 @@ func (h History) Update(r doc.Record, coveringText string) *doc.Wording {
 		return &w
 	}
 	email := terms.ListTextWording(res, coveringText, doc.WordingInEmail)
-	isCut := strings.Contains(coveringText, decode.CoveringTextOmitted)
+	isCut := strings.Contains(coveringText, decode.CoveringTextOmitted) || coveringText == "" && w.EmailLines > 0
 	if isCut { // no earlier invoice can account for the rest of the email
 		w.MoreLines = max(w.MoreLines, 1)
 	}

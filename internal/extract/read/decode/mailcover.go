@@ -1,6 +1,8 @@
 package decode
 
 import (
+	"context"
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/read/office"
@@ -14,6 +16,14 @@ const CoveringTextOmitted = "[…]"
 
 // addCoveringText puts the subject and the body of m before the covering text of each of parts, which were attached to m.
 func (m *letter) addCoveringText(parts []Part) {
+	text := m.coveringText()
+	for i, p := range parts {
+		parts[i].CoveringText = JoinCoveringTexts(text, p.CoveringText)
+	}
+}
+
+// coveringText returns the subject and the body of m.
+func (m *letter) coveringText() string {
 	body, err := m.document()
 	lines := appendLines([]string{decoded(m.header.Get("Subject"))}, body.Blocks)
 	if len(body.Blocks) == 0 {
@@ -22,10 +32,22 @@ func (m *letter) addCoveringText(parts []Part) {
 	if err != nil {
 		lines = append(lines, CoveringTextOmitted)
 	}
-	text := limitCoveringText(strings.Join(lines, "\n"))
-	for i, p := range parts {
-		parts[i].CoveringText = JoinCoveringTexts(text, p.CoveringText)
+	return limitCoveringText(strings.Join(lines, "\n"))
+}
+
+// Messages describes the emails in a file.
+type Messages struct {
+	Text   string // their subjects and bodies, limited like a covering text; empty if there is none
+	HasPDF bool   // the file contains a PDF
+}
+
+// ReadMessages describes the emails in a file of any kind. It renders no page.
+func ReadMessages(ctx context.Context, in Input) (Messages, error) {
+	u, err := scanUnread(ctx, in, Limits{})
+	if err != nil {
+		u.messages = JoinCoveringTexts(u.messages, CoveringTextOmitted)
 	}
+	return Messages{Text: u.messages, HasPDF: slices.ContainsFunc(u.parts, func(p Part) bool { return p.Kind == KindPDF })}, context.Cause(ctx)
 }
 
 // JoinCoveringTexts returns the covering text of a file in a container that has a covering text of its own.

@@ -162,10 +162,12 @@ func (u *unpacker) collectMessage(header mail.Header, folder string, depth int, 
 		return err
 	}
 	if u.addUnreadText(m); u.unread != nil {
+		u.messages = JoinCoveringTexts(u.messages, m.coveringText())
 		return u.ctx.Err()
 	}
 	logos := u.removeLogos(m)
 	if depth == 1 && !u.mbox && len(u.parts) == 0 {
+		m.addCoveringText(logos)
 		u.outermost, u.ornaments = *m, logos
 		return u.ctx.Err()
 	}

@@ -52,7 +52,8 @@ type unpacker struct {
 	outermost letter       // the outermost message, if it has no attached document
 	ornaments []Part       // the logos of outermost
 
-	unread *strings.Builder // set only by UnreadText
+	unread   *strings.Builder // set only by scanUnread
+	messages string           // the covering texts that scanUnread has found
 }
 
 // omit notes that something was left out that may be a document: a person has to know.

@@ -15,9 +15,15 @@ const maxUnreadText = 4 << 20
 // bodies of its messages, and the text files that are skipped. It returns "" for any other file, and what it has found
 // so far for a damaged one. The error is only that of ctx.
 func UnreadText(ctx context.Context, in Input, limits Limits) (string, error) {
+	u, _ := scanUnread(ctx, in, limits) // processing has reported any fault of the file
+	return u.unread.String(), context.Cause(ctx)
+}
+
+// scanUnread unpacks an e-mail or an archive only for its text. After an error, the unpacker has the text up to there.
+func scanUnread(ctx context.Context, in Input, limits Limits) (*unpacker, error) {
 	limits = limits.withDefaults()
 	u := &unpacker{ctx: ctx, limits: limits, left: limits.MaxUnpacked, unread: &strings.Builder{}}
-	_ = guard("read the text of "+in.Name, func() error { // processing has reported any fault of the file
+	return u, guard("read the text of "+in.Name, func() error {
 		switch kind, _ := sniff(in.R, in.Size); kind {
 		case KindMail:
 			return u.unpackMail(in.R, in.Size, "", 1)
@@ -28,7 +34,6 @@ func UnreadText(ctx context.Context, in Input, limits Limits) (string, error) {
 		}
 		return nil
 	})
-	return u.unread.String(), context.Cause(ctx)
 }
 
 // addUnreadText adds the headers and the body of m to the result of UnreadText, if that function is running.

@@ -53,14 +53,8 @@ schemas:
       traceparent: W3C trace context of the upload.
       origin: Bucket object from which the document was imported.
       return_path: Envelope sender of an email; <> if it had none.
-      covering_email: The email to which the document, or a file that contained it, was attached.
       reference: Your own identifier from the upload, such as an order number.
       metadata: Your own keys and values from the upload.
-  doc.CoveringEmail:
-    description: A reference to the subject and the text of an email. Only the email stores them.
-    properties:
-      document: ID of the email, or of the archive or mailbox file that contains it.
-      sha256: Digest of the text, which identifies the email among several in that file.
   doc.Origin:
     description: The bucket object from which a document was imported.
     properties:

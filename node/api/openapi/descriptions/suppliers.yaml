@@ -78,7 +78,7 @@ schemas:
       read_by: "Who has read the wording: person, model or earlier_invoice."
       cause: "Why the invoice needs or needed a reader: settled_otherwise, method_assumed, first_invoice, new_words or not_compared."
       lines: The lines that no earlier invoice accounts for. They remain after they were read, except those of the email.
-      email_lines: Number of such lines in the covering email. They are among the lines only in API responses, while the wording is unread.
+      email_lines: Number of such lines in the covering email. They are among the lines only in API responses, while the wording is unread, and if the email is in your access scope.
       more_lines: Number of further lines that are not listed.
       method: Payment method of the earlier invoices with which the wording was compared.
       templates: The earlier invoices on which the other lines were read, named as in models.
