@@ -139,7 +139,10 @@ func (n *Node) shortView(ctx context.Context, r doc.Record) doc.ShortResult {
 
 // formerResolver returns the resolver of references to the text of teaching documents.
 func (n *Node) formerResolver() former.Resolver {
-	return former.Resolver{Memory: n.learner.Memory, Document: n.record.Get, Account: n.books.Account, QuoteEmail: n.learner.QuoteEmail, HidesEmail: n.hidesCoveringEmail}
+	return former.Resolver{
+		Memory: n.learner.Memory, Document: n.record.Get, Account: n.books.Account,
+		UpdateWording: n.learner.UpdateWording, QuoteEmail: n.learner.QuoteEmail, HidesEmail: n.hidesCoveringEmail,
+	}
 }
 
 // hidesCoveringEmail reports whether the access scope of ctx hides an email that delivered r.

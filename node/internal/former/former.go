@@ -23,6 +23,8 @@ type Resolver struct {
 	Document func(context.Context, doc.ID) (doc.Record, error)
 	// Account returns the open question about a document's bank account, or nil.
 	Account func(doc.Record) *doc.AccountVerification
+	// UpdateWording returns the current wording of a document, or nil if it needs no reader.
+	UpdateWording func(context.Context, doc.Record) *doc.Wording
 	// QuoteEmail returns the wording of an invoice with the unread lines of its covering email.
 	QuoteEmail func(context.Context, doc.Record) *doc.Wording
 	// HidesEmail reports whether a covering email of a document lies outside the access scope of the context.
@@ -35,9 +37,7 @@ func (x Resolver) ResolveRecord(ctx context.Context, r doc.Record) doc.Record {
 		return r
 	}
 	result := x.ResolveResult(ctx, *r.Result)
-	if result.Wording.IsUnread() && result.Wording.EmailLines > 0 {
-		result.Wording = x.resolveWording(ctx, r)
-	}
+	result.Wording = x.resolveWording(ctx, r)
 	r.Result, r.ReviewReasons = &result, slices.Clone(r.ReviewReasons)
 	for _, h := range r.OpenHolds() {
 		i := slices.Index(r.ReviewReasons, doc.ReviewReason{Code: doc.ReasonLayoutChanged, Field: h.Field})
@@ -55,12 +55,21 @@ func (x Resolver) ResolveRecord(ctx context.Context, r doc.Record) doc.Record {
 
 // resolveWording returns the wording of r with the unread lines of its email. Hidden lines count as further lines.
 func (x Resolver) resolveWording(ctx context.Context, r doc.Record) *doc.Wording {
-	if !x.HidesEmail(ctx, r) {
-		return x.QuoteEmail(ctx, r)
+	w := r.Result.Wording
+	if w == nil && r.State == doc.StateReview { // it may have waited since a release that ignored emails
+		w = x.UpdateWording(ctx, r)
 	}
-	w := *r.Result.Wording
-	w.MoreLines += w.EmailLines
-	return &w
+	if !w.IsUnread() || w.EmailLines == 0 {
+		return r.Result.Wording
+	}
+	if x.HidesEmail(ctx, r) {
+		w = new(*w)
+		w.MoreLines += w.EmailLines
+		return w
+	}
+	r.Result = new(*r.Result)
+	r.Result.Wording = w
+	return x.QuoteEmail(ctx, r)
 }
 
 // ResolveResult returns r with the former text in its holds.
