@@ -17,7 +17,7 @@ func (s *server) signInPages() []api.Route {
 		{Method: "POST", Path: "/setup", Perm: auth.Public, Action: "user.setup", Handle: s.setupForm, Page: true, Summary: "Create the first administrator"},
 		{Method: "GET", Path: "/login", Perm: auth.Public, Handle: s.loginPage, Page: true, Summary: "Sign in"},
 		{Method: "POST", Path: "/login", Perm: auth.Public, Action: "session.open", Handle: s.loginForm, Page: true, Summary: "Sign in"},
-		{Method: "POST", Path: "/logout", Perm: auth.Known, Of: api.ScopeAny, Action: "session.close", Handle: s.logoutForm, Page: true, Summary: "Sign out"},
+		{Method: "POST", Path: "/logout", Perm: auth.Known, Action: "session.close", Handle: s.logoutForm, Page: true, Summary: "Sign out"},
 	}
 }
 
