@@ -198,7 +198,7 @@ func TestTableEditor_CorrectionsAreExportedAndLearned(t *testing.T) {
 	}
 	// For 300 ms after a document appears, the screen ignores an approval, which may be meant for the previous document.
 	e.until("the screen accepts an approval", fmt.Sprintf(`performance.now() > %f + 300`, eval[float64](e.tab, `performance.now()`)))
-	for range 3 { // the screen asks about unverified values, and about the merged amounts
+	for range 4 { // the screen asks about the wording, unverified values and the merged amounts
 		if e.press("\r", chromedp.ModifierCtrl); eval[bool](e.tab, `document.querySelector('[data-desk]:not([data-decided-now])') === null`) {
 			break
 		}
