@@ -15,6 +15,8 @@ record=lab/exposed/types.txt
 # A package that programs can import is compared whole, because they need its constants and constructors. The exception
 # is node/cache, where only these names are frozen besides the exposed types.
 cache_names='Readings|Results|Renders|Key|Open|Options|ErrDamaged|DB(:|\)\.(Values|Close|Size|GiveBack|Damage):)'
+# Names that were removed on purpose since the release. The manual showed none of them.
+removed='Record\.Listed|IsContainer|\(\*Match\)\.FindNewSentence'
 
 if ! git rev-parse --quiet --verify "$release^{commit}" >/dev/null; then
 	echo "apidiff: this clone lacks commit $release. Run: git fetch --unshallow" >&2
@@ -70,9 +72,9 @@ for package in $packages; do
 	*) names=. ;;
 	esac
 	from_release "$api" "$apidiff" -w /dev/stdout "$module/$package"
-	# Revision is the version of extraction, which is meant to change. The changelog explains the removal of Record.Listed.
+	# Revision is the version of extraction, which is meant to change. The changelog explains each removal.
 	changes=$("$apidiff" -allow-internal -incompatible "$api" "$module/$current" | sed -nE "$unmove s|$module/$package\.||g
-		/: changed from (.+) to \1$/d; /^- Revision: value changed/d; /^- Record\.Listed: removed/d; /^- (\(\*)?($names)/p")
+		/: changed from (.+) to \1$/d; /^- Revision: value changed/d; /^- ($removed): removed/d; /^- (\(\*)?($names)/p")
 	if [ -n "$changes" ]; then
 		printf 'apidiff: %s is incompatible with %s:\n%s\n' "$current" "$release" "$changes"
 		status=1

@@ -51,7 +51,7 @@ func (l *Learner) loadCoveringText(ctx context.Context, r doc.Record) string {
 // approval is being undone.
 func (l *Learner) findWording(r doc.Record) wording.History {
 	forgotten := l.forgottenReviews()
-	return l.templatesOf(doc.TypeBooked).FindWording(wording.SupplierOf(r.Result), func(s *template.Sample) bool {
+	return template.FindWording(l.templatesOf(doc.TypeBooked), wording.SupplierOf(r.Result), func(s *template.Sample) bool {
 		return doc.ID(s.ID) != r.ID && (l.cfg.Documents == nil || l.isCurrent(s, forgotten))
 	})
 }

@@ -4,6 +4,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/find"
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
+	"github.com/recto-edge/recto/internal/extract/learned/template"
 	"github.com/recto-edge/recto/internal/extract/learned/wording"
 	"github.com/recto-edge/recto/internal/extract/rules/terms"
 	"github.com/recto-edge/recto/node/doc"
@@ -29,5 +30,5 @@ func (r termsReader) findWording() wording.History {
 	if memory == nil {
 		return nil
 	}
-	return memory.Templates.FindWording(wording.SupplierOf(r.res), nil)
+	return template.FindWording(memory.Templates, wording.SupplierOf(r.res), nil)
 }

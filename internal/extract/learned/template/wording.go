@@ -6,9 +6,9 @@ import (
 	"github.com/recto-edge/recto/internal/extract/learned/wording"
 )
 
-// FindWording returns the read invoices of a supplier, in any layout. keep selects among their samples, and may be nil.
-// s may be nil.
-func (s *Set) FindWording(supplier wording.Supplier, keep func(*Sample) bool) (h wording.History) {
+// FindWording returns the read invoices of a supplier in s, in any layout. keep selects among their samples. Both may be
+// nil. It is no method, because the supported API exposes the methods of Set.
+func FindWording(s *Set, supplier wording.Supplier, keep func(*Sample) bool) (h wording.History) {
 	if s == nil {
 		return nil
 	}
