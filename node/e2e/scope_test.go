@@ -28,7 +28,7 @@ func settingsNeedScope(t *testing.T, routes []api.Route) {
 	t.Helper()
 	for _, r := range routes {
 		kind, _, _ := strings.Cut(r.Action, ".")
-		own := r.Perm == auth.Public || r.Perm == auth.Account || r.Action == "bucket.event"
+		own := r.Perm == auth.Public || r.Perm == auth.Account || r.Action == "bucket.event" || r.Action == "session.close"
 		own = own || r.Action == "export.create"                                    // the scope depends on the type of the batch: see testBatches
 		own = own || r.Action == "type.free_area" || r.Action == "type.unfree_area" // likewise of the document: see TestFreeArea
 		if r.Of == api.ScopeAny && !own && !slices.Contains([]string{"", "document", "review"}, kind) {

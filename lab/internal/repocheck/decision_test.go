@@ -12,7 +12,7 @@ import (
 func TestOnlyTheDecisionFinishesDocuments(t *testing.T) {
 	t.Parallel()
 	exempt := []string{"node/review/decision", "lab", "node/export/booking", "node/export/datev", "node/export/templates"} // exports only query by state
-	exempt = append(exempt, "node/internal/outcome") // judges a copy for the decision, and stores nothing
+	exempt = append(exempt, "node/internal/outcome")                                                                       // judges a copy for the decision, and stores nothing
 	for _, s := range sourcetest.Files(t) {
 		if s.IsTest || slices.ContainsFunc(exempt, func(folder string) bool { return sourcetest.Within(s.Package, folder) }) {
 			continue
