@@ -52,9 +52,9 @@ func TestPostgres_RoutesAndPage(t *testing.T) {
 		}
 		send(method, base+path, media, body, status, holds)
 	}
-	form := func(path string, v url.Values, holds string) {
+	form := func(path string, v url.Values, status int, holds string) {
 		t.Helper()
-		send("POST", page+path, "application/x-www-form-urlencoded", v.Encode(), 200, holds)
+		send("POST", page+path, "application/x-www-form-urlencoded", v.Encode(), status, holds)
 	}
 	dsn := srv.DSN(srv.CreateDatabase(t)) + " password=geheim"
 	away := "host=" + srv.Dir + "/none user=u dbname=d password=geheim"
@@ -66,15 +66,15 @@ func TestPostgres_RoutesAndPage(t *testing.T) {
 	call("POST", "/reconcile", "", 400, "no database is configured")
 	call("GET", "/reconcile", "", 404, "no reconciliation has run")
 	send("GET", page, "", "", 200, "Connect a database")
-	form("", url.Values{"dsn": {"nonsense"}}, "use the form postgres://")
-	form("", url.Values{"dsn": {away}}, `name="anyway"`)
-	form("", url.Values{"dsn": {dsn}}, "postgres@"+srv.Dir)
+	form("", url.Values{"dsn": {"nonsense"}}, 400, "use the form postgres://")
+	form("", url.Values{"dsn": {away}}, 503, `name="anyway"`)
+	form("", url.Values{"dsn": {dsn}}, 200, "postgres@"+srv.Dir)
 	s.Until("the copy is up to date", func(ctx context.Context) bool {
 		p, err := s.Members[0].Postgres(ctx)
 		return err == nil && p.On && p.Behind == 0 && p.State == doc.CopyWorks
 	})
-	form("/test", nil, "can be used")
-	form("/reconcile", url.Values{"check": {"true"}}, "Compare with Recto")
+	form("/test", nil, 200, "can be used")
+	form("/reconcile", url.Values{"check": {"true"}}, 200, "Compare with Recto")
 	s.Until("it was compared", func(ctx context.Context) bool {
 		p, err := s.Members[0].Postgres(ctx)
 		return err == nil && p.Reconciled != nil && p.Reconciled.IsInSync()
@@ -82,6 +82,6 @@ func TestPostgres_RoutesAndPage(t *testing.T) {
 	send("GET", page, "", "", 200, "no differences")
 	call("GET", "/reconcile", "", 200, `"different":0`)
 	call("POST", "/test", "", 200, srv.Dir)
-	form("/off", nil, "Connect a database")
+	form("/off", nil, 200, "Connect a database")
 	call("DELETE", "", "", 204, "")
 }
