@@ -116,7 +116,7 @@ ANSWERS ?=
 .PHONY: bench-statuses
 bench-statuses: ## Measure --strict and the statuses on the published outputs of real models (needs model_outputs), or on the recorded answers in the folder ANSWERS
 	$(if $(ANSWERS),,$(call need-data,model_outputs))
-	set -o pipefail; RECTO_ANSWERS=$(call quote,$(abspath $(ANSWERS))) $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run $(if $(ANSWERS),TestRecordedAnswersBenchmark,TestModelOutputsBenchmark) -v ./node/llm/fill | $(CHECK_FLOORS)
+	set -o pipefail; RECTO_WORDS="$$PWD/.cache/statuses" RECTO_ANSWERS=$(call quote,$(abspath $(ANSWERS))) $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run $(if $(ANSWERS),TestRecordedAnswersBenchmark,TestModelOutputsBenchmark) -v ./node/llm/fill | $(CHECK_FLOORS)
 
 .PHONY: bench-page-numbers
 bench-page-numbers: compiler $(WASM_COMPILED) ## Count the real PDFs that the check of page numbers holds, unaltered and after a feeder's mishap (needs all sets of whole PDFs)

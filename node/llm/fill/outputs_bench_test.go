@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -15,9 +16,6 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/lab/floors"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/extract"
-	"github.com/recto-edge/recto/node/llm/fill"
 	filereader "github.com/recto-edge/recto/node/reader"
 )
 
@@ -32,28 +30,19 @@ type modelOutput struct {
 // --strict stops: for each model alone, and for each route of two. RECTO_WORDS names a folder that caches the words,
 // RECTO_SKIP lists the IDs to leave out, and RECTO_FAULTS=1 prints the doubts.
 func TestModelOutputsBenchmark(t *testing.T) {
-	files, err := filereader.Open(filereader.Config{SavedWords: os.Getenv("RECTO_WORDS")})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer files.Close()
-	dir := testenv.Data(t, "model_outputs")
-	outputs, statuses, routes := loadOutputs(t, dir), newStatusScore(), map[string]*routeScore{"alone": {}, "route": {}, "compare": {}}
+	files, dir := openFiles(t), testenv.Data(t, "model_outputs")
+	outputs, statuses := loadOutputs(t, dir), newStatusScore()
+	routes := map[string]*routeScore{"alone": {}, "route": {}, "compare": {compares: true}}
 	for _, id := range slices.Sorted(maps.Keys(outputs)) {
 		vendors := slices.Sorted(maps.Keys(outputs[id]))
-		words, err := files.FileWords(t.Context(), extract.Input{Whole: true}, dir+"/documents/"+outputs[id][vendors[0]].File)
-		if err != nil {
-			t.Fatal(err)
-		}
-		d := extractWords(t, files, words.Reading, readFile(t, dir, "schemas", id+".json"))
-		d.Picture = blankPicture
+		d := outputs[id][vendors[0]].read(t, files, dir)
 		for _, first := range vendors {
-			o, got := outputs[id][first], routes["alone"].replay(t, d, outputs[id], routeOf(first))
+			o, got := outputs[id][first], routes["alone"].replay(t, d, outputs[id], first)
 			statuses.add(t, scoredAnswer{document: id, model: first, got: got, wrong: o.wrongPointers(got), isFaulty: len(o.Errors) > 0})
 			for _, second := range vendors {
 				if second != first {
-					routes["route"].replay(t, d, outputs[id], routeOf(first, second))
-					routes["compare"].replay(t, d, outputs[id], comparing(first, second))
+					routes["route"].replay(t, d, outputs[id], first, second)
+					routes["compare"].replay(t, d, outputs[id], first, second)
 				}
 			}
 		}
@@ -89,6 +78,19 @@ func loadOutputs(t *testing.T, dir string) map[string]map[string]modelOutput {
 	return all
 }
 
+// read returns the document of o, which lies in dir.
+func (o modelOutput) read(t *testing.T, files *filereader.Reader, dir string) filereader.Document {
+	t.Helper()
+	path := filepath.Join(dir, "documents", o.File)
+	return readForModel(t, files, path, allWords(t, files, path), readFile(t, dir, "schemas", o.ID+".json"))
+}
+
+// response returns o as the response to a request about document d.
+func (o modelOutput) response(t *testing.T, d filereader.Document) []byte {
+	t.Helper()
+	return marshal(t, modelResponse{asFields(d.Type.Fields, o.Data), []object{}})
+}
+
 // wrongPointers returns the pointers of the errors in o, and of the cells that got has in surplus rows.
 func (o modelOutput) wrongPointers(got doc.Extraction) (wrong []string) {
 	for _, e := range o.Errors {
@@ -109,21 +111,27 @@ type routeScore struct {
 	wrong        proportion // of the results that pass
 	steps, asked int
 	trials       int
+
+	compares bool
+	models   map[string]*commandModels // by the vendors of the route
 }
 
 // replay lets the models of a route give their published outputs, and counts and returns the verdict.
-func (s *routeScore) replay(t *testing.T, d fill.Document, outputs map[string]modelOutput, settings doc.LLMSettings) doc.Extraction {
+func (s *routeScore) replay(t *testing.T, d filereader.Document, outputs map[string]modelOutput, vendors ...string) doc.Extraction {
 	t.Helper()
-	models := &routeModels{respond: func(name string, _ doc.LLMRequest) (string, error) {
-		return string(marshal(t, object{"fields": asFields(d.Type.Fields, outputs[name].Data), "passages": []object{}})), nil
-	}}
-	result := models.complete(t, settings, d)
-	step, ok := result.FinalStep()
-	if !ok {
-		t.Fatalf("no answer was used: %q", result.Warnings)
+	key := strings.Join(vendors, " ")
+	if s.models == nil {
+		s.models = map[string]*commandModels{}
 	}
-	got, first := withoutMissingPages(verdictOn(t, d, result)), outputs[settings.Providers[0].Name]
-	passes, isWrong := !jsonschema.FailsStrict(got), len(outputs[step.Provider].Errors) > 0
+	if s.models[key] == nil {
+		s.models[key] = openModels(t, doc.SendImages, s.compares, vendors...)
+	}
+	got := s.models[key].extract(t, d, func(vendor, _ string) string { return string(outputs[vendor].response(t, d)) })
+	first, delivered := outputs[vendors[0]], vendors[0] // Recto may keep exact data without a request
+	if step, ok := got.result.FinalStep(); ok {
+		delivered = step.Model
+	}
+	passes, isWrong := got.passes(), len(outputs[delivered].Errors) > 0
 	if len(first.Errors) == 0 {
 		s.passed.add(passes && !isWrong)
 	} else {
@@ -132,22 +140,12 @@ func (s *routeScore) replay(t *testing.T, d fill.Document, outputs map[string]mo
 	if passes {
 		s.wrong.add(isWrong)
 	}
-	s.trials, s.steps, s.asked = s.trials+1, s.steps+len(result.Steps), s.asked+len(models.requests)
-	if os.Getenv("RECTO_FAULTS") != "" && len(settings.Providers) > 1 {
+	s.trials, s.steps, s.asked = s.trials+1, s.steps+len(got.Steps), s.asked+got.requests
+	if os.Getenv("RECTO_FAULTS") != "" && len(vendors) > 1 {
 		t.Logf("%s compare=%t %s: first faulty=%t, result faulty=%t, findings %q",
-			first.ID, settings.Routes[0].Compare, describeSteps(result), len(first.Errors) > 0, isWrong, findingCodes(got))
+			first.ID, s.compares, describeSteps(got.result), len(first.Errors) > 0, isWrong, findingCodes(got.Extraction))
 	}
-	return got
-}
-
-// withoutMissingPages returns e without the problem that pages are missing. Three documents are excerpts, and that problem
-// would stop their right and their faulty answers alike.
-func withoutMissingPages(e doc.Extraction) doc.Extraction {
-	others := slices.DeleteFunc(slices.Clone(e.Problems), func(p doc.ExtractionProblem) bool { return p.Code == string(doc.WarnPagesMissing) })
-	if len(others) < len(e.Problems) {
-		e.Problems, e.Complete = others, len(others) == 0
-	}
-	return e
+	return got.Extraction
 }
 
 func (s *routeScore) report(t *testing.T, set, name string) {

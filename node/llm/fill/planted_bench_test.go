@@ -9,7 +9,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -47,48 +46,94 @@ type plantedCase struct {
 }
 
 // plantedSets lists the data sets, unless RECTO_SETS names others.
-const plantedSets = "real_invoices einvoice vrdu_adbuy parsee_invoices invoice2data tables_icdar2013"
+const plantedSets = "model_outputs real_invoices einvoice vrdu_adbuy parsee_invoices invoice2data tables_icdar2013"
 
-// plantedSeeds is the number of times that each response is corrupted, unless RECTO_SEEDS gives another.
-const plantedSeeds = 10
+const (
+	plantedSeeds  = 10 // responses with a tenth of their values corrupted, for each case, unless RECTO_SEEDS gives another number
+	trialsPerCase = 6  // responses with one error, for each case of a labelled set
+	outputRounds  = 2  // responses with one error, for each kind and each document of model_outputs
+)
 
-// TestPlantedErrorsBenchmark measures how many wrong values the statuses report, on the text layers of public documents. The
-// correct responses are built from their labels. Documents are divided into two halves by their issuer; RECTO_HALF selects
-// "development" or "test". RECTO_WORDS names a folder that caches the text layers, and RECTO_FAULTS=1 lists each miss and false alarm.
-// RECTO_ONLY is a regular expression that selects cases by name.
+// plantedRun holds the state of the benchmark for one half of a set.
+type plantedRun struct {
+	files   *filereader.Reader
+	models  *commandModels
+	tallies []*tally
+	trials  trialScore
+}
+
+// TestPlantedErrorsBenchmark measures which errors in a model's response "recto extract" reports. The right responses are
+// real models' outputs, or are built from the labels of public documents, whose text layers are read. Documents are divided into
+// two halves by their issuer; RECTO_HALF selects "development" or "test". RECTO_WORDS names a folder that caches the words,
+// and RECTO_FAULTS=1 lists each miss and false alarm. The regular expressions RECTO_ONLY and RECTO_KINDS select cases and
+// kinds of single errors.
 func TestPlantedErrorsBenchmark(t *testing.T) {
-	files, err := filereader.Open(filereader.Config{SavedWords: os.Getenv("RECTO_WORDS")})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer files.Close()
+	files, models := openFiles(t), openModels(t, doc.SendImages, false, "large")
 	for _, half := range strings.Fields(cmp.Or(os.Getenv("RECTO_HALF"), "development test")) {
-		var all tally
+		all, allTrials := tally{}, trialScore{passed: map[string]proportion{}}
 		for _, set := range strings.Fields(cmp.Or(os.Getenv("RECTO_SETS"), plantedSets)) {
 			t.Run(set+"/"+half, func(t *testing.T) { // skips a set that is missing
 				var own tally
-				records := readHalf(t, set, half)
-				for _, record := range records {
-					words, err := files.TextLayer(t.Context(), testenv.Data(t, set, record.File))
-					if err != nil {
-						t.Fatal(err)
-					}
-					for n, c := range casesOf(set, record) {
-						if words != nil {
-							c.measure(t, files, fmt.Sprint(record.ID, "#", n), *words, &own, &all)
-						}
-					}
+				r := plantedRun{files, models, []*tally{&own, &all}, trialScore{passed: map[string]proportion{}}}
+				if set == "model_outputs" {
+					r.plantInOutputs(t, half)
+				} else {
+					r.plantInLabels(t, set, half)
 				}
-				t.Logf("%s half, %s, %d documents:%s", half, set, len(records), &own)
+				t.Logf("%s half, %s: right answers that pass: %s; single errors that pass: %s", half, set, r.trials.right, r.trials.passed["all"])
 				own.printFigures(set, half)
+				r.trials.printFigures(set, half)
+				allTrials.add(r.trials)
 			})
 		}
 		if os.Getenv("RECTO_FAULTS") != "" {
 			t.Log("\n" + strings.Join(all.faults, "\n"))
 		}
-		t.Logf("%s half, all sets:%s", half, &all)
+		t.Logf("%s half, values:%s", half, &all)
+		t.Logf("%s half, single errors that pass:%s", half, &allTrials)
 		if n := all.errors().confirmed; n > 0 {
 			t.Errorf("%d planted errors are confirmed", n)
+		}
+	}
+}
+
+func isInHalf(issuer, half string) bool {
+	return (sha256.Sum256([]byte(issuer))[0]%2 == 1) == (half == "test")
+}
+
+func isSelected(name string) bool {
+	return regexp.MustCompile(os.Getenv("RECTO_ONLY")).MatchString(name)
+}
+
+// plantInOutputs plants single errors in the first right output for each document of model_outputs.
+func (r *plantedRun) plantInOutputs(t *testing.T, half string) {
+	t.Helper()
+	dir := testenv.Data(t, "model_outputs")
+	outputs := loadOutputs(t, dir)
+	for _, id := range slices.Sorted(maps.Keys(outputs)) {
+		vendors := slices.Sorted(maps.Keys(outputs[id]))
+		i := slices.IndexFunc(vendors, func(vendor string) bool { return len(outputs[id][vendor].Errors) == 0 })
+		if i >= 0 && isInHalf(id, half) && isSelected(id) {
+			o := outputs[id][vendors[i]]
+			d := o.read(t, r.files, dir)
+			r.trials.run(t, r.models, id, d, o.response(t, d), slices.Repeat(trialKinds(), outputRounds), -1)
+		}
+	}
+}
+
+// plantInLabels plants errors in the responses that the labels of a set give.
+func (r *plantedRun) plantInLabels(t *testing.T, set, half string) {
+	t.Helper()
+	for _, record := range readHalf(t, set, half) {
+		path := testenv.Data(t, set, record.File)
+		words, err := r.files.TextLayer(t.Context(), path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for n, c := range casesOf(set, record) {
+			if name := fmt.Sprint(record.ID, "#", n); words != nil && isSelected(name) {
+				r.measure(t, c, name, path, *words)
+			}
 		}
 	}
 }
@@ -105,8 +150,8 @@ func readHalf(t *testing.T, set, half string) (records []labelled) {
 		if set == "einvoice" && r.Visible == nil {
 			t.Skip("the labels of einvoice do not state which values are printed: see docs/develop/data.md")
 		}
-		key, isTest := cmp.Or(r.DuplicateKey, r.ID), sha256.Sum256([]byte(cmp.Or(r.Vendor, r.ID)))[0]%2 == 1
-		if !seen[key] && !r.Scan && len(r.Fields) > 0 && isTest == (half == "test") {
+		key := cmp.Or(r.DuplicateKey, r.ID)
+		if !seen[key] && !r.Scan && len(r.Fields) > 0 && isInHalf(cmp.Or(r.Vendor, r.ID), half) {
 			records = append(records, r)
 		}
 		seen[key] = true
@@ -114,8 +159,8 @@ func readHalf(t *testing.T, set, half string) (records []labelled) {
 	return records
 }
 
-// measure extracts the words with the case's schema, and counts the outcomes of corrupted responses in each of tallies.
-func (c plantedCase) measure(t *testing.T, files *filereader.Reader, name string, words doc.Reading, tallies ...*tally) {
+// measure extracts the words of the file at path with the schema of c, and counts the outcomes of corrupted responses.
+func (r *plantedRun) measure(t *testing.T, c plantedCase, name, path string, words doc.Reading) {
 	t.Helper()
 	if c.page > 0 {
 		words.Pages = slices.DeleteFunc(slices.Clone(words.Pages), func(p doc.Page) bool { return p.Number != c.page })
@@ -123,19 +168,20 @@ func (c plantedCase) measure(t *testing.T, files *filereader.Reader, name string
 	if len(words.Pages) == 0 || len(c.properties) == 0 {
 		return
 	}
-	if !regexp.MustCompile(os.Getenv("RECTO_ONLY")).MatchString(name) {
-		return
+	d := readForModel(t, r.files, path, words, []byte(objectSchema(c.properties)))
+	correct := marshal(t, modelResponse{Fields: asFields(d.Type.Fields, decodeAs[any](t, marshal(t, valuesOf(c.properties))))})
+	r.trials.run(t, r.models, name, d, correct, shuffledKinds(name), trialsPerCase)
+	complete := func(response []byte) (doc.Result, int) {
+		got := r.models.answer(t, d, response)
+		return got.result, got.requests
 	}
-	d := extractWords(t, files, words, []byte(objectSchema(c.properties)))
-	var answer any
-	if err := json.Unmarshal(marshal(t, valuesOf(c.properties)), &answer); err != nil {
-		t.Fatal(err)
+	seeds, err := strconv.Atoi(os.Getenv("RECTO_SEEDS"))
+	if err != nil {
+		seeds = plantedSeeds
 	}
-	correct, digest := marshal(t, modelResponse{Fields: asFields(d.Type.Fields, answer)}), sha256.Sum256([]byte(name))
-	p := planter{rand.New(rand.NewChaCha8(digest)), errorShare}
-	seeds, _ := strconv.Atoi(os.Getenv("RECTO_SEEDS"))
-	for range cmp.Or(seeds, plantedSeeds) {
-		p.measure(t, name, d, correct, tallies...)
+	p := newPlanter(name)
+	for range seeds {
+		p.measure(t, name, d.Type.Fields, complete, correct, r.tallies...)
 	}
 }
 

@@ -19,7 +19,6 @@ import (
 	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 	"github.com/recto-edge/recto/node/llm/prompt"
 )
@@ -75,6 +74,13 @@ func (s *slot) isScalar() bool {
 	return isText && s.right != "" || isNumber
 }
 
+func (s *slot) isDate() bool {
+	_, err := time.Parse(time.DateOnly, fmt.Sprint(s.right))
+	return err == nil
+}
+
+func (s *slot) set(v any) { s.owner[s.key] = v }
+
 // planter corrupts a share of the values in a response.
 type planter struct {
 	*rand.Rand
@@ -86,15 +92,14 @@ func (p planter) plant(s *slot, sources map[string][]*slot) {
 	options := map[string][]any{invented: {p.invent(s.right)}}
 	for kind, others := range sources {
 		for _, o := range others {
-			isDate := func(x *slot) bool { _, err := time.Parse(time.DateOnly, fmt.Sprint(x.right)); return err == nil }
-			if o.isScalar() && reflect.TypeOf(o.right) == reflect.TypeOf(s.right) && isDate(o) == isDate(s) && o.right != s.right {
+			if o.isScalar() && reflect.TypeOf(o.right) == reflect.TypeOf(s.right) && o.isDate() == s.isDate() && o.right != s.right {
 				options[kind] = append(options[kind], o.right)
 			}
 		}
 	}
 	kinds := slices.Sorted(maps.Keys(options))
 	s.kind = kinds[p.IntN(len(kinds))]
-	s.owner[s.key] = options[s.kind][p.IntN(len(options[s.kind]))]
+	s.set(options[s.kind][p.IntN(len(options[s.kind]))])
 }
 
 // invent returns a plausible other value: a number or date nearby, a code with another digit, or a text with another word.
@@ -148,7 +153,7 @@ func (p planter) plantInTable(s *slot) (kept [][]*slot, dropped int) {
 			kept, remaining = append(kept, row), append(remaining, rows[i])
 		}
 	}
-	s.owner[s.key] = remaining
+	s.set(remaining)
 	return kept, dropped
 }
 
@@ -238,14 +243,17 @@ func (y *tally) addTable(name string, f *doc.Field, rows [][]*slot, dropped int)
 	}
 }
 
-// measure corrupts the correct response for document d, merges it, and counts the outcomes in each of tallies.
-func (p planter) measure(t *testing.T, name string, d fill.Document, correct []byte, tallies ...*tally) {
+// merge returns the result of a response, and the number of requests that received it.
+type merge func(response []byte) (doc.Result, int)
+
+// measure corrupts the correct response for the fields specs, merges it, and counts the outcomes in each of tallies.
+func (p planter) measure(t *testing.T, name string, specs []doc.FieldSpec, complete merge, correct []byte, tallies ...*tally) {
 	t.Helper()
 	var response modelResponse
 	if err := json.Unmarshal(correct, &response); err != nil {
 		t.Fatal(err)
 	}
-	slots := slotsOf(d.Type.Fields, response.Fields)
+	slots := slotsOf(specs, response.Fields)
 	rows, dropped := map[*slot][][]*slot{}, map[*slot]int{}
 	for _, s := range slots {
 		if s.spec.Type == doc.Table && s.right != nil {
@@ -254,11 +262,10 @@ func (p planter) measure(t *testing.T, name string, d fill.Document, correct []b
 			p.plant(s, map[string][]*slot{otherField: slots})
 		}
 	}
-	model := &site{settings: doc.LLMSettings{Providers: []doc.Provider{reader}, Policy: pagePolicy, MaxPages: doc.AllPages}}
-	got := model.asker(t, llmtest.Config{Respond: func(string) string { return string(marshal(t, response)) }}).Complete(t.Context(), d)
+	got, requests := complete(marshal(t, response))
 	// The fake model cannot answer for a part of a document. Further requests for omitted rows are expected.
-	if len(model.sent) != 1 && !got.HasWarning(doc.WarnLLMRowsMissing) {
-		t.Logf("%s is left out: it takes %d requests; warnings %q", name, len(model.sent), got.Warnings)
+	if requests != 1 && !got.HasWarning(doc.WarnLLMRowsMissing) {
+		t.Logf("%s is left out: it takes %d requests; warnings %q", name, requests, got.Warnings)
 		return
 	}
 	for _, y := range tallies {
@@ -293,9 +300,14 @@ func TestPlantedErrors_AreReportedInRecordedResponses(t *testing.T) {
 			t.Fatal(err)
 		}
 		d := withSchema(t, string(readFile(t, schema)), strings.Split(string(readFile(t, dir, "document.txt")), "\n"))
-		planter{rand.New(rand.NewPCG(0, 0)), 0}.measure(t, dir, d, []byte(recording.Response), &untouched)
+		complete := func(response []byte) (doc.Result, int) {
+			model := &site{settings: doc.LLMSettings{Providers: []doc.Provider{reader}, Policy: pagePolicy, MaxPages: doc.AllPages}}
+			got := model.asker(t, llmtest.Config{Respond: func(string) string { return string(response) }}).Complete(t.Context(), d)
+			return got, len(model.sent)
+		}
+		planter{rand.New(rand.NewPCG(0, 0)), 0}.measure(t, dir, d.Type.Fields, complete, []byte(recording.Response), &untouched)
 		for seed := range uint64(12) {
-			planter{rand.New(rand.NewPCG(seed, uint64(n))), errorShare}.measure(t, dir, d, []byte(recording.Response), &corrupted)
+			planter{rand.New(rand.NewPCG(seed, uint64(n))), errorShare}.measure(t, dir, d.Type.Fields, complete, []byte(recording.Response), &corrupted)
 		}
 	}
 	t.Logf("%s%s", &corrupted, strings.Join(corrupted.faults, "\n"))

@@ -14,9 +14,6 @@ import (
 	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/extract"
-	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 	"github.com/recto-edge/recto/node/llm/prompt"
 	filereader "github.com/recto-edge/recto/node/reader"
@@ -33,19 +30,10 @@ func TestRecordedAnswersBenchmark(t *testing.T) {
 	if err != nil || len(paths) == 0 {
 		t.Fatalf("no cases in %s (error: %v)", root, err)
 	}
-	files, err := filereader.Open(filereader.Config{SavedWords: os.Getenv("RECTO_WORDS")})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer files.Close()
-	score := newStatusScore()
+	files, models, score := openFiles(t), openModels(t, doc.SendText, false, "large"), newStatusScore()
 	for _, path := range paths {
-		words, err := files.FileWords(t.Context(), extract.Input{Whole: true}, path)
-		if err != nil {
-			t.Fatal(err)
-		}
 		c := loadRecordedCase(t, filepath.Dir(path))
-		c.replay(t, extractWords(t, files, words.Reading, readFile(t, c.dir, "schema.json")), score)
+		c.replay(t, models, readForModel(t, files, path, allWords(t, files, path), readFile(t, c.dir, "schema.json")), score)
 	}
 	score.report(t, fmt.Sprint("recorded:", len(paths)))
 }
@@ -94,15 +82,16 @@ func (c *recordedCase) find(text string) int {
 }
 
 // replay adds the result of the recorded answers to score, and writes the requests that are new.
-func (c *recordedCase) replay(t *testing.T, d fill.Document, score *statusScore) {
+func (c *recordedCase) replay(t *testing.T, models *commandModels, d filereader.Document, score *statusScore) {
 	t.Helper()
-	got, requests := completeAsText(t, d, func(text string) string {
+	earlier := len(models.servers[0].Requests())
+	got := models.extract(t, d, func(_, text string) string {
 		if i := c.find(text); i >= 0 {
 			return c.answers[i]
 		}
 		return ""
 	})
-	used := c.recordRequests(t, requests)
+	used := c.recordRequests(t, models.servers[0].Requests()[earlier:])
 	if len(used) == 0 {
 		t.Errorf("%s is not counted, because no answer was used", c.dir)
 		return
@@ -118,15 +107,15 @@ func (c *recordedCase) replay(t *testing.T, d fill.Document, score *statusScore)
 	name, expected := filepath.Base(c.dir), decodeAs[any](t, readFile(t, c.dir, "expected.json"))
 	wrong := differingPointers("", decodeAs[any](t, got.Data), expected)
 	isFaulty := len(wrong) > 0 && len(differingPointers("", valueAt(answer, "/fields"), expected)) > 0
-	score.add(t, scoredAnswer{document: name, got: got, wrong: wrong, isFaulty: isFaulty})
+	score.add(t, scoredAnswer{document: name, got: got.Extraction, wrong: wrong, isFaulty: isFaulty})
 	if isFaulty {
 		right := string(marshal(t, object{"fields": asFields(d.Type.Fields, expected), "passages": valueAt(answer, "/passages")}))
 		var once sync.Once
-		control, _ := completeAsText(t, d, func(string) (response string) {
+		control := models.extract(t, d, func(string, string) (response string) {
 			once.Do(func() { response = right })
 			return response
 		})
-		score.rightStops[name] = []bool{jsonschema.FailsStrict(control)}
+		score.rightStops[name] = []bool{!control.passes()}
 	}
 }
 
@@ -152,16 +141,6 @@ func (c *recordedCase) recordRequests(t *testing.T, requests []llmtest.Request) 
 		}
 	}
 	return answered
-}
-
-// completeAsText sends document d to a model without image support, and returns the result and the requests.
-func completeAsText(t *testing.T, d fill.Document, respond func(string) string) (doc.Extraction, []llmtest.Request) {
-	t.Helper()
-	model := reader
-	model.Abilities.Pictures, model.Pictures = false, nil
-	s := &site{settings: doc.LLMSettings{Providers: []doc.Provider{model}, Policy: pagePolicy, MaxPages: doc.AllPages}}
-	result := s.asker(t, llmtest.Config{Respond: respond}).Complete(t.Context(), d)
-	return verdictOn(t, d, result), s.standin.Requests()
 }
 
 func decodeAs[T any](t *testing.T, data []byte) (v T) {
