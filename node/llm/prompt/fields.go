@@ -173,6 +173,7 @@ func showsType(s doc.FieldSpec) bool {
 
 // detailsOf returns what there is to say about field s beyond its path, its type and shown, its form in the prompt's schema.
 func detailsOf(s, shown doc.FieldSpec, p path) (details []string) {
+	labels := describeLabels(s, p)
 	if description, ok := fieldDescriptions[s.Name]; ok && !isImported(s) {
 		if isBuiltIn(s) {
 			s.Title, s.Description = "", ""
@@ -190,7 +191,7 @@ func detailsOf(s, shown doc.FieldSpec, p path) (details []string) {
 	if s.Description != shown.Description && s.Description != "" && !strings.Contains(schema, quote(s.Description)) {
 		details = append(details, oneLine(s.Description))
 	}
-	return details
+	return append(details, labels...)
 }
 
 // repeatsName reports whether every word of title is part of name.

@@ -1,0 +1,66 @@
+package prompt
+
+import (
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// maxLabels limits the labels of one field in the prompt, and also those that it must not have.
+const maxLabels = 8
+
+// describeLabels returns the details that name the user's labels of field s, which stands at p. A field whose labels add
+// nothing to its name and title gets none, so that its request is found in the cache of an earlier release.
+func describeLabels(s doc.FieldSpec, p path) (details []string) {
+	var wanted, unwanted []string
+	for _, label := range withoutBuiltInLabels(s) {
+		text, isUnwanted := strings.CutPrefix(oneLine(label), "!")
+		switch {
+		case text == "" || strings.HasPrefix(text, "/"): // a regular expression
+		case isUnwanted:
+			unwanted = append(unwanted, quote(text))
+		case !repeatsName(text, p.String()+" "+s.Title):
+			wanted = append(wanted, quote(text))
+		}
+	}
+	if len(wanted) > 0 {
+		details = append(details, "labelled "+strings.Join(wanted[:min(len(wanted), maxLabels)], " or "))
+	}
+	if len(unwanted) > 0 {
+		details = append(details, "never the value labelled "+strings.Join(unwanted[:min(len(unwanted), maxLabels)], " or "))
+	}
+	return details
+}
+
+// withoutBuiltInLabels returns the labels of s. If s has most labels of a built-in field of its name, it is that field or an
+// edited copy, and only the added labels are returned: a model needs no dictionary.
+func withoutBuiltInLabels(s doc.FieldSpec) []string {
+	own := s.Labels
+	for _, builtIn := range builtInLabels()[s.Name] {
+		added := slices.DeleteFunc(slices.Clone(s.Labels), func(label string) bool { return builtIn[label] })
+		if 2*(len(s.Labels)-len(added)) > len(builtIn) && len(added) < len(own) {
+			own = added
+		}
+	}
+	return own
+}
+
+// builtInLabels returns the sets of labels of the built-in fields and columns, by their names.
+var builtInLabels = sync.OnceValue(func() map[string][]map[string]bool {
+	all := map[string][]map[string]bool{}
+	for _, t := range types.Shipped() {
+		for _, field := range t.Fields {
+			for _, s := range append([]doc.FieldSpec{field}, field.Columns...) {
+				set := map[string]bool{}
+				for _, label := range s.Labels {
+					set[label] = true
+				}
+				all[s.Name] = append(all[s.Name], set)
+			}
+		}
+	}
+	return all
+})
