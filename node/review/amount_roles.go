@@ -27,8 +27,11 @@ func applyAmountRoles(r *doc.Result, t doc.Type, c *doc.Correction, labels map[s
 	var isReadTwice bool
 	for _, answer := range c.AmountRoles {
 		i := slices.IndexFunc(r.LooseAmounts, func(a doc.LooseAmount) bool { return a.IsAt(answer.Page, answer.Box) })
+		if slices.Contains(answered, i) && r.LooseAmounts[i].Role == answer.Role {
+			continue // loose_amounts has one entry for each question about a place
+		}
 		if i < 0 || slices.Contains(answered, i) {
-			return doc.Errorf(doc.Invalid, "amount_roles: page %d has no loose amount at %v, or it is named twice: "+
+			return doc.Errorf(doc.Invalid, "amount_roles: page %d has no loose amount at %v, or it is given two roles: "+
 				"copy the page and the box from loose_amounts", answer.Page, answer.Box)
 		}
 		a := &r.LooseAmounts[i]

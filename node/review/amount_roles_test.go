@@ -27,3 +27,20 @@ func TestRoleOfCountedAmountDeductsItOnce(t *testing.T) {
 		}
 	}
 }
+
+func TestRolesMayAnswerEachEntryOfOnePlace(t *testing.T) {
+	t.Parallel()
+	invoice, box := papertest.Type(t, "invoice"), doc.Box{100, 100, 160, 120}
+	for second, isValid := range map[doc.TotalRole]bool{doc.TotalPayment: true, doc.TotalNote: false} {
+		amount := doc.LooseAmount{Amount: "45.00", Page: 1, Box: box}
+		r := doc.Result{
+			Type: invoice.Name, Fields: []doc.Field{{Name: totals.FieldGross, Type: doc.Money, Value: "120.00"}},
+			LooseAmounts: []doc.LooseAmount{amount, amount},
+		}
+		labels := map[string]string{}
+		c := doc.Correction{AmountRoles: []doc.AmountRole{{Page: 1, Box: box, Role: doc.TotalPayment}, {Page: 1, Box: box, Role: second}}}
+		if err := applyAmountRoles(&r, invoice, &c, labels); (err == nil) != isValid || isValid && labels[totals.FieldPaid] != "45.00" {
+			t.Errorf("%s: labels %v, error %v", second, labels, err)
+		}
+	}
+}
