@@ -32,6 +32,7 @@ type reading struct {
 	imagesOnly []int
 	// hasFinding reports that the statement holds the document. Only a person can overrule that.
 	hasFinding bool
+	questioned []string // see findQuestioned
 }
 
 func (r *reading) isEmpty() bool { return agreement.IsEmpty(r.specs, r.values) }
@@ -74,6 +75,7 @@ func (w *walk) weigh(r *reading, before doc.Result) {
 	r.hasFinding = r.hasFinding || slices.ContainsFunc(w.out.AllHolds(), func(h doc.ReviewHold) bool {
 		return slices.Contains(holdsAboutKind, h.Code) && w.isNewHold(h)
 	})
+	r.questioned = w.findQuestioned(r)
 	if w.shown != nil && r.yieldsTo(w.shown) {
 		if step.Outcome = doc.StepNotUsed; w.out.Unanswered != "" { // some of its requests have failed
 			p, _ := w.settings.Provider(step.Provider)
@@ -90,14 +92,20 @@ func (w *walk) weigh(r *reading, before doc.Result) {
 	}
 	w.shown = r
 	for _, other := range earlier {
-		if !r.repeats(other) {
+		if !r.whole || !other.whole || r.statement != other.statement {
 			continue
 		}
-		if step.Outcome = doc.StepInconclusive; r.confirms && w.areIndependent(r, other) {
+		isSame := len(agreement.Compare(r.specs, r.values, other.values)) == 0
+		switch isEvidence := r.confirms && w.areIndependent(r, other); {
+		case isSame && isEvidence:
 			step.Outcome = doc.StepAgreed
 			w.dropEmptyEntries(r, other)
-			w.withdrawDoubts(r)
+			w.withdrawDoubts(r, other)
 			return
+		case isSame:
+			step.Outcome = doc.StepInconclusive
+		case isEvidence && other.confirms:
+			w.withdrawDoubts(r, other)
 		}
 	}
 }
@@ -107,12 +115,7 @@ func (r *reading) yieldsTo(earlier *reading) bool {
 	return earlier.whole && (!r.whole || r.unread > earlier.unread || r.isEmpty() && !earlier.isEmpty() || earlier.confirms && !r.confirms)
 }
 
-// repeats reports whether r and other are the same answer about the whole document.
-func (r *reading) repeats(other *reading) bool {
-	return r.whole && other.whole && r.statement == other.statement && len(agreement.Compare(r.specs, r.values, other.values)) == 0
-}
-
-// areIndependent reports whether the agreement of two equal answers is evidence. It is none if both may have repeated an
+// areIndependent reports whether the agreement of two answers is evidence. It is none if both may have repeated an
 // error of OCR, if either lacked a part of the document, or if they say nothing.
 func (w *walk) areIndependent(a, b *reading) bool {
 	sharesOCR := slices.ContainsFunc(w.words.Pages, func(p doc.Page) bool {
@@ -121,12 +124,16 @@ func (w *walk) areIndependent(a, b *reading) bool {
 	return a.model != b.model && a.sawAll && b.sawAll && a.unread+b.unread == 0 && !sharesOCR && !a.isEmpty()
 }
 
-// withdrawDoubts withdraws the doubts about the values that two models have given. A field in which the result has
-// another value, or none, keeps its doubts.
-func (w *walk) withdrawDoubts(r *reading) {
+// withdrawDoubts withdraws the doubts about the fields for which r and other give the same values. A field in which the
+// result has another value, or none, keeps its doubts.
+func (w *walk) withdrawDoubts(r, other *reading) {
 	var settled []string
 	for _, s := range r.specs {
-		if specs := []doc.FieldSpec{s}; !agreement.IsEmpty(specs, r.values) && len(agreement.Compare(specs, w.out.Fields, r.values)) == 0 {
+		specs := []doc.FieldSpec{s}
+		gives := func(a *reading) bool {
+			return !agreement.IsEmpty(specs, a.values) && len(agreement.Compare(specs, w.out.Fields, a.values)) == 0
+		}
+		if gives(r) && gives(other) {
 			settled = append(settled, s.Name)
 		}
 	}

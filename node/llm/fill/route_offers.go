@@ -15,42 +15,47 @@ import (
 // maxOffers limits the differences in one field for which the other value is offered, because a stored result has a size limit.
 const maxOffers = 200
 
-// offerOtherAnswers adds the values in which the other models differ to the result, for a reviewer to choose. If the route
-// compares, each difference is a doubt too.
+// offerOtherAnswers adds the values in which the other models differ to the result, for a reviewer to choose. A change that
+// nobody has asked for is a doubt too, and so is each difference if the route compares.
 func (w *walk) offerOtherAnswers() {
 	w.out.OtherValues = nil
-	hasChanged := false
+	hasDoubt := false
 	for _, other := range w.answers {
 		if other == w.shown || !other.whole || other.isEmpty() && !w.Compare {
 			continue
 		}
 		if w.Compare && other.statement != w.shown.statement {
 			w.out.AddHolds(doc.ReviewHold{Code: doc.HoldModelsDiffer})
-			hasChanged = true
+			hasDoubt = true
 		}
 		for _, s := range w.shown.specs {
-			if len(agreement.Compare([]doc.FieldSpec{s}, w.shown.values, other.values)) > 0 {
-				w.offerField(s, other)
-				hasChanged = true
+			specs := []doc.FieldSpec{s}
+			if len(agreement.Compare(specs, w.shown.values, other.values)) == 0 {
+				continue
+			}
+			w.out.Fields = cloneFields(w.out.Fields)
+			doubts := agreement.Compare(specs, w.out.Fields, other.values)
+			if w.offerValues(s, doubts, other); !w.Compare {
+				doubts = w.findChanges(s, other)
+			}
+			if w.Compare || len(doubts) > 0 {
+				w.disputeValues(s, doubts)
+				hasDoubt = true
 			}
 		}
 	}
-	if hasChanged && w.Compare {
+	if hasDoubt {
 		w.out.Agreement = nil
 		w.decide()
 		w.deriveRoute(routeOf(w.shown.source))
 	}
 }
 
-// offerField marks where the result differs from the other answer in field s, about which the models disagree.
-func (w *walk) offerField(s doc.FieldSpec, other *reading) {
-	w.out.Fields = cloneFields(w.out.Fields)
-	differences := agreement.Compare([]doc.FieldSpec{s}, w.out.Fields, other.values)
-	for i, d := range differences {
+// offerValues adds the values that the other answer has at the given differences in field s.
+func (w *walk) offerValues(s doc.FieldSpec, differences []agreement.Difference, other *reading) {
+	for _, d := range differences[:min(len(differences), maxOffers)] {
 		if d.Row < 0 {
-			if i < maxOffers {
-				w.addOtherValue(s, d.Other, other.model)
-			}
+			w.addOtherValue(s, d.Other, other.model)
 			continue
 		}
 		offer := doc.Alternative{Confidence: modelOnlyConfidence, Model: other.model, Source: other.source}
@@ -58,16 +63,26 @@ func (w *walk) offerField(s doc.FieldSpec, other *reading) {
 			offer.Value, offer.Page, offer.Box = d.Other[0].Value, d.Other[0].Page, d.Other[0].Box
 		}
 		for _, f := range w.placesOf(s, d) {
-			if i < maxOffers {
-				addOffer(f, offer)
-			}
-			if w.Compare && f.Value != "" {
-				accept.RecordValue(f, accept.ModelsDiffer, offer.Value, 0)
-			}
+			addOffer(f, offer)
 		}
 	}
-	if !w.Compare {
-		return
+}
+
+// disputeValues holds the document because the models disagree about field s, and disputes the values that differ.
+func (w *walk) disputeValues(s doc.FieldSpec, differences []agreement.Difference) {
+	for _, d := range differences {
+		if d.Row < 0 {
+			continue
+		}
+		other := ""
+		if len(d.Other) > 0 {
+			other = d.Other[0].Value
+		}
+		for _, f := range w.placesOf(s, d) {
+			if f.Value != "" {
+				accept.RecordValue(f, accept.ModelsDiffer, other, 0)
+			}
+		}
 	}
 	hold := doc.ReviewHold{Code: doc.HoldModelsDiffer, Field: s.Name}
 	if len(differences) > 0 && len(differences[0].Other) > 0 {

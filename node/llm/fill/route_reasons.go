@@ -128,6 +128,9 @@ func (w *walk) findDoubts(ctx context.Context, inked []string) (fields []string,
 			}
 		}
 	}
+	for _, field := range w.findChangedFields() {
+		add(field)
+	}
 	if w.countsUnverified(ctx) {
 		for _, reason := range w.document.Type.ReviewReasons(w.out.Fields, w.labels()) {
 			if f := w.local.Field(reason.Field); w.wasRequested(reason.Field) && (f == nil || !w.needsReviewer(*f)) {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/locate"
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // This file maps the properties of a model's list to printed columns, once for each table, and places the cells.
@@ -167,7 +168,7 @@ func (t *tableMatcher) placeCells() {
 	for c, spec := range t.specs {
 		for i := 1; i < len(t.rows) && !IsNumeric(spec.Type); i++ {
 			isRepeated := t.cells[i][c] == nil && t.lines[i] >= 0 && t.cellText(i, c) == t.cellText(i-1, c)
-			if isRepeated && isBlankOrDitto(t.textInCell(i, c)) {
+			if printed := t.textInCell(i, c); isRepeated && isBlankOrDitto(printed) && (printed != nil || spec.Type != doc.YesNo) {
 				t.cells[i][c] = t.cells[i-1][c] // printed once for several rows
 			}
 		}

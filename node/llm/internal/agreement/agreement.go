@@ -1,8 +1,8 @@
 // Package agreement finds the differences between two answers about one document. It knows neither the page nor which
 // answer is right.
 //
-// Case, spacing, punctuation and the order of a table's rows make no difference. Signs, the separators between digits and
-// the order of any other list do.
+// Case, spacing, punctuation, the notation of numbers and dates, false for a blank, and the order of a table's rows make no
+// difference. Signs, the place of a decimal separator and the order of any other list do.
 package agreement
 
 import (
@@ -52,6 +52,18 @@ func Compare(specs []doc.FieldSpec, shown, other []doc.Field) (out []Difference)
 	return out
 }
 
+// Common returns the differences of a that concern a place at which b has a difference too. Both must compare one field of
+// the same shown answer. The rows and values that the shown answer lacks count as one place.
+func Common(a, b []Difference) []Difference {
+	columns := map[int][]string{}
+	for _, d := range b {
+		columns[d.Row] = append(columns[d.Row], d.Column)
+	}
+	return slices.DeleteFunc(slices.Clone(a), func(d Difference) bool {
+		return !slices.Contains(columns[d.Row], d.Column) && !slices.Contains(columns[d.Row], "")
+	})
+}
+
 // compareOrder returns the positions at which two lists with the same items differ.
 func compareOrder(s doc.FieldSpec, shown, other []row) (out []Difference) {
 	for i, own := range shown {
@@ -64,7 +76,10 @@ func compareOrder(s doc.FieldSpec, shown, other []row) (out []Difference) {
 
 // IsEmpty reports whether an answer has no value for any of the given fields.
 func IsEmpty(specs []doc.FieldSpec, answer []doc.Field) bool {
-	return !slices.ContainsFunc(specs, func(s doc.FieldSpec) bool { return len(rowsOf(s, answer)) > 0 })
+	return !slices.ContainsFunc(specs, func(s doc.FieldSpec) bool {
+		isFalse := func(f doc.Field) bool { return f.Name == s.Name && s.Type == doc.YesNo && f.Value != "" }
+		return len(rowsOf(s, answer)) > 0 || slices.ContainsFunc(answer, isFalse)
+	})
 }
 
 // row is a table row, or a value of any other field, that is not empty.
@@ -167,11 +182,15 @@ func countSharedCells(a, b row) (shared, all int) {
 // compareRows returns the differences between two rows that stand for the same item.
 func compareRows(s doc.FieldSpec, shown, other row) (out []Difference) {
 	if s.Type != doc.Table {
+		if isSameDate(shown.cells[0].Value, other.cells[0].Value) {
+			return nil
+		}
 		return []Difference{{Field: s.Name, Row: shown.index, Other: other.cells}}
 	}
 	for c, column := range s.Columns {
-		if shown.keys[c] != other.keys[c] {
-			out = append(out, Difference{Field: s.Name, Row: shown.index, Column: column.Name, Other: cellsNamed(other.cells, column.Name)})
+		own, others := cellsNamed(shown.cells, column.Name), cellsNamed(other.cells, column.Name)
+		if shown.keys[c] != other.keys[c] && (len(own) == 0 || len(others) == 0 || !isSameDate(own[0].Value, others[0].Value)) {
+			out = append(out, Difference{Field: s.Name, Row: shown.index, Column: column.Name, Other: others})
 		}
 	}
 	return out
