@@ -169,7 +169,7 @@ func isErased(f doc.Field) bool {
 		return false
 	}
 	isGuess := accept.Has(f, accept.GuessedLabel) || max(f.Alternatives[0].Confidence, f.Before) < minErasedConfidence
-	return accept.Has(f, accept.ModelFindsNone) && !isGuess
+	return accept.Has(f, accept.ModelFindsNone) && (!isGuess || accept.Has(f, accept.LabelDiffers))
 }
 
 // describeObjections returns the sentences of the checks that f fails, or else of the other evidence against it.

@@ -67,6 +67,7 @@ func (m *merger) mergeRepeated(s doc.FieldSpec, values []request.Value) {
 func (m *merger) mergeAbsent(s doc.FieldSpec) {
 	f := m.out.Field(s.Name)
 	switch {
+	case m.reportOmitted(s):
 	case f == nil:
 		m.agreed[s.Name] = true
 	case !m.sawPlaceOf(*f), f.IsUnreadEntry(): // see dropEmptyEntries

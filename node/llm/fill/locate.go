@@ -52,6 +52,7 @@ type answer struct {
 	support   support
 	objection *accept.Reason // why the page contradicts the value, or nil
 
+	isCited       bool // the model gives a passage
 	isInvented    bool // see merger.isInvented
 	isSoleReading bool // see accept.RecordSoleReading
 }
@@ -105,7 +106,7 @@ func (m *merger) locatePrinted(s doc.FieldSpec, v request.Value, line int) (answ
 	}
 	if locate.HasMultipleFormats(s.Type) || s.Type == doc.YesNo || s.Type == doc.Country {
 		if at, found := find(s.Type, v.Printed); found {
-			if m.place(s, &a, at); m.isCustom && a.support == printedOther && !m.printsValue(s.Type, a.Value, at.Raw) {
+			if m.place(s, &a, at); m.isCustom && a.support == printedOther && !m.isOtherReading(s, a.Value, at.Raw) {
 				if whole, isPrinted := find(doc.Text, v.Printed); isPrinted { // at is only the value within the passage
 					at = whole
 				}
@@ -127,6 +128,9 @@ func (m *merger) locatePrinted(s doc.FieldSpec, v request.Value, line int) (answ
 		return a, true // any yes or no on the page would match
 	} else if at, found := find(s.Type, m.searchText(s, a, v)); found && (a.support == notOnPage || overlaps(at, passage)) {
 		m.place(s, &a, at)
+	} else if found && a.objection != nil && isLabelOf(passage, at) {
+		a.objection = nil
+		m.place(s, &a, at)
 	} else if a.support == notOnPage {
 		if m.locateCandidate(s, &a); a.support == notOnPage {
 			m.locateOtherNotation(s, &a, line)
@@ -137,16 +141,16 @@ func (m *merger) locatePrinted(s doc.FieldSpec, v request.Value, line int) (answ
 
 // cite records the passage for answer a. In a user-defined type, a passage from which the value cannot follow is no support.
 func (m *merger) cite(s doc.FieldSpec, a *answer, passage pages.Location) {
-	relation := supports
-	if m.isCustom {
-		relation = m.weighPassage(s, a.Value, passage.Raw)
+	relation, cited := supports, doc.Field{Type: s.Type}
+	if m.setLocation(&cited, passage); m.isCustom {
+		relation = m.weighPassage(s, a.Value, m.widenEntry(cited))
 	}
 	if relation == isSilent {
 		a.support, a.Page, a.Box = notOnPage, 0, nil
 		return
 	}
 	m.setLocation(&a.Field, passage)
-	if a.support = inPassage; relation == contradicts && !(pages.IsNumeric(s.Type) && m.isAggregate(a.Value)) {
+	if a.support = inPassage; relation == contradicts {
 		a.objection = accept.PassageDiffers
 	} else if relation == isUnrelated {
 		a.support = uncheckable
@@ -186,8 +190,8 @@ func (m *merger) locateOtherNotation(s doc.FieldSpec, a *answer, line int) {
 	case pages.IsNumeric(s.Type):
 		if s.Type == doc.Money && s.Schema == nil && !strings.HasPrefix(a.Value, "-") {
 			find(m.pages, s.Type, m.inNotation("-"+a.Value), printedOther)
-		} else if m.isCustom && isDeduction(s) {
-			find(m.pages, s.Type, m.inNotation(strings.TrimPrefix("-"+a.Value, "--")), inPassage)
+		} else if opposite := m.inNotation(value.Negate(a.Value)); m.isCustom && isDeduction(s) && m.statesValue(s, a.Value, opposite) {
+			find(m.pages, s.Type, opposite, inPassage)
 		}
 		if m.finder.Hints().Decimal == ',' {
 			find(m.pages.InOtherNotation(), s.Type, a.Value, printedOther)
@@ -218,6 +222,12 @@ func isDeduction(s doc.FieldSpec) bool {
 func (m *merger) isPassage(s doc.FieldSpec, v request.Value) bool {
 	_, isValue := value.Canonical(s.Type, v.Printed, m.finder.Hints())
 	return v.Printed != "" && !value.IsRespelling(v.Printed, v.Text()) && !(isValue && pages.IsNumeric(s.Type))
+}
+
+// isLabelOf reports whether a passage without figures stands directly before the words at a location, so that the model has
+// cited their label.
+func isLabelOf(passage, at pages.Location) bool {
+	return passage.Row == at.Row && passage.Box[2] <= at.Box[0] && !value.HasDigit(passage.Raw) && !strings.Contains(passage.Raw, ": ")
 }
 
 func overlaps(a, b pages.Location) bool { return a.Page == b.Page && a.Box.Overlaps(b.Box) }

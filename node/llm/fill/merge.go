@@ -15,6 +15,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/structure/heading"
 	"github.com/recto-edge/recto/internal/extract/structure/notice"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/fill/citation"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 	"github.com/recto-edge/recto/node/llm/request"
 )
@@ -26,6 +27,7 @@ type merger struct {
 	plan     plan
 	response request.Response
 	pages    *pages.Finder
+	judge    *citation.Judge
 	model    string     // see ModelName
 	source   doc.Source // of the model's values
 	// sawAll reports that the model received whole pages without redaction, which follows the candidates of the rules.
@@ -57,6 +59,7 @@ func (c *session) newMerger(plan plan, response request.Response) *merger {
 		model: ModelName(p), source: doc.FromLLMCloud, sawAll: !response.Excerpt && !response.Redacted,
 		isCustom: c.isImported() || types.IsCustom(t), answers: map[string]answer{}, agreed: map[string]bool{},
 	}
+	m.judge = citation.New(m.pages.Index, c.finder.Text(), c.finder.Hints())
 	if m.confirms = p.Confirms && plan.whole && m.sawAll; !plan.whole && !c.document.isTrial() {
 		m.inherited = MeasureConfirmations(c.cfg.Reviews, p, t.Name).Inherited
 	}

@@ -33,7 +33,7 @@ func (m *merger) explainUnprinted(s doc.FieldSpec, a *answer) {
 		a.support = uncheckable
 	} else if at, found := m.findPart(*a, nil); found {
 		m.supportBy(a, at, inPassage)
-	} else if at, found := m.pages.FindScattered(a.Value); found {
+	} else if at, found := m.pages.FindScattered(a.Value); found && m.weighPassage(s, a.Value, at.Raw) != contradicts {
 		m.supportBy(a, at, inPassage)
 	} else if pages.IsNumeric(s.Type) && m.isAggregate(a.Value) {
 		a.support, a.Raw = inPassage, ""

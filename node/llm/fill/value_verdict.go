@@ -25,7 +25,8 @@ type valueFacts struct {
 	rulesDiffer         bool // Recto read an unrelated value, without guessing
 	rulesAreAccepted    bool
 	isBelowOtherHeading bool
-	isAtOtherLabel      bool // and the field's own label has another value
+	differsFromLabel    bool
+	isCutOff            bool
 	isReadForOther      bool // see belongsToOther
 	isTakenByOther      bool // see isTakenByOther
 	exceedsAmountDue    bool // see exceedsAmountDue
@@ -38,10 +39,14 @@ func (f valueFacts) objection() *accept.Reason {
 		return nil
 	case f.isBelowOtherHeading:
 		return accept.OtherHeading
-	case f.isAtOtherLabel, f.rulesDiffer && f.isReadForOther:
+	case f.rulesDiffer && f.isReadForOther:
 		return accept.OtherLabel
 	case f.rulesDiffer && f.rulesAreAccepted:
 		return accept.AcceptedDiffers
+	case f.differsFromLabel:
+		return accept.LabelDiffers
+	case f.isCutOff:
+		return accept.CutOff
 	case f.exceedsAmountDue:
 		return accept.OtherAmountDue
 	case f.isTakenByOther:
@@ -60,7 +65,8 @@ func (m *merger) collectValueFacts(s doc.FieldSpec, a answer, own doc.Field) val
 		rulesDiffer:         isRead && !isSame && !isRelated,
 		rulesAreAccepted:    own.Accepted && !hasExactSource(own),
 		isBelowOtherHeading: pages.IsNumeric(s.Type) && m.pages.IsBelowOtherHeading(s, m.inNotation(a.Value)),
-		isAtOtherLabel:      m.isAtOtherLabel(s, a),
+		differsFromLabel:    a.objection == nil && m.differsFromLabel(s, a),
+		isCutOff:            m.isCutOff(s, a),
 		isReadForOther:      own.Box != nil && m.belongsToOther(s, a),
 		isTakenByOther:      m.isTakenByOther(s, a),
 		exceedsAmountDue:    m.exceedsAmountDue(a, own),

@@ -51,7 +51,7 @@ func TestStatus_ExactLabelOutranksAQualifiedLabel(t *testing.T) {
 	for _, separator := range []string{": GBP ", ": | "} {
 		page := []string{"Lease", "Previous monthly rent" + separator + "1,300.00", "Monthly rent" + separator + "1,450.00"}
 		d := withSchema(t, numberSchema("Lease", "monthly_rent", ""), page)
-		for answer, want := range map[int]string{1450: "confirmed []", 1300: "disputed [other-label]"} {
+		for answer, want := range map[int]string{1450: "confirmed []", 1300: "disputed [label-differs]"} {
 			got := readOverHTTP(t, d, doc.AllPages, func(string) object { return object{"monthly_rent": answer} })
 			if status := describe(*got.Field("monthly_rent")); status != want {
 				t.Errorf("%d after %q is %s, want %s", answer, separator, status, want)

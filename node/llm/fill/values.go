@@ -82,14 +82,11 @@ func (m *merger) readAnswer(s doc.FieldSpec, v request.Value) bool {
 	case s.Schema == nil && s.Type == doc.Identifier && extracted != nil && isSameValue(s, leadingLabel.ReplaceAllString(a.Raw, ""), extracted.Value):
 		a.Value = extracted.Value
 	}
-	if ok && m.isCustom {
-		m.compareWithLabel(s, &a, v.Printed != "")
-	}
 	if ok {
 		if extracted != nil && awaitsImage(*extracted) && m.sawInk(*extracted) && !isSameValue(s, a.Value, extracted.Value) {
 			m.placeInkAnswer(s, &a, *extracted)
 		}
-		a.isInvented = m.isInvented(s, a, v.Printed)
+		a.isInvented, a.isCited = m.isInvented(s, a, v.Printed), v.Printed != ""
 		m.answers[s.Name] = a
 	}
 	return ok

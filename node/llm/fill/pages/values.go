@@ -51,10 +51,23 @@ func (f *Finder) IsAtLabel(s doc.FieldSpec, p Location) bool {
 	return f.labelScore(p, labelWords(s)) >= labelAboveWeight
 }
 
-// AfterLabel returns the text after the name of field s and a colon, if exactly one cell begins with them.
+// AfterLabel returns the text after the name, title or a label of field s and a colon, if all cells that begin with them have
+// the same text.
 func (f *Finder) AfterLabel(s doc.FieldSpec) (Location, bool) {
 	var places []Location
-	for _, at := range f.Find(doc.Text, strings.ReplaceAll(s.Name, "_", " ")) {
+	for _, words := range labelWords(s) {
+		places = append(places, f.findEntries(strings.Join(words, " "))...)
+	}
+	if len(places) == 0 || slices.ContainsFunc(places, func(p Location) bool { return p.Raw != places[0].Raw }) {
+		return Location{}, false
+	}
+	return places[0], true
+}
+
+// findEntries returns the texts of the cells that begin with name and a colon.
+func (f *Finder) findEntries(name string) (places []Location) {
+	all := f.Find(doc.Text, name)
+	for _, at := range all[:min(len(all), maxRivals)] {
 		line := f.text.Rows[at.Row]
 		for _, cell := range line.Cells {
 			if cell.To < len(line.Tokens) && strings.HasSuffix(line.TextOf(cell), ":") {
@@ -63,15 +76,20 @@ func (f *Finder) AfterLabel(s doc.FieldSpec) (Location, bool) {
 				}
 			}
 			label, rest, hasColon := strings.Cut(strings.Join(strings.Fields(line.TextOf(cell)), " "), ": ")
-			if hasColon && value.Squash(label) == value.Squash(s.Name) {
+			if hasColon && value.Squash(label) == value.Squash(name) {
 				places = append(places, Location{Raw: rest, Page: at.Page, Row: at.Row, Box: line.BoxOf(cell)})
 			}
 		}
 	}
-	if len(places) != 1 {
-		return Location{}, false
-	}
-	return places[0], true
+	return places
+}
+
+// IsAtDescribedLabel reports whether the label before p has a word of the description of s that its name lacks.
+func (f *Finder) IsAtDescribedLabel(s doc.FieldSpec, p Location) bool {
+	const minLetters = 4 // shorter words are mostly articles and prepositions
+	name := wordSet(s.Name)
+	words := slices.DeleteFunc(splitWords(s.Description), func(word string) bool { return name[word] || !value.HasLetters(word, minLetters) })
+	return len(words) > 0 && f.labelScore(p, [][]string{words}) > 0
 }
 
 // IsAtOtherLabels reports whether text is printed only after labels with a colon that mean something other than field s.

@@ -1,0 +1,149 @@
+// Package citation decides whether a passage of a document supports a value that a language model gives.
+//
+// A passage supports a value that it prints, apart from notation, or that follows from it by a unit, scale, sign or
+// calculation which the page or the field states. Citing a passage is no support by itself.
+package citation
+
+import (
+	"encoding/json"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/locate"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/fill/pages"
+)
+
+// Bearing is the relation of a passage to a value.
+type Bearing int
+
+// The bearings.
+const (
+	Supports    Bearing = iota
+	IsSilent            // the value cannot come from the passage, which has no value of its kind
+	IsUnrelated         // the passage may mean the value, but that cannot be checked
+	Contradicts         // the passage has another value
+)
+
+// Judge weighs the passages of one document. It is not safe for concurrent use.
+type Judge struct {
+	index *locate.Index
+	text  *layout.Text
+	hints value.Hints
+
+	scales []float64 // see statedScales
+	dates  []string  // see allDates
+}
+
+// New returns a Judge for the document with the given text, which index covers.
+func New(index *locate.Index, text *layout.Text, hints value.Hints) *Judge {
+	return &Judge{index: index, text: text, hints: hints}
+}
+
+var isoDate = regexp.MustCompile(`^\d{4}-\d\d-\d\d$`)
+
+// Weigh returns the relation of a passage to v, the canonical value of field s.
+func (j *Judge) Weigh(s doc.FieldSpec, v, passage string) Bearing {
+	switch {
+	case s.Structured, PrintsTime(s.Type, v, passage):
+		return Supports
+	case HasOptions(s):
+		return j.weighOption(s, v, passage)
+	case pages.IsNumeric(s.Type):
+		return j.weighNumber(s, v, passage)
+	case s.Type == doc.Date || isoDate.MatchString(v):
+		return j.weighDate(v, passage)
+	}
+	return j.weighText(s, v, passage)
+}
+
+// States reports whether text has v, the canonical value of field s, in any notation, unit or scale that is explained.
+// Unlike Weigh, it allows no calculation or interpretation, so it suits a text with many values, such as a row.
+func (j *Judge) States(s doc.FieldSpec, v, text string) bool {
+	switch {
+	case PrintsTime(s.Type, v, text):
+		return true
+	case s.Type == doc.YesNo:
+		return j.readBoolean(text) == v
+	case pages.IsNumeric(s.Type):
+		return j.statesNumber(s, v, text)
+	case s.Type == doc.Date || isoDate.MatchString(v):
+		return j.statesDate(v, text)
+	}
+	return value.HasAlnum(v) && len(j.findUnexplained(s, v, text)) == 0
+}
+
+// HasOptions reports whether the values of s are a model's interpretation: a boolean, or one of the options of an enum.
+func HasOptions(s doc.FieldSpec) bool {
+	return s.Type == doc.YesNo || s.Type == doc.Choice || !s.Structured && strings.Contains(string(s.Schema), `"enum"`)
+}
+
+// weighOption returns the relation of a passage to the boolean or option v. What a sentence means is left to the model, and
+// so is an answer to another question than the name of s, which may be its negation.
+func (j *Judge) weighOption(s doc.FieldSpec, v, passage string) Bearing {
+	label, entry := cutLabel(passage)
+	if s.Type == doc.YesNo {
+		isSameQuestion := label == "" || isSubset(tokensOf(label), nameWords(s)) && !hasWord(nameWords(s), "negations")
+		if printed := j.readBoolean(entry); printed != "" && printed != v && isSameQuestion {
+			return Contradicts
+		}
+		return Supports
+	}
+	printed := value.Squash(entry)
+	if printed != "" && printed != value.Squash(v) && slices.ContainsFunc(optionsOf(s), func(o string) bool { return value.Squash(o) == printed }) {
+		return Contradicts
+	}
+	return Supports
+}
+
+// readBoolean returns "yes" or "no" if text is only a word or a letter with that meaning, and otherwise "".
+func (j *Judge) readBoolean(text string) string {
+	if v, ok := value.Canonical(doc.YesNo, text, j.hints); ok {
+		return v
+	}
+	for _, answer := range []string{"yes", "no"} {
+		if hasWord([]string{value.Squash(text)}, answer) {
+			return answer
+		}
+	}
+	return ""
+}
+
+// optionsOf returns the options of s that are texts.
+func optionsOf(s doc.FieldSpec) []string {
+	var schema struct {
+		Enum  []string
+		AnyOf []struct{ Enum []string }
+	}
+	_ = json.Unmarshal(s.Schema, &schema) // options of other types stay empty
+	for _, branch := range schema.AnyOf {
+		schema.Enum = append(schema.Enum, branch.Enum...)
+	}
+	return schema.Enum
+}
+
+// cutLabel divides text after a label that ends with a colon. The label is empty if there is none.
+func cutLabel(text string) (label, entry string) {
+	if label, entry, found := strings.Cut(text+" ", ": "); found {
+		return label, strings.TrimSpace(entry)
+	}
+	return "", text
+}
+
+func isSubset(words, of []string) bool {
+	return !slices.ContainsFunc(words, func(word string) bool { return !slices.Contains(of, word) })
+}
+
+// Notations returns the hints for reading the document's numbers and dates in either notation. An order of day and
+// month that the document proves has no alternative.
+func (j *Judge) Notations() []value.Hints {
+	a, b := j.hints, j.hints
+	a.Decimal, a.MonthFirst, b.Decimal, b.MonthFirst = '.', true, ',', false
+	if j.hints.Order == value.Seen {
+		a.MonthFirst, b.MonthFirst = j.hints.MonthFirst, j.hints.MonthFirst
+	}
+	return []value.Hints{a, b}
+}

@@ -1,0 +1,290 @@
+package citation
+
+import (
+	"math"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// figure is a number in a passage.
+type figure struct {
+	n          float64 // with its sign, and without its multiplier
+	multiplier float64 // 1 if there is none
+	mayBeUnit  bool    // the multiplier may be a unit instead, as in "5 m"
+	isPercent  bool
+	hasSide    bool // CR or DR follows, whose sign depends on whose account it is
+}
+
+// maxFigures limits the numbers of a passage that are combined.
+const maxFigures = 24
+
+var wordAfterNumber = regexp.MustCompile(`^\s*(%|\pL+)`)
+
+// findFigures returns the numbers in text. Unless the document shows its notation, there is a list for each.
+func (j *Judge) findFigures(text string) (readings [][]figure) {
+	spans, notations := value.NumberSpans(text), j.Notations()
+	if j.hints.Decimal != 0 {
+		notations = []value.Hints{j.hints}
+	}
+	for _, hints := range notations {
+		var figures []figure
+		for _, span := range spans[:min(len(spans), maxFigures)] {
+			if f, ok := parseFigure(text, span, hints); ok {
+				figures = append(figures, f)
+			}
+		}
+		for _, spelled := range findNumerals(tokensOf(text)) {
+			figures = append(figures, figure{n: spelled.n, multiplier: 1, isPercent: hasWord(tokensOf(text), "percent")})
+		}
+		readings = append(readings, figures[:min(len(figures), maxFigures)])
+	}
+	return readings
+}
+
+// parseFigure returns the number at a span of text.
+func parseFigure(text string, span [2]int, hints value.Hints) (figure, bool) {
+	printed, rest := text[span[0]:span[1]], text[span[1]:]
+	parsed, ok := value.Parse(doc.Number, printed, hints)
+	f := figure{n: parseFloat(parsed.Value), multiplier: 1, hasSide: value.HasLetters(printed, 2) && isSide(printed[len(printed)-2:])}
+	match := wordAfterNumber.FindStringSubmatch(rest)
+	if match == nil {
+		return f, ok
+	}
+	word := match[1]
+	f.isPercent = word == "%" || hasWord([]string{value.Squash(word)}, "percent") || strings.HasPrefix(value.Squash(rest), "percent")
+	f.hasSide = f.hasSide || isSide(word)
+	if known, _ := value.Parse(doc.Number, "1 "+word, hints); parseFloat(known.Value) > 1 {
+		f.multiplier = parseFloat(known.Value)
+	} else if factor := loadWords().Multipliers[value.Squash(word)]; factor > 0 {
+		f.multiplier, f.mayBeUnit = factor, len(word) <= len("mm") && (match[0] != word || unitsIn([]string{word}) != nil)
+	}
+	return f, ok
+}
+
+func isSide(word string) bool {
+	return locale.IsExactly("credit marks", strings.ToUpper(word)) || locale.IsExactly("debit marks", strings.ToUpper(word))
+}
+
+func parseFloat(number string) float64 {
+	n, _ := strconv.ParseFloat(number, 64) // 0 if it is out of range
+	return n
+}
+
+// statedScales returns the factors that the document states for its figures, as with "in thousands".
+func (j *Judge) statedScales() []float64 {
+	if j.scales == nil {
+		j.scales = []float64{}
+		for _, scale := range loadWords().PageScales {
+			for _, line := range j.text.Rows {
+				if scale.Pattern.MatchString(line.Text) {
+					j.scales = append(j.scales, scale.Factor)
+					break
+				}
+			}
+		}
+	}
+	return j.scales
+}
+
+// request is what a field asks of a number.
+type request struct {
+	doc.FieldSpec
+	words []string // see fieldWords
+	want  float64
+	// tolerance is the greatest error of a calculated number that was rounded to want.
+	tolerance float64
+}
+
+func newRequest(s doc.FieldSpec, v string) request {
+	r := request{FieldSpec: s, words: fieldWords(s), want: parseFloat(v)}
+	_, decimals, _ := strings.Cut(value.TrimZeros(v), ".")
+	places := max(len(decimals), value.UsualDecimals)
+	if hasWord(r.words, "rounded") || strings.Contains(string(s.Schema), `"integer"`) {
+		places = len(decimals)
+	}
+	r.tolerance = 0.51 * math.Pow10(-places)
+	return r
+}
+
+// isRounded reports whether the wanted magnitude is that of n after rounding. Nothing is rounded to zero.
+func (r request) isRounded(n float64) bool {
+	return math.Abs(math.Abs(r.want)-math.Abs(n)) <= r.tolerance+1e-12*math.Abs(n) && (r.want != 0 || n == 0)
+}
+
+// scaleFigure returns the values that f has at the scales which the page states and r asks for.
+func (j *Judge) scaleFigure(r request, f figure) []float64 {
+	full := []float64{f.n * f.multiplier}
+	if f.mayBeUnit {
+		full = append(full, f.n)
+	}
+	out := slices.Clone(full)
+	if f.isPercent {
+		if !hasWord(r.words, "percent") && !strings.Contains(r.Description, "%") || hasWord(r.words, "fractions") || strings.Contains(r.Description, "0.") {
+			out = append(out, f.n/100)
+		}
+		return out
+	}
+	if hasWord(r.words, "percent") && math.Abs(f.n) < 1 {
+		out = append(out, 100*f.n)
+	}
+	if f.multiplier == 1 && len(j.statedScales()) > 0 && !hasWord(r.words, "verbatim") {
+		full = nil
+		for _, factor := range j.statedScales() {
+			full = append(full, f.n*factor)
+		}
+	}
+	asksForScale := false
+	for _, word := range r.words {
+		factor := loadWords().FieldScales[word]
+		if factor == 0 || factor > 1 && f.multiplier == 1 && len(j.statedScales()) > 0 && hasWord(r.words, "verbatim") {
+			continue
+		}
+		asksForScale = true
+		for _, n := range full {
+			out = append(out, n/factor)
+		}
+	}
+	if !asksForScale || hasWord(r.words, "unscaled") {
+		out = append(out, full...)
+	}
+	return out
+}
+
+// isConverted reports whether r wants n in a unit that it names, while the passage with the given words has another. A unit of
+// time may also be the period of a rate.
+func (r request) isConverted(n float64, words []string) bool {
+	for _, to := range unitsIn(r.words) {
+		for _, from := range unitsIn(words) {
+			if from.Dimension != to.Dimension || from.Factor == to.Factor && from.Offset == to.Offset {
+				continue
+			}
+			isNear := func(x float64) bool { // the factors of conversions are often rounded too
+				return r.isRounded(x) || math.Abs(math.Abs(r.want)-math.Abs(x)) <= 0.005*math.Abs(x) && x != math.Trunc(x)
+			}
+			if isNear((n+from.Offset)*from.Factor/to.Factor-to.Offset) || to.Dimension == "time" && r.isPeriod(n, from.Factor/to.Factor) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// isPeriod reports whether r wants n multiplied or divided by the ratio of two units of time, such as 30 days in a month.
+func (r request) isPeriod(n, ratio float64) bool {
+	whole := math.Round(max(ratio, 1/ratio))
+	return r.isRounded(n*whole) || r.isRounded(n/whole)
+}
+
+// allowsSign reports whether the page or the field explains the wanted sign of f, in a passage with the given words.
+func (r request) allowsSign(f figure, words []string) bool {
+	name := strings.ReplaceAll(r.Name, "_", " ")
+	isOutflow := hasWord(nameWords(r.FieldSpec), "outflows") || locale.Has("discounts", name) || locale.Has("advances", name)
+	switch {
+	case f.hasSide, r.want == 0, f.n < 0 == (r.want < 0):
+		return true
+	case f.n < 0:
+		return isOutflow || hasWord(r.words, "signless")
+	}
+	return hasWord(words, "negative") || locale.Has("discounts", name) || isOutflow && hasWord(r.words, "signs")
+}
+
+// findEqual reports whether a figure has the wanted magnitude in an explained unit and scale, and whether it has the sign too.
+func (j *Judge) findEqual(r request, readings [][]figure, words []string) (hasMagnitude, hasSign bool) {
+	for _, f := range slices.Concat(readings...) {
+		if slices.ContainsFunc(j.scaleFigure(r, f), r.isRounded) || r.isConverted(f.n*f.multiplier, words) || r.isConverted(f.n, words) {
+			hasMagnitude, hasSign = true, hasSign || r.allowsSign(f, words)
+		}
+	}
+	return hasMagnitude, hasSign
+}
+
+func (j *Judge) statesNumber(s doc.FieldSpec, v, text string) bool {
+	_, isStated := j.findEqual(newRequest(s, v), j.findFigures(text), tokensOf(text))
+	return isStated
+}
+
+// maxCount is the greatest number that a model is assumed to count, or to read from words, without digits that show it.
+const maxCount = 99
+
+// weighNumber returns the relation of a passage to the number v, which may be a sum, a product or a share of its numbers.
+func (j *Judge) weighNumber(s doc.FieldSpec, v, passage string) Bearing {
+	r, readings, words := newRequest(s, v), j.findFigures(passage), tokensOf(passage)
+	isCount := r.want >= 0 && r.want <= maxCount && r.want == math.Trunc(r.want)
+	switch hasMagnitude, hasSign := j.findEqual(r, readings, words); {
+	case hasSign:
+		return Supports
+	case hasMagnitude:
+		return Contradicts
+	case slices.ContainsFunc(readings, r.isCalculated), j.followsFromDates(r, passage), isPartOfCode(v, passage):
+		return Supports
+	case !value.HasDigit(passage) && isCount && (len(readings[0]) == 0 || value.CountWords(passage) > maxEntryWords):
+		return IsUnrelated // such as "none", "quarterly", or a numeral of another language
+	case !value.HasDigit(passage) && len(readings[0]) == 0:
+		return IsSilent
+	case isCount && hasWord(nameWords(s), "counts") && (len(readings[0]) > 1 || len(j.DatesIn(passage)) > 0):
+		return IsUnrelated
+	}
+	return Contradicts
+}
+
+// isCalculated reports whether r wants the result of two of the figures, or the sum of all.
+func (r request) isCalculated(figures []figure) bool {
+	isWanted := func(n float64) bool { return r.isRounded(n) && n < 0 == (r.want < 0) }
+	sum := 0.0
+	for i, f := range figures {
+		a := f.n * f.multiplier
+		sum += a
+		for k, g := range figures {
+			b := g.n * g.multiplier
+			results := []float64{a + b, a - b, a * b, a / b}
+			if g.isPercent {
+				results = append(results, a*b/100, a*(1+b/100), a*(1-b/100), a/(1+b/100), a-a/(1+b/100))
+			} else if hasWord(r.words, "percent") {
+				results = append(results, 100*a/b, 100*(a-b)/b)
+			}
+			if k != i && slices.ContainsFunc(results, isWanted) {
+				return true
+			}
+		}
+	}
+	return len(figures) > 1 && isWanted(sum)
+}
+
+// followsFromDates reports whether r wants a part of a date in the passage, or the time between two of them.
+func (j *Judge) followsFromDates(r request, passage string) bool {
+	const daysInMonth, daysInYear = 30.44, 365.25
+	dates := j.DatesIn(passage)
+	for _, first := range dates {
+		from, _ := time.Parse(time.DateOnly, first)
+		results := []float64{float64(from.Year()), float64(from.Month()), float64(from.Day())}
+		for _, last := range dates {
+			if to, _ := time.Parse(time.DateOnly, last); to.After(from) {
+				days := to.Sub(from).Hours() / 24
+				results = append(results, days, days+1, math.Round(days/7), math.Round(days/daysInMonth), math.Floor((days+2)/daysInYear))
+			}
+		}
+		if slices.Contains(results, r.want) {
+			return true
+		}
+	}
+	return false
+}
+
+// codeFigures matches whole numbers that a slash, a hyphen or a colon joins, as in a range or a ratio.
+var codeFigures = regexp.MustCompile(`\d+(?:[.,]\d+)?(?:[/:-]\d+(?:[.,]\d+)?)+`)
+
+// isPartOfCode reports whether the number v is one of several that the passage joins, as in 126/86.
+func isPartOfCode(v, passage string) bool {
+	return slices.ContainsFunc(codeFigures.FindAllString(passage, -1), func(code string) bool {
+		parts := strings.FieldsFunc(strings.ReplaceAll(code, ",", "."), func(r rune) bool { return strings.ContainsRune("/:-", r) })
+		isFraction := len(parts) == 2 && math.Abs(parseFloat(parts[0])/parseFloat(parts[1])-parseFloat(v)) < 0.005
+		return isFraction || slices.ContainsFunc(parts, func(part string) bool { return parseFloat(part) == parseFloat(v) })
+	})
+}
