@@ -118,6 +118,12 @@ bench-statuses: ## Measure --strict and the statuses on the published outputs of
 	$(if $(ANSWERS),,$(call need-data,model_outputs))
 	set -o pipefail; RECTO_WORDS="$$PWD/.cache/statuses" RECTO_ANSWERS=$(call quote,$(abspath $(ANSWERS))) $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run $(if $(ANSWERS),TestRecordedAnswersBenchmark,TestModelOutputsBenchmark) -v ./node/llm/fill | $(CHECK_FLOORS)
 
+.PHONY: bench-boxes
+bench-boxes: ## Compare the boxes of a model's right values with the true ones (needs funsd and real_tables)
+	$(call need-data,funsd real_tables)
+	$(call debian,poppler-utils)
+	set -o pipefail; RECTO_WORDS="$$PWD/.cache/statuses" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run TestBoxesBenchmark -v ./node/llm/fill | $(CHECK_FLOORS)
+
 .PHONY: bench-page-numbers
 bench-page-numbers: compiler $(WASM_COMPILED) ## Count the real PDFs that the check of page numbers holds, unaltered and after a feeder's mishap (needs all sets of whole PDFs)
 	$(call need-data,real_invoices real_series)

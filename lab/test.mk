@@ -143,8 +143,8 @@ test-background: build
 # if-data SET,TARGET: TARGET if RECTO_DATA has the set. Not all sets are published.
 if-data = $(if $(shell [ -d $(call quote,$(RECTO_DATA)/$(1)) ] && echo yes),$(2))
 FLOOR_TARGETS  = $(call if-data,model_outputs,bench-statuses) $(call if-data,einvoice,bench-planted-errors) \
-	$(call if-data,real_tables,bench-tables) $(if $(LABELS),bench-line-items)
-SKIPPED_FLOORS = $(filter-out $(FLOOR_TARGETS),bench-statuses bench-planted-errors bench-tables bench-line-items)
+	$(call if-data,real_tables,bench-tables $(call if-data,funsd,bench-boxes)) $(if $(LABELS),bench-line-items)
+SKIPPED_FLOORS = $(filter-out $(FLOOR_TARGETS),bench-statuses bench-planted-errors bench-boxes bench-tables bench-line-items)
 test-floors: build
 	@$(if $(SKIPPED_FLOORS),echo "Skipped for lack of data or of LABELS: $(SKIPPED_FLOORS)",:)
 	@$(MAKE) --no-print-directory --assume-old=build FLOORS_ONLY=1 compiler $(FLOOR_TARGETS)

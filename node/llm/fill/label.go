@@ -16,6 +16,9 @@ import (
 // minLabelledConfidence is the confidence that the rules have in a value beside its own label.
 const minLabelledConfidence = 0.9
 
+// maxKeyDigits is the length of a number that a form may print in place of a name, such as that of a district.
+const maxKeyDigits = 3
+
 // findLabelled returns the legible entry at the label of field s, and false if there is none or it states no value.
 func (m *merger) findLabelled(s doc.FieldSpec) (f doc.Field, found bool) {
 	own := m.document.Result.Field(s.Name)
@@ -33,7 +36,8 @@ func (m *merger) findLabelled(s doc.FieldSpec) (f doc.Field, found bool) {
 // ask for a calculation, or name the label at which a is printed.
 func (m *merger) differsFromLabel(s doc.FieldSpec, a answer) bool {
 	entry, found := m.findLabelled(s)
-	if !found || a.support == notOnPage || a.isSoleReading {
+	mayBeKey := len(entry.Raw) <= maxKeyDigits && value.DigitsOnly(entry.Raw) && !value.HasDigit(a.Value)
+	if !found || mayBeKey || a.support == notOnPage || a.isSoleReading {
 		return false
 	}
 	text := entry.Raw

@@ -42,9 +42,9 @@ func (m *merger) statesValue(s doc.FieldSpec, v, text string) bool { return m.ju
 // hasOptions reports whether the values of s are a model's interpretation: a boolean, or one of the options of an enum.
 func hasOptions(s doc.FieldSpec) bool { return citation.HasOptions(s) }
 
-// isOtherReading reports whether text is the number or date v in either notation.
+// isOtherReading reports whether text is the number or date v in a notation that the document may have.
 func (m *merger) isOtherReading(s doc.FieldSpec, v, text string) bool {
-	return slices.ContainsFunc(m.judge.Notations(), func(hints value.Hints) bool {
+	return m.statesValue(s, v, text) && slices.ContainsFunc(m.judge.Notations(), func(hints value.Hints) bool {
 		printed, ok := value.Canonical(s.Type, text, hints)
 		return ok && isSameValue(s, printed, v)
 	})

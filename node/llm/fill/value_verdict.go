@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/find/mapping"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/fill/citation"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 )
 
@@ -27,6 +28,7 @@ type valueFacts struct {
 	isBelowOtherHeading bool
 	differsFromLabel    bool
 	isCutOff            bool
+	isSwapped           bool
 	isReadForOther      bool // see belongsToOther
 	isTakenByOther      bool // see isTakenByOther
 	exceedsAmountDue    bool // see exceedsAmountDue
@@ -39,7 +41,7 @@ func (f valueFacts) objection() *accept.Reason {
 		return nil
 	case f.isBelowOtherHeading:
 		return accept.OtherHeading
-	case f.rulesDiffer && f.isReadForOther:
+	case f.rulesDiffer && f.isReadForOther, f.isSwapped:
 		return accept.OtherLabel
 	case f.rulesDiffer && f.rulesAreAccepted:
 		return accept.AcceptedDiffers
@@ -67,6 +69,7 @@ func (m *merger) collectValueFacts(s doc.FieldSpec, a answer, own doc.Field) val
 		isBelowOtherHeading: pages.IsNumeric(s.Type) && m.pages.IsBelowOtherHeading(s, m.inNotation(a.Value)),
 		differsFromLabel:    a.objection == nil && m.differsFromLabel(s, a),
 		isCutOff:            m.isCutOff(s, a),
+		isSwapped:           m.isSwapped(s, a),
 		isReadForOther:      own.Box != nil && m.belongsToOther(s, a),
 		isTakenByOther:      m.isTakenByOther(s, a),
 		exceedsAmountDue:    m.exceedsAmountDue(a, own),
@@ -107,6 +110,27 @@ func (m *merger) belongsToOther(s doc.FieldSpec, a answer) bool {
 		other, _ := m.document.Type.Field(o.Name)
 		return o.Name != s.Name && o.Box != nil && !accept.IsGuessed(o) && isSameValue(s, a.Value, o.Value) &&
 			(o.Accepted || isSameValue(s, m.answers[o.Name].Value, o.Value) && !mayShareText(s, other) || m.isAtLabel(other, a.Field))
+	})
+}
+
+// isSwapped reports whether answer a for field s stands at the label of another field, whose own answer does not, or
+// ends a period before it begins.
+func (m *merger) isSwapped(s doc.FieldSpec, a answer) bool {
+	if a.support < inPassage || s.Structured || hasOptions(s) {
+		return false
+	}
+	return slices.ContainsFunc(m.response.Fields, func(o doc.FieldSpec) bool {
+		other, isAnswered := m.answers[o.Name]
+		if !isAnswered || o.Name == s.Name {
+			return false
+		}
+		if isoDate.MatchString(a.Value) && a.Value < other.Value && isoDate.MatchString(other.Value) && citation.IsPeriod(o, s) {
+			return true
+		}
+		if o.Type != s.Type || a.support < printedOther || isSameValue(s, a.Value, other.Value) || areTotals(s, o) {
+			return false
+		}
+		return m.isAtLabel(o, a.Field) && !m.isAtLabel(s, a.Field) && !m.ownsAnswer(o) && !m.isInProse(a.Field) && m.pages.CountPlaces(s.Type, a.Raw) == 1
 	})
 }
 

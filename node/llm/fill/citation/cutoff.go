@@ -3,6 +3,7 @@ package citation
 import (
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
@@ -24,33 +25,39 @@ func (j *Judge) Continuations(s doc.FieldSpec, v string, within *locate.Location
 		hasWord(asked, "parts") || hasWord(asked, "summaries") || pages.AsksForDerivedValue(s) {
 		return nil
 	}
-	places := j.index.FindText(v)
-	if within != nil {
-		places = slices.DeleteFunc(places, func(m locate.Match) bool { return m.Page != within.Page || !m.Box.Overlaps(within.Box) })
-	}
+	places := slices.DeleteFunc(j.index.FindText(v), func(m locate.Match) bool {
+		isInOtherWord := m.Grade == locate.WithinWord && findRestOfCode(m) == "" // such as a name in a web address
+		return isInOtherWord || within != nil && (m.Page != within.Page || !m.Box.Overlaps(within.Box))
+	})
 	for i, m := range places {
-		next := j.findContinuation(m)
-		if next == "" || i == maxPlaces {
-			return nil
+		next := findRestOfCode(m)
+		if next == "" && !shortCode.MatchString(v) {
+			next = findNextWord(m, within != nil)
+		}
+		if next == "" || i == maxPlaces || len(j.DatesIn(m.Raw)) > 0 || isSubset(tokensOf(next), asked) && !value.HasDigit(next) {
+			return nil // the field may name the rest, as with "Fourth" for the number of an amendment
 		}
 		words = append(words, next)
 	}
 	return words
 }
 
-// findContinuation returns the rest of the code, or the next word of the name, that begins at m, or "".
-func (j *Judge) findContinuation(m locate.Match) string {
+// findRestOfCode returns the parts that a hyphen or a slash joins to m, or "".
+func findRestOfCode(m locate.Match) string {
+	if value.HasAlnum(m.Suffix) && strings.ContainsAny(m.Suffix[:1], "-/") {
+		return m.Suffix
+	}
+	return ""
+}
+
+// findNextWord returns the word that continues the name or code at m, or "". isNamed reports that a label or a citation
+// points to m, so that all of a short entry belongs to the value.
+func findNextWord(m locate.Match, isNamed bool) string {
 	end := m.Lines[len(m.Lines)-1]
 	line, last := end.Row, end.Row.Tokens[end.At.To-1].Text
-	if value.HasAlnum(m.Suffix) {
-		if strings.ContainsAny(m.Suffix[:1], "-/") && len(j.DatesIn(last)) == 0 {
-			return m.Suffix
-		}
-		return ""
-	}
 	cell := line.CellOf(end.At.To - 1)
 	rest := line.Tokens[end.At.To:cell.To]
-	if len(rest) > 1 && rest[0].Text == "&" {
+	if len(rest) > 1 && (rest[0].Text == "&" || rest[0].Text == "/") {
 		rest = rest[1:]
 	}
 	isLabel := func(t layout.Token) bool { return strings.HasSuffix(t.Text, ":") }
@@ -59,10 +66,17 @@ func (j *Judge) findContinuation(m locate.Match) string {
 	}
 	next, first := rest[0].Text, m.Lines[0]
 	beginsEntry := first.At.From == first.Row.CellOf(first.At.From).From || isLabel(first.Row.Tokens[first.At.From-1])
-	if continuesName(last, next, beginsEntry && len(rest) < maxEntryWords) {
+	isEntry, isUnit := beginsEntry && len(rest) < maxEntryWords, value.HasDigit(last) && !value.HasDigit(next)
+	if continuesName(last, next, isEntry) || isNamed && isEntry && !isUnit && !endsValue(last, next) {
 		return next
 	}
 	return ""
+}
+
+// endsValue reports whether punctuation separates the words last and next.
+func endsValue(last, next string) bool {
+	first, _ := utf8.DecodeRuneInString(next)
+	return strings.ContainsAny(last[len(last)-1:], ",;:)") || !value.IsAlnum(first)
 }
 
 func isLegalForm(word string) bool { return locale.Is("legal forms", strings.Trim(word, ",;")) }
@@ -71,13 +85,13 @@ func isLegalForm(word string) bool { return locale.Is("legal forms", strings.Tri
 // a short entry, and not of a sentence.
 func continuesName(last, next string, isEntry bool) bool {
 	switch {
-	case isLegalForm(next) && isCapitalised(next):
+	case isLegalForm(next) && (isCapitalised(next) || strings.Count(next, ".") > 1):
 		return true
-	case strings.ContainsAny(last[len(last)-1:], ",;:)") || !value.HasAlnum(next[:1]) && next[0] < 0x80:
+	case endsValue(last, next):
 		return false
 	case value.HasDigit(last) && value.HasDigit(next):
 		return isEntry && !strings.ContainsAny(next, ":/.,") // not a time, a date or an amount
-	case value.HasDigit(last) || value.HasDigit(next) || !value.HasAlnum(next):
+	case value.HasDigit(last) || value.HasDigit(next):
 		return false
 	}
 	return isEntry || isCapitalised(last) && isCapitalised(next) && !strings.HasSuffix(last, ".")

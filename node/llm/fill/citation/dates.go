@@ -22,6 +22,19 @@ func (j *Judge) DatesIn(text string) (dates []string) {
 	return dates
 }
 
+// IsPeriod reports whether the fields start and end are the two ends of one period: their names differ only in a word for
+// each end.
+func IsPeriod(start, end doc.FieldSpec) bool {
+	without := func(s doc.FieldSpec, meaning string) string {
+		words := tokensOf(s.Name)
+		if !hasWord(words, meaning) {
+			return meaning
+		}
+		return strings.Join(slices.DeleteFunc(words, func(word string) bool { return hasWord([]string{word}, meaning) }), " ")
+	}
+	return without(start, "openings") == without(end, "closings")
+}
+
 // maxStarts limits the dates of a document from which a term may count.
 const maxStarts = 200
 

@@ -27,10 +27,10 @@ const maxFigures = 24
 
 var wordAfterNumber = regexp.MustCompile(`^\s*(%|\pL+)`)
 
-// findFigures returns the numbers in text. Unless the document shows its notation, there is a list for each.
+// findFigures returns the numbers in text. Unless the document or a currency suggests a notation, there is a list for each.
 func (j *Judge) findFigures(text string) (readings [][]figure) {
 	spans, notations := value.NumberSpans(text), j.Notations()
-	if j.hints.Decimal != 0 {
+	if j.hints.Decimal != 0 || j.hints.UsualDecimal != 0 || strings.ContainsAny(text, "$£") {
 		notations = []value.Hints{j.hints}
 	}
 	for _, hints := range notations {
@@ -224,8 +224,8 @@ func (j *Judge) weighNumber(s doc.FieldSpec, v, passage string) Bearing {
 		return Contradicts
 	case slices.ContainsFunc(readings, r.isCalculated), j.followsFromDates(r, passage), isPartOfCode(v, passage):
 		return Supports
-	case !value.HasDigit(passage) && isCount && (len(readings[0]) == 0 || value.CountWords(passage) > maxEntryWords):
-		return IsUnrelated // such as "none", "quarterly", or a numeral of another language
+	case !value.HasDigit(passage) && isCount && !slices.ContainsFunc(readings[0], func(f figure) bool { return f.n != 1 }):
+		return IsUnrelated // such as "quarterly", or a numeral of another language. A word for 1 may be an article
 	case !value.HasDigit(passage) && len(readings[0]) == 0:
 		return IsSilent
 	case isCount && hasWord(nameWords(s), "counts") && (len(readings[0]) > 1 || len(j.DatesIn(passage)) > 0):

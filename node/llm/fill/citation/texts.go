@@ -21,7 +21,7 @@ const (
 // timestamp matches a date with a time of day.
 var timestamp = regexp.MustCompile(`^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d)`)
 
-// weighText returns the relation of a passage to the text v. A part of the passage is supported; see IsCutOff.
+// weighText returns the relation of a passage to the text v. A part of the passage is supported; see Judge.Continuations.
 func (j *Judge) weighText(s doc.FieldSpec, v, passage string) Bearing {
 	if match := timestamp.FindStringSubmatch(v); match != nil {
 		if ClockTime.MatchString(passage) && !PrintsTime(doc.Text, match[2], passage) && !strings.HasSuffix(v, "Z") {
@@ -48,10 +48,12 @@ func (j *Judge) weighText(s doc.FieldSpec, v, passage string) Bearing {
 		return Contradicts
 	case isReworded && sharesWords:
 		return Supports
-	case isReworded, locale.HasNonLatin(v) != locale.HasNonLatin(passage), j.mayBeMisread(missing, passage):
+	case isReworded, j.mayBeMisread(missing, passage):
 		return IsUnrelated
 	case hasWord(asked, "verbatim"):
 		return Contradicts
+	case locale.HasNonLatin(v) != locale.HasNonLatin(passage): // a transliteration
+		return IsUnrelated
 	case j.isOtherName(v, entry, missing) && (sharesWords || !hasWord(asked, "classes")):
 		return Contradicts
 	case sharesWords || slices.ContainsFunc(nameWords(s), func(word string) bool { return sharesStem(word, tokensOf(entry)) }):
@@ -219,7 +221,7 @@ func isOtherForm(word string, tokens []string, isWhole bool) bool {
 			continue
 		}
 		initials += token[:1]
-		isSpelledOut := isWhole && len(tokens) <= 2 && len(token) <= len("abc") || isCommonWord(word) && len(token) > 1
+		isSpelledOut := isWhole && len(tokens) <= 2 && len(token) <= len("abc") && !value.AllUpper(word) || isCommonWord(word) && len(token) > 1
 		if isAbbreviation && abbreviates(key, token) || isSpelledOut && abbreviates(token, key) {
 			return true
 		}
@@ -269,16 +271,11 @@ func isName(text string) bool {
 // isPrinted reports whether the document has word.
 func (j *Judge) isPrinted(word string) bool { return len(j.index.FindText(word)) > 0 }
 
-// extends reports whether v has all of entry, and its missing words are printed elsewhere or name a country, or whether v is
-// assembled from neighbouring lines.
+// extends reports whether v has all words of entry, and its missing words are printed elsewhere or name a country.
 func (j *Judge) extends(v, entry string, missing []string) bool {
-	if hasRun(tokensOf(v), value.Squash(entry)) && !slices.ContainsFunc(missing, func(word string) bool {
-		return !j.isPrinted(word) && len(j.findCountries(strings.Join(missing, " "))) == 0
-	}) {
-		return true
-	}
-	_, isAssembled := j.index.FindScattered(v)
-	return isAssembled && !slices.ContainsFunc(missing, func(word string) bool { return !j.isPrinted(word) })
+	isUnprinted := func(word string) bool { return !j.isPrinted(word) }
+	return isSubset(tokensOf(entry), tokensOf(v)) &&
+		(!slices.ContainsFunc(missing, isUnprinted) || len(j.findCountries(strings.Join(missing, " "))) > 0)
 }
 
 // mayBeMisread reports whether the document is a scan, and the passage has each of the missing words with few other letters.

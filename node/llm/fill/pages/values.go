@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/locate"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -51,8 +52,7 @@ func (f *Finder) IsAtLabel(s doc.FieldSpec, p Location) bool {
 	return f.labelScore(p, labelWords(s)) >= labelAboveWeight
 }
 
-// AfterLabel returns the text after the name, title or a label of field s and a colon, if all cells that begin with them have
-// the same text.
+// AfterLabel returns the entry after the name, title or a label of field s, if all such entries have the same text.
 func (f *Finder) AfterLabel(s doc.FieldSpec) (Location, bool) {
 	var places []Location
 	for _, words := range labelWords(s) {
@@ -64,20 +64,27 @@ func (f *Finder) AfterLabel(s doc.FieldSpec) (Location, bool) {
 	return places[0], true
 }
 
-// findEntries returns the texts of the cells that begin with name and a colon.
+// findEntries returns the texts after the cells or words that are the label name. The label ends with a colon or an equals sign,
+// unless one figure is all that follows on its line.
 func (f *Finder) findEntries(name string) (places []Location) {
 	all := f.Find(doc.Text, name)
 	for _, at := range all[:min(len(all), maxRivals)] {
 		line := f.text.Rows[at.Row]
 		for _, cell := range line.Cells {
-			if cell.To < len(line.Tokens) && strings.HasSuffix(line.TextOf(cell), ":") {
-				if next := line.CellOf(cell.To); !strings.Contains(line.TextOf(next), ":") {
-					cell.To = next.To
+			text := strings.Replace(strings.Join(strings.Fields(line.TextOf(cell)), " ")+" ", " = ", ": ", 1)
+			label, rest, hasColon := strings.Cut(text, ": ")
+			if value.Squash(label) != value.Squash(name) {
+				continue
+			}
+			if rest == "" && cell.To < len(line.Tokens) {
+				next := line.CellOf(cell.To)
+				isFigure := next.To == len(line.Tokens) && cell.From == 0 && locate.IsMostlyDigits(line.TextOf(next))
+				if !strings.Contains(line.TextOf(next), ":") && (hasColon || isFigure) {
+					rest, cell.To = line.TextOf(next), next.To
 				}
 			}
-			label, rest, hasColon := strings.Cut(strings.Join(strings.Fields(line.TextOf(cell)), " "), ": ")
-			if hasColon && value.Squash(label) == value.Squash(name) {
-				places = append(places, Location{Raw: rest, Page: at.Page, Row: at.Row, Box: line.BoxOf(cell)})
+			if rest != "" {
+				places = append(places, Location{Raw: strings.TrimSpace(rest), Page: at.Page, Row: at.Row, Box: line.BoxOf(cell)})
 			}
 		}
 	}
