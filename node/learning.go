@@ -60,6 +60,7 @@ func (n *Node) prepareLearning(ctx context.Context) error {
 	n.models = learn.Models{Learner: n.learner, AskTrainer: n.askTrainer}
 	n.reviews = &review.Service{Records: n.record, Reader: n.worker, Types: n.types, Learner: n.learner, Books: n.books, Decider: n.decider}
 	n.reviews.TypeHistory, n.reviews.HidesEmail = n.types.Changes, n.hidesCoveringEmail
+	n.reviews.CheckAssignee = n.checkAssignee
 	n.reviews.Lineage, n.reviews.RequirePageEdits = n.record, n.members.RequirePageEdits
 	n.reviews.Companies, n.decider.Templates = n.books.Companies, n.learner
 	n.decider.Modes, n.decider.Index = n.learner, n.record

@@ -156,7 +156,7 @@ var holdSpecs = map[HoldCode]holdSpec{
 	HoldConflictingValues: {reason: ReasonWarning, correction: true, approval: true,
 		typeChangeOf: []WarningCode{
 			WarnStatementUnbalanced, WarnStatementRunningBalance, WarnStatementOutsidePeriod, WarnLLMValueOmitted, WarnLLMValueInvalid,
-			WarnCellsUnreadable, WarnTextOmitted, WarnRowsWithoutFigures, WarnColumnsUnread, WarnLLMRowsMerged,
+			WarnCellsUnreadable, WarnTextOmitted, WarnRowsWithoutFigures, WarnColumnsUnread, WarnLLMRowsMerged, WarnCheckCannotRun,
 		},
 		sentence: "Values in the document contradict each other. Check them against the page."},
 	HoldFinalCheck: {reason: ReasonWarning, correction: true, approval: true,

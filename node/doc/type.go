@@ -106,6 +106,9 @@ func (t Type) Validate() error {
 	if err := validateFields("type "+t.Name, t.Fields, true); err != nil {
 		return err
 	}
+	if err := t.ValidateChecks(); err != nil {
+		return err
+	}
 	return t.validateSchema()
 }
 

@@ -117,6 +117,7 @@ const (
 	WarnRowsWithoutFigures       WarningCode = "rows_without_figures"
 	WarnColumnsUnread            WarningCode = "columns_unread"
 	WarnValuesTruncated          WarningCode = "values_truncated"
+	WarnCheckCannotRun           WarningCode = "check_cannot_run"
 	WarnValueNotFound            WarningCode = "value_not_found"
 	WarnCorrectionContradicted   WarningCode = "correction_contradicted"
 	WarnCorrectionOwnCompany     WarningCode = "correction_own_company"

@@ -358,6 +358,10 @@ var warningSpecs = map[WarningCode]warningSpec{
 		hold: HoldConflictingValues, params: []string{"field", "count", "page", "quote"},
 		format: "%s: text within the table belongs to no cell (%d, the first on page %d: %q)",
 	},
+	WarnCheckCannotRun: {
+		hold: HoldConflictingValues, params: []string{"check"},
+		format: "the check %q of the document type cannot run: check the values, and have the type corrected",
+	},
 	WarnValuesTruncated: {
 		hold: HoldIncomplete, params: []string{"kept", "count"},
 		format: "only the first %d of %d values were kept; others may be missing",

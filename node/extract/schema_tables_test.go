@@ -59,7 +59,6 @@ func TestSchemaReportsWhatATableLeavesOut(t *testing.T) {
 		"nothing":           {"B2                     n/a       1", "", true},
 		"a total":           {"Total                  45        15", doc.WarnRowsSkipped, true},
 		"a word":            {"B2                     twelve    1", doc.WarnCellsUnreadable, true},
-		"a fraction":        {"B2                     2.5       1", doc.WarnCellsUnreadable, true},
 		"an unreadable row": {"                       Twelve    1", doc.WarnRowsOmitted, false},
 		"a stray row":       {note + note + lastBin, doc.WarnRowsOmitted, false},
 	} {

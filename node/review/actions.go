@@ -73,6 +73,11 @@ func (s *Service) Assign(ctx context.Context, id doc.ID, req ActionRequest, assi
 		if current.State != doc.StateReview {
 			return current, doc.Errorf(doc.Conflict, "document %s is %s: only a document awaiting review can be assigned", id, current.State)
 		}
+		if assignee != "" && s.CheckAssignee != nil {
+			if err := s.CheckAssignee(ctx, assignee, id); err != nil {
+				return current, err
+			}
+		}
 		next, err := current.Next(doc.StateReview, req.By, time.Now().UTC())
 		next.Assigned = nil
 		if assignee != "" {

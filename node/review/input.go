@@ -84,7 +84,7 @@ func settledDoubts(ft doc.FieldType, text, v string) (settled value.Doubts) {
 // and in the notation of a German document 1.125 would become 1125.
 func readInput(spec doc.FieldSpec, text string, current []string, h value.Hints) (string, error) {
 	if slices.Contains(current, text) && (spec.Type == doc.Number || spec.Type == doc.Money || spec.Schema != nil) && text != "" {
-		return text, checkPattern(spec, text)
+		return text, nil
 	}
 	return canonical(spec, text, h)
 }
@@ -102,7 +102,7 @@ func keepPrintedCase(labels map[string]string, t doc.Type, c doc.Correction, fin
 			continue
 		}
 		printed, isFound := finder.Find(spec, label)
-		isAllowed := checkPattern(spec, typed) == nil && jsonschema.Check(spec, typed) == nil
+		isAllowed := !jsonschema.BreaksConstraint(spec, typed)
 		if isFound && isAllowed && strings.Contains(withoutSpaces(printed.Raw), typed) {
 			labels[spec.Name] = typed
 		}

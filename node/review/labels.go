@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/payment"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
@@ -47,7 +48,26 @@ func labelsOf(r doc.Result, t doc.Type, c doc.Correction, h value.Hints) (map[st
 			return nil, err
 		}
 	}
-	return labels, nil
+	return labels, checkBuiltInPatterns(t, labels)
+}
+
+// checkBuiltInPatterns returns an error if t is built in, and one of labels does not match the pattern of its field.
+func checkBuiltInPatterns(t doc.Type, labels map[string]string) error {
+	if types.IsCustom(t) {
+		return nil
+	}
+	for name, label := range labels {
+		spec, ok := t.Field(name)
+		if !ok {
+			spec, _ = payment.Field(t, name)
+		}
+		for _, v := range spec.Values(label) {
+			if err := checkPattern(spec, v); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
 }
 
 // standing gives what a correction says of the fields that it does not name: those that the person
@@ -126,7 +146,7 @@ var forms = map[doc.FieldType]string{
 	doc.Duration: "a duration, such as 18 months", doc.YesNo: "yes or no",
 }
 
-// canonical returns the value for a reviewer's text. The value of an imported field must match the field's JSON Schema.
+// canonical returns the value for a reviewer's text. The value may break a constraint of its field.
 func canonical(spec doc.FieldSpec, text string, h value.Hints) (string, error) {
 	v, isParsed, err := jsonschema.ParseInput(spec, text)
 	if err == nil && !isParsed {
@@ -135,7 +155,7 @@ func canonical(spec doc.FieldSpec, text string, h value.Hints) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return v, jsonschema.Check(spec, v)
+	return v, jsonschema.CheckType(spec, v)
 }
 
 func parseByType(spec doc.FieldSpec, v string, h value.Hints) (string, error) {
@@ -150,7 +170,7 @@ func parseByType(spec doc.FieldSpec, v string, h value.Hints) (string, error) {
 	if err := inputError(spec, v, parsed); err != nil {
 		return "", err
 	}
-	return parsed.Value, checkPattern(spec, parsed.Value)
+	return parsed.Value, nil
 }
 
 // checkPattern returns an error if the canonical value v does not match the pattern of its field.

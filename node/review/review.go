@@ -85,6 +85,8 @@ type Service struct {
 	// TypeHistory is needed to update the documents of an edited type. It may be nil.
 	TypeHistory typechange.History
 
+	// CheckAssignee returns an Invalid error unless the named user or role can review a document. It may be nil.
+	CheckAssignee func(ctx context.Context, name string, id doc.ID) error
 	// CheckHold returns a Conflict if a document is under legal hold. It may be nil.
 	CheckHold func(context.Context, doc.ID) error
 	// RequirePageEdits returns an error while a node's version can only split files. It may be nil.
@@ -161,12 +163,12 @@ func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	if e, err = s.prepareEdit(ctx, e, t, words); err != nil {
 		return doc.Record{}, err
 	}
-	if c, current = e.Correction, e.base; c.Approve {
-		prev.ReviewReasons = seen.ReviewReasons // an approval acknowledges the findings that were shown
-	}
-	next, err := e.apply(t, words, by, time.Now().UTC())
+	next, err := e.applyWithConstraints(t, words, by, time.Now().UTC())
 	if err != nil {
 		return doc.Record{}, err
+	}
+	if c, current = e.Correction, e.base; c.Approve {
+		prev.ReviewReasons = seen.ReviewReasons // an approval acknowledges the findings that were shown
 	}
 	if bulk != nil || c.Approve && s.hidesUnreadEmail(ctx, next) {
 		next.Review.InBulk = !current.IsWordingApproved()

@@ -75,7 +75,7 @@ func (u *typeUpdate) reinterpret(f doc.Field, spec doc.FieldSpec) (doc.Field, bo
 	if spec.Type == doc.Money {
 		out.Currency = cmp.Or(f.Currency, hints.Currency)
 	}
-	return out, err == nil
+	return out, err == nil && !jsonschema.BreaksConstraint(spec, text)
 }
 
 // printedText returns the value of f as it is printed, with the leading zeros and the unit that its format left out.

@@ -178,11 +178,9 @@ func putType(ctx context.Context, s cli.Session, c *client.Client, path string, 
 // parseTypeFile parses a type definition or a JSON Schema. The title of a schema alone never replaces a built-in type.
 func parseTypeFile(raw []byte, name string) (t doc.Type, err error) {
 	if !jsonschema.IsSchema(raw) {
-		if err := json.Unmarshal(raw, &t); err != nil {
-			return t, types.WithLine(raw, err)
-		}
+		t, err = types.Decode(raw)
 		t.Name = cmp.Or(name, t.Name)
-		return t, nil
+		return t, err
 	}
 	switch t, err = jsonschema.Convert(raw, name); {
 	case err != nil:

@@ -53,6 +53,7 @@ func Result(in Input) doc.Result {
 
 	checkTables(in.Document, &res, in.Found)
 	res.AddHolds(in.SecondDocument...)
+	res.AddWarnings(findBrokenChecks(t)...)
 	approvals := in.Found.Match
 	if approvals.MayBeNamesake(t, res.Fields) {
 		approvals = approvals.WithoutIssuer()
@@ -72,6 +73,7 @@ func Result(in Input) doc.Result {
 		final.Apply(t, &res, pages)
 	}
 	res.Fields = ink.AddUnreadEntries(t, res.Fields, pages, in.Found.Labels) // last, so that no check takes an entry for a zero
+	res.Fields = ink.AddMalformedEntries(t, res.Fields, in.Found.Malformed)
 	if res.HasWarning(doc.WarnPayeeUnconfirmed) && len(payment.Accounts(&res)) == 0 {
 		res.Fields = ink.AddUnreadIBAN(t, res.Fields, pages) // shows the reviewer why, and sends the image to a model
 	}
@@ -86,6 +88,16 @@ func Result(in Input) doc.Result {
 		res.KeyFields = t.KeyFields()
 	}
 	return res
+}
+
+// findBrokenChecks returns a warning for each check of t that cannot run. Earlier releases stored such types.
+func findBrokenChecks(t doc.Type) (warnings []doc.Warning) {
+	for _, check := range t.Checks {
+		if (doc.Type{Fields: t.Fields, Checks: []string{check}}).ValidateChecks() != nil {
+			warnings = append(warnings, doc.NewWarning(doc.WarnCheckCannotRun, check))
+		}
+	}
+	return warnings
 }
 
 // checkParties compares the sender, the addressee and the bank accounts in res with the master data.

@@ -65,6 +65,8 @@ type Found struct {
 	PageCountWordings []string
 	// Labels has the places of the printed labels, by field name.
 	Labels map[string][]doc.Place
+	// Malformed holds the entries that lack the format of their field. They have no value.
+	Malformed []doc.Field
 }
 
 // Fields finds the values of d, and the marks that hold it whatever its values are, such as a cancellation stamp.
@@ -94,6 +96,7 @@ func Fields(d Document) Found {
 		Result: res, Sender: picked.Sender, Match: picked.Match, LayoutChanges: picked.Holds, Learned: learned,
 		RequestsAdvance: advance, Unbalanced: unbalanced, ByExamples: picked.ByExamples, Tables: picked.Tables,
 		AmountsUnopposed: picked.AmountsUnopposed, PageCountWordings: picked.PageCountWordings, Labels: picked.Labels,
+		Malformed: picked.Malformed,
 	}
 	if picked.Template != nil {
 		found.Payable = picked.Template.Payable

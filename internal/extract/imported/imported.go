@@ -53,7 +53,6 @@ func (d Document) Complete(found *find.Found, plan split.Plan) (split.Plan, []do
 	restoreValues(t, res, before, found.ByExamples)
 	res.Fields = validate.Fields(t, res.Fields)
 	mapping.AddTimes(t.Fields, res.Fields, d.Pages)
-	reportInvalidCells(res, t.Fields)
 	holdImported(res, t, d.Pages)
 	return d.holdSecondDocument(plan, found.Match)
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/rules/forms"
 	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
@@ -142,33 +141,6 @@ func (l nestedList) newCell(items [][]doc.Field) (doc.Field, error) {
 		}
 	}
 	return cell, nil
-}
-
-// reportInvalidCells warns about the cells that the data will lack because their schema does not allow them, such as a
-// fraction in a column of integers. A nested list that is invalid loses all its rows.
-func reportInvalidCells(res *doc.Result, specs []doc.FieldSpec) {
-	for _, spec := range specs {
-		table := res.Field(spec.Name)
-		if table == nil || spec.Type != doc.Table {
-			continue
-		}
-		var cells, lists forms.Omissions
-		for _, cell := range slices.Concat(table.Rows...) {
-			k := validate.Column(spec, cell.Name)
-			if k < 0 || cell.Raw == "" && len(cell.Parts) == 0 {
-				continue
-			}
-			switch err := jsonschema.Check(spec.Columns[k], cell.Value); {
-			case err == nil:
-			case spec.Columns[k].Structured:
-				lists.Add(cell.Page, err.Error())
-			default:
-				cells.Add(cell.Page, cell.Raw)
-			}
-		}
-		res.AddWarnings(lists.Warnings(doc.WarnRowsOmitted, spec.Name)...)
-		res.AddWarnings(cells.Warnings(doc.WarnCellsUnreadable, spec.Name)...)
-	}
 }
 
 // copyTableWarnings adds to res, for its table name, the doubts about what the table source of builtIn leaves out.

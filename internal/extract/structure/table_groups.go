@@ -62,17 +62,19 @@ func (d *draft) classifySingleCells(p profile) {
 	}
 	const maxPlainWords = 5 // of a heading that nothing but its place distinguishes from a remark
 	hasGroups := slices.ContainsFunc(d.Rows[:first], Row.isData)
-	rows := d.Rows[:0]
+	rows, followsFootnote := d.Rows[:0], false
 	for i, r := range d.Rows {
 		if r.isData() && !r.isDivided() {
 			isPlainGroup := r.firstColumn() == groupColumn && r.firstCell().isText() && r.firstCell().codeShape() == ""
-			if n := len(rows) - 1; n >= 0 && d.isWrappedLine(rows[n], r, p, isPlainGroup) {
+			isFootnote := i > last && d.hasFrame() && (d.frame.isFootnote(rows[len(rows)-1], r) || followsFootnote)
+			followsFootnote = isFootnote
+			if n := len(rows) - 1; n >= 0 && !isFootnote && d.isWrappedLine(rows[n], r, p, isPlainGroup) {
 				rows[n].Cells[r.firstColumn()].appendPart(r.firstCell())
 				rows[n].lines = append(rows[n].lines, r.lines...)
 				continue
 			}
 			switch {
-			case hasLabels && !r.firstCell().isLabel(), r.isOutside && r.firstCell().content == contentFigure:
+			case isFootnote, hasLabels && !r.firstCell().isLabel(), r.isOutside && r.firstCell().content == contentFigure:
 				r.Kind = RowNote
 			case hasLabels, !p.standsOut(r) && (!isPlainGroup || i > last):
 			case !hasGroups && !r.isBold() && !d.precedesHeader(i) && value.CountWords(r.Text()) > maxPlainWords:

@@ -119,7 +119,7 @@ func (d *draft) wrapLastRow(r Row) bool {
 	cell, start, gap := r.Cells[k], &last.Cells[k], r.top()-last.bottom()
 	isBelow := r.Page == last.Page && gap > 0 && gap < s.ems(1.6) && value.Abs(cell.Box[0]-start.Box[0]) < s.ems(1.5)
 	isAlike := start.isText() && cell.isBold() == start.isBold() && (k > 0 || startsLowerCase(cell.Text))
-	if !isBelow || !isAlike || !last.isData() || d.frame.hasRuledRows {
+	if !isBelow || !isAlike || !last.isData() || d.frame.hasRuledRows || d.frame.isFootnote(*last, r) {
 		return false
 	}
 	start.appendPart(cell)

@@ -67,7 +67,7 @@ func (e Editor) save(r *api.Request, view *ui.TypeEdit) error {
 // accept, and then stores nothing.
 func (e Editor) replace(r *api.Request, stored, t doc.Type, form editorForm, view *ui.TypeEdit) (doc.Type, error) {
 	t, err := typechange.Rename(stored, t, form.Renamed)
-	if err := cmp.Or(err, t.Validate(), validateSumChecks(t)); err != nil {
+	if err := cmp.Or(err, t.Validate()); err != nil {
 		return t, err
 	}
 	var losses []typechange.Loss

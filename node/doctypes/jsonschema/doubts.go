@@ -126,6 +126,7 @@ func fieldDoubts(t doc.Type, fields []doc.Field) (out []doc.ExtractionProblem) {
 		doubt := doc.ExtractionProblem{Code: string(doc.ValueDisputed), Pointer: spec.Pointer}
 		switch {
 		case !ok || !isImported(spec) || f.Source == doc.FromPerson:
+		case isMalformedText(spec, f): // the data has the text, with a problem
 		case f.IsUnreadEntry():
 			doubt.Code, doubt.Message = doc.ProblemFailedCheck, "the value is missing: "+describeObjections(f)
 			out = append(out, doubt)

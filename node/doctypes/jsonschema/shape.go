@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -18,7 +19,7 @@ type Shaped struct {
 	Values map[string]Value `json:"values"`
 	// Problems lists the required values that are missing from Data, and the values that break a constraint.
 	Problems []Problem `json:"problems,omitempty"`
-	// Assumptions describes each value that had to be completed to match its format, or was left out as not allowed.
+	// Assumptions describes each value that had to be completed to match its format, or was left out.
 	Assumptions []string `json:"assumptions,omitempty"`
 	// NotFound lists the properties that have no value, and that Problems does not name. A property that is empty in every
 	// row of a table has * in place of the row's index.
@@ -50,8 +51,7 @@ type Value struct {
 // Shape returns the values of r in the shape of t.Schema, and validates them.
 //
 // An absent value is null if the schema allows null, and is omitted otherwise; a required list or dictionary is empty.
-// An unverified guess of the rules that the schema does not allow counts as absent. Errors: Invalid, if t has no usable
-// schema.
+// A value that breaks a constraint is returned with a problem. Errors: Invalid, if t has no usable schema.
 func Shape(t doc.Type, r doc.Result) (Shaped, error) { return shapeFields(t, len(t.Fields), r) }
 
 // shapeFields is like Shape for a type whose schema describes only its first fields; see withDerivedSchema.
@@ -66,7 +66,10 @@ func shapeFields(t doc.Type, declared int, r doc.Result) (Shaped, error) {
 	if err != nil {
 		return Shaped{}, err
 	}
-	s := shaper{values: map[string]Value{}, specs: map[*node]doc.FieldSpec{}, warnings: r.AllWarnings()}
+	s := shaper{values: map[string]Value{}, specs: map[*node]doc.FieldSpec{}}
+	if types.IsCustom(t) { // the patterns of a built-in type only guide its rules
+		s.patterns = patterns{}
+	}
 	layout := c.layout
 	if declared < len(t.Fields) {
 		layout = withUndeclared(layout, t.Fields[declared:])
@@ -96,7 +99,7 @@ type shaper struct {
 	problems    []Problem
 	assumptions []string
 	notFound    []string
-	warnings    []doc.Warning // of the result
+	patterns    patterns // nil if the patterns of fields are no constraints
 }
 
 // scope holds the values of a document, or of one row of a table.
@@ -262,28 +265,23 @@ func (s *shaper) rows(row *node, pointer string, table doc.Field) []any {
 	return out
 }
 
-// reportLeftOut records that the schema does not allow f, unless its table already has a warning about such cells.
-func (s *shaper) reportLeftOut(pointer string, f doc.Field, in scope) {
-	isReported := in.table != nil && slices.ContainsFunc(s.warnings, func(w doc.Warning) bool {
-		return w.Code == doc.WarnCellsUnreadable && w.Params["field"] == in.table.Name
-	})
-	if !isReported {
-		s.assumptions = append(s.assumptions,
-			fmt.Sprintf("%s: the unverified value %q was left out, because the schema does not allow it", pointer, f.Value))
-	}
-}
-
 // value returns the JSON value of f and records its origin. It returns false if f counts as absent.
 func (s *shaper) value(spec doc.FieldSpec, pointer string, f doc.Field, in scope) (any, bool) {
 	byModel := f.Source == doc.FromLLMLocal || f.Source == doc.FromLLMCloud
+	if isMalformedText(spec, f) {
+		f.Value = f.Raw
+	}
 	if f.Value == "" && !byModel || f.IsUnreadEntry() {
 		return nil, false
 	}
-	if !byModel && !f.Accepted && f.Source != doc.FromPerson && Check(spec, f.Value) != nil {
-		s.reportLeftOut(pointer, f, in)
-		return nil, false
+	if s.patterns != nil && s.patterns.breaksOwnPattern(spec, f.Value) {
+		s.problems = append(s.problems, Problem{Pointer: pointer, Message: "the value does not match the pattern " + shorten(spec.Pattern, maxTitle)})
 	}
 	v, err := toValue(spec, f.Value)
+	if err != nil && !byModel && !f.Accepted && f.Source != doc.FromPerson { // an earlier release read a structured field as text
+		s.assumptions = append(s.assumptions, fmt.Sprintf("%s: the unverified text %q was left out, because it is not JSON", pointer, f.Value))
+		return nil, false
+	}
 	if err != nil {
 		s.problems = append(s.problems, Problem{Pointer: pointer, Message: err.Error()})
 		return nil, false

@@ -139,22 +139,23 @@ func TestShapeConvertsWhatTheRulesRead(t *testing.T) {
 	for _, c := range []struct{ schema, value, want string }{
 		{`{"enum":["bank_transfer","card"]}`, "Bank transfer", `"bank_transfer"`},
 		{`{"enum":["A-","A"]}`, "a-", `"A-"`},
-		{`{"enum":["A-","B"]}`, "A", ``},
+		{`{"enum":["A-","B"]}`, "A", `!"A"`},
 		{`{"type":"boolean"}`, "no", `false`},
 		{`{"type":"integer"}`, "3.00", `3`},
-		{`{"type":"integer"}`, "3.5", ``},
+		{`{"type":"integer"}`, "3.5", `!3.5`},
 		{`{"type":["integer","string"]}`, "007", `"007"`},
 		{`{"type":"string","format":"money"}`, "12.50", `"12.50"`},
 		{`{"type":"string","format":"date-time"}`, "2026-03-04", `"2026-03-04T00:00:00Z"`},
 		{`{"type":"string","format":"duration"}`, "18 months", `"P18M"`},
 		{`{"type":"string","pattern":"^(?!0[(])\\d+\\u0041$"}`, "12A", `"12A"`},
-		{`{"type":"string","pattern":"^(?!0)\\d+$"}`, "x", ``},
+		{`{"type":"string","pattern":"^(?!0)\\d+$"}`, "x", `!"x"`},
 		{`{"type":"object"}`, "text from an earlier release", ``},
 	} {
 		typ := mustConvert(t, `{"properties":{"a":`+c.schema+`}}`)
 		got := mustShape(t, typ, doc.Result{Fields: []doc.Field{{Name: "a", Value: c.value, Source: doc.FromText}}})
-		want := map[bool]string{true: `{}`, false: `{"a":` + c.want + `}`}[c.want == ""]
-		if string(got.Data) != want || len(got.Problems) > 0 {
+		value, isInvalid := strings.CutPrefix(c.want, "!")
+		want := map[bool]string{true: `{}`, false: `{"a":` + value + `}`}[value == ""]
+		if string(got.Data) != want || (len(got.Problems) > 0) != isInvalid {
 			t.Errorf("%s as %s: got %s %v, want %s", c.value, c.schema, got.Data, got.Problems, want)
 		}
 	}

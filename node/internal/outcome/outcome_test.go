@@ -140,10 +140,6 @@ func TestRecordCountsTheDoubtsThatItOmits(t *testing.T) {
 func TestFileWarnsOfWhatItsDataDoesNotShow(t *testing.T) {
 	t.Parallel()
 	bill := doc.Type{Name: doc.TypeBooked, Needed: []string{"currency"}, Fields: []doc.FieldSpec{{Name: "currency", Type: doc.Currency}}}
-	limited, err := jsonschema.Convert(json.RawMessage(`{"properties":{"pallets":{"type":"number","maximum":100}}}`), "limited")
-	if err != nil {
-		t.Fatal(err)
-	}
 	for want, c := range map[string]struct {
 		typ   doc.Type
 		field doc.Field
@@ -152,13 +148,25 @@ func TestFileWarnsOfWhatItsDataDoesNotShow(t *testing.T) {
 		"unverified: currency": {bill, doc.Field{Name: "currency", Value: "USD"}},
 		"credit note":          {bill, doc.Field{Name: "type_code", Value: "381", Accepted: true}},
 		"direct debit":         {bill, doc.Field{Name: "payment_method", Value: string(doc.PayByDirectDebit), Accepted: true}},
-		`"140" was left out`:   {limited, doc.Field{Name: "pallets", Value: "140"}},
 	} {
 		result := doc.Result{Type: c.typ.Name, Fields: []doc.Field{c.field, {Name: "gross_total", Value: "5.00", Accepted: true}}}
 		result.DeriveRoute(c.typ, nil, doc.RouteLocal)
 		if text := strings.Join(OfFile(c.typ, result, "", false).Full().Warnings, "; "); !strings.Contains(text, want) || want == "" && text != "" {
 			t.Errorf("got %q, want %q", text, want)
 		}
+	}
+}
+
+func TestFileReturnsAValueThatBreaksAConstraint(t *testing.T) {
+	t.Parallel()
+	limited, err := jsonschema.Convert(json.RawMessage(`{"properties":{"pallets":{"type":"number","maximum":100}}}`), "limited")
+	if err != nil {
+		t.Fatal(err)
+	}
+	result := doc.Result{Type: limited.Name, Fields: []doc.Field{{Name: "pallets", Value: "140"}}}
+	got := OfFile(limited, result, "", false).Full()
+	if string(got.Data) != `{"pallets":140}` || got.Verdict != doc.VerdictIncomplete || len(got.Problems) != 1 || got.Problems[0].Pointer != "/pallets" {
+		t.Errorf("got %s, %s, %v", got.Data, got.Verdict, got.Problems)
 	}
 }
 

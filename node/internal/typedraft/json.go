@@ -76,14 +76,12 @@ func isDefinition(data []byte) bool {
 }
 
 func fromDefinition(t doc.Type, data []byte) (doc.Type, error) {
-	var defined doc.Type
-	d := json.NewDecoder(bytes.NewReader(data))
-	d.DisallowUnknownFields()
-	if err := d.Decode(&defined); err != nil {
-		return t, doc.Errorf(doc.Invalid, "document type: %w", types.WithLine(data, err))
+	defined, err := types.Decode(data)
+	if err != nil {
+		return t, err
 	}
 	defined.Name = t.Name
-	defined, err := jsonschema.Adapt(t, defined)
+	defined, err = jsonschema.Adapt(t, defined)
 	if err != nil {
 		return t, err
 	}

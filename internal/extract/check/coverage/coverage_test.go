@@ -161,3 +161,18 @@ func TestLastRowsNamedTotalAreReported(t *testing.T) {
 		}
 	}
 }
+
+func TestCheckReportsAWordThatContinuesACellIntoAnotherColumn(t *testing.T) {
+	pages := papertest.Pages(`
+Article          Shelf      Stock      Price
+Bracket          north      112        4.50
+Hinge for a tall door       140        7.25
+Valve            east       195        9.10
+Gasket           west       163        1.75`).Pages
+	for text, want := range map[string]int{"Hinge for a tall door": 0, "Hinge for a tall": 1} {
+		table := placeTable(pages[0], "Bracket,112,4.50;"+text+",140,7.25;Valve,195,9.10;Gasket,163,1.75")
+		if got := coverage.NewDocument(pages).Check(spec, table, nil).Words; len(got) != want {
+			t.Errorf("%q leaves the words %v, want %d", text, got, want)
+		}
+	}
+}

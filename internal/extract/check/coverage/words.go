@@ -242,7 +242,7 @@ func (c *checker) splitPhrases(l *line) (phrases []phrase) {
 				phrases[last].text, phrases[last].box = l.TextOf(layout.Span{From: start, To: i + 1}), phrases[last].box.Union(t.Box)
 				continue
 			}
-			if before, _ := c.tables.At(l.Page, l.Tokens[i-1].Box); before == at {
+			if before, _ := c.tables.At(l.Page, l.Tokens[i-1].Box); before == at || isSpace(l.Tokens[i-1].Box, t.Box) {
 				p.after = l.words[i-1].owner
 			}
 		}
@@ -250,3 +250,6 @@ func (c *checker) splitPhrases(l *line) (phrases []phrase) {
 	}
 	return phrases
 }
+
+// isSpace reports whether the word b follows the word a as closely as in running text.
+func isSpace(a, b doc.Box) bool { return 3*(b[0]-a[2]) <= 2*max(a.H(), b.H()) }

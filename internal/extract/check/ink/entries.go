@@ -57,6 +57,18 @@ func AddUnreadEntries(t doc.Type, fs []doc.Field, pages []doc.Page, labels map[s
 	return fs
 }
 
+// AddMalformedEntries returns fs with each of entries as an unread entry, unless its field has a value by now.
+func AddMalformedEntries(t doc.Type, fs, entries []doc.Field) []doc.Field {
+	for _, f := range entries {
+		if !slices.ContainsFunc(fs, func(o doc.Field) bool { return o.Name == f.Name }) {
+			f.Method = methodEntry
+			accept.Record(&f, accept.EntryUnread)
+			fs = insert(t, fs, accept.Decide(t, []doc.Field{f})[0])
+		}
+	}
+	return fs
+}
+
 // findEntry returns the place of the writing after the first of labels that has any, unless it belongs to a value in fs.
 func (s scan) findEntry(labels []doc.Place, fs []doc.Field) (doc.Place, bool) {
 	for _, label := range labels {

@@ -3,7 +3,7 @@
 //
 //  1. An illegible value is a doubt, unless a sum or a check digit confirms it (values.go).
 //  2. A field without a value is a doubt if writing follows its label (entries.go), or an invalid IBAN (account.go).
-//  3. A number that is struck out, or that handwriting has joined, is a doubt (values.go).
+//  3. A number that is struck out, or that handwriting has joined, is a doubt (values.go). So is a struck-out row (rows.go).
 //  4. Ink proposes whether a form is signed, and never confirms it (signature.go).
 //
 // The rules are narrow on purpose. Testing printed names and addresses, the cells of printed tables, or the ink around

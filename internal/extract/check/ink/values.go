@@ -32,10 +32,15 @@ const maxCorrectionGap = 3
 func CheckValues(t doc.Type, fs []doc.Field, pages []doc.Page) []doc.Field {
 	fs = slices.Clone(fs)
 	doubtAssumedSignatures(t, fs)
-	if !slices.ContainsFunc(pages, hasSignals) {
-		return fs
+	if slices.ContainsFunc(pages, hasSignals) {
+		newScan(pages).checkFields(t, fs)
 	}
-	s := newScan(pages)
+	doubtCrossedRows(t, fs, pages)
+	return fs
+}
+
+// checkFields checks the ink of fs, and modifies its elements.
+func (s scan) checkFields(t doc.Type, fs []doc.Field) {
 	for i := range fs {
 		switch spec, _ := t.Field(fs[i].Name); {
 		case spec.Role() == doc.RoleDocumentKind: // a heading is not transcribed
@@ -46,7 +51,6 @@ func CheckValues(t doc.Type, fs []doc.Field, pages []doc.Page) []doc.Field {
 		}
 	}
 	CheckCalculated(fs)
-	return fs
 }
 
 // fitsSum reports whether fs[i], which only a language model has read, adds up with amounts that OCR has read.

@@ -13,7 +13,7 @@ var (
 	Illegible = inkDoubt("illegible", doc.CheckLegible,
 		"A character of the value is not clearly legible.")
 	StruckOut = inkDoubt("struck-out", doc.CheckNotStruck,
-		"The number is struck out, or was changed by hand.")
+		"The value is struck out, or was changed by hand.")
 	EntryUnread = inkDoubt("entry-unread", doc.CheckEntryRead,
 		"Something is written in this field, but Recto could not read it.")
 	SignatureUnseen = inkDoubt("signature-unseen", doc.CheckSignatureSeen,

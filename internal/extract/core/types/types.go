@@ -75,15 +75,26 @@ func parseShipped() (out []doc.Type) {
 // Parse reads a document type from JSON and validates it. Unknown keys are
 // errors, with code Invalid.
 func Parse(b []byte) (doc.Type, error) {
-	var t doc.Type
-	b = doc.UTF8(b)
-	d := json.NewDecoder(bytes.NewReader(b))
-	d.DisallowUnknownFields()
-	if err := d.Decode(&t); err != nil {
-		return doc.Type{}, doc.Errorf(doc.Invalid, "document type: %w", WithLine(b, err))
+	t, err := Decode(b)
+	if err != nil {
+		return doc.Type{}, err
 	}
 	if err := t.Validate(); err != nil {
 		return doc.Type{}, err
+	}
+	return t, nil
+}
+
+// Decode is like Parse, but does not validate the type, which may still lack its name.
+func Decode(b []byte) (t doc.Type, err error) {
+	b = doc.UTF8(b)
+	d := json.NewDecoder(bytes.NewReader(b))
+	d.DisallowUnknownFields()
+	if err = d.Decode(&t); err == nil {
+		err = json.Unmarshal(b, new(json.RawMessage)) // reports text after the definition
+	}
+	if err != nil {
+		return doc.Type{}, doc.Errorf(doc.Invalid, "document type: %w", WithLine(b, err))
 	}
 	return t, nil
 }

@@ -1,8 +1,12 @@
 package fields
 
 import (
+	"slices"
+
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/rules/forms"
+	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -18,4 +22,22 @@ func (r *reader) labelPlaces(t doc.Type, transform layout.Transform) map[string]
 		}
 	}
 	return places
+}
+
+// malformedEntries returns a field with its printed text, but without a value, for each entry of a user's type that
+// lacks the format of its field. It leaves out the fields that fs has, and those that the confirmed examples have read.
+func (r *reader) malformedEntries(t doc.Type, fs []doc.Field, transform layout.Transform) (entries []doc.Field) {
+	if !types.IsCustom(t) {
+		return nil
+	}
+	for i, spec := range r.page.Fields {
+		if validate.HasField(fs, spec.Name) || slices.Contains(r.byExamples, spec.Name) {
+			continue
+		}
+		if c, ok := (forms.Reader{Page: r.page}).MalformedEntry(i, r.lesson.Guessed.HasLabel); ok {
+			at := transform.ToOriginal(doc.Place{Page: r.page.PageNumber(c.Page), Box: c.Box})
+			entries = append(entries, doc.Field{Name: spec.Name, Type: spec.Type, Raw: c.Raw, Page: at.Page, Box: &at.Box, Source: r.sourceOf(c)})
+		}
+	}
+	return entries
 }

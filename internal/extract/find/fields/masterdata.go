@@ -61,6 +61,8 @@ type Extraction struct {
 	PageCountWordings []string
 	// Labels has the places of the printed labels, by field name.
 	Labels map[string][]doc.Place
+	// Malformed holds the entries that lack the format of their field. They have no value.
+	Malformed []doc.Field
 }
 
 // Extract is like ExtractWithMasterData, and also reports which layout template was used.
@@ -146,6 +148,7 @@ func (r *reader) extractFields(t doc.Type, knowledge lesson.Knowledge, rotation 
 		Holds: mapHoldsToOriginal(holds, rotation), Totals: mapLinesToOriginal(lines, rotation), Warnings: r.tableWarnings(t),
 		LooseAmounts: loose, Witnesses: r.listWitnesses(), ByExamples: r.byExamples, Labels: r.labelPlaces(t, rotation),
 		Tables: tables, AmountsUnopposed: r.areAmountsUnopposed(fs, read), PageCountWordings: r.examples.PageCountWordings(),
+		Malformed: r.malformedEntries(t, fs, rotation),
 	}
 }
 

@@ -103,7 +103,7 @@ func transcribe(words doc.Reading) *source {
 		l := lineRecord{Page: row.Page, Y: s.scale(row.Page, (row.Box[1]+row.Box[3])/2), Height: s.scale(row.Page, height)}
 		for i := 1; i < len(row.Tokens) && !l.IsCrossed; i++ {
 			a, b := row.Tokens[i-1], row.Tokens[i]
-			l.IsCrossed = a.Cell != b.Cell && areJoined(a.Box, b.Box, s.pages[row.Page].Rulings)
+			l.IsCrossed = a.Cell != b.Cell && layout.AreJoined(a.Box, b.Box, s.pages[row.Page].Rulings)
 		}
 		for rest := row.Tokens; len(rest) > 0; {
 			at, n := locate(row.Page, rest[0].Box), 1

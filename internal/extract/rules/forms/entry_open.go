@@ -46,7 +46,7 @@ func (r Reader) HasOpenExtent(field int, c page.Scored) bool {
 		switch {
 		case m.Field != field || m.Form != c.LabelForm || !isClearLabel(m):
 		case c.Relation == page.RightOf && m.Row == row && m.At.To <= c.At.From:
-			return !sameCell(m, cell) && r.isOpenBeside(m, cell) || r.skipsOtherText(m, c) || r.mayWrap(m, c)
+			return !sameCell(m, cell) && r.isOpenBeside(m, cell) || r.isNextInlineEntry(m, c) || r.skipsOtherText(m, c) || r.mayWrap(m, c)
 		case c.Relation == page.Below:
 			if below, ok := r.cellBelow(m); ok && r.beginsValueAt(below, cell) {
 				return hasMark(m, colonMarks) && r.isOpenBelow(m, below) || r.isBelowOnlyByWords(m, below) ||
@@ -76,6 +76,13 @@ func isItemNumber(l line) bool {
 	text, next := l.text(), l.at.To
 	return boxNumber.MatchString(text) && strings.ContainsAny(text, ".)") && l.at.From == l.row.CellOf(l.at.From).From &&
 		next < len(l.row.Tokens) && value.HasLetters(l.row.Tokens[next].Text, 2)
+}
+
+// isNextInlineEntry reports whether c, which is in the cell of its label m, begins like another entry, so that the entry
+// of m may be blank: "Technician: Site: North quay".
+func (r Reader) isNextInlineEntry(m page.LabelMatch, c page.Scored) bool {
+	l := line{m.Row, c.At}
+	return sameCell(m, l) && hasMark(m, colonMarks) && r.beginsEntry(m, l) && !hasValuePrefix(l)
 }
 
 // skipsOtherText reports whether another label, or an answer such as "n/a", is between the label m and c on their row.
@@ -166,6 +173,9 @@ func (r Reader) mayBeValueBelow(m page.LabelMatch, cell line) bool {
 	if _, hasNext := r.nextLine(cell); isText && (r.continuesBelow(cell) || !hasNext && r.beginsParagraph(m)) {
 		return true
 	}
+	if isText && asksForRemarks(r.Page.Fields[m.Field]) && r.interruptsTabbedEntries(m, cell) {
+		return true
+	}
 	if !isText && (!r.takesFigure(m) || r.beginsWithField(cell) || !value.HasDigit(cell.text())) {
 		return false
 	}
@@ -173,6 +183,24 @@ func (r Reader) mayBeValueBelow(m page.LabelMatch, cell line) bool {
 		return false
 	}
 	return r.hasOtherFont(labelCell(m), cell) || r.hasValuesBelowLabels(m) || r.beginsParagraph(m) && !r.leadsToField(m, cell)
+}
+
+// interruptsTabbedEntries reports whether cell, which is below the label m, fills its row, whereas the next entry and
+// another one have their values at the same tab stop.
+func (r Reader) interruptsTabbedEntries(m page.LabelMatch, cell line) bool {
+	next, ok := r.cellUnder(cell.row, cell.box())
+	if !ok || len(cell.row.Cells) > 1 || !endsWithColon(next) || next.at.To == len(next.row.Tokens) {
+		return false
+	}
+	m.Row, m.At = next.row, next.at
+	return r.isValueColumn(m, next.row.Tokens[next.at.To].Box[0])
+}
+
+// asksForRemarks reports whether the name or the title of spec has a word for free text, such as "notes".
+func asksForRemarks(spec doc.FieldSpec) bool {
+	return slices.ContainsFunc(normalisedWords(spec.Name+" "+spec.Title), func(word string) bool {
+		return slices.Equal(synonymGroups(word), synonymGroups("remarks"))
+	})
 }
 
 // hasValuesBelowLabels reports whether other fields in the column of the label m have their values below their labels,

@@ -25,7 +25,7 @@ func (r Reader) WithPairs(field int, ranked []page.Scored, pairs []Pair) []page.
 			continue
 		}
 		s, ok := r.readPair(p, labels[own], spec)
-		if !ok || s.Unfit || len(p.label) == 1 && len(ranked) > 0 && ranked[0].Row == s.Row && strings.HasPrefix(ranked[0].Raw, s.Raw) {
+		if !ok || s.Unfit && s.Score == 0 || len(p.label) == 1 && len(ranked) > 0 && ranked[0].Row == s.Row && strings.HasPrefix(ranked[0].Raw, s.Raw) {
 			continue
 		}
 		top, bottom := min(p.label[0].row.Index, s.Row), max(p.label[len(p.label)-1].row.Index, p.value[len(p.value)-1].row.Index)

@@ -262,6 +262,11 @@ func (r *tableReader) readRow(columns []column, groups groupColumns, row structu
 		r.skipped.Add(r.Page.PageNumber(row.Page), row.Text())
 		return
 	}
+	for c, col := range columns { // a cell that is struck out without a replacement may cancel its row
+		if printed := row.Cells[c]; (col.spec >= 0 || c == 0) && len(printed.Struck) > 0 && printed.Value() == "" {
+			r.struck.Add(r.Page.PageNumber(row.Page), printed.Text)
+		}
+	}
 	for _, heading := range slices.Backward(row.Groups) {
 		if g, ok := groups[heading.Value()]; ok && !validate.HasField(cells, r.spec.Columns[g.spec].Name) {
 			heading.Text, heading.Struck = g.text, nil

@@ -31,11 +31,12 @@ func (o *Omissions) Warnings(code doc.WarningCode, table string) []doc.Warning {
 }
 
 // leftOut holds the rows and cells that the reader rejected. Package coverage finds those that it overlooked.
-type leftOut struct{ lost, unreadable, skipped Omissions }
+type leftOut struct{ lost, unreadable, struck, skipped Omissions }
 
 func (l *leftOut) warnings(table string) []doc.Warning {
 	return slices.Concat(
 		l.lost.Warnings(doc.WarnRowsOmitted, table),
 		l.unreadable.Warnings(doc.WarnCellsUnreadable, table),
+		l.struck.Warnings(doc.WarnTextOmitted, table),
 		l.skipped.Warnings(doc.WarnRowsSkipped, table))
 }

@@ -7,7 +7,9 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/pattern"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/rules/weight"
 	"github.com/recto-edge/recto/node/doc"
@@ -58,12 +60,24 @@ const MinScore = 0.2
 func (r *Page) Score(spec doc.FieldSpec, c Candidate, f Features) Scored {
 	s := Scored{Candidate: c, Features: f, Score: ruleScore(spec, c, f), Method: "label"}
 	if spec.Pattern != "" && !r.matchesFieldPattern(spec, c.Value) {
-		s.Score, s.Unfit = 0, true
+		if s.Score, s.Unfit = max(0, s.Score-unfitPenalty), true; !r.isEntry(c, f) {
+			s.Score = 0
+		}
 	}
 	if f.Relation == NoLabel {
 		s.Method = "layout"
 	}
 	return s
+}
+
+// unfitPenalty lets the pattern of a field choose between values that are labelled equally well.
+const unfitPenalty = 0.02
+
+// isEntry reports whether c, which has the features f, is what a document of a user's type prints at the exact label of
+// a field. Such a value is returned even if it breaks the field's pattern.
+func (r *Page) isEntry(c Candidate, f Features) bool {
+	return (f.Relation == RightOf || f.Relation == Below) && f.Label == 1 && f.Edge && f.Between == 0 &&
+		types.IsCustom(r.Type) && !locale.Is("empty cells", c.Raw)
 }
 
 // matchesFieldPattern reports whether value matches the pattern of spec, or spec has none.

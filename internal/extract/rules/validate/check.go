@@ -48,7 +48,7 @@ func Fields(t doc.Type, fs []doc.Field) []doc.Field {
 	balanced := map[int]bool{}
 	for _, c := range t.Checks {
 		checkSum(t, c, out, balanced)
-		checkColumnSum(c, out)
+		checkOtherSum(t, c, out)
 	}
 	checkLineItems(t, out)
 	checkTaxSign(t, out)

@@ -1,28 +1,25 @@
 package validate
 
 import (
+	"math/big"
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// checkColumnSum evaluates an equation in which a term is the total of a table column, such as
-// "opening+rows.amount=closing", and records the outcome on the fields and tables involved. A missing table counts
-// as zero. Nothing is recorded if an amount field is missing or the equation names no column.
-func checkColumnSum(equation string, fs []doc.Field) {
-	left, right, ok := strings.Cut(strings.ReplaceAll(equation, " ", ""), "=")
-	if !ok || !strings.Contains(equation, ".") {
+// checkOtherSum evaluates an equation that ParseSum does not accept, because a term is a number or the total of a column,
+// as in "opening+rows.amount=closing". It records the outcome on the fields and tables involved. A missing table counts as
+// zero. Nothing is recorded if a required field is missing, or if the equation cannot run.
+func checkOtherSum(t doc.Type, equation string, fs []doc.Field) {
+	if _, ok := ParseSum(t, equation); ok || (doc.Type{Fields: t.Fields, Checks: []string{equation}}).ValidateChecks() != nil {
 		return
 	}
-	var total int64
+	left, right, _ := strings.Cut(strings.ReplaceAll(equation, " ", ""), "=")
+	left, isCash := strings.CutSuffix(left, "~")
+	difference := new(big.Rat)
 	var involved []int
-	decimals := CommonDecimals(fs)
-	for _, f := range fs {
-		decimals = max(decimals, CommonDecimals(slices.Concat(f.Rows...)))
-	}
-	for _, term := range strings.Split(strings.ReplaceAll(left, "-", "+-")+"+-"+right, "+") {
+	for term := range strings.SplitSeq(strings.ReplaceAll(left, "-", "+-")+"+-"+right, "+") {
 		term, minus := strings.CutPrefix(term, "-")
 		term, optional := strings.CutSuffix(term, "?")
 		name, column, isColumn := strings.Cut(term, ".")
@@ -33,21 +30,40 @@ func checkColumnSum(equation string, fs []doc.Field) {
 		if i < 0 {
 			return
 		}
-		cents, _ := value.Scaled(fs[i].Value, decimals)
-		for _, row := range fs[i].Rows {
-			if k := slices.IndexFunc(row, func(c doc.Field) bool { return c.Name == column }); k >= 0 {
-				n, _ := value.Scaled(row[k].Value, decimals)
-				cents += n
-			}
-		}
+		n := totalOf(fs[i], column)
 		if minus {
-			cents = -cents
+			n.Neg(n)
 		}
-		total, involved = total+cents, append(involved, i)
+		difference.Add(difference, n)
+		involved = append(involved, i)
+	}
+	holds := difference.Sign() == 0
+	if !holds && isCash && difference.Abs(difference).Cmp(big.NewRat(cashOff, 100)) <= 0 {
+		return
 	}
 	for _, i := range involved {
-		recordCheck(&fs[i], Sum, total == 0)
+		recordCheck(&fs[i], Sum, holds)
 	}
+}
+
+// totalOf returns the value of f, or the total of the named column if f is a table. Other text counts as zero.
+func totalOf(f doc.Field, column string) *big.Rat {
+	total := new(big.Rat)
+	add := func(v string) {
+		if strings.Trim(v, "-.0123456789") != "" { // big.Rat would expand an exponent
+			return
+		}
+		if n, ok := new(big.Rat).SetString(v); ok {
+			total.Add(total, n)
+		}
+	}
+	add(f.Value)
+	for _, row := range f.Rows {
+		if cell := Cell(row, column); cell != nil {
+			add(cell.Value)
+		}
+	}
+	return total
 }
 
 // RecordSum records on each of fs whether a sum in which it takes part holds.
