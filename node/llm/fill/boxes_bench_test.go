@@ -25,10 +25,15 @@ import (
 	filereader "github.com/recto-edge/recto/node/reader"
 )
 
-// area is a box as fractions of the width and height of its page.
+// area is a box as fractions of the longer side of its page, which a rotation does not change.
 type area struct {
 	page                     int
 	left, top, right, bottom float64
+}
+
+func areaOf(page int, box doc.Box, width, height int) area {
+	side := float64(max(width, height))
+	return area{page, float64(box[0]) / side, float64(box[1]) / side, float64(box[2]) / side, float64(box[3]) / side}
 }
 
 func (a area) size() float64 { return max(0, a.right-a.left) * max(0, a.bottom-a.top) }
@@ -71,16 +76,16 @@ func (c boxCase) score(t *testing.T, files *filereader.Reader, models *commandMo
 	d := readForModel(t, files, c.path, allWords(t, files, c.path), []byte(objectSchema(c.properties)))
 	got := models.answer(t, d, marshal(t, modelResponse{Fields: valuesOf(c.properties)}))
 	if os.Getenv("RECTO_FAULTS") != "" {
-		defer func() { t.Logf("%s: %d values, %d right boxes, %d others", filepath.Base(c.path), len(c.truth), right, other) }()
+		defer func() {
+			t.Logf("%s: %d values, %d right boxes, %d others", filepath.Base(c.path), len(c.truth), right, other)
+		}()
 	}
 	for pointer, want := range c.truth {
 		v := got.Values[pointer]
 		if v.Box == nil {
 			continue
 		}
-		page := d.Reading.Pages[v.Page-1]
-		w, h := float64(page.Width), float64(page.Height)
-		if want.matches(area{v.Page, float64(v.Box[0]) / w, float64(v.Box[1]) / h, float64(v.Box[2]) / w, float64(v.Box[3]) / h}) {
+		if page := d.Reading.Pages[v.Page-1]; want.matches(areaOf(v.Page, *v.Box, page.Width, page.Height)) {
 			right++
 		} else {
 			other++
@@ -114,8 +119,7 @@ func loadFormBoxes(t *testing.T) (cases []boxCase) {
 			if _, isUsed := c.truth["/"+name]; isUsed || !value.HasLetters(name, 1) || len(pair.Boxes) != 1 || !value.HasAlnum(pair.Value) {
 				continue
 			}
-			box, w, h := pair.Boxes[0], float64(size.Width), float64(size.Height)
-			c.truth["/"+name] = area{1, float64(box[0]) / w, float64(box[1]) / h, float64(box[2]) / w, float64(box[3]) / h}
+			c.truth["/"+name] = areaOf(1, pair.Boxes[0], size.Width, size.Height)
 			c.properties = append(c.properties, property{name, `{"type":"string"}`, pair.Value})
 		}
 		if n%3 == 0 && len(c.truth) > 0 {
@@ -174,13 +178,13 @@ func popplerWords(t *testing.T, path string) map[string][]area {
 	if err != nil {
 		t.Fatal(err)
 	}
-	words, page, w, h := map[string][]area{}, 0, 0.0, 0.0
+	words, page, side := map[string][]area{}, 0, 0.0
 	for _, match := range popplerElement.FindAllStringSubmatch(string(out), -1) {
 		number := func(i int) float64 { n, _ := strconv.ParseFloat(match[i], 64); return n }
 		if text := html.UnescapeString(match[7]); match[1] != "" {
-			page, w, h = page+1, number(1), number(2)
+			page, side = page+1, max(number(1), number(2))
 		} else if value.HasAlnum(text) {
-			words[text] = append(words[text], area{page, number(3) / w, number(4) / h, number(5) / w, number(6) / h})
+			words[text] = append(words[text], area{page, number(3) / side, number(4) / side, number(5) / side, number(6) / side})
 		}
 	}
 	return words

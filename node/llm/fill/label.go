@@ -16,9 +16,6 @@ import (
 // minLabelledConfidence is the confidence that the rules have in a value beside its own label.
 const minLabelledConfidence = 0.9
 
-// maxKeyDigits is the length of a number that a form may print in place of a name, such as that of a district.
-const maxKeyDigits = 3
-
 // findLabelled returns the legible entry at the label of field s, and false if there is none or it states no value.
 func (m *merger) findLabelled(s doc.FieldSpec) (f doc.Field, found bool) {
 	own := m.document.Result.Field(s.Name)
@@ -36,9 +33,11 @@ func (m *merger) findLabelled(s doc.FieldSpec) (f doc.Field, found bool) {
 // ask for a calculation, or name the label at which a is printed.
 func (m *merger) differsFromLabel(s doc.FieldSpec, a answer) bool {
 	entry, found := m.findLabelled(s)
-	mayBeKey := len(entry.Raw) <= maxKeyDigits && value.DigitsOnly(entry.Raw) && !value.HasDigit(a.Value)
-	if !found || mayBeKey || a.support == notOnPage || a.isSoleReading {
+	if !found || a.support == notOnPage || a.isSoleReading {
 		return false
+	}
+	if _, isBeside := m.pages.AfterLabel(s); !isBeside && !value.HasLetters(entry.Raw, 1) && !value.HasDigit(a.Value) {
+		return false // the box of a form may have a key, such as that of a district, in place of its name
 	}
 	text := entry.Raw
 	if sharesWords(a.Field, entry) {

@@ -28,7 +28,7 @@ type valueFacts struct {
 	isBelowOtherHeading bool
 	differsFromLabel    bool
 	isCutOff            bool
-	isSwapped           bool
+	endsBeforeStart     bool
 	isReadForOther      bool // see belongsToOther
 	isTakenByOther      bool // see isTakenByOther
 	exceedsAmountDue    bool // see exceedsAmountDue
@@ -41,8 +41,10 @@ func (f valueFacts) objection() *accept.Reason {
 		return nil
 	case f.isBelowOtherHeading:
 		return accept.OtherHeading
-	case f.rulesDiffer && f.isReadForOther, f.isSwapped:
+	case f.rulesDiffer && f.isReadForOther:
 		return accept.OtherLabel
+	case f.endsBeforeStart:
+		return accept.EndBeforeStart
 	case f.rulesDiffer && f.rulesAreAccepted:
 		return accept.AcceptedDiffers
 	case f.differsFromLabel:
@@ -69,7 +71,7 @@ func (m *merger) collectValueFacts(s doc.FieldSpec, a answer, own doc.Field) val
 		isBelowOtherHeading: pages.IsNumeric(s.Type) && m.pages.IsBelowOtherHeading(s, m.inNotation(a.Value)),
 		differsFromLabel:    a.objection == nil && m.differsFromLabel(s, a),
 		isCutOff:            m.isCutOff(s, a),
-		isSwapped:           m.isSwapped(s, a),
+		endsBeforeStart:     m.endsBeforeStart(s, a),
 		isReadForOther:      own.Box != nil && m.belongsToOther(s, a),
 		isTakenByOther:      m.isTakenByOther(s, a),
 		exceedsAmountDue:    m.exceedsAmountDue(a, own),
@@ -113,24 +115,11 @@ func (m *merger) belongsToOther(s doc.FieldSpec, a answer) bool {
 	})
 }
 
-// isSwapped reports whether answer a for field s stands at the label of another field, whose own answer does not, or
-// ends a period before it begins.
-func (m *merger) isSwapped(s doc.FieldSpec, a answer) bool {
-	if a.support < inPassage || s.Structured || hasOptions(s) {
-		return false
-	}
-	return slices.ContainsFunc(m.response.Fields, func(o doc.FieldSpec) bool {
-		other, isAnswered := m.answers[o.Name]
-		if !isAnswered || o.Name == s.Name {
-			return false
-		}
-		if isoDate.MatchString(a.Value) && a.Value < other.Value && isoDate.MatchString(other.Value) && citation.IsPeriod(o, s) {
-			return true
-		}
-		if o.Type != s.Type || a.support < printedOther || isSameValue(s, a.Value, other.Value) || areTotals(s, o) {
-			return false
-		}
-		return m.isAtLabel(o, a.Field) && !m.isAtLabel(s, a.Field) && !m.ownsAnswer(o) && !m.isInProse(a.Field) && m.pages.CountPlaces(s.Type, a.Raw) == 1
+// endsBeforeStart reports whether answer a for field s is the end of a period, and precedes the answer for its start.
+func (m *merger) endsBeforeStart(s doc.FieldSpec, a answer) bool {
+	return isoDate.MatchString(a.Value) && slices.ContainsFunc(m.response.Fields, func(o doc.FieldSpec) bool {
+		start := m.answers[o.Name].Value
+		return isoDate.MatchString(start) && a.Value < start && citation.IsPeriod(o, s)
 	})
 }
 

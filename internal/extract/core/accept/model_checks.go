@@ -9,6 +9,7 @@ var (
 	OtherLabel      = misreading("other-label", "The value belongs to the label of another field, and this field's label has another value.")
 	LabelDiffers    = misreading("label-differs", "The page prints another value beside the label of this field.")
 	CutOff          = misreading("value-cut-off", "The name or code continues on the page.")
+	EndBeforeStart  = misreading("end-before-start", "The period ends before it begins.")
 	AcceptedDiffers = misreading("accepted-differs",
 		"Recto had accepted another value for this field, which is now the first alternative.")
 	SharedValue   = misreading("shared-value", "The language model gives this value for another field too, but the page does not print it for both.")
