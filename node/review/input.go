@@ -1,11 +1,10 @@
 package review
 
 import (
-	"math"
 	"slices"
-	"strconv"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/entered"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/node/doc"
@@ -33,51 +32,19 @@ func inputHints(r doc.Result, t doc.Type, c doc.Correction, h value.Hints) value
 	return h
 }
 
-// parseInput parses a reviewer's text. In an amount with three decimals, the document's notation does not apply: a point
-// is the decimal separator, as everywhere in the API, and 1,250 has two readings.
-func parseInput(ft doc.FieldType, text string, h value.Hints) (value.Parsed, bool) {
-	if ft == doc.Money && h.HasThreeDecimals() {
-		if h.Decimal = '.'; strings.Contains(text, ",") && !strings.Contains(text, ".") {
-			h.Decimal = 0
-		}
-	}
-	return value.Parse(ft, text, h)
-}
-
-// inputError returns the error for a reviewer's text that has no exact value of field spec, or nil. An unknown word after
-// a number is no error: it is the number's unit.
-func inputError(spec doc.FieldSpec, text string, parsed value.Parsed) error {
-	switch doubts := parsed.Doubts &^ settledDoubts(spec.Type, text, parsed.Value); {
-	case doubts&(value.Qualified|value.Unexplained|value.Repaired) != 0:
+// inputError returns the error for a reviewer's text for the field spec that has the given fault, or nil.
+func inputError(spec doc.FieldSpec, text string, fault entered.Fault) error {
+	switch {
+	case fault == entered.Surplus:
 		return doc.Errorf(doc.Invalid, "%s: %q contains more than the field can store; enter one value, without comparison signs, ranges or other words", spec.Name, text)
-	case doubts&value.TwoReadings != 0 && spec.Type == doc.Date:
+	case fault == entered.Ambiguous && spec.Type == doc.Date:
 		return doc.Errorf(doc.Invalid, "%s: the order of day and month in %q is unclear; enter the date as YYYY-MM-DD", spec.Name, text)
-	case doubts&value.TwoReadings != 0:
+	case fault == entered.Ambiguous:
 		return doc.Errorf(doc.Invalid, "%s: the separator in %q may mark decimals or thousands; enter a number such as 7125 or 7.1250", spec.Name, text)
-	case doubts&value.ExtraDecimals != 0:
+	case fault == entered.Rounded:
 		return doc.Errorf(doc.Invalid, "%s: %q would be rounded; enter an amount with no more decimals than its currency has", spec.Name, text)
 	}
 	return nil
-}
-
-// maxFloatError is the largest difference from an amount that counts as an error of floating-point arithmetic.
-const maxFloatError = 1e-6
-
-// settledDoubts returns the doubts that do not apply to an entered amount whose most likely reading is v. If an amount has
-// two decimals, the comma in 1,250 separates thousands. A program that sends 110.26000000000001 means 110.26.
-// 1.250 stays open, because a point is the decimal separator of the API.
-func settledDoubts(ft doc.FieldType, text, v string) (settled value.Doubts) {
-	if ft != doc.Money {
-		return 0
-	}
-	if !strings.Contains(text, ".") && value.DecimalsIn(v) == value.UsualDecimals {
-		settled |= value.TwoReadings
-	}
-	entered, enteredErr := strconv.ParseFloat(text, 64)
-	if stored, err := strconv.ParseFloat(v, 64); enteredErr == nil && err == nil && math.Abs(entered-stored) < maxFloatError {
-		settled |= value.ExtraDecimals
-	}
-	return settled
 }
 
 // readInput is like canonical, but returns a text that is among the current values as it is. Such a text is canonical,

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/entered"
 	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
@@ -163,11 +164,11 @@ func parseByType(spec doc.FieldSpec, v string, h value.Hints) (string, error) {
 	if form == "" {
 		form = "a text"
 	}
-	parsed, ok := parseInput(spec.Type, v, h)
-	if !ok {
+	parsed, fault := entered.Parse(spec.Type, v, h, nil)
+	if fault == entered.Malformed {
 		return "", doc.Errorf(doc.Invalid, "%s: invalid value, expected %s; use null when the document has none", spec.Name, form)
 	}
-	if err := inputError(spec, v, parsed); err != nil {
+	if err := inputError(spec, v, fault); err != nil {
 		return "", err
 	}
 	return parsed.Value, nil

@@ -1,9 +1,10 @@
-// Package entered parses the amounts that users type into settings, filters and commands, with the parser that also
-// reads a reviewer's corrections.
+// Package entered parses the values that users type into corrections, settings, filters and commands.
 package entered
 
 import (
+	"math"
 	"math/big"
+	"strconv"
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/value"
@@ -14,30 +15,95 @@ import (
 type Notation struct {
 	// DecimalComma reports that the user's language writes 0,5 and not 0.5.
 	DecimalComma bool
-	// IsPrice reports that the amount is a small one in which three decimals are usual, such as the price of tokens.
+	// IsPrice reports that three decimals are usual in the amount, as in the price of tokens.
 	IsPrice bool
 }
 
-// ParseAmount returns an amount such as 2,500.00 or 2.500,00 as a decimal with a point and without thousands
-// separators. If the amount has two readings and the user's notation suggests the unusual one, it is refused.
-// Errors: Invalid.
+// Fault is the reason why a text has no exact value.
+type Fault int
+
+// The faults of a text.
+const (
+	NoFault   Fault = iota
+	Malformed       // the text has no value of the type
+	Surplus         // it contains more than one value, such as a range or a comparison sign
+	Ambiguous       // it has two readings
+	Rounded         // it has more decimals than the currency
+)
+
+// Parse returns the exact value of a text that was entered for a field of type ft. An unknown word after a number is the
+// number's unit.
+//
+// If n is nil, the user's notation is unknown, and the hints h of the document apply instead. Otherwise an amount with
+// two readings is refused if n suggests the unusual one.
+func Parse(ft doc.FieldType, text string, h value.Hints, n *Notation) (value.Parsed, Fault) {
+	hasThreeDecimals := ft == doc.Money && h.HasThreeDecimals()
+	switch {
+	case n != nil && n.DecimalComma:
+		h.Decimal = ','
+	case n == nil && hasThreeDecimals && strings.Contains(text, ",") && !strings.Contains(text, "."):
+		h.Decimal = 0 // 1,250 has two readings
+	case n != nil || hasThreeDecimals: // a point is the decimal separator of the API
+		h.Decimal = '.'
+	}
+	parsed, ok := value.Parse(ft, text, h)
+	doubts := parsed.Doubts &^ settledDoubts(ft, text, parsed.Value)
+	if n != nil && hasUnusualReading(text, h.Decimal, n.IsPrice || hasThreeDecimals) {
+		doubts |= value.TwoReadings
+	}
+	switch {
+	case !ok:
+		return parsed, Malformed
+	case doubts&(value.Qualified|value.Unexplained|value.Repaired) != 0:
+		return parsed, Surplus
+	case doubts&value.TwoReadings != 0:
+		return parsed, Ambiguous
+	case doubts&value.ExtraDecimals != 0:
+		return parsed, Rounded
+	}
+	return parsed, NoFault
+}
+
+// hasUnusualReading reports whether an amount has two readings, and the user's decimal separator selects the unusual one.
+func hasUnusualReading(text string, decimal byte, hasThreeDecimals bool) bool {
+	withPoint, _ := value.Parse(doc.Number, text, value.Hints{Decimal: '.'})
+	withComma, _ := value.Parse(doc.Number, text, value.Hints{Decimal: ','})
+	return withPoint.Value != withComma.Value && (strings.IndexByte(text, decimal) >= 0) != hasThreeDecimals
+}
+
+// maxFloatError is the largest difference from an amount that counts as an error of floating-point arithmetic.
+const maxFloatError = 1e-6
+
+// settledDoubts returns the doubts that do not apply to an entered amount whose most likely reading is v. If an amount has
+// two decimals, the comma in 1,250 separates thousands. A program that sends 110.26000000000001 means 110.26.
+// 1.250 stays open, because a point is the decimal separator of the API.
+func settledDoubts(ft doc.FieldType, text, v string) (settled value.Doubts) {
+	if ft != doc.Money {
+		return 0
+	}
+	if !strings.Contains(text, ".") && value.DecimalsIn(v) == value.UsualDecimals {
+		settled |= value.TwoReadings
+	}
+	typed, typedErr := strconv.ParseFloat(text, 64)
+	if stored, err := strconv.ParseFloat(v, 64); typedErr == nil && err == nil && math.Abs(typed-stored) < maxFloatError {
+		settled |= value.ExtraDecimals
+	}
+	return settled
+}
+
+// ParseAmount calls Parse for an amount without a currency, such as 2,500.00 or 2.500,00. It returns a decimal with a point
+// and without thousands separators. Errors: Invalid.
 func ParseAmount(text string, n Notation) (string, error) {
 	text = strings.TrimSpace(text)
-	own, other := byte('.'), byte(',')
-	if n.DecimalComma {
-		own, other = other, own
-	}
-	amount, ok := value.Parse(doc.Number, text, value.Hints{Decimal: own})
-	digits := strings.TrimPrefix(text, "-")
-	if !ok || amount.Doubts != 0 || strings.Trim(digits, "0123456789.,'’ \u00a0\u202f") != "" {
-		return "", doc.Errorf(doc.Invalid, "%q is not a valid amount: use the format 1234.50", text)
-	}
-	alternative, _ := value.Parse(doc.Number, text, value.Hints{Decimal: other})
-	hasTwoReadings := alternative.Value != amount.Value
-	if hasDecimals := strings.IndexByte(text, own) >= 0; hasTwoReadings && hasDecimals != n.IsPrice {
+	amount, fault := Parse(doc.Number, text, value.Hints{}, &n)
+	isBare := strings.Trim(strings.TrimPrefix(text, "-"), "0123456789.,'’ \u00a0\u202f") == ""
+	switch {
+	case isBare && fault == NoFault:
+		return amount.Value, nil
+	case isBare && fault == Ambiguous:
 		return "", doc.Errorf(doc.Invalid, "the separator in %q may mark decimals or thousands: enter a number such as 1250 or 1.2500", text)
 	}
-	return amount.Value, nil
+	return "", doc.Errorf(doc.Invalid, "%q is not a valid amount: use the format 1234.50", text)
 }
 
 // maxMicros is the largest amount that ParseMicros accepts: a thousand million currency units.

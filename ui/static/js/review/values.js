@@ -69,15 +69,19 @@ export function read(kind, typed, how) {
   if (s === '') return '';
   if (kind === 'json') return readJSON(typed);
   if (kind === 'date') return readDate(s.replace(clock, ' ').trim(), how);
-  if (kind in decimals) return readNumber(s, how, kind === 'money');
+  if (kind in decimals) return readNumber(s, how, kind);
   if (kind === 'iban' || kind === 'vat_id' || kind === 'identifier') return s.replace(/ /g, '').toUpperCase();
   return s;
 }
 
 const currencies = new Set(Intl.supportedValuesOf('currency'));
 
-// signedNumber accounts for every character of a number without its currency and spaces, so that 5-7 is not 57.
-const signedNumber = /^(\()?([-−–+])?([.,]?\d[\d.,]*)([-−–]|cr|dr)?(\))?$/i;
+// signedNumber accounts for every character of a number without its currency, so that 5-7 is not 57.
+const signedNumber = /^(\()?([-−–+])?([.,]?\d[\d.,']*)([-−–]|cr|dr)?(\))?$/i;
+
+// The digits of a number, with its whole part and its decimals. Before the last group, India has groups of two digits.
+const plainDigits = /^(?<whole>\d*)(?:[.,](?<part>\d*))?$/;
+const groupedDigits = /^(?<whole>[1-9]\d{0,2}([.,'])(?:\d{2,3}\2)*\d{3})(?:(?!\2)[.,](?<part>\d+))?$/;
 
 /**
  * Separates a number from the unit after it. The server parses the unit, which may also be a multiplier.
@@ -89,31 +93,32 @@ export function splitUnit(typed) {
   return unit ? [number, unit] : [typed, ''];
 }
 
-// readNumber takes 1.234,5 and 1,234.5 alike. With one kind of separator, the
-// person's own notation says what it is; three digits after it are thousands. If how.decimals is 3, they are
-// decimals after the person's decimal separator, and the other separator is refused as ambiguous.
-function readNumber(s, how, money) {
+/**
+ * Returns the value that entered.Parse in Go gives a number, or null. The screen needs it for every keystroke, also while
+ * the node is unreachable. It may refuse more than that function, but must never return another value.
+ * @param {string} s
+ * @param {ReturnType<typeof notation> & {decimals?: number}} how
+ * @param {string} kind money, number or percent
+ * @returns {?string}
+ */
+function readNumber(s, how, kind) {
   const compact = s.replace(/\b[a-z]{3}$|(?<=\d)[a-z]{3}$|^[a-z]{3}(?![a-z])/gi, (code) => (currencies.has(code.toUpperCase()) ? '' : code))
-    .replace(/[\p{Sc}%\s'’]/gu, '').replace(/[.,/][-–—]{1,2}$/, '');
+    .replace(/(?<=\d)[\p{Sc}% ’]+(?=[.,]?\d)|(?<=\d[.,])[\p{Sc}% ]+(?=\d)/gu, (gap) => (/^[ ’]$/.test(gap) ? "'" : '?'))
+    .replace(/[\p{Sc}% ]/gu, '').replace(/(?<=[.,])[-–—]{1,2}$/, '00').replace(/\/[-–—]{1,2}$/, '');
   const [, open, lead, text, trail = '', close] = signedNumber.exec(compact) ?? [];
   if (!text || Boolean(open) !== Boolean(close) || (lead && trail)) return null;
   const negative = Boolean(open) || /[-−–]|cr/i.test(lead ?? trail);
-  const last = Math.max(text.lastIndexOf('.'), text.lastIndexOf(','));
-  const kinds = new Set(text.replace(/\d/g, ''));
-  const after = text.length - last - 1;
-  const several = text.replace(/\d/g, '').length > 1;
   const places = how.decimals ?? 2;
-  const hasTwoReadings = kinds.size === 1 && !several && after === 3 && !/^0?[.,]/.test(text);
-  const isForeign = text[last] !== how.decimal;
-  if (money && places === 3 && kinds.size === 1 && (several ? !isForeign : hasTwoReadings && isForeign && last <= 3)) return null;
-  const isWhole = several || (hasTwoReadings && (money ? places === 2 : isForeign));
-  const cut = kinds.size === 1 && isWhole ? -1 : last;
-  const whole = (cut < 0 ? text : text.slice(0, cut)).replace(/\D/g, '').replace(/^0+(?=\d)/, '') || '0';
-  let part = cut < 0 ? '' : text.slice(cut + 1);
-  if (money) {
-    if (part.length > places) return null;
-    part = part.padEnd(places, '0');
-  }
+  const [plain, grouped] = [plainDigits, groupedDigits].map((digits) => digits.exec(text)?.groups);
+  const hasTwoReadings = plain && grouped && kind !== 'percent';
+  const isForeign = !text.includes(how.decimal);
+  if (kind === 'money' && hasTwoReadings && isForeign === (places === 3)) return null;
+  if (kind === 'money' && places === 3 && !plain && !isForeign && !grouped?.part) return null; // 1.234.567 may end in decimals
+  const digits = hasTwoReadings && isForeign ? grouped : plain ?? grouped;
+  if (!digits) return null;
+  const whole = digits.whole.replace(/\D/g, '').replace(/^0+(?=\d)/, '') || '0';
+  const part = (digits.part ?? '').padEnd(kind === 'money' ? places : 0, '0');
+  if ((kind === 'money' && part.length > places) || (kind === 'percent' && Number(`${whole}.${part}`) > 1000)) return null;
   const value = part ? `${whole}.${part}` : whole;
   return negative && /[1-9]/.test(value) ? `-${value}` : value;
 }
