@@ -160,6 +160,9 @@ func (l logListener) Changed(before, after doc.Record) {
 	if l.n.gate != nil { // nil while the index is rebuilt offline
 		l.n.gate.ObserveRevision(after)
 	}
+	if l.n.keeper != nil { // likewise
+		l.n.keeper.Changed(after)
+	}
 	l.n.notifyFollowers(after)
 	l.n.pages.Changed(after)
 }

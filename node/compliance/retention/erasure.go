@@ -10,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -80,7 +81,10 @@ func (k *Manager) checkProtection(ctx context.Context, r doc.Record, now time.Ti
 	if err != nil {
 		return false, err
 	}
-	return p.check(ctx, r)
+	if lifecycle.IsCurrent(r) && !isArranged(r) { // it needs no relatives
+		return p.check(ctx, r)
+	}
+	return k.recent.check(ctx, p, r)
 }
 
 // currentProtection returns the protection that the leader's current state gives at the time now.

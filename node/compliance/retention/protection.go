@@ -250,10 +250,10 @@ func (c *periodCheck) checkDocument(ctx context.Context, r doc.Record) {
 	if c.err != nil || !isArranged(r) {
 		return
 	}
-	var relatives []lineage.Relative
+	var relatives []doc.Record
 	relatives, c.err = c.family.Relatives(ctx, r.ID)
 	for _, relative := range relatives {
-		c.checkPastTypes(ctx, relative.Record, false)
+		c.checkPastTypes(ctx, relative, false)
 	}
 }
 

@@ -12,7 +12,7 @@ import (
 )
 
 // Family answers several questions about related documents, and reads each of their records only once. It does not notice
-// later changes, so it must serve only one operation. It is not safe for concurrent use.
+// later changes, so it must be discarded after any but an erasure. It is not safe for concurrent use.
 type Family struct{ graph *graph }
 
 // NewFamily returns a Family that has read nothing yet.
@@ -90,4 +90,32 @@ func (g *graph) addHeirs(ctx context.Context, id doc.ID, found map[doc.ID]bool) 
 		}
 	}
 	return nil
+}
+
+// Links returns the documents whose family changes with the revision r.
+func Links(r doc.Record) []doc.ID {
+	ids := append([]doc.ID{r.ID, r.Parent, r.ReplacedBy}, r.Children...)
+	if r.Assembly != nil {
+		for _, page := range r.Assembly.Sources {
+			ids = append(ids, page.Document)
+		}
+	}
+	return slices.DeleteFunc(ids, func(id doc.ID) bool { return id == "" })
+}
+
+// HasAskedFor reports whether f has read the document id, or has found that it is missing.
+func (f *Family) HasAskedFor(id doc.ID) bool {
+	_, ok := f.graph.loaded[id]
+	return ok
+}
+
+// NoteErasure replaces a document that f has read with its tombstone. f still knows which pages the document had.
+func (f *Family) NoteErasure(tombstone doc.Record) {
+	g, id := f.graph, tombstone.ID
+	if !f.HasAskedFor(id) || g.isErased(id) {
+		return
+	}
+	if g.loaded[id] = tombstone; tombstone.Parent != "" {
+		g.erasedParts[tombstone.Parent] = append(g.erasedParts[tombstone.Parent], id)
+	}
 }

@@ -49,51 +49,64 @@ type Relative struct {
 // Relatives returns the other documents that contain pages of any of the documents ids, oldest first. Those may be
 // erased already. Errors: NotFound, Unavailable.
 func Relatives(ctx context.Context, records Records, ids ...doc.ID) ([]Relative, error) {
-	return NewFamily(records).Relatives(ctx, ids...)
-}
-
-// Relatives is like the function [Relatives].
-func (f *Family) Relatives(ctx context.Context, ids ...doc.ID) ([]Relative, error) {
-	ctx, g, records := sight.Unrestricted(ctx), f.graph, f.graph.records
-	var own []doc.PageRef
-	isOwn := map[doc.ID]bool{}
-	for _, id := range ids {
-		isOwn[id] = true
-		r, err := records.Get(ctx, id)
-		if err != nil {
-			return nil, err
-		}
-		if referrers, err := records.Referrers(ctx, id); err == nil && len(referrers) == 0 && !lifecycle.HasParts(r) && r.Parent+r.ReplacedBy == "" {
-			continue // most documents stand alone, so their revisions need not be read
-		}
-		pages, err := g.content(ctx, id, g.expand)
-		if err != nil {
-			return nil, err
-		}
-		own = append(own, pages...)
-	}
-	shared, err := g.copies(ctx, own)
-	if err != nil {
-		return nil, err
-	}
-	holders, err := g.holders(ctx, shared)
+	ctx, g := sight.Unrestricted(ctx), newGraph(records)
+	found, shared, err := g.findRelatives(ctx, ids)
 	if err != nil {
 		return nil, err
 	}
 	var out []Relative
-	for _, id := range holders {
-		if !g.exists(id) || g.isErased(id) || isOwn[id] {
-			continue
-		}
-		pages, err := g.content(ctx, id, g.load)
+	for _, r := range found {
+		pages, err := g.content(ctx, r.ID, g.load)
 		if err != nil {
 			return nil, err
 		}
 		pages = slices.DeleteFunc(pages, func(p doc.PageRef) bool { return shared[p] || g.isEmpty(p) })
-		out = append(out, Relative{Record: g.loaded[id], OtherPages: len(pages)})
+		out = append(out, Relative{Record: r, OtherPages: len(pages)})
 	}
-	slices.SortFunc(out, func(a, b Relative) int { return cmp.Or(a.ReceivedAt.Compare(b.ReceivedAt), cmp.Compare(a.ID, b.ID)) })
 	return out, nil
+}
+
+// Relatives is like the function [Relatives]. It does not count the other pages, which would visit a whole batch for
+// each of its parts.
+func (f *Family) Relatives(ctx context.Context, id doc.ID) ([]doc.Record, error) {
+	found, _, err := f.graph.findRelatives(sight.Unrestricted(ctx), []doc.ID{id})
+	return found, err
+}
+
+// findRelatives returns the relatives of the documents ids, oldest first, and all copies of their pages.
+func (g *graph) findRelatives(ctx context.Context, ids []doc.ID) (found []doc.Record, shared map[doc.PageRef]bool, err error) {
+	var own []doc.PageRef
+	isOwn := map[doc.ID]bool{}
+	for _, id := range ids {
+		isOwn[id] = true
+		r, err := g.records.Get(ctx, id)
+		if err != nil {
+			return nil, nil, err
+		}
+		if referrers, err := g.records.Referrers(ctx, id); err == nil && len(referrers) == 0 && !lifecycle.HasParts(r) && r.Parent+r.ReplacedBy == "" {
+			continue // most documents stand alone, so their revisions need not be read
+		}
+		pages, err := g.content(ctx, id, g.expand)
+		if err != nil {
+			return nil, nil, err
+		}
+		own = append(own, pages...)
+	}
+	shared, err = g.copies(ctx, own)
+	if err != nil {
+		return nil, nil, err
+	}
+	holders, err := g.holders(ctx, shared)
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, id := range holders {
+		if g.exists(id) && !g.isErased(id) && !isOwn[id] {
+			found = append(found, g.loaded[id])
+		}
+	}
+	slices.SortFunc(found, func(a, b doc.Record) int { return cmp.Or(a.ReceivedAt.Compare(b.ReceivedAt), cmp.Compare(a.ID, b.ID)) })
+	return found, shared, nil
 }
 
 // ErasedPages returns those of pages that belong to an erased document, each with the ID of that document. The erasure
