@@ -110,6 +110,9 @@ func (p Provider) discover(ctx context.Context, redirectURL string) (context.Con
 		return ctx, client{}, explainError(err)
 	}
 	scopes := append([]string{oidc.ScopeOpenID}, strings.Fields(cmp.Or(p.Scopes, "email profile"))...)
+	if err := p.checkEndpoints(found); err != nil {
+		return ctx, client{}, err
+	}
 	var metadata struct {
 		Scopes []string `json:"scopes_supported"`
 	}
@@ -117,6 +120,23 @@ func (p Provider) discover(ctx context.Context, redirectURL string) (context.Con
 		scopes = append(scopes, oidc.ScopeOfflineAccess) // a refresh token allows rechecking the user later
 	}
 	return ctx, client{Provider: p, discovered: found, Config: oauth2.Config{ClientID: p.Client, ClientSecret: p.ClientSecret, Endpoint: found.Endpoint(), RedirectURL: redirectURL, Scopes: scopes}}, nil
+}
+
+// checkEndpoints returns an error if an issuer that uses TLS names an endpoint that does not.
+func (p Provider) checkEndpoints(found *oidc.Provider) error {
+	usesTLS := func(address string) bool { return strings.HasPrefix(strings.ToLower(address), "https://") }
+	var keys struct {
+		URL string `json:"jwks_uri"`
+	}
+	if err := found.Claims(&keys); err != nil {
+		return explainError(err)
+	}
+	for _, endpoint := range []string{found.Endpoint().AuthURL, found.Endpoint().TokenURL, keys.URL, found.UserInfoEndpoint()} {
+		if usesTLS(p.Address) && endpoint != "" && !usesTLS(endpoint) {
+			return doc.NewCause("plain_endpoint", "the provider names the unencrypted endpoint %[1]s", "configure the provider to publish only https addresses", endpoint)
+		}
+	}
+	return nil
 }
 
 // client talks to a provider after OIDC discovery.

@@ -5,6 +5,7 @@ import (
 	"crypto/ed25519"
 	"encoding/base64"
 	"encoding/json"
+	"encoding/pem"
 	"maps"
 	"net/http"
 	"net/http/httptest"
@@ -210,6 +211,32 @@ func TestRecheck(t *testing.T) {
 		s, err := people.LoginExternal(t.Context(), auth.ExternalUser{Name: "carla.meier", Role: auth.Reviewer, From: "oidc:sso", Issuer: p.URL, Subject: "1"})
 		if err != nil || s.Principal.Name != "carla" || len(people.Views("carla")) != 1 {
 			t.Errorf("%s: back as %q with views %v: %v", name, s.Principal.Name, people.Views("carla"), err)
+		}
+	}
+}
+
+func TestIssuerWithTLSNamesNoPlainEndpoint(t *testing.T) {
+	t.Parallel()
+	plain := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { t.Errorf("%s was requested without TLS", r.URL) }))
+	t.Cleanup(plain.Close)
+	endpoints := []string{"authorization_endpoint", "token_endpoint", "jwks_uri", "userinfo_endpoint"}
+	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		unencrypted := strings.Split(r.URL.Path, "/")[1]
+		metadata := claims{"issuer": "https://" + r.Host + "/" + unencrypted}
+		for _, name := range endpoints {
+			metadata[name] = "https://" + r.Host + "/" + name
+		}
+		metadata[unencrypted] = plain.URL
+		if err := json.NewEncoder(w).Encode(metadata); err != nil {
+			t.Error(err)
+		}
+	}))
+	t.Cleanup(server.Close)
+	trust := string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw}))
+	for _, name := range append(endpoints, "unused_endpoint") {
+		err := Provider{Address: server.URL + "/" + name, Client: "recto", Private: []string{"127.0.0.1"}, Trust: trust}.Test(t.Context())
+		if (err == nil) != (name == "unused_endpoint") || err != nil && !strings.Contains(err.Error(), "unencrypted endpoint "+plain.URL) {
+			t.Errorf("with a plain %s: %v", name, err)
 		}
 	}
 }
