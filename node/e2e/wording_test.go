@@ -2,17 +2,23 @@ package e2e_test
 
 import (
 	"bytes"
+	"compress/gzip"
 	"context"
 	"encoding/base64"
+	"encoding/json"
 	"errors"
 	"fmt"
+	"hash/fnv"
 	"net/http"
 	"net/http/httptest"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
@@ -406,6 +412,68 @@ func TestWording_ErasedEmailLeavesNoText(t *testing.T) {
 		}
 	}
 	s.approve(waiting)
+}
+
+// rememberedWords returns the digests of words that the stored memory of invoices holds for each approved invoice.
+func rememberedWords(t *testing.T, data string) map[doc.ID][]uint32 {
+	t.Helper()
+	words := map[doc.ID][]uint32{}
+	files, err := filepath.Glob(filepath.Join(data, "local", "memory", "invoice", "*.json.gz"))
+	succeed(t, err)
+	for _, file := range files {
+		raw, err := os.ReadFile(file)
+		succeed(t, err)
+		plain, err := gzip.NewReader(bytes.NewReader(raw))
+		succeed(t, err)
+		var memory struct {
+			Teachers []struct {
+				ID           doc.ID
+				Contribution lesson.Contribution
+			}
+		}
+		succeed(t, json.NewDecoder(plain).Decode(&memory))
+		for _, x := range memory.Teachers {
+			words[x.ID] = append(words[x.ID], x.Contribution.Sample.Wording.Words...)
+		}
+	}
+	return words
+}
+
+func TestWording_ErasureRemovesDigests(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	s := startWordingSite(t, 1)
+	m := s.Members[0]
+	restart := func() map[doc.ID][]uint32 { // a node stores its memory when it stops
+		m.Stop()
+		words := rememberedWords(t, m.Data)
+		s.StartAll(m)
+		s.Settle()
+		return words
+	}
+	const first, second = "Regards from zinnoberweg.", "Settled through zinnoberplatz."
+	s.approve(s.submit("first_invoice", ""))
+	kept, erased := s.submit("new_words", first), s.submit("new_words", second)
+	s.approve(kept)
+	s.approve(erased)
+	s.submit("done", first)
+	before := restart()
+	for _, id := range []doc.ID{erased.ID, kept.Parent} {
+		_, err := m.Erase(t.Context(), id)
+		succeed(t, err)
+		s.submit("done", "") // it waits until the erasure is learned
+	}
+	s.submit("new_words", first)
+	s.submit("new_words", second)
+	after := restart()
+	if len(before[erased.ID]) == 0 || len(after[erased.ID]) > 0 {
+		t.Errorf("an erased invoice had %d digests, and still has %d", len(before[erased.ID]), len(after[erased.ID]))
+	}
+	word := fnv.New32a()
+	_, _ = word.Write([]byte("zlnnoberweg")) // as the memory spells it
+	if !slices.Contains(before[kept.ID], word.Sum32()) || slices.Contains(after[kept.ID], word.Sum32()) || len(after[kept.ID]) == 0 {
+		t.Errorf("the email's word is %d; its invoice had %v, and has %v after the email's erasure", word.Sum32(), before[kept.ID], after[kept.ID])
+	}
 }
 
 // waitsOnlyForReader reports whether nothing but its unread wording keeps r from finishing.

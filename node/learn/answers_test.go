@@ -18,7 +18,7 @@ func TestLearnDocument_ApprovalTeachesAMissingTable(t *testing.T) {
 			if wasAsked {
 				r.Result.AddHolds(doc.ReviewHold{Code: doc.HoldMissingValue, Field: "items"})
 			}
-			e := learnDocument(new(remembered).clone().Memory, r, docType, words, "").Contribution.Example
+			e := learnDocument(new(remembered).clone().Memory, r, docType, words, coveringEmail{}).Contribution.Example
 			v := induction.Read([]*induction.Example{e}, docType, "", words, nil).Values["items"]
 			if isTaught := v.State != induction.Unread; isTaught != wasAsked {
 				t.Errorf("schema %q, reviewer asked: %t; got %+v", schema, wasAsked, v)

@@ -19,7 +19,7 @@ func (l *Learner) Reviewed(ctx context.Context, before, now doc.Record, t doc.Ty
 	if teachingType(now) == "" {
 		return lesson.Learned{}
 	}
-	learned := l.remember(now, t, reading, l.loadCoveringText(ctx, now))
+	learned := l.remember(now, t, reading, l.loadCoveringEmail(ctx, now))
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	s := l.stateOf(t.Name)
@@ -52,6 +52,7 @@ func (l *Learner) Reviewing(id doc.ID) (done func()) {
 func (l *Learner) Changed(before, now doc.Record) {
 	if now.State == doc.StateErased {
 		l.scheduleScrub(now)
+		l.forgetEmail(before, now)
 	}
 	if _, here := l.reviewing.Load(now.ID); here {
 		return

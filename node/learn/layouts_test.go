@@ -152,7 +152,7 @@ func TestLayouts_AnAmountIsNotTheTypeCode(t *testing.T) {
 	labels := map[string]string{"company": "Papier GmbH", "type_code": "380", "tax": "380.00"}
 	memory := (&remembered{}).clone()
 	reviewed := doc.Record{Arrival: doc.Arrival{ID: "a"}, Review: &doc.Review{Type: docType.Name, Labels: labels}}
-	memory.add(docType, learnDocument(memory.Memory, reviewed, docType, bill("380,00"), ""))
+	memory.add(docType, learnDocument(memory.Memory, reviewed, docType, bill("380,00"), coveringEmail{}))
 	got := doc.Result{Fields: fields.PickWith(bill("57,00"), docType, lesson.Knowledge{Memory: memory.Memory})}
 	if code := got.Values("type_code"); !slices.Equal(code, []string{"380"}) {
 		t.Errorf("the type code is %q, want 380", code)

@@ -36,6 +36,8 @@ type teacher struct {
 	Contribution *lesson.Contribution `json:"contribution,omitempty"`
 	// IsAnswer means that only a language model's answer teaches.
 	IsAnswer bool `json:"is_answer,omitempty"`
+	// Emails lists the documents with the covering emails whose words are part of the contribution.
+	Emails []doc.ID `json:"emails,omitempty"`
 
 	reviewed bool // by a person; only set in typeState.teachers
 }
@@ -127,7 +129,7 @@ func newTeacher(r doc.Record, revision string) teacher {
 
 // learnDocument returns the teacher for the reviewed or agreed document r, as the next document of earlier. A review
 // in which nobody checked a value teaches only the document's layout and type.
-func learnDocument(earlier *lesson.Memory, r doc.Record, t doc.Type, reading doc.Reading, coveringText string) teacher {
+func learnDocument(earlier *lesson.Memory, r doc.Record, t doc.Type, reading doc.Reading, email coveringEmail) teacher {
 	out := newTeacher(r, t.Revision())
 	r = typechange.WithCurrentNames(r, t)
 	l := lesson.Lesson{Reading: reading}
@@ -147,7 +149,8 @@ func learnDocument(earlier *lesson.Memory, r doc.Record, t doc.Type, reading doc
 		l.Tables, l.ApprovedTables = slices.DeleteFunc(l.Tables, isPartial), slices.DeleteFunc(l.ApprovedTables, isPartial)
 		if out.Contribution = learn(t, l); out.Contribution.Sample != nil {
 			out.Contribution.Sample.Choices = terms.Choices(r, reading.Pages)
-			out.Contribution.Sample.Wording = wording.Learn(r, reading.Pages, coveringText)
+			out.Contribution.Sample.Wording = wording.Learn(r, reading.Pages, email.text)
+			out.Emails = email.documents
 			out.Contribution.Sample.OptionalLastPage = optionalLastPage(r)
 		}
 	}
@@ -175,13 +178,13 @@ func (m *remembered) add(t doc.Type, x teacher) lesson.Learned {
 
 // remember adds a review that was given on this node to memory at once, and returns what it taught. If it replaces an
 // earlier review or is not the latest, the next catch-up puts that right.
-func (l *Learner) remember(r doc.Record, t doc.Type, reading doc.Reading, coveringText string) lesson.Learned {
+func (l *Learner) remember(r doc.Record, t doc.Type, reading doc.Reading, email coveringEmail) lesson.Learned {
 	l.recalling.Lock()
 	defer l.recalling.Unlock()
 	l.mu.Lock()
 	next := l.stateOf(t.Name).memory.clone()
 	l.mu.Unlock()
-	x := learnDocument(next.Memory, r, t, reading, coveringText)
+	x := learnDocument(next.Memory, r, t, reading, email)
 	learned := next.add(t, x)
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -100,7 +100,7 @@ func TestPaymentChoicesHoldForTheSupplier(t *testing.T) {
 				t.Fatal(err)
 			}
 			approved.State = doc.StateDone
-			memory.Add(invoice, learnDocument(memory, approved, invoice, words, "").Contribution)
+			memory.Add(invoice, learnDocument(memory, approved, invoice, words, coveringEmail{}).Contribution)
 			next, _ := expect(supplier, 4, c.note, c.after)
 			if p := approved.Result.Payment; p.Amount != "300.00" || p.Account != next.Payment.Account {
 				t.Errorf("the approved invoice has %+v, and the next %+v", p, next.Payment)

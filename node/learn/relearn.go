@@ -65,7 +65,7 @@ type relearning struct {
 // that were left out of have and can now be read.
 func (r *relearning) update(ctx context.Context, have *remembered, readable map[doc.ID]bool) *remembered {
 	for _, x := range have.Teachers {
-		if x.Contribution != nil || !readable[x.ID] {
+		if (x.Contribution != nil || !readable[x.ID]) && !r.l.hasErasedEmail(x) {
 			r.known[x.Input] = x
 		}
 	}
@@ -131,7 +131,7 @@ func (r *relearning) resolve(ctx context.Context, x teacher, earlier *lesson.Mem
 	case loaded.err != nil:
 		r.l.log.Warn("cannot read a reviewed document; its layout is left out until it can be read", "id", x.ID, "error", loaded.err)
 	default:
-		return learnDocument(earlier, loaded.record, r.t, loaded.words, r.l.loadCoveringText(ctx, loaded.record))
+		return learnDocument(earlier, loaded.record, r.t, loaded.words, r.l.loadCoveringEmail(ctx, loaded.record))
 	}
 	return x
 }

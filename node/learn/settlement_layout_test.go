@@ -39,7 +39,7 @@ func (s *supplierSeries) approve(res doc.Result, field, value string) *doc.Resul
 		s.t.Fatal(err)
 	}
 	r.State = doc.StateDone
-	s.memory.Add(invoice, learnDocument(&s.memory, r, invoice, s.words, "").Contribution)
+	s.memory.Add(invoice, learnDocument(&s.memory, r, invoice, s.words, coveringEmail{}).Contribution)
 	return r.Result
 }
 

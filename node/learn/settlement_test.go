@@ -82,7 +82,7 @@ func TestSettlementIsAskedAndRemembered(t *testing.T) {
 						t.Errorf("invoice %d: a plain approval has answered the question: %+v", i, p)
 					}
 					r.State = doc.StateDone // as releases up to 0.15.0 stored it, which must teach no answer
-					memory.Add(invoice, learnDocument(memory, r, invoice, words, "").Contribution)
+					memory.Add(invoice, learnDocument(memory, r, invoice, words, coveringEmail{}).Contribution)
 					continue
 				}
 				if p.Method == doc.PayNothing {
@@ -92,7 +92,7 @@ func TestSettlementIsAskedAndRemembered(t *testing.T) {
 					t.Errorf("invoice %d after the answer %q: %+v, holds: %v", i, s.answer, p, r.OpenHolds())
 				}
 				r.State = doc.StateDone
-				memory.Add(invoice, learnDocument(memory, r, invoice, words, "").Contribution)
+				memory.Add(invoice, learnDocument(memory, r, invoice, words, coveringEmail{}).Contribution)
 			}
 		})
 	}

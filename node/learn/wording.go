@@ -8,6 +8,8 @@ import (
 	"github.com/recto-edge/recto/internal/extract/learned/template"
 	"github.com/recto-edge/recto/internal/extract/learned/wording"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
+	"github.com/recto-edge/recto/node/store/wipe"
 )
 
 // wordingPatience is how long a decision waits until this node has learned the invoices that another node relied on.
@@ -29,22 +31,50 @@ func (l *Learner) UpdateWording(ctx context.Context, r doc.Record) *doc.Wording 
 			history = l.findWording(r)
 		}
 	}
-	return history.Update(r, l.loadCoveringText(ctx, r))
+	return history.Update(r, l.loadCoveringEmail(ctx, r).text)
 }
 
 // QuoteEmail returns the wording of r, which must have one, with the unread lines of its covering email. The result is
 // only for display, and must not be stored.
 func (l *Learner) QuoteEmail(ctx context.Context, r doc.Record) *doc.Wording {
-	return l.findWording(r).QuoteEmail(r.Result, l.loadCoveringText(ctx, r))
+	return l.findWording(r).QuoteEmail(r.Result, l.loadCoveringEmail(ctx, r).text)
 }
 
-// loadCoveringText returns the text of the email that covers r, if r is an invoice.
-func (l *Learner) loadCoveringText(ctx context.Context, r doc.Record) string {
-	if l.cfg.CoveringText == nil || r.Result == nil || r.Result.Type != doc.TypeBooked {
-		return ""
+// coveringEmail is the text of the emails that delivered an invoice, with the stored documents that contain them.
+type coveringEmail struct {
+	text      string
+	documents []doc.ID
+}
+
+// loadCoveringEmail returns the email that covers r, if r is an invoice.
+func (l *Learner) loadCoveringEmail(ctx context.Context, r doc.Record) (email coveringEmail) {
+	if l.cfg.CoveringText != nil && r.Result != nil && r.Result.Type == doc.TypeBooked {
+		email.text, email.documents = l.cfg.CoveringText(ctx, r)
 	}
-	text, _ := l.cfg.CoveringText(ctx, r)
-	return text
+	return email
+}
+
+// forgetEmail has the invoices that an erased document may have covered learned again, without its words. before is
+// empty if the index lacked the document.
+func (l *Learner) forgetEmail(before, tombstone doc.Record) {
+	hasOutlivedInvoices := wipe.IsExpired(tombstone) && lifecycle.IsContainer(before) && before.Cut == nil
+	if before.Revision > 0 && lifecycle.IsCurrent(before) && !lifecycle.HasParts(before) || hasOutlivedInvoices {
+		return
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if s := l.types[doc.TypeBooked]; s != nil {
+		s.stale = true
+		l.requestCatchUp()
+	}
+}
+
+// hasErasedEmail reports whether the contribution of x has the words of an email that is erased.
+func (l *Learner) hasErasedEmail(x teacher) bool {
+	return slices.ContainsFunc(x.Emails, func(id doc.ID) bool {
+		r, ok := l.cfg.Documents.Known(id)
+		return ok && lifecycle.IsErased(r)
+	})
 }
 
 // findWording returns the other read invoices of the supplier of r. The sample of r itself is still current while its
