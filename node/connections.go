@@ -124,6 +124,12 @@ func (n *Node) connectorServices() connect.Site {
 	}
 }
 
+// providerSaved implements auth.Config.ProviderSaved.
+func (n *Node) providerSaved(from string) time.Time {
+	kind, name, _ := strings.Cut(from, ":")
+	return connect.LastSaved(n.secrets, kind, name)
+}
+
 // isUpgrading reports whether another node runs a different version.
 func (n *Node) isUpgrading() bool {
 	all := n.members.Control().Members()

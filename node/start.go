@@ -71,6 +71,7 @@ func (n *Node) Start(ctx context.Context, out io.Writer) error {
 	checks.Every(checkPeriod, n.checkHealth)
 	checks.Every(samplePeriod, n.sampleOriginals)
 	checks.Every(lastUsedSavePeriod, n.saveLastUsed)
+	checks.Every(time.Minute, n.encryptSessionKey)
 	n.onStop("checks", func(context.Context) error { checks.Stop(); return nil })
 	// A stop first lets the requests under way end, while all they need is there.
 	n.onStop("requests", n.server.Shutdown)
@@ -117,7 +118,9 @@ func (n *Node) startControl(ctx context.Context) error {
 	n.members = m
 	n.metrics.RegisterVersion(n.cfg.Address().DisplayName(), n.build.Version, n.build.Commit)
 	n.types = doctypes.New(m.State())
-	n.auth = auth.New(auth.Config{Unlimiting: m.NodesWithoutAccessScopes, RequireUpgrade: m.RequireSecurityFeatures}, m.State())
+	n.auth = auth.New(auth.Config{
+		Unlimiting: m.NodesWithoutAccessScopes, RequireUpgrade: m.RequireSecurityFeatures, Upgrading: n.isUpgrading, ProviderSaved: n.providerSaved,
+	}, m.State())
 	n.parts.set(partControl, partOK, "")
 	return nil
 }

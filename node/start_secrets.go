@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"net/http"
+	"time"
 
 	"github.com/recto-edge/recto/node/auth/secrets"
 	"github.com/recto-edge/recto/node/members"
@@ -38,4 +39,13 @@ func (n *Node) rotateSecretsKey(ctx context.Context) (secrets.KeyRotation, error
 		return secrets.KeyRotation{}, err
 	}
 	return n.secrets.RotateKey(ctx, n.members.State().Kinds())
+}
+
+// encryptSessionKey encrypts the key that signs sessions, if an earlier release has stored it.
+func (n *Node) encryptSessionKey(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
+	if err := n.auth.EncryptSessionKey(ctx); err != nil {
+		n.log.Debug("cannot encrypt the session key yet", "error", err)
+	}
 }

@@ -46,11 +46,18 @@ type Config struct {
 	Unlimiting func() []string
 	// RequireUpgrade returns an error while a node would ignore the security policy or a suspension. It may be nil.
 	RequireUpgrade func() error
+	// Upgrading reports whether another node runs a different version. It may be nil.
+	Upgrading func() bool
+	// ProviderSaved returns when the settings of an identity provider, such as ldap:house, were last saved. It may be nil.
+	ProviderSaved func(from string) time.Time
 }
 
 func (c Config) withDefaults() Config {
 	if c.RequireUpgrade == nil {
 		c.RequireUpgrade = func() error { return nil }
+	}
+	if c.ProviderSaved == nil {
+		c.ProviderSaved = func(string) time.Time { return time.Time{} }
 	}
 	if c.SetupTTL <= 0 {
 		c.SetupTTL = 24 * time.Hour
@@ -80,7 +87,7 @@ type Auth struct {
 	hasher   *hasher
 	throttle *throttle
 	outside  []ExternalAuthenticator // set before anybody signs in
-	sealed   setting.Store           // of second factors; nil: nobody has one
+	sealed   setting.Store           // of second factors and the session key; nil: nobody has a second factor
 
 	admins sync.Mutex // held while an admin is demoted or removed, so that one is left
 

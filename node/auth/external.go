@@ -123,7 +123,7 @@ func (a *Auth) provisionAccount(ctx context.Context, ext ExternalUser) (account,
 		case acc.From == "": // a local user was created concurrently
 			return account{}, doc.Errorf(doc.Conflict, "a local user %q already exists: an admin must remove that user first", name)
 		case acc.Role == ext.Role && acc.From == ext.From:
-			return acc, a.saveScope(ctx, string(ByPassword)+":"+name, ext.Sees)
+			return acc, a.saveScope(ctx, string(ByPassword)+":"+name, storedScope{ext.Sees, a.cfg.ProviderSaved(ext.From)})
 		default:
 			acc.Role, acc.From, acc.ChangedAt = ext.Role, ext.From, a.cfg.Clock().UTC()
 			acc.Epoch++

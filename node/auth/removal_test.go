@@ -39,6 +39,65 @@ func TestNewUserDoesNotInheritUploads(t *testing.T) {
 	}
 }
 
+func TestScopeMeansOneUserOfAName(t *testing.T) {
+	t.Parallel()
+	a, _, clock := setup(t)
+	ctx, carla := t.Context(), sight.Scope{Sources: []string{"user:carla"}}
+	var viewers []Principal
+	var uploads []time.Time
+	grant := func() {
+		key, _ := createKeyBy(t, a, "user:anna")
+		requireOK(t, a.SetKeyScope(ctx, key.ID, carla))
+		viewers = append(viewers, Principal{Kind: ByKey, ID: key.ID, Role: Reader})
+		clock.Add(time.Hour)
+	}
+	upload := func() {
+		clock.Add(time.Hour)
+		uploads = append(uploads, clock.Now())
+	}
+	grant() // before there is a Carla
+	mustUser(t, a, "carla", Reviewer)
+	upload()
+	grant()
+	requireOK(t, a.DeleteUser(ctx, "carla"))
+	grant() // after she has left
+	external := externalUser("carla", "1")
+	wantSignInAs(t, a, external, "carla")
+	upload()
+	providerSaved := clock.Now()
+	requireOK(t, a.Deprovision(ctx, external))
+	grant()
+	requireOK(t, a.DeleteUser(ctx, "carla"))
+	mustUser(t, a, "carla", Reviewer)
+	upload()
+	grant()
+
+	a.cfg.ProviderSaved = func(string) time.Time { return providerSaved }
+	member := externalUser("dora", "2")
+	member.Sees = carla
+	viewers = append(viewers, wantSignInAs(t, a, member, "dora").Principal)
+	wantSeen := func(viewer, meant int) {
+		t.Helper()
+		for i, received := range uploads {
+			if sees := a.AccessScope(viewers[viewer]).At(received).Allows("invoice", "user:carla"); sees != (i == meant) {
+				t.Errorf("scope %d means Carla %d, and shows the upload of Carla %d: %t", viewer, meant, i, sees)
+			}
+		}
+	}
+	for viewer, meant := range []int{0, 0, 0, 1, 2, 1} {
+		wantSeen(viewer, meant)
+	}
+	requireOK(t, a.SetKeyScope(ctx, viewers[0].ID, carla))
+	wantSeen(0, 2)
+
+	file := doc.Record{Arrival: doc.Arrival{ID: "file", Sender: "user:carla", ReceivedAt: uploads[0]}}
+	part := doc.Record{Arrival: doc.Arrival{Parent: "file", Sender: "user:carla", ReceivedAt: uploads[2]}}
+	lookup := func(doc.ID) (doc.Record, bool) { return file, true }
+	if a.AccessScope(viewers[0]).AllowsRecord(part, lookup) || !a.AccessScope(viewers[1]).AllowsRecord(part, lookup) {
+		t.Error("a part that was split off later must belong to the Carla who uploaded the file")
+	}
+}
+
 func TestInvitedAdminReplacesNoAdmin(t *testing.T) {
 	t.Parallel()
 	a, _, _ := setup(t)

@@ -32,31 +32,30 @@ func (a *Auth) AccessScope(p Principal) sight.Scope {
 		return sight.Nobody // corrupt entry: fail closed
 	}
 	if !s.IsRestricted() {
-		return s
+		return s.Scope
 	}
-	var since time.Time // the ID of a key is never used again
-	if p.Kind == ByPassword {
-		if since, err = a.nameHeldSince(p.ID); err != nil {
-			return s
-		}
+	scope, err := a.bindUserNames(s)
+	if err != nil {
+		return sight.Nobody
 	}
-	return s.WithOwn(own, since)
+	if p.Kind != ByPassword { // the ID of a key is never used again
+		scope.Sources = append(scope.Sources, own)
+	} else if since, err := a.nameHeldSince(p.ID); err == nil {
+		scope = scope.WithUploads(own, since, time.Time{})
+	}
+	return scope
 }
 
-// nameHeldSince returns when the present user of that name got the name. The account of an external user is created
-// again whenever the user's groups change, so the reservation of the name counts instead.
-func (a *Auth) nameHeldSince(name string) (time.Time, error) {
-	acc, _, err := a.account(name)
-	if err != nil || acc.From == "" {
-		return acc.CreatedAt, err
-	}
-	o, _, _, err := a.ownerOf(name)
-	return o.Since, err
+// storedScope is the stored form of an access scope.
+type storedScope struct {
+	sight.Scope
+	// Granted is when an admin chose the scope. Releases up to 0.15.0 did not record it.
+	Granted time.Time `json:"granted,omitzero"`
 }
 
 // loadScope returns the stored access scope of a principal such as user:anna, or the unrestricted zero value if
 // there is none.
-func (a *Auth) loadScope(principal string) (s sight.Scope, err error) {
+func (a *Auth) loadScope(principal string) (s storedScope, err error) {
 	_, _, err = a.load(KindSight, principal, &s)
 	return s, err
 }
@@ -65,7 +64,7 @@ func (a *Auth) loadScope(principal string) (s sight.Scope, err error) {
 // unrestricted.
 func (a *Auth) scopeForListing(kind Kind, id string) *sight.Scope {
 	if s, err := a.loadScope(string(kind) + ":" + id); err == nil && s.IsRestricted() {
-		return &s
+		return &s.Scope
 	}
 	return nil
 }
@@ -102,22 +101,22 @@ func (a *Auth) setScope(ctx context.Context, principal string, role Role, s sigh
 	if err := validateScope(s); err != nil {
 		return err
 	}
-	return a.saveScope(ctx, principal, s)
+	return a.saveScope(ctx, principal, storedScope{s, a.cfg.Clock().UTC()})
 }
 
 // saveScope stores the access scope of a principal if it has changed, and deletes the entry if s is unrestricted.
-func (a *Auth) saveScope(ctx context.Context, principal string, s sight.Scope) error {
-	var old sight.Scope
+func (a *Auth) saveScope(ctx context.Context, principal string, s storedScope) error {
+	var old storedScope
 	version, found, err := a.load(KindSight, principal, &old)
 	switch {
 	case !s.IsRestricted() && !found:
 		return nil
 	case !s.IsRestricted():
 		return a.store.Delete(ctx, KindSight, principal)
-	case err == nil && old.Equal(s):
+	case err == nil && old.Equal(s.Scope) && (old.Granted.Equal(s.Granted) || !slices.ContainsFunc(s.Sources, isUserSource)):
 		return nil
 	}
-	if err := a.checkScopeSupported(s); err != nil {
+	if err := a.checkScopeSupported(s.Scope); err != nil {
 		return err
 	}
 	return a.save(ctx, KindSight, principal, s, version)

@@ -42,12 +42,6 @@ type claims struct {
 // renewEvery is how stale "last seen" may get before the token is made anew.
 const renewEvery = time.Minute
 
-const settingSessionKey = "session_key"
-
-// IsSessionKey reports whether an entry of the control state is the key that signs sessions. Backups omit it, because
-// it is never restored, and would let their readers sign in.
-func IsSessionKey(kind, key string) bool { return kind == KindSetting && key == settingSessionKey }
-
 var errSession = &doc.Error{Code: doc.Unauthorized, Message: "the session has ended: sign in again"}
 
 // Login checks a password and opens a session. addr is where the guess comes
@@ -200,7 +194,7 @@ func (a *Auth) signed(mark, token string) (claims, error) {
 	}
 	body, err1 := base64.RawURLEncoding.DecodeString(head)
 	sum, err2 := base64.RawURLEncoding.DecodeString(tail)
-	key, _, found := a.store.Get(KindSetting, settingSessionKey)
+	key, _, found := a.loadSessionKey()
 	if errors.Join(err1, err2) != nil || !found || !hmac.Equal(sum, mac(key, append([]byte(mark), body...))) {
 		return c, errSession
 	}
@@ -251,26 +245,4 @@ func (a *Auth) tidyRevoked(ctx context.Context) {
 			_ = a.store.Delete(ctx, KindRevoked, id) // kept a while longer: harmless
 		}
 	}
-}
-
-// sessionKey gives the cluster's signing key and makes it the first time.
-func (a *Auth) sessionKey(ctx context.Context) ([]byte, error) {
-	key, _, ok := a.store.Get(KindSetting, settingSessionKey)
-	if ok {
-		return key, nil
-	}
-	key, err := a.random(32)
-	if err != nil {
-		return nil, err
-	}
-	err = a.store.Put(ctx, KindSetting, settingSessionKey, key, 0)
-	if doc.CodeOf(err) == doc.Conflict { // another member was first
-		if key, _, ok := a.store.Get(KindSetting, settingSessionKey); ok {
-			return key, nil
-		}
-	}
-	if err != nil {
-		return nil, fmt.Errorf("store session key: %w", err)
-	}
-	return key, nil
 }

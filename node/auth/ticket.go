@@ -99,7 +99,7 @@ func (a *Auth) RedeemTicket(purpose, token string, v any) (use func(context.Cont
 	b64 := base64.RawURLEncoding
 	body, err := b64.DecodeString(head)
 	signature, sigErr := b64.DecodeString(tail)
-	key, _, found := a.store.Get(KindSetting, settingSessionKey)
+	key, _, found := a.loadSessionKey()
 	if !ok || err != nil || sigErr != nil || !found || !hmac.Equal(signature, mac(key, append(ticketPrefix(purpose), body...))) {
 		return nil, errSession
 	}

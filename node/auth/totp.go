@@ -54,8 +54,8 @@ type storedTOTP struct {
 	Last uint64 `json:"last"` // time step of the last code used, to prevent replay
 }
 
-// SetSecretStore sets the encrypted store for TOTP secrets. It must be called before the first sign-in; without it, TOTP is
-// unavailable.
+// SetSecretStore sets the encrypted store for TOTP secrets and the session key. It must be called before the first
+// sign-in; without it, TOTP is unavailable.
 func (a *Auth) SetSecretStore(s setting.Store) { a.sealed = s }
 
 // HasTOTP reports whether the named user has set up TOTP.

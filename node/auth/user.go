@@ -219,7 +219,7 @@ func (a *Auth) DeleteUser(ctx context.Context, name string) error {
 	defer a.admins.Unlock()
 	acc, _, err := a.account(name)
 	if _, _, reserved := a.store.Get(KindOwner, cleanName(name)); reserved && doc.CodeOf(err) == doc.NotFound {
-		if err := a.deleteKeysOf(ctx, cleanName(name)); err != nil {
+		if err := errors.Join(a.noteFormerUser(ctx, cleanName(name)), a.deleteKeysOf(ctx, cleanName(name))); err != nil {
 			return err
 		}
 		return a.deleteUserData(ctx, cleanName(name)) // of an external user who was signed out
@@ -232,7 +232,8 @@ func (a *Auth) DeleteUser(ctx context.Context, name string) error {
 			return err
 		}
 	}
-	if err := a.deleteKeysOf(ctx, acc.Name); err != nil { // first, so that the removal can be repeated after an error
+	// These come first, so that the removal can be repeated after an error.
+	if err := errors.Join(a.noteFormerUser(ctx, acc.Name), a.deleteKeysOf(ctx, acc.Name)); err != nil {
 		return err
 	}
 	if err := errors.Join(a.RemoveTOTP(ctx, acc.Name), a.store.Delete(ctx, KindUser, acc.Name)); err != nil {

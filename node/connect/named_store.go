@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"regexp"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/setting"
@@ -29,6 +30,12 @@ func StoredSettings[S any](state setting.Store, kind string) map[string]S {
 		settings[entry.Key] = entry.Value.Setting
 	}
 	return settings
+}
+
+// LastSaved returns when the settings of the named system of a kind were last saved, or zero if there is no such system.
+func LastSaved(state setting.Store, kind, name string) time.Time {
+	entry, _ := NewEntries[systemEntry[struct{}]](state, kind).At(name).Lookup()
+	return entry.lastSaved().At
 }
 
 // Load returns the configuration of the named system, and its version for a later conditional update.

@@ -20,6 +20,7 @@ import (
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/recovery"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
 	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
@@ -187,4 +188,32 @@ func TestKeyRotation_DuringUpgrade(t *testing.T) {
 	restart(previous)
 	old.awaitKeys(2)
 	old.awaitSecret()
+}
+
+func TestSession_OutlivesTheNodeThatOpenedIt(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	site := nodetest.Start(t, 3)
+	first := atMember(t, site, site.Members[0])
+	anna := first.person(first.key("admin", ""), "anna", "admin", "")
+	for _, m := range site.Members { // before any of them has needed it
+		first.await(m.Name+" has the key for secrets", func() bool {
+			_, err := os.Stat(filepath.Join(m.Data, "seal.json"))
+			return err == nil
+		})
+	}
+	site.Members[0].Stop()
+	wantSession := func(m *nodetest.Member) {
+		s := atMember(t, site, m)
+		s.await(m.Name+" accepts the session", func() bool {
+			status, _ := s.send(anna, "GET", "/api/v1/users", "")
+			return status == http.StatusOK
+		})
+	}
+	wantSession(site.Members[1])
+	first.await("the key is rotated", func() bool {
+		rotation, err := site.Members[1].RotateSecretsKey(t.Context())
+		return err == nil && rotation.Reencrypted > 0
+	})
+	wantSession(site.Members[2])
 }

@@ -272,14 +272,14 @@ func (b *Keyring) decrypt(aad string, value []byte) ([]byte, error) {
 	return plain, nil
 }
 
-// missingKeys returns the names of the keys that were needed or announced, but are not on this node.
+// missingKeys returns the names of the keys that are needed, announced or current, but are not on this node.
 func (b *Keyring) missingKeys() []string {
 	entries := b.state.List(keyEntryKind)
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	for entry := range entries {
-		if name, announced := strings.CutPrefix(entry, announcedPrefix); announced && b.keys[name] == nil {
-			b.missing[name] = true
+	for _, name := range entries {
+		if b.keys[string(name)] == nil {
+			b.missing[string(name)] = true
 		}
 	}
 	return slices.Sorted(maps.Keys(b.missing))

@@ -62,6 +62,7 @@ func TestSettings_AreSealedAndOpenOnAllMembers(t *testing.T) {
 	dir := t.TempDir()
 	a := member(t, s, dir, nil)
 	b := member(t, s, t.TempDir(), map[string]*box{"a": a})
+	a.paused.Lock() // or the key would arrive before Get
 	if err := a.Settings().Put(t.Context(), "bucket", "x", []byte(secret), 0); err != nil {
 		t.Fatal(err)
 	}
@@ -72,7 +73,6 @@ func TestSettings_AreSealedAndOpenOnAllMembers(t *testing.T) {
 	}
 	came, stop := b.Settings().Watch("bucket")
 	defer stop()
-	a.paused.Lock() // or the key could arrive during Get
 	early, _, ok := b.Settings().Get("bucket", "x")
 	a.paused.Unlock()
 	if !ok || string(early) == secret {
@@ -114,12 +114,12 @@ func TestSettings_WhenNobodyHasTheKey(t *testing.T) {
 	if err := old.Settings().Put(t.Context(), "bucket", "x", []byte(secret), 0); err != nil {
 		t.Fatal(err)
 	}
-	next := member(t, s, t.TempDir(), map[string]*box{"old": old}) // as after a restore elsewhere
 	old.away = true
+	next := member(t, s, t.TempDir(), map[string]*box{"old": old}) // as after a restore elsewhere
 	if err := next.Settings().Put(t.Context(), "bucket", "y", []byte(secret), 0); doc.CodeOf(err) != doc.Unavailable {
 		t.Errorf("a second key while the first may come back: %v", err)
 	}
-	next.others = nil
+	next = member(t, s, t.TempDir(), nil)
 	if err := next.Settings().Put(t.Context(), "bucket", "y", []byte(secret), 0); err != nil {
 		t.Fatal(err)
 	}

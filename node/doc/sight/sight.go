@@ -8,7 +8,6 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"time"
 )
 
 // Sight is an access scope, which defines the documents that a user may see. A document is allowed if its type is
@@ -19,7 +18,7 @@ type Sight struct {
 	Types   []string `json:"types,omitempty"`
 	Sources []string `json:"sources,omitempty"` // senders as in records: key:4k2m, user:anna, bucket:scans, folder:/srv/in
 
-	ownSince time.Time // if not zero, the last of Sources is the caller, and counts from this time; see WithOwn
+	periods []period // see WithUploads
 }
 
 // Scope is the preferred name of Sight, which stays the declared name because the OpenAPI document uses it.
@@ -53,7 +52,7 @@ func (s Scope) String() string {
 
 // Equal reports whether two scopes list the same types and sources in the same order.
 func (s Scope) Equal(o Scope) bool {
-	return slices.Equal(s.Types, o.Types) && slices.Equal(s.Sources, o.Sources)
+	return slices.Equal(s.Types, o.Types) && slices.Equal(s.Sources, o.Sources) && slices.EqualFunc(s.periods, o.periods, period.equal)
 }
 
 // Clean returns a copy of the scope with its lists sorted and without duplicate or empty entries.

@@ -22,7 +22,7 @@ func TestUploadsOfAnEarlierUserOfTheNameAreHidden(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	scope := sight.Scope{Types: []string{"contract"}}.WithOwn("user:anna", noon.Add(10*time.Second))
+	scope := sight.Scope{Types: []string{"contract"}}.WithUploads("user:anna", noon.Add(10*time.Second), time.Time{})
 	want := []doc.ID{ownPart.ID, own.ID}
 	if list, err := x.WithScope(scope).List(doc.Query{}); err != nil || !slices.Equal(ids(list), want) {
 		t.Errorf("the list has %v, want %v: %v", ids(list), want, err)

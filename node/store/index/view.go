@@ -70,9 +70,8 @@ func (f filter) inScope(tx *bbolt.Tx, db *DB, key []byte, r row) (bool, error) {
 		return true, nil
 	}
 	if sender, ok := jsonStringAfter(r.summary, senderMark); ok && !byType { // rows of earlier versions have no sender
-		scope := f.sight.At(time.Unix(0, int64(binary.BigEndian.Uint64(key))))
-		if !scope.DependsOnTime(sender) || string(r.channel) == "http" { // an upload is no part of an earlier file
-			return scope.Allows("", sender), nil
+		if !f.sight.DependsOnTime(sender) || string(r.channel) == "http" { // an upload is no part of an earlier file
+			return f.sight.At(time.Unix(0, int64(binary.BigEndian.Uint64(key)))).Allows("", sender), nil
 		}
 	}
 	rec, _, err := getRecord(tx.Bucket(bucketDocs), db, doc.ID(key[8:]))

@@ -51,6 +51,7 @@ var rules = map[string]rule{
 	auth.KindKey:                          {label: "api_key"},
 	auth.KindStation:                      {label: "station_login"},
 	auth.KindFormerKey:                    {policy: union},
+	auth.KindFormerUser:                   {policy: union},
 	auth.KindIdentity:                     {policy: union},
 	auth.KindSetting + "/second_factor":   {label: "mfa_policy", combine: stricterMFA},
 	auth.KindSetting + "/key_policy":      {label: "key_policy"},
