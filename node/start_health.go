@@ -60,7 +60,7 @@ func (n *Node) collectFacts(ctx context.Context) (health.Facts, error) {
 		Cluster: view, Nodes: n.members.NodeFacts(), BackupAges: n.backupAges(), Documents: overview.ByState, LLMBacklog: n.llmBacklog(),
 		Erasures: health.ErasureFacts(n.record.ErasureSummary()), Mislisted: n.countMislisted(),
 		Retiring: n.retiringModels(), LayoutSuspects: n.countLayoutSuspects(), BackupEncryption: backups.ListEncryption(n.secrets),
-		Backup:  n.backupFacts(),
+		Backup: n.backupFacts(), MisplacedBackups: backups.ListMisplaced(n.connectorServices()),
 		Removed: n.members.Control().Status().Removed != "",
 	}, nil
 }

@@ -26,3 +26,28 @@ func (l *problemList) checkMissingBackup(f Facts) {
 	l.add(Backups, Warning, CodeNoBackup, nil, "The documents have no recent backup: schedule backups under Settings, Outputs or with "+
 		"recto backup schedule add. If you back up in another way, decline there or with recto backup schedule decline.")
 }
+
+// MisplacedBackup is a schedule of an earlier release whose destination is no longer allowed. At least one of the other
+// fields is set.
+type MisplacedBackup struct {
+	Schedule      string
+	DataFolder    string // which contains the destination
+	WatchedFolder string // likewise
+	SharedWith    string // another schedule with the same destination
+}
+
+// checkMisplacedBackups reports each schedule that needs another destination.
+func (l *problemList) checkMisplacedBackups(misplaced []MisplacedBackup) {
+	for _, m := range misplaced {
+		var format, other string
+		switch {
+		case m.DataFolder != "":
+			format, other = "The backup schedule %s writes into the data folder %s, so its backups would be lost with the documents: choose a folder outside it, and move the backups there.", m.DataFolder
+		case m.WatchedFolder != "":
+			format, other = "The backup schedule %s writes into the watched folder %s, where others may be able to read its backups: choose a folder outside it, and move the backups there.", m.WatchedFolder
+		default:
+			format, other = "The backup schedule %s has the same destination as the schedule %s, so neither deletes the backups from before the upgrade: choose another folder or prefix for one of them.", m.SharedWith
+		}
+		l.add(Backups, Warning, "backup_misplaced", nil, format, m.Schedule, other).ID += m.Schedule
+	}
+}

@@ -29,3 +29,14 @@ func TestDocumentsWithoutABackup(t *testing.T) {
 		}
 	}
 }
+
+func TestMisplacedBackups(t *testing.T) {
+	t.Parallel()
+	for _, m := range []MisplacedBackup{{"nightly", "/data", "", ""}, {"nightly", "", "/scans", ""}, {"nightly", "", "", "weekly"}} {
+		f := healthyFacts()
+		f.MisplacedBackups = []MisplacedBackup{m}
+		if got := newTestMonitor().after(0, f); got != "backups warning backup_misplaced" {
+			t.Errorf("%+v: got %q", m, got)
+		}
+	}
+}

@@ -71,12 +71,13 @@ type Facts struct {
 	Cluster doc.ClusterView
 	Nodes   map[string]NodeFacts // by node ID
 	// BackupAges holds the age of the last good backup by schedule name. It is negative if there is no backup yet.
-	BackupAges map[string]time.Duration
-	Backup     BackupFacts
-	Documents  map[doc.State]int // number of documents in each state
-	LLMBacklog doc.LLMBacklog
-	Retiring   []doc.Provider // the enabled models that their provider retires soon, or has retired
-	Removed    bool           // the cluster has removed this node
+	BackupAges       map[string]time.Duration
+	Backup           BackupFacts
+	MisplacedBackups []MisplacedBackup
+	Documents        map[doc.State]int // number of documents in each state
+	LLMBacklog       doc.LLMBacklog
+	Retiring         []doc.Provider // the enabled models that their provider retires soon, or has retired
+	Removed          bool           // the cluster has removed this node
 	// HoldsMissing and FolderCopied are the reasons for which erasure is suspended: the cluster has taken its store
 	// over without the legal holds, or runs on a copy of its data folder.
 	HoldsMissing, FolderCopied bool
@@ -152,6 +153,7 @@ func evaluate(f Facts) []Problem {
 	l.checkQuorum(f.Cluster)
 	l.checkCopies(f.Cluster)
 	l.checkBackupAges(f.BackupAges)
+	l.checkMisplacedBackups(f.MisplacedBackups)
 	l.checkMissingBackup(f)
 	l.checkQueue(f.Documents, f.LLMBacklog)
 	l.checkLanguages(f)

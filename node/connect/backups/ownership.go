@@ -87,13 +87,44 @@ func checkOnNode(site connect.Site, name string, all map[string]Schedule) error 
 	if other := s.findSharer(name, stored); other != "" && stored[name].Address != s.Address {
 		return doc.Errorf(doc.Invalid, "the schedule %s already stores its backups there: choose another folder, or a subfolder", other)
 	}
-	if data := site.Deliver.DataFolder; data != "" && connect.IsWithin(s.location(), connect.ResolvePath(data)) {
+	if data := s.findDataFolder(site); data != "" {
 		return doc.Errorf(doc.Invalid, "backups cannot be stored in the data folder %s: choose a folder outside it", data)
 	}
-	for _, watched := range site.WatchedFolders() {
-		if connect.IsWithin(s.location(), watched) {
-			return doc.Errorf(doc.Invalid, "backups cannot be stored in the watched folder %s: choose a folder outside it", watched)
-		}
+	if watched := s.findWatchedFolder(site); watched != "" {
+		return doc.Errorf(doc.Invalid, "backups cannot be stored in the watched folder %s: choose a folder outside it", watched)
 	}
 	return nil
+}
+
+// findDataFolder returns this node's data folder if s writes into it, and otherwise "".
+func (s Schedule) findDataFolder(site connect.Site) string {
+	if data := site.Deliver.DataFolder; data != "" && connect.IsWithin(s.location(), connect.ResolvePath(data)) {
+		return data
+	}
+	return ""
+}
+
+// findWatchedFolder returns a watched folder into which s writes, or "".
+func (s Schedule) findWatchedFolder(site connect.Site) string {
+	for _, watched := range site.WatchedFolders() {
+		if connect.IsWithin(s.location(), watched) {
+			return watched
+		}
+	}
+	return ""
+}
+
+// ListMisplaced returns the schedules, ordered by name, whose destination a new schedule could not have. They date from
+// an earlier release, and keep running, because a backup in a bad place is better than none.
+func ListMisplaced(site connect.Site) (found []health.MisplacedBackup) {
+	all := connect.StoredSettings[Schedule](site.State, health.BackupKind)
+	for _, name := range slices.Sorted(maps.Keys(all)) {
+		s := all[name]
+		m := health.MisplacedBackup{DataFolder: s.findDataFolder(site), WatchedFolder: s.findWatchedFolder(site), SharedWith: s.findSharer(name, all)}
+		if s.Address != "" && m != (health.MisplacedBackup{}) {
+			m.Schedule = name
+			found = append(found, m)
+		}
+	}
+	return found
 }

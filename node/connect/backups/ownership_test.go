@@ -10,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
@@ -101,5 +102,15 @@ func TestWhichDestinationsMayBeUsed(t *testing.T) {
 	}
 	if err := checkOnNode(site, "nightly", map[string]Schedule{"nightly": {Address: root + "/backup", Keep: "3"}}); err != nil {
 		t.Errorf("a schedule that already shares its folder cannot be edited: %v", err)
+	}
+
+	seed("backups", "inside", root+"/data/blobs")
+	seed("backups", "watched", root+"/configured/backups")
+	want := []health.MisplacedBackup{
+		{Schedule: "earlier", SharedWith: "nightly"}, {Schedule: "inside", DataFolder: root + "/link/data"},
+		{Schedule: "nightly", SharedWith: "earlier"}, {Schedule: "watched", WatchedFolder: root + "/configured"},
+	}
+	if got := ListMisplaced(site); !slices.Equal(got, want) {
+		t.Errorf("the misplaced schedules are %+v, want %+v", got, want)
 	}
 }

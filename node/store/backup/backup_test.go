@@ -31,6 +31,23 @@ func put(t *testing.T, s blob.Store, key string) {
 }
 
 // A backup of a day holds what came since the one before, and both together hold all.
+func TestWrite_LeavesOutEarlierBackups(t *testing.T) {
+	t.Parallel()
+	from, _ := open(t)
+	for _, key := range []string{"records/a/1-x.json", "recto-20260101-020000-full.tar", "nightly/recto-20260102-020000-nightly-1a2b3c4d-next.tar"} {
+		put(t, from, key)
+	}
+	var written bytes.Buffer
+	source := Source{Version: "1", Node: "a", Control: func(w io.Writer) error { _, err := io.WriteString(w, "control"); return err }}
+	if err := Write(t.Context(), &written, from, source, time.Time{}); err != nil {
+		t.Fatal(err)
+	}
+	to, _ := open(t)
+	if n, _, err := restoreAll(t.Context(), &written, to); n != 1 || err != nil {
+		t.Errorf("the backup has %d objects: %v", n, err)
+	}
+}
+
 func TestWrite_WhatCameAfter(t *testing.T) {
 	t.Parallel()
 	from, dir := open(t)

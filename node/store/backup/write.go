@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"path"
 	"slices"
 	"strings"
 	"time"
@@ -128,7 +129,8 @@ func (b *writer) finish(control []byte) error {
 // copyListed copies an object that the store has listed. The object may have been erased since; complete finds out
 // whether a document needed it.
 func (b *writer) copyListed(ctx context.Context, i blob.Info) error {
-	if blob.IsBookkeeping(i.Key) || i.Modified.Before(b.since) {
+	_, isBackup := ParseFileName(path.Base(i.Key)) // a schedule of an earlier release may write into the store
+	if isBackup || blob.IsBookkeeping(i.Key) || i.Modified.Before(b.since) {
 		return nil
 	}
 	_, err := b.copyObject(ctx, i.Key, i.Modified)
