@@ -1,6 +1,9 @@
 package e2e_test
 
-import "regexp"
+import (
+	"regexp"
+	"testing"
+)
 
 // formCase says how TestForms submits an invalid value to the route of a form. The texts may name a fixture, such as
 // {review} for the ID of a document that awaits review.
@@ -10,7 +13,13 @@ type formCase struct {
 	page string
 	// invalid replaces some of the values. The test changes all other controls, and types nonsense into text boxes.
 	invalid string
-	// If the test cannot get the form from a page, it sends only invalid to path, and checks only the audit log.
+	// added is sent besides the values, to a form in which every value that a user can choose is valid.
+	added string
+	// list is a CSV file that is posted to page to get the form.
+	list string
+	// site, if set, returns a node of its own, which is in the only state that has the form.
+	site func(*testing.T) formSite
+	// If the form has nothing to keep, or a script keeps it, the test sends only invalid to path, and checks only the audit log.
 	path, why string
 }
 
@@ -18,9 +27,12 @@ type formCase struct {
 // connection is tested.
 var connectionKinds = []string{"alarm", "backups", "buckets", "folders", "ldap", "mailbox", "oidc", "scanner", "syslog", "traces", "webhooks"}
 
+// listWithStatuses is a supplier list whose preview asks for the meaning of two statuses.
+const listWithStatuses = "Name,IBAN,Status\nBrise AG,DE89370400440532013000,Q7\nFlaute AG,DE02120300000000202051,Z9"
+
 // formCases lists the forms in which a user enters something.
 var formCases = []formCase{
-	{route: "/setup", path: "/setup", invalid: "name=x&password=a&again=b", why: "shown only without users"},
+	{route: "/setup", page: "{setup}", invalid: "again=another", site: newSiteWithoutUsers},
 	{route: "/login", page: "/login"},
 	{route: "/login/second", path: "/login/second", invalid: "code=1", why: "has only a code"},
 	{route: "/welcome", page: "{invitation}", invalid: "again=another"},
@@ -42,8 +54,8 @@ var formCases = []formCase{
 	{route: "/cloud/models/:name/key", path: "/cloud/models/none/key", invalid: "key=x", why: "has only a secret"},
 	{route: "/cloud/models/:name/timeout", page: "/cloud?edit={model}"},
 	{route: "/cloud/models/:name/limits", page: "/cloud?edit={model}"},
-	{route: "/cloud/models/:name/confirms", path: "/cloud/models/none/confirms", invalid: "confirms=on", why: "has no invalid value"},
-	{route: "/cloud/models/:name/replace", path: "/cloud/models/{model}/replace", invalid: "price_in=x", why: "needs a retiring model"},
+	{route: "/cloud/models/:name/confirms", path: "/cloud/models/none/confirms", invalid: "confirms=on", why: "has only one tick box"},
+	{route: "/cloud/models/:name/replace", page: "/cloud", site: newSiteWithRetiringModel},
 	{route: "/cloud/caps", page: "/cloud"},
 	{route: "/cloud/caps", page: "/cloud?edit={model}"},
 	{route: "/cloud/rules", page: "/cloud", invalid: "form=all"},
@@ -57,43 +69,44 @@ var formCases = []formCase{
 	{route: "/destinations/webhooks/:webhook/replay", page: "/destinations/webhooks"},
 	{route: "/destinations/stations", page: "/destinations/stations"},
 	{route: "/destinations/stations/:key/edit", page: "/destinations/stations"},
-	{route: "/destinations/stations/:key/password", path: "/destinations/stations/none/password", invalid: "way=https", why: "has no invalid value"},
+	{route: "/destinations/stations/:key/password", page: "/destinations/stations", invalid: "way=none"},
 	{route: "/destinations/stations/protocols", page: "/destinations/stations"},
 	{route: "/station/password", path: "/station/password", invalid: "id={review}", why: "has only a password"},
-	{route: "/scan", path: "/scan", invalid: "dpi=1", why: "needs a scanner"},
-	{route: "/scan/send", path: "/scan/send", invalid: "name=x", why: "needs a scanner"},
+	{route: "/scan", page: "/scan", invalid: "dpi=1"},
+	{route: "/scan/send", page: "/scan"},
 	{route: "/cluster/add", page: "/cluster/add", invalid: "ttl=never"},
 	{route: "/cluster/workers", page: "/status", invalid: "name={long}"},
-	{route: "/cluster/members/:member/remove", path: "/cluster/members/none/remove", invalid: "force=true", why: "needs a lost node"},
+	{route: "/cluster/members/:member/remove", path: "/cluster/members/none/remove", invalid: "force=true", why: "has only one tick box"},
 
 	{route: "/retention", page: "/retention", invalid: "years=8&days=7"},
 	{route: "/retention/country", page: "/retention", invalid: "country=XX"},
 	{route: "/retention/hold", page: "/retention/find?q=" + secretWord, invalid: "reason=+"},
-	{route: "/retention/waive-holds", path: "/retention/waive-holds", invalid: "reason=+", why: "needs a takeover"},
+	{route: "/retention/waive-holds", page: "/retention", invalid: "reason=+", site: newSiteOnCopiedFolder},
 	{route: "/settings/approval", page: "/settings/approval"},
-	{route: "/settings/languages", path: "/settings/languages", invalid: "language=none", why: "has no invalid value"},
+	{route: "/settings/languages", page: "/settings/languages", added: "language=none"},
 	{route: "/suppliers", page: "/suppliers", invalid: "name=+"},
 	{route: "/suppliers/:supplier", page: "/suppliers/{supplier}", invalid: "name=+"},
-	{route: "/suppliers/:supplier/same", path: "/suppliers/{supplier}/same", invalid: "as=none", why: "needs a similar supplier"},
+	{route: "/suppliers/:supplier/same", page: "/suppliers/{supplier}"},
 	{route: "/suppliers/us", page: "/settings/company"},
-	{route: "/suppliers/import", path: "/suppliers/import?digest=none", invalid: "name=x", why: "a browser cannot keep a file"},
+	{route: "/suppliers/import", page: "/suppliers/import", list: listWithStatuses, invalid: "status=none&status=other"},
+	{route: "/suppliers/use", page: "/suppliers/import", list: listWithStatuses, invalid: "status=none&status=other"},
 	{route: "/datev/vendors", page: "/datev"},
 	{route: "/datev", page: "/datev"},
 	{route: "/export-templates", page: "/export-templates/edit?type=invoice", invalid: "name=+"},
-	{route: "/exports", path: "/exports", invalid: "format=none", why: "has only the previewed selection"},
+	{route: "/exports", path: "/exports", invalid: "format=none", why: "has at most one tick box, which is required"},
 
 	{route: "/views", page: "/documents?state=review", invalid: "name={long}"},
-	{route: "/upload", path: "/upload", invalid: "type=none", why: "a browser cannot keep a file"},
-	{route: "/documents/:id/tags", path: "/documents/{done}/tags", invalid: "tag={long}", why: "needs a document that cannot be edited"},
-	{route: "/documents/:id/retry", path: "/documents/{done}/retry", invalid: "type=none", why: "has only a password"},
+	{route: "/upload", path: "/upload", invalid: "type=none", why: "a script sends the files, and leaves the form as it is"},
+	{route: "/documents/:id/tags", page: "/documents/{done}", invalid: "tag={long}"},
+	{route: "/documents/:id/retry", page: "/documents/{done}", invalid: "type=none"},
 	{route: "/review/:id", page: "/review/{review}"},
-	{route: "/review/:id/before", path: "/review/{review}/before", invalid: "answer=none", why: "a button of the review form"},
-	{route: "/review/:id/account", path: "/review/{review}/account", invalid: "answer=none", why: "a button of the review form"},
-	{route: "/review/:id/pages", path: "/review/{review}/pages", invalid: "do=undo", why: "keeps its own state"},
+	{route: "/review/:id/before", page: "/review/{duplicate}", added: "answer=none"},
+	{route: "/review/:id/account", page: "/review/{account}", added: "answer=none"},
+	{route: "/review/:id/pages", page: "/review/{pages}/pages"},
 	{route: "/many/tag", page: "/many/mark id={review}", invalid: "tag={long}"},
-	{route: "/many/read", path: "/many/read", invalid: "id={review}&type=none", why: "has no invalid value"},
-	{route: "/many/assign", path: "/many/assign", invalid: "id=none&to=ben", why: "has no invalid value"},
-	{route: "/many/erase", path: "/many/erase", invalid: "id=none", why: "has no invalid value"},
+	{route: "/many/read", page: "/many/as id={review}", invalid: "type=none"},
+	{route: "/many/assign", page: "/many/to id={review}", invalid: "to={long}"},
+	{route: "/many/erase", path: "/many/erase", invalid: "id=none", why: "is never refused as a whole, but lists the outcome for each document"},
 	{route: "/many/download/files", page: "/many/download id={done}", invalid: "name=%7Bnone"},
 
 	{route: "/new-type", path: "/new-type", invalid: "draft=x", why: "the editor's script keeps the draft"},
@@ -112,4 +125,4 @@ var buttonRoutes = regexp.MustCompile(`^/destinations/.*/(test|pause|resume|remo
 	`|^/cloud/(again|back|release|resume|stop|routes/(remove|try)|models/:name/(approve|drop|off|on|plan|remove|test|try))$` +
 	`|^/cluster/(finalise|members/:member/drain)$|^/retention/(release|withdraw)$|^/scan/(clear|dismiss|find|stop|sheets/.*)$` +
 	`|^/many/(approve|as|ask|examples|excel|join|mark|to|undo)$|^/types/:type/(free-areas|layouts|models|update)$` +
-	`|^/suppliers/(use|:supplier/(forget|forget-layout|trust))$|^/settings/company/forget-buyer$`)
+	`|^/suppliers/:supplier/(forget|forget-layout|trust)$|^/settings/company/forget-buyer$`)

@@ -50,20 +50,31 @@ func (s *controlledSite) parseForms(page string) (forms []pageForm) {
 			continue
 		}
 		f := pageForm{node: n, targets: []string{attributeOf(n, "action")}}
-		for c := range n.Descendants() {
-			isOmitted := hasAttribute(c, "form") || hasAttribute(c, "disabled") || slices.ContainsFunc(slices.Collect(c.Ancestors()),
+		for c := range root.Descendants() {
+			if c.Type != html.ElementNode || !belongsToForm(c, n) {
+				continue
+			}
+			isOmitted := hasAttribute(c, "disabled") || slices.ContainsFunc(slices.Collect(c.Ancestors()),
 				func(a *html.Node) bool { return a.Data == "template" || hasAttribute(a, "disabled") })
 			switch {
 			case isOmitted:
 			case c.Data == "button" && hasAttribute(c, "formaction"):
 				f.targets = append(f.targets, attributeOf(c, "formaction"))
-			case c.Data != "button" && c.Type == html.ElementNode && attributeOf(c, "name") != "":
+			case c.Data != "button" && attributeOf(c, "name") != "":
 				f.controls = append(f.controls, c)
 			}
 		}
 		forms = append(forms, f)
 	}
 	return forms
+}
+
+// belongsToForm reports whether an element names form in its attribute or, without that attribute, lies within form.
+func belongsToForm(element, form *html.Node) bool {
+	if id, ok := lookUpAttribute(element, "form"); ok {
+		return id == attributeOf(form, "id")
+	}
+	return slices.Contains(slices.Collect(element.Ancestors()), form)
 }
 
 // targetOf returns the address of the form that matches the pattern of a route, or "".
@@ -166,4 +177,19 @@ func (s *controlledSite) navigate(a *actor, from, address string, form url.Value
 		return s.navigate(a, from, next, nil)
 	}
 	return res.StatusCode, string(text), address
+}
+
+// submitFile posts a form with one file to address, and returns the page of the response.
+func (s *controlledSite) submitFile(a *actor, address, name, content string) string {
+	s.t.Helper()
+	body := fmt.Sprintf("--b\r\nContent-Disposition: form-data; name=file; filename=%q\r\n\r\n%s\r\n--b--\r\n", name, content)
+	req, err := http.NewRequestWithContext(s.t.Context(), http.MethodPost, s.url+address, strings.NewReader(body))
+	s.check(err)
+	req.Header = http.Header{"Sec-Fetch-Site": {"same-origin"}, "Content-Type": {"multipart/form-data; boundary=b"}}
+	res, err := a.http.Do(req)
+	s.check(err)
+	defer res.Body.Close()
+	page, err := io.ReadAll(res.Body)
+	s.check(err)
+	return string(page)
 }

@@ -2,6 +2,7 @@ package e2e_test
 
 import (
 	"encoding/json"
+	"io"
 	"maps"
 	"net/http"
 	"net/http/httptest"
@@ -16,6 +17,7 @@ import (
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/store/blob/blobtest"
 )
 
 // formSite is a node with something for each form to edit.
@@ -47,10 +49,61 @@ func newFormSite(t *testing.T) formSite {
 	_, _, supplier := s.navigate(s.anna, "/suppliers", "/suppliers", url.Values{"name": {"Nordlicht AG"}})
 	done := s.finish(testInvoice{number: "F-1"})
 	review := s.upload("F-2.pdf", testInvoice{number: "F-2", net: 9000}.pdf())
+	duplicate := s.uploadWaiting(testInvoice{number: "F-1", heading: "Invoice (reprint)"}, doc.ReasonDuplicate)
+	account := s.uploadWaiting(testInvoice{number: "F-3", net: 300, iban: germanIBAN(9)}, doc.ReasonNewAccount)
+	pages := s.upload("F-4.pdf", pdfOfPages(testInvoice{number: "F-4", net: 9100}.page(), termsPage))
+	s.addScanner()
 	s.fixtures = strings.NewReplacer(
+		"{duplicate}", string(duplicate.ID), "{account}", string(account.ID), "{pages}", string(pages.ID),
 		"{invitation}", invitation, "{key}", key.Key.ID, "{model}", doc.DefaultLLM, "{supplier}", strings.TrimPrefix(supplier, "/suppliers/"),
 		"{done}", string(done.ID), "{review}", string(review.ID), "{long}", strings.Repeat("x", 300),
 	)
+	return s
+}
+
+// addScanner adds a scanner that only states its capabilities.
+func (s formSite) addScanner() {
+	const capabilities = `<ScannerCapabilities><Version>2.6</Version><MakeAndModel>Flatbed</MakeAndModel><Platen><PlatenInputCaps>
+<MaxWidth>2550</MaxWidth><MaxHeight>3508</MaxHeight></PlatenInputCaps></Platen></ScannerCapabilities>`
+	scanner := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, capabilities) }))
+	s.t.Cleanup(scanner.Close)
+	s.must(s.anna, "POST", "/destinations/scanner", "name=flatbed&address="+scanner.URL)
+	s.await("the scanner can be used", func() bool { return strings.Contains(s.must(s.anna, "GET", "/scan", ""), `id="scan"`) })
+}
+
+// newSiteWithoutUsers returns a new node, whose setup link is the fixture {setup}.
+func newSiteWithoutUsers(t *testing.T) formSite {
+	t.Helper()
+	site := nodetest.Start(t, 1)
+	link := regexp.MustCompile(`/setup\?token=\S+`).FindString(site.Members[0].Console.String())
+	return formSite{controlledSite: atMember(t, site, site.Members[0]), anna: newActor("anna", "", ""), fixtures: strings.NewReplacer("{setup}", link)}
+}
+
+// newSiteOnCopiedFolder returns a node that has suspended erasure, because its data folder is a copy.
+func newSiteOnCopiedFolder(t *testing.T) formSite {
+	t.Helper()
+	n := newBucketNode(t, blobtest.StartMinio(t).Config(t))
+	n.Start()
+	n.Stop()
+	n.replaceWithCopy(n.copyData())
+	n.Start()
+	s := formSite{controlledSite: atMember(t, n.site, n.Member), fixtures: strings.NewReplacer()}
+	s.anna = s.person(s.key("admin", ""), "anna", "admin", "")
+	return s
+}
+
+// newSiteWithRetiringModel returns a node whose model has a successor. The model is stored, but never asked.
+func newSiteWithRetiringModel(t *testing.T) formSite {
+	t.Helper()
+	site := nodetest.Start(t, 1)
+	s := formSite{controlledSite: atMember(t, site, site.Members[0]), fixtures: strings.NewReplacer()}
+	s.anna = s.person(s.key("admin", ""), "anna", "admin", "")
+	model := httptest.NewServer(http.NotFoundHandler())
+	t.Cleanup(model.Close)
+	settings := secondReaderSettings(model.URL, false)
+	settings.Providers[0].Ends, settings.Providers[0].Successor = "2026-01-01", doc.DefaultLLM
+	_, err := s.admin.SetLLMSettings(t.Context(), settings)
+	s.check(err)
 	return s
 }
 
@@ -80,21 +133,30 @@ func TestForms(t *testing.T) {
 		}
 	}
 	for _, c := range cases {
-		route, ok := routes[c.route]
-		if !ok {
-			t.Errorf("there is no form with the route %s", c.route)
-			continue
-		}
-		var events []doc.AuditEvent
-		if c.page == "" {
-			events = s.auditedChanges(func() { s.send(s.anna, "POST", s.fixtures.Replace(c.path), s.fixtures.Replace(c.invalid)) })
+		if c.site == nil {
+			s.checkForm(c, routes)
 		} else {
-			events = s.submitInvalid(c, routes)
+			t.Run(c.route, func(t *testing.T) { c.site(t).checkForm(c, routes) })
 		}
-		isAudited := !slices.Contains(quiet, route.Action)
-		if isAudited && len(events) == 0 || slices.ContainsFunc(events, func(e doc.AuditEvent) bool { return e.Status < http.StatusBadRequest }) {
-			t.Errorf("%s: an invalid value is logged as %+v, want a refusal", c.route, events)
-		}
+	}
+}
+
+// checkForm submits the invalid value of c, and checks that the audit log records a refusal.
+func (s formSite) checkForm(c formCase, routes map[string]api.Route) {
+	route, ok := routes[c.route]
+	if !ok {
+		s.t.Errorf("there is no form with the route %s", c.route)
+		return
+	}
+	var events []doc.AuditEvent
+	if c.page == "" {
+		events = s.auditedChanges(func() { s.send(s.anna, "POST", s.fixtures.Replace(c.path), s.fixtures.Replace(c.invalid)) })
+	} else {
+		events = s.submitInvalid(c, routes)
+	}
+	isAudited := !slices.Contains(quiet, route.Action)
+	if isAudited && len(events) == 0 || slices.ContainsFunc(events, func(e doc.AuditEvent) bool { return e.Status < http.StatusBadRequest }) {
+		s.t.Errorf("%s: an invalid value is logged as %+v, want a refusal", c.route, events)
 	}
 }
 
@@ -112,6 +174,9 @@ func (s formSite) submitInvalid(c formCase, routes map[string]api.Route) []doc.A
 		posted = parse(query)
 	}
 	_, page, address := s.navigate(s.anna, "/", s.fixtures.Replace(address), posted)
+	if c.list != "" {
+		page = s.submitFile(s.anna, c.page, "list.csv", c.list)
+	}
 	forms := slices.DeleteFunc(s.parseForms(page), func(f pageForm) bool { return !f.hasInput() })
 	for _, f := range forms {
 		path, _, _ := strings.Cut(f.targets[0], "?")
@@ -128,7 +193,11 @@ func (s formSite) submitInvalid(c formCase, routes map[string]api.Route) []doc.A
 	}
 	target, entered := forms[i].targetOf(c.route), forms[i].values(true)
 	maps.Copy(entered, parse(c.invalid))
-	events := s.auditedChanges(func() { _, page, _ = s.navigate(s.anna, address, target, entered) })
+	sent := maps.Clone(entered)
+	for name, values := range parse(c.added) {
+		sent[name] = slices.Concat(sent[name], values)
+	}
+	events := s.auditedChanges(func() { _, page, _ = s.navigate(s.anna, address, target, sent) })
 	if strings.Contains(page, typedSecret) || !strings.Contains(page, `role="alert"`) {
 		s.t.Errorf("%s: the response has a secret, or no error", c.route)
 	}

@@ -60,9 +60,9 @@ func Routes(ports Ports) []api.Route {
 		{Method: "POST", Path: "/many/read", Perm: auth.Retry, Page: true, Long: true, Action: "document.retry", Summary: "Reprocess the selected documents", Handle: h.reprocessSelected},
 		{Method: "POST", Path: "/many/approve", Perm: auth.Review, Page: true, Long: true, Action: "document.review", Summary: "Approve the selected documents that need no review", Handle: h.approveSelected},
 		{Method: "POST", Path: "/many/assign", Perm: auth.Review, Page: true, Long: true, Action: "document.assign", Summary: "Assign the selected documents", Handle: h.assignSelected},
-		{Method: "POST", Path: "/many/as", Perm: auth.Retry, Page: true, Action: "document.ask", Summary: "Prompt for the type of the selected documents", Handle: h.promptType},
-		{Method: "POST", Path: "/many/to", Perm: auth.Review, Page: true, Action: "document.ask", Summary: "Prompt for the reviewer of the selected documents", Handle: h.promptAssignee},
-		{Method: "POST", Path: "/many/mark", Perm: auth.Review, Page: true, Action: "document.ask", Summary: "Prompt for the tags of the selected documents", Handle: h.promptTag},
+		{Method: "POST", Path: "/many/as", Perm: auth.Retry, Page: true, Action: "document.ask", Summary: "Prompt for the type of the selected documents", Handle: prompt(h.promptType).handle},
+		{Method: "POST", Path: "/many/to", Perm: auth.Review, Page: true, Action: "document.ask", Summary: "Prompt for the reviewer of the selected documents", Handle: prompt(h.promptAssignee).handle},
+		{Method: "POST", Path: "/many/mark", Perm: auth.Review, Page: true, Action: "document.ask", Summary: "Prompt for the tags of the selected documents", Handle: prompt(h.promptTag).handle},
 		{Method: "POST", Path: "/many/tag", Perm: auth.Review, Page: true, Long: true, Action: "document.tag", Summary: "Tag the selected documents", Handle: h.tagSelected},
 		{Method: "POST", Path: "/many/undo", Perm: auth.Review, Page: true, Long: true, Action: "document.undo", Summary: "Undo the last action on the selected documents", Handle: h.undoSelected},
 		{Method: "POST", Path: "/many/examples", Perm: auth.TypesWrite, Page: true, Action: "document.ask", Summary: "Create a document type from the selected documents", Handle: h.redirectToNewType},
@@ -106,12 +106,22 @@ func selectedDocuments(r *api.Request) (ids []doc.ID, formValue func(name string
 // that it created, or 0 if there is nothing that can be undone.
 type step func(ctx context.Context, id doc.ID, formValue func(string) string) (revision uint64, err error)
 
-// applyAndRender runs a bulk action and renders the result page. It calls do once for each document selected in
-// the form. outcome identifies the action on the result page.
-func (h handlers) applyAndRender(r *api.Request, outcome string, do step) error {
-	view, err := h.apply(r, outcome, do)
+// applyAnswer runs a bulk action with the form's answer to ask, and renders the result page, on which outcome identifies
+// the action. If the answer is invalid for all documents, it asks again.
+func (h handlers) applyAnswer(r *api.Request, outcome string, ask prompt, do step) error {
+	var invalid []error
+	view, err := h.apply(r, outcome, func(ctx context.Context, id doc.ID, formValue func(string) string) (uint64, error) {
+		revision, err := do(ctx, id, formValue)
+		if doc.CodeOf(err) == doc.Invalid {
+			invalid = append(invalid, err)
+		}
+		return revision, err
+	})
 	if err != nil {
 		return err
+	}
+	if view.Count == 0 && len(invalid) > 0 && len(invalid) == len(view.Refused) {
+		return ask(r, r.ShowError(invalid[0]))
 	}
 	return r.Render(ui.PageMany, view)
 }
@@ -190,7 +200,7 @@ func (h handlers) exportExcel(r *api.Request) error {
 // reprocessSelected reprocesses the selected documents, as the form's type if it names one. Only a change of type
 // can be undone.
 func (h handlers) reprocessSelected(r *api.Request) error {
-	return h.applyAndRender(r, "read", func(ctx context.Context, id doc.ID, formValue func(string) string) (uint64, error) {
+	return h.applyAnswer(r, "read", h.promptType, func(ctx context.Context, id doc.ID, formValue func(string) string) (uint64, error) {
 		before, err := h.Documents.Get(ctx, id)
 		if err != nil {
 			return 0, err
@@ -235,7 +245,7 @@ func (h handlers) approveSelected(r *api.Request) error {
 
 // assignSelected assigns the selected documents to the form's reviewer.
 func (h handlers) assignSelected(r *api.Request) error {
-	return h.applyAndRender(r, "assigned", func(ctx context.Context, id doc.ID, formValue func(string) string) (uint64, error) {
+	return h.applyAnswer(r, "assigned", h.promptAssignee, func(ctx context.Context, id doc.ID, formValue func(string) string) (uint64, error) {
 		rec, err := h.Desk.Assign(ctx, id, review.ActionRequest{By: r.Principal().String()}, formValue("to"), "")
 		return rec.Revision, err
 	})
@@ -243,26 +253,15 @@ func (h handlers) assignSelected(r *api.Request) error {
 
 // tagSelected adds the form's comma-separated tags to the selected documents.
 func (h handlers) tagSelected(r *api.Request) error {
-	var invalid []error
-	view, err := h.apply(r, "tagged", func(ctx context.Context, id doc.ID, formValue func(string) string) (uint64, error) {
+	return h.applyAnswer(r, "tagged", h.promptTag, func(ctx context.Context, id doc.ID, formValue func(string) string) (uint64, error) {
 		before, err := h.Documents.Get(ctx, id)
 		if err != nil {
 			return 0, err
 		}
 		rec, err := h.Desk.Tag(ctx, id, review.ActionRequest{By: r.Principal().String()}, strings.Split(formValue("tag"), ","), nil)
-		if doc.CodeOf(err) == doc.Invalid {
-			invalid = append(invalid, err)
-		}
 		if slices.Equal(rec.Tags, before.Tags) {
 			return 0, err
 		}
 		return rec.Revision, err
 	})
-	if err != nil {
-		return err
-	}
-	if view.Count == 0 && len(invalid) == len(view.Refused) { // the user has to correct the tag
-		return h.renderPrompt(r, ui.BulkAction{Ask: "tag", Error: r.ShowError(invalid[0])})
-	}
-	return r.Render(ui.PageMany, view)
 }

@@ -42,13 +42,19 @@ func (h handlers) redirectToNewType(r *api.Request) error {
 	return r.Redirect("/new-type?" + q.Encode())
 }
 
+// prompt renders the question of a bulk action, with the error of an earlier answer unless errorMessage is empty.
+type prompt func(r *api.Request, errorMessage string) error
+
+// handle asks the question for the first time.
+func (ask prompt) handle(r *api.Request) error { return ask(r, "") }
+
 // promptTag prompts for the tag to add to the selected documents.
-func (h handlers) promptTag(r *api.Request) error {
-	return h.renderPrompt(r, ui.BulkAction{Ask: "tag"})
+func (h handlers) promptTag(r *api.Request, errorMessage string) error {
+	return h.renderPrompt(r, ui.BulkAction{Ask: "tag", Error: errorMessage})
 }
 
 // promptType prompts for the document type to apply to the selected documents.
-func (h handlers) promptType(r *api.Request) error {
+func (h handlers) promptType(r *api.Request, errorMessage string) error {
 	types, err := h.Types.List(r.Context())
 	if err != nil {
 		return err
@@ -57,11 +63,11 @@ func (h handlers) promptType(r *api.Request) error {
 	for _, t := range types {
 		options = append(options, ui.Option{Value: t.Name, Text: cmp.Or(t.Title, t.Name)})
 	}
-	return h.renderPrompt(r, ui.BulkAction{Ask: "type", Options: options})
+	return h.renderPrompt(r, ui.BulkAction{Ask: "type", Options: options, Error: errorMessage})
 }
 
 // promptAssignee prompts for the reviewer to whom the selected documents are assigned.
-func (h handlers) promptAssignee(r *api.Request) error {
+func (h handlers) promptAssignee(r *api.Request, errorMessage string) error {
 	users, err := h.People()
 	if err != nil {
 		return err
@@ -72,5 +78,5 @@ func (h handlers) promptAssignee(r *api.Request) error {
 			options = append(options, ui.Option{Value: u.Name, Text: cmp.Or(u.DisplayName, u.Name)})
 		}
 	}
-	return h.renderPrompt(r, ui.BulkAction{Ask: "person", Options: options})
+	return h.renderPrompt(r, ui.BulkAction{Ask: "person", Options: options, Error: errorMessage})
 }

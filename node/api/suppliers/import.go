@@ -49,6 +49,16 @@ func hasUnpreviewedAnswers(form values) bool {
 	return !slices.Equal(slices.Concat(form["number_column"], form["name_column"], form["status"]), form["shown"])
 }
 
+// previewWithoutAnswers returns the preview into which the refused answers of form are put back, or nil if the list is no
+// longer staged.
+func (h handlers) previewWithoutAnswers(r *api.Request, digest string, form values) *doc.SupplierImport {
+	preview, err := h.repeatPreview(r, digest, values{"name": form["name"]})
+	if err != nil {
+		return nil
+	}
+	return &preview
+}
+
 // repeatPreview previews the staged list with the given digest again, with the answers in form.
 func (h handlers) repeatPreview(r *api.Request, digest string, form values) (doc.SupplierImport, error) {
 	options, err := parseListOptions(form)
@@ -71,7 +81,7 @@ func (h handlers) renderRefusedList(r *api.Request, form values, errorMessage st
 	state := listPageState{errorText: errorMessage}
 	if hasUnpreviewedAnswers(form) {
 		if preview, err := h.repeatPreview(r, form.Get("digest"), form); err != nil {
-			state.errorText = r.ShowError(err)
+			state.errorText, state.preview = r.ShowError(err), h.previewWithoutAnswers(r, form.Get("digest"), form)
 		} else {
 			state.preview = &preview
 		}

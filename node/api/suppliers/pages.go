@@ -148,7 +148,12 @@ func (h handlers) previewImportForm(r *api.Request) error {
 		if err != nil {
 			return err
 		}
-		return h.renderListWithError(r, nil, errorMessage)
+		state := listPageState{errorText: errorMessage}
+		if digest := r.Query("digest"); digest != "" {
+			form, _ := r.Form() // importFromForm has reported any error
+			state.preview = h.previewWithoutAnswers(r, digest, form)
+		}
+		return h.renderList(r, state)
 	}
 	return h.renderList(r, listPageState{preview: &out})
 }

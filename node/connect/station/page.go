@@ -125,6 +125,9 @@ func (s *Stations) pageRoutes() []api.Route {
 		}}.Route(),
 		{Method: "GET", Path: todayPath + "/password", Perm: auth.Submit, Page: true, Summary: "the same page, when it is loaded again", Handle: func(r *api.Request) error { return r.Redirect(todayPath) }},
 		act("password", "station.password", "make a new short password for the devices of a station", func(r *api.Request, key string, v url.Values) (string, error) {
+			if err := checkWay(v.Get("way")); err != nil {
+				return "", err
+			}
 			login, password, err := s.site.Deliver.Auth.IssueStationLogin(r.Context(), key, nil)
 			if r.Audit(err) != nil {
 				return "", err
@@ -205,6 +208,14 @@ func (s *Stations) handleEdit(r *api.Request, key string, v url.Values) (string,
 		err = a.SetStationType(r.Context(), key, v.Get("type"))
 	}
 	return setupPath, err
+}
+
+// checkWay returns an Invalid error unless name is empty or a protocol by which devices deliver.
+func checkWay(name string) error {
+	if !slices.Contains([]string{"", "https", "smtp", "sftp", "ftp"}, name) {
+		return doc.Errorf(doc.Invalid, "choose a device type")
+	}
+	return nil
 }
 
 // checkType returns an Invalid error unless name is empty or the name of a document type.

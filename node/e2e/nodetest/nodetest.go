@@ -53,6 +53,7 @@ type Site struct {
 type Member struct {
 	*client.Client
 	Name, Data string
+	Console    launch.Log // what the node prints, such as the setup link
 	site       *Site
 	joining    [2]string  // address and token of the first start; empty: none
 	peer       string     // where the others find it: as on a real box, the same after a restart
@@ -212,7 +213,7 @@ func (m *Member) TryStart(ctx context.Context) error {
 	cfg := m.config()
 	log := slog.New(unasked{slog.NewTextHandler(m.site.logs, nil)}).With("box", m.Name)
 	isFounding := m.Client == nil && m.joining[0] == ""
-	n, c, err := StartNode(ctx, cfg, Options{Logger: log, AllowUnread: isFounding && !m.site.ReviewsWording})
+	n, c, err := StartNode(ctx, cfg, Options{Logger: log, Console: &m.Console, AllowUnread: isFounding && !m.site.ReviewsWording})
 	if err != nil {
 		return err
 	}

@@ -16,6 +16,7 @@ import (
 // Options holds the optional settings of StartNode.
 type Options struct {
 	Logger     *slog.Logger // nil: silent
+	Console    io.Writer    // receives the banner; may be nil
 	SavedWords string       // see node.Node.SaveWordsIn
 	// AllowUnread sets doc.WordingSettings.AllowUnread once the node is ready.
 	AllowUnread bool
@@ -28,7 +29,7 @@ func StartNode(ctx context.Context, cfg config.Config, o Options) (n *node.Node,
 		return nil, nil, err
 	}
 	n.SaveWordsIn(o.SavedWords)
-	if err = n.Start(ctx, io.Discard); err == nil {
+	if err = n.Start(ctx, cmp.Or(o.Console, io.Discard)); err == nil {
 		c, err = launch.Connect(cfg.Data)
 	}
 	if err == nil && o.AllowUnread {
