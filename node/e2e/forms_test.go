@@ -51,7 +51,7 @@ func newFormSite(t *testing.T) formSite {
 	review := s.upload("F-2.pdf", testInvoice{number: "F-2", net: 9000}.pdf())
 	duplicate := s.uploadWaiting(testInvoice{number: "F-1", heading: "Invoice (reprint)"}, doc.ReasonDuplicate)
 	account := s.uploadWaiting(testInvoice{number: "F-3", net: 300, iban: germanIBAN(9)}, doc.ReasonNewAccount)
-	pages := s.upload("F-4.pdf", pdfOfPages(testInvoice{number: "F-4", net: 9100}.page(), termsPage))
+	pages := s.upload("F-4.pdf", pdfOfPages(testInvoice{number: "F-4", net: 400}.page(), termsPage))
 	s.addScanner()
 	s.fixtures = strings.NewReplacer(
 		"{duplicate}", string(duplicate.ID), "{account}", string(account.ID), "{pages}", string(pages.ID),
