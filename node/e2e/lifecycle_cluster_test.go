@@ -77,7 +77,7 @@ func TestLifeCycle_ThreeNodes(t *testing.T) {
 		s.await(m.Name+" serves no original", func() bool { return len(node.storedIDs()) == 0 })
 		node.checkOutputsAgree("on " + m.Name)
 		var remaining []string
-		waiting, cancel := context.WithTimeout(ctx, nodetest.Patience)
+		waiting, cancel := context.WithTimeout(ctx, 2*nodetest.Patience) // the broker compacts its Raft log every two minutes
 		defer cancel()
 		if !nodetest.Poll(waiting, func() bool { remaining = filesWithWord(m.Data, "zinnober"); return len(remaining) == 0 }) {
 			t.Errorf("%s still has words of erased documents in %v", m.Name, remaining)
