@@ -134,6 +134,46 @@ func (d Disclosure) allows(level doc.DisclosureLevel) bool {
 	return level.Within(d.Level) || slices.ContainsFunc(d.Exceptions, func(r doc.EgressRule) bool { return level.Within(r.Allow) })
 }
 
+// exceptionWarnings returns a warning for each group of a route's documents for which the named model, which receives d,
+// does less than for the others. mayConfirm reports that it confirms the values of some documents.
+func exceptionWarnings(d Disclosure, model, routeName string, mayConfirm bool) (warnings []string) {
+	check := func(documents string, level doc.DisclosureLevel) {
+		warning := ""
+		if level == doc.CloudNever {
+			warning = fmt.Sprintf("%s may receive nothing of %s, so %s skips it for them: see recto llm policy", model, documents, routeName)
+		} else if mayConfirm && !doc.CloudPage.Within(level) {
+			warning = fmt.Sprintf("%s receives only redacted text of %s, so in %s it neither confirms their values nor checks another model's: see recto llm policy",
+				model, documents, routeName)
+		}
+		if warning != "" && !slices.Contains(warnings, warning) {
+			warnings = append(warnings, warning)
+		}
+	}
+	check("the documents without a rule of their own", d.Level)
+	for _, r := range d.Exceptions {
+		if r.Field != "" && r.Allow == doc.CloudNever { // the other fields are still sent, in redacted excerpts
+			r.Allow = doc.CloudText
+		}
+		if r.Field == "" || !doc.CloudPage.Within(r.Allow) && doc.CloudPage.Within(d.Level) {
+			check(describeDocuments(r), r.Allow)
+		}
+	}
+	return warnings
+}
+
+// describeDocuments returns how messages refer to the documents that a rule applies to.
+func describeDocuments(r doc.EgressRule) string {
+	switch {
+	case r.Type != "" && r.Source != "":
+		return fmt.Sprintf("the documents of the type %s from the source %s", r.Type, r.Source)
+	case r.Type != "":
+		return fmt.Sprintf("the documents of the type %s", r.Type)
+	case r.Source != "":
+		return fmt.Sprintf("the documents from the source %s", r.Source)
+	}
+	return fmt.Sprintf("the documents with the field %s", r.Field)
+}
+
 // RouteWarnings returns the reasons why the routes of s do less than an administrator may expect.
 func RouteWarnings(s doc.LLMSettings) (warnings []string) {
 	for _, route := range s.Routes {
@@ -152,6 +192,9 @@ func RouteWarnings(s doc.LLMSettings) (warnings []string) {
 			}
 			usable++
 			isRedacted := !p.LAN && !receives.allows(doc.CloudPage)
+			if !p.LAN {
+				warnings = append(warnings, exceptionWarnings(receives, model, name, p.Confirms && !isRedacted)...)
+			}
 			if isRedacted {
 				warn("%s receives only redacted text in %s, so it cannot confirm values: see recto llm policy", model, name)
 			}

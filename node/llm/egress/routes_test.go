@@ -122,6 +122,32 @@ func TestRouteWarnings(t *testing.T) {
 	}
 }
 
+func TestRouteWarningsCoverEveryType(t *testing.T) {
+	t.Parallel()
+	all := doc.EgressRule{Allow: doc.CloudPage}
+	for _, c := range []struct {
+		rules []doc.EgressRule
+		want  []string
+	}{
+		{[]doc.EgressRule{all, {Type: "invoice", Allow: doc.CloudMasked}}, []string{"a receives only redacted text of the documents of the type invoice"}},
+		{[]doc.EgressRule{all, {Type: "identity", Allow: doc.CloudNever}}, []string{"a may receive nothing of the documents of the type identity"}},
+		{[]doc.EgressRule{all, {Source: "mail", Allow: doc.CloudMasked}}, []string{"redacted text of the documents from the source mail"}},
+		{[]doc.EgressRule{all, {Field: "iban", Allow: doc.CloudNever}}, []string{"redacted text of the documents with the field iban"}},
+		{[]doc.EgressRule{{Type: "invoice", Allow: doc.CloudPage}}, []string{"nothing of the documents without a rule of their own"}},
+		{[]doc.EgressRule{all, {Type: "receipt", Allow: doc.CloudNever}}, nil}, // its own route has no external model
+		{[]doc.EgressRule{all, {Type: "invoice", Provider: "b", Allow: doc.CloudNever}}, nil},
+	} {
+		s := mustEdit(t, newSettingsGate(t), func(s *doc.LLMSettings) {
+			s.Providers[slices.IndexFunc(s.Providers, func(p doc.Provider) bool { return p.LAN })].Confirms = true
+			s.Routes = []doc.ModelRoute{{Models: []string{"small", "a"}}, {Type: "receipt", Models: []string{"small"}}}
+			s.Policy.Rules = c.rules
+		})
+		if got := RouteWarnings(s); !slices.EqualFunc(got, c.want, strings.Contains) {
+			t.Errorf("%+v: got %q, want %q", c.rules, got, c.want)
+		}
+	}
+}
+
 func TestDisclosureOf(t *testing.T) {
 	t.Parallel()
 	s := doc.LLMSettings{Routes: []doc.ModelRoute{{Type: "receipt"}}, Policy: doc.EgressPolicy{Rules: []doc.EgressRule{
