@@ -155,6 +155,8 @@ type Record struct {
 	DataCurrencies map[string]string `json:"data_currencies,omitempty"`
 	// DataUnits has the printed unit of each number in Data that has one, by its JSON pointer.
 	DataUnits map[string]string `json:"data_units,omitempty"`
+	// ModelStatus states why the document waits for a language model, or lacks its answer. It is derived like Data.
+	ModelStatus *ModelStatus `json:"model_status,omitempty"`
 	// Verdict states how far Data can be relied on. It is derived like Data.
 	Verdict ResultVerdict `json:"verdict,omitempty"`
 	// Payment states what to pay for an invoice that was not rejected. It has an amount only while the invoice is done.

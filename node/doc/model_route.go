@@ -33,10 +33,12 @@ type ModelStep struct {
 	Model    string     `json:"model"`
 	Reason   StepReason `json:"reason"`
 	// Fields names the first of the fields that Reason concerns.
-	Fields   []string    `json:"fields,omitempty"`
-	Outcome  StepOutcome `json:"outcome"`
-	Requests int         `json:"requests,omitempty"`
-	Micros   int64       `json:"micros,omitempty"` // cost, in millionths of Usage.Currency
+	Fields  []string    `json:"fields,omitempty"`
+	Outcome StepOutcome `json:"outcome"`
+	// Cause states why a failed step has no answer. With many causes, the model has received no request.
+	Cause    ModelCause `json:"cause,omitempty"`
+	Requests int        `json:"requests,omitempty"`
+	Micros   int64      `json:"micros,omitempty"` // cost, in millionths of Usage.Currency
 }
 
 // StepReason states why a model was asked. Clients must accept reasons that they do not know.

@@ -48,7 +48,7 @@ func (r Record) Derived() DerivedMembers {
 func (r Record) WithoutDerived() Record {
 	r.Data, r.HasSchema, r.DataCurrency, r.DataCurrencies, r.DataUnits, r.Verdict, r.Payment = nil, false, "", nil, nil, "", nil
 	r.DataProblems, r.DataDoubts, r.DataUnchecked, r.DataStatuses, r.DataHandwritten, r.Duplicate = nil, nil, nil, nil, nil, false
-	r.Role, r.Behind = "", false
+	r.Role, r.Behind, r.ModelStatus = "", false, nil
 	return r
 }
 
@@ -73,7 +73,8 @@ type ShortResult struct {
 	// DataHandwritten lists the JSON pointers of the handwritten values.
 	DataHandwritten []string `json:"data_handwritten,omitempty"`
 	// Pending names the language model that has yet to read the document, as in [Result].
-	Pending string `json:"pending,omitempty"`
+	Pending     string       `json:"pending,omitempty"`
+	ModelStatus *ModelStatus `json:"model_status,omitempty"`
 	// InDoubt names the unverified values, as [Result.UnverifiedFields] does. It names a table in place of its cells.
 	InDoubt []string `json:"in_doubt,omitempty"`
 	// LineItemStatus states whether the line items of an invoice are complete, as in [Result].

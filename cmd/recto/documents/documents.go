@@ -206,8 +206,8 @@ func printRecordWith(s cli.Session, r doc.Record, asJSON bool, payments func(io.
 	}
 	printReviewReasons(s.Out, r)
 	printSettlementAdvice(s.Out, r)
-	if r.Reason.Answering() {
-		terminal.Fprintf(s.Out, "  waits: %s\n", r.Reason.Message)
+	if status := r.ModelStatus; status != nil && status.Waiting {
+		terminal.Fprintf(s.Out, "  waits: %s\n", status.Message)
 	}
 	for _, c := range r.Children {
 		fmt.Fprintln(s.Out, "  holds:", c)

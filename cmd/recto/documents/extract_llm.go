@@ -6,18 +6,18 @@ import (
 	"flag"
 	"fmt"
 	"math"
+	"net"
+	"net/url"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/standalone"
 )
-
-// assumedPrices apply to an external model whose prices are unknown, so that the spending limit still bounds a run.
-const assumedPrices = "5/25"
 
 // slowModelTimeout is the default time limit of a request to a compatible server, which may run on a CPU.
 const slowModelTimeout = 10 * time.Minute
@@ -46,7 +46,7 @@ func (f *modelFlags) register(fs *flag.FlagSet) {
 	fs.StringVar(&f.keyFile, "llm-key-file", "", "`file` with the provider's API key (default: the key in $"+llmKeyVariable+" if there is only one model, or for openai in $OPENAI_API_KEY)")
 	fs.StringVar(&f.keyVariable, "llm-key-env", "", "`name` of the environment variable with the provider's API key")
 	fs.StringVar(&f.limit, "llm-limit", "", "spending limit of the model in this run, in `USD` (default: 10)")
-	fs.StringVar(&f.prices, "llm-prices", "", "`prices` in USD per million input and output tokens, such as 2.50/10 (default: those of the preset, or "+assumedPrices+")")
+	fs.StringVar(&f.prices, "llm-prices", "", "`prices` in USD per million input and output tokens, such as 2.50/10; required for an external model whose prices Recto does not know")
 	fs.StringVar(&f.proxy, "llm-proxy", "", "`URL` of a proxy for an external model; proxy environment variables are ignored")
 	fs.DurationVar(&f.timeout, "llm-timeout", 0, "time limit of one request, as a `duration` (default: 10m for compatible and lan)")
 	fs.BoolVar(&f.confirms, "llm-confirms", false, "accept values on which the model and Recto agree (default: on, except with --llm lan)")
@@ -97,15 +97,24 @@ func (f *modelFlags) loadStep(s cli.Session) (standalone.Step, error) {
 	if strings.TrimSpace(setup.Key) == "" && f.needsKey {
 		return standalone.Step{}, f.missingKeyError()
 	}
-	if !standalone.HasPrices(setup) {
-		input, output, _ := strings.Cut(assumedPrices, "/")
-		setup.Prices, _ = cli.ParsePrices(input, output) // a valid constant
-		_, _ = fmt.Fprintf(s.Err, "The prices of %s are unknown, so the spending limit assumes --llm-prices %s.\n", setup.Model, assumedPrices)
+	if p, isUnpriced := standalone.FindUnpriced(setup); isUnpriced {
+		if f.limit != "" || !isOwnAddress(p.URL) {
+			return standalone.Step{}, fmt.Errorf("the prices of %s are unknown, so no spending limit could apply: "+
+				"add --llm-prices IN/OUT in USD per million tokens, or use --llm lan for a server in your network", p.Model)
+		}
+		setup.Prices = &doc.Prices{}
+		_, _ = fmt.Fprintf(s.Err, "No spending limit applies to %s, which is at a local address. If that server forwards to a paid model, add --llm-prices.\n", p.Model)
 	}
 	if warning := retirementWarning(setup, time.Now()); warning != "" {
 		_, _ = fmt.Fprintln(s.Err, warning)
 	}
 	return standalone.Step{Setup: setup, Proxy: f.proxy}, nil
+}
+
+// isOwnAddress reports whether a URL names this machine or a private IP address.
+func isOwnAddress(address string) bool {
+	u, err := url.Parse(address)
+	return err == nil && (outbound.IsLoopbackHost(u.Hostname()) || net.ParseIP(u.Hostname()).IsPrivate())
 }
 
 // retirementWarning returns the warning about a preset model that its provider retires soon or has retired, or "".

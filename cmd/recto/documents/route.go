@@ -20,7 +20,7 @@ var outcomePhrases = map[doc.StepOutcome]string{
 	doc.StepAgreed:       "it agrees with an earlier model",
 	doc.StepInconclusive: "it repeats an earlier answer, but that is no independent evidence",
 	doc.StepNotUsed:      "its answer is not used",
-	doc.StepFailed:       "it gave no usable answer",
+	doc.StepFailed:       "there is no answer from it",
 	doc.StepWaiting:      "its answer is still to come",
 }
 
@@ -28,7 +28,14 @@ var outcomePhrases = map[doc.StepOutcome]string{
 func printRoute(w io.Writer, r doc.Result) {
 	for _, step := range r.Steps {
 		outcome := cmp.Or(outcomePhrases[step.Outcome], string(step.Outcome))
-		terminal.Fprintf(w, "  step %d: %s (%s) was asked because %s; %s\n", step.Number, step.Provider, step.Model, step.Why(), outcome)
+		verb := "was asked"
+		if step.Outcome == doc.StepFailed || step.Outcome == doc.StepWaiting { // it may have received no request
+			verb = "was chosen"
+		}
+		if step.Cause != "" {
+			outcome += " (" + string(step.Cause) + ")"
+		}
+		terminal.Fprintf(w, "  step %d: %s (%s) %s because %s; %s\n", step.Number, step.Provider, step.Model, verb, step.Why(), outcome)
 	}
 	differences := review.Differences(r)
 	for i, d := range differences {

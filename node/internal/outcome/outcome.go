@@ -19,6 +19,7 @@ import (
 	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/internal/derive"
 	"github.com/recto-edge/recto/node/internal/lag"
+	"github.com/recto-edge/recto/node/internal/modelstatus"
 )
 
 // Limits on doc.Record.DataProblems, DataDoubts and DataUnchecked, so that they fit into a webhook message.
@@ -61,7 +62,7 @@ func build(all []doc.Type, r doc.Record, acceptedOnly bool, known ...doc.Extract
 	if r.Duplicate, r.Behind = isDuplicate, isBehind; r.ID != "" { // a file that is not stored has no role
 		r.Role = lifecycle.RoleOf(r)
 	}
-	if r.Result == nil || lifecycle.IsContainer(r) {
+	if r.ModelStatus = modelstatus.Of(r); r.Result == nil || lifecycle.IsContainer(r) {
 		return withoutPayment(r), doc.Extraction{}
 	}
 	judged := withFilingAsApproval(r)

@@ -26,6 +26,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/learned/trust"
 	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/modelstatus"
 	"github.com/recto-edge/recto/node/internal/typechange"
 	"github.com/recto-edge/recto/node/llm/request"
 )
@@ -247,7 +248,7 @@ func (c *session) loadWords(ctx context.Context) bool {
 func (c *session) reportUnsent() {
 	if c.document.isAdHoc() && !c.wasRead && !c.out.HasWarning(doc.WarnLLMFailed) && !c.out.HasWarning(doc.WarnLLMInjection) {
 		err := doc.Errorf(doc.Invalid, "the policy does not allow the pages to be sent, or they have no text: see recto llm policy")
-		c.recordFailure(c.providers()[0], err)
+		c.recordFailure(c.providers()[0], modelstatus.Unasked(*err, doc.ModelPolicy))
 	}
 }
 
@@ -329,7 +330,7 @@ func (c *session) input(p doc.Provider) request.Input {
 
 // recordFailure adds the warning about a failed request, and marks the result as unanswered.
 func (c *session) recordFailure(p doc.Provider, err error) {
-	c.out.AddWarnings(doc.NewWarning(doc.WarnLLMFailed, p.Model, userMessage(err)))
+	c.out.AddWarnings(modelstatus.NewWarning(p.Model, userMessage(err), err))
 	c.out.Unanswered = p.Name
 	if c.document.Failed != nil {
 		c.document.Failed(p, err)

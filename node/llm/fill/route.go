@@ -129,7 +129,7 @@ func (w *walk) ask(ctx context.Context, p doc.Provider, step doc.ModelStep) (isE
 		plan.why += ", because " + step.Why()
 	}
 	m, err := w.execute(ctx, plan)
-	step.Outcome = outcomeOf(err)
+	step.Outcome, step.Cause = outcomeOf(err), causeOf(err)
 	step.Requests, step.Micros = w.out.Usage.Questions-before.Usage.Questions, w.out.Usage.Micros-before.Usage.Micros
 	if step.Outcome != "" {
 		w.steps = append(w.steps, step)

@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/internal/modelstatus"
 	"github.com/recto-edge/recto/node/llm/internal/agreement"
 	"github.com/recto-edge/recto/node/llm/request"
 )
@@ -66,6 +67,19 @@ func outcomeOf(err error) doc.StepOutcome {
 		return ""
 	}
 	return doc.StepFailed
+}
+
+// causeOf returns why a step that ended with err has failed, or "" if it has not.
+func causeOf(err error) doc.ModelCause {
+	switch {
+	case outcomeOf(err) != doc.StepFailed:
+		return ""
+	case errors.Is(err, request.ErrInjection):
+		return doc.ModelInjection
+	case errors.As(err, new(request.SizeError)):
+		return doc.ModelTooLarge
+	}
+	return modelstatus.CauseOf(err)
 }
 
 // endsRoute reports whether no other model is asked after a step that ended with err.

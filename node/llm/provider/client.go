@@ -2,7 +2,7 @@
 // builds requests to suit a model's capabilities, determines the cause of a failure, and tracks outages.
 //
 // It guarantees that a request is billed at most twice and sent only through the egress gate, that a response is either
-// complete or an error, and that no error repeats the provider's text, which may contain the prompt. The content
+// complete or an error, and that an error quotes the provider only without secrets and the document's words. The content
 // of prompts and the evaluation of responses are up to the caller.
 package provider
 
@@ -14,6 +14,7 @@ import (
 	"log/slog"
 	"math/rand/v2"
 	"net/http"
+	"strings"
 	"sync"
 	"time"
 
@@ -170,7 +171,7 @@ func (c *Client) retune(p doc.Provider, t *tuning, f *fault) bool {
 		room := t.reasoningRoom(p)
 		t.room = min(max(4*room, minRetryRoom), maxRetryRoom)
 		return t.room > room && !isFailing
-	case f != nil && f.status == http.StatusBadRequest && p.LAN && !p.Abilities.Reasoning && !f.is(causeContext):
+	case f != nil && f.status == http.StatusBadRequest && p.LAN && !p.Abilities.Reasoning && f.err.Code != doc.TooLarge:
 		t.omitEffort = !t.omitEffort // some servers reject the reasoning effort parameter or its value
 		c.historyOf(p).tune(func(kept *tuning) { kept.omitEffort = t.omitEffort })
 		return t.omitEffort
@@ -181,14 +182,15 @@ func (c *Client) retune(p doc.Provider, t *tuning, f *fault) bool {
 // gatedRequest is the HTTP client for one attempt. It sends through the gate and captures the status, headers and
 // gate error, which the client library does not expose.
 type gatedRequest struct {
-	gate Gate
-	// sending describes the request for the gate's policy check and log.
-	sending doc.EgressRequest
+	gate    Gate
+	request doc.LLMRequest
 	// done reports the outcome to the gate and returns the request's cost.
 	done    func(doc.EgressOutcome) (doc.Cost, error)
 	status  int
 	header  http.Header
-	refused error // the error returned by the gate
+	refused error        // the error returned by the gate
+	key     string       // the API key that was sent
+	body    bytes.Buffer // of the response, as far as the client library has read it
 
 	extraParameters string // see addParameters
 }
@@ -203,19 +205,24 @@ func (f *gatedRequest) Do(r *http.Request) (*http.Response, error) {
 		body = addParameters(body, f.extraParameters)
 		r.Body, r.GetBody, r.ContentLength = io.NopCloser(bytes.NewReader(body)), nil, int64(len(body))
 	}
-	resp, done, err := f.gate.Send(r.Context(), f.sending, r)
+	resp, done, err := f.gate.Send(r.Context(), f.request.Sending, r)
 	if err != nil {
 		f.refused = err
 		return nil, err
 	}
 	f.done, f.status, f.header = done, resp.StatusCode, resp.Header
+	f.key = sentKey(resp)
+	resp.Body = struct {
+		io.Reader
+		io.Closer
+	}{io.TeeReader(resp.Body, &f.body), resp.Body}
 	return resp, nil
 }
 
 // sendOnce makes one attempt at the LLM request q and reports its outcome to the egress gate. The fault is nil on
 // success.
 func (c *Client) sendOnce(ctx context.Context, p doc.Provider, q doc.LLMRequest, t tuning) (doc.LLMResponse, *fault) {
-	f := &gatedRequest{gate: c.gate, sending: q.Sending, extraParameters: t.extraParameters(q.Schema)}
+	f := &gatedRequest{gate: c.gate, request: q, extraParameters: t.extraParameters(q.Schema)}
 	cfg := openai.DefaultConfig("") // the gate adds the key
 	cfg.BaseURL, cfg.HTTPClient = p.URL, f
 	resp, err := openai.NewClientWithConfig(cfg).CreateChatCompletion(ctx, buildChatRequest(p, q, t))
@@ -226,6 +233,7 @@ func (c *Client) sendOnce(ctx context.Context, p doc.Provider, q doc.LLMRequest,
 		c.facts.update(p, func(facts *modelFacts) { facts.servedModel = resp.Model })
 		if len(resp.Choices) > 0 {
 			finish = string(resp.Choices[0].FinishReason)
+			addReasoning(&resp.Choices[0].Message, f.body.Bytes())
 		}
 		out.Text, failure = extractJSON(p, resp, q.Schema, t.reasoningRoom(p))
 		_, reasoning := responseText(resp)
@@ -246,6 +254,9 @@ func (c *Client) sendOnce(ctx context.Context, p doc.Provider, q doc.LLMRequest,
 	outcome := doc.EgressOutcome{Status: f.status, Finish: finish, Cost: out.Cost}
 	if failure != nil {
 		outcome.Error, outcome.Rejected = failure.err.Message, failure.unbilled
+		if !isTest(q) { // no entry of the egress log can be erased
+			outcome.Error = strings.Replace(outcome.Error, failure.quote, "", 1)
+		}
 	}
 	cost, err := f.done(outcome)
 	if err != nil {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"net/http"
+	"regexp"
 	"sync"
 	"time"
 
@@ -26,8 +27,13 @@ type dialect struct {
 	// addsMaxTokens adds max_tokens to the request of a reasoning model, because Ollama ignores max_completion_tokens.
 	addsMaxTokens bool
 	// forbidsStoring adds "store": false.
-	forbidsStoring bool
+	forbidsStoring   bool
+	omitsTemperature bool
 }
+
+// fixedTemperaturePattern matches the models that are known to reject a temperature: Claude 4.7 and later. Any other such
+// model costs each process one free request.
+var fixedTemperaturePattern = regexp.MustCompile(`claude-[a-z]+-(4[-.][7-9]|[5-9])\b`)
 
 // maxRememberedSchemas bounds the memory that callers' schemas can take. A forgotten schema costs one free request.
 const maxRememberedSchemas = 4096
@@ -48,11 +54,24 @@ type schemaKey struct {
 
 // modelFacts holds what is known about the server of one model.
 type modelFacts struct {
-	isOllama         bool
-	rejectsMaxTokens bool
-	rejectsStore     bool
-	servedModel      string // as the latest response names it
-	window           contextWindow
+	isOllama           bool
+	rejectsMaxTokens   bool
+	rejectsStore       bool
+	rejectsTemperature bool
+	servedModel        string // as the latest response names it
+	window             contextWindow
+	images             imageLimit
+}
+
+// imageLimit is the fewest images for which a server has recently rejected a request.
+type imageLimit struct {
+	rejected int
+	at       time.Time
+}
+
+// excludes reports whether the server would reject q for its images.
+func (l imageLimit) excludes(q doc.LLMRequest, now time.Time) bool {
+	return now.Sub(l.at) < windowTTL && len(q.Pictures) >= l.rejected
 }
 
 // of returns the facts about the model of p.
@@ -84,9 +103,10 @@ func (s *serverFacts) dialectFor(p doc.Provider, schema []byte) dialect {
 		format = formatGrammar
 	}
 	d := dialect{
-		format:         format,
-		addsMaxTokens:  p.Abilities.Reasoning && (p.LAN || facts.isOllama) && !facts.rejectsMaxTokens,
-		forbidsStoring: mayStore(p) && !facts.rejectsStore,
+		format:           format,
+		addsMaxTokens:    p.Abilities.Reasoning && (p.LAN || facts.isOllama) && !facts.rejectsMaxTokens,
+		forbidsStoring:   mayStore(p) && !facts.rejectsStore,
+		omitsTemperature: p.Abilities.Reasoning || facts.rejectsTemperature || fixedTemperaturePattern.MatchString(p.Model),
 	}
 	if !p.Abilities.Schema {
 		d.format = formatText
@@ -110,8 +130,11 @@ func (c *Client) sendWithFallback(ctx context.Context, p doc.Provider, q doc.LLM
 	if !isTest(q) && c.facts.of(p).window.excludes(q, time.Now()) {
 		return doc.LLMResponse{}, tooLargeFault(p)
 	}
+	if !isTest(q) && c.facts.of(p).images.excludes(q, time.Now()) {
+		return doc.LLMResponse{}, imageLimitFault()
+	}
 	t.dialect = c.facts.dialectFor(p, q.Schema)
-	first := t.format
+	first, hadTemperature := t.format, !t.omitsTemperature
 	for {
 		response, f := c.sendOnce(ctx, p, q, t)
 		if f != nil && f.rejectsStore && t.forbidsStoring { // a compatible server that was set up as OpenAI
@@ -122,7 +145,15 @@ func (c *Client) sendWithFallback(ctx context.Context, p doc.Provider, q doc.LLM
 				c.log.Warn("LLM provider rejected the parameter store, which is now omitted", "provider", p.Name)
 			}
 		}
+		if hadTemperature && t.omitsTemperature && (f == nil || !f.rejected) {
+			c.facts.update(p, func(facts *modelFacts) { facts.rejectsTemperature = true })
+		}
 		switch {
+		case f != nil && IsImageLimit(f.err):
+			c.facts.update(p, func(facts *modelFacts) { facts.images = imageLimit{len(q.Pictures), time.Now()} })
+		case f != nil && f.rejectsTemperature && !t.omitsTemperature:
+			t.omitsTemperature = true
+			continue
 		case f != nil && f.rejectsMaxTokens && t.addsMaxTokens:
 			t.addsMaxTokens = false
 			c.facts.update(p, func(facts *modelFacts) { facts.rejectsMaxTokens = true })

@@ -26,14 +26,30 @@ type fault struct {
 	rejected bool
 	// unbilled is set if the provider rejected the request's parameters before the model ran.
 	unbilled bool
-	// These are set if the error may be about the response format, or names the parameter max_tokens or store.
-	rejectsFormat, rejectsMaxTokens, rejectsStore bool
+	// These are set if the error may be about the response format, or names one of the other parameters.
+	rejectsFormat, rejectsMaxTokens, rejectsStore, rejectsTemperature bool
+	// quote is the part of the messages that repeats the provider's words, or "".
+	quote string
 	// pause is how long the provider has requested that no requests be sent.
 	pause time.Duration
 }
 
 // is reports whether f is a failure with the cause of the given code.
 func (f *fault) is(code string) bool { return f != nil && f.cause != nil && f.cause.Code == code }
+
+// documentCauses maps the code of a cause to the cause that a document shows.
+var documentCauses = map[string]doc.ModelCause{
+	"model_key": doc.ModelKeyRejected, "model_quota": doc.ModelNoCredit, "model_retired": doc.ModelRetired,
+	causeBusy: doc.ModelRateLimited, causeContext: doc.ModelTooLarge,
+	"model_away": doc.ModelUnavailable, "model_slow": doc.ModelUnavailable, "model_failed": doc.ModelUnavailable,
+	"model_strange": doc.ModelUnavailable,
+	causeReasons:    doc.ModelUnusable, causeTruncates: doc.ModelUnusable, causeFormat: doc.ModelUnusable, causeRefuses: doc.ModelUnusable,
+}
+
+// documentCause returns the cause that a document shows for a failure with the given cause.
+func documentCause(cause *doc.Cause) doc.ModelCause {
+	return cmp.Or(documentCauses[cause.Code], doc.ModelRejected)
+}
 
 // testError converts the failure f to the error that a user sees after a connection test. If the cause of the
 // failure is known, the message includes advice on fixing it.
@@ -97,6 +113,17 @@ func tooLargeFault(p doc.Provider) *fault {
 	return f
 }
 
+// errImageLimit is the cause of the error for a request with more images than the server accepts.
+var errImageLimit = errors.New("the LLM request has more images than the server accepts: raise its limit (--limit-mm-per-prompt for vLLM), or send only text")
+
+// IsImageLimit reports whether err means that a request had more images than the server accepts.
+func IsImageLimit(err error) bool { return errors.Is(err, errImageLimit) }
+
+// imageLimitFault returns the fault for a request that was rejected for its number of images. The caller can divide it.
+func imageLimitFault() *fault {
+	return &fault{err: &doc.Error{Code: doc.TooLarge, Message: errImageLimit.Error(), Err: errImageLimit}, unbilled: true}
+}
+
 // contextOverflowFault returns the fault for a prompt that exceeds a context window which an administrator can raise.
 func contextOverflowFault(p doc.Provider) *fault {
 	f := unusableFault("the LLM request exceeds the model's context window: increase it at the server; for Ollama, set OLLAMA_CONTEXT_LENGTH=16384",
@@ -114,8 +141,7 @@ func notModelServerFault(p doc.Provider) *fault {
 	}
 }
 
-// classifyError converts an error of the client library to a fault, or returns nil if err is nil. The provider's
-// error text is never passed on.
+// classifyError converts an error of the client library to a fault, or returns nil if err is nil.
 func (f *gatedRequest) classifyError(ctx context.Context, p doc.Provider, err error) *fault {
 	var gateErr *doc.Error
 	var timeout interface{ Timeout() bool }
@@ -151,12 +177,21 @@ func (f *gatedRequest) classifyError(ctx context.Context, p doc.Provider, err er
 // classifyErrorResponse converts an HTTP error response from the LLM provider p to a fault, which describes the
 // failure and whether to retry. The fault includes the HTTP status.
 func (f *gatedRequest) classifyErrorResponse(p doc.Provider, body errorBody) (out *fault) {
-	if body.isTooLarge(f.status) {
+	switch {
+	case len(f.request.Pictures) > 0 && body.hasTooManyImages(f.status):
+		out = imageLimitFault()
+	case body.isTooLarge(f.status):
 		if out = tooLargeFault(p); f.status == http.StatusTooManyRequests {
 			out.err.Message = "the LLM request exceeds the account's tokens per minute: raise the rate limit at the provider"
 		}
-	} else {
-		out = f.faultForStatus(p, body)
+	default:
+		quote := quoteReply(body.message, f.key, f.request)
+		if quote != "" {
+			quote = ": " + quote
+		}
+		out = f.faultForStatus(p, body, quote)
+		out.quote = quote
+		out.rejectsTemperature = out.rejected && temperaturePattern.MatchString(body.text)
 		out.rejectsFormat = body.rejectsFormat(f.status)
 		out.rejectsMaxTokens = out.rejected && maxTokensPattern.MatchString(body.text)
 		out.rejectsStore = out.rejected && storePattern.MatchString(body.text) && !isOpenAIHost(p)
@@ -171,22 +206,28 @@ var retiredCodes = []string{"model_deprecated", "ModelDeprecated", "ModelRetired
 
 // retiredPattern matches the message with which OpenAI distinguishes a retired model from an unknown one. Both have
 // status 404 and the code model_not_found.
-var retiredPattern = regexp.MustCompile(`(?i)\bmodel\b.*\b(deprecated|retired|decommissioned|shut down)\b`)
+var retiredPattern = regexp.MustCompile(`(?i)\bmodel\b.*\b(deprecated|retired|decommissioned|shut down|discontinued|no longer (available|supported|served))\b`)
 
 // errorCodePattern matches the error codes that may be shown. Unlike a message, a code cannot echo the prompt.
 var errorCodePattern = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9_.-]{0,60}$`)
 
-// faultForStatus names the cause of an error response from p. Who is at fault is left to the sample request.
-func (f *gatedRequest) faultForStatus(p doc.Provider, body errorBody) *fault {
+// faultForStatus names the cause of an error response from p. Who is at fault is left to the sample request. quote
+// follows the status wherever the cause is not certain.
+func (f *gatedRequest) faultForStatus(p doc.Provider, body errorBody, quote string) *fault {
 	code, reason, isBadRequest := body.code, strconv.Itoa(f.status), f.status == http.StatusBadRequest
 	if errorCodePattern.MatchString(code) {
 		reason += " " + code
 	}
+	reason += quote
+	mayConcernAccount := isBadRequest || f.status == http.StatusForbidden || f.status == http.StatusTooManyRequests
 	switch {
 	case code == "insufficient_quota" || body.kind == "insufficient_quota" || f.status == http.StatusPaymentRequired,
-		isBadRequest && creditPattern.MatchString(body.text):
+		mayConcernAccount && creditPattern.MatchString(body.text):
 		return permanentFault("the provider account has no credit left: top it up",
 			doc.NewCause("model_quota", "the account at %[1]s has no credit left", "top up the account, then test the model", p.Name))
+	case mayConcernAccount && usageLimitPattern.MatchString(body.text) && retryAfter(f.header, time.Now()) == 0:
+		return permanentFault("the provider account has reached its usage limit ("+reason+")",
+			doc.NewCause("model_quota", "the account at %[1]s has reached its usage limit (%[2]s)", "raise the limit at the provider, then test the model", p.Name, reason))
 	case code == "content_filter":
 		return refusalFault(p, "the provider's content filter blocked the request")
 	case f.status == http.StatusUnauthorized, code == "invalid_api_key", isBadRequest && keyPattern.MatchString(body.text):
@@ -200,14 +241,17 @@ func (f *gatedRequest) faultForStatus(p doc.Provider, body errorBody) *fault {
 		retired.unbilled = true
 		return retired
 	case f.status == http.StatusNotFound:
-		return permanentFault("the provider has no such model or URL: check the model name and the URL",
-			doc.NewCause("model_unknown", "%[1]s has no model %[2]s, or its address is wrong", "correct it with recto llm models add %[1]s --model … --endpoint …", p.Name, p.Model))
+		return permanentFault("the provider has no such model or URL ("+reason+"): check the model name and the URL",
+			doc.NewCause("model_unknown", "%[1]s has no model %[2]s, or its address is wrong (%[3]s)", "correct it with recto llm models add %[1]s --model … --endpoint …", p.Name, p.Model, reason))
+	case f.status == http.StatusTooManyRequests && !body.isRateLimit(f.header):
+		return permanentFault("the provider rejected the request ("+reason+")",
+			doc.NewCause("model_declines", "%[1]s rejects requests (%[2]s)", "check the account at the provider, then test the model", p.Name, reason))
 	case f.status == http.StatusTooManyRequests:
 		busy := transientFault("the provider is busy", doc.NewCause("model_busy", "%[1]s is rate-limiting requests", "if this continues, raise the account's rate limit at the provider", p.Name))
 		busy.pause = retryAfter(f.header, time.Now())
 		return busy
 	case f.status >= http.StatusInternalServerError, f.status == http.StatusRequestTimeout:
-		failed := serverFault(p, strconv.Itoa(f.status))
+		failed := serverFault(p, strconv.Itoa(f.status)+quote)
 		failed.pause = retryAfter(f.header, time.Now())
 		return failed
 	}

@@ -20,7 +20,7 @@ func failingServer(t *testing.T, status int, code, retryAfter string) string {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Retry-After", retryAfter)
 		w.WriteHeader(status)
-		_, _ = fmt.Fprintf(w, `{"error":{"code":%q,"message":"Total 12.50"}}`, code)
+		_, _ = fmt.Fprintf(w, `{"error":{"code":%q,"message":"No."}}`, code)
 	}))
 	t.Cleanup(server.Close)
 	return server.URL
@@ -35,12 +35,12 @@ func TestErrorResponses(t *testing.T) {
 		outage     string // part of its message; empty: none
 	}{
 		{http.StatusGone, "", "", 2, "has retired gpt-6-luna"},
-		{http.StatusBadRequest, "unsupported_parameter", "", 2, "rejects requests (400 unsupported_parameter)"},
-		{http.StatusUnprocessableEntity, "Total 12.50", "", 2, "rejects requests (422)"},
+		{http.StatusBadRequest, "unsupported_parameter", "", 2, `rejects requests (400 unsupported_parameter: "No.")`},
+		{http.StatusUnprocessableEntity, "Total 12.50", "", 2, `rejects requests (422: "No.")`},
 		{http.StatusBadRequest, "context_length_exceeded", "", 6, ""},
-		{http.StatusForbidden, "model_not_found", "", 2, "(403 model_not_found): allow the model"},
+		{http.StatusForbidden, "model_not_found", "", 2, `(403 model_not_found: "No."): allow the model`},
 		{http.StatusForbidden, "unsupported_country_region_territory", "", 2, "serves your country"},
-		{http.StatusForbidden, "403", "", 2, "(403): check the permissions and network rules"},
+		{http.StatusForbidden, "403", "", 2, `(403: "No."): check the permissions and network rules`},
 		{http.StatusTooManyRequests, "", "600", 2, "rate-limiting"},
 	} {
 		_, gate, client, p := setUp(t)

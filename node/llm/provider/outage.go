@@ -27,6 +27,9 @@ func (o Outage) IsTransient() bool {
 	return slices.Contains([]string{causeBusy, "model_away", "model_failed", "model_slow"}, o.Cause.Code)
 }
 
+// DocumentCause returns the cause that the documents show which wait for the end of the outage.
+func (o Outage) DocumentCause() doc.ModelCause { return documentCause(&o.Cause) }
+
 // outageKind is the shared state kind under which outages are stored, so that all nodes see a model in the same state.
 const outageKind = "model-trouble"
 

@@ -6,17 +6,19 @@ import (
 	"net/http"
 	"regexp"
 	"slices"
+	"time"
 
 	openai "github.com/sashabaranov/go-openai"
 )
 
 // Providers have no common error code for a request that is too large or for a schema that they do not accept, so this
-// file recognises their wording. The wording is only matched and never passed on, because it may echo the prompt.
+// file recognises their wording. It is passed on only through quoteReply, because it may echo the prompt.
 
 // errorBody is the content of an HTTP error response.
 type errorBody struct {
 	code, kind string // the error's "code" and "type"
 	text       string // all of its wording
+	message    string // the part of text that is meant for people
 }
 
 // errorBodyOf returns the error response in err, which comes from the client library, or false if there was none.
@@ -41,12 +43,33 @@ func parseErrorBody(raw []byte) errorBody {
 	if !json.Valid(raw) { // a proxy's page may contain any word
 		return errorBody{}
 	}
-	return errorBody{text: string(raw)}
+	var decoded any
+	_ = json.Unmarshal(raw, &decoded) // it is valid
+	return errorBody{text: string(raw), message: findMessage(decoded)}
+}
+
+// findMessage returns the message in a decoded error response of any of the usual shapes, or "".
+func findMessage(v any) string {
+	switch v := v.(type) {
+	case string:
+		return v
+	case []any:
+		if len(v) > 0 {
+			return findMessage(v[0])
+		}
+	case map[string]any:
+		for _, name := range []string{"message", "error", "detail", "msg"} {
+			if message := findMessage(v[name]); message != "" {
+				return message
+			}
+		}
+	}
+	return ""
 }
 
 func newErrorBody(e *openai.APIError) errorBody {
 	code, _ := e.Code.(string)
-	out := errorBody{code: code, kind: e.Type, text: code + " " + e.Type + " " + e.Message}
+	out := errorBody{code: code, kind: e.Type, text: code + " " + e.Type + " " + e.Message, message: e.Message}
 	if e.Param != nil {
 		out.text += " " + *e.Param
 	}
@@ -67,9 +90,20 @@ var (
 		`|request contains an invalid argument`)
 	// maxTokensPattern matches the name of the older output limit, in the API and in the client library.
 	maxTokensPattern = regexp.MustCompile(`max_tokens|MaxTokens`)
-	// creditPattern and keyPattern name the causes for which Anthropic and Gemini use status 400.
-	creditPattern = regexp.MustCompile(`(?i)credit balance`)
-	keyPattern    = regexp.MustCompile(`(?i)api[ _]key[ _](not valid|invalid|expired)|valid api key`)
+	// temperaturePattern matches the name of the parameter that newer models reject.
+	temperaturePattern = regexp.MustCompile(`(?i)\btemperature\b`)
+	// imageLimitPattern matches errors about the number of images in one request.
+	imageLimitPattern = regexp.MustCompile(`(?i)(at most|up to|more than|maximum of) (\d+|one) image|too many images` +
+		`|only supports? (one|1|a single) image|number of images|limit.mm.per.prompt`)
+	// rateLimitPattern matches the errors with status 429 that pass with time.
+	rateLimitPattern = regexp.MustCompile(`(?i)rate.?limit|too many|per.?(min|sec)|try again|retry|slow down|throttl|overload|busy` +
+		`|capacity|concurren|queue|resource (has been )?exhausted`)
+	// creditPattern, usageLimitPattern and keyPattern name the causes that have no status of their own at Anthropic,
+	// Gemini and gateways.
+	creditPattern = regexp.MustCompile(`(?i)credit balance|credits? (\w+ ){0,2}(depleted|exhausted|used up)|out of credit` +
+		`|insufficient.(credit|balance|funds)`)
+	usageLimitPattern = regexp.MustCompile(`(?i)(usage|spend|spending|billing|billing.hard).(limit|cap\b)|budget.(\w+ ){0,2}exceeded`)
+	keyPattern        = regexp.MustCompile(`(?i)api[ _]key[ _](not valid|invalid|expired)|valid api key`)
 )
 
 // mayBeRejection reports whether servers use an HTTP status for requests that they do not accept. Ollama and llama-server
@@ -83,6 +117,17 @@ func (e errorBody) isTooLarge(status int) bool {
 	return status == http.StatusRequestEntityTooLarge || slices.Contains(tooLongCodes, e.code) ||
 		status == http.StatusTooManyRequests && rateSizePattern.MatchString(e.text) ||
 		mayBeRejection(status) && contextPattern.MatchString(e.text)
+}
+
+// hasTooManyImages reports whether the error, which has the given status, is about the number of images.
+func (e errorBody) hasTooManyImages(status int) bool {
+	return mayBeRejection(status) && imageLimitPattern.MatchString(e.text)
+}
+
+// isRateLimit reports whether an error with status 429 and the given header is known to pass with time. Providers also
+// use that status for causes that only an administrator can end.
+func (e errorBody) isRateLimit(h http.Header) bool {
+	return e.message == "" || retryAfter(h, time.Now()) > 0 || rateLimitPattern.MatchString(e.text)
 }
 
 // rejectsFormat reports whether the error, which has the given status, is about the response format or its schema.

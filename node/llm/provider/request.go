@@ -73,6 +73,9 @@ func buildChatRequest(p doc.Provider, q doc.LLMRequest, t tuning) openai.ChatCom
 		}
 	} else {
 		r.MaxTokens, r.Temperature = limit, nearZeroTemperature //nolint:staticcheck // servers on the network know no other limit
+		if t.omitsTemperature {
+			r.Temperature = 0
+		}
 		if p.LAN && !t.omitEffort {
 			// Ollama reads the first parameter; llama.cpp and vLLM read the second.
 			r.ReasoningEffort, r.ChatTemplateKwargs = openai.ReasoningEffortNone, map[string]any{"enable_thinking": false}

@@ -19,6 +19,21 @@ func usedTokens(u openai.Usage) doc.Cost {
 	return used
 }
 
+// addReasoning adds to m the member "reasoning" of the first choice in the response body. vLLM and Ollama use that name,
+// and the client library reads only "reasoning_content".
+func addReasoning(m *openai.ChatCompletionMessage, body []byte) {
+	var response struct {
+		Choices []struct {
+			Message struct {
+				Reasoning string `json:"reasoning"`
+			} `json:"message"`
+		} `json:"choices"`
+	}
+	if json.Unmarshal(body, &response) == nil && len(response.Choices) > 0 {
+		m.ReasoningContent += response.Choices[0].Message.Reasoning
+	}
+}
+
 // responseText returns the text of the first choice in r without any reasoning, and a lower bound on the tokens that
 // the model used for reasoning.
 func responseText(r openai.ChatCompletionResponse) (text string, reasoning int) {

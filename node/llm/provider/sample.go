@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/modelstatus"
 	"github.com/recto-edge/recto/node/llm/internal/sample"
 )
 
@@ -61,7 +62,7 @@ func (c *Client) sendSample(ctx context.Context, p doc.Provider) *fault {
 // attribute returns the error for f, the failure of q, after the sample request has shown who is at fault.
 func (c *Client) attribute(ctx context.Context, p doc.Provider, q doc.LLMRequest, f *fault) *doc.Error {
 	if paused := c.checkAvailable(p); paused != nil {
-		return paused
+		return modelstatus.Failed(*paused, modelstatus.CauseOf(paused))
 	}
 	control := f.sample
 	if !f.isThrottled() { // sendPaced has sent that sample
@@ -74,10 +75,11 @@ func (c *Client) attribute(ctx context.Context, p doc.Provider, q doc.LLMRequest
 		return control.err
 	case blamesProvider(control, f.cause):
 		c.recordOutage(ctx, p, control.cause)
-		return outageError(control.err.Message, Outage{Cause: *control.cause}, control.err.Err)
+		err := outageError(control.err.Message, Outage{Cause: *control.cause}, control.err.Err)
+		return modelstatus.Failed(*err, documentCause(control.cause))
 	}
 	c.recordDocumentFault(ctx, p, q, f)
-	err := withVerdict(*f.err, f.verdict())
+	err := modelstatus.Failed(*withVerdict(*f.err, f.verdict()), documentCause(f.cause))
 	if f.pause > 0 {
 		err.Until = new(time.Now().Add(f.pause))
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/modelstatus"
 	"github.com/recto-edge/recto/node/llm/budget"
 	"github.com/recto-edge/recto/node/llm/internal/pace"
 	"github.com/recto-edge/recto/node/sys/background"
@@ -46,7 +47,8 @@ func (c *Client) checkAvailable(p doc.Provider) *doc.Error {
 	if !isDown {
 		return nil
 	}
-	return outageError(fmt.Sprintf("requests to the provider are paused: %s", outage.Cause.Why), outage, nil)
+	err := outageError(fmt.Sprintf("requests to the provider are paused: %s", outage.Cause.Why), outage, nil)
+	return modelstatus.Unasked(*err, documentCause(&outage.Cause))
 }
 
 // PacedModel describes the model of p to a pacer.

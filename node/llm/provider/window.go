@@ -13,6 +13,9 @@ import (
 // Ollama silently drops the start of a prompt that exceeds its context window, and with it the instructions. The only
 // sign is the prompt's token count in the response: it is the size of the window or, since Ollama 0.30.11, half of it
 // plus two.
+//
+// Ollama also makes the text and each image a message of its own, and first drops the oldest messages that do not fit. It
+// then keeps the images without the document's text, and the count shows nothing.
 
 const (
 	// minTruncatedTokens is the fewest tokens that truncation leaves: half of the smallest context window. A lower
@@ -59,6 +62,9 @@ func (c *Client) wasPromptTruncated(ctx context.Context, p doc.Provider, q doc.L
 	isOllama, tokens, least, now := r.SystemFingerprint == ollamaFingerprint, r.Usage.PromptTokens, minPromptTokens(q), time.Now()
 	if t.isProbe || !p.LAN && !isOllama {
 		return false
+	}
+	if isOllama && len(q.Pictures) > 0 && !isTest(q) && c.wasTextDropped(ctx, p, q, t, tokens) {
+		return true // the text may fit with fewer images, so no window is remembered
 	}
 	known := c.facts.of(p).window
 	var isTruncated bool
@@ -107,7 +113,19 @@ func resemblesWindow(tokens int, isOllama bool) bool {
 // probeWindow reports whether the prompt of q, of which the server counted the given tokens, was truncated rather than
 // that long by chance. It sends a slightly longer prompt, whose count is the same only after truncation.
 func (c *Client) probeWindow(ctx context.Context, p doc.Provider, q doc.LLMRequest, t tuning, tokens int) bool {
-	q.System, q.Longest, q.Sending.Why = q.System+probePadding, 1, "check whether the server truncated the prompt"
+	q.System += probePadding
+	return c.countsNoMore(ctx, p, q, t, tokens)
+}
+
+// wasTextDropped is like probeWindow, but lengthens the text that precedes the images of q.
+func (c *Client) wasTextDropped(ctx context.Context, p doc.Provider, q doc.LLMRequest, t tuning, tokens int) bool {
+	q.User += probePadding
+	return tokens > 0 && c.countsNoMore(ctx, p, q, t, tokens)
+}
+
+// countsNoMore sends the prompt of q, and reports whether the server counts at most the given tokens.
+func (c *Client) countsNoMore(ctx context.Context, p doc.Provider, q doc.LLMRequest, t tuning, tokens int) bool {
+	q.Longest, q.Sending.Why = 1, "check whether the server truncated the prompt"
 	t.isProbe = true
 	// A response of one token always has a fault. Without any response, the first one cannot be trusted.
 	response, _ := c.sendOnce(ctx, p, q, t)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/modelstatus"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/provider"
 )
@@ -135,7 +136,8 @@ func (j *job) awaitModel(ctx context.Context, result doc.Result) (time.Duration,
 	isRefused := f.verdict == provider.Blocked && doc.CodeOf(f.err) == doc.Forbidden
 	isLong := f.verdict == provider.Blocked || isDown && time.Since(outage.Since) >= maxOutage
 	inReview := isFollowUp(r)
-	if isLong && !inReview || isRefused && failureReason(*r.Result) != f.message() {
+	hasNewCause := inReview && (isLong || isDown) && !showsCause(r, modelstatus.CauseOf(f.err))
+	if isLong && !inReview || hasNewCause || isRefused && failureReason(*r.Result) != f.message() {
 		return 0, j.store(ctx, j.followUpResult(result))
 	}
 	pause := max(minRefusalPause, time.Duration(s.backlog.jobCount())*refusalPausePerJob)
@@ -160,10 +162,16 @@ func (j *job) awaitModel(ctx context.Context, result doc.Result) (time.Duration,
 			case isRefused:
 				return time.Now().Before(retryAt)
 			}
-			return s.waitsForOutage(inReview, awaited...)
+			return s.keepsWaiting(r, awaited)
 		}
 	})
 	return s.backlog.delayFor(r, outageDelay), nil
+}
+
+// keepsWaiting reports whether r stays as it is, because all the given models are down. A document in review that shows
+// another cause does not, so that its job stores the current one.
+func (s *Service) keepsWaiting(r doc.Record, models []doc.Provider) bool {
+	return s.waitsForOutage(isFollowUp(r), models...) && (!isFollowUp(r) || s.showsOutage(r, models))
 }
 
 // waitsForOutage reports whether all the given models are down, and a document stays as it is meanwhile.
@@ -171,6 +179,22 @@ func (s *Service) waitsForOutage(inReview bool, models ...doc.Provider) bool {
 	return len(models) > 0 && !slices.ContainsFunc(models, func(p doc.Provider) bool {
 		outage, isDown := s.models.BlockingOutage(p)
 		return !isDown || !inReview && (!outage.IsTransient() || time.Since(outage.Since) >= maxOutage)
+	})
+}
+
+// showsCause reports whether r shows the given cause for its missing answer. The two transient causes count as one, because
+// an overloaded provider alternates between them, and each change costs every waiting document a revision.
+func showsCause(r doc.Record, cause doc.ModelCause) bool {
+	isTransient := func(c doc.ModelCause) bool { return c == doc.ModelUnavailable || c == doc.ModelRateLimited }
+	status := modelstatus.Of(r)
+	return status != nil && (status.Cause == cause || isTransient(status.Cause) && isTransient(cause))
+}
+
+// showsOutage reports whether r shows the cause of the outage of one of the given models.
+func (s *Service) showsOutage(r doc.Record, models []doc.Provider) bool {
+	return slices.ContainsFunc(models, func(p doc.Provider) bool {
+		outage, isDown := s.models.BlockingOutage(p)
+		return isDown && showsCause(r, outage.DocumentCause())
 	})
 }
 
@@ -185,7 +209,7 @@ func (j *job) followUpResult(partial doc.Result) doc.Result {
 		result = partial
 		result.RemoveWarnings(doc.WarnLLMFailed)
 	}
-	result.AddWarnings(doc.NewWarning(doc.WarnLLMFailed, p.Model, j.failure.message()))
+	result.AddWarnings(modelstatus.NewWarning(p.Model, j.failure.message(), j.failure.err))
 	if isLaterStep := hasAnswer(partial) && hasRoute(j.settings, partial.Type); isLaterStep || p.Confirms || len(j.docType.Schema) > 0 {
 		result.AddHolds(doc.ReviewHold{Code: doc.HoldReadingPending})
 	}

@@ -68,7 +68,7 @@ func TestBacklogResumesAfterRepair(t *testing.T) {
 		"key":                {refusal(401, ""), "rejected the API key"},
 		"Gemini's key":       {refusal(400, "API key not valid. Please pass a valid API key."), "rejected the API key"},
 		"Anthropic's credit": {refusal(400, "Your credit balance is too low"), "no credit left"},
-		"unknown wording":    {refusal(400, "No."), "rejects requests (400)"},
+		"unknown wording":    {refusal(400, "No."), `rejects requests (400: "No.")`},
 		"unloaded model":     {refusal(404, ""), "has no model"},
 		"limit":              {setting(func(c *doc.LLMSettings) { c.Caps[0].Micros = 1 }), "spending limit"},
 		"policy":             {setting(func(c *doc.LLMSettings) { c.Policy.Rules[0].Type = "invoice" }), "policy"},

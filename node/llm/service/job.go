@@ -52,7 +52,7 @@ func (s *Service) RunJob(ctx context.Context, r doc.Record, onPermit func()) (de
 	if kind := waitKindOf(r); kind == forSchedule || kind == forBudget {
 		return s.runDeferredJob(ctx, r, settings)
 	}
-	if s.waitsForOutage(isFollowUp(r), enabledModels(settings)...) {
+	if s.keepsWaiting(r, enabledModels(settings)) {
 		return s.backlog.delayFor(r, outageDelay), nil
 	}
 	if shared, ok := s.attemptSlot(r.ID).Lookup(); ok {

@@ -93,7 +93,7 @@ func (s *Service) withEarlierSteps(ctx context.Context, r doc.Record, result doc
 				return result, err
 			}
 		}
-		if answered, ok := s.endRoute(ctx, r, extracted, "an administrator released the document"); ok {
+		if answered, ok := s.endRoute(ctx, r, extracted, doc.ModelReleased, "an administrator released the document"); ok {
 			return answered, nil
 		}
 	}

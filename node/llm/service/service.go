@@ -237,7 +237,7 @@ func (s *Service) Complete(ctx context.Context, r doc.Record, extracted doc.Resu
 	d.Waits = func(reason *doc.Error) { deferral = reason }
 	out := s.complete(ctx, d)
 	if deferral != nil && hasRoute(settings, out.Type) && len(out.Steps) > 1 { // no job follows, so the user gets the earlier answer
-		if answered, ok := s.endRoute(ctx, r, extracted, "its requests are deferred: reprocess the document to queue them"); ok {
+		if answered, ok := s.endRoute(ctx, r, extracted, doc.ModelScheduled, "its requests are deferred: reprocess the document to queue them"); ok {
 			return answered
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/modelstatus"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/request"
 )
@@ -144,11 +145,12 @@ func (j *job) forgetCompensatedFailures(result doc.Result) {
 
 // endRoute returns what the cached answers make of extracted, the local result of r, if no further model is asked for the
 // given reason. It returns false if there is no such answer.
-func (s *Service) endRoute(ctx context.Context, r doc.Record, extracted doc.Result, reason string) (doc.Result, bool) {
+func (s *Service) endRoute(ctx context.Context, r doc.Record, extracted doc.Result, cause doc.ModelCause, reason string) (doc.Result, bool) {
+	refusal := modelstatus.Unasked(doc.Error{Code: doc.Unavailable, Message: reason}, cause)
 	out := s.complete(ctx, fill.Document{
 		Record: r, Result: extracted,
 		Words:  func(ctx context.Context) (doc.Reading, error) { return s.cfg.Reader.PageText(ctx, r) },
-		Refuse: func(doc.Provider) error { return doc.Errorf(doc.Unavailable, "%s", reason) },
+		Refuse: func(doc.Provider) error { return refusal },
 	})
 	out.Unanswered = ""
 	return out, hasAnswer(out)

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/modelstatus"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/provider"
 )
@@ -42,18 +43,18 @@ func (s *Service) findUnsent(ctx context.Context, settings doc.LLMSettings, r do
 	if pages || !hasLostModel && !s.wouldFinishUnread(ctx, r, t, result, len(enabled) > 0) {
 		return nil
 	}
-	message := policyMessage
+	cause, message := doc.ModelPolicy, policyMessage
 	if len(enabled) == 0 {
-		message = noModelMessage
+		cause, message = doc.ModelDisabled, noModelMessage
 	}
 	if route, ok := settings.RouteFor(t.Name); ok && len(enabled) == 0 && len(route.Models) > 0 {
 		if p, ok := settings.Provider(route.Models[0]); ok {
-			return blockedBy(p, disabledMessage(p))
+			return blockedBy(p, doc.ModelDisabled, disabledMessage(p))
 		}
 	}
 	// Only a local cross-check is optional. Any other request is for a second reader, or for a document in review.
 	removed := doc.Provider{Name: anyModel, Model: anyModel, Confirms: r.State == doc.StateReading || isFollowUp(r)}
-	return blockedBy(slices.Concat(enabled, settings.Providers, []doc.Provider{removed})[0], message)
+	return blockedBy(slices.Concat(enabled, settings.Providers, []doc.Provider{removed})[0], cause, message)
 }
 
 // findLostStep returns why the later step for which d was waiting has not been taken, if its model is still in the route.
@@ -65,11 +66,11 @@ func findLostStep(settings doc.LLMSettings, d fill.Document) *failure {
 		return nil
 	}
 	if !p.On {
-		return blockedBy(p, disabledMessage(p))
+		return blockedBy(p, doc.ModelDisabled, disabledMessage(p))
 	}
 	settings.Providers = []doc.Provider{p}
 	if _, excerpt := fill.Access(settings, d); !excerpt {
-		return blockedBy(p, policyMessage)
+		return blockedBy(p, doc.ModelPolicy, policyMessage)
 	}
 	return nil
 }
@@ -79,8 +80,9 @@ func disabledMessage(p doc.Provider) string {
 }
 
 // blockedBy returns the failure of a request to p that the settings prevent.
-func blockedBy(p doc.Provider, message string) *failure {
-	return &failure{p, &doc.Error{Code: doc.Forbidden, Detail: doc.DetailCloudPolicy, Message: message}, provider.Blocked}
+func blockedBy(p doc.Provider, cause doc.ModelCause, message string) *failure {
+	err := modelstatus.Unasked(doc.Error{Code: doc.Forbidden, Detail: doc.DetailCloudPolicy, Message: message}, cause)
+	return &failure{p, err, provider.Blocked}
 }
 
 // wouldFinishUnread reports whether r, of type t, would be delivered without review although result lacks values that

@@ -36,12 +36,13 @@ type connection struct {
 	// hasFallback reports that a later model is asked if this model fails.
 	hasFallback bool
 
-	check      func() error // requests the list of models, and runs test if necessary, once
-	test       func() error // runs the connection test, once
-	tested     atomic.Pointer[doc.LLMSetupResult]
-	hasRead    atomic.Bool // a request has succeeded
-	tooLarge   atomic.Int64
-	firstError atomic.Pointer[error]
+	check         func() error // requests the list of models, and runs test if necessary, once
+	test          func() error // runs the connection test, once
+	tested        atomic.Pointer[doc.LLMSetupResult]
+	hasRead       atomic.Bool // a request has succeeded
+	tooLarge      atomic.Int64
+	hasImageLimit atomic.Bool
+	firstError    atomic.Pointer[error]
 }
 
 // newConnection enables the model of step, and sends nothing. dir receives the egress log. ctx must last as long as the
@@ -112,7 +113,9 @@ func needsTest(p doc.Provider, raw []byte, err error) bool {
 	}
 	// llama-server takes any name for its only model, and Azure lists no deployments.
 	return len(list.Data) != 1 && p.Kind != doc.ProviderAzure &&
-		!slices.ContainsFunc(list.Data, func(m entry) bool { return m.ID == p.Model || m.ID == p.Model+":latest" })
+		!slices.ContainsFunc(list.Data, func(m entry) bool {
+			return m.ID == p.Model || m.ID == p.Model+":latest" || m.ID == "models/"+p.Model // as Ollama and Gemini list it
+		})
 }
 
 // send sends q. If the server rejects the run's first requests, the connection test finds the parameters
@@ -127,6 +130,8 @@ func (c *connection) send(ctx context.Context, q doc.LLMRequest) (doc.LLMRespons
 	switch {
 	case err == nil:
 		c.hasRead.Store(true)
+	case provider.IsImageLimit(err):
+		c.hasImageLimit.Store(true)
 	case doc.CodeOf(err) == doc.TooLarge:
 		c.tooLarge.Add(1)
 	case !c.hasRead.Load() && (provider.IsRejection(err) || provider.IsRejection(&outage.Cause)):
@@ -145,6 +150,9 @@ func (c *connection) send(ctx context.Context, q doc.LLMRequest) (doc.LLMRespons
 func (c *connection) advice() string {
 	tested := c.tested.Load()
 	switch {
+	case c.tooLarge.Load() == 0 && c.hasImageLimit.Load():
+		return fmt.Sprintf("The server of %s limits the images in one request, so scans are read in parts. "+
+			"For vLLM, raise --limit-mm-per-prompt.", c.model)
 	case c.tooLarge.Load() == 0 && (tested == nil || tested.Test.Pages != doc.LongTrialCut):
 		return ""
 	case c.setup.LAN:

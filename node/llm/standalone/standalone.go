@@ -155,7 +155,7 @@ func (m *Model) Send(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc
 		m.failed.Add(1)
 	}
 	if doc.DetailOf(err) == doc.DetailCloudCap { // the gate's advice applies to a node
-		err = doc.Errorf(doc.Forbidden, "the spending limit of this run has been reached")
+		err = &doc.Error{Code: doc.Forbidden, Detail: doc.DetailCloudCap, Message: "the spending limit of this run has been reached"}
 	}
 	return response, err
 }
@@ -235,10 +235,10 @@ func Unstored(d reader.Document, from doc.Arrival) fill.Document {
 	}
 }
 
-// HasPrices reports whether the prices of the model that setup describes are given or known.
-func HasPrices(setup doc.LLMSetup) bool {
-	p, err := egress.NewProvider(doc.LLMSettings{}, setup)
-	return err == nil || p.Model == "" || p.Prices != nil // Open reports other errors
+// FindUnpriced returns the external model that setup describes if its prices are neither given nor known.
+func FindUnpriced(setup doc.LLMSetup) (p doc.Provider, isUnpriced bool) {
+	p, _ = egress.NewProvider(doc.LLMSettings{}, setup) // Open reports other errors
+	return p, p.Model != "" && !p.LAN && p.Prices == nil
 }
 
 // extractor implements service.Extractor for one document.

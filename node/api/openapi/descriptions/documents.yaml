@@ -93,6 +93,7 @@ schemas:
       duplicate: The same file had been received before. Only in the response to an upload with wait.
       behind: The responding node may lack later changes. The verdict is then not accepted, and the payment instruction has no amount.
       data: The plain values, with reviewers' corrections, by the names of the fields or in the shape of the type's JSON Schema. Absent without a result, and for a file that only contains other documents.
+      model_status: Why the document waits for a language model, or lacks its answer.
       has_schema: True if data has the shape of the JSON Schema from which the document's type was imported.
       data_currency: The currency of the amounts in data, if they have the same one.
       data_currencies: The currency of each amount in data, by its JSON pointer. Only if the currencies differ.
@@ -128,6 +129,7 @@ schemas:
       line_items_status: "Whether the line items of an invoice are complete: complete, missing, unbalanced or partial. Incomplete rows may be left out of data."
       data_handwritten: The JSON pointers of the values that the document has in handwriting.
       pending: The language model that has yet to read the document.
+      model_status: Why the document waits for a language model, or lacks its answer.
       in_doubt: The names of the unverified fields, and of the tables with unverified cells.
       warnings: Remarks that are neither a problem nor a doubt, such as that the document is a credit note.
       parent: ID of the archive, email or batch that contained the document.
@@ -341,7 +343,7 @@ schemas:
       page: Page on which that model's value is printed.
       box: Position of that model's value on the page.
   doc.ModelStep:
-    description: A language model that was asked about a document.
+    description: A language model that a route has chosen for a document.
     properties:
       step: Position of the model in the route, from 1.
       provider: Name of the provider.
@@ -349,8 +351,16 @@ schemas:
       reason: "Why the model was asked: first, doubt, unconfirmed, fallback or comparison. Further reasons may be added."
       fields: The first of the fields that the reason concerns.
       outcome: "What became of the answer: used, agreed, inconclusive, not_used, failed or waiting. Further outcomes may be added."
+      cause: Why a failed step has no answer, as in model_status. With many causes, the model has received no request.
       requests: Number of requests.
       micros: Cost in millionths of the currency.
+  doc.ModelStatus:
+    description: Why a document waits for a language model, or lacks its answer.
+    properties:
+      model: Name of the model.
+      cause: "One of queued, scheduled, spending_limit, no_price, stopped, disabled, policy, released, injection, key_rejected, no_credit, retired, rate_limited, unavailable, too_large, rejected, unusable and other. Further causes may be added."
+      waiting: True if the model reads the document as soon as the cause has ended.
+      message: The details in English. They may quote the provider.
   doc.Supplier:
     description: A supplier as named in the supplier list.
     properties:
