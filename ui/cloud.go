@@ -12,8 +12,8 @@ type LLMSettings struct {
 	Stopped      bool
 	StoppedBy    string
 	StoppedAt    time.Time
-	Warnings     []string
-	PossibleCost string // of this month; empty: none
+	Warnings     []string // in English, like StallCause
+	PossibleCost string   // of this month; empty: none
 	Error        string
 	Trial        *CloudTrial // result of a connection test that was just run
 	Plan         *TrialPlan  // estimate for an evaluation that can be started
@@ -53,7 +53,9 @@ type LLMSettings struct {
 	MaxPages               int // as in doc.LLMSettings
 	// spending limits
 	Caps []SpendingLimit
-	Left []Departure // the latest outbound requests
+	Left []Departure // one page of the latest outbound requests
+	// NewerRequests and OlderRequests are the numbers of the adjacent pages of Left, or 0 if there is none.
+	NewerRequests, OlderRequests int
 }
 
 // LLMSetup holds the values of the form that tests and enables a model.
@@ -91,7 +93,7 @@ type LLMModel struct {
 	Concurrent, RequestsPerMinute, TokensPerMinute int
 
 	Trouble bool // enabled but not responding
-	// explanation of the provider's current state
+	// explanation of the provider's current state, in English
 	Why string
 	// when that state began
 	Since time.Time
@@ -209,6 +211,7 @@ type CloudTrial struct {
 
 // Departure is a logged outbound LLM request.
 type Departure struct {
+	ID string // of the log entry; empty: there is no link to its content
 	At time.Time
 	// Document is the document's ID. DocumentName is empty if the document is erased or outside the access scope.
 	Document, DocumentName, Model string

@@ -23,3 +23,13 @@ func exampleCloud(frame Frame) LLMSettings {
 		Left: []Departure{{At: time.Now(), Document: "x", DocumentName: "a.pdf", Fields: []string{"Total"}, Model: "large", Bytes: 900, Cost: "0.01"}, {Error: "the request timed out"}, {Open: true}},
 	}
 }
+
+func exampleModelRequests(frame Frame) ModelRequests {
+	return ModelRequests{
+		Frame: frame, Document: &Link{ID: "x", Name: "a.pdf"}, IsPreview: true, Logged: []Departure{{ID: "n-1", At: time.Now(), Cost: "0.01"}},
+		Requests: []ModelRequest{
+			{Model: "large", Host: "api.example", Level: "image", Fields: []string{"Total"}, Text: "12.50", Images: []string{"AA=="}, Instructions: "1", Parameters: "{}"},
+			{Model: "large", IsGone: true, Refused: "no model is enabled: see recto llm"},
+		},
+	}
+}

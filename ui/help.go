@@ -33,7 +33,7 @@ var helpTopics = map[string]string{
 	PageWording:   "review.md#read-new-wording",
 	PageApproval:  "review.md#two-person-approval",
 	PageTypes:     "types.md", PageType: "types.md#the-page-of-a-type", PageTypeEdit: "types.md#create-a-type-in-the-browser",
-	PageCloud:  "llm.md",
+	PageCloud: "llm.md", PageModelRequests: "llm.md#see-what-is-sent",
 	PagePeople: "users.md#add-a-user", PageKeys: "users.md#create-an-api-key", PageSees: "users.md#access-scopes", PageAccount: "users.md#two-factor-authentication",
 	PageRetention: "security.md#retention-and-legal-holds", PageAudit: "security.md#audit-log",
 	PageInvite: "cluster.md#add-nodes", PageConfirm: "cluster.md#maintain-or-remove-a-node",

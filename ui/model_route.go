@@ -6,6 +6,7 @@ type ModelStep struct {
 	Provider, Model string
 	// Reason and Outcome complete the message keys "model_step.reason_" and "model_step.outcome_".
 	Reason, Outcome string
+	Cause           string   // of a failed step, as in ModelStatus
 	Fields          []string // titles of the fields that Reason concerns
 }
 

@@ -77,10 +77,9 @@ type Review struct {
 	// Preview is set instead of most other members if the page only previews a correction.
 	Preview *Preview
 
-	ReadingModel string // the language model that has yet to read the document, if any
-	ModelFailed  bool   // a language model did not read the document, and Notes does not say why
-	ByModel      bool   // a language model made this revision
-	Series       string // the same for documents that may benefit from each other's reviews
+	Model   *ModelStatus // nil unless the document waits for a language model or lacks its answer
+	ByModel bool         // a language model made this revision
+	Series  string       // the same for documents that may benefit from each other's reviews
 
 	// TemplateID and TemplateNumber identify the confirmed document by whose layout the values were read, if any.
 	TemplateID, TemplateNumber string

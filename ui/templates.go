@@ -38,6 +38,7 @@ func newTemplateSet(language, version string, sections []Section) (*templateSet,
 	funcs := functions(words)
 	translator := words.newTranslator()
 	funcs["said"] = translator.localise
+	funcs["remedy"] = findRemedy
 	funcs["sections"] = func() []Section { return sections }
 	funcs["language"] = func() string { return language }
 	funcs["asset"] = func(name string) string { return path.Join("/static", version, name) }

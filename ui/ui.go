@@ -40,7 +40,7 @@ const (
 var pages = []string{
 	PageSetup, PageLogin, PageOverview, PageDocuments,
 	PageTypes, PageType, PageStatus, PageInvite, PageConfirm, PageError,
-	PagePeople, PageKeys, PageAccount, PageWelcome, PageSees, PageCloud,
+	PagePeople, PageKeys, PageAccount, PageWelcome, PageSees, PageCloud, PageModelRequests,
 	PageTypeEdit, PageMany, PageReports,
 	PageQueue, PageReview, PagePanels,
 	PageEditPages, PageAudit, PageSuppliers, PageSupplier, PageDatev, PageRetention,

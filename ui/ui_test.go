@@ -50,6 +50,7 @@ func example() map[string]any {
 		PageMany:     exampleMany(frame), PageReports: exampleReports(frame), PageAudit: exampleAudit(frame), PageRetention: exampleRetention(frame),
 		PageManual:   Manual{Frame: frame, Heading: "Inputs", Contents: []Option{{Value: "buckets", Text: "Buckets"}}},
 		PageSettings: exampleSettings(frame), PageCompany: exampleCompany(frame), PageApproval: exampleApproval(frame),
+		PageModelRequests:      exampleModelRequests(frame),
 		PageWording:            WordingSetting{Frame: frame, IsReviewed: true, Saved: true},
 		PageExportTemplateEdit: exampleTemplateEditor(frame), PageDownload: exampleDownload(frame),
 		PageExports: exampleExports(frame), PageExportBatch: exampleExportBatch(frame),

@@ -98,7 +98,7 @@ func TestModelDifferences_ClerkChoosesByKey(t *testing.T) {
 	editor := tableEditor{c.tab}
 	editor.audit(axe, "differences")
 	expectTexts(t, "the review screen", eval[string](c.tab, `document.querySelector('[data-panel]').innerText`),
-		"gpt-4o read", "small-local read", "3 differences between the models", "Asked to compare two answers")
+		"gpt-4o read", "small-local read", "3 differences between the models", "Chosen to compare two answers")
 	if n := eval[int](c.tab, `document.querySelectorAll('.box.offer').length`); n != 5 {
 		t.Errorf("%d places of the other model are marked, want those of three values, a cell and a row", n)
 	}

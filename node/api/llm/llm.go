@@ -79,7 +79,7 @@ type Types func(context.Context) ([]doc.Type, error)
 // Routes returns the API routes and the settings page for LLM providers and the egress ledger.
 func Routes(gate Gate, types Types) []api.Route {
 	h := handlers{gate, types}
-	return slices.Concat(h.pageRoutes(), h.routerRoutes(), h.evaluationRoutes(), []api.Route{
+	return slices.Concat(h.pageRoutes(), h.requestRoutes(), h.routerRoutes(), h.evaluationRoutes(), []api.Route{
 		{Method: "GET", Path: cloudPath, Perm: auth.StatusRead, Handle: h.getStatus, Summary: "Get the LLM settings and status", Answer: doc.LLMStatus{}},
 		{Method: "GET", Path: cloudPath + "/forecast", Perm: auth.StatusRead, Long: true, Handle: h.getForecast, Summary: "Forecast LLM costs", Answer: doc.ModelForecast{}, Query: []api.Query{
 			{Name: "documents", About: "Number of documents to forecast. Must be given."}, {Name: "type", About: "Base the forecast only on documents of this type."},

@@ -17,12 +17,8 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// menuSection is the menu entry that the page belongs to, and ledgerRows is the number of egress ledger entries
-// that it shows.
-const (
-	menuSection = "destinations"
-	ledgerRows  = 20
-)
+// menuSection is the menu entry that the page belongs to.
+const menuSection = "destinations"
 
 // pageRoutes returns the routes of the LLM settings page and its forms.
 func (h handlers) pageRoutes() []api.Route {

@@ -135,9 +135,7 @@ func (h handlers) addRoutes(r *api.Request, view *ui.LLMSettings, settings doc.L
 	if err != nil {
 		return err
 	}
-	for _, warning := range routes.Warnings {
-		view.Routing.Warnings = append(view.Routing.Warnings, r.Translate(warning))
-	}
+	view.Routing.Warnings = routes.Warnings
 	if _, allHaveRoutes := settings.RouteFor(""); !allHaveRoutes && len(routes.Default) > 0 {
 		view.Routing.Routes = append(view.Routing.Routes, routeView(settings, doc.ModelRoute{Models: routes.Default}, names))
 		view.Routing.Routes[0].IsDefault = true

@@ -59,10 +59,7 @@ func (h handlers) setUpModelForm(r *api.Request) error {
 	}
 	done := ui.LLMSetupResult{Name: out.Provider.Name, Disabled: out.Disabled, Stricter: len(out.Stricter) > 0}
 	done.Confirms = out.Provider.Confirms && out.Send != doc.SendRedacted
-	view := ui.LLMSettings{SetUp: &done}
-	for _, warning := range out.Warnings {
-		view.Warnings = append(view.Warnings, r.Translate(warning))
-	}
+	view := ui.LLMSettings{SetUp: &done, Warnings: out.Warnings}
 	view.Trial = &ui.CloudTrial{Name: done.Name, Answer: out.Test.Answer, Right: true, Took: out.Test.TookMS}
 	if out.Test.Pages == doc.LongTrialCut {
 		view.Trial.Pages = string(out.Test.Pages)

@@ -19,24 +19,18 @@ func (h handlers) renderPage(r *api.Request, view ui.LLMSettings) error {
 	if err != nil {
 		return err
 	}
-	entries, err := h.Entries(r.Context(), "", ledgerRows)
-	if err != nil {
-		return err
-	}
 	types, err := h.types(r.Context())
 	if err != nil {
 		return err
 	}
 	names := titles(types)
 	view.Frame = r.Frame(menuSection)
-	for _, w := range st.Warnings {
-		view.Warnings = append(view.Warnings, r.Translate(w))
-	}
+	view.Warnings = append(view.Warnings, st.Warnings...)
 	if st.Stopped != nil {
 		view.Stopped, view.StoppedBy, view.StoppedAt = true, r.UserDisplayName(st.Stopped.By), st.Stopped.At
 	}
 	view.Trials, view.Back, view.Unanswered = evaluationViews(st, names), st.Settings.Before != nil, st.Unanswered
-	view.Waiting, view.StallCause = st.Backlog.Waiting+st.Backlog.Deferred, r.Translate(st.Backlog.Cause)
+	view.Waiting, view.StallCause = st.Backlog.Waiting+st.Backlog.Deferred, st.Backlog.Cause
 	addModels(r, &view, st)
 	addRulesAndLimits(&view, st, names)
 	if err := h.addRoutes(r, &view, st.Settings, names); err != nil {
@@ -59,8 +53,8 @@ func (h handlers) renderPage(r *api.Request, view ui.LLMSettings) error {
 	if view.Share, err = h.usageTable(r, names); err != nil {
 		return err
 	}
-	for _, d := range entries {
-		view.Left = append(view.Left, ledgerEntryView(r, d, st.Settings.Currency, names))
+	if err := h.addLatestRequests(r, &view, names); err != nil {
+		return err
 	}
 	return r.Render(ui.PageCloud, view)
 }
@@ -87,7 +81,7 @@ func addModels(r *api.Request, view *ui.LLMSettings, st doc.LLMStatus) {
 		}
 		if i := slices.IndexFunc(st.Models, func(c doc.Connection) bool { return m.On && c.Name == p.Name }); i >= 0 && st.Models[i].Cause != nil {
 			c := st.Models[i]
-			m.Trouble, m.Why = c.IsFailing(), r.Translate(c.Cause.Error())
+			m.Trouble, m.Why = c.IsFailing(), c.Cause.Error()
 			m.Retiring = m.Retiring || c.Cause.Code == "model_retired"
 			if c.Since != nil {
 				m.Since = *c.Since
@@ -163,8 +157,10 @@ func (h handlers) usageTable(r *api.Request, names titles) (out ui.AskedShare, e
 // ledgerEntryView converts an egress ledger entry to its view model.
 func ledgerEntryView(r *api.Request, entry doc.EgressEntry, currency string, names titles) ui.Departure {
 	out := ui.Departure{At: entry.At, Document: string(entry.Document), Model: entry.Model, Bytes: int64(entry.Bytes), Open: entry.Outcome == nil}
-	out.Step = entry.Step
-	if link := r.DocumentLink(entry.Document); link != nil && link.Name != link.ID { // the link to a missing document has its ID as name
+	if out.Step = entry.Step; entry.Bytes > 0 {
+		out.ID = entry.ID
+	}
+	if link := findDocument(r, entry.Document); link != nil {
 		out.DocumentName = link.Name
 	}
 	for _, field := range entry.Fields {

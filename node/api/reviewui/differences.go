@@ -17,6 +17,7 @@ import (
 func stepViews(result doc.Result, docType doc.Type) (out []ui.ModelStep) {
 	for _, s := range result.Steps {
 		step := ui.ModelStep{Number: s.Number, Provider: s.Provider, Model: s.Model, Reason: string(s.Reason), Outcome: string(s.Outcome)}
+		step.Cause = string(s.Cause)
 		for _, name := range s.Fields {
 			spec, _ := docType.Field(name)
 			spec.Name = name

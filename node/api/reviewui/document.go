@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/internal/derive"
+	"github.com/recto-edge/recto/node/internal/modelstatus"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/node/store/search"
 	"github.com/recto-edge/recto/ui"
@@ -85,6 +86,7 @@ func (h Handlers) documentView(r *api.Request, rec doc.Record, editable bool) (u
 	}
 	view.ID, view.Name, view.Revision, view.State, view.Tags, view.Editable = string(rec.ID), rec.Name, rec.Revision, string(rec.State), rec.Tags, editable
 	h.addDocumentInfo(r, &view, rec, docType)
+	view.Model = modelStatusView(r, rec)
 	view.Summary.Reasons = slices.DeleteFunc(view.Summary.Reasons, isShownAsHold)
 	h.addApprovals(r, &view, rec)
 	if err := h.addTypeAndAssigneeOptions(r, &view); err != nil {
@@ -122,14 +124,10 @@ func (h Handlers) resultView(r *api.Request, rec doc.Record, docType doc.Type, e
 			view.Contradictions = append(view.Contradictions, text)
 		case derive.IsAnswered(rec, w):
 			view.Answered = append(view.Answered, text)
-		case w.Code == doc.WarnLLMFailed && !r.Principal().May(auth.Maintain): // the cause names commands and settings
-			view.ModelFailed = true
+		case w.Code == doc.WarnLLMFailed && !r.Principal().May(auth.Maintain): // it names settings, and view.Model has its cause
 		case !slices.ContainsFunc(held, func(h doc.ReviewHold) bool { return h.Warning == w.Code }):
 			view.Notes = append(view.Notes, text)
 		}
-	}
-	if rec.AwaitsLocalModel() {
-		view.ReadingModel = rec.Result.Pending
 	}
 	view.ByModel, view.Series = rec.By == doc.ByModels, seriesOf(*rec.Result)
 	view.Sources, view.Steps = fieldSources(*rec.Result, docType), stepViews(*rec.Result, docType)
@@ -141,6 +139,20 @@ func (h Handlers) resultView(r *api.Request, rec doc.Record, docType doc.Type, e
 	}
 	use := h.templateUse(r, rec)
 	view.TemplateID, view.TemplateNumber = string(use.Document), use.Number
+	return view
+}
+
+// modelStatusView returns why rec waits for a language model or lacks its answer, or nil. The reason of a document that is
+// held or failed is not repeated, and neither is a warning of its own.
+func modelStatusView(r *api.Request, rec doc.Record) *ui.ModelStatus {
+	status := modelstatus.Of(rec)
+	if status == nil || !rec.AwaitsLocalModel() && (rec.Reason != nil || !rec.Result.HasWarning(doc.WarnLLMFailed)) {
+		return nil
+	}
+	view := &ui.ModelStatus{Model: status.Model, Cause: string(status.Cause), Waiting: status.Waiting}
+	if r.Principal().May(auth.Maintain) && status.Cause != doc.ModelQueued {
+		view.Message = status.Message
+	}
 	return view
 }
 
