@@ -20,8 +20,8 @@ type cellEvidence struct {
 	beginsTotal bool // the first cell of a total that the list does not ask for
 	hasKey      bool // see findKeyedRows
 	isProduct   bool // a total that is the product of two other cells; the factors fit in either order
-	// Recto's own reading has the same words in the same column, or in another.
-	ownAgrees, ownDiffers bool
+	// Recto's own reading has the same words in the same column, or in another; and that reading is reliable.
+	ownAgrees, ownDiffers, isOwnReliable bool
 }
 
 // verdict reports whether the evidence confirms the cell, and returns the reason to dispute the cell, if any.
@@ -29,10 +29,12 @@ func (e cellEvidence) verdict() (isConfirmed bool, objection *accept.Reason) {
 	switch {
 	case e.Placement == pages.Misplaced && !e.IsUnreliable:
 		return false, accept.MisplacedCell
-	case e.Placement == pages.OtherHeading:
+	case e.Placement == pages.OtherHeading, e.ownDiffers && e.isOwnReliable:
 		return false, accept.OtherHeading
 	case e.beginsTotal:
 		return false, accept.TotalAsRow
+	case e.Rest != "":
+		return false, accept.CellShortened
 	case e.Placement != pages.InPlace, !e.isExact, !e.hasKey, e.ownDiffers:
 		return false, nil
 	}
@@ -54,7 +56,7 @@ func (l *tableLocator) collectEvidence(cell doc.Field, i, c int, isExact bool) c
 		case value.TrimZeros(own.Value) == key.value:
 			e.ownAgrees = true
 		case pages.IsNumeric(own.Type) && pages.IsNumeric(other.Type) && !own.Box.Overlaps(*cell.Box):
-			e.ownDiffers = true
+			e.ownDiffers, e.isOwnReliable = true, isReliableCell(*own)
 		}
 	}
 	return e

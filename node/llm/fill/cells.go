@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
@@ -18,12 +17,13 @@ type modelTable struct {
 	doc.Field
 	located, unlocated int // numbers of cells
 	// isSound reports for each cell in Rows whether it is printed whole and legibly in its place, in a row that is an item.
-	isSound    [][]bool
-	isInexact  bool // a cell is not printed as it is, lacks some of its text, or was read poorly; or rows are reordered
-	isSuspect  bool // a row stands in a sentence, which may be a prompt injection
-	hasTotals  bool // a row holds totals, or an accepted amount of the document
-	continues  bool // the page has further rows
-	isComplete bool // a column adds up to a printed amount, or no text in the columns is left over
+	isSound     [][]bool
+	isInexact   bool // a cell is not printed as it is, lacks some of its text, or was read poorly; or rows are reordered
+	isSuspect   bool // a row stands in a sentence, which may be a prompt injection
+	hasTotals   bool // a row holds totals, or an accepted amount of the document
+	continues   bool // the page has further rows
+	isSelection bool // the list asks for only some rows, and the page cannot show that these are the wanted ones
+	isComplete  bool // a column adds up to a printed amount, or no text in the columns is left over
 }
 
 // tableLocator holds the state for locating one table.
@@ -35,8 +35,11 @@ type tableLocator struct {
 	validation pages.TableValidation
 	omitted    pages.Omissions
 	ownCells   map[printedValue][]ownCell
-	hasKey     []bool // by row; see findKeyedRows
+	hasKey     []bool          // by row; see findKeyedRows
+	isMiscoded map[[2]int]bool // by row and column; see findMiscodedCells
 	table      modelTable
+
+	derivations []derivation // by column; caches derivationOf
 }
 
 // newTableLocator finds the model's rows for table s on the pages.
@@ -45,7 +48,7 @@ func (m *merger) newTableLocator(s doc.FieldSpec, rows [][]request.Value) *table
 	l := &tableLocator{merger: m, spec: withDateColumns(s, rows), answers: answers, ownCells: m.indexOwnCells(s)}
 	l.found = m.pages.Table(l.spec, texts)
 	l.validation = m.pages.ValidateTable(l.spec, l.found.Cells)
-	l.hasKey = l.findKeyedRows()
+	l.hasKey, l.isMiscoded, l.derivations = l.findKeyedRows(), l.findMiscodedCells(), make([]derivation, len(s.Columns))
 	return l
 }
 
@@ -54,6 +57,7 @@ func (m *merger) checkTable(s doc.FieldSpec, l *tableLocator) modelTable {
 	l.omitted = l.found.Omissions()
 	l.table = modelTable{continues: len(l.omitted.Unused) > 0, isComplete: !l.omitted.HasGaps}
 	l.table.Field = doc.Field{Name: s.Name, Type: doc.Table, Source: m.source, Method: methodAsked, Model: m.model, Confidence: modelOnlyConfidence}
+	l.table.isSelection = m.isCustom && (pages.SelectsRows(s) || l.omitted.IsSelection)
 	l.table.isInexact = !slices.IsSorted(l.found.Lines)
 	for i, row := range l.answers {
 		l.addRow(i, row)
@@ -71,6 +75,7 @@ func (m *merger) checkTable(s doc.FieldSpec, l *tableLocator) modelTable {
 			row[k].Type = column.Type
 		}
 	}
+	l.disputeExcludedRows()
 	nested := l.checkNestedColumns()
 	for _, list := range nested {
 		list.reportOmissions(&l.table.Field, list.found.Omissions())
@@ -175,15 +180,8 @@ func (l *tableLocator) placeCell(a answer, i, c int) (cell doc.Field, isSound bo
 		t.unlocated, t.isInexact = t.unlocated+1, true
 		if column.Structured {
 			l.locateParts(column, &a, l.validation.Lines[i], l.lineAfter(i))
-		} else if l.isCustom && l.isContradicted(a, i, c) {
-			if finding.Placement != pages.Absent {
-				a.support, a.objection = inOtherPlace, accept.MisplacedCell
-			}
 		} else if l.isCustom {
-			if finding.IsUnreliable && finding.Placement == pages.Misplaced {
-				finding.Placement = pages.Elsewhere
-			}
-			l.explainUnplaced(column, &a, finding)
+			l.judgeUnplaced(&a, i, c)
 		}
 		return l.toField(a), false
 	}
@@ -209,25 +207,35 @@ func (l *tableLocator) placeCell(a answer, i, c int) (cell doc.Field, isSound bo
 	return cell, isSound && finding.IsVerbatim
 }
 
+// judgeUnplaced records the support of answer a, the cell c of row i in a user's type, which is not printed in its place.
+func (l *tableLocator) judgeUnplaced(a *answer, i, c int) {
+	switch finding := l.found.Findings[i][c]; {
+	case finding.IsHeading:
+		a.support, a.objection = inOtherPlace, accept.MisplacedCell
+	case l.isMiscoded[[2]int{i, c}] || l.isOtherOption(*a, i, c):
+		a.support, a.objection = inOtherPlace, accept.CellDiffers
+	case l.isContradicted(*a, i, c):
+		if finding.Placement != pages.Absent {
+			a.support, a.objection = inOtherPlace, accept.MisplacedCell
+		}
+	case !hasOptions(l.spec.Columns[c]) && l.isCutFrom(i, c):
+		l.supportBy(a, *finding.Instead, inPassage)
+		a.objection = accept.CellShortened
+	default:
+		if finding.IsUnreliable && finding.Placement == pages.Misplaced {
+			finding.Placement = pages.Elsewhere
+		}
+		finding.IsUnprinted = finding.IsUnprinted && l.derivationOf(c) == isDerived
+		l.explainUnplaced(l.spec.Columns[c], a, finding)
+	}
+}
+
 // lineAfter returns the line on which the row after row i begins, or noLimit if that is unknown.
 func (l *tableLocator) lineAfter(i int) int {
 	if lines := l.validation.Lines; i+1 < len(lines) && lines[i+1] > lines[i] {
 		return lines[i+1]
 	}
 	return noLimit
-}
-
-// printsCell reports whether text, which stands in the place of a cell, has its value v in another form. Other cells of the
-// column are printed as they are, so a number may neither change its scale nor lose its minus sign.
-func (l *tableLocator) printsCell(column doc.FieldSpec, v, text string) bool {
-	t := column.Type
-	if !pages.IsNumeric(t) {
-		isReordered := t == doc.Text && !value.IsRespelling(v, text) && pages.NamesPeriod(column) && hasSameFigures(v, text)
-		return isReordered || l.printsValue(t, v, text)
-	}
-	printed, _ := value.Parse(t, text, l.finder.Hints())
-	losesSign := isNegative(printed.Value) && !isNegative(v) && !pages.AsksForMagnitude(column)
-	return !losesSign && slices.Contains(slices.Concat(l.numbersIn(text)...), magnitude(v))
 }
 
 // containsTotal reports whether one of cells is an accepted amount of the document. A table that consists only of the total

@@ -102,7 +102,9 @@ func TestVerdict_OnThePageAfterATotal(t *testing.T) {
 	expectDoubts(t, "continued", judge(t, withSchema(t, schema, berths, next), answer), "/rows", "3 rows on page 2")
 	expectDoubts(t, "copy", judge(t, withSchema(t, schema, berths, berths), answer), "", "")
 	next[0] = "Planned visits"
-	expectDoubts(t, "other title", judge(t, withSchema(t, schema, berths, next), answer), "", "")
+	expectDoubts(t, "other title", judge(t, withSchema(t, schema, berths, next), answer), "/rows", "3 rows on page 2")
+	schema = schemaWith(listProperty("rows", "the vessels in the harbour log", berthColumns))
+	expectDoubts(t, "own title named", judge(t, withSchema(t, schema, berths, next), answer), "", "")
 }
 
 func TestVerdict_OnAPageBelowARepeatedTitle(t *testing.T) {

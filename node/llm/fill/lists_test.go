@@ -101,6 +101,8 @@ func TestVerdict_OnGroups(t *testing.T) {
 	}
 	expectDoubts(t, "right", nested(berthRows(0, 1, 2), berthRows(3, 4)), "", "")
 	expectDoubts(t, "dropped", nested(berthRows(0, 2), berthRows(3, 4)), "/ports", "Plover")
+	expectDoubts(t, "other group", nested(berthRows(0, 1, 2, 3), berthRows(4)),
+		"/ports/0/rows/3/fee /ports/0/rows/3/quay /ports/0/rows/3/vessel", "another row")
 	wrong := berthRows(0, 1, 2)
 	wrong[1]["fee"] = 733.1
 	expectDoubts(t, "other row", nested(wrong, berthRows(3, 4)), "/ports/0/rows/1/fee", "another row")
@@ -112,9 +114,7 @@ func TestVerdict_OnGroups(t *testing.T) {
 	}
 	expectDoubts(t, "flat", judge(t, d, object{"rows": rows}), "", "")
 	rows[4]["port"] = "Leith"
-	if got := judge(t, d, object{"rows": rows}).Values["/rows/4/port"]; got.Status == doc.ValueConfirmed {
-		t.Errorf("the heading of another group is %s", got.Status)
-	}
+	expectDoubts(t, "flat, other group", judge(t, d, object{"rows": rows}), "/rows/4/port", "another row")
 }
 
 func TestVerdict_OnAValueOfAnotherYear(t *testing.T) {

@@ -80,8 +80,9 @@ func (l *nestedList) add(item nestedItem, member string, part doc.Field) {
 }
 
 // checkNestedLists checks the lists in owners, the values of the structured field s, if they are printed as tables. It
-// replaces their parts, and returns the lists that it has checked.
-func (m *merger) checkNestedLists(s doc.FieldSpec, owners []*doc.Field) (checked []*tableLocator) {
+// replaces their parts, and returns the lists that it has checked. headings holds the line of each owner's group heading, or -1.
+// It is empty if the owners are no groups.
+func (m *merger) checkNestedLists(s doc.FieldSpec, owners []*doc.Field, headings ...int) (checked []*tableLocator) {
 	parts := map[nestedItem]*doc.Field{}
 	for n, owner := range owners {
 		for k := range owner.Parts {
@@ -100,6 +101,9 @@ func (m *merger) checkNestedLists(s doc.FieldSpec, owners []*doc.Field) (checked
 					continue
 				}
 				cell, _ := l.placeCell(*a, i, c)
+				if len(headings) > 0 && isInOtherGroup(l.found.Lines[i], headings[item.owner:]) {
+					accept.Record(&cell, accept.MisplacedCell)
+				}
 				part := parts[nestedItem{item.owner, item.pointer + list.spec.Columns[c].Pointer}]
 				if accept.IsUnchecked(*part) && accept.StatusOf(cell) == doc.ValueNotOnPage && hasOptions(partSpec(s, *part)) {
 					continue
@@ -112,16 +116,25 @@ func (m *merger) checkNestedLists(s doc.FieldSpec, owners []*doc.Field) (checked
 	return checked
 }
 
+// isInOtherGroup reports whether a line lies outside the group that begins at the first of headings.
+func isInOtherGroup(line int, headings []int) bool {
+	if line < 0 || headings[0] < 0 {
+		return false
+	}
+	return line < headings[0] || len(headings) > 1 && headings[1] > headings[0] && line > headings[1]
+}
+
 // checkNestedColumns checks the lists within the rows of the table.
 func (l *tableLocator) checkNestedColumns() (checked []*tableLocator) {
 	for _, column := range l.spec.Columns {
 		var owners []*doc.Field
+		var headings []int
 		for i := 0; i < len(l.table.Rows) && column.Structured; i++ {
 			if cell := validate.Cell(l.table.Rows[i], column.Name); cell != nil {
-				owners = append(owners, cell)
+				owners, headings = append(owners, cell), append(headings, l.found.GroupLine(i))
 			}
 		}
-		checked = append(checked, l.checkNestedLists(column, owners)...)
+		checked = append(checked, l.checkNestedLists(column, owners, headings...)...)
 	}
 	return checked
 }

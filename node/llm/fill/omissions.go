@@ -21,8 +21,9 @@ func (l *tableLocator) reportOmissions(f *doc.Field, omitted pages.Omissions) {
 		return
 	}
 	l.recordCoverage(f.Name, omitted.Missing)
-	if len(omitted.Missing) > 0 {
-		accept.RecordValue(f, accept.RowMissing, l.describePlaces("row", omitted.Missing), 0)
+	// A further table is not requested again, because the model may have had a reason that a part of the page does not show.
+	if missing := slices.Concat(omitted.Missing, omitted.InTwin); len(missing) > 0 {
+		accept.RecordValue(f, accept.RowMissing, l.describePlaces("row", missing), 0)
 	}
 	l.markOmittedOwnCells()
 	var cells []pages.Location

@@ -59,31 +59,6 @@ var clockTime, printsTime = citation.ClockTime, citation.PrintsTime
 
 func (m *merger) datesIn(text string) []string { return m.judge.DatesIn(text) }
 
-// numbersIn returns the magnitudes of the numbers in text, once for each notation.
-func (m *merger) numbersIn(text string) (readings [][]float64) {
-	for _, hints := range m.judge.Notations() {
-		var numbers []float64
-		for _, span := range value.NumberSpans(text) {
-			if parsed, ok := value.Parse(doc.Number, text[span[0]:span[1]], hints); ok {
-				numbers = append(numbers, magnitude(parsed.Value))
-			}
-		}
-		readings = append(readings, numbers)
-	}
-	return readings
-}
-
-// printsValue reports whether text has the number or date v in some notation, whatever its sign or scale.
-func (m *merger) printsValue(t doc.FieldType, v, text string) bool {
-	if !pages.IsNumeric(t) {
-		return isoDate.MatchString(v) && m.statesValue(doc.FieldSpec{Type: doc.Date}, v, text)
-	}
-	isClose := func(a, b float64) bool { return math.Abs(a-b) <= 1e-9*max(a, b) }
-	return slices.ContainsFunc(slices.Concat(m.numbersIn(text)...), func(n float64) bool {
-		return slices.ContainsFunc([]float64{1, 100, 1e3, 1e6, 1e9}, func(k float64) bool { return isClose(magnitude(v), n*k) || isClose(magnitude(v)*k, n) })
-	})
-}
-
 // hasAllWords reports whether v has several words, and text has each of them.
 func hasAllWords(text, v string) bool {
 	printed, words := value.Squash(text), strings.Fields(v)

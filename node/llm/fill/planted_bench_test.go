@@ -75,9 +75,12 @@ func TestPlantedErrorsBenchmark(t *testing.T) {
 			t.Run(set+"/"+half, func(t *testing.T) { // skips a set that is missing
 				var own tally
 				r := plantedRun{files, models, []*tally{&own, &all}, trialScore{passed: map[string]proportion{}}}
-				if set == "model_outputs" {
+				switch set {
+				case "model_outputs":
 					r.plantInOutputs(t, half)
-				} else {
+				case "real_tables":
+					r.plantInRealTables(t, half)
+				default:
 					r.plantInLabels(t, set, half)
 				}
 				t.Logf("%s half, %s: right answers that pass: %s; single errors that pass: %s", half, set, r.trials.right, r.trials.passed["all"])

@@ -31,7 +31,8 @@ func (m *merger) mergeTables(requested []doc.FieldSpec) {
 // table is shown, and is accepted if all of its cells are printed in their rows and no row is missing.
 func (m *merger) mergeTable(s doc.FieldSpec, table modelTable) {
 	extracted := m.out.Field(s.Name)
-	mayConfirm := (m.confirms || m.inherited) && len(m.response.UnreadPages) == 0 && !table.isSuspect && (!table.hasTotals || m.isCustom)
+	mayConfirm := (m.confirms || m.inherited) && len(m.response.UnreadPages) == 0 && !table.isSuspect && !table.isSelection &&
+		(!table.hasTotals || m.isCustom)
 	isSame := extracted != nil && hasSameCells(s, table.Field, *extracted)
 	switch {
 	case len(table.Rows) == 0:
@@ -72,6 +73,8 @@ func (m *merger) mergeTable(s doc.FieldSpec, table modelTable) {
 func (m *merger) judgeTable(table modelTable, mayConfirm, isSame bool) doc.Field {
 	shown := validate.Fields(m.document.Type, []doc.Field{table.Field})[0]
 	switch {
+	case table.isSelection:
+		accept.Record(&shown, accept.SelectedRows)
 	case !mayConfirm:
 		accept.Record(&shown, accept.ModelTableUntrusted)
 	case !hasFailedCheck(shown) && !table.isInexact && !table.continues && !table.hasTotals && (table.isComplete || isSame):

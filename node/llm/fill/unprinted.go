@@ -149,13 +149,13 @@ func (l *tableLocator) explainByRow(column doc.FieldSpec, a *answer, finding pag
 	part, isPart := l.findPart(*a, place)
 	misread, isMisread := l.pages.FindMisread(a.Value, place)
 	switch {
-	case instead != nil && l.printsCell(column, a.Value, instead.Raw):
+	case instead != nil && l.statesCell(column, a.Value, instead.Raw, finding):
 		l.supportBy(a, *instead, inPassage)
 	case (instead != nil || isLoose) && printsTime(column.Type, a.Value, place.Raw):
 		l.supportBy(a, *place, inPassage)
 	case isAbsent && losesDecimalPoint(column, *a, place.Raw):
 		return false
-	case (isLoose || gainsSign) && l.printsValue(column.Type, a.Value, finding.Row.Raw):
+	case (isLoose || gainsSign) && l.statesCell(column, a.Value, finding.Row.Raw, finding):
 		l.supportBy(a, *finding.Row, inPassage)
 	case isPart && (isAbsent || isLoose):
 		l.supportBy(a, part, inPassage)

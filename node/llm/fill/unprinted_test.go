@@ -84,7 +84,7 @@ func TestStatus_OfTextThatOCRMisread(t *testing.T) {
 
 func TestStatus_CalculatedAndCodedColumnsAreUnchecked(t *testing.T) {
 	t.Parallel()
-	const more = `,"per_night":{"type":"number"},"unit":{"type":"string"},"kind":{"type":"string","enum":["log","tug"]}`
+	const more = `,"per_night":{"type":"number","description":"calculated"},"unit":{"type":"string"},"kind":{"type":"string","enum":["log","tug"]}`
 	rows := berthRows(0, 1, 2, 3, 4)
 	for i, row := range rows {
 		row["per_night"], row["unit"], row["kind"] = 34.5+float64(i), "USD", "log"

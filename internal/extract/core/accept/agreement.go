@@ -19,7 +19,7 @@ var (
 var settledByAgreement = []string{
 	"label-differs", "value-cut-off", "end-before-start",
 	FoundOnPage, "passage-differs", "other-label", "accepted-differs", "shared-value", "misplaced-cell", "other-heading",
-	"row-missing", "cell-missing", "clear-row-boundaries", "total-as-row",
+	"row-missing", "cell-missing", "clear-row-boundaries", "total-as-row", "cell-differs", "cell-shortened", "excluded-row",
 }
 
 // isSettledByAgreement reports whether the check that a value has failed no longer disputes it. passed are its other checks.

@@ -18,6 +18,9 @@ var (
 	CellsDiffer   = misreading("cells-differ", "A language model read other cells or rows. Recto's own reading is shown.")
 	RowMissing    = misreading("row-missing", "The page has a row that the table lacks.")
 	CellMissing   = misreading("cell-missing", "The page prints a value in a cell that the table leaves empty.")
+	CellDiffers   = misreading("cell-differs", "The cell prints something that stands for another value.")
+	CellShortened = misreading("cell-shortened", "The cell prints more than this value, and the other cells of the column are complete.")
+	ExcludedRow   = misreading("excluded-row", "The description of the list excludes a row with this value.")
 	UnclearRows   = misreading("clear-row-boundaries", "A wrapped line may belong to either of two rows.")
 	TotalAsRow    = misreading("total-as-row", "The page prints this row as a total of other rows.")
 )
@@ -25,6 +28,10 @@ var (
 // TotalsRow keeps a table unverified, but not the cells of its other rows.
 var TotalsRow = define(Reason{Code: "totals-row", By: doc.ByCheck, Effect: doc.EffectDoubts,
 	Text: "A row of the table holds a total, and may not belong to the table."})
+
+// SelectedRows keeps a table and its cells unverified.
+var SelectedRows = define(Reason{Code: "selected-rows", By: doc.ByCheck, Effect: doc.EffectDoubts,
+	Text: "The list asks for only some rows. The page cannot confirm that the language model chose the right ones."})
 
 // misreadings holds the names of the checks that misreading has defined.
 var misreadings = map[string]bool{}

@@ -56,6 +56,7 @@ func (t *tableMatcher) mapColumns() {
 		scores := t.scoreHeadings(m.table)
 		t.chooseColumns(m, scores)
 		t.compareHeadings(m, scores)
+		t.markSwappedColumns(m)
 	}
 }
 

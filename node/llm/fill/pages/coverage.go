@@ -21,6 +21,10 @@ type Omissions struct {
 	// Missing holds those of Unused that the list asks for. It is empty unless they outnumber the model's rows that
 	// were not located.
 	Missing []Location
+	// InTwin holds the rows of further tables with the list's headings, if its description does not choose among them.
+	InTwin []Location
+	// IsSelection reports that the list's description excludes a printed row.
+	IsSelection bool
 	// HasGaps reports weaker signs of an omitted row or cell, which only withhold acceptance.
 	HasGaps bool
 	// IsOtherSelection reports that the model has not merely skipped the missing rows, but chosen its rows by another rule:
@@ -51,6 +55,12 @@ func (table Table) Omissions() Omissions {
 		isWanted := request.includes(l, f.Cells)
 		if m := t.byBlock[l.block]; isWanted && (m == nil || m.isReliable) {
 			out.Missing = append(out.Missing, locate.WholeLine(l.Row))
+		}
+		if !isWanted && table.IsGrid && request.isInTwin(l) {
+			out.InTwin = append(out.InTwin, locate.WholeLine(l.Row))
+		}
+		if s := request.sections[l.table]; s != nil && (s.isExcluded(l.tableRow()) || s.isBeyondLimit(l.tableRow())) {
+			out.IsSelection = true
 		}
 		if isWanted || request.sections[l.table] != nil {
 			out.Unused = append(out.Unused, locate.WholeLine(l.Row))

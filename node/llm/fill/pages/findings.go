@@ -1,6 +1,7 @@
 package pages
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -35,6 +36,12 @@ type Finding struct {
 	Row *Location
 	// Omitted holds the value that the page prints in a cell which the model left empty.
 	Omitted *Location
+	// Cell holds the words in the place of a cell whose column is certain. Its text is empty if that place is.
+	Cell *Location
+	// Rest holds the words of the printed cell that a located cell lacks, if its column shows that they belong to it.
+	Rest string
+	// IsHeading reports that the cell's row consists of the headings of the columns.
+	IsHeading bool
 	// IsVerbatim reports that at least half of the cells in the column are printed in their places.
 	IsVerbatim bool
 	// IsUnprinted reports that the page hardly ever has the values of the column, which are thus calculated or coded.
@@ -87,20 +94,27 @@ func (t *tableMatcher) checkCells() [][]Finding {
 			}
 			finding.IsVerbatim, finding.IsBelowHeading = isVerbatim, col.isBelowHeading
 			finding.IsUnprinted, finding.IsGroup = isUnprinted, t.isGroup[c]
+			if col.slot != noSlot && col.isFirm && col.offset == 0 && !t.isGroup[c] && !t.sharesColumn(i, c) {
+				finding.Cell = cmp.Or(t.textInCell(i, c), &Location{Page: t.printed[i].Page, Row: t.lines[i]})
+			}
 		}
 	}
 	return out
 }
 
 // findOmittedValue returns the value that the page prints for the empty cell c of row i, or nil. The property must
-// have a column of its own.
+// have a column of its own, or be the only number in its column.
 func (t *tableMatcher) findOmittedValue(i, c int) *Location {
 	col, printed, spec := t.columnOf(i, c), t.textInCell(i, c), t.specs[c]
 	if printed == nil || !col.isFirm || spec.Structured || t.printed[i].tableRow().Kind != structure.RowData {
 		return nil
 	}
 	m := t.byBlock[t.printed[i].block]
-	if t.sharesColumn(i, c) || col.offset != 0 || !col.isBelowHeading && 2*col.votes <= len(m.rows) {
+	hasRival := t.sharesColumn(i, c) && (!IsNumeric(spec.Type) || !locate.IsMostlyDigits(printed.Raw))
+	for d, other := range m.columns {
+		hasRival = hasRival || d != c && other.slot == col.slot && (IsNumeric(t.specs[d].Type) || t.cellText(i, d) != "" && t.cells[i][d] == nil)
+	}
+	if hasRival || col.offset != 0 || !col.isBelowHeading && 2*col.votes <= len(m.rows) {
 		return nil
 	}
 	v, isValue := value.Canonical(spec.Type, printed.Raw, t.hints)

@@ -69,15 +69,28 @@ func (t *tableMatcher) scoreHeadings(table *structure.Table) (scores headingScor
 	return scores
 }
 
-// headedSlot returns the column of table whose heading is exactly a label of property c, or noSlot.
+// headingUnit matches the unit or remark at the end of a heading: "Weight (kg)".
+var headingUnit = regexp.MustCompile(`\s*[(\[][^()\[\]]*[)\]]$`)
+
+// headedSlot returns the column of table whose heading is a label of property c, or noSlot. The heading may add a unit if no
+// other has the label, and may lack the verb with which the name of a boolean begins.
 func (t *tableMatcher) headedSlot(table *structure.Table, c int) slot {
 	if table == nil {
 		return noSlot
 	}
-	return slot{column: slices.IndexFunc(table.Columns, func(col structure.Column) bool {
-		heading := value.Squash(col.Heading())
-		return slices.ContainsFunc(t.labels[c], func(words []string) bool { return strings.Join(words, "") == heading })
-	})}
+	isLabel := func(heading string) bool {
+		heading = value.Squash(heading)
+		return slices.ContainsFunc(t.labels[c], func(words []string) bool {
+			isQuestion := t.specs[c].Type == doc.YesNo && len(words) > 1 && scopeWords()[words[0]] == "fillers"
+			return strings.Join(words, "") == heading || isQuestion && strings.Join(words[1:], "") == heading
+		})
+	}
+	column := slices.IndexFunc(table.Columns, func(col structure.Column) bool { return isLabel(col.Heading()) })
+	addsUnit := func(col structure.Column) bool { return isLabel(headingUnit.ReplaceAllString(col.Heading(), "")) }
+	if column < 0 && count(table.Columns, addsUnit) == 1 {
+		column = slices.IndexFunc(table.Columns, addsUnit)
+	}
+	return slot{column: column}
 }
 
 // compareHeadings records which properties of m stand below their own heading, and which below another. The latter
@@ -108,7 +121,7 @@ func (t *tableMatcher) compareHeadings(m *mapping, scores headingScores) {
 		isForeign := func(word string) bool { return !slices.Contains(slices.Concat(t.labels[c]...), word) }
 		col.isPartlyNamed = own > 0 && count(scores, func(row []float64) bool { return row[c] > 0 }) == 1 &&
 			!slices.ContainsFunc(splitWords(m.table.Columns[col.column].Heading()), isForeign)
-		col.isBelowOtherHeading = isSwapped || headsOthers
+		col.isBelowOtherHeading = isSwapped || headsOthers || IsNumeric(t.specs[c].Type) && isOtherYear(t.specs[c], m.table, col.column)
 	}
 }
 
@@ -126,17 +139,9 @@ func yearsIn(text string) []string {
 	return slices.DeleteFunc(splitWords(text), func(word string) bool { return !yearPattern.MatchString(word) })
 }
 
-// isOtherYear reports whether the name of s has a year that heads a column of table, while another year heads the
-// given column.
-func isOtherYear(s doc.FieldSpec, table *structure.Table, column int) bool {
-	wanted, own := yearsIn(s.Name), yearsIn(table.Columns[column].Heading())
-	isWanted := func(col structure.Column) bool { return slices.Equal(yearsIn(col.Heading()), wanted) }
-	return len(wanted) == 1 && len(own) == 1 && own[0] != wanted[0] && slices.ContainsFunc(table.Columns, isWanted)
-}
-
-// IsBelowOtherHeading reports whether text, a value of field s, is printed only below a year that s does not name.
+// IsBelowOtherHeading reports whether text, a value of field s, is printed only below another year than s asks for.
 func (f *Finder) IsBelowOtherHeading(s doc.FieldSpec, text string) bool {
-	if len(yearsIn(s.Name)) != 1 {
+	if len(yearsIn(s.Name)) != 1 && !mentions(doc.FieldSpec{Name: s.Name}, "years") {
 		return false
 	}
 	places := f.Find(s.Type, text)

@@ -1,6 +1,7 @@
 package pages
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
@@ -20,6 +21,8 @@ type block struct {
 // slot is a column of a block. If a table's cell holds figures that stand apart, part counts them.
 type slot struct{ column, part int }
 
+func compareSlots(a, b slot) int { return cmp.Or(a.column-b.column, a.part-b.part) }
+
 // noSlot is the slot of words outside a block.
 var noSlot = slot{column: -1}
 
@@ -37,6 +40,14 @@ func (l *tableLine) tableRow() structure.Row {
 		return structure.Row{Kind: structure.RowData}
 	}
 	return l.table.Rows[l.entry]
+}
+
+// record returns a number that the lines of one printed row of a block share.
+func (l *tableLine) record() int {
+	if l.table == nil {
+		return l.Index
+	}
+	return l.entry
 }
 
 // partsOf returns a line's part in each table that it crosses, or else the whole line.

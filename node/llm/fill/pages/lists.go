@@ -60,9 +60,13 @@ func (f *Finder) resemblesItem(line, item *layout.Row) bool {
 		strings.HasSuffix(line.Text, ".") == strings.HasSuffix(item.Text, ".")
 }
 
-// isLabelOf reports whether line is short and has all words of a label of field s.
+// isLabelOf reports whether line is short and has all words of a label of field s, or of its only column.
 func isLabelOf(s doc.FieldSpec, line *layout.Row) bool {
-	return value.CountWords(line.Text) <= maxLabelWords && matchHeading(labelWords(s), wordSet(line.Text)) == 1
+	labels := labelWords(s)
+	if len(s.Columns) == 1 {
+		labels = append(labels, labelWords(s.Columns[0])...)
+	}
+	return value.CountWords(line.Text) <= maxLabelWords && matchHeading(labels, wordSet(line.Text)) == 1
 }
 
 // hasTotalsLabel reports whether a line outside a table is labelled as a total or as an amount that is carried over.

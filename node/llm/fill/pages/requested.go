@@ -1,6 +1,7 @@
 package pages
 
 import (
+	"maps"
 	"math"
 	"slices"
 	"strconv"
@@ -20,6 +21,7 @@ type rowRequest struct {
 	sections   map[*structure.Table]*section
 	isNamed    map[*structure.Table]bool // caches namesProperties
 	returned   map[string]bool           // the texts of the returned rows
+	titles     map[tableRow]title        // caches titleOf
 	maySelect  bool
 	start, end int // the lines that delimit a list outside tables
 	lastPage   int // to which the list is known to extend
@@ -36,7 +38,7 @@ type section struct {
 func (t *tableMatcher) newRequest() *rowRequest {
 	r := &rowRequest{
 		tableMatcher: t, sections: map[*structure.Table]*section{}, isNamed: map[*structure.Table]bool{},
-		returned: map[string]bool{}, maySelect: t.maySelectRows(),
+		returned: map[string]bool{}, titles: map[tableRow]title{}, maySelect: t.maySelectRows(),
 	}
 	for b, m := range t.byBlock {
 		sound := *m
@@ -99,6 +101,71 @@ func (r *rowRequest) continuesOnLaterPage(l *tableLine) bool {
 	return l.table.Title == last.table.Title && slices.EqualFunc(l.table.Columns, last.table.Columns, hasSameHeading) &&
 		slices.EqualFunc(row.Groups, last.tableRow().Groups, hasSameText) && len(l.Cells) >= len(last.Cells) &&
 		!r.returned[row.Text()] && !s.isExcluded(row)
+}
+
+// isInTwin reports whether l is a row of a further table with the headings of the list's first table, and neither the name nor
+// the description of the list has a word that tells their titles apart. Headings that are only years head unrelated statements.
+func (r *rowRequest) isInTwin(l *tableLine) bool {
+	if len(r.onLine) == 0 || r.maySelect || l.table == nil {
+		return false
+	}
+	first, row := r.printed[r.onLine[r.first][0]], l.tableRow()
+	s := r.sections[first.table]
+	hasSameHeading := func(a, b structure.Column) bool { return a.Heading() == b.Heading() }
+	hasWords := func(col structure.Column) bool { return value.HasLetters(col.Heading(), 2) }
+	if s == nil || !slices.EqualFunc(l.table.Columns, first.table.Columns, hasSameHeading) || count(l.table.Columns, hasWords) < 2 ||
+		r.returned[row.Text()] || s.isExcluded(row) || r.isNetResult(l) {
+		return false
+	}
+	own, other := r.titleOf(first), r.titleOf(l)
+	if own.header == other.header {
+		return false
+	}
+	for word := range own.words {
+		isNamed := func(named string) bool { return resembles(word, named) }
+		if !other.words[word] && scopeWords()[word] == "" && slices.ContainsFunc(slices.Collect(maps.Keys(r.scope.named)), isNamed) {
+			return false
+		}
+	}
+	return true
+}
+
+// title holds the words above a printed header, and the line of that header.
+type title struct {
+	header int
+	words  map[string]bool
+}
+
+// maxTitleLines is the number of lines above a header that may name its table.
+const maxTitleLines = 2
+
+// titleOf returns the title above the last header before l.
+func (r *rowRequest) titleOf(l *tableLine) title {
+	line := l.Index
+	isHeader := func(line int) bool {
+		part := r.lineIn(l.block, line)
+		return part != nil && part.tableRow().Kind == structure.RowHeader
+	}
+	for ; line > 0 && (!isHeader(line) || isHeader(line-1)); line-- {
+		if known, ok := r.titles[tableRow{l.table, line}]; ok {
+			r.titles[tableRow{l.table, l.Index}] = known
+			return known
+		}
+	}
+	text := l.table.Title
+	for _, above := range r.text.Rows[max(0, line-maxTitleLines):line] {
+		if len(above.Cells) == 1 {
+			text += " " + above.Text
+		}
+	}
+	r.titles[tableRow{l.table, l.Index}] = title{line, wordSet(text)}
+	return r.titles[tableRow{l.table, l.Index}]
+}
+
+// tableRow identifies a line of a table.
+type tableRow struct {
+	table *structure.Table
+	line  int
 }
 
 // findEnd returns the first line beyond the given line of the list at which a total, a header or a paragraph ends it.

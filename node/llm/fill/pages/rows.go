@@ -49,9 +49,13 @@ func (f *Finder) Table(s doc.FieldSpec, rows []Row) Table {
 	f.lists = append(f.lists, t)
 	t.findings = t.checkCells()
 	for _, m := range t.byBlock {
+		t.markOtherGroups(m)
 		t.markUnreliable(m)
+		t.markShiftedColumns(m)
+		t.markShortenedCells(m)
 		t.markRivals(m)
 	}
+	t.markHeaderRows()
 	return Table{
 		Cells: t.cells, Findings: t.findings, Lines: t.lines, UnwantedTotals: t.findUnwantedTotals(),
 		IsGrid: t.isGrid(), matcher: t,

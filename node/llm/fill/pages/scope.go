@@ -20,10 +20,20 @@ import (
 //go:embed scope.json
 var scopeJSON []byte
 
-// scopeWords returns the meaning of each normalised word in scopeJSON.
-var scopeWords = sync.OnceValue(func() map[string]string {
+// comparisonsJSON holds the phrases that compare with a number, by language and relation. Those of "or >=" and "or <=" follow it.
+//
+//go:embed comparisons.json
+var comparisonsJSON []byte
+
+// scopeWords and comparisons return the meaning of each normalised word or phrase of their files.
+var (
+	scopeWords  = sync.OnceValue(func() map[string]string { return readMeanings(scopeJSON) })
+	comparisons = sync.OnceValue(func() map[string]string { return readMeanings(comparisonsJSON) })
+)
+
+func readMeanings(file []byte) map[string]string {
 	var languages map[string]map[string][]string
-	if err := json.Unmarshal(scopeJSON, &languages); err != nil {
+	if err := json.Unmarshal(file, &languages); err != nil {
 		panic(err) // the file is embedded
 	}
 	meanings := map[string]string{}
@@ -35,7 +45,7 @@ var scopeWords = sync.OnceValue(func() map[string]string {
 		}
 	}
 	return meanings
-})
+}
 
 // mentions reports whether the name or description of s has a word with the given meaning that is not negated.
 func mentions(s doc.FieldSpec, meaning string) bool {
@@ -49,8 +59,12 @@ func mentions(s doc.FieldSpec, meaning string) bool {
 
 // AsksForDerivedValue reports whether s asks for a calculated number, or for a text in other words than the page's.
 func AsksForDerivedValue(s doc.FieldSpec) bool {
+	s.Description = strings.ReplaceAll(s.Description, "minus sign", "sign")
 	return mentions(s, "calculated") || !IsNumeric(s.Type) && mentions(s, "reworded")
 }
+
+// AsksForCopy reports whether s asks for a text in the words of the page.
+func AsksForCopy(s doc.FieldSpec) bool { return mentions(s, "copied") }
 
 // AsksForLimit reports whether s asks for a limit, which a page may print with a comparison sign.
 func AsksForLimit(s doc.FieldSpec) bool {
@@ -64,7 +78,12 @@ func AsksForCurrency(s doc.FieldSpec) bool { return mentions(s, "currencies") }
 func NamesPeriod(s doc.FieldSpec) bool { return mentions(s, "periods") }
 
 // AsksForMagnitude reports whether s asks for numbers without their signs.
-func AsksForMagnitude(s doc.FieldSpec) bool { return mentions(s, "signless") && !mentions(s, "signs") }
+func AsksForMagnitude(s doc.FieldSpec) bool {
+	return mentions(s, "signless") && !mentions(s, "signs") && !AsksForSigns(s)
+}
+
+// AsksForSigns reports whether s speaks of the signs of its numbers.
+func AsksForSigns(s doc.FieldSpec) bool { return mentions(s, "signed") }
 
 // DefinesSign reports whether s states which sign its numbers have, or names an outflow, which has either sign.
 func DefinesSign(s doc.FieldSpec) bool {
@@ -172,6 +191,7 @@ func (t *tableMatcher) maySelectRows() bool {
 	isQualified := slices.ContainsFunc(words[:max(0, len(words)-1)], func(word string) bool {
 		return scopeWords()[word] != "lists" && !t.HasFragment(word)
 	})
-	return isQualified || mentions(t.spec, "conditions") || mentions(t.spec, "ranks") || AsksForLimit(t.spec) ||
+	return isQualified || mentions(t.spec, "conditions") || mentions(t.spec, "empty") || mentions(t.spec, "selections") ||
+		mentions(t.spec, "ranks") || AsksForLimit(t.spec) ||
 		len(t.scope.excluded) > 0 && !t.scope.excludesTotals
 }

@@ -1,0 +1,136 @@
+package pages
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/structure"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// This file compares properties with headings that are not their labels: similar words, and years.
+
+// describedFit is the weight of a heading's word that only the description of a property has.
+const describedFit = 0.5
+
+// fitOf returns the share of the words of a heading that resemble the words of property c.
+func (t *tableMatcher) fitOf(c int, heading string) (fit float64) {
+	words := slices.DeleteFunc(splitWords(heading), func(word string) bool { return !value.HasLetters(word, 2) || scopeWords()[word] == "fillers" })
+	named, described := slices.Concat(t.labels[c]...), readScope(doc.FieldSpec{Description: t.specs[c].Description}).named
+	for _, word := range words {
+		if slices.ContainsFunc(named, func(own string) bool { return resembles(word, own) }) {
+			fit++
+		} else if described[word] {
+			fit += describedFit
+		}
+	}
+	return fit / float64(max(1, len(words)))
+}
+
+// Lengths of the words that resemble a longer one.
+const (
+	minStem         = 3
+	maxAbbreviation = 4
+)
+
+// resembles reports whether two words are the same, mean the same period, or one is the beginning or an abbreviation of
+// the other, as "qty" is of "quantity".
+func resembles(a, b string) bool {
+	if meaning := scopeWords()[a]; a == b || (meaning == "current" || meaning == "prior") && meaning == scopeWords()[b] {
+		return true
+	}
+	if len(a) > len(b) {
+		a, b = b, a
+	}
+	if len(a) < minStem || a[0] != b[0] {
+		return false
+	}
+	if strings.HasPrefix(b, a) {
+		return true
+	}
+	rest, isAbbreviation := b, len(a) <= maxAbbreviation && !strings.ContainsAny(a[1:], "aeiou")
+	for _, letter := range a {
+		_, after, found := strings.Cut(rest, string(letter))
+		rest, isAbbreviation = after, isAbbreviation && found
+	}
+	return isAbbreviation
+}
+
+// markSwappedColumns records that two properties of m with the same kind of values fit each other's heading clearly better
+// than their own. A total is exempt unless both do, because any of its factors may be headed "Cost" or "Amount".
+func (t *tableMatcher) markSwappedColumns(m *mapping) {
+	fits := make([][]float64, len(m.columns)) // by property, and by the property that has the column
+	for c := range fits {
+		fits[c] = make([]float64, len(m.columns))
+		for d, col := range m.columns {
+			if m.table != nil && col.slot != noSlot && col.isFirm {
+				fits[c][d] = t.fitOf(c, m.table.Columns[col.column].Heading())
+			}
+		}
+	}
+	for c, own := range m.columns {
+		if t.countsMoney(m, c) {
+			m.columns[c].isBelowOtherHeading = true
+		}
+		for d, other := range m.columns {
+			if own.slot == noSlot || other.slot == noSlot || own.isBelowHeading || other.isBelowHeading || own.votes == 0 || other.votes == 0 ||
+				IsNumeric(t.specs[c].Type) != IsNumeric(t.specs[d].Type) {
+				continue
+			}
+			gain, otherGain := fits[c][d]-fits[c][c], fits[d][c]-fits[d][d]
+			isMutual := gain > 0 && otherGain > 0 && gain+otherGain >= 1
+			isEvident := gain == 1 && fits[d][d] == 0 && !mentions(t.specs[c], "totals")
+			if isMutual || isEvident {
+				m.columns[c].isBelowOtherHeading, m.columns[d].isBelowOtherHeading = true, true
+			}
+		}
+	}
+}
+
+// countsMoney reports whether the name of property c means a count or a serial number, while most of its cells in m are printed
+// with a currency sign and those of another number are not.
+func (t *tableMatcher) countsMoney(m *mapping, c int) bool {
+	isMoney := func(d int) bool {
+		return 2*count(m.rows, func(i int) bool {
+			printed := t.printed[i].textIn(m.columns[d].slot, nil)
+			return printed != nil && strings.ContainsFunc(printed.Raw, func(r rune) bool { return unicode.Is(unicode.Sc, r) })
+		}) > len(m.rows)
+	}
+	words := splitWords(t.specs[c].Name)
+	if !IsNumeric(t.specs[c].Type) || len(words) == 0 || scopeWords()[words[len(words)-1]] != "counts" || !isMoney(c) {
+		return false
+	}
+	for d, other := range m.columns {
+		if IsNumeric(t.specs[d].Type) && other.votes > 0 && !isMoney(d) {
+			return true
+		}
+	}
+	return false
+}
+
+// isOtherYear reports whether s asks for a year that heads a column of table, while another year heads the given column.
+func isOtherYear(s doc.FieldSpec, table *structure.Table, column int) bool {
+	heading := table.Columns[column].Heading()
+	own, named := yearsIn(heading), yearsIn(s.Name+" "+s.Title)
+	if len(own) != 1 {
+		return false
+	}
+	var years, alike []string // alike are those whose headings have no other difference
+	for _, col := range table.Columns {
+		if found := yearsIn(col.Heading()); len(found) == 1 {
+			if years = append(years, found[0]); strings.Replace(col.Heading(), found[0], own[0], 1) == heading {
+				alike = append(alike, found[0])
+			}
+		}
+	}
+	if named = slices.Compact(named); len(named) > 0 {
+		return len(named) == 1 && own[0] != named[0] && slices.Contains(years, named[0])
+	}
+	name := doc.FieldSpec{Name: s.Name, Title: s.Title}
+	if alike = slices.Compact(slices.Sorted(slices.Values(alike))); len(alike) != 2 || mentions(name, "current") == mentions(name, "prior") {
+		return false
+	}
+	return mentions(name, "years") && mentions(name, "current") == (own[0] == alike[0])
+}
