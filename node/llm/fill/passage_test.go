@@ -90,10 +90,10 @@ func TestVerdict_OnSingleValuesOfAForm(t *testing.T) {
 	t.Parallel()
 	page := []string{
 		"Lease summary", "Tenant: | Maria Keller", "Monthly rent: | 1,450.00", "Unit code: | AB-2052", "Furnished: | N", "Guarantor: | n/a",
-		"Parking fee = 65", "The landlord, Orvenna Estates Ltd, lets it from 4 May 2026 to 3 May 2027.", "A key costs 120.00 to replace.",
+		"Garage: Bay no.:", "Parking fee = 65", "The landlord, Orvenna Estates Ltd, lets it from 4 May 2026 to 3 May 2027.", "A key costs 120.00 to replace.",
 	}
 	right := object{
-		"tenant": "Maria Keller", "monthly_rent": 1450.0, "unit_code": "AB-2052", "furnished": false, "guarantor": nil, "parking_fee": 65.0,
+		"tenant": "Maria Keller", "monthly_rent": 1450.0, "unit_code": "AB-2052", "furnished": false, "guarantor": nil, "garage": nil, "parking_fee": 65.0,
 		"owner": "Orvenna Estates Ltd", "start_date": "2026-05-04", "end_date": "2027-05-03",
 	}
 	schema := schemaFor(right)

@@ -83,7 +83,7 @@ func (f *Finder) findEntries(name string) (places []Location) {
 					rest, cell.To = line.TextOf(next), next.To
 				}
 			}
-			if rest != "" {
+			if rest != "" && !strings.Contains(rest, ": ") { // otherwise the entry is blank, or runs into the next
 				places = append(places, Location{Raw: strings.TrimSpace(rest), Page: at.Page, Row: at.Row, Box: line.BoxOf(cell)})
 			}
 		}
