@@ -56,14 +56,19 @@ func TestBoxesBenchmark(t *testing.T) {
 	files, models := openFiles(t), openModels(t, doc.SendText, false, "large")
 	for set, load := range map[string]func(*testing.T) []boxCase{"funsd": loadFormBoxes, "real_tables": loadTableBoxes} {
 		t.Run(set, func(t *testing.T) { // skips a set that is missing
-			cases, values, right, other, sum := load(t), 0, 0, 0, 0.0
-			for _, c := range cases {
-				matching, differing := c.score(t, files, models)
+			documents, values, right, other, sum := 0, 0, 0, 0, 0.0
+			for _, c := range load(t) {
+				d := readForModel(t, files, c.path, allWords(t, files, c.path), []byte(objectSchema(c.properties)))
+				if d.Reading.Pages[0].Turned != 0 {
+					continue // Recto's boxes refer to the upright page, and the true ones do not
+				}
+				matching, differing := c.score(t, d, models)
+				documents++
 				values, right, other = values+len(c.truth), right+matching, other+differing
 				sum += 2 * float64(matching) / float64(len(c.truth)+matching+differing)
 			}
 			t.Logf("%s: %d documents, %d values: %d right boxes, %d others, %d without a box; mean F1 %.1f",
-				set, len(cases), values, right, other, values-right-other, 100*sum/float64(len(cases)))
+				set, documents, values, right, other, values-right-other, 100*sum/float64(documents))
 			floors.Print(right, "boxes/%s:%d/right", set, values)
 			floors.Print(other, "boxes/%s:%d/other", set, values)
 		})
@@ -71,9 +76,8 @@ func TestBoxesBenchmark(t *testing.T) {
 }
 
 // score returns the numbers of values with the true box, and with another.
-func (c boxCase) score(t *testing.T, files *filereader.Reader, models *commandModels) (right, other int) {
+func (c boxCase) score(t *testing.T, d filereader.Document, models *commandModels) (right, other int) {
 	t.Helper()
-	d := readForModel(t, files, c.path, allWords(t, files, c.path), []byte(objectSchema(c.properties)))
 	got := models.answer(t, d, marshal(t, modelResponse{Fields: valuesOf(c.properties)}))
 	if os.Getenv("RECTO_FAULTS") != "" {
 		defer func() {
@@ -174,7 +178,7 @@ var popplerElement = regexp.MustCompile(`<page width="(.+?)" height="(.+?)"|<wor
 // popplerWords returns the places of the words in a PDF.
 func popplerWords(t *testing.T, path string) map[string][]area {
 	t.Helper()
-	out, err := exec.CommandContext(t.Context(), testenv.Tool(t, "pdftotext"), "-bbox", path, "-").Output()
+	out, err := exec.CommandContext(t.Context(), testenv.Tool(t, "pdftotext"), "-bbox", "-cropbox", path, "-").Output()
 	if err != nil {
 		t.Fatal(err)
 	}

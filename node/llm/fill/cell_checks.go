@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/fill/citation"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 )
 
@@ -56,7 +57,7 @@ func (l *tableLocator) followsFromNeighbours(c, distance int) bool {
 	for i, row := range l.answers {
 		k := i + distance
 		if pages.IsNumeric(column.Type) && k >= 0 && k < len(l.answers) && row[c] != nil && l.found.Findings[k][c].Row != nil {
-			if all++; pages.IsDistinctive(magnitude(row[c].Value)) && l.weighPassage(column, row[c].Value, l.found.Findings[k][c].Row.Raw) == supports {
+			if all++; pages.IsDistinctive(magnitude(row[c].Value)) && l.weighPassage(column, row[c].Value, l.found.Findings[k][c].Row.Raw) == citation.Supports {
 				following++
 			}
 		}
@@ -74,16 +75,16 @@ func (l *tableLocator) followsFromRow(i, c int) bool {
 			})
 		}
 		relation := l.weighPassage(column, v, finding.Instead.Raw)
-		return relation == supports || relation == isUnrelated && !pages.AsksForCopy(column)
+		return relation == citation.Supports || relation == citation.IsUnrelated && !pages.AsksForCopy(column)
 	}
-	if l.weighPassage(column, v, finding.Row.Raw) == supports {
+	if l.weighPassage(column, v, finding.Row.Raw) == citation.Supports {
 		return true
 	}
 	if column.Type == doc.Date {
 		return false
 	}
 	for _, span := range value.NumberSpans(column.Description) { // a rate or a default
-		if l.weighPassage(column, v, finding.Row.Raw+" ; "+column.Description[span[0]:span[1]]) == supports {
+		if l.weighPassage(column, v, finding.Row.Raw+" ; "+column.Description[span[0]:span[1]]) == citation.Supports {
 			return true
 		}
 	}
@@ -174,7 +175,7 @@ func (l *tableLocator) findMiscodedCells() map[[2]int]bool {
 // isOtherOption reports whether the place of answer a, the cell c of row i, states another boolean or option.
 func (l *tableLocator) isOtherOption(a answer, i, c int) bool {
 	column, at := l.spec.Columns[c], l.found.Findings[i][c].Cell
-	return hasOptions(column) && at != nil && at.Raw != "" && l.pages.IsLegible(*at) && l.weighPassage(column, a.Value, at.Raw) == contradicts
+	return hasOptions(column) && at != nil && at.Raw != "" && l.pages.IsLegible(*at) && l.weighPassage(column, a.Value, at.Raw) == citation.Contradicts
 }
 
 // disputeExcludedRows disputes the numbers by which rows plainly break the comparison in the list's description. If no row

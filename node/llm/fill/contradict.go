@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/fill/citation"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 )
 
@@ -27,7 +28,7 @@ func (l *tableLocator) isContradicted(a answer, i, c int) bool {
 
 // isOtherCode reports whether text, which stands in the place of field s, is the code v with other digits.
 func (m *merger) isOtherCode(s doc.FieldSpec, v, text string) bool {
-	if s.Type != doc.Text && s.Type != doc.Identifier || hasOptions(s) || len(m.datesIn(text)) > 0 || clockTime.MatchString(text) {
+	if s.Type != doc.Text && s.Type != doc.Identifier || hasOptions(s) || len(m.judge.DatesIn(text)) > 0 || citation.ClockTime.MatchString(text) {
 		return false
 	}
 	return maskDigits(v) == maskDigits(text) && v != text && !hasSameFigures(v, text) && !pages.AsksForDerivedValue(s)

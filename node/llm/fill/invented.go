@@ -27,7 +27,7 @@ func (m *merger) isInvented(s doc.FieldSpec, a answer, cited string) bool {
 		return false // the passage may change what to pay, so a reviewer must see it
 	case s.Type == doc.Date || pages.IsNumeric(s.Type):
 		passage, isPrinted := m.pages.Value(doc.FieldSpec{Type: doc.Text}, pages.Citation{Text: cited})
-		return cited != "" && !m.statesValue(s, a.Value, a.Raw) && (!isPrinted || !slices.Contains([]citation.Bearing{supports, isUnrelated}, m.weighPassage(s, a.Value, passage.Raw)))
+		return cited != "" && !m.statesValue(s, a.Value, a.Raw) && (!isPrinted || !slices.Contains([]citation.Bearing{citation.Supports, citation.IsUnrelated}, m.weighPassage(s, a.Value, passage.Raw)))
 	}
 	isCopied := s.Type != doc.Currency && s.Type != doc.Country && s.Type != doc.Duration && !hasOptions(s)
 	isMissing := func(word string) bool { return !strings.Contains(value.Squash(a.Raw), value.Squash(word)) }

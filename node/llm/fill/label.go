@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/fill/citation"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 )
 
@@ -48,7 +49,7 @@ func (m *merger) differsFromLabel(s doc.FieldSpec, a answer) bool {
 	}
 	relation := m.weighPassage(s, a.Value, text)
 	isCopy := a.support >= printedOther && !hasOptions(s)
-	if relation == supports || relation != contradicts && !isCopy || pages.AsksForDerivedValue(s) {
+	if relation == citation.Supports || relation != citation.Contradicts && !isCopy || pages.AsksForDerivedValue(s) {
 		return false
 	}
 	at, isLocated := m.locationOf(a.Field)
@@ -75,7 +76,7 @@ func (m *merger) isCutOff(s doc.FieldSpec, a answer) bool {
 		return false
 	}
 	var within *pages.Location
-	if entry, found := m.findLabelled(s); found && m.weighPassage(s, a.Value, entry.Raw) == supports {
+	if entry, found := m.findLabelled(s); found && m.weighPassage(s, a.Value, entry.Raw) == citation.Supports {
 		a.Field, a.isCited = doc.Field{Value: a.Value, Page: entry.Page, Box: entry.Box}, true
 	}
 	if at, isLocated := m.locationOf(a.Field); isLocated && a.isCited {

@@ -19,6 +19,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/locate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/llm/fill/citation"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 	"github.com/recto-edge/recto/node/llm/request"
 )
@@ -141,18 +142,18 @@ func (m *merger) locatePrinted(s doc.FieldSpec, v request.Value, line int) (answ
 
 // cite records the passage for answer a. In a user-defined type, a passage from which the value cannot follow is no support.
 func (m *merger) cite(s doc.FieldSpec, a *answer, passage pages.Location) {
-	relation, cited := supports, doc.Field{Type: s.Type}
+	relation, cited := citation.Supports, doc.Field{Type: s.Type}
 	if m.setLocation(&cited, passage); m.isCustom {
 		relation = m.weighPassage(s, a.Value, m.widenEntry(cited))
 	}
-	if relation == isSilent {
+	if relation == citation.IsSilent {
 		a.support, a.Page, a.Box = notOnPage, 0, nil
 		return
 	}
 	m.setLocation(&a.Field, passage)
-	if a.support = inPassage; relation == contradicts {
+	if a.support = inPassage; relation == citation.Contradicts {
 		a.objection = accept.PassageDiffers
-	} else if relation == isUnrelated {
+	} else if relation == citation.IsUnrelated {
 		a.support = uncheckable
 	}
 }

@@ -14,24 +14,17 @@ import (
 
 // This file asks package citation whether a value can follow from the words that a model cites for it.
 
-const (
-	supports    = citation.Supports
-	isSilent    = citation.IsSilent
-	isUnrelated = citation.IsUnrelated
-	contradicts = citation.Contradicts
-)
-
 // weighPassage returns the relation of a passage to v, the value of field s. Only a model that may confirm values is
 // trusted to have put the passage into other words.
 func (m *merger) weighPassage(s doc.FieldSpec, v, passage string) citation.Bearing {
 	relation := m.judge.Weigh(s, v, passage)
 	switch {
 	case m.isForeignCurrency(s, v):
-		return contradicts
-	case relation == contradicts && pages.IsNumeric(s.Type) && m.isAggregate(v):
-		return supports
-	case relation == isUnrelated && isWords(s.Type) && !m.mayConfirm() && !pages.AsksForDerivedValue(s):
-		return isSilent
+		return citation.Contradicts
+	case relation == citation.Contradicts && pages.IsNumeric(s.Type) && m.isAggregate(v):
+		return citation.Supports
+	case relation == citation.IsUnrelated && isWords(s.Type) && !m.mayConfirm() && !pages.AsksForDerivedValue(s):
+		return citation.IsSilent
 	}
 	return relation
 }
@@ -54,10 +47,6 @@ func magnitude(number string) float64 {
 	n, _ := strconv.ParseFloat(number, 64) // 0 if it is out of range
 	return math.Abs(n)
 }
-
-var clockTime, printsTime = citation.ClockTime, citation.PrintsTime
-
-func (m *merger) datesIn(text string) []string { return m.judge.DatesIn(text) }
 
 // hasAllWords reports whether v has several words, and text has each of them.
 func hasAllWords(text, v string) bool {

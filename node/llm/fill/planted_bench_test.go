@@ -46,7 +46,7 @@ type plantedCase struct {
 }
 
 // plantedSets lists the data sets, unless RECTO_SETS names others.
-const plantedSets = "model_outputs real_invoices einvoice vrdu_adbuy parsee_invoices invoice2data tables_icdar2013"
+const plantedSets = "model_outputs real_invoices einvoice vrdu_adbuy parsee_invoices invoice2data tables_icdar2013 real_tables"
 
 const (
 	plantedSeeds  = 10 // responses with a tenth of their values corrupted, for each case, unless RECTO_SEEDS gives another number

@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/locate"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/fill/citation"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 	"github.com/recto-edge/recto/node/llm/request"
 )
@@ -33,7 +34,7 @@ func (m *merger) explainUnprinted(s doc.FieldSpec, a *answer) {
 		a.support = uncheckable
 	} else if at, found := m.findPart(*a, nil); found {
 		m.supportBy(a, at, inPassage)
-	} else if at, found := m.pages.FindScattered(a.Value); found && m.weighPassage(s, a.Value, at.Raw) != contradicts {
+	} else if at, found := m.pages.FindScattered(a.Value); found && m.weighPassage(s, a.Value, at.Raw) != citation.Contradicts {
 		m.supportBy(a, at, inPassage)
 	} else if pages.IsNumeric(s.Type) && m.isAggregate(a.Value) {
 		a.support, a.Raw = inPassage, ""
@@ -151,7 +152,7 @@ func (l *tableLocator) explainByRow(column doc.FieldSpec, a *answer, finding pag
 	switch {
 	case instead != nil && l.statesCell(column, a.Value, instead.Raw, finding):
 		l.supportBy(a, *instead, inPassage)
-	case (instead != nil || isLoose) && printsTime(column.Type, a.Value, place.Raw):
+	case (instead != nil || isLoose) && citation.PrintsTime(column.Type, a.Value, place.Raw):
 		l.supportBy(a, *place, inPassage)
 	case isAbsent && losesDecimalPoint(column, *a, place.Raw):
 		return false

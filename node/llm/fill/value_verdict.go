@@ -118,8 +118,8 @@ func (m *merger) belongsToOther(s doc.FieldSpec, a answer) bool {
 // endsBeforeStart reports whether answer a for field s is the end of a period, and precedes the answer for its start.
 func (m *merger) endsBeforeStart(s doc.FieldSpec, a answer) bool {
 	return isoDate.MatchString(a.Value) && slices.ContainsFunc(m.response.Fields, func(o doc.FieldSpec) bool {
-		start := m.answers[o.Name].Value
-		return isoDate.MatchString(start) && a.Value < start && citation.IsPeriod(o, s)
+		start := m.answers[o.Name]
+		return start.support >= inPassage && isoDate.MatchString(start.Value) && a.Value < start.Value && citation.IsPeriod(o, s)
 	})
 }
 
