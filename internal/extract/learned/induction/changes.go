@@ -23,8 +23,8 @@ type change struct {
 
 // findChanges returns the new text that the examples' variation does not explain, and the text that every example
 // prints and the document lacks. Those in a free area are returned separately. Neither variation nor a free area
-// explains a word such as "cancelled", not even that of a value.
-func (c *comparison) findChanges(areas *areaJudge) (changes, permitted []change) {
+// explains a word such as "cancelled", not even that of a value, nor one of mentions; see findMentions.
+func (c *comparison) findChanges(areas *areaJudge, mentions []*token) (changes, permitted []change) {
 	add := func(x change, locate func([]*token) (*area, bool), text []*token) {
 		var isFree bool
 		if x.area, isFree = locate(text); isFree {
@@ -34,10 +34,12 @@ func (c *comparison) findChanges(areas *areaJudge) (changes, permitted []change)
 		}
 	}
 	isReported, isHeld := map[*token]bool{}, map[*token]bool{}
+	isMention := map[*token]bool{}
+	mark(isMention, mentions)
 	for _, p := range c.phrases {
-		words := c.findNewWords(p)
-		warns := slices.ContainsFunc(words, isWarning) || len(words) > 0 && !p.isInRow && c.hasNewWarning(p.words)
-		isNew := len(words) > 0 || p.key == 0 && slices.ContainsFunc(p.tokens, c.isNewNumber) || c.isStray(p)
+		words, hasMention := c.findNewWords(p), slices.ContainsFunc(p.tokens, func(t *token) bool { return isMention[t] })
+		warns := hasMention || slices.ContainsFunc(words, isWarning) || len(words) > 0 && !p.isInRow && c.hasNewWarning(p.words)
+		isNew := hasMention || len(words) > 0 || p.key == 0 && slices.ContainsFunc(p.tokens, c.isNewNumber) || c.isStray(p)
 		if !isNew || !warns && c.explains(p, words) {
 			continue
 		}

@@ -180,6 +180,7 @@ type page struct {
 	numbers     locate.Numbers[*token]
 	letters     func() string // the squashed text
 	cues        func() *cueIndex
+	figures     func() map[hash][]*token // see figuresOf
 	month       func() (time.Time, bool)
 	dates       func() [][]datePart
 	splitDates  func() *locate.Dates[[]datePart]
@@ -211,6 +212,7 @@ func newPage(from transcript) *page {
 	p.splitDates, p.wholeDates = sync.OnceValue(p.indexDateParts), sync.OnceValue(p.indexWholeDates)
 	p.month = sync.OnceValues(p.findMonth)
 	p.cues = sync.OnceValue(func() *cueIndex { return indexCues(p) })
+	p.figures = sync.OnceValue(func() map[hash][]*token { return figuresOf(p) })
 	return p
 }
 

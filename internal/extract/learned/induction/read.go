@@ -130,7 +130,7 @@ func (r *reader) checkOtherText() (doubts []Doubt) {
 	}
 	c := r.newComparison(whole)
 	areas := r.newAreaJudge(c)
-	changes, permitted := c.findChanges(areas)
+	changes, permitted := c.findChanges(areas, r.findMentions(c))
 	if len(whole) < minConfirmed { // one example does not show what varies
 		doubts = []Doubt{{Reason: ReasonFewExamples}}
 	} else {
