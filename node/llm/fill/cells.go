@@ -225,10 +225,13 @@ func (l *tableLocator) judgeUnplaced(a *answer, i, c int) {
 		if finding.IsUnreliable && finding.Placement == pages.Misplaced {
 			finding.Placement = pages.Elsewhere
 		}
-		finding.IsUnprinted = finding.IsUnprinted && l.derivationOf(c) == isDerived
+		finding.IsUnprinted = finding.IsUnprinted && (l.derivationOf(c) == isDerived || slices.ContainsFunc(l.found.Findings[i], isMisplaced))
 		l.explainUnplaced(l.spec.Columns[c], a, finding)
 	}
 }
+
+// isMisplaced reports whether a cell is disputed as printed elsewhere, so that its row may have been located on the wrong line.
+func isMisplaced(f pages.Finding) bool { return f.Placement == pages.Misplaced && f.ContradictsRow() }
 
 // lineAfter returns the line on which the row after row i begins, or noLimit if that is unknown.
 func (l *tableLocator) lineAfter(i int) int {

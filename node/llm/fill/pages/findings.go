@@ -56,6 +56,12 @@ type Finding struct {
 	IsUnreliable bool
 }
 
+// ContradictsRow reports whether the cell is not on the line of its row, although its column is. The row may then have been
+// located on the wrong line, whose words say nothing about its other cells.
+func (f Finding) ContradictsRow() bool {
+	return f.IsVerbatim && !f.IsUnreliable && (f.Placement == Misplaced || f.Placement == Absent && f.Instead != nil)
+}
+
 // minUnprinted is the least number of absent values that show a calculated or coded column. Fewer may be invented.
 const minUnprinted = 3
 

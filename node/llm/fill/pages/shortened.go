@@ -57,7 +57,7 @@ func (t *tableMatcher) markShortenedCells(m *mapping) {
 			for k, words := range rest {
 				isSecondFigure := side(k) == after && spec.Type == doc.Text && m.columns[c].isNamed && spec.Description == "" &&
 					locate.IsMostlyDigits(words) && locate.IsMostlyDigits(t.cellText(i, c))
-				if words != "" && (isLoss[k] || isSecondFigure) {
+				if words != "" && (isLoss[k] || isSecondFigure) && !slices.ContainsFunc(t.findings[i], Finding.ContradictsRow) {
 					t.findings[i][c].Rest = words
 				}
 			}
