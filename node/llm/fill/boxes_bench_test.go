@@ -59,9 +59,6 @@ func TestBoxesBenchmark(t *testing.T) {
 			documents, values, right, other, sum := 0, 0, 0, 0, 0.0
 			for _, c := range load(t) {
 				d := readForModel(t, files, c.path, allWords(t, files, c.path), []byte(objectSchema(c.properties)))
-				if d.Reading.Pages[0].Turned != 0 {
-					continue // Recto's boxes refer to the upright page, and the true ones do not
-				}
 				matching, differing := c.score(t, d, models)
 				documents++
 				values, right, other = values+len(c.truth), right+matching, other+differing
