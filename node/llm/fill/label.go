@@ -20,6 +20,9 @@ const minLabelledConfidence = 0.9
 // findLabelled returns the legible entry at the label of field s, and false if there is none or it states no value.
 func (m *merger) findLabelled(s doc.FieldSpec) (f doc.Field, found bool) {
 	own := m.document.Result.Field(s.Name)
+	if own != nil && own.NeedsImage() { // the model may have read the ink better
+		return f, false
+	}
 	if own != nil && max(own.Confidence, own.Before) >= minLabelledConfidence && !accept.IsGuessed(*own) && m.isAtLabel(s, *own) {
 		f = *own
 	} else if at, isLabelled := m.pages.AfterLabel(s); isLabelled {
