@@ -6,7 +6,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-func TestHeaders_HaveTheUnroundedCost(t *testing.T) {
+func TestModelCosts_HaveTheUnroundedCost(t *testing.T) {
 	t.Parallel()
 	name := db(t).CreateDatabase(t)
 	var all []doc.Record
@@ -17,11 +17,6 @@ func TestHeaders_HaveTheUnroundedCost(t *testing.T) {
 		all = append(all, r)
 	}
 	write(t, at(t, db(t).DSN(name)), revs(all...)...)
-	const query = "SELECT string_agg(concat(trim_scale(cost), cost_currency), ' ' ORDER BY cost) FROM recto.headers"
-	const want = "0 0.001234USD 0.03 2.500001EUR"
-	same(t, name, query, want)
-
-	db(t).Exec(t, name, "ALTER TABLE recto.headers DROP cost CASCADE, DROP cost_currency CASCADE; DELETE FROM recto.versions WHERE version = 3")
-	start(t, at(t, db(t).DSN(name)))
-	same(t, name, query, want)
+	const query = "SELECT string_agg(concat(trim_scale(cost), cost_currency), ' ' ORDER BY cost) FROM recto.model_costs"
+	same(t, name, query, "0.001234USD 0.03 2.500001EUR")
 }

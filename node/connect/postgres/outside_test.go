@@ -180,8 +180,7 @@ func TestMigration_OfTablesWithData(t *testing.T) {
 	}
 	db(t).Exec(t, name, "CREATE VIEW public.mine AS SELECT sum(gross) AS gross, max(documents) AS most FROM recto.spend_by_vendor_month; CREATE VIEW public.bills AS SELECT * FROM recto_types.invoice")
 	before := map[string]string{}
-	const formerColumns = "SELECT to_jsonb(h) - 'cost' - 'cost_currency' FROM recto.headers h ORDER BY document"
-	for _, sql := range []string{formerColumns, "SELECT * FROM recto.fields ORDER BY 1, 2", "SELECT * FROM public.mine", "SELECT * FROM public.bills ORDER BY 1", "SELECT log, sequence FROM recto.position"} {
+	for _, sql := range []string{"SELECT * FROM recto.headers ORDER BY 1", "SELECT * FROM recto.fields ORDER BY 1, 2", "SELECT * FROM public.mine", "SELECT * FROM public.bills ORDER BY 1", "SELECT log, sequence FROM recto.position"} {
 		before[sql] = db(t).Query(t, name, sql)
 	}
 	s := at(t, db(t).DSN(name))

@@ -111,14 +111,7 @@ func (c *batchRows) addHeader(id *string, r doc.Record) {
 	c.headers.add(id, sqlInt(r.Revision), sqlText(string(r.State)), sqlTextOrNull(typeName), sqlTextOrNull(r.Name), sqlText(r.Channel), sqlTextOrNull(r.Sender), sqlTextOrNull(string(r.Parent)),
 		sqlText(r.SHA256), sqlInt(r.Size), pages, sqlTimestamp(r.ReceivedAt), sqlTimestamp(r.UpdatedAt), done, sqlText(r.By), reason,
 		sqlTextOrNull(string(result.Route)), confidence, sqlBool(r.Review != nil), b.vendor, b.taxID, b.number, b.issued, b.due, sqlBool(b.credit),
-		b.currency, b.net, b.tax, b.gross, sqlInt(result.Usage.Cents), took, sqlCost(result.Usage), sqlTextOrNull(result.Usage.Currency))
-}
-
-// sqlCost returns the unrounded cost in u. Results of early releases have only cents.
-func sqlCost(u doc.Usage) *string {
-	const microsPerCent, microsPerUnit = 10_000, 1_000_000
-	micros := cmp.Or(u.Micros, int64(u.Cents)*microsPerCent)
-	return new(fmt.Sprintf("%d.%06d", micros/microsPerUnit, micros%microsPerUnit))
+		b.currency, b.net, b.tax, b.gross, sqlInt(result.Usage.Cents), took)
 }
 
 // minConfidence returns the lowest confidence among the fields that have a value, and whether there is such a

@@ -16,7 +16,7 @@ const (
 	// schemaVersion is the schema version that this program writes: the number of the last file in schema. Files
 	// are only ever added, and a release adds what a later release needs, because old and new nodes both write
 	// during an upgrade.
-	schemaVersion    = 3
+	schemaVersion    = 2
 	minServerVersion = 140000       // the first Postgres version with lz4 compression
 	schemaLock       = 0x726563746f // advisory lock that serialises migrations
 	recordVersionSQL = "INSERT INTO recto.versions (version) VALUES (%d);\n"

@@ -360,7 +360,7 @@ func TestSink_RefusesTablesOfOthers(t *testing.T) {
 	}
 	same(t, name, "SELECT count(*) FROM recto.headers", "1")
 	db(t).Exec(t, name, "INSERT INTO recto.versions (version) VALUES (99)")
-	if _, err := at(t, db(t).DSN(name)).Position(t.Context()); err == nil || !strings.Contains(err.Error(), "newer Recto (schema version 99; this node supports 3): upgrade this node") {
+	if _, err := at(t, db(t).DSN(name)).Position(t.Context()); err == nil || !strings.Contains(err.Error(), "newer Recto (schema version 99; this node supports 2): upgrade this node") {
 		t.Errorf("newer tables: %v", err)
 	}
 }

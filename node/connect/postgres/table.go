@@ -28,7 +28,7 @@ var (
 	headers = table{"headers", parseColumns(`document text, revision bigint, state text, type text, name text, channel text, sender text, parent text,
 		sha256 text, bytes bigint, pages int, received_at timestamptz, updated_at timestamptz, done_at timestamptz, updated_by text, reason text,
 		route text, confidence real, touched boolean, vendor text, vendor_tax_id text, number text, issued_on date, due_on date, credit boolean,
-		currency text, net numeric, tax numeric, gross numeric, cost_cents int, read_ms int, cost numeric, cost_currency text`), "", ""}
+		currency text, net numeric, tax numeric, gross numeric, cost_cents int, read_ms int`), "", ""}
 	records = table{"records", parseColumns(`document text, record jsonb`), "", ""}
 	fields  = table{"fields", parseColumns(`document text, no int, name text, kind text, value text, number numeric, day date, currency text,
 		confidence real, accepted boolean, source text, page int, box int[]`), "", ""}

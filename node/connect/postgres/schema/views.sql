@@ -89,6 +89,13 @@ CREATE OR REPLACE VIEW recto.uploads WITH (security_barrier) AS
   FROM recto.records JOIN recto.headers USING (document)
   WHERE (record ? 'reference' OR record ? 'metadata') AND {{type is readable}};
 
+-- Most documents cost less than half a cent. Results of early releases have only cents.
+CREATE OR REPLACE VIEW recto.model_costs WITH (security_barrier) AS
+  SELECT document, type, received_at, record#>>'{result,usage,currency}' AS cost_currency,
+         round(coalesce((record#>>'{result,usage,micros}')::numeric / 1000000, cost_cents / 100.0), 6) AS cost
+  FROM recto.records JOIN recto.headers USING (document)
+  WHERE (cost_cents > 0 OR record#>'{result,usage,micros}' IS NOT NULL) AND {{type is readable}};
+
 CREATE OR REPLACE VIEW recto.reviews_waiting WITH (security_barrier) AS
   SELECT document, type, vendor, number, gross, currency, name AS file, updated_at AS since, now() - updated_at AS age
   FROM recto.headers
@@ -159,6 +166,7 @@ DECLARE
     "payments": "The payment instruction of each invoice and credit note.",
     "results": "The plain values, the verdict and the payment instruction of each document, as in the API.",
     "uploads": "Your own reference and metadata, for each document that was uploaded with them.",
+    "model_costs": "What language models charged, for each document that cost anything.",
     "schema_data": "Documents whose type was imported from a JSON Schema, with their values in its shape.",
     "schema_verdicts": "How far the values in schema_data can be trusted.",
     "verdicts": "How far the values of each document can be trusted, for all document types.",
@@ -213,7 +221,7 @@ DECLARE
     "net": "Amount without tax.",
     "tax": "Amount of tax.",
     "gross": "Amount with tax.",
-    "cost_cents": "What language models charged for it, rounded to whole cents. Use cost for sums.",
+    "cost_cents": "What language models charged for it, rounded to whole cents. For sums, use the view model_costs.",
     "cost": "What language models charged for it, unrounded, in cost_currency.",
     "cost_currency": "Currency of cost, such as USD.",
     "read_ms": "How long reading took, in milliseconds.",
