@@ -56,7 +56,7 @@ func (n *Node) prepareLearning(ctx context.Context) error {
 		After: n.cfg.Learn.After, Quiet: n.cfg.Learn.Quiet,
 		Changed: n.showLearning, Turn: n.members.LeaderContext, Logger: n.log.With("component", "learning"),
 	})
-	n.types.BeforeDelete = n.learner.DeleteFreeAreas
+	n.types.FindUses, n.types.BeforeDelete = n.findTypeUses, n.forgetType
 	n.models = learn.Models{Learner: n.learner, AskTrainer: n.askTrainer}
 	n.reviews = &review.Service{Records: n.record, Reader: n.worker, Types: n.types, Learner: n.learner, Books: n.books, Decider: n.decider}
 	n.reviews.TypeHistory, n.reviews.HidesEmail = n.types.Changes, n.hidesCoveringEmail

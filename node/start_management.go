@@ -38,7 +38,7 @@ func (n *Node) managementRoutes(desk *review.Dispatcher) []api.Route {
 		return c, err
 	}
 	page := &doctypesapi.TypePage{
-		Types: n.types, Documents: documents{n}, Desk: desk, FindLosses: n.gate.FindLosses,
+		Types: n.types, Documents: documents{n}, Desk: desk, Updater: n.gate, ResolveFormer: n.formerResolver().ResolveRecord,
 		DisplayName: n.auth.DisplayName, ModelUsage: llmapi.TypeUsage(n.gate.TypeShare),
 	}
 	return slices.Concat(users.Routes(n.userServices()), doctypesapi.Routes(page, dryRunner), learning.Routes(page, n.models, curve),

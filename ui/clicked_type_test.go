@@ -9,8 +9,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// A click sets a field's format and whole label. A clicked value that its label does not find stays in the preview.
-func TestClickedValues_BecomeCorrections(t *testing.T) {
+// A click sets a field's format and whole label. A clicked value that its label does not find is saved as a place.
+func TestClickedValues_BecomePlaces(t *testing.T) {
 	t.Parallel()
 	page := printed(
 		[]any{150, "Price circular"},
@@ -37,24 +37,53 @@ func TestClickedValues_BecomeCorrections(t *testing.T) {
 		}
 	}
 
-	// Once the document is read, each click is a correction with its place. The page has a decimal comma.
-	rec, err := documents{s}.Get(t.Context(), id)
-	if err != nil {
-		t.Fatal(err)
+	if want := []doc.FieldPlace{{Field: "pune_depot_2", Document: id, Page: 1, Box: doc.Box{1000, 420, 1125, 446}}}; !slices.Equal(made.Places, want) {
+		t.Errorf("the places are %+v, want %+v", made.Places, want)
 	}
-	result, err := s.reader().ExtractWithType(t.Context(), rec, made)
-	if err != nil {
-		t.Fatal(err)
+}
+
+// A click takes the whole entry, and proposes a format only if all of the entry has it.
+func TestTypeEditor_ClickTakesTheWholeValue(t *testing.T) {
+	t.Parallel()
+	page := printed(
+		[]any{150, "Delivery slip"},
+		[]any{150, "Site:", 500, "12 Dock Road"},
+		[]any{150, "Office", 500, "7 rue Haute"},
+		[]any{150, "Depot:", 500, "Hauptweg 45, 8001 Bern"},
+		[]any{150, "Yard:", 500, "Lindenweg 23"},
+		[]any{150, "Store:", 500, "88 Broadway"},
+		[]any{150, "Weight:", 500, "310 kg"},
+		[]any{150, "Pallets: 64 Colour: red"},
+	)
+	_, e, _ := openTypeEditor(t, page)
+	if got := eval[string](e.tab, `document.querySelector('[data-field=site]')?.dataset.kind ?? ''`); got == "number" {
+		t.Error("the address is proposed as a number")
 	}
-	s.move(id, doc.StateReading, nil)
-	s.move(id, doc.StateReview, &result)
-	b.until("the clicks are stored", `!document.querySelector('[data-progress]').textContent`)
-	if rec, err = (documents{s}).Get(t.Context(), id); err != nil || rec.Review == nil {
-		t.Fatalf("the document has no correction: %v", err)
+	e.activate(`[data-do=clear]`)
+	for _, word := range []string{"Dock", "7", "8001", "23", "88", "310", "64"} {
+		clickWord(e.tab, page, word)
 	}
-	place := doc.Place{Page: 1, Box: doc.Box{1000, 420, 1125, 446}}
-	if r := rec.Review; r.Labels["pune_depot_2"] != "207.1" || !slices.Equal(r.Places["pune_depot_2"], []doc.Place{place}) || rec.IsApproved() {
-		t.Errorf("the correction is %+v", r)
+	e.expectRows(rowValue, "Site=12 Dock Road|Office=7 rue Haute|Depot=Hauptweg 45, 8001 Bern|Yard=Lindenweg 23|Store=88 Broadway|Weight=310 kg|Pallets=64")
+	e.expectRows(rowFormat, "Site:text|Office:text|Depot:text|Yard:text|Store:text|Weight:number|Pallets:number")
+}
+
+// The editor says before saving that a click cannot teach its field.
+func TestTypeEditor_WarnsAboutAClickThatTeachesNothing(t *testing.T) {
+	t.Parallel()
+	page := printed([]any{150, "Delivery slip"}, []any{150, "Driver:", 500, "Ada Quinn"}, []any{150, "Site:", 500, "12 Dock Road"})
+	s, e, _ := openTypeEditor(t, page)
+	e.activate(`[data-do=clear]`)
+	clickWord(e.tab, page, "Dock")
+	e.setValue(`.def-row [name=kind]`, "date")
+	e.activate("#save")
+	e.until("the editor warns", `document.querySelector('[data-part=error]').textContent.includes('in the field’s format')`)
+	if s.types.Has("delivery_slip") {
+		t.Fatal("the type is saved")
+	}
+	e.activate("[data-anyway]")
+	e.until("the type is saved", `!!document.querySelector('[data-part=saved] .notice')`)
+	if made, err := s.types.Get(t.Context(), "delivery_slip"); err != nil || len(made.Places) > 0 {
+		t.Errorf("the type is %+v, error %v", made, err)
 	}
 }
 
@@ -122,6 +151,21 @@ func TestTypeEditor_PreviewFollowsClicks(t *testing.T) {
 	}
 	e.expectRows(rowValue, "Date=2025-01-31|Driver=Ada Quinn|Net weight=13,440 kg|Date 2=19 February 2025")
 	if made := e.save(s, "tax_slip"); len(made.Fields) != 4 {
+		t.Errorf("the type is %+v", made)
+	}
+}
+
+func TestTypeEditor_RefusesTwoFieldsWithOneName(t *testing.T) {
+	t.Parallel()
+	s, e, _ := openTypeEditor(t, printed([]any{150, "Delivery slip"}, []any{150, "Driver:", 500, "Ada Quinn"}))
+	e.activate(`[data-do=clear]`)
+	e.addFields("Driver, Site")
+	e.setValue(`[data-field=site] [name=name]`, "driver")
+	e.activate("#save")
+	e.until("the field has the error", `!!document.querySelector('[data-field=site]:has([aria-invalid]:focus) #name-error')`)
+	e.expect("400")
+	e.setValue(`[data-field=site] [name=name]`, "Yard")
+	if made := e.save(s, "delivery_slip"); len(made.Fields) != 2 {
 		t.Errorf("the type is %+v", made)
 	}
 }

@@ -21,8 +21,9 @@ type GridColumn struct {
 type GridRow struct {
 	ID, Name  string
 	Pages     int
-	FirstPage int         // the first page that has content
-	Notes     []string    // translated sentences
+	FirstPage int      // the first page that has content
+	Notes     []string // translated sentences
+	Changes   []GridChange
 	Cells     []GridValue // one for each column; nil if the document has no values
 
 	// The remaining fields are set only for stored documents.
@@ -30,6 +31,12 @@ type GridRow struct {
 	State                  string // a key below "state" in the messages
 	IsUnchanged            bool   // the browser has this revision, so the row has no content
 	CanCorrect, CanApprove bool
+}
+
+// GridChange is text in which a document differs from the approved documents in its layout.
+type GridChange struct {
+	Code          string // a key below "hold" in the messages
+	Quote, Former string // either may be empty
 }
 
 // GridValue is a cell of a Grid or of a GridTable.

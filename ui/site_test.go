@@ -94,7 +94,7 @@ func openSite(t *testing.T, filled bool) *site {
 	}
 	s.buckets, s.hooks, s.cloud = &buckets{}, webhook.New(s.connected(), nil), newAsked()
 	editor := editortest.New(s.types, documents{s}, s.reader())
-	typePage := &doctypesapi.TypePage{FindLosses: editor.Updater.FindLosses, Types: s.types, Documents: documents{s}, Desk: s.desk(), DisplayName: s.auth.DisplayName}
+	typePage := &doctypesapi.TypePage{Updater: editor.Updater, Types: s.types, Documents: documents{s}, Desk: s.desk(), DisplayName: s.auth.DisplayName}
 	srv, err := core.NewServer(api.Config{Addr: "127.0.0.1:0", Version: "0.1.0", Sections: []ui.Section{bucket.Kind.Section(), webhook.Kind.Section()}, Deed: journal{s}.Write}, s.auth, api.Ports{
 		Documents: documents{s}, Content: content{s}, Types: s.types, Events: events{s}, Status: status{s}, Cluster: cluster{s}, Member: cluster{s}, Connections: s.connections, Health: cluster{s}.health,
 		Dashboard: s.dashboard().View,

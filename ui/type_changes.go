@@ -34,3 +34,9 @@ type TypeRestore struct {
 	// StoredLimits and RestoredLimits are the limits for two-person approval, or "" if that is off.
 	StoredLimits, RestoredLimits string
 }
+
+// TypeDeletion asks whether to delete a type. If Uses is not empty, it explains why that is impossible.
+type TypeDeletion struct{ Uses []TypeReference }
+
+// TypeReference is something that names a type. Kind is a key below "type_delete.use_", and Name may be empty.
+type TypeReference struct{ Kind, Name string }

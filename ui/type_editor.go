@@ -80,6 +80,7 @@ type FoundValue struct {
 	Rows        int // of a table
 	Status      string
 	MissedClick string // a value that the user clicked and the preview did not find
+	Obstacle    string // why that click cannot teach the field: a key after "editor.unlearnable_"; empty if it can
 }
 
 // TypePreview is the outcome of extracting one document with a draft.

@@ -85,7 +85,10 @@ func (e typeEditor) addFields(names string) {
 func (e typeEditor) save(s *site, name string) doc.Type {
 	e.t.Helper()
 	e.activate("#save")
-	e.until("the type is saved", `!!document.querySelector('[data-part=saved] .notice')`)
+	e.until("the editor responds", `!!document.querySelector('[data-part=saved] .notice, [data-part=error] > *')`)
+	if refusal := eval[string](e.tab, `document.querySelector('[data-part=error]').textContent.trim()`); refusal != "" {
+		e.t.Fatalf("the type was not saved: %s", refusal)
+	}
 	saved, err := s.types.Get(e.t.Context(), name)
 	if err != nil {
 		e.t.Fatal(err)

@@ -31,6 +31,9 @@ type TypePage struct {
 	Documents *TypeDocuments
 	Changes   *TypeChanges
 	Restore   *TypeRestore
+	Update    TypeUpdate
+	CanDelete bool
+	Deletion  *TypeDeletion
 	Usage     *ModelUsage // nil if no model has read a recent document of the type
 	Layouts   *TypeLayouts
 	Targets   *Targets

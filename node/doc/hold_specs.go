@@ -188,7 +188,7 @@ var holdSpecs = map[HoldCode]holdSpec{
 	HoldNewMark: {reason: ReasonLayoutChanged, approval: true,
 		sentence: "This stamp or mark is new in this layout. Check whether the document is still valid."},
 	HoldNewHeading: {reason: ReasonLayoutChanged, approval: true, secondReader: true,
-		sentence: "This heading is new in this layout. Check whether this is the same kind of document."},
+		sentence: "This text is new in this layout, and may be a heading or a warning. Check whether the document is valid and of the same kind."},
 	HoldPageCount: {reason: ReasonLayoutChanged, approval: true,
 		sentence: "The number of pages differs from the approved documents in this layout. Check for missing or added pages."},
 	HoldChangedAmounts: {reason: ReasonLayoutChanged, approval: true, secondReader: true,

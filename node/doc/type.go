@@ -34,6 +34,8 @@ type Type struct {
 	Kind TypeKind `json:"kind,omitempty"`
 	// Instructions is a text that a language model receives with every request for the values of this type.
 	Instructions string `json:"instructions,omitempty"`
+	// Places shows where stored documents print the values that no label finds, oldest first.
+	Places []FieldPlace `json:"places,omitempty"`
 }
 
 // FieldSpec is one field of a type.
@@ -84,6 +86,9 @@ func (t Type) Validate() error {
 		return err
 	}
 	if err := t.validateKind(); err != nil {
+		return err
+	}
+	if err := t.validatePlaces(); err != nil {
 		return err
 	}
 	if len(t.Fields) == 0 && !t.OpenKeys {

@@ -29,6 +29,9 @@ type Catalogue struct {
 	// BeforeDelete, if not nil, removes the settings that belong to a type. If it fails, the type is not deleted. Set it
 	// before the first call of Delete.
 	BeforeDelete func(ctx context.Context, name string) error
+	// FindUses, if not nil, returns the documents and settings that name a type. Set it before the first call of Uses
+	// or Delete.
+	FindUses func(ctx context.Context, name string) ([]Use, error)
 
 	state setting.Store
 
@@ -141,13 +144,26 @@ func (c *Catalogue) put(ctx context.Context, t doc.Type, user string, version ui
 	return nil
 }
 
-// Delete removes a custom type. A built-in type of the same name becomes active again. Built-in types cannot be
-// deleted.
+// Uses returns what prevents the deletion of the named type. A built-in type has no such uses, because it stays.
+func (c *Catalogue) Uses(ctx context.Context, name string) ([]Use, error) {
+	if _, err := types.Find(types.Shipped(), name); err == nil || c.FindUses == nil {
+		return nil, nil
+	}
+	return c.FindUses(ctx, name)
+}
+
+// Delete removes a custom type. A built-in type of the same name becomes active again. Errors: NotFound, and Conflict
+// for a built-in type or one that has Uses.
 func (c *Catalogue) Delete(ctx context.Context, name, user string) error {
 	if raw, _, ok := c.state.Get(typeKind, name); ok {
 		old, err := c.parseCached(name, raw)
 		if err != nil {
 			old = doc.Type{Name: name}
+		}
+		if uses, err := c.Uses(ctx, name); err != nil {
+			return err
+		} else if len(uses) > 0 {
+			return inUseError(name, uses)
 		}
 		if c.BeforeDelete != nil {
 			if err := c.BeforeDelete(ctx, name); err != nil {

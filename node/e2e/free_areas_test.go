@@ -215,8 +215,22 @@ func TestFreeArea_ChosenByAReviewer(t *testing.T) {
 	s.must(err)
 	s.site, s.member = empty.site, empty.site.Members[0]
 	s.process(withRemark(s.next(), 4), doc.StateDone)
+	stored, err := s.member.List(ctx, doc.Query{Type: areaType})
+	s.must(err)
+	for _, d := range stored.Documents {
+		_, err := s.member.Erase(ctx, d.ID)
+		s.must(err)
+	}
+	keys, err := s.member.Keys(ctx)
+	s.must(err)
+	for _, key := range keys {
+		if key.Sees != nil {
+			s.must(s.member.SetKeyScope(ctx, key.ID, sight.Scope{Types: []string{"invoice"}}))
+		}
+	}
 	s.must(s.member.DeleteType(ctx, areaType))
 	s.must(s.member.ImportSchema(ctx, areaType, schema))
+	s.teach()
 	s.hold(5)
 }
 

@@ -2,6 +2,7 @@ package e2e_test
 
 import (
 	"fmt"
+	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -13,7 +14,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// A click on a value without a label teaches its place to the other documents, and confirms nothing else.
+// A click on a value without a label teaches its place to the other documents, and confirms nothing. Without the upload,
+// the editor warns before it saves.
 func TestTypeEditor_ClickIsAnExample(t *testing.T) {
 	t.Parallel()
 	e, dir := openTypeEditor(t), t.TempDir()
@@ -32,14 +34,17 @@ func TestTypeEditor_ClickIsAnExample(t *testing.T) {
 	e.waitUntilIdle()
 	e.addFields("Depot")
 	e.click("[data-field=depot] [data-do=point]")
-	eval[bool](e.tab, `((svg) => {
-		const { box } = JSON.parse(svg.dataset.words).words.find((word) => word.text === 'Eastfield');
-		const { x, y } = new DOMPoint(box[0] + 5, (box[1] + box[3]) / 2).matrixTransform(svg.getScreenCTM());
-		return svg.dispatchEvent(new MouseEvent('click', { bubbles: true, clientX: x, clientY: y }));
-	})(document.querySelector('.editor-page svg'))`)
+	e.clickWord("Eastfield")
 	e.until("no label finds the value", `document.querySelector('[data-field=depot] [data-missed]')`)
 	e.waitUntilIdle()
+	e.do("keep the files", chromedp.Click(chromedp.CSS("#upload")))
+	e.click("#save")
+	e.expect("[data-part=error]", "not saved yet", "Eastfield", "only from stored documents", "Save without these clicks")
+	e.shot("click-lost")
+	e.p.ask(http.MethodGet, "/api/v1/types/vehicle_inspection_report", "", http.StatusNotFound, nil)
+	e.do("upload the files", chromedp.Click(chromedp.CSS("#upload")))
 	e.saveAndUpload()
+	e.storedType("vehicle_inspection_report")
 
 	e.p.until("all documents have their depot", func() bool {
 		all := e.p.all()
@@ -50,12 +55,12 @@ func TestTypeEditor_ClickIsAnExample(t *testing.T) {
 	})
 	for _, s := range e.p.all() {
 		r := e.p.record(s.ID)
-		if r.State != doc.StateReview || r.IsApproved() {
+		if r.State != doc.StateReview || r.Review != nil {
 			t.Errorf("%s is %s, with the review %+v", s.Name, r.State, r.Review)
 		}
 		for _, f := range r.Result.Fields {
-			if isClicked := f.Value == depots[0]; f.IsVerified() != isClicked {
-				t.Errorf("%s: %s is verified: %t", s.Name, f.Name, f.IsVerified())
+			if f.IsVerified() {
+				t.Errorf("%s: %s is verified", s.Name, f.Name)
 			}
 		}
 	}

@@ -48,6 +48,6 @@ func (l *Learner) knowledgeOf(typeName string, s *typeState) lesson.Knowledge {
 		c.checked = true
 	}
 	k := c.result
-	k.Memory = l.memoryWithFreeAreas(typeName, s)
+	k.Memory = s.places.addTo(l.memoryWithFreeAreas(typeName, s))
 	return k
 }

@@ -185,6 +185,9 @@ func (l *Learner) learnChanges(ctx context.Context, c changes) error {
 			return fmt.Errorf("learn the layouts of type %s: %w", name, err)
 		}
 	}
+	if err := l.learnPlaces(ctx, c, types); err != nil {
+		return fmt.Errorf("learn the places of fields: %w", err)
+	}
 	l.recountReviews()
 	if c.all {
 		l.scheduleWords(nil, true)

@@ -54,6 +54,7 @@ func (l *Learner) Changed(before, now doc.Record) {
 		l.scheduleScrub(now)
 		l.forgetEmail(before, now)
 	}
+	l.notePlaceChange(now)
 	if _, here := l.reviewing.Load(now.ID); here {
 		return
 	}

@@ -117,6 +117,7 @@ type typeState struct {
 	uncalibrated lesson.Knowledge // only the model and the memory; see knowledgeOf
 	calibration  calibration
 	freed        freedMemory
+	places       shownPlaces
 
 	training doc.Training
 	leftOut  int       // documents of the training under way that cannot be read

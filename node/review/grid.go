@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/check/lineitems"
 	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/learned/induction"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -13,8 +14,8 @@ import (
 const MaxGridTableRows = 200
 
 // CheckGridApproval returns a Conflict unless the user by may approve rec in the grid of its type. The grid shows the
-// values but not the whole pages, so its approval clears only one hold more than any bulk approval: unverified values,
-// and only for types that rely on layouts.
+// values but not the whole pages, so its approval clears only two holds more than any bulk approval, and only for types
+// that rely on layouts: unverified values, and the changes of text that it quotes in full.
 func (d *Dispatcher) CheckGridApproval(ctx context.Context, rec doc.Record, by string) error {
 	holds, err := d.bulkHolds(ctx, rec)
 	if err != nil {
@@ -25,7 +26,9 @@ func (d *Dispatcher) CheckGridApproval(ctx context.Context, rec doc.Record, by s
 		return err
 	}
 	if types.ReliesOnLayouts(t.Name) {
-		holds = slices.DeleteFunc(holds, func(h doc.ReviewHold) bool { return h.Code == doc.HoldUnverifiedField })
+		holds = slices.DeleteFunc(holds, func(h doc.ReviewHold) bool {
+			return h.Code == doc.HoldUnverifiedField || isQuotedInFull(h, rec.Result.AllHolds())
+		})
 	}
 	if err := refuseHolds(holds, t.Fields); err != nil {
 		return err
@@ -45,6 +48,11 @@ func (d *Dispatcher) CheckGridApproval(ctx context.Context, rec doc.Record, by s
 		return doc.Errorf(doc.Conflict, "the grid cannot show all values of this document: open the document")
 	}
 	return nil
+}
+
+// isQuotedInFull reports whether h is a change of plain text, and the quotations of all show all text of that kind.
+func isQuotedInFull(h doc.ReviewHold, all []doc.ReviewHold) bool {
+	return (h.Code == doc.HoldNewText || h.Code == doc.HoldChangedText) && h.Quote != "" && !induction.MayOmitText(h, all)
 }
 
 // ApproveInGrid approves the revision of a document that the user by has seen in the grid of its type. If the type

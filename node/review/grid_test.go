@@ -2,6 +2,7 @@ package review
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -28,6 +29,31 @@ func TestApproveInGrid_ConfirmsTheValuesWithoutLabels(t *testing.T) {
 	}
 	if release(); d.Holder(r.ID).By != "" {
 		t.Error("the document is still claimed")
+	}
+}
+
+func TestCheckGridApproval_AllowsOnlyTextThatIsQuotedInFull(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		code   doc.HoldCode
+		quote  string
+		copies int
+		want   bool
+	}{
+		"changed text": {doc.HoldChangedText, "Batch released by J. Weber", 1, true},
+		"new text":     {doc.HoldNewText, "Store in a dry place", 2, true},
+		"a cut text":   {doc.HoldNewText, strings.Repeat("word ", 16), 1, false},
+		"many changes": {doc.HoldNewText, "Store in a dry place", 8, false},
+		"a stamp":      {doc.HoldNewMark, "VOID", 1, false},
+		"a warning":    {doc.HoldNewHeading, "Cancelled", 1, false},
+	} {
+		d, _, r := openGrid()
+		for page := range c.copies {
+			r.Result.AddHolds(doc.ReviewHold{Code: c.code, Quote: c.quote, Page: page + 1})
+		}
+		if err := d.CheckGridApproval(t.Context(), r, "user:anna"); (err == nil) != c.want {
+			t.Errorf("%s: %v", name, err)
+		}
 	}
 }
 

@@ -13,7 +13,7 @@ var Types = cli.Command{
 		{Usage: "show NAME", Summary: "print the definition of a type as JSON"},
 		{Usage: "add FILE", Summary: "add or replace the type that a type definition or a JSON Schema describes"},
 		{Usage: "update NAME", Summary: "apply the current definition of a type to its stored documents"},
-		{Usage: "rm NAME", Summary: "delete a type"},
+		{Usage: "rm NAME", Summary: "delete a type that nothing uses"},
 	},
 	Hidden: []cli.Subcommand{{Usage: "NAME"}}, // the former spelling of "show NAME"
 	Run:    runTypes,

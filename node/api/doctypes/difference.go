@@ -17,7 +17,7 @@ func summariseChanges(before, after doc.Type) []ui.Difference {
 		switch old, ok := before.Field(f.Name); {
 		case !ok:
 			added = append(added, fieldTitle(f))
-		case !reflect.DeepEqual(old, f):
+		case !reflect.DeepEqual(old, f), !slices.Equal(before.PlacesOf(f.Name), after.PlacesOf(f.Name)):
 			changed = append(changed, fieldTitle(f))
 		}
 	}

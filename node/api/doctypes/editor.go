@@ -120,7 +120,7 @@ func (e Editor) open(r *api.Request) error {
 		if t, err = e.Types.Get(r.Context(), name); err != nil {
 			return err
 		}
-		e.showOpened(r, &view, t)
+		e.showSaved(r, &view, t, r.QueryBool("updating"))
 	}
 	if view.Documents, err = e.offerDocuments(r, t.Name); err != nil {
 		return err
@@ -162,35 +162,33 @@ func (e Editor) offerDocuments(r *api.Request, typeName string) ([]ui.ExampleDoc
 	return out, err
 }
 
-// estimateTimeout is how long opening the editor waits for the estimate of an update, which reads all documents of the type.
+// estimateTimeout is how long opening a page waits for the estimate of an update, which reads all documents of the type.
 const estimateTimeout = 3 * time.Second
 
-// showOpened is like showSaved, but leaves a slow estimate to a later request of the editor's script.
-func (e Editor) showOpened(r *api.Request, view *ui.TypeEdit, t doc.Type) {
-	if r.QueryBool("updating") {
-		e.showSaved(r.Context(), r, view, t)
-		return
-	}
-	ctx, cancel := context.WithTimeout(r.Context(), estimateTimeout)
-	defer cancel()
-	e.showSaved(ctx, r, view, t)
+// showSaved adds to view what only a stored type has. Unless waits is set, it leaves a slow estimate to a later request
+// of the editor's script.
+func (e Editor) showSaved(r *api.Request, view *ui.TypeEdit, t doc.Type, waits bool) {
+	view.Name, view.StoredVersion, view.Update = t.Name, versionOf(t), estimateUpdate(r, e.Updater, t.Name, waits)
 }
 
-// showSaved adds to view what only a stored type has.
-func (e Editor) showSaved(ctx context.Context, r *api.Request, view *ui.TypeEdit, t doc.Type) {
-	view.Name, view.StoredVersion = t.Name, versionOf(t)
-	update, err := e.Updater.EstimateUpdate(ctx, t.Name)
+// estimateUpdate describes the outdated documents of a type. Unless waits is set, it gives up after estimateTimeout.
+func estimateUpdate(r *api.Request, updater Updater, typeName string, waits bool) ui.TypeUpdate {
+	ctx := r.Context()
+	if !waits {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, estimateTimeout)
+		defer cancel()
+	}
+	update, err := updater.EstimateUpdate(ctx, typeName)
 	if ctx.Err() != nil {
-		view.Update.IsPending = true
-		return
+		return ui.TypeUpdate{IsPending: true}
 	} else if err != nil {
-		view.Update.Error = r.ErrorMessage(err)
-		return
+		return ui.TypeUpdate{Error: r.ErrorMessage(err)}
 	}
 	if update.IsRunning || r.QueryBool("updating") && update.InProgress > 0 { // new uploads alone are not an update
 		update.IsRunning, update.Documents = true, update.Documents+update.InProgress
 	}
-	view.Update = ui.TypeUpdate{
+	return ui.TypeUpdate{
 		Documents: update.Documents, Approved: update.Approved, Requests: update.Requests,
 		Cost: formatCost(update.Micros, update.Currency), IsRunning: update.IsRunning, Losses: lossViews(update.Losses),
 	}

@@ -7,6 +7,8 @@ import (
 	"iter"
 	"mime"
 	"mime/multipart"
+	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
@@ -35,12 +37,12 @@ type editorForm struct {
 	Rows     []typedraft.Row `json:"rows"`
 	Schema   *string         `json:"schema"`
 
-	Document    doc.ID            `json:"document"` // a stored document to preview
-	Sample      bool              `json:"sample"`   // preview the sample
-	Propose     bool              `json:"propose"`  // replace the fields with those that the document suggests
-	UseModel    bool              `json:"use_model"`
-	Description *string           `json:"description"` // if present, a model drafts the fields
-	Clicked     map[string]string `json:"clicked"`     // values clicked in the document, by the name of their row
+	Document    doc.ID                  `json:"document"` // a stored document to preview
+	Sample      bool                    `json:"sample"`   // preview the sample
+	Propose     bool                    `json:"propose"`  // replace the fields with those that the document suggests
+	UseModel    bool                    `json:"use_model"`
+	Description *string                 `json:"description"` // if present, a model drafts the fields
+	Clicked     map[string]clickedValue `json:"clicked"`     // values clicked in the document, by the name of their row
 
 	Others []doc.ID `json:"others"` // further stored documents from which fields are proposed
 	// Chosen lists the rows of the grid of documents. The row with the ID Shown gets the values of this preview.
@@ -52,8 +54,9 @@ type editorForm struct {
 	Renamed map[string]string `json:"renamed"`
 	Discard []string          `json:"discard"`
 
-	Version  string   `json:"version"`  // of the stored type that saving may replace
-	Examples []doc.ID `json:"examples"` // documents that get a new type when it is saved
+	Version  string           `json:"version"`  // of the stored type that saving may replace
+	Examples []doc.ID         `json:"examples"` // documents that get a new type when it is saved
+	Places   []doc.FieldPlace `json:"places"`   // that saving adds to the type
 }
 
 var errEditorForm = doc.Errorf(doc.Invalid, "the form is not encoded correctly")
@@ -118,7 +121,38 @@ func (f editorForm) apply(example func() (typedraft.Example, error)) (doc.Type, 
 			return t, err
 		}
 	}
-	return typedraft.Apply(t, rows)
+	edited, err := typedraft.Apply(t, rows)
+	if err != nil {
+		return edited, err
+	}
+	return edited, refuseSameNames(t, edited)
+}
+
+// refuseSameNames returns Invalid if the edit from before to after gives two fields of one list the same displayed name.
+// Their stored names differ, so the type itself is valid, and a type that was imported that way stays editable.
+func refuseSameNames(before, after doc.Type) error {
+	former, _ := typedraft.Rows(before) // the edit has read both
+	rows, _ := typedraft.Rows(after)
+	allowed := findSameNames(former)
+	for _, name := range findSameNames(rows) {
+		if !slices.Contains(allowed, name) {
+			return doc.Errorf(doc.Invalid, "two fields have the name %q: choose another name", name)
+		}
+	}
+	return nil
+}
+
+// findSameNames returns the names that an earlier row of the same list also has, regardless of case.
+func findSameNames(rows []typedraft.Row) (names []string) {
+	seen := map[string]bool{}
+	for _, row := range rows {
+		key := strings.ToLower(row.Name)
+		if seen[key] {
+			names = append(names, row.Name)
+		}
+		seen[key], names = true, append(names, findSameNames(row.Children)...)
+	}
+	return names
 }
 
 // withSettings returns t with the edited settings, and with the name of the draft.

@@ -31,6 +31,7 @@ func (e Editor) save(r *api.Request, view *ui.TypeEdit) error {
 	if err != nil {
 		return err
 	}
+	t = withPlaces(t, form.Places)
 	isNew := t.Name == ""
 	var stored doc.Type
 	if isNew {
@@ -59,7 +60,7 @@ func (e Editor) save(r *api.Request, view *ui.TypeEdit) error {
 		}
 	}
 	view.IsSaved = true
-	e.showSaved(r.Context(), r, view, t)
+	e.showSaved(r, view, t, true)
 	return showDraft(view, t, nil)
 }
 
@@ -152,6 +153,6 @@ func (e Editor) updateDocuments(r *api.Request, view *ui.TypeEdit) error {
 		return err
 	}
 	r.SetAuditDetail(fmt.Sprintf("documents %d", count))
-	e.showSaved(r.Context(), r, view, t)
+	e.showSaved(r, view, t, true)
 	return nil
 }

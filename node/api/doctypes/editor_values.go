@@ -92,7 +92,7 @@ func pointerOf(spec doc.FieldSpec) string { return cmp.Or(spec.Pointer, "/"+spec
 type foundValues struct {
 	docType  doc.Type
 	outcome  preview.Outcome
-	clicked  map[string]string
+	clicked  map[string]clickedValue
 	nameCode func(table string, f doc.Field) string
 	pages    []ui.PreviewPage // receive the boxes of the values
 }
@@ -115,12 +115,15 @@ func (v *foundValues) describe(row typedraft.Row, table string) *ui.FoundValue {
 		}
 	}
 	for name, clicked := range v.clicked {
-		if table != "" || value.Squash(name) != value.Squash(row.Name) { // applying a row may capitalise its name
+		if value.Squash(name) != value.Squash(row.Name) { // applying a row may capitalise its name
 			continue
 		}
-		isClicked := func(f doc.Field) bool { return f.Name == spec.Name && matchesPrinted(spec.Type, f.Value, clicked) }
-		if !slices.ContainsFunc(v.outcome.Result.Fields, isClicked) {
-			view.MissedClick = clicked
+		isClicked := func(f doc.Field) bool { return f.Name == row.Field && matchesPrinted(f.Type, f.Value, clicked.Value) }
+		isInRows := func(f doc.Field) bool {
+			return f.Name == table && slices.ContainsFunc(slices.Concat(f.Rows...), isClicked)
+		}
+		if found := v.outcome.Result.Fields; !slices.ContainsFunc(found, isClicked) && !slices.ContainsFunc(found, isInRows) {
+			view.MissedClick, view.Obstacle = clicked.Value, v.findObstacle(spec, clicked)
 		}
 	}
 	return view

@@ -54,7 +54,7 @@ func (p *TypePage) restoreVersion(ctx context.Context, name string, form url.Val
 		return nil, err
 	}
 	t := versions[i].Type
-	losses, err := p.FindLosses(ctx, t)
+	losses, err := p.Updater.FindLosses(ctx, t)
 	if err != nil {
 		return nil, err
 	}
@@ -68,7 +68,7 @@ func (p *TypePage) restoreVersion(ctx context.Context, name string, form url.Val
 		if t, err = typechange.Rename(stored, t, renamed); err != nil {
 			return nil, err
 		}
-		remaining, err := p.FindLosses(ctx, t) // a renamed table may lack columns
+		remaining, err := p.Updater.FindLosses(ctx, t) // a renamed table may lack columns
 		if err != nil {
 			return nil, err
 		}

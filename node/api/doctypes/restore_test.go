@@ -13,6 +13,7 @@ import (
 // twoVersions is a type with one former version, and one document that has a technician.
 type twoVersions struct {
 	Types
+	Updater
 	stored, former doc.Type
 }
 
@@ -31,7 +32,7 @@ func (v *twoVersions) Replace(_ context.Context, _, t doc.Type, _ string) error 
 	return nil
 }
 
-func (v *twoVersions) findLosses(_ context.Context, draft doc.Type) ([]typechange.Loss, error) {
+func (v *twoVersions) FindLosses(_ context.Context, draft doc.Type) ([]typechange.Loss, error) {
 	r := doc.Record{Result: &doc.Result{Fields: []doc.Field{{Name: "technician", Value: "Ann Reed"}}}}
 	return typechange.CountLosses(nil, typechange.Risks(v.stored, draft), r), nil
 }
@@ -58,7 +59,7 @@ func TestRestoreAsksBeforeItLosesAnything(t *testing.T) {
 		if c.confirms {
 			form.Set("version", versionOf(c.stored))
 		}
-		page := TypePage{Types: v, FindLosses: v.findLosses}
+		page := TypePage{Types: v, Updater: v}
 		question, err := page.restoreVersion(t.Context(), "report", form, "user:anna")
 		if err != nil || (question != nil) != c.isAsked || (versionOf(v.stored) == versionOf(c.stored)) != c.isAsked {
 			t.Errorf("%s: question %+v, error %v, stored %+v", name, question, err, v.stored)

@@ -77,6 +77,12 @@ func (p *TypePage) readRow(r *api.Request, t doc.Type, listed ui.Row) (ui.GridRo
 		return row, nil
 	}
 	markHeldCells(row.Cells, rec)
+	if p.ResolveFormer != nil && rec.HasReason(doc.ReasonLayoutChanged) {
+		rec = p.ResolveFormer(r.Context(), rec)
+	}
+	if row.Changes = quoteChanges(rec); len(row.Changes) > 0 && listed.Reason != "" {
+		row.Notes = nil // the changes and any refusal are more precise
+	}
 	if !r.Principal().May(auth.Review) {
 		return row, nil
 	}
@@ -85,6 +91,16 @@ func (p *TypePage) readRow(r *api.Request, t doc.Type, listed ui.Row) (ui.GridRo
 		row.Notes = append(row.Notes, doclist.ExplainRefusal(r, err))
 	}
 	return row, nil
+}
+
+// quoteChanges returns the open holds of rec that quote a change of its layout.
+func quoteChanges(rec doc.Record) (changes []ui.GridChange) {
+	for _, h := range rec.OpenHolds() {
+		if h.Code.Reason() == doc.ReasonLayoutChanged && h.Quote+h.Former != "" {
+			changes = append(changes, ui.GridChange{Code: string(h.Code), Quote: h.Quote, Former: h.Former})
+		}
+	}
+	return changes
 }
 
 // markHeldCells adds a doubt to the cells for which rec waits. In a new layout every value is unverified, so that reason

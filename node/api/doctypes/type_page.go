@@ -9,7 +9,6 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/internal/typechange"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
 )
@@ -22,8 +21,9 @@ type TypePage struct {
 	Types     Types
 	Documents api.Documents
 	Desk      *review.Dispatcher
-	// FindLosses is [Updater.FindLosses].
-	FindLosses func(ctx context.Context, draft doc.Type) ([]typechange.Loss, error)
+	Updater   Updater
+	// ResolveFormer adds the former text to the holds of a document. It may be nil.
+	ResolveFormer func(context.Context, doc.Record) doc.Record
 	// DisplayName returns the display name of a change's author.
 	DisplayName func(by string) string
 	// ModelUsage returns how many recent documents of a type were read without a language model, or nil if a model has
@@ -100,7 +100,7 @@ func (p *TypePage) addOwnSection(r *api.Request, t doc.Type, page *ui.TypePage) 
 	case page.Tab == ui.TabDocuments:
 		page.Documents, err = p.listDocuments(r, t)
 	case page.Tab == ui.TabFields && coversType(r, t.Name):
-		err = p.addHistory(r, t, page)
+		err = cmp.Or(p.addHistory(r, t, page), p.addEditing(r, t, page))
 	case page.Tab == ui.TabAPI:
 		page.Use = new(ui.NewTypeUse(page.Frame, r.Origin(), t.Name))
 	case page.Tab == ui.TabLayouts && p.ModelUsage != nil && r.Principal().May(auth.StatusRead):
@@ -110,6 +110,20 @@ func (p *TypePage) addOwnSection(r *api.Request, t doc.Type, page *ui.TypePage) 
 		return nil // the tab is useful without the usage
 	}
 	return err
+}
+
+// addEditing adds what only those who may edit t see: its outdated documents, and its deletion.
+func (p *TypePage) addEditing(r *api.Request, t doc.Type, page *ui.TypePage) error {
+	if page.IsDeleted || !page.May.EditTypes || r.ScopeLimited() {
+		return nil
+	}
+	if page.CanDelete = isDeletable(t.Name); page.CanDelete && r.QueryBool("delete") {
+		return p.addDeletion(r, t.Name, page)
+	}
+	if page.May.Retry && page.Restore == nil {
+		page.Update = estimateUpdate(r, p.Updater, t.Name, false)
+	}
+	return nil
 }
 
 // addHistory adds the versions of t.

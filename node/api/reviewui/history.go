@@ -107,6 +107,9 @@ func (b historyBuilder) systemEvents(previous, rec doc.Record) []ui.Event {
 	if previous.State.Settled() && previous.Result != nil && rec.Result != nil && len(rec.Result.Asked) > len(previous.Result.Asked) {
 		out = append(out, ui.Event{Key: "auto_model"})
 	}
+	if lost := b.findLostValues(previous, rec); len(lost) > 0 {
+		out = append(out, ui.Event{Key: "auto_updated", Changes: lost})
+	}
 	if !rec.State.Settled() || status == listing.StatusOf(previous) {
 		return out
 	}

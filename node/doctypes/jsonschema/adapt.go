@@ -26,6 +26,9 @@ func Adapt(before, after doc.Type) (doc.Type, error) {
 		}
 		after.Schema, after.OnRequest = before.Schema, after.OnRequest || before.OnRequest // such a client drops both
 		after.AlwaysAsk, after.Instructions = after.AlwaysAsk || before.AlwaysAsk, cmp.Or(after.Instructions, before.Instructions)
+		if after.Places == nil {
+			after.Places = before.Places
+		}
 	}
 	c, err := compile(after.Schema)
 	if err != nil || len(after.Fields) == 0 { // Validate reports a type without fields

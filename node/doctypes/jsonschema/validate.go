@@ -176,6 +176,8 @@ func problemsOf(e *validator.ValidationError) (out []Problem) {
 			out = append(out, Problem{Pointer: childPointer(pointer, name), Message: missingValue, Missing: true})
 		}
 		return out
+	case *kind.Type:
+		return []Problem{{Pointer: pointer, Message: describeWantedType(k.Want)}}
 	case *kind.AnyOf, *kind.OneOf:
 		if out = closestBranch(e); out != nil {
 			return out
@@ -189,6 +191,21 @@ func problemsOf(e *validator.ValidationError) (out []Problem) {
 		out = []Problem{{Pointer: pointer, Message: "the value does not match the schema: " + shorten(text, maxTitle)}}
 	}
 	return out
+}
+
+// typeMessages says what a value must be, by JSON type. Each message is whole, so that the web interface can translate it.
+var typeMessages = map[string]string{
+	"integer": "the value must be a whole number", "number": "the value must be a number", "string": "the value must be text",
+	"boolean": "the value must be yes or no", "array": "the value must be a list", "object": "the value must be a group of fields",
+}
+
+// describeWantedType returns the problem of a value that has none of the wanted JSON types.
+func describeWantedType(wanted []string) string {
+	wanted = slices.DeleteFunc(slices.Clone(wanted), func(name string) bool { return name == "null" })
+	if len(wanted) == 1 {
+		return typeMessages[wanted[0]]
+	}
+	return "the value does not match the schema: it has none of the allowed types"
 }
 
 // closestBranch returns the problems of the branch of a union that the value comes closest to: a branch of the value's

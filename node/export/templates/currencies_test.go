@@ -32,10 +32,28 @@ func TestWorkbookHasTheCurrencyOfEachAmount(t *testing.T) {
 	for _, c := range []struct {
 		sheet, currency string
 		cells           int
-	}{{"sheet1", "USD", 2}, {"sheet2", "EUR", 1}} { // the first sheet also has the currency of the document
+	}{{"sheet1", "USD", 1}, {"sheet2", "EUR", 1}} {
 		sheet, err := fs.ReadFile(book, "xl/worksheets/"+c.sheet+"-1.xml")
 		if got := strings.Count(string(sheet), c.currency); err != nil || got != c.cells {
 			t.Errorf("%s has %d cells with %s (%v), want %d", c.sheet, got, c.currency, err, c.cells)
+		}
+	}
+}
+
+func TestWorkbookHasEachUnitBesideItsValue(t *testing.T) {
+	t.Parallel()
+	parts := doc.FieldSpec{Name: "parts", Type: doc.Table, Columns: specs("length:number price:money note:text")}
+	typ := doc.Type{Name: "report", Fields: append(specs("weight:number fee:money site:text"), parts)}
+	for i, want := range [][]string{
+		{fieldPrefix + "weight", unitPrefix + "weight", fieldPrefix + "fee", unitPrefix + "fee", fieldPrefix + "site", "document.status"},
+		{rowPrefix + "length", rowUnitPrefix + "length", rowPrefix + "price", rowUnitPrefix + "price", rowPrefix + "note"},
+	} {
+		var sources []string
+		for _, c := range readableTemplates(typ, german, true)[i].Columns {
+			sources = append(sources, c.Source)
+		}
+		if got := strings.Join(sources, " "); !strings.Contains(got, strings.Join(want, " ")) {
+			t.Errorf("sheet %d has the columns %s, want %v in a row", i+1, got, want)
 		}
 	}
 }

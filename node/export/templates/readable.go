@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/totals"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
@@ -132,20 +133,35 @@ func readableTemplates(typ doc.Type, translate export.Translator, isComplete boo
 			values = append(values, fieldPrefix+field)
 		}
 	}
-	add(name, "", values, []string{unverifiedSource}, unitSources(unitPrefix, typ.Fields), payment,
-		prefixed(readablePrefix, export.VerdictLists...), instruction, currencySources(unitPrefix, typ, typ.Fields))
+	values, units := withUnits(values, fieldPrefix, unitPrefix, typ, typ.Fields)
+	add(name, "", values, []string{unverifiedSource}, units, payment, prefixed(readablePrefix, export.VerdictLists...), instruction)
 	for _, f := range typ.Fields {
 		if f.Type == doc.Table {
 			var cells []string
 			for _, column := range f.Columns {
 				cells = append(cells, withPrintedUnit(column, rowPrefix+column.Name))
 			}
+			cells, units := withUnits(cells, rowPrefix, rowUnitPrefix, typ, f.Columns)
 			before, after := rowKeys(typ, isComplete)
 			add((&catalogue{translate: translate}).title(f), f.Name, before, []string{"document.row"},
-				cells, []string{unverifiedSource}, unitSources(rowUnitPrefix, f.Columns), after, currencySources(rowUnitPrefix, typ, f.Columns))
+				cells, []string{unverifiedSource}, units, after)
 		}
 	}
 	return out
+}
+
+// withUnits returns the sources of the values of specs, and those of their units. In a user's type, each unit or currency
+// directly follows its value instead. The columns of a built-in type keep their positions.
+func withUnits(values []string, valuePrefix, unitPrefix string, typ doc.Type, specs []doc.FieldSpec) (_, trailing []string) {
+	units := append(unitSources(unitPrefix, specs), currencySources(unitPrefix, typ, specs)...)
+	for _, unit := range units {
+		if i := slices.Index(values, valuePrefix+strings.TrimPrefix(unit, unitPrefix)); i >= 0 && types.IsCustom(typ) {
+			values = slices.Insert(values, i+1, unit)
+		} else {
+			trailing = append(trailing, unit)
+		}
+	}
+	return values, trailing
 }
 
 // readableFields returns the sources of the fields of typ, beginning with those of leadingFacts.
@@ -161,7 +177,7 @@ func readableFields(typ doc.Type) []string {
 		}
 	}
 	sources := prefixed(fieldPrefix, append(names, rest...)...)
-	if _, ok := typ.Field("currency"); !ok {
+	if _, ok := typ.Field("currency"); !ok && !types.IsCustom(typ) { // each amount of a user's type has its own
 		sources = append(sources, readablePrefix+"currency")
 	}
 	if typ.OpenKeys {

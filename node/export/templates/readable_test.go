@@ -38,7 +38,7 @@ assert row["total"].comment.text == "Unsicher: bitte vergleichen." and row["Unsi
 files = [r[head.index("file")].value for r in s.iter_rows(min_row=2)]
 assert files == FILES, files
 lines = b["Positionen"]
-assert [c.value for c in lines[1]] == ["Lieferant", "Nummer", "Zeile", "description", "quantity", "row", "Unsicher", "quantity (unit)"], [c.value for c in lines[1]]
+assert [c.value for c in lines[1]] == ["Lieferant", "Nummer", "Zeile", "description", "quantity", "quantity (unit)", "row", "Unsicher"], [c.value for c in lines[1]]
 assert [c.value for c in lines[2]][:5] == ["Müller & Söhne <GmbH>", "0012E5", 1, "@home", 0.333]
 `
 

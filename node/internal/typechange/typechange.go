@@ -87,6 +87,10 @@ func (c Change) partsToRead(r doc.Record, t doc.Type, spec doc.FieldSpec, isCurr
 	}
 	stored := r.Result.Field(former.Name)
 	_, isCovered := review.Approved[former.Name]
+	hasNewPlace := slices.ContainsFunc(t.PlacesOf(spec.Name), func(p doc.FieldPlace) bool {
+		p.Field = former.Name
+		return !slices.Contains(c.Former.PlacesOf(former.Name), p)
+	})
 	isUnsettled := func(column string, old, now doc.FieldSpec) bool {
 		wasAdded := slices.ContainsFunc(r.Result.Added, func(a doc.AddedField) bool {
 			return a.Field == former.Name && (a.Column == column || a.Column == "")
@@ -94,7 +98,7 @@ func (c Change) partsToRead(r doc.Record, t doc.Type, spec doc.FieldSpec, isCurr
 		isReviewed := r.IsApproved() && hasValue(stored, column) || stored != nil && stored.Source == doc.FromPerson
 		hasNewLabel := old.Title != now.Title && !hasValue(stored, column) // a title is also a label
 		// The instructions describe every field.
-		isRedefined := hasNewLabel || !readsAlike(old, now) || c.Former.Instructions != t.Instructions
+		isRedefined := hasNewLabel || !readsAlike(old, now) || c.Former.Instructions != t.Instructions || hasNewPlace
 		return wasAdded && isCurrent || (wasAdded || !isReviewed) && isRedefined
 	}
 	// Releases up to 0.12.0 reprocessed approved documents without reading their added fields.

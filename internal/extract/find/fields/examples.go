@@ -113,7 +113,7 @@ func (r *reader) exampleFields(spec doc.FieldSpec, v induction.Value, found []do
 
 // isExampleGuess reports whether only the examples have read f, and have a doubt about it.
 func (r *reader) isExampleGuess(f doc.Field) bool {
-	return f.Model == induction.Reader && !isCertain(r.examples.Values[f.Name])
+	return f.Model == induction.Reader && !isCertain(r.examples.Values[f.Name]) && !slices.Contains(r.byPlaces, f.Name)
 }
 
 // SettleUsualText withdraws the doubt that a value or cell of field does not express the text around it, such as a

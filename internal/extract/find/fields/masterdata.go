@@ -128,6 +128,7 @@ func (r *reader) extractFields(t doc.Type, knowledge lesson.Knowledge, rotation 
 		fs = r.checkLessons(t, r.applyLayout(t, fs, read), unaided)
 		r.doubtOtherIssuer(fs, unaided)
 	}
+	fs = r.applyPlaces(t, fs, knowledge.Memory)
 	r.keepPaymentHint(fs)
 	r.doubtBuyerAsSeller(fs)
 	loose := r.listOpenTerms(fs, read, rotation)

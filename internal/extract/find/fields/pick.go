@@ -45,6 +45,7 @@ type reader struct {
 	changes    []template.Change // from those samples
 	examples   induction.Reading // what the confirmed examples read
 	byExamples []string          // see Extraction.ByExamples
+	byPlaces   []string          // the fields that a place of the type has read without a doubt
 
 	checks validate.Sums // of the type
 	found  []doc.Field   // while they are proven

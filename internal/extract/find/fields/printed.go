@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/layout"
@@ -65,11 +66,27 @@ func (r *reader) verifyPrinted(fs []doc.Field, reading *template.Reading) {
 		if isOpenNumber && r.isExampleGuess(f) && hasDoubt(r.examples.Values[f.Name], induction.ReasonNotation) {
 			accept.Record(&fs[i], accept.Inexact)
 		}
+		if r.beginsLongerText(fs[i]) {
+			accept.Record(&fs[i], accept.Inexact)
+		}
 		r.settleUsualText(&fs[i], r.examples)
 	}
 	if r.page.Hints.HasThreeDecimals() {
 		doubtInferredAmounts(fs)
 	}
+}
+
+// beginsLongerText reports whether the number f of a user's type is followed in its entry by words that are neither its
+// unit nor the next label, as in "12 Dock Road". A number within a sentence begins no entry.
+func (r *reader) beginsLongerText(f doc.Field) bool {
+	if f.Type != doc.Number || f.Box == nil || f.Raw == "" || !types.IsCustom(r.page.Type) {
+		return false
+	}
+	printed := r.printedText(f, true)
+	rest := strings.TrimLeftFunc(printed.Raw+printed.After, func(c rune) bool { return !unicode.IsLetter(c) && c != '(' })
+	words, before := strings.Fields(rest), printed.Before[strings.LastIndexByte(printed.Before, ':')+1:]
+	return len(words) > 1 && !value.HasLetters(before, 1) && !strings.Contains(rest, ":") &&
+		value.HasLetters(words[0], 2) && !strings.HasPrefix(rest, "(") && !value.IsUnit(strings.TrimRight(words[0], ".,"))
 }
 
 // doubtInferredAmounts records two readings on the inferred amounts of fs if a printed amount has two.

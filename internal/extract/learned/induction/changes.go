@@ -108,7 +108,6 @@ func (p *phrase) altersTitle(words []*token) bool {
 
 // addChange appends next to changes, or merges it with a change in the same gap, unless their areas differ.
 func addChange(changes []change, next change) []change {
-	const maxChanges = 8 // of each code
 	i := slices.IndexFunc(changes, func(old change) bool {
 		return slices.ContainsFunc(old.gaps, func(name hash) bool { return slices.Contains(next.gaps, name) }) &&
 			(old.area == nil || next.area == nil || old.area == next.area) &&

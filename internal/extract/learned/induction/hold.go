@@ -15,6 +15,18 @@ import (
 // maxQuoted is the number of tokens at which a quotation is cut.
 const maxQuoted = 16
 
+// maxChanges is the number of changes of each code after which no more are reported.
+const maxChanges = 8
+
+// MayOmitText reports whether the quotation of h may have been cut, or all may lack further changes of its kind.
+func MayOmitText(h doc.ReviewHold, all []doc.ReviewHold) bool {
+	tokens := 0
+	for word := range strings.FieldsSeq(h.Quote) {
+		tokens += len(splitTokens(word))
+	}
+	return tokens >= maxQuoted || count(all, func(o doc.ReviewHold) bool { return o.Code.IsDeferrable() }) >= maxChanges
+}
+
 // valueChanges holds the reasons that mean a change of a value's place.
 var valueChanges = map[Reason]doc.HoldCode{
 	ReasonNotFound: doc.HoldMissingValue, ReasonContext: doc.HoldChangedValue, ReasonHeading: doc.HoldChangedValue,

@@ -30,9 +30,16 @@ func WithFreeAreas(m *Memory, areas []FreeArea) *Memory {
 	if m == nil || len(areas) == 0 {
 		return m
 	}
+	view := m.view()
+	view.free = areas
+	return view
+}
+
+// view returns a copy of m that shares its contents.
+func (m *Memory) view() *Memory {
 	return &Memory{
 		Vendors: m.Vendors, Wording: m.Wording, Recent: m.Recent, Templates: m.Templates, Examples: m.Examples, Audits: m.Audits,
-		confirmed: m.confirmed, free: areas,
+		confirmed: m.confirmed, free: m.free, shown: m.shown,
 	}
 }
 

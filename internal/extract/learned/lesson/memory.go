@@ -40,6 +40,7 @@ type Memory struct {
 
 	confirmed []*induction.Example // see ReadByConfirmed
 	free      []FreeArea           // see WithFreeAreas
+	shown     []*induction.Example // see WithPlaces
 
 	key atomic.Pointer[string] // cached result of Fingerprint, or nil
 	own map[*VendorMemory]bool // vendors not shared with another Memory; nil means all
@@ -123,6 +124,9 @@ func (m *Memory) Fingerprint() string {
 	key := keyOf([]any{m.Vendors, m.Wording}, m.Templates.Digest())
 	if len(m.free) > 0 {
 		key = keyOf(m.free, key)
+	}
+	if len(m.shown) > 0 {
+		key = keyOf(m.shown, key)
 	}
 	m.key.Store(&key)
 	return key

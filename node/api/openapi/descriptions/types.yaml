@@ -4,7 +4,7 @@ tags:
   types: Document types, their extraction models and accuracy targets.
 
 operations:
-  DELETE /api/v1/types/{type}: Deleting a type that replaced a shipped type restores the shipped one. An unchanged shipped type cannot be deleted.
+  DELETE /api/v1/types/{type}: Deleting a type that replaced a shipped type restores the shipped one. An unchanged shipped type cannot be deleted, nor can a type that a stored document or a setting still names.
   PUT /api/v1/types/{type}/schema: The body is a JSON Schema of an object, up to 1 MB. Its properties become fields, and an array of objects becomes a table. A type that resembles another one, such as the invoice, gets on_request unless detect is true. Waiting documents of this type, of no type, or with its heading are reprocessed.
   GET /api/v1/types/{type}/layouts: The list is empty for a type whose layouts belong to suppliers, such as invoice.
   DELETE /api/v1/types/{type}/layouts/{layout}: The reviews and the model's answers for the layout's documents no longer teach. The documents are unchanged, and later ones teach the layout again.
@@ -86,10 +86,18 @@ schemas:
       always_ask: If true, every document of a user's type is sent to the LLM, even if its layout is learned.
       kind: Whether the documents are read and checked as invoices. If it is omitted, a user's type keeps its stored kind. A type without a kind is an invoice if it has both a field with the hint payable and an amount or IBAN.
       instructions: Text of up to 4,000 characters that the LLM receives, unredacted, with every request for the values of this type. Importing a schema keeps it.
+      places: Where stored documents print the values that no label finds, oldest first; at most 100. A click in the type editor adds a place. Importing a schema keeps them.
       open_keys: If true, key-value pairs that match no field are reported too.
       two_people_from: Total from which two people must approve a document, as a decimal such as 5000. Applies to every currency that two_people_from_by_currency does not list.
       two_people_from_by_currency: Totals from which two people must approve a document, as decimals by ISO 4217 currency code. If two_people_from is empty, a document in any other currency always needs two approvals.
       json_schema: The JSON Schema from which the type was imported. Saving the type adapts it to added, removed and retyped fields. If it is omitted, the stored schema is kept; null removes it.
+  doc.FieldPlace:
+    description: Where a stored document prints the value of a field. Documents in the same layout get an unverified value from there.
+    properties:
+      field: Name of the field.
+      document: ID of the document. The place has no effect once the document is erased.
+      page: Page number, counting from 1.
+      box: Left, top, right and bottom edge of the value, in the unit of the page's word boxes.
   doc.FieldSpec:
     description: The definition of one field of a document type.
     properties:

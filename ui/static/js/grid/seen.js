@@ -24,11 +24,12 @@ const entryKeyOf = (cell) => [rowOf(cell).dataset.document, keyOf(cell), cell.da
 const isInspected = (box) => [...rowOf(box).querySelectorAll('[data-needs-image]')].every((cell) => inspected.has(entryKeyOf(cell)));
 
 /**
- * Returns what has to be on screen once: each line of a document and of its tables, each cell that stands out, and each image.
+ * Returns what has to be on screen once: each line of a document and of its tables, each changed text, each cell that stands out,
+ * and each image.
  * @param {HTMLInputElement} box
  * @returns {Element[]}
  */
-const partsOf = (box) => [...rowOf(box).querySelectorAll('[data-line], [scope=col], [data-doubt], [data-changed], page-crop')];
+const partsOf = (box) => [...rowOf(box).querySelectorAll('[data-line], [data-change], [scope=col], [data-doubt], [data-changed], page-crop')];
 
 function showCount() {
   const form = document.getElementById('grid-approval');

@@ -3,7 +3,7 @@ import { placeOf, rowOf, startGrid } from '../grid/grid.js';
 import { text } from '../texts.js';
 import { add as uploadFiles } from '../upload.js';
 import { chosen, files, gridRows, requestBody, showGrid } from './documents.js';
-import { storeClicks } from './examples.js';
+import { storedPlaces, teachingClicks, untilRead, uploaded, warnAboutLostClicks } from './examples.js';
 import * as grid from './grid.js';
 import { confirmLosses } from './losses.js';
 import { showPlace, startPages, zoomPages } from './pages.js';
@@ -17,8 +17,6 @@ const wantedRow = () => editor.querySelector('[data-do=point][aria-pressed=true]
 
 /** @type {Set<File>} */
 const notUploaded = new Set();
-/** @type {Map<File, string>} The documents that files have become. */
-const uploaded = new Map();
 let shownSource = ''; // the option whose pages are shown
 let edited = ''; // 'rows' or 'schema' if that has changed since the server rendered it
 let settings = {}; // the members of the type that were edited since the server rendered it
@@ -63,7 +61,11 @@ async function submit(path, members, source = '') {
   const focused = document.activeElement;
   const page = await post(path, body, source || 'description' in form ? 'js.editor_reading' : 'js.editor_working');
   markStale();
-  if (!page) return null;
+  grid.clearNameError();
+  if (!page) {
+    grid.showNameError(part('error').textContent.trim());
+    return null;
+  }
   const restoreRows = grid.rememberRows(source, focused);
   replaceParts(page, 'title', 'grid', 'schema', 'settings');
   const successor = restoreRows() ?? byId(focused.id);
@@ -81,7 +83,7 @@ async function submit(path, members, source = '') {
  */
 async function preview(members = {}, keepsGrid = false) {
   const source = byId('source').value;
-  const clicked = Object.fromEntries(grid.openClicks().filter((c) => c.source === source).map((c) => [c.name, c.value]));
+  const clicked = Object.fromEntries(grid.openClicks().filter((c) => c.source === source).map((c) => [c.name, { value: c.value, place: c.place }]));
   const page = await submit('/new-type/preview', { clicked, chosen: gridRows(), ...members }, source);
   if (!page) return false;
   replaceParts(page, 'notes');
@@ -153,63 +155,93 @@ function offerUpload() {
   label.lastElementChild.textContent = text(notUploaded.size === 1 ? 'js.editor_upload_one' : 'js.editor_upload_other', notUploaded.size);
 }
 
-/** @returns {Promise<boolean>} whether there were files to upload, and the node has accepted them all */
-async function uploadChosen() {
-  const sent = byId('upload').checked ? [...notUploaded] : [];
-  const isClicked = (file) => grid.openClicks().some(({ source }) => files.get(source) === file);
-  sent.sort((a, b) => isClicked(b) - isClicked(a)); // the editor waits until these are read
+/**
+ * @param {File[]} sent
+ * @returns {Promise<boolean>} whether the node has accepted all files
+ */
+async function upload(sent) {
   const ids = await uploadFiles(sent, savedName());
   sent.forEach((file, i) => { if (ids[i] && notUploaded.delete(file)) uploaded.set(file, ids[i]); });
   offerUpload();
-  return sent.length > 0 && ids.every(Boolean);
+  return ids.every(Boolean);
+}
+
+/** @returns {Promise<boolean>} whether the present fields have been previewed on each document with a click */
+async function previewClicks() {
+  const clicked = new Set(grid.openClicks().map(({ source }) => source));
+  const shown = shownSource;
+  if (clicked.delete(shown) || clicked.size) clicked.add(shown); // last, so that it stays on screen
+  for (const source of clicked) {
+    byId('source').value = source;
+    if (byId('source').value !== source) grid.forgetClicks((click) => click.source === source); // the user has left it out
+    else if (!await preview()) return false;
+  }
+  return true;
 }
 
 /**
- * Stores the clicked values as examples of the saved type, and reports a failure unless a label finds the value.
- * @param {string[]} examples the stored documents to which saving has given the type
+ * Saves the draft with the places of the clicks on stored documents.
+ * @param {object} members further members of the form
+ * @returns {Promise<Document|null>}
  */
-async function storeExamples(examples) {
-  const [clicks, lost] = [grid.exampleClicks(), []];
-  if (!clicks.length) return;
-  isStoringClicks = true;
-  showStatus(text('js.editor_storing_clicks'));
-  for (const source of new Set(clicks.map((click) => click.source))) {
-    const own = clicks.filter((click) => click.source === source);
-    const id = files.has(source) ? uploaded.get(files.get(source)) : source;
-    const isNew = files.has(source) || examples.includes(source);
-    if (id && id !== 'sample' && await storeClicks(id, savedName(), own, isNew)) grid.forgetClicks(source);
-    else lost.push(...own.filter((click) => click.isMissed !== false).map((click) => click.value));
-  }
-  isStoringClicks = false;
-  markStale();
-  if (lost.length) showFailure(text('js.editor_clicks_lost', lost.join(', ')));
+async function saveDraft(members) {
+  const form = { version: part('head').dataset.version, renamed: {}, discard: [], places: storedPlaces(), ...members };
+  let page;
+  do page = await submit(location.pathname, form); while (!page && await confirmLosses(form));
+  if (!page) return null;
+  grid.forgetClicks(({ source, isMissed, obstacle }) => !isMissed || obstacle || !notUploaded.has(files.get(source)));
+  replaceParts(page, 'head');
+  history.replaceState(null, '', `/types/${savedName()}/edit`);
+  return page;
 }
 
-/** @param {HTMLElement} button has the version to overwrite after a conflict */
+/**
+ * Uploads the files that have clicks, and adds their places to the saved type. A file can be uploaded as a type only once
+ * that type exists.
+ * @param {boolean} isNew whether the type is new, so that its documents are updated without a question
+ */
+async function teachFromFiles(isNew) {
+  const clicks = teachingClicks();
+  const clicked = [...new Set(clicks.map(({ source }) => files.get(source)))];
+  if (!clicked.length) return;
+  isStoringClicks = true;
+  showStatus(text('js.editor_storing_clicks'));
+  await upload(clicked);
+  await Promise.all(clicked.filter((file) => uploaded.has(file)).map((file) => untilRead(uploaded.get(file))));
+  await untilIdle();
+  const page = isUnsaved ? null : await saveDraft({});
+  if (page) showUpdate(page, false);
+  if (page && isNew && editor.querySelector('[data-do=update]')) await actions.update();
+  isStoringClicks = false;
+  markStale();
+  if (teachingClicks().length) showFailure(text('js.editor_clicks_pending', teachingClicks().map((click) => click.value).join(', ')));
+}
+
+/** @param {HTMLElement} button has the version to overwrite after a conflict, or confirms that clicks are lost */
 async function save(button) {
   if (edited === 'schema' && !await submit('/new-type/preview', {})) return; // the schema may have the title
   if (grid.hasPendingNames() && !await preview()) return;
   if (!byId('title').reportValidity()) return;
+  const uploadsFiles = byId('upload').checked;
+  const isConfirmed = 'anyway' in button.dataset || 'version' in button.dataset;
+  if (!await previewClicks() || (!isConfirmed && warnAboutLostClicks(uploadsFiles))) return;
   const isUsed = (option) => option.selected || grid.openClicks().some((click) => click.source === option.value);
   const isExample = (option) => 'example' in option.dataset || ('untyped' in option.dataset && isUsed(option));
-  const examples = savedName() ? [] : [...byId('source').options].filter(isExample).map((option) => option.value);
-  const version = button.dataset.version ?? part('head').dataset.version;
-  const [isNew, form] = [!savedName(), { version, examples, renamed: {}, discard: [] }];
-  let page;
-  do page = await submit(location.pathname, form); while (!page && await confirmLosses(form));
+  const isNew = !savedName();
+  const examples = isNew ? [...byId('source').options].filter(isExample).map((option) => option.value) : [];
+  const page = await saveDraft({ examples, version: button.dataset.version ?? part('head').dataset.version });
   if (!page && byId('checks').value) byId('advanced').open = true; // a check may name a removed field
   if (!page) return;
   if (isNew) replaceParts(page, 'describe');
-  replaceParts(page, 'head');
   [isUnsaved, document.title] = [false, page.title];
   grid.settleKinds();
-  history.replaceState(null, '', `/types/${savedName()}/edit`);
   replaceParts(page, 'saved');
   showUpdate(page, false);
   editor.querySelector('[data-after-save]').focus({ preventScroll: true });
   part('saved').scrollIntoView({ block: 'center' });
-  const hasUploaded = await uploadChosen();
-  await storeExamples(examples);
+  if (!uploadsFiles || !notUploaded.size) return;
+  await teachFromFiles(isNew); // first, so that the other files are read with those places
+  const hasUploaded = await upload([...notUploaded]);
   const hasWarning = editor.querySelector('[data-on-request], [data-part=error] > *');
   if (hasUploaded && isNew && !hasWarning && !isUnsaved) openTypePage();
 }
@@ -392,5 +424,6 @@ export function startTypeEditor() {
   const isPending = () => 'pending' in part('update').dataset; // a save may bring a newer count first
   if (isPending()) fetchCurrent().then((page) => { if (isPending()) showUpdate(page, false); });
   startGrid(byId('chosen'), showCell);
-  if (chosen().length) openSource(chosen()[0].id);
+  const opened = chosen().length ? openSource(chosen()[0].id) : Promise.resolve();
+  if (location.hash === '#update') opened.then(() => editor.querySelector('[data-after-save]').focus());
 }

@@ -1,59 +1,50 @@
-// Stores the values that were clicked in the type editor as corrections with their places, so that they teach the layout.
-// A correction confirms only the values that it names, and approves nothing.
-import { readPrinted } from '../review/clicked.js';
+// Turns the clicked values that no label finds into the places of their fields, which are saved with the type.
+import { text } from '../texts.js';
+import { files } from './documents.js';
+import { openClicks } from './grid.js';
+import { part, showFailure } from './requests.js';
 
-const maxWaits = 6; // requests of 20 seconds each, while a document is read
-const maxAttempts = 3; // if the document changes in between
-const isInProgress = (record) => ['received', 'queued', 'reading'].includes(record?.state);
-const squash = (value) => value.toLowerCase().replace(/[^\p{L}\d]/gu, '');
-
-/** @returns {Promise<?object>} the document once it is read, or null */
-async function fetchRead(id) {
-  for (let i = 0; i < maxWaits; i++) {
-    const record = await fetch(`/api/v1/documents/${id}?wait=20s`).then((r) => (r.ok ? r.json() : null)).catch(() => null);
-    if (!isInProgress(record)) return record;
-  }
-  return null;
-}
+/** @type {Map<File, string>} The documents that files have become. */
+export const uploaded = new Map();
 
 /**
- * Returns the correction for the clicks on a document, and whether each click has a value in its field's format. A click
- * on a part of the extracted text, such as its first line, corrects nothing.
+ * @param {string} source
+ * @returns {string|undefined} the ID of the stored document
  */
-async function correctionOf(record, clicks) {
-  const correction = { fields: {}, places: {}, seen: [], revision: record.revision };
-  let isComplete = true;
-  for (const { field, kind, value: text, place } of clicks) {
-    const found = await readPrinted(record.id, { type: kind, place, text });
-    isComplete &&= Boolean(found?.value);
-    if (!found?.value) continue;
-    const [read, clicked] = [record.result.fields?.find(({ name }) => name === field)?.value ?? '', found.value].map(squash);
-    if (['text', 'name', 'address'].includes(kind) && read !== clicked && read.includes(clicked)) continue;
-    correction.fields[field] = kind === 'number' ? found.value.replace(/\.\d{3}$/, '$&0') : found.value; // 1.125 has two readings
-    correction.places[field] = [place];
-  }
-  return { correction, isComplete };
+function documentOf(source) {
+  if (files.has(source)) return uploaded.get(files.get(source));
+  return source === 'sample' ? undefined : source;
+}
+
+/** @returns {import('./grid.js').FieldClick[]} the clicks whose places Recto has to learn, and can */
+export const teachingClicks = () => openClicks().filter((click) => click.isMissed && !click.obstacle);
+
+/** @returns {object[]} the places of those clicks that are on stored documents */
+export const storedPlaces = () => teachingClicks().filter(({ source }) => documentOf(source))
+  .map(({ field, source, place }) => ({ field, document: documentOf(source), page: place.page, box: place.box.map(Math.round) }));
+
+/**
+ * Lists the clicks that saving would not teach, and offers to save without them.
+ * @param {boolean} uploadsFiles whether saving stores the chosen files
+ * @returns {boolean} whether there are such clicks
+ */
+export function warnAboutLostClicks(uploadsFiles) {
+  const isStored = (source) => documentOf(source) || (uploadsFiles && files.has(source));
+  const lost = openClicks().filter((click) => click.isMissed && (click.obstacle || !isStored(click.source)));
+  if (!lost.length) return false;
+  showFailure(lost.map((click) => `${text('js.editor_click_lost', click.name, click.value)} ${click.obstacle || text('js.editor_click_unstored')}`).join(' '));
+  part('error').append(document.querySelector('template[data-save-anyway]').content.cloneNode(true));
+  part('error').scrollIntoView({ block: 'nearest' });
+  return true;
 }
 
 /**
- * Stores the clicks on one document. It changes no document that is approved, or that had finished before.
+ * Waits until a document has been read, for at most two minutes.
  * @param {string} id
- * @param {string} type the name of the saved type
- * @param {import('./grid.js').FieldClick[]} clicks
- * @param {boolean} isNew whether saving has uploaded the document, or given it the type
- * @returns {Promise<boolean>} whether all clicks are stored
  */
-export async function storeClicks(id, type, clicks, isNew) {
-  for (let i = 0; i < maxAttempts; i++) {
-    const record = await fetchRead(id);
-    const isApproved = record?.review && !record.review.unapproved;
-    if (record?.result?.type !== type || isApproved || (record.state !== 'review' && !isNew)) return false;
-    const { correction, isComplete } = await correctionOf(record, clicks);
-    if (!Object.keys(correction.fields).length) return isComplete;
-    const response = await fetch(`/api/v1/documents/${id}/review`, {
-      method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(correction),
-    }).catch(() => null);
-    if (response?.status !== 409) return Boolean(response?.ok) && isComplete;
+export async function untilRead(id) {
+  for (let i = 0; i < 6; i++) {
+    const record = await fetch(`/api/v1/documents/${id}?wait=20s`).then((r) => (r.ok ? r.json() : null)).catch(() => null);
+    if (!['received', 'queued', 'reading'].includes(record?.state)) return;
   }
-  return false;
 }

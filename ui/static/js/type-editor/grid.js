@@ -1,7 +1,7 @@
 // The grid of fields. Each row keeps the server's JSON in data-row, and an edit changes only the edited member.
 import { text } from '../texts.js';
 
-/** @typedef {{source: string, value: string, place: {page: number, box: number[]}, label: string, kind: string, isMissed?: boolean}} Click */
+/** @typedef {{source: string, value: string, place: {page: number, box: number[]}, label: string, kind: string, isMissed?: boolean, obstacle?: string}} Click */
 /** @typedef {Click & {name: string, field: string}} FieldClick */
 
 /** @type {WeakMap<Element, Click[]>} The clicked values of each row that are not stored yet, at most one for each document. */
@@ -97,12 +97,37 @@ export function rememberRows(previewed, focused) {
       if (!old) continue;
       if (!previewed) valueCell(row).replaceWith(valueCell(old).cloneNode(true));
       const isMissed = valueCell(row).querySelector('[data-missed]') !== null;
-      clicks.set(row, (clicks.get(old) ?? []).map((click) => (click.source === previewed ? { ...click, isMissed } : click)));
+      const obstacle = valueCell(row).querySelector('[data-obstacle]')?.textContent;
+      clicks.set(row, (clicks.get(old) ?? []).map((click) => (click.source === previewed ? { ...click, isMissed, obstacle } : click)));
       if (!old.querySelector('.def-more').hidden) toggleSettings(row);
       if (focused.closest('.def-row') === old) successor = row.querySelector(selector);
     }
     return successor;
   };
+}
+
+/**
+ * Shows an error at the later of two fields with one name, if the error quotes that name.
+ * @param {string} message
+ */
+export function showNameError(message) {
+  const nameOf = (row) => fold(control(row, 'name').value);
+  const quoted = [...message.matchAll(/["“„«]([^"“”«»]+)["“”»]/g)].map((match) => fold(match[1]));
+  const row = allRows().findLast((one) => quoted.includes(nameOf(one))
+    && rowsIn(one.parentElement).some((other) => other !== one && nameOf(other) === nameOf(one)));
+  if (!row) return;
+  const note = Object.assign(document.createElement('p'), { id: 'name-error', className: 'def-error', textContent: message });
+  row.querySelector('.def-cells').after(note);
+  control(row, 'name').ariaInvalid = 'true';
+  control(row, 'name').setAttribute('aria-describedby', note.id);
+  control(row, 'name').focus();
+}
+
+/** Removes what showNameError has added. */
+export function clearNameError() {
+  document.getElementById('name-error')?.remove();
+  const input = topList().querySelector('[aria-invalid]');
+  for (const name of ['aria-invalid', 'aria-describedby']) input?.removeAttribute(name);
 }
 
 /**
@@ -130,13 +155,9 @@ const clicksOf = (row) => (clicks.get(row) ?? [])
 /** @returns {FieldClick[]} the clicks that are not stored yet, with their rows */
 export const openClicks = () => allRows().flatMap(clicksOf);
 
-/** @returns {FieldClick[]} those of the open clicks that give the whole value of a field, unlike a cell or a list's item */
-export const exampleClicks = () => allRows()
-  .filter((row) => !dataOf(row).repeated && !row.closest('[data-kind=table]') && row.dataset.kind !== 'group').flatMap(clicksOf);
-
-/** @param {string} source the document whose clicks are stored */
-export function forgetClicks(source) {
-  for (const row of allRows()) clicks.set(row, (clicks.get(row) ?? []).filter((click) => click.source !== source));
+/** @param {(click: Click) => boolean} isSettled selects the clicks that need no further saving */
+export function forgetClicks(isSettled) {
+  for (const row of allRows()) clicks.set(row, (clicks.get(row) ?? []).filter((click) => !isSettled(click)));
 }
 
 function setControl(row, name, value) {

@@ -1,5 +1,6 @@
 // Derives the text, the format and the label of a clicked value from the words of a page.
-const unit = String.raw`(?:°\s?[CFK]|%|[\p{L}µ][\p{L}µ²³/.]{0,7})`;
+// A capitalised word is no unit: "12 Dock" begins an address.
+const unit = String.raw`(?:°\s?[CFK]|%|(?!\p{Lu}\p{Ll}{3})[\p{L}µ][\p{L}µ²³/.]{0,7})`;
 // The whole part of a number. All its groups have the same separator, so "318,400 319,900" is two numbers.
 const whole = String.raw`(?:\d+|\d{1,3}(?:(?: \d{3})+|(?:\.\d{3})+|(?:,\d{2})*(?:,\d{3})+|(?:'\d{3})+))`;
 const currencyCodes = Intl.supportedValuesOf('currency').filter((code) => !['ALL', 'CUP', 'TOP'].includes(code)); // also words
@@ -7,7 +8,7 @@ const currency = String.raw`(?:[A-Z]{0,3}\p{Sc}|(?:R[sSpM]|kr|zł|Kč)\.?|${curr
 const currencyWord = new RegExp(String.raw`^\(?${currency}\)?:?$`, 'u');
 const columnIndex = /^\p{Lu}\.\d{1,2}$/u; // "B.5" on official forms
 const forms = [
-  ['date', /^(\d{1,2}[./-]\d{1,2}[./-]\d{2,4}|\d{4}-\d{2}-\d{2}|\d{1,2}\.? \p{L}{3,9}\.?,? \d{4}|\p{L}{3,9}\.? \d{1,2},? \d{4})$/u],
+  ['date', /^(\d{1,2}[./-]\d{1,2}[./-]\d{2,4}|\d{4}-\d{2}-\d{2}|\d{1,2}\.? \p{L}{3,9}\.?,? \d{4}|\p{L}{3,9}\.? \d{1,2},? (19|20)\d\d)$/u],
   ['date', /^\d{1,2}[/-](jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[/-]\d{2,4}$/i],
   ['iban', /^[A-Z]{2}\d{2}[A-Z0-9 ]{11,30}$/],
   ['email', /^\S+@\S+\.\S+$/],
@@ -58,25 +59,47 @@ export function lineOf(words, word) {
   return words.filter((other) => Math.abs(middle(other) - middle(word)) < height(word) * 0.6).sort((a, b) => a.box[0] - b.box[0]);
 }
 
-// runOf gives the value that a click on a word means: the longest run around it that has
-// the form of a kind, else the words that stand close together.
-export function runOf(words, word) {
-  const line = lineOf(words, word);
-  const at = line.indexOf(word);
-  if (isBox(word) && line[at + 1]) return runOf(words, line[at + 1]);
-  for (let size = 4; size > 1; size--) {
+/**
+ * Returns the longest run of words around line[at] that has the form of a number, a date or the like, or undefined.
+ * @param {Word[]} line
+ * @param {number} at
+ * @returns {Word[]|undefined}
+ */
+function formattedRun(line, at) {
+  for (let size = 4; size > 0; size--) {
     for (let from = Math.max(0, at - size + 1); from <= at && from + size <= line.length; from++) {
       const run = line.slice(from, from + size);
-      const close = run.every((w, i) => !i || w.box[0] - run[i - 1].box[2] < height(word));
+      const close = run.every((w, i) => !i || w.box[0] - run[i - 1].box[2] < height(line[at]));
       if (close && !['text', 'identifier'].includes(kindOf(join(run)))) return run;
     }
   }
-  if (!['text', 'identifier'].includes(kindOf(word.text))) return [word];
+  return undefined;
+}
+
+/**
+ * Returns the value that a click on a word means: the run that has the form of a kind, or else the words that stand close
+ * together. A number that is only a part of an entry, as in "12 Dock Road", is no value of its own. One in a sentence is.
+ * @param {Word[]} words
+ * @param {Word} word
+ * @returns {Word[]}
+ */
+export function runOf(words, word) {
+  const maxEntryWords = 6;
+  const line = lineOf(words, word);
+  const at = line.indexOf(word);
+  if (isBox(word) && line[at + 1]) return runOf(words, line[at + 1]);
   const near = (a, b) => b.box[0] - a.box[2] < height(word) * 0.9 && !/:$/.test(a.text) && !isBox(a) && !isBox(b);
   let [from, to] = [at, at];
   while (from > 0 && near(line[from - 1], line[from])) from--;
   while (to + 1 < line.length && near(line[to], line[to + 1])) to++;
-  return line.slice(from, to + 1);
+  const [entry, run] = [line.slice(from, to + 1), formattedRun(line, at)];
+  if (!run || kindOf(join(run)) !== 'number') return run ?? entry;
+  const [start, next] = [line.indexOf(run[0]), entry[entry.indexOf(run.at(-1)) + 1]];
+  const hasWords = (part) => part.some((other) => /\p{L}{2}/u.test(other.text) && !isCurrency(other));
+  const isSentence = start > from && entry.length > maxEntryWords;
+  if (start < from || isSentence || line[to].text.endsWith(':')) return run; // the entry ends with the next label
+  if (line[from - 1]?.text.endsWith(':') && hasWords(line.slice(from, start))) return entry;
+  return next && entry.includes(run.at(-1)) && hasWords([next]) ? line.slice(start, to + 1) : run;
 }
 
 /** @typedef {{text: string, box: number[]}} Word */
