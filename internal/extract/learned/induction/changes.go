@@ -39,6 +39,10 @@ func (c *comparison) findChanges(areas *areaJudge, mentions []*token) (changes, 
 	for _, p := range c.phrases {
 		words, hasMention := c.findNewWords(p), slices.ContainsFunc(p.tokens, func(t *token) bool { return isMention[t] })
 		warns := hasMention || slices.ContainsFunc(words, isWarning) || len(words) > 0 && !p.isInRow && c.hasNewWarning(p.words)
+		if n := len(changes) - 1; hasMention && len(words) == 0 && n >= 0 && last(changes[n].tokens).line() == p.line() {
+			changes[n].area = nil // the new label before this value is a change already
+			continue
+		}
 		isNew := hasMention || len(words) > 0 || p.key == 0 && slices.ContainsFunc(p.tokens, c.isNewNumber) || c.isStray(p)
 		if !isNew || !warns && c.explains(p, words) {
 			continue

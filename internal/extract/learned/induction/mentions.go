@@ -19,7 +19,7 @@ const (
 	figureInSentence
 	figureCode
 	figureDate
-	figurePeriod // a cell that has only two dates
+	figurePeriod // two dates that end a cell, with at most one word between them
 )
 
 // minCodeLength is the length from which the shape of a code is unlikely to recur by chance.
@@ -216,7 +216,7 @@ func figuresOf(p *page) map[hash][]*token {
 			dates, isSentence := findDateTokens(c), count(c.tokens, (*token).isLowerCase) >= minSentence
 			var word []*token
 			dateKind := figureDate
-			if countDates(dates) == 2 && count(c.tokens, (*token).isWording) <= 1 {
+			if rest := c.tokens[slices.IndexFunc(c.tokens, (*token).isNumber):]; countDates(dates) == 2 && count(rest, (*token).isWording) <= 1 {
 				dateKind = figurePeriod
 			}
 			for _, t := range filter(c.tokens, (*token).isNumber) {
@@ -307,7 +307,7 @@ func (c *cell) isInParagraph() bool {
 		return o != nil && c.line.isCloseTo(o.line) && countWords(o.tokens) >= words
 	}
 	if countWords(c.tokens) <= maxRemarkWords {
-		return c.first().isLowerCase() && adjoins(c.above, maxRemarkWords+1)
+		return adjoins(c.above, maxRemarkWords+1) && (last(c.above.tokens).isWord() || last(c.above.tokens).text == ",")
 	}
 	return adjoins(c.above, minWords) || adjoins(c.below, minWords)
 }
