@@ -46,7 +46,7 @@ type plantedCase struct {
 }
 
 // plantedSets lists the data sets, unless RECTO_SETS names others.
-const plantedSets = "model_outputs real_invoices einvoice vrdu_adbuy parsee_invoices invoice2data tables_icdar2013 real_tables"
+const plantedSets = "model_outputs real_invoices einvoice vrdu_adbuy parsee_invoices invoice2data tables_icdar2013 real_tables invented"
 
 const (
 	plantedSeeds  = 10 // responses with a tenth of their values corrupted, for each case, unless RECTO_SEEDS gives another number
@@ -69,9 +69,14 @@ type plantedRun struct {
 // kinds of single errors.
 func TestPlantedErrorsBenchmark(t *testing.T) {
 	files, models := openFiles(t), openModels(t, doc.SendImages, false, "large")
+	sets := strings.Fields(cmp.Or(os.Getenv("RECTO_SETS"), plantedSets))
+	if i := slices.Index(sets, "invented"); i >= 0 { // has no halves, and is not part of the totals
+		sets = slices.Delete(sets, i, i+1)
+		t.Run("invented", func(t *testing.T) { plantInInvented(t, files, models) })
+	}
 	for _, half := range strings.Fields(cmp.Or(os.Getenv("RECTO_HALF"), "development test")) {
 		all, allTrials := tally{}, trialScore{passed: map[string]proportion{}}
-		for _, set := range strings.Fields(cmp.Or(os.Getenv("RECTO_SETS"), plantedSets)) {
+		for _, set := range sets {
 			t.Run(set+"/"+half, func(t *testing.T) { // skips a set that is missing
 				var own tally
 				r := plantedRun{files, models, []*tally{&own, &all}, trialScore{passed: map[string]proportion{}}}
