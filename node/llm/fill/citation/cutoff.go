@@ -64,6 +64,9 @@ func findNextWord(m locate.Match, isNamed bool) string {
 	if len(rest) == 0 || slices.ContainsFunc(rest[:min(len(rest), maxEntryWords-1)], isLabel) || isLegalForm(last) && !isLegalForm(rest[0].Text) {
 		return ""
 	}
+	if isOverprinted(line.Tokens[end.At.To-1], rest[0]) {
+		return ""
+	}
 	next, first := rest[0].Text, m.Lines[0]
 	beginsEntry := first.At.From == first.Row.CellOf(first.At.From).From || isLabel(first.Row.Tokens[first.At.From-1])
 	isEntry, isUnit := beginsEntry && len(rest) < maxEntryWords, value.HasDigit(last) && !value.HasDigit(next)
@@ -71,6 +74,12 @@ func findNextWord(m locate.Match, isNamed bool) string {
 		return next
 	}
 	return ""
+}
+
+// isOverprinted reports whether next begins more than a line's height before the end of last, as where a long entry runs
+// into the next column.
+func isOverprinted(last, next layout.Token) bool {
+	return next.Box[0] > last.Box[0] && last.Box[2]-next.Box[0] > last.Box[3]-last.Box[1]
 }
 
 // endsValue reports whether punctuation separates the words last and next.
