@@ -67,7 +67,7 @@ func (m *merger) collectValueFacts(s doc.FieldSpec, a answer, own doc.Field) val
 	return valueFacts{
 		rulesAgree:          isRead && isSame,
 		rulesDiffer:         isRead && !isSame && !isRelated,
-		rulesAreAccepted:    own.Accepted && !hasExactSource(own),
+		rulesAreAccepted:    own.Accepted && (!hasExactSource(own) || pages.IsNumeric(s.Type)),
 		isBelowOtherHeading: pages.IsNumeric(s.Type) && m.pages.IsBelowOtherHeading(s, m.inNotation(a.Value)),
 		differsFromLabel:    a.objection == nil && m.differsFromLabel(s, a),
 		isCutOff:            m.isCutOff(s, a),
