@@ -17,7 +17,7 @@ func TestExtract_DoubtsANumberThatBeginsALongerText(t *testing.T) {
 	docType := doc.Type{Name: "slip", Fields: []doc.FieldSpec{{Name: "entry", Type: doc.Number, Labels: []string{"Entry"}}}}
 	for entry, want := range map[string]bool{
 		"12 Dock Road": true, "12 rue Victor Hugo": true, "12 Broadway": true, "12 Dock Road, Leeds": true,
-		"12": false, "12 kg": false, "12 kg net": false,
+		"12": false, "12 kg": false, "12 kg net": false, "GBP 1,450.00": false,
 	} {
 		words := papertest.Pages("Slip\n\nEntry:   " + entry + "\nDriver:   Ines Marlowe")
 		fs := fields.Extract(words, docType, lesson.Knowledge{}, nil).Fields

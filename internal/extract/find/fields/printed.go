@@ -83,7 +83,8 @@ func (r *reader) beginsLongerText(f doc.Field) bool {
 		return false
 	}
 	printed := r.printedText(f, true)
-	rest := strings.TrimLeftFunc(printed.Raw+printed.After, func(c rune) bool { return !unicode.IsLetter(c) && c != '(' })
+	rest := strings.TrimLeftFunc(printed.Raw+printed.After, func(c rune) bool { return !unicode.IsDigit(c) }) // a currency may lead
+	rest = strings.TrimLeftFunc(rest, func(c rune) bool { return !unicode.IsLetter(c) && c != '(' })
 	words, before := strings.Fields(rest), printed.Before[strings.LastIndexByte(printed.Before, ':')+1:]
 	return len(words) > 1 && !value.HasLetters(before, 1) && !strings.Contains(rest, ":") &&
 		value.HasLetters(words[0], 2) && !strings.HasPrefix(rest, "(") && !value.IsUnit(strings.TrimRight(words[0], ".,"))
