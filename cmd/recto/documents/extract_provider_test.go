@@ -130,7 +130,8 @@ func TestExtractKeepsWithinLimitsOnSchemas(t *testing.T) {
 	// Without an enforced schema, a model can give a value that the schema forbids.
 	_, url := serveLease(t, llmtest.Model{ID: "m", Plain: true, Service: llmtest.NoFormats}, map[string]string{"party3": "cat", "size": "tenant"})
 	code, stdout, stderr := runWithSchema("--llm m --llm-send unredacted --llm-endpoint " + url + " a.md")
-	if code != int(exitUnusable) || !strings.Contains(stdout, `"party3":"cat"`) || !strings.Contains(stderr, "/size: the value must be") {
+	if code != int(exitUnusable) || !strings.Contains(stdout, `"size":"tenant","party3":"cat"`) ||
+		!strings.Contains(stderr, "/size: the value does not match the schema: value must be one of") {
 		t.Errorf("an invalid value gives exit code %d:\n%s%s", code, stdout, stderr)
 	}
 }

@@ -144,9 +144,21 @@ func TestEditOfOneRowChangesNothingElse(t *testing.T) {
 	}
 }
 
+// isTermOfCheck reports whether a check of docType adds up the field or column of r.
+func isTermOfCheck(docType doc.Type, r *Row) bool {
+	terms := strings.FieldsFunc(strings.Join(docType.Checks, " "), func(c rune) bool { return strings.ContainsRune(" +-=~?", c) })
+	return slices.Contains(terms, strings.ReplaceAll(strings.TrimPrefix(r.Key, "/"), "/", "."))
+}
+
 func checkEdit(t *testing.T, name string, before doc.Type, rows []Row, edited *Row) {
 	t.Helper()
 	after, err := Apply(before, rows)
+	if edited.Kind == "choice" && isTermOfCheck(before, edited) {
+		if err == nil || !strings.Contains(err.Error(), "there is no amount or number called") {
+			t.Errorf("%s: a check that cannot run gives %v", name, err)
+		}
+		return
+	}
 	if err != nil {
 		t.Errorf("%s: %v", name, err)
 		return
