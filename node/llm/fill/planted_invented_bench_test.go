@@ -59,7 +59,7 @@ func plantInInvented(t *testing.T, files *filereader.Reader, models *commandMode
 		}
 		for _, mode := range []string{"cited", "uncited"} {
 			t.Logf("invented, %s, %s: right answers that pass: %s; errors that pass: %s", kind, mode, right[mode], wrong[mode])
-			floors.Print(right[mode].met, "planted-errors/invented/%s:%d/%s/right-answers-passed", kind, right[mode].all, mode)
+			floors.Print(right[mode].all-right[mode].met, "planted-errors/invented/%s:%d/%s/right-answers-stopped", kind, right[mode].all, mode)
 			floors.Print(wrong[mode].met, "planted-errors/invented/%s:%d/%s/single-errors-passed", kind, wrong[mode].all, mode)
 		}
 	}

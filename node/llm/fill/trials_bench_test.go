@@ -397,10 +397,10 @@ func (s *trialScore) String() string {
 	return out
 }
 
-// printFigures prints the right answers and the planted errors that pass in one half of a set.
+// printFigures prints the right answers that stop and the planted errors that pass in one half of a set.
 func (s *trialScore) printFigures(set, half string) {
 	if s.right.all > 0 && os.Getenv("RECTO_KINDS") == "" {
-		floors.Print(s.right.met, "planted-errors/%s/%s/right-answers-passed", set, half)
+		floors.Print(s.right.all-s.right.met, "planted-errors/%s/%s/right-answers-stopped", set, half)
 		floors.Print(s.passed["all"].met, "planted-errors/%s/%s/single-errors-passed", set, half)
 	}
 }
