@@ -15,6 +15,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
@@ -128,6 +129,8 @@ func (a *pageAudit) fill(p *process) []string {
 			a.t.Fatalf("POST %s: status %d", path, status)
 		}
 	}
+	p.setUpRouteModels() // last, so that a model reads only the letter
+	p.awaitLetters(p.uploadLetter(1, doc.Normal))
 	var cluster struct{ Members []struct{ ID string } }
 	p.ask(http.MethodGet, "/api/v1/cluster", "", http.StatusOK, &cluster)
 	return append(paths, "/cluster/members/"+cluster.Members[0].ID+"/remove")

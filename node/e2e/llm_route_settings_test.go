@@ -100,8 +100,8 @@ func TestRouteSettingsInTheBrowser(t *testing.T) {
 
 	p.ask(http.MethodPut, "/api/v1/llm/routes", `{"type":"leter","models":["compatible-gpt-6-luna"]}`, http.StatusBadRequest, nil)
 	p.ask(http.MethodPut, "/api/v1/llm/routes", `{"type":"letter","models":["compatible-gpt-6-luna"]}`, http.StatusOK, nil)
-	p.ask(http.MethodDelete, "/api/v1/types/letter", "", http.StatusNoContent, nil)
-	if got := p.modelRoutes(); len(got.Routes) != 2 || len(got.Warnings) != 1 || !strings.Contains(got.Warnings[0], "has been deleted") {
-		t.Errorf("after the type's deletion, the routes are %+v", got)
+	p.ask(http.MethodDelete, "/api/v1/types/letter", "", http.StatusConflict, nil)
+	if got := p.modelRoutes(); len(got.Routes) != 2 {
+		t.Errorf("after the refused deletion of a type, the routes are %+v", got)
 	}
 }
