@@ -121,6 +121,37 @@ func TestErasureNamesRelatedDocuments(t *testing.T) {
 	}
 }
 
+func TestErasureOfAnOfferedEmailInvitesNoOtherErasure(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	s := newControlledSite(t)
+	admin, b := s.key("admin", ""), s.mailBatch("KW-2501", testInvoice{number: "KW-2502", net: 200}.page())
+	prompt, form := s.must(admin, "POST", "/many/ask", idForm(b.invoice)), idForm(b.invoice, b.batch, b.mail)
+	for _, id := range []doc.ID{b.batch, b.mail, b.forwarded} {
+		if form += "&offered." + string(id) + "=true"; !strings.Contains(prompt, `name="offered.`+string(id)) {
+			t.Errorf("the prompt does not mark %s as offered", id)
+		}
+	}
+	page := s.must(admin, "POST", "/many/erase", form)
+	if !strings.Contains(page, string(b.forwarded)) || strings.Contains(page, string(b.second)) {
+		t.Errorf("the result must name the forwarded e-mail, and not the second invoice:\n%s", visibleText(page))
+	}
+	s.wantErased(b, b.invoice, b.batch, b.mail)
+}
+
+func TestReviewNamesAnErasedOriginal(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	s, v := newControlledSite(t), testInvoice{number: "KW-2601", net: 300}
+	admin, original := s.key("admin", ""), s.finish(v)
+	duplicate := s.upload("copy.pdf", append(v.pdf(), '\n'))
+	s.must(admin, "DELETE", "/api/v1/documents/"+string(original.ID), "")
+	page := visibleText(s.must(admin, "GET", "/review/"+string(duplicate.ID), ""))
+	if !strings.Contains(page, "has since been erased") || strings.Contains(page, "Nothing to check") {
+		t.Errorf("the review screen says:\n%s", page)
+	}
+}
+
 func TestErasureNamesJoinedDocuments(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()

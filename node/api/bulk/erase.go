@@ -83,7 +83,7 @@ func (h handlers) eraseSelected(r *api.Request) error {
 	var noLeader error
 	var incomplete []ui.BulkFailure
 	var erased []doc.ID
-	related, lookupErr := h.listRelated(r, ids) // first, because tombstones lose most links
+	related, lookupErr := h.listRemaining(r, ids, formValue) // first, because tombstones lose most links
 	view := h.applyTo(r, ids, formValue, "erased", func(ctx context.Context, id doc.ID, _ func(string) string) (uint64, error) {
 		if noLeader != nil { // every further document would wait for a leader again
 			return 0, noLeader
@@ -110,7 +110,7 @@ func (h handlers) eraseSelected(r *api.Request) error {
 	})
 	view.Incomplete = incomplete
 	if len(erased) < len(ids) {
-		related, lookupErr = h.listRelated(r, erased)
+		related, lookupErr = h.listRemaining(r, erased, formValue)
 	}
 	if view.Shared.Hidden = related.SharesPagesWithHidden; lookupErr != nil {
 		view.Shared.Error = r.ErrorMessage(lookupErr)
@@ -125,10 +125,15 @@ func (h handlers) eraseSelected(r *api.Request) error {
 	return r.Render(ui.PageMany, view)
 }
 
-// listRelated returns the duplicates of the documents ids, and the other documents that contain their pages.
-func (h handlers) listRelated(r *api.Request, ids []doc.ID) (doc.ErasurePreview, error) {
-	if h.ListRelated == nil || len(ids) == 0 {
+// listRemaining returns the duplicates of the documents ids, and the other documents that contain their pages. It
+// skips the pages of documents that the prompt offered, such as an e-mail, whose other attachments are unrelated.
+func (h handlers) listRemaining(r *api.Request, ids []doc.ID, formValue func(string) string) (doc.ErasurePreview, error) {
+	subjects := slices.DeleteFunc(slices.Clone(ids), func(id doc.ID) bool { return formValue("offered."+string(id)) != "" })
+	if h.ListRelated == nil || len(subjects) == 0 {
 		return doc.ErasurePreview{}, nil
 	}
-	return h.ListRelated(r.Context(), ids...)
+	related, err := h.ListRelated(r.Context(), subjects...)
+	isSelected := func(d doc.RelatedDocument) bool { return slices.Contains(ids, d.ID) }
+	related.SharesPagesWith, related.Duplicates = slices.DeleteFunc(related.SharesPagesWith, isSelected), slices.DeleteFunc(related.Duplicates, isSelected)
+	return related, err
 }

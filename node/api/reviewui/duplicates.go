@@ -175,6 +175,9 @@ func (h Handlers) addSupplierChecks(ctx context.Context, view *ui.Review, rec do
 		}
 		view.Before.Others = append(view.Before.Others, compareDuplicate(rec, other))
 	}
+	if h.hasErasedOriginal(ctx, rec) {
+		view.Holds = append(view.Holds, ui.Hold{Key: "erased-original", Code: "duplicate_erased"})
+	}
 	if a := former.LimitAccounts(ctx, h.Books.Account(rec)); a != nil {
 		view.Account = &ui.UnexpectedAccount{Supplier: a.Supplier, Printed: accountGroups(a.Account), Country: a.Country, Phone: a.Phone, Expired: a.Expired, Others: a.Others}
 		view.Account.Unexplained, view.Account.Missing = a.Unexplained, a.Missing
@@ -189,6 +192,18 @@ func (h Handlers) addSupplierChecks(ctx context.Context, view *ui.Review, rec do
 		}
 	}
 	return nil
+}
+
+// hasErasedOriginal reports whether rec is a suspected or confirmed duplicate of a document that is now erased. Nothing
+// remains to compare, but that document may have been paid.
+func (h Handlers) hasErasedOriginal(ctx context.Context, rec doc.Record) bool {
+	return slices.ContainsFunc(rec.Twins, func(twin doc.Duplicate) bool {
+		if twin.ID == "" || twin.Answer != "" && twin.Answer != doc.TwinSame {
+			return false
+		}
+		other, err := h.Desk.Records.Get(sight.Unrestricted(ctx), twin.ID)
+		return err == nil && other.State == doc.StateErased
+	})
 }
 
 // compareDuplicate returns the view that compares the seller, number, date, total and accounts of a document with
