@@ -203,6 +203,19 @@ func TestAnswers_ForgedCorrectionInTheBrowser(t *testing.T) {
 	}
 }
 
+func TestAnswers_ReopeningAsksAboutTheAccountAgain(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	s := newControlledSite(t)
+	s.finish(testInvoice{number: "U-1", net: 100})
+	admin, r := s.key("admin", ""), s.uploadWaiting(testInvoice{number: "U-2", net: 200, iban: germanIBAN(61)}, doc.ReasonNewAccount)
+	s.must(admin, "POST", "/api/v1/documents/"+string(r.ID)+"/bank-account", `{"answer":"right","asked":"Ms Lund"}`)
+	s.must(admin, "POST", "/api/v1/documents/"+string(r.ID)+"/reopen", `{}`)
+	if r = s.processed(r.ID); !r.HasReason(doc.ReasonNewAccount) {
+		t.Errorf("the invoice waits for %v", r.ReviewReasons)
+	}
+}
+
 func TestAnswers_ForgedCorrectionInAnyOrder(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
