@@ -6,7 +6,7 @@ import "slices"
 const (
 	// CheckLegible fails if OCR is unsure of a character of the value.
 	CheckLegible = "legible"
-	// CheckNotStruck fails if a line runs through the number, or handwriting has joined its printed digits.
+	// CheckNotStruck fails if a line runs through the value, or handwriting has joined its printed digits.
 	CheckNotStruck = "not-struck-out"
 	// CheckEntryRead fails if the field has no value, but writing follows its label. Page and Box locate the writing.
 	CheckEntryRead = "entry-read"

@@ -58,7 +58,8 @@ type Word struct {
 
 	// Handwritten reports that OCR takes the word for handwriting.
 	Handwritten bool `json:"handwritten,omitempty"`
-	// Struck reports that a straight line runs through the word, which contains a digit.
+	// Struck reports that a straight line runs through the word. OCR tests only words with a digit. In the text of a PDF, the
+	// line may belong to a form; a word that is certainly struck out has StyleStruck instead.
 	Struck bool `json:"struck,omitempty"`
 	// Weakest is the lowest probability that OCR gave to a character of the word. In print, only letters and digits
 	// count. It is 0 if it was not measured.

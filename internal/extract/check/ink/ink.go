@@ -32,8 +32,11 @@ func newScan(pages []doc.Page) scan {
 
 // hasSignals reports whether OCR has measured anything on p that the rules interpret.
 func hasSignals(p doc.Page) bool {
-	return len(p.Ink) > 0 || slices.ContainsFunc(p.Words, func(w doc.Word) bool { return w.Weakest > 0 || w.Handwritten || w.Struck })
+	return len(p.Ink) > 0 || slices.ContainsFunc(p.Words, func(w doc.Word) bool { return w.Weakest > 0 || w.Handwritten || isStruckInScan(w) })
 }
+
+// isStruckInScan reports whether OCR found a stroke through w. Unlike the reader of a PDF's text, OCR rules out the lines of a form.
+func isStruckInScan(w doc.Word) bool { return w.Struck && w.Font == 0 }
 
 // page returns the page with the given number, or a page without words.
 func (s scan) page(number int) doc.Page {

@@ -36,6 +36,7 @@ func CheckValues(t doc.Type, fs []doc.Field, pages []doc.Page) []doc.Field {
 		newScan(pages).checkFields(t, fs)
 	}
 	doubtCrossedRows(t, fs, pages)
+	doubtCrossedValues(t, fs, pages)
 	return fs
 }
 
@@ -194,7 +195,7 @@ func (s scan) checkWords(f *doc.Field, words []doc.Word, in context) {
 	testsPrint := hasDigit && !in.isInTable && !isProse(f.Value)
 	isWeak := byHand && hasWeakWord(words, minHandwritten) || !byHand && testsPrint && hasWeakWord(findNumberWords(f.Value, words), minPrinted)
 	isIllegible := f.Value != "" && (isWeak || lacksDigits(*f)) && !in.confirms(*f)
-	isStruck := slices.ContainsFunc(words, func(w doc.Word) bool { return w.Struck })
+	isStruck := slices.ContainsFunc(words, isStruckInScan)
 	accept.SetInkDoubt(f, accept.Illegible, isIllegible)
 	accept.SetInkDoubt(f, accept.StruckOut, hasDigit && (isStruck || !value.HasLetters(f.Value, 1) && s.isJoinedByHand(*f, words, in)))
 }

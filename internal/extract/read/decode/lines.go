@@ -36,7 +36,7 @@ func lines(words []PDFWord, place placer) []doc.Word {
 		}
 		all = append(all, placed{
 			w: doc.Word{
-				Text: w.Text, Box: b, Confidence: 1, Number: w.number,
+				Text: w.Text, Box: b, Confidence: 1, Number: w.number, Struck: w.isCrossed,
 				Size: float32(math.Round(min(w.Size*place.scale, math.MaxInt16)*2) / 2), Font: uint16(min(w.Font, math.MaxUint16)), Style: w.Style, Order: w.Order,
 			},
 			baseline: base,

@@ -87,6 +87,7 @@ type PDFWord struct {
 
 	number    string // see doc.Word
 	isTrimmed bool   // hidden characters were removed
+	isCrossed bool   // see doc.Word.Struck
 }
 
 // PDFChar describes how one character of a word is painted.

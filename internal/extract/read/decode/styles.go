@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -37,11 +38,13 @@ func markRaised(words []PDFWord) {
 	}
 }
 
+// maxStrokeTests limits the pairs of a word and a stroke that are examined on a page.
+const maxStrokeTests = 20_000_000
+
 // separateStruck returns words with the struck-out ones flagged. It divides a word that is struck out in part, as in a
 // printed tracked change.
 func (v *view) separateStruck(words []PDFWord, strokes []PDFRect) (out []PDFWord) {
-	const maxTests = 20_000_000
-	if len(strokes) == 0 || len(strokes)*len(words) > maxTests {
+	if len(strokes) == 0 || len(strokes)*len(words) > maxStrokeTests {
 		v.markStruck(words, strokes)
 		return words
 	}
@@ -68,9 +71,27 @@ func (v *view) separateStruck(words []PDFWord, strokes []PDFRect) (out []PDFWord
 		if !slices.ContainsFunc(own, func(w PDFWord) bool { return w.Style&doc.StyleStruck != 0 }) {
 			own = words[i : i+1]
 		}
-		out = append(out, own...)
+		for _, part := range own {
+			const minShare = 3 // a shorter part is rather what a stroke has missed than a replacement
+			isRemnant := minShare*len(part.Text) <= len(words[i].Text) && value.HasAlnum(part.Text)
+			part.isCrossed = part.Style&doc.StyleStruck == 0 && (isRemnant || v.isCrossed(part, strokes))
+			out = append(out, part)
+		}
 	}
 	return out
+}
+
+// isCrossed reports whether a visible stroke runs through most of w. It may strike w out, or be a line of a form.
+func (v *view) isCrossed(w PDFWord, strokes []PDFRect) bool {
+	const minRise, maxRise, maxThickness = 0.18, 0.55, 0.3 // in font sizes
+	return w.Angle == 0 && w.Font != 0 && !w.Slanted && value.HasAlnum(w.Text) && slices.ContainsFunc(strokes, func(s PDFRect) bool {
+		rise := w.Baseline - (s.Y0+s.Y1)/2
+		if rise < minRise*w.Size || rise > maxRise*w.Size || s.Y1-s.Y0 >= maxThickness*w.Size {
+			return false
+		}
+		s.X0, s.X1 = max(s.X0, w.Box.X0), min(s.X1, w.Box.X1)
+		return 2*(s.X1-s.X0) > w.Box.X1-w.Box.X0 && v.showsStroke(s)
+	})
 }
 
 // splitCrossed returns the runs of characters of w that strokes cross, and those between them.
