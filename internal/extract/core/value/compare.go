@@ -90,6 +90,8 @@ func meaningOf(r rune, before, after string) string {
 		if isSign || (next == 0 || next == ' ') && isGrade(lastWord(before)) {
 			return "-"
 		}
+	case r == '<' && strings.HasSuffix(after, ">") && strings.Contains(after, "@"), r == '>' && strings.Contains(lastWord(before), "@"):
+		// The brackets around an e-mail address compare nothing.
 	case strings.ContainsRune(comparisonSigns+"+%‰", r), unicode.Is(unicode.Sc, r):
 		return string(r)
 	case IsDigit(next) && (unicode.IsPunct(r) && IsDigit(previous) || hasLeadingPoint(before+string(r))):
