@@ -33,6 +33,8 @@ type reading struct {
 	// hasFinding reports that the statement holds the document. Only a person can overrule that.
 	hasFinding bool
 	questioned []string // see findQuestioned
+	// againstLabel names the fields whose exact label has another value. No agreement settles that.
+	againstLabel []string
 }
 
 func (r *reading) isEmpty() bool { return agreement.IsEmpty(r.specs, r.values) }
@@ -50,6 +52,12 @@ func (m *merger) reading() *reading {
 		r.specs = append(r.specs, s)
 		if a, ok := m.answers[s.Name]; ok {
 			r.values = append(r.values, a.Field)
+			if a.support == notOnPage || a.objection != nil { // an agreement would withdraw these doubts
+				a.support, a.Raw = uncheckable, ""
+			}
+			if m.isCustom && m.differsFromLabel(s, a) {
+				r.againstLabel = append(r.againstLabel, s.Name)
+			}
 		}
 		if values, isAnswered := m.response.Values[s.Name]; isAnswered && len(values) == 0 {
 			r.absent = append(r.absent, s.Name)
@@ -133,7 +141,7 @@ func (w *walk) withdrawDoubts(r, other *reading) {
 		gives := func(a *reading) bool {
 			return !agreement.IsEmpty(specs, a.values) && len(agreement.Compare(specs, w.out.Fields, a.values)) == 0
 		}
-		if gives(r) && gives(other) {
+		if gives(r) && gives(other) && !slices.Contains(r.againstLabel, s.Name) {
 			settled = append(settled, s.Name)
 		}
 	}

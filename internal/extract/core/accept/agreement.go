@@ -15,9 +15,10 @@ var (
 )
 
 // settledByAgreement are the failed checks that only suspect a model of a slip, which a second model would hardly repeat.
-// Arithmetic, check digits, an ambiguous notation and findings about the document are not among them.
+// Arithmetic, check digits, an ambiguous notation, another value at the field's label and findings about the document are not
+// among them.
 var settledByAgreement = []string{
-	"label-differs", "value-cut-off", "end-before-start",
+	"value-cut-off", "end-before-start",
 	FoundOnPage, "passage-differs", "other-label", "accepted-differs", "shared-value", "misplaced-cell", "other-heading",
 	"row-missing", "cell-missing", "clear-row-boundaries", "total-as-row", "cell-differs", "cell-shortened", "excluded-row",
 }
