@@ -173,7 +173,7 @@ func (w *walk) dropEmptyEntries(a, b *reading) {
 
 // fillInEntry replaces the unread entry of field s by answer a. The entry stays if fillIn leaves a out.
 func (m *merger) fillInEntry(s doc.FieldSpec, entry doc.Field, a answer, breaksSum bool) {
-	m.dropUnreadEntry(s.Name)
+	m.out.Fields = slices.DeleteFunc(m.out.Fields, func(f doc.Field) bool { return f.Name == s.Name && f.IsUnreadEntry() })
 	if m.fillIn(s, a, breaksSum); m.out.Field(s.Name) == nil {
 		m.out.Fields, m.agreed[s.Name] = append(m.out.Fields, entry), false
 	}

@@ -91,6 +91,9 @@ func (m *merger) locate(s doc.FieldSpec, v request.Value, line int) (answer, boo
 	if ok && m.isCustom && a.Value != "" && a.support == notOnPage && !s.Structured {
 		m.explainUnprinted(s, &a)
 	}
+	if ok && m.isCustom && hasOptions(s) && s.Type != doc.YesNo && a.support >= printedOther && m.judge.IsDenied(a.Value) {
+		a.objection = accept.PassageDiffers
+	}
 	return a, ok
 }
 

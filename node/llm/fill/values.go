@@ -106,7 +106,7 @@ func (m *merger) mergeValue(s doc.FieldSpec, a answer, breaksSum bool) {
 	switch {
 	case f == nil:
 		m.fillIn(s, a, breaksSum)
-	case f.IsUnreadEntry() && m.sawInk(*f):
+	case f.IsUnreadEntry() && (m.sawInk(*f) || m.judge.NamesPeriodOf(f.Raw, a.Value)):
 		m.fillInEntry(s, *f, a, breaksSum)
 	case isInferredPayment(*f) && m.paymentStatus() == prompt.Paid && m.followsFromTotal(s, a.Value):
 		// Both readers find a payment, so the printed amount was due before it.

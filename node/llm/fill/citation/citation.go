@@ -5,7 +5,6 @@
 package citation
 
 import (
-	"encoding/json"
 	"regexp"
 	"slices"
 	"strings"
@@ -50,6 +49,8 @@ func (j *Judge) Weigh(s doc.FieldSpec, v, passage string) Bearing {
 	switch {
 	case s.Structured, PrintsTime(s.Type, v, passage):
 		return Supports
+	case s.Type == doc.YesNo:
+		return j.weighBoolean(s, v, passage)
 	case HasOptions(s):
 		return j.weighOption(s, v, passage)
 	case pages.IsNumeric(s.Type):
@@ -74,55 +75,6 @@ func (j *Judge) States(s doc.FieldSpec, v, text string) bool {
 		return j.statesDate(v, text)
 	}
 	return value.HasAlnum(v) && len(j.findUnexplained(s, v, text)) == 0
-}
-
-// HasOptions reports whether the values of s are a model's interpretation: a boolean, or one of the options of an enum.
-func HasOptions(s doc.FieldSpec) bool {
-	return s.Type == doc.YesNo || s.Type == doc.Choice || !s.Structured && strings.Contains(string(s.Schema), `"enum"`)
-}
-
-// weighOption returns the relation of a passage to the boolean or option v. What a sentence means is left to the model, and
-// so is an answer to another question than the name of s, which may be its negation.
-func (j *Judge) weighOption(s doc.FieldSpec, v, passage string) Bearing {
-	label, entry := cutLabel(passage)
-	if s.Type == doc.YesNo {
-		isSameQuestion := label == "" || isSubset(tokensOf(label), nameWords(s)) && !hasWord(nameWords(s), "negations")
-		if printed := j.readBoolean(entry); printed != "" && printed != v && isSameQuestion {
-			return Contradicts
-		}
-		return Supports
-	}
-	printed := value.Squash(entry)
-	if printed != "" && printed != value.Squash(v) && slices.ContainsFunc(optionsOf(s), func(o string) bool { return value.Squash(o) == printed }) {
-		return Contradicts
-	}
-	return Supports
-}
-
-// readBoolean returns "yes" or "no" if text is only a word or a letter with that meaning, and otherwise "".
-func (j *Judge) readBoolean(text string) string {
-	if v, ok := value.Canonical(doc.YesNo, text, j.hints); ok {
-		return v
-	}
-	for _, answer := range []string{"yes", "no"} {
-		if hasWord([]string{value.Squash(text)}, answer) {
-			return answer
-		}
-	}
-	return ""
-}
-
-// optionsOf returns the options of s that are texts.
-func optionsOf(s doc.FieldSpec) []string {
-	var schema struct {
-		Enum  []string
-		AnyOf []struct{ Enum []string }
-	}
-	_ = json.Unmarshal(s.Schema, &schema) // options of other types stay empty
-	for _, branch := range schema.AnyOf {
-		schema.Enum = append(schema.Enum, branch.Enum...)
-	}
-	return schema.Enum
 }
 
 // cutLabel divides text after a label that ends with a colon. The label is empty if there is none.

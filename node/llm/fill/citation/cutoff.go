@@ -20,6 +20,9 @@ const maxPlaces = 200
 // places. It returns nil if v is whole at any of them, or s asks for a part. If within is not nil, only the places that
 // overlap it count.
 func (j *Judge) Continuations(s doc.FieldSpec, v string, within *locate.Location) (words []string) {
+	if isEmail(s, v) {
+		return j.findLongerEmails(v)
+	}
 	asked := fieldWords(s)
 	if locate.HasMultipleFormats(s.Type) || s.Type == doc.Country || s.Structured || HasOptions(s) || len(j.DatesIn(v)) > 0 ||
 		hasWord(asked, "parts") || hasWord(asked, "summaries") || pages.AsksForDerivedValue(s) {
@@ -32,7 +35,7 @@ func (j *Judge) Continuations(s doc.FieldSpec, v string, within *locate.Location
 	for i, m := range places {
 		next := findRestOfCode(m)
 		if next == "" && !shortCode.MatchString(v) {
-			next = findNextWord(m, within != nil)
+			next = j.findNextWord(s, m, within != nil)
 		}
 		if next == "" || i == maxPlaces || len(j.DatesIn(m.Raw)) > 0 || isSubset(tokensOf(next), asked) && !value.HasDigit(next) {
 			return nil // the field may name the rest, as with "Fourth" for the number of an amendment
@@ -50,9 +53,9 @@ func findRestOfCode(m locate.Match) string {
 	return ""
 }
 
-// findNextWord returns the word that continues the name or code at m, or "". isNamed reports that a label or a citation
-// points to m, so that all of a short entry belongs to the value.
-func findNextWord(m locate.Match, isNamed bool) string {
+// findNextWord returns the word that continues the name or code at m, a value of field s, or "". isNamed reports that a label
+// or a citation points to m, so that all of a short entry belongs to the value.
+func (j *Judge) findNextWord(s doc.FieldSpec, m locate.Match, isNamed bool) string {
 	end := m.Lines[len(m.Lines)-1]
 	line, last := end.Row, end.Row.Tokens[end.At.To-1].Text
 	cell := line.CellOf(end.At.To - 1)
@@ -64,7 +67,7 @@ func findNextWord(m locate.Match, isNamed bool) string {
 	if len(rest) == 0 || slices.ContainsFunc(rest[:min(len(rest), maxEntryWords-1)], isLabel) || isLegalForm(last) && !isLegalForm(rest[0].Text) {
 		return ""
 	}
-	if isOverprinted(line.Tokens[end.At.To-1], rest[0]) {
+	if isOverprinted(line.Tokens[end.At.To-1], rest[0]) || j.endsName(s, m, rest) {
 		return ""
 	}
 	next, first := rest[0].Text, m.Lines[0]

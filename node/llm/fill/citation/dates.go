@@ -119,6 +119,9 @@ func (j *Judge) weighDate(v, passage string) Bearing {
 	if len(dates) > 0 {
 		return Contradicts
 	}
+	if p, isPeriod := j.readPeriod(passage); isPeriod {
+		return supportsUnless(!p.contains(want))
+	}
 	return j.weighDateParts(want, passage, len(starts) > 0 && slices.ContainsFunc(terms, func(t term) bool { return t.hasUnit }))
 }
 

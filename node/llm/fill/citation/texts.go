@@ -29,6 +29,9 @@ func (j *Judge) weighText(s doc.FieldSpec, v, passage string) Bearing {
 		}
 		return j.weighDate(match[1], passage)
 	}
+	if relation, isAddress := j.weighEmail(s, v, passage); isAddress {
+		return relation
+	}
 	if relation, isCode := j.weighCode(s, v, passage); isCode {
 		return relation
 	}
