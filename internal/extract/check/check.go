@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/check/final"
 	"github.com/recto-edge/recto/internal/extract/check/ink"
+	"github.com/recto-edge/recto/internal/extract/check/measures"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/internal/extract/core/types"
@@ -42,6 +43,7 @@ func Result(in Input) doc.Result {
 	res.AddWarnings(doubtUnreliablePages(t, res.Fields, pages)...)
 	doubtUncalculated(res.Fields, in.Document.Facts.Warnings)
 	res.Fields = ink.CheckValues(t, ink.ProposeSignatures(t, res.Fields, pages), pages)
+	res.Fields = measures.CheckValues(t, res.Fields, pages)
 
 	if res.Fields = accept.Decide(t, res.Fields); res.Fields == nil {
 		res.Fields = []doc.Field{}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/measure"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/fill/citation"
@@ -111,6 +112,9 @@ func (l *tableLocator) statesCell(column doc.FieldSpec, v, text string, finding 
 	}
 	if !pages.IsNumeric(column.Type) && !isoDate.MatchString(v) {
 		return false
+	}
+	if measure.NewRequest(column).HasUnit() {
+		text += " ; " + l.pages.UnitsAbove(*finding.Row)
 	}
 	isDebit := func(word string) bool { return locale.IsExactly("debit marks", word) }
 	mayGainSign := pages.DefinesSign(column) || pages.AsksForSigns(l.spec) ||

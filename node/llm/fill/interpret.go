@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/measure"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/learned/induction"
 	"github.com/recto-edge/recto/node/doc"
@@ -89,7 +90,8 @@ func (m *merger) isAltered(s doc.FieldSpec, f doc.Field, p value.Printed) bool {
 	if !pages.IsNumeric(f.Type) {
 		return false
 	}
-	if m.negatesDebits && locale.IsExactly("credit marks", strings.TrimSpace(p.After)) {
+	areCreditsPositive := m.negatesDebits || !measure.NewRequest(s).AllowsSign(measure.Credit, -1)
+	if areCreditsPositive && locale.IsExactly("credit marks", strings.TrimSpace(p.After)) {
 		p.After = ""
 	}
 	text := p.Before + p.Raw + p.After

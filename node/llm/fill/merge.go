@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/check/final"
 	"github.com/recto-edge/recto/internal/extract/check/ink"
+	"github.com/recto-edge/recto/internal/extract/check/measures"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/detect/classify"
@@ -132,9 +133,12 @@ func (c *session) sortFields() {
 	slices.SortStableFunc(c.out.Fields, func(a, b doc.Field) int { return order[a.Name] - order[b.Name] })
 }
 
-// decide derives the acceptance of the result's fields from their evidence and their ink. It replaces the fields, so
+// decide derives the acceptance of the result's fields from their evidence, units and ink. It replaces the fields, so
 // pointers to them become stale.
 func (c *session) decide() {
+	if c.finder != nil { // otherwise the words are not loaded, and no number has changed
+		c.out.Fields = measures.CheckValues(c.document.Type, c.out.Fields, c.finder.Text().Pages)
+	}
 	c.out.Fields = accept.Decide(c.document.Type, ink.CheckValues(c.document.Type, c.out.Fields, c.words.Pages))
 }
 

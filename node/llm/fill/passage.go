@@ -23,10 +23,27 @@ func (m *merger) weighPassage(s doc.FieldSpec, v, passage string) citation.Beari
 		return citation.Contradicts
 	case relation == citation.Contradicts && pages.IsNumeric(s.Type) && m.isAggregate(v):
 		return citation.Supports
+	case relation != citation.Supports && pages.IsNumeric(s.Type) && m.isMultipleOfOther(s, v, passage):
+		return citation.Supports
 	case relation == citation.IsUnrelated && isWords(s.Type) && !m.mayConfirm() && !pages.AsksForDerivedValue(s):
 		return citation.IsSilent
 	}
 	return relation
+}
+
+// isMultipleOfOther reports whether the passage gives the number v as a multiple of the printed answer for another field
+// than s, as in "two months' rent".
+func (m *merger) isMultipleOfOther(s doc.FieldSpec, v, passage string) bool {
+	return slices.ContainsFunc(m.response.Fields, func(o doc.FieldSpec) bool {
+		values := m.response.Values[o.Name]
+		if o.Name == s.Name || !pages.IsNumeric(o.Type) || len(values) != 1 {
+			return false
+		}
+		base, isValid := m.parse(o, values[0])
+		return isValid && slices.ContainsFunc(m.pages.Find(o.Type, m.inNotation(base.Value)), func(at pages.Location) bool {
+			return m.judge.IsMultiple(s, v, passage, citation.Base{Field: o, Value: base.Value, Line: m.finder.Text().Rows[at.Row].Text})
+		})
+	})
 }
 
 // statesValue reports whether text has v, the value of field s, without a calculation.

@@ -53,7 +53,8 @@ func (m *merger) findPart(a answer, within *pages.Location) (pages.Location, boo
 	if isoDate.MatchString(a.Value) {
 		a.Type = doc.Date
 	}
-	return m.pages.FindPart(a.Type, a.Value, within)
+	at, found := m.pages.FindPart(a.Type, a.Value, within)
+	return at, found && !(pages.IsNumeric(a.Type) && pages.IsGroupIn(at.Raw, a.Value))
 }
 
 // isZero reports whether a is the number 0, for which documents print a dash or nothing.

@@ -28,6 +28,7 @@ type valueFacts struct {
 	isBelowOtherHeading bool
 	differsFromLabel    bool
 	isCutOff            bool
+	lacksDigits         bool // see pages.Finder.IsPartOfNumber
 	endsBeforeStart     bool
 	isReadForOther      bool // see belongsToOther
 	isTakenByOther      bool // see isTakenByOther
@@ -37,10 +38,12 @@ type valueFacts struct {
 // objection returns the reason to dispute the value, or nil.
 func (f valueFacts) objection() *accept.Reason {
 	switch {
-	case f.rulesAgree:
-		return nil
 	case f.isBelowOtherHeading:
 		return accept.OtherHeading
+	case f.rulesAgree:
+		return nil
+	case f.lacksDigits:
+		return accept.Inexact
 	case f.rulesDiffer && f.isReadForOther:
 		return accept.OtherLabel
 	case f.endsBeforeStart:
@@ -71,6 +74,7 @@ func (m *merger) collectValueFacts(s doc.FieldSpec, a answer, own doc.Field) val
 		isBelowOtherHeading: pages.IsNumeric(s.Type) && m.pages.IsBelowOtherHeading(s, m.inNotation(a.Value)),
 		differsFromLabel:    a.objection == nil && m.differsFromLabel(s, a),
 		isCutOff:            m.isCutOff(s, a),
+		lacksDigits:         pages.IsNumeric(s.Type) && a.support >= printedOther && m.pages.IsPartOfNumber(s.Type, a.Raw),
 		endsBeforeStart:     m.endsBeforeStart(s, a),
 		isReadForOther:      own.Box != nil && m.belongsToOther(s, a),
 		isTakenByOther:      m.isTakenByOther(s, a),

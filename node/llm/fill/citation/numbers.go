@@ -1,6 +1,7 @@
 package citation
 
 import (
+	"cmp"
 	"math"
 	"regexp"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/measure"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -19,7 +21,9 @@ type figure struct {
 	multiplier float64 // 1 if there is none
 	mayBeUnit  bool    // the multiplier may be a unit instead, as in "5 m"
 	isPercent  bool
-	hasSide    bool // CR or DR follows, whose sign depends on whose account it is
+	side       measure.Side
+	units      measure.Units
+	label      string // the words between the preceding number and this one
 }
 
 // maxFigures limits the numbers of a passage that are combined.
@@ -35,41 +39,49 @@ func (j *Judge) findFigures(text string) (readings [][]figure) {
 	}
 	for _, hints := range notations {
 		var figures []figure
+		end := 0
 		for _, span := range spans[:min(len(spans), maxFigures)] {
 			if f, ok := parseFigure(text, span, hints); ok {
-				figures = append(figures, f)
+				if f.label = text[min(end, span[0]):span[0]]; !value.HasLetters(f.label, 1) && len(figures) > 0 {
+					f.label = figures[len(figures)-1].label
+				}
+				figures, end = append(figures, f), span[1]
 			}
 		}
-		for _, spelled := range findNumerals(tokensOf(text)) {
-			figures = append(figures, figure{n: spelled.n, multiplier: 1, isPercent: hasWord(tokensOf(text), "percent")})
-		}
+		figures = append(figures, findSpelledFigures(tokensOf(text))...)
 		readings = append(readings, figures[:min(len(figures), maxFigures)])
 	}
 	return readings
+}
+
+// findSpelledFigures returns the numbers that tokens spell out, and the sum of an amount and its cents.
+func findSpelledFigures(tokens []string) (out []figure) {
+	for _, spelled := range findNumerals(tokens) {
+		rest := tokens[spelled.end:]
+		if len(rest) > 0 && len(out) > 0 && hasWord(rest[:1], "cents") {
+			out[len(out)-1].n += spelled.n / 100
+			continue
+		}
+		isPercent := hasWord(tokens, "percent") || len(rest) > 1 && hasWord(rest[:1], "per") && hasWord(rest[1:2], "cents")
+		if len(rest) > 0 && value.DigitsOnly(rest[0]) { // "two (2) years"
+			rest = rest[1:]
+		}
+		out = append(out, figure{n: spelled.n, multiplier: 1, isPercent: isPercent, units: measure.UnitsAfter(strings.Join(rest, " "))})
+	}
+	return out
 }
 
 // parseFigure returns the number at a span of text.
 func parseFigure(text string, span [2]int, hints value.Hints) (figure, bool) {
 	printed, rest := text[span[0]:span[1]], text[span[1]:]
 	parsed, ok := value.Parse(doc.Number, printed, hints)
-	f := figure{n: parseFloat(parsed.Value), multiplier: 1, hasSide: value.HasLetters(printed, 2) && isSide(printed[len(printed)-2:])}
-	match := wordAfterNumber.FindStringSubmatch(rest)
-	if match == nil {
-		return f, ok
-	}
-	word := match[1]
-	f.isPercent = word == "%" || hasWord([]string{value.Squash(word)}, "percent") || strings.HasPrefix(value.Squash(rest), "percent")
-	f.hasSide = f.hasSide || isSide(word)
-	if known, _ := value.Parse(doc.Number, "1 "+word, hints); parseFloat(known.Value) > 1 {
-		f.multiplier = parseFloat(known.Value)
-	} else if factor := loadWords().Multipliers[value.Squash(word)]; factor > 0 {
-		f.multiplier, f.mayBeUnit = factor, len(word) <= len("mm") && (match[0] != word || unitsIn([]string{word}) != nil)
+	digitsEnd := span[0] + strings.LastIndexFunc(printed, value.IsDigit) + 1
+	f := figure{n: parseFloat(parsed.Value), side: measure.SideAfter(printed, text[digitsEnd:]), units: measure.UnitsAfter(rest)}
+	f.multiplier, f.mayBeUnit = measure.MultiplierAfter(rest)
+	if match := wordAfterNumber.FindStringSubmatch(rest); match != nil {
+		f.isPercent = match[1] == "%" || hasWord([]string{value.Squash(match[1])}, "percent") || strings.HasPrefix(value.Squash(rest), "percent")
 	}
 	return f, ok
-}
-
-func isSide(word string) bool {
-	return locale.IsExactly("credit marks", strings.ToUpper(word)) || locale.IsExactly("debit marks", strings.ToUpper(word))
 }
 
 func parseFloat(number string) float64 {
@@ -81,11 +93,10 @@ func parseFloat(number string) float64 {
 func (j *Judge) statedScales() []float64 {
 	if j.scales == nil {
 		j.scales = []float64{}
-		for _, scale := range loadWords().PageScales {
-			for _, line := range j.text.Rows {
-				if scale.Pattern.MatchString(line.Text) {
+		for _, line := range j.text.Rows {
+			for _, scale := range measure.ScalesIn(line.Text) {
+				if !slices.Contains(j.scales, scale.Factor) {
 					j.scales = append(j.scales, scale.Factor)
-					break
 				}
 			}
 		}
@@ -96,6 +107,7 @@ func (j *Judge) statedScales() []float64 {
 // request is what a field asks of a number.
 type request struct {
 	doc.FieldSpec
+	asked measure.Request
 	words []string // see fieldWords
 	want  float64
 	// tolerance is the greatest error of a calculated number that was rounded to want.
@@ -103,7 +115,7 @@ type request struct {
 }
 
 func newRequest(s doc.FieldSpec, v string) request {
-	r := request{FieldSpec: s, words: fieldWords(s), want: parseFloat(v)}
+	r := request{FieldSpec: s, asked: measure.NewRequest(s), words: fieldWords(s), want: parseFloat(v)}
 	_, decimals, _ := strings.Cut(value.TrimZeros(v), ".")
 	places := max(len(decimals), value.UsualDecimals)
 	if hasWord(r.words, "rounded") || strings.Contains(string(s.Schema), `"integer"`) {
@@ -118,8 +130,12 @@ func (r request) isRounded(n float64) bool {
 	return math.Abs(math.Abs(r.want)-math.Abs(n)) <= r.tolerance+1e-12*math.Abs(n) && (r.want != 0 || n == 0)
 }
 
-// scaleFigure returns the values that f has at the scales which the page states and r asks for.
+// scaleFigure returns the values that f has at the scales which the page states and r asks for. Package measures decides
+// whether a number that is printed as it stands needed a scale.
 func (j *Judge) scaleFigure(r request, f figure) []float64 {
+	if r.asked.NeedsConversion(f.units) && f.n != 0 {
+		return nil
+	}
 	full := []float64{f.n * f.multiplier}
 	if f.mayBeUnit {
 		full = append(full, f.n)
@@ -134,25 +150,19 @@ func (j *Judge) scaleFigure(r request, f figure) []float64 {
 	if hasWord(r.words, "percent") && math.Abs(f.n) < 1 {
 		out = append(out, 100*f.n)
 	}
-	if f.multiplier == 1 && len(j.statedScales()) > 0 && !hasWord(r.words, "verbatim") {
-		full = nil
-		for _, factor := range j.statedScales() {
-			full = append(full, f.n*factor)
+	if f.multiplier == 1 && len(j.statedScales()) > 0 && r.asked.TakesPageScale(f.label) {
+		if r.asked.IsVerbatim && r.asked.Scale > 1 {
+			return out
+		}
+		if !r.asked.IsVerbatim {
+			full = nil
+			for _, factor := range j.statedScales() {
+				full = append(full, f.n*factor)
+			}
 		}
 	}
-	asksForScale := false
-	for _, word := range r.words {
-		factor := loadWords().FieldScales[word]
-		if factor == 0 || factor > 1 && f.multiplier == 1 && len(j.statedScales()) > 0 && hasWord(r.words, "verbatim") {
-			continue
-		}
-		asksForScale = true
-		for _, n := range full {
-			out = append(out, n/factor)
-		}
-	}
-	if !asksForScale || hasWord(r.words, "unscaled") {
-		out = append(out, full...)
+	for _, n := range full {
+		out = append(out, n/cmp.Or(r.asked.Scale, 1))
 	}
 	return out
 }
@@ -187,7 +197,9 @@ func (r request) allowsSign(f figure, words []string) bool {
 	name := strings.ReplaceAll(r.Name, "_", " ")
 	isOutflow := hasWord(nameWords(r.FieldSpec), "outflows") || locale.Has("discounts", name) || locale.Has("advances", name)
 	switch {
-	case f.hasSide, r.want == 0, f.n < 0 == (r.want < 0):
+	case f.side != measure.NoSide:
+		return r.asked.AllowsSign(f.side, r.want)
+	case r.want == 0, f.n < 0 == (r.want < 0):
 		return true
 	case f.n < 0:
 		return isOutflow || hasWord(r.words, "signless")
@@ -224,6 +236,8 @@ func (j *Judge) weighNumber(s doc.FieldSpec, v, passage string) Bearing {
 		return Contradicts
 	case slices.ContainsFunc(readings, r.isCalculated), j.followsFromDates(r, passage), isPartOfCode(v, passage):
 		return Supports
+	case slices.ContainsFunc(readings[0], func(f figure) bool { return r.asked.NeedsConversion(f.units) && r.isRounded(f.n) }):
+		return Contradicts
 	case !value.HasDigit(passage) && isCount && !slices.ContainsFunc(readings[0], func(f figure) bool { return f.n != 1 }):
 		return IsUnrelated // such as "quarterly", or a numeral of another language. A word for 1 may be an article
 	case !value.HasDigit(passage) && len(readings[0]) == 0:

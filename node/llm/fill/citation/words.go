@@ -4,11 +4,11 @@ import (
 	_ "embed"
 	"encoding/json"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
 
+	"github.com/recto-edge/recto/internal/extract/core/measure"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -16,25 +16,12 @@ import (
 //go:embed words.json
 var wordsJSON []byte
 
-// unit is a unit of measure. A quantity n in it is (n + Offset) × Factor in the base unit of its dimension.
-type unit struct {
-	Dimension      string
-	Factor, Offset float64
-	Words          []string
-}
+type unit = measure.Unit
 
 // vocabulary is the content of words.json. Its words are normalised by value.Squash.
 type vocabulary struct {
-	Meanings    map[string][]string // words of fields and passages, by their meaning
-	Numerals    map[string]float64  // the parts of numbers in words
-	Multipliers map[string]float64  // letters after a number, besides the words that package value knows
-	FieldScales map[string]float64  // words with which a field asks for multiples or fractions
-	// PageScales holds the patterns with which a page states the scale of its figures, by that factor.
-	PageScales []struct {
-		Factor  float64
-		Pattern *regexp.Regexp
-	}
-	Units []unit
+	Meanings map[string][]string // words of fields and passages, by their meaning
+	Numerals map[string]float64  // the parts of numbers in words
 
 	numeralParts []string // the keys of Numerals, the longest first
 }
@@ -52,16 +39,10 @@ func hasWord(words []string, meaning string) bool {
 	return slices.ContainsFunc(loadWords().Meanings[meaning], func(word string) bool { return slices.Contains(words, word) })
 }
 
-var tokenPattern = regexp.MustCompile(`\p{Nd}+|[\pL\pM]+`)
+var tokenPattern = measure.TokenPattern
 
 // tokensOf returns the normalised runs of letters and of digits in text.
-func tokensOf(text string) []string {
-	tokens := tokenPattern.FindAllString(text, -1)
-	for i := range tokens {
-		tokens[i] = value.Squash(tokens[i])
-	}
-	return tokens
-}
+func tokensOf(text string) []string { return measure.Tokens(text) }
 
 func nameWords(s doc.FieldSpec) []string { return tokensOf(s.Name + " " + s.Title) }
 
@@ -71,14 +52,7 @@ func fieldWords(s doc.FieldSpec) []string {
 }
 
 // unitsIn returns the units that words name.
-func unitsIn(words []string) (out []unit) {
-	for _, u := range loadWords().Units {
-		if slices.ContainsFunc(u.Words, func(word string) bool { return slices.Contains(words, word) }) {
-			out = append(out, u)
-		}
-	}
-	return out
-}
+func unitsIn(words []string) []unit { return measure.UnitsIn(words) }
 
 // splitNumeral returns the values of the parts of a number word such as "zweihundert", or nil for another word. A word
 // that only joins numerals has the value -1.
@@ -104,15 +78,24 @@ type numeral struct {
 func findNumerals(tokens []string) (out []numeral) {
 	for i := 0; i < len(tokens); i++ {
 		start, parts := i, []float64(nil)
-		for ; i < len(tokens) && splitNumeral(tokens[i]) != nil; i++ {
+		for ; i < len(tokens) && splitNumeral(tokens[i]) != nil && !isCent(tokens, i); i++ {
 			parts = append(parts, splitNumeral(tokens[i])...)
 		}
-		parts = slices.DeleteFunc(parts, func(n float64) bool { return n < 0 })
-		if len(parts) > 0 && (start == 0 || parts[0] < 100 || !value.HasDigit(tokens[start-1])) {
+		first := slices.IndexFunc(parts, func(n float64) bool { return n >= 0 })
+		if first >= 0 && (start == 0 || parts[first] < 100 || !value.HasDigit(tokens[start-1])) {
 			out = append(out, numeral{joinNumeral(parts), i})
 		}
 	}
 	return out
+}
+
+// isCent reports whether tokens[i] is the coin, or the end of "per cent", and not the French word for 100.
+func isCent(tokens []string, i int) bool {
+	if i == 0 || !hasWord(tokens[i:i+1], "cents") {
+		return false
+	}
+	before := tokens[i-1 : i]
+	return hasWord(before, "per") || splitNumeral(before[0]) != nil && !hasWord(before, "factors of cent")
 }
 
 // joinNumeral returns the number whose words have the given values.
@@ -120,12 +103,13 @@ func joinNumeral(parts []float64) float64 {
 	total, group := 0.0, 0.0
 	for i, n := range parts {
 		switch {
+		case n < 0:
 		case n >= 1000:
 			total, group = total+max(group, 1)*n, 0
 		case n == 100:
 			group = max(group, 1) * n
-		case n == 20 && i > 0 && parts[i-1] == 4 && group == 4 && len(parts) > i+1: // quatre-vingt-dix
-			group = 80
+		case n == 20 && i > 0 && parts[i-1] == 4: // quatre-vingts
+			group += 4*n - 4
 		default:
 			group += n
 		}

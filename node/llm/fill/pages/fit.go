@@ -1,16 +1,18 @@
 package pages
 
 import (
+	"cmp"
+	_ "embed"
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
 
 	"github.com/recto-edge/recto/internal/extract/core/value"
-	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// This file compares properties with headings that are not their labels: similar words, and years.
+// This file compares properties with headings that are not their labels: similar words, and translations.
 
 // describedFit is the weight of a heading's word that only the description of a property has.
 const describedFit = 0.5
@@ -35,10 +37,30 @@ const (
 	maxAbbreviation = 4
 )
 
-// resembles reports whether two words are the same, mean the same period, or one is the beginning or an abbreviation of
-// the other, as "qty" is of "quantity".
+//go:embed translations.json
+var translationsJSON []byte
+
+// translations returns the English word for each normalised heading of translations.json.
+var translations = sync.OnceValue(func() map[string]string { return readMeanings(translationsJSON) })
+
+// translate returns the English word for a heading or for the end of a compound such as "Einzelpreis", or else word.
+func translate(word string) string {
+	const minEnding = 5
+	plain := withoutUmlauts.Replace(word)
+	english := translations()[word]
+	for i := 0; english == "" && (i == 0 || i <= len(plain)-minEnding); i++ {
+		english = translations()[plain[i:]]
+	}
+	return cmp.Or(english, word)
+}
+
+// withoutUmlauts gives "stueck" the form that value.Squash gives "Stück".
+var withoutUmlauts = strings.NewReplacer("ae", "a", "oe", "o", "ue", "u")
+
+// resembles reports whether two words have the same meaning, or one is the beginning or an abbreviation of the other, as
+// "qty" is of "quantity".
 func resembles(a, b string) bool {
-	if meaning := scopeWords()[a]; a == b || (meaning == "current" || meaning == "prior") && meaning == scopeWords()[b] {
+	if meaning := scopeWords()[a]; translate(a) == translate(b) || (meaning == "current" || meaning == "prior") && meaning == scopeWords()[b] {
 		return true
 	}
 	if len(a) > len(b) {
@@ -108,29 +130,4 @@ func (t *tableMatcher) countsMoney(m *mapping, c int) bool {
 		}
 	}
 	return false
-}
-
-// isOtherYear reports whether s asks for a year that heads a column of table, while another year heads the given column.
-func isOtherYear(s doc.FieldSpec, table *structure.Table, column int) bool {
-	heading := table.Columns[column].Heading()
-	own, named := yearsIn(heading), yearsIn(s.Name+" "+s.Title)
-	if len(own) != 1 {
-		return false
-	}
-	var years, alike []string // alike are those whose headings have no other difference
-	for _, col := range table.Columns {
-		if found := yearsIn(col.Heading()); len(found) == 1 {
-			if years = append(years, found[0]); strings.Replace(col.Heading(), found[0], own[0], 1) == heading {
-				alike = append(alike, found[0])
-			}
-		}
-	}
-	if named = slices.Compact(named); len(named) > 0 {
-		return len(named) == 1 && own[0] != named[0] && slices.Contains(years, named[0])
-	}
-	name := doc.FieldSpec{Name: s.Name, Title: s.Title}
-	if alike = slices.Compact(slices.Sorted(slices.Values(alike))); len(alike) != 2 || mentions(name, "current") == mentions(name, "prior") {
-		return false
-	}
-	return mentions(name, "years") && mentions(name, "current") == (own[0] == alike[0])
 }

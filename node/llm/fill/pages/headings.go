@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/recto-edge/recto/internal/extract/core/measure"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/locate"
 	"github.com/recto-edge/recto/internal/extract/structure"
@@ -133,24 +134,25 @@ func (t *tableMatcher) isQualified(c int, col structure.Column) bool {
 	return len(further) > 0 && !slices.ContainsFunc(further, func(word string) bool { return described[word] })
 }
 
-var yearPattern = regexp.MustCompile(`^(19|20)\d\d$`)
-
-func yearsIn(text string) []string {
-	return slices.DeleteFunc(splitWords(text), func(word string) bool { return !yearPattern.MatchString(word) })
+// UnitsAbove returns the words for units of measure in the headings of the table in which p stands.
+func (f *Finder) UnitsAbove(p Location) string {
+	var words []string
+	if table, _ := f.columnOf(p); table != nil {
+		for _, col := range table.Columns {
+			words = append(words, measure.Tokens(col.Heading())...)
+		}
+	}
+	return strings.Join(slices.DeleteFunc(words, func(word string) bool { return measure.UnitsIn([]string{word}) == nil }), " ")
 }
 
-// IsBelowOtherHeading reports whether text, a value of field s, is printed only below another year than s asks for.
-func (f *Finder) IsBelowOtherHeading(s doc.FieldSpec, text string) bool {
-	if len(yearsIn(s.Name)) != 1 && !mentions(doc.FieldSpec{Name: s.Name}, "years") {
-		return false
+// columnOf returns the table and the column in which p stands. The table is nil if there is none.
+func (f *Finder) columnOf(p Location) (*structure.Table, int) {
+	for _, l := range f.partsOf(p.Row) {
+		if at := f.slotOf(l.block, p); l.table != nil && at != noSlot {
+			return l.table, at.column
+		}
 	}
-	places := f.Find(s.Type, text)
-	return len(places) > 0 && len(places) == count(places, func(p Location) bool {
-		return slices.ContainsFunc(f.partsOf(p.Row), func(l *tableLine) bool {
-			at := f.slotOf(l.block, p)
-			return l.table != nil && at != noSlot && isOtherYear(s, l.table, at.column)
-		})
-	})
+	return nil, 0
 }
 
 // findGroupProperties marks the properties that most rows take from a group heading.
