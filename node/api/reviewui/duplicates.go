@@ -176,7 +176,7 @@ func (h Handlers) addSupplierChecks(ctx context.Context, view *ui.Review, rec do
 		view.Before.Others = append(view.Before.Others, compareDuplicate(rec, other))
 	}
 	if h.hasErasedOriginal(ctx, rec) {
-		view.Holds = append(view.Holds, ui.Hold{Key: "erased-original", Code: "duplicate_erased"})
+		showErasedOriginal(view)
 	}
 	if a := former.LimitAccounts(ctx, h.Books.Account(rec)); a != nil {
 		view.Account = &ui.UnexpectedAccount{Supplier: a.Supplier, Printed: accountGroups(a.Account), Country: a.Country, Phone: a.Phone, Expired: a.Expired, Others: a.Others}

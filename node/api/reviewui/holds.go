@@ -161,3 +161,8 @@ func translateHolds(view *ui.Review, translate func(string) string) {
 func isShownAsHold(reason ui.WaitReason) bool {
 	return reason.Code == string(doc.ReasonWarning) || reason.Code == string(doc.ReasonLayoutChanged)
 }
+
+// showErasedOriginal adds the question about a duplicate whose original can no longer be compared.
+func showErasedOriginal(view *ui.Review) {
+	view.Holds = append(view.Holds, ui.Hold{Key: "erased-original", Code: "duplicate_erased"})
+}
