@@ -122,6 +122,9 @@ func (r Request) writeFields(b *strings.Builder) {
 		t, _ := jsonschema.Convert(r.Schema, jsonschema.AdHocName) // after an error, every field gets a line
 		inSchema = t.Fields
 	}
+	if r.Redacted { // the labels then depend on the document, and follow it
+		r.Fields = withoutLabels(r.Fields)
+	}
 	lines := explainFields(r.Fields, inSchema, "", "#")
 	if len(r.Fields) < len(inSchema) {
 		var names []string
@@ -173,7 +176,7 @@ func showsType(s doc.FieldSpec) bool {
 
 // detailsOf returns what there is to say about field s beyond its path, its type and shown, its form in the prompt's schema.
 func detailsOf(s, shown doc.FieldSpec, p path) (details []string) {
-	labels := describeLabels(s, p)
+	labels := describeLabels(s, p, func(string) bool { return true })
 	if description, ok := fieldDescriptions[s.Name]; ok && !isImported(s) {
 		if isBuiltIn(s) {
 			s.Title, s.Description = "", ""

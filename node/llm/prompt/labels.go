@@ -6,20 +6,65 @@ import (
 	"sync"
 
 	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
 
 // maxLabels limits the labels of one field in the prompt, and also those that it must not have.
 const maxLabels = 8
 
+// withoutLabels returns a copy of specs in which no field or column has labels.
+func withoutLabels(specs []doc.FieldSpec) []doc.FieldSpec {
+	specs = slices.Clone(specs)
+	for i := range specs {
+		specs[i].Labels, specs[i].Columns = nil, withoutLabels(specs[i].Columns)
+	}
+	return specs
+}
+
+// notePrintedLabels returns the note that names the labels in a redacted request, or "". A label may have been taken from
+// another document, so the note has only those that the request's own text shows.
+func (r Request) notePrintedLabels() string {
+	if !r.Redacted {
+		return ""
+	}
+	lines := slices.Concat(r.Before, r.After)
+	for _, s := range r.Sections {
+		lines = append(lines, s.Lines...)
+	}
+	shown := spacedWords(strings.Join(lines, " "))
+	isShown := func(label string) bool { return strings.Contains(shown, spacedWords(label)) }
+	return strings.Join(labelLines(r.Fields, "", isShown), "\n")
+}
+
+// labelLines returns a line for each of specs and their columns that has a label which may be sent.
+func labelLines(specs []doc.FieldSpec, prefix string, maySend func(label string) bool) (lines []string) {
+	paths, _ := pathsOf(specs)
+	for i, s := range specs {
+		name := prefix + paths[i].String()
+		if details := describeLabels(s, paths[i], maySend); len(details) > 0 {
+			lines = append(lines, name+": "+strings.Join(details, ", "))
+		}
+		lines = append(lines, labelLines(s.Columns, name+".", maySend)...)
+	}
+	return lines
+}
+
+// spacedWords returns the words of text in lower case, each between spaces.
+func spacedWords(text string) string {
+	words := strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return !value.IsAlnum(r) })
+	return " " + strings.Join(words, " ") + " "
+}
+
 // describeLabels returns the details that name the user's labels of field s, which stands at p. A field whose labels add
 // nothing to its name and title gets none, so that its request is found in the cache of an earlier release.
-func describeLabels(s doc.FieldSpec, p path) (details []string) {
+func describeLabels(s doc.FieldSpec, p path, maySend func(label string) bool) (details []string) {
 	var wanted, unwanted []string
 	for _, label := range withoutBuiltInLabels(s) {
 		text, isUnwanted := strings.CutPrefix(oneLine(label), "!")
 		switch {
 		case text == "" || strings.HasPrefix(text, "/"): // a regular expression
+		case !maySend(text):
 		case isUnwanted:
 			unwanted = append(unwanted, quote(text))
 		case !repeatsName(text, p.String()+" "+s.Title):

@@ -113,7 +113,7 @@ type Request struct {
 	MethodToCheck doc.PaymentMethod
 	// Amounts lists the printed amounts that the model is to explain; see AskAbout.
 	Amounts []string
-	// Redacted allows a placeholder in place of a number.
+	// Redacted allows a placeholder in place of a number, and limits the labels of Fields to those that the text shows.
 	Redacted bool
 	// UnlimitedUnions means that the server accepts any number of values that may be null.
 	UnlimitedUnions bool
@@ -149,8 +149,9 @@ func (r Request) Build() doc.LLMRequest {
 	writeLines(&b, BeforeHeading, r.Before)
 	images := r.writeDocument(&b)
 	writeLines(&b, AfterHeading, r.After)
+	labels := r.notePrintedLabels()
 	b.WriteString(strings.Join(applicable([]note{
-		{true, EndHeading}, {len(r.LineImages) > 0, lineNote}, {len(images) > len(r.LineImages), pageNote},
+		{true, EndHeading}, {labels != "", labels}, {len(r.LineImages) > 0, lineNote}, {len(images) > len(r.LineImages), pageNote},
 		{r.Handwriting && len(images) > 0, inkNote}, {r.Payment && r.MethodToCheck != "", wordingNotes[r.MethodToCheck]},
 		{len(r.Amounts) > 0, AmountsNote + strings.Join(r.Amounts, ", ")},
 		{len(r.Skipped) > 0, SkippedNote + strings.Join(r.Skipped, ", ")}, {r.Fragment, fragmentNote},
