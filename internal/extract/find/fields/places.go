@@ -78,7 +78,13 @@ func (r *reader) applyPlaces(t doc.Type, fs []doc.Field, memory *lesson.Memory) 
 	for _, spec := range t.Fields {
 		v, found := reading.Values[spec.Name], induction.ValuesOf(doc.Result{Fields: fs}, spec)
 		isReviewed := slices.Contains(r.byExamples, spec.Name) || slices.ContainsFunc(found, IsTaughtByReviews)
-		if isReviewed || len(t.PlacesOf(spec.Name)) == 0 || len(v.Fields) != 1 || v.Fields[0].Box == nil {
+		if isReviewed || len(t.PlacesOf(spec.Name)) == 0 {
+			continue
+		}
+		if len(v.Fields) == 0 && len(found) == 0 {
+			v = reading.AtPosition(spec)
+		}
+		if len(v.Fields) != 1 || v.Fields[0].Box == nil {
 			continue
 		}
 		// A label outranks a place whose surroundings have changed. Invoices have too many layouts for any doubtful place.

@@ -2,6 +2,7 @@ package fields_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
@@ -48,6 +49,35 @@ func TestExtract_ReadsAFieldAtItsPlace(t *testing.T) {
 		}
 		if f := read(papertest.Pages("Lease agreement\n\nBaker Ltd\n\nRent:   1,850.00")); f.Value != "" {
 			t.Errorf("%s: another layout gives %+v", docType.Name, f)
+		}
+	}
+}
+
+func TestExtract_ReadsAnyTextAtAPlace(t *testing.T) {
+	t.Parallel()
+	slip := func(lines ...string) doc.Reading {
+		return papertest.Pages("Hire slip\n\nSlip no:   HS-700\nDeposit:   EUR 50.00\n\n\n" +
+			strings.Join(lines, "\n\n\n") + "\n\n\nReturn the goods clean.")
+	}
+	clicked := slip("Flat 2, 9 Quay Side", "Makita 18 V drill set", "Hall 3 North", "Summer Fair 14 June 2026 Stand A")
+	words := clicked.Pages[0].Words
+	at := slices.IndexFunc(words, func(w doc.Word) bool { return w.Text == "Hall" })
+	docType := doc.Type{Name: "slip", Fields: []doc.FieldSpec{{Name: "place", Type: doc.Text}}}
+	docType.Places = []doc.FieldPlace{{Field: "place", Document: "a", Page: 1, Box: words[at].Box.Union(words[at+2].Box)}}
+	known := lesson.Knowledge{Memory: lesson.WithPlaces(nil, []*induction.Example{fields.LearnPlaces(docType, "a", clicked)})}
+	for _, want := range []string{"Hall 12 East", "Yard 7 West"} {
+		other := slip("Unit 14, 220 Mill Lane", "Bosch 36 V saw", want, "Book Fair 15 July 2026 Stand B")
+		if f := papertest.Field(accept.Decide(docType, fields.Extract(other, docType, known, nil).Fields), "place"); f.Value != want || f.Accepted {
+			t.Errorf("%s gives %+v", want, f)
+		}
+	}
+	for name, other := range map[string]doc.Reading{
+		"a blank entry":            slip("Unit 14, 220 Mill Lane", "Bosch 36 V saw", "", "Book Fair 15 July 2026 Stand B"),
+		"fixed text that moves up": slip("Unit 14, 220 Mill Lane", "Bosch 36 V saw"),
+		"a label":                  slip("Unit 14, 220 Mill Lane", "Bosch 36 V saw", "Driver: Tom", "Book Fair 15 July 2026 Stand B"),
+	} {
+		if f := papertest.Field(fields.Extract(other, docType, known, nil).Fields, "place"); f.Value != "" {
+			t.Errorf("%s gives %+v", name, f)
 		}
 	}
 }
