@@ -169,3 +169,61 @@ func TestTypeEditor_RefusesTwoFieldsWithOneName(t *testing.T) {
 		t.Errorf("the type is %+v", made)
 	}
 }
+
+// A click takes no neighbouring value for a label. It stores the place of the whole entry instead.
+func TestTypeEditor_ClickTakesNoValueForALabel(t *testing.T) {
+	t.Parallel()
+	page := printed(
+		[]any{150, "Hire slip"},
+		[]any{150, "Marlowe Plant", 900, "Anna Berger"},
+		[]any{150, "Quay House", 900, "12 Dock Road"},
+		[]any{150, "Leeds", 900, "Hull HU1 1UZ"},
+		[]any{150, "Makita 18 V drill set"},
+		[]any{150, "Summer Fair 14 June 2026"},
+		[]any{150, "Ines Holt"},
+		[]any{150, "Eastfield"},
+		[]any{150, "Due date 15 July 2026"},
+		[]any{150, "Bay 4 North"},
+	)
+	for i, w := range page.Words { // the lines of a block stand close together
+		if shift := map[int]int{2: 54, 3: 108, 7: 54}[w.Line]; shift > 0 {
+			page.Words[i].Box[1], page.Words[i].Box[3] = w.Box[1]-shift, w.Box[3]-shift
+		}
+	}
+	s, e, _ := openTypeEditor(t, page)
+	e.activate(`[data-do=clear]`)
+	e.addFields("Street, Tool, Opening, Depot, Return, Loading bay")
+	for _, click := range [][2]string{
+		{"street", "Dock"}, {"tool", "18"}, {"opening", "June"}, {"depot", "Eastfield"}, {"return", "July"}, {"loading_bay", "4"},
+	} {
+		e.activate(`[data-field=` + click[0] + `] [data-do=point]`)
+		clickWord(e.tab, page, click[1])
+	}
+	e.expectRows(rowValue, "Street=12 Dock Road|Tool=Makita 18 V drill set|Opening=14 June 2026|Depot=Eastfield|Return=2026-07-15|Loading bay=4 North")
+	e.expectRows(`'=' + (row.querySelector('.def-labels')?.textContent ?? '')`, "Street=|Tool=|Opening=|Depot=|Return=Label: Due date|Loading bay=Label: Bay")
+	made := e.save(s, "hire_slip")
+	for _, name := range []string{"street", "tool", "opening", "depot"} {
+		if f, _ := made.Field(name); len(f.Labels) > 1 || len(made.PlacesOf(name)) != 1 {
+			t.Errorf("%s has the labels %q and the places %v", name, f.Labels, made.PlacesOf(name))
+		}
+	}
+}
+
+// A label that reads more than the clicked line does not settle the click.
+func TestTypeEditor_StoresAPlaceIfTheLabelReadsMore(t *testing.T) {
+	t.Parallel()
+	page := printed(
+		[]any{150, "Hire slip"}, []any{150, "Slip no:", 500, "HS-700"},
+		[]any{150, "Hirer:"}, []any{150, "Anna Berger"}, []any{150, "Dock Road"},
+	)
+	for i, w := range page.Words {
+		shift := 54 * max(0, w.Line-2)
+		page.Words[i].Box[1], page.Words[i].Box[3] = w.Box[1]-shift, w.Box[3]-shift
+	}
+	s, e, _ := openTypeEditor(t, page)
+	e.activate(`[data-do=clear]`)
+	clickWord(e.tab, page, "Anna")
+	if made := e.save(s, "hire_slip"); len(made.PlacesOf("hirer")) != 1 {
+		t.Errorf("the type is %+v", made)
+	}
+}

@@ -19,7 +19,12 @@ func TestMatchesPrinted(t *testing.T) {
 		{doc.Date, "2026-05-14", "14 May 2026", true},
 		{doc.Date, "2023-06-27", "11/07/2023", false},
 		{doc.Identifier, "Folha", "11184165", false},
-		{doc.Text, "Hartley Roofing Limited", "Hartley Roofing", true},
+		{doc.Text, "Hartley Roofing Limited", "Hartley Roofing", false},
+		{doc.Text, "12 Dock Road\nHull HU1 1UZ", "12 Dock Road", false},
+		{doc.Name, "Anna Berger 12 Dock Road", "12 Dock Road", false},
+		{doc.Text, "12 Dock Road", "12 Dock Road,", true},
+		{doc.Text, "Replace the valve\nand test it", "Replace the valve", true},
+		{doc.Address, "12 Dock Road, Hull HU1 1UZ", "12 Dock Road", true},
 		{doc.Country, "DE", "Germany", true},
 		{doc.Country, "", "Germany", false},
 	} {

@@ -46,7 +46,7 @@ func previewView(t doc.Type, out preview.Outcome, pages []preview.Page) (*ui.Typ
 	}
 	for _, page := range pages {
 		read := out.Reading.Pages[page.Number-1]
-		words, err := json.Marshal(doc.Page{Words: read.Words, Ticks: read.Ticks})
+		words, err := json.Marshal(clickablePage{Words: read.Words, Ticks: read.Ticks, Labels: findBuiltInLabels(read.Words)})
 		if err != nil {
 			return nil, fmt.Errorf("encode the words of a page: %w", err)
 		}

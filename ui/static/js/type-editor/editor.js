@@ -13,7 +13,6 @@ const pollInterval = 2000; // milliseconds, while documents are updated
 const byId = (id) => document.getElementById(id);
 const editor = document.querySelector('[data-type-editor]');
 const savedName = () => part('head').dataset.name;
-const wantedRow = () => editor.querySelector('[data-do=point][aria-pressed=true]')?.closest('.def-row');
 
 /** @type {Set<File>} */
 const notUploaded = new Set();
@@ -320,7 +319,7 @@ const actions = {
     for (const other of editor.querySelectorAll('[data-do=point]')) {
       other.ariaPressed = String(other === button && other.ariaPressed !== 'true');
     }
-    showStatus(wantedRow() ? text('js.show', row.ariaLabel) : '');
+    showStatus(grid.wantedRow() ? text('js.show', row.ariaLabel) : '');
     part('pages').scrollIntoView({ block: 'nearest' });
   },
   zoomIn: () => zoomPages(0.5),
@@ -394,7 +393,7 @@ function handleKey(e) {
 }
 
 async function handleValueClick(click, foundBy) {
-  const wanted = wantedRow();
+  const wanted = grid.wantedRow();
   if (byId('fields').hidden && !await openTab(byId('tab-fields'))) return;
   if (foundBy && !wanted) {
     foundBy.querySelector('input').focus();

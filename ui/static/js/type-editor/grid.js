@@ -16,18 +16,36 @@ const specificKinds = {
   identifier: ['money', 'phone', 'vat_id'],
 };
 
+/** @returns {string} the letters and digits of a name, in lower case */
+export const fold = (name = '') => name.toLowerCase().replace(/[^\p{L}\d]/gu, '');
+
 const topList = () => document.querySelector('#fields .def-list');
 const rowsIn = (list) => [...list.querySelectorAll(':scope > .def-row')];
 const control = (row, name) => row.querySelector(`[name=${name}]`);
 const dataOf = (row) => JSON.parse(row.dataset.row);
 const valueCell = (row) => row.querySelector('.def-value');
-const fold = (name = '') => name.toLowerCase().replace(/[^\p{L}\d]/gu, '');
 const pathOf = (row) => (row ? `${pathOf(row.parentElement.closest('.def-row'))}/${fold(dataOf(row).name)}` : '');
 const findNamed = (name, except) => rowsIn(topList())
   .find((row) => row !== except && fold(control(row, 'name').value) === fold(name));
 
 /** @returns {HTMLElement[]} all rows, including nested rows */
 export const allRows = () => [...topList().querySelectorAll('.def-row')];
+
+/** @returns {HTMLElement|undefined} the row whose value the user is about to click */
+export const wantedRow = () => topList().querySelector('[data-do=point][aria-pressed=true]')?.closest('.def-row');
+
+const hasLabel = (row, label) => fold(label) !== '' && [dataOf(row).name, ...dataOf(row).labels ?? []].some((known) => fold(known) === fold(label));
+
+/**
+ * Reports whether a printed text is the name or a label of a field, or has only words of the wanted field's name.
+ * @param {string} printed
+ * @returns {boolean}
+ */
+export function namesField(printed) {
+  const wordsIn = (name) => splitList(name.toLowerCase(), /[^\p{L}\d]+/u);
+  const [words, wanted] = [wordsIn(printed), wordsIn(wantedRow()?.ariaLabel ?? '')];
+  return allRows().some((row) => hasLabel(row, printed)) || (words.length > 0 && words.every((word) => wanted.includes(word)));
+}
 
 /** @returns {boolean} whether an "Add fields" box has names that are not rows yet */
 export const hasPendingNames = () => [...topList().querySelectorAll('.def-add textarea')].some((box) => box.value.trim());
@@ -99,6 +117,7 @@ export function rememberRows(previewed, focused) {
       const isMissed = valueCell(row).querySelector('[data-missed]') !== null;
       const obstacle = valueCell(row).querySelector('[data-obstacle]')?.textContent;
       clicks.set(row, (clicks.get(old) ?? []).map((click) => (click.source === previewed ? { ...click, isMissed, obstacle } : click)));
+      showClickedLabels(row);
       if (!old.querySelector('.def-more').hidden) toggleSettings(row);
       if (focused.closest('.def-row') === old) successor = row.querySelector(selector);
     }
@@ -160,6 +179,15 @@ export function forgetClicks(isSettled) {
   for (const row of allRows()) clicks.set(row, (clicks.get(row) ?? []).filter((click) => !isSettled(click)));
 }
 
+/** Shows the labels that clicks have given a row below its value. */
+function showClickedLabels(row) {
+  valueCell(row).querySelector('.def-labels')?.remove();
+  const labels = new Set(clicksOf(row).map((click) => click.label).filter((label) => hasLabel(row, label)));
+  if (!labels.size) return;
+  const note = { className: 'def-labels quiet-text small-text', textContent: text('js.editor_click_label', [...labels].join(', ')) };
+  valueCell(row).append(Object.assign(document.createElement('span'), note));
+}
+
 function setControl(row, name, value) {
   control(row, name).value = value;
   storeEdit(control(row, name));
@@ -189,10 +217,8 @@ export function applyClick(click, wanted) {
   const label = click.label.replace(/[:#.*\s]+$/, '').replace(/[,\s]+/g, ' ').trim();
   const isCheckbox = ['choice', 'yes_no'].includes(click.kind); // the click identifies the field, not its value
   const fits = (row) => {
-    const { name, labels, kind } = dataOf(row);
     const shown = valueCell(row).querySelector('bdi')?.textContent;
-    const hasLabel = [name, ...labels ?? []].some((known) => fold(known) === fold(label));
-    return hasLabel && !['table', 'group'].includes(kind) && (isCheckbox || !shown || shown === click.value);
+    return hasLabel(row, label) && !['table', 'group'].includes(dataOf(row).kind) && (isCheckbox || !shown || shown === click.value);
   };
   const row = wanted ?? rowsIn(topList()).find(fits) ?? appendRow(label);
   if (click.kind === 'choice' && row.dataset.kind === 'choice') { // a second option of the same group
@@ -202,8 +228,9 @@ export function applyClick(click, wanted) {
   const isOffered = control(row, 'kind').querySelector(`[value=${click.kind}]`);
   if (!specificKinds[click.kind]?.includes(row.dataset.kind)) setControl(row, 'kind', isOffered ? click.kind : 'text');
   addLabels(row, [label]);
-  if (!isCheckbox) clicks.set(row, [...(clicks.get(row) ?? []).filter((other) => other.source !== click.source), click]);
+  if (!isCheckbox) clicks.set(row, [...(clicks.get(row) ?? []).filter((other) => other.source !== click.source), { ...click, label }]);
   valueCell(row).replaceChildren(Object.assign(document.createElement('bdi'), { textContent: click.value }));
+  showClickedLabels(row);
   control(row, 'name').focus({ preventScroll: matchMedia('(max-width: 960px)').matches }); // the page stays in view
   control(row, 'name').select();
 }

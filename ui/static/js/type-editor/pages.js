@@ -1,4 +1,5 @@
 // The page images of the type editor: links between rows and boxes, and clicks on values.
+import { fold, namesField } from './grid.js';
 import { boxOf, captionOf, formatOf, runOf, wordsOf } from './words.js';
 
 const maxZoom = 4;
@@ -7,21 +8,22 @@ const wordsByPage = new WeakMap();
 /**
  * Returns the value at the pointer, or null.
  * @param {MouseEvent} e
- * @returns {{svg: SVGSVGElement, words: object[], run: object[], x: number, y: number}|null}
+ * @returns {{svg: SVGSVGElement, words: object[], run: object[], isKnown: (text: string) => boolean, x: number, y: number}|null}
  */
 function valueAt(e) {
   const svg = e.target.closest('svg[data-words]');
   if (!svg) return null;
   if (!wordsByPage.has(svg)) {
     const page = JSON.parse(svg.dataset.words);
-    wordsByPage.set(svg, page.words ? wordsOf(page) : []);
+    wordsByPage.set(svg, { words: page.words ? wordsOf(page) : [], labels: new Set((page.labels ?? []).map((label) => fold(label))) });
   }
-  const words = wordsByPage.get(svg);
+  const { words, labels } = wordsByPage.get(svg);
+  const isKnown = (text) => labels.has(fold(text)) || namesField(text);
   const { x, y } = new DOMPoint(e.clientX, e.clientY).matrixTransform(svg.getScreenCTM().inverse());
   const distance = ({ box }) => Math.max(box[0] - x, x - box[2], 0);
   const [nearest] = words.filter(({ box }) => y >= box[1] - 3 && y <= box[3] + 3).sort((a, b) => distance(a) - distance(b));
   const isHit = nearest && distance(nearest) < (nearest.box[3] - nearest.box[1]) / 2;
-  return isHit ? { svg, words, run: runOf(words, nearest), x, y } : null;
+  return isHit ? { svg, words, run: runOf(words, nearest, isKnown), isKnown, x, y } : null;
 }
 
 function outline({ svg, run }, rect = document.createElementNS(svg.namespaceURI, 'rect')) {
@@ -90,8 +92,8 @@ export function startPages(editor, onClick) {
   editor.addEventListener('click', (e) => {
     const found = valueAt(e);
     if (!found) return;
-    const { svg, words, run } = found;
-    const [label, row] = [captionOf(words, run), rowAt(found)];
+    const { svg, words, run, isKnown } = found;
+    const [label, row] = [captionOf(words, run, isKnown), rowAt(found)];
     const place = { page: Number(svg.dataset.page), box: boxOf(run) };
     if (!row) outline(found);
     onClick({ value: run.map((word) => word.text).join(' '), place, label, kind: formatOf(words, run, label) }, row);

@@ -30,6 +30,7 @@ const isLabelWord = (word) => kindOf(word.text) === 'text' && !isBox(word) && !c
 const isLabel = (run) => run.some((word) => isLabelWord(word) && !isCurrency(word));
 const cellStarts = (line) => line.filter((word, i) => !i || word.box[0] - line[i - 1].box[2] > height(word) * 1.5);
 const yesNo = /^(yes|no|ja|nein|oui|non)$/i;
+const hasColon = (run) => /[:：?]$/u.test(join(run));
 const numberLabel = /(#|№|(^|\P{L})(no|nr|num|n\.?[°º])|number|nummer|num[eé]ro)[.:\s]*$/iu;
 
 /**
@@ -81,9 +82,10 @@ function formattedRun(line, at) {
  * together. A number that is only a part of an entry, as in "12 Dock Road", is no value of its own. One in a sentence is.
  * @param {Word[]} words
  * @param {Word} word
+ * @param {IsKnown} [isKnown]
  * @returns {Word[]}
  */
-export function runOf(words, word) {
+export function runOf(words, word, isKnown = () => false) {
   const maxEntryWords = 6;
   const line = lineOf(words, word);
   const at = line.indexOf(word);
@@ -98,11 +100,22 @@ export function runOf(words, word) {
   const hasWords = (part) => part.some((other) => /\p{L}{2}/u.test(other.text) && !isCurrency(other));
   const isSentence = start > from && entry.length > maxEntryWords;
   if (start < from || isSentence || line[to].text.endsWith(':')) return run; // the entry ends with the next label
-  if (line[from - 1]?.text.endsWith(':') && hasWords(line.slice(from, start))) return entry;
-  return next && entry.includes(run.at(-1)) && hasWords([next]) ? line.slice(start, to + 1) : run;
+  const before = line.slice(from, start);
+  if (line[from - 1]?.text.endsWith(':') && hasWords(before)) return entry;
+  if (!next || !entry.includes(run.at(-1)) || !hasWords([next])) return run;
+  return hasWords(before) && !readsAsLabel(before, isKnown) ? entry : line.slice(start, to + 1);
 }
 
-/** @typedef {{text: string, box: number[]}} Word */
+/** @typedef {{text: string, box: number[], size?: number}} Word */
+/** @typedef {(text: string) => boolean} IsKnown Reports whether a text is a built-in label or names a field of the type. */
+
+/**
+ * Reports whether the wording of a run shows that it is a label.
+ * @param {Word[]} run
+ * @param {IsKnown} isKnown
+ * @returns {boolean}
+ */
+const readsAsLabel = (run, isKnown) => hasColon(run) || numberLabel.test(join(run)) || isKnown(join(run));
 
 /**
  * Returns the bounding box of a run of words.
@@ -117,6 +130,18 @@ export const boxOf = (run) => [run[0].box[0], Math.min(...run.map((w) => w.box[1
  * @returns {number}
  */
 const capHeight = (run) => Math.max(...run.map((word) => height(word) * (/[gjpqy(),;@]/.test(word.text) ? 0.78 : 1)));
+
+/**
+ * Reports whether a run is in smaller print than another. Only a text layer states the size of its font.
+ * @param {Word[]} run
+ * @param {Word[]} other
+ * @returns {boolean}
+ */
+function isSmallerPrint(run, other) {
+  const hasSizes = [...run, ...other].every((word) => word.size);
+  const sizeOf = hasSizes ? (part) => Math.max(...part.map((word) => word.size)) : capHeight;
+  return sizeOf(other) >= sizeOf(run) * 1.12;
+}
 
 /**
  * Returns the left-aligned words directly above or below a run, or an empty list.
@@ -196,15 +221,47 @@ function headingAbove(words, run) {
 }
 
 /**
+ * Reports whether a label stands in a column of labels. A nearby row then has a label that is aligned with it, and that
+ * has a colon or a figure in the column of the values. Blocks of names and addresses that stand side by side do not.
+ * @param {Word[]} words
+ * @param {Word[]} label
+ * @param {Word[]} run the value
+ * @returns {boolean}
+ */
+function isInLabelColumn(words, label, run) {
+  const size = height(label[0]);
+  const isAligned = (a, b) => [0, 2].some((edge) => Math.abs(boxOf(a)[edge] - boxOf(b)[edge]) < size * 0.6);
+  const distance = (word) => Math.abs(middle(word) - middle(label[0])) / size;
+  const pairsOf = (word) => {
+    const line = lineOf(words, word);
+    const starts = cellStarts(line).map((start) => line.indexOf(start));
+    const cells = starts.map((start, i) => line.slice(start, starts[i + 1]));
+    return cells.map((cell, i) => ({ cell, rest: cells.slice(i + 1) }));
+  };
+  const own = pairsOf(label[0]).find(({ cell }) => cell[0] === label[0] && !cell.includes(run[0]));
+  if (!own?.rest.length) return false;
+  const column = words.filter((word) => distance(word) > 0.6 && distance(word) < 8)
+    .flatMap((word) => pairsOf(word).filter(({ cell }) => cell[0] === word && isAligned(cell, own.cell)));
+  const isAddressLine = ({ cell }) => distance(cell[0]) < 2.1 && /\d/.test(join(cell)) && !/[%:]/.test(join(cell));
+  const isEntry = ({ cell, rest }) => rest.some((next) => [own.rest[0], run].some((value) => isAligned(next, value))
+    && (hasColon(cell) || (isLabel(cell) && (isBox(next[0]) || kindOf(join(next)) !== 'text'))));
+  return column.some(isEntry) && !column.some(isAddressLine);
+}
+
+/**
  * Returns the label of a value: the words before it, else those above it, else those before the other figures in its
  * row. The label of a group of checkboxes applies to all of them. A currency is never a label.
+ *
+ * Those words may be another value, so they count only if they read as a label, stand in a column of labels or in a
+ * table's header row, or are in smaller print above the value. Otherwise the result is empty.
  * @param {Word[]} words
  * @param {Word[]} run
+ * @param {IsKnown} isKnown
  * @returns {string}
  */
-export function captionOf(words, run) {
+export function captionOf(words, run, isKnown) {
   const above = adjacentLine(words, run, -1);
-  if (isLabel(above) && kindOf(join(above)) === 'text' && capHeight(run) >= capHeight(above) * 1.12) return wrappedLabel(words, above); // a small label above its value
+  if (isLabel(above) && kindOf(join(above)) === 'text' && isSmallerPrint(above, run)) return wrappedLabel(words, above);
   const line = lineOf(words, run[0]);
   let before = line.slice(0, line.indexOf(run[0]));
   if (isOption(words, run)) before = before.slice(0, before.findIndex(isBox));
@@ -213,8 +270,14 @@ export function captionOf(words, run) {
   const { heading, isHeaderRow } = headingAbove(words, run);
   // In a form, labels and values alternate. After an even number of cells, the text before a figure is a table cell.
   const isTableCell = isHeaderRow && /\d/.test(join(run)) && cellStarts(before).length % 2 === 0 && !join(close).endsWith(':');
-  if (isLabel(close) && !isTableCell) return wrappedLabel(words, close);
-  return join(heading.length ? heading : trailingLabel(before.slice(0, before.findLastIndex((word) => isLabel([word])) + 1)));
+  const isNamed = (label) => isOption(words, run) || readsAsLabel(label, isKnown);
+  const labelsRow = (label) => isLabel(label) && (isNamed(label) || isInLabelColumn(words, label, run));
+  if (!isTableCell && labelsRow(close)) return wrappedLabel(words, close);
+  if (isLabel(close) && !isTableCell && !isHeaderRow) return '';
+  const isFirstRow = () => kindOf(join(run)) !== 'text' || !adjacentLine(words, heading, -1).length;
+  if (heading.length && (isNamed(heading) || (isHeaderRow && isFirstRow()))) return join(heading);
+  const first = trailingLabel(before.slice(0, before.findLastIndex((word) => isLabel([word])) + 1));
+  return labelsRow(first) ? join(first) : '';
 }
 
 /**
