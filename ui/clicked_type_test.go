@@ -209,6 +209,25 @@ func TestTypeEditor_ClickTakesNoValueForALabel(t *testing.T) {
 	}
 }
 
+// A click keeps a label without a colon that is in smaller print above the value, or heads one of two columns of figures.
+func TestTypeEditor_ClickTakesALabelFromAbove(t *testing.T) {
+	t.Parallel()
+	page := printed(
+		[]any{150, "Hire slip"}, []any{150, "Slip no:", 500, "HS-700"}, []any{150, "Foreman"}, []any{150, "Ada Quinn"},
+		[]any{150, "Season", 700, "Annual rent"}, []any{150, "2027", 700, "22,200.00"},
+	)
+	for i, w := range page.Words {
+		if w.Text == "Foreman" {
+			page.Words[i].Box[1], page.Words[i].Box[3] = w.Box[1]+62, w.Box[3]+54
+		}
+	}
+	_, e, _ := openTypeEditor(t, page)
+	e.activate(`[data-do=clear]`)
+	clickWord(e.tab, page, "Ada")
+	clickWord(e.tab, page, "22,200.00")
+	e.expectRows(rowValue, "Foreman=Ada Quinn|Annual rent=22,200.00")
+}
+
 // A label that reads more than the clicked line does not settle the click.
 func TestTypeEditor_StoresAPlaceIfTheLabelReadsMore(t *testing.T) {
 	t.Parallel()

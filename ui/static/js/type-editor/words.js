@@ -214,7 +214,9 @@ function headingAbove(words, run) {
   const starts = cellStarts(line).map((word) => line.indexOf(word));
   const cell = starts.findLastIndex((start) => start <= line.indexOf(nearest));
   const isSentence = line.slice(starts[cell], starts[cell + 1]).length > 6;
-  const isHeaderRow = starts.length >= 3 && !/[\d:]/.test(join(line));
+  const row = lineOf(words, run[0]);
+  const headsTwoFigures = starts.length === 2 && cellStarts(row).length === 2 && !isLabel(row);
+  const isHeaderRow = (starts.length >= 3 || headsTwoFigures) && !/[\d:]/.test(join(line));
   const heading = runOf(words, nearest).filter(isLabelWord);
   const fits = top - nearest.box[3] < height(run[0]) * (isHeaderRow ? 6 : 2.5) && !isSentence && isLabel(heading);
   return { heading: fits ? heading : [], isHeaderRow: fits && isHeaderRow };
