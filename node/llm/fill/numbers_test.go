@@ -65,6 +65,8 @@ func TestVerdict_OnTheUnitScaleAndSignThatAFieldAsksFor(t *testing.T) {
 		{"revenue", "", "(in thousands) // Revenue: 512", numbers{512, 512000}, nil},
 		{"revenue_millions", "", "(in thousands) // Revenue: 512", numbers{0.512}, numbers{512}},
 		{"revenue_millions", "", "Revenue: 1.2 million", numbers{1.2}, numbers{1200000}},
+		{"limit", "in lakhs of rupees", "Limit: Rs. 20 lakhs", numbers{20}, numbers{2000000}},
+		{"limit_crores", "in rupees", "Limit: Rs. 2 crores", numbers{2}, numbers{20000000}},
 		{"fee_eur", "", "We serve thousands of customers // Fee: 512", numbers{512}, nil},
 		{"fee_eur", "", "Revenue (TEUR) | 830 // Fee | 512", numbers{512}, nil},
 		{"fee_eur", "", "(in thousands) // Fee (in EUR) | 512", numbers{512}, nil},
