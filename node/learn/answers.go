@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/learned/induction"
 	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 )
 
 // A language model's answer about a document of a user's type teaches an example of its layout, whether the document then
@@ -152,13 +153,18 @@ func hasFormerFormat(f doc.Field, specs []doc.FieldSpec) bool {
 }
 
 // WithModelValues returns a with the model's own value wherever its result shows another, so that a layout never learns
-// its own reading as an answer. A field becomes unknown if that value is not stored, as for a table.
+// its own reading as an answer. A field becomes unknown if that value is not stored, as for a table, or if the page
+// disputes it: a layout would repeat the value without the doubt.
 func WithModelValues(a induction.Answer) induction.Answer {
 	a.Result.Fields = slices.Clone(a.Result.Fields)
 	for i, f := range a.Result.Fields {
-		switch {
+		switch isLearned := f.Method == accept.MethodTemplate; {
 		case hasGuessedDate(f):
 			a.Unknown = append(a.Unknown, f.Name)
+		case !isLearned && isUnsupported(f):
+			a.Unsupported = append(a.Unsupported, f.Name)
+		case !isLearned && jsonschema.IsDisputed(f):
+			a.Unknown, a.IsDisputed = append(a.Unknown, f.Name), true
 		case !lesson.OverrulesModel(f):
 		case accept.Has(f, accept.ModelDisputes) && len(f.Alternatives) > 0 && len(a.Result.Values(f.Name)) == 1:
 			a.Result.Fields[i] = doc.Field{Name: f.Name, Type: f.Type, Value: f.Alternatives[0].Value}
@@ -167,6 +173,11 @@ func WithModelValues(a induction.Answer) induction.Answer {
 		}
 	}
 	return a
+}
+
+// isUnsupported reports whether f is a model's single value that is nowhere on the page.
+func isUnsupported(f doc.Field) bool {
+	return f.Value != "" && f.Type != doc.Table && len(f.Parts) == 0 && accept.StatusOf(f) == doc.ValueNotOnPage && !lesson.OverrulesModel(f)
 }
 
 // hasGuessedDate reports whether f is or contains a date for which neither the page nor the model has decided the order

@@ -148,6 +148,23 @@ func fieldDoubts(t doc.Type, fields []doc.Field) (out []doc.ExtractionProblem) {
 	return out
 }
 
+// IsDisputed reports whether the page contradicts f or does not support it. That includes the cells and parts of f, and
+// a value that a model has left out.
+func IsDisputed(f doc.Field) bool {
+	switch status := accept.StatusOf(f); {
+	case f.IsVerified():
+		return false
+	case slices.ContainsFunc(slices.Concat(f.Parts, slices.Concat(f.Rows...)), IsDisputed):
+		return true
+	case f.Type == doc.Table, len(f.Parts) > 0:
+		return status == doc.ValueDisputed && !repeatsChecksOfCells(f)
+	case f.Value == "":
+		return isErased(f) || f.IsUnreadEntry()
+	default:
+		return status == doc.ValueDisputed || status == doc.ValueNotOnPage
+	}
+}
+
 // repeatsChecksOfCells reports whether a table fails only the checks that it inherits from its cells, whose statuses decide
 // whether there is a doubt.
 func repeatsChecksOfCells(table doc.Field) bool {

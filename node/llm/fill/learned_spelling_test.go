@@ -75,7 +75,10 @@ func TestLearnedLayout_AuditOfAShortenedName(t *testing.T) {
 			d := weighingTicket(i, strings.ToUpper)
 			d.Pages[0] = strings.Replace(d.Pages[0], "HAULAGE", "HAULAGE"+c.printed, 1)
 			d.Data["carrier"] = fmt.Sprint(d.Data["carrier"], ending)
-			got = n.weigh(d).Layout.Outcome
+			o := n.weigh(d)
+			if got = o.Layout.Outcome; c.taught != c.printed && got == doc.LayoutSent { // only a review teaches a cut-off name
+				n.review(o, "", "")
+			}
 		}
 		if got != c.want {
 			t.Errorf("%+v: the outcome is %s", c, got)

@@ -19,7 +19,7 @@ import (
 )
 
 // Version must be raised when a change alters what Learn returns.
-const Version = 7
+const Version = 8
 
 // Reader is the entry of doc.Result.Models, and the doc.Field.Model, of what a learned layout has read.
 const Reader = "learned-layout"
@@ -43,6 +43,12 @@ type Answer struct {
 	Corrected  []string
 	// Unknown names the fields that the document may have although nobody has looked for them.
 	Unknown []string
+	// IsDisputed means that a field is unknown because the page disputes its answer. Any text may then be that field's
+	// value, so the example does not show which text is usual.
+	IsDisputed bool
+	// Unsupported names the fields whose values nothing on the page supports. They show that a field is composed, as a
+	// summary is, but support no reading.
+	Unsupported []string
 }
 
 // Example is an answered document. It holds the document's text, and must not be changed.
@@ -53,6 +59,7 @@ type Example struct {
 	Confirmed bool      `json:"confirmed,omitempty"` // see Answer.IsConfirmed
 	Reviewed  bool      `json:"reviewed,omitempty"`
 	Corrected bool      `json:"corrected,omitempty"`
+	Disputed  bool      `json:"disputed,omitempty"` // see Answer.IsDisputed
 	Pages     int       `json:"pages"`
 	// Fingerprint and Content are empty in the examples of versions up to 3, which are ignored.
 	Fingerprint fingerprint `json:"fingerprint,omitempty"`
@@ -87,7 +94,8 @@ type answer struct {
 	Confirmed  bool                  `json:"confirmed,omitempty"`
 	Corrected  bool                  `json:"corrected,omitempty"`
 
-	Inherited bool `json:"inherited,omitempty"` // see Answer.IsInherited
+	Inherited   bool `json:"inherited,omitempty"`   // see Answer.IsInherited
+	Unsupported bool `json:"unsupported,omitempty"` // see Answer.Unsupported
 }
 
 // covers reports whether a has all columns of spec. The preview of an edited type may ask for more.
@@ -133,6 +141,7 @@ func learn(t doc.Type, from *source, a Answer) *Example {
 		own.Pointed = len(fields) > 0 && fields[0].Source == doc.FromPerson
 		isAccepted := a.IsAccepted || !slices.ContainsFunc(fields, func(f doc.Field) bool { return !f.Accepted })
 		own.Confirmed, own.Inherited = a.IsConfirmed && isAccepted, a.IsInherited
+		own.Unsupported = slices.Contains(a.Unsupported, spec.Name)
 		for _, token := range p.tokens {
 			if own.Value != "" && from.isWithin(token, fields[0]) {
 				own.Cited = append(own.Cited, token.index)
@@ -147,7 +156,7 @@ func learn(t doc.Type, from *source, a Answer) *Example {
 	}
 	return &Example{
 		ID: a.ID, At: a.At.UTC(), Partial: a.IsPartial, Confirmed: a.IsConfirmed, Reviewed: a.IsReviewed,
-		Corrected: len(a.Corrected) > 0, Pages: len(from.pages),
+		Corrected: len(a.Corrected) > 0, Disputed: a.IsDisputed, Pages: len(from.pages),
 		Fingerprint: p.fingerprint, Content: bytes.Clone(packed.Bytes()), Fields: summariseAnswers(c.Answers),
 	}
 }

@@ -122,9 +122,9 @@ func (r *reader) samplesOf(field string) (samples []*sample) {
 	return samples
 }
 
-// checkOtherText returns the doubts about the whole document. Nobody has approved the text of a partial example.
+// checkOtherText returns the doubts about the whole document. Nobody has approved the text of a partial or disputed example.
 func (r *reader) checkOtherText() (doubts []Doubt) {
-	whole := filter(r.near, func(n *neighbour) bool { return !n.Partial })
+	whole := filter(r.near, func(n *neighbour) bool { return !n.Partial && !n.Disputed })
 	if len(whole) == 0 {
 		return []Doubt{{Reason: ReasonFewExamples}}
 	}

@@ -50,7 +50,7 @@ func (f *finding) requireSupport(against []*sample, unexplained int) {
 	for _, other := range against { // the teacher may have changed its mind
 		f.doubtIf(count(f.supporters, func(s *sample) bool { return s.isNewerThan(other) }) < penalty, ReasonContradicted)
 	}
-	isWeak := len(f.supporters) < needed+penalty*len(against)+unexplained
+	isWeak := count(f.supporters, func(s *sample) bool { return !s.answer.Unsupported }) < needed+penalty*len(against)+unexplained
 	f.doubtIf(isWeak && len(against) > 0, ReasonContradicted)
 	f.doubtIf(isWeak, ReasonFewExamples)
 }
