@@ -65,7 +65,8 @@ type Field struct {
 type Alternative struct {
 	Value      string  `json:"value"`
 	Confidence float64 `json:"confidence"`
-	// Source is FromLLMLocal or FromLLMCloud if a language model suggested the value, and empty otherwise.
+	// Source is FromLLMLocal or FromLLMCloud if a language model suggested the value, FromPerson if a reviewer entered it
+	// and the field's new format cannot hold it, and empty otherwise.
 	Source Source `json:"source,omitempty"`
 	// Model names the model of a route that read the value in place of the one shown. Value is then empty if that model
 	// read none. Page and Box locate the value, if it is printed.

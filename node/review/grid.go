@@ -44,6 +44,8 @@ func (d *Dispatcher) CheckGridApproval(ctx context.Context, rec doc.Record, by s
 		return doc.Errorf(doc.Conflict, "another user is reviewing this document")
 	case rec.Result.TypeRevision != t.Revision():
 		return doc.Errorf(doc.Conflict, "the type has changed since this document was read: update or open the document")
+	case slices.ContainsFunc(rec.Result.Added, func(a doc.AddedField) bool { return a.NeedsReview }):
+		return doc.Errorf(doc.Conflict, "a change of the type has replaced a value or left it in doubt: open the document")
 	case slices.ContainsFunc(rec.Result.Fields, isHidden):
 		return doc.Errorf(doc.Conflict, "the grid cannot show all values of this document: open the document")
 	}

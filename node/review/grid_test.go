@@ -60,6 +60,9 @@ func TestCheckGridApproval_AllowsOnlyTextThatIsQuotedInFull(t *testing.T) {
 func TestApproveInGrid_RefusesWhatTheGridHasNotShown(t *testing.T) {
 	t.Parallel()
 	changes := map[string]func(*doc.Record){
+		"a replaced value": func(r *doc.Record) {
+			r.Result.Added = []doc.AddedField{{Field: r.Result.Fields[0].Name, NeedsReview: true}}
+		},
 		"no revision":      func(r *doc.Record) { r.Revision = 0 },
 		"another revision": func(r *doc.Record) { r.Revision++ },
 		"an edited type":   func(r *doc.Record) { r.Result.TypeRevision = "earlier" },

@@ -80,6 +80,8 @@ func (u *typeUpdate) updateField(spec doc.FieldSpec) []doc.Field {
 	isSame := fits && len(stored) > 0 && fields.HaveSameData(stored, read)
 	isWeaker := fits && !u.wasAnswered() && slices.ContainsFunc(stored, isFromModel) && !slices.ContainsFunc(read, isAccepted)
 	switch {
+	case u.isHeld(former.Name, "") && len(old) > 0 && len(displacedEntries(old[0])) > 0:
+		return u.restoreEntries(displacedEntries(old[0]), read, spec)
 	case existed && !wasAdded && len(old) == 0 && u.wasDeleted(former):
 		u.review.Approved = over(u.review.Approved, map[string]string{spec.Name: ""})
 	case fits && isRequested && u.isHeld(former.Name, "") && len(stored) > 0 &&
@@ -87,7 +89,7 @@ func (u *typeUpdate) updateField(spec doc.FieldSpec) []doc.Field {
 	case !fits && (u.before.Review != nil && !wasAdded || !isRequested):
 		u.forget(spec.Name)
 		u.markAdded(spec.Name, "", true)
-		return withAlternatives(read, old, spec)
+		return withDisplaced(read, old, spec)
 	case isRequested && !isWeaker && (!isSame || wasAdded):
 		u.forget(spec.Name)
 		if corrected, ok := u.withCorrections(read, spec); ok && !existed {

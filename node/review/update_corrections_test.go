@@ -10,15 +10,16 @@ import (
 	"github.com/recto-edge/recto/node/internal/typechange"
 )
 
-// slipOf parses values such as "zip#=012 items:name=Nut,n=1;name=Bolt,n=2" into a type and its extraction. A name ends
-// in # for a number, in ! for a field with a label, and in + for a value that the type does not define.
+// slipOf parses values such as "zip#=012 items:name=Nut,n=1;name=Bolt,n=2" into a type and its extraction. A name is
+// followed by # for a number, by ! for a field with a label, and by + for a value that the type does not define.
 func slipOf(text string) (doc.Type, *doc.Result) {
 	parse := func(item string, specs *[]doc.FieldSpec) []doc.Field {
 		name, raw, _ := strings.Cut(item, "=")
 		spec, v := doc.FieldSpec{Name: strings.TrimRight(name, "#!+"), Type: doc.Text}, raw
-		if strings.HasSuffix(name, "#") {
+		if strings.Contains(name, "#") {
 			spec.Type, v = doc.Number, strings.TrimLeft(raw, "0")
-		} else if strings.HasSuffix(name, "!") {
+		}
+		if strings.HasSuffix(name, "!") {
 			spec.Labels = []string{"label"}
 		}
 		if !strings.HasSuffix(name, "+") && isRemovedFrom(*specs, spec.Name) {
@@ -78,26 +79,35 @@ func TestUpdateLosesNoValueSilently(t *testing.T) {
 	nut, none := map[string]string{"a": "Nut", "n": "1"}, doc.Correction{}
 	nine := rows(nut, map[string]string{"a": "Bolt", "n": "9"})
 	typed := doc.Correction{Fields: map[string]*string{"note": new("typed")}}
+	suffixed := doc.Correction{Fields: map[string]*string{"lot": new("050-B")}}
+	suffixedCell := rows(nut, map[string]string{"a": "Bolt", "n": "2-B"})
+	const numbers = "t:a=Nut,n#=1;a=Bolt,n#=2"
 	for name, c := range map[string]struct {
 		correction    doc.Correction
 		versions      string // of the type, with what each extracts
 		want, waitFor string
 	}{
-		"undefined values":   {none, "t:a=Nut,per+=100 terms+=net > x=1 t:a=Nut", "x=1 t:a=Nut,per=100 terms=net", ""},
-		"leading zeros":      {none, "zip#=012 t:n#=07 > zip=012 t:n=07", "zip=012 t:n=07", ""},
-		"unfit format":       {none, "code=A > code#=", "code=|A", "code"},
-		"better labels":      {none, "x= y=1 t:a=Nut,n= > x!=5 y!=2 t:a!=Nut,n!=1", "x=5 y=1 t:a=Nut,n=1", ""},
-		"renamed entry":      {typed, "note= > remark=", "remark=|typed", "remark"},
-		"renamed correction": {typed, "note=read > remark=read", "remark=read|typed", "remark"},
-		"unrelated field":    {typed, "note=read > depot=North", "depot=North", ""},
-		"renamed table":      {nine, table + " > u:a=Nut,n=1;a=Bolt,n=2", "u:a=Nut,n=1;a=Bolt,n=9", "u"},
-		"returning table":    {nine, table + " > x=1 > " + table, "t:a=Nut,n=1;a=Bolt,n=9", "t"},
-		"unrelated table":    {nine, table + " > x=1 > u:b=Tax", "u:b=Tax", ""},
-		"renamed column":     {nine, table + " > t:a=Nut,q=1;a=Bolt,q=2", "t:a=Nut,q=1;a=Bolt,q=2|9", "t"},
-		"returning column":   {nine, table + " > t:a=Nut;a=Bolt > " + table, "t:a=Nut,n=1;a=Bolt,n=2|9", "t"},
-		"unrelated column":   {nine, table + " > t:a=Nut;a=Bolt > t:a=Nut,b=X;a=Bolt,b=Y", "t:a=Nut,b=X;a=Bolt,b=Y", ""},
-		"ambiguous row":      {rows(nut), "t:a=Nut,n=1;a=Nut,n=1 > t:a=Nut,n=1,b=X;a=Nut,n=1,b=Y", "t:a=Nut,n=1", "t"},
-		"deleted table":      {doc.Correction{Fields: map[string]*string{"t": nil}}, table + " > x=1 " + table, "x=1", ""},
+		"undefined values":    {none, "t:a=Nut,per+=100 terms+=net > x=1 t:a=Nut", "x=1 t:a=Nut,per=100 terms=net", ""},
+		"leading zeros":       {none, "zip#=012 t:n#=07 > zip=012 t:n=07", "zip=012 t:n=07", ""},
+		"unfit format":        {none, "code=A > code#=", "code=|A", "code"},
+		"displaced entry":     {suffixed, "lot=050 > lot#=050", "lot=50|050-B", "lot"},
+		"entry stays offered": {suffixed, "lot=050 > lot#=050 > lot#!=7", "lot=7|050-B", "lot"},
+		"entry fits again":    {suffixed, "lot=050 > lot#=050 > lot=050", "lot=050-B", ""},
+		"displaced cell":      {suffixedCell, table + " > " + numbers, "t:a=Nut,n=1;a=Bolt,n=|2-B", "t"},
+		"cell stays offered":  {suffixedCell, table + " > " + numbers + " > t:a=Nut,n#!=1;a=Bolt,n#!=2", "t:a=Nut,n=1;a=Bolt,n=|2-B", "t"},
+		"cell fits again":     {suffixedCell, table + " > " + numbers + " > " + table, "t:a=Nut,n=1;a=Bolt,n=2-B", "t"},
+		"better labels":       {none, "x= y=1 t:a=Nut,n= > x!=5 y!=2 t:a!=Nut,n!=1", "x=5 y=1 t:a=Nut,n=1", ""},
+		"renamed entry":       {typed, "note= > remark=", "remark=|typed", "remark"},
+		"renamed correction":  {typed, "note=read > remark=read", "remark=read|typed", "remark"},
+		"unrelated field":     {typed, "note=read > depot=North", "depot=North", ""},
+		"renamed table":       {nine, table + " > u:a=Nut,n=1;a=Bolt,n=2", "u:a=Nut,n=1;a=Bolt,n=9", "u"},
+		"returning table":     {nine, table + " > x=1 > " + table, "t:a=Nut,n=1;a=Bolt,n=9", "t"},
+		"unrelated table":     {nine, table + " > x=1 > u:b=Tax", "u:b=Tax", ""},
+		"renamed column":      {nine, table + " > t:a=Nut,q=1;a=Bolt,q=2", "t:a=Nut,q=1;a=Bolt,q=2|9", "t"},
+		"returning column":    {nine, table + " > t:a=Nut;a=Bolt > " + table, "t:a=Nut,n=1;a=Bolt,n=2|9", "t"},
+		"unrelated column":    {nine, table + " > t:a=Nut;a=Bolt > t:a=Nut,b=X;a=Bolt,b=Y", "t:a=Nut,b=X;a=Bolt,b=Y", ""},
+		"ambiguous row":       {rows(nut), "t:a=Nut,n=1;a=Nut,n=1 > t:a=Nut,n=1,b=X;a=Nut,n=1,b=Y", "t:a=Nut,n=1", "t"},
+		"deleted table":       {doc.Correction{Fields: map[string]*string{"t": nil}}, table + " > x=1 " + table, "x=1", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			versions := strings.Split(c.versions, " > ")

@@ -103,9 +103,12 @@ func (u *typeUpdate) convertRow(row []doc.Field, former, spec doc.FieldSpec) (ou
 			continue
 		}
 		if converted, fits := u.convertValue(*cell, old, column); fits {
+			if u.isHeld(former.Name, old.Name) {
+				converted = u.restoreCell(converted, column)
+			}
 			out = append(out, converted)
 		} else {
-			out = append(out, withAlternatives(nil, []doc.Field{*cell}, column)...)
+			out = append(out, withDisplaced(nil, []doc.Field{*cell}, column)...)
 			u.markAdded(spec.Name, column.Name, true)
 		}
 	}
@@ -147,7 +150,7 @@ func (u *typeUpdate) addColumns(table doc.Field, spec doc.FieldSpec) doc.Field {
 				cell = validate.Cell(read.Rows[matches[i]], a.Column)
 			}
 			old := validate.Cell(row, a.Column)
-			if cell != nil && (old == nil || old.Value != cell.Value && (u.wasAnswered() || !isAnswer(*old))) {
+			if cell != nil && (old == nil || old.Value != cell.Value && u.mayReplaceCell(*old)) {
 				added := *cell
 				staysHeld = false
 				if accept.IsGuessed(read) {
@@ -156,7 +159,7 @@ func (u *typeUpdate) addColumns(table doc.Field, spec doc.FieldSpec) doc.Field {
 				table.Rows[i] = validate.SortCells(spec, append(without(row, a.Column), added))
 			}
 			if cell = validate.Cell(table.Rows[i], a.Column); cell != nil {
-				cells = append(cells, *cell)
+				cells, isMissing = append(cells, *cell), isMissing || len(displacedEntries(*cell)) > 0
 			}
 		}
 		isMissing = isMissing || len(cells) < len(table.Rows) && spec.Columns[validate.Column(spec, a.Column)].Required
@@ -164,6 +167,11 @@ func (u *typeUpdate) addColumns(table doc.Field, spec doc.FieldSpec) doc.Field {
 		u.markAdded(a.Field, a.Column, isMissing || staysHeld || wasCorrected || u.isInDoubt(spec, cells))
 	}
 	return table
+}
+
+// mayReplaceCell reports whether a new reading may replace the stored cell.
+func (u *typeUpdate) mayReplaceCell(cell doc.Field) bool {
+	return !isEntered(cell) && len(displacedEntries(cell)) == 0 && (u.wasAnswered() || !isAnswer(cell))
 }
 
 // alignRows returns for each stored row the index of the same row in read, or -1. Rows with equal cells match in their
