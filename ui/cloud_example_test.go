@@ -15,7 +15,7 @@ func exampleCloud(frame Frame) LLMSettings {
 		},
 		Models: []LLMModel{{Name: "lan", Model: "small", At: "10.0.0.5", On: true, LAN: true}, {Name: "far", Model: "large", At: "api.example", In: "1.00", Out: "2.00"}, {Name: "odd", Changed: true}},
 		Rules:  []EgressRule{{LLMSelector{Type: "Invoice", Field: "Total", Source: "email"}, "text"}}, Types: []Option{{Value: "invoice", Text: "Invoice"}}, Caps: []SpendingLimit{{Per: "month", Amount: "10.00 EUR", Spent: "0.01 EUR"}},
-		Routing: ModelRouting{Warnings: []string{"far is off"}, Since: time.Now(), Steps: []RouteStep{{Number: 1, Model: "lan", Cost: "0.00 EUR"}}, Routes: []ModelRoute{
+		Routing: ModelRouting{LacksDefault: true, Warnings: []string{"far is off"}, Since: time.Now(), Steps: []RouteStep{{Number: 1, Model: "lan", Cost: "0.00 EUR"}}, Routes: []ModelRoute{
 			{IsDefault: true, Models: []RouteModel{{Name: "lan", On: true, LAN: true}}},
 			{Type: "invoice", Title: "Invoice", Compare: true, Models: []RouteModel{{Name: "far", Level: "page", Exceptions: []EgressRule{{Form: "never"}}}}},
 		}},

@@ -8,6 +8,8 @@ type ModelRouting struct {
 	Warnings []string
 	Steps    []RouteStep // for the documents that have arrived since Since
 	Since    time.Time
+	// LacksDefault means that no model reads the types without a route.
+	LacksDefault bool
 }
 
 // ModelRoute is the order in which models are asked about the documents of a type.

@@ -104,4 +104,9 @@ func TestRouteSettingsInTheBrowser(t *testing.T) {
 	if got := p.modelRoutes(); len(got.Routes) != 2 {
 		t.Errorf("after the refused deletion of a type, the routes are %+v", got)
 	}
+
+	c.until("a model reads all types", `!document.querySelector('[data-no-default]')`)
+	p.command("", "llm", "route", "compatible-gpt-4o")
+	b.do("remove the route of a model on standby", chromedp.Navigate(site+"/cloud"), chromedp.Click(chromedp.CSS(`[data-route=""] button`)))
+	shows("#routes [data-no-default]", "No model reads the types without a route")
 }

@@ -136,7 +136,9 @@ func (h handlers) addRoutes(r *api.Request, view *ui.LLMSettings, settings doc.L
 		return err
 	}
 	view.Routing.Warnings = routes.Warnings
-	if _, allHaveRoutes := settings.RouteFor(""); !allHaveRoutes && len(routes.Default) > 0 {
+	_, allHaveRoutes := settings.RouteFor("")
+	view.Routing.LacksDefault = !allHaveRoutes && len(routes.Default) == 0
+	if !allHaveRoutes && len(routes.Default) > 0 {
 		view.Routing.Routes = append(view.Routing.Routes, routeView(settings, doc.ModelRoute{Models: routes.Default}, names))
 		view.Routing.Routes[0].IsDefault = true
 	}
