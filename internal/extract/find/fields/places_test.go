@@ -19,6 +19,8 @@ func TestExtract_DoubtsANumberThatBeginsALongerText(t *testing.T) {
 	for entry, want := range map[string]bool{
 		"12 Dock Road": true, "12 rue Victor Hugo": true, "12 Broadway": true, "12 Dock Road, Leeds": true,
 		"12": false, "12 kg": false, "12 kg net": false, "GBP 1,450.00": false,
+		"£1,250 per month": false, "28.50 per hour": false, "850,00 € par mois": false, "EUR 99.00 incl. VAT": false, "40 per week": false,
+		"99,00 EUR inkl. MwSt.": false, "2.280,00 EUR (3 Monatsmieten)": false,
 	} {
 		words := papertest.Pages("Slip\n\nEntry:   " + entry + "\nDriver:   Ines Marlowe")
 		fs := fields.Extract(words, docType, lesson.Knowledge{}, nil).Fields

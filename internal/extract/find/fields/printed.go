@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/measure"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/learned/induction"
@@ -77,15 +78,19 @@ func (r *reader) verifyPrinted(fs []doc.Field, reading *template.Reading) {
 }
 
 // beginsLongerText reports whether the number f of a user's type is followed in its entry by words that are neither its
-// unit nor the next label, as in "12 Dock Road". A number within a sentence begins no entry.
+// unit nor the next label, as in "12 Dock Road". A number within a sentence begins no entry, and neither does an amount
+// or a rate.
 func (r *reader) beginsLongerText(f doc.Field) bool {
 	if f.Type != doc.Number || f.Box == nil || f.Raw == "" || !types.IsCustom(r.page.Type) {
 		return false
 	}
 	printed := r.printedText(f, true)
-	rest := strings.TrimLeftFunc(printed.Raw+printed.After, func(c rune) bool { return !unicode.IsDigit(c) }) // a currency may lead
-	rest = strings.TrimLeftFunc(rest, func(c rune) bool { return !unicode.IsLetter(c) && c != '(' })
+	rest := strings.TrimLeftFunc(printed.Raw+printed.After, func(c rune) bool { return !unicode.IsLetter(c) && c != '(' })
 	words, before := strings.Fields(rest), printed.Before[strings.LastIndexByte(printed.Before, ':')+1:]
+	isAmount := value.DecimalsIn(printed.Raw) == value.UsualDecimals || len(value.FindCurrencies(before+printed.Raw+printed.After, value.Hints{})) > 0
+	if isAmount || measure.UnitsAfter(rest).IsRate() {
+		return false
+	}
 	return len(words) > 1 && !value.HasLetters(before, 1) && !strings.Contains(rest, ":") &&
 		value.HasLetters(words[0], 2) && !strings.HasPrefix(rest, "(") && !value.IsUnit(strings.TrimRight(words[0], ".,"))
 }
