@@ -201,3 +201,37 @@ func TestStatus_OfAnUnconvertedNumberWithoutAModel(t *testing.T) {
 		}
 	}
 }
+
+func TestVerdict_OnAnAmountWithItsCurrencyBelowAScale(t *testing.T) {
+	t.Parallel()
+	const table = "Income (in thousands) // Item | 2026 | 2025 // Revenue | 48,512 | 44,107 // Costs | 5,210 | 4,388 // "
+	for _, c := range []numberCase{
+		{"audit_fee_usd", "", table + " // The audit fee was USD 85,000.", numbers{85000}, nil},
+		{"valeur_nominale_eur", "", table + " // Capital : | 500 € // Valeur nominale : | 10 €", numbers{10}, nil},
+		{"honoraires_eur", "", table + "Honoraires : | 185 euros", numbers{185}, nil},
+		{"fee_usd", "", table + "Fee | $ 512 | $ 498", numbers{512000}, numbers{512}},
+		{"fee_usd", "", table + "Fee: | $512 | $498", numbers{512000}, numbers{512}},
+		{"fee_usd", "", "(in thousands) // Item | 2026 // Rent | $830 // Tax | $301 // Fee | $512", numbers{512000}, numbers{512}},
+		{"fee_usd", "", "Fee (in thousands): $512", numbers{512000}, numbers{512}},
+	} {
+		c.run(t)
+	}
+}
+
+func TestVerdict_OnMillionsBesideACurrency(t *testing.T) {
+	t.Parallel()
+	for _, c := range []numberCase{
+		{"insured_value_usd", "", "Insured value: | USD 1.5m", numbers{1.5e6}, numbers{1.5}},
+		{"insured_value_usd", "", "Insured value: | USD 1.5 M", numbers{1.5e6}, numbers{1.5}},
+		{"insured_value_usd", "", "Insured value: 1.5m USD", numbers{1.5e6}, numbers{1.5}},
+		{"insured_value", "", "The cover is £2.25m.", numbers{2.25e6}, numbers{2.25}},
+		{"cover_millions", "", "Cover: USD 1.5m", numbers{1.5}, numbers{1.5e6}},
+		{"price_eur", "", "Price: EUR 4.50 m", numbers{4.5}, nil},
+		{"price_eur", "", "Price: EUR 12 m²", numbers{12}, nil},
+		{"price_eur", "", "Cable | EUR 12 | m", numbers{12}, nil},
+		{"length", "", "Cable 4.50 EUR 25 m", numbers{25}, nil},
+		{"length", "", "Cable 25 m EUR 4.50", numbers{25}, nil},
+	} {
+		c.run(t)
+	}
+}

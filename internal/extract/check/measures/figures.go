@@ -33,6 +33,7 @@ type figure struct {
 	row    *layout.Row
 	box    doc.Box
 	digits string
+	start  int    // the offset of the digits in the text of the row
 	isBare bool   // the wanted number is the digits alone, and not their product with a multiplier
 	label  string // the text before the digits in their cell, or else the nearest cell with a word
 	after  string // the rest of the cell, or else the next cell if that is one word
@@ -63,7 +64,7 @@ func findFigures(row *layout.Row, n float64) (out []figure) {
 	for _, span := range value.NumberSpans(row.Text) {
 		printed := row.Text[span[0]:span[1]]
 		start, end := span[0]+strings.IndexFunc(printed, value.IsDigit), span[0]+strings.LastIndexFunc(printed, value.IsDigit)+1
-		p := figure{row: row, digits: row.Text[start:end], after: textAfter(row.Text[end:])}
+		p := figure{row: row, digits: row.Text[start:end], start: start, after: textAfter(row.Text[end:])}
 		factor, _ := measure.MultiplierAfter(p.after)
 		hasValue := func(want float64) bool {
 			return slices.ContainsFunc([]byte(".,"), func(decimal byte) bool {
@@ -98,12 +99,16 @@ func labelBefore(text string) string {
 	return cells[0]
 }
 
-// headingOf returns the heading of the table column in which p stands, or "".
-func (d *document) headingOf(p figure) string {
+func (d *document) findTables() *structure.TableSet {
 	if d.tables == nil {
 		d.tables = structure.FindTables(d.text())
 	}
-	if at, isInTable := d.tables.At(p.row.Page, p.box); isInTable {
+	return d.tables
+}
+
+// headingOf returns the heading of the table column in which p stands, or "".
+func (d *document) headingOf(p figure) string {
+	if at, isInTable := d.findTables().At(p.row.Page, p.box); isInTable {
 		return at.Table.Columns[at.Column].Heading()
 	}
 	return ""

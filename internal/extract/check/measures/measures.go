@@ -77,11 +77,12 @@ func (d *document) lacksConversion(r measure.Request, f doc.Field) bool {
 // hasScale reports whether n, the magnitude of p with or without its multiplier, may be in the scale that r asks for.
 func (d *document) hasScale(r measure.Request, p figure, n float64) bool {
 	factor, isUnclear := measure.MultiplierAfter(p.after)
+	isMillions := measure.IsAmountInMillions(p.row.Text, p.start, p.start+len(p.digits))
 	switch {
-	case isUnclear || r.HasUnit():
+	case isUnclear && !isMillions || r.HasUnit():
 		return true
 	case r.Scale == 0: // package value doubts the other multipliers
-		return factor == 1 || !p.isBare || r.IsVerbatim || len(value.FindCurrencies(p.after, value.Hints{})) == 0
+		return factor == 1 || !p.isBare || r.IsVerbatim || !isMillions && len(value.FindCurrencies(p.after, value.Hints{})) == 0
 	case factor > 1:
 		return p.isBare && factor == r.Scale || !p.isBare && r.Scale == 1
 	case r.Scale < 1:

@@ -55,7 +55,7 @@ func readStatements(row *layout.Row) (out []statement) {
 }
 
 // scaleOf returns the factor that the page clearly states for p, or 0. The nearest statement above p decides. A figure
-// within a sentence has none, and neither has an amount with its currency and cents.
+// within a sentence has none, and neither has an amount with its currency and cents. Only its own line scales a separate amount.
 func (d *document) scaleOf(r measure.Request, p figure) float64 {
 	isInSentence := len(strings.Fields(p.label)) > maxLabelWords || len(strings.Fields(p.after)) > maxWordsAfter
 	isExactAmount := value.DecimalsIn(p.digits) == value.UsualDecimals && len(value.FindCurrencies(p.row.Text, value.Hints{})) > 0
@@ -65,12 +65,24 @@ func (d *document) scaleOf(r measure.Request, p figure) float64 {
 	if measure.StatesNoScale(p.label) || measure.StatesNoScale(d.headingOf(p)) {
 		return 1
 	}
+	isSeparate := d.isSeparateAmount(p)
 	for _, s := range slices.Backward(d.statements) {
-		if !s.IsVague && s.governs(p) {
+		if !s.IsVague && s.governs(p) && (!isSeparate || s.row == p.row) {
 			return s.Factor
 		}
 	}
 	return 0
+}
+
+// isSeparateAmount reports whether p has its own currency and is no part of a table. A line such as "Fee: 10 €" is none,
+// even if it is aligned with one.
+func (d *document) isSeparateAmount(p figure) bool {
+	const labelAndEntry = 2
+	if len(p.row.Cells) > labelAndEntry || !measure.HasCurrency(p.row.Text, p.start, p.start+len(p.digits)) {
+		return false
+	}
+	_, isInTable := d.findTables().At(p.row.Page, p.box)
+	return !isInTable || len(p.row.Cells) == 1 || strings.HasSuffix(p.label, ":")
 }
 
 // governs reports whether s applies to p. The label of a figure applies to its line, the heading of a column to that

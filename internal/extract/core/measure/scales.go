@@ -61,6 +61,36 @@ func MultiplierAfter(text string) (factor float64, isUnclear bool) {
 	return factor, len(word) <= len("mm") && !hasCurrency && (!isAttached || UnitsIn([]string{word}) != nil)
 }
 
+// HasCurrency reports whether a currency stands beside the digits text[start:end], or after their multiplier. A currency
+// between two numbers may belong to the other number, and does not count.
+func HasCurrency(text string, start, end int) bool {
+	if factor, _ := MultiplierAfter(text[end:]); factor > 1 {
+		end += wordAfterNumber.FindStringSubmatchIndex(text[end:])[5]
+	}
+	if match := wordAfterNumber.FindStringSubmatch(text[end:]); match != nil && is(value.Squash(match[2]), "currencies") {
+		return !startsWithNumber.MatchString(text[end+len(match[0]):])
+	}
+	return slices.ContainsFunc(value.FindCurrencies(text, value.Hints{}), func(c value.Found) bool {
+		if c.End <= start {
+			return strings.Trim(text[c.End:start], " \u00a0(-") == "" && !endsInNumber.MatchString(text[:c.Start])
+		}
+		return c.Start >= end && strings.TrimSpace(text[end:c.Start]) == "" && !startsWithNumber.MatchString(text[c.End:])
+	})
+}
+
+var (
+	endsInNumber     = regexp.MustCompile(`\d ?$`)
+	startsWithNumber = regexp.MustCompile(`^\s*\d`)
+	letterM          = regexp.MustCompile(`^([ \x{a0}]?)[mM](?:$|[^\pL\pN/])`)
+)
+
+// IsAmountInMillions reports whether the digits text[start:end] have a currency and an "m", which is then no metre. The
+// exception is a price such as "EUR 4.50 m".
+func IsAmountInMillions(text string, start, end int) bool {
+	match := letterM.FindStringSubmatch(text[end:])
+	return match != nil && (match[1] == "" || value.DecimalsIn(text[start:end]) != value.UsualDecimals) && HasCurrency(text, start, end)
+}
+
 // NamesFraction reports whether text has a word such as "cents".
 func NamesFraction(text string) bool {
 	isFraction := func(word string) bool { return loadWords().FieldScales[word] > 0 && !isMultiple(word) }
