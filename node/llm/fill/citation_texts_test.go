@@ -110,6 +110,7 @@ func TestVerdict_OnDatesWithinAPrintedPeriod(t *testing.T) {
 func TestVerdict_OnOptions(t *testing.T) {
 	t.Parallel()
 	const sexes, decisions = `"male","female","other"`, `"approved","rejected","pending"`
+	const hours = `"full_time","part_time"`
 	for _, c := range []struct {
 		options, name, passage string
 		right, wrong           any
@@ -134,6 +135,12 @@ func TestVerdict_OnOptions(t *testing.T) {
 		{`"approved","not_approved"`, "status", "The plan is not approved", "not_approved", "approved", false},
 		{`"approved","not_approved"`, "status", "The plan is approved", "approved", "not_approved", false},
 		{`"urgent","routine"`, "priority", "This repair is not urgent.", "routine", "urgent", false},
+		{hours, "employment", "This is a full-time position.", "full_time", "part_time", false},
+		{hours, "employment", "This is a permanent, part-time position.", "part_time", "full_time", false},
+		{hours, "employment", "This is not a full-time position.", "part_time", nil, false},
+		{hours, "employment", "The hours are 60 % of a full-time position.", "part_time", nil, false},
+		{hours, "employment", "The hours are half of a full-time position.", "part_time", nil, false},
+		{hours, "employment", "A full-time position may be offered later.", "part_time", nil, false},
 		{decisions, "status", "Claim no 12 was approved", "approved", nil, true},
 		{decisions, "status", "It was not approved in May, but it was approved in June", "approved", nil, true},
 		{decisions, "status", "We will write when it is approved", "pending", nil, false},
@@ -166,6 +173,11 @@ func TestVerdict_OnBooleansInSentences(t *testing.T) {
 		{"is_furnished", "The flat is let unfurnished.", no, yes},
 		{"unfurnished", "The flat is not furnished.", yes, no},
 		{"has_garage", "There is no garage.", no, yes},
+		{"möbliert", "Die Wohnung ist nicht möbliert.", no, yes},
+		{"moebliert", "Die Wohnung ist nicht möbliert.", no, yes},
+		{"gueltig", "Die Karte ist nicht gültig.", no, yes},
+		{"inspection_passed", "Inspection passed", yes, no},
+		{"inspection_failed", "Inspection passed.", no, yes},
 		{"auto_renewal", "The lease does not renew automatically.", no, nil},
 		// These sentences leave the answer to the model.
 		{"pets_allowed", "Pets are not allowed without written consent.", []any{true, false}, nil},
@@ -212,5 +224,18 @@ func TestVerdict_OnAValueThroughWhichALineIsDrawn(t *testing.T) {
 	got := verdictOn(t, d, models.complete(t, routeOf("first", "second"), d))
 	if len(got.Doubts) != 1 || !strings.Contains(got.Doubts[0].Message, "struck out") {
 		t.Errorf("got %s with the doubts %v", got.Data, got.Doubts)
+	}
+}
+
+func TestVerdict_OnABooleanThatCitesOnlyItsLabel(t *testing.T) {
+	t.Parallel()
+	for _, lines := range [][]string{
+		{"Inspection passed | pending"}, {"Inspection passed: pending"}, {"☐ Inspection passed"}, {"Inspection passed", "No"},
+	} {
+		_, got := completeScripted(t, schemaWith(`"inspection_passed":{"type":"boolean"}`), append([]string{"Memo", ""}, lines...),
+			object{"inspection_passed": cited{"Inspection passed", false}})
+		if len(got.Doubts) > 0 {
+			t.Errorf("%q: false has the doubts %v", lines, got.Doubts)
+		}
 	}
 }

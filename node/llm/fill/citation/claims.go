@@ -41,13 +41,16 @@ var loadSenses = sync.OnceValue(func() map[string]sense {
 	return senses
 })
 
-var inflection = regexp.MustCompile(`^(.{3,}?)(?:ed|e*s?)$`)
+var (
+	inflection    = regexp.MustCompile(`^(.{3,}?)(?:ed|e*s?)$`)
+	spelledUmlaut = regexp.MustCompile(`([aou])e(\pL)`) // as in "moebliert"
+)
 
 func stemOf(word string) string {
 	if match := inflection.FindStringSubmatch(word); match != nil && !strings.HasSuffix(word, "ss") {
-		return match[1]
+		word = match[1]
 	}
-	return word
+	return spelledUmlaut.ReplaceAllString(word, "$1$2")
 }
 
 // senseOf returns the sense of a normalised word.
@@ -126,6 +129,38 @@ func (c claim) answerIn(passage string) string {
 		hasPredicate := slices.ContainsFunc(clause, func(word string) bool { return c.has(word) && senseOf(word).isPredicate })
 		isBare := c.hasPredicate() && c.fills(clause) && !hasWord(clause, "copulas")
 		return c.isWholeIn(clause) || isSingle && (isBare || hasPredicate)
+	})
+}
+
+// answerInNote is like answerIn for a passage with only the subject and the predicate of c, such as "Inspection passed".
+func (c claim) answerInNote(passage string) string {
+	words := tokensOf(passage)
+	switch {
+	case len(c.senses) <= 1 || !c.hasPredicate() || !c.isWholeIn(words) || !c.fills(words):
+		return ""
+	case newClaim(passage).isNegated == c.isNegated:
+		return "yes"
+	}
+	return "no"
+}
+
+// isReplacedIn reports whether a plain statement has the option other in place of c, as "This is a full-time position" has
+// for "part time". The two options must share a word, and each must have a word of its own.
+func (c claim) isReplacedIn(passage, other string) bool {
+	words, name := tokensOf(contraction.Replace(passage)), tokensOf(other)
+	isOpen := value.HasDigit(passage) || hasWord(words, "conditions") || hasWord(words, "modals") || slices.ContainsFunc(words, isNegation)
+	if isOpen || !slices.ContainsFunc(name, c.has) || c.fills(name) || c.isWholeIn(words) {
+		return false
+	}
+	return slices.ContainsFunc(splitClauses(strings.ReplaceAll(passage, ",", "")), func(clause []string) bool {
+		const maxDistance = 3 // "is a permanent full-time position", but not "is half of a full-time position"
+		for i := range clause {
+			if slices.Equal(clause[i:min(len(clause), i+len(name))], name) {
+				before := slices.DeleteFunc(slices.Clone(clause[max(0, i-maxDistance):i]), func(word string) bool { return len(word) == 1 })
+				return hasWord(before, "copulas")
+			}
+		}
+		return false
 	})
 }
 

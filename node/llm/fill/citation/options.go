@@ -30,6 +30,9 @@ func (j *Judge) weighBoolean(s doc.FieldSpec, v, passage string) Bearing {
 		return Supports
 	}
 	stated := asked.answerIn(passage)
+	if noted := asked.answerInNote(passage); stated == "" && noted != "" && !j.mayBeLabel(passage) {
+		stated = noted
+	}
 	return supportsUnless(stated != "" && stated != v && !j.isQuestionOfForm(passage))
 }
 
@@ -40,7 +43,9 @@ func (j *Judge) weighOption(s doc.FieldSpec, v, passage string) Bearing {
 		return supportsUnless(!slices.ContainsFunc(named, func(o string) bool { return value.Squash(o) == value.Squash(v) }))
 	}
 	own := newClaim(v)
-	isOtherStated := !own.isMentionedIn(passage) && slices.ContainsFunc(optionsOf(s), func(o string) bool { return newClaim(o).isAffirmedBy(passage) })
+	isOtherStated := slices.ContainsFunc(optionsOf(s), func(o string) bool {
+		return !own.isMentionedIn(passage) && newClaim(o).isAffirmedBy(passage) || own.isReplacedIn(passage, o)
+	})
 	return supportsUnless((own.isDeniedBy(passage) || isOtherStated) && !j.isQuestionOfForm(passage))
 }
 
@@ -82,6 +87,16 @@ func (j *Judge) isQuestionOfForm(passage string) bool {
 			}
 		}
 		return strings.ContainsAny(line.Text, ticks.On+ticks.Off+"?")
+	})
+}
+
+// mayBeLabel reports whether the line of the passage has a colon, a condition or another cell, or stands above a yes or a no.
+func (j *Judge) mayBeLabel(passage string) bool {
+	return slices.ContainsFunc(j.index.FindText(passage), func(m locate.Match) bool {
+		line := m.Lines[len(m.Lines)-1].Row
+		next := slices.Index(j.text.Rows, line) + 1
+		return len(line.Cells) > 1 || strings.Contains(line.Text, ":") || hasWord(tokensOf(line.Text), "conditions") ||
+			next < len(j.text.Rows) && j.readBoolean(j.text.Rows[next].Text) != ""
 	})
 }
 
