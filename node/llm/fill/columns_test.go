@@ -28,6 +28,14 @@ func TestVerdict_OnTheOtherYearOfATable(t *testing.T) {
 		{"revenue", "", "Annual report 2025", "Item | 2026 | 2025", 4100, nil},
 		{"revenue", "", "Accounts", "Item | 2026 | 2025", 4100, nil},
 		{"opening_stock", "", "Annual report 2026", "Item | 2026 | 2025", 4100, nil},
+		{"revenue_prev", "", "Annual report 2026", "Item | 2026 | 2025", 4100, nil},
+		{"revenue_prev_year", "", "Annual report 2026", "Item | 2026 | 2025", 4100, 5300},
+		{"revenue_fy25", "", "Annual report 2026", "Item | 2026 | 2025", 4100, nil},
+		{"ventes_n_1", "", "Bilan 2026", "Poste | 2026 | 2025", 4100, nil},
+		{"ventes_n1", "", "Bilan 2026", "Poste | 2026 | 2025", 4100, nil},
+		{"ventes", "Ventes N-1", "Bilan 2026", "Poste | 2026 | 2025", 4100, nil},
+		{"ventes_section_1", "", "Bilan 2026", "Poste | 2026 | 2025", 5300, 4100},
+		{"vorjahresumsatz", "", "Bilanz 2026", "Posten | 2026 | 2025", 4100, nil},
 		{"comparison", "", "Annual report 2026", "Item | 2026 | 2025", 4100, nil},
 	} {
 		page := []string{c.title, "", c.header, "Revenue | 5300 | 4100", "Costs | 3100 | 2900", "Taxes | 310 | 290"}

@@ -98,13 +98,27 @@ func isOtherYear(s doc.FieldSpec, table *structure.Table, column int) bool {
 // IsBelowOtherHeading reports whether text, a value of field s, is printed only below another year than s asks for. A field
 // that names no period asks for the year of the document.
 func (f *Finder) IsBelowOtherHeading(s doc.FieldSpec, text string) bool {
-	namesPeriod := len(yearsIn(s.Name+" "+s.Description)) > 0 || slices.ContainsFunc(
-		[]string{"years", "current", "prior", "prior years", "other periods", "ranks", "extremes"}, func(meaning string) bool { return mentions(s, meaning) })
+	namesPeriod := mayNamePeriod(s)
 	places := f.Find(s.Type, text)
 	return len(places) > 0 && !slices.ContainsFunc(places, func(p Location) bool {
 		table, column := f.columnOf(p)
 		return table == nil || !isOtherYear(s, table, column) && (namesPeriod || !f.isComparison(table, column, p.Page))
 	})
+}
+
+// yearCode matches normalised words such as those of "N-1", "t-1" and "FY25".
+var yearCode = regexp.MustCompile(`\b(?:[nty] ?(?:minus |moins )?[12]|(?:fy|gj)\d+)\b`)
+
+// mayNamePeriod reports whether s has a word, or a part of a compound, that may choose between the years of a table.
+func mayNamePeriod(s doc.FieldSpec) bool {
+	text := strings.Join(splitWords(s.Name+" "+s.Title+" "+s.Description), " ")
+	for word, meaning := range scopeWords() {
+		if meaning == "prior years" && strings.Contains(text, word) && !readScope(s).excluded[word] {
+			return true
+		}
+	}
+	return len(yearsIn(text)) > 0 || yearCode.MatchString(text) || slices.ContainsFunc(
+		[]string{"years", "current", "prior", "other periods", "ranks", "extremes"}, func(meaning string) bool { return mentions(s, meaning) })
 }
 
 // isComparison reports whether a column of table, which lies on the page with the given index, has the prior year's figures
