@@ -231,11 +231,26 @@ func TestVerdict_OnABooleanThatCitesOnlyItsLabel(t *testing.T) {
 	t.Parallel()
 	for _, lines := range [][]string{
 		{"Inspection passed | pending"}, {"Inspection passed: pending"}, {"☐ Inspection passed"}, {"Inspection passed", "No"},
+		{"Inspection passed | No (see note)"}, {"Inspection passed no"},
 	} {
 		_, got := completeScripted(t, schemaWith(`"inspection_passed":{"type":"boolean"}`), append([]string{"Memo", ""}, lines...),
 			object{"inspection_passed": cited{"Inspection passed", false}})
 		if len(got.Doubts) > 0 {
 			t.Errorf("%q: false has the doubts %v", lines, got.Doubts)
+		}
+	}
+}
+
+func TestVerdict_OnANoLaterInTheCitedSentence(t *testing.T) {
+	t.Parallel()
+	for _, c := range [][3]string{
+		{"inspection_passed", "Inspection passed", " with no defects."}, {"pets_allowed", "Pets are allowed", " at no extra cost."},
+	} {
+		for _, answer := range []bool{true, false} {
+			_, got := completeScripted(t, schemaWith(`"`+c[0]+`":{"type":"boolean"}`), []string{"Memo", "", c[1] + c[2]}, object{c[0]: cited{c[1], answer}})
+			if (len(got.Doubts) == 0) != answer {
+				t.Errorf("%q: %v has the doubts %v", c, answer, got.Doubts)
+			}
 		}
 	}
 }

@@ -132,7 +132,7 @@ func (m *merger) locatePrinted(s doc.FieldSpec, v request.Value, line int) (answ
 		return a, true // any yes or no on the page would match
 	} else if at, found := find(s.Type, m.searchText(s, a, v)); found && (a.support == notOnPage || overlaps(at, passage)) {
 		m.place(s, &a, at)
-	} else if found && a.objection != nil && isLabelOf(passage, at) {
+	} else if found && a.objection != nil && isLabelOf(passage, at) && (s.Type != doc.YesNo || m.isNextWord(a.Field, at)) {
 		a.objection = nil
 		m.place(s, &a, at)
 	} else if a.support == notOnPage {
@@ -232,6 +232,13 @@ func (m *merger) isPassage(s doc.FieldSpec, v request.Value) bool {
 // cited their label.
 func isLabelOf(passage, at pages.Location) bool {
 	return passage.Row == at.Row && passage.Box[2] <= at.Box[0] && !value.HasDigit(passage.Raw) && !strings.Contains(passage.Raw, ": ")
+}
+
+// isNextWord reports whether no other word of its cell stands between a cited passage and the words at a location. The "no"
+// of "passed with no defects" answers nothing.
+func (m *merger) isNextWord(passage doc.Field, at pages.Location) bool {
+	rest := value.Squash(m.finder.PrintedText(passage, true).After)
+	return rest == "" || strings.HasPrefix(rest, value.Squash(at.Raw))
 }
 
 func overlaps(a, b pages.Location) bool { return a.Page == b.Page && a.Box.Overlaps(b.Box) }
