@@ -108,6 +108,7 @@ func TestVerdict_OnAScaleThatCannotApply(t *testing.T) {
 		{"x", "", "Angaben in TEUR // Mitarbeiter | 512", numbers{512}, numbers{512000}},
 		{"employees", "", "Employees (in thousands) | 512", numbers{512000}, nil},
 		{"staff_costs", "", "in thousands // Staff costs | 512", numbers{512000}, nil},
+		{"dividend_usd", "per share", "in thousands // Dividend | 0.45", numbers{0.45}, numbers{450}},
 		{"earnings_per_share", "in dollars", "in thousands // Earnings per share | 2.15", numbers{2.15}, numbers{2150}},
 		{"shares_outstanding", "", "in thousands // Number of shares | 512", numbers{512000}, nil},
 		{"margin", "", "in thousands // Margin (%) | 12.5", numbers{12.5}, numbers{12500}},

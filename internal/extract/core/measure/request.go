@@ -15,6 +15,8 @@ type Request struct {
 	// IsVerbatim reports that the field asks for the number as it is printed.
 	IsVerbatim bool
 
+	isPerShare bool // by its description
+
 	units Units
 	signs map[Side]int // 1 or -1
 	words []string     // of the name
@@ -24,6 +26,9 @@ type Request struct {
 func NewRequest(s doc.FieldSpec) Request {
 	name, description := Tokens(s.Name+" "+s.Title), Tokens(strings.ReplaceAll(s.Description, "€", " EUR "))
 	r := Request{words: name, units: unitsOfName(name), signs: readSigns(s.Description), IsVerbatim: has(description, "verbatim")}
+	for i, word := range description {
+		r.isPerShare = r.isPerShare || is(word, "shares") && is(wordAt(description, i-1), "prices")
+	}
 	if r.units.quantity == nil {
 		r.units.quantity = unitsOfDescription(description)
 	}
@@ -89,5 +94,5 @@ func (r Request) TakesPageScale(label string) bool {
 		}
 		return has(words, "ratios") || has(words, "counts") && !has(words, "amounts") && !has(words, "currencies")
 	}
-	return len(ScalesIn(label)) > 0 || !isExempt(r.words) && !isExempt(Tokens(label)) && !strings.Contains(label, "%")
+	return len(ScalesIn(label)) > 0 || !r.isPerShare && !isExempt(r.words) && !isExempt(Tokens(label)) && !strings.Contains(label, "%")
 }
