@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/layout"
@@ -121,7 +122,7 @@ func (m *merger) locatePrinted(s doc.FieldSpec, v request.Value, line int) (answ
 	}
 	var passage pages.Location
 	if m.isPassage(s, v) {
-		if at, found := find(doc.Text, v.Printed); found {
+		if at, found := find(doc.Text, passageText(s, v)); found {
 			passage, line = at, at.Row+1
 			m.cite(s, &a, at)
 		}
@@ -226,6 +227,15 @@ func isDeduction(s doc.FieldSpec) bool {
 func (m *merger) isPassage(s doc.FieldSpec, v request.Value) bool {
 	_, isValue := value.Canonical(s.Type, v.Printed, m.finder.Hints())
 	return v.Printed != "" && !value.IsRespelling(v.Printed, v.Text()) && !(isValue && pages.IsNumeric(s.Type))
+}
+
+// passageText returns the passage that v cites for field s. That of a number loses a final currency sign, because a
+// match on the page ends with its last letter or digit.
+func passageText(s doc.FieldSpec, v request.Value) string {
+	if !pages.IsNumeric(s.Type) {
+		return v.Printed
+	}
+	return strings.TrimRightFunc(v.Printed, func(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Sc, r) })
 }
 
 // isLabelOf reports whether a passage without figures stands directly before the words at a location, so that the model has

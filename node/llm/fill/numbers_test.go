@@ -101,6 +101,42 @@ func TestVerdict_OnTheUnitScaleAndSignThatAFieldAsksFor(t *testing.T) {
 	}
 }
 
+func TestVerdict_OnThePeriodAndBasisInALabel(t *testing.T) {
+	t.Parallel()
+	for _, c := range []numberCase{
+		{"monthly_rent", "", "Annual rent: 12,000.00", numbers{1000}, numbers{12000}},
+		{"monthly_rent", "", "Rent per year: | 12,000.00", numbers{1000}, numbers{12000}},
+		{"loyer_mensuel", "", "Loyer annuel : | 12 000,00 €", numbers{1000}, numbers{12000}},
+		{"prime_mensuelle", "", "Prime annuelle : 120,00 €", numbers{10}, numbers{120}},
+		{"monatsmiete", "", "Jahresmiete: | 12.000,00 EUR", numbers{1000}, numbers{12000}},
+		{"jahresmiete", "", "Monatliche Miete: 1.000,00 EUR", numbers{12000}, numbers{1000}},
+		{"monatsgehalt", "", "Bruttojahresgehalt: 60.000,00 EUR", numbers{5000}, numbers{60000}},
+		{"kaltmiete", "", "Warmmiete: | 900,00 EUR", nil, numbers{900}},
+		{"nettogewicht", "", "Bruttogewicht: 450 kg", nil, numbers{450}},
+		{"net_weight", "", "Gross weight: 450 kg", nil, numbers{450}},
+		{"kaltmiete", "", "Nettokaltmiete: 700,00 EUR", numbers{700}, nil},
+		{"miete", "", "Warmmiete: 900,00 EUR", numbers{900}, nil},
+		{"net_pay", "", "Net: 450.00 // Gross pay: 450.00", numbers{450}, nil},
+		{"dauer_wochen", "", "Dauer der Jahreskarte: 52 Wochen", numbers{52}, nil},
+		{"monthly_rent", "", "Annual rent: 1,000.00 per month", numbers{1000}, nil},
+		{"monthly_rent", "", "Annual rent 12,000.00 or 1,000.00", numbers{1000}, nil},
+		{"monthly_rent", "", "The annual rent is due in instalments of 1,000.00", numbers{1000}, nil},
+	} {
+		c.run(t)
+	}
+}
+
+func TestStatus_OfAGuessThatAModelRepeats(t *testing.T) {
+	t.Parallel()
+	for label, isConfirmed := range map[string]bool{"Kaltmiete": true, "Garagenmiete": false, "Warmmiete": false} {
+		line := label + ": 900,00 EUR"
+		got, _ := completeScripted(t, schemaWith(`"kaltmiete":{"type":"number"}`), []string{"Vertrag", "", line}, object{"kaltmiete": cited{line, 900}})
+		if f := *got.Field("kaltmiete"); f.IsVerified() != isConfirmed {
+			t.Errorf("the value of %q is %s", line, describe(f))
+		}
+	}
+}
+
 func TestVerdict_OnAScaleThatCannotApply(t *testing.T) {
 	t.Parallel()
 	for _, c := range []numberCase{
@@ -166,6 +202,7 @@ func TestVerdict_OnAMultipleOfAnotherField(t *testing.T) {
 		{"Monthly rent: 1,450.00", "The deposit is five weeks' rent.", 1673.08, 7250},
 		{"Monthly rent: 1,450.00", "The deposit is 50% of the rent.", 725, 72500},
 		{"Kaltmiete: 1.450,00", "Die Kaution beträgt drei Monatsmieten.", 4350, 360},
+		{"Monatsmiete: 1.450,00", "Die Kaution beträgt drei Monatsmieten.", 4350, 360},
 		{"Loyer : 1 450,00", "Le dépôt de garantie est de deux mois de loyer.", 2900, 4350},
 	} {
 		for _, n := range []float64{c.right, c.wrong} {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/rules/forms"
 	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
@@ -235,7 +236,7 @@ func (m *merger) confirm(s doc.FieldSpec, f *doc.Field, a answer) {
 	m.interpret(s, f, nil)
 	score := value.RoundConfidence(scoreSame + scoreWidth*f.Confidence)
 	isPrinted := a.support > uncheckable || slices.Contains(f.Checks, accept.FoundOnPage) || f.NeedsImage() && f.Box != nil && m.sawInk(*f)
-	isSound := !isFromModel(*f) && !m.isInSentence(s, *f) && !m.isRepeatedAnswer(s, *f) &&
+	isSound := !isFromModel(*f) && !isGuessedCompound(s, *f) && !m.isInSentence(s, *f) && !m.isRepeatedAnswer(s, *f) &&
 		!m.awaitsPaymentStatus(*f) && !m.isStrayNumber(s, *f) && !m.isStrayName(s, *f, a) && !isUnconfirmedInference(*f)
 	mayRepeatName := s.Type == doc.Name && m.plan.provider.LAN && m.response.Excerpt // the excerpt shows the name that the rules chose
 	confirms := false
@@ -253,6 +254,12 @@ func (m *merger) confirm(s doc.FieldSpec, f *doc.Field, a answer) {
 	}
 	m.agreed[s.Name] = (confirms || f.Accepted) && !isAmended // a template would repeat the format of the rules
 	m.record(doc.LLMValue{Field: s.Name, Value: f.Value, Score: score, Confirmed: confirms && m.document.Type.RequiresVerified(s.Name)})
+}
+
+// isGuessedCompound reports whether f was found by a label that may share only the head noun with the name of field s.
+// Such a label misleads a model as it does the rules, so their agreement is no evidence.
+func isGuessedCompound(s doc.FieldSpec, f doc.Field) bool {
+	return accept.IsGuessed(f) && forms.HasCompound(s.Name+" "+s.Title)
 }
 
 func isFromModel(f doc.Field) bool {

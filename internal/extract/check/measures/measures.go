@@ -69,7 +69,7 @@ func (d *document) checkTable(s doc.FieldSpec, table *doc.Field) {
 func (d *document) lacksConversion(r measure.Request, f doc.Field) bool {
 	n, figures := numberOf(f.Value), d.figuresAt(f)
 	return len(figures) > 0 && !slices.ContainsFunc(figures, func(p figure) bool {
-		hasUnit := r.IsOpen() || !p.isBare || !r.NeedsConversion(measure.UnitsAfter(p.after).OrLabel(p.label).OrLabel(d.headingOf(p)))
+		hasUnit := r.IsOpen() || !p.isBare || !r.NeedsConversion(measure.UnitsAfter(p.after).OrLabel(p.label, d.headingOf(p)))
 		return hasUnit && r.AllowsSign(measure.SideAfter(p.digits, p.after), n) && d.hasScale(r, p, math.Abs(n))
 	})
 }
@@ -99,7 +99,7 @@ func (d *document) hasScale(r measure.Request, p figure, n float64) bool {
 func (d *document) printsInUnit(r measure.Request, f doc.Field) bool {
 	return slices.ContainsFunc(d.text().Rows, func(row *layout.Row) bool {
 		return slices.ContainsFunc(findFigures(row, math.Abs(numberOf(f.Value))), func(p figure) bool {
-			return p.isBare && r.AsksFor(measure.UnitsAfter(p.after))
+			return p.isBare && r.AsksFor(measure.UnitsAfter(p.after).OrLabel(p.label, d.headingOf(p)))
 		})
 	})
 }

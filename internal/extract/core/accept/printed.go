@@ -9,7 +9,8 @@ var (
 		Text: "The page has a sign, a word or digits that the value does not express, such as “<” or a range."})
 	TwoReadings = define(Reason{Code: "two-readings", By: doc.ByCheck, Effect: doc.EffectContradicts, check: "two-readings",
 		Text: "The printed text has two readings, as 03/04/2026 and 7.125 do, and the document does not show which is meant."})
-	OtherUnit   = misreading("other-unit", "The page prints the number in another unit, scale or sign than the field asks for.")
+	OtherUnit = misreading("other-unit",
+		"The page prints the number in another unit, period, scale or sign than the field asks for, or on another basis, such as gross for net.")
 	MixedShapes = misreading("mixed-shapes",
 		"The scanned cell differs from the others in its column. It may lack a decimal point, or include a word of another column.")
 )

@@ -41,9 +41,9 @@ func NewRequest(s doc.FieldSpec) Request {
 	return r
 }
 
-// IsOpen reports whether r asks for no unit, scale or sign.
+// IsOpen reports whether r asks for no unit, basis, scale or sign.
 func (r Request) IsOpen() bool {
-	return r.Scale == 0 && r.units.quantity == nil && r.units.period == nil && len(r.signs) == 0
+	return r.Scale == 0 && r.units.quantity == nil && r.units.period == nil && r.units.basis == nil && len(r.signs) == 0
 }
 
 func isMultiple(word string) bool { return loadWords().FieldScales[word] > 1 }

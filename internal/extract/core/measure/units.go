@@ -6,11 +6,13 @@ import (
 	"strings"
 )
 
-// Units holds the possible meanings of a number's unit, and of its period if the number is a rate.
-type Units struct{ quantity, period []Unit }
+// Units holds the possible meanings of a number's unit, of its period if the number is a rate, and of its basis, such as net.
+type Units struct{ quantity, period, basis []Unit }
 
 // unitsOfName returns the units in the name of a field. A word such as "year" names one only after "per".
 func unitsOfName(words []string) (out Units) {
+	words = WithModifiers(words)
+	out.basis = basesIn(words)
 	for i, word := range words {
 		switch units := UnitsIn(words[i : i+1]); {
 		case is(word, "rates") || is(wordAt(words, i-1), "per"):
@@ -62,10 +64,25 @@ func (u Units) IsRate() bool { return u.period != nil }
 // unitOfLabel matches the unit at the end of a label or heading: "Weight (t):", "Weight in t".
 var unitOfLabel = regexp.MustCompile(`(?:[(\[](?:in |en )?|\b(?:in|en) )([\pL²]+)[)\]]?[\s:]*$`)
 
-// OrLabel returns u, or the unit at the end of label if u has no unit of quantity.
-func (u Units) OrLabel(label string) Units {
-	if match := unitOfLabel.FindStringSubmatch(label); match != nil && u.quantity == nil {
-		u.quantity = unitsOfName(Tokens(match[1])).quantity
+// maxLabelWords is the length of the longest label. A longer text is a sentence, whose words may describe something else.
+const maxLabelWords = 5
+
+// OrLabel completes u from the labels of a number, such as that of its row and the heading of its column. The unit of
+// quantity must end a label. The period and the basis may be any word after the label's last number.
+func (u Units) OrLabel(labels ...string) Units {
+	hasPeriod := u.IsRate()
+	for _, label := range labels {
+		if match := unitOfLabel.FindStringSubmatch(label); match != nil && u.quantity == nil {
+			u.quantity = unitsOfName(Tokens(match[1])).quantity
+		}
+		words := Tokens(strings.ReplaceAll(label[strings.LastIndexAny(label, "0123456789")+1:], "/", " per "))
+		if len(words) > maxLabelWords {
+			continue
+		}
+		named := unitsOfName(words)
+		if u.basis = slices.Concat(u.basis, named.basis); !hasPeriod {
+			u.period = slices.Concat(u.period, named.period)
+		}
 	}
 	return u
 }
@@ -82,20 +99,21 @@ func compare(a, b []Unit) (areComparable, areSame bool) {
 	return areComparable, areSame
 }
 
-// NeedsConversion reports whether r asks for another unit or period than the printed one.
+// NeedsConversion reports whether r asks for another unit, period or basis than the printed one.
 func (r Request) NeedsConversion(printed Units) bool {
 	differ := func(a, b []Unit) bool {
 		areComparable, areSame := compare(a, b)
 		return areComparable && !areSame
 	}
-	return differ(r.units.quantity, printed.quantity) || differ(r.units.period, printed.period)
+	return differ(r.units.quantity, printed.quantity) || differ(r.units.period, printed.period) || differ(r.units.basis, printed.basis)
 }
 
-// AsksFor reports whether r asks for the printed unit or period.
+// AsksFor reports whether r asks for the printed unit, period or basis.
 func (r Request) AsksFor(printed Units) bool {
 	_, isQuantity := compare(r.units.quantity, printed.quantity)
 	_, isPeriod := compare(r.units.period, printed.period)
-	return (isQuantity || isPeriod) && !r.NeedsConversion(printed)
+	_, isBasis := compare(r.units.basis, printed.basis)
+	return (isQuantity || isPeriod || isBasis) && !r.NeedsConversion(printed)
 }
 
 // HasUnit reports whether r asks for a quantity in a unit of measure.

@@ -35,6 +35,9 @@ type vocabulary struct {
 		IsVague bool // ordinary text has the pattern too
 	}
 	Units []Unit
+	// Modifiers holds the beginnings of compounds and inflected words, each with the word that it stands for. None begins with another.
+	Modifiers map[string]string
+	Bases     map[string][][]string // groups of words that exclude each other, such as those for net and for gross
 }
 
 var loadWords = sync.OnceValue(func() (v vocabulary) {

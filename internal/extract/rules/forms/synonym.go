@@ -56,15 +56,27 @@ func synonymGroups(word string) []int {
 			return g
 		}
 	}
+	return headOf(word).groups
+}
+
+// headOf returns the entry of the final part of a compound, or zero if word is not a known compound.
+func headOf(word string) synonymEntry {
+	known := synonymIndex()
 	for from := minStemLen; len(word)-from >= minCompoundPartLen; from++ {
 		if entry := known[word[from:]]; entry.endsCompounds {
-			return entry.groups
+			return entry
 		}
 	}
-	return nil
+	return synonymEntry{}
 }
 
 // areSynonyms reports whether a and b mean the same in a business document.
 func areSynonyms(a, b string) bool {
 	return slices.ContainsFunc(synonymGroups(a), func(group int) bool { return slices.Contains(synonymGroups(b), group) })
+}
+
+// HasCompound reports whether name has a compound such as "Kaltmiete". Labels match a compound by its final part, so
+// "Garagenmiete" resembles it too.
+func HasCompound(name string) bool {
+	return slices.ContainsFunc(significantWords(name), func(word string) bool { return headOf(word).endsCompounds })
 }

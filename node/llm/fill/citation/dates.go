@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/core/measure"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -179,7 +180,7 @@ func findTerms(tokens []string) (terms []term) {
 	for _, number := range numbers[:min(len(numbers), maxFigures)] {
 		t := term{days: int(number.n)}
 		for k := min(len(tokens), number.end+maxUnitDistance) - 1; k >= number.end; k-- { // the nearest unit counts
-			for _, u := range unitsIn(tokens[k : k+1]) {
+			for _, u := range measure.UnitsIn(tokens[k : k+1]) {
 				if days := number.n * u.Factor; u.Dimension == "time" && u.Factor >= daysInMonth {
 					t = term{months: int(math.Round(days / (365.0 / 12))), hasUnit: true}
 				} else if u.Dimension == "time" {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/measure"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -49,7 +50,7 @@ func hasUnit(words []string, u unit) bool {
 func namesBase(words []string, base Base, own []string) bool {
 	const minLetters, endingLetters = 4, 5
 	return slices.ContainsFunc(slices.Concat(nameWords(base.Field), tokensOf(base.Line)), func(noun string) bool {
-		if !value.HasLetters(noun, minLetters) || slices.Contains(own, noun) || unitsIn([]string{noun}) != nil {
+		if !value.HasLetters(noun, minLetters) || slices.Contains(own, noun) || measure.UnitsIn([]string{noun}) != nil {
 			return false
 		}
 		return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(word, noun[max(0, len(noun)-endingLetters):]) })

@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/measure"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
@@ -230,8 +231,8 @@ func isOtherForm(word string, tokens []string, isWhole bool) bool {
 		}
 	}
 	return isAbbreviation && len(key) > 1 && strings.Contains(initials, key) || !isCapitalised(word) && sharesStem(key, tokens) ||
-		slices.ContainsFunc(unitsIn([]string{key}), func(u unit) bool {
-			return slices.ContainsFunc(unitsIn(tokens), func(o unit) bool { return o.Dimension == u.Dimension })
+		slices.ContainsFunc(measure.UnitsIn([]string{key}), func(u unit) bool {
+			return slices.ContainsFunc(measure.UnitsIn(tokens), func(o unit) bool { return o.Dimension == u.Dimension })
 		})
 }
 

@@ -51,8 +51,8 @@ func fieldWords(s doc.FieldSpec) []string {
 	return tokensOf(s.Name + " " + s.Title + " " + s.Description)
 }
 
-// unitsIn returns the units that words name.
-func unitsIn(words []string) []unit { return measure.UnitsIn(words) }
+// unitsIn returns the units that words name, also as the first part of a compound such as "Jahresmiete".
+func unitsIn(words []string) []unit { return measure.UnitsIn(measure.WithModifiers(words)) }
 
 // splitNumeral returns the values of the parts of a number word such as "zweihundert", or nil for another word. A word
 // that only joins numerals has the value -1.
