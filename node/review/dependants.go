@@ -74,7 +74,7 @@ func (s *Service) reopenDependants(ctx context.Context, before, after doc.Record
 	for _, spec := range t.Fields {
 		u.corrected[spec.Name] = !slices.Equal(before.Result.Values(spec.Name), after.Result.Values(spec.Name))
 	}
-	err = s.reopenFromSuppliers(ctx, u, after, before.Result.SellerName(), after.Result.SellerName())
+	err = errors.Join(s.awaitReadings(ctx), s.reopenFromSuppliers(ctx, u, after, before.Result.SellerName(), after.Result.SellerName()))
 	if types.ReliesOnLayouts(t.Name) && before.Result.SellerName() != "" {
 		u.corrected = nil // an example also judges other suppliers' documents, which then name it
 		err = errors.Join(err, s.reopenFromSuppliers(ctx, u, after, ""))
@@ -83,6 +83,26 @@ func (s *Service) reopenDependants(ctx context.Context, before, after doc.Record
 		return fmt.Errorf("reopen the documents that relied on the undone review: %w", err)
 	}
 	return nil
+}
+
+// awaitReadings waits briefly for the documents that are being read. They may have been given what an undone review
+// taught, and can be reopened only once they have finished. It does not wait for a model's queue.
+func (s *Service) awaitReadings(ctx context.Context) error {
+	const patience, interval = 2 * time.Second, 20 * time.Millisecond
+	q := doc.Query{State: doc.StateReading, Limit: ledger.ScanBatch}
+	first, err := s.Records.List(ctx, q)
+	wasBeingRead := func(d doc.Summary) bool {
+		return d.Reason == "" && slices.ContainsFunc(first.Documents, func(o doc.Summary) bool { return o.ID == d.ID })
+	}
+	for list, end := first, time.Now().Add(patience); err == nil && slices.ContainsFunc(list.Documents, wasBeingRead) && time.Now().Before(end); {
+		select {
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-time.After(interval):
+			list, err = s.Records.List(ctx, q)
+		}
+	}
+	return err
 }
 
 // templateModel returns how a result names the template that was learned from the document id.
