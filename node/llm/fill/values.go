@@ -257,7 +257,7 @@ func (m *merger) confirm(s doc.FieldSpec, f *doc.Field, a answer) {
 }
 
 // isGuessedCompound reports whether f was found by a label that may share only the head noun with the name of field s.
-// Such a label misleads a model as it does the rules, so their agreement is no evidence.
+// That label can mislead both the model and the rules, so their agreement does not confirm the value.
 func isGuessedCompound(s doc.FieldSpec, f doc.Field) bool {
 	return accept.IsGuessed(f) && forms.HasCompound(s.Name+" "+s.Title)
 }

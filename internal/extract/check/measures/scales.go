@@ -74,8 +74,8 @@ func (d *document) scaleOf(r measure.Request, p figure) float64 {
 	return 0
 }
 
-// isSeparateAmount reports whether p has its own currency and is no part of a table. A line such as "Fee: 10 €" is none,
-// even if it is aligned with one.
+// isSeparateAmount reports whether p has its own currency and is outside a table. A line such as "Fee: 10 €" counts as outside,
+// even if it is aligned with a table.
 func (d *document) isSeparateAmount(p figure) bool {
 	const labelAndEntry = 2
 	if len(p.row.Cells) > labelAndEntry || !measure.HasCurrency(p.row.Text, p.start, p.start+len(p.digits)) {

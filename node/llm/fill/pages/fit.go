@@ -54,7 +54,7 @@ func translate(word string) string {
 	return cmp.Or(english, word)
 }
 
-// withoutUmlauts gives "stueck" the form that value.Squash gives "Stück".
+// withoutUmlauts normalises a spelling such as "stueck" to the form that value.Squash returns for "Stück".
 var withoutUmlauts = strings.NewReplacer("ae", "a", "oe", "o", "ue", "u")
 
 // resembles reports whether two words have the same meaning, or one is the beginning or an abbreviation of the other, as
