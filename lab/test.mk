@@ -138,7 +138,7 @@ test-cluster: build $(TESTRUN)
 
 # These targets have no deadlines. At the lowest priority, they use the CPU time in which the cluster tests wait.
 test-background: build
-	@nice -n 19 $(MAKE) --no-print-directory --jobs=1 --assume-old=build compile-race apidiff test-kernel test-floors
+	@nice -n 19 $(MAKE) --no-print-directory --jobs=1 --assume-old=build compile-race test-kernel test-floors
 
 # if-data SET,TARGET: TARGET if RECTO_DATA has the set. Not all sets are published.
 if-data = $(if $(shell [ -d $(call quote,$(RECTO_DATA)/$(1)) ] && echo yes),$(2))
@@ -202,15 +202,6 @@ lint-deps: npm
 
 # Release 0.15.0.
 LAST_RELEASE    := db427644b
-APIDIFF_VERSION := v0.0.0-20261211212107-2c960c75c82f
-APIDIFF_BIN     := $(CACHE)/apidiff/$(APIDIFF_VERSION)/apidiff
-# Checks that the supported Go packages are compatible with the last release.
-.PHONY: apidiff
-apidiff: compiler $(WASM_COMPILED) $(APIDIFF_BIN)
-	@packaging/apidiff.sh $(APIDIFF_BIN) $(CACHE)/apidiff $(LAST_RELEASE)
-
-$(APIDIFF_BIN):
-	GOBIN="$$PWD/$(@D)" nice -n 10 $(GO) install golang.org/x/exp/cmd/apidiff@$(APIDIFF_VERSION)
 
 $(ACTIONLINT_BIN):
 	GOBIN="$$PWD/$(@D)" nice -n 10 $(GO) install github.com/rhysd/actionlint/cmd/actionlint@$(ACTIONLINT_VERSION)

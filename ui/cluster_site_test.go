@@ -58,7 +58,7 @@ func (s cluster) Remove(_ context.Context, member string, o api.RemoveOptions) e
 		}
 	}
 	s.change(func(v *doc.ClusterView) {
-		v.Members = slices.DeleteFunc(v.Members, func(m doc.Member) bool { return m.ID == member })
+		v.Members = slices.DeleteFunc(v.Members, func(m doc.Node) bool { return m.ID == member })
 	})
 	return nil
 }
@@ -77,7 +77,7 @@ func (s *site) change(f func(*doc.ClusterView)) {
 	f(&s.members)
 }
 
-func (s cluster) Standing() doc.MemberState { return doc.MemberActive }
+func (s cluster) Standing() doc.NodeState { return doc.MemberActive }
 
 // health reports the cluster's alarms and the failing connections.
 func (s cluster) health() health.Report {
@@ -94,9 +94,9 @@ func (s cluster) health() health.Report {
 func (s cluster) Position() doc.Position       { return doc.Position{Log: 312, Control: 40} }
 func (s cluster) CatchUp(context.Context) bool { return true }
 
-func machine(id, name string) doc.Member {
+func machine(id, name string) doc.Node {
 	now := time.Now()
-	return doc.Member{
+	return doc.Node{
 		ID: id, Name: name, State: doc.MemberActive, Role: "voter", Up: true, Ready: true, Since: now.Add(-90 * time.Hour), SeenAt: now, Version: "0.4.0",
 		Peer: "10.0.0.7:8421", Skills: []string{"ocr"}, Workers: 4, Busy: 1, DiskUsed: 59e9, DiskFree: 41e9, CertUntil: now.Add(1700 * time.Hour), LogCopy: true, LogSeq: 312, IndexSeq: 312,
 	}
@@ -107,7 +107,7 @@ func alone() doc.ClusterView {
 	m := machine("n1", "cellar.example")
 	m.Role = "leader"
 	return doc.ClusterView{
-		ID: "c7f3kq2mznbv1", Self: "n1", Leader: "n1", Epoch: 1, Level: 1, LevelUp: 1, Members: []doc.Member{m},
+		ID: "c7f3kq2mznbv1", Self: "n1", Leader: "n1", Epoch: 1, Level: 1, LevelUp: 1, Members: []doc.Node{m},
 		Log: doc.LogView{Replicas: 1, Want: 1, Leader: "n1", LastSeq: 312, Works: true}, Copies: doc.CopiesView{Kind: "files", Want: 1, Whole: true, Checked: 41},
 		Goal: "One machine that holds everything.", Advice: "One machine: if its disk fails, what it holds is lost.",
 	}

@@ -128,7 +128,7 @@ func TestAdmin_SeesTroubleAndCostsAtOnce(t *testing.T) {
 	s.cloud.mu.Lock()
 	s.cloud.settings.Providers = slices.Clone(s.cloud.settings.Providers) // the open page still reads the old list
 	s.cloud.settings.Providers[0].On = true
-	s.cloud.spent, s.cloud.caps = doc.LLMSpending{Today: 120_000, Month: 3_400_000}, []doc.SpendingLimitUsage{{CloudCap: doc.SpendingLimit{Per: doc.CapMonth, Micros: 10_000_000}}}
+	s.cloud.spent, s.cloud.caps = doc.LLMSpending{Today: 120_000, Month: 3_400_000}, []doc.SpendingLimitUsage{{SpendingLimit: doc.SpendingLimit{Per: doc.CapMonth, Micros: 10_000_000}}}
 	s.cloud.mu.Unlock()
 	a.begin("/")
 	if text := eval[string](a.tab, costs); !containsAll(text, "0.12 EUR", "3.40 EUR of 10.00 EUR") {

@@ -59,7 +59,7 @@ func (m *members) recto(args ...string) (code int, out, errOut string) {
 func three(steps ...doc.ClusterStep) doc.ClusterView {
 	return doc.ClusterView{
 		ID: "c1", Self: "n1", Leader: "n1", Level: 1, LevelUp: 2, Steps: steps, Goal: "Three copies.", Advice: "Any one may fail.",
-		Members: []doc.Member{
+		Members: []doc.Node{
 			{ID: "n1", Name: "cellar", State: doc.MemberActive, Role: "leader", Up: true, Ready: true, Version: "0.4.0", Workers: 4, Busy: 1, DiskUsed: 25e9, DiskFree: 75e9, LogCopy: true, LogSeq: 9, Peer: "10.0.0.5:8421", ClockSkew: -2},
 			{ID: "n2", Name: "attic", State: doc.MemberActive, Role: "voter", SeenAt: time.Now(), LogBehind: 7, Missing: []string{"models"}},
 			{ID: "n3", Name: "attic", State: doc.MemberRemoved},
@@ -103,7 +103,7 @@ func TestWaiting(t *testing.T) {
 		}
 	}
 	both := settled
-	both.Members = append(both.Members[:1:1], doc.Member{ID: "n4", Name: "shed", State: doc.MemberActive, Up: true, Ready: true})
+	both.Members = append(both.Members[:1:1], doc.Node{ID: "n4", Name: "shed", State: doc.MemberActive, Up: true, Ready: true})
 	m = startMembers(t, settled, both)
 	if code, out, errOut := m.recto("nodes", "--wait", "--members", "2"); code != cli.ExitOK || !strings.Contains(out, "shed") || !strings.Contains(errOut, "1 node so far") {
 		t.Errorf("nodes --wait --members 2: %d %s %s", code, out, errOut)

@@ -60,13 +60,13 @@ func (f *fakeCluster) Finalise(_ context.Context, by string) error {
 // fakeMember is a node that is current unless a test replaces its check.
 type fakeMember struct {
 	mu       sync.Mutex
-	standing doc.MemberState
+	standing doc.NodeState
 	at       doc.Position
 	check    func(context.Context) bool
 }
 
-func (f *fakeMember) Standing() doc.MemberState { f.mu.Lock(); defer f.mu.Unlock(); return f.standing }
-func (f *fakeMember) Position() doc.Position    { f.mu.Lock(); defer f.mu.Unlock(); return f.at }
+func (f *fakeMember) Standing() doc.NodeState { f.mu.Lock(); defer f.mu.Unlock(); return f.standing }
+func (f *fakeMember) Position() doc.Position  { f.mu.Lock(); defer f.mu.Unlock(); return f.at }
 
 func (f *fakeMember) set(at doc.Position, check func(context.Context) bool) {
 	f.mu.Lock()
@@ -84,7 +84,7 @@ func (f *fakeMember) CatchUp(ctx context.Context) bool {
 // three gives the world a cluster: two members called attic, one of them gone.
 func (w *world) three() {
 	w.node.cluster.view = doc.ClusterView{
-		ID: "c1", Self: "n1", Leader: "n1", Members: []doc.Member{
+		ID: "c1", Self: "n1", Leader: "n1", Members: []doc.Node{
 			{ID: "n1", Name: "cellar", State: doc.MemberActive, Up: true}, {ID: "n2", Name: "attic", State: doc.MemberActive},
 			{ID: "n3", Name: "shed", State: doc.MemberActive}, {ID: "n4", Name: "shed", State: doc.MemberActive}, {ID: "n5", Name: "attic", State: doc.MemberRemoved},
 			{ID: "n6", Name: "barn", State: doc.MemberRemoved},
@@ -187,7 +187,7 @@ func TestClientManagesTheCluster(t *testing.T) {
 func TestReadinessOfMembers(t *testing.T) {
 	t.Parallel()
 	w := start(t)
-	for standing, want := range map[doc.MemberState]int{
+	for standing, want := range map[doc.NodeState]int{
 		"": 200, doc.MemberActive: 200, doc.MemberJoining: 200, doc.MemberDraining: 503, doc.MemberLeaving: 503, doc.MemberRemoved: 503,
 	} {
 		w.node.member.mu.Lock()

@@ -123,18 +123,18 @@ type Status interface {
 
 // NodeStatus is the answer of GET /status.
 type NodeStatus struct {
-	Node      string          `json:"node"`               // id of this member
-	Name      string          `json:"name"`               // as people call the machine
-	Cluster   string          `json:"cluster"`            // id of the cluster
-	Standing  doc.MemberState `json:"standing,omitempty"` // of this member in its cluster; empty: it has none
-	Version   string          `json:"version"`            // of the program
-	Commit    string          `json:"commit,omitempty"`
-	StartedAt time.Time       `json:"started_at"`
-	Ready     bool            `json:"ready"`
-	Missing   []string        `json:"missing"` // parts that are not ready
-	Engines   []Engine        `json:"engines"`
-	Models    []string        `json:"models"` // name@sha256:…
-	Limits    Limits          `json:"limits"`
+	Node      string        `json:"node"`               // id of this member
+	Name      string        `json:"name"`               // as people call the machine
+	Cluster   string        `json:"cluster"`            // id of the cluster
+	Standing  doc.NodeState `json:"standing,omitempty"` // of this member in its cluster; empty: it has none
+	Version   string        `json:"version"`            // of the program
+	Commit    string        `json:"commit,omitempty"`
+	StartedAt time.Time     `json:"started_at"`
+	Ready     bool          `json:"ready"`
+	Missing   []string      `json:"missing"` // parts that are not ready
+	Engines   []Engine      `json:"engines"`
+	Models    []string      `json:"models"` // name@sha256:…
+	Limits    Limits        `json:"limits"`
 
 	Store string `json:"store,omitempty"` // where this node stores originals
 }
@@ -190,7 +190,7 @@ type RemoveOptions struct {
 type Member interface {
 	// Standing is where this member stands: a draining one takes no new work, a
 	// removed one belongs to nothing any more.
-	Standing() doc.MemberState
+	Standing() doc.NodeState
 	// Position is what this member's index and control state hold right now. After
 	// a write it holds that write.
 	Position() doc.Position

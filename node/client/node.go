@@ -37,17 +37,17 @@ func (c *Client) DeleteType(ctx context.Context, name string) error {
 
 // Status is what a node says about itself.
 type Status struct {
-	Node      string          `json:"node"` // id
-	Name      string          `json:"name"`
-	Cluster   string          `json:"cluster"`
-	Standing  doc.MemberState `json:"standing,omitempty"` // in its cluster
-	Version   string          `json:"version"`
-	Commit    string          `json:"commit,omitempty"`
-	StartedAt time.Time       `json:"started_at"`
-	Ready     bool            `json:"ready"`
-	Missing   []string        `json:"missing"` // parts that are not ready
-	Engines   []Engine        `json:"engines"`
-	Models    []string        `json:"models"` // name@sha256:…
+	Node      string        `json:"node"` // id
+	Name      string        `json:"name"`
+	Cluster   string        `json:"cluster"`
+	Standing  doc.NodeState `json:"standing,omitempty"` // in its cluster
+	Version   string        `json:"version"`
+	Commit    string        `json:"commit,omitempty"`
+	StartedAt time.Time     `json:"started_at"`
+	Ready     bool          `json:"ready"`
+	Missing   []string      `json:"missing"` // parts that are not ready
+	Engines   []Engine      `json:"engines"`
+	Models    []string      `json:"models"` // name@sha256:…
 	Limits    struct {
 		MaxBytes  int64 `json:"max_bytes"`
 		MaxPages  int   `json:"max_pages"`

@@ -12,7 +12,7 @@ const keepingPath = prefix + "/keeping"
 
 // RetentionStatus holds the retention periods, the documents that are about to expire and the legal holds.
 type RetentionStatus struct {
-	doc.Keeping //nolint:staticcheck // the name of the embedded field is public
+	doc.Retention //nolint:staticcheck // the name of the embedded field is public
 	// Outlook holds, for each retention rule, how many documents have expired or are about to.
 	Outlook []doc.RetentionForecast `json:"outlook"`
 	Holds   []doc.LegalHold         `json:"holds"`

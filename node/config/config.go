@@ -46,18 +46,18 @@ type Config struct {
 	// DrainTimeout is how long a stop waits for documents being read.
 	DrainTimeout time.Duration `toml:"drain_timeout"`
 
-	Log     Log        `toml:"log"`
-	Audit   Audit      `toml:"audit"`
-	Limits  Limits     `toml:"limits"`
-	Blob    Blob       `toml:"blob"`
-	Cache   Cache      `toml:"cache"`
-	Learn   Learn      `toml:"learn"`
-	Reading Reading    `toml:"reading"`
-	Cluster Cluster    `toml:"cluster"`
-	Cloud   Cloud      `toml:"cloud"`
-	Site    Site       `toml:"site"`
-	Folder  []Folder   `toml:"folder"`
-	Station doc.Listen `toml:"station"`
+	Log     Log          `toml:"log"`
+	Audit   Audit        `toml:"audit"`
+	Limits  Limits       `toml:"limits"`
+	Blob    Blob         `toml:"blob"`
+	Cache   Cache        `toml:"cache"`
+	Learn   Learn        `toml:"learn"`
+	Reading Reading      `toml:"reading"`
+	Cluster Cluster      `toml:"cluster"`
+	Cloud   LLM          `toml:"cloud"`
+	Site    Organisation `toml:"site"`
+	Folder  []Folder     `toml:"folder"`
+	Station doc.Listen   `toml:"station"`
 
 	Outbound Outbound `toml:"outbound"`
 }

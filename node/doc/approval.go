@@ -79,14 +79,6 @@ func (t Type) NeedsTwoApprovals(r Result) bool {
 	return !ok || amount.Abs(amount).Cmp(threshold) >= 0 // a missing amount could be of any size
 }
 
-// RecordApproval records this revision as an approval if it is a person's review, and returns how many people have
-// approved the current values.
-//
-// Deprecated: Use CountApprovals, which does not take every correction for an approval.
-func (r *Record) RecordApproval() int {
-	return r.CountApprovals(r.Review != nil && r.Review.By == r.By && r.Review.At.Equal(r.UpdatedAt))
-}
-
 // CountApprovals updates the document's list of approvals, and returns how many people have approved its current
 // field values. Approvals given before the values last changed are removed. If approve is set and a person made
 // this revision, that person's approval is added.

@@ -53,30 +53,26 @@ func TestValidate_NeededFieldsExist(t *testing.T) {
 	}
 }
 
-func TestAcceptTables_ThatAddUpToAcceptedAmounts(t *testing.T) {
+func TestField_ColumnsAddingUpTo(t *testing.T) {
 	t.Parallel()
 	row := func(what, amount string, failed ...string) []Field {
 		return []Field{{Name: "what", Type: Text, Value: what}, {Name: "amount", Type: Money, Value: amount, FailedChecks: failed}}
 	}
 	for _, c := range []struct {
 		name     string
-		needed   []string
 		total    Field
 		rows     [][]Field
 		accepted bool
 	}{
-		{"they add up", []string{"total"}, Field{Value: "12.30", Accepted: true}, [][]Field{row("tea", "10.20"), row("milk", "2.10")}, true},
-		{"to a total that nobody is sure of", []string{"total"}, Field{Value: "12.30"}, [][]Field{row("tea", "10.20"), row("milk", "2.10")}, false},
-		{"a row is missing", []string{"total"}, Field{Value: "12.30", Accepted: true}, [][]Field{row("tea", "10.20")}, false},
-		{"an amount is missing", []string{"total"}, Field{Value: "10.20", Accepted: true}, [][]Field{row("tea", "10.20"), row("milk", "2.10")[:1]}, false},
-		{"a check failed in a row", []string{"total"}, Field{Value: "12.30", Accepted: true}, [][]Field{row("tea", "10.20", "product"), row("milk", "2.10")}, false},
-		{"nothing is the sum", []string{"total"}, Field{Value: "0.00", Accepted: true}, [][]Field{row("tea", "0.00")}, false},
-		{"a type of before the word", nil, Field{Value: "12.30", Accepted: true}, [][]Field{row("tea", "10.20"), row("milk", "2.10")}, false},
+		{"they add up", Field{Value: "12.30"}, [][]Field{row("tea", "10.20"), row("milk", "2.10")}, true},
+		{"a row is missing", Field{Value: "12.30"}, [][]Field{row("tea", "10.20")}, false},
+		{"an amount is missing", Field{Value: "10.20"}, [][]Field{row("tea", "10.20"), row("milk", "2.10")[:1]}, false},
+		{"a check failed in a row", Field{Value: "12.30"}, [][]Field{row("tea", "10.20", "product"), row("milk", "2.10")}, false},
+		{"nothing is the sum", Field{Value: "0.00"}, [][]Field{row("tea", "0.00")}, false},
 	} {
 		c.total.Name, c.total.Type = "total", Money
-		fs := []Field{c.total, {Name: "items", Type: Table, Rows: c.rows}}
-		Type{Needed: c.needed}.AcceptTables(fs)
-		if got := fs[1]; got.Accepted != c.accepted || got.Rows[0][1].Accepted != c.accepted || got.Rows[0][0].Accepted {
+		table := Field{Name: "items", Type: Table, Rows: c.rows}
+		if got := table.ColumnsAddingUpTo([]string{c.total.Value}); (len(got) == 1) != c.accepted {
 			t.Errorf("%s: %+v", c.name, got)
 		}
 	}

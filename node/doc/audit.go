@@ -6,10 +6,8 @@ import (
 	"time"
 )
 
-// Deed is an audit event: an action that a user or API key performed or attempted.
-//
-// Deprecated: Use [AuditEvent].
-type Deed struct {
+// AuditEvent is an action that a user or API key performed or attempted.
+type AuditEvent struct {
 	At       time.Time `json:"at"`
 	By       string    `json:"by"`     // the actor, in the format of Record.By
 	Name     string    `json:"name"`   // the actor's display name at the time
@@ -54,10 +52,8 @@ func (q AuditQuery) Matches(event AuditEvent) bool {
 		!event.At.Before(q.From) && (q.To.IsZero() || event.At.Before(q.To))
 }
 
-// JournalCheck is the result of verifying the integrity of the audit log.
-//
-// Deprecated: Use [AuditLogCheck].
-type JournalCheck struct {
+// AuditLogCheck is the result of verifying the integrity of the audit log.
+type AuditLogCheck struct {
 	// Members is the number of nodes whose entries were verified.
 	Members int `json:"members"`
 	Entries int `json:"entries"` // each holds one or more events written together

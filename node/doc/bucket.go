@@ -65,10 +65,8 @@ type BucketCapability struct {
 	Need bool   `json:"need"` // the bucket's current settings require this operation
 }
 
-// BucketTrial is the result of a connection test of a bucket.
-//
-// Deprecated: Use [BucketTestResult].
-type BucketTrial struct {
+// BucketTestResult is the result of a connection test of a bucket.
+type BucketTestResult struct {
 	Name      string             `json:"name"`
 	Setting   BucketSetting      `json:"setting"` // without its secret
 	Abilities []BucketCapability `json:"abilities"`

@@ -225,10 +225,8 @@ type DeferralRule struct {
 	Provider string   `json:"provider,omitempty"` // the only model whose requests are deferred; empty: all
 }
 
-// CloudSettings holds all LLM settings that an administrator can change.
-//
-// Deprecated: Use [LLMSettings].
-type CloudSettings struct {
+// LLMSettings holds all LLM settings that an administrator can change.
+type LLMSettings struct {
 	Providers      []Provider     `json:"providers,omitempty"` // see Routes for their order
 	Trying         []Provider     `json:"trying,omitempty"`    // changes awaiting approval; the same name in Providers is used until then
 	Before         []Provider     `json:"before,omitempty"`    // Providers before the last approval, for rollback

@@ -13,17 +13,15 @@ func LLMKeyVariable(provider string) string {
 // SpendingLimitUsage shows how much of an LLM spending limit has been used. Drawn is the amount that the cluster's nodes have
 // reserved. It includes everything spent, plus a small allowance that is not yet spent.
 type SpendingLimitUsage struct {
-	CloudCap
+	SpendingLimit
 	Drawn int64 `json:"drawn"`
 	Spent int64 `json:"spent"` // includes possible costs; other nodes report with a short delay
 	// Reached means that a request was refused in this period, and that the limit has not been raised since.
 	Reached bool `json:"reached,omitempty"`
 }
 
-// CloudStatus is the status of LLM use: settings, spending, evaluations and the health of each model.
-//
-// Deprecated: Use [LLMStatus].
-type CloudStatus struct {
+// LLMStatus holds the LLM settings, spending, evaluations and the health of each model.
+type LLMStatus struct {
 	Settings LLMSettings          `json:"settings"`
 	Stopped  *EmergencyStop       `json:"stopped,omitempty"`
 	Caps     []SpendingLimitUsage `json:"caps"`
@@ -38,11 +36,9 @@ type CloudStatus struct {
 	Backlog    LLMBacklog   `json:"backlog"`
 }
 
-// ModelProof summarises how accurate an LLM has been on one document type, as measured by human reviews. It also
+// ModelValidation summarises how accurate an LLM has been on one document type, as measured by human reviews. It also
 // states whether the LLM's values can be accepted without review.
-//
-// Deprecated: Use [ModelValidation].
-type ModelProof struct {
+type ModelValidation struct {
 	Provider string  `json:"provider"`
 	Type     string  `json:"type"`
 	Answers  int     `json:"answers"`            // number of LLM values that a person has reviewed
@@ -57,10 +53,8 @@ type ModelProof struct {
 	Why string `json:"why"`
 }
 
-// AskedAgain is the number of documents whose LLM requests are being retried.
-//
-// Deprecated: Use [LLMRetryResult].
-type AskedAgain struct {
+// LLMRetryResult is the number of documents whose LLM requests are being retried.
+type LLMRetryResult struct {
 	Documents int `json:"documents"`
 }
 
@@ -74,10 +68,8 @@ type LLMSpending struct {
 	PossibleMonth int64 `json:"possible_month,omitempty"`
 }
 
-// CloudKey is the request body that sets a provider's API key.
-//
-// Deprecated: Use [LLMKey].
-type CloudKey struct {
+// LLMKey is the request body that sets a provider's API key.
+type LLMKey struct {
 	Key string `json:"key"` // empty removes the key
 }
 
@@ -87,10 +79,8 @@ type EmergencyStop struct {
 	At time.Time `json:"at"`
 }
 
-// CloudTrial is the result of a provider connection test, which uses a request unrelated to any document.
-//
-// Deprecated: Use [LLMTestResult].
-type CloudTrial struct {
+// LLMTestResult is the result of a connection test of an LLM provider.
+type LLMTestResult struct {
 	Provider string `json:"provider"`
 	Answer   string `json:"answer"` // the values that the model read from the sample
 	// Right is true if the model gave the expected response.

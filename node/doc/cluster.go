@@ -16,7 +16,7 @@ type ClusterView struct {
 	Epoch   uint64        `json:"epoch"`
 	Level   int           `json:"level"`    // of features in use: what every member can read
 	LevelUp int           `json:"level_up"` // level that all members could use; above Level: an upgrade waits to be finalised
-	Members []Member      `json:"members"`  // by name
+	Members []Node        `json:"members"`  // by name
 	Log     LogView       `json:"log"`      // the document log
 	Copies  CopiesView    `json:"copies"`   // originals and records
 	Goal    string        `json:"goal"`     // what the reconciler wants, in a sentence
@@ -74,7 +74,7 @@ func (v ClusterView) Active() int {
 	return n
 }
 
-func (m Member) unsettled() string {
+func (m Node) unsettled() string {
 	switch {
 	case m.State == MemberRemoved:
 		return ""
@@ -92,52 +92,52 @@ func (m Member) unsettled() string {
 	return ""
 }
 
-// MemberState is where a member stands between joining and leaving.
-type MemberState string
+// NodeState is the stage of a node between joining and leaving the cluster.
+type NodeState string
 
 // The states of a member. joining → active is the reconciler's, active → draining
 // and back an admin's, → leaving an admin's, leaving → removed the reconciler's.
 const (
-	MemberJoining  MemberState = "joining"
-	MemberActive   MemberState = "active"
-	MemberDraining MemberState = "draining" // takes no new work, keeps its vote and its copies
-	MemberLeaving  MemberState = "leaving"  // its copies and votes are being moved to others
-	MemberRemoved  MemberState = "removed"  // kept out
+	MemberJoining  NodeState = "joining"
+	MemberActive   NodeState = "active"
+	MemberDraining NodeState = "draining" // takes no new work, keeps its vote and its copies
+	MemberLeaving  NodeState = "leaving"  // its copies and votes are being moved to others
+	MemberRemoved  NodeState = "removed"  // kept out
 )
 
 // MemberStates lists all states, in the order in which a member goes through them.
-var MemberStates = []MemberState{MemberJoining, MemberActive, MemberDraining, MemberLeaving, MemberRemoved}
+var MemberStates = []NodeState{MemberJoining, MemberActive, MemberDraining, MemberLeaving, MemberRemoved}
 
-// Member is one machine of the cluster.
-type Member struct {
-	ID        string      `json:"id"`
-	Name      string      `json:"name"` // as people call the machine
-	State     MemberState `json:"state"`
-	Role      string      `json:"role"` // leader, voter, standby
-	Up        bool        `json:"up"`   // answered a moment ago
-	Since     time.Time   `json:"since"`
-	SeenAt    time.Time   `json:"seen_at"` // last answer
-	URL       string      `json:"url"`     // of its API and UI
-	Peer      string      `json:"peer"`    // host:port for other members
-	Version   string      `json:"version"`
-	Levels    [2]int      `json:"levels"` // lowest and highest feature level it can use
-	Ready     bool        `json:"ready"`
-	Missing   []string    `json:"missing"` // parts that do not work, with why
-	Behind    string      `json:"behind"`  // in what its broker's copies are behind; empty: in nothing. Stop no other member meanwhile.
-	Skills    []string    `json:"skills"`  // what it can do: "ocr", "gpu"
-	Workers   int         `json:"workers"` // documents it reads at once
-	Busy      int         `json:"busy"`    // of these, working
-	DiskUsed  int64       `json:"disk_used"`
-	DiskFree  int64       `json:"disk_free"`  // bytes
-	ClockSkew float64     `json:"clock_skew"` // seconds, against the member that answers
-	CertUntil time.Time   `json:"cert_until"` // end of its certificate
-	LogCopy   bool        `json:"log_copy"`   // it holds a replica of the log
-	LogSeq    uint64      `json:"log_seq"`    // last message its replica holds
-	LogBehind uint64      `json:"log_behind"` // messages behind the leader of the log
-	IndexSeq  uint64      `json:"index_seq"`  // how far its index is
-	CopiesDue int         `json:"copies_due"` // objects it still has to fetch or send
-	Needed    string      `json:"needed"`     // what is still being copied from it to others, in words; empty: nothing. It must not fail meanwhile.
-	Note      string      `json:"note,omitempty"`
+// Node is one node of a cluster.
+type Node struct {
+	ID        string    `json:"id"`
+	Name      string    `json:"name"` // as people call the machine
+	State     NodeState `json:"state"`
+	Role      string    `json:"role"` // leader, voter, standby
+	Up        bool      `json:"up"`   // answered a moment ago
+	Since     time.Time `json:"since"`
+	SeenAt    time.Time `json:"seen_at"` // last answer
+	URL       string    `json:"url"`     // of its API and UI
+	Peer      string    `json:"peer"`    // host:port for other members
+	Version   string    `json:"version"`
+	Levels    [2]int    `json:"levels"` // lowest and highest feature level it can use
+	Ready     bool      `json:"ready"`
+	Missing   []string  `json:"missing"` // parts that do not work, with why
+	Behind    string    `json:"behind"`  // in what its broker's copies are behind; empty: in nothing. Stop no other member meanwhile.
+	Skills    []string  `json:"skills"`  // what it can do: "ocr", "gpu"
+	Workers   int       `json:"workers"` // documents it reads at once
+	Busy      int       `json:"busy"`    // of these, working
+	DiskUsed  int64     `json:"disk_used"`
+	DiskFree  int64     `json:"disk_free"`  // bytes
+	ClockSkew float64   `json:"clock_skew"` // seconds, against the member that answers
+	CertUntil time.Time `json:"cert_until"` // end of its certificate
+	LogCopy   bool      `json:"log_copy"`   // it holds a replica of the log
+	LogSeq    uint64    `json:"log_seq"`    // last message its replica holds
+	LogBehind uint64    `json:"log_behind"` // messages behind the leader of the log
+	IndexSeq  uint64    `json:"index_seq"`  // how far its index is
+	CopiesDue int       `json:"copies_due"` // objects it still has to fetch or send
+	Needed    string    `json:"needed"`     // what is still being copied from it to others, in words; empty: nothing. It must not fail meanwhile.
+	Note      string    `json:"note,omitempty"`
 }
 
 // LogView is how the document log is kept.

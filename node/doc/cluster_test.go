@@ -29,7 +29,7 @@ func TestClusterView_Unsettled(t *testing.T) {
 		{"131 of 461 MB", func(v *doc.ClusterView) { v.Copies = doc.CopiesView{Due: 40, Bytes: 461e6, Copied: 131e6} }},
 		{"3 to go", func(v *doc.ClusterView) { v.Copies = doc.CopiesView{Due: 3, Bytes: 5, Copied: 5} }},
 	} {
-		v := doc.ClusterView{Leader: "a", Log: doc.LogView{Replicas: 3, Want: 3, Works: true}, Copies: doc.CopiesView{Whole: true}, Members: []doc.Member{
+		v := doc.ClusterView{Leader: "a", Log: doc.LogView{Replicas: 3, Want: 3, Works: true}, Copies: doc.CopiesView{Whole: true}, Members: []doc.Node{
 			{Name: "cellar", State: doc.MemberActive, Up: true, Ready: true}, {Name: "attic", State: doc.MemberActive, Up: true, Ready: true},
 		}}
 		c.change(&v)

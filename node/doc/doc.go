@@ -101,23 +101,23 @@ type Arrival struct {
 // change is a new revision appended to the log and archived as an object.
 type Record struct {
 	Arrival
-	Revision  uint64       `json:"revision"` // 1 for the first, then without gaps
-	State     State        `json:"state"`
-	Reason    *Error       `json:"reason,omitempty"` // why held or failed
-	Attempts  int          `json:"attempts,omitempty"`
-	UpdatedAt time.Time    `json:"updated_at"`
-	By        string       `json:"by"`                 // who made this revision: intake, worker, or a user's name
-	Children  []ID         `json:"children,omitempty"` // documents found inside an archive or e-mail
-	Cut       *Cut         `json:"cut,omitempty"`      // how a person cut the file into documents; nil: as it was read
-	Result    *Result      `json:"result,omitempty"`
-	Review    *Review      `json:"review,omitempty"`   // what a person said, once one did
-	Assigned  *Assignment  `json:"assigned,omitempty"` // who is to look at it, when somebody handed it on
-	Twins     []Twin       `json:"twins,omitempty"`    // other documents that may be the same paper
-	Paid      *AccountSaid `json:"paid,omitempty"`     // what a person said of an account that is not the supplier's
-	Looks     []Look       `json:"looks,omitempty"`    // who approved it, where two people have to
-	Tags      []string     `json:"tags,omitempty"`     // that people gave it
-	Once      string       `json:"once,omitempty"`     // names the request that made this revision, when its sender did
-	Model     string       `json:"model,omitempty"`    // model of fields asked for when it was to be read again; empty: the live one
+	Revision  uint64                 `json:"revision"` // 1 for the first, then without gaps
+	State     State                  `json:"state"`
+	Reason    *Error                 `json:"reason,omitempty"` // why held or failed
+	Attempts  int                    `json:"attempts,omitempty"`
+	UpdatedAt time.Time              `json:"updated_at"`
+	By        string                 `json:"by"`                 // who made this revision: intake, worker, or a user's name
+	Children  []ID                   `json:"children,omitempty"` // documents found inside an archive or e-mail
+	Cut       *Cut                   `json:"cut,omitempty"`      // how a person cut the file into documents; nil: as it was read
+	Result    *Result                `json:"result,omitempty"`
+	Review    *Review                `json:"review,omitempty"`   // what a person said, once one did
+	Assigned  *Assignment            `json:"assigned,omitempty"` // who is to look at it, when somebody handed it on
+	Twins     []Duplicate            `json:"twins,omitempty"`    // other documents that may be the same paper
+	Paid      *AccountDecisionRecord `json:"paid,omitempty"`     // what a person said of an account that is not the supplier's
+	Looks     []Approval             `json:"looks,omitempty"`    // who approved it, where two people have to
+	Tags      []string               `json:"tags,omitempty"`     // that people gave it
+	Once      string                 `json:"once,omitempty"`     // names the request that made this revision, when its sender did
+	Model     string                 `json:"model,omitempty"`    // model of fields asked for when it was to be read again; empty: the live one
 	// Replaced says that this is no document any more, since a person cut its file otherwise. It is kept as
 	// failed, and comes back when the file is cut as before.
 	Replaced bool `json:"replaced,omitempty"`

@@ -42,10 +42,8 @@ type Duplicate struct {
 	At     *time.Time        `json:"at,omitempty"`
 }
 
-// TwinSaid is the request body with a reviewer's decision on a suspected duplicate.
-//
-// Deprecated: Use [DuplicateResolution].
-type TwinSaid struct {
+// DuplicateResolution is the request body that resolves a suspected duplicate.
+type DuplicateResolution struct {
 	Revision uint64            `json:"revision,omitempty"` // revision that was reviewed; 0 for the latest
 	Once     string            `json:"once,omitempty"`     // idempotency key
 	Of       ID                `json:"of,omitempty"`       // the other document; defaults to the suspected one
@@ -55,11 +53,9 @@ type TwinSaid struct {
 	Correction *Correction `json:"correction,omitempty"`
 }
 
-// AccountReply is the request body with a reviewer's decision on a bank account that is not on file for the
+// AccountResolution is the request body with a reviewer's decision on a bank account that is not on file for the
 // supplier.
-//
-// Deprecated: Use [AccountResolution].
-type AccountReply struct {
+type AccountResolution struct {
 	Revision uint64          `json:"revision,omitempty"`
 	Once     string          `json:"once,omitempty"`
 	Answer   AccountDecision `json:"answer"`          // right (the account is correct), once (accept it this time only) or fraud

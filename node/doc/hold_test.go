@@ -107,7 +107,7 @@ func TestHolds_Answers(t *testing.T) {
 		{HoldPossibleSplit, func(r *Record) { r.Cut = &Cut{} }, true},
 		{HoldIncomplete, func(r *Record) { r.Cut = &Cut{} }, false},
 		{HoldOtherType, func(r *Record) { r.Type, r.Review = "ticket", &Review{Type: "ticket", Unapproved: true} }, true},
-		{HoldNewAccount, func(r *Record) { r.Paid = &AccountSaid{} }, true},
+		{HoldNewAccount, func(r *Record) { r.Paid = &AccountDecisionRecord{} }, true},
 		{HoldCancelled, acknowledge(ReasonCancelled, "VOID"), true},
 		{HoldCancelled, acknowledge(ReasonCancelled, "another stamp"), false},
 	} {

@@ -28,7 +28,7 @@ type EgressLogRecord struct {
 // destination, and the hash and size of its body. Only requests that passed the policy check (the egress gate) are
 // sent.
 type SentRequest struct {
-	Sending
+	EgressRequest
 	To         string `json:"to"`          // host and port
 	Settings   uint64 `json:"settings"`    // revision of the settings that allowed it
 	BodySHA256 string `json:"body_sha256"` // of the request body
@@ -36,13 +36,11 @@ type SentRequest struct {
 	Unstored   bool   `json:"unstored,omitempty"` // the file was extracted without being stored as a document
 }
 
-// Departure is an outbound LLM request from the egress log, combined with its outcome.
-//
-// Deprecated: Use [EgressEntry].
-type Departure struct {
+// EgressEntry is an outbound LLM request from the egress log, with its outcome.
+type EgressEntry struct {
 	ID string    `json:"id"` // MEMBER-NUMBER
 	At time.Time `json:"at"`
-	Sent
+	SentRequest
 	Outcome *EgressOutcome `json:"outcome,omitempty"` // nil if in flight or the node died; charged at the maximum
 }
 
@@ -60,11 +58,9 @@ func ParseEgressEntryID(id string) (node string, number uint64, ok bool) {
 	return id[:i], number, err == nil && number > 0
 }
 
-// LedgerCheck is the result of verifying the integrity of the egress log, the hash-chained record of outbound LLM
+// EgressLogCheck is the result of verifying the integrity of the egress log, the hash-chained record of outbound LLM
 // requests.
-//
-// Deprecated: Use [EgressLogCheck].
-type LedgerCheck struct {
+type EgressLogCheck struct {
 	Entries int `json:"entries"`
 	// Members is the number of nodes whose logs were checked.
 	Members int `json:"members"`
@@ -85,16 +81,14 @@ type Preview struct {
 
 // PreviewBody is one previewed LLM request with its exact body.
 type PreviewBody struct {
-	Sent
+	SentRequest
 	Body    []byte `json:"body"`
 	Refused string `json:"refused,omitempty"` // why the egress gate would refuse the request
 }
 
-// DepartureBody is a logged LLM request together with its body.
-//
-// Deprecated: Use [EgressEntryBody].
-type DepartureBody struct {
-	Departure
+// EgressEntryBody is an EgressEntry together with the request body.
+type EgressEntryBody struct {
+	EgressEntry
 	Body []byte `json:"body,omitempty"` // empty if expired or if the document was erased
 }
 

@@ -116,15 +116,3 @@ func legacyRejection(message string) Rejection {
 	}
 	return r
 }
-
-// ActionRequiredPhrases returns the phrases that marked a warning as requiring a reviewer's action in Recto 0.9.0.
-//
-// Deprecated: Use [Result.Notices] or the codes of [Result.AllWarnings].
-func ActionRequiredPhrases() []string {
-	return []string{
-		"the e-invoice data says", "The e-invoice does not add up", "The e-invoice is marked as a test",
-		"no machine-readable zone was found", "a part of the picture is missing", "others may be missing", "calls itself a copy",
-		"may not be an invoice", "no document type fits this document", "the document type is not certain",
-		"another document may begin on page ",
-	}
-}

@@ -55,10 +55,8 @@ func (r Record) IsAgreed() bool {
 	return finished && r.Review == nil && r.Result != nil && r.Result.Agreement != nil
 }
 
-// AskedShare counts the documents that were sent to an LLM, by document type and week.
-//
-// Deprecated: Use [LLMUsage].
-type AskedShare struct {
+// LLMUsage counts the documents that were sent to an LLM, by document type and week.
+type LLMUsage struct {
 	Weeks []string       `json:"weeks"`         // the Monday of each week, oldest first
 	Types []LLMTypeUsage `json:"types"`         // only types with LLM requests
 	Cut   bool           `json:"cut,omitempty"` // truncated: too many documents to count

@@ -99,9 +99,8 @@ type Targets struct {
 	Review ReviewMode `json:"review,omitempty"`
 }
 
-// Promise is a threshold of confidence and what is known about the values it
-// accepts.
-type Promise struct {
+// PrecisionBound is a confidence threshold and the precision of the values that it accepts.
+type PrecisionBound struct {
 	Threshold float64 `json:"threshold"` // accepted from here on; above 1: nothing is
 	Accepted  int     `json:"accepted"`  // samples at or above it
 	Wrong     int     `json:"wrong"`     // of these
@@ -126,10 +125,10 @@ type Bin struct {
 // Settled is the promise in force for values picked from words, and where it comes
 // from.
 type Settled struct {
-	Promise Promise `json:"promise"` // in force
-	Held    Promise `json:"held"`    // by the documents held back when the live model was made
-	Site    Promise `json:"site"`    // by what the live model read here before a person looked
-	Samples int     `json:"samples"` // of this site
+	Promise PrecisionBound `json:"promise"` // in force
+	Held    PrecisionBound `json:"held"`    // by the documents held back when the live model was made
+	Site    PrecisionBound `json:"site"`    // by what the live model read here before a person looked
+	Samples int            `json:"samples"` // of this site
 }
 
 // FieldTarget is a target and what follows from it.

@@ -2,10 +2,8 @@ package doc
 
 import "time"
 
-// ModelTrial is an evaluation of an LLM on already reviewed documents, run before the model is enabled.
-//
-// Deprecated: Use [Evaluation].
-type ModelTrial struct {
+// Evaluation is an evaluation of an LLM on reviewed documents.
+type Evaluation struct {
 	Provider  string            `json:"provider"`
 	Model     string            `json:"model"`  // model name and prompt revision, as in Asked.Model
 	Tried     string            `json:"tried"`  // digest of the evaluated settings
@@ -42,10 +40,8 @@ type EvaluationField struct {
 	Missed   int    `json:"accepted_wrong"` // how many of the accepted values were wrong
 }
 
-// TrialPlan is the estimated size and cost of an LLM evaluation.
-//
-// Deprecated: Use [EvaluationPlan].
-type TrialPlan struct {
+// EvaluationPlan is the estimated size and cost of an LLM evaluation.
+type EvaluationPlan struct {
 	Provider  string `json:"provider"`
 	Model     string `json:"model"`
 	Documents int    `json:"documents"` // documents that would be evaluated
@@ -55,10 +51,8 @@ type TrialPlan struct {
 	Why       string `json:"why,omitempty"` // why there is nothing to evaluate
 }
 
-// TrialWish holds the options of an LLM evaluation.
-//
-// Deprecated: Use [EvaluationOptions].
-type TrialWish struct {
+// EvaluationOptions holds the options of an LLM evaluation.
+type EvaluationOptions struct {
 	Documents int `json:"documents,omitempty"` // maximum; 0 means 50
 	// Route, if not nil, is evaluated in place of a single model.
 	Route *ModelRoute `json:"route,omitempty"`

@@ -35,10 +35,8 @@ type ReconcileSetting struct {
 	Prune bool `json:"prune,omitempty"` // remove documents that only the copy has
 }
 
-// Reconciled is the result of comparing the Postgres copy with Recto's documents, value by value.
-//
-// Deprecated: Use [ReconcileResult].
-type Reconciled struct {
+// ReconcileResult is the result of comparing the Postgres copy with Recto's documents, value by value.
+type ReconcileResult struct {
 	ReconcileSetting
 	At        time.Time    `json:"at"` // start time
 	TookMS    int64        `json:"took_ms"`

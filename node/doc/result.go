@@ -100,9 +100,9 @@ type Result struct {
 	Models         []string       `json:"models,omitempty"` // name@sha256:… of everything that read
 	Cached         bool           `json:"cached,omitempty"`
 	Split          *Split         `json:"split,omitempty"` // nil for a file that is one document
-	Asked          []Asked        `json:"asked,omitempty"` // what language models answered; none: nobody asked
+	Asked          []LLMValue     `json:"asked,omitempty"` // what language models answered; none: nobody asked
 	// Guess is what a language model takes the paper for; nil: the type is not in doubt, or nobody was asked.
-	Guess *Guess `json:"guess,omitempty"`
+	Guess *TypeSuggestion `json:"guess,omitempty"`
 	// Unanswered names the provider whose model gave no answer, where it may give one later.
 	Unanswered string `json:"unanswered,omitempty"`
 	// Pending names the model that has yet to read the document in the background: a local model, or one that is down.

@@ -2,51 +2,41 @@ package doc
 
 import "time"
 
-// Keeping is the retention policy: the minimum time that documents are kept, by type.
-//
-// Deprecated: Use [Retention].
-type Keeping struct {
+// Retention is the retention policy: the minimum time that documents are kept, by type.
+type Retention struct {
 	Rules []RetentionRule `json:"rules"`
 	// Two requires two-person approval for erasing a document.
 	Two bool `json:"two,omitempty"`
 }
 
-// KeepRule is the retention period of one document type, in years or in days. Years are counted from the end of the
+// RetentionRule is the retention period of one document type, in years or in days. Years are counted from the end of the
 // year in which a document arrived, and days from the moment of its arrival.
-//
-// Deprecated: Use [RetentionRule].
-type KeepRule struct {
+type RetentionRule struct {
 	Type  string `json:"type"` // "*" for all types without their own rule
 	Years int    `json:"years"`
 	Days  int    `json:"days,omitempty"`  // if set, Years must be 0
 	Erase bool   `json:"erase,omitempty"` // erase automatically: one month after a period in years, at once after one in days
 }
 
-// Hold is a legal hold, which prevents a document from being erased regardless of its retention period.
-//
-// Deprecated: Use [LegalHold].
-type Hold struct {
+// LegalHold is a legal hold, which prevents a document from being erased regardless of its retention period.
+type LegalHold struct {
 	Document ID        `json:"document"`
 	Reason   string    `json:"reason"`
 	By       string    `json:"by"`
 	At       time.Time `json:"at"`
 }
 
-// Erasing is an erasure request that awaits a second person's approval.
-//
-// Deprecated: Use [ErasureRequest].
-type Erasing struct {
+// ErasureRequest is an erasure that awaits a second person's approval.
+type ErasureRequest struct {
 	Document ID        `json:"document"`
 	Name     string    `json:"name"` // of the document
 	By       string    `json:"by"`   // who requested the erasure
 	At       time.Time `json:"at"`
 }
 
-// KeepOutlook is the forecast for a retention rule: how many documents have expired and how many will expire next.
-//
-// Deprecated: Use [RetentionForecast].
-type KeepOutlook struct {
-	KeepRule
+// RetentionForecast counts the documents whose retention period has ended or ends next.
+type RetentionForecast struct {
+	RetentionRule
 	Over     int       `json:"over"`               // documents whose retention period has ended
 	Next     int       `json:"next"`               // further documents that expire this year, or within a day if Days is set
 	OverTo   time.Time `json:"over_to"`            // documents that arrived before this date have expired

@@ -33,7 +33,7 @@ func TestTwoPeople(t *testing.T) {
 		if step.by != "worker" {
 			r.Review = &Review{By: r.By, At: r.UpdatedAt}
 		}
-		if got := r.RecordApproval(); got != step.want {
+		if got := r.CountApprovals(step.by != "worker"); got != step.want {
 			t.Errorf("step %d, %s at %s: %d people, want %d", i, step.by, step.total, got, step.want)
 		}
 	}

@@ -47,26 +47,3 @@ func columnSum(rows [][]Field, column string) (string, bool) {
 	}
 	return sum.FloatString(decimals), sum.Sign() != 0
 }
-
-// AcceptTables marks the tables among fs that add up to an accepted amount as accepted, with the cells of that
-// column. It does nothing if t.Needed is empty.
-//
-// Deprecated: Recto applies this rule, with all others, in package internal/extract/core/accept.
-func (t Type) AcceptTables(fs []Field) {
-	var amounts []string
-	for _, f := range fs {
-		if len(t.Needed) > 0 && f.Type == Money && f.Accepted {
-			amounts = append(amounts, f.Value)
-		}
-	}
-	for i, table := range fs {
-		if columns := table.ColumnsAddingUpTo(amounts); !table.Accepted && columns != nil {
-			fs[i].Accepted = true
-			for _, row := range table.Rows {
-				for k := range row {
-					row[k].Accepted = row[k].Accepted || slices.Contains(columns, row[k].Name)
-				}
-			}
-		}
-	}
-}

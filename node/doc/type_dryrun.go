@@ -23,11 +23,9 @@ const (
 	Different    Verdict = "different" // changed, with no review to show which is right
 )
 
-// TypeTrial is the result of a dry run of a new or changed document type on existing documents. Nothing is stored.
+// TypeDryRun is the result of a dry run of a new or changed document type on existing documents. Nothing is stored.
 // Same, Better, Worse and Different count the documents by how their extraction changed.
-//
-// Deprecated: Use [TypeDryRun].
-type TypeTrial struct {
+type TypeDryRun struct {
 	Documents int              `json:"documents"` // documents tested
 	Of        int              `json:"of"`        // documents available
 	Same      int              `json:"same"`

@@ -46,7 +46,7 @@ func TestNotices_IgnoreTheWording(t *testing.T) {
 		w := NewWarning(code, sampleArgs(spec.format)...)
 		var original Result
 		original.AddWarnings(w)
-		for _, text := range append(ActionRequiredPhrases(), "", "anything", "x was left out", "scan the page again") {
+		for _, text := range []string{"", "anything", "x was left out", "scan the page again", "may not be an invoice", "calls itself a copy"} {
 			var r, stored Result
 			r.AddWarnings(Warning{Code: code, Params: w.Params, Text: text})
 			encoded, err := json.Marshal(r)

@@ -80,10 +80,8 @@ type WebhookReplay struct {
 	Since *time.Time `json:"since,omitempty"` // resend changes from this time on; nil to resume where delivery stopped
 }
 
-// WebhookTrial is the result of sending a test message to a webhook.
-//
-// Deprecated: Use [WebhookTestResult].
-type WebhookTrial struct {
+// WebhookTestResult is the result of sending a test message to a webhook.
+type WebhookTestResult struct {
 	Status  int    `json:"status,omitempty"` // HTTP status; 0 if there was no response
 	TookMS  int64  `json:"took_ms"`
 	Trouble string `json:"trouble,omitempty"` // error; empty on success

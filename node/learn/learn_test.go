@@ -362,7 +362,7 @@ func TestTargets_UseWhatPeopleSaid(t *testing.T) {
 func TestTargets_OneSenderIsEnough(t *testing.T) {
 	t.Parallel()
 	verdicts := map[doc.ID][]verdict{}
-	review := func(n int, read string) doc.Promise {
+	review := func(n int, read string) doc.PrecisionBound {
 		rec := doc.Record{Arrival: doc.Arrival{ID: doc.ID(fmt.Sprint("d", n))}, Review: &doc.Review{Vendor: "v", Labels: map[string]string{}}}
 		for _, name := range []string{"amount", "number", "day"} {
 			rec.Review.Labels[name] = "1"

@@ -86,12 +86,12 @@ func (l *Learner) madeHere(typeName string, m *lesson.Model) bool {
 func promiseInForce(held, site []trust.Sample, t doc.Target, unit string, here bool) doc.Settled {
 	target := trust.Target{Precision: t.Precision, Delta: t.Delta, MinGroups: t.MinGroups, Apart: t.Apart, Unit: unit}
 	byHeld, bySite := trust.Promised(held, target), trust.Promised(site, target)
-	out := doc.Settled{Held: doc.Promise(byHeld), Site: doc.Promise(bySite), Samples: len(site)}
+	out := doc.Settled{Held: doc.PrecisionBound(byHeld), Site: doc.PrecisionBound(bySite), Samples: len(site)}
 	if here {
-		out.Promise = doc.Promise(trust.Promised(slices.Concat(held, site), target))
+		out.Promise = doc.PrecisionBound(trust.Promised(slices.Concat(held, site), target))
 		return out
 	}
-	out.Promise = doc.Promise(trust.Settle(byHeld, site, target))
+	out.Promise = doc.PrecisionBound(trust.Settle(byHeld, site, target))
 	if !byHeld.Holds && !bySite.Holds && len(site) == 0 {
 		out.Promise = out.Held // says more than that nobody reviewed anything yet
 	}

@@ -30,7 +30,7 @@ type FileOptions struct {
 	// Schema, if not nil, is a type that was converted from a JSON Schema. Each file is then extracted as this type,
 	// with one result, and Type is ignored.
 	Schema *doc.Type
-	SiteFiles
+	MasterDataFiles
 	// Progress is told of each finished step of a file; may be nil.
 	Progress func(file, stage string, n, of int)
 	// Note is told what was read of the list of suppliers; may be nil.
@@ -78,7 +78,7 @@ func Extract(ctx context.Context, o FileOptions, files []string, emit func(FileR
 			return err
 		}
 	}
-	at, err := o.SiteFiles.Open(o.Note)
+	at, err := o.MasterDataFiles.Open(o.Note)
 	if err != nil {
 		return err
 	}

@@ -54,10 +54,10 @@ func runRetention(ctx context.Context, s cli.Session, args []string) error {
 		if hasPeriod {
 			status.Rules = append(status.Rules, rule)
 		}
-		if err := confirmRetention(ctx, s, c, status.Keeping, yes); err != nil {
+		if err := confirmRetention(ctx, s, c, status.Retention, yes); err != nil {
 			return err
 		}
-		if err := c.SetRetention(ctx, status.Keeping); err != nil {
+		if err := c.SetRetention(ctx, status.Retention); err != nil {
 			return err
 		}
 		if err := s.Report(rule, ""); err != nil || !hasPeriod || words[1] == "*" {

@@ -78,7 +78,7 @@ func printCluster(out io.Writer, v doc.ClusterView) error {
 }
 
 // printMember prints what does not fit the table and somebody should know.
-func printMember(out io.Writer, m doc.Member) {
+func printMember(out io.Writer, m doc.Node) {
 	for _, missing := range m.Missing {
 		terminal.Fprintf(out, "  %s is not ready: %s\n", m.Name, missing)
 	}
@@ -100,7 +100,7 @@ func stepText(s doc.ClusterStep) string {
 	return ""
 }
 
-func upText(m doc.Member) string {
+func upText(m doc.Node) string {
 	switch {
 	case m.Up && m.Ready && m.Behind != "":
 		return "catching up"
@@ -114,21 +114,21 @@ func upText(m doc.Member) string {
 	return "down since " + m.SeenAt.Local().Format(time.DateTime)
 }
 
-func diskText(m doc.Member) string {
+func diskText(m doc.Node) string {
 	if m.DiskUsed+m.DiskFree <= 0 {
 		return "-"
 	}
 	return fmt.Sprintf("%.0f%% of %.0f GB", 100*float64(m.DiskUsed)/float64(m.DiskUsed+m.DiskFree), float64(m.DiskUsed+m.DiskFree)/1e9)
 }
 
-func workText(m doc.Member) string {
+func workText(m doc.Node) string {
 	if !m.Up {
 		return "-"
 	}
 	return fmt.Sprintf("%d/%d", m.Busy, m.Workers)
 }
 
-func logText(m doc.Member) string {
+func logText(m doc.Node) string {
 	switch {
 	case m.LogBehind > 0:
 		return fmt.Sprintf("%d behind", m.LogBehind)

@@ -118,7 +118,7 @@ func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, fi
 		return err
 	}
 	e := explainer{s: s, field: explain}
-	suggestsModel, hasFailure, remedies := false, false, newAdviser(known, o.SiteFiles)
+	suggestsModel, hasFailure, remedies := false, false, newAdviser(known, o.MasterDataFiles)
 	o.Words = o.Words || !s.JSON() // the adviser needs them
 	p := cli.NewProgressBar(s.Err)
 	defer p.Done()

@@ -78,7 +78,7 @@ func runEgress(ctx context.Context, s cli.Session, args []string) error {
 			terminal.Fprintf(s.Out, "nothing would be sent: %s\n", p.Why)
 		}
 		for _, request := range p.Sendings {
-			printOutboundRequest(s, request.Sent)
+			printOutboundRequest(s, request.SentRequest)
 			if request.Refused != "" {
 				terminal.Fprintf(s.Out, "  refused: %s\n", request.Refused)
 			}
@@ -180,8 +180,8 @@ func printOutboundRequest(s cli.Session, entry doc.SentRequest) {
 // printLedgerEntry prints one request log entry, with the request body if it is still retained.
 func printLedgerEntry(s cli.Session, entry doc.EgressEntryBody) {
 	terminal.Fprintf(s.Out, "entry     %s of %s\n", entry.ID, entry.At.Local().Format("2006-01-02 15:04:05 MST"))
-	printOutboundRequest(s, entry.Sent)
-	fmt.Fprintln(s.Out, "outcome  ", describeOutcome(entry.Departure))
+	printOutboundRequest(s, entry.SentRequest)
+	fmt.Fprintln(s.Out, "outcome  ", describeOutcome(entry.EgressEntry))
 	if len(entry.Body) == 0 {
 		fmt.Fprintln(s.Out, "the request body is no longer retained")
 		return

@@ -17,7 +17,7 @@ var forbidden = []struct {
 	why       string
 }{
 	{"os", "WriteFile", []string{"embedded/durable", "embedded/heic/build/pack", "embedded/onnx/pack", "embedded/precompile", "internal/sourcetest", "lab/data", "lab/testrun", "node/e2e/nodetest/outcomes", "node/e2e/nodetest/promise"}, false, "data files are written by embedded/durable alone"},
-	{"os", "Exit", []string{"cmd", "lab/aliases", "lab/chaos/cmd", "lab/data", "lab/demo", "lab/exposed", "lab/floors/check", "lab/growth", "lab/internal/idle", "lab/models", "lab/rules", "lab/series", "lab/standin", "lab/testrun", "embedded/heic/build/pack", "embedded/onnx/pack", "embedded/precompile"}, false, "only main ends the process"},
+	{"os", "Exit", []string{"cmd", "lab/chaos/cmd", "lab/data", "lab/demo", "lab/floors/check", "lab/growth", "lab/internal/idle", "lab/models", "lab/rules", "lab/series", "lab/standin", "lab/testrun", "embedded/heic/build/pack", "embedded/onnx/pack", "embedded/precompile"}, false, "only main ends the process"},
 	{"log", "Fatal", nil, false, "only main ends the process"},
 	{"time", "Sleep", []string{"embedded", "cluster", "lab/internal/idle", "node/client"}, false, "wait for events or a timer with a context"},
 	{"http", "DefaultClient", nil, false, "it has no timeout"},

@@ -12,11 +12,10 @@ import (
 
 // hintHomes lists the files and packages that may read FieldSpec.Hint.
 var hintHomes = []string{
-	"node/doc/hint.go",                       // maps hints to roles
-	"node/internal/typedraft",                // converts a type to the editor's rows
-	"node/internal/typechange/rename.go",     // copies the hint to a renamed field
-	"node/api/doctypes",                      // the type editor displays and edits hints
-	"internal/extract/rules/page/aliases.go", // the deprecated FieldWithHint takes a hint
+	"node/doc/hint.go",                   // maps hints to roles
+	"node/internal/typedraft",            // converts a type to the editor's rows
+	"node/internal/typechange/rename.go", // copies the hint to a renamed field
+	"node/api/doctypes",                  // the type editor displays and edits hints
 }
 
 // TestCodeUsesRolesInsteadOfHints fails if other code reads a field's hint, or sets it to a string literal.

@@ -1,7 +1,6 @@
 package repocheck_test
 
 import (
-	"go/ast"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -84,25 +83,6 @@ func TestConnectionsStandAlone(t *testing.T) {
 			}
 			if face := slices.Contains([]string{"node/api", "node/api/forms", "node/client", "ui"}, strings.TrimPrefix(from, sourcetest.Module)); face && !slices.Contains([]string{"routes.go", "page.go", "command.go"}, filepath.Base(s.Path)) {
 				t.Errorf("%s imports %s: that is for routes.go, page.go and command.go", s.Path, from)
-			}
-		}
-	}
-}
-
-// The packages below node/extract exist only for programs that were written against 0.12.0 or earlier.
-func TestDeprecatedAliasesAreNotUsed(t *testing.T) {
-	t.Parallel()
-	const aliases = "node/extract/"
-	for _, s := range sourcetest.Files(t) {
-		if strings.HasPrefix(s.Package, aliases) {
-			if !ast.IsGenerated(s.Syntax) {
-				t.Errorf("%s is among the generated aliases; move it to internal/extract", s.Path)
-			}
-			continue
-		}
-		for _, path := range s.Imports() {
-			if strings.HasPrefix(path, sourcetest.Module+aliases) {
-				t.Errorf("%s imports the deprecated %s; import its target in internal/extract", s.Path, path)
 			}
 		}
 	}

@@ -242,7 +242,7 @@ func (h handlers) getLedgerEntry(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	return r.JSON(doc.EgressEntryBody{Departure: d, Body: body})
+	return r.JSON(doc.EgressEntryBody{EgressEntry: d, Body: body})
 }
 
 // checkLedger verifies the egress ledger's integrity and responds with the result.

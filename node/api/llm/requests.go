@@ -58,7 +58,7 @@ func (h handlers) loggedRequestPage(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	request := doc.PreviewBody{Sent: entry.Sent, Body: body}
+	request := doc.PreviewBody{SentRequest: entry.SentRequest, Body: body}
 	return h.renderRequests(r, entry.Document, false, []doc.EgressEntry{entry}, []doc.PreviewBody{request})
 }
 

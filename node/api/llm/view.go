@@ -115,9 +115,9 @@ func addRulesAndLimits(view *ui.LLMSettings, st doc.LLMStatus, names titles) {
 			Amount: formatMicros(c.Micros, view.Currency), Spent: formatMicros(c.Spent, view.Currency),
 		})
 		switch amount := strings.TrimSpace(formatMicros(c.Micros, "")); {
-		case egress.IsMonthlyLimit(c.CloudCap):
+		case egress.IsMonthlyLimit(c.SpendingLimit):
 			view.MonthlyLimit = amount
-		case view.Editing != nil && c.CloudCap == doc.SpendingLimit{Per: doc.CapMonth, Provider: view.Editing.Name, Micros: c.Micros}:
+		case view.Editing != nil && c.SpendingLimit == doc.SpendingLimit{Per: doc.CapMonth, Provider: view.Editing.Name, Micros: c.Micros}:
 			view.Editing.MonthlyLimit = amount
 		}
 	}

@@ -40,7 +40,7 @@ func (k *Manager) outlookAt(ctx context.Context, now time.Time) ([]doc.Retention
 	}
 	out := []doc.RetentionForecast{}
 	for _, r := range s.Rules {
-		o := doc.RetentionForecast{KeepRule: r, OverTo: expiryCutoff(r, now)}
+		o := doc.RetentionForecast{RetentionRule: r, OverTo: expiryCutoff(r, now)}
 		nextTo := o.OverTo.AddDate(1, 0, 0)
 		if r.Days > 0 {
 			nextTo = o.OverTo.Add(dayLength)

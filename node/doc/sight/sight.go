@@ -10,19 +10,14 @@ import (
 	"strings"
 )
 
-// Sight is an access scope, which defines the documents that a user may see. A document is allowed if its type is
+// Scope is an access scope, which defines the documents that a user may see. A document is allowed if its type is
 // in Types or its sender is in Sources. The zero value allows all documents.
-//
-// Deprecated: Use [Scope].
-type Sight struct {
+type Scope struct {
 	Types   []string `json:"types,omitempty"`
 	Sources []string `json:"sources,omitempty"` // senders as in records: key:4k2m, user:anna, bucket:scans, folder:/srv/in
 
 	periods []period // see WithUploads
 }
-
-// Scope is the preferred name of Sight, which stays the declared name because the OpenAPI document uses it.
-type Scope = Sight
 
 // Nobody is the scope that allows no documents.
 var Nobody = Scope{Types: []string{""}}

@@ -227,8 +227,8 @@ func (m *Member) TryStart(ctx context.Context) error {
 	return nil
 }
 
-func self(v doc.ClusterView) doc.Member {
-	return v.Members[slices.IndexFunc(v.Members, func(x doc.Member) bool { return x.ID == v.Self })]
+func self(v doc.ClusterView) doc.Node {
+	return v.Members[slices.IndexFunc(v.Members, func(x doc.Node) bool { return x.ID == v.Self })]
 }
 
 // Routes gives all routes of the running member.

@@ -97,7 +97,7 @@ func (p *Budget) LimitUsage(caps doc.SpendingLimits) ([]doc.SpendingLimitUsage, 
 	var out []doc.SpendingLimitUsage
 	for _, c := range caps {
 		key := b.limitKey(c)
-		out = append(out, doc.SpendingLimitUsage{CloudCap: c, Drawn: b.totalAllocated(key), Spent: p.spentUnderLimit(b, key), Reached: b.isReached(c)})
+		out = append(out, doc.SpendingLimitUsage{SpendingLimit: c, Drawn: b.totalAllocated(key), Spent: p.spentUnderLimit(b, key), Reached: b.isReached(c)})
 	}
 	return out, nil
 }

@@ -133,7 +133,7 @@ func (g *Gate) admitBatchLine(ctx context.Context, p doc.Provider, l *doc.BatchL
 	if err != nil {
 		return err
 	}
-	l.Sending, l.Member, l.Number = allowed.sent.Sending, g.cfg.Member, number
+	l.Sending, l.Member, l.Number = allowed.sent.EgressRequest, g.cfg.Member, number
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	g.batched[number] = commit
@@ -173,8 +173,8 @@ func (g *Gate) sendControlRequest(ctx context.Context, p doc.Provider, method, p
 	r.Header.Set("Content-Type", contentType)
 	sum := sha256.Sum256(body)
 	allowed := permit{provider: p, settings: settings, outcome: new(doc.EgressOutcome), sent: doc.SentRequest{
-		Sending: doc.EgressRequest{Source: batchFileSource, Why: reason, Provider: p.Name, Model: p.Model, Form: doc.CloudText, Attempt: 1, Batch: true},
-		To:      r.URL.Host, Settings: settings.Revision, BodySHA256: hex.EncodeToString(sum[:]), Bytes: len(body),
+		EgressRequest: doc.EgressRequest{Source: batchFileSource, Why: reason, Provider: p.Name, Model: p.Model, Form: doc.CloudText, Attempt: 1, Batch: true},
+		To:            r.URL.Host, Settings: settings.Revision, BodySHA256: hex.EncodeToString(sum[:]), Bytes: len(body),
 	}}
 	if path == modelListPath {
 		allowed.sent.Source, allowed.sent.Batch = doc.SourceModelList, false
@@ -263,5 +263,5 @@ func (g *Gate) RecordOutcome(ctx context.Context, p doc.Provider, l doc.BatchLin
 		commit(o.Cost.Micros + o.PossibleMicros)
 	}
 	g.countSent(l.Sending, o)
-	return costForResult(o), g.ledger.logOutcome(ctx, permit{sent: doc.SentRequest{Sending: l.Sending}}, l.Number, o)
+	return costForResult(o), g.ledger.logOutcome(ctx, permit{sent: doc.SentRequest{EgressRequest: l.Sending}}, l.Number, o)
 }

@@ -152,7 +152,7 @@ func (g *Gate) checkNotStopped(ctx context.Context) error {
 // returned as errors.
 //
 // After reading the response, the caller passes the outcome to the returned function, which returns the request's
-// cost; see doc.Sending.
+// cost; see doc.EgressRequest.
 func (g *Gate) Send(ctx context.Context, s doc.EgressRequest, r *http.Request) (*http.Response, func(doc.EgressOutcome) (doc.Cost, error), error) {
 	p, err := g.authorise(s, r)
 	if preview := previewOf(ctx); preview != nil {

@@ -36,7 +36,7 @@ type permit struct {
 // describes what the request discloses. The returned permit holds everything needed to send the request, including
 // its maximum cost. It reserves no budget and logs nothing.
 func (g *Gate) authorise(s doc.EgressRequest, r *http.Request) (permit, error) {
-	p := permit{sent: doc.SentRequest{Sending: s, To: r.URL.Host}, outcome: new(doc.EgressOutcome)}
+	p := permit{sent: doc.SentRequest{EgressRequest: s, To: r.URL.Host}, outcome: new(doc.EgressOutcome)}
 	var err error
 	if p.settings, err = g.settings.Get(); err != nil {
 		return p, err
@@ -109,7 +109,7 @@ func checkProviderURL(p doc.Provider, u *url.URL) error {
 // states for each requested field whether text or images may be sent. Providers on the local network are exempt;
 // their address is verified when connecting.
 func (p permit) checkPolicy() error {
-	s := p.sent.Sending
+	s := p.sent.EgressRequest
 	switch {
 	case len(p.body) == 0:
 		return nil // no document data

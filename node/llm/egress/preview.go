@@ -28,7 +28,7 @@ func previewOf(ctx context.Context) *previewRecorder {
 
 // add records a request and, if err is not nil, the reason why it would be refused.
 func (s *previewRecorder) add(p permit, err error) {
-	b := doc.PreviewBody{Sent: p.sent, Body: p.body}
+	b := doc.PreviewBody{SentRequest: p.sent, Body: p.body}
 	if err != nil {
 		b.Refused = err.Error()
 	}

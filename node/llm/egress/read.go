@@ -94,7 +94,7 @@ func (g *Gate) readRequests(ctx context.Context, prefix, startAfter string, id d
 		}
 		if e.Sent != nil {
 			indexByID[doc.EgressEntryID(e.Member, e.Number)] = len(out)
-			out = append(out, doc.EgressEntry{ID: doc.EgressEntryID(e.Member, e.Number), At: e.At, Sent: *e.Sent})
+			out = append(out, doc.EgressEntry{ID: doc.EgressEntryID(e.Member, e.Number), At: e.At, SentRequest: *e.Sent})
 		} else if i, ok := indexByID[doc.EgressEntryID(e.Member, e.Of)]; ok {
 			out[i].Outcome = e.Outcome
 		}

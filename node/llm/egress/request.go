@@ -130,7 +130,7 @@ func (f *activeRequest) finish(o doc.EgressOutcome) (doc.Cost, error) {
 		if f.response != nil {
 			o.AnswerSHA256 = f.response.sha256Hex()
 		}
-		o = priceOutcome(f.p.provider, f.p.sent.Sending, o, f.connected.Load())
+		o = priceOutcome(f.p.provider, f.p.sent.EgressRequest, o, f.connected.Load())
 		f.settleBudget(o.Cost.Micros + o.PossibleMicros)
 		*f.p.outcome = o
 		f.limit.Stop()
@@ -138,7 +138,7 @@ func (f *activeRequest) finish(o doc.EgressOutcome) (doc.Cost, error) {
 		ctx, cancel := context.WithTimeout(context.Background(), cleanupTimeout)
 		defer cancel()
 		f.err = f.g.ledger.logOutcome(ctx, f.p, f.number, o)
-		f.g.countSent(f.p.sent.Sending, o)
+		f.g.countSent(f.p.sent.EgressRequest, o)
 	})
 	return costForResult(*f.p.outcome), f.err
 }

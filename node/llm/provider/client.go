@@ -26,7 +26,7 @@ import (
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
-// Gate is the egress gate, the only path by which requests reach a provider; see doc.Sending.
+// Gate is the egress gate, the only path by which requests reach a provider; see doc.EgressRequest.
 type Gate interface {
 	Send(ctx context.Context, s doc.EgressRequest, r *http.Request) (resp *http.Response, done func(doc.EgressOutcome) (doc.Cost, error), err error)
 }

@@ -35,7 +35,7 @@ func TestSetupReadsTheSample(t *testing.T) {
 			t.Fatalf("%s: the egress log has %d entries, %v", c.model.Service, len(entries), err)
 		}
 		for _, e := range entries {
-			if (e.Outcome.Cost.Micros == 0) != (e.Outcome.Error != "" || e.Sent.Source == doc.SourceModelList) {
+			if (e.Outcome.Cost.Micros == 0) != (e.Outcome.Error != "" || e.SentRequest.Source == doc.SourceModelList) {
 				t.Errorf("%s: exactly the rejected requests and the list of models must be free: %+v", c.model.Service, e.Outcome)
 			}
 		}

@@ -56,7 +56,7 @@ func (s *Service) Forecast(ctx context.Context, docType string, documents int) (
 		out.Minutes = float64(l.took[len(l.took)/2]) * float64(out.Questions) / assumedConcurrency / float64(time.Minute/time.Millisecond)
 	}
 	for _, c := range st.Caps {
-		if left := max(0, c.Micros-c.Drawn); (budget.Scope{Type: docType}).IsUnder(c.CloudCap) && (out.Left == nil || left < *out.Left) {
+		if left := max(0, c.Micros-c.Drawn); (budget.Scope{Type: docType}).IsUnder(c.SpendingLimit) && (out.Left == nil || left < *out.Left) {
 			out.Left = &left
 		}
 	}

@@ -122,7 +122,7 @@ func TestSecondStepWaitsForBudget(t *testing.T) {
 	s.change(func(c *doc.LLMSettings) { c.Caps[0].Micros = 100_000_000 })
 	s.expectEnd(s.advance(r.ID), "second", 1, 1)
 	for model, want := range map[string]bool{"first": false, "second": true} {
-		exhausted := []doc.SpendingLimitUsage{{CloudCap: doc.SpendingLimit{Provider: "first"}}}
+		exhausted := []doc.SpendingLimitUsage{{SpendingLimit: doc.SpendingLimit{Provider: "first"}}}
 		if got := withinBudget(exhausted, r, model, 1); got != want {
 			t.Errorf("with the first model's limit reached, %s is within its budget: %t", model, got)
 		}
@@ -210,7 +210,7 @@ func TestForecastFollowsTheRoute(t *testing.T) {
 	var usage recentUsage
 	usage.add(r, true)
 	for100 := doc.SpendingLimit{Provider: "second", Micros: 100*r.Result.Steps[1].Micros + 1}
-	if applyModelLimits(&f, []doc.SpendingLimitUsage{{CloudCap: for100}}, usage); f.Enough != 100 {
+	if applyModelLimits(&f, []doc.SpendingLimitUsage{{SpendingLimit: for100}}, usage); f.Enough != 100 {
 		t.Errorf("with the second model's budget for 100 documents: %+v", f)
 	}
 }

@@ -31,11 +31,6 @@ func (a Address) DisplayName() string {
 	return name
 }
 
-// Called is the former name of [Address.DisplayName].
-//
-// Deprecated: Use [Address.DisplayName].
-func (a Address) Called() string { return a.DisplayName() }
-
 // SplitPort splits host:port and checks the port.
 func SplitPort(addr string) (host string, port int, err error) {
 	host, p, err := net.SplitHostPort(addr)

@@ -39,7 +39,7 @@ const (
 // Fact is what the leader knows about one member.
 type Fact struct {
 	ID, Name string
-	State    doc.MemberState
+	State    doc.NodeState
 	Up       bool // answered a moment ago
 	Vote     Vote
 	Broker   Link
@@ -149,7 +149,7 @@ func Make(f Facts) Plan {
 }
 
 // counts says whether a member is one of those the goal counts on.
-func counts(s doc.MemberState) bool { return s == doc.MemberActive || s == doc.MemberDraining }
+func counts(s doc.NodeState) bool { return s == doc.MemberActive || s == doc.MemberDraining }
 
 type maker struct {
 	f        Facts

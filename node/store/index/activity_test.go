@@ -41,7 +41,7 @@ func TestActivity(t *testing.T) {
 	uncertain := doc.ReviewReason{Code: doc.ReasonUncertainType}
 	apply(2, 0, doc.StateReview, local, uncertain)
 	apply(2, 0, doc.StateDone, asked)
-	sent := &doc.SentRequest{Sending: doc.EgressRequest{Document: record(2).ID, Most: doc.Cost{Micros: 900}}}
+	sent := &doc.SentRequest{EgressRequest: doc.EgressRequest{Document: record(2).ID, Most: doc.Cost{Micros: 900}}}
 	answer := &doc.EgressOutcome{Status: 200, Cost: doc.Cost{TokensIn: 70, TokensOut: 5, Micros: 80}}
 	for range 2 { // repeated entries count once
 		log := []doc.EgressLogRecord{

@@ -11,16 +11,9 @@ import (
 // AccountChanged is the name of the check that fails if a bank account is not one of the supplier's accounts.
 const AccountChanged = accept.AccountChanged
 
-// BlockedWarning follows the supplier's name in the warning that Recto 0.9.0 added to an invoice of a blocked supplier.
-//
-// Deprecated: Use [doc.WarnSupplierBlocked].
-const BlockedWarning = " is blocked in the supplier list: check whether this invoice may be paid"
-
-// Standing is the result of comparing a bank account on an invoice with the supplier's accounts on file: trusted,
+// AccountStatus is the result of comparing a bank account on an invoice with the supplier's accounts on file: trusted,
 // seen before, expired or unknown.
-//
-// Deprecated: Use [AccountStatus].
-type Standing int
+type AccountStatus int
 
 // The results of Supplier.Check.
 const (

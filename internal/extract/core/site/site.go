@@ -103,11 +103,9 @@ const (
 	FromPaper  Origin = "paper"  // a finished invoice
 )
 
-// Site is an immutable, indexed snapshot of an organisation's own companies and suppliers. It is safe for
-// concurrent use. A nil Site is empty.
-//
-// Deprecated: Use [MasterData].
-type Site struct {
+// MasterData is an immutable, indexed snapshot of an organisation's own companies and suppliers. It is safe for
+// concurrent use. A nil MasterData is empty.
+type MasterData struct {
 	companies []Company
 	suppliers []Supplier
 	own, keys keyIndex // own indexes the identifiers of companies, and keys those of suppliers

@@ -64,10 +64,6 @@ type Example struct {
 	// Fingerprint and Content are empty in the examples of versions up to 3, which are ignored.
 	Fingerprint fingerprint `json:"fingerprint,omitempty"`
 	Content     []byte      `json:"content,omitempty"` // compressed JSON
-	// Fields summarises the answers in Content for programs, by field name. Reading does not use it.
-	Fields map[string]*fieldSummary `json:"fields,omitempty"`
-	// Deprecated: Text is always empty. The text is stored in Content.
-	Text []legacyPiece `json:"-"`
 }
 
 func compareAge(a, b *Example) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.ID, b.ID)) }
@@ -157,7 +153,7 @@ func learn(t doc.Type, from *source, a Answer) *Example {
 	return &Example{
 		ID: a.ID, At: a.At.UTC(), Partial: a.IsPartial, Confirmed: a.IsConfirmed, Reviewed: a.IsReviewed,
 		Corrected: len(a.Corrected) > 0, Disputed: a.IsDisputed, Pages: len(from.pages),
-		Fingerprint: p.fingerprint, Content: bytes.Clone(packed.Bytes()), Fields: summariseAnswers(c.Answers),
+		Fingerprint: p.fingerprint, Content: bytes.Clone(packed.Bytes()),
 	}
 }
 

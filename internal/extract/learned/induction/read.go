@@ -68,8 +68,7 @@ func read(examples []*Example, t doc.Type, id doc.ID, from *source, free FreeAre
 		out.Values[spec.Name] = r.newValue(spec, r.findings[spec.Name])
 		out.Doubts = append(out.Doubts, out.Values[spec.Name].Doubts...)
 	}
-	out.Doubts, out.IsFamiliar = append(out.Doubts, general...), len(general) == 0
-	out.IsConfirmed = out.IsFamiliar && !slices.ContainsFunc(r.near, func(n *neighbour) bool { return !n.Confirmed })
+	out.Doubts = append(out.Doubts, general...)
 	return out
 }
 

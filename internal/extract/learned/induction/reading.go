@@ -94,14 +94,10 @@ func (v Value) LacksOnlyExamples() bool {
 type Reading struct {
 	// Layout is the oldest example in the Group of the nearest neighbour.
 	Layout     doc.ID
-	Neighbours []doc.ID // the examples used, nearest first
-	Examples   int      // the neighbours that are not partial
-	Newest     doc.ID   // of the neighbours
-	// Deprecated: Use HasGeneralDoubt, of which IsFamiliar is the opposite.
-	IsFamiliar bool
-	// Deprecated: Use Doubts. IsConfirmed means IsFamiliar, and that all neighbours are confirmed.
-	IsConfirmed bool
-	Values      map[string]Value // by field name; nil if the layout is unknown
+	Neighbours []doc.ID         // the examples used, nearest first
+	Examples   int              // the neighbours that are not partial
+	Newest     doc.ID           // of the neighbours
+	Values     map[string]Value // by field name; nil if the layout is unknown
 	// Doubts lists the closed gates by field, and then those of the whole document. Without any, no model is needed.
 	Doubts []Doubt
 
@@ -111,24 +107,6 @@ type Reading struct {
 // HasGeneralDoubt reports whether a doubt concerns the whole document rather than one field.
 func (r Reading) HasGeneralDoubt() bool {
 	return r.Values == nil || slices.ContainsFunc(r.Doubts, func(d Doubt) bool { return d.Field == "" })
-}
-
-// Explains returns false.
-//
-// Deprecated: Holds about a changed layout now come from Doubts, so a reading explains none.
-func (r Reading) Explains(doc.ReviewHold) bool { return false }
-
-// HasNewLabel reports whether the label of the named field's value has a word that no neighbour prints.
-//
-// Deprecated: Use Doubts.
-func (r Reading) HasNewLabel(field string) bool {
-	if r.reader == nil || r.reader.findings[field] == nil || len(r.reader.findings[field].tokens) == 0 {
-		return false
-	}
-	return slices.ContainsFunc(labelOf(r.reader.findings[field].tokens[0]), func(t *token) bool {
-		prints := func(n *neighbour) bool { return len(n.page.byText[t.squashed]) > 0 }
-		return t.isWord() && !slices.ContainsFunc(r.reader.near, prints)
-	})
 }
 
 // HasUsualSurroundings reports whether f, a value of the named field or a cell of its column, has the same text before

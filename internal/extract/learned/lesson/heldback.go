@@ -14,7 +14,7 @@ import (
 // heldBack predicts each document twice with what was learned from other vendors:
 // as a stranger's, and as one of a vendor of which other documents were
 // confirmed. Of the latter only what memory spoke for counts.
-func heldBack(t doc.Type, desks []*preparedLesson, o LearnOptions, answers Answers) (h held) {
+func heldBack(t doc.Type, desks []*preparedLesson, o LearnOptions, answers PredictFunc) (h held) {
 	vendors := make([]string, len(desks))
 	for i, d := range desks {
 		vendors[i] = d.Vendor
@@ -90,7 +90,7 @@ type pickedField struct {
 }
 
 // predict reads a held-back lesson.
-func (d *preparedLesson) predict(answers Answers, t doc.Type, k Knowledge) []*pickedField {
+func (d *preparedLesson) predict(answers PredictFunc, t doc.Type, k Knowledge) []*pickedField {
 	var out []*pickedField
 	for _, a := range answers(d.r, t, k) {
 		label, known := d.Labels[a.Field.Name]

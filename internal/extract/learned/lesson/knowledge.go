@@ -27,25 +27,6 @@ type Knowledge struct {
 	Accept map[string]float64
 	// AcceptKnown is the same for values that memory of the vendor speaks for.
 	AcceptKnown map[string]float64
-	// Strict reports, by field name, whether the accuracy target is too high for confirmed layouts to accept a value.
-	//
-	// Deprecated: Strict has no effect. A node holds every document of such a type; see [doc.ReviewAll].
-	Strict map[string]bool
-}
-
-// MinStrictPrecision is the accuracy target from which confirmed layouts accept no value.
-//
-// Deprecated: See [Knowledge.Strict].
-const MinStrictPrecision = 0.99
-
-// IsStrict reports whether the accuracy target of a field is too high for confirmed layouts to accept its value.
-//
-// Deprecated: See [Knowledge.Strict].
-func (k Knowledge) IsStrict(field string) bool {
-	if strict, ok := k.Strict[field]; ok {
-		return strict
-	}
-	return k.Strict[""]
 }
 
 // WordingOf gives what was learned of the labels of a field: by the model with its scorer, or else

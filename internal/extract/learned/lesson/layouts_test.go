@@ -60,12 +60,12 @@ func TestForm(t *testing.T) {
 		m = m.Clone()
 		m.Remember(hiveType, card(n))
 	}
-	if f, _ := m.FormOf(layout.Arrange(card(4).Reading)); f == nil || f.Seen != 3 {
-		t.Errorf("layout %+v", f)
+	if n := len(m.Match(layout.Arrange(card(4).Reading)).Similar); n != 3 {
+		t.Errorf("the layout has %d documents, want 3", n)
 	}
 	other := hive("Sunny Vale Apiary", "Order form", "Customer|Ben Holt", "Jars|Lids", "Large|Small", "Sent to|Harbour Town")
-	if f, like := m.FormOf(layout.Arrange(other)); f != nil {
-		t.Errorf("an order is taken for a card: %v", like)
+	if match := m.Match(layout.Arrange(other)); len(match.Similar) > 0 {
+		t.Errorf("an order is taken for a card: %v", match.Similarity)
 	}
 	wrong := card(0)
 	wrong.Labels = map[string]string{"queen": "none of what stands there"}

@@ -94,7 +94,7 @@ const (
 // Learn fits a model of type t. Confidence is fitted on documents held back,
 // vendor by vendor, never on those that trained. Errors are of code Invalid:
 // fewer than two vendors, no label that names a field of t, no readable page.
-func Learn(t doc.Type, lessons []Lesson, o LearnOptions, answers Answers) (*Model, error) {
+func Learn(t doc.Type, lessons []Lesson, o LearnOptions, answers PredictFunc) (*Model, error) {
 	o.Folds = cmp.Or(o.Folds, 5)
 	documents := map[string]int{} // by vendor
 	for _, l := range lessons {

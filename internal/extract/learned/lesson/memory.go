@@ -35,8 +35,6 @@ type Memory struct {
 	// oldest first. Audits holds the outcomes of the audited ones.
 	Examples []*induction.Example `json:"-"`
 	Audits   []Audit              `json:"-"`
-	// Deprecated: Forms is always empty. Layouts are stored in Templates.
-	Forms []*Form `json:"-"`
 
 	confirmed []*induction.Example // see ReadByConfirmed
 	free      []FreeArea           // see WithFreeAreas
@@ -81,8 +79,6 @@ func cloneNestedMap[V any](all map[string]map[string]V) map[string]map[string]V 
 type VendorMemory struct {
 	// Issuer is the key under which layout templates identify the vendor.
 	Issuer string `json:"issuer"`
-	// Deprecated: Marks is always empty. The vendor's identifiers are stored in Memory.Templates.
-	Marks map[string]int `json:"-"`
 
 	Lasts  map[string]map[string]int   `json:"lasts,omitempty"`  // how often reviewers confirmed each value
 	Lines  map[string]map[string]int   `json:"lines,omitempty"`  // how often each address line was read

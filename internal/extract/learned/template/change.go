@@ -44,11 +44,6 @@ type Change struct {
 	// Text is the new text, and Former is the text that the confirmed documents have instead. Either may be empty.
 	Text, Former string
 
-	// Deprecated: Use Kind. Grade is set only in Agreement.Change.
-	Grade Grade
-	// Deprecated: Use Kind. HasOtherPageCount is set only in Agreement.Change.
-	HasOtherPageCount bool
-
 	formerRef string // refers to Former in the samples
 }
 

@@ -36,8 +36,6 @@ type Confirmation struct {
 	Marks []string
 	// VATIDs are all VAT IDs on the document, in the form of MarkOf.
 	VATIDs []string
-	// Deprecated: Tables is ignored.
-	Tables []doc.Field
 	// Fields holds the reviewed fields with their evidence, and ClearedHolds the holds that the approval cleared.
 	Fields       []doc.Field
 	ClearedHolds []doc.ReviewHold
@@ -89,10 +87,6 @@ type Sample struct {
 	Wording *wording.Reading `json:"wording,omitempty"`
 	// Notes reports, by the digest of a loose amount, whether the reviewer found that it does not change what to pay.
 	Notes map[uint64]bool `json:"notes,omitempty"`
-	// Deprecated: Wordings is no longer learned or used. See Wording.
-	Wordings []hash `json:"-"`
-	// Deprecated: Remarks is no longer learned or used. See Dismissed.
-	Remarks []string `json:"remarks,omitempty"`
 	// TotalTerms lead from the net amount and the tax to the total, and DueTerms from the total to the amount due.
 	TotalTerms []term `json:"total_terms,omitempty"`
 	DueTerms   []term `json:"due_terms,omitempty"`
@@ -107,8 +101,6 @@ type fieldSample struct {
 	WrongSlots []slot `json:"wrong_slots,omitempty"`
 	// Literal means that Wrong is also wrong on the supplier's other documents, which is not so for an amount or date.
 	Literal bool `json:"literal,omitempty"`
-	// Deprecated: Overlooked is no longer set.
-	Overlooked bool `json:"-"`
 }
 
 // namePlace is one occurrence of a supplier's name: the cells that contain it, and the position of the first.

@@ -30,13 +30,6 @@ type slot struct {
 	Echo bool `json:"echo,omitempty"`
 	// Closing means that the value is a number without a label that closes its column, as a total may.
 	Closing bool `json:"closing,omitempty"`
-
-	// Deprecated: These members are no longer set.
-	Code         hash       `json:"-"`
-	End, Repeats int        `json:"-"`
-	Neighbours   neighbours `json:"-"`
-	InForm       bool       `json:"-"`
-	Unit         string     `json:"-"`
 }
 
 // anchor is a word near a slot: the word's digest, its left edge and its vertical centre.

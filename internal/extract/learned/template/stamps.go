@@ -20,11 +20,6 @@ type outline struct {
 	// OverlayObjects holds doc.Page.OverlayObjects for each page.
 	OverlayObjects []int       `json:"overlay_objects,omitempty"`
 	Marks          []markPlace `json:"marks,omitempty"`
-
-	// Deprecated: Words, Rows and Tables are no longer set.
-	Words  []hash                 `json:"-"`
-	Rows   []outlineRow           `json:"-"`
-	Tables map[string]tableSample `json:"-"`
 }
 
 // findUnreadPage finds a page without text, such as a photograph, in a document that is longer than every sample.

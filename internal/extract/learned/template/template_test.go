@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/papertest"
+	"github.com/recto-edge/recto/internal/extract/structure/heading"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -59,7 +60,7 @@ func setOf(samples ...*Sample) *Set {
 
 // read returns the certain values of a document in the order of billType, and the doubts.
 func (b bill) read(s *Set) string {
-	r := s.Match(b.page()).Read(billType, value.Hints{}, nil)
+	r := readAndCompare(s.Match(b.page()))
 	if r == nil {
 		return "no template"
 	}
@@ -233,9 +234,25 @@ func FuzzLearnAndRead(f *testing.F) {
 			c.Values[spec.Name], c.Read[spec.Name] = confirmed, text
 		}
 		m := setOf(Learn(p, billType, c)).Match(p)
-		m.Read(billType, value.Hints{}, nil)
+		readAndCompare(m)
 		for _, spec := range billType.Fields {
 			m.RepeatsError(spec, text, value.Hints{})
 		}
 	})
+}
+
+// readAndCompare reads a bill's values, and compares the bill with its samples.
+func readAndCompare(m *Match) *Reading {
+	r := m.ReadValues(billType, value.Hints{}, nil)
+	if r == nil {
+		return nil
+	}
+	d := Document{Type: billType, Known: heading.Known{Names: []string{m.Supplier}}}
+	for _, v := range r.Values {
+		if !v.Box.Empty() && v.Page == m.page.firstPage() {
+			d.Known.Boxes = append(d.Known.Boxes, v.Box)
+		}
+	}
+	m.Compare(d, r)
+	return r
 }

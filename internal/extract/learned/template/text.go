@@ -24,10 +24,6 @@ type extent struct {
 	Digits bool   `json:"digits,omitempty"` // the value has digits
 	// OmitsSign means that the sign before the confirmed value was no part of it, as with an arrow.
 	OmitsSign bool `json:"omits_sign,omitempty"`
-
-	// Deprecated: Below and Flows are no longer set.
-	Below hash `json:"-"`
-	Flows bool `json:"-"`
 }
 
 // maxTextLines is the number of lines over which a value may continue.

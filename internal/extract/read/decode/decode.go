@@ -61,8 +61,6 @@ type Input struct {
 	R        io.ReaderAt
 	Size     int64 // bytes
 	Password string
-	// Deprecated: Images is ignored.
-	Images ImageCache
 	// RefuseText refuses files of KindText, which often only accompany documents.
 	RefuseText bool
 	// AllText also gives pages to an XML e-invoice, and to an e-mail without documents whose body has no amount.
@@ -108,10 +106,6 @@ type File struct {
 	Parts       []Part       // of an archive or e-mail, and documents that a PDF encloses
 	Attachments []Attachment // embedded in a PDF
 	Warnings    []string     // about the file as a whole
-	// Incomplete reports that something was left out of Parts that may be a document.
-	//
-	// Deprecated: Use the holds of WarningDetails; see [doc.Warning.Hold].
-	Incomplete bool
 	// WarningDetails has the code and parameters of each of Warnings.
 	WarningDetails []doc.Warning
 	// MayBeEInvoice reports that a file of KindText looks like an e-invoice of an unsupported format.

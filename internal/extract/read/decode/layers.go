@@ -91,6 +91,12 @@ func isPlainText(words []PDFWord) bool {
 	return true
 }
 
+// LazyImage is a page image, or a part of one, that is not rendered yet. The File must be open while it is used.
+type LazyImage struct {
+	// Render returns the image, in the coordinates of the page.
+	Render func(ctx context.Context) (image.Image, error)
+}
+
 // Graphics returns the page image without the words of Overprint. It returns the zero LazyImage if they cannot be
 // separated from the rest. The File must be open.
 func (p *Page) Graphics(ctx context.Context) (LazyImage, error) {

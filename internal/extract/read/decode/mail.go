@@ -84,7 +84,7 @@ func (u *unpacker) entity(h textproto.MIMEHeader, body io.Reader, folder string,
 			if u.ctx.Err() != nil {
 				return u.ctx.Err()
 			}
-			u.omit(doc.WarnMailTruncated)
+			u.warn(doc.WarnMailTruncated)
 			return nil
 		}
 		if kind == "multipart/digest" && p.Header.Get("Content-Type") == "" {
@@ -118,7 +118,7 @@ func (u *unpacker) leaf(h textproto.MIMEHeader, kind string, body io.Reader, fol
 	}
 	name = folder + name
 	if err != nil {
-		u.omit(doc.WarnPartTruncated, name)
+		u.warn(doc.WarnPartTruncated, name)
 	}
 	if len(b) == 0 {
 		return u.addMailFile(mailFile{name: name, mediaType: kind}, depth)
@@ -132,7 +132,7 @@ func (u *unpacker) leaf(h textproto.MIMEHeader, kind string, body io.Reader, fol
 		}
 	case "application/ms-tnef", "application/vnd.ms-tnef":
 		if !isTNEF(b) && kindOf(b[:min(len(b), 4096)]) == "" {
-			u.omit(doc.WarnWinmailDamaged)
+			u.warn(doc.WarnWinmailDamaged)
 			return nil
 		}
 	}

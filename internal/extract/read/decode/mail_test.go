@@ -8,6 +8,7 @@ import (
 	"image"
 	"image/jpeg"
 	"io"
+	"slices"
 	"strings"
 	"testing"
 
@@ -102,8 +103,8 @@ func TestFilesOfAMessageHoweverTheyArePacked(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 			continue
 		}
-		if d := cmp.Diff(tt.want, names(f)); d != "" || f.Incomplete {
-			t.Errorf("%s: incomplete %v, %q %s", name, f.Incomplete, f.Warnings, d)
+		if d := cmp.Diff(tt.want, names(f)); d != "" || isIncomplete(f) {
+			t.Errorf("%s: incomplete %v, %q %s", name, isIncomplete(f), f.Warnings, d)
 		}
 		for _, p := range f.Parts {
 			rc, err := p.Open()
@@ -120,11 +121,11 @@ func TestFilesOfAMessageHoweverTheyArePacked(t *testing.T) {
 func TestWhatIsLeftOutOfAMessageIsNamed(t *testing.T) {
 	one := attachment("Content-Type: application/pdf; name=R.pdf", pdf(page{text: visible}))
 	f, err := tryOpen(mixed(one, attachment("Content-Type: application/octet-stream; name=Beleg.rar", []byte("Rar!\x1a\x07\x00rest"))), decode.Limits{})
-	if err != nil || !f.Incomplete || len(f.Warnings) != 1 || !strings.Contains(f.Warnings[0], "Beleg.rar") || !strings.Contains(f.Warnings[0], "RAR") {
+	if err != nil || !isIncomplete(f) || len(f.Warnings) != 1 || !strings.Contains(f.Warnings[0], "Beleg.rar") || !strings.Contains(f.Warnings[0], "RAR") {
 		t.Errorf("%v, %+v", err, f)
 	}
 	f, err = tryOpen(mixed(one, attachment("Content-Type: text/calendar; name=invite.ics", []byte("BEGIN:VCALENDAR"))), decode.Limits{})
-	if err != nil || f.Incomplete {
+	if err != nil || isIncomplete(f) {
 		t.Errorf("a calendar entry needs nobody: %v, %+v", err, f)
 	}
 }
@@ -155,4 +156,9 @@ func TestInvoiceWrittenInAMessage(t *testing.T) {
 	if err != nil || !inked(img, p.Words[0].Box) {
 		t.Errorf("the page does not show its words: %v", err)
 	}
+}
+
+// isIncomplete reports whether a warning says that something which may be a document was left out of f.
+func isIncomplete(f *decode.File) bool {
+	return slices.ContainsFunc(f.WarningDetails, func(w doc.Warning) bool { _, holds := w.Hold(); return holds })
 }

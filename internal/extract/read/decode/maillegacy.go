@@ -71,12 +71,12 @@ func (u *unpacker) unpackSMIME(b []byte, name, folder string, depth, level int) 
 	case encrypted && level == 0:
 		return doc.Unreadable(doc.DetailPassword, "the e-mail is encrypted (S/MIME): save its attachments and upload them", nil)
 	case content == nil || level >= maxMultipart:
-		u.omit(doc.WarnPartEncrypted, name)
+		u.warn(doc.WarnPartEncrypted, name)
 		return nil
 	}
 	m, err := mail.ReadMessage(bytes.NewReader(content))
 	if err != nil {
-		u.omit(doc.WarnPartNotMail, name)
+		u.warn(doc.WarnPartNotMail, name)
 		return nil
 	}
 	return u.entity(textproto.MIMEHeader(m.Header), m.Body, folder, depth, level+1)

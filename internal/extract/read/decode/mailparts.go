@@ -83,7 +83,7 @@ func (u *unpacker) addMailFile(f mailFile, depth int) error {
 	case len(f.data) == 0 && (harmless.MatchString(f.name) || ancillaryType.MatchString(f.mediaType)):
 		u.skip(f.name, reasonEmpty)
 	case len(f.data) == 0:
-		u.omit(doc.WarnPartOmitted, f.name, reasonEmpty)
+		u.warn(doc.WarnPartOmitted, f.name, reasonEmpty)
 	case isTNEF(head) && u.letter != nil: // it holds the body and the attachments of the same message
 		return u.addTNEFContent(f.data, strings.TrimSuffix(f.name, path.Base(f.name)), depth)
 	case kind == KindArchive || kind == KindMail:
@@ -100,7 +100,7 @@ func (u *unpacker) addMailFile(f mailFile, depth int) error {
 	case kind == "" && (harmless.MatchString(f.name) || ancillaryType.MatchString(f.mediaType)), kind == KindXML && receipts.Match(head):
 		u.skip(f.name, reasonAncillary)
 	case kind == "":
-		u.omit(doc.WarnPartOmitted, f.name, describe(head))
+		u.warn(doc.WarnPartOmitted, f.name, describe(head))
 	case u.letter != nil && mayBeLogo(f, kind):
 		u.letter.images = append(u.letter.images, mailImage{f, kind, len(u.parts)})
 		fallthrough
@@ -141,7 +141,7 @@ func (u *unpacker) addTextFile(f mailFile) {
 	}
 	switch text, err := body.text(); {
 	case err != nil:
-		u.omit(doc.WarnPartOmitted, f.name, errorText(officeError(err)))
+		u.warn(doc.WarnPartOmitted, f.name, errorText(officeError(err)))
 	case len(amountsIn(text)) == 0:
 		u.skip(f.name, reasonNoAmount)
 		u.addUnreadText(&body)
@@ -185,7 +185,7 @@ func (u *unpacker) addBody(m *letter, name string, attached []Part) {
 	text, err := m.text()
 	switch {
 	case err != nil:
-		u.omit(doc.WarnPartOmitted, name, errorText(officeError(err)))
+		u.warn(doc.WarnPartOmitted, name, errorText(officeError(err)))
 	case strings.TrimSpace(text) == "":
 		if len(attached) == 0 {
 			u.skip(name, reasonNoAmount)
@@ -193,7 +193,7 @@ func (u *unpacker) addBody(m *letter, name string, attached []Part) {
 	case len(attached) == 0 && len(amountsIn(text)) > 0, len(attached) > 0 && u.isSeparateInvoice(text, attached):
 		u.parts = append(u.parts, m.part(name))
 	case m.linksToInvoice(text) && !mentionsAttachment(text) && !u.mayContainInvoice(attached):
-		u.omit(doc.WarnPartOmitted, name, reasonLink)
+		u.warn(doc.WarnPartOmitted, name, reasonLink)
 	case len(attached) == 0:
 		u.skip(name, reasonNoAmount)
 	default:

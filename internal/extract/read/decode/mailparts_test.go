@@ -104,8 +104,8 @@ func TestMailFixtures(t *testing.T) {
 			if slices.ContainsFunc(got, func(d unpackedDocument) bool { return strings.Contains(d.text, "Date:") }) {
 				t.Errorf("the Date header competes with the invoice date: %+v", got)
 			}
-			if !strings.Contains(strings.Join(f.Warnings, "\n"), want.listed) || f.Incomplete != want.review {
-				t.Errorf("incomplete %v, warnings %q", f.Incomplete, f.Warnings)
+			if !strings.Contains(strings.Join(f.Warnings, "\n"), want.listed) || isIncomplete(f) != want.review {
+				t.Errorf("incomplete %v, warnings %q", isIncomplete(f), f.Warnings)
 			}
 		})
 	}
@@ -117,8 +117,8 @@ func TestLinkOnlyMailNamesTheLink(t *testing.T) {
 		t.Errorf("alone: %v", err)
 	}
 	f := open(t, mixed(namedPart("R.pdf", textPDF("Total 119.00")), namedPart("link.eml", link)))
-	if !f.Incomplete || !strings.Contains(strings.Join(f.Warnings, "\n"), "behind a link") {
-		t.Errorf("forwarded: incomplete %v, warnings %q", f.Incomplete, f.Warnings)
+	if !isIncomplete(f) || !strings.Contains(strings.Join(f.Warnings, "\n"), "behind a link") {
+		t.Errorf("forwarded: incomplete %v, warnings %q", isIncomplete(f), f.Warnings)
 	}
 }
 
@@ -173,7 +173,7 @@ func TestCoveringNoteOrInvoice(t *testing.T) {
 		{"Invoice: net 100.00, VAT 19.00, total 119.00. Photo attached.", photo(t, 900, 1200), true},
 	} {
 		f := open(t, mixed(textPart(tt.body), namedPart("file", tt.attached)))
-		if len(f.Parts) == 2 != tt.isInvoice || len(f.Parts)+len(f.Warnings) != 2 || f.Incomplete {
+		if len(f.Parts) == 2 != tt.isInvoice || len(f.Parts)+len(f.Warnings) != 2 || isIncomplete(f) {
 			t.Errorf("%q: parts %q, warnings %q", tt.body, names(f), f.Warnings)
 		}
 	}

@@ -79,7 +79,7 @@ func (u *unpacker) skipUnreadable(name string, err error) error {
 	}
 	switch known.Detail {
 	case doc.DetailDamaged, doc.DetailUnsupported, doc.DetailPassword:
-		u.omit(doc.WarnPartOmitted, name, known.Message)
+		u.warn(doc.WarnPartOmitted, name, known.Message)
 		return nil
 	}
 	return err

@@ -139,7 +139,7 @@ func (u *unpacker) unpackOutlookMessage(m *msgEntry, folder string, depth int) e
 		u.letter.html = append(decodeText(m.binary(msgHTMLBody), ""), m.text(msgHTMLBody)...)
 		size := len(u.letter.plain) + len(u.letter.html)
 		if size == 0 && len(m.binary(msgRTFBody)) > 0 {
-			u.omit(doc.WarnPartOmitted, folder+bodyName, describe([]byte(`{\rtf`)))
+			u.warn(doc.WarnPartOmitted, folder+bodyName, describe([]byte(`{\rtf`)))
 		}
 		if err := u.take(int64(size)); err != nil {
 			return err
@@ -165,7 +165,7 @@ func (u *unpacker) unpackOutlookAttachment(a *msgEntry, folder string, depth int
 	}
 	if embedded := a.children[msgProperty+msgData+msgTypeStorage]; embedded != nil {
 		if embedded.children["__properties_version1.0"] == nil { // an OLE object, not a message
-			u.omit(doc.WarnPartOmitted, name, describe(nil))
+			u.warn(doc.WarnPartOmitted, name, describe(nil))
 			return nil
 		}
 		if err := u.checkDepth(name, depth); err != nil {

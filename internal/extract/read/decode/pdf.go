@@ -54,7 +54,7 @@ func (f *File) openPDF(ctx context.Context, in Input, engine PDF) error {
 	if omitted > 0 {
 		f.addWarning(doc.NewWarning(doc.WarnAttachmentsOmitted, omitted))
 	}
-	f.Attachments, f.Incomplete = files, err != nil || omitted > 0
+	f.Attachments = files
 	for _, a := range files {
 		f.addAttachment(a)
 	}

@@ -207,7 +207,6 @@ func (f *File) openContainer(ctx context.Context, in Input, engine PDF) error {
 	for _, w := range u.warnings {
 		f.addWarning(w)
 	}
-	f.Incomplete = f.Incomplete || u.omitted
 	if u.unlisted > 0 {
 		f.addWarning(doc.NewWarning(doc.WarnPartsUnlisted, u.unlisted))
 	}

@@ -63,7 +63,7 @@ func (u *unpacker) unpackTNEF(r io.ReaderAt, size int64, folder string, depth in
 		case len(u.parts) > first: // most winmail.dat files have a covering note in RTF
 			u.skip(folder+bodyName, rtf)
 		default:
-			u.omit(doc.WarnPartOmitted, folder+bodyName, rtf)
+			u.warn(doc.WarnPartOmitted, folder+bodyName, rtf)
 		}
 		return nil
 	})
@@ -118,7 +118,7 @@ func (u *unpacker) walkTNEF(b []byte, folder string, depth int) (*tnefMessage, e
 		return nil, err
 	}
 	if !intact {
-		u.omit(doc.WarnPartTruncated, folder+"winmail.dat")
+		u.warn(doc.WarnPartTruncated, folder+"winmail.dat")
 	}
 	return m, u.addTNEFBody(m)
 }

@@ -82,7 +82,7 @@ func TestWinmailAttachments(t *testing.T) {
 	} {
 		for form, b := range map[string][]byte{"attached": withWinmail(c.file), "on its own": c.file} {
 			documents, f := unpackAll(t, "", b)
-			if got := documentNames(documents); !slices.Equal(got, []string{c.want}) || f.Incomplete {
+			if got := documentNames(documents); !slices.Equal(got, []string{c.want}) || isIncomplete(f) {
 				t.Errorf("%s, %s: documents %q, warnings %q", name, form, got, f.Warnings)
 			}
 		}
@@ -111,7 +111,7 @@ func TestDamagedWinmailKeepsEarlierAttachments(t *testing.T) {
 		"unknown type":   tnefAttribute(0x00069005, le32(1, 0x37010099, 0)),
 	} {
 		f := open(t, slices.Concat(tnefInProperty, damage))
-		if len(f.Parts) != 1 || !f.Incomplete || !strings.Contains(strings.Join(f.Warnings, "\n"), "cut off or damaged") {
+		if len(f.Parts) != 1 || !isIncomplete(f) || !strings.Contains(strings.Join(f.Warnings, "\n"), "cut off or damaged") {
 			t.Errorf("%s: %d parts, warnings %q", name, len(f.Parts), f.Warnings)
 		}
 	}

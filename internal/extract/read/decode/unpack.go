@@ -40,7 +40,6 @@ type unpacker struct {
 	files    int   // seen so far, skipped ones too
 	parts    []Part
 	warnings []doc.Warning
-	omitted  bool // something is missing that may be a document
 
 	unlisted int // skipped parts beyond the limit on warnings
 
@@ -54,12 +53,6 @@ type unpacker struct {
 
 	unread   *strings.Builder // set only by scanUnread
 	messages string           // the covering texts that scanUnread has found
-}
-
-// omit notes that something was left out that may be a document: a person has to know.
-func (u *unpacker) omit(code doc.WarningCode, args ...any) {
-	u.omitted = true
-	u.warn(code, args...)
 }
 
 // maxWarnings limits the skipped parts that are listed by name.
@@ -108,7 +101,7 @@ func (u *unpacker) archive(r io.ReaderAt, size int64, folder string, depth int) 
 		}
 		name = folder + name
 		if f.Flags&1 != 0 {
-			u.omit(doc.WarnPartLocked, name)
+			u.warn(doc.WarnPartLocked, name)
 			continue
 		}
 		if !f.Mode().IsRegular() {
@@ -133,7 +126,7 @@ func (u *unpacker) file(f *zip.File, name string, depth int) error {
 	}
 	rc, err := open()
 	if err != nil {
-		u.omit(doc.WarnPartDamaged, name)
+		u.warn(doc.WarnPartDamaged, name)
 		return nil
 	}
 	defer rc.Close()
@@ -141,7 +134,7 @@ func (u *unpacker) file(f *zip.File, name string, depth int) error {
 	head := make([]byte, min(f.UncompressedSize64, 4096))
 	n, err := io.ReadFull(r, head)
 	if err != nil {
-		u.omit(doc.WarnPartDamaged, name)
+		u.warn(doc.WarnPartDamaged, name)
 		return nil
 	}
 	kind := kindOf(head[:n])
@@ -154,7 +147,7 @@ func (u *unpacker) file(f *zip.File, name string, depth int) error {
 	case kind == "" || kind == KindArchive || kind == KindMail || kind == KindXML && (receipts.Match(head) || textFileName.MatchString(name)):
 		body, err := io.ReadAll(r)
 		if err != nil {
-			u.omit(doc.WarnPartDamaged, name)
+			u.warn(doc.WarnPartDamaged, name)
 			return nil
 		}
 		if isTNEF(head) { // not the content of a message that encloses the archive
@@ -196,7 +189,7 @@ func (u *unpacker) checkDepth(name string, depth int) error {
 // office keeps an Office document that can be read.
 func (u *unpacker) office(b []byte, kind office.Format, name string) {
 	if !kind.Readable() {
-		u.omit(doc.WarnPartUnsupported, name, kind)
+		u.warn(doc.WarnPartUnsupported, name, kind)
 		return
 	}
 	u.parts = append(u.parts, memoryPart(name, KindOffice, b))

@@ -6,7 +6,6 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/rules/page"
-	"github.com/recto-edge/recto/internal/extract/rules/taxes"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -95,19 +94,6 @@ func (r *Reader) findSubtractions(amount int64) (out []subtraction) {
 				break
 			}
 			rest -= value.Abs(c.Minor())
-		}
-	}
-	return out
-}
-
-// DeductionsBelow returns the first deduction of each column in which the amount due, in hundredths, is followed by
-// deductions and a smaller remainder. The amounts for which isExtracted returns true are parts of the amount due.
-//
-// Deprecated: The final check finds these amounts. The method remains for users of node/extract/sums.
-func (r *Reader) DeductionsBelow(due int64, isExtracted func(int64) bool) (out []page.Candidate) {
-	for _, s := range r.findSubtractions(due) {
-		if rest := s.rest.Minor(); !isExtracted(rest) || !isExtracted(due-rest) && !taxes.HasKeyword(r.rowText(s.deductions[0])) {
-			out = append(out, s.deductions[0])
 		}
 	}
 	return out
