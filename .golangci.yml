@@ -52,7 +52,7 @@ linters:
     rules:
       - path: _test\.go
         linters: [funlen, errcheck, bodyclose] # a table test is one piece; a test's clean-up may fail, and closes what its helpers open
-      - path: internal/extract/core/locale/pattern\.go
+      - path: node/extract/core/locale/pattern\.go
         linters: [revive]
         text: exported method Pattern # they are those of regexp.Regexp, and say so once
       - path: lab/internal/repocheck/

@@ -19,7 +19,7 @@ bench-peers: test-deps build $(RAPIDOCR)/ready ## Compare speed with other tools
 	$(call debian,tesseract-ocr tesseract-ocr-eng tesseract-ocr-deu)
 	$(REQUIRE_IDLE)
 	set -o pipefail; RECTO_RAPIDOCR="$$PWD/$(RAPIDOCR)/bin/python" RECTO_BIN="$$PWD/$(BIN)" $(GO) test -tags bench -count=1 -timeout 60m -run 'TestP[0-9]' -v ./node/e2e | $(CHECK_FLOORS)
-	$(GO) test -count=1 -timeout 30m -run '^$$' -bench 'Receipts|Invoices' -benchtime 1x ./internal/extract/read/ocr
+	$(GO) test -count=1 -timeout 30m -run '^$$' -bench 'Receipts|Invoices' -benchtime 1x ./node/extract/read/ocr
 
 bench-pdf: build ## Compare only the CPU time for born-digital invoices with pdftotext's, in one command and in a running node
 	$(call debian,poppler-utils)
@@ -148,7 +148,7 @@ bench-series: build ## Count the documents of real series that a node reads with
 .PHONY: bench-proposal
 bench-proposal: ## Count the properties that the proposed fields cover in the first document of each real series (needs real_series)
 	$(call need-data,real_series)
-	set -o pipefail; $(GO) test ./node/internal/typedraft -run '^$$' -bench ProposalCoverage -benchtime 1x -v | $(CHECK_FLOORS)
+	set -o pipefail; $(GO) test ./node/llm/typedraft -run '^$$' -bench ProposalCoverage -benchtime 1x -v | $(CHECK_FLOORS)
 
 .PHONY: bench-generated-series
 bench-generated-series: ## Count the requests for generated and public series whose layouts are learned from a model, and the results that differ from the model's

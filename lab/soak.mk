@@ -37,12 +37,12 @@ soak-fuzz: compiler ## Run each fuzz target for FUZZTIME=30s (FUZZ=regexp select
 
 .PHONY: soak-robust
 soak-robust: test-deps build ## Upload every malformed file of the development data to a node
-	RECTO_ROBUST=full $(GO) test -count=1 -timeout 60m -run 'Hostile|Robust' -v ./node/e2e ./internal/extract/read/decode
+	RECTO_ROBUST=full $(GO) test -count=1 -timeout 60m -run 'Hostile|Robust' -v ./node/e2e ./node/extract/read/decode
 
 .PHONY: soak-displayed
 soak-displayed: compiler ## Compare generated Word, Excel and HTML invoices with what LibreOffice and Chromium display; installs both (root)
 	$(call debian,libreoffice-calc libreoffice-writer chromium)
-	RECTO_DISPLAYED=1 $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 15m -run TestDisplayed_ -v ./internal/extract/read/decode ./node/reader
+	RECTO_DISPLAYED=1 $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 15m -run TestDisplayed_ -v ./node/extract/read/decode ./node/reader
 
 .PHONY: soak-many
 soak-many: build ## Process 500 documents that need an external LLM on three nodes with one spending limit

@@ -18,7 +18,7 @@ ANALYSIS_ENV = GOFLAGS="$$GOFLAGS $(TEST_GCFLAGS) $(CGO_PER_CHECKOUT) '-toolexec
 # Cluster tests depend on election timeouts, which other work on the machine can exceed. They run one package at a time.
 # The first group mostly waits, so more of its tests run at once. Chaos tests also add network devices, which makes
 # a browser drop requests.
-WAITING_CLUSTERS := ./cluster ./embedded/broker ./node/members ./node/store/queue
+WAITING_CLUSTERS := ./cluster ./embedded/broker ./node/membership ./node/store/queue
 BUSY_CLUSTERS    := ./node/e2e ./node/connect/all ./lab/chaos ./lab/unattended
 CLUSTER_BATCHES  := -p=1 -parallel=8 $(WAITING_CLUSTERS) + -parallel=4 $(BUSY_CLUSTERS)
 
@@ -54,18 +54,18 @@ vet: compiler $(WASM_COMPILED)
 
 # Building a test binary costs about as much as running it, so make test takes the central packages of each layer.
 # make test-all takes every package, without a list. The packages that take longest come first.
-CORE_CLUSTERS := ./node/store/queue ./cluster ./node/members
+CORE_CLUSTERS := ./node/store/queue ./cluster ./node/membership
 CORE_PACKAGES := ./node/extract ./node/reader ./cmd/recto ./node/api \
 	$(addprefix ./node/llm/,fill provider budget egress prompt redact) \
 	$(addprefix ./embedded/,pdfium onnx durable) \
-	$(addprefix ./internal/extract/read/,decode ocr einvoice office) \
-	$(addprefix ./internal/extract/core/,accept layout locale site totals types value) \
-	$(addprefix ./internal/extract/,find/fields rules/forms rules/validate learned/template) \
-	$(addprefix ./internal/extract/,structure/... detect/split check/...) \
-	$(addprefix ./node/,auth client config doc/... doctypes/... health intake learn members/plan worker) \
+	$(addprefix ./node/extract/read/,decode ocr einvoice office) \
+	$(addprefix ./node/extract/core/,accept layout locale masterdata totals types value) \
+	$(addprefix ./node/extract/,find/fields rules/forms rules/validate learned/template) \
+	$(addprefix ./node/extract/,structure/... detect/split check/...) \
+	$(addprefix ./node/,auth client config doc/... doctypes/... health intake learn membership/plan worker) \
 	$(addprefix ./node/,compliance/retention connect/webhook export export/datev export/ubl) \
 	$(addprefix ./node/,review review/decision review/duplicates review/suppliers) \
-	$(addprefix ./node/store/,backup blob index search setting)
+	./node/backup $(addprefix ./node/store/,blob index search setting)
 # In those packages, it leaves out mutations, upgrades, kills, training and long series of documents.
 CORE_SKIP := Mutations|RollingUpgrade|KilledAt|Relearn_|Learner_Leaves|FewDocumentsDoNot|LearnedLayout_|PlantedErrors_
 # Of the tests of whole nodes, it runs these. They include a scan, and a cluster of three that loses its leader.
@@ -151,12 +151,12 @@ test-floors: build
 
 # The central packages with goroutines or shared state. Tests that start whole nodes or run OCR are too slow
 # under the race detector. make soak NAME=race covers all packages.
-RACE := ./embedded/durable ./internal/outbound \
-	$(addprefix ./node/,auth auth/secrets cache compliance/audit compliance/retention connect connect/webhook doctypes health intake) \
-	$(addprefix ./node/,members/plan review review/duplicates review/suppliers sys/background worker worker/remote) \
+RACE := ./embedded/durable ./node/sys/outbound \
+	$(addprefix ./node/,auth auth/secrets compliance/audit compliance/retention connect connect/webhook doctypes health intake) \
+	$(addprefix ./node/,membership/plan review review/duplicates review/suppliers sys/background worker worker/remote) \
 	$(addprefix ./node/llm/,budget egress internal/pace service) \
-	$(addprefix ./node/store/,blob/copies record search/pages wipe) \
-	$(addprefix ./internal/extract/,core/locale detect/classify learned/lesson read/office rules/page)
+	$(addprefix ./node/store/,blob/copies cache record search/pages wipe) \
+	$(addprefix ./node/extract/,core/locale detect/classify learned/lesson read/office rules/page)
 test-race: compiler $(WASM_COMPILED) $(TESTRUN)
 	@$(TEST_ENV) $(TESTRUN) -log $(TEST_LOGS)/$@.json -- $(TEST_FLAGS) -race -short -p=3 $(RACE) + -p=1 -parallel=4 $(WAITING_CLUSTERS)
 

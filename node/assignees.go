@@ -6,7 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // checkAssignee returns an Invalid error unless name is a role that may review, or a user or an API key that may review
@@ -23,7 +23,7 @@ func (n *Node) checkAssignee(ctx context.Context, name string, id doc.ID) error 
 		return doc.Errorf(doc.Invalid, "%q is no user or role that may review documents: choose another assignee", name)
 	}
 	for _, p := range reviewers {
-		if _, err := n.record.Get(sight.NewContext(ctx, n.auth.AccessScope(p)), id); doc.CodeOf(err) != doc.NotFound {
+		if _, err := n.record.Get(accessscope.NewContext(ctx, n.auth.AccessScope(p)), id); doc.CodeOf(err) != doc.NotFound {
 			return err
 		}
 	}

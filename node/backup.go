@@ -8,14 +8,14 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/backup"
+	"github.com/recto-edge/recto/node/backup/restore"
 	"github.com/recto-edge/recto/node/connect/backups"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/recovery"
 	"github.com/recto-edge/recto/node/export/batches"
 	"github.com/recto-edge/recto/node/health"
-	"github.com/recto-edge/recto/node/store/backup"
 	"github.com/recto-edge/recto/node/store/blob"
-	"github.com/recto-edge/recto/node/store/restore"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 

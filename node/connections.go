@@ -11,16 +11,16 @@ import (
 
 	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/embedded/durable"
-	"github.com/recto-edge/recto/internal/extract/detect/split"
-	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/node/api"
 	exportsapi "github.com/recto-edge/recto/node/api/exports"
 	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/connect/all"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/detect/split"
+	"github.com/recto-edge/recto/node/extract/read/decode"
 	"github.com/recto-edge/recto/node/intake"
-	"github.com/recto-edge/recto/node/members"
+	"github.com/recto-edge/recto/node/membership"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/node/sys/telemetry"
@@ -170,7 +170,7 @@ func (n *Node) startConnectionMonitor(context.Context) error {
 		parts = append(parts, k.Statuses)
 	}
 	n.connections = connect.NewMonitor(n.members, parts...)
-	n.members.Handle("GET "+connect.Path, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { members.Answer(w, n.connections.Local()) }))
+	n.members.Handle("GET "+connect.Path, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { membership.Answer(w, n.connections.Local()) }))
 	n.registerDeliveryHandler()
 	n.connections.Start()
 	n.onStop("state of connections", func(context.Context) error { n.connections.Stop(); return nil })

@@ -8,7 +8,7 @@ import (
 	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/members"
+	"github.com/recto-edge/recto/node/membership"
 	"github.com/recto-edge/recto/node/store/record"
 )
 
@@ -104,7 +104,7 @@ func (n *Node) answerDeliveryQuery(ctx context.Context, q deliveryQuery) (string
 
 // registerDeliveryHandler lets the leader ask this node about its deliveries.
 func (n *Node) registerDeliveryHandler() {
-	n.members.Handle("POST "+pathUndelivered, members.Answering(n.answerDeliveryQuery))
+	n.members.Handle("POST "+pathUndelivered, membership.Answering(n.answerDeliveryQuery))
 }
 
 // reportRetained adds to the reason of a tombstone what the connected systems keep of the erased document.

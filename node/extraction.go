@@ -6,16 +6,16 @@ import (
 	"slices"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	documentsapi "github.com/recto-edge/recto/node/api/documents"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/internal/former"
-	"github.com/recto-edge/recto/node/internal/outcome"
-	"github.com/recto-edge/recto/node/internal/preview"
+	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/llm/standalone"
 	"github.com/recto-edge/recto/node/reader"
+	"github.com/recto-edge/recto/node/result"
+	"github.com/recto-edge/recto/node/result/preview"
+	"github.com/recto-edge/recto/node/review/earliertext"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/worker"
 )
@@ -39,7 +39,7 @@ func (n *Node) preview(ctx context.Context, req preview.Request) (out preview.Ou
 	if err != nil {
 		return out, err
 	}
-	scope, detects := sight.FromContext(ctx), req.Type.Name == ""
+	scope, detects := accessscope.FromContext(ctx), req.Type.Name == ""
 	saved, err := n.types.Get(ctx, req.Type.Name)
 	if err != nil && doc.CodeOf(err) != doc.NotFound {
 		return out, err
@@ -72,11 +72,11 @@ func (n *Node) preview(ctx context.Context, req preview.Request) (out preview.Ou
 	if err != nil {
 		return out, err
 	}
-	if out.Result = sight.WithoutFormerText(out.Result); req.MayRead {
+	if out.Result = accessscope.WithoutFormerText(out.Result); req.MayRead {
 		out.Result = n.formerResolver().ResolveResult(ctx, out.Result)
 	}
 	missesModel := out.Model == preview.ModelFailed || out.Model == preview.ModelNotAllowed && len(req.Type.Schema) > 0
-	out.File = outcome.OfFile(req.Type, out.Result, read.DetectedType, missesModel)
+	out.File = result.OfFile(req.Type, out.Result, read.DetectedType, missesModel)
 	return out, nil
 }
 
@@ -128,18 +128,18 @@ func showPages(ctx context.Context, d reader.Document, result doc.Result, show f
 // withData returns r with its progress and its derived members.
 func (n *Node) withData(ctx context.Context, r doc.Record) doc.Record {
 	all, _ := n.types.List(ctx) // without its type, the record has a problem in place of data
-	return outcome.Of(all, n.record.WithProgress(r), false)
+	return result.Of(all, n.record.WithProgress(r), false)
 }
 
 // shortView returns the short view of withData(ctx, r).
 func (n *Node) shortView(ctx context.Context, r doc.Record) doc.ShortResult {
 	all, _ := n.types.List(ctx) // as in withData
-	return outcome.Short(all, n.record.WithProgress(r))
+	return result.Short(all, n.record.WithProgress(r))
 }
 
 // formerResolver returns the resolver of references to the text of teaching documents.
-func (n *Node) formerResolver() former.Resolver {
-	return former.Resolver{
+func (n *Node) formerResolver() earliertext.Resolver {
+	return earliertext.Resolver{
 		Memory: n.learner.Memory, Document: n.record.Get, Account: n.books.Account,
 		UpdateWording: n.learner.UpdateWording, QuoteEmail: n.learner.QuoteEmail, HidesEmail: n.hidesCoveringEmail,
 	}
@@ -147,7 +147,7 @@ func (n *Node) formerResolver() former.Resolver {
 
 // hidesCoveringEmail reports whether the access scope of ctx hides an email that delivered r.
 func (n *Node) hidesCoveringEmail(ctx context.Context, r doc.Record) bool {
-	if !sight.FromContext(ctx).IsRestricted() {
+	if !accessscope.FromContext(ctx).IsRestricted() {
 		return false
 	}
 	_, emails := n.worker.CoveringText(ctx, r)

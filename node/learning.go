@@ -8,13 +8,13 @@ import (
 	"sync"
 	"time"
 
+	"github.com/recto-edge/recto/node/backup"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes"
 	"github.com/recto-edge/recto/node/learn"
 	"github.com/recto-edge/recto/node/learn/layoutstats"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/review"
-	"github.com/recto-edge/recto/node/store/backup"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/sys/background"
 )

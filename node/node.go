@@ -19,7 +19,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/auth/local"
@@ -30,12 +29,13 @@ import (
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/llm/service"
-	"github.com/recto-edge/recto/node/members"
+	"github.com/recto-edge/recto/node/membership"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/review/duplicates"
 	"github.com/recto-edge/recto/node/review/suppliers"
 	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/node/sys/datadir"
+	"github.com/recto-edge/recto/node/sys/outbound"
 	"github.com/recto-edge/recto/node/sys/telemetry"
 )
 
@@ -78,7 +78,7 @@ type Node struct {
 	// endStart ends a start that would wait for ever, and says why.
 	endStart context.CancelCauseFunc
 
-	members *members.Members
+	members *membership.Members
 	auth    *auth.Auth
 	journal *audit.Log         // of who did what
 	keeper  *retention.Manager // how long documents stay
@@ -125,7 +125,7 @@ const (
 	partControl = "control plane"
 	partBlobs   = "blob store"
 	partIndex   = string(record.PartIndex)
-	partBroker  = members.PartBroker
+	partBroker  = membership.PartBroker
 	partLog     = string(record.PartLog)
 	partModels  = "models"
 	partWorkers = "workers"

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/cluster"
-	"github.com/recto-edge/recto/node/members"
+	"github.com/recto-edge/recto/node/membership"
 )
 
 // peerAdapter gives the secrets package and the connections access to the other nodes of the cluster.
@@ -58,7 +58,7 @@ func (o peerAdapter) Broadcast(ctx context.Context, path string, message any) {
 
 // Handle implements connect.Cluster.
 func (o peerAdapter) Handle(path string, handle func(context.Context, json.RawMessage) error) {
-	o.n.members.Handle("POST "+path, members.Answering(func(ctx context.Context, message json.RawMessage) (struct{}, error) {
+	o.n.members.Handle("POST "+path, membership.Answering(func(ctx context.Context, message json.RawMessage) (struct{}, error) {
 		return struct{}{}, handle(ctx, message)
 	}))
 }

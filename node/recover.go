@@ -12,7 +12,7 @@ import (
 	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/members"
+	"github.com/recto-edge/recto/node/membership"
 	"github.com/recto-edge/recto/node/store/record"
 )
 
@@ -49,13 +49,13 @@ func Recover(ctx context.Context, cfg config.Config, confirm func(RecoverPlan) b
 	if err := n.openStoppedData(ctx); err != nil {
 		return err
 	}
-	control, err := members.ControlConfig(n.membersConfig())
+	control, err := membership.ControlConfig(n.membersConfig())
 	if err != nil {
 		return err
 	}
 	rescue, err := cluster.PlanRecovery(ctx, control)
 	if err != nil {
-		return members.WrapControlError("recover", err)
+		return membership.WrapControlError("recover", err)
 	}
 	plan := RecoverPlan{Cluster: rescue.ClusterID, Name: n.cfg.Address().DisplayName(), Node: n.id.Node}
 	for _, m := range rescue.Lost {
@@ -85,7 +85,7 @@ func Recover(ctx context.Context, cfg config.Config, confirm func(RecoverPlan) b
 		return fmt.Errorf("move log aside: %w", err)
 	}
 	if err := cluster.Recover(ctx, control, rescue); err != nil {
-		return members.WrapControlError("recover", err)
+		return membership.WrapControlError("recover", err)
 	}
 	return nil
 }

@@ -7,14 +7,14 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/content"
+	"github.com/recto-edge/recto/node/compliance/erasure"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
-	"github.com/recto-edge/recto/node/export/booking"
+	"github.com/recto-edge/recto/node/doc/pageedit"
 	"github.com/recto-edge/recto/node/export/files"
 	"github.com/recto-edge/recto/node/export/rendition"
-	"github.com/recto-edge/recto/node/internal/erasure"
-	"github.com/recto-edge/recto/node/internal/pageedit"
+	"github.com/recto-edge/recto/node/result/booking"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/node/worker"
 )

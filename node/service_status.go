@@ -9,11 +9,11 @@ import (
 	"github.com/recto-edge/recto/node/api/status"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/recovery"
-	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/doctypes"
 	"github.com/recto-edge/recto/node/learn"
-	"github.com/recto-edge/recto/node/members"
+	"github.com/recto-edge/recto/node/membership"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/index"
 	"github.com/recto-edge/recto/node/store/setting"
@@ -24,12 +24,12 @@ type statusAdapter struct{ n *Node }
 
 // Overview returns the document counts, limited to the caller's access scope.
 func (s statusAdapter) Overview(ctx context.Context) (doc.Overview, error) {
-	return s.n.db.Index().WithScope(sight.FromContext(ctx)).Overview(time.Now().UTC())
+	return s.n.db.Index().WithScope(accessscope.FromContext(ctx)).Overview(time.Now().UTC())
 }
 
 // CountTypes returns the number of documents of each type, limited to the caller's access scope.
 func (s statusAdapter) CountTypes(ctx context.Context) (map[string]int, error) {
-	return s.n.db.Index().WithScope(sight.FromContext(ctx)).CountTypes()
+	return s.n.db.Index().WithScope(accessscope.FromContext(ctx)).CountTypes()
 }
 
 // dashboardSources returns the owners of the dashboard's figures.
@@ -37,7 +37,7 @@ func (n *Node) dashboardSources() status.DashboardSources {
 	return status.DashboardSources{
 		Overview: statusAdapter{n}.Overview, Facts: n.health.Facts, LLM: n.gate.Gate.Status, Logger: n.log,
 		Activity: func(ctx context.Context, now time.Time) ([index.ActivityDays]index.Activity, error) {
-			return n.db.Index().WithScope(sight.FromContext(ctx)).Activity(now)
+			return n.db.Index().WithScope(accessscope.FromContext(ctx)).Activity(now)
 		},
 	}
 }
@@ -58,7 +58,7 @@ func (s statusAdapter) Paused() string {
 func (s statusAdapter) Status(ctx context.Context) (api.NodeStatus, error) {
 	missing, engines := s.Missing(), s.n.parts.engines()
 	store := s.n.storeGuard.Own.String()
-	if sight.FromContext(ctx).IsRestricted() { // details and connections reveal documents of all types
+	if accessscope.FromContext(ctx).IsRestricted() { // details and connections reveal documents of all types
 		store = ""
 		for i := range engines {
 			engines[i].Detail = ""
@@ -100,5 +100,5 @@ var (
 	_ api.Types       = (*doctypes.Catalogue)(nil)
 	_ api.Reviews     = reviews{}
 	_ api.Models      = learn.Models{}
-	_ setting.Store   = members.State{}
+	_ setting.Store   = membership.State{}
 )

@@ -11,7 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doctypes"
-	"github.com/recto-edge/recto/node/members"
+	"github.com/recto-edge/recto/node/membership"
 	"github.com/recto-edge/recto/node/sys/background"
 	"github.com/recto-edge/recto/node/sys/datadir"
 )
@@ -100,9 +100,9 @@ func (n *Node) startControl(ctx context.Context) error {
 		return err
 	}
 	cfg := n.membersConfig()
-	cfg.JoinInfo = func(state members.State) []byte { return n.storeGuard.JoinInfo(state) }
+	cfg.JoinInfo = func(state membership.State) []byte { return n.storeGuard.JoinInfo(state) }
 	cfg.CheckJoin = n.storeGuard.CheckJoin
-	m, err := members.Open(ctx, cfg)
+	m, err := membership.Open(ctx, cfg)
 	if err != nil {
 		return err
 	}

@@ -26,8 +26,8 @@ import (
 	"github.com/recto-edge/recto/node/connect/all"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/datev"
-	"github.com/recto-edge/recto/node/internal/faults"
 	"github.com/recto-edge/recto/node/review"
+	"github.com/recto-edge/recto/node/review/recheck"
 	"github.com/recto-edge/recto/node/sys/telemetry"
 )
 
@@ -63,7 +63,7 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 			exportsapi.Templates{Service: n.templates, Types: n.types.List}.Routes(),
 			exportsapi.Files{Service: n.files(), Templates: exportsapi.Templates{Service: n.templates}}.Routes(),
 			exportsapi.DatevPages{Settings: datev.Settings{State: n.members.State(), MasterData: n.masterData}, Documents: n.exportSource()}.Routes(),
-			exportsapi.Faults{Finder: faults.Finder{
+			exportsapi.Faults{Finder: recheck.Finder{
 				Documents: n.record, Types: n.types, Marks: n.batches.Marks, CachedWords: n.cachedWords, Words: n.worker.PageText,
 				EInvoice: n.worker.EInvoice, Joins: n.books.UnverifiedJoins,
 			}}.Routes(),

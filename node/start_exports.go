@@ -8,12 +8,12 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/batches"
-	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/datev"
 	"github.com/recto-edge/recto/node/export/templates"
 	"github.com/recto-edge/recto/node/export/ubl"
-	"github.com/recto-edge/recto/node/internal/lag"
+	"github.com/recto-edge/recto/node/result/booking"
 	"github.com/recto-edge/recto/node/sys/background"
+	"github.com/recto-edge/recto/node/sys/lag"
 )
 
 // batchSweepInterval is how often the leader looks for export files that contain erased documents.

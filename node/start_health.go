@@ -9,13 +9,13 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/durable"
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/connect/backups"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/store/owner"
 	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/node/sys/background"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 // auditProbeTimeout limits the attempt to write an audit log that has failed.

@@ -5,11 +5,11 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/recto-edge/recto/node/backup"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/service"
-	"github.com/recto-edge/recto/node/members"
-	"github.com/recto-edge/recto/node/store/backup"
+	"github.com/recto-edge/recto/node/membership"
 	"github.com/recto-edge/recto/node/store/blob"
 )
 
@@ -45,7 +45,7 @@ func (n *Node) startLLM(context.Context) error {
 		TypeHistory: n.types.Changes, MasterData: n.masterData, Logger: n.log.With("component", "asking"),
 		MaxCells: n.members.MaxResultCells, PublishProgress: n.record.PublishProgress,
 	})
-	n.members.Handle("POST "+service.PathPermits, members.Answering(n.gate.GrantPermits))
+	n.members.Handle("POST "+service.PathPermits, membership.Answering(n.gate.GrantPermits))
 	n.onStop(partLLM, func(context.Context) error { n.gate.Close(); return nil })
 	return nil
 }
@@ -85,7 +85,7 @@ func (a llmCompleter) MayHaveJobs() bool { return a.n.gate.MayHaveJobs() }
 
 // llmCluster lets the LLM service obtain permits for its requests from the leader.
 type llmCluster struct {
-	*members.Members
+	*membership.Members
 	self string
 }
 

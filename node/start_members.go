@@ -15,7 +15,7 @@ import (
 	"github.com/recto-edge/recto/node/auth/local"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/health"
-	"github.com/recto-edge/recto/node/members"
+	"github.com/recto-edge/recto/node/membership"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/blob/copies"
 	"github.com/recto-edge/recto/node/store/location"
@@ -24,9 +24,9 @@ import (
 
 // membersConfig returns the cluster membership configuration: this node's identity and the address at which peers
 // reach it.
-func (n *Node) membersConfig() members.Config {
+func (n *Node) membersConfig() membership.Config {
 	c := n.cfg.Cluster
-	return members.Config{
+	return membership.Config{
 		Dir: n.cfg.Data, Node: n.id.Node, Cluster: n.id.Cluster, Version: n.build.String(), Address: n.cfg.Address(),
 		Join: c.Join, Token: c.Token, Workers: n.cfg.WorkersOrCores(), HolderPatience: cmp.Or(c.HolderPatience, holderPatience),
 		End: n.requestExit, Removed: n.onRemoved, Changed: n.syncWorkerState, Logger: n.log,
@@ -68,8 +68,8 @@ func (n *Node) exitWhenDisplaced(context.Context) error {
 // startPeers registers the handlers for requests from other nodes and starts polling their status.
 func (n *Node) startPeers(context.Context) error {
 	n.registerWorkerHandlers()
-	n.members.Handle("POST /train", members.Answering(n.models.HandleTrainerRequest))
-	a := members.Appliance{Copies: n.copies, Log: n.record, Work: n.worker, Ready: readiness{n.parts}, Workers: n.farm.Workers}
+	n.members.Handle("POST /train", membership.Answering(n.models.HandleTrainerRequest))
+	a := membership.Appliance{Copies: n.copies, Log: n.record, Work: n.worker, Ready: readiness{n.parts}, Workers: n.farm.Workers}
 	a.Health, a.Facts = n.health.Report, func() health.NodeFacts { return *n.localFacts.Load() }
 	a.Refresh = n.books.ReloadIfEdited
 	if b, ok := n.store.(*copies.Standby); ok {
@@ -198,18 +198,18 @@ type readiness struct{ p *parts }
 
 // Set records the health of one component of the node, and reports whether that changed anything. part is the
 // component's name, state is its new state, and detail explains the state to a person. It implements
-// members.Readiness.
+// membership.Readiness.
 func (r readiness) Set(part, state, detail string) bool { return r.p.set(part, state, detail) }
 
-// Works reports whether the named component is healthy. It implements members.Readiness.
+// Works reports whether the named component is healthy. It implements membership.Readiness.
 func (r readiness) Works(part string) bool { return r.p.ok(part) }
 
-// Missing returns the components that are not ready. It implements members.Readiness.
+// Missing returns the components that are not ready. It implements membership.Readiness.
 func (r readiness) Missing() []string { return r.p.missing() }
 
 // clusterAdmin adapts cluster membership to api.Cluster.
 type clusterAdmin struct {
-	*members.Members
+	*membership.Members
 	store *location.Guard
 }
 
@@ -231,5 +231,5 @@ func (c clusterAdmin) Remove(ctx context.Context, id string, o api.RemoveOptions
 
 var (
 	_ api.Cluster = clusterAdmin{}
-	_ api.Member  = (*members.Members)(nil)
+	_ api.Member  = (*membership.Members)(nil)
 )

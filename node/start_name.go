@@ -3,7 +3,7 @@ package node
 import (
 	"fmt"
 
-	"github.com/recto-edge/recto/node/members"
+	"github.com/recto-edge/recto/node/membership"
 	"github.com/recto-edge/recto/node/sys/container"
 )
 
@@ -13,7 +13,7 @@ func (n *Node) restoreName() (err error) {
 	if n.cfg.Cluster.Name != "" || !container.IsID(n.cfg.Address().DisplayName()) {
 		return nil
 	}
-	if n.cfg.Cluster.Name, err = members.StoredName(n.cfg.Data, n.id.Node); err != nil {
+	if n.cfg.Cluster.Name, err = membership.StoredName(n.cfg.Data, n.id.Node); err != nil {
 		return fmt.Errorf("read the node's name: %w", err)
 	}
 	return nil

@@ -8,7 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/members"
+	"github.com/recto-edge/recto/node/membership"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/location"
 	"github.com/recto-edge/recto/node/store/owner"
@@ -28,7 +28,7 @@ func (n *Node) openStoreOwner(ctx context.Context) (err error) {
 	}
 	isNew := false
 	if n.bucket != nil {
-		name, err := members.StoredName(n.cfg.Data, n.id.Node) // opening the control plane reports any error
+		name, err := membership.StoredName(n.cfg.Data, n.id.Node) // opening the control plane reports any error
 		isNew = err == nil && name == ""
 		cfg.Bucket, cfg.Unrecorded = n.bucket, name != "" && location.IsUnrecorded(n.cfg.Data)
 	}

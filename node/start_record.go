@@ -7,12 +7,11 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/compliance/retention"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/batches"
 	"github.com/recto-edge/recto/node/export/templates"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/intake"
 	"github.com/recto-edge/recto/node/learn"
 	"github.com/recto-edge/recto/node/learn/layoutstats"
@@ -22,6 +21,7 @@ import (
 	"github.com/recto-edge/recto/node/review/suppliers"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/blob/copies"
+	"github.com/recto-edge/recto/node/store/cache"
 	"github.com/recto-edge/recto/node/store/index"
 	"github.com/recto-edge/recto/node/store/location"
 	"github.com/recto-edge/recto/node/store/owner"
@@ -185,7 +185,7 @@ func (l logListener) Erased(before doc.Record) {
 }
 
 // masterData returns this node's current view of the organisation's companies and suppliers.
-func (n *Node) masterData() *site.MasterData { return n.books.MasterData() }
+func (n *Node) masterData() *masterdata.MasterData { return n.books.MasterData() }
 
 // openSuppliers creates the decider, which determines whether a document needs review, and the services for
 // supplier data and duplicate detection.

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/auth/secrets"
-	"github.com/recto-edge/recto/node/members"
+	"github.com/recto-edge/recto/node/membership"
 )
 
 // openSecretSettings returns the store for cluster-wide settings that contain secrets, such as passwords. The
@@ -21,10 +21,10 @@ func (n *Node) openSecretSettings() (secrets.Settings, error) {
 	n.members.Handle("GET "+secrets.Path+"{key}", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		key, err := box.Key(r.PathValue("key"))
 		if err != nil {
-			members.WriteError(w, err)
+			membership.WriteError(w, err)
 			return
 		}
-		members.Answer(w, key)
+		membership.Answer(w, key)
 	}))
 	return box.Settings(), nil
 }

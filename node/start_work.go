@@ -6,14 +6,14 @@ import (
 	"net/http"
 	"path/filepath"
 
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/testmode"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/pageedit"
+	"github.com/recto-edge/recto/node/doc/pageedit"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/llm/service"
-	"github.com/recto-edge/recto/node/members"
+	"github.com/recto-edge/recto/node/membership"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/store/search/pages"
+	"github.com/recto-edge/recto/node/sys/testmode"
 	"github.com/recto-edge/recto/node/worker"
 	"github.com/recto-edge/recto/node/worker/remote"
 )
@@ -165,7 +165,7 @@ func (e workerPageEdits) SyncPageEdit(ctx context.Context, anchor doc.Record) er
 // them, a node can have pages read here, fetch cached OCR output and page text, and pass on the password of an
 // encrypted document.
 func (n *Node) registerWorkerHandlers() {
-	n.members.Handle("POST "+worker.PathPages, members.Answering(func(ctx context.Context, req worker.PagesRequest) ([]doc.Page, error) {
+	n.members.Handle("POST "+worker.PathPages, membership.Answering(func(ctx context.Context, req worker.PagesRequest) ([]doc.Page, error) {
 		if n.members.Standing() != doc.MemberActive {
 			return nil, doc.Errorf(doc.Unavailable, "this node is not processing documents")
 		}
@@ -173,18 +173,18 @@ func (n *Node) registerWorkerHandlers() {
 	}))
 	n.members.Handle("GET "+worker.PathUnstored+"{id}", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		content, err := n.worker.OpenUnstored(r.Context(), r.PathValue("id"))
-		members.Stream(w, content, err)
+		membership.Stream(w, content, err)
 	}))
 	n.members.Handle("GET "+worker.PathWords+"{key...}", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		words, ok := n.db.Values().Reading(r.PathValue("key"))
 		if !ok {
-			members.WriteError(w, doc.Errorf(doc.NotFound, "the recognised text is not in the cache"))
+			membership.WriteError(w, doc.Errorf(doc.NotFound, "the recognised text is not in the cache"))
 			return
 		}
-		members.Answer(w, words)
+		membership.Answer(w, words)
 	}))
-	n.members.Handle("POST "+pages.PathText, members.Answering(n.pages.Answers(n.record, n.worker)))
-	n.members.Handle("POST "+worker.PathPassword, members.Answering(func(_ context.Context, p worker.Password) (struct{}, error) {
+	n.members.Handle("POST "+pages.PathText, membership.Answering(n.pages.Answers(n.record, n.worker)))
+	n.members.Handle("POST "+worker.PathPassword, membership.Answering(func(_ context.Context, p worker.Password) (struct{}, error) {
 		return struct{}{}, n.worker.ReceivePassword(p)
 	}))
 }

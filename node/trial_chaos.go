@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/recto-edge/recto/node/members"
+	"github.com/recto-edge/recto/node/membership"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -34,5 +34,5 @@ func init() {
 	if err != nil {
 		panic(fmt.Sprintf("node.trialLevel: %v", err))
 	}
-	members.Levels[1] = highest
+	membership.Levels[1] = highest
 }

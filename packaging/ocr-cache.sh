@@ -2,11 +2,11 @@
 # Creates the folder in which tests cache OCR results, and prints its absolute path: packaging/ocr-cache.sh PARENT
 #
 # The folder's name covers the processor, and Go's build IDs of the OCR engine and of all that it imports. These IDs change
-# with any source file, embedded model or library, compiler or flag. See package internal/ocrcache.
+# with any source file, embedded model or library, compiler or flag. See package node/reader/ocrcache.
 set -euo pipefail
 parent=${1:?usage: packaging/ocr-cache.sh PARENT}
 
-key=$({ "${GO:-go}" list -deps -export -f '{{.ImportPath}} {{.BuildID}}' ./internal/ocrcache &&
+key=$({ "${GO:-go}" list -deps -export -f '{{.ImportPath}} {{.BuildID}}' ./node/reader/ocrcache &&
 	sed -nE '/^$/q; /^(model name|flags|Features|CPU part)/p' /proc/cpuinfo; } | sha256sum)
 folder=$parent/${key:0:32}
 mkdir -p "$folder"

@@ -6,8 +6,8 @@ import (
 	"net/http"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"

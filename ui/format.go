@@ -10,8 +10,8 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/locale"
 )
 
 // functions are what templates can call.

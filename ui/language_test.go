@@ -108,7 +108,7 @@ func TestShippedTypesHaveTitles(t *testing.T) {
 			look(file, inner)
 		}
 	}
-	files, err := filepath.Glob("../internal/extract/core/types/*.json")
+	files, err := filepath.Glob("../node/extract/core/types/*.json")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no types: %v", err)
 	}

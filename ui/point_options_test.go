@@ -9,8 +9,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
 )
 
 func TestReview_OptionTakesAPlaceAndKeepsItsValue(t *testing.T) {

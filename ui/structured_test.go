@@ -7,8 +7,8 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
 )
 
 // A structured value is edited as indented JSON. Values that the reviewer leaves alone keep their line breaks and digits.

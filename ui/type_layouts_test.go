@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/learned/induction"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/learned/induction"
 )
 
 func exampleTypeLayouts(frame Frame) TypeLayouts {

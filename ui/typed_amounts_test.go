@@ -8,9 +8,9 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"github.com/recto-edge/recto/internal/extract/core/entered"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/entered"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // typedNumbers returns all texts of up to three groups of digits, and some with signs and currencies.

@@ -18,7 +18,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/datadir"
+	"github.com/recto-edge/recto/lab/datasets"
 )
 
 // SuiteVariable is the environment variable that selects the policy. Core and All are its values.
@@ -106,13 +106,13 @@ func Slow(t testing.TB) {
 	}
 }
 
-// Data returns a path in a labelled data set; see datadir.Root. Not all sets can be downloaded, so every suite skips the
+// Data returns a path in a labelled data set; see datasets.Root. Not all sets can be downloaded, so every suite skips the
 // test if the set is missing. A missing file in a set, or a RECTO_DATA that does not exist, is treated as by Require.
 func Data(t testing.TB, set string, elem ...string) string {
 	t.Helper()
 	Require(t, "labelled data", nil) // make test skips before its cached result can depend on the folder
-	dependency, root := "the data set "+set, datadir.Root()
-	if _, err := os.Stat(root); root != datadir.Downloaded() {
+	dependency, root := "the data set "+set, datasets.Root()
+	if _, err := os.Stat(root); root != datasets.Downloaded() {
 		Require(t, "the folder that RECTO_DATA names", err)
 	}
 	if _, err := os.Stat(filepath.Join(root, set)); errors.Is(err, os.ErrNotExist) {

@@ -1,4 +1,4 @@
-# The labelled data sets; see docs/develop/data.md. Package internal/datadir locates them for Go.
+# The labelled data sets; see docs/develop/data.md. Package lab/datasets locates them for Go.
 
 override RECTO_DATA := $(or $(RECTO_DATA),$(CACHE)/data)
 export RECTO_DATA

@@ -8,8 +8,8 @@ import (
 	"os/signal"
 	"syscall"
 
-	"github.com/recto-edge/recto/internal/datadir"
 	"github.com/recto-edge/recto/lab/data/internal/dataset"
+	"github.com/recto-edge/recto/lab/datasets"
 )
 
 func main() {
@@ -26,8 +26,8 @@ func run(names []string) error {
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	installer := dataset.Installer{BaseURL: "https://github.com/", Dir: datadir.Downloaded(), Progress: os.Stdout}
-	if root := datadir.Root(); root != installer.Dir {
+	installer := dataset.Installer{BaseURL: "https://github.com/", Dir: datasets.Downloaded(), Progress: os.Stdout}
+	if root := datasets.Root(); root != installer.Dir {
 		fmt.Printf("RECTO_DATA is %s. Unset it, so that tests and benchmarks read the downloaded sets.\n", root)
 	}
 	return installer.Install(ctx, sets)

@@ -18,11 +18,11 @@ import (
 	"github.com/recto-edge/recto/lab/floors"
 	"github.com/recto-edge/recto/lab/growth/site"
 	"github.com/recto-edge/recto/node"
+	"github.com/recto-edge/recto/node/backup"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
-	"github.com/recto-edge/recto/node/store/backup"
 )
 
 const (

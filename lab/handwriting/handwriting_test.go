@@ -15,11 +15,11 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/ocrcache"
 	"github.com/recto-edge/recto/lab/floors"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/reader"
+	"github.com/recto-edge/recto/node/reader/ocrcache"
 )
 
 // The benchmark reads only files that were not used to train the layer or to choose its thresholds.

@@ -5,7 +5,7 @@
 
 Reads SROIE receipts (CC BY 4.0) and VRDU ad-buy forms of the training vendors
 with the product's own reader, takes the places where two neighbouring
-characters agree with the truth, and writes internal/extract/read/ocr/blanks_weights.go.
+characters agree with the truth, and writes node/extract/read/ocr/blanks_weights.go.
 """
 import re
 

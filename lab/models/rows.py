@@ -4,7 +4,7 @@
     RECTO_DATA=FOLDER lab/models/.venv/bin/python lab/models/rows.py [--kept]
 
 Starts from .work/eight.onnx and .work/eight.json, which eight.py writes, and writes .work/rows.onnx and .work/rows.json for
-make.py. A third of a strip is paper above and below the print. The product leaves it out (internal/extract/read/ocr/band.go), and the
+make.py. A third of a strip is paper above and below the print. The product leaves it out (node/extract/read/ocr/band.go), and the
 net's last two stages learn to give from the rest what the net gave for the whole strip, averaged over its rows: no labels are
 needed. The stem and the first stage stay as they are.
 """

@@ -30,7 +30,7 @@ from PIL import Image, ImageDraw
 RECOGNISER = truth.ROOT / "embedded" / "onnx" / "models" / "rec.onnx"
 FEATURES = "Add.125_QuantizeLinear_Output"  # 1×192×2×(W/4)
 
-# internal/extract/read/ocr/head.go lists the same classes in the same order. Digits, punctuation and paper count as Latin.
+# node/extract/read/ocr/head.go lists the same classes in the same order. Digits, punctuation and paper count as Latin.
 CLASSES = ["Latin", "Han", "Greek", "Cyrillic", "Hangul", "Thai", "Hebrew", "Arabic", "Vietnamese", "Other", "ArabicDigits", "UpsideDown"]
 CAPITALS = "ΓΔΘΛΞΠΣΦΨΩБДЖИЙЦЧШЩЪЫЬЭЮЯЛ"
 SAME_SHAPE = {"Г": "Γ", "П": "Π", "Ф": "Φ"}
@@ -187,7 +187,7 @@ def receipt_lines(r: random.Random) -> Iterator[Labelled]:
 
 
 def snug(strip: np.ndarray) -> np.ndarray:
-    """Returns the rows that the recogniser sees, approximately as internal/extract/read/ocr/band.go selects them."""
+    """Returns the rows that the recogniser sees, approximately as node/extract/read/ocr/band.go selects them."""
     _, ink = cv2.threshold(cv2.cvtColor(strip, cv2.COLOR_BGR2GRAY), 0, 1, cv2.THRESH_BINARY_INV + cv2.THRESH_OTSU)
     rows = np.flatnonzero((ink if ink.mean() <= 0.5 else 1 - ink).sum(1) >= 2)
     top, bottom = (max(0, rows[0] - 1), min(48, rows[-1] + 2)) if len(rows) else (0, 48)

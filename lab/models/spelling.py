@@ -4,7 +4,7 @@
     RECTO_DATA=FOLDER lab/models/.venv/bin/python lab/models/spelling.py
 
 Writes embedded/onnx/models/rec.spelling.txt: a line for each five letters that follow each other, with how often they do, as
-internal/extract/read/ocr/spelling.go reads it. Texts are the transcripts of SROIE receipts (CC BY 4.0), without the vendors of the
+node/extract/read/ocr/spelling.go reads it. Texts are the transcripts of SROIE receipts (CC BY 4.0), without the vendors of the
 folds truth.HELD, and the text layers of ad-buy forms and invoices that may train what ships. Letters that only one vendor
 has in a row are left out: neither names nor anything else of a single one is in the file.
 """

@@ -49,7 +49,7 @@ def export(name, pages):
     WORK.mkdir(parents=True, exist_ok=True)
     listing, out = WORK / f"{name}.pages", WORK / f"{name}.strips"
     listing.write_text("\n".join(str(p) for p in pages))
-    subprocess.run(["go", "test", "-run", "^$", "-bench", "ExportLines", "-benchtime", "1x", "-timeout", "2h", "./internal/extract/read/ocr"], check=True,
+    subprocess.run(["go", "test", "-run", "^$", "-bench", "ExportLines", "-benchtime", "1x", "-timeout", "2h", "./node/extract/read/ocr"], check=True,
                    cwd=ROOT, env={**os.environ, "RECTO_PAGES": str(listing), "RECTO_LINES": str(out)}, stdout=subprocess.DEVNULL)
 
 

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/learned/induction"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/learned/induction"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 // This file holds the edits of forms on which a reviewer has let the text above the footer vary.

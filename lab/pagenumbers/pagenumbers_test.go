@@ -13,13 +13,13 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/extract/check/pagination"
-	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
-	"github.com/recto-edge/recto/internal/ocrcache"
 	"github.com/recto-edge/recto/lab/floors"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/check/pagination"
+	"github.com/recto-edge/recto/node/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/reader"
+	"github.com/recto-edge/recto/node/reader/ocrcache"
 )
 
 func TestMain(m *testing.M) {

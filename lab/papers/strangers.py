@@ -21,7 +21,7 @@ ET = "Arve|Arve nr|Arve kuupäev|Maksetähtaeg|Müüja|Ostja|Kirjeldus|Kogus|Hin
 SL = "Račun|Račun št.|Datum računa|Rok plačila|Prodajalec|Kupec|Opis|Kol.|Cena|Znesek|Osnova|DDV|Za plačilo|Račun|Hvala za obisk|TRR|Imetnik računa|ID za DDV|Gotovina|Tel."
 
 # country: words, currency, sign, decimal and thousands marks, form of dates, tax rate, legal forms, towns, streets, people, names; the first
-# ten have no data in internal/extract/core/locale
+# ten have no data in node/extract/core/locale
 LANDS = {
     "KE": (EN, "KES", "KSh", ".,", "%d/%m/%Y", 16, "Ltd|Limited", "Nakuru 20100|Kisumu 40100", "Kenyatta Avenue {n}|Moi Road, Plot {n}", "Wanjiru Kamau|Otieno Ouma", "Savanna Honey|Rift Valley Boats"),
     "NG": (EN, "NGN", "₦", ".,", "%d %B %Y", 7.5, "Ltd|Ventures", "Ibadan, Oyo State|Enugu 400001", "{n} Awolowo Road|{n} Ogui Street", "Chinedu Okafor|Folake Adeyemi", "Palmgrove Press|Zuma Tents"),

@@ -9,13 +9,13 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/node/extract/core/locale"
 )
 
 // The file that defines the weights, and the file and function that supply the word lists.
 const (
-	weightFile = "internal/extract/rules/weight/weight.go"
-	wordsFile  = "internal/extract/core/locale/pattern.go"
+	weightFile = "node/extract/rules/weight/weight.go"
+	wordsFile  = "node/extract/core/locale/pattern.go"
 	wordsFunc  = "Words"
 )
 
@@ -35,7 +35,7 @@ func dataRules(root string) ([]Rule, error) {
 		}
 	}
 	for _, k := range slices.Sorted(maps.Keys(locale.Kinds)) {
-		out = append(out, Rule{Kind: kindWords, File: "internal/extract/core/locale", Lines: len(locale.Words(k)), Text: string(k), First: len(out), Last: len(out)})
+		out = append(out, Rule{Kind: kindWords, File: "node/extract/core/locale", Lines: len(locale.Words(k)), Text: string(k), First: len(out), Last: len(out)})
 	}
 	return out, nil
 }

@@ -39,7 +39,7 @@ type Rule struct {
 }
 
 // sourceFolders hold the code of extraction.
-var sourceFolders = []string{"node/extract", "internal/extract"}
+var sourceFolders = []string{"node/extract", "node/extract"}
 
 // shortFile returns the path of the rule's file within its source folder.
 func (r Rule) shortFile() string {

@@ -27,7 +27,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/durable"
-	"github.com/recto-edge/recto/internal/datadir"
+	"github.com/recto-edge/recto/lab/datasets"
 )
 
 type options struct {
@@ -52,13 +52,13 @@ type options struct {
 func main() {
 	var o options
 	flag.StringVar(&o.kind, "kind", "", "disable only rules of this kind: file, function, branch, condition, weight or words")
-	flag.StringVar(&o.only, "only", "", "only rules whose file and text match this pattern; file names are relative to node/extract or internal/extract")
+	flag.StringVar(&o.only, "only", "", "only rules whose file and text match this pattern; file names are relative to node/extract or node/extract")
 	flag.BoolVar(&o.worth, "worth", false, "measure the impact of each rule separately, which is slow; by default, find the rules that can be removed together")
 	flag.BoolVar(&o.time, "time", false, "with -worth, also time each rule, which takes three times as long")
 	flag.IntVar(&o.limit, "limit", 0, "read only the first N documents of each set")
 	flag.IntVar(&o.most, "most", 0, "with -worth, test a rule on at most N of the documents that reach it, spread over all sets")
 	flag.StringVar(&o.words, "readings", ".cache/readings", "folder that caches recognised words")
-	flag.StringVar(&o.data, "data", datadir.Root(), "folder of the development data; empty for none")
+	flag.StringVar(&o.data, "data", datasets.Root(), "folder of the development data; empty for none")
 	flag.StringVar(&o.printed, "papers", ".cache/papers", "folder of the sets that \"make papers\" generates")
 	flag.Var(&o.sets, "set", "another folder of labelled documents, as type=FOLDER or FOLDER")
 	flag.StringVar(&o.among, "sets", "", "only sets whose name matches this pattern")

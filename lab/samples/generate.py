@@ -30,8 +30,8 @@ def main() -> None:
         "e-invoice-zugferd.pdf": hybrid.pdf(einvoices.SCHOOL),
     })
     write_files("embedded/zxing/testdata", barcodes.files())
-    write_files("internal/extract/find/fields/testdata/pick", extraction.pick_files())
-    write_files("internal/extract/read/ocr/testdata", extraction.ocr_files())
+    write_files("node/extract/find/fields/testdata/pick", extraction.pick_files())
+    write_files("node/extract/read/ocr/testdata", extraction.ocr_files())
     write_files("ui/testdata", browser.invoice_files() | browser.receipt_files())
 
 

@@ -4,9 +4,9 @@ import (
 	"context"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
-	"github.com/recto-edge/recto/internal/extract/learned/induction"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/learned/induction"
 )
 
 // isOption reports whether the value of spec, or each of its items, is an option or a boolean.

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 var legalForm = regexp.MustCompile(`(?i),? (AB|AG|B\.?V|Corp|GmbH|Inc|Limited|LLC|Ltda?|PLC|S\.?A|S\.?r\.?l|Sdn\.? Bhd)\.?$`)

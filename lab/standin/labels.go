@@ -3,7 +3,7 @@ package main
 import (
 	"path/filepath"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/learn/eval"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )

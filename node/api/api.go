@@ -35,7 +35,7 @@ import (
 	"github.com/recto-edge/recto/node/api/openapi"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -153,7 +153,7 @@ type Server struct {
 func New(cfg Config, a *auth.Auth, p Ports) (*Server, error) {
 	cfg = cfg.withDefaults()
 	s := &Server{cfg: cfg, auth: a, ports: p, log: cfg.Logger}
-	nobody := sight.NewContext(context.Background(), sight.Nobody) // until it is known who asks
+	nobody := accessscope.NewContext(context.Background(), accessscope.Nobody) // until it is known who asks
 	s.open, s.closing = context.WithCancel(nobody)
 	s.base, s.cancel = context.WithCancel(nobody)
 	var err error

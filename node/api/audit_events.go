@@ -16,7 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // unauditedActions are not written to the audit log: review claims are taken and released automatically, and a
@@ -128,8 +128,8 @@ func (c *call) shouldAuditRead(status int) bool {
 	case c.route.sees == ActionSearch:
 		return c.detail != ""
 	case status == fiber.StatusNotFound:
-		if id := c.document(); id.Valid() && sight.FromContext(c.ctx).IsRestricted() && c.relative(id) == nil {
-			_, err := c.s.ports.Documents.Get(sight.Unrestricted(c.ctx), id)
+		if id := c.document(); id.Valid() && accessscope.FromContext(c.ctx).IsRestricted() && c.relative(id) == nil {
+			_, err := c.s.ports.Documents.Get(accessscope.Unrestricted(c.ctx), id)
 			return err == nil
 		}
 	}

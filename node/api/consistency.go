@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/lag"
+	"github.com/recto-edge/recto/node/sys/lag"
 )
 
 // A response includes every change that was acknowledged before its request began, or has BehindHeader.

@@ -6,9 +6,9 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
-	"github.com/recto-edge/recto/internal/extract/core/entered"
 	"github.com/recto-edge/recto/node/api/openapi"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/entered"
 )
 
 // Filters returns the query parameters that select documents, in the list and in exports. Request.Documents parses

@@ -4,7 +4,7 @@ import (
 	"github.com/gofiber/fiber/v2"
 
 	"github.com/recto-edge/recto/node/auth"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -34,7 +34,7 @@ func (r *Request) DeviceType() string {
 }
 
 // ValidateScope returns an error if the access scope names a document type that does not exist.
-func (r *Request) ValidateScope(scope sight.Scope) error { return r.c.known(scope) }
+func (r *Request) ValidateScope(scope accessscope.Scope) error { return r.c.known(scope) }
 
 // SignOut makes the browser discard its session.
 func (r *Request) SignOut() { r.c.signOut() }
@@ -65,6 +65,6 @@ func (r *Request) Session() *auth.Session { return r.c.session }
 // AccessCheck returns a function that reports whether the caller's credentials are still valid and their access scope
 // is unchanged. The function may be called after the handler has returned.
 func (r *Request) AccessCheck() func() bool {
-	credentialsValid, accounts, caller, scope := r.c.still, r.c.s.auth, r.c.who, sight.FromContext(r.c.ctx)
+	credentialsValid, accounts, caller, scope := r.c.still, r.c.s.auth, r.c.who, accessscope.FromContext(r.c.ctx)
 	return func() bool { return credentialsValid() && accounts.AccessScope(caller).Equal(scope) }
 }

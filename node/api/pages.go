@@ -11,7 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -20,7 +20,7 @@ func (c *call) frame(section string) ui.Frame {
 	return ui.Frame{
 		Section: section, Path: c.Path(), User: c.who.Name, Role: string(c.who.Role), Tablet: c.who.Kind == auth.ByKey && c.session != nil, Version: c.s.cfg.Version, Health: c.healthView(),
 		Behind: c.isBehind, SampleDocuments: c.countSamples(), DisplayName: c.displayName(), ConnectionNames: c.connectionName, CountTypes: c.countTypes,
-		Scope: ui.Scope{Limited: c.limited(), Types: sight.FromContext(c.ctx).Types},
+		Scope: ui.Scope{Limited: c.limited(), Types: accessscope.FromContext(c.ctx).Types},
 		May: ui.May{
 			Submit: c.who.May(auth.Submit), Read: c.who.May(auth.Read), Retry: c.who.May(auth.Retry), Review: c.who.May(auth.Review),
 			Types: c.who.May(auth.TypesRead), Status: c.who.May(auth.StatusRead),

@@ -20,10 +20,10 @@ import (
 	"github.com/recto-edge/recto/node/api/listener"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/export/booking"
-	"github.com/recto-edge/recto/node/internal/lag"
-	"github.com/recto-edge/recto/node/internal/pageedit"
+	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/doc/pageedit"
+	"github.com/recto-edge/recto/node/result/booking"
+	"github.com/recto-edge/recto/node/sys/lag"
 	"github.com/recto-edge/recto/node/sys/telemetry"
 )
 
@@ -141,7 +141,7 @@ func (c *call) run() (err error) {
 	if err := c.authenticate(); err != nil {
 		return err
 	}
-	c.ctx = sight.NewContext(lag.NewContext(c.ctx, c.isBehind), c.s.auth.AccessScope(c.who))
+	c.ctx = accessscope.NewContext(lag.NewContext(c.ctx, c.isBehind), c.s.auth.AccessScope(c.who))
 	switch {
 	case c.who.May(c.route.perm):
 	case c.who.Kind == auth.Anonymous:
@@ -262,7 +262,7 @@ func (c *call) param(name string) (string, error) {
 // lasting is a context for what goes on after the handler: it ends with the server, and sees what who asked sees.
 func (c *call) lasting() context.Context {
 	ctx := lag.NewContext(telemetry.WithTraceparent(c.s.open, telemetry.Traceparent(c.ctx)), c.isBehind)
-	return sight.NewContext(ctx, sight.FromContext(c.ctx))
+	return accessscope.NewContext(ctx, accessscope.FromContext(c.ctx))
 }
 
 // JSON answers with v. Of a document's record it leaves out other documents that who asks may not see.
@@ -289,7 +289,7 @@ func (c *call) forResponse(r doc.Record) doc.Record {
 	if r.Behind = c.isBehind; c.s.ports.WithData != nil {
 		r = c.s.ports.WithData(c.ctx, r)
 	}
-	if sight.FromContext(c.ctx).IsRestricted() {
+	if accessscope.FromContext(c.ctx).IsRestricted() {
 		return c.alone(r)
 	}
 	return r

@@ -6,7 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -71,7 +71,7 @@ var errOutOfScope = &doc.Error{Code: doc.Forbidden, Message: "this requires acce
 // checkScope returns an error if the route needs access to document types that the caller may not see. This
 // protects the settings and statistics of those types.
 func (c *call) checkScope() error {
-	scope, need := sight.FromContext(c.ctx), c.route.of
+	scope, need := accessscope.FromContext(c.ctx), c.route.of
 	switch {
 	case need == ScopeAny, !scope.IsRestricted():
 		return nil
@@ -87,11 +87,11 @@ func (c *call) checkScope() error {
 }
 
 // limited reports whether some documents may be outside the caller's scope.
-func (c *call) limited() bool { return sight.FromContext(c.ctx).IsRestricted() }
+func (c *call) limited() bool { return accessscope.FromContext(c.ctx).IsRestricted() }
 
 // known returns an Invalid error if the access scope s lists a document type that does not exist. A user
 // restricted to such a type would see no documents.
-func (c *call) known(s sight.Scope) error {
+func (c *call) known(s accessscope.Scope) error {
 	for _, name := range s.Types {
 		if _, err := c.s.ports.Types.Get(c.ctx, name); err != nil {
 			return &doc.Error{Code: doc.Invalid, Detail: doc.DetailUnknownType, Message: err.Error()}
@@ -109,7 +109,7 @@ func (c *call) relative(id doc.ID) *ui.Link {
 	}
 	link := &ui.Link{ID: string(id), Name: string(id)}
 	rec, err := c.s.ports.Documents.Get(c.ctx, id)
-	if doc.CodeOf(err) == doc.NotFound && sight.FromContext(c.ctx).IsRestricted() {
+	if doc.CodeOf(err) == doc.NotFound && accessscope.FromContext(c.ctx).IsRestricted() {
 		return nil
 	}
 	if err == nil {
@@ -127,7 +127,7 @@ func (r *Request) DocumentLink(id doc.ID) *ui.Link { return r.c.relative(id) }
 // CanSeeParts reports whether the caller may see all documents contained in rec's file, such as the attachments of
 // an email.
 func (r *Request) CanSeeParts(rec doc.Record) bool {
-	return sight.FromContext(r.c.ctx).AllowsParts(rec, func(id doc.ID) (doc.Record, bool) {
+	return accessscope.FromContext(r.c.ctx).AllowsParts(rec, func(id doc.ID) (doc.Record, bool) {
 		part, err := r.c.s.ports.Documents.Get(r.c.ctx, id)
 		return part, err == nil
 	})

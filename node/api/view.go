@@ -5,7 +5,7 @@ import (
 
 	"github.com/recto-edge/recto/node/api/openapi"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 const shortView = "short"
@@ -26,7 +26,7 @@ func (r *Request) WantsShortView() bool { return r.Query(openapi.ViewParameter) 
 func (r *Request) ShortView(rec doc.Record) doc.ShortResult {
 	rec.Behind = r.c.isBehind
 	short := r.c.s.ports.ShortView(r.c.ctx, r.c.resolveFormer(rec))
-	if sight.FromContext(r.c.ctx).IsRestricted() {
+	if accessscope.FromContext(r.c.ctx).IsRestricted() {
 		visible := r.c.alone(rec)
 		short.Parent, short.Children = visible.Parent, visible.Children
 	}

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // ExternalUser is a user authenticated by an LDAP directory or a single sign-on provider. Recto stores no password
@@ -19,7 +19,7 @@ type ExternalUser struct {
 	Role Role
 	From string // the identity provider as kind:name, such as ldap:house
 	// Sees is the user's access scope: the documents that the user may see.
-	Sees sight.Scope
+	Sees accessscope.Scope
 
 	// Issuer and Subject are the provider's permanent identifiers for the user, which survive a change of name. If
 	// Subject is empty, the user is identified by Name.
@@ -104,7 +104,7 @@ func (a *Auth) provisionAccount(ctx context.Context, ext ExternalUser) (account,
 		return account{}, err
 	}
 	if ext.Role == Admin {
-		ext.Sees = sight.Scope{} // admins see all documents
+		ext.Sees = accessscope.Scope{} // admins see all documents
 	}
 	name, err := a.reserveName(ctx, ext)
 	if err != nil {

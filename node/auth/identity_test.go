@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
@@ -140,7 +140,7 @@ func TestAddingATakenNameKeepsTheScope(t *testing.T) {
 	t.Parallel()
 	a := newIdentityAuth()
 	mustUser(t, a, "carla", Reviewer)
-	if err := a.SetUserScope(t.Context(), "carla", sight.Scope{Types: []string{"contract"}}); err != nil {
+	if err := a.SetUserScope(t.Context(), "carla", accessscope.Scope{Types: []string{"contract"}}); err != nil {
 		t.Fatal(err)
 	}
 	_, err := a.AddUser(t.Context(), "carla", Reader)

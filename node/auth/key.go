@@ -14,7 +14,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // Key is an API key, without the secret.
@@ -27,7 +27,7 @@ type Key struct {
 	ExpiresAt *time.Time `json:"expires_at,omitempty"` // nil: never
 	UsedAt    *time.Time `json:"used_at,omitempty"`    // last, to some minutes; nil: not yet
 	// Sees is which documents its holder sees; nil: all.
-	Sees *sight.Scope `json:"sees,omitempty"`
+	Sees *accessscope.Scope `json:"sees,omitempty"`
 
 	// Owner and Suspended are derived, not stored: see applyKeyRules.
 	Owner     string `json:"owner,omitempty"`

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // KindFormerUser maps a user name to the times at which each of its removed users got it, oldest first.
@@ -20,8 +20,8 @@ func isUserSource(source string) bool { return strings.HasPrefix(source, userSou
 
 // bindUserNames returns the scope s in which each user name stands for one person: the last one who had the name when s
 // was granted, or else the first who got it.
-func (a *Auth) bindUserNames(s storedScope) (sight.Scope, error) {
-	bound := sight.Scope{Types: s.Types}
+func (a *Auth) bindUserNames(s storedScope) (accessscope.Scope, error) {
+	bound := accessscope.Scope{Types: s.Types}
 	for _, source := range s.Sources {
 		if !isUserSource(source) {
 			bound.Sources = append(bound.Sources, source)
@@ -29,7 +29,7 @@ func (a *Auth) bindUserNames(s storedScope) (sight.Scope, error) {
 		}
 		starts, _, err := a.listNameStarts(strings.TrimPrefix(source, userSourcePrefix))
 		if err != nil {
-			return sight.Nobody, err
+			return accessscope.Nobody, err
 		}
 		var since, until time.Time
 		for i, start := range starts {

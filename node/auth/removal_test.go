@@ -6,13 +6,13 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 func TestNewUserDoesNotInheritUploads(t *testing.T) {
 	t.Parallel()
 	a, _, clock := setup(t)
-	ctx, contracts := t.Context(), sight.Scope{Types: []string{"contract"}}
+	ctx, contracts := t.Context(), accessscope.Scope{Types: []string{"contract"}}
 	sees := func(s Session, received time.Time) bool {
 		return a.AccessScope(s.Principal).At(received).Allows("invoice", "user:carla")
 	}
@@ -30,7 +30,7 @@ func TestNewUserDoesNotInheritUploads(t *testing.T) {
 	requireOK(t, a.DeleteUser(ctx, "carla"))
 	clock.Add(time.Hour)
 	external, third := externalUser("carla", "1"), clock.Now()
-	external.Sees = sight.Nobody
+	external.Sees = accessscope.Nobody
 	wantSignInAs(t, a, external, "carla")
 	requireOK(t, a.Deprovision(ctx, external))
 	clock.Add(time.Hour)
@@ -42,7 +42,7 @@ func TestNewUserDoesNotInheritUploads(t *testing.T) {
 func TestScopeMeansOneUserOfAName(t *testing.T) {
 	t.Parallel()
 	a, _, clock := setup(t)
-	ctx, carla := t.Context(), sight.Scope{Sources: []string{"user:carla"}}
+	ctx, carla := t.Context(), accessscope.Scope{Sources: []string{"user:carla"}}
 	var viewers []Principal
 	var uploads []time.Time
 	grant := func() {

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // KindSight is the store kind of access scopes, keyed by principal: user:anna, key:4k2m. A principal without an
@@ -19,24 +19,24 @@ const KindSight = "sight"
 
 // AccessScope returns the set of documents that p may see. Admins see all documents, since they could grant
 // themselves access. A restricted principal sees its own uploads in addition to its configured scope.
-func (a *Auth) AccessScope(p Principal) sight.Scope {
+func (a *Auth) AccessScope(p Principal) accessscope.Scope {
 	if p.Kind == Anonymous {
-		return sight.Nobody
+		return accessscope.Nobody
 	}
 	if p.Role == Admin {
-		return sight.Scope{}
+		return accessscope.Scope{}
 	}
 	own := string(p.Kind) + ":" + p.ID
 	s, err := a.loadScope(own)
 	if err != nil {
-		return sight.Nobody // corrupt entry: fail closed
+		return accessscope.Nobody // corrupt entry: fail closed
 	}
 	if !s.IsRestricted() {
 		return s.Scope
 	}
 	scope, err := a.bindUserNames(s)
 	if err != nil {
-		return sight.Nobody
+		return accessscope.Nobody
 	}
 	if p.Kind != ByPassword { // the ID of a key is never used again
 		scope.Sources = append(scope.Sources, own)
@@ -48,7 +48,7 @@ func (a *Auth) AccessScope(p Principal) sight.Scope {
 
 // storedScope is the stored form of an access scope.
 type storedScope struct {
-	sight.Scope
+	accessscope.Scope
 	// Granted is when an admin chose the scope. Releases up to 0.15.0 did not record it.
 	Granted time.Time `json:"granted,omitzero"`
 }
@@ -62,7 +62,7 @@ func (a *Auth) loadScope(principal string) (s storedScope, err error) {
 
 // scopeForListing returns a principal's access scope for display in lists of users and keys, or nil if it is
 // unrestricted.
-func (a *Auth) scopeForListing(kind Kind, id string) *sight.Scope {
+func (a *Auth) scopeForListing(kind Kind, id string) *accessscope.Scope {
 	if s, err := a.loadScope(string(kind) + ":" + id); err == nil && s.IsRestricted() {
 		return &s.Scope
 	}
@@ -71,7 +71,7 @@ func (a *Auth) scopeForListing(kind Kind, id string) *sight.Scope {
 
 // SetUserScope sets which documents a user may see; the zero value allows all. Errors: NotFound, Invalid, Conflict
 // for an external user, whose groups determine the scope.
-func (a *Auth) SetUserScope(ctx context.Context, name string, s sight.Scope) error {
+func (a *Auth) SetUserScope(ctx context.Context, name string, s accessscope.Scope) error {
 	acc, _, err := a.account(name)
 	if err != nil {
 		return err
@@ -83,7 +83,7 @@ func (a *Auth) SetUserScope(ctx context.Context, name string, s sight.Scope) err
 }
 
 // SetKeyScope sets which documents an API key may access; the zero value allows all. Errors: NotFound, Invalid.
-func (a *Auth) SetKeyScope(ctx context.Context, id string, s sight.Scope) error {
+func (a *Auth) SetKeyScope(ctx context.Context, id string, s accessscope.Scope) error {
 	var key Key
 	if _, ok, err := a.load(KindKey, id, &key); err != nil || !ok {
 		return doc.Errorf(doc.NotFound, "there is no API key %q", id)
@@ -94,7 +94,7 @@ func (a *Auth) SetKeyScope(ctx context.Context, id string, s sight.Scope) error 
 // setScope validates and stores the access scope s, which limits the documents that a user or API key may see.
 // principal identifies the user or key, such as "user:anna", and role is its role. Restricting an admin is an
 // error.
-func (a *Auth) setScope(ctx context.Context, principal string, role Role, s sight.Scope) error {
+func (a *Auth) setScope(ctx context.Context, principal string, role Role, s accessscope.Scope) error {
 	if s = s.Clean(); s.IsRestricted() && role == Admin {
 		return doc.Errorf(doc.Invalid, "admins see all documents: choose another role first")
 	}
@@ -123,7 +123,7 @@ func (a *Auth) saveScope(ctx context.Context, principal string, s storedScope) e
 }
 
 // checkScopeSupported returns Conflict if s is restricted and some node runs a version that would not enforce it.
-func (a *Auth) checkScopeSupported(s sight.Scope) error {
+func (a *Auth) checkScopeSupported(s accessscope.Scope) error {
 	if !s.IsRestricted() || a.cfg.Unlimiting == nil {
 		return nil
 	}
@@ -139,7 +139,7 @@ var (
 )
 
 // validateScope returns Invalid if s contains a malformed document type name or source.
-func validateScope(s sight.Scope) error {
+func validateScope(s accessscope.Scope) error {
 	for _, t := range s.Types {
 		if !typeNamePattern.MatchString(t) {
 			return doc.Errorf(doc.Invalid, "%q is not a document type: recto types lists them", t)
@@ -160,15 +160,15 @@ const AllDocuments = "*"
 // the access scopes, keyed by group name. An example of the text is "Personnel = contract, identity; Mail room =
 // key:4k2m". An item with a colon names a source of documents, such as an API key; any other item names a document
 // type, and "*" stands for all documents.
-func (g Groups) parseScopes() (map[string]sight.Scope, error) {
-	out := map[string]sight.Scope{}
+func (g Groups) parseScopes() (map[string]accessscope.Scope, error) {
+	out := map[string]accessscope.Scope{}
 	for part := range strings.SplitSeq(g.Sees, ";") {
 		if part = strings.TrimSpace(part); part == "" {
 			continue
 		}
 		at := strings.LastIndex(part, "=") // a distinguished name contains "=" too
 		group := strings.TrimSpace(part[:max(at, 0)])
-		var s sight.Scope
+		var s accessscope.Scope
 		for x := range strings.SplitSeq(part[at+1:], ",") {
 			if strings.Contains(x, ":") {
 				s.Sources = append(s.Sources, x)
@@ -180,7 +180,7 @@ func (g Groups) parseScopes() (map[string]sight.Scope, error) {
 			return nil, doc.Errorf(doc.Invalid, "%q is not a valid access scope for a group: use the form Personnel = contract, identity; Mail room = key:4k2m", part)
 		}
 		if slices.Contains(s.Types, AllDocuments) {
-			s = sight.Scope{}
+			s = accessscope.Scope{}
 		}
 		if err := validateScope(s); err != nil {
 			return nil, err
@@ -193,12 +193,12 @@ func (g Groups) parseScopes() (map[string]sight.Scope, error) {
 // AccessScope returns which documents a user may see, given the groups that the user belongs to. The result is the
 // union of the scopes configured for those groups. If none of them has a scope, the scope configured for the
 // wildcard group "*" applies. If that is missing too, the user sees no documents, unless no group is limited.
-func (g Groups) AccessScope(groups []string) sight.Scope {
+func (g Groups) AccessScope(groups []string) accessscope.Scope {
 	all, err := g.parseScopes()
 	if err != nil {
-		return sight.Nobody // cannot happen: validated when it was set
+		return accessscope.Nobody // cannot happen: validated when it was set
 	}
-	var out sight.Scope
+	var out accessscope.Scope
 	isAnyLimited := false
 	for name, s := range all {
 		isAnyLimited = isAnyLimited || s.IsRestricted()
@@ -216,13 +216,13 @@ func (g Groups) AccessScope(groups []string) sight.Scope {
 	if others, ok := all[everybody]; ok {
 		return others
 	}
-	return sight.Nobody
+	return accessscope.Nobody
 }
 
 // HasSameAccess reports whether the external user ext still has the role and access scope that were stored for u at
 // sign-in.
 func (u User) HasSameAccess(ext ExternalUser) bool {
-	var s sight.Scope
+	var s accessscope.Scope
 	if u.Sees != nil {
 		s = *u.Sees
 	}

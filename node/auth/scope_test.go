@@ -8,7 +8,7 @@ import (
 	"github.com/pquerna/otp/totp"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
@@ -20,14 +20,14 @@ func TestSight(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	carla, contracts := Principal{Kind: ByPassword, ID: "carla", Role: Reviewer}, sight.Scope{Types: []string{"contract"}}
+	carla, contracts := Principal{Kind: ByPassword, ID: "carla", Role: Reviewer}, accessscope.Scope{Types: []string{"contract"}}
 	if a.AccessScope(carla).IsRestricted() || a.AccessScope(Principal{}).Allows("contract", "user:carla") {
 		t.Error("who has no limit is limited, or nobody sees something")
 	}
 	if err := a.SetUserScope(ctx, "anna", contracts); doc.CodeOf(err) != doc.Invalid {
 		t.Errorf("an admin is limited: %v", err)
 	}
-	if err := a.SetUserScope(ctx, "carla", sight.Scope{Sources: []string{"copier"}}); doc.CodeOf(err) != doc.Invalid {
+	if err := a.SetUserScope(ctx, "carla", accessscope.Scope{Sources: []string{"copier"}}); doc.CodeOf(err) != doc.Invalid {
 		t.Errorf("a source of no kind: %v", err)
 	}
 	if err := a.SetUserScope(ctx, "carla", contracts); err != nil {
@@ -63,11 +63,11 @@ func TestGroupsSee(t *testing.T) {
 	}
 	for _, c := range []struct {
 		groups []string
-		want   sight.Scope
+		want   accessscope.Scope
 	}{
-		{[]string{"staff"}, sight.Nobody},
-		{[]string{"cn=personnel,ou=groups"}, sight.Scope{Types: []string{"contract", "letter"}}},
-		{[]string{"mail room", "cn=personnel,ou=groups"}, sight.Scope{Types: []string{"contract", "letter"}, Sources: []string{"folder:/srv/a b", "key:4k2m"}}},
+		{[]string{"staff"}, accessscope.Nobody},
+		{[]string{"cn=personnel,ou=groups"}, accessscope.Scope{Types: []string{"contract", "letter"}}},
+		{[]string{"mail room", "cn=personnel,ou=groups"}, accessscope.Scope{Types: []string{"contract", "letter"}, Sources: []string{"folder:/srv/a b", "key:4k2m"}}},
 	} {
 		if got := g.AccessScope(c.groups); !got.Equal(c.want) {
 			t.Errorf("%q see %+v, want %+v", c.groups, got, c.want)
@@ -79,7 +79,7 @@ func TestGroupsSee(t *testing.T) {
 		}
 	}
 	g.Sees += "; * = invoice"
-	if got := g.AccessScope([]string{"staff"}); !got.Equal(sight.Scope{Types: []string{"invoice"}}) {
+	if got := g.AccessScope([]string{"staff"}); !got.Equal(accessscope.Scope{Types: []string{"invoice"}}) {
 		t.Errorf("others see %+v", got)
 	}
 	for _, wrong := range []string{"Personnel", "= contract", "Personnel =", "Personnel = Contract of work"} {
@@ -173,9 +173,9 @@ func TestTickets(t *testing.T) {
 func TestGuestsSeeByTheirGroups(t *testing.T) {
 	t.Parallel()
 	ctx, a := t.Context(), New(Config{Cost: Cost{MemoryKiB: 64, Passes: 1, Threads: 1}}, settingtest.New())
-	contracts := sight.Scope{Types: []string{"contract"}}
+	contracts := accessscope.Scope{Types: []string{"contract"}}
 	g := ExternalUser{Name: "carla", Role: Reviewer, From: "ldap:house", Sees: contracts}
-	for _, sees := range []sight.Scope{contracts, {Types: []string{"letter"}}, {}} {
+	for _, sees := range []accessscope.Scope{contracts, {Types: []string{"letter"}}, {}} {
 		g.Sees = sees
 		s, err := a.LoginExternal(ctx, g)
 		if err != nil {
@@ -185,7 +185,7 @@ func TestGuestsSeeByTheirGroups(t *testing.T) {
 		if err != nil || len(users) != 1 || !users[0].HasSameAccess(g) || a.AccessScope(s.Principal).IsRestricted() != sees.IsRestricted() || a.AccessScope(s.Principal).Allows("contract", "") != sees.Allows("contract", "") {
 			t.Errorf("with %+v: %+v, %v", sees, users, err)
 		}
-		if users[0].HasSameAccess(ExternalUser{Role: Reviewer, Sees: sight.Scope{Types: []string{"invoice"}}}) {
+		if users[0].HasSameAccess(ExternalUser{Role: Reviewer, Sees: accessscope.Scope{Types: []string{"invoice"}}}) {
 			t.Error("other rights are the same")
 		}
 	}
@@ -203,7 +203,7 @@ func TestNoLimitBesideAnEarlierVersion(t *testing.T) {
 	earlier := []string{"attic"}
 	ctx, a := t.Context(), New(Config{Cost: Cost{MemoryKiB: 64, Passes: 1, Threads: 1}, Unlimiting: func() []string { return earlier }}, settingtest.New())
 	mustUser(t, a, "carla", Reviewer)
-	contracts := sight.Scope{Types: []string{"contract"}}
+	contracts := accessscope.Scope{Types: []string{"contract"}}
 	guest := ExternalUser{Name: "dora", Role: Reader, From: "ldap:house", Sees: contracts}
 	wantCode(t, "a user", a.SetUserScope(ctx, "carla", contracts), doc.Conflict)
 	_, err := a.LoginExternal(ctx, guest)
@@ -219,7 +219,7 @@ func TestNoLimitBesideAnEarlierVersion(t *testing.T) {
 		t.Errorf("all are upgraded: %v", err)
 	}
 	earlier = []string{"attic"}
-	if err := a.SetUserScope(ctx, "carla", sight.Scope{}); err != nil {
+	if err := a.SetUserScope(ctx, "carla", accessscope.Scope{}); err != nil {
 		t.Errorf("a limit is lifted: %v", err)
 	}
 }

@@ -14,7 +14,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // User is a person who can sign in, without the secret.
@@ -30,7 +30,7 @@ type User struct {
 	// DisplayName is shown in place of Name, except in the audit log. It may be empty.
 	DisplayName string `json:"display_name,omitempty"`
 	// Sees is which documents the user sees; nil: all.
-	Sees *sight.Scope `json:"sees,omitempty"`
+	Sees *accessscope.Scope `json:"sees,omitempty"`
 	// Suspended is set only in listings: see KindSuspension.
 	Suspended bool `json:"suspended,omitempty"`
 }

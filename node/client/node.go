@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // Types gives all document types.
@@ -138,7 +138,7 @@ type Key struct {
 	ExpiresAt *time.Time `json:"expires_at,omitempty"`
 	UsedAt    *time.Time `json:"used_at,omitempty"`
 	// Sees is which documents its holder sees; nil: all.
-	Sees *sight.Scope `json:"sees,omitempty"`
+	Sees *accessscope.Scope `json:"sees,omitempty"`
 	// Owner is the user who created the key, if any. Suspended is true while that user is suspended.
 	Owner     string `json:"owner,omitempty"`
 	Suspended bool   `json:"suspended,omitempty"`
@@ -161,9 +161,9 @@ func (c *Client) CreateKey(ctx context.Context, name, role string, expires time.
 // KeyRequest asks for an API key.
 type KeyRequest struct {
 	Name, Role string
-	Expires    time.Time   // zero: never
-	From       []string    // of a station: its addresses, from which mail needs no password
-	Sees       sight.Scope // which documents its holder sees; the zero value: all
+	Expires    time.Time         // zero: never
+	From       []string          // of a station: its addresses, from which mail needs no password
+	Sees       accessscope.Scope // which documents its holder sees; the zero value: all
 }
 
 // NewKey is an API key with the only copy of its secrets.
@@ -178,11 +178,11 @@ type NewKey struct {
 // NewKey makes an API key.
 func (c *Client) NewKey(ctx context.Context, r KeyRequest) (out NewKey, err error) {
 	in := struct {
-		Name      string       `json:"name"`
-		Role      string       `json:"role"`
-		ExpiresAt *time.Time   `json:"expires_at,omitempty"`
-		From      []string     `json:"from,omitempty"`
-		Sees      *sight.Scope `json:"sees,omitempty"`
+		Name      string             `json:"name"`
+		Role      string             `json:"role"`
+		ExpiresAt *time.Time         `json:"expires_at,omitempty"`
+		From      []string           `json:"from,omitempty"`
+		Sees      *accessscope.Scope `json:"sees,omitempty"`
 	}{Name: r.Name, Role: r.Role, From: r.From}
 	if r.Sees.IsRestricted() {
 		in.Sees = &r.Sees
@@ -195,7 +195,7 @@ func (c *Client) NewKey(ctx context.Context, r KeyRequest) (out NewKey, err erro
 }
 
 // SetKeyScope sets which documents the holder of an API key sees; the zero value: all.
-func (c *Client) SetKeyScope(ctx context.Context, id string, s sight.Scope) error {
+func (c *Client) SetKeyScope(ctx context.Context, id string, s accessscope.Scope) error {
 	return c.send(ctx, http.MethodPut, prefix+"/api-keys/"+segment(id)+"/sees", s, nil)
 }
 

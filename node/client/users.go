@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // User is a person who can sign in.
@@ -18,7 +18,7 @@ type User struct {
 	// SeenAt is when the user was last active, or nil if that is unknown.
 	SeenAt *time.Time `json:"seen_at,omitempty"`
 	// Sees is the user's access scope. If it is nil, the user sees all documents.
-	Sees *sight.Scope `json:"sees,omitempty"`
+	Sees *accessscope.Scope `json:"sees,omitempty"`
 	// Suspended is true if the user's sign-in and API keys are blocked.
 	Suspended bool `json:"suspended,omitempty"`
 }
@@ -63,7 +63,7 @@ func (c *Client) SetRole(ctx context.Context, name, role string) error {
 }
 
 // SetUserScope sets a user's access scope. The zero value allows all documents.
-func (c *Client) SetUserScope(ctx context.Context, name string, s sight.Scope) error {
+func (c *Client) SetUserScope(ctx context.Context, name string, s accessscope.Scope) error {
 	return c.send(ctx, http.MethodPut, prefix+"/users/"+segment(name)+"/sees", s, nil)
 }
 

@@ -7,7 +7,7 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/recto-edge/recto/node/members/nodeaddr"
+	"github.com/recto-edge/recto/node/membership/nodeaddr"
 )
 
 // Cluster configures how this node and the other nodes of its cluster reach each other, and which cluster it joins

@@ -35,7 +35,7 @@ func TestPortablePackagesStaySmall(t *testing.T) {
 		"node/client": nil,
 		"node/config": {
 			"github.com/BurntSushi/toml",
-			modulePath + "internal/extract/read/ocr/alphabet", modulePath + "node/members/nodeaddr", modulePath + "node/reader/limits",
+			modulePath + "node/extract/read/ocr/alphabet", modulePath + "node/membership/nodeaddr", modulePath + "node/reader/limits",
 		},
 	} {
 		allowed := slices.Concat(common, extra, []string{modulePath + pkg})

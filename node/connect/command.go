@@ -8,8 +8,8 @@ import (
 	"io"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 // Command is the command of a Kind, such as "recto connect webhook".

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/outbound"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 func TestNameFlag(t *testing.T) {

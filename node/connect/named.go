@@ -9,10 +9,10 @@ import (
 	"path"
 	"time"
 
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/node/sys/background"
+	"github.com/recto-edge/recto/node/sys/outbound"
 	"github.com/recto-edge/recto/ui"
 )
 

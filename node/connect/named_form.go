@@ -10,9 +10,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/sys/outbound"
 	"github.com/recto-edge/recto/ui"
 )
 

@@ -7,13 +7,13 @@ import (
 	"log/slog"
 	"time"
 
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 const (

@@ -13,7 +13,7 @@ import (
 	"testing"
 	"text/template"
 
-	"github.com/recto-edge/recto/internal/sourcetest"
+	"github.com/recto-edge/recto/lab/sourcetest"
 )
 
 // TestReferenceCodes generates the first part of docs/reference/codes.md. Packages accept and detect generate the rest.
@@ -70,8 +70,8 @@ func findingTable(t *testing.T) string {
 	declared := slices.Concat(
 		declaredCodes(t, "extraction.go", "Problem"),
 		slices.DeleteFunc(declaredCodes(t, "value_status.go", "Value"), func(s string) bool { return !ValueStatus(s).IsDoubtful() }),
-		declaredCodes(t, "../doctypes/jsonschema/outdated.go", "code"),
-		declaredCodes(t, "../internal/outcome/outcome.go", "code"),
+		declaredCodes(t, "../extract/jsonschema/outdated.go", "code"),
+		declaredCodes(t, "../result/result.go", "code"),
 	)
 	var described []string
 	rows := [][]string{{"code", "kind", "meaning", "what to do"}}
@@ -203,7 +203,7 @@ func layoutReasonTable(t *testing.T) string {
 		t.Fatal(err)
 	}
 	return meaningTable(t, slices.Concat(
-		declaredCodes(t, "../../internal/extract/learned/induction/reading.go", "Reason"),
+		declaredCodes(t, "../extract/learned/induction/reading.go", "Reason"),
 		declaredCodes(t, "layout_use.go", "LayoutReason"),
 	), messages.Reasons)
 }

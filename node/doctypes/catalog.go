@@ -13,8 +13,8 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 

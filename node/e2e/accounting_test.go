@@ -17,7 +17,7 @@ import (
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
@@ -73,7 +73,7 @@ func (n accountingNode) await(id doc.ID, after uint64) (r doc.Record) {
 // scopedKey returns a reader's API key that sees only one document type.
 func (n accountingNode) scopedKey(documentType string) string {
 	n.t.Helper()
-	k, err := n.member.NewKey(n.t.Context(), client.KeyRequest{Name: documentType, Role: "reader", Sees: sight.Scope{Types: []string{documentType}}})
+	k, err := n.member.NewKey(n.t.Context(), client.KeyRequest{Name: documentType, Role: "reader", Sees: accessscope.Scope{Types: []string{documentType}}})
 	if err != nil {
 		n.t.Fatal(err)
 	}

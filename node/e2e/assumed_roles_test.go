@@ -11,10 +11,10 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/extract/core/payment"
 )
 
 // storageInvoice prints the nth invoice of a supplier, with rows such as "Total=90.00" whose amounts it multiplies by n.

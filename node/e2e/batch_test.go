@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/extract/detect/split"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/detect/split"
 )
 
 // batchPDF makes a PDF of A4 pages with a content stream each.
@@ -77,7 +77,7 @@ func printed(t *testing.T, typ string) string {
 // qrSheet is a sheet that carries nothing but a QR code made by another program.
 func qrSheet(t *testing.T) string {
 	t.Helper()
-	f, err := os.Open("../../internal/extract/detect/split/testdata/separator-qr.png")
+	f, err := os.Open("../extract/detect/split/testdata/separator-qr.png")
 	if err != nil {
 		t.Fatal(err)
 	}

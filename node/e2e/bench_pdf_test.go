@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/internal/datadir"
+	"github.com/recto-edge/recto/lab/datasets"
 	"github.com/recto-edge/recto/lab/floors"
 	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
@@ -23,7 +23,7 @@ import (
 // and returns the sample PDFs.
 func bornDigitalInvoices(t *testing.T) (files []string) {
 	t.Helper()
-	dir := filepath.Join(datadir.Root(), "real_invoices")
+	dir := filepath.Join(datasets.Root(), "real_invoices")
 	labels, err := os.ReadFile(filepath.Join(dir, "labels.jsonl"))
 	if errors.Is(err, fs.ErrNotExist) {
 		t.Logf("%s does not exist, so the sample PDFs are measured, and the figures are not comparable with docs/benchmarks.md. "+

@@ -8,7 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 const referralSchema = `{"title":"Therapy referral","required":["reference"],"properties":{
@@ -65,8 +65,8 @@ func TestAssigneeMustBeAbleToReview(t *testing.T) {
 		_, err := s.AddUser(t.Context(), name, role)
 		s.check(err)
 	}
-	s.check(s.SetUserScope(t.Context(), "anna", sight.Scope{Types: []string{"referral"}}))
-	s.check(s.SetUserScope(t.Context(), "ben", sight.Scope{Types: []string{"invoice"}}))
+	s.check(s.SetUserScope(t.Context(), "anna", accessscope.Scope{Types: []string{"referral"}}))
+	s.check(s.SetUserScope(t.Context(), "ben", accessscope.Scope{Types: []string{"invoice"}}))
 	path := "/api/v1/documents/" + string(s.process(string(referral(1, 4)), "referral").ID) + "/assign"
 	for to, refusal := range map[string]string{
 		"Anna": "", "reviewer": "", "": "", "Laboratory": "no user or role", "carl": "no user or role", "reader": "no user or role", "ben": "access scope",

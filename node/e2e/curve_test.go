@@ -16,9 +16,9 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // curveType is a type as an admin would define it who has seen no document: names,

@@ -12,7 +12,7 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // mailWith returns an e-mail with one attachment.
@@ -61,7 +61,7 @@ func TestErasureNamesRelatedDocuments(t *testing.T) {
 	s, ctx := newControlledSite(t), t.Context()
 	admin := s.key("admin", "")
 	anna, ben := s.person(admin, "anna", "operator", ""), s.person(admin, "ben", "operator", "")
-	s.check(s.admin.SetUserScope(ctx, "anna", sight.Scope{Types: []string{"invoice", "generic"}}.Clean())) // containers are generic
+	s.check(s.admin.SetUserScope(ctx, "anna", accessscope.Scope{Types: []string{"invoice", "generic"}}.Clean())) // containers are generic
 
 	// A container with a receipt is outside Anna's access scope.
 	b := s.mailBatch("KW-1001", tillReceipt(21, "12:24", "41704"))

@@ -13,8 +13,8 @@ import (
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/accounting"
-	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
@@ -111,7 +111,7 @@ func checkTicketTemplate(t *testing.T, site *nodetest.Site, m *nodetest.Member) 
 		t.Fatal(err)
 	}
 	clientFor := func(docType string) *client.Client {
-		key, err := m.NewKey(t.Context(), client.KeyRequest{Name: m.Name + " " + docType + " " + access.URL, Role: "reader", Sees: sight.Scope{Types: []string{docType}}})
+		key, err := m.NewKey(t.Context(), client.KeyRequest{Name: m.Name + " " + docType + " " + access.URL, Role: "reader", Sees: accessscope.Scope{Types: []string{docType}}})
 		if err != nil {
 			t.Fatal(err)
 		}

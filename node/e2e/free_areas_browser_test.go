@@ -10,9 +10,9 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/extract/learned/induction/seriestest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
+	"github.com/recto-edge/recto/node/extract/learned/induction/seriestest"
 )
 
 // A clerk frees an area in review, and undoes and repeats the choice on the type's page.

@@ -10,13 +10,13 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/extract/learned/induction/seriestest"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/recovery"
-	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/extract/learned/induction/seriestest"
 )
 
 // remarks have no word in common, so that an approval of one explains no other.
@@ -101,7 +101,7 @@ func (s *areaSite) areas() client.LayoutAreas {
 	return layouts[0]
 }
 
-func (s *areaSite) clientOf(role string, scope sight.Scope) *client.Client {
+func (s *areaSite) clientOf(role string, scope accessscope.Scope) *client.Client {
 	key, err := s.member.NewKey(s.Context(), client.KeyRequest{Name: role + " " + fmt.Sprint(len(scope.Types), scope.Allows(areaType, "")), Role: role, Sees: scope})
 	s.must(err)
 	access, err := node.LocalAccess(s.member.Data)
@@ -116,12 +116,12 @@ func (s *areaSite) clientOf(role string, scope sight.Scope) *client.Client {
 func (s *areaSite) expectRefusals(rec doc.Record, area string) {
 	for _, c := range []struct {
 		role  string
-		scope sight.Scope
+		scope accessscope.Scope
 		want  doc.Code
 	}{
-		{"reader", sight.Scope{}, doc.Forbidden},
-		{"reviewer", sight.Scope{Types: []string{"contract"}}, doc.NotFound},
-		{"reviewer", sight.Scope{Sources: []string{rec.Sender}}, doc.Forbidden},
+		{"reader", accessscope.Scope{}, doc.Forbidden},
+		{"reviewer", accessscope.Scope{Types: []string{"contract"}}, doc.NotFound},
+		{"reviewer", accessscope.Scope{Sources: []string{rec.Sender}}, doc.Forbidden},
 	} {
 		caller := s.clientOf(c.role, c.scope)
 		_, err := caller.FreeArea(s.Context(), rec.ID, area)
@@ -170,7 +170,7 @@ func TestFreeArea_ChosenByAReviewer(t *testing.T) {
 	}
 	s.expectRefusals(first, area)
 
-	reviewer := s.clientOf("reviewer", sight.Scope{Types: []string{areaType}})
+	reviewer := s.clientOf("reviewer", accessscope.Scope{Types: []string{areaType}})
 	_, err := reviewer.FreeArea(ctx, first.ID, area)
 	s.must(err)
 	s.expectAudited("type.free_area", area)
@@ -225,7 +225,7 @@ func TestFreeArea_ChosenByAReviewer(t *testing.T) {
 	s.must(err)
 	for _, key := range keys {
 		if key.Sees != nil {
-			s.must(s.member.SetKeyScope(ctx, key.ID, sight.Scope{Types: []string{"invoice"}}))
+			s.must(s.member.SetKeyScope(ctx, key.ID, accessscope.Scope{Types: []string{"invoice"}}))
 		}
 	}
 	s.must(s.member.DeleteType(ctx, areaType))

@@ -14,7 +14,7 @@ import (
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
@@ -91,7 +91,7 @@ func TestWhatAnAuditorFinds(t *testing.T) {
 	w := &rights{t: t, url: access.URL, http: &http.Client{Timeout: patience}}
 	key := func(name, role string, types ...string) string {
 		t.Helper()
-		k, err := m.NewKey(t.Context(), client.KeyRequest{Name: name, Role: role, Sees: sight.Scope{Types: types}})
+		k, err := m.NewKey(t.Context(), client.KeyRequest{Name: name, Role: role, Sees: accessscope.Scope{Types: types}})
 		if err != nil {
 			t.Fatal(err)
 		}

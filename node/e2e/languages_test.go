@@ -17,7 +17,7 @@ import (
 
 	"golang.org/x/net/html"
 
-	"github.com/recto-edge/recto/internal/sourcetest"
+	"github.com/recto-edge/recto/lab/sourcetest"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/connect/all"
@@ -149,10 +149,10 @@ func TestSentencesAreKnown(t *testing.T) {
 	}
 	verbs := strings.NewReplacer("%%", "%", "%d", "7", "%.0f", "7", "%q", `"x"`, "%s", "x", "%v", "x", "%w", "x")
 	german := pages.In("de")
-	files := []string{"node/doc/warning_specs.go", "internal/extract/detect/detect.go"}
+	files := []string{"node/doc/warning_specs.go", "node/extract/detect/detect.go"}
 	packages := []string{
-		"node/extract", "internal/extract/read/decode", "internal/extract/read", "internal/extract/read/einvoice",
-		"internal/extract/find", "internal/extract/check", "internal/extract/imported",
+		"node/extract", "node/extract/read/decode", "node/extract/read", "node/extract/read/einvoice",
+		"node/extract/find", "node/extract/check", "node/extract/imported",
 		"node/review/suppliers", "node/review/duplicates", "node/review/ledger", "node/review", "node/auth", "node/worker",
 	}
 	for _, s := range sourcetest.Files(t) {

@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/extract/learned/induction/seriestest"
 	"github.com/recto-edge/recto/node/api/learning"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/learned/induction/seriestest"
 )
 
 // failAudit makes the model answer differently, and processes documents until one is audited. It returns that document,

@@ -6,12 +6,12 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/extract/learned/induction/seriestest"
 	"github.com/recto-edge/recto/lab/floors"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
+	"github.com/recto-edge/recto/node/extract/learned/induction/seriestest"
 )
 
 // longSeries returns the first generated series, or all of them with RECTO_SERIES=all.

@@ -14,7 +14,7 @@ import (
 	"unicode"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/sourcetest"
+	"github.com/recto-edge/recto/lab/sourcetest"
 	"github.com/recto-edge/recto/node/connect/all"
 	"github.com/recto-edge/recto/ui"
 )

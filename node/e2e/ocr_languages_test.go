@@ -29,7 +29,7 @@ func TestOCRLanguages(t *testing.T) {
 		at.await("the languages are "+want, func() bool { _, got := at.send(a, "GET", path, ""); return strings.TrimSpace(got) == want })
 	}
 	expect(s, admin, `{"languages":["de"],"shared":false}`)
-	scan, err := os.ReadFile("../../internal/extract/read/ocr/testdata/scripts/th-receipt.jpg")
+	scan, err := os.ReadFile("../extract/read/ocr/testdata/scripts/th-receipt.jpg")
 	s.check(err)
 	unread := s.upload("thai.jpg", scan)
 

@@ -13,9 +13,9 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
 )
 
 // otherTypeCase is a line of cases.jsonl. The node imports Schema, a reviewer approves the files in Approve unchanged,

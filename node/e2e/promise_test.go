@@ -19,7 +19,7 @@ import (
 	"github.com/getkin/kin-openapi/openapi3"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/sourcetest"
+	"github.com/recto-edge/recto/lab/sourcetest"
 	"github.com/recto-edge/recto/node/e2e/nodetest/promise"
 )
 

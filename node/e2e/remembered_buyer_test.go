@@ -12,8 +12,8 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/accounting"
-	"github.com/recto-edge/recto/node/doc/sight"
 )
 
 const otherBuyer = "Tischlerei Beispiel GmbH"
@@ -71,7 +71,7 @@ func TestRememberedBuyer(t *testing.T) {
 	s.must(anna, "POST", "/api/v1/documents/"+string(fifth.ID)+"/reopen", `{}`)
 	sixth := upload("T-106", 600, true)
 
-	key, err := s.admin.NewKey(t.Context(), client.KeyRequest{Name: "branch", Role: "reviewer", Sees: sight.Scope{Sources: []string{sixth.Sender}}})
+	key, err := s.admin.NewKey(t.Context(), client.KeyRequest{Name: "branch", Role: "reviewer", Sees: accessscope.Scope{Sources: []string{sixth.Sender}}})
 	s.check(err)
 	branch := newActor("branch", "reviewer", "")
 	branch.key = key.Secret

@@ -13,12 +13,12 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/backup"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/recovery"
-	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
-	"github.com/recto-edge/recto/node/store/backup"
 )
 
 // restoreNode is a single node whose helper methods fail the test on an error.
@@ -110,7 +110,7 @@ func TestRestore_IntoTheNodeInUse(t *testing.T) {
 	_, err2 = n.Erase(ctx, erased)
 	n.must(err1, err2, n.PutType(ctx, invoice), n.Hold(ctx, held, "lawsuit"), n.RequireMFA(ctx, "all"),
 		n.SetRetention(ctx, doc.Retention{Rules: []doc.RetentionRule{{Type: "invoice", Years: 8}}, Two: true}),
-		n.DeleteKey(ctx, deleted.ID), n.SetKeyScope(ctx, limited.ID, sight.Scope{Types: []string{"contract"}}),
+		n.DeleteKey(ctx, deleted.ID), n.SetKeyScope(ctx, limited.ID, accessscope.Scope{Types: []string{"contract"}}),
 		n.SetRole(ctx, "bert", "reader"), n.DeleteUser(ctx, "carla"))
 	result, err := n.restore(saved, recovery.RestoreOptions{})
 	n.must(err)

@@ -22,7 +22,7 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
@@ -140,7 +140,7 @@ func TestRoutes(t *testing.T) {
 		if role == auth.Admin {
 			continue // sees everything
 		}
-		some, err := m.NewKey(t.Context(), client.KeyRequest{Name: "some " + string(role), Role: string(role), Sees: sight.Scope{Types: []string{"contract"}, Sources: []string{"key:" + copier.Key.ID}}})
+		some, err := m.NewKey(t.Context(), client.KeyRequest{Name: "some " + string(role), Role: string(role), Sees: accessscope.Scope{Types: []string{"contract"}, Sources: []string{"key:" + copier.Key.ID}}})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -15,7 +15,7 @@ import (
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
@@ -175,8 +175,8 @@ func (s *controlledSite) check(err error) {
 	}
 }
 
-func scopeOf(typeName string) sight.Scope {
-	return sight.Scope{Types: []string{typeName}}.Clean()
+func scopeOf(typeName string) accessscope.Scope {
+	return accessscope.Scope{Types: []string{typeName}}.Clean()
 }
 
 func newActor(name, role, scope string) *actor {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
 	"github.com/recto-edge/recto/ui"
 )
 

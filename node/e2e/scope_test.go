@@ -19,7 +19,7 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
@@ -47,7 +47,7 @@ type scopedSite struct {
 
 func (s scopedSite) key(role string, types ...string) string {
 	s.t.Helper()
-	k, err := s.member.NewKey(s.t.Context(), client.KeyRequest{Name: role + " " + strings.Join(types, " "), Role: role, Sees: sight.Scope{Types: types}})
+	k, err := s.member.NewKey(s.t.Context(), client.KeyRequest{Name: role + " " + strings.Join(types, " "), Role: role, Sees: accessscope.Scope{Types: types}})
 	if err != nil {
 		s.t.Fatal(err)
 	}

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/payment"
 )
 
 func TestSettlementAnswerEndsWithItsInvoice(t *testing.T) {

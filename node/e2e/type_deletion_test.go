@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/extract/learned/induction/seriestest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/extract/learned/induction/seriestest"
 )
 
 // Every node refuses to delete a type that is in use, and a later type of the same name inherits nothing.
@@ -45,9 +45,9 @@ func TestDeleteType_OnlyIfUnused(t *testing.T) {
 
 	key, _, err := s.member.CreateKey(ctx, "erp", "reader", time.Time{})
 	s.must(err)
-	s.must(s.member.SetKeyScope(ctx, key.ID, sight.Scope{Types: []string{areaType}}))
+	s.must(s.member.SetKeyScope(ctx, key.ID, accessscope.Scope{Types: []string{areaType}}))
 	expectRefusal("an access scope (key:" + key.ID)
-	s.must(s.member.SetKeyScope(ctx, key.ID, sight.Scope{Types: []string{"invoice"}}))
+	s.must(s.member.SetKeyScope(ctx, key.ID, accessscope.Scope{Types: []string{"invoice"}}))
 
 	s.must(s.member.Call(ctx, http.MethodPut, "/api/v1/folders/scans", map[string]string{"address": t.TempDir(), "type": areaType}, nil))
 	expectRefusal("a connection (folders scans)")

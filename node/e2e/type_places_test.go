@@ -8,8 +8,8 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"github.com/recto-edge/recto/internal/extract/learned/induction/seriestest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/learned/induction/seriestest"
 )
 
 const inspectionType = `{"name":"inspection","title":"Inspection","keywords":["vehicle inspection report"],"fields":[

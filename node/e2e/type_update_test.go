@@ -11,9 +11,9 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/extract/learned/induction/seriestest"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/learned/induction/seriestest"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 

@@ -18,10 +18,10 @@ import (
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/doc/changes"
 	"github.com/recto-edge/recto/node/doc/recovery"
-	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
@@ -89,7 +89,7 @@ func TestManualReceiver_HoldsTheFinishedInvoices(t *testing.T) {
 	n, erp, ctx := startRestoreNode(t), newManualReceiver(t), t.Context()
 	erp.connectFolder(n.Data, "invoice")
 	key, secret, err := n.CreateKey(ctx, "feed", "reader", time.Time{})
-	n.must(err, n.SetKeyScope(ctx, key.ID, sight.Scope{Types: []string{"invoice"}}))
+	n.must(err, n.SetKeyScope(ctx, key.ID, accessscope.Scope{Types: []string{"invoice"}}))
 	access, err := node.LocalAccess(n.Data)
 	n.must(err)
 	poller, err := client.New(access.URL, secret, client.TLS{})

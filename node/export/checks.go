@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
 )
 
 // withFailedChecksColumn appends the column failed_checks to the table of documents, if the type t has line items. It

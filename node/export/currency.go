@@ -3,8 +3,8 @@ package export
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/types"
 )
 
 // CurrencyOf returns the currency of the totals of r, or else the only currency of its amounts outside tables. r may be nil.

@@ -1,9 +1,9 @@
 package export
 
 import (
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
+	"github.com/recto-edge/recto/node/extract/core/types"
 )
 
 // reviewDeferred names the column, and the status, that mark a document which was delivered before its review.

@@ -3,8 +3,8 @@ package export
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/totals"
 )
 
 // eInvoiceColumns hold values that only e-invoices state, and that are therefore not fields of the invoice type. The

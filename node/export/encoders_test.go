@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/sourcetest"
+	"github.com/recto-edge/recto/lab/sourcetest"
 	"github.com/recto-edge/recto/node/doc"
 )
 

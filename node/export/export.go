@@ -7,8 +7,8 @@ import (
 	"context"
 	"io"
 
-	"github.com/recto-edge/recto/internal/english"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/english"
 )
 
 // Documents is the interface through which an export reads stored documents.

@@ -3,8 +3,8 @@ package export
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/check/lineitems"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/check/lineitems"
 )
 
 // hasItemStatus reports whether an export of the type t states whether line items are complete. table is the name of

@@ -1,11 +1,11 @@
 package export
 
 import (
-	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/invoicekind"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/export/booking"
-	"github.com/recto-edge/recto/node/export/invoicekind"
+	"github.com/recto-edge/recto/node/extract/core/totals"
+	"github.com/recto-edge/recto/node/result/booking"
 )
 
 // kindColumns returns the columns for an invoice's kind and signed total. A name that an existing column has gets

@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/derive"
-	"github.com/recto-edge/recto/node/internal/lag"
+	"github.com/recto-edge/recto/node/result/derive"
+	"github.com/recto-edge/recto/node/sys/lag"
 )
 
 // Store reads documents as they are stored.

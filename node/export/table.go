@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/types"
 )
 
 // columnKind is the data type of a column. Values of all kinds are held as canonical strings.

@@ -5,13 +5,13 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/outcome"
+	"github.com/recto-edge/recto/node/result"
 )
 
 // VerdictLists names the lists of a verdict, in the order of their columns and of the result of [Findings].
 var VerdictLists = []string{"problems", "doubts", "unchecked"}
 
-// Findings returns the lists of the verdict that outcome.Of has added to r.
+// Findings returns the lists of the verdict that result.Of has added to r.
 func Findings(r doc.Record) [][]doc.ExtractionProblem {
 	return [][]doc.ExtractionProblem{r.DataProblems, r.DataDoubts, r.DataUnchecked}
 }
@@ -49,7 +49,7 @@ func withVerdictColumn(columns []column) []column {
 // withVerdict returns r with its data and its verdict. The file of a single table repeats the verdict in each row, so it
 // gets only the codes and the pointers, and no payment instruction.
 func (f *File) withVerdict(r doc.Record) doc.Record {
-	r = outcome.Of(f.types, r, f.request.Sure)
+	r = result.Of(f.types, r, f.request.Sure)
 	if f.request.Table == "" {
 		return r
 	}

@@ -3,8 +3,8 @@ package extract
 import (
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
 )
 
 // An identity paper whose check digits hold as they were read needs nobody. One that

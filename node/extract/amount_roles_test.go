@@ -5,15 +5,15 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 func TestGuessedRoleHoldsUntilApproved(t *testing.T) {
 	t.Parallel()
-	invoice, copied := papertest.Type(t, "invoice"), papertest.Type(t, "invoice")
+	invoice, copied := fixturetest.Type(t, "invoice"), fixturetest.Type(t, "invoice")
 	copied.Name = "bill"
 	const details = ";|;Unit hire=80.00;Padlock=10.00"
 	for _, rows := range []string{
@@ -23,7 +23,7 @@ func TestGuessedRoleHoldsUntilApproved(t *testing.T) {
 		bill := storageBill(strings.Split(rows, ";")...)
 		for _, typ := range []doc.Type{invoice, copied} {
 			got := answerWithMemory(t, typ, nil, bill)
-			omitsTip := papertest.Field(got.Fields, "gross_total").Value == "120.00"
+			omitsTip := fixturetest.Field(got.Fields, "gross_total").Value == "120.00"
 			if !omitsTip && !got.HasWarning(doc.WarnRoleAssumed) {
 				t.Errorf("%s with %s: got the holds %+v and %s", typ.Name, rows, got.Holds, describeLines(got.Totals))
 			}
@@ -37,7 +37,7 @@ func TestGuessedRoleHoldsUntilApproved(t *testing.T) {
 // Releases up to 0.14.0 stored a confirmed role as the habit of a hold.
 func TestRoleApprovedInEarlierRelease(t *testing.T) {
 	t.Parallel()
-	invoice, bill := papertest.Type(t, "invoice"), storageBill("Subtotal=100.00", "Tourist tax=12.00", "Total=112.00")
+	invoice, bill := fixturetest.Type(t, "invoice"), storageBill("Subtotal=100.00", "Tourist tax=12.00", "Total=112.00")
 	for habit, want := range map[string]bool{"Tourist tax EUR: tax": false, "Bed tax EUR: tax": true} {
 		l := approveUnchanged(t, bill)
 		l.LooseAmounts, l.ClearedHolds = nil, []doc.ReviewHold{{Warning: doc.WarnAmountUnexplained, Field: "gross_total", Habit: habit}}
@@ -49,7 +49,7 @@ func TestRoleApprovedInEarlierRelease(t *testing.T) {
 
 func TestTotalAmongItemsHoldsUntilApproved(t *testing.T) {
 	t.Parallel()
-	invoice := papertest.Type(t, "invoice")
+	invoice := fixturetest.Type(t, "invoice")
 	bill := storageBill("Item          Net price     VAT     Gross=", "Hire            80.00     16.00=96.00", "Postage         10.00      2.00=12.00")
 	if got := answerWithMemory(t, invoice, nil, bill); !got.HasWarning(doc.WarnTotalAmongItems) {
 		t.Fatalf("got %+v and %s", got.Holds, describeLines(got.Totals))
@@ -77,8 +77,8 @@ Total                           12,000
 		"\nPayable within 60 days to 114 Kiln Road": false,
 		"\nWeight 1,250 kg":                         false,
 	} {
-		got := answerWithMemory(t, papertest.Type(t, "invoice"), nil, printedFrom(doc.FromText, bill+text))
-		isReadAsDue := papertest.Field(got.Fields, "due_total").Value == "400.00"
+		got := answerWithMemory(t, fixturetest.Type(t, "invoice"), nil, printedFrom(doc.FromText, bill+text))
+		isReadAsDue := fixturetest.Field(got.Fields, "due_total").Value == "400.00"
 		if !isReadAsDue && got.HasHold(doc.HoldLooseAmount) != want {
 			t.Errorf("%q: got %+v and %s, want loose: %v", text, got.Holds, describeLines(got.Totals), want)
 		}
@@ -104,7 +104,7 @@ func TestSentenceQuestionsThePayment(t *testing.T) {
 		"We accept Visa.":            false,
 		"Delivered to 300 Kiln Road": false,
 	} {
-		got := answerWithMemory(t, papertest.Type(t, "invoice"), nil, joineryInvoice("below", text))
+		got := answerWithMemory(t, fixturetest.Type(t, "invoice"), nil, joineryInvoice("below", text))
 		if got.HasHold(doc.HoldLooseAmount, doc.HoldFinalCheck) != want {
 			t.Errorf("%q: got %+v, want held: %v", text, got.Holds, want)
 		}
@@ -117,7 +117,7 @@ func TestDebtAmongItemsIsLoose(t *testing.T) {
 		"Previous balance": true, "Balance b/f": true, "Overdue": true, "Previous charges": true, "Still open INV-1007": true,
 		"Offener Posten": true, "Rent in arrears": false, "Next day delivery": false, "Hinge ART-1007": false,
 	} {
-		got := answerWithMemory(t, papertest.Type(t, "invoice"), nil, printedFrom(doc.FromText, `Invoice No INV-1042
+		got := answerWithMemory(t, fixturetest.Type(t, "invoice"), nil, printedFrom(doc.FromText, `Invoice No INV-1042
 Date 14.03.2026
 
 Description                   Qty       Price             Amount
@@ -129,10 +129,10 @@ Subtotal                                                  314.00
 VAT 0%                                                      0.00
 Total                                                     314.00`))
 		isLoose := slices.ContainsFunc(got.LooseAmounts, func(a doc.LooseAmount) bool { return a.InTotal && a.Amount == "34.00" })
-		if papertest.Field(got.Fields, "due_total").Value == "34.00" {
+		if fixturetest.Field(got.Fields, "due_total").Value == "34.00" {
 			t.Errorf("%s is read as the amount due: %s", item, describeLines(got.Totals))
 		}
-		isHeldAsBalance := papertest.Field(got.Fields, "previous_balance").Value == "34.00" && got.HasWarning(doc.WarnRoleAssumed)
+		isHeldAsBalance := fixturetest.Field(got.Fields, "previous_balance").Value == "34.00" && got.HasWarning(doc.WarnRoleAssumed)
 		if (isLoose || isHeldAsBalance) != want {
 			t.Errorf("%s: got %+v and %s, want loose: %v", item, got.LooseAmounts, describeLines(got.Totals), want)
 		}
@@ -141,7 +141,7 @@ Total                                                     314.00`))
 
 func TestArrearsAreNoRememberedNote(t *testing.T) {
 	t.Parallel()
-	invoice, bill := papertest.Type(t, "invoice"), joineryInvoice("below", "The total includes £340.00 still owed from October.")
+	invoice, bill := fixturetest.Type(t, "invoice"), joineryInvoice("below", "The total includes £340.00 still owed from October.")
 	memory := lesson.NewMemory(invoice, []lesson.Lesson{approveUnchanged(t, bill)})
 	if got := answerWithMemory(t, invoice, memory, bill); !got.HasHold(doc.HoldLooseAmount) {
 		t.Errorf("got %+v, want a hold", got.LooseAmounts)
@@ -150,7 +150,7 @@ func TestArrearsAreNoRememberedNote(t *testing.T) {
 
 func TestCopyAsksAboutAccountAndDebit(t *testing.T) {
 	t.Parallel()
-	copied := papertest.Type(t, "invoice")
+	copied := fixturetest.Type(t, "invoice")
 	copied.Name = "bill"
 	for text, want := range map[string]doc.WarningCode{
 		"This invoice will be collected by direct debit.":    doc.WarnDebitUnconfirmed,
@@ -164,7 +164,7 @@ func TestCopyAsksAboutAccountAndDebit(t *testing.T) {
 
 func TestCopyTakesOnlyItsOwnSuppliers(t *testing.T) {
 	t.Parallel()
-	copied, first := papertest.Type(t, "invoice"), joineryInvoice("", "")
+	copied, first := fixturetest.Type(t, "invoice"), joineryInvoice("", "")
 	copied.Name, copied.Title, copied.Keywords = "bill", "Bill", nil
 	memory := lesson.NewMemory(copied, []lesson.Lesson{approveUnchanged(t, first)})
 	q := Question{Types: append(types.Shipped(), copied), Knowledge: Known{"bill": {Memory: memory}}}

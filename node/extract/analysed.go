@@ -4,12 +4,12 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/lookup"
-	"github.com/recto-edge/recto/internal/extract/detect"
-	"github.com/recto-edge/recto/internal/extract/read"
-	"github.com/recto-edge/recto/internal/extract/structure"
-	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/lookup"
+	"github.com/recto-edge/recto/node/extract/detect"
+	"github.com/recto-edge/recto/node/extract/read"
+	"github.com/recto-edge/recto/node/extract/structure"
+	"github.com/recto-edge/recto/node/extract/structure/pageroles"
 )
 
 // analysed is a document with what its extractions as different types share: its structure and its detected type. It

@@ -8,10 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 // storageBill returns a bill without tax. lines are pairs of a label and an amount; "|" leaves a gap.
@@ -40,7 +40,7 @@ Harbour Works Ltd
 // approveBill returns the memory after a reviewer has approved reading with the given amounts.
 func approveBill(t *testing.T, reading doc.Reading, total, balance, due string) *lesson.Memory {
 	t.Helper()
-	invoice := papertest.Type(t, "invoice")
+	invoice := fixturetest.Type(t, "invoice")
 	l := lesson.Lesson{ID: "first", Reading: reading, Read: map[string]string{}, Labels: map[string]string{
 		"seller_name": "Fenwick Self Storage Ltd", "invoice_number": "77120", "invoice_date": "2026-03-14", "currency": "EUR",
 		"gross_total": total, "previous_balance": balance, "due_total": due,
@@ -64,7 +64,7 @@ func TestNewAmountInKnownLayoutHolds(t *testing.T) {
 		"still zero":      {withZero, storageBill("Left over=0.00", "Unit hire=95.00", "Total=95.00"), false},
 		"another service": {plain, storageBill("Van loan=45.00", "Total=45.00"), false},
 	} {
-		got := answerWithMemory(t, papertest.Type(t, "invoice"), approveBill(t, c.approved, "90.00", "", "90.00"), c.next)
+		got := answerWithMemory(t, fixturetest.Type(t, "invoice"), approveBill(t, c.approved, "90.00", "", "90.00"), c.next)
 		if got.HasHold(doc.HoldLooseAmount) != c.held || (got.Route == doc.RouteReview) != c.held {
 			t.Errorf("%s: got %+v, want held: %v", name, got.Holds, c.held)
 		}
@@ -82,7 +82,7 @@ Gutter clearing                 1       80.00              80.00
 
 Subtotal                                                  280.00
 `
-	invoice, copied := papertest.Type(t, "invoice"), papertest.Type(t, "invoice")
+	invoice, copied := fixturetest.Type(t, "invoice"), fixturetest.Type(t, "invoice")
 	copied.Name = "bill"
 	row := func(label, amount string) string { return fmt.Sprintf("%-50s%14s\n", label, amount) }
 	for want, rows := range map[string]string{
@@ -91,7 +91,7 @@ Subtotal                                                  280.00
 	} {
 		for _, typ := range []doc.Type{invoice, copied} {
 			got := answerWithMemory(t, typ, nil, printedFrom(doc.FromText, items+rows))
-			total := papertest.Field(got.Fields, "gross_total")
+			total := fixturetest.Field(got.Fields, "gross_total")
 			loose := slices.DeleteFunc(slices.Clone(got.LooseAmounts), func(a doc.LooseAmount) bool { return a.AssumedRole == doc.TotalTax })
 			if len(loose) != 1 || loose[0].Amount != want || !loose[0].InTotal ||
 				!got.HasWarning(doc.WarnLooseAmount) || total.Accepted || loose[0].AmongTotals {
@@ -115,7 +115,7 @@ func TestSampleWithoutRecordedAmountsNoticesNewLabel(t *testing.T) {
 		false: storageBill("Unit hire=95.00", "Total=95.00"),
 		true:  storageBill("Left over=90.00", "Unit hire=95.00", "Total=185.00"),
 	} {
-		total := papertest.Field(answerWithMemory(t, papertest.Type(t, "invoice"), old, next).Fields, "gross_total")
+		total := fixturetest.Field(answerWithMemory(t, fixturetest.Type(t, "invoice"), old, next).Fields, "gross_total")
 		if total.Accepted == held || failsAmountCheck(total) != held {
 			t.Errorf("got %+v, want held: %v", total, held)
 		}
@@ -124,10 +124,10 @@ func TestSampleWithoutRecordedAmountsNoticesNewLabel(t *testing.T) {
 
 func TestApprovalTeachesPreviousBalance(t *testing.T) {
 	t.Parallel()
-	invoice := papertest.Type(t, "invoice")
+	invoice := fixturetest.Type(t, "invoice")
 	first := storageBill("Left over=40.00", "This month=90.00", "Amount due=130.00", "|", "Unit hire=80.00", "Padlock=10.00")
 	res := answerWithMemory(t, invoice, nil, first)
-	if total := papertest.Field(res.Fields, "gross_total"); total.Accepted || !res.HasWarning(doc.WarnRoleAssumed) {
+	if total := fixturetest.Field(res.Fields, "gross_total"); total.Accepted || !res.HasWarning(doc.WarnRoleAssumed) {
 		t.Fatalf("the first bill is not held: %+v", total)
 	}
 	m := approveBill(t, first, "90.00", "40.00", "130.00")
@@ -135,7 +135,7 @@ func TestApprovalTeachesPreviousBalance(t *testing.T) {
 		next := storageBill("Left over="+balance, "This month=95.00", "Amount due="+due, "|", "Unit hire=80.00", "Padlock=15.00")
 		got := answerWithMemory(t, invoice, m, next)
 		for name, want := range map[string]string{"gross_total": "95.00", "due_total": due} {
-			if f := papertest.Field(got.Fields, name); f.Value != want || !f.Accepted {
+			if f := fixturetest.Field(got.Fields, name); f.Value != want || !f.Accepted {
 				t.Errorf("balance %s: got %+v, want %s accepted", balance, f, want)
 			}
 		}
@@ -144,13 +144,13 @@ func TestApprovalTeachesPreviousBalance(t *testing.T) {
 
 func TestEditedTypeWithoutPreviousBalanceWaits(t *testing.T) {
 	t.Parallel()
-	edited := papertest.Type(t, "invoice")
+	edited := fixturetest.Type(t, "invoice")
 	edited.Name = "bill"
 	edited.Fields = slices.DeleteFunc(slices.Clone(edited.Fields), func(f doc.FieldSpec) bool { return f.Name == "previous_balance" })
 	edited.Checks = []string{"net_total+tax_total=gross_total", "gross_total-prepaid_total?=due_total"}
 	got := answerWithMemory(t, edited, nil,
 		storageBill("Previous balance=40.00", "This month=90.00", "Amount due=130.00", "|", "Unit hire=80.00", "Padlock=10.00"))
-	total, due := papertest.Field(got.Fields, "gross_total"), papertest.Field(got.Fields, "due_total")
+	total, due := fixturetest.Field(got.Fields, "gross_total"), fixturetest.Field(got.Fields, "due_total")
 	if total.Value != "90.00" || due.Value != "130.00" || due.Accepted {
 		t.Errorf("got total %+v and amount due %+v", total, due)
 	}
@@ -158,9 +158,9 @@ func TestEditedTypeWithoutPreviousBalanceWaits(t *testing.T) {
 
 func TestDeductionInUnknownWordsIsNotIgnored(t *testing.T) {
 	t.Parallel()
-	got := answerWithMemory(t, papertest.Type(t, "invoice"), nil, storageBill("Unit hire=100.00", "VAT 20%=20.00", "Amount due=120.00",
+	got := answerWithMemory(t, fixturetest.Type(t, "invoice"), nil, storageBill("Unit hire=100.00", "VAT 20%=20.00", "Amount due=120.00",
 		"Token=45.00", "Leaves=75.00", "|", "Net total=100.00", "VAT 20%=20.00", "Gross total=120.00"))
-	total, due := papertest.Field(got.Fields, "gross_total"), papertest.Field(got.Fields, "due_total")
+	total, due := fixturetest.Field(got.Fields, "gross_total"), fixturetest.Field(got.Fields, "due_total")
 	if due.Value != "75.00" && (!got.HasHold(doc.HoldLooseAmount) || !failsAmountCheck(total)) {
 		t.Errorf("got total %+v and amount due %+v", total, due)
 	}
@@ -173,7 +173,7 @@ func TestLargerAmountInPlaceOfLearnedTotalHolds(t *testing.T) {
 	}
 	m := approveBill(t, bill("120.00"), "120.00", "", "120.00")
 	for payable, held := range map[string]bool{"120.00": false, "165.00": true} {
-		total := papertest.Field(answerWithMemory(t, papertest.Type(t, "invoice"), m, bill(payable)).Fields, "gross_total")
+		total := fixturetest.Field(answerWithMemory(t, fixturetest.Type(t, "invoice"), m, bill(payable)).Fields, "gross_total")
 		if total.Accepted == held {
 			t.Errorf("%s to pay: got %+v, want held: %v", payable, total, held)
 		}

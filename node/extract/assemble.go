@@ -3,8 +3,8 @@ package extract
 import (
 	"context"
 
-	"github.com/recto-edge/recto/internal/extract/read"
-	"github.com/recto-edge/recto/internal/extract/read/decode"
+	"github.com/recto-edge/recto/node/extract/read"
+	"github.com/recto-edge/recto/node/extract/read/decode"
 )
 
 // SourcePage identifies a page in a list of files.

@@ -1,9 +1,9 @@
 package extract
 
 import (
-	"github.com/recto-edge/recto/internal/extract/detect/split"
-	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/detect/split"
+	"github.com/recto-edge/recto/node/extract/structure/pageroles"
 )
 
 // findDocuments returns the documents in the pages of in, which no person has arranged. A part is examined by the same rules

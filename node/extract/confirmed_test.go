@@ -6,13 +6,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/detect/split"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/detect/split"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 // traderHead is the top of an invoice whose number has a label that the rules do not know.
@@ -44,7 +44,7 @@ func traderBill(lines ...string) doc.Reading {
 // confirmBills returns the memory after a reviewer has confirmed each reading with its values, given as "field=value".
 func confirmBills(t *testing.T, readings []doc.Reading, values ...string) *lesson.Memory {
 	t.Helper()
-	invoice := papertest.Type(t, "invoice")
+	invoice := fixturetest.Type(t, "invoice")
 	var lessons []lesson.Lesson
 	for i, reading := range readings {
 		l := lesson.Lesson{ID: fmt.Sprint(i), Reading: reading, Read: map[string]string{}, Labels: map[string]string{
@@ -71,11 +71,11 @@ func confirmBill(t *testing.T, reading doc.Reading, values string) *lesson.Memor
 // wantOutcome checks the values of reading, given as "field=value", and whether it goes straight through.
 func wantOutcome(t *testing.T, name string, m *lesson.Memory, reading doc.Reading, values string, finishes bool) doc.Result {
 	t.Helper()
-	invoice := papertest.Type(t, "invoice")
+	invoice := fixturetest.Type(t, "invoice")
 	got := answerWithMemory(t, invoice, m, reading)
 	for pair := range strings.FieldsSeq(values) {
-		if field, want, _ := strings.Cut(pair, "="); papertest.Field(got.Fields, field).Value != want {
-			t.Errorf("%s: %s is %q, want %q", name, field, papertest.Field(got.Fields, field).Value, want)
+		if field, want, _ := strings.Cut(pair, "="); fixturetest.Field(got.Fields, field).Value != want {
+			t.Errorf("%s: %s is %q, want %q", name, field, fixturetest.Field(got.Fields, field).Value, want)
 		}
 	}
 	if (got.Route == doc.RouteLocal) != finishes {
@@ -94,7 +94,7 @@ func TestConfirmedArithmeticSettlesAmountDue(t *testing.T) {
 
 	m := confirmBill(t, bill("App purchases=9.90", "249.90"), "net_total=200.00 tax_total=40.00 gross_total=240.00 due_total=249.90")
 	got := wantOutcome(t, "same term", m, bill("App purchases=13.50", "253.50"), "gross_total=240.00 due_total=253.50", true)
-	if due := papertest.Field(got.Fields, "due_total"); !accept.Has(due, accept.UsualAmountDue) {
+	if due := fixturetest.Field(got.Fields, "due_total"); !accept.Has(due, accept.UsualAmountDue) {
 		t.Errorf("no evidence for the comparison with the supplier's history: %+v", due)
 	}
 	wantOutcome(t, "no difference", m, bill("", "240.00"), "gross_total=240.00 due_total=240.00", true)
@@ -144,7 +144,7 @@ func TestCorrectedTotalDoesNotHoldBillWithoutItsRow(t *testing.T) {
 		"seller_name": "Mara Lindqvist", "invoice_number": "W-0417", "invoice_date": "2026-03-14", "currency": "EUR",
 		"net_total": "200.00", "tax_total": "40.00", "gross_total": "240.00", "due_total": "271.17",
 	}}
-	m := lesson.NewMemory(papertest.Type(t, "invoice"), []lesson.Lesson{l})
+	m := lesson.NewMemory(fixturetest.Type(t, "invoice"), []lesson.Lesson{l})
 	wantOutcome(t, "no arrears", m, traderBill("Net total=300.00", "VAT 20%=60.00", "Total=360.00"), "gross_total=360.00", true)
 }
 
@@ -162,7 +162,7 @@ func TestDoubtAboutAmountsLeavesNumberAccepted(t *testing.T) {
 	t.Parallel()
 	m := confirmBill(t, traderBill("Drawings=400.00", "Owing=400.00"), "gross_total=400.00")
 	got := wantOutcome(t, "deduction", m, traderBill("Drawings=400.00", "Owing=400.00", "Holdback=90.00"), "", false)
-	if number := papertest.Field(got.Fields, "invoice_number"); !number.Accepted {
+	if number := fixturetest.Field(got.Fields, "invoice_number"); !number.Accepted {
 		t.Errorf("%+v", number)
 	}
 }
@@ -281,7 +281,7 @@ func TestConfirmedLaterPageSettlesSplit(t *testing.T) {
 		return strings.Replace(traderHead, "W-0417", number, 1) + "Drawings     400.00 EUR\nOwing        400.00 EUR"
 	}
 	file := func(second string) doc.Reading {
-		reading := papertest.Pages(invoice("W-0417"), second)
+		reading := fixturetest.Pages(invoice("W-0417"), second)
 		reading.Pages[0].Source, reading.Pages[1].Source = doc.FromText, doc.FromText
 		return reading
 	}
@@ -319,7 +319,7 @@ func TestConfirmationSettlesUnknownDeduction(t *testing.T) {
 		return traderBill("Drawings="+item, "", "Total="+item, "Broker's share=-"+off, "Amount due="+rest)
 	}
 	first, next := bill("400.00", "60.00", "340.00"), bill("600.00", "90.00", "510.00")
-	total := papertest.Field(wantOutcome(t, "first", nil, first, "", false).Fields, "gross_total")
+	total := fixturetest.Field(wantOutcome(t, "first", nil, first, "", false).Fields, "gross_total")
 	record.Check(t, "first", outcomes.DescribeField(&total, "340.00"))
 	if total.Accepted && total.Value != "340.00" {
 		t.Errorf("%+v", total)

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/papertest"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 )
 
 func TestDeliveredQuantities(t *testing.T) {
@@ -35,7 +35,7 @@ func TestDeliveredQuantities(t *testing.T) {
 		"a row far below": {plain + "\n\n\n\n\n\n\n\nCF-902      Post bases       8", []string{"25", "10"}, false},
 	} {
 		r := answerText(t, head+c.table)
-		table := papertest.Field(r.Fields, "line_items")
+		table := fixturetest.Field(r.Fields, "line_items")
 		if got := columnValues(r, "line_items", "quantity"); r.Type != "delivery_note" || !slices.Equal(got, c.want) || table.Accepted != c.isAccepted {
 			t.Errorf("%s: type %s, quantities %q, want %q; table %+v", name, r.Type, got, c.want, table.Checks)
 		}

@@ -5,11 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/detect"
-	"github.com/recto-edge/recto/internal/extract/detect/split"
-	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/detect"
+	"github.com/recto-edge/recto/node/extract/detect/split"
+	"github.com/recto-edge/recto/node/extract/structure/pageroles"
 )
 
 // tillReceipt returns a receipt over 38.40 with further lines above its items and below its total.

@@ -6,18 +6,18 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/learned/wording"
-	"github.com/recto-edge/recto/internal/extract/papertest"
-	"github.com/recto-edge/recto/internal/extract/rules/terms"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
+	"github.com/recto-edge/recto/node/extract/learned/wording"
+	"github.com/recto-edge/recto/node/extract/rules/terms"
 )
 
 // approveUnchanged returns the lesson of a reviewer who approves the result for reading as it is.
 func approveUnchanged(t *testing.T, reading doc.Reading) lesson.Lesson {
 	t.Helper()
-	invoice := papertest.Type(t, "invoice")
+	invoice := fixturetest.Type(t, "invoice")
 	res := answerWithMemory(t, invoice, nil, reading)
 	l := lesson.Lesson{ID: "first", Reading: reading, Labels: map[string]string{}, Read: map[string]string{}, ClearedHolds: res.Holds}
 	for i, f := range res.Fields {
@@ -39,7 +39,7 @@ func approveUnchanged(t *testing.T, reading doc.Reading) lesson.Lesson {
 // learnApproval returns the memory of approveUnchanged. If asked about settlement, the reviewer chooses "Nothing to pay".
 func learnApproval(t *testing.T, reading doc.Reading) *lesson.Memory {
 	t.Helper()
-	invoice, m := papertest.Type(t, "invoice"), &lesson.Memory{}
+	invoice, m := fixturetest.Type(t, "invoice"), &lesson.Memory{}
 	learned := m.Learn(invoice, approveUnchanged(t, reading))
 	if res := answerWithMemory(t, invoice, nil, reading); res.HasWarning(doc.WarnPaymentUnconfirmed) {
 		choice := terms.Read(reading.Pages).Settlement(&res).Choice(doc.PayNothing)
@@ -83,7 +83,7 @@ Thank you for storing with Fenwick Self Storage Ltd`)
 
 func TestDismissedDoubtReturnsOnlyWithAnotherCause(t *testing.T) {
 	t.Parallel()
-	invoice, sundries := papertest.Type(t, "invoice"), itemisedBill("Sundries")
+	invoice, sundries := fixturetest.Type(t, "invoice"), itemisedBill("Sundries")
 	noted := func(note string) doc.Reading {
 		return storageBill("Net total=100.00", "VAT 20%=20.00", "Gross total=120.00", "|", note)
 	}
@@ -115,7 +115,7 @@ func TestDismissedDoubtReturnsOnlyWithAnotherCause(t *testing.T) {
 
 func TestDismissedPaymentReturnsWithANewNote(t *testing.T) {
 	t.Parallel()
-	invoice := papertest.Type(t, "invoice")
+	invoice := fixturetest.Type(t, "invoice")
 	paid := func(notes ...string) doc.Reading {
 		return storageBill(append([]string{"Net total=100.00", "VAT 20%=20.00", "Gross total=120.00", "|", "Paid by card"}, notes...)...)
 	}
@@ -132,7 +132,7 @@ func TestDismissedPaymentReturnsWithANewNote(t *testing.T) {
 
 func TestDismissalNeedsAReviewerWhoLeftTheValue(t *testing.T) {
 	t.Parallel()
-	invoice, bill := papertest.Type(t, "invoice"), itemisedBill("Sundries")
+	invoice, bill := fixturetest.Type(t, "invoice"), itemisedBill("Sundries")
 	resultAfter := func(lessons ...lesson.Lesson) doc.Result {
 		return answerWithMemory(t, invoice, lesson.NewMemory(invoice, lessons), bill)
 	}
@@ -152,7 +152,7 @@ func TestDismissalNeedsAReviewerWhoLeftTheValue(t *testing.T) {
 
 func TestCopyMarkNeedsTwoDismissals(t *testing.T) {
 	t.Parallel()
-	invoice, marked := papertest.Type(t, "invoice"), printedFrom(doc.FromText, "COPY\n"+traderInvoice)
+	invoice, marked := fixturetest.Type(t, "invoice"), printedFrom(doc.FromText, "COPY\n"+traderInvoice)
 	first, second := approveUnchanged(t, marked), approveUnchanged(t, marked)
 	second.ID = "second"
 	for want, lessons := range map[bool][]lesson.Lesson{true: {first}, false: {first, second}} {
@@ -167,12 +167,12 @@ func TestCopyMarkNeedsTwoDismissals(t *testing.T) {
 // A number of month and year could be a billing period. It is asked about at most once.
 func TestNumberOfMonthAndYearIsAskedOnce(t *testing.T) {
 	t.Parallel()
-	invoice, bill := papertest.Type(t, "invoice"), storageBill("Net total=100.00", "VAT 20%=20.00", "Gross total=120.00")
+	invoice, bill := fixturetest.Type(t, "invoice"), storageBill("Net total=100.00", "VAT 20%=20.00", "Gross total=120.00")
 	for name, label := range map[string][]string{"own label": nil, "bare label": {"no.", ""}} {
 		first := withText(bill, append(label, "77120", "03/2026")...)
 		m := lesson.NewMemory(invoice, []lesson.Lesson{approveUnchanged(t, first)})
 		got := answerWithMemory(t, invoice, m, withText(first, "03/2026", "04/2026", "14.03.2026", "14.04.2026"))
-		if f := papertest.Field(got.Fields, "invoice_number"); f.Value != "04/2026" || !f.Accepted {
+		if f := fixturetest.Field(got.Fields, "invoice_number"); f.Value != "04/2026" || !f.Accepted {
 			t.Errorf("%s: the next number is %+v", name, f)
 		}
 	}
@@ -181,7 +181,7 @@ func TestNumberOfMonthAndYearIsAskedOnce(t *testing.T) {
 // An amount of six digits also has the form of a phone number, but it does not identify the supplier.
 func TestCopyMarkIsDismissedWhateverTheAmounts(t *testing.T) {
 	t.Parallel()
-	invoice := papertest.Type(t, "invoice")
+	invoice := fixturetest.Type(t, "invoice")
 	bill := func(net int, phone string) doc.Reading {
 		return printedFrom(doc.FromText, fmt.Sprintf("Marder Textil GmbH\nMarderweg 1, 59111 Bonn\n%s\n\nBill to:\nHarbour Works Ltd\n\nInvoice\n"+
 			"Invoice date: 2026-10-01\nInvoice number: SU%d\n\nNet amount EUR %[2]d.00\nVAT 20 %% EUR %d.00\nTotal amount EUR %d.00\nCOPY\n",
@@ -203,7 +203,7 @@ func TestCopyMarkIsDismissedWhateverTheAmounts(t *testing.T) {
 func TestCopyMarkIsNotDismissedForNamesake(t *testing.T) {
 	t.Parallel()
 	const vatID, account, phone = "VAT no. GB 980780684", "IBAN DE89 3704 0044 0532 0130 00", "Tel. 0113 496 0123\n"
-	invoice := papertest.Type(t, "invoice")
+	invoice := fixturetest.Type(t, "invoice")
 	bill := func(net int, identifiers string) doc.Reading {
 		return printedFrom(doc.FromText, fmt.Sprintf("Harlow Joinery Ltd\n4 Mill Lane\n%s\n\nBill to:\nHarbour Works Ltd\n\nInvoice\n"+
 			"Invoice date: 2026-10-01\nInvoice number: SU%d\n\nNet amount EUR %[2]d.00\nVAT 20 %% EUR %d.00\nTotal amount EUR %d.00\nCOPY\n",

@@ -5,12 +5,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/find/fields"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
+	"github.com/recto-edge/recto/node/extract/find/fields"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 func TestReviewTeachesATableThatTheRulesMiss(t *testing.T) {
@@ -30,7 +30,7 @@ func TestReviewTeachesATableThatTheRulesMiss(t *testing.T) {
 			want.Rows = append(want.Rows, []doc.Field{{Name: "what", Type: doc.Text, Value: name}, {Name: "taken", Type: doc.Number, Value: taken}})
 		}
 		words := printedFrom(doc.FromText, text+"\n\nChecked by the warehouse")
-		got := papertest.Field(o.read(words).Fields, "goods")
+		got := fixturetest.Field(o.read(words).Fields, "goods")
 		if fields.HaveSameData([]doc.Field{got}, []doc.Field{want}) != (n > 0) || got.Accepted != (n == 2) {
 			t.Fatalf("after %d reviews, the table is %+v", n, got)
 		}
@@ -64,7 +64,7 @@ func TestCorrectedColumnOutlastsEqualColumns(t *testing.T) {
 			})
 		}
 		words := printedFrom(doc.FromText, text+"\n\nChecked by the warehouse")
-		got := papertest.Field(o.read(words).Fields, "goods")
+		got := fixturetest.Field(o.read(words).Fields, "goods")
 		if fields.HaveSameData([]doc.Field{got}, []doc.Field{want}) != (n > 0) {
 			t.Fatalf("after %d reviews, the table is %+v", n, got)
 		}
@@ -97,7 +97,7 @@ func TestReviewersSpellingOutranksTheRules(t *testing.T) {
 			lot := 5603 + 137*n
 			line := fmt.Sprintf("Lot:                          "+c.printed+"\nLaden", lot)
 			words := printedFrom(doc.FromText, strings.Replace(ticketText(n), "Laden", line, 1))
-			got, want := papertest.Field(o.read(words).Fields, "lot"), fmt.Sprintf(c.want, lot)
+			got, want := fixturetest.Field(o.read(words).Fields, "lot"), fmt.Sprintf(c.want, lot)
 			record.Check(t, fmt.Sprintf("%s after %02d reviews", name, n), outcomes.DescribeField(&got, want))
 			if got.Value != want && got.Accepted || c.isLearned && n >= 2 && (got.Value != want || !got.Accepted) {
 				t.Errorf("%s: after %d reviews, the lot is %q (accepted: %t), want %q", name, n, got.Value, got.Accepted, want)

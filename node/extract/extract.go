@@ -5,7 +5,7 @@
 // position; then checks. It is pure of transport and storage: it knows nothing of
 // queues, stores or HTTP, and no document affects the answer for another.
 //
-// The work is done by five stages, each a package below internal/extract: read, structure, detect, find and check.
+// The work is done by five stages, each a package below node/extract: read, structure, detect, find and check.
 // The function runStages shows their order, and docs/architecture.md follows a document through them. The packages below
 // this one belong to those stages too, and keep their paths because this package exposes their types.
 //
@@ -25,13 +25,13 @@ import (
 	"io"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/lookup"
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/read"
-	"github.com/recto-edge/recto/internal/extract/read/decode"
-	"github.com/recto-edge/recto/internal/extract/read/symbol"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/lookup"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
+	"github.com/recto-edge/recto/node/extract/read"
+	"github.com/recto-edge/recto/node/extract/read/decode"
+	"github.com/recto-edge/recto/node/extract/read/symbol"
 )
 
 // Recogniser reads the words of a picture.
@@ -69,7 +69,7 @@ type Question struct {
 	// Knowledge is what was learned; nil: documents are read by rules.
 	Knowledge Knowledge
 	// Site is what the site knows of itself and its suppliers; nil: nothing.
-	Site *site.MasterData
+	Site *masterdata.MasterData
 	// KeptWhole reports that the sender has forbidden splitting the file. A type that was imported from a JSON Schema
 	// still reports a second document in it.
 	KeptWhole bool

@@ -3,10 +3,10 @@ package extract
 import (
 	"context"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/read"
-	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/read"
+	"github.com/recto-edge/recto/node/extract/read/decode"
 )
 
 // Pages reads some pages (1 for the first) of a file, for a member that shares a

@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 )
 
 // flagFixture is an invoice with places for a heading, a note above the items, a line item and a closing text.
@@ -24,7 +24,7 @@ func (f flagFixture) answer(t *testing.T, typeName string) doc.Result {
 	if currency == "" {
 		currency = "EUR"
 	}
-	reading := papertest.Lines(strings.Split(strings.Join([]string{
+	reading := fixturetest.Lines(strings.Split(strings.Join([]string{
 		"Anker Tools Ltd", "1 Quay Street", "", "^" + strings.ReplaceAll(heading, " ", " ^"), "", "Invoice number | 4711", "Invoice date | 2026-03-14", "", f.note, "",
 		"Description | Quantity | Unit price | Amount", "Hammer | 2 | 30.00 | 60.00", f.item, "Saw | 1 | 40.00 | 40.00", "",
 		"Net total | 100.00", "VAT 19 % | 19.00", "Total | 119.00 " + currency, "", f.closing,
@@ -125,7 +125,7 @@ func TestPaymentRequestHasAmountAndAccount(t *testing.T) {
 	r := flagFixture{heading: "Výzva k úhradě č. 4711", closing: bankDetails}.answer(t, "")
 	got := []string{r.Type}
 	for _, name := range []string{"paper", "open_amount", "iban"} {
-		got = append(got, papertest.Field(r.Fields, name).Value)
+		got = append(got, fixturetest.Field(r.Fields, name).Value)
 	}
 	if want := []string{"notice", "pro forma invoice", "119.00", "DE92999900000012345601"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)

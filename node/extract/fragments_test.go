@@ -3,8 +3,8 @@ package extract
 import (
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 )
 
 // czechInvoice returns an invoice with a line below the seller's address, and a line for the payment method.
@@ -44,8 +44,8 @@ func TestIBANOwnsItsPlace(t *testing.T) {
 		{"IBAN: CZ48 0800 0000\n      0019 2000 1453", "", "CZ4808000000001920001453"},
 		{"IBAN: CZ48 0800 0000 0019 2000 1458", "", "CZ4808000000001920001458"}, // wrong check digits
 	} {
-		res := answerWithMemory(t, papertest.Type(t, "invoice"), nil, czechInvoice(c.line, ""))
-		get := func(name string) string { return papertest.Field(res.Fields, name).Value }
+		res := answerWithMemory(t, fixturetest.Type(t, "invoice"), nil, czechInvoice(c.line, ""))
+		get := func(name string) string { return fixturetest.Field(res.Fields, name).Value }
 		if get("seller_vat_id") != c.vat || get("iban") != c.iban || get("buyer_vat_id")+get("seller_phone") != "" {
 			t.Errorf("%q: got the VAT IDs %q and %q, the phone number %q and the IBAN %q",
 				c.line, get("seller_vat_id"), get("buyer_vat_id"), get("seller_phone"), get("iban"))

@@ -6,11 +6,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/check"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/papertest"
-	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/check"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/structure/pageroles"
 )
 
 func withSeparatorCode(r doc.Reading) doc.Reading {
@@ -25,14 +25,14 @@ func withWatermark(r doc.Reading, text string) doc.Reading {
 
 func TestLeadingPagesDoNotChangeTheResult(t *testing.T) {
 	t.Parallel()
-	blank, showThrough := papertest.Pages(""), papertest.Pages(strings.Repeat("teeda rotaraqe2 wen A\n", 8))
+	blank, showThrough := fixturetest.Pages(""), fixturetest.Pages(strings.Repeat("teeda rotaraqe2 wen A\n", 8))
 	for i := range showThrough.Pages[0].Words {
 		showThrough.Pages[0].Words[i].Confidence = 0.6
 	}
-	wordy := withSeparatorCode(papertest.Pages(strings.Repeat("Lay this sheet between two documents, and keep its bars clean.\n", 9)))
+	wordy := withSeparatorCode(fixturetest.Pages(strings.Repeat("Lay this sheet between two documents, and keep its bars clean.\n", 9)))
 	leading := map[string]doc.Reading{
-		"blank": blank, "specks": papertest.Pages(". o"), "show-through": showThrough, "stamp": papertest.Pages("Post room"),
-		"separator":    joinReadings(withSeparatorCode(papertest.Pages("Separator sheet")), blank),
+		"blank": blank, "specks": fixturetest.Pages(". o"), "show-through": showThrough, "stamp": fixturetest.Pages("Post room"),
+		"separator":    joinReadings(withSeparatorCode(fixturetest.Pages("Separator sheet")), blank),
 		"instructions": joinReadings(blank, wordy, blank),
 	}
 	// describe lists the type, the values and the holds of a document, which must all be on its last page.
@@ -63,7 +63,7 @@ func TestLeadingPagesDoNotChangeTheResult(t *testing.T) {
 				t.Errorf("%s after %s:\n got %q\nwant %q", name, kind, got, want)
 			}
 			stored := doc.Result{Type: types.Invoice, Fields: clean.Fields}
-			if got := check.FindHiddenNotice(papertest.Type(t, types.Invoice), stored, file.Pages); got == (name == "plain") {
+			if got := check.FindHiddenNotice(fixturetest.Type(t, types.Invoice), stored, file.Pages); got == (name == "plain") {
 				t.Errorf("%s after %s: FindHiddenNotice returned %v", name, kind, got)
 			}
 		}
@@ -74,11 +74,11 @@ func TestFirstPageWithContentStaysTheHead(t *testing.T) {
 	t.Parallel()
 	prose := strings.Repeat("The goods remain our property until they are paid for.\n", 10)
 	for name, file := range map[string]doc.Reading{
-		"cover":                papertest.Pages("Storage agreement", prose),
-		"note":                 joinReadings(papertest.Pages("Do not pay"), secondInvoice()),
+		"cover":                fixturetest.Pages("Storage agreement", prose),
+		"note":                 joinReadings(fixturetest.Pages("Do not pay"), secondInvoice()),
 		"invoice with a code":  joinReadings(withSeparatorCode(editedInvoice("INVOICE")), secondInvoice()),
-		"contract with a code": withSeparatorCode(papertest.Pages(prose, prose)),
-		"only blank pages":     papertest.Pages("", ""),
+		"contract with a code": withSeparatorCode(fixturetest.Pages(prose, prose)),
+		"only blank pages":     fixturetest.Pages("", ""),
 	} {
 		if head := pageroles.Of(file.Pages).Head(); head != 0 {
 			t.Errorf("%s: the head has the index %d", name, head)

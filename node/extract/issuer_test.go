@@ -7,13 +7,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 const millInvoice = `
@@ -49,13 +49,13 @@ var (
 		"seller_name": "Tarn Mühle GmbH", "invoice_number": "RE-4410", "invoice_date": "2026-03-14", "currency": "EUR",
 		"net_total": "400.00", "tax_total": "76.00", "gross_total": "476.00",
 	}
-	bakery = site.Company{Identity: site.Identity{Name: "Nordlicht Backwaren AG", VAT: []string{"DE811907980"}, Country: "DE"}}
-	mill   = site.Supplier{Identity: site.Identity{Name: "Tarn Mühle GmbH", VAT: []string{"DE136695976"}, Postcode: "24103"}}
+	bakery = masterdata.Company{Identity: masterdata.Identity{Name: "Nordlicht Backwaren AG", VAT: []string{"DE811907980"}, Country: "DE"}}
+	mill   = masterdata.Supplier{Identity: masterdata.Identity{Name: "Tarn Mühle GmbH", VAT: []string{"DE136695976"}, Postcode: "24103"}}
 )
 
-func answerAtBakery(t *testing.T, m *lesson.Memory, reading doc.Reading, suppliers ...site.Supplier) doc.Result {
+func answerAtBakery(t *testing.T, m *lesson.Memory, reading doc.Reading, suppliers ...masterdata.Supplier) doc.Result {
 	t.Helper()
-	q := Question{Type: "invoice", Types: types.Shipped(), Knowledge: Known{"invoice": {Memory: m}}, Site: site.New([]site.Company{bakery}, suppliers)}
+	q := Question{Type: "invoice", Types: types.Shipped(), Knowledge: Known{"invoice": {Memory: m}}, Site: masterdata.New([]masterdata.Company{bakery}, suppliers)}
 	out, err := New(Config{OCR: noOCR{}}).Answer(WordsFromPages(reading), q)
 	if err != nil {
 		t.Fatal(err)
@@ -71,7 +71,7 @@ func reviewMillInvoice(t *testing.T, source doc.Source, reviews int, corrections
 	m := &lesson.Memory{}
 	for range reviews {
 		l.ID += "x"
-		m.Remember(papertest.Type(t, "invoice"), l)
+		m.Remember(fixturetest.Type(t, "invoice"), l)
 	}
 	return m
 }
@@ -92,7 +92,7 @@ func TestTemplateRequiresTheSupplierInItsPlace(t *testing.T) {
 		"another VAT ID":            {"DE136695976", "DE129273398", false},
 	} {
 		got := answerAtBakery(t, m, printedFrom(doc.FromText, strings.Replace(laterMillInvoice, c.old, c.edited, 1)), mill)
-		seller := papertest.Field(got.Fields, "seller_name")
+		seller := fixturetest.Field(got.Fields, "seller_name")
 		if finishes := got.Route == doc.RouteLocal; finishes != c.finishes || accept.Has(seller, accept.OtherIssuer) == c.finishes {
 			t.Errorf("%s: route %s, warnings %v, seller %+v", title, got.Route, got.Warnings, seller)
 		}
@@ -105,10 +105,10 @@ func TestTemplateDoesNotRenameASisterCompanyOnAScan(t *testing.T) {
 	m := reviewMillInvoice(t, doc.FromOCR, 1, nil)
 	for _, name := range []string{"Tarn Logistik GmbH", "Tarn Mühle Vermietung und Verpachtung GmbH"} {
 		text := strings.ReplaceAll(laterMillInvoice, "Tarn Mühle GmbH", name) + "Ein Unternehmen der\nTarn Mühle GmbH"
-		for _, suppliers := range [][]site.Supplier{nil, {mill}} {
+		for _, suppliers := range [][]masterdata.Supplier{nil, {mill}} {
 			got := answerAtBakery(t, m, printedFrom(doc.FromOCR, text), suppliers...)
 			record.Check(t, fmt.Sprintf("%s, %d suppliers on file", name, len(suppliers)), outcomes.DescribeField(got.Field("seller_name"), name))
-			if seller := papertest.Field(got.Fields, "seller_name"); seller.Accepted && seller.Value != name {
+			if seller := fixturetest.Field(got.Fields, "seller_name"); seller.Accepted && seller.Value != name {
 				t.Errorf("%s, %d suppliers on file: %+v", name, len(suppliers), seller)
 			}
 		}
@@ -119,7 +119,7 @@ func TestSupplierListDoesNotRenameASisterCompany(t *testing.T) {
 	t.Parallel()
 	text := strings.ReplaceAll(laterMillInvoice, "Tarn Mühle GmbH", "Tarn Logistik GmbH") + "Ein Unternehmen der\nTarn Mühle GmbH"
 	got := answerAtBakery(t, nil, printedFrom(doc.FromText, text), mill)
-	if seller := papertest.Field(got.Fields, "seller_name"); seller.Value != "Tarn Logistik GmbH" || got.Supplier != nil {
+	if seller := fixturetest.Field(got.Fields, "seller_name"); seller.Value != "Tarn Logistik GmbH" || got.Supplier != nil {
 		t.Errorf("seller %+v, supplier %+v", seller, got.Supplier)
 	}
 }
@@ -133,7 +133,7 @@ func TestOutgoingInvoiceWaits(t *testing.T) {
 	for title, text := range map[string]string{"labelled customer": outgoing, "no label": unlabelled, "no footer": letterheadOnly} {
 		for _, m := range []*lesson.Memory{nil, reviewMillInvoice(t, doc.FromText, 1, nil)} {
 			got := answerAtBakery(t, m, printedFrom(doc.FromText, text), mill)
-			seller := papertest.Field(got.Fields, "seller_name")
+			seller := fixturetest.Field(got.Fields, "seller_name")
 			if seller.Value != bakery.Name || seller.Accepted || !slices.ContainsFunc(got.AllWarnings(), doc.NewWarning(doc.WarnOwnInvoice, bakery.Name).Equal) {
 				t.Errorf("%s, learned %v: warnings %v, seller %+v", title, m != nil, got.Warnings, seller)
 			}
@@ -158,7 +158,7 @@ func TestRefutedCorrectionNeverSpreads(t *testing.T) {
 			for _, reviews := range []int{1, 3} {
 				got := answerAtBakery(t, reviewMillInvoice(t, source, reviews, mistake), printedFrom(source, laterMillInvoice))
 				for name, value := range want {
-					if f := papertest.Field(got.Fields, name); f.Value != value {
+					if f := fixturetest.Field(got.Fields, name); f.Value != value {
 						t.Errorf("%s, %s, %d reviews: %s is %q with route %s, want %q", title, source, reviews, name, f.Value, got.Route, value)
 					}
 				}
@@ -173,7 +173,7 @@ func TestDisputedCorrectionNeedsTwoReviews(t *testing.T) {
 		// An approval confirms the type code too. Here it must, because the new number's label does not say "invoice".
 		m := reviewMillInvoice(t, doc.FromText, reviews, map[string]string{"invoice_number": "WS-3301", "type_code": "380"})
 		got := answerAtBakery(t, m, printedFrom(doc.FromText, laterMillInvoice))
-		if f := papertest.Field(got.Fields, "invoice_number"); f.Value != "WS-3388" || f.Accepted != (reviews == 2) || got.Route != want {
+		if f := fixturetest.Field(got.Fields, "invoice_number"); f.Value != "WS-3388" || f.Accepted != (reviews == 2) || got.Route != want {
 			t.Errorf("%d reviews: route %s, warnings %v, number %+v", reviews, got.Route, got.Warnings, f)
 		}
 	}
@@ -184,7 +184,7 @@ func TestOwnCompanyAsSellerDoesNotReachOtherSuppliers(t *testing.T) {
 	m := reviewMillInvoice(t, doc.FromText, 1, map[string]string{"seller_name": bakery.Name})
 	other := strings.NewReplacer("Tarn Mühle", "Elbe Hefe", "5550123", "7770456", "tarngruppe", "elbehefe", "DE136695976", "DE129273398").Replace(laterMillInvoice)
 	got := answerAtBakery(t, m, printedFrom(doc.FromText, other))
-	if seller := papertest.Field(got.Fields, "seller_name"); seller.Value != "Elbe Hefe GmbH" || !seller.Accepted {
+	if seller := fixturetest.Field(got.Fields, "seller_name"); seller.Value != "Elbe Hefe GmbH" || !seller.Accepted {
 		t.Errorf("route %s, seller %+v", got.Route, seller)
 	}
 }

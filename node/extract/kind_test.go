@@ -6,14 +6,14 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/detect/split"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/papertest"
-	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/detect/split"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
+	"github.com/recto-edge/recto/node/extract/structure/pageroles"
 )
 
 // headedPage lays out a born-digital page. A line that begins with "^" is printed at twice the size.
@@ -25,7 +25,7 @@ func headedPage(lines ...string) doc.Reading {
 			lines[i], large = rest, append(large, i)
 		}
 	}
-	r := papertest.Lines(lines...)
+	r := fixturetest.Lines(lines...)
 	r.Pages[0].Source = doc.FromText
 	for i := range r.Pages[0].Words {
 		box := &r.Pages[0].Words[i].Box
@@ -63,7 +63,7 @@ func answerKind(t *testing.T, r doc.Reading, q extract.Question) doc.Result {
 // assertKind checks the type code of r, and that r is held exactly if the code is not to be accepted.
 func assertKind(t *testing.T, name string, r doc.Result, code string, accepted bool) {
 	t.Helper()
-	f := papertest.Field(r.Fields, "type_code")
+	f := fixturetest.Field(r.Fields, "type_code")
 	if f.Value != code || f.Accepted != accepted || r.HasWarning(doc.WarnKindUnclear) == accepted || !accepted && r.Route != doc.RouteReview {
 		t.Errorf("%s: code %q from %q, accepted %v, warnings %q; want %s, accepted %v", name, f.Value, f.Raw, f.Accepted, r.Warnings, code, accepted)
 	}
@@ -112,7 +112,7 @@ func TestKind_CreditNoteHasItsOwnNumber(t *testing.T) {
 		}
 	}
 	r := answerKind(t, chandlerBill(500, "^Credit Note", "Invoice No: 58211"), extract.Question{Type: "invoice"})
-	if f := papertest.Field(r.Fields, "invoice_number"); f.Accepted {
+	if f := fixturetest.Field(r.Fields, "invoice_number"); f.Accepted {
 		t.Errorf("%s is accepted, but may be the number of the credited invoice", f.Value)
 	}
 }
@@ -120,14 +120,14 @@ func TestKind_CreditNoteHasItsOwnNumber(t *testing.T) {
 func TestKind_HeadingConfirmsItsNumber(t *testing.T) {
 	t.Parallel()
 	r := answerKind(t, chandlerBill(500, "^Daňový doklad 2026058211"), extract.Question{Type: "invoice"})
-	if f := papertest.Field(r.Fields, "invoice_number"); f.Value != "2026058211" || !f.Accepted {
+	if f := fixturetest.Field(r.Fields, "invoice_number"); f.Value != "2026058211" || !f.Accepted {
 		t.Errorf("the number is %q, accepted %v", f.Value, f.Accepted)
 	}
 }
 
 func TestKind_HoldsInAnEditedInvoiceType(t *testing.T) {
 	t.Parallel()
-	edited := papertest.Type(t, "invoice")
+	edited := fixturetest.Type(t, "invoice")
 	edited.Needed = []string{"gross_total"}
 	r := answerKind(t, chandlerBill(500, "^Goodwill Voucher", "Invoice No: 58211"), extract.Question{Type: "invoice", Types: []doc.Type{edited}})
 	assertKind(t, "edited type", r, "380", false)
@@ -135,7 +135,7 @@ func TestKind_HoldsInAnEditedInvoiceType(t *testing.T) {
 
 func TestKind_IsLearnedForTheSupplier(t *testing.T) {
 	t.Parallel()
-	invoice := papertest.Type(t, "invoice")
+	invoice := fixturetest.Type(t, "invoice")
 	for name, c := range map[string]struct {
 		taught, lesson string
 		next           []string
@@ -167,7 +167,7 @@ func TestKind_OwnCompanyIsNoHeading(t *testing.T) {
 	t.Parallel()
 	bill := chandlerBill(500, "Invoice No: 58211", "^Harbour Rowers")
 	assertKind(t, "unknown words", answerKind(t, bill, extract.Question{}), "380", false)
-	own := site.New([]site.Company{{Identity: site.Identity{Name: "Harbour Rowers"}}}, nil)
+	own := masterdata.New([]masterdata.Company{{Identity: masterdata.Identity{Name: "Harbour Rowers"}}}, nil)
 	assertKind(t, "own company", answerKind(t, bill, extract.Question{Site: own}), "380", true)
 }
 
@@ -176,7 +176,7 @@ func TestKind_StatementListsInvoices(t *testing.T) {
 	for title, finishes := range map[string]bool{"^Statement": true, "^Where you stand": false} {
 		r := answerKind(t, headedPage("Tarnwick Chandlery Ltd", "4 Quay Street", title, "Date: 31 March 2026", "Date | Details | Amount | Balance",
 			"3 March 2026 | Invoice 58211 | 600.00 | 600.00", "17 March 2026 | Invoice 58340 | 840.00 | 1,440.00", "| | Amount due | £1,440.00"), extract.Question{})
-		if r.Type != "notice" || papertest.Field(r.Fields, "paper").Accepted != finishes {
+		if r.Type != "notice" || fixturetest.Field(r.Fields, "paper").Accepted != finishes {
 			t.Errorf("%s: type %s, route %s", title, r.Type, r.Route)
 		}
 	}

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/papertest"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 )
 
 func TestValueKeepsTheWordsOfLabels(t *testing.T) {
@@ -32,10 +32,10 @@ func TestValueKeepsTheWordsOfLabels(t *testing.T) {
 		{"Street:     Town: Elmcote", "|||Elmcote"},
 		{"Street: 3 Mill Road Town:", "3 Mill Road|||"},
 	} {
-		res, _ := readAsSchema(t, schema, papertest.Pages("Registration form\n\n"+c[0]))
+		res, _ := readAsSchema(t, schema, fixturetest.Pages("Registration form\n\n"+c[0]))
 		var got []string
 		for _, name := range []string{"street", "bank", "school", "town"} {
-			got = append(got, papertest.Field(res.Fields, name).Value)
+			got = append(got, fixturetest.Field(res.Fields, name).Value)
 		}
 		if strings.Join(got, "|") != c[1] {
 			t.Errorf("%q: got %q, want %s", c[0], got, c[1])
@@ -52,8 +52,8 @@ func TestValueBeforeAnUnclearLabelIsDoubted(t *testing.T) {
 		"Notes: Urgent Street: 4 Elm Road":                   false,
 		"Street: 3 Mill Road\nNotes: Use the side street":    false,
 	} {
-		res, _ := readAsSchema(t, schema, papertest.Pages("Registration form\n\n"+text))
-		if f := papertest.Field(res.Fields, "notes"); f.Value == "" || accept.Has(f, accept.TwoReadings) != want {
+		res, _ := readAsSchema(t, schema, fixturetest.Pages("Registration form\n\n"+text))
+		if f := fixturetest.Field(res.Fields, "notes"); f.Value == "" || accept.Has(f, accept.TwoReadings) != want {
 			t.Errorf("%q: got %+v", text, f)
 		}
 	}

@@ -6,12 +6,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 // wantOneHold checks that a result waits for exactly one hold, and that no other field than the hold's is in question.
@@ -169,20 +169,20 @@ func TestOwnInvoiceToASupplierWaitsIfTheCompanyHasOnlyAName(t *testing.T) {
 	theirs := append([]string{caterer, "5 Maltings Way", "Norwich", "NR3 2RU"}, contacts...)
 	ours := []string{hotel, "Market Hill", "Ely", "CB7 4NP", "Tel: 01632 960555", "accounts@ostlers.example"}
 	incoming, memory := hotelInvoice("INV-3401", theirs, ours[:4], caterer), &lesson.Memory{}
-	memory.Remember(papertest.Type(t, "invoice"), lesson.Lesson{ID: "1", Reading: incoming, Labels: map[string]string{
+	memory.Remember(fixturetest.Type(t, "invoice"), lesson.Lesson{ID: "1", Reading: incoming, Labels: map[string]string{
 		"seller_name": caterer, "invoice_number": "INV-3401", "invoice_date": "2026-05-14", "gross_total": "120.00",
 	}})
-	listed := site.Supplier{Identity: site.Identity{Name: caterer, VAT: []string{"GB999031087"}}}
+	listed := masterdata.Supplier{Identity: masterdata.Identity{Name: caterer, VAT: []string{"GB999031087"}}}
 	for _, m := range []*lesson.Memory{nil, memory} {
-		for _, suppliers := range [][]site.Supplier{nil, {listed}} {
+		for _, suppliers := range [][]masterdata.Supplier{nil, {listed}} {
 			isDebt := func(reading doc.Reading) bool {
-				masterData := site.New([]site.Company{{Identity: site.Identity{Name: hotel, Country: "GB"}}}, suppliers)
+				masterData := masterdata.New([]masterdata.Company{{Identity: masterdata.Identity{Name: hotel, Country: "GB"}}}, suppliers)
 				q := Question{Type: "invoice", Types: types.Shipped(), Knowledge: Known{"invoice": {Memory: m}}, Site: masterData}
 				out, err := New(Config{OCR: noOCR{}}).Answer(WordsFromPages(reading), q)
 				if err != nil {
 					t.Fatal(err)
 				}
-				seller := papertest.Field(out.Result.Fields, "seller_name")
+				seller := fixturetest.Field(out.Result.Fields, "seller_name")
 				return seller.Accepted && seller.Value == caterer
 			}
 			if !isDebt(hotelInvoice("INV-3402", theirs, ours[:4], caterer)) {

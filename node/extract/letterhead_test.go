@@ -4,11 +4,11 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/detect/split"
-	"github.com/recto-edge/recto/internal/extract/papertest"
-	"github.com/recto-edge/recto/internal/extract/structure/pagenumber"
-	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/detect/split"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/structure/pagenumber"
+	"github.com/recto-edge/recto/node/extract/structure/pageroles"
 )
 
 const (
@@ -128,7 +128,7 @@ func TestSplit_ReadsPageCounts(t *testing.T) {
 		"Lappuse 2/2", "Lehekülg 2/2", "2/2. oldal", "2. oldal / 2", "Sayfa 2/2", "Trang 2/2", "Σελίδα 2 από 2", "Страница 2 из 2", "Страница 2 от 2",
 		"Сторінка 2 з 2", "עמוד 2 מתוך 2", "صفحة 2 من 2", "หน้าที่ 2 จาก 2", "2/2ページ", "2/2 페이지", "第2页，共2页", "第 2 頁 共 2 頁",
 	} {
-		if at := pagenumber.Read(papertest.Lines(count).Pages[0]); at.Number != 2 || at.Of != 2 {
+		if at := pagenumber.Read(fixturetest.Lines(count).Pages[0]); at.Number != 2 || at.Of != 2 {
 			t.Errorf("%q is read as page %d of %d", count, at.Number, at.Of)
 		}
 	}

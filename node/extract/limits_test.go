@@ -5,11 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/layout"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/papertest"
-	"github.com/recto-edge/recto/internal/extract/rules/forms"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/layout"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/rules/forms"
 )
 
 // This file checks that long values and lists are delivered whole, or else with a warning.
@@ -42,7 +42,7 @@ func TestTableContinuesWithoutItsHeader(t *testing.T) {
 		"another table":   {figures, []string{first, "Room             Keys\n" + numberedLines(row, 46, 50)}, 45},
 		"after the total": {figures, []string{strings.Replace(first, "Page 1", "Total             540", 1), numberedLines(row, 46, 50)}, 45},
 	} {
-		if got := judgeAsSchema(t, c.schema, papertest.Pages(c.pages...)); len(got.Values) != 2*c.want {
+		if got := judgeAsSchema(t, c.schema, fixturetest.Pages(c.pages...)); len(got.Values) != 2*c.want {
 			t.Errorf("%s: got %d values, want %d rows: %.300s", name, len(got.Values), c.want, got.Data)
 		}
 	}
@@ -55,7 +55,7 @@ func TestTextContinuesOnTheNextPage(t *testing.T) {
 		"Survey 2\n\ngutter below it is blocked.\n\nSurveyor: Ada Quill": start + " gutter below it is blocked.",
 		"Survey 2\n\nAppendix\n\nphotographs of the roof":                start,
 	} {
-		got := judgeAsSchema(t, `{"properties":{"findings":{"type":"string"}}}`, papertest.Pages("Survey 1\n\nFindings:\n"+start+"\n...\nPage 1", next))
+		got := judgeAsSchema(t, `{"properties":{"findings":{"type":"string"}}}`, fixturetest.Pages("Survey 1\n\nFindings:\n"+start+"\n...\nPage 1", next))
 		if string(got.Data) != `{"findings":"`+want+`"}` || got.Values["/findings"].Box[1] < 100 {
 			t.Errorf("got %s at %v, want %q", got.Data, got.Values["/findings"].Box, want)
 		}
@@ -74,10 +74,10 @@ func TestTransactionKeepsALongDescription(t *testing.T) {
 func TestCellOfALongTableFillsNoSingleProperty(t *testing.T) {
 	t.Parallel()
 	page := "Register\n\nOwner          Year      State\n" + numberedLines("Ada Quill      19%d      Open", 10, 52) + "Keeper         1953      Closed"
-	if got := judgeAsSchema(t, `{"properties":{"year":{"type":"number"},"state":{"type":"string"}}}`, papertest.Pages(page)); string(got.Data) != `{}` {
+	if got := judgeAsSchema(t, `{"properties":{"year":{"type":"number"},"state":{"type":"string"}}}`, fixturetest.Pages(page)); string(got.Data) != `{}` {
 		t.Errorf("got %s", got.Data)
 	}
-	if rows := forms.FindTableRows(layout.Arrange(papertest.Pages(page))); len(rows) != 45 {
+	if rows := forms.FindTableRows(layout.Arrange(fixturetest.Pages(page))); len(rows) != 45 {
 		t.Errorf("the table has %d rows, want a header and 44 entries", len(rows))
 	}
 }
@@ -91,7 +91,7 @@ func TestInvoiceWithTooManyAccountsIsHeld(t *testing.T) {
 		check := 98 - (number%97*1_000_000+131400)%97 // DE00 is 131400
 		accounts = append(accounts, fmt.Sprintf("IBAN: DE%02d%d", check, number))
 	}
-	pages := papertest.Pages(invoiceForSchema, strings.Join(accounts, "\n"))
+	pages := fixturetest.Pages(invoiceForSchema, strings.Join(accounts, "\n"))
 	out, err := New(Config{OCR: noOCR{}}).Answer(WordsFromPages(pages), Question{Type: types.Invoice, Types: types.Shipped()})
 	if r := out.Result; err != nil || len(r.OtherAccounts) != maxAccounts || !r.HasWarning(doc.WarnValuesTruncated) || !r.HasHold(doc.HoldIncomplete) {
 		t.Errorf("%d accounts, warnings %q, %v", len(r.OtherAccounts), r.Warnings, err)
@@ -100,7 +100,7 @@ func TestInvoiceWithTooManyAccountsIsHeld(t *testing.T) {
 
 func TestUnreadTickBoxesMakeAResultIncomplete(t *testing.T) {
 	t.Parallel()
-	page := papertest.Pages("Survey\n\nName: Ada Quill")
+	page := fixturetest.Pages("Survey\n\nName: Ada Quill")
 	page.Pages[0].AddWarnings(doc.NewWarning(doc.WarnTickBoxesOmitted, 400))
 	for kind, isComplete := range map[string]bool{"string": true, "boolean": false} {
 		if got := judgeAsSchema(t, `{"properties":{"name":{"type":"string"},"smoker":{"type":"`+kind+`"}}}`, page); got.Complete != isComplete {

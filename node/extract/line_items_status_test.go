@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/check/final"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/check/final"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 )
 
 const (
@@ -18,7 +18,7 @@ const (
 )
 
 func invoiceWithTable(table string) doc.Reading {
-	reading := papertest.Pages(`Dunstead Joinery Ltd                        Invoice
+	reading := fixturetest.Pages(`Dunstead Joinery Ltd                        Invoice
 73 Kiln Road                                Invoice no.       77120
 Derby DE21 4AW                              Invoice date      14.03.2026
 VAT No. GB487842002
@@ -37,7 +37,7 @@ Harbour Works Ltd
 
 func TestLineItemStatus(t *testing.T) {
 	t.Parallel()
-	invoice := papertest.Type(t, "invoice")
+	invoice := fixturetest.Type(t, "invoice")
 	strict := invoice
 	strict.Needed = append(slices.Clone(invoice.Needed), "line_items")
 	for name, c := range map[string]struct {
@@ -67,7 +67,7 @@ Worktop                        5               400.00
 // The check must notice the loss of any cell, whichever reader lost it, and must forget the loss once it is repaired.
 func TestLineItemStatus_FollowsTheCells(t *testing.T) {
 	t.Parallel()
-	invoice, reading := papertest.Type(t, "invoice"), invoiceWithTable(itemsHeader+wallUnits+worktops)
+	invoice, reading := fixturetest.Type(t, "invoice"), invoiceWithTable(itemsHeader+wallUnits+worktops)
 	for _, column := range []string{"description", "quantity", "unit_price"} {
 		res := answerWithMemory(t, invoice, nil, reading)
 		row := res.Field("line_items").Rows[1]
@@ -90,9 +90,9 @@ func TestDescriptionsWrapAboveTheirFigures(t *testing.T) {
 		"Wall unit\n" + unit + "and shelf\nWorktop\n" + top: "Wall unit with door and shelf|Worktop in teak",
 	} {
 		var got []string
-		res := answerWithMemory(t, papertest.Type(t, "invoice"), nil, invoiceWithTable(itemsHeader+table))
+		res := answerWithMemory(t, fixturetest.Type(t, "invoice"), nil, invoiceWithTable(itemsHeader+table))
 		for _, row := range res.Field("line_items").Rows {
-			got = append(got, papertest.Field(row, "description").Value)
+			got = append(got, fixturetest.Field(row, "description").Value)
 		}
 		if strings.Join(got, "|") != want {
 			t.Errorf("got %q, want %q", got, want)
@@ -127,9 +127,9 @@ func TestEvenlySpacedItems(t *testing.T) {
 			table = append(table, line)
 		}
 		var got []string
-		res := answerWithMemory(t, papertest.Type(t, "invoice"), nil, invoiceWithTable(strings.Join(table, "\n")+"\n"))
+		res := answerWithMemory(t, fixturetest.Type(t, "invoice"), nil, invoiceWithTable(strings.Join(table, "\n")+"\n"))
 		for _, row := range res.Field("line_items").Rows {
-			got = append(got, papertest.Field(row, "description").Value)
+			got = append(got, fixturetest.Field(row, "description").Value)
 		}
 		if f := res.Field("line_items"); c.want == "" && (f.Accepted || !slices.Equal(f.FailedChecks, []string{"clear-row-boundaries"})) {
 			t.Errorf("%s: accepted %t with the failed checks %q", name, f.Accepted, f.FailedChecks)
@@ -143,10 +143,10 @@ func TestEvenlySpacedItems(t *testing.T) {
 func TestSectionTitlesJoinNoItem(t *testing.T) {
 	t.Parallel()
 	items := strings.Repeat("Wall unit           5       100.00             500.00\n", 2)
-	res := answerWithMemory(t, papertest.Type(t, "invoice"), nil, invoiceWithTable(itemsHeader+"Kitchen\n"+items+"Bathroom\n"+items))
+	res := answerWithMemory(t, fixturetest.Type(t, "invoice"), nil, invoiceWithTable(itemsHeader+"Kitchen\n"+items+"Bathroom\n"+items))
 	var got []string
 	for _, row := range res.Field("line_items").Rows {
-		got = append(got, papertest.Field(row, "description").Value)
+		got = append(got, fixturetest.Field(row, "description").Value)
 	}
 	if want := slices.Repeat([]string{"Wall unit"}, 4); !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)

@@ -5,11 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/find/fields"
-	"github.com/recto-edge/recto/internal/extract/papertest"
-	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/find/fields"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/rules/validate"
 )
 
 const itemisedInvoice = `Invoice 4711                           Date: 03/03/2026
@@ -23,12 +23,12 @@ Total                                              GBP 300.00`
 
 // decideInvoice returns the fields of the one-page invoice text after acceptance.
 func decideInvoice(typ doc.Type, text string) doc.Result {
-	return doc.Result{Fields: accept.Decide(typ, validate.Fields(typ, fields.Pick(papertest.Pages(text), typ)))}
+	return doc.Result{Fields: accept.Decide(typ, validate.Fields(typ, fields.Pick(fixturetest.Pages(text), typ)))}
 }
 
 func TestLineItems_ProductAcceptsPrintedQuantityAndPrice(t *testing.T) {
 	t.Parallel()
-	typ := papertest.Type(t, "invoice")
+	typ := fixturetest.Type(t, "invoice")
 	res := decideInvoice(typ, itemisedInvoice)
 	table := res.Field("line_items")
 	var accepted []string
@@ -45,14 +45,14 @@ func TestLineItems_ProductAcceptsPrintedQuantityAndPrice(t *testing.T) {
 	if !slices.Equal(accepted, want) {
 		t.Errorf("accepted %q, want %q", accepted, want)
 	}
-	if rule := accept.ExplainCell(typ, res.Fields, *table, papertest.Field(table.Rows[1], "quantity")).Rule.Code; rule != "row-product" {
+	if rule := accept.ExplainCell(typ, res.Fields, *table, fixturetest.Field(table.Rows[1], "quantity")).Rule.Code; rule != "row-product" {
 		t.Errorf("the quantity is explained by %q", rule)
 	}
 }
 
 func TestLineItems_ThatMissTheTotalFailACheck(t *testing.T) {
 	t.Parallel()
-	typ := papertest.Type(t, "invoice")
+	typ := fixturetest.Type(t, "invoice")
 	res := decideInvoice(typ, strings.Replace(itemisedInvoice, "Wall bracket                   12            6.25       75.00\n", "", 1))
 	table := res.Field("line_items")
 	if !accept.MissesTotal(*table) || slices.ContainsFunc(slices.Concat(table.Rows...), func(cell doc.Field) bool { return cell.Accepted }) {
@@ -68,14 +68,14 @@ func TestLineItems_ThatMissTheTotalFailACheck(t *testing.T) {
 	}
 
 	accept.RecordValue(res.Field("net_total"), accept.Recalculated, "175.00", 0)
-	if table := papertest.Field(validate.Fields(typ, res.Fields), "line_items"); len(table.FailedChecks) > 0 {
+	if table := fixturetest.Field(validate.Fields(typ, res.Fields), "line_items"); len(table.FailedChecks) > 0 {
 		t.Errorf("the rows add up to the new total, but fail %q", table.FailedChecks)
 	}
 }
 
 func TestLineItems_FoundOnlyByTheTotalAreUnverified(t *testing.T) {
 	t.Parallel()
-	res := decideInvoice(papertest.Type(t, "invoice"), `Invoice 4711                           Date: 03/03/2026
+	res := decideInvoice(fixturetest.Type(t, "invoice"), `Invoice 4711                           Date: 03/03/2026
 Planning software, annual plan                         250.00
 
 Net total                                              250.00
@@ -89,11 +89,11 @@ Total                                              GBP 300.00`)
 
 func TestLineItems_TaxRowFailsACheck(t *testing.T) {
 	t.Parallel()
-	typ := papertest.Type(t, "invoice")
-	res := doc.Result{Fields: fields.Pick(papertest.Pages(itemisedInvoice), typ)}
+	typ := fixturetest.Type(t, "invoice")
+	res := doc.Result{Fields: fields.Pick(fixturetest.Pages(itemisedInvoice), typ)}
 	table := res.Field("line_items")
 	table.Rows = append(table.Rows, []doc.Field{{Name: "description", Value: "VAT 20%"}, {Name: "line_total", Type: doc.Money, Value: "50.00"}})
-	if got := papertest.Field(accept.Decide(typ, validate.Fields(typ, res.Fields)), "line_items"); got.Accepted || !accept.MissesTotal(got) {
+	if got := fixturetest.Field(accept.Decide(typ, validate.Fields(typ, res.Fields)), "line_items"); got.Accepted || !accept.MissesTotal(got) {
 		t.Errorf("rows that add up to the gross total with the tax: accepted %t, failed %q", got.Accepted, got.FailedChecks)
 	}
 }

@@ -7,10 +7,10 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 // joineryInvoice returns an invoice over £2,400.00 with a text "above" its items, "below" its total or "overleaf".
@@ -38,7 +38,7 @@ Worktop             5        80.00             400.00
 	if where == "overleaf" {
 		pages = append(pages, "Page 2 of 2\n\n"+text)
 	}
-	reading := papertest.Pages(pages...)
+	reading := fixturetest.Pages(pages...)
 	for i := range reading.Pages {
 		reading.Pages[i].Source = doc.FromText
 	}
@@ -49,7 +49,7 @@ func TestDeductionAnywhereHoldsTheInvoice(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	record := outcomes.OpenByName(t)
-	invoice, copied := papertest.Type(t, "invoice"), papertest.Type(t, "invoice")
+	invoice, copied := fixturetest.Type(t, "invoice"), fixturetest.Type(t, "invoice")
 	copied.Name = "bill"
 	for _, text := range []string{
 		"Please deduct your £500 retainer when paying.",
@@ -92,7 +92,7 @@ func TestDeductionAnywhereHoldsTheInvoice(t *testing.T) {
 				if len(got.Values("due_total")) == 0 && got.Route != doc.RouteReview {
 					t.Errorf("%s with %q %s finishes without an amount due", typ.Name, text, where)
 				}
-				if due := papertest.Field(got.Fields, "due_total"); due.Value == "2400.00" && (due.Accepted || !got.HasHold(doc.HoldLooseAmount)) {
+				if due := fixturetest.Field(got.Fields, "due_total"); due.Value == "2400.00" && (due.Accepted || !got.HasHold(doc.HoldLooseAmount)) {
 					t.Errorf("%s with %q %s: accepted %t, holds %v", typ.Name, text, where, due.Accepted, got.Holds)
 				}
 			}
@@ -109,7 +109,7 @@ func TestAdditionAnywhereHoldsTheInvoice(t *testing.T) {
 		"Bitte überweisen Sie zusätzlich 2.600,00 £ für den Zoll.",
 	} {
 		for _, where := range []string{"above", "below", "overleaf"} {
-			got := answerWithMemory(t, papertest.Type(t, "invoice"), nil, joineryInvoice(where, text))
+			got := answerWithMemory(t, fixturetest.Type(t, "invoice"), nil, joineryInvoice(where, text))
 			if !got.HasHold(doc.HoldLooseAmount) {
 				t.Errorf("%q %s: the holds are %v", text, where, got.Holds)
 			}
@@ -120,8 +120,8 @@ func TestAdditionAnywhereHoldsTheInvoice(t *testing.T) {
 func TestNegativeAmountBelowTotalIsNotTheTax(t *testing.T) {
 	t.Parallel()
 	bill := storageBill("Subtotal=2000.00", "VAT 20%=400.00", "Total=2400.00", "Goodwill=€-400.00")
-	got := answerWithMemory(t, papertest.Type(t, "invoice"), nil, bill)
-	if due := papertest.Field(got.Fields, "due_total"); due.Value != "2000.00" && !got.HasHold(doc.HoldLooseAmount) {
+	got := answerWithMemory(t, fixturetest.Type(t, "invoice"), nil, bill)
+	if due := fixturetest.Field(got.Fields, "due_total"); due.Value != "2000.00" && !got.HasHold(doc.HoldLooseAmount) {
 		t.Errorf("got %+v with the holds %v", due, got.Holds)
 	}
 }
@@ -155,7 +155,7 @@ func TestExplainedAmountsAreNotLoose(t *testing.T) {
 		"Hinges     3     4.50     13.50",
 	} {
 		for _, where := range []string{"above", "below", "overleaf"} {
-			if got := answerWithMemory(t, papertest.Type(t, "invoice"), nil, joineryInvoice(where, text)); len(got.LooseAmounts) > 0 {
+			if got := answerWithMemory(t, fixturetest.Type(t, "invoice"), nil, joineryInvoice(where, text)); len(got.LooseAmounts) > 0 {
 				t.Errorf("%q %s: got %+v", text, where, got.LooseAmounts)
 			}
 		}
@@ -165,7 +165,7 @@ func TestExplainedAmountsAreNotLoose(t *testing.T) {
 func TestLooseAmountIsAskedOnce(t *testing.T) {
 	t.Parallel()
 	const note = "In March we gave £75.00 to the lifeboats."
-	invoice, first := papertest.Type(t, "invoice"), joineryInvoice("below", note)
+	invoice, first := fixturetest.Type(t, "invoice"), joineryInvoice("below", note)
 	lessons := []lesson.Lesson{approveUnchanged(t, first)}
 	for i := range 6 { // more than a template holds
 		lessons = append(lessons, approveUnchanged(t, joineryInvoice("", "")))
@@ -201,7 +201,7 @@ func TestLooseAmountIsAskedOnce(t *testing.T) {
 func TestCreditIncludingTaxIsNotTheTax(t *testing.T) {
 	t.Parallel()
 	bill := storageBill("Subtotal=2000.00", "Total=2000.00", "Credit memo 118 for 140.00 EUR including tax has been applied. Please remit 1860.00")
-	if tax := papertest.Field(answerWithMemory(t, papertest.Type(t, "invoice"), nil, bill).Fields, "tax_total"); tax.Value == "140.00" {
+	if tax := fixturetest.Field(answerWithMemory(t, fixturetest.Type(t, "invoice"), nil, bill).Fields, "tax_total"); tax.Value == "140.00" {
 		t.Errorf("got %+v", tax)
 	}
 }
@@ -216,8 +216,8 @@ func TestRequestedWholeNumberHoldsTheInvoice(t *testing.T) {
 		"Please pay to account 1234.": false, "Only 120 left in stock.": false, "Please pay quoting 450.": false,
 	} {
 		for _, where := range []string{"above", "below", "overleaf"} {
-			got := answerWithMemory(t, papertest.Type(t, "invoice"), nil, joineryInvoice(where, text))
-			if due := papertest.Field(got.Fields, "due_total"); held && due.Accepted || !held && hasOpenAmount(got) {
+			got := answerWithMemory(t, fixturetest.Type(t, "invoice"), nil, joineryInvoice(where, text))
+			if due := fixturetest.Field(got.Fields, "due_total"); held && due.Accepted || !held && hasOpenAmount(got) {
 				t.Errorf("%q %s: got %s due and %+v, want held: %v", text, where, due.Value, got.LooseAmounts, held)
 			}
 		}

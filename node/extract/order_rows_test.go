@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 )
 
 func TestOrderReportsWhatItsPricedItemsLack(t *testing.T) {
@@ -26,12 +26,12 @@ Total                                               228.30`
 		"Delivery: week 14\n": false,
 		"Brass hinge            25           on request      open\n": true,
 	} {
-		words := WordsFromPages(papertest.Pages(strings.Replace(order, "EXTRA\n", extra, 1)))
+		words := WordsFromPages(fixturetest.Pages(strings.Replace(order, "EXTRA\n", extra, 1)))
 		out, err := New(Config{}).AnswerFirstDocument(words, Question{Type: "purchase_order", Types: types.Shipped()})
 		if err != nil {
 			t.Fatal(err)
 		}
-		rows := papertest.Field(out.Result.Fields, "line_items").Rows
+		rows := fixturetest.Field(out.Result.Fields, "line_items").Rows
 		isReported := out.Result.HasWarning(doc.WarnTextOmitted)
 		if len(rows) != 3+strings.Count(extra, "hinge") || isReported != isOmitted || out.Result.HasWarning(doc.WarnRowsOmitted) {
 			t.Errorf("%q: got %d rows and the warnings %q", extra, len(rows), out.Result.Warnings)

@@ -4,13 +4,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/layout"
-	"github.com/recto-edge/recto/internal/extract/core/lookup"
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/layout"
+	"github.com/recto-edge/recto/node/extract/core/lookup"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 // soleTraderInvoice prints the buyer's numbers first, and outside the buyer's address.
@@ -32,15 +32,15 @@ Grafické práce                              4 000,00 Kč
 Celkem k úhradě                             4 000,00 Kč
 `
 
-var vltava = site.New([]site.Company{{Identity: site.Identity{Name: "Vltava Media s.r.o.", VAT: []string{"CZ79994130"}, Country: "CZ"}}}, nil)
+var vltava = masterdata.New([]masterdata.Company{{Identity: masterdata.Identity{Name: "Vltava Media s.r.o.", VAT: []string{"CZ79994130"}, Country: "CZ"}}}, nil)
 
 func TestSellerTaxNumberIsNotTheBuyers(t *testing.T) {
-	shared := site.New(nil, nil).WithSharedNumbers([]string{"79994130"})
-	for _, masterData := range []*site.MasterData{vltava, shared} {
+	shared := masterdata.New(nil, nil).WithSharedNumbers([]string{"79994130"})
+	for _, masterData := range []*masterdata.MasterData{vltava, shared} {
 		for _, form := range []string{"79994130", "799 94 130", "0079994130"} {
 			reading := printedFrom(doc.FromText, strings.Replace(soleTraderInvoice, "BUYER", form, 1))
 			taught := &lesson.Memory{}
-			taught.Remember(papertest.Type(t, "invoice"), lesson.Lesson{
+			taught.Remember(fixturetest.Type(t, "invoice"), lesson.Lesson{
 				ID: "first", Reading: reading, Labels: map[string]string{"seller_name": "Jan Kovář", "seller_tax_no": form},
 			})
 			for _, m := range []*lesson.Memory{nil, taught} {
@@ -61,7 +61,7 @@ func TestSellerTaxNumberIsNotTheBuyers(t *testing.T) {
 func TestOwnNumberSelectsNoTemplate(t *testing.T) {
 	first := strings.NewReplacer("BUYER", "79994130", "IČO: 25999311", "").Replace(soleTraderInvoice)
 	m := &lesson.Memory{}
-	m.Remember(papertest.Type(t, "invoice"), lesson.Lesson{
+	m.Remember(fixturetest.Type(t, "invoice"), lesson.Lesson{
 		ID: "first", Reading: printedFrom(doc.FromText, first),
 		Labels: map[string]string{"seller_name": "Jan Kovář", "invoice_number": "2018-0002"},
 	})
@@ -84,17 +84,17 @@ func TestOwnTaxNumberWithoutAVATFormat(t *testing.T) {
 		{"CO", "900.373.115-3", "860.002.964-4"},
 		{"VN", "0101243150", "0300588569"},
 	} {
-		company, err := site.Company{Identity: site.Identity{Name: "Vltava Media s.r.o.", VAT: []string{tc.own}, Country: tc.country}}.Clean()
+		company, err := masterdata.Company{Identity: masterdata.Identity{Name: "Vltava Media s.r.o.", VAT: []string{tc.own}, Country: tc.country}}.Clean()
 		if err != nil {
 			t.Fatal(err)
 		}
 		text := strings.NewReplacer("IČO: BUYER\nDIČ: CZ79994130", "Tax ID: "+tc.own, "IČO: 25999311", "Tax ID: "+tc.sellers)
-		q := Question{Type: "invoice", Types: types.Shipped(), Site: site.New([]site.Company{company}, nil)}
+		q := Question{Type: "invoice", Types: types.Shipped(), Site: masterdata.New([]masterdata.Company{company}, nil)}
 		out, err := New(Config{OCR: noOCR{}}).Answer(WordsFromPages(printedFrom(doc.FromText, text.Replace(soleTraderInvoice))), q)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := out.Result.Facts().TaxID; !site.SameNumber(got, tc.sellers) {
+		if got := out.Result.Facts().TaxID; !masterdata.SameNumber(got, tc.sellers) {
 			t.Errorf("%s: the seller's tax number is %q, want %s", tc.country, got, tc.sellers)
 		}
 	}

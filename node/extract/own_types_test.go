@@ -6,11 +6,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/lookup"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/lookup"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 // ticketType has neither keywords, labels nor a list of needed fields.
@@ -117,7 +117,7 @@ func wantValues(t *testing.T, r doc.Result, typeName string, values ...string) {
 		t.Errorf("type %s (%v), want %s", r.Type, r.TypeConfidence, typeName)
 	}
 	for pair := range slices.Chunk(values, 2) {
-		if got := papertest.Field(r.Fields, pair[0]).Value; got != pair[1] {
+		if got := fixturetest.Field(r.Fields, pair[0]).Value; got != pair[1] {
 			t.Errorf("%s: %s is %q, want %q", typeName, pair[0], got, pair[1])
 		}
 	}
@@ -197,7 +197,7 @@ func TestAnythingNewOnThePageHoldsTheDocument(t *testing.T) {
 		stamped := printedFrom(source, ticketText(2))
 		stamped.Pages[0].Overlays = []string{"REFUSED"}
 		o.wantRoute("stamp", stamped, doc.RouteReview)
-		longer := papertest.Pages(ticketText(2), "Notes from the driver")
+		longer := fixturetest.Pages(ticketText(2), "Notes from the driver")
 		longer.Pages[0].Source = source
 		o.wantRoute("further page", longer, doc.RouteReview)
 	}
@@ -226,14 +226,14 @@ func TestTableInAConfirmedLayout(t *testing.T) {
 	}})
 	list := func(reference, urgent string, rows ...string) doc.Reading {
 		head := []string{"Northway Timber Yard", "", "Picking list", "", "Reference|" + reference, "Urgent|" + urgent, "", "Article|Quantity"}
-		reading := papertest.Lines(slices.Concat(head, rows, []string{"", "", "", "Checked by the warehouse"})...)
+		reading := fixturetest.Lines(slices.Concat(head, rows, []string{"", "", "", "Checked by the warehouse"})...)
 		reading.Pages[0].Source = doc.FromText
 		return reading
 	}
 	o.approve(list("P-1041", "yes", "Pine batten|40", "Oak board|12"))
 	o.approve(list("P-1077", "no", "Wood glue|3"))
 	got := o.wantRoute("three rows", list("P-1102", "no", "Screws|400", "Hinges|18", "Dowels|90"), doc.RouteLocal)
-	if rows := papertest.Field(got.Fields, "goods").Rows; len(rows) != 3 || len(got.UnverifiedFields()) > 0 {
+	if rows := fixturetest.Field(got.Fields, "goods").Rows; len(rows) != 3 || len(got.UnverifiedFields()) > 0 {
 		t.Errorf("rows %+v, unverified %v", rows, got.UnverifiedFields())
 	}
 	o.wantRoute("row without quantity", list("P-1103", "no", "Screws|400", "Hinges|", "Dowels|90"), doc.RouteReview)
@@ -294,11 +294,11 @@ func TestPurchaseOrderAndDeliveryNote(t *testing.T) {
 	o := newOffice(t)
 	wantValues(t, o.read(printedFrom(doc.FromText, "Harbour Works Ltd\n\nPURCHASE ORDER\n"+orderBody)), "purchase_order", "order_number", "PO-2026-0412",
 		"order_date", "2026-03-14", "delivery_date", "2026-03-28", "total", "240.00", "supplier_name", "Kranich Office Supplies Ltd")
-	note := papertest.Lines("Kranich GmbH", "Hafenstraße 12, 20457 Hamburg", "", "Lieferschein", "", "Lieferschein-Nr.|LS-40117", "Lieferdatum|14.03.2026",
+	note := fixturetest.Lines("Kranich GmbH", "Hafenstraße 12, 20457 Hamburg", "", "Lieferschein", "", "Lieferschein-Nr.|LS-40117", "Lieferdatum|14.03.2026",
 		"Ihre Bestellung|B-7781", "", "Bezeichnung|Menge|Einheit", "Kopierpapier|40|Pack", "Ordner|20|Stück")
 	got := o.read(note)
 	wantValues(t, got, "delivery_note", "delivery_note_number", "LS-40117", "delivery_date", "2026-03-14", "order_reference", "B-7781")
-	if rows := papertest.Field(got.Fields, "line_items").Rows; len(rows) != 2 {
+	if rows := fixturetest.Field(got.Fields, "line_items").Rows; len(rows) != 2 {
 		t.Errorf("rows %+v", rows)
 	}
 }

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 func TestCorrectionToAnEmptyBoxLeavesOtherDocumentsTheirTicks(t *testing.T) {
@@ -33,7 +33,7 @@ func TestCorrectionToAnEmptyBoxLeavesOtherDocumentsTheirTicks(t *testing.T) {
 			memory.Remember(typ, l)
 			o.knowledge[typ.Name] = lesson.Knowledge{Memory: memory}
 			for n, want := range options {
-				if got := papertest.Field(o.read(form(3+n)).Fields, "job_type"); got.Value != want {
+				if got := fixturetest.Field(o.read(form(3+n)).Fields, "job_type"); got.Value != want {
 					t.Errorf("%s, pointed %t: %q reads %q, want %s", format, isPointed, got.Model, got.Value, want)
 				}
 			}

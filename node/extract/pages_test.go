@@ -11,9 +11,9 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/read/decode"
-	"github.com/recto-edge/recto/internal/extract/read/symbol"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/read/decode"
+	"github.com/recto-edge/recto/node/extract/read/symbol"
 )
 
 // heightOCR reads the number of a page from the height of its picture.

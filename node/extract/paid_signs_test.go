@@ -3,9 +3,9 @@ package extract
 import (
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/payment"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/payment"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 )
 
 // settlementOf returns the payment method of an invoice with a note, or "asks".
@@ -14,8 +14,8 @@ func settlementOf(t *testing.T, where, note string, hasDueDate bool) string {
 	if hasDueDate {
 		note = "Due date: 13.04.2026\n\n" + note
 	}
-	got := answerWithMemory(t, papertest.Type(t, "invoice"), nil, joineryInvoice(where, note))
-	if hasDueDate && papertest.Field(got.Fields, "due_date").Value != "2026-04-13" {
+	got := answerWithMemory(t, fixturetest.Type(t, "invoice"), nil, joineryInvoice(where, note))
+	if hasDueDate && fixturetest.Field(got.Fields, "due_date").Value != "2026-04-13" {
 		t.Errorf("%q: the due date was not read", note)
 	}
 	if got.HasWarning(doc.WarnPaymentUnconfirmed) || got.HasWarning(doc.WarnDebitUnconfirmed) {

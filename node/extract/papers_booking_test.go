@@ -5,12 +5,12 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/totals"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/core/totals"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/core/value"
+	"github.com/recto-edge/recto/node/result/booking"
 )
 
 // testBooking checks that the booking of the invoice p has the amounts of its fields and its stored calculation.

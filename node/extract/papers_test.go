@@ -9,22 +9,22 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/core/value"
-	"github.com/recto-edge/recto/internal/extract/detect/classify"
-	"github.com/recto-edge/recto/internal/extract/find/fields"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/detect/classify"
+	"github.com/recto-edge/recto/node/extract/find/fields"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 // TestPapers reads the papers that lie beside the rules they are for, in */testdata/papers.
 // docs/develop/misread.md says how to add one.
 func TestPapers(t *testing.T) {
 	t.Parallel()
-	const stages = "../../internal/extract/"
+	const stages = "./"
 	var files []string
 	for _, packages := range []string{stages + "core/*", stages + "rules/*", stages + "find/*"} {
 		found, err := filepath.Glob(packages + "/testdata/papers/*.txt")
@@ -64,8 +64,8 @@ func TestPapers(t *testing.T) {
 // paper is a document, who reads it as what, and what is right.
 type paper struct {
 	typ       doc.Type
-	companies []site.Company
-	suppliers []site.Supplier
+	companies []masterdata.Company
+	suppliers []masterdata.Supplier
 	reading   doc.Reading
 	// right holds a value, or those of a repeated field; of a table its columns, then its rows. Its keys
 	// are the names of fields, alone or with a blank and what else is said of them.
@@ -76,7 +76,7 @@ type paper struct {
 func (p paper) next(t *testing.T, text string) paper {
 	t.Helper()
 	parts := strings.Split(text, "\n---\n")
-	p.reading, p.right = papertest.Pages(parts[1:]...), map[string][]string{}
+	p.reading, p.right = fixturetest.Pages(parts[1:]...), map[string][]string{}
 	last := ""
 	for line := range strings.Lines(parts[0]) {
 		line = strings.TrimSpace(line)
@@ -91,7 +91,7 @@ func (p paper) next(t *testing.T, text string) paper {
 		case name == "type" && says == "own":
 			p.typ = doc.Type{Name: says}
 		case name == "type" && !strings.HasPrefix(says, `"`): // in quotes it is the value of a field of that name
-			p.typ = papertest.Type(t, says)
+			p.typ = fixturetest.Type(t, says)
 		case name == "own field":
 			p.typ.Fields = with(t, p.typ.Fields, says)
 		case name == "own check":
@@ -147,13 +147,13 @@ func (p paper) change(t *testing.T, text string, change func(*doc.Word)) {
 }
 
 func (p paper) test(t *testing.T) {
-	var at *site.MasterData
+	var at *masterdata.MasterData
 	if len(p.companies)+len(p.suppliers) > 0 {
-		at = site.New(p.companies, p.suppliers)
+		at = masterdata.New(p.companies, p.suppliers)
 	}
 	fs, sender := fields.ExtractWithMasterData(p.reading, p.typ, lesson.Knowledge{}, at)
 	for _, f := range fs {
-		papertest.AssertOnPage(t, p.reading, f)
+		fixturetest.AssertOnPage(t, p.reading, f)
 		if _, ok := p.typ.Field(f.Name); !ok && (p.right[f.Name] == nil || f.Confidence > 0.5 || f.Box == nil) {
 			t.Errorf("%+v: a pair of key and value must be listed as right, have a place, and not be sure", f)
 		}
@@ -161,7 +161,7 @@ func (p paper) test(t *testing.T) {
 	for key, want := range p.right {
 		name, about, _ := strings.Cut(key, " ")
 		spec, ok := p.typ.Field(name)
-		f := papertest.Field(fs, name)
+		f := fixturetest.Field(fs, name)
 		switch {
 		case key == "sender proven":
 			same(t, key, map[bool]string{true: "yes", false: "no"}[sender.Proven], want[0])
@@ -196,7 +196,7 @@ func (p paper) assertHeld(t *testing.T, name string, code doc.HoldCode) {
 	t.Helper()
 	q := extract.Question{Types: types.Shipped(), Type: p.typ.Name}
 	out, err := extract.New(extract.Config{}).Answer(extract.WordsFromPages(p.reading), q)
-	if f := papertest.Field(out.Result.Fields, name); err != nil || f.Accepted || !out.Result.HasHold(code) {
+	if f := fixturetest.Field(out.Result.Fields, name); err != nil || f.Accepted || !out.Result.HasHold(code) {
 		t.Errorf("%s is accepted: %t, with the holds %v, want %s: %v", name, f.Accepted, out.Result.Holds, code, err)
 	}
 }
@@ -237,7 +237,7 @@ func rowsOf(f doc.Field, columns string) []string {
 	for _, row := range f.Rows {
 		var line []string
 		for name := range strings.SplitSeq(columns, " | ") {
-			line = append(line, papertest.Field(row, name).Value)
+			line = append(line, fixturetest.Field(row, name).Value)
 		}
 		out = append(out, strings.Join(line, " | "))
 	}

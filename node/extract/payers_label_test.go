@@ -3,8 +3,8 @@ package extract
 import (
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 )
 
 func TestLabelDecidesWhoseAccountItIs(t *testing.T) {
@@ -22,11 +22,11 @@ func TestLabelDecidesWhoseAccountItIs(t *testing.T) {
 		},
 	} {
 		for _, label := range labels {
-			bill := papertest.Pages("Fenwick Ltd\n\nInvoice 4711\n\nTotal     120.00\n\n" + label + " DE89 3704 0044 0532 0130 00")
-			res, got := answerWithMemory(t, papertest.Type(t, "invoice"), nil, bill), "payee's"
+			bill := fixturetest.Pages("Fenwick Ltd\n\nInvoice 4711\n\nTotal     120.00\n\n" + label + " DE89 3704 0044 0532 0130 00")
+			res, got := answerWithMemory(t, fixturetest.Type(t, "invoice"), nil, bill), "payee's"
 			if res.HasWarning(doc.WarnPayeeUnconfirmed) {
 				got = "in question"
-			} else if papertest.Field(res.Fields, "iban").Value == "" {
+			} else if fixturetest.Field(res.Fields, "iban").Value == "" {
 				got = "buyer's"
 			}
 			if got != want {

@@ -3,8 +3,8 @@ package extract
 import (
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 )
 
 func TestPaymentCodeDoesNotShowThatAnInvoiceIsUnpaid(t *testing.T) {
@@ -16,7 +16,7 @@ func TestPaymentCodeDoesNotShowThatAnInvoiceIsUnpaid(t *testing.T) {
 		for last, isDue := range map[string]bool{"Amount due=120.00": true, "Paid by Visa=120.00": false, "Balance due=0.00": false} {
 			bill := storageBill("Net total=100.00", "VAT 20%=20.00", "Total=120.00", last)
 			bill.Pages[0].Symbols = []doc.Symbol{{Text: code, Box: doc.Box{10, 900, 110, 1000}}}
-			due := papertest.Field(answerWithMemory(t, papertest.Type(t, "invoice"), nil, bill).Fields, "due_total")
+			due := fixturetest.Field(answerWithMemory(t, fixturetest.Type(t, "invoice"), nil, bill).Fields, "due_total")
 			if (due.Accepted && due.Value == "120.00") != isDue {
 				t.Errorf("%.3s with %s: got %+v", code, last, due)
 			}
@@ -27,8 +27,8 @@ func TestPaymentCodeDoesNotShowThatAnInvoiceIsUnpaid(t *testing.T) {
 func TestAccountInBuyersAddressNeedsReview(t *testing.T) {
 	t.Parallel()
 	for heading, want := range map[string]bool{"Bill to:\nNorvale Foods Ltd": true, "Supplier:\nFenwick Ltd": false} {
-		bill := papertest.Pages("Fenwick Ltd\n\nInvoice 4711\n\n" + heading + "\nBank account: 70012288\n\nTotal     120.00")
-		if res := answerWithMemory(t, papertest.Type(t, "invoice"), nil, bill); res.HasWarning(doc.WarnPayeeUnconfirmed) != want {
+		bill := fixturetest.Pages("Fenwick Ltd\n\nInvoice 4711\n\n" + heading + "\nBank account: 70012288\n\nTotal     120.00")
+		if res := answerWithMemory(t, fixturetest.Type(t, "invoice"), nil, bill); res.HasWarning(doc.WarnPayeeUnconfirmed) != want {
 			t.Errorf("%q: got %v", heading, res.Warnings)
 		}
 	}

@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/check"
-	"github.com/recto-edge/recto/internal/extract/core/payment"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/check"
+	"github.com/recto-edge/recto/node/extract/core/payment"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 )
 
 const (
@@ -48,7 +48,7 @@ Pallet storage        10          95.00         950.00
 
 func readInvoice(t *testing.T, r doc.Reading) *doc.Result {
 	t.Helper()
-	return new(answerWithMemory(t, papertest.Type(t, "invoice"), nil, r))
+	return new(answerWithMemory(t, fixturetest.Type(t, "invoice"), nil, r))
 }
 
 func TestChargeBesideZeroTaxIsNoTax(t *testing.T) {
@@ -82,7 +82,7 @@ Yours sincerely`)
 			t.Errorf("%s: got the holds %+v, want one for the heading: %t", title, res.AllHolds(), want)
 		}
 		stored := doc.Result{Type: res.Type, Fields: res.Fields}
-		if got := check.FindNoticeAfterLetter(papertest.Type(t, "invoice"), stored, file.Pages); got != want {
+		if got := check.FindNoticeAfterLetter(fixturetest.Type(t, "invoice"), stored, file.Pages); got != want {
 			t.Errorf("%s: a result without the hold is listed: %t, want %t", title, got, want)
 		}
 	}
@@ -154,7 +154,7 @@ func TestTipBelowCardPayment(t *testing.T) {
 	for line, want := range map[string]bool{"Tip": true, "Suggested tip": false, "incl. service charge": false} {
 		r := printedFrom(doc.FromText, "Wren & Kettle Ltd\n\nRECEIPT\nDate: 21 May 2025\n\nSoup                        7.00\n"+
 			"Sandwich                    5.00\nTotal GBP                  12.00\n"+paid+line+strings.Repeat(" ", 28-len(line))+"2.00")
-		res := answerWithMemory(t, papertest.Type(t, "receipt"), nil, r)
+		res := answerWithMemory(t, fixturetest.Type(t, "receipt"), nil, r)
 		if got := res.HasWarning(doc.WarnAmountUnexplained); got != want {
 			t.Errorf("%q: the amount is in question: %t, want %t", line, got, want)
 		}

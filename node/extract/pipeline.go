@@ -3,14 +3,14 @@ package extract
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/check"
-	"github.com/recto-edge/recto/internal/extract/core/stopwatch"
-	"github.com/recto-edge/recto/internal/extract/detect"
-	"github.com/recto-edge/recto/internal/extract/detect/classify"
-	"github.com/recto-edge/recto/internal/extract/find"
-	"github.com/recto-edge/recto/internal/extract/read"
-	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/check"
+	"github.com/recto-edge/recto/node/extract/core/stopwatch"
+	"github.com/recto-edge/recto/node/extract/detect"
+	"github.com/recto-edge/recto/node/extract/detect/classify"
+	"github.com/recto-edge/recto/node/extract/find"
+	"github.com/recto-edge/recto/node/extract/read"
+	"github.com/recto-edge/recto/node/extract/structure/pageroles"
 )
 
 // Output is what was found.

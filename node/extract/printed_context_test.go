@@ -5,9 +5,9 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/detect/classify"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/detect/classify"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 )
 
 func assayPage(n int, field, cell, otherCell string) doc.Reading {
@@ -68,7 +68,7 @@ func TestSignInACellOfItsOwnFailsACheck(t *testing.T) {
 	t.Parallel()
 	for _, printed := range []string{"<   25.50", "25.50   CR"} {
 		o := confirmedAssays(t, doc.Number, "%d.50")
-		f := papertest.Field(o.read(assayPage(2, printed, "31.50", "32.50")).Fields, "result")
+		f := fixturetest.Field(o.read(assayPage(2, printed, "31.50", "32.50")).Fields, "result")
 		if f.Value == "25.5" && len(f.FailedChecks) == 0 {
 			t.Errorf("%q: got %+v, want a failed check", printed, f)
 		}
@@ -78,7 +78,7 @@ func TestSignInACellOfItsOwnFailsACheck(t *testing.T) {
 func TestCellKeepsItsCurrencyAndItsPower(t *testing.T) {
 	t.Parallel()
 	lastCell := func(r doc.Result) doc.Field {
-		cells := slices.Concat(papertest.Field(r.Fields, "samples").Rows...)
+		cells := slices.Concat(fixturetest.Field(r.Fields, "samples").Rows...)
 		if len(cells) != 4 {
 			t.Fatalf("got the cells %+v", cells)
 		}

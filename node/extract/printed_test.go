@@ -6,10 +6,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/detect/classify"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
+	"github.com/recto-edge/recto/node/extract/detect/classify"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 )
 
 // TestPrintedValueIsEqualOrUnverified prints random values in a field and in a table cell, on a first document and in a
@@ -21,12 +21,12 @@ func TestPrintedValueIsEqualOrUnverified(t *testing.T) {
 		return printedFrom(doc.FromText, fmt.Sprintf("Harbour Laboratory\nAssay certificate\n\n%-28sWH-10%d\n%-28s%s\n\n%-28s%s\n%-28s%s\n%-28s%s",
 			"Certificate code", n, "Result", field, "Sample", "Finding", "North quay", plain, "South quay", cell))
 	}
-	values, exact := papertest.PrintedValues(t, 200), map[string]int{}
-	other := func(v papertest.PrintedValue) string {
+	values, exact := fixturetest.PrintedValues(t, 200), map[string]int{}
+	other := func(v fixturetest.PrintedValue) string {
 		return strings.NewReplacer("12", "34", "0.5", "0.9").Replace(v.Plain)
 	}
 	offices := map[string]*office{}
-	officeFor := func(v papertest.PrintedValue, approvals int) *office {
+	officeFor := func(v fixturetest.PrintedValue, approvals int) *office {
 		key := fmt.Sprint(v.Type, v.Plain, approvals)
 		if offices[key] == nil {
 			offices[key] = &office{t: t, types: []doc.Type{{Name: "assay", Title: "Assay certificate", Fields: []doc.FieldSpec{
@@ -50,7 +50,7 @@ func TestPrintedValueIsEqualOrUnverified(t *testing.T) {
 		}
 		outcome := "field " + outcomes.DescribeField(first.Field("result"), v.Value) + "; template " + outcomes.DescribeField(later.Field("result"), v.Value)
 		later = officeFor(v, 2).read(page(2, v.Plain, v.Text, other(v)))
-		table := papertest.Field(later.Fields, "samples")
+		table := fixturetest.Field(later.Fields, "samples")
 		cells := slices.Concat(table.Rows...)
 		record.Check(t, fmt.Sprintf("%03d %s %q", i, v.Type, v.Text), fmt.Sprint(outcome, "; table accepted ", table.Accepted))
 		if len(cells) == 4 && v.Check(t, "cell", &cells[3]) && table.Accepted {
@@ -97,7 +97,7 @@ A-106%d        Garrow Stone        %s`, n, 3+n, n, n, amount))
 		"25 H": "", "25 S": "", "[25]": "", "25 h": "25", "25 s": "25",
 	} {
 		got := o.read(report(2, printed))
-		table := papertest.Field(got.Fields, "lines")
+		table := fixturetest.Field(got.Fields, "lines")
 		switch cells := slices.Concat(table.Rows...); {
 		case len(cells) != 6:
 			t.Errorf("%s: rows %+v", printed, table.Rows)
@@ -137,7 +137,7 @@ func TestWeightInAConfirmedLayout(t *testing.T) {
 		}})
 		o.approve(ticket(0, c.confirmed))
 		o.approve(ticket(1, c.confirmed))
-		f := papertest.Field(o.read(ticket(2, c.next)).Fields, "net_weight")
+		f := fixturetest.Field(o.read(ticket(2, c.next)).Fields, "net_weight")
 		if f.Value != c.want || f.Unit != "t" || f.Accepted != (c.failed == "") || c.failed != "" && !slices.Contains(f.FailedChecks, c.failed) {
 			t.Errorf("%s after %s: got %+v, want %s t and the failed check %q", c.next, c.confirmed, f, c.want, c.failed)
 		}
@@ -171,7 +171,7 @@ func TestMarksBesideAFieldInAConfirmedLayout(t *testing.T) {
 		o.approve(page(0, c.confirmed))
 		o.approve(page(1, c.confirmed))
 		got := o.read(page(2, c.next))
-		f := papertest.Field(got.Fields, "result")
+		f := fixturetest.Field(got.Fields, "result")
 		if isExact := c.want != ""; f.Accepted != isExact || isExact && f.Value != c.want || (got.Route == doc.RouteLocal) != isExact {
 			t.Errorf("%q after %q: route %s, value %q, accepted %v, holds %v", c.next, c.confirmed, got.Route, f.Value, f.Accepted, got.Holds)
 		}
@@ -188,7 +188,7 @@ func TestMultiplierInAConfirmedLayout(t *testing.T) {
 	}})
 	o.approve(page(0, "812,5 EUR"))
 	o.approve(page(1, "640,5 EUR"))
-	if f := papertest.Field(o.read(page(2, "2,5 Mio. EUR")).Fields, "sum"); f.Value != "2500000" || f.Unit != "EUR" {
+	if f := fixturetest.Field(o.read(page(2, "2,5 Mio. EUR")).Fields, "sum"); f.Value != "2500000" || f.Unit != "EUR" {
 		t.Errorf("got %+v, want 2500000 EUR", f)
 	}
 }

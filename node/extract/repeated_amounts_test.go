@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 )
 
 const taxedRows = "Hire=350.00;Lock=150.00;Subtotal=500.00;VAT 20%=100.00;Total=600.00;"
@@ -24,7 +24,7 @@ func TestEqualAmountNeedsFittingLabel(t *testing.T) {
 	} {
 		label, amount, _ := strings.Cut(row, "=")
 		line := strings.Repeat(" ", 27) + label + strings.Repeat(" ", 27-len(row)) + amount
-		got := answerWithMemory(t, papertest.Type(t, "invoice"), nil, joineryInvoice("below", line))
+		got := answerWithMemory(t, fixturetest.Type(t, "invoice"), nil, joineryInvoice("below", line))
 		if hasOpenAmount(got) != held {
 			t.Errorf("%s: got %+v, want held: %v", row, got.LooseAmounts, held)
 		}
@@ -39,8 +39,8 @@ func TestApprovalInFullExplainsRepetitionUnderItsLabel(t *testing.T) {
 		held             bool
 	}{{"600.00", "Token=200.00", false}, {"600.00", "Trade-in=200.00", true}, {"500.00", "Token=200.00", true}} {
 		m := approveBill(t, billOf(taxedRows+"Token=100.00"), "600.00", "", c.approvedDue)
-		got := answerWithMemory(t, papertest.Type(t, "invoice"), m, billOf(next+c.row))
-		if due := papertest.Field(got.Fields, "due_total"); due.Accepted == c.held {
+		got := answerWithMemory(t, fixturetest.Type(t, "invoice"), m, billOf(next+c.row))
+		if due := fixturetest.Field(got.Fields, "due_total"); due.Accepted == c.held {
 			t.Errorf("%+v: got route %s, %+v and %+v", c, got.Route, got.LooseAmounts, due)
 		}
 	}
@@ -57,7 +57,7 @@ func TestLearnedLayoutRevealsRivalTotal(t *testing.T) {
 		m := confirmBill(t, bill("2400"),
 			"seller_name=Dunstead invoice_number=77120 currency=GBP net_total=2000.00 tax_total=400.00 gross_total=2400.00 due_total=2400.00")
 		for amount, held := range map[string]bool{"2400": false, "2650": true, "2150": true} {
-			if got := answerWithMemory(t, papertest.Type(t, "invoice"), m, bill(amount)); hasOpenAmount(got) != held {
+			if got := answerWithMemory(t, fixturetest.Type(t, "invoice"), m, bill(amount)); hasOpenAmount(got) != held {
 				t.Errorf("%q with %s: got route %s and %+v, want held: %v", line, amount, got.Route, got.LooseAmounts, held)
 			}
 		}

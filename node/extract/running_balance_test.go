@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 )
 
 func billOf(rows string) doc.Reading { return storageBill(strings.Split(rows, ";")...) }
@@ -22,7 +22,7 @@ func TestDeductionWithRemainderHoldsTheTotal(t *testing.T) {
 		taxed   = "Hire=700.00;Lock=300.00;Subtotal=1000.00;VAT 20%=200.00;Total=1200.00;"
 		summary = ";|;Net total=1000.00;VAT 20%=200.00;Gross total=1200.00"
 	)
-	invoice, copied := papertest.Type(t, "invoice"), papertest.Type(t, "invoice")
+	invoice, copied := fixturetest.Type(t, "invoice"), fixturetest.Type(t, "invoice")
 	copied.Name = "bill"
 	for name, rows := range map[string]string{
 		"like the parts of a sum": untaxed + "Token=450.00;Leaves=750.00;|;Gross total=1200.00",
@@ -35,7 +35,7 @@ func TestDeductionWithRemainderHoldsTheTotal(t *testing.T) {
 		for _, typ := range []doc.Type{invoice, copied} {
 			for _, printed := range []string{rows, strings.ReplaceAll(rows, ".00", "")} {
 				got := answerWithMemory(t, typ, nil, billOf(printed))
-				if !hasOpenAmountAmongTotals(got, "450.00") || papertest.Field(got.Fields, "gross_total").Accepted {
+				if !hasOpenAmountAmongTotals(got, "450.00") || fixturetest.Field(got.Fields, "gross_total").Accepted {
 					t.Errorf("%s, %s with %s: got %+v", name, typ.Name, printed, got.LooseAmounts)
 				}
 			}
@@ -49,7 +49,7 @@ func TestApprovalExplainsDeductionOnlyUnderItsLabel(t *testing.T) {
 		m := approveBill(t, billOf("Hire=700.00;Lock=500.00;Total=1200.00;Token=450.00;"+end), "1200.00", "", due)
 		for label, held := range map[string]bool{"Token": false, "Commission": true} {
 			next := billOf("Hire=700.00;Lock=500.00;Total=1200.00;" + label + "=350.00;" + strings.Replace(end, "750", "850", 1))
-			if got := answerWithMemory(t, papertest.Type(t, "invoice"), m, next); hasOpenAmountAmongTotals(got, "350.00") != held {
+			if got := answerWithMemory(t, fixturetest.Type(t, "invoice"), m, next); hasOpenAmountAmongTotals(got, "350.00") != held {
 				t.Errorf("%s after %s was due: got %+v, want held: %v", label, due, got.LooseAmounts, held)
 			}
 		}

@@ -1,13 +1,13 @@
 package extract
 
 import (
-	"github.com/recto-edge/recto/internal/extract/core/lookup"
-	"github.com/recto-edge/recto/internal/extract/find"
-	"github.com/recto-edge/recto/internal/extract/imported"
-	"github.com/recto-edge/recto/internal/extract/read"
-	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract/core/lookup"
+	"github.com/recto-edge/recto/node/extract/find"
+	"github.com/recto-edge/recto/node/extract/imported"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
+	"github.com/recto-edge/recto/node/extract/read"
+	"github.com/recto-edge/recto/node/extract/structure"
 )
 
 // AnswerFirstDocument is like Answer for a file that was kept whole, and for a type that was imported from a JSON Schema.

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
 )
 
 const testReport = "Test report\n\nTechnician:     Maria Keller\n"
@@ -41,7 +41,7 @@ func TestValueThatBreaksAConstraintIsReturned(t *testing.T) {
 			},
 		} {
 			read := func(text string) doc.Extraction {
-				return judgeAsSchema(t, `{"properties":{`+shape.schema+`}}`, papertest.Pages(strings.Replace(shape.page, "#", text, 1)))
+				return judgeAsSchema(t, `{"properties":{`+shape.schema+`}}`, fixturetest.Pages(strings.Replace(shape.page, "#", text, 1)))
 			}
 			if got := read(c.invalid); !strings.Contains(string(got.Data), `"result":`+c.want) || !strings.Contains(findingsOf(got), "invalid"+pointer) {
 				t.Errorf("%s: %s gives %s with the findings %q", c.schema, c.invalid, got.Data, findingsOf(got))
@@ -63,7 +63,7 @@ func TestEntryThatLacksItsFormat(t *testing.T) {
 		{date, "n/a", "", ""},
 		{`{"type":"string","enum":["Phone","Letter"]}`, "n/a", "", ""},
 	} {
-		got := judgeAsSchema(t, `{"properties":{"technician":{"type":"string"},"contact":`+c.schema+`}}`, papertest.Pages(testReport+"Contact:        "+c.printed))
+		got := judgeAsSchema(t, `{"properties":{"technician":{"type":"string"},"contact":`+c.schema+`}}`, fixturetest.Pages(testReport+"Contact:        "+c.printed))
 		_, data, _ := strings.Cut(strings.TrimSuffix(string(got.Data), "}"), `"contact":`)
 		if data != c.data || findingsOf(got) != c.findings {
 			t.Errorf("%s: got %s with the findings %q", c.printed, got.Data, findingsOf(got))
@@ -75,7 +75,7 @@ func TestEntryThatLacksItsFormat(t *testing.T) {
 func judgeAsDefinition(t *testing.T, text string, fields []doc.FieldSpec, checks ...string) doc.Extraction {
 	t.Helper()
 	typ := doc.Type{Name: "own", Title: "Test report", Kind: doc.TypeKindGeneral, Fields: fields, Checks: checks}
-	out, err := New(Config{OCR: noOCR{}}).Answer(WordsFromPages(papertest.Pages(text)), Question{Type: typ.Name, Types: []doc.Type{typ}})
+	out, err := New(Config{OCR: noOCR{}}).Answer(WordsFromPages(fixturetest.Pages(text)), Question{Type: typ.Name, Types: []doc.Type{typ}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -126,7 +126,7 @@ func TestEntryThatBeginsLikeALabelIsADoubt(t *testing.T) {
 		"Test report\n\nTechnician: Site: North quay\nHours:          3":   "guessed/technician",
 		"Test report\n\nTechnician: Maria Keller\nNotes: Attn: Tom Vale\n": "",
 	} {
-		if got := judgeAsSchema(t, schema, papertest.Pages(page)); findingsOf(got) != want {
+		if got := judgeAsSchema(t, schema, fixturetest.Pages(page)); findingsOf(got) != want {
 			t.Errorf("%s\ngot %s with the findings %q, want %q", page, got.Data, findingsOf(got), want)
 		}
 	}

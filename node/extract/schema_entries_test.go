@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 )
 
 func TestValueStaysWithItsLabel(t *testing.T) {
@@ -61,7 +61,7 @@ func TestValueStaysWithItsLabel(t *testing.T) {
 			}
 			properties = append(properties, fmt.Sprintf("%q:%s", name, schema))
 		}
-		page := papertest.Pages("Vehicle Inspection Report\n\nDriver:       Ines Marlowe\n" + c.page)
+		page := fixturetest.Pages("Vehicle Inspection Report\n\nDriver:       Ines Marlowe\n" + c.page)
 		got := judgeAsSchema(t, `{"type":"object","properties":{`+strings.Join(properties, ",")+`}}`, page)
 		if string(got.Data) != c.want {
 			t.Errorf("%s\ngot %s, want %s", c.page, got.Data, c.want)
@@ -106,7 +106,7 @@ func TestTextThatMayBeAnotherEntry(t *testing.T) {
 		{"depot", text, "Code:         F1\nDepot:\nBadge colour", "Badge colour", true},
 		{"depot", text, "Home depot: Eastfield\nCode: F1\nAxles: 3\nSeats: 2\nDepot:", "Eastfield", true},
 	} {
-		page := papertest.Pages("Vehicle Inspection Report\n\nDriver: Ines Marlowe\n" + c.page)
+		page := fixturetest.Pages("Vehicle Inspection Report\n\nDriver: Ines Marlowe\n" + c.page)
 		got := judgeAsSchema(t, fmt.Sprintf(`{"type":"object","properties":{%q:%s}}`, c.name, c.schema), page)
 		if string(got.Data) != fmt.Sprintf("{%q:%q}", c.name, c.want) || (len(got.Doubts) > 0) != c.isDoubted {
 			t.Errorf("%s\ngot %s with the doubts %v", c.page, got.Data, got.Doubts)
@@ -123,7 +123,7 @@ func TestFormTextIsNoBuiltInValue(t *testing.T) {
 		{"hours", "number", order + "Hours:\nTotal: 3.5", `"hours":3.5`},
 	} {
 		schema := fmt.Sprintf(`{"type":"object","properties":{"order_number":{"type":"string"},%q:{"type":%q}}}`, c.name, c.kind)
-		if got := judgeAsSchema(t, schema, papertest.Pages(c.page)); !strings.Contains(string(got.Data), c.want) {
+		if got := judgeAsSchema(t, schema, fixturetest.Pages(c.page)); !strings.Contains(string(got.Data), c.want) {
 			t.Errorf("%s\ngot %s, want %s", c.page, got.Data, c.want)
 		}
 	}
@@ -138,7 +138,7 @@ func tablePage(rows ...string) doc.Reading {
 		}
 		page.WriteString("\n")
 	}
-	return papertest.Pages(page.String())
+	return fixturetest.Pages(page.String())
 }
 
 func TestHeadingsOfASchemaTable(t *testing.T) {

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 )
 
 // printSites returns a table of sites with two further columns, whose rows ";" separates and whose cells "|" separates.
@@ -16,7 +16,7 @@ func printSites(rows string) doc.Reading {
 		first, second, _ := strings.Cut(row, "|")
 		fmt.Fprintf(&page, "%-14s%-44s%s\n", []string{"Site", "Amber", "Birch", "Cedar"}[i], first, second)
 	}
-	return papertest.Pages(page.String())
+	return fixturetest.Pages(page.String())
 }
 
 func TestOnlyAParaphrasedHeadingIsNoGuess(t *testing.T) {
@@ -117,7 +117,7 @@ func TestColumnDecidesWhatItsCellsMean(t *testing.T) {
 
 func TestFigureMergedOverTwoColumnsIsADoubt(t *testing.T) {
 	t.Parallel()
-	pages := papertest.Pages(`
+	pages := fixturetest.Pages(`
 Site          Budget      Actual
 Amber         140         127
 Birch         110         905

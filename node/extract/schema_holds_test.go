@@ -6,13 +6,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/layout"
-	"github.com/recto-edge/recto/internal/extract/detect/split"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/internal/outcome"
+	"github.com/recto-edge/recto/node/extract/core/layout"
+	"github.com/recto-edge/recto/node/extract/detect/split"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
+	"github.com/recto-edge/recto/node/result"
 )
 
 const numberAndTotal = `"properties":{"invoiceNumber":{"type":"string"},"total":{"type":"number"}}}`
@@ -133,7 +133,7 @@ func TestStoredSchemaMixesNoDocuments(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		got := outcome.Of([]doc.Type{typ}, doc.Record{Result: &out.Result}, false)
+		got := result.Of([]doc.Type{typ}, doc.Record{Result: &out.Result}, false)
 		if data := string(got.Data); strings.Contains(data, "4798") || strings.Contains(data, "248.4") ||
 			len(got.DataProblems) != 1 || got.DataProblems[0].Code != doc.ProblemMixed {
 			t.Errorf("kept whole: %t: got %s, %+v", keptWhole, data, got.DataProblems)
@@ -191,7 +191,7 @@ func TestSchemaGetsAllRowsOfALongTable(t *testing.T) {
 		}
 		pages[i/rowsPerPage] += fmt.Sprintf("A-%05d      %8d\n", i, i%97+1)
 	}
-	got := judgeAsSchema(t, `{"properties":{"rows":{"items":{"properties":{"article":{"type":"string"},"quantity":{"type":"number"}}}}}}`, papertest.Pages(pages...))
+	got := judgeAsSchema(t, `{"properties":{"rows":{"items":{"properties":{"article":{"type":"string"},"quantity":{"type":"number"}}}}}}`, fixturetest.Pages(pages...))
 	if want := 2 * pageCount * rowsPerPage; len(got.Values) != want || !got.Complete {
 		t.Errorf("got %d values, want %d: %+v", len(got.Values), want, got.Problems)
 	}

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/lookup"
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/lookup"
+	"github.com/recto-edge/recto/node/extract/core/types"
 )
 
 // withTotals returns toolsInvoice, whose items add up to 360, with other totals. Each line is "label|amount".

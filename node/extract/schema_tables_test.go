@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 )
 
 const (
@@ -40,7 +40,7 @@ func TestGroupsFillAPropertyOrANestedList(t *testing.T) {
 		"a nested list":    {`"bins":` + listSchema(binColumns), headed, nested, doc.ValuePrinted},
 		"a grouped column": {`"bins":` + listSchema(binColumns), column, nested, doc.ValuePrinted},
 	} {
-		got := judgeAsSchema(t, listSchema(`"depot":{"type":"string"},`+c.properties), papertest.Pages(c.page))
+		got := judgeAsSchema(t, listSchema(`"depot":{"type":"string"},`+c.properties), fixturetest.Pages(c.page))
 		hasRightDoubts := got.Values["/0/depot"].Status == c.status && c.status.IsDoubtful() == (len(got.Doubts) > 0)
 		if string(got.Data) != c.want || !got.Complete || !hasRightDoubts || len(got.Warnings) > 0 {
 			t.Errorf("%s: got %s, %v, %v, %q", name, got.Data, got.Problems, got.Doubts, got.Warnings)
@@ -62,7 +62,7 @@ func TestSchemaReportsWhatATableLeavesOut(t *testing.T) {
 		"an unreadable row": {"                       Twelve    1", doc.WarnRowsOmitted, false},
 		"a stray row":       {note + note + lastBin, doc.WarnRowsOmitted, false},
 	} {
-		page := papertest.Pages(binHeader + firstBins + lastBin + c.end)
+		page := fixturetest.Pages(binHeader + firstBins + lastBin + c.end)
 		result, _ := readAsSchema(t, listSchema(binColumns), page)
 		isWanted := func(w doc.Warning) bool { return w.Code == c.want && w.Params["count"] == "1" }
 		if all := result.AllWarnings(); (c.want != "" || len(all) > 0) && !slices.ContainsFunc(all, isWanted) {
@@ -86,7 +86,7 @@ func TestHeadingsAreMappedForEachTable(t *testing.T) {
 		"another order": {binHeader + firstBins, "Spare     Stock     Bin\n7         19        B1\n1         21        B2"},
 		"side by side":  {"Bin    Stock    Bin    Stock\nA1     12       B1     19\nA2     14       B2     21"},
 	} {
-		if got := judgeAsSchema(t, listSchema(binColumns), papertest.Pages(pages...)); string(got.Data) != want {
+		if got := judgeAsSchema(t, listSchema(binColumns), fixturetest.Pages(pages...)); string(got.Data) != want {
 			t.Errorf("%s: got %s", name, got.Data)
 		}
 	}
@@ -107,7 +107,7 @@ func TestWordInASentenceIsNoLabel(t *testing.T) {
 		"Borrower     the owner of the mill and all of his heirs":       `{"borrower":"the owner of the mill and all of his heirs"}`,
 		"The offer that we made is valid until 3 May 2026 at our desk.": `{"valid_until":"2026-05-03"}`,
 	} {
-		if got := judgeAsSchema(t, schema, papertest.Pages("Notice\n\n"+page)); string(got.Data) != want {
+		if got := judgeAsSchema(t, schema, fixturetest.Pages("Notice\n\n"+page)); string(got.Data) != want {
 			t.Errorf("%q: got %s, want %s", page, got.Data, want)
 		}
 	}
@@ -121,7 +121,7 @@ func TestSchemaReportsASimilarTable(t *testing.T) {
 		"\n\nAnnex\nBin                    Stock     Age\n":    false,
 		"\n\nVehicles\nVan                    Seats     Age\n": true,
 	} {
-		page := papertest.Pages(binHeader + firstBins + lastBin + header + rows)
+		page := fixturetest.Pages(binHeader + firstBins + lastBin + header + rows)
 		got := judgeAsSchema(t, listSchema(binColumns+`,"spare":{"type":"integer"}`), page)
 		if got.Complete != isComplete {
 			t.Errorf("%q: got %s, %v", header, got.Data, got.Problems)
@@ -155,7 +155,7 @@ func TestShortTablesNeitherLoseNorGainRowsSilently(t *testing.T) {
 		"a currency":            {head + "Of Payment         GBP\n" + rows, skipped},
 		"a signature line":      {coded + "\nReceived by    Signature", skipped},
 	} {
-		page := papertest.Pages("Payslip\n\n" + c.page)
+		page := fixturetest.Pages("Payslip\n\n" + c.page)
 		result, _ := readAsSchema(t, listSchema(columns), page)
 		hasCode := func(w doc.Warning, code doc.WarningCode) bool { return w.Code == code }
 		got := judgeAsSchema(t, listSchema(columns), page)
@@ -168,7 +168,7 @@ func TestShortTablesNeitherLoseNorGainRowsSilently(t *testing.T) {
 func TestUnreadColumnIsADoubtWithAPlace(t *testing.T) {
 	t.Parallel()
 	schema := listSchema(binColumns + `,"weight":{"type":"number"}`)
-	page := papertest.Pages("Bin     Stock     Spare     Lost\nA1      12        3         8\nA2      14        5         6")
+	page := fixturetest.Pages("Bin     Stock     Spare     Lost\nA1      12        3         8\nA2      14        5         6")
 	result, _ := readAsSchema(t, schema, page)
 	hasPlace := slices.ContainsFunc(result.Holds, func(h doc.ReviewHold) bool {
 		return h.Warning == doc.WarnColumnsUnread && h.Quote == "3" && h.Page == 1 && h.Box != nil

@@ -10,12 +10,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/core/value"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 // scriptColumns names the fields in testdata/scripts/expected.tsv by type. They follow the document's name and type.
@@ -84,7 +84,7 @@ func memoryAfter(t *testing.T, reading doc.Reading, corrections map[string]strin
 		}
 	}
 	maps.Copy(l.Labels, corrections)
-	return Known{"invoice": {Memory: lesson.NewMemory(papertest.Type(t, "invoice"), []lesson.Lesson{l})}}
+	return Known{"invoice": {Memory: lesson.NewMemory(fixturetest.Type(t, "invoice"), []lesson.Lesson{l})}}
 }
 
 // TestOtherScripts reads each document without learning. A document named NAME-2 is read after a review of NAME instead,
@@ -101,11 +101,11 @@ func TestOtherScripts(t *testing.T) {
 				known = memoryAfter(t, cases[first].reading, cases[first].want)
 			}
 			got := answerAnyType(t, c.reading, known)
-			if got.Type != c.typeName || isSuccessor && (len(got.Holds) > 0 || papertest.Type(t, got.Type).Open(got.Fields, nil)) {
+			if got.Type != c.typeName || isSuccessor && (len(got.Holds) > 0 || fixturetest.Type(t, got.Type).Open(got.Fields, nil)) {
 				t.Errorf("got type %s, route %s and holds %v, want %s", got.Type, got.Route, got.Holds, c.typeName)
 			}
 			for field, want := range c.want {
-				if f := papertest.Field(got.Fields, field); !value.Equal(f.Type, f.Value, want) || isSuccessor && !f.Accepted {
+				if f := fixturetest.Field(got.Fields, field); !value.Equal(f.Type, f.Value, want) || isSuccessor && !f.Accepted {
 					t.Errorf("%s: got %q (accepted: %v), want %q", field, f.Value, f.Accepted, want)
 				}
 			}
@@ -134,12 +134,12 @@ func TestImplausibleDateIsNeverAccepted(t *testing.T) {
 	inMonths := func(n int) string { return time.Now().AddDate(0, n, 0).Format("2 January 2006") }
 	for date, want := range map[string]bool{inMonths(0): true, inMonths(6): true, inMonths(14): false, "17/03/69": false, "17/03/70": false} {
 		for _, known := range []Known{nil, memoryAfter(t, printed("0411", date), nil)} {
-			f := papertest.Field(answerAnyType(t, printed("0412", date), known).Fields, "invoice_date")
+			f := fixturetest.Field(answerAnyType(t, printed("0412", date), known).Fields, "invoice_date")
 			if f.Accepted != want || slices.Contains(f.FailedChecks, accept.ImplausibleDate.Code) == want {
 				t.Errorf("%s (learned: %v): got %+v, want accepted %v", date, known != nil, f, want)
 			}
 			accept.Record(&f, accept.ValidatedModelAgrees)
-			if decided := accept.Decide(papertest.Type(t, "invoice"), []doc.Field{f}); decided[0].Accepted != want {
+			if decided := accept.Decide(fixturetest.Type(t, "invoice"), []doc.Field{f}); decided[0].Accepted != want {
 				t.Errorf("%s: accepted is %v after a model's confirmation", date, !want)
 			}
 		}

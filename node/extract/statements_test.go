@@ -5,11 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/papertest"
-	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/rules/validate"
 )
 
 const germanStatement = `
@@ -115,7 +115,7 @@ Datum      Text                 Belastung    Gutschrift    Valuta          Saldo
 // answerText extracts a document whose pages are separated by `\f`, with the built-in types and own.
 func answerText(t testing.TB, text string, own ...doc.Type) doc.Result {
 	t.Helper()
-	words := extract.WordsFromPages(papertest.Pages(strings.Split(text, `\f`)...))
+	words := extract.WordsFromPages(fixturetest.Pages(strings.Split(text, `\f`)...))
 	out, err := extract.New(extract.Config{OCR: noOCR{}}).Answer(words, extract.Question{Types: append(types.Shipped(), own...)})
 	if err != nil {
 		t.Fatal(err)
@@ -125,10 +125,10 @@ func answerText(t testing.TB, text string, own ...doc.Type) doc.Result {
 
 // columnValues returns the values of the given columns in each row of a table, joined by spaces.
 func columnValues(r doc.Result, table string, columns ...string) (out []string) {
-	for _, row := range papertest.Field(r.Fields, table).Rows {
+	for _, row := range fixturetest.Field(r.Fields, table).Rows {
 		var values []string
 		for _, c := range columns {
-			values = append(values, papertest.Field(row, c).Value)
+			values = append(values, fixturetest.Field(row, c).Value)
 		}
 		out = append(out, strings.Join(values, " "))
 	}
@@ -140,7 +140,7 @@ func TestBankStatements(t *testing.T) {
 	for _, s := range statementSamples {
 		t.Run(s.name, func(t *testing.T) {
 			r := answerText(t, s.text)
-			got := []string{r.Type, string(r.Route), papertest.Field(r.Fields, "opening_balance").Value, papertest.Field(r.Fields, "closing_balance").Value}
+			got := []string{r.Type, string(r.Route), fixturetest.Field(r.Fields, "opening_balance").Value, fixturetest.Field(r.Fields, "closing_balance").Value}
 			if want := []string{"bank_statement", "local", s.opening, s.closing}; !slices.Equal(got, want) {
 				t.Errorf("got %q, want %q; warnings %q", got, want, r.Warnings)
 			}
@@ -181,12 +181,12 @@ func TestStatementsThatNeedReview(t *testing.T) {
 
 func TestBalanceIsCheckedAfterCorrections(t *testing.T) {
 	t.Parallel()
-	statement := papertest.Type(t, "bank_statement")
+	statement := fixturetest.Type(t, "bank_statement")
 	for closing, holds := range map[string]bool{"-1033.50": true, "-1033.51": false} {
 		r := answerText(t, strings.Replace(germanStatement, "120,00 S", "128,00 S", 1))
 		validate.ResetSumChecks(r.Fields)
 		r.Field("closing_balance").Value = closing
-		table := papertest.Field(validate.Fields(statement, r.Fields), "transactions")
+		table := fixturetest.Field(validate.Fields(statement, r.Fields), "transactions")
 		if slices.Contains(table.Checks, validate.Sum) != holds || slices.Contains(table.FailedChecks, validate.Sum) == holds {
 			t.Errorf("closing balance %s: passed %q, failed %q", closing, table.Checks, table.FailedChecks)
 		}
@@ -263,7 +263,7 @@ func TestStatementHeaderIgnoresTransactions(t *testing.T) {
 	r := answerText(t, text)
 	var got []string
 	for _, name := range []string{"account_iban", "account_number", "period_start", "period_end"} {
-		got = append(got, papertest.Field(r.Fields, name).Value)
+		got = append(got, fixturetest.Field(r.Fields, name).Value)
 	}
 	if want := []string{"", "61830247", "2026-08-01", "2026-08-31"}; !slices.Equal(got, want) || r.Route != doc.RouteLocal {
 		t.Errorf("got %q, want %q; route %s, warnings %q", got, want, r.Route, r.Warnings)
@@ -277,7 +277,7 @@ func TestStatementWithOnlyRunningBalancesWaits(t *testing.T) {
 	t.Parallel()
 	lines := slices.DeleteFunc(strings.Split(britishStatement, "\n"), func(line string) bool { return strings.Contains(line, "forward") })
 	r := answerText(t, strings.Join(lines, "\n")+"09 Aug    Fee                              4.35               1,780.00")
-	if closing := papertest.Field(r.Fields, "closing_balance"); r.Type != "bank_statement" || r.Route != doc.RouteReview || closing.Value != "1780.00" || closing.Accepted {
+	if closing := fixturetest.Field(r.Fields, "closing_balance"); r.Type != "bank_statement" || r.Route != doc.RouteReview || closing.Value != "1780.00" || closing.Accepted {
 		t.Errorf("type %s, route %s, closing balance %+v", r.Type, r.Route, closing)
 	}
 }
@@ -294,7 +294,7 @@ Date          Details        Debit     Credit    Balance
 Remarks
 4 Mill Lane
 Leeds LS1 4AP`)
-	if holder := papertest.Field(r.Fields, "account_holder"); r.Type != "bank_statement" || holder.Value != "" {
+	if holder := fixturetest.Field(r.Fields, "account_holder"); r.Type != "bank_statement" || holder.Value != "" {
 		t.Errorf("got the type %s and the holder %q", r.Type, holder.Value)
 	}
 }
@@ -311,7 +311,7 @@ func TestStatementNumberAndHolder(t *testing.T) {
 		{"\nEastwick Branch\n7 Mill Lane\nEastwick", "", ""},
 	} {
 		r := answerText(t, "Pinecrest Bank\nAccount statement\n"+c.head+table)
-		got := []string{r.Type, string(r.Route), papertest.Field(r.Fields, "account_number").Raw, papertest.Field(r.Fields, "account_holder").Value}
+		got := []string{r.Type, string(r.Route), fixturetest.Field(r.Fields, "account_number").Raw, fixturetest.Field(r.Fields, "account_holder").Value}
 		if want := []string{"bank_statement", "review", c.number, c.holder}; !slices.Equal(got, want) {
 			t.Errorf("%q: got %q, want %q", c.head, got, want)
 		}

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/learned/template"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
+	"github.com/recto-edge/recto/node/extract/learned/template"
 )
 
 // traderInvoice is from a sole trader without a VAT ID, whose labels the rules do not know.
@@ -46,7 +46,7 @@ func (noOCR) Read(context.Context, image.Image) ([]doc.Word, int, error) { retur
 func (noOCR) Digests() []string                                          { return nil }
 
 func printedFrom(source doc.Source, text string) doc.Reading {
-	reading := papertest.Pages(text)
+	reading := fixturetest.Pages(text)
 	reading.Pages[0].Source = source
 	return reading
 }
@@ -64,7 +64,7 @@ func answerWithMemory(t *testing.T, typ doc.Type, m *lesson.Memory, reading doc.
 // confirmTraderInvoice returns the memory after a reviewer has corrected the trader's first invoice.
 func confirmTraderInvoice(t *testing.T, source doc.Source, text string) *lesson.Memory {
 	t.Helper()
-	invoice, reading := papertest.Type(t, "invoice"), printedFrom(source, text)
+	invoice, reading := fixturetest.Type(t, "invoice"), printedFrom(source, text)
 	l := lesson.Lesson{ID: "first", Reading: reading, Read: map[string]string{}, Labels: map[string]string{
 		"seller_name": "Mara Lindqvist", "invoice_number": "W-0417", "invoice_date": "2026-03-14", "currency": "EUR",
 		"net_total": "400.00", "tax_total": "80.00", "gross_total": "480.00", "due_total": "480.00", "iban": "DE89370400440532013000",
@@ -81,16 +81,16 @@ func confirmTraderInvoice(t *testing.T, source doc.Source, text string) *lesson.
 func TestOneCorrectionFixesTheNextInvoice(t *testing.T) {
 	t.Parallel()
 	m := confirmTraderInvoice(t, doc.FromText, traderInvoice)
-	got := answerWithMemory(t, papertest.Type(t, "invoice"), m, printedFrom(doc.FromText, nextTraderInvoice))
+	got := answerWithMemory(t, fixturetest.Type(t, "invoice"), m, printedFrom(doc.FromText, nextTraderInvoice))
 	for name, want := range map[string]string{
 		"seller_name": "Mara Lindqvist", "invoice_number": "W-0431", "invoice_date": "2026-04-17", "currency": "EUR",
 		"net_total": "650.00", "tax_total": "130.00", "gross_total": "780.00", "due_total": "780.00",
 	} {
-		if f := papertest.Field(got.Fields, name); f.Value != want || !f.Accepted || !slices.Contains(f.Checks, lesson.FromTemplate) {
+		if f := fixturetest.Field(got.Fields, name); f.Value != want || !f.Accepted || !slices.Contains(f.Checks, lesson.FromTemplate) {
 			t.Errorf("%s: got %+v, want %s from the template", name, f, want)
 		}
 	}
-	if f := papertest.Field(got.Fields, "iban"); f.Value == "" || slices.Contains(f.Checks, lesson.FromTemplate) {
+	if f := fixturetest.Field(got.Fields, "iban"); f.Value == "" || slices.Contains(f.Checks, lesson.FromTemplate) {
 		t.Errorf("the account is missing, or a template vouches for it: %+v", f)
 	}
 	if got.Route != doc.RouteLocal || !slices.ContainsFunc(got.Models, func(m string) bool { return strings.HasPrefix(m, template.ModelPrefix) }) {
@@ -101,7 +101,7 @@ func TestOneCorrectionFixesTheNextInvoice(t *testing.T) {
 func TestAlteredInvoiceInKnownLayoutWaits(t *testing.T) {
 	t.Parallel()
 	const footer, owing = "Thank you for your order", "780.00 EUR"
-	invoice, m := papertest.Type(t, "invoice"), confirmTraderInvoice(t, doc.FromText, traderInvoice)
+	invoice, m := fixturetest.Type(t, "invoice"), confirmTraderInvoice(t, doc.FromText, traderInvoice)
 	for name, change := range map[string][2]string{
 		"another account":         {"DE89 3704 0044 0532 0130 00", "DE02 1203 0000 0000 2020 51"},
 		"pro forma":               {"   Invoice\n", "   Pro forma invoice\n"},
@@ -131,7 +131,7 @@ func TestLayoutWithoutSupplierAcceptsNothing(t *testing.T) {
 	t.Parallel()
 	form := doc.Type{Name: "form", Needed: []string{"mark"}, Fields: []doc.FieldSpec{{Name: "mark", Type: doc.Identifier}}}
 	m := lesson.NewMemory(form, []lesson.Lesson{{ID: "1", Reading: printedFrom(doc.FromText, traderInvoice), Labels: map[string]string{"mark": "W-0417"}}})
-	if f := papertest.Field(answerWithMemory(t, form, m, printedFrom(doc.FromText, nextTraderInvoice)).Fields, "mark"); f.Value != "W-0431" || f.Accepted {
+	if f := fixturetest.Field(answerWithMemory(t, form, m, printedFrom(doc.FromText, nextTraderInvoice)).Fields, "mark"); f.Value != "W-0431" || f.Accepted {
 		t.Errorf("%+v", f)
 	}
 }
@@ -139,10 +139,10 @@ func TestLayoutWithoutSupplierAcceptsNothing(t *testing.T) {
 func TestUsualPhraseHoldsOnlyWhenItChanges(t *testing.T) {
 	t.Parallel()
 	withDeposit := func(text, amount string) string { return text + "Deposit " + amount + "\n" }
-	invoice, m := papertest.Type(t, "invoice"), confirmTraderInvoice(t, doc.FromText, withDeposit(traderInvoice, "0.00"))
+	invoice, m := fixturetest.Type(t, "invoice"), confirmTraderInvoice(t, doc.FromText, withDeposit(traderInvoice, "0.00"))
 	for amount, held := range map[string]bool{"0.00": false, "50.00": true} {
 		got := answerWithMemory(t, invoice, m, printedFrom(doc.FromText, withDeposit(nextTraderInvoice, amount)))
-		if total := papertest.Field(got.Fields, "gross_total"); slices.Contains(total.FailedChecks, lesson.NewPaymentPhrase) != held {
+		if total := fixturetest.Field(got.Fields, "gross_total"); slices.Contains(total.FailedChecks, lesson.NewPaymentPhrase) != held {
 			t.Errorf("deposit of %s: %+v", amount, total)
 		}
 	}
@@ -150,10 +150,10 @@ func TestUsualPhraseHoldsOnlyWhenItChanges(t *testing.T) {
 
 func TestCorrectedValueIsNotAcceptedAgainOnScans(t *testing.T) {
 	t.Parallel()
-	invoice, m := papertest.Type(t, "invoice"), confirmTraderInvoice(t, doc.FromOCR, traderInvoice)
+	invoice, m := fixturetest.Type(t, "invoice"), confirmTraderInvoice(t, doc.FromOCR, traderInvoice)
 	for _, wrong := range []string{"778812", "778990"} { // the same value, and another value in the same place
 		got := answerWithMemory(t, invoice, m, printedFrom(doc.FromOCR, strings.Replace(nextTraderInvoice, "778812", wrong, 1)))
-		f := papertest.Field(got.Fields, "invoice_number")
+		f := fixturetest.Field(got.Fields, "invoice_number")
 		if f.Value != "W-0431" && !slices.Contains(f.FailedChecks, lesson.CorrectedBefore) {
 			t.Errorf("%s: %+v", wrong, f)
 		}
@@ -162,20 +162,20 @@ func TestCorrectedValueIsNotAcceptedAgainOnScans(t *testing.T) {
 
 func TestCorrectedShopNameIsReplacedOnReceipts(t *testing.T) {
 	t.Parallel()
-	receipt := papertest.Type(t, "receipt")
+	receipt := fixturetest.Type(t, "receipt")
 	slip := func(total string) doc.Reading {
-		return papertest.Lines("CORNER CAFE LTD", "12 Mill Road, Leeds", "Tel. 0113 496 0123", "VAT No. GB980780684", "Date|14.03.2026", "TOTAL|"+total)
+		return fixturetest.Lines("CORNER CAFE LTD", "12 Mill Road, Leeds", "Tel. 0113 496 0123", "VAT No. GB980780684", "Date|14.03.2026", "TOTAL|"+total)
 	}
-	read := papertest.Field(answerWithMemory(t, receipt, nil, slip("4.00")).Fields, "company").Value
+	read := fixturetest.Field(answerWithMemory(t, receipt, nil, slip("4.00")).Fields, "company").Value
 	m := lesson.NewMemory(receipt, []lesson.Lesson{{ID: "1", Reading: slip("4.00"), Labels: map[string]string{"company": "Aldous Catering"}, Read: map[string]string{"company": read}}})
-	if f := papertest.Field(answerWithMemory(t, receipt, m, slip("6.50")).Fields, "company"); read == "" || f.Value != "Aldous Catering" {
+	if f := fixturetest.Field(answerWithMemory(t, receipt, m, slip("6.50")).Fields, "company"); read == "" || f.Value != "Aldous Catering" {
 		t.Errorf("read %q before the correction, and afterwards %+v", read, f)
 	}
 }
 
 func TestLayoutTeachesItemColumns(t *testing.T) {
 	t.Parallel()
-	invoice := papertest.Type(t, "invoice")
+	invoice := fixturetest.Type(t, "invoice")
 	page := func(rows ...string) doc.Reading {
 		head := "Wren Atelier Ltd\nInvoice no. 778812\nBill to: Harbour Works\n\nLaboro              Kvanto              Unuo                Sumo\n"
 		return printedFrom(doc.FromText, head+strings.Join(rows, "\n"))
@@ -190,8 +190,8 @@ func TestLayoutTeachesItemColumns(t *testing.T) {
 	m := lesson.NewMemory(invoice, []lesson.Lesson{{ID: "1", Reading: first, Labels: map[string]string{"seller_name": "Wren Atelier Ltd"},
 		Tables: []doc.Field{{Name: "line_items", Type: doc.Table, Rows: [][]doc.Field{row}}}}})
 	got := answerWithMemory(t, invoice, m, page("Survey              7                   3.00               21.00", "Models              9                   5.00               45.00"))
-	items := papertest.Field(got.Fields, "line_items")
-	if len(items.Rows) != 2 || papertest.Field(items.Rows[1], "quantity").Value != "5" || !slices.Contains(items.Checks, lesson.FromTemplate) {
+	items := fixturetest.Field(got.Fields, "line_items")
+	if len(items.Rows) != 2 || fixturetest.Field(items.Rows[1], "quantity").Value != "5" || !slices.Contains(items.Checks, lesson.FromTemplate) {
 		t.Errorf("%+v", items)
 	}
 }

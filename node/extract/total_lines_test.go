@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 // describeLines returns the role, amount and rate of each line. An asterisk marks a derived amount.
@@ -106,7 +106,7 @@ func TestTotalLines(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			invoice, bill := papertest.Type(t, "invoice"), storageBill(strings.Split(c.printed, ";")...)
+			invoice, bill := fixturetest.Type(t, "invoice"), storageBill(strings.Split(c.printed, ";")...)
 			memories := map[string]*lesson.Memory{"rules": nil}
 			isExplained := !strings.Contains(c.lines, ", un")
 			if isExplained {
@@ -118,8 +118,8 @@ func TestTotalLines(t *testing.T) {
 					t.Errorf("%s: lines are %s, want %s", reader, got, c.lines)
 				}
 				for pair := range strings.FieldsSeq(c.fields) {
-					if field, want, _ := strings.Cut(pair, "="); papertest.Field(res.Fields, field).Value != want {
-						t.Errorf("%s: %s is %q, want %q", reader, field, papertest.Field(res.Fields, field).Value, want)
+					if field, want, _ := strings.Cut(pair, "="); fixturetest.Field(res.Fields, field).Value != want {
+						t.Errorf("%s: %s is %q, want %q", reader, field, fixturetest.Field(res.Fields, field).Value, want)
 					}
 				}
 				for _, f := range res.Fields {
@@ -134,7 +134,7 @@ func TestTotalLines(t *testing.T) {
 
 func TestInferredPaymentIsDoubtedBesideNewText(t *testing.T) {
 	t.Parallel()
-	invoice := papertest.Type(t, "invoice")
+	invoice := fixturetest.Type(t, "invoice")
 	bill := func(note string) doc.Reading {
 		return storageBill("Net total=100.00", "VAT 20%=20.00", "Gross total=120.00", "|", "Paid by card\n"+note+"\n")
 	}
@@ -150,7 +150,7 @@ func TestInferredPaymentIsDoubtedBesideNewText(t *testing.T) {
 func TestTaxesWithoutPrintedBases(t *testing.T) {
 	t.Parallel()
 	bill := storageBill("Subtotal=300.00", "VAT 19%=38.00", "VAT 7%=7.00", "Total=345.00")
-	lines := answerWithMemory(t, papertest.Type(t, "invoice"), nil, bill).Totals
+	lines := answerWithMemory(t, fixturetest.Type(t, "invoice"), nil, bill).Totals
 	if len(lines) != 4 || lines[1].Base != "200.00" || lines[2].Base != "100.00" {
 		t.Fatalf("lines are %+v", lines)
 	}
@@ -161,7 +161,7 @@ func TestTaxesWithoutPrintedBases(t *testing.T) {
 
 func TestReviewedStrayAmountIsANote(t *testing.T) {
 	t.Parallel()
-	invoice := papertest.Type(t, "invoice")
+	invoice := fixturetest.Type(t, "invoice")
 	bill := storageBill("Subtotal=1,000.00", "VAT 19%=190.00", "Quota=70.00", "Total=1,190.00")
 	m := lesson.NewMemory(invoice, []lesson.Lesson{approveUnchanged(t, bill)})
 	for label, want := range map[string]string{"Quota": "note 70", "Bonus": "unexplained 70"} {
@@ -174,7 +174,7 @@ func TestReviewedStrayAmountIsANote(t *testing.T) {
 
 func TestEnteredDeductionIsLearnedOnlyForItsLine(t *testing.T) {
 	t.Parallel()
-	invoice := papertest.Type(t, "invoice")
+	invoice := fixturetest.Type(t, "invoice")
 	bill := func(lines ...string) doc.Reading {
 		return storageBill(append([]string{"Subtotal=1,000.00", "VAT 20%=200.00", "Total=1,200.00"}, lines...)...)
 	}
@@ -191,7 +191,7 @@ func TestEnteredDeductionIsLearnedOnlyForItsLine(t *testing.T) {
 			"another supplier": {withText(bill(), "Fenwick", "Oakley", "Wharf", "Mill", "960", "123"), ""},
 		} {
 			fs := answerWithMemory(t, invoice, m, c.bill).Fields
-			withheld, paid := papertest.Field(fs, "withholding_total").Value, papertest.Field(fs, "prepaid_total").Value
+			withheld, paid := fixturetest.Field(fs, "withholding_total").Value, fixturetest.Field(fs, "prepaid_total").Value
 			if withheld != c.want || paid != "" {
 				t.Errorf("%s, sign %q: withheld %q and paid %q, want only %q withheld", name, sign, withheld, paid, c.want)
 			}
@@ -201,7 +201,7 @@ func TestEnteredDeductionIsLearnedOnlyForItsLine(t *testing.T) {
 
 func TestCreditEnteredAsPaymentIsDeductedOnce(t *testing.T) {
 	t.Parallel()
-	invoice := papertest.Type(t, "invoice")
+	invoice := fixturetest.Type(t, "invoice")
 	bill := storageBill("Subtotal=1,000.00", "VAT 20%=200.00", "Total=1,200.00",
 		"Credit applied=-70.00", "Amount due=1,130.00")
 	l := approveUnchanged(t, bill)
@@ -215,12 +215,12 @@ func TestCreditEnteredAsPaymentIsDeductedOnce(t *testing.T) {
 func TestDutyDoesNotFinishAsTheTax(t *testing.T) {
 	t.Parallel()
 	record := outcomes.OpenByName(t)
-	invoice := papertest.Type(t, "invoice")
+	invoice := fixturetest.Type(t, "invoice")
 	for _, label := range []string{"Imposta di bollo", "Tourist tax"} {
 		bill := storageBill("Subtotal=1,000.00", label+"=2.00", "Total=1,002.00")
 		fs := answerWithMemory(t, invoice, lesson.NewMemory(invoice, nil), bill).Fields
-		record.Check(t, label, fmt.Sprintf("tax %q; total %s", papertest.Field(fs, "tax_total").Value, outcomes.DescribeField(new(papertest.Field(fs, "gross_total")), "1002.00")))
-		if papertest.Field(fs, "tax_total").Value == "2.00" && papertest.Field(fs, "gross_total").Accepted {
+		record.Check(t, label, fmt.Sprintf("tax %q; total %s", fixturetest.Field(fs, "tax_total").Value, outcomes.DescribeField(new(fixturetest.Field(fs, "gross_total")), "1002.00")))
+		if fixturetest.Field(fs, "tax_total").Value == "2.00" && fixturetest.Field(fs, "gross_total").Accepted {
 			t.Errorf("%s is the tax of an accepted total", label)
 		}
 	}

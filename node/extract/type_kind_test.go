@@ -5,8 +5,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 )
 
 func TestGeneralTypeWithDueDateIsReadByExamples(t *testing.T) {
@@ -29,7 +29,7 @@ func TestGeneralTypeWithDueDateIsReadByExamples(t *testing.T) {
 		if got := o.knowledge[typ.Name].Memory.ReadByConfirmed(typ, document(3)); got.Examples != 3 {
 			t.Errorf("%s is read by %d examples, want 3", typ.Name, got.Examples)
 		}
-		if got := o.read(document(3)); got.Route == doc.RouteReview || papertest.Field(got.Fields, "due").Value != "2026-03-17" {
+		if got := o.read(document(3)); got.Route == doc.RouteReview || fixturetest.Field(got.Fields, "due").Value != "2026-03-17" {
 			t.Errorf("%s: route %s, holds %v, fields %+v", typ.Name, got.Route, got.Holds, got.Fields)
 		}
 	}
@@ -37,7 +37,7 @@ func TestGeneralTypeWithDueDateIsReadByExamples(t *testing.T) {
 
 func TestCopyOfTheInvoiceTypeKeepsPaymentHolds(t *testing.T) {
 	t.Parallel()
-	unstated, undated := papertest.Type(t, "invoice"), papertest.Type(t, "invoice")
+	unstated, undated := fixturetest.Type(t, "invoice"), fixturetest.Type(t, "invoice")
 	unstated.Name, unstated.Kind, undated.Name = "without_kind", "", "without_due_date"
 	undated.Fields = slices.DeleteFunc(slices.Clone(undated.Fields), func(f doc.FieldSpec) bool { return f.Role() == doc.RoleDueDate })
 	for _, typ := range []doc.Type{unstated, undated} {

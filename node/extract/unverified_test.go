@@ -5,13 +5,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/papertest"
-	"github.com/recto-edge/recto/internal/extract/read/ocr/alphabet"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/read/ocr/alphabet"
 )
 
 // answerAs extracts reading as the given type, with the rules alone.
@@ -35,7 +35,7 @@ func hasAcceptedField(r doc.Result) bool {
 
 // scannedInvoice returns a clearly read scan of an invoice with the given first line and number.
 func scannedInvoice(seller, number string) doc.Reading {
-	reading := papertest.Lines(seller, "4 Mill Road, York", "VAT number: GB 980 7806 84", "", "Invoice", "Invoice number: "+number,
+	reading := fixturetest.Lines(seller, "4 Mill Road, York", "VAT number: GB 980 7806 84", "", "Invoice", "Invoice number: "+number,
 		"Invoice date | 2026-03-14", "", "Net total | 100.00", "VAT 19 % | 19.00", "Total | 119.00 EUR")
 	reading.Pages[0].Source = doc.FromOCR
 	for i := range reading.Pages[0].Words {
@@ -116,7 +116,7 @@ func TestSeveralReceiptsOnOneSheet(t *testing.T) {
 		"same total, another day": {slices.Concat(first, gap, receipt("Cafe Lind", "13.50", "15.03.2026")), true},
 		"with its card slip":      {slices.Concat(first, gap, first), false},
 	} {
-		r := answerAs(t, "receipt", papertest.Pages(strings.Join(c.lines, "\n")))
+		r := answerAs(t, "receipt", fixturetest.Pages(strings.Join(c.lines, "\n")))
 		if asksAbout(r, "several receipts") != c.several || hasAcceptedField(r) == c.several || c.several && r.Route != doc.RouteReview {
 			t.Errorf("%s: route %s, warnings %q, fields %+v", name, r.Route, r.Warnings, r.Fields)
 		}
@@ -133,7 +133,7 @@ func TestPayeeIsNotAcceptedAsSeller(t *testing.T) {
 		"Swiss QR-bill": {swiss, "Zahlbar an\nNordkasse AG\nSeeweg 1\n8000 Zürich\n\nZahlbar durch\nHafenbau Nord AG\nKaiweg 4\n4057 Basel"},
 		"EPC code":      {"BCD\n002\n1\nSCT\n\nNordkasse AG\nDE89370400440532013000\nEUR119.00", "Nordkasse AG\nSeeweg 1\n8000 Zürich"},
 	} {
-		reading := papertest.Pages(invoice + c.details)
+		reading := fixturetest.Pages(invoice + c.details)
 		reading.Pages[0].Symbols = []doc.Symbol{{Format: "qr_code", Text: c.code, Box: doc.Box{600, 1200, 830, 1430}}}
 		r := answerAs(t, "invoice", reading)
 		if iban := r.Field("iban"); iban == nil || iban.Source != doc.FromBarcode {

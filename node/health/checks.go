@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 // Thresholds of the checks. docs/operate.md lists them.

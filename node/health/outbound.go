@@ -4,8 +4,8 @@ import (
 	"net/url"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 // checkOutbound reports the connections of a node that the outbound policy allows only for compatibility.

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 func TestOutboundWarningsAndEncryption(t *testing.T) {

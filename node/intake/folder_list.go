@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/node/store/backup"
+	"github.com/recto-edge/recto/node/sys/backupname"
 )
 
 // list gives the files of the folder and of the subfolders that name a type.
@@ -54,7 +54,7 @@ func (f *Folder) withoutProtected(names []string) []string {
 	}
 	return slices.DeleteFunc(names, func(name string) bool {
 		info, err := os.Lstat(filepath.Join(f.cfg.Dir, name))
-		_, isBackup := backup.ParseFileName(filepath.Base(name))
+		_, isBackup := backupname.Parse(filepath.Base(name))
 		if err != nil || !isBackup && !slices.ContainsFunc(protected, func(p os.FileInfo) bool { return os.SameFile(p, info) }) {
 			return false
 		}

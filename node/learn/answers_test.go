@@ -3,8 +3,8 @@ package learn
 import (
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/learned/induction"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/learned/induction"
 )
 
 func TestLearnDocument_ApprovalTeachesAMissingTable(t *testing.T) {

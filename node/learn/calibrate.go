@@ -3,9 +3,9 @@ package learn
 import (
 	"reflect"
 
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/learned/trust"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
+	"github.com/recto-edge/recto/node/extract/learned/trust"
 )
 
 // calibration caches the confidence maps and acceptance thresholds of a document type. Fitting them takes longer than

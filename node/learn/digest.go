@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/codec"
+	"github.com/recto-edge/recto/node/store/digestcodec"
 )
 
 // DigestName is the name under which the document index stores the result of Digest. Raise its number when a change
@@ -17,7 +17,7 @@ func Digest(r doc.Record, _ []byte) []byte {
 	if s.typeName == "" {
 		return nil
 	}
-	return codec.Encode(s.code)
+	return digestcodec.Encode(s.code)
 }
 
 // teacherSummary is what a Learner knows of every teacher, including those that are too old to be remembered.
@@ -38,11 +38,11 @@ func summariseTeacher(r doc.Record) teacherSummary {
 	return s
 }
 
-func (s *teacherSummary) code(c *codec.Codec) {
+func (s *teacherSummary) code(c *digestcodec.Codec) {
 	c.Strings(&s.typeName)
 	c.Time(&s.at)
 	c.Flags(&s.reviewed, &s.isAnswer)
-	codec.Slice(c, &s.verdicts, func(v *verdict, c *codec.Codec) {
+	digestcodec.Slice(c, &s.verdicts, func(v *verdict, c *digestcodec.Codec) {
 		c.Strings(&v.model, &v.value, &v.label, &v.sample.Group, &v.sample.Field)
 		c.Flags(&v.known, &v.sample.Right)
 		c.Float(&v.sample.Score)

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/codec"
+	"github.com/recto-edge/recto/node/store/digestcodec"
 )
 
 func reviewedRecord(n int) doc.Record {
@@ -23,7 +23,7 @@ func TestDigest_HoldsTheSummary(t *testing.T) {
 	t.Parallel()
 	r := reviewedRecord(1)
 	var got teacherSummary
-	if err := codec.Decode(Digest(r, nil), got.code); err != nil || len(got.verdicts) != 1 || !reflect.DeepEqual(got, summariseTeacher(r)) {
+	if err := digestcodec.Decode(Digest(r, nil), got.code); err != nil || len(got.verdicts) != 1 || !reflect.DeepEqual(got, summariseTeacher(r)) {
 		t.Errorf("got %+v, want %+v (%v)", got, summariseTeacher(r), err)
 	}
 	if r.Review = nil; Digest(r, nil) != nil {

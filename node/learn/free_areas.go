@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/learned/induction"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/learned/induction"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/learn/layoutstats"
 	"github.com/recto-edge/recto/node/store/setting"
 )

@@ -3,9 +3,9 @@ package learn
 import (
 	"fmt"
 
-	"github.com/recto-edge/recto/internal/extract/find/fields"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/find/fields"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 // minDocumentsToReplace is the number of reviewed documents that a model needs to replace a shipped one. A model

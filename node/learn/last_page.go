@@ -3,8 +3,8 @@ package learn
 import (
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/learned/template"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/learned/template"
 )
 
 // optionalLastPage returns the habit of the hold about the last page of r, if a reviewer has approved r and stated that

@@ -19,8 +19,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 

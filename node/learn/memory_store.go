@@ -14,7 +14,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 // gathered is the delay between a change of memory and its storage, so that one write covers several changes.

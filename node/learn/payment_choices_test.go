@@ -7,12 +7,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/check"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/find"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/check"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/find"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/review"
 )
 
@@ -22,10 +22,10 @@ func readInvoiceWithNote(t *testing.T, memory *lesson.Memory, supplier string, n
 }
 
 func readInvoiceFrom(t *testing.T, source doc.Source, memory *lesson.Memory, supplier string, n int, note string) (doc.Result, doc.Reading) {
-	words := papertest.Pages(fmt.Sprintf("%s\n7 Kiln Road\nDerby DE21 4AW\n\nInvoice\nInvoice number: A721%[2]d\n"+
+	words := fixturetest.Pages(fmt.Sprintf("%s\n7 Kiln Road\nDerby DE21 4AW\n\nInvoice\nInvoice number: A721%[2]d\n"+
 		"Invoice date: 1%[2]d October 2026\n\nSubtotal     £%[2]d00.00\nTotal        £%[2]d00.00\n\n%s", supplier, n, note))
 	words.Pages[0].Source = source
-	for i, w := range words.Pages[0].Words { // the prefixes of papertest.Scan
+	for i, w := range words.Pages[0].Words { // the prefixes of fixturetest.Scan
 		if text, isWeak := strings.CutPrefix(w.Text, "?"); isWeak {
 			words.Pages[0].Words[i].Text, words.Pages[0].Words[i].Weakest = text, 0.5
 		} else if text, isStruck := strings.CutPrefix(w.Text, "="); isStruck {
@@ -33,7 +33,7 @@ func readInvoiceFrom(t *testing.T, source doc.Source, memory *lesson.Memory, sup
 		}
 	}
 	d := find.Document{
-		Type: papertest.Type(t, types.Invoice), Pages: words.Pages,
+		Type: fixturetest.Type(t, types.Invoice), Pages: words.Pages,
 		Learned: func(string) lesson.Knowledge { return lesson.Knowledge{Memory: memory} },
 	}
 	return check.Result(check.Input{Document: d, Found: find.Fields(d), RequestedType: types.Invoice}), words
@@ -85,7 +85,7 @@ func TestPaymentChoicesHoldForTheSupplier(t *testing.T) {
 		}}, plain, "transfer reverse_charge", "Not subject to reverse charge.", plain},
 	} {
 		t.Run(name, func(t *testing.T) {
-			invoice, memory := papertest.Type(t, types.Invoice), &lesson.Memory{}
+			invoice, memory := fixturetest.Type(t, types.Invoice), &lesson.Memory{}
 			expect := func(supplier string, n int, note, want string) (doc.Result, doc.Reading) {
 				res, words := readInvoiceWithNote(t, memory, supplier, n, note)
 				if got := describePayment(res); got != want {

@@ -5,10 +5,10 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/find/fields"
-	"github.com/recto-edge/recto/internal/extract/learned/induction"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/find/fields"
+	"github.com/recto-edge/recto/node/extract/learned/induction"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 // A type's places (doc.FieldPlace) name documents that teach single fields, whatever their state. Their examples are

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 // maxQuickCatchUp is the number of documents that a node learns without reporting that it is behind. Documents that

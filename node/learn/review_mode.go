@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/types"
 )
 
 // maxLayoutPrecision is the accuracy target that confirmed layouts can no longer meet.

@@ -4,9 +4,9 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/learned/trust"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
+	"github.com/recto-edge/recto/node/extract/learned/trust"
 )
 
 // ReviewSamples returns the data for measuring a model's accuracy on a document type. The samples are the model's

@@ -9,10 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/layout"
-	"github.com/recto-edge/recto/internal/extract/core/value"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/layout"
+	"github.com/recto-edge/recto/node/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 // A trained model holds text of its documents: learned labels, and the vendors of its held-back predictions. Training

@@ -7,12 +7,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/payment"
-	"github.com/recto-edge/recto/internal/extract/core/totals"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/payment"
+	"github.com/recto-edge/recto/node/extract/core/totals"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/review"
 )
 
@@ -32,7 +32,7 @@ func (s *supplierSeries) read(n int, note string) (res doc.Result) {
 
 // approve approves res, the last invoice, with one entered field, and learns from it.
 func (s *supplierSeries) approve(res doc.Result, field, value string) *doc.Result {
-	invoice, r := papertest.Type(s.t, types.Invoice), doc.Record{State: doc.StateReview, Result: &res}
+	invoice, r := fixturetest.Type(s.t, types.Invoice), doc.Record{State: doc.StateReview, Result: &res}
 	r.ID = doc.ID(res.Facts().Number)
 	r, err := review.Correct(r, invoice, s.words, doc.Correction{Approve: true, Fields: map[string]*string{field: &value}}, "ann", time.Now())
 	if err != nil {

@@ -7,13 +7,13 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/check/final"
-	"github.com/recto-edge/recto/internal/extract/core/payment"
-	"github.com/recto-edge/recto/internal/extract/core/totals"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/check/final"
+	"github.com/recto-edge/recto/node/extract/core/payment"
+	"github.com/recto-edge/recto/node/extract/core/totals"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/review"
 )
 
@@ -52,7 +52,7 @@ func TestSettlementIsAskedAndRemembered(t *testing.T) {
 		"paid without a trace":  {{due, transfer + assumed, none}, {due, asks, transfer}, {due, transfer + chose, ""}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			invoice, memory := papertest.Type(t, types.Invoice), &lesson.Memory{}
+			invoice, memory := fixturetest.Type(t, types.Invoice), &lesson.Memory{}
 			for i, s := range steps {
 				total := fmt.Sprintf("%d00.00", i+3)
 				res, words := readInvoiceWithNote(t, memory, "Corngarth Fittings Ltd", i+3, strings.ReplaceAll(s.note, "TOTAL", "£"+total))
@@ -101,7 +101,7 @@ func TestSettlementIsAskedAndRemembered(t *testing.T) {
 func TestSettlementChoiceAgainstZeroBalance(t *testing.T) {
 	res, words := readInvoiceWithNote(t, &lesson.Memory{}, "Corngarth Fittings Ltd", 3, "Paid by card   £300.00\nAmount due   £0.00")
 	approve := func(r doc.Record, fields map[string]*string) doc.Record {
-		next, err := review.Correct(r, papertest.Type(t, types.Invoice), words, doc.Correction{Approve: true, Fields: fields}, "ann", time.Now())
+		next, err := review.Correct(r, fixturetest.Type(t, types.Invoice), words, doc.Correction{Approve: true, Fields: fields}, "ann", time.Now())
 		if err != nil {
 			t.Fatal(err)
 		}

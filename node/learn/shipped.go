@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"sync"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 // ShippedModels returns the built-in models by type name. All callers share the result, and must not modify it.

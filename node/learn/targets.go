@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/learned/trust"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
+	"github.com/recto-edge/recto/node/extract/learned/trust"
 )
 
 // verdict is one value that was picked before a person looked, and whether it was

@@ -5,9 +5,9 @@ import (
 	"reflect"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 // A target of one field says nothing about the others: they are accepted as before.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/codec"
+	"github.com/recto-edge/recto/node/store/digestcodec"
 )
 
 // typeCache holds the document types for the duration of a catch-up.
@@ -83,7 +83,7 @@ func (l *Learner) updateTeachers(ctx context.Context, c changes, types typeCache
 // are remembered need.
 func (l *Learner) restoreTeacher(id doc.ID, digest []byte) error {
 	var s teacherSummary
-	if err := codec.Decode(digest, s.code); err != nil {
+	if err := digestcodec.Decode(digest, s.code); err != nil {
 		return fmt.Errorf("document %s: %w", id, err)
 	}
 	l.mu.Lock()

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/learned/template"
-	"github.com/recto-edge/recto/internal/extract/learned/wording"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
+	"github.com/recto-edge/recto/node/extract/learned/template"
+	"github.com/recto-edge/recto/node/extract/learned/wording"
 	"github.com/recto-edge/recto/node/store/wipe"
 )
 

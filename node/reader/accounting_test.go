@@ -9,14 +9,14 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
 )
 
 // Folders of the fixtures.
 const (
 	accountingFiles = "testdata/accounting/"
-	mailFiles       = "../../internal/extract/read/decode/testdata/mail/"
+	mailFiles       = "../extract/read/decode/testdata/mail/"
 	listFiles       = "../review/suppliers/list/testdata/"
 )
 

@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/store/cache"
 )
 
 // Read returns the extraction result for a file, from the cache if possible.
@@ -38,7 +38,7 @@ func (r *Reader) Read(ctx context.Context, in extract.Input) (extract.Output, er
 	}
 	cacheable = cacheable && !slices.ContainsFunc(words.Reading.Pages, hasRecogniserFailure)
 	if cacheable && in.Password == "" && len(out.Parts) == 0 { // not if split: the parts must be returned each time
-		if err := r.cache.PutResult(key, sight.WithoutFormerText(out.Result)); err != nil {
+		if err := r.cache.PutResult(key, accessscope.WithoutFormerText(out.Result)); err != nil {
 			r.log.Warn("cannot cache extraction result; it will be recomputed", "error", err)
 		}
 	}

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 // TestStoredCalibration compares calibration.json with a new fit. RECTO_CALIBRATION=write rewrites the file.

@@ -6,7 +6,7 @@ import (
 	"sync"
 
 	"github.com/recto-edge/recto/embedded/zxing"
-	"github.com/recto-edge/recto/internal/extract/read/symbol"
+	"github.com/recto-edge/recto/node/extract/read/symbol"
 )
 
 // codeReader is the barcode engine as extract wants one: neither knows the other.

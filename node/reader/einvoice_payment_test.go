@@ -7,13 +7,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/lookup"
-	"github.com/recto-edge/recto/internal/extract/core/payment"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/read/einvoice"
-	"github.com/recto-edge/recto/internal/extract/rules/terms"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/core/lookup"
+	"github.com/recto-edge/recto/node/extract/core/payment"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/read/einvoice"
+	"github.com/recto-edge/recto/node/extract/rules/terms"
 	"github.com/recto-edge/recto/node/reader"
 )
 
@@ -57,7 +57,7 @@ func xmlOf(short string) string {
 // checkPayments reads a fixture of package einvoice for each case. edit inserts the case's XML.
 func checkPayments(t *testing.T, fixture string, edit func(file, xml string) string, cases []paymentCase) {
 	t.Helper()
-	file, err := os.ReadFile("../../internal/extract/read/einvoice/testdata/" + fixture + ".xml")
+	file, err := os.ReadFile("../extract/read/einvoice/testdata/" + fixture + ".xml")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -397,7 +397,7 @@ func TestStatementsBesideThePaymentMeansOfCII(t *testing.T) {
 func TestEveryPaymentMeansTextIsWording(t *testing.T) {
 	t.Parallel()
 	const named = `<PaymentMeans><PaymentMeansCode name="%s">30</PaymentMeansCode><InstructionNote>%s</InstructionNote></PaymentMeans>`
-	file, err := os.ReadFile("../../internal/extract/read/einvoice/testdata/ubl_invoice.xml")
+	file, err := os.ReadFile("../extract/read/einvoice/testdata/ubl_invoice.xml")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -19,11 +19,11 @@ import (
 	"golang.org/x/image/math/f64"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/extract"
-	"github.com/recto-edge/recto/node/internal/outcome"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
+	"github.com/recto-edge/recto/node/result"
 )
 
 // randomPartsTable returns the page content of a table for partsSchema, and its rows. The cells are short and far apart, so
@@ -166,7 +166,7 @@ func TestWatermarksHoldEveryType(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			doubts := outcome.Of(known, doc.Record{Result: &out.Result}, false).DataDoubts
+			doubts := result.Of(known, doc.Record{Result: &out.Result}, false).DataDoubts
 			isDoubt := slices.ContainsFunc(doubts, func(d doc.ExtractionProblem) bool {
 				return d.Code == string(doc.HoldNewMark) && strings.Contains(d.Message, text) && strings.Contains(d.Message, "A watermark")
 			})

@@ -7,11 +7,11 @@ import (
 	"os"
 	"sync"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/learned/trust"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
+	"github.com/recto-edge/recto/node/extract/learned/trust"
 )
 
 // DefaultTarget is the accuracy target for accepted values until an admin changes it: at most 4 errors in 100,

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/core/types"
 )
 
 // TestKnowledge_NamesModelsBeforeTheyAreLoaded: the name that an answer carries must be

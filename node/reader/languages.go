@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/read/ocr/alphabet"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/read/ocr/alphabet"
 )
 
 // WithLanguages returns a Reader that expects other languages in images; see Config.Languages. It shares the engines and

@@ -2,7 +2,7 @@ package reader
 
 import (
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/outcome"
+	"github.com/recto-edge/recto/node/result"
 )
 
 // Outcome has the plain values of a file, the verdict on them and the payment instruction, as a node reports them.
@@ -22,7 +22,7 @@ func (f FileResult) Outcome(t doc.Type, needsModel bool) (out Outcome) {
 	case t.Name == "":
 		out.Record.Result, out.Short.Type, out.Short.Warnings = f.Result, f.Type, f.Warnings
 	default:
-		file := outcome.OfFile(t, *f.Result, f.DetectedType, needsModel)
+		file := result.OfFile(t, *f.Result, f.DetectedType, needsModel)
 		out = Outcome{Record: file.Record(), Full: file.Full(), Short: file.Short()}
 	}
 	out.Short.Name = f.File

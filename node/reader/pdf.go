@@ -6,8 +6,8 @@ import (
 	"io"
 
 	"github.com/recto-edge/recto/embedded/pdfium"
-	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/read/decode"
 )
 
 // pdfEngine is PDFium as decode wants a PDF engine: neither knows the other.

@@ -16,14 +16,14 @@ import (
 	"github.com/recto-edge/recto/embedded/onnx"
 	"github.com/recto-edge/recto/embedded/pdfium"
 	"github.com/recto-edge/recto/embedded/wasmcode"
-	"github.com/recto-edge/recto/internal/extract/read/decode"
-	"github.com/recto-edge/recto/internal/extract/read/ocr"
-	"github.com/recto-edge/recto/internal/extract/read/ocr/tesseract"
-	"github.com/recto-edge/recto/internal/ocrcache"
-	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/read/decode"
+	"github.com/recto-edge/recto/node/extract/read/ocr"
+	"github.com/recto-edge/recto/node/extract/read/ocr/tesseract"
 	"github.com/recto-edge/recto/node/reader/limits"
+	"github.com/recto-edge/recto/node/reader/ocrcache"
+	"github.com/recto-edge/recto/node/store/cache"
 )
 
 // Limits bounds the resources that one file may use.

@@ -4,8 +4,8 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 
-	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/store/cache"
 )
 
 // regionCache is the node's cache as the extract.RegionCache of one file.

@@ -13,9 +13,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/reader"
+	"github.com/recto-edge/recto/node/store/cache"
 )
 
 // countingCache is an extract.RegionCache that counts the regions that had to be read.

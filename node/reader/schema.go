@@ -10,9 +10,9 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/core/types"
 )
 
 // builtInKnowledge returns the built-in models. What a node has learned is not used with a schema, because it comes

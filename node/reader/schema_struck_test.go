@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
 )
 
 func TestStruckOutValueIsLeftOutOrADoubt(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"github.com/recto-edge/recto/embedded/durable"
-	"github.com/recto-edge/recto/internal/extract/detect/split"
+	"github.com/recto-edge/recto/node/extract/detect/split"
 )
 
 // WriteSeparator writes a separator sheet to print as PDF. With typ, the document

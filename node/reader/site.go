@@ -6,8 +6,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/review/suppliers/list"
 )
 
@@ -19,9 +19,9 @@ type MasterDataFiles struct {
 
 // Open loads the files. It returns nil if they list no company or supplier. If note is not nil, it receives a
 // summary of the supplier import, including the number of skipped rows.
-func (f MasterDataFiles) Open(note func(string)) (*site.MasterData, error) {
+func (f MasterDataFiles) Open(note func(string)) (*masterdata.MasterData, error) {
 	var about struct {
-		Companies []site.Company `json:"companies"`
+		Companies []masterdata.Company `json:"companies"`
 	}
 	if f.Site != "" {
 		b, err := os.ReadFile(f.Site)
@@ -37,7 +37,7 @@ func (f MasterDataFiles) Open(note func(string)) (*site.MasterData, error) {
 			}
 		}
 	}
-	var suppliers []site.Supplier
+	var suppliers []masterdata.Supplier
 	if f.Suppliers != "" {
 		b, err := os.ReadFile(f.Suppliers)
 		if err != nil {
@@ -59,5 +59,5 @@ func (f MasterDataFiles) Open(note func(string)) (*site.MasterData, error) {
 	if len(about.Companies)+len(suppliers) == 0 {
 		return nil, nil
 	}
-	return site.New(about.Companies, suppliers), nil
+	return masterdata.New(about.Companies, suppliers), nil
 }

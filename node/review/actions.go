@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/derive"
+	"github.com/recto-edge/recto/node/result/derive"
 	"github.com/recto-edge/recto/node/review/decision"
 )
 

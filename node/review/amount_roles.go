@@ -4,10 +4,10 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/lookup"
-	"github.com/recto-edge/recto/internal/extract/core/totals"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/lookup"
+	"github.com/recto-edge/recto/node/extract/core/totals"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // fieldRoles are the roles of a loose amount that add the amount to a field.

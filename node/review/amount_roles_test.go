@@ -3,14 +3,14 @@ package review
 import (
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/totals"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/totals"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 )
 
 func TestRoleOfCountedAmountDeductsItOnce(t *testing.T) {
 	t.Parallel()
-	invoice, box := papertest.Type(t, "invoice"), doc.Box{100, 100, 160, 120}
+	invoice, box := fixturetest.Type(t, "invoice"), doc.Box{100, 100, 160, 120}
 	for _, role := range []doc.TotalRole{doc.TotalNote, doc.TotalPayment, doc.TotalRetention} {
 		r := doc.Result{Type: invoice.Name, Fields: []doc.Field{
 			{Name: totals.FieldGross, Type: doc.Money, Value: "120.00"},
@@ -30,7 +30,7 @@ func TestRoleOfCountedAmountDeductsItOnce(t *testing.T) {
 
 func TestRolesMayAnswerEachEntryOfOnePlace(t *testing.T) {
 	t.Parallel()
-	invoice, box := papertest.Type(t, "invoice"), doc.Box{100, 100, 160, 120}
+	invoice, box := fixturetest.Type(t, "invoice"), doc.Box{100, 100, 160, 120}
 	for second, isValid := range map[doc.TotalRole]bool{doc.TotalPayment: true, doc.TotalNote: false} {
 		amount := doc.LooseAmount{Amount: "45.00", Page: 1, Box: box}
 		r := doc.Result{

@@ -3,12 +3,12 @@ package review
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/lookup"
-	"github.com/recto-edge/recto/internal/extract/core/payment"
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/totals"
-	"github.com/recto-edge/recto/internal/extract/rules/terms"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/lookup"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/payment"
+	"github.com/recto-edge/recto/node/extract/core/totals"
+	"github.com/recto-edge/recto/node/extract/rules/terms"
 )
 
 // answerChange describes which payment answers of an invoice a correction has changed.
@@ -24,7 +24,7 @@ type answerChange struct {
 // choiceComparers maps each question about the payment instruction to a test for the same answer.
 var choiceComparers = map[doc.WarningCode]func(a, b doc.PaymentInstruction) bool{
 	doc.WarnPayeeUnconfirmed: func(a, b doc.PaymentInstruction) bool {
-		return a.Account == b.Account || site.SameAccount(a.Account, b.Account)
+		return a.Account == b.Account || masterdata.SameAccount(a.Account, b.Account)
 	},
 	doc.WarnDebitUnconfirmed:         func(a, b doc.PaymentInstruction) bool { return a.Method == b.Method },
 	doc.WarnPaymentUnconfirmed:       func(a, b doc.PaymentInstruction) bool { return a.Method == b.Method },

@@ -3,8 +3,8 @@ package review
 import (
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/payment"
 )
 
 func TestCorrectionWithdrawsASharedAnswer(t *testing.T) {

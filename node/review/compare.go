@@ -3,8 +3,8 @@ package review
 import (
 	"context"
 
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 // maxCompared is the maximum number of models in one comparison.

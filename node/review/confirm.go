@@ -4,13 +4,13 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/check/ink"
-	"github.com/recto-edge/recto/internal/extract/check/lineitems"
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/core/payment"
-	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/derive"
+	"github.com/recto-edge/recto/node/extract/check/ink"
+	"github.com/recto-edge/recto/node/extract/check/lineitems"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/core/payment"
+	"github.com/recto-edge/recto/node/extract/find/fields"
+	"github.com/recto-edge/recto/node/result/derive"
 )
 
 // Confirm gives a result in which labelled fields are as a person said: the value

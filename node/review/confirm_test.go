@@ -3,8 +3,8 @@ package review
 import (
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/find/fields"
 )
 
 func TestConfirm_GivesTheOnlyAmountThePrintedCurrency(t *testing.T) {

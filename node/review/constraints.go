@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
 )
 
 // applyWithConstraints is like apply, but a correction that enters a value which breaks a constraint is no approval, and

@@ -3,11 +3,11 @@ package review
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/totals"
-	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/derive"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/totals"
+	"github.com/recto-edge/recto/node/extract/find/fields"
+	"github.com/recto-edge/recto/node/result/derive"
 )
 
 // IsContradiction reports whether a warning concerns a correction that the page or the settings contradict.
@@ -21,7 +21,7 @@ func IsContradiction(code doc.WarningCode) bool {
 func (s *Service) warnAboutContradictions(t doc.Type, words doc.Reading, before doc.Result, after *doc.Result) {
 	baseline := fields.Baseline{Type: t, Fields: before.Fields, Pages: words.Pages}
 	if s.Companies != nil {
-		baseline.MasterData = site.New(s.Companies(), nil)
+		baseline.MasterData = masterdata.New(s.Companies(), nil)
 	}
 	warnings := slices.DeleteFunc(after.AllWarnings(), func(w doc.Warning) bool {
 		return IsContradiction(w.Code) && !slices.Equal(before.Values(w.Params["field"]), after.Values(w.Params["field"]))

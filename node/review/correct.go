@@ -5,15 +5,15 @@ import (
 	"slices"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/check/ink"
-	"github.com/recto-edge/recto/internal/extract/check/lineitems"
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/core/layout"
-	"github.com/recto-edge/recto/internal/extract/core/payment"
-	"github.com/recto-edge/recto/internal/extract/find/fields"
-	"github.com/recto-edge/recto/internal/extract/learned/induction"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/derive"
+	"github.com/recto-edge/recto/node/extract/check/ink"
+	"github.com/recto-edge/recto/node/extract/check/lineitems"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/core/layout"
+	"github.com/recto-edge/recto/node/extract/core/payment"
+	"github.com/recto-edge/recto/node/extract/find/fields"
+	"github.com/recto-edge/recto/node/extract/learned/induction"
+	"github.com/recto-edge/recto/node/result/derive"
 )
 
 // Names of checks that a person's word leaves on a field.

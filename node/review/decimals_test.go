@@ -4,14 +4,14 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/find/fields"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/find/fields"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 )
 
 func TestCorrect_AmountHasTheDecimalsOfItsCurrency(t *testing.T) {
 	t.Parallel()
-	typ := papertest.Type(t, "invoice")
+	typ := fixturetest.Type(t, "invoice")
 	for _, c := range []struct{ printed, currency, text, want string }{
 		{"131.775 OMR", "", "131.776", "131.776"},
 		{"131.775 OMR", "", "131.5", "131.500"},
@@ -25,7 +25,7 @@ func TestCorrect_AmountHasTheDecimalsOfItsCurrency(t *testing.T) {
 		{"131.78 EUR", "", "131.775", ""},
 		{"131.775 OMR", "EUR", "131.5", "131.50"},
 	} {
-		words := papertest.Lines("Invoice", "Total | "+c.printed)
+		words := fixturetest.Lines("Invoice", "Total | "+c.printed)
 		rec := doc.Record{State: doc.StateReview, Result: &doc.Result{Type: typ.Name, Fields: fields.Pick(words, typ)}}
 		correction := doc.Correction{Fields: map[string]*string{"gross_total": &c.text}}
 		if c.currency != "" {
@@ -48,7 +48,7 @@ func TestSums_AddAmountsWithDifferentDecimals(t *testing.T) {
 	for name, v := range map[string]string{"net_total": "125.50", "tax_total": "6.275", "gross_total": "131.775"} {
 		r.Fields = append(r.Fields, doc.Field{Name: name, Type: doc.Money, Value: v})
 	}
-	if sum := Sums(papertest.Type(t, "invoice"), r)[0]; sum.Wrong || sum.Comes != "131.775" {
+	if sum := Sums(fixturetest.Type(t, "invoice"), r)[0]; sum.Wrong || sum.Comes != "131.775" {
 		t.Errorf("got %+v", sum)
 	}
 }

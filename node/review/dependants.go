@@ -8,13 +8,13 @@ import (
 	"slices"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/core/payment"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/learned/template"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/core/payment"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
+	"github.com/recto-edge/recto/node/extract/learned/template"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/review/ledger"
 )
@@ -55,7 +55,7 @@ func (s *Service) reopenAfterCorrection(ctx context.Context, before, after doc.R
 // not nil, only the dependants of these answers are reopened. It covers documents outside the reviewer's access scope,
 // because they were read with the same template.
 func (s *Service) reopenDependants(ctx context.Context, before, after doc.Record, answers *answerChange) error {
-	ctx = sight.Unrestricted(ctx)
+	ctx = accessscope.Unrestricted(ctx)
 	typeName, since := before.Result.Type, before.ReceivedAt // any earlier review of the document may have given the answers
 	switch {
 	case answers == nil:

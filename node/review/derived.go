@@ -3,9 +3,9 @@ package review
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/find/fields"
 )
 
 // pinEnteredValues handles a correction that names a derived field with its current value, although the field's inputs

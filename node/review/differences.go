@@ -3,8 +3,8 @@ package review
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
 )
 
 // On a route of language models, a result contains one answer, and offers what the other models have read instead. This

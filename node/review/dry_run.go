@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/derive"
+	"github.com/recto-edge/recto/node/result/derive"
 )
 
 // DryRun is the outcome of a correction that is not stored.

@@ -3,9 +3,9 @@ package review
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/rules/validate"
 )
 
 // markReviewed records that a reviewer entered or confirmed f, including its cells.

@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/check/lineitems"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/learned/induction"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/check/lineitems"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/learned/induction"
 )
 
 // MaxGridTableRows is the number of a table's rows that the grid of a type shows.

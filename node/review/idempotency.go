@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/pageedit"
+	"github.com/recto-edge/recto/node/doc/pageedit"
 )
 
 // awaitEarlierAttempt waits until this node runs no other review of the document with idempotencyKey. The caller must

@@ -5,12 +5,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/extract"
-	output "github.com/recto-edge/recto/node/internal/outcome"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
+	output "github.com/recto-edge/recto/node/result"
 )
 
 func TestCorrect_HandwrittenForm(t *testing.T) {
@@ -20,7 +20,7 @@ func TestCorrect_HandwrittenForm(t *testing.T) {
 		t.Fatal(err)
 	}
 	typ.Needed = []string{"quantity"}
-	all, pages := []doc.Type{typ}, papertest.Scan("Ordered:|600", "", "Quantity:|?~510", "", "", "", "Remarks:|######")
+	all, pages := []doc.Type{typ}, fixturetest.Scan("Ordered:|600", "", "Quantity:|?~510", "", "", "", "Remarks:|######")
 	read, err := extract.New(extract.Config{}).Answer(extract.WordsFromPages(pages), extract.Question{Type: typ.Name, Types: all})
 	if err != nil {
 		t.Fatal(err)
@@ -60,10 +60,10 @@ func TestCorrect_HandwrittenForm(t *testing.T) {
 
 func TestCorrect_StruckOutTotalSettlesTheAmountDue(t *testing.T) {
 	t.Parallel()
-	typ := papertest.Type(t, types.Invoice)
-	pages := papertest.Scan("Thornwick Joinery Ltd", "Invoice", "Invoice number: TJ-20418", "Subtotal|£640.00", "VAT 20%|£128.00", "Total|=£768.00")
+	typ := fixturetest.Type(t, types.Invoice)
+	pages := fixturetest.Scan("Thornwick Joinery Ltd", "Invoice", "Invoice number: TJ-20418", "Subtotal|£640.00", "VAT 20%|£128.00", "Total|=£768.00")
 	read, err := extract.New(extract.Config{}).Answer(extract.WordsFromPages(pages), extract.Question{Type: typ.Name, Types: types.Shipped()})
-	if err != nil || !papertest.Field(read.Result.Fields, "due_total").NeedsImage() {
+	if err != nil || !fixturetest.Field(read.Result.Fields, "due_total").NeedsImage() {
 		t.Fatalf("got %+v, %v", read.Result.Fields, err)
 	}
 	for _, total := range []string{"768.00", "690.00"} {
@@ -72,7 +72,7 @@ func TestCorrect_StruckOutTotalSettlesTheAmountDue(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if due := papertest.Field(next.Result.Fields, "due_total"); due.Value != total || due.NeedsImage() {
+		if due := fixturetest.Field(next.Result.Fields, "due_total"); due.Value != total || due.NeedsImage() {
 			t.Errorf("%s: got %+v", total, due)
 		}
 	}

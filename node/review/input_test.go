@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/find/fields"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/find/fields"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 )
 
 // enter corrects the field and the cell of a document that prints both as printed.
@@ -18,7 +18,7 @@ func enter(ft doc.FieldType, printed, text string) (field, cell *doc.Field, err 
 			{Name: "material", Type: doc.Text, Labels: []string{"material"}}, {Name: "load", Type: ft, Labels: []string{"load"}},
 		}},
 	}}
-	words := papertest.Lines("Payload | "+printed, "", "", "Material | Load", "Gravel | "+printed)
+	words := fixturetest.Lines("Payload | "+printed, "", "", "Material | Load", "Gravel | "+printed)
 	rec := doc.Record{State: doc.StateReview, Result: &doc.Result{Type: typ.Name, Fields: fields.Pick(words, typ)}}
 	c := doc.Correction{Fields: map[string]*string{"payload": &text}, Rows: map[string][]map[string]string{"loads": {{"material": "Gravel", "load": text}}}}
 	next, err := Correct(rec, typ, words, c, "anna", time.Now())
@@ -31,7 +31,7 @@ func enter(ft doc.FieldType, printed, text string) (field, cell *doc.Field, err 
 
 func TestCorrect_EnteredValueIsEqualOrRefused(t *testing.T) {
 	t.Parallel()
-	values, stored := papertest.PrintedValues(t, 300), 0
+	values, stored := fixturetest.PrintedValues(t, 300), 0
 	for _, v := range values {
 		field, cell, err := enter(v.Type, v.Plain, v.Text)
 		switch {
@@ -78,7 +78,7 @@ func TestCorrect_KeepsOrChangesTheUnit(t *testing.T) {
 func TestCorrect_MissingNumberGetsThePrintedUnit(t *testing.T) {
 	t.Parallel()
 	typ := doc.Type{Name: "ticket", Fields: []doc.FieldSpec{{Name: "net_weight", Type: doc.Number}}}
-	words := papertest.Lines("Payload | 13440 kg", "Axles | 4")
+	words := fixturetest.Lines("Payload | 13440 kg", "Axles | 4")
 	for text, want := range map[string]string{"13440": "kg", "13440 lb": "lb", "4": "", "13.44": ""} {
 		rec := doc.Record{State: doc.StateReview, Result: &doc.Result{Type: typ.Name}}
 		next, err := Correct(rec, typ, words, doc.Correction{Fields: map[string]*string{"net_weight": &text}}, "anna", time.Now())

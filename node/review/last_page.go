@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // AuditLastPage is the detail in the audit event of an approval which states that the last page is not needed.
@@ -17,7 +17,7 @@ func MayDismissLastPage(ctx context.Context, r doc.Record) bool {
 		return false
 	}
 	_, lacksLastPage := r.Result.LastPageHold()
-	return lacksLastPage && sight.FromContext(ctx).CoversType(r.Result.Type)
+	return lacksLastPage && accessscope.FromContext(ctx).CoversType(r.Result.Type)
 }
 
 // checkLastPageStatement returns an error if c states that the last page is not needed, but may not do so for r.

@@ -3,8 +3,8 @@ package review
 import (
 	"sync"
 
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 // maxLearnedEntries is the number of documents for which the outcome of learning is cached. It can be small,

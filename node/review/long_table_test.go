@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/find/fields"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/find/fields"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 var berthsType = doc.Type{Name: "berths", Fields: []doc.FieldSpec{
@@ -34,7 +34,7 @@ func berthLog(count int) doc.Reading {
 		}
 		pages = append(pages, page.String())
 	}
-	return papertest.Pages(pages...)
+	return fixturetest.Pages(pages...)
 }
 
 // BenchmarkApproveLongTable measures the approval of a table with one deleted row and one edited cell, and learning

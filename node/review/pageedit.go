@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/internal/pageedit"
+	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/doc/pageedit"
 	"github.com/recto-edge/recto/node/review/decision"
 )
 
@@ -27,7 +27,7 @@ func (s *Service) EditPages(ctx context.Context, id doc.ID, req ActionRequest, d
 	if single, err := s.confirmSingle(ctx, id, req, cut); single.ID != "" || err != nil {
 		return single, err
 	}
-	return s.commitPageEdit(ctx, sight.FromContext(ctx), id, req, func(current doc.Record) (*doc.Cut, error) {
+	return s.commitPageEdit(ctx, accessscope.FromContext(ctx), id, req, func(current doc.Record) (*doc.Cut, error) {
 		for _, d := range cut.Documents {
 			if d.Type != "" {
 				if _, err := s.reviewedType(ctx, current, d.Type); err != nil {
@@ -49,7 +49,7 @@ func (s *Service) JoinDocuments(ctx context.Context, id doc.ID, req ActionReques
 	case len(with) == 0 || len(slices.Compact(slices.Sorted(slices.Values(ids)))) < len(ids):
 		return doc.Record{}, doc.Errorf(doc.Invalid, "a join needs at least two documents: name each of them once")
 	}
-	return s.commitPageEdit(ctx, sight.FromContext(ctx), id, req, func(current doc.Record) (*doc.Cut, error) {
+	return s.commitPageEdit(ctx, accessscope.FromContext(ctx), id, req, func(current doc.Record) (*doc.Cut, error) {
 		if pageedit.MakesParts(current) {
 			return nil, s.editedFurtherError(ctx, current)
 		}
@@ -74,9 +74,9 @@ func (s *Service) JoinDocuments(ctx context.Context, id doc.ID, req ActionReques
 // revision is the commit point: if this node dies afterwards, the worker changes the other documents. The anchor must be in
 // anchorScope, and the other documents in the scope of ctx.
 func (s *Service) commitPageEdit(
-	ctx context.Context, anchorScope sight.Scope, id doc.ID, req ActionRequest, makeCut func(current doc.Record) (*doc.Cut, error),
+	ctx context.Context, anchorScope accessscope.Scope, id doc.ID, req ActionRequest, makeCut func(current doc.Record) (*doc.Cut, error),
 ) (doc.Record, error) {
-	current, replayed, err := s.loadForUpdate(sight.NewContext(ctx, anchorScope), id, req.Revision, req.Once)
+	current, replayed, err := s.loadForUpdate(accessscope.NewContext(ctx, anchorScope), id, req.Revision, req.Once)
 	if err != nil {
 		return doc.Record{}, err
 	}
@@ -100,7 +100,7 @@ func (s *Service) commitPageEdit(
 	}
 	seq, err := s.Records.Append(ctx, next)
 	if err != nil {
-		return s.resolveAppendConflict(sight.NewContext(ctx, anchorScope), id, req.Once, err)
+		return s.resolveAppendConflict(accessscope.NewContext(ctx, anchorScope), id, req.Once, err)
 	}
 	if err := s.Records.Wait(ctx, seq); err != nil {
 		return next, err
@@ -111,7 +111,7 @@ func (s *Service) commitPageEdit(
 // SyncPageEdit brings the sources and parts of anchor, which this node must have indexed, in line with its latest edit.
 // It leaves conflicts to the worker, which waits or rolls the edit back. Errors: Unavailable.
 func (s *Service) SyncPageEdit(ctx context.Context, anchor doc.Record) error {
-	ctx = sight.Unrestricted(ctx)
+	ctx = accessscope.Unrestricted(ctx)
 	for anchor.State != doc.StateErased {
 		if err := s.syncDocuments(ctx, anchor); err != nil && doc.CodeOf(err) != doc.Conflict {
 			return err

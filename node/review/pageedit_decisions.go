@@ -6,11 +6,11 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/internal/lineage"
-	"github.com/recto-edge/recto/node/internal/pageedit"
+	"github.com/recto-edge/recto/node/doc/pageedit"
 	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/store/lineage"
 )
 
 // This file keeps an edit of pages, or its undo, from discarding a reviewer's decision about a document that had the pages.
@@ -47,7 +47,7 @@ func (s *Service) decisionsSince(ctx context.Context, r doc.Record, since time.T
 	if s.Lineage == nil {
 		return nil, nil
 	}
-	ctx = sight.Unrestricted(ctx)
+	ctx = accessscope.Unrestricted(ctx)
 	relatives, err := lineage.Relatives(ctx, s.Lineage, r.ID)
 	if err != nil {
 		return nil, err
@@ -70,7 +70,7 @@ func (s *Service) holdRestoredFile(ctx context.Context, before doc.Record, next 
 	if len(pageedit.Parts(before)) == 0 || next.Result == nil || lifecycle.IsContainer(*next) {
 		return nil
 	}
-	own, err := s.lastOwnRevision(sight.Unrestricted(ctx), before.ID)
+	own, err := s.lastOwnRevision(accessscope.Unrestricted(ctx), before.ID)
 	if err != nil {
 		return err
 	}

@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/internal/pageedit"
+	"github.com/recto-edge/recto/node/doc/pageedit"
 )
 
 // This file refuses the edits of pages that would evade a legal hold, an access scope or an erasure, or that would put a
@@ -18,7 +18,7 @@ var errPartsOutOfScope = doc.Errorf(doc.Forbidden, "the file contains documents 
 
 // checkPageEdit returns an error unless the caller may change the anchor from the revision current to the edit in next.
 func (s *Service) checkPageEdit(ctx context.Context, current, next doc.Record) error {
-	all := sight.Unrestricted(ctx)
+	all := accessscope.Unrestricted(ctx)
 	if s.RequirePageEdits != nil && (pageedit.IsMoreThanSplit(current) || pageedit.IsMoreThanSplit(next)) {
 		if err := s.RequirePageEdits(); err != nil {
 			return err
@@ -48,7 +48,7 @@ func (s *Service) checkPageEdit(ctx context.Context, current, next doc.Record) e
 
 // checkChange returns an error unless the caller may make one of the changes that the edit of anchor requires.
 func (s *Service) checkChange(ctx context.Context, anchor doc.Record, c change) error {
-	r, err := s.Records.Get(sight.Unrestricted(ctx), c.id)
+	r, err := s.Records.Get(accessscope.Unrestricted(ctx), c.id)
 	if doc.CodeOf(err) == doc.NotFound {
 		return nil
 	}
@@ -83,7 +83,7 @@ func (s *Service) checkConflicts(ctx context.Context, anchor doc.Record, c chang
 func (s *Service) editedFurtherError(ctx context.Context, r doc.Record) error {
 	anchor := r
 	if r.ReplacedBy != "" {
-		anchor, _ = s.Records.Get(sight.Unrestricted(ctx), r.ReplacedBy) // without it, the message names no document
+		anchor, _ = s.Records.Get(accessscope.Unrestricted(ctx), r.ReplacedBy) // without it, the message names no document
 	}
 	for _, id := range anchor.Children {
 		if _, err := s.Records.Get(ctx, id); err == nil {
@@ -103,7 +103,7 @@ func (s *Service) checkHold(ctx context.Context, id doc.ID) error {
 	switch {
 	case doc.CodeOf(err) != doc.Conflict:
 		return err
-	case sight.FromContext(ctx).Equal(sight.Nobody): // the document may be outside the reader's access scope
+	case accessscope.FromContext(ctx).Equal(accessscope.Nobody): // the document may be outside the reader's access scope
 		return doc.Errorf(doc.Conflict, "one of the documents is under legal hold")
 	}
 	return doc.Errorf(doc.Conflict, "the pages of document %s cannot be edited, because it is under legal hold: have the hold released first", id)

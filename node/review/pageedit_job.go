@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/internal/pageedit"
+	"github.com/recto-edge/recto/node/doc/pageedit"
 	"github.com/recto-edge/recto/node/review/decision"
 )
 
@@ -81,7 +81,7 @@ func (s *Service) currentDocuments(ctx context.Context, files map[doc.ID]doc.Rec
 			holders = append(holders, holder{file, pageedit.AllPages(file), id})
 		}
 		for i, d := range parts {
-			part, err := s.Records.Get(sight.Unrestricted(ctx), file.Children[i])
+			part, err := s.Records.Get(accessscope.Unrestricted(ctx), file.Children[i])
 			if err != nil && doc.CodeOf(err) != doc.NotFound {
 				return nil, err
 			}
@@ -190,7 +190,7 @@ func (s *Service) AdoptPart(ctx context.Context, anchor doc.Record, id doc.ID, a
 	case part.Parent == anchor.ID:
 		return s.applyChange(ctx, anchor, change{restorePart, id, &a})
 	case part.ReplacedBy != "":
-		return s.editedFurtherError(sight.NewContext(ctx, sight.Nobody), part)
+		return s.editedFurtherError(accessscope.NewContext(ctx, accessscope.Nobody), part)
 	case !lifecycle.IsReplaced(part):
 		return nil
 	}
@@ -255,7 +255,7 @@ func (s *Service) madeParts(ctx context.Context, id doc.ID) (parts []doc.ID, err
 		if err != nil && doc.CodeOf(err) != doc.NotFound {
 			return nil, err
 		}
-		if r.Parent == id && r.Channel == sight.BatchChannel {
+		if r.Parent == id && r.Channel == accessscope.BatchChannel {
 			parts = append(parts, other)
 		}
 	}

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/internal/pageedit"
+	"github.com/recto-edge/recto/node/doc/pageedit"
 	"github.com/recto-edge/recto/node/review/decision"
 )
 
@@ -174,7 +174,7 @@ func (s *Service) applyChange(ctx context.Context, anchor doc.Record, c change) 
 			return err
 		}
 		// The error may become a warning of the anchor, which names nothing that its readers may not see.
-		if err := s.checkConflicts(sight.NewContext(ctx, sight.Nobody), anchor, c, r); err != nil {
+		if err := s.checkConflicts(accessscope.NewContext(ctx, accessscope.Nobody), anchor, c, r); err != nil {
 			return err
 		}
 		next, err := s.changedRevision(ctx, anchor, c, r)
@@ -215,7 +215,7 @@ func (s *Service) changedRevision(ctx context.Context, anchor doc.Record, c chan
 	case c.kind == replacePart:
 		return s.obsoleteRevision(ctx, r, by)
 	case c.kind == restorePart && (r.ReplacedBy != "" || pageedit.MakesParts(r)):
-		return r, s.editedFurtherError(sight.NewContext(ctx, sight.Nobody), r)
+		return r, s.editedFurtherError(accessscope.NewContext(ctx, accessscope.Nobody), r)
 	case !r.State.Settled():
 		return r, pageedit.ErrBusy
 	case c.kind == restorePart:

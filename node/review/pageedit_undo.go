@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/internal/pageedit"
+	"github.com/recto-edge/recto/node/doc/pageedit"
 )
 
 // UndoPageEdit reverts the last edit of pages, and returns the anchor's queued revision. id is the anchor, a document that
@@ -19,7 +19,7 @@ func (s *Service) UndoPageEdit(ctx context.Context, id doc.ID, req ActionRequest
 	if err != nil {
 		return doc.Record{}, err
 	}
-	all, scope := sight.Unrestricted(ctx), sight.FromContext(ctx)
+	all, scope := accessscope.Unrestricted(ctx), accessscope.FromContext(ctx)
 	anchorID, err := s.findAnchor(all, named, req.Once)
 	if err != nil {
 		return doc.Record{}, err
@@ -58,7 +58,7 @@ func (s *Service) UndoPageEdit(ctx context.Context, id doc.ID, req ActionRequest
 	if req.Revision = anchor.Revision; replayed != nil {
 		req.Revision = 0
 	}
-	undone, err := s.undoLastEdit(ctx, sight.Scope{}, anchorID, req)
+	undone, err := s.undoLastEdit(ctx, accessscope.Scope{}, anchorID, req)
 	undone.Name = scope.DisplayName(undone, func(id doc.ID) (doc.Record, bool) {
 		r, err := s.Records.Get(all, id)
 		return r, err == nil
@@ -68,9 +68,9 @@ func (s *Service) UndoPageEdit(ctx context.Context, id doc.ID, req ActionRequest
 
 // undoLastEdit gives the anchor id, which must be in anchorScope, the Cut that it had before its last edit. An edit that
 // was rolled back or undone does not count.
-func (s *Service) undoLastEdit(ctx context.Context, anchorScope sight.Scope, id doc.ID, req ActionRequest) (doc.Record, error) {
+func (s *Service) undoLastEdit(ctx context.Context, anchorScope accessscope.Scope, id doc.ID, req ActionRequest) (doc.Record, error) {
 	return s.commitPageEdit(ctx, anchorScope, id, req, func(doc.Record) (*doc.Cut, error) {
-		revisions, err := s.Records.Revisions(sight.Unrestricted(ctx), id)
+		revisions, err := s.Records.Revisions(accessscope.Unrestricted(ctx), id)
 		if err != nil {
 			return nil, err
 		}
@@ -126,7 +126,7 @@ func (s *Service) findAnchor(ctx context.Context, r doc.Record, idempotencyKey s
 			return old.ReplacedBy, err
 		}
 	}
-	isPart := r.Parent != "" && r.Channel == sight.BatchChannel
+	isPart := r.Parent != "" && r.Channel == accessscope.BatchChannel
 	switch {
 	case r.ReplacedBy != "":
 		return r.ReplacedBy, nil
@@ -144,10 +144,10 @@ func (s *Service) checkAnchorScope(ctx context.Context, id doc.ID) error {
 	if _, err := s.Records.Get(ctx, id); doc.CodeOf(err) != doc.NotFound {
 		return err
 	}
-	revisions, err := s.Records.Revisions(sight.Unrestricted(ctx), id)
+	revisions, err := s.Records.Revisions(accessscope.Unrestricted(ctx), id)
 	for _, r := range slices.Backward(revisions) {
 		if r.State.Settled() && !lifecycle.IsContainer(r) {
-			if sight.FromContext(ctx).At(r.ReceivedAt).Allows(r.Kind(), r.Sender) {
+			if accessscope.FromContext(ctx).At(r.ReceivedAt).Allows(r.Kind(), r.Sender) {
 				return nil
 			}
 			break
@@ -158,7 +158,7 @@ func (s *Service) checkAnchorScope(ctx context.Context, id doc.ID) error {
 
 // releaseFromErasedAnchor restores a source whose anchor was erased before the edit had made any document.
 func (s *Service) releaseFromErasedAnchor(ctx context.Context, source, anchor doc.Record, req ActionRequest) (doc.Record, error) {
-	made, err := s.madeParts(sight.Unrestricted(ctx), anchor.ID)
+	made, err := s.madeParts(accessscope.Unrestricted(ctx), anchor.ID)
 	if err != nil {
 		return doc.Record{}, err
 	}
@@ -167,7 +167,7 @@ func (s *Service) releaseFromErasedAnchor(ctx context.Context, source, anchor do
 	}
 	anchor.By = req.By
 	for _, id := range append(slices.Clone(source.Children), source.ID) {
-		if err := s.applyChange(sight.Unrestricted(ctx), anchor, change{kind: releaseSource, id: id}); err != nil {
+		if err := s.applyChange(accessscope.Unrestricted(ctx), anchor, change{kind: releaseSource, id: id}); err != nil {
 			return doc.Record{}, err
 		}
 	}

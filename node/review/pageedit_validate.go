@@ -7,8 +7,8 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/internal/lineage"
-	"github.com/recto-edge/recto/node/internal/pageedit"
+	"github.com/recto-edge/recto/node/doc/pageedit"
+	"github.com/recto-edge/recto/node/store/lineage"
 )
 
 // This file checks that an edit of pages is well-formed, and loses no page.

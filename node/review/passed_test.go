@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/rules/validate"
 )
 
 var billType = doc.Type{Name: "bill", Needed: []string{"net", "tax", "gross"}, Checks: []string{"net+tax=gross"}, Fields: []doc.FieldSpec{

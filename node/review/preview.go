@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
+	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/review/decision"
 )
 

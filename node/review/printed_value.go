@@ -5,8 +5,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/find/fields"
 	"github.com/recto-edge/recto/node/review/internal/clicked"
 )
 

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -78,7 +78,7 @@ func (d *Dispatcher) queueWithMaxAge(ctx context.Context, reviewer Reviewer, fil
 	switch {
 	case filter.Sample:
 		all, err = d.Samples(ctx)
-	case sight.FromContext(ctx).IsRestricted(): // the cached list is only for unrestricted access scopes
+	case accessscope.FromContext(ctx).IsRestricted(): // the cached list is only for unrestricted access scopes
 		all, err = d.listWaiting(ctx)
 	default:
 		all, err = d.waiting.get(ctx, maxAge, d.Records.Applied, d.listWaiting)
@@ -149,7 +149,7 @@ func priorityRank(s doc.Summary) int {
 // updateCachedLists patches the cached lists after a reviewer on this node has acted on a document, so that the
 // next request need not wait for a rebuild.
 func (d *Dispatcher) updateCachedLists(ctx context.Context, id doc.ID) {
-	current, err := d.Records.Get(sight.Unrestricted(ctx), id)
+	current, err := d.Records.Get(accessscope.Unrestricted(ctx), id)
 	d.waiting.patch(func(all []doc.Summary) ([]doc.Summary, bool) {
 		i := slices.IndexFunc(all, func(s doc.Summary) bool { return s.ID == id })
 		awaitsReview := err != nil || current.State == doc.StateReview

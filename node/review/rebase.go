@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/export/booking"
-	"github.com/recto-edge/recto/node/internal/derive"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/result/booking"
+	"github.com/recto-edge/recto/node/result/derive"
 )
 
 // A language model may answer while a reviewer has the document open. This file applies the reviewer's correction on top

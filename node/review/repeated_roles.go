@@ -1,9 +1,9 @@
 package review
 
 import (
-	"github.com/recto-edge/recto/internal/extract/core/lookup"
-	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/lookup"
+	"github.com/recto-edge/recto/node/extract/core/totals"
 )
 
 // After a reviewer has replaced an assumed role, the supplier's next invoice can have the amount in two fields: the rules

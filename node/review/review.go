@@ -14,14 +14,14 @@ import (
 	"sync"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/internal/derive"
-	"github.com/recto-edge/recto/node/internal/lineage"
-	"github.com/recto-edge/recto/node/internal/typechange"
+	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/doctypes/typechange"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
+	"github.com/recto-edge/recto/node/result/derive"
 	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/store/lineage"
 )
 
 // Records provides access to document records.
@@ -95,7 +95,7 @@ type Service struct {
 	Lineage lineage.Records
 
 	// Companies returns the organisation's own companies. It may be nil.
-	Companies func() []site.Company
+	Companies func() []masterdata.Company
 
 	learned learnedCache
 	running sync.Map // see awaitEarlierAttempt
@@ -343,5 +343,5 @@ func (s *Service) withReviewedResult(ctx context.Context, r doc.Record) (doc.Rec
 // MayRememberBuyer reports whether the caller's answer about a buyer may hold for later invoices. The caller's access
 // scope must cover all invoices, because the answer releases invoices from any source.
 func MayRememberBuyer(ctx context.Context) bool {
-	return sight.FromContext(ctx).CoversType(doc.TypeBooked)
+	return accessscope.FromContext(ctx).CoversType(doc.TypeBooked)
 }

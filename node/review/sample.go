@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // Samples are drawn from the last two weeks of documents, and the list is cached for a minute.
@@ -41,7 +41,7 @@ func (d *Dispatcher) randomSample(ctx context.Context) ([]doc.Summary, error) {
 		slices.Reverse(all)
 		return all, err
 	}
-	if sight.FromContext(ctx).IsRestricted() { // the cached list is only for unrestricted access scopes
+	if accessscope.FromContext(ctx).IsRestricted() { // the cached list is only for unrestricted access scopes
 		return find(ctx)
 	}
 	return d.samples.get(ctx, sampleMaxAge, nil, find)

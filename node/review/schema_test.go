@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
 )
 
 func TestCorrect_ImportedTypeStaysInItsShape(t *testing.T) {
@@ -23,7 +23,7 @@ func TestCorrect_ImportedTypeStaysInItsShape(t *testing.T) {
 			{Name: "fees", Type: doc.Text, Value: `{"a":1}`, Source: doc.FromLLMLocal, Parts: []doc.Field{{Name: "/a", Page: 1, Raw: "1"}}},
 			{Name: "notes", Type: doc.Text, Value: "two\nlines", Source: doc.FromLLMLocal},
 		}}}
-		next, err := Correct(rec, typ, papertest.Lines("Lease"), c, "anna", time.Now())
+		next, err := Correct(rec, typ, fixturetest.Lines("Lease"), c, "anna", time.Now())
 		if err != nil {
 			return jsonschema.Shaped{}, err
 		}

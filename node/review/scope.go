@@ -3,8 +3,8 @@ package review
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/rules/validate"
 )
 
 // reviewScope states what a correction means for the fields that it does not change.

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
 )
 
 func TestApprovalLeavesUnaskedValuesUnverified(t *testing.T) {

@@ -4,9 +4,9 @@ import (
 	"math/big"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
-	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/rules/validate"
 )
 
 // Sum is the result of one of a document type's arithmetic checks on a document.

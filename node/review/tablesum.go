@@ -3,9 +3,9 @@ package review
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/rules/validate"
 )
 
 // einvoiceSumChecks names, by the role of a table, the check that the e-invoice reader records on the table's total.

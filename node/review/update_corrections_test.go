@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/typechange"
+	"github.com/recto-edge/recto/node/doctypes/typechange"
 )
 
 // slipOf parses values such as "zip#=012 items:name=Nut,n=1;name=Bolt,n=2" into a type and its extraction. A name is

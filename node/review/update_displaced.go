@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
 )
 
 // An entered value that a new format cannot hold is displaced: it becomes an alternative, and the document waits. The

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/typechange"
+	"github.com/recto-edge/recto/node/doctypes/typechange"
 )
 
 func TestUpdateOfApprovedDocument(t *testing.T) {

@@ -6,14 +6,14 @@ import (
 	"fmt"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // ReopenAfterRejection reopens the invoices that relied on the answers of an invoice which the revision r has rejected:
 // r itself, or an invoice that r replaces as a correction. If r itself is rejected, the documents that it displaced are
 // restored. It does nothing for any other revision, and may be repeated.
 func (s *Service) ReopenAfterRejection(ctx context.Context, r doc.Record) error {
-	ctx = sight.Unrestricted(context.WithoutCancel(ctx))
+	ctx = accessscope.Unrestricted(context.WithoutCancel(ctx))
 	withdraw := func(invoice doc.Record) error {
 		if invoice.State != doc.StateFailed || invoice.Reason == nil || invoice.Reason.Detail != doc.DetailRejected {
 			return nil

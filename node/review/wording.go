@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/payment"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/extract/core/payment"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/review/ledger"
 )
@@ -41,7 +41,7 @@ func (rl *WordingReleaser) Run(ctx context.Context) {
 	if rl.tested == nil {
 		return
 	}
-	ctx, isComplete := sight.Unrestricted(ctx), time.Since(rl.changed) > wordingWindow
+	ctx, isComplete := accessscope.Unrestricted(ctx), time.Since(rl.changed) > wordingWindow
 	q := doc.Query{Type: doc.TypeBooked, State: doc.StateReview, Limit: ledger.ScanBatch, CountTo: 1}
 	for more := true; more; more = q.Cursor != "" {
 		list, err := d.Records.List(ctx, q)

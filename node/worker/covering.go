@@ -5,9 +5,9 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/extract/read/decode"
 )
 
 // maxCoveringCache limits the size of a coveringCache, in bytes.
@@ -17,7 +17,7 @@ const maxCoveringCache = 32 << 20
 // contain those emails. It reads their original files, which hold the only stored copy, regardless of the access scope.
 // [decode.CoveringTextOmitted] stands for a container that is erased or cannot be read. Callers must not store the text.
 func (w *Worker) CoveringText(ctx context.Context, r doc.Record) (text string, emails []doc.ID) {
-	ctx = sight.Unrestricted(ctx)
+	ctx = accessscope.Unrestricted(ctx)
 	s := coveringSearch{worker: w, seen: map[doc.ID]bool{r.ID: true}}
 	isMerged := func(warning doc.Warning) bool { return warning.Code == doc.WarnPartsMerged }
 	if r.Result != nil && slices.ContainsFunc(r.Result.WarningDetails, isMerged) { // this spares opening other files

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/read"
+	"github.com/recto-edge/recto/node/extract/read"
 	"github.com/recto-edge/recto/node/store/blob"
 )
 

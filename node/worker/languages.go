@@ -6,8 +6,8 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/recto-edge/recto/internal/extract/read/ocr/alphabet"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/read/ocr/alphabet"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/store/setting"
 )

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/reader"
+	"github.com/recto-edge/recto/node/store/cache"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 

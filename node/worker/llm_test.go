@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/store/queue"
 )
 
@@ -102,8 +102,8 @@ func TestJob_ComparesTheAccountOfAModel(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	known := site.New([]site.Company{{Identity: site.Identity{Name: "Brise Kontor GmbH"}, Accounts: []string{own}}}, []site.Supplier{{
-		Number: "70001", Identity: site.Identity{Name: "Nordlicht Bürobedarf GmbH", Phones: []string{"+494066969120"}}, Accounts: []site.Account{{Number: listed, Trusted: true}},
+	known := masterdata.New([]masterdata.Company{{Identity: masterdata.Identity{Name: "Brise Kontor GmbH"}, Accounts: []string{own}}}, []masterdata.Supplier{{
+		Number: "70001", Identity: masterdata.Identity{Name: "Nordlicht Bürobedarf GmbH", Phones: []string{"+494066969120"}}, Accounts: []masterdata.Account{{Number: listed, Trusted: true}},
 	}})
 	for account, want := range map[string]doc.State{listed: doc.StateDone, foreign: doc.StateReview, own: doc.StateReview} {
 		s := &surroundings{known: known}
@@ -117,7 +117,7 @@ func TestJob_ComparesTheAccountOfAModel(t *testing.T) {
 		if last.Result.Facts().Supplier != "70001" {
 			t.Errorf("%s: the sender is %+v", account, last.Result.Supplier)
 		}
-		if changed := want == doc.StateReview; last.State != want || f.Accepted == changed || slices.Contains(f.FailedChecks, site.AccountChanged) != changed ||
+		if changed := want == doc.StateReview; last.State != want || f.Accepted == changed || slices.Contains(f.FailedChecks, masterdata.AccountChanged) != changed ||
 			slices.ContainsFunc(last.Result.Warnings, func(w string) bool { return strings.Contains(w, "+494066969120") }) != changed {
 			t.Errorf("%s: %s, %+v, %q", account, last.State, f, last.Result.Warnings)
 		}

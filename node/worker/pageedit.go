@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/pageedit"
 	"github.com/recto-edge/recto/node/extract"
-	"github.com/recto-edge/recto/node/internal/pageedit"
 	"github.com/recto-edge/recto/node/reader"
 )
 

@@ -34,7 +34,7 @@ func (l *partLog) Submit(_ context.Context, r io.Reader, _ doc.Delivery) (doc.Re
 
 func TestPartOfAnEarlierReleaseKeepsItsID(t *testing.T) {
 	t.Parallel()
-	content, err := os.ReadFile("../../internal/extract/read/decode/testdata/shared-images.pdf")
+	content, err := os.ReadFile("../extract/read/decode/testdata/shared-images.pdf")
 	if err != nil {
 		t.Fatal(err)
 	}

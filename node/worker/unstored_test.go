@@ -86,7 +86,7 @@ func TestUnstored_HelperYieldsTheSameResult(t *testing.T) {
 		"e-mail": []byte("From: a@example.com\r\nTo: b@example.com\r\nSubject: Lease\r\nMIME-Version: 1.0\r\n\r\nThe lease ends in May.\r\n"),
 	}
 	for name, path := range map[string]string{
-		"PDF": "packaging/samples/receipt-cafe.pdf", "hybrid": "packaging/samples/e-invoice-zugferd.pdf", "XML": "internal/extract/read/einvoice/testdata/cii.xml",
+		"PDF": "packaging/samples/receipt-cafe.pdf", "hybrid": "packaging/samples/e-invoice-zugferd.pdf", "XML": "node/extract/read/einvoice/testdata/cii.xml",
 	} {
 		var err error
 		if files[name], err = os.ReadFile("../../" + path); err != nil {

@@ -4,13 +4,13 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/read/decode"
-	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/pageedit"
 	"github.com/recto-edge/recto/node/extract"
-	"github.com/recto-edge/recto/node/internal/pageedit"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
+	"github.com/recto-edge/recto/node/extract/read/decode"
 	"github.com/recto-edge/recto/node/reader"
+	"github.com/recto-edge/recto/node/store/cache"
 )
 
 // PageText returns the text of a document's pages, from this or another node's cache or by reading them again. It

@@ -13,13 +13,13 @@ import (
 	"sync"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/cache"
 	"github.com/recto-edge/recto/node/store/queue"
 	"github.com/recto-edge/recto/node/sys/background"
 )
@@ -75,7 +75,7 @@ type Decider interface {
 // MasterData provides the organisation's companies and suppliers.
 type MasterData interface {
 	// MasterData returns the organisation's own companies and its suppliers.
-	MasterData() *site.MasterData
+	MasterData() *masterdata.MasterData
 }
 
 // Completer fills in uncertain fields by means of LLM requests.

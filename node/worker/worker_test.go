@@ -13,14 +13,14 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/cache"
 	"github.com/recto-edge/recto/node/store/queue"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
@@ -35,7 +35,7 @@ type surroundings struct {
 	appended []doc.Record
 	gone     string            // name of a model that was dropped
 	bytes    map[string][]byte // by key
-	known    *site.MasterData
+	known    *masterdata.MasterData
 }
 
 type openFile struct {
@@ -92,7 +92,7 @@ func (s *surroundings) For(_ context.Context, r doc.Record) (map[string]lesson.K
 	return nil, nil
 }
 func (s *surroundings) PreserveReview(context.Context, doc.Record, *doc.Record) error { return nil }
-func (s *surroundings) MasterData() *site.MasterData                                  { return s.known }
+func (s *surroundings) MasterData() *masterdata.MasterData                            { return s.known }
 func (s *surroundings) Up() []string                                                  { return nil }
 func (s *surroundings) IdlePeers() []string                                           { return nil }
 func (s *surroundings) Post(context.Context, string, string, any, int64, any) error   { return nil }

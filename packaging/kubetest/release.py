@@ -23,7 +23,7 @@ from control_plane import (
 from kubelet import Kubelet, Pod
 
 CHART = "packaging/chart"
-INVOICE = Path("internal/extract/read/einvoice/testdata/cii.xml")  # cheap to process
+INVOICE = Path("node/extract/read/einvoice/testdata/cii.xml")  # cheap to process
 UPLOAD_INTERVAL = 2  # seconds
 
 

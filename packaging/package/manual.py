@@ -18,7 +18,7 @@ EXTRAS = [
     "SECURITY.md",
     "embedded/onnx/models/NOTICE",
     "embedded/onnx/models/README.md",
-    "internal/extract/core/types/models/README.md",
+    "node/extract/core/types/models/README.md",
     "packaging/chart/values.yaml",
     "packaging/compose.yml",
     "packaging/compose/*",

@@ -4,7 +4,7 @@ import (
 	"flag"
 	"strings"
 
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // scopeFlags holds the flags that set the access scope of a user or an API key.
@@ -17,12 +17,12 @@ func (f *scopeFlags) register(fs *flag.FlagSet, subcommands string) {
 }
 
 // scope returns the access scope that the flags describe.
-func (f *scopeFlags) scope() sight.Scope {
-	return sight.Scope{Types: strings.Split(f.types, ","), Sources: strings.Split(f.sources, ",")}.Clean()
+func (f *scopeFlags) scope() accessscope.Scope {
+	return accessscope.Scope{Types: strings.Split(f.types, ","), Sources: strings.Split(f.sources, ",")}.Clean()
 }
 
 // describeScope returns the types and sources of an access scope as text, or "all documents" if it is unlimited.
-func describeScope(scope sight.Scope) string {
+func describeScope(scope accessscope.Scope) string {
 	if !scope.IsRestricted() {
 		return "all documents"
 	}
@@ -30,7 +30,7 @@ func describeScope(scope sight.Scope) string {
 }
 
 // describeOptionalScope is like describeScope, and treats nil as unlimited.
-func describeOptionalScope(scope *sight.Scope) string {
+func describeOptionalScope(scope *accessscope.Scope) string {
 	if scope == nil {
 		return "all documents"
 	}

@@ -9,7 +9,7 @@ import (
 	"io"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
-	"github.com/recto-edge/recto/node/store/backup"
+	"github.com/recto-edge/recto/node/backup"
 )
 
 // runBackup implements "recto backup": it saves a full or incremental backup to a file, optionally encrypted, or

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
-	"github.com/recto-edge/recto/node/store/backup"
+	"github.com/recto-edge/recto/node/backup"
 )
 
 // copyBackup copies a backup stream from src to dst. It returns the backup's manifest, which

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/recto-edge/recto/node/store/backup"
+	"github.com/recto-edge/recto/node/backup"
 )
 
 func TestIncompleteBackupReplacesNoFile(t *testing.T) {

@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/node/backup"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc/recovery"
-	"github.com/recto-edge/recto/node/store/backup"
 )
 
 // runRestore implements "recto backup restore": it uploads backup files to a node, oldest first.

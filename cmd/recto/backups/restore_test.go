@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/node/store/backup"
+	"github.com/recto-edge/recto/node/backup"
 )
 
 func TestCheckChain(t *testing.T) {

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"errors"
 
-	"github.com/recto-edge/recto/internal/extract/core/entered"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/entered"
 )
 
 // ParseMicros parses an amount such as 2.50 or 1,000 into millionths of a currency unit.

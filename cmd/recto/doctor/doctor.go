@@ -17,17 +17,17 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/durable"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/blob/s3err"
 	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 // Severity is the severity of a finding.

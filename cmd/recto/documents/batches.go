@@ -13,10 +13,10 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
-	"github.com/recto-edge/recto/internal/english"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/sys/english"
 )
 
 // batchCommand is one run of "recto export batches".

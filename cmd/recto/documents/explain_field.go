@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/core/types"
 )
 
 // cellPath matches a row such as items[2] or a cell such as items[2].unit_price, as in doc.Result.UnverifiedFields.

@@ -8,9 +8,9 @@ import (
 	"text/tabwriter"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/detect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/detect"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 

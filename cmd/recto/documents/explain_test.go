@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
-	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
 )
 
 // serveBills serves a document type and records in several states, as a node does, and returns the address.

@@ -14,12 +14,12 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
-	"github.com/recto-edge/recto/internal/english"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/export/filename"
 	"github.com/recto-edge/recto/node/export/rendition"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
 	"github.com/recto-edge/recto/node/reader"
+	"github.com/recto-edge/recto/node/sys/english"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 

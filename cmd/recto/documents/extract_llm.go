@@ -13,10 +13,10 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/standalone"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 // slowModelTimeout is the default time limit of a request to a compatible server, which may run on a CPU.

@@ -10,7 +10,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
 	"github.com/recto-edge/recto/node/llm/standalone"
 	"github.com/recto-edge/recto/node/reader"
 )

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/recto-edge/recto/internal/extract/core/locale"
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/core/locale"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/reader"
 )
 
@@ -48,7 +48,7 @@ func (a adviser) advise(r reader.FileResult, spec doc.FieldSpec) string {
 		return "" // extraction has reported the same error
 	}
 	companies, suppliers := q.Site.Companies(), q.Site.Suppliers()
-	settles := func(with *site.MasterData) bool {
+	settles := func(with *masterdata.MasterData) bool {
 		q.Type, q.Site = r.Type, with
 		out, err := extract.New(extract.Config{}).Answer(extract.WordsFromPages(*r.Reading), q)
 		again := out.Result.Field(spec.Name)
@@ -56,14 +56,14 @@ func (a adviser) advise(r reader.FileResult, spec doc.FieldSpec) string {
 	}
 	switch {
 	case spec.Role() == doc.RoleSellerName && f.Value != "":
-		listed := site.Supplier{Identity: site.Identity{Name: f.Value}}
-		if settles(site.New(companies, append(slices.Clip(suppliers), listed))) {
+		listed := masterdata.Supplier{Identity: masterdata.Identity{Name: f.Value}}
+		if settles(masterdata.New(companies, append(slices.Clip(suppliers), listed))) {
 			return fmt.Sprintf(supplierRemedy, f.Value)
 		}
 	case len(companies) > 0 && companies[0].Country != "":
 	case spec.Type == doc.Currency || f.Type == doc.Date:
 		country := guessCountry(*r.Result)
-		if settles(site.New([]site.Company{{Identity: site.Identity{Country: country}}}, suppliers)) {
+		if settles(masterdata.New([]masterdata.Company{{Identity: masterdata.Identity{Country: country}}}, suppliers)) {
 			return fmt.Sprintf(siteRemedy, country)
 		}
 	}

@@ -13,12 +13,12 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/extract/core/layout"
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
+	"github.com/recto-edge/recto/node/extract/core/layout"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/core/value"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/prompt"
 	"github.com/recto-edge/recto/node/llm/standalone"
@@ -80,7 +80,7 @@ func (s sampleInvoice) isRight(field, got string) bool {
 	spec, _ := s.document.Type.Field(field)
 	return slices.ContainsFunc(append([]string{s.Fields[field]}, s.Also[field]...), func(want string) bool {
 		hasTitle := strings.HasSuffix(got, ". "+want) // "M. Jean Roux" is the same person
-		return value.Equal(spec.Type, got, want) || spec.Type == doc.Name && (site.SameName(got, want) || hasTitle)
+		return value.Equal(spec.Type, got, want) || spec.Type == doc.Name && (masterdata.SameName(got, want) || hasTitle)
 	})
 }
 

@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
-	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/read/decode"
 )
 
 const joinUsage = "make one document of the files, in the order given: append, interleave (fronts, then backs) or " +

@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
-	"github.com/recto-edge/recto/internal/ocrcache"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/config"
@@ -23,6 +22,7 @@ import (
 	"github.com/recto-edge/recto/node/learn/eval"
 	"github.com/recto-edge/recto/node/learn/replay"
 	"github.com/recto-edge/recto/node/learn/training"
+	"github.com/recto-edge/recto/node/reader/ocrcache"
 )
 
 // replayFlags lists the flags of "recto learning eval" that apply to a replay.

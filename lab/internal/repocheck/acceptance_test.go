@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/sourcetest"
+	"github.com/recto-edge/recto/lab/sourcetest"
 )
 
 // derivedMembers are the members of doc.Field that package accept derives from evidence, and the evidence itself.
@@ -15,25 +15,25 @@ var derivedMembers = []string{"Accepted", "Passed", "Checks", "FailedChecks", "E
 
 // otherWrites lists the assignments to such a name that do not decide about a field, by file.
 var otherWrites = map[string][]string{
-	"node/doc/table.go":         {"fs[i].Accepted", "row[k].Accepted"}, // the deprecated AcceptTables, which Recto does not call
-	"node/api/reviewui/view.go": {"f.FailedChecks"},                    // hides a harmless mismatch in a copy for display
-	"node/doc/sight/former.go":  {"r.Result.Fields[i].Evidence"},       // removes a quote from another document
+	"node/doc/table.go":              {"fs[i].Accepted", "row[k].Accepted"}, // the deprecated AcceptTables, which Recto does not call
+	"node/api/reviewui/view.go":      {"f.FailedChecks"},                    // hides a harmless mismatch in a copy for display
+	"node/doc/accessscope/former.go": {"r.Result.Fields[i].Evidence"},       // removes a quote from another document
 	// These are members of other types.
-	"node/api/doctypes/form.go":           {"t.Checks"},
-	"node/api/health.go":                  {"view.Checks"},
-	"node/doctypes/jsonschema/doubts.go":  {"v.Evidence", "v.Accepted"},
-	"internal/extract/detect/evidence.go": {"x.Evidence"},
-	"node/health/health.go":               {"r.Checks"},
-	"node/health/monitor.go":              {"report.Checks"},
-	"node/internal/typechange/rename.go":  {"after.Checks"},
-	"node/learn/curve.go":                 {"step.Accepted"},
-	"node/learn/eval/score.go":            {"m.Accepted"},
+	"node/api/doctypes/form.go":          {"t.Checks"},
+	"node/api/health.go":                 {"view.Checks"},
+	"node/extract/jsonschema/doubts.go":  {"v.Evidence", "v.Accepted"},
+	"node/extract/detect/evidence.go":    {"x.Evidence"},
+	"node/health/health.go":              {"r.Checks"},
+	"node/health/monitor.go":             {"report.Checks"},
+	"node/doctypes/typechange/rename.go": {"after.Checks"},
+	"node/learn/curve.go":                {"step.Accepted"},
+	"node/learn/eval/score.go":           {"m.Accepted"},
 }
 
 func TestOnlyPackageAcceptDecidesAboutValues(t *testing.T) {
 	t.Parallel()
 	for _, s := range sourcetest.Files(t) {
-		if s.IsTest || strings.HasSuffix(s.Package, "/ledgertest") || s.Package == "internal/extract/core/accept" {
+		if s.IsTest || strings.HasSuffix(s.Package, "/ledgertest") || s.Package == "node/extract/core/accept" {
 			continue
 		}
 		ast.Inspect(s.Syntax, func(n ast.Node) bool {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/sourcetest"
+	"github.com/recto-edge/recto/lab/sourcetest"
 )
 
 // forbidden calls (the two pack commands and embedded/precompile are programs of the build): selector, where it is allowed, and why it is forbidden.
@@ -16,7 +16,7 @@ var forbidden = []struct {
 	tests     bool // also in tests
 	why       string
 }{
-	{"os", "WriteFile", []string{"embedded/durable", "embedded/heic/build/pack", "embedded/onnx/pack", "embedded/precompile", "internal/sourcetest", "lab/data", "lab/testrun", "node/e2e/nodetest/outcomes", "node/e2e/nodetest/promise"}, false, "data files are written by embedded/durable alone"},
+	{"os", "WriteFile", []string{"embedded/durable", "embedded/heic/build/pack", "embedded/onnx/pack", "embedded/precompile", "lab/sourcetest", "lab/data", "lab/testrun", "node/e2e/nodetest/outcomes", "node/e2e/nodetest/promise"}, false, "data files are written by embedded/durable alone"},
 	{"os", "Exit", []string{"cmd", "lab/chaos/cmd", "lab/data", "lab/demo", "lab/floors/check", "lab/growth", "lab/internal/idle", "lab/models", "lab/rules", "lab/series", "lab/standin", "lab/testrun", "embedded/heic/build/pack", "embedded/onnx/pack", "embedded/precompile"}, false, "only main ends the process"},
 	{"log", "Fatal", nil, false, "only main ends the process"},
 	{"time", "Sleep", []string{"embedded", "cluster", "lab/internal/idle", "node/client"}, false, "wait for events or a timer with a context"},

@@ -5,14 +5,14 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/sourcetest"
+	"github.com/recto-edge/recto/lab/sourcetest"
 )
 
 // TestOnlyTheDecisionFinishesDocuments fails if another package assigns, returns or moves to the state done.
 func TestOnlyTheDecisionFinishesDocuments(t *testing.T) {
 	t.Parallel()
-	exempt := []string{"node/review/decision", "lab", "node/export/booking", "node/export/datev", "node/export/templates"} // exports only query by state
-	exempt = append(exempt, "node/internal/outcome")                                                                       // judges a copy for the decision, and stores nothing
+	exempt := []string{"node/review/decision", "lab", "node/result/booking", "node/export/datev", "node/export/templates"} // exports only query by state
+	exempt = append(exempt, "node/result")                                                                                 // judges a copy for the decision, and stores nothing
 	for _, s := range sourcetest.Files(t) {
 		if s.IsTest || slices.ContainsFunc(exempt, func(folder string) bool { return sourcetest.Within(s.Package, folder) }) {
 			continue

@@ -7,15 +7,15 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/sourcetest"
+	"github.com/recto-edge/recto/lab/sourcetest"
 )
 
 // dialers are the packages that may open connections, and to whom. What documents hold
-// leaves the site through internal/outbound alone; every other one has a destination of its own
+// leaves the site through node/sys/outbound alone; every other one has a destination of its own
 // that an admin named, or stays on this machine.
 var dialers = map[string]string{
 	"cluster":                "other members",
-	"internal/outbound":      "other systems, by addresses that an admin named",
+	"node/sys/outbound":      "other systems, by addresses that an admin named",
 	"node/llm/local":         "a model hub and the model server, for recto llm local install only",
 	"node/client":            "a node, for the command line",
 	"node/worker/remote":     "members that lend documents to a worker",
@@ -80,7 +80,7 @@ func TestOnlyNamedPackagesDial(t *testing.T) {
 			from := imported[x.Name]
 			for _, name := range dialling[from] {
 				if sel.Sel.Name == name && diallingHomes[s.Package] != from {
-					t.Errorf("%s:%d: %s.%s: this package may open no connection; use internal/outbound, or name it and its destination in dialers", s.Path, s.Fset.Position(n.Pos()).Line, x.Name, name)
+					t.Errorf("%s:%d: %s.%s: this package may open no connection; use node/sys/outbound, or name it and its destination in dialers", s.Path, s.Fset.Position(n.Pos()).Line, x.Name, name)
 				}
 			}
 			return true

@@ -12,12 +12,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/sourcetest"
+	"github.com/recto-edge/recto/lab/sourcetest"
 )
 
 // harnessCalls are the functions that, in tests and in lab, only nodetest may call.
 var harnessCalls = []string{
-	sourcetest.Module + "node.New", sourcetest.Module + "internal/testmode.Enable", "github.com/chromedp/chromedp.NewExecAllocator",
+	sourcetest.Module + "node.New", sourcetest.Module + "node/sys/testmode.Enable", "github.com/chromedp/chromedp.NewExecAllocator",
 }
 
 const launchPackage = sourcetest.Module + "node/e2e/nodetest/launch"

@@ -7,14 +7,14 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/sourcetest"
+	"github.com/recto-edge/recto/lab/sourcetest"
 )
 
 // hintHomes lists the files and packages that may read FieldSpec.Hint.
 var hintHomes = []string{
 	"node/doc/hint.go",                   // maps hints to roles
-	"node/internal/typedraft",            // converts a type to the editor's rows
-	"node/internal/typechange/rename.go", // copies the hint to a renamed field
+	"node/llm/typedraft",                 // converts a type to the editor's rows
+	"node/doctypes/typechange/rename.go", // copies the hint to a renamed field
 	"node/api/doctypes",                  // the type editor displays and edits hints
 }
 

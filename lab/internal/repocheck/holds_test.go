@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/sourcetest"
+	"github.com/recto-edge/recto/lab/sourcetest"
 )
 
 // routeMembers are the members of doc.Result that the files node/doc/hold*.go derive from the holds, and the holds.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/sourcetest"
+	"github.com/recto-edge/recto/lab/sourcetest"
 )
 
 // homes says which packages may import a library.
@@ -14,9 +14,9 @@ var homes = map[string][]string{
 	"github.com/nats-io/nats-server/":     {"embedded/broker", "lab/chaos"},
 	"github.com/nats-io/nats.go":          {"node/store/queue", "lab/chaos"},
 	"github.com/hashicorp/raft":           {"cluster"},
-	"go.etcd.io/bbolt":                    {"node/cache", "node/store/index", "node/store/search/pages", "node/store/wipe", "cluster"},
+	"go.etcd.io/bbolt":                    {"node/store/cache", "node/store/index", "node/store/search/pages", "node/store/wipe", "cluster"},
 	"github.com/minio/minio-go/":          {"node/store/blob", "node/connect/bucket", "node/connect/backups", "lab/demo"},
-	"github.com/Azure/azure-sdk-for-go/":  {"internal/azureclient", "node/connect/bucket", "node/store/blob/azure"},
+	"github.com/Azure/azure-sdk-for-go/":  {"node/sys/azureclient", "node/connect/bucket", "node/store/blob/azure"},
 	"github.com/klippa-app/go-pdfium":     {"embedded/pdfium"},
 	"codeberg.org/go-fonts/":              {"embedded/pdfium"},
 	"github.com/tetratelabs/wazero":       {"embedded"},
@@ -28,13 +28,13 @@ var homes = map[string][]string{
 	"github.com/prometheus/client_golang": {"node/sys/telemetry", "node"},
 	"github.com/getkin/kin-openapi":       {"node/api"},
 	"github.com/chromedp/":                {"ui", "node/api", "node", "node/e2e/nodetest/browser"},
-	"golang.org/x/text/":                  {"embedded/pdfium", "node/extract", "internal/extract", "node/review/suppliers/list", "node/auth", "node/doc", "node/store/search", "node/export/datev", "node/doctypes/jsonschema", "node/export/filename"},
-	"github.com/santhosh-tekuri/":         {"node/doctypes/jsonschema"},
+	"golang.org/x/text/":                  {"embedded/pdfium", "node/extract", "node/extract", "node/review/suppliers/list", "node/auth", "node/doc", "node/store/search", "node/export/datev", "node/extract/jsonschema", "node/export/filename"},
+	"github.com/santhosh-tekuri/":         {"node/extract/jsonschema"},
 	"github.com/fsnotify/":                {"node/intake"},
 	"github.com/BurntSushi/toml":          {"node/config"},
 	"golang.org/x/crypto/argon2":          {"node/auth"},
 	"github.com/emersion/":                {"node/connect/station", "node/connect/mailbox"},
-	"github.com/wneessen/go-mail":         {"node/connect/alarm"},
+	"github.com/wneessen/go-mail":         {"node/connect/alerts"},
 	"github.com/pkg/sftp":                 {"node/connect/station"},
 	"github.com/fclairamb/":               {"node/connect/station"},
 	"golang.org/x/crypto/ssh":             {"node/connect/station"},
@@ -44,10 +44,10 @@ var homes = map[string][]string{
 	"github.com/go-webauthn/":             {"node/auth/passkey"},
 	"go.opentelemetry.io/":                {"node/connect/traces", "node/connect/all"},
 	"filippo.io/age":                      {"cmd", "node/connect/backups"},
-	"github.com/yuin/goldmark":            {"node/api/manual", "internal/extract/read/textfile"},
-	"github.com/xuri/":                    {"internal/extract/read/office"},
-	"github.com/andybalholm/cascadia":     {"internal/extract/read/office/cascade"},
-	"github.com/tdewolff/":                {"internal/extract/read/office/cascade"},
+	"github.com/yuin/goldmark":            {"node/api/manual", "node/extract/read/textfile"},
+	"github.com/xuri/":                    {"node/extract/read/office"},
+	"github.com/andybalholm/cascadia":     {"node/extract/read/office/cascade"},
+	"github.com/tdewolff/":                {"node/extract/read/office/cascade"},
 	"github.com/miekg/dns":                {"node/connect/scanner"},
 	"github.com/modelcontextprotocol/":    {"cmd/recto/internal/mcpserver"},
 }

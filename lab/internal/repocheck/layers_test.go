@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/sourcetest"
+	"github.com/recto-edge/recto/lab/sourcetest"
 )
 
 // layer is a row of the table of layers or of stages in docs/architecture.md.
@@ -120,7 +120,7 @@ func TestImportsFollowTheLayers(t *testing.T) {
 func TestImportsFollowTheStages(t *testing.T) {
 	t.Parallel()
 	all, stages := readLayers(t, layersHeading), readLayers(t, stagesHeading)
-	if stages.permit("internal/extract/rules/party", "internal/extract/check") || !stages.permit("internal/extract/check", "internal/extract/rules/party") {
+	if stages.permit("node/extract/rules/party", "node/extract/check") || !stages.permit("node/extract/check", "node/extract/rules/party") {
 		t.Error("the table does not put the stage check above the stage find")
 	}
 	for _, s := range sourcetest.Files(t) {
@@ -137,6 +137,47 @@ func TestImportsFollowTheStages(t *testing.T) {
 				t.Errorf("%s imports %s, but stage %s may not import stage %s (docs/architecture.md)", s.Path, pkg, own.name, stages.of(pkg).name)
 			}
 		}
+	}
+}
+
+// The folders directly below node form no cycle, so that each can be understood after those that it imports.
+func TestFoldersOfNodeFormNoCycle(t *testing.T) {
+	t.Parallel()
+	folderOf := func(pkg string) string {
+		if rest, ok := strings.CutPrefix(pkg, "node/"); ok && !testHelper.MatchString(pkg) {
+			folder, _, _ := strings.Cut(rest, "/")
+			return folder
+		}
+		return ""
+	}
+	importedIn := map[string]map[string]string{} // a file that imports the second folder, by the first
+	for _, s := range sourcetest.Files(t) {
+		for _, path := range s.Imports() {
+			from, to := folderOf(s.Package), folderOf(strings.TrimPrefix(path, sourcetest.Module))
+			if s.IsTest || from == "" || to == "" || from == to {
+				continue
+			}
+			if importedIn[from] == nil {
+				importedIn[from] = map[string]string{}
+			}
+			importedIn[from][to] = s.Path
+		}
+	}
+	isDone := map[string]bool{}
+	var visit func(folders, files []string)
+	visit = func(folders, files []string) {
+		from := folders[len(folders)-1]
+		for to, file := range importedIn[from] {
+			if i := slices.Index(folders, to); i >= 0 {
+				t.Errorf("the folders %v of node import each other in a cycle, in %v and %s", folders[i:], files[i:], file)
+			} else if !isDone[to] {
+				visit(append(folders, to), append(files, file))
+			}
+		}
+		isDone[from] = true
+	}
+	for folder := range importedIn {
+		visit([]string{folder}, nil)
 	}
 }
 
@@ -158,7 +199,7 @@ func TestLayersForbidImports(t *testing.T) {
 	for _, forbidden := range [][2]string{
 		{"node/doc", "node/extract"},
 		{"node/client", "node/store/blob"},
-		{"internal/extract/rules/party", "node/store/setting"},
+		{"node/extract/rules/party", "node/store/setting"},
 		{"node/extract", "embedded/onnx"},
 		{"cluster", "node/doc"},
 		{"node/review", "node/api"},

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/sourcetest"
+	"github.com/recto-edge/recto/lab/sourcetest"
 )
 
 // otherRoleTests lists, by file, the expressions that look like a test of a document's role but concern another type.
@@ -19,7 +19,7 @@ var otherRoleTests = map[string][]string{
 
 // otherChildren lists the folders whose Children and Replaced members are not those of documents.
 var otherChildren = []string{
-	"cmd/recto/cli/", "internal/extract/", "lab/chaos/", "node/doctypes/jsonschema/", "node/internal/typedraft/", "node/store/location/", "node/store/owner/",
+	"cmd/recto/cli/", "node/extract/", "lab/chaos/", "node/extract/jsonschema/", "node/llm/typedraft/", "node/store/location/", "node/store/owner/",
 }
 
 func TestOnlyLifecycleDecidesRoles(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/sourcetest"
+	"github.com/recto-edge/recto/lab/sourcetest"
 )
 
 func TestNamesAreNouns(t *testing.T) {

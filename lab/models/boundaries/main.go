@@ -2,7 +2,7 @@
 // ends and the next begins without a separator sheet, on batches made of the
 // development sets' documents, and says how good it is.
 //
-//	go run ./lab/models/boundaries -data "$RECTO_DATA" -readings /var/tmp/readings -out internal/extract/detect/split/boundaries.json
+//	go run ./lab/models/boundaries -data "$RECTO_DATA" -readings /var/tmp/readings -out node/extract/detect/split/boundaries.json
 package main
 
 import (
@@ -20,9 +20,9 @@ import (
 	"regexp"
 
 	"github.com/recto-edge/recto/embedded/durable"
-	"github.com/recto-edge/recto/internal/datadir"
-	"github.com/recto-edge/recto/internal/extract/detect/split"
+	"github.com/recto-edge/recto/lab/datasets"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/detect/split"
 	"github.com/recto-edge/recto/node/learn/eval"
 	"github.com/recto-edge/recto/node/learn/training"
 )
@@ -56,9 +56,9 @@ var (
 )
 
 func main() {
-	data := flag.String("data", datadir.Root(), "folder of labelled sets")
+	data := flag.String("data", datasets.Root(), "folder of labelled sets")
 	readings := flag.String("readings", filepath.Join(os.TempDir(), "recto-readings"), "folder that keeps the words read")
-	out := flag.String("out", "internal/extract/detect/split/boundaries.json", "the model's file")
+	out := flag.String("out", "node/extract/detect/split/boundaries.json", "the model's file")
 	flag.Parse()
 	if _, err := os.Stat(*data); err != nil {
 		fmt.Fprintln(os.Stderr, "boundaries: set RECTO_DATA or -data to the folder of the data sets (docs/develop/data.md):", err)

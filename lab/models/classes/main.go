@@ -2,7 +2,7 @@
 // and says how good it is. It owns nothing of the product: it knows the
 // development sets, what their licences allow, and what they are for.
 //
-//	go run ./lab/models/classes -data "$RECTO_DATA" -readings /var/tmp/readings -out internal/extract/detect/classify/classes.json
+//	go run ./lab/models/classes -data "$RECTO_DATA" -readings /var/tmp/readings -out node/extract/detect/classify/classes.json
 package main
 
 import (
@@ -19,10 +19,10 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/embedded/durable"
-	"github.com/recto-edge/recto/internal/datadir"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/detect/classify"
+	"github.com/recto-edge/recto/lab/datasets"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/detect/classify"
 	"github.com/recto-edge/recto/node/learn/eval"
 	"github.com/recto-edge/recto/node/learn/training"
 )
@@ -35,9 +35,9 @@ var learned = []string{"identity", "invoice", "order", "receipt"}
 var worded = []string{"contract"}
 
 func main() {
-	data := flag.String("data", datadir.Root(), "folder of labelled sets")
+	data := flag.String("data", datasets.Root(), "folder of labelled sets")
 	readings := flag.String("readings", filepath.Join(os.TempDir(), "recto-readings"), "folder that keeps the words read")
-	out := flag.String("out", "internal/extract/detect/classify/classes.json", "the model's file")
+	out := flag.String("out", "node/extract/detect/classify/classes.json", "the model's file")
 	flag.Parse()
 	if _, err := os.Stat(*data); err != nil {
 		fmt.Fprintln(os.Stderr, "classes: set RECTO_DATA or -data to the folder of the data sets (docs/develop/data.md):", err)

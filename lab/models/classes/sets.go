@@ -14,8 +14,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/detect/classify"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/detect/classify"
 	"github.com/recto-edge/recto/node/learn/eval"
 )
 

@@ -19,17 +19,17 @@ import (
 
 	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/embedded/onnx"
-	"github.com/recto-edge/recto/internal/datadir"
-	"github.com/recto-edge/recto/internal/extract/read/ocr"
-	"github.com/recto-edge/recto/internal/extract/read/ocr/handwriting"
+	"github.com/recto-edge/recto/lab/datasets"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/read/ocr"
+	"github.com/recto-edge/recto/node/extract/read/ocr/handwriting"
 )
 
 func main() {
-	data := flag.String("data", datadir.Root(), "folder of the data sets")
+	data := flag.String("data", datasets.Root(), "folder of the data sets")
 	fonts := flag.String("fonts", "", "folder into which the packages of fonts.txt were unpacked")
 	lines := flag.Int("lines", 12000, "number of lines to train on")
-	out := flag.String("out", "internal/extract/read/ocr/handwriting/weights.txt", "file for the weights")
+	out := flag.String("out", "node/extract/read/ocr/handwriting/weights.txt", "file for the weights")
 	graph := flag.String("graph", "", "write backbone.onnx to this file, and do not train")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)

@@ -14,7 +14,7 @@ import (
 
 	"golang.org/x/image/font/opentype"
 
-	"github.com/recto-edge/recto/internal/extract/read/ocr/grey"
+	"github.com/recto-edge/recto/node/extract/read/ocr/grey"
 )
 
 // name is a handwritten name of DHSD.

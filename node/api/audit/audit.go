@@ -20,7 +20,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -134,7 +134,7 @@ func parseQuery(r *api.Request, limit int) (doc.AuditQuery, error) {
 // visibleEvents returns up to q.Limit audit events that match q and that the caller may see. more reports whether
 // older visible events exist.
 func (h handlers) visibleEvents(r *api.Request, q doc.AuditQuery) (events []doc.AuditEvent, more bool, err error) {
-	if !sight.FromContext(r.Context()).IsRestricted() {
+	if !accessscope.FromContext(r.Context()).IsRestricted() {
 		return h.auditLog.Read(r.Context(), q)
 	}
 	hidden := h.hidden(r.Context(), r.Principal().String())
@@ -156,7 +156,7 @@ func (h handlers) visibleEvents(r *api.Request, q doc.AuditQuery) (events []doc.
 // document is hidden if the caller may not see that document. Other events, such as searches, are hidden unless
 // the caller caused them or kindInScope allows them. Nothing is hidden from a caller with unlimited access.
 func (h handlers) hidden(ctx context.Context, caller string) func(doc.AuditEvent) bool {
-	scope, visible := sight.FromContext(ctx), map[doc.ID]bool{}
+	scope, visible := accessscope.FromContext(ctx), map[doc.ID]bool{}
 	return func(event doc.AuditEvent) bool {
 		if !scope.IsRestricted() {
 			return false
@@ -175,7 +175,7 @@ func (h handlers) hidden(ctx context.Context, caller string) func(doc.AuditEvent
 // kindInScope reports whether a user with a restricted access scope may see an audit event that is not about a
 // document. Events about sessions, users and API keys are always visible. Events about settings are visible if
 // scope covers the document type that they affect.
-func kindInScope(scope sight.Scope, event doc.AuditEvent) bool {
+func kindInScope(scope accessscope.Scope, event doc.AuditEvent) bool {
 	switch kind, _, _ := strings.Cut(event.Action, "."); kind {
 	case "session", "user", "key":
 		return true
@@ -200,7 +200,7 @@ func (h handlers) listJSON(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	out := Answer{Limited: sight.FromContext(r.Context()).IsRestricted()}
+	out := Answer{Limited: accessscope.FromContext(r.Context()).IsRestricted()}
 	if out.Deeds, out.More, err = h.visibleEvents(r, q); err != nil {
 		return err
 	}
@@ -299,7 +299,7 @@ func (h handlers) exportCSV(r *api.Request) error {
 		return err
 	}
 	caller, name := r.Principal().String(), "recto-audit.csv"
-	if sight.FromContext(r.Context()).IsRestricted() {
+	if accessscope.FromContext(r.Context()).IsRestricted() {
 		name = "recto-audit-limited.csv"
 	}
 	return r.Stream("text/csv; charset=utf-8", name, func(ctx context.Context, out io.Writer) error {

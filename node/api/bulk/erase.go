@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/compliance/erasure"
 	"github.com/recto-edge/recto/node/compliance/retention"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/erasure"
 	"github.com/recto-edge/recto/ui"
 )
 

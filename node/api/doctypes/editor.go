@@ -10,14 +10,14 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/preview"
-	"github.com/recto-edge/recto/node/internal/typechange"
-	"github.com/recto-edge/recto/node/internal/typedraft"
+	"github.com/recto-edge/recto/node/doctypes/typechange"
+	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/llm/budget"
+	"github.com/recto-edge/recto/node/llm/typedraft"
+	"github.com/recto-edge/recto/node/result/preview"
 	"github.com/recto-edge/recto/ui"
 )
 

@@ -12,8 +12,8 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/internal/typedraft"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
+	"github.com/recto-edge/recto/node/llm/typedraft"
 )
 
 const (

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/typedraft"
+	"github.com/recto-edge/recto/node/llm/typedraft"
 	"github.com/recto-edge/recto/ui"
 )
 

@@ -7,14 +7,14 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/internal/docgrid"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/internal/preview"
-	"github.com/recto-edge/recto/node/internal/typedraft"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
+	"github.com/recto-edge/recto/node/llm/typedraft"
+	"github.com/recto-edge/recto/node/result/preview"
 	"github.com/recto-edge/recto/packaging/samples"
 	"github.com/recto-edge/recto/ui"
 )

@@ -10,11 +10,11 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/internal/preview"
-	"github.com/recto-edge/recto/node/internal/typedraft"
+	"github.com/recto-edge/recto/node/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
+	"github.com/recto-edge/recto/node/llm/typedraft"
+	"github.com/recto-edge/recto/node/result/preview"
 	"github.com/recto-edge/recto/ui"
 )
 

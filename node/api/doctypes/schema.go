@@ -3,7 +3,7 @@ package doctypes
 import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
 )
 
 // putSchema converts the JSON Schema in the body to the type named in the path, stores it and responds with it.

@@ -3,10 +3,10 @@ package doctypes
 import (
 	"net/http"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/ui"
 )
 

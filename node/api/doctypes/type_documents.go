@@ -7,14 +7,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/doclist"
 	"github.com/recto-edge/recto/node/api/internal/docgrid"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
-	"github.com/recto-edge/recto/node/internal/derive"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/result/derive"
 	"github.com/recto-edge/recto/ui"
 )
 

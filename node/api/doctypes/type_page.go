@@ -8,7 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
 )
@@ -77,7 +77,7 @@ func (p *TypePage) render(r *api.Request, page ui.TypePage) error {
 // coversType reports whether the caller's access scope includes all documents of the named type. The history, layouts
 // and settings of a type need that scope.
 func coversType(r *api.Request, name string) bool {
-	return !r.ScopeLimited() || sight.FromContext(r.Context()).CoversType(name)
+	return !r.ScopeLimited() || accessscope.FromContext(r.Context()).CoversType(name)
 }
 
 // allowedTabs returns the tabs of the named type that the caller may open.

@@ -10,8 +10,8 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/internal/typechange"
+	"github.com/recto-edge/recto/node/doctypes/typechange"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
 )
 
 // TypeCheckRequest is an edited type that has not been saved.

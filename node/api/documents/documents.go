@@ -13,7 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/api/openapi"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // The bounds of a list and of a page image.
@@ -142,7 +142,7 @@ type Standing struct {
 // permission. A document's ID is derived from its content, so a caller who has the ID could get the same response
 // by uploading the file again.
 func (s *server) standing(c *api.Request) error {
-	rec, err := s.ports.Documents.Get(sight.Unrestricted(c.Context()), c.DocumentID())
+	rec, err := s.ports.Documents.Get(accessscope.Unrestricted(c.Context()), c.DocumentID())
 	if err != nil {
 		return err
 	}

@@ -19,10 +19,10 @@ import (
 	"github.com/recto-edge/recto/node/api/openapi"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/internal/outcome"
-	"github.com/recto-edge/recto/node/internal/preview"
+	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
+	"github.com/recto-edge/recto/node/result"
+	"github.com/recto-edge/recto/node/result/preview"
 )
 
 // Limits of the API call that extracts a file with a schema.
@@ -96,7 +96,7 @@ func (e Extractor) Routes(editor doctypes.Editor) []api.Route {
 }
 
 // extract returns the content of a form's file in the shape of the form's schema or type, or of its detected type.
-func (e Extractor) extract(c *api.Request, running chan struct{}) (out outcome.File, err error) {
+func (e Extractor) extract(c *api.Request, running chan struct{}) (out result.File, err error) {
 	err = e.admit(c, running, (*extractionForm).receive, func(ctx context.Context, form extractionForm) error {
 		req, err := e.requestFor(c, form)
 		if err != nil {
@@ -156,7 +156,7 @@ func (e Extractor) requestFor(c *api.Request, form extractionForm) (req preview.
 		return req, nil
 	}
 	req.Type, err = e.Type(c.Context(), form.typeName)
-	if doc.CodeOf(err) == doc.NotFound || !sight.FromContext(c.Context()).CoversType(form.typeName) {
+	if doc.CodeOf(err) == doc.NotFound || !accessscope.FromContext(c.Context()).CoversType(form.typeName) {
 		message := fmt.Sprintf("there is no document type %q", form.typeName)
 		return req, &doc.Error{Code: doc.Invalid, Detail: doc.DetailUnknownType, Message: message}
 	}

@@ -10,7 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/joinzip"
+	"github.com/recto-edge/recto/node/intake/joinzip"
 )
 
 // submitJoined hands the files of one document to intake as one archive. d has the name of the first file, whose content

@@ -13,11 +13,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/pdffile"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/extract/read/pdffile"
 )
 
 // textPDF returns a PDF with a page for each word of pages. Each page looks like the beginning of an invoice.
@@ -61,7 +61,7 @@ func readFixture(t *testing.T, path string) []byte {
 	return b
 }
 
-const decodeFixtures = "internal/extract/read/decode/testdata/"
+const decodeFixtures = "node/extract/read/decode/testdata/"
 
 // joinSite is a running node, with the calls that the tests of joined uploads share.
 type joinSite struct {

@@ -8,11 +8,11 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/accounting"
-	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/export/batches"
-	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/templates"
+	"github.com/recto-edge/recto/node/result/booking"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -41,7 +41,7 @@ func (h Batches) defaultChoice(docType string, existing []accounting.Batch, offe
 // batchTypes returns the document types of which the user may create batches. The default template has the title of its type.
 func batchTypes(r *api.Request, all []accounting.ExportTemplate) (types []ui.ExportType) {
 	for _, t := range all {
-		if t.ID == templates.DefaultID(t.Type) && sight.FromContext(r.Context()).CoversType(t.Type) {
+		if t.ID == templates.DefaultID(t.Type) && accessscope.FromContext(r.Context()).CoversType(t.Type) {
 			types = append(types, ui.ExportType{Name: t.Type, Title: t.Name})
 		}
 	}
@@ -112,7 +112,7 @@ func (h Batches) renderList(r *api.Request, value func(string) string, message s
 		return r.Render(ui.PageExports, view)
 	}
 	p, err := h.Service.Preview(r.Context(), q, req)
-	if doc.CodeOf(err) == doc.Forbidden && !sight.FromContext(r.Context()).CoversType(docType) {
+	if doc.CodeOf(err) == doc.Forbidden && !accessscope.FromContext(r.Context()).CoversType(docType) {
 		return err
 	}
 	if err != nil {

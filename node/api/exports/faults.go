@@ -5,11 +5,11 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
-	"github.com/recto-edge/recto/node/internal/faults"
+	"github.com/recto-edge/recto/node/review/recheck"
 )
 
 // Faults serves the list of documents whose stored amounts are wrong.
-type Faults struct{ Finder faults.Finder }
+type Faults struct{ Finder recheck.Finder }
 
 // Routes returns the route of the list.
 func (h Faults) Routes() []api.Route {

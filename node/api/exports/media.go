@@ -3,8 +3,8 @@ package exports
 import (
 	"strings"
 
-	"github.com/recto-edge/recto/internal/english"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/english"
 )
 
 // exportMediaTypes lists the content types of export files, for the OpenAPI document.

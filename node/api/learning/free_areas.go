@@ -8,7 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/learn/layoutstats"
 	"github.com/recto-edge/recto/ui"
 )
@@ -96,7 +96,7 @@ func (h layoutHandlers) unfreeArea(r *api.Request, id doc.ID, areaID string) err
 // applies to the documents of every sender.
 func (h layoutHandlers) documentInCoveredType(r *api.Request, id doc.ID) (doc.Record, error) {
 	rec, err := h.record(r.Context(), id)
-	if err == nil && rec.Result != nil && !sight.FromContext(r.Context()).CoversType(rec.Result.Type) {
+	if err == nil && rec.Result != nil && !accessscope.FromContext(r.Context()).CoversType(rec.Result.Type) {
 		err = doc.Errorf(doc.Forbidden, "this requires access to all of the documents concerned")
 	}
 	return rec, err

@@ -6,13 +6,13 @@ import (
 	"slices"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/doctypes"
 	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/learn/layoutstats"
 	"github.com/recto-edge/recto/ui"
 )
@@ -106,7 +106,7 @@ func (h layoutHandlers) visibleLayouts(r *api.Request, t doc.Type) []TypeLayout 
 	if !r.Principal().May(auth.Read) || !types.ReliesOnLayouts(t.Name) {
 		return out
 	}
-	for _, l := range h.stats.Layouts(t.Name, sight.FromContext(r.Context())) {
+	for _, l := range h.stats.Layouts(t.Name, accessscope.FromContext(r.Context())) {
 		newest, err := h.record(r.Context(), l.Newest)
 		if err != nil || newest.Result == nil {
 			continue

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/ui"
 )
 

@@ -11,12 +11,12 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/doctypes"
 	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/ui"
 )
 

@@ -5,9 +5,9 @@ import (
 	"net/url"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/entered"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/entered"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/ui"
 )

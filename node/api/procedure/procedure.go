@@ -18,7 +18,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 //go:embed *.html
@@ -233,11 +233,11 @@ func (s Site) addAccessControl(data *templateData, translate func(group, word st
 	for _, r := range auth.Roles {
 		data.Roles = append(data.Roles, roleEntry{translate("people", "is_"+string(r)), translate("people", "may_"+string(r))})
 	}
-	scopeNames := func(scope *sight.Scope) (out []string) {
+	scopeNames := func(scope *accessscope.Scope) (out []string) {
 		if scope == nil {
 			return nil
 		}
-		if scope.Equal(sight.Nobody) {
+		if scope.Equal(accessscope.Nobody) {
 			return []string{translate("sees", "only_own")}
 		}
 		for _, t := range scope.Types {

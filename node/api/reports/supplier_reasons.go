@@ -5,9 +5,9 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
+	"github.com/recto-edge/recto/node/extract/core/accept"
 )
 
 // latestPerSupplier is the number of a supplier's documents whose reasons are reported. Older documents do not show

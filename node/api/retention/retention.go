@@ -20,7 +20,7 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/compliance/retention"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/store/owner"
 	"github.com/recto-edge/recto/ui"
 )
@@ -168,7 +168,7 @@ func (h Pages) getRetention(r *api.Request) error {
 
 // inScope reports whether the caller may see the retention rule of a type. The default rule applies to every scope.
 func inScope(r *api.Request, typeName string) bool {
-	return typeName == "*" || sight.FromContext(r.Context()).CoversType(typeName)
+	return typeName == "*" || accessscope.FromContext(r.Context()).CoversType(typeName)
 }
 
 // visibleOutlook returns the retention forecast for the document types in the caller's access scope.

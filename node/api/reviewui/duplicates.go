@@ -7,16 +7,16 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/payment"
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/internal/docidentity"
-	"github.com/recto-edge/recto/node/internal/former"
+	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/doctypes/docidentity"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/payment"
+	"github.com/recto-edge/recto/node/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/review"
+	"github.com/recto-edge/recto/node/review/earliertext"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -163,7 +163,7 @@ func (h Handlers) addSupplierChecks(ctx context.Context, view *ui.Review, rec do
 			continue
 		}
 		other, err := h.Desk.Records.Get(ctx, duplicate.ID)
-		if err != nil && !sight.FromContext(ctx).IsRestricted() {
+		if err != nil && !accessscope.FromContext(ctx).IsRestricted() {
 			continue // erased in the meantime
 		}
 		if view.Before == nil {
@@ -178,7 +178,7 @@ func (h Handlers) addSupplierChecks(ctx context.Context, view *ui.Review, rec do
 	if h.hasErasedOriginal(ctx, rec) {
 		showErasedOriginal(view)
 	}
-	if a := former.LimitAccounts(ctx, h.Books.Account(rec)); a != nil {
+	if a := earliertext.LimitAccounts(ctx, h.Books.Account(rec)); a != nil {
 		view.Account = &ui.UnexpectedAccount{Supplier: a.Supplier, Printed: accountGroups(a.Account), Country: a.Country, Phone: a.Phone, Expired: a.Expired, Others: a.Others}
 		view.Account.Unexplained, view.Account.Missing = a.Unexplained, a.Missing
 		if view.Account.IsRejected = a.RejectedWith != ""; view.Account.IsRejected {
@@ -186,7 +186,7 @@ func (h Handlers) addSupplierChecks(ctx context.Context, view *ui.Review, rec do
 				view.Account.RejectedID, view.Account.RejectedName = string(other.ID), other.Name
 			}
 		}
-		view.Account.OutOfScope = !sight.FromContext(ctx).CoversType(doc.TypeBooked)
+		view.Account.OutOfScope = !accessscope.FromContext(ctx).CoversType(doc.TypeBooked)
 		for _, k := range a.Known {
 			view.Account.Known = append(view.Account.Known, ui.KnownAccount{Groups: accountGroups(k.Account), Trusted: k.Trusted, Expired: k.Expired})
 		}
@@ -201,7 +201,7 @@ func (h Handlers) hasErasedOriginal(ctx context.Context, rec doc.Record) bool {
 		if twin.ID == "" || twin.Answer != "" && twin.Answer != doc.TwinSame {
 			return false
 		}
-		other, err := h.Desk.Records.Get(sight.Unrestricted(ctx), twin.ID)
+		other, err := h.Desk.Records.Get(accessscope.Unrestricted(ctx), twin.ID)
 		return err == nil && other.State == doc.StateErased
 	})
 }
@@ -244,7 +244,7 @@ func compareAccounts(own, other *doc.Result) (row ui.ComparisonRow, hasNew bool)
 	a, b := payment.Accounts(own), payment.Accounts(other)
 	exceeds := func(these, those []string) bool {
 		return slices.ContainsFunc(these, func(x string) bool {
-			return !slices.ContainsFunc(those, func(y string) bool { return site.SameAccount(x, y) })
+			return !slices.ContainsFunc(those, func(y string) bool { return masterdata.SameAccount(x, y) })
 		})
 	}
 	format := func(accounts []string) string {

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/derive"
+	"github.com/recto-edge/recto/node/extract/core/payment"
+	"github.com/recto-edge/recto/node/result/derive"
 	"github.com/recto-edge/recto/node/review"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/typechange"
+	"github.com/recto-edge/recto/node/doctypes/typechange"
 	"github.com/recto-edge/recto/ui"
 )
 

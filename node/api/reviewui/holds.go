@@ -7,7 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/ui"
 )
@@ -129,7 +129,7 @@ func (h Handlers) updateAreaOffers(ctx context.Context, holds []ui.Hold, rec doc
 	for i, hold := range holds {
 		switch {
 		case hold.Area == nil:
-		case !sight.FromContext(ctx).CoversType(rec.Result.Type):
+		case !accessscope.FromContext(ctx).CoversType(rec.Result.Type):
 			holds[i].Area = nil
 		case h.IsAreaFree != nil:
 			hold.Area.IsFree = h.IsAreaFree(ctx, rec, hold.Area.ID)

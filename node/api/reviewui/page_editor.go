@@ -13,8 +13,8 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/review"
 )
 
@@ -198,7 +198,7 @@ func (h Handlers) redirectToEditResult(r *api.Request, id doc.ID) error {
 // editResult returns the document that shows the outcome of an edit of the file id, once the caller can see it. An edited
 // file has no type, so it may have left the caller's access scope; a new document enters the scope when it is classified.
 func (h Handlers) editResult(ctx context.Context, id doc.ID) (doc.ID, bool) {
-	file, err := h.Desk.Records.Get(sight.Unrestricted(ctx), id)
+	file, err := h.Desk.Records.Get(accessscope.Unrestricted(ctx), id)
 	if err != nil || !file.State.Settled() {
 		return "", false
 	}

@@ -10,9 +10,9 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/reviewui/internal/arrangement"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/internal/pageedit"
+	"github.com/recto-edge/recto/node/doc/pageedit"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
 )
@@ -283,7 +283,7 @@ func (e *pageEditor) applyJoin(name string) {
 	}
 	e.pages, e.current = joins[i].Pages, doc.PageRef{}
 	first := e.sources[slices.Index(e.sourceIDs(), joins[i].First)]
-	if first.ID != e.anchor.ID && !isArranged(e.anchor) && !isArranged(first) && first.Channel != sight.BatchChannel {
+	if first.ID != e.anchor.ID && !isArranged(e.anchor) && !isArranged(first) && first.Channel != accessscope.BatchChannel {
 		e.anchor, e.revision = first, first.Revision
 	}
 }

@@ -7,7 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/pageedit"
+	"github.com/recto-edge/recto/node/doc/pageedit"
 )
 
 // Cutting is the request body for arranging pages into documents.

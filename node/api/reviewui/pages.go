@@ -10,7 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
 )
@@ -82,7 +82,7 @@ func justSplitID(r *api.Request) string {
 // visibleID returns id if the caller may see the document with that ID, and "" otherwise. This keeps pages from
 // linking to a scanned batch outside the caller's access scope.
 func (h Handlers) visibleID(r *api.Request, id string) string {
-	if id != "" && sight.FromContext(r.Context()).IsRestricted() {
+	if id != "" && accessscope.FromContext(r.Context()).IsRestricted() {
 		if _, err := h.Desk.Records.Get(r.Context(), doc.ID(id)); err != nil {
 			return ""
 		}

@@ -3,8 +3,8 @@ package reviewui
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/value"
 	"github.com/recto-edge/recto/ui"
 )
 

@@ -4,8 +4,8 @@ import (
 	"net/url"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/payment"
 	"github.com/recto-edge/recto/ui"
 )
 

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/payment"
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/payment"
+	"github.com/recto-edge/recto/node/extract/core/totals"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -206,7 +206,7 @@ func accountChoices(rec doc.Record) (choices []ui.PayeeAccount) {
 	}
 	for _, account := range accounts {
 		choice := ui.PayeeAccount{Field: payment.FieldAccount, Number: account}
-		if site.LooksLikeIBAN(account) {
+		if masterdata.LooksLikeIBAN(account) {
 			choice.Field = payment.FieldIBAN
 		}
 		choices = append(choices, choice)

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accents"
+	"github.com/recto-edge/recto/node/extract/core/payment"
 	"github.com/recto-edge/recto/ui"
 )
 

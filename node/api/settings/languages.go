@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/read/ocr/alphabet"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/read/ocr/alphabet"
 	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/ui"
 )

@@ -9,8 +9,8 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/listing"
-	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/store/index"
 	"github.com/recto-edge/recto/node/sys/telemetry"
@@ -96,7 +96,7 @@ func (s DashboardSources) build(ctx context.Context, counts doc.Overview) (Dashb
 	for _, state := range listing.Unprocessed.BacklogStates() {
 		d.Backlog += counts.ByState[state]
 	}
-	if sight.FromContext(ctx).IsRestricted() {
+	if accessscope.FromContext(ctx).IsRestricted() {
 		return d, nil
 	}
 	d.Cluster = summariseCluster(s.Facts())

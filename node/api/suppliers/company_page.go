@@ -5,10 +5,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -26,7 +26,7 @@ func (h handlers) companyRoutes() []api.Route {
 func (h handlers) renderCompanies(r *api.Request, form values, errorMessage string) error {
 	view := ui.Company{Frame: r.Frame("settings"), Error: errorMessage, New: ui.Party{At: -1}}
 	for i, c := range h.books.Companies() {
-		party := partyView(site.Supplier{Identity: c.Identity})
+		party := partyView(masterdata.Supplier{Identity: c.Identity})
 		party.At, party.Accounts = i, strings.Join(c.Accounts, "\n")
 		party.Numbers = strings.Join(c.Numbers, "\n")
 		view.List = append(view.List, party)
@@ -53,7 +53,7 @@ func (h handlers) renderCompanies(r *api.Request, form values, errorMessage stri
 		return err
 	}
 	if proposed != nil {
-		party := partyView(site.Supplier{Identity: proposed.Identity})
+		party := partyView(masterdata.Supplier{Identity: proposed.Identity})
 		view.Proposed, view.Senders = &party, senders
 	}
 	return r.Render(ui.PageCompany, view)
@@ -67,7 +67,7 @@ func (h handlers) companyForm(r *api.Request, form values) (string, error) {
 	if err != nil || at >= len(companies) {
 		at = -1
 	}
-	next := site.Company{Identity: parsePartyForm(form).Identity, Accounts: splitLines(form.Get("accounts"))}
+	next := masterdata.Company{Identity: parsePartyForm(form).Identity, Accounts: splitLines(form.Get("accounts"))}
 	next.Numbers = splitLines(form.Get("numbers"))
 	switch do := form.Get("do"); {
 	case do == "decline":

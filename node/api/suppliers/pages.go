@@ -7,11 +7,11 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -208,7 +208,7 @@ func (h handlers) updateSupplierForm(r *api.Request, id string, form values) (st
 	next := parsePartyForm(form)
 	next.Street, next.Postcode, next.Town, next.Dates, next.Numbers = old.Street, old.Postcode, old.Town, old.Dates, old.Numbers
 	for i, a := range next.Accounts { // keep the trust and origin of existing accounts
-		if k := slices.IndexFunc(old.Accounts, func(x site.Account) bool { return site.SameAccount(x.Number, a.Number) }); k >= 0 {
+		if k := slices.IndexFunc(old.Accounts, func(x masterdata.Account) bool { return masterdata.SameAccount(x.Number, a.Number) }); k >= 0 {
 			next.Accounts[i] = old.Accounts[k]
 			next.Accounts[i].Number = a.Number
 		}
@@ -225,8 +225,8 @@ func (h handlers) trustAccountForm(r *api.Request, id string, form values) (stri
 		return "", err
 	}
 	for i := range supplier.Accounts {
-		if site.SameAccount(supplier.Accounts[i].Number, form.Get("account")) {
-			supplier.Accounts[i].Trusted, supplier.Accounts[i].From = true, site.FromPerson
+		if masterdata.SameAccount(supplier.Accounts[i].Number, form.Get("account")) {
+			supplier.Accounts[i].Trusted, supplier.Accounts[i].From = true, masterdata.FromPerson
 		}
 	}
 	_, err = h.books.SetSupplier(r.Context(), id, supplier)
@@ -269,7 +269,7 @@ func (h handlers) renderSupplier(r *api.Request, form values, errorMessage strin
 		view.Party = partyView(parsePartyForm(form))
 	}
 	for _, a := range supplier.Accounts {
-		view.Known = append(view.Known, ui.KnownAccount{Groups: accountGroups(a.Number), Trusted: a.Trusted, Expired: a.ExpiredOn(site.Today()), ValidUntil: a.ValidUntil})
+		view.Known = append(view.Known, ui.KnownAccount{Groups: accountGroups(a.Number), Trusted: a.Trusted, Expired: a.ExpiredOn(masterdata.Today()), ValidUntil: a.ValidUntil})
 	}
 	for _, d := range sourceDocuments[:min(len(sourceDocuments), maxSourceDocuments)] {
 		if record, err := h.layouts.Record(r.Context(), d); err == nil && record.Name != "" { // otherwise erased, or outside the access scope
@@ -286,7 +286,7 @@ func (h handlers) renderSupplier(r *api.Request, form values, errorMessage strin
 const maxSourceDocuments = 20
 
 // partyView converts a supplier to the values of its edit form.
-func partyView(supplier site.Supplier) ui.Party {
+func partyView(supplier masterdata.Supplier) ui.Party {
 	var accounts []string
 	for _, a := range supplier.Accounts {
 		accounts = append(accounts, a.Number)
@@ -299,8 +299,8 @@ func partyView(supplier site.Supplier) ui.Party {
 }
 
 // parsePartyForm builds a supplier or company from the submitted form values.
-func parsePartyForm(form values) site.Supplier {
-	s := site.Supplier{Number: form.Get("number"), Identity: site.Identity{
+func parsePartyForm(form values) masterdata.Supplier {
+	s := masterdata.Supplier{Number: form.Get("number"), Identity: masterdata.Identity{
 		Name: form.Get("name"), Also: splitLines(form.Get("also")), VAT: splitLines(form.Get("vat")), Domains: splitLines(form.Get("domains")), Phones: splitLines(form.Get("phones")),
 		Country: strings.TrimSpace(form.Get("country")), Currency: strings.ToUpper(strings.TrimSpace(form.Get("currency"))),
 	}}
@@ -319,7 +319,7 @@ func parsePartyForm(form values) site.Supplier {
 		}
 	}
 	for _, a := range splitLines(form.Get("accounts")) {
-		s.Accounts = append(s.Accounts, site.Account{Number: a, From: site.FromPerson})
+		s.Accounts = append(s.Accounts, masterdata.Account{Number: a, From: masterdata.FromPerson})
 	}
 	return s
 }

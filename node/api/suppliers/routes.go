@@ -11,20 +11,20 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 )
 
 // CompanyStore manages the organisation's own companies.
 type CompanyStore interface {
-	Companies() []site.Company
-	SetCompanies(ctx context.Context, all []site.Company) error
+	Companies() []masterdata.Company
+	SetCompanies(ctx context.Context, all []masterdata.Company) error
 	// Proposed returns the company that appears to be the organisation's own, or nil, and the number of senders
 	// whose documents name it.
-	Proposed(ctx context.Context) (*site.Company, int, error)
+	Proposed(ctx context.Context) (*masterdata.Company, int, error)
 	// DeclineCompany prevents a company from being proposed again.
 	DeclineCompany(ctx context.Context, name string) error
 }
@@ -32,8 +32,8 @@ type CompanyStore interface {
 // Suppliers lists, edits, merges and deletes suppliers.
 type Suppliers interface {
 	Suppliers(text, cursor string) (doc.SupplierPage, error)
-	Supplier(id string) (site.Supplier, []doc.ID, error)
-	SetSupplier(ctx context.Context, id string, s site.Supplier) (string, error)
+	Supplier(id string) (masterdata.Supplier, []doc.ID, error)
+	SetSupplier(ctx context.Context, id string, s masterdata.Supplier) (string, error)
 	MergeSupplier(ctx context.Context, id, as string) error
 	EraseSupplier(ctx context.Context, id string) error
 }
@@ -72,16 +72,16 @@ type (
 		ID string `json:"id"`
 	}
 	// Entered is the request body with a manually entered supplier.
-	Entered struct{ site.Supplier }
+	Entered struct{ masterdata.Supplier }
 	// Detail is a supplier with the documents from which its data was learned.
 	Detail struct {
-		site.Supplier
+		masterdata.Supplier
 		ID     string   `json:"id"`
 		Papers []doc.ID `json:"papers"`
 	}
 	// Site lists the organisation's own companies.
 	Site struct {
-		Companies []site.Company `json:"companies"`
+		Companies []masterdata.Company `json:"companies"`
 	}
 )
 
@@ -168,7 +168,7 @@ func withoutTimeout(r api.Route) api.Route {
 func (h handlers) getCompanies(r *api.Request) error {
 	companies := h.books.Companies()
 	if companies == nil {
-		companies = []site.Company{}
+		companies = []masterdata.Company{}
 	}
 	return r.JSON(Site{companies})
 }

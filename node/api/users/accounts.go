@@ -11,7 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // server holds the services that the handlers of CoreRoutes call.
@@ -102,11 +102,11 @@ type (
 	}
 	// KeyRequest is the request body that creates an API key. If ExpiresAt is nil, the key never expires.
 	KeyRequest struct {
-		Name      string       `json:"name"`
-		Role      auth.Role    `json:"role"`
-		ExpiresAt *time.Time   `json:"expires_at,omitempty"`
-		From      []string     `json:"from,omitempty"` // for a scanning device: the network addresses from which it may send mail without a password
-		Sees      *sight.Scope `json:"sees,omitempty"` // access scope: which documents the key may see; nil means all
+		Name      string             `json:"name"`
+		Role      auth.Role          `json:"role"`
+		ExpiresAt *time.Time         `json:"expires_at,omitempty"`
+		From      []string           `json:"from,omitempty"` // for a scanning device: the network addresses from which it may send mail without a password
+		Sees      *accessscope.Scope `json:"sees,omitempty"` // access scope: which documents the key may see; nil means all
 	}
 	// NewKey is the response that contains a newly created API key and its secret. Login and Password are set only
 	// for a scanning device, and are meant to be typed into that device.

@@ -11,13 +11,13 @@ import (
 	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/ui"
 )
 
 // scopeRoutes returns the pages and API routes that set the access scope of a user or an API key.
 func (h handlers) scopeRoutes() []api.Route {
-	set := func(r *api.Request, param string, scope sight.Scope) error {
+	set := func(r *api.Request, param string, scope accessscope.Scope) error {
 		name, err := r.Param(param)
 		if scope = scope.Clean(); err == nil {
 			r.SetAuditDetail(scope.String())
@@ -42,12 +42,12 @@ func (h handlers) scopeRoutes() []api.Route {
 			return h.renderScope(r, target.param, target.listPage, form, errorMessage)
 		}
 		out = append(out,
-			api.Route{Method: "PUT", Path: target.apiPath + "/:" + target.param + "/sees", Perm: target.perm, Action: target.action, Summary: summary, Body: sight.Scope{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
-				return set(r, target.param, *r.Input().(*sight.Scope))
+			api.Route{Method: "PUT", Path: target.apiPath + "/:" + target.param + "/sees", Perm: target.perm, Action: target.action, Summary: summary, Body: accessscope.Scope{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
+				return set(r, target.param, *r.Input().(*accessscope.Scope))
 			}},
 			api.Route{Method: "GET", Path: page, Perm: target.perm, Page: true, Summary: "Show an access scope", Handle: func(r *api.Request) error { return show(r, nil, "") }},
 			forms.Form{Path: page, Perm: target.perm, Action: target.action, Summary: summary, Again: show, Do: func(r *api.Request, form url.Values) (string, error) {
-				return target.listPage, set(r, target.param, sight.Scope{Types: form["type"], Sources: form["source"]})
+				return target.listPage, set(r, target.param, accessscope.Scope{Types: form["type"], Sources: form["source"]})
 			}}.Route(),
 		)
 	}
@@ -55,7 +55,7 @@ func (h handlers) scopeRoutes() []api.Route {
 }
 
 // scopeSize returns the number of types and sources in an access scope, or 0 if scope is nil.
-func (h handlers) scopeSize(scope *sight.Scope) int {
+func (h handlers) scopeSize(scope *accessscope.Scope) int {
 	if scope == nil {
 		return 0
 	}
@@ -64,8 +64,8 @@ func (h handlers) scopeSize(scope *sight.Scope) int {
 
 // lookUpScope returns the name and the access scope of a user or an API key. The access scope limits which
 // documents can be seen. If param is "user", id is a user name. Otherwise id is the ID of an API key.
-func (h handlers) lookUpScope(param, id string) (name string, scope sight.Scope, err error) {
-	var stored *sight.Scope
+func (h handlers) lookUpScope(param, id string) (name string, scope accessscope.Scope, err error) {
+	var stored *accessscope.Scope
 	if param == "user" {
 		users, otherErr := h.auth.ListUsers()
 		err = otherErr
@@ -105,7 +105,7 @@ func (h handlers) renderScope(r *api.Request, param, listURL string, form url.Va
 		return err
 	}
 	if form != nil {
-		s = sight.Scope{Types: form["type"], Sources: form["source"]}
+		s = accessscope.Scope{Types: form["type"], Sources: form["source"]}
 	}
 	view := ui.ScopeForm{Frame: r.Frame(menuSection), Name: name, Back: listURL, Action: listURL + "/" + url.PathEscape(id) + "/sees", Error: errorMessage, All: !s.IsRestricted()}
 	types, err := h.deps.Types(r.Context())

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // passThrough returns a Manager that has erased all types after 7 days since 1 March 2026, and that has no documents.
@@ -94,7 +94,7 @@ func TestDays_EraseNothingUnfinishedOrUndelivered(t *testing.T) {
 	if got, err := k.Delays(t.Context()); err != nil || !slices.Equal(got, want) {
 		t.Errorf("delays %+v, want %+v (%v)", got, want, err)
 	}
-	if got, _ := k.Delays(sight.NewContext(t.Context(), sight.Scope{Types: []string{"receipt"}})); got != nil {
+	if got, _ := k.Delays(accessscope.NewContext(t.Context(), accessscope.Scope{Types: []string{"receipt"}})); got != nil {
 		t.Errorf("a caller with an access scope sees %+v", got)
 	}
 	clear(stuck)

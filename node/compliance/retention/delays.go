@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -128,7 +128,7 @@ func (k *Manager) storeDelays(ctx context.Context, delays []doc.ErasureDelay) er
 // Delays returns why the last sweep kept documents whose period in days had ended. The result covers all documents, so
 // it is empty for a caller with an access scope.
 func (k *Manager) Delays(ctx context.Context) ([]doc.ErasureDelay, error) {
-	if sight.FromContext(ctx).IsRestricted() {
+	if accessscope.FromContext(ctx).IsRestricted() {
 		return nil, nil
 	}
 	delays, _, err := k.storedDelays().Get()

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/doc/sight"
 )
 
 // Limits of a preview, which reads the history of every document that it lists.
@@ -116,7 +116,7 @@ func (k *Manager) compareRules(ctx context.Context, old, next doc.Retention, now
 
 // previewRules returns what rules would have erased by the time at.
 func (k *Manager) previewRules(ctx context.Context, rules storedRules, at time.Time) (doc.RetentionPreview, error) {
-	limited, cancel := context.WithTimeoutCause(sight.Unrestricted(ctx), previewTimeout, errPreviewLimit)
+	limited, cancel := context.WithTimeoutCause(accessscope.Unrestricted(ctx), previewTimeout, errPreviewLimit)
 	defer cancel()
 	limited, stop := context.WithCancelCause(limited)
 	defer stop(nil)
@@ -127,7 +127,7 @@ func (k *Manager) previewRules(ctx context.Context, rules storedRules, at time.T
 		return doc.RetentionPreview{}, err
 	}
 	out := doc.RetentionPreview{At: at, Documents: []doc.ExpiredDocument{}, Incomplete: err != nil || s.failed > 0}
-	isRestricted := sight.FromContext(ctx).IsRestricted()
+	isRestricted := accessscope.FromContext(ctx).IsRestricted()
 	if !isRestricted {
 		out.Protected, out.Delayed = run.protected, s.delays.list()
 	}

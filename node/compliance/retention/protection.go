@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sample"
-	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/internal/lineage"
+	"github.com/recto-edge/recto/node/store/lineage"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -101,7 +101,7 @@ func (p *protection) checkInheritedHold(ctx context.Context, id doc.ID, heirs ..
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, key := range p.holds().Keys("") { // a hold may be placed while a sweep runs
-		if err := p.readHold(sight.Unrestricted(ctx), doc.ID(key)); err != nil {
+		if err := p.readHold(accessscope.Unrestricted(ctx), doc.ID(key)); err != nil {
 			return err
 		}
 	}
@@ -213,7 +213,7 @@ func (k *Manager) arrivalOf(ctx context.Context, r doc.Record, known map[doc.ID]
 	for _, page := range r.Assembly.Sources {
 		if _, ok := known[page.Document]; !ok {
 			known[page.Document] = r.ReceivedAt // stays if the source is unknown, and ends any cycle
-			source, err := k.cfg.Documents.Get(sight.Unrestricted(ctx), page.Document)
+			source, err := k.cfg.Documents.Get(accessscope.Unrestricted(ctx), page.Document)
 			if err == nil {
 				known[page.Document], err = k.arrivalOf(ctx, source, known)
 			}
@@ -272,7 +272,7 @@ func (c *periodCheck) checkPastTypes(ctx context.Context, r doc.Record, withRequ
 	types, ok := c.family.pastTypes[r.ID]
 	if !ok && c.err == nil {
 		var revisions []doc.Record
-		if revisions, c.err = c.cfg.Documents.Revisions(sight.Unrestricted(ctx), r.ID); c.err != nil {
+		if revisions, c.err = c.cfg.Documents.Revisions(accessscope.Unrestricted(ctx), r.ID); c.err != nil {
 			return
 		}
 		for _, rev := range revisions {

@@ -9,7 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/internal/lineage"
+	"github.com/recto-edge/recto/node/store/lineage"
 )
 
 // recentLifetime limits how long a recentFamily keeps records in memory.

@@ -5,7 +5,7 @@ import (
 	"sync"
 
 	"github.com/recto-edge/recto/node/connect"
-	"github.com/recto-edge/recto/node/connect/alarm"
+	"github.com/recto-edge/recto/node/connect/alerts"
 	"github.com/recto-edge/recto/node/connect/backups"
 	"github.com/recto-edge/recto/node/connect/bucket"
 	"github.com/recto-edge/recto/node/connect/directory"
@@ -33,7 +33,7 @@ func Kinds() []connect.Kind {
 		webhook.Kind,
 		syslog.Kind,
 		traces.Kind,
-		alarm.Kind,
+		alerts.Kind,
 		backups.Kind,
 		directory.Kind,
 		oidc.Kind,

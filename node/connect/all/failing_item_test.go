@@ -17,10 +17,10 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/backup"
 	"github.com/recto-edge/recto/node/connect/bucket/buckettest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
-	"github.com/recto-edge/recto/node/store/backup"
 	"github.com/recto-edge/recto/node/store/blob"
 )
 

@@ -22,11 +22,11 @@ import (
 
 	"filippo.io/age"
 
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/sys/background"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 //go:embed *.json
@@ -292,7 +292,7 @@ func (m scheduleState) describeFailure(err error) error {
 }
 
 // Parts of a backup's file name: the prefix, a timestamp, the owner, the suffix for full or incremental, and an
-// extension if encrypted. backup.ParseFileName recognises these names.
+// extension if encrypted. backupname.Parse recognises these names.
 const (
 	namePrefix        = "recto-"
 	fullSuffix        = "-full.tar"

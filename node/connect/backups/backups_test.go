@@ -14,8 +14,8 @@ import (
 
 	"filippo.io/age"
 
+	"github.com/recto-edge/recto/node/backup"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/store/backup"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/blob/blobtest"
 )

@@ -10,8 +10,8 @@ import (
 
 	"filippo.io/age"
 
+	"github.com/recto-edge/recto/node/backup"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/store/backup"
 )
 
 // backupWriter writes a backup to w. If after is zero, the backup is a full one. Otherwise it is incremental, and

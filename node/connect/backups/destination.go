@@ -16,11 +16,11 @@ import (
 	"github.com/minio/minio-go/v7/pkg/credentials"
 
 	"github.com/recto-edge/recto/embedded/durable"
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/store/backup"
 	"github.com/recto-edge/recto/node/store/blob/s3err"
+	"github.com/recto-edge/recto/node/sys/backupname"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 // destination is the folder or bucket in which backups are stored. Its errors include advice for the
@@ -63,7 +63,7 @@ func (s Schedule) openDestination() (destination, error) {
 
 // isBackupName reports whether name is the file name of a backup.
 func isBackupName(name string) bool {
-	_, ok := backup.ParseFileName(name)
+	_, ok := backupname.Parse(name)
 	return ok
 }
 

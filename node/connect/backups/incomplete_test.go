@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/node/store/backup"
+	"github.com/recto-edge/recto/node/backup"
 )
 
 func TestIncompleteBackups_AreKeptAndExpireNothing(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/health"
-	"github.com/recto-edge/recto/node/store/backup"
+	"github.com/recto-edge/recto/node/sys/backupname"
 )
 
 // ownership identifies the files of one schedule. A schedule lists, continues and deletes only those, because
@@ -50,12 +50,12 @@ func (o ownership) listOwned(ctx context.Context, dest destination) (map[string]
 	sizes, err := dest.list(ctx)
 	ownsUnnamed := o.OwnsUnnamed
 	for name := range sizes {
-		if owner, _ := backup.ParseFileName(name); owner != "" && owner != o.Owner {
+		if owner, _ := backupname.Parse(name); owner != "" && owner != o.Owner {
 			ownsUnnamed = false // the destination is shared after all
 		}
 	}
 	maps.DeleteFunc(sizes, func(name string, _ int64) bool {
-		owner, _ := backup.ParseFileName(name)
+		owner, _ := backupname.Parse(name)
 		return owner != o.Owner && (owner != "" || !ownsUnnamed)
 	})
 	return sizes, err

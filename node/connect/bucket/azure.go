@@ -18,9 +18,9 @@ import (
 	"github.com/Azure/azure-sdk-for-go/sdk/storage/azblob/blockblob"
 	"github.com/Azure/azure-sdk-for-go/sdk/storage/azblob/container"
 
-	"github.com/recto-edge/recto/internal/azureclient"
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/azureclient"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 // azure is a Source backed by an Azure Blob Storage container.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
 )
 
 func TestResult_HasSchemaData(t *testing.T) {

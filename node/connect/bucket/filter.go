@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/store/backup"
+	"github.com/recto-edge/recto/node/sys/backupname"
 )
 
 // parseNamePatterns parses s.Only, a comma-separated list of glob patterns such as "*.pdf". Only objects whose
@@ -29,7 +29,7 @@ func parseNamePatterns(s doc.BucketSetting) ([]string, error) {
 // a slash is matched against the path below the watched folder, and any other against the file name.
 func (w *watcher) isImportable(key string) bool {
 	isResult := strings.HasSuffix(key, resultSuffix) || strings.HasSuffix(key, pdfSuffix)
-	_, isBackup := backup.ParseFileName(baseName(key))
+	_, isBackup := backupname.Parse(baseName(key))
 	if isResult || isBackup || w.setting.After == doc.ObjectMoves && strings.HasPrefix(key, w.setting.MoveTo) {
 		return false
 	}

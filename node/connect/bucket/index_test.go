@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/node/cache"
+	"github.com/recto-edge/recto/node/store/cache"
 )
 
 func newBook(t *testing.T) objectIndex {

@@ -14,10 +14,10 @@ import (
 	"github.com/minio/minio-go/v7/pkg/credentials"
 	"github.com/minio/minio-go/v7/pkg/tags"
 
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/blob/s3err"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 // s3 is a Source backed by a bucket on an S3-compatible server. The server must support listing, reading and, for

@@ -14,11 +14,11 @@ import (
 
 	"github.com/go-ldap/ldap/v3"
 
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/sys/background"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 //go:embed *.json

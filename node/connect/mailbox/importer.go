@@ -11,10 +11,10 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/recto-edge/recto/internal/testmode"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/sys/background"
+	"github.com/recto-edge/recto/node/sys/testmode"
 )
 
 const (

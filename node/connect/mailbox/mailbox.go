@@ -14,9 +14,9 @@ import (
 
 	"github.com/emersion/go-imap/v2"
 
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 //go:embed *.json

@@ -3,7 +3,7 @@ package postgres
 import (
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/core/types"
 )
 
 // SQL conditions on the current role. Each subquery runs once for a statement.

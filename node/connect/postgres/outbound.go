@@ -9,7 +9,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
 
-	"github.com/recto-edge/recto/internal/outbound"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 // applyOutboundPolicy makes a pool check each connection before the password is sent, and again before each use, so

@@ -9,7 +9,7 @@ import (
 
 	"github.com/jackc/pgx/v5/pgxpool"
 
-	"github.com/recto-edge/recto/internal/outbound"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 // remoteConn makes a connection to the test server's socket report a private address.

@@ -4,8 +4,8 @@ import (
 	"context"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/types"
 )
 
 func TestResults_AreFilledAfterAnUpgrade(t *testing.T) {

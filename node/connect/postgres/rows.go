@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/outcome"
+	"github.com/recto-edge/recto/node/result"
 	"github.com/recto-edge/recto/node/store/record"
 )
 
@@ -43,7 +43,7 @@ func buildBatchRows(revs []record.Revision, types ...doc.Type) (batchRows, error
 		if last[r.Record.ID] != i {
 			continue
 		}
-		if err := c.addDocument(outcome.Of(types, r.Record, false)); err != nil {
+		if err := c.addDocument(result.Of(types, r.Record, false)); err != nil {
 			return c, err
 		}
 	}

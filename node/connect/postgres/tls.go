@@ -8,8 +8,8 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 var sslModeOption = regexp.MustCompile(`(^|[?&\s])sslmode\s*=`)

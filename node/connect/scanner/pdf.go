@@ -9,7 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/sys/jpegdnl"
+	"github.com/recto-edge/recto/node/extract/read/jpegdnl"
 )
 
 // scannedPage is one side of a sheet of paper, spooled as the JPEG that the scanner sent.

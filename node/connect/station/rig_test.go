@@ -19,10 +19,10 @@ import (
 
 	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/read/decode"
 	"github.com/recto-edge/recto/node/intake"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/doc/sight"
 )
 
 // ScanStatus is the processing status of a file that a station delivered today.
@@ -59,7 +59,7 @@ func (t *todayIndex) documentsOf(ctx context.Context, s *Stations, keyID string,
 	}
 	var added []doc.ID // newest first, as listed
 	from := map[doc.ID]string{}
-	unscoped := sight.Unrestricted(ctx) // the index is shared by all users and never shown unfiltered
+	unscoped := accessscope.Unrestricted(ctx) // the index is shared by all users and never shown unfiltered
 	for q := (doc.Query{Since: t.upTo, Limit: 500, CountTo: 1}); ; {
 		list, err := s.site.Documents(unscoped, q)
 		if err != nil {

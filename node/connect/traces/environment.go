@@ -11,8 +11,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 // environment looks up the standard OTEL_* variables, like os.Getenv.

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
 )
 
 // maxMessageBytes limits the size of a message. Receivers reject large bodies, and can fetch the full document

@@ -15,10 +15,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 // newHTTPClient returns an HTTP client restricted by the webhook's connection policy.

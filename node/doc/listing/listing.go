@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/invoicekind"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/export/invoicekind"
 )
 
 // Status is the state of a document as people see it. It is a doc.State, or one of the constants below, which

@@ -21,7 +21,6 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/porttest"
-	"github.com/recto-edge/recto/internal/testmode"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/client"
@@ -29,6 +28,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
+	"github.com/recto-edge/recto/node/sys/testmode"
 )
 
 // Patience bounds every wait for an event.

@@ -22,15 +22,15 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/accounting"
-	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/datev"
 	"github.com/recto-edge/recto/node/export/templates"
-	"github.com/recto-edge/recto/node/internal/lineage"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/lineage"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -54,7 +54,7 @@ type Config struct {
 	// CatchUp waits until State, Documents and MasterData reflect everything that the cluster has acknowledged.
 	CatchUp func(context.Context) error
 	// MasterData returns the organisation's companies and the shared numbers. It may be nil.
-	MasterData func() *site.MasterData
+	MasterData func() *masterdata.MasterData
 	// Templates provides the export templates, and Translator the translation of their default headings into a language.
 	Templates  *templates.Service
 	Translator func(language string) export.Translator
@@ -80,7 +80,7 @@ func New(cfg Config) *Service {
 }
 
 // masterData returns the current master data, or nil.
-func (s *Service) masterData() *site.MasterData {
+func (s *Service) masterData() *masterdata.MasterData {
 	if s.cfg.MasterData == nil {
 		return nil
 	}
@@ -92,7 +92,7 @@ func TypeOf(b accounting.Batch) string { return cmp.Or(b.Type, doc.TypeBooked) }
 
 // checkScope fails with Forbidden unless the caller's access scope includes all documents of a type.
 func checkScope(ctx context.Context, docType string) error {
-	if !sight.FromContext(ctx).CoversType(docType) {
+	if !accessscope.FromContext(ctx).CoversType(docType) {
 		return doc.Errorf(doc.Forbidden, "this requires access to all of the documents concerned")
 	}
 	return nil
@@ -290,7 +290,7 @@ func (s *Service) lookUp(ctx context.Context, id doc.ID) (doc.Record, accounting
 	if doc.CodeOf(err) != doc.NotFound {
 		return r, templates.Describe(r), err
 	}
-	r, err = s.cfg.Documents.Get(sight.Unrestricted(ctx), id)
+	r, err = s.cfg.Documents.Get(accessscope.Unrestricted(ctx), id)
 	if doc.CodeOf(err) == doc.NotFound || r.State == doc.StateErased {
 		return r, accounting.Invoice{ID: id}, nil
 	}

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/accounting"
-	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -192,7 +192,7 @@ func TestDocumentLeavesScope(t *testing.T) {
 	contract := invoice("a", "1.00")
 	contract.Result.Type = "contract"
 	f.docs.put(contract)
-	ctx := sight.NewContext(t.Context(), sight.Scope{Types: []string{doc.TypeBooked}})
+	ctx := accessscope.NewContext(t.Context(), accessscope.Scope{Types: []string{doc.TypeBooked}})
 	if _, err := f.file(ctx, 1); doc.CodeOf(err) != doc.Forbidden {
 		t.Errorf("download: %v", err)
 	}

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/export/booking"
-	"github.com/recto-edge/recto/node/export/identity"
+	"github.com/recto-edge/recto/node/result/booking"
+	"github.com/recto-edge/recto/node/result/identity"
 )
 
 // bookings finds the invoices of earlier batches that a document would book again.

@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/internal/lineage"
+	"github.com/recto-edge/recto/node/store/lineage"
 )
 
 // findSuccessors returns the documents that edits of pages have put in the place of the exported document m, whose
@@ -17,7 +17,7 @@ func (b *bookings) findSuccessors(ctx context.Context, m member, r doc.Record) (
 	if records == nil || lifecycle.IsCurrent(r) {
 		return nil, nil
 	}
-	ctx = sight.Unrestricted(ctx)
+	ctx = accessscope.Unrestricted(ctx)
 	if r.State == doc.StateErased { // most erased invoices were never edited, so their files' revisions need not be read
 		if referrers, err := records.Referrers(ctx, r.ID); err != nil || len(referrers) == 0 || slices.Equal(referrers, []doc.ID{r.Parent}) {
 			return nil, err

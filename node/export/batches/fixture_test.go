@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/accounting"
-	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
@@ -46,7 +46,7 @@ func (d *fakeDocuments) put(records ...doc.Record) {
 func (d *fakeDocuments) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if i, ok := d.find(id); ok && sight.FromContext(ctx).CoversType(d.records[i].Kind()) {
+	if i, ok := d.find(id); ok && accessscope.FromContext(ctx).CoversType(d.records[i].Kind()) {
 		return d.records[i], nil
 	}
 	return doc.Record{}, doc.Errorf(doc.NotFound, "no document")

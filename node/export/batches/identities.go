@@ -11,9 +11,9 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/export/identity"
+	"github.com/recto-edge/recto/node/result/identity"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/setting"
 )
@@ -93,7 +93,7 @@ func (s *Service) newIdentifier(ctx context.Context, persistent bool) (*identifi
 
 // get returns a document regardless of the access scope, or a record with only the ID if the document is missing.
 func (x *identifier) get(ctx context.Context, id doc.ID) (doc.Record, error) {
-	r, err := x.s.cfg.Documents.Get(sight.Unrestricted(ctx), id)
+	r, err := x.s.cfg.Documents.Get(accessscope.Unrestricted(ctx), id)
 	if doc.CodeOf(err) == doc.NotFound {
 		return doc.Record{Arrival: doc.Arrival{ID: id}}, nil
 	}
@@ -159,7 +159,7 @@ func (x *identifier) identifyRevisions(ctx context.Context, m member, r doc.Reco
 			return c.hashes, nil
 		}
 	}
-	revisions, err := x.s.cfg.Documents.Revisions(sight.Unrestricted(ctx), r.ID)
+	revisions, err := x.s.cfg.Documents.Revisions(accessscope.Unrestricted(ctx), r.ID)
 	if err != nil {
 		return nil, fmt.Errorf("read the revisions of exported document %s: %w", r.ID, err)
 	}

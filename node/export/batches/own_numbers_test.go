@@ -5,13 +5,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 )
 
 func TestInvoiceBookedWithOwnNumber(t *testing.T) {
 	t.Parallel()
 	const ownVAT, ownNumber = "seller_vat_id=CZ79994130", "seller_tax_no=79994130"
-	masterData := site.New([]site.Company{{Identity: site.Identity{Name: "Vltava", VAT: []string{"CZ79994130", "FR40303265045"}}}}, nil).
+	masterData := masterdata.New([]masterdata.Company{{Identity: masterdata.Identity{Name: "Vltava", VAT: []string{"CZ79994130", "FR40303265045"}}}}, nil).
 		WithSharedNumbers([]string{"45274649"})
 	inBothReleases(t, func(t *testing.T, create func(fixture)) {
 		for _, c := range []struct {
@@ -43,7 +43,7 @@ func TestInvoiceBookedWithOwnNumber(t *testing.T) {
 			f := newFixture(t, numbered("a", strings.Fields(c.first)...))
 			create(f)
 			f.erase("a")
-			f.cfg.MasterData = func() *site.MasterData { return masterData }
+			f.cfg.MasterData = func() *masterdata.MasterData { return masterData }
 			f.docs.put(numbered("b", strings.Fields(c.second)...))
 			f.expectNext(fmt.Sprint(c), map[bool]string{true: "b:original_exported", false: "b"}[c.repeated])
 		}
@@ -57,8 +57,8 @@ func TestCorrectionAmongSuppliersBookedWithOwnNumber(t *testing.T) {
 	f.create(newCSV)
 	f.erase("a")
 	f.erase("b")
-	f.cfg.MasterData = func() *site.MasterData {
-		return site.New([]site.Company{{Identity: site.Identity{Name: "Vltava", Numbers: []string{"79994130"}, Country: "CZ"}}}, nil)
+	f.cfg.MasterData = func() *masterdata.MasterData {
+		return masterdata.New([]masterdata.Company{{Identity: masterdata.Identity{Name: "Vltava", Numbers: []string{"79994130"}, Country: "CZ"}}}, nil)
 	}
 	f.docs.put(numbered("c", "seller_vat_id=CZ25999311", "gross_total=5.00"))
 	f.docs.put(numbered("d", "seller_vat_id=CZ26999528", "gross_total=6.00", "seller_name=Storch"))

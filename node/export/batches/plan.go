@@ -9,15 +9,15 @@ import (
 	"slices"
 	"time"
 
-	"github.com/recto-edge/recto/internal/english"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/export"
-	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/datev"
 	"github.com/recto-edge/recto/node/export/templates"
+	"github.com/recto-edge/recto/node/result/booking"
+	"github.com/recto-edge/recto/node/sys/english"
 )
 
 // history is what the earlier batches of one format contain.

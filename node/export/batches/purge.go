@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/store/wipe"
 )
@@ -27,7 +27,7 @@ func (s *Service) Purge(ctx context.Context, id doc.ID) error {
 		if _, contains := b.member(id); !contains && b.lost == nil {
 			continue
 		}
-		tombstone, _ := s.cfg.Documents.Get(sight.Unrestricted(ctx), id) // if it is unknown, nothing is deferred
+		tombstone, _ := s.cfg.Documents.Get(accessscope.Unrestricted(ctx), id) // if it is unknown, nothing is deferred
 		keys, err := s.listKeys(ctx, b.folder())
 		isLarge := func(key string) bool { size, _ := editionSize(key); return size > maxEagerMembers && isFile(key) }
 		switch {
@@ -100,7 +100,7 @@ func (s *Service) sweepFiles(ctx context.Context) error {
 		return err
 	}
 	erased := map[doc.ID]bool{}
-	err = export.ForEachByID(sight.Unrestricted(ctx), s.cfg.Documents, doc.Query{State: doc.StateErased}, "", func(r doc.Record) error {
+	err = export.ForEachByID(accessscope.Unrestricted(ctx), s.cfg.Documents, doc.Query{State: doc.StateErased}, "", func(r doc.Record) error {
 		erased[r.ID] = true
 		return nil
 	})

@@ -9,12 +9,12 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/accounting"
-	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/datev"
 	"github.com/recto-edge/recto/node/export/templates"
-	"github.com/recto-edge/recto/node/internal/derive"
+	"github.com/recto-edge/recto/node/result/derive"
 	"github.com/recto-edge/recto/node/store/blob"
 )
 
@@ -104,7 +104,7 @@ func filterFile(b storedBatch, e edition, file []byte, stays map[doc.ID]bool) (o
 // exportedRevision returns the document m with the values that were exported, or its tombstone. It returns the zero
 // record if the document is missing.
 func (s *Service) exportedRevision(ctx context.Context, m member) (doc.Record, error) {
-	ctx = sight.Unrestricted(ctx)
+	ctx = accessscope.Unrestricted(ctx)
 	r, err := s.cfg.Documents.Get(ctx, m.ID)
 	if doc.CodeOf(err) == doc.NotFound {
 		return doc.Record{}, nil

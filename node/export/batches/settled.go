@@ -3,8 +3,8 @@ package batches
 import (
 	"cmp"
 
-	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/templates"
+	"github.com/recto-edge/recto/node/result/booking"
 )
 
 // assignFile returns the reason why the planned file leaves out e, and whether the batch mentions e at all. Open and

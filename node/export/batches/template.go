@@ -8,8 +8,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/export"
-	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/templates"
+	"github.com/recto-edge/recto/node/result/booking"
 )
 
 // templateState holds the template of a planned batch, and what it makes of each invoice. The methods accept a nil

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/accounting"
-	"github.com/recto-edge/recto/node/doc/sight"
 )
 
 // ticket returns a done document of a user-defined type without amounts.
@@ -46,7 +46,7 @@ func TestScopeMustCoverTheTypeOfABatch(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, invoice("a", "1.00"), ticket("b", "t"))
 	f.create(newCSV)
-	ctx := sight.NewContext(t.Context(), sight.Scope{Types: []string{"ticket"}})
+	ctx := accessscope.NewContext(t.Context(), accessscope.Scope{Types: []string{"ticket"}})
 	if _, err := f.Create(ctx, doc.Query{Type: "ticket"}, newCSV, "user:anna"); err != nil {
 		t.Fatal(err)
 	}

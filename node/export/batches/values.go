@@ -12,7 +12,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
-	"github.com/recto-edge/recto/node/export/booking"
+	"github.com/recto-edge/recto/node/result/booking"
 )
 
 // fingerprint returns a digest of a document's type and values. It ignores the order of fields, empty fields, and

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/export/booking"
+	"github.com/recto-edge/recto/node/result/booking"
 )
 
 // buyer is the addressee of an invoice.

@@ -6,15 +6,15 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/read/einvoice"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/export/booking"
+	"github.com/recto-edge/recto/node/extract/read/einvoice"
+	"github.com/recto-edge/recto/node/result/booking"
 )
 
 // fixtureText returns an e-invoice fixture in which each pair of old and new text has been replaced.
 func fixtureText(t *testing.T, name string, pairs ...string) string {
 	t.Helper()
-	raw, err := os.ReadFile("../../../internal/extract/read/einvoice/testdata/" + name + ".xml")
+	raw, err := os.ReadFile("../../extract/read/einvoice/testdata/" + name + ".xml")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/export/booking"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/result/booking"
 )
 
 // posting is one row of a DATEV accounting export. It credits an amount to a vendor account and debits an expense
@@ -152,7 +152,7 @@ func VendorFacts(settings doc.Datev, v booking.Invoice) doc.Facts {
 		return f
 	}
 	byName, byID := VendorAccounts(settings, doc.Facts{Vendor: f.Vendor}), VendorAccounts(settings, doc.Facts{TaxID: f.TaxID})
-	if !site.RelatedNames(byID.Name, f.Vendor) && (byName.Name != "" || byID.Name != "") {
+	if !masterdata.RelatedNames(byID.Name, f.Vendor) && (byName.Name != "" || byID.Name != "") {
 		f.TaxID = ""
 	}
 	return f

@@ -3,15 +3,15 @@ package datev
 import (
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 func TestOwnNumberSelectsNoAccount(t *testing.T) {
 	t.Parallel()
-	masterData := site.New([]site.Company{{Identity: site.Identity{Name: "Vltava", VAT: []string{"CZ79994130"}}}}, nil)
-	s := Settings{State: settingtest.New(), MasterData: func() *site.MasterData { return masterData }}
+	masterData := masterdata.New([]masterdata.Company{{Identity: masterdata.Identity{Name: "Vltava", VAT: []string{"CZ79994130"}}}}, nil)
+	s := Settings{State: settingtest.New(), MasterData: func() *masterdata.MasterData { return masterData }}
 	if err := s.stored().Set(t.Context(), doc.Datev{Vendors: []doc.DatevVendor{{Name: "Eva Malá", TaxID: "79994130", Account: "70001"}}}); err != nil {
 		t.Fatal(err)
 	}

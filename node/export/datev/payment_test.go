@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/export/booking"
+	"github.com/recto-edge/recto/node/result/booking"
 )
 
 func TestPaymentInstruction(t *testing.T) {

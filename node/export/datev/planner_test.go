@@ -9,8 +9,8 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/export/booking"
-	"github.com/recto-edge/recto/node/export/identity"
+	"github.com/recto-edge/recto/node/result/booking"
+	"github.com/recto-edge/recto/node/result/identity"
 )
 
 // books records a series of batches that each contain only new invoices.

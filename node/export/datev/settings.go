@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -22,7 +22,7 @@ const (
 type Settings struct {
 	State setting.Store
 	// MasterData returns the organisation's companies and the shared numbers. It may be nil.
-	MasterData func() *site.MasterData
+	MasterData func() *masterdata.MasterData
 }
 
 // CleanVendor returns v without a tax ID that does not identify it, so that no other supplier gets its accounts.

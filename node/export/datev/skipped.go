@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/export/booking"
+	"github.com/recto-edge/recto/node/result/booking"
 )
 
 // The reasons for which only DATEV leaves out an invoice.

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/export/booking"
+	"github.com/recto-edge/recto/node/result/booking"
 )
 
 // The entries of the settings' tax keys that are neither tax rates nor tax categories.

@@ -7,8 +7,8 @@ import (
 	"io"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/export/filename"
 	"github.com/recto-edge/recto/node/export/rendition"
 )
@@ -92,7 +92,7 @@ func (s Service) exportable(ctx context.Context, id doc.ID) (doc.Record, error) 
 		return rec, err
 	case rec.State == doc.StateErased:
 		return rec, doc.Errorf(doc.NotFound, "there is no document %s", id)
-	case !sight.FromContext(ctx).AllowsParts(rec, lookup):
+	case !accessscope.FromContext(ctx).AllowsParts(rec, lookup):
 		return rec, doc.Errorf(doc.Forbidden, "the file contains documents outside your access scope: ask a colleague who has access to all of them")
 	case rec.Result == nil && rec.Reason != nil:
 		return rec, &doc.Error{Code: doc.Conflict, Detail: rec.Reason.Detail, Message: "the document could not be processed: " + rec.Reason.Message}

@@ -7,9 +7,9 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/structure"
-	pdf "github.com/recto-edge/recto/internal/pdffile"
 	"github.com/recto-edge/recto/node/export/rendition/textlayer"
+	pdf "github.com/recto-edge/recto/node/extract/read/pdffile"
+	"github.com/recto-edge/recto/node/extract/structure"
 )
 
 // amend writes the original with text layers on its scanned pages. It keeps all else, such as attachments, forms and

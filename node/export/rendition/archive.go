@@ -8,11 +8,11 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/recto-edge/recto/internal/extract/structure"
-	pdf "github.com/recto-edge/recto/internal/pdffile"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/rendition/pdfimage"
 	"github.com/recto-edge/recto/node/export/rendition/textlayer"
+	pdf "github.com/recto-edge/recto/node/extract/read/pdffile"
+	"github.com/recto-edge/recto/node/extract/structure"
 )
 
 // The limits of PDF/A for the sides of a page, in points.

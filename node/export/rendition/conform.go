@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	pdf "github.com/recto-edge/recto/internal/pdffile"
 	"github.com/recto-edge/recto/node/export/rendition/pdfimage"
+	pdf "github.com/recto-edge/recto/node/extract/read/pdffile"
 )
 
 // A scanned PDF page is rebuilt from operators and dictionary entries that are known to conform to PDF/A-2b. Anything else

@@ -3,8 +3,8 @@ package rendition
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/structure"
 )
 
 // Straighten returns the words of d at their places in a PDF/A file.

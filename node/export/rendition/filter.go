@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	pdf "github.com/recto-edge/recto/internal/pdffile"
+	pdf "github.com/recto-edge/recto/node/extract/read/pdffile"
 )
 
 // Limits for the content of one page, including its forms.

@@ -14,10 +14,10 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	pdf "github.com/recto-edge/recto/internal/pdffile"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/rendition"
 	"github.com/recto-edge/recto/node/extract"
+	pdf "github.com/recto-edge/recto/node/extract/read/pdffile"
 	"github.com/recto-edge/recto/node/reader"
 )
 

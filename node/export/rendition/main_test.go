@@ -3,7 +3,7 @@ package rendition_test
 import (
 	"testing"
 
-	"github.com/recto-edge/recto/internal/ocrcache"
+	"github.com/recto-edge/recto/node/reader/ocrcache"
 )
 
 func TestMain(m *testing.M) {

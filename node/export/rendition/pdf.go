@@ -8,11 +8,11 @@ import (
 	"math"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/read/decode"
-	pdf "github.com/recto-edge/recto/internal/pdffile"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/rendition/pdfimage"
 	"github.com/recto-edge/recto/node/export/rendition/textlayer"
+	"github.com/recto-edge/recto/node/extract/read/decode"
+	pdf "github.com/recto-edge/recto/node/extract/read/pdffile"
 )
 
 // writePDF writes the searchable PDF of d.

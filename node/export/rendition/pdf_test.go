@@ -13,15 +13,15 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/extract/read/decode"
-	pdf "github.com/recto-edge/recto/internal/pdffile"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/rendition"
+	"github.com/recto-edge/recto/node/extract/read/decode"
+	pdf "github.com/recto-edge/recto/node/extract/read/pdffile"
 )
 
 const (
 	typedText = "BT /F 12 Tf 50 400 Td (A typed page with its own text) Tj ET"
-	formats   = "../../../internal/extract/read/decode/testdata/"
+	formats   = "../../extract/read/decode/testdata/"
 )
 
 var total = line(100, 100, "Total 12.50")

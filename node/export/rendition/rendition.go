@@ -13,9 +13,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/english"
-	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/read/decode"
+	"github.com/recto-edge/recto/node/sys/english"
 )
 
 // Format is the file format of a rendition.

@@ -10,8 +10,8 @@ import (
 	"golang.org/x/image/tiff"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/export/rendition"
+	"github.com/recto-edge/recto/node/extract/core/types"
 )
 
 // loadRealScans returns ten receipts in JPEG, ten forms converted to TIFF, and ten PDFs from scanners and phones.

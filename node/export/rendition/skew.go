@@ -5,9 +5,9 @@ import (
 	"math"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/structure"
-	pdf "github.com/recto-edge/recto/internal/pdffile"
 	"github.com/recto-edge/recto/node/doc"
+	pdf "github.com/recto-edge/recto/node/extract/read/pdffile"
+	"github.com/recto-edge/recto/node/extract/structure"
 )
 
 // Poppler, on which pdftotext and many viewers are built, joins words to a line only if they share a level baseline. A text

@@ -9,9 +9,9 @@ import (
 	"slices"
 	"unicode/utf8"
 
-	"github.com/recto-edge/recto/internal/extract/read/decode"
-	pdf "github.com/recto-edge/recto/internal/pdffile"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/read/decode"
+	pdf "github.com/recto-edge/recto/node/extract/read/pdffile"
 )
 
 // sourcePDF is an original in PDF. There are three outcomes: a pure scan is rebuilt as PDF/A, other files with scanned

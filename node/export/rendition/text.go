@@ -8,10 +8,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/layout"
-	"github.com/recto-edge/recto/internal/extract/read/ocr/ticks"
-	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/layout"
+	"github.com/recto-edge/recto/node/extract/read/ocr/ticks"
+	"github.com/recto-edge/recto/node/extract/structure"
 )
 
 // writeText writes d as plain text or Markdown.

@@ -8,10 +8,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/export"
+	"github.com/recto-edge/recto/node/extract/core/types"
 )
 
 //go:embed builtin/*.json

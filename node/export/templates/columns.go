@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/export"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // defaultLineSources are the columns that a template gets when it changes to bill lines or tax rates.

@@ -7,8 +7,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/export"
-	"github.com/recto-edge/recto/node/export/booking"
-	"github.com/recto-edge/recto/node/export/identity"
+	"github.com/recto-edge/recto/node/result/booking"
+	"github.com/recto-edge/recto/node/result/identity"
 )
 
 // revision identifies one version of a document.

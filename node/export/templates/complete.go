@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export"
+	"github.com/recto-edge/recto/node/extract/core/types"
 )
 
 // typeScanPage is the number of documents that selectedTypes lists at a time.

@@ -12,14 +12,14 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/export"
-	"github.com/recto-edge/recto/node/export/booking"
-	"github.com/recto-edge/recto/node/internal/lag"
+	"github.com/recto-edge/recto/node/extract/core/totals"
+	"github.com/recto-edge/recto/node/result/booking"
+	"github.com/recto-edge/recto/node/sys/lag"
 )
 
 const (

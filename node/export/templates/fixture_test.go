@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
@@ -29,7 +29,7 @@ type fixture struct {
 	t       *testing.T
 	types   typeList
 	records recordList
-	list    *site.MasterData
+	list    *masterdata.MasterData
 	bills   doc.Bills
 }
 
@@ -44,7 +44,7 @@ func newFixture(t *testing.T, records ...doc.Record) *fixture {
 			"net_total:money tax_total:money gross_total:money"), doc.FieldSpec{Name: "line_items", Type: doc.Table, Columns: specs("description:text line_total:money")}),
 	}}}
 	f.Service = New(Config{
-		State: settingtest.New(), Types: &f.types, Documents: &f.records, MasterData: func() *site.MasterData { return f.list },
+		State: settingtest.New(), Types: &f.types, Documents: &f.records, MasterData: func() *masterdata.MasterData { return f.list },
 		DisplayName: func(principal string) string { return strings.ToUpper(strings.TrimPrefix(principal, "user:")) },
 	})
 	return f

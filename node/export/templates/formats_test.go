@@ -11,9 +11,9 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/datev"
 	"github.com/recto-edge/recto/node/export/ubl"
+	"github.com/recto-edge/recto/node/result/booking"
 )
 
 // posted is what a file books for one invoice, in cents. A zero amount has no entry.

@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/export"
-	"github.com/recto-edge/recto/node/export/booking"
+	"github.com/recto-edge/recto/node/extract/core/totals"
+	"github.com/recto-edge/recto/node/result/booking"
 )
 
 // otherRate is the key of the tax code for amounts whose rate is unknown or mixed.

@@ -11,11 +11,11 @@ import (
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/accounting"
-	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/export"
-	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/datev"
+	"github.com/recto-edge/recto/node/result/booking"
 )
 
 // The reasons why a template leaves out a document.
@@ -94,7 +94,7 @@ func (s *Service) Prepare(ctx context.Context, t accounting.ExportTemplate, tran
 	if err != nil || !needsSuppliers {
 		return x, err
 	}
-	if !sight.FromContext(ctx).CoversType(doc.TypeBooked) {
+	if !accessscope.FromContext(ctx).CoversType(doc.TypeBooked) {
 		return nil, doc.Errorf(doc.Forbidden, "the template %q uses the supplier list, which requires access to all invoices", t.Name)
 	}
 	x.suppliers = &supplierFinder{}

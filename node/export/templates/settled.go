@@ -5,7 +5,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
-	"github.com/recto-edge/recto/node/export/booking"
+	"github.com/recto-edge/recto/node/result/booking"
 )
 
 // Settled is the reason why a file of open bills leaves out a bill that is paid or collected by direct debit.

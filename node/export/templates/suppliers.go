@@ -5,10 +5,10 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/datev"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 )
 
 // maxCachedSuppliers bounds the memory of a supplierFinder.
@@ -16,13 +16,13 @@ const maxCachedSuppliers = 2000
 
 // supplier is the entry of a document's issuer in the supplier list, with its accounts. It is empty for an unknown issuer.
 type supplier struct {
-	site.Supplier
+	masterdata.Supplier
 	creditor, expense string
 }
 
 // supplierFinder looks up the suppliers of one export.
 type supplierFinder struct {
-	list  *site.MasterData // may be nil
+	list  *masterdata.MasterData // may be nil
 	datev doc.Datev
 	cache map[supplierKey]supplier
 }
@@ -55,7 +55,7 @@ func (f *supplierFinder) find(d *documentData) supplier {
 
 // lookUp returns the supplier that extraction matched, or else the one that has the document's tax number and name, as
 // when the list was imported later or a reviewer corrected the name. A suggestion does not count as a match.
-func (f *supplierFinder) lookUp(key supplierKey) *site.Supplier {
+func (f *supplierFinder) lookUp(key supplierKey) *masterdata.Supplier {
 	if f.list == nil || key.name == "" {
 		return nil
 	}
@@ -64,12 +64,12 @@ func (f *supplierFinder) lookUp(key supplierKey) *site.Supplier {
 			return s
 		}
 	}
-	identifiers := []site.Identifier{{Kind: site.ByName, Value: key.name}}
+	identifiers := []masterdata.Identifier{{Kind: masterdata.ByName, Value: key.name}}
 	if key.taxID != "" {
-		identifiers = append(identifiers, site.Identifier{Kind: site.ByVAT, Value: key.taxID}, site.Identifier{Kind: site.ByNumber, Value: key.taxID, Captioned: true})
+		identifiers = append(identifiers, masterdata.Identifier{Kind: masterdata.ByVAT, Value: key.taxID}, masterdata.Identifier{Kind: masterdata.ByNumber, Value: key.taxID, Captioned: true})
 	}
 	if sender := f.list.Sender(identifiers); sender.Supplier != nil && (sender.Proven || sender.MatchesName(key.name)) {
-		if key.isTaxIDUnverified && !sender.MatchesName(key.name) && !site.RelatedNames(sender.Supplier.Name, key.name) {
+		if key.isTaxIDUnverified && !sender.MatchesName(key.name) && !masterdata.RelatedNames(sender.Supplier.Name, key.name) {
 			return f.lookUp(supplierKey{name: key.name}) // the tax ID may be another company's
 		}
 		return sender.Supplier

@@ -15,11 +15,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/accounting"
-	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/export"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -35,7 +35,7 @@ type Config struct {
 		export.Lists
 	}
 	// MasterData returns the supplier list. It may be nil.
-	MasterData func() *site.MasterData
+	MasterData func() *masterdata.MasterData
 	// DisplayName returns the name of a user or API key, such as "Anna Berg" for "user:anna".
 	DisplayName func(principal string) string
 }
@@ -58,7 +58,7 @@ func (s *Service) List(ctx context.Context, translate export.Translator) ([]acco
 		return nil, err
 	}
 	stored, err := s.stored()
-	scope := sight.FromContext(ctx)
+	scope := accessscope.FromContext(ctx)
 	return slices.DeleteFunc(append(all, stored...), func(t accounting.ExportTemplate) bool {
 		return !scope.CoversType(t.Type) && len(scope.Sources) == 0 // a source can deliver documents of any type
 	}), err

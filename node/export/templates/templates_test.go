@@ -7,11 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/accounting"
-	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/internal/derive"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/result/derive"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -74,9 +74,9 @@ func TestSupplierColumns(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, invoice("a"), invoice("b", "seller_name=Brise GmbH"), invoice("c", "seller_name=Unknown Ltd"))
 	expense := "429"
-	f.list = site.New(nil, []site.Supplier{
-		{Number: "S-1", Identity: site.Identity{Name: "Kranich"}, DaysToPay: 30, ExpenseAccount: &expense},
-		{Number: "S-2", Identity: site.Identity{Name: "Brise GmbH"}},
+	f.list = masterdata.New(nil, []masterdata.Supplier{
+		{Number: "S-1", Identity: masterdata.Identity{Name: "Kranich"}, DaysToPay: 30, ExpenseAccount: &expense},
+		{Number: "S-2", Identity: masterdata.Identity{Name: "Brise GmbH"}},
 	})
 	settings := doc.Datev{Vendors: []doc.DatevVendor{{Name: "Brise GmbH", Account: "70002", Expense: "4930"}}}
 	if err := setting.New[doc.Datev](f.cfg.State, "datev", "settings").Set(t.Context(), settings); err != nil {
@@ -86,7 +86,7 @@ func TestSupplierColumns(t *testing.T) {
 	if file, _ := f.file(template); file != "S-1,S-1,429,2026-12-09\nS-2,70002,4930,2026-11-09\n,,,2026-11-09\n" {
 		t.Errorf("got %q", file)
 	}
-	limited := sight.NewContext(t.Context(), sight.Scope{Types: []string{"ticket"}})
+	limited := accessscope.NewContext(t.Context(), accessscope.Scope{Types: []string{"ticket"}})
 	if _, err := f.Prepare(limited, template, untranslated); doc.CodeOf(err) != doc.Forbidden {
 		t.Errorf("a user without access to invoices can read the supplier list: %v", err)
 	}

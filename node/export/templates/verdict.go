@@ -3,11 +3,11 @@ package templates
 import (
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/export"
-	"github.com/recto-edge/recto/node/internal/outcome"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
+	"github.com/recto-edge/recto/node/result"
 )
 
 // addVerdict adds a source for each list of the verdict, and for the handwritten values. all has the types of the exported documents.
@@ -15,7 +15,7 @@ func (c *catalogue) addVerdict(prefix string, all []doc.Type) {
 	for i, list := range export.VerdictLists {
 		c.add(prefix+list, c.translate("excel", list), export.Text, func(r *rowData) (string, string) {
 			if r.findings == nil {
-				r.findings = export.Findings(outcome.Of(all, r.Record, false))
+				r.findings = export.Findings(result.Of(all, r.Record, false))
 			}
 			var lines []string
 			titles := jsonschema.Titles{Of: c.title}
@@ -30,7 +30,7 @@ func (c *catalogue) addVerdict(prefix string, all []doc.Type) {
 		})
 	}
 	c.add(prefix+"handwritten", c.translate("excel", "handwritten"), export.Text, func(r *rowData) (string, string) {
-		return strings.Join(outcome.Of(all, r.Record, false).DataHandwritten, "\n"), ""
+		return strings.Join(result.Of(all, r.Record, false).DataHandwritten, "\n"), ""
 	})
 }
 

@@ -3,9 +3,9 @@ package ubl
 import (
 	"cmp"
 
-	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/export/booking"
+	"github.com/recto-edge/recto/node/extract/core/totals"
+	"github.com/recto-edge/recto/node/result/booking"
 )
 
 // exemptionReasons maps a tax category to the reason why no tax is due.

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/payment"
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/payment"
 )
 
 // Payment means (UNTDID 4461).
@@ -25,7 +25,7 @@ func (b *invoiceBuilder) paymentMeansElement() xmlElement {
 		code, p.Account = meansDirectDebit, ""
 	case p.Account == "":
 		return xmlElement{}
-	case b.currency == "EUR" && site.LooksLikeIBAN(p.Account):
+	case b.currency == "EUR" && masterdata.LooksLikeIBAN(p.Account):
 		code = meansSEPATransfer
 	}
 	if p.Account != "" && p.Account == b.Value(payment.FieldIBAN) {
@@ -75,7 +75,7 @@ func (b *invoiceBuilder) paymentTerms() string {
 
 // WithBuyerVATID returns r, or for a reverse charge that prints no VAT ID of the buyer, a copy with the only VAT ID of
 // the company to which r is addressed. EN 16931 requires that ID, but domestic invoices need not print it.
-func WithBuyerVATID(r doc.Record, companies []site.Company) doc.Record {
+func WithBuyerVATID(r doc.Record, companies []masterdata.Company) doc.Record {
 	const name = "buyer_vat_id"
 	if payment.Of(r.Result).TaxTreatment != doc.TaxReverseCharge || doc.JoinValues(r.Result.Values(name)) != "" {
 		return r

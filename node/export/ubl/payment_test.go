@@ -4,16 +4,16 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 )
 
 func TestReverseChargeUsesTheVATIDOfTheCompany(t *testing.T) {
 	t.Parallel()
 	r := invoice(map[string]string{"tax_total": "", "gross_total": "100.00", "tax_treatment": "reverse_charge"})
-	var company site.Company
+	var company masterdata.Company
 	company.Name, company.VAT, r.Result.Company = "Apex", []string{"DE999900016"}, "Apex"
-	file, err := Write(WithBuyerVATID(r, []site.Company{company}))
+	file, err := Write(WithBuyerVATID(r, []masterdata.Company{company}))
 	if err != nil || !strings.Contains(string(file), "VATEX-EU-AE") || !strings.Contains(string(file), "DE999900016") {
 		t.Errorf("got %s, %v", file, err)
 	}

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/export/booking"
+	"github.com/recto-edge/recto/node/result/booking"
 )
 
 // invoiceCodes are the UNTDID 1001 codes that EN 16931 allows for an invoice. Other codes are credit notes or

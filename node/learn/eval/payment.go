@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // PaymentLabel is the expected payment instruction of an invoice. Each member lists the values that count as right.
@@ -95,7 +95,7 @@ func (l PaymentLabel) HasAccount(account string) bool {
 		if strings.HasPrefix(label, digestPrefix) {
 			return strings.HasPrefix(digest, label)
 		}
-		return site.SameAccount(label, account)
+		return masterdata.SameAccount(label, account)
 	})
 }
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/codec"
+	"github.com/recto-edge/recto/node/store/digestcodec"
 )
 
 // maxAreas limits the areas that count for one document, to bound memory.
@@ -17,11 +17,11 @@ type changedArea struct {
 	causedRequest, causedReview bool
 }
 
-func (a *changedArea) code(c *codec.Codec) {
+func (a *changedArea) code(c *digestcodec.Codec) {
 	c.Strings(&a.ID)
-	codec.Int(c, &a.Page)
+	digestcodec.Int(c, &a.Page)
 	for i := range a.Box {
-		codec.Int(c, &a.Box[i])
+		digestcodec.Int(c, &a.Box[i])
 	}
 	c.Flags(&a.causedRequest, &a.causedReview)
 }

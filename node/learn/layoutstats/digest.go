@@ -3,9 +3,9 @@ package layoutstats
 import (
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/codec"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/store/digestcodec"
 )
 
 // DigestName is the name under which the document index stores the result of Digest. Raise its number when a change
@@ -18,7 +18,7 @@ func Digest(r doc.Record, _ []byte) []byte {
 	if e == nil {
 		return nil
 	}
-	return codec.Encode(e.code)
+	return digestcodec.Encode(e.code)
 }
 
 // entry records how one document was read. It holds none of the document's content, and is immutable.
@@ -49,11 +49,11 @@ func entryOf(r doc.Record) *entry {
 	return e
 }
 
-func (e *entry) code(c *codec.Codec) {
+func (e *entry) code(c *digestcodec.Codec) {
 	c.Strings((*string)(&e.layout), &e.typeName, &e.sender, (*string)(&e.outcome))
 	c.Time(&e.receivedAt)
 	c.Flags(&e.isReviewed, &e.isUnchecked)
-	codec.Slice(c, &e.areas, (*changedArea).code)
+	digestcodec.Slice(c, &e.areas, (*changedArea).code)
 }
 
 func (e *entry) isAudit() bool { return e.outcome == doc.LayoutAuditAgreed || e.isFailedAudit() }

@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // Layout holds the statistics of one learned layout.
@@ -32,7 +32,7 @@ type Layout struct {
 
 // summarise returns a Layout for each group of examples, without counting the examples.
 // entries is ordered newest first.
-func summarise(groups [][]doc.ID, entries []*entry, scope sight.Scope) []Layout {
+func summarise(groups [][]doc.ID, entries []*entry, scope accessscope.Scope) []Layout {
 	layouts, layoutOf := make([]Layout, len(groups)), map[doc.ID]*Layout{}
 	for i, group := range groups {
 		layouts[i].Teachers = group

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/internal/codec"
+	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/store/digestcodec"
 )
 
 const (
@@ -67,7 +67,7 @@ type DigestSource func(ctx context.Context, name string, visit func(doc.ID, []by
 func (t *Tracker) Load(ctx context.Context, each DigestSource) error {
 	err := each(ctx, DigestName, func(id doc.ID, digest []byte) error {
 		e := &entry{id: id}
-		if err := codec.Decode(digest, e.code); err != nil {
+		if err := digestcodec.Decode(digest, e.code); err != nil {
 			return fmt.Errorf("decode the digest of %s: %w", id, err)
 		}
 		t.mu.Lock()
@@ -122,7 +122,7 @@ func (t *Tracker) latestEntries(typeName string) []*entry {
 }
 
 // Layouts returns the layouts of a type, as far as their documents lie within the access scope.
-func (t *Tracker) Layouts(typeName string, scope sight.Scope) []Layout {
+func (t *Tracker) Layouts(typeName string, scope accessscope.Scope) []Layout {
 	groups := t.groups(typeName)
 	layouts := summarise(groups, t.latestEntries(typeName), scope)
 	for i, group := range groups {
@@ -156,7 +156,7 @@ func (t *Tracker) CountSuspects(now time.Time) map[string]int {
 	}
 	t.suspects, t.countedAt = map[string]int{}, now
 	for _, name := range t.typesWithFailedAudits() {
-		for _, l := range summarise(t.groups(name), t.latestEntries(name), sight.Scope{}) {
+		for _, l := range summarise(t.groups(name), t.latestEntries(name), accessscope.Scope{}) {
 			if len(l.Suspects) > 0 {
 				t.suspects[name] += len(l.Suspects)
 			}

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 func newRecord(n int, outcome doc.LayoutOutcome) doc.Record {
@@ -57,7 +57,7 @@ func TestLayouts_CountsEachLayout(t *testing.T) {
 		Newest: "6", Examples: 4, Processed: 8, ReadAlone: 4, Audits: 2, AuditsAgreed: 1,
 		LastSent: "1", LastFailedAudit: "6", Suspects: []doc.ID{"5", "4"}, Teachers: allExamples,
 	}, {Newest: "99999", Examples: 1, Teachers: []doc.ID{"99999"}}}
-	if got := loadHistory(t, allExamples).Layouts("permit", sight.Scope{}); !reflect.DeepEqual(got, want) {
+	if got := loadHistory(t, allExamples).Layouts("permit", accessscope.Scope{}); !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 }
@@ -65,7 +65,7 @@ func TestLayouts_CountsEachLayout(t *testing.T) {
 func TestLayouts_RespectsTheAccessScope(t *testing.T) {
 	own := newRecord(4, doc.LayoutReadAlone)
 	own.Sender = "user:ben"
-	got := loadHistory(t, allExamples, own).Layouts("permit", sight.Scope{Sources: []string{own.Sender}})[0]
+	got := loadHistory(t, allExamples, own).Layouts("permit", accessscope.Scope{Sources: []string{own.Sender}})[0]
 	want := Layout{Newest: "4", Processed: 1, ReadAlone: 1, Suspects: []doc.ID{"4"}, Teachers: allExamples}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)
@@ -76,7 +76,7 @@ func TestLayouts_SurvivesTheErasureOfTheOldestExample(t *testing.T) {
 	tombstone := func(id doc.ID) doc.Record { return doc.Record{Arrival: doc.Arrival{ID: id}, State: doc.StateErased} }
 	tracker := loadHistory(t, allExamples[:3], tombstone("0"))
 	tracker.Observe(tombstone("5"))
-	got := tracker.Layouts("permit", sight.Scope{})[0]
+	got := tracker.Layouts("permit", accessscope.Scope{})[0]
 	if got.Processed != 6 || !slices.Equal(got.Suspects, []doc.ID{"4"}) {
 		t.Errorf("got %+v", got)
 	}
@@ -101,7 +101,7 @@ func TestTracker_KeepsOnlyTheLatestDocuments(t *testing.T) {
 	for n := range maxDocuments + trimSlack {
 		tracker.Observe(newRecord(10+n, doc.LayoutReadAlone))
 	}
-	got, stored := tracker.Layouts("permit", sight.Scope{})[0], len(tracker.byType["permit"])
+	got, stored := tracker.Layouts("permit", accessscope.Scope{})[0], len(tracker.byType["permit"])
 	if got.Processed != maxDocuments || got.Audits > 0 || stored > maxDocuments+trimSlack {
 		t.Errorf("got %+v from %d entries", got, stored)
 	}
@@ -135,7 +135,7 @@ func TestLayouts_RanksTheChangingAreas(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := []doc.ChangingArea{{TextArea: remarks, Document: "11", Requests: 1, Reviews: 1}, {TextArea: footer, Document: "12", Requests: 1}}
-	if got := tracker.Layouts("permit", sight.Scope{Sources: []string{"user:ada"}})[0].Areas; !slices.Equal(got, want) {
+	if got := tracker.Layouts("permit", accessscope.Scope{Sources: []string{"user:ada"}})[0].Areas; !slices.Equal(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 }

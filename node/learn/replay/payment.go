@@ -1,8 +1,8 @@
 package replay
 
 import (
-	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/payment"
 	"github.com/recto-edge/recto/node/learn/eval"
 )
 

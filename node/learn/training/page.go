@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/durable"
-	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/read/decode"
 	"github.com/recto-edge/recto/node/learn/eval"
 	"github.com/recto-edge/recto/node/reader"
 )

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // groupOf returns a key that the documents of one type and supplier share. A layout is learned for each supplier, so

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/egress"
+	"github.com/recto-edge/recto/node/store/cache"
 	"github.com/recto-edge/recto/node/store/index"
 )
 

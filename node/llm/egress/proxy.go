@@ -4,9 +4,9 @@ import (
 	"context"
 	"errors"
 
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/setting"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 // proxyKind is the section of the encrypted settings that holds the complete URL of a proxy with a password. The key is

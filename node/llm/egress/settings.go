@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/setting"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 // The kind and keys that this package uses in State.

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/budget"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 // NewProvider returns the enabled provider that setup describes. It starts from the provider in current that has

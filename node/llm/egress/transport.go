@@ -8,8 +8,8 @@ import (
 	"net/url"
 	"time"
 
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 // Timeouts for the phases of a request. The caller's context also applies.

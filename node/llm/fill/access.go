@@ -3,8 +3,8 @@ package fill
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/detect/classify"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/detect/classify"
 )
 
 // Access reports whether the settings let an enabled model see the pages of document d, and at least an excerpt.

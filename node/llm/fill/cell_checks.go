@@ -5,11 +5,11 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/core/locale"
-	"github.com/recto-edge/recto/internal/extract/core/measure"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/core/locale"
+	"github.com/recto-edge/recto/node/extract/core/measure"
+	"github.com/recto-edge/recto/node/extract/core/value"
 	"github.com/recto-edge/recto/node/llm/fill/citation"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 )

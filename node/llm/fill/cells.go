@@ -3,9 +3,9 @@ package fill
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/rules/validate"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 	"github.com/recto-edge/recto/node/llm/request"
 )

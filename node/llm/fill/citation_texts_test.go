@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
 	filereader "github.com/recto-edge/recto/node/reader"
 )
 
@@ -216,7 +216,7 @@ func TestVerdict_OnAValueThroughWhichALineIsDrawn(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer files.Close()
-	words := papertest.Lines("Lease", "Monthly rent: | 1,450.00")
+	words := fixturetest.Lines("Lease", "Monthly rent: | 1,450.00")
 	last := &words.Pages[0].Words[len(words.Pages[0].Words)-1]
 	words.Pages[0].Number, words.Pages[0].Source, last.Font, last.Struck = 1, doc.FromText, 1, true
 	d := extractWords(t, files, words, []byte(numberSchema("Lease", "monthly_rent", "")))

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/value"
 	"github.com/recto-edge/recto/node/llm/fill/citation"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 )

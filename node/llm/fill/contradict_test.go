@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
 )
 
 const asText, asNumber, asBoolean = `"type":"string"`, `"type":"number"`, `"type":"boolean"`

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 	"github.com/recto-edge/recto/node/llm/fill"
 )
 
@@ -21,7 +21,7 @@ func inCurrency(t *testing.T, currency, amounts string, items ...string) fill.Do
 	for i, amount := range strings.Split(amounts, ";") {
 		lines = append(lines, "| | "+[]string{"Subtotal", "VAT 5%", "Total"}[i]+" | "+amount+" "+currency)
 	}
-	return extracted(t, doc.FromText, new(papertest.Type(t, "invoice")), lines)
+	return extracted(t, doc.FromText, new(fixturetest.Type(t, "invoice")), lines)
 }
 
 func totalsOf(r doc.Result) string {
@@ -65,7 +65,7 @@ func TestThreeDecimals_AreChecked(t *testing.T) {
 	t.Parallel()
 	items := []string{"Rope | 3 | 0.835 | 2.505", "Shackle | 5 | 1.999 | 9.995"}
 	r := inCurrency(t, "OMR", "12.500;0.625;13.125", items...).Result
-	if table := r.Field("line_items"); table == nil || !table.Accepted || papertest.Field(table.Rows[0], "line_total").Value != "2.505" {
+	if table := r.Field("line_items"); table == nil || !table.Accepted || fixturetest.Field(table.Rows[0], "line_total").Value != "2.505" {
 		t.Errorf("unverified %q, line items %+v", r.UnverifiedFields(), table)
 	}
 	if r := inCurrency(t, "OMR", "12.500;0.625;13.132", items...).Result; r.Field("tax_total").Accepted {

@@ -4,9 +4,9 @@ import (
 	"context"
 	"log/slog"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/learned/trust"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/learned/trust"
 )
 
 // defaultAudit is the share of the documents that a model completes that is sampled for review.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/derive"
+	"github.com/recto-edge/recto/node/result/derive"
 )
 
 // updateDerived makes the values that the rules derived follow the model's values. extracted holds the fields before the

@@ -7,10 +7,10 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 	"github.com/recto-edge/recto/node/llm/fill"
 )
 
@@ -21,7 +21,7 @@ func withTotals(t *testing.T, typeName, heading string, rows ...string) fill.Doc
 	for _, row := range rows {
 		lines = append(lines, "| | "+row)
 	}
-	return extracted(t, doc.FromText, new(papertest.Type(t, typeName)), lines)
+	return extracted(t, doc.FromText, new(fixturetest.Type(t, typeName)), lines)
 }
 
 // readAmounts completes d with a model that reads the given amounts, such as "net=312.00", and no other net amount or tax.
@@ -91,7 +91,7 @@ func TestDiscountFinishesWithTheRightAmounts(t *testing.T) {
 	t.Parallel()
 	known := withTotals(t, "invoice", "Invoice", "Subtotal | 312.00", "Quantity discount | -47.00", "VAT 20% | 53.00", "Total | £318.00").Result
 	for name, want := range parseAmounts("line=312.00 allowance=47.00 net=265.00 tax=53.00 gross=318.00") {
-		if f := papertest.Field(known.Fields, name); f.Value != want || !f.Accepted {
+		if f := fixturetest.Field(known.Fields, name); f.Value != want || !f.Accepted {
 			t.Errorf("without a model: %s is %q, accepted %v", name, f.Value, f.Accepted)
 		}
 	}
@@ -142,7 +142,7 @@ func TestCreditNoteKeepsItsNegativeTax(t *testing.T) {
 	t.Parallel()
 	d := withTotals(t, "invoice", "Credit note", "Subtotal | -312.00", "VAT 20% | -62.40", "Total | -£374.40")
 	for _, r := range []doc.Result{d.Result, readAmounts(t, d, "net=-312.00 tax=-62.40 gross=-374.40")} {
-		if tax := papertest.Field(r.Fields, "tax_total"); tax.Value != "-62.40" || !tax.Accepted {
+		if tax := fixturetest.Field(r.Fields, "tax_total"); tax.Value != "-62.40" || !tax.Accepted {
 			t.Errorf("tax %+v", tax)
 		}
 	}
@@ -152,7 +152,7 @@ func TestReceiptDiscountIsNeverATax(t *testing.T) {
 	t.Parallel()
 	for _, row := range []string{"Loyalty reward | -47.00", "Discount (incl. VAT) | -47.00", "Member discount | 47.00"} {
 		r := withTotals(t, "receipt", "Receipt", "Subtotal | 312.00", row, "Total | £265.00", "Cash | 300.00", "Change | 35.00").Result
-		if net := papertest.Field(r.Fields, "net"); r.Field("tax") != nil || net.Value == "312.00" && !accept.Has(net, accept.TaxSign) {
+		if net := fixturetest.Field(r.Fields, "net"); r.Field("tax") != nil || net.Value == "312.00" && !accept.Has(net, accept.TaxSign) {
 			t.Errorf("%s: tax %q, net %+v", row, r.Values("tax"), net)
 		}
 	}

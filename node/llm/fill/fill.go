@@ -19,15 +19,15 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/find/fields"
-	"github.com/recto-edge/recto/internal/extract/learned/induction"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/learned/trust"
-	"github.com/recto-edge/recto/internal/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/modelstatus"
-	"github.com/recto-edge/recto/node/internal/typechange"
+	"github.com/recto-edge/recto/node/doc/modelstatus"
+	"github.com/recto-edge/recto/node/doctypes/typechange"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/find/fields"
+	"github.com/recto-edge/recto/node/extract/learned/induction"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
+	"github.com/recto-edge/recto/node/extract/learned/trust"
+	"github.com/recto-edge/recto/node/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/llm/request"
 )
 
@@ -78,7 +78,7 @@ type Config struct {
 	// NeedsReader reports whether an invoice with the given wording needs a reader. If it is nil, none does.
 	NeedsReader func(*doc.Wording) bool
 	// MasterData returns the organisation's companies and suppliers. It may be nil.
-	MasterData func() *site.MasterData
+	MasterData func() *masterdata.MasterData
 	// Memory returns what answers, reviews and audits have taught about the layouts of a user's type, or nil. If
 	// Memory itself is nil, no layout is learned.
 	Memory func(ctx context.Context, typeName string) *lesson.Memory

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/llm/prompt"
 	"github.com/recto-edge/recto/node/llm/redact"
 )

@@ -10,9 +10,9 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/extract/core/value"
-	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/find/fields"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
@@ -30,7 +30,7 @@ type trade struct {
 func TestHostilePapers(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	papers, every := "../../../internal/extract/find/fields/testdata/forms/*.json", 97
+	papers, every := "../../extract/find/fields/testdata/forms/*.json", 97
 	switch more := os.Getenv("RECTO_HOSTILE"); more {
 	case "":
 	case "all":

@@ -7,14 +7,14 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/learned/induction"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
+	"github.com/recto-edge/recto/node/extract/learned/induction"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/llm/fill"
 )
 
@@ -47,7 +47,7 @@ func meterType(t *testing.T, isImported bool) doc.Type {
 // meterCard returns a scanned form in whose last entry OCR has read the number.
 func meterCard(t *testing.T, docType doc.Type, number int, write pen) fill.Document {
 	t.Helper()
-	words := papertest.Lines("Meter card", "Wexcombe Water Board", "Return this card within ten days", "Site: Tannery Row", fmt.Sprint("Reading: ", number))
+	words := fixturetest.Lines("Meter card", "Wexcombe Water Board", "Return this card within ten days", "Site: Tannery Row", fmt.Sprint("Reading: ", number))
 	p := &words.Pages[0]
 	p.Number, p.Source = 1, doc.FromOCR
 	for i := range p.Words {
@@ -199,14 +199,14 @@ func TestInk_ALayoutDoesNotReadItAlone(t *testing.T) {
 	}
 }
 
-// slipFor returns a scanned form with the lines, whose schema has the properties; see papertest.Scan.
+// slipFor returns a scanned form with the lines, whose schema has the properties; see fixturetest.Scan.
 func slipFor(t *testing.T, properties string, lines ...string) fill.Document {
 	t.Helper()
 	docType, err := jsonschema.Convert([]byte(`{"type":"object","properties":{`+properties+`}}`), "slip")
 	if err != nil {
 		t.Fatal(err)
 	}
-	return scanned(t, docType, papertest.Scan(append([]string{"Goods received slip", "Ferrow Vale Stores, loading bay", ""}, lines...)...))
+	return scanned(t, docType, fixturetest.Scan(append([]string{"Goods received slip", "Ferrow Vale Stores, loading bay", ""}, lines...)...))
 }
 
 // completeSlip lets a model that sees images, or only text, answer the form of slipFor.
@@ -277,12 +277,12 @@ func TestInk_AnotherReadingNeedsASecondReader(t *testing.T) {
 
 func TestInk_ASumConfirmsAnotherReading(t *testing.T) {
 	t.Parallel()
-	words := papertest.Scan("Thornwick Joinery Ltd", "", "Invoice", "Invoice number: TJ-20418", "Invoice date: 17 March 2026", "",
+	words := fixturetest.Scan("Thornwick Joinery Ltd", "", "Invoice", "Invoice number: TJ-20418", "Invoice date: 17 March 2026", "",
 		"Subtotal|£640.00", "VAT 20%|£128.00", "Total|~?£763.00")
 	for total, wantDoubt := range map[string]bool{"768.00": false, "769.00": true} {
 		answer := `{"invoice_number":"TJ-20418","net_total":"640.00","tax_total":"128.00","gross_total":"` + total + `"}`
-		result := answeringFields(t, map[string]string{"a": answer}).complete(t, routeOf("a"), scanned(t, papertest.Type(t, types.Invoice), words))
-		if f := papertest.Field(result.Fields, "gross_total"); f.NeedsImage() != wantDoubt || !wantDoubt && f.Value != total {
+		result := answeringFields(t, map[string]string{"a": answer}).complete(t, routeOf("a"), scanned(t, fixturetest.Type(t, types.Invoice), words))
+		if f := fixturetest.Field(result.Fields, "gross_total"); f.NeedsImage() != wantDoubt || !wantDoubt && f.Value != total {
 			t.Errorf("%s: %+v", total, f)
 		}
 	}
@@ -291,9 +291,9 @@ func TestInk_ASumConfirmsAnotherReading(t *testing.T) {
 func TestInk_CheckDigitsConfirmAnotherReading(t *testing.T) {
 	t.Parallel()
 	docType := doc.Type{Name: "mandate", Fields: []doc.FieldSpec{{Name: "iban", Type: doc.IBAN, Labels: []string{"IBAN"}}}}
-	d := scanned(t, docType, papertest.Scan("Mandate", "Wexcombe Water Board", "IBAN:|~?DE89370400440532018000"))
+	d := scanned(t, docType, fixturetest.Scan("Mandate", "Wexcombe Water Board", "IBAN:|~?DE89370400440532018000"))
 	result := answeringFields(t, map[string]string{"a": `{"iban":"DE89370400440532013000"}`}).complete(t, routeOf("a"), d)
-	if f := papertest.Field(result.Fields, "iban"); !d.Result.Fields[0].NeedsImage() || f.Value != "DE89370400440532013000" || len(f.FailedChecks) > 0 {
+	if f := fixturetest.Field(result.Fields, "iban"); !d.Result.Fields[0].NeedsImage() || f.Value != "DE89370400440532013000" || len(f.FailedChecks) > 0 {
 		t.Errorf("got %+v after %+v", f, d.Result.Fields)
 	}
 }
@@ -313,7 +313,7 @@ func TestInk_OneModelEndsNoDoubtWithAnotherAnswer(t *testing.T) {
 		d := slipFor(t, properties, "Site:|Tannery Row", "Driver:|"+c.entry, "", "", "", "Cement")
 		for models, wantDoubt := range map[string]bool{"a": true, "a b": false} {
 			result := answeringFields(t, map[string]string{"a": answer, "b": answer}).complete(t, routeOf(strings.Fields(models)...), d)
-			f, codes := papertest.Field(result.Fields, "driver"), findingCodes(verdictOn(t, d, result))
+			f, codes := fixturetest.Field(result.Fields, "driver"), findingCodes(verdictOn(t, d, result))
 			if f.NeedsImage() != wantDoubt || (codes != "") != wantDoubt {
 				t.Errorf("%s, from %s: got the findings %q: %+v", c.name, models, codes, f)
 			}

@@ -4,12 +4,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/find/fields"
-	"github.com/recto-edge/recto/internal/extract/learned/induction"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/find/fields"
+	"github.com/recto-edge/recto/node/extract/learned/induction"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 // compareLayout compares the learned layout with the answer of the model of p, which has been merged.
@@ -72,7 +72,7 @@ func haveSameText(s doc.FieldSpec, a, b []doc.Field) bool {
 // difference, because the layout has then missed printed text.
 func omitsLegalForm(answer, read doc.Field) bool {
 	isSamePlace := answer.Box != nil && read.Box != nil && answer.Page == read.Page && answer.Box.Overlaps(*read.Box)
-	return isSamePlace && site.HasLegalForm(read.Value) && site.NameKey(answer.Value) == site.NameKey(read.Value) &&
+	return isSamePlace && masterdata.HasLegalForm(read.Value) && masterdata.NameKey(answer.Value) == masterdata.NameKey(read.Value) &&
 		strings.HasPrefix(strings.ToLower(read.Value), strings.ToLower(answer.Value))
 }
 

@@ -5,9 +5,9 @@ import (
 	"encoding/binary"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/learned/induction"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/learned/induction"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 // An audit sends a document to the model although its layout could read it. The choice depends only on the document's

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/extract/learned/induction/seriestest"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/learned/induction/seriestest"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 func TestLearnedLayout_AuditsBecomeRareWhileTheyAgree(t *testing.T) {

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/learned/induction"
-	"github.com/recto-edge/recto/internal/extract/learned/induction/seriestest"
-	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/learned/induction"
+	"github.com/recto-edge/recto/node/extract/learned/induction/seriestest"
+	"github.com/recto-edge/recto/node/extract/rules/validate"
 )
 
 // processWeighing processes the nth weighing record, from which the model takes the gross weights. It also returns the

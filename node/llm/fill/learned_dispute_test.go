@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/learned/induction/seriestest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
+	"github.com/recto-edge/recto/node/extract/learned/induction/seriestest"
 )
 
 const vesselSchema = `{"type":"object","properties":{"certificate":{"type":"string"},"inspector":{"type":"string"}}}`

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/learned/induction/seriestest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/learned/induction/seriestest"
 )
 
 const ticketSchema = `{"type":"object","properties":{"ticket":{"type":"string"},"carrier":{"type":"string"},

@@ -10,15 +10,15 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/learned/induction"
-	"github.com/recto-edge/recto/internal/extract/learned/induction/seriestest"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
+	"github.com/recto-edge/recto/node/extract/learned/induction"
+	"github.com/recto-edge/recto/node/extract/learned/induction/seriestest"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/learn"
 	"github.com/recto-edge/recto/node/llm/fill"
 )
@@ -134,7 +134,7 @@ func (n *learningNode) dataOf(r doc.Result) (data any) {
 }
 
 func wordsOfText(d seriestest.Document) doc.Reading {
-	words := papertest.Pages(d.Pages...)
+	words := fixturetest.Pages(d.Pages...)
 	for i := range words.Pages {
 		words.Pages[i].Source = doc.FromText
 	}

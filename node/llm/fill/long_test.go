@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/internal/pace"
 	"github.com/recto-edge/recto/node/llm/prompt"
@@ -40,7 +40,7 @@ func longLog(tb testing.TB, schema string, pageCount int) fill.Document {
 		for i := page * berthsPerPage; i < (page+1)*berthsPerPage; i++ {
 			lines = append(lines, fmt.Sprintf("V-%05d | %s | %d.25", i, []string{"North", "South"}[i%2], 100+i*37%900))
 		}
-		p := papertest.Lines(lines...).Pages[0]
+		p := fixturetest.Lines(lines...).Pages[0]
 		p.Number, p.Source = page+1, doc.FromText
 		words.Pages = append(words.Pages, p)
 	}

@@ -3,10 +3,10 @@ package fill
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/check/final/loose"
-	"github.com/recto-edge/recto/internal/extract/core/value"
-	"github.com/recto-edge/recto/internal/extract/imported/recheck"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/check/final/loose"
+	"github.com/recto-edge/recto/node/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/imported/recheck"
 	"github.com/recto-edge/recto/node/llm/prompt"
 )
 

@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 func TestNumber_ModelsNumberIsAcceptedIfThePageIntroducesIt(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/core/accept"
 )
 
 // numberCase is a page with right and wrong answers for one property.

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
 )
 
 // completeScripted returns the result of a model that gives the fields, of which some may be cited.

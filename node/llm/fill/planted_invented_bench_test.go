@@ -11,9 +11,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/lab/floors"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 	filereader "github.com/recto-edge/recto/node/reader"
 )
 
@@ -74,7 +74,7 @@ func (c inventedCase) read(t *testing.T, files *filereader.Reader) filereader.Do
 	if err := os.WriteFile(path, []byte(strings.Join(c.Page, "\n")), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	page := papertest.Lines(c.Page...).Pages[0]
+	page := fixturetest.Lines(c.Page...).Pages[0]
 	page.Number, page.Source = 1, doc.FromText
 	return readForModel(t, files, path, doc.Reading{Pages: []doc.Page{page}}, marshal(t, schema))
 }

@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // realTable is a record of the labels of real_tables, whose properties are named freely and not after the headings.

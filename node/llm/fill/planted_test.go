@@ -15,10 +15,10 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
+	"github.com/recto-edge/recto/node/extract/rules/validate"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 	"github.com/recto-edge/recto/node/llm/prompt"
 )

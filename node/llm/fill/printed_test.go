@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 )
 
 // readAssay returns the result for a page that prints text in a field and in a cell, after a model has answered with said.
@@ -31,7 +31,7 @@ func readAssay(t *testing.T, ft doc.FieldType, text, said string, isLabelled boo
 		t.Fatal(err)
 	}
 	got := readWith(t, &scripted{response: string(response)}, doc.CloudPage, extracted(t, doc.FromText, &assay, lines))
-	return got.Field("lead"), papertest.Field(got.Fields, "samples")
+	return got.Field("lead"), fixturetest.Field(got.Fields, "samples")
 }
 
 func TestReading_TextKeepsItsSigns(t *testing.T) {
@@ -56,7 +56,7 @@ func TestReading_TextKeepsItsSigns(t *testing.T) {
 func TestReading_PrintedValueIsEqualOrUnverified(t *testing.T) {
 	t.Parallel()
 	record := outcomes.OpenSeeded(t)
-	values, accepted := papertest.PrintedValues(t, 300), 0
+	values, accepted := fixturetest.PrintedValues(t, 300), 0
 	for i, v := range values {
 		said := v.Text
 		if i%2 == 0 && strings.ContainsAny(said, "0123456789") {

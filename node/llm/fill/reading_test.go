@@ -13,12 +13,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/learned/trust"
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/extract/learned/trust"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
@@ -48,7 +48,7 @@ func extracted(t *testing.T, source doc.Source, docType *doc.Type, pages ...[]st
 	t.Helper()
 	var words doc.Reading
 	for i, lines := range pages {
-		p := papertest.Lines(lines...).Pages[0]
+		p := fixturetest.Lines(lines...).Pages[0]
 		p.Number, p.Source = i+1, doc.FromText
 		words.Pages = append(words.Pages, p)
 	}

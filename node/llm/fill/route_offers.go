@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/rules/validate"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/rules/validate"
 	"github.com/recto-edge/recto/node/llm/internal/agreement"
 )
 

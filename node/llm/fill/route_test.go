@@ -10,9 +10,9 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	outputs "github.com/recto-edge/recto/node/internal/outcome"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
 	"github.com/recto-edge/recto/node/llm/fill"
+	outputs "github.com/recto-edge/recto/node/result"
 )
 
 // routeModels answers for all models of a route, and records the requests.

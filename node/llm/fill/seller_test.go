@@ -4,9 +4,9 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	masterdata "github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	masterdata "github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/learned/trust"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/learned/trust"
 	"github.com/recto-edge/recto/node/llm/request"
 )
 

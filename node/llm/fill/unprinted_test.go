@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
 )
 
 // outcomeOf returns the status of the field or cell f, or "unchecked".

@@ -1,10 +1,10 @@
 package fill
 
 import (
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/core/value"
-	"github.com/recto-edge/recto/internal/extract/learned/trust"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/learned/trust"
 )
 
 // acceptUsualValues accepts an unverified currency or country if reviews show that the organisation's documents

@@ -3,9 +3,9 @@ package fill
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/payment"
-	"github.com/recto-edge/recto/internal/extract/learned/wording"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/payment"
+	"github.com/recto-edge/recto/node/extract/learned/wording"
 	"github.com/recto-edge/recto/node/llm/prompt"
 )
 

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/learned/template"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/learned/template"
 	"github.com/recto-edge/recto/node/llm/fill"
 )
 

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
 )
 
 // This file explains the fields to a model, and decides where their values stand in the answer.

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // maxLabels limits the labels of one field in the prompt, and also those that it must not have.

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
 	"github.com/recto-edge/recto/node/llm/prompt"
 )
 

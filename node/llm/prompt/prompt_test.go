@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
 	"github.com/recto-edge/recto/node/llm/prompt"
 )
 
@@ -225,7 +225,7 @@ func resultOf(t *testing.T, specs []doc.FieldSpec, a prompt.Answer) doc.Result {
 func TestStrictSchemaCarriesEveryValue(t *testing.T) {
 	t.Parallel()
 	for _, file := range []string{"generated", "handwritten"} {
-		data, err := os.ReadFile("../../doctypes/jsonschema/testdata/" + file + ".jsonl")
+		data, err := os.ReadFile("../../extract/jsonschema/testdata/" + file + ".jsonl")
 		if err != nil {
 			t.Fatal(err)
 		}

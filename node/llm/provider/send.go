@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/modelstatus"
+	"github.com/recto-edge/recto/node/doc/modelstatus"
 	"github.com/recto-edge/recto/node/llm/budget"
 	"github.com/recto-edge/recto/node/llm/internal/pace"
 	"github.com/recto-edge/recto/node/sys/background"

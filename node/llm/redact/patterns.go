@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // identifierPattern detects one kind of sensitive identifier in text, such as an IBAN, so that it can be redacted.

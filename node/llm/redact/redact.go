@@ -14,7 +14,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // Kind is a type of identifier, as it appears in placeholders.

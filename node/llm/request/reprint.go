@@ -3,7 +3,7 @@ package request
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/structure"
+	"github.com/recto-edge/recto/node/extract/structure"
 	"github.com/recto-edge/recto/node/llm/prompt"
 )
 

@@ -3,9 +3,9 @@ package request
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/layout"
-	"github.com/recto-edge/recto/internal/extract/core/value"
-	"github.com/recto-edge/recto/internal/extract/structure"
+	"github.com/recto-edge/recto/node/extract/core/layout"
+	"github.com/recto-edge/recto/node/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/structure"
 )
 
 // This file relates lines to the tables of package structure, which alone decides what a row or a heading is.

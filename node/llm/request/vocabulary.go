@@ -5,11 +5,11 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/recto-edge/recto/internal/extract/core/layout"
-	"github.com/recto-edge/recto/internal/extract/core/locale"
-	"github.com/recto-edge/recto/internal/extract/core/types"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/layout"
+	"github.com/recto-edge/recto/node/extract/core/locale"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // vocabulary is a set of words and phrases that identify nobody and so need no redaction: field labels and common

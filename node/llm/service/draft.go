@@ -9,9 +9,9 @@ import (
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/typedraft"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/fill"
+	"github.com/recto-edge/recto/node/llm/typedraft"
 )
 
 const maxDraftDescription = 4000 // characters

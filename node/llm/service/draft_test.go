@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/fixturetest"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
@@ -16,7 +16,7 @@ func draftExample(lines ...string) fill.Document {
 	d := fill.Document{Record: doc.First(doc.Arrival{Channel: "http"}), Type: doc.Type{Name: "generic", OpenKeys: true}}
 	if len(lines) > 0 {
 		d.Record.ID, d.Detected = doc.ID(strings.Repeat("1", 26)), []doc.Type{receipt}
-		d.Words = func(context.Context) (doc.Reading, error) { return papertest.Columns(lines...), nil }
+		d.Words = func(context.Context) (doc.Reading, error) { return fixturetest.Columns(lines...), nil }
 	}
 	return d
 }

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/modelstatus"
+	"github.com/recto-edge/recto/node/doc/modelstatus"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/provider"
 )

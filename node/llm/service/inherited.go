@@ -3,8 +3,8 @@ package service
 import (
 	"context"
 
-	"github.com/recto-edge/recto/internal/extract/learned/trust"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/learned/trust"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 

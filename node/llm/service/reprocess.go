@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
 )

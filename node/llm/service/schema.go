@@ -4,9 +4,9 @@ import (
 	"context"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/preview"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/fill"
+	"github.com/recto-edge/recto/node/result/preview"
 )
 
 // HasModel reports whether a language model is enabled.

@@ -15,10 +15,10 @@ import (
 	"sync/atomic"
 	"time"
 
-	masterdata "github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/typechange"
+	"github.com/recto-edge/recto/node/doctypes/typechange"
+	masterdata "github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/llm/budget"
 	"github.com/recto-edge/recto/node/llm/burst"
 	"github.com/recto-edge/recto/node/llm/egress"

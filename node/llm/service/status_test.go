@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/modelstatus"
+	"github.com/recto-edge/recto/node/doc/modelstatus"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 

@@ -5,20 +5,20 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/internal/preview"
-	"github.com/recto-edge/recto/node/internal/typechange"
+	"github.com/recto-edge/recto/node/doctypes/typechange"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/fill"
+	"github.com/recto-edge/recto/node/result/preview"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // updateJob requests that all outdated documents of a type are processed again. It lists none of them, because an
 // updated document is no longer outdated.
 type updateJob struct {
-	By    string      `json:"by"`
-	Scope sight.Scope `json:"scope"`
+	By    string            `json:"by"`
+	Scope accessscope.Scope `json:"scope"`
 }
 
 // updateJobs returns the jobs in the shared state, by type name.
@@ -156,7 +156,7 @@ func (s *Service) UpdateDocuments(ctx context.Context, typeName, actor string) (
 	if err := s.scanOutdated(ctx, t, func(doc.Record) bool { count++; return true }); err != nil || count == 0 {
 		return 0, err
 	}
-	if err := s.updateJobs().At(typeName).Set(ctx, updateJob{actor, sight.FromContext(ctx)}); err != nil {
+	if err := s.updateJobs().At(typeName).Set(ctx, updateJob{actor, accessscope.FromContext(ctx)}); err != nil {
 		return 0, err
 	}
 	s.work.Go(func(ctx context.Context) { s.runUpdateJob(ctx, typeName) })
@@ -176,7 +176,7 @@ func (s *Service) runUpdateJob(ctx context.Context, typeName string) {
 		return
 	}
 	if err == nil {
-		err = s.requeueOutdated(sight.NewContext(ctx, job.Scope), typeName, job.By)
+		err = s.requeueOutdated(accessscope.NewContext(ctx, job.Scope), typeName, job.By)
 	}
 	if err == nil && stored.Version() == version {
 		err = stored.Delete(ctx)

@@ -9,12 +9,12 @@ import (
 	"context"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/sample"
-	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/internal/outcome"
+	"github.com/recto-edge/recto/node/extract/core/payment"
+	"github.com/recto-edge/recto/node/result"
 )
 
 // Types looks up document types.
@@ -97,7 +97,7 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 		return nil
 	}
 	defer payment.Update(next)
-	ctx = sight.Unrestricted(ctx) // a duplicate outside the author's access scope counts too
+	ctx = accessscope.Unrestricted(ctx) // a duplicate outside the author's access scope counts too
 	if err := d.recordSafeguards(ctx, prev, next); err != nil {
 		return err
 	}
@@ -247,7 +247,7 @@ func (d *Decider) extractionReasons(ctx context.Context, r doc.Record) ([]doc.Re
 	case r.Review == nil && r.Result.Route != doc.RouteReview && d.Modes != nil && d.Modes.ReviewMode(t) == doc.ReviewNever:
 		return nil, nil // only the verdict reports the findings
 	}
-	return outcome.ReviewReasons(t, r), nil
+	return result.ReviewReasons(t, r), nil
 }
 
 // WouldFinish reports whether r, which has a new result, would need no review. It considers only the extraction.

@@ -5,18 +5,18 @@ import (
 	"context"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/core/types"
 )
 
 // OpenHolds returns every cause for which r needs a review, the most serious first: the open holds of its result, and
 // the holds that follow from its values, its supplier and other documents. It leaves out the count of approvals. r must
 // have a result. Errors: Unavailable.
 func (d *Decider) OpenHolds(ctx context.Context, r doc.Record) ([]doc.ReviewHold, error) {
-	ctx = sight.Unrestricted(ctx)
+	ctx = accessscope.Unrestricted(ctx)
 	anomalies, err := d.openAnomalies(ctx, r)
 	if err != nil {
 		return nil, err

@@ -4,11 +4,11 @@ import (
 	"context"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/internal/outcome"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/result"
 )
 
 // This file applies a type's review mode to the holds of a document: it adds a hold, or defers holds.
@@ -107,7 +107,7 @@ func mayDefer(holds []doc.ReviewHold, reasons []doc.ReviewReason) bool {
 // CountDeferred returns the number of documents of a type that were delivered before their review, and that nobody has
 // approved yet. It counts in all access scopes. Errors: Unavailable.
 func (d *Decider) CountDeferred(ctx context.Context, typeName string) (int, error) {
-	list, err := d.Index.List(sight.Unrestricted(ctx), doc.Query{Type: typeName, ReviewDeferred: true, Limit: 1})
+	list, err := d.Index.List(accessscope.Unrestricted(ctx), doc.Query{Type: typeName, ReviewDeferred: true, Limit: 1})
 	return list.Matched, err
 }
 
@@ -115,7 +115,7 @@ func (d *Decider) CountDeferred(ctx context.Context, typeName string) (int, erro
 // the extraction. Errors: Unavailable.
 func (d *Decider) WouldDefer(ctx context.Context, r doc.Record) (bool, error) {
 	t, mode, err := d.modeOf(ctx, r)
-	if err != nil || mode != doc.ReviewAfterwards || !mayDefer(r.Result.Holds, outcome.ReviewReasons(t, r)) {
+	if err != nil || mode != doc.ReviewAfterwards || !mayDefer(r.Result.Holds, result.ReviewReasons(t, r)) {
 		return false, err
 	}
 	unchecked, err := d.CountDeferred(ctx, t.Name)
@@ -136,7 +136,7 @@ const (
 // any mode. t is the type of r. It assumes that no deliveries had piled up.
 func OutcomeWith(mode doc.ReviewMode, t doc.Type, r doc.Record) Outcome {
 	if r.State == doc.StateDone && !lifecycle.IsContainer(r) && !r.IsApproved() && len(r.Twins) == 0 {
-		if waived := outcome.ReviewReasons(t, r); len(waived) > 0 {
+		if waived := result.ReviewReasons(t, r); len(waived) > 0 {
 			r.State, r.ReviewReasons = doc.StateReview, waived
 		}
 	}

@@ -3,8 +3,8 @@ package decision
 import (
 	"context"
 
-	"github.com/recto-edge/recto/internal/extract/core/payment"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/payment"
 )
 
 // Wordings knows the wording that has been read on each supplier's invoices.

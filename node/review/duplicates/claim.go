@@ -7,11 +7,11 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/invoiceno"
-	"github.com/recto-edge/recto/node/internal/docidentity"
+	"github.com/recto-edge/recto/node/doctypes/docidentity"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/value"
 	"github.com/recto-edge/recto/node/review/ledger"
 )
 
@@ -58,7 +58,7 @@ func (b *Service) newClaim(r doc.Record) claim {
 	}
 	return claim{
 		ID: r.ID, Revision: r.Revision, Number: shortHash(numberKey), Sum: shortHash(sumKey),
-		Seller: shortHash(site.StoredNameKey(f.Vendor)), Tax: shortHash(value.Compact(f.TaxID)), Credit: f.Credit,
+		Seller: shortHash(masterdata.StoredNameKey(f.Vendor)), Tax: shortHash(value.Compact(f.TaxID)), Credit: f.Credit,
 		Series: shortHash(invoiceno.Unpadded(number.Series)), Full: shortHashes(variants.Full), Partial: shortHashes(variants.Partial),
 	}
 }

@@ -7,7 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sample"
-	"github.com/recto-edge/recto/node/internal/docidentity"
+	"github.com/recto-edge/recto/node/doctypes/docidentity"
 )
 
 // maxSuspectedDuplicates is the maximum number of suspected duplicates that are listed for one document at a time.

@@ -5,12 +5,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/invoiceno"
 	"github.com/recto-edge/recto/node/doc/lookalike"
-	"github.com/recto-edge/recto/node/internal/docidentity"
+	"github.com/recto-edge/recto/node/doctypes/docidentity"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // numberReusePeriod is the time after which a supplier may reuse an invoice number. Many suppliers restart their
@@ -230,7 +230,7 @@ func (p documentFacts) compareSupplier(o documentFacts) supplierMatch {
 			return supplierDifferent
 		}
 	}
-	if site.RelatedNames(p.Vendor, o.Vendor) {
+	if masterdata.RelatedNames(p.Vendor, o.Vendor) {
 		return supplierSame
 	}
 	return supplierUnclear
@@ -240,8 +240,8 @@ func (p documentFacts) compareSupplier(o documentFacts) supplierMatch {
 // that both show is then more likely the buyer's than that of one seller.
 func (p documentFacts) hasOtherNameAndAccount(o documentFacts) bool {
 	isShared := func(a string) bool {
-		return slices.ContainsFunc(o.accounts, func(b string) bool { return site.SameAccount(a, b) })
+		return slices.ContainsFunc(o.accounts, func(b string) bool { return masterdata.SameAccount(a, b) })
 	}
 	return p.Vendor != "" && o.Vendor != "" && len(p.accounts) > 0 && len(o.accounts) > 0 &&
-		!slices.ContainsFunc(p.accounts, isShared) && !site.RelatedNames(p.Vendor, o.Vendor)
+		!slices.ContainsFunc(p.accounts, isShared) && !masterdata.RelatedNames(p.Vendor, o.Vendor)
 }

@@ -8,7 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sample"
-	"github.com/recto-edge/recto/node/internal/docidentity"
+	"github.com/recto-edge/recto/node/doctypes/docidentity"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/review/ledger"
 	"github.com/recto-edge/recto/node/sys/background"

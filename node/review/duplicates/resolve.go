@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/review/ledger"
 )
@@ -87,7 +87,7 @@ func (b *Service) Answer(ctx context.Context, id doc.ID, answer doc.DuplicateRes
 // replace it could not be stored. replaced is the ID of the original invoice, which is restored. correction is the
 // ID of the corrected invoice, and by is the reviewer's name. A failure is only logged.
 func (b *Service) undoReplacement(ctx context.Context, replaced, correction doc.ID, by string) {
-	ctx, cancel := context.WithTimeout(sight.Unrestricted(context.WithoutCancel(ctx)), restoreTimeout)
+	ctx, cancel := context.WithTimeout(accessscope.Unrestricted(context.WithoutCancel(ctx)), restoreTimeout)
 	defer cancel()
 	r, err := b.cfg.Records.Get(ctx, correction)
 	if err == nil && duplicateAnswer(r, replaced) != doc.TwinCorrection {
@@ -141,7 +141,7 @@ func (b *Service) markReplaced(ctx context.Context, old doc.Record, correction d
 // document's revisions before and after the undo. It restores any invoice that the document replaced as a
 // correction.
 func (b *Service) UndoDecision(ctx context.Context, before, after doc.Record) error {
-	ctx = sight.Unrestricted(ctx)
+	ctx = accessscope.Unrestricted(ctx)
 	var errs []error
 	for _, t := range before.Twins {
 		if t.Answer == doc.TwinCorrection && duplicateAnswer(after, t.ID) != doc.TwinCorrection {

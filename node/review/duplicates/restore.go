@@ -5,9 +5,9 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/review/decision"
 )
 
@@ -52,7 +52,7 @@ func (b *Service) RestoreDisplaced(ctx context.Context, r doc.Record, audit func
 // hasAccountMissingFrom reports whether p has a bank account that o lacks.
 func (p documentFacts) hasAccountMissingFrom(o documentFacts) bool {
 	return slices.ContainsFunc(p.accounts, func(a string) bool {
-		return !slices.ContainsFunc(o.accounts, func(b string) bool { return site.SameAccount(a, b) })
+		return !slices.ContainsFunc(o.accounts, func(b string) bool { return masterdata.SameAccount(a, b) })
 	})
 }
 

@@ -11,10 +11,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/internal/docidentity"
+	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/doctypes/docidentity"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/review/ledger"
 	"github.com/recto-edge/recto/node/sys/background"
 )
@@ -27,7 +27,7 @@ type Config struct {
 	Decider ledger.Decider
 	Logger  *slog.Logger
 	// MasterData returns the organisation's companies and the shared numbers. It may be nil.
-	MasterData func() *site.MasterData
+	MasterData func() *masterdata.MasterData
 	// PageText returns the text of a document's pages. If it is nil, receipts are compared without their times.
 	PageText func(ctx context.Context, r doc.Record) (doc.Reading, error)
 }
@@ -99,7 +99,7 @@ func (b *Service) Reserve(ctx context.Context, r *doc.Record) error {
 // Questions returns the currently open duplicate questions for r: the suspected duplicates that a reviewer must
 // still resolve. For a notice, it returns the stored unanswered questions.
 func (b *Service) Questions(ctx context.Context, r doc.Record) ([]doc.Duplicate, error) {
-	ctx = sight.Unrestricted(ctx)
+	ctx = accessscope.Unrestricted(ctx)
 	if r.Result != nil && r.Result.Type == doc.TypeNotice {
 		return slices.DeleteFunc(slices.Clone(r.Twins), func(t doc.Duplicate) bool { return t.Answer != "" }), nil
 	}

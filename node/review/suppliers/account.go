@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 )
 
 // Fields that hold the account to pay.
@@ -29,7 +29,7 @@ func (b *Service) SupplierReasons(r doc.Record) []doc.ReviewReason {
 			reason.Code = doc.ReasonExpiredAccount
 		}
 		for _, name := range []string{domesticField, accountField} {
-			if f := r.Result.Field(name); f != nil && site.SameAccount(f.Value, q.Account) {
+			if f := r.Result.Field(name); f != nil && masterdata.SameAccount(f.Value, q.Account) {
 				reason.Field = name
 			}
 		}
@@ -90,7 +90,7 @@ func (b *Service) assessSupplier(r doc.Record) (q *doc.AccountVerification, bloc
 		q = b.replacedAccountQuestion(r, own, candidates)
 	}
 	f := r.Result.Field(accountField)
-	flagged := o.iban != "" && f != nil && clip(f.Value) == o.iban && slices.Contains(f.FailedChecks, site.AccountChanged) && !isAnswered(r.Paid, o.iban)
+	flagged := o.iban != "" && f != nil && clip(f.Value) == o.iban && slices.Contains(f.FailedChecks, masterdata.AccountChanged) && !isAnswered(r.Paid, o.iban)
 	if q == nil && flagged && (len(candidates) == 0 || accountIndex(own.supplier.Accounts, o.iban) < 0) {
 		// Extraction recognised the supplier by something that is in no field, or the account is the organisation's own.
 		q = &doc.AccountVerification{Supplier: o.name, Account: o.iban, Known: []doc.KnownAccount{}}
@@ -108,10 +108,10 @@ func isAnswered(decision *doc.AccountDecisionRecord, accounts ...string) bool {
 // checkPayees checks the bank accounts on a document against the accounts known for the supplier s on the given
 // date. One valid account is enough. It returns the first valid account or, if none is valid, the first account.
 // standing is the status of the returned account, such as trusted, unknown or expired.
-func checkPayees(s *site.Supplier, payees []string, date string) (account string, standing site.AccountStatus) {
+func checkPayees(s *masterdata.Supplier, payees []string, date string) (account string, standing masterdata.AccountStatus) {
 	for i, a := range payees {
 		got := s.ClassifyAccount(a, date)
-		if got == site.Trusted || got == site.Seen {
+		if got == masterdata.Trusted || got == masterdata.Seen {
 			return a, got
 		}
 		if i == 0 {
@@ -125,10 +125,10 @@ func checkPayees(s *site.Supplier, payees []string, date string) (account string
 // document from this supplier, or nil if there is none. p holds the supplier details printed on the document.
 // decision is the reviewer's earlier answer, or nil. isInvoice is true if the document is an invoice.
 func (c candidate) accountQuestion(p *profile, decision *doc.AccountDecisionRecord, isInvoice bool) *doc.AccountVerification {
-	account, standing := checkPayees(&c.Supplier, p.payees(), site.Today())
+	account, standing := checkPayees(&c.Supplier, p.payees(), masterdata.Today())
 	// A supplier that has never named an account now does. Earlier releases recorded only IBANs.
-	firstEver := standing == site.NoAccounts && account != "" && isInvoice && (c.scanned || c.invoiced && p.iban != "")
-	open := (standing == site.Unknown || standing == site.Expired || firstEver) && !isAnswered(decision, p.payees()...)
+	firstEver := standing == masterdata.NoAccounts && account != "" && isInvoice && (c.scanned || c.invoiced && p.iban != "")
+	open := (standing == masterdata.Unknown || standing == masterdata.Expired || firstEver) && !isAnswered(decision, p.payees()...)
 	var others []string
 	for _, a := range p.supplier.Accounts {
 		if a.Number != account && (open || c.scanned && !p.answered) && accountIndex(c.Accounts, a.Number) < 0 {
@@ -142,7 +142,7 @@ func (c candidate) accountQuestion(p *profile, decision *doc.AccountDecisionReco
 		account, others = others[0], others[1:]
 	}
 	q := c.question(account, others)
-	q.Expired = open && standing == site.Expired
+	q.Expired = open && standing == masterdata.Expired
 	return q
 }
 
@@ -154,14 +154,14 @@ func (c candidate) question(account string, others []string) *doc.AccountVerific
 	}
 	var countries []string
 	for i, a := range c.Accounts {
-		if !site.SameAccount(a.Number, account) && accountIndex(c.Accounts, a.Number) == i {
+		if !masterdata.SameAccount(a.Number, account) && accountIndex(c.Accounts, a.Number) == i {
 			q.Known = append(q.Known, knownAccount(a))
-			if site.LooksLikeIBAN(a.Number) {
+			if masterdata.LooksLikeIBAN(a.Number) {
 				countries = append(countries, a.Number[:2])
 			}
 		}
 	}
-	if len(countries) > 0 && site.LooksLikeIBAN(account) && !slices.Contains(countries, account[:2]) {
+	if len(countries) > 0 && masterdata.LooksLikeIBAN(account) && !slices.Contains(countries, account[:2]) {
 		q.Country = account[:2]
 	}
 	return q
@@ -179,7 +179,7 @@ func (b *Service) checkAccounts(r *doc.Record) bool {
 	case q != nil && q.Account == f.Value:
 		accept.Record(f, accept.NewAccount)
 		*f = accept.Decide(doc.Type{}, []doc.Field{*f})[0] // the rules for accounts are the same for all types
-	case slices.Contains(f.FailedChecks, site.AccountChanged):
+	case slices.Contains(f.FailedChecks, masterdata.AccountChanged):
 		accept.Record(f, accept.AccountConfirmed)
 		*f = accept.Decide(doc.Type{}, []doc.Field{*f})[0]
 	}

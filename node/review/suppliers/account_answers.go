@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/review/ledger"
 )
 
@@ -46,7 +46,7 @@ func (b *Service) ResolveAccount(ctx context.Context, id doc.ID, reply doc.Accou
 		if reply.Asked == "" {
 			return r, doc.Errorf(doc.Invalid, "specify who at %s confirmed the account", q.Supplier)
 		}
-		if !sight.FromContext(ctx).CoversType(doc.TypeBooked) {
+		if !accessscope.FromContext(ctx).CoversType(doc.TypeBooked) {
 			return r, doc.Errorf(doc.Forbidden, "confirming an account changes the supplier, which needs access to all invoices: accept the account for this invoice only, or ask a colleague")
 		}
 		if q.Unexplained || q.Missing {
@@ -91,7 +91,7 @@ func (b *Service) setAccountConfirmed(ctx context.Context, o observation, accoun
 	}
 	return b.updateEdits(ctx, func(k *supplierSnapshot, e *supplierEdits) error {
 		found := []*entry{k.numbered(o.number)}
-		for _, key := range keysOf(site.Identity{Name: o.name, VAT: []string{o.vat}, Numbers: []string{o.vat}}) {
+		for _, key := range keysOf(masterdata.Identity{Name: o.name, VAT: []string{o.vat}, Numbers: []string{o.vat}}) {
 			found = append(found, k.withKey(key)...)
 		}
 		b.read(k, func(d *directory) { found = append(found, k.registered(d.owner(d.profileOf(o)))) })
@@ -105,7 +105,7 @@ func (b *Service) setAccountConfirmed(ctx context.Context, o observation, accoun
 			case s.Accounts[at].Confirmed && (s.Accounts[at].Former || s.Accounts[at].ValidUntil != ""):
 				s.Accounts[at].Confirmed = false // expired again
 				e.Changed[x.id] = s
-			case s.Accounts[at].From == site.FromPerson:
+			case s.Accounts[at].From == masterdata.FromPerson:
 				s.Accounts = slices.Delete(s.Accounts, at, at+1)
 				e.Changed[x.id] = s
 			}
@@ -124,16 +124,16 @@ func (b *Service) confirmAccount(ctx context.Context, o observation, account str
 			if id == "" {
 				return // the document names no supplier: the answer holds for this document alone
 			}
-			s := site.Supplier{Identity: verifiedIdentity(append(d.profilesOf(id), p))}
+			s := masterdata.Supplier{Identity: verifiedIdentity(append(d.profilesOf(id), p))}
 			if x := d.registered(id); x != nil {
 				s = clone(x.Supplier)
 			}
 			switch at := accountIndex(s.Accounts, account); {
 			case at < 0:
-				s.Accounts = append(s.Accounts, site.Account{Number: account, From: site.FromPerson, Trusted: true, Confirmed: true})
+				s.Accounts = append(s.Accounts, masterdata.Account{Number: account, From: masterdata.FromPerson, Trusted: true, Confirmed: true})
 			case !s.Accounts[at].Trusted:
-				s.Accounts[at].From, s.Accounts[at].Trusted, s.Accounts[at].Confirmed = site.FromPerson, true, true
-			case s.Accounts[at].ExpiredOn(site.Today()):
+				s.Accounts[at].From, s.Accounts[at].Trusted, s.Accounts[at].Confirmed = masterdata.FromPerson, true, true
+			case s.Accounts[at].ExpiredOn(masterdata.Today()):
 				s.Accounts[at].Confirmed = true
 			}
 			e.Changed[id] = s

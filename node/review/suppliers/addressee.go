@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/locale"
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/locale"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // The invoice fields that identify the addressee.
@@ -42,17 +42,17 @@ func (b *Service) foreignBuyer(r doc.Record) *doc.Field {
 // foreignAddressee checks whether an invoice is addressed to someone other than the organisation's own companies.
 // If so, it returns the extracted field that shows this: the buyer's name or the buyer's VAT ID. Otherwise it
 // returns nil.
-func foreignAddressee(res *doc.Result, companies []site.Company) *doc.Field {
+func foreignAddressee(res *doc.Result, companies []masterdata.Company) *doc.Field {
 	name, vat := buyerField(res, fieldBuyerName, "seller_name"), buyerField(res, fieldBuyerVAT, "seller_vat_id")
 	if vat != nil && !isExact(*vat) && isSellerTakenForBuyer(res) && extractedForOwn(res, companies) {
 		vat = nil // the ID comes from the seller's address
 	}
-	ownVAT := vat != nil && slices.ContainsFunc(companies, func(c site.Company) bool { return hasVATID(c, *vat) })
-	otherVAT := vat != nil && !ownVAT && slices.ContainsFunc(companies, func(c site.Company) bool { return contradictsVATID(c, vat.Value) })
+	ownVAT := vat != nil && slices.ContainsFunc(companies, func(c masterdata.Company) bool { return hasVATID(c, *vat) })
+	otherVAT := vat != nil && !ownVAT && slices.ContainsFunc(companies, func(c masterdata.Company) bool { return contradictsVATID(c, vat.Value) })
 	if name != nil && !isExact(*name) && !containsAnyName(name.Value) {
 		name = nil
 	}
-	named := slices.DeleteFunc(slices.Clone(companies), func(c site.Company) bool { return name == nil || !namesCompany(name.Value, c) })
+	named := slices.DeleteFunc(slices.Clone(companies), func(c masterdata.Company) bool { return name == nil || !namesCompany(name.Value, c) })
 	switch {
 	case name != nil && len(named) == 0 && !isExact(*name) && extractedForOwn(res, companies):
 		// The page shows one of the companies as the buyer, and extraction took other text for the buyer's name.
@@ -69,7 +69,7 @@ func foreignAddressee(res *doc.Result, companies []site.Company) *doc.Field {
 		if otherVAT {
 			return vat
 		}
-	case !slices.ContainsFunc(named, func(c site.Company) bool { return !contradictsVATID(c, vat.Value) }):
+	case !slices.ContainsFunc(named, func(c masterdata.Company) bool { return !contradictsVATID(c, vat.Value) }):
 		return vat
 	}
 	return nil
@@ -83,7 +83,7 @@ func isBuyingCompany(res *doc.Result, name string) bool {
 	}
 	seller := res.Field("seller_name")
 	switch {
-	case seller != nil && site.RelatedNames(name, seller.Value):
+	case seller != nil && masterdata.RelatedNames(name, seller.Value):
 		return false
 	case has("legal forms"):
 		return true
@@ -108,8 +108,8 @@ func isSellerTakenForBuyer(res *doc.Result) bool {
 
 // extractedForOwn reports whether extraction found one of the organisation's own companies on the document, and
 // that company is not the seller.
-func extractedForOwn(res *doc.Result, companies []site.Company) bool {
-	return slices.ContainsFunc(companies, func(c site.Company) bool { return c.Name == res.Company && !c.MatchesName(res.Facts().Vendor) })
+func extractedForOwn(res *doc.Result, companies []masterdata.Company) bool {
+	return slices.ContainsFunc(companies, func(c masterdata.Company) bool { return c.Name == res.Company && !c.MatchesName(res.Facts().Vendor) })
 }
 
 // buyerField returns the extracted buyer field with the given name, such as "buyer_name", or nil if the field is
@@ -127,7 +127,7 @@ func buyerField(res *doc.Result, name, sellerField string) *doc.Field {
 func isExact(f doc.Field) bool { return f.Source == doc.FromXML || f.Source == doc.FromPerson }
 
 // hasVATID reports whether f is one of the company's VAT IDs. OCR may have misread one character.
-func hasVATID(c site.Company, f doc.Field) bool {
+func hasVATID(c masterdata.Company, f doc.Field) bool {
 	tolerance := 0
 	if f.Source == doc.FromOCR {
 		tolerance = 1
@@ -145,13 +145,13 @@ func vatNumber(id string) string {
 // contradictsVATID reports whether a buyer's VAT ID proves that the buyer is not the company c. The caller must
 // already know that vatID is not one of the company's IDs. The result is true if the company has a VAT ID from the
 // same country. An ID from another country proves nothing, because the company may be registered there too.
-func contradictsVATID(c site.Company, vatID string) bool {
+func contradictsVATID(c masterdata.Company, vatID string) bool {
 	return slices.ContainsFunc(c.VAT, func(own string) bool { return value.VATCountry(own) == value.VATCountry(vatID) })
 }
 
 // namesCompany reports whether a printed buyer name is the company's name or one of its aliases. The name may be
 // misspelt, abbreviated, cut short by a line break, or accompanied by a department or a contact.
-func namesCompany(printed string, c site.Company) bool {
+func namesCompany(printed string, c masterdata.Company) bool {
 	if c.MatchesName(printed) {
 		return true
 	}
@@ -190,7 +190,7 @@ func containsName(text, companyName string) bool {
 		}
 		for to := len(words); to > from; to-- {
 			run := strings.Join(words[from:to], " ")
-			if site.CompareNames(run, companyName) >= site.NameMisspelt {
+			if masterdata.CompareNames(run, companyName) >= masterdata.NameMisspelt {
 				return !locale.Has("legal forms", strings.Join(words[to:], " "))
 			}
 		}

@@ -4,8 +4,8 @@ import (
 	"context"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 )
 
 func generatedIBAN(i int) string {
@@ -68,7 +68,7 @@ func BenchmarkSuppliers(b *testing.B) {
 	}
 	b.Run("add", func(b *testing.B) {
 		measure(b, func(i int) {
-			id, err := books.SetSupplier(b.Context(), "", site.Supplier{Number: fmt.Sprint("N", i), Identity: site.Identity{Name: fmt.Sprint("New ", i)}})
+			id, err := books.SetSupplier(b.Context(), "", masterdata.Supplier{Number: fmt.Sprint("N", i), Identity: masterdata.Identity{Name: fmt.Sprint("New ", i)}})
 			check(b, err)
 			_, _, err = books.Supplier(id)
 			check(b, err)

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/value"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -37,15 +37,15 @@ func addresseeOf(res *doc.Result, field string) addressee {
 // key returns the key under which the history indexes answers about a.
 func (a addressee) key() string {
 	if a.field == fieldBuyerVAT {
-		return vatKey + site.VATKey(a.vat)
+		return vatKey + masterdata.VATKey(a.vat)
 	}
 	return namedKey + value.Squash(a.name)
 }
 
 // ownCompany returns the name of the organisation's company that a names together with another VAT ID, or "". An
 // answer about such a buyer holds for all suppliers.
-func (a addressee) ownCompany(companies []site.Company) string {
-	at := slices.IndexFunc(companies, func(c site.Company) bool { return a.field == fieldBuyerVAT && namesCompany(a.name, c) })
+func (a addressee) ownCompany(companies []masterdata.Company) string {
+	at := slices.IndexFunc(companies, func(c masterdata.Company) bool { return a.field == fieldBuyerVAT && namesCompany(a.name, c) })
 	if at < 0 {
 		return ""
 	}
@@ -61,7 +61,7 @@ func (b *Service) CompanyFor(r doc.Record) string {
 		return ""
 	}
 	seller := r.Result.Facts()
-	isSeller := func(c site.Company) bool { return c.MatchesName(seller.Vendor) || c.HasNumber(seller.TaxID) }
+	isSeller := func(c masterdata.Company) bool { return c.MatchesName(seller.Vendor) || c.HasNumber(seller.TaxID) }
 	switch named := addresseeOf(r.Result, f.Name).ownCompany(companies); {
 	case named != "":
 		return named
@@ -119,7 +119,7 @@ func (b *Service) storedForgotten() setting.Setting[forgottenAnswers] {
 func (d *directory) currentAnswers(all []*buyerAnswer) []*buyerAnswer {
 	all = slices.DeleteFunc(slices.Clone(all), func(a *buyerAnswer) bool {
 		at, forgotten := d.forgotten[a.document]
-		isItsCompany := func(c site.Company) bool { return c.Name == a.company }
+		isItsCompany := func(c masterdata.Company) bool { return c.Name == a.company }
 		return forgotten && at.Equal(a.at) || a.company != "" && !slices.ContainsFunc(d.companies, isItsCompany)
 	})
 	slices.SortFunc(all, func(a, b *buyerAnswer) int { return cmp.Or(b.at.Compare(a.at), cmp.Compare(a.document, b.document)) })
@@ -137,7 +137,7 @@ func (b *Service) rememberedAnswer(r doc.Record, field string) (found *buyerAnsw
 		}
 		company, supplier := buyer.ownCompany(d.companies), d.sameSupplier(d.profileOf(observe(r)))
 		for _, a := range answers {
-			if a.document == r.ID || a.vat != "" && buyer.vat != "" && !site.SameNumber(a.vat, buyer.vat) {
+			if a.document == r.ID || a.vat != "" && buyer.vat != "" && !masterdata.SameNumber(a.vat, buyer.vat) {
 				continue
 			}
 			if company != "" && company == a.ownCompany(d.companies) || slices.Contains(supplier, d.history.byDoc[a.document]) {
@@ -191,7 +191,7 @@ func (b *Service) buyerGroups() (groups []*buyerGroup) {
 				if p.id == "" {
 					continue // no later invoice can have the same supplier
 				}
-				key.supplier, key.vat = d.owner(p), site.VATKey(a.vat)
+				key.supplier, key.vat = d.owner(p), masterdata.VATKey(a.vat)
 				buyer.Supplier, buyer.SupplierName = key.supplier, cmp.Or(p.name, p.vat)
 			}
 			if byKey[key] == nil {

@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/review/ledger"
 )
@@ -78,14 +78,14 @@ func TestRememberedBuyer(t *testing.T) {
 func TestCompanyOfARememberedBuyer(t *testing.T) {
 	t.Parallel()
 	const seller, stranger, unknownVAT = "Brenk s.r.o.", "Labe Tisk s.r.o.", "CZ26999170"
-	morava := site.Company{Identity: site.Identity{Name: "Morava Film a.s.", VAT: []string{"CZ29999642"}}}
+	morava := masterdata.Company{Identity: masterdata.Identity{Name: "Morava Film a.s.", VAT: []string{"CZ29999642"}}}
 	for _, tc := range []struct {
-		companies   []site.Company
+		companies   []masterdata.Company
 		buyer, want string
 	}{
-		{[]site.Company{vltava}, stranger, vltava.Name},
-		{[]site.Company{vltava, morava}, morava.Name, morava.Name},
-		{[]site.Company{vltava, morava}, stranger, ""},
+		{[]masterdata.Company{vltava}, stranger, vltava.Name},
+		{[]masterdata.Company{vltava, morava}, morava.Name, morava.Name},
+		{[]masterdata.Company{vltava, morava}, stranger, ""},
 	} {
 		f := newFixture(t, tc.companies...)
 		first := f.acknowledge(f.addressed(seller, tc.buyer, unknownVAT), true)
@@ -101,7 +101,7 @@ func TestCompanyOfARememberedBuyer(t *testing.T) {
 		t.Errorf("the customer on an outgoing invoice counts for %s", got)
 	}
 	f.acknowledge(f.addressed(seller, stranger, ""), true)
-	f.check(f.SetCompanies(t.Context(), []site.Company{morava}))
+	f.check(f.SetCompanies(t.Context(), []masterdata.Company{morava}))
 	if r := f.addressed(seller, stranger, ""); !r.HasReason(doc.ReasonOtherCompany) {
 		t.Errorf("the answer outlasts its company: %+v", r.Safeguards)
 	}

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 )
 
 // exclude makes the directory ignore the document r in the invoice history, so that r cannot confirm its own bank
@@ -31,7 +31,7 @@ func (d *directory) exclude(r doc.Record, o observation) {
 // candidate is a possible supplier of a document. It merges all suppliers that match one of the document's
 // identifiers, such as its VAT ID or name.
 type candidate struct {
-	site.Supplier
+	masterdata.Supplier
 	invoiced bool // the supplier has finished invoices
 	scanned  bool // at least one finished invoice had all its bank accounts recorded, not just the IBAN
 	// profiles hold the finished invoices. They may be read only while the history is locked.
@@ -53,7 +53,7 @@ func (d *directory) candidates(p *profile) []candidate {
 	}
 	if e := d.numbered(p.number); e != nil {
 		ids := []string{e.id}
-		for _, o := range d.withKey(namedKey + site.NameKey(e.Name)) { // a list may have a supplier twice
+		for _, o := range d.withKey(namedKey + masterdata.NameKey(e.Name)) { // a list may have a supplier twice
 			if !differentVAT(e.Identity, o.Identity) {
 				ids = append(ids, o.id)
 			}
@@ -77,7 +77,7 @@ func (d *directory) candidates(p *profile) []candidate {
 // lookup key of that identifier, such as a VAT ID, name or bank account. p holds all the supplier details of the
 // document. Both registered suppliers and those learned from invoices are searched.
 func (d *directory) suppliersWith(key string, p *profile) []string {
-	isMatch := func(s site.Supplier) bool {
+	isMatch := func(s masterdata.Supplier) bool {
 		return strings.HasPrefix(key, namedKey) || matches(key, p.supplier, s)
 	}
 	var ids []string
@@ -131,5 +131,5 @@ func (d *directory) mergeCandidate(ids []string, p *profile) candidate {
 // printed on the document. The two must share a VAT ID or a bank account, and must not have conflicting VAT IDs.
 func isExactly(e *entry, p *profile) bool {
 	return !e.learned && !differentVAT(e.Identity, p.supplier.Identity) && (len(e.VAT) > 0 && len(p.supplier.VAT) > 0 ||
-		slices.ContainsFunc(p.supplier.Accounts, func(a site.Account) bool { return accountIndex(e.Accounts, a.Number) >= 0 }))
+		slices.ContainsFunc(p.supplier.Accounts, func(a masterdata.Account) bool { return accountIndex(e.Accounts, a.Number) >= 0 }))
 }

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // maxConflicts bounds the conflicts that are listed one by one.
@@ -35,7 +35,7 @@ type overview struct {
 type suspect struct {
 	*profile
 	// the supplier as registered
-	listed site.Supplier
+	listed masterdata.Supplier
 }
 
 // overview returns the sorted list of all suppliers and their conflicts with finished invoices, rebuilding it if
@@ -43,10 +43,10 @@ type suspect struct {
 func (b *Service) overview() *overview {
 	k := b.known.Load()
 	version, _ := b.history.status()
-	if v := b.cached.Load(); v != nil && v.known == k && v.version == version && v.date == site.Today() {
+	if v := b.cached.Load(); v != nil && v.known == k && v.version == version && v.date == masterdata.Today() {
 		return v
 	}
-	v := &overview{known: k, version: version, date: site.Today(), suspects: b.suspects(k)}
+	v := &overview{known: k, version: version, date: masterdata.Today(), suspects: b.suspects(k)}
 	owned := map[string][]*profile{}
 	readEach(b, k, b.history.snapshot(), func(d *directory, p *profile) {
 		if p.id != "" {
@@ -89,7 +89,7 @@ func (b *Service) suspects(k *supplierSnapshot) []suspect {
 		return nil
 	}
 	var out []suspect
-	today := site.Today()
+	today := masterdata.Today()
 	readEach(b, k, b.history.snapshot(), func(d *directory, p *profile) {
 		if k.agreesWith(p) {
 			return
@@ -115,7 +115,7 @@ func (b *Service) suspects(k *supplierSnapshot) []suspect {
 // is unblocked and has the invoices' IBAN as a trusted account with no expiry.
 func (k *supplierSnapshot) agreesWith(p *profile) bool {
 	conflicts := func(e *entry) bool {
-		return e != nil && (e.IsBlocked() || p.iban+p.others != "" && !slices.ContainsFunc(e.Accounts, func(a site.Account) bool {
+		return e != nil && (e.IsBlocked() || p.iban+p.others != "" && !slices.ContainsFunc(e.Accounts, func(a masterdata.Account) bool {
 			return a.Number == p.iban && a.Trusted && !a.Former && a.ValidUntil == ""
 		}))
 	}
@@ -128,9 +128,9 @@ func (k *supplierSnapshot) agreesWith(p *profile) bool {
 func (s suspect) conflict(date string) (reason doc.ReasonCode, account string) {
 	if !s.answered {
 		switch account, standing := checkPayees(&s.listed, s.payees(), date); standing {
-		case site.Unknown:
+		case masterdata.Unknown:
 			return doc.ReasonNewAccount, account
-		case site.Expired:
+		case masterdata.Expired:
 			return doc.ReasonExpiredAccount, account
 		default:
 		}
@@ -150,7 +150,7 @@ func (b *Service) conflicts(suspects []suspect) *doc.SupplierConflicts {
 		received int64
 	}
 	var all []ranked
-	today := site.Today()
+	today := masterdata.Today()
 	readEach(b, nil, suspects, func(_ *directory, s suspect) {
 		reasonToday, accountToday := s.conflict(today)
 		for id, invoice := range s.invoices {

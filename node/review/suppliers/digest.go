@@ -6,7 +6,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/sample"
-	"github.com/recto-edge/recto/node/internal/codec"
+	"github.com/recto-edge/recto/node/store/digestcodec"
 )
 
 // DigestName is the name under which the document index stores the result of Digest. Raise its number when a change
@@ -23,7 +23,7 @@ func Digest(r doc.Record, previous []byte) []byte {
 	if c == nil {
 		return nil
 	}
-	return codec.Encode(c.code)
+	return digestcodec.Encode(c.code)
 }
 
 // isBeingProcessed reports whether r leaves the history unchanged: a finished invoice still counts while it is
@@ -59,28 +59,28 @@ func contributionOf(r doc.Record) *contribution {
 	}}
 }
 
-func (x *contribution) code(c *codec.Codec) {
+func (x *contribution) code(c *digestcodec.Codec) {
 	o, f := &x.observation, &x.finished
 	c.Strings(&o.number, &o.name, &o.vat, &o.taxNo, &o.registerNo, &o.currency, &o.iban, &o.others)
 	c.Flags(&o.scanned, &o.nameChecked, &o.vatChecked, &o.answered, &o.vatApproved)
 	c.Strings(&x.rejectedAccount)
-	codec.Int(c, &f.received)
+	digestcodec.Int(c, &f.received)
 	c.Strings(&f.number, &f.issued, &f.payable)
 	f.traits.code(c)
-	codec.Optional(c, &f.payment, (*paymentDetails).code)
-	codec.Optional(c, &f.buyer, (*buyerAnswer).code)
+	digestcodec.Optional(c, &f.payment, (*paymentDetails).code)
+	digestcodec.Optional(c, &f.buyer, (*buyerAnswer).code)
 }
 
-func (t *traits) code(c *codec.Codec) {
+func (t *traits) code(c *digestcodec.Codec) {
 	c.Flags(&t.compared, &t.taxed, &t.balanced, &t.dueStated, &t.dueRemoved, &t.series.dated)
-	codec.Int(c, &t.due)
-	codec.Int(c, &t.series.digits)
+	digestcodec.Int(c, &t.due)
+	digestcodec.Int(c, &t.series.digits)
 	c.Strings(&t.series.pattern, &t.year)
 }
 
-func (p *paymentDetails) code(c *codec.Codec) {
+func (p *paymentDetails) code(c *digestcodec.Codec) {
 	c.Flags(&p.payable, &p.scanned, &p.answered)
-	codec.Slice(c, &p.numbers, func(handle *unique.Handle[doc.PaymentNumber], c *codec.Codec) {
+	digestcodec.Slice(c, &p.numbers, func(handle *unique.Handle[doc.PaymentNumber], c *digestcodec.Codec) {
 		var n doc.PaymentNumber
 		if !c.IsDecoding() {
 			n = handle.Value()
@@ -91,7 +91,7 @@ func (p *paymentDetails) code(c *codec.Codec) {
 	})
 }
 
-func (a *buyerAnswer) code(c *codec.Codec) {
+func (a *buyerAnswer) code(c *digestcodec.Codec) {
 	c.Strings(&a.field, &a.name, &a.vat, (*string)(&a.document), &a.company, &a.by)
 	c.Time(&a.at)
 }

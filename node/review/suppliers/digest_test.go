@@ -10,8 +10,8 @@ import (
 	"unique"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/codec"
 	"github.com/recto-edge/recto/node/review/ledger/ledgertest"
+	"github.com/recto-edge/recto/node/store/digestcodec"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
@@ -42,7 +42,7 @@ func TestDigest_HoldsEveryField(t *testing.T) {
 	}
 	checkAllSet(t, "contribution", reflect.ValueOf(want))
 	var got contribution
-	if err := codec.Decode(codec.Encode(want.code), got.code); err != nil || !reflect.DeepEqual(got, want) {
+	if err := digestcodec.Decode(digestcodec.Encode(want.code), got.code); err != nil || !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v (%v)", got, want, err)
 	}
 }

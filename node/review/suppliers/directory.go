@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 )
 
 // directory combines the registered suppliers with the history of invoices. People's edits take precedence over
@@ -82,11 +82,11 @@ func hasSeveralVATs(all []*profile) bool {
 // matches reports whether a and b are the same supplier. Both must have been found under key, a lookup key made
 // from a VAT ID, name or bank account. Suppliers with different VAT IDs never match. If the key is made from a
 // bank account, both suppliers must really have that account.
-func matches(key string, a, b site.Supplier) bool {
+func matches(key string, a, b masterdata.Supplier) bool {
 	if differentVAT(a.Identity, b.Identity) {
 		return false
 	}
-	return !strings.HasPrefix(key, accountKey) || slices.ContainsFunc(a.Accounts, func(x site.Account) bool {
+	return !strings.HasPrefix(key, accountKey) || slices.ContainsFunc(a.Accounts, func(x masterdata.Account) bool {
 		return accountIndex(b.Accounts, x.Number) >= 0 && (len(a.Accounts) == 1 || keyOfAccount(x.Number) == key)
 	})
 }
@@ -224,7 +224,7 @@ func (d *directory) combineVisible(id string, profiles []*profile) *entry {
 
 // lookup returns the known supplier that corresponds to s, a row of an imported supplier list, or nil if there is
 // none. The supplier may be registered, or known only from invoices.
-func (d *directory) lookup(s site.Supplier) *entry {
+func (d *directory) lookup(s masterdata.Supplier) *entry {
 	if e := d.registered(idOf(s)); e != nil {
 		return d.combine(e.id, d.profilesOf(e.id))
 	}
@@ -258,8 +258,8 @@ func (b *Service) supplier(k *supplierSnapshot, id string) (e *entry, invoices [
 // siteForReading returns the supplier data that extraction may rely on. It includes the registered suppliers, and
 // the suppliers whose name a reviewer confirmed on an invoice. Unconfirmed names are left out, because a misread
 // name would otherwise be copied to later invoices.
-func (d *directory) siteForReading() *site.MasterData {
-	confirmed := map[string]site.Supplier{}
+func (d *directory) siteForReading() *masterdata.MasterData {
+	confirmed := map[string]masterdata.Supplier{}
 	for p := range d.history.checked {
 		id := d.owner(p)
 		if _, done := confirmed[id]; !done {
@@ -267,7 +267,7 @@ func (d *directory) siteForReading() *site.MasterData {
 		}
 	}
 	hidden := maps.Clone(d.hidden)
-	var added []site.Supplier
+	var added []masterdata.Supplier
 	for _, e := range d.edited.entries {
 		if _, ok := confirmed[e.id]; !ok {
 			added = append(added, d.withoutJoins(&e))
@@ -287,8 +287,8 @@ func (d *directory) siteForReading() *site.MasterData {
 // confirmedSupplier returns the reliable details of the supplier with the given ID: the names and VAT IDs that are
 // registered or that reviewers confirmed, and all bank accounts. The result has an empty name if those details are
 // not enough to recognise the supplier.
-func (d *directory) confirmedSupplier(id string) site.Supplier {
-	var s site.Supplier
+func (d *directory) confirmedSupplier(id string) masterdata.Supplier {
+	var s masterdata.Supplier
 	base, profiles := d.registered(id), d.profilesOf(id)
 	if base != nil {
 		s = d.withoutJoins(base)
@@ -298,7 +298,7 @@ func (d *directory) confirmedSupplier(id string) site.Supplier {
 		if !isRelated && !p.isVATVerified() && p.number == "" {
 			continue
 		}
-		part := site.Supplier{Accounts: p.supplier.Accounts}
+		part := masterdata.Supplier{Accounts: p.supplier.Accounts}
 		if p.nameChecked && p.supplier.Name != "" && isRelated {
 			part.Name = p.supplier.Name
 			if p.vatChecked && d.withoutForeignVAT(p) == p && (p.isVATVerified() || base == nil || !base.HasNumber(p.vat)) {
@@ -310,9 +310,9 @@ func (d *directory) confirmedSupplier(id string) site.Supplier {
 		}
 		merge(&s, part)
 	}
-	hasIBAN := slices.ContainsFunc(s.Accounts, func(a site.Account) bool { return site.LooksLikeIBAN(a.Number) })
+	hasIBAN := slices.ContainsFunc(s.Accounts, func(a masterdata.Account) bool { return masterdata.LooksLikeIBAN(a.Number) })
 	if base == nil && (len(s.VAT) == 0 && !hasIBAN || d.combineVisible(id, profiles) == nil) {
-		return site.Supplier{}
+		return masterdata.Supplier{}
 	}
 	return s
 }

@@ -4,8 +4,8 @@ import (
 	"log/slog"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/review/duplicates"
 	"github.com/recto-edge/recto/node/review/ledger/ledgertest"
@@ -26,7 +26,7 @@ func newService(cluster *ledgertest.Cluster, cfg Config) (*Service, *ledgertest.
 	cfg.Records, cfg.Slots, cfg.Decider, cfg.Logger = m, cluster, d, slog.New(slog.DiscardHandler)
 	var b *Service
 	cfg.Duplicates = duplicates.New(duplicates.Config{
-		Records: m, Slots: cluster, Decider: d, Logger: cfg.Logger, MasterData: func() *site.MasterData { return b.MasterData() },
+		Records: m, Slots: cluster, Decider: d, Logger: cfg.Logger, MasterData: func() *masterdata.MasterData { return b.MasterData() },
 	})
 	b, err := New(cfg)
 	if err != nil {

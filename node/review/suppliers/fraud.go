@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 )
 
 // rejectedAccount returns the account because of which a reviewer has rejected r as fraud, or "".
@@ -20,13 +20,13 @@ func rejectedAccount(r doc.Record) string {
 // reopening or erasing such a document removes its account.
 type rejectedAccounts struct {
 	byDoc map[doc.ID]string
-	byKey map[string][]doc.ID // by site.AccountKey, in the order of the IDs
+	byKey map[string][]doc.ID // by masterdata.AccountKey, in the order of the IDs
 }
 
 // set replaces the rejected account of a document. An empty account removes it.
 func (x *rejectedAccounts) set(id doc.ID, account string) {
 	if old, ok := x.byDoc[id]; ok {
-		key := site.AccountKey(old)
+		key := masterdata.AccountKey(old)
 		if x.byKey[key] = slices.DeleteFunc(x.byKey[key], func(other doc.ID) bool { return other == id }); len(x.byKey[key]) == 0 {
 			delete(x.byKey, key)
 		}
@@ -38,15 +38,15 @@ func (x *rejectedAccounts) set(id doc.ID, account string) {
 	if x.byDoc == nil {
 		x.byDoc, x.byKey = map[doc.ID]string{}, map[string][]doc.ID{}
 	}
-	key := site.AccountKey(account)
+	key := masterdata.AccountKey(account)
 	at, _ := slices.BinarySearch(x.byKey[key], id)
 	x.byDoc[id], x.byKey[key] = account, slices.Insert(x.byKey[key], at, id)
 }
 
 // find returns a document other than except that was rejected because of account, or "".
 func (x *rejectedAccounts) find(account string, except doc.ID) doc.ID {
-	for _, id := range x.byKey[site.AccountKey(account)] {
-		if id != except && site.SameAccount(x.byDoc[id], account) {
+	for _, id := range x.byKey[masterdata.AccountKey(account)] {
+		if id != except && masterdata.SameAccount(x.byDoc[id], account) {
 			return id
 		}
 	}

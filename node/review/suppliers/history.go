@@ -9,12 +9,12 @@ import (
 	"sync"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	instruction "github.com/recto-edge/recto/internal/extract/core/payment"
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/internal/codec"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	instruction "github.com/recto-edge/recto/node/extract/core/payment"
+	"github.com/recto-edge/recto/node/extract/core/value"
+	"github.com/recto-edge/recto/node/store/digestcodec"
 )
 
 // observation holds the supplier details, such as name, VAT ID and bank accounts, that were extracted from one
@@ -59,13 +59,13 @@ func observe(r doc.Record) observation {
 	}
 	if buyer := get("buyer_vat_id"); buyer != "" { // the buyer's numbers, taken for the seller's
 		for _, number := range []*string{&o.vat, &o.taxNo} {
-			if site.SameNumber(buyer, *number) {
+			if masterdata.SameNumber(buyer, *number) {
 				*number = ""
 			}
 		}
 	}
 	// An IBAN with wrong check digits was misread, not changed.
-	if account := get(accountField); account != get("debited_iban") && value.HasDigit(account) && (doc.ValidIBAN(account) || !site.LooksLikeIBAN(account)) {
+	if account := get(accountField); account != get("debited_iban") && value.HasDigit(account) && (doc.ValidIBAN(account) || !masterdata.LooksLikeIBAN(account)) {
 		o.iban = account
 	}
 	others := r.Result.OtherAccounts
@@ -77,7 +77,7 @@ func observe(r doc.Record) observation {
 	if r.Result.Type == doc.TypeBooked && f.Name == domesticField && (f.Source == doc.FromPerson || accept.Has(f, accept.PaymentChoice)) {
 		others, o.iban = slices.Concat(others, strings.Fields(o.iban)), clip(f.Value)
 	}
-	o.others = strings.Join(slices.DeleteFunc(slices.Clone(others), func(a string) bool { return site.SameAccount(a, o.iban) }), "\n")
+	o.others = strings.Join(slices.DeleteFunc(slices.Clone(others), func(a string) bool { return masterdata.SameAccount(a, o.iban) }), "\n")
 	o.answered = r.Paid != nil && r.Paid.Answer != doc.AccountFraud && concerns(r.Paid, r.Result, o)
 	return o
 }
@@ -89,11 +89,11 @@ func concerns(decision *doc.AccountDecisionRecord, result *doc.Result, o observa
 		slices.ContainsFunc(result.PaymentNumbers, func(n doc.PaymentNumber) bool { return n.Number == decision.Account })
 }
 
-// clip truncates text to site.MaxText characters.
+// clip truncates text to masterdata.MaxText characters.
 func clip(text string) string {
-	if len(text) > site.MaxText {
+	if len(text) > masterdata.MaxText {
 		runes := []rune(text)
-		return string(runes[:min(len(runes), site.MaxText)])
+		return string(runes[:min(len(runes), masterdata.MaxText)])
 	}
 	return text
 }
@@ -116,8 +116,8 @@ func (o observation) payees() []string {
 // exactly those details.
 type profile struct {
 	observation
-	supplier site.Supplier // the printed details, without the organisation's own names, numbers and accounts
-	id       string        // supplier ID derived from those details; empty if they identify no supplier
+	supplier masterdata.Supplier // the printed details, without the organisation's own names, numbers and accounts
+	id       string              // supplier ID derived from those details; empty if they identify no supplier
 	// lookup keys, made from the VAT ID, name, account and so on
 	keys     []string
 	invoices map[doc.ID]finished
@@ -137,10 +137,10 @@ type finished struct {
 // identify works out which supplier the profile's extracted details describe, and sets p.supplier, p.id and
 // p.keys. organisation holds the organisation's own companies, whose names, numbers and bank accounts are left
 // out, as are shared numbers.
-func (p *profile) identify(organisation *site.MasterData) {
-	p.supplier, p.id, p.keys = site.Supplier{}, "", nil
-	s := site.Supplier{Identity: site.Identity{Name: p.name, Currency: p.currency}}
-	if slices.ContainsFunc(organisation.Companies(), func(c site.Company) bool { return hasName(c.Identity, p.name) }) {
+func (p *profile) identify(organisation *masterdata.MasterData) {
+	p.supplier, p.id, p.keys = masterdata.Supplier{}, "", nil
+	s := masterdata.Supplier{Identity: masterdata.Identity{Name: p.name, Currency: p.currency}}
+	if slices.ContainsFunc(organisation.Companies(), func(c masterdata.Company) bool { return hasName(c.Identity, p.name) }) {
 		s.Name = ""
 	}
 	if p.vat != "" && organisation.IdentifiesSeller(p.vat, "") {
@@ -153,7 +153,7 @@ func (p *profile) identify(organisation *site.MasterData) {
 	}
 	for _, a := range p.accounts() {
 		if !organisation.OwnsAccount(a) {
-			s.Accounts = append(s.Accounts, site.Account{Number: a, From: site.FromPaper})
+			s.Accounts = append(s.Accounts, masterdata.Account{Number: a, From: masterdata.FromPaper})
 		}
 	}
 	p.supplier, p.keys = s, keysOf(s.Identity)
@@ -170,13 +170,13 @@ func (p *profile) identify(organisation *site.MasterData) {
 type history struct {
 	mu sync.RWMutex
 	// the organisation's own companies, and the shared numbers
-	ours     *site.MasterData
+	ours     *masterdata.MasterData
 	byDoc    map[doc.ID]*profile
 	profiles map[observation]*profile
 	checked  map[*profile]bool // profiles whose supplier name a person confirmed
 	// profiles by lookup key, such as a VAT ID or name
 	byKey    map[string][]*profile
-	byNumber map[string][]*profile     // by site.NumberKey, including the numbers that identify no seller
+	byNumber map[string][]*profile     // by masterdata.NumberKey, including the numbers that identify no seller
 	buyers   map[string][]*buyerAnswer // by addressee.key
 	rejected rejectedAccounts
 	version  uint64          // counts changes to the set of profiles
@@ -212,7 +212,7 @@ func (h *history) follow(r doc.Record) bool {
 // newer revision in the meantime.
 func (h *history) restore(id doc.ID, digest []byte) error {
 	var c contribution
-	if err := codec.Decode(digest, c.code); err != nil {
+	if err := digestcodec.Decode(digest, c.code); err != nil {
 		return fmt.Errorf("invoice %s: %w", id, err)
 	}
 	h.mu.Lock()
@@ -330,14 +330,14 @@ func (p *profile) indexKeys() []string {
 		keys = append(keys, idKey+p.idByName())
 	}
 	if p.number != "" {
-		keys = append(keys, idKey+idOf(site.Supplier{Number: p.number}))
+		keys = append(keys, idKey+idOf(masterdata.Supplier{Number: p.number}))
 	}
 	return keys
 }
 
 // setOrganisation replaces the organisation's own companies and the shared numbers. It then recomputes the supplier of
 // every invoice in the history, because those details never count as a supplier's.
-func (h *history) setOrganisation(ours *site.MasterData) {
+func (h *history) setOrganisation(ours *masterdata.MasterData) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.ours = ours

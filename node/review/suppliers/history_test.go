@@ -9,8 +9,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/review/ledger/ledgertest"
 )
 
@@ -186,7 +186,7 @@ func TestOwnAccountIsNotLearned(t *testing.T) {
 	t.Parallel()
 	b, _, _ := officeBooks(t)
 	b.Changed(bill(1, ankerName, "iban="+oldAccount, "other="+thirdAccount))
-	if err := b.SetCompanies(t.Context(), []site.Company{{Identity: site.Identity{Name: "Hafenbau Nord AG"}, Accounts: []string{thirdAccount}}}); err != nil {
+	if err := b.SetCompanies(t.Context(), []masterdata.Company{{Identity: masterdata.Identity{Name: "Hafenbau Nord AG"}, Accounts: []string{thirdAccount}}}); err != nil {
 		t.Fatal(err)
 	}
 	if s, _, err := b.Supplier(supplierID(t, b, "anker")); err != nil || len(s.Accounts) != 1 {
@@ -232,7 +232,7 @@ func TestBlockAndExpirySurviveEdits(t *testing.T) {
 	wantReasons(t, b, "imported", former, "expired_account "+thirdAccount+", "+blocked)
 	wantReasons(t, b, "known by its account", bill(1, "AW Services", "iban="+oldAccount), blocked)
 
-	update := site.Supplier{Number: "70005", Identity: site.Identity{Name: ankerName, Town: "Kiel"}, Accounts: []site.Account{{Number: oldAccount, Trusted: true}, {Number: thirdAccount, Trusted: true}}}
+	update := masterdata.Supplier{Number: "70005", Identity: masterdata.Identity{Name: ankerName, Town: "Kiel"}, Accounts: []masterdata.Account{{Number: oldAccount, Trusted: true}, {Number: thirdAccount, Trusted: true}}}
 	if _, err := b.SetSupplier(t.Context(), supplierID(t, b, "anker"), update); err != nil {
 		t.Fatal(err)
 	}

@@ -9,8 +9,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/review/suppliers/list"
 )
 
@@ -105,10 +105,10 @@ func (b *Service) deleteStagedLists(ctx context.Context) error {
 
 // diffImport compares the imported suppliers with the current ones in k. It returns the numbers of new, changed
 // and missing suppliers and the changed bank accounts.
-func (b *Service) diffImport(k *supplierSnapshot, imported []site.Supplier) doc.SupplierImport {
+func (b *Service) diffImport(k *supplierSnapshot, imported []masterdata.Supplier) doc.SupplierImport {
 	out := doc.SupplierImport{Accounts: []doc.AccountChange{}, First: []doc.SupplierSummary{}, Columns: []doc.ImportedColumn{}}
 	listed := map[int]bool{}
-	readEach(b, k, imported, func(d *directory, s site.Supplier) {
+	readEach(b, k, imported, func(d *directory, s masterdata.Supplier) {
 		at, inList := k.listed.same(s)
 		var current *entry
 		if inList {
@@ -138,16 +138,16 @@ func (b *Service) diffImport(k *supplierSnapshot, imported []site.Supplier) doc.
 
 // hasNewAccount reports whether an update would give a supplier a new bank account. It is true if updated has an
 // unexpired account that is not valid for current, the supplier as known now.
-func hasNewAccount(updated, current site.Supplier) bool {
-	today := site.Today()
-	return slices.ContainsFunc(updated.Accounts, func(a site.Account) bool {
+func hasNewAccount(updated, current masterdata.Supplier) bool {
+	today := masterdata.Today()
+	return slices.ContainsFunc(updated.Accounts, func(a masterdata.Account) bool {
 		standing := current.ClassifyAccount(a.Number, today)
-		return !a.ExpiredOn(today) && standing != site.Trusted && standing != site.Seen
+		return !a.ExpiredOn(today) && standing != masterdata.Trusted && standing != masterdata.Seen
 	})
 }
 
 // withList returns the suppliers as they would be after the import of a list.
-func (k *supplierSnapshot) withList(imported []site.Supplier) *supplierSnapshot {
+func (k *supplierSnapshot) withList(imported []masterdata.Supplier) *supplierSnapshot {
 	next := supplierSnapshot{companies: k.companies, manifest: k.manifest, edits: k.edits, list: mergeWithEarlier(slices.Clone(imported), k.list)}
 	next.edits.Changed = maps.Clone(k.edits.Changed)
 	next.edits.applyListChanges(k.list, next.list)
@@ -158,14 +158,14 @@ func (k *supplierSnapshot) withList(imported []site.Supplier) *supplierSnapshot 
 
 // sameSupplier reports whether a and b have the same name, number, VAT IDs, address, phone numbers, block status
 // and bank accounts.
-func sameSupplier(a, b site.Supplier) bool {
+func sameSupplier(a, b masterdata.Supplier) bool {
 	return a.Name == b.Name && a.Number == b.Number && slices.Equal(a.VAT, b.VAT) && a.Street == b.Street && a.Postcode == b.Postcode && a.Town == b.Town && slices.Equal(a.Phones, b.Phones) &&
 		a.IsBlocked() == b.IsBlocked() && a.Expense() == b.Expense() && sameAccounts(a, b)
 }
 
 // sameAccounts reports whether a and b have the same bank accounts with the same validity.
-func sameAccounts(a, b site.Supplier) bool {
-	return len(a.Accounts) == len(b.Accounts) && !slices.ContainsFunc(a.Accounts, func(x site.Account) bool {
+func sameAccounts(a, b masterdata.Supplier) bool {
+	return len(a.Accounts) == len(b.Accounts) && !slices.ContainsFunc(a.Accounts, func(x masterdata.Account) bool {
 		at := accountIndex(b.Accounts, x.Number)
 		return at < 0 || x.Former != b.Accounts[at].Former || x.ValidUntil != b.Accounts[at].ValidUntil
 	})
@@ -175,7 +175,7 @@ func sameAccounts(a, b site.Supplier) bool {
 // or an earlier list to roll back to. A new list is merged with the current one, so suppliers that it lacks are
 // kept. name is the list's display name and by is the user who activates it. Errors: Invalid, NotFound.
 func (b *Service) Use(ctx context.Context, digest, name, by string) error {
-	var all []site.Supplier
+	var all []masterdata.Supplier
 	k := b.known.Load()
 	earlier := slices.ContainsFunc(k.manifest.Kept, func(l doc.SupplierList) bool { return l.Digest == digest })
 	key := stagedPrefix + digest

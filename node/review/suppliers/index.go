@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // Prefixes of the keys by which suppliers and invoices are looked up.
@@ -20,7 +20,7 @@ const (
 
 // keysOf returns the keys for looking up a supplier, made from its VAT IDs, company numbers and names. The most
 // reliable key comes first.
-func keysOf(id site.Identity) []string {
+func keysOf(id masterdata.Identity) []string {
 	var out []string
 	add := func(prefix, key string) {
 		if key != "" && !slices.Contains(out, prefix+key) {
@@ -28,34 +28,34 @@ func keysOf(id site.Identity) []string {
 		}
 	}
 	for _, v := range id.VAT {
-		add(vatKey, site.VATKey(v))
+		add(vatKey, masterdata.VATKey(v))
 	}
 	for _, n := range id.Numbers {
-		if digits, _ := value.Counts(n); digits >= site.LeastDigits {
+		if digits, _ := value.Counts(n); digits >= masterdata.LeastDigits {
 			add(numberKey, value.Squash(n))
 		}
 	}
-	add(namedKey, site.NameKey(id.Name))
+	add(namedKey, masterdata.NameKey(id.Name))
 	for _, name := range id.Also {
-		add(namedKey, site.NameKey(name))
+		add(namedKey, masterdata.NameKey(name))
 	}
 	return out
 }
 
 // keyOfAccount returns the supplier lookup key for a bank account.
-func keyOfAccount(account string) string { return accountKey + site.AccountKey(account) }
+func keyOfAccount(account string) string { return accountKey + masterdata.AccountKey(account) }
 
 // differentVAT reports whether both identities have VAT IDs and share none.
-func differentVAT(a, b site.Identity) bool {
+func differentVAT(a, b masterdata.Identity) bool {
 	return len(a.VAT) > 0 && len(b.VAT) > 0 && !slices.ContainsFunc(a.VAT, func(x string) bool {
-		return slices.ContainsFunc(b.VAT, func(y string) bool { return x == y || site.VATKey(x) == site.VATKey(y) })
+		return slices.ContainsFunc(b.VAT, func(y string) bool { return x == y || masterdata.VATKey(x) == masterdata.VATKey(y) })
 	})
 }
 
 // entry is a supplier with an ID that survives edits.
 type entry struct {
 	id string
-	site.Supplier
+	masterdata.Supplier
 	learned bool     // known from invoices alone
 	sortKey string   // the name, normalised for sorting
 	keys    []string // lookup keys, made from its VAT IDs, names, accounts and so on
@@ -96,7 +96,7 @@ func newIndex(entries []entry) *index {
 
 // indexed returns a lookup index of the given suppliers. Each supplier has the same position in the index as in
 // the slice.
-func indexed(all []site.Supplier) *index {
+func indexed(all []masterdata.Supplier) *index {
 	entries := make([]entry, len(all))
 	for i, s := range all {
 		entries[i] = entry{id: idOf(s), Supplier: s}
@@ -106,7 +106,7 @@ func indexed(all []site.Supplier) *index {
 
 // same finds the supplier s in the index, and returns its position and whether it was found. It matches by
 // supplier ID first. It then tries VAT ID and name, because another program may number the suppliers differently.
-func (x *index) same(s site.Supplier) (int, bool) {
+func (x *index) same(s masterdata.Supplier) (int, bool) {
 	if at, ok := x.byID[idOf(s)]; ok || len(x.entries) == 0 {
 		return at, ok
 	}
@@ -115,7 +115,7 @@ func (x *index) same(s site.Supplier) (int, bool) {
 
 // find looks up a supplier by the VAT IDs and name in identity, and returns its position in the index. The bool is
 // false unless one of them matches exactly one supplier.
-func (x *index) find(identity site.Identity) (int, bool) {
+func (x *index) find(identity masterdata.Identity) (int, bool) {
 	for _, key := range keysOf(identity) {
 		if at := x.byKey[key]; len(at) == 1 && !strings.HasPrefix(key, numberKey) && !differentVAT(identity, x.entries[at[0]].Identity) {
 			return at[0], true
@@ -128,7 +128,7 @@ func (x *index) find(identity site.Identity) (int, bool) {
 // organisation's own companies. This is the only step whose cost grows with the list, so edits and invoices do not
 // repeat it.
 func (k *supplierSnapshot) indexList() {
-	ours := site.New(k.companies, nil)
+	ours := masterdata.New(k.companies, nil)
 	var all entrySet
 	for _, s := range k.list {
 		if !ours.IsOwnCompany(s) && !k.isDeleted(s) { // some lists have the organisation among its suppliers
@@ -189,7 +189,7 @@ type entrySet struct {
 
 // add adds the supplier s to the set under the given ID. If the set already has that ID, the details of s are
 // merged into the existing entry.
-func (set *entrySet) add(id string, s site.Supplier) {
+func (set *entrySet) add(id string, s masterdata.Supplier) {
 	if at, ok := set.byID[id]; ok {
 		merged := clone(set.entries[at].Supplier)
 		merge(&merged, s)
@@ -229,7 +229,7 @@ func (k *supplierSnapshot) numbered(number string) *entry {
 	if number == "" {
 		return nil
 	}
-	return k.registered(idOf(site.Supplier{Number: number}))
+	return k.registered(idOf(masterdata.Supplier{Number: number}))
 }
 
 // withKey returns the listed or edited suppliers that have the lookup key, such as a VAT ID, name or account key.
@@ -247,13 +247,13 @@ func (k *supplierSnapshot) withKey(key string) []*entry {
 }
 
 // clone returns a copy of s whose accounts, aliases, VAT IDs and numbers can be modified without affecting s.
-func clone(s site.Supplier) site.Supplier {
+func clone(s masterdata.Supplier) masterdata.Supplier {
 	s.Accounts, s.Also, s.VAT, s.Numbers = slices.Clone(s.Accounts), slices.Clone(s.Also), slices.Clone(s.VAT), slices.Clone(s.Numbers)
 	return s
 }
 
 // merge adds the names, numbers, bank accounts and blocked status of the supplier src to dst.
-func merge(dst *site.Supplier, src site.Supplier) {
+func merge(dst *masterdata.Supplier, src masterdata.Supplier) {
 	for _, name := range append([]string{src.Name}, src.Also...) {
 		if name != "" && !hasName(dst.Identity, name) {
 			dst.Also = append(dst.Also, name)
@@ -276,18 +276,18 @@ func merge(dst *site.Supplier, src site.Supplier) {
 }
 
 // hasName reports whether name matches the name or an alias of id after normalisation.
-func hasName(id site.Identity, name string) bool {
+func hasName(id masterdata.Identity, name string) bool {
 	if name == id.Name || slices.Contains(id.Also, name) {
 		return true
 	}
-	key := site.NameKey(name)
-	return site.NameKey(id.Name) == key || slices.ContainsFunc(id.Also, func(a string) bool { return site.NameKey(a) == key })
+	key := masterdata.NameKey(name)
+	return masterdata.NameKey(id.Name) == key || slices.ContainsFunc(id.Also, func(a string) bool { return masterdata.NameKey(a) == key })
 }
 
 // accountIndex returns the index in accounts of the bank account number, in any notation, or -1.
-func accountIndex(accounts []site.Account, number string) int {
-	if at := slices.IndexFunc(accounts, func(a site.Account) bool { return a.Number == number }); at >= 0 {
+func accountIndex(accounts []masterdata.Account, number string) int {
+	if at := slices.IndexFunc(accounts, func(a masterdata.Account) bool { return a.Number == number }); at >= 0 {
 		return at
 	}
-	return slices.IndexFunc(accounts, func(a site.Account) bool { return site.SameAccount(a.Number, number) })
+	return slices.IndexFunc(accounts, func(a masterdata.Account) bool { return masterdata.SameAccount(a.Number, number) })
 }

@@ -7,23 +7,23 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 )
 
 // An invoice can print another company's numbers, for example on an attached receipt. So invoices with unrelated names
 // belong to one supplier only through a verified VAT ID, and only a user gives a supplier an unrelated other name.
 
 // isRelatedTo reports whether name may be one of the names of id. A missing name contradicts no other.
-func isRelatedTo(id site.Identity, name string) bool {
-	isRelated := func(own string) bool { return site.RelatedNames(own, name) }
+func isRelatedTo(id masterdata.Identity, name string) bool {
+	isRelated := func(own string) bool { return masterdata.RelatedNames(own, name) }
 	return name == "" || id.Name == "" || id.Name == name || id.Name == first(id.VAT) || isRelated(id.Name) ||
 		slices.ContainsFunc(id.Also, isRelated)
 }
 
 // mayJoin reports whether the lookup key, which p and s have in common, makes them one supplier.
-func mayJoin(key string, p *profile, s site.Supplier) bool {
+func mayJoin(key string, p *profile, s masterdata.Supplier) bool {
 	return matches(key, p.supplier, s) && (strings.HasPrefix(key, vatKey) || isRelatedTo(s.Identity, p.supplier.Name))
 }
 
@@ -35,7 +35,7 @@ func hasOnlyIDOf(e *entry, p *profile) bool {
 
 // idByName returns the supplier ID that p has without its VAT ID.
 func (p *profile) idByName() string {
-	return idOf(site.Supplier{Identity: site.Identity{Name: p.name}})
+	return idOf(masterdata.Supplier{Identity: masterdata.Identity{Name: p.name}})
 }
 
 // isAcceptedOnEvidence reports whether f is accepted for more than its confidence, which does not show whose number f is.
@@ -78,7 +78,7 @@ func (d *directory) withoutForeignVAT(p *profile) *profile {
 // isForeignVAT reports whether the VAT ID of o is known under an unrelated name, and is verified under no related name.
 // An approved VAT ID outweighs the invoices on which nobody has confirmed it.
 func (d *directory) isForeignVAT(o observation) (isForeign bool) {
-	name, key := o.name, vatKey+site.VATKey(o.vat)
+	name, key := o.name, vatKey+masterdata.VATKey(o.vat)
 	for _, e := range d.withKey(key) {
 		if isRelatedTo(e.Identity, name) {
 			return false
@@ -97,7 +97,7 @@ func (d *directory) isForeignVAT(o observation) (isForeign bool) {
 
 // verifiedIdentity returns what may be stored about a supplier that is known only from the given profiles: the first
 // name, and the verified VAT IDs.
-func verifiedIdentity(profiles []*profile) (id site.Identity) {
+func verifiedIdentity(profiles []*profile) (id masterdata.Identity) {
 	for _, p := range profiles {
 		id.Name, id.Currency = cmp.Or(id.Name, p.supplier.Name), cmp.Or(id.Currency, p.currency)
 		if p.isVATVerified() {
@@ -140,7 +140,7 @@ func (d *directory) findJoins(e *entry) (joins []UnverifiedJoin) {
 	if _, isEdited := d.edited.byID[e.id]; !isEdited {
 		return nil
 	}
-	var listed site.Supplier
+	var listed masterdata.Supplier
 	if at, ok := d.listed.byID[e.id]; ok {
 		listed = d.listed.entries[at].Supplier
 	}
@@ -151,7 +151,7 @@ func (d *directory) findJoins(e *entry) (joins []UnverifiedJoin) {
 		isSource := func(p *profile) bool { return p.answered && p.hasNumber(vat) }
 		if !listed.HasNumber(vat) && slices.ContainsFunc(own, isSource) && !verifiesVAT(own, vat) {
 			unverified = append(unverified, vat)
-			for _, p := range d.profiles(vatKey + site.VATKey(vat)) {
+			for _, p := range d.profiles(vatKey + masterdata.VATKey(vat)) {
 				names = append(names, p.supplier.Name)
 			}
 		}
@@ -159,7 +159,7 @@ func (d *directory) findJoins(e *entry) (joins []UnverifiedJoin) {
 	slices.Sort(names)
 	for _, name := range slices.Compact(names) {
 		theirs := d.profilesNamed(name)
-		if isRelatedTo(site.Identity{Name: e.Name}, name) || hasName(listed.Identity, name) ||
+		if isRelatedTo(masterdata.Identity{Name: e.Name}, name) || hasName(listed.Identity, name) ||
 			slices.ContainsFunc(theirs, func(p *profile) bool { return d.isMergedInto(p, e.id) }) {
 			continue
 		}
@@ -174,7 +174,7 @@ func (d *directory) findJoins(e *entry) (joins []UnverifiedJoin) {
 		})
 		// Invoices that got the wrong seller show these accounts too, so only invoices with an answer count.
 		answered := slices.DeleteFunc(slices.Clone(own), func(p *profile) bool { return !p.answered })
-		_, accounts := divide(e.Accounts, answered, theirs, func(p *profile, a site.Account) bool {
+		_, accounts := divide(e.Accounts, answered, theirs, func(p *profile, a masterdata.Account) bool {
 			return a.Confirmed && accountIndex(p.supplier.Accounts, a.Number) >= 0
 		})
 		joins = append(joins, UnverifiedJoin{e.id, e.Name, name, slices.Concat(details, numbers, accountNumbers(accounts))})
@@ -185,18 +185,18 @@ func (d *directory) findJoins(e *entry) (joins []UnverifiedJoin) {
 // verifiesVAT reports whether one of the profiles has vat as its verified VAT ID.
 func verifiesVAT(profiles []*profile, vat string) bool {
 	return slices.ContainsFunc(profiles, func(p *profile) bool {
-		return p.isVATVerified() && site.VATKey(p.vat) == site.VATKey(vat)
+		return p.isVATVerified() && masterdata.VATKey(p.vat) == masterdata.VATKey(vat)
 	})
 }
 
 // withoutJoins returns a copy of the registered supplier e without the details of the companies that it has absorbed.
-func (d *directory) withoutJoins(e *entry) site.Supplier {
+func (d *directory) withoutJoins(e *entry) masterdata.Supplier {
 	s := clone(e.Supplier)
 	for _, join := range d.findJoins(e) {
 		isTheirs := func(text string) bool { return text == join.OtherName || slices.Contains(join.Details, text) }
 		s.Also = slices.DeleteFunc(s.Also, isTheirs)
 		s.VAT, s.Numbers = slices.DeleteFunc(s.VAT, isTheirs), slices.DeleteFunc(s.Numbers, isTheirs)
-		s.Accounts = slices.DeleteFunc(s.Accounts, func(a site.Account) bool { return isTheirs(a.Number) })
+		s.Accounts = slices.DeleteFunc(s.Accounts, func(a masterdata.Account) bool { return isTheirs(a.Number) })
 	}
 	return s
 }

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 )
 
 const agencyName = "Probe Werbeagentur GmbH"
@@ -72,9 +72,9 @@ func TestStoredJoinIsIgnoredAndListed(t *testing.T) {
 		recharged.Paid = &doc.AccountDecisionRecord{Account: newAccount, Answer: doc.AccountRight}
 		f.record(withConfirmedSeller(bill(1, ankerName, "vat="+ankerVAT)))
 		f.record(recharged)
-		s := site.Supplier{ // as 0.13.0 stored the answer
-			Identity: site.Identity{Name: c.name, Also: []string{c.other}, VAT: []string{ankerVAT}},
-			Accounts: []site.Account{{Number: newAccount, From: site.FromPerson, Trusted: true, Confirmed: true}},
+		s := masterdata.Supplier{ // as 0.13.0 stored the answer
+			Identity: masterdata.Identity{Name: c.name, Also: []string{c.other}, VAT: []string{ankerVAT}},
+			Accounts: []masterdata.Account{{Number: newAccount, From: masterdata.FromPerson, Trusted: true, Confirmed: true}},
 		}
 		id := idOf(s)
 		f.check(f.updateEdits(t.Context(), func(_ *supplierSnapshot, e *supplierEdits) error {

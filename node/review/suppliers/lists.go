@@ -4,14 +4,14 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 )
 
 // mergeWithEarlier returns a newly imported supplier list, extended with the suppliers and details that only the
 // earlier list has. It may modify imported. Merging is needed because a new list is rarely complete: one program
 // exports no accounts, another numbers the same companies differently, and users have corrected some suppliers. A
 // new list overrides manual edits only where it differs from the earlier list.
-func mergeWithEarlier(imported, earlier []site.Supplier) []site.Supplier {
+func mergeWithEarlier(imported, earlier []masterdata.Supplier) []masterdata.Supplier {
 	if len(earlier) == 0 {
 		return imported
 	}
@@ -28,7 +28,7 @@ func mergeWithEarlier(imported, earlier []site.Supplier) []site.Supplier {
 
 // fillMissingDetails copies into s the details that s lacks and old has. Known accounts are kept if s lists none,
 // because the next invoice could otherwise name any account.
-func fillMissingDetails(s *site.Supplier, old site.Supplier) {
+func fillMissingDetails(s *masterdata.Supplier, old masterdata.Supplier) {
 	for _, f := range []struct{ to, from *[]string }{{&s.VAT, &old.VAT}, {&s.Numbers, &old.Numbers}, {&s.Domains, &old.Domains}, {&s.Phones, &old.Phones}, {&s.Also, &old.Also}} {
 		if len(*f.to) == 0 {
 			*f.to = *f.from
@@ -57,7 +57,7 @@ func fillMissingDetails(s *site.Supplier, old site.Supplier) {
 // applyListChanges updates the manually edited suppliers when a new supplier list is activated. before is the old
 // list and after is the new one. A detail that differs between the two lists overwrites the manual value. Other
 // manual values are kept.
-func (e *supplierEdits) applyListChanges(before, after []site.Supplier) {
+func (e *supplierEdits) applyListChanges(before, after []masterdata.Supplier) {
 	if len(e.Changed) == 0 {
 		return
 	}
@@ -125,13 +125,13 @@ func applySetDiff[T comparable](base, before, after []T) []T {
 // changedAccounts returns a supplier's manually edited bank accounts, updated for a new supplier list. before and
 // after are the supplier's accounts in the old and the new list. An account that the new list drops is removed. An
 // account that the new list adds or changes replaces the manual entry. edited is not modified.
-func changedAccounts(edited, before, after []site.Account) []site.Account {
-	edited = slices.DeleteFunc(slices.Clone(edited), func(a site.Account) bool {
+func changedAccounts(edited, before, after []masterdata.Account) []masterdata.Account {
+	edited = slices.DeleteFunc(slices.Clone(edited), func(a masterdata.Account) bool {
 		return accountIndex(before, a.Number) >= 0 && accountIndex(after, a.Number) < 0
 	})
 	for _, a := range after {
 		if !slices.Contains(before, a) {
-			edited = append(slices.DeleteFunc(edited, func(o site.Account) bool { return site.SameAccount(o.Number, a.Number) }), a)
+			edited = append(slices.DeleteFunc(edited, func(o masterdata.Account) bool { return masterdata.SameAccount(o.Number, a.Number) }), a)
 		}
 	}
 	return edited

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/locale"
-	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/core/locale"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // nameWord is a word of a company's name, without case, accents and punctuation.

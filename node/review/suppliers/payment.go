@@ -6,11 +6,11 @@ import (
 	"strings"
 	"unique"
 
-	"github.com/recto-edge/recto/internal/extract/core/locale"
-	instruction "github.com/recto-edge/recto/internal/extract/core/payment"
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/locale"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	instruction "github.com/recto-edge/recto/node/extract/core/payment"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // This file compares the payment details of an invoice with those of the supplier's latest invoices. It finds what
@@ -73,9 +73,9 @@ func paymentCountry(res *doc.Result) string {
 
 // shows reports whether the invoice has number, in any grouping, among its numbers or as a part of an account.
 func (p payment) shows(number string) bool {
-	digits := site.Digits(number)
-	return site.IsPartOfAccount(number, p.accounts) || p.hasNumber(func(n doc.PaymentNumber) bool {
-		return strings.Contains(site.Digits(n.Number), digits) || site.SameAccount(n.Number, number)
+	digits := masterdata.Digits(number)
+	return masterdata.IsPartOfAccount(number, p.accounts) || p.hasNumber(func(n doc.PaymentNumber) bool {
+		return strings.Contains(masterdata.Digits(n.Number), digits) || masterdata.SameAccount(n.Number, number)
 	})
 }
 
@@ -143,14 +143,14 @@ func (c candidate) precedents(except doc.ID) precedents {
 
 // newNumbers returns the numbers on the current invoice that are new among its payment details, or that replace a
 // constant number elsewhere. onFile are the supplier's accounts.
-func (all precedents) newNumbers(current payment, onFile []site.Account) (out []string) {
+func (all precedents) newNumbers(current payment, onFile []masterdata.Account) (out []string) {
 	var accounts []string
 	for _, a := range onFile {
 		accounts = append(accounts, a.Number)
 	}
 	for _, handle := range current.numbers {
 		n := handle.Value()
-		if !site.MayBeAccount(n, current.country) || all.show(n.Number) || site.IsPartOfAccount(n.Number, accounts) || all.vary(n) {
+		if !masterdata.MayBeAccount(n, current.country) || all.show(n.Number) || masterdata.IsPartOfAccount(n.Number, accounts) || all.vary(n) {
 			continue
 		}
 		if n.Place == doc.PlacePayment && !all.continuesSeries(n, current) || all.replacesConstant(n, current) {
@@ -169,7 +169,7 @@ func (all precedents) show(number string) bool {
 // no question proves that, and so do two changes that reviewers accepted.
 func (all precedents) vary(n doc.PaymentNumber) bool {
 	sameLabel := func(o doc.PaymentNumber) bool {
-		return o.Label == n.Label && o.Place == n.Place && (n.Label != "" || len(site.Digits(o.Number)) == len(site.Digits(n.Number)))
+		return o.Label == n.Label && o.Place == n.Place && (n.Label != "" || len(masterdata.Digits(o.Number)) == len(masterdata.Digits(n.Number)))
 	}
 	changes := 0
 	for i, p := range all {
@@ -213,7 +213,7 @@ func (all precedents) replacesConstant(n doc.PaymentNumber, current payment) boo
 // mayBeMisread reports whether two numbers differ by so few digits that OCR may have read one as the other.
 func mayBeMisread(a, b string) bool {
 	const maxErrors = 2
-	return value.Distance(site.Digits(a), site.Digits(b), maxErrors) <= maxErrors
+	return value.Distance(masterdata.Digits(a), masterdata.Digits(b), maxErrors) <= maxErrors
 }
 
 // repeats returns the number of invoices in a row, from the newest, that show number.
@@ -228,7 +228,7 @@ func (all precedents) repeats(number string) int {
 // long number may begin with a bank code, so only its last digits may differ.
 func isSeries(a, b string) bool {
 	const maxCounterDigits = 6
-	a, b = site.Digits(a), site.Digits(b)
+	a, b = masterdata.Digits(a), masterdata.Digits(b)
 	same := max(len(a)/2, len(a)-maxCounterDigits)
 	return len(a) == len(b) && a[:same] == b[:same]
 }
@@ -243,7 +243,7 @@ func (all precedents) missingNumber(current payment) string {
 	latest := all[0]
 	alwaysHadAccount := !slices.ContainsFunc(all, func(p payment) bool { return len(p.accounts) == 0 })
 	if alwaysHadAccount && len(current.accounts) == 0 && !slices.ContainsFunc(latest.accounts, current.shows) &&
-		!current.hasNumber(func(n doc.PaymentNumber) bool { return site.IsPartOfAccount(n.Number, latest.accounts) }) {
+		!current.hasNumber(func(n doc.PaymentNumber) bool { return masterdata.IsPartOfAccount(n.Number, latest.accounts) }) {
 		return latest.accounts[0]
 	}
 	if current.scanned {
@@ -262,7 +262,7 @@ func (all precedents) missingNumber(current payment) string {
 	for _, handle := range latest.numbers {
 		n := handle.Value()
 		matters := n.Place == doc.PlacePayment && !replaced || len(current.accounts) == 0
-		if matters && site.MayBeAccount(n, current.country) && isGone(n.Number, n.Place) {
+		if matters && masterdata.MayBeAccount(n, current.country) && isGone(n.Number, n.Place) {
 			return n.Number
 		}
 	}

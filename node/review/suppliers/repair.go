@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/review/ledger"
 )
 
@@ -19,7 +19,7 @@ import (
 // next edit stores it. changed is false if the edits need no repair.
 func (d *directory) repairedEdits() (edits supplierEdits, changed bool) {
 	edits = d.edits
-	repaired := map[string][]site.Supplier{}
+	repaired := map[string][]masterdata.Supplier{}
 	for id, s := range edits.Changed {
 		if _, listed := d.listed.byID[id]; !listed {
 			if parts := d.splitSupplier(id, s); parts != nil {
@@ -31,11 +31,11 @@ func (d *directory) repairedEdits() (edits supplierEdits, changed bool) {
 		return edits, false
 	}
 	edits.Changed, edits.Same = maps.Clone(edits.Changed), maps.Clone(edits.Same)
-	maps.DeleteFunc(edits.Changed, func(id string, _ site.Supplier) bool { return repaired[id] != nil })
+	maps.DeleteFunc(edits.Changed, func(id string, _ masterdata.Supplier) bool { return repaired[id] != nil })
 	for _, id := range slices.Sorted(maps.Keys(repaired)) {
 		first, others := repaired[id][0], repaired[id][1:]
 		firstID := id
-		if slices.ContainsFunc(others, func(s site.Supplier) bool { return idOf(s) == id }) { // the ID came from another seller
+		if slices.ContainsFunc(others, func(s masterdata.Supplier) bool { return idOf(s) == id }) { // the ID came from another seller
 			firstID = idOf(first)
 			for from, to := range edits.Same {
 				if to == id {
@@ -52,7 +52,7 @@ func (d *directory) repairedEdits() (edits supplierEdits, changed bool) {
 }
 
 // add stores s under an ID, merged with any supplier that has the ID.
-func (e *supplierEdits) add(id string, s site.Supplier) {
+func (e *supplierEdits) add(id string, s masterdata.Supplier) {
 	if old, ok := e.Changed[id]; ok {
 		old = clone(old)
 		merge(&old, s)
@@ -63,14 +63,14 @@ func (e *supplierEdits) add(id string, s site.Supplier) {
 
 // splitSupplier returns the edited supplier s without the organisation's own numbers, followed by the other sellers
 // that it has absorbed. It returns nil if s needs no repair.
-func (d *directory) splitSupplier(id string, s site.Supplier) []site.Supplier {
+func (d *directory) splitSupplier(id string, s masterdata.Supplier) []masterdata.Supplier {
 	ours := d.history.ours
 	isOwn := func(n string) bool { return ours.CompanyByNumber(n) != nil && !ours.IdentifiesSeller(n, s.Name) }
 	hasOwnNumber := slices.ContainsFunc(s.VAT, isOwn) || slices.ContainsFunc(s.Numbers, isOwn)
 	invoices := d.profilesNamed(s.Name)
 	names := slices.Clone(s.Also)
 	for _, p := range d.history.byKey[idKey+id] { // the ID may come from a seller whose name s lacks
-		if p.supplier.Name != "" && !hasName(site.Identity{Also: names}, p.name) {
+		if p.supplier.Name != "" && !hasName(masterdata.Identity{Also: names}, p.name) {
 			names = append(names, p.name)
 		}
 	}
@@ -78,7 +78,7 @@ func (d *directory) splitSupplier(id string, s site.Supplier) []site.Supplier {
 	absorbed := slices.DeleteFunc(names, func(name string) bool {
 		others := d.profilesNamed(name)
 		joinedByNumber := hasOwnNumber && slices.Contains(s.Also, name) || d.shareNonSellerNumber(invoices, others)
-		return !joinedByNumber || site.RelatedNames(s.Name, name) || d.belongTo(others, id, invoices)
+		return !joinedByNumber || masterdata.RelatedNames(s.Name, name) || d.belongTo(others, id, invoices)
 	})
 	if len(absorbed) == 0 && !hasOwnNumber {
 		return nil
@@ -87,12 +87,12 @@ func (d *directory) splitSupplier(id string, s site.Supplier) []site.Supplier {
 	isNotSellers := func(n string) bool { return !ours.IdentifiesSeller(n, s.Name) }
 	s.VAT, s.Numbers = slices.DeleteFunc(s.VAT, isNotSellers), slices.DeleteFunc(s.Numbers, isNotSellers)
 	s.Also = slices.DeleteFunc(s.Also, func(name string) bool { return slices.Contains(absorbed, name) })
-	var parts []site.Supplier
+	var parts []masterdata.Supplier
 	for _, name := range absorbed {
-		part, theirs := site.Supplier{Identity: site.Identity{Name: name}, Blocked: s.Blocked}, d.profilesNamed(name)
+		part, theirs := masterdata.Supplier{Identity: masterdata.Identity{Name: name}, Blocked: s.Blocked}, d.profilesNamed(name)
 		s.VAT, part.VAT = divide(s.VAT, invoices, theirs, (*profile).hasNumber)
 		s.Numbers, part.Numbers = divide(s.Numbers, invoices, theirs, (*profile).hasNumber)
-		s.Accounts, part.Accounts = divide(s.Accounts, invoices, theirs, func(p *profile, a site.Account) bool {
+		s.Accounts, part.Accounts = divide(s.Accounts, invoices, theirs, func(p *profile, a masterdata.Account) bool {
 			return accountIndex(p.supplier.Accounts, a.Number) >= 0
 		})
 		parts = append(parts, part)
@@ -118,7 +118,7 @@ func (p *profile) hasNumber(number string) bool { return p.supplier.HasNumber(nu
 
 // profilesNamed returns the profiles of the finished invoices with a seller's name.
 func (d *directory) profilesNamed(name string) []*profile {
-	return d.history.byKey[namedKey+site.NameKey(name)]
+	return d.history.byKey[namedKey+masterdata.NameKey(name)]
 }
 
 // nonSellerNumbers returns the numbers that were extracted as the seller's, but identify no seller.
@@ -128,7 +128,7 @@ func (d *directory) nonSellerNumbers(o observation) []string {
 
 // shareNonSellerNumber reports whether invoices of both groups have the same number that identifies no seller.
 func (d *directory) shareNonSellerNumber(a, b []*profile) bool {
-	var seen site.Identity
+	var seen masterdata.Identity
 	for _, p := range a {
 		seen.Numbers = append(seen.Numbers, d.nonSellerNumbers(p.observation)...)
 	}

@@ -15,9 +15,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/review/ledger"
 	"github.com/recto-edge/recto/node/store/setting"
@@ -65,7 +65,7 @@ type Config struct {
 // accounts. It is safe for concurrent use.
 type Service struct {
 	cfg            Config
-	ours           []site.Company // as configured
+	ours           []masterdata.Company // as configured
 	log            *slog.Logger
 	known          atomic.Pointer[supplierSnapshot]
 	loading        sync.Mutex  // serialises rebuilds of the snapshot
@@ -79,7 +79,7 @@ type Service struct {
 // New returns a Service with no suppliers loaded; Start loads them. Errors: Invalid, for a malformed company in
 // the configuration.
 func New(cfg Config) (*Service, error) {
-	var ours []site.Company
+	var ours []masterdata.Company
 	for _, c := range cfg.Ours {
 		clean, err := companyFromConfig(c).Clean()
 		if err != nil {
@@ -132,7 +132,7 @@ func (b *Service) Reserve(ctx context.Context, r *doc.Record) error {
 func (b *Service) UndoDecision(ctx context.Context, before, after doc.Record) error {
 	var err error
 	if p := before.Paid; p != nil && p.Answer == doc.AccountRight && !p.Missing && (after.Paid == nil || after.Paid.Answer != doc.AccountRight) {
-		err = b.setAccountConfirmed(sight.Unrestricted(ctx), observe(before), p.Account, false)
+		err = b.setAccountConfirmed(accessscope.Unrestricted(ctx), observe(before), p.Account, false)
 	}
 	return errors.Join(err, b.cfg.Duplicates.UndoDecision(ctx, before, after))
 }

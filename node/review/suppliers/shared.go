@@ -3,8 +3,8 @@ package suppliers
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // The number of unrelated sellers that must print a number before it identifies none of them. A VAT ID needs more,
@@ -19,11 +19,11 @@ func (o observation) printedNumbers() []string {
 	return slices.DeleteFunc([]string{o.vat, o.taxNo, o.registerNo}, func(n string) bool { return n == "" })
 }
 
-// numberKeys returns the distinct results of site.NumberKey for the printed numbers.
+// numberKeys returns the distinct results of masterdata.NumberKey for the printed numbers.
 func (o observation) numberKeys() []string {
 	var keys []string
 	for _, n := range o.printedNumbers() {
-		if key := site.NumberKey(n); key != "" && !slices.Contains(keys, key) {
+		if key := masterdata.NumberKey(n); key != "" && !slices.Contains(keys, key) {
 			keys = append(keys, key)
 		}
 	}
@@ -44,7 +44,7 @@ func (d *directory) sharedNumbers() []string {
 			continue
 		}
 		limit := sellersSharingNumber
-		if slices.ContainsFunc(all, func(p *profile) bool { return site.NumberKey(p.vat) == key }) {
+		if slices.ContainsFunc(all, func(p *profile) bool { return masterdata.NumberKey(p.vat) == key }) {
 			limit = sellersSharingVAT
 		}
 		if len(all) >= limit && d.countSellers(all) >= limit && !slices.ContainsFunc(all, func(p *profile) bool { return d.listsNumber(p, key) }) {
@@ -55,15 +55,15 @@ func (d *directory) sharedNumbers() []string {
 	return shared
 }
 
-// hasIBANFragment reports whether the VAT ID of o has the given site.NumberKey, and is only the beginning of an IBAN of o.
+// hasIBANFragment reports whether the VAT ID of o has the given masterdata.NumberKey, and is only the beginning of an IBAN of o.
 func (o observation) hasIBANFragment(key string) bool {
-	return value.BeginsIBAN(o.vat, o.accounts()) && site.NumberKey(o.vat) == key
+	return value.BeginsIBAN(o.vat, o.accounts()) && masterdata.NumberKey(o.vat) == key
 }
 
-// listsNumber reports whether the imported supplier list has the number of p whose site.NumberKey is key.
+// listsNumber reports whether the imported supplier list has the number of p whose masterdata.NumberKey is key.
 func (d *directory) listsNumber(p *profile, key string) bool {
-	numbers := slices.DeleteFunc(p.printedNumbers(), func(n string) bool { return site.NumberKey(n) != key })
-	return slices.ContainsFunc(keysOf(site.Identity{VAT: numbers, Numbers: numbers}), func(k string) bool { return len(d.listed.byKey[k]) > 0 })
+	numbers := slices.DeleteFunc(p.printedNumbers(), func(n string) bool { return masterdata.NumberKey(n) != key })
+	return slices.ContainsFunc(keysOf(masterdata.Identity{VAT: numbers, Numbers: numbers}), func(k string) bool { return len(d.listed.byKey[k]) > 0 })
 }
 
 // countSellers returns the number of unrelated sellers among the most reliable profiles. A name that nobody confirmed
@@ -91,20 +91,20 @@ func (d *directory) countSellers(profiles []*profile) int {
 // areRelated reports whether anything but their numbers links two profiles: a similar name, a bank account, which a
 // renamed company keeps, or a user's merge.
 func (d *directory) areRelated(a, b *profile) bool {
-	return a.name == b.name || sharesAccount(a.supplier, b.supplier) || site.RelatedNames(a.name, b.name) ||
+	return a.name == b.name || sharesAccount(a.supplier, b.supplier) || masterdata.RelatedNames(a.name, b.name) ||
 		d.isMergedInto(a, b.possibleIDs()...) || d.isMergedInto(b, a.possibleIDs()...)
 }
 
 // sharesAccount reports whether two suppliers have a bank account in common.
-func sharesAccount(a, b site.Supplier) bool {
-	return slices.ContainsFunc(a.Accounts, func(x site.Account) bool { return accountIndex(b.Accounts, x.Number) >= 0 })
+func sharesAccount(a, b masterdata.Supplier) bool {
+	return slices.ContainsFunc(a.Accounts, func(x masterdata.Account) bool { return accountIndex(b.Accounts, x.Number) >= 0 })
 }
 
 // possibleIDs returns the supplier IDs that p has with and without its VAT ID.
 func (p *profile) possibleIDs() []string {
 	ids := []string{p.idByName()}
 	if p.vat != "" {
-		ids = append(ids, idOf(site.Supplier{Identity: site.Identity{VAT: []string{p.vat}}}))
+		ids = append(ids, idOf(masterdata.Supplier{Identity: masterdata.Identity{VAT: []string{p.vat}}}))
 	}
 	return ids
 }

@@ -4,15 +4,15 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/review/ledger"
 	"github.com/recto-edge/recto/node/review/ledger/ledgertest"
 )
 
 const buyerNumber = "79994130"
 
-var vltava = site.Company{Identity: site.Identity{Name: "Vltava Media s.r.o.", VAT: []string{"CZ" + buyerNumber}}}
+var vltava = masterdata.Company{Identity: masterdata.Identity{Name: "Vltava Media s.r.o.", VAT: []string{"CZ" + buyerNumber}}}
 
 // fixture is a Service whose history follows its log.
 type fixture struct {
@@ -21,7 +21,7 @@ type fixture struct {
 	node *ledgertest.Node
 }
 
-func newFixture(t *testing.T, companies ...site.Company) fixture {
+func newFixture(t *testing.T, companies ...masterdata.Company) fixture {
 	b, m, _ := officeBooks(t)
 	f := fixture{b, t, m}
 	f.check(b.SetCompanies(t.Context(), companies))
@@ -96,7 +96,7 @@ func TestNumberOfUnrelatedSellers(t *testing.T) {
 		t.Errorf("the third seller waits for %v", third.ReviewReasons)
 	}
 	f.wantSuppliers("Eva Malá, Jan Kovář, Ota Veselý")
-	if jan := f.MasterData().Supplier("", "Jan Kovář"); jan == nil || jan.Name != "Jan Kovář" || jan.ClassifyAccount(newAccount, "") != site.Trusted {
+	if jan := f.MasterData().Supplier("", "Jan Kovář"); jan == nil || jan.Name != "Jan Kovář" || jan.ClassifyAccount(newAccount, "") != masterdata.Trusted {
 		t.Errorf("the confirmed account did not move to its seller: %+v", jan)
 	}
 	if q := f.Account(traderInvoice(4, "Eva Malá", newAccount)); q == nil {
@@ -104,7 +104,7 @@ func TestNumberOfUnrelatedSellers(t *testing.T) {
 	}
 
 	// A user's merge shows that the names belong together.
-	id := func(name string) string { return idOf(site.Supplier{Identity: site.Identity{Name: name}}) }
+	id := func(name string) string { return idOf(masterdata.Supplier{Identity: masterdata.Identity{Name: name}}) }
 	f.check(f.MergeSupplier(t.Context(), id("Jan Kovář"), id("Eva Malá")))
 	f.wantSuppliers("Eva Malá, Ota Veselý")
 }
@@ -143,14 +143,14 @@ func TestEnteringTheCompanySplitsAStoredSupplier(t *testing.T) {
 	}
 	// The record has the ID of one seller, the name of another, and the confirmed account of a third.
 	f.check(f.updateEdits(t.Context(), func(_ *supplierSnapshot, e *supplierEdits) error {
-		e.Changed[idOf(site.Supplier{Identity: site.Identity{Name: "Ota Veselý"}})] = site.Supplier{
-			Identity: site.Identity{Name: "Eva Malá", Also: []string{"Jan Kovář"}, Numbers: []string{buyerNumber}},
-			Accounts: []site.Account{{Number: newAccount, From: site.FromPerson, Trusted: true, Confirmed: true}},
+		e.Changed[idOf(masterdata.Supplier{Identity: masterdata.Identity{Name: "Ota Veselý"}})] = masterdata.Supplier{
+			Identity: masterdata.Identity{Name: "Eva Malá", Also: []string{"Jan Kovář"}, Numbers: []string{buyerNumber}},
+			Accounts: []masterdata.Account{{Number: newAccount, From: masterdata.FromPerson, Trusted: true, Confirmed: true}},
 		}
 		return nil
 	}))
 	f.wantSuppliers("Eva Malá")
-	f.check(f.SetCompanies(t.Context(), []site.Company{vltava}))
+	f.check(f.SetCompanies(t.Context(), []masterdata.Company{vltava}))
 	for range 2 { // derived, then stored by an edit
 		f.wantSuppliers("Eva Malá, Jan Kovář, Ota Veselý")
 		for _, s := range f.MasterData().Suppliers() {
@@ -170,7 +170,7 @@ func TestEnteringTheCompanyRequeuesFalseDuplicates(t *testing.T) {
 	if !other.HasUnresolvedDuplicate() || !copied.HasUnresolvedDuplicate() {
 		t.Fatalf("the invoices wait for %v and %v, want two suspected duplicates", other.ReviewReasons, copied.ReviewReasons)
 	}
-	f.check(f.SetCompanies(t.Context(), []site.Company{vltava}))
+	f.check(f.SetCompanies(t.Context(), []masterdata.Company{vltava}))
 	for _, r := range []doc.Record{other, copied, other} { // a second node finds the same invoice
 		f.check(f.requeueIfMisattributed(t.Context(), r))
 	}
@@ -188,7 +188,7 @@ func TestNoSupplierIsSplitBeforeTheHistoryIsLoaded(t *testing.T) {
 	f := newFixture(t, vltava)
 	f.cfg.List, f.history.followed = struct{ documentList }{}, map[doc.ID]bool{} // the scan at start is still running
 	f.check(f.updateEdits(t.Context(), func(_ *supplierSnapshot, e *supplierEdits) error {
-		s := site.Supplier{Identity: site.Identity{Name: "Eva Malá", Also: []string{"Kavárna Lípa"}, Numbers: []string{buyerNumber}}}
+		s := masterdata.Supplier{Identity: masterdata.Identity{Name: "Eva Malá", Also: []string{"Kavárna Lípa"}, Numbers: []string{buyerNumber}}}
 		e.Changed[idOf(s)] = s
 		return nil
 	}))

@@ -11,8 +11,8 @@ import (
 	"io"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -60,32 +60,32 @@ func (h supplierManifest) activeDigest() string {
 
 // supplierEdits holds the manual changes to imported and learned suppliers, by supplier ID.
 type supplierEdits struct {
-	Changed   map[string]site.Supplier `json:"changed,omitempty"`
-	Same      map[string]string        `json:"same,omitempty"`      // ID of a merged supplier to the ID it was merged into
-	Forgotten []string                 `json:"forgotten,omitempty"` // hashes of deleted suppliers
-	NotOurs   []string                 `json:"not_ours,omitempty"`  // names not to be proposed as own companies again
+	Changed   map[string]masterdata.Supplier `json:"changed,omitempty"`
+	Same      map[string]string              `json:"same,omitempty"`      // ID of a merged supplier to the ID it was merged into
+	Forgotten []string                       `json:"forgotten,omitempty"` // hashes of deleted suppliers
+	NotOurs   []string                       `json:"not_ours,omitempty"`  // names not to be proposed as own companies again
 }
 
 // supplierSnapshot is an immutable view of the organisation's companies and its registered suppliers.
 type supplierSnapshot struct {
-	companies []site.Company
-	list      []site.Supplier // as it was imported
-	stored    supplierEdits   // as they are stored
-	edits     supplierEdits   // stored, after repairedEdits
+	companies []masterdata.Company
+	list      []masterdata.Supplier // as it was imported
+	stored    supplierEdits         // as they are stored
+	edits     supplierEdits         // stored, after repairedEdits
 	manifest  supplierManifest
 	forgotten forgottenAnswers
 	shared    []string // the result of sharedNumbers
 	// versions of the data from which the snapshot was built
 	source snapshotVersions
 
-	listed   *index           // list, without the organisation itself and deleted suppliers
-	listSite *site.MasterData // the suppliers of listed, at the same positions, in the form that extraction uses
+	listed   *index                 // list, without the organisation itself and deleted suppliers
+	listSite *masterdata.MasterData // the suppliers of listed, at the same positions, in the form that extraction uses
 	// suppliers that users edited or merged
 	edited  *index
-	hidden  map[int]bool        // positions in listed that edited replaces
-	aliases map[string]string   // IDs of merged suppliers to the ID that remains
-	merged  map[string][]string // the reverse of aliases
-	site    *site.MasterData    // for extraction
+	hidden  map[int]bool           // positions in listed that edited replaces
+	aliases map[string]string      // IDs of merged suppliers to the ID that remains
+	merged  map[string][]string    // the reverse of aliases
+	site    *masterdata.MasterData // for extraction
 }
 
 // snapshotVersions identifies the versions of the data from which a supplierSnapshot was built.
@@ -96,7 +96,7 @@ type snapshotVersions struct {
 }
 
 // idOf derives the ID of a supplier from a hash of its number or else its first VAT ID or else its name.
-func idOf(s site.Supplier) string {
+func idOf(s masterdata.Supplier) string {
 	var key string
 	switch {
 	case s.Number != "":
@@ -104,17 +104,17 @@ func idOf(s site.Supplier) string {
 	case len(s.VAT) > 0:
 		key = "vat " + s.VAT[0]
 	default:
-		key = "name " + site.StoredNameKey(s.Name)
+		key = "name " + masterdata.StoredNameKey(s.Name)
 	}
 	sum := sha256.Sum256([]byte(key))
 	return hex.EncodeToString(sum[:10])
 }
 
 // MasterData returns this node's current view of the organisation's companies and suppliers, for use in extraction.
-func (b *Service) MasterData() *site.MasterData { return b.known.Load().site }
+func (b *Service) MasterData() *masterdata.MasterData { return b.known.Load().site }
 
 // Companies returns the organisation's own companies.
-func (b *Service) Companies() []site.Company { return b.known.Load().companies }
+func (b *Service) Companies() []masterdata.Company { return b.known.Load().companies }
 
 // Names returns the names of the organisation's own companies.
 func (b *Service) Names() (out []string) {
@@ -172,21 +172,21 @@ func (b *Service) reloadSuppliers(ctx context.Context) error {
 func (b *Service) publish(k supplierSnapshot, old *supplierSnapshot) {
 	newCompanies := old.listed == nil || k.source.companies != old.source.companies
 	if newCompanies {
-		b.history.setOrganisation(site.New(k.companies, nil).WithSharedNumbers(old.shared))
+		b.history.setOrganisation(masterdata.New(k.companies, nil).WithSharedNumbers(old.shared))
 	}
 	k.edits, k.listed, k.listSite = k.stored, old.listed, old.listSite
 	if newCompanies || k.manifest.activeDigest() != old.manifest.activeDigest() || !slices.Equal(k.edits.Forgotten, old.edits.Forgotten) {
 		k.indexList()
-		plain := make([]site.Supplier, len(k.listed.entries))
+		plain := make([]masterdata.Supplier, len(k.listed.entries))
 		for i, e := range k.listed.entries {
 			plain[i] = e.Supplier
 		}
-		k.listSite = site.New(k.companies, plain)
+		k.listSite = masterdata.New(k.companies, plain)
 	}
 	k.indexEdits()
 	b.read(&k, func(d *directory) { k.shared = d.sharedNumbers() })
 	if !slices.Equal(k.shared, old.shared) {
-		b.history.setOrganisation(site.New(k.companies, nil).WithSharedNumbers(k.shared))
+		b.history.setOrganisation(masterdata.New(k.companies, nil).WithSharedNumbers(k.shared))
 	}
 	if k.source.complete { // a partial history lacks evidence that names belong together, and an edit would store the result
 		var repaired bool
@@ -199,8 +199,8 @@ func (b *Service) publish(k supplierSnapshot, old *supplierSnapshot) {
 }
 
 // storedCompanies returns the organisation's own companies in the control state.
-func (b *Service) storedCompanies() setting.Setting[[]site.Company] {
-	return setting.New[[]site.Company](b.cfg.State, stateKind, keyCompanies)
+func (b *Service) storedCompanies() setting.Setting[[]masterdata.Company] {
+	return setting.New[[]masterdata.Company](b.cfg.State, stateKind, keyCompanies)
 }
 
 // storedManifest returns the supplier manifest in the control state.
@@ -209,7 +209,7 @@ func (b *Service) storedManifest() setting.Setting[supplierManifest] {
 }
 
 // isDeleted reports whether a user has permanently deleted supplier s.
-func (k *supplierSnapshot) isDeleted(s site.Supplier) bool {
+func (k *supplierSnapshot) isDeleted(s masterdata.Supplier) bool {
 	return len(k.edits.Forgotten) > 0 && slices.Contains(k.edits.Forgotten, k.manifest.tombstoneHash(s))
 }
 

@@ -13,8 +13,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/review/ledger"
 )
 
@@ -51,11 +51,13 @@ func (b *Service) Suppliers(text, cursor string) (doc.SupplierPage, error) {
 }
 
 // hasUnconfirmedAccount reports whether s has an unconfirmed bank account alongside a trusted account.
-func hasUnconfirmedAccount(s site.Supplier) bool {
-	return slices.ContainsFunc(s.Accounts, func(a site.Account) bool { return !a.Trusted && s.ClassifyAccount(a.Number, "") == site.Unknown })
+func hasUnconfirmedAccount(s masterdata.Supplier) bool {
+	return slices.ContainsFunc(s.Accounts, func(a masterdata.Account) bool {
+		return !a.Trusted && s.ClassifyAccount(a.Number, "") == masterdata.Unknown
+	})
 }
 
-func accountNumbers(all []site.Account) []string {
+func accountNumbers(all []masterdata.Account) []string {
 	out := make([]string, len(all))
 	for i, a := range all {
 		out[i] = a.Number
@@ -73,15 +75,15 @@ func supplierLine(e *entry) doc.SupplierSummary {
 }
 
 // knownAccount converts a to its API representation, with its expiry evaluated for today.
-func knownAccount(a site.Account) doc.KnownAccount {
-	return doc.KnownAccount{Account: a.Number, Trusted: a.Trusted, Expired: a.ExpiredOn(site.Today())}
+func knownAccount(a masterdata.Account) doc.KnownAccount {
+	return doc.KnownAccount{Account: a.Number, Trusted: a.Trusted, Expired: a.ExpiredOn(masterdata.Today())}
 }
 
 // Supplier returns one supplier and its finished invoices. Errors: NotFound.
-func (b *Service) Supplier(id string) (site.Supplier, []doc.ID, error) {
+func (b *Service) Supplier(id string) (masterdata.Supplier, []doc.ID, error) {
 	e, invoices, err := b.supplier(b.known.Load(), id)
 	if err != nil {
-		return site.Supplier{}, nil, err
+		return masterdata.Supplier{}, nil, err
 	}
 	return clone(e.Supplier), invoices, nil
 }
@@ -89,7 +91,7 @@ func (b *Service) Supplier(id string) (site.Supplier, []doc.ID, error) {
 // SetSupplier replaces the details of the supplier with the given ID by s, or adds s as a new supplier if id is
 // empty. It returns the supplier's ID. The supplier's blocked status and account expiry dates are kept unless s
 // sets them. Errors: Invalid, NotFound, Conflict.
-func (b *Service) SetSupplier(ctx context.Context, id string, s site.Supplier) (string, error) {
+func (b *Service) SetSupplier(ctx context.Context, id string, s masterdata.Supplier) (string, error) {
 	s, err := s.Clean()
 	if err != nil {
 		return "", err
@@ -110,14 +112,14 @@ func (b *Service) SetSupplier(ctx context.Context, id string, s site.Supplier) (
 
 // applyManualEdit returns the supplier to store when a user changes old to s. New accounts become trusted; the
 // block and account expiries are kept unless s sets them.
-func applyManualEdit(old, s site.Supplier) site.Supplier {
+func applyManualEdit(old, s masterdata.Supplier) masterdata.Supplier {
 	s = clone(s)
 	s.Blocked, s.ExpenseAccount = cmp.Or(s.Blocked, old.Blocked), cmp.Or(s.ExpenseAccount, old.ExpenseAccount)
 	for i := range s.Accounts {
 		a := &s.Accounts[i]
 		at := accountIndex(old.Accounts, a.Number)
 		if at < 0 { // an account entered by a user is trusted
-			a.From, a.Trusted = site.FromPerson, true
+			a.From, a.Trusted = masterdata.FromPerson, true
 			continue
 		}
 		was := old.Accounts[at]
@@ -132,9 +134,9 @@ func applyManualEdit(old, s site.Supplier) site.Supplier {
 
 // withoutSeenAccounts returns s without the unconfirmed bank accounts that are known only from invoices. If they
 // were stored with a manual edit, they would outlast those invoices.
-func withoutSeenAccounts(s site.Supplier) site.Supplier {
-	s.Accounts = slices.DeleteFunc(slices.Clone(s.Accounts), func(a site.Account) bool {
-		return a.From == site.FromPaper && !a.Trusted && !a.Former && a.ValidUntil == ""
+func withoutSeenAccounts(s masterdata.Supplier) masterdata.Supplier {
+	s.Accounts = slices.DeleteFunc(slices.Clone(s.Accounts), func(a masterdata.Account) bool {
+		return a.From == masterdata.FromPaper && !a.Trusted && !a.Former && a.ValidUntil == ""
 	})
 	return s
 }
@@ -164,8 +166,8 @@ func (b *Service) EraseSupplier(ctx context.Context, id string) error {
 		return err
 	}
 	id, deleted := found.id, found.Supplier
-	isSameSupplier := func(s site.Supplier) bool {
-		return k.resolve(idOf(s)) == id || site.NameKey(s.Name) == site.NameKey(deleted.Name) && !differentVAT(s.Identity, deleted.Identity)
+	isSameSupplier := func(s masterdata.Supplier) bool {
+		return k.resolve(idOf(s)) == id || masterdata.NameKey(s.Name) == masterdata.NameKey(deleted.Name) && !differentVAT(s.Identity, deleted.Identity)
 	}
 	h, _, err := b.storedManifest().Get()
 	if err = errors.Join(err, b.deleteStagedLists(ctx)); err != nil {
@@ -177,7 +179,7 @@ func (b *Service) EraseSupplier(ctx context.Context, id string) error {
 	}
 	without := map[string]rest{} // from a list's digest to that list without the supplier
 	for _, l := range h.Kept {
-		var all []site.Supplier
+		var all []masterdata.Supplier
 		if err := b.loadObject(ctx, l.Digest, &all); err != nil {
 			return err
 		}
@@ -207,10 +209,10 @@ func (b *Service) EraseSupplier(ctx context.Context, id string) error {
 
 // tombstoneHash returns the salted hash by which a deleted supplier is recognised. It reveals nothing without the
 // salt in the control state.
-func (h supplierManifest) tombstoneHash(s site.Supplier) string {
+func (h supplierManifest) tombstoneHash(s masterdata.Supplier) string {
 	key := "vat " + first(s.VAT)
 	if len(s.VAT) == 0 {
-		key = "name " + site.StoredNameKey(s.Name)
+		key = "name " + masterdata.StoredNameKey(s.Name)
 	}
 	m := hmac.New(sha256.New, []byte(h.Salt))
 	m.Write([]byte(key))
@@ -236,7 +238,7 @@ func (b *Service) updateManifest(ctx context.Context, fn func(k *supplierSnapsho
 		h, version := k.manifest, k.source.suppliers
 		e := supplierEdits{Changed: maps.Clone(k.edits.Changed), Same: maps.Clone(k.edits.Same), Forgotten: slices.Clone(k.edits.Forgotten), NotOurs: slices.Clone(k.edits.NotOurs)}
 		if e.Changed == nil {
-			e.Changed = map[string]site.Supplier{}
+			e.Changed = map[string]masterdata.Supplier{}
 		}
 		if e.Same == nil {
 			e.Same = map[string]string{}

@@ -9,9 +9,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/review/ledger/ledgertest"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
@@ -76,14 +76,14 @@ const (
 	newAccount = "GB82WEST12345698765432"
 )
 
-func anker() site.Supplier {
-	return site.Supplier{
-		Number: "70005", Identity: site.Identity{Name: "Anker Werkzeuge KG", VAT: []string{"DE136695976"}, Phones: []string{"+494066969120"}},
-		Accounts: []site.Account{{Number: oldAccount, From: site.FromList, Trusted: true}},
+func anker() masterdata.Supplier {
+	return masterdata.Supplier{
+		Number: "70005", Identity: masterdata.Identity{Name: "Anker Werkzeuge KG", VAT: []string{"DE136695976"}, Phones: []string{"+494066969120"}},
+		Accounts: []masterdata.Account{{Number: oldAccount, From: masterdata.FromList, Trusted: true}},
 	}
 }
 
-func use(t testing.TB, b *Service, name string, all ...site.Supplier) {
+func use(t testing.TB, b *Service, name string, all ...masterdata.Supplier) {
 	t.Helper()
 	digest, err := b.storeObjectAt(t.Context(), stagedPrefix, all)
 	if err != nil {
@@ -134,7 +134,7 @@ func TestChangedAccountGoesToAPerson(t *testing.T) {
 	if _, err := b.ResolveAccount(t.Context(), r.ID, doc.AccountResolution{Answer: doc.AccountRight}, "user:anna"); doc.CodeOf(err) != doc.Invalid {
 		t.Errorf("without who was asked: %v", err)
 	}
-	bySource := sight.NewContext(t.Context(), sight.Scope{Sources: []string{"key:scanner"}})
+	bySource := accessscope.NewContext(t.Context(), accessscope.Scope{Sources: []string{"key:scanner"}})
 	if _, err := b.ResolveAccount(bySource, r.ID, doc.AccountResolution{Answer: doc.AccountRight, Asked: "Ms Lund"}, "user:ben"); doc.CodeOf(err) != doc.Forbidden {
 		t.Errorf("confirming with a scope that lacks other invoices: got %v, want Forbidden", err)
 	}
@@ -173,7 +173,7 @@ func TestSupplierTwiceInAList(t *testing.T) {
 	t.Parallel()
 	b, m, _ := officeBooks(t)
 	again := anker()
-	again.Number, again.Accounts = "70099", []site.Account{{Number: newAccount, From: site.FromList, Trusted: true}}
+	again.Number, again.Accounts = "70099", []masterdata.Account{{Number: newAccount, From: masterdata.FromList, Trusted: true}}
 	use(t, b, "a.csv", anker(), again)
 	for i, account := range []string{oldAccount, newAccount} {
 		r := invoice(i, "Anker Werkzeuge", string(rune('A'+i)), "2026-03-11", "5.00", with("iban", account), with("seller_vat_id", "DE136695976"))
@@ -189,11 +189,11 @@ func invoiceID(n int) doc.ID { return invoice(n, "", "", "", "").ID }
 func TestListsAndEdits(t *testing.T) {
 	t.Parallel()
 	b, _, o := officeBooks(t)
-	brise := site.Supplier{Number: "70006", Identity: site.Identity{Name: "Brise Kontor GmbH"}}
+	brise := masterdata.Supplier{Number: "70006", Identity: masterdata.Identity{Name: "Brise Kontor GmbH"}}
 	use(t, b, "a.csv", anker(), brise)
 	moved := anker()
-	moved.Name, moved.Accounts = "Anker Werkzeuge GmbH", []site.Account{{Number: newAccount, From: site.FromList, Trusted: true}}
-	got := b.diffImport(b.known.Load(), []site.Supplier{moved, {Number: "70007", Identity: site.Identity{Name: "Kranz OHG"}}})
+	moved.Name, moved.Accounts = "Anker Werkzeuge GmbH", []masterdata.Account{{Number: newAccount, From: masterdata.FromList, Trusted: true}}
+	got := b.diffImport(b.known.Load(), []masterdata.Supplier{moved, {Number: "70007", Identity: masterdata.Identity{Name: "Kranz OHG"}}})
 	if got.New != 1 || got.Changed != 1 || got.Missing != 1 || len(got.Accounts) != 1 || got.Accounts[0].Now[0] != newAccount {
 		t.Errorf("a new list: %+v", got)
 	}
@@ -235,16 +235,16 @@ func TestListsAndEdits(t *testing.T) {
 func TestListOfAnotherProgram(t *testing.T) {
 	t.Parallel()
 	b, m, _ := officeBooks(t)
-	brise := site.Supplier{Number: "70006", Identity: site.Identity{Name: "Brise Kontor GmbH"}}
+	brise := masterdata.Supplier{Number: "70006", Identity: masterdata.Identity{Name: "Brise Kontor GmbH"}}
 	use(t, b, "datev.csv", anker(), brise)
 	said := anker()
 	said.Phones = []string{"+494066969121"}
 	if _, err := b.SetSupplier(t.Context(), idOf(anker()), said); err != nil {
 		t.Fatal(err)
 	}
-	other := site.Supplier{Number: "ANKER", Identity: site.Identity{Name: "Anker Werkzeuge", VAT: []string{"DE136695976"}, Town: "Kiel"}}
-	kranz := site.Supplier{Number: "KRANZ", Identity: site.Identity{Name: "Kranz OHG"}}
-	if got := b.diffImport(b.known.Load(), []site.Supplier{other, kranz}); got.New != 1 || got.Changed != 1 || got.Missing != 1 || len(got.Accounts) != 0 {
+	other := masterdata.Supplier{Number: "ANKER", Identity: masterdata.Identity{Name: "Anker Werkzeuge", VAT: []string{"DE136695976"}, Town: "Kiel"}}
+	kranz := masterdata.Supplier{Number: "KRANZ", Identity: masterdata.Identity{Name: "Kranz OHG"}}
+	if got := b.diffImport(b.known.Load(), []masterdata.Supplier{other, kranz}); got.New != 1 || got.Changed != 1 || got.Missing != 1 || len(got.Accounts) != 0 {
 		t.Errorf("the preview: %+v", got)
 	}
 	use(t, b, "sage.csv", other, kranz)
@@ -259,8 +259,8 @@ func TestListOfAnotherProgram(t *testing.T) {
 	if r = settle(t, b, m, r); r.State != doc.StateReview {
 		t.Errorf("another account: %s", r.State)
 	}
-	other.Accounts = []site.Account{{Number: newAccount, From: site.FromList, Trusted: true}}
-	if got := b.diffImport(b.known.Load(), []site.Supplier{other}); len(got.Accounts) != 1 {
+	other.Accounts = []masterdata.Account{{Number: newAccount, From: masterdata.FromList, Trusted: true}}
+	if got := b.diffImport(b.known.Load(), []masterdata.Supplier{other}); len(got.Accounts) != 1 {
 		t.Errorf("a list with another account: %+v", got)
 	}
 	use(t, b, "sage.csv", other)
@@ -283,9 +283,9 @@ func supplierID(t *testing.T, b *Service, text string) string {
 func TestOurselvesInAList(t *testing.T) {
 	t.Parallel()
 	b, _, _ := officeBooks(t)
-	us := site.Identity{Name: "Hafenbau Nord AG", VAT: []string{"DE811907980"}}
-	use(t, b, "odoo.csv", anker(), site.Supplier{Number: "1", Identity: us})
-	if err := b.SetCompanies(t.Context(), []site.Company{{Identity: us}}); err != nil {
+	us := masterdata.Identity{Name: "Hafenbau Nord AG", VAT: []string{"DE811907980"}}
+	use(t, b, "odoo.csv", anker(), masterdata.Supplier{Number: "1", Identity: us})
+	if err := b.SetCompanies(t.Context(), []masterdata.Company{{Identity: us}}); err != nil {
 		t.Fatal(err)
 	}
 	if all := names(t, b, ""); all != "Anker Werkzeuge KG" {
@@ -297,7 +297,7 @@ func TestOurselvesInAList(t *testing.T) {
 func TestTypedBeforeItWasListed(t *testing.T) {
 	t.Parallel()
 	b, _, _ := officeBooks(t)
-	typed := site.Supplier{Identity: site.Identity{Name: "Anker", VAT: []string{"DE136695976"}, Phones: []string{"+494066969121"}}}
+	typed := masterdata.Supplier{Identity: masterdata.Identity{Name: "Anker", VAT: []string{"DE136695976"}, Phones: []string{"+494066969121"}}}
 	if _, err := b.SetSupplier(t.Context(), "", typed); err != nil {
 		t.Fatal(err)
 	}
@@ -313,7 +313,7 @@ func TestTypedBeforeItWasListed(t *testing.T) {
 func TestLearnsFromReviews(t *testing.T) {
 	t.Parallel()
 	b, _, _ := officeBooks(t)
-	if err := b.SetCompanies(t.Context(), []site.Company{{Identity: site.Identity{Name: "Hafenbau Nord AG", VAT: []string{"DE811907980"}}}}); err != nil {
+	if err := b.SetCompanies(t.Context(), []masterdata.Company{{Identity: masterdata.Identity{Name: "Hafenbau Nord AG", VAT: []string{"DE811907980"}}}}); err != nil {
 		t.Fatal(err)
 	}
 	reviewed := invoice(1, "Brise Kontor GmbH", "1", "2026-03-11", "5.00", with("iban", oldAccount), with("seller_vat_id", "DE811907980"))

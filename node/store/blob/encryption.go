@@ -7,8 +7,8 @@ import (
 
 	"github.com/minio/minio-go/v7/pkg/encrypt"
 
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/health"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 // KMSEncryption returns the option that makes an S3 server encrypt an object with the given KMS key (SSE-KMS). It

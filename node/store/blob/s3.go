@@ -14,10 +14,10 @@ import (
 	"github.com/minio/minio-go/v7/pkg/credentials"
 
 	"github.com/recto-edge/recto/embedded/durable"
-	"github.com/recto-edge/recto/internal/outbound"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/store/blob/s3err"
+	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 // S3Config holds the address of an S3 bucket and the credentials for it.

@@ -9,10 +9,10 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/listing"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/store/cache"
 )
 
 // The counters follow new revisions and erasures, agree with a scan, and are rebuilt after an earlier release used the file.
@@ -52,7 +52,7 @@ func TestActivity(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if days, err := d.Index().WithScope(sight.Scope{}).scanActivity(now); err != nil || days[ActivityDays-1].Tokens != 150 {
+	if days, err := d.Index().WithScope(accessscope.Scope{}).scanActivity(now); err != nil || days[ActivityDays-1].Tokens != 150 {
 		t.Errorf("the rows have the activity %+v, %v; want the tokens of both requests", days, err)
 	}
 	apply(2, 0, doc.StateDone, &doc.Result{Type: "invoice", TimingsMS: asked.TimingsMS}) // reprocessed without a request
@@ -74,20 +74,20 @@ func TestActivity(t *testing.T) {
 			t.Errorf("%s: %+v, %v; want %+v", what, got, err, want)
 		}
 	}
-	check("counters", d.Index().WithScope(sight.Scope{}).Activity, all)
-	check("scan", d.Index().WithScope(sight.Scope{}).scanActivity, all)
-	check("access scope", d.Index().WithScope(sight.Scope{Types: []string{"invoice"}}).Activity, invoices)
+	check("counters", d.Index().WithScope(accessscope.Scope{}).Activity, all)
+	check("scan", d.Index().WithScope(accessscope.Scope{}).scanActivity, all)
+	check("access scope", d.Index().WithScope(accessscope.Scope{Types: []string{"invoice"}}).Activity, invoices)
 
 	checkTypes := func(what string) {
 		t.Helper()
 		for _, c := range []struct {
-			scope sight.Scope
+			scope accessscope.Scope
 			want  map[string]int
 		}{
-			{sight.Scope{}, map[string]int{"invoice": 4, "receipt": 1}},
-			{sight.Scope{Types: []string{"receipt"}}, map[string]int{"receipt": 1}},
-			{sight.Scope{Types: []string{"invoice"}, Sources: []string{"key:other"}}, map[string]int{"invoice": 4}},
-			{sight.Scope{Sources: []string{"key:other"}}, nil},
+			{accessscope.Scope{}, map[string]int{"invoice": 4, "receipt": 1}},
+			{accessscope.Scope{Types: []string{"receipt"}}, map[string]int{"receipt": 1}},
+			{accessscope.Scope{Types: []string{"invoice"}, Sources: []string{"key:other"}}, map[string]int{"invoice": 4}},
+			{accessscope.Scope{Sources: []string{"key:other"}}, nil},
 		} {
 			if got, err := d.Index().WithScope(c.scope).CountTypes(); err != nil || !maps.Equal(got, c.want) {
 				t.Errorf("%s: the scope %s has the types %v, %v; want %v", what, c.scope, got, err, c.want)
@@ -97,7 +97,7 @@ func TestActivity(t *testing.T) {
 	checkTypes("counters")
 
 	for backlog, n := range map[listing.Status]int{listing.Unprocessed: 4, listing.AwaitingModel: 8} {
-		page, err := d.Index().WithScope(sight.Scope{}).Browse(listing.Query{Status: backlog})
+		page, err := d.Index().WithScope(accessscope.Scope{}).Browse(listing.Query{Status: backlog})
 		if err != nil || page.Matched != 1 || page.Entries[0].ID != record(n).ID {
 			t.Errorf("the backlog %s is %+v, %v", backlog, page, err)
 		}
@@ -124,7 +124,7 @@ func TestActivity(t *testing.T) {
 		if d, err = Open(path, cache.Options{}); err != nil {
 			t.Fatal(err)
 		}
-		check(what, d.Index().WithScope(sight.Scope{}).Activity, all)
+		check(what, d.Index().WithScope(accessscope.Scope{}).Activity, all)
 		checkTypes(what)
 	}
 }

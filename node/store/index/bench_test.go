@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // full gives document n as read: a receipt with twelve fields and eight amounts.
@@ -70,7 +70,7 @@ func BenchmarkIndex(b *testing.B) {
 			}
 		}
 	})
-	some := x.WithScope(sight.Scope{Types: []string{"contract"}, Sources: []string{"key:k7"}}) // there is none: the longest way
+	some := x.WithScope(accessscope.Scope{Types: []string{"contract"}, Sources: []string{"key:k7"}}) // there is none: the longest way
 	b.Run("Some see: list", func(b *testing.B) {
 		for b.Loop() {
 			if _, err := some.List(doc.Query{}); err != nil {
@@ -106,7 +106,7 @@ func BenchmarkIndex(b *testing.B) {
 	}
 	b.Run("Activity", func(b *testing.B) {
 		for b.Loop() {
-			if _, err := x.WithScope(sight.Scope{}).Activity(noon); err != nil {
+			if _, err := x.WithScope(accessscope.Scope{}).Activity(noon); err != nil {
 				b.Fatal(err)
 			}
 		}

@@ -13,10 +13,10 @@ import (
 	"go.etcd.io/bbolt"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/listing"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/store/cache"
 )
 
 // listedInvoice returns document n as a finished invoice. values holds its supplier, number, due date, total,
@@ -97,7 +97,7 @@ func checkMixedLists(t *testing.T, x *Index) {
 		{finished(listing.ByDue, false), "[1 3 0 2] " + all},
 		{finished(listing.ByDue, true), "[0 3 1 2] " + all},
 	} {
-		page, err := x.WithScope(sight.Scope{}).Browse(c.query)
+		page, err := x.WithScope(accessscope.Scope{}).Browse(c.query)
 		if got := describePage(page); err != nil || got != c.want {
 			t.Errorf("%+v: got %s, %v; want %s", c.query, got, err, c.want)
 		}
@@ -119,11 +119,11 @@ func TestBrowse(t *testing.T) {
 	x := openTest(t).Index()
 	applyRecords(t, x, mixedDocuments(t))
 	checkMixedLists(t, x)
-	page, err := x.WithScope(sight.Scope{Types: []string{"contract"}}).Browse(listing.Query{})
+	page, err := x.WithScope(accessscope.Scope{Types: []string{"contract"}}).Browse(listing.Query{})
 	if got := describePage(page); err != nil || got != "[] []" {
 		t.Errorf("a scope without invoices yields %s, %v", got, err)
 	}
-	page, err = x.WithScope(sight.Scope{}).Browse(listing.Query{Filter: doc.Query{Text: "ced"}})
+	page, err = x.WithScope(accessscope.Scope{}).Browse(listing.Query{Filter: doc.Query{Text: "ced"}})
 	if err != nil || len(page.Entries) != 1 || page.Entries[0].Found == nil || *page.Entries[0].Found != (doc.Excerpt{Text: "Cedar"}) {
 		t.Errorf("a search in values yields %+v, %v; want the matching value", page.Entries, err)
 	}
@@ -192,7 +192,7 @@ func TestBrowseBeyondTheLimit(t *testing.T) {
 	checkWalks(t, x, records)
 	browse := func(q listing.Query) listing.Page {
 		t.Helper()
-		page, err := x.WithScope(sight.Scope{}).Browse(q)
+		page, err := x.WithScope(accessscope.Scope{}).Browse(q)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -225,7 +225,7 @@ func checkWalks(t *testing.T, x *Index, records []doc.Record) {
 	t.Helper()
 	for _, s := range []listing.Selection{{Since: records[10].ReceivedAt}, {State: doc.StateDone}, {DueFrom: "2026-03-01"}, {State: doc.StateReview}} {
 		visits := map[doc.ID]int{}
-		if err := x.WithScope(sight.Scope{}).Walk(s, func(e listing.Entry) bool { visits[e.ID]++; return true }); err != nil {
+		if err := x.WithScope(accessscope.Scope{}).Walk(s, func(e listing.Entry) bool { visits[e.ID]++; return true }); err != nil {
 			t.Fatal(err)
 		}
 		for _, r := range records {
@@ -246,7 +246,7 @@ func BenchmarkBrowse(b *testing.B) {
 	applyRecords(b, x, records)
 	b.Run("walk", func(b *testing.B) {
 		for b.Loop() {
-			if err := x.WithScope(sight.Scope{}).Walk(listing.Selection{}, func(listing.Entry) bool { return true }); err != nil {
+			if err := x.WithScope(accessscope.Scope{}).Walk(listing.Selection{}, func(listing.Entry) bool { return true }); err != nil {
 				b.Fatal(err)
 			}
 		}
@@ -259,7 +259,7 @@ func BenchmarkBrowse(b *testing.B) {
 	} {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
-				if _, err := x.WithScope(sight.Scope{}).Browse(q); err != nil {
+				if _, err := x.WithScope(accessscope.Scope{}).Browse(q); err != nil {
 					b.Fatal(err)
 				}
 			}

@@ -9,10 +9,10 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/listing"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/store/cache"
 )
 
 // digestFixture is an index file whose digests hold the names of finished documents.
@@ -153,7 +153,7 @@ func TestWalk_Until(t *testing.T) {
 	for _, state := range []doc.State{"", doc.StateDone} {
 		var got []doc.ID
 		s := listing.Selection{State: state, Since: noon.Add(3 * time.Second), Until: noon.Add(5 * time.Second)}
-		f.check(f.db.Index().WithScope(sight.Scope{}).Walk(s, func(e listing.Entry) bool { got = append(got, e.ID); return true }))
+		f.check(f.db.Index().WithScope(accessscope.Scope{}).Walk(s, func(e listing.Entry) bool { got = append(got, e.ID); return true }))
 		if len(got) != 2 || got[0] != docID(4) || got[1] != docID(3) {
 			t.Errorf("state %q: got %v, want the documents 4 and 3", state, got)
 		}

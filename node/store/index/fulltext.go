@@ -7,7 +7,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // withFullTextMatches adds the results of the full-text search to a search of extracted field values. valueMatches
@@ -65,7 +65,7 @@ func (f filter) listSummary(tx *bbolt.Tx, db *DB, key []byte, r row) (doc.Summar
 // reloadReasons takes the review reasons of s from its record if the row, which an earlier release may have written,
 // could quote another document.
 func reloadReasons(tx *bbolt.Tx, db *DB, s *doc.Summary) error {
-	if !slices.ContainsFunc(s.ReviewReasons, sight.MayQuoteOthers) {
+	if !slices.ContainsFunc(s.ReviewReasons, accessscope.MayQuoteOthers) {
 		return nil
 	}
 	rec, _, err := getRecord(tx.Bucket(bucketDocs), db, s.ID)

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/cache"
 )
 
 // resident gives the kilobytes of a file that count as memory of this process.

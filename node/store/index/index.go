@@ -10,9 +10,9 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/store/cache"
 	"github.com/recto-edge/recto/node/store/wipe"
 )
 
@@ -243,7 +243,7 @@ func (t *indexTx) apply(r doc.Record) error {
 			return err
 		}
 	}
-	body, err := json.Marshal(sight.RestoreLegacyText(r))
+	body, err := json.Marshal(accessscope.RestoreLegacyText(r))
 	if err != nil {
 		return fmt.Errorf("encode record: %w", err)
 	}
@@ -302,7 +302,7 @@ func readRecord(docs *bbolt.Bucket, d *DB, id doc.ID, decode func([]byte) (doc.R
 	if err != nil {
 		return doc.Record{}, false, fmt.Errorf("%w: record: %w", ErrDamaged, err)
 	}
-	return sight.HideLegacyText(r), true, nil
+	return accessscope.HideLegacyText(r), true, nil
 }
 
 func rowKeyOf(docValue, id []byte) []byte {

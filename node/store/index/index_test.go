@@ -19,9 +19,9 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
+	"github.com/recto-edge/recto/node/store/cache"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }

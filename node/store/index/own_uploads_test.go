@@ -6,15 +6,15 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 func TestUploadsOfAnEarlierUserOfTheNameAreHidden(t *testing.T) {
 	t.Parallel()
 	x := openTest(t).Index()
 	earlier, own, latePart, ownPart := record(1), record(20), record(21), record(22)
-	latePart.Channel, latePart.Parent = sight.BatchChannel, earlier.ID
-	ownPart.Channel, ownPart.Parent = sight.BatchChannel, own.ID
+	latePart.Channel, latePart.Parent = accessscope.BatchChannel, earlier.ID
+	ownPart.Channel, ownPart.Parent = accessscope.BatchChannel, own.ID
 	all := []doc.Record{earlier, own, latePart, ownPart}
 	for i := range all {
 		all[i].Sender = "user:anna"
@@ -22,7 +22,7 @@ func TestUploadsOfAnEarlierUserOfTheNameAreHidden(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	scope := sight.Scope{Types: []string{"contract"}}.WithUploads("user:anna", noon.Add(10*time.Second), time.Time{})
+	scope := accessscope.Scope{Types: []string{"contract"}}.WithUploads("user:anna", noon.Add(10*time.Second), time.Time{})
 	want := []doc.ID{ownPart.ID, own.ID}
 	if list, err := x.WithScope(scope).List(doc.Query{}); err != nil || !slices.Equal(ids(list), want) {
 		t.Errorf("the list has %v, want %v: %v", ids(list), want, err)

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 func TestReferenceFilterIsExact(t *testing.T) {
@@ -40,7 +40,7 @@ func TestMetadataCannotImitateARow(t *testing.T) {
 	if err := x.Apply(1, r); err != nil {
 		t.Fatal(err)
 	}
-	if list, err := x.WithScope(sight.Scope{Sources: []string{"key:other"}}).List(doc.Query{}); err != nil || list.Matched != 0 {
+	if list, err := x.WithScope(accessscope.Scope{Sources: []string{"key:other"}}).List(doc.Query{}); err != nil || list.Matched != 0 {
 		t.Errorf("metadata changed the access scope: %+v, %v", list, err)
 	}
 	if list, err := x.List(doc.Query{Reference: "PO-1"}); err != nil || list.Matched != 0 {

@@ -8,7 +8,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // bucketKids has a key for each document that a record names as its parent, as a child or as a source of pages:
@@ -76,7 +76,7 @@ func (d *DB) prepareReferrers(tx *bbolt.Tx) error {
 	var keys []string
 	err := tx.Bucket(bucketRows).ForEach(func(key, encoded []byte) error {
 		line, err := decodeRow(encoded)
-		if err != nil || string(line.channel) != sight.BatchChannel && !bytes.Contains(line.summary, []byte(`"parts":`)) {
+		if err != nil || string(line.channel) != accessscope.BatchChannel && !bytes.Contains(line.summary, []byte(`"parts":`)) {
 			return err
 		}
 		r, _, err := getRecord(tx.Bucket(bucketDocs), d, doc.ID(key[8:]))

@@ -11,9 +11,9 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
+	"github.com/recto-edge/recto/node/store/cache"
 )
 
 // removeRoles rewrites the rows as 0.15.0 wrote them: without roles, and with the document mislisted as erased.

@@ -10,10 +10,10 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/sample"
-	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/store/search"
 	"github.com/recto-edge/recto/node/store/search/pages"
 )
@@ -123,8 +123,8 @@ type filter struct {
 	facts         doc.ByFacts
 	bucket        string
 	reference     string
-	sight         sight.Scope // of who asks
-	tag           []byte      // lower case
+	sight         accessscope.Scope // of who asks
+	tag           []byte            // lower case
 }
 
 // reviewedMark is how a summary says that a person looked. It cannot stand in a

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 func TestSelect_GivesWhatMatchesInTheOrderOfIDs(t *testing.T) {
@@ -90,14 +90,14 @@ func TestView_ShowsWhatSomebodySees(t *testing.T) {
 	unread.Sender = "key:k7"
 	apply(unread)
 	for _, c := range []struct {
-		s    sight.Scope
+		s    accessscope.Scope
 		want []int
 	}{
-		{sight.Scope{}, []int{4, 3, 2, 1}},
-		{sight.Scope{Types: []string{"contract"}}, []int{1}},
-		{sight.Scope{Sources: []string{"key:k7"}}, []int{4, 2}},
-		{sight.Scope{Types: []string{"contract"}, Sources: []string{`folder:/srv/"in"`}}, []int{3, 1}},
-		{sight.Nobody, nil},
+		{accessscope.Scope{}, []int{4, 3, 2, 1}},
+		{accessscope.Scope{Types: []string{"contract"}}, []int{1}},
+		{accessscope.Scope{Sources: []string{"key:k7"}}, []int{4, 2}},
+		{accessscope.Scope{Types: []string{"contract"}, Sources: []string{`folder:/srv/"in"`}}, []int{3, 1}},
+		{accessscope.Nobody, nil},
 	} {
 		v := x.WithScope(c.s)
 		var want []doc.ID
@@ -128,7 +128,7 @@ func TestView_ShowsWhatSomebodySees(t *testing.T) {
 	contract.Revision++
 	contract.Result = &doc.Result{Type: "invoice", Pages: 1}
 	apply(contract)
-	if l, err := x.WithScope(sight.Scope{Types: []string{"contract"}}).List(doc.Query{}); err != nil || l.Matched != 0 {
+	if l, err := x.WithScope(accessscope.Scope{Types: []string{"contract"}}).List(doc.Query{}); err != nil || l.Matched != 0 {
 		t.Errorf("a document that is no contract any more is still seen as one: %d, %v", l.Matched, err)
 	}
 }

@@ -10,26 +10,26 @@ import (
 	"go.etcd.io/bbolt"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // View is the index restricted to an access scope. Documents outside the scope appear not to exist.
 type View struct {
 	x     *Index
-	sight sight.Scope
+	sight accessscope.Scope
 }
 
 // WithScope returns a View of the index that is restricted to access scope s.
-func (x *Index) WithScope(s sight.Scope) View { return View{x, s} }
+func (x *Index) WithScope(s accessscope.Scope) View { return View{x, s} }
 
 // List returns a page of the documents that match q, regardless of access scope. It is for the node's own use.
-func (x *Index) List(q doc.Query) (doc.List, error) { return x.WithScope(sight.Scope{}).List(q) }
+func (x *Index) List(q doc.Query) (doc.List, error) { return x.WithScope(accessscope.Scope{}).List(q) }
 
 // Select returns one batch of up to limit documents that match q, in ID order, starting after the document id. It
 // also returns the ID to pass as id for the next batch, or "" when no documents are left. Unlike View.Select, it
 // is not limited to the documents that a user may see; it is for the node's own use.
 func (x *Index) Select(q doc.Query, id doc.ID, limit int) ([]doc.Record, doc.ID, error) {
-	return x.WithScope(sight.Scope{}).Select(q, id, limit)
+	return x.WithScope(accessscope.Scope{}).Select(q, id, limit)
 }
 
 // senderMark precedes the sender in a JSON summary. It cannot occur inside a string, where quotes are escaped.
@@ -82,20 +82,20 @@ func (f filter) inScope(tx *bbolt.Tx, db *DB, key []byte, r row) (bool, error) {
 // from a batch scan is named after the scanned file. If the document in index row r has such a name, maskedName
 // returns a substitute and true. masked is false if the stored name can be shown.
 func (f filter) maskedName(tx *bbolt.Tx, db *DB, key []byte, r row) (name string, masked bool) {
-	if !f.sight.IsRestricted() || string(r.channel) != sight.BatchChannel {
+	if !f.sight.IsRestricted() || string(r.channel) != accessscope.BatchChannel {
 		return "", false
 	}
 	lookup := recordLookup(tx, db)
 	rec, ok := lookup(doc.ID(key[8:]))
 	if !ok {
-		return sight.MaskedName(""), true
+		return accessscope.MaskedName(""), true
 	}
 	name = f.sight.DisplayName(rec, lookup)
 	return name, name != rec.Name
 }
 
 // recordLookup returns a function that loads document records by ID within tx.
-func recordLookup(tx *bbolt.Tx, db *DB) sight.Lookup {
+func recordLookup(tx *bbolt.Tx, db *DB) accessscope.Lookup {
 	return func(id doc.ID) (doc.Record, bool) {
 		rec, found, err := getRecord(tx.Bucket(bucketDocs), db, id)
 		return rec, found && err == nil

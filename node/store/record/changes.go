@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/changes"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/store/queue"
 )
 
@@ -191,7 +191,7 @@ func (l *Log) describeChange(ctx context.Context, r Revision) (change changes.Do
 	if err != nil {
 		return change, 1, errRebuilding
 	}
-	rec, scope := r.Record, sight.FromContext(ctx)
+	rec, scope := r.Record, accessscope.FromContext(ctx)
 	switch {
 	case current.Revision > rec.Revision:
 		return change, 1, nil
@@ -215,7 +215,7 @@ func (l *Log) describeChange(ctx context.Context, r Revision) (change changes.Do
 
 // describeWithdrawal returns the entry for a document whose history ends outside scope, or the zero entry if none of its
 // revisions is in scope. The entry has the revision with which the document left, and so describes no later change.
-func describeWithdrawal(scope sight.Scope, id doc.ID, history []Outline) changes.DocumentChange {
+func describeWithdrawal(scope accessscope.Scope, id doc.ID, history []Outline) changes.DocumentChange {
 	left := history[len(history)-1]
 	for _, o := range slices.Backward(history[:len(history)-1]) {
 		if !o.Container && scope.CoversType(o.Type) {

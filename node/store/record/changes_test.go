@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/changes"
-	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/store/queue"
 )
 
@@ -60,15 +60,15 @@ func TestChanges_ListLatestRevisionsAndErasuresInScope(t *testing.T) {
 	a := submitIndexed(t, l, doc.Delivery{Name: "a", Type: "invoice", Sender: "key:one", Reference: "PO-1", Metadata: `{"k":"v"}`}).ID
 	b := submitIndexed(t, l, doc.Delivery{Name: "b", Type: "identity", Sender: "key:two"}).ID
 	c := submitIndexed(t, l, doc.Delivery{Name: "c", Type: "invoice", Sender: "key:two"}).ID
-	expect := func(scope sight.Scope, since string, want ...string) string {
+	expect := func(scope accessscope.Scope, since string, want ...string) string {
 		t.Helper()
-		got, next := drainChanges(sight.NewContext(t.Context(), scope), t, l, since)
+		got, next := drainChanges(accessscope.NewContext(t.Context(), scope), t, l, since)
 		if !slices.Equal(got, want) {
 			t.Errorf("scope %v since %q: got %q, want %q", scope, since, got, want)
 		}
 		return next
 	}
-	all, invoices := sight.Scope{}, sight.Scope{Types: []string{"invoice"}}
+	all, invoices := accessscope.Scope{}, accessscope.Scope{Types: []string{"invoice"}}
 	uploaded := expect(all, empty, string(a)+` queued aPO-1{"k":"v"}`, string(b)+" queued b", string(c)+" queued c")
 	now := expect(all, changes.Now)
 	expect(invoices, "", string(a)+` queued aPO-1{"k":"v"}`, string(c)+" queued c")
@@ -82,8 +82,8 @@ func TestChanges_ListLatestRevisionsAndErasuresInScope(t *testing.T) {
 	for _, since := range []string{"", uploaded, now} {
 		expect(all, expect(all, since, string(c)+" erased", string(b)+" erased", string(a)+" erased"))
 		expect(invoices, since, string(c)+" erased", string(a)+" erased")
-		expect(sight.Scope{Sources: []string{"key:one"}}, since, string(a)+" erased")
-		expect(sight.Nobody, since)
+		expect(accessscope.Scope{Sources: []string{"key:one"}}, since, string(a)+" erased")
+		expect(accessscope.Nobody, since)
 	}
 }
 

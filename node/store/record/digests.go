@@ -4,8 +4,8 @@ import (
 	"context"
 	"errors"
 
-	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/cache"
 )
 
 // EachDigest calls visit with every non-empty digest of the given name; see index.Digester. If it returns nil, it has

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/listing"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/store/cache"
 )
 
 // errRebuilding is returned while the index is being rebuilt and is still incomplete.
@@ -26,7 +26,7 @@ func (l *Log) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
 
 // GetOutline is like Get, but may omit the extracted values and the review; see index.Index.FindOutline.
 func (l *Log) GetOutline(ctx context.Context, id doc.ID) (doc.Record, error) {
-	if sight.FromContext(ctx).IsRestricted() { // access is never decided on a partial record
+	if accessscope.FromContext(ctx).IsRestricted() { // access is never decided on a partial record
 		return l.Get(ctx, id)
 	}
 	return l.findInScope(ctx, id, l.index().FindOutline)
@@ -41,7 +41,7 @@ func (l *Log) findInScope(ctx context.Context, id doc.ID, find recordFinder) (do
 	if err != nil {
 		return r, err
 	}
-	scope := sight.FromContext(ctx)
+	scope := accessscope.FromContext(ctx)
 	if !scope.AllowsRecord(r, l.index().Get) {
 		return doc.Record{}, documentNotFound(id)
 	}
@@ -53,7 +53,7 @@ func (l *Log) findInScope(ctx context.Context, id doc.ID, find recordFinder) (do
 // document that was split from a batch. Restoring the name prevents the masked name from being written back to the
 // log.
 func (l *Log) unmask(r doc.Record) doc.Record {
-	if r.Channel == sight.BatchChannel && r.Name == sight.MaskedName(r.Name) {
+	if r.Channel == accessscope.BatchChannel && r.Name == accessscope.MaskedName(r.Name) {
 		if stored, err := l.getUnscoped(r.ID); err == nil {
 			r.Name = stored.Name
 		}
@@ -93,7 +93,7 @@ func (l *Log) List(ctx context.Context, q doc.Query) (doc.List, error) {
 	if !l.indexComplete() {
 		return doc.List{}, errRebuilding
 	}
-	list, err := l.index().WithScope(sight.FromContext(ctx)).List(q)
+	list, err := l.index().WithScope(accessscope.FromContext(ctx)).List(q)
 	if errors.Is(err, cache.ErrDamaged) {
 		err = errRebuilding
 	}
@@ -105,7 +105,7 @@ func (l *Log) Browse(ctx context.Context, q listing.Query) (listing.Page, error)
 	if !l.indexComplete() {
 		return listing.Page{}, errRebuilding
 	}
-	page, err := l.index().WithScope(sight.FromContext(ctx)).Browse(q)
+	page, err := l.index().WithScope(accessscope.FromContext(ctx)).Browse(q)
 	if errors.Is(err, cache.ErrDamaged) {
 		err = errRebuilding
 	}
@@ -117,7 +117,7 @@ func (l *Log) Walk(ctx context.Context, s listing.Selection, visit func(listing.
 	if !l.indexComplete() {
 		return errRebuilding
 	}
-	err := l.index().WithScope(sight.FromContext(ctx)).Walk(s, visit)
+	err := l.index().WithScope(accessscope.FromContext(ctx)).Walk(s, visit)
 	if errors.Is(err, cache.ErrDamaged) {
 		err = errRebuilding
 	}
@@ -130,7 +130,7 @@ func (l *Log) Select(ctx context.Context, q doc.Query, after doc.ID, limit int) 
 	if !l.indexComplete() {
 		return nil, "", errRebuilding
 	}
-	return l.index().WithScope(sight.FromContext(ctx)).Select(q, after, limit)
+	return l.index().WithScope(accessscope.FromContext(ctx)).Select(q, after, limit)
 }
 
 // Revisions returns all revisions of a document, oldest first.
@@ -150,7 +150,7 @@ func (l *Log) Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error) {
 	if err != nil {
 		return nil, err
 	}
-	if sight.FromContext(ctx).IsRestricted() {
+	if accessscope.FromContext(ctx).IsRestricted() {
 		for i := range revs {
 			revs[i].Name = latest.Name // which may be masked
 		}

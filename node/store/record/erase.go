@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/outcome"
+	"github.com/recto-edge/recto/node/store/cache"
 	"github.com/recto-edge/recto/node/store/wipe"
 	"github.com/recto-edge/recto/node/sys/background"
 )

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/cache"
 	"github.com/recto-edge/recto/node/store/queue"
 	"github.com/recto-edge/recto/node/store/wipe"
 )

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/changes"
-	"github.com/recto-edge/recto/node/doc/sight"
 )
 
 // advance appends the revision that gives a document a state and a type, and waits until it is indexed.
@@ -34,7 +34,7 @@ func advance(t *testing.T, l *Log, id doc.ID, state doc.State, docType string) (
 func TestChanges_WithdrawWhatLeavesTheScope(t *testing.T) {
 	t.Parallel()
 	l, _ := newSite(t).start()
-	ctx := sight.NewContext(t.Context(), sight.Scope{Types: []string{"invoice"}})
+	ctx := accessscope.NewContext(t.Context(), accessscope.Scope{Types: []string{"invoice"}})
 	names := map[doc.ID]string{}
 	submit := func(name, docType string) doc.ID {
 		id := submitIndexed(t, l, doc.Delivery{Name: name, Type: docType, Reference: "PO-1"}).ID

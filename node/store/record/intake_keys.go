@@ -8,9 +8,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/cache"
 )
 
 // Intake records are stored by day, so finding those of one document would mean listing them all. The intake sweeper

@@ -10,10 +10,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/recto-edge/recto/internal/testmode"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/sys/background"
+	"github.com/recto-edge/recto/node/sys/testmode"
 )
 
 const (

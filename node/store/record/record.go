@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/intake"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/blob/copies"
@@ -164,7 +164,7 @@ func (l *Log) Append(ctx context.Context, r doc.Record) (seq uint64, err error) 
 		return 0, err
 	}
 	if r = l.unmask(r.WithoutDerived()); r.Result != nil {
-		r.Result = new(sight.WithoutFormerText(*r.Result))
+		r.Result = new(accessscope.WithoutFormerText(*r.Result))
 	}
 	if seq, err = q.Append(ctx, r); doc.CodeOf(err) == doc.Conflict && l.restorePredecessor(ctx, q, r) {
 		seq, err = q.Append(ctx, r)

@@ -5,7 +5,7 @@ import (
 	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // watchers fans out document changes to subscribers: the API's event stream and callers that wait for one
@@ -136,7 +136,7 @@ func (w *watchers) flushPending(ctx context.Context, s *subscriber, out chan<- d
 // document's latest revision.
 func (l *Log) Subscribe(ctx context.Context, id doc.ID) (<-chan doc.Event, error) {
 	var applyScope func(*doc.Event) bool
-	if sight.FromContext(ctx).IsRestricted() {
+	if accessscope.FromContext(ctx).IsRestricted() {
 		applyScope = func(e *doc.Event) bool {
 			r, err := l.Get(ctx, e.ID)
 			e.Name = r.Name // which may be masked

@@ -12,7 +12,7 @@ import (
 	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/members"
+	"github.com/recto-edge/recto/node/membership"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/store/blob"
 )
@@ -88,7 +88,7 @@ type jobOffer struct {
 // Serve registers the worker API on the peer port.
 func (p *Pool) Serve() {
 	for pattern, handle := range map[string]http.HandlerFunc{
-		"GET " + pathWorker:            func(w http.ResponseWriter, _ *http.Request) { members.Answer(w, p.currentSetup()) },
+		"GET " + pathWorker:            func(w http.ResponseWriter, _ *http.Request) { membership.Answer(w, p.currentSetup()) },
 		"POST " + pathWorker:           p.handlePoll,
 		"GET " + pathJob + "/{job}":    p.handleDownload,
 		"PUT " + pathJob + "/{job}":    p.handleHeartbeat,
@@ -108,7 +108,7 @@ func (p *Pool) requireWorkerKey(h http.HandlerFunc) http.HandlerFunc {
 			err = doc.Errorf(doc.Forbidden, "this is not a worker API key")
 		}
 		if err != nil {
-			members.WriteError(w, err)
+			membership.WriteError(w, err)
 			return
 		}
 		h(w, r)
@@ -131,7 +131,7 @@ func (p *Pool) handlePoll(w http.ResponseWriter, r *http.Request) {
 		err = errSetupChanged
 	}
 	if err != nil {
-		members.WriteError(w, err)
+		membership.WriteError(w, err)
 		return
 	}
 	l := p.awaitLease(r.Context(), q)
@@ -141,10 +141,10 @@ func (p *Pool) handlePoll(w http.ResponseWriter, r *http.Request) {
 	}
 	if q.Setup != p.currentSetup().fingerprint() { // the languages have changed during the poll
 		l.deliverResult(leaseResult{err: errNoWorker})
-		members.WriteError(w, errSetupChanged)
+		membership.WriteError(w, errSetupChanged)
 		return
 	}
-	members.Answer(w, jobOffer{Job: l.id, Name: l.request.Name, SHA256: l.request.SHA256, Whole: l.request.Whole, Unstored: l.unstored != nil})
+	membership.Answer(w, jobOffer{Job: l.id, Name: l.request.Name, SHA256: l.request.SHA256, Whole: l.request.Whole, Unstored: l.unstored != nil})
 }
 
 // leaseForRequest renews and returns the lease named in the request path. If the lease has ended, it writes an
@@ -152,7 +152,7 @@ func (p *Pool) handlePoll(w http.ResponseWriter, r *http.Request) {
 func (p *Pool) leaseForRequest(w http.ResponseWriter, r *http.Request) (*lease, bool) {
 	l, err := p.renewLease(r.PathValue("job"))
 	if err != nil {
-		members.WriteError(w, err)
+		membership.WriteError(w, err)
 	}
 	return l, err == nil
 }
@@ -164,7 +164,7 @@ func (p *Pool) handleDownload(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	f, err := p.openLeasedFile(r.Context(), l)
-	members.Stream(w, f, err)
+	membership.Stream(w, f, err)
 }
 
 // openLeasedFile returns the content of a lease's file.
@@ -201,7 +201,7 @@ func (p *Pool) handleResult(w http.ResponseWriter, r *http.Request) {
 	}
 	var read doc.Reading
 	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxResultBytes)).Decode(&read); err != nil {
-		members.WriteError(w, doc.Errorf(doc.Invalid, "invalid page data: %w", err))
+		membership.WriteError(w, doc.Errorf(doc.Invalid, "invalid page data: %w", err))
 		return
 	}
 	l.deliverResult(leaseResult{read: read})

@@ -7,8 +7,8 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/export/booking"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
+	"github.com/recto-edge/recto/node/result/booking"
 )
 
 // The types in this file are the node's responses without coordinates, timings and other details that would fill an

@@ -19,7 +19,7 @@ import (
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
@@ -69,7 +69,7 @@ type agent struct {
 	t *testing.T
 }
 
-func (f fixture) connect(t *testing.T, role string, scope sight.Scope, folders ...string) agent {
+func (f fixture) connect(t *testing.T, role string, scope accessscope.Scope, folders ...string) agent {
 	t.Helper()
 	key, err := f.admin.NewKey(t.Context(), client.KeyRequest{Name: filepath.Base(t.Name()), Role: role, Sees: scope})
 	check(t, err)
@@ -121,10 +121,10 @@ func (a agent) submit(path string, wanted ...string) (d document) {
 func TestServerWithARealNode(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
-	invoice := f.connect(t, "integration", sight.Scope{}, f.folder).submit("invoice.xml", `"value":"A-1"`, `"invoice_number":"A-1"`, `"/invoice_number":"confirmed"`)
+	invoice := f.connect(t, "integration", accessscope.Scope{}, f.folder).submit("invoice.xml", `"value":"A-1"`, `"invoice_number":"A-1"`, `"/invoice_number":"confirmed"`)
 
 	t.Run("tools", func(t *testing.T) {
-		a := f.connect(t, "admin", sight.Scope{})
+		a := f.connect(t, "admin", accessscope.Scope{})
 		var changing []string
 		for tool, err := range a.Tools(t.Context(), nil) {
 			if check(t, err); !tool.Annotations.ReadOnlyHint {
@@ -140,7 +140,7 @@ func TestServerWithARealNode(t *testing.T) {
 		a.call("submit_document", arguments{"path": filepath.Join(f.folder, "invoice.xml")}, "error", "File access is disabled")
 	})
 	t.Run("extraction", func(t *testing.T) {
-		a := f.connect(t, "integration", sight.Scope{}, f.folder)
+		a := f.connect(t, "integration", accessscope.Scope{}, f.folder)
 		schema := json.RawMessage(`{"type":"object","required":["pet"],"properties":{"tenant":{"type":"string"},"deposit":{"type":"number"},"pet":{"type":"string"}}}`)
 		a.call("extract_file", arguments{"path": "lease.pdf", "schema": schema}, "is incomplete", `"pointer":"/pet"`, `{"tenant":"Example Bakery Ltd","deposit":5550`)
 		a.call("extract_file", arguments{"path": "batch.pdf", "type": "invoice"}, "several documents")
@@ -152,7 +152,7 @@ func TestServerWithARealNode(t *testing.T) {
 		a.call("extract_file", arguments{"path": "lease.pdf", "type": "contract", "schema": schema}, "error", "either type or schema")
 	})
 	t.Run("verdicts", func(t *testing.T) {
-		a := f.connect(t, "integration", sight.Scope{}, f.folder)
+		a := f.connect(t, "integration", accessscope.Scope{}, f.folder)
 		a.call("submit_document", arguments{"path": "invoice.xml"}, "submitted before", string(invoice.ID))
 		broken := a.submit(f.write(t, "broken.pdf", make([]byte, 100)), "has failed", `"reason"`)
 		a.call("get_document_markdown", arguments{"id": broken.ID}, "error", "has failed")
@@ -178,7 +178,7 @@ func TestServerWithARealNode(t *testing.T) {
 		}
 	})
 	t.Run("long result", func(t *testing.T) {
-		a := f.connect(t, "integration", sight.Scope{}, f.folder)
+		a := f.connect(t, "integration", accessscope.Scope{}, f.folder)
 		var text []byte
 		for i := range 120 {
 			text = fmt.Appendf(text, "Paragraph %d %s\n\n", i, strings.Repeat("übermäßig ausführlich ", 12))
@@ -198,22 +198,22 @@ func TestServerWithARealNode(t *testing.T) {
 		a.call("continue_result", json.RawMessage(regexp.MustCompile(`\{.*\}`).FindString(first[0])), "error", "discarded")
 	})
 	t.Run("reader", func(t *testing.T) {
-		a := f.connect(t, "reader", sight.Scope{}, f.folder)
+		a := f.connect(t, "reader", accessscope.Scope{}, f.folder)
 		a.call("submit_document", arguments{"path": "lease.pdf"}, "error", "reader")
 		a.call("extract_file", arguments{"path": "lease.pdf", "type": "contract"}, "error", "reader")
 	})
 	t.Run("station", func(t *testing.T) {
 		path := f.write(t, "second.xml", nodetest.Invoice("A-2"))
-		f.connect(t, "station", sight.Scope{}, f.folder).call("submit_document", arguments{"path": path}, "is stored", "not available")
+		f.connect(t, "station", accessscope.Scope{}, f.folder).call("submit_document", arguments{"path": path}, "is stored", "not available")
 	})
 	t.Run("scope", func(t *testing.T) {
-		a := f.connect(t, "reader", sight.Scope{Types: []string{"receipt"}})
+		a := f.connect(t, "reader", accessscope.Scope{Types: []string{"receipt"}})
 		a.call("search_documents", nil, "0 of 0")
 		a.call("get_document", arguments{"id": invoice.ID}, "error", "no document")
 		a.call("get_document_markdown", arguments{"id": invoice.ID}, "error", "no document")
 	})
 	t.Run("paths", func(t *testing.T) {
-		a := f.connect(t, "integration", sight.Scope{}, f.folder)
+		a := f.connect(t, "integration", accessscope.Scope{}, f.folder)
 		outside := f.write(t, "../in-private.xml", nodetest.Invoice("B-1"))
 		for link, target := range map[string]string{"absolute": outside, "parent": "..", "inside": "invoice.xml"} {
 			check(t, os.Symlink(target, filepath.Join(f.folder, link)))
@@ -226,7 +226,7 @@ func TestServerWithARealNode(t *testing.T) {
 		a.call("extract_file", arguments{"path": "inside", "type": "invoice"}, "A-1")
 	})
 	t.Run("audit", func(t *testing.T) {
-		a := f.connect(t, "integration", sight.Scope{}, t.TempDir(), f.folder)
+		a := f.connect(t, "integration", accessscope.Scope{}, t.TempDir(), f.folder)
 		a.call("extract_file", arguments{"path": filepath.Join(f.folder, "invoice.xml"), "type": "invoice"})
 		a.call("search_documents", arguments{"query": "Papier"})
 		a.call("get_document_markdown", arguments{"id": a.submit(filepath.Join(f.folder, "lease.pdf")).ID}, "Mill Lane")
@@ -238,7 +238,7 @@ func TestServerWithARealNode(t *testing.T) {
 		}
 	})
 	t.Run("node down", func(t *testing.T) {
-		a := f.connect(t, "integration", sight.Scope{}, f.folder)
+		a := f.connect(t, "integration", accessscope.Scope{}, f.folder)
 		f.admin.Stop()
 		a.call("search_documents", nil, "error", "cannot reach the node")
 		a.call("submit_document", arguments{"path": "invoice.xml"}, "error", "cannot reach the node")

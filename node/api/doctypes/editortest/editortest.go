@@ -4,15 +4,15 @@ package editortest
 import (
 	"context"
 
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/doctypes"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/typechange"
 	"github.com/recto-edge/recto/node/extract"
-	"github.com/recto-edge/recto/node/internal/outcome"
-	"github.com/recto-edge/recto/node/internal/preview"
-	"github.com/recto-edge/recto/node/internal/typechange"
+	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/result"
+	"github.com/recto-edge/recto/node/result/preview"
 )
 
 // Reader runs the real extraction on the words of a test's documents.
@@ -52,7 +52,7 @@ func (r Reader) preview(ctx context.Context, req preview.Request) (out preview.O
 		}
 		req.Show(page)
 	}
-	out.File = outcome.OfFile(req.Type, out.Result, "generic", false)
+	out.File = result.OfFile(req.Type, out.Result, "generic", false)
 	return out, err
 }
 

@@ -152,7 +152,7 @@ schemas:
       expires_at: Time at which the key expires. Absent if it never does.
       used_at: Time of the last use, accurate to a few minutes. Absent if it was never used.
       sees: Access scope. Absent if the key sees all documents.
-  sight.Sight:
+  accessscope.Scope:
     description: "An access scope: the documents of the listed types, plus those of any type from the listed sources. If both lists are empty, it includes all documents."
     properties:
       types: Names of document types.

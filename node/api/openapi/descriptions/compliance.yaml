@@ -23,7 +23,7 @@ schemas:
       deeds: The events, newest first.
       more: True if older events exist.
       limited: True if the caller's access scope is limited. Events outside it, and all events about erased documents, are left out.
-  doc.Deed:
+  doc.AuditEvent:
     description: "An audit event: an action that a user or API key performed or attempted."
     properties:
       at: Time of the action.
@@ -35,7 +35,7 @@ schemas:
       detail: What was set, or which documents a search found.
       status: HTTP status of the request. From 400 it was refused or failed; 102 means that it started and its outcome is unknown.
       from: IP address of the client.
-  doc.JournalCheck:
+  doc.AuditLogCheck:
     description: The result of verifying the audit log.
     properties:
       members: Number of nodes with a log.
@@ -43,19 +43,19 @@ schemas:
       deeds: Number of events.
       unchained: Number of events from earlier releases, which cannot be verified.
       problems: Missing or altered entries. Empty if the log is intact.
-  doc.Keeping:
+  doc.Retention:
     description: The retention policy.
     properties:
       rules: Retention periods by document type.
       two: If true, erasing a document needs two people.
-  doc.KeepRule:
+  doc.RetentionRule:
     description: The retention period of a document type.
     properties:
       type: Name of the document type, or * for all types without their own rule.
       years: Retention period in years, counted from the end of the year of receipt. It is 0 if days is set.
       days: Retention period in days, counted from the moment of receipt.
       erase: If true, documents are erased automatically. After a period in years, that happens one month later. After a period in days, it happens once the document is finished, has been unchanged for that period and has reached every destination.
-  doc.KeepOutlook:
+  doc.RetentionForecast:
     description: A retention rule with the number of documents that are due.
     properties:
       over: Number of documents whose retention period has ended.
@@ -87,7 +87,7 @@ schemas:
       type: Document type.
       role: It is document, container or replaced.
       received_at: Time at which the document arrived.
-  doc.Hold:
+  doc.LegalHold:
     description: A legal hold, which prevents a document from being erased.
     properties:
       document: Document ID.
@@ -113,7 +113,7 @@ schemas:
       erase_first: True if it may be a container of the document. A container leaves a limited access scope once a document within it is erased.
       blocked: The legal hold or retention period that forbids erasing it, if any.
       requested_by: Who has asked to erase it, if that request awaits a second person.
-  doc.Erasing:
+  doc.ErasureRequest:
     description: An erasure that awaits a second person's approval.
     properties:
       document: Document ID.

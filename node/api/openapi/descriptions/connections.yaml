@@ -135,7 +135,7 @@ schemas:
     description: Which events to resend.
     properties:
       since: Resend the events from this time on. If omitted, delivery continues where it stopped.
-  doc.WebhookTrial:
+  doc.WebhookTestResult:
     description: The result of sending a test event.
     properties:
       status: HTTP status of the receiver's response; 0 if there was none.
@@ -181,7 +181,7 @@ schemas:
       key: Name of the object.
       why: Error message.
       at: Time of the failure.
-  doc.BucketTrial:
+  doc.BucketTestResult:
     description: The result of a bucket's connection test.
     properties:
       name: Name of the bucket connection.
@@ -221,7 +221,7 @@ schemas:
     properties:
       check: If true, differences are reported but not repaired.
       prune: If true, documents that exist only in the replica are removed.
-  doc.Reconciled:
+  doc.ReconcileResult:
     description: The progress or result of reconciling the Postgres replica.
     properties:
       at: Start time.
@@ -333,7 +333,7 @@ schemas:
       scopes: Space-separated OAuth scopes to request instead of the defaults, such as email profile.
       private: Private IP addresses or CIDR ranges that the host name may resolve to. By default only public addresses are allowed.
       trust: PEM certificate of the authority that signed the server's certificate.
-  alarm.Recipients:
+  alerts.Recipients:
     description: "The settings of an alert channel: a mail server with recipients, or a chat webhook."
     properties:
       address: "Server: smtp://HOST:PORT, smtps://HOST:PORT, or the HTTPS URL of a chat webhook."

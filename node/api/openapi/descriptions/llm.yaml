@@ -38,7 +38,7 @@ parameters:
   /api/v1/egress/entries/{name}: ID of the entry, as in the egress log.
 
 schemas:
-  doc.CloudSettings:
+  doc.LLMSettings:
     description: The LLM settings.
     properties:
       providers: The models. A model that a route names cannot be removed.
@@ -226,7 +226,7 @@ schemas:
       tokens_in: Number of input tokens.
       tokens_out: Number of output tokens.
       tokens_cached: Number of the input tokens that the provider had cached.
-  doc.CloudStatus:
+  doc.LLMStatus:
     description: The status of LLM use.
     properties:
       settings: The current settings.
@@ -258,11 +258,11 @@ schemas:
     properties:
       by: Who triggered the stop.
       at: Time of the stop.
-  doc.CloudKey:
+  doc.LLMKey:
     description: The API key of an LLM provider.
     properties:
       key: The key. An empty string removes it.
-  doc.CloudTrial:
+  doc.LLMTestResult:
     description: The result of an LLM connection test.
     properties:
       provider: Name of the provider.
@@ -272,7 +272,7 @@ schemas:
       usage: True if the provider reports token usage. Otherwise the maximum cost is charged for each request.
       took_ms: Response time in milliseconds.
       pages: "Result of testing an on-premises model with several pages of text: right, cut (the context window is too small) or slow (slower than a document's timeout). Empty if not tested."
-  doc.ModelProof:
+  doc.ModelValidation:
     description: How far reviews confirm an LLM's values for one document type.
     properties:
       confirms: Always true, because answers and right count the values that the model confirmed.
@@ -285,11 +285,11 @@ schemas:
       accepted: No longer set.
       missing: No longer set.
       why: Explanation for people.
-  doc.AskedAgain:
+  doc.LLMRetryResult:
     description: The result of retrying LLM requests.
     properties:
       documents: Number of documents whose requests are being retried.
-  doc.AskedShare:
+  doc.LLMUsage:
     description: How many documents needed an LLM, by type and week.
     properties:
       weeks: The Monday of each week, oldest first.
@@ -337,12 +337,12 @@ schemas:
       type: Name of a document type. Empty if none fits.
       about: "Suggested description of a new type: its name and fields."
       model: Model that classified the document.
-  doc.TrialWish:
+  doc.EvaluationOptions:
     description: Options of an LLM evaluation.
     properties:
       documents: "Maximum number of documents. Default: 50."
       route: A route to evaluate in place of the model in the path, which must be its first model.
-  doc.TrialPlan:
+  doc.EvaluationPlan:
     description: The estimated size and cost of an LLM evaluation.
     properties:
       provider: Name of the provider.
@@ -352,7 +352,7 @@ schemas:
       most: Maximum cost in millionths of the currency.
       currency: ISO 4217 currency code.
       why: Why there is nothing to evaluate.
-  doc.ModelTrial:
+  doc.Evaluation:
     description: An evaluation of an LLM on reviewed documents.
     properties:
       provider: Name of the provider.
@@ -422,13 +422,13 @@ schemas:
       body_sha256: SHA-256 of the request body, in hexadecimal.
       bytes: Size of the request body in bytes.
       unstored: True if the file was extracted without being stored as a document.
-  doc.Departure:
+  doc.EgressEntry:
     description: "An entry of the egress log: an LLM request and its outcome."
     properties:
       id: ID of the entry, made of the node and a sequence number.
       at: Time of the request.
       outcome: The outcome. Absent while the request is in flight or if the node died; the maximum cost then counts as possible.
-  doc.DepartureBody:
+  doc.EgressEntryBody:
     description: An entry of the egress log with its request body.
     properties:
       body: The request body in Base64. Empty once it has expired or the document has been erased.
@@ -443,7 +443,7 @@ schemas:
       answer_sha256: SHA-256 of the response, in hexadecimal.
       took_ms: Response time in milliseconds.
       error: Why the request failed.
-  doc.LedgerCheck:
+  doc.EgressLogCheck:
     description: The result of verifying the egress log.
     properties:
       entries: Number of entries checked.

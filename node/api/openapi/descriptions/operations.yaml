@@ -332,7 +332,7 @@ schemas:
       slots: Number of documents that it can process at once.
       busy: Number of documents that it is processing.
       missing_packages: The Debian packages that it lacks for the configured languages, separated by spaces.
-  doc.Member:
+  doc.Node:
     description: A node of the cluster.
     properties:
       id: Node ID.

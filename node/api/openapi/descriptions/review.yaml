@@ -160,7 +160,7 @@ schemas:
       answer: "The decision: same, correction, another, book, file or missing; or beside for a reminder, statement or proof of payment that was filed with its invoice automatically. Empty until decided."
       by: Who decided.
       at: Time of the decision.
-  doc.TwinSaid:
+  doc.DuplicateResolution:
     description: A reviewer's decision on a suspected duplicate.
     properties:
       revision: "Revision that was reviewed. The request fails with 409 if a newer one exists. Default: the latest."
@@ -168,7 +168,7 @@ schemas:
       of: "ID of the other document. Default: the suspected duplicate."
       answer: "The decision: same (a duplicate), correction (corrects the other document) or another (a different document). For a reminder without its invoice: book (book it as the invoice), file (no further action) or missing (reject it and request the invoice)."
       correction: "Values to save first, without `approve` and `type`. If they change the question, only they are saved, and the request fails with 409 and the detail `question_changed`."
-  doc.AccountReply:
+  doc.AccountResolution:
     description: A reviewer's decision on a bank account that is not on file for the supplier.
     properties:
       revision: "Revision that was reviewed. The request fails with 409 if a newer one exists. Default: the latest."

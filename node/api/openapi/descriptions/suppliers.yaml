@@ -48,7 +48,7 @@ schemas:
       supplier_name: Name of the supplier on that invoice.
       by: Who accepted the buyer.
       at: When the buyer was accepted.
-  site.Identity:
+  masterdata.Identity:
     description: The names, numbers and contact details of a company.
     properties:
       name: Legal name.
@@ -90,11 +90,11 @@ schemas:
       page: Page number, starting at 1.
       box: Position on the page.
       words: The unread words of the line, in lower case and without accents.
-  site.Company:
+  masterdata.Company:
     description: One of your organisation's own companies.
     properties:
       accounts: The company's own IBANs, which are never taken as the account to pay.
-  site.Supplier:
+  masterdata.Supplier:
     description: A company that sends invoices.
     properties:
       number: Supplier number in your ERP system. Empty for a supplier learned from documents.
@@ -102,7 +102,7 @@ schemas:
       days_to_pay: Payment term in days.
       expense_account: Ledger account for the supplier's invoices, which export templates can show. Omit it in an update to keep the current value.
       blocked: If true, the supplier's invoices wait for review. Omit it in an update to keep the current setting.
-  site.Account:
+  masterdata.Account:
     description: A supplier's bank account.
     properties:
       number: IBAN, or the account number in countries without IBANs.

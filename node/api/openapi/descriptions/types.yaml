@@ -165,7 +165,7 @@ schemas:
       type: The draft definition.
       like: "For a new type: name of the type whose documents are used."
       examples: IDs of documents for which every extracted value is returned.
-  doc.TypeTrial:
+  doc.TypeDryRun:
     description: The result of a dry run of a document type.
     properties:
       documents: Number of documents tested.
@@ -285,7 +285,7 @@ schemas:
       deferred: Number of documents that would have finished with unverified values, to be reviewed afterwards or never.
       through_corrected: Number of the documents in through that a reviewer corrected or rejected.
       deferred_corrected: Number of the documents in deferred that a reviewer corrected or rejected.
-  doc.Promise:
+  doc.PrecisionBound:
     description: A confidence threshold and the precision bound of the values that it accepts.
     properties:
       threshold: Confidence from which values are accepted. Above 1, none is.

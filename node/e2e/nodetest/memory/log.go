@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/review/ledger/ledgertest"
 	"github.com/recto-edge/recto/node/store/index"
 )
@@ -27,7 +27,7 @@ func NewLog(records ...doc.Record) *Log {
 // Append stores a document's next revision, and applies it at once.
 func (l *Log) Append(ctx context.Context, r doc.Record) (uint64, error) {
 	if r.Result != nil {
-		r.Result = new(sight.WithoutFormerText(*r.Result))
+		r.Result = new(accessscope.WithoutFormerText(*r.Result))
 	}
 	seq, err := l.Node.Append(ctx, r)
 	if err != nil {

@@ -7,10 +7,10 @@ import (
 	"log/slog"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/learn"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/review"
@@ -66,7 +66,7 @@ func connect(ctx context.Context, r review.Reader, companies []doc.Company, log 
 		Objects: objects,
 		Duplicates: duplicates.New(duplicates.Config{
 			Records: log, List: log, Slots: log, Decider: s.Decider, Logger: silent,
-			MasterData: func() *site.MasterData { return s.Suppliers.MasterData() },
+			MasterData: func() *masterdata.MasterData { return s.Suppliers.MasterData() },
 		}),
 	})
 	if err != nil {

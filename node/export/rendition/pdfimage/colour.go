@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	pdf "github.com/recto-edge/recto/internal/pdffile"
+	pdf "github.com/recto-edge/recto/node/extract/read/pdffile"
 )
 
 // ProfileSpace returns the colour space with an ICC profile. If PDF/A does not allow the profile, or there is none, it

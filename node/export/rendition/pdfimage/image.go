@@ -9,8 +9,8 @@ import (
 	"image/jpeg"
 	"image/png"
 
-	"github.com/recto-edge/recto/internal/extract/read/decode"
-	pdf "github.com/recto-edge/recto/internal/pdffile"
+	"github.com/recto-edge/recto/node/extract/read/decode"
+	pdf "github.com/recto-edge/recto/node/extract/read/pdffile"
 )
 
 const (

@@ -9,7 +9,7 @@ import (
 	"golang.org/x/image/ccitt"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/extract/read/decode"
+	"github.com/recto-edge/recto/node/extract/read/decode"
 )
 
 func TestGroup4RoundTrip(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"encoding/binary"
 	"slices"
 
-	pdf "github.com/recto-edge/recto/internal/pdffile"
+	pdf "github.com/recto-edge/recto/node/extract/read/pdffile"
 )
 
 // Markers of JPEG segments.

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"unicode/utf16"
 
-	pdf "github.com/recto-edge/recto/internal/pdffile"
+	pdf "github.com/recto-edge/recto/node/extract/read/pdffile"
 )
 
 // The metrics of the font's only glyph, in thousandths of the font size.

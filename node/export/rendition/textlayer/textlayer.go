@@ -10,10 +10,10 @@ import (
 	"slices"
 	"unicode/utf8"
 
-	"github.com/recto-edge/recto/internal/extract/core/direction"
-	"github.com/recto-edge/recto/internal/extract/structure"
-	pdf "github.com/recto-edge/recto/internal/pdffile"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/direction"
+	pdf "github.com/recto-edge/recto/node/extract/read/pdffile"
+	"github.com/recto-edge/recto/node/extract/structure"
 )
 
 // FontName is the name under which a page's resources must list the Font.

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"unicode"
 
-	"github.com/recto-edge/recto/internal/extract/core/direction"
-	"github.com/recto-edge/recto/internal/extract/read/office"
-	pdf "github.com/recto-edge/recto/internal/pdffile"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/direction"
+	"github.com/recto-edge/recto/node/extract/read/office"
+	pdf "github.com/recto-edge/recto/node/extract/read/pdffile"
 )
 
 // missingGlyph is shown for a character that the font lacks. PDF/A forbids a font's own glyph for that purpose.

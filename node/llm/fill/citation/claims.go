@@ -8,7 +8,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // This file reads plain statements, such as "Pets are not allowed". What any other sentence means is left to the model.

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/measure"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/measure"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // DatesIn returns the dates in text, in either notation.

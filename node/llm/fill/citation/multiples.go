@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/measure"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/measure"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // Base is the number of another field, with the line that prints it.

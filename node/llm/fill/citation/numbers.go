@@ -9,10 +9,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/locale"
-	"github.com/recto-edge/recto/internal/extract/core/measure"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/locale"
+	"github.com/recto-edge/recto/node/extract/core/measure"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // figure is a number in a passage.

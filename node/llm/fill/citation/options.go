@@ -6,10 +6,10 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
-	"github.com/recto-edge/recto/internal/extract/locate"
-	"github.com/recto-edge/recto/internal/extract/read/ocr/ticks"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/locate"
+	"github.com/recto-edge/recto/node/extract/read/ocr/ticks"
 )
 
 // HasOptions reports whether the values of s are a model's interpretation: a boolean, or one of the options of an enum.

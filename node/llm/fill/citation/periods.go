@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // period is a calendar week, month or quarter, from its first day to the day after its last.

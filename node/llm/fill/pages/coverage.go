@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/recto-edge/recto/internal/extract/check/coverage"
-	"github.com/recto-edge/recto/internal/extract/core/value"
-	"github.com/recto-edge/recto/internal/extract/locate"
-	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/check/coverage"
+	"github.com/recto-edge/recto/node/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/locate"
+	"github.com/recto-edge/recto/node/extract/structure"
 )
 
 // This file passes a model's list to package coverage, which finds the rows that the list lacks.

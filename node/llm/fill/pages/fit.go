@@ -8,8 +8,8 @@ import (
 	"sync"
 	"unicode"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // This file compares properties with headings that are not their labels: similar words, and translations.

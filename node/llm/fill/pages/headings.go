@@ -7,11 +7,11 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/recto-edge/recto/internal/extract/core/measure"
-	"github.com/recto-edge/recto/internal/extract/core/value"
-	"github.com/recto-edge/recto/internal/extract/locate"
-	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/measure"
+	"github.com/recto-edge/recto/node/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/locate"
+	"github.com/recto-edge/recto/node/extract/structure"
 )
 
 // This file compares properties with the column headings and group headings of a table.

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/layout"
-	"github.com/recto-edge/recto/internal/extract/locate"
-	"github.com/recto-edge/recto/internal/extract/structure"
+	"github.com/recto-edge/recto/node/extract/core/layout"
+	"github.com/recto-edge/recto/node/extract/locate"
+	"github.com/recto-edge/recto/node/extract/structure"
 )
 
 // This file relates printed lines to the tables of package structure.

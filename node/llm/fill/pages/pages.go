@@ -6,12 +6,12 @@
 package pages
 
 import (
-	"github.com/recto-edge/recto/internal/extract/check/coverage"
-	"github.com/recto-edge/recto/internal/extract/core/layout"
-	"github.com/recto-edge/recto/internal/extract/core/value"
-	"github.com/recto-edge/recto/internal/extract/locate"
-	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/check/coverage"
+	"github.com/recto-edge/recto/node/extract/core/layout"
+	"github.com/recto-edge/recto/node/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/locate"
+	"github.com/recto-edge/recto/node/extract/structure"
 )
 
 // Citation is a value as a model transcribed it.

@@ -7,10 +7,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/locale"
-	"github.com/recto-edge/recto/internal/extract/core/value"
-	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/locale"
+	"github.com/recto-edge/recto/node/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/structure"
 )
 
 // This file decides whether a list asks for a row that it lacks. Unlike the other readers, a model may select rows.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
-	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/structure"
 )
 
 // This file handles the lists that select their rows by a number: "debits of 100 or more", "the first 5 rows".

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/recto-edge/recto/internal/extract/core/layout"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/layout"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // TableValidation is the result of cross-checking the located rows of a table against the page.

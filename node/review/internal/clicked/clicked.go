@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // Value is a canonical value, and the box around its words.

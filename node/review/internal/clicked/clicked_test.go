@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 func TestAt(t *testing.T) {

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // slashedAccount matches a domestic account number whose bank code follows a slash.
@@ -14,13 +14,13 @@ var slashedAccount = regexp.MustCompile(`^[\d -]+/ ?\d{4}$`)
 
 // parseAccounts returns the bank accounts in r and flags invalid ones. If the row has a current IBAN, accounts in
 // older formats are dropped.
-func (t *rowImporter) parseAccounts(r row) []site.Account {
-	var out []site.Account
+func (t *rowImporter) parseAccounts(r row) []masterdata.Account {
+	var out []masterdata.Account
 	for _, k := range slices.Concat(t.at[Account], t.at[Former]) {
 		if k >= len(r.cells) || r.cells[k] == "" {
 			continue
 		}
-		a := site.Account{From: site.FromList, Trusted: true}
+		a := masterdata.Account{From: masterdata.FromList, Trusted: true}
 		a.Former, a.ValidUntil = t.expiry(r, k)
 		switch text := r.struck[k]; {
 		case text.struck == "":
@@ -31,14 +31,14 @@ func (t *rowImporter) parseAccounts(r row) []site.Account {
 			out = t.appendStruckAccounts(t.appendAccounts(out, r, k, text.kept, a), r, k, text.struck, a)
 		}
 	}
-	if slices.ContainsFunc(out, func(a site.Account) bool { return !a.Former && value.IsValidIBAN(a.Number) }) {
-		out = slices.DeleteFunc(out, func(a site.Account) bool { return !value.IsValidIBAN(a.Number) })
+	if slices.ContainsFunc(out, func(a masterdata.Account) bool { return !a.Former && value.IsValidIBAN(a.Number) }) {
+		out = slices.DeleteFunc(out, func(a masterdata.Account) bool { return !value.IsValidIBAN(a.Number) })
 	}
 	return out
 }
 
 // appendStruckAccounts is like appendAccounts, but appends former accounts, and reports them.
-func (t *rowImporter) appendStruckAccounts(out []site.Account, r row, k int, text string, a site.Account) []site.Account {
+func (t *rowImporter) appendStruckAccounts(out []masterdata.Account, r row, k int, text string, a masterdata.Account) []masterdata.Account {
 	a.Former = true
 	all := t.appendAccounts(out, r, k, text, a)
 	for _, struck := range all[len(out):] {
@@ -48,7 +48,7 @@ func (t *rowImporter) appendStruckAccounts(out []site.Account, r row, k int, tex
 }
 
 // appendAccounts appends a copy of a for each account in text, which is in column k of row r, and flags invalid accounts.
-func (t *rowImporter) appendAccounts(out []site.Account, r row, k int, text string, a site.Account) []site.Account {
+func (t *rowImporter) appendAccounts(out []masterdata.Account, r row, k int, text string, a masterdata.Account) []masterdata.Account {
 	parts := []string{text}
 	if !slashedAccount.MatchString(text) {
 		parts = strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune(",;|/", r) })
@@ -59,9 +59,9 @@ func (t *rowImporter) appendAccounts(out []site.Account, r row, k int, text stri
 			out = append(out, a)
 		case truncatedNumber.MatchString(strings.TrimSpace(v)):
 			t.flagValue(r, v, Cut)
-		case site.LooksLikeIBAN(a.Number):
+		case masterdata.LooksLikeIBAN(a.Number):
 			t.flagValue(r, v, BadAccount)
-		case len(a.Number) > site.MaxText:
+		case len(a.Number) > masterdata.MaxText:
 			t.flagValue(r, abbreviate(v), TooLong)
 		case isLongNumber(v):
 			if !slashedAccount.MatchString(v) {
@@ -92,10 +92,10 @@ const endOfTime = "2999"
 
 // addAccounts adds bank accounts to the imported supplier at the given index, skipping duplicates. It also
 // remembers that supplier, so that a following row with only an account is added to the same supplier.
-func (t *rowImporter) addAccounts(index int, accounts []site.Account) {
+func (t *rowImporter) addAccounts(index int, accounts []masterdata.Account) {
 	s := &t.Suppliers[index]
 	if t.merged[index] == nil {
-		t.merged[index] = map[site.Account]bool{}
+		t.merged[index] = map[masterdata.Account]bool{}
 		for _, a := range s.Accounts {
 			t.merged[index][a] = true
 		}

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // dateFormat describes how a table writes its dates.
@@ -33,7 +33,7 @@ func (t *rowImporter) detectDateFormat(x table, c columns, rows []row) dateForma
 	}
 	monthFirst, ok := order.MonthFirst()
 	if own := t.ours.DefaultConventions(nil); !ok && len(own) > 0 {
-		monthFirst = own[0].Dates == site.MonthFirst
+		monthFirst = own[0].Dates == masterdata.MonthFirst
 	}
 	return dateFormat{uses1904: x.uses1904, monthFirst: monthFirst, guessed: !ok}
 }

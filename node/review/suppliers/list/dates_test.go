@@ -3,16 +3,16 @@ package list_test
 import (
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/review/suppliers/list"
 )
 
 func TestDateOrderOfAColumn(t *testing.T) {
 	t.Parallel()
-	american := []site.Company{{Identity: site.Identity{Name: "Elm Inc.", Country: "US"}}}
+	american := []masterdata.Company{{Identity: masterdata.Identity{Name: "Elm Inc.", Country: "US"}}}
 	for name, c := range map[string]struct {
 		other   string
-		ours    []site.Company
+		ours    []masterdata.Company
 		want    string
 		flagged bool
 	}{

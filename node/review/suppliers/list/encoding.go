@@ -6,7 +6,7 @@ import (
 
 	"golang.org/x/text/encoding/charmap"
 
-	"github.com/recto-edge/recto/internal/extract/read/textfile"
+	"github.com/recto-edge/recto/node/extract/read/textfile"
 )
 
 // decodeText converts the contents b of a text file to UTF-8. name is the encoding that it detected, such as

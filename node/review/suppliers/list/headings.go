@@ -9,7 +9,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // headingsFile holds the vocabulary of supplier lists in the supported languages:

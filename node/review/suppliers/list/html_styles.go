@@ -7,7 +7,7 @@ import (
 	"golang.org/x/net/html"
 	"golang.org/x/net/html/atom"
 
-	"github.com/recto-edge/recto/internal/extract/read/office/cascade"
+	"github.com/recto-edge/recto/node/extract/read/office/cascade"
 )
 
 // maxOpenElements limits the depth to which htmlStyles follows unclosed elements.

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // rowImporter converts table rows into suppliers and adds them to a Report.
@@ -19,12 +19,12 @@ type rowImporter struct {
 	sheet string
 	dates dateFormat // of the current table
 	// ours holds the organisation's own companies, whose rows are skipped.
-	ours     *site.MasterData
+	ours     *masterdata.MasterData
 	byNumber map[string]int // maps a supplier number to its index in Suppliers
 	earlier  int            // number of suppliers from previous sheets
 	last     int            // supplier index of the previous row, or -1
 
-	merged map[int]map[site.Account]bool // accounts of the suppliers that have several rows, by index
+	merged map[int]map[masterdata.Account]bool // accounts of the suppliers that have several rows, by index
 
 	statuses []*statusColumn // of the current table
 	tally    statusTally
@@ -52,9 +52,9 @@ func (t *rowImporter) skipRow(r row, text string, reason Reason) {
 	t.Skipped = append(t.Skipped, Skip{t.sheet, r.line, clipValue(text), reason})
 }
 
-// clipValue abbreviates v for the report if it is longer than site.MaxText.
+// clipValue abbreviates v for the report if it is longer than masterdata.MaxText.
 func clipValue(v string) string {
-	if len(v) > site.MaxText {
+	if len(v) > masterdata.MaxText {
 		return abbreviate(v)
 	}
 	return v
@@ -101,11 +101,11 @@ func (t *rowImporter) importTable(sheet string, c columns, rows []row) {
 func (t *rowImporter) dropLongValues(r row) {
 	const accountsPerCell = 10
 	for k, cell := range r.cells {
-		if len(cell) <= site.MaxText {
+		if len(cell) <= masterdata.MaxText {
 			continue
 		}
 		for field, columns := range t.at {
-			limit := site.MaxText
+			limit := masterdata.MaxText
 			if field == Account || field == Former {
 				limit *= accountsPerCell
 			}
@@ -163,7 +163,7 @@ func (c columns) companyName(r row) string {
 		return cmp.Or(name, rest)
 	}
 	open := strings.ContainsAny(name[len(name)-1:], "&+-,") || strings.HasPrefix(rest, "&")
-	if full := name + " " + rest; (open || site.HasLegalForm(full) && (!site.HasLegalForm(name) || site.NameKey(full) == site.NameKey(name))) && utf8.RuneCountInString(full) <= site.MaxText {
+	if full := name + " " + rest; (open || masterdata.HasLegalForm(full) && (!masterdata.HasLegalForm(name) || masterdata.NameKey(full) == masterdata.NameKey(name))) && utf8.RuneCountInString(full) <= masterdata.MaxText {
 		return full
 	}
 	return name
@@ -182,7 +182,7 @@ func (t *rowImporter) importRow(r row, name string) {
 	accounts := t.parseAccounts(r)
 	k, seen := t.byNumber[number]
 	switch {
-	case number != "" && seen && (name == "" || k < t.earlier || site.SameName(name, t.Suppliers[k].Name)):
+	case number != "" && seen && (name == "" || k < t.earlier || masterdata.SameName(name, t.Suppliers[k].Name)):
 		t.continueSupplier(k, r, accounts)
 		return
 	case name == "" && number == "" && len(accounts) > 0 && t.last >= 0: // a row that only adds an account
@@ -198,7 +198,7 @@ func (t *rowImporter) importRow(r row, name string) {
 	case number != "" && seen:
 		t.flagValue(r, number, Twice)
 	}
-	s := site.Supplier{Number: number, Accounts: accounts, DaysToPay: parsePaymentDays(t.fieldValue(r, Days))}
+	s := masterdata.Supplier{Number: number, Accounts: accounts, DaysToPay: parsePaymentDays(t.fieldValue(r, Days))}
 	s.Name, s.Street, s.Town, s.Country = name, t.fieldValue(r, Street), t.fieldValue(r, Town), country
 	if short := t.companyName(r); short != "" && short != name {
 		s.Also = []string{short}
@@ -224,7 +224,7 @@ func (t *rowImporter) importRow(r row, name string) {
 }
 
 // continueSupplier adds the accounts and the block in row r to the imported supplier at the given index.
-func (t *rowImporter) continueSupplier(index int, r row, accounts []site.Account) {
+func (t *rowImporter) continueSupplier(index int, r row, accounts []masterdata.Account) {
 	t.addAccounts(index, accounts)
 	if blocked := t.blocked(r, true); blocked != nil && !t.Suppliers[index].IsBlocked() {
 		t.Suppliers[index].Blocked = blocked

@@ -12,8 +12,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 )
 
 // Size limits of a supplier list.
@@ -25,7 +25,7 @@ const (
 
 // Options configures Read.
 type Options struct {
-	Ours []site.Company // the organisation's own companies; their rows are skipped
+	Ours []masterdata.Company // the organisation's own companies; their rows are skipped
 	// Columns selects columns of the first table that names suppliers.
 	Columns doc.ColumnSelection
 	// Statuses holds the meanings that a user has stated for this list, by the keys of the statuses. Remembered holds the
@@ -35,12 +35,12 @@ type Options struct {
 
 // Report is the result of reading a supplier list.
 type Report struct {
-	Suppliers []site.Supplier `json:"suppliers"`
-	Encoding  string          `json:"encoding,omitempty"` // of a text file: utf-8, windows-1252 …
-	Rows      int             `json:"rows"`               // non-empty rows, without headings
-	Columns   []Column        `json:"columns"`            // Field is Nothing for those that were not used
-	Skipped   []Skip          `json:"skipped,omitempty"`  // rows that are not suppliers
-	Doubts    []Skip          `json:"doubts,omitempty"`   // supplier values that were dropped or look wrong
+	Suppliers []masterdata.Supplier `json:"suppliers"`
+	Encoding  string                `json:"encoding,omitempty"` // of a text file: utf-8, windows-1252 …
+	Rows      int                   `json:"rows"`               // non-empty rows, without headings
+	Columns   []Column              `json:"columns"`            // Field is Nothing for those that were not used
+	Skipped   []Skip                `json:"skipped,omitempty"`  // rows that are not suppliers
+	Doubts    []Skip                `json:"doubts,omitempty"`   // supplier values that were dropped or look wrong
 	// Choices lists the fields that several columns of the first table of suppliers could hold.
 	Choices []doc.ColumnChoice `json:"choices,omitempty"`
 	// Statuses lists the most frequent statuses, and MoreStatuses counts the others.
@@ -70,7 +70,7 @@ type Skip struct {
 // Read parses the supplier list in b. The file name is used only in messages. Errors have the code Invalid or
 // TooLarge and explain what to do.
 func Read(name string, b []byte, o Options) (Report, error) {
-	out := Report{Suppliers: []site.Supplier{}, Columns: []Column{}, Answers: map[string]doc.StatusMeaning{}}
+	out := Report{Suppliers: []masterdata.Supplier{}, Columns: []Column{}, Answers: map[string]doc.StatusMeaning{}}
 	if len(b) > MaxBytes {
 		return out, doc.Errorf(doc.TooLarge, "%s is %d MB: the limit for a supplier list is %d MB", name, len(b)>>20, MaxBytes>>20)
 	}
@@ -78,7 +78,7 @@ func Read(name string, b []byte, o Options) (Report, error) {
 	if err != nil {
 		return out, err
 	}
-	t := &rowImporter{Report: &out, ours: site.New(o.Ours, nil), byNumber: map[string]int{}, last: -1, merged: map[int]map[site.Account]bool{}}
+	t := &rowImporter{Report: &out, ours: masterdata.New(o.Ours, nil), byNumber: map[string]int{}, last: -1, merged: map[int]map[masterdata.Account]bool{}}
 	t.tally = newStatusTally(o)
 	for _, x := range tables {
 		c, rows, ok := detectColumns(x)

@@ -15,9 +15,9 @@ import (
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/unicode/norm"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/value"
 	"github.com/recto-edge/recto/node/review/suppliers/list"
 )
 
@@ -35,7 +35,7 @@ type expected struct {
 	}
 }
 
-func read(t *testing.T, name string, b []byte, ours ...site.Company) list.Report {
+func read(t *testing.T, name string, b []byte, ours ...masterdata.Company) list.Report {
 	t.Helper()
 	r, err := list.Read(name, b, list.Options{Ours: ours})
 	if err != nil {
@@ -54,7 +54,7 @@ func TestListsOfPrograms(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	us := site.Company{Identity: site.Identity{Name: want.Ours[0].Name, VAT: []string{want.Ours[0].VAT}}, Accounts: want.Ours[0].IBANs}
+	us := masterdata.Company{Identity: masterdata.Identity{Name: want.Ours[0].Name, VAT: []string{want.Ours[0].VAT}}, Accounts: want.Ours[0].IBANs}
 	files, err := filepath.Glob("testdata/[1-8]-*")
 	if err != nil || len(files) != 8 {
 		t.Fatal(files, err)
@@ -71,7 +71,7 @@ func TestListsOfPrograms(t *testing.T) {
 			t.Errorf("%s: %d suppliers, want %d; skipped %v, doubts %v", file, len(r.Suppliers), len(want.Suppliers), r.Skipped, r.Doubts)
 		}
 		for _, w := range want.Suppliers {
-			i := slices.IndexFunc(r.Suppliers, func(s site.Supplier) bool { return s.Name == w.Name })
+			i := slices.IndexFunc(r.Suppliers, func(s masterdata.Supplier) bool { return s.Name == w.Name })
 			if i < 0 {
 				t.Errorf("%s: %s is missing", file, w.Name)
 				continue
@@ -252,11 +252,11 @@ func TestFiftyThousandSuppliers(t *testing.T) {
 		fmt.Fprintf(&b, "%d;Lieferant %d GmbH;Weg %d;%05d;Kiel;Deutschland;+49 431 %07d;info@l%d.example;;%d\n", 700000+i, i, i, 10000+i, 1000000+i, i, 1000000000+i)
 	}
 	r := read(t, "x.csv", []byte(b.String()))
-	s := site.New(nil, r.Suppliers)
+	s := masterdata.New(nil, r.Suppliers)
 	if len(r.Suppliers) != n {
 		t.Errorf("got %d suppliers, want %d", len(r.Suppliers), n)
 	}
-	if got := s.Sender([]site.Identifier{{Kind: site.ByPhone, Value: "0431 1000007"}, {Kind: site.ByDomain, Value: "www.l7.example"}}); got.Supplier == nil || got.Number != "700007" || !got.Proven {
+	if got := s.Sender([]masterdata.Identifier{{Kind: masterdata.ByPhone, Value: "0431 1000007"}, {Kind: masterdata.ByDomain, Value: "www.l7.example"}}); got.Supplier == nil || got.Number != "700007" || !got.Proven {
 		t.Errorf("%+v", got)
 	}
 }

@@ -10,10 +10,10 @@ import (
 	"io/fs"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
-	"github.com/recto-edge/recto/internal/extract/read/markup"
-	"github.com/recto-edge/recto/internal/extract/read/office"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/read/markup"
+	"github.com/recto-edge/recto/node/extract/read/office"
 )
 
 // odsStyles holds the styles of an OpenDocument spreadsheet, and those of the columns of its current sheet. A style is

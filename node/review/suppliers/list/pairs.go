@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // resolveDependencies corrects the mapping of columns to supplier fields where one column's meaning depends on
@@ -25,7 +25,7 @@ func (c *columns) resolveDependencies(body []row) {
 		c.noteAmbiguity(body, c.at[Number][0], candidates, AmbiguousNumber, strings.EqualFold)
 	}
 	if at := slices.IndexFunc(c.at[Name], func(k int) bool { return len(sampleColumn(body, k)) > 0 }); at >= 0 && len(c.at[Legal]) == 0 {
-		c.noteAmbiguity(body, c.at[Name][at], c.at[Name], AmbiguousName, site.SameName)
+		c.noteAmbiguity(body, c.at[Name][at], c.at[Name], AmbiguousName, masterdata.SameName)
 	}
 	if len(c.at[Name])+len(c.at[Legal]) == 0 {
 		c.at[Name], c.at[NameRest] = c.at[NameRest], nil

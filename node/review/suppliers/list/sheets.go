@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/recto-edge/recto/internal/extract/read/office"
+	"github.com/recto-edge/recto/node/extract/read/office"
 )
 
 // sheetSet collects the rows of a workbook of any format and enforces the size limits.

@@ -9,9 +9,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // Only a status that is known to mean "active" lifts a block. Any status that is not understood blocks its supplier,
@@ -187,7 +187,7 @@ func (t *rowImporter) countStatus(r row, c *statusColumn, cell string) doc.Statu
 
 // interpretEndOfBlock returns the meaning of the last day of a block. An unreadable date blocks the supplier.
 func (t *rowImporter) interpretEndOfBlock(r row, cell string) doc.StatusMeaning {
-	if date, ok := t.readDate(r, cell); !ok || date >= site.Today() {
+	if date, ok := t.readDate(r, cell); !ok || date >= masterdata.Today() {
 		return doc.MeaningBlocked
 	}
 	return doc.MeaningActive

@@ -6,18 +6,18 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/review/suppliers/list"
 )
 
 // summary writes suppliers as "number name accounts", with the last four characters of each IBAN.
-func summary(all []site.Supplier) string {
+func summary(all []masterdata.Supplier) string {
 	var out []string
 	for _, s := range all {
 		line := s.Number + " " + s.Name
 		for _, a := range s.Accounts {
-			if site.LooksLikeIBAN(a.Number) {
+			if masterdata.LooksLikeIBAN(a.Number) {
 				a.Number = a.Number[len(a.Number)-4:]
 			}
 			if line += " " + a.Number; a.Former {

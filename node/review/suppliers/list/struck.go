@@ -3,7 +3,7 @@ package list
 import (
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // struckCell is the text of a cell that is struck out in whole or in part.

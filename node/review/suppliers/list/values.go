@@ -7,15 +7,15 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/recto-edge/recto/internal/extract/core/locale"
-	"github.com/recto-edge/recto/internal/extract/core/site"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/locale"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // addIdentifiers adds the VAT, tax and telephone numbers and the domains in r to s, and infers a missing country
 // from them.
-func (t *rowImporter) addIdentifiers(r row, s *site.Supplier) {
+func (t *rowImporter) addIdentifiers(r row, s *masterdata.Supplier) {
 	vatPrefix := t.fieldValue(r, VATLand)
 	for _, v := range t.fieldValues(r, VAT) {
 		number, ok := canonicalVAT(v, vatPrefix, s.Country)
@@ -42,7 +42,7 @@ func (t *rowImporter) addIdentifiers(r row, s *site.Supplier) {
 		}
 	}
 	for _, v := range append(t.fieldValues(r, Web), t.fieldValues(r, Mail)...) {
-		if d := site.DomainOf(v); d != "" && !slices.Contains(s.Domains, d) {
+		if d := masterdata.DomainOf(v); d != "" && !slices.Contains(s.Domains, d) {
 			s.Domains = append(s.Domains, d)
 		}
 	}
@@ -70,7 +70,7 @@ func canonicalVAT(v, prefix, country string) (string, bool) {
 // parseCountry returns the country code in r. It flags an unknown country in the report.
 func (t *rowImporter) parseCountry(r row) string {
 	cell := t.fieldValue(r, Country)
-	code, ok := site.CanonicalCountry(cell)
+	code, ok := masterdata.CanonicalCountry(cell)
 	if cell != "" && !ok {
 		t.flagValue(r, cell, BadCountry)
 	}

@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/read/office"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/read/office"
 )
 
 // parseWorkbook returns a table for each visible, non-empty sheet of an .xlsx or .ods workbook.

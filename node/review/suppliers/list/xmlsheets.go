@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/read/markup"
-	"github.com/recto-edge/recto/internal/extract/read/office"
+	"github.com/recto-edge/recto/node/extract/read/markup"
+	"github.com/recto-edge/recto/node/extract/read/office"
 )
 
 // maxSheetRows bounds the row numbers and repeat counts in a sheet, so that their sums cannot overflow.

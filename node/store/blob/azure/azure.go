@@ -20,10 +20,10 @@ import (
 	"github.com/Azure/azure-sdk-for-go/sdk/storage/azblob/container"
 
 	"github.com/recto-edge/recto/embedded/durable"
-	"github.com/recto-edge/recto/internal/azureclient"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/sys/azureclient"
 )
 
 // Config holds the address of a container and the credentials for it.

@@ -15,7 +15,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // Limits of a revision, in bytes.
@@ -31,7 +31,7 @@ func IsCompressed(body []byte) bool { return bytes.HasPrefix(body, []byte(compre
 
 // Encode returns the stored form of r, which exceeds MaxEncoded if r is too large to store.
 func Encode(r doc.Record) ([]byte, error) {
-	plain, err := json.Marshal(sight.RestoreLegacyText(r))
+	plain, err := json.Marshal(accessscope.RestoreLegacyText(r))
 	if err != nil || len(plain) <= MaxEncoded || len(plain) > maxDecoded {
 		return plain, err
 	}
@@ -70,7 +70,7 @@ func Decode(body []byte) (r doc.Record, err error) {
 		}
 	}
 	err = json.Unmarshal(body, &r)
-	return sight.HideLegacyText(r), err
+	return accessscope.HideLegacyText(r), err
 }
 
 func decompress(body []byte) ([]byte, error) {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 func TestDecodeHidesTheTextOfOtherDocuments(t *testing.T) {
@@ -25,7 +25,7 @@ func TestDecodeHidesTheTextOfOtherDocuments(t *testing.T) {
 	if stored, _ := Encode(r); !strings.Contains(string(stored), `"former":"hidden 3"`) {
 		t.Errorf("a copy of the revision has lost its text: %s", stored)
 	}
-	*r.Result = sight.WithoutFormerText(*r.Result)
+	*r.Result = accessscope.WithoutFormerText(*r.Result)
 	if stored, _ := Encode(r); strings.Contains(string(stored), "hidden") {
 		t.Errorf("the next revision is stored as %s", stored)
 	}

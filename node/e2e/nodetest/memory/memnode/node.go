@@ -15,20 +15,20 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/e2e/nodetest/memory"
 	"github.com/recto-edge/recto/node/export"
-	"github.com/recto-edge/recto/node/internal/outcome"
+	"github.com/recto-edge/recto/node/extract/jsonschema"
 	"github.com/recto-edge/recto/node/learn"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/service"
 	"github.com/recto-edge/recto/node/reader"
+	"github.com/recto-edge/recto/node/result"
 	"github.com/recto-edge/recto/node/review/suppliers"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/cache"
 	"github.com/recto-edge/recto/node/store/index"
 	"github.com/recto-edge/recto/node/worker"
 )
@@ -124,7 +124,7 @@ func (n *Node) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
 		return r, err
 	}
 	all, err := n.Types.List(ctx)
-	return outcome.Of(all, r, false), err
+	return result.Of(all, r, false), err
 }
 
 // Words returns the text of a document's page, counted from 1.

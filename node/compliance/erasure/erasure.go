@@ -1,0 +1,155 @@
+// Package erasure describes what an erasure leaves behind: the other documents that contain the same pages, and
+// its duplicates, as far as the caller may see them, and whether they can be erased too. It erases nothing, so each
+// of those documents passes the checks of its own erasure.
+package erasure
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
+	"github.com/recto-edge/recto/node/store/lineage"
+)
+
+// lookupTimeout keeps a stalled archive from delaying an erasure.
+const lookupTimeout = 8 * time.Second
+
+// Previewer previews erasures.
+type Previewer struct {
+	Records lineage.Records
+	// FindDuplicates returns the documents of a type that have the same number, or the same date and total.
+	FindDuplicates func(docType string, f doc.Facts) ([]doc.Summary, error)
+	// NewCheck returns a function that returns a Conflict if a legal hold or a retention period forbids erasing a document.
+	NewCheck func(context.Context) (func(context.Context, doc.Record) error, error)
+	// Pending returns the erasures that await a second person.
+	Pending func(ctx context.Context) []doc.ErasureRequest
+}
+
+func (p Previewer) relatives(ctx context.Context, ids ...doc.ID) ([]lineage.Relative, error) {
+	ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
+	defer cancel()
+	return lineage.Relatives(ctx, p.Records, ids...)
+}
+
+// Preview describes the erasure of the documents ids, which may be erased already. Blocked is that of the first
+// document that has a reason. Errors: NotFound, Unavailable.
+func (p Previewer) Preview(ctx context.Context, ids ...doc.ID) (doc.ErasurePreview, error) {
+	check, err := p.NewCheck(ctx)
+	if refusal := asRefusal(err); refusal != nil { // all erasure is suspended
+		check, err = func(context.Context, doc.Record) error { return refusal }, nil
+	}
+	if err != nil {
+		return doc.ErasurePreview{}, err
+	}
+	return p.describe(ctx, ids, check)
+}
+
+// ListRelated is like Preview, but does not check whether any document is protected.
+func (p Previewer) ListRelated(ctx context.Context, ids ...doc.ID) (doc.ErasurePreview, error) {
+	return p.describe(ctx, ids, func(context.Context, doc.Record) error { return nil })
+}
+
+// describe implements Preview with the given check of a document's protection.
+func (p Previewer) describe(ctx context.Context, ids []doc.ID, check func(context.Context, doc.Record) error) (doc.ErasurePreview, error) {
+	blocked := func(r doc.Record) (*doc.Error, error) {
+		err := check(ctx, r)
+		if refusal := asRefusal(err); refusal != nil {
+			return refusal, nil
+		}
+		return nil, err
+	}
+	out, depths, ownDepth := doc.ErasurePreview{SharesPagesWith: []doc.RelatedDocument{}}, newDepths(p.Records.Get), 0
+	var affected []doc.Record
+	for _, id := range ids {
+		r, err := p.Records.Get(ctx, id)
+		if err == nil && out.Blocked == nil && !lifecycle.IsErased(r) {
+			out.Blocked, err = blocked(r)
+		}
+		if err != nil {
+			return out, err
+		}
+		affected, ownDepth = append(affected, r), max(ownDepth, depths.of(ctx, id))
+	}
+	relatives, err := p.relatives(ctx, ids...)
+	if err != nil {
+		return out, err
+	}
+	slices.SortStableFunc(relatives, func(a, b lineage.Relative) int { return depths.of(ctx, b.ID) - depths.of(ctx, a.ID) })
+	for _, relative := range relatives {
+		affected = append(affected, relative.Record)
+	}
+	duplicates, err := p.findDuplicates(accessscope.Unrestricted(ctx), affected)
+	if err != nil || len(relatives)+len(duplicates) == 0 {
+		return out, err
+	}
+	requestedBy := map[doc.ID]string{}
+	for _, request := range p.Pending(ctx) {
+		requestedBy[request.Document] = request.By
+	}
+	for i, other := range slices.Concat(relatives, duplicates) {
+		r, err := p.Records.Get(ctx, other.ID) // in the caller's access scope, which may mask the name
+		if doc.CodeOf(err) == doc.NotFound {
+			out.SharesPagesWithHidden++
+			continue
+		}
+		related := doc.RelatedDocument{
+			ID: r.ID, Name: r.Name, State: r.State, Role: lifecycle.RoleOf(r), Replaced: lifecycle.IsReplaced(r), OtherPages: other.OtherPages,
+			RequestedBy: requestedBy[r.ID],
+		}
+		if err == nil {
+			related.Blocked, err = blocked(r)
+		}
+		if err != nil {
+			return out, err
+		}
+		if i < len(relatives) {
+			related.EraseFirst = depths.of(ctx, r.ID) > ownDepth
+			out.SharesPagesWith = append(out.SharesPagesWith, related)
+		} else {
+			out.Duplicates = append(out.Duplicates, related)
+		}
+	}
+	return out, nil
+}
+
+// asRefusal returns err if it is a reason why a document must not be erased, and otherwise nil.
+func asRefusal(err error) *doc.Error {
+	if refusal, ok := errors.AsType[*doc.Error](err); ok && refusal.Code == doc.Conflict {
+		return refusal
+	}
+	return nil
+}
+
+// SortContainersFirst sorts ids so that each e-mail, archive or batch precedes the documents within it. In any other
+// order, a caller with a limited access scope would lose access to the container before erasing it.
+func SortContainersFirst(ctx context.Context, get func(context.Context, doc.ID) (doc.Record, error), ids []doc.ID) {
+	depths := newDepths(get)
+	slices.SortStableFunc(ids, func(a, b doc.ID) int { return depths.of(ctx, b) - depths.of(ctx, a) })
+}
+
+// depths caches how many levels of documents are nested in a document.
+type depths struct {
+	get   func(context.Context, doc.ID) (doc.Record, error)
+	known map[doc.ID]int
+}
+
+func newDepths(get func(context.Context, doc.ID) (doc.Record, error)) depths {
+	return depths{get, map[doc.ID]int{}}
+}
+
+// of returns the depth of a document. A document that cannot be read has depth 0; erasing it reports the error.
+func (d depths) of(ctx context.Context, id doc.ID) int {
+	if _, ok := d.known[id]; !ok {
+		d.known[id] = 0
+		r, _ := d.get(accessscope.Unrestricted(ctx), id)
+		for _, child := range r.Children {
+			depth := d.of(ctx, child) + 1
+			d.known[id] = max(d.known[id], depth)
+		}
+	}
+	return d.known[id]
+}

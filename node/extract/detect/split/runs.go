@@ -1,0 +1,123 @@
+package split
+
+import (
+	"cmp"
+	"slices"
+	"sync"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/structure/pagenumber"
+	"github.com/recto-edge/recto/node/extract/structure/pageroles"
+)
+
+// run is the pages between two separators. It holds several documents if a separator was forgotten.
+type run struct {
+	Document
+	account pageroles.Account // of the whole file
+}
+
+// findRuns divides a file at its separators. Pages without content form no run of their own.
+func findRuns(account pageroles.Account) (runs []run) {
+	current := run{Document{Confidence: 1}, account}
+	flush := func() {
+		switch last := len(runs) - 1; {
+		case len(current.Pages) == 0:
+			return
+		case last >= 0 && !current.hasContent():
+			runs[last].Pages = append(runs[last].Pages, current.Pages...)
+		case last >= 0 && !runs[last].hasContent():
+			current.Pages = append(runs[last].Pages, current.Pages...)
+			runs[last] = current
+		default:
+			runs = append(runs, current)
+		}
+		current = run{Document{Confidence: 1}, account}
+	}
+	for i := range account.Pages() {
+		if typ, ok := account.SeparatorCode(i); ok {
+			flush()
+			current.Type = cmp.Or(typ, current.Type)
+		}
+		if account.Role(i) != doc.PageSeparator {
+			current.Pages = append(current.Pages, i+1)
+		}
+	}
+	flush()
+	return runs
+}
+
+func (r run) hasContent() bool {
+	return slices.ContainsFunc(r.Pages, func(n int) bool { return r.account.Role(n-1) == doc.PageContent })
+}
+
+// textPages returns the numbers of the pages of r that are content and have words.
+func (r run) textPages() []int {
+	return slices.DeleteFunc(slices.Clone(r.Pages), func(n int) bool {
+		return r.account.Role(n-1) != doc.PageContent || len(r.account.Pages()[n-1].Words) == 0
+	})
+}
+
+// head returns the number of the first page of the first document in r.
+func (r run) head() int {
+	return r.Pages[0] + r.account.Slice(r.Pages[0]-1, r.Pages[len(r.Pages)-1]).Head()
+}
+
+// read returns the page of the file with the given number.
+func (r run) read(number int) printedPage {
+	p := r.account.Pages()[number-1]
+	return printedPage{number, newSide(p), identify(p), sync.OnceValue(func() letterhead { return readLetterhead(p) })}
+}
+
+// printedPages returns the pages of r between which a boundary may lie. The other side of a sheet stays with its front.
+func (r run) printedPages() (pages []printedPage) {
+	staysWith := func(p, front printedPage) bool {
+		return r.account.MayBeBack(p.number-1, front.number-1) && !p.showsOtherDocument(front)
+	}
+	for _, n := range r.textPages() {
+		p := r.read(n)
+		if last := len(pages) - 1; last < 0 || pages[last].number != n-1 || !staysWith(p, pages[last]) {
+			pages = append(pages, p)
+		}
+	}
+	if len(pages) > 1 && pages[1].number == r.head() && staysWith(pages[0], pages[1]) { // a sheet that was fed face down
+		return pages[1:]
+	}
+	return pages
+}
+
+// joinContinuations joins each run that is numbered as the continuation of the run before it to that run. Unless the page
+// also repeats the document's number, the separator stays in the document, and the plan proposes a boundary after it.
+// A complete invoice with another number needs no such question, because a print run may be numbered throughout.
+func (plan *Plan) joinContinuations(runs []run) (joined []run) {
+	for _, r := range runs {
+		if len(joined) == 0 || pagenumber.Read(r.account.Pages()[r.head()-1]).Number <= 1 {
+			joined = append(joined, r)
+			continue
+		}
+		previous, page := &joined[len(joined)-1], r.read(r.head())
+		before, ok := previous.lastPrintedPage()
+		if !ok || !page.mayContinueCount(before) || before.id.weigh(page.id, 0) >= SplitAt {
+			joined = append(joined, r)
+			continue
+		}
+		if !page.continuesCount(before) || !before.id.isCarriedBy(page.id) || before.id.isContradictedBy(page.id) {
+			for n := previous.Pages[len(previous.Pages)-1] + 1; n < r.Pages[0]; n++ {
+				previous.Pages = append(previous.Pages, n)
+			}
+			plan.Proposed = append(plan.Proposed, doc.Boundary{Page: page.number, Confidence: unsure})
+		}
+		previous.Pages = append(previous.Pages, r.Pages...)
+	}
+	return joined
+}
+
+// lastPrintedPage returns the last page of r that has text and is not the back of the page before it.
+func (r run) lastPrintedPage() (page printedPage, ok bool) {
+	numbers := r.textPages()
+	r.Pages = numbers[max(0, len(numbers)-2):]
+	if len(r.Pages) == 0 {
+		return page, false
+	}
+	pages := r.printedPages()
+	return pages[len(pages)-1], true
+}

@@ -1,0 +1,66 @@
+package derive
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/payment"
+)
+
+// The warnings of lastingHolds, and lastingWarnings, state facts about the file or the supplier that no review changes.
+var (
+	lastingHolds    = []doc.HoldCode{doc.HoldIncomplete, doc.HoldUnreliablePage, doc.HoldNewAccount, doc.HoldBlockedSupplier}
+	lastingWarnings = []doc.WarningCode{
+		doc.WarnEInvoiceTest, doc.WarnEInvoiceSpecial, doc.WarnEInvoiceUnauthorised, doc.WarnEInvoiceDiffers, doc.WarnEInvoiceSum,
+		doc.WarnMRZOtherPerson, doc.WarnStatementUnbalanced, doc.WarnStatementRunningBalance,
+		doc.WarnCellsUnreadable, doc.WarnTextOmitted, doc.WarnColumnsUnread, doc.WarnLLMRowsMerged,
+	}
+)
+
+// IsAnswered reports whether the warning w of r only asked a question, and reviewers have cleared all of its holds. An
+// approval counts only while r is done. The question about settlement needs a chosen method.
+func IsAnswered(r doc.Record, w doc.Warning) bool {
+	own, asks := w.Hold()
+	if !asks || slices.Contains(lastingHolds, own.Code) || slices.Contains(lastingWarnings, w.Code) ||
+		payment.IsSettlementQuestion(own) && !payment.IsMethodChosen(r.Result) {
+		return false
+	}
+	if r.State != doc.StateDone && r.Review != nil {
+		r.Review = new(*r.Review)
+		r.Review.Unapproved = true
+	}
+	hasSameCode := func(h doc.ReviewHold) bool { return h.Code == own.Code } // such a hold may stand for the warning
+	for _, concerns := range []func(doc.ReviewHold) bool{w.Raised, hasSameCode} {
+		if slices.ContainsFunc(r.Result.AllHolds(), concerns) {
+			return !slices.ContainsFunc(r.OpenHolds(), concerns)
+		}
+	}
+	return r.IsApproved() && own.IsClearedBy(doc.ClearedByApproval)
+}
+
+// withoutAnsweredWarnings returns r without the warnings whose questions reviewers have answered. Their holds stay.
+// A review of a release up to 0.14.0 keeps the warnings with which that release delivered the document.
+func withoutAnsweredWarnings(r doc.Record) doc.Record {
+	if r.Review == nil || r.Review.Verified == nil {
+		return r
+	}
+	return withoutWarnings(r, func(w doc.Warning) bool { return IsAnswered(r, w) })
+}
+
+// withoutCurrencyNote returns r without the warning that nothing is learned from an entered currency, which releases up to
+// 0.14.0 stored although the currency is learned.
+func withoutCurrencyNote(r doc.Record) doc.Record {
+	return withoutWarnings(r, func(w doc.Warning) bool {
+		f := r.Result.Field(w.Params["field"])
+		return w.Code == doc.WarnValueNotFound && f != nil && f.Type == doc.Currency
+	})
+}
+
+// withoutWarnings returns r without the warnings for which omits returns true. It does not modify r.
+func withoutWarnings(r doc.Record, omits func(doc.Warning) bool) doc.Record {
+	if kept := slices.DeleteFunc(slices.Clone(r.Result.AllWarnings()), omits); len(kept) < len(r.Result.Warnings) {
+		r.Result = new(*r.Result)
+		r.Result.SetWarnings(kept)
+	}
+	return r
+}

@@ -1,0 +1,213 @@
+// Package recheck finds the stored documents whose amounts are wrong in a way that exports have to work around, and the
+// invoices that fail the final check, so that an administrator can check what was paid and correct them.
+package recheck
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/export"
+	"github.com/recto-edge/recto/node/export/templates"
+	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/core/lookup"
+	"github.com/recto-edge/recto/node/extract/core/payment"
+	"github.com/recto-edge/recto/node/extract/core/totals"
+	"github.com/recto-edge/recto/node/extract/rules/validate"
+	"github.com/recto-edge/recto/node/result/booking"
+	"github.com/recto-edge/recto/node/result/derive"
+	"github.com/recto-edge/recto/node/review/suppliers"
+)
+
+// pageSize is the number of documents that one call of Find checks.
+const pageSize = 500
+
+// maxRereads is the number of files that one call of Find reads again, because their words are not cached.
+const maxRereads = 10
+
+// Finder checks the stored documents.
+type Finder struct {
+	// Documents must return the documents as they are stored, unlike export.Source.
+	Documents export.Documents
+	Types     export.Types
+	// Marks returns the export batches that contain a document.
+	Marks func(ctx context.Context, id doc.ID) ([]accounting.ExportMark, error)
+	// CachedWords returns the words of a document if this node has them, and Words reads them again.
+	CachedWords func(r doc.Record) (doc.Reading, bool)
+	Words       func(ctx context.Context, r doc.Record) (doc.Reading, error)
+	// EInvoice reads the e-invoice data of a document again.
+	EInvoice func(ctx context.Context, r doc.Record) ([]doc.Field, error)
+	// Joins returns the wrongly joined suppliers, regardless of the access scope. It may be nil.
+	Joins func(ctx context.Context) ([]suppliers.UnverifiedJoin, error)
+}
+
+// Find checks the next documents in the caller's access scope, in ID order, starting after the given ID. It skips a
+// rejected document unless a batch contains it.
+func (f Finder) Find(ctx context.Context, after doc.ID) (accounting.FaultPage, error) {
+	all, err := f.Types.List(ctx)
+	if err != nil {
+		return accounting.FaultPage{}, fmt.Errorf("list the document types: %w", err)
+	}
+	records, last, err := f.Documents.Select(ctx, doc.Query{}, after, pageSize)
+	if err != nil {
+		return accounting.FaultPage{}, err
+	}
+	page := accounting.FaultPage{Documents: []accounting.FaultyDocument{}, Next: string(last)}
+	if after == "" {
+		if page.Suppliers, err = f.findJoins(ctx); err != nil {
+			return accounting.FaultPage{}, fmt.Errorf("check the suppliers: %w", err)
+		}
+	}
+	invoiceType, _ := lookup.Type(all, doc.TypeBooked)
+	rereads := 0
+	for i, r := range records {
+		if rereads == maxRereads {
+			page.Next = string(records[i-1].ID)
+			break
+		}
+		failures, wasReread := f.checkAgainstPages(ctx, invoiceType, r)
+		if wasReread {
+			rereads++
+		}
+		faults := append(faultsOf(all, r), failures...)
+		if len(faults) == 0 {
+			continue
+		}
+		marks, err := f.Marks(ctx, r.ID)
+		if err != nil {
+			return accounting.FaultPage{}, fmt.Errorf("find the export batches of document %s: %w", r.ID, err)
+		}
+		if r.State != doc.StateFailed || len(marks) > 0 {
+			invoice := templates.Describe(derive.ForExport(all, r))
+			page.Documents = append(page.Documents, accounting.FaultyDocument{Invoice: invoice, State: string(r.State), Faults: faults, Exports: marks})
+		}
+	}
+	return page, nil
+}
+
+// findJoins returns the suppliers that were joined on an unverified number, if the caller may see all invoices.
+func (f Finder) findJoins(ctx context.Context) (found []accounting.JoinedSupplier, err error) {
+	if f.Joins == nil || !accessscope.FromContext(ctx).CoversType(doc.TypeBooked) {
+		return nil, nil
+	}
+	joins, err := f.Joins(ctx)
+	for _, j := range joins {
+		found = append(found, accounting.JoinedSupplier{
+			ID: j.SupplierID, Name: j.Supplier, OtherName: j.OtherName, Steps: j.Steps(),
+		})
+	}
+	return found, err
+}
+
+// checkAgainstPages returns the safeguards that r has missed, if r has the invoice type t. It leaves out failures
+// that the result already reports to its reviewer. wasReread reports that the file of r had to be read.
+func (f Finder) checkAgainstPages(ctx context.Context, t doc.Type, r doc.Record) (faults []accounting.Fault, wasReread bool) {
+	if r.Result == nil || r.Result.Type != t.Name {
+		return nil, false
+	}
+	var err error
+	words, isCached := f.CachedWords(r)
+	if wasReread = !isCached; wasReread {
+		words, err = f.Words(ctx, r)
+	}
+	if err == nil && lacksPaymentParts(r.Result) {
+		var data []doc.Field
+		data, err = f.EInvoice(ctx, r)
+		r, faults = withPaymentParts(r, data)
+		wasReread = true
+	}
+	if err != nil {
+		reason := "The pages could not be read, so check the amounts yourself: " + err.Error()
+		return []accounting.Fault{{Kind: accounting.Unchecked, Reason: reason}}, true
+	}
+	return append(faults, findMissedSafeguards(t, r, words.Pages)...), wasReread
+}
+
+// withoutOutdatedEvidence returns the result of r for the final check. Releases up to 0.13.0 recognised fewer names of
+// currencies, so their templates confirmed the supplier's usual currency despite a new note about another one. That
+// confirmation shows only that the currency is usual, which such a note overrules.
+func withoutOutdatedEvidence(r doc.Record) doc.Result {
+	result := *r.Result
+	result.Fields = slices.Clone(result.Fields)
+	f := result.Field(result.FactField("currency"))
+	if f != nil && payment.IsMissing(r) && (accept.Has(*f, accept.TemplateVouches) || accept.Has(*f, accept.Dismissed)) {
+		accept.Withdraw(f, accept.Proven)
+		accept.Record(f, accept.UsualCurrency)
+	}
+	return result
+}
+
+// faultsOf returns the faults of the stored revision r. all lists the document types.
+func faultsOf(all []doc.Type, r doc.Record) (faults []accounting.Fault) {
+	if r.Result == nil {
+		return nil
+	}
+	right := booking.NewInvoice(derive.ForExport(all, r).Result)
+	add := func(kind accounting.FaultKind, field, expected string) {
+		if stored := r.Result.Field(field); stored != nil && stored.Value != expected {
+			faults = append(faults, accounting.Fault{Kind: kind, Field: field, Stored: stored.Value, Expected: expected})
+		}
+	}
+	for _, f := range r.Result.Fields {
+		if derive.IsDerived(f) {
+			add(accounting.StaleValue, f.Name, right.Value(f.Name))
+		}
+	}
+	if totals.HasSupersededDue(right.Result) {
+		booked := booking.Of(right)
+		due := strings.TrimPrefix(booked.Format(booked.Due()), "-")
+		if strings.HasPrefix(right.Value("due_total"), "-") {
+			due = "-" + due
+		}
+		add(accounting.SupersededDue, "due_total", due)
+	}
+	if exported, ok := balancedAmount(r.Result); ok {
+		if now := payment.Proposed(right.Result).Amount; strings.TrimPrefix(now, "-") != strings.TrimPrefix(exported, "-") {
+			faults = append(faults, accounting.Fault{
+				Kind: accounting.FinalCheck, Field: totals.FieldDue, Stored: right.Value(totals.FieldDue),
+				Reason: fmt.Sprintf("Earlier exports had %s to pay, and exports now have %s. Check what was paid.", exported, now),
+			})
+		}
+	}
+	if derive.HasNegativeTax(right.Result) {
+		add(accounting.NegativeTax, right.FactField("tax"), booking.FormatCents(0))
+		add(accounting.NegativeTax, right.FactField("net"), right.Facts.Gross)
+	} else if impliesNegativeTax(right) {
+		add(accounting.NegativeTax, right.FactField("net"), right.Facts.Gross)
+	}
+	return faults
+}
+
+// balancedAmount returns the amount that release 0.13.0 exported for r, if that release invented a line to balance the
+// calculation: the last result, less the balance of earlier invoices.
+func balancedAmount(r *doc.Result) (amount string, isBalanced bool) {
+	var due, arrears int64
+	for _, l := range r.Totals {
+		switch cents, ok := doc.Cents(l.Amount); {
+		case !ok:
+			return "", false
+		case l.Role == doc.TotalResult:
+			due = cents
+		case l.Role == doc.TotalArrears:
+			arrears += cents
+		case l.Role == doc.TotalUnknown && l.Derived:
+			isBalanced = true
+		}
+	}
+	return booking.FormatCents(due - arrears), isBalanced && arrears != 0 && r.Payment == nil
+}
+
+// impliesNegativeTax reports whether v has no tax, and an accepted net total that exceeds its total without an
+// explanation. Earlier releases took the subtotal before a discount for the net total.
+func impliesNegativeTax(v booking.Invoice) bool {
+	net := v.FieldOrZero(v.FactField("net"))
+	if v.Facts.Tax != "" || !net.Accepted || net.Source == doc.FromPerson || net.Source == doc.FromXML {
+		return false
+	}
+	b := booking.Of(v)
+	return b.Problem == booking.TotalsDiffer && validate.ReducesAmount(b.Other, b.Total)
+}
