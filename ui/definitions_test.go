@@ -7,7 +7,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-func TestReasonsAndHoldsHaveTheirTexts(t *testing.T) {
+func TestFindingsHaveTheirTexts(t *testing.T) {
 	t.Parallel()
 	for _, language := range Languages {
 		m, err := readMessages(language)
@@ -15,7 +15,11 @@ func TestReasonsAndHoldsHaveTheirTexts(t *testing.T) {
 			t.Fatal(err)
 		}
 		for key, english := range definedMessages("en") {
-			if !strings.HasPrefix(key, "export_format.") && (m[key] == "" || (m[key] == english) != (language == "en")) {
+			if warning, ok := strings.CutPrefix(key, serverGroup); ok {
+				if language != "en" && m[shownGroup+warning] == "" {
+					t.Errorf("%s.server.json lacks %s for %q", language, shownGroup+warning, english)
+				}
+			} else if !strings.HasPrefix(key, "export_format.") && (m[key] == "" || (m[key] == english) != (language == "en")) {
 				t.Errorf("%s.reasons.json has %q for %s, which package doc defines as %q", language, m[key], key, english)
 			}
 		}

@@ -31,7 +31,8 @@ func TestWarningsNameNoCommandOrConfigurationKey(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, key := range []string{
-			"extract.recogniser_failed", "extract.script_remedy_setting", "llm.page_limit", "llm.pages_unread", "api.audit_log_cannot_written",
+			"warning.recogniser_failed", "extract.script_remedy_setting", "warning.llm_page_limit", "warning.llm_pages_unread",
+			"api.audit_log_cannot_written",
 		} {
 			if text := texts[shownGroup+key]; text == "" || forOperators.MatchString(text) {
 				t.Errorf("%s, %s: reviewers see %q", language, key, text)

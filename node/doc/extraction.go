@@ -66,16 +66,3 @@ type ExtractionProblem struct {
 	Pointer string `json:"pointer,omitempty"` // the JSON pointer of the value
 	Message string `json:"message"`
 }
-
-// Codes of an ExtractionProblem.
-const (
-	ProblemMissing     = "missing"           // a required value was not found
-	ProblemInvalid     = "invalid"           // a value breaks a constraint of the schema
-	ProblemNoModel     = "llm_not_asked"     // a language model is enabled, but received no request
-	ProblemFailedCheck = "failed_check"      // a table fails a check, such as its sum
-	ProblemMixed       = "several_documents" // the file holds more than one document
-	ProblemEmpty       = "empty"             // no value was found
-	ProblemUnknownType = "unknown_type"      // the type of a stored document is not available
-	ProblemFailed      = "failed"            // the latest processing of a stored document has failed
-	ProblemUnchecked   = "unchecked"         // the code of each entry in Extraction.Unchecked
-)

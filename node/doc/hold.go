@@ -5,8 +5,8 @@ import (
 	"strconv"
 )
 
-// ReviewHold is a reason to keep a document in review, whatever the confidence of its values. The table in
-// hold_specs.go states what clears each kind of hold. ReviewHold is unrelated to a [LegalHold].
+// ReviewHold is a reason to keep a document in review, whatever the confidence of its values. The table of
+// findings states what clears each kind of hold. ReviewHold is unrelated to a [LegalHold].
 type ReviewHold struct {
 	Code HoldCode `json:"code"`
 	// Field names the field that the hold is about, if any.
@@ -125,6 +125,9 @@ func (r *Result) DescribeHolds(describe func(h *ReviewHold)) {
 	for i := range r.Holds {
 		describe(&r.Holds[i])
 	}
+	if len(r.Holds) > 0 {
+		r.Flags = r.ControlReasons()
+	}
 }
 
 // ClearBySecondReader removes the holds for which settled returns true, and the warnings that raised them. It leaves
@@ -182,11 +185,7 @@ func (r *Result) ResetFinalCheck() {
 // ResetTableWarnings removes the warnings about omitted rows and cells of the named table, and their holds. Call it
 // when another reader replaces the table's rows, and call DeriveRoute afterwards.
 func (r *Result) ResetTableWarnings(table string) {
-	concernsTable := func(code WarningCode, field string) bool {
-		return field == table && slices.Contains([]WarningCode{
-			WarnRowsOmitted, WarnRowsSkipped, WarnCellsUnreadable, WarnTextOmitted, WarnRowsWithoutFigures, WarnColumnsUnread,
-		}, code)
-	}
+	concernsTable := func(code WarningCode, field string) bool { return field == table && code.Has(TraitTable) }
 	isStale := func(w Warning) bool { return concernsTable(w.Code, w.Params["field"]) }
 	if !slices.ContainsFunc(r.AllWarnings(), isStale) {
 		return

@@ -20,15 +20,22 @@ func (r *Result) DeriveRoute(t Type, labels map[string]string, answeredBy Route)
 
 // derive stores holds with the route and the flags that follow from them. route applies if no hold requires a review.
 func (r *Result) derive(holds []ReviewHold, route Route) {
-	r.Holds, r.Route, r.Flags = append([]ReviewHold{}, holds...), route, nil
-	for _, h := range holds {
-		if !h.Deferred {
-			r.Route = RouteReview
-		}
-		if reason := r.reasonFor(h); reason.Code.IsControl() {
-			r.Flags = append(r.Flags, reason)
+	r.Holds, r.Route = append([]ReviewHold{}, holds...), route
+	if slices.ContainsFunc(holds, func(h ReviewHold) bool { return !h.Deferred }) {
+		r.Route = RouteReview
+	}
+	r.Flags = r.ControlReasons()
+}
+
+// ControlReasons returns the payment controls that the holds of r yield, also those that a reviewer has acknowledged.
+// [Result.Flags] is a copy of them for outputs, on which no decision depends.
+func (r Result) ControlReasons() (reasons []ReviewReason) {
+	for _, h := range r.AllHolds() {
+		if h.Code.Reason().IsControl() {
+			reasons = append(reasons, r.reasonFor(h))
 		}
 	}
+	return reasons
 }
 
 // ReviewReasons returns why r needs a review before any reviewer has acted: its holds, and then its missing and
@@ -136,10 +143,10 @@ func (r Record) clearanceOf(h ReviewHold) Clearance {
 	if r.Result.asksForMethod(h) {
 		return r.Review.clearanceOfSettlement()
 	}
-	if spec.approval && r.IsApproved() {
+	if spec.clearedBy&byApproval != 0 && r.IsApproved() {
 		return ClearedByApproval
 	}
-	if _, entered := r.Review.Labels[h.Field]; spec.correction && entered {
+	if _, entered := r.Review.Labels[h.Field]; spec.clearedBy&byCorrection != 0 && entered {
 		return ClearedByCorrection
 	}
 	if f := r.Result.Field(h.Field); h.Code == HoldModelsDiffer && f != nil && f.Type == Table && f.Source == FromPerson {

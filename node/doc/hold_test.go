@@ -2,8 +2,6 @@ package doc
 
 import (
 	"encoding/json"
-	"os"
-	"regexp"
 	"slices"
 	"testing"
 )
@@ -22,45 +20,6 @@ func heldRecord(t *testing.T, holds ...ReviewHold) Record {
 		t.Fatalf("%s: %v", raw, err)
 	}
 	return stored
-}
-
-func TestEveryWarningDeclaresItsHold(t *testing.T) {
-	t.Parallel()
-	source, err := os.ReadFile("warning_codes.go")
-	if err != nil {
-		t.Fatal(err)
-	}
-	reportsLoss := regexp.MustCompile(`missing|not read|truncated|cut off`)
-	for _, m := range regexp.MustCompile(`WarningCode = "(\w+)"`).FindAllStringSubmatch(string(source), -1) {
-		spec := warningSpecs[WarningCode(m[1])]
-		if _, known := holdSpecs[spec.hold]; !known && spec.hold != noHold {
-			t.Errorf("the warning %s must declare a hold, or noHold", m[1])
-		}
-		isAcceptedLoss := WarningCode(m[1]) == WarnLLMReleased // an administrator has decided to go on without the model
-		if spec.hold == noHold && reportsLoss.MatchString(spec.format) && !isAcceptedLoss {
-			t.Errorf("the warning %s says that something is lost, but does not hold", m[1])
-		}
-	}
-}
-
-func TestEveryReasonHasAHold(t *testing.T) {
-	t.Parallel()
-	source, err := os.ReadFile("reason_specs.go")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, m := range regexp.MustCompile(`ReasonCode = "(\w+)"`).FindAllStringSubmatch(string(source), -1) {
-		reason := ReasonCode(m[1])
-		if spec := reason.spec(); spec.summary == "" || spec.meaning == "" || spec.resolvedBy == "" {
-			t.Errorf("the review reason %s has no complete row in the table of reasons", reason)
-		}
-		if reason == ReasonWarning || reason == ReasonLayoutChanged { // these stand for several holds, which results store
-			continue
-		}
-		if spec, known := holdSpecs[reason.Hold()]; !known || spec.reason != reason {
-			t.Errorf("the review reason %s has no row in the table of holds", reason)
-		}
-	}
 }
 
 func TestHolds_EndOnlyAsTheTableSays(t *testing.T) {

@@ -26,8 +26,8 @@ func (r Result) Notices() []Notice {
 			Text:         w.Text,
 			Asks:         hold != "" && hold.Reason() != ReasonApprovalRequired,
 			Question:     hold.Reason() == ReasonUncertainType || hold.Reason() == ReasonPossibleSplit,
-			Again:        w.Code.has(needsRescan),
-			NotifySender: w.Code.has(needsRescan | notifiesSender),
+			Again:        w.Code.Has(TraitRescan),
+			NotifySender: w.Code.Has(TraitRescan | TraitReply),
 			Code:         w.Code,
 		})
 	}

@@ -5,7 +5,6 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"maps"
 	"os"
 	"slices"
 	"strconv"
@@ -25,11 +24,7 @@ func TestReferenceCodes(t *testing.T) {
 	}
 	var text strings.Builder
 	if err := page.Execute(&text, map[string]string{
-		"Findings":      findingTable(t),
-		"Reasons":       reasonTable(),
-		"Holds":         holdTable(t, false),
-		"DerivedHolds":  holdTable(t, true),
-		"Warnings":      warningTable(t),
+		"Findings":      findingReference(),
 		"Rejections":    rejectionTable(t),
 		"LayoutReasons": layoutReasonTable(t),
 	}); err != nil {
@@ -65,72 +60,86 @@ func declaredCodes(t *testing.T, path, prefix string) (codes []string) {
 	return codes
 }
 
-func findingTable(t *testing.T) string {
-	t.Helper()
-	declared := slices.Concat(
-		declaredCodes(t, "extraction.go", "Problem"),
-		slices.DeleteFunc(declaredCodes(t, "value_status.go", "Value"), func(s string) bool { return !ValueStatus(s).IsDoubtful() }),
-		declaredCodes(t, "../extract/jsonschema/outdated.go", "code"),
-		declaredCodes(t, "../result/result.go", "code"),
-	)
-	var described []string
-	rows := [][]string{{"code", "kind", "meaning", "what to do"}}
-	for _, row := range findingRows {
-		described = append(described, row[0])
-		rows = append(rows, append([]string{codeSpan(row[0])}, row[1:]...))
-	}
-	slices.Sort(declared)
-	slices.Sort(described)
-	if !slices.Equal(described, declared) {
-		t.Errorf("findingRows describes %q, want %q", described, declared)
+// findingReference returns the table in which each finding stands once.
+func findingReference() string {
+	rows := [][]string{{"code", "kind", "message or meaning", "effect"}}
+	for _, f := range findingsByCode() {
+		rows = append(rows, findingRow(f))
 	}
 	return sourcetest.MarkdownTable(rows)
 }
 
-func reasonTable() string {
-	rows := [][]string{{"code", "meaning", "resolved by"}}
-	for _, spec := range reasonSpecs {
-		rows = append(rows, []string{codeSpan(spec.code), spec.meaning, spec.resolvedBy})
-	}
-	return sourcetest.MarkdownTable(rows)
+func findingsByCode() []finding {
+	return slices.SortedFunc(slices.Values(findings.rows), func(a, b finding) int { return strings.Compare(a.code, b.code) })
 }
 
-// clearances lists the events that clear h.
-func clearances(h ReviewHold) string {
+func findingRow(f finding) []string {
+	var kinds, texts, effects []string
+	if w := f.warning; w != nil {
+		kinds, effects = append(kinds, "warning"), warningEffects(WarningCode(f.code))
+		if w.format != "" {
+			texts = append(texts, "*"+messageWithNames(w)+"*")
+		}
+		if w.short != "" {
+			f.note += " " + codeSpan(w.params[len(w.params)-1]) + " may be absent."
+		}
+	}
+	if h := f.hold; h != nil {
+		kinds = append(kinds, map[bool]string{false: "hold", true: "derived hold"}[h.derived])
+		texts, effects = append(texts, "*"+h.sentence+"*"), append(effects, holdEffects(HoldCode(f.code))...)
+	}
+	if f.reason != nil {
+		kinds = append(kinds, "reason")
+	}
+	if f.problem != nil {
+		kinds = append(kinds, map[Impact]string{ImpactProblem: "problem", ImpactDoubt: "doubt", ImpactNone: "remark"}[f.problem.impact])
+	}
+	text := strings.TrimSpace(strings.Join(texts, " As a hold: ") + " " + strings.TrimSpace(f.note))
+	return []string{codeSpan(f.code), strings.Join(kinds, ", "), text, strings.Join(effects, "; ")}
+}
+
+func warningEffects(code WarningCode) (effects []string) {
+	if hold := code.Hold(); hold != "" && hold != HoldCode(code) {
+		effects = append(effects, "hold "+codeSpan(hold))
+	}
+	if problem := code.spec().problem; problem != "" {
+		effects = append(effects, "problem "+codeSpan(problem))
+	}
+	for _, e := range []struct {
+		trait WarningTrait
+		text  string
+	}{{TraitModelFailure, "problem"}, {TraitTypeSpecific, "type-specific"}, {TraitRescan, "new scan"}, {TraitReply, "reply"}} {
+		if code.Has(e.trait) {
+			effects = append(effects, e.text)
+		}
+	}
+	return effects
+}
+
+func holdEffects(code HoldCode) (effects []string) {
+	if reason := code.Reason(); reason != ReasonCode(code) {
+		effects = append(effects, "reason "+codeSpan(reason))
+	}
 	var events []string
 	for _, event := range []Clearance{
 		ClearedByCorrection, ClearedByApproval, ClearedByAnswer, ClearedBySecondReader, ClearedByBulkApproval, ClearedByTypeChange,
 	} {
-		if h.IsClearedBy(event) {
+		if code.IsClearedBy(event) {
 			events = append(events, strings.ReplaceAll(string(event), "_", " "))
 		}
 	}
-	if h.Code.IsDeferrable() {
-		events[len(events)-1] += "; may be deferred"
+	effects = append(effects, "cleared by "+strings.Join(events, ", "))
+	if code.IsDeferrable() {
+		effects = append(effects, "may be deferred")
 	}
-	return strings.Join(events, ", ")
-}
-
-func holdTable(t *testing.T, derived bool) string {
-	t.Helper()
-	rows := [][]string{{"code", "message", "review reason", "cleared by"}}
-	for _, code := range HoldCodes() {
-		if code.IsDerived() != derived {
-			continue
-		}
-		for _, warning := range code.spec().typeChangeOf {
-			if warning.Hold() != code {
-				t.Errorf("a type change clears the hold %s of the warning %s, which does not raise that hold", code, warning)
-			}
-		}
-		message := strings.TrimSpace(code.Sentence() + " " + holdNotes[code])
-		rows = append(rows, []string{codeSpan(code), message, codeSpan(code.Reason()), clearances(ReviewHold{Code: code})})
+	if impact := code.spec().impact; impact != ImpactDoubt {
+		effects = append(effects, map[Impact]string{ImpactProblem: "problem", ImpactNone: "routine"}[impact])
 	}
-	return sourcetest.MarkdownTable(rows)
+	return effects
 }
 
 // messageWithNames returns the message of a warning with the name of each parameter in place of its value.
-func messageWithNames(spec warningSpec) string {
+func messageWithNames(spec *warningSpec) string {
 	names := spec.params
 	return formatVerb.ReplaceAllStringFunc(spec.format, func(verb string) string {
 		if verb == "%%" {
@@ -144,33 +153,6 @@ func messageWithNames(spec warningSpec) string {
 	})
 }
 
-func warningTable(t *testing.T) string {
-	t.Helper()
-	for code := range warningNotes {
-		if _, known := warningSpecs[code]; !known {
-			t.Errorf("warningNotes explains %s, which is not a warning", code)
-		}
-	}
-	rows := [][]string{{"code", "message", "hold and effects", "cleared by", "notes"}}
-	for _, code := range slices.Sorted(maps.Keys(warningSpecs)) {
-		spec, effects, clearedBy, notes := warningSpecs[code], []string{"none"}, "", warningNotes[code]
-		if hold := code.Hold(); hold != "" {
-			effects[0], clearedBy = codeSpan(hold), clearances(ReviewHold{Code: hold, Warning: code})
-		}
-		if code.has(needsRescan) {
-			effects = append(effects, "new scan")
-		}
-		if code.has(notifiesSender) {
-			effects = append(effects, "reply")
-		}
-		if spec.short != "" {
-			notes = strings.TrimSpace(notes + " " + codeSpan(spec.params[len(spec.params)-1]) + " may be absent.")
-		}
-		rows = append(rows, []string{codeSpan(code), messageWithNames(spec), strings.Join(effects, "; "), clearedBy, notes})
-	}
-	return sourcetest.MarkdownTable(rows)
-}
-
 // meaningTable returns a table of codes and their texts, and fails for a code without a text.
 func meaningTable[T ~string](t *testing.T, codes []string, texts map[T]string) string {
 	t.Helper()
@@ -182,6 +164,19 @@ func meaningTable[T ~string](t *testing.T, codes []string, texts map[T]string) s
 		rows = append(rows, []string{codeSpan(code), texts[T(code)]})
 	}
 	return sourcetest.MarkdownTable(rows)
+}
+
+var rejectionTexts = map[RejectionCode]string{
+	RejectedUnreadable:     "A reviewer found the document unreadable.",
+	RejectedIncomplete:     "A reviewer found the document incomplete.",
+	RejectedDuplicate:      "The document was received before. `document` is the original, unless the reviewer chose none.",
+	RejectedNotOurs:        "A reviewer found that the document is not for your organisation.",
+	RejectedOther:          "A reviewer had another reason.",
+	RejectedCorrected:      "The corrected invoice in `document` replaces this one.",
+	RejectedJoined:         "The pages were joined with those of another document.",
+	RejectedResplit:        "The file was split differently, and the pages belong to other documents.",
+	RejectedFraud:          "A reviewer marked the bank account as fraudulent.",
+	RejectedMissingInvoice: "The document is a reminder for an invoice that was never received.",
 }
 
 func rejectionTable(t *testing.T) string {

@@ -130,7 +130,8 @@ type Result struct {
 	Holds []ReviewHold `json:"holds,omitzero"`
 	// DismissedHolds lists the holds that were not raised, because reviewers had dismissed them on earlier documents.
 	DismissedHolds []DismissedHold `json:"dismissed_holds,omitempty"`
-	// Flags lists the holds that a reviewer must acknowledge: ReasonCancelled and ReasonAdvancePayment.
+	// Flags lists the holds that a reviewer must acknowledge: ReasonCancelled and ReasonAdvancePayment. It is a copy of
+	// ControlReasons for outputs.
 	Flags []ReviewReason `json:"flags,omitempty"`
 	// Attachments lists the files that are embedded in an e-invoice.
 	Attachments []Attachment `json:"attachments,omitempty"`

@@ -21,6 +21,4 @@ const (
 )
 
 // IsDoubtful reports whether a value with the status s is reported as a doubt.
-func (s ValueStatus) IsDoubtful() bool {
-	return s == ValueGuessed || s == ValueDisputed || s == ValueNotOnPage
-}
+func (s ValueStatus) IsDoubtful() bool { return problemSpecOf(string(s)).valueStatus }

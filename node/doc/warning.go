@@ -18,7 +18,7 @@ type Warning struct {
 // NewWarning returns the warning with the given code. args are the values of the code's parameters, in their
 // documented order. A float64 is rounded to a whole number.
 func NewWarning(code WarningCode, args ...any) Warning {
-	spec := warningSpecs[code]
+	spec := code.spec()
 	format := spec.format
 	if len(args) < len(spec.params) {
 		format = spec.short
@@ -54,22 +54,6 @@ func (w Warning) Raised(h ReviewHold) bool { return h.Warning == w.Code && h.Tex
 // Equal reports whether w and other have the same code and parameters. Their wording may differ.
 func (w Warning) Equal(other Warning) bool {
 	return w.Code == other.Code && maps.Equal(w.Params, other.Params)
-}
-
-// has reports whether the code has any of the given effects.
-func (c WarningCode) has(effects warningEffect) bool { return warningSpecs[c].effects&effects != 0 }
-
-// Hold returns the code of the hold that a warning with this code raises, or "" if the warning is only a note. An
-// unknown code comes from a later release, and holds because its meaning is unknown.
-func (c WarningCode) Hold() HoldCode {
-	switch spec, known := warningSpecs[c]; {
-	case !known:
-		return HoldIncomplete
-	case spec.hold == noHold:
-		return ""
-	default:
-		return spec.hold
-	}
 }
 
 // WarningTexts returns the texts of warnings. The result is never nil.
@@ -109,6 +93,11 @@ func (r Result) AllWarnings() []Warning { return pairWarnings(r.Warnings, r.Warn
 // HasWarning reports whether r has a warning with the given code.
 func (r Result) HasWarning(code WarningCode) bool {
 	return slices.ContainsFunc(r.AllWarnings(), hasCode(code))
+}
+
+// HasWarningWith reports whether r has a warning with any of the given traits.
+func (r Result) HasWarningWith(traits WarningTrait) bool {
+	return slices.ContainsFunc(r.AllWarnings(), func(w Warning) bool { return w.Code.Has(traits) })
 }
 
 // SetWarnings replaces the warnings of r, and adds the holds that the new warnings raise. It removes no hold. Like

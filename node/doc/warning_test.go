@@ -23,7 +23,8 @@ func sampleArgs(format string) (args []any) {
 
 func TestNewWarning(t *testing.T) {
 	t.Parallel()
-	for code, spec := range warningSpecs {
+	for _, code := range WarningCodes() {
+		spec := code.spec()
 		args := sampleArgs(spec.format)
 		if w := NewWarning(code, args...); len(args) != len(spec.params) || len(w.Params) != len(args) || strings.Contains(w.Text, "%!") {
 			t.Errorf("%s has the parameters %q, but gives %+v", code, spec.params, w)
@@ -42,7 +43,8 @@ func TestNewWarning(t *testing.T) {
 
 func TestNotices_IgnoreTheWording(t *testing.T) {
 	t.Parallel()
-	for code, spec := range warningSpecs {
+	for _, code := range WarningCodes() {
+		spec := code.spec()
 		w := NewWarning(code, sampleArgs(spec.format)...)
 		var original Result
 		original.AddWarnings(w)

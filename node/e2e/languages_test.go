@@ -149,7 +149,7 @@ func TestSentencesAreKnown(t *testing.T) {
 	}
 	verbs := strings.NewReplacer("%%", "%", "%d", "7", "%.0f", "7", "%q", `"x"`, "%s", "x", "%v", "x", "%w", "x")
 	german := pages.In("de")
-	files := []string{"node/doc/warning_specs.go", "node/extract/detect/detect.go"}
+	files := []string{"node/extract/detect/detect.go"}
 	packages := []string{
 		"node/extract", "node/extract/read/decode", "node/extract/read", "node/extract/read/einvoice",
 		"node/extract/find", "node/extract/check", "node/extract/imported",

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"go/ast"
 	"go/token"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -45,6 +46,9 @@ func messageGroup(t *testing.T, language, group string) map[string]string {
 	}
 	if len(texts) == 0 {
 		t.Fatalf("found no %s texts in the group %q", language, group)
+	}
+	if group == "server" {
+		maps.Copy(texts, ui.WarningFormats())
 	}
 	return texts
 }

@@ -19,18 +19,12 @@ import (
 // maxRememberedAnswers is like maxRemembered for the documents that only a model has read.
 const maxRememberedAnswers = 1000
 
-// flawedAnswer lists the warnings by which an answer may be incomplete, or about another kind of document.
-var flawedAnswer = []doc.WarningCode{
-	doc.WarnLLMFailed, doc.WarnLLMPagesUnread, doc.WarnLLMPageLimit, doc.WarnLLMValueInvalid, doc.WarnLLMOtherKind, doc.WarnTypeSuggested,
-	doc.WarnLLMRowsMissing, doc.WarnLLMRowsMerged,
-}
-
 // teachesByAnswer reports whether a model has read all of r, its route has accepted that answer, and nobody has reopened
 // r since.
 func teachesByAnswer(r doc.Record) bool {
 	result := r.Result
 	return r.State != doc.StateFailed && result != nil && len(result.NeedsModel) > 0 && !isReadByLayout(*result) &&
-		result.Split == nil && !slices.ContainsFunc(flawedAnswer, result.HasWarning) &&
+		result.Split == nil && !result.HasWarningWith(doc.TraitFlawedResponse) &&
 		!result.HasHold(doc.HoldModelsDiffer, doc.HoldRouteUnfinished)
 }
 

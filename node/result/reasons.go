@@ -58,14 +58,12 @@ func withFindings(reasons []doc.ReviewReason, t doc.Type, r doc.Record, e doc.Ex
 func reasonFor(t doc.Type, finding doc.ExtractionProblem) doc.ReviewReason {
 	field := fieldAt(t, finding.Pointer)
 	isOwnValue := field != "" && pointerOf(t, field) == finding.Pointer
-	switch code := finding.Code; {
-	case code == doc.ProblemEmpty:
-		return doc.ReviewReason{Code: doc.ReasonMissingField}
-	case isOwnValue && (code == doc.ProblemMissing || code == string(doc.HoldMissingField)):
-		return doc.ReviewReason{Code: doc.ReasonMissingField, Field: field}
-	case field != "" && (code == doc.ProblemFailedCheck || doc.ValueStatus(code).IsDoubtful()):
-		return doc.ReviewReason{Code: doc.ReasonUnverifiedField, Field: field}
-	case code == doc.ProblemMissing || code == doc.ProblemInvalid:
+	switch reason := finding.Reason(); {
+	case finding.Code == doc.ProblemEmpty: // it concerns all fields
+		return doc.ReviewReason{Code: reason}
+	case reason == doc.ReasonMissingField && isOwnValue, reason == doc.ReasonUnverifiedField && field != "":
+		return doc.ReviewReason{Code: reason, Field: field}
+	case reason != doc.ReasonUnverifiedField && finding.IsAboutValue(): // the value breaks the schema
 		return doc.ReviewReason{Code: doc.ReasonWarning, Field: field, Value: invalidDataText}
 	}
 	return doc.ReviewReason{Code: doc.ReasonWarning, Value: finding.Message}

@@ -40,9 +40,6 @@ var unansweredSettlement = doc.ExtractionProblem{
 	Message: "an approval does not state how the invoice is settled: set the field payment_method to transfer, direct_debit or none",
 }
 
-// codeMore is the code of the last entry in a list of problems or doubts that was shortened.
-const codeMore = "more"
-
 // Of returns r as it may leave the node: repaired by derive.ForExport, and with its derived members. all lists the
 // document types. A record without a state stands for a file that is not stored. A document without a result, or one that
 // only contains other documents, has no data and no verdict.
@@ -217,7 +214,7 @@ func paymentWarnings(r *doc.Result, p *doc.PaymentInstruction) (out []string) {
 func limitFindings(findings []doc.ExtractionProblem) []doc.ExtractionProblem {
 	out := slices.Clone(findings[:min(len(findings), maxFindings)])
 	if kept := maxFindings - 1; len(findings) > maxFindings {
-		out[kept] = doc.ExtractionProblem{Code: codeMore, Message: fmt.Sprintf("%d more are not listed", len(findings)-kept)}
+		out[kept] = doc.ExtractionProblem{Code: doc.ProblemMore, Message: fmt.Sprintf("%d more are not listed", len(findings)-kept)}
 	}
 	for i, f := range out {
 		if len(f.Message) > maxMessageBytes {

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/jsonschema"
 )
 
 // Short returns the short view of Of(all, r, false).
@@ -46,7 +45,7 @@ type File struct {
 // otherwise. hasModel reports that a language model should have read the file.
 func OfFile(t doc.Type, r doc.Result, detected string, hasModel bool) File {
 	var known []doc.ExtractionProblem
-	if hasModel && r.Usage.Questions == 0 && !jsonschema.HasModelFailure(r) {
+	if hasModel && r.Usage.Questions == 0 && !r.HasWarningWith(doc.TraitModelFailure) {
 		known = []doc.ExtractionProblem{{Code: doc.ProblemNoModel, Message: "the model was not asked: check its status, and retry"}}
 	}
 	f := File{docType: t}

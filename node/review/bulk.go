@@ -46,7 +46,7 @@ func refuseHolds(holds []doc.ReviewHold, fields []doc.FieldSpec) error {
 }
 
 // ApproveUnopened approves a document directly from the document list, where the approver sees neither its pages
-// nor its findings. by is the approver's name. The table of holds must allow a bulk approval for every open hold, and
+// nor its findings. by is the approver's name. The table of findings must allow a bulk approval for every open hold, and
 // the approval must either finish the document or be the first of two required approvals. Otherwise it is refused
 // with a [HeldError], and nothing changes. It confirms no value, so it teaches only the document's type.
 // Errors: NotFound, Conflict, Unavailable.

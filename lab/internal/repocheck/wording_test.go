@@ -7,9 +7,11 @@ import (
 	"go/types"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/lab/sourcetest"
+	"github.com/recto-edge/recto/node/doc"
 )
 
 var (
@@ -128,8 +130,8 @@ func TestWarningsGetTheirParameters(t *testing.T) {
 	}
 }
 
-// warningCatalogue is the file that defines the text and the parameters of each warning.
-const warningCatalogue = "node/doc/warning_specs.go"
+// warningCatalogue is the file that declares the code of each warning.
+const warningCatalogue = "node/doc/finding_codes.go"
 
 // warningParameterCounts returns the permitted numbers of parameters by the qualified name of each warning code.
 func warningParameterCounts(t *testing.T) map[string][]int {
@@ -137,20 +139,15 @@ func warningParameterCounts(t *testing.T) map[string][]int {
 	all := sourcetest.Files(t)
 	counts := map[string][]int{}
 	ast.Inspect(all[slices.IndexFunc(all, func(s sourcetest.File) bool { return s.Path == warningCatalogue })].Syntax, func(n ast.Node) bool {
-		entry, ok := n.(*ast.KeyValueExpr)
-		if !ok {
+		constant, ok := n.(*ast.ValueSpec)
+		if !ok || !strings.HasPrefix(constant.Names[0].Name, "Warn") {
 			return true
 		}
-		permitted := []int{0}
-		for _, element := range entry.Value.(*ast.CompositeLit).Elts {
-			switch member := element.(*ast.KeyValueExpr); types.ExprString(member.Key) {
-			case "params":
-				permitted[0] = len(member.Value.(*ast.CompositeLit).Elts)
-			case "short":
-				permitted = append(permitted, permitted[0]-1)
-			}
+		full, short := doc.WarningCode(strings.Trim(types.ExprString(constant.Values[0]), `"`)).Formats()
+		name, count := "doc."+constant.Names[0].Name, strings.Count(strings.ReplaceAll(full, "%%", ""), "%")
+		if counts[name] = []int{count}; short != "" {
+			counts[name] = append(counts[name], count-1)
 		}
-		counts["doc."+types.ExprString(entry.Key)] = permitted
 		return false
 	})
 	if len(counts) == 0 {

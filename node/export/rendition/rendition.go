@@ -121,7 +121,7 @@ func unknownFormat(name string) error {
 
 // isIncomplete reports whether a page has text that was not read.
 func isIncomplete(p doc.Page) bool {
-	return p.HasWarning(doc.WarnPageUnreadable) || p.HasWarning(doc.WarnUnsupportedScript) || p.HasWarning(doc.WarnRecogniserFailed)
+	return slices.ContainsFunc(p.AllWarnings(), func(w doc.Warning) bool { return w.Code.Has(doc.TraitUnreadText) })
 }
 
 // hasOwnerPassword reports whether an original that opens without a password is encrypted, which lets it restrict its use.
@@ -155,9 +155,7 @@ func describeLosses(d Document) (notes []string) {
 	if len(skipped) > 0 {
 		notes = append(notes, "on "+namePages(skipped)+", "+reason)
 	}
-	if d.Result != nil && slices.ContainsFunc(d.Result.AllWarnings(), func(w doc.Warning) bool {
-		return w.Code == doc.WarnPDFDamaged || w.Code == doc.WarnPageListDamaged || w.Code == doc.WarnPageListLoop
-	}) {
+	if d.Result != nil && d.Result.HasWarningWith(doc.TraitLostPages) {
 		notes = append(notes, "the original is damaged, so pages or text may be missing")
 	}
 	return append(notes, findWarnings(d, doc.WarnPartOmitted)...)

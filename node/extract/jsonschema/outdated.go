@@ -9,9 +9,6 @@ import (
 	"github.com/recto-edge/recto/node/extract/core/types"
 )
 
-// codeOutdated is the code of the remark that values may be absent only because they have never been looked for.
-const codeOutdated = "outdated"
-
 // outdatedGaps returns a remark if an earlier definition of t has read the stored document r, and a field or column of t
 // is empty. Of a built-in type, whose definition changes with each release, only those that a user has added count.
 func outdatedGaps(t doc.Type, r doc.Record) []doc.ExtractionProblem {
@@ -48,5 +45,5 @@ func outdatedGaps(t doc.Type, r doc.Record) []doc.ExtractionProblem {
 		return nil
 	}
 	const message = "the type has been edited since the document was read; update the document to look for: "
-	return []doc.ExtractionProblem{{Code: codeOutdated, Message: message + strings.Join(gaps, ", ")}}
+	return []doc.ExtractionProblem{{Code: doc.ProblemOutdated, Message: message + strings.Join(gaps, ", ")}}
 }

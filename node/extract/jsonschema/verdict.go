@@ -1,7 +1,6 @@
 package jsonschema
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -175,39 +174,23 @@ func withheldLists(t doc.Type, all, kept doc.Result) (out []Problem) {
 	return out
 }
 
-// modelFailures are the warnings that a language model did not read a document, or that an answer had to be discarded.
-var modelFailures = []doc.WarningCode{
-	doc.WarnLLMFailed, doc.WarnLLMReleased, doc.WarnLLMTimeout, doc.WarnLLMInjection, doc.WarnLLMValueInvalid,
-}
-
-// HasModelFailure reports whether a warning of r states that a language model failed to read it.
-func HasModelFailure(r doc.Result) bool { return slices.ContainsFunc(modelFailures, r.HasWarning) }
-
-// routineHolds ask for a review because of a setting or a sample, and say nothing about the document.
-var routineHolds = []doc.HoldCode{
-	doc.HoldReviewAll, doc.HoldDeferralLimit, doc.HoldModelSample, doc.HoldLateAnswer, doc.HoldUnmatched, doc.HoldUnspecified,
-}
-
 func concernsSeveralDocuments(h doc.ReviewHold) bool {
-	return h.Code == doc.HoldPossibleSplit || h.Warning == doc.WarnSeveralReceipts
+	_, code := h.Impact()
+	return h.Code == doc.HoldPossibleSplit || code == doc.ProblemMixed
 }
 
 // reportHolds adds each of the open holds to the problems or the doubts of out, unless the hold is routine.
 func reportHolds(out *doc.Extraction, t doc.Type, holds []doc.ReviewHold, warnings []doc.Warning) {
 	for _, h := range holds {
-		finding := doc.ExtractionProblem{Code: string(h.Code), Message: describeHold(h, warnings)}
+		impact, code := h.Impact()
+		finding := doc.ExtractionProblem{Code: code, Message: describeHold(h, warnings)}
 		if spec, ok := t.Field(h.Field); ok {
 			finding.Pointer = spec.Pointer
 		}
-		switch {
-		case slices.Contains(routineHolds, h.Code):
-		case h.Warning == doc.WarnSeveralReceipts:
-			finding.Code = doc.ProblemMixed
+		switch impact {
+		case doc.ImpactProblem:
 			out.Problems = append(out.Problems, finding)
-		case h.Code == doc.HoldIncomplete || slices.Contains(modelFailures, h.Warning):
-			finding.Code = cmp.Or(string(h.Warning), finding.Code)
-			out.Problems = append(out.Problems, finding)
-		default:
+		case doc.ImpactDoubt:
 			out.Doubts = append(out.Doubts, finding)
 		}
 	}
@@ -242,7 +225,7 @@ func reportNotes(out *doc.Extraction, r doc.Record) {
 	for _, w := range r.Result.AllWarnings() {
 		switch {
 		case w.Code.Hold() != "":
-		case slices.Contains(modelFailures, w.Code) && !r.IsApproved():
+		case w.Code.Has(doc.TraitModelFailure) && !r.IsApproved():
 			out.Problems = append(out.Problems, doc.ExtractionProblem{Code: string(w.Code), Message: w.Text})
 		default:
 			out.Warnings = append(out.Warnings, w.Text)

@@ -218,7 +218,7 @@ func TestVerdictReportsFieldsThatWereNeverRead(t *testing.T) {
 		Result: &doc.Result{Type: typ.Name, TypeRevision: "earlier", Fields: []doc.Field{table}},
 	}
 	doubts := mustJudge(t, typ, r, false).Unchecked
-	if listFindings(doubts) != codeOutdated || !strings.HasSuffix(doubts[0].Message, ": deposit, rows (debit)") {
+	if listFindings(doubts) != doc.ProblemOutdated || !strings.HasSuffix(doubts[0].Message, ": deposit, rows (debit)") {
 		t.Errorf("before the update: %v", doubts)
 	}
 	restored := doc.Type{Name: typ.Name, Fields: []doc.FieldSpec{{Name: "note", Title: "Remark", Type: doc.Text}}}

@@ -85,6 +85,4 @@ func checkJoinable(in Input, f *decode.File) error {
 }
 
 // isMarkedInPart reports whether a warning about a file carries over to a PDF of its pages, as the mark of a damaged source.
-func isMarkedInPart(w doc.Warning) bool {
-	return w.Code == doc.WarnPDFDamaged || w.Code == doc.WarnPageListDamaged || w.Code == doc.WarnPageListLoop
-}
+func isMarkedInPart(w doc.Warning) bool { return w.Code.Has(doc.TraitLostPages) }

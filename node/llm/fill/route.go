@@ -145,14 +145,11 @@ func (w *walk) ask(ctx context.Context, p doc.Provider, step doc.ModelStep) (isE
 	return endsRoute(ctx, err)
 }
 
-// failureWarnings are the warnings about a request that has no usable response.
-var failureWarnings = []doc.WarningCode{doc.WarnLLMFailed, doc.WarnLLMInjection, doc.WarnLLMTableTooLarge, doc.WarnLLMPagesUnread}
-
 // setFailureAside notes what the failed step has added to the result, and restores the result before it.
 func (w *walk) setFailureAside(p doc.Provider, step doc.ModelStep, before doc.Result) {
 	f := failure{number: step.Number, mayConfirm: w.mayConfirmPages(p), unanswered: w.out.Unanswered}
 	for _, warning := range w.out.AllWarnings() {
-		if slices.Contains(failureWarnings, warning.Code) {
+		if warning.Code.Has(doc.TraitNoResponse) {
 			f.warnings = append(f.warnings, warning)
 		}
 	}

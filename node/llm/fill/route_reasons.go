@@ -178,12 +178,6 @@ func (w *walk) wasRequested(field string) bool {
 		slices.ContainsFunc(w.shown.specs, func(s doc.FieldSpec) bool { return s.Name == field })
 }
 
-// valueFindings are the codes of the doubts and problems that concern values, and not the document.
-var valueFindings = []string{
-	string(doc.ValueGuessed), string(doc.ValueDisputed), string(doc.ValueNotOnPage),
-	doc.ProblemFailedCheck, doc.ProblemMissing, doc.ProblemInvalid,
-}
-
 // findDoubtedValues returns the field of each doubt or problem that a caller would receive about a value. The name is
 // empty if the finding concerns several fields.
 func (w *walk) findDoubtedValues() (fields []string) {
@@ -199,7 +193,7 @@ func (w *walk) findDoubtedValues() (fields []string) {
 				field = s.Name
 			}
 		}
-		if slices.Contains(valueFindings, finding.Code) && w.wasRequested(field) {
+		if finding.IsAboutValue() && w.wasRequested(field) {
 			fields = append(fields, field)
 		}
 	}

@@ -7,22 +7,11 @@ import (
 	"github.com/recto-edge/recto/node/extract/core/payment"
 )
 
-// The warnings of lastingHolds, and lastingWarnings, state facts about the file or the supplier that no review changes.
-var (
-	lastingHolds    = []doc.HoldCode{doc.HoldIncomplete, doc.HoldUnreliablePage, doc.HoldNewAccount, doc.HoldBlockedSupplier}
-	lastingWarnings = []doc.WarningCode{
-		doc.WarnEInvoiceTest, doc.WarnEInvoiceSpecial, doc.WarnEInvoiceUnauthorised, doc.WarnEInvoiceDiffers, doc.WarnEInvoiceSum,
-		doc.WarnMRZOtherPerson, doc.WarnStatementUnbalanced, doc.WarnStatementRunningBalance,
-		doc.WarnCellsUnreadable, doc.WarnTextOmitted, doc.WarnColumnsUnread, doc.WarnLLMRowsMerged,
-	}
-)
-
 // IsAnswered reports whether the warning w of r only asked a question, and reviewers have cleared all of its holds. An
 // approval counts only while r is done. The question about settlement needs a chosen method.
 func IsAnswered(r doc.Record, w doc.Warning) bool {
 	own, asks := w.Hold()
-	if !asks || slices.Contains(lastingHolds, own.Code) || slices.Contains(lastingWarnings, w.Code) ||
-		payment.IsSettlementQuestion(own) && !payment.IsMethodChosen(r.Result) {
+	if !asks || w.Code.IsLasting() || payment.IsSettlementQuestion(own) && !payment.IsMethodChosen(r.Result) {
 		return false
 	}
 	if r.State != doc.StateDone && r.Review != nil {

@@ -68,7 +68,7 @@ func result(text string) *doc.Result {
 	r := &doc.Result{Type: words[0], Pages: 1, Route: doc.RouteLocal}
 	for _, word := range words[1:] {
 		if code, ok := strings.CutPrefix(word, "!"); ok {
-			r.Flags = append(r.Flags, doc.ReviewReason{Code: doc.ReasonCode(code)})
+			r.AddHolds(doc.ReviewHold{Code: doc.HoldCode(code)})
 			continue
 		}
 		word, unverified := strings.CutPrefix(word, "?")

@@ -9,7 +9,7 @@ import (
 
 // A finding holds a document although its values may all be right. Most findings end when a reviewer
 // acknowledges them. Duplicates and bank accounts are questions instead: each has several answers and a
-// route of its own. The table of holds in package doc states which is which.
+// route of its own. The table of findings in package doc states which is which.
 
 // findings returns the reasons for reviewing r that do not concern the accuracy of its values, such as a duplicate
 // or a new bank account. It covers the current type of r, and includes acknowledged reasons.
@@ -21,7 +21,7 @@ func (d *Decider) findings(r doc.Record) []doc.ReviewReason {
 	if d.usesLedger(r) {
 		parties = d.Ledger.Findings(r)
 	}
-	return slices.Concat(parties, duplicateReasons(r), r.Result.Flags)
+	return slices.Concat(parties, duplicateReasons(r), r.Result.ControlReasons())
 }
 
 // duplicateReasons returns one review reason for each suspected duplicate of r that no reviewer has resolved. If r

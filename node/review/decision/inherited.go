@@ -27,12 +27,6 @@ var rejectionHolds = map[doc.RejectionCode]doc.ReviewHold{
 
 var damagedSource = doc.ReviewHold{Code: doc.HoldIncomplete, Text: "These pages come from a damaged file. Check that the document is complete."}
 
-// damageWarnings lists the warnings about damage that a copy of the pages may not show.
-var damageWarnings = []doc.WarningCode{
-	doc.WarnPDFDamaged, doc.WarnPageListLoop, doc.WarnPageListDamaged, doc.WarnPageUnreadable, doc.WarnFormDamaged, doc.WarnJPEGDamaged,
-	doc.WarnPNGDamaged,
-}
-
 // LastingFindings returns the holds that a document inherits if it takes the given pages of source. Errors: Unavailable.
 func (d *Decider) LastingFindings(ctx context.Context, source doc.Record, pages []int) ([]doc.ReviewHold, error) {
 	var holds []doc.ReviewHold
@@ -56,7 +50,7 @@ func (d *Decider) LastingFindings(ctx context.Context, source doc.Record, pages 
 			holds = append(holds, plainHold(h.Code))
 		case IsInherited(h) && !slices.ContainsFunc(holds, func(x doc.ReviewHold) bool { return x.Text == h.Text }): // from an undo
 			holds = append(holds, doc.ReviewHold{Code: h.Code, Text: h.Text})
-		case slices.Contains(damageWarnings, h.Warning) && (h.Page == 0 || slices.Contains(pages, h.Page)):
+		case h.Warning.Has(doc.TraitDamage) && (h.Page == 0 || slices.Contains(pages, h.Page)):
 			holds = append(holds, damagedSource)
 		}
 	}
@@ -123,7 +117,7 @@ func addToResult(r *doc.Record, holds []doc.ReviewHold) {
 		}
 		isOwn := func(own doc.ReviewHold) bool {
 			return own.Code == h.Code && (h.Code.Reason().IsControl() || own.Text == h.Text && (h.Quote == "" || own.Quote == h.Quote)) ||
-				h.Text == damagedSource.Text && slices.Contains(damageWarnings, own.Warning)
+				h.Text == damagedSource.Text && own.Warning.Has(doc.TraitDamage)
 		}
 		if !h.Code.IsDerived() && !slices.ContainsFunc(result.AllHolds(), isOwn) {
 			h.FormerType = containerType // it outlasts reprocessing, and no review mode waives it

@@ -53,7 +53,7 @@ func unreadWarning(r doc.Result) (doc.Warning, bool) {
 		return doc.Warning{}, false
 	}
 	for _, w := range r.AllWarnings() {
-		if w.Code == doc.WarnLLMFailed || w.Code == doc.WarnLLMInjection || w.Code == doc.WarnLLMTableTooLarge {
+		if w.Code.Has(doc.TraitNoResponse) && w.Code != doc.WarnLLMPagesUnread {
 			return w, true
 		}
 	}
