@@ -6,11 +6,11 @@ import (
 	"errors"
 	"io"
 	"mime"
-	"net/mail"
 	"strings"
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/mailheader"
 )
 
 const maxHeaderBytes = 256 << 10 // of an e-mail
@@ -29,8 +29,8 @@ func PeekMessage(r io.Reader) (name string, message io.Reader, err error) {
 		if len(bytes.TrimRight(part, "\r\n")) > 0 && !errors.Is(err, io.EOF) {
 			continue
 		}
-		m, err := mail.ReadMessage(bytes.NewReader(head))
-		if err != nil {
+		m, err := mailheader.Read(bytes.NewReader(head))
+		if err != nil || len(head) == 0 {
 			break
 		}
 		return fileNameFromSubject(m.Header.Get("Subject")), io.MultiReader(bytes.NewReader(head), in), nil

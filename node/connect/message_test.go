@@ -1,6 +1,9 @@
 package connect
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 func TestSubject_InTheCharactersOfItsSender(t *testing.T) {
 	t.Parallel()
@@ -14,6 +17,19 @@ func TestSubject_InTheCharactersOfItsSender(t *testing.T) {
 	} {
 		if got := DecodeSubject(written); got != want {
 			t.Errorf("%q is %q, want %q", written, got, want)
+		}
+	}
+}
+
+func TestPeekMessage_MalformedHeaderLine(t *testing.T) {
+	t.Parallel()
+	name, _, err := PeekMessage(strings.NewReader("From: a@example.com\r\nSubject: Invoice\r\nfor May\r\n\r\nHello"))
+	if err != nil || name != "Invoice for May.eml" {
+		t.Errorf("%q, %v", name, err)
+	}
+	for _, other := range []string{"", "no header\r\n", "\x00\x01: binary\r\n"} {
+		if _, _, err := PeekMessage(strings.NewReader(other)); err == nil {
+			t.Errorf("%q is accepted", other)
 		}
 	}
 }

@@ -121,9 +121,10 @@ type Input struct {
 	// PictureOnly ignores text layers and attachments, to measure reading itself.
 	PictureOnly bool
 	// RefuseText refuses plain text, Markdown, HTML, CSV and XML other than e-invoices. It is for files that nobody chose
-	// one by one, where these formats usually only accompany documents.
+	// one by one, where these formats usually only accompany documents. It also refuses an e-mail without documents
+	// whose body has no amount.
 	RefuseText bool
-	// AllText also gives pages to an XML e-invoice, and to an e-mail without documents whose body has no amount.
+	// AllText also gives pages to an XML e-invoice, and prefers the body of an e-mail without documents to its logos.
 	AllText bool
 	// Whole keeps a file of several documents in one piece.
 	Whole bool

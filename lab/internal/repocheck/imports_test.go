@@ -35,6 +35,7 @@ var homes = map[string][]string{
 	"github.com/BurntSushi/toml":          {"node/config"},
 	"golang.org/x/crypto/argon2":          {"node/auth"},
 	"github.com/emersion/":                {"node/connect/station", "node/connect/mailbox"},
+	"github.com/jhillyerd/":               {"node/sys/mailheader"},
 	"github.com/wneessen/go-mail":         {"node/connect/alerts"},
 	"github.com/pkg/sftp":                 {"node/connect/station"},
 	"github.com/fclairamb/":               {"node/connect/station"},

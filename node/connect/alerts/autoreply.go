@@ -1,7 +1,6 @@
 package alerts
 
 import (
-	"bufio"
 	"cmp"
 	"context"
 	"errors"
@@ -15,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/sys/background"
+	"github.com/recto-edge/recto/node/sys/mailheader"
 )
 
 const (
@@ -224,8 +224,8 @@ func readMailHeader(ctx context.Context, t *connect.Task, id doc.ID) (mail.Heade
 		return nil, err
 	}
 	defer body.Close()
-	m, err := mail.ReadMessage(bufio.NewReader(io.LimitReader(body, maxHeaderBytes)))
-	if err != nil {
+	m, err := mailheader.Read(io.LimitReader(body, maxHeaderBytes))
+	if err != nil || m.Damaged { // a damaged header may have lost the mark of automated mail
 		return mail.Header{}, nil // an empty header has no return path
 	}
 	return m.Header, nil

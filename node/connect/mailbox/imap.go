@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net/mail"
 	"slices"
 	"strconv"
 
@@ -14,6 +13,7 @@ import (
 	"github.com/emersion/go-imap/v2/imapclient"
 
 	"github.com/recto-edge/recto/node/connect"
+	"github.com/recto-edge/recto/node/sys/mailheader"
 )
 
 // imapFolder is a mail folder from which messages are imported over IMAP.
@@ -241,7 +241,7 @@ func (f *imapFolder) header(uid imap.UIDSet) (sender, subject string, err error)
 			if section.Bytes == nil {
 				continue
 			}
-			if head, err := mail.ReadMessage(bytes.NewReader(section.Bytes)); err == nil {
+			if head, err := mailheader.Read(bytes.NewReader(section.Bytes)); err == nil {
 				sender, subject = senderAddress(head.Header.Get("From")), connect.DecodeSubject(head.Header.Get("Subject"))
 			}
 			return sender, subject, nil

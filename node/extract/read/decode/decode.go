@@ -61,9 +61,10 @@ type Input struct {
 	R        io.ReaderAt
 	Size     int64 // bytes
 	Password string
-	// RefuseText refuses files of KindText, which often only accompany documents.
+	// RefuseText refuses files of KindText, which often only accompany documents, and an e-mail without documents whose
+	// body has no amount.
 	RefuseText bool
-	// AllText also gives pages to an XML e-invoice, and to an e-mail without documents whose body has no amount.
+	// AllText also gives pages to an XML e-invoice, and prefers the body of an e-mail without documents to its logos.
 	AllText bool
 }
 
@@ -150,7 +151,7 @@ func Open(ctx context.Context, in Input, limits Limits, engine PDF) (*File, erro
 	err := guard("open "+in.Name, func() error { return f.open(ctx, in, engine) })
 	if err != nil {
 		_ = f.Close()
-		if err = explain(ctx, err); doc.DetailOf(err) == doc.DetailPassword && in.Password != "" {
+		if err = explain(ctx, err); doc.DetailOf(err) == doc.DetailPassword && in.Password != "" && f.Kind != KindMail {
 			return nil, doc.Unreadable(doc.DetailPassword, "the password is wrong: the file is still locked", err)
 		}
 		return nil, err

@@ -45,16 +45,16 @@ func isArchive(in Input) bool {
 // listFiles returns the files of a ZIP archive. isUpload reports that Recto has made the archive from files that the
 // sender chose, which are then read in place. The files of another archive are unpacked into memory.
 func (u *unpacker) listFiles(in Input, isUpload bool) (files []Input, err error) {
-	z, err := zip.NewReader(in.R, in.Size)
-	if err != nil && !errors.Is(err, zip.ErrInsecurePath) {
-		return nil, doc.Unreadable(doc.DetailDamaged, "the ZIP file is damaged and cannot be opened; make it again", err)
+	z, err := openZIP(in.R, in.Size)
+	if err != nil {
+		return nil, err
 	}
 	slices.SortStableFunc(z.File, func(a, b *zip.File) int { return CompareNames(clean(a.Name), clean(b.Name)) })
 	for _, f := range z.File {
 		if f.FileInfo().IsDir() {
 			continue
 		}
-		file := Input{Name: clean(f.Name), Size: int64(f.UncompressedSize64), RefuseText: !isUpload}
+		file := Input{Name: entryName(f), Size: int64(f.UncompressedSize64), RefuseText: !isUpload}
 		if err := u.take(file.Size); err != nil {
 			return nil, err
 		}
@@ -84,11 +84,13 @@ func (u *unpacker) listFiles(in Input, isUpload bool) (files []Input, err error)
 // readEntry returns the content of a file in a ZIP archive. Package zip fails if it exceeds the declared size.
 func (u *unpacker) readEntry(f *zip.File) ([]byte, error) {
 	if f.Flags&1 != 0 {
-		return nil, doc.Unreadable(doc.DetailPassword, "the file is encrypted; give its password and retry", nil)
+		return nil, doc.Unreadable(doc.DetailPassword, "Recto cannot open a ZIP file that has a password: send it without one", nil)
 	}
 	r, err := f.Open()
-	if err != nil {
-		return nil, err
+	if errors.Is(err, zip.ErrAlgorithm) {
+		return nil, doc.Unreadable(doc.DetailUnsupported, reasonCompression, err)
+	} else if err != nil {
+		return nil, damagedEntry(err)
 	}
 	defer r.Close()
 	return io.ReadAll(within{u.ctx, r})

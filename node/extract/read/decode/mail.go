@@ -1,20 +1,22 @@
 package decode
 
 import (
+	"bufio"
 	"bytes"
-	"encoding/base64"
-	"errors"
+	"cmp"
+	"fmt"
 	"image"
 	"io"
 	"mime"
-	"mime/multipart"
-	"mime/quotedprintable"
 	"net/mail"
 	"net/textproto"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/charset"
+	"github.com/recto-edge/recto/node/sys/mailheader"
 )
 
 // maxMultipart is how deep multipart bodies may be nested within one message.
@@ -24,25 +26,36 @@ const maxMultipart = 20
 type letter struct {
 	header      mail.Header
 	plain, html []byte      // UTF-8
+	guessed     string      // the character encoding of plain or html, if it was guessed
 	images      []mailImage // attached images that may be logos
 }
 
 // mail collects the documents of one MIME message, and lists its other parts.
 func (u *unpacker) mail(r io.Reader, folder string, depth int) error {
-	m, err := mail.ReadMessage(within{u.ctx, r})
-	if err != nil {
-		return doc.Unreadable(doc.DetailDamaged, "the e-mail is damaged and cannot be read", err)
+	in := bufio.NewReader(within{u.ctx, r})
+	start, _ := in.Peek(64) // a shorter message is valid
+	first, hasMark := strings.CutPrefix(string(start), utf8Mark)
+	if hasMark {
+		_, _ = in.Discard(len(utf8Mark)) // these bytes are buffered
 	}
-	return u.collectMessage(m.Header, folder, depth, func() error {
-		return u.entity(textproto.MIMEHeader(m.Header), m.Body, folder, depth, 0)
-	})
+	m, err := mailheader.Read(in)
+	if err != nil {
+		return doc.Unreadable(doc.DetailDamaged, "the header of the e-mail is damaged: save the e-mail again, or send its attachments", err)
+	}
+	// The ID of a part from composeMail does not cover a field that follows a byte order mark.
+	if name, _, _ := strings.Cut(first, ":"); hasMark && slices.Contains(memoFields, strings.ToLower(name)) {
+		delete(m.Header, textproto.CanonicalMIMEHeaderKey(name))
+	}
+	return u.collectMessage(m.Header, folder, depth, func() error { return u.entity(m, folder, depth, 0) })
 }
+
+const utf8Mark = "\ufeff"
 
 var boundary = regexp.MustCompile(`(?i)boundary\s*=\s*(?:"([^"]+)"|([^\s;]+))`)
 
 // contentType reads the type of a part. Many programs write parameters that the
 // standard forbids; what they mean is clear all the same.
-func contentType(h textproto.MIMEHeader) (kind string, params map[string]string) {
+func contentType(h mail.Header) (kind string, params map[string]string) {
 	said := h.Get("Content-Type")
 	kind, params, err := mime.ParseMediaType(said)
 	if err == nil {
@@ -63,55 +76,61 @@ func contentType(h textproto.MIMEHeader) (kind string, params map[string]string)
 }
 
 // entity looks into one part of a message: a leaf, or several parts.
-func (u *unpacker) entity(h textproto.MIMEHeader, body io.Reader, folder string, depth, level int) error {
-	kind, params := contentType(h)
+func (u *unpacker) entity(m mailheader.Message, folder string, depth, level int) error {
+	if m.Damaged {
+		u.warnOnce(doc.WarnPartTruncated, folder+headerName)
+	}
+	kind, params := contentType(m.Header)
 	if kind == "multipart/encrypted" {
 		return doc.Unreadable(doc.DetailPassword, "the e-mail is encrypted: save the files in it and send them", nil)
 	}
 	if !strings.HasPrefix(kind, "multipart/") || params["boundary"] == "" {
-		return u.leaf(h, kind, body, folder, depth, level)
+		return u.leaf(m.Header, kind, m.Body, folder, depth, level)
 	}
 	if level >= maxMultipart {
-		return doc.Unreadable(doc.DetailDepth, "the parts of the e-mail are nested too deep", nil)
+		return doc.Unreadable(doc.DetailDepth,
+			fmt.Sprintf("the parts of the e-mail are nested more than %d deep: save its attachments and send them", maxMultipart), nil)
 	}
-	parts := multipart.NewReader(body, params["boundary"])
+	parts := splitMultipart(m.Body, params["boundary"])
 	for {
-		p, err := parts.NextRawPart()
-		if errors.Is(err, io.EOF) {
+		raw, err := parts.NextRawPart()
+		if err == io.EOF { //nolint:errorlint // a wrapped io.EOF means that the closing delimiter is missing
 			return nil
 		}
 		if err != nil {
-			if u.ctx.Err() != nil {
-				return u.ctx.Err()
-			}
-			u.warn(doc.WarnMailTruncated)
-			return nil
+			u.warnOnce(doc.WarnMailTruncated)
+			return u.ctx.Err()
+		}
+		p, err := mailheader.Read(raw)
+		if err != nil {
+			u.warnOnce(doc.WarnPartDamaged, folder+clean(""))
+			continue
 		}
 		if kind == "multipart/digest" && p.Header.Get("Content-Type") == "" {
-			p.Header.Set("Content-Type", "message/rfc822")
+			p.Header["Content-Type"] = []string{"message/rfc822"}
 		}
-		if err := u.entity(p.Header, p, folder, depth, level+1); err != nil {
+		if err := u.entity(p, folder, depth, level+1); err != nil {
 			return err
 		}
 	}
 }
 
 // leaf reads one attached file into memory, decoded.
-func (u *unpacker) leaf(h textproto.MIMEHeader, kind string, body io.Reader, folder string, depth, level int) error {
-	name, charset := attachmentName(h), headerParameter(h.Get("Content-Type"), "charset")
-	inline := name == "" && !strings.HasPrefix(strings.ToLower(h.Get("Content-Disposition")), "attachment")
-	switch strings.ToLower(strings.TrimSpace(h.Get("Content-Transfer-Encoding"))) {
-	case "base64":
-		body = base64.NewDecoder(base64.StdEncoding, noBlanks{body})
-	case "quoted-printable":
-		body = quotedprintable.NewReader(body)
+func (u *unpacker) leaf(h mail.Header, kind string, body io.Reader, folder string, depth, level int) error {
+	name, declared := attachmentName(h), headerParameter(h.Get("Content-Type"), "charset")
+	if u.isRecoded && transferEncoding(h) == "" {
+		declared = charset.UTF8
 	}
-	b, err := io.ReadAll(io.LimitReader(body, u.left+1))
+	inline := name == "" && !strings.HasPrefix(strings.ToLower(h.Get("Content-Disposition")), "attachment")
+	b, err := readContent(h, body, u.left)
 	if err := u.take(int64(len(b))); err != nil {
 		return err
 	}
 	if inline && (kind == "text/plain" || kind == "text/html" || kind == "text/enriched") && !bytes.HasPrefix(b, []byte("%PDF-")) {
-		return u.written(b, kind, charset, folder, depth)
+		if err != nil {
+			u.warnOnce(doc.WarnPartTruncated, folder+bodyName)
+		}
+		return u.written(b, kind, declared, folder, depth)
 	}
 	if name = clean(name); name == "unnamed" && kind == "message/rfc822" {
 		name = "message.eml"
@@ -137,19 +156,33 @@ func (u *unpacker) leaf(h textproto.MIMEHeader, kind string, body io.Reader, fol
 		}
 	}
 	id := strings.Trim(h.Get("Content-Id"), "<> ")
-	return u.addMailFile(mailFile{name: name, mediaType: kind, charset: charset, contentID: id, data: b}, depth)
+	return u.addMailFile(mailFile{name: name, mediaType: kind, charset: declared, contentID: id, data: b}, depth)
 }
 
 // decoded gives a header as it is meant.
 func decoded(s string) string {
-	d := &mime.WordDecoder{CharsetReader: func(charset string, r io.Reader) (io.Reader, error) {
+	d := &mime.WordDecoder{CharsetReader: func(declared string, r io.Reader) (io.Reader, error) {
 		b, err := io.ReadAll(r)
-		return bytes.NewReader(toUTF8(b, charset)), err
+		return strings.NewReader(decodeLabel(b, declared)), err
 	}}
 	if out, err := d.DecodeHeader(s); err == nil {
 		return out
 	}
 	return s
+}
+
+// decodeLabel converts a name or a header value to UTF-8. Such text is too short to detect its encoding.
+func decodeLabel(b []byte, declared string) string {
+	return charset.Decode(b, charset.Hints{Declared: declared, Default: charset.Western}).Text
+}
+
+// decodeBody converts a body of m to UTF-8, and records in m whether the encoding was guessed.
+func (u *unpacker) decodeBody(m *letter, b []byte, declared string) []byte {
+	body := charset.Decode(b, charset.Hints{Declared: declared})
+	if body.Guessed {
+		m.guessed = cmp.Or(m.guessed, body.Encoding)
+	}
+	return []byte(body.Text)
 }
 
 // harmless are types of parts whose absence costs nobody a document.
@@ -176,7 +209,7 @@ func decorates(b []byte, kind Kind) bool {
 
 // written notes what a person wrote, and takes out the files that old programs put
 // into the text.
-func (u *unpacker) written(b []byte, kind, charset, folder string, depth int) error {
+func (u *unpacker) written(b []byte, kind, declared, folder string, depth int) error {
 	if kind != "text/html" {
 		rest, files := uudecode(b)
 		for _, f := range files {
@@ -193,25 +226,6 @@ func (u *unpacker) written(b []byte, kind, charset, folder string, depth int) er
 	if kind == "text/html" {
 		to = &u.letter.html
 	}
-	*to = append(append(*to, decodeText(b, charset)...), '\n')
+	*to = append(append(*to, u.decodeBody(u.letter, b, declared)...), '\n')
 	return nil
-}
-
-// noBlanks drops what base64 in mails holds beside its alphabet.
-type noBlanks struct{ r io.Reader }
-
-func (n noBlanks) Read(p []byte) (int, error) {
-	for {
-		got, err := n.r.Read(p)
-		kept := 0
-		for _, c := range p[:got] {
-			if c > ' ' {
-				p[kept] = c
-				kept++
-			}
-		}
-		if kept > 0 || err != nil {
-			return kept, err
-		}
-	}
 }

@@ -3,12 +3,13 @@ package decode
 import (
 	"io"
 	"net/mail"
-	"net/textproto"
 	"net/url"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/recto-edge/recto/node/sys/mailheader"
 )
 
 // parameterPattern matches one parameter of a MIME header. An unquoted value may contain spaces, which RFC 2045
@@ -49,11 +50,11 @@ func headerParameter(header, name string) string {
 	if len(joined) == 0 {
 		joined = []byte(values[name])
 	}
-	return decoded(string(toUTF8(joined, charset)))
+	return decoded(decodeLabel(joined, charset))
 }
 
 // attachmentName returns the file name of a MIME part, or "" if the part has none.
-func attachmentName(h textproto.MIMEHeader) string {
+func attachmentName(h mail.Header) string {
 	if name := headerParameter(h.Get("Content-Disposition"), "filename"); name != "" {
 		return name
 	}
@@ -86,8 +87,8 @@ var memoFields = []string{"from", "to", "date", "subject"}
 
 // isMemo reports whether a file that begins like an e-mail is a text whose sender and recipient have no address.
 func isMemo(in Input) bool {
-	m, err := mail.ReadMessage(io.NewSectionReader(in.R, 0, min(in.Size, 4096)))
-	if err != nil || m.Header.Get("From") == "" || m.Header.Get("To") == "" {
+	m, err := mailheader.Read(io.NewSectionReader(in.R, 0, min(in.Size, 4096)))
+	if err != nil || m.Damaged || m.Header.Get("From") == "" || m.Header.Get("To") == "" {
 		return false
 	}
 	return isTyped(m.Header) && !strings.Contains(m.Header.Get("From")+m.Header.Get("To"), "@")

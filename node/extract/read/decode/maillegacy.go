@@ -2,16 +2,11 @@ package decode
 
 import (
 	"bytes"
-	"net/mail"
-	"net/textproto"
 	"strconv"
 	"strings"
-	"unicode/utf8"
-
-	"golang.org/x/text/encoding/htmlindex"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/read/textfile"
+	"github.com/recto-edge/recto/node/sys/mailheader"
 )
 
 // embeddedFile is a file extracted from uuencoded message text.
@@ -74,12 +69,12 @@ func (u *unpacker) unpackSMIME(b []byte, name, folder string, depth, level int) 
 		u.warn(doc.WarnPartEncrypted, name)
 		return nil
 	}
-	m, err := mail.ReadMessage(bytes.NewReader(content))
+	m, err := mailheader.Read(bytes.NewReader(content))
 	if err != nil {
 		u.warn(doc.WarnPartNotMail, name)
 		return nil
 	}
-	return u.entity(textproto.MIMEHeader(m.Header), m.Body, folder, depth, level+1)
+	return u.entity(m, folder, depth, level+1)
 }
 
 // ASN.1 tags needed to locate the content of a CMS message.
@@ -182,19 +177,4 @@ func parseASNAtDepth(b []byte, depth int) (e asnElement, rest []byte) {
 	}
 	e.body = b[at : at+n]
 	return e, b[at+n:]
-}
-
-// toUTF8 converts b from the named character set to UTF-8. If charset is empty or wrong, valid UTF-8 is returned
-// unchanged and the encoding of anything else is guessed.
-func toUTF8(b []byte, charset string) []byte {
-	if e, err := htmlindex.Get(charset); charset != "" && err == nil {
-		if out, err := e.NewDecoder().Bytes(b); err == nil && !strings.EqualFold(charset, "us-ascii") {
-			return out
-		}
-	}
-	if utf8.Valid(b) {
-		return b
-	}
-	text, _ := textfile.ToUTF8(b)
-	return []byte(text)
 }

@@ -35,6 +35,9 @@ const (
 // bodyName names the body of a message among its parts.
 const bodyName = "message text"
 
+// headerName names the header of a message, or of one of its parts, in warnings.
+const headerName = "message header"
+
 // mailFile is a file attached to a message. Only name and data are always known.
 type mailFile struct {
 	name, mediaType, charset, contentID string
@@ -94,7 +97,9 @@ func (u *unpacker) addMailFile(f mailFile, depth int) error {
 		u.parts = append(u.parts, memoryPart(f.name, KindOffice, f.data))
 	case kind == "" && (strings.EqualFold(path.Ext(f.name), ".csv") || f.mediaType == "text/csv") && u.letter != nil:
 		u.skip(f.name, reasonTable)
-		u.addUnreadText(&letter{plain: decodeText(f.data, f.charset)})
+		var table letter
+		table.plain = u.decodeBody(&table, f.data, f.charset)
+		u.addUnreadText(&table)
 	case isTextFile(f, kind):
 		u.addTextFile(f)
 	case kind == "" && (harmless.MatchString(f.name) || ancillaryType.MatchString(f.mediaType)), kind == KindXML && receipts.Match(head):
@@ -120,7 +125,7 @@ func isTextFile(f mailFile, kind Kind) bool {
 	if kind != "" && kind != KindXML {
 		return false
 	}
-	head := decodeText(f.data[:min(len(f.data), 4096)], f.charset)
+	head := []byte(decodeLabel(f.data[:min(len(f.data), 4096)], f.charset))
 	declared := textFileName.MatchString(f.name) || f.mediaType == "text/html" || f.mediaType == "text/plain" && !harmless.MatchString(f.name)
 	if kind == KindXML { // HTML with an XML declaration or in UTF-16 looks like XML
 		return declared && htmlPattern.Match(head)
@@ -131,7 +136,7 @@ func isTextFile(f mailFile, kind Kind) bool {
 // addTextFile makes a document of a text or HTML file that contains an amount.
 func (u *unpacker) addTextFile(f mailFile) {
 	var body letter
-	if text := decodeText(f.data, f.charset); htmlPattern.Match(text) || htmlStart.Match(text) {
+	if text := u.decodeBody(&body, f.data, f.charset); htmlPattern.Match(text) || htmlStart.Match(text) {
 		body.html = text
 	} else {
 		body.plain = text

@@ -113,7 +113,7 @@ func TestMailFixtures(t *testing.T) {
 
 func TestLinkOnlyMailNamesTheLink(t *testing.T) {
 	link := fixture(t, "mail/link-only.eml")
-	if _, err := tryOpen(link, decode.Limits{}); err == nil || !strings.Contains(err.Error(), "behind a link") {
+	if _, err := tryOpenArrived(t, link); err == nil || !strings.Contains(err.Error(), "behind a link") {
 		t.Errorf("alone: %v", err)
 	}
 	f := open(t, mixed(namedPart("R.pdf", textPDF("Total 119.00")), namedPart("link.eml", link)))

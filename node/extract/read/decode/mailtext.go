@@ -30,7 +30,6 @@ var (
 	reminderPattern   = regexp.MustCompile(`(?i)` + reminderWords)
 	linkPattern       = regexp.MustCompile(`(?i)https?://\S+`)
 	anchorPattern     = regexp.MustCompile(`(?i)<a\s[^<>]*href\s*=\s*["']?https?://`)
-	metaCharset       = regexp.MustCompile(`(?i)<meta[^<>]*charset\s*=\s*["']?([\w-]+)`)
 
 	// numberPattern matches digits with their separators, so a date or a version is one match.
 	numberPattern = regexp.MustCompile(`\d+(?:[.,'’]\d+)*`)
@@ -45,20 +44,6 @@ var (
 	// spacedThousands matches a space that separates thousands.
 	spacedThousands = regexp.MustCompile(`((?:^|[^\d.,]|\D[.,])\b\d{1,3}) (\d{3}[.,]\d\d)\b`)
 )
-
-// decodeText converts a text or HTML file to UTF-8. A byte order mark overrides charset, and a meta element replaces
-// a missing charset.
-func decodeText(b []byte, charset string) []byte {
-	switch m := metaCharset.FindSubmatch(b[:min(len(b), 2048)]); {
-	case bytes.HasPrefix(b, []byte("\xff\xfe")):
-		charset = "utf-16le"
-	case bytes.HasPrefix(b, []byte("\xfe\xff")):
-		charset = "utf-16be"
-	case charset == "" && m != nil && !bytes.HasPrefix(bytes.ToLower(m[1]), []byte("utf")):
-		charset = string(m[1])
-	}
-	return bytes.TrimPrefix(toUTF8(b, charset), []byte("\xef\xbb\xbf"))
-}
 
 // errorText returns the user-facing message of a doc.Error, or the text of any other error.
 func errorText(err error) string {

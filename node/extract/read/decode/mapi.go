@@ -60,7 +60,7 @@ func (v mapiValue) text(charset string) string {
 	case utf8.Valid(v.data):
 		charset = ""
 	}
-	return strings.TrimRight(string(toUTF8(v.data, charset)), "\x00")
+	return strings.TrimRight(decodeLabel(v.data, charset), "\x00")
 }
 
 // content returns the data of a binary value or of an object, which begins with the ID of its interface.

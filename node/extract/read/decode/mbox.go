@@ -6,8 +6,10 @@ import (
 	"fmt"
 	"io"
 	"regexp"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 // mboxSeparator matches the line that precedes each message of an mbox file, and the first header after that line.
@@ -19,10 +21,23 @@ func (u *unpacker) unpackMail(r io.ReaderAt, size int64, folder string, depth in
 	if isOutlookMessage(r, size) {
 		return u.unpackOutlook(r, size, folder, depth)
 	}
-	if head := make([]byte, len(tnefMark)); size >= int64(len(head)) {
-		if _, err := r.ReadAt(head, 0); err == nil && isTNEF(head) {
-			return u.unpackTNEF(r, size, folder, depth)
+	head := make([]byte, len(tnefMark))
+	n, _ := r.ReadAt(head, 0) // splitMbox reports any error
+	if isTNEF(head[:n]) {
+		return u.unpackTNEF(r, size, folder, depth)
+	}
+	if isUTF16(head[:n]) {
+		if size > u.left {
+			return u.take(size)
 		}
+		raw, err := io.ReadAll(within{u.ctx, io.NewSectionReader(r, 0, size)})
+		if err != nil {
+			return damaged(err)
+		}
+		text := charset.Decode(raw, charset.Hints{}).Text
+		r, size = strings.NewReader(text), int64(len(text))
+		defer func(enclosing bool) { u.isRecoded = enclosing }(u.isRecoded)
+		u.isRecoded = true
 	}
 	messages, err := u.splitMbox(r, size)
 	if err != nil {

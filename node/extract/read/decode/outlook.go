@@ -7,13 +7,13 @@ import (
 	"io"
 	"maps"
 	"net/mail"
-	"net/textproto"
 	"slices"
 	"strings"
 
 	"github.com/richardlehane/mscfb"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/mailheader"
 )
 
 // compoundSignature begins a compound file, the container of Outlook messages and of old Office files.
@@ -66,11 +66,21 @@ func (e *msgEntry) binary(id string) []byte { return e.child(msgProperty + id + 
 
 // text returns the string property with the given ID in UTF-8, or "".
 func (e *msgEntry) text(id string) string {
-	b := toUTF8(e.child(msgProperty+id+msgTypeUnicode).data, "utf-16le")
-	if len(b) == 0 {
-		b = toUTF8(e.child(msgProperty+id+msgTypeANSI).data, "")
+	text := decodeLabel(e.child(msgProperty+id+msgTypeUnicode).data, "utf-16le")
+	return strings.TrimRight(cmp.Or(text, decodeLabel(e.ansi(id), "")), "\x00")
+}
+
+// ansi returns the string property with the given ID if it is stored in a code page, or nil.
+func (e *msgEntry) ansi(id string) []byte {
+	return bytes.TrimRight(e.child(msgProperty+id+msgTypeANSI).data, "\x00")
+}
+
+// msgBody returns the body of the current message that m stores under the given ID, in UTF-8.
+func (u *unpacker) msgBody(m *msgEntry, id string) []byte {
+	if len(m.child(msgProperty+id+msgTypeUnicode).data) > 0 {
+		return []byte(m.text(id))
 	}
-	return strings.TrimRight(string(b), "\x00")
+	return u.decodeBody(u.letter, m.ansi(id), "")
 }
 
 // isOutlookMessage reports whether r is a compound file with message properties.
@@ -120,7 +130,7 @@ func (u *unpacker) unpackOutlook(r io.ReaderAt, size int64, folder string, depth
 		return nil
 	})
 	if err != nil {
-		return doc.Unreadable(doc.DetailDamaged, "the e-mail is damaged and cannot be read", err)
+		return doc.Unreadable(doc.DetailDamaged, "the Outlook message is damaged: save it again, or send its attachments", err)
 	}
 	return u.unpackOutlookMessage(root, folder, depth)
 }
@@ -131,12 +141,12 @@ func (u *unpacker) unpackOutlookMessage(m *msgEntry, folder string, depth int) e
 		"From":    {strings.TrimSpace(m.text(msgSenderName) + " " + m.text(msgSenderEmail))},
 		"Subject": {m.text(msgSubject)},
 	}
-	if original, err := mail.ReadMessage(strings.NewReader(m.text(msgHeaders) + "\r\n\r\n")); err == nil && original.Header.Get("From") != "" {
+	if original, err := mailheader.Read(strings.NewReader(m.text(msgHeaders) + "\r\n\r\n")); err == nil && !original.Damaged && original.Header.Get("From") != "" {
 		header = original.Header
 	}
 	return u.collectMessage(header, folder, depth, func() error {
-		u.letter.plain = []byte(m.text(msgPlainBody))
-		u.letter.html = append(decodeText(m.binary(msgHTMLBody), ""), m.text(msgHTMLBody)...)
+		u.letter.plain = u.msgBody(m, msgPlainBody)
+		u.letter.html = append(u.decodeBody(u.letter, m.binary(msgHTMLBody), ""), u.msgBody(m, msgHTMLBody)...)
 		size := len(u.letter.plain) + len(u.letter.html)
 		if size == 0 && len(m.binary(msgRTFBody)) > 0 {
 			u.warn(doc.WarnPartOmitted, folder+bodyName, describe([]byte(`{\rtf`)))
@@ -180,8 +190,8 @@ func (u *unpacker) unpackOutlookAttachment(a *msgEntry, folder string, depth int
 func (u *unpacker) addOutlookFile(f mailFile, folder string, depth int) error {
 	switch f.mediaType {
 	case "multipart/signed": // Outlook stores a signed message as one MIME attachment
-		if m, err := mail.ReadMessage(bytes.NewReader(f.data)); err == nil {
-			return u.entity(textproto.MIMEHeader(m.Header), m.Body, folder, depth, 1)
+		if m, err := mailheader.Read(bytes.NewReader(f.data)); err == nil {
+			return u.entity(m, folder, depth, 1)
 		}
 	case "application/pkcs7-mime", "application/x-pkcs7-mime":
 		if strings.EqualFold(f.name, folder+"smime.p7m") {

@@ -175,16 +175,26 @@ func isHTML(head []byte) bool {
 	})
 }
 
+// isUTF16 reports whether head begins with a byte order mark of UTF-16.
+func isUTF16(head []byte) bool {
+	return bytes.HasPrefix(head, []byte("\xff\xfe")) || bytes.HasPrefix(head, []byte("\xfe\xff"))
+}
+
 // isMail reports whether head begins with two typical e-mail headers. One such header, or an extension header, is
-// enough if the headers fill all 4096 bytes of head.
+// enough if the headers fill all 4096 bytes of head. A header in UTF-16, or with a malformed line, must also have a
+// field that only mail programs write, because it may be a memo.
 func isMail(head []byte) bool {
-	known, extended := 0, false
-	lines := strings.Split(string(head), "\n")
+	text, irregular := string(head), isUTF16(head)
+	if irregular {
+		text = decodeLabel(head, "")
+	}
+	known, extended, generated := 0, false, false
+	lines := strings.Split(text, "\n")
 	for i, line := range lines {
 		line = strings.TrimRight(line, "\r")
 		last := i == len(lines)-1 // the last line may be cut
 		if line == "" && !last {
-			return known >= 2
+			return known >= 2 && (generated || !irregular)
 		}
 		if line == "" || line[0] == ' ' || line[0] == '\t' {
 			continue
@@ -193,11 +203,15 @@ func isMail(head []byte) bool {
 		switch {
 		case ok && isMailHeader(name):
 			known++
+			generated = generated || !slices.Contains(memoFields, name)
 		case ok && !strings.ContainsAny(name, " \t"):
 			extended = extended || strings.HasPrefix(name, "x-")
-		case !last && (i > 0 || !strings.HasPrefix(line, "From ")): // an mbox file begins with "From "
+		case last, i == 0 && strings.HasPrefix(line, "From "): // an mbox file begins with "From "
+		case known == 0 && !extended:
 			return false
+		default:
+			irregular = true
 		}
 	}
-	return known >= 2 || len(head) >= 4096 && (known > 0 || extended)
+	return (generated || !irregular) && (known >= 2 || len(head) >= 4096 && (known > 0 || extended))
 }

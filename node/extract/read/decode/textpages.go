@@ -198,7 +198,7 @@ func (f *File) openContainer(ctx context.Context, in Input, engine PDF) error {
 	}
 	switch {
 	case len(u.parts) == 0:
-		err = f.openWithoutParts(u, in.AllText)
+		err = f.openWithoutParts(u, in)
 	case len(u.parts) == 1 && u.pair != nil && f.Kind == KindMail:
 		err = f.openInvoicePair(ctx, in, *u.pair, engine)
 	default:
@@ -223,32 +223,49 @@ func (f *File) openInvoicePair(ctx context.Context, in Input, pair invoicePair, 
 	return nil
 }
 
-// openWithoutParts opens a container in which u found no document. It uses the body of the e-mail if the body
-// contains an amount or anyBody is set, and otherwise the images that look like logos.
-func (f *File) openWithoutParts(u *unpacker, anyBody bool) error {
+// openWithoutParts opens a container in which u found no document. It uses the body of the e-mail if the body contains
+// an amount or in.AllText is set, otherwise the images that look like logos, and otherwise any body that a user chose.
+func (f *File) openWithoutParts(u *unpacker, in Input) error {
 	text, err := u.outermost.text()
 	if err != nil {
 		return officeError(err)
 	}
-	var reasons []string
-	switch link := u.outermost.linksToInvoice(text); {
-	case anyBody && text != "" || len(amountsIn(text)) > 0 || !link && amountPattern.MatchString(text):
-		u.skipLogos(u.ornaments)
-		return f.openMailBody(u.outermost, text)
-	case link:
-		reasons = []string{reasonLink}
-		u.skipLogos(u.ornaments)
-	case len(u.ornaments) > 0:
+	link := u.outermost.linksToInvoice(text)
+	switch {
+	case in.AllText && text != "" || len(amountsIn(text)) > 0 || !link && amountPattern.MatchString(text):
+	case len(u.ornaments) > 0 && !link:
 		if f.Parts = u.ornaments; text != "" {
 			u.skip(bodyName, reasonNote)
 		}
 		return nil
+	case in.RefuseText || text == "":
+		u.skipLogos(u.ornaments)
+		return doc.Unreadable(doc.DetailNoPages, f.explainNoDocuments(doc.WarningTexts(u.warnings), text != "", link), nil)
+	case link:
+		u.warn(doc.WarnPartOmitted, linkedName, reasonLink)
 	}
-	message := "it contains no file that Recto can read"
-	if reasons = append(reasons, doc.WarningTexts(u.warnings)...); len(reasons) > 0 {
-		message += "; " + strings.Join(reasons[:min(len(reasons), maxReasons)], "; ")
+	u.skipLogos(u.ornaments)
+	return f.openMailBody(u.outermost, text)
+}
+
+// linkedName names an invoice that an e-mail only links to.
+const linkedName = "the linked invoice"
+
+// explainNoDocuments returns the message for a container without documents. reasons are the warnings about its parts.
+func (f *File) explainNoDocuments(reasons []string, hasBody, linksToInvoice bool) string {
+	switch {
+	case linksToInvoice:
+		reasons = append([]string{reasonLink}, reasons...)
+	case hasBody && len(reasons) == 0:
+		return "the e-mail has no attachment and its text contains no amount, so it was not read automatically: upload it, or reprocess it"
+	case hasBody:
+		reasons = append(reasons, doc.NewWarning(doc.WarnPartSkipped, bodyName, reasonNoAmount).Text)
+	case len(reasons) == 0 && f.Kind == KindMail:
+		return "the e-mail has no text and no attachment"
+	case len(reasons) == 0:
+		return "the ZIP file contains no files"
 	}
-	return doc.Unreadable(doc.DetailNoPages, message, nil)
+	return "it contains no file that Recto can read; " + strings.Join(reasons[:min(len(reasons), maxReasons)], "; ")
 }
 
 // maxReasons limits the skipped parts that the error for a container without documents names.

@@ -159,7 +159,7 @@ func (u *unpacker) addTNEFBody(m *tnefMessage) error {
 	switch {
 	case len(bytes.TrimSpace(u.letter.html)) > 0:
 	case html.kind == mapiTypeBinary:
-		u.letter.html = decodeText(bytes.TrimRight(html.data, "\x00"), charsetOfCodePage(m.properties[mapiInternetCodePage].data))
+		u.letter.html = u.decodeBody(u.letter, bytes.TrimRight(html.data, "\x00"), charsetOfCodePage(m.properties[mapiInternetCodePage].data))
 	default:
 		u.letter.html = []byte(html.text(m.charset))
 	}

@@ -3,12 +3,14 @@ package decode
 import (
 	"archive/zip"
 	"bytes"
+	"compress/bzip2"
 	"compress/flate"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"path"
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -47,6 +49,7 @@ type unpacker struct {
 	previews  int          // attachments read in advance so far
 	pair      *invoicePair // the invoice that was last merged from a PDF and an XML file
 	mbox      bool         // the outermost container holds several messages
+	isRecoded bool         // the message being unpacked was converted from UTF-16, so its declared encodings are wrong
 	letter    *letter      // the message being unpacked; nil outside a message
 	outermost letter       // the outermost message, if it has no attached document
 	ornaments []Part       // the logos of outermost
@@ -66,6 +69,14 @@ func (u *unpacker) warn(code doc.WarningCode, args ...any) {
 	u.warnings = append(u.warnings, doc.NewWarning(code, args...))
 }
 
+// warnOnce is warn for a warning that several parts may cause.
+func (u *unpacker) warnOnce(code doc.WarningCode, args ...any) {
+	text := doc.NewWarning(code, args...).Text
+	if !slices.ContainsFunc(u.warnings, func(w doc.Warning) bool { return w.Text == text }) {
+		u.warn(code, args...)
+	}
+}
+
 // take counts a file of n bytes against the limits.
 func (u *unpacker) take(n int64) error {
 	if err := u.ctx.Err(); err != nil {
@@ -83,12 +94,12 @@ func (u *unpacker) take(n int64) error {
 // archive collects the files of a ZIP. Declared sizes are counted first, and a
 // file that unpacks to more than it declares ends there.
 func (u *unpacker) archive(r io.ReaderAt, size int64, folder string, depth int) error {
-	z, err := zip.NewReader(r, size)
-	if err != nil && !errors.Is(err, zip.ErrInsecurePath) {
-		return doc.Unreadable(doc.DetailDamaged, "the ZIP file is damaged and cannot be opened; make it again", err)
+	z, err := openZIP(r, size)
+	if err != nil {
+		return err
 	}
 	for _, f := range z.File {
-		name := clean(f.Name)
+		name := entryName(f)
 		if f.FileInfo().IsDir() {
 			continue
 		}
@@ -117,14 +128,12 @@ func (u *unpacker) archive(r io.ReaderAt, size int64, folder string, depth int) 
 
 // file looks into one file of a ZIP.
 func (u *unpacker) file(f *zip.File, name string, depth int) error {
-	open := func() (io.ReadCloser, error) {
-		rc, err := f.Open()
-		if err != nil {
-			return nil, damaged(err)
-		}
-		return limited{io.LimitReader(rc, int64(f.UncompressedSize64)), rc}, nil
-	}
+	open := func() (io.ReadCloser, error) { return openEntry(f) }
 	rc, err := open()
+	if errors.Is(err, zip.ErrAlgorithm) {
+		u.warn(doc.WarnPartOmitted, name, reasonCompression)
+		return nil
+	}
 	if err != nil {
 		u.warn(doc.WarnPartDamaged, name)
 		return nil
@@ -181,7 +190,7 @@ func (u *unpacker) nested(b []byte, kind Kind, name string, depth int) error {
 func (u *unpacker) checkDepth(name string, depth int) error {
 	if depth >= u.limits.MaxDepth {
 		return doc.Unreadable(doc.DetailDepth,
-			fmt.Sprintf("archives are nested more than %d deep (%s)", u.limits.MaxDepth, name), nil)
+			fmt.Sprintf("archives or e-mails are nested more than %d deep (%s): unpack the inner files and send them", u.limits.MaxDepth, name), nil)
 	}
 	return nil
 }
@@ -204,8 +213,10 @@ type limited struct {
 // Read reports a wrong checksum or broken compression as a damaged file, which a retry cannot fix.
 func (l limited) Read(p []byte) (int, error) {
 	n, err := l.Reader.Read(p)
-	if _, corrupt := errors.AsType[flate.CorruptInputError](err); corrupt || errors.Is(err, zip.ErrChecksum) || errors.Is(err, zip.ErrFormat) {
-		err = damaged(err)
+	_, badFlate := errors.AsType[flate.CorruptInputError](err)
+	_, badBzip2 := errors.AsType[bzip2.StructuralError](err)
+	if badFlate || badBzip2 || errors.Is(err, zip.ErrChecksum) || errors.Is(err, zip.ErrFormat) {
+		err = damagedEntry(err)
 	}
 	return n, err
 }

@@ -77,7 +77,7 @@ func TestMail(t *testing.T) {
 		t.Errorf("%d bytes of %d, %v", len(got), len(one), err)
 	}
 	none := []byte("From: a@example.com\r\nSubject: Hello\r\nDate: Mon, 23 Nov 2026 10:00:00 +0000\r\n\r\nNothing attached.\r\n")
-	if _, err := tryOpen(none, decode.Limits{}); doc.DetailOf(err) != doc.DetailNoPages {
+	if _, err := tryOpenArrived(t, none); doc.DetailOf(err) != doc.DetailNoPages {
 		t.Error(err)
 	}
 }
