@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -71,8 +72,8 @@ func (u *unpacker) warn(code doc.WarningCode, args ...any) {
 
 // warnOnce is warn for a warning that several parts may cause.
 func (u *unpacker) warnOnce(code doc.WarningCode, args ...any) {
-	text := doc.NewWarning(code, args...).Text
-	if !slices.ContainsFunc(u.warnings, func(w doc.Warning) bool { return w.Text == text }) {
+	params := doc.NewWarning(code, args...).Params
+	if !slices.ContainsFunc(u.warnings, func(w doc.Warning) bool { return w.Code == code && maps.Equal(w.Params, params) }) {
 		u.warn(code, args...)
 	}
 }
