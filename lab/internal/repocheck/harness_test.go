@@ -41,7 +41,7 @@ func TestOnlyNodetestStartsNodesAndBrowsers(t *testing.T) {
 // launchingScripts are the scripts that may run recto up: the launcher of the scripts in lab/llm, the recorder of old
 // releases, the user's demo, the test of a package, and the packet count in a network namespace.
 var launchingScripts = []string{
-	"lab/llm/launch.py", "node/e2e/testdata/releases/record.py", "packaging/demo.sh", "packaging/package/bare.sh", "packaging/quiet.sh",
+	"lab/llm/launch.py", "node/e2e/testdata/releases/harness.py", "packaging/demo.sh", "packaging/package/bare.sh", "packaging/quiet.sh",
 }
 
 func TestOnlyListedScriptsStartNodes(t *testing.T) {
