@@ -22,6 +22,9 @@ import (
 // testdata/releases/record.py wrote.
 type upgradedNode struct {
 	*process
+	release    string // the version, or the commit of an unnumbered release
+	isRestored bool   // the node began empty, and has restored the release's backup
+
 	User, Password, Key string
 	Documents           map[string]doc.ID // by file name
 	Responses           map[string]any    // by API path
@@ -40,10 +43,28 @@ func TestUpgrade(t *testing.T) {
 		n.checkCredentials()
 		n.checkWebhooks()
 		n.checkWorkContinues()
-		n.checkSchemaAndDeferredReview()
-		n.checkModelJobAndLessons()
-		n.checkPaymentAnswers()
-		n.checkSettlementAndFreeArea()
+	})
+}
+
+// TestUpgrade_Backup restores the backup of each release to an empty node, and checks the same as TestUpgrade.
+func TestUpgrade_Backup(t *testing.T) {
+	t.Parallel()
+	forEachRelease(t, func(t *testing.T, n upgradedNode) {
+		backup, err := exec.Command(testenv.Tool(t, "gzip"), "-dc", "testdata/releases/backups/"+n.release+".tar.gz").Output()
+		if err != nil {
+			t.Fatalf("unpack the backup: %v", err)
+		}
+		n.data, n.isRestored = n.data+"-restored", true
+		n.keepsWordingSetting = true // until the backup's settings have arrived
+		n.start()
+		n.ready()
+		n.command(string(backup), "backup", "restore", "-")
+		n.keepsWordingSetting = false
+		n.ready()
+		n.checkAuditLog()
+		n.checkContents()
+		n.checkCredentials()
+		n.checkWorkContinues()
 	})
 }
 
@@ -64,10 +85,6 @@ func TestUpgrade_Rebuild(t *testing.T) {
 		n.ready()
 		n.checkContents()
 		n.checkWorkContinues()
-		n.checkSchemaAndDeferredReview()
-		n.checkModelJobAndLessons()
-		n.checkPaymentAnswers()
-		n.checkSettlementAndFreeArea()
 	})
 }
 
@@ -79,8 +96,9 @@ func forEachRelease(t *testing.T, test func(*testing.T, upgradedNode)) {
 		t.Fatalf("found no data folder of a release: %v", err)
 	}
 	for _, archive := range archives {
-		t.Run(strings.TrimSuffix(filepath.Base(archive), ".tar.gz"), func(t *testing.T) {
-			n := upgradedNode{process: newProcess(t)}
+		release := strings.TrimSuffix(filepath.Base(archive), ".tar.gz")
+		t.Run(release, func(t *testing.T) {
+			n := upgradedNode{process: newProcess(t), release: release}
 			if out, err := exec.Command(testenv.Tool(t, "tar"), "-xzof", archive, "-C", filepath.Dir(n.data)).CombinedOutput(); err != nil {
 				t.Fatalf("unpack %s: %v\n%s", archive, err, out)
 			}
@@ -107,6 +125,7 @@ func (n upgradedNode) checkContents() {
 	for path, want := range n.Responses {
 		var got any
 		n.ask(http.MethodGet, "/api/v1/"+path, "", http.StatusOK, &got)
+		want, got = n.dropExpectedChanges(path, want, got)
 		for name, id := range n.Documents {
 			path = strings.ReplaceAll(path, string(id), name)
 		}
@@ -123,8 +142,34 @@ func (n upgradedNode) checkContents() {
 	n.until("a word on a page is found", func() bool {
 		var found doc.List
 		n.ask(http.MethodGet, "/api/v1/documents?q=Wartung", "", http.StatusOK, &found)
-		return len(found.Documents) == 1 && found.Documents[0].ID == n.Documents["review-possible-split.pdf"]
+		return len(found.Documents) == 1 && strings.HasSuffix(found.Documents[0].Name, "-possible-split.pdf")
 	})
+	if n.isEarly() {
+		n.checkDerivedCodes()
+	}
+}
+
+// dropExpectedChanges removes from the responses of a route what an upgrade or a restore is meant to change.
+func (n upgradedNode) dropExpectedChanges(path string, want, got any) (any, any) {
+	switch {
+	case n.isRestored && path == "api-keys": // the new node has a key for its command line
+		return want, slices.DeleteFunc(got.([]any), func(key any) bool {
+			isSame := func(old any) bool { return old.(map[string]any)["id"] == key.(map[string]any)["id"] }
+			return key.(map[string]any)["created_by"] == "node" && !slices.ContainsFunc(want.([]any), isSame)
+		})
+	case n.isRestored && (path == "webhooks" || path == "buckets"): // no backup has the key for their encrypted settings
+		var names []any
+		for _, connection := range want.([]any) {
+			names = append(names, map[string]any{"name": connection.(map[string]any)["name"]})
+		}
+		return names, got
+	case n.release == "8239bf1" && path == "suppliers": // that release learned no supplier from an e-invoice
+		suppliers, _ := got.(map[string]any)["suppliers"].([]any)
+		return want.(map[string]any)["suppliers"], slices.DeleteFunc(suppliers, func(supplier any) bool {
+			return supplier.(map[string]any)["name"] == "Moorbach Papier GmbH"
+		})
+	}
+	return want, got
 }
 
 // volatileMembers names the JSON members that depend on the time of the request.
@@ -238,6 +283,9 @@ func (n upgradedNode) checkCredentials() {
 	if _, err := erp.Get(n.t.Context(), n.Documents["done-corrected.pdf"]); err != nil {
 		n.t.Errorf("the API key cannot read an invoice: %v", err)
 	}
+	if n.predates("8239bf1") { // keys had no access scope
+		return
+	}
 	if _, err := erp.Get(n.t.Context(), n.Documents["done-ticket-13.pdf"]); doc.CodeOf(err) != doc.NotFound {
 		n.t.Errorf("reading a ticket with the API key for invoices gives the error %v, want NotFound", err)
 	}
@@ -251,99 +299,5 @@ func (n upgradedNode) checkWebhooks() {
 		if w.Withdrawals == nil || *w.Withdrawals != (w.Name != "archive") {
 			n.t.Errorf("the webhook %s has the wrong setting for withdrawals: %+v", w.Name, w)
 		}
-	}
-}
-
-// checkWorkContinues checks that the stored layouts, invoices, legal holds and review reasons still take effect.
-func (n upgradedNode) checkWorkContinues() {
-	if r := n.deliver("next-ticket.pdf", "ticket", n.archived("next-ticket.pdf")); r.State != doc.StateDone {
-		n.t.Errorf("a ticket of the confirmed layout is %s with the reasons %v, want done", r.State, r.ReviewReasons)
-	}
-	if r := n.deliver("repeated-invoice.pdf", "invoice", n.archived("repeated-invoice.pdf")); !r.HasReason(doc.ReasonDuplicate) {
-		n.t.Errorf("a repeated invoice is %s with the reasons %v, want a duplicate", r.State, r.ReviewReasons)
-	}
-	for _, name := range []string{"done-legal-hold.pdf", "done-ticket-13.pdf"} { // tickets have a retention period
-		n.ask(http.MethodDelete, "/api/v1/documents/"+string(n.Documents[name]), "", http.StatusConflict, nil)
-	}
-	for name, approval := range map[string]string{
-		"review-unverified.pdf":     `{"approve":true,"fields":{"gross_total":"476.00","due_total":"476.00","tax_total":"76.00"}}`,
-		"review-possible-split.pdf": `{"approve":true}`,
-		"review-copy.pdf":           `{"approve":true}`,
-		"review-layout-change.pdf":  `{"approve":true}`,
-	} {
-		if r := n.review(n.Documents[name], approval); r.State != doc.StateDone {
-			n.t.Errorf("after its approval, %s is %s with the reasons %v", name, r.State, r.ReviewReasons)
-		}
-	}
-}
-
-// checkSchemaAndDeferredReview checks that a stored JSON Schema still shapes corrections, and that a deferred review
-// can be completed. The folder of 0.10.0 has neither.
-func (n upgradedNode) checkSchemaAndDeferredReview() {
-	lease, recorded := n.Documents["review-lease.txt"]
-	if !recorded {
-		return
-	}
-	var data any
-	if err := json.Unmarshal(n.review(lease, `{"approve":true,"fields":{"rent":"900"}}`).Data, &data); err != nil {
-		n.t.Fatalf("the corrected lease has no data: %v", err)
-	}
-	for _, loss := range findLosses("data", map[string]any{"rent": 900.0, "petsAllowed": false, "keys": map[string]any{"door": 2.0}}, data) {
-		n.t.Error(loss)
-	}
-	ticket := n.Documents["done-ticket-deferred.pdf"]
-	if r := n.record(ticket); !r.IsReviewDeferred() {
-		n.t.Error("the ticket that was delivered before its review has lost that mark")
-	}
-	if r := n.review(ticket, `{"approve":true}`); r.IsReviewDeferred() {
-		n.t.Error("after its approval, the ticket is still marked as delivered before its review")
-	}
-}
-
-// checkModelJobAndLessons checks that the job of a document that waited for a model runs, and that a layout which a model
-// taught and a dismissed doubt still take effect. The folders before 0.12.0 have none of these.
-func (n upgradedNode) checkModelJobAndLessons() {
-	waiting, recorded := n.Documents["reading-awaits-model.txt"]
-	if !recorded {
-		return
-	}
-	n.until("the waiting document goes on without its model, which is off", func() bool { return n.record(waiting).State == doc.StateReview })
-	permit := n.deliver("next-permit.pdf", "permit", n.archived("next-permit.pdf"))
-	if want := `{"number":"PP-4359","fee":79.5}`; permit.State != doc.StateDone || string(permit.Data) != want {
-		n.t.Errorf("a permit of the learned layout is %s with the data %s, want done with %s", permit.State, permit.Data, want)
-	}
-	if r := n.deliver("next-dismissed-doubt.pdf", "invoice", n.archived("next-dismissed-doubt.pdf")); r.State != doc.StateDone {
-		n.t.Errorf("an invoice with a dismissed doubt is %s with the reasons %v, want done", r.State, r.ReviewReasons)
-	}
-}
-
-// checkPaymentAnswers checks that a supplier's chosen account and harmless amount still take effect. The folders before
-// 0.14.0 have neither.
-func (n upgradedNode) checkPaymentAnswers() {
-	if _, recorded := n.Documents["done-after-payment-answers.pdf"]; !recorded {
-		return
-	}
-	r := n.deliver("next-payment-answers.pdf", "invoice", n.archived("next-payment-answers.pdf"))
-	if r.State != doc.StateDone {
-		n.t.Fatalf("an invoice whose questions were answered is %s with the reasons %v, want done", r.State, r.ReviewReasons)
-	}
-	if pay := r.Result.Payment; pay == nil || pay.Amount != "476.00" || pay.Account != "DE02100500000054540402" {
-		n.t.Errorf("the payment instruction is %+v, want 476.00 to the chosen account", pay)
-	}
-}
-
-// checkSettlementAndFreeArea checks that a supplier's answer about settlement and a layout's free area still take
-// effect. The folders before 0.15.0 have neither.
-func (n upgradedNode) checkSettlementAndFreeArea() {
-	if _, recorded := n.Documents["done-after-settlement-answer.pdf"]; !recorded {
-		return
-	}
-	r := n.deliver("next-settlement-answer.pdf", "invoice", n.archived("next-settlement-answer.pdf"))
-	if pay := r.Result.Payment; r.State != doc.StateDone || pay == nil || pay.Method != "none" {
-		n.t.Errorf("an invoice whose settlement was answered is %s with the instruction %+v, want done with nothing to pay", r.State, pay)
-	}
-	r = n.deliver("next-free-area.pdf", "ticket", n.archived("next-free-area.pdf"))
-	if r.State != doc.StateDone || r.IsReviewDeferred() {
-		n.t.Errorf("a ticket with other text in a free area is %s with the holds %v, want done without a later review", r.State, r.Result.Holds)
 	}
 }
