@@ -122,6 +122,10 @@ func (n upgradedNode) archived(name string) []byte {
 
 // checkContents compares the documents, their revisions and files, and the settings with what the release served.
 func (n upgradedNode) checkContents() {
+	n.until("the layouts are learned again", func() bool { // holds quote their text
+		status, body, _ := n.call(http.MethodGet, "/readyz", nil)
+		return status == http.StatusOK && !strings.Contains(string(body), "paused")
+	})
 	for path, want := range n.Responses {
 		var got any
 		n.ask(http.MethodGet, "/api/v1/"+path, "", http.StatusOK, &got)
