@@ -20,10 +20,29 @@ from pathlib import Path
 from typing import Any
 
 from fixtures import (
-    DISCLAIMER, PASSWORD, TICKET_TYPE, TRANSPOSED_TOTALS, WRONG_TOTALS, Line, invoice, pdf, ticket, truncated,
+    DISCLAIMER,
+    PASSWORD,
+    TICKET_TYPE,
+    TRANSPOSED_TOTALS,
+    WRONG_TOTALS,
+    Line,
+    invoice,
+    pdf,
+    ticket,
+    truncated,
     two_account_invoice,
 )
-from harness import Node, archive_of, refuse_existing, running, select, start_fake_server, version_of, write_archive, write_backup
+from harness import (
+    Node,
+    archive_of,
+    refuse_existing,
+    running,
+    select,
+    start_fake_server,
+    version_of,
+    write_archive,
+    write_backup,
+)
 
 # The routes that each release added, oldest release first.
 PATHS = {
