@@ -26,6 +26,6 @@ ENV HOME=/data RECTO_HOME=/data
 WORKDIR /data
 VOLUME /data
 EXPOSE 8420 8421 8422
-HEALTHCHECK --interval=30s --timeout=10s --start-period=30m CMD ["/usr/bin/recto", "ready"]
+HEALTHCHECK --interval=30s --timeout=10s --start-period=30m CMD ["/usr/bin/recto", "nodes", "ready"]
 ENTRYPOINT ["/usr/bin/recto"]
 CMD ["up", "--default-listen", ":8420"]

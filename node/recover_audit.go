@@ -22,12 +22,12 @@ import (
 // Recover runs on a stopped node, so the next start moves them to the audit log.
 const recoveryFile = "recovery.json"
 
-// saveRecoveryEvents records that `recto recover` has removed lost nodes from the cluster. It writes one audit
+// saveRecoveryEvents records that "recto nodes recover" has removed lost nodes from the cluster. It writes one audit
 // event for each node in lost to a file in dataDir. The next start of the node moves the events to the audit log.
 func saveRecoveryEvents(dataDir string, lost []cluster.Member) error {
 	events := map[string]doc.AuditEvent{}
 	for _, m := range lost {
-		events[m.ID] = doc.AuditEvent{At: time.Now().UTC(), By: "recto recover", Name: "recto recover", Action: "member.remove", About: m.Name, Status: http.StatusOK}
+		events[m.ID] = doc.AuditEvent{At: time.Now().UTC(), By: "recto nodes recover", Name: "recto nodes recover", Action: "member.remove", About: m.Name, Status: http.StatusOK}
 	}
 	raw, err := json.Marshal(events)
 	if err == nil {
@@ -39,7 +39,7 @@ func saveRecoveryEvents(dataDir string, lost []cluster.Member) error {
 	return nil
 }
 
-// startRecoveryAudit writes to the audit log the events that `recto recover` saved when it removed lost nodes from
+// startRecoveryAudit writes to the audit log the events that "recto nodes recover" saved when it removed lost nodes from
 // the cluster. While the audit log is unavailable, it retries in the background.
 func (n *Node) startRecoveryAudit(ctx context.Context) error {
 	err := n.flushRecoveryEvents(ctx)
@@ -57,7 +57,7 @@ func (n *Node) startRecoveryAudit(ctx context.Context) error {
 	return nil
 }
 
-// flushRecoveryEvents writes the audit events that `recto recover` left in the data folder, if any, to the audit
+// flushRecoveryEvents writes the audit events that "recto nodes recover" left in the data folder, if any, to the audit
 // log and deletes their file.
 func (n *Node) flushRecoveryEvents(ctx context.Context) error {
 	path := filepath.Join(n.cfg.Data, recoveryFile)

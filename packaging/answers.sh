@@ -10,11 +10,11 @@ need_sets
 data=$RECTO_DATA
 readings=${READINGS:-.cache/readings}
 mkdir -p "$out" "$readings"
-run() { # name, then as recto eval
+run() { # name, then as recto learning eval
 	has_set "${!#}" || return 0
 	echo "$1"
-	"$bin" eval --json --readings "$readings" --answers "$out/$1.jsonl" "${@:2}" >/dev/null 2>&1 ||
-		{ echo "recto eval ${*:2} failed"; exit 1; }
+	"$bin" learning eval --json --readings "$readings" --answers "$out/$1.jsonl" "${@:2}" >/dev/null 2>&1 ||
+		{ echo "recto learning eval ${*:2} failed"; exit 1; }
 }
 run receipts "$data/sroie"
 run receipts-rules --type receipt --model none "$data/sroie"

@@ -8,8 +8,8 @@ need_sets
 data=$RECTO_DATA
 readings=${READINGS:-$(mktemp -d)}
 # The last argument of each run is its folder.
-run() { has_set "${!#}" || return 0; echo; echo "\$ recto eval $*"; "$bin" eval --misses "${MISSES:-0}" --readings "$readings" "$@"; }
-replay() { has_set "${!#}" || return 0; echo; echo "\$ recto eval --replay $*"; "$bin" eval --replay "$@"; }
+run() { has_set "${!#}" || return 0; echo; echo "\$ recto learning eval $*"; "$bin" learning eval --misses "${MISSES:-0}" --readings "$readings" "$@"; }
+replay() { has_set "${!#}" || return 0; echo; echo "\$ recto learning eval --replay $*"; "$bin" learning eval --replay "$@"; }
 run_business_layouts() {
 	has_set "${!#}" || return 0
 	if grep -q '"layout":' "${!#}/labels.jsonl"; then
@@ -26,7 +26,7 @@ replay "$data/sample_invoices/misc"
 run --type receipt --folds 5 "$data/sroie"
 run --type receipt --folds 5 --random "$data/sroie"
 if has_set sroie; then
-	"$bin" eval --type receipt --folds 5 --readings "$readings" --json "$data/sroie" > "$readings/before.json"
+	"$bin" learning eval --type receipt --folds 5 --readings "$readings" --json "$data/sroie" > "$readings/before.json"
 fi
 run --type receipt --folds 5 --confirm 1 --compare "$readings/before.json" "$data/sroie"
 run --type order --rasterise --folds 5 "$data/vrdu_adbuy"

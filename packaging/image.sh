@@ -58,7 +58,7 @@ jq -n --arg arch "$arch" --arg diff "$diff" --arg version "$2" --arg user "$user
 	config: {
 		User: $user, WorkingDir: "/data", Volumes: {"/data": {}}, Env: ["PATH=/usr/bin", "HOME=/data", "RECTO_HOME=/data"],
 		Entrypoint: ["/usr/bin/recto"], Cmd: ["up", "--default-listen", ":8420"], ExposedPorts: {"8420/tcp": {}, "8421/tcp": {}, "8422/tcp": {}},
-		Healthcheck: {Test: ["CMD", "/usr/bin/recto", "ready"], Interval: 30000000000, Timeout: 10000000000, StartPeriod: 1800000000000, Retries: 3},
+		Healthcheck: {Test: ["CMD", "/usr/bin/recto", "nodes", "ready"], Interval: 30000000000, Timeout: 10000000000, StartPeriod: 1800000000000, Retries: 3},
 		Labels: {
 			"org.opencontainers.image.title": "Recto", "org.opencontainers.image.version": $version,
 			"org.opencontainers.image.licenses": "Apache-2.0", "org.opencontainers.image.created": $created

@@ -38,33 +38,33 @@ there "$standin" -listen $far:80 >"$dir/standin.log" & provider=$!
 trap 'kill $node; wait $node || true; kill $provider $beyond; rm -rf "$dir"' EXIT
 until grep -q 'msg=ready' "$dir/node.log"; do kill -0 $node; sleep 1; done
 recto() { "$program" "$@"; }
-model() { recto llm add "$@" --kind openai --model gpt-4o --price-in 1 --price-out 1 >/dev/null; }
+model() { recto llm models add "$@" --kind openai --model gpt-4o --price-in 1 --price-out 1 >/dev/null; }
 
 model outside --endpoint https://models.example/v1
 recto llm limits month=1 >/dev/null
-recto llm on outside >/dev/null
+recto llm models on outside >/dev/null
 before=$(sent)
 recto submit --wait "$@" >/dev/null || true # some files of a set cannot be read
 left=$(($(sent) - before))
 echo "nothing allowed: $left packets left while $# files were read, names included"
 before=$(sent)
-recto llm test outside >/dev/null 2>&1 || true
+recto llm models test outside >/dev/null 2>&1 || true
 seen=$(($(sent) - before))
 echo "a name asked for on purpose: $seen packets"
 
-recto llm remove outside >/dev/null
+recto llm models rm outside >/dev/null
 model near --endpoint http://$far/v1
 recto llm policy all=redacted-excerpt >/dev/null
-recto llm on near >/dev/null
+recto llm models on near >/dev/null
 mkdir "$dir/again"
 for f in "$@"; do # with one more byte they are other documents, and look the same
 	{ cat "$f"; echo; } >"$dir/again/$(basename "$f")"
 done
 recto submit --wait "$dir"/again/* >/dev/null || true
 grep -o 'sha256 [0-9a-f]*' "$dir/standin.log" | cut -d' ' -f2 | sort >"$dir/got"
-recto egress ls --limit 1000 --json | grep -o "\"to\":\"$far[^}]*" | grep -o 'body_sha256":"[0-9a-f]*' | cut -d'"' -f3 | sort >"$dir/noted"
+recto llm egress ls --limit 1000 --json | grep -o "\"to\":\"$far[^}]*" | grep -o 'body_sha256":"[0-9a-f]*' | cut -d'"' -f3 | sort >"$dir/noted"
 questions=$(wc -l <"$dir/got")
 if cmp -s "$dir/got" "$dir/noted"; then same="the same"; else same="NOT the same"; fi
 echo "text allowed: $questions questions arrived, $(wc -l <"$dir/noted") stand in the ledger, by their SHA-256 $same"
-recto egress check
+recto llm egress check
 [ "$left" = 0 ] && [ "$seen" -gt 0 ] && [ "$questions" -gt 0 ] && [ "$same" = "the same" ]

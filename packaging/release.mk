@@ -42,8 +42,8 @@ staged: build
 	$(call debian,python3)
 	$(REMOVE) $(STAGED)
 	packaging/package/manual.py $(STAGED)/manual
-	$(BIN) man > $(STAGED)/recto.1 && gzip -9n $(STAGED)/recto.1
-	for shell in bash zsh fish; do $(BIN) completion $$shell > $(STAGED)/recto.$$shell || exit 1; done
+	$(BIN) tools man > $(STAGED)/recto.1 && gzip -9n $(STAGED)/recto.1
+	for shell in bash zsh fish; do $(BIN) tools completion $$shell > $(STAGED)/recto.$$shell || exit 1; done
 
 .PHONY: packages
 packages: staged portable ## Build the .deb and .rpm in dist (ARCH=arm64)
@@ -67,7 +67,7 @@ bundle: build packages image ## Build the signed offline bundle (BUNDLE_KEY=FILE
 	cp dist/recto_'$(PACKAGE_VERSION)'_$(ARCH).deb dist/recto-'$(PACKAGE_VERSION)'-*.$(MACHINE).rpm $(IMAGE) packaging/compose.yml $(VEX) LICENSE $(CACHE)/bundle/
 	cp -r packaging/chart packaging/compose packaging/monitoring $(STAGED)/manual $(CACHE)/bundle/
 	$(BIN) version --sbom > $(CACHE)/bundle/parts.cdx.json
-	$(BIN) bundle create $(CACHE)/bundle '$(BUNDLE)' --key $(call quote,$(BUNDLE_KEY)) --version '$(PACKAGE_VERSION)'
+	$(BIN) tools bundle create $(CACHE)/bundle '$(BUNDLE)' --key $(call quote,$(BUNDLE_KEY)) --version '$(PACKAGE_VERSION)'
 
 # The release workflow runs make release for each architecture, and make sign-release on the files of both.
 RELEASE := dist/release

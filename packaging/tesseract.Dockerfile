@@ -9,6 +9,6 @@ COPY --from=recto /usr/bin/recto /usr/bin/recto
 USER 65532:65532
 ENV HOME=/data RECTO_HOME=/data
 VOLUME /data
-HEALTHCHECK --start-period=30m CMD ["recto", "ready"]
+HEALTHCHECK --start-period=30m CMD ["recto", "nodes", "ready"]
 ENTRYPOINT ["/usr/bin/recto"]
 CMD ["up", "--default-listen", ":8420"]

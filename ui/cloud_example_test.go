@@ -6,7 +6,7 @@ func exampleCloud(frame Frame) LLMSettings {
 	return LLMSettings{
 		Frame: frame, Stopped: true, StoppedBy: "anna", StoppedAt: time.Now(), Warnings: []string{"it ends"}, Error: "no", Trial: &CloudTrial{Name: "lan", Answer: "1.00", Right: true, Took: 900},
 		Plan: &TrialPlan{Name: "far", Documents: 50, Of: 90, Most: "0.02"}, Back: true, Forecast: &LLMForecast{Type: "invoice", Documents: 2000, Seen: 300, Questions: 900, Minutes: 12, Cost: "0.90", Left: "0.40", Enough: 880},
-		Setup: &LLMSetup{Provider: "azure", Send: "text", PriceIn: "1", Error: "no"}, DefaultModel: "large",
+		Setup: &LLMSetup{Provider: "azure", Send: "unredacted", PriceIn: "1", Error: "no"}, DefaultModel: "large",
 		SetUp: &LLMSetupResult{Name: "far", Confirms: true, Stricter: true, Disabled: []string{"odd"}},
 		Trials: []ModelTrial{
 			{Name: "far", At: time.Now(), Documents: 50, Asked: 50, Ended: true, Cost: "0.01", Fields: []EvaluationField{{"invoice", "total", 40, 2, 1, 30, 0}, {"invoice", "date", 40, 2, 1, 30, 1}}},

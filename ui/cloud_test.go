@@ -210,7 +210,7 @@ func TestCloud_AddModelWithTimeout(t *testing.T) {
 	s.cloud.mu.Unlock()
 	b := openTab(t, s)
 	b.signIn()
-	b.open("/cloud?add=local")
+	b.open("/cloud?setup=1")
 	if text := eval[string](b, `document.querySelector('#requests tbody').textContent`); !containsAll(text, "Document not available", "Supplier") || strings.Contains(text, missing) {
 		t.Errorf("the request is shown as %q", text)
 	}

@@ -90,8 +90,8 @@ func compileFormat(format string) *regexp.Regexp {
 	return regexp.MustCompile(`(?s)^` + commandGroupPattern.ReplaceAllString(expr.String(), "${1}(?:${2})?") + `$`)
 }
 
-// commandGroupPattern matches the group of a command, such as "models " in "recto llm models add". Stored messages and
-// nodes of releases before 0.11.0 name the same commands without their group.
+// commandGroupPattern matches the group of a command, such as "models " in "recto llm models add". A stored message
+// may name the same command without its group.
 var commandGroupPattern = regexp.MustCompile(`(recto (?:llm )?)((?:connect|nodes|models|local|requests) )`)
 
 // Said translates an English message from the server, such as an error, into the UI's language. If there is no

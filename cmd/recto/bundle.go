@@ -19,7 +19,6 @@ var built, maker string
 // bundleCommand is the command "recto tools bundle".
 var bundleCommand = cli.Command{
 	Name:    "tools bundle",
-	Former:  "bundle",
 	Args:    "SUBCOMMAND",
 	Summary: "verify or create a signed bundle for offline installation",
 	Subcommands: []cli.Subcommand{

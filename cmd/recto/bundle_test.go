@@ -23,7 +23,7 @@ func TestBundle_OlderIsRefused(t *testing.T) {
 	}
 	bundle := func(args ...string) (int, string) {
 		var out, errs bytes.Buffer
-		code := run(cli.Session{In: strings.NewReader(""), Out: &out, Err: &errs}, append([]string{"bundle"}, args...))
+		code := run(cli.Session{In: strings.NewReader(""), Out: &out, Err: &errs}, append([]string{"tools", "bundle"}, args...))
 		return code, out.String() + errs.String()
 	}
 	if code, said := bundle("new-key", at("key")); code != cli.ExitOK {

@@ -90,7 +90,6 @@ func TestWaiting(t *testing.T) {
 	settled.Log, settled.Copies = doc.LogView{Replicas: 3, Want: 3, Works: true}, doc.CopiesView{Kind: "files", Want: 3}
 	unknown := settled
 	unknown.Copies.Due = 1 // as long as nothing is known
-	earlier := settled     // nothing says that files lack copies, and nothing that they have them
 	settled.Copies.Whole = true
 	m := startMembers(t, three(copying), three(stuck), three(), unknown, settled)
 	code, out, errOut := m.recto("nodes", "--wait", "--json")
@@ -105,27 +104,18 @@ func TestWaiting(t *testing.T) {
 	both := settled
 	both.Members = append(both.Members[:1:1], doc.Node{ID: "n4", Name: "shed", State: doc.MemberActive, Up: true, Ready: true})
 	m = startMembers(t, settled, both)
-	if code, out, errOut := m.recto("nodes", "--wait", "--members", "2"); code != cli.ExitOK || !strings.Contains(out, "shed") || !strings.Contains(errOut, "1 node so far") {
-		t.Errorf("nodes --wait --members 2: %d %s %s", code, out, errOut)
-	}
-	m = startMembers(t, three(copying), earlier)
-	if code, out, errOut := m.recto("nodes", "--wait"); code != cli.ExitOK || !strings.Contains(out, "cellar") {
-		t.Errorf("nodes --wait at a single node of an earlier version: %d %s %s", code, out, errOut)
-	}
-	earlier.Members = both.Members
-	m = startMembers(t, three(copying), earlier)
-	if code, _, errOut := m.recto("nodes", "--wait"); code == cli.ExitOK || !strings.Contains(errOut, "cellar runs version 0.4.0, which does not say") {
-		t.Errorf("nodes --wait at a cluster of an earlier version: %d %s", code, errOut)
+	if code, out, errOut := m.recto("nodes", "--wait", "--min-nodes", "2"); code != cli.ExitOK || !strings.Contains(out, "shed") || !strings.Contains(errOut, "1 node so far") {
+		t.Errorf("nodes --wait --min-nodes 2: %d %s %s", code, out, errOut)
 	}
 	gone := three()
 	gone.Members[1].State = doc.MemberRemoved
 	healthy := gone // the health checks notice the removal a little later
 	healthy.Alarms = nil
 	m = startMembers(t, three(), three(copying), gone, healthy)
-	if code, out, errOut := m.recto("remove", "Attic", "--wait", "--force"); code != cli.ExitOK || !strings.Contains(out, "has left") || !strings.Contains(errOut, "Copying") {
+	if code, out, errOut := m.recto("nodes", "rm", "Attic", "--wait", "--force"); code != cli.ExitOK || !strings.Contains(out, "has left") || !strings.Contains(errOut, "Copying") {
 		t.Errorf("remove --wait: %d %s %s", code, out, errOut)
 	}
-	if want := "DELETE /members/n2?force=true"; fmt.Sprint(m.asked) != "["+want+"]" {
+	if want := "DELETE /nodes/n2?force=true"; fmt.Sprint(m.asked) != "["+want+"]" {
 		t.Errorf("asked %q, want %q", m.asked, want)
 	}
 }
@@ -133,25 +123,25 @@ func TestWaiting(t *testing.T) {
 func TestTokenDrainUpgrade(t *testing.T) {
 	t.Parallel()
 	m := startMembers(t, three())
-	if code, out, told := m.recto("token", "create", "--ttl", "30m"); code != cli.ExitOK || out != "recto up --join cellar:8421 --token rct1.a.b\n" || !strings.Contains(told, "next door") {
+	if code, out, told := m.recto("nodes", "token", "create", "--ttl", "30m"); code != cli.ExitOK || out != "recto up --join cellar:8421 --token rct1.a.b\n" || !strings.Contains(told, "next door") {
 		t.Errorf("token: %d %q %q", code, out, told)
 	}
-	for _, args := range [][]string{{"drain", "attic"}, {"drain", "--undo", "attic"}, {"upgrade", "finalise"}, {"remove", "attic"}} {
+	for _, args := range [][]string{{"nodes", "drain", "attic"}, {"nodes", "drain", "--undo", "attic"}, {"nodes", "upgrade", "finalise"}, {"nodes", "rm", "attic"}} {
 		if code, out, errOut := m.recto(args...); code != cli.ExitOK || out == "" {
 			t.Errorf("%q: %d %s", args, code, errOut)
 		}
 	}
-	want := "[POST /tokens POST /members/attic/drain POST /members/attic/drain POST /finalise DELETE /members/n2]"
+	want := "[POST /tokens POST /nodes/attic/drain POST /nodes/attic/drain POST /finalise DELETE /nodes/n2]"
 	if got := fmt.Sprint(m.asked); got != want {
 		t.Errorf("asked %s, want %s", got, want)
 	}
 	done := three()
 	done.LevelUp = done.Level
 	m = startMembers(t, done)
-	if code, out, _ := m.recto("upgrade", "finalise"); code != cli.ExitOK || !strings.Contains(out, "No upgrade is pending") || len(m.asked) > 0 {
+	if code, out, _ := m.recto("nodes", "upgrade", "finalise"); code != cli.ExitOK || !strings.Contains(out, "No upgrade is pending") || len(m.asked) > 0 {
 		t.Errorf("nothing to finalise: %d %s %v", code, out, m.asked)
 	}
-	for _, args := range [][]string{{"token"}, {"token", "list"}, {"upgrade", "undo"}, {"drain"}, {"remove", "a", "b"}} {
+	for _, args := range [][]string{{"nodes", "token"}, {"nodes", "token", "list"}, {"nodes", "upgrade", "undo"}, {"nodes", "drain"}, {"nodes", "rm", "a", "b"}} {
 		if code, _, _ := m.recto(args...); code != cli.ExitUsage {
 			t.Errorf("%q: %d", args, code)
 		}

@@ -24,9 +24,9 @@ func connectionCommands() (parent, backupSchedule cli.Command) {
 		Subcommands: []cli.Subcommand{{Usage: "ls", Summary: "list all connections and their status (default)"}},
 	}
 	for _, k := range all.Kinds() {
-		c := convertCommand(connect.CommandName(k.Name), k.Name, k.Command)
+		c := convertCommand(connect.CommandName(k.Name), k.Command)
 		for _, name := range slices.Sorted(maps.Keys(k.MoreCommands)) {
-			c = c.With(convertCommand(c.Name+" "+name, name, k.MoreCommands[name]))
+			c = c.With(convertCommand(c.Name+" "+name, k.MoreCommands[name]))
 		}
 		if strings.HasPrefix(c.Name, "connect ") {
 			parent = parent.With(c)
@@ -43,9 +43,9 @@ func connectionCommands() (parent, backupSchedule cli.Command) {
 }
 
 // convertCommand converts the command of a kind of connection to a command of recto.
-func convertCommand(name, former string, c connect.Command) cli.Command {
+func convertCommand(name string, c connect.Command) cli.Command {
 	return cli.Command{
-		Name: name, Former: former, Args: c.Args, Summary: c.Summary, Subcommands: c.Subcommands, FlagAliases: c.FlagAliases,
+		Name: name, Args: c.Args, Summary: c.Summary, Subcommands: c.Subcommands,
 		Run: func(ctx context.Context, s cli.Session, args []string) error {
 			return c.Run(ctx, connect.Shell{
 				In: s.In, Out: s.Out, Err: s.Err, Talk: s.Connect, UnknownSubcommand: s.UnknownSubcommand, WantsJSON: s.JSON, ReadFile: s.ReadFile,

@@ -23,6 +23,16 @@ func runWithInput(input string, args ...string) (code int, stdout, stderr string
 	return code, out.String(), errs.String()
 }
 
+// subcommandsWithFlagsOf returns the subcommands of c, and those of the commands with which c shares its flags.
+func subcommandsWithFlagsOf(c cli.Command) (subs []cli.Subcommand) {
+	for _, other := range cli.Commands(commands()) {
+		if other.Name == c.Name || c.SharesFlags && other.SharesFlags {
+			subs = append(subs, other.Subcommands...)
+		}
+	}
+	return subs
+}
+
 func TestHelpDescribesEverything(t *testing.T) {
 	t.Parallel()
 	// Connection commands add a prefix to a description that may be empty, and help adds the default.
@@ -49,7 +59,7 @@ func TestHelpDescribesEverything(t *testing.T) {
 				continue
 			}
 			for name := range strings.SplitSeq(m[1], ", ") {
-				if !slices.ContainsFunc(slices.Concat(c.Subcommands, c.Hidden), func(sub cli.Subcommand) bool { return sub.Name() == name }) {
+				if !slices.ContainsFunc(subcommandsWithFlagsOf(c), func(sub cli.Subcommand) bool { return sub.Name() == name }) {
 					t.Errorf("recto %s --%s: the description starts with %s, which is not a subcommand", c.Name, f.Name, name)
 				}
 			}
@@ -77,7 +87,7 @@ func TestRequestedHelpGoesToStandardOutput(t *testing.T) {
 			}
 		}
 	}
-	check("recto users scope NAME [flags]", "users", "-help", "sees")
+	check("recto users scope NAME [flags]", "users", "-help", "scope")
 }
 
 func TestSubcommandHelpListsOnlyItsFlags(t *testing.T) {
@@ -86,11 +96,11 @@ func TestSubcommandHelpListsOnlyItsFlags(t *testing.T) {
 		{"users add", "  --role STRING\n        role of the user", "add:"},
 		{"users delete", "  --json\n", "--types"},
 		{"keys create", "with --role station: comma-separated", "create, with"},
-		{"llm install", "use the llama-server that already runs", "base URL"},
-		{"llm add", "for Azure", "built-in model"},
+		{"llm local install", "use the llama-server that already runs", "base URL"},
+		{"llm models add", "for Azure", "built-in model"},
 		{"audit procedure", "--language", "--json"},
-		{"mailbox add", "--password FILE", "add:"},
-		{"mailbox rm", "--url", "--password"},
+		{"connect mailbox add", "--password FILE", "add:"},
+		{"connect mailbox rm", "--url", "--password"},
 	} {
 		_, help := runCommandLine(strings.Fields("help " + test.topic)...)
 		if !strings.Contains(help, test.want) || strings.Contains(help, test.unwanted) {
@@ -103,31 +113,35 @@ func TestSubcommandHelpListsOnlyItsFlags(t *testing.T) {
 func TestUsageErrors(t *testing.T) {
 	t.Parallel()
 	for commandLine, want := range map[string]string{
-		"stauts":                 `recto: unknown command "stauts"; did you mean status?`,
-		"help sumbit":            `recto: unknown command "sumbit"; did you mean submit?`,
-		"frobnicate":             `recto: unknown command "frobnicate"`,
-		"webhok":                 `recto: unknown command "webhok"; did you mean connect webhook?`,
-		"connect mailbx ls":      `recto connect: unknown subcommand "mailbx"; did you mean mailbox?`,
-		"llm instal":             `recto llm: unknown subcommand "instal"; did you mean local install?`,
-		"llm add":                "recto llm models add: missing argument NAME",
-		"llm local stop":         `recto llm local: unknown subcommand "stop"`,
-		"llm local":              "recto llm local: missing argument SUBCOMMAND",
-		"tools":                  "recto tools: missing argument SUBCOMMAND",
-		"users ad anna":          `recto users: unknown subcommand "ad"; did you mean add?`,
-		"help webhook tset":      `recto connect webhook: unknown subcommand "tset"; did you mean set or test?`,
-		"models invoice trian":   `recto learning models: unknown subcommand "trian"; did you mean train?`,
-		"users add anna -rol x":  "recto users add: unknown flag --rol; did you mean --role?",
-		"users add":              "recto users add: missing argument NAME",
-		"webhooks add":           "recto connect webhook add: missing arguments NAME and URL",
-		"user role anna":         "recto users role: missing argument ROLE",
-		"submit":                 "recto submit: missing argument PATH",
-		"nodes remove":           "recto nodes rm: missing argument NODE",
-		"syslog rm a b":          `recto connect syslog rm: too many arguments, starting with "b"`,
-		"ls --state":             "recto ls: --state needs a value",
-		"ls -n many":             `recto ls: invalid value "many" for --n: parse error`,
-		"completion powershell":  `recto tools completion: unknown subcommand "powershell"`,
-		"separator -out - -json": "recto tools separator: --json and the file would both go to standard output: name a file, or omit --json",
-		"extract - --site -":     "recto extract: only one file can be read from standard input (-)",
+		"stauts":                        `recto: unknown command "stauts"; did you mean status?`,
+		"help sumbit":                   `recto: unknown command "sumbit"; did you mean submit?`,
+		"ready":                         `recto: unknown command "ready"; did you mean nodes ready?`,
+		"backups ls":                    `recto: unknown command "backups"; did you mean backup?`,
+		"llm add m":                     `recto llm: unknown subcommand "add"; did you mean models add?`,
+		"types invoice":                 `recto types: unknown subcommand "invoice"`,
+		"frobnicate":                    `recto: unknown command "frobnicate"`,
+		"webhok":                        `recto: unknown command "webhok"; did you mean connect webhook?`,
+		"connect mailbx ls":             `recto connect: unknown subcommand "mailbx"; did you mean mailbox?`,
+		"llm instal":                    `recto llm: unknown subcommand "instal"; did you mean local install?`,
+		"llm models add":                "recto llm models add: missing argument NAME",
+		"llm local stop":                `recto llm local: unknown subcommand "stop"`,
+		"llm local":                     "recto llm local: missing argument SUBCOMMAND",
+		"tools":                         "recto tools: missing argument SUBCOMMAND",
+		"users ad anna":                 `recto users: unknown subcommand "ad"; did you mean add?`,
+		"help connect webhook tset":     `recto connect webhook: unknown subcommand "tset"; did you mean set or test?`,
+		"learning models invoice trian": `recto learning models: unknown subcommand "trian"; did you mean train?`,
+		"users add anna -rol x":         "recto users add: unknown flag --rol; did you mean --role?",
+		"users add":                     "recto users add: missing argument NAME",
+		"connect webhooks add":          "recto connect webhook add: missing arguments NAME and URL",
+		"user role anna":                "recto users role: missing argument ROLE",
+		"submit":                        "recto submit: missing argument PATH",
+		"nodes remove":                  "recto nodes rm: missing argument NODE",
+		"connect syslog rm a b":         `recto connect syslog rm: too many arguments, starting with "b"`,
+		"ls --state":                    "recto ls: --state needs a value",
+		"ls -n many":                    `recto ls: invalid value "many" for --n: parse error`,
+		"tools completion powershell":   `recto tools completion: unknown subcommand "powershell"`,
+		"tools separator -out - -json":  "recto tools separator: --json and the file would both go to standard output: name a file, or omit --json",
+		"extract - --site -":            "recto extract: only one file can be read from standard input (-)",
 	} {
 		code, stdout, stderr := runWithInput("input", strings.Fields(commandLine)...)
 		if got, _, _ := strings.Cut(stderr, "\n"); code != cli.ExitUsage || stdout != "" || got != want {
@@ -139,30 +153,30 @@ func TestUsageErrors(t *testing.T) {
 func TestCompletion(t *testing.T) {
 	t.Parallel()
 	for line, want := range map[string]string{
-		"sta":                          "words status",
-		"connect s":                    "words station scanner syslog smb",
-		"connect webhook te":           "words test",
-		"help nodes r":                 "words rm rotate-key ready rebuild recover",
-		"nodes --url x rm --f":         "words --force",
-		"export b":                     "words batches",
-		"export out":                   "files",
-		"export batches d":             "words download",
-		"help us":                      "words users",
-		"help users r":                 "words role reset-mfa reinstate rm",
-		"cloud re":                     "words resume requests",
-		"users --url add l":            "words ls link",
-		"users add --ro":               "words --role",
-		"users delete --ro":            "words",
-		"users mfa a":                  "words admins all",
-		"models invoice ":              "words train activate",
-		"submit --wait a.pdf ":         "files",
-		"submit --type ":               "words",
-		"up --config ":                 "files",
-		"up -data=":                    "folders",
-		"suppliers import ":            "files",
-		"suppliers import list.csv ":   "words",
-		"batches download --json 1 b.": "files",
-		"unknown ":                     "words",
+		"sta":                                 "words status",
+		"connect s":                           "words station scanner syslog smb",
+		"connect webhook te":                  "words test",
+		"help nodes r":                        "words rm rotate-key ready rebuild recover",
+		"nodes --url x rm --f":                "words --force",
+		"export b":                            "words batches",
+		"export out":                          "files",
+		"export batches d":                    "words download",
+		"help us":                             "words users",
+		"help users r":                        "words role reset-mfa reinstate rm",
+		"llm re":                              "words resume requests",
+		"users --url add l":                   "words ls link",
+		"users add --ro":                      "words --role",
+		"users delete --ro":                   "words",
+		"users mfa a":                         "words admins all",
+		"learning models invoice ":            "words train activate",
+		"submit --wait a.pdf ":                "files",
+		"submit --type ":                      "words",
+		"up --config ":                        "files",
+		"up -data=":                           "folders",
+		"suppliers import ":                   "files",
+		"suppliers import list.csv ":          "words",
+		"export batches download --json 1 b.": "files",
+		"unknown ":                            "words",
 	} {
 		_, stdout, _ := runWithInput("", strings.Split("__complete "+line, " ")...)
 		if got := strings.Fields(regexp.MustCompile(`\t.*`).ReplaceAllString(stdout, "")); strings.Join(got, " ") != want {
@@ -173,7 +187,7 @@ func TestCompletion(t *testing.T) {
 
 func TestManPage(t *testing.T) {
 	t.Parallel()
-	code, page, _ := runWithInput("", "man")
+	code, page, _ := runWithInput("", "tools", "man")
 	if code != cli.ExitOK || !strings.HasPrefix(page, ".TH RECTO 1 ") {
 		t.Fatalf("exit code %d: %.80q", code, page)
 	}
@@ -188,27 +202,6 @@ func TestManPage(t *testing.T) {
 		}
 		if !found {
 			t.Errorf("the page lacks recto %s or one of its flags", c.Name)
-		}
-	}
-}
-
-func TestHelpHidesAliases(t *testing.T) {
-	t.Parallel()
-	_, overview := runCommandLine("help")
-	for _, c := range cli.Commands(commands()) {
-		_, help := runCommandLine(strings.Fields("help " + c.Name)...)
-		hidden := []string{c.Alias, c.Former}
-		for _, sub := range c.Subcommands {
-			hidden = append(hidden, sub.Alias)
-		}
-		for alias := range c.FlagAliases {
-			hidden = append(hidden, "--"+alias)
-		}
-		for _, alias := range hidden {
-			entry := regexp.MustCompile(`(?m)^  ` + alias + `\s`)
-			if alias != "" && (entry.MatchString(help) || (alias == c.Alias || alias == c.Former) && entry.MatchString(overview)) {
-				t.Errorf("the help of recto %s shows the alias %s", c.Name, alias)
-			}
 		}
 	}
 }

@@ -38,7 +38,7 @@ var exampleArguments = map[string]string{
 	"suppliers import": "in/type.json --yes", "export batches preview": "--format csv", "export batches create": "--format csv",
 	"connect postgres set": "dsn", "users role": "1 reader", "connect webhook set": "1 --withdrawals",
 	"export templates add": "in/type.json",
-	"llm setup":            "--send text", "llm models confirms": "1 on",
+	"llm setup":            "--send unredacted", "llm models confirms": "1 on",
 	"tools bundle new-key": "new", "tools bundle create": "in bundle.tar --key key", "tools bundle verify": "signed.tar --key key.pub",
 }
 
@@ -46,10 +46,10 @@ var exampleArguments = map[string]string{
 var cannedResponses = map[string]string{
 	"GET /api/v1/documents": `{"documents":[{"id":"1"}]}`,
 	"GET /api/v1/health":    `{"status":"ok"}`,
-	"GET /api/v1/cloud":     `{"settings":{"providers":[{"name":"1"}]}}`,
+	"GET /api/v1/llm":       `{"settings":{"providers":[{"name":"1"}]}}`,
 	"GET /api/v1/stations":  `{"stations":[{"name":"1","key":"1"}]}`,
 	"GET /api/v1/suppliers": `{"lists":[{"digest":"1"}]}`,
-	"GET /api/v1/site":      `{"companies":[{"name":"1"}]}`,
+	"GET /api/v1/companies": `{"companies":[{"name":"1"}]}`,
 }
 
 // startFakeNode starts a server that accepts every request, and returns the flags that select it.

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"os"
 	"strings"
 	"testing"
@@ -12,10 +11,10 @@ import (
 // unlogged are the commands that ask no running node, so that no node can write down who gave them. They work on files that
 // only the owner of the data folder can read. docs/security.md has this list, too.
 var unlogged = map[string]string{
-	"up": "starts a node", "extract": "reads files without a node", "eval": "measures on files", "train": "learns on files", "separator": "prints a sheet",
-	"smb": "prints a script", "recover": "on a stopped node", "doctor": "looks from outside", "rebuild": "on a stopped node", "version": "says its version",
-	"completion": "prints a script", "man": "prints the man page",
-	"bundle": "checks or signs a file", "worker": "reads for a node, with a key whose making left a line",
+	"up": "starts a node", "extract": "reads files without a node", "learning eval": "measures on files", "learning train": "learns on files", "tools separator": "prints a sheet",
+	"connect smb": "prints a script", "nodes recover": "on a stopped node", "doctor": "looks from outside", "nodes rebuild": "on a stopped node", "version": "says its version",
+	"tools completion": "prints a script", "tools man": "prints the man page",
+	"tools bundle": "checks or signs a file", "nodes worker": "reads for a node, with a key whose making left a line",
 }
 
 // Every command goes through a node's API, where each route leaves a line in the audit log, or is named above.
@@ -28,7 +27,7 @@ func TestCommandsAreLogged(t *testing.T) {
 	for _, c := range cli.Commands(commands()) {
 		var help strings.Builder
 		run(cli.Session{Out: &help, Err: &help}, strings.Fields(c.Name+" --help"))
-		why, silent := unlogged[cmp.Or(c.Former, c.Name)]
+		why, silent := unlogged[c.Name]
 		switch {
 		case len(c.Children) > 0 && len(c.Flags(nil)) == 0: // only contains other commands
 		case silent && !strings.Contains(string(manual), "`"+c.Name+"`"):

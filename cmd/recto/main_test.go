@@ -53,7 +53,7 @@ func TestSubmitOfWhatCouldNotBeRead(t *testing.T) {
 
 func TestTrainWithoutRequiredFlagsKeepsItsExitCode(t *testing.T) {
 	t.Parallel()
-	if code, _, stderr := runWithInput("", "train", "folder"); code != cli.ExitFailed || !strings.Contains(stderr, "--type and --out are required") {
+	if code, _, stderr := runWithInput("", "learning", "train", "folder"); code != cli.ExitUsage || !strings.Contains(stderr, "--type and --out are required") {
 		t.Errorf("exit code %d: %s", code, stderr)
 	}
 }

@@ -13,7 +13,6 @@ import (
 // mcpCommand is the command "recto tools mcp".
 var mcpCommand = cli.Command{
 	Name:    "tools mcp",
-	Former:  "mcp",
 	Summary: "serve AI agents over standard input and output (Model Context Protocol)",
 	NoJSON:  true,
 	Run:     runMCP,

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"os"
 	"reflect"
 	"slices"
 	"strings"
@@ -15,46 +14,18 @@ import (
 // promiseFolder holds the record of the public interface. The tests in node/e2e check its other files.
 const promiseFolder = "../../node/e2e/testdata/promise/"
 
-// TestPromise_Commands checks the commands, subcommands and flags, including the former names that help omits.
+// TestPromise_Commands checks the commands, subcommands and flags, all of which the command reference shows.
 func TestPromise_Commands(t *testing.T) {
 	t.Parallel()
-	record, err := os.ReadFile(promiseFolder + "commands.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
 	var lines []string
 	for _, c := range cli.Commands(commands()) {
-		if !strings.Contains(c.Name, " ") { // a child's hidden subcommands were never its own
-			c.Subcommands = slices.Concat(c.Subcommands, c.Hidden)
+		parts := describeFlags(c, nil)
+		for _, sub := range c.Subcommands {
+			parts = append(parts, prefixed(sub.Name(), describeFlags(c, &sub))...)
 		}
-		for _, name := range namesOf(c.Name, c.Former, c.Alias) {
-			parts := describeFlags(c, nil)
-			for _, word := range subcommandWords(c, name, string(record)) {
-				parts = append(parts, prefixed(word, describeFlags(c, c.FindSubcommand(word)))...)
-			}
-			lines = append(lines, prefixed("recto "+name, parts)...)
-		}
+		lines = append(lines, prefixed("recto "+c.Name, parts)...)
 	}
 	promise.Check(t, promiseFolder+"commands.txt", lines)
-}
-
-// subcommandWords returns the current and former names of the subcommands of c, and those synonyms that the record
-// lists for the command name.
-func subcommandWords(c cli.Command, name, record string) (words []string) {
-	for _, sub := range c.Subcommands {
-		words = append(words, namesOf(sub.Name(), sub.Alias)...)
-	}
-	for line := range strings.SplitSeq(record, "\n") {
-		if word, ok := strings.CutPrefix(line, "recto "+name+" "); ok && c.FindSubcommand(word) != nil {
-			words = append(words, word)
-		}
-	}
-	return words
-}
-
-// namesOf returns the names that are not empty.
-func namesOf(names ...string) []string {
-	return slices.DeleteFunc(names, func(name string) bool { return name == "" })
 }
 
 // prefixed returns prefix alone, followed by prefix with each of the parts.
@@ -66,10 +37,14 @@ func prefixed(prefix string, parts []string) []string {
 	return lines
 }
 
-// describeFlags returns the current and former flags of a subcommand, or of the command if sub is nil, with the types
+// describeFlags returns the flags of a subcommand, or of the command if sub is nil, with the types
 // of their values. It lists the flags that select the node only for the command, because all subcommands have them.
 func describeFlags(c cli.Command, sub *cli.Subcommand) (flags []string) {
-	for _, f := range c.Flags(sub) {
+	listed := c.ListedFlags()
+	if sub != nil {
+		listed = c.Flags(sub)
+	}
+	for _, f := range listed {
 		if f.Remote && sub != nil {
 			continue
 		}
@@ -78,11 +53,6 @@ func describeFlags(c cli.Command, sub *cli.Subcommand) (flags []string) {
 			valueType = "string" // the placeholder, such as FILE, is only a help text
 		}
 		flags = append(flags, strings.TrimSpace("-"+f.Name+" "+valueType))
-		for former, current := range c.FlagAliases {
-			if current == f.Name {
-				flags = append(flags, strings.TrimSpace("-"+former+" "+valueType))
-			}
-		}
 	}
 	return flags
 }

@@ -24,13 +24,13 @@ func TestReadyExitCodes(t *testing.T) {
 			w.WriteHeader(tt.status)
 			_, _ = io.WriteString(w, tt.body)
 		}))
-		code, output := runCommandLine("ready", "--url", server.URL, "--timeout", "1m")
+		code, output := runCommandLine("nodes", "ready", "--url", server.URL, "--timeout", "1m")
 		server.Close()
 		if code != tt.code || !strings.Contains(output, tt.output) {
 			t.Errorf("%s: exit code %d with %q, want %d with %q", tt.body, code, output, tt.code, tt.output)
 		}
 	}
-	if code, output := runCommandLine("ready", "--data", t.TempDir()); code != 1 {
+	if code, output := runCommandLine("nodes", "ready", "--data", t.TempDir()); code != 1 {
 		t.Errorf("without a node: exit code %d with %q, want 1", code, output)
 	}
 }

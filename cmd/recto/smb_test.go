@@ -42,7 +42,7 @@ func TestShare_ScansBecomeDocuments(t *testing.T) {
 	t.Cleanup(func() { os.RemoveAll(home) })
 	folder := filepath.Join(home, "scans")
 	var script, said bytes.Buffer
-	if code := run(cli.Session{Out: &script, Err: &said}, []string{"smb", "setup", "--folder", folder, "--home", home + "/samba", "--user", me.Username, "--listen", at}); code != cli.ExitOK {
+	if code := run(cli.Session{Out: &script, Err: &said}, []string{"connect", "smb", "setup", "--folder", folder, "--home", home + "/samba", "--user", me.Username, "--listen", at}); code != cli.ExitOK {
 		t.Fatal(code, said.String())
 	}
 	sh := exec.CommandContext(t.Context(), "sh")
@@ -97,7 +97,7 @@ func TestShare_RefusesWhatAShellWouldRun(t *testing.T) {
 	t.Parallel()
 	for _, args := range [][]string{{"--folder", "/srv/$(id)"}, {"--folder", "scans"}, {"--folder", "/srv/a b"}, {"--user", "a;id"}, {"--home", "/etc/x'y"}, {"--listen", "$(id):445"}, {"--listen", ":445 x"}, {"--listen", "445"}} {
 		var out, said bytes.Buffer
-		if code := run(cli.Session{Out: &out, Err: &said}, append([]string{"smb", "setup"}, args...)); code != cli.ExitUsage || out.Len() > 0 {
+		if code := run(cli.Session{Out: &out, Err: &said}, append([]string{"connect", "smb", "setup"}, args...)); code != cli.ExitUsage || out.Len() > 0 {
 			t.Errorf("%v: %d %s", args, code, out.String())
 		}
 	}

@@ -75,12 +75,12 @@ func TestBackupAndRestoreThroughPipes(t *testing.T) {
 	private, public := recto("", "backup", "--new-key", "-")
 	encrypted, _ := recto("", "backup", "-", "--to", strings.TrimSpace(public))
 	writeFiles(t, map[string]string{"key": private, "backup.age": encrypted})
-	for commandLine, input := range map[string]string{"restore - --identity key": encrypted, "restore backup.age --identity -": private} {
+	for commandLine, input := range map[string]string{"backup restore - --identity key": encrypted, "backup restore backup.age --identity -": private} {
 		if code, uploads, stderr := recordUploads(input, commandLine); code != cli.ExitOK || uploads != "restore="+fakeBackup(t) {
 			t.Errorf("recto %s: exit code %d, %d bytes uploaded: %s", commandLine, code, len(uploads), stderr)
 		}
 	}
-	if code, _, stderr := recordUploads("no backup", "restore -"); code != cli.ExitFailed || !strings.HasPrefix(stderr, "recto restore: -: ") {
+	if code, _, stderr := recordUploads("no backup", "backup restore -"); code != cli.ExitFailed || !strings.HasPrefix(stderr, "recto backup restore: -: ") {
 		t.Errorf("restoring invalid input: exit code %d: %s", code, stderr)
 	}
 	if _, err := os.Stat("-"); err == nil {
@@ -97,7 +97,7 @@ func TestUnsuitablePathsAreRefusedWithARemedy(t *testing.T) {
 	for commandLine, want := range map[string]string{
 		"backup folder": "is a folder: name a file", "backup pipe": "use - to write", "backup missing/file": "cannot create missing/file (no such file",
 		"export folder": "is a folder: name a file", "export pipe": "use - to write",
-		"restore folder": "is a folder: name a file", "restore pipe": "use - to read",
+		"backup restore folder": "is a folder: name a file", "backup restore pipe": "use - to read",
 		"suppliers import folder": "is a folder: name a file", "suppliers import pipe": "use - to read",
 		"submit folder": "name a file, a folder that contains files",
 	} {
@@ -119,9 +119,9 @@ func TestNewBackupKeyNeedsNoNode(t *testing.T) {
 
 func TestSeparatorToStandardOutput(t *testing.T) {
 	t.Chdir(t.TempDir())
-	runCommandLine("separator")
+	runCommandLine("tools", "separator")
 	want, err := os.ReadFile("separator.pdf")
-	if code, got, stderr := runWithInput("", "separator", "--out", "-"); err != nil || code != cli.ExitOK || got != string(want) {
+	if code, got, stderr := runWithInput("", "tools", "separator", "--out", "-"); err != nil || code != cli.ExitOK || got != string(want) {
 		t.Errorf("exit code %d, %d bytes instead of %d: %v %s", code, len(got), len(want), err, stderr)
 	}
 }
@@ -133,7 +133,7 @@ func TestBinaryOutputIsRefusedOnlyOnATerminal(t *testing.T) {
 		if err != nil {
 			t.Skip(err)
 		}
-		if code := run(cli.Session{Out: out, Err: io.Discard}, []string{"separator", "--out", "-"}); code != want {
+		if code := run(cli.Session{Out: out, Err: io.Discard}, []string{"tools", "separator", "--out", "-"}); code != want {
 			t.Errorf("writing to %s: exit code %d, want %d", device, code, want)
 		}
 		_ = out.Close()

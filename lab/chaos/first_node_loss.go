@@ -213,7 +213,7 @@ func (g *firstNodeLossRun) awaitKill(ctx context.Context, last *Member, from tim
 	defer cancel()
 	ended := make(chan error, 1)
 	go func() {
-		_, err := g.runCLI(wait, "nodes", "--wait", "--members", strconv.Itoa(g.out.Boxes))
+		_, err := g.runCLI(wait, "nodes", "--wait", "--min-nodes", strconv.Itoa(g.out.Boxes))
 		ended <- err
 	}()
 	defer func() {

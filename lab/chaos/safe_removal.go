@@ -85,9 +85,9 @@ func (g *firstNodeLossRun) removeAndBackUp(ctx context.Context, dead *Member, qu
 
 // remove removes the dead node and waits until it has left.
 func (g *firstNodeLossRun) remove(ctx context.Context, dead *Member, force bool) error {
-	args := []string{"remove", "--wait", dead.Name}
+	args := []string{"nodes", "rm", "--wait", dead.Name}
 	if force {
-		args = []string{"remove", "--wait", "--force", dead.Name}
+		args = []string{"nodes", "rm", "--wait", "--force", dead.Name}
 	}
 	err := retry(ctx, electionTime, func() error { _, err := g.runCLI(ctx, args...); return err })
 	if err == nil {
@@ -107,7 +107,7 @@ func (g *firstNodeLossRun) recoverAlone(ctx context.Context) error {
 	if err := survivor.Term(ctx); err != nil {
 		return err
 	}
-	if _, err := g.runCLI(ctx, "recover", "--yes", "--config", g.r.configFile(g.c, survivor)); err != nil {
+	if _, err := g.runCLI(ctx, "nodes", "recover", "--yes", "--config", g.r.configFile(g.c, survivor)); err != nil {
 		return err
 	}
 	if err := g.c.Restart(survivor); err != nil {

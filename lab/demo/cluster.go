@@ -49,7 +49,7 @@ func (d *demo) addNode(ctx context.Context, port int) error {
 	n := &node{name: name, data: filepath.Join(d.dir, name), port: port}
 	var join []string
 	if len(d.nodes) > 0 {
-		printed, err := d.runRecto(ctx, d.nodes[0], "token", "create")
+		printed, err := d.runRecto(ctx, d.nodes[0], "nodes", "token", "create")
 		if err != nil {
 			return err
 		}

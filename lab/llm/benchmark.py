@@ -68,10 +68,10 @@ def measure(args: argparse.Namespace, invoices: list[Json], with_model: bool) ->
         if with_model:
             options = ["--server", args.server, "--dir", args.models, "--port", str(choose_port())]
             # One thread: idle threads spin, which would count as work.
-            processes.append(stack.enter_context(running([args.recto, "llm", "serve", *options], env | {"LLAMA_ARG_THREADS": "1"}, None)))
-            print(recto("llm", "install", "--no-service", *options), flush=True)
+            processes.append(stack.enter_context(running([args.recto, "llm", "local", "serve", *options], env | {"LLAMA_ARG_THREADS": "1"}, None)))
+            print(recto("llm", "local", "install", "--no-service", *options), flush=True)
         for company in json.loads((args.data / "site.json").read_text())["companies"]:
-            recto("site", "set", company["name"], "--vat", ",".join(company["vat_ids"]), "--country", company["country"], "--currency", company["currency"])
+            recto("companies", "set", company["name"], "--vat", ",".join(company["vat_ids"]), "--country", company["country"], "--currency", company["currency"])
         recto("suppliers", "review-wording", "off")  # the benchmark counts the reviews that values cause
         recto("submit", "--wait", str(SAMPLES / "invoice-scanned.pdf"))  # loads the engines and caches the prompt's prefix
         totals: Counter[str] = Counter()

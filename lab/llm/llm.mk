@@ -16,7 +16,7 @@ llama-server:
 
 bench-llm: llama-server build ## Install and test the real local model (downloads 5 GB once), and compare review effort with and without it (40 minutes)
 	$(call debian,python3)
-	$(BIN) llm install --download-only --dir $(call absolute,$(LLM_MODELS))
+	$(BIN) llm local install --download-only --dir $(call absolute,$(LLM_MODELS))
 	$(REQUIRE_IDLE)
 	set -o pipefail; python3 -u lab/llm/benchmark.py $(BIN) $(LLAMA_BIN) $(call absolute,$(LLM_MODELS)) $(call quote,$(LLM_DATA)) $(if $(LLM_LIMIT),--limit $(call quote,$(LLM_LIMIT))) | $(CHECK_FLOORS)
 
@@ -30,11 +30,11 @@ soak-llm-servers: build ## Set-up, schemas and context limits with real llama-se
 
 bench-llm-schemas: llama-server build ## Score the real local model on six documents with schemas: through Recto, with a plain request, and without it
 	$(call debian,python3)
-	$(BIN) llm install --download-only --dir $(call absolute,$(LLM_MODELS))
+	$(BIN) llm local install --download-only --dir $(call absolute,$(LLM_MODELS))
 	set -o pipefail; python3 -u lab/llm/schemas.py $(BIN) --server $(LLAMA_BIN) --models $(call absolute,$(LLM_MODELS)) | $(CHECK_FLOORS)
 
 .PHONY: bench-llm-route
 bench-llm-route: llama-server build ## Run the real local model before a mock large one on ten short documents, and count those that end locally
 	$(call debian,python3)
-	$(BIN) llm install --download-only --dir $(call absolute,$(LLM_MODELS))
+	$(BIN) llm local install --download-only --dir $(call absolute,$(LLM_MODELS))
 	set -o pipefail; python3 -u lab/llm/route.py $(BIN) --server $(LLAMA_BIN) --models $(call absolute,$(LLM_MODELS)) | $(CHECK_FLOORS)

@@ -61,17 +61,14 @@ func (f *fakeCluster) Finalise(_ context.Context, by string) error {
 type fakeMember struct {
 	mu       sync.Mutex
 	standing doc.NodeState
-	at       doc.Position
 	check    func(context.Context) bool
 }
 
 func (f *fakeMember) Standing() doc.NodeState { f.mu.Lock(); defer f.mu.Unlock(); return f.standing }
-func (f *fakeMember) Position() doc.Position  { f.mu.Lock(); defer f.mu.Unlock(); return f.at }
-
-func (f *fakeMember) set(at doc.Position, check func(context.Context) bool) {
+func (f *fakeMember) set(check func(context.Context) bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.at, f.check = at, check
+	f.check = check
 }
 
 func (f *fakeMember) CatchUp(ctx context.Context) bool {
@@ -108,7 +105,7 @@ func TestClusterByAPI(t *testing.T) {
 	if err := servedDocument(t, w).Components.Schemas["ClusterView"].Value.VisitJSON(plain); err != nil {
 		t.Errorf("the view is not as it is described: %v", err)
 	}
-	members := prefix + "/cluster/members/"
+	members := prefix + "/cluster/nodes/"
 	wantStatus(t, "token", w.as(auth.Admin, "POST", prefix+"/cluster/tokens", `{"ttl":"30m"}`), 201)
 	if tok := decode[doc.JoinToken](t, w.as(auth.Admin, "POST", prefix+"/cluster/tokens", "")); !strings.Contains(tok.Command, tok.Token) {
 		t.Errorf("token %+v", tok)

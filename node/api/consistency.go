@@ -16,9 +16,6 @@ const (
 	BehindHeader = "Recto-Behind"
 	// RequireCurrentHeader is "true" in a request that is to fail with 503 rather than lack acknowledged changes.
 	RequireCurrentHeader = "Recto-Require-Current"
-	// PositionHeader carries a doc.Position in responses to writes. Requests may return it, which only nodes of
-	// releases up to 0.14.0 need.
-	PositionHeader = "Recto-Position"
 )
 
 // noQuorumWait limits how long the election of a leader can delay an upload.
@@ -51,15 +48,10 @@ func (r *route) chooseReadRule() readRule {
 
 // catchUp waits until this node has every acknowledged change, and otherwise marks or refuses the request. It precedes
 // authentication, so that new and suspended credentials count on every node.
-func (c *call) catchUp() (err error) {
+func (c *call) catchUp() error {
 	rule, ctx := c.route.reads, c.s.open
 	if c.s.ports.Member == nil || rule == readNothing {
 		return nil
-	}
-	if header := c.Get(PositionHeader); header != "" {
-		if c.seenAt, err = doc.ParsePosition(header); err != nil {
-			return err
-		}
 	}
 	if rule == readNoQuorum {
 		var cancel context.CancelFunc
@@ -104,16 +96,4 @@ func (r *Request) ResolveDocuments(ids ...doc.ID) error {
 		}
 	}
 	return nil
-}
-
-// setPosition adds PositionHeader to the response to a write.
-func (c *call) setPosition() {
-	if c.s.ports.Member == nil || c.route.action == "" {
-		return
-	}
-	p := c.s.ports.Member.Position()
-	if c.isBehind { // this node may lack what the sender has seen
-		p = p.Max(c.seenAt)
-	}
-	c.Set(PositionHeader, p.String())
 }

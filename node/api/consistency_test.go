@@ -27,7 +27,7 @@ func TestCatchUp_PrecedesAuthentication(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		w.node.member.set(doc.Position{}, func(ctx context.Context) bool { return w.srv.auth.DeleteKey(ctx, key.ID) == nil })
+		w.node.member.set(func(ctx context.Context) bool { return w.srv.auth.DeleteKey(ctx, key.ID) == nil })
 		wantBehind(t, request[0]+" with a key that another node has deleted", w.send(request[0], request[1], "", withKey(secret)), 401, false)
 	}
 }
@@ -37,8 +37,8 @@ func TestCatchUp_MarksOrRefuses(t *testing.T) {
 	demand := withHeader(RequireCurrentHeader, "true")
 	lenient, strict := start(t), start(t, func(c *Config) { c.RequireCurrent = true })
 	wantBehind(t, "a current node", strict.as(auth.Reader, "GET", docs, "", demand), 200, false)
-	lenient.node.member.set(doc.Position{}, neverCurrent)
-	strict.node.member.set(doc.Position{}, neverCurrent)
+	lenient.node.member.set(neverCurrent)
+	strict.node.member.set(neverCurrent)
 
 	wantBehind(t, "by default", lenient.as(auth.Reader, "GET", docs, ""), 200, true)
 	wantBehind(t, "an unknown key", lenient.do("GET", docs, nil, withKey("rk_unknown")), 401, true)
@@ -57,7 +57,7 @@ func TestCatchUp_PagesShowABanner(t *testing.T) {
 	w := start(t)
 	session := withCookie(w.login())
 	for _, isBehind := range []bool{false, true} {
-		w.node.member.set(doc.Position{}, func(context.Context) bool { return !isBehind })
+		w.node.member.set(func(context.Context) bool { return !isBehind })
 		a := w.send("GET", "/documents", "", session)
 		if wantBehind(t, "page", a, 200, isBehind); strings.Contains(a.text, `class="behind-banner"`) != isBehind {
 			t.Errorf("the banner is wrong on a node whose lag is %t", isBehind)
@@ -68,24 +68,8 @@ func TestCatchUp_PagesShowABanner(t *testing.T) {
 func TestCatchUp_UploadsDoNotWaitForAnElection(t *testing.T) {
 	t.Parallel()
 	w := start(t)
-	w.node.member.set(doc.Position{}, func(ctx context.Context) bool { <-ctx.Done(); return false })
+	w.node.member.set(func(ctx context.Context) bool { <-ctx.Done(); return false })
 	wantBehind(t, "upload", w.as(auth.Operator, "PUT", docs+"/a.pdf", "x"), 202, true)
-}
-
-// Programs pass positions on to nodes of earlier releases, which need them.
-func TestPositionHeader_IsSentAndAccepted(t *testing.T) {
-	t.Parallel()
-	w, ahead := start(t), withHeader(PositionHeader, "9.1")
-	w.node.member.set(doc.Position{Log: 5, Control: 2}, nil)
-	if a := w.as(auth.Operator, "PUT", docs+"/a.pdf", "x"); a.Header.Get(PositionHeader) != "5.2" || len(a.Cookies()) != 0 {
-		t.Errorf("a write has the position %q and the cookies %v", a.Header.Get(PositionHeader), a.Cookies())
-	}
-	wantBehind(t, "the position of a former log", w.as(auth.Reader, "GET", docs, "", ahead), 200, false)
-	wantFailure(t, "no position", w.as(auth.Reader, "GET", docs, "", withHeader(PositionHeader, "seven")), 400, doc.Invalid, "")
-	w.node.member.set(doc.Position{Log: 3, Control: 4}, neverCurrent)
-	if a := w.as(auth.Admin, "POST", prefix+"/cluster/finalise", "", ahead); a.Header.Get(PositionHeader) != "9.4" {
-		t.Errorf("a write on a node that is behind has the position %q, want 9.4", a.Header.Get(PositionHeader))
-	}
 }
 
 // No handler runs, and so none responds with 404, while the node cannot confirm whether the document exists.

@@ -37,8 +37,6 @@ type Route struct {
 	Prefetch bool // the review screen may load it before the user reaches the document
 
 	OtherResponses []openapi.Response // JSON responses besides the one with Status, and besides errors
-
-	AliasOf string // set by Server.Table only: the original path, if Path is its alias
 }
 
 // Query describes a query parameter. Its value is a string unless Schema specifies otherwise.
@@ -69,7 +67,7 @@ func (s *Server) RouteTable() []Route {
 	var out []Route
 	for _, r := range s.table {
 		out = append(out, Route{
-			Method: r.method, Path: r.path, AliasOf: r.originalPath(), Perm: r.perm, Action: r.action, Sees: r.sees, Of: r.of,
+			Method: r.method, Path: r.path, Perm: r.perm, Action: r.action, Sees: r.sees, Of: r.of,
 			Summary: r.summary, Body: r.body, Answer: r.answer, Page: r.page, Long: r.long,
 			Params: r.params, NoBody: r.noBody, Upload: r.upload, Form: r.form, Media: r.media, Status: r.status, OtherResponses: r.others,
 		})

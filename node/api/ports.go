@@ -191,9 +191,6 @@ type Member interface {
 	// Standing is where this member stands: a draining one takes no new work, a
 	// removed one belongs to nothing any more.
 	Standing() doc.NodeState
-	// Position is what this member's index and control state hold right now. After
-	// a write it holds that write.
-	Position() doc.Position
 	// CatchUp reports whether the node has applied every change that was acknowledged before the call. It waits
 	// briefly for a check that concurrent calls share, and returns false at once while checks fail.
 	CatchUp(ctx context.Context) bool

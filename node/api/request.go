@@ -181,7 +181,6 @@ func (c *call) run() (err error) {
 	if !c.route.page {
 		c.recordOutcome(nil)
 	}
-	c.setPosition()
 	return c.auditReadsBeforeResponse()
 }
 

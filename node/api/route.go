@@ -1,7 +1,6 @@
 package api
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"net/url"
@@ -28,8 +27,6 @@ type route struct {
 	of      string // what the caller's access scope must include; routes fills it in from requiredScope
 
 	reads readRule // routes fills it in from chooseReadRule
-
-	aliasOf *route // the route that serves this path, if it is an alias: see pathAliases
 
 	bulk     bool // the handler logs each document through Request.ChangeDocument
 	prefetch bool // the review screen may load it ahead: see readAction
@@ -66,7 +63,6 @@ type call struct {
 	who     auth.Principal
 	session *auth.Session    // of a signed-in person, else nil
 	in      *body            // the only way to the request's body
-	seenAt  doc.Position     // from PositionHeader
 	input   any              // the decoded JSON body: a pointer to the type of route.body
 	form    url.Values       // the body, once values has read it as a form
 	still   func() bool      // says whether the credentials still hold, for streams
@@ -102,7 +98,7 @@ func (s *Server) routes() []route {
 			table[i].responseSpec = sync.OnceValues(func() (*openapi3.Operation, error) { return op.ResolveResponses(Failure{}) })
 		}
 	}
-	return withAliases(table)
+	return table
 }
 
 // register hands a route to Fiber. GET answers HEAD too.
@@ -110,7 +106,7 @@ func (s *Server) register(r route) {
 	if r.perm == "" || r.handler == nil {
 		panic("api: route " + r.method + " " + r.path + " has no permission or no handler")
 	}
-	h := s.handle(cmp.Or(r.aliasOf, &r))
+	h := s.handle(&r)
 	s.app.Add(r.method, r.path, h)
 	if r.method == fiber.MethodGet {
 		s.app.Add(fiber.MethodHead, r.path, h)
@@ -120,7 +116,7 @@ func (s *Server) register(r route) {
 // toOperation returns the input from which the route's part of the OpenAPI document is generated.
 func (r route) toOperation() openapi.Operation {
 	return openapi.Operation{
-		Method: r.method, Path: r.path, AliasOf: r.originalPath(), ReplacedBy: aliasPath(r.path), Perm: r.perm, Summary: r.summary, Params: r.params,
+		Method: r.method, Path: r.path, Perm: r.perm, Summary: r.summary, Params: r.params,
 		Body: r.body, BodyOptional: r.noBody, Upload: r.upload, Form: r.form, Response: r.answer, Media: r.media, Status: r.status,
 		OtherResponses: r.others,
 	}

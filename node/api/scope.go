@@ -30,7 +30,7 @@ var filteredPaths = []string{
 	"/exports", "/exports/", "/api/v1/export/batches", "/api/v1/export/batches/",
 	"/download/files", "/api/v1/export/files",
 	"/audit", "/audit.csv", "/audit/check", "/api/v1/audit/entries", "/api/v1/audit/check",
-	"/retention", "/retention/find", "/retention/hold", "/retention/withdraw", "/api/v1/keeping",
+	"/retention", "/retention/find", "/retention/hold", "/retention/withdraw", "/api/v1/retention",
 	"/retention/preview", "/api/v1/retention/preview",
 	"/settings", "/manual/", "/logout",
 	"/types", "/types/:type", "/api/v1/types", "/api/v1/types/:type",

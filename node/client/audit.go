@@ -23,9 +23,6 @@ type AuditPage struct {
 func (c *Client) AuditPage(ctx context.Context, filters url.Values) (AuditPage, error) {
 	var out AuditPage
 	err := c.get(ctx, prefix+"/audit/entries", filters, &out)
-	if doc.CodeOf(err) == doc.NotFound { // older nodes have only this admin route
-		err = c.get(ctx, prefix+"/audit", filters, &out)
-	}
 	return out, err
 }
 

@@ -44,13 +44,13 @@ func (c *Client) Drain(ctx context.Context, member string, on bool) error {
 	in := struct {
 		On bool `json:"on"`
 	}{on}
-	return c.send(ctx, http.MethodPost, cluster+"/members/"+segment(member)+"/drain", in, nil)
+	return c.send(ctx, http.MethodPost, cluster+"/nodes/"+segment(member)+"/drain", in, nil)
 }
 
 // Remove has a member, by name or ID, leave for good. force gives up what only it
 // holds, and is refused for one that is up. Cluster tells how it goes on.
 func (c *Client) Remove(ctx context.Context, member string, force bool) error {
-	r := request{method: http.MethodDelete, path: cluster + "/members/" + segment(member)}
+	r := request{method: http.MethodDelete, path: cluster + "/nodes/" + segment(member)}
 	if force {
 		r.query = url.Values{"force": {"true"}}
 	}

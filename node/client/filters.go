@@ -13,7 +13,7 @@ func filterQuery(q doc.Query) url.Values {
 	for name, value := range map[string]string{
 		"q": q.Text, "state": string(q.State), "type": q.Type, "channel": q.Channel, "bucket": q.Bucket, "tag": q.Tag,
 		"vendor": q.Vendor, "issued_from": q.IssuedFrom, "issued_to": q.IssuedTo, "least": q.Least, "most": q.Most,
-		"role": string(q.Role), "reference": q.Reference, "from": formatBound(q.Since, 0), "to": formatBound(q.Until, -1), "order": string(q.Order),
+		"role": string(q.Role), "reference": q.Reference, "from": formatBound(q.Since), "to": formatBound(q.Until), "order": string(q.Order),
 	} {
 		if value != "" {
 			values.Set(name, value)
@@ -25,14 +25,10 @@ func filterQuery(q doc.Query) url.Values {
 	return values
 }
 
-// formatBound formats one end of a period. Midnight UTC becomes a date, shifted by days, because nodes before 0.14.0
-// accept only dates.
-func formatBound(t time.Time, days int) string {
-	switch {
-	case t.IsZero():
+// formatBound formats one end of a period, or returns "" for an open end.
+func formatBound(t time.Time) string {
+	if t.IsZero() {
 		return ""
-	case t.Equal(t.Truncate(24 * time.Hour)):
-		return t.UTC().AddDate(0, 0, days).Format(time.DateOnly)
 	}
 	return t.UTC().Format(time.RFC3339Nano)
 }

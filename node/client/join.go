@@ -36,7 +36,6 @@ func (c *Client) SubmitJoined(ctx context.Context, files []JoinedFile, order doc
 		req.once = req.once || once
 	}
 	req.body = func() io.Reader {
-		// The order is a form field, which a node of an earlier release refuses before it stores a file.
 		parts := []io.Reader{strings.NewReader(fmt.Sprintf("--%s\r\nContent-Disposition: form-data; name=\"join\"\r\n\r\n%s", boundary, cmp.Or(order, doc.JoinAppend)))}
 		for i, f := range files {
 			head := fmt.Sprintf("\r\n--%s\r\nContent-Disposition: %s\r\n\r\n", boundary, multipart.FileContentDisposition("file", label(f.Name)))

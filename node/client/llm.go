@@ -10,14 +10,14 @@ import (
 )
 
 const (
-	cloudPath  = prefix + "/cloud"
+	llmPath    = prefix + "/llm"
 	egressPath = prefix + "/egress"
 )
 
 // LLMStatus returns the settings and status of the language models, local and external.
 func (c *Client) LLMStatus(ctx context.Context) (doc.LLMStatus, error) {
 	var out doc.LLMStatus
-	err := c.get(ctx, cloudPath, nil, &out)
+	err := c.get(ctx, llmPath, nil, &out)
 	return out, err
 }
 
@@ -25,14 +25,14 @@ func (c *Client) LLMStatus(ctx context.Context) (doc.LLMStatus, error) {
 // they were changed in the meantime.
 func (c *Client) SetLLMSettings(ctx context.Context, s doc.LLMSettings) (doc.LLMSettings, error) {
 	var out doc.LLMSettings
-	err := c.send(ctx, http.MethodPut, cloudPath, s, &out)
+	err := c.send(ctx, http.MethodPut, llmPath, s, &out)
 	return out, err
 }
 
 // SetUpLLM tests a model, without document data, and enables it. If the test fails, nothing changes.
 func (c *Client) SetUpLLM(ctx context.Context, setup doc.LLMSetup) (doc.LLMSetupResult, error) {
 	var out doc.LLMSetupResult
-	err := c.send(ctx, http.MethodPost, cloudPath+"/setup", setup, &out)
+	err := c.send(ctx, http.MethodPost, llmPath+"/setup", setup, &out)
 	return out, err
 }
 
@@ -40,26 +40,26 @@ func (c *Client) SetUpLLM(ctx context.Context, setup doc.LLMSetup) (doc.LLMSetup
 // test fails, nothing changes.
 func (c *Client) ReplaceLLM(ctx context.Context, provider string, replacement doc.LLMReplacement) (doc.LLMReplacementResult, error) {
 	var out doc.LLMReplacementResult
-	err := c.send(ctx, http.MethodPost, cloudPath+"/providers/"+segment(provider)+"/replace", replacement, &out)
+	err := c.send(ctx, http.MethodPost, llmPath+"/providers/"+segment(provider)+"/replace", replacement, &out)
 	return out, err
 }
 
 // SetLLMConfirms sets whether a model may confirm values, and ends an alert about its accuracy.
 func (c *Client) SetLLMConfirms(ctx context.Context, provider string, confirms bool) error {
-	return c.send(ctx, http.MethodPut, cloudPath+"/providers/"+segment(provider)+"/confirms", doc.LLMConfirms{Confirms: confirms}, nil)
+	return c.send(ctx, http.MethodPut, llmPath+"/providers/"+segment(provider)+"/confirms", doc.LLMConfirms{Confirms: confirms}, nil)
 }
 
 // LLMRoutes returns the routes of language models, with what each step has done and any warnings.
 func (c *Client) LLMRoutes(ctx context.Context) (doc.ModelRoutes, error) {
 	var out doc.ModelRoutes
-	err := c.get(ctx, cloudPath+"/routes", nil, &out)
+	err := c.get(ctx, llmPath+"/routes", nil, &out)
 	return out, err
 }
 
 // SetLLMRoute sets the route for route.Type, or for all types if that is empty, and returns all routes.
 func (c *Client) SetLLMRoute(ctx context.Context, route doc.ModelRoute) (doc.ModelRoutes, error) {
 	var out doc.ModelRoutes
-	err := c.send(ctx, http.MethodPut, cloudPath+"/routes", route, &out)
+	err := c.send(ctx, http.MethodPut, llmPath+"/routes", route, &out)
 	return out, err
 }
 
@@ -71,33 +71,33 @@ func (c *Client) RemoveLLMRoute(ctx context.Context, docType string) (doc.ModelR
 	if docType != "" {
 		q.Set("type", docType)
 	}
-	err := c.call(ctx, request{method: http.MethodDelete, path: cloudPath + "/routes", query: q}, &out)
+	err := c.call(ctx, request{method: http.MethodDelete, path: llmPath + "/routes", query: q}, &out)
 	return out, err
 }
 
 // SetLLMKey sets the API key of an LLM provider on all nodes. An empty key removes it.
 func (c *Client) SetLLMKey(ctx context.Context, provider, key string) error {
-	return c.send(ctx, http.MethodPut, cloudPath+"/providers/"+segment(provider)+"/key", doc.LLMKey{Key: key}, nil)
+	return c.send(ctx, http.MethodPut, llmPath+"/providers/"+segment(provider)+"/key", doc.LLMKey{Key: key}, nil)
 }
 
 // LLMUsage returns how many documents needed an LLM request, by document type and week. weeks is the number of
 // weeks to cover, ending with the current week.
 func (c *Client) LLMUsage(ctx context.Context, weeks int) (doc.LLMUsage, error) {
 	var out doc.LLMUsage
-	err := c.get(ctx, cloudPath+"/asked", url.Values{"weeks": {strconv.Itoa(weeks)}}, &out)
+	err := c.get(ctx, llmPath+"/usage", url.Values{"weeks": {strconv.Itoa(weeks)}}, &out)
 	return out, err
 }
 
 // TestLLM runs a connection test: it sends a provider's model one request that contains no document data.
 func (c *Client) TestLLM(ctx context.Context, provider string) (doc.LLMTestResult, error) {
 	var out doc.LLMTestResult
-	err := c.call(ctx, request{method: http.MethodPost, path: cloudPath + "/providers/" + segment(provider) + "/test"}, &out)
+	err := c.call(ctx, request{method: http.MethodPost, path: llmPath + "/providers/" + segment(provider) + "/test"}, &out)
 	return out, err
 }
 
 // trialPath returns the API path of a provider's model evaluation.
 func trialPath(provider string) string {
-	return cloudPath + "/providers/" + segment(provider) + "/trial"
+	return llmPath + "/providers/" + segment(provider) + "/evaluation"
 }
 
 // PlanEvaluation returns the number of documents and the maximum cost of evaluating a model on reviewed documents.
@@ -118,7 +118,7 @@ func (c *Client) StartEvaluation(ctx context.Context, provider string, opts doc.
 // RouteEvaluations returns the latest evaluation of a route for all types, and for each type.
 func (c *Client) RouteEvaluations(ctx context.Context) ([]doc.Evaluation, error) {
 	var out []doc.Evaluation
-	err := c.get(ctx, cloudPath+"/route-evaluations", nil, &out)
+	err := c.get(ctx, llmPath+"/route-evaluations", nil, &out)
 	return out, err
 }
 
@@ -135,7 +135,7 @@ func (c *Client) DiscardEvaluation(ctx context.Context, provider string) error {
 
 // RollBackLLM rolls the LLM settings back to their state before the last approval of a model.
 func (c *Client) RollBackLLM(ctx context.Context) error {
-	return c.call(ctx, request{method: http.MethodPost, path: cloudPath + "/back"}, nil)
+	return c.call(ctx, request{method: http.MethodPost, path: llmPath + "/rollback"}, nil)
 }
 
 // ForecastLLMCost estimates the LLM cost of a number of documents. An empty docType means all types.
@@ -145,7 +145,7 @@ func (c *Client) ForecastLLMCost(ctx context.Context, docType string, documents 
 	if docType != "" {
 		q.Set("type", docType)
 	}
-	err := c.get(ctx, cloudPath+"/forecast", q, &out)
+	err := c.get(ctx, llmPath+"/forecast", q, &out)
 	return out, err
 }
 
@@ -153,7 +153,7 @@ func (c *Client) ForecastLLMCost(ctx context.Context, docType string, documents 
 // reviews have confirmed that the model meets the accuracy target.
 func (c *Client) LLMValidations(ctx context.Context) ([]doc.ModelValidation, error) {
 	var out []doc.ModelValidation
-	err := c.get(ctx, cloudPath+"/proofs", nil, &out)
+	err := c.get(ctx, llmPath+"/validation", nil, &out)
 	return out, err
 }
 
@@ -161,7 +161,7 @@ func (c *Client) LLMValidations(ctx context.Context) ([]doc.ModelValidation, err
 // that have already been reviewed are skipped.
 func (c *Client) RetryLLMRequests(ctx context.Context) (doc.LLMRetryResult, error) {
 	var out doc.LLMRetryResult
-	err := c.call(ctx, request{method: http.MethodPost, path: cloudPath + "/again"}, &out)
+	err := c.call(ctx, request{method: http.MethodPost, path: llmPath + "/retry"}, &out)
 	return out, err
 }
 
@@ -169,18 +169,18 @@ func (c *Client) RetryLLMRequests(ctx context.Context) (doc.LLMRetryResult, erro
 // warning doc.WarnLLMReleased.
 func (c *Client) ReleaseLLMBacklog(ctx context.Context, selected doc.LLMRelease) (doc.LLMReleaseResult, error) {
 	var out doc.LLMReleaseResult
-	err := c.send(ctx, http.MethodPost, cloudPath+"/release", selected, &out)
+	err := c.send(ctx, http.MethodPost, llmPath+"/release", selected, &out)
 	return out, err
 }
 
 // StopLLM stops all LLM requests on all nodes until ResumeLLM is called.
 func (c *Client) StopLLM(ctx context.Context) error {
-	return c.call(ctx, request{method: http.MethodPost, path: cloudPath + "/stop"}, nil)
+	return c.call(ctx, request{method: http.MethodPost, path: llmPath + "/stop"}, nil)
 }
 
 // ResumeLLM allows LLM requests again after StopLLM.
 func (c *Client) ResumeLLM(ctx context.Context) error {
-	return c.call(ctx, request{method: http.MethodDelete, path: cloudPath + "/stop"}, nil)
+	return c.call(ctx, request{method: http.MethodDelete, path: llmPath + "/stop"}, nil)
 }
 
 // EgressEntries returns up to limit entries of the egress log, which records outbound requests, newest first. If id

@@ -16,7 +16,7 @@ type Restored struct {
 	Documents int `json:"documents"` // in the node's blob store now
 	Returned  int `json:"returned"`  // documents the log did not know
 
-	// Report lists what the node kept and what must be set up again. It is nil if the node runs an earlier release.
+	// Report lists what the node kept and what must be set up again.
 	Report *recovery.RestoreReport `json:"report,omitempty"`
 }
 

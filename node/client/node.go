@@ -54,7 +54,7 @@ type Status struct {
 		MaxPixels int64 `json:"max_pixels"`
 	} `json:"limits"`
 
-	Store string `json:"store,omitempty"` // where the node stores originals; empty from earlier releases
+	Store string `json:"store,omitempty"` // where the node stores originals
 }
 
 // Engine is a part of a node with a life of its own.
@@ -196,7 +196,7 @@ func (c *Client) NewKey(ctx context.Context, r KeyRequest) (out NewKey, err erro
 
 // SetKeyScope sets which documents the holder of an API key sees; the zero value: all.
 func (c *Client) SetKeyScope(ctx context.Context, id string, s accessscope.Scope) error {
-	return c.send(ctx, http.MethodPut, prefix+"/api-keys/"+segment(id)+"/sees", s, nil)
+	return c.send(ctx, http.MethodPut, prefix+"/api-keys/"+segment(id)+"/scope", s, nil)
 }
 
 // KeyPolicy holds the cluster's settings for what API keys may do within their roles.

@@ -19,7 +19,7 @@ type EditOptions struct {
 // lists the pages with content to drop. It returns the queued revision of id, whose children are the new documents once
 // it has been processed. If the edit fails then, the result has the warning page_edit_failed instead.
 func (c *Client) EditPages(ctx context.Context, id doc.ID, parts []doc.SplitDocument, omit []doc.PageRef, o EditOptions) (doc.Record, error) {
-	return c.postEdit(ctx, id, "/parts", struct {
+	return c.postEdit(ctx, id, "/split", struct {
 		EditOptions
 		Documents []doc.SplitDocument `json:"documents"`
 		Omit      []doc.PageRef       `json:"omit,omitempty"`
@@ -39,7 +39,7 @@ func (c *Client) Join(ctx context.Context, id doc.ID, with []doc.ID, order doc.J
 // UndoPageEdit reverts the last edit of pages. id is the edited document, a document that the edit made, or one that it
 // replaced. It returns the queued revision of the edited document.
 func (c *Client) UndoPageEdit(ctx context.Context, id doc.ID, o EditOptions) (doc.Record, error) {
-	return c.postEdit(ctx, id, "/parts", struct {
+	return c.postEdit(ctx, id, "/split", struct {
 		EditOptions
 		Undo bool `json:"undo"`
 	}{o, true})

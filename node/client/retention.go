@@ -8,7 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-const keepingPath = prefix + "/keeping"
+const retentionPath = prefix + "/retention"
 
 // RetentionStatus holds the retention periods, the documents that are about to expire and the legal holds.
 type RetentionStatus struct {
@@ -26,13 +26,13 @@ type RetentionStatus struct {
 // Retention returns the retention settings and status.
 func (c *Client) Retention(ctx context.Context) (RetentionStatus, error) {
 	var out RetentionStatus
-	err := c.get(ctx, keepingPath, nil, &out)
+	err := c.get(ctx, retentionPath, nil, &out)
 	return out, err
 }
 
 // SetRetention changes the retention settings.
 func (c *Client) SetRetention(ctx context.Context, settings doc.Retention) error {
-	return c.send(ctx, http.MethodPut, keepingPath, settings, nil)
+	return c.send(ctx, http.MethodPut, retentionPath, settings, nil)
 }
 
 // PreviewRetention returns what automatic erasure would have erased by the end of a day (YYYY-MM-DD; empty for today).

@@ -17,14 +17,14 @@ type companiesBody struct {
 // Companies returns the organisation's own companies.
 func (c *Client) Companies(ctx context.Context) ([]doc.Company, error) {
 	var out companiesBody
-	err := c.get(ctx, "/api/v1/site", nil, &out)
+	err := c.get(ctx, "/api/v1/companies", nil, &out)
 	return out.Companies, err
 }
 
 // SetCompanies replaces the organisation's own companies and returns them as stored.
 func (c *Client) SetCompanies(ctx context.Context, companies []doc.Company) ([]doc.Company, error) {
 	var out companiesBody
-	err := c.send(ctx, http.MethodPut, "/api/v1/site", companiesBody{companies}, &out)
+	err := c.send(ctx, http.MethodPut, "/api/v1/companies", companiesBody{companies}, &out)
 	return out.Companies, err
 }
 
@@ -74,7 +74,7 @@ func (c *Client) ImportSuppliersWithOptions(ctx context.Context, name string, r 
 // ActivateSupplierList makes an uploaded supplier list the active one. The list is either new, from ImportSuppliers, or an
 // earlier list that is to be restored. digest identifies the list, and name is its file name.
 func (c *Client) ActivateSupplierList(ctx context.Context, digest, name string) error {
-	return c.send(ctx, http.MethodPost, "/api/v1/suppliers/use", map[string]string{"digest": digest, "name": name}, nil)
+	return c.send(ctx, http.MethodPost, "/api/v1/suppliers/import/apply", map[string]string{"digest": digest, "name": name}, nil)
 }
 
 // Supplier returns the details of a supplier.
@@ -105,7 +105,7 @@ func (c *Client) DeleteSupplier(ctx context.Context, id string) error {
 // an earlier document.
 func (c *Client) ResolveDuplicate(ctx context.Context, id doc.ID, decision doc.DuplicateResolution) (doc.Record, error) {
 	var out doc.Record
-	err := c.send(ctx, http.MethodPost, "/api/v1/documents/"+string(id)+"/before", decision, &out)
+	err := c.send(ctx, http.MethodPost, "/api/v1/documents/"+string(id)+"/duplicates", decision, &out)
 	return out, err
 }
 
@@ -113,7 +113,7 @@ func (c *Client) ResolveDuplicate(ctx context.Context, id doc.ID, decision doc.D
 // known accounts.
 func (c *Client) ResolveBankAccount(ctx context.Context, id doc.ID, decision doc.AccountResolution) (doc.Record, error) {
 	var out doc.Record
-	err := c.send(ctx, http.MethodPost, "/api/v1/documents/"+string(id)+"/account", decision, &out)
+	err := c.send(ctx, http.MethodPost, "/api/v1/documents/"+string(id)+"/bank-account", decision, &out)
 	return out, err
 }
 

@@ -64,7 +64,7 @@ func (c *Client) SetRole(ctx context.Context, name, role string) error {
 
 // SetUserScope sets a user's access scope. The zero value allows all documents.
 func (c *Client) SetUserScope(ctx context.Context, name string, s accessscope.Scope) error {
-	return c.send(ctx, http.MethodPut, prefix+"/users/"+segment(name)+"/sees", s, nil)
+	return c.send(ctx, http.MethodPut, prefix+"/users/"+segment(name)+"/scope", s, nil)
 }
 
 // DeleteUser removes a user.
@@ -82,5 +82,5 @@ func (c *Client) RequireMFA(ctx context.Context, policy string) error {
 
 // ResetMFA resets a user's second factor, for example after the phone is lost.
 func (c *Client) ResetMFA(ctx context.Context, name string) error {
-	return c.call(ctx, request{method: http.MethodDelete, path: prefix + "/users/" + segment(name) + "/second"}, nil)
+	return c.call(ctx, request{method: http.MethodDelete, path: prefix + "/users/" + segment(name) + "/second-factor"}, nil)
 }

@@ -17,7 +17,6 @@ type Command struct {
 	Args        string // arguments in the usage line
 	Summary     string // purpose, as a lower-case sentence without a full stop
 	Subcommands []Subcommand
-	FlagAliases map[string]string // maps former flag names, which help does not show, to the current names
 	Run         func(ctx context.Context, s Shell, args []string) error
 }
 
@@ -35,8 +34,7 @@ type Subcommand struct {
 	// [NAME] is optional, and NAME… may be repeated.
 	Usage   string
 	Summary string
-	Alias   string // former name, which still works but which help does not show
-	NoJSON  bool   // the subcommand has no result that --json could print
+	NoJSON  bool // the subcommand has no result that --json could print
 }
 
 // Name returns the first word of the usage, or "" if that word is a placeholder such as NAME.

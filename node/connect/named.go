@@ -29,8 +29,6 @@ type Named[S any] struct {
 	Fields []Field
 	// Actions are further subcommands of the CLI command, and changes to the standard ones.
 	Actions []Action
-	// FlagAliases maps former flag names to the current names.
-	FlagAliases map[string]string
 	// APIPath and PagePath are the path patterns of one system. The defaults are /api/v1/NAME/:name and
 	// /destinations/NAME/:name.
 	APIPath, PagePath string

@@ -49,7 +49,7 @@ func (c Call) HasFlag(name string) (found bool) {
 
 // command returns the CLI command that manages this kind of integration, such as "recto connect syslog".
 func (n Named[S]) command() Command {
-	c := Command{Args: "[SUBCOMMAND]", Summary: n.Summary, FlagAliases: n.FlagAliases, Run: n.runCommand}
+	c := Command{Args: "[SUBCOMMAND]", Summary: n.Summary, Run: n.runCommand}
 	for _, a := range n.actions() {
 		c.Subcommands = append(c.Subcommands, Subcommand{Usage: strings.TrimSpace(a.Name + " " + a.Args), Summary: a.Summary})
 	}

@@ -5,9 +5,9 @@ type LLMConsent string
 
 // The choices of consent.
 const (
-	SendRedacted LLMConsent = "redacted" // all lines, redacted
-	SendText     LLMConsent = "text"     // all lines
-	SendImages   LLMConsent = "images"   // all lines, and page images
+	SendRedacted LLMConsent = "redacted"   // all lines, redacted
+	SendText     LLMConsent = "unredacted" // all lines
+	SendImages   LLMConsent = "images"     // all lines, and page images
 )
 
 // LLMConsents lists the choices of consent, the most restrictive first.
@@ -24,19 +24,6 @@ func (c LLMConsent) Disclosure() DisclosureLevel {
 		return CloudImage
 	}
 	return CloudNever
-}
-
-// Name returns the name under which users know c, which is that of its disclosure level.
-func (c LLMConsent) Name() string { return c.Disclosure().Name() }
-
-// ParseConsent returns the choice of consent with the given name or stored value, and false if there is none.
-func ParseConsent(name string) (LLMConsent, bool) {
-	for _, c := range LLMConsents {
-		if name == c.Name() || name == string(c) {
-			return c, true
-		}
-	}
-	return LLMConsent(name), false
 }
 
 // DefaultLLM is the preset that an LLMSetup uses unless it names a model.

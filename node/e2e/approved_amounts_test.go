@@ -22,7 +22,7 @@ func TestCorrectionInTheBrowserIsPaid(t *testing.T) {
 	origin := "http://" + p.addr
 	b.signUp(p, origin)
 	provider := fmt.Sprintf(`{"name":"cpu","kind":"compatible","url":%q,"model":"small","lan":true,"on":true,"abilities":{"schema":true}}`, slowModel(t, totals))
-	p.ask(http.MethodPut, "/api/v1/cloud", `{"providers":[`+provider+`]}`, http.StatusOK, nil)
+	p.ask(http.MethodPut, "/api/v1/llm", `{"providers":[`+provider+`]}`, http.StatusOK, nil)
 	// The total is wrong, and its label does not also name the amount due, which is therefore derived.
 	misprint := strings.NewReplacer("19 %", "20 %", "76,00", "80,00", "476,00", "840,00", "Gesamtbetrag", "Bruttobetrag")
 	page := misprint.Replace(testInvoice{number: "R-100", net: 400}.page())

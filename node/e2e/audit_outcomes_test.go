@@ -78,7 +78,7 @@ func checkAuditedDocuments(s *controlledSite, anna, bert *actor) {
 	id := string(s.upload("a.pdf", testInvoice{number: "A-1", net: 9000}.pdf()).ID)
 	s.wantAudited(anna, "POST", "/review/"+id, "do=skip")
 	s.wantAudited(anna, "POST", "/review/"+id, "do=tag&tag=urgent", "anna document.tag 200")
-	s.wantAudited(anna, "POST", "/api/v1/documents/"+id+"/account", `{"answer":"once","correction":{"fields":{"invoice_number":"A-2"}}}`,
+	s.wantAudited(anna, "POST", "/api/v1/documents/"+id+"/bank-account", `{"answer":"once","correction":{"fields":{"invoice_number":"A-2"}}}`,
 		"anna document.correct 200", "anna document.account 409")
 	s.wantAudited(anna, "POST", "/retention/hold", "reason=lawsuit+7/26&document="+id, "anna document.hold 200 lawsuit 7/26")
 	s.wantAudited(anna, "DELETE", "/api/v1/documents/"+id, "", "anna document.erase 409")
@@ -113,7 +113,7 @@ func checkAuditedUsers(s *controlledSite, admin, anna *actor) {
 	invitation := s.invite(admin, "ivy").Encode()
 	s.wantAudited(newActor("ivy", "", ""), "POST", "/welcome", invitation, "ivy user.password 200 ivy", "ivy session.open 200")
 	s.wantAudited(anna, "POST", "/api/v1/users/ivy/reinstate", "")
-	s.wantAudited(anna, "DELETE", "/api/v1/users/ivy/second", "")
+	s.wantAudited(anna, "DELETE", "/api/v1/users/ivy/second-factor", "")
 	s.wantAudited(anna, "POST", "/people/ivy/second", "confirm=1")
 	s.wantAudited(anna, "POST", "/people/ivy/suspend", "confirm=1", "anna user.suspend 200 ivy")
 	s.wantAudited(anna, "POST", "/people/ivy/suspend", "confirm=1")

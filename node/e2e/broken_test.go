@@ -350,13 +350,13 @@ func (s *brokenSite) models() []breakage {
 		answers.ServeHTTP(w, r)
 	})
 	var now doc.LLMStatus
-	s.ask(http.MethodGet, "/api/v1/cloud", "", http.StatusOK, &now)
+	s.ask(http.MethodGet, "/api/v1/llm", "", http.StatusOK, &now)
 	now.Settings.Providers = []doc.Provider{{Name: "cellar", Kind: doc.ProviderOpenAI, URL: model.url + "/v1", Model: "small-local", On: true, LAN: true}}
-	s.set(http.MethodPut, "cloud", now.Settings)
+	s.set(http.MethodPut, "llm", now.Settings)
 	answer := func(code int) func() {
 		return func() {
 			status.Store(int64(code))
-			_, _, _ = s.call(http.MethodPost, "/api/v1/cloud/providers/cellar/test", nil) // what comes of it is seen elsewhere
+			_, _, _ = s.call(http.MethodPost, "/api/v1/llm/providers/cellar/test", nil) // what comes of it is seen elsewhere
 		}
 	}
 	return []breakage{

@@ -77,7 +77,7 @@ func TestCloud_ManyDocumentsKeepOneCap(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	all[0].ask(http.MethodPut, "/api/v1/cloud", string(settings), http.StatusOK, nil)
+	all[0].ask(http.MethodPut, "/api/v1/llm", string(settings), http.StatusOK, nil)
 	// Rules alone are never sure enough, so that each of these wants the cloud.
 	all[0].ask(http.MethodPut, "/api/v1/types/ticket", `{"name":"ticket","title":"Ticket","keywords":["parking ticket"],"fields":[{"name":"amount","type":"money","required":true,"labels":["To pay"]}]}`, http.StatusOK, nil)
 	send := func(from, to int) {

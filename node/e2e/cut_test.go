@@ -26,7 +26,7 @@ func TestFileIsCutByAPerson(t *testing.T) {
 	p.settled(1)
 	cut := func(body string) doc.Record {
 		t.Helper()
-		code, answer, err := p.call(http.MethodPost, "/api/v1/documents/"+string(receipt.ID)+"/parts", strings.NewReader(body))
+		code, answer, err := p.call(http.MethodPost, "/api/v1/documents/"+string(receipt.ID)+"/split", strings.NewReader(body))
 		if err != nil || code != http.StatusOK {
 			t.Fatalf("%s: %d %s %v", body, code, answer, err)
 		}

@@ -39,7 +39,7 @@ func TestEnglishSequences(t *testing.T) {
 	for line := range strings.Lines(string(raw)) {
 		var sequence struct {
 			Name  string
-			Site  [3]string // the arguments of "recto site set": the name, --country and the country
+			Site  [3]string // the arguments of "recto companies set": the name, --country and the country
 			Steps []sequenceStep
 		}
 		if err := json.Unmarshal([]byte(line), &sequence); err != nil {

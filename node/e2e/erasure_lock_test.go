@@ -37,7 +37,7 @@ func (n restoreNode) proofOfErasure() string {
 	n.t.Helper()
 	access, err := node.LocalAccess(n.Data)
 	n.must(err)
-	req, err := http.NewRequestWithContext(n.t.Context(), http.MethodGet, access.URL+"/api/v1/keeping/erased", nil)
+	req, err := http.NewRequestWithContext(n.t.Context(), http.MethodGet, access.URL+"/api/v1/retention/erased", nil)
 	n.must(err)
 	req.Header.Set("Authorization", "Bearer "+access.Key)
 	req.Close = true

@@ -161,7 +161,7 @@ func (f *feeder) repair(file doc.ID, entries []int) []doc.Record {
 	if err != nil {
 		f.t.Fatal(err)
 	}
-	code, answer, err := f.node.call(http.MethodPost, "/api/v1/documents/"+string(file)+"/parts", strings.NewReader(string(body)))
+	code, answer, err := f.node.call(http.MethodPost, "/api/v1/documents/"+string(file)+"/split", strings.NewReader(string(body)))
 	if err != nil || code != http.StatusOK {
 		f.t.Fatalf("repair of stack %v: %d %s %v", entries, code, answer, err)
 	}

@@ -202,7 +202,7 @@ func TestFirstPaper(t *testing.T) {
 	p := newProcess(t)
 	p.start()
 	p.ready()
-	p.ask(http.MethodPut, "/api/v1/cloud", fmt.Sprintf(`{"providers":[{"name":"lab","kind":"compatible","url":%q,"model":"small-local","lan":true,"on":true,"abilities":{"schema":true}}]}`, server.URL+"/v1"), http.StatusOK, nil)
+	p.ask(http.MethodPut, "/api/v1/llm", fmt.Sprintf(`{"providers":[{"name":"lab","kind":"compatible","url":%q,"model":"small-local","lan":true,"on":true,"abilities":{"schema":true}}]}`, server.URL+"/v1"), http.StatusOK, nil)
 	b.signUp(p, "http://"+p.addr)
 	for _, kind := range kinds {
 		firstPaper(t, b, p, model, kind, all)
@@ -323,7 +323,7 @@ func firstPaper(t *testing.T, b *tab, p *process, model *llmtest.Server, kind fi
 		approve(r.ID)
 	}
 	var share doc.LLMUsage
-	p.ask(http.MethodGet, "/api/v1/cloud/asked?weeks=2", "", http.StatusOK, &share) // a new week may have begun during the test
+	p.ask(http.MethodGet, "/api/v1/llm/usage?weeks=2", "", http.StatusOK, &share) // a new week may have begun during the test
 	i := slices.IndexFunc(share.Types, func(x doc.LLMTypeUsage) bool { return x.Type == kind.name })
 	if i < 0 || share.Types[i].Read[0]+share.Types[i].Read[1] != sheetsOfKind || share.Types[i].Asked[0]+share.Types[i].Asked[1] != 2+audits {
 		t.Errorf("asked about %+v", share)

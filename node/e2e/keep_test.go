@@ -45,11 +45,11 @@ func TestNobodyErasesBeforeItsTime(t *testing.T) {
 	b.do("find the document and put it on hold", chromedp.SendKeys(chromedp.CSS(`#holds [name=q]`), "RE-2025\r"),
 		chromedp.SendKeys(chromedp.CSS(`#holds [name=reason]`), "lawsuit\r"), chromedp.WaitReady(chromedp.CSS(`form[action="/retention/release"]`)))
 	p.ask(http.MethodPut, path+"/hold", `{"reason":"tax audit"}`, http.StatusNoContent, nil)
-	p.ask(http.MethodPut, "/api/v1/keeping", `{"rules":[]}`, http.StatusNoContent, nil)
+	p.ask(http.MethodPut, "/api/v1/retention", `{"rules":[]}`, http.StatusNoContent, nil)
 	p.ask(http.MethodDelete, path, "", http.StatusConflict, nil)
 	p.ask(http.MethodDelete, path+"/hold", "", http.StatusNoContent, nil)
 	p.ask(http.MethodDelete, path, "", http.StatusOK, nil)
-	code, proof, err := p.call(http.MethodGet, "/api/v1/keeping/erased", nil)
+	code, proof, err := p.call(http.MethodGet, "/api/v1/retention/erased", nil)
 	if err != nil || code != http.StatusOK || !strings.Contains(string(proof), string(r.ID)) {
 		t.Errorf("%d %s %v: no proof", code, proof, err)
 	}
@@ -116,11 +116,11 @@ func TestWhatAnAuditorFinds(t *testing.T) {
 	w.send(admin, "POST", "/new-type/preview", `{"draft":{"name":"invoice"}}`, http.StatusOK)
 	w.send(carla, "GET", one+"/original", "", http.StatusNotFound)
 	w.send(admin, "POST", "/api/v1/users", `{"name":"dora","role":"reviewer","password":"correct horse battery"}`, http.StatusCreated)
-	w.send(admin, "PUT", "/api/v1/users/dora/sees", `{"types":["contract"]}`, http.StatusNoContent)
+	w.send(admin, "PUT", "/api/v1/users/dora/scope", `{"types":["contract"]}`, http.StatusNoContent)
 	w.send("", "POST", "/api/v1/login", `{"name":"dora","password":"a wrong guess"}`, http.StatusUnauthorized)
 	w.send("", "POST", "/api/v1/login", `{"name":"canary for a password","password":"dora"}`, http.StatusUnauthorized)
 	w.send(otto, "DELETE", "/api/v1/documents/"+string(gone), "", http.StatusOK)
-	w.send(admin, "PUT", "/api/v1/keeping", `{"rules":[{"type":"invoice","years":8}]}`, http.StatusNoContent)
+	w.send(admin, "PUT", "/api/v1/retention", `{"rules":[{"type":"invoice","years":8}]}`, http.StatusNoContent)
 	w.send(otto, "POST", "/many/erase", "id="+string(kept), http.StatusOK)
 	w.send(otto, "POST", one+"/review", `{"approve":true}`, http.StatusOK)
 	w.send(otto, "POST", one+"/retry", `{"type":"contract"}`, http.StatusAccepted)
@@ -146,7 +146,7 @@ func TestWhatAnAuditorFinds(t *testing.T) {
 		t.Errorf("the log has what people typed, or an erasure that was refused:\n%s", log)
 	}
 	for path, want := range map[string]string{
-		"/api/v1/audit/entries?document=" + string(kept): "document.search", "/retention": "lawsuit", "/api/v1/keeping/erased": ",otto\n", "/api/v1/procedure?language=en": "invoice=8",
+		"/api/v1/audit/entries?document=" + string(kept): "document.search", "/retention": "lawsuit", "/api/v1/retention/erased": ",otto\n", "/api/v1/procedure?language=en": "invoice=8",
 	} {
 		if got := w.send(auditor, "GET", path, "", http.StatusOK); !strings.Contains(got, want) {
 			t.Errorf("%s does not say %q: %.500s", path, want, got)

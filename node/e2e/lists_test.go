@@ -38,7 +38,7 @@ func TestLists(t *testing.T) {
 	credit := s.upload("credit.pdf", testInvoice{number: "G-7", heading: "Wertausgleich", net: 200}.pdf())
 	s.must(anna, "POST", path(credit)+"/review", `{"approve":true,"fields":{"type_code":"381"}}`)
 	duplicate := s.upload("again.pdf", append(testInvoice{number: "A-1001", net: 1000}.pdf(), '\n'))
-	s.must(anna, "POST", path(duplicate)+"/before", `{"answer":"same"}`)
+	s.must(anna, "POST", path(duplicate)+"/duplicates", `{"answer":"same"}`)
 	rejected := s.upload("stranger.pdf", testInvoice{number: "T-1", buyer: "Tischlerei Beispiel GmbH", net: 300}.pdf())
 	s.must(anna, "POST", path(rejected)+"/reject", `{"reason":"not_ours"}`)
 	archive := s.upload("post.zip", zipOf(t, "account.pdf", testInvoice{number: "A-1002", iban: germanIBAN(9), net: 400}.pdf()))

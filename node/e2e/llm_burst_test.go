@@ -43,7 +43,7 @@ func TestBurstOfNewLayoutsIsReadOnce(t *testing.T) {
 	nodes := threeProcesses(t)
 	p := nodes[0]
 	settings, _ := json.Marshal(secondReaderSettings(server.URL, false))
-	p.ask(http.MethodPut, "/api/v1/cloud", string(settings), http.StatusOK, nil)
+	p.ask(http.MethodPut, "/api/v1/llm", string(settings), http.StatusOK, nil)
 	p.ask(http.MethodPut, "/api/v1/types/insurance_letters", `{"name":"insurance_letters","title":"Insurance letter","fields":[
 		{"name":"policy_number","type":"identifier","labels":["Contract"]},{"name":"insured_person","type":"name","labels":["Covers"]},
 		{"name":"annual_premium","type":"money","labels":["You pay a year"]},{"name":"start_of_cover","type":"date","labels":["Begins on"]}]}`,

@@ -63,7 +63,7 @@ func TestLLMSetupInTheBrowser(t *testing.T) {
 
 	b.do("set up a model in the network", chromedp.Navigate(site+"/cloud?setup=1"), chromedp.SetValue(field("[name=provider]"), "lan"),
 		chromedp.SendKeys(field("[name=url]"), server.URL), chromedp.SendKeys(field("[name=model]"), "small-local"),
-		chromedp.SendKeys(field("[name=key]"), "secret"), chromedp.Click(field("[value=text]")), chromedp.Click(field("[name=confirms]")))
+		chromedp.SendKeys(field("[name=key]"), "secret"), chromedp.Click(field("[value=unredacted]")), chromedp.Click(field("[name=confirms]")))
 	b.shot("llm-setup-lan")
 	b.do("submit it", chromedp.Click(field("button")))
 	c.until("both models are enabled", `document.querySelectorAll('[data-role]').length === 2`)

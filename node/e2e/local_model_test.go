@@ -37,7 +37,7 @@ func TestLocalModelReadsInTheBackground(t *testing.T) {
 	p := newProcess(t)
 	p.start()
 	p.ready()
-	p.ask(http.MethodPut, "/api/v1/cloud", fmt.Sprintf(`{"providers":[{"name":"cpu","kind":"compatible","url":%q,"model":"small","lan":true,"on":true,"abilities":{"schema":true}}]}`, url), http.StatusOK, nil)
+	p.ask(http.MethodPut, "/api/v1/llm", fmt.Sprintf(`{"providers":[{"name":"cpu","kind":"compatible","url":%q,"model":"small","lan":true,"on":true,"abilities":{"schema":true}}]}`, url), http.StatusOK, nil)
 	p.knowing(fmt.Sprintf("Nummer;Name;USt-IdNr.;IBAN\n70001;Anker Bau GmbH;DE136695976;%s\n70002;Birke Druck KG;DE811907980;%s\n", germanIBAN(1), germanIBAN(2)))
 	submit := func(n int, stamp string) doc.Record {
 		invoice := testInvoice{number: fmt.Sprint("R-10", n), seller: []string{"Anker Bau GmbH", "Birke Druck KG", "Zeder Licht AG"}[n%3], iban: germanIBAN(n%3 + 1),
@@ -78,12 +78,12 @@ func TestLocalModelReadsInTheBackground(t *testing.T) {
 	if waiting.State != doc.StateReview || !waiting.AwaitsLocalModel() {
 		t.Fatalf("the cancelled invoice is %s, want it in review while the model is busy", waiting.State)
 	}
-	p.ask(http.MethodPost, "/api/v1/cloud/stop", "", http.StatusNoContent, nil)
+	p.ask(http.MethodPost, "/api/v1/llm/stop", "", http.StatusNoContent, nil)
 	p.until("the stop has ended the request", func() bool { return p.record(waiting.ID).Result.Unanswered == "cpu" })
 	if r := p.record(waiting.ID); r.State != doc.StateReview || !r.AwaitsModel() {
 		t.Errorf("after the stop the invoice is %s: %+v", r.State, r.Result)
 	}
-	p.ask(http.MethodDelete, "/api/v1/cloud/stop", "", http.StatusNoContent, nil)
+	p.ask(http.MethodDelete, "/api/v1/llm/stop", "", http.StatusNoContent, nil)
 	totals <- "357,00"
 	if r := answered(waiting.ID); r.State != doc.StateReview || r.Result.Unanswered != "" || r.Result.Usage.LocalTokens == 0 {
 		t.Errorf("after resuming the invoice is %s: %+v", r.State, r.Result)
@@ -98,7 +98,7 @@ func TestEditDoesNotEndTheCrossCheck(t *testing.T) {
 	p.start()
 	p.ready()
 	provider := fmt.Sprintf(`{"name":"cpu","kind":"compatible","url":%q,"model":"small","lan":true,"on":true,"abilities":{"schema":true}}`, url)
-	p.ask(http.MethodPut, "/api/v1/cloud", `{"providers":[`+provider+`]}`, http.StatusOK, nil)
+	p.ask(http.MethodPut, "/api/v1/llm", `{"providers":[`+provider+`]}`, http.StatusOK, nil)
 	p.knowing(fmt.Sprintf("Nummer;Name;USt-IdNr.;IBAN\n70001;Anker Bau GmbH;DE136695976;%s\n", germanIBAN(1)))
 	invoice := testInvoice{number: "R-100", seller: "Anker Bau GmbH", iban: germanIBAN(1), vatID: "DE136695976", net: 100, stamp: "150,00"}
 	held := p.deliver("a.pdf", "invoice", invoice.pdf())

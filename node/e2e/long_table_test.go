@@ -92,7 +92,7 @@ func TestLongTable_ProgressAndCorrections(t *testing.T) {
 	settings.MaxPages, settings.Caps[0].Micros = doc.AllPages, 500_000_000
 	p.start()
 	p.ready()
-	p.ask(http.MethodPut, "/api/v1/cloud", string(prompt.Marshal(settings)), http.StatusOK, nil)
+	p.ask(http.MethodPut, "/api/v1/llm", string(prompt.Marshal(settings)), http.StatusOK, nil)
 	p.ask(http.MethodPut, "/api/v1/types/berths/schema", berthSchema, http.StatusOK, nil)
 	b.signUp(p, "http://"+p.addr)
 	receipt, ok := p.upload("log.md?type=berths&split=never", []byte(text))

@@ -23,7 +23,7 @@ const nordlicht = "Lieferantennr;Name;USt-IdNr.;IBAN;Telefon;PLZ;Ort\n70001;Nord
 // knowing tells a node who its site is and whom it buys from.
 func (p *process) knowing(list string) {
 	p.t.Helper()
-	p.ask(http.MethodPut, "/api/v1/site", `{"companies":[{"name":"Brise Kontor GmbH","vat_ids":["DE999907770"],"country":"DE","currency":"EUR"}]}`, http.StatusOK, nil)
+	p.ask(http.MethodPut, "/api/v1/companies", `{"companies":[{"name":"Brise Kontor GmbH","vat_ids":["DE999907770"],"country":"DE","currency":"EUR"}]}`, http.StatusOK, nil)
 	code, body, err := p.call(http.MethodPost, "/api/v1/suppliers/import?name=a.csv", bytes.NewReader([]byte(list)))
 	if err != nil || code != http.StatusOK {
 		p.t.Fatalf("import the suppliers: %d %s %v", code, body, err)
@@ -32,7 +32,7 @@ func (p *process) knowing(list string) {
 	if err := json.Unmarshal(body, &read); err != nil {
 		p.t.Fatal(err)
 	}
-	p.ask(http.MethodPost, "/api/v1/suppliers/use", fmt.Sprintf(`{"digest":%q}`, read.Digest), http.StatusNoContent, nil)
+	p.ask(http.MethodPost, "/api/v1/suppliers/import/apply", fmt.Sprintf(`{"digest":%q}`, read.Digest), http.StatusNoContent, nil)
 }
 
 // TestOneInvoiceOnManyPapers delivers an invoice as two PDFs, a scan, a photograph and a copy, with a reminder before
@@ -83,7 +83,7 @@ func TestOneInvoiceOnManyPapers(t *testing.T) {
 	}
 	for _, name := range papers {
 		if r := p.record(ids[name]); r.State == doc.StateReview {
-			p.ask(http.MethodPost, "/api/v1/documents/"+string(r.ID)+"/before", fmt.Sprintf(`{"answer":"same","of":%q}`, ids[first[0]]), http.StatusOK, nil)
+			p.ask(http.MethodPost, "/api/v1/documents/"+string(r.ID)+"/duplicates", fmt.Sprintf(`{"answer":"same","of":%q}`, ids[first[0]]), http.StatusOK, nil)
 		}
 	}
 	for _, name := range papers {
@@ -130,7 +130,7 @@ func TestANewSiteSetsItselfUp(t *testing.T) {
 	var site struct {
 		Companies []doc.Company `json:"companies"`
 	}
-	p.ask(http.MethodGet, "/api/v1/site", "", http.StatusOK, &site)
+	p.ask(http.MethodGet, "/api/v1/companies", "", http.StatusOK, &site)
 	var known doc.SupplierPage
 	p.ask(http.MethodGet, "/api/v1/suppliers", "", http.StatusOK, &known)
 	listed := slices.DeleteFunc(slices.Clone(known.Suppliers), func(s doc.SupplierSummary) bool { return s.Learned })

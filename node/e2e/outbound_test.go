@@ -129,13 +129,13 @@ func TestResponsesMaskSecretsInURLs(t *testing.T) {
 	loopback := []string{"127.0.0.1"}
 	call("POST", "webhooks", doc.WebhookSetting{Name: "erp", URL: server.URL + "/" + secret + "?token=" + secret, Private: loopback})
 	call("POST", "webhooks/erp/test", nil)
-	call("PUT", "alarm/chat", map[string]any{"address": "https://" + host + "/hooks/" + secret, "private": loopback})
-	call("POST", "alarm/chat/test", nil) // fails, because the server has no TLS
+	call("PUT", "alerts/chat", map[string]any{"address": "https://" + host + "/hooks/" + secret, "private": loopback})
+	call("POST", "alerts/chat/test", nil) // fails, because the server has no TLS
 	for _, token := range []string{secret, "REDACTED"} {
 		call("PUT", "traces/otel", map[string]any{"address": server.URL + "/v1/traces?token=" + token, "private": loopback})
 		call("POST", "traces/otel/test", nil)
 	}
-	for _, path := range []string{"llm", "egress", "webhooks", "alarm", "traces", "connections", "health", "status", "audit/entries"} {
+	for _, path := range []string{"llm", "egress", "webhooks", "alerts", "traces", "connections", "health", "status", "audit/entries"} {
 		call("GET", path, nil)
 	}
 }

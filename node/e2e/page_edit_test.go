@@ -292,7 +292,7 @@ func (s *editSite) testScope() {
 		s.t.Errorf("a source outside the scope: status %d", status)
 	}
 	s.must(clerk, "POST", documentPath(a.ID)+"/join", `{"with":["`+string(b.ID)+`"]}`)
-	s.must(clerk, "POST", documentPath(s.made(a, nil)[0].ID)+"/parts", `{"undo":true}`)
+	s.must(clerk, "POST", documentPath(s.made(a, nil)[0].ID)+"/split", `{"undo":true}`)
 	s.made(a, nil)
 	joined := s.join(a.ID, hidden.ID)
 	for _, path := range []string{"", "/revisions"} {
@@ -300,7 +300,7 @@ func (s *editSite) testScope() {
 			s.t.Errorf("GET %s names the hidden source", path)
 		}
 	}
-	if status, body := s.send(clerk, "POST", documentPath(joined.ID)+"/parts", `{"undo":true}`); status != http.StatusForbidden || strings.Contains(body, string(hidden.ID)) {
+	if status, body := s.send(clerk, "POST", documentPath(joined.ID)+"/split", `{"undo":true}`); status != http.StatusForbidden || strings.Contains(body, string(hidden.ID)) {
 		s.t.Errorf("an undo that concerns a hidden source: %d %.200s", status, body)
 	}
 }
@@ -379,7 +379,7 @@ func (s *editSite) testExport() {
 
 func (s *editSite) testRetention() {
 	a, b := s.finish(testInvoice{number: "KEEP-1", net: 800}), s.file(s.notePage())
-	s.must(s.key("admin", ""), "PUT", "/api/v1/keeping", `{"rules":[{"type":"invoice","years":8}]}`)
+	s.must(s.key("admin", ""), "PUT", "/api/v1/retention", `{"rules":[{"type":"invoice","years":8}]}`)
 	retyped := []doc.SplitDocument{{Pages: []int{1, 1}, From: []doc.ID{a.ID, b.ID}, Type: "receipt"}}
 	joined := s.made(s.admin.EditPages(s.t.Context(), a.ID, retyped, nil, client.EditOptions{}))[0]
 	if s.refused(s.admin.Erase(s.t.Context(), joined.ID)); joined.Kind() != "receipt" {

@@ -46,7 +46,7 @@ func TestPasskeys(t *testing.T) {
 		chromedp.WaitReady(chromedp.CSS(`html[data-started] .door:not(:has([name=password])) [data-passkey=enter]`)))
 	b.do("and the passkey", chromedp.Click(chromedp.CSS(`[data-passkey=enter]`)), chromedp.WaitReady(chromedp.CSS(signedIn)))
 
-	p.ask(http.MethodDelete, "/api/v1/users/anna/second", "", http.StatusNoContent, nil) // the device is lost
+	p.ask(http.MethodDelete, "/api/v1/users/anna/second-factor", "", http.StatusNoContent, nil) // the device is lost
 	b.do("sign in without any", chromedp.Navigate(at+"/account"), chromedp.Click(chromedp.CSS(signOut)), chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"), chromedp.SendKeys(chromedp.CSS(`[name=password]`), "correct horse battery\r"),
 		chromedp.WaitReady(chromedp.CSS(`[name=enrol]`)))
 	b.shot("enrol")

@@ -147,7 +147,7 @@ func (r *gateRun) finish(d *resultDocument) {
 			if reason.Field == "payment_method" {
 				action.body = `{"approve":true,"fields":{"payment_method":"transfer"}}`
 			} else if reason.Code == "duplicate" && d.latest.text("result", "type") == "invoice" {
-				action = gateAction{"/before", fmt.Sprintf(`{"answer":"another","of":%q}`, reason.Value)}
+				action = gateAction{"/duplicates", fmt.Sprintf(`{"answer":"another","of":%q}`, reason.Value)}
 			}
 		}
 		r.send(d, action)

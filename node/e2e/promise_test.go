@@ -1,15 +1,8 @@
 package e2e_test
 
 import (
-	"bytes"
-	"cmp"
 	"fmt"
-	"go/ast"
-	"go/printer"
-	"go/token"
-	"maps"
 	"net/http"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -19,19 +12,12 @@ import (
 	"github.com/getkin/kin-openapi/openapi3"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/lab/sourcetest"
 	"github.com/recto-edge/recto/node/e2e/nodetest/promise"
 )
 
 // The tests in this file, and those of the same name in cmd/recto, compare the public interface with its record.
 
-// promised checks the lines against one file of the record.
-func promised(t *testing.T, name string, lines []string) {
-	t.Helper()
-	promise.Check(t, filepath.Join("testdata", "promise", name+".txt"), lines)
-}
-
-// TestPromise_Calls checks the API's operations and their aliases, permissions, parameters, requests and responses.
+// TestPromise_Calls checks the API's operations and their permissions, parameters, requests and responses.
 func TestPromise_Calls(t *testing.T) {
 	t.Parallel()
 	p := newProcess(t)
@@ -74,7 +60,23 @@ func TestPromise_Calls(t *testing.T) {
 		required := slices.Sorted(slices.Values(schema.Value.Required))
 		say(name, "requires", "["+strings.Join(required, ",")+"]") // one more breaks who sends without it
 	}
-	promised(t, "calls", have)
+	shows := promise.Shows(promise.ManualCode(t, "../.."))
+	promise.CheckShown(t, "testdata/promise/calls.txt", have, func(line string) bool {
+		return shows(strings.Join(namesInCall(line), " "))
+	})
+}
+
+var (
+	callPattern = regexp.MustCompile(`^[A-Z]+ /\S*|\w+/vnd\S*`) // its dots precede no members
+	namePattern = regexp.MustCompile(`(?:[.,[]|parameter |may be ")([\w-]+)`)
+)
+
+// namesInCall returns the parameters, members and values in a line of calls.txt.
+func namesInCall(line string) (names []string) {
+	for _, m := range namePattern.FindAllStringSubmatch(callPattern.ReplaceAllString(line, ""), -1) {
+		names = append(names, m[1])
+	}
+	return names
 }
 
 // describeSchema returns a line with the type of the value at path, followed by the lines of describeContents.
@@ -165,32 +167,10 @@ func TestPromise_Status(t *testing.T) {
 		}
 		return slices.Contains(have, "part webhook erp") && slices.Contains(have, "part bucket scans") && slices.Contains(have, "part postgres")
 	})
-	promised(t, "status", have)
-}
-
-// TestPromise_Go holds what a Go program that imports node/client can write.
-func TestPromise_Go(t *testing.T) {
-	t.Parallel()
-	var client, domain []sourcetest.File
-	for _, s := range sourcetest.Files(t) {
-		switch {
-		case s.IsTest:
-		case s.Package == "node/client":
-			client = append(client, s)
-		case s.Package == "node/doc":
-			domain = append(domain, s)
-		}
-	}
-	aliases := typeAliases(domain)
-	have, names := exported(client, nil, aliases)
-	for reached := map[string]bool{}; len(names) > len(reached); {
-		maps.Copy(reached, names)
-		var more []string
-		more, names = exported(domain, reached, aliases)
-		maps.Copy(names, reached)
-		have = append(have, more...)
-	}
-	promised(t, "go", have)
+	manual := promise.ManualCode(t, "../..")
+	promise.CheckShown(t, "testdata/promise/status.txt", have, func(line string) bool {
+		return strings.Contains(manual, "`"+strings.TrimPrefix(line, "part ")+"`")
+	})
 }
 
 // refusing gives an address at which connections are refused: nobody else can listen there.
@@ -209,122 +189,4 @@ func refusing(t *testing.T) string {
 		t.Fatal(err)
 	}
 	return fmt.Sprintf("127.0.0.1:%d", at.(*syscall.SockaddrInet4).Port)
-}
-
-var ofDomain = regexp.MustCompile(`\bdoc\.([A-Z]\w*)`)
-
-// typeAliases maps the current name of each renamed type in the files of node/doc to its former name, which the
-// recorded interface uses. Either of the two names may be the declared one.
-func typeAliases(files []sourcetest.File) map[string]string {
-	aliases := map[string]string{}
-	for _, s := range files {
-		for n := range ast.Preorder(s.Syntax) {
-			decl, ok := n.(*ast.GenDecl)
-			if !ok || decl.Tok != token.TYPE {
-				continue
-			}
-			if spec := decl.Specs[0].(*ast.TypeSpec); spec.Assign.IsValid() {
-				current, former := spec.Name.Name, typeName(spec.Type)
-				if strings.Contains(decl.Doc.Text(), "Deprecated:") {
-					current, former = former, current
-				}
-				aliases["doc."+current] = "doc." + former
-			}
-		}
-	}
-	return aliases
-}
-
-// exported gives what a package lets others use, a line each, and the types of node/doc that occur
-// there. With only, it gives what belongs to these types.
-func exported(files []sourcetest.File, only map[string]bool, aliases map[string]string) (lines []string, names map[string]bool) {
-	names = map[string]bool{}
-	isSelected := func(name string) bool { return only[name] || only[strings.TrimPrefix(aliases["doc."+name], "doc.")] }
-	say := func(fset *token.FileSet, what string, node any) {
-		var out bytes.Buffer
-		if node != nil {
-			if err := printer.Fprint(&out, fset, node); err != nil {
-				panic(err)
-			}
-		}
-		text := strings.Join(strings.Fields(out.String()), " ")
-		if only != nil { // within node/doc its types stand without a prefix
-			text = regexp.MustCompile(`(^|[^.\w])([A-Z]\w*)`).ReplaceAllString(text, "${1}doc.$2")
-			what = "doc." + what
-		}
-		formerName := func(name string) string { return cmp.Or(aliases[name], name) }
-		what, text = ofDomain.ReplaceAllStringFunc(what, formerName), ofDomain.ReplaceAllStringFunc(text, formerName)
-		for _, m := range ofDomain.FindAllStringSubmatch(text, -1) {
-			names[m[1]] = true
-		}
-		lines = append(lines, strings.TrimSpace(what+" "+text))
-	}
-	for _, s := range files {
-		for _, d := range s.Syntax.Decls {
-			switch d := d.(type) {
-			case *ast.FuncDecl:
-				of := ""
-				if d.Recv != nil {
-					of = typeName(d.Recv.List[0].Type)
-				}
-				if d.Name.IsExported() && (only == nil && (of == "" || ast.IsExported(of)) || isSelected(of)) {
-					say(s.Fset, strings.TrimPrefix(of+"."+d.Name.Name, "."), &ast.FuncType{Params: unnamed(d.Type.Params), Results: unnamed(d.Type.Results)})
-				}
-			case *ast.GenDecl:
-				for _, spec := range d.Specs {
-					switch spec := spec.(type) {
-					case *ast.ValueSpec:
-						if spec.Names[0].IsExported() && (only == nil || spec.Type != nil && isSelected(typeName(spec.Type))) && len(spec.Values) > 0 {
-							say(s.Fset, spec.Names[0].Name+" =", spec.Values[0])
-						}
-					case *ast.TypeSpec:
-						if !spec.Name.IsExported() || only != nil && (spec.Assign.IsValid() || !isSelected(spec.Name.Name)) {
-							continue
-						}
-						fields, ok := spec.Type.(*ast.StructType)
-						if !ok {
-							say(s.Fset, spec.Name.Name, spec.Type)
-							continue
-						}
-						say(s.Fset, spec.Name.Name+" struct", nil)
-						for _, f := range fields.Fields.List {
-							if len(f.Names) == 0 {
-								say(s.Fset, spec.Name.Name+" has", f.Type)
-							}
-							for _, n := range f.Names {
-								if n.IsExported() {
-									say(s.Fset, spec.Name.Name+"."+n.Name, f.Type)
-								}
-							}
-						}
-					}
-				}
-			}
-		}
-	}
-	return lines, names
-}
-
-func typeName(e ast.Expr) string {
-	if star, ok := e.(*ast.StarExpr); ok {
-		e = star.X
-	}
-	if id, ok := e.(*ast.Ident); ok {
-		return id.Name
-	}
-	return ""
-}
-
-// unnamed gives parameters without their names, which callers do not see.
-func unnamed(all *ast.FieldList) *ast.FieldList {
-	if all == nil {
-		return nil
-	}
-	out := &ast.FieldList{}
-	for _, f := range all.List {
-		for range max(1, len(f.Names)) {
-			out.List = append(out.List, &ast.Field{Type: f.Type})
-		}
-	}
-	return out
 }

@@ -112,7 +112,7 @@ func TestKilledWithTheOnlyLog_AndRemoved(t *testing.T) {
 		})
 	}
 	boxes[1].until("the first one may be removed", func() bool {
-		code, _, err := boxes[1].call(http.MethodDelete, "/api/v1/cluster/members/box0?force=true", nil)
+		code, _, err := boxes[1].call(http.MethodDelete, "/api/v1/cluster/nodes/box0?force=true", nil)
 		return err == nil && code == http.StatusAccepted
 	})
 	for _, p := range boxes[1:] {

@@ -52,16 +52,16 @@ var silent = []struct{ method, path, why string }{
 	{"GET", `^/api/v1/queue$`, "how much waits"},
 	{"GET", `^/types/:type$`, "each document in the grid is logged as viewed"},
 	{"GET", `types|/new-type$`, "how documents are read"},
-	{"GET", `suppliers|/api/v1/site$`, "master data"},
+	{"GET", `suppliers|/api/v1/companies$`, "master data"},
 	{"GET", `^/(people|keys)|^/api/v1/(users|api-keys(/policy)?|second-factor|security-policy)$`, "who has which rights"},
-	{"GET", `keeping|^(/api/v1)?/retention`, "periods, holds and what is left of erased documents"},
+	{"GET", `^(/api/v1)?/retention`, "periods, holds and what is left of erased documents"},
 	{"POST", `^/api/v1/retention/preview$`, "a preview that changes nothing"},
 	{"GET", `audit/check$`, "checks the log"},
 	{"GET", `^/manual/`, "the manual"},
 	{"GET", `^/settings|^/api/v1/ocr/languages$`, "settings, without secrets"},
 	{"GET", `^/cluster|^/api/v1/cluster`, "nodes"},
-	{"GET", `cloud|^/api/v1/egress(/check)?$`, "settings, figures and what left: its content leaves a line"},
-	{"GET", `^/destinations|^/api/v1/(buckets|postgres|webhooks?|hooks|stations?|scanner|smb|mailbox|syslog|traces|alarm|ldap|oidc|backups|folders)`, "settings of connections, without secrets"},
+	{"GET", `^/cloud|^/api/v1/llm|^/api/v1/egress(/check)?$`, "settings, figures and what left: its content leaves a line"},
+	{"GET", `^/destinations|^/api/v1/(buckets|postgres|webhooks?|hooks|stations?|scanner|smb|mailbox|syslog|traces|alerts|ldap|oidc|backups|folders)`, "settings of connections, without secrets"},
 	{"POST", `^/(upload|scan)|^/api/v1/documents$`, "the document itself says who delivered it, and when"},
 	{"PUT", `^/api/v1/documents/:id$`, "the document itself says who delivered it, and when"},
 	{"", `/claims?$|^/review$`, "keeps a document from others for minutes; what is decided leaves a line"},
@@ -80,7 +80,7 @@ func logged(r api.Route) string {
 		return r.Sees
 	}
 	for _, s := range silent {
-		if (s.method == "" || s.method == r.Method) && regexp.MustCompile(s.path).MatchString(cmp.Or(r.AliasOf, r.Path)) {
+		if (s.method == "" || s.method == r.Method) && regexp.MustCompile(s.path).MatchString(r.Path) {
 			return "none: " + s.why
 		}
 	}

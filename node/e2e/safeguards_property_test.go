@@ -66,7 +66,7 @@ func randomAction(random *rand.Rand, a *actor, d *subject) action {
 		{"bulk tag", "POST", "/many/tag", "id=" + id + "&tag=t" + strconv.Itoa(random.IntN(3)), false, false},
 		{"bulk assign", "POST", "/many/assign", "id=" + id + "&to=anna", false, false},
 		{"answer the account", "POST", d.path() + "/account", `{"answer":"once"}`, false, account},
-		{"answer the duplicate", "POST", d.path() + "/before", `{"answer":"another"}`, false, d.control == doc.ReasonDuplicate},
+		{"answer the duplicate", "POST", d.path() + "/duplicates", `{"answer":"another"}`, false, d.control == doc.ReasonDuplicate},
 		{"reject", "POST", d.path() + "/reject", `{"reason":"other"}`, false, false},
 		{"undo", "POST", d.path() + "/reopen", `{}`, false, false},
 		{"undo", "POST", d.path() + "/reopen", `{}`, false, false},

@@ -47,7 +47,7 @@ func TestSafeguards_Approvals(t *testing.T) {
 
 	// Replacing the invoice by a correction and undoing that does not finish it.
 	other := s.finish(testInvoice{number: "S-2002"})
-	s.must(anna, "POST", path(other)+"/before", fmt.Sprintf(`{"answer":"correction","of":%q}`, large.ID))
+	s.must(anna, "POST", path(other)+"/duplicates", fmt.Sprintf(`{"answer":"correction","of":%q}`, large.ID))
 	wantState(large, doc.StateFailed, "")
 	s.must(anna, "POST", path(other)+"/reopen", `{}`)
 	wantState(large, doc.StateReview, doc.ReasonSecondApproval)

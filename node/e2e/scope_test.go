@@ -135,7 +135,7 @@ func (s scopedSite) testContainers(batch doc.Record) {
 		for _, path := range []string{"", "/original", "/revisions", "/pages/1.jpg", "/pages/1/words"} {
 			s.send(some, "GET", documentPath(c.ID)+path, "", http.StatusNotFound)
 		}
-		s.send(some, "POST", documentPath(c.ID)+"/parts", joinPages, http.StatusNotFound)
+		s.send(some, "POST", documentPath(c.ID)+"/split", joinPages, http.StatusNotFound)
 		s.send(some, "POST", documentPath(c.ID)+"/retry", `{"type":"contract"}`, http.StatusNotFound)
 		s.lacks(some, string(c.ID), "/api/v1/documents", "/api/v1/documents?q=papier", "/api/v1/documents?order=vendor", "/api/v1/export", "/review/"+string(batch.Children[1]))
 		s.send(all, "GET", documentPath(c.ID)+"/original", "", http.StatusOK)
@@ -173,11 +173,11 @@ func (s scopedSite) testSettings() {
 	clerk := s.key("reviewer", "invoice")
 	s.send(clerk, "POST", "/datev", "consultant=1001&client=1&year=2026-01-01&expense=4900", http.StatusOK)
 	s.send(clerk, "POST", "/datev/vendors", vendor, http.StatusOK)
-	s.send(s.admin, "PUT", "/api/v1/keeping", `{"rules":[{"type":"receipt","years":8}]}`, http.StatusNoContent)
+	s.send(s.admin, "PUT", "/api/v1/retention", `{"rules":[{"type":"receipt","years":8}]}`, http.StatusNoContent)
 	auditor := s.key("auditor", "contract")
 	s.lacks(auditor, "Canary", "/audit", "/audit.csv", "/api/v1/audit/entries")
 	s.lacks(auditor, `"more"`, "/api/v1/audit/entries?action=datev&limit=1")
-	s.lacks(auditor, "receipt", "/api/v1/keeping", "/api/v1/audit/entries?action=keeping")
+	s.lacks(auditor, "receipt", "/api/v1/retention", "/api/v1/audit/entries?action=keeping")
 	s.send(auditor, "GET", "/types/contract?tab=settings", "", http.StatusOK)
 	if !strings.Contains(s.send(s.key("auditor", "invoice"), "GET", "/audit.csv", "", http.StatusOK), "Canary") {
 		s.t.Error("an auditor who sees invoices does not see the change of a supplier's account")
@@ -243,7 +243,7 @@ func (s scopedSite) testPrefetch(id doc.ID) {
 }
 
 func (s scopedSite) testProtectedParts(batch doc.Record) {
-	invoice, parts := documentPath(batch.Children[0]), documentPath(batch.ID)+"/parts"
+	invoice, parts := documentPath(batch.Children[0]), documentPath(batch.ID)+"/split"
 	s.send(s.admin, "PUT", invoice+"/hold", `{"reason":"lawsuit"}`, http.StatusNoContent)
 	s.send(s.admin, "POST", parts, joinPages, http.StatusConflict)
 	s.send(s.admin, "POST", "/review/"+string(batch.ID)+"/pages", "do=whole", http.StatusConflict)
@@ -251,7 +251,7 @@ func (s scopedSite) testProtectedParts(batch doc.Record) {
 	if now := s.settled(batch.ID); now.Revision != batch.Revision || s.settled(batch.Children[1]).Replaced {
 		s.t.Errorf("a refused join changed the batch or its other part")
 	}
-	s.send(s.admin, "PUT", "/api/v1/keeping", `{"rules":[{"type":"invoice","years":8}]}`, http.StatusNoContent) // retention does not stop the repair of a split
+	s.send(s.admin, "PUT", "/api/v1/retention", `{"rules":[{"type":"invoice","years":8}]}`, http.StatusNoContent) // retention does not stop the repair of a split
 	s.send(s.admin, "POST", parts, joinPages, http.StatusOK)
 	if !s.settled(batch.Children[0]).Replaced {
 		s.t.Error("an unprotected part remains after the join")

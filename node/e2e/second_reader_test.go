@@ -58,7 +58,7 @@ func startWithSecondReader(t *testing.T, lan bool, labels llmtest.Labels) (*proc
 	if err != nil {
 		t.Fatal(err)
 	}
-	p.ask(http.MethodPut, "/api/v1/cloud", string(settings), http.StatusOK, nil)
+	p.ask(http.MethodPut, "/api/v1/llm", string(settings), http.StatusOK, nil)
 	return p, model
 }
 

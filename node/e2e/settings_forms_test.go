@@ -28,7 +28,7 @@ func TestSettingsForms(t *testing.T) {
 	want(page, `name="name" value="`+shown)
 	s.must(anna, "POST", "/destinations/folders", url.Values{"name": {name}, "address": {t.TempDir()}}.Encode())
 	want(s.must(anna, "GET", "/settings/inputs", ""), "<bdi>"+shown, ">scanner-inbox</code>")
-	const model = "provider=openai&key=secret&limit=10&send=text"
+	const model = "provider=openai&key=secret&limit=10&send=unredacted"
 	s.must(anna, "POST", "/cloud/models", model)
 	want(s.must(anna, "GET", "/cloud", ""), `action="/cloud/models/`+doc.DefaultLLM+`/on"`)
 	_, page = s.send(anna, "POST", "/cloud/models", model)

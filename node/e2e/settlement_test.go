@@ -51,7 +51,7 @@ func TestSettlementAnswerEndsWithItsInvoice(t *testing.T) {
 
 	path = "/api/v1/documents/" + string(second)
 	fifth := answerAndUpload(5)
-	s.must(admin, "POST", "/api/v1/documents/"+string(third)+"/before", fmt.Sprintf(`{"answer": "correction", "of": %q}`, second))
+	s.must(admin, "POST", "/api/v1/documents/"+string(third)+"/duplicates", fmt.Sprintf(`{"answer": "correction", "of": %q}`, second))
 	if r := s.processed(fifth); !asks(r) {
 		t.Errorf("after a correction replaced the answered invoice, the fifth is %s with %+v", r.State, r.Result.Payment)
 	}

@@ -288,5 +288,5 @@ func TestTwoSteps(t *testing.T) {
 	if len(log.Deeds) != 2 || log.Deeds[0].Action != "session.open" || log.Deeds[1].Action != "session.begin" || log.Deeds[1].About != "anna" {
 		t.Errorf("the password alone is no sign-in: %+v", log.Deeds)
 	}
-	p.ask(http.MethodDelete, "/api/v1/users/anna/second", "", http.StatusNoContent, nil)
+	p.ask(http.MethodDelete, "/api/v1/users/anna/second-factor", "", http.StatusNoContent, nil)
 }

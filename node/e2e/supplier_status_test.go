@@ -73,7 +73,7 @@ func TestSupplierStatuses_Browser(t *testing.T) {
 	b.signUp(p, "http://"+p.addr)
 	var earlier doc.SupplierImport
 	p.ask(http.MethodPost, "/api/v1/suppliers/import?name=old.csv", "Supplier No,Name,Blocked\n7001,Alder Fixings Ltd,yes\n", http.StatusOK, &earlier)
-	p.ask(http.MethodPost, "/api/v1/suppliers/use", `{"digest":"`+earlier.Digest+`"}`, http.StatusNoContent, nil)
+	p.ask(http.MethodPost, "/api/v1/suppliers/import/apply", `{"digest":"`+earlier.Digest+`"}`, http.StatusNoContent, nil)
 
 	const use = `#use-list button`
 	choose := func(key, meaning string) {

@@ -180,12 +180,12 @@ func TestBackupAndRestore_IntoAnotherNode(t *testing.T) {
 	if code, body, err := b.call(http.MethodPost, "/api/v1/restore", bytes.NewReader(backup[:len(backup)/2])); err != nil || code != http.StatusBadRequest {
 		t.Errorf("restore of half a backup: %d %s %v", code, body, err)
 	}
-	b.ask(http.MethodPost, "/api/v1/cloud/stop", "", http.StatusNoContent, nil)
+	b.ask(http.MethodPost, "/api/v1/llm/stop", "", http.StatusNoContent, nil)
 	if code, body, err := b.call(http.MethodPost, "/api/v1/restore", bytes.NewReader(backup)); err != nil || code/100 != 2 {
 		t.Fatalf("restore: %d %s %v", code, body, err)
 	}
 	var cloud doc.LLMStatus
-	b.ask(http.MethodGet, "/api/v1/cloud", "", http.StatusOK, &cloud)
+	b.ask(http.MethodGet, "/api/v1/llm", "", http.StatusOK, &cloud)
 	if cloud.Stopped == nil {
 		t.Error("a backup from before a stop ended it")
 	}
@@ -213,7 +213,7 @@ func TestRebuild_FromObjectsAlone(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	out, err := exec.Command(bin, "rebuild", "--data", p.data).CombinedOutput()
+	out, err := exec.Command(bin, "nodes", "rebuild", "--data", p.data).CombinedOutput()
 	if err != nil || !strings.Contains(string(out), "20 documents") {
 		t.Fatalf("rebuild: %v %s", err, out)
 	}

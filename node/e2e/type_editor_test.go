@@ -253,7 +253,7 @@ func TestTypeEditor_AReviewerTriesButCannotSave(t *testing.T) {
 	hidden := e.p.deliver("invoice.xml", "invoice", invoiceXML("A-1"))
 	const account = `"name":"dora","password":"correct horse battery"`
 	e.p.ask(http.MethodPost, "/api/v1/users", `{`+account+`,"role":"reviewer"}`, http.StatusCreated, nil)
-	e.p.ask(http.MethodPut, "/api/v1/users/dora/sees", `{"types":["contract"]}`, http.StatusNoContent, nil)
+	e.p.ask(http.MethodPut, "/api/v1/users/dora/scope", `{"types":["contract"]}`, http.StatusNoContent, nil)
 	post := func(path, body string) int {
 		return await[int](e.tab, fmt.Sprintf(`fetch(%q, { method: 'POST', body: %q,
 			headers: { 'Content-Type': 'application/json' } }).then((r) => r.status)`, path, body))

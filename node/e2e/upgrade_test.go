@@ -78,7 +78,7 @@ func TestUpgrade_Rebuild(t *testing.T) {
 			t.Fatal(err)
 		}
 		n.configure(fmt.Sprintf("data = %q\nlisten = %q\n[cluster]\nlisten = %q\n", n.data, n.addr, n.peer))
-		if out, err := exec.Command(bin, "rebuild", "--config", n.conf).CombinedOutput(); err != nil {
+		if out, err := exec.Command(bin, "nodes", "rebuild", "--config", n.conf).CombinedOutput(); err != nil {
 			t.Fatalf("rebuild: %v\n%s", err, out)
 		}
 		n.start()

@@ -142,8 +142,3 @@ func (m *Members) Missing() []string {
 	}
 	return missing
 }
-
-// Position returns how far this node has applied the log and the shared state.
-func (m *Members) Position() doc.Position {
-	return doc.Position{Log: m.appliance.Log.Applied(), Control: m.control.Applied()}
-}

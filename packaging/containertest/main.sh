@@ -25,7 +25,7 @@ test_plain() {
 	say "podman run: a recreated container is healthy, with the same name, certificate and document"
 
 	local command
-	read -ra command < <(podman exec recto recto token create --worker test 2>&1 | grep -o 'worker --join .*')
+	read -ra command < <(podman exec recto recto nodes token create --worker test 2>&1 | grep -o 'nodes worker --join .*')
 	podman run -d --name worker recto "${command[@]}" >/dev/null
 	await is_healthy worker
 	podman rm -f -t 0 worker >/dev/null
@@ -72,7 +72,7 @@ test_profiles() {
 	local -x COMPOSE_PROFILES=minio,postgres RECTO_ORIGINALS=s3 RECTO_SECRET=secret-for-this-test-only
 	start_profiles
 	await is_healthy recto-recto-1
-	podman exec recto-recto-1 recto postgres set "postgres://recto:$RECTO_SECRET@postgres/recto?sslmode=disable" >/dev/null
+	podman exec recto-recto-1 recto connect postgres set "postgres://recto:$RECTO_SECRET@postgres/recto?sslmode=disable" >/dev/null
 	upload recto-recto-1 e-invoice.pdf >/dev/null
 	await is_replicated
 	[ -n "$(find "$(podman volume inspect -f '{{.Mountpoint}}' recto_originals)/recto" -type f)" ] || fail "MinIO has no original"

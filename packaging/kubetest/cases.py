@@ -158,7 +158,7 @@ def eviction(suite: Suite) -> None:
 def workers(suite: Suite) -> None:
     """Scale workers by the chart's KEDA trigger, and kill one while it is busy."""
     release = suite.installed(3)
-    token = json.loads(release.recto("token", "create", "--worker", "k8s", "--json"))["token"]
+    token = json.loads(release.recto("nodes", "token", "create", "--worker", "k8s", "--json"))["token"]
     key = release.create_key("keda", "station")
     release.create_secret("recto-workers", token=token, key=key)
     release.upgrade("workers.most=2,workers.waiting=2")
@@ -209,7 +209,7 @@ def proxy(suite: Suite) -> None:
 def cpu_workers(suite: Suite) -> None:
     """Scale workers up and down by their CPU usage, without KEDA."""
     release = suite.installed(3)
-    release.create_secret("cpu-workers", token=json.loads(release.recto("token", "create", "--worker", "cpu", "--json"))["token"])
+    release.create_secret("cpu-workers", token=json.loads(release.recto("nodes", "token", "create", "--worker", "cpu", "--json"))["token"])
     release.upgrade("workers.most=2,workers.autoscaler=cpu,workers.secret=cpu-workers")
     wait_until("there are two workers", lambda: release.report_cpu("worker", "1") == 2)
     wait_until("a worker has connected", lambda: json.loads(release.recto("nodes", "--json")).get("workers"))
@@ -281,7 +281,7 @@ def shrink(suite: Suite) -> None:
     release.expect_refusal("would stop recto-1", "--reuse-values", "--set", "nodes=1")
     release.expect_refusal("would stop recto-1", "--set", "image=recto:next")  # --reuse-values is forgotten
     for name in ("recto-2", "recto-1"):
-        release.recto("remove", "--wait", name)
+        release.recto("nodes", "rm", "--wait", name)
         release.kubectl("delete", "pvc", f"data-{name}", "--wait=false")
     release.kubectl("wait", "pod/recto-1", "pod/recto-2", "--for=condition=Ready=false", "--timeout=120s")
     release.upgrade("nodes=1")
@@ -322,18 +322,18 @@ def upgrade(suite: Suite) -> None:
     run("git", "archive", "-o", f"{folder}.tar", f"{FIRST_CHART}:packaging/chart")
     run("tar", "-xf", f"{folder}.tar", f"--one-top-level={folder}")
     release.helm("install", "--set", f"image={PREVIOUS_IMAGE}", chart=str(folder))
-    release.await_nodes(1, "--members")
+    release.await_nodes(1)
     release.expect_refusal("no join secret yet", "--reuse-values", "--set", "nodes=3")
-    release.create_secret("recto-tokens", **{f"recto-{i}": json.loads(release.recto("token", "create", "--json"))["token"] for i in (1, 2)})
+    release.create_secret("recto-tokens", **{f"recto-{i}": json.loads(release.recto("nodes", "token", "create", "--json"))["token"] for i in (1, 2)})
     release.helm("upgrade", "--reuse-values", "--set", "nodes=3", chart=str(folder))
-    release.await_nodes(3, "--members")
+    release.await_nodes(3)
     report("  three nodes of the first chart are running")
     suite.kubelet.crashes.clear()  # with that chart, a node exits if the other is joining at the same time
     uids = release.pod_uids()
     release.helm("upgrade", "--reuse-values", "--set", "image=recto:next,minReadySeconds=5")
     release.await_nodes(3)
     expect(not set(uids) & set(release.pod_uids()), "rollout status ended before all pods were upgraded")
-    release.recto("upgrade", "finalise")
+    release.recto("nodes", "upgrade", "finalise")
     release.verify()
     lose_volume(release, 0)
     release.await_nodes(3)

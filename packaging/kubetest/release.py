@@ -98,12 +98,12 @@ class Release:
         path = f"/apis/discovery.k8s.io/v1/namespaces/{self.namespace}/endpointslices?labelSelector=kubernetes.io/service-name=recto"
         return [e["addresses"][0] for s in self.api.items(path) for e in s.get("endpoints") or [] if e["conditions"]["ready"]]
 
-    def await_nodes(self, nodes: int, wait_flag: str = "--min-nodes") -> None:
+    def await_nodes(self, nodes: int) -> None:
         """Wait as the manual describes, then check that the pods form the original cluster and that it has no other node."""
         self.nodes = nodes
         wait_until(f"{nodes} pods are ready", lambda: len(self.ready_addresses()) == nodes)
         self.kubectl("rollout", "status", "statefulset/recto", "--timeout=400s")
-        self.recto("nodes", "--wait", wait_flag, str(nodes))
+        self.recto("nodes", "--wait", "--min-nodes", str(nodes))
         for ordinal in range(nodes):
             view = json.loads(self.recto("nodes", "--json", ordinal=ordinal))
             self.cluster_id = self.cluster_id or view["id"]

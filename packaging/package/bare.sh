@@ -59,11 +59,11 @@ recto submit --wait e-invoice.pdf >fields
 say "first document: $(head -n 1 fields)"
 recto submit --wait invoice-scanned.pdf >fields
 say "first scan: $(head -n 1 fields)"
-recto bundle verify recto-*.bundle --key maker.key.pub
+recto tools bundle verify recto-*.bundle --key maker.key.pub
 sed 's/Recto/Resto/' recto-new.bundle >changed
-if recto bundle verify changed --key maker.key.pub; then exit 1; fi
+if recto tools bundle verify changed --key maker.key.pub; then exit 1; fi
 systemctl stop recto
-recto rebuild --config /etc/recto/recto.toml
+recto nodes rebuild --config /etc/recto/recto.toml
 systemctl start recto
 await_ready
 recto submit --wait e-invoice-zugferd.pdf >fields
@@ -76,7 +76,7 @@ await_ready --data first
 recto submit --data first --wait e-invoice.pdf >/dev/null
 systemctl stop recto
 rm -r /var/lib/recto /var/lib/private/recto
-token=$(recto token create --data first 2>&1 | grep -o 'rct1[^ ]*')
+token=$(recto nodes token create --data first 2>&1 | grep -o 'rct1[^ ]*')
 printf '[cluster]\njoin = "127.0.0.1:8521"\ntoken = "%s"\nadvertise = "127.0.0.1"\n' "$token" >>/etc/recto/recto.toml
 systemctl start recto
 await_ready
@@ -84,7 +84,7 @@ timeout 180 recto nodes --wait --min-nodes 2 >/dev/null 2>&1
 say "the service joined a cluster"
 kill -9 $first
 systemctl stop recto
-echo yes | recto recover --config /etc/recto/recto.toml >/dev/null 2>&1
+echo yes | recto nodes recover --config /etc/recto/recto.toml >/dev/null 2>&1
 systemctl start recto
 await_ready
 recto submit --wait e-invoice-zugferd.pdf >/dev/null

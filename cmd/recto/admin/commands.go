@@ -13,9 +13,9 @@ var Users = cli.Command{
 		{Usage: "add NAME", Summary: "add a user and print a one-time link for choosing a password"},
 		{Usage: "link NAME", Summary: "print a new one-time link, to reset the password"},
 		{Usage: "role NAME ROLE", Summary: "change a user's role"},
-		{Usage: "scope NAME", Summary: "limit a user to the documents of --types or --sources; without these flags, allow all documents", Alias: "sees"},
-		{Usage: "mfa admins|all|nobody", Summary: "set who must sign in with a second factor", Alias: "second"},
-		{Usage: "reset-mfa NAME", Summary: "remove a user's second factors, for example after the loss of a phone", Alias: "lost"},
+		{Usage: "scope NAME", Summary: "limit a user to the documents of --types or --sources; without these flags, allow all documents"},
+		{Usage: "mfa admins|all|nobody", Summary: "set who must sign in with a second factor"},
+		{Usage: "reset-mfa NAME", Summary: "remove a user's second factors, for example after the loss of a phone"},
 		{Usage: "suspend NAME", Summary: "block a user's sign-in, sessions and API keys"},
 		{Usage: "reinstate NAME", Summary: "end a user's suspension"},
 		{Usage: "policy", Summary: "show or set the limits for sessions, API keys and passwords"},
@@ -32,7 +32,7 @@ var Keys = cli.Command{
 	Subcommands: []cli.Subcommand{
 		{Usage: "ls", Summary: "list all API keys (default)"},
 		{Usage: "add NAME", Summary: "create an API key and print its secret once"},
-		{Usage: "scope ID", Summary: "limit a key to the documents of --types or --sources; without these flags, allow all documents", Alias: "sees"},
+		{Usage: "scope ID", Summary: "limit a key to the documents of --types or --sources; without these flags, allow all documents"},
 		{Usage: "station-extract [allow|deny]", Summary: "show or set whether the role station may extract files with a schema, which can send paid LLM requests"},
 		{Usage: "rm ID", Summary: "delete an API key"},
 	},
@@ -55,7 +55,6 @@ var Audit = cli.Command{
 // Retention is the command "recto retention".
 var Retention = cli.Command{
 	Name:    "retention",
-	Alias:   "keep",
 	Args:    "[SUBCOMMAND]",
 	Summary: "show or set retention periods and legal holds",
 	Subcommands: []cli.Subcommand{

@@ -48,9 +48,6 @@ func printPreviewCounts(out io.Writer, p doc.RetentionPreview) {
 // asks whether to save them, unless yes is set.
 func confirmRetention(ctx context.Context, s cli.Session, c *client.Client, settings doc.Retention, yes bool) error {
 	preview, err := c.PreviewRetentionChange(ctx, settings)
-	if doc.CodeOf(err) == doc.NotFound { // the node has an earlier release
-		return nil
-	}
 	if err != nil || !preview.NeedsConfirmation {
 		return err
 	}

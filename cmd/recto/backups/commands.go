@@ -15,7 +15,6 @@ var Backup = cli.Command{
 // Restore is the command "recto backup restore".
 var Restore = cli.Command{
 	Name:    "backup restore",
-	Former:  "restore",
 	Args:    "FILE…",
 	Summary: "restore backups from files or standard input (-) to a running node",
 	Run:     runRestore,

@@ -27,16 +27,13 @@ const (
 // Command is a command of recto, such as "recto submit".
 type Command struct {
 	Name        string // all words after "recto", such as "nodes drain"
-	Former      string // name as a top-level command, before it became a child; still works, but help does not show it
-	Alias       string // other former name
 	Args        string // arguments in the usage line
 	Summary     string // purpose, as a lower-case sentence without a full stop
 	Subcommands []Subcommand
-	Hidden      []Subcommand      // other subcommands that Run implements; help omits them, and only a top-level command accepts them
-	Children    []Command         // subcommands with their own flags and Run function
-	Examples    []string          // shell command lines; see WithExamples
-	FlagAliases map[string]string // maps former flag names, which help does not show, to the current names
-	NoJSON      bool              // the command has no result, and therefore no flag --json
+	Children    []Command // subcommands with their own flags and Run function
+	Examples    []string  // shell command lines; see WithExamples
+	SharesFlags bool      // related commands have the same flags; help omits those that apply only to their subcommands
+	NoJSON      bool      // the command has no result, and therefore no flag --json
 	Run         func(ctx context.Context, s Session, args []string) error
 }
 
@@ -102,7 +99,7 @@ func Run(groups []Group, s Session, args []string) int {
 	if name == "--version" || name == "-version" {
 		name = "version"
 	}
-	named, found := findCommand(groups, name)
+	named, found := findCommand(topLevel(groups), name)
 	if !found {
 		return s.reportUnknownCommand(name)
 	}
@@ -110,14 +107,11 @@ func Run(groups []Group, s Session, args []string) int {
 	if child, _, found := s.command.childIn(args); found {
 		_, _ = fmt.Fprintf(s.Err, "recto %s: %s is taken as a file name here; for the subcommand, see: recto help %s\n", s.command.Name, child.word(), child.Name)
 	}
-	if name = s.command.Name; name == named.Name && named.Former != "" {
-		name = named.Former // scripts may look for this prefix of errors
-	}
-	return s.execute(name, args)
+	return s.execute(args)
 }
 
-// execute runs the session's command and returns the exit code. Errors are printed after the given name.
-func (s Session) execute(name string, args []string) int {
+// execute runs the session's command and returns the exit code.
+func (s Session) execute(args []string) int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	defer context.AfterFunc(ctx, func() {
@@ -136,7 +130,7 @@ func (s Session) execute(name string, args []string) int {
 	case ctx.Err() != nil && errors.Is(err, context.Canceled):
 		return ExitSignal
 	}
-	_, _ = fmt.Fprintln(s.Err, "recto "+name+":", s.RestoreStdinName(err.Error()))
+	_, _ = fmt.Fprintln(s.Err, "recto "+s.command.Name+":", s.RestoreStdinName(err.Error()))
 	return ExitFailed
 }
 

@@ -17,7 +17,6 @@ var completionScripts embed.FS
 // Completion is the command "recto tools completion".
 var Completion = Command{
 	Name:    "tools completion",
-	Former:  "completion",
 	Args:    "SUBCOMMAND",
 	Summary: "print a script that completes commands, flags and file names in a shell",
 	Subcommands: []Subcommand{
@@ -92,7 +91,7 @@ func complete(groups []Group, words []string) completion {
 		}
 		return out
 	}
-	c, found := findCommand(groups, words[0])
+	c, found := findCommand(topLevel(groups), words[0])
 	c, words = c.descend(words[1:])
 	switch {
 	case found && !forHelp:
@@ -125,9 +124,6 @@ func (c *completion) addArguments(command Command, words []string) {
 	valueOf := map[string]string{} // placeholders by flag name
 	for _, f := range command.Flags(nil) {
 		valueOf[f.Name] = f.Value
-	}
-	for alias, name := range command.FlagAliases {
-		valueOf[alias] = valueOf[name]
 	}
 	var args []string
 	awaited := "" // the placeholder of a flag's value that comes next

@@ -17,11 +17,13 @@ type Flag struct {
 	Remote      bool   // configures the connection to a node, as --url does
 }
 
-// Syntax returns the flag as it is typed, such as "--config FILE".
-func (f Flag) Syntax() string { return strings.TrimSpace("--" + f.Name + " " + f.Value) }
+// Syntax returns the flag as it is typed, such as "--config FILE" or "-o FILE".
+func (f Flag) Syntax() string {
+	return strings.TrimSpace("--"[:min(2, len(f.Name))] + f.Name + " " + f.Value)
+}
 
 // Flags returns the flags that apply to a subcommand, or all flags of the command if sub is nil. They are sorted
-// by name, and include no former names.
+// by name.
 func (c Command) Flags(sub *Subcommand) []Flag {
 	s := Session{Out: io.Discard, Err: io.Discard, command: c, run: &runState{describing: true}}
 	_ = c.Run(context.Background(), s, nil) // returns flag.ErrHelp from Parse
@@ -48,10 +50,10 @@ func (c Command) Flags(sub *Subcommand) []Flag {
 // condition: "add, set: " or "create, with --role station: ".
 var scopePattern = regexp.MustCompile(`^([a-z-]+(?:, [a-z-]+)*?)(?:, (with [^:]+))?: `)
 
-// ListedFlags returns the flags that the help of the command lists: all but those of hidden subcommands.
+// ListedFlags returns the flags that the help of the command lists: all but those of related commands.
 func (c Command) ListedFlags() []Flag {
 	flags := c.Flags(nil)
-	if len(c.Hidden) == 0 {
+	if !c.SharesFlags {
 		return flags
 	}
 	for i := range flags {
@@ -64,9 +66,9 @@ func (c Command) ListedFlags() []Flag {
 // several subs, each part names those to which it applies.
 func (c Command) descriptionFor(description string, subs ...Subcommand) string {
 	var parts []string
-	applies, all := true, slices.Concat(c.Subcommands, c.Hidden)
+	applies := true
 	for part := range strings.SplitSeq(description, "; ") {
-		if m := scopePattern.FindStringSubmatch(part); m != nil && hasSubcommand(all, strings.Split(m[1], ", ")[0]) {
+		if m := scopePattern.FindStringSubmatch(part); m != nil && (c.SharesFlags || hasSubcommand(c.Subcommands, strings.Split(m[1], ", ")[0])) {
 			scope := slices.DeleteFunc(strings.Split(m[1], ", "), func(name string) bool { return !hasSubcommand(subs, name) })
 			if applies = len(scope) > 0; len(subs) == 1 {
 				scope = nil
@@ -100,7 +102,7 @@ func (c Command) subcommandIn(args []string) *Subcommand {
 	return nil
 }
 
-// subcommandNames returns the current names of all subcommands.
+// subcommandNames returns the names of all subcommands.
 func (c Command) subcommandNames() (names []string) {
 	for _, sub := range c.Entries() {
 		if sub.Name() != "" {

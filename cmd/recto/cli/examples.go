@@ -16,10 +16,10 @@ const maxExamples = 6
 // WithExamples returns groups, in which each line of text that starts with "recto" is an example of the command that it
 // names.
 func WithExamples(text string, groups []Group) []Group {
-	byCommand, find := map[string][]string{}, commandFinder(groups)
+	byCommand, commands := map[string][]string{}, topLevel(groups)
 	for line := range strings.Lines(text) {
 		if words := strings.Fields(line); len(words) > 1 && words[0] == "recto" {
-			c, _ := find(words[1])
+			c, _ := findCommand(commands, words[1])
 			c, _ = c.descend(words[2:])
 			byCommand[c.Name] = append(byCommand[c.Name], strings.TrimSpace(line))
 		}

@@ -25,8 +25,8 @@ func (s Session) Flags() *flag.FlagSet {
 }
 
 // Parse parses the flags, which may stand anywhere in args, and returns the other arguments. Their number must be
-// between minArgs and maxArgs, and must suit the subcommand; a negative maxArgs means no limit. Parse accepts the
-// former names of flags and subcommands, and synonyms, and replaces them by the current names. It defines --json, unless fs has
+// between minArgs and maxArgs, and must suit the subcommand; a negative maxArgs means no limit. Parse replaces a
+// synonym by the name of its subcommand. It defines --json, unless fs has
 // that flag or the command has no result. On --help it prints the help and returns flag.ErrHelp.
 //
 // A command must call Parse before it has any effect, because help and completion run it to find its flags.
@@ -36,9 +36,6 @@ func (s Session) Parse(fs *flag.FlagSet, args []string, minArgs, maxArgs int) ([
 	}
 	if s.run.flags = fs; s.run.describing {
 		return nil, flag.ErrHelp
-	}
-	for alias, name := range s.command.FlagAliases {
-		defineAlias(fs, alias, name)
 	}
 	var wantsHelp bool
 	fs.BoolVar(&wantsHelp, "help", false, "")
@@ -93,16 +90,6 @@ func flagName(arg string) string {
 	return name
 }
 
-// defineAlias defines a flag called alias that sets the flag called name.
-func defineAlias(fs *flag.FlagSet, alias, name string) {
-	set := func(value string) error { return fs.Set(name, value) }
-	if value, ok := fs.Lookup(name).Value.(interface{ IsBoolFlag() bool }); ok && value.IsBoolFlag() {
-		fs.BoolFunc(alias, "", set)
-		return
-	}
-	fs.Func(alias, "", set)
-}
-
 // explainFlagError rewords an error of package flag, which has no error types and writes flags with one dash.
 func (s Session) explainFlagError(err error) string {
 	if name, ok := strings.CutPrefix(err.Error(), "flag provided but not defined: -"); ok {
@@ -119,14 +106,12 @@ func (s Session) explainFlagError(err error) string {
 }
 
 // checkSubcommand returns a usage error if args name an unknown subcommand, or give a subcommand too few or too
-// many arguments. It replaces a subcommand's former name in args by the current name.
+// many arguments. It replaces a synonym in args by the name of its subcommand.
 func (s Session) checkSubcommand(args []string) error {
 	at, sub := s.command.subcommandIndex(), s.run.subcommand
 	switch {
 	case !strings.Contains(s.command.Args, "SUBCOMMAND"), len(args) <= at, args[at] == "":
 		return nil
-	case len(args) == at+1 && slices.ContainsFunc(s.command.Hidden, func(sub Subcommand) bool { return sub.Name() == "" }):
-		return nil // not a subcommand, as in "recto types NAME"
 	case sub == nil:
 		return s.reportUnknownSubcommand(args[at])
 	}
@@ -165,9 +150,9 @@ func describeMissing(placeholders []string, given int) string {
 // reportUnknownSubcommand is UsageError for a name that no subcommand has. It suggests similar names.
 func (s Session) reportUnknownSubcommand(name string) error {
 	names := s.command.subcommandNames()
-	for _, sub := range s.command.Hidden {
-		if home := s.command.homeOf(&sub); home.Name != s.command.Name {
-			names = append(names, home.word()+" "+sub.Name())
+	for _, child := range s.command.Children {
+		for _, sub := range child.subcommandNames() {
+			names = append(names, child.word()+" "+sub)
 		}
 	}
 	return s.UsageError(fmt.Sprintf("unknown subcommand %q%s", name, suggest(name, names, "")))
@@ -176,7 +161,6 @@ func (s Session) reportUnknownSubcommand(name string) error {
 // UsageError prints what is wrong with the command line, followed by the usage of the command or subcommand, and
 // returns ErrUsage.
 func (s Session) UsageError(problem string) error {
-	s.command = s.command.homeOf(s.run.subcommand)
 	topic := s.command.Name
 	if s.run.subcommand != nil {
 		topic += " " + s.run.subcommand.Name()

@@ -20,7 +20,7 @@ func (s Session) runHelp(args []string) int {
 		printOverview(s.Out, s.groups)
 		return ExitOK
 	}
-	named, found := findCommand(s.groups, args[0])
+	named, found := findCommand(topLevel(s.groups), args[0])
 	if !found {
 		return s.reportUnknownCommand(args[0])
 	}
@@ -53,7 +53,6 @@ func printOverview(w io.Writer, groups []Group) {
 
 // printHelp prints the usage and flags of a subcommand, or of the command if sub is nil.
 func (c Command) printHelp(w io.Writer, sub *Subcommand) {
-	c = c.homeOf(sub)
 	c.printUsage(w, sub)
 	flags := c.Flags(sub)
 	if sub == nil {

@@ -15,7 +15,6 @@ import (
 func Man(built string) Command {
 	return Command{
 		Name:    "tools man",
-		Former:  "man",
 		Summary: "print the man page; to read it, run: recto tools man | man -l -",
 		NoJSON:  true,
 		Run: func(_ context.Context, s Session, args []string) error {
@@ -103,7 +102,7 @@ func formatManPage(groups []Group, version string, date time.Time) string {
 		"With --json, standard output carries only JSON.")
 	p.WriteString(".SH OPTIONS\n")
 	p.text("These flags select the node. On the node's own machine, commands find the node through its data folder and need none of them.")
-	if status, found := findCommand(groups, "status"); found {
+	if status, found := findCommand(topLevel(groups), "status"); found {
 		p.flags(status.Flags(nil), true)
 	}
 	for _, group := range groups {

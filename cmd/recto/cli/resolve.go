@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 	"io"
 	"slices"
@@ -76,32 +75,19 @@ func withDescendants(commands []Command) (all []Command) {
 	return all
 }
 
-// findCommand returns the command that the first word of a command line names: a top-level command, or a command
-// that formerly was one.
-func findCommand(groups []Group, word string) (Command, bool) {
-	return commandFinder(groups)(word)
-}
-
-// commandFinder returns findCommand for repeated use with the same groups.
-func commandFinder(groups []Group) func(word string) (Command, bool) {
-	candidates := slices.DeleteFunc(Commands(groups), func(c Command) bool { return c.Former == "" && c.Name != c.word() })
-	return func(word string) (Command, bool) {
-		return matchCommand(candidates, word, func(c Command) string { return cmp.Or(c.Former, c.Name) })
-	}
-}
-
-// matchCommand returns the candidate for which nameOf returns word, or which has word as an alias or synonym. If there
-// is none, it accepts the singular of a plural name and the reverse, such as "buckets" for "bucket".
-func matchCommand(candidates []Command, word string, nameOf func(Command) string) (Command, bool) {
+// findCommand returns the candidate that has word as its name or as a synonym. If there is none, it accepts the singular
+// of a plural name and the reverse, such as "buckets" for "bucket", but only for a command that takes a subcommand:
+// "recto backups ls" must not save a backup to the file "ls".
+func findCommand(candidates []Command, word string) (Command, bool) {
 	for _, name := range meaningsOf(word) {
 		for _, c := range candidates {
-			if nameOf(c) == name || c.Alias != "" && c.Alias == name {
+			if c.word() == name {
 				return c, true
 			}
 		}
 	}
 	for _, c := range candidates {
-		if len(c.Entries()) > 0 && (isPlural(word, nameOf(c)) || isPlural(nameOf(c), word)) {
+		if strings.Contains(c.Args, "SUBCOMMAND") && (isPlural(word, c.word()) || isPlural(c.word(), word)) {
 			return c, true
 		}
 	}
@@ -134,7 +120,7 @@ func (c Command) childIn(args []string) (child Command, rest []string, found boo
 	if at >= len(args) {
 		return Command{}, nil, false
 	}
-	child, found = matchCommand(c.Children, args[at], Command.word)
+	child, found = findCommand(c.Children, args[at])
 	return child, slices.Concat(args[:at], args[at+1:]), found
 }
 
@@ -142,7 +128,7 @@ func (c Command) childIn(args []string) (child Command, rest []string, found boo
 func (c Command) takesValue(name string) bool {
 	for _, command := range withDescendants([]Command{c}) {
 		for _, f := range command.Flags(nil) {
-			if f.Name == cmp.Or(command.FlagAliases[name], name) {
+			if f.Name == name {
 				return f.Value != ""
 			}
 		}
@@ -174,30 +160,16 @@ func (c Command) accepts(args []string) bool {
 	return s.run.valid
 }
 
-// FindSubcommand returns the subcommand that has word as its name, former name or synonym, or nil.
+// FindSubcommand returns the subcommand that has word as its name or as a synonym, or nil.
 func (c Command) FindSubcommand(word string) *Subcommand {
-	all := c.Subcommands
-	if c.Name == c.word() {
-		all = slices.Concat(all, c.Hidden)
-	}
 	for _, name := range meaningsOf(word) {
-		for i, sub := range all {
-			if name != "" && (sub.Name() == name || sub.Alias == name) {
-				return &all[i]
+		for i, sub := range c.Subcommands {
+			if name != "" && sub.Name() == name {
+				return &c.Subcommands[i]
 			}
 		}
 	}
 	return nil
-}
-
-// homeOf returns the command whose help lists sub: c, or the child to which the subcommand has moved.
-func (c Command) homeOf(sub *Subcommand) Command {
-	for _, command := range withDescendants([]Command{c}) {
-		if sub != nil && slices.Contains(command.Subcommands, *sub) {
-			return command
-		}
-	}
-	return c
 }
 
 // Entries returns what help lists as the subcommands of c: its own subcommands and its children.

@@ -76,44 +76,16 @@ func runNodes(ctx context.Context, s cli.Session, args []string) error {
 		v, err = c.Cluster(ctx)
 	} else {
 		v, err = waitForCluster(ctx, s, c, members, func(v doc.ClusterView) bool {
-			return (v.Unsettled() == "" || onlyReplicationUnknown(v)) && v.Active() >= members
+			return v.Unsettled() == "" && v.Active() >= members
 		})
-		if err == nil && onlyReplicationUnknown(v) && v.Active() > 1 {
-			err = fmt.Errorf("%s, which does not say whether every file has all its replicas; everything else is ready: upgrade that node, or select an upgraded node with --url", versionOf(v))
-		}
 	}
 	if err != nil {
 		return err
-	}
-	if onlyReplicationUnknown(v) && v.Active() == 1 { // one of its own has all files
-		v.Copies.Whole = true
 	}
 	if asJSON {
 		return cli.PrintJSON(s.Out, v)
 	}
 	return printCluster(s.Out, v)
-}
-
-// onlyReplicationUnknown reports whether the cluster is ready except that the replication status of its files is
-// unknown. This happens when v comes from a node of an older version, which does not report that status. Newer
-// versions always report either complete replication or at least one pending file.
-func onlyReplicationUnknown(v doc.ClusterView) bool {
-	if v.Copies.Whole || v.Copies.Due > 0 {
-		return false
-	}
-	v.Copies.Whole = true
-	return v.Unsettled() == ""
-}
-
-// versionOf returns a phrase for error messages that names the node that produced v and its software version, such
-// as "node1 runs version 1.2".
-func versionOf(v doc.ClusterView) string {
-	for _, m := range v.Members {
-		if m.ID == v.Self {
-			return m.Name + " runs version " + m.Version
-		}
-	}
-	return "the node runs an earlier version"
 }
 
 // lookEvery is how often the cluster is looked at while a command waits.

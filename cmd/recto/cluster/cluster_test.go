@@ -11,7 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/config"
 )
 
-var commands = []cli.Group{{Commands: []cli.Command{Up, Recover}}}
+var commands = []cli.Group{{Commands: []cli.Command{Up, Nodes}}}
 
 func TestRecoverAsksFirst(t *testing.T) {
 	t.Parallel()
@@ -29,7 +29,7 @@ func TestRecoverAsksFirst(t *testing.T) {
 	if !askConfirmation(cli.Session{In: strings.NewReader("yes\n"), Out: &out, Err: &errOut}) || askConfirmation(cli.Session{In: strings.NewReader(""), Out: &out, Err: &errOut}) {
 		t.Error("yes is not taken for it, or nothing is")
 	}
-	if code := cli.Run(commands, s, []string{"recover", "--data", filepath.Join(t.TempDir(), "none")}); code == cli.ExitOK {
+	if code := cli.Run(commands, s, []string{"nodes", "recover", "--data", filepath.Join(t.TempDir(), "none")}); code != cli.ExitFailed {
 		t.Error("recovered what is not there")
 	}
 }

@@ -14,7 +14,6 @@ var Up = cli.Command{
 // Worker is the command "recto nodes worker".
 var Worker = cli.Command{
 	Name:    "nodes worker",
-	Former:  "worker",
 	Summary: "start a remote worker, which processes documents for a cluster and stores none",
 	NoJSON:  true,
 	Run:     runWorker,
@@ -34,14 +33,12 @@ var Nodes = cli.Command{
 	Summary:     "list, drain, remove, upgrade or repair the nodes of a cluster; create join tokens",
 	Subcommands: []cli.Subcommand{{Usage: "ls", Summary: "show the nodes, the cluster's alarms and its running tasks (default)"}},
 	Children:    []cli.Command{Token, Drain, Remove, Upgrade, RotateKey, Worker, Ready, Rebuild, Recover},
-	FlagAliases: map[string]string{"members": "min-nodes"},
 	Run:         runNodes,
 }
 
 // Token is the command "recto nodes token".
 var Token = cli.Command{
 	Name:    "nodes token",
-	Former:  "token",
 	Args:    "SUBCOMMAND",
 	Summary: "create a join token, to add a node or remote workers",
 	Subcommands: []cli.Subcommand{
@@ -53,7 +50,6 @@ var Token = cli.Command{
 // Drain is the command "recto nodes drain".
 var Drain = cli.Command{
 	Name:    "nodes drain",
-	Former:  "drain",
 	Args:    "NODE",
 	Summary: "stop sending new work to a node",
 	Run:     runDrain,
@@ -62,7 +58,6 @@ var Drain = cli.Command{
 // Remove is the command "recto nodes rm".
 var Remove = cli.Command{
 	Name:    "nodes rm",
-	Former:  "remove",
 	Args:    "NODE",
 	Summary: "remove a node from the cluster, even if it is down",
 	Run:     runRemove,
@@ -71,7 +66,6 @@ var Remove = cli.Command{
 // Upgrade is the command "recto nodes upgrade".
 var Upgrade = cli.Command{
 	Name:    "nodes upgrade",
-	Former:  "upgrade",
 	Args:    "SUBCOMMAND",
 	Summary: "complete a rolling upgrade",
 	Subcommands: []cli.Subcommand{
@@ -90,7 +84,6 @@ var Doctor = cli.Command{
 // Rebuild is the command "recto nodes rebuild".
 var Rebuild = cli.Command{
 	Name:    "nodes rebuild",
-	Former:  "rebuild",
 	Summary: "rebuild the document log, index and results of a stopped node from its files",
 	Run:     runRebuild,
 }
@@ -98,7 +91,6 @@ var Rebuild = cli.Command{
 // Recover is the command "recto nodes recover".
 var Recover = cli.Command{
 	Name:    "nodes recover",
-	Former:  "recover",
 	Summary: "turn a stopped node into a new cluster after most nodes are lost",
 	Run:     runRecover,
 }

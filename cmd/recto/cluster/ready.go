@@ -14,7 +14,6 @@ import (
 // Ready is the command "recto nodes ready".
 var Ready = cli.Command{
 	Name:    "nodes ready",
-	Former:  "ready",
 	Summary: "exit with 0 if the node is ready and with 1 if not; the health check for containers",
 	NoJSON:  true,
 	Run:     runReady,

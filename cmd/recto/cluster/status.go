@@ -31,7 +31,7 @@ func runStatus(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	report, err := doctor.FetchHealth(ctx, c)
-	if code := doc.CodeOf(err); err != nil && code != doc.NotFound && code != doc.Forbidden { // an earlier version, or a limited access scope
+	if err != nil && doc.CodeOf(err) != doc.Forbidden { // a limited access scope excludes the health checks
 		return err
 	}
 	if asJSON {
@@ -49,7 +49,7 @@ func runStatus(ctx context.Context, s cli.Session, args []string) error {
 	}
 	terminal.Fprintf(s.Out, "%s (%s) of cluster %s, version %s, %s\n", st.Name, st.Node, st.Cluster, st.Version, state)
 	connections, err := c.Connections(ctx)
-	if err != nil && doc.CodeOf(err) != doc.NotFound { // an earlier version does not tell
+	if err != nil {
 		return err
 	}
 	for _, e := range st.Engines {

@@ -43,7 +43,7 @@ type configFlags struct {
 func (f *configFlags) load() (config.Config, error) {
 	cfg, file := config.Default(), f.configFile()
 	cfg.Listen = cmp.Or(f.defaultListen, cfg.Listen)
-	// Earlier releases ignored RECTO_HOME beside a configuration file. A folder that they created stays in use.
+	// With a configuration file, an existing default folder takes precedence over RECTO_HOME.
 	_, noDefaultFolder := os.Stat(cfg.Data)
 	if home := f.getenv("RECTO_HOME"); home != "" && (file == "" || noDefaultFolder != nil) {
 		cfg.Data = home

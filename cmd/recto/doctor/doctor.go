@@ -187,8 +187,6 @@ func checkPort(cfg config.Config, report reportFunc) {
 // checkRunningStore reports the store that the running node uses, and returns false if cfg names another store.
 func checkRunningStore(cfg config.Config, status client.Status, report reportFunc) (asConfigured bool) {
 	switch configured := node.StoreLocation(cfg).String(); status.Store {
-	case "":
-		report("blobs", Warn, "the running node does not report its store; this configuration stores originals in %s", configured)
 	case configured:
 		report("blobs", Good, "the running node stores originals in %s", status.Store)
 	default:

@@ -7,16 +7,12 @@ import (
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/config"
-	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/health"
 )
 
 // FetchHealth returns the health report of the node that c connects to.
 func FetchHealth(ctx context.Context, c *client.Client) (report health.Report, err error) {
 	err = c.Call(ctx, http.MethodGet, "/api/v1/health", nil, &report)
-	if doc.CodeOf(err) == doc.NotFound {
-		err = doc.Errorf(doc.NotFound, "the node runs an earlier version that has no health checks: upgrade the node")
-	}
 	return report, err
 }
 

@@ -5,11 +5,10 @@ import "github.com/recto-edge/recto/cmd/recto/cli"
 
 // Extract is the command "recto extract".
 var Extract = cli.Command{
-	Name:        "extract",
-	Args:        "PATH…",
-	Summary:     "extract fields, text or a searchable PDF from files or folders, without a node",
-	FlagAliases: map[string]string{"o": "output"},
-	Run:         runExtract,
+	Name:    "extract",
+	Args:    "PATH…",
+	Summary: "extract fields, text or a searchable PDF from files or folders, without a node",
+	Run:     runExtract,
 }
 
 // Submit is the command "recto submit".
@@ -45,18 +44,16 @@ var Review = cli.Command{
 
 // Export is the command "recto export".
 var Export = cli.Command{
-	Name:        "export",
-	Args:        "[FILE]",
-	Summary:     "export documents as CSV, Excel, DATEV, UBL, PDF and more; manage batches and templates",
-	Children:    []cli.Command{Batches, Templates, Faults},
-	FlagAliases: map[string]string{"sure": "accepted-only", "least": "min-amount", "most": "max-amount"},
-	Run:         runExport,
+	Name:     "export",
+	Args:     "[FILE]",
+	Summary:  "export documents as CSV, Excel, DATEV, UBL, PDF and more; manage batches and templates",
+	Children: []cli.Command{Batches, Templates, Faults},
+	Run:      runExport,
 }
 
 // Batches is the command "recto export batches".
 var Batches = cli.Command{
 	Name:    "export batches",
-	Former:  "batches",
 	Args:    "SUBCOMMAND",
 	Summary: "export each invoice or other document once, in numbered batches",
 	Subcommands: []cli.Subcommand{
@@ -91,7 +88,6 @@ var Erase = cli.Command{
 // Separator is the command "recto tools separator".
 var Separator = cli.Command{
 	Name:    "tools separator",
-	Former:  "separator",
 	Summary: "create a printable separator sheet for batch scans",
 	Run:     runSeparator,
 }

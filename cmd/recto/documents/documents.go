@@ -308,7 +308,7 @@ func runShow(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	marks, err := c.ExportMarks(ctx, r.ID)
-	if err != nil && doc.CodeOf(err) != doc.NotFound { // a node of an earlier release lacks this route
+	if err != nil {
 		terminal.Fprintf(s.Err, "Warning: cannot check whether the document was exported: %v\n", err)
 	}
 	printExportMarks(s.Out, marks)

@@ -62,7 +62,7 @@ func (e *eraser) process(ctx context.Context, id doc.ID) error {
 		return nil
 	}
 	preview, err := e.client.PreviewErasure(ctx, id)
-	if err != nil && (e.withRelated || e.dryRun) { // a plain erasure also works on a node of an earlier release
+	if err != nil && (e.withRelated || e.dryRun) { // a plain erasure does not depend on the preview
 		return err
 	}
 	if e.dryRun || preview.Blocked == nil {

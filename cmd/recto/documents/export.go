@@ -121,7 +121,7 @@ func exportFixedFormat(ctx context.Context, s cli.Session, c *client.Client, req
 		return err
 	}
 	omitted, err := c.DatevOmissions(ctx, request.Query, *settings)
-	if err != nil { // the file is complete, and a node of an earlier release lacks this route
+	if err != nil { // the file is complete
 		terminal.Fprintf(s.Err, "Warning: cannot list the invoices that were left out: %v\n", err)
 	}
 	printOmissions(s.Err, omitted)

@@ -32,7 +32,8 @@ type outputFlags struct {
 // register defines the flags on fs.
 func (f *outputFlags) register(fs *flag.FlagSet) {
 	fs.StringVar(&f.format, "format", "", "write the document instead of its fields: pdf (searchable), text or markdown (default: the extension of --output)")
-	fs.StringVar(&f.output, "output", "", "with --format: the `file` to write, or a folder for one file per document; short form -o (default: standard output)")
+	fs.StringVar(&f.output, "output", "", "with --format: the `file` to write, or a folder for one file per document (default: standard output)")
+	fs.StringVar(&f.output, "o", "", "the `file` of --output, in short form")
 	fs.StringVar(&f.name, "name", "", "with --format and a folder: "+nameUsage+" (default: "+filename.ByOriginal+")")
 	fs.BoolVar(&f.keepFolders, "keep-folders", false, "with --format and a folder: repeat the subfolders of the input in the output folder (default: only for files that share a name)")
 }

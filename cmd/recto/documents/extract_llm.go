@@ -60,12 +60,12 @@ func (f *modelFlags) parse() error {
 	f.setup = doc.LLMSetup{Provider: doc.ProviderKind(f.provider), URL: f.endpoint, Model: f.model}
 	setup := &f.setup
 	if f.provider == lanProvider { // nothing leaves your network
-		setup.Provider, setup.LAN, f.send = doc.ProviderCompatible, true, cmp.Or(f.send, doc.SendText.Name())
+		setup.Provider, setup.LAN, f.send = doc.ProviderCompatible, true, cmp.Or(f.send, string(doc.SendText))
 	}
 	if setup.Provider == doc.ProviderCompatible {
 		f.timeout = cmp.Or(f.timeout, slowModelTimeout)
 	}
-	setup.Send, _ = doc.ParseConsent(f.send)
+	setup.Send = doc.LLMConsent(f.send)
 	setup.TimeoutSeconds = int(math.Ceil(f.timeout.Seconds()))
 	if err := f.checkComplete(*setup); err != nil {
 		return err

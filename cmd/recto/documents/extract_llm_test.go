@@ -36,10 +36,10 @@ func TestExtractSendsNothingWithoutConsent(t *testing.T) {
 		{"secret", "", cli.ExitUsage, "add --llm"},
 		{"secret", "--llm openai", cli.ExitUsage, "without your consent"},
 		{"secret", "--llm openai --llm-send page", cli.ExitUsage, "without your consent"},
-		{"secret", "--llm openai --llm-send text --password x", cli.ExitUsage, "never sent"},
-		{"secret", "--llm openai --llm-send text --llm-prices 1", cli.ExitUsage, "two amounts"},
-		{"", "--llm openai --llm-send text", cli.ExitFailed, "set RECTO_LLM_KEY"},
-		{"mistyped", "--llm openai --llm-send text", cli.ExitFailed, "rejected the API key"},
+		{"secret", "--llm openai --llm-send unredacted --password x", cli.ExitUsage, "never sent"},
+		{"secret", "--llm openai --llm-send unredacted --llm-prices 1", cli.ExitUsage, "two amounts"},
+		{"", "--llm openai --llm-send unredacted", cli.ExitFailed, "set RECTO_LLM_KEY"},
+		{"mistyped", "--llm openai --llm-send unredacted", cli.ExitFailed, "rejected the API key"},
 	} {
 		setOpenAIEnvironment(t, "", "")
 		t.Setenv(llmKeyVariable, c.key)

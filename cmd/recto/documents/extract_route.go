@@ -23,7 +23,7 @@ type routeFlags struct {
 	models    []*modelFlags // set by parse
 }
 
-// furtherModelFlag adds a model. A repeated --llm does not: it replaces the model, as in earlier releases.
+// furtherModelFlag adds a model. A repeated --llm does not: it replaces the model.
 const furtherModelFlag = "llm-then"
 
 // modelArgument is one use of a flag of modelFlags.

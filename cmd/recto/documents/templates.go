@@ -17,7 +17,6 @@ import (
 // Templates is the command "recto export templates".
 var Templates = cli.Command{
 	Name:    "export templates",
-	Former:  "templates",
 	Args:    "SUBCOMMAND",
 	Summary: "manage export templates: the columns and formats of CSV and Excel files",
 	Subcommands: []cli.Subcommand{

@@ -15,8 +15,7 @@ var Types = cli.Command{
 		{Usage: "update NAME", Summary: "apply the current definition of a type to its stored documents"},
 		{Usage: "rm NAME", Summary: "delete a type that nothing uses"},
 	},
-	Hidden: []cli.Subcommand{{Usage: "NAME"}}, // the former spelling of "show NAME"
-	Run:    runTypes,
+	Run: runTypes,
 }
 
 // Learning is the command "recto learning".
@@ -25,7 +24,6 @@ var Learning = cli.NewParent("learning", "set accuracy targets, measure accuracy
 // Models is the command "recto learning models".
 var Models = cli.Command{
 	Name:    "learning models",
-	Former:  "models",
 	Args:    "TYPE [SUBCOMMAND]",
 	Summary: "list, train or activate the extraction models of a document type",
 	Subcommands: []cli.Subcommand{
@@ -38,7 +36,6 @@ var Models = cli.Command{
 // Targets is the command "recto learning targets".
 var Targets = cli.Command{
 	Name:    "learning targets",
-	Former:  "targets",
 	Args:    "TYPE [PRECISION | FIELD=PRECISION]…",
 	Summary: "show or set the review setting and accuracy targets of a document type",
 	Run:     runTargets,
@@ -46,18 +43,15 @@ var Targets = cli.Command{
 
 // Eval is the command "recto learning eval".
 var Eval = cli.Command{
-	Name:        "learning eval",
-	Former:      "eval",
-	Args:        "DIR",
-	Summary:     "measure accuracy on a folder of documents with a labels.jsonl file",
-	FlagAliases: map[string]string{"deal": "seed"},
-	Run:         runEval,
+	Name:    "learning eval",
+	Args:    "DIR",
+	Summary: "measure accuracy on a folder of documents with a labels.jsonl file",
+	Run:     runEval,
 }
 
 // Train is the command "recto learning train".
 var Train = cli.Command{
 	Name:    "learning train",
-	Former:  "train",
 	Args:    "DIR…",
 	Summary: "train an extraction model on folders of documents with a labels.jsonl file",
 	Run:     runTrain,

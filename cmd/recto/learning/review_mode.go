@@ -19,9 +19,6 @@ var reviewModeTexts = map[doc.ReviewMode]string{
 
 // printReviewMode prints the review mode in r and, if that mode defers reviews, how many deliveries are unchecked.
 func printReviewMode(ctx context.Context, w io.Writer, c *client.Client, r doc.TargetReport) error {
-	if r.Review == "" { // a node of an earlier release
-		return nil
-	}
 	terminal.Fprintf(w, "review setting: %s (%s)\n", r.Review, reviewModeTexts[r.Review])
 	if r.Review != doc.ReviewAfterwards {
 		return nil

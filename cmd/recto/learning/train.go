@@ -2,7 +2,6 @@ package learning
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -34,8 +33,7 @@ func runTrain(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	if o.Type == "" || o.Out == "" {
-		// Not a usage error, because earlier releases exit with code 1 here.
-		return errors.New("--type and --out are required, as in: recto learning train DIR --type invoice --out invoice.model")
+		return s.UsageError("--type and --out are required, as in: recto learning train DIR --type invoice --out invoice.model")
 	}
 	if o.DisableAVX2Kernel, err = cli.AVX2KernelDisabled(); err != nil {
 		return err

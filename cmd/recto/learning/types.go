@@ -51,17 +51,10 @@ func runTypes(ctx context.Context, s cli.Session, args []string) error {
 	}
 	defer c.Close()
 	switch {
-	case len(rest) == 0:
+	case len(rest) == 0, rest[0] == "ls":
 		return listTypes(ctx, s, c, asJSON)
-	case len(rest) == 1, rest[0] == "show":
-		t, err := c.Type(ctx, rest[len(rest)-1])
-		// A single argument is a subcommand only if no type has that name.
-		if doc.CodeOf(err) == doc.NotFound && len(rest) == 1 && s.Subcommand() != "" {
-			if s.Subcommand() != "ls" {
-				return s.UsageError("missing argument")
-			}
-			return listTypes(ctx, s, c, asJSON)
-		}
+	case rest[0] == "show":
+		t, err := c.Type(ctx, rest[1])
 		if err != nil {
 			return err
 		}

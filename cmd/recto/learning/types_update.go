@@ -18,7 +18,7 @@ func checkType(ctx context.Context, s cli.Session, c *client.Client, t doc.Type,
 	check, err := c.CheckType(ctx, t, o.renamed)
 	if len(o.renamed) == 0 {
 		check.Type = t
-		if doc.CodeOf(err) == doc.NotFound { // a new type, or a node of an earlier release
+		if doc.CodeOf(err) == doc.NotFound { // a new type
 			return check, nil
 		}
 		if err != nil && !o.isDryRun && doc.CodeOf(err) != doc.Invalid { // saving does not depend on the check

@@ -20,7 +20,7 @@ var (
 			"invoice=redacted all.iban=never all@folder=never. " +
 			"LEVEL is never, redacted-excerpt, redacted-crops, redacted, unredacted or images; an empty LEVEL removes the rule. With --model, the rules apply to that model only"},
 		{Usage: "limits [PERIOD.TYPE@SOURCE=AMOUNT]…", Summary: "set spending limits: month=10 day.receipt=0.50 month@folder=2. " +
-			"An empty AMOUNT removes the limit. With --model, only that model's requests count", Alias: "caps"},
+			"An empty AMOUNT removes the limit. With --model, only that model's requests count"},
 		{Usage: "stop", Summary: "stop all requests on all nodes immediately"},
 		{Usage: "resume", Summary: "allow requests again after stop"},
 	}
@@ -29,14 +29,14 @@ var (
 		{Usage: "replace NAME", Summary: "test and enable the model's successor, or --model, with the same endpoint, key, policy and limits"},
 		{Usage: "key NAME", Summary: "read the model's API key from standard input and store it for all nodes"},
 		{Usage: "test NAME", Summary: "test the connection, without sending document data"},
-		{Usage: "evaluate NAME…", Summary: "show the maximum cost, then evaluate a model, or a route of several, on reviewed documents", Alias: "trial"},
+		{Usage: "evaluate NAME…", Summary: "show the maximum cost, then evaluate a model, or a route of several, on reviewed documents"},
 		{Usage: "approve NAME", Summary: "enable the model, and apply a change to another model or server"},
-		{Usage: "discard NAME", Summary: "discard the evaluation and the unapproved settings", Alias: "drop"},
-		{Usage: "rollback", Summary: "restore the model settings from before the last approval or replacement", Alias: "back"},
+		{Usage: "discard NAME", Summary: "discard the evaluation and the unapproved settings"},
+		{Usage: "rollback", Summary: "restore the model settings from before the last approval or replacement"},
 		{Usage: "on NAME", Summary: "enable a model, or end its standby"},
 		{Usage: "off NAME", Summary: "disable a model"},
 		{Usage: "confirms NAME on|off", Summary: "set whether values on which a model and Recto agree are accepted without review"},
-		{Usage: "validation", Summary: "show how many of each model's confirmations reviewers found right", Alias: "proof"},
+		{Usage: "validation", Summary: "show how many of each model's confirmations reviewers found right"},
 		{Usage: "rm NAME", Summary: "remove a model"},
 	}
 	localSubcommands = []cli.Subcommand{
@@ -45,41 +45,33 @@ var (
 		{Usage: "uninstall", Summary: "remove the local model's service, files and settings"},
 	}
 	requestSubcommands = []cli.Subcommand{
-		{Usage: "usage", Summary: "show how many documents needed a request, by type and week", Alias: "asked"},
+		{Usage: "usage", Summary: "show how many documents needed a request, by type and week"},
 		{Usage: "forecast N [TYPE]", Summary: "estimate the cost of N documents"},
 		{Usage: "pages [N|all]", Summary: "set how many pages of a document a model may receive"},
 		{Usage: "defer [TYPE@SOURCE:PRIORITY=FROM-DUE]…", Summary: "defer requests to certain hours: " +
-			"invoice=20:00-07:00 all:batch=22:00-06:00. Empty hours remove the rule. With --model, only that model's requests wait", Alias: "wait"},
-		{Usage: "retry", Summary: "repeat the requests of the documents that no model could read", Alias: "again"},
+			"invoice=20:00-07:00 all:batch=22:00-06:00. Empty hours remove the rule. With --model, only that model's requests wait"},
+		{Usage: "retry", Summary: "repeat the requests of the documents that no model could read"},
 		{Usage: "release [TYPE]", Summary: "let the documents that wait for a model go on without it, with a warning in their results"},
 	}
 )
 
 // LLM is the command "recto llm".
-var LLM = func() cli.Command {
-	// The first of the general subcommands is the default, so the help of "llm models" alone lists it.
-	c := newCommand("llm", "[SUBCOMMAND]", "show or configure language models, what may be sent to them, and spending limits", generalSubcommands[1:])
-	c.Alias = "cloud"
-	return c.With(
-		newCommand("llm models", "[SUBCOMMAND]", "add, test, evaluate, enable or remove models", slices.Concat(generalSubcommands[:1], modelSubcommands)),
-		newCommand("llm local", "SUBCOMMAND", "install and run a model on this machine", localSubcommands),
-		newCommand("llm requests", "SUBCOMMAND", "count, forecast, defer, retry or release requests, and limit their pages", requestSubcommands),
-		Egress,
-	)
-}()
+var LLM = newCommand("llm", "[SUBCOMMAND]", "show or configure language models, what may be sent to them, and spending limits", generalSubcommands).With(
+	newCommand("llm models", "[SUBCOMMAND]", "add, test, evaluate, enable or remove models", slices.Concat(generalSubcommands[:1], modelSubcommands)),
+	newCommand("llm local", "SUBCOMMAND", "install and run a model on this machine", localSubcommands),
+	newCommand("llm requests", "SUBCOMMAND", "count, forecast, defer, retry or release requests, and limit their pages", requestSubcommands),
+	Egress,
+)
 
-// newCommand returns a command whose help lists the given subcommands. "recto llm" accepts the others too,
-// because all of them were once its own.
-func newCommand(name, args, summary string, listed []cli.Subcommand) cli.Command {
-	all := slices.Concat(generalSubcommands, modelSubcommands, localSubcommands, requestSubcommands)
+// newCommand returns a command with the given subcommands, all of which runLLM implements.
+func newCommand(name, args, summary string, subcommands []cli.Subcommand) cli.Command {
 	minArgs := 0
 	if args == "SUBCOMMAND" {
 		minArgs = 1
 	}
 	return cli.Command{
-		Name: name, Args: args, Summary: summary, Subcommands: listed,
-		Hidden:      slices.DeleteFunc(all, func(sub cli.Subcommand) bool { return slices.Contains(listed, sub) }),
-		FlagAliases: map[string]string{"at": "endpoint", "picture": "image-tokens", "pictures": "images", "ends": "retires"},
+		Name: name, Args: args, Summary: summary, Subcommands: subcommands,
+		SharesFlags: true,
 		Run:         func(ctx context.Context, s cli.Session, args []string) error { return runLLM(ctx, s, args, minArgs) },
 	}
 }
@@ -87,7 +79,6 @@ func newCommand(name, args, summary string, listed []cli.Subcommand) cli.Command
 // Egress is the command "recto llm egress".
 var Egress = cli.Command{
 	Name:    "llm egress",
-	Former:  "egress",
 	Args:    "[SUBCOMMAND]",
 	Summary: "show or preview the requests sent to language models",
 	Subcommands: []cli.Subcommand{
@@ -96,6 +87,5 @@ var Egress = cli.Command{
 		{Usage: "check", Summary: "verify that no log entry is missing or altered"},
 		{Usage: "preview DOCUMENT", Summary: "show what would be sent for a document, without sending it"},
 	},
-	FlagAliases: map[string]string{"pictures": "images"},
-	Run:         runEgress,
+	Run: runEgress,
 }

@@ -27,7 +27,7 @@ func enableLocalProvider(ctx context.Context, s cli.Session, c *client.Client, e
 			})
 		}
 		p := &settings.Providers[slices.IndexFunc(settings.Providers, isLocalProvider)]
-		p.Abilities.Grammar = true // also for a provider that an earlier release added
+		p.Abilities.Grammar = true // also for a provider that already exists
 		if p.URL != endpoint || p.Model != modelName {
 			p.URL, p.Model, p.On = endpoint, modelName, false
 		}

@@ -64,6 +64,9 @@ func setEgressRules(settings *doc.LLMSettings, model string, args []string) erro
 			return fmt.Errorf("invalid rule %q: use the form invoice=redacted", arg)
 		}
 		r := doc.EgressRule{Allow: doc.ParseDisclosure(form), Provider: model}
+		if r.Allow.Name() != form { // a stored value, such as "page"
+			return fmt.Errorf("invalid rule %q: write %s instead of %s", arg, r.Allow.Name(), form)
+		}
 		r.Type, r.Field, r.Source = parseSelector(selector)
 		egress.SetRule(settings, r)
 	}

@@ -12,12 +12,17 @@ import (
 func TestCloud_RulesAndCapsAsTyped(t *testing.T) {
 	t.Parallel()
 	now := doc.LLMSettings{Caps: doc.SpendingLimits{{Per: doc.CapMonth, Micros: 10_000_000}}}
-	if err := setEgressRules(&now, "", []string{"invoice=text", "all.iban=never", "@folder=never", "invoice=crop", "receipt=text", "receipt="}); err != nil {
+	if err := setEgressRules(&now, "", []string{"invoice=redacted-excerpt", "all.iban=never", "@folder=never", "invoice=redacted-crops", "receipt=redacted-excerpt", "receipt="}); err != nil {
 		t.Fatal(err)
 	}
 	want := []doc.EgressRule{{Field: "iban", Allow: doc.CloudNever}, {Source: "folder", Allow: doc.CloudNever}, {Type: "invoice", Allow: doc.CloudCrop}}
 	if !slices.Equal(now.Policy.Rules, want) {
 		t.Errorf("rules %+v", now.Policy.Rules)
+	}
+	for _, stored := range []string{"text", "crop", "masked", "page", "image"} {
+		if err := setEgressRules(&now, "", []string{"invoice=" + stored}); err == nil {
+			t.Errorf("the stored value %q is accepted as a level", stored)
+		}
 	}
 	if err := setSpendingLimits(&now, "", []string{"month=5", "day.receipt=0,50", "day@folder=2", "day@folder="}); err != nil {
 		t.Fatal(err)

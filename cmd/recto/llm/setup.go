@@ -73,7 +73,7 @@ func (f *llmFlags) setUpModel(ctx context.Context, s cli.Session, c *client.Clie
 	if s.JSON() {
 		return cli.PrintJSON(s.Out, result)
 	}
-	return printSetup(s.Out, result)
+	return printSetup(s.Out, setup.Send, result)
 }
 
 // parseSetup returns the setup that the flags describe, without its API key.
@@ -86,8 +86,7 @@ func (f *llmFlags) parseSetup() (setup doc.LLMSetup, err error) {
 	if f.provider.Abilities.Reasoning {
 		setup.Effort = cmp.Or(setup.Effort, "low")
 	}
-	var known bool
-	if setup.Send, known = doc.ParseConsent(f.setup.send); !known {
+	if setup.Send = doc.LLMConsent(f.setup.send); !slices.Contains(doc.LLMConsents, setup.Send) {
 		return setup, errors.New("--send must be redacted, unredacted or images")
 	}
 	if f.setup.pages != "" {
@@ -189,24 +188,21 @@ func (q *questions) choose(ctx context.Context, answer *string, menu, fallback s
 	if *answer == "" && q.err == nil {
 		_, _ = fmt.Fprint(q.prompter.Out, menu)
 	}
-	q.ask(ctx, answer, "Type "+strings.Join(choices, ", "), fallback, func(text string) bool {
-		consent, isConsent := doc.ParseConsent(text) // also by a former name
-		return slices.Contains(choices, text) || isConsent && slices.Contains(choices, consent.Name())
-	})
+	q.ask(ctx, answer, "Type "+strings.Join(choices, ", "), fallback, func(text string) bool { return slices.Contains(choices, text) })
 }
 
 // printSetup prints what a setup has changed, and what limits its effect.
-func printSetup(w io.Writer, result doc.LLMSetupResult) error {
+func printSetup(w io.Writer, send doc.LLMConsent, result doc.LLMSetupResult) error {
 	p := result.Provider
 	if err := printProviderTest(w, result.Test); err != nil {
 		return err
 	}
-	lines := []string{fmt.Sprintf("%s is enabled at %s, and may receive %s", p.Name, p.URL, disclosureTexts[result.Send.Disclosure()])}
+	lines := []string{fmt.Sprintf("%s is enabled at %s, and may receive %s", p.Name, p.URL, disclosureTexts[send.Disclosure()])}
 	if !p.LAN {
 		lines[0] += fmt.Sprintf(", for at most %s a month", formatMicros(result.MonthlyLimit, result.Currency))
 	}
 	switch {
-	case result.Send == doc.SendRedacted:
+	case send == doc.SendRedacted:
 		lines = append(lines, "it only suggests values, because redacted text cannot confirm them")
 	case p.Confirms:
 		lines = append(lines, "values on which the model and Recto agree are accepted without review")

@@ -6,7 +6,6 @@ import "github.com/recto-edge/recto/cmd/recto/cli"
 // Companies is the command "recto companies".
 var Companies = cli.Command{
 	Name:    "companies",
-	Alias:   "site",
 	Args:    "[SUBCOMMAND]",
 	Summary: "list or change the companies of your own organisation",
 	Subcommands: []cli.Subcommand{
@@ -27,7 +26,7 @@ var Suppliers = cli.Command{
 		{Usage: "show SUPPLIER", Summary: "show a supplier, given by ID, number, VAT number, bank account or name"},
 		{Usage: "add NAME", Summary: "add a supplier"},
 		{Usage: "set SUPPLIER", Summary: "change the properties that the flags name"},
-		{Usage: "rm SUPPLIER", Summary: "delete a supplier and keep its documents", Alias: "forget"},
+		{Usage: "rm SUPPLIER", Summary: "delete a supplier and keep its documents"},
 		{Usage: "import FILE", Summary: "preview and import a supplier list (CSV, Excel or .ods)"},
 		{Usage: "lists", Summary: "list the imported supplier lists"},
 		{Usage: "use LIST", Summary: "switch to an imported list, given by the start of its digest"},

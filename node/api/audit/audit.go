@@ -320,7 +320,8 @@ func (h handlers) exportCSV(r *api.Request) error {
 	})
 }
 
-// normaliseStatus maps every 2xx and 3xx status to 200, because releases up to 0.15.0 recorded a form's redirect.
+// normaliseStatus maps every 2xx and 3xx status to 200, because a stored event, which cannot be rewritten, may have
+// the status of a form's redirect.
 func normaliseStatus(status int) int {
 	if status >= 200 && status < 400 {
 		return 200

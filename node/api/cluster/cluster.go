@@ -33,11 +33,11 @@ func (s *server) clusterRoutes() []api.Route {
 			Summary: "Create a join token", Body: TokenRequest{}, NoBody: true, Answer: doc.JoinToken{},
 		},
 		{
-			Method: "POST", Path: base + "/members/:member/drain", Perm: auth.Members, Action: "member.drain", Handle: s.drain, Status: fiber.StatusNoContent,
+			Method: "POST", Path: base + "/nodes/:member/drain", Perm: auth.Members, Action: "member.drain", Handle: s.drain, Status: fiber.StatusNoContent,
 			Summary: "Start or stop draining a node", Body: DrainRequest{},
 		},
 		{
-			Method: "DELETE", Path: base + "/members/:member", Perm: auth.Members, Action: "member.remove", Handle: s.removeMember, Status: fiber.StatusAccepted,
+			Method: "DELETE", Path: base + "/nodes/:member", Perm: auth.Members, Action: "member.remove", Handle: s.removeMember, Status: fiber.StatusAccepted,
 			Summary: "Remove a node from the cluster",
 			Query:   []api.Query{{Name: "force", About: "If true, data that only this node holds is given up. Allowed only for a node that is down.", Schema: openapi3.NewBoolSchema()}},
 		},

@@ -27,7 +27,7 @@ func (s *server) clusterPages() []api.Route {
 	}
 }
 
-// redirectToStatus serves the former address of the page of nodes, which is now part of the status page.
+// redirectToStatus redirects to the status page, which lists the nodes.
 func redirectToStatus(c *api.Request) error { return c.Redirect("/status") }
 
 // invitePage renders the form for adding a node to the cluster.

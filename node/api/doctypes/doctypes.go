@@ -68,7 +68,7 @@ func Routes(page *TypePage, dryRunner DryRunner) []api.Route {
 		{Method: "POST", Path: "/types/:type/changes", Perm: auth.TypesWrite, Page: true, Long: true, Action: "type.put_back", Summary: "Revert a document type", Handle: page.restore},
 		{Method: "POST", Path: "/types/:type/delete", Perm: auth.TypesWrite, Page: true, Action: "type.delete", Summary: "Delete a document type", Handle: page.delete},
 		{Method: "GET", Path: base + "/changes", Perm: auth.TypesRead, Summary: "List the changes to a document type", Answer: []doc.TypeChange{}, Handle: h.listChanges},
-		{Method: "POST", Path: base + "/try", Perm: auth.TypesWrite, Action: "type.try", Summary: "Dry-run a document type", Body: TrialRequest{}, Answer: doc.TypeDryRun{}, Handle: h.dryRunJSON},
+		{Method: "POST", Path: base + "/dry-run", Perm: auth.TypesWrite, Action: "type.try", Summary: "Dry-run a document type", Body: TrialRequest{}, Answer: doc.TypeDryRun{}, Handle: h.dryRunJSON},
 	}
 }
 

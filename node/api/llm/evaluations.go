@@ -14,17 +14,17 @@ import (
 
 // evaluationRoutes returns the API routes for evaluating a model before it is enabled.
 func (h handlers) evaluationRoutes() []api.Route {
-	evaluationPath := cloudPath + "/providers/:name/trial"
+	evaluationPath := llmPath + "/providers/:name/evaluation"
 	return []api.Route{
 		{Method: "POST", Path: evaluationPath + "/plan", Perm: auth.Maintain, Action: "cloud.trial", Long: true, Handle: h.planEvaluation, Summary: "Estimate the cost of an LLM evaluation", Body: doc.EvaluationOptions{}, NoBody: true, Answer: doc.EvaluationPlan{}},
 		{Method: "POST", Path: evaluationPath, Perm: auth.Maintain, Action: "cloud.trial", Long: true, Handle: h.startEvaluation, Status: http.StatusOK, Summary: "Start an LLM evaluation", Body: doc.EvaluationOptions{}, NoBody: true, Answer: doc.Evaluation{}},
 		{
-			Method: "GET", Path: cloudPath + "/route-evaluations", Perm: auth.Maintain, Handle: h.listRouteEvaluations,
+			Method: "GET", Path: llmPath + "/route-evaluations", Perm: auth.Maintain, Handle: h.listRouteEvaluations,
 			Summary: "List the evaluations of routes of models", Answer: []doc.Evaluation{},
 		},
 		{Method: "POST", Path: evaluationPath + "/approve", Perm: auth.Maintain, Action: "cloud.approve", Handle: h.providerActionJSON(h.ApproveModel), Summary: "Approve an evaluated LLM", Answer: doc.LLMSettings{}},
 		{Method: "DELETE", Path: evaluationPath, Perm: auth.Maintain, Action: "cloud.drop", Handle: h.providerActionJSON(h.RejectModel), Summary: "Discard an LLM evaluation", Answer: doc.LLMSettings{}},
-		{Method: "POST", Path: cloudPath + "/back", Perm: auth.Maintain, Action: "cloud.back", Summary: "Roll back the last LLM approval", Answer: doc.LLMSettings{}, Handle: func(r *api.Request) error {
+		{Method: "POST", Path: llmPath + "/rollback", Perm: auth.Maintain, Action: "cloud.back", Summary: "Roll back the last LLM approval", Answer: doc.LLMSettings{}, Handle: func(r *api.Request) error {
 			out, err := h.RollBack(r.Context())
 			if err != nil {
 				return err

@@ -29,9 +29,6 @@ func (h handlers) getForecast(r *api.Request) error {
 
 // settingsPage renders the LLM settings page, with a cost forecast if the query requests one.
 func (h handlers) settingsPage(r *api.Request) error {
-	if r.Query("add") != "" { // the address of a former second form
-		return r.Redirect("/cloud?setup=1")
-	}
 	if r.Query("setup") != "" {
 		return h.renderPage(r, ui.LLMSettings{Setup: setupForm(nil)})
 	}

@@ -64,7 +64,7 @@ type Evaluator interface {
 }
 
 const (
-	cloudPath  = "/api/v1/cloud"
+	llmPath    = "/api/v1/llm"
 	egressPath = "/api/v1/egress"
 
 	maxLedgerEntries = 1000
@@ -80,36 +80,36 @@ type Types func(context.Context) ([]doc.Type, error)
 func Routes(gate Gate, types Types) []api.Route {
 	h := handlers{gate, types}
 	return slices.Concat(h.pageRoutes(), h.requestRoutes(), h.routerRoutes(), h.evaluationRoutes(), []api.Route{
-		{Method: "GET", Path: cloudPath, Perm: auth.StatusRead, Handle: h.getStatus, Summary: "Get the LLM settings and status", Answer: doc.LLMStatus{}},
-		{Method: "GET", Path: cloudPath + "/forecast", Perm: auth.StatusRead, Long: true, Handle: h.getForecast, Summary: "Forecast LLM costs", Answer: doc.ModelForecast{}, Query: []api.Query{
+		{Method: "GET", Path: llmPath, Perm: auth.StatusRead, Handle: h.getStatus, Summary: "Get the LLM settings and status", Answer: doc.LLMStatus{}},
+		{Method: "GET", Path: llmPath + "/forecast", Perm: auth.StatusRead, Long: true, Handle: h.getForecast, Summary: "Forecast LLM costs", Answer: doc.ModelForecast{}, Query: []api.Query{
 			{Name: "documents", About: "Number of documents to forecast. Must be given."}, {Name: "type", About: "Base the forecast only on documents of this type."},
 		}},
-		{Method: "GET", Path: cloudPath + "/proofs", Perm: auth.StatusRead, Long: true, Handle: h.getValidation, Summary: "Get the validation status of LLMs", Answer: []doc.ModelValidation{}},
-		{Method: "GET", Path: cloudPath + "/asked", Perm: auth.StatusRead, Long: true, Handle: h.getUsage, Summary: "Get LLM usage by type and week", Answer: doc.LLMUsage{}, Query: []api.Query{
+		{Method: "GET", Path: llmPath + "/validation", Perm: auth.StatusRead, Long: true, Handle: h.getValidation, Summary: "Get the validation status of LLMs", Answer: []doc.ModelValidation{}},
+		{Method: "GET", Path: llmPath + "/usage", Perm: auth.StatusRead, Long: true, Handle: h.getUsage, Summary: "Get LLM usage by type and week", Answer: doc.LLMUsage{}, Query: []api.Query{
 			{Name: "weeks", About: "Number of weeks including the current one, at most 52. Default: 8."},
 		}},
-		{Method: "POST", Path: cloudPath + "/again", Perm: auth.Maintain, Action: "cloud.again", Long: true, Handle: h.retryUnanswered, Status: http.StatusOK, Summary: "Retry unanswered LLM requests", Answer: doc.LLMRetryResult{}},
+		{Method: "POST", Path: llmPath + "/retry", Perm: auth.Maintain, Action: "cloud.again", Long: true, Handle: h.retryUnanswered, Status: http.StatusOK, Summary: "Retry unanswered LLM requests", Answer: doc.LLMRetryResult{}},
 		{
-			Method: "POST", Path: cloudPath + "/release", Perm: auth.Maintain, Action: "cloud.release", Long: true, Handle: h.releaseBacklog,
+			Method: "POST", Path: llmPath + "/release", Perm: auth.Maintain, Action: "cloud.release", Long: true, Handle: h.releaseBacklog,
 			Status: http.StatusOK, Summary: "Release waiting documents without an LLM", Body: doc.LLMRelease{}, Answer: doc.LLMReleaseResult{},
 		},
-		{Method: "PUT", Path: cloudPath, Perm: auth.Maintain, Action: "cloud.set", Handle: h.setSettings, Summary: "Replace the LLM settings", Body: doc.LLMSettings{}, Answer: doc.LLMSettings{}},
+		{Method: "PUT", Path: llmPath, Perm: auth.Maintain, Action: "cloud.set", Handle: h.setSettings, Summary: "Replace the LLM settings", Body: doc.LLMSettings{}, Answer: doc.LLMSettings{}},
 		{
-			Method: "POST", Path: cloudPath + "/setup", Perm: auth.Maintain, Action: "cloud.setup", Long: true, Handle: h.setUpModel,
+			Method: "POST", Path: llmPath + "/setup", Perm: auth.Maintain, Action: "cloud.setup", Long: true, Handle: h.setUpModel,
 			Status: http.StatusOK, Summary: "Test and enable an LLM in one step", Body: doc.LLMSetup{}, Answer: doc.LLMSetupResult{},
 		},
 		{
-			Method: "POST", Path: cloudPath + "/providers/:name/replace", Perm: auth.Maintain, Action: "cloud.setup", Long: true, Handle: h.replaceModel,
+			Method: "POST", Path: llmPath + "/providers/:name/replace", Perm: auth.Maintain, Action: "cloud.setup", Long: true, Handle: h.replaceModel,
 			Status: http.StatusOK, Summary: "Replace an LLM with its successor", Body: doc.LLMReplacement{}, NoBody: true, Answer: doc.LLMReplacementResult{},
 		},
 		{
-			Method: "PUT", Path: cloudPath + "/providers/:name/confirms", Perm: auth.Maintain, Action: "cloud.confirms", Handle: h.setConfirms,
+			Method: "PUT", Path: llmPath + "/providers/:name/confirms", Perm: auth.Maintain, Action: "cloud.confirms", Handle: h.setConfirms,
 			Status: http.StatusNoContent, Summary: "Set whether an LLM may confirm values", Body: doc.LLMConfirms{},
 		},
-		{Method: "POST", Path: cloudPath + "/stop", Perm: auth.Maintain, Action: "cloud.stop", Handle: h.stopEgress, Status: http.StatusNoContent, Summary: "Stop all LLM requests"},
-		{Method: "DELETE", Path: cloudPath + "/stop", Perm: auth.Maintain, Action: "cloud.resume", Handle: h.resumeEgress, Status: http.StatusNoContent, Summary: "Resume LLM requests"},
-		{Method: "PUT", Path: cloudPath + "/providers/:name/key", Perm: auth.Maintain, Action: "cloud.key", Handle: h.setProviderKey, Status: http.StatusNoContent, Summary: "Set an LLM provider's API key", Body: doc.LLMKey{}},
-		{Method: "POST", Path: cloudPath + "/providers/:name/test", Perm: auth.Maintain, Action: "cloud.test", Long: true, Handle: h.testProvider, Summary: "Test the connection to an LLM provider", Answer: doc.LLMTestResult{}},
+		{Method: "POST", Path: llmPath + "/stop", Perm: auth.Maintain, Action: "cloud.stop", Handle: h.stopEgress, Status: http.StatusNoContent, Summary: "Stop all LLM requests"},
+		{Method: "DELETE", Path: llmPath + "/stop", Perm: auth.Maintain, Action: "cloud.resume", Handle: h.resumeEgress, Status: http.StatusNoContent, Summary: "Resume LLM requests"},
+		{Method: "PUT", Path: llmPath + "/providers/:name/key", Perm: auth.Maintain, Action: "cloud.key", Handle: h.setProviderKey, Status: http.StatusNoContent, Summary: "Set an LLM provider's API key", Body: doc.LLMKey{}},
+		{Method: "POST", Path: llmPath + "/providers/:name/test", Perm: auth.Maintain, Action: "cloud.test", Long: true, Handle: h.testProvider, Summary: "Test the connection to an LLM provider", Answer: doc.LLMTestResult{}},
 
 		{Method: "GET", Path: egressPath, Perm: auth.Maintain, Handle: h.listLedgerEntries, Summary: "List the egress log", Answer: []doc.EgressEntry{}, Query: []api.Query{
 			{Name: "document", About: "Only requests for the document with this ID."}, {Name: "limit", About: "Maximum number of entries, at most 1000. Default: 50."},

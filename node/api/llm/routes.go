@@ -36,7 +36,7 @@ const routeEvaluationShownFor = 24 * time.Hour
 
 // routerRoutes returns the API routes for the routes of models.
 func (h handlers) routerRoutes() []api.Route {
-	const path = cloudPath + "/routes"
+	const path = llmPath + "/routes"
 	return []api.Route{
 		{Method: "GET", Path: path, Perm: auth.Maintain, Long: true, Handle: h.getRoutes, Summary: "List the routes of LLMs", Answer: doc.ModelRoutes{}},
 		{

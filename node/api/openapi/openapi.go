@@ -28,8 +28,6 @@ type API struct {
 type Operation struct {
 	Method       string
 	Path         string // in Fiber's syntax: /api/v1/documents/:id
-	AliasOf      string // the original path, if Path is its alias
-	ReplacedBy   string // the alias, if Path is deprecated
 	Perm         auth.Permission
 	Summary      string
 	Params       []Parameter
@@ -170,13 +168,8 @@ func (g generator) operation(r *Operation) (*openapi3.Operation, error) {
 	op.Summary = r.Summary
 	op.OperationID = strings.ToLower(r.Method) + strings.NewReplacer(Prefix, "", "/", "_", ":", "", ".", "_", "-", "_").Replace(r.Path)
 	op.Tags = []string{Tag(r.Path)}
-	describedPath := Template(cmp.Or(r.AliasOf, r.Path))
+	describedPath := Template(r.Path)
 	op.Description = strings.TrimSpace(g.descriptions.Operations[r.Method+" "+describedPath] + "\n\nNeeds: " + string(r.Perm) + ".")
-	if r.ReplacedBy != "" {
-		op.Deprecated = true
-		op.Summary += " (deprecated path)"
-		op.Description = "Use " + Template(r.ReplacedBy) + " instead. Both paths behave the same.\n\n" + op.Description
-	}
 	if r.Perm != auth.Public {
 		op.Security = openapi3.NewSecurityRequirements().
 			With(openapi3.NewSecurityRequirement().Authenticate("key")).

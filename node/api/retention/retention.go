@@ -65,7 +65,7 @@ type HoldRequest struct {
 
 const (
 	pagePath = "/retention"
-	apiPath  = "/api/v1/keeping"
+	apiPath  = "/api/v1/retention"
 	holdPath = "/api/v1/documents/:id/hold"
 )
 

@@ -47,8 +47,8 @@ func (h Handlers) supplierCheckRoutes() []api.Route {
 	}
 	const base = "/api/v1/documents/:id"
 	return []api.Route{
-		{Method: "POST", Path: base + "/before", Perm: auth.Review, Action: "document.before", Summary: "Decide on a suspected duplicate", Body: doc.DuplicateResolution{}, Answer: doc.Record{}, Handle: h.resolveDuplicate},
-		{Method: "POST", Path: base + "/account", Perm: auth.Review, Action: "document.account", Summary: "Decide on a new bank account", Body: doc.AccountResolution{}, Answer: doc.Record{}, Handle: h.resolveAccount},
+		{Method: "POST", Path: base + "/duplicates", Perm: auth.Review, Action: "document.before", Summary: "Decide on a suspected duplicate", Body: doc.DuplicateResolution{}, Answer: doc.Record{}, Handle: h.resolveDuplicate},
+		{Method: "POST", Path: base + "/bank-account", Perm: auth.Review, Action: "document.account", Summary: "Decide on a new bank account", Body: doc.AccountResolution{}, Answer: doc.Record{}, Handle: h.resolveAccount},
 		{Method: "POST", Path: "/review/:id/before", Perm: auth.Review, Page: true, Action: "document.before", Summary: "Decide on a suspected duplicate and continue", Handle: h.resolveDuplicateForm},
 		{Method: "POST", Path: "/review/:id/account", Perm: auth.Review, Page: true, Action: "document.account", Summary: "Decide on a new bank account and continue", Handle: h.resolveAccountForm},
 	}

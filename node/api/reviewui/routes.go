@@ -107,7 +107,7 @@ func Routes(h Handlers) []api.Route {
 		{Method: "POST", Path: base + "/reject", Perm: auth.Review, Action: "document.reject", Summary: "Reject a document", Body: Rejection{}, Answer: doc.Record{}, Handle: h.rejectDocument},
 		{Method: "POST", Path: base + "/assign", Perm: auth.Review, Action: "document.assign", Summary: "Assign a document to a reviewer", Body: Assigning{}, Answer: doc.Record{}, Handle: h.assignDocument},
 		{Method: "POST", Path: base + "/reopen", Perm: auth.Review, Action: "document.reopen", Summary: "Undo a document's last approval or rejection", Body: Change{}, Answer: doc.Record{}, Handle: h.reopenDocument},
-		{Method: "POST", Path: base + "/parts", Perm: auth.Review, Action: "document.cut", Summary: "Split, reorder or drop pages, or undo that", Body: Cutting{}, Answer: doc.Record{}, Handle: h.editPages},
+		{Method: "POST", Path: base + "/split", Perm: auth.Review, Action: "document.cut", Summary: "Split, reorder or drop pages, or undo that", Body: Cutting{}, Answer: doc.Record{}, Handle: h.editPages},
 		{Method: "POST", Path: base + "/join", Perm: auth.Review, Action: "document.cut", Summary: "Join documents into one", Body: Joining{}, Answer: doc.Record{}, Handle: h.joinDocuments},
 		{Method: "GET", Path: base + "/learned", Perm: auth.Review, Sees: "document.view", Summary: "Get what was learned from a document's last review", Answer: Learned{}, Handle: h.getLearned},
 		{Method: "GET", Path: base + "/template", Perm: auth.Read, Sees: "document.view", Summary: "Get the fields that a layout template read, and the document it was learned from", Answer: TemplateUse{}, Handle: h.getTemplateUse},

@@ -113,11 +113,11 @@ func Routes(service Service, layouts Layouts) []api.Route {
 		return forms.Form{Path: path, Perm: auth.Suppliers, Action: action, Summary: summary, Do: do, Again: h.renderListWithError}.Route()
 	}
 	routes := []api.Route{
-		{Method: "GET", Path: "/api/v1/site", Perm: auth.Read, Summary: "List your organisation's companies", Answer: Site{}, Handle: h.getCompanies},
-		{Method: "PUT", Path: "/api/v1/site", Perm: auth.Suppliers, Action: "site.set", Summary: "Replace your organisation's companies", Body: Site{}, Answer: Site{}, Handle: h.setCompanies},
+		{Method: "GET", Path: "/api/v1/companies", Perm: auth.Read, Summary: "List your organisation's companies", Answer: Site{}, Handle: h.getCompanies},
+		{Method: "PUT", Path: "/api/v1/companies", Perm: auth.Suppliers, Action: "site.set", Summary: "Replace your organisation's companies", Body: Site{}, Answer: Site{}, Handle: h.setCompanies},
 		{Method: "GET", Path: base, Perm: auth.Read, Summary: "List suppliers", Query: []api.Query{{Name: "q", About: "Words to find in the name, supplier number, VAT number or bank account."}, {Name: "after", About: "The value of next in the previous page."}}, Answer: doc.SupplierPage{}, Handle: h.listSuppliers},
 		{Method: "POST", Path: base + "/import", Perm: auth.Suppliers, Action: "suppliers.import", Summary: "Preview the import of a supplier list", Query: importQuery, Upload: octetStream, Answer: doc.SupplierImport{}, Long: true, Handle: h.previewImport},
-		{Method: "POST", Path: base + "/use", Perm: auth.Suppliers, Action: "suppliers.use", Summary: "Apply a supplier list", Body: Using{}, Status: 204, Long: true, Handle: h.applyList},
+		{Method: "POST", Path: base + "/import/apply", Perm: auth.Suppliers, Action: "suppliers.use", Summary: "Apply a supplier list", Body: Using{}, Status: 204, Long: true, Handle: h.applyList},
 		{Method: "GET", Path: base + "/settings", Perm: auth.Read, Summary: "Get the review settings for suppliers", Answer: doc.SupplierSettings{}, Handle: h.getSettings},
 		{Method: "PUT", Path: base + "/settings", Perm: auth.Suppliers, Action: "suppliers.settings", Summary: "Replace the review settings for suppliers", Body: doc.SupplierSettings{}, Answer: doc.SupplierSettings{}, Handle: h.setSettings},
 		{Method: "GET", Path: base + "/wording", Perm: auth.Read, Summary: "Get the setting for unread wording",
@@ -127,7 +127,7 @@ func Routes(service Service, layouts Layouts) []api.Route {
 		{Method: "POST", Path: base, Perm: auth.Suppliers, Action: "suppliers.add", Summary: "Add a supplier", Body: Entered{}, Answer: Detail{}, Handle: func(r *api.Request) error { return h.saveSupplier(r, "") }},
 		{Method: "GET", Path: base + "/:supplier", Perm: auth.Read, Summary: "Get a supplier", Answer: Detail{}, Handle: h.getSupplier},
 		{Method: "PUT", Path: base + "/:supplier", Perm: auth.Suppliers, Action: "suppliers.set", Summary: "Update a supplier", Body: Entered{}, Answer: Detail{}, Handle: h.updateSupplier},
-		{Method: "POST", Path: base + "/:supplier/same", Perm: auth.Suppliers, Action: "suppliers.same", Summary: "Merge a supplier into another", Body: SameAs{}, Status: 204, Handle: h.mergeSupplier},
+		{Method: "POST", Path: base + "/:supplier/merge", Perm: auth.Suppliers, Action: "suppliers.same", Summary: "Merge a supplier into another", Body: SameAs{}, Status: 204, Handle: h.mergeSupplier},
 		{Method: "DELETE", Path: base + "/:supplier", Perm: auth.Suppliers, Action: "suppliers.forget", Summary: "Delete a supplier", Status: 204, Long: true, Handle: h.deleteSupplier},
 		{Method: "GET", Path: base + "/:supplier/layouts", Perm: auth.Read, Summary: "List the layouts learned from a supplier's invoices", Answer: LayoutList{}, Handle: h.listLayouts},
 		{Method: "DELETE", Path: base + "/:supplier/layouts/:layout", Perm: auth.Suppliers, Action: "suppliers.forget_layout", Summary: "Forget a supplier's layout", Status: 204, Handle: h.deleteLayout},

@@ -45,7 +45,7 @@ func (s *server) userRoutes() []api.Route {
 		{Method: "POST", Path: base, Perm: auth.Users, Action: "user.create", Handle: s.createUser, Summary: "Create a user", Body: UserRequest{}, Answer: auth.User{}, Status: fiber.StatusCreated},
 		{Method: "PUT", Path: base + "/:user", Perm: auth.Users, Action: "user.change", Handle: s.changeUser, Summary: "Change a user's role or password", Body: UserChange{}, Status: fiber.StatusNoContent},
 		{Method: "POST", Path: base + "/:user/link", Perm: auth.Users, Action: "user.link", Handle: s.linkUser, Summary: "Create a one-time password link", Answer: UserLink{}, Status: fiber.StatusCreated},
-		{Method: "DELETE", Path: base + "/:user/second", Perm: auth.Users, Action: "user.second_off", Handle: s.dropSecond, Summary: "Reset a user's second factors", Status: fiber.StatusNoContent},
+		{Method: "DELETE", Path: base + "/:user/second-factor", Perm: auth.Users, Action: "user.second_off", Handle: s.dropSecond, Summary: "Reset a user's second factors", Status: fiber.StatusNoContent},
 		{Method: "DELETE", Path: base + "/:user", Perm: auth.Users, Action: "user.delete", Handle: s.deleteUser, Summary: "Delete a user", Status: fiber.StatusNoContent},
 	}
 }

@@ -42,7 +42,7 @@ func (h handlers) scopeRoutes() []api.Route {
 			return h.renderScope(r, target.param, target.listPage, form, errorMessage)
 		}
 		out = append(out,
-			api.Route{Method: "PUT", Path: target.apiPath + "/:" + target.param + "/sees", Perm: target.perm, Action: target.action, Summary: summary, Body: accessscope.Scope{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
+			api.Route{Method: "PUT", Path: target.apiPath + "/:" + target.param + "/scope", Perm: target.perm, Action: target.action, Summary: summary, Body: accessscope.Scope{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
 				return set(r, target.param, *r.Input().(*accessscope.Scope))
 			}},
 			api.Route{Method: "GET", Path: page, Perm: target.perm, Page: true, Summary: "Show an access scope", Handle: func(r *api.Request) error { return show(r, nil, "") }},

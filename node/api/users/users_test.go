@@ -114,8 +114,8 @@ func (s *site) ask(method, path, body string, want int) string {
 func TestVisibleDocuments(t *testing.T) {
 	t.Parallel()
 	s := open(t)
-	s.ask("PUT", "/api/v1/users/carla/sees", `{"types":["kontrakt"]}`, http.StatusBadRequest)
-	s.ask("PUT", "/api/v1/users/carla/sees", `{"types":["contract"]}`, http.StatusNoContent)
+	s.ask("PUT", "/api/v1/users/carla/scope", `{"types":["kontrakt"]}`, http.StatusBadRequest)
+	s.ask("PUT", "/api/v1/users/carla/scope", `{"types":["contract"]}`, http.StatusNoContent)
 	if text := s.ask("GET", "/api/v1/users", "", http.StatusOK); !strings.Contains(text, `"sees":{"types":["contract"]}`) {
 		t.Error(text)
 	}
@@ -132,7 +132,7 @@ func TestVisibleDocuments(t *testing.T) {
 		t.Fatalf("%s, %v", made, err)
 	}
 	s.ask("GET", "/keys/"+key.Key.ID+"/sees", "", http.StatusOK)
-	s.ask("PUT", "/api/v1/api-keys/"+key.Key.ID+"/sees", `{}`, http.StatusNoContent)
+	s.ask("PUT", "/api/v1/api-keys/"+key.Key.ID+"/scope", `{}`, http.StatusNoContent)
 	if s.auth.AccessScope(auth.Principal{Kind: auth.ByKey, ID: key.Key.ID, Role: auth.Reader}).IsRestricted() {
 		t.Error("the key is still limited")
 	}

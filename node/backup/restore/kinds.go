@@ -113,7 +113,7 @@ var setupActions = map[string]struct{ label, action string }{
 	"station":        {"station", "enable email, SFTP or FTPS delivery again under Settings, Inputs, Scanners and copiers"},
 	kindLLMKey:       {"llm_key", "enter the provider's key again: recto llm models key NAME"},
 	"cloud-proxy":    {"llm_proxy", "enter the proxy of the LLM settings again, with its password"},
-	auth.KindSecond:  {"second_factor", "the user's codes no longer work; reset them: recto users lost NAME"},
+	auth.KindSecond:  {"second_factor", "the user's codes no longer work; reset them: recto users reset-mfa NAME"},
 	kindHostKey:      {"host_key", "a new key replaces it: confirm the new fingerprint on scanners and copiers"},
 }
 

@@ -27,6 +27,7 @@ var texts embed.FS
 // Kind registers alerts as a kind of connection.
 var Kind = connect.Named[Recipients]{
 	Name: "alarm", Summary: "send alerts about problems by email or chat", Texts: texts, Apart: true,
+	APIPath: "/api/v1/alerts/:name",
 	Listing: connect.Listing{Group: connect.Outputs, Icon: "bell", Manual: "operate.md#get-alerts"},
 	Fields: []connect.Field{
 		{Name: "address", Example: "smtp://mail.example:587", Form: connect.Text, About: "URL of a mail server or chat webhook", Mask: outbound.MaskChatURL},

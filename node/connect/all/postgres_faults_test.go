@@ -44,7 +44,7 @@ func TestFaults_LeaveNoDifference(t *testing.T) {
 	line := postgrestest.NewCutter(t, srv, 3000, 2*perDocument*float64(f.documents)/float64(f.cuts))
 	p := newProcess(t)
 	p.start()
-	p.run("postgres", "set", line.DSN(name), "--anyway")
+	p.run("connect", "postgres", "set", line.DSN(name), "--anyway")
 
 	seed := testenv.Rand(t, 3, 4)
 	each := f.documents / f.rounds
@@ -79,7 +79,7 @@ func TestFaults_LeaveNoDifference(t *testing.T) {
 	}
 	cuts := line.Cuts()
 	line.Stop()
-	out := p.run("reconcile", "--check")
+	out := p.run("connect", "postgres", "reconcile", "--check")
 	t.Logf("%d cuts, %d kills of the node, %d of the server; %s", cuts, f.rounds, f.rounds, out)
 	if !strings.HasPrefix(out, fmt.Sprintf("%d documents compared", f.documents)) || !strings.Contains(out, ": 0 differed") {
 		t.Errorf("the copy after all that: %s", out)

@@ -26,7 +26,7 @@ func definition() connect.Named[doc.WebhookSetting] {
 		Name: settingKind, Summary: "send document events to other systems as signed webhooks", Texts: texts, Template: templateName,
 		Listing: connect.Listing{Group: connect.Outputs, Icon: "connect", Manual: "outputs.md#webhooks"},
 		APIPath: "/api/v1/webhooks/:webhook", PagePath: connect.Base + "/webhooks/:webhook", SeparateEdit: true,
-		Fields: fields, Actions: actions(), FlagAliases: map[string]string{"only-sure": "accepted-only"},
+		Fields: fields, Actions: actions(),
 		Figures: map[string]string{
 			"waiting": "Messages that the receiver did not accept and that will be retried.", "failed": "Messages that failed and are no longer retried.",
 			"oldest_seconds": "Age of the oldest message that is waiting for a retry.",

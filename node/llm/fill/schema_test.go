@@ -160,7 +160,7 @@ func TestSchema_LongDocumentIsReadWholeOrHeld(t *testing.T) {
 		t.Errorf("arbitrator %+v", f)
 	}
 	got := readOverHTTP(t, d, 6, answer)
-	if got.Route != doc.RouteReview || got.Agreement != nil || !strings.Contains(fmt.Sprint(got.Warnings), "6 of the 20 pages") || !strings.Contains(fmt.Sprint(got.Warnings), "recto llm pages all") {
+	if got.Route != doc.RouteReview || got.Agreement != nil || !strings.Contains(fmt.Sprint(got.Warnings), "6 of the 20 pages") || !strings.Contains(fmt.Sprint(got.Warnings), "recto llm requests pages all") {
 		t.Errorf("route %s, warnings %q", got.Route, got.Warnings)
 	}
 	s := &site{settings: doc.LLMSettings{Providers: []doc.Provider{reader}, Policy: pagePolicy, MaxPages: doc.AllPages}}

@@ -40,7 +40,6 @@ type setupTest func(context.Context, doc.Provider, doc.LLMSetup) (doc.Provider, 
 // setUp enables the model that setup describes if it passes runTest.
 func (s *Service) setUp(ctx context.Context, setup doc.LLMSetup, runTest setupTest) (doc.LLMSetupResult, error) {
 	var out doc.LLMSetupResult
-	setup.Send, _ = doc.ParseConsent(string(setup.Send)) // NewProvider reports an unknown choice
 	current, err := s.Settings().Get()
 	if err != nil {
 		return out, err

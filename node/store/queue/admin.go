@@ -48,7 +48,6 @@ const errNotAMember jetstream.ErrorCode = 10044
 const (
 	subjectRemove   = "$JS.API.SERVER.REMOVE"
 	subjectEvacuate = "$JS.API.SERVER.EVACUATE"
-	subjectRescue   = "$JS.API.META.RESCUE"
 	metaStepDown    = "$JS.API.META.LEADER.STEPDOWN"
 )
 
@@ -60,7 +59,7 @@ type peerRequest struct {
 // RemovePeer takes a server out of the meta group and of all streams, for good: the
 // name is refused for five minutes and must never be used again. A server that is no
 // member is no error. It refuses while no quorum answers, because a removal that
-// is begun then wedges the group; Rescue comes first.
+// is begun then wedges the group.
 func (a *Admin) RemovePeer(ctx context.Context, serverName string) error {
 	meta, err := a.Meta(ctx)
 	if err != nil {
@@ -157,83 +156,4 @@ func (a *Admin) held(ctx context.Context, serverName string) ([]string, error) {
 	}
 	slices.Sort(out)
 	return slices.Compact(out), nil
-}
-
-// HandOver makes another server lead the meta group, if this member's does. Before
-// a planned stop it spares the others an election.
-func (a *Admin) HandOver(ctx context.Context) error {
-	own, err := a.local(ctx)
-	if err != nil {
-		return fmt.Errorf("transfer meta group leadership: %w", err)
-	}
-	if own.Leader != a.nc.ConnectedServerName() || own.Size < 2 {
-		return nil
-	}
-	if err := ask(ctx, a.nc, metaStepDown, struct{}{}, nil); err != nil {
-		return fmt.Errorf("transfer meta group leadership: %w", err)
-	}
-	return nil
-}
-
-// Rescue makes the servers that are left a cluster of their own after the loss of
-// the majority for good: it waits until the loss is certain (about 16 s), lowers the
-// quorum, and removes the lost ones. Nothing of it may be done while a lost server
-// might come back: what it alone knows is forgotten, and it must not be let in again.
-// It is called on one survivor, may be repeated, and needs all survivors running.
-func (a *Admin) Rescue(ctx context.Context, lost []string) error {
-	if err := a.awaitLeader(ctx, lost); err != nil {
-		return fmt.Errorf("rescue the brokers: %w", err)
-	}
-	for _, name := range lost {
-		if err := a.removePeer(ctx, name); err != nil {
-			return fmt.Errorf("rescue the brokers: remove %s: %w", name, err)
-		}
-	}
-	err := repeat(ctx, answerWait, func(ctx context.Context) error {
-		meta, err := a.Meta(ctx)
-		if err != nil {
-			return err
-		}
-		for _, name := range lost {
-			if _, there := meta.Peer(name); there {
-				return fmt.Errorf("%s is not removed yet", name)
-			}
-		}
-		return nil
-	})
-	if err != nil {
-		return fmt.Errorf("rescue the brokers: %w", err)
-	}
-	return nil
-}
-
-// awaitLeader lowers the quorum as soon as nobody leads, until one of the
-// survivors does.
-func (a *Admin) awaitLeader(ctx context.Context, lost []string) error {
-	return repeat(ctx, answerWait, func(ctx context.Context) error {
-		own, err := a.local(ctx)
-		if err != nil {
-			return err
-		}
-		meta := own.meta()
-		left := own.Size
-		for _, name := range lost {
-			if _, there := meta.Peer(name); there {
-				left--
-			}
-		}
-		if own.Leader != "" {
-			if slices.Contains(lost, own.Leader) || !own.Rescue && left < own.Quorum {
-				return errors.New("the loss of the majority is not certain yet")
-			}
-			return nil
-		}
-		if left < own.Quorum && !own.Rescue {
-			a.log.Warn("lowering broker quorum", "servers", own.Size, "lost", len(lost))
-			if err := ask(ctx, a.nc, subjectRescue, map[string]int{"quorum_needed": left/2 + 1}, nil); err != nil {
-				return err
-			}
-		}
-		return errors.New("no leader yet")
-	})
 }

@@ -1,7 +1,6 @@
 package queue_test
 
 import (
-	"context"
 	"slices"
 	"testing"
 	"time"
@@ -118,51 +117,6 @@ func TestRefill(t *testing.T) {
 	}
 	c.settledOn("a", 3)
 	c.present("d", 0, 1)
-}
-
-// Two of three are lost for good: the one that is left becomes a cluster of its own,
-// with all that was acknowledged, and grows again.
-func TestRescue(t *testing.T) {
-	testenv.Slow(t)
-	t.Parallel()
-	c := newCluster(t, "a", "b", "c")
-	c.spread("a", 3)
-	const n = 100
-	for i := range n {
-		appendOK(t, c.queues["b"], record(i))
-	}
-	c.leave("b")
-	c.leave("c")
-	if err := c.admins["a"].RemovePeer(long(t), "b"); doc.CodeOf(err) != doc.Unavailable {
-		t.Fatalf("a removal without a majority: %v", err)
-	}
-	_, err := c.queues["a"].Append(long(t), record(n))
-	wantCode(t, err, doc.Unavailable)
-	c.Remove(t, "b")
-	c.Remove(t, "c")
-	start := time.Now()
-	ctx, cancel := context.WithTimeout(t.Context(), 4*patience)
-	defer cancel()
-	for range 2 { // may be repeated
-		if err := c.admins["a"].Rescue(ctx, []string{"b", "c"}); err != nil {
-			t.Fatal(err)
-		}
-		t.Logf("after %s", time.Since(start).Round(time.Millisecond))
-	}
-	t.Logf("rescued after %s", time.Since(start).Round(time.Millisecond))
-	c.spread("a", 1)
-	c.writes("a")
-	t.Logf("writes again after %s", time.Since(start).Round(time.Millisecond))
-	c.present("a", 0, n)
-	for i := n; i < n+10; i++ {
-		appendOK(t, c.queues["a"], record(i))
-	}
-	c.join("d")
-	c.join("e")
-	c.spread("d", 3)
-	for _, name := range c.Names() {
-		c.present(name, 0, n+10)
-	}
 }
 
 // With two members the log has one copy; while the other member is away the one

@@ -370,7 +370,7 @@ func TestMetaLeaderVanishes(t *testing.T) {
 			return false
 		}
 		if boss = meta.Leader; boss == c.leader() {
-			if err := c.admins[boss].HandOver(long(t)); err != nil {
+			if err := c.admins[boss].StepDown(long(t)); err != nil {
 				t.Fatal(err)
 			}
 			return false

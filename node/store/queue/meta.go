@@ -17,7 +17,6 @@ type Meta struct {
 	Leader string // server name; empty: nobody leads, and nothing can be changed
 	Size   int    // servers that count for the quorum
 	Quorum int
-	Rescue bool // the quorum is lowered by Rescue, for up to five minutes
 	Peers  []MetaPeer
 }
 
@@ -78,7 +77,6 @@ type metaState struct {
 	Peer     string `json:"peer"`
 	Size     int    `json:"cluster_size"`
 	Quorum   int    `json:"quorum_needed"`
-	Rescue   bool   `json:"rescue"`
 	Replicas []struct {
 		Name    string        `json:"name"`
 		Peer    string        `json:"peer"`
@@ -90,7 +88,7 @@ type metaState struct {
 }
 
 func (s metaState) meta() Meta {
-	m := Meta{Leader: s.Leader, Size: s.Size, Quorum: s.Quorum, Rescue: s.Rescue}
+	m := Meta{Leader: s.Leader, Size: s.Size, Quorum: s.Quorum}
 	if s.Leader != "" {
 		m.Peers = append(m.Peers, MetaPeer{Name: s.Leader, PeerID: s.Peer, Current: true})
 	}

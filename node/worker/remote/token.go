@@ -27,7 +27,7 @@ func (p *Pool) Invite(ctx context.Context, name, by string) (doc.JoinToken, erro
 		return doc.JoinToken{}, err
 	}
 	t := doc.JoinToken{Token: strings.Join([]string{tokenPrefix, pin, secret}, ".")}
-	t.Command = "recto worker --join " + peer + " --token " + t.Token
+	t.Command = "recto nodes worker --join " + peer + " --token " + t.Token
 	if host, _, err := net.SplitHostPort(peer); err == nil && net.ParseIP(host).IsLoopback() {
 		t.Note = "Only this machine can reach the address " + peer + ". For workers on other machines, start Recto with --listen :8420."
 	}

@@ -23,7 +23,7 @@
 {{- if and (eq .type "Ready") (eq .status "True") }}{{ $inUse = true }}{{ end }}
 {{- end }}
 {{- if $inUse }}
-{{- fail (printf "%s=%d would stop %s, which may still be part of the cluster, and uploads would be refused. If you did not mean to shrink, pass your values again or add --reset-then-reuse-values. To shrink, first run `kubectl exec %s-0 -- recto remove --wait POD` and then `kubectl delete pvc --wait=false data-POD` for each pod from %s-%d up" $setting $nodes $pod $name $name $nodes) }}
+{{- fail (printf "%s=%d would stop %s, which may still be part of the cluster, and uploads would be refused. If you did not mean to shrink, pass your values again or add --reset-then-reuse-values. To shrink, first run `kubectl exec %s-0 -- recto nodes rm --wait POD` and then `kubectl delete pvc --wait=false data-POD` for each pod from %s-%d up" $setting $nodes $pod $name $name $nodes) }}
 {{- end }}
 {{- end }}
 

@@ -23,7 +23,7 @@ spec:
       initContainers:
         - name: model # downloads the model unless the volume has an intact copy
           image: {{ include "recto.image" . }}
-          args: [llm, install, --download-only, --dir=/models]
+          args: [llm, local, install, --download-only, --dir=/models]
           env:
             - {name: HF_ENDPOINT, value: {{ .Values.llm.hub | quote }}}
             - {name: HF_TOKEN, valueFrom: {secretKeyRef: {name: {{ $name }}, key: token, optional: true}}}

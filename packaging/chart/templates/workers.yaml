@@ -22,6 +22,7 @@ spec:
         - name: recto
           image: {{ include "recto.image" . }}
           args:
+            - nodes
             - worker
             - --join={{ include "recto.addresses" . }}
             - --cache=/data

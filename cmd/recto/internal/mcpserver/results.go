@@ -6,9 +6,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/extract/jsonschema"
-	"github.com/recto-edge/recto/node/result/booking"
 )
 
 // The types in this file are the node's responses without coordinates, timings and other details that would fill an
@@ -98,9 +96,6 @@ func newDocument(r doc.Record) document {
 	if result := r.Result; result != nil {
 		d.Pages, d.Warnings, d.Redacted, d.LineItemStatus = result.Pages, result.Warnings, result.Redacted, result.LineItemStatus
 		d.CreditNote = result.Facts().Credit
-	}
-	if r.Verdict == "" && !lifecycle.IsContainer(r) { // a node of release 0.14.0 or earlier derives neither member
-		d.Payment = booking.PaymentOf(r, false)
 	}
 	return d
 }

@@ -47,9 +47,6 @@ func (f findings) summarise() string {
 
 // describeVerdict returns the sentence with which a summary begins.
 func describeVerdict(verdict doc.ResultVerdict) string {
-	if verdict == "" { // from a node of an earlier release
-		return "Recto has no verdict on this document: treat its values as unverified."
-	}
 	return "Verdict: " + string(verdict) + "."
 }
 

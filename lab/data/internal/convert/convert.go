@@ -1,4 +1,4 @@
-// Package convert turns publishers' labels into the labels.jsonl that recto eval and the tests read. It uses none of
+// Package convert turns publishers' labels into the labels.jsonl that recto learning eval and the tests read. It uses none of
 // Recto's readers, because the labels judge them.
 package convert
 

@@ -4,14 +4,13 @@ tags:
   audit: The audit log.
   retention: Retention periods, legal holds and proof of erasure.
   procedure: Procedure documentation for auditors.
-  keeping: Deprecated paths of retention.
 
 operations:
   GET /api/v1/audit: Newest first. The same events are available to auditors at /api/v1/audit/entries.
   GET /api/v1/audit/entries: Newest first.
   GET /api/v1/audit/check: Reads the whole log and reports missing or altered entries.
-  GET /api/v1/keeping: Also returns how many documents are due, the legal holds and the pending erasures.
-  GET /api/v1/keeping/erased: Returns a CSV file that states which files were erased, when and by whom.
+  GET /api/v1/retention: Also returns how many documents are due, the legal holds and the pending erasures.
+  GET /api/v1/retention/erased: Returns a CSV file that states which files were erased, when and by whom.
   POST /api/v1/retention/waive-holds: Resumes erasure after a takeover of the store or a copy of the data folder. Existing legal holds stay in force. The response is 409 if erasure is not suspended.
   PUT /api/v1/documents/{id}/hold: A document on legal hold cannot be erased, even after its retention period.
   GET /api/v1/procedure: Returns an HTML description of how documents are handled (Verfahrensdokumentation), generated from the current settings.

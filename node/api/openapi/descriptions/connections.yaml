@@ -13,7 +13,6 @@ tags:
   ldap: Single sign-on through LDAP or Active Directory.
   oidc: Single sign-on through OpenID Connect.
   alerts: Alerts by email or chat.
-  alarm: Deprecated paths of alerts.
   syslog: Forwarding of document events and the audit log to syslog servers.
   traces: Export of traces through OpenTelemetry.
   folders: Watched folders.

@@ -3,38 +3,37 @@ title: Language models
 tags:
   llm: LLM providers, disclosure policy, spending limits and evaluations.
   egress: The log of requests sent to LLMs.
-  cloud: Deprecated paths of llm.
 
 operations:
-  PUT /api/v1/cloud: Replaces all LLM settings. Get the current settings first and send them back with your changes.
-  POST /api/v1/cloud/setup: >-
+  PUT /api/v1/llm: Replaces all LLM settings. Get the current settings first and send them back with your changes.
+  POST /api/v1/llm/setup: >-
     Tests the model without document data and enables it. If the test fails, nothing changes. For an external model it replaces
     the overall monthly limit and the model's rule for all documents. Other external models keep their consent, and go on standby
     unless a route applies to all types. Other limits and rules stay.
-  GET /api/v1/cloud/routes: Includes what each step has done with recent documents.
-  PUT /api/v1/cloud/routes: Replaces the route of the same type. Each external model receives only what the policy allows it. All nodes must run version 0.15.0 or later.
-  DELETE /api/v1/cloud/routes: The type then follows the route for all types. Without that route, the enabled models that are not on standby stand in for each other.
-  POST /api/v1/cloud/providers/{name}/replace: >-
+  GET /api/v1/llm/routes: Includes what each step has done with recent documents.
+  PUT /api/v1/llm/routes: Replaces the route of the same type. Each external model receives only what the policy allows it.
+  DELETE /api/v1/llm/routes: The type then follows the route for all types. Without that route, the enabled models that are not on standby stand in for each other.
+  POST /api/v1/llm/providers/{name}/replace: >-
     Tests the successor without document data, and changes nothing if the test fails. The endpoint, API key, policy, spending limits,
     rate limits and timeout stay, and waiting documents resume. A rollback undoes the replacement.
-  PUT /api/v1/cloud/providers/{name}/confirms: Also ends the alert about a model that missed the accuracy target.
-  PUT /api/v1/cloud/providers/{name}/key: The key is stored encrypted for all nodes and is never returned.
-  POST /api/v1/cloud/providers/{name}/test: Sends one request that contains no document data.
-  POST /api/v1/cloud/providers/{name}/trial/plan: Nothing is sent to the provider.
-  POST /api/v1/cloud/providers/{name}/trial: Sends requests about reviewed documents, in the background. The LLM status shows the progress, or for a route GET /api/v1/llm/route-evaluations.
-  GET /api/v1/cloud/route-evaluations: The latest evaluation of a route for all types, and for each type. None of them approves a model.
-  POST /api/v1/cloud/providers/{name}/trial/approve: Enables the model with the settings that were evaluated.
-  DELETE /api/v1/cloud/providers/{name}/trial: Discards the evaluation together with the pending change to the model, or with the model itself if it is new and disabled.
-  POST /api/v1/cloud/stop: Emergency stop for all nodes. It works even while the audit log is unavailable.
-  POST /api/v1/cloud/again: Tests failing models at once, and processes the unreviewed documents again that no model could read. Stalled documents need no retry, but are counted.
-  POST /api/v1/cloud/release: Takes documents out of the queue for LLM requests. They go on with the values found so far and the warning `llm_released`. After an interruption, another call releases the rest.
-  GET /api/v1/cloud/forecast: The estimate is based on the documents of the last 30 days.
+  PUT /api/v1/llm/providers/{name}/confirms: Also ends the alert about a model that missed the accuracy target.
+  PUT /api/v1/llm/providers/{name}/key: The key is stored encrypted for all nodes and is never returned.
+  POST /api/v1/llm/providers/{name}/test: Sends one request that contains no document data.
+  POST /api/v1/llm/providers/{name}/evaluation/plan: Nothing is sent to the provider.
+  POST /api/v1/llm/providers/{name}/evaluation: Sends requests about reviewed documents, in the background. The LLM status shows the progress, or for a route GET /api/v1/llm/route-evaluations.
+  GET /api/v1/llm/route-evaluations: The latest evaluation of a route for all types, and for each type. None of them approves a model.
+  POST /api/v1/llm/providers/{name}/evaluation/approve: Enables the model with the settings that were evaluated.
+  DELETE /api/v1/llm/providers/{name}/evaluation: Discards the evaluation together with the pending change to the model, or with the model itself if it is new and disabled.
+  POST /api/v1/llm/stop: Emergency stop for all nodes. It works even while the audit log is unavailable.
+  POST /api/v1/llm/retry: Tests failing models at once, and processes the unreviewed documents again that no model could read. Stalled documents need no retry, but are counted.
+  POST /api/v1/llm/release: Takes documents out of the queue for LLM requests. They go on with the values found so far and the warning `llm_released`. After an interruption, another call releases the rest.
+  GET /api/v1/llm/forecast: The estimate is based on the documents of the last 30 days.
   GET /api/v1/egress: Newest first.
   GET /api/v1/egress/entries/{name}: Includes the request body while it is retained.
   GET /api/v1/egress/preview/{id}: Returns the exact request bodies. Nothing is sent.
 
 parameters:
-  /api/v1/cloud/providers/{name}: Name of the LLM provider in the settings.
+  /api/v1/llm/providers/{name}: Name of the LLM provider in the settings.
   /api/v1/egress/entries/{name}: ID of the entry, as in the egress log.
 
 schemas:
@@ -110,7 +109,7 @@ schemas:
       key: API key. If it is absent, the key that is stored for this address is kept.
       prices: Prices. Required for an external model that has no preset.
       monthly_limit: "Monthly spending limit in millionths of the configured currency. Default: the current limit."
-      send: "What the model may receive: redacted, unredacted or images (unredacted text and page images). The former name text means unredacted."
+      send: "What the model may receive: redacted, unredacted or images (unredacted text and page images)."
       effort: Reasoning effort, such as low, for a model that always reasons. By default the test finds out.
       max_pages: "Number of a document's pages that the model may receive, or -1 for all. Default: the current limit, or all for the first model."
       confirms: "Whether the model may confirm values. Default: true for an external model, unless it has missed the accuracy target."
@@ -142,7 +141,7 @@ schemas:
     description: The LLM that a setup has enabled.
     properties:
       provider: The model's stored settings.
-      send: "What the model may receive: redacted, text (which stands for unredacted) or images."
+      send: "What the model may receive: redacted, unredacted or images."
       max_pages: The page limit, as in the settings.
       monthly_limit: Monthly spending limit in millionths of the currency. Absent for a model in your network.
       currency: ISO 4217 currency code of the limit.

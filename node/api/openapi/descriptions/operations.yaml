@@ -25,8 +25,8 @@ operations:
   PUT /api/v1/ocr/languages: Takes precedence over reading.languages in the configuration of every node, and needs no restart. Processed documents are not read again. The health check `languages` reports nodes and remote workers that lack Tesseract.
   GET /api/v1/queue: Intended for autoscalers that start remote workers.
   POST /api/v1/cluster/tokens: The token admits one node and is returned only in this response.
-  POST /api/v1/cluster/members/{member}/drain: A draining node finishes its work and accepts no more.
-  DELETE /api/v1/cluster/members/{member}: A running node first hands over its data. The cluster status shows the progress.
+  POST /api/v1/cluster/nodes/{member}/drain: A draining node finishes its work and accepts no more.
+  DELETE /api/v1/cluster/nodes/{member}: A running node first hands over its data. The cluster status shows the progress.
   POST /api/v1/cluster/finalise: Enables the features of the new version once all nodes run it. This cannot be undone.
   POST /api/v1/workers: Returns the command that starts a remote worker, which processes documents but stores none.
   POST /api/v1/backup: Streams everything that the node stores as a tar archive. If originals are missing or damaged, the response is aborted after the archive, whose file end.json gives the reasons.

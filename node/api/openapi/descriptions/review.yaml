@@ -7,7 +7,7 @@ operations:
   POST /api/v1/documents/{id}/review: Corrects fields, approves the document, or both. Send the revision that was reviewed to get 409 if the document has changed since. The document stays in review while review_reasons remain.
   POST /api/v1/review/claims: Returns the most urgent documents and reserves them for the caller for five minutes.
   PUT /api/v1/documents/{id}/claim: Reserves the document for another five minutes. If someone else has claimed it, the response is 409 and names them.
-  POST /api/v1/documents/{id}/parts: Returns the queued document. Once it has been processed, its children are the new documents, or its result has the warning page_edit_failed.
+  POST /api/v1/documents/{id}/split: Returns the queued document. Once it has been processed, its children are the new documents, or its result has the warning page_edit_failed.
   POST /api/v1/documents/{id}/join: Returns the queued document. Once it has been processed, its child is the joined document, with a further child after each separator sheet, or its result has the warning page_edit_failed. The other documents are kept as replaced. Documents under legal hold, e-invoices, files with a password and erased pages cannot be joined. Every node must run 0.15.0 or later.
   POST /api/v1/documents/{id}/reject: Ends work on a document. The sender can see the reason.
   POST /api/v1/documents/{id}/reopen: Also reverts what was learned from that review.
@@ -16,7 +16,7 @@ operations:
   POST /api/v1/documents/{id}/similar-rows: Finds the given rows on the pages, and returns the other printed rows that have the columns of the example. Changes nothing; send the rows that you want to keep as a correction. Fails with 400 if the example is not printed.
   POST /api/v1/documents/{id}/printed-value: Extends the word at the place to a whole value, and parses it in the document's notation. Changes nothing, and never supplies a missing part such as the year.
   POST /api/v1/documents/{id}/printed-columns: Finds the given rows on the pages, and returns each printed column that can fill the given column, from left to right. Changes nothing; send the values that you want to keep as a correction.
-  POST /api/v1/documents/{id}/account: Applies to an invoice whose bank account is not on file for the supplier.
+  POST /api/v1/documents/{id}/bank-account: Applies to an invoice whose bank account is not on file for the supplier.
 
 schemas:
   doc.Correction:

@@ -3,18 +3,17 @@ title: Suppliers and companies
 tags:
   suppliers: Supplier master data and its import.
   companies: Your organisation's own companies.
-  site: Deprecated paths of companies.
 
 operations:
   GET /api/v1/suppliers: Ordered by name, 50 per page.
   POST /api/v1/suppliers/import: Send a supplier list exported from your ERP system as the request body. Nothing changes until the list is applied by its digest.
-  POST /api/v1/suppliers/use: Applies a previewed list, or restores an earlier one.
+  POST /api/v1/suppliers/import/apply: Applies a previewed list, or restores an earlier one.
   PUT /api/v1/suppliers/settings: Applies to invoices that are processed or reviewed afterwards. Finished invoices are not reopened.
   PUT /api/v1/suppliers/wording: Applies to waiting and later invoices. Finished invoices are not reopened.
   DELETE /api/v1/suppliers/buyers/{buyer}: The next invoice to this buyer waits for review again. Finished invoices are unchanged.
   DELETE /api/v1/suppliers/{supplier}/layouts/{layout}: The reviews of the layout's invoices no longer teach. The invoices are unchanged, and later reviews teach the layout again.
   DELETE /api/v1/suppliers/{supplier}: Also removes the supplier from stored lists.
-  POST /api/v1/suppliers/{supplier}/same: The supplier in the path is merged into the supplier in the body, which remains.
+  POST /api/v1/suppliers/{supplier}/merge: The supplier in the path is merged into the supplier in the body, which remains.
 
 parameters:
   /api/v1/suppliers/{supplier}: ID of the supplier, as in the list of suppliers.

@@ -11,7 +11,7 @@ operations:
   POST /api/v1/documents/{id}/free-areas: Applies to all documents in this document's layout. A hold or a layout reason of the document must offer the area, and your access scope must include its type. Stamps and warning words in the area still hold a document, but other notices do not. Documents that wait only for the area are reprocessed. Repeating the request returns the earlier choice.
   DELETE /api/v1/documents/{id}/free-areas/{area}: The document is any document of the layout, such as the one whose ID the list of layouts gives. Documents that have finished are unchanged.
   GET /api/v1/types/{type}/changes: Newest first.
-  POST /api/v1/types/{type}/try: Extracts existing documents with the draft definition and compares the results. Nothing is stored.
+  POST /api/v1/types/{type}/dry-run: Extracts existing documents with the draft definition and compares the results. Nothing is stored.
   POST /api/v1/types/{type}/check: Compares an edited definition with the stored documents. Nothing is stored. To keep the values of renamed fields, name them in renamed, and save the definition in the response.
   GET /api/v1/types/{type}/update: An update has finished when running is false and in_progress is 0.
   POST /api/v1/types/{type}/update: Applies the current definition to stored documents, in the background. This can cause LLM requests. Unless discard is true, the status is 409 if documents have values of removed fields or columns.

@@ -1,6 +1,7 @@
 // Package promise compares Recto's public interface with the record in node/e2e/testdata/promise.
 //
-// Each file of the record has one line for each thing that other programs may use, such as a flag or a JSON member.
+// The record holds what the manual shows as current, or has shown since release 0.15.0. Each file has one line for each
+// thing that other programs may use, such as a flag or a JSON member.
 package promise
 
 import (
@@ -19,20 +20,34 @@ const recordCommand = "RECTO_PROMISE=add go test ./cmd/recto ./node/e2e -run Tes
 // RECTO_PROMISE=add, Check adds the new lines to the file instead. It never removes a line.
 func Check(t testing.TB, path string, current []string) {
 	t.Helper()
-	adding := os.Getenv("RECTO_PROMISE") == "add"
+	CheckShown(t, path, current, func(string) bool { return true })
+}
+
+// IsAdding reports whether this run adds new lines to the record.
+func IsAdding() bool { return os.Getenv("RECTO_PROMISE") == "add" }
+
+// Read returns the lines of the file at path.
+func Read(t testing.TB, path string) []string {
+	t.Helper()
 	raw, err := os.ReadFile(path)
-	if err != nil && (!adding || !errors.Is(err, fs.ErrNotExist)) {
+	if err != nil && (!IsAdding() || !errors.Is(err, fs.ErrNotExist)) {
 		t.Fatal(err)
 	}
-	recorded := strings.FieldsFunc(string(raw), func(r rune) bool { return r == '\n' })
+	return strings.FieldsFunc(string(raw), func(r rune) bool { return r == '\n' })
+}
+
+// CheckShown is Check for an interface that the manual shows only in part. A new line counts only if isShown accepts it.
+func CheckShown(t testing.TB, path string, current []string, isShown func(line string) bool) {
+	t.Helper()
+	recorded := Read(t, path)
 	if gone := subtract(recorded, current); len(gone) > 0 {
 		t.Errorf("these lines of %s are gone or changed, which breaks other programs:\n\t%s\n"+
-			"Restore them, as aliases if need be. Delete a line from the file only if no release contained it.", path, strings.Join(gone, "\n\t"))
+			"Restore them. If users gain by the change, delete the lines and add the upgrade step to the changelog.", path, strings.Join(gone, "\n\t"))
 	}
-	added := subtract(current, recorded)
+	added := slices.DeleteFunc(subtract(current, recorded), func(line string) bool { return !isShown(line) })
 	switch {
 	case len(added) == 0:
-	case adding:
+	case IsAdding():
 		write(t, path, slices.Concat(recorded, added))
 	default:
 		t.Errorf("these lines are new, and not recorded in %s:\n\t%s\nTo record them, run: %s", path, strings.Join(added, "\n\t"), recordCommand)

@@ -379,7 +379,7 @@ export function restoreTables(desk, tables, isUnchanged) {
     const originals = isUnchanged(name) ? tableRows(dock) : [];
     dock.querySelector('tbody').replaceChildren();
     rows.forEach((typed, n) => {
-      const original = originals[origins ? origins[n] : n]; // drafts of earlier releases have no origins
+      const original = originals[origins[n]];
       const row = original ? dock.querySelector('tbody').appendChild(original) : createRow(dock);
       cellsOf(row).forEach((cell, i) => { if (entryOf(cell).value !== typed[i]) put(cell, typed[i] ?? ''); });
     });

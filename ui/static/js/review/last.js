@@ -26,7 +26,7 @@ async function readAgain(id) {
 
 // undoSplit joins the parts of a file again, and opens it.
 async function undoSplit(last, say) {
-  const answer = await fetch(`/api/v1/documents/${last.id}/parts`, {
+  const answer = await fetch(`/api/v1/documents/${last.id}/split`, {
     method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify({ once: name(), undo: true }),
   }).catch(() => null);
   if (!answer?.ok) { say(text('js.not_back')); return; }
