@@ -44,11 +44,6 @@ func (c *Client) Restore(ctx context.Context, r io.Reader, size int64) (Restored
 	return c.RestoreWith(ctx, r, size, recovery.RestoreOptions{})
 }
 
-// RestorePart is Restore when what was saved after this backup follows.
-func (c *Client) RestorePart(ctx context.Context, r io.Reader, size int64) (Restored, error) {
-	return c.RestoreWith(ctx, r, size, recovery.RestoreOptions{More: true})
-}
-
 // RestoreWith is Restore with options.
 func (c *Client) RestoreWith(ctx context.Context, r io.Reader, size int64, opts recovery.RestoreOptions) (Restored, error) {
 	path, query := prefix+"/restore", url.Values{}

@@ -144,13 +144,6 @@ func (r *Result) ClearBySecondReader(settled func(ReviewHold) bool) {
 	r.derive(kept, r.Route)
 }
 
-// ClearLayoutChanges removes the holds about a changed layout for which isExplained returns true. Call DeriveRoute afterwards.
-func (r *Result) ClearLayoutChanges(isExplained func(ReviewHold) bool) {
-	r.derive(slices.DeleteFunc(append([]ReviewHold{}, r.AllHolds()...), func(h ReviewHold) bool {
-		return h.Code.Reason() == ReasonLayoutChanged && isExplained(h)
-	}), r.Route)
-}
-
 // WithdrawWarnings removes the holds for which isObsolete returns true, given the warning that raised each, and the
 // warnings that have lost all of their holds. Call DeriveRoute afterwards.
 func (r *Result) WithdrawWarnings(isObsolete func(Warning, ReviewHold) bool) {

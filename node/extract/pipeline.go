@@ -26,13 +26,8 @@ type Output struct {
 // e-mail or batch has an empty result and its parts.
 func (r *Reader) Answer(w Words, q Question) (Output, error) { return r.answer(analyse(w), q) }
 
-// DetectType returns the type that Answer would give a document, without extracting its fields.
-func DetectType(w Words, q Question) (doc.Type, error) {
-	t, _, err := DetectTypeAndCertainty(w, q)
-	return t, err
-}
-
-// DetectTypeAndCertainty is like DetectType, and also reports whether the type is specific and needs no review.
+// DetectTypeAndCertainty returns the type that Answer would give a document, without extracting its fields. It also
+// reports whether the type is specific and needs no review.
 func DetectTypeAndCertainty(w Words, q Question) (t doc.Type, isCertain bool, err error) {
 	found, err := analyse(w).detectType(q)
 	return found.typ, found.decision.IsSure(), err

@@ -17,7 +17,7 @@ func (r *Reader) AnswerFirstDocument(w Words, q Question) (Output, error) {
 	return out, err
 }
 
-// AnswerAndDetect is like AnswerFirstDocument, and also returns DetectType(w, detection), with which it shares its
+// AnswerAndDetect is like AnswerFirstDocument, and also detects the type for detection, with which it shares its
 // work. If q names no type, it returns the detected type of the output. An archive or e-mail has no type.
 func (r *Reader) AnswerAndDetect(w Words, q, detection Question) (Output, doc.Type, error) {
 	out, whole, err := r.answerFirstDocument(w, q)

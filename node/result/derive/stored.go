@@ -187,11 +187,3 @@ func withFailedCheck(t doc.Type, r doc.Result, check string, names ...string) *d
 	}
 	return &r
 }
-
-// WithCurrentNames returns r with the names that its renamed fields have in its type, which is one of all.
-func WithCurrentNames(all []doc.Type, r doc.Record) doc.Record {
-	if i := slices.IndexFunc(all, func(t doc.Type) bool { return r.Result != nil && t.Name == r.Result.Type }); i >= 0 {
-		return typechange.WithCurrentNames(r, all[i])
-	}
-	return r
-}

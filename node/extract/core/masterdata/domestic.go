@@ -67,12 +67,6 @@ type Line struct {
 // maxRowsApart is the largest distance between a bank code and its account number.
 const maxRowsApart = 3
 
-// DomesticAccounts returns the domestic bank accounts in the lines of a document. It may return an account twice.
-func DomesticAccounts(lines []Line) []string {
-	accounts, _ := ReadPaymentDetails(lines)
-	return accounts
-}
-
 // accountsByForm returns the accounts in lines that have one of the notations.
 func (e AccountEvidence) accountsByForm(lines []Line) []string {
 	lines = slices.Clone(lines)

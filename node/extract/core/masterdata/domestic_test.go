@@ -30,7 +30,8 @@ func TestDomesticAccounts(t *testing.T) {
 		for row, line := range strings.Split(text, "\n") {
 			lines = append(lines, masterdata.Line{Row: row, Text: line})
 		}
-		if got := strings.Join(slices.Compact(masterdata.DomesticAccounts(lines)), ", "); got != want {
+		accounts, _ := masterdata.NewAccountEvidence(lines, nil, nil).ReadPaymentDetails(lines)
+		if got := strings.Join(slices.Compact(accounts), ", "); got != want {
 			t.Errorf("%q: got %q, want %q", text, got, want)
 		}
 	}

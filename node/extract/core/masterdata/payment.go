@@ -33,13 +33,8 @@ const (
 	maxNumbers         = 2000
 )
 
-// ReadPaymentDetails returns the domestic bank accounts in the lines of a document, which are sorted by row, and
-// the long numbers that remain unexplained. It may return an account twice.
-func ReadPaymentDetails(lines []Line) (accounts []string, unexplained []UnexplainedNumber) {
-	return NewAccountEvidence(lines, nil, nil).ReadPaymentDetails(lines)
-}
-
-// ReadPaymentDetails is like the function of that name, for some lines of the document that e describes.
+// ReadPaymentDetails returns the domestic bank accounts in lines, and the long numbers that remain unexplained. The lines
+// belong to the document that e describes, and are sorted by row. It may return an account twice.
 func (e AccountEvidence) ReadPaymentDetails(lines []Line) (accounts []string, unexplained []UnexplainedNumber) {
 	accounts = e.accountsByForm(lines)
 	numbers := findNumbers(lines)

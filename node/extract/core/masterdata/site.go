@@ -246,9 +246,6 @@ func (s *MasterData) Supplier(number, name string) *Supplier {
 	return nil
 }
 
-// MergedSupplier returns the supplier at index i of Suppliers, merged with any duplicate entries for the same company.
-func (s *MasterData) MergedSupplier(i int) *Supplier { return s.mergeDuplicates(s.Suppliers()[i]) }
-
 // mergeDuplicates returns a copy of the supplier x with the bank accounts and blocked flag of all other list
 // entries for the same company.
 func (s *MasterData) mergeDuplicates(x Supplier) *Supplier {

@@ -51,10 +51,6 @@ func (m *Memory) MatchWithMasterData(text *layout.Text, masterData *masterdata.M
 	return m.Templates.Match(p)
 }
 
-// RememberForm learns the layout of a document whose values no reviewer entered or checked, so that similar
-// documents are recognised as type t. Values in l.Approved are learned too.
-func (m *Memory) RememberForm(t doc.Type, l Lesson) { m.Add(t, m.LearnForm(t, l)) }
-
 // learnLayout returns the sample of the reviewed document l. taught reads l with the labels learned so far, and may
 // be nil.
 func learnLayout(taught *Reader, t doc.Type, l Lesson) *template.Sample {
@@ -187,9 +183,4 @@ func MarkReliable(match *template.Match, fs []doc.Field) {
 			accept.Check(f, AsForm, true)
 		}
 	}
-}
-
-// MarkReliableFields is MarkReliable for the layout of text.
-func (m *Memory) MarkReliableFields(text *layout.Text, fs []doc.Field) {
-	MarkReliable(m.Match(text), fs)
 }

@@ -51,7 +51,7 @@ func TestForm(t *testing.T) {
 	fields := func() []doc.Field { return []doc.Field{{Name: "queen"}, {Name: "harvest", Type: doc.Table}} }
 	for n := range 3 {
 		fs := fields()
-		m.MarkReliableFields(layout.Arrange(card(n).Reading), fs)
+		MarkReliable(m.Match(layout.Arrange(card(n).Reading)), fs)
 		for _, f := range fs {
 			if known := len(f.Checks) > 0; known != (n == 2) {
 				t.Errorf("sheet %d: %s is known: %v", n+1, f.Name, known)
@@ -71,7 +71,7 @@ func TestForm(t *testing.T) {
 	wrong.Labels = map[string]string{"queen": "none of what stands there"}
 	m.Remember(hiveType, wrong)
 	fs := fields()
-	m.MarkReliableFields(layout.Arrange(card(1).Reading), fs)
+	MarkReliable(m.Match(layout.Arrange(card(1).Reading)), fs)
 	if len(fs[0].Checks) > 0 || len(fs[1].Checks) == 0 {
 		t.Errorf("after a correction: %+v", fs)
 	}

@@ -69,10 +69,6 @@ func (m *Match) FindDismissal(t doc.Type, fs []doc.Field, f doc.Field) *Sample {
 	return nil
 }
 
-// IsDismissed reports whether reviewers approved enough documents of the same supplier and layout despite a hold with the
-// same warning and the same words. m may be nil.
-func (m *Match) IsDismissed(h doc.ReviewHold) bool { return m.DismissedBy(h) != nil }
-
 // DismissedBy returns the names, as in doc.Result.Models, of the samples whose approvals dismiss the hold h. It returns
 // nil if there are too few. m may be nil.
 func (m *Match) DismissedBy(h doc.ReviewHold) (templates []string) {

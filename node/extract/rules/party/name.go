@@ -7,7 +7,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/recto-edge/recto/node/extract/core/layout"
 	"github.com/recto-edge/recto/node/extract/core/locale"
 	"github.com/recto-edge/recto/node/extract/core/pattern"
 	"github.com/recto-edge/recto/node/extract/core/value"
@@ -30,13 +29,6 @@ var (
 	// behindName matches the start of other text after a name: the owner, the share capital or a long number.
 	behindName = locale.NewPattern(`[,·|]?\s+(?:(?i:{behind names}|{capital})|[A-Z]{0,3}\d{5,}\s?[-–·.]?\s?[A-Za-z]?$)`)
 )
-
-// TrimName extracts the company name from a line of the document's header. It strips any label, numbers and
-// address around the name. The span result is the range of words that the name occupies in its row.
-func TrimName(l Line) (string, layout.Span) {
-	name := l.name()
-	return name.Text, name.At
-}
 
 // name returns the company name in p, without label, registration number, address and surrounding punctuation.
 func (p piece) name() piece {

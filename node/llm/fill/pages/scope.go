@@ -77,11 +77,6 @@ func AsksForCurrency(s doc.FieldSpec) bool { return mentions(s, "currencies") }
 // NamesPeriod reports whether s asks for a day or a month, whose figures may be printed in another order.
 func NamesPeriod(s doc.FieldSpec) bool { return mentions(s, "periods") }
 
-// AsksForMagnitude reports whether s asks for numbers without their signs.
-func AsksForMagnitude(s doc.FieldSpec) bool {
-	return mentions(s, "signless") && !mentions(s, "signs") && !AsksForSigns(s)
-}
-
 // AsksForSigns reports whether s speaks of the signs of its numbers.
 func AsksForSigns(s doc.FieldSpec) bool { return mentions(s, "signed") }
 

@@ -64,15 +64,6 @@ func (l List) Index(ref doc.PageRef) int {
 	return slices.IndexFunc(l, func(p Page) bool { return p.Ref == ref })
 }
 
-// Refs returns the references of all pages.
-func (l List) Refs() []doc.PageRef {
-	refs := make([]doc.PageRef, len(l))
-	for i, p := range l {
-		refs[i] = p.Ref
-	}
-	return refs
-}
-
 // WithAllPagesOf returns l with the entries of the pages of source. A page of source that l lacks is inserted as dropped,
 // after the page that precedes it in source.
 func (l List) WithAllPagesOf(source doc.Record) List {
