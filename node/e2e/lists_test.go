@@ -76,7 +76,7 @@ func TestLists(t *testing.T) {
 		t.Error("a key without access to invoices is shown their total")
 	}
 
-	s.must(anna, "POST", path(waiting)+"/account", `{"answer":"once"}`)
+	s.must(anna, "POST", path(waiting)+"/bank-account", `{"answer":"once"}`)
 	report := s.must(anna, "GET", "/reports", "")
 	for chart, want := range map[string]string{"spend": "Werkzeuge KG 3 documents 1,428.00 EUR", "reason": "New bank account 1", "corrections": "Werkzeuge KG in 1 of 3 1"} {
 		if got := visibleText(textBetween(report, `data-report="`+chart, "</section>")); !strings.Contains(got, want) {

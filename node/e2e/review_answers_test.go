@@ -187,7 +187,7 @@ func TestAnswers_ForgedCorrectionInTheBrowser(t *testing.T) {
 	c.open("/review/", later.ID)
 	c.shows(`[data-account] h2`, "Account rejected as fraud")
 	c.shot("rejected-account")
-	if got := eval[string](c.tab, `[...document.querySelectorAll('[data-answers=account]')].map((b) => b.value).join()`); got != "fraud" {
+	if got := eval[string](c.tab, `[...document.querySelectorAll('[data-answers=bank-account]')].map((b) => b.value).join()`); got != "fraud" {
 		t.Errorf("the answers are %q, want only fraud", got)
 	}
 	admin := s.key("admin", "")

@@ -65,7 +65,7 @@ func randomAction(random *rand.Rand, a *actor, d *subject) action {
 		{"bulk reprocess", "POST", "/many/read", "id=" + id + "&type=" + otherType, false, false},
 		{"bulk tag", "POST", "/many/tag", "id=" + id + "&tag=t" + strconv.Itoa(random.IntN(3)), false, false},
 		{"bulk assign", "POST", "/many/assign", "id=" + id + "&to=anna", false, false},
-		{"answer the account", "POST", d.path() + "/account", `{"answer":"once"}`, false, account},
+		{"answer the account", "POST", d.path() + "/bank-account", `{"answer":"once"}`, false, account},
 		{"answer the duplicate", "POST", d.path() + "/duplicates", `{"answer":"another"}`, false, d.control == doc.ReasonDuplicate},
 		{"reject", "POST", d.path() + "/reject", `{"reason":"other"}`, false, false},
 		{"undo", "POST", d.path() + "/reopen", `{}`, false, false},

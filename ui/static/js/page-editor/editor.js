@@ -161,7 +161,7 @@ async function submit(action, name, value) {
   try {
     const response = await post(action, body);
     if (response.form) { showResponse(response.form, name, value); return; }
-    remember(value === 'whole' ? null : { id: sent.dataset.anchor, path: 'parts', wish: parseFilter(body.get('filter')) });
+    remember(value === 'whole' ? null : { id: sent.dataset.anchor, path: 'split', wish: parseFilter(body.get('filter')) });
     leaving = true;
     location.assign(response.next);
   } catch (error) {

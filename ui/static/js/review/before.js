@@ -7,7 +7,7 @@ import { changed, rowsOf } from './rows.js';
 // ends says whether an answer settles a document, whatever else is open.
 export const ends = ({ answer }) => ['same', 'missing', 'book', 'file', 'fraud'].includes(answer);
 
-// answerOf gives the request that a button stands for; nothing for other buttons.
+// answerOf returns the path below the document in the API, and the body, that a button stands for; null for other buttons.
 export function answerOf(button, desk) {
   if (!button?.dataset.answers) return null;
   const [answer, of] = button.value.split(' ');
@@ -48,7 +48,7 @@ document.addEventListener('keydown', (e) => {
 
 // Who vouches for an account has asked somebody: without a name nothing is sent.
 document.addEventListener('click', (e) => {
-  const button = e.target.closest?.('[data-answers=account][value=right]');
+  const button = e.target.closest?.('[data-answers=bank-account][value=right]');
   const name = button?.closest('.before').querySelector('[name=asked]');
   if (!name || name.value.trim()) return;
   e.preventDefault();

@@ -336,7 +336,7 @@ function toggleTable(at) {
 
 // answer does what a person says of a file in which another document may begin.
 function answer(what) {
-  if (what === 'cut') decide('parts', { documents: several.cutAsAsked(desk) });
+  if (what === 'cut') decide('split', { documents: several.cutAsAsked(desk) });
   if (what === 'look') location.assign(desk.querySelector('[data-answer=look]').href);
   if (what !== 'one') return;
   several.setWhole(desk, !several.isWhole(desk));

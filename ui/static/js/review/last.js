@@ -67,7 +67,7 @@ export async function takeBack(say) {
     say(text('js.taking_back'));
     while (pending().some((entry) => entry.id === lastOne()?.id)) await pause(50);
     const last = lastOne();
-    if (last) await (last.path === 'parts' ? undoSplit : undoChanges)(last, say);
+    if (last) await (last.path === 'split' ? undoSplit : undoChanges)(last, say);
   } finally {
     undoing = false;
   }
