@@ -133,7 +133,7 @@ function describeDecisions({ entry: { path, body, label }, now }) {
     review: text('js.conflict_approved'),
     reject: describeRejection(body.reason, body.note),
     assign: text('js.conflict_assigned', body.to || '–'),
-    parts: text('js.conflict_split'),
+    split: text('js.conflict_split'),
   }[path] ?? label;
   if (rejection) return [describeRejection(rejection.code, rejection.note), mine];
   if (now.state === 'review' && now.assigned) return [text('js.conflict_assigned', now.assigned.to), mine];
