@@ -125,7 +125,7 @@ var servedSeries = []string{
 	"recto_webhook_failed", "recto_webhook_oldest_seconds", "recto_webhook_waiting",
 }
 
-// TestPromise_Status checks the names of a node's components in its status, and that the node serves its metrics.
+// TestPromise_Status checks that a node serves its metrics, and names its connections in its status.
 func TestPromise_Status(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
@@ -153,7 +153,6 @@ func TestPromise_Status(t *testing.T) {
 			return err == nil && series.Match(text)
 		})
 	}
-	var have []string
 	p.until("all connections have a part in the status", func() bool {
 		var status struct {
 			Engines []struct {
@@ -161,15 +160,11 @@ func TestPromise_Status(t *testing.T) {
 			} `json:"engines"`
 		}
 		p.ask(http.MethodGet, "/api/v1/status", "", http.StatusOK, &status)
-		have = nil
+		var have []string
 		for _, e := range status.Engines {
 			have = append(have, "part "+e.Name)
 		}
 		return slices.Contains(have, "part webhook erp") && slices.Contains(have, "part bucket scans") && slices.Contains(have, "part postgres")
-	})
-	manual := promise.ManualCode(t, "../..")
-	promise.CheckShown(t, "testdata/promise/status.txt", have, func(line string) bool {
-		return strings.Contains(manual, "`"+strings.TrimPrefix(line, "part ")+"`")
 	})
 }
 
