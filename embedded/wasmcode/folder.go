@@ -15,9 +15,8 @@ import (
 	"time"
 )
 
-// cacheVersion names the subfolder that holds all machine code. Change it to stop using the code of earlier releases.
-// Release 0.11.0 stored the output of a modified compiler directly in the folder, under the same names as wazero's own
-// output. With a separate subfolder, a 0.11.0 process that shares the folder cannot replace a file after it was verified.
+// cacheVersion names the subfolder that holds all machine code. Change it to stop using all code that has been stored.
+// A process with another version that shares the folder then cannot replace a file after it was verified.
 const cacheVersion = "v2"
 
 const (
@@ -151,25 +150,6 @@ func (f *folder) clear() {
 func (f *folder) close() {
 	if f.temporary {
 		_ = os.RemoveAll(f.dir)
-	}
-}
-
-// RemoveUnversioned deletes the machine code that releases up to 0.11.0 stored in dir. It ignores errors, because
-// these files are never read. Load calls it too.
-func RemoveUnversioned(dir string) {
-	if dir == "" {
-		return
-	}
-	anySum := strings.Repeat("[0-9a-f]", 2*sha256.Size)
-	for _, pattern := range []string{"compiled.sha256", "wazero-*/" + anySum, "wazero-*/*" + tempSuffix} {
-		for _, path := range glob(dir, pattern) {
-			_ = os.Remove(path)
-		}
-	}
-	for _, path := range glob(dir, "wazero-*") {
-		if info, err := os.Lstat(path); err == nil && info.IsDir() {
-			_ = os.Remove(path) // fails unless the folder is empty
-		}
 	}
 }
 

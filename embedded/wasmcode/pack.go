@@ -57,7 +57,7 @@ func (p *Pack) open() (io.Closer, io.Reader, error) {
 		return nil, nil, errors.Join(errors.New("open machine code: it does not begin with its SHA-256 and name"), f.Close())
 	}
 	if !strings.HasPrefix(name, cacheVersion+"/") {
-		return nil, nil, errors.Join(errors.New("open machine code: it was compiled for an earlier release; run make build"), f.Close())
+		return nil, nil, errors.Join(errors.New("open machine code: it was compiled for another cache version; run make build"), f.Close())
 	}
 	p.sum, p.Name = sum, name
 	return f, r, nil

@@ -46,7 +46,7 @@ func plantEntry(t *testing.T, dir, name, note string, entry []byte) {
 	}
 }
 
-func TestUnversionedCodeIsDeletedAndNeverRun(t *testing.T) {
+func TestUnversionedCodeIsNeverRun(t *testing.T) {
 	p, entry := here(t), foreignEntry(t)
 	oldName := strings.TrimPrefix(p.Name, cacheVersion+"/")
 
@@ -60,15 +60,8 @@ func TestUnversionedCodeIsDeletedAndNeverRun(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
 			plantEntry(t, dir, oldName, "compiled.sha256", entry)
-			if err := os.WriteFile(filepath.Join(dir, "wazero-notes.txt"), nil, 0o600); err != nil {
-				t.Fatal(err)
-			}
 			calls := 0
 			release, err := Load(dir, pack, func(rc wazero.RuntimeConfig) error {
-				left, err := os.ReadDir(dir)
-				if err != nil || len(left) != 2 || left[0].Name() != cacheVersion || left[1].Name() != "wazero-notes.txt" {
-					t.Errorf("the folder holds %v (%v), want only %s and the unrelated file", left, err, cacheVersion)
-				}
 				// An older process that shares the folder unpacks its code again, after the checksums were verified.
 				plantEntry(t, dir, oldName, "compiled.sha256", entry)
 				return engine(&calls)(rc)

@@ -32,7 +32,6 @@ import (
 // nothing behind when it fails. The release that Load gives is to be called once,
 // after the runtime was closed; it is never nil when the error is.
 func Load(dir string, p *Pack, start func(wazero.RuntimeConfig) error) (release func() error, err error) {
-	RemoveUnversioned(dir)
 	f := openFolder(dir, p)
 	defer f.close()
 	if f.dir != "" {

@@ -78,7 +78,6 @@ func learnExample(c *lesson.Contribution, r doc.Record, t doc.Type, l lesson.Les
 		return
 	case !a.IsReviewed:
 		a = WithModelValues(a)
-		a.IsInherited = r.Result.Layout == nil
 	case hasAllValues(a.Result):
 		a.Corrected = reviewed.Corrected
 	case len(t.Schema) == 0 && r.IsApproved():

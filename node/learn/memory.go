@@ -20,7 +20,7 @@ import (
 
 // remembered is the vendor memory of a type, with the documents that it was made from. It is immutable.
 type remembered struct {
-	Format   int       `json:"format"`
+	Format   int       `json:"format"`   // learnerVersion
 	Teachers []teacher `json:"teachers"` // in the order in which they were learned
 	// Memory is the sum of the teachers' contributions. It is nil until the type's memory has been loaded or built.
 	Memory *lesson.Memory `json:"-"`
@@ -43,13 +43,12 @@ type teacher struct {
 }
 
 const (
-	memoryFormat = 5
 	memoryPrefix = "memory/"
 	maxMemory    = 256 << 20 // bytes
 )
 
-// learnerVersion must be raised when a change alters what is learned from a review. A node then learns all documents
-// again before it processes any.
+// learnerVersion must be raised when a change alters what is learned from a review, or how it is stored. A node then
+// discards its memory, and learns all documents again before it processes any.
 const learnerVersion = 10
 
 // maxRemembered is how many reviewed documents of a type are remembered and
@@ -160,7 +159,7 @@ func learnDocument(earlier *lesson.Memory, r doc.Record, t doc.Type, reading doc
 
 // clone returns a copy of m to which teachers can be added while m is being read.
 func (m *remembered) clone() *remembered {
-	next := &remembered{Format: memoryFormat, Teachers: slices.Clip(m.Teachers), Memory: &lesson.Memory{}}
+	next := &remembered{Format: learnerVersion, Teachers: slices.Clip(m.Teachers), Memory: &lesson.Memory{}}
 	if m.Memory != nil {
 		next.Memory = m.Memory.Clone()
 	}

@@ -87,7 +87,7 @@ func (l *Learner) storeMemory(ctx context.Context, name string, m *remembered) (
 	if err != nil {
 		return "", fmt.Errorf("store memory: %w", err)
 	}
-	sum := sha256.Sum256(body) // lets the store detect corruption; keys from earlier versions have no digest
+	sum := sha256.Sum256(body) // lets the store detect corruption
 	key = fmt.Sprintf("%s%s/%020d-%x.json.gz", memoryPrefix, name, time.Now().UnixNano(), sum[:8])
 	return key, l.cfg.Own.Put(ctx, key, body)
 }
@@ -128,7 +128,7 @@ func readMemory(ctx context.Context, o Objects, key string) (*remembered, error)
 		return nil, fmt.Errorf("read memory: %w", err)
 	}
 	lacksSample := func(x teacher) bool { return x.Contribution != nil && x.Contribution.Sample == nil && !x.IsAnswer }
-	if m.Format != memoryFormat || slices.ContainsFunc(m.Teachers, lacksSample) {
+	if m.Format != learnerVersion || slices.ContainsFunc(m.Teachers, lacksSample) {
 		return nil, errOtherFormat
 	}
 	contribution := func(i int, _ *lesson.Memory) *lesson.Contribution { return m.Teachers[i].Contribution }

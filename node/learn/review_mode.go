@@ -22,7 +22,7 @@ func (l *Learner) ReviewMode(t doc.Type) doc.ReviewMode {
 		return doc.ReviewAll
 	case targets.Review == "":
 		return doc.ReviewUncertain
-	case !slices.Contains(types.ReviewModes(t), targets.Review): // the type was replaced, or a later release wrote the mode
+	case !slices.Contains(types.ReviewModes(t), targets.Review): // the type was replaced, or the mode is unknown
 		return doc.ReviewAll
 	}
 	return targets.Review

@@ -242,7 +242,7 @@ func (l *Learner) deleteModel(ctx context.Context, typeName, hex string) error {
 
 // deleteModelFiles deletes the list of documents last, because a scrub needs the list for as long as the model exists.
 func (l *Learner) deleteModelFiles(ctx context.Context, typeName, hex string) error {
-	for _, key := range []string{modelKey(typeName, hex), earlierKey(typeName, hex), documentsKey(typeName, hex)} {
+	for _, key := range []string{modelKey(typeName, hex), documentsKey(typeName, hex)} {
 		if err := l.cfg.Objects.Delete(ctx, key); err != nil {
 			return err
 		}

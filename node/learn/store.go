@@ -37,7 +37,7 @@ type entry struct {
 	doc.ModelInfo
 	Set  string   `json:"set"`            // digest of the lessons it was made from
 	Gone []string `json:"gone,omitempty"` // documents it was trained on that are erased
-	// Scrubbed reports that the model has no text of the documents in Gone. Releases up to 0.13.0 only listed them.
+	// Scrubbed reports that the model has no text of the documents in Gone.
 	Scrubbed bool `json:"scrubbed,omitempty"`
 }
 
@@ -59,11 +59,12 @@ func bare(digest string) string {
 }
 
 // A model is named by what it says, which need not be the digest of its bytes:
-// hence the extension, for a bare digest would promise that. Earlier versions stored
-// models under one.
-func modelKey(typeName, hex string) string     { return earlierKey(typeName, hex) + ".model" }
-func earlierKey(typeName, hex string) string   { return modelsPrefix + typeName + "/" + hex }
-func documentsKey(typeName, hex string) string { return earlierKey(typeName, hex) + documentsSuffix }
+// hence the extension, for a bare digest would promise that.
+func modelKey(typeName, hex string) string { return modelsPrefix + typeName + "/" + hex + ".model" }
+
+func documentsKey(typeName, hex string) string {
+	return modelsPrefix + typeName + "/" + hex + documentsSuffix
+}
 
 // entries gives the models of a type that were made here, newest first.
 func (l *Learner) entries(typeName string) []entry {
@@ -127,9 +128,6 @@ func (l *Learner) keep(ctx context.Context, m *lesson.Model, e entry, documents 
 // or another model, NotFound when there is none.
 func (l *Learner) fetch(ctx context.Context, typeName, hex string) (*lesson.Model, error) {
 	body, err := l.cfg.Objects.Get(ctx, modelKey(typeName, hex))
-	if doc.CodeOf(err) == doc.NotFound {
-		body, err = l.cfg.Objects.Get(ctx, earlierKey(typeName, hex))
-	}
 	if doc.DetailOf(err) == doc.DetailDamaged { // seen by the store, and nobody has a good copy
 		return nil, doc.Errorf(doc.Invalid, "the file of model %s is truncated or damaged: it cannot be used", short(hex))
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 // The words of every teacher are kept in the cluster's store, and so in backups. A node that has neither memory nor a
-// cache relearns from them without OCR. Unlike memory, they stay valid when a release changes what is learned.
+// cache relearns from them without OCR. Unlike memory, they stay valid when learnerVersion changes.
 
 const wordsPrefix = "page-text/"
 

@@ -15,7 +15,6 @@ import (
 
 	"github.com/recto-edge/recto/embedded/onnx"
 	"github.com/recto-edge/recto/embedded/pdfium"
-	"github.com/recto-edge/recto/embedded/wasmcode"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/extract/read/decode"
@@ -121,9 +120,6 @@ func Open(c Config) (*Reader, error) {
 		return nil, err
 	}
 	c.Logger.Debug("opened the OCR engine", "avx2_kernel", c.AVX2KernelState())
-	// These engines start only when a document needs them, but code from 0.11.0's modified compiler must go at once.
-	wasmcode.RemoveUnversioned(filepath.Join(c.EngineDir, "pdfium"))
-	wasmcode.RemoveUnversioned(filepath.Join(c.EngineDir, "zxing"))
 	pdf := pdfium.New(pdfium.Config{CacheDir: filepath.Join(c.EngineDir, "pdfium"), Instances: c.Parallel, CallTimeout: callTimeout(c.Limits)})
 	codes := &codeReader{dir: filepath.Join(c.EngineDir, "zxing")}
 	photos := newPhotoReader(c.EngineDir)

@@ -1,11 +1,9 @@
 package review
 
 import (
-	"cmp"
 	"fmt"
 	"regexp"
 	"sort"
-	"strconv"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -13,15 +11,12 @@ import (
 var positionPattern = regexp.MustCompile(`^\d\.\d\.\d{19}\.\w+$`)
 
 // Page returns up to limit documents of the queue. cursor is empty or the Next of the previous page, and stays valid while
-// documents leave the queue. Releases before 0.14.0 issued a number of documents to skip, which is accepted too.
+// documents leave the queue.
 func (q Queue) Page(cursor string, limit int) (doc.List, error) {
-	from, err := strconv.Atoi(cmp.Or(cursor, "0"))
-	if positionPattern.MatchString(cursor) {
-		from = sort.Search(len(q.Waiting), func(i int) bool { return q.position(i) > cursor })
-	} else if err != nil || from < 0 {
+	if cursor != "" && !positionPattern.MatchString(cursor) {
 		return doc.List{}, doc.Errorf(doc.Invalid, "invalid cursor for this list: %q", cursor)
 	}
-	from = min(from, len(q.Waiting))
+	from := sort.Search(len(q.Waiting), func(i int) bool { return q.position(i) > cursor })
 	to := min(from+limit, len(q.Waiting))
 	list := doc.List{Documents: append([]doc.Summary{}, q.Waiting[from:to]...), Matched: len(q.Waiting)}
 	if to < list.Matched {

@@ -19,10 +19,7 @@ func TestQueuePage_SkipsNothingWhenListedDocumentsLeave(t *testing.T) {
 			{ID: "z", ReceivedAt: late, ReviewDeferred: true}, {ID: "y", ReceivedAt: early}, {ID: "x", ReceivedAt: late, Priority: urgent},
 		}},
 	} {
-		if list, err := q.Page("2", 1); err != nil || list.Documents[0].ID != "x" {
-			t.Errorf("the cursor of an earlier release: got %+v, %v", list, err)
-		}
-		if _, err := q.Page("bad", 1); doc.CodeOf(err) != doc.Invalid {
+		if _, err := q.Page("2", 1); doc.CodeOf(err) != doc.Invalid {
 			t.Errorf("a malformed cursor: got %v", err)
 		}
 		cursor, rest := "", q

@@ -162,7 +162,7 @@ func (a *Filler) Complete(ctx context.Context, d Document) doc.Result {
 		return d.Result
 	}
 	c.out.Fields, c.out.Asked = cloneFields(d.Result.Fields), slices.Clone(d.Result.Asked)
-	c.out.DeriveRoute(d.Type, nil, d.Result.Route) // a result of an earlier release gets its holds before any value changes
+	c.out.DeriveRoute(d.Type, nil, d.Result.Route) // the holds that follow from the values, before any value changes
 	c.acceptUsualValues()
 	if c.learnsLayouts() && c.readByLayout() {
 		return c.out

@@ -24,13 +24,10 @@ func (c *session) send(ctx context.Context, plan plan, q doc.LLMRequest) request
 	c.hasRedacted = c.hasRedacted || len(q.Sending.Redacted) > 0
 	key := cacheKey(c.document.Record.ID, p, q)
 	cached, ok := c.loadResponse(ctx, key)
-	if !ok {
-		cached, ok = c.adoptFormerResponse(ctx, plan, q, key)
-	}
 	hasFailedInBatch := cached.None != "" && !cached.Truncated // only a single request shows who is at fault
 	if ok && !hasFailedInBatch {
 		c.addUsage(p, cached.Cost) // so that reprocessing keeps the usage
-		return func() (doc.LLMResponse, error) { return cached.LLMResponse, nil }
+		return func() (doc.LLMResponse, error) { return cached, nil }
 	}
 	if refuse := c.document.Refuse; refuse != nil {
 		if err := refuse(p); err != nil {
@@ -48,7 +45,7 @@ func (c *session) send(ctx context.Context, plan plan, q doc.LLMRequest) request
 func (c *session) callModel(ctx context.Context, q Request) (doc.LLMResponse, error) {
 	response, err := c.cfg.Model.Send(ctx, q.Provider, q.LLMRequest)
 	if err == nil || response.Truncated && q.Recoverable { // the truncation decides which requests follow
-		c.storeResponse(ctx, q.Key, CacheEntry{LLMResponse: response})
+		c.storeResponse(ctx, q.Key, response)
 	}
 	c.sending.Lock()
 	defer c.sending.Unlock()
@@ -93,16 +90,7 @@ func (c *session) defers(ctx context.Context, plan plan, q Request, maySchedule 
 	return c.yielded
 }
 
-// CacheEntry is a value in the ResponseCache.
-type CacheEntry struct {
-	doc.LLMResponse
-	// Request describes the request, if it was the document's only request in a batch job.
-	Request *doc.EgressRequest `json:"request,omitempty"`
-	// IsCopy means that the response was adopted from another entry.
-	IsCopy bool `json:"copy,omitempty"`
-}
-
-func (c *session) loadResponse(ctx context.Context, key string) (cached CacheEntry, ok bool) {
+func (c *session) loadResponse(ctx context.Context, key string) (cached doc.LLMResponse, ok bool) {
 	if c.document.Fresh {
 		return cached, false
 	}
@@ -111,7 +99,7 @@ func (c *session) loadResponse(ctx context.Context, key string) (cached CacheEnt
 	return cached, ok
 }
 
-func (c *session) storeResponse(ctx context.Context, key string, response CacheEntry) {
+func (c *session) storeResponse(ctx context.Context, key string, response doc.LLMResponse) {
 	if c.document.Fresh {
 		return
 	}

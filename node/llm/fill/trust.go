@@ -15,8 +15,8 @@ import (
 
 // A model has one right, to confirm values, which doc.Provider.Confirms grants. Reviews measure how it uses that right.
 
-// formerValidationRevision is the prompt revision of the requests for single fields in releases up to 0.10.0.
-const formerValidationRevision = 12
+// singleFieldRevision is the prompt revision of the requests for single fields, whose reviews can validate a model.
+const singleFieldRevision = 12
 
 // firstReadingRevision is the first prompt revision for which the reviews of confirmed values still count.
 const firstReadingRevision = 13
@@ -54,7 +54,7 @@ type Confirmations struct {
 	Target float64 // share of accepted values that must be right
 	// Missed reports that too many values were wrong for a model that meets the target.
 	Missed bool
-	// Inherited reports that the model confirms values of the type because a release up to 0.10.0 validated it.
+	// Inherited reports that the model confirms values of the type because its reviews under singleFieldRevision validate it.
 	Inherited bool
 }
 
@@ -79,10 +79,10 @@ func MeasureConfirmations(reviews Reviews, p doc.Provider, typeName string) Conf
 	return out
 }
 
-// inheritedBound returns the score from which the reviews of a release up to 0.10.0 let the model of p confirm a field.
+// inheritedBound returns the score from which the reviews under singleFieldRevision let the model of p confirm a field.
 // A field without an accuracy target of its own shares the reviews of all fields.
 func inheritedBound(reviews Reviews, p doc.Provider, typeName, field string) trust.Promise {
-	samples, targets := reviews.ReviewSamples(typeName, p.Model+revisionSuffix(formerValidationRevision))
+	samples, targets := reviews.ReviewSamples(typeName, p.Model+revisionSuffix(singleFieldRevision))
 	if _, hasOwnTarget := targets.Fields[field]; hasOwnTarget {
 		samples = samplesOf(samples, field)
 	}

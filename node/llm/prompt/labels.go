@@ -57,7 +57,7 @@ func spacedWords(text string) string {
 }
 
 // describeLabels returns the details that name the user's labels of field s, which stands at p. A field whose labels add
-// nothing to its name and title gets none, so that its request is found in the cache of an earlier release.
+// nothing to its name and title gets none.
 func describeLabels(s doc.FieldSpec, p path, maySend func(label string) bool) (details []string) {
 	var wanted, unwanted []string
 	for _, label := range withoutBuiltInLabels(s) {

@@ -100,14 +100,6 @@ func parseAnswer(text string, fields []doc.FieldSpec, readsWord bool) (Answer, b
 	return out, len(out.Values)+len(out.Tables) > 0 || ok && out.Kind != ""
 }
 
-// IsFormerAnswer reports whether text is a response to a request for fields in the format of an earlier prompt
-// revision: 14 had no passages, and 15 no statement on payment.
-func IsFormerAnswer(text string, fields []doc.FieldSpec) bool {
-	top, _ := Members(compact([]byte(text)))
-	lacksPayment := AsksForPayment(fields) && Lookup(top, "payment") == nil
-	return Lookup(top, "fields") != nil && (Lookup(top, "passages") == nil || lacksPayment)
-}
-
 var referenceSeparators = strings.NewReplacer("/", ".", "[", ".", "]", "")
 
 // parsePassages returns the first passage for each value, by the value's path. raw is a list of fields with texts, or

@@ -139,8 +139,3 @@ func Clean(line string) string {
 		return r
 	}, line)
 }
-
-var exactPlaceholderPattern = regexp.MustCompile(`\[[A-Z]+_\d+\]`)
-
-// HasPlaceholder reports whether text contains a placeholder such as [IBAN_1].
-func HasPlaceholder(text string) bool { return exactPlaceholderPattern.MatchString(text) }

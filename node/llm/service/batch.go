@@ -282,16 +282,8 @@ func (s *Service) collectBatch(ctx context.Context, tag string, b batchJob, p do
 	if err != nil {
 		return err
 	}
-	requestCounts := map[doc.ID]int{}
-	for _, l := range b.Lines {
-		requestCounts[l.Sending.Document]++
-	}
 	for i, a := range responses {
-		entry := fill.CacheEntry{LLMResponse: a}
-		if sent := b.Lines[i].Sending; requestCounts[sent.Document] == 1 {
-			entry.Request = &sent // an earlier release may have submitted the batch, with other cache keys
-		}
-		raw, err := json.Marshal(entry)
+		raw, err := json.Marshal(a)
 		if err == nil {
 			err = s.cfg.Answers.Put(ctx, b.Lines[i].Key, raw)
 		}

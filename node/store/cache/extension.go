@@ -13,7 +13,7 @@ import (
 
 // Extension stores buckets of its own in the cache file.
 type Extension interface {
-	// Load creates or upgrades the buckets and reads what is kept in memory. It is called whenever the file is
+	// Load creates or rebuilds the buckets and reads what is kept in memory. It is called whenever the file is
 	// opened or recreated. An error marks the file as damaged.
 	Load(b *bbolt.DB) error
 	// IsErased reports whether a document has been erased. Values of such a document are not cached.
@@ -22,6 +22,9 @@ type Extension interface {
 
 // MetaBucket names the bucket of counters and markers, which an Extension may use too.
 const MetaBucket = "meta"
+
+// MetaKeys returns the keys of MetaBucket that an Extension must leave alone.
+func MetaKeys() [][]byte { return [][]byte{keyFormat, keyBytes, keyCount} }
 
 // View runs fn in a read-only transaction. If the error wraps ErrDamaged, the file is marked as damaged.
 func (d *DB) View(fn func(*bbolt.Tx) error) error {

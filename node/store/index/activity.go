@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/binary"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"time"
 
@@ -18,14 +17,6 @@ import (
 const ActivityDays = 7
 
 const secondsPerDay = 24 * 60 * 60
-
-// keyActivity holds the log position up to which the counters of activity and types are valid. Earlier releases do not
-// update them.
-var keyActivity = []byte("activity_4")
-
-// formerActivityKeys are the keyActivity of releases 0.12.0 to 0.14.0, which count differently. Each exists only if its
-// release has used the file since this one.
-var formerActivityKeys = [][]byte{[]byte("activity"), []byte("activity_2"), []byte("activity_3")}
 
 // Activity holds the processing totals of a set of documents, each in its newest revision. It omits erased documents,
 // those that await a model, and emails, archives and batches whose parts are documents of their own.
@@ -152,34 +143,6 @@ func eachRecentRow(tx *bbolt.Tx, now time.Time, visit func(key, encodedRow []byt
 		}
 	}
 	return nil
-}
-
-// prepareActivity counts the recent days and the types again if an earlier release has changed the rows.
-func (d *DB) prepareActivity(tx *bbolt.Tx) error {
-	meta, c := tx.Bucket(bucketMeta), newCounts(tx.Bucket(bucketCounts))
-	valid := getUint(meta, keyActivity) == getUint(meta, keyApplied)
-	for _, key := range formerActivityKeys {
-		valid = valid && meta.Get(key) == nil
-		if err := meta.Delete(key); err != nil {
-			return err
-		}
-	}
-	if valid {
-		return nil
-	}
-	for _, prefix := range [][]byte{{countActivity}, {countType}} {
-		cursor := c.bucket.Cursor()
-		for k, _ := cursor.Seek(prefix); bytes.HasPrefix(k, prefix); k, _ = cursor.Next() {
-			c.delta[string(k)] = -int64(getUint(c.bucket, k))
-		}
-	}
-	if err := tx.Bucket(bucketRows).ForEach(func(_, v []byte) error { return c.addType(v, +1) }); err != nil {
-		return err
-	}
-	if err := eachRecentRow(tx, time.Now(), func(k, v []byte) error { return c.addActivity(k, v, +1) }); err != nil {
-		return err
-	}
-	return errors.Join(c.flush(), d.markRowsAwaitingModel(tx), putUint(meta, keyActivity, getUint(meta, keyApplied)))
 }
 
 // Activity returns the totals of the documents that were received on each day since ActivityStart, oldest first. For an

@@ -104,10 +104,10 @@ func TestActivity(t *testing.T) {
 	}
 
 	for what, outdate := range map[string]func(meta *bbolt.Bucket) error{
-		"after an upgrade":           func(meta *bbolt.Bucket) error { return meta.Delete(keyActivity) },
-		"after a rollback to 0.12.0": func(meta *bbolt.Bucket) error { return putUint(meta, formerActivityKeys[0], revision) },
-		"after a rollback to 0.13.0": func(meta *bbolt.Bucket) error { return putUint(meta, formerActivityKeys[1], revision) },
-		"after a rollback to 0.14.0": func(meta *bbolt.Bucket) error { return putUint(meta, formerActivityKeys[2], revision) },
+		"after an upgrade":           func(meta *bbolt.Bucket) error { return meta.Delete(keyVersion) },
+		"after a rollback to 0.12.0": func(meta *bbolt.Bucket) error { return putUint(meta, []byte("activity"), revision) },
+		"after a rollback to 0.13.0": func(meta *bbolt.Bucket) error { return putUint(meta, []byte("activity_2"), revision) },
+		"after a rollback to 0.14.0": func(meta *bbolt.Bucket) error { return putUint(meta, []byte("activity_3"), revision) },
 	} {
 		err = d.Update(func(tx *bbolt.Tx) error {
 			putUint(tx.Bucket(bucketCounts), activityKey(now.Unix()/secondsPerDay, 0), 99)

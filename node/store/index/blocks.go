@@ -3,11 +3,9 @@ package index
 import (
 	"bytes"
 	"encoding/binary"
-	"errors"
 	"slices"
 
 	"go.etcd.io/bbolt"
-	bolterrors "go.etcd.io/bbolt/errors"
 )
 
 // Searches match substrings, so a word index cannot answer them. Instead, consecutive rows form blocks, and each
@@ -15,18 +13,15 @@ import (
 // of five digits are added too. A search scans only the blocks whose filter has all the bits of the query. After a
 // document changes, a filter may give false positives but never false negatives.
 //
-//	key of the block's first row, {0} for the first block → number of rows (4 bytes), bits
-//
-// As for the state index, the log position up to which the filters are valid is stored.
+//	lower bound of the block's row keys, {0} for the first block → number of rows (4 bytes), bits
 var (
 	bucketBlocks = []byte("blocks")
-	keyBlocks    = []byte("blocks")
 	firstBlock   = []byte{0}
 )
 
 const (
 	blockRows = 128    // maximum; a larger block is split in two
-	blockBits = 64_000 // changing this rebuilds existing filters
+	blockBits = 64_000 // a change needs a new version
 	rowsSize  = 4
 	blockSize = rowsSize + blockBits/8
 )
@@ -236,45 +231,6 @@ func (t *indexTx) splitBlock(start []byte) error {
 		}
 	}
 	return nil
-}
-
-// prepareBlocks rebuilds the search Bloom filters if they are missing or out of date. There is one filter for each
-// block of consecutive index rows.
-func prepareBlocks(tx *bbolt.Tx) error {
-	meta := tx.Bucket(bucketMeta)
-	if have := tx.Bucket(bucketBlocks); have != nil && getUint(meta, keyBlocks) == getUint(meta, keyApplied) {
-		if k, block := have.Cursor().First(); k == nil || len(block) == blockSize {
-			return nil
-		}
-	}
-	if err := tx.DeleteBucket(bucketBlocks); err != nil && !errors.Is(err, bolterrors.ErrBucketNotFound) {
-		return err
-	}
-	blocks, err := tx.CreateBucket(bucketBlocks)
-	if err != nil {
-		return err
-	}
-	start, block, n := firstBlock, make([]byte, blockSize), uint32(0)
-	put := func() error {
-		binary.BigEndian.PutUint32(block, n)
-		return blocks.Put(start, block)
-	}
-	err = tx.Bucket(bucketRows).ForEach(func(k, v []byte) error {
-		r, err := decodeRow(v)
-		if err != nil {
-			return err
-		}
-		if n == blockRows/2 {
-			if err := put(); err != nil {
-				return err
-			}
-			start, block, n = bytes.Clone(k), make([]byte, blockSize), 0
-		}
-		rowBloomBits(r).setIn(block)
-		n++
-		return nil
-	})
-	return errors.Join(err, put(), putUint(meta, keyBlocks, getUint(meta, keyApplied)))
 }
 
 // newestMatchingBlocks returns an iterator, newest first, over the index rows that may match query. It skips the

@@ -1,6 +1,7 @@
 package index
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"path/filepath"
@@ -84,7 +85,7 @@ func TestSearch_AfterChangesAndUpgrades(t *testing.T) {
 		}
 	}
 	find("after a change")
-	err := d.Update(func(tx *bbolt.Tx) error { return tx.DeleteBucket(bucketBlocks) }) // as an earlier version left it
+	err := d.Update(func(tx *bbolt.Tx) error { return errors.Join(tx.DeleteBucket(bucketBlocks), markForeign(tx)) }) // as an earlier version left it
 	if err != nil {
 		t.Fatal(err)
 	}

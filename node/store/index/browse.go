@@ -235,7 +235,7 @@ func (b *browser) matches(key []byte, r row) (bool, error) {
 			return false, nil
 		}
 	}
-	return b.filter.matchesDetails(b.tx, b.db, r)
+	return b.filter.matchesDetails(r)
 }
 
 // isFoundInParts reports whether the search finds the page text of a part of the container with the given row key. The
@@ -263,9 +263,6 @@ func isInBacklog(r row, s listing.Status) bool {
 // readEntry decodes a row for display, with the passage that matches the search.
 func (b *browser) readEntry(m keyedRow) (listing.Entry, error) {
 	e, err := decodeEntry(m.row)
-	if err == nil {
-		err = reloadReasons(b.tx, b.db, &e.Summary)
-	}
 	if name, masked := b.filter.maskedName(b.tx, b.db, m.key, m.row); masked {
 		e.Name = name
 	}

@@ -144,8 +144,8 @@ func downgradeRows(tx *bbolt.Tx, records []doc.Record) error {
 			return err
 		}
 	}
-	_, err := tx.CreateBucket(bucketFormerSortKeys)
-	return errors.Join(err, tx.DeleteBucket(bucketSortKeys), tx.Bucket(bucketCounts).Delete(keyContainers))
+	_, err := tx.CreateBucket([]byte("places"))
+	return errors.Join(err, tx.DeleteBucket(bucketSortKeys), tx.Bucket(bucketCounts).Delete(keyContainers), markForeign(tx))
 }
 
 func TestBrowseAfterUpgrade(t *testing.T) {

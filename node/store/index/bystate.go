@@ -2,11 +2,9 @@ package index
 
 import (
 	"bytes"
-	"errors"
 	"slices"
 
 	"go.etcd.io/bbolt"
-	bolterrors "go.etcd.io/bbolt/errors"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -15,39 +13,7 @@ import (
 // all finished documents:
 //
 //	state (1 byte: index in doc.States), row key → nothing
-//
-// A version without this index may have changed the rows. The log position up to which the index is valid is
-// therefore stored, and the index is rebuilt if it differs from that of the rows.
-var (
-	bucketByState = []byte("bystate")
-	keyByState    = []byte("bystate")
-)
-
-// prepareByState rebuilds the index of documents by state if it is missing or out of date.
-func prepareByState(tx *bbolt.Tx) error {
-	meta := tx.Bucket(bucketMeta)
-	if tx.Bucket(bucketByState) != nil && getUint(meta, keyByState) == getUint(meta, keyApplied) {
-		return nil
-	}
-	if err := tx.DeleteBucket(bucketByState); err != nil && !errors.Is(err, bolterrors.ErrBucketNotFound) {
-		return err
-	}
-	keys, err := tx.CreateBucket(bucketByState)
-	if err != nil {
-		return err
-	}
-	err = tx.Bucket(bucketRows).ForEach(func(k, v []byte) error {
-		r, err := decodeRow(v)
-		if err != nil {
-			return err
-		}
-		return keys.Put(append([]byte{r.state}, k...), nil)
-	})
-	if err != nil {
-		return err
-	}
-	return putUint(meta, keyByState, getUint(meta, keyApplied))
-}
+var bucketByState = []byte("bystate")
 
 // stateKey returns the key of document r in the index of documents by state. The key is one byte for the
 // document's state, followed by rowKey, the document's key in the main index.

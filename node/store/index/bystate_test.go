@@ -1,6 +1,7 @@
 package index
 
 import (
+	"errors"
 	"path/filepath"
 	"testing"
 
@@ -84,7 +85,7 @@ func TestByState_IsMadeForFilesOfEarlierVersions(t *testing.T) {
 			if err := putUint(meta, keyApplied, applied); err != nil {
 				return err
 			}
-			return change(tx)
+			return errors.Join(change(tx), markForeign(tx))
 		})
 		if err != nil {
 			t.Fatal(err)

@@ -58,8 +58,7 @@ func TestList_SortCursors(t *testing.T) {
 	for _, since := range []time.Time{{}, noon.Add(-time.Hour)} {
 		q := doc.Query{Order: doc.ByAmount, Since: since, Limit: 1}
 		all := inOrder(t, x, q)
-		q.Cursor = "3" // from an earlier release
-		for _, want := range all[3:5] {
+		for _, want := range all[:2] {
 			list, err := x.List(q)
 			if err != nil || len(list.Documents) != 1 || list.Documents[0].ID != want {
 				t.Fatalf("cursor %q: got %+v, %v; want %s", q.Cursor, list, err, want)

@@ -20,8 +20,8 @@ import (
 //
 // with a uvarint length before the type and each name and digest.
 //
-// They need no log position of their own. Earlier releases ignore them, and replace the whole entry whenever they
-// change or erase the document. A digest is therefore either current or missing, and a missing one is derived again.
+// The whole entry is replaced whenever the document changes or is erased. A digest is therefore either current or
+// missing, and a missing one is derived again. A rebuild keeps the digests, because one may hold a previous revision.
 
 // Digester derives one kind of digest.
 type Digester struct {

@@ -85,7 +85,7 @@ func TestAlike(t *testing.T) {
 		t.Fatal(err)
 	}
 	db = open()
-	if err := db.Update(func(tx *bbolt.Tx) error { return tx.DeleteBucket(bucketDuplicates) }); err != nil {
+	if err := db.Update(func(tx *bbolt.Tx) error { return errors.Join(tx.DeleteBucket(bucketDuplicates), markForeign(tx)) }); err != nil {
 		t.Fatal(err)
 	}
 	if err := db.Close(); err != nil {
@@ -104,7 +104,7 @@ func TestAlike(t *testing.T) {
 	err := db.Update(func(tx *bbolt.Tx) error {
 		r := bill(1, "RE-001", "2026-03-11", "5.00")
 		unpadded := recordDuplicateKeys(r)[1]
-		return errors.Join(tx.Bucket(bucketDuplicates).Delete(unpadded), putUint(tx.Bucket(bucketMeta), legacyDuplicateKeys[0], 4))
+		return errors.Join(tx.Bucket(bucketDuplicates).Delete(unpadded), putUint(tx.Bucket(bucketMeta), []byte("history"), 4))
 	})
 	check("with the keys of an earlier release", "RE-1", "", "", id())
 	if err := errors.Join(err, db.Close()); err != nil {
@@ -184,7 +184,7 @@ func TestAlikeOfTheFirstVersions(t *testing.T) {
 				return err
 			}
 		}
-		return tx.DeleteBucket(bucketDuplicates)
+		return errors.Join(tx.DeleteBucket(bucketDuplicates), markForeign(tx))
 	}); err != nil {
 		t.Fatal(err)
 	}

@@ -2,12 +2,10 @@ package index
 
 import (
 	"bytes"
-	"slices"
 
 	"go.etcd.io/bbolt"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // withFullTextMatches adds the results of the full-text search to a search of extracted field values. valueMatches
@@ -44,10 +42,7 @@ func (f filter) withFullTextMatches(tx *bbolt.Tx, valueMatches rowIterator) rowI
 // key is the row's key. The document's name is replaced if it would reveal a file that the caller may not see. If
 // the search matched the page text rather than the field values, the entry includes an excerpt of that text.
 func (f filter) listSummary(tx *bbolt.Tx, db *DB, key []byte, r row) (doc.Summary, error) {
-	s, err := decodeSummary(tx, db, r)
-	if err == nil {
-		err = reloadReasons(tx, db, &s)
-	}
+	s, err := decodeSummary(r)
 	if err == nil && bytes.Contains(r.summary, metadataMark) {
 		var rec doc.Record
 		rec, _, err = getRecord(tx.Bucket(bucketDocs), db, s.ID)
@@ -60,15 +55,4 @@ func (f filter) listSummary(tx *bbolt.Tx, db *DB, key []byte, r row) (doc.Summar
 		s.Found = f.pages.Excerpt(key)
 	}
 	return s, err
-}
-
-// reloadReasons takes the review reasons of s from its record if the row, which an earlier release may have written,
-// could quote another document.
-func reloadReasons(tx *bbolt.Tx, db *DB, s *doc.Summary) error {
-	if !slices.ContainsFunc(s.ReviewReasons, accessscope.MayQuoteOthers) {
-		return nil
-	}
-	rec, _, err := getRecord(tx.Bucket(bucketDocs), db, s.ID)
-	s.ReviewReasons = rec.ReviewReasons
-	return err
 }

@@ -2,13 +2,11 @@ package index
 
 import (
 	"encoding/binary"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
 	"go.etcd.io/bbolt"
-	bolterrors "go.etcd.io/bbolt/errors"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -17,12 +15,11 @@ import (
 // with an external copy without reading their records:
 //
 //	ID → state (1 byte: index in doc.States), revision (uvarint), details (see digests.go)
-//
-// As for the state index, the log position up to which it is valid is stored.
-var (
-	bucketHeads = []byte("heads")
-	keyHeads    = []byte("heads")
-)
+var bucketHeads = []byte("heads")
+
+// keyHeads is the log position of bucketHeads. Another version that opens the file keeps the digests only if the
+// position is current.
+var keyHeads = []byte("heads")
 
 // encodeHead encodes the state and revision number of document r for the heads index.
 func encodeHead(r doc.Record) []byte {
@@ -49,32 +46,6 @@ func (x *Index) Head(id doc.ID) (r doc.Record, found bool) {
 		return err
 	})
 	return r, found && err == nil
-}
-
-// prepareHeads rebuilds the heads index, which lists the state and revision of every document, if it is missing or
-// out of date.
-func prepareHeads(tx *bbolt.Tx, d *DB) error {
-	meta := tx.Bucket(bucketMeta)
-	if tx.Bucket(bucketHeads) != nil && getUint(meta, keyHeads) == getUint(meta, keyApplied) {
-		return nil
-	}
-	if err := tx.DeleteBucket(bucketHeads); err != nil && !errors.Is(err, bolterrors.ErrBucketNotFound) {
-		return err
-	}
-	heads, err := tx.CreateBucket(bucketHeads)
-	if err != nil {
-		return err
-	}
-	heads.FillPercent = 1 // keys are inserted in order
-	docs := tx.Bucket(bucketDocs)
-	err = docs.ForEach(func(k, _ []byte) error {
-		r, _, err := getRecord(docs, d, doc.ID(k))
-		if err != nil {
-			return err
-		}
-		return heads.Put(k, d.encodeEntry(r, nil))
-	})
-	return errors.Join(err, putUint(meta, keyHeads, getUint(meta, keyApplied)))
 }
 
 // Heads returns the current revision number and state of up to limit documents, in ID order. Only documents whose

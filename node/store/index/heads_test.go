@@ -1,6 +1,7 @@
 package index
 
 import (
+	"errors"
 	"path/filepath"
 	"slices"
 	"testing"
@@ -59,7 +60,7 @@ func TestHeads(t *testing.T) {
 	}
 	manyDone(t, d.Index(), 50)
 	sameHeads(t, d.Index(), 50)
-	err = d.Update(func(tx *bbolt.Tx) error { return tx.DeleteBucket(bucketHeads) }) // as an earlier version left it
+	err = d.Update(func(tx *bbolt.Tx) error { return errors.Join(tx.DeleteBucket(bucketHeads), markForeign(tx)) }) // as an earlier version left it
 	if err == nil {
 		err = d.Close()
 	}

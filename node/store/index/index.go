@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"sync/atomic"
 
@@ -39,36 +40,25 @@ var (
 	bucketMeta   = []byte(cache.MetaBucket)
 	bucketDocs   = []byte("docs")   // ID → row key, compressed record (JSON)
 	bucketRows   = []byte("rows")   // row key → row
-	bucketKids   = []byte("kids")   // see referrers.go
 	bucketCounts = []byte("counts") // see counts.go
 
 	keyApplied = []byte("applied")
 	keySwept   = []byte("swept")
 
-	indexBuckets = [][]byte{bucketDocs, bucketRows, bucketKids, bucketCounts}
+	// indexBuckets hold what derives from the document log.
+	indexBuckets = slices.Concat([][]byte{bucketDocs, bucketRows, bucketHeads}, lookupBuckets, stagedBuckets)
 )
 
 func newIndex(d *DB) *Index { return &Index{db: d, changed: make(chan struct{})} }
 
-// prepare makes what a new file lacks.
-func (d *DB) prepare(tx *bbolt.Tx) error {
-	meta := tx.Bucket(bucketMeta)
-	for _, name := range indexBuckets {
+// createBuckets creates the buckets that the file lacks.
+func createBuckets(tx *bbolt.Tx) error {
+	for _, name := range append([][]byte{bucketUsage}, indexBuckets...) {
 		if _, err := tx.CreateBucketIfNotExists(name); err != nil {
 			return err
 		}
 	}
-	if _, err := tx.CreateBucketIfNotExists(bucketUsage); err != nil {
-		return err
-	}
-	if getUint(meta, keyApplied) == 0 { // else preparePlaces does it
-		for _, name := range [][]byte{bucketSortKeys, bucketDuplicates} {
-			if _, err := tx.CreateBucketIfNotExists(name); err != nil {
-				return err
-			}
-		}
-	}
-	return errors.Join(prepareByState(tx), prepareBlocks(tx), prepareHeads(tx, d))
+	return nil
 }
 
 func (x *Index) load(tx *bbolt.Tx) error {
@@ -103,8 +93,7 @@ func (x *Index) ApplyAll(changes []Change) error {
 			}
 			last = c.Seq
 		}
-		return errors.Join(t.counts.flush(), putUint(meta, keyApplied, last), putUint(meta, keyByState, last), putUint(meta, keyBlocks, last), putUint(meta, keyHeads, last), putUint(meta, keySortKeys, last), putUint(meta, keyDuplicates, last),
-			putUint(meta, keyActivity, last), putUint(meta, keyReferrers, last), putUint(meta, keyRoles, last))
+		return errors.Join(t.counts.flush(), putUint(meta, keyApplied, last), putUint(meta, keyHeads, last))
 	})
 	if err != nil {
 		return fmt.Errorf("index: %w", err)
@@ -191,8 +180,7 @@ func (x *Index) Reset() error {
 			}
 		}
 		meta := tx.Bucket(bucketMeta)
-		return errors.Join(tx.DeleteBucket(bucketByState), tx.DeleteBucket(bucketBlocks), tx.DeleteBucket(bucketHeads), tx.DeleteBucket(bucketSortKeys), tx.DeleteBucket(bucketDuplicates),
-			meta.Delete(keyApplied), meta.Delete(keyActivity), meta.Delete(keyReferrers), meta.Delete(keyRoles), meta.Delete(keySwept), x.db.prepare(tx))
+		return errors.Join(meta.Delete(keyApplied), meta.Delete(keyHeads), meta.Delete(keySwept), createBuckets(tx))
 	})
 	if errors.Is(err, ErrDamaged) {
 		err = x.db.Recreate()
@@ -270,6 +258,13 @@ func (t *indexTx) apply(r doc.Record) error {
 		t.docs.Tx().OnCommit(requestWipe)
 	}
 	return errors.Join(err, t.updateReferrers(old, r))
+}
+
+// dropValues deletes the cached OCR output, extraction results and page images of the erased document r. It runs
+// in the transaction that stores the document's tombstone. It therefore happens on every node, and no crash can
+// come between the two.
+func (t *indexTx) dropValues(r doc.Record) error {
+	return t.db.DropValues(t.docs.Tx(), r.SHA256)
 }
 
 // getRecord reads a document's record. Its value starts with the time part of its

@@ -114,7 +114,7 @@ func (s *scan) run(tx *bbolt.Tx) error {
 		} else if !ok {
 			continue
 		}
-		if ok, err := s.filter.matchesDetails(tx, s.db, r); !ok || err != nil {
+		if ok, err := s.filter.matchesDetails(r); !ok || err != nil {
 			if err != nil {
 				return err
 			}

@@ -3,11 +3,11 @@
 //
 // The index is derived from the document log. It shares a bbolt file with the cached values of package cache, so
 // that one transaction stores an erasure and deletes the document's cached values. If the file is damaged, the
-// index starts empty and the caller replays the log.
+// index starts empty and the caller replays the log. If another version has used the file, Open rebuilds the index
+// from the records in the file.
 package index
 
 import (
-	"errors"
 	"sync/atomic"
 
 	"go.etcd.io/bbolt"
@@ -55,16 +55,7 @@ func (d *DB) RecordsDecoded() uint64 { return d.decoded.Load() }
 type extension struct{ db *DB }
 
 func (e extension) Load(b *bbolt.DB) error {
-	if err := b.Update(e.db.prepare); err != nil {
-		return err
-	}
-	if err := errors.Join(prepareSortIndexes(b, e.db), prepareDuplicateIndex(b, e.db), b.Update(e.db.dropErasedValues), b.Update(e.db.prepareReferrers)); err != nil {
-		return err
-	}
-	if err := prepareRoles(b, e.db); err != nil {
-		return err
-	}
-	if err := b.Update(e.db.prepareActivity); err != nil { // after prepareSortIndexes, which may rewrite rows
+	if err := e.db.rebuildIfOutdated(b); err != nil {
 		return err
 	}
 	return b.View(e.db.index.load)

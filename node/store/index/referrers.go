@@ -8,16 +8,12 @@ import (
 	"go.etcd.io/bbolt"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // bucketKids has a key for each document that a record names as its parent, as a child or as a source of pages:
 //
 //	ID of the named document, ID of the record → nothing
-//
-// 0.14.0 and earlier releases write only the keys of parents. keyReferrers is the log position up to which the bucket
-// has all keys.
-var keyReferrers = []byte("referrers")
+var bucketKids = []byte("kids")
 
 // referrerKeys returns the keys of r in bucketKids, sorted.
 func referrerKeys(r doc.Record) (keys []string) {
@@ -64,33 +60,4 @@ func (x *Index) Referrers(id doc.ID) (ids []doc.ID, err error) {
 		return nil, fmt.Errorf("list referrers: %w", err)
 	}
 	return ids, nil
-}
-
-// prepareReferrers adds the keys that an earlier release did not write. It decodes only containers and parts.
-func (d *DB) prepareReferrers(tx *bbolt.Tx) error {
-	meta := tx.Bucket(bucketMeta)
-	applied := getUint(meta, keyApplied)
-	if getUint(meta, keyReferrers) == applied {
-		return nil
-	}
-	var keys []string
-	err := tx.Bucket(bucketRows).ForEach(func(key, encoded []byte) error {
-		line, err := decodeRow(encoded)
-		if err != nil || string(line.channel) != accessscope.BatchChannel && !bytes.Contains(line.summary, []byte(`"parts":`)) {
-			return err
-		}
-		r, _, err := getRecord(tx.Bucket(bucketDocs), d, doc.ID(key[8:]))
-		keys = append(keys, referrerKeys(r)...)
-		return err
-	})
-	if err != nil {
-		return err
-	}
-	slices.Sort(keys) // bbolt inserts unsorted keys in quadratic time
-	for _, k := range keys {
-		if err := tx.Bucket(bucketKids).Put([]byte(k), nil); err != nil {
-			return err
-		}
-	}
-	return putUint(meta, keyReferrers, applied)
 }

@@ -31,9 +31,9 @@ func TestReferrers(t *testing.T) {
 
 	err := db.Update(func(tx *bbolt.Tx) error { // as 0.14.0 leaves the file
 		kids := tx.Bucket(bucketKids)
-		return errors.Join(kids.Delete([]byte(file.ID+mail.ID)), kids.Delete([]byte(file.ID+joined.ID)), tx.Bucket(bucketMeta).Delete(keyReferrers))
+		return errors.Join(kids.Delete([]byte(file.ID+mail.ID)), kids.Delete([]byte(file.ID+joined.ID)), markForeign(tx))
 	})
-	if err = errors.Join(err, db.Update(db.prepareReferrers)); err != nil {
+	if err = errors.Join(err, db.Update(beginRebuild), rebuildBatches(db, 2)); err != nil {
 		t.Fatal(err)
 	}
 	check("after an upgrade", mail.ID, part.ID, joined.ID)

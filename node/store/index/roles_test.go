@@ -34,7 +34,7 @@ func removeRoles(tx *bbolt.Tx, records []doc.Record, mislisted doc.ID) (err erro
 		err = errors.Join(err, t.rows.Put(key, r.encode()))
 	}
 	counts := tx.Bucket(bucketCounts)
-	return errors.Join(err, counts.Delete(keyReplaced), putUint(counts, []byte("serased"), 2), tx.Bucket(bucketMeta).Delete(keyRoles))
+	return errors.Join(err, counts.Delete(keyReplaced), putUint(counts, []byte("serased"), 2), markForeign(tx))
 }
 
 func TestRoles_AlsoAfterAnUpgrade(t *testing.T) {

@@ -55,7 +55,7 @@ func encodeSummary(r doc.Record, use listing.ModelUse) ([]byte, error) {
 		details.Effort = details.WithModelUse(use)
 		shown.Questions = max(shown.Questions, use.LocalAnswers+use.CloudAnswers) // the request log may lag behind
 	}
-	summary, err := json.Marshal(struct { // rows without a status or a sender are of an earlier version
+	summary, err := json.Marshal(struct {
 		listing.Details
 		doc.Summary
 		Sender string `json:"sender"`

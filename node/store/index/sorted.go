@@ -14,57 +14,39 @@ import (
 	"github.com/recto-edge/recto/node/doc/listing"
 )
 
-// nonBucketChannels lists the common channels whose documents never come from a bucket.
-var nonBucketChannels = []string{"http", "folder", "cli"}
-
 // matchesDetails reports whether the document in index row r satisfies the filter's conditions on import bucket,
 // tag, supplier, date and amount. It decodes only as much of the row as necessary.
-func (f filter) matchesDetails(tx *bbolt.Tx, db *DB, r row) (bool, error) {
+func (f filter) matchesDetails(r row) (bool, error) {
 	if f.facts == (doc.ByFacts{}) && f.bucket == "" && len(f.tag) == 0 {
 		return true, nil
 	}
 	if facts, ok := decodeFacts(r.summary); ok && f.bucket == "" && len(f.tag) == 0 {
 		return f.facts.Match(facts), nil
 	}
-	s, err := decodeSummary(tx, db, r)
+	s, err := decodeSummary(r)
 	if err != nil {
 		return false, err
 	}
-	return f.matchesSummary(tx, db, s)
+	return f.matchesSummary(s), nil
 }
 
 // matchesSummary reports whether a decoded summary satisfies the filter's conditions on bucket, tag, supplier,
 // date and amount.
-func (f filter) matchesSummary(tx *bbolt.Tx, db *DB, s doc.Summary) (bool, error) {
+func (f filter) matchesSummary(s doc.Summary) bool {
 	if len(f.tag) > 0 && !slices.ContainsFunc(s.Tags, func(tag string) bool { return strings.ToLower(tag) == string(f.tag) }) {
-		return false, nil
+		return false
 	}
-	if f.bucket != "" && s.Bucket == "" && !slices.Contains(nonBucketChannels, s.Channel) { // a legacy row without the bucket
-		rec, _, err := getRecord(tx.Bucket(bucketDocs), db, s.ID)
-		if err != nil {
-			return false, err
-		}
-		s.Bucket = rec.Bucket()
-	}
-	return (f.bucket == "" || f.bucket == s.Bucket) && (f.facts == (doc.ByFacts{}) || s.Facts != nil && f.facts.Match(*s.Facts)), nil
+	return (f.bucket == "" || f.bucket == s.Bucket) && (f.facts == (doc.ByFacts{}) || s.Facts != nil && f.facts.Match(*s.Facts))
 }
 
-// decodeSummary decodes the document summary stored in an index row. If the row lacks the key values (supplier,
-// number, date, amounts), it takes them from the document's record.
-func decodeSummary(tx *bbolt.Tx, db *DB, r row) (doc.Summary, error) {
+// decodeSummary decodes the document summary stored in an index row.
+func decodeSummary(r row) (doc.Summary, error) {
 	var s doc.Summary
 	if err := json.Unmarshal(r.summary, &s); err != nil {
 		return s, fmt.Errorf("%w: %w", ErrDamaged, err)
 	}
-	if s.Role = r.role(); s.Facts != nil || s.Pages == 0 && !doc.States[r.state].Settled() { // not extracted yet
-		return s, nil
-	}
-	rec, found, err := getRecord(tx.Bucket(bucketDocs), db, s.ID)
-	if found && rec.Result != nil {
-		facts := rec.Result.Facts()
-		s.Facts = &facts
-	}
-	return s, err
+	s.Role = r.role()
+	return s, nil
 }
 
 // sortEntry holds the values by which one document is placed in a sorted list. Entries are compared by number
@@ -150,14 +132,14 @@ func (x *Index) listSorted(q doc.Query, f filter) (doc.List, error) {
 	if !slices.Contains(doc.Orders, q.Order) {
 		return out, doc.Errorf(doc.Invalid, "unknown order %q", q.Order)
 	}
-	from, err := parseSortCursor(q.Order, q.Cursor)
+	after, err := parseSortCursor(q.Order, q.Cursor)
 	if err != nil {
 		return out, err
 	}
 	err = x.db.View(func(tx *bbolt.Tx) (err error) {
 		few := (&scan{filter: f}).few(tx.Bucket(bucketCounts))
 		if f.counted() && !few {
-			out, _, err = f.pageFromSortIndex(tx, x.db, q.Order, from, limitOf(q))
+			out, _, err = f.pageFromSortIndex(tx, q.Order, after, limitOf(q))
 			return err
 		}
 		var all []sortedRow
@@ -181,24 +163,20 @@ func (x *Index) listSorted(q doc.Query, f filter) (doc.List, error) {
 			} else if !ok {
 				continue
 			}
-			s, err := decodeSummary(tx, x.db, r)
+			s, err := decodeSummary(r)
 			if err != nil {
 				return err
 			}
-			ok, err := f.matchesSummary(tx, x.db, s)
-			if err != nil {
-				return err
-			}
-			if !ok {
+			if !f.matchesSummary(s) {
 				continue
 			}
 			out.Matched++
-			if position := sortPosition(q.Order, k, s); bytes.Compare(position, from.after) > 0 {
+			if position := sortPosition(q.Order, k, s); bytes.Compare(position, after) > 0 {
 				all = append(all, sortedRow{bytes.Clone(k), bytes.Clone(position)})
 			}
 		}
 		slices.SortFunc(all, func(a, b sortedRow) int { return bytes.Compare(a.position, b.position) })
-		page := all[min(from.skip, len(all)):]
+		page := all
 		if limit := limitOf(q); len(page) > limit {
 			page, out.Next = page[:limit], formatSortCursor(q.Order, page[limit-1].position)
 		}

@@ -67,7 +67,7 @@ func TestListIsFilteredAndSortedByFacts(t *testing.T) {
 			t.Errorf("%+v: %s, want %s", c.q, s, c.want)
 		}
 	}
-	for _, q := range []doc.Query{{Order: "size"}, {Order: doc.Oldest, Cursor: "-1"}, {ByFacts: doc.ByFacts{Least: "much"}}} {
+	for _, q := range []doc.Query{{Order: "size"}, {Order: doc.Oldest, Cursor: "3"}, {ByFacts: doc.ByFacts{Least: "much"}}} {
 		if _, err := x.List(q); doc.CodeOf(err) != doc.Invalid {
 			t.Errorf("%+v: %v", q, err)
 		}

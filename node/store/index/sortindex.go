@@ -2,11 +2,8 @@ package index
 
 import (
 	"bytes"
-	"errors"
-	"slices"
 
 	"go.etcd.io/bbolt"
-	bolterrors "go.etcd.io/bbolt/errors"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
@@ -17,17 +14,12 @@ import (
 //
 //	order (1 byte), sort value, complement of the row key → nothing
 //
-// The complement puts the newest first among equal values. As for the state index, the log position up to which
-// the indexes are valid is stored.
+// The complement puts the newest first among equal values.
 var (
 	bucketSortKeys = []byte("sortkeys")
-	// keySortKeys differs from the keys of earlier releases, whose rows upgradeRows must examine.
-	keySortKeys = []byte("sortkeys-3")
-	sortIndexes = []sortIndex{
+	sortIndexes    = []sortIndex{
 		{doc.ByAmount, 'a'}, {listing.ByDue, 'd'}, {doc.ByIssued, 'i'}, {listing.ByNumber, 'n'}, {bySignedAmount, 's'}, {doc.LeastSure, 'u'}, {doc.ByVendor, 'v'},
 	}
-	// bucketFormerSortKeys is where earlier versions keep their sort indexes, which cover fewer orders.
-	bucketFormerSortKeys = []byte("places")
 )
 
 // bySignedAmount is like doc.ByAmount, but treats the total of a credit note as negative.
@@ -41,9 +33,8 @@ type sortIndex struct {
 }
 
 const (
-	rowKeySize       = 8 + 26 // time, ID
-	maxSortText      = 200    // bytes of a name that are used for sorting
-	rebuildBatchKeys = 20_000 // keys written per transaction
+	rowKeySize  = 8 + 26 // time, ID
+	maxSortText = 200    // bytes of a name that are used for sorting
 )
 
 // sortKey returns the key under which a document is entered in the index that sorts documents by order. indexID is
@@ -71,7 +62,7 @@ func (t *indexTx) sortKeysOfRow(key []byte) ([][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	s, err := decodeSummary(t.rows.Tx(), t.db, r)
+	s, err := decodeSummary(r)
 	if err != nil {
 		return nil, err
 	}
@@ -98,79 +89,6 @@ func (t *indexTx) updateSortKeys(oldKeys, newKeys [][]byte) error {
 		}
 	}
 	return nil
-}
-
-// prepareSortIndexes rebuilds the sort indexes if they are missing or out of date. It works in batches, because
-// the keys of a million documents need much memory.
-func prepareSortIndexes(b *bbolt.DB, d *DB) error {
-	var applied uint64
-	current := false
-	err := b.View(func(tx *bbolt.Tx) error {
-		applied = getUint(tx.Bucket(bucketMeta), keyApplied)
-		current = tx.Bucket(bucketSortKeys) != nil && tx.Bucket(bucketFormerSortKeys) == nil && getUint(tx.Bucket(bucketMeta), keySortKeys) == applied
-		return nil
-	})
-	if err != nil || current {
-		return err
-	}
-	if err := upgradeRows(b, d); err != nil { // an earlier version has written to the file
-		return err
-	}
-	err = b.Update(func(tx *bbolt.Tx) error {
-		for _, name := range [][]byte{bucketSortKeys, bucketFormerSortKeys} {
-			if err := tx.DeleteBucket(name); err != nil && !errors.Is(err, bolterrors.ErrBucketNotFound) {
-				return err
-			}
-		}
-		_, err := tx.CreateBucket(bucketSortKeys)
-		return err
-	})
-	if err != nil {
-		return err
-	}
-	for from := []byte{}; from != nil; {
-		var keys [][]byte
-		if keys, from, err = nextSortKeyBatch(b, d, from); err != nil {
-			return err
-		}
-		for batch := range slices.Chunk(keys, rebuildBatchKeys) {
-			err := b.Update(func(tx *bbolt.Tx) error {
-				bucket := tx.Bucket(bucketSortKeys)
-				for _, k := range batch {
-					if err := bucket.Put(k, nil); err != nil {
-						return err
-					}
-				}
-				return nil
-			})
-			if err != nil {
-				return err
-			}
-		}
-	}
-	return b.Update(func(tx *bbolt.Tx) error { return putUint(tx.Bucket(bucketMeta), keySortKeys, applied) })
-}
-
-// nextSortKeyBatch computes one batch of keys for rebuilding the indexes that sort documents by amount, supplier
-// and so on. It reads document rows from b, starting at the row key from, and returns their index keys, sorted.
-// next is the row key at which the next batch starts, or nil after the last batch.
-func nextSortKeyBatch(b *bbolt.DB, d *DB, from []byte) (keys [][]byte, next []byte, err error) {
-	err = b.View(func(tx *bbolt.Tx) error {
-		t := indexTx{db: d, rows: tx.Bucket(bucketRows)}
-		c := t.rows.Cursor()
-		k, _ := c.Seek(from)
-		for ; k != nil && len(keys) < 20*rebuildBatchKeys; k, _ = c.Next() {
-			rowKeys, err := t.sortKeysOfRow(k)
-			if err != nil {
-				return err
-			}
-			keys = append(keys, rowKeys...)
-		}
-		next = bytes.Clone(k)
-		return nil
-	})
-	slices.SortFunc(keys, bytes.Compare)
-	return keys, next, err
 }
 
 // rowsInOrder returns an iterator over the rows in the given order, which must not be the default of newest first. It
@@ -206,9 +124,9 @@ func rowsInOrder(tx *bbolt.Tx, order doc.Order, after []byte) rowIterator {
 // pageFromSortIndex reads a page of up to limit documents directly from the index for order. The filter may restrict
 // only the document state, because the total is taken from the per-state counters. examined is the number of index rows
 // that were read.
-func (f filter) pageFromSortIndex(tx *bbolt.Tx, db *DB, order doc.Order, from sortCursor, limit int) (out doc.List, examined int, err error) {
+func (f filter) pageFromSortIndex(tx *bbolt.Tx, order doc.Order, after []byte, limit int) (out doc.List, examined int, err error) {
 	out = doc.List{Documents: []doc.Summary{}, Matched: (&scan{}).count(tx.Bucket(bucketCounts), f.state)}
-	next := rowsInOrder(tx, order, from.after)
+	next := rowsInOrder(tx, order, after)
 	var last []byte
 	for k, v := next(); k != nil; k, v = next() {
 		examined++
@@ -219,14 +137,11 @@ func (f filter) pageFromSortIndex(tx *bbolt.Tx, db *DB, order doc.Order, from so
 		if !f.matches(k, r) {
 			continue
 		}
-		if from.skip--; from.skip >= 0 {
-			continue
-		}
 		if len(out.Documents) == limit {
 			out.Next = formatSortCursor(order, last)
 			break
 		}
-		s, err := decodeSummary(tx, db, r)
+		s, err := decodeSummary(r)
 		if err != nil {
 			return out, examined, err
 		}

@@ -92,7 +92,7 @@ func TestSortedListsReadWhatTheyShow(t *testing.T) {
 				}
 			}
 			err := d.View(func(tx *bbolt.Tx) error {
-				_, looked, err := newFilter(doc.Query{}).pageFromSortIndex(tx, d, order, sortCursor{}, 50)
+				_, looked, err := newFilter(doc.Query{}).pageFromSortIndex(tx, order, nil, 50)
 				if looked != 51 {
 					t.Errorf("%s: a page by %s looks at %d rows, want the 50 that it shows and the first of the next page", when, order, looked)
 				}
@@ -112,7 +112,7 @@ func TestSortedListsReadWhatTheyShow(t *testing.T) {
 			return errors.Join(places.Delete(k), putUint(meta, keyApplied, getUint(meta, keyApplied)+1))
 		},
 	} {
-		if err := d.Update(change); err != nil {
+		if err := errors.Join(d.Update(change), d.Update(markForeign)); err != nil {
 			t.Fatal(err)
 		}
 		if err := d.Close(); err != nil {

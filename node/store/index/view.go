@@ -69,7 +69,7 @@ func (f filter) inScope(tx *bbolt.Tx, db *DB, key []byte, r row) (bool, error) {
 	if byType && !bytes.Contains(r.summary, partsMark) {
 		return true, nil
 	}
-	if sender, ok := jsonStringAfter(r.summary, senderMark); ok && !byType { // rows of earlier versions have no sender
+	if sender, ok := jsonStringAfter(r.summary, senderMark); ok && !byType {
 		if !f.sight.DependsOnTime(sender) || string(r.channel) == "http" { // an upload is no part of an earlier file
 			return f.sight.At(time.Unix(0, int64(binary.BigEndian.Uint64(key)))).Allows("", sender), nil
 		}

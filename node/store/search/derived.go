@@ -10,8 +10,9 @@ import (
 	"github.com/recto-edge/recto/node/doc/lookalike"
 )
 
-// IndexVersion identifies the output of IndexText. An index that was built with another version must be rebuilt.
-const IndexVersion = 2
+// IndexVersion identifies the output of IndexText, and which documents have a text. An index that was built with another
+// version must be rebuilt.
+const IndexVersion = 3
 
 // IndexText returns the text that queries are matched against: Fold(text), followed by other spellings of its words.
 //

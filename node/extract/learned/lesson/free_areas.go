@@ -25,7 +25,7 @@ func (m *Memory) FreeAreasOf(e *induction.Example) (ids []string) {
 }
 
 // WithFreeAreas returns a view of m in which the text of the given areas may vary. Neither m nor the view may be
-// changed afterwards. It is no method, because a release freezes the methods of Memory and the types that they use.
+// changed afterwards.
 func WithFreeAreas(m *Memory, areas []FreeArea) *Memory {
 	if m == nil || len(areas) == 0 {
 		return m

@@ -37,8 +37,8 @@ type Model struct {
 	Scorers map[string]*Scorer `json:"scorers"`
 	// Wording is what the documents that trained it say of labels, for the fields of its scorers.
 	Wording Wording `json:"wording,omitempty"`
-	// Recall rescores the candidates of a known vendor. Only models of releases up to 0.9.0 have it: it was no better
-	// than fixed weights.
+	// Recall rescores the candidates of a known vendor. It is optional, and part of the model's digest. Training
+	// omits it, because fixed weights are as accurate.
 	Recall *trees.Forest `json:"recall,omitempty"`
 	// Sure judges the chosen value: is it right?
 	Sure *trees.Forest `json:"sure,omitempty"`

@@ -22,7 +22,7 @@ import (
 // a file concern only their own document.
 var dismissalsNeeded = map[doc.WarningCode]int{
 	doc.WarnMaybeNotInvoice: 1, doc.WarnInvoiceCopy: 2, doc.WarnTaxRateMismatch: 1, doc.WarnTotalAmongItems: 1,
-	doc.WarnAmountUnexplained: 1, // stored results of releases up to 0.14.0
+	doc.WarnAmountUnexplained: 1,
 }
 
 // learnDismissed returns the fingerprints of the doubts that the reviewer of s has dismissed.
@@ -121,7 +121,7 @@ func fingerprintHold(h doc.ReviewHold) hash {
 	switch h.Warning {
 	case doc.WarnTaxRateMismatch, doc.WarnAmountUnexplained:
 		words = h.Habit
-	case doc.WarnTotalAmongItems: // stored samples have this habit under the former code
+	case doc.WarnTotalAmongItems: // both codes share one fingerprint
 		words, h.Warning = h.Habit, doc.WarnAmountUnexplained
 	}
 	if words == "" || dismissalsNeeded[h.Warning] == 0 {

@@ -26,7 +26,7 @@ func (m *Match) KindDismissedBy(quote string, values []string) (templates []stri
 	main, all := digestsOf(mainLines(headings, heading.Known{Names: values})), digestsOf(headings.Lines)
 	var newest *Sample
 	for _, s := range m.set.samples { // all of them, so that later reviews in the layout do not displace the answer
-		if slices.Contains(s.Dismissed, key) && (newest == nil || newestFirst(s, newest) < 0) && s.Title != nil &&
+		if slices.Contains(s.Dismissed, key) && (newest == nil || newestFirst(s, newest) < 0) &&
 			containsAll(s.Title.Lines, main) && containsAll(all, s.Title.Main) && m.hasIssuerAndLayoutOf(s) {
 			newest = s
 		}

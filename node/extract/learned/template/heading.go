@@ -39,13 +39,13 @@ func mainLines(p *heading.Page, known heading.Known) []*heading.Line {
 }
 
 // learnTitle returns the headings of a document. The confirmed values explain the names in large type.
-func (p *Page) learnTitle(c Confirmation) *titleSample {
+func (p *Page) learnTitle(c Confirmation) titleSample {
 	var known heading.Known
 	for _, v := range c.Values {
 		known.Names = append(known.Names, v)
 	}
 	headings := heading.Read(p.text)
-	return &titleSample{Lines: digestsOf(headings.Lines), Main: digestsOf(mainLines(headings, known))}
+	return titleSample{Lines: digestsOf(headings.Lines), Main: digestsOf(mainLines(headings, known))}
 }
 
 func containsAll(set, subset []hash) bool {
@@ -61,7 +61,7 @@ func (m *Match) ConfirmedKinds(field string, p *heading.Page, known heading.Know
 	main, all := mainLines(p, known), digestsOf(p.Lines)
 	for _, s := range m.Samples {
 		code := s.Value(field)
-		if code == "" || s.Title == nil {
+		if code == "" {
 			continue
 		}
 		if containsAll(s.Title.Lines, digestsOf(main)) && containsAll(all, s.Title.Main) ||
@@ -120,7 +120,7 @@ func (p *Page) isInBlock(samples []*Sample, row *layout.Row, cell layout.Span) b
 func (m *Match) HasConfirmedHeading(p *heading.Page) (confirmed, titled bool) {
 	all := digestsOf(p.Lines)
 	return m.Certain && slices.ContainsFunc(m.Samples, func(s *Sample) bool {
-		return s.HasValues() && s.Title != nil && containsAll(all, s.Title.Main) &&
+		return s.HasValues() && containsAll(all, s.Title.Main) &&
 			(p.Title == nil || slices.Contains(s.Title.Main, hashOf(p.Title.Key())))
 	}), p.Title != nil
 }
@@ -161,7 +161,7 @@ func (m *Match) isOtherTitle(title *heading.Line) bool {
 	if m.IsScan() { // OCR makes another line the title each time
 		return m.page.hasNewWord(samples, title.Row, title.At)
 	}
-	return !slices.ContainsFunc(samples, func(s *Sample) bool { return s.Title == nil || slices.Contains(s.Title.Lines, hashOf(title.Key())) })
+	return !slices.ContainsFunc(samples, func(s *Sample) bool { return slices.Contains(s.Title.Lines, hashOf(title.Key())) })
 }
 
 // newHeadingLine returns a line in large type that none of the supplier's confirmed documents in this layout has, or
@@ -174,12 +174,7 @@ func (m *Match) newHeadingLine(p *heading.Page, known heading.Known) *heading.Li
 		if l.Kind == heading.Unknown && m.page.isInBlock(m.Samples, l.Row, l.At) {
 			continue
 		}
-		if !slices.ContainsFunc(m.Samples, func(s *Sample) bool {
-			if s.Title == nil { // stored by an earlier release
-				return !m.page.hasNewWord([]*Sample{s}, l.Row, l.At)
-			}
-			return slices.Contains(s.Title.Lines, hashOf(l.Key()))
-		}) {
+		if !slices.ContainsFunc(m.Samples, func(s *Sample) bool { return slices.Contains(s.Title.Lines, hashOf(l.Key())) }) {
 			return l
 		}
 	}
@@ -191,5 +186,5 @@ func (m *Match) newHeadingLine(p *heading.Page, known heading.Known) *heading.Li
 func (m *Match) LacksHeading(p *heading.Page) bool {
 	all := digestsOf(p.Lines)
 	return m.Supplier != "" && len(m.Samples) > 0 && !m.IsScan() &&
-		!slices.ContainsFunc(m.Samples, func(s *Sample) bool { return s.Title == nil || containsAll(all, s.Title.Main) })
+		!slices.ContainsFunc(m.Samples, func(s *Sample) bool { return containsAll(all, s.Title.Main) })
 }

@@ -60,7 +60,7 @@ type Sample struct {
 	// Outline is set for the types that rely on layouts.
 	Outline *outline `json:"outline,omitempty"`
 
-	Title      *titleSample            `json:"title,omitempty"`
+	Title      titleSample             `json:"title,omitzero"`
 	Fields     map[string]*fieldSample `json:"fields,omitempty"`
 	Names      []namePlace             `json:"names,omitempty"` // where the supplier's name is printed
 	Marks      []string                `json:"marks,omitempty"`

@@ -17,7 +17,7 @@ type Amount struct {
 	Row int // index in the layout's rows
 	At  layout.Span
 	// Known means that a sample had an amount under the same label near its total, and New that none had. Neither is
-	// set for a familiar label on samples of release 0.9.0, which did not record amounts.
+	// set for a familiar label on a sample without amounts.
 	Known, New bool
 	// Additional means that the document has more amounts near its total than any sample.
 	Additional bool

@@ -91,8 +91,8 @@ func (s *Sample) learnAssumedRole(names amountFields, fs []doc.Field, a doc.Loos
 	}
 }
 
-// formerHabits has the names under which releases up to 0.14.0 stored a confirmed role in Sample.Dismissed.
-var formerHabits = map[doc.TotalRole]string{
+// roleHabits has the name of each role in the Habit of a hold. Dismissing that hold confirms the role.
+var roleHabits = map[doc.TotalRole]string{
 	doc.TotalArrears: "previous balance", doc.TotalDiscount: "part of the total", doc.TotalTax: "tax",
 }
 
@@ -104,13 +104,13 @@ func (m *Match) FindAssumedRole(t doc.Type, fs []doc.Field, a doc.LooseAmount) s
 		return ""
 	}
 	key := assumedRoleKey(a)
-	formerKey := fingerprintHold(doc.ReviewHold{Warning: doc.WarnAmountUnexplained, Habit: labelOf(a) + ": " + formerHabits[a.AssumedRole]})
+	holdKey := fingerprintHold(doc.ReviewHold{Warning: doc.WarnAmountUnexplained, Habit: labelOf(a) + ": " + roleHabits[a.AssumedRole]})
 	for _, s := range m.Samples {
 		isConfirmed, isAnswered := s.Notes[key]
 		if isAnswered && !isConfirmed {
 			return ""
 		}
-		if m.Certain && (isConfirmed || slices.Contains(s.Dismissed, formerKey)) {
+		if m.Certain && (isConfirmed || slices.Contains(s.Dismissed, holdKey)) {
 			return ModelPrefix + s.Digest()
 		}
 	}

@@ -76,8 +76,7 @@ func (m *Match) ConfirmsAsSupplier(isLabelledAsBuyer bool) bool {
 }
 
 // IsOtherVATID reports whether vatID has replaced the supplier's: no sample has it, and the document lacks a VAT ID of
-// each sample. For a sample without VAT IDs, such as one that version 0.9.0 stored, all its identifiers count, unless
-// their list was truncated.
+// each sample. For a sample without VAT IDs, all its identifiers count, unless their list was truncated.
 func (m *Match) IsOtherVATID(vatID string) bool {
 	mark := MarkOf(vatID)
 	return len(m.Samples) > 0 && m.page.identifiers()[mark] && !slices.ContainsFunc(m.Samples, func(s *Sample) bool {

@@ -326,8 +326,7 @@ func hasUnreadText(r doc.Record) bool {
 	return isMail || r.Result.Pages == 0 && lifecycle.HasParts(r) || r.Result.HasWarning(doc.WarnPartSkipped)
 }
 
-// hasTextOfParent reports whether the text of a document with parts is stored. Up to 0.15.0, it was stored as empty, so
-// it is never empty now.
+// hasTextOfParent reports whether the text of a document with parts is stored. An empty text counts as missing.
 func (k *indexer) hasTextOfParent(key string) bool {
 	text, _ := k.getText(key)
 	return text != ""

@@ -6,8 +6,7 @@
 // search costs one lookup per segment, plus a check of the texts of the documents that contain all terms.
 //
 // Documents added since the last segment was built have a trigram bitmap instead, with one hashed bit for each
-// trigram of their text. A search scans all these bitmaps. Files written by earlier versions have only bitmaps,
-// and are converted to segments in the background.
+// trigram of their text. A search scans all these bitmaps.
 package pages
 
 import (
@@ -38,8 +37,6 @@ var (
 	bucketBits  = []byte("bits")  // search.Key → trigram bitmap, for documents in no segment
 	bucketMeta  = []byte("meta")
 	keyComplete = []byte("whole") // present while the file is closed and no document lacks its text
-	// valueComplete is the value of keyComplete. Up to 0.15.0 it was 1, and documents with parts or replaced ones had no text.
-	valueComplete = []byte{2}
 )
 
 // Store is the full-text index file. It is safe for concurrent use. A nil Store has no documents.
@@ -91,14 +88,14 @@ func (s *Store) openOrRecreate() error {
 	s.bolt = db
 	return db.Update(func(tx *bbolt.Tx) error {
 		meta := tx.Bucket(bucketMeta)
-		if !bytes.Equal(meta.Get(keyComplete), valueComplete) {
+		if meta.Get(keyComplete) == nil {
 			s.backlog.requestFullScan()
 		}
 		return meta.Delete(keyComplete)
 	})
 }
 
-// openFile opens the bbolt database, creates any missing buckets and upgrades an index of an earlier release.
+// openFile opens the bbolt database, creates any missing buckets and begins to rebuild an index of another version.
 func (s *Store) openFile() (db *bbolt.DB, err error) {
 	err = catchCorruption(func() error {
 		db, err = bbolt.Open(s.path, 0o600, &bbolt.Options{Timeout: 2 * time.Second, FreelistType: bbolt.FreelistMapType, NoFreelistSync: true})
@@ -111,7 +108,7 @@ func (s *Store) openFile() (db *bbolt.DB, err error) {
 					return err
 				}
 			}
-			return catchCorruption(func() error { return s.upgradeIndex(tx) })
+			return catchCorruption(func() error { return s.beginRebuild(tx) })
 		})
 		if err != nil {
 			err = errors.Join(err, db.Close())
@@ -134,7 +131,7 @@ func (s *Store) Close() error {
 	var err error
 	if s.backlog.isEmpty() {
 		s.bolt.NoFreelistSync = false // without a stored freelist, the next start reads the whole file
-		err = s.bolt.Update(func(tx *bbolt.Tx) error { return tx.Bucket(bucketMeta).Put(keyComplete, valueComplete) })
+		err = s.bolt.Update(func(tx *bbolt.Tx) error { return tx.Bucket(bucketMeta).Put(keyComplete, []byte{1}) })
 	}
 	err = errors.Join(err, s.bolt.Close())
 	s.bolt = nil

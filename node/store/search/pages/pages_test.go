@@ -319,7 +319,9 @@ func TestUpgrade_IndexesContainersAndReplacedDocuments(t *testing.T) {
 		t.Fatal(err)
 	}
 	err = errors.Join(old.updateTexts(map[string]string{keyOf(mail): ""}, nil), old.withDB(func(db *bbolt.DB) error {
-		return db.Update(func(tx *bbolt.Tx) error { return tx.Bucket(bucketMeta).Put(keyComplete, []byte{1}) })
+		return db.Update(func(tx *bbolt.Tx) error {
+			return errors.Join(tx.Bucket(bucketMeta).Put(keyComplete, []byte{1}), tx.Bucket(bucketMeta).Put(keyVersion, []byte{2}))
+		})
 	}))
 	if err := errors.Join(err, old.Close()); err != nil {
 		t.Fatal(err)

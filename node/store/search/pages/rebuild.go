@@ -13,9 +13,10 @@ import (
 // keyVersion holds the search.IndexVersion of the bitmaps and of the segments that are not stale.
 var keyVersion = []byte("version")
 
-// upgradeIndex prepares a file with another search.IndexVersion for rebuilding from its stored texts. Until
-// maintainSegments has rebuilt a segment, the segment finds what it found before.
-func (s *Store) upgradeIndex(tx *bbolt.Tx) error {
+// beginRebuild prepares a file with another search.IndexVersion for rebuilding, and for a scan that adds missing texts.
+// The stored texts stay, because only OCR could replace them. Until maintainSegments has rebuilt a segment, the segment
+// finds what it found before.
+func (s *Store) beginRebuild(tx *bbolt.Tx) error {
 	meta, version := tx.Bucket(bucketMeta), []byte{search.IndexVersion}
 	if bytes.Equal(meta.Get(keyVersion), version) {
 		return nil
@@ -37,5 +38,5 @@ func (s *Store) upgradeIndex(tx *bbolt.Tx) error {
 		}
 	}
 	err := tx.Bucket(bucketParts).ForEach(func(number, _ []byte) error { return tx.Bucket(bucketStale).Put(bytes.Clone(number), nil) })
-	return errors.Join(err, meta.Put(keyVersion, version))
+	return errors.Join(err, meta.Delete(keyComplete), meta.Put(keyVersion, version))
 }
