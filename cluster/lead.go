@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cenkalti/backoff/v7"
 	"github.com/hashicorp/raft"
 )
 
@@ -212,18 +213,15 @@ func (c *Cluster) api() string {
 // introduce tells the others what is new about this member since they were told
 // last: its version, its addresses, its skills. It ends when they know.
 func (c *Cluster) introduce() {
-	for pause := 50 * time.Millisecond; ; pause = min(2*pause, 5*time.Second) {
+	delays := backoff.ExponentialBackOff{InitialInterval: 50 * time.Millisecond, MaxInterval: 5 * time.Second, Multiplier: 2}
+	_, _ = backoff.Retry(c.life, func() (any, error) { // fails only if this node stops or was removed
 		err := c.tellOthers(c.life)
-		if err == nil || c.life.Err() != nil || errors.Is(err, ErrRemoved) {
-			return
+		if errors.Is(err, ErrRemoved) {
+			return nil, backoff.Permanent(err)
 		}
-		c.log.Debug("announcing this node failed", "error", err)
-		select {
-		case <-c.life.Done():
-			return
-		case <-time.After(pause):
-		}
-	}
+		return nil, err
+	}, backoff.WithBackOff(&delays), backoff.WithMaxElapsedTime(0),
+		backoff.WithNotify(func(err error, _ time.Duration) { c.log.Debug("announcing this node failed", "error", err) }))
 }
 
 func (c *Cluster) tellOthers(ctx context.Context) error {

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/cenkalti/backoff/v7"
 	"github.com/hashicorp/raft"
 )
 
@@ -80,6 +81,11 @@ type outcome struct {
 	Index uint64 `json:"index"`
 }
 
+// leaderBackoff returns the delays between attempts to reach the leader.
+func leaderBackoff() *backoff.ExponentialBackOff {
+	return &backoff.ExponentialBackOff{InitialInterval: 10 * time.Millisecond, MaxInterval: 200 * time.Millisecond, Multiplier: 2}
+}
+
 // submit brings cmd to the leader, whoever that is, until it has an answer.
 func (c *Cluster) submit(ctx context.Context, cmd Command) (outcome, error) {
 	clustered := c.joined || c.Level() >= LevelClustered
@@ -88,7 +94,7 @@ func (c *Cluster) submit(ctx context.Context, cmd Command) (outcome, error) {
 	}
 	limited, stop := context.WithTimeoutCause(ctx, c.cfg.timing.propose, ErrNoQuorum)
 	defer stop()
-	for pause := 10 * time.Millisecond; ; pause = min(2*pause, 200*time.Millisecond) {
+	for delays := leaderBackoff(); ; {
 		moved := c.leader.moved()
 		out, err := c.attempt(limited, moved, cmd)
 		switch {
@@ -103,7 +109,7 @@ func (c *Cluster) submit(ctx context.Context, cmd Command) (outcome, error) {
 		}
 		select {
 		case <-moved:
-		case <-time.After(pause):
+		case <-time.After(delays.NextBackOff()):
 		case <-limited.Done():
 			if ctx.Err() != nil {
 				return outcome{}, context.Cause(ctx)
@@ -218,7 +224,7 @@ func (c *Cluster) proposed(ctx context.Context, cmd Command) (outcome, error) {
 func (c *Cluster) Barrier(ctx context.Context) error {
 	limited, stop := context.WithTimeoutCause(ctx, c.cfg.timing.propose, ErrNoQuorum)
 	defer stop()
-	for pause := 10 * time.Millisecond; ; pause = min(2*pause, 200*time.Millisecond) {
+	for delays := leaderBackoff(); ; {
 		moved := c.leader.moved()
 		index, err := c.askIndex(limited, moved)
 		if err == nil {
@@ -234,7 +240,7 @@ func (c *Cluster) Barrier(ctx context.Context) error {
 		}
 		select {
 		case <-moved:
-		case <-time.After(pause):
+		case <-time.After(delays.NextBackOff()):
 		case <-limited.Done():
 			if ctx.Err() != nil {
 				return fmt.Errorf("barrier: %w", context.Cause(ctx))

@@ -27,12 +27,12 @@ import (
 	"net/http"
 	"net/url"
 	"os"
-	"strconv"
 	"strings"
 	"sync/atomic"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/retryafter"
 )
 
 // TLS says which node to trust. The zero value trusts what the system trusts.
@@ -237,15 +237,7 @@ func failure(res *http.Response) error {
 	if out.Code == doc.Internal {
 		out.Message += " (" + f.Error.RequestID + ")"
 	}
-	return &Answer{Status: res.StatusCode, RequestID: f.Error.RequestID, RetryAfter: retryAfter(res), err: &out}
-}
-
-func retryAfter(res *http.Response) time.Duration {
-	n, err := strconv.Atoi(res.Header.Get("Retry-After"))
-	if err != nil || n < 0 {
-		return 0
-	}
-	return time.Duration(n) * time.Second
+	return &Answer{Status: res.StatusCode, RequestID: f.Error.RequestID, RetryAfter: retryafter.Parse(res.Header, time.Now()), err: &out}
 }
 
 // Answer is an error that the node answered with; its cause is a *doc.Error.

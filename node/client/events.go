@@ -2,6 +2,7 @@ package client
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -11,6 +12,8 @@ import (
 	"net/url"
 	"strings"
 	"time"
+
+	"github.com/cenkalti/backoff/v7"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -32,30 +35,22 @@ var errStop = errors.New("stop following")
 // f is called with an Event without ID each time the stream (re)opens: look at
 // the current state then.
 func (c *Client) Follow(ctx context.Context, id doc.ID, f func(doc.Event) error) error {
-	pause := firstPause
-	for {
-		opened := false
+	delays := backoff.ExponentialBackOff{InitialInterval: firstPause, MaxInterval: maxPause, Multiplier: 2}
+	_, err := backoff.Retry(ctx, func() (any, error) {
 		err := c.follow(ctx, id, func(e doc.Event) error {
-			opened = true
+			delays.Reset()
 			return f(e)
 		})
 		var stop *stopped
 		switch {
 		case errors.As(err, &stop):
-			return stop.err
-		case ctx.Err() != nil:
-			return context.Cause(ctx)
-		case err != nil && doc.CodeOf(err) != doc.Unavailable && doc.CodeOf(err) != doc.Internal:
-			return err // refused: trying again does not help
+			return nil, backoff.Permanent(stop.err)
+		case ctx.Err() == nil && err != nil && doc.CodeOf(err) != doc.Unavailable && doc.CodeOf(err) != doc.Internal:
+			return nil, backoff.Permanent(err) // refused: trying again does not help
 		}
-		if opened {
-			pause = firstPause
-		}
-		if err := sleep(ctx, pause); err != nil {
-			return err
-		}
-		pause = min(2*pause, maxPause)
-	}
+		return nil, cmp.Or(err, io.EOF)
+	}, backoff.WithBackOff(&delays), backoff.WithMaxElapsedTime(0))
+	return backoff.LastError(err)
 }
 
 // stopped carries the error with which a callback ended the stream.
@@ -63,17 +58,6 @@ type stopped struct{ err error }
 
 // Error implements error.
 func (s *stopped) Error() string { return "stopped: " + s.err.Error() }
-
-func sleep(ctx context.Context, d time.Duration) error {
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-ctx.Done():
-		return context.Cause(ctx)
-	case <-t.C:
-		return nil
-	}
-}
 
 // follow reads one event stream to its end.
 func (c *Client) follow(ctx context.Context, id doc.ID, f func(doc.Event) error) error {
@@ -141,16 +125,14 @@ func deliver(kind, data string, f func(doc.Event) error) error {
 // heard yet of a document that another took and could not pass on: it is given a
 // moment to.
 func (c *Client) Wait(ctx context.Context, id doc.ID, progress func(doc.Event)) (doc.Record, error) {
-	until := time.Now().Add(maxSilence)
-	for {
+	rec, err := backoff.Retry(ctx, func() (doc.Record, error) {
 		rec, err := c.wait(ctx, id, progress)
-		if len(c.bases) == 1 || doc.CodeOf(err) != doc.NotFound || time.Now().After(until) {
-			return rec, err
+		if len(c.bases) == 1 || doc.CodeOf(err) != doc.NotFound {
+			return rec, backoff.Permanent(err)
 		}
-		if err := sleep(ctx, maxPause/5); err != nil {
-			return doc.Record{}, err
-		}
-	}
+		return rec, err
+	}, backoff.WithBackOff(backoff.NewConstantBackOff(time.Second)), backoff.WithMaxElapsedTime(maxSilence))
+	return rec, backoff.LastError(err)
 }
 
 func (c *Client) wait(ctx context.Context, id doc.ID, progress func(doc.Event)) (doc.Record, error) {

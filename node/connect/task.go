@@ -7,6 +7,8 @@ import (
 	"log/slog"
 	"time"
 
+	"github.com/cenkalti/backoff/v7"
+
 	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sample"
@@ -93,7 +95,8 @@ func (s *namedConnection[S]) runSystem(ctx context.Context, name string, raw []b
 	t.CheckOnNode = func() error { return s.checkOnNode(name, e.Setting) }
 	t.first = !s.site.checkpointOf(s.Name, name).Exists()
 	defer func() { t.saveCheckpoint(ctx, true) }()
-	for backoff := time.Second; ctx.Err() == nil; backoff = min(2*backoff, maxRetryDelay) {
+	delays := backoff.ExponentialBackOff{InitialInterval: time.Second, MaxInterval: maxRetryDelay, Multiplier: 2}
+	for ctx.Err() == nil {
 		t.read, t.ahead, t.feed, t.lastAuditPoll, t.began = t.progress.At, nil, nil, time.Time{}, time.Now()
 		err := s.site.guardCredentials(ctx, s.Name, name, t.settingsSaved.At, func() error { return asSystem(e.Setting).Run(ctx, t) })
 		t.failed = false
@@ -101,12 +104,12 @@ func (s *namedConnection[S]) runSystem(ctx context.Context, name string, raw []b
 			return
 		}
 		if time.Since(t.began) > stableAfter {
-			backoff = time.Second
+			delays.Reset()
 		}
 		if !errors.Is(err, errLogReset) {
 			t.recordFailure(ctx, err)
 		}
-		background.Sleep(ctx, backoff)
+		background.Sleep(ctx, delays.NextBackOff())
 	}
 }
 

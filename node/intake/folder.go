@@ -14,6 +14,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/cenkalti/backoff/v7"
 	"github.com/fsnotify/fsnotify"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -74,7 +75,7 @@ type arriving struct {
 	why     string
 	trouble string    // why it cannot be taken, when that is nothing that passes by waiting
 	retry   time.Time // not before
-	wait    time.Duration
+	delays  backoff.ExponentialBackOff
 }
 
 // stamp tells whether a file is what it was.
@@ -282,13 +283,13 @@ func (f *Folder) look(ctx context.Context, name string) time.Duration {
 	if ctx.Err() != nil {
 		return f.cfg.Poll // a stop is not a failure
 	}
-	a.wait = min(max(2*a.wait, firstWait), longWait)
-	a.retry = now.Add(a.wait)
-	f.cfg.Logger.Warn("cannot import file yet; retrying", "folder", f.cfg.Dir, "in", a.wait, "error", err)
+	wait := a.delays.NextBackOff()
+	a.retry = now.Add(wait)
+	f.cfg.Logger.Warn("cannot import file yet; retrying", "folder", f.cfg.Dir, "in", wait, "error", err)
 	f.mu.Lock()
 	a.trouble = describeFileError(err)
 	f.mu.Unlock()
-	return f.note(a, err.Error(), a.wait)
+	return f.note(a, err.Error(), wait)
 }
 
 // final says whether repeating cannot help.
@@ -302,10 +303,11 @@ func (f *Folder) track(name string, s stamp, now time.Time) *arriving {
 	defer f.mu.Unlock()
 	a, ok := f.files[name]
 	if !ok {
-		a = &arriving{since: now, changed: now, stamp: s}
+		a = &arriving{since: now, changed: now, stamp: s, delays: backoff.ExponentialBackOff{InitialInterval: firstWait, MaxInterval: longWait, Multiplier: 2}}
 		f.files[name] = a
 	} else if !a.stamp.mtime.Equal(s.mtime) || a.stamp.size != s.size {
-		a.stamp, a.changed, a.retry, a.wait, a.trouble = s, now, time.Time{}, 0, ""
+		a.stamp, a.changed, a.retry, a.trouble = s, now, time.Time{}, ""
+		a.delays.Reset()
 	}
 	return a
 }

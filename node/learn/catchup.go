@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // A catch-up brings the teachers, verdicts and memory of all types up to date with the documents that have changed.
@@ -157,7 +158,7 @@ func (l *Learner) catchUp(ctx context.Context) {
 			pause = catchUpPause
 		}
 		l.reportProgress(func(p *Progress) { *p = Progress{} })
-		if taken.all = true; !sleep(ctx, pause) {
+		if taken.all = true; !background.Sleep(ctx, pause) {
 			return
 		}
 	}
@@ -195,16 +196,4 @@ func (l *Learner) learnChanges(ctx context.Context, c changes) error {
 		l.scheduleWords(slices.Collect(maps.Keys(c.documents)), false)
 	}
 	return nil
-}
-
-// sleep waits for d, and reports false if ctx ends first.
-func sleep(ctx context.Context, d time.Duration) bool {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-ctx.Done():
-		return false
-	case <-timer.C:
-		return true
-	}
 }

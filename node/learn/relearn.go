@@ -4,8 +4,11 @@ import (
 	"context"
 	"slices"
 
+	"github.com/cenkalti/backoff/v7"
+
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/learned/lesson"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // maxQuickCatchUp is the number of documents that a node learns without reporting that it is behind. Documents that
@@ -153,10 +156,10 @@ func (l *Learner) unreadableTeachers() map[doc.ID]string {
 // retryUnreadable tries the unreadable teachers again at growing intervals, until ctx ends. Documents are processed
 // meanwhile.
 func (l *Learner) retryUnreadable(ctx context.Context) {
-	const maxPause = 30 * retryPause
-	for pause := retryPause; sleep(ctx, pause); {
-		if pause = min(2*pause, maxPause); l.readUnreadable(ctx) == 0 {
-			pause = retryPause
+	delays := backoff.ExponentialBackOff{InitialInterval: retryPause, MaxInterval: 30 * retryPause, Multiplier: 2}
+	for background.Sleep(ctx, delays.NextBackOff()) {
+		if l.readUnreadable(ctx) == 0 {
+			delays.Reset()
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 const (
@@ -58,7 +59,7 @@ func (l *Learner) waitForStore(ctx context.Context, id doc.ID) (waited bool) {
 			break
 		}
 		l.reportProgress(func(p *Progress) { p.StoreError = message(err) })
-		if waited = true; !sleep(ctx, catchUpPause) {
+		if waited = true; !background.Sleep(ctx, catchUpPause) {
 			return false
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // The words of every teacher are kept in the cluster's store, and so in backups. A node that has neither memory nor a
@@ -77,7 +78,7 @@ func (l *Learner) maintainWords(ctx context.Context) {
 		}
 		if err := l.syncWords(ctx); err != nil && ctx.Err() == nil {
 			l.log.Warn("cannot update the stored words of reviewed documents; retrying in a minute", "error", err)
-			sleep(ctx, retryPause)
+			background.Sleep(ctx, retryPause)
 		}
 	}
 }

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/cenkalti/backoff/v7"
+
 	"github.com/recto-edge/recto/node/store/queue"
 	"github.com/recto-edge/recto/node/sys/background"
 )
@@ -19,13 +21,15 @@ const (
 
 // watchResidue overwrites the revisions that were erased while this node was down or unreachable, until ctx is done.
 func (m *Members) watchResidue(ctx context.Context) {
-	for pause, retry := residueDelay, residueDelay; background.Sleep(ctx, pause); {
+	delays := backoff.ExponentialBackOff{InitialInterval: residueDelay, MaxInterval: residueMaxRetry, Multiplier: 2}
+	for pause := residueDelay; background.Sleep(ctx, pause); {
 		isClean, err := m.eraseResidue(ctx)
 		if isClean {
-			pause, retry = residuePeriod, residueDelay
+			pause = residuePeriod
+			delays.Reset()
 			continue
 		}
-		pause, retry = retry, min(2*retry, residueMaxRetry)
+		pause = delays.NextBackOff()
 		if err != nil && ctx.Err() == nil {
 			m.log.Warn("erased revisions may remain in this node's log files; retrying", "error", err, "retry_in", pause)
 		}

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/cenkalti/backoff/v7"
+
 	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/node/sys/background"
 )
@@ -34,7 +36,8 @@ func (m *Members) joinWithSecret(ctx context.Context, cfg cluster.Config) (joine
 		return false, err
 	}
 	peers, _ := joinTargets(m.cfg.Join, m.cfg.Address.Advertise)
-	for pause := minJoinPause; ; pause = min(2*pause, maxJoinPause) {
+	delays := backoff.ExponentialBackOff{InitialInterval: minJoinPause, MaxInterval: maxJoinPause, Multiplier: 2}
+	for {
 		token, err := m.awaitToken(ctx, cfg)
 		if err != nil || token == "" {
 			return false, err
@@ -45,7 +48,7 @@ func (m *Members) joinWithSecret(ctx context.Context, cfg cluster.Config) (joine
 			return true, nil
 		}
 		m.log.Warn("joining the cluster failed; retrying", "error", err)
-		background.Sleep(ctx, pause)
+		background.Sleep(ctx, delays.NextBackOff())
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 const (
@@ -72,7 +73,7 @@ func (b *Keyring) awaitDistribution(ctx context.Context, nodes []string, name st
 	for i, node := range nodes {
 		polls.Go(func() {
 			_, err := b.requestKey(ctx, node, name)
-			for doc.CodeOf(err) == doc.NotFound && sleepContext(ctx, distributePoll) {
+			for doc.CodeOf(err) == doc.NotFound && background.Sleep(ctx, distributePoll) {
 				_, err = b.requestKey(ctx, node, name)
 			}
 			if err == nil {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 const (
@@ -32,7 +33,7 @@ func (b *Keyring) fetchMissingKeys(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case <-b.wake:
-			if !sleepContext(ctx, time.Second) { // rate limit, so that repeated lookups do not load other nodes
+			if !background.Sleep(ctx, time.Second) { // rate limit, so that repeated lookups do not load other nodes
 				return
 			}
 		case <-tick.C:
@@ -50,18 +51,6 @@ func (b *Keyring) awaitKey(name string) {
 	once.(*sync.Once).Do(func() {
 		_ = b.fetchKey(context.Background(), name) // each request has a timeout; fetchMissingKeys retries
 	})
-}
-
-// sleepContext waits for d and reports whether it elapsed before ctx was done.
-func sleepContext(ctx context.Context, d time.Duration) bool {
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-ctx.Done():
-		return false
-	case <-t.C:
-		return true
-	}
 }
 
 // notifyWatchers signals every watcher that a key has arrived. It never blocks. The caller holds b.mu.

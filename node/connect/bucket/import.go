@@ -9,6 +9,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cenkalti/backoff/v7"
+
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
 )
@@ -178,10 +180,12 @@ func (w *watcher) recordReadFailure(ctx context.Context, o Object, err error) er
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	t := w.readFailures[o.Key]
-	t.wait = min(max(2*t.wait, initialBackoff), maxObjectBackoff) // start short, as the server may have been down briefly
+	t, hasFailed := w.readFailures[o.Key]
+	if !hasFailed { // start short, as the server may have been down briefly
+		t.delays = backoff.ExponentialBackOff{InitialInterval: initialBackoff, MaxInterval: maxObjectBackoff, Multiplier: 2}
+	}
 	t.FailedImport = doc.FailedImport{Key: o.Key, Why: messageOf(err), At: time.Now().UTC()}
-	t.until = t.At.Add(t.wait)
+	t.until = t.At.Add(t.delays.NextBackOff())
 	w.readFailures[o.Key] = t
 	return err
 }

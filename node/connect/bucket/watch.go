@@ -8,6 +8,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cenkalti/backoff/v7"
+
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/sys/background"
 )
@@ -54,8 +56,7 @@ type watcher struct {
 // readFailure is the backoff state of an object that recently failed to download.
 type readFailure struct {
 	doc.FailedImport
-	// wait is the current delay between attempts.
-	wait time.Duration
+	delays backoff.ExponentialBackOff
 	// until is the earliest time of the next attempt.
 	until time.Time
 }
@@ -121,7 +122,7 @@ func (w *watcher) updateStatus(change func(*doc.Bucket)) {
 
 // runScans repeatedly lists the bucket and imports new objects until ctx ends, backing off after errors.
 func (w *watcher) runScans(ctx context.Context) {
-	backoff, lastErrText := initialBackoff, ""
+	delays, lastErrText := backoff.ExponentialBackOff{InitialInterval: initialBackoff, MaxInterval: w.pollInterval(), Multiplier: 2}, ""
 	for {
 		for !w.b.cfg.Ready() { // otherwise old objects would be imported again
 			if !background.Sleep(ctx, time.Second) {
@@ -136,10 +137,10 @@ func (w *watcher) runScans(ctx context.Context) {
 		text := ""
 		if err != nil {
 			text = messageOf(err)
-			wait, backoff = backoff, min(2*backoff, w.pollInterval())
+			wait = delays.NextBackOff()
 			minWait = wait
 		} else {
-			backoff = initialBackoff
+			delays.Reset()
 		}
 		w.updateStatus(func(s *doc.Bucket) { s.Away = text })
 		if text != lastErrText && text != "" {

@@ -11,13 +11,15 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
+
+	"github.com/cenkalti/backoff/v7"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/sys/background"
 	"github.com/recto-edge/recto/node/sys/outbound"
+	"github.com/recto-edge/recto/node/sys/retryafter"
 )
 
 const (
@@ -83,7 +85,8 @@ func (g *graphClient) doWithRetry(ctx context.Context, method, address string, b
 	if body == nil {
 		raw = nil
 	}
-	renewed, waited, backoff := g.token == "", time.Duration(0), 5*time.Second
+	renewed, waited := g.token == "", time.Duration(0)
+	delays := backoff.ExponentialBackOff{InitialInterval: 5 * time.Second, Multiplier: 2}
 	for ctx.Err() == nil {
 		if g.token == "" {
 			if g.token, err = g.m.accessToken(ctx, g.progress); err != nil {
@@ -96,11 +99,10 @@ func (g *graphClient) doWithRetry(ctx context.Context, method, address string, b
 		case hasStatus(err, http.StatusUnauthorized) && !renewed: // tokens expire after about an hour
 			g.token, renewed = "", true
 		case errors.As(err, &throttled):
-			delay := cmp.Or(throttled.after, backoff)
+			delay := cmp.Or(throttled.after, delays.NextBackOff())
 			if waited += delay; waited > maxThrottleWait {
 				return nil, doc.NewCause("throttled", "Microsoft is throttling requests", "Recto will retry; other programs may be using this mailbox heavily")
 			}
-			backoff *= 2
 			background.Sleep(ctx, delay)
 		default:
 			return resp, err
@@ -146,8 +148,7 @@ func (g *graphClient) doOnce(ctx context.Context, method, address string, body [
 	_ = json.NewDecoder(io.LimitReader(resp.Body, maxErrorBytes)).Decode(&errResp) // a proxy's response may not be JSON
 	errResp.Error.status = resp.StatusCode
 	if slices.Contains([]int{http.StatusTooManyRequests, http.StatusServiceUnavailable, http.StatusGatewayTimeout, 509}, resp.StatusCode) {
-		seconds, _ := strconv.ParseFloat(resp.Header.Get("Retry-After"), 64) // 0 if absent
-		return nil, &throttledError{errResp.Error, time.Duration(seconds * float64(time.Second))}
+		return nil, &throttledError{errResp.Error, retryafter.Parse(resp.Header, time.Now())}
 	}
 	return nil, &errResp.Error
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/cenkalti/backoff/v7"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -129,15 +130,15 @@ func deleteStoredRows(ctx context.Context, tx pgx.Tx, stored map[doc.ID]storedRo
 // transactWithRetry runs fn in a transaction, retrying with backoff for up to stallTimeout while the database is
 // unavailable. Permission errors are not retried.
 func (c *comparison) transactWithRetry(ctx context.Context, fn func(pgx.Tx) error) error {
-	for begun, pause := time.Now(), minBackoff/4; ; pause = min(2*pause, maxBackoff/4) {
+	delays := backoff.ExponentialBackOff{InitialInterval: minBackoff / 4, MaxInterval: maxBackoff / 4, Multiplier: 2}
+	_, err := backoff.Retry(ctx, func() (any, error) {
 		err := c.p.classifyError(c.p.transact(ctx, fn))
-		if err == nil || !errors.Is(err, record.ErrAway) || time.Since(begun) > stallTimeout {
-			return err
+		if k, _ := errorKindOf(err); k == kindConfig || !errors.Is(err, record.ErrAway) {
+			return nil, backoff.Permanent(err)
 		}
-		if k, _ := errorKindOf(err); k == kindConfig || !background.Sleep(ctx, pause) {
-			return err
-		}
-	}
+		return nil, err
+	}, backoff.WithBackOff(&delays), backoff.WithMaxElapsedTime(stallTimeout))
+	return backoff.LastError(err)
 }
 
 // waitForCatchUp waits until this node's document index and the PostgreSQL copy have both reached the current end

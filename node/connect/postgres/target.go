@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cenkalti/backoff/v7"
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
 
@@ -41,11 +42,11 @@ type targetDB struct {
 	mu         sync.Mutex
 	session    context.Context // cancelled when copying must restart from the log position stored in the database
 	endSession context.CancelFunc
-	closed     bool            // closed permanently
-	written    record.Position // last position written by this node
-	seen       record.Position // last position seen in the database
-	failed     int             // consecutive failures
-	next       time.Time       // time of the next attempt
+	closed     bool                        // closed permanently
+	written    record.Position             // last position written by this node
+	seen       record.Position             // last position seen in the database
+	delays     *backoff.ExponentialBackOff // nil unless the last attempt failed
+	next       time.Time                   // time of the next attempt
 	last       attemptResult
 	isWriter   bool     // this node is the one that copies documents to the database
 	views      struct { // last attempt to create the document type views
@@ -168,18 +169,20 @@ func (p *targetDB) recordAttempt(err error, isPositionQuery bool) error {
 	p.isWriter = p.isWriter || isPositionQuery
 	if err == nil && isPositionQuery && !p.last.positionQuery {
 		if k, known := errorKindOf(p.last.err); known && k == kindUnavailable {
-			p.failed = 0 // reachable again: a growing backoff would stall the copy
+			p.delays = nil // reachable again: a growing backoff would stall the copy
 		}
 		return nil // a successful read says nothing about writes
 	}
 	p.last = attemptResult{err, time.Now(), isPositionQuery}
 	if !known || k == kindBadData {
-		p.failed, p.next = 0, time.Time{}
+		p.delays, p.next = nil, time.Time{}
 		return err
 	}
 	wait := firstRetryDelay // after one broken connection, the next may work
-	if p.failed++; p.failed > 1 {
-		wait = min(minBackoff<<min(p.failed-2, 10), maxBackoff)
+	if p.delays == nil {
+		p.delays = &backoff.ExponentialBackOff{InitialInterval: minBackoff, MaxInterval: maxBackoff, Multiplier: 2}
+	} else {
+		wait = p.delays.NextBackOff()
 	}
 	p.next = time.Now().Add(wait)
 	return err

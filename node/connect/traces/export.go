@@ -7,7 +7,6 @@ import (
 	"errors"
 	"io"
 	"maps"
-	"math/rand/v2"
 	"net/http"
 	"slices"
 	"strconv"
@@ -19,16 +18,17 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/cenkalti/backoff/v7"
+
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/sys/background"
 	"github.com/recto-edge/recto/node/sys/outbound"
+	"github.com/recto-edge/recto/node/sys/retryafter"
 )
 
 const (
-	protobufType  = "application/x-protobuf"
-	maxResponse   = 1 << 16 // bytes
-	maxBackoff    = 10 * time.Second
-	maxRetryAfter = time.Hour
+	protobufType = "application/x-protobuf"
+	maxResponse  = 1 << 16 // bytes
 )
 
 // retryableStatuses are the only HTTP statuses after which OTLP allows a request to be repeated.
@@ -80,7 +80,9 @@ func (e temporaryError) Unwrap() error { return e.error }
 // deliver sends spans, and repeats the request after each temporary failure, which it passes to onRetry. It returns
 // an error if the collector rejected spans for good, or if ctx has ended.
 func (e *exporter) deliver(ctx context.Context, spans []*trace.Span, onRetry func(error)) error {
-	for backoff := time.Second; ; backoff = min(2*backoff, maxBackoff) {
+	// The first delay lasts from half a second to a second, and the longest from five to ten.
+	delays := backoff.ExponentialBackOff{InitialInterval: 750 * time.Millisecond, MaxInterval: 7500 * time.Millisecond, Multiplier: 2, RandomizationFactor: 1.0 / 3}
+	for {
 		err := e.send(ctx, spans)
 		var temporary temporaryError
 		if !errors.As(err, &temporary) {
@@ -89,7 +91,7 @@ func (e *exporter) deliver(ctx context.Context, spans []*trace.Span, onRetry fun
 		if ctx.Err() == nil {
 			onRetry(err)
 		}
-		if !e.sleep(ctx, max(temporary.retryAfter, backoff/2+rand.N(backoff/2))) { //nolint:gosec // jitter
+		if !e.sleep(ctx, max(temporary.retryAfter, delays.NextBackOff())) {
 			return ctx.Err()
 		}
 	}
@@ -115,7 +117,7 @@ func (e *exporter) send(ctx context.Context, spans []*trace.Span) error {
 	switch {
 	case slices.Contains(retryableStatuses, res.StatusCode):
 		cause := doc.NewCause("refused_traces", "the tracing system responded with %[1]s", "check that it is running and not overloaded", res.Status)
-		return temporaryError{cause, parseRetryAfter(res.Header.Get("Retry-After"), time.Now())}
+		return temporaryError{cause, retryafter.Parse(res.Header, time.Now())}
 	case res.StatusCode < 200 || res.StatusCode > 299:
 		return doc.NewCause("refused_traces", "the tracing system responded with %[1]s", "check its address and the header", res.Status)
 	case strings.HasPrefix(res.Header.Get("Content-Type"), protobufType) && countRejectedSpans(response) > 0:
@@ -154,17 +156,6 @@ func (e *exporter) encode(spans []*trace.Span) ([]byte, error) {
 	_, err = w.Write(body)
 	err = errors.Join(err, w.Close())
 	return compressed.Bytes(), err
-}
-
-// parseRetryAfter returns the delay in a Retry-After header, at most maxRetryAfter. It is 0 for an invalid header.
-func parseRetryAfter(header string, now time.Time) time.Duration {
-	if seconds, err := strconv.ParseUint(header, 10, 31); err == nil {
-		return min(time.Duration(seconds)*time.Second, maxRetryAfter) //nolint:gosec // at most 31 bits
-	}
-	if at, err := http.ParseTime(header); err == nil {
-		return min(max(at.Sub(now), 0), maxRetryAfter)
-	}
-	return 0
 }
 
 // countRejectedSpans returns partial_success.rejected_spans of an ExportTraceServiceResponse, or 0. Both are field 1

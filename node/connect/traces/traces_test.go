@@ -20,6 +20,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/sys/retryafter"
 )
 
 var arrivedAt = time.Date(2026, 11, 23, 12, 0, 0, 0, time.UTC)
@@ -144,7 +145,7 @@ func TestRetryRules(t *testing.T) {
 		{status: 400, retryAfter: "1", requests: 1, wantErr: "400"},
 		{status: 500, requests: 1, wantErr: "500"},
 		{status: 429, retryAfter: "120", requests: 2, minDelay: 2 * time.Minute},
-		{status: 503, retryAfter: "Fri, 01 Jan 2100 00:00:00 GMT", requests: 2, minDelay: maxRetryAfter},
+		{status: 503, retryAfter: "Fri, 01 Jan 2100 00:00:00 GMT", requests: 2, minDelay: retryafter.Max},
 		{status: 502, retryAfter: "-5", requests: 2, minDelay: time.Second / 2},
 	} {
 		var requests atomic.Int32
@@ -252,9 +253,6 @@ func FuzzCollectorInput(f *testing.F) {
 	f.Fuzz(func(t *testing.T, input string) {
 		if countRejectedSpans([]byte(input)) > 0 && len(input) < 4 {
 			t.Errorf("%q is too short to reject spans", input)
-		}
-		if delay := parseRetryAfter(input, arrivedAt); delay < 0 || delay > maxRetryAfter {
-			t.Errorf("Retry-After %q gives %v", input, delay)
 		}
 		if pairs, _ := parsePairs(input); len(pairs) > strings.Count(input, "=") {
 			t.Errorf("%q gives %q", input, pairs)

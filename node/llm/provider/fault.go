@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/retryafter"
 )
 
 // fault describes why an attempt failed and how to react.
@@ -225,7 +226,7 @@ func (f *gatedRequest) faultForStatus(p doc.Provider, body errorBody, quote stri
 		mayConcernAccount && creditPattern.MatchString(body.text):
 		return permanentFault("the provider account has no credit left: top it up",
 			doc.NewCause("model_quota", "the account at %[1]s has no credit left", "top up the account, then test the model", p.Name))
-	case mayConcernAccount && usageLimitPattern.MatchString(body.text) && retryAfter(f.header, time.Now()) == 0:
+	case mayConcernAccount && usageLimitPattern.MatchString(body.text) && retryafter.Parse(f.header, time.Now()) == 0:
 		return permanentFault("the provider account has reached its usage limit ("+reason+")",
 			doc.NewCause("model_quota", "the account at %[1]s has reached its usage limit (%[2]s)", "raise the limit at the provider, then test the model", p.Name, reason))
 	case code == "content_filter":
@@ -248,11 +249,11 @@ func (f *gatedRequest) faultForStatus(p doc.Provider, body errorBody, quote stri
 			doc.NewCause("model_declines", "%[1]s rejects requests (%[2]s)", "check the account at the provider, then test the model", p.Name, reason))
 	case f.status == http.StatusTooManyRequests:
 		busy := transientFault("the provider is busy", doc.NewCause("model_busy", "%[1]s is rate-limiting requests", "if this continues, raise the account's rate limit at the provider", p.Name))
-		busy.pause = retryAfter(f.header, time.Now())
+		busy.pause = retryafter.Parse(f.header, time.Now())
 		return busy
 	case f.status >= http.StatusInternalServerError, f.status == http.StatusRequestTimeout:
 		failed := serverFault(p, strconv.Itoa(f.status)+quote)
-		failed.pause = retryAfter(f.header, time.Now())
+		failed.pause = retryafter.Parse(f.header, time.Now())
 		return failed
 	}
 	return rejectionFault(p, reason)
@@ -293,22 +294,4 @@ func deniedCause(p doc.Provider, code, reason string) *doc.Cause {
 		remedy = "allow authentication with API keys for the Azure resource"
 	}
 	return doc.NewCause("model_denied", "%[1]s denies access (%[2]s)", remedy, p.Name, reason)
-}
-
-// maxPause limits the effect of one Retry-After header.
-const maxPause = time.Hour
-
-// retryAfter returns the delay in the Retry-After header, given in seconds or as a date, or 0 if there is none.
-func retryAfter(h http.Header, now time.Time) time.Duration {
-	if ms, err := strconv.ParseFloat(h.Get("Retry-After-Ms"), 64); err == nil && ms > 0 { // OpenAI and Azure
-		return time.Duration(min(ms*float64(time.Millisecond), float64(maxPause)))
-	}
-	v := h.Get("Retry-After")
-	if n, err := strconv.ParseFloat(v, 64); err == nil && n > 0 {
-		return time.Duration(min(n, maxPause.Seconds()) * float64(time.Second))
-	}
-	if at, err := http.ParseTime(v); err == nil && at.After(now) {
-		return min(at.Sub(now), maxPause)
-	}
-	return 0
 }

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	openai "github.com/sashabaranov/go-openai"
+
+	"github.com/recto-edge/recto/node/sys/retryafter"
 )
 
 // Providers have no common error code for a request that is too large or for a schema that they do not accept, so this
@@ -127,7 +129,7 @@ func (e errorBody) hasTooManyImages(status int) bool {
 // isRateLimit reports whether an error with status 429 and the given header is known to pass with time. Providers also
 // use that status for causes that only an administrator can end.
 func (e errorBody) isRateLimit(h http.Header) bool {
-	return e.message == "" || retryAfter(h, time.Now()) > 0 || rateLimitPattern.MatchString(e.text)
+	return e.message == "" || retryafter.Parse(h, time.Now()) > 0 || rateLimitPattern.MatchString(e.text)
 }
 
 // rejectsFormat reports whether the error, which has the given status, is about the response format or its schema.

@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // Progress is how far SetReplicas is with one stream.
@@ -200,7 +202,7 @@ func repeat(ctx context.Context, limit time.Duration, call func(context.Context)
 		if err == nil {
 			return nil
 		}
-		if !pause(ctx, copiesPoll) {
+		if !background.Sleep(ctx, copiesPoll) {
 			return unavailable(errors.Join(err, context.Cause(ctx)))
 		}
 	}

@@ -7,10 +7,12 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cenkalti/backoff/v7"
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // Revision is a document's revision and its place in the log.
@@ -50,7 +52,7 @@ func (q *Queue) ConsumeDurable(ctx context.Context, name string, fn func(context
 		if err != nil && ctx.Err() == nil {
 			q.log.Warn("durable consumer fetch failed; retrying", "consumer", name, "error", err)
 			bound = false
-			pause(ctx, idlePoll/4)
+			background.Sleep(ctx, idlePoll/4)
 		}
 	}
 	return nil
@@ -78,7 +80,7 @@ func (q *Queue) fetchAndProcess(ctx context.Context, name string, consumer jetst
 		}
 	})
 	wg.Go(func() {
-		for pause(heartbeatCtx, durableAckWait/3) {
+		for background.Sleep(heartbeatCtx, durableAckWait/3) {
 			q.sendAcks(name, "mark as in progress", buffer.unacknowledged(), jetstream.Msg.InProgress)
 		}
 	})
@@ -134,16 +136,18 @@ func (q *Queue) processBatch(ctx context.Context, name string, batch []jetstream
 	if len(revs) == 0 {
 		return
 	}
-	for wait := 100 * time.Millisecond; ctx.Err() == nil; wait = min(2*wait, 3*time.Second) {
+	delays := backoff.ExponentialBackOff{InitialInterval: 100 * time.Millisecond, MaxInterval: 3 * time.Second, Multiplier: 2}
+	for ctx.Err() == nil {
 		err := fn(ctx, revs)
 		if err == nil {
 			q.sendAcks(name, "acknowledge; the message will be redelivered", batch, jetstream.Msg.Ack)
 			return
 		}
+		wait := delays.NextBackOff()
 		if ctx.Err() == nil {
 			q.log.Warn("durable consumer failed; retrying", "consumer", name, "seq", revs[0].Seq, "revisions", len(revs), "wait", wait, "error", err)
 		}
-		pause(ctx, wait)
+		background.Sleep(ctx, wait)
 	}
 	q.sendAcks(name, "negative acknowledgement", batch, jetstream.Msg.Nak)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/nats-io/nats.go"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // deliver turns a message into a job, runs it, and answers the broker. An answer
@@ -127,7 +128,7 @@ func (w *worker) release(id doc.ID) {
 func (w *worker) run(ctx context.Context, m *nats.Msg, job Job) error {
 	beat, stop := context.WithCancel(context.Background())
 	w.jobs.Go(func() {
-		for pause(beat, w.cfg.AckWait/3) {
+		for background.Sleep(beat, w.cfg.AckWait/3) {
 			if err := m.InProgress(); err != nil {
 				w.q.log.Warn("reporting job progress failed", "document", job.Record.ID, "error", err)
 			}

@@ -11,6 +11,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // ErrStopped is the cause of a handler's cancelled context when the queue stops.
@@ -117,7 +118,7 @@ func (q *Queue) request(ctx context.Context, m *nats.Msg) (*nats.Msg, error) {
 		case ctx.Err() != nil:
 			return nil, unavailable(err)
 		case errors.Is(err, nats.ErrNoResponders): // nobody leads the stream now
-			if !pause(ctx, resend/10) {
+			if !background.Sleep(ctx, resend/10) {
 				return nil, unavailable(err)
 			}
 		case !errors.Is(err, context.DeadlineExceeded) && !errors.Is(err, nats.ErrTimeout):

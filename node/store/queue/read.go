@@ -13,6 +13,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // A message is asked for in two ways. Any copy answers a direct question, also one
@@ -219,7 +220,7 @@ func (q *Queue) find(ctx context.Context, id doc.ID, revision uint64, body []byt
 				return 0, doc.Errorf(doc.Conflict, "revision %d of document %s has no predecessor in the log", revision, id)
 			}
 		}
-		if !pause(ctx, findAgain) {
+		if !background.Sleep(ctx, findAgain) {
 			return 0, unavailable(fmt.Errorf("revision %d of document %s is neither in the log nor definitively rejected: %w", revision, id, context.Cause(ctx)))
 		}
 	}

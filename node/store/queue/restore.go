@@ -10,6 +10,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // Restore appends an archived revision to a log that has lost it, and reports whether it was missing. A log that
@@ -23,7 +24,7 @@ func (q *Queue) Restore(ctx context.Context, rec doc.Record) (bool, error) {
 	defer cancel()
 	for wasMissing := false; ; wasMissing = true {
 		restored, err := q.restore(ctx, rec)
-		if lostRace(err) && pause(ctx, findAgain) {
+		if lostRace(err) && background.Sleep(ctx, findAgain) {
 			continue // another node or an earlier attempt was faster: check again
 		}
 		if err != nil {
@@ -112,7 +113,7 @@ func (q *Queue) Merge(ctx context.Context, local doc.Record) (bool, error) {
 			return lacked, nil
 		}
 		err = q.appendAfter(ctx, next, seq)
-		if lostRace(err) && pause(ctx, findAgain) {
+		if lostRace(err) && background.Sleep(ctx, findAgain) {
 			continue // another node or an earlier attempt was faster: check again
 		}
 		if err != nil {

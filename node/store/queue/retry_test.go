@@ -5,6 +5,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // On a busy machine, a call of several requests may always take longer than the first attempt's limit.
@@ -14,7 +16,7 @@ func TestRetry_FinishesASlowCall(t *testing.T) {
 		defer cancel()
 		q := &Queue{cfg: Config{Timeout: defaultWait}}
 		err := q.retry(ctx, func(ctx context.Context) error {
-			pause(ctx, 4500*time.Millisecond)
+			background.Sleep(ctx, 4500*time.Millisecond)
 			return ctx.Err()
 		})
 		if err != nil {

@@ -7,7 +7,10 @@ import (
 	"slices"
 	"time"
 
+	"github.com/cenkalti/backoff/v7"
 	"github.com/nats-io/nats.go/jetstream"
+
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 func (q *Queue) makeStreams(ctx context.Context) error {
@@ -195,7 +198,8 @@ func (q *Queue) moveConsumers(ctx context.Context, to func(*jetstream.ConsumerIn
 // during an election. Each attempt that runs out of time gives the next one a second more: a call may make many
 // requests, which on a busy machine would otherwise never all fit into one attempt.
 func (q *Queue) retry(ctx context.Context, call func(context.Context) error) error {
-	wait, limit := 10*time.Millisecond, min(q.cfg.Timeout, time.Second)
+	delays := backoff.ExponentialBackOff{InitialInterval: 10 * time.Millisecond, MaxInterval: time.Second, Multiplier: 2}
+	limit := min(q.cfg.Timeout, time.Second)
 	for {
 		try, cancel := context.WithTimeout(ctx, limit)
 		err := call(try)
@@ -206,21 +210,8 @@ func (q *Queue) retry(ctx context.Context, call func(context.Context) error) err
 		if err == nil {
 			return nil
 		}
-		if !pause(ctx, wait) {
+		if !background.Sleep(ctx, delays.NextBackOff()) {
 			return unavailable(errors.Join(err, context.Cause(ctx)))
 		}
-		wait = min(2*wait, time.Second)
-	}
-}
-
-// pause waits for d and says whether ctx is still alive.
-func pause(ctx context.Context, d time.Duration) bool {
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-ctx.Done():
-		return false
-	case <-t.C:
-		return true
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // WorkConfig says how to work through queued documents.
@@ -219,7 +220,7 @@ func (w *worker) fetch(ctx context.Context) *nats.Msg {
 		}
 		if err != nil && ctx.Err() == nil {
 			w.q.log.Warn("fetching job failed; retrying", "error", err)
-			pause(ctx, idlePoll)
+			background.Sleep(ctx, idlePoll)
 			continue
 		}
 		select {
@@ -267,7 +268,7 @@ func (w *worker) restoreConsumer(ctx context.Context, lane string) {
 		if _, err := w.q.js.CreateOrUpdateConsumer(ctx, logStream, w.q.workerConsumer(lane, w.cfg.AckWait)); err != nil {
 			w.q.log.Debug("cannot create consumer; the next fetch retries", "consumer", workerName(lane), "error", err)
 		}
-		pause(ctx, idlePoll) // each attempt is a change in the brokers' meta group
+		background.Sleep(ctx, idlePoll) // each attempt is a change in the brokers' meta group
 	})
 }
 

@@ -16,6 +16,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cenkalti/backoff/v7"
+
 	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
@@ -60,11 +62,12 @@ func (w Worker) Run(ctx context.Context) error {
 	}
 	c := newNodeClient(w.Join, pin, key, w.Slots)
 	defer c.http.CloseIdleConnections()
-	for pause := time.Second; ctx.Err() == nil; pause = min(2*pause, maxBackoff) {
+	delays := backoff.ExponentialBackOff{InitialInterval: time.Second, MaxInterval: maxBackoff, Multiplier: 2}
+	for ctx.Err() == nil {
 		setup, addr, err := c.fetchSetup(ctx)
 		if err == nil {
 			w.Logger.Info("connected to cluster", "member", addr, "members", len(setup.Members), "slots", w.Slots)
-			pause = time.Second
+			delays.Reset()
 			err = w.runSession(ctx, c, setup)
 		}
 		switch code := doc.CodeOf(err); {
@@ -75,7 +78,7 @@ func (w Worker) Run(ctx context.Context) error {
 		case err != nil:
 			w.Logger.Warn("cannot get documents; retrying", "error", err)
 		}
-		background.Sleep(ctx, pause)
+		background.Sleep(ctx, delays.NextBackOff())
 	}
 	return nil
 }

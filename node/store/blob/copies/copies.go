@@ -22,6 +22,7 @@ import (
 	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // Config says whose disks a Copies writes to.
@@ -151,7 +152,7 @@ func (c *Copies) Close() error {
 
 // keepSettling has objects that came together made durable one by one, when there is time.
 func (c *Copies) keepSettling(ctx context.Context) {
-	for sleep(ctx, settleEvery) == nil {
+	for background.Sleep(ctx, settleEvery) {
 		if err := c.local.FlushJournal(); err != nil {
 			c.log.Warn("journal flush failed; objects remain in the journal", "error", err)
 		}

@@ -4,6 +4,8 @@ import (
 	"context"
 	"io"
 	"time"
+
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // pace spreads work in the background over time.
@@ -22,21 +24,10 @@ func (p *pace) wait(ctx context.Context, n int64) error {
 	}
 	until := p.next
 	p.next = p.next.Add(time.Duration(float64(n) / float64(p.rate) * float64(time.Second)))
-	return sleep(ctx, until.Sub(now))
-}
-
-func sleep(ctx context.Context, d time.Duration) error {
-	if d <= 0 {
-		return ctx.Err()
+	if until.After(now) {
+		background.Sleep(ctx, until.Sub(now))
 	}
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-t.C:
-		return nil
-	case <-ctx.Done():
-		return context.Cause(ctx)
-	}
+	return context.Cause(ctx)
 }
 
 func readerAt(r io.ReaderAt, size int64) io.Reader { return io.NewSectionReader(r, 0, size) }

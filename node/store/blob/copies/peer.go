@@ -15,6 +15,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cenkalti/backoff/v7"
+
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
 )
@@ -45,9 +47,9 @@ type peer struct {
 	client   *http.Client
 	slots    chan struct{}
 
-	mu    sync.Mutex
-	fails int
-	until time.Time // asked last before that
+	mu     sync.Mutex
+	delays *backoff.ExponentialBackOff // nil unless the last request failed
+	until  time.Time                   // asked last before that
 }
 
 func newPeer(m Member, c *http.Client) *peer {
@@ -69,20 +71,22 @@ func (p *peer) avoided(now time.Time) bool {
 func (p *peer) hasFailed() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.fails > 0
+	return p.delays != nil
 }
 
 func (p *peer) failed() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.until = time.Now().Add(min(avoidFirst<<min(p.fails, 10), avoidAtMost))
-	p.fails++
+	if p.delays == nil {
+		p.delays = &backoff.ExponentialBackOff{InitialInterval: avoidFirst, MaxInterval: avoidAtMost, Multiplier: 2}
+	}
+	p.until = time.Now().Add(p.delays.NextBackOff())
 }
 
 func (p *peer) worked() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.fails, p.until = 0, time.Time{}
+	p.delays, p.until = nil, time.Time{}
 }
 
 // do sends a request and gives an answer that is no error. The caller closes its

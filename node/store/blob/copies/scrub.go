@@ -12,6 +12,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // mendsAtOnce bounds the damaged objects that are replaced side by side because
@@ -44,7 +45,7 @@ func (c *Copies) keepScrubbing(ctx context.Context) {
 		if err := c.Scrub(ctx); err != nil && ctx.Err() == nil {
 			c.log.Warn("scrub incomplete; retrying", "error", err)
 		}
-		if sleep(ctx, max(c.cfg.ScrubEvery-time.Since(begun), time.Second)) != nil {
+		if !background.Sleep(ctx, max(c.cfg.ScrubEvery-time.Since(begun), time.Second)) {
 			return
 		}
 	}

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // Status is how the keeping of copies goes on one member.
@@ -287,7 +289,7 @@ func (c *Copies) keepRepairing(ctx context.Context) {
 			return
 		}
 		if woken { // several changes in a row are one
-			if _, whole = c.repair.wait(c.cfg, c.now.Load(), true); sleep(ctx, c.cfg.Soon) != nil {
+			if _, whole = c.repair.wait(c.cfg, c.now.Load(), true); !background.Sleep(ctx, c.cfg.Soon) {
 				return
 			}
 		}

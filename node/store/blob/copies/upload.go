@@ -12,6 +12,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // uploadOrder is the order in which what waits goes to the bucket: an intake
@@ -36,7 +37,7 @@ func (s *Standby) keepUploading(ctx context.Context) {
 		case <-ctx.Done():
 		case <-t.C:
 		case <-s.wake:
-			if away && sleep(ctx, s.cfg.Probe) != nil { // it was told that it is away: not at once
+			if away && !background.Sleep(ctx, s.cfg.Probe) { // it was told that it is away: not at once
 				t.Stop()
 				return
 			}
