@@ -34,6 +34,7 @@ const (
 	WarnEInvoiceUnreadable        WarningCode = "einvoice_unreadable"
 	WarnFontMissing               WarningCode = "font_missing"
 	WarnFormDamaged               WarningCode = "form_damaged"
+	WarnEncodingGuessed           WarningCode = "encoding_guessed"
 	WarnHiddenText                WarningCode = "hidden_text"
 	WarnIncomplete                WarningCode = "incomplete"
 	WarnInvisibleWords            WarningCode = "invisible_words"

@@ -33,6 +33,10 @@ var fileFindings = []finding{
 		warning: &warningSpec{hold: HoldIncomplete, traits: TraitDamage, format: "the form on this page is damaged; its fields were not read"}},
 	{code: "hidden_text", warning: &warningSpec{hold: noHold, params: []string{"count"}, format: "%d words of hidden text were ignored"},
 		note: "See [invisible text](inputs.md#invisible-text)."},
+	{code: "encoding_guessed", warning: &warningSpec{hold: noHold, params: []string{"encoding"},
+		format: "The character encoding was guessed as %s, so characters outside ASCII may be wrong. " +
+			"Choose the encoding with --encoding or when you reprocess the document, or save the file as UTF-8."},
+		note: "Values with such characters are not accepted. See [text files](inputs.md#text-files)."},
 	{code: "tick_boxes_omitted", warning: &warningSpec{hold: HoldIncomplete, params: []string{"limit"}, traits: TraitTypeSpecific,
 		format: "no tick box was read, because the page seems to have more than %d: check the ticks yourself"},
 		note: "Raised only for your own types with a choice or a yes/no field."},
