@@ -83,7 +83,7 @@ func (n *Node) preview(ctx context.Context, req preview.Request) (out preview.Ou
 // previewSource returns what to read for req. For a stored document, it completes req from the record, and returns the
 // document's type, whose policy applies besides that of the detected types.
 func (n *Node) previewSource(ctx context.Context, req *preview.Request) (u worker.Unstored, policyTypes []doc.Type, err error) {
-	u = worker.Unstored{Type: req.Type, File: req.File, Reading: req.Reading}
+	u = worker.Unstored{Type: req.Type, File: req.File, Encoding: req.From.Encoding, Reading: req.Reading}
 	if req.File == nil {
 		if u.Record, err = n.record.Get(ctx, req.Document); err != nil {
 			return u, nil, err

@@ -73,10 +73,11 @@ func (n *Node) prepareLearning(ctx context.Context) error {
 
 // cachedWords returns the words of a document from this node's disk, preferably as the current OCR models read them.
 func (n *Node) cachedWords(r doc.Record) (doc.Reading, bool) {
-	if words, ok := n.db.Values().Reading(n.languages.Reader().WordsKey(r.SHA256)); ok {
+	id := reader.TextID(r.SHA256, r.Encoding)
+	if words, ok := n.db.Values().Reading(n.languages.Reader().WordsKey(id)); ok {
 		return words, true
 	}
-	return n.languages.Reader().CachedPagesAnyModel(r.SHA256)
+	return n.languages.Reader().CachedPagesAnyModel(id)
 }
 
 // startLearning begins to learn, once the index has the reviews. After a plain restart the layouts are up to date when

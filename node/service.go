@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"time"
@@ -86,6 +87,7 @@ func (d documents) Retry(ctx context.Context, id doc.ID, o api.RetryOptions) (do
 		}
 		now.Type = o.Type
 	}
+	now.Encoding = cmp.Or(o.Encoding, now.Encoding)
 	if !now.State.Settled() {
 		return doc.Record{}, doc.Errorf(doc.Conflict, "document %s is %s: wait until it has been processed", id, now.State)
 	}

@@ -198,7 +198,7 @@ func (n *Node) openSuppliers() (err error) {
 	})
 	n.books, err = suppliers.New(suppliers.Config{
 		Records: n.record, List: n.record, Digests: n.record, Slots: n.record, Decider: n.decider, State: n.members.State(), Objects: blob.ByteStore{Store: n.store},
-		Duplicates: n.duplicates, Ours: n.cfg.Site.Companies(), Logger: n.log.With("component", "books"),
+		Duplicates: n.duplicates, Ours: n.cfg.Site.Companies(), Encoding: n.cfg.Reading.Encoding, Logger: n.log.With("component", "books"),
 		OnLoaded: func() { n.parts.set(partSuppliers, partOK, "") },
 	})
 	if err == nil {

@@ -36,9 +36,9 @@ func (n *Node) SaveWordsIn(dir string) { n.savedWords = dir }
 func (n *Node) startReading(context.Context) error {
 	reading := reader.Config{
 		EngineDir: filepath.Join(n.cfg.Data, "engines"), Limits: n.cfg.Limits.Reading(), Languages: n.cfg.Reading.Languages,
-		DisableAVX2Kernel: n.cfg.Reading.DisableAVX2Kernel,
-		SavedWords:        n.savedWords,
-		Parallel:          n.cfg.WorkersOrCores() + 1, Cache: n.db.Values(), Logger: n.log.With("component", "reader"),
+		DisableAVX2Kernel: n.cfg.Reading.DisableAVX2Kernel, Encoding: n.cfg.Reading.Encoding,
+		SavedWords: n.savedWords,
+		Parallel:   n.cfg.WorkersOrCores() + 1, Cache: n.db.Values(), Logger: n.log.With("component", "reader"),
 	}
 	if testmode.IsEnabled() {
 		reading.EngineDir = "" // all nodes share the user's cache folder

@@ -5,6 +5,7 @@ import (
 	"html/template"
 	"math"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -12,6 +13,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/locale"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 // functions are what templates can call.
@@ -28,6 +30,7 @@ func functions(m messages) template.FuncMap {
 		"usedFirst":     m.usedFirst,
 		"mostUsedFirst": m.mostUsedFirst,
 
+		"encodings":       encodingMenu,
 		"exportFormats":   func() []string { return formatMenu(doc.ExportFormats) },
 		"templateFormats": func() []string { return formatMenu(doc.TemplateFormats()) },
 
@@ -249,3 +252,11 @@ func (m messages) day(v string) string {
 
 // meaning says what a code of a field means, where people do not know it by heart: 380 is an invoice.
 func (m messages) meaning(field, code string) string { return m["code."+field+"_"+code] }
+
+// encodingMenu returns the common character encodings, and current if it is none of them.
+func encodingMenu(current string) []string {
+	if current == "" || slices.Contains(charset.Common, current) {
+		return charset.Common
+	}
+	return slices.Concat(charset.Common, []string{current})
+}

@@ -108,8 +108,19 @@ type ListImport struct {
 	MoreStatuses int
 	HasUnknown   bool          // the user must state the meaning of a status before using the list
 	Unblocked    []SupplierRow // the suppliers whose blocks the list lifts
-	// Shown holds the values of the form's columns and statuses on which the preview is based.
+	Encoding     *ListEncoding // nil unless the user may choose another
+	// Shown holds the values of the form's encoding, columns and statuses on which the preview is based.
 	Shown []string
+}
+
+// HasGuessedEncoding reports whether the user must confirm the encoding before using the list.
+func (l ListImport) HasGuessedEncoding() bool { return l.Encoding != nil && l.Encoding.Guessed }
+
+// ListEncoding is the character encoding in which a supplier list was read, with cells that depend on it.
+type ListEncoding struct {
+	Name     string
+	Guessed  bool
+	Examples []string
 }
 
 // ListStatus is a distinct status in a supplier list. Meaning is active, blocked, ignored or unknown.

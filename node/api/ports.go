@@ -36,6 +36,7 @@ type Documents interface {
 type RetryOptions struct {
 	Type     string // document type; empty: as before
 	Password string // opens an encrypted file; never stored or logged
+	Encoding string // character encoding of a text file, as ParseEncoding returns it; empty: as before
 	Model    string // model of fields: a digest, "shipped" or "rules"; empty: the live one
 	By       string // who asks, for the record
 }

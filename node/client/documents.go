@@ -21,6 +21,7 @@ type SubmitOptions struct {
 	Type     string        // document type; empty: recognised
 	Priority doc.Priority  // empty: normal
 	Split    doc.Splitting // doc.SplitNever: the file stays in one piece
+	Encoding string        // character encoding of a text file; empty: as the file states, or guessed
 	// Reference is your own identifier for the document, such as an order number, and Metadata holds your own keys and
 	// values. A file that was uploaded before keeps those of its first upload: see [doc.Receipt].
 	Reference string
@@ -41,6 +42,9 @@ func (o SubmitOptions) query() url.Values {
 	}
 	if o.Split != "" {
 		q.Set("split", string(o.Split))
+	}
+	if o.Encoding != "" {
+		q.Set("encoding", o.Encoding)
 	}
 	if o.Reference != "" {
 		q.Set("reference", o.Reference)
@@ -172,6 +176,13 @@ func (c *Client) Retry(ctx context.Context, id doc.ID, typeName, password string
 	}{typeName, password}
 	var out doc.Record
 	err := c.send(ctx, http.MethodPost, documents+"/"+segment(string(id))+"/retry", in, &out)
+	return out, err
+}
+
+// RetryWithEncoding reprocesses a settled text document in a character encoding, such as "windows-1250".
+func (c *Client) RetryWithEncoding(ctx context.Context, id doc.ID, encoding string) (doc.Record, error) {
+	var out doc.Record
+	err := c.send(ctx, http.MethodPost, documents+"/"+segment(string(id))+"/retry", map[string]string{"encoding": encoding}, &out)
 	return out, err
 }
 

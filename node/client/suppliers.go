@@ -60,6 +60,9 @@ func (c *Client) ImportSuppliersWithOptions(ctx context.Context, name string, r 
 	for key, meaning := range o.Statuses {
 		query.Add("status", key+"="+string(meaning))
 	}
+	if o.Encoding != "" {
+		query.Set("encoding", o.Encoding)
+	}
 	if columns.Number != "" {
 		query.Set("number_column", columns.Number)
 	}

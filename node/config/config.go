@@ -20,6 +20,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/read/ocr/alphabet"
 	"github.com/recto-edge/recto/node/reader/limits"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 // Config is the node's file: what needs a restart to change. Everything that
@@ -132,6 +133,8 @@ type Reading struct {
 	// others only where they are clear beyond doubt. None: each page decides for itself.
 	// Scans in a script that needs Tesseract are read only if one of its languages is listed.
 	Languages []string `toml:"languages"`
+	// Encoding is the character encoding of text files and supplier lists whose encoding would otherwise be guessed.
+	Encoding string `toml:"encoding"`
 	// DisableAVX2Kernel turns off Recto's own native OCR kernel, so that ONNX Runtime computes the whole network.
 	DisableAVX2Kernel bool `toml:"disable_avx2_kernel"`
 }
@@ -189,7 +192,11 @@ func (c *Config) ApplyFile(path string) error {
 	if err != nil {
 		return fmt.Errorf("read configuration: %w", err)
 	}
-	md, err := toml.Decode(string(doc.UTF8(raw)), c)
+	file := charset.Decode(raw, charset.Hints{})
+	if file.Guessed {
+		return fmt.Errorf("read configuration %s: the file is not in UTF-8: save it in that encoding", path)
+	}
+	md, err := toml.Decode(file.Text, c)
 	if err != nil {
 		return fmt.Errorf("read configuration %s: %w", path, err)
 	}
@@ -204,6 +211,7 @@ func (c *Config) ApplyFile(path string) error {
 // wrote it.
 func (c Config) Validate() error {
 	host, _, err := net.SplitHostPort(c.Listen)
+	_, encodingErr := charset.Canonical(c.Reading.Encoding)
 	switch {
 	case c.Data == "":
 		return fmt.Errorf("data: specify a folder")
@@ -225,6 +233,8 @@ func (c Config) Validate() error {
 		return fmt.Errorf("learn: after and quiet must be positive")
 	case alphabet.CheckLanguages(c.Reading.Languages) != nil:
 		return fmt.Errorf("reading.languages: %w", alphabet.CheckLanguages(c.Reading.Languages))
+	case encodingErr != nil:
+		return fmt.Errorf("reading.encoding: %w", encodingErr)
 	case !slices.Contains([]string{"files", "s3", "azure"}, c.Blob.Kind):
 		return fmt.Errorf("blob.kind: %q is not files, s3 or azure", c.Blob.Kind)
 	case c.Blob.Kind == "azure" && c.Blob.Azure.URL == "":

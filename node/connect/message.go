@@ -7,9 +7,9 @@ import (
 	"io"
 	"mime"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/charset"
 	"github.com/recto-edge/recto/node/sys/mailheader"
 )
 
@@ -49,17 +49,16 @@ func fileNameFromSubject(subject string) string {
 // ToUTF8 returns name as valid UTF-8. Invalid input is decoded as Windows-1252, which old devices send without
 // declaring it.
 func ToUTF8(name string) string {
-	if utf8.ValidString(name) {
-		return name
-	}
-	out, _ := io.ReadAll(doc.FromCharset("windows-1252", strings.NewReader(name))) // every byte is valid in this charset
-	return string(out)
+	return charset.Decode([]byte(name), charset.Hints{Default: charset.Western}).Text
 }
 
 // DecodeSubject decodes an e-mail header value, including RFC 2047 encoded words, to UTF-8.
 func DecodeSubject(subject string) string {
 	subject = ToUTF8(subject)
-	decoder := mime.WordDecoder{CharsetReader: func(name string, r io.Reader) (io.Reader, error) { return doc.FromCharset(name, r), nil }}
+	decoder := mime.WordDecoder{CharsetReader: func(name string, r io.Reader) (io.Reader, error) {
+		word, err := io.ReadAll(r)
+		return strings.NewReader(charset.Decode(word, charset.Hints{Declared: name, Default: charset.Western}).Text), err
+	}}
 	if decoded, err := decoder.DecodeHeader(subject); err == nil {
 		subject = decoded
 	}

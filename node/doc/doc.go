@@ -91,6 +91,8 @@ type Arrival struct {
 	ReturnPath  string    `json:"return_path,omitempty"` // of an e-mail whose sender the mail server named: <> for none
 	Reference   string    `json:"reference,omitempty"`   // the caller's own identifier, such as an order number
 	Metadata    Metadata  `json:"metadata,omitempty"`    // the caller's own keys and values
+	// Encoding is the character encoding that was chosen for a text file, at its upload or when it was reprocessed.
+	Encoding string `json:"encoding,omitempty"`
 	// Join is set if the sender stated that the files in this archive are one document.
 	Join JoinOrder `json:"join,omitempty"`
 	// Assembly is set if the document was made from the pages of Parent, and possibly of further documents.

@@ -134,6 +134,8 @@ type Page struct {
 	Ink []Box `json:"ink,omitempty"`
 	// Blocks is the structure that the file states, in reading order. It is nil for PDFs and images.
 	Blocks []Block `json:"blocks,omitempty"`
+	// GuessedEncoding is the character encoding of the text file that the words are from, if that encoding was guessed.
+	GuessedEncoding string `json:"guessed_encoding,omitempty"`
 	// Mirrored is set while the extraction rules work on a right-to-left page whose boxes are flipped horizontally.
 	Mirrored bool `json:"-"`
 	// Analysis is set while the extraction rules work on the page. It caches what they derive from the words.

@@ -16,6 +16,7 @@ type Delivery struct {
 	Type        string // document type asked for; empty: recognise
 	Priority    Priority
 	Split       Splitting // whether the file may be taken apart
+	Encoding    string    // character encoding of a text file; empty: as the file states, or guessed
 	Parent      ID        // the archive or e-mail that held it
 	Traceparent string    // W3C trace context
 	Origin      *Origin   // the object of a bucket that it is

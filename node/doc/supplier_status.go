@@ -35,6 +35,8 @@ type UnblockedSupplier struct {
 // SupplierListOptions holds a user's answers to the questions in the preview of a supplier list.
 type SupplierListOptions struct {
 	Columns ColumnSelection
+	// Encoding is the character encoding of a text file, such as windows-1250.
+	Encoding string
 	// Statuses holds the meanings of statuses by their keys. They also apply to later lists, once this list is used.
 	Statuses map[string]StatusMeaning
 }

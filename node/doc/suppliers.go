@@ -123,6 +123,16 @@ type SupplierImport struct {
 	MoreStatuses int              `json:"more_statuses,omitempty"`
 	// Unblocked lists every supplier whose block the list lifts.
 	Unblocked []UnblockedSupplier `json:"unblocked,omitempty"`
+	// Encoding is set for a text file that is not in UTF-8, or whose encoding was chosen.
+	Encoding *ListEncoding `json:"encoding,omitempty"`
+}
+
+// ListEncoding describes the character encoding in which a supplier list was read.
+type ListEncoding struct {
+	Name    string `json:"name"`
+	Guessed bool   `json:"guessed"`
+	// Examples holds the first names, or else other cells, that have characters outside ASCII.
+	Examples []string `json:"examples,omitempty"`
 }
 
 // ColumnChoice lists the columns of a supplier list that could hold one supplier field.

@@ -49,6 +49,8 @@ type Config struct {
 	OCR    Recogniser
 	Codes  symbol.Decoder
 	Limits decode.Limits
+	// Encoding is the character encoding of text whose encoding would otherwise be guessed, or "".
+	Encoding string
 }
 
 // Reader reads documents. It is safe for concurrent use.
@@ -117,6 +119,8 @@ type Input struct {
 	Size     int64 // bytes
 	SHA256   string
 	Password string
+	// Encoding is the character encoding that a user chose for a text file, such as "windows-1250", or "".
+	Encoding string
 
 	// PictureOnly ignores text layers and attachments, to measure reading itself.
 	PictureOnly bool
@@ -191,7 +195,7 @@ func (r *Reader) Recognisers() []string {
 
 // Revision changes whenever this package would answer the same file differently,
 // so that answers cached before are not taken for today's.
-const Revision = "reader@17"
+const Revision = "reader@18"
 
 // Asked returns the possible types of the document: the requested type, or all that can be detected.
 func (q Question) Asked() ([]doc.Type, error) {

@@ -7,6 +7,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/extract/read"
 	"github.com/recto-edge/recto/node/extract/read/decode"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 // Pages reads some pages (1 for the first) of a file, for a member that shares a
@@ -50,7 +51,10 @@ func (r *Reader) OpenFile(ctx context.Context, in Input) (*decode.File, error) {
 // forReading returns what the first stage needs of in.
 func (in Input) forReading() read.Input {
 	out := read.Input{
-		Input: decode.Input{Name: in.Name, R: in.R, Size: in.Size, Password: in.Password, RefuseText: in.RefuseText, AllText: in.AllText},
+		Input: decode.Input{
+			Name: in.Name, R: in.R, Size: in.Size, Password: in.Password, Encoding: charset.Hints{Chosen: in.Encoding},
+			RefuseText: in.RefuseText, AllText: in.AllText,
+		},
 		// Without types, only the words are requested. Another type than the invoice may read any XML as text.
 		ExpectsInvoice: len(in.Types) > 0 && (in.Type == "" || in.Type == types.Invoice),
 		PictureOnly:    in.PictureOnly, Whole: in.Whole, Join: in.Join, Parallel: in.Parallel, Spare: in.Spare,

@@ -13,7 +13,7 @@ func (r *Reader) PagesAsPart(ctx context.Context, files []extract.Input, pages [
 	files = slices.Clone(files)
 	for i, in := range files {
 		if in.Reading == nil && in.SHA256 != "" {
-			if cached, ok := r.CachedPages(in.SHA256); ok {
+			if cached, ok := r.CachedPages(inputID(in)); ok {
 				files[i].Reading = &cached
 			}
 		}

@@ -63,23 +63,37 @@ func (r *Reader) Words(ctx context.Context, in extract.Input) (extract.Words, er
 		return r.engine.Words(ctx, in)
 	}
 	if in.Reading == nil {
-		if cached, ok := r.CachedPages(in.SHA256); ok {
+		if cached, ok := r.CachedPages(inputID(in)); ok {
 			in.Reading = &cached
 		}
 	}
-	key := r.WordsKey(in.SHA256)
+	key := r.WordsKey(inputID(in))
 	words, err := r.engine.Words(ctx, r.withRegionCache(in))
 	switch {
 	case err != nil || in.Reading != nil || len(words.Reading.Pages) == 0:
 	case slices.ContainsFunc(words.Reading.Pages, hasRecogniserFailure):
-	case key != r.WordsKey(in.SHA256): // a language was installed or removed meanwhile
+	case key != r.WordsKey(inputID(in)): // a language was installed or removed meanwhile
 	case in.Password != "":
 		r.decrypted.put(key, words.Reading)
 	default:
-		r.CachePages(in.SHA256, words.Reading)
+		r.CachePages(inputID(in), words.Reading)
 	}
 	return words, err
 }
+
+// TextID identifies the text of the file with the given SHA-256 in a chosen encoding, which is usually empty. The methods
+// for cached pages take it as their digest.
+func TextID(digest, encoding string) string {
+	if encoding == "" {
+		return digest
+	}
+	return digest + "/" + encoding // erasure deletes the keys that begin with the digest and a slash
+}
+
+func inputID(in extract.Input) string { return TextID(in.SHA256, in.Encoding) }
+
+// DefaultEncoding returns the usual name of Config.Encoding.
+func (r *Reader) DefaultEncoding() string { return r.encoding }
 
 // CachedPages returns the cached pages of the file with the given SHA-256, and whether there are any.
 func (r *Reader) CachedPages(digest string) (doc.Reading, bool) {
@@ -162,7 +176,7 @@ func (r *Reader) resultKey(in extract.Input) string {
 	if d := in.Site.Digest(); d != "" {
 		revisions = append(revisions, "site "+d)
 	}
-	return r.cacheKey(in.SHA256, strings.Join(revisions, ","))
+	return r.cacheKey(inputID(in), strings.Join(revisions, ","))
 }
 
 // cacheKey returns the cache key for data derived from a file. digest is the file's SHA-256. variant tells apart

@@ -15,6 +15,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/read/einvoice"
 	"github.com/recto-edge/recto/node/extract/rules/terms"
 	"github.com/recto-edge/recto/node/reader"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 // The outcomes of an e-invoice that waits. One that finishes has the outcome "METHOD BASIS AMOUNT".
@@ -402,7 +403,7 @@ func TestEveryPaymentMeansTextIsWording(t *testing.T) {
 		t.Fatal(err)
 	}
 	means := fmt.Sprintf(named, "Credit transfer", "Squared at the counter") + fmt.Sprintf(named, "Netted against rebate", "Squared at the counter")
-	parsed, err := einvoice.ParseFile("invoice.xml", []byte(strings.Replace(string(file), "<cac:PaymentMeans>", means+"<cac:PaymentMeans>", 1)))
+	parsed, err := einvoice.ParseFile("invoice.xml", []byte(strings.Replace(string(file), "<cac:PaymentMeans>", means+"<cac:PaymentMeans>", 1)), charset.Hints{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -23,6 +23,8 @@ type FileOptions struct {
 	Type     string // document type; empty: recognised
 	TypesDir string // folder with further types; empty: none
 	Password string
+	// Encoding is the character encoding of the text files among the documents.
+	Encoding string
 	// Languages are the codes of the languages expected in images; see Config.
 	Languages []string
 	Workers   int  // files read at the same time; 0: one a core
@@ -83,7 +85,7 @@ func Extract(ctx context.Context, o FileOptions, files []string, emit func(FileR
 		return err
 	}
 	workers := Workers(o.Workers)
-	r, err := Open(Config{Parallel: workers, Languages: o.Languages, DisableAVX2Kernel: o.DisableAVX2Kernel})
+	r, err := Open(Config{Parallel: workers, Encoding: o.DefaultEncoding, Languages: o.Languages, DisableAVX2Kernel: o.DisableAVX2Kernel})
 	if err != nil {
 		return err
 	}
@@ -92,7 +94,7 @@ func Extract(ctx context.Context, o FileOptions, files []string, emit func(FileR
 		return errors.Join(err, r.Close())
 	}
 	in := extract.Input{Question: extract.Question{Type: o.Type, Types: all, Knowledge: known, Site: at}, Password: o.Password, Parallel: max(1, workers/len(files))}
-	in.Whole = o.Whole
+	in.Whole, in.Encoding = o.Whole, o.Encoding
 	one := func(ctx context.Context, path string) []FileResult { return r.File(ctx, in, path, o) }
 	return errors.Join(InOrder(ctx, files, min(workers, len(files)), one, func(rs []FileResult) error {
 		for _, res := range rs {

@@ -69,15 +69,15 @@ func (r *Reader) CheckTesseract(ctx context.Context) error {
 // failed there or may lack a language that r has.
 func (r *Reader) ShouldReread(page doc.Page) bool {
 	isUnread := page.HasWarning(doc.WarnUnsupportedScript) || page.HasWarning(doc.WarnScriptSkipped)
-	return hasRecogniserFailure(page) || isUnread && r.tesseractKey() != ""
+	return hasRecogniserFailure(page) || isUnread && r.tesseractKey() != "" || page.GuessedEncoding != "" && r.encoding != ""
 }
 
 // hasRecogniserFailure reports whether Tesseract failed on page. Nothing that was derived from such a page is cached.
 func hasRecogniserFailure(page doc.Page) bool { return page.HasWarning(doc.WarnRecogniserFailed) }
 
-// settingsKey returns the part of cache keys that covers the languages and the software that reads them. It is empty by
-// default, and changes when a package is installed.
-func (r *Reader) settingsKey() string { return r.languagesKey + r.tesseractKey() }
+// settingsKey returns the part of cache keys that covers the default encoding, the languages and the software that
+// reads them. It is empty by default, and changes when a package is installed.
+func (r *Reader) settingsKey() string { return r.languagesKey + r.tesseractKey() + r.encoding }
 
 // tesseractKey identifies Tesseract and its data for the configured languages. It is empty if Tesseract reads none of them.
 func (r *Reader) tesseractKey() string {

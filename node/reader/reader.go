@@ -23,6 +23,7 @@ import (
 	"github.com/recto-edge/recto/node/reader/limits"
 	"github.com/recto-edge/recto/node/reader/ocrcache"
 	"github.com/recto-edge/recto/node/store/cache"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 // Limits bounds the resources that one file may use.
@@ -48,6 +49,7 @@ type Config struct {
 	EngineDir string   // directory for the engines' compiled code; empty: in the user's cache directory
 	Limits    Limits   // zero: DefaultLimits
 	Languages []string // codes of the languages expected in images; scripts that need Tesseract are read only if named here
+	Encoding  string   // character encoding of text whose encoding would otherwise be guessed
 	Parallel  int      // number of PDFs open at the same time
 	// Cache stores page text and extraction results. If nil, they are recomputed each time.
 	Cache *cache.Values
@@ -78,6 +80,7 @@ func (c Config) AVX2KernelState() string {
 
 // Reader extracts text and fields from documents. It is safe for concurrent use.
 type Reader struct {
+	encoding  string // see Config.Encoding
 	engine    *extract.Reader
 	limits    Limits
 	cache     *cache.Values // nil: no caching
@@ -98,6 +101,10 @@ func Open(c Config) (*Reader, error) {
 	if err := ocr.CheckLanguages(c.Languages); err != nil {
 		return nil, doc.Errorf(doc.Invalid, "%w", err)
 	}
+	encoding, err := charset.Canonical(c.Encoding)
+	if err != nil {
+		return nil, doc.Errorf(doc.Invalid, "%w", err)
+	}
 	if c.EngineDir == "" {
 		c.EngineDir = defaultEngineDir()
 	}
@@ -108,9 +115,8 @@ func Open(c Config) (*Reader, error) {
 		c.Logger = slog.New(slog.DiscardHandler)
 	}
 	r := &Reader{limits: c.Limits, cache: c.Cache, decrypted: &decryptedPageCache{max: maxDecryptedBytes}, log: c.Logger}
-	r.tesseract = tesseract.New(c.Limits.PageTimeout)
+	r.tesseract, r.encoding = tesseract.New(c.Limits.PageTimeout), encoding
 	if c.SavedWords != "" {
-		var err error
 		if r.saved, err = openSavedWords(c.SavedWords); err != nil {
 			return nil, err
 		}
@@ -144,7 +150,7 @@ func Open(c Config) (*Reader, error) {
 				Han: han, HanCharset: onnx.HanCharset(), Languages: languages, External: r.tesseract,
 			}, c.onnxConfig()),
 			Codes:  codes,
-			Limits: decodeLimits(c.Limits),
+			Limits: decodeLimits(c.Limits), Encoding: encoding,
 		})
 	}
 	return r.WithLanguages(c.Languages)

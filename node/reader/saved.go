@@ -107,7 +107,7 @@ func (r *Reader) loadOrSaveWords(ctx context.Context, in extract.Input) (extract
 	if in.PictureOnly && isPDF(in) { // other formats contain only images
 		variant = "pictures"
 	}
-	key := r.savedKey(in.SHA256, variant)
+	key := r.savedKey(inputID(in), variant)
 	saved, ok := r.saved.get(key)
 	if ok {
 		if saved.Alone && in.Whole {

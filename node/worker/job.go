@@ -253,7 +253,7 @@ func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, edit pageEdit,
 		receipt, err := w.submitPart(ctx, rec, part, doc.Delivery{
 			Name: part.Name, Channel: channel, Sender: rec.Sender, Type: cmp.Or(part.Type, stated.Type),
 			Priority: rec.Priority, Parent: rec.ID, Traceparent: rec.Traceparent, Reference: stated.Reference, Metadata: stated.Metadata,
-			Split: splittingOfParts(rec), Assembly: assembly,
+			Split: splittingOfParts(rec), Assembly: assembly, Encoding: rec.Encoding,
 		})
 		if err == nil && receipt.Duplicate && assembly != nil && w.cfg.PageEdits != nil {
 			if err = w.cfg.PageEdits.AdoptPart(ctx, rec, receipt.ID, *assembly); errors.Is(err, pageedit.ErrBusy) {
@@ -319,7 +319,7 @@ func (w *Worker) submitPart(ctx context.Context, rec doc.Record, part extract.Pa
 	}
 	receipt, err := w.cfg.Log.Submit(ctx, r, d)
 	if err == nil && part.Reading != nil {
-		w.jobReader(ctx).CachePages(receipt.SHA256, *part.Reading)
+		w.jobReader(ctx).CachePages(reader.TextID(receipt.SHA256, d.Encoding), *part.Reading)
 	}
 	return receipt, err
 }

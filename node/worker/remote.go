@@ -20,7 +20,7 @@ func (w *Worker) handleRemoteJob(ctx context.Context, job queue.Job) error {
 // readPagesRemotely has a remote worker read a document's pages, and caches them. It calls onStart when the worker
 // begins. A file that cannot be read remotely is then read locally, which yields the reason.
 func (w *Worker) readPagesRemotely(ctx context.Context, rec doc.Record, onStart func(worker string)) error {
-	if _, encrypted := w.passwords.Load(rec.ID); encrypted || rec.Join != "" {
+	if _, encrypted := w.passwords.Load(rec.ID); encrypted || rec.Join != "" || rec.Encoding != "" {
 		return nil
 	}
 	r := w.jobReader(ctx)

@@ -86,7 +86,7 @@ func (w *Worker) Rendition(ctx context.Context, r doc.Record, format rendition.F
 
 // renditionWords returns the words of a document. The file is read again if no node has cached them.
 func (w *Worker) renditionWords(ctx context.Context, r doc.Record) (doc.Reading, error) {
-	if words, ok := w.viewed.get(r.SHA256); ok {
+	if words, ok := w.viewedText(r); ok {
 		return words, nil
 	}
 	if words, ok := w.cachedWords(ctx, r); ok {

@@ -14,10 +14,11 @@ import (
 type Unstored struct {
 	Type doc.Type
 	// IsSaved applies the master data, and what the saved type of the same name has learned.
-	IsSaved bool
-	File    *io.SectionReader
-	Reading *doc.Reading // the words of File, if they are known
-	Record  doc.Record   // the document to read if File is nil
+	IsSaved  bool
+	File     *io.SectionReader
+	Encoding string       // that was chosen for File
+	Reading  *doc.Reading // the words of File, if they are known
+	Record   doc.Record   // the document to read if File is nil
 }
 
 // ReadWithSchema runs the extraction u; see reader.Reader.ReadWithSchema. While this node is busy, another node or a
@@ -94,7 +95,7 @@ func (w *Worker) awaitSlot(ctx context.Context, u *Unstored) (share func(int) []
 // unstoredInput opens the file of u. A stored document comes with its words.
 func (w *Worker) unstoredInput(ctx context.Context, u Unstored) (in extract.Input, done func(), err error) {
 	if u.File != nil {
-		return extract.Input{R: u.File, Size: u.File.Size(), Reading: u.Reading}, func() {}, nil
+		return extract.Input{R: u.File, Size: u.File.Size(), Encoding: u.Encoding, Reading: u.Reading}, func() {}, nil
 	}
 	words, err := w.PageText(ctx, u.Record)
 	if err != nil {

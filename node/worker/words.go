@@ -16,7 +16,7 @@ import (
 // PageText returns the text of a document's pages, from this or another node's cache or by reading them again. It
 // extracts no fields.
 func (w *Worker) PageText(ctx context.Context, r doc.Record) (doc.Reading, error) {
-	if words, ok := w.viewed.get(r.SHA256); ok {
+	if words, ok := w.viewedText(r); ok {
 		return words, nil
 	}
 	// A viewer requests a document's text and images at the same time.
@@ -25,14 +25,25 @@ func (w *Worker) PageText(ctx context.Context, r doc.Record) (doc.Reading, error
 		return doc.Reading{}, err
 	}
 	defer done()
-	if words, ok := w.viewed.get(r.SHA256); ok {
+	if words, ok := w.viewedText(r); ok {
 		return words, nil
 	}
 	words, err := w.loadWords(ctx, r)
-	if _, encrypted := w.passwords.Load(r.ID); err == nil && !encrypted { // decrypted pages are cached separately
+	if _, encrypted := w.passwords.Load(r.ID); err == nil && !encrypted && r.Encoding == "" { // decrypted pages are cached separately
 		w.viewed.put(r.SHA256, words)
 	}
 	return words, err
+}
+
+// textID identifies the page text of r in caches.
+func textID(r doc.Record) string { return reader.TextID(r.SHA256, r.Encoding) }
+
+// viewedText returns the page text of r from memory. Text in a chosen encoding is only in the cache on disk.
+func (w *Worker) viewedText(r doc.Record) (doc.Reading, bool) {
+	if r.Encoding != "" {
+		return doc.Reading{}, false
+	}
+	return w.viewed.get(r.SHA256)
 }
 
 // EInvoice reads the e-invoice data of a document from its file again. It returns nil if the file has none.
@@ -63,12 +74,12 @@ func (w *Worker) loadWords(ctx context.Context, r doc.Record) (doc.Reading, erro
 // cachedWords returns a document's page text from the cache of this node or of another.
 func (w *Worker) cachedWords(ctx context.Context, r doc.Record) (doc.Reading, bool) {
 	rd := w.cfg.Reader()
-	if words, ok := rd.CachedPages(r.SHA256); ok {
+	if words, ok := rd.CachedPages(textID(r)); ok {
 		return words, true
 	}
-	words, ok := w.fetchWordsFromPeers(ctx, rd.WordsKey(r.SHA256))
+	words, ok := w.fetchWordsFromPeers(ctx, rd.WordsKey(textID(r)))
 	if ok {
-		rd.CachePages(r.SHA256, words)
+		rd.CachePages(textID(r), words)
 	}
 	return words, ok
 }
@@ -79,7 +90,7 @@ func (w *Worker) CachedPageText(r doc.Record) (doc.Reading, bool) {
 	if _, encrypted := w.passwords.Load(r.ID); encrypted {
 		return doc.Reading{}, true
 	}
-	return w.cfg.Reader().CachedPagesAnyModel(r.SHA256)
+	return w.cfg.Reader().CachedPagesAnyModel(textID(r))
 }
 
 // UnreadText returns the text of an e-mail or an archive that is on none of the pages, such as a covering note or
@@ -197,8 +208,8 @@ func (w *Worker) DisplayImage(ctx context.Context, r doc.Record, page, width int
 
 // pageImage returns a page image from the cache, or renders and caches it.
 func (w *Worker) pageImage(ctx context.Context, r doc.Record, page, width int, display bool) ([]byte, error) {
-	// The image of an Office file shows the words that were read, so it depends on the reader's revision.
-	key, render := fmt.Sprintf("%s/%d/%d/%s", r.SHA256, page, width, extract.Revision), w.cfg.Reader().PageImage
+	// The image of an Office file shows the words that were read, so it depends on the reader's revision and settings.
+	key, render := fmt.Sprintf("%s/%d/%d/%s", textID(r), page, width, extract.Revision+w.cfg.Reader().DefaultEncoding()), w.cfg.Reader().PageImage
 	if display {
 		key, render = key+"/display"+reader.DisplayFonts(), w.cfg.Reader().DisplayImage
 	}
@@ -281,7 +292,7 @@ func (w *Worker) openInput(ctx context.Context, r doc.Record) (in extract.Input,
 		return in, nil, err
 	}
 	in = extract.Input{
-		Name: r.Name, R: f, Size: f.Size(), SHA256: r.SHA256,
+		Name: r.Name, R: f, Size: f.Size(), SHA256: r.SHA256, Encoding: r.Encoding,
 		Whole: r.Channel == fromBatch || r.Split == doc.SplitNever, // a part of a batch is already a single document
 	}
 	if r.Cut != nil {

@@ -33,6 +33,7 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 		fs.StringVar(&priority, "priority", "", "processing priority: hi, norm or batch")
 		fs.StringVar(&split, "split", "", "set to never to keep a file that contains several documents in one piece")
 		fs.StringVar((*string)(&join), "join", "", joinUsage)
+		cli.EncodingVar(fs, &o.Encoding, cli.EncodingUsage)
 		fs.StringVar(&stdinName, "name", "stdin", "file name of the document that is read from standard input (-)")
 		fs.BoolVar(&wait, "wait", false, "wait until the documents are processed, print their fields, and exit with code 1 if a document fails; without this flag, code 0 only means that the files were stored")
 		fs.BoolVar(&asJSON, "json", false, "print one JSON object per line")
@@ -77,6 +78,7 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 		}
 		receipts = append(receipts, r)
 		warnIgnoredReference(s, r)
+		warnIgnoredEncoding(s, r, o.Encoding)
 		if wait {
 			continue
 		}
@@ -99,6 +101,13 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 		return errors.New(cli.Plural(failed, "file") + " could not be uploaded or processed")
 	}
 	return nil
+}
+
+// warnIgnoredEncoding prints a warning if the upload r chose an encoding for a document that already exists.
+func warnIgnoredEncoding(s cli.Session, r doc.Receipt, encoding string) {
+	if r.Duplicate && encoding != "" {
+		_, _ = terminal.Fprintf(s.Err, "%s was uploaded before, and keeps its encoding. To change it, run: recto review --encoding %s %s\n", r.Name, encoding, r.ID)
+	}
 }
 
 // warnIgnoredType prints a warning if the upload r asked for another type than its existing document rec has.

@@ -31,6 +31,7 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 	fs.StringVar(&o.Type, "type", "", "document type, such as invoice, receipt, identity, generic or a type from --types (default: detected)")
 	fs.StringVar(&o.TypesDir, "types", "", "`folder` with additional document type definitions (*.json)")
 	fs.StringVar(&o.Password, "password", "", "password for encrypted files")
+	cli.EncodingVar(fs, &o.Encoding, cli.EncodingUsage)
 	cli.LanguagesVar(fs, &o.Languages)
 	fs.IntVar(&o.Workers, "workers", 0, "number of files to process concurrently (default: one per core)")
 	fs.BoolVar(&o.Words, "words", false, "with --json: also print the words of every page")
@@ -51,6 +52,9 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 		_ = fs.Set("json", "true") // the flag is defined above
 	}
 	if o.DisableAVX2Kernel, err = cli.AVX2KernelDisabled(); err != nil {
+		return err
+	}
+	if o.DefaultEncoding, err = cli.DefaultEncoding(); err != nil {
 		return err
 	}
 	err = cmp.Or(llm.parse(fs), checkResultFlags(fs))

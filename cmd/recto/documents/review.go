@@ -16,6 +16,7 @@ import (
 func runReview(ctx context.Context, s cli.Session, args []string) error {
 	var in doc.Correction
 	var asJSON bool
+	var encoding string
 	c, rest, err := s.Connect(args, 1, -1, func(fs *flag.FlagSet) {
 		fs.BoolVar(&in.Approve, "approve", false, "confirm all fields that the arguments do not change")
 		fs.Func("acknowledge", "accept the document despite the finding with this `code`, such as other_company; repeatable", func(code string) error {
@@ -25,6 +26,7 @@ func runReview(ctx context.Context, s cli.Session, args []string) error {
 		fs.BoolVar(&in.ThisDocumentOnly, "this-document-only", false, "do not remember an acknowledged buyer for later invoices")
 		fs.BoolVar(&in.LastPageNotNeeded, "last-page-not-needed", false, "with --approve, accept later documents in this layout without their last page")
 		fs.StringVar(&in.Type, "type", "", "change the document's type")
+		cli.EncodingVar(fs, &encoding, "reprocess a text document in the character encoding with this `name`, such as windows-1250")
 		fs.Uint64Var(&in.Revision, "revision", 0, "fail if the document's current revision is not this number")
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
@@ -37,9 +39,14 @@ func runReview(ctx context.Context, s cli.Session, args []string) error {
 		return cli.ErrUsage
 	}
 	var r doc.Record
-	if len(rest) == 1 && !in.Approve && in.Type == "" && len(in.Acknowledge) == 0 && !in.LastPageNotNeeded {
+	switch isUnchanged := len(rest) == 1 && !in.Approve && in.Type == "" && len(in.Acknowledge) == 0 && !in.LastPageNotNeeded; {
+	case encoding != "" && (!isUnchanged || in.Revision != 0):
+		return s.UsageError("--encoding reprocesses the document: make other changes in a second command")
+	case encoding != "":
+		r, err = c.RetryWithEncoding(ctx, doc.ID(rest[0]), encoding)
+	case isUnchanged:
 		r, err = c.Get(ctx, doc.ID(rest[0])) // shows what there is to review
-	} else {
+	default:
 		r, err = c.Review(ctx, doc.ID(rest[0]), in)
 	}
 	if err != nil {

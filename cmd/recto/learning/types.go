@@ -17,6 +17,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/extract/jsonschema"
+	"github.com/recto-edge/recto/node/sys/charset"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
@@ -122,7 +123,7 @@ func putType(ctx context.Context, s cli.Session, c *client.Client, path string, 
 	if err != nil {
 		return err
 	}
-	t, err := parseTypeFile(doc.UTF8(raw), o.name)
+	t, err := parseTypeFile([]byte(charset.Decode(raw, charset.Hints{Default: charset.UTF8}).Text), o.name)
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, err)
 	}

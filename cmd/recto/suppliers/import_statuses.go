@@ -62,3 +62,11 @@ func warnOfUnknownStatuses(s cli.Session, statuses []doc.SupplierStatus) {
 			status.Key, cli.Plural(status.Count, "row"), status.Key+"="+string(doc.MeaningActive))
 	}
 }
+
+// warnOfGuessedEncoding reports that the names of a list may be garbled. e may be nil.
+func warnOfGuessedEncoding(s cli.Session, e *doc.ListEncoding) {
+	if e != nil && e.Guessed {
+		terminal.Fprintf(s.Err, "Warning: the character encoding was guessed as %s, which gives %q. If that is wrong, import the list again with --encoding.\n",
+			e.Name, strings.Join(e.Examples, "; "))
+	}
+}

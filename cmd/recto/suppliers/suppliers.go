@@ -29,6 +29,7 @@ func runSuppliers(ctx context.Context, s cli.Session, args []string) error {
 		fs.BoolVar(&yes, "yes", false, "import: apply the list without asking for confirmation")
 		fs.StringVar(&options.Columns.Number, "number-column", "", "import: take the supplier number from this `column`, given by heading or number")
 		fs.StringVar(&options.Columns.Name, "name-column", "", "import: take the name from this `column`, given by heading or number")
+		cli.EncodingVar(fs, &options.Encoding, "import: `name` of the character encoding of a text file, such as windows-1250 (default: declared, UTF-8 or guessed)")
 		fs.Func("status", "import: state the meaning of a status as `HEADING:VALUE=MEANING`, with active, blocked or ignored; repeatable", options.AddStatus)
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 		flags.register(fs)
@@ -230,6 +231,7 @@ func importSuppliers(ctx context.Context, s cli.Session, c *client.Client, path 
 		return err
 	}
 	warnOfUnknownStatuses(s, unknownStatuses(preview))
+	warnOfGuessedEncoding(s, preview.Encoding)
 	if !yes && fromStdin {
 		return errors.New("nothing was changed, because standard input holds the list and cannot confirm it: add --yes")
 	}
@@ -251,6 +253,7 @@ var importNotes = map[string]string{
 	"date-order":   "day and month could be swapped: check the date, or write it as YYYY-MM-DD",
 	"which-number": "both columns could hold the supplier number: the first is used. Choose one with --number-column",
 	"which-name":   "both columns could hold the name: the first is used. Choose one with --name-column",
+	"encoding":     "the character encoding was guessed: check these characters",
 	"struck":       "struck out: stored as a former account",
 	"status":       "unknown status: blocks the supplier until you state its meaning",
 	"unused-flag":  "this column is not used: check whether it marks blocked suppliers",

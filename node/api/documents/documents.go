@@ -31,6 +31,7 @@ func (s *server) documentRoutes() []api.Route {
 		{Name: "priority", About: "Processing priority: hi (someone is waiting), norm or batch. Default: norm.", Schema: openapi.PrioritySchema()},
 		{Name: "split", About: "The value never keeps a file with several documents in one piece.", Schema: openapi.SplitSchema()},
 		{Name: "join", About: openapi.JoinDescription, Schema: openapi.JoinSchema()},
+		api.EncodingParameter(),
 		{Name: "reference", About: "Your own identifier for the document, such as an order number.", Schema: openapi.ReferenceSchema()},
 		{Name: "metadata", About: openapi.MetadataDescription, Schema: openapi3.NewStringSchema()},
 		waitParameter("How long to wait for the result, such as 30s or 2m, at most 5m. If processing takes longer, the response is 202 " +
@@ -163,6 +164,7 @@ type RetryRequest struct {
 	// Type is the document type to process the document as.
 	Type     string `json:"type,omitempty"`
 	Password string `json:"password,omitempty"` // of an encrypted file
+	Encoding string `json:"encoding,omitempty"` // of a text file, such as windows-1250
 	Model    string `json:"model,omitempty"`    // field extraction model to use: a model's digest, "shipped" or "rules"
 }
 
@@ -170,7 +172,12 @@ type RetryRequest struct {
 // document's record.
 func (s *server) retry(c *api.Request) error {
 	in := c.Input().(*RetryRequest)
-	rec, err := s.ports.Documents.Retry(c.Context(), c.DocumentID(), api.RetryOptions{Type: in.Type, Password: in.Password, Model: in.Model, By: c.Principal().String()})
+	encoding, err := api.ParseEncoding(in.Encoding)
+	if err != nil {
+		return err
+	}
+	o := api.RetryOptions{Type: in.Type, Password: in.Password, Encoding: encoding, Model: in.Model, By: c.Principal().String()}
+	rec, err := s.ports.Documents.Retry(c.Context(), c.DocumentID(), o)
 	if err != nil {
 		return err
 	}

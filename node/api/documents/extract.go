@@ -73,7 +73,7 @@ func (e Extractor) Routes(editor doctypes.Editor) []api.Route {
 		Query: []api.Query{
 			{Name: "strict", About: "Respond with the status 422 if the verdict is incomplete or doubtful.", Schema: openapi3.NewBoolSchema()},
 			{Name: "fail_unchecked", About: "Like strict, but also if a value cannot be checked.", Schema: openapi3.NewBoolSchema()},
-			api.ViewParameter(),
+			api.EncodingParameter(), api.ViewParameter(),
 		},
 		OtherResponses: []openapi.Response{
 			{Status: fiber.StatusUnprocessableEntity, About: "The result fails strict or fail_unchecked.", Body: doc.Extraction{}},
@@ -148,6 +148,9 @@ func (e Extractor) admit(
 // requestFor returns the extraction that a complete form asks for. A type outside the caller's access scope is unknown.
 func (e Extractor) requestFor(c *api.Request, form extractionForm) (req preview.Request, err error) {
 	req = form.request(c)
+	if req.From.Encoding, err = api.ParseEncoding(c.Query("encoding")); err != nil {
+		return req, err
+	}
 	if form.schema != nil {
 		req.Type, req.IsAdHoc = *form.schema, true
 		return req, nil

@@ -7,7 +7,7 @@ import (
 )
 
 // retryForm handles the form that reprocesses a document, and redirects to the document's page. The form may
-// specify another document type, or the password of an encrypted file.
+// specify another document type or character encoding, or the password of an encrypted file.
 func (s *server) retryForm(c *api.Request) error {
 	id := c.DocumentID()
 	if !id.Valid() {
@@ -18,6 +18,8 @@ func (s *server) retryForm(c *api.Request) error {
 		return err
 	}
 	o := api.RetryOptions{Type: v.Get("type"), Password: v.Get("password"), By: c.Principal().String()}
-	_, err = s.ports.Documents.Retry(c.Context(), id, o)
+	if o.Encoding, err = api.ParseEncoding(v.Get("encoding")); err == nil {
+		_, err = s.ports.Documents.Retry(c.Context(), id, o)
+	}
 	return forms.Redirect(c, "/documents/"+string(id), err)
 }

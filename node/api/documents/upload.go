@@ -37,6 +37,9 @@ func (s *server) delivery(c *api.Request) (d doc.Delivery, err error) {
 	d.Type = cmp.Or(d.Type, c.DeviceType())
 	d.Traceparent = telemetry.Traceparent(c.Context())
 	d.Reference, d.Join = c.Query("reference"), doc.JoinOrder(c.Query("join"))
+	if d.Encoding, err = api.ParseEncoding(c.Query("encoding")); err != nil {
+		return d, err
+	}
 	d.Metadata, err = doc.ParseMetadata(c.Query("metadata"))
 	return d, err
 }
@@ -207,13 +210,16 @@ func (f *form) field(c *api.Request, part *multipart.Part) error {
 		f.delivery.Join = doc.JoinOrder(value)
 	case name == "reference":
 		f.delivery.Reference = value
+	case name == "encoding":
+		f.delivery.Encoding, err = api.ParseEncoding(value)
+		return err
 	case name == "metadata":
 		f.delivery.Metadata, err = doc.ParseMetadata(value)
 		return err
 	case name == "type", name == "priority", name == "split", name == "join":
 		return doc.Errorf(doc.Invalid, "form field %s: invalid value %q", name, value)
 	default:
-		return doc.Errorf(doc.Invalid, "unknown form field %q: use type, priority, split, join, reference, metadata, and files", name)
+		return doc.Errorf(doc.Invalid, "unknown form field %q: use type, priority, split, join, encoding, reference, metadata, and files", name)
 	}
 	return nil
 }

@@ -13,6 +13,7 @@ import (
 // parseListOptions returns the answers in a query string or in the form of a preview. Errors: Invalid.
 func parseListOptions(in url.Values) (doc.SupplierListOptions, error) {
 	o := doc.SupplierListOptions{Columns: doc.ColumnSelection{Number: in.Get("number_column"), Name: in.Get("name_column")}}
+	o.Encoding = in.Get("encoding")
 	for _, answer := range in["status"] {
 		if answer == "" { // a question of the form that is still open
 			continue
@@ -24,8 +25,11 @@ func parseListOptions(in url.Values) (doc.SupplierListOptions, error) {
 	return o, nil
 }
 
-// addStatusesView adds the statuses and the lifted blocks of a preview to its view model.
+// addStatusesView adds the encoding, the statuses and the lifted blocks of a preview to its view model.
 func addStatusesView(view *ui.ListImport, preview doc.SupplierImport) {
+	if e := preview.Encoding; e != nil {
+		view.Encoding, view.Shown = (*ui.ListEncoding)(e), append(view.Shown, e.Name)
+	}
 	for _, c := range preview.Choices {
 		for _, o := range c.Options {
 			if o.Used {
@@ -46,7 +50,7 @@ func addStatusesView(view *ui.ListImport, preview doc.SupplierImport) {
 
 // hasUnpreviewedAnswers reports whether the user has changed an answer in the form of a preview since it was shown.
 func hasUnpreviewedAnswers(form values) bool {
-	return !slices.Equal(slices.Concat(form["number_column"], form["name_column"], form["status"]), form["shown"])
+	return !slices.Equal(slices.Concat(form["encoding"], form["number_column"], form["name_column"], form["status"]), form["shown"])
 }
 
 // previewWithoutAnswers returns the preview into which the refused answers of form are put back, or nil if the list is no

@@ -93,6 +93,7 @@ const octetStream = "application/octet-stream"
 // importQuery describes the query parameters of an import preview.
 var importQuery = []api.Query{
 	{Name: "name", About: "File name of the list."},
+	api.EncodingParameter(),
 	{Name: "number_column", About: "Heading or number (1 for the first) of the column with the supplier number. Default: detected."},
 	{Name: "name_column", About: "Heading or number of the column with the supplier's name. Default: detected."},
 	{Name: "status", Schema: openapi3.NewArraySchema().WithItems(openapi3.NewStringSchema()),

@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/read/einvoice"
 	"github.com/recto-edge/recto/node/result/booking"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 // fixtureText returns an e-invoice fixture in which each pair of old and new text has been replaced.
@@ -31,7 +32,7 @@ func fixtureText(t *testing.T, name string, pairs ...string) string {
 // parsedInvoice returns a done invoice with the accepted fields of an e-invoice, except those named in without.
 func parsedInvoice(t *testing.T, xml string, without ...string) doc.Record {
 	t.Helper()
-	file, err := einvoice.ParseFile("", []byte(xml))
+	file, err := einvoice.ParseFile("", []byte(xml), charset.Hints{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -44,6 +44,9 @@ func Result(in Input) doc.Result {
 	doubtUncalculated(res.Fields, in.Document.Facts.Warnings)
 	res.Fields = ink.CheckValues(t, ink.ProposeSignatures(t, res.Fields, pages), pages)
 	res.Fields = measures.CheckValues(t, res.Fields, pages)
+	if in.Document.Facts.HasGuessedEncoding() {
+		res.Fields = accept.DoubtGuessedText(res.Fields)
+	}
 
 	if res.Fields = accept.Decide(t, res.Fields); res.Fields == nil {
 		res.Fields = []doc.Field{}

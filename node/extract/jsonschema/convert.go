@@ -16,6 +16,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 // AdHocName is the name of the type that a schema has if it is sent with a file instead of being imported.
@@ -34,7 +35,7 @@ const (
 // IsSchema reports whether data is a JSON Schema, and not the definition of a document type.
 func IsSchema(data []byte) bool {
 	var members map[string]json.RawMessage
-	if json.Unmarshal(doc.UTF8(data), &members) != nil || members["fields"] != nil {
+	if json.Unmarshal([]byte(charset.Decode(data, charset.Hints{Default: charset.UTF8}).Text), &members) != nil || members["fields"] != nil {
 		return false
 	}
 	return slices.ContainsFunc([]string{"properties", "$schema", "$ref", "type", "allOf", "anyOf", "oneOf"}, func(key string) bool { return members[key] != nil })
@@ -46,7 +47,7 @@ func Convert(data []byte, name string) (doc.Type, error) {
 	if len(data) > MaxSize {
 		return doc.Type{}, problem("", fmt.Sprintf("it is larger than %d MiB: remove some properties or options", MaxSize>>20))
 	}
-	data = doc.UTF8(data)
+	data = []byte(charset.Decode(data, charset.Hints{Default: charset.UTF8}).Text)
 	c, err := compile(data)
 	if err != nil {
 		return doc.Type{}, err

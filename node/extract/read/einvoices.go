@@ -35,7 +35,7 @@ func parseEInvoices(in Input, f *decode.File) (out eInvoices, err error) {
 	}
 	for _, a := range f.Attachments {
 		if strings.HasSuffix(strings.ToLower(a.Name), ".xml") {
-			invoice, err := einvoice.ParseFile(a.Name, a.Data)
+			invoice, err := einvoice.ParseFile(a.Name, a.Data, in.Encoding)
 			if err == nil {
 				out.invoices, out.attachments = append(out.invoices, invoice), append(out.attachments, invoice.Attachments...)
 				continue
@@ -71,7 +71,7 @@ func parseXMLFile(in Input) (out eInvoices, err error) {
 			return out, err
 		}
 	}
-	invoice, err := einvoice.ParseFile(in.Name, raw)
+	invoice, err := einvoice.ParseFile(in.Name, raw, in.Encoding)
 	return eInvoices{invoices: []einvoice.File{invoice}, attachments: invoice.Attachments}, err
 }
 

@@ -25,6 +25,9 @@ func CollectFacts(file Summary, pages []doc.Page) Facts {
 		for _, warning := range p.AllWarnings() {
 			facts.Warnings = append(facts.Warnings, warning.OnPage(p.Number))
 		}
+		if p.GuessedEncoding != "" && !slices.ContainsFunc(facts.Warnings, isEncodingGuess) {
+			facts.Warnings = append(facts.Warnings, doc.NewWarning(doc.WarnEncodingGuessed, p.GuessedEncoding))
+		}
 		facts.Codes = append(facts.Codes, symbol.Fields(p.Symbols, p.Number)...)
 		facts.Form = append(facts.Form, p.Form...)
 	}
@@ -34,3 +37,8 @@ func CollectFacts(file Summary, pages []doc.Page) Facts {
 	facts.MRZ, _ = mrz.Read(Zones(pages))
 	return facts
 }
+
+// HasGuessedEncoding reports whether the character encoding of the pages or of the e-invoice was guessed.
+func (f Facts) HasGuessedEncoding() bool { return slices.ContainsFunc(f.Warnings, isEncodingGuess) }
+
+func isEncodingGuess(w doc.Warning) bool { return w.Code == doc.WarnEncodingGuessed }

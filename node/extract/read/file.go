@@ -59,6 +59,7 @@ func (r *Reader) readContent(ctx context.Context, in Input, f *decode.File, sw *
 	var invoices []einvoice.File
 	if !in.PictureOnly || f.Kind == decode.KindXML {
 		stop := sw.Stage("structured")
+		in.Encoding.Default = r.cfg.Encoding
 		found, err := parseEInvoices(in, f)
 		stop()
 		if err != nil {
@@ -71,6 +72,9 @@ func (r *Reader) readContent(ctx context.Context, in Input, f *decode.File, sw *
 		invoices, out.Warnings, out.Attachments = found.invoices, append(out.Warnings, found.warnings...), describeAttachments(found.attachments)
 	}
 	in.exact = len(invoices) > 0
+	if f.IsRecoded { // another machine may have decoded the text differently
+		in.Reading, in.Share = nil, nil
+	}
 	if in.Reading != nil {
 		out.Reading = *in.Reading
 	} else if err := r.readPages(ctx, in, f, sw, &out.Reading); err != nil {

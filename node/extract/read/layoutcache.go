@@ -29,7 +29,7 @@ type cachedContent struct {
 // openForImage is like Open, but uses the LayoutCache that is attached to in.R, if there is one.
 func (r *Reader) openForImage(ctx context.Context, in Input) (*decode.File, error) {
 	content, ok := in.R.(cachedContent)
-	if !ok || in.Password != "" {
+	if !ok || in.Password != "" || in.Encoding.Chosen != "" {
 		return r.Open(ctx, in)
 	}
 	in.R = content.ReaderAt

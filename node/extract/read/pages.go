@@ -206,7 +206,9 @@ func (p *pageReader) one(ctx context.Context, n int) (doc.Page, error) {
 	if err != nil {
 		return doc.Page{}, err
 	}
-	return p.r.readPage(ctx, in, page, &p.mu, p.sw)
+	out, err := p.r.readPage(ctx, in, page, &p.mu, p.sw)
+	out.GuessedEncoding = p.f.GuessedEncoding
+	return out, err
 }
 
 // fail notes a page that cannot be read: it costs the page and not the document.

@@ -25,6 +25,8 @@ type Config struct {
 	OCR    Recogniser
 	Codes  symbol.Decoder
 	Limits decode.Limits
+	// Encoding is the character encoding of text whose encoding would otherwise be guessed, or "".
+	Encoding string
 }
 
 // Reader reads files. It is safe for concurrent use.
@@ -62,6 +64,7 @@ type Helper func(ctx context.Context, pages []int) ([]doc.Page, error)
 
 // Open opens a file with the reader's engines and limits. The caller closes the file.
 func (r *Reader) Open(ctx context.Context, in Input) (*decode.File, error) {
+	in.Encoding.Default = r.cfg.Encoding
 	return decode.Open(ctx, in.Input, r.cfg.Limits, r.cfg.PDF)
 }
 

@@ -21,6 +21,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 // LabelFile is the name of the file of labels in a labelled folder: one JSON
@@ -78,7 +79,7 @@ func Load(dir string) ([]Case, error) {
 	}
 	var out []Case
 	seen := map[string]int{}
-	lines := bufio.NewScanner(bytes.NewReader(doc.UTF8(b)))
+	lines := bufio.NewScanner(strings.NewReader(charset.Decode(b, charset.Hints{Default: charset.UTF8}).Text))
 	lines.Buffer(nil, maxLine)
 	for n := 1; lines.Scan(); n++ {
 		line := bytes.TrimSpace(lines.Bytes())

@@ -139,6 +139,9 @@ func (c *session) decide() {
 	if c.finder != nil { // otherwise the words are not loaded, and no number has changed
 		c.out.Fields = measures.CheckValues(c.document.Type, c.out.Fields, c.finder.Text().Pages)
 	}
+	if c.out.HasWarning(doc.WarnEncodingGuessed) {
+		c.out.Fields = accept.DoubtGuessedText(c.out.Fields)
+	}
 	c.out.Fields = accept.Decide(c.document.Type, ink.CheckValues(c.document.Type, c.out.Fields, c.words.Pages))
 }
 

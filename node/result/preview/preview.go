@@ -16,7 +16,7 @@ type Request struct {
 	Type     doc.Type
 	File     *io.SectionReader
 	Document doc.ID      // used if File is nil
-	From     doc.Arrival // the channel and the sender of File
+	From     doc.Arrival // the channel, the sender and the chosen encoding of File
 	// IsAdHoc means that Type is unrelated to any saved type, whatever its name.
 	IsAdHoc bool
 	// Reading, if not nil, is from an earlier Outcome for File, whose pages are then not read again.

@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/extract/fixturetest"
 	"github.com/recto-edge/recto/node/extract/read/einvoice"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 func TestEInvoicesStoredWithoutPaymentParts(t *testing.T) {
@@ -37,7 +38,7 @@ func TestEInvoicesStoredWithoutPaymentParts(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		file, err := einvoice.ParseFile("invoice.xml", []byte(strings.Replace(string(xml), ends[c.format], c.xml+ends[c.format], 1)))
+		file, err := einvoice.ParseFile("invoice.xml", []byte(strings.Replace(string(xml), ends[c.format], c.xml+ends[c.format], 1)), charset.Hints{})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/review/suppliers/list"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 const (
@@ -27,10 +28,13 @@ func (b *Service) Import(ctx context.Context, name string, raw []byte) (doc.Supp
 	return b.ImportWithOptions(ctx, name, raw, doc.SupplierListOptions{})
 }
 
-// ImportWithOptions is like Import, but follows a user's answers about the columns and the statuses.
+// ImportWithOptions is like Import, but follows a user's answers about the encoding, the columns and the statuses.
 func (b *Service) ImportWithOptions(ctx context.Context, name string, raw []byte, o doc.SupplierListOptions) (doc.SupplierImport, error) {
 	k := b.known.Load()
-	report, err := list.Read(name, raw, list.Options{Ours: k.companies, Columns: o.Columns, Statuses: o.Statuses, Remembered: k.manifest.Statuses})
+	report, err := list.Read(name, raw, list.Options{
+		Ours: k.companies, Columns: o.Columns, Statuses: o.Statuses, Remembered: k.manifest.Statuses,
+		Encoding: charset.Hints{Chosen: o.Encoding, Default: b.cfg.Encoding},
+	})
 	if err != nil {
 		return doc.SupplierImport{}, err
 	}
@@ -49,7 +53,7 @@ func (b *Service) ImportWithOptions(ctx context.Context, name string, raw []byte
 	for _, s := range report.Skipped {
 		out.Left[string(s.Reason)]++
 	}
-	out.Notes, out.Choices = importNotes(report), report.Choices
+	out.Notes, out.Choices, out.Encoding = importNotes(report), report.Choices, report.Encoding
 	for _, s := range report.Suppliers[:min(previewRows, len(report.Suppliers))] {
 		out.First = append(out.First, supplierLine(&entry{id: idOf(s), Supplier: s}))
 	}
@@ -58,7 +62,7 @@ func (b *Service) ImportWithOptions(ctx context.Context, name string, raw []byte
 }
 
 // stagedFileSuffix ends the key of an uploaded file. The file is stored beside its staged list if the preview
-// offers a choice of columns or meanings, and is deleted with that list.
+// offers a choice of encodings, columns or meanings, and is deleted with that list.
 const stagedFileSuffix = "-file"
 
 // RepeatPreview repeats the last preview with other answers. digest identifies that preview, which must have
@@ -86,7 +90,7 @@ func checkDigest(digest string) error {
 // list.
 func importNotes(r list.Report) []doc.ImportNote {
 	out := []doc.ImportNote{}
-	for i, all := range [][]list.Skip{r.Doubts, r.Skipped} {
+	for i, all := range [][]list.Skip{slices.Concat(r.EncodingDoubts, r.Doubts), r.Skipped} {
 		for _, s := range all[:min(len(all), maxImportNotes-len(out))] {
 			out = append(out, doc.ImportNote{Sheet: s.Sheet, Line: s.Line, Value: s.Value, Reason: string(s.Reason), Row: i == 1})
 		}

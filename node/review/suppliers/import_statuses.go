@@ -25,7 +25,7 @@ func (b *Service) stageList(ctx context.Context, report list.Report, raw []byte)
 		return "", err
 	}
 	digest, err := b.storeObjectAt(ctx, stagedPrefix, report.Suppliers)
-	if err == nil && len(report.Choices)+len(report.Statuses) > 0 {
+	if err == nil && (len(report.Choices)+len(report.Statuses) > 0 || report.Encoding != nil) {
 		err = b.cfg.Objects.Put(ctx, stagedPrefix+digest+stagedFileSuffix, raw)
 	}
 	if err != nil || len(report.Answers) == 0 {

@@ -55,6 +55,8 @@ type Config struct {
 	Objects Objects
 	Ours    []doc.Company // the organisation's companies, until they are set in the UI
 	Logger  *slog.Logger
+	// Encoding is the character encoding of lists whose encoding would otherwise be guessed, or "".
+	Encoding string
 	// Duplicates is required by Refresh, Reserve and UndoDecision.
 	Duplicates Duplicates
 	// OnLoaded, if set, is called once the suppliers and the history of invoices are loaded.

@@ -39,7 +39,7 @@ type Decoded struct {
 	Text string
 	// Encoding is the name of the encoding, such as "windows-1252".
 	Encoding string
-	// Guessed reports whether the encoding was guessed, so that characters outside ASCII may be wrong.
+	// Guessed reports that characters outside ASCII may be wrong: the encoding was detected, or some bytes are invalid in it.
 	Guessed bool
 }
 
@@ -57,6 +57,7 @@ func Decode(b []byte, h Hints) Decoded {
 	if name != UTF8 || !utf8.Valid(b) {
 		e, _ := lookUp(name)
 		b, _ = e.NewDecoder().Bytes(b) // invalid bytes are replaced
+		guessed = guessed || bytes.ContainsRune(b, utf8.RuneError)
 	}
 	return Decoded{Text: strings.TrimPrefix(string(b), "\ufeff"), Encoding: name, Guessed: guessed}
 }
@@ -68,6 +69,18 @@ func Canonical(name string) (string, error) {
 		return "", fmt.Errorf("the encoding %q is unknown: use a name such as utf-8, windows-1252, windows-1250, iso-8859-2 or shift_jis", name)
 	}
 	return canonical, nil
+}
+
+// Common lists the encodings that menus offer.
+var Common = []string{
+	UTF8, Western, "windows-1250", "windows-1251", "windows-1253", "windows-1254", "windows-1255", "windows-1256", "windows-1257",
+	"windows-1258", "windows-874", "iso-8859-2", "iso-8859-5", "iso-8859-7", "iso-8859-15", "ibm850", "ibm852", "ibm866", "koi8-r",
+	"macintosh", "shift_jis", "euc-jp", "gb18030", "big5", "euc-kr", "utf-16le", "utf-16be",
+}
+
+// DependsOnGuess reports whether text has a character outside ASCII, which another encoding could have made a different one.
+func DependsOnGuess(text string) bool {
+	return strings.ContainsFunc(text, func(r rune) bool { return r >= utf8.RuneSelf })
 }
 
 // signatures lists the byte order marks, and the starts by which the XML standard identifies UTF-16 without one.
@@ -126,7 +139,7 @@ func guessEncoding(b []byte) string {
 	found, _ := chardet.NewTextDetector().DetectAll(b[:min(len(b), sampleBytes)]) // it fails if it finds none
 	// The detector returns equal ratings in random order, but a file must always give the same text.
 	slices.SortFunc(found, func(a, b chardet.Result) int {
-		return cmp.Or(b.Confidence-a.Confidence, strings.Compare(a.Charset, b.Charset))
+		return cmp.Or(b.Confidence-a.Confidence, strings.Compare(tieKey(a), tieKey(b)))
 	})
 	for _, r := range found {
 		if _, name := lookUp(r.Charset); name != "" {
@@ -134,6 +147,14 @@ func guessEncoding(b []byte) string {
 		}
 	}
 	return Western
+}
+
+// tieKey orders equal ratings: Western first, and the others by name.
+func tieKey(r chardet.Result) string {
+	if _, name := lookUp(r.Charset); name == Western {
+		return ""
+	}
+	return r.Charset
 }
 
 // lookUp returns the encoding that browsers or IANA know by a label, and its usual name. It returns nil and "" if there

@@ -20,7 +20,7 @@ operations:
   GET /api/v1/documents/{id}/revisions: Oldest first. Responds with 503 if some revisions are not archived yet and the document log is unavailable.
   GET /api/v1/documents/{id}/original: Returns the bytes as they were uploaded. Supports If-None-Match.
   GET /api/v1/documents/{id}/pages/{n}.jpg: The page is rotated upright. Supports If-None-Match.
-  POST /api/v1/documents/{id}/retry: Queues a document whose processing has ended, optionally with another type or model, or with the password of an encrypted file.
+  POST /api/v1/documents/{id}/retry: Queues a document whose processing has ended, optionally with another type, model or character encoding, or with the password of an encrypted file.
   POST /api/v1/documents/{id}/compare: Extracts the document with each of the models. Nothing is stored.
   GET /api/v1/documents/{id}/ubl: Returns the invoice as UBL 2.1 according to EN 16931.
   GET /api/v1/export: Returns one row per document, ordered by ID, with a column for each field of the requested type. With a template, returns that template's rows and columns in the order of the document list.

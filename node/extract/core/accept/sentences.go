@@ -40,7 +40,7 @@ var checkSentences = map[string]string{
 	"one-person_failed":            "The document seems to show more than one person.",
 	"decoded_passed":               "The barcode was read completely.",
 	"format_failed":                "The e-invoice states the value in an invalid format.",
-	"code-page_failed":             "The e-invoice has a faulty character encoding, so characters may be wrong.",
+	"code-page_failed":             "The character encoding of the file was guessed, so characters may be wrong.",
 	"vendor_passed":                "The value or its position matches a confirmed document of this supplier.",
 	"template_passed":              "The value is where it was on a confirmed document with the same layout.",
 	"same-form_passed":             "This field was read correctly on the latest documents with the same layout.",

@@ -18,6 +18,7 @@ import (
 	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 //go:embed *.json models
@@ -87,7 +88,7 @@ func Parse(b []byte) (doc.Type, error) {
 
 // Decode is like Parse, but does not validate the type, which may still lack its name.
 func Decode(b []byte) (t doc.Type, err error) {
-	b = doc.UTF8(b)
+	b = []byte(charset.Decode(b, charset.Hints{Default: charset.UTF8}).Text)
 	d := json.NewDecoder(bytes.NewReader(b))
 	d.DisallowUnknownFields()
 	if err = d.Decode(&t); err == nil {

@@ -33,6 +33,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 // Kind is a family of formats.
@@ -61,6 +62,8 @@ type Input struct {
 	R        io.ReaderAt
 	Size     int64 // bytes
 	Password string
+	// Encoding holds the chosen and the default character encoding of text.
+	Encoding charset.Hints
 	// RefuseText refuses files of KindText, which often only accompany documents, and an e-mail without documents whose
 	// body has no amount.
 	RefuseText bool
@@ -111,6 +114,10 @@ type File struct {
 	WarningDetails []doc.Warning
 	// MayBeEInvoice reports that a file of KindText looks like an e-invoice of an unsupported format.
 	MayBeEInvoice bool
+	// GuessedEncoding is the character encoding of the text on the pages, if that encoding was guessed.
+	GuessedEncoding string
+	// IsRecoded reports that the text on the pages may differ with another Input.Encoding.
+	IsRecoded bool
 
 	limits Limits
 	pages  pager

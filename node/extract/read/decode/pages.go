@@ -20,11 +20,11 @@ type PageCopier interface {
 	Extract(ctx context.Context, pages []int, limit int) ([]byte, error)
 }
 
-// PrunedPart is what Part.Open returns for pages of a PDF that an earlier release stored with other bytes.
+// PrunedPart is what Part.Open returns for pages of a PDF that may already be stored under a second ID.
 type PrunedPart struct {
 	io.ReadCloser
-	// FormerID is the ID of the same pages with unused images, as releases up to 0.10.0 store them, or without the mark
-	// of a damaged source that their own file bears, as releases up to 0.14.0 do.
+	// FormerID is the ID that the same pages have with their unused images, or without the mark of a damaged source that
+	// their own file bears.
 	FormerID doc.ID
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/read/einvoice"
 	"github.com/recto-edge/recto/node/extract/read/office"
 	"github.com/recto-edge/recto/node/extract/read/textfile"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 // otherTextFormat matches the start of files that consist of printable characters but are not documents in plain text.
@@ -25,7 +26,9 @@ func (f *File) openText(in Input, refusal error) error {
 		f.Kind = KindXML
 		return nil
 	}
-	text, ok := textfile.Decode(raw)
+	content := charset.Decode(raw, in.Encoding)
+	f.noteEncoding(content, in.Encoding)
+	text, ok := textfile.Clean(content.Text)
 	switch {
 	case !ok || otherTextFormat.MatchString(text):
 		return refusal
@@ -44,6 +47,14 @@ func (f *File) openText(in Input, refusal error) error {
 		err = f.paginate(document, office.WidePages)
 	}
 	return textFileError(err)
+}
+
+// noteEncoding records how the text of the pages was decoded.
+func (f *File) noteEncoding(content charset.Decoded, hints charset.Hints) {
+	f.IsRecoded = f.IsRecoded || content.Guessed || content.Encoding != charset.UTF8 || hints.Chosen != ""
+	if content.Guessed {
+		f.GuessedEncoding = content.Encoding
+	}
 }
 
 // textFileError maps an error from converting or laying out a text file to a doc.Error.

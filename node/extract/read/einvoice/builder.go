@@ -20,7 +20,6 @@ type builder struct {
 	ubl      bool   // the syntax; else CII
 	fields   []doc.Field
 	warnings []doc.Warning
-	guessed  bool // the code page
 
 	attachments []Attachment
 }
@@ -64,9 +63,6 @@ func (b *builder) field(name string, t doc.FieldType, raw string) (doc.Field, bo
 		accept.Check(&f, "check-digits", false)
 	case !ok:
 		accept.Check(&f, "format", false)
-	}
-	if b.guessed && strings.ContainsAny(raw, ambiguous) {
-		accept.Check(&f, "code-page", false)
 	}
 	if inMoney(name, t) {
 		f.Currency = b.currency

@@ -1,13 +1,13 @@
 package einvoice
 
 import (
-	"bytes"
 	"encoding/xml"
 	"io"
 	"regexp"
 	"strings"
 
 	"github.com/recto-edge/recto/node/extract/read/markup"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 // Class is the relation of a file to the formats of e-invoices.
@@ -33,11 +33,11 @@ func Classify(src []byte) (content []byte, class Class) {
 		}
 		return src, Supported
 	}
-	head := bytes.TrimSpace(utf8Bytes(src[:min(len(src), headBytes)]))
-	if !bytes.HasPrefix(head, []byte("<")) {
+	head := strings.TrimSpace(charset.Decode(src[:min(len(src), headBytes)], charset.Hints{Default: charset.Western}).Text)
+	if !strings.HasPrefix(head, "<") {
 		return src, Other
 	}
-	d := xml.NewDecoder(bytes.NewReader(bytes.ToValidUTF8(head, []byte("?"))))
+	d := xml.NewDecoder(strings.NewReader(head))
 	d.CharsetReader = func(_ string, r io.Reader) (io.Reader, error) { return r, nil } // the names of interest are ASCII
 	for seen, depth := 0, 0; seen < outerElements; {
 		token, err := d.Token()

@@ -11,11 +11,11 @@ package einvoice
 
 import (
 	"errors"
-	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/read/markup"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 const ublSpace = "urn:oasis:names:specification:ubl:schema:xsd:"
@@ -27,12 +27,14 @@ const ublSpace = "urn:oasis:names:specification:ubl:schema:xsd:"
 // well-formed XML or over the bounds, and with DetailUnsupported for XML that
 // is not an invoice or holds several (see Split). The XML may be in a CMS signature
 // envelope (.p7m); the signature is not verified.
-func ParseFile(name string, xml []byte) (_ File, err error) {
+func ParseFile(name string, xml []byte, encoding charset.Hints) (_ File, err error) {
 	var root *markup.Node
+	var content charset.Decoded
 	if len(xml) > maxBytes {
 		err = markup.ErrLimits
 	} else if xml, err = removeSignatures(xml); err == nil {
-		root, err = parseTree(xml)
+		content = charset.Decode(xml, encoding)
+		root, err = parseTree(content.Text, encoding.Chosen != "")
 	}
 	if errors.Is(err, markup.ErrLimits) {
 		return File{}, doc.Unreadable(doc.DetailDamaged, "This XML is larger or more deeply nested than an invoice may be.", err)
@@ -44,7 +46,7 @@ func ParseFile(name string, xml []byte) (_ File, err error) {
 	if national == nil {
 		root = unwrap(root)
 	}
-	b := &builder{guessed: undeclared(xml)}
+	b := &builder{}
 	switch {
 	case national != nil:
 		if err := b.parseNational(national, root); err != nil {
@@ -60,8 +62,8 @@ func ParseFile(name string, xml []byte) (_ File, err error) {
 		b.parseInvoice(root)
 	}
 	b.check()
-	if b.guessed && slices.ContainsFunc(b.fields, func(f doc.Field) bool { return slices.Contains(f.FailedChecks, "code-page") }) {
-		b.warnings = append(b.warnings, doc.NewWarning(doc.WarnEInvoiceEncoding))
+	if content.Guessed {
+		b.warnings = append(b.warnings, doc.NewWarning(doc.WarnEncodingGuessed, content.Encoding))
 	}
 	return File{Name: name, Fields: b.fields, Warnings: b.warnings, Profile: b.profile, Attachments: b.attachments}, nil
 }

@@ -15,6 +15,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 func fixture(t testing.TB, name string) []byte {
@@ -294,6 +295,6 @@ func FuzzReconcile(f *testing.F) {
 }
 
 func parseBytes(xml []byte) (fields []doc.Field, profile string, warnings []string, err error) {
-	f, err := ParseFile("", xml)
+	f, err := ParseFile("", xml, charset.Hints{})
 	return f.Fields, f.Profile, doc.WarningTexts(f.Warnings), err
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/read/markup"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 // Limits of a file with several invoices.
@@ -73,8 +74,9 @@ func unwrapLot(src []byte) ([]byte, bool) {
 		return nil, false
 	}
 	src, err := removeSignatures(src)
-	if err == nil && !undeclared(src) { // an undeclared code page is kept, so that ParseFile warns of it
-		src = utf8Bytes(src)
+	// Other encodings are kept, so that ParseFile reads each invoice as it would read the lot.
+	if content := charset.Decode(src, charset.Hints{Default: charset.Western}); strings.HasPrefix(content.Encoding, "utf") && !content.Guessed {
+		src = []byte(content.Text)
 	}
 	return src, err == nil
 }

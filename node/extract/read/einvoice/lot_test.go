@@ -11,6 +11,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 // lotOf returns a fixture in which element occurs twice. The copy has "2" appended to its invoice number, which
@@ -105,7 +106,7 @@ func TestAttachments(t *testing.T) {
 		{edited(t, "facturae", "</Invoice>", "<AdditionalData><RelatedDocuments><Attachment><AttachmentFormat>xml</AttachmentFormat><AttachmentEncoding>NONE</AttachmentEncoding>"+
 			"<AttachmentData>horas</AttachmentData></Attachment></RelatedDocuments></AdditionalData></Invoice>"), 1, "attachment.xml horas", ""},
 	} {
-		f, err := ParseFile("", c.src)
+		f, err := ParseFile("", c.src, charset.Hints{})
 		if err != nil || len(f.Attachments) != c.count {
 			t.Fatalf("%s: %d attachments, %v", c.first, len(f.Attachments), err)
 		}

@@ -1,5 +1,5 @@
 // Package textfile converts plain text, Markdown, HTML, CSV and XML files to blocks that package office lays out as
-// pages. It recognises the format and the encoding by the content alone, and opens nothing that a file refers to.
+// pages. It recognises the format by the content alone, and opens nothing that a file refers to.
 package textfile
 
 import (
@@ -12,6 +12,9 @@ import (
 
 // MaxBytes is the size limit of a file, including embedded images and attachments.
 const MaxBytes = office.MaxHTMLBytes
+
+// sampleBytes is the length of the part of a file from which its format is recognised.
+const sampleBytes = 64 << 10
 
 // maxText is the size limit of the text, without embedded files and HTML markup.
 const maxText = 4 << 20
@@ -27,7 +30,7 @@ var (
 	htmlDocument = regexp.MustCompile(`(?i)<(!doctype html|html[\s>])`)
 )
 
-// Read returns the content of a file, whose text Decode returned. isHTML reports that the text begins like HTML. The
+// Read returns the content of a file, whose text Clean returned. isHTML reports that the text begins like HTML. The
 // error matches office.ErrLarge or ErrMalformedXML.
 func Read(text string, isHTML bool) (office.Document, error) {
 	text = lineBreaks.Replace(text)

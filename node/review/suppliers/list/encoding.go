@@ -1,31 +1,51 @@
 package list
 
 import (
+	"slices"
 	"strings"
-	"unicode/utf8"
 
-	"golang.org/x/text/encoding/charmap"
-
-	"github.com/recto-edge/recto/node/extract/read/textfile"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
-// decodeText converts the contents b of a text file to UTF-8. name is the encoding that it detected, such as
-// "windows-1252".
-func decodeText(b []byte) (text, name string) {
-	if text, name = textfile.ToUTF8(b); name == "utf-8" {
-		text = fixDoubleEncoding(text)
+// readText returns the text of the file b, and records its encoding in r. name is used in errors.
+func (r *Report) readText(name string, b []byte, hints charset.Hints) (string, error) {
+	if _, err := charset.Canonical(hints.Chosen); err != nil {
+		return "", doc.Errorf(doc.Invalid, "%w", err)
 	}
-	return text, name
+	file := charset.Decode(b, hints)
+	if valid, _, _ := strings.Cut(file.Text, "\ufffd"); file.Guessed && hints.Chosen != "" {
+		return "", doc.Errorf(doc.Invalid, "line %d of %s is not valid in the encoding %s: choose another encoding, or correct the line",
+			1+strings.Count(valid, "\n"), name, file.Encoding)
+	}
+	if file.Guessed || file.Encoding != charset.UTF8 || hints.Chosen != "" {
+		r.Encoding = &doc.ListEncoding{Name: file.Encoding, Guessed: file.Guessed}
+	}
+	return file.Text, nil
 }
 
-// fixDoubleEncoding repairs UTF-8 text that was read as Windows-1252 and encoded as UTF-8 again: "BÃ¼ro".
-func fixDoubleEncoding(s string) string {
-	if !strings.ContainsAny(s, "ÃÂÄÅ") {
-		return s
+// addEncodingExamples adds the first texts by which a user can check the encoding: the suppliers' names, then other cells.
+func (r *Report) addEncodingExamples(tables []table) {
+	const maxExamples = 5
+	e := r.Encoding
+	if e == nil {
+		return
 	}
-	once, err := charmap.Windows1252.NewEncoder().String(s)
-	if err != nil || !utf8.ValidString(once) {
-		return s
+	add := func(text string) {
+		if len(e.Examples) < maxExamples && charset.DependsOnGuess(text) && !slices.Contains(e.Examples, abbreviate(text)) {
+			e.Examples = append(e.Examples, abbreviate(text))
+		}
 	}
-	return once
+	for _, s := range r.Suppliers {
+		add(s.Name)
+	}
+	for _, t := range tables {
+		for _, row := range t.rows {
+			for _, cell := range row.cells {
+				if add(cell); e.Guessed && r.EncodingDoubts == nil && charset.DependsOnGuess(cell) {
+					r.EncodingDoubts = []Skip{{t.sheet, row.line, abbreviate(cell), GuessedEncoding}}
+				}
+			}
+		}
+	}
 }

@@ -63,6 +63,8 @@ const (
 	UnknownStatus Reason = "status"
 	// UnusedFlag means that an unrecognised column may mark blocked suppliers. The value is its heading.
 	UnusedFlag Reason = "unused-flag"
+	// GuessedEncoding marks a cell whose characters depend on a guessed encoding.
+	GuessedEncoding Reason = "encoding"
 	// AmbiguousDate means that no date in the table shows whether the day or the month comes first.
 	AmbiguousDate Reason = "date-order"
 

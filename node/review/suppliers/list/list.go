@@ -14,6 +14,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 // Size limits of a supplier list.
@@ -26,6 +27,8 @@ const (
 // Options configures Read.
 type Options struct {
 	Ours []masterdata.Company // the organisation's own companies; their rows are skipped
+	// Encoding holds the chosen and the default character encoding of a text file.
+	Encoding charset.Hints
 	// Columns selects columns of the first table that names suppliers.
 	Columns doc.ColumnSelection
 	// Statuses holds the meanings that a user has stated for this list, by the keys of the statuses. Remembered holds the
@@ -36,11 +39,14 @@ type Options struct {
 // Report is the result of reading a supplier list.
 type Report struct {
 	Suppliers []masterdata.Supplier `json:"suppliers"`
-	Encoding  string                `json:"encoding,omitempty"` // of a text file: utf-8, windows-1252 …
-	Rows      int                   `json:"rows"`               // non-empty rows, without headings
-	Columns   []Column              `json:"columns"`            // Field is Nothing for those that were not used
-	Skipped   []Skip                `json:"skipped,omitempty"`  // rows that are not suppliers
-	Doubts    []Skip                `json:"doubts,omitempty"`   // supplier values that were dropped or look wrong
+	Rows      int                   `json:"rows"`              // non-empty rows, without headings
+	Columns   []Column              `json:"columns"`           // Field is Nothing for those that were not used
+	Skipped   []Skip                `json:"skipped,omitempty"` // rows that are not suppliers
+	Doubts    []Skip                `json:"doubts,omitempty"`  // supplier values that were dropped or look wrong
+	// Encoding is set for a text file that is not in UTF-8, or whose encoding was chosen. If it was guessed, EncodingDoubts
+	// has the first cell that depends on it.
+	Encoding       *doc.ListEncoding `json:"encoding,omitempty"`
+	EncodingDoubts []Skip            `json:"-"`
 	// Choices lists the fields that several columns of the first table of suppliers could hold.
 	Choices []doc.ColumnChoice `json:"choices,omitempty"`
 	// Statuses lists the most frequent statuses, and MoreStatuses counts the others.
@@ -74,7 +80,7 @@ func Read(name string, b []byte, o Options) (Report, error) {
 	if len(b) > MaxBytes {
 		return out, doc.Errorf(doc.TooLarge, "%s is %d MB: the limit for a supplier list is %d MB", name, len(b)>>20, MaxBytes>>20)
 	}
-	tables, err := parseTables(name, b, &out)
+	tables, err := parseTables(name, b, o.Encoding, &out)
 	if err != nil {
 		return out, err
 	}
@@ -102,13 +108,14 @@ func Read(name string, b []byte, o Options) (Report, error) {
 		}
 	}
 	out.Statuses, out.MoreStatuses = t.tally.summarise()
+	out.addEncodingExamples(tables)
 	return out, out.validate(name, tables)
 }
 
 // parseTables parses the contents b of a supplier list file into tables. The file must be a workbook or delimited
 // text, such as CSV. name is the file name, used in error messages. The encoding of a text file is recorded in
 // out.
-func parseTables(name string, b []byte, out *Report) ([]table, error) {
+func parseTables(name string, b []byte, encoding charset.Hints, out *Report) ([]table, error) {
 	switch {
 	case len(bytes.TrimSpace(b)) == 0:
 		return nil, doc.Errorf(doc.Invalid, "%s is empty", name)
@@ -117,11 +124,15 @@ func parseTables(name string, b []byte, out *Report) ([]table, error) {
 	case bytes.HasPrefix(b, []byte("\xd0\xcf\x11\xe0")):
 		return parseXLS(name, b)
 	}
-	text, encoding := decodeText(b)
-	out.Encoding = encoding
+	text, err := out.readText(name, b, encoding)
+	if err != nil {
+		return nil, err
+	}
 	switch head := strings.TrimLeft(text[:min(len(text), 4096)], " \r\n\t\ufeff"); {
-	case strings.HasPrefix(head, "%PDF"), strings.HasPrefix(head, "{"), strings.ContainsRune(head, 0):
+	case strings.HasPrefix(head, "%PDF"), strings.HasPrefix(head, "{"):
 		return nil, notTableError(name)
+	case strings.ContainsRune(head, 0):
+		return nil, doc.Errorf(doc.Invalid, "%s is not a table, or is in UTF-16 without a byte order mark: export the list as .xlsx or CSV in UTF-8, or choose the encoding utf-16le", name)
 	case strings.HasPrefix(head, "<") && excelXMLRoot.MatchString(head):
 		return parseExcelXML(name, text)
 	case strings.HasPrefix(head, "<"):
