@@ -49,6 +49,12 @@ func Read(d *xml.Decoder, limits Limits) (*Node, error) { return Stream(d, limit
 // Stream parses an XML file like Read, but passes each element with the given name to visit as soon as it ends,
 // and does not keep it in the returned tree. It is meant for large files.
 func Stream(d *xml.Decoder, limits Limits, name string, visit func(*Node) error) (*Node, error) {
+	return StreamWithin(d, limits, name, func(n *Node, _ []*Node) error { return visit(n) })
+}
+
+// StreamWithin is like Stream, but also passes the ancestors of each element, beginning with the root element. An
+// ancestor has only the children that have already ended.
+func StreamWithin(d *xml.Decoder, limits Limits, name string, visit func(n *Node, ancestors []*Node) error) (*Node, error) {
 	open, held := []*Node{{}}, []int{0} // held: elements in memory, up to and including each open element
 	var text []byte
 	for {
@@ -69,7 +75,7 @@ func Stream(d *xml.Decoder, limits Limits, name string, visit func(*Node) error)
 		case xml.EndElement:
 			if text = n.flushText(text); n.Name != name {
 				open[last-1].Kids, held[last-1] = append(open[last-1].Kids, n), held[last]
-			} else if err := visit(n); err != nil {
+			} else if err := visit(n, open[1:last]); err != nil {
 				return nil, err
 			}
 			open, held = open[:last], held[:last]

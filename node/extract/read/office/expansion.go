@@ -64,7 +64,7 @@ var errReopened = NewLimitError("unclosed HTML formatting would take more than %
 // checkHTMLSize returns an error if s has too many elements, or if parsing s would copy unclosed formatting elements
 // beyond an estimated maxReopenedBytes. The number of copies is the product of such elements and later paragraphs, and
 // the parser has no limit for it.
-func checkHTMLSize(s string) error {
+func checkHTMLSize(s string, maxElements int) error {
 	type openTag struct {
 		source string
 		bytes  int // of one copy
@@ -78,7 +78,7 @@ func checkHTMLSize(s string) error {
 		}
 		if kind != html.TextToken && kind != html.EndTagToken {
 			if elements++; elements > maxElements {
-				return errElements
+				return newElementsError(maxElements)
 			}
 		}
 		switch t := z.Token(); {

@@ -96,7 +96,8 @@ type Cell struct {
 	Blocks []Block
 	Span   int // number of columns that the text may fill; 0 means 1
 
-	mergedColumns, mergedRows int // extent of a merged cell in the file
+	mergedColumns, mergedRows int  // extent of a merged cell in the file
+	hasHiddenText             bool // that Blocks omits; only for HTML
 }
 
 // Errors for files that cannot be laid out.
@@ -145,9 +146,13 @@ var (
 	errNesting    = NewNestingError(maxNesting)
 	errRepeated   = NewLimitError("tables or other elements are nested too deeply: save the document as PDF")
 	errExpansion  = NewLimitError("the document has more than %d MB of content when its repetitions are written out: save it as PDF", maxExpansion>>20)
-	errElements   = NewLimitError("the document has more than %d elements: save it as PDF, or split it into parts", maxElements)
+	errElements   = newElementsError(maxElements)
 	errText       = NewLimitError("the message has more than %d MB of text: send the document as an attachment", maxText>>20)
 )
+
+func newElementsError(limit int) *LimitError {
+	return NewLimitError("the document has more than %d elements: save it as PDF, or split it into parts", limit)
+}
 
 // NewNestingError returns the error for elements that are nested more deeply than limit.
 func NewNestingError(limit int) *LimitError {

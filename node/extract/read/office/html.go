@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"iter"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 
@@ -25,29 +24,13 @@ func HTML(s string) (Document, error) {
 	if len(s) > MaxHTMLBytes {
 		return Document{}, NewSizeError(MaxHTMLBytes)
 	}
-	if err := checkHTMLSize(s); err != nil {
-		return Document{}, err
-	}
-	root, err := html.Parse(strings.NewReader(s))
-	if err != nil { // a string can be read, so only its depth can be at fault
-		return Document{}, errNesting
-	}
-	page := &htmlPage{sheet: cascade.New(root), counted: map[*html.Node]bool{}}
-	blocks := page.convert(element{Node: root}, (*htmlConverter).convertChildren)
-	switch {
-	case page.sheet.Err() != nil:
-		return Document{}, errStyles
-	case page.textBytes > maxText:
-		return Document{}, ErrTextSize
-	case page.tooDeep:
-		return Document{}, errNesting
-	}
-	page.document.Blocks, page.document.HiddenWords = blocks, page.hiddenWords
-	return page.document, nil
+	return (&htmlPage{maxElements: maxElements, maxText: maxText, maxColumns: maxColumns}).parse(s)
 }
 
 // htmlPage holds what the converters of one document share.
 type htmlPage struct {
+	maxElements, maxText, maxColumns int
+
 	document  Document
 	sheet     *cascade.Sheet
 	textBytes int
@@ -55,6 +38,33 @@ type htmlPage struct {
 
 	hiddenWords int
 	counted     map[*html.Node]bool // the nodes in hiddenWords, since the children of an element are visited repeatedly
+
+	visit    RowVisitor // if not nil, receives the rows of the tables, which document then lacks
+	visitErr error
+	tables   int
+}
+
+// parse converts the HTML in s.
+func (p *htmlPage) parse(s string) (Document, error) {
+	if err := checkHTMLSize(s, p.maxElements); err != nil {
+		return Document{}, err
+	}
+	root, err := html.Parse(strings.NewReader(s))
+	if err != nil { // a string can be read, so only its depth can be at fault
+		return Document{}, errNesting
+	}
+	p.sheet, p.counted = cascade.New(root), map[*html.Node]bool{}
+	blocks := p.convert(element{Node: root}, (*htmlConverter).convertChildren)
+	switch {
+	case p.sheet.Err() != nil:
+		return Document{}, errStyles
+	case p.textBytes > p.maxText:
+		return Document{}, ErrTextSize
+	case p.tooDeep:
+		return Document{}, errNesting
+	}
+	p.document.Blocks, p.document.HiddenWords = blocks, p.hiddenWords
+	return p.document, nil
 }
 
 // countHidden adds the words in n to the number of hidden words.
@@ -73,8 +83,9 @@ func (p *htmlPage) countHidden(n *html.Node) {
 // element is a displayed element or text node, with its style.
 type element struct {
 	*html.Node
-	style cascade.Style
-	depth int
+	style       cascade.Style
+	depth       int
+	isHiddenRow bool // only a RowVisitor receives such a row
 }
 
 // undisplayed are the elements whose content is never text of the page.
@@ -98,15 +109,18 @@ func (p *htmlPage) children(e element) iter.Seq[element] {
 }
 
 func (p *htmlPage) yieldChildren(e element, yield func(element) bool) bool {
-	if p.tooDeep = p.tooDeep || e.depth > maxNesting; p.tooDeep || p.textBytes > maxText {
+	if p.tooDeep = p.tooDeep || e.depth > maxNesting; p.tooDeep || p.textBytes > p.maxText {
 		return false
 	}
 	for n := range e.ChildNodes() {
-		k := element{n, e.style, e.depth + 1}
+		k := element{Node: n, style: e.style, depth: e.depth + 1}
 		if n.Type == html.ElementNode && !undisplayed[n.Data] {
 			k.style = p.sheet.Compute(n, e.style)
 		} else if n.Type != html.TextNode {
 			continue
+		}
+		if k.style.Removed && p.visit != nil && n.Type == html.ElementNode && n.Data == "tr" {
+			k.style.Removed, k.isHiddenRow = false, true
 		}
 		if k.style.Removed || n.Type == html.TextNode && k.style.HidesText() {
 			p.countHidden(n)
@@ -164,12 +178,6 @@ type htmlConverter struct {
 	list htmlList
 	// rowsEnd is the length of out after the last row of a flexbox or grid.
 	rowsEnd int
-}
-
-// htmlList is the state of the innermost list.
-type htmlList struct {
-	depth, next, step int
-	first             string // see formatOrdinal; empty for bullets
 }
 
 // endParagraph appends the collected text, if any, as a block.
@@ -268,59 +276,12 @@ func (w *htmlConverter) convertBlock(e element) {
 	}
 }
 
-// startList returns the state at the beginning of the list e.
-func (w *htmlConverter) startList(e element) htmlList {
-	list := htmlList{depth: w.list.depth + 1, next: 1, step: 1}
-	if e.Data != "ol" {
-		return list
-	}
-	kind, _ := cascade.Attribute(e.Node, "type")
-	if list.first = cmp.Or(kind, "1"); e.has("reversed") {
-		list.next, list.step = 0, -1
-		for n := range e.ChildNodes() {
-			if n.Type == html.ElementNode && n.Data == "li" {
-				list.next++
-			}
-		}
-	}
-	if start, err := strconv.Atoi(e.attribute("start")); err == nil {
-		list.next = start
-	}
-	return list
-}
-
-// listStyles maps the values of list-style-type to the first numbers that formatOrdinal expects.
-var listStyles = map[string]string{
-	"decimal": "1", "decimal-leading-zero": "01", "lower-alpha": "a", "lower-latin": "a", "upper-alpha": "A", "upper-latin": "A",
-	"lower-roman": "i", "upper-roman": "I", "disc": "", "circle": "", "square": "",
-}
-
-// nextMarker counts the list item e and returns its bullet or number, which is empty if a style removes it.
-func (l *htmlList) nextMarker(e element) string {
-	if value, err := strconv.Atoi(e.attribute("value")); err == nil {
-		l.next = value
-	}
-	number := l.next
-	l.next += l.step
-	first, known := listStyles[e.style.ListStyle]
-	if !known {
-		first = l.first
-	}
-	switch {
-	case e.style.ListStyle == "none" || e.style.Display != "" && e.style.Display != "list-item":
-		return ""
-	case first == "":
-		return bullet
-	}
-	return formatOrdinal(number, first) + "."
-}
-
 // htmlSpaces replaces the characters that a browser shows as a space or not at all.
 var htmlSpaces = strings.NewReplacer("\r", "", "\u00a0", " ")
 
 // write appends text to the paragraph, with its white space collapsed unless style preserves it.
 func (w *htmlConverter) write(text string, style cascade.Style) {
-	if text == "" || w.textBytes > maxText {
+	if text == "" || w.textBytes > w.maxText {
 		return
 	}
 	if style.HidesText() {

@@ -16,10 +16,13 @@ import (
 func (w *htmlConverter) convertTable(e element) {
 	var t Block
 	var footer []element
-	spanned, number := map[int]int{}, 0
+	spanned, number, index := map[int]int{}, 0, w.tables
+	w.tables++
 	addRow := func(tr element, inHead bool) {
 		row, onlyHeadings := w.convertRow(tr, spanned)
-		if number++; hasText(row) {
+		if number++; w.visit != nil {
+			w.visitRow(index, Line{Number: number, Hidden: tr.isHiddenRow}, row)
+		} else if hasText(row) {
 			if (inHead || onlyHeadings && len(row) > 1) && t.HeaderRows == len(t.Rows) {
 				t.HeaderRows++
 			}
@@ -70,11 +73,13 @@ func (w *htmlConverter) convertRow(e element, spanned map[int]int) (row Row, onl
 		}
 		columns, _ := strconv.Atoi(c.attribute("colspan"))
 		rows, _ := strconv.Atoi(c.attribute("rowspan"))
-		columns = min(max(columns, 1), maxColumns)
+		columns = min(max(columns, 1), w.maxColumns)
+		hiddenWords := w.hiddenWords
 		blocks := applyCellAlignment(w.convert(c, (*htmlConverter).convertContent), c)
-		row, onlyHeadings = append(row, Cell{Blocks: blocks, Span: columns, mergedColumns: columns, mergedRows: rows}), onlyHeadings && (c.Data == "th" || len(blocks) == 0)
+		row = append(row, Cell{Blocks: blocks, Span: columns, mergedColumns: columns, mergedRows: rows, hasHiddenText: w.hiddenWords > hiddenWords})
+		onlyHeadings = onlyHeadings && (c.Data == "th" || len(blocks) == 0)
 		for end := column + columns; column < end; column++ {
-			if rows > 1 && column < maxColumns {
+			if rows > 1 && column < w.maxColumns {
 				spanned[column] = rows
 			}
 		}

@@ -97,7 +97,7 @@ func odfFormat(n *markup.Node) (f textFormat) {
 	if slant := n.Attr("font-style"); slant != "" {
 		f.set(doc.StyleItalic, slant != "normal")
 	}
-	if line := n.Attr("text-line-through-style"); line != "" {
+	if line := cmp.Or(n.Attr("text-line-through-style"), n.Attr("text-line-through-type")); line != "" {
 		f.set(doc.StyleStruck, line != "none")
 	}
 	if position := n.Attr("text-position"); position != "" {

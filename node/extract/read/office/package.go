@@ -41,6 +41,13 @@ func newOfficePackage(z *zip.Reader) *officePackage {
 	return p
 }
 
+// newDataPackage is like newOfficePackage, with the size limits for sheets that are read as data.
+func newDataPackage(z *zip.Reader) *officePackage {
+	p := newOfficePackage(z)
+	p.maxPartBytes, p.limits.Elements, p.limits.Text = MaxUnpacked, MaxUnpacked, MaxUnpacked
+	return p
+}
+
 // partName returns the normalised name of a part: lower case, with forward slashes and no leading slash.
 func partName(f *zip.File) string {
 	return strings.TrimPrefix(strings.ToLower(strings.ReplaceAll(f.Name, `\`, "/")), "/")

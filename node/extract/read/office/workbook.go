@@ -49,6 +49,8 @@ type Value struct {
 	IsNumber bool
 	Number   float64
 	Format   string // the code of the number format
+	// RowsBelow is the number of further rows that a merged cell spans. Only a RowVisitor receives it.
+	RowsBelow int
 
 	font      textFormat // of the cell, with its background
 	runs      []textRun  // the parts of Text that have their own font

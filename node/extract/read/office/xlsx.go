@@ -31,9 +31,7 @@ type xlsxReader struct {
 
 // OpenWorkbook opens an .xlsx workbook with much higher size limits than those for documents.
 func OpenWorkbook(z *zip.Reader) (*Workbook, error) {
-	p := newOfficePackage(z)
-	p.maxPartBytes, p.limits.Elements, p.limits.Text = MaxUnpacked, MaxUnpacked, MaxUnpacked
-	return openXLSX(p)
+	return openXLSX(newDataPackage(z))
 }
 
 func openXLSX(p *officePackage) (*Workbook, error) {

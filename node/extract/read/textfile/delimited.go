@@ -1,7 +1,6 @@
 package textfile
 
 import (
-	"encoding/csv"
 	"regexp"
 	"slices"
 	"strings"
@@ -15,30 +14,26 @@ var fieldComma = regexp.MustCompile(`[^\d\s],\S|\S,[^\d\s]`)
 // emptyRow matches white space, or the fence of a code block around a table.
 var emptyRow = regexp.MustCompile("^\\s*(```\\w*\\s*)?$")
 
-// separatorLine matches the first line with which a file declares its delimiter to Excel.
-var separatorLine = regexp.MustCompile(`^sep=([\t;|,])\n`)
-
 // parseDelimited returns the rows of a CSV or TSV file, or nil if text is not one. Empty rows are left out. Of several
 // possible delimiters, it takes the first that gives the most rows the same number of fields.
 func parseDelimited(text string) (best [][]string) {
-	bestShare, delimiters := 0.0, "\t;|,"
-	if m := separatorLine.FindStringSubmatch(text); m != nil {
-		text, delimiters = text[len(m[0]):], m[1]
-	}
-	for _, delimiter := range delimiters {
+	text, candidates := cutSeparatorLine(text)
+	bestShare, mayBeJSON := 0.0, strings.IndexAny(strings.TrimSpace(text), "{[") == 0
+	for _, delimiter := range candidates {
 		if !strings.ContainsRune(text, delimiter) || bestShare == 1 {
 			continue
 		}
-		r := csv.NewReader(strings.NewReader(text))
-		r.Comma, r.FieldsPerRecord = delimiter, -1
-		rows, err := r.ReadAll()
-		if err != nil && !strings.ContainsAny(strings.TrimSpace(text)[:1], "{[") { // not JSON
-			rows = splitLeniently(text, delimiter)
+		var rows [][]string
+		for r := range readRecords(text, delimiter, len(text)) {
+			if r.isUnbalanced || r.hasStrayQuote && mayBeJSON {
+				rows = nil
+				break
+			}
+			if !emptyRow.MatchString(strings.Join(r.Fields, "")) {
+				rows = append(rows, r.Fields)
+			}
 		}
-		rows = slices.DeleteFunc(rows, func(row []string) bool { return emptyRow.MatchString(strings.Join(row, "")) })
-		if spaced := parseSpaced(text, delimiter); spaced != nil {
-			rows = spaced
-		} else if !isTable(rows, delimiter) {
+		if !isTable(rows, delimiter) && !isSpacedTable(text, rows, delimiter) {
 			continue
 		}
 		if share := regularShare(rows); share > bestShare {
@@ -56,47 +51,16 @@ func regularShare(rows [][]string) float64 {
 			most = max(most, counts[len(row)])
 		}
 	}
-	return float64(most) / float64(len(rows))
+	return float64(most) / float64(max(len(rows), 1))
 }
 
-// parseSpaced returns the rows of a table whose delimiters are all followed by a space, or nil. Sentences look alike, so
-// the table must have at least three rows with the same number of fields, which is three or more.
-func parseSpaced(text string, delimiter rune) [][]string {
+// isSpacedTable reports whether rows, which are from text, are a table whose delimiters are all followed by a space.
+// Sentences look alike, so the table must have at least three rows with the same number of fields, which is three or more.
+func isSpacedTable(text string, rows [][]string, delimiter rune) bool {
 	const least = 3
-	if delimiter == '\t' || strings.Count(text, string(delimiter)) > 2*strings.Count(text, string(delimiter)+" ") {
-		return nil
-	}
-	r := csv.NewReader(strings.NewReader(text))
-	r.Comma, r.TrimLeadingSpace, r.LazyQuotes = delimiter, true, !strings.ContainsAny(text, "{[") // not for JSON
-	rows, err := r.ReadAll()
-	if err != nil || len(rows) < least || len(rows[0]) < least || strings.Count(text, string(delimiter)+" ") < len(rows)*(len(rows[0])-1) {
-		return nil
-	}
-	return rows
+	return len(rows) >= least && len(rows[0]) >= least && regularShare(rows) == 1 &&
+		strings.Count(text, string(delimiter)+" ") >= len(rows)*(len(rows[0])-1)
 }
-
-// splitLeniently splits a file that has quotation marks as text, such as inch marks. Only a field that is wholly
-// enclosed in quotation marks is quoted.
-func splitLeniently(text string, delimiter rune) (rows [][]string) {
-	ends := string(delimiter) + "\n"
-	var row []string
-	for text += "\n"; text != ""; {
-		end := strings.IndexAny(text, ends)
-		field := text[:end]
-		if quoted := quotedField.FindString(text); quoted != "" && strings.IndexByte(ends, text[len(quoted)]) >= 0 {
-			field, end = strings.ReplaceAll(quoted[1:len(quoted)-1], `""`, `"`), len(quoted)
-		} else if delimiter != '\t' && strings.HasPrefix(field, `"`) && strings.Count(field, `"`)%2 == 1 {
-			return nil // the field may contain the delimiter
-		}
-		if row = append(row, field); text[end] == '\n' {
-			rows, row = append(rows, row), nil
-		}
-		text = text[end+1:]
-	}
-	return rows
-}
-
-var quotedField = regexp.MustCompile(`^"(?:[^"]|"")*"`)
 
 // isTable reports whether the delimiter separates the fields of most rows, rather than being punctuation, a decimal
 // separator or indentation. A few other rows, such as a title, are allowed.

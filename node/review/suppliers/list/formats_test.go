@@ -87,7 +87,7 @@ const (
 		<Row ss:Hidden="1"><Cell><Data>73</Data></Cell><Cell/><Cell><Data>Alt AG</Data></Cell></Row></Table></Worksheet>
 		<Worksheet ss:Name="B"><Table><Row><Cell><Data>Name</Data></Cell></Row><Row><Cell><Data>Alt AG</Data></Cell></Row></Table>
 		<WorksheetOptions><Visible>SheetHidden</Visible></WorksheetOptions></Worksheet></ss:Workbook>`
-	sampleODS = `<document-content><style name="h"><table-properties display="false"/></style><table name="A">
+	sampleODS = `<document-content><automatic-styles><style name="h" family="table"><table-properties display="false"/></style></automatic-styles><table name="A">
 		<table-row><table-cell><p>Kreditor</p></table-cell><covered-table-cell/><table-cell/><table-cell><p>Name</p></table-cell></table-row>
 		<table-row><table-cell value="71"><p>00071</p></table-cell><table-cell number-columns-repeated="2"/>
 		<table-cell><annotation><p>x</p></annotation><p>Anker<s/>&amp;</p><p><span>Söhne</span> KG</p></table-cell></table-row>

@@ -8,12 +8,14 @@ package list
 
 import (
 	"bytes"
+	"errors"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/read/office"
 	"github.com/recto-edge/recto/node/sys/charset"
 )
 
@@ -134,12 +136,29 @@ func parseTables(name string, b []byte, encoding charset.Hints, out *Report) ([]
 	case strings.ContainsRune(head, 0):
 		return nil, doc.Errorf(doc.Invalid, "%s is not a table, or is in UTF-16 without a byte order mark: export the list as .xlsx or CSV in UTF-8, or choose the encoding utf-16le", name)
 	case strings.HasPrefix(head, "<") && excelXMLRoot.MatchString(head):
-		return parseExcelXML(name, text)
+		return collectRows(name, func(visit office.RowVisitor) error { return office.ReadExcelXMLRows(text, visit) })
 	case strings.HasPrefix(head, "<"):
 		return parseHTML(name, text)
 	}
 	t, err := parseDelimited(text)
 	return []table{t}, err
+}
+
+// parseHTML returns a table for each non-empty table element. Web applications export such files with the
+// extension .xls. name is used in errors.
+func parseHTML(name, text string) ([]table, error) {
+	var readErr error
+	tables, err := collectRows(name, func(visit office.RowVisitor) error {
+		readErr = office.ReadHTMLRows(text, visit)
+		return readErr
+	})
+	if _, isLimit := errors.AsType[*office.LimitError](readErr); isLimit {
+		return nil, doc.Errorf(doc.TooLarge, "%s is too large or too complex for an HTML list: save the list as .xlsx or CSV", name)
+	}
+	if err == nil && len(tables) == 0 {
+		err = notTableError(name)
+	}
+	return tables, err
 }
 
 // excelXMLRoot matches the start tag of an Excel 2003 XML workbook.

@@ -214,7 +214,7 @@ func TestListsAsPeopleSaveThem(t *testing.T) {
 	} {
 		r, err := list.Read(name, []byte(text), list.Options{})
 		if got := r.Suppliers; err != nil || fmt.Sprint(got) != fmt.Sprint(want) {
-			t.Errorf("%s (%s): %v\n got %v\nwant %v", name, r.Encoding, err, got, want)
+			t.Errorf("%s (%v): %v\n got %v\nwant %v", name, r.Encoding, err, got, want)
 		}
 	}
 }
@@ -235,7 +235,7 @@ func TestCodePages(t *testing.T) {
 			t.Fatal(err)
 		}
 		if r := read(t, c.name, []byte(b)); r.Suppliers[0].Name != c.name {
-			t.Errorf("%s is read as %s, in %s", c.name, r.Suppliers[0].Name, r.Encoding)
+			t.Errorf("%s is read as %s, in %v", c.name, r.Suppliers[0].Name, r.Encoding)
 		}
 	}
 }

@@ -2,10 +2,12 @@ package list
 
 import (
 	"slices"
-	"strconv"
 
 	"github.com/recto-edge/recto/node/extract/read/office"
 )
+
+// maxSheetRows bounds the rows that a cell spans, so that their sums cannot overflow.
+const maxSheetRows = 1 << 24
 
 // sheetSet collects the rows of a workbook of any format and enforces the size limits.
 type sheetSet struct {
@@ -60,16 +62,3 @@ func (r *row) setRowsBelow(column, count int) {
 	}
 	r.rowsBelow[column] = min(count, maxSheetRows)
 }
-
-// formatNumberText is like formatNumberCell for a number that is stored as text. It returns other text unchanged.
-func formatNumberText(text, format string) string {
-	n, err := strconv.ParseFloat(text, 64)
-	if err != nil {
-		return text
-	}
-	return formatNumberCell(office.Value{Number: n, Format: format})
-}
-
-// maxNumberFormat is the length in bytes above which a number format is ignored. A format can pad each of its
-// cells to its own length.
-const maxNumberFormat = 64

@@ -60,10 +60,10 @@ func xlsxList(t *testing.T, merges string, rows ...string) []byte {
 func odsList(t *testing.T, columns, rows string) []byte {
 	t.Helper()
 	return pack(t, "mimetype", "application/vnd.oasis.opendocument.spreadsheet",
-		"styles.xml", `<styles><style name="Old" family="table-cell"><text-properties text-line-through-style="solid"/></style></styles>`,
-		"content.xml", `<document-content><style name="ce1" family="table-cell" parent-style-name="Old"/>
+		"styles.xml", `<document-styles><styles><style name="Old" family="table-cell"><text-properties text-line-through-style="solid"/></style></styles></document-styles>`,
+		"content.xml", `<document-content><automatic-styles><style name="ce1" family="table-cell" parent-style-name="Old"/>
 		<style name="T1" family="text"><text-properties text-line-through-style="solid"/></style>
-		<style name="T2" family="text"><text-properties text-line-through-style="none"/></style><table name="A">`+columns+
+		<style name="T2" family="text"><text-properties text-line-through-style="none"/></style></automatic-styles><table name="A">`+columns+
 			`<table-row><table-cell><p>Name</p></table-cell><table-cell><p>IBAN</p></table-cell><table-cell><p>Blocked</p></table-cell></table-row>`+rows+"</table></document-content>")
 }
 

@@ -23,7 +23,7 @@ func parseWorkbook(b []byte) ([]table, error) {
 	case office.Xlsx:
 		return parseXLSX(z)
 	case office.Ods:
-		return parseODS(z)
+		return collectRows("content.xml", func(visit office.RowVisitor) error { return office.ReadODSRows(z, visit) })
 	default:
 		return nil, doc.Errorf(doc.Invalid, "this is not an Excel workbook: save the list as .xlsx or CSV and import that")
 	}
@@ -68,6 +68,24 @@ func readSheets(book *office.Workbook) ([]table, error) {
 	return sheets.filledTables(), nil
 }
 
+// collectRows returns a table for each non-empty sheet that read visits. name is used in errors.
+func collectRows(name string, read func(office.RowVisitor) error) ([]table, error) {
+	var sheets sheetSet
+	var limitErr error
+	err := read(func(sheet int, name string, l office.Line) error {
+		for len(sheets.tables) <= sheet {
+			sheets.addSheet("")
+		}
+		sheets.tables[sheet].sheet = cmp.Or(name, "1")
+		limitErr = sheets.addRow(sheet, convertSheetRow(l))
+		return limitErr
+	})
+	if err != nil {
+		return nil, workbookError(name, cmp.Or(limitErr, err))
+	}
+	return sheets.filledTables(), nil
+}
+
 // applyMerges empties the cells that merged ranges cover, and records how far the other cells extend.
 func (t *table) applyMerges(merges *office.Merges) {
 	slices.SortStableFunc(t.rows, func(a, b row) int { return a.line - b.line })
@@ -102,6 +120,9 @@ func (r row) memorySize() int {
 
 // workbookError converts an error from reading the named part of a workbook into an error for the user.
 func workbookError(part string, err error) error {
+	if errors.Is(err, office.ErrLocked) {
+		return doc.Errorf(doc.Invalid, "the workbook is password-protected: save it without a password and import that")
+	}
 	if errors.Is(err, office.ErrLarge) {
 		return doc.Errorf(doc.TooLarge, "the workbook holds more than %d MB: remove the sheets that are not supplier lists", office.MaxUnpacked>>20)
 	}
@@ -128,6 +149,7 @@ func convertSheetRow(l office.Line) row {
 		default:
 			r.setText(v.Column, &text)
 		}
+		r.setRowsBelow(v.Column, v.RowsBelow)
 	}
 	return r
 }
