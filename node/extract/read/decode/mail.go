@@ -3,7 +3,6 @@ package decode
 import (
 	"bufio"
 	"bytes"
-	"cmp"
 	"fmt"
 	"image"
 	"io"
@@ -25,9 +24,9 @@ const maxMultipart = 20
 // letter is what a person wrote in a message.
 type letter struct {
 	header      mail.Header
-	plain, html []byte      // UTF-8
-	guessed     string      // the character encoding of plain or html, if it was guessed
-	images      []mailImage // attached images that may be logos
+	plain, html []byte            // UTF-8
+	encodings   []charset.Decoded // of plain and html, without their text
+	images      []mailImage       // attached images that may be logos
 }
 
 // mail collects the documents of one MIME message, and lists its other parts.
@@ -176,12 +175,12 @@ func decodeLabel(b []byte, declared string) string {
 	return charset.Decode(b, charset.Hints{Declared: declared, Default: charset.Western}).Text
 }
 
-// decodeBody converts a body of m to UTF-8, and records in m whether the encoding was guessed.
+// decodeBody converts a body of m to UTF-8, and records its encoding in m.
 func (u *unpacker) decodeBody(m *letter, b []byte, declared string) []byte {
-	body := charset.Decode(b, charset.Hints{Declared: declared})
-	if body.Guessed {
-		m.guessed = cmp.Or(m.guessed, body.Encoding)
-	}
+	hints := u.encoding
+	hints.Declared = declared
+	body := charset.Decode(b, hints)
+	m.encodings = append(m.encodings, charset.Decoded{Encoding: body.Encoding, Guessed: body.Guessed})
 	return []byte(body.Text)
 }
 

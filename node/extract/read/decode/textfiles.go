@@ -27,7 +27,7 @@ func (f *File) openText(in Input, refusal error) error {
 		return nil
 	}
 	content := charset.Decode(raw, in.Encoding)
-	f.noteEncoding(content, in.Encoding)
+	f.noteEncoding(content)
 	text, ok := textfile.Clean(content.Text)
 	switch {
 	case !ok || otherTextFormat.MatchString(text):
@@ -50,8 +50,8 @@ func (f *File) openText(in Input, refusal error) error {
 }
 
 // noteEncoding records how the text of the pages was decoded.
-func (f *File) noteEncoding(content charset.Decoded, hints charset.Hints) {
-	f.IsRecoded = f.IsRecoded || content.Guessed || content.Encoding != charset.UTF8 || hints.Chosen != ""
+func (f *File) noteEncoding(content charset.Decoded) {
+	f.IsRecoded = f.IsRecoded || content.Guessed || content.Encoding != charset.UTF8
 	if content.Guessed {
 		f.GuessedEncoding = content.Encoding
 	}

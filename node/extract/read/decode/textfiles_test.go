@@ -10,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/read/decode"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 // openText opens a file that needs no PDF engine.
@@ -27,6 +28,12 @@ func textLines(t *testing.T, content string) string {
 	if err != nil {
 		t.Fatalf("%.60q: %v", content, err)
 	}
+	return linesOf(t, f)
+}
+
+// linesOf is like textLines, for an open file.
+func linesOf(t *testing.T, f *decode.File) string {
+	t.Helper()
 	var out strings.Builder
 	for n := 1; n <= f.NumPages; n++ {
 		page, err := f.Page(t.Context(), n)
@@ -96,8 +103,17 @@ func TestTextEncodings(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := textLines(t, file); got != strings.TrimPrefix(c[1], "\ufeff") {
-			t.Errorf("%s: got %q, want %q", c[0], got, c[1])
+		want := strings.TrimPrefix(c[1], "\ufeff")
+		f, err := openText(t, decode.Input{Encoding: charset.Hints{Chosen: c[0]}}, file)
+		if err != nil || linesOf(t, f) != want || f.GuessedEncoding != "" {
+			t.Errorf("%s: the chosen encoding does not give %q: %v", c[0], want, err)
+		}
+		isCertain := want != c[1] || c[0] == "windows-1252" // it has a byte order mark, or is the most common guess
+		if f, err = openText(t, decode.Input{}, file); err != nil && c[0] == "utf-16le" && !isCertain {
+			continue
+		}
+		if err != nil || (f.GuessedEncoding == "") != (want != c[1]) || isCertain && linesOf(t, f) != want {
+			t.Errorf("%s: %q gives %+v, %v", c[0], want, f, err)
 		}
 	}
 	if got := textLines(t, "<?xml version='1.0' encoding='ISO-8859-2'?><a>Plze\xf2</a>"); got != "a: Plzeň" {
@@ -222,5 +238,18 @@ func TestEInvoicesAreNotGeneralXML(t *testing.T) {
 	}
 	if f, err := openText(t, decode.Input{AllText: true}, ubl+"</Invoice>"); err != nil || f.Kind != decode.KindXML || f.NumPages != 1 {
 		t.Errorf("an e-invoice with all text: %+v, %v", f, err)
+	}
+}
+
+func TestEncodingOfMailBody(t *testing.T) {
+	t.Parallel()
+	const mail = "From: a@example.org\r\nTo: b@example.org\r\nSubject: Racun\r\nMIME-Version: 1.0\r\nContent-Type: text/plain\r\n\r\nPekara Peri\xe6: 120,50 EUR\r\n"
+	if f, err := openText(t, decode.Input{}, mail); err != nil || f.GuessedEncoding == "" {
+		t.Errorf("the guess is not reported: %+v, %v", f, err)
+	}
+	for _, hints := range []charset.Hints{{Chosen: "windows-1250"}, {Default: "windows-1250"}} {
+		if f, err := openText(t, decode.Input{Encoding: hints}, mail); err != nil || f.GuessedEncoding != "" || !strings.Contains(linesOf(t, f), "Perić") {
+			t.Errorf("%+v: %+v, %v", hints, f, err)
+		}
 	}
 }

@@ -161,6 +161,9 @@ func (f *File) openMailBody(message letter, text string) error {
 	if err != nil {
 		return officeError(err)
 	}
+	for _, encoding := range message.encodings {
+		f.noteEncoding(encoding)
+	}
 	body.Blocks = append(body.Blocks, office.Block{})
 	names := []string{"From", "Date", "Subject"}
 	if isTyped(message.header) {
@@ -186,7 +189,7 @@ func (f *File) openContainer(ctx context.Context, in Input, engine PDF) error {
 			}
 		}
 	}
-	u := &unpacker{ctx: ctx, limits: f.limits, left: f.limits.MaxUnpacked, engine: engine}
+	u := &unpacker{ctx: ctx, limits: f.limits, left: f.limits.MaxUnpacked, engine: engine, encoding: in.Encoding}
 	var err error
 	if f.Kind == KindMail {
 		err = u.unpackMail(in.R, in.Size, "", 1)

@@ -16,6 +16,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/read/office"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 // Part is a file inside an archive or e-mail that Recto can read.
@@ -37,6 +38,7 @@ func (p Part) Open() (io.ReadCloser, error) { return p.open() }
 
 // unpacker collects the parts of a container and of containers in it.
 type unpacker struct {
+	encoding charset.Hints // for the bodies of e-mails
 	ctx      context.Context
 	limits   Limits
 	left     int64 // bytes that may still be unpacked

@@ -177,6 +177,13 @@ func TestEncodings(t *testing.T) {
 			t.Errorf("%s: %s", name, diff)
 		}
 	}
+	undeclared, _ := charmap.Windows1252.NewEncoder().Bytes(bytes.Replace(plain, []byte("?>"), []byte("?><!-- ä -->"), 1))
+	for hints, isGuessed := range map[charset.Hints]bool{{}: true, {Chosen: charset.Western}: false} {
+		file, err := ParseFile("", undeclared, hints)
+		if err != nil || slices.ContainsFunc(file.Warnings, func(w doc.Warning) bool { return w.Code == doc.WarnEncodingGuessed }) != isGuessed {
+			t.Errorf("undeclared with %+v: %v, %v", hints, file.Warnings, err)
+		}
+	}
 	if _, _, _, err := parseBytes(declared("klingon")); doc.DetailOf(err) != doc.DetailDamaged {
 		t.Errorf("unknown encoding: %v", err)
 	}

@@ -11,6 +11,7 @@ import (
 
 	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/charmap"
+	"golang.org/x/text/encoding/htmlindex"
 	"golang.org/x/text/encoding/japanese"
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/unicode/norm"
@@ -19,6 +20,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/extract/core/value"
 	"github.com/recto-edge/recto/node/review/suppliers/list"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 // expected is what the lists in testdata say, each as far as its program exports it.
@@ -174,15 +176,6 @@ func sameLines(a, b string) bool {
 	return slices.Equal(x, y)
 }
 
-// misread gives a text in UTF-8 as a program wrote it that took it for Windows-1252.
-func misread(s string) string {
-	var b strings.Builder
-	for i := range len(s) {
-		b.WriteRune(charmap.Windows1252.DecodeByte(s[i]))
-	}
-	return b.String()
-}
-
 // TestListsAsPeopleSaveThem: however a list was saved, it says the same.
 func TestListsAsPeopleSaveThem(t *testing.T) {
 	t.Parallel()
@@ -202,8 +195,6 @@ func TestListsAsPeopleSaveThem(t *testing.T) {
 		"Unicode text of Excel":   encoded(unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), strings.ReplaceAll(plain, ";", "\t")),
 		"UTF-16 without a mark":   encoded(unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM), plain),
 		"with a mark":             "\ufeff" + strings.ReplaceAll(plain, "\n", "\r\n"),
-		"read in the wrong code":  misread(plain),
-		"one letter of another":   strings.Replace(plain, "Bü", "B\xfc", 1),
 		"letters taken apart":     norm.NFD.String(plain),
 		"blanks after separators": strings.ReplaceAll(strings.ReplaceAll(plain, ";", `"; "`), "\n", "\"\n\""),
 		"with a separator's line": "sep=;\n" + plain,
@@ -212,15 +203,15 @@ func TestListsAsPeopleSaveThem(t *testing.T) {
 		"with decimals":           strings.NewReplacer("70001", "70,001", "70003", "70003.0").Replace(plain),
 		"with a column more":      strings.ReplaceAll(plain, "\n", ";\n"),
 	} {
-		r, err := list.Read(name, []byte(text), list.Options{})
+		chosen := map[string]string{"of a Mac": "macintosh", "of DOS": "cp850", "UTF-16 without a mark": "utf-16le"}[name]
+		r, err := list.Read(name, []byte(text), list.Options{Encoding: charset.Hints{Chosen: chosen}})
 		if got := r.Suppliers; err != nil || fmt.Sprint(got) != fmt.Sprint(want) {
 			t.Errorf("%s (%v): %v\n got %v\nwant %v", name, r.Encoding, err, got, want)
 		}
 	}
 }
 
-// TestCodePages: the letters of a list tell in which country it was saved, or else the suppliers do.
-func TestCodePages(t *testing.T) {
+func TestGuessedEncodingIsReportedAndOverridden(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		e              encoding.Encoding
@@ -228,15 +219,38 @@ func TestCodePages(t *testing.T) {
 	}{
 		{charmap.Windows1250, "Stavby Dvořák s.r.o.", "CZ699000899", "+420 222 000 111"}, {charmap.Windows1250, "Łódzka Spółdzielnia Żywności", "PL5260001246", "+48 42 000 11 22"},
 		{charmap.Windows1252, "Menuiserie Rivière SARL", "FR74999900012", "+33 4 65 71 12 34"}, {charmap.Windows1251, "Строительная компания", "", "+7 495 000 11 22"},
-		{japanese.ShiftJIS, "株式会社青空商事", "", "03-0000-1111"},
+		{charmap.Windows1250, "Pekara Perić d.o.o.", "", ""}, {japanese.ShiftJIS, "株式会社青空商事", "", "03-0000-1111"},
 	} {
 		b, err := c.e.NewEncoder().String("Name;VAT number;Phone\n" + strings.Repeat(c.name+";"+c.vat+";"+c.tel+"\n", 2))
 		if err != nil {
 			t.Fatal(err)
 		}
-		if r := read(t, c.name, []byte(b)); r.Suppliers[0].Name != c.name {
-			t.Errorf("%s is read as %s, in %v", c.name, r.Suppliers[0].Name, r.Encoding)
+		if r := read(t, c.name, []byte(b)); !r.Encoding.Guessed || r.Encoding.Examples[0] != r.Suppliers[0].Name || r.EncodingDoubts[0].Line != 2 {
+			t.Errorf("%s: got %+v with the notes %v", c.name, r.Encoding, r.EncodingDoubts)
 		}
+		name, _ := htmlindex.Name(c.e)
+		for _, hints := range []charset.Hints{{Chosen: name}, {Default: name}} {
+			if r, err := list.Read(c.name, []byte(b), list.Options{Encoding: hints}); err != nil || r.Suppliers[0].Name != c.name || r.Encoding.Guessed {
+				t.Errorf("%s with %+v: got %+v, %v", c.name, hints, r, err)
+			}
+		}
+	}
+}
+
+func TestWrongEncodingIsRefused(t *testing.T) {
+	t.Parallel()
+	for _, c := range [][3]string{
+		{"Name\nKöln AG\nB\xfcro AG\n", "utf-8", "line 3 of x.csv is not valid in the encoding utf-8"},
+		{"Name\nAnker AG\n", "klingon", `the encoding "klingon" is unknown`},
+		{"N\x00a\x00m\x00e\x00", "", "choose the encoding utf-16le"},
+	} {
+		_, err := list.Read("x.csv", []byte(c[0]), list.Options{Encoding: charset.Hints{Chosen: c[1]}})
+		if doc.CodeOf(err) != doc.Invalid || !strings.Contains(err.Error(), c[2]) {
+			t.Errorf("got %v, want %q", err, c[2])
+		}
+	}
+	if r := read(t, "mixed", []byte("Name\nKöln AG\nB\xfcro AG\n")); !r.Encoding.Guessed {
+		t.Error("a list in two encodings is not reported")
 	}
 }
 

@@ -128,6 +128,7 @@ func TestFailedFormulaLiftsNoBlock(t *testing.T) {
 		"xlsx":           xlsxList(t, "", "Name|Blocked", `Alder Ltd|<c t="e"><f>A9</f><v>#N/A</v></c>`),
 		"xlsx no result": xlsxList(t, "", "Name|Blocked", "Alder Ltd|<c><f>A9</f></c>"),
 		"ods":            odsList(t, "", `<table-row><table-cell><p>Alder Ltd</p></table-cell><table-cell/><table-cell formula="A9" value="0"><p>#N/A</p></table-cell></table-row>`),
+		"HTML invisible": htmlList(`<tr><td>Alder Ltd<td><td style="color:red;background:red">yes`),
 		"XML":            excelXMLList("", `<Row><Cell><Data>Alder Ltd</Data></Cell><Cell/><Cell><Data Type="Error">#N/A</Data></Cell></Row>`),
 	} {
 		if r := read(t, name, file); blocks(r) != "B" || r.Statuses[0].Meaning != "unknown" {
