@@ -251,6 +251,7 @@ func uploadFormSchema() (*openapi3.Schema, error) {
 		Priority  *openapi3.Schema `json:"priority"`
 		Split     *openapi3.Schema `json:"split"`
 		Join      *openapi3.Schema `json:"join"`
+		Encoding  *openapi3.Schema `json:"encoding"`
 		Reference *openapi3.Schema `json:"reference"`
 		Metadata  *openapi3.Schema `json:"metadata"`
 		File      *openapi3.Schema `json:"file"`
@@ -259,6 +260,7 @@ func uploadFormSchema() (*openapi3.Schema, error) {
 		described(PrioritySchema(), "Processing priority. Overrides the query parameter."),
 		described(SplitSchema(), "The value never keeps a file with several documents in one piece."),
 		described(JoinSchema(), JoinDescription+" Overrides the query parameter."),
+		described(openapi3.NewStringSchema(), "Character encoding of text files. Overrides the query parameter."),
 		described(ReferenceSchema(), "Your own identifier for all the files. Overrides the query parameter."),
 		described(openapi3.NewStringSchema(), MetadataDescription+" Overrides the query parameter."),
 		described(files, "The files, one part each."),

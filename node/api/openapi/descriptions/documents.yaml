@@ -48,6 +48,7 @@ schemas:
       split: The value never if the sender forbade splitting the file into documents; otherwise empty.
       parent: ID of the archive, email or batch that contained this document.
       assembly: The pages from which the document was made. Absent unless it was split off, joined or rearranged.
+      encoding: Character encoding that was chosen for a text file, at its upload or when it was reprocessed.
       join: The order in which the files of this archive became one document, its only child. Absent unless they were uploaded as one document.
       received_at: Time of receipt.
       traceparent: W3C trace context of the upload.
@@ -539,6 +540,7 @@ schemas:
       overlays: Texts of stamps, watermarks and PDF annotations. Field values are not taken from them.
       marks: Regions that OCR read as possible stamps. Their words are in overlays too.
       skew: Slope of the text lines in the upright image of a scan, in pixels down per pixel right. Absent if it was not measured.
+      guessed_encoding: Character encoding of the text file that the words are from, if that encoding was guessed.
       overlay_objects: Number of annotations, and of images painted after the text, on a PDF page. They may be illegible stamps.
       rulings: Horizontal and vertical lines on the page, and the edges of shaded areas.
       blocks: The structure that the file states, in reading order. Absent for PDFs and images.
@@ -608,6 +610,7 @@ schemas:
     properties:
       type: "Document type to use. Default: as before."
       password: Password of an encrypted file. It is never stored or logged.
+      encoding: "Character encoding of a text file, such as windows-1250. Default: as before."
       model: "Extraction model: a digest, shipped or rules. Default: the live model."
   accounting.BatchRequest:
     description: Options of an export batch.

@@ -203,6 +203,13 @@ schemas:
       statuses: The 200 most frequent statuses. To state a meaning, repeat the request with status.
       more_statuses: Number of further statuses.
       unblocked: Every supplier whose block the list lifts.
+      encoding: Character encoding of a text file. Absent for UTF-8, unless it was chosen. To choose another, repeat the request with encoding.
+  doc.ListEncoding:
+    description: The character encoding in which a supplier list was read.
+    properties:
+      name: Name of the encoding, such as windows-1252.
+      guessed: Whether the encoding was guessed, so that characters outside ASCII may be wrong.
+      examples: The first names, or else other cells, that have characters outside ASCII.
   doc.SupplierStatus:
     description: A distinct value in a column that states, or may state, whether a supplier is blocked.
     properties:
