@@ -29,7 +29,8 @@ var separatorLine = regexp.MustCompile(`^(?i:sep)=([ -!#-~\t])\n`)
 // A record with more than maxFields fields may be truncated, and may end the table.
 func Records(text string, maxFields int) iter.Seq[Record] {
 	const sampleRecords = 400
-	text, candidates := cutSeparatorLine(lineBreaks.Replace(text))
+	// Unlike in lineBreaks, a vertical tab stays: some databases export a line break within a cell as one.
+	text, candidates := cutSeparatorLine(strings.ReplaceAll(strings.ReplaceAll(text, "\r\n", "\n"), "\r", "\n"))
 	return func(yield func(Record) bool) {
 		best, bestShare := rune(candidates[0]), 0.0
 		for _, delimiter := range candidates {

@@ -12,6 +12,7 @@ func TestRecords(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
 		"a;b\r\n\r\n\"c\nd\";\"e;\"\"\"\rf;g":         "1:a|b 3:c\nd|e;\" 5:f|g",
+		"a;b\vc\n":                                    "1:a|b\vc",
 		"SEP=|\na,b|c\n":                              "2:a,b|c",
 		"a\tb\tc\nd\t\"\te\nf\t\"\tg\n":               "1:a|b|c 2:d|\"|e 3:f|\"|g",
 		"a\tb\tc\n\"\t\"\td\ne\tf\t\"\ng\th\t\"":      "1:a|b|c 2:\"|\"|d 3:e|f|\" 4:g|h|\"",
