@@ -43,6 +43,10 @@ func TestGuessedEncodingIsReported(t *testing.T) {
 			t.Errorf("%s with --encoding:\n%s", c[2], out)
 		}
 	}
+	const invoice = "INVOICE\n\nFrom: Peri\xe6 Design Ltd\nTo: Globex Corporation\n\nInvoice number: 1001\nDate: 15 March 2026\n\nTotal: 720.00 GBP\n"
+	if out := runExtractOn(t, invoice); !strings.Contains(out, "seller_name is unverified") || strings.Contains(out, "--suppliers") {
+		t.Errorf("a garbled name is accepted, or suggested for the supplier list:\n%s", out)
+	}
 	if out := runExtractOn(t, "text", "--encoding", "klingon"); !strings.Contains(out, `the encoding "klingon" is unknown`) {
 		t.Errorf("an unknown name:\n%s", out)
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/core/accept"
 	"github.com/recto-edge/recto/node/extract/core/locale"
 	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/reader"
@@ -41,6 +42,9 @@ func (a adviser) advise(r reader.FileResult, spec doc.FieldSpec) string {
 	}
 	isByModel := func(e doc.Evidence) bool { return e.By == doc.ByModel && e.Effect != doc.EffectSupports }
 	if r.Reading == nil || f.Accepted || slices.ContainsFunc(f.Evidence, isByModel) { // a model's objection would remain
+		return ""
+	}
+	if slices.Contains(f.FailedChecks, accept.GuessedEncoding.Code) { // the value may be garbled, and the warning has the remedy
 		return ""
 	}
 	q, err := a.question()

@@ -103,6 +103,7 @@ func Write(ctx context.Context, w io.Writer, f Format, original *decode.File, d 
 	}
 	notes := describeLosses(d)
 	info.Incomplete, notes = info.Incomplete || len(notes) > 0, append(notes, info.Note)
+	notes = append(notes, findWarnings(d, doc.WarnEncodingGuessed)...)
 	if f != PDF {
 		notes = append(notes, findWarnings(d, doc.WarnHiddenText, doc.WarnPartSkipped)...)
 	}

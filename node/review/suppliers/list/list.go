@@ -16,6 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/extract/read/office"
+	"github.com/recto-edge/recto/node/extract/read/textfile"
 	"github.com/recto-edge/recto/node/sys/charset"
 )
 
@@ -134,12 +135,13 @@ func parseTables(name string, b []byte, encoding charset.Hints, out *Report) ([]
 	case strings.HasPrefix(head, "%PDF"), strings.HasPrefix(head, "{"):
 		return nil, notTableError(name)
 	case strings.ContainsRune(head, 0):
-		return nil, doc.Errorf(doc.Invalid, "%s is not a table, or is in UTF-16 without a byte order mark: export the list as .xlsx or CSV in UTF-8, or choose the encoding utf-16le", name)
+		return nil, doc.Errorf(doc.Invalid, "%s is not a table, because it has NUL characters: export the list as .xlsx or CSV, or, if it is in UTF-16, choose the encoding utf-16le", name)
 	case strings.HasPrefix(head, "<") && excelXMLRoot.MatchString(head):
 		return collectRows(name, func(visit office.RowVisitor) error { return office.ReadExcelXMLRows(text, visit) })
 	case strings.HasPrefix(head, "<"):
 		return parseHTML(name, text)
 	}
+	text, _ = textfile.Clean(text) // a binary file fails for lack of headings
 	t, err := parseDelimited(text)
 	return []table{t}, err
 }

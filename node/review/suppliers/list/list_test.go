@@ -195,6 +195,7 @@ func TestListsAsPeopleSaveThem(t *testing.T) {
 		"Unicode text of Excel":   encoded(unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), strings.ReplaceAll(plain, ";", "\t")),
 		"UTF-16 without a mark":   encoded(unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM), plain),
 		"with a mark":             "\ufeff" + strings.ReplaceAll(plain, "\n", "\r\n"),
+		"with colour codes":       strings.Replace(plain, "Nordlicht", "\x1b[32mNordlicht\x1b[0m", 1),
 		"letters taken apart":     norm.NFD.String(plain),
 		"blanks after separators": strings.ReplaceAll(strings.ReplaceAll(plain, ";", `"; "`), "\n", "\"\n\""),
 		"with a separator's line": "sep=;\n" + plain,
