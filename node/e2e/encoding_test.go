@@ -59,19 +59,21 @@ func TestGuessedEncoding_Reprocessing(t *testing.T) {
 		t.Error("the image still shows the guess")
 	}
 
-	var archive bytes.Buffer
-	z := zip.NewWriter(&archive)
-	w, _ := z.Create("c.eml") // a buffer cannot fail
-	_, _ = w.Write([]byte("From: a@example.org\nTo: b@example.org\nSubject: Invoice\nMIME-Version: 1.0\n\n" + strings.Replace(legacyInvoice, "1001", "1002", 1)))
-	_ = z.Close()
-	if receipt, err = n.member.Submit(t.Context(), "c.zip", &archive, -1, client.SubmitOptions{Encoding: "cp1250"}); err != nil {
-		t.Fatal(err)
+	for number, encoding := range map[string]string{"1002": "", "1003": "cp1250"} {
+		var archive bytes.Buffer
+		z := zip.NewWriter(&archive)
+		w, _ := z.Create("c.eml") // a buffer cannot fail
+		_, _ = w.Write([]byte("From: a@example.org\nTo: b@example.org\nSubject: Invoice\nMIME-Version: 1.0\n\n" + strings.Replace(legacyInvoice, "1001", number, 1)))
+		_ = z.Close()
+		if receipt, err = n.member.Submit(t.Context(), "c.zip", &archive, -1, client.SubmitOptions{Encoding: encoding}); err != nil {
+			t.Fatal(err)
+		}
+		r, err := n.member.Wait(t.Context(), receipt.ID, nil)
+		if err != nil || len(r.Children) != 1 {
+			t.Fatal(r, err)
+		}
+		expect(r.Children[0], encoding == "")
 	}
-	r, err := n.member.Wait(t.Context(), receipt.ID, nil)
-	if err != nil || len(r.Children) != 1 {
-		t.Fatal(r, err)
-	}
-	expect(r.Children[0], false)
 }
 
 func TestGuessedEncoding_ListCommand(t *testing.T) {

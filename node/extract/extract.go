@@ -61,7 +61,7 @@ type Reader struct {
 
 // New makes a Reader; it acquires nothing.
 func New(cfg Config) *Reader {
-	return &Reader{files: read.New(read.Config{PDF: cfg.PDF, OCR: cfg.OCR, Codes: cfg.Codes, Limits: cfg.Limits}), ocr: cfg.OCR}
+	return &Reader{files: read.New(read.Config{PDF: cfg.PDF, OCR: cfg.OCR, Codes: cfg.Codes, Limits: cfg.Limits, Encoding: cfg.Encoding}), ocr: cfg.OCR}
 }
 
 // Question is what is asked about the words of a document.

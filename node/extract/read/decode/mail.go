@@ -25,6 +25,7 @@ const maxMultipart = 20
 type letter struct {
 	header      mail.Header
 	plain, html []byte            // UTF-8
+	undeclared  string            // the encoding in which a body was read that states none and is not UTF-8
 	encodings   []charset.Decoded // of plain and html, without their text
 	images      []mailImage       // attached images that may be logos
 }
@@ -179,7 +180,14 @@ func decodeLabel(b []byte, declared string) string {
 func (u *unpacker) decodeBody(m *letter, b []byte, declared string) []byte {
 	hints := u.encoding
 	hints.Declared = declared
+	stated := charset.Decode(b, charset.Hints{Declared: declared, Default: charset.UTF8})
+	if declared != "" && stated.Encoding == charset.UTF8 && !stated.Guessed {
+		hints.Chosen = "" // the body may have been converted already; see letter.part
+	}
 	body := charset.Decode(b, hints)
+	if stated.Guessed {
+		m.undeclared = body.Encoding
+	}
 	m.encodings = append(m.encodings, charset.Decoded{Encoding: body.Encoding, Guessed: body.Guessed})
 	return []byte(body.Text)
 }

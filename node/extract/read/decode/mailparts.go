@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 // This file decides what becomes of each part of an e-mail: a document, or a warning with the reason why not.
@@ -210,12 +211,21 @@ func (u *unpacker) addBody(m *letter, name string, attached []Part) {
 func (m *letter) part(name string) Part {
 	var bodies []mailFile
 	if len(m.plain) > 0 {
-		bodies = append(bodies, mailFile{mediaType: "text/plain; charset=utf-8", data: m.plain})
+		bodies = append(bodies, m.bodyFile("text/plain", m.plain))
 	}
 	if len(m.html) > 0 {
-		bodies = append(bodies, mailFile{mediaType: "text/html; charset=utf-8", data: m.html})
+		bodies = append(bodies, m.bodyFile("text/html", m.html))
 	}
 	return memoryPart(name+".eml", KindMail, composeMail(m.header, "alternative", bodies))
+}
+
+// bodyFile returns a body of m for part. Text without a stated encoding gets its original bytes back, so that the part
+// reports the guess and can be reprocessed in another encoding.
+func (m *letter) bodyFile(mediaType string, text []byte) mailFile {
+	if m.undeclared != "" {
+		return mailFile{mediaType: mediaType, data: charset.Encode(text, m.undeclared)}
+	}
+	return mailFile{mediaType: mediaType + "; charset=utf-8", data: text}
 }
 
 // composeMail returns a multipart e-mail of the given subtype with files, and with the sender, date and subject of
