@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"crypto/x509"
 	"encoding/json"
@@ -52,7 +53,7 @@ func answerGreeting(c *Cluster) http.Handler {
 // with what the leader says. Through an election it asks again, which does no harm:
 // whoever has the key that was let in is let in.
 func (c *Cluster) askJoin(ctx context.Context, q joinRequest) (joinAnswer, error) {
-	if err := c.clockFits(q); err != nil {
+	if err := cmp.Or(CheckVersion(c.cfg.Version, q.Member.Name, q.Member.Version), c.clockFits(q)); err != nil {
 		return joinAnswer{}, err
 	}
 	if c.keptOutNow() {
@@ -190,6 +191,9 @@ func (c *Cluster) mayJoin(ctx context.Context, q joinRequest) error {
 		return &Refusal{Err: ErrLevel, Reason: "the cluster still runs at the previous version's feature level", Remedy: "finalise the upgrade first, then join again"}
 	}
 	if _, _, err := c.findToken(q.Secret); err != nil {
+		return err
+	}
+	if err := CheckVersion(c.cfg.Version, q.Member.Name, q.Member.Version); err != nil { // another member may have forwarded q
 		return err
 	}
 	if err := fits(c.Level(), q.Member.Levels, q.Member.Name, q.Member.Version); err != nil {

@@ -40,6 +40,10 @@ func (c *Cluster) Handle(pattern string, h http.Handler) {
 			c.turnAway(w, id)
 			return
 		}
+		if err := c.checkMember(id); err != nil && r.URL.Path != pulsePath && r.URL.Path != claimPath {
+			writeError(w, err)
+			return
+		}
 		h.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), callerKey{}, id)))
 	}))
 }
@@ -59,7 +63,7 @@ func (c *Cluster) turnAway(w http.ResponseWriter, id string) {
 // HTTP gives the client for requests to other members: "https://<node ID>/path".
 // It makes sure that the one who answers is that member. It sets no time limit;
 // the requests' contexts do.
-func (c *Cluster) HTTP() *http.Client { return c.http }
+func (c *Cluster) HTTP() *http.Client { return &http.Client{Transport: supportedOnly{c}} }
 
 func (c *Cluster) newHTTP() *http.Client {
 	return &http.Client{Transport: &http.Transport{

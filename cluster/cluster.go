@@ -30,7 +30,7 @@ import (
 const MaxValue = 256 << 10
 
 // LevelClustered is the feature level from which on a cluster can have several
-// members; below it the log is what the first version wrote.
+// members, and commands have IDs, fences and batches.
 const LevelClustered = 2
 
 // Config says where the control plane is kept and who this member is.
@@ -48,8 +48,11 @@ type Config struct {
 	Skills    []string
 	Workers   int
 
+	// VersionPath is the route at which a member whose pulse has no version serves it, as the JSON member "version".
+	VersionPath string
+
 	// JoinInfo, if set, returns what the leader sends to a machine that wants to join. CheckJoin, if set, receives
-	// that on the joining machine, or nil from an earlier release. Its error ends the join before the token is used.
+	// that on the joining machine. Its error ends the join before the token is used.
 	JoinInfo  func(*Cluster) []byte
 	CheckJoin func(ctx context.Context, info []byte) error
 
@@ -57,7 +60,8 @@ type Config struct {
 	Clock  func() time.Time                                                  // nil: time.Now
 	Logger *slog.Logger
 
-	timing timing // tests shorten it
+	timing          timing // tests shorten it
+	ignoresVersions bool   // tests imitate a member that neither reports nor checks versions
 }
 
 // timing is how long things may take.
@@ -134,6 +138,8 @@ type Cluster struct {
 	certifying sync.Mutex
 	contacts   contacts
 	addresses  *addressBook
+	processes  sync.Map // process by node ID; see version.go
+	previous   Member   // this member's record before the start
 
 	instance   string // random ID of this process; see duplicate.go
 	duplicates duplicates
@@ -160,7 +166,8 @@ type Cluster struct {
 // reads are answered from what it knew, and it keeps looking. It answers ErrInUse
 // when another process has Dir open, ErrDuplicate when another process runs on a
 // copy of Dir, ErrRemoved when the cluster keeps this member
-// out, ErrLevel when the cluster uses features that this build cannot, and
+// out, ErrLevel when the cluster uses features that this build cannot or a running
+// member has an unsupported version (see awaitSupportedQuorum), and
 // ErrOtherCluster when Dir is of another cluster than ClusterID.
 func Open(ctx context.Context, cfg Config) (*Cluster, error) {
 	cfg.fill()
@@ -179,7 +186,10 @@ func Open(ctx context.Context, cfg Config) (*Cluster, error) {
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("open cluster: %w", err), c.Close())
 	}
-	if err := c.settle(ctx, led); err != nil {
+	if err = c.awaitSupportedQuorum(ctx); err == nil {
+		err = c.settle(ctx, led)
+	}
+	if err != nil {
 		return nil, errors.Join(fmt.Errorf("open cluster: %w", err), c.Close())
 	}
 	return c, nil
@@ -225,6 +235,7 @@ func (c *Cluster) start(ctx context.Context) (led chan struct{}, err error) {
 	if err := c.fits(); err != nil {
 		return nil, err
 	}
+	c.previous, _ = c.Member(c.id)
 	if len(me.Cert) > 0 {
 		if err := c.certify(); err != nil {
 			return nil, err
@@ -254,7 +265,7 @@ func (c *Cluster) identify() (self, error) {
 		return me, &Refusal{Err: ErrRemoved, Reason: me.Removed, Remedy: keptOutRemedy}
 	}
 	c.peers, c.joined, c.clusterID = me.Peers, me.Joined, me.Cluster
-	c.creds = &credentials{clock: c.cfg.Clock, member: c.Member}
+	c.creds = &credentials{clock: c.cfg.Clock, member: c.Member, checkVersion: c.checkMember}
 	if len(me.Key) == 0 {
 		if c.creds.key, me.Key, err = newKey(); err != nil {
 			return me, err
@@ -309,18 +320,17 @@ func (c *Cluster) RouteTLS() (*tls.Config, error) {
 		return nil, fmt.Errorf("configure routes: %w", err)
 	}
 	cfg.ClientAuth = tls.RequireAndVerifyClientCert
-	cfg.VerifyConnection = func(cs tls.ConnectionState) error {
-		if id, ok := c.creds.admit(cs); !ok {
-			return fmt.Errorf("%q is not a node of this cluster", id)
-		}
-		return nil
-	}
+	cfg.VerifyConnection = c.creds.verifyPeer
 	return cfg, nil
 }
 
 // Admit says whose verified connection it is, and whether that is a member that
-// may be talked to: one that is not removed, with the key that is registered.
-func (c *Cluster) Admit(cs tls.ConnectionState) (id string, ok bool) { return c.creds.admit(cs) }
+// may be talked to: one that is not removed, with the key that is registered and
+// a supported version.
+func (c *Cluster) Admit(cs tls.ConnectionState) (id string, ok bool) {
+	id, ok = c.creds.admit(cs)
+	return id, ok && c.checkMember(id) == nil
+}
 
 // spawn runs fn, and Close waits for it. It says false, and does not, after Close.
 func (c *Cluster) spawn(fn func()) bool { return c.spawnIn(&c.owned, fn) }

@@ -26,6 +26,8 @@ var errNoCertificate = errors.New("this node has no certificate yet")
 type credentials struct {
 	clock  func() time.Time
 	member func(id string) (Member, bool)
+	// checkVersion returns an error for a member with an unsupported version.
+	checkVersion func(id string) error
 
 	key *ecdsa.PrivateKey
 
@@ -132,14 +134,20 @@ func (c *credentials) server() (*tls.Config, error) {
 		case protoHTTP:
 			return nil
 		case protoRaft:
-			if id, ok := c.admit(cs); !ok {
-				return fmt.Errorf("%q is not a node of this cluster", id)
-			}
-			return nil
+			return c.verifyPeer(cs)
 		}
 		return errors.New("unknown protocol")
 	}
 	return cfg, nil
+}
+
+// verifyPeer returns an error unless the peer of a connection is a member with a supported version.
+func (c *credentials) verifyPeer(cs tls.ConnectionState) error {
+	id, ok := c.admit(cs)
+	if !ok {
+		return fmt.Errorf("%q is not a node of this cluster", id)
+	}
+	return c.checkVersion(id)
 }
 
 // admit says whose connection it is, and whether that is a member which may be

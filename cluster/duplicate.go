@@ -88,11 +88,11 @@ func (c *Cluster) reachesOtherInstance(ctx context.Context, id, instance string)
 		return instance != c.instance
 	}
 	var b beat
-	return c.call(ctx, id, "/cluster/pulse", pulseRequest{Peer: c.advertise}, &b) == nil && b.Instance != instance
+	return c.call(ctx, id, pulsePath, pulseRequest{Peer: c.advertise}, &b) == nil && b.Instance != instance
 }
 
 // claimIdentity returns ErrDuplicate if a member reaches another process under this member's identity. Before the
-// start, it also tries this member's own recorded address.
+// start, a process at this member's own recorded address receives the claim too.
 func (c *Cluster) claimIdentity(ctx context.Context, running bool) error {
 	members := slices.DeleteFunc(c.Members(), func(m Member) bool { return m.State == Removed })
 	if len(members) < 2 { // the copy of a single node is a cluster of its own
@@ -100,16 +100,12 @@ func (c *Cluster) claimIdentity(ctx context.Context, running bool) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, c.cfg.timing.settle)
 	defer cancel()
-	errs := make([]error, len(members)+1)
+	errs := make([]error, len(members))
 	var requests sync.WaitGroup
 	for i, m := range members {
 		requests.Go(func() {
-			errs[i] = c.call(ctx, m.ID, "/cluster/claim", claim{Instance: c.instance, Running: running}, &struct{}{})
+			errs[i] = c.call(ctx, m.ID, claimPath, claim{Instance: c.instance, Running: running}, &struct{}{})
 		})
-	}
-	// Releases up to 0.11.0 know no claims, but respond to a pulse.
-	if !running && c.call(ctx, c.id, "/cluster/pulse", pulseRequest{}, &beat{}) == nil {
-		errs[len(members)] = c.duplicateError(c.id)
 	}
 	requests.Wait()
 	if i := slices.IndexFunc(errs, func(err error) bool { return errors.Is(err, ErrDuplicate) }); i >= 0 {
@@ -118,8 +114,8 @@ func (c *Cluster) claimIdentity(ctx context.Context, running bool) error {
 	return nil
 }
 
-// claimAtStart claims this member's identity. It must be called before the peer port is opened and Raft is started, so
-// that whatever responds is another process, and so that a copy takes part in nothing.
+// claimAtStart claims this member's identity, and checks the other members' versions. It must be called before the peer
+// port is opened and Raft is started, so that whatever responds is another process, and a refused member takes part in nothing.
 func (c *Cluster) claimAtStart(ctx context.Context) error {
 	snapshots, err := raft.NewFileSnapshotStore(c.cfg.Dir, 2, io.Discard)
 	if err != nil {
@@ -128,7 +124,11 @@ func (c *Cluster) claimAtStart(ctx context.Context) error {
 	if c.fsm.early, c.fsm.earlyAt, err = recall(c.store, snapshots, c.store.noted.Load()); err != nil {
 		return err
 	}
-	return c.claimIdentity(ctx, false)
+	var probes sync.WaitGroup
+	probes.Go(func() { c.probeVersions(ctx) })
+	err = c.claimIdentity(ctx, false)
+	probes.Wait()
+	return cmp.Or(err, c.checkIsolation())
 }
 
 // watchIdentity claims this member's identity again whenever it has no leader. That finds a copy that was started
@@ -147,12 +147,21 @@ func (c *Cluster) watchIdentity() {
 			continue
 		}
 		if err := c.claimIdentity(c.life, true); err != nil {
-			c.displaced <- err
+			c.displace(err)
 			return
 		}
 	}
 }
 
-// Displaced returns a channel that receives ErrDuplicate, once, if the leader reaches another process under this
-// member's identity. This process then receives no more changes, and must stop.
+// displace passes the first reason for which this process must stop to Displaced.
+func (c *Cluster) displace(reason error) {
+	select {
+	case c.displaced <- reason:
+	default:
+	}
+}
+
+// Displaced returns a channel that receives the reason for which this process must stop: ErrDuplicate if the leader
+// reaches another process under this member's identity, or ErrLevel if a member with an unsupported version takes part
+// in the cluster.
 func (c *Cluster) Displaced() <-chan error { return c.displaced }

@@ -14,6 +14,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 )
@@ -111,6 +112,11 @@ func (j *joiner) run(ctx context.Context) (Joined, error) {
 	checked, err := j.ask(ctx, true)
 	if err != nil {
 		return Joined{}, err
+	}
+	for _, m := range checked.Members {
+		if err := CheckVersion(j.cfg.Version, m.Name, m.Version); err != nil && slices.Contains(checked.Up, m.ID) {
+			return Joined{}, err
+		}
 	}
 	if j.cfg.CheckJoin != nil {
 		if j.refused = j.cfg.CheckJoin(ctx, checked.Info); j.refused != nil {

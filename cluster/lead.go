@@ -110,7 +110,7 @@ func (c *Cluster) Leads() bool {
 }
 
 // found makes what a cluster has from its first start on, or gets when a folder
-// of the first version is opened: its ID, its level, its authority, and this
+// at level 1 is opened: its ID, its level, its authority, and this
 // member. Every step is repeated until it is done; none is done twice.
 func (c *Cluster) found() error {
 	if _, ok := c.Get(kindCluster, "id"); !ok {
@@ -158,8 +158,8 @@ func (c *Cluster) found() error {
 	return c.certify()
 }
 
-// foundLevel gives a new cluster the highest level of this build. A folder that the
-// first version wrote stays at level 1, so that one can go back to that version.
+// foundLevel gives a new cluster the highest level of this build. A folder that has
+// entries but no level stays at level 1 until RaiseLevel.
 func (c *Cluster) foundLevel() error {
 	level := c.cfg.Levels[1]
 	c.fsm.mu.RLock()
@@ -241,8 +241,8 @@ func (c *Cluster) tellOthers(ctx context.Context) error {
 	})
 }
 
-// watchMembers cuts the connections of members that are removed, and learns when
-// that is this one.
+// watchMembers cuts the connections of members that are removed or have an
+// unsupported version, and learns when this one is removed.
 func (c *Cluster) watchMembers() {
 	changed, cancel := c.Watch(kindMember)
 	defer cancel()
@@ -252,7 +252,7 @@ func (c *Cluster) watchMembers() {
 		}
 		c.open.cut(func(id string) bool {
 			m, ok := c.Member(id)
-			return !ok || m.State != Removed
+			return !ok || m.State != Removed && c.checkMember(id) == nil
 		})
 		select {
 		case <-changed:

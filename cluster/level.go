@@ -10,7 +10,7 @@ import (
 const finishFirst = "finalise the upgrade first: the cluster still runs at the previous version's feature level"
 
 // Level is the feature level in use: commands and fields of later ones are not
-// proposed. A cluster that says nothing is one of the first version.
+// proposed. A cluster that stores no level is at level 1.
 func (c *Cluster) Level() int {
 	level, _ := c.level()
 	return level

@@ -98,6 +98,9 @@ func (c *Cluster) Member(id string) (Member, bool) {
 	return Member{}, false
 }
 
+// Previous returns this member's record as it was before the start. ok is false at the first start.
+func (c *Cluster) Previous() (m Member, ok bool) { return c.previous, c.previous.ID != "" }
+
 // introduced says whether the log has come to where this member was let in. Until
 // then it knows the others from the answer to its join.
 func (c *Cluster) introduced() bool {

@@ -10,6 +10,12 @@ import (
 	"syscall"
 )
 
+// The routes that are also open to a member with an unsupported version. Their requests change no state.
+const (
+	pulsePath = "/cluster/pulse"
+	claimPath = "/cluster/claim"
+)
+
 // listen takes the peer port, before anything is changed: a port that is taken
 // must not leave half a start behind. Nobody is answered yet.
 func (c *Cluster) listen(me self) error {
@@ -67,8 +73,8 @@ func (c *Cluster) routes() {
 	})
 	c.Handle("POST /cluster/propose", answerJSON(c.proposed))
 	c.Handle("POST /cluster/index", answerJSON(c.readIndex))
-	c.Handle("POST /cluster/pulse", answerJSON(c.felt))
-	c.Handle("POST /cluster/claim", http.HandlerFunc(c.serveClaim))
+	c.Handle("POST "+pulsePath, answerJSON(c.felt))
+	c.Handle("POST "+claimPath, http.HandlerFunc(c.serveClaim))
 	c.Handle("POST /cluster/reach", answerJSON(c.reach))
 	c.Handle("POST /cluster/join", answerJSON(c.admitJoin))
 	c.mux.Handle("GET /join", answerGreeting(c))

@@ -11,7 +11,7 @@ import (
 
 // pulseRequest is the body of a pulse.
 type pulseRequest struct {
-	Peer string `json:"peer,omitempty"` // the sender's address; releases up to 0.9.0 omit it
+	Peer string `json:"peer,omitempty"` // the sender's address, once it has a peer port
 }
 
 // beat is what a member tells another that asks how it is.
@@ -20,11 +20,13 @@ type beat struct {
 	Leader  string    `json:"leader"`
 	Term    uint64    `json:"term"`
 	Applied uint64    `json:"applied"` // index of the last command applied there
-	// Instance identifies the responding process. Releases up to 0.11.0 omit it.
+	// Instance identifies the responding process.
 	Instance string `json:"instance,omitempty"`
 	// Moved holds the announced addresses at which the responder reaches other members, by node ID. Two members that
-	// have both moved find each other only in this way. Releases up to 0.13.0 omit it.
+	// have both moved find each other only in this way.
 	Moved map[string]string `json:"moved,omitempty"`
+	// Version is the responder's version. A member that omits it does not check the versions of others.
+	Version string `json:"version,omitempty"`
 }
 
 // contact is what this member knows of another by asking it.
@@ -82,6 +84,9 @@ func (c *Cluster) pulse() {
 			}
 		}
 		round.Wait() // bounded by the time limit of a question
+		if err := c.checkIsolation(); err != nil {
+			c.displace(err)
+		}
 		select {
 		case <-c.life.Done():
 			return
@@ -96,11 +101,14 @@ func (c *Cluster) feel(m Member) {
 	defer cancel()
 	var b beat
 	mono, sent := time.Now(), c.cfg.Clock()
-	err := c.call(ctx, m.ID, "/cluster/pulse", pulseRequest{Peer: c.advertise}, &b)
+	err := c.call(ctx, m.ID, pulsePath, pulseRequest{Peer: c.advertise}, &b)
 	var refusal *Refusal
 	switch {
 	case err == nil:
 		trip := time.Since(mono)
+		if c.noteProcess(ctx, m, &b); c.checkMember(m.ID) != nil {
+			return // it counts as down
+		}
 		c.contacts.set(m.ID, contact{beat: b, heard: time.Now(), at: c.now(), skew: b.Time.Sub(sent.Add(trip / 2)), trip: trip})
 		for id, addr := range b.Moved {
 			c.addresses.announce(id, addr)
@@ -108,6 +116,7 @@ func (c *Cluster) feel(m Member) {
 	case errors.As(err, &refusal) && errors.Is(err, ErrRemoved):
 		c.beRemoved(refusal.Reason)
 	default:
+		c.noteProcess(ctx, m, nil)
 		c.addresses.failed(m.ID)
 		c.log.Debug("node heartbeat failed", "member", m.Name, "error", err)
 	}
@@ -117,10 +126,14 @@ func (c *Cluster) feel(m Member) {
 func (c *Cluster) felt(ctx context.Context, q pulseRequest) (beat, error) {
 	c.addresses.announce(callerOf(ctx), q.Peer)
 	_, leader := c.raft.LeaderWithID()
-	return beat{
+	b := beat{
 		Time: c.now(), Leader: string(leader), Term: c.raft.CurrentTerm(), Applied: c.fsm.at(), Instance: c.instance,
 		Moved: c.addresses.listMoved(c.up),
-	}, nil
+	}
+	if !c.cfg.ignoresVersions {
+		b.Version = c.cfg.Version
+	}
+	return b, nil
 }
 
 // Status is how this member stands.

@@ -93,6 +93,9 @@ func (c *Cluster) dialMember(ctx context.Context, id, proto string) (net.Conn, e
 	case m.Peer == "":
 		return nil, fmt.Errorf("connect to %s: it has no peer port", id)
 	}
+	if err := c.checkMember(id); err != nil && proto == protoRaft {
+		return nil, fmt.Errorf("connect to %s: %w", id, err)
+	}
 	cfg, err := c.creds.client(id, proto)
 	if err != nil {
 		return nil, fmt.Errorf("connect to %s: %w", id, err)

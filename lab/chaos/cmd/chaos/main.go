@@ -130,5 +130,5 @@ func binary(ctx context.Context, named string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return out, chaos.Build{Version: "chaos"}.Make(ctx, ".", out)
+	return out, chaos.Build{Version: "98.0.0"}.Make(ctx, ".", out)
 }

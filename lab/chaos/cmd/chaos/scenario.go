@@ -29,7 +29,7 @@ func runScenario(ctx context.Context, name, bin, out string, kills int, cfg chao
 	case "rolling":
 		const level = 3 // above that of any release
 		newer := bin + "-newer"
-		if err = (chaos.Build{Version: "newer", Level: level}).Make(ctx, ".", newer); err == nil {
+		if err = (chaos.Build{Version: "99.0.0", Level: level}).Make(ctx, ".", newer); err == nil {
 			result, err = chaos.Rolling(ctx, cfg, r, newer, level)
 		}
 	case "failover":
