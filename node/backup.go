@@ -94,7 +94,7 @@ func (n *Node) Restore(ctx context.Context, r io.Reader, opts recovery.RestoreOp
 	target := restore.Target{
 		Store: n.store, State: n.members.State(), Control: n.members.Control(), CanDecrypt: n.secrets.CanDecrypt, IsReencryption: n.secrets.IsReencryption,
 		Erased: func(id doc.ID) bool { r, ok := n.db.Index().Get(id); return ok && r.State == doc.StateErased },
-		Dir:    n.cfg.Data, MinFree: n.cfg.Limits.MinFree, OnMerged: n.storeOwner.ResumeAfterRestore,
+		Dir:    n.cfg.Data, MinFree: n.cfg.Limits.MinFree, OnMerged: n.storeOwner.ResumeAfterRestore, Cipher: n.secrets,
 	}
 	for _, k := range n.kinds {
 		target.Connections = append(target.Connections, k.Name)

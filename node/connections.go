@@ -5,11 +5,9 @@ import (
 	"crypto/tls"
 	"io"
 	"net/http"
-	"slices"
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/node/api"
 	exportsapi "github.com/recto-edge/recto/node/api/exports"
@@ -104,7 +102,6 @@ func (n *Node) connectorServices() connect.Site {
 		SearchablePDF: func(ctx context.Context, id doc.ID) (connect.TempFile, error) {
 			return n.files().OpenForStorage(ctx, id)
 		},
-		Upgrading: n.isUpgrading,
 		Unlock: func(ctx context.Context, id doc.ID, password, by string) error {
 			_, err := documents{n}.Retry(ctx, id, api.RetryOptions{Password: password, By: by})
 			return err
@@ -128,12 +125,6 @@ func (n *Node) connectorServices() connect.Site {
 func (n *Node) providerSaved(from string) time.Time {
 	kind, name, _ := strings.Cut(from, ":")
 	return connect.LastSaved(n.secrets, kind, name)
-}
-
-// isUpgrading reports whether another node runs a different version.
-func (n *Node) isUpgrading() bool {
-	all := n.members.Control().Members()
-	return slices.ContainsFunc(all, func(m cluster.Member) bool { return m.State != cluster.Removed && m.Version != n.build.String() })
 }
 
 // startConnectors returns a function that starts connectors, the integrations with external systems. stage is a

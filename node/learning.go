@@ -61,7 +61,7 @@ func (n *Node) prepareLearning(ctx context.Context) error {
 	n.reviews = &review.Service{Records: n.record, Reader: n.worker, Types: n.types, Learner: n.learner, Books: n.books, Decider: n.decider}
 	n.reviews.TypeHistory, n.reviews.HidesEmail = n.types.Changes, n.hidesCoveringEmail
 	n.reviews.CheckAssignee = n.checkAssignee
-	n.reviews.Lineage, n.reviews.RequirePageEdits = n.record, n.members.RequirePageEdits
+	n.reviews.Lineage = n.record
 	n.reviews.Companies, n.decider.Templates = n.books.Companies, n.learner
 	n.decider.Modes, n.decider.Index = n.learner, n.record
 	n.decider.Wordings, n.decider.WordingPolicy = n.learner, n.books

@@ -22,7 +22,8 @@ func Rebuild(ctx context.Context, cfg config.Config, progress func(stage string,
 	}
 	defer func() { err = errors.Join(err, n.Stop(context.WithoutCancel(ctx))) }()
 	for _, step := range []func(context.Context) error{
-		n.openStoppedData, n.startControl, n.requireSingleNode, n.startBlobs, n.startRecord, n.startReading, n.prepareLearning, n.startBroker,
+		n.openStoppedData, n.startControl, n.requireSingleNode, n.openSettings,
+		n.startBlobs, n.startRecord, n.startReading, n.prepareLearning, n.startBroker,
 	} {
 		if err := step(ctx); err != nil {
 			return rep, err

@@ -24,11 +24,6 @@ import (
 type documents struct{ n *Node }
 
 func (d documents) Submit(ctx context.Context, r io.Reader, dl doc.Delivery) (doc.Receipt, error) {
-	if dl.Join != "" {
-		if err := d.n.members.RequireJoinedUploads(); err != nil {
-			return doc.Receipt{}, err
-		}
-	}
 	receipt, err := d.n.record.Submit(ctx, r, dl)
 	if err == nil {
 		d.n.metrics.CountUpload(dl.Channel, receipt.Duplicate)

@@ -34,6 +34,7 @@ func (n *Node) Start(ctx context.Context, out io.Writer) error {
 		{"data folder", n.openData},
 		{partControl, n.startControl},
 		{"identity", n.exitWhenDisplaced},
+		{"settings", n.openSettings},
 		{partBlobs, n.startBlobs},
 		{"store location", n.startStoreSync},
 		{partIndex, n.startRecord},
@@ -59,7 +60,7 @@ func (n *Node) Start(ctx context.Context, out io.Writer) error {
 	} {
 		from := time.Now()
 		if err := step.fn(ctx); err != nil {
-			if why := context.Cause(ctx); errors.Is(why, cluster.ErrRemoved) || errors.Is(why, cluster.ErrDuplicate) {
+			if why := context.Cause(ctx); errors.Is(why, cluster.ErrRemoved) || errors.Is(why, cluster.ErrDuplicate) || errors.Is(why, cluster.ErrLevel) {
 				err = why
 			}
 			n.parts.set(step.name, partDown, err.Error())
@@ -118,9 +119,7 @@ func (n *Node) startControl(ctx context.Context) error {
 	n.members = m
 	n.metrics.RegisterVersion(n.cfg.Address().DisplayName(), n.build.Version, n.build.Commit)
 	n.types = doctypes.New(m.State())
-	n.auth = auth.New(auth.Config{
-		Unlimiting: m.NodesWithoutAccessScopes, RequireUpgrade: m.RequireSecurityFeatures, Upgrading: n.isUpgrading, ProviderSaved: n.providerSaved,
-	}, m.State())
+	n.auth = auth.New(auth.Config{NeedsPlainKey: m.NeedsPlainSettings, ProviderSaved: n.providerSaved}, m.State())
 	n.parts.set(partControl, partOK, "")
 	return nil
 }

@@ -91,7 +91,7 @@ func (n *Node) openRetention() {
 // mislistedNoticePeriod is how long after an upgrade the health report mentions wrong entries in earlier proofs of erasure.
 const mislistedNoticePeriod = 30 * 24 * time.Hour
 
-// countMislisted returns how many stored documents an earlier release listed as erased, if the upgrade was recent.
+// countMislisted returns how many stored documents the index listed as erased, if that was corrected recently.
 func (n *Node) countMislisted() int {
 	count, corrected, err := n.db.Index().Mislisted()
 	if err != nil || time.Since(corrected) > mislistedNoticePeriod { // readiness reports an unreadable index

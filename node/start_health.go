@@ -89,7 +89,7 @@ func (n *Node) collectLocalFacts(ctx context.Context) health.NodeFacts {
 	if successor, lost := n.storeOwner.TakenOver(); lost {
 		facts.NewOwner, facts.NewOwnerID = successor.Cluster+", "+successor.Node, successor.ID
 	}
-	facts.Duplicates = map[string]string{}
+	facts.Duplicates, facts.Unsupported = map[string]string{}, n.members.Control().Unsupported()
 	for _, d := range n.members.Control().Duplicates() {
 		facts.Duplicates[d.ID] = d.Host
 	}

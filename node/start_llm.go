@@ -11,9 +11,13 @@ import (
 	"github.com/recto-edge/recto/node/llm/service"
 	"github.com/recto-edge/recto/node/membership"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 const partLLM = "models asked"
+
+// maxResultCells is the number of table cells that fit into a stored result of 32 MB, at about 300 bytes each.
+const maxResultCells = 75_000
 
 // startLLM creates the LLM service and its egress gate. No request leaves the node until an administrator enables
 // that.
@@ -21,9 +25,9 @@ func (n *Node) startLLM(context.Context) error {
 	store := n.record.DerivedStore(func(key string) doc.ID { id, _ := backup.DocumentOf(key); return id })
 	n.gate = service.New(service.Config{
 		Gate: egress.Config{
-			Member: n.id.Node, Dir: filepath.Join(n.cfg.Data, "egress"), State: n.members.State(), Store: store, Metrics: n.metrics,
+			Member: n.id.Node, Dir: filepath.Join(n.cfg.Data, "egress"), State: migrate.SettingsView(n.members.State()), Store: store, Metrics: n.metrics,
 			Silence: n.members.Control().TimeSinceLeaderContact, Key: n.cfg.Cloud.Key, Secrets: n.secrets, Duty: n.members.LeaderContext, Logger: n.log.With("component", "egress"),
-			Usage: n.db.Index(), NodesWithoutRoutes: n.members.NodesWithoutModelRoutes, Upgrading: n.isUpgrading,
+			Usage: n.db.Index(), NeedsPlainProxy: n.members.NeedsPlainSettings,
 			Gone: func(id doc.ID) bool { _, erased := n.record.Tombstone(id); return erased },
 			Report: func(text string, healthy bool) {
 				switch {
@@ -43,7 +47,7 @@ func (n *Node) startLLM(context.Context) error {
 		},
 		Answers: blob.ByteStore{Store: store}, Documents: n.record, Reader: n.worker, Types: n.types, Learner: n.learner, Cluster: llmCluster{n.members, n.id.Node},
 		TypeHistory: n.types.Changes, MasterData: n.masterData, Logger: n.log.With("component", "asking"),
-		MaxCells: n.members.MaxResultCells, PublishProgress: n.record.PublishProgress,
+		MaxCells: maxResultCells, PublishProgress: n.record.PublishProgress,
 	})
 	n.members.Handle("POST "+service.PathPermits, membership.Answering(n.gate.GrantPermits))
 	n.onStop(partLLM, func(context.Context) error { n.gate.Close(); return nil })

@@ -49,7 +49,7 @@ func (n *Node) onRemoved(cause error) {
 }
 
 // exitWhenDisplaced ends the start, or else the process, once the leader reaches another process under this node's
-// identity. This process would receive no more changes.
+// identity, or a node with an unsupported version takes part in the cluster.
 func (n *Node) exitWhenDisplaced(context.Context) error {
 	watch := background.New()
 	watch.Go(func(ctx context.Context) {

@@ -71,12 +71,6 @@ func (n *Node) startRecord(context.Context) error {
 	if n.cfg.Blob.Kind != "files" {
 		copies = nil
 	}
-	settings, err := n.openSecretSettings()
-	if err != nil {
-		return err
-	}
-	n.secrets = settings
-	n.auth.SetSecretStore(settings)
 	n.record = record.New(record.Config{
 		Dir: n.cfg.Data, Cache: db, Store: n.store, Copies: copies,
 		Intake: intake.Config{

@@ -29,19 +29,15 @@ func (n *Node) openSecretSettings() (secrets.Settings, error) {
 	return box.Settings(), nil
 }
 
-// rotateSecretsKey replaces the key that encrypts secrets. It refuses while a node of an earlier version would fetch
-// the new key only after it has failed to read a secret.
+// rotateSecretsKey replaces the key that encrypts secrets.
 func (n *Node) rotateSecretsKey(ctx context.Context) (secrets.KeyRotation, error) {
 	if err := n.members.State().Sync(ctx); err != nil {
-		return secrets.KeyRotation{}, err
-	}
-	if err := n.members.RequireSecurityFeatures(); err != nil {
 		return secrets.KeyRotation{}, err
 	}
 	return n.secrets.RotateKey(ctx, n.members.State().Kinds())
 }
 
-// encryptSessionKey encrypts the key that signs sessions, if an earlier release has stored it.
+// encryptSessionKey encrypts the key that signs sessions, if it is stored unencrypted.
 func (n *Node) encryptSessionKey(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()

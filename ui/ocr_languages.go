@@ -27,5 +27,4 @@ type OCRMachine struct {
 	Packages  string   // the Debian packages that are missing, separated by spaces
 	Remote    bool
 	Unknown   bool // the node is unreachable or starting
-	Outdated  bool // the node's release ignores the shared setting
 }

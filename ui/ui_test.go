@@ -43,7 +43,7 @@ func example() map[string]any {
 			Frame: frame, Error: "no", Saved: true, Shared: true,
 			BuiltIn: []OCRLanguage{{Code: "de"}}, External: []OCRLanguage{{"el", "tesseract-ocr-ell", true}},
 			Machines: []OCRMachine{{Languages: []string{"de", "el"}, Packages: "tesseract-ocr"},
-				{}, {Remote: true}, {Unknown: true}, {Outdated: true}},
+				{}, {Remote: true}, {Unknown: true}},
 		},
 
 		PageTypeEdit: exampleTypeEdit(frame),

@@ -42,20 +42,13 @@ type Config struct {
 	Clock    func() time.Time // default time.Now
 	Rand     io.Reader        // default crypto/rand.Reader
 
-	// Unlimiting names the members whose version shows everybody all documents; nil: there are none.
-	Unlimiting func() []string
-	// RequireUpgrade returns an error while a node would ignore the security policy or a suspension. It may be nil.
-	RequireUpgrade func() error
-	// Upgrading reports whether another node runs a different version. It may be nil.
-	Upgrading func() bool
+	// NeedsPlainKey reports whether another node cannot read the session key in encrypted form. It may be nil.
+	NeedsPlainKey func() bool
 	// ProviderSaved returns when the settings of an identity provider, such as ldap:house, were last saved. It may be nil.
 	ProviderSaved func(from string) time.Time
 }
 
 func (c Config) withDefaults() Config {
-	if c.RequireUpgrade == nil {
-		c.RequireUpgrade = func() error { return nil }
-	}
 	if c.ProviderSaved == nil {
 		c.ProviderSaved = func(string) time.Time { return time.Time{} }
 	}

@@ -24,8 +24,8 @@ type ExternalUser struct {
 	// Issuer and Subject are the provider's permanent identifiers for the user, which survive a change of name. If
 	// Subject is empty, the user is identified by Name.
 	Issuer, Subject string
-	// LegacyName is the name under which an earlier release stored the user, if that may differ from Name.
-	LegacyName string
+	// OtherName replaces Name if it is reserved for a user of the same provider whose identity is not known yet.
+	OtherName string
 }
 
 // ExternalAuthenticator connects Auth to external identity providers. Either function may be nil.
@@ -114,9 +114,6 @@ func (a *Auth) provisionAccount(ctx context.Context, ext ExternalUser) (account,
 		acc, version, err := a.account(name)
 		switch {
 		case doc.CodeOf(err) == doc.NotFound:
-			if err := a.checkScopeSupported(ext.Sees); err != nil {
-				return account{}, err
-			}
 			_, err = a.insert(ctx, User{Name: name, Role: ext.Role, From: ext.From}, "")
 		case err != nil:
 			return account{}, err
@@ -147,9 +144,6 @@ func (a *Auth) Deprovision(ctx context.Context, ext ExternalUser) error {
 	acc, _, err := a.account(ext.Name)
 	if doc.CodeOf(err) == doc.NotFound || err == nil && acc.From != ext.From {
 		return nil
-	}
-	if _, _, reserved := a.store.Get(KindOwner, acc.Name); err == nil && !reserved {
-		err = a.save(ctx, KindOwner, acc.Name, owner{From: acc.From}, 0)
 	}
 	if err == nil {
 		err = a.store.Delete(ctx, KindUser, acc.Name)

@@ -12,8 +12,7 @@ import (
 )
 
 // Kinds in the control state that tie external users to accounts. They are
-// separate from the account, which is removed when the user loses access and
-// which a node of an earlier release rewrites without unknown fields.
+// separate from the account, which is removed when the user loses access.
 const (
 	// KindIdentity maps an identity to its user name. Entries are never deleted:
 	// records name approvers by user name, so one person must never get a second.
@@ -28,7 +27,7 @@ type owner struct {
 	// From is the identity provider as kind:name, such as ldap:house.
 	From  string `json:"from"`
 	Login string `json:"login,omitempty"` // current name at the provider
-	// Since is when the name was reserved. Releases up to 0.15.0 did not record it.
+	// Since is when the name was reserved. It is zero if that is unknown.
 	Since time.Time `json:"since,omitzero"`
 }
 
@@ -41,8 +40,8 @@ func (g ExternalUser) identity() string {
 }
 
 // allows reports whether the external user ext is the owner o of a reserved user name, and so may sign in under
-// that name. Normally their identities (issuer and subject) must be equal. If o has no identity, as in
-// reservations from earlier releases, any user of the same identity provider matches.
+// that name. Normally their identities (issuer and subject) must be equal. If o has no identity yet,
+// any user of the same identity provider matches.
 func (o owner) allows(ext ExternalUser) bool {
 	if o.Identity != "" {
 		return o.Identity == ext.identity()
@@ -61,8 +60,8 @@ func (a *Auth) ownerOf(name string) (o owner, version uint64, found bool, err er
 	switch {
 	case doc.CodeOf(err) == doc.NotFound:
 		return o, version, found, nil
-	case err == nil && (!found || acc.From == ""):
-		o = owner{From: acc.From}
+	case err == nil && acc.From == "":
+		o = owner{}
 	}
 	return o, version, true, err
 }
@@ -74,8 +73,8 @@ func (a *Auth) nameFor(ext ExternalUser) (name string, known bool, err error) {
 	if _, known, err = a.load(KindIdentity, ext.identity(), &name); known || err != nil {
 		return name, known, err
 	}
-	if ext.LegacyName != "" {
-		name = cleanName(ext.LegacyName)
+	if ext.OtherName != "" {
+		name = cleanName(ext.OtherName)
 		if o, _, found, err := a.ownerOf(name); err != nil || found && o.Identity == "" && o.allows(ext) {
 			return name, false, err
 		}
@@ -155,10 +154,10 @@ func (a *Auth) ExternalLogin(name string) (login string, identified bool) {
 
 // Reconfirm checks a stored account against the identity provider's current data. u is the stored account, and ext
 // is the user as the provider reports them now. It reports whether ext still owns the account and still has the
-// same role and access scope. If an earlier release created the account without the provider's permanent user ID,
+// same role and access scope. If the name is reserved without the provider's permanent user ID,
 // Reconfirm also stores that ID.
 func (a *Auth) Reconfirm(ctx context.Context, u User, ext ExternalUser) (bool, error) {
-	ext.From, ext.LegacyName = u.From, u.Name
+	ext.From, ext.OtherName = u.From, u.Name
 	name, known, err := a.nameFor(ext)
 	if doc.CodeOf(err) == doc.Invalid || err == nil && name != u.Name {
 		return false, nil

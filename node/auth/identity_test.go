@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/store/migrate"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
@@ -95,6 +96,9 @@ func TestAccountsOfEarlierReleasesAreMigrated(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+	if err := migrate.Settings(ctx, a.store, settingtest.NoCipher{}, 0); err != nil {
+		t.Fatal(err)
+	}
 	otherConnection := externalUser("carla", "9")
 	otherConnection.From = "oidc:other"
 	_, err := a.LoginExternal(ctx, otherConnection)
@@ -102,7 +106,7 @@ func TestAccountsOfEarlierReleasesAreMigrated(t *testing.T) {
 	wantSignInAs(t, a, externalUser("carla", "1"), "carla")
 
 	namedByUserInfo := externalUser("emil", "4711")
-	namedByUserInfo.LegacyName = "4711"
+	namedByUserInfo.OtherName = "4711"
 	wantSignInAs(t, a, namedByUserInfo, "4711")
 
 	renamed := externalUser("dora.new", "3")

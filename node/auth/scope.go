@@ -49,7 +49,7 @@ func (a *Auth) AccessScope(p Principal) accessscope.Scope {
 // storedScope is the stored form of an access scope.
 type storedScope struct {
 	accessscope.Scope
-	// Granted is when an admin chose the scope. Releases up to 0.15.0 did not record it.
+	// Granted is when an admin chose the scope. It is zero if that is unknown.
 	Granted time.Time `json:"granted,omitzero"`
 }
 
@@ -116,21 +116,7 @@ func (a *Auth) saveScope(ctx context.Context, principal string, s storedScope) e
 	case err == nil && old.Equal(s.Scope) && (old.Granted.Equal(s.Granted) || !slices.ContainsFunc(s.Sources, isUserSource)):
 		return nil
 	}
-	if err := a.checkScopeSupported(s.Scope); err != nil {
-		return err
-	}
 	return a.save(ctx, KindSight, principal, s, version)
-}
-
-// checkScopeSupported returns Conflict if s is restricted and some node runs a version that would not enforce it.
-func (a *Auth) checkScopeSupported(s accessscope.Scope) error {
-	if !s.IsRestricted() || a.cfg.Unlimiting == nil {
-		return nil
-	}
-	if names := a.cfg.Unlimiting(); len(names) > 0 {
-		return doc.Errorf(doc.Conflict, "an earlier version would still show all documents on %s: upgrade or remove it first", strings.Join(names, ", "))
-	}
-	return nil
 }
 
 var (

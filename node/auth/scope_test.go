@@ -197,33 +197,6 @@ func TestGuestsSeeByTheirGroups(t *testing.T) {
 	}
 }
 
-// A limit that one member does not know is none.
-func TestNoLimitBesideAnEarlierVersion(t *testing.T) {
-	t.Parallel()
-	earlier := []string{"attic"}
-	ctx, a := t.Context(), New(Config{Cost: Cost{MemoryKiB: 64, Passes: 1, Threads: 1}, Unlimiting: func() []string { return earlier }}, settingtest.New())
-	mustUser(t, a, "carla", Reviewer)
-	contracts := accessscope.Scope{Types: []string{"contract"}}
-	guest := ExternalUser{Name: "dora", Role: Reader, From: "ldap:house", Sees: contracts}
-	wantCode(t, "a user", a.SetUserScope(ctx, "carla", contracts), doc.Conflict)
-	_, err := a.LoginExternal(ctx, guest)
-	wantCode(t, "a guest", err, doc.Conflict)
-	if users, err := a.ListUsers(); err != nil || len(users) != 1 || users[0].Sees != nil {
-		t.Errorf("%+v, %v", users, err)
-	}
-	earlier = nil
-	if err := a.SetUserScope(ctx, "carla", contracts); err != nil {
-		t.Errorf("all are upgraded: %v", err)
-	}
-	if _, err := a.LoginExternal(ctx, guest); err != nil {
-		t.Errorf("all are upgraded: %v", err)
-	}
-	earlier = []string{"attic"}
-	if err := a.SetUserScope(ctx, "carla", accessscope.Scope{}); err != nil {
-		t.Errorf("a limit is lifted: %v", err)
-	}
-}
-
 func TestAGroupOfAuditors(t *testing.T) {
 	t.Parallel()
 	g := Groups{Auditors: "Internal audit", Readers: "*"}

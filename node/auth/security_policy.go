@@ -55,11 +55,8 @@ func (a *Auth) SecurityPolicy() SecurityPolicy {
 }
 
 // UpdateSecurityPolicy sets the values that changes holds under their JSON names, and keeps the others.
-// Errors: Invalid, Conflict during an upgrade.
+// Errors: Invalid.
 func (a *Auth) UpdateSecurityPolicy(ctx context.Context, changes map[string]int) error {
-	if err := a.cfg.RequireUpgrade(); err != nil {
-		return err
-	}
 	return a.storedPolicy().Update(ctx, func(policy SecurityPolicy, version uint64, decodeErr error) (SecurityPolicy, error) {
 		if version == 0 || decodeErr != nil {
 			policy = defaultPolicy

@@ -30,7 +30,7 @@ type claims struct {
 	Epoch uint64 `json:"e"`
 	Start int64  `json:"s"` // signed in
 	Seen  int64  `json:"l"` // last seen, to renewEvery
-	// Set by admitSession. Tokens of 0.13.0 and earlier lack them.
+	// Set by admitSession, and optional.
 	IdleMinutes int    `json:"m,omitempty"`
 	Hours       int    `json:"h,omitempty"`
 	Generation  uint64 `json:"g,omitempty"`

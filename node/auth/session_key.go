@@ -39,9 +39,9 @@ func (a *Auth) fetchSecretsKey() bool {
 	return ok && keyring.CanDecrypt(context.Background(), KindSetting, settingSessionKey) // each request has a timeout
 }
 
-// sessionKeyStore returns the store to which the signing key is written. Releases up to 0.15.0 cannot read it encrypted.
+// sessionKeyStore returns the store to which the signing key is written.
 func (a *Auth) sessionKeyStore() (store setting.Store, encrypts bool) {
-	if a.sealed == nil || a.cfg.Upgrading != nil && a.cfg.Upgrading() {
+	if a.sealed == nil || a.cfg.NeedsPlainKey != nil && a.cfg.NeedsPlainKey() {
 		return a.store, false
 	}
 	return a.sealed, true
@@ -71,8 +71,8 @@ func (a *Auth) sessionKey(ctx context.Context) ([]byte, error) {
 	return key, nil
 }
 
-// EncryptSessionKey encrypts a signing key that was stored before or during an upgrade, once all nodes can read it that
-// way. Sessions stay valid.
+// EncryptSessionKey encrypts an unencrypted signing key, once all nodes can read it that way.
+// Sessions stay valid.
 func (a *Auth) EncryptSessionKey(ctx context.Context) error {
 	key, version, _ := a.store.Get(KindSetting, settingSessionKey)
 	store, encrypts := a.sessionKeyStore()

@@ -19,7 +19,7 @@ func TestSessionKeyIsEncrypted(t *testing.T) {
 	t.Parallel()
 	a, store, _ := setup(t)
 	ctx, isUpgrading := t.Context(), true
-	a.cfg.Upgrading = func() bool { return isUpgrading }
+	a.cfg.NeedsPlainKey = func() bool { return isUpgrading }
 	useNewKeyFile := func() secrets.Settings {
 		keyring, err := secrets.Open(t.TempDir(), store, noPeers{}, slog.New(slog.DiscardHandler))
 		requireOK(t, err)

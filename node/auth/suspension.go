@@ -25,12 +25,8 @@ func (a *Auth) isSuspended(name string) bool {
 
 func (u User) isActiveLocalAdmin() bool { return u.Role == Admin && u.From == "" && !u.Suspended }
 
-// SuspendUser blocks a user's sign-in, sessions and API keys. Errors: NotFound, Conflict for the last admin or during
-// an upgrade.
+// SuspendUser blocks a user's sign-in, sessions and API keys. Errors: NotFound, Conflict for the last admin.
 func (a *Auth) SuspendUser(ctx context.Context, name string) error {
-	if err := a.cfg.RequireUpgrade(); err != nil {
-		return err
-	}
 	a.admins.Lock()
 	defer a.admins.Unlock()
 	name = cleanName(name)

@@ -144,8 +144,8 @@ func nextEntry(tr *tar.Reader) (*tar.Header, error) {
 	return h, nil
 }
 
-// isFolder reports whether an entry stands for a folder. Earlier releases backed
-// up the folders of Azure Data Lake accounts as empty objects. The key of a real
+// isFolder reports whether an entry stands for a folder. A backup may
+// hold the folders of Azure Data Lake accounts as empty objects. The key of a real
 // object has an extension or is a digest.
 func isFolder(key string, size int64) bool {
 	_, hasDigest := blob.DigestOf(key)

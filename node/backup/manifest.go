@@ -23,7 +23,7 @@ type Manifest struct {
 
 	Incomplete []string `json:"incomplete,omitempty"` // why objects may be missing
 
-	// Checked is set if the backup was compared with the document index, which releases up to 0.9.0 did not do.
+	// Checked is set if the backup was compared with the document index.
 	Checked bool `json:"checked,omitempty"`
 	// MissingOriginals lists the documents whose originals the backup lacks, up to maxMissing of them.
 	MissingOriginals []doc.ID `json:"missing_originals,omitempty"`

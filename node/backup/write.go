@@ -130,7 +130,7 @@ func (b *writer) finish(control []byte) error {
 // copyListed copies an object that the store has listed. The object may have been erased since; complete finds out
 // whether a document needed it.
 func (b *writer) copyListed(ctx context.Context, i blob.Info) error {
-	_, isBackup := backupname.Parse(path.Base(i.Key)) // a schedule of an earlier release may write into the store
+	_, isBackup := backupname.Parse(path.Base(i.Key)) // a misplaced schedule may write into the store
 	if isBackup || blob.IsBookkeeping(i.Key) || i.Modified.Before(b.since) {
 		return nil
 	}

@@ -136,8 +136,6 @@ type Site struct {
 	Original func(ctx context.Context, id doc.ID) (io.ReadCloser, error)
 	// SearchablePDF returns a processed document as a searchable PDF. The caller must close it.
 	SearchablePDF func(ctx context.Context, id doc.ID) (TempFile, error)
-	// Upgrading reports whether another node runs a different version.
-	Upgrading func() bool
 	// Unlock supplies the password for a held, encrypted document so that it is processed; by is the user who
 	// supplied it.
 	Unlock func(ctx context.Context, id doc.ID, password, by string) error

@@ -88,7 +88,7 @@ func (b *Monitor) pollPeers(ctx context.Context) {
 			ctx, cancel := context.WithTimeout(ctx, peerTimeout)
 			defer cancel()
 			var status []doc.Connection
-			if b.members.Get(ctx, id, Path, maxPeerResponse, &status) == nil { // older versions do not have this route
+			if b.members.Get(ctx, id, Path, maxPeerResponse, &status) == nil {
 				mu.Lock()
 				byNode[id] = status
 				mu.Unlock()

@@ -279,9 +279,6 @@ func (t *Task) MarkFailed(ctx context.Context, err error) {
 // Site returns the services of the node that runs the system.
 func (t *Task) Site() Site { return t.site }
 
-// Edited reports whether the system's setting was changed after the system was added.
-func (t *Task) Edited() bool { return !t.settingsSaved.At.Equal(t.progress.Of) }
-
 // saveCheckpoint writes changed delivery progress to the shared state: immediately if force is set, and otherwise
 // at most once per savePeriod.
 func (t *Task) saveCheckpoint(ctx context.Context, force bool) {

@@ -158,34 +158,16 @@ func TestKeyRotation_ThreeNodes(t *testing.T) {
 func TestKeyRotation_DuringUpgrade(t *testing.T) {
 	previous := os.Getenv("RECTO_PREVIOUS")
 	if previous == "" {
-		t.Skip("RECTO_PREVIOUS does not name a binary of 0.13.0")
+		t.Skip("RECTO_PREVIOUS does not name an earlier binary")
 	}
 	t.Parallel()
 	a := startRotationNode(newProcess(t))
 	a.addSecret()
-	a.run("users", "add", "carla")
 	a.addPeer("")
 	old := a.addPeer(previous)
-	policy, err := a.api.SecurityPolicy(t.Context())
-	a.check(err)
-	_, err = a.api.RotateSecretsKey(t.Context())
-	for _, err := range []error{err, a.api.SuspendUser(t.Context(), "carla"), a.api.SetSecurityPolicy(t.Context(), policy)} {
-		if doc.CodeOf(err) != doc.Conflict {
-			t.Errorf("a change while an older node runs: %v", err)
-		}
-	}
 	old.awaitSecret()
-	restart := func(bin string) {
-		a.run("nodes", "--wait", "--min-nodes", "3")
-		old.kill()
-		old.bin = bin
-		old.start()
-		old.ready()
-	}
-	restart("")
-	a.until("the upgrade is complete", func() bool { return a.api.SetSecurityPolicy(t.Context(), policy) == nil })
+	a.run("nodes", "--wait", "--min-nodes", "3")
 	a.run("nodes", "rotate-key")
-	restart(previous)
 	old.awaitKeys(2)
 	old.awaitSecret()
 }

@@ -27,7 +27,7 @@ func (l *problemList) checkMissingBackup(f Facts) {
 		"recto backup schedule add. If you back up in another way, decline there or with recto backup schedule decline.")
 }
 
-// MisplacedBackup is a schedule of an earlier release whose destination is no longer allowed. At least one of the other
+// MisplacedBackup is a stored schedule whose destination a new schedule could not have. At least one of the other
 // fields is set.
 type MisplacedBackup struct {
 	Schedule      string

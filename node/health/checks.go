@@ -32,7 +32,7 @@ const BackupKind = "backups"
 // codeRemoved is the code of the only problem that a removed node reports.
 const codeRemoved = "removed"
 
-// NodeFacts are the facts that only a node itself can collect. Nodes exchange them; earlier versions send none.
+// NodeFacts are the facts that only a node itself can collect. Nodes exchange them.
 type NodeFacts struct {
 	Disk Status `json:"disk,omitempty"` // see DiskStatus
 	// CertificateExpiry is when the node's HTTPS certificate expires. It is zero if the node serves plain HTTP.
@@ -53,13 +53,15 @@ type NodeFacts struct {
 
 	// Duplicates holds, by node ID, the host of a second process with that identity that this node recently refused.
 	Duplicates map[string]string `json:"duplicates,omitempty"`
+	// Unsupported holds, by node ID, the version of each running node that this node keeps out.
+	Unsupported map[string]string `json:"unsupported,omitempty"`
 
 	// Relearning means that the node processes no documents until it has learned ToRelearn documents.
 	Relearning bool `json:"relearning,omitempty"`
 	Relearned  int  `json:"relearned,omitempty"`
 	ToRelearn  int  `json:"to_relearn,omitempty"`
 
-	Languages *LanguageFacts `json:"languages,omitempty"` // nil while the node starts, and from earlier versions
+	Languages *LanguageFacts `json:"languages,omitempty"` // nil while the node starts
 
 	DiskEncryption   EncryptionStatus   `json:"disk_encryption,omitzero"`
 	BucketEncryption EncryptionStatus   `json:"bucket_encryption,omitzero"` // of the node's latest upload
@@ -82,7 +84,7 @@ type Facts struct {
 	// over without the legal holds, or runs on a copy of its data folder.
 	HoldsMissing, FolderCopied bool
 	Erasures                   ErasureFacts
-	// Mislisted is the number of stored documents that an earlier release listed as erased. It is 0 a month after the upgrade.
+	// Mislisted is the number of stored documents that the index listed as erased. It is 0 a month after the correction.
 	Mislisted int
 	// LayoutSuspects counts, by type, the documents to reprocess because an audit of their layout disagreed.
 	LayoutSuspects map[string]int
@@ -146,7 +148,7 @@ func evaluate(f Facts) []Problem {
 			l.checkLayouts(&node, f.Nodes[node.ID])
 			l.checkCertificates(&node, f.Nodes[node.ID], f.Cluster.At)
 		case node.State != doc.MemberJoining:
-			l.addUnreachable(&node, f.Cluster.Leader != "")
+			l.addUnreachable(&node, f)
 		}
 	}
 	l.checkErasure(f)
@@ -163,12 +165,20 @@ func evaluate(f Facts) []Problem {
 }
 
 // addUnreachable reports a node that does not respond. Only a cluster with a leader can remove the node.
-func (l *problemList) addUnreachable(node *doc.Node, hasLeader bool) {
+func (l *problemList) addUnreachable(node *doc.Node, f Facts) {
+	if version, isKeptOut := f.Nodes[f.Cluster.Self].Unsupported[node.ID]; isKeptOut {
+		l.addIncompatible(node, version)
+		return
+	}
 	format := "%s has been unreachable since %s: start it. It can be replaced once a majority of the nodes is reachable."
-	if hasLeader {
+	if f.Cluster.Leader != "" {
 		format = "%s has been unreachable since %s: start it; if it is permanently lost, remove it and then add a new node."
 	}
 	l.add(Nodes, Warning, "member_down", node, format, node.Name, node.SeenAt.UTC().Format("2006-01-02 15:04 UTC"))
+}
+
+func (l *problemList) addIncompatible(node *doc.Node, version string) {
+	l.add(Nodes, Critical, "version", node, "%s runs version %s, which is incompatible with this cluster: install the version that the other nodes run.", node.Name, version)
 }
 
 // checkNode checks the clock, version, readiness and log replica of a reachable node.
@@ -177,7 +187,7 @@ func (l *problemList) checkNode(node *doc.Node, v doc.ClusterView) {
 		l.add(Nodes, Warning, "clock", node, "The clock of %s is off by %.0f seconds: synchronise the nodes with the same time server (NTP).", node.Name, node.ClockSkew)
 	}
 	if node.Levels[1] < v.Level || node.Levels[0] > v.Level {
-		l.add(Nodes, Critical, "version", node, "%s runs version %s, which is incompatible with this cluster: install the version that the other nodes run.", node.Name, node.Version)
+		l.addIncompatible(node, node.Version)
 	}
 	if len(node.Missing) > 0 {
 		severity := Critical

@@ -14,12 +14,12 @@ type LanguageFacts struct {
 	Packages   []string `json:"packages,omitempty"`   // the Debian packages that provide Missing
 
 	InUse []string `json:"in_use,omitempty"` // all languages, including the built-in ones
-	// FollowsSetting is false for release 0.11.0, which uses only its configuration and does not send InUse.
+	// FollowsSetting is always set; some nodes display a node that does not declare it as outdated.
 	FollowsSetting bool `json:"follows_setting,omitempty"`
 }
 
-// checkLanguages reports the nodes and remote workers that cannot read a language that any node has configured. Nodes of
-// earlier versions send no facts about languages, and are skipped.
+// checkLanguages reports the nodes and remote workers that cannot read a language that any node has configured. Nodes that
+// are starting are skipped.
 func (l *problemList) checkLanguages(f Facts) {
 	nodes := slices.DeleteFunc(slices.Clone(f.Cluster.Members), func(n doc.Node) bool {
 		return !n.Up || n.State == doc.MemberRemoved || f.Nodes[n.ID].Languages == nil
@@ -37,7 +37,7 @@ func (l *problemList) checkLanguages(f Facts) {
 		}
 		if absent := slices.DeleteFunc(slices.Clone(wanted), func(code string) bool { return slices.Contains(own.Configured, code) }); len(absent) > 0 {
 			l.add(Languages, Warning, "languages_differ", &node, "%s does not read scans in languages that other nodes have configured (%s): "+
-				"save the languages under Settings, OCR languages, and upgrade any node that runs an earlier version.",
+				"save the languages under Settings, OCR languages.",
 				node.Name, strings.Join(absent, ", "))
 		}
 	}

@@ -21,7 +21,7 @@ func (l *problemList) checkOutbound(node *doc.Node, warnings []outbound.Warning)
 			format = "%s has fallen back to an unencrypted connection to Postgres at %s: add sslmode=verify-full to the address, or sslmode=disable to accept that."
 		case outbound.WarnUnverified:
 			format = "%s does not verify the certificate of Postgres at %s, which is a public address: add sslmode=verify-full to the address."
-		default: // from a later release
+		default: // unknown to this program
 			continue
 		}
 		l.add(Connections, Warning, w.Code, node, format, node.Name, w.Server).ID += "/" + w.Server

@@ -2,7 +2,6 @@ package health
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -10,10 +9,7 @@ import (
 
 // checkStore checks that a reachable node uses the cluster's store and finds the originals there.
 func (l *problemList) checkStore(node *doc.Node, f Facts) {
-	facts, reported := f.Nodes[node.ID]
-	// The kinds are compared too, because nodes of earlier releases do not compare their store with the cluster's.
-	withBucket := slices.IndexFunc(f.Cluster.Members, func(other doc.Node) bool { return f.Nodes[other.ID].Bucket })
-	switch {
+	switch facts := f.Nodes[node.ID]; {
 	case facts.NewOwner != "":
 		l.add(Integrity, Critical, "store_taken_over", node, "%s accepts no documents and erases nothing, because another cluster (%s) has "+
 			"taken over %s: stop this cluster. If the takeover was a mistake, stop the other cluster, set blob.take_over to %s and restart the node.",
@@ -30,10 +26,6 @@ func (l *problemList) checkStore(node *doc.Node, f Facts) {
 		l.add(Integrity, Critical, "store_mismatch", node, "%s stores originals in its data folder, but the cluster stores them in %s, so "+
 			"downloads fail and backups are incomplete: give the node the cluster's [blob] settings and restart it. It then uploads its files.",
 			node.Name, facts.ClusterStore)
-	case reported && !facts.Bucket && withBucket >= 0 && f.Nodes[f.Cluster.Members[withBucket].ID].ClusterStore == "":
-		l.add(Integrity, Critical, "store_mismatch", node, "%s stores originals in its data folder, but %s uses object storage, so downloads "+
-			"fail and backups are incomplete: copy that node's [blob] settings to every node, and restart them.",
-			node.Name, f.Cluster.Members[withBucket].Name)
 	case facts.MissingOriginals > 0 && f.Cluster.Copies.Damaged == 0: // damaged files are set aside, and have their own problem
 		l.add(Integrity, Critical, "originals_missing", node, "%s cannot find the originals of some documents (at least %d), which its log "+
 			"names: restore them from a backup, or upload the files again.", node.Name, facts.MissingOriginals).grace = copyGrace

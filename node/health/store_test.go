@@ -21,7 +21,6 @@ func TestStoreChecks(t *testing.T) {
 		"other bucket":     {NodeFacts{Store: "bucket y", Bucket: true, ClusterStore: "bucket x"}, mismatch, "copy the node's objects"},
 		"no marker":        {NodeFacts{Store: "bucket x", Bucket: true, ClusterStore: "bucket x", ClusterStoreID: "k7"}, mismatch, "check/store-k7"},
 		"taken over":       {NodeFacts{Store: "bucket x", Bucket: true, NewOwner: "c2, attic", NewOwnerID: "c2-k7"}, "integrity critical store_taken_over", "take_over to c2-k7"},
-		"earlier release":  {NodeFacts{}, mismatch, "node-a uses object storage"},
 		"missing original": {NodeFacts{Store: "bucket x", Bucket: true, MissingOriginals: 2}, "integrity critical originals_missing", "at least 2"},
 	} {
 		f, m := healthyFacts(), newTestMonitor()
@@ -39,6 +38,16 @@ func TestRemovedNodeReportsOnlyItsRemoval(t *testing.T) {
 	f.Removed, f.Cluster.Leader, f.Cluster.Members[1].Up, f.Cluster.Members[2].Up = true, "", false, false
 	if got := newTestMonitor().after(0, f); got != "nodes critical removed" {
 		t.Errorf("got %q", got)
+	}
+}
+
+func TestNodeWithAnUnsupportedVersion(t *testing.T) {
+	t.Parallel()
+	f := healthyFacts()
+	old := &f.Cluster.Members[2]
+	old.Up, f.Nodes = false, map[string]NodeFacts{f.Cluster.Self: {Unsupported: map[string]string{old.ID: "0.14.0"}}}
+	if got := evaluate(f)[0]; got.Code != "version" || !strings.Contains(got.Message, "0.14.0") {
+		t.Errorf("got %+v", got)
 	}
 }
 

@@ -40,7 +40,7 @@ func (a actions) Facts(ctx context.Context) (plan.Facts, error) {
 			x.Broker = plan.Behind
 		}
 		x.HoldsLog, x.Keeper, x.Bad = log.holds[o.ID], log.keeper == o.ID, log.bad[o.ID] != ""
-		x.Renews, x.Out = slices.Contains(o.Skills, skillRenew), o.Broker == cluster.BrokerOut
+		x.Out = o.Broker == cluster.BrokerOut
 		if x.State == doc.MemberLeaving {
 			if x.Safe, x.Why = m.drainProgress(ctx, o.ID); o.GivenUp && !x.Up {
 				x.Safe = 1

@@ -82,7 +82,6 @@ func (m *Members) OpenLog(ctx context.Context, cfg queue.Config) (*queue.Queue, 
 	}
 	cfg.Broker, cfg.Name, cfg.MaxBytes = b, m.cfg.Node, int64(storage.Max)
 	cfg.First, cfg.Full, cfg.DisplayName = m.isFirstLog, m.DiskLow, m.cfg.Address.DisplayName()
-	cfg.MayCompress = m.canAllReadCompressed
 	return queue.Open(ctx, cfg)
 }
 

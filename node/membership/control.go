@@ -8,12 +8,10 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
-	"strings"
 	"syscall"
 
 	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/embedded/durable"
-	"github.com/recto-edge/recto/node/doc"
 )
 
 // Levels is the range of feature levels that this build supports: 1 is single-node state, 2 adds cluster
@@ -27,72 +25,27 @@ const controlDir = "control"
 
 // Capabilities that a node advertises to other nodes.
 const (
-	skillOCR         = "ocr"                  // runs OCR on page images
-	skillRenew       = "renew-log"            // can continue with a recreated document log
-	skillAccessScope = "sight"                // enforces users' access scopes
-	skillSecurity    = "security-policy"      // enforces the security policy and suspensions, and fetches rotated keys ahead
-	skillModelRoutes = "model-routes"         // follows routes of language models, and rules for single models
-	skillCompressed  = "compressed-revisions" // reads compressed revisions in the log and the archive
-	skillPageEdits   = "page-edits"           // joins uploads and documents, and reorders and drops pages
+	skillOCR        = "ocr"                 // runs OCR on page images
+	skillEncryption = "encrypted-settings"  // reads the session key and the password of the LLM proxy in encrypted form
+	skillMigrations = "settings-migrations" // migrates the settings of a backup that it restores
 )
 
-// canAllReadCompressed reports whether every node can read compressed revisions.
-func (m *Members) canAllReadCompressed() bool {
-	return !slices.ContainsFunc(m.control.Members(), func(o cluster.Member) bool {
-		return o.State != cluster.Removed && o.ID != m.cfg.Node && !slices.Contains(o.Skills, skillCompressed)
-	})
+// protocolSkills are the capabilities that concern only other nodes, and are not displayed. Every supported version
+// has the unnamed ones, but some versions disable features beside a node that does not advertise them.
+var protocolSkills = []string{
+	"renew-log", "sight", "security-policy", "compressed-revisions", "model-routes", "page-edits", skillEncryption, skillMigrations,
 }
 
-// MaxResultCells returns the number of table cells that the cluster can store in the result of one document.
-func (m *Members) MaxResultCells() int {
-	const plain, compressed = 12_000, 75_000 // a cell takes about 300 bytes, of 4 MB or 32 MB
-	if m.canAllReadCompressed() {
-		return compressed
-	}
-	return plain
+// NeedsPlainSettings reports whether another node cannot read the session key and the password of the LLM proxy in
+// encrypted form.
+func (m *Members) NeedsPlainSettings() bool {
+	return slices.ContainsFunc(m.otherNodes(), func(o cluster.Member) bool { return !slices.Contains(o.Skills, skillEncryption) })
 }
 
-// NodesWithoutAccessScopes returns the sorted names of the other nodes whose version does not enforce access scopes and so shows
-// all documents to every user.
-func (m *Members) NodesWithoutAccessScopes() []string { return m.nodesLacking(skillAccessScope) }
-
-// NodesWithoutModelRoutes returns the sorted names of the other nodes whose version ignores routes of language models.
-func (m *Members) NodesWithoutModelRoutes() []string { return m.nodesLacking(skillModelRoutes) }
-
-// RequireJoinedUploads returns Invalid while a node's version would make a document of each file of a joined upload. It
-// needs no quorum. The error is not a Conflict, which for an upload means that the document was erased.
-func (m *Members) RequireJoinedUploads() error {
-	if names := m.nodesLacking(skillPageEdits); len(names) > 0 {
-		return doc.Errorf(doc.Invalid, "joining files needs version 0.15.0 on all nodes: upgrade or remove %s first", strings.Join(names, ", "))
-	}
-	return nil
-}
-
-// RequireSecurityFeatures returns Conflict while a node's version lacks the security policy, suspensions and key rotation.
-func (m *Members) RequireSecurityFeatures() error {
-	if names := m.nodesLacking(skillSecurity); len(names) > 0 {
-		return doc.Errorf(doc.Conflict, "this change needs version 0.14.0 on all nodes: upgrade or remove %s first", strings.Join(names, ", "))
-	}
-	return nil
-}
-
-// RequirePageEdits returns Conflict while a node's version can only split files.
-func (m *Members) RequirePageEdits() error {
-	if names := m.nodesLacking(skillPageEdits); len(names) > 0 {
-		return doc.Errorf(doc.Conflict, "joining, reordering and dropping pages needs version 0.15.0 on all nodes: upgrade or remove %s first", strings.Join(names, ", "))
-	}
-	return nil
-}
-
-// nodesLacking returns the sorted names of the other nodes that do not advertise a capability.
-func (m *Members) nodesLacking(skill string) (names []string) {
-	for _, o := range m.control.Members() {
-		if o.State != cluster.Removed && o.ID != m.cfg.Node && !slices.Contains(o.Skills, skill) {
-			names = append(names, o.Name)
-		}
-	}
-	slices.Sort(names)
-	return names
+// RanWithoutMigrations reports whether this node last ran a program that does not migrate settings.
+func (m *Members) RanWithoutMigrations() bool {
+	previous, ok := m.control.Previous()
+	return ok && !slices.Contains(previous.Skills, skillMigrations)
 }
 
 // openControl joins a cluster if configured to, and opens the control plane.
@@ -133,7 +86,7 @@ func ControlConfig(cfg Config) (cluster.Config, error) {
 	control := cluster.Config{
 		Dir: filepath.Join(cfg.Dir, controlDir), NodeID: cfg.Node, ClusterID: cfg.Cluster, Name: cfg.Address.DisplayName(),
 		Listen: peer, Advertise: cfg.Address.Advertise, Route: route, Version: cfg.Version, Levels: Levels,
-		Skills:  []string{skillOCR, skillRenew, skillAccessScope, skillSecurity, skillCompressed, skillModelRoutes, skillPageEdits},
+		Skills: append([]string{skillOCR}, protocolSkills...), VersionPath: vitalsPath,
 		Workers: cfg.Workers, Logger: cfg.Logger.With("component", "control"),
 		CheckJoin: cfg.CheckJoin,
 	}

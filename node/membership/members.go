@@ -59,9 +59,7 @@ type Log interface {
 	Applied() uint64                     // last sequence number that this node has applied
 	Reach(context.Context, uint64) error // waits until this node has applied the sequence number
 	HasOwnAppends() bool                 // whether this node has applied all that it has appended
-	// ConfirmedEnd returns the end of the log as a majority of its replicas confirms it.
-	ConfirmedEnd(context.Context) (uint64, error)
-	Healthy(context.Context) error // nil if this node can write to the log
+	Healthy(context.Context) error       // nil if this node can write to the log
 	SetMaxBytes(context.Context, int64) error
 	SetReplicas(ctx context.Context, n int, leaving []string) error
 	Recall(ctx context.Context, seq uint64) error // redelivers messages that consumers may have skipped

@@ -29,16 +29,12 @@ func wasForceRemoved(o cluster.Member) bool { return o.State == cluster.Removed 
 // fileReplicationOf returns the file replication progress that a node last reported, or the zero value if the node
 // is unreachable.
 func (m *Members) fileReplicationOf(id string) copies.ReplicationStatus {
-	own := m.appliance.Copies.ReplicationStatus()
 	if id == m.cfg.Node {
-		return own
+		return m.appliance.Copies.ReplicationStatus()
 	}
 	h, up := m.peerStatuses.get(id)
-	switch {
-	case !up:
+	if !up {
 		return copies.ReplicationStatus{}
-	case h.Extent.Set == "" && !h.Copies.Round.IsZero(): // older versions report no progress, but also compare replicas at start
-		return copies.ReplicationStatus{Set: own.Set, Whole: h.Copies.Due == 0, Spare: m.appliance.Copies.Placed(id), Due: h.Copies.Due}
 	}
 	return h.Extent
 }

@@ -22,6 +22,8 @@ const (
 	maxVitals      = 1 << 20                // bytes
 )
 
+const vitalsPath = "/vitals"
+
 // vitals is the status that a node reports to other nodes.
 type vitals struct {
 	Ready bool `json:"ready"`
@@ -35,10 +37,10 @@ type vitals struct {
 	Workers int `json:"workers"`
 	// Busy is the number of workers in use.
 	Busy     int      `json:"busy"`
-	Reading  []doc.ID `json:"reading"` // documents being processed; null in versions that do not report it
+	Reading  []doc.ID `json:"reading"` // documents being processed
 	DiskUsed int64    `json:"disk_used"`
 	DiskFree int64    `json:"disk_free"`
-	// Unstored counts the node's unstored files. It is nil in versions that cannot read other nodes' unstored files.
+	// Unstored counts the node's unstored files. It is nil if the node cannot read other nodes' unstored files.
 	Unstored *int `json:"unstored,omitempty"`
 	// CertUntil is when the node's certificate expires.
 	CertUntil time.Time `json:"cert_until"`
@@ -46,7 +48,7 @@ type vitals struct {
 	IndexSeq uint64 `json:"index_seq"`
 	// Copies is the status of the node's file replication.
 	Copies   doc.CopiesView           `json:"copies"`
-	Extent   copies.ReplicationStatus `json:"extent"` // file replication progress; Set is empty in versions that do not report it
+	Extent   copies.ReplicationStatus `json:"extent"` // file replication progress
 	LogWorks bool                     `json:"log_works"`
 	LogRoom  uint64                   `json:"log_room"`       // bytes available to the log on the node's disk; 0: unknown
 	Goal     string                   `json:"goal,omitempty"` // the membership change in progress; set by the leader
@@ -156,10 +158,9 @@ func (m *Members) reachableNodes(match func(cluster.Member, peerStatus) bool) []
 }
 
 // ProcessingSnapshot takes a snapshot of the documents that are being processed anywhere in the cluster. The returned
-// function reports whether a given document is among them. Some versions do not report their documents. If a node
-// with such a version is busy, the function returns true for every document.
+// function reports whether a given document is among them.
 func (m *Members) ProcessingSnapshot() func(doc.ID) bool {
-	inProgress, unknown := map[doc.ID]bool{}, false
+	inProgress := map[doc.ID]bool{}
 	for _, id := range m.appliance.Work.Reading() {
 		inProgress[id] = true
 	}
@@ -168,12 +169,11 @@ func (m *Members) ProcessingSnapshot() func(doc.ID) bool {
 		if !up {
 			continue
 		}
-		unknown = unknown || h.Reading == nil && h.Busy > 0
 		for _, id := range h.Reading {
 			inProgress[id] = true
 		}
 	}
-	return func(id doc.ID) bool { return unknown || inProgress[id] }
+	return func(id doc.ID) bool { return inProgress[id] }
 }
 
 // pollPeers fetches the status of all other nodes concurrently, and then updates file replication and the broker's
@@ -206,7 +206,7 @@ func (m *Members) fetchVitals(ctx context.Context, id string) (peerStatus, error
 	defer cancel()
 	from := time.Now()
 	var v vitals
-	if err := m.Get(ctx, id, "/vitals", maxVitals, &v); err != nil {
+	if err := m.Get(ctx, id, vitalsPath, maxVitals, &v); err != nil {
 		return peerStatus{}, err
 	}
 	now := time.Now()
@@ -243,7 +243,7 @@ func (m *Members) Handle(pattern string, h http.Handler) { m.control.Handle(patt
 // dependencies are ready, including the listener for objects that other nodes store here.
 func (m *Members) registerPeerRoutes() {
 	m.Handle("/blobs/", m.appliance.Copies.Handler())
-	m.Handle("GET /vitals", http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { Answer(w, m.localVitals()) }))
+	m.Handle("GET "+vitalsPath, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { Answer(w, m.localVitals()) }))
 	m.Handle("GET "+readIndexPath, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { Answer(w, m.localReadReport(r.Context())) }))
 	m.Handle("POST /reset", http.HandlerFunc(m.serveReset))
 }

@@ -2,8 +2,6 @@ package membership
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"slices"
 	"time"
 
@@ -94,10 +92,6 @@ func (m *Members) readIndex(ctx context.Context) (doc.Position, error) {
 			awaited--
 			if r.err == nil {
 				controls[r.node], logs[r.node] = r.report.Control, r.report.Log
-			} else if refusal := new(doc.Error); errors.As(r.err, &refusal) {
-				if p, err := m.readIndexFromLeaders(ctx); err == nil {
-					return p, nil
-				}
 			}
 		}
 	}
@@ -130,21 +124,4 @@ func (m *Members) pollReadReports(running, check context.Context, id string, res
 			return
 		}
 	}
-}
-
-// readIndexFromLeaders is the slower form of readIndex, for a cluster with nodes that do not serve readIndexPath, as
-// releases up to 0.14.0 do not. The log comes first: its round of requests outlasts the heartbeat responses that were
-// in transit when a leader was paused, which Barrier would count.
-func (m *Members) readIndexFromLeaders(ctx context.Context) (doc.Position, error) {
-	ctx, cancel := context.WithTimeout(ctx, readCheckTimeout/2)
-	defer cancel()
-	end, err := m.appliance.Log.ConfirmedEnd(ctx)
-	if err != nil {
-		return doc.Position{}, err
-	}
-	if err := m.control.Barrier(ctx); err != nil {
-		return doc.Position{}, fmt.Errorf("confirm the control state: %w", err)
-	}
-	m.reads.witnesses, m.reads.logLeader = nil, ""
-	return doc.Position{Log: end, Control: m.control.Applied()}, nil
 }

@@ -136,9 +136,7 @@ func (m *Members) memberView(o cluster.Member, log logReplication) doc.Node {
 	x := doc.Node{
 		ID: o.ID, Name: o.Name, State: doc.NodeState(o.State), Since: o.Since, URL: o.API, Peer: o.Peer,
 		Version: o.Version, Levels: o.Levels, Workers: o.Workers, Missing: []string{},
-		Skills: slices.DeleteFunc(slices.Clone(o.Skills), func(s string) bool {
-			return s == skillRenew || s == skillAccessScope || s == skillSecurity || s == skillCompressed || s == skillModelRoutes || s == skillPageEdits
-		}),
+		Skills: slices.DeleteFunc(slices.Clone(o.Skills), func(s string) bool { return slices.Contains(protocolSkills, s) }),
 	}
 	h, up := m.peerStatuses.get(o.ID)
 	if o.ID == m.cfg.Node {
@@ -174,9 +172,6 @@ func (m *Members) NodeFacts() map[string]health.NodeFacts {
 	facts := map[string]health.NodeFacts{m.cfg.Node: m.appliance.Facts()}
 	for _, o := range m.otherNodes() {
 		if status, up := m.peerStatuses.get(o.ID); up {
-			if status.Facts.Store == "" { // earlier releases report only the kind of store
-				status.Facts.Bucket = status.Copies.Kind != "files"
-			}
 			facts[o.ID] = status.Facts
 		}
 	}

@@ -19,11 +19,6 @@ var errPartsOutOfScope = doc.Errorf(doc.Forbidden, "the file contains documents 
 // checkPageEdit returns an error unless the caller may change the anchor from the revision current to the edit in next.
 func (s *Service) checkPageEdit(ctx context.Context, current, next doc.Record) error {
 	all := accessscope.Unrestricted(ctx)
-	if s.RequirePageEdits != nil && (pageedit.IsMoreThanSplit(current) || pageedit.IsMoreThanSplit(next)) {
-		if err := s.RequirePageEdits(); err != nil {
-			return err
-		}
-	}
 	if err := s.checkHold(ctx, next.ID); err != nil {
 		return err
 	}

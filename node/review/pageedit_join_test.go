@@ -3,7 +3,6 @@ package review
 import (
 	"errors"
 	"fmt"
-	"slices"
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -78,23 +77,6 @@ func TestPreparePageEdit_CrossedEditsDoNotBothWait(t *testing.T) {
 	_, fails := d.PreparePageEdit(t.Context(), second)
 	if !errors.Is(waits, pageedit.ErrBusy) || doc.CodeOf(fails) != doc.Conflict || errors.Is(fails, pageedit.ErrBusy) {
 		t.Errorf("got %v and %v, want one edit to wait and the other to fail", waits, fails)
-	}
-}
-
-func TestEditPages_OnlySplitsUntilAllNodesAreUpgraded(t *testing.T) {
-	t.Parallel()
-	d, m, ids := openPagedDesk(2)
-	m.revisions[ids[0]][0].Result.Pages = 2
-	old, req := doc.Errorf(doc.Conflict, "upgrade first"), ActionRequest{By: "user:anna"}
-	d.RequirePageEdits = func() error { return old }
-	_, join := d.JoinDocuments(t.Context(), ids[0], req, ids[1:], doc.JoinAppend)
-	_, reorder := d.EditPages(t.Context(), ids[0], req, []doc.SplitDocument{{Pages: []int{2, 1}}})
-	_, drop := d.EditPages(t.Context(), ids[0], req, []doc.SplitDocument{{Pages: []int{1}}}, doc.PageRef{Page: 2})
-	if slices.ContainsFunc([]error{join, reorder, drop}, func(err error) bool { return !errors.Is(err, old) }) {
-		t.Errorf("join: %v, reorder: %v, drop: %v", join, reorder, drop)
-	}
-	if _, err := d.EditPages(t.Context(), ids[0], req, []doc.SplitDocument{{Pages: []int{1}}, {Pages: []int{2}}}); err != nil {
-		t.Errorf("split: %v", err)
 	}
 }
 

@@ -89,8 +89,6 @@ type Service struct {
 	CheckAssignee func(ctx context.Context, name string, id doc.ID) error
 	// CheckHold returns a Conflict if a document is under legal hold. It may be nil.
 	CheckHold func(context.Context, doc.ID) error
-	// RequirePageEdits returns an error while a node's version can only split files. It may be nil.
-	RequirePageEdits func() error
 	// Lineage is needed to find erased pages. It may be nil.
 	Lineage lineage.Records
 

@@ -49,7 +49,7 @@ func (s *coveringSearch) addOrigins(ctx context.Context, r doc.Record) {
 		}
 		return
 	}
-	sources := []doc.ID{r.Parent} // all that tombstones and the parts of earlier releases name
+	sources := []doc.ID{r.Parent} // all that tombstones and parts without an assembly name
 	if r.Assembly != nil {
 		for _, page := range r.Assembly.Sources {
 			sources = append(sources, page.Document)

@@ -304,8 +304,8 @@ func partID(rec doc.Record, part extract.Part, a *doc.Assembly) (doc.ID, error) 
 	return doc.IDFromDigest([sha256.Size]byte(digest.Sum(nil))), err
 }
 
-// submitPart submits one part of a container file as a new document, and caches its page text. If an earlier release
-// stored the same pages under another ID, the receipt has that ID: a part is neither duplicated nor restored after its erasure.
+// submitPart submits one part of a container file as a new document, and caches its page text. If the same pages
+// are stored under another ID, the receipt has that ID: a part is neither duplicated nor restored after its erasure.
 func (w *Worker) submitPart(ctx context.Context, rec doc.Record, part extract.Part, d doc.Delivery) (doc.Receipt, error) {
 	r, err := openPart(rec, part, d.Assembly)
 	if err != nil {

@@ -28,7 +28,7 @@ func NewLanguages(state setting.Store, configured *reader.Reader) *Languages {
 }
 
 // Get returns the codes of the languages in use, and reports whether they come from the shared setting. It omits codes
-// that only a later release supports.
+// that this program does not support.
 func (l *Languages) Get() (codes []string, shared bool) {
 	if codes, shared = l.shared.Lookup(); !shared {
 		return l.configured.Languages(), false

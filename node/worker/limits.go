@@ -19,7 +19,7 @@ func (w *Worker) appendOutcome(ctx context.Context, current, next doc.Record) (d
 	}
 	w.log.Warn("the result is too large to store", "id", current.ID, "error", err)
 	next, err = failedRevision(current, doc.Errorf(doc.TooLarge,
-		"the extracted data exceeds the limit for one document (32 MB, or 4 MB until all nodes are upgraded): split the document, or enter it by hand"))
+		"the extracted data exceeds the limit for one document (32 MB): split the document, or enter it by hand"))
 	if err != nil {
 		return next, err
 	}

@@ -38,10 +38,9 @@ type PagesRequest struct {
 	Whole bool `json:"whole"`
 	// numbers of the pages to read
 	Pages []int `json:"pages"`
-	// OCR languages that the other node must use; earlier releases neither send nor check them
+	// OCR languages that the other node must use
 	Languages string `json:"languages,omitempty"`
 	// Unstored replaces SHA256, Name and Whole for a file that is in no store. Without Pages, the whole file is read.
-	// Releases before 0.14.0 refuse such a request, because it has no SHA256.
 	Unstored *UnstoredFile `json:"unstored,omitempty"`
 }
 
@@ -98,7 +97,7 @@ func (w *Worker) ReadPagesForPeer(ctx context.Context, req PagesRequest) ([]doc.
 		return nil, doc.Errorf(doc.Invalid, "%d pages were requested, but the limit is %d per request", len(req.Pages), maxPagesPerRequest)
 	}
 	r := w.cfg.Reader()
-	if req.Languages != "" && req.Languages != languageSet(r) {
+	if req.Languages != languageSet(r) {
 		return nil, doc.Errorf(doc.Unavailable, "no worker is free for these OCR languages")
 	}
 	ctx, cancel := context.WithTimeout(ctx, w.cfg.FileTimeout)

@@ -136,7 +136,7 @@ func machines(f health.Facts) (out []ui.OCRMachine) {
 		}
 		m := ui.OCRMachine{Name: node.Name, Unknown: true}
 		if facts := f.Nodes[node.ID].Languages; facts != nil && node.Up {
-			m = ui.OCRMachine{Name: node.Name, Languages: facts.InUse, Packages: strings.Join(facts.Packages, " "), Outdated: !facts.FollowsSetting}
+			m = ui.OCRMachine{Name: node.Name, Languages: facts.InUse, Packages: strings.Join(facts.Packages, " ")}
 		}
 		out = append(out, m)
 	}

@@ -104,11 +104,25 @@ func (s Settings) decryptOrRaw(kind, key string, raw []byte) []byte {
 // node.
 func (s Settings) CanDecrypt(ctx context.Context, kind, key string) bool {
 	raw, _, _ := s.b.state.Get(kind, key)
-	_, err := s.b.decrypt(associatedData(kind, key), raw)
-	if !errors.Is(err, errKeyMissing) {
-		return err == nil
+	_, _, err := s.Decrypt(ctx, kind, key, raw)
+	return err == nil
+}
+
+// Decrypt decrypts a stored value of a setting, if necessary with a key that it fetches from another node. It returns an
+// unencrypted value unchanged. Errors: NotFound if no node has the key, Unavailable if an unreachable node may have it.
+func (s Settings) Decrypt(ctx context.Context, kind, key string, stored []byte) (plain []byte, wasEncrypted bool, err error) {
+	name := keyNameOf(stored)
+	if plain, err = s.b.decrypt(associatedData(kind, key), stored); errors.Is(err, errKeyMissing) {
+		if err = s.b.fetchKey(ctx, name); err == nil {
+			plain, err = s.b.decrypt(associatedData(kind, key), stored)
+		}
 	}
-	return s.b.fetchKey(ctx, keyNameOf(raw)) == nil
+	return plain, name != "", err
+}
+
+// Encrypt returns the stored form of a setting's value.
+func (s Settings) Encrypt(ctx context.Context, kind, key string, plain []byte) ([]byte, error) {
+	return s.b.encrypt(ctx, associatedData(kind, key), plain)
 }
 
 // IsReencryption reports whether x and y are the same value of a setting, encrypted with different keys.
@@ -134,7 +148,7 @@ func (s Settings) List(kind string) map[string][]byte {
 // re-encrypts the value during the call is no conflict.
 func (s Settings) Put(ctx context.Context, kind, key string, value []byte, expect uint64) error {
 	before, version, _ := s.b.state.Get(kind, key)
-	encrypted, err := s.b.encrypt(ctx, associatedData(kind, key), value)
+	encrypted, err := s.Encrypt(ctx, kind, key, value)
 	if err != nil {
 		return err
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/compliance/retention"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/recovery"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 // Kinds in the control state. Their names are part of the backup format.
@@ -101,6 +102,8 @@ var rules = map[string]rule{
 	"store":      {policy: nodeOnly}, // see packages location and owner
 	kindProgress: {policy: nodeOnly},
 	kindBaseline: {policy: nodeOnly},
+
+	migrate.SettingsKind: {policy: nodeOnly},
 }
 
 // setupActions holds what an admin does about a setting that cannot be

@@ -59,7 +59,7 @@ func (f *objectFilter) kept() []recovery.KeptItem {
 }
 
 // MissingOriginals returns the sorted IDs of the documents that store has records of, but no original. It examines
-// the store rather than a manifest, so that it also covers a chain of backups and the backups of earlier releases.
+// the store rather than a manifest, so that it also covers a chain of backups and backups without a manifest.
 func MissingOriginals(ctx context.Context, store blob.Store, erased func(context.Context, doc.ID) bool) ([]string, error) {
 	lacking := map[doc.ID]bool{}
 	for _, prefix := range []string{"intake/", "records/", blob.Originals} { // an upload stores its original first

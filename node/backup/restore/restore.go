@@ -21,6 +21,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/recovery"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/migrate"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -41,6 +42,8 @@ type Target struct {
 	CanDecrypt func(ctx context.Context, kind, key string) bool
 	// IsReencryption reports whether two values of a setting differ only in their encryption key. It may be nil.
 	IsReencryption func(kind, key string, x, y []byte) bool
+	// Cipher gives the migrations access to the backup's encrypted settings.
+	Cipher migrate.Cipher
 	// Connections are the kinds of connections, as the control state and the command line name them.
 	Connections []string
 	// Dir is the folder in which a backup is staged, and MinFree the bytes that must stay free there.
@@ -88,7 +91,11 @@ func (t Target) Restore(ctx context.Context, r io.Reader, opts recovery.RestoreO
 		return contents.Objects, report, nil
 	}
 	m := &merger{source: from, erased: t.Erased, connections: t.Connections, isReencryption: t.IsReencryption}
-	if err := t.Control.RestoreMerged(bytes.NewReader(contents.Control), m.merge); err != nil {
+	control, err := t.migrateControl(ctx, contents.Control)
+	if err == nil {
+		err = t.Control.RestoreMerged(control, m.merge)
+	}
+	if err != nil {
 		return 0, report, fmt.Errorf("restore control state: %w", err)
 	}
 	if t.OnMerged != nil {

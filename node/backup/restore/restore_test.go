@@ -80,7 +80,8 @@ func TestRestore(t *testing.T) {
 			t.Fatal(err)
 		}
 		target := Target{
-			Store: store, State: state, Control: control, Dir: t.TempDir(), MinFree: c.minFree,
+			Cipher: settingtest.NoCipher{},
+			Store:  store, State: state, Control: control, Dir: t.TempDir(), MinFree: c.minFree,
 			Erased: func(id doc.ID) bool { return id == "erased" }, CanDecrypt: func(context.Context, string, string) bool { return false },
 		}
 		_, report, err := target.Restore(t.Context(), bytes.NewReader(c.backup), recovery.RestoreOptions{WithoutBase: c.withoutBase})

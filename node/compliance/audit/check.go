@@ -152,7 +152,7 @@ func (c *checker) checkDay(ctx context.Context, j *Log, day time.Time) error {
 }
 
 // addEntry queues an audit entry for verification of its hash chain. day is the date under which the entry is
-// stored. An entry in the legacy format has no hash link, so its events are only counted. Such an entry is also
+// stored. The events of an entry without a hash link are only counted. Such an entry is also
 // reported as "inserted" if the same node has already written entries with hash links.
 func (c *checker) addEntry(e storedEntry, day time.Time) {
 	if e.Number > 0 {

@@ -32,7 +32,7 @@ func DescribeFilters(query string) string {
 	return strings.Join(kept, "&")
 }
 
-// hideSearchTerms returns event without the search terms that releases up to 0.13.0 recorded. The stored entry cannot
+// hideSearchTerms returns event without any search terms that it has recorded. The stored entry cannot
 // change, because it is part of a hash chain.
 func hideSearchTerms(event doc.AuditEvent) doc.AuditEvent {
 	kind, _, _ := strings.Cut(event.Action, ".")

@@ -20,8 +20,8 @@ func isIntent(event doc.AuditEvent) bool { return event.Status == http.StatusPro
 const actionUnchanged = "unchanged"
 
 // CancelIntent returns the event that completes the intent for event if the request has neither changed anything nor
-// been refused. Readers get neither of the two. It has an action of its own, so that releases up to 0.15.0 and syslog
-// receivers do not take it for the change.
+// been refused. Readers get neither of the two. It has an action of its own, so that readers that do not pair
+// events, such as syslog receivers, do not take it for the change.
 func CancelIntent(event doc.AuditEvent) doc.AuditEvent {
 	event.Action, event.About, event.Detail, event.Status = actionUnchanged, event.Action, "", http.StatusNotModified
 	return event

@@ -35,7 +35,7 @@ type Config struct {
 var ends = hashchain.Ends{Kind: "audit"}
 
 // entry is a group of audit events that were written together. It is one link of a node's hash chain, and is
-// stored as one JSON line of an audit log file. Files in the legacy format hold single events without a hash link
+// stored as one JSON line of an audit log file. A file may hold single events without a hash link
 // instead.
 type entry struct {
 	hashchain.Link

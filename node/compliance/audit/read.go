@@ -132,7 +132,7 @@ func (j *Log) readObject(ctx context.Context, key string) ([]storedEntry, error)
 }
 
 // parseEntries parses raw, the content of an audit log file with one JSON entry per line. key is the file's key in
-// the blob store, and is recorded in each entry. A line in the legacy format, a single event without a hash link,
+// the blob store, and is recorded in each entry. A line with a single event and no hash link
 // becomes an entry with number 0.
 func parseEntries(key string, raw []byte) ([]storedEntry, error) {
 	var out []storedEntry

@@ -15,7 +15,7 @@ import (
 // This file is the second half of a sweep. It erases the containers and replaced documents whose heirs are erased.
 
 // eraseFollowers erases the followers of the documents that this sweep has erased. It also examines the followers that
-// arrived before cutoff, because their heirs may have been erased by a person, by an earlier release or by a sweep
+// arrived before cutoff, because their heirs may have been erased by a person, before followingSince or by a sweep
 // that was interrupted.
 func (s *sweep) eraseFollowers(ctx context.Context, cutoff time.Time) error {
 	for _, role := range []doc.DocumentRole{doc.AsContainer, doc.AsReplaced} {
@@ -167,7 +167,7 @@ func (s *sweep) hasFollowerExpired(ctx context.Context, r doc.Record) (bool, err
 	switch {
 	case len(stored) > 0: // an edited batch stays with its remaining parts
 		follows = follows && lifecycle.IsReplaced(r)
-	case !isEdited(r) && !s.isFollowing(heirs): // an earlier release meant to keep it
+	case !isEdited(r) && !s.isFollowing(heirs): // its heirs were erased before followingSince
 		follows = follows && !s.now.Before(s.following.Add(noticePeriod))
 	}
 	typ, err := s.typeBeforeEdit(ctx, r)

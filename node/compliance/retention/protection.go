@@ -53,8 +53,8 @@ func (k *Manager) newProtection(settings doc.Retention, now time.Time) *protecti
 	return p
 }
 
-// followingSince returns the time since which followers have followed their heirs. Up to 0.15.0, each had the period of
-// its own type. It keeps that period if its heirs were erased before this time.
+// followingSince returns the time since which followers have followed their heirs. A follower keeps the period of
+// its own type if its heirs were erased before this time.
 func (k *Manager) followingSince() setting.Setting[time.Time] {
 	return setting.New[time.Time](k.cfg.State, kindStatus, keyFollowing)
 }

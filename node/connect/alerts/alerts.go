@@ -80,8 +80,8 @@ type Recipients struct {
 	Helo string `json:"helo,omitempty"`
 	// Format is the format of chat messages: text or teams. If it is empty, it is detected from Address.
 	Format string `json:"format,omitempty"`
-	// Encryption is required or none for an smtp:// address. It is empty in the settings of releases up to 0.15.0, which
-	// fall back to plain text if the server is listed in Private.
+	// Encryption is required or none for an smtp:// address. If it is empty, the connection
+	// falls back to plain text if the server is listed in Private.
 	Encryption string `json:"encryption,omitempty"`
 	// Private lists the private IP addresses and ranges that Recto may connect to.
 	Private []string `json:"private,omitempty"`

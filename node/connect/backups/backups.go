@@ -187,7 +187,7 @@ type scheduleState struct {
 	Away  bool      `json:"away,omitempty"` // the destination was unusable at that failure
 
 	// Checked is set if the last stored backup passed the check against the document index, so that the next may
-	// continue it. Releases up to 0.9.0 made no such check.
+	// continue it.
 	Checked    bool      `json:"checked,omitempty"`
 	Incomplete int       `json:"incomplete,omitempty"` // number of incomplete backups since the last successful one
 	Partial    [2]string `json:"partial,omitzero"`     // file names of the last two incomplete backups, oldest first

@@ -20,8 +20,8 @@ import (
 // comparing addresses reveals neither a second mount of a folder nor another cluster that writes to it.
 type ownership struct {
 	Owner string `json:"owner,omitempty"` // part of the file names
-	// OwnsUnnamed is set if the schedule was alone at its destination when it was upgraded from a release whose file
-	// names had no owner.
+	// OwnsUnnamed is set if the schedule was alone at its destination when it got its owner. It then also owns the
+	// files whose names have none.
 	OwnsUnnamed bool `json:"owns_unnamed,omitempty"`
 }
 
@@ -114,8 +114,8 @@ func (s Schedule) findWatchedFolder(site connect.Site) string {
 	return ""
 }
 
-// ListMisplaced returns the schedules, ordered by name, whose destination a new schedule could not have. They date from
-// an earlier release, and keep running, because a backup in a bad place is better than none.
+// ListMisplaced returns the schedules, ordered by name, whose destination a new schedule could not have. They keep
+// running, because a backup in a bad place is better than none.
 func ListMisplaced(site connect.Site) (found []health.MisplacedBackup) {
 	all := connect.StoredSettings[Schedule](site.State, health.BackupKind)
 	for _, name := range slices.Sorted(maps.Keys(all)) {

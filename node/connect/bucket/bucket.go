@@ -65,8 +65,6 @@ type Config struct {
 	KnownType func(name string) bool
 	// SearchablePDF returns a processed document as a searchable PDF.
 	SearchablePDF func(ctx context.Context, id doc.ID) (connect.TempFile, error)
-	// Upgrading reports whether another node runs a different version. It may be nil.
-	Upgrading func() bool
 
 	MaxBytes int64         // size limit per object
 	URL      func() string // base URL of this node's API

@@ -73,7 +73,7 @@ var fields = []connect.Field{
 //go:embed *.json *.html
 var pageFiles embed.FS
 
-// These names must not change: nodes of earlier releases use them too.
+// These names must not change: nodes of other versions use them too.
 const (
 	peerPath       = "/buckets" // cluster-internal route for a PeerMessage
 	localStoreName = "buckets"
@@ -92,7 +92,7 @@ func openConnection(s connect.Site) connect.Connection {
 	b := New(Config{
 		Self: s.Cluster.Self(), Documents: siteAdapter{s}, State: s.State, Notes: s.Local(localStoreName), Members: siteAdapter{s},
 		KnownType: s.KnownType, MaxBytes: s.Deliver.MaxBytes, Ready: s.Ready, URL: s.URL, Logger: s.Logger,
-		SearchablePDF: s.SearchablePDF, Upgrading: s.Upgrading,
+		SearchablePDF: s.SearchablePDF,
 	})
 	s.Cluster.Handle(peerPath, func(ctx context.Context, raw json.RawMessage) error {
 		var message PeerMessage

@@ -92,12 +92,6 @@ func (b *Buckets) Set(ctx context.Context, name string, s doc.BucketSetting, by 
 	if err != nil {
 		return out, err
 	}
-	if s.ResultPDF && !old.ResultPDF && b.cfg.Upgrading != nil && b.cfg.Upgrading() {
-		return out, doc.Errorf(doc.Conflict, "the nodes run different versions, and an older node would import the result PDFs: finish the upgrade first")
-	}
-	if s.KMSKey != "" && old.KMSKey == "" && b.cfg.Upgrading != nil && b.cfg.Upgrading() {
-		return out, doc.Errorf(doc.Conflict, "the nodes run different versions, and an older node would ignore the KMS key: finish the upgrade first")
-	}
 	anyway := s.Anyway
 	s.Anyway = false
 	if out, err = b.testConnection(ctx, name, s); err != nil && (!anyway || doc.CodeOf(err) == doc.Invalid) {

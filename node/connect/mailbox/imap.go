@@ -117,8 +117,8 @@ func (f *imapFolder) listNew(ctx context.Context, handle func(message) error) er
 }
 
 // searchNew searches the IMAP folder for messages that arrived after the last processed one, and returns their
-// UIDs in ascending order. handled lists those of the UIDs that must not be imported, because an earlier release
-// of Recto has already processed them and marked them as read or flagged.
+// UIDs in ascending order. handled lists those of the UIDs that must not be imported, because they are
+// covered by importState.Recheck and marked as read or flagged.
 func (f *imapFolder) searchNew() (uids, handled []imap.UID, err error) {
 	progress := f.state
 	found, err := f.client.UIDSearch(&imap.SearchCriteria{UID: []imap.UIDSet{{imap.UIDRange{Start: progress.Last + 1}}}}, nil).Wait()

@@ -17,6 +17,7 @@ import (
 	"github.com/emersion/go-imap/v2"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/migrate"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
@@ -232,6 +233,11 @@ func TestIMAP_StateOfEarlierRelease(t *testing.T) {
 			if x.edited {
 				f.saved = time.Unix(2, 0).UTC()
 			}
+			entry, _ := json.Marshal(map[string]any{"setting": ben, "saved": map[string]any{"at": f.saved}})
+			err = f.state.Put(t.Context(), "mailbox", "in", entry, 0)
+			if err = errors.Join(err, migrate.Settings(t.Context(), f.state, settingtest.NoCipher{}, 0), f.state.Delete(t.Context(), "mailbox", "in")); err != nil {
+				t.Fatal(err)
+			}
 			f.runUntil(ben, "the folder is read", func(string) bool { return f.stored().Last == 4 })
 			if f.imported() != x.want || f.stored().Recheck != 0 {
 				t.Errorf("imported %q, want %d messages; state %+v", f.intake.all(), x.want, f.stored())
@@ -257,9 +263,9 @@ func TestPlace_Adapt(t *testing.T) {
 		"token issuer":  {func(m *Mailbox) { m.TokenURL = "https://other.example/token" }, true, false},
 	} {
 		p, m := importState{Last: 7, Delta: "link", Refresh: "r2", Failed: []message{{ID: "3"}}}, base
-		p.adapt(m, false)
+		p.adapt(m)
 		x.change(&m)
-		p.adapt(m, true)
+		p.adapt(m)
 		if (p.Last == 7) != x.keepPosition || (p.Delta != "") != x.keepPosition || (len(p.Failed) > 0) != x.keepPosition || (p.Refresh != "") != x.keepToken {
 			t.Errorf("%s: state %+v; want position kept %v, token kept %v", name, p, x.keepPosition, x.keepToken)
 		}

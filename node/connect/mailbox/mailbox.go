@@ -132,7 +132,7 @@ func (m Mailbox) Test(ctx context.Context) error {
 func (m Mailbox) Run(ctx context.Context, t *connect.Task) error {
 	var state importState
 	t.LoadState(&state)
-	if state.adapt(m, t.Edited()) {
+	if state.adapt(m) {
 		t.SaveState(ctx, state)
 	}
 	if m.usesGraph() {

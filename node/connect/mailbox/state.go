@@ -24,7 +24,7 @@ type importState struct {
 	Taken  []string `json:"taken,omitempty"`
 
 	// Source is a digest of the server, user and folder that this state describes. Grant is a digest of the OAuth
-	// settings that Refresh belongs to. Earlier releases stored neither.
+	// settings that Refresh belongs to. Both are empty in a new state.
 	Source string `json:"source,omitempty"`
 	Grant  string `json:"grant,omitempty"`
 	// Recheck is the UID up to which only unread, unflagged messages are imported.
@@ -41,9 +41,8 @@ func digest(parts ...string) string {
 
 // adapt updates the saved import state after a change to the mailbox settings m, and reports whether the state
 // changed. A new server, user, folder or filter restarts the import from the first message. New OAuth settings
-// discard the saved refresh token. edited is true if the settings were ever changed. It matters only for a state
-// saved by an earlier release, which may then belong to another folder.
-func (p *importState) adapt(m Mailbox, edited bool) bool {
+// discard the saved refresh token.
+func (p *importState) adapt(m Mailbox) bool {
 	folder := m.folderName()
 	if strings.EqualFold(folder, "INBOX") { // the only IMAP folder whose name ignores case
 		folder = "INBOX"
@@ -59,10 +58,6 @@ func (p *importState) adapt(m Mailbox, edited bool) bool {
 		p.Taken = nil
 	case p.Filter != m.filterKey(): // what the old filter left out may be wanted now
 		p.rewind()
-	case p.Source == "" && edited:
-		// The position may belong to an earlier folder. Importing everything again would bring
-		// back erased documents, so import only messages that no import has marked.
-		p.Recheck, p.Last = p.Last, 0
 	}
 	if p.Grant != "" && p.Grant != grant {
 		p.Refresh = ""

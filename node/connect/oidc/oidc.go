@@ -168,7 +168,7 @@ func (c client) userFromToken(ctx context.Context, t *oauth2.Token, nonce, from 
 	}
 	all, infoErr := c.addUserInfo(ctx, t, token)
 	// The configured issuer, because Google spells the claim in two ways.
-	user := auth.ExternalUser{Name: cmp.Or(all.userName(), id.Subject), LegacyName: cmp.Or(token.userName(), id.Subject), From: from, Issuer: c.Address, Subject: id.Subject}
+	user := auth.ExternalUser{Name: cmp.Or(all.userName(), id.Subject), OtherName: cmp.Or(token.userName(), id.Subject), From: from, Issuer: c.Address, Subject: id.Subject}
 	if err := c.authorize(&user, all); err != nil {
 		return user, cmp.Or(infoErr, err)
 	}

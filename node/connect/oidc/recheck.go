@@ -69,7 +69,7 @@ func (p Provider) Run(ctx context.Context, t *connect.Task) error {
 
 // recheck asks the identity provider whether the signed-in user u still has the same role and access scope, using
 // the user's stored refresh token. If not, it signs the user out. provider is the name of the OIDC connection. If
-// an earlier release created the account without the provider's permanent user ID, recheck also stores that ID.
+// the user's name is reserved without the provider's permanent user ID, recheck also stores that ID.
 func (c *client) recheck(ctx context.Context, state setting.Store, people *auth.Auth, provider string, u auth.User) error {
 	stored := refreshRecordOf(state, provider, u.Name)
 	held, ok := stored.Lookup()

@@ -73,7 +73,7 @@ func (s Scanner) Check() error {
 }
 
 // withScheme returns s with https:// in front of a new address that has no scheme. A stored address without a scheme
-// is from a release up to 0.15.0, and means HTTP.
+// means HTTP.
 func (s Scanner) withScheme(stored Scanner) Scanner {
 	u, _, err := s.endpoint()
 	if err == nil && s.Address != stored.Address && !strings.Contains(s.Address, "://") && !outbound.IsLoopbackHost(u.Hostname()) {

@@ -45,7 +45,7 @@ func runAdd(ctx context.Context, c connect.Call) error {
 		return err
 	}
 	if in.Name = c.Args[0]; !c.HasFlag("withdrawals") {
-		in.Withdrawals = nil // a node of an earlier release does not know the member
+		in.Withdrawals = nil // the node's default applies
 	}
 	w, err := c.Client.AddWebhook(ctx, in)
 	if err != nil {

@@ -90,8 +90,8 @@ func buildMessage(r doc.Record, acceptedOnly bool) ([]byte, error) {
 	return encodeWithinLimit(r, event)
 }
 
-// encodeWithinLimit encodes event, without as many of its members as the size limit requires. Members that receivers of
-// earlier releases do not expect displace no other member: the verdict, the currency and the payment instruction may
+// encodeWithinLimit encodes event, without as many of its members as the size limit requires. Optional members
+// displace no other member: the verdict, the currency and the payment instruction may
 // exceed the limit by their size, and the data of a type without a JSON Schema gets only the room that is left.
 func encodeWithinLimit(r doc.Record, event documentEvent) ([]byte, error) {
 	event.Verdict, event.DataCurrency, event.DataCurrencies, event.DataUnits = "", "", nil, nil

@@ -30,7 +30,7 @@ type deliveryState struct {
 	Refused []doc.ID         `json:"refused"` // documents whose messages failed since the last success; at most unreachableAfter
 	// Last identifies the revision at At. A truncated log reuses its sequence number for another revision.
 	Last revisionID `json:"last,omitzero"`
-	// Withdraws reports that the revisions before At were checked for withdrawals. Earlier releases drop this member.
+	// Withdraws reports that the revisions before At were checked for withdrawals.
 	Withdraws bool `json:"withdraws,omitempty"`
 	// Sent is the sequence number up to which only withdrawals are still to be sent.
 	Sent uint64 `json:"sent,omitempty"`
@@ -46,7 +46,7 @@ type deliveryState struct {
 	TakenAt time.Time `json:"taken_at"`
 	// GivenUp is the number of messages abandoned after repeated failures.
 	GivenUp int `json:"given_up"`
-	// Abandoned holds the documents of the first maxAbandoned of those messages. Earlier releases do not record them.
+	// Abandoned holds the documents of the first maxAbandoned of those messages.
 	Abandoned []doc.ID `json:"abandoned,omitempty"`
 	// Off is the reason why the webhook was disabled, or "" if it is enabled.
 	Off    string                `json:"off"`
@@ -62,8 +62,7 @@ type revisionID struct {
 // pendingMessage is a message that is in flight or queued for delivery.
 type pendingMessage struct {
 	ID doc.ID `json:"document"`
-	// Seq is the sequence number of the document's revision in the document log. It is zero for a withdrawal, so that a
-	// node of an earlier release drops the message, and does not send the revision's values in its place.
+	// Seq is the sequence number of the document's revision in the document log. It is zero for a withdrawal.
 	Seq        uint64      `json:"seq"`
 	Withdrawal *withdrawal `json:"withdrawal,omitempty"`
 	// Tries is the number of failed attempts so far.
@@ -96,7 +95,7 @@ func (r *dispatcher) loadState() {
 		r.dirty = true
 	}
 	if r.state.Withdraws != r.set.sendsWithdrawals() {
-		// A withdrawal that an earlier release has stored again has lost its content.
+		// Queued withdrawals are no longer wanted, or are queued again by the catch-up.
 		r.state.Waiting = slices.DeleteFunc(r.state.Waiting, func(m pendingMessage) bool { return m.Seq == 0 })
 		if r.state.Withdraws, r.dirty = !r.state.Withdraws, true; r.state.Withdraws {
 			r.state.catchUpWithdrawals(r.set)

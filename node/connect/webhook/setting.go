@@ -111,7 +111,7 @@ func (h *Hooks) Add(ctx context.Context, in doc.WebhookSetting, by string) (doc.
 	if err != nil {
 		return doc.Webhook{}, err
 	}
-	in.Withdrawals = cmp.Or(in.Withdrawals, new(true)) // a node of 0.15.0 sends none unless they are requested
+	in.Withdrawals = cmp.Or(in.Withdrawals, new(true)) // stored explicitly, so that no node's default applies
 	s := storedSetting{WebhookSetting: in, Secrets: []signingSecret{newSecret()}, Made: time.Now().UTC(), By: by, From: end}
 	if err := h.settings().At(s.Name).Put(ctx, s, 0); err != nil {
 		return doc.Webhook{}, err

@@ -79,9 +79,6 @@ func connectionStatus(s storedSetting, state deliveryState) doc.Connection {
 		c.Waits = &backlog
 		if c.State == doc.ConnectionOK {
 			c.State, c.Cause = doc.ConnectionTrouble, doc.NewCause("slow", "the receiver is slow to respond", "check the receiver and the network")
-			if state.Trouble != "" { // stored by an earlier version
-				c.Cause = &doc.Cause{Code: "not_sent", Why: state.Trouble}
-			}
 		}
 		if c.State == doc.ConnectionTrouble {
 			c.Since = backlog.Oldest

@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/migrate"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
@@ -19,6 +20,9 @@ func TestStoredByEarlierVersions(t *testing.T) {
 	s.Seed("webhook-progress", "erp", []byte(`{"of":"2026-12-19T10:00:00Z","at":{"Log":"first","Seq":9},"since":"0001-01-01T00:00:00Z","seen":"2026-12-19T11:00:00Z","replay":"0001-01-01T00:00:00Z",`+
 		`"waiting":[{"document":"`+string(idOf(1))+`","seq":9,"tries":2,"made":"2026-12-19T11:00:00Z","since":"2026-12-19T11:00:01Z","next":"2026-12-19T11:02:00Z"}],"refused":["`+string(idOf(1))+`"],`+
 		`"trouble":"the receiver answers 500 Internal Server Error","taken_at":"2026-12-19T10:30:00Z","given_up":0,"off":""}`))
+	if err := migrate.Settings(t.Context(), s, settingtest.NoCipher{}, 0); err != nil {
+		t.Fatal(err)
+	}
 	h := New(connect.Site{State: s, Log: &log{id: "first"}, Logger: slog.New(slog.DiscardHandler)}, nil)
 	list, err := h.List(t.Context())
 	if err != nil || len(list) != 1 {

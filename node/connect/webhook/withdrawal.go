@@ -120,7 +120,7 @@ func (r *dispatcher) noteUnsent(rec doc.Record) {
 }
 
 // catchUpWithdrawals returns to the position at which the webhook s was created, to send the withdrawals that were left
-// out: because they were disabled, or because a node of an earlier release delivered its messages.
+// out while deliveryState.Withdraws was unset.
 func (p *deliveryState) catchUpWithdrawals(s storedSetting) {
 	start := record.Position{Log: p.At.Log}
 	if s.From.Log == p.At.Log && p.Anew.IsZero() { // a replay may have sent older documents

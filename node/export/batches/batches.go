@@ -6,8 +6,8 @@
 // at the same time, one fails and plans again with the other's batch in view.
 //
 // The manifest also holds the identity of each invoice, as keyed hashes. Later batches recognise the invoice by them
-// in any other document, whatever has happened to the exported one. Identities that a manifest lacks, because an
-// earlier release wrote it or the document was corrected since, are stored as supplements before an erasure.
+// in any other document, whatever has happened to the exported one. Identities that a manifest lacks, because it
+// has none or the document was corrected since, are stored as supplements before an erasure.
 //
 // An erasure removes a document's rows from the file, and leaves the header and the manifest; see edition.go.
 //

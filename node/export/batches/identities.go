@@ -123,7 +123,7 @@ func versionsOf(r doc.Record) []doc.ID { return identity.Answered(r, doc.TwinSam
 // update returns stored, the known identity of the exported document m, with what its current record r adds.
 func (x *identifier) update(ctx context.Context, m member, r doc.Record, stored storedIdentity) (storedIdentity, error) {
 	unchanged := m.hasValuesOf(r) && !lifecycle.IsReplaced(r)
-	// For other types than invoices, 0.14.0 stored only the hash of the ID.
+	// An identity with only the hash of the ID is incomplete.
 	if unchanged && len(stored.Hashes) > 1 && len(r.Twins) == 0 {
 		return stored, nil
 	}

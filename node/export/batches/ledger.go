@@ -38,13 +38,13 @@ type manifest struct {
 	Members  []member         `json:"members"`           // sorted by ID
 	Omitted  []omitted        `json:"omitted,omitempty"` // sorted by ID
 	Reported []reportedChange `json:"reported,omitempty"`
-	// Identities covers the members and the invoices that they replace. It is nil in the batches of 0.9.0.
+	// Identities covers the members and the invoices that they replace. If it is nil, supplements hold them.
 	Identities *identitySet `json:"identities,omitempty"`
 	// TemplateDefinition is the template as it was when the batch was created, if it had one.
 	TemplateDefinition *accounting.ExportTemplate `json:"template,omitempty"`
-	// Rows has the number of rows of each member in the file of a template. It is nil in the batches of 0.14.0 and before.
+	// Rows has the number of rows of each member in the file of a template. If it is nil, see loadRows.
 	Rows []int `json:"rows,omitempty"`
-	// Booked is set if the file and the totals have the amounts of bookings. It is unset in the batches of 0.10.0 and before.
+	// Booked is set if the file and the totals have the amounts of bookings.
 	Booked bool `json:"booked,omitempty"`
 }
 

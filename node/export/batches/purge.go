@@ -89,7 +89,7 @@ func (s *Service) removeErased(ctx context.Context, b storedBatch, erased map[do
 
 // Sweep removes the erased documents from all stored files. It finds the files that Purge misses or defers: those
 // of batches that were committed during the erasure or never committed, and those that a restore brought back. It
-// also stores the identities that the batches of earlier releases lack.
+// also stores the identities that manifests lack.
 func (s *Service) Sweep(ctx context.Context) error {
 	return errors.Join(s.sweepFiles(ctx), s.addMissingIdentities(ctx))
 }

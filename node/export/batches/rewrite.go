@@ -128,7 +128,7 @@ func (s *Service) exportedRevision(ctx context.Context, m member) (doc.Record, e
 	return r, err
 }
 
-// loadRows returns the number of rows of each member of b, whose template was applied by a release that did not record
+// loadRows returns the number of rows of each member of b, whose manifest does not record
 // them. It returns nil if they are unknown.
 func (s *Service) loadRows(ctx context.Context, b storedBatch) ([]int, error) {
 	if templates.HasOneRowEach(*b.TemplateDefinition) {

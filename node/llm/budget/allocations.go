@@ -21,11 +21,11 @@ const (
 type allocations struct {
 	Day   string                      `json:"day"`   // the current budget day in UTC, such as 2026-12-20
 	Drawn map[string]map[string]int64 `json:"drawn"` // allocated amounts in millionths of the currency unit, by limit key and then node ID
-	// Spent holds how much of Drawn each node has reported as spent. Nodes of release 0.10.0 drop Spent and Reached.
+	// Spent holds how much of Drawn each node has reported as spent.
 	Spent map[string]map[string]int64 `json:"spent,omitempty"`
 	// Reached holds, by limit key, the amount that a limit had when it refused the latest request.
 	Reached map[string]int64 `json:"reached,omitempty"`
-	// Pending holds each node's latest report. Nodes of releases up to 0.12.0 drop it.
+	// Pending holds each node's latest report.
 	Pending map[string]pendingReport `json:"pending,omitempty"`
 }
 
@@ -45,7 +45,7 @@ func (b allocations) period(c doc.SpendingLimit) string {
 // excludes the amount, so that spending still counts after the limit is changed.
 func (b allocations) limitKey(c doc.SpendingLimit) string {
 	key := b.period(c) + "|" + c.Type + "|" + c.Source
-	if c.Provider != "" { // the other keys are those of earlier releases
+	if c.Provider != "" {
 		key += "|" + c.Provider
 	}
 	return key

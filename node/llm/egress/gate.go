@@ -48,10 +48,8 @@ type Config struct {
 	// Report is called with the status text and health whenever they change. The text is empty while no model is
 	// in use. It may be nil.
 	Report func(text string, well bool)
-	// NodesWithoutRoutes returns the names of the nodes whose release ignores routes. It may be nil.
-	NodesWithoutRoutes func() []string
-	// Upgrading reports whether another node runs a different version. It may be nil.
-	Upgrading func() bool
+	// NeedsPlainProxy reports whether another node cannot read the proxy's password in encrypted form. It may be nil.
+	NeedsPlainProxy func() bool
 	// Metrics counts LLM requests. It may be nil.
 	Metrics Metrics
 	Logger  *slog.Logger

@@ -20,7 +20,7 @@ func (g *Gate) storedProxies() setting.Group[string] {
 // mayEncryptProxy reports whether proxy has a secret that all nodes can read from the encrypted settings.
 func (g *Gate) mayEncryptProxy(proxy string) bool {
 	_, err := outbound.ParseProxy(proxy)
-	return err == nil && outbound.MaskURL(proxy) != proxy && g.cfg.Secrets != nil && (g.cfg.Upgrading == nil || !g.cfg.Upgrading())
+	return err == nil && outbound.MaskURL(proxy) != proxy && g.cfg.Secrets != nil && (g.cfg.NeedsPlainProxy == nil || !g.cfg.NeedsPlainProxy())
 }
 
 // encryptProxy stores proxy in the encrypted settings, and returns the masked URL for the LLM settings.
@@ -57,8 +57,8 @@ func (g *Gate) completeProxy(proxy string) (string, error) {
 	return complete, nil
 }
 
-// migrateProxy encrypts the password of a proxy that a release up to 0.15.0 has stored, or that was saved during an upgrade.
-func (g *Gate) migrateProxy(ctx context.Context) error {
+// encryptStoredProxy encrypts the password of the proxy in the LLM settings, once all nodes can read it that way.
+func (g *Gate) encryptStoredProxy(ctx context.Context) error {
 	s, err := g.settings.Get()
 	if err != nil || !g.mayEncryptProxy(s.Proxy) {
 		return err

@@ -12,7 +12,7 @@ func TestProxyPasswordIsEncrypted(t *testing.T) {
 	t.Parallel()
 	const first, second = "http://svc:first-secret@proxy.example:3128", "http://svc:second-secret@proxy.example:3128"
 	g, isUpgrading := newSettingsGate(t), true
-	g.cfg.Secrets, g.cfg.Upgrading = settingtest.New(), func() bool { return isUpgrading }
+	g.cfg.Secrets, g.cfg.NeedsPlainProxy = settingtest.New(), func() bool { return isUpgrading }
 	want := func(when, proxy string, isPlain bool) {
 		t.Helper()
 		s, _ := g.settings.Get()
@@ -24,7 +24,7 @@ func TestProxyPasswordIsEncrypted(t *testing.T) {
 	mustEdit(t, g, func(s *doc.LLMSettings) { s.Proxy = first })
 	want("while an earlier release needs the password", first, true)
 	isUpgrading = false
-	if err := g.migrateProxy(t.Context()); err != nil {
+	if err := g.encryptStoredProxy(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	want("after the upgrade", first, false)

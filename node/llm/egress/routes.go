@@ -14,7 +14,7 @@ func (g *Gate) SetRoute(ctx context.Context, route doc.ModelRoute) error {
 	_, err := g.settings.Change(ctx, 0, func(s *doc.LLMSettings) error {
 		s.Routes = append(slices.DeleteFunc(s.Routes, func(r doc.ModelRoute) bool { return r.Type == route.Type }), route)
 		slices.SortFunc(s.Routes, func(a, b doc.ModelRoute) int { return strings.Compare(a.Type, b.Type) })
-		return g.requireUpgradedNodes()
+		return nil
 	})
 	return err
 }

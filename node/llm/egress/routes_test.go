@@ -1,16 +1,13 @@
 package egress
 
 import (
-	"encoding/json"
-	"math/rand/v2"
+	"errors"
 	"reflect"
 	"slices"
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
@@ -50,23 +47,6 @@ func mustEdit(t *testing.T, g *Gate, change func(*doc.LLMSettings)) doc.LLMSetti
 		t.Fatal(err)
 	}
 	return s
-}
-
-// dropNewMembers removes from s what release 0.14.0 does not know.
-func dropNewMembers(s *doc.LLMSettings) {
-	s.Routes = nil
-	for i := range s.Providers {
-		s.Providers[i].Standby = false
-	}
-	for i := range s.Policy.Rules {
-		s.Policy.Rules[i].Provider = ""
-	}
-	for i := range s.Caps {
-		s.Caps[i].Provider = ""
-	}
-	for i := range s.Wait {
-		s.Wait[i].Provider = ""
-	}
 }
 
 func TestInvalidRoutesAndRulesAreRefused(t *testing.T) {
@@ -172,23 +152,25 @@ func addModelSettings(s *doc.LLMSettings) {
 	s.Wait = []doc.DeferralRule{{Provider: "b", From: "20:00", Due: "07:00"}}
 }
 
-func TestEarlierClientKeepsWhatItDoesNotKnow(t *testing.T) {
+func TestChangeWithoutRoutesKeepsThem(t *testing.T) {
 	t.Parallel()
 	g := newSettingsGate(t)
 	mustEdit(t, g, addModelSettings)
 	want := mustEdit(t, g, func(s *doc.LLMSettings) { s.Routes = []doc.ModelRoute{{Models: []string{"small", "b"}}} })
-	got := mustEdit(t, g, func(s *doc.LLMSettings) { dropNewMembers(s); s.MaxPages = 7 })
+	got := mustEdit(t, g, func(s *doc.LLMSettings) { s.Routes, s.MaxPages = nil, 7 })
 	if want.MaxPages, want.Revision = 7, got.Revision; !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
-	rules := []doc.EgressRule{{Allow: doc.CloudMasked}}
-	if got = mustEdit(t, g, func(s *doc.LLMSettings) { dropNewMembers(s); s.Policy.Rules = rules }); !slices.Equal(got.Policy.Rules, rules) {
-		t.Errorf("after replacing the rules for all documents, the rules are %+v", got.Policy.Rules)
+	_, err := edit(t, g, func(s *doc.LLMSettings) { // as a client that knows no settings for single models
+		s.Routes, s.Providers[1].Standby, s.Caps, s.Wait = nil, false, s.Caps[:1], nil
+		s.Policy.Rules = []doc.EgressRule{{Allow: doc.CloudImage}}
+	})
+	if !errors.Is(err, errModelSettingsOmitted) {
+		t.Errorf("widening a consent by omission: %v", err)
 	}
-	// A current client can undo everything, also once there is no route.
 	mustEdit(t, g, func(s *doc.LLMSettings) { s.Routes = []doc.ModelRoute{} })
 	got = mustEdit(t, g, func(s *doc.LLMSettings) { s.Providers[1].Standby, s.Caps, s.Wait = false, s.Caps[:1], nil })
-	if got.Routes != nil || hasModelSettings(got) {
+	if len(got.Routes) > 0 || got.Providers[1].Standby || len(got.Wait) > 0 {
 		t.Errorf("the settings are %+v", got)
 	}
 }
@@ -203,65 +185,6 @@ func TestRemovedModelLeavesNoConsent(t *testing.T) {
 	}
 	if got = mustEdit(t, g, func(s *doc.LLMSettings) { SetRule(s, doc.EgressRule{}) }); len(got.Policy.Rules) > 0 {
 		t.Errorf("after withdrawing the consent for all models, the rules are %+v", got.Policy.Rules)
-	}
-}
-
-func TestRoutesNeedUpgradedNodes(t *testing.T) {
-	t.Parallel()
-	g := newSettingsGate(t)
-	g.cfg.NodesWithoutRoutes = func() []string { return []string{"attic"} }
-	_, ruleErr := edit(t, g, addModelSettings)
-	for _, err := range []error{ruleErr, g.SetRoute(t.Context(), doc.ModelRoute{Models: []string{"a"}})} {
-		if doc.CodeOf(err) != doc.Invalid || !strings.Contains(err.Error(), "attic") {
-			t.Errorf("got %v, want a refusal that names the node", err)
-		}
-	}
-	mustEdit(t, g, func(s *doc.LLMSettings) { s.MaxPages = 7 })
-}
-
-func randomSettings(r *rand.Rand, s *doc.LLMSettings) {
-	pick := func(names ...string) string { return names[r.IntN(len(names))] }
-	s.Policy.Rules, s.Routes, s.Providers[1].Standby = nil, []doc.ModelRoute{}, r.IntN(5) == 0
-	for range r.IntN(5) {
-		s.Policy.Rules = append(s.Policy.Rules, doc.EgressRule{
-			Type: pick("", "", "invoice"), Field: pick("", "", "iban"), Source: pick("", "", "mail"), Provider: pick("", "a", "b"),
-			Allow: doc.CloudForms[r.IntN(len(doc.CloudForms))],
-		})
-	}
-	if r.IntN(3) == 0 {
-		s.Routes = []doc.ModelRoute{{Type: pick("", "invoice"), Models: []string{pick("small", "a", "b")}}}
-	}
-}
-
-// A node of release 0.14.0 reads the same entry after a downgrade, or during a rolling upgrade.
-func TestEarlierNodeSendsNoMoreThanIsAllowed(t *testing.T) {
-	t.Parallel()
-	g, r, sending := newSettingsGate(t), testenv.Rand(t, 1, 2), 0
-	for range 2000 {
-		s := mustEdit(t, g, func(s *doc.LLMSettings) { randomSettings(r, s) })
-		earlier, _ := setting.New[doc.LLMSettings](g.settings.state, stateKind, keySettings).Lookup()
-		dropNewMembers(&earlier)
-		for i, p := range s.Providers[1:] {
-			if !p.On {
-				t.Fatalf("%s is no longer enabled", p.Name)
-			}
-			for n := 0; n < 8 && earlier.Providers[i+1].On; n++ {
-				docType, field, source := []string{"receipt", "invoice"}[n&1], []string{"total", "iban"}[n>>1&1], []string{"http", "mail"}[n>>2]
-				allowed := s.Policy.For(p.Name).MaxDisclosure(docType, field, source)
-				if route, ok := s.RouteFor(docType); ok && !slices.Contains(route.Models, p.Name) || !ok && p.Standby {
-					allowed = doc.CloudNever
-				}
-				if sent := earlier.Policy.MaxDisclosure(docType, field, source); !sent.Within(allowed) {
-					raw, _ := json.Marshal(s)
-					t.Fatalf("%s receives %s of %s.%s@%s, but may receive %s: %s", p.Name, sent, docType, field, source, allowed, raw)
-				} else if sent != doc.CloudNever {
-					sending++
-				}
-			}
-		}
-	}
-	if sending == 0 {
-		t.Error("the earlier release never sends anything")
 	}
 }
 

@@ -35,8 +35,8 @@ func defaultSettings() doc.LLMSettings {
 }
 
 // stored returns the handle for reading and writing the LLM settings in the cluster's replicated state.
-func (s Settings) stored() setting.Setting[storedSettings] {
-	return setting.New[storedSettings](s.state, stateKind, keySettings)
+func (s Settings) stored() setting.Setting[doc.LLMSettings] {
+	return setting.New[doc.LLMSettings](s.state, stateKind, keySettings)
 }
 
 // emergencyStop returns the handle for reading and writing the emergency stop in the cluster's replicated state.
@@ -48,7 +48,17 @@ func (s Settings) emergencyStop() setting.Setting[doc.EmergencyStop] {
 // Get returns the current settings.
 func (s Settings) Get() (doc.LLMSettings, error) {
 	stored, version, err := s.stored().Get()
-	return stored.unpack(version), err
+	return withRevision(stored, version), err
+}
+
+// withRevision returns the settings that were stored with the given version. Version 0 means that nothing was ever
+// stored, and yields the default settings.
+func withRevision(stored doc.LLMSettings, version uint64) doc.LLMSettings {
+	if version == 0 {
+		return defaultSettings()
+	}
+	stored.Revision = version
+	return stored
 }
 
 // Change modifies the LLM settings by calling change on them, stores the result if it is valid, and returns it.
@@ -57,11 +67,11 @@ func (s Settings) Get() (doc.LLMSettings, error) {
 // password masked.
 func (s Settings) Change(ctx context.Context, revision uint64, change func(*doc.LLMSettings) error) (doc.LLMSettings, error) {
 	var current doc.LLMSettings
-	err := s.stored().Update(ctx, func(stored storedSettings, version uint64, decodeErr error) (storedSettings, error) {
+	err := s.stored().Update(ctx, func(stored doc.LLMSettings, version uint64, decodeErr error) (doc.LLMSettings, error) {
 		if decodeErr != nil {
 			return stored, decodeErr
 		}
-		before := stored.unpack(version)
+		before := withRevision(stored, version)
 		current = before
 		if revision != 0 && revision != current.Revision {
 			return stored, doc.Errorf(doc.Conflict, "the settings have been changed by someone else: reload them and try again")
@@ -71,13 +81,16 @@ func (s Settings) Change(ctx context.Context, revision uint64, change func(*doc.
 		if err := change(&current); err != nil {
 			return stored, err
 		}
-		for i, r := range current.Policy.Rules { // earlier releases know only the stored values
+		for i, r := range current.Policy.Rules { // a level has one stored name
 			current.Policy.Rules[i].Allow = doc.ParseDisclosure(string(r.Allow))
 		}
 		if err := reconcileModels(before, &current); err != nil {
 			return stored, err
 		}
-		return packSettings(current), Validate(current)
+		if len(current.Routes) == 0 {
+			current.Routes = nil
+		}
+		return current, Validate(current)
 	})
 	if err == nil {
 		current, err = s.Get()
@@ -85,7 +98,16 @@ func (s Settings) Change(ctx context.Context, revision uint64, change func(*doc.
 	return forClient(current), err
 }
 
-// forClient returns s without the password of its proxy. See restoreOmitted for the empty list of routes.
+// hasModelSettings reports whether s has a model on standby, or a rule or limit for a single model.
+func hasModelSettings(s doc.LLMSettings) bool {
+	return len(modelsWithRules(s)) > 0 || slices.ContainsFunc(s.Providers, func(p doc.Provider) bool { return p.Standby })
+}
+
+// errModelSettingsOmitted refuses a change that lacks the list of routes and all settings for single models. Its client
+// may have dropped the members that it does not know, which turns a consent for one model into a consent for all.
+var errModelSettingsOmitted = doc.Errorf(doc.Invalid, "the change omits the settings for single models: upgrade the client, or include the member routes")
+
+// forClient returns s without the password of its proxy. See errModelSettingsOmitted for the empty list of routes.
 func forClient(s doc.LLMSettings) doc.LLMSettings {
 	if s.Routes == nil && hasModelSettings(s) {
 		s.Routes = []doc.ModelRoute{}
@@ -143,8 +165,11 @@ func (g *Gate) Set(ctx context.Context, s doc.LLMSettings) (doc.LLMSettings, err
 		proxy, err := outbound.UnmaskURL(s.Proxy, current.Proxy, outbound.MaskURL)
 		next := s
 		next.Proxy = proxy
-		if restoreOmitted(&next, *current); err == nil && addsModelSettings(*current, next) {
-			err = g.requireUpgradedNodes()
+		if next.Routes == nil {
+			if len(next.Providers) > 0 && hasModelSettings(*current) && !hasModelSettings(next) {
+				return errModelSettingsOmitted
+			}
+			next.Routes = current.Routes
 		}
 		*current = next
 		return err

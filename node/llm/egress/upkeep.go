@@ -32,7 +32,7 @@ func (g *Gate) upkeep(ctx context.Context) {
 	if !isLeader {
 		return
 	}
-	err := errors.Join(g.cfg.Purse.StartNextDay(leaderCtx), g.migrateProxy(leaderCtx))
+	err := errors.Join(g.cfg.Purse.StartNextDay(leaderCtx), g.encryptStoredProxy(leaderCtx))
 	if time.Since(g.swept) > sweepPeriod {
 		g.swept = time.Now()
 		err = errors.Join(err, g.sweep(leaderCtx))

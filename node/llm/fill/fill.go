@@ -67,8 +67,8 @@ type Config struct {
 	Logger   *slog.Logger  // nil: silent
 	// Concurrency is the most requests of one document that are passed to Model at a time; 0: one.
 	Concurrency int
-	// MaxCells returns the most table cells that a stored result may have. If it is nil, there is no limit.
-	MaxCells func() int
+	// MaxCells is the most table cells that a stored result may have. 0 means no limit.
+	MaxCells int
 	// Types lists the document types from which a second reader chooses. If it is nil, the built-in types are used.
 	Types func(context.Context) ([]doc.Type, error)
 	// TypeHistory may be nil if no document is stored.
@@ -293,8 +293,8 @@ func (c *session) read(ctx context.Context, plan plan) (request.Response, error)
 	}
 	in.Concurrency, in.Progress = c.cfg.Concurrency, c.reportProgress
 	in.CheckRows = func(r request.Response) map[string]request.Coverage { return c.checkRows(plan, r) }
-	if c.cfg.MaxCells != nil && !c.document.Fresh {
-		in.MaxCells = c.cfg.MaxCells()
+	if !c.document.Fresh {
+		in.MaxCells = c.cfg.MaxCells
 	}
 	response, err := request.Read(ctx, in, func(ctx context.Context, q doc.LLMRequest) request.Call {
 		return c.send(ctx, plan, q)

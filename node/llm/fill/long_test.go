@@ -97,7 +97,7 @@ func (m *logReader) newFiller(maxCells int) *fill.Filler {
 	return fill.New(fill.Config{
 		Settings: func() (doc.LLMSettings, error) { return settings, nil }, Model: m, Audit: -1,
 		Answers: &site{kept: map[string][]byte{}}, Concurrency: fill.ConcurrentParts,
-		MaxCells: func() int { return maxCells },
+		MaxCells: maxCells,
 	})
 }
 

@@ -68,7 +68,7 @@ func (s *Service) RejectModel(ctx context.Context, name string) (doc.LLMSettings
 		cancel()
 	}
 	s.mu.Unlock()
-	return out, s.deleteEvaluation(ctx, name)
+	return out, s.evaluations().At(name).Delete(ctx)
 }
 
 // RollBack rolls the LLM providers back to their settings before the last model approval. Calling it again undoes

@@ -224,7 +224,7 @@ func (s *Service) StartEvaluation(ctx context.Context, name, by string, opts doc
 		Documents: len(documents), Most: plan.Most, Route: e.route,
 	}
 	if e.route == nil {
-		if err := s.deleteEvaluation(ctx, name); err != nil {
+		if err := s.evaluations().At(name).Delete(ctx); err != nil {
 			return t, err
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 const (
@@ -45,7 +46,7 @@ func (s *Service) runLeaderTask(ctx context.Context) {
 		{"apply the measured accuracy of a confirming model", s.measureConfirmingModels},
 		{"delete expired layout claims", s.bursts.DeleteExpired},
 		{"release overdue cross-checks", s.releaseUnchecked},
-		{"queue the documents that an earlier release left waiting", s.adoptWaiting},
+		{"queue the waiting documents that have no job", s.adoptWaiting},
 	} {
 		if err := step.run(leaderCtx); err != nil && leaderCtx.Err() == nil && doc.CodeOf(err) != doc.Unavailable {
 			s.cfg.Logger.Warn("LLM leader task failed; retrying", "step", step.what, "error", err)
@@ -102,21 +103,13 @@ func (s *Service) releaseUnchecked(ctx context.Context) error {
 	})
 }
 
-// isLeftUnanswered reports whether a release up to 0.12.0 has left r waiting for an administrator's retry, without a job.
+// isLeftUnanswered reports whether r waits for a request that has yet to be resumed.
 func isLeftUnanswered(r doc.Record) bool {
-	return r.State == doc.StateReview && r.Review == nil && r.Result != nil && r.Result.Unanswered != "" && r.Result.Pending == ""
+	_, isLeft := migrate.ResumeModelRequest(r)
+	return isLeft
 }
 
-// withPending returns r as a revision that awaits its model, if an earlier release has left r unanswered.
-func withPending(r doc.Record) doc.Record {
-	if isLeftUnanswered(r) {
-		r.Result = new(*r.Result)
-		r.Result.Pending = r.Result.Unanswered
-	}
-	return r
-}
-
-// adoptWaiting gives a job to each waiting document that an earlier release has left without one.
+// adoptWaiting gives a job to each waiting document that lacks one.
 func (s *Service) adoptWaiting(ctx context.Context) error {
 	unchecked := s.backlog.find(func(e *backlogEntry) bool { return !e.hasJob })
 	if len(unchecked) == 0 {
@@ -124,8 +117,9 @@ func (s *Service) adoptWaiting(ctx context.Context) error {
 	}
 	hasModel := slices.ContainsFunc(s.Now(ctx), func(c doc.Connection) bool { return c.State == doc.ConnectionOK })
 	return s.forEachWaiting(ctx, unchecked, func(r doc.Record) error {
-		if isLeftUnanswered(r) && !hasModel {
-			return nil // during a rolling upgrade, a node of that release would drop the job again
+		resumed, isLeft := migrate.ResumeModelRequest(r)
+		if isLeft && !hasModel {
+			return nil // the document stays as it is until a model can read it
 		}
 		hasJob, err := s.cfg.Documents.HasModelJob(ctx, r.ID)
 		switch {
@@ -135,7 +129,7 @@ func (s *Service) adoptWaiting(ctx context.Context) error {
 		case r.State != doc.StateReview: // a held document cannot be held again at once
 			return s.requeueDocument(ctx, r, doc.ByModels)
 		}
-		next, err := withPending(r).Next(doc.StateReview, doc.ByModels, time.Now().UTC())
+		next, err := resumed.Next(doc.StateReview, doc.ByModels, time.Now().UTC())
 		if err == nil {
 			_, err = s.cfg.Documents.Append(ctx, next)
 		}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/migrate"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -54,7 +55,7 @@ func (s *Service) releaseDocument(ctx context.Context, id doc.ID, typeName strin
 	}
 	var result doc.Result
 	if r.State != doc.StateReading {
-		r = withPending(r)
+		r, _ = migrate.ResumeModelRequest(r)
 		result = *r.Result
 	} else if result, err = s.extractAgain(ctx, r); err != nil {
 		return false, err

@@ -21,7 +21,7 @@ func (s *Service) Routes(ctx context.Context) (doc.ModelRoutes, error) {
 		Currency: settings.Currency, Warnings: egress.RouteWarnings(settings),
 	}
 	for _, r := range out.Routes {
-		// A type can be missing if its file was removed, or an earlier release deleted it. Its route applies again once it is back.
+		// A type can be missing if it or its file was removed. Its route applies again once it is back.
 		if doc.CodeOf(s.checkRouteType(ctx, r)) == doc.Invalid {
 			out.Warnings = append(out.Warnings, fmt.Sprintf("%s has no effect, because the type has been deleted", egress.RouteName(r.Type)))
 		}

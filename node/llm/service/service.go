@@ -90,8 +90,8 @@ type Config struct {
 	// MasterData returns the organisation's companies and suppliers. It may be nil.
 	MasterData func() *masterdata.MasterData
 	Cluster    pace.Cluster // nil: the rate limits apply to this process alone
-	// MaxCells returns the most table cells that a stored result may have. It may be nil.
-	MaxCells func() int
+	// MaxCells is the most table cells that a stored result may have. 0 means no limit.
+	MaxCells int
 	// PublishProgress announces which part of a document a model is reading. It may be nil.
 	PublishProgress func(doc.Event)
 	// Audit writes an event that no user requested to the audit log. It may be nil.
@@ -123,7 +123,7 @@ type Service struct {
 
 	mu        sync.Mutex
 	trials    map[string]context.CancelFunc // evaluations running on this node, by provider
-	inherited map[string]inheritedSamples   // cache, by shared state entry
+	inherited map[string]inheritedSamples   // cache, by provider name
 	admitted  map[string]int                // jobs without a permit, by model; see admit
 
 	recheckedSettings atomic.Uint64 // the revision of the settings at the last check for outages

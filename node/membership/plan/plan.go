@@ -49,8 +49,7 @@ type Fact struct {
 	Safe     float64 // share of what it keeps that others keep too, 0..1; asked for while it leaves
 	Why      string  // what is missing while Safe is below 1
 
-	Renews bool // its version can go on with a log that was made anew
-	Out    bool // its broker is kept out while the log is made anew
+	Out bool // its broker is kept out while the log is made anew
 }
 
 // Facts is what the leader of the control plane sees now.
@@ -337,7 +336,7 @@ func (m *maker) leaves(x Fact) bool {
 // drop takes a member out of broker and control plane.
 func (m *maker) drop(x Fact) bool {
 	switch {
-	case x.Broker != NoBroker && m.f.Replicas == 0 && m.outdatedNode() == "":
+	case x.Broker != NoBroker && m.f.Replicas == 0:
 		// The brokers would replace a log that only this one has by an empty one, and not say so.
 		return m.say(nil, unknown, "", "%s is leaving: the document log needs a leader first", x.Name)
 	case x.Broker != NoBroker:

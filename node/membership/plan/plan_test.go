@@ -15,7 +15,7 @@ import (
 )
 
 func member(id string, state doc.NodeState) plan.Fact {
-	f := plan.Fact{ID: id, Name: id, State: state, Up: true, Vote: plan.Voter, Broker: plan.Current, HoldsLog: true, Safe: 1, Renews: true}
+	f := plan.Fact{ID: id, Name: id, State: state, Up: true, Vote: plan.Voter, Broker: plan.Current, HoldsLog: true, Safe: 1}
 	if state == doc.MemberJoining {
 		f.Vote, f.Broker, f.HoldsLog = plan.NoVote, plan.NoBroker, false
 	}
@@ -112,9 +112,6 @@ func TestPlan(t *testing.T) {
 			f.Replicas = 0
 			f.Members[2].Up, f.Members[2].State = false, doc.MemberLeaving
 		}, says: "needs a leader first"},
-		{name: "a member could not go on with a new log", change: func(f *plan.Facts) {
-			f.Replicas, f.Unled, f.Members[2].Up, f.Members[2].Renews = 0, time.Hour, false, false
-		}, says: "is waiting for c"},
 		{name: "all are there and elect a leader", change: func(f *plan.Facts) { f.Replicas, f.Unled = 0, time.Minute }},
 		{name: "it comes back while the log is made anew", change: func(f *plan.Facts) { f.Replicas, f.Unled, f.Members[2].Out = 0, time.Second, true },
 			want: &plan.Action{Kind: plan.Renew}},

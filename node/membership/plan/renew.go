@@ -68,26 +68,12 @@ func (m *maker) awaitHolders(unreachable []string, allLeaving bool) bool {
 		timeout = min(timeout, logElectionTimeout)
 	}
 	names := cmp.Or(strings.Join(unreachable, ", "), "a node that holds it")
-	if old := m.outdatedNode(); old != "" {
-		m.say(nil, unknown, old+" runs a version that cannot continue with a new log", "the document log is waiting for %s", names)
-		return false
-	}
 	if m.f.Unled < timeout {
 		done := float64(m.f.Unled) / float64(timeout)
 		m.say(nil, done, "", "the document log is waiting for %s; otherwise it will be rebuilt from the files in about %s", names, approxDuration(timeout-m.f.Unled))
 		return true // a leaving node keeps its broker until then
 	}
 	return m.say(&Action{Kind: Renew}, unknown, "", "rebuilding the document log from the files")
-}
-
-// outdatedNode returns the name of a node whose version cannot continue with a recreated log, or "".
-func (m *maker) outdatedNode() string {
-	for _, x := range m.f.Members {
-		if !x.Renews && x.State != doc.MemberRemoved {
-			return x.Name
-		}
-	}
-	return ""
 }
 
 // approxDuration formats d in rounded minutes, such as "3 minutes".

@@ -33,7 +33,7 @@ func OriginalKeyHex(sum string) (string, error) {
 // DigestOf gives the hexadecimal digits that the SHA-256 of the bytes under key
 // starts with, if the key names its content: its last part is a whole digest, or
 // ends in a dash, 12 to 64 digits and an extension. Digits come in pairs, as bytes
-// do: keys of earlier versions end in a time of 19 digits.
+// do, because a key without a digest may end in a time of 19 digits.
 func DigestOf(key string) (string, bool) {
 	name := path.Base(key)
 	if len(name) == 2*sha256.Size && isHex(name) {

@@ -57,7 +57,7 @@ func record(state setting.Store) setting.Setting[Record] {
 // Recorded returns the cluster's entry about its store, and reports whether there is one.
 func Recorded(state setting.Store) (Record, bool) { return record(state).Lookup() }
 
-// IsUnrecorded reports whether no release that records its store has started in the data folder dir.
+// IsUnrecorded reports whether the data folder dir has no record of its store.
 func IsUnrecorded(dir string) bool {
 	_, err := os.Stat(filepath.Join(dir, lastFile))
 	return errors.Is(err, fs.ErrNotExist)
@@ -104,7 +104,7 @@ func (g *Guard) CheckStart(ctx context.Context, state setting.Store, alone bool)
 		return err
 	}
 	var last Location
-	known := json.Unmarshal(raw, &last) == nil // not after an upgrade from a release without the file
+	known := json.Unmarshal(raw, &last) == nil // the file may be missing
 	if known && last.sameAddress(g.Own) {
 		return nil
 	}
@@ -180,8 +180,8 @@ func (g *Guard) Sync(ctx context.Context, state setting.Store, alone bool) error
 	case g.Replaces == r.ID:
 		return g.claim(ctx, state, version, r.ID)
 	case g.mayReplace(r, alone), !r.IsBucket() && r.Replaced == "":
-		// Earlier releases let a cluster mix files with a bucket. Only the bucket can then be the cluster's store,
-		// whichever node was upgraded first, because a node with a bucket also reads the other nodes' files.
+		// If a cluster mixes files with a bucket, only the bucket can be the cluster's store,
+		// whichever node recorded its store first, because a node with a bucket also reads the other nodes' files.
 		return g.claim(ctx, state, version, "")
 	}
 	g.mismatch.Store(&r)

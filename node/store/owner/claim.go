@@ -70,7 +70,7 @@ func readClaim(ctx context.Context, bucket blob.Store, number int) (claim, error
 // history is what a bucket records about the clusters that have used it.
 type history struct {
 	claims  []claim              // oldest first
-	markers map[string]time.Time // when each of location's markers was written, by ID; release 0.10.0 wrote no claims
+	markers map[string]time.Time // when each of location's markers was written, by ID
 }
 
 func readHistory(ctx context.Context, bucket blob.Store) (history, error) {

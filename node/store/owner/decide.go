@@ -38,8 +38,8 @@ func (g *Guard) decide(ctx context.Context, c Cluster) (claim, error) {
 	}
 }
 
-// decideFirstClaim is decide for a bucket that is new, or that only earlier releases have used. These let any cluster
-// adopt a bucket, so it may carry the markers of several. Each of those clusters may make the first claim.
+// decideFirstClaim is decide for a bucket without claims. It may carry the markers of several clusters, and each of
+// those may make the first claim.
 func (g *Guard) decideFirstClaim(ctx context.Context, c Cluster, h history) (claim, error) {
 	use := g.useOf(c)
 	if use.unrecorded || h.includes(c.ID, use.markers...) {
@@ -52,7 +52,7 @@ func (g *Guard) decideFirstClaim(ctx context.Context, c Cluster, h history) (cla
 		if err != nil || !used || use.ownsUnmarked {
 			return newClaim(c, 1, ""), err
 		}
-		id, owner = unmarkedOwner, "a cluster that has stored documents there but not its name, as releases before 0.10.0 did"
+		id, owner = unmarkedOwner, "a cluster that has stored documents there but not its name"
 	}
 	if id == g.cfg.TakeOver {
 		return newClaim(c, 1, id), nil
@@ -63,7 +63,7 @@ func (g *Guard) decideFirstClaim(ctx context.Context, c Cluster, h history) (cla
 // storeUse is the evidence that a cluster already uses the bucket.
 type storeUse struct {
 	markers      []string // IDs of the cluster's markers
-	unrecorded   bool     // the cluster was last run by a release that wrote no markers
+	unrecorded   bool     // the node has run without recording its store
 	ownsUnmarked bool     // documents in a bucket without markers are the cluster's
 }
 

@@ -125,7 +125,7 @@ func (g *Guard) ResumeAfterRestore(ctx context.Context, lookup func(kind, key st
 	}
 	var store location.Record
 	var erasure erasureState
-	_ = json.Unmarshal(lookup(location.StateKind, location.StateKey), &store) // absent before release 0.10.0
+	_ = json.Unmarshal(lookup(location.StateKind, location.StateKey), &store) // a backup may lack it
 	_ = json.Unmarshal(lookup(location.StateKind, erasureKey), &erasure)      // normally absent
 	unmarked := store.ID == "" && len(h.claims) > 0 && h.claims[0].Former == unmarkedOwner
 	_, marked := h.markers[store.ID]

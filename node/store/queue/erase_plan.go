@@ -45,7 +45,7 @@ func (q *Queue) PlanErasure(ctx context.Context, ids []doc.ID) ([]Deletion, erro
 		return nil, nil
 	}
 	replicas, err := q.measureReplicas(ctx, all)
-	if err != nil { // for example, a node is stopped or runs an earlier release
+	if err != nil { // for example, a node is stopped
 		q.log.Info("cannot inspect all replicas of the log; overwriting each expired revision", "error", err)
 		return all, nil
 	}

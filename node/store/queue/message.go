@@ -35,15 +35,6 @@ func (q *Queue) encode(rec doc.Record) (*nats.Msg, error) {
 	return m, nil
 }
 
-// encodeNew is like encode for a new revision, which every node must be able to read.
-func (q *Queue) encodeNew(rec doc.Record) (*nats.Msg, error) {
-	m, err := q.encode(rec)
-	if err == nil && codec.IsCompressed(m.Data) && q.cfg.MayCompress != nil && !q.cfg.MayCompress() {
-		return nil, doc.Errorf(doc.TooLarge, "the record of document %s is too large until all nodes are upgraded", rec.ID)
-	}
-	return m, err
-}
-
 // entry is a message as it stands in the log.
 type entry struct {
 	seq      uint64

@@ -17,8 +17,8 @@ const (
 	headerErasedHistory = "Recto-Erased-History"
 )
 
-// Origin names the machines that produced a revision. Only the log holds it, so it is empty for revisions that an
-// earlier version wrote or that were restored.
+// Origin names the machines that produced a revision. Only the log holds it, so it is empty for revisions that were
+// restored, or appended without it.
 type Origin struct {
 	Node   string // name of the node that appended the revision
 	Worker string // name of the remote worker that read the pages, if any

@@ -55,8 +55,6 @@ type Config struct {
 	// First says whether nobody else can have made the log, so that one that is not there is
 	// made; else it is waited for. nil: always.
 	First func() bool
-	// MayCompress reports whether all nodes can read compressed revisions. nil: always.
-	MayCompress func() bool
 	// Bulk says of a revision that is to be queued whether its source has many
 	// waiting already: it then waits in a second lane, which gets a quarter of the
 	// work of its priority as long as others wait. nil: never.

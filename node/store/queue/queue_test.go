@@ -173,15 +173,11 @@ func TestAppendComparesRevisions(t *testing.T) {
 	}
 }
 
-func TestLargeRevisionNeedsUpgradedNodes(t *testing.T) {
+func TestLargeRevision(t *testing.T) {
 	t.Parallel()
-	isUpgraded := false
-	q, _ := open(t, t.TempDir(), func(c *queue.Config) { c.MayCompress = func() bool { return isUpgraded } })
+	q, _ := open(t, t.TempDir(), nil)
 	large, text := record(1), string(make([]byte, 1<<20))
 	large.Result = &doc.Result{Fields: []doc.Field{{Value: text}}}
-	_, err := q.Append(timeout(t), large)
-	wantCode(t, err, doc.TooLarge)
-	isUpgraded = true
 	for range 2 { // a repeated append is not a conflict
 		if _, err := q.Append(timeout(t), large); err != nil {
 			t.Fatal(err)

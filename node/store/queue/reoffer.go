@@ -80,8 +80,8 @@ func (q *Queue) waitsAt(ctx context.Context, id doc.ID) (lane string, seq uint64
 	}
 }
 
-// HasModelJob reports whether the last revision of a document is a model job. That of a document which awaits a model
-// is none if release 0.11.0 or an earlier one has appended it.
+// HasModelJob reports whether the last revision of a document is a model job. That depends on the lane to which it
+// was appended.
 func (q *Queue) HasModelJob(ctx context.Context, id doc.ID) (bool, error) {
 	last, err := q.last(ctx, id)
 	if errors.Is(err, errNone) {

@@ -94,8 +94,8 @@ func (a archive) revisions(ctx context.Context, id doc.ID) ([]doc.Record, error)
 	return slices.CompactFunc(out, isSameRevision), nil
 }
 
-// isSameRevision reports whether x and y are copies of one revision. During a rolling upgrade, an older node archives a
-// revision without the fields that its release lacks, and so under another key. The larger copy is the complete one.
+// isSameRevision reports whether x and y are copies of one revision. A node of another version may archive a
+// revision without the fields that it lacks, and so under another key. The larger copy is the complete one.
 func isSameRevision(x, y doc.Record) bool {
 	return x.Revision == y.Revision && x.UpdatedAt.Equal(y.UpdatedAt) && x.By == y.By
 }

@@ -36,8 +36,8 @@ func (l *Log) intakeNotes() *cache.Namespace { return l.cfg.Cache.Namespace(inta
 // sweepMarks stores how far the intake sweeper has come. It implements intake.Marks.
 type sweepMarks struct{ l *Log }
 
-// Swept returns the day up to which all intake records are both in the log and noted. Earlier releases advance only
-// the index's mark, and resetting the index clears only that mark.
+// Swept returns the day up to which all intake records are both in the log and noted. The index's mark can be ahead of the
+// other one, and resetting the index clears only the index's mark.
 func (m sweepMarks) Swept() string {
 	noted, err := m.l.intakeNotes().Get(noteSwept)
 	if err != nil {

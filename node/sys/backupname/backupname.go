@@ -6,7 +6,7 @@ import "regexp"
 var scheduledName = regexp.MustCompile(`^recto-\d{8}-\d{6}(?:-(.+))?-(?:full|next)\.tar(?:\.age)?$`)
 
 // Parse reports whether name is the file name of a scheduled backup, and returns the part of the name that
-// identifies the schedule. Releases up to 0.15.0 wrote names without an owner.
+// identifies the schedule. That part is optional.
 func Parse(name string) (owner string, ok bool) {
 	match := scheduledName.FindStringSubmatch(name)
 	if match == nil {

@@ -65,7 +65,7 @@ func (p *policy) checkAddress(t Target, addr netip.Addr) (warning string, err er
 	return "", nil
 }
 
-// checkPublicPlainText refuses an unencrypted connection to a public host. Where releases up to 0.13.0 allowed one, it
+// checkPublicPlainText refuses an unencrypted connection to a public host. For the exceptions in docs/network.md, it
 // only returns a warning, unless TLS is required.
 func (p *policy) checkPublicPlainText(t Target, host string) (warning string, err error) {
 	if !p.requireTLS && (t.Kind == Storage || t.Proxy != "") {

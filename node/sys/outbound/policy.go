@@ -36,7 +36,7 @@ type Config struct {
 type policy struct {
 	proxy func(*url.URL) (*url.URL, error) // nil: none
 	// isProxyImplicit means that proxy comes from the environment, although the configuration does not select that.
-	// Only storage then uses the proxy, as in releases up to 0.13.0.
+	// Only storage then uses the proxy.
 	isProxyImplicit bool
 	authorities     []byte // PEM
 	certificates    []tls.Certificate

@@ -18,7 +18,7 @@ const (
 // warningLifetime is how long a warning outlasts the last use of its connection.
 const warningLifetime = 15 * time.Minute
 
-// Warning describes a connection that the policy allows only because earlier releases did.
+// Warning describes a connection that the policy allows only as an exception.
 type Warning struct {
 	Code   string `json:"code"`
 	Server string `json:"server"` // host and optional port

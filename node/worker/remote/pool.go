@@ -42,9 +42,8 @@ type Pool struct {
 
 // idleWorker is a pending poll by a worker that is waiting for a document.
 type idleWorker struct {
-	name          string
-	readsUnstored bool
-	got           chan *lease // buffered, capacity 1
+	name string
+	got  chan *lease // buffered, capacity 1
 }
 
 // workerStatus is a worker's description and the time it was last seen.
@@ -134,14 +133,13 @@ func (p *Pool) ReadUnstored(ctx context.Context, digest string, open worker.Open
 	return p.awaitResult(ctx, l)
 }
 
-// leaseToIdleWorker leases a file to the suitable worker that has waited longest, or returns nil. The caller must hold p.mu.
+// leaseToIdleWorker leases a file to the worker that has waited longest, or returns nil. The caller must hold p.mu.
 func (p *Pool) leaseToIdleWorker(req worker.PagesRequest, unstored worker.OpenFunc) *lease {
-	i := slices.IndexFunc(p.idle, func(w *idleWorker) bool { return unstored == nil || w.readsUnstored })
-	if i < 0 {
+	if len(p.idle) == 0 {
 		return nil
 	}
-	assignee := p.idle[i]
-	p.idle = slices.Delete(p.idle, i, i+1)
+	assignee := p.idle[0]
+	p.idle = slices.Delete(p.idle, 0, 1)
 	l := &lease{id: strings.ToLower(rand.Text()), worker: assignee.name, request: req, unstored: unstored, answer: make(chan leaseResult, 1), lastContact: time.Now()}
 	p.leases[l.id] = l
 	assignee.got <- l
@@ -215,7 +213,7 @@ func (p *Pool) checkLiveness(l *lease) error {
 // pollTimeout passes or ctx ends first.
 func (p *Pool) awaitLease(ctx context.Context, poll pollRequest) *lease {
 	machine := poll.WorkerMachine
-	a := &idleWorker{name: machine.Name, readsUnstored: poll.ReadsUnstored, got: make(chan *lease, 1)}
+	a := &idleWorker{name: machine.Name, got: make(chan *lease, 1)}
 	p.mu.Lock()
 	p.markSeen(machine)
 	p.idle = append(p.idle, a)

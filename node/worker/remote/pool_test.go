@@ -3,7 +3,9 @@ package remote
 import (
 	"context"
 	"errors"
-	"io"
+	"net/http"
+	"net/http/httptest"
+	"strings"
 	"testing"
 	"testing/synctest"
 
@@ -73,22 +75,17 @@ func TestPool_TakesNoMoreThanThereAreWorkers(t *testing.T) {
 	})
 }
 
-// A worker of 0.13.0 would read an unstored file with other options, and cache the text of its images.
-func TestPool_LeasesNoUnstoredFileToAnOlderWorker(t *testing.T) {
+func TestPool_RefusesAnUnsupportedWorker(t *testing.T) {
 	t.Parallel()
-	synctest.Test(t, func(t *testing.T) {
-		p := New(Config{})
-		for _, readsUnstored := range []bool{false, true} {
-			go func() {
-				if l := p.awaitLease(t.Context(), pollRequest{ReadsUnstored: readsUnstored}); l != nil {
-					l.deliverResult(leaseResult{})
-				}
-			}()
-			synctest.Wait()
-			_, err := p.ReadUnstored(t.Context(), "a", func(context.Context) (io.ReadCloser, error) { return nil, io.EOF })
-			if (err == nil) != readsUnstored {
-				t.Errorf("the worker reads unstored files: %v; error %v", readsUnstored, err)
-			}
+	p := New(Config{Version: "0.16.0", Takes: func() bool { return false }})
+	for version, want := range map[string]int{
+		"0.14.0+23bd8164": http.StatusForbidden, "": http.StatusForbidden, "nightly": http.StatusForbidden,
+		"0.15.0+db427644b": http.StatusServiceUnavailable,
+	} {
+		w := httptest.NewRecorder()
+		p.handlePoll(w, httptest.NewRequest(http.MethodPost, pathWorker, strings.NewReader(`{"name":"attic","version":"`+version+`"}`)))
+		if namesRemedy := strings.Contains(w.Body.String(), "to 0.15.0 first"); w.Code != want || namesRemedy != (want == http.StatusForbidden) {
+			t.Errorf("version %q: status %d, want %d: %s", version, w.Code, want, w.Body)
 		}
-	})
+	}
 }

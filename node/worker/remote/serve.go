@@ -69,7 +69,7 @@ type pollRequest struct {
 	doc.WorkerMachine
 	// fingerprint of the Setup that the worker uses
 	Setup string `json:"setup"`
-	// the worker understands jobOffer.Unstored, which releases before 0.14.0 do not
+	// always set; some nodes lease no unstored file to a worker that does not declare it
 	ReadsUnstored bool `json:"reads_unstored,omitempty"`
 }
 
@@ -115,6 +115,14 @@ func (p *Pool) requireWorkerKey(h http.HandlerFunc) http.HandlerFunc {
 	}
 }
 
+// checkVersion is cluster.CheckVersion with the error code Forbidden, which stops a worker.
+func checkVersion(own, name, other string) error {
+	if err := cluster.CheckVersion(own, name, other); err != nil {
+		return doc.Errorf(doc.Forbidden, "%w", err)
+	}
+	return nil
+}
+
 var errSetupChanged = doc.Errorf(doc.Conflict, "the cluster's reader settings have changed")
 
 // handlePoll serves a worker's long poll with a jobOffer, or with 204 if no document arrives in time. It responds
@@ -122,9 +130,12 @@ var errSetupChanged = doc.Errorf(doc.Conflict, "the cluster's reader settings ha
 func (p *Pool) handlePoll(w http.ResponseWriter, r *http.Request) {
 	var q pollRequest
 	err := json.NewDecoder(io.LimitReader(r.Body, 1<<16)).Decode(&q)
+	unsupported := checkVersion(p.cfg.Version, "the remote worker "+q.Name, q.Version)
 	switch {
 	case err != nil || q.Name == "" || len(q.Name) > 255 || len(q.MissingPackages) > 4096:
 		err = doc.Errorf(doc.Invalid, "invalid worker request")
+	case unsupported != nil:
+		err = unsupported
 	case !p.cfg.Takes():
 		err = doc.Errorf(doc.Unavailable, "this node is not accepting documents")
 	case q.Setup != p.currentSetup().fingerprint():

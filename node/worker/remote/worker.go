@@ -66,6 +66,9 @@ func (w Worker) Run(ctx context.Context) error {
 	for ctx.Err() == nil {
 		setup, addr, err := c.fetchSetup(ctx)
 		if err == nil {
+			err = checkVersion(w.Version, "the node at "+addr, setup.Version)
+		}
+		if err == nil {
 			w.Logger.Info("connected to cluster", "member", addr, "members", len(setup.Members), "slots", w.Slots)
 			delays.Reset()
 			err = w.runSession(ctx, c, setup)

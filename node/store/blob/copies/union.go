@@ -36,7 +36,7 @@ func (c *Copies) ListSince(ctx context.Context, since time.Time, fn func(blob.In
 // selection describes the objects of a listing.
 type selection struct {
 	prefix, after string
-	since         time.Time // if set, a node may leave out older objects; earlier releases do not
+	since         time.Time // if set, a node may leave out older objects
 }
 
 // listDisk lists the selected objects on this node's disk. Without a complete index of recent keys it passes older
