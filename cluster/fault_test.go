@@ -338,7 +338,7 @@ func TestHandle(t *testing.T) {
 	if err := x.Update(within(t), "nb", func(m *Member) error { m.Workers = 9; return nil }); err != nil {
 		t.Fatal(err)
 	}
-	cmd, err := putJSON(kindMember, "na", Member{ID: "na", Peer: a.Peer(), State: Active}, 0)
+	cmd, err := putJSON(kindMember, "na", Member{ID: "na", Peer: a.Peer(), State: Active, Version: a.cfg.Version}, 0)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,6 +9,8 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/llmtest"
+	"github.com/recto-edge/recto/node/store/migrate"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 // ended waits until a trial has ended.
@@ -85,6 +87,9 @@ func TestEarlierValidationOutlastsNewEvaluations(t *testing.T) {
 	t.Parallel()
 	s := reviewedSite(t, 1)
 	s.state.Seed(trialKind, "far", []byte(`{"provider":"far","model":"gpt-4o/prompt@12","ended":true,"approved":true,"answers":[{"t":"receipt","field":"total","right":true}]}`))
+	if err := migrate.Settings(t.Context(), s.state, settingtest.NoCipher{}, 0); err != nil {
+		t.Fatal(err)
+	}
 	for round := range 3 {
 		if got, _ := (combinedReviews{learner{}, s.Service}).ReviewSamples("receipt", "gpt-4o/prompt@12"); len(got) != 1 || !got[0].Right {
 			t.Fatalf("after %d evaluations, the samples are %+v", round, got)
