@@ -47,11 +47,10 @@ func (d documents) List(ctx context.Context, q doc.Query) (doc.List, error) {
 	return list, err
 }
 
-// completePayment derives the payment instruction in the summary of an invoice that an earlier release may have stored
-// without one, or approved with an assumed method.
+// completePayment derives the payment instruction in the summary of an invoice that has none stored, or that
+// was approved with an assumed method.
 func (d documents) completePayment(ctx context.Context, s *doc.Summary) error {
-	isFinal := s.Payment != nil && s.Payment.MethodBasis != "" &&
-		(s.Payment.MethodBasis != doc.MethodAssumed || !s.Reviewed || s.State != doc.StateDone)
+	isFinal := s.Payment != nil && (s.Payment.MethodBasis != doc.MethodAssumed || !s.Reviewed || s.State != doc.StateDone)
 	if s.Type != doc.TypeBooked || isFinal || s.State != doc.StateDone && s.State != doc.StateReview {
 		return nil
 	}

@@ -65,7 +65,7 @@ func hasOtherDoubt(res doc.Result) bool {
 	isOther := func(name string) bool { return res.Field(name) == nil || !hasInkDoubt(*res.Field(name)) }
 	shipped := types.Shipped()
 	i := slices.IndexFunc(shipped, func(t doc.Type) bool { return t.Name == res.Type })
-	return i < 0 || slices.ContainsFunc(res.AllHolds(), func(h doc.ReviewHold) bool { return isOther(h.Field) }) ||
+	return i < 0 || slices.ContainsFunc(res.Holds, func(h doc.ReviewHold) bool { return isOther(h.Field) }) ||
 		slices.ContainsFunc(slices.Collect(maps.Keys(accept.FailedChecks(res.Fields))), isOther) ||
 		slices.ContainsFunc(shipped[i].ReviewReasons(res.Fields, nil), func(r doc.ReviewReason) bool { return isOther(r.Field) })
 }

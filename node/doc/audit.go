@@ -59,6 +59,6 @@ type AuditLogCheck struct {
 	Entries int `json:"entries"` // each holds one or more events written together
 	// Deeds is the number of audit events that were verified.
 	Deeds     int      `json:"deeds"`
-	Unchained int      `json:"unchained,omitempty"` // events from earlier versions, which cannot be verified
+	Unchained int      `json:"unchained,omitempty"` // events without a hash link, which cannot be verified
 	Problems  []string `json:"problems,omitempty"`  // empty if the audit log is intact
 }

@@ -238,8 +238,8 @@ type LLMSettings struct {
 	KeepBodiesDays int            `json:"keep_bodies_days"` // retention of request bodies
 	Proxy          string         `json:"proxy,omitempty"`  // for external providers, in place of outbound.proxy; responses mask its password
 	Revision       uint64         `json:"revision"`         // incremented on every change
-	// MaxPages is the number of a document's pages that a model may receive, or AllPages. Zero keeps the limits of
-	// release 0.10.0: as much text as fits into one request, and three page images.
+	// MaxPages is the number of a document's pages that a model may receive, or AllPages. Zero means
+	// as much text as fits into one request, and three page images.
 	MaxPages int `json:"max_pages,omitempty"`
 	// Routes holds at most one route for all types and one for each type. A change in which it is nil keeps the routes.
 	Routes []ModelRoute `json:"routes,omitzero"`

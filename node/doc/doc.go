@@ -174,6 +174,14 @@ type Record struct {
 	DataStatuses map[string]ValueStatus `json:"data_statuses,omitempty"`
 	// DataHandwritten lists the JSON pointers of the handwritten values in Data. It is derived like Data.
 	DataHandwritten []string `json:"data_handwritten,omitempty"`
+	// Stored is used only inside a node. It is set if storage has converted the revision while decoding it.
+	Stored *StoredRevision `json:"-"`
+}
+
+// StoredRevision holds the bytes from which a revision was decoded, so that its copies in other stores are identical.
+type StoredRevision struct {
+	JSON       string
+	Compressed string // empty unless the log and the archive hold the revision compressed
 }
 
 // First makes revision 1 of the document that a delivers.
@@ -196,6 +204,7 @@ func (r Record) Next(to State, by string, at time.Time) (Record, error) {
 		return Record{}, Errorf(Conflict, "document %s is %s and cannot become %s", r.ID, r.State, to)
 	}
 	r.Revision++
+	r.Stored = nil
 	r.State, r.By, r.UpdatedAt, r.Reason, r.Once, r.Replaced, r.ReplacedBy = to, by, at, nil, "", false, ""
 	if to != StateReview {
 		r.Assigned, r.ReviewReasons = nil, nil

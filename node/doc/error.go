@@ -57,9 +57,9 @@ type Error struct {
 	// Until says when repeating it may help, where that is known.
 	Until *time.Time `json:"until,omitempty"`
 	Err   error      `json:"-"` // what caused it, for the log
-	// Rejection is set if Detail is DetailRejected, except in records of earlier releases. Read it with AsRejection.
+	// Rejection is set if Detail is DetailRejected.
 	Rejection Rejection `json:"rejection,omitzero"`
-	// Provider names the awaited model if Detail is DetailLLMQueued, except in records of earlier releases.
+	// Provider names the awaited model if Detail is DetailLLMQueued. It may be empty.
 	Provider string `json:"provider,omitempty"`
 }
 

@@ -72,8 +72,8 @@ func (r *Result) hasKeyFields() bool {
 	return !slices.Contains([]string{"", TypeBooked, "identity", "generic"}, r.Type)
 }
 
-// keyFieldNames returns the fields that hold a fact because of the document's type. A result of an earlier release has
-// no KeyFields, so its fields are judged by their names and types.
+// keyFieldNames returns the fields that hold a fact because of the document's type. Without KeyFields, the
+// fields are judged by their names and types.
 func (r *Result) keyFieldNames(fact string) []string {
 	own, isBuiltIn := builtInKeyFields[r.Type]
 	switch {
@@ -92,7 +92,7 @@ func (r *Result) keyFieldNames(fact string) []string {
 }
 
 // lastTransactionDate returns the latest date among the transactions of a bank statement, or "". It dates a statement
-// that prints no period, or that an earlier release read.
+// that has no period.
 func (r *Result) lastTransactionDate() (last string) {
 	if table := r.Field("transactions"); table != nil && r.Type == "bank_statement" {
 		for _, cell := range slices.Concat(table.Rows...) {

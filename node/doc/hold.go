@@ -26,8 +26,8 @@ type ReviewHold struct {
 	// Habit describes the cause without the amounts of this document, if an approval accepts it for the supplier's later
 	// documents too.
 	Habit string `json:"habit,omitempty"`
-	// LegacyFormer is used only inside a node. It holds the Former that a release up to 0.13.0 stored without a reference.
-	LegacyFormer string `json:"-"`
+	// PrivateFormer holds Former if there is no FormerRef. It is used only inside a node, under the same access rules.
+	PrivateFormer string `json:"-"`
 	// Text is an English sentence that says what to check. AddHolds supplies the sentence of the code.
 	Text string `json:"text"`
 	// Warning is the code of the warning that raised the hold, if any. Text is then the text of that warning.
@@ -76,18 +76,9 @@ func holdsOf(warnings []Warning) []ReviewHold {
 	return holds
 }
 
-// AllHolds returns the holds of r, including those that a reviewer has cleared. For a result of an earlier release, it
-// derives them from the route, the flags and the warnings.
-func (r Result) AllHolds() []ReviewHold {
-	if r.predatesHolds() {
-		return legacyHolds(r)
-	}
-	return r.Holds
-}
-
 // HasHold reports whether r has a hold with one of the given codes.
 func (r Result) HasHold(codes ...HoldCode) bool {
-	return slices.ContainsFunc(r.AllHolds(), func(h ReviewHold) bool { return slices.Contains(codes, h.Code) })
+	return slices.ContainsFunc(r.Holds, func(h ReviewHold) bool { return slices.Contains(codes, h.Code) })
 }
 
 // LastPageHold returns the hold about missing pages if r lacks only its last page, which a reviewer may state is not
@@ -107,7 +98,7 @@ func (r *Result) AddHolds(holds ...ReviewHold) {
 	if len(holds) == 0 {
 		return
 	}
-	all := slices.Clone(r.AllHolds())
+	all := slices.Clone(r.Holds)
 	for _, h := range holds {
 		if h.Text == "" {
 			h.Text = h.Code.Sentence()
@@ -134,7 +125,7 @@ func (r *Result) DescribeHolds(describe func(h *ReviewHold)) {
 // the holds that a second reader may not clear. Call DeriveRoute afterwards.
 func (r *Result) ClearBySecondReader(settled func(ReviewHold) bool) {
 	kept := []ReviewHold{}
-	for _, h := range r.AllHolds() {
+	for _, h := range r.Holds {
 		if h.Code.IsClearedBy(ClearedBySecondReader) && settled(h) {
 			r.RemoveWarnings(h.Warning)
 		} else {
@@ -147,15 +138,15 @@ func (r *Result) ClearBySecondReader(settled func(ReviewHold) bool) {
 // WithdrawWarnings removes the holds for which isObsolete returns true, given the warning that raised each, and the
 // warnings that have lost all of their holds. Call DeriveRoute afterwards.
 func (r *Result) WithdrawWarnings(isObsolete func(Warning, ReviewHold) bool) {
-	warnings, holds := []Warning{}, append([]ReviewHold{}, r.AllHolds()...)
-	for _, w := range r.AllWarnings() {
+	warnings, holds := []Warning{}, append([]ReviewHold{}, r.Holds...)
+	for _, w := range r.WarningDetails {
 		before := len(holds)
 		holds = slices.DeleteFunc(holds, func(h ReviewHold) bool { return w.Raised(h) && isObsolete(w, h) })
 		if len(holds) == before || slices.ContainsFunc(holds, w.Raised) {
 			warnings = append(warnings, w)
 		}
 	}
-	if len(holds) < len(r.AllHolds()) {
+	if len(holds) < len(r.Holds) {
 		r.derive(holds, r.Route)
 		r.SetWarnings(warnings)
 	}
@@ -165,7 +156,7 @@ func (r *Result) WithdrawWarnings(isObsolete func(Warning, ReviewHold) bool) {
 // values. Call DeriveRoute afterwards.
 func (r *Result) ResetFinalCheck() {
 	kept := []ReviewHold{}
-	for _, h := range r.AllHolds() {
+	for _, h := range r.Holds {
 		if h.Code == HoldFinalCheck || h.Code == HoldLooseAmount {
 			r.RemoveWarnings(h.Warning)
 		} else {
@@ -180,11 +171,11 @@ func (r *Result) ResetFinalCheck() {
 func (r *Result) ResetTableWarnings(table string) {
 	concernsTable := func(code WarningCode, field string) bool { return field == table && code.Has(TraitTable) }
 	isStale := func(w Warning) bool { return concernsTable(w.Code, w.Params["field"]) }
-	if !slices.ContainsFunc(r.AllWarnings(), isStale) {
+	if !slices.ContainsFunc(r.WarningDetails, isStale) {
 		return
 	}
-	holds := append([]ReviewHold{}, r.AllHolds()...)
-	r.SetWarnings(slices.DeleteFunc(slices.Clone(r.AllWarnings()), isStale))
+	holds := append([]ReviewHold{}, r.Holds...)
+	r.SetWarnings(slices.DeleteFunc(slices.Clone(r.WarningDetails), isStale))
 	r.derive(slices.DeleteFunc(holds, func(h ReviewHold) bool { return concernsTable(h.Warning, h.Field) }), r.Route)
 }
 

@@ -2,8 +2,8 @@ package doc
 
 import "slices"
 
-// This file derives the route, the flags and the review reasons of a result from its holds and fields. No other code
-// writes Result.Route, Result.Flags or Result.Holds.
+// This file derives the route, the flags and the review reasons of a result from its holds and fields. Apart from
+// migrations, no other code writes Result.Route, Result.Flags or Result.Holds.
 
 // DeriveRoute updates the route and the flags of r after its fields or holds have changed. t is the type of the
 // document, or the zero Type for a file that only contains other documents. labels holds the values that a reviewer has
@@ -20,7 +20,7 @@ func (r *Result) DeriveRoute(t Type, labels map[string]string, answeredBy Route)
 
 // derive stores holds with the route and the flags that follow from them. route applies if no hold requires a review.
 func (r *Result) derive(holds []ReviewHold, route Route) {
-	r.Holds, r.Route = append([]ReviewHold{}, holds...), route
+	r.Holds, r.Route, r.Inferred.Holds = append([]ReviewHold{}, holds...), route, false
 	if slices.ContainsFunc(holds, func(h ReviewHold) bool { return !h.Deferred }) {
 		r.Route = RouteReview
 	}
@@ -30,7 +30,7 @@ func (r *Result) derive(holds []ReviewHold, route Route) {
 // ControlReasons returns the payment controls that the holds of r yield, also those that a reviewer has acknowledged.
 // [Result.Flags] is a copy of them for outputs, on which no decision depends.
 func (r Result) ControlReasons() (reasons []ReviewReason) {
-	for _, h := range r.AllHolds() {
+	for _, h := range r.Holds {
 		if h.Code.Reason().IsControl() {
 			reasons = append(reasons, r.reasonFor(h))
 		}
@@ -51,7 +51,7 @@ func (r Record) ExtractionReasons(t Type) []ReviewReason {
 		return r.Result.reviewReasons(t, r.OpenHolds(), r.Review.Stands())
 	}
 	holds := r.OpenHolds()
-	if r.Result.predatesHolds() {
+	if r.Result.Inferred.Holds {
 		if r.Result.Route != RouteReview {
 			return nil
 		}
@@ -60,6 +60,15 @@ func (r Record) ExtractionReasons(t Type) []ReviewReason {
 		}
 	}
 	return r.Result.reviewReasons(t, holds, nil)
+}
+
+// holdsAs returns the holds of r as a document of type t. Inferred holds may be incomplete, so if neither they nor a field
+// explain why r was routed to review, it returns HoldUnspecified.
+func (r Result) holdsAs(t Type, labels map[string]string) []ReviewHold {
+	if r.Inferred.Holds && r.Route == RouteReview && len(labels) == 0 && len(r.reviewReasons(t, r.Holds, nil)) == 0 {
+		return []ReviewHold{{Code: HoldUnspecified, Text: HoldUnspecified.Sentence()}}
+	}
+	return r.Holds
 }
 
 // reviewReasons returns the reasons for the given open holds and for the fields of r that the holds do not cover. It
@@ -116,7 +125,7 @@ func (r Record) OpenHolds() []ReviewHold {
 	if r.Result == nil {
 		return nil
 	}
-	return r.openOf(r.Result.AllHolds())
+	return r.openOf(r.Result.Holds)
 }
 
 func (r Record) openOf(holds []ReviewHold) []ReviewHold {

@@ -2,7 +2,6 @@ package doc
 
 import (
 	"encoding/json"
-	"slices"
 	"testing"
 )
 
@@ -74,36 +73,6 @@ func TestHolds_Answers(t *testing.T) {
 		c.answer(&r)
 		if r.MarkClearedHolds(); (r.Result.Holds[0].ClearedBy == ClearedByAnswer) != c.clears || (len(r.OpenHolds()) == 0) != c.clears {
 			t.Errorf("%s: the holds are %+v", c.code, r.Result.Holds)
-		}
-	}
-}
-
-func TestHolds_OfEarlierReleases(t *testing.T) {
-	t.Parallel()
-	damaged := NewWarning(WarnPDFDamaged).Text
-	for stored, want := range map[string][]ReasonCode{
-		`"route":"local","warnings":["` + damaged + `"]`:                 nil,
-		`"route":"review","warnings":["` + damaged + `"]`:                {ReasonWarning},
-		`"route":"review","flags":[{"code":"cancelled","value":"VOID"}]`: {ReasonCancelled},
-		`"route":"review","split":{"proposed":[{"page":2}]}`:             {ReasonPossibleSplit},
-		`"route":"review"`: {ReasonApprovalRequired},
-		`"route":"review","fields":[{"name":"weight","accepted":false}]`:         {ReasonUnverifiedField},
-		`"route":"llm-cloud","warnings":["3 words of hidden text were ignored"]`: nil,
-	} {
-		var result Result
-		if err := json.Unmarshal([]byte(`{"type":"ticket","fields":[{"name":"weight","accepted":true}],`+stored+`}`), &result); err != nil {
-			t.Fatal(err)
-		}
-		upgraded := result
-		upgraded.DeriveRoute(heldType, nil, result.Route)
-		for _, r := range []Result{result, upgraded} {
-			var got []ReasonCode
-			for _, reason := range (Record{Result: &r}).ExtractionReasons(heldType) {
-				got = append(got, reason.Code)
-			}
-			if !slices.Equal(got, want) || r.Route != result.Route || !slices.Equal(r.Flags, result.Flags) {
-				t.Errorf("%s: route %s, flags %v, reasons %v; want %v", stored, r.Route, r.Flags, got, want)
-			}
 		}
 	}
 }

@@ -95,7 +95,7 @@ type EgressEntryBody struct {
 // Charge returns what the request is known to have cost, and the most that it may have cost besides, in millionths of
 // the currency. o is the request's outcome, or nil if there is none yet.
 func (s SentRequest) Charge(o *EgressOutcome) (known Cost, possibleMicros int64) {
-	if o == nil || o.Cost == s.Most { // releases up to 0.12.0 logged a possible cost as the cost
+	if o == nil || o.Cost == s.Most { // a cost that equals the reservation is only an upper bound
 		return Cost{}, s.Most.Micros
 	}
 	return o.Cost, o.PossibleMicros

@@ -193,7 +193,7 @@ type TargetCurve struct {
 	Documents int          `json:"documents"` // the latest of the type, at most 500
 	Values    int          `json:"values"`    // needed ones on them
 	Steps     []TargetStep `json:"steps"`     // from the loosest to the strictest
-	// Review compares the review modes. It is nil in responses of earlier releases.
+	// Review compares the review modes. It may be nil.
 	Review *ReviewModePreview `json:"review,omitempty"`
 }
 

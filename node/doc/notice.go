@@ -20,7 +20,7 @@ type Notice struct {
 // the warning.
 func (r Result) Notices() []Notice {
 	var out []Notice
-	for _, w := range r.AllWarnings() {
+	for _, w := range r.WarningDetails {
 		hold := w.Code.Hold()
 		out = append(out, Notice{
 			Text:         w.Text,
@@ -36,7 +36,7 @@ func (r Result) Notices() []Notice {
 
 // IsTypeUncertain reports whether extraction was uncertain about the document's type.
 func (r Result) IsTypeUncertain() bool {
-	return slices.ContainsFunc(r.AllWarnings(), func(w Warning) bool { return w.Code.Hold().Reason() == ReasonUncertainType })
+	return slices.ContainsFunc(r.WarningDetails, func(w Warning) bool { return w.Code.Hold().Reason() == ReasonUncertainType })
 }
 
 // NoTypeFits reports whether the document matches none of the configured document types. t is the type that was

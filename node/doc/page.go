@@ -65,7 +65,7 @@ type Word struct {
 	// count. It is 0 if it was not measured.
 	Weakest float32 `json:"weakest,omitempty"`
 
-	// The remaining members come from the file. They are zero for words that OCR or an earlier release read.
+	// The remaining members come from the file. They are zero for words that OCR read.
 
 	// Size is the font size in pixels of the upright image.
 	Size float32 `json:"size,omitempty"`
@@ -122,11 +122,10 @@ type Page struct {
 	Marks []Mark `json:"marks,omitempty"`
 	// OverlayObjects is the number of annotations, and of images painted after the text, on a PDF page. They may be illegible stamps.
 	OverlayObjects int `json:"overlay_objects,omitempty"`
-	// WarningDetails has the code and parameters of each of Warnings. It is nil in pages that an earlier release read,
-	// so read it with AllWarnings.
+	// WarningDetails has the code and parameters of each of Warnings.
 	WarningDetails []Warning `json:"warning_details,omitempty"`
 	// Skew is the slope of the text lines in the upright image of a scan, in pixels down per pixel right. It is nil if it
-	// was not measured, as in pages that an earlier release read.
+	// was not measured.
 	Skew *float64 `json:"skew,omitempty"`
 	// Rulings are the horizontal and vertical lines on the page, and the edges of shaded areas.
 	Rulings []Box `json:"rulings,omitempty"`

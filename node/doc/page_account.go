@@ -22,7 +22,7 @@ type PageEntry struct {
 	Of      int `json:"of,omitempty"`
 }
 
-// EntryOfPage returns the entry of a page in the page account. A page of an earlier release's result counts as content,
+// EntryOfPage returns the entry of a page in the page account. A page without an entry counts as content,
 // unless it is a separator sheet.
 func (r Result) EntryOfPage(page int) PageEntry {
 	if i, ok := slices.BinarySearchFunc(r.PageAccount, page, func(e PageEntry, n int) int { return e.Page - n }); ok {

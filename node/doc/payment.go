@@ -16,9 +16,9 @@ const (
 )
 
 // asksForMethod reports whether h, a hold of r, asks how an invoice is settled. A copy of the invoice type has no method
-// to choose.
+// to choose, and an inferred hold has never offered the choice.
 func (r Result) asksForMethod(h ReviewHold) bool {
-	return r.Type == TypeBooked && !r.predatesHolds() && (h.Warning == WarnPaymentUnconfirmed || h.Warning == WarnDebitUnconfirmed)
+	return r.Type == TypeBooked && !r.Inferred.Holds && (h.Warning == WarnPaymentUnconfirmed || h.Warning == WarnDebitUnconfirmed)
 }
 
 // clearanceOfSettlement returns what has cleared the question about settlement, or "". Only a chosen method does.
@@ -56,7 +56,7 @@ type PaymentInstruction struct {
 	Currency string        `json:"currency,omitempty"`
 	DueDate  string        `json:"due_date,omitempty"`
 	Method   PaymentMethod `json:"method"`
-	// MethodBasis is empty in the responses of releases up to 0.14.0.
+	// MethodBasis is the evidence for Method.
 	MethodBasis MethodBasis `json:"method_basis,omitempty"`
 	// Account is the payee's IBAN or domestic account.
 	Account      string       `json:"account,omitempty"`

@@ -1,6 +1,9 @@
 package doc
 
-import "strings"
+import (
+	"cmp"
+	"strings"
+)
 
 // RejectionCode identifies why a document was rejected. Clients must accept codes that they do not know.
 type RejectionCode string
@@ -38,14 +41,5 @@ func (r Rejection) RefersTo(id ID) bool {
 	return id != "" && (r.Document == id || strings.Contains(r.Note, string(id)))
 }
 
-// AsRejection returns the rejection that e describes, including one that an earlier release stored only as a message.
-// It returns the zero value if e is nil or is not a rejection.
-func (e *Error) AsRejection() Rejection {
-	switch {
-	case e == nil || e.Detail != DetailRejected:
-		return Rejection{}
-	case e.Rejection.Code == "":
-		return legacyRejection(e.Message)
-	}
-	return e.Rejection
-}
+// AsRejection returns e.Rejection, or the zero value if e is nil.
+func (e *Error) AsRejection() Rejection { return cmp.Or(e, &Error{}).Rejection }

@@ -53,8 +53,8 @@ type Field struct {
 	// Handwritten reports that the page has the value in handwriting.
 	Handwritten bool `json:"handwritten,omitempty"`
 	// Evidence is the record from which Value, Confidence, Before, Accepted, Passed, Checks and FailedChecks are
-	// derived, and DecidedBy names the rule that accepted the value or did not. Table cells and results of earlier
-	// releases have neither.
+	// derived, and DecidedBy names the rule that accepted the value or did not. A value without them, such as a
+	// table cell, keeps its stored outcome.
 	Evidence  []Evidence `json:"evidence,omitempty"`
 	DecidedBy string     `json:"decided_by,omitempty"`
 	// Parts holds the scalars within a structured value, each named by its relative JSON pointer.
@@ -118,15 +118,15 @@ type Result struct {
 	// Supplier is who sent the document, where the site knows them; nil otherwise.
 	Supplier *Supplier `json:"supplier,omitempty"`
 	// OtherAccounts lists the bank accounts on an invoice besides the one in its iban field: further IBANs, domestic
-	// account numbers and accounts in payment codes. It is nil for other types and in results of earlier releases.
+	// account numbers and accounts in payment codes. It is nil unless the document was searched for them.
 	OtherAccounts []string `json:"other_accounts,omitzero"`
 	// PaymentNumbers lists the long numbers on an invoice that are neither in an account nor explained as something
-	// else. It is nil for other types, for e-invoices without pages and in results of earlier releases.
+	// else. It is nil unless the pages were searched for them.
 	PaymentNumbers []PaymentNumber `json:"payment_numbers,omitzero"`
 	// Company names the company of the site that the document is for; empty where nothing says it.
 	Company string `json:"company,omitempty"`
 	// Holds lists what keeps the document in review besides missing and unverified values. Route and Flags are derived
-	// from Holds. It is nil in results of earlier releases, so read it with AllHolds or [Record.OpenHolds].
+	// from Holds. It includes the holds that a reviewer has cleared; see [Record.OpenHolds].
 	Holds []ReviewHold `json:"holds,omitzero"`
 	// DismissedHolds lists the holds that were not raised, because reviewers had dismissed them on earlier documents.
 	DismissedHolds []DismissedHold `json:"dismissed_holds,omitempty"`
@@ -135,37 +135,33 @@ type Result struct {
 	Flags []ReviewReason `json:"flags,omitempty"`
 	// Attachments lists the files that are embedded in an e-invoice.
 	Attachments []Attachment `json:"attachments,omitempty"`
-	// TypeEvidence lists what speaks for each type, and TypeDecidedBy names the rule that chose Type from it. Results of
-	// earlier releases have neither.
+	// TypeEvidence lists what speaks for each type, and TypeDecidedBy names the rule that chose Type from it. Both
+	// are optional.
 	TypeEvidence  []TypeEvidence `json:"type_evidence,omitempty"`
 	TypeDecidedBy string         `json:"type_decided_by,omitempty"`
 	// KeyFields is [Type.KeyFields] of a user-defined type.
 	KeyFields map[string]string `json:"key_fields,omitempty"`
-	// WarningDetails has the code and parameters of each of Warnings. It is nil in results of earlier releases, so read
-	// it with AllWarnings. AddWarnings, RemoveWarnings and SetWarnings change both lists.
+	// WarningDetails has the code and parameters of each of Warnings. AddWarnings, RemoveWarnings and SetWarnings
+	// change both lists.
 	WarningDetails []Warning `json:"warning_details,omitempty"`
-	// Totals is the calculation of an invoice's totals, in the order in which its lines count. It is nil for other
-	// types and in results of earlier releases.
+	// Totals is the calculation of an invoice's totals, in the order in which its lines count. If it is nil, as for
+	// other types, the calculation follows from the fields alone.
 	Totals []TotalLine `json:"totals,omitzero"`
-	// Payment states what to pay for an invoice. It is nil for other types and in results of earlier releases.
+	// Payment states what to pay for an invoice. It is nil for other types. If an invoice lacks it, outputs derive it.
 	Payment *PaymentInstruction `json:"payment,omitempty"`
 	// LooseAmounts lists the amounts on an invoice that needed a role, including those that now have one.
 	LooseAmounts []LooseAmount `json:"loose_amounts,omitempty"`
 	// Wording states whether anybody has read the free text of an invoice. It is nil for other types, for invoices with
-	// nothing to pay, and in results of earlier releases.
+	// nothing to pay, and if the wording has not been assessed.
 	Wording *Wording `json:"wording,omitempty"`
-	// NewSentence is set only in results of Recto 0.15.0 and earlier.
-	//
-	// Deprecated: Use Wording.
-	NewSentence *Place `json:"new_sentence,omitempty"`
 	// Added lists the fields and columns that were read after the document had finished. An approval empties the list.
 	Added []AddedField `json:"added_fields,omitempty"`
 	// Redacted reports that redaction withheld text from a language model that read the document.
 	Redacted bool `json:"redacted,omitempty"`
-	// LineItemStatus states whether the line items of an invoice are complete. It is empty for other types and in
-	// results of earlier releases.
+	// LineItemStatus states whether the line items of an invoice are complete. It is empty for other types, and if
+	// the rows have not been compared with the page.
 	LineItemStatus LineItemStatus `json:"line_items_status,omitempty"`
-	// Steps lists the language models that were asked, in order. It is empty in results of earlier releases.
+	// Steps lists the language models that were asked, in order. It may be empty although one was.
 	Steps []ModelStep `json:"steps,omitempty"`
 	// OtherValues holds what only a model whose answer is not shown has read: values of fields that the result lacks, and
 	// tables with the rows that it lacks. They are offers for a reviewer, and no part of the result's data.
@@ -173,6 +169,19 @@ type Result struct {
 	// PageAccount has an entry for each page that is no content or shows a page number, in ascending order. Read it with
 	// EntryOfPage.
 	PageAccount []PageEntry `json:"page_account,omitempty"`
+	// Inferred is used only inside a node.
+	Inferred Inferred `json:"-"`
+}
+
+// Inferred holds what storage has inferred for a result whose extraction did not record it.
+type Inferred struct {
+	// Holds reports that the holds were inferred from the route, the flags and the warnings. Any change of the holds or
+	// the route resets it.
+	Holds bool
+	// MethodBasis reports that the basis of the payment method was inferred. A new payment instruction resets it.
+	MethodBasis bool
+	// GrossWithholding stands in for the field gross_withholding of an e-invoice that has only gross_adjustment.
+	GrossWithholding string
 }
 
 // Supplier is a supplier of the site as its list names them.

@@ -72,7 +72,7 @@ type Review struct {
 	// it: it stands, and teaches nothing unless Confirmed names it.
 	Approved map[string]string `json:"approved,omitempty"`
 	// Unapproved reports that the document has been corrected but not approved, so the holds that need an approval are
-	// still open. Earlier releases never set it: each of their reviews ended these holds.
+	// still open.
 	Unapproved bool `json:"unapproved,omitempty"`
 	// InBulk reports that the document was approved only together with others, or by a reviewer who may not see its
 	// covering email, so that nobody has read its wording.
@@ -81,8 +81,8 @@ type Review struct {
 	// memory learns their values, but they do not count towards calibration or accuracy.
 	Confirmed []string `json:"confirmed,omitempty"`
 	// Verified holds the values that an approver was shown, by field name; a table has an empty entry. They count as
-	// verified while the document is done and the values are unchanged, and teach nothing. Verified is nil in stored
-	// reviews of releases up to 0.14.0.
+	// verified while the document is done and the values are unchanged, and teach nothing. Verified is nil if the
+	// review has not recorded them.
 	Verified map[string]string `json:"verified,omitzero"`
 	// Unfound names labels that do not stand on the document: their values are
 	// used, and nothing is learned from them.

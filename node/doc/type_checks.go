@@ -6,8 +6,8 @@ import (
 )
 
 // ValidateChecks returns an Invalid error for the first of t.Checks that cannot run. A check is a sum of amounts,
-// numbers and columns of these that equals one further term. [Type.Validate] includes this test, but a type that an
-// earlier release stored may fail it.
+// numbers and columns of these that equals one further term. [Type.Validate] includes this test, but a stored
+// type may fail it.
 func (t Type) ValidateChecks() error {
 	for _, check := range t.Checks {
 		left, right, ok := strings.Cut(strings.ReplaceAll(check, " ", ""), "=")

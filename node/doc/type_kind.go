@@ -13,7 +13,7 @@ const (
 )
 
 // EffectiveKind returns t.Kind, if it is set. A type without a kind is an invoice if it has both a field with the hint
-// "payable" and an amount or IBAN, so that the types of earlier releases keep their payment holds.
+// "payable" and an amount or IBAN, so that it cannot escape the payment holds.
 func (t Type) EffectiveKind() TypeKind {
 	if t.Kind != "" {
 		return t.Kind

@@ -7,8 +7,8 @@ import (
 	"strconv"
 )
 
-// Warning is a warning about a document or a page. Programs use Code and Params; Text is for people and may change
-// between releases. Copies of a Warning share Params, which must not be modified.
+// Warning is a warning about a document or a page. Programs use Code and Params; Text is for people and may be
+// reworded. Copies of a Warning share Params, which must not be modified.
 type Warning struct {
 	Code   WarningCode       `json:"code"`
 	Params map[string]string `json:"params,omitempty"`
@@ -65,45 +65,28 @@ func WarningTexts(warnings []Warning) []string {
 	return texts
 }
 
-// pairWarnings returns a Warning for each of texts. The texts decide which warnings exist, because earlier releases
-// and their callers know no details. A text without details gets its code from legacyWarning.
-func pairWarnings(texts []string, details []Warning) []Warning {
-	var out []Warning
-	unused := slices.Clone(details)
-	for _, text := range texts {
-		i := slices.IndexFunc(unused, func(w Warning) bool { return w.Text == text })
-		if i < 0 {
-			out = append(out, legacyWarning(text))
-			continue
-		}
-		out = append(out, unused[i])
-		unused = slices.Delete(unused, i, i+1)
-	}
-	return out
-}
-
 // hasCode returns a function that reports whether a warning has one of the given codes.
 func hasCode(codes ...WarningCode) func(Warning) bool {
 	return func(w Warning) bool { return slices.Contains(codes, w.Code) }
 }
 
-// AllWarnings returns r.Warnings with their codes, including the texts that have no entry in r.WarningDetails.
-func (r Result) AllWarnings() []Warning { return pairWarnings(r.Warnings, r.WarningDetails) }
+// AllWarnings returns a copy of r.WarningDetails.
+func (r Result) AllWarnings() []Warning { return slices.Clone(r.WarningDetails) }
 
 // HasWarning reports whether r has a warning with the given code.
 func (r Result) HasWarning(code WarningCode) bool {
-	return slices.ContainsFunc(r.AllWarnings(), hasCode(code))
+	return slices.ContainsFunc(r.WarningDetails, hasCode(code))
 }
 
 // HasWarningWith reports whether r has a warning with any of the given traits.
 func (r Result) HasWarningWith(traits WarningTrait) bool {
-	return slices.ContainsFunc(r.AllWarnings(), func(w Warning) bool { return w.Code.Has(traits) })
+	return slices.ContainsFunc(r.WarningDetails, func(w Warning) bool { return w.Code.Has(traits) })
 }
 
 // SetWarnings replaces the warnings of r, and adds the holds that the new warnings raise. It removes no hold. Like
 // AddWarnings and RemoveWarnings, it allocates new slices, so copies of r are not affected.
 func (r *Result) SetWarnings(warnings []Warning) {
-	old := r.AllWarnings()
+	old := r.WarningDetails
 	r.AddHolds(holdsOf(slices.DeleteFunc(slices.Clone(warnings), func(w Warning) bool { return slices.ContainsFunc(old, w.Equal) }))...)
 	r.Warnings, r.WarningDetails = WarningTexts(warnings), append([]Warning(nil), warnings...)
 }
@@ -111,29 +94,26 @@ func (r *Result) SetWarnings(warnings []Warning) {
 // AddWarnings appends warnings to r, with the holds that they raise.
 func (r *Result) AddWarnings(warnings ...Warning) {
 	if len(warnings) > 0 {
-		r.SetWarnings(append(r.AllWarnings(), warnings...))
+		r.SetWarnings(slices.Concat(r.WarningDetails, warnings))
 	}
 }
 
 // RemoveWarnings removes the warnings with the given codes from r. Their holds stay.
 func (r *Result) RemoveWarnings(codes ...WarningCode) {
-	if kept := slices.DeleteFunc(r.AllWarnings(), hasCode(codes...)); len(kept) < len(r.Warnings) {
+	if kept := slices.DeleteFunc(slices.Clone(r.WarningDetails), hasCode(codes...)); len(kept) < len(r.Warnings) {
 		r.SetWarnings(kept)
 	}
 }
 
-// AllWarnings returns p.Warnings with their codes, including the texts that have no entry in p.WarningDetails.
-func (p Page) AllWarnings() []Warning { return pairWarnings(p.Warnings, p.WarningDetails) }
-
 // HasWarning reports whether p has a warning with the given code.
 func (p Page) HasWarning(code WarningCode) bool {
-	return slices.ContainsFunc(p.AllWarnings(), hasCode(code))
+	return slices.ContainsFunc(p.WarningDetails, hasCode(code))
 }
 
 // AddWarnings appends warnings to p. Copies of p are not affected.
 func (p *Page) AddWarnings(warnings ...Warning) {
 	if len(warnings) > 0 {
-		p.WarningDetails = append(p.AllWarnings(), warnings...)
+		p.WarningDetails = slices.Concat(p.WarningDetails, warnings)
 		p.Warnings = WarningTexts(p.WarningDetails)
 	}
 }

@@ -67,7 +67,7 @@ func TestNotices_IgnoreTheWording(t *testing.T) {
 func TestResult_KeepsBothListsInStep(t *testing.T) {
 	t.Parallel()
 	codes := func(r Result) (out []WarningCode) {
-		for _, w := range r.AllWarnings() {
+		for _, w := range r.WarningDetails {
 			out = append(out, w.Code)
 		}
 		return out

@@ -15,7 +15,7 @@ import (
 const maxStoredType = 255 << 10
 
 // storedType is the form in which a type is stored. A type that is too large because of its JSON Schemas is stored without
-// them, which is what earlier releases read, and also whole in Packed.
+// them, and also whole in Packed.
 type storedType struct {
 	doc.Type
 	Packed []byte `json:"packed,omitempty"` // JSON, compressed with gzip

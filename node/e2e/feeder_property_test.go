@@ -201,7 +201,7 @@ func waitsForPages(r doc.Record) bool {
 // left out, because every stack after the first is a duplicate.
 func describeResult(r doc.Record) string {
 	var holds, accepted []string
-	for _, h := range r.Result.AllHolds() {
+	for _, h := range r.Result.Holds {
 		holds = append(holds, string(h.Code))
 	}
 	for _, field := range r.Result.Fields {

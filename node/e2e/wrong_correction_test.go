@@ -35,7 +35,7 @@ func harbourInvoice(n int, numberLabel string, notes ...string) []byte {
 }
 
 func warnsAboutCorrection(r doc.Record) bool {
-	return slices.ContainsFunc(r.Result.AllWarnings(), func(w doc.Warning) bool {
+	return slices.ContainsFunc(r.Result.WarningDetails, func(w doc.Warning) bool {
 		return w.Code == doc.WarnCorrectionContradicted || w.Code == doc.WarnCorrectionOwnCompany
 	})
 }

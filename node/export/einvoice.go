@@ -15,10 +15,10 @@ var eInvoiceColumns = []column{
 	{"invoice_series", kindText}, {"account_number", kindText},
 }
 
-// DeductionFields are the fields that the invoice type gained after release 0.12.0.
+// DeductionFields are the fields of the deductions from an invoice's total. Their columns follow the established ones.
 var DeductionFields = []string{totals.FieldWithholding, totals.FieldRetention, totals.FieldCredit, totals.FieldDiscount}
 
-// addedFields lists the fields that built-in types gained after their first release, in the order of their columns.
+// addedFields lists the fields that built-in types have gained, which follow the others, in the order of their columns.
 var addedFields = map[string][]string{
 	doc.TypeBooked:   append([]string{"previous_balance"}, DeductionFields...),
 	"bank_statement": {"account_number", "account_holder", "period_start", "period_end"},
@@ -37,7 +37,7 @@ func SplitAddedFields(t doc.Type) (rest doc.Type, added []doc.FieldSpec) {
 }
 
 // trailingColumns returns the eInvoiceColumns for an export of type t, without those that existing has. They come last,
-// so that the other columns have the same positions as in version 0.9.0. Only the invoice type with its amount due has them.
+// so that the other columns keep their positions. Only the invoice type with its amount due has them.
 func trailingColumns(t doc.Type, existing []column) []column {
 	if _, hasDue := t.Field("due_total"); t.Name != doc.TypeBooked || !hasDue {
 		return nil

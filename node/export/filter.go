@@ -16,7 +16,7 @@ import (
 // first column, which is the document's ID unless the file has a template.
 type RowFilter func(first string) bool
 
-// FilterRows returns a file that this package has written with the layout l, in this release or an earlier one, without
+// FilterRows returns a file that this package has written with the layout l, at any time, without
 // the rows that keep rejects. The other rows keep their values.
 func FilterRows(file []byte, l Layout, keep RowFilter) ([]byte, error) {
 	switch l.Format {

@@ -10,14 +10,14 @@ import (
 	"github.com/recto-edge/recto/node/result/booking"
 )
 
-// paymentColumns hold the payment instruction. They follow all columns of earlier releases.
+// paymentColumns hold the payment instruction. They follow the other columns, whose positions are fixed.
 var paymentColumns = []column{
 	{"payment_method", kindText}, {"transfer_amount", kindMoney}, {"payment_amount", kindMoney},
 	{"payment_currency", kindText}, {"payment_due_date", kindDate}, {"payment_account", kindText},
 	{"tax_treatment", kindText}, {"payment_unverified", kindNameList},
 }
 
-// methodBasisColumn comes last, so that the columns of 0.14.0 keep their places.
+// methodBasisColumn comes last, so that the other columns keep their places.
 var methodBasisColumn = column{"payment_method_basis", kindText}
 
 func methodBasis(r doc.Record) string {

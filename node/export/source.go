@@ -18,7 +18,7 @@ type Store interface {
 }
 
 // Source is a Store whose Get and Select return documents as they may be exported; see derive.ForExport. Every export
-// of values reads through it, so that none contains a stale amount that an earlier release stored.
+// of values reads through it, so that none contains a stale amount.
 type Source struct {
 	Store
 	Types Types

@@ -44,7 +44,7 @@ func TestLeadingPagesDoNotChangeTheResult(t *testing.T) {
 		for _, f := range res.Fields {
 			lines = append(lines, fmt.Sprintln(f.Name, f.Value, f.Accepted, f.Page == len(r.Pages)))
 		}
-		for _, h := range res.AllHolds() {
+		for _, h := range res.Holds {
 			lines = append(lines, fmt.Sprintln(h.Code, h.Page == len(r.Pages)))
 		}
 		return res, append(lines, res.Type)
@@ -54,7 +54,7 @@ func TestLeadingPagesDoNotChangeTheResult(t *testing.T) {
 		"pro forma": editedInvoice("PRO FORMA INVOICE"), "draft": withWatermark(editedInvoice("INVOICE"), "DRAFT"),
 	} {
 		clean, want := describe(invoice)
-		if stops := clean.Type != types.Invoice || len(clean.AllHolds()) > 0; stops == (name == "plain") {
+		if stops := clean.Type != types.Invoice || len(clean.Holds) > 0; stops == (name == "plain") {
 			t.Errorf("%s alone: %q", name, want)
 		}
 		for kind, before := range leading {

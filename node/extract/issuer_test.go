@@ -134,7 +134,7 @@ func TestOutgoingInvoiceWaits(t *testing.T) {
 		for _, m := range []*lesson.Memory{nil, reviewMillInvoice(t, doc.FromText, 1, nil)} {
 			got := answerAtBakery(t, m, printedFrom(doc.FromText, text), mill)
 			seller := fixturetest.Field(got.Fields, "seller_name")
-			if seller.Value != bakery.Name || seller.Accepted || !slices.ContainsFunc(got.AllWarnings(), doc.NewWarning(doc.WarnOwnInvoice, bakery.Name).Equal) {
+			if seller.Value != bakery.Name || seller.Accepted || !slices.ContainsFunc(got.WarningDetails, doc.NewWarning(doc.WarnOwnInvoice, bakery.Name).Equal) {
 				t.Errorf("%s, learned %v: warnings %v, seller %+v", title, m != nil, got.Warnings, seller)
 			}
 		}

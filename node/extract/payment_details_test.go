@@ -77,9 +77,9 @@ Yours sincerely`)
 	for _, title := range []string{"Invoice", "Tax invoice", "Copy invoice", "Deposit invoice", "Draft invoice", "Pro forma invoice", "Credit note"} {
 		file := joinReadings(letter, storageInvoice(title, storageTotals, "IBAN: "+storageIBAN))
 		res, want := readInvoice(t, file), title != "Invoice" && title != "Tax invoice"
-		isHeld := slices.ContainsFunc(res.AllHolds(), func(h doc.ReviewHold) bool { return h.Page == 2 && h.Quote == title })
+		isHeld := slices.ContainsFunc(res.Holds, func(h doc.ReviewHold) bool { return h.Page == 2 && h.Quote == title })
 		if isHeld != want {
-			t.Errorf("%s: got the holds %+v, want one for the heading: %t", title, res.AllHolds(), want)
+			t.Errorf("%s: got the holds %+v, want one for the heading: %t", title, res.Holds, want)
 		}
 		stored := doc.Result{Type: res.Type, Fields: res.Fields}
 		if got := check.FindNoticeAfterLetter(fixturetest.Type(t, "invoice"), stored, file.Pages); got != want {

@@ -65,7 +65,7 @@ func TestSchemaReportsWhatATableLeavesOut(t *testing.T) {
 		page := fixturetest.Pages(binHeader + firstBins + lastBin + c.end)
 		result, _ := readAsSchema(t, listSchema(binColumns), page)
 		isWanted := func(w doc.Warning) bool { return w.Code == c.want && w.Params["count"] == "1" }
-		if all := result.AllWarnings(); (c.want != "" || len(all) > 0) && !slices.ContainsFunc(all, isWanted) {
+		if all := result.WarningDetails; (c.want != "" || len(all) > 0) && !slices.ContainsFunc(all, isWanted) {
 			t.Errorf("%s: warnings %q, want %q", name, result.Warnings, c.want)
 		}
 		got := judgeAsSchema(t, listSchema(binColumns), page)
@@ -159,7 +159,7 @@ func TestShortTablesNeitherLoseNorGainRowsSilently(t *testing.T) {
 		result, _ := readAsSchema(t, listSchema(columns), page)
 		hasCode := func(w doc.Warning, code doc.WarningCode) bool { return w.Code == code }
 		got := judgeAsSchema(t, listSchema(columns), page)
-		if string(got.Data) != want || !slices.EqualFunc(result.AllWarnings(), c.want, hasCode) {
+		if string(got.Data) != want || !slices.EqualFunc(result.WarningDetails, c.want, hasCode) {
 			t.Errorf("%s: got %s, %q", name, got.Data, result.Warnings)
 		}
 	}

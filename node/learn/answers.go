@@ -184,7 +184,7 @@ func hasGuessedDate(f doc.Field) bool {
 // The rules miss many properties of a schema, so a model that is set up later must still be asked for those fields.
 func overlookedFields(r doc.Record, t doc.Type) (names []string) {
 	for _, s := range t.Fields {
-		wasAsked := slices.ContainsFunc(r.Result.AllHolds(), func(h doc.ReviewHold) bool { return h.Field == s.Name })
+		wasAsked := slices.ContainsFunc(r.Result.Holds, func(h doc.ReviewHold) bool { return h.Field == s.Name })
 		if _, isEntered := r.Review.Labels[s.Name]; !isEntered && !wasAsked && r.Result.Field(s.Name) == nil {
 			names = append(names, s.Name)
 		}
@@ -197,7 +197,7 @@ func overlookedFields(r doc.Record, t doc.Type) (names []string) {
 func isApprovedAsAbsent(r doc.Record, field string) bool {
 	asksForField := func(h doc.ReviewHold) bool { return h.Code == doc.HoldMissingValue && h.Field == field }
 	return r.IsApproved() && r.Result.Field(field) == nil && r.Review.Labels[field] == "" &&
-		slices.ContainsFunc(r.Result.AllHolds(), asksForField)
+		slices.ContainsFunc(r.Result.Holds, asksForField)
 }
 
 // unreviewedFields returns the fields of t that the approval of r does not cover, such as those that were added later.

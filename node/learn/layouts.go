@@ -53,7 +53,7 @@ func withLayoutData(l lesson.Lesson, r doc.Record, t doc.Type) lesson.Lesson {
 	}
 	if r.Result != nil && len(l.Labels) > 0 {
 		if !r.Review.Unapproved {
-			l.ClearedHolds = r.Result.AllHolds()
+			l.ClearedHolds = r.Result.Holds
 			l.LooseAmounts = r.Result.LooseAmounts
 		}
 		l.ApprovedTables = slices.DeleteFunc(slices.Clone(r.Result.Fields), func(f doc.Field) bool {

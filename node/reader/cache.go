@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/store/cache"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 // Read returns the extraction result for a file, from the cache if possible.
@@ -21,6 +22,7 @@ func (r *Reader) Read(ctx context.Context, in extract.Input) (extract.Output, er
 	if cacheable {
 		key = r.resultKey(in)
 		if result, ok := r.cache.Result(key); ok {
+			migrate.Result(&result)
 			result.Cached = true
 			return extract.Output{Result: result}, nil
 		}
@@ -100,7 +102,7 @@ func (r *Reader) CachedPages(digest string) (doc.Reading, bool) {
 	key := r.WordsKey(digest)
 	if r.cache != nil {
 		if pages, ok := r.cache.Reading(key); ok {
-			return pages, true
+			return migrate.Reading(pages), true
 		}
 	}
 	if r.saved != nil {
@@ -119,10 +121,11 @@ func (r *Reader) CachedPagesAnyModel(digest string) (pages doc.Reading, found bo
 		return pages, false
 	}
 	if pages, found = r.cache.Reading(r.WordsKey(digest)); found { // an earlier reading may lack a language
-		return pages, true
+		return migrate.Reading(pages), true
 	}
 	raw, found := r.cache.Any(cache.Readings, digest+"/")
-	return pages, found && json.Unmarshal(raw, &pages) == nil
+	found = found && json.Unmarshal(raw, &pages) == nil
+	return migrate.Reading(pages), found
 }
 
 // CachePages caches the page text of a file, so that the file need not be read again. digest is the file's SHA-256.

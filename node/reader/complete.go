@@ -33,7 +33,7 @@ func (r *Reader) completeResult(ctx context.Context, in extract.Input, out extra
 	result := complete(ctx, r.document(in, out))
 	if out.Result.Route == doc.RouteReview || result.Route == doc.RouteReview {
 		extract.RecheckAccounts(&result, in.Site)
-		result.AddHolds(result.AllHolds()...) // the holds decide the route, whatever complete returned
+		result.AddHolds(result.Holds...) // the holds decide the route, whatever complete returned
 	}
 	return result
 }

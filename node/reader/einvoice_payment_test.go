@@ -91,7 +91,7 @@ func checkPayments(t *testing.T, fixture string, edit func(file, xml string) str
 
 func describePayment(res *doc.Result) string {
 	var questions []string
-	for _, h := range res.AllHolds() {
+	for _, h := range res.Holds {
 		if h.Warning != "" {
 			questions = append(questions, string(h.Warning))
 		}

@@ -134,8 +134,8 @@ func TestFirstInvoices(t *testing.T) {
 	record := outcomes.Open(t, englishFiles+"first-outcomes.txt")
 	runEnglishCases(t, loadEnglishCases(t, "first.jsonl"), func(t *testing.T, c englishCase, documents []FileResult) {
 		res := documents[0].Result
-		if len(documents) != 1 || c.Type != "" && (res.Type != c.Type || len(res.AllHolds()) > 0) {
-			t.Fatalf("want one document that is certainly of the type %q, got %d: %s, %+v", c.Type, len(documents), res.Type, res.AllHolds())
+		if len(documents) != 1 || c.Type != "" && (res.Type != c.Type || len(res.Holds) > 0) {
+			t.Fatalf("want one document that is certainly of the type %q, got %d: %s, %+v", c.Type, len(documents), res.Type, res.Holds)
 		}
 		for name, want := range c.Values {
 			f := res.Field(name)
@@ -155,7 +155,7 @@ func TestFirstInvoices(t *testing.T) {
 		}
 		record.Check(t, c.File, outcomes.Route(res.Route != doc.RouteLocal))
 		if c.Finishes && res.Route != doc.RouteLocal {
-			t.Errorf("waits for %q and %+v", res.UnverifiedFields(), res.AllHolds())
+			t.Errorf("waits for %q and %+v", res.UnverifiedFields(), res.Holds)
 		}
 		if c.Rows != nil {
 			checkEnglishRows(t, c, documents)

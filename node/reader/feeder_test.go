@@ -125,7 +125,7 @@ func TestWatermarksHoldInvoices(t *testing.T) {
 			t.Fatal(err)
 		}
 		var got []doc.WarningCode
-		for _, w := range out.Result.AllWarnings() {
+		for _, w := range out.Result.WarningDetails {
 			got = append(got, w.Code)
 		}
 		if !slices.Equal(got, want) || want != nil && out.Result.Route != doc.RouteReview {

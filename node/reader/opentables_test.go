@@ -21,7 +21,7 @@ func TestLongTableOfAGenericDocumentIsLimited(t *testing.T) {
 	if table == nil || len(out.Result.Fields) != 1 {
 		t.Fatalf("the result has %d fields, want only a table", len(out.Result.Fields))
 	}
-	isTruncated := slices.ContainsFunc(out.Result.AllWarnings(), func(w doc.Warning) bool { return w.Code == doc.WarnValuesTruncated })
+	isTruncated := slices.ContainsFunc(out.Result.WarningDetails, func(w doc.Warning) bool { return w.Code == doc.WarnValuesTruncated })
 	if lines := export.KeyValueLines(*table); len(lines) != 1000 || !isTruncated || lines[999] != "table[999]: part: Hinge; stock: 12; bin: A4; price: 3.5; size: 40" {
 		t.Errorf("%d rows, the last is %q, warnings %q", len(lines), lines[len(lines)-1], out.Result.Warnings)
 	}

@@ -73,7 +73,7 @@ func (r *Reader) readWithSchema(ctx context.Context, in extract.Input, o FileOpt
 // readPartsWithSchema returns the results of the documents in a container. If a file in it was left out that may be a
 // document, the first result is an error.
 func (r *Reader) readPartsWithSchema(ctx context.Context, in extract.Input, container extract.Output, o FileOptions, single bool, depth int) (all []FileResult) {
-	omitted := slices.DeleteFunc(container.Result.AllWarnings(), func(w doc.Warning) bool { return w.Code.Hold() != doc.HoldIncomplete })
+	omitted := slices.DeleteFunc(slices.Clone(container.Result.WarningDetails), func(w doc.Warning) bool { return w.Code.Hold() != doc.HoldIncomplete })
 	if len(omitted) > 0 {
 		all = []FileResult{{File: in.Name, Error: doc.Errorf(doc.Invalid, "%s", strings.Join(doc.WarningTexts(omitted), "; "))}}
 		if single {

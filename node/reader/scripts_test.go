@@ -71,7 +71,7 @@ func TestTextLayersInOtherScripts(t *testing.T) {
 				t.Errorf("%s: no line %q among %q, from %s", name, want, lines, page.Source)
 			}
 		}
-		hidden := slices.ContainsFunc(page.AllWarnings(), doc.NewWarning(doc.WarnHiddenText, 3).Equal)
+		hidden := slices.ContainsFunc(page.WarningDetails, doc.NewWarning(doc.WarnHiddenText, 3).Equal)
 		if script == "cjk" && (!hidden || len(lines) != len(scriptLines[script])) {
 			t.Errorf("%s: hidden text was not ignored: %q, warnings %q", name, lines, page.Warnings)
 		}

@@ -187,7 +187,7 @@ func passedWarnings(r doc.Record) (out []string) {
 		return nil
 	}
 	open := r.OpenHolds()
-	for _, w := range r.Result.AllWarnings() {
+	for _, w := range r.Result.WarningDetails {
 		if w.Code.Hold() != "" && !slices.ContainsFunc(open, w.Raised) {
 			out = append(out, w.Text)
 		}

@@ -23,7 +23,7 @@ func (s *Service) warnAboutContradictions(t doc.Type, words doc.Reading, before 
 	if s.Companies != nil {
 		baseline.MasterData = masterdata.New(s.Companies(), nil)
 	}
-	warnings := slices.DeleteFunc(after.AllWarnings(), func(w doc.Warning) bool {
+	warnings := slices.DeleteFunc(slices.Clone(after.WarningDetails), func(w doc.Warning) bool {
 		return IsContradiction(w.Code) && !slices.Equal(before.Values(w.Params["field"]), after.Values(w.Params["field"]))
 	})
 	hasNewRole := slices.ContainsFunc(after.LooseAmounts, func(a doc.LooseAmount) bool {

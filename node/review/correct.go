@@ -202,7 +202,7 @@ func unfound(fs []doc.Field, labels map[string]string) []string {
 // updateNotFoundWarnings gives r one warning for each value that a reviewer entered and that is not on the pages. A
 // currency gets none: pages seldom print its code, and it is learned for the supplier all the same.
 func updateNotFoundWarnings(r *doc.Result) {
-	warnings := slices.DeleteFunc(r.AllWarnings(), func(w doc.Warning) bool { return w.Code == doc.WarnValueNotFound })
+	warnings := slices.DeleteFunc(slices.Clone(r.WarningDetails), func(w doc.Warning) bool { return w.Code == doc.WarnValueNotFound })
 	for _, f := range r.Fields {
 		if slices.Contains(f.Checks, checkUnfound) && f.Type != doc.Currency {
 			warnings = append(warnings, doc.NewWarning(doc.WarnValueNotFound, f.Name))

@@ -24,7 +24,7 @@ func ReasonCodes(s doc.Summary) []doc.ReasonCode {
 			codes = append(codes, r.Code)
 		}
 	}
-	if len(codes) == 0 { // earlier releases stored no reasons
+	if len(codes) == 0 { // stored reasons are optional
 		return []doc.ReasonCode{doc.ReasonApprovalRequired}
 	}
 	return codes

@@ -27,7 +27,7 @@ func (d *Dispatcher) CheckGridApproval(ctx context.Context, rec doc.Record, by s
 	}
 	if types.ReliesOnLayouts(t.Name) {
 		holds = slices.DeleteFunc(holds, func(h doc.ReviewHold) bool {
-			return h.Code == doc.HoldUnverifiedField || isQuotedInFull(h, rec.Result.AllHolds())
+			return h.Code == doc.HoldUnverifiedField || isQuotedInFull(h, rec.Result.Holds)
 		})
 	}
 	if err := refuseHolds(holds, t.Fields); err != nil {

@@ -100,7 +100,7 @@ func (e edit) rebase(t doc.Type, words doc.Reading) edit {
 
 // lateHolds returns the open holds that the reviewer has not seen.
 func (e edit) lateHolds() []doc.ReviewHold {
-	seen := e.seen.Result.AllHolds()
+	seen := e.seen.Result.Holds
 	return slices.DeleteFunc(e.base.OpenHolds(), func(h doc.ReviewHold) bool { return containsHold(seen, h) })
 }
 

@@ -198,7 +198,7 @@ func (d *Dispatcher) isConfirmedNow(ctx context.Context, r doc.Record, dryRun do
 		return false, nil
 	}
 	isChange := func(h doc.ReviewHold) bool { return h.Code.Reason() == doc.ReasonLayoutChanged }
-	isSettled := slices.ContainsFunc(r.OpenHolds(), isChange) && !slices.ContainsFunc(dryRun.AllHolds(), isChange)
+	isSettled := slices.ContainsFunc(r.OpenHolds(), isChange) && !slices.ContainsFunc(dryRun.Holds, isChange)
 	return isSettled || slices.ContainsFunc(r.Result.Fields, func(f doc.Field) bool {
 		v, local := reading.Values[f.Name], dryRun.Field(f.Name)
 		if v.State != induction.Verified || f.Type == doc.IBAN || local != nil && accept.Has(*local, accept.LayoutDiffers) {

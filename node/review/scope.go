@@ -91,7 +91,7 @@ func missingFields(r doc.Result, t doc.Type) (names []string) {
 }
 
 // failsCheck reports whether the field f of r, or one of its cells, fails a check. That includes rows that add up to none
-// of the document's totals, for which earlier releases recorded no failure.
+// of the document's totals, even if no failure is recorded.
 func failsCheck(f doc.Field, r doc.Result, t doc.Type) bool {
 	hasFailed := func(f doc.Field) bool { return len(f.FailedChecks) > 0 }
 	if hasFailed(f) || slices.ContainsFunc(f.Rows, func(row []doc.Field) bool { return slices.ContainsFunc(row, hasFailed) }) {

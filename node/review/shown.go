@@ -5,8 +5,9 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/payment"
+	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/extract/find/fields"
-	"github.com/recto-edge/recto/node/result/derive"
 )
 
 // confirmsShownValues reports whether the correction c, which produced the revision next, confirms the required
@@ -22,10 +23,10 @@ func (e edit) shownValues(t doc.Type, next doc.Record, scope reviewScope) map[st
 	if !e.Approve || e.isBulk {
 		return nil
 	}
-	shown := derive.ShownPayment(e.seen.Result, next.Result)
+	shown := payment.Shown(e.seen.Result, next.Result)
 	for _, f := range next.Result.Fields {
 		isAsked := f.Passed && confirmsShownValues(e.Correction, next) && slices.Contains(scope.asked, f.Name)
-		if isAsked && (f.Type != doc.Table || derive.ShowsRows(t, f)) {
+		if isAsked && (f.Type != doc.Table || types.ShowsRows(t, f)) {
 			shown[f.Name] = doc.JoinValues(next.Result.Values(f.Name))
 		}
 	}

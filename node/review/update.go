@@ -137,7 +137,7 @@ func (u *typeUpdate) isInDoubt(spec doc.FieldSpec, read []doc.Field) bool {
 		return h.Code == doc.HoldIncomplete && (h.Field == spec.Name || h.Field == "" && isAboutModel(h.Warning)) &&
 			!u.before.Result.HasWarning(h.Warning)
 	}
-	return slices.ContainsFunc(u.extracted.AllHolds(), isIncomplete) || slices.ContainsFunc(read, u.wasCorrected) ||
+	return slices.ContainsFunc(u.extracted.Holds, isIncomplete) || slices.ContainsFunc(read, u.wasCorrected) ||
 		u.t.RequiresVerified(spec.Name) && slices.ContainsFunc(read, isContradicted)
 }
 
@@ -164,7 +164,7 @@ func (u *typeUpdate) takeReading() {
 	r, read := &u.result, u.extracted
 	r.TypeRevision, r.KeyFields, r.TimingsMS = read.TypeRevision, read.KeyFields, read.TimingsMS
 	r.Supplier, r.Company = cmp.Or(read.Supplier, r.Supplier), cmp.Or(read.Company, r.Company)
-	for _, h := range read.AllHolds() {
+	for _, h := range read.Holds {
 		if h.Code.Reason().IsControl() && !r.HasHold(h.Code) {
 			r.AddHolds(h)
 		}
@@ -182,10 +182,10 @@ func (u *typeUpdate) takeReading() {
 		r.Usage, r.Steps = read.Usage, read.Steps
 		r.RemoveWarnings(doc.WarnLLMFailed)
 	}
-	for _, w := range read.AllWarnings() {
+	for _, w := range read.WarningDetails {
 		hold, _ := w.Hold()
 		isRelevant := u.Reads(hold.Field) || hold.Field == "" && isAboutModel(w.Code)
-		if isRelevant && !slices.ContainsFunc(r.AllWarnings(), w.Equal) {
+		if isRelevant && !slices.ContainsFunc(r.WarningDetails, w.Equal) {
 			r.AddWarnings(w)
 		}
 	}
@@ -218,7 +218,7 @@ func updateFinished(before doc.Record, next *doc.Record, t doc.Type, change type
 // type revision, so that the document is offered for an update again.
 func withoutUpdate(stored, extracted doc.Result, change typechange.Change) *doc.Result {
 	stored.RemoveWarnings(doc.WarnLLMFailed)
-	stored.AddWarnings(slices.DeleteFunc(extracted.AllWarnings(), func(w doc.Warning) bool { return w.Code != doc.WarnLLMFailed })...)
+	stored.AddWarnings(slices.DeleteFunc(slices.Clone(extracted.WarningDetails), func(w doc.Warning) bool { return w.Code != doc.WarnLLMFailed })...)
 	for _, a := range change.ToRead {
 		if stored.Field(a.Field) == nil && !slices.Contains(stored.Added, a) {
 			stored.Added = append(slices.Clone(stored.Added), a)

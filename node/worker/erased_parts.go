@@ -28,7 +28,7 @@ func (w *Worker) warnOfErasedPart(ctx context.Context, rec doc.Record, id doc.ID
 		return nil
 	}
 	warning := erasedPartWarning(part)
-	if slices.Contains(rec.Children, id) && (rec.Result == nil || !slices.ContainsFunc(rec.Result.AllWarnings(), warning.Equal)) {
+	if slices.Contains(rec.Children, id) && (rec.Result == nil || !slices.ContainsFunc(rec.Result.WarningDetails, warning.Equal)) {
 		tombstone, _, err := w.cfg.Log.Latest(ctx, id)
 		if err != nil || tombstone.UpdatedAt.After(rec.ReceivedAt) {
 			return err
@@ -41,13 +41,13 @@ func (w *Worker) warnOfErasedPart(ctx context.Context, rec doc.Record, id doc.ID
 // erasedPartsText returns the text of the erased parts that the container r has brought again, so that a search finds r
 // by it. in is the file of r. Nothing is cached, and a file that cannot be read has no text. The error is only that of ctx.
 func (w *Worker) erasedPartsText(ctx context.Context, r doc.Record, in extract.Input) (string, error) {
-	if r.Result == nil || !slices.ContainsFunc(r.Result.AllWarnings(), func(w doc.Warning) bool { return w.Params["reason"] == reasonErased }) {
+	if r.Result == nil || !slices.ContainsFunc(r.Result.WarningDetails, func(w doc.Warning) bool { return w.Params["reason"] == reasonErased }) {
 		return "", nil
 	}
 	var text strings.Builder
 	in.SHA256 = ""
 	container, _ := w.cfg.Reader().Words(ctx, in)
-	warnings := r.Result.AllWarnings()
+	warnings := r.Result.WarningDetails
 	for _, part := range container.Parts {
 		if !slices.ContainsFunc(warnings, erasedPartWarning(part).Equal) {
 			continue

@@ -49,7 +49,7 @@ func (w *Worker) recheckModelValues(extracted doc.Result, completed *doc.Result)
 	if extracted.Route == doc.RouteReview || completed.Route == doc.RouteReview {
 		completed.Fields = slices.Clone(completed.Fields)
 		extract.RecheckAccounts(completed, w.cfg.Books.MasterData())
-		completed.AddHolds(completed.AllHolds()...) // the holds decide the route, whatever the Asker returned
+		completed.AddHolds(completed.Holds...) // the holds decide the route, whatever the Asker returned
 	}
 }
 

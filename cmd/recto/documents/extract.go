@@ -154,7 +154,7 @@ func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, fi
 		printFields(s.Out, r.Fields)
 		printPayment(s.Out, judged)
 		printRoute(s.Out, *r.Result)
-		printNotes(s.Out, r.Result, r.AllHolds())
+		printNotes(s.Out, r.Result, r.Holds)
 		printWording(s.Out, doc.Record{Result: r.Result})
 		printVerdict(s.Out, t, judged, func(spec doc.FieldSpec) string { return remedies.advise(r, spec) })
 		suggestsModel = suggestsModel || o.Complete == nil && mayNeedModel(t, *r.Result)

@@ -205,7 +205,7 @@ func (c *converter) convert(ctx context.Context, o reader.FileOptions, files []s
 			_, _ = terminal.Fprintf(c.s.Err, "%s: cannot be converted: %s\n", r.File, r.Error.Message)
 			return c.s.Report(cli.Result{"file": r.File, "error": r.Error}, "")
 		}
-		for _, warning := range r.AllWarnings() {
+		for _, warning := range r.WarningDetails {
 			if r.Saved != "" && warning.Code == doc.WarnPartOmitted { // SavedNote names it
 				continue
 			}

@@ -127,7 +127,7 @@ func formatCell(c doc.Field) string {
 
 // printNotes prints the warnings of a result, except those that raised one of the holds, which the caller prints.
 func printNotes(w io.Writer, r *doc.Result, holds []doc.ReviewHold) {
-	for _, warning := range r.AllWarnings() {
+	for _, warning := range r.WarningDetails {
 		if !slices.ContainsFunc(holds, func(h doc.ReviewHold) bool { return h.Warning == warning.Code }) {
 			terminal.Fprintf(w, "  note: %s\n", warning.Text)
 		}

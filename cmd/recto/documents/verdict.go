@@ -67,14 +67,14 @@ func printVerdict(w io.Writer, t doc.Type, judged doc.Record, advise func(doc.Fi
 			printReason(w, reason, remedies...)
 		}
 	}
-	for _, h := range r.AllHolds() {
+	for _, h := range r.Holds {
 		report(describeHold(h), holdRemedies[h.Code], adviceOn(h.Field))
 	}
 	for _, reason := range judged.ReviewReasons {
 		isHold := func(h doc.ReviewHold) bool { return h.Text == reason.Value }
 		switch f := r.Field(reason.Field); {
-		case reason.Field != "" && slices.ContainsFunc(r.AllHolds(), func(h doc.ReviewHold) bool { return h.Field == reason.Field }):
-		case reason.Code == doc.ReasonWarning && !slices.ContainsFunc(r.AllHolds(), isHold):
+		case reason.Field != "" && slices.ContainsFunc(r.Holds, func(h doc.ReviewHold) bool { return h.Field == reason.Field }):
+		case reason.Code == doc.ReasonWarning && !slices.ContainsFunc(r.Holds, isHold):
 			report(strings.TrimPrefix(reason.Field+": "+reason.Value, ": "))
 		case f != nil && accept.MissesTotal(*f):
 		case reason.Code == doc.ReasonUnverifiedField && f != nil:
@@ -134,10 +134,10 @@ func adviseOnMissing(t doc.Type) string {
 
 // mayNeedModel reports whether r waits only for values that a language model could find or confirm, or for its type.
 func mayNeedModel(t doc.Type, r doc.Result) bool {
-	if r.Route != doc.RouteReview || slices.ContainsFunc(r.AllHolds(), func(h doc.ReviewHold) bool { return h.Code != doc.HoldUncertainType }) {
+	if r.Route != doc.RouteReview || slices.ContainsFunc(r.Holds, func(h doc.ReviewHold) bool { return h.Code != doc.HoldUncertainType }) {
 		return false
 	}
-	return len(r.AllHolds()) > 0 || slices.ContainsFunc(r.ReviewReasons(t), func(reason doc.ReviewReason) bool {
+	return len(r.Holds) > 0 || slices.ContainsFunc(r.ReviewReasons(t), func(reason doc.ReviewReason) bool {
 		f := r.Field(reason.Field)
 		if reason.Code == doc.ReasonUnverifiedField && f != nil { // a second reader settles no ambiguous page, and only the checks of ink
 			return f.NeedsImage() || len(f.FailedChecks) == 0 && !accept.Has(*f, accept.Ambiguous) && f.Type != doc.Currency

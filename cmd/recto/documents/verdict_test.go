@@ -22,7 +22,7 @@ func TestVerdictNamesEachReasonOnce(t *testing.T) {
 	r.AddWarnings(doc.NewWarning(doc.WarnHiddenText, 3), doc.NewWarning(doc.WarnPDFDamaged))
 	r.AddHolds(doc.ReviewHold{Code: doc.HoldChangedValue, Field: "weight", Quote: "lb", Former: "kg", Page: 1, Box: &doc.Box{1, 1, 9, 9}})
 	var out strings.Builder
-	printNotes(&out, &r, r.AllHolds())
+	printNotes(&out, &r, r.Holds)
 	printVerdict(&out, ticket, reader.FileResult{Result: &r}.Outcome(ticket, false).Record, noAdvice)
 	want := `  note: 3 words of hidden text were ignored
   Verdict: incomplete, needs review.

@@ -30,7 +30,8 @@ var otherRouteWrites = map[string][]string{
 func TestOnlyHoldsDecideTheRoute(t *testing.T) {
 	t.Parallel()
 	for _, s := range sourcetest.Files(t) {
-		if s.IsTest || strings.HasSuffix(s.Package, "/ledgertest") || strings.HasPrefix(s.Path, "node/doc/hold") {
+		if s.IsTest || strings.HasSuffix(s.Package, "/ledgertest") || strings.HasPrefix(s.Path, "node/doc/hold") ||
+			s.Package == migrations {
 			continue
 		}
 		handlesResults := s.Package == "node/doc" ||

@@ -74,9 +74,9 @@ func findTextMatches(file *ast.File) (found []token.Pos) {
 func TestNoBehaviourDependsOnWording(t *testing.T) {
 	t.Parallel()
 	exempt := []string{
-		"node/doc/legacy.go",  // reads the records of earlier releases
-		"node/doc/warning.go", // pairs each text with the details that were stored with it
-		"ui/document.go",      // looks for punctuation in the translated reason, to lay out the page
+		"node/store/migrate/revision_codes.go", // reads the records of earlier releases
+		"node/doc/warning.go",                  // compares the text of a hold with that of its warning
+		"ui/document.go",                       // looks for punctuation in the translated reason, to lay out the page
 	}
 	for _, s := range sourcetest.Files(t) {
 		if s.IsTest || slices.Contains(exempt, s.Path) {

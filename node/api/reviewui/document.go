@@ -118,7 +118,7 @@ func (h Handlers) resultView(r *api.Request, rec doc.Record, docType doc.Type, e
 	translate := func(warning string) string { return r.Translate(labelField(warning, docType, r.LabelTranslator(""))) }
 	translateHolds(&view, translate)
 	held := shownHolds(rec)
-	for _, w := range rec.Result.AllWarnings() {
+	for _, w := range rec.Result.WarningDetails {
 		switch text := translate(w.Text); {
 		case review.IsContradiction(w.Code):
 			view.Contradictions = append(view.Contradictions, text)

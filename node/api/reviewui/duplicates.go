@@ -260,7 +260,7 @@ func compareAccounts(own, other *doc.Result) (row ui.ComparisonRow, hasNew bool)
 
 // isIncomplete reports whether parts of a document were missing, even if a reviewer has approved it.
 func isIncomplete(r *doc.Result) bool {
-	return slices.ContainsFunc(r.AllHolds(), func(h doc.ReviewHold) bool { return h.Code == doc.HoldIncomplete })
+	return slices.ContainsFunc(r.Holds, func(h doc.ReviewHold) bool { return h.Code == doc.HoldIncomplete })
 }
 
 // accountGroups splits a bank account number into groups of four characters for display. A number that already

@@ -144,7 +144,7 @@ func (h Handlers) approveForm(r *api.Request, form url.Values, action review.Act
 
 // hasContradiction reports whether rec has a warning about a correction that the page or the settings contradict.
 func hasContradiction(rec doc.Record) bool {
-	return rec.Result != nil && slices.ContainsFunc(rec.Result.AllWarnings(), func(w doc.Warning) bool { return review.IsContradiction(w.Code) })
+	return rec.Result != nil && slices.ContainsFunc(rec.Result.WarningDetails, func(w doc.Warning) bool { return review.IsContradiction(w.Code) })
 }
 
 // correctionFromForm converts a submitted review form to a Correction that approves the document. The Correction

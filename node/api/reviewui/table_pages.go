@@ -13,13 +13,13 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/accept"
-	"github.com/recto-edge/recto/node/result/derive"
+	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/ui"
 )
 
 // A table of more than maxWholeRows rows is shown in ranges of rowsPerRange rows.
 const (
-	maxWholeRows = derive.MaxShownRows
+	maxWholeRows = types.MaxShownRows
 	rowsPerRange = 200
 )
 

@@ -38,7 +38,7 @@ type FaultyDocument struct {
 	Exports []ExportMark `json:"exports"`
 }
 
-// JoinedSupplier is a supplier that an earlier release joined with an unrelated company on an unverified number.
+// JoinedSupplier is a supplier that was joined with an unrelated company on an unverified number.
 type JoinedSupplier struct {
 	ID   string `json:"id"`
 	Name string `json:"name"`

@@ -31,8 +31,7 @@ func RoleOf(r doc.Record) doc.DocumentRole {
 // IsCurrent reports whether r is stored, and is neither a container nor replaced.
 func IsCurrent(r doc.Record) bool { return RoleOf(r) == doc.AsDocument }
 
-// IsReplaced reports whether an edit has given the pages of r to other documents. Records of early releases show this
-// only in their reason.
+// IsReplaced reports whether an edit has given the pages of r to other documents. Its reason alone suffices.
 func IsReplaced(r doc.Record) bool {
 	return r.Replaced || r.State == doc.StateFailed && r.Reason.AsRejection().Code == doc.RejectedResplit
 }

@@ -93,8 +93,7 @@ type Details struct {
 	Corrections int `json:"corrections,omitempty"`
 	// Answered reports that a reviewer decided on a suspected duplicate or an unknown bank account.
 	Answered bool `json:"answered,omitempty"`
-	// Rejection is the stored rejection of the document, without the note. It is zero if an earlier release rejected or
-	// indexed the document.
+	// Rejection is the stored rejection of the document, without the note.
 	Rejection doc.Rejection `json:"rejection,omitzero"`
 	// AwaitsModel reports that the document is in the queue for model requests.
 	AwaitsModel bool `json:"awaits_model,omitempty"`
@@ -157,7 +156,7 @@ func (e Entry) ReferencedDocument() doc.ID {
 	if e.Status != Duplicate && e.Status != Rejected {
 		return ""
 	}
-	return e.Rejection.Reason(e.Reason).AsRejection().Document
+	return e.Rejection.Document
 }
 
 // Query selects one page of a list.

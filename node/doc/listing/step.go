@@ -66,7 +66,7 @@ func effortOf(r *doc.Result) Effort {
 	}
 	var e Effort
 	tokens := r.Usage.TokensIn + r.Usage.TokensOut
-	isLocal := r.Usage.LocalTokens == tokens || r.Usage.Micros == 0 && r.Usage.LocalTokens == 0 // or of an earlier release
+	isLocal := r.Usage.LocalTokens == tokens || r.Usage.Micros == 0 && r.Usage.LocalTokens == 0 // tokens without a price count as local
 	values := map[Step]int{}
 	for _, f := range r.Fields {
 		values[StepOf(f)]++

@@ -11,7 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// causeParam is the parameter of the warning doc.WarnLLMFailed that holds the cause. Releases up to 0.15.0 stored none.
+// causeParam is the parameter of the warning doc.WarnLLMFailed that holds the cause. It is optional.
 const causeParam = "cause"
 
 // unaskedFormat replaces the usual text of doc.WarnLLMFailed if the request was held back.
@@ -106,7 +106,7 @@ var warningCauses = map[doc.WarningCode]doc.ModelCause{
 
 // findFailure returns the status that the latest warning of r about a missing answer describes, or nil.
 func findFailure(r doc.Result) *doc.ModelStatus {
-	for _, w := range slices.Backward(r.AllWarnings()) {
+	for _, w := range slices.Backward(r.WarningDetails) {
 		cause, ok := warningCauses[w.Code]
 		if w.Code == doc.WarnLLMFailed {
 			cause, ok = cmp.Or(doc.ModelCause(w.Params[causeParam]), doc.ModelOtherCause), true

@@ -66,7 +66,7 @@ func Rearranges(anchor doc.ID, cut *doc.Cut) bool {
 	return cut != nil && slices.ContainsFunc(cut.Documents, func(d doc.SplitDocument) bool { return !isPlain(anchor, d.Refs(anchor)) })
 }
 
-// IsMoreThanSplit reports whether the Cut of anchor joins, reorders or drops pages, which releases up to 0.14.0 cannot.
+// IsMoreThanSplit reports whether the Cut of anchor joins, reorders or drops pages.
 func IsMoreThanSplit(anchor doc.Record) bool {
 	return anchor.Cut != nil && len(anchor.Cut.Omit) > 0 || Rearranges(anchor.ID, anchor.Cut)
 }
@@ -146,7 +146,7 @@ func CheckNotReplaced(r doc.Record) error {
 }
 
 // NeedsMark reports whether the PDF of refs, a document of the edit of anchor, needs a [Mark]. A plain split has none,
-// because earlier releases must produce the same bytes.
+// because the IDs of stored parts depend on their bytes.
 func NeedsMark(anchor doc.Record, refs []doc.PageRef) bool {
 	return !isPlain(anchor.ID, refs) || anchor.Assembly != nil && !isPlain(anchor.Parent, anchor.Assembly.Sources)
 }

@@ -101,7 +101,7 @@ func (c Change) partsToRead(r doc.Record, t doc.Type, spec doc.FieldSpec, isCurr
 		isRedefined := hasNewLabel || !readsAlike(old, now) || c.Former.Instructions != t.Instructions || hasNewPlace
 		return wasAdded && isCurrent || (wasAdded || !isReviewed) && isRedefined
 	}
-	// Releases up to 0.12.0 reprocessed approved documents without reading their added fields.
+	// An approved document may have the current revision of its type although its added fields were never read.
 	wasSkipped := r.IsApproved() && stored == nil && !isCovered && len(r.Result.Added) == 0
 	isNew := !existed && stored == nil || (former.Type == doc.Table) != (spec.Type == doc.Table)
 	if isNew || wasSkipped || isUnsettled("", former, spec) {

@@ -16,7 +16,7 @@ const (
 	ForeignTax      booking.Reason = "foreign_tax"      // another country's VAT
 	ForeignUntaxed  booking.Reason = "foreign_untaxed"  // a foreign supplier charges no tax, so the buyer may owe it
 	UnknownRate     booking.Reason = "tax_rate"         // the tax cannot be divided among rates
-	NoTaxKey        booking.Reason = "tax_key"          // the tax rate has no key; in earlier releases also UnknownRate
+	NoTaxKey        booking.Reason = "tax_key"          // the tax rate has no key; a stored batch may also mean UnknownRate
 	AccountRate     booking.Reason = "account_rate"     // the automatic account applies another tax rate
 	OtherCompany    booking.Reason = "other_company"    // not known to be addressed to the batch's company
 	SisterCompany   booking.Reason = "sister_company"   // addressed to another of the organisation's companies

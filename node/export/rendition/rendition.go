@@ -122,7 +122,7 @@ func unknownFormat(name string) error {
 
 // isIncomplete reports whether a page has text that was not read.
 func isIncomplete(p doc.Page) bool {
-	return slices.ContainsFunc(p.AllWarnings(), func(w doc.Warning) bool { return w.Code.Has(doc.TraitUnreadText) })
+	return slices.ContainsFunc(p.WarningDetails, func(w doc.Warning) bool { return w.Code.Has(doc.TraitUnreadText) })
 }
 
 // hasOwnerPassword reports whether an original that opens without a password is encrypted, which lets it restrict its use.
@@ -143,7 +143,7 @@ func describeLosses(d Document) (notes []string) {
 	var incomplete, skipped []int
 	reason := ""
 	for i, p := range d.Reading.Pages {
-		warnings := p.AllWarnings()
+		warnings := p.WarningDetails
 		if isIncomplete(p) {
 			incomplete = append(incomplete, i+1)
 		} else if k := slices.IndexFunc(warnings, func(w doc.Warning) bool { return w.Code == doc.WarnScriptSkipped }); k >= 0 {
@@ -167,7 +167,7 @@ func findWarnings(d Document, codes ...doc.WarningCode) (texts []string) {
 	if d.Result == nil {
 		return nil
 	}
-	for _, w := range d.Result.AllWarnings() {
+	for _, w := range d.Result.WarningDetails {
 		if slices.Contains(codes, w.Code) {
 			texts = append(texts, w.Text)
 		}

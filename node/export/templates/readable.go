@@ -65,7 +65,7 @@ func (s *Service) newWorkbook(
 	if err = cmp.Or(err, req.Query.Validate()); err != nil {
 		return nil, err
 	}
-	released := func(group, word string) string { // these groups keep the wording of earlier releases
+	released := func(group, word string) string { // the headings of these groups are fixed, because programs match them
 		if group == "title" || group == "field" || group == "state" {
 			group = "excel_" + group
 		}
@@ -127,7 +127,7 @@ func readableTemplates(typ doc.Type, translate export.Translator, isComplete boo
 		payment, instruction = []string{amountDueSource, accountSource}, append(slices.Clip(instructionSources), itemStatusSource, basisSource)
 	}
 	for _, field := range scalarNames(added) {
-		if slices.Contains(export.DeductionFields, field) { // after all columns of earlier releases
+		if slices.Contains(export.DeductionFields, field) { // last, so that the other columns keep their positions
 			payment = append(payment, fieldPrefix+field)
 		} else {
 			values = append(values, fieldPrefix+field)

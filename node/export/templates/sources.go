@@ -72,7 +72,7 @@ func newDocumentData(r doc.Record) *documentData {
 	if r.Result == nil {
 		r.Result = &doc.Result{Type: r.Type}
 	}
-	r.Result = derive.WithCurrentTaxes(r.Result) // earlier releases kept the table when the tax was corrected
+	r.Result = derive.WithCurrentTaxes(r.Result) // the stored table may predate a correction of the tax
 	invoice := booking.NewInvoice(r.Result)
 	d := &documentData{Record: r, facts: invoice.Facts, invoice: invoice, unverified: map[string]bool{}}
 	for _, name := range r.Result.UnverifiedFields() {

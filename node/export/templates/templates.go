@@ -133,7 +133,7 @@ func (s *Service) Save(ctx context.Context, id string, t accounting.ExportTempla
 	return t, entry.Put(ctx, storedTemplate{t, time.Now().UTC()}, version)
 }
 
-// storedTemplate is a template in the shared state. SavedAt is zero if an earlier release saved the template.
+// storedTemplate is a template in the shared state. SavedAt is zero if the time is unknown.
 type storedTemplate struct {
 	accounting.ExportTemplate
 	SavedAt time.Time `json:"saved_at,omitzero"`

@@ -47,7 +47,7 @@ func doubtSharedNumber(fs []doc.Field, account doc.Field) {
 	}
 }
 
-// HasMisreadAccount reports whether the stored invoice res has a domestic account that an earlier release read from its
+// HasMisreadAccount reports whether the stored invoice res has a domestic account that was read from its
 // pages without enough evidence. An account that a reviewer has entered or chosen does not count.
 func HasMisreadAccount(res *doc.Result, pages []doc.Page) bool {
 	f := res.Field(domesticField)

@@ -95,7 +95,7 @@ func Result(in Input) doc.Result {
 	return res
 }
 
-// findBrokenChecks returns a warning for each check of t that cannot run. Earlier releases stored such types.
+// findBrokenChecks returns a warning for each check of t that cannot run. A stored type may have one.
 func findBrokenChecks(t doc.Type) (warnings []doc.Warning) {
 	for _, check := range t.Checks {
 		if (doc.Type{Fields: t.Fields, Checks: []string{check}}).ValidateChecks() != nil {

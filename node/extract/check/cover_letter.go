@@ -31,7 +31,7 @@ func holdAfterCoverLetter(t doc.Type, res *doc.Result, pages []doc.Page, approva
 		warnings = append(warnings, doc.NewWarning(doc.WarnKindUnclear, line.Text))
 	}
 	later.AddHolds(find.FlagHolds(finding.Find(own, res.Fields))...)
-	if len(later.AllHolds()) > 0 { // such a hold explains the heading
+	if len(later.Holds) > 0 { // such a hold explains the heading
 		warnings = slices.DeleteFunc(warnings, func(w doc.Warning) bool { return w.Code == doc.WarnKindUnclear })
 	}
 	warnings = slices.DeleteFunc(warnings, func(w doc.Warning) bool { return res.HasWarning(w.Code) })
@@ -41,7 +41,7 @@ func holdAfterCoverLetter(t doc.Type, res *doc.Result, pages []doc.Page, approva
 	locateHolds(t, &later, own)
 
 	res.AddWarnings(warnings...)
-	for _, hold := range later.AllHolds() {
+	for _, hold := range later.Holds {
 		if hold.Warning == "" && !res.HasHold(hold.Code) {
 			res.AddHolds(hold)
 		}

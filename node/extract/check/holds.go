@@ -14,7 +14,7 @@ import (
 
 // locateHolds adds the field, the quote and the place to the holds of res that lack a place. t is the document's type.
 func locateHolds(t doc.Type, res *doc.Result, pages []doc.Page) {
-	warnings := res.AllWarnings()
+	warnings := slices.Clone(res.WarningDetails)
 	res.DescribeHolds(func(h *doc.ReviewHold) {
 		var params map[string]string // holds are in the order of the warnings that raised them
 		if i := slices.IndexFunc(warnings, func(w doc.Warning) bool { return w.Code == h.Warning }); i >= 0 {

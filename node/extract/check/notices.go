@@ -105,8 +105,8 @@ func dismissWarnings(res *doc.Result, warnings []doc.Warning, pages []doc.Page, 
 // dismissHabits records the holds of res whose habits reviewers have approved on the documents of match, which may be
 // nil. It reports whether there are any.
 func dismissHabits(res *doc.Result, match *template.Match) (found bool) {
-	warnings := res.AllWarnings()
-	for _, hold := range res.AllHolds() {
+	warnings := res.WarningDetails
+	for _, hold := range res.Holds {
 		i := slices.IndexFunc(warnings, func(w doc.Warning) bool { return w.Code == hold.Warning })
 		if templates := match.DismissedBy(hold); hold.Habit != "" && templates != nil && i >= 0 {
 			dismissed := doc.DismissedHold{Hold: hold, Templates: templates, Params: warnings[i].Params}

@@ -35,7 +35,7 @@ func checkPageNumbers(in Input, res *doc.Result, approvals *template.Match) {
 		}
 		if dismissedBy != nil {
 			res.DismissedHolds = append(res.DismissedHolds, doc.DismissedHold{Hold: hold, Templates: dismissedBy, Params: w.Params})
-		} else if !slices.ContainsFunc(res.AllWarnings(), w.Equal) {
+		} else if !slices.ContainsFunc(res.WarningDetails, w.Equal) {
 			res.AddWarnings(w)
 			res.DescribeHolds(func(h *doc.ReviewHold) {
 				if w.Raised(*h) {

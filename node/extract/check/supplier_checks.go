@@ -114,7 +114,7 @@ func RecheckAccounts(out *doc.Result, masterData *masterdata.MasterData) {
 	}
 	if supplier == nil {
 		out.AddHolds(doc.ReviewHold{Code: doc.HoldNewAccount})
-	} else if !slices.ContainsFunc(out.AllWarnings(), changedAccountWarning(supplier).Equal) {
+	} else if !slices.ContainsFunc(out.WarningDetails, changedAccountWarning(supplier).Equal) {
 		out.AddWarnings(changedAccountWarning(supplier))
 	}
 }

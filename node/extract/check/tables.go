@@ -53,7 +53,7 @@ func checkTables(d find.Document, res *doc.Result, found find.Found) {
 func addTableWarnings(res *doc.Result, table string, report coverage.Report) {
 	for _, w := range report.Warnings(table) {
 		findings := report.Findings(w.Code)
-		isReported := slices.ContainsFunc(res.AllWarnings(), func(old doc.Warning) bool { // by the reader
+		isReported := slices.ContainsFunc(res.WarningDetails, func(old doc.Warning) bool { // by the reader
 			n, _ := strconv.Atoi(old.Params["count"])
 			isSameKind := old.Code == w.Code || old.Code == doc.WarnCellsUnreadable && w.Code == doc.WarnTextOmitted
 			return isSameKind && old.Params["field"] == table && n >= len(findings)

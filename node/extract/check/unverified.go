@@ -80,7 +80,7 @@ func hasRecognisedWords(p doc.Page) bool {
 	return p.Source == doc.FromOCR || slices.ContainsFunc(p.Words, func(w doc.Word) bool { return w.Confidence > 0 && w.Confidence < 1 })
 }
 
-// isRecognised reports whether OCR read f on p. In the words of earlier releases, only the confidence shows that.
+// isRecognised reports whether OCR read f on p. A confidence below 1 shows that too.
 func isRecognised(f doc.Field, p doc.Page) bool {
 	return f.Page == p.Number && (f.Source == doc.FromOCR || f.Source == doc.FromText && lowestConfidence(f, p) < 1)
 }
@@ -92,7 +92,7 @@ func hasLookalikeScript(p doc.Page) bool {
 	}
 	isLetter := func(r rune) bool { return alphabet.Greek.HasLetter(r) || alphabet.Cyrillic.HasLetter(r) }
 	return slices.ContainsFunc(p.Words, func(w doc.Word) bool { return strings.ContainsFunc(w.Text, isLetter) }) ||
-		slices.ContainsFunc(p.AllWarnings(), func(w doc.Warning) bool { return alphabet.Script(w.Params["script"]).HasLookalikes() })
+		slices.ContainsFunc(p.WarningDetails, func(w doc.Warning) bool { return alphabet.Script(w.Params["script"]).HasLookalikes() })
 }
 
 // doubtLookalikes records a doubt about the identifiers in fs that were read from p and could be in another script.

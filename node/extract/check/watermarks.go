@@ -25,7 +25,7 @@ func holdWatermark(t doc.Type, res *doc.Result, pages []doc.Page) {
 		return h.Warning == doc.WarnInvoiceCopy || h.Warning == doc.WarnMaybeNotInvoice || h.Code == doc.HoldNewMark && h.Page == page
 	}
 	isDismissed := slices.ContainsFunc(res.DismissedHolds, func(d doc.DismissedHold) bool { return covers(d.Hold) })
-	if ok && !isDismissed && !slices.ContainsFunc(res.AllHolds(), covers) {
+	if ok && !isDismissed && !slices.ContainsFunc(res.Holds, covers) {
 		res.AddHolds(doc.ReviewHold{Code: doc.HoldNewMark, Page: page, Quote: text, Text: watermarkText})
 	}
 }

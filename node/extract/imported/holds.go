@@ -57,12 +57,12 @@ func copyHolds(res *doc.Result, t doc.Type, builtIn doc.Result, names map[string
 		reason := h.Code.Reason()
 		return reason != doc.ReasonUncertainType && reason != doc.ReasonPossibleSplit && reason != doc.ReasonLayoutChanged
 	}
-	for _, warning := range builtIn.AllWarnings() {
-		if h, ok := warning.Hold(); ok && isFinding(h) && !slices.ContainsFunc(res.AllWarnings(), warning.Equal) {
+	for _, warning := range builtIn.WarningDetails {
+		if h, ok := warning.Hold(); ok && isFinding(h) && !slices.ContainsFunc(res.WarningDetails, warning.Equal) {
 			res.AddWarnings(warning)
 		}
 	}
-	for _, h := range builtIn.AllHolds() {
+	for _, h := range builtIn.Holds {
 		if h.Field, h.Covers = names[h.Field], nil; h.Warning == "" && isFinding(h) {
 			res.AddHolds(h)
 		}

@@ -145,10 +145,10 @@ func (l nestedList) newCell(items [][]doc.Field) (doc.Field, error) {
 
 // copyTableWarnings adds to res, for its table name, the doubts about what the table source of builtIn leaves out.
 func copyTableWarnings(res *doc.Result, name string, builtIn doc.Result, source string) {
-	all := builtIn.AllWarnings()
+	all := builtIn.WarningDetails
 	builtIn.ResetTableWarnings(source)
 	for _, w := range all {
-		if _, isDoubt := w.Hold(); isDoubt && !slices.ContainsFunc(builtIn.AllWarnings(), w.Equal) {
+		if _, isDoubt := w.Hold(); isDoubt && !slices.ContainsFunc(builtIn.WarningDetails, w.Equal) {
 			count, _ := strconv.Atoi(w.Params["count"]) // every warning about a table has both numbers
 			page, _ := strconv.Atoi(w.Params["page"])
 			res.AddWarnings(doc.NewWarning(w.Code, name, count, page, w.Params["quote"]))

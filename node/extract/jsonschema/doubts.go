@@ -246,7 +246,7 @@ func describeValue(f, part doc.Field, in scope) Value {
 	}
 	isData := f.Source == doc.FromXML || f.Source == doc.FromMRZ || f.Source == doc.FromBarcode || f.Source == doc.FromForm
 	if v.Status == doc.ValueNotOnPage || v.Box == nil && v.Page == 0 && !isData {
-		v.Evidence = "" // earlier releases stored a model's own words
+		v.Evidence = "" // the stored text may be a model's own words
 	}
 	return v
 }

@@ -278,7 +278,7 @@ func (s *shaper) value(spec doc.FieldSpec, pointer string, f doc.Field, in scope
 		s.problems = append(s.problems, Problem{Pointer: pointer, Message: "the value does not match the pattern " + shorten(spec.Pattern, maxTitle)})
 	}
 	v, err := toValue(spec, f.Value)
-	if err != nil && !byModel && !f.Accepted && f.Source != doc.FromPerson { // an earlier release read a structured field as text
+	if err != nil && !byModel && !f.Accepted && f.Source != doc.FromPerson { // a structured field was read as text
 		s.assumptions = append(s.assumptions, fmt.Sprintf("%s: the unverified text %q was left out, because it is not JSON", pointer, f.Value))
 		return nil, false
 	}

@@ -32,7 +32,7 @@ func Judge(t doc.Type, r doc.Record, acceptedOnly bool) (doc.Extraction, error) 
 	if err != nil {
 		return doc.Extraction{}, err
 	}
-	reportHolds(&out, t, holds, result.AllWarnings())
+	reportHolds(&out, t, holds, result.WarningDetails)
 	out.Warnings = shaped.Assumptions
 	reportNotes(&out, r)
 	if !r.IsApproved() {
@@ -67,7 +67,7 @@ func Judge(t doc.Type, r doc.Record, acceptedOnly bool) (doc.Extraction, error) 
 }
 
 // unapprovedFields returns t with only the fields of r whose doubts no approval has settled. A reviewer is asked about
-// every doubtful value, except one that was added afterwards. Releases up to 0.14.0 did not record what they showed.
+// every doubtful value, except one that was added afterwards. A review that has not recorded what it showed settles none.
 func unapprovedFields(t doc.Type, r doc.Record) doc.Type {
 	if r.IsApproved() && r.Review.Verified != nil {
 		t.Fields = slices.DeleteFunc(slices.Clone(t.Fields), func(spec doc.FieldSpec) bool {
@@ -222,7 +222,7 @@ func describeHold(h doc.ReviewHold, warnings []doc.Warning) string {
 // reportNotes adds the warnings of r that raise no hold to out. The failure of a model is a problem until a reviewer
 // has approved the values.
 func reportNotes(out *doc.Extraction, r doc.Record) {
-	for _, w := range r.Result.AllWarnings() {
+	for _, w := range r.Result.WarningDetails {
 		switch {
 		case w.Code.Hold() != "":
 		case w.Code.Has(doc.TraitModelFailure) && !r.IsApproved():

@@ -22,7 +22,7 @@ func CollectFacts(file Summary, pages []doc.Page) Facts {
 	facts := Facts{Summary: file}
 	facts.Warnings = slices.Clone(file.Warnings)
 	for _, p := range pages {
-		for _, warning := range p.AllWarnings() {
+		for _, warning := range p.WarningDetails {
 			facts.Warnings = append(facts.Warnings, warning.OnPage(p.Number))
 		}
 		if p.GuessedEncoding != "" && !slices.ContainsFunc(facts.Warnings, isEncodingGuess) {

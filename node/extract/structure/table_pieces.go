@@ -62,7 +62,7 @@ func (c *TableCell) addStated(stated doc.BlockCell) {
 	if c.Number = stated.Number; c.Number != "" || !c.isFilled() {
 		return
 	}
-	for _, w := range c.Words() { // earlier releases stored the number only there
+	for _, w := range c.Words() { // a cached reading may have the number only there
 		c.Number = cmp.Or(c.Number, w.Number)
 	}
 }

@@ -77,7 +77,7 @@ func (m *merger) leads() bool { return m.plan.whole || m.inherited || m.isImport
 func (m *merger) merge() {
 	t := m.document.Type
 	answeredBy := m.out.Route
-	if t.Open(m.out.Fields, m.labels()) || len(m.out.AllHolds()) > 0 {
+	if t.Open(m.out.Fields, m.labels()) || len(m.out.Holds) > 0 {
 		answeredBy = routeOf(m.source)
 	}
 	m.out.Models, m.out.Agreement = append(slices.Clone(m.out.Models), m.model), nil

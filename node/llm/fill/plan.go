@@ -160,7 +160,7 @@ func isScan(p doc.Page) bool { return p.Source == doc.FromOCR && !p.Blank }
 func (c *session) addsToKnownLayout() bool {
 	isUnread := c.awaitsReader() && !wasFinishedLongAgo(c.document.Record)
 	return (c.out.Route == doc.RouteReview || isUnread) && !slices.ContainsFunc(c.out.Fields, c.needsReviewer) &&
-		!slices.ContainsFunc(c.out.AllHolds(), func(h doc.ReviewHold) bool { return !c.maySettle(h) })
+		!slices.ContainsFunc(c.out.Holds, func(h doc.ReviewHold) bool { return !c.maySettle(h) })
 }
 
 // needsReviewer reports whether f is a required value that is unverified for a reason that no model can settle.

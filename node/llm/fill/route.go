@@ -148,7 +148,7 @@ func (w *walk) ask(ctx context.Context, p doc.Provider, step doc.ModelStep) (isE
 // setFailureAside notes what the failed step has added to the result, and restores the result before it.
 func (w *walk) setFailureAside(p doc.Provider, step doc.ModelStep, before doc.Result) {
 	f := failure{number: step.Number, mayConfirm: w.mayConfirmPages(p), unanswered: w.out.Unanswered}
-	for _, warning := range w.out.AllWarnings() {
+	for _, warning := range w.out.WarningDetails {
 		if warning.Code.Has(doc.TraitNoResponse) {
 			f.warnings = append(f.warnings, warning)
 		}

@@ -80,7 +80,7 @@ var holdsAboutKind = []doc.HoldCode{doc.HoldOtherType, doc.HoldNotPayable, doc.H
 func (w *walk) weigh(r *reading, before doc.Result) {
 	step, earlier := &w.steps[len(w.steps)-1], w.answers
 	w.answers = append(w.answers, r)
-	r.hasFinding = r.hasFinding || slices.ContainsFunc(w.out.AllHolds(), func(h doc.ReviewHold) bool {
+	r.hasFinding = r.hasFinding || slices.ContainsFunc(w.out.Holds, func(h doc.ReviewHold) bool {
 		return slices.Contains(holdsAboutKind, h.Code) && w.isNewHold(h)
 	})
 	r.questioned = w.findQuestioned(r)

@@ -13,7 +13,7 @@ import (
 
 // findQuestioned returns the fields of the current result that another model may change without raising a doubt.
 func (w *walk) findQuestioned(r *reading) (fields []string) {
-	for _, h := range w.out.AllHolds() {
+	for _, h := range w.out.Holds {
 		fields = append(fields, h.Field)
 	}
 	if w.isUsersType() {

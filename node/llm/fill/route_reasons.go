@@ -130,7 +130,7 @@ func (w *walk) findDoubts(ctx context.Context, inked []string) (fields []string,
 			fields = append(fields, field)
 		}
 	}
-	for _, h := range w.out.AllHolds() {
+	for _, h := range w.out.Holds {
 		if w.isNewHold(h) || !w.isConfirmedReading() && w.maySettle(h) {
 			add(h.Field)
 		}
@@ -157,7 +157,7 @@ func (w *walk) findDoubts(ctx context.Context, inked []string) (fields []string,
 
 // isNewHold reports whether a model's answer has caused the hold h.
 func (w *walk) isNewHold(h doc.ReviewHold) bool {
-	return !slices.ContainsFunc(w.local.AllHolds(), func(o doc.ReviewHold) bool { return o.Code == h.Code && o.Warning == h.Warning })
+	return !slices.ContainsFunc(w.local.Holds, func(o doc.ReviewHold) bool { return o.Code == h.Code && o.Warning == h.Warning })
 }
 
 // countsUnverified reports whether a required value that is merely unverified is a reason to go on. In a user's type, that

@@ -227,7 +227,7 @@ func (f *failure) message() string {
 
 // failureReason returns the reason in the warning of r about a failed request, or "".
 func failureReason(r doc.Result) string {
-	for _, w := range r.AllWarnings() {
+	for _, w := range r.WarningDetails {
 		if w.Code == doc.WarnLLMFailed {
 			return w.Params["reason"]
 		}

@@ -31,7 +31,7 @@ func (s *Service) CompleteUnstored(ctx context.Context, d fill.Document) (out pr
 		return out
 	}
 	out.ModelName, out.ModelError = models[0].Model, failureReason(out.Result)
-	for _, w := range out.Result.AllWarnings() {
+	for _, w := range out.Result.WarningDetails {
 		if w.Code == doc.WarnLLMInjection {
 			out.ModelError = w.Text
 		}

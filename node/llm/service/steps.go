@@ -137,7 +137,7 @@ func (j *job) remainingModels() []doc.Provider {
 // forgetCompensatedFailures removes the failures that a later step has made up for, which have left no warning in result.
 func (j *job) forgetCompensatedFailures(result doc.Result) {
 	j.failures = slices.DeleteFunc(j.failures, func(f *failure) bool {
-		return f.provider.Name != result.Unanswered && !slices.ContainsFunc(result.AllWarnings(), func(w doc.Warning) bool {
+		return f.provider.Name != result.Unanswered && !slices.ContainsFunc(result.WarningDetails, func(w doc.Warning) bool {
 			return w.Code == doc.WarnLLMFailed && w.Params["model"] == f.provider.Model
 		})
 	})

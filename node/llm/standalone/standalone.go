@@ -11,6 +11,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"sync/atomic"
 	"time"
@@ -186,7 +187,7 @@ func (m *Model) Complete(ctx context.Context, d reader.Document) doc.Result {
 	if !result.HasWarning(doc.WarnLLMPagesUnread) {
 		return result
 	}
-	warnings := result.AllWarnings()
+	warnings := slices.Clone(result.WarningDetails)
 	for i, w := range warnings {
 		if w.Code == doc.WarnLLMPagesUnread { // the usual advice needs a node
 			warnings[i].Text = fmt.Sprintf("%s read only %s of the %s pages, because a request failed: run the command again, or check the other pages yourself",

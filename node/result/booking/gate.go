@@ -21,7 +21,7 @@ func WhyWithheld(r doc.Record) Reason {
 		return SuspectedDuplicate
 	case r.State != doc.StateDone, r.Behind:
 		return Waiting
-	case payment.IsSettlementOpen(r.Result): // releases up to 0.15.0 finished such an invoice
+	case payment.IsSettlementOpen(r.Result): // a stored invoice may be done nevertheless
 		return SettlementOpen
 	}
 	return ""

@@ -9,7 +9,7 @@ const (
 	Failed             Reason = "failed"            // could not be processed
 	Container          Reason = "container"         // split into separate documents
 	Waiting            Reason = "waiting"           // not done yet
-	SettlementOpen     Reason = "settlement"        // finished by an earlier release without an answer about its settlement
+	SettlementOpen     Reason = "settlement"        // finished without an answer about its settlement
 	SuspectedDuplicate Reason = "doubled"           // undecided duplicate
 	Duplicate          Reason = "duplicate"         // the export already books the same invoice
 	NotPayable         Reason = "not_payable"       // a pro forma invoice, or a type code that requests no payment

@@ -20,7 +20,7 @@ func IsAnswered(r doc.Record, w doc.Warning) bool {
 	}
 	hasSameCode := func(h doc.ReviewHold) bool { return h.Code == own.Code } // such a hold may stand for the warning
 	for _, concerns := range []func(doc.ReviewHold) bool{w.Raised, hasSameCode} {
-		if slices.ContainsFunc(r.Result.AllHolds(), concerns) {
+		if slices.ContainsFunc(r.Result.Holds, concerns) {
 			return !slices.ContainsFunc(r.OpenHolds(), concerns)
 		}
 	}
@@ -28,7 +28,7 @@ func IsAnswered(r doc.Record, w doc.Warning) bool {
 }
 
 // withoutAnsweredWarnings returns r without the warnings whose questions reviewers have answered. Their holds stay.
-// A review of a release up to 0.14.0 keeps the warnings with which that release delivered the document.
+// A review that has not recorded what it showed answers no warning.
 func withoutAnsweredWarnings(r doc.Record) doc.Record {
 	if r.Review == nil || r.Review.Verified == nil {
 		return r
@@ -36,18 +36,9 @@ func withoutAnsweredWarnings(r doc.Record) doc.Record {
 	return withoutWarnings(r, func(w doc.Warning) bool { return IsAnswered(r, w) })
 }
 
-// withoutCurrencyNote returns r without the warning that nothing is learned from an entered currency, which releases up to
-// 0.14.0 stored although the currency is learned.
-func withoutCurrencyNote(r doc.Record) doc.Record {
-	return withoutWarnings(r, func(w doc.Warning) bool {
-		f := r.Result.Field(w.Params["field"])
-		return w.Code == doc.WarnValueNotFound && f != nil && f.Type == doc.Currency
-	})
-}
-
 // withoutWarnings returns r without the warnings for which omits returns true. It does not modify r.
 func withoutWarnings(r doc.Record, omits func(doc.Warning) bool) doc.Record {
-	if kept := slices.DeleteFunc(slices.Clone(r.Result.AllWarnings()), omits); len(kept) < len(r.Result.Warnings) {
+	if kept := slices.DeleteFunc(slices.Clone(r.Result.WarningDetails), omits); len(kept) < len(r.Result.Warnings) {
 		r.Result = new(*r.Result)
 		r.Result.SetWarnings(kept)
 	}

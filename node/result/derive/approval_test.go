@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/memory/memnode"
 	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/core/payment"
 	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/result/derive"
 	"github.com/recto-edge/recto/node/review"
@@ -250,7 +251,7 @@ func TestShownPayment_OmitsAccountsThatWereNotShownAsSound(t *testing.T) {
 		"in place of another":      {[]doc.Field{iban, domestic}, []doc.Field{domestic}, 0},
 		"wrong check digits":       {[]doc.Field{failing}, []doc.Field{failing}, 0},
 	} {
-		got := derive.ShownPayment(&doc.Result{Type: doc.TypeBooked, Fields: c.seen}, &doc.Result{Type: doc.TypeBooked, Fields: c.approved})
+		got := payment.Shown(&doc.Result{Type: doc.TypeBooked, Fields: c.seen}, &doc.Result{Type: doc.TypeBooked, Fields: c.approved})
 		if len(got) != c.want || got["account_number"] != "" {
 			t.Errorf("%s: got %v", name, got)
 		}
@@ -269,7 +270,7 @@ func TestApproval_VerifiesOnlyTheValuesAndRowsOnTheScreen(t *testing.T) {
 		want []string
 	}{
 		"a person":                 {anna, 1, []string{"remark"}},
-		"a table with other pages": {anna, derive.MaxShownRows + 1, []string{"remark", "items", "items[0].part"}},
+		"a table with other pages": {anna, types.MaxShownRows + 1, []string{"remark", "items", "items[0].part"}},
 		"a key that checked none":  {program, 1, []string{"depot", "remark", "items", "items[0].part"}},
 	} {
 		value := func(name string) doc.Field {

@@ -32,7 +32,7 @@ func (n *testNode) expectCurrency(when, want string) {
 	n.must(err)
 	entry := list.Documents[slices.IndexFunc(list.Documents, func(s doc.Summary) bool { return s.ID == n.id })]
 	isAboutCurrency := func(w doc.Warning) bool { return w.Code == doc.WarnValueNotFound && w.Params["field"] == "currency" }
-	if amounts < 7 || !strings.HasSuffix(entry.Headline, want) || slices.ContainsFunc(r.Result.AllWarnings(), isAboutCurrency) {
+	if amounts < 7 || !strings.HasSuffix(entry.Headline, want) || slices.ContainsFunc(r.Result.WarningDetails, isAboutCurrency) {
 		n.t.Errorf("%s: %d amounts, the headline %q and the warnings %q", when, amounts, entry.Headline, r.Result.Warnings)
 	}
 }

@@ -3,9 +3,9 @@
 //
 // Extraction decides which values are derived. Call Update whenever a reviewer or a language model has changed a
 // document's values. It never changes a value that is printed on its own, that a model read or that a reviewer entered,
-// and it never adds a value. Repair does the same for the revisions of releases that lacked this step.
+// and it never adds a value. Repair does the same for a stored revision.
 //
-// ForExport and ForDisplay give every reader the same view of a stored revision, whichever release stored it.
+// ForExport and ForDisplay give every reader the same view of a stored revision.
 package derive
 
 import (
@@ -36,7 +36,7 @@ func isReadByModel(f doc.Field) bool { return slices.Contains(f.Checks, doc.Chec
 // whose inputs are gone is removed. The caller repeats the sum checks and the acceptance.
 func Update(t doc.Type, before []doc.Field, r *doc.Result) {
 	r.Fields = apply(t, Formulas(t, before), before, r.Fields)
-	if r.Fields = WithCurrentTaxes(r).Fields; r.Totals != nil { // an earlier release's result is converted on each use
+	if r.Fields = WithCurrentTaxes(r).Fields; r.Totals != nil { // a result without lines is converted on each use
 		totals.Store(r)
 	}
 }

@@ -3,8 +3,6 @@ package derive
 import (
 	"maps"
 	"slices"
-	"strconv"
-	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/typechange"
@@ -13,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/core/totals"
 	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/extract/rules/validate"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 // Relabel returns a copy of review whose labels agree with the derived values in after, the result of Update for the
@@ -44,16 +43,15 @@ func MayBeStale(r doc.Record) bool {
 	return r.Result != nil && (r.Review != nil || len(r.Result.Asked) > 0) && slices.ContainsFunc(r.Result.Fields, IsDerived)
 }
 
-// Repair returns the revision r, of type t, with derived values that follow their inputs. Releases up to 0.11.0 kept
-// a derived value when its input was corrected. Repair does not modify r, and keeps its Result if no value is stale.
-// Renamed fields get their current names.
+// Repair returns the revision r, of type t, with derived values that follow their inputs. Repair does not
+// modify r, and keeps its Result if no value is stale. Renamed fields get their current names.
 func Repair(t doc.Type, r doc.Record) doc.Record {
 	r = typechange.WithCurrentNames(r, t)
 	if !MayBeStale(r) {
 		return r
 	}
 	stored := r.Result.Fields
-	extracted := asExtracted(t, r)
+	extracted := migrate.ExtractedFields(t, r)
 	fs := apply(t, formulasOf(t, extracted), extracted, stored)
 	if r.Review != nil {
 		r.Review = new(Relabel(*r.Review, stored, fs))
@@ -67,45 +65,6 @@ func Repair(t doc.Type, r doc.Record) doc.Record {
 	r.Result = &result
 	payment.Update(&r)
 	return r
-}
-
-// asExtracted returns the fields of r with the amounts and dates that the rules had read before a reviewer or a model
-// changed them.
-func asExtracted(t doc.Type, r doc.Record) []doc.Field {
-	var picks []doc.Pick
-	for _, a := range r.Result.Asked {
-		if a.Read != nil {
-			picks = append(picks, *a.Read)
-		}
-	}
-	// An amount that a model read beside another total is no longer a copy of the total that the rules read.
-	hasModelAmount := slices.ContainsFunc(picks, func(p doc.Pick) bool { spec, _ := t.Field(p.Field); return spec.Type == doc.Money })
-	if r.Review != nil {
-		picks = append(picks, r.Review.Read...)
-	}
-	out := &doc.Result{}
-	for _, f := range r.Result.Fields {
-		switch {
-		case hasModelAmount && f.Type == doc.Money && isReadByModel(f):
-			out.Fields = append(out.Fields, doc.Field{Name: f.Name, Value: f.Value})
-		case !isChanged(f) || f.Type == doc.Table:
-			out.Fields = append(out.Fields, f)
-		}
-	}
-	for _, p := range picks {
-		if out.Field(p.Field) == nil {
-			out.Fields = append(out.Fields, doc.Field{Name: p.Field, Value: p.Value})
-		}
-	}
-	// A due date is stale only while the printed term still leads to it from the extracted date of issue.
-	if due := out.Field(nameWithRole(t, doc.RoleDueDate)); due != nil {
-		days, _ := daysBetween(valueOf(out, nameWithRole(t, doc.RoleIssueDate)), due.Value)
-		numbers := strings.FieldsFunc(due.Raw, func(c rune) bool { return c < '0' || c > '9' })
-		if accept.Has(*due, accept.Recalculated) || days != 0 && !slices.Contains(numbers, strconv.Itoa(days)) {
-			*due = doc.Field{}
-		}
-	}
-	return out.Fields
 }
 
 // HasNegativeTax reports whether the tax of the invoice or receipt r has the opposite sign to its net total and total, although the three add
@@ -155,8 +114,7 @@ func ForDisplay(t doc.Type, r doc.Record) doc.Record {
 
 // asReviewed returns r, of type t, with everything that follows from its review.
 func asReviewed(t doc.Type, r doc.Record) doc.Record {
-	payment.AddBasis(&r)
-	return withoutCurrencyNote(withShownValues(t, Repair(t, r))).WithDocumentCurrency()
+	return withShownValues(t, Repair(t, r)).WithDocumentCurrency()
 }
 
 // withLateChecks returns r, of type t, with an unverified net total and tax if HasNegativeTax. A superseded amount due is

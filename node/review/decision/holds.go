@@ -36,7 +36,7 @@ func (d *Decider) OpenHolds(ctx context.Context, r doc.Record) ([]doc.ReviewHold
 	for _, reason := range fromExtraction {
 		switch {
 		case slices.ContainsFunc(stored, func(h doc.ReviewHold) bool { return h.Code.Reason() == reason.Code }):
-		case reason.Code == doc.ReasonApprovalRequired: // an earlier release routed r to review
+		case reason.Code == doc.ReasonApprovalRequired: // no hold explains why r was routed to review
 			holds = append(holds, doc.ReviewHold{Code: doc.HoldUnspecified, Text: doc.HoldUnspecified.Sentence()})
 		default:
 			holds = append(holds, HoldFor(reason))
@@ -97,7 +97,7 @@ func (d *Decider) keepHolds(ctx context.Context, prev doc.Record, next *doc.Reco
 			continue
 		}
 		needsApproval = true
-		if !slices.ContainsFunc(result.AllHolds(), func(own doc.ReviewHold) bool { return isSameCause(own, h) }) {
+		if !slices.ContainsFunc(result.Holds, func(own doc.ReviewHold) bool { return isSameCause(own, h) }) {
 			addHold(&result, *prev.Result, h)
 			next.Result = &result
 		}
@@ -150,7 +150,7 @@ func (d *Decider) paymentDoubts(ctx context.Context, r doc.Record) ([]doc.Review
 
 // raisedUnder returns the type under which h, a hold of a document with the type current, was raised.
 func raisedUnder(h doc.ReviewHold, current string) string {
-	if h.FormerType == "" && h.Warning == doc.WarnInvoiceCopy { // 0.11.0 kept this hold without recording the type
+	if h.FormerType == "" && h.Warning == doc.WarnInvoiceCopy { // only the rules for invoices raise this hold
 		return doc.TypeBooked
 	}
 	return cmp.Or(h.FormerType, current)
@@ -168,14 +168,14 @@ func addHold(result *doc.Result, from doc.Result, h doc.ReviewHold) {
 	if h.Code == doc.HoldPossibleSplit && result.Split == nil {
 		result.Split = from.Split
 	}
-	count := len(result.AllHolds())
-	for _, w := range from.AllWarnings() {
+	count := len(result.Holds)
+	for _, w := range from.WarningDetails {
 		raised, _ := w.Hold()
-		if w.Code == h.Warning && (raised.Page == 0 || raised.Page == h.Page) && !slices.ContainsFunc(result.AllWarnings(), w.Equal) {
+		if w.Code == h.Warning && (raised.Page == 0 || raised.Page == h.Page) && !slices.ContainsFunc(result.WarningDetails, w.Equal) {
 			result.AddWarnings(w)
 		}
 	}
-	if len(result.AllHolds()) == count {
+	if len(result.Holds) == count {
 		result.AddHolds(h)
 		return
 	}

@@ -119,7 +119,7 @@ func addToResult(r *doc.Record, holds []doc.ReviewHold) {
 			return own.Code == h.Code && (h.Code.Reason().IsControl() || own.Text == h.Text && (h.Quote == "" || own.Quote == h.Quote)) ||
 				h.Text == damagedSource.Text && own.Warning.Has(doc.TraitDamage)
 		}
-		if !h.Code.IsDerived() && !slices.ContainsFunc(result.AllHolds(), isOwn) {
+		if !h.Code.IsDerived() && !slices.ContainsFunc(result.Holds, isOwn) {
 			h.FormerType = containerType // it outlasts reprocessing, and no review mode waives it
 			result.AddHolds(h)
 			r.Result = &result

@@ -52,7 +52,7 @@ func unreadWarning(r doc.Result) (doc.Warning, bool) {
 	if r.HasWarning(doc.WarnLLMReleased) || hasAnswer && !r.HasWarning(doc.WarnLLMPagesUnread) {
 		return doc.Warning{}, false
 	}
-	for _, w := range r.AllWarnings() {
+	for _, w := range r.WarningDetails {
 		if w.Code.Has(doc.TraitNoResponse) && w.Code != doc.WarnLLMPagesUnread {
 			return w, true
 		}
@@ -86,7 +86,7 @@ func stopsUnreviewedDelivery(r doc.Record, reasons []doc.ReviewReason) bool {
 // IsWaived reports whether r is done only because its type is never reviewed. Its holds are still open.
 func IsWaived(r doc.Record) bool {
 	return r.State == doc.StateDone && r.Result != nil && r.Result.Route == doc.RouteReview && !lifecycle.IsContainer(r) &&
-		r.Result.Holds != nil && (r.Review == nil || r.Review.Unapproved) &&
+		!r.Result.Inferred.Holds && (r.Review == nil || r.Review.Unapproved) &&
 		len(r.Twins) == 0 // a reminder that a reviewer has filed also keeps its holds
 }
 

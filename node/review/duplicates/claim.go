@@ -53,7 +53,7 @@ func (b *Service) newClaim(r doc.Record) claim {
 	p := b.factsOf(r)
 	f, number := p.Facts, p.number()
 	variants, numberKey, sumKey := number.Variants(), doc.NumberKey(f.Number), f.DateTotalKey()
-	if p.rule.Requires(docidentity.Date) { // never an invoice, whose keys must stay those of earlier releases
+	if p.rule.Requires(docidentity.Date) { // never an invoice, whose stored keys must stay valid
 		numberKey, sumKey = qualifyKey(numberKey, p.docType, f.Issued), qualifyKey(sumKey, p.docType, f.Issued)
 	}
 	return claim{

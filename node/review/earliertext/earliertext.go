@@ -56,7 +56,7 @@ func (x Resolver) ResolveRecord(ctx context.Context, r doc.Record) doc.Record {
 // resolveWording returns the wording of r with the unread lines of its email. Hidden lines count as further lines.
 func (x Resolver) resolveWording(ctx context.Context, r doc.Record) *doc.Wording {
 	w := r.Result.Wording
-	if w == nil && r.State == doc.StateReview { // it may have waited since a release that ignored emails
+	if w == nil && r.State == doc.StateReview { // the wording has not been assessed yet
 		w = x.UpdateWording(ctx, r)
 	}
 	if !w.IsUnread() || w.EmailLines == 0 {
@@ -75,7 +75,7 @@ func (x Resolver) resolveWording(ctx context.Context, r doc.Record) *doc.Wording
 // ResolveResult returns r with the former text in its holds.
 func (x Resolver) ResolveResult(ctx context.Context, r doc.Result) doc.Result {
 	r.DescribeHolds(func(h *doc.ReviewHold) {
-		if h.FormerRef == "" && h.LegacyFormer == "" {
+		if h.FormerRef == "" && h.PrivateFormer == "" {
 			return
 		}
 		if text, id := x.findText(r, *h); id != "" && x.isReadable(ctx, id) {
@@ -98,8 +98,8 @@ func (x Resolver) findText(r doc.Result, h doc.ReviewHold) (string, doc.ID) {
 	}
 	for _, model := range r.Models {
 		s := memory.Templates.Find(strings.TrimPrefix(model, template.ModelPrefix))
-		if s != nil && (s.Supplier == h.LegacyFormer || memory.HasText(doc.ID(s.ID), h.LegacyFormer)) {
-			return h.LegacyFormer, doc.ID(s.ID)
+		if s != nil && (s.Supplier == h.PrivateFormer || memory.HasText(doc.ID(s.ID), h.PrivateFormer)) {
+			return h.PrivateFormer, doc.ID(s.ID)
 		}
 	}
 	return "", ""

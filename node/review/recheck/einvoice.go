@@ -10,8 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/core/totals"
 )
 
-// lacksPaymentParts reports whether res is an e-invoice that may have been stored before its payment parts were read, as
-// releases up to 0.15.0 did.
+// lacksPaymentParts reports whether res is an e-invoice that was stored without payment parts, which its file may have.
 func lacksPaymentParts(res *doc.Result) bool {
 	return res.Field(payment.FieldParts) == nil && slices.ContainsFunc(res.Fields, func(f doc.Field) bool { return f.Source == doc.FromXML })
 }

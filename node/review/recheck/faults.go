@@ -5,7 +5,6 @@ package recheck
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -13,7 +12,6 @@ import (
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/templates"
-	"github.com/recto-edge/recto/node/extract/core/accept"
 	"github.com/recto-edge/recto/node/extract/core/lookup"
 	"github.com/recto-edge/recto/node/extract/core/payment"
 	"github.com/recto-edge/recto/node/extract/core/totals"
@@ -21,6 +19,7 @@ import (
 	"github.com/recto-edge/recto/node/result/booking"
 	"github.com/recto-edge/recto/node/result/derive"
 	"github.com/recto-edge/recto/node/review/suppliers"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 // pageSize is the number of documents that one call of Find checks.
@@ -127,20 +126,6 @@ func (f Finder) checkAgainstPages(ctx context.Context, t doc.Type, r doc.Record)
 	return append(faults, findMissedSafeguards(t, r, words.Pages)...), wasReread
 }
 
-// withoutOutdatedEvidence returns the result of r for the final check. Releases up to 0.13.0 recognised fewer names of
-// currencies, so their templates confirmed the supplier's usual currency despite a new note about another one. That
-// confirmation shows only that the currency is usual, which such a note overrules.
-func withoutOutdatedEvidence(r doc.Record) doc.Result {
-	result := *r.Result
-	result.Fields = slices.Clone(result.Fields)
-	f := result.Field(result.FactField("currency"))
-	if f != nil && payment.IsMissing(r) && (accept.Has(*f, accept.TemplateVouches) || accept.Has(*f, accept.Dismissed)) {
-		accept.Withdraw(f, accept.Proven)
-		accept.Record(f, accept.UsualCurrency)
-	}
-	return result
-}
-
 // faultsOf returns the faults of the stored revision r. all lists the document types.
 func faultsOf(all []doc.Type, r doc.Record) (faults []accounting.Fault) {
 	if r.Result == nil {
@@ -165,7 +150,8 @@ func faultsOf(all []doc.Type, r doc.Record) (faults []accounting.Fault) {
 		}
 		add(accounting.SupersededDue, "due_total", due)
 	}
-	if exported, ok := balancedAmount(r.Result); ok {
+	if cents, ok := migrate.BalancedAmount(r.Result); ok {
+		exported := booking.FormatCents(cents)
 		if now := payment.Proposed(right.Result).Amount; strings.TrimPrefix(now, "-") != strings.TrimPrefix(exported, "-") {
 			faults = append(faults, accounting.Fault{
 				Kind: accounting.FinalCheck, Field: totals.FieldDue, Stored: right.Value(totals.FieldDue),
@@ -182,27 +168,8 @@ func faultsOf(all []doc.Type, r doc.Record) (faults []accounting.Fault) {
 	return faults
 }
 
-// balancedAmount returns the amount that release 0.13.0 exported for r, if that release invented a line to balance the
-// calculation: the last result, less the balance of earlier invoices.
-func balancedAmount(r *doc.Result) (amount string, isBalanced bool) {
-	var due, arrears int64
-	for _, l := range r.Totals {
-		switch cents, ok := doc.Cents(l.Amount); {
-		case !ok:
-			return "", false
-		case l.Role == doc.TotalResult:
-			due = cents
-		case l.Role == doc.TotalArrears:
-			arrears += cents
-		case l.Role == doc.TotalUnknown && l.Derived:
-			isBalanced = true
-		}
-	}
-	return booking.FormatCents(due - arrears), isBalanced && arrears != 0 && r.Payment == nil
-}
-
 // impliesNegativeTax reports whether v has no tax, and an accepted net total that exceeds its total without an
-// explanation. Earlier releases took the subtotal before a discount for the net total.
+// explanation. The net total is then the subtotal before a discount.
 func impliesNegativeTax(v booking.Invoice) bool {
 	net := v.FieldOrZero(v.FactField("net"))
 	if v.Facts.Tax != "" || !net.Accepted || net.Source == doc.FromPerson || net.Source == doc.FromXML {

@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/core/payment"
 	"github.com/recto-edge/recto/node/extract/rules/terms"
 	"github.com/recto-edge/recto/node/result/booking"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 // findMissedSafeguards returns the reasons for which r, an invoice of type t, would wait or have another account if it
@@ -24,7 +25,7 @@ func findMissedSafeguards(t doc.Type, r doc.Record, pages []doc.Page) (faults []
 		}
 		faults = append(faults, accounting.Fault{Kind: accounting.FinalCheck, Field: field, Stored: stored, Reason: reason})
 	}
-	for _, failure := range final.Check(t, withoutOutdatedEvidence(r), pages) {
+	for _, failure := range final.Check(t, migrate.WithoutOutdatedEvidence(r), pages) {
 		if !isReported(r, failure) {
 			add(failure.Field, failure.Warning.Text)
 		}
@@ -37,8 +38,7 @@ func findMissedSafeguards(t doc.Type, r doc.Record, pages []doc.Page) (faults []
 	case hasHintBehindDueDate(r.Result, pages):
 		add(payment.FieldMethod, "The page suggests a payment, although it has a later due date. Check how the invoice is settled.")
 	}
-	// A review removes the hold for a heading. Only releases that raise that hold store the basis of the method.
-	wasAsked := r.Review != nil && r.Result.Payment != nil && r.Result.Payment.MethodBasis != ""
+	wasAsked := r.Review != nil && !migrate.PredatesPaymentChecks(r.Result) // a review removes the hold for a heading
 	if !wasAsked && check.FindHiddenNotice(t, *r.Result, pages) {
 		add("type_code", "A blank page or a separator sheet hid the heading. Check whether this is a copy, a draft, a deposit or a pro forma invoice.")
 	}
@@ -60,24 +60,18 @@ func findMissedSafeguards(t doc.Type, r doc.Record, pages []doc.Page) (faults []
 	return faults
 }
 
-// hasHintBehindDueDate reports whether a release up to 0.14.0, which stores no basis of the method, has ignored a sign of
-// a payment on the invoice res because it is due later.
+// hasHintBehindDueDate reports whether a sign of a payment on the invoice res was ignored because it is due later.
 func hasHintBehindDueDate(res *doc.Result, pages []doc.Page) bool {
 	p, facts := payment.Of(res), res.Facts()
-	isFormer := res.Payment == nil || res.Payment.MethodBasis == ""
-	return isFormer && p.TransferAmount() != "" && facts.Due > facts.Issued && !payment.IsMethodChosen(res) &&
-		terms.Read(pages).FindPaymentHint(res).Raw != ""
+	return migrate.PredatesPaymentChecks(res) && p.TransferAmount() != "" && facts.Due > facts.Issued &&
+		!payment.IsMethodChosen(res) && terms.Read(pages).FindPaymentHint(res).Raw != ""
 }
 
 // isReported reports whether r already shows the failure to its reviewer. An approval does not answer the question about
-// the method, which releases up to 0.14.0 worded differently and preset.
+// the method.
 func isReported(r doc.Record, failure final.Failure) bool {
 	if failure.Field == payment.FieldMethod {
 		return r.State == doc.StateReview && (r.Result.HasWarning(doc.WarnPaymentUnconfirmed) || r.Result.HasWarning(doc.WarnDebitUnconfirmed))
 	}
-	return slices.ContainsFunc(r.Result.AllWarnings(), failure.Warning.Equal) ||
-		slices.Contains(formerlyUnexplained, failure.Warning.Code) && r.Result.HasWarning(doc.WarnAmountUnexplained)
+	return slices.ContainsFunc(r.Result.WarningDetails, failure.Warning.Equal) || migrate.HasFormerWarning(r.Result, failure.Warning.Code)
 }
-
-// formerlyUnexplained lists the failures that releases up to 0.14.0 reported as doc.WarnAmountUnexplained.
-var formerlyUnexplained = []doc.WarningCode{doc.WarnRoleAssumed, doc.WarnCalculationGap, doc.WarnTotalAmongItems, doc.WarnAmountUnconfirmed}

@@ -126,7 +126,7 @@ func checkPayees(s *masterdata.Supplier, payees []string, date string) (account 
 // decision is the reviewer's earlier answer, or nil. isInvoice is true if the document is an invoice.
 func (c candidate) accountQuestion(p *profile, decision *doc.AccountDecisionRecord, isInvoice bool) *doc.AccountVerification {
 	account, standing := checkPayees(&c.Supplier, p.payees(), masterdata.Today())
-	// A supplier that has never named an account now does. Earlier releases recorded only IBANs.
+	// A supplier that has never named an account now does. Unless its invoices were scanned, only an IBAN is known to be new.
 	firstEver := standing == masterdata.NoAccounts && account != "" && isInvoice && (c.scanned || c.invoiced && p.iban != "")
 	open := (standing == masterdata.Unknown || standing == masterdata.Expired || firstEver) && !isAnswered(decision, p.payees()...)
 	var others []string

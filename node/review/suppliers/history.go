@@ -26,7 +26,7 @@ type observation struct {
 	currency          string
 	iban              string // the account in the iban field, or the chosen domestic account
 	others            string // the other accounts, one per line
-	scanned           bool   // others is complete; earlier releases did not record other accounts
+	scanned           bool   // others is complete, because the invoice was searched for other accounts
 	nameChecked       bool   // a person confirmed the name
 	vatChecked        bool   // the VAT ID is accepted or confirmed
 	vatApproved       bool   // only an approval, or a layout that an approval taught, has confirmed the VAT ID

@@ -109,7 +109,7 @@ func verifiedIdentity(profiles []*profile) (id masterdata.Identity) {
 }
 
 // UnverifiedJoin is a stored supplier that an answer about a bank account has joined with an unrelated company.
-// Releases up to 0.13.0 did that if an invoice of one had an unverified number of the other.
+// An invoice of one had an unverified number of the other.
 type UnverifiedJoin struct {
 	SupplierID, Supplier string
 	// OtherName is the name of the unrelated company.

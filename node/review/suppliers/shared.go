@@ -31,8 +31,8 @@ func (o observation) numberKeys() []string {
 }
 
 // sharedNumbers returns the sorted keys of the numbers that several unrelated sellers print on finished invoices.
-// A number in the imported supplier list identifies its supplier, unless it is the beginning of an IBAN, which releases
-// up to 0.15.0 could read as a VAT ID, and which many customers of a bank share.
+// A number in the imported supplier list identifies its supplier, unless it is the beginning of an IBAN, which a stored
+// invoice may have as its VAT ID, and which many customers of a bank share.
 func (d *directory) sharedNumbers() []string {
 	var shared []string
 	for key, all := range d.history.byNumber {

@@ -2,7 +2,6 @@ package index
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -12,8 +11,8 @@ import (
 	"go.etcd.io/bbolt"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/store/cache"
+	"github.com/recto-edge/recto/node/store/migrate"
 	"github.com/recto-edge/recto/node/store/wipe"
 )
 
@@ -231,7 +230,7 @@ func (t *indexTx) apply(r doc.Record) error {
 			return err
 		}
 	}
-	body, err := json.Marshal(accessscope.RestoreLegacyText(r))
+	body, err := migrate.EncodeRevision(r)
 	if err != nil {
 		return fmt.Errorf("encode record: %w", err)
 	}
@@ -274,10 +273,9 @@ func getRecord(docs *bbolt.Bucket, d *DB, id doc.ID) (doc.Record, bool, error) {
 }
 
 // decodeRecord decodes the JSON of a whole record.
-func (d *DB) decodeRecord(body []byte) (r doc.Record, err error) {
+func (d *DB) decodeRecord(body []byte) (doc.Record, error) {
 	d.decoded.Add(1)
-	err = json.Unmarshal(body, &r)
-	return r, err
+	return migrate.DecodeRevision(body)
 }
 
 // readRecord is like getRecord, with the function that decodes the record's JSON.
@@ -297,7 +295,7 @@ func readRecord(docs *bbolt.Bucket, d *DB, id doc.ID, decode func([]byte) (doc.R
 	if err != nil {
 		return doc.Record{}, false, fmt.Errorf("%w: record: %w", ErrDamaged, err)
 	}
-	return accessscope.HideLegacyText(r), true, nil
+	return r, true, nil
 }
 
 func rowKeyOf(docValue, id []byte) []byte {

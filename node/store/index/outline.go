@@ -2,13 +2,13 @@ package index
 
 import (
 	"bytes"
-	"encoding/json"
 	"slices"
 
 	"go.etcd.io/bbolt"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 // fieldsMark precedes the fields of a record's result. It cannot occur inside a string, where quotes are escaped.
@@ -27,10 +27,11 @@ func (x *Index) FindOutline(id doc.ID) (r doc.Record, found bool, err error) {
 
 // decodeOutline decodes the JSON of a record up to its fields. A document with parts is decoded whole, because
 // Result.Split describes its parts.
-func (d *DB) decodeOutline(body []byte) (r doc.Record, err error) {
-	before, _, ok := bytes.Cut(body, fieldsMark)
-	if ok && json.Unmarshal(slices.Concat(before, []byte("}}")), &r) == nil && r.Result != nil && !lifecycle.HasParts(r) {
-		return r, nil
+func (d *DB) decodeOutline(body []byte) (doc.Record, error) {
+	if before, _, ok := bytes.Cut(body, fieldsMark); ok {
+		if r, err := migrate.DecodeRevision(slices.Concat(before, []byte("}}"))); err == nil && r.Result != nil && !lifecycle.HasParts(r) {
+			return r, nil
+		}
 	}
 	return d.decodeRecord(body)
 }

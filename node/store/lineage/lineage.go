@@ -11,7 +11,7 @@
 //   - Every other document that gave pages gets a revision with the anchor in ReplacedBy, unless the anchor is its
 //     Parent. An undo clears ReplacedBy in a later revision only.
 //
-// Parts from earlier releases have no Assembly. Their pages come from the batch's revisions or, once the batch is
+// If a part has no Assembly, its pages come from the batch's revisions or, once the batch is
 // erased, from their names. If both a document and its anchor are erased, nothing shows which pages the document had.
 package lineage
 

@@ -126,7 +126,7 @@ func Withdraw(t doc.Type, res *doc.Result) bool {
 
 // addHold adds the warning of a failure to res, and links the warning's hold to its field and its place.
 func addHold(res *doc.Result, f Failure) {
-	if slices.ContainsFunc(res.AllWarnings(), f.Warning.Equal) {
+	if slices.ContainsFunc(res.WarningDetails, f.Warning.Equal) {
 		return
 	}
 	res.AddWarnings(f.Warning)

@@ -43,7 +43,7 @@ func (v *invoice) checkPaymentOfCopy() (failures []Failure) {
 }
 
 // checkTaxTreatment requires more than a mention for a reverse charge. It also finds one that the page states, and p
-// lacks: earlier releases read none, and a model may have changed the amounts since the sentences were read.
+// lacks: a stored result may have none, and a model may have changed the amounts since the sentences were read.
 func (v *invoice) checkTaxTreatment(p doc.PaymentInstruction) []Failure {
 	f := v.field(payment.FieldTaxTreatment)
 	if p.TaxTreatment == doc.TaxReverseCharge && !f.Accepted && accept.Has(f, accept.Ambiguous) {

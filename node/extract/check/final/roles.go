@@ -95,7 +95,7 @@ func (v *invoice) needsRoleEvidence() bool {
 	return total.Value != "" && total.Source != doc.FromXML && !isReviewed(total)
 }
 
-// wasDismissedAsUnexplained reports whether a release up to 0.14.0 stored that an earlier approval confirms the role of f.
+// wasDismissedAsUnexplained reports whether an earlier approval has explained the amount f, which confirms its role.
 func (v *invoice) wasDismissedAsUnexplained(f doc.Field) bool {
 	return slices.ContainsFunc(v.DismissedHolds, func(d doc.DismissedHold) bool {
 		return d.Hold.Warning == doc.WarnAmountUnexplained && d.Hold.Page == f.Page && d.Hold.Box != nil && *d.Hold.Box == *f.Box

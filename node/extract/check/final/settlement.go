@@ -18,8 +18,8 @@ type settlementSign struct {
 	place        doc.Field
 }
 
-// UnansweredSettlement returns the question about the settlement of res, an invoice of type t that any release may have
-// stored. It reports false if res has no sign that raises the question, or if a reviewer has chosen the method.
+// UnansweredSettlement returns the question about the settlement of res, a stored invoice of type t.
+// It reports false if res has no sign that raises the question, or if a reviewer has chosen the method.
 func UnansweredSettlement(t doc.Type, res doc.Result, pages []doc.Page) (Failure, bool) {
 	if isInvoice(t) {
 		if failures := newInvoice(t, res, pages).checkSettlement(); len(failures) > 0 {
@@ -81,7 +81,7 @@ func (v *invoice) collectSettlementSigns() (signs []settlementSign) {
 	if mark, ok := notice.FindPaymentStop(v.text.Pages); ok {
 		add(isPayable, true, doc.Field{Raw: mark})
 	}
-	// A copy of the type, and a result of an earlier release, lack even a debit that is plainly stated.
+	// A copy of the type, or a stored result, may lack even a debit that is plainly stated.
 	add(!isCredit && (words.Debit.Finding == terms.Unclear || words.Debit.Finding == terms.Stated), false, words.Debit.Place)
 	add(!isCredit && words.Method.Raw != "", false, words.Method)
 	add(isPayable && words.Status.Raw != "", true, words.Status)

@@ -21,7 +21,7 @@ func readInvoice(t *testing.T, terms, account string) doc.Result {
 
 func TestShortenedIBANHoldsATransfer(t *testing.T) {
 	if res := readInvoice(t, transfer, "IBAN: DE89 3704 0532 0130 00"); !res.HasWarning(doc.WarnPayeeUnconfirmed) || res.Payment.Account != "" {
-		t.Errorf("got the payment %+v with the warnings %v", res.Payment, res.AllWarnings())
+		t.Errorf("got the payment %+v with the warnings %v", res.Payment, res.WarningDetails)
 	}
 }
 

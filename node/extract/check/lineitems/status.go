@@ -23,7 +23,7 @@ func Spec(t doc.Type) (doc.FieldSpec, bool) {
 	return t.Fields[i], true
 }
 
-// Update derives the status of res again after its values were corrected. The rows in a result of an earlier release
+// Update derives the status of res again after its values were corrected. The rows in a result without a status
 // were never compared with the page, so that result gets a status only if a reviewer has corrected its rows.
 func Update(t doc.Type, res *doc.Result) {
 	spec, ok := Spec(t)

@@ -16,8 +16,8 @@ type Explanation struct {
 	Candidates []Candidate `json:"candidates"` // the chosen value first
 	Evidence   []Finding   `json:"evidence"`   // about the chosen value, in chronological order
 	Rule       Rule        `json:"rule"`
-	// Reconstructed reports that the value was stored without evidence, as table cells and results of earlier
-	// releases are. The explanation then rests on the stored checks and outcome.
+	// Reconstructed reports that the value was stored without evidence, as table cells are. The explanation then
+	// rests on the stored checks and outcome.
 	Reconstructed bool `json:"reconstructed,omitempty"`
 }
 

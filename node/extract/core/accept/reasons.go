@@ -152,14 +152,14 @@ var (
 		Text: "At least two confirmed documents in this layout have the value in the same place and in the same format."})
 	LayoutDiffers = define(Reason{Code: "layout-differs", By: doc.ByTemplate, Effect: doc.EffectDoubts,
 		Text: "The document differs from the confirmed documents in this layout, in a way that may affect the value."})
-	// LayoutPages occurs only in results of earlier releases. Such a change is now a hold.
+	// LayoutPages occurs only in stored results. Such a change raises a hold.
 	LayoutPages = define(Reason{Code: "layout-pages", By: doc.ByTemplate, Effect: doc.EffectDoubts,
 		Text: "The document has more pages than all confirmed documents in this layout, or fewer."})
 	LayoutUnconfirmed = define(Reason{Code: "layout-unconfirmed", By: doc.ByTemplate, Effect: doc.EffectDoubts,
 		Text: "Fewer than two confirmed documents in this layout agree on the place and the format of the value, or it is not clearly legible."})
 	ReviewDeferred = define(Reason{Code: "review-deferred", By: doc.ByTemplate, Effect: doc.EffectDoubts,
 		Text: "The text of the document differs from the confirmed documents in this layout."})
-	// NewMark occurs only in results of earlier releases. Such a change is now a hold.
+	// NewMark occurs only in stored results. Such a change raises a hold.
 	NewMark = refutation("new-mark", "Unlike the confirmed documents in this layout, this one has a further heading or a stamp.")
 )
 
@@ -177,7 +177,7 @@ var (
 
 // Amounts beside the total that nothing explains.
 var (
-	// NewAmount and UnexplainedAmount are no longer recorded. Results of releases up to 0.13.0 contain them.
+	// NewAmount and UnexplainedAmount occur only in stored results.
 	NewAmount = refutation("new-amount",
 		"An amount near the total was zero or absent on the supplier's confirmed documents, and no sum explains it.")
 	UnexplainedAmount = define(Reason{Code: "unexplained-amount", By: doc.ByCheck, Effect: doc.EffectContradicts,

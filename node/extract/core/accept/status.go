@@ -73,7 +73,7 @@ func MissesTotal(f doc.Field) bool {
 func IsGuessed(f doc.Field) bool { return slices.Contains(f.Checks, GuessedLabel.check) }
 
 // IsUnchecked reports whether f cannot be checked against the page, and nothing else confirms or contradicts f. The
-// status of such a value is derived, because clients of earlier releases accept no further status.
+// status of such a value is derived, because the documented set of statuses is closed.
 func IsUnchecked(f doc.Field) bool {
 	if f.IsVerified() || !slices.Contains(f.Checks, Unchecked.check) {
 		return false

@@ -11,7 +11,7 @@ const storedMethod = "stored"
 
 // load returns the assessment of f. If the evidence of f does not account for the field, load modifies f: it appends
 // evidence that does. That is the case for a reader's new field, which becomes the first proposal. It is also the case
-// for a table cell, a result of an earlier release, and a field that a program has edited: these keep their outcome.
+// for a table cell, a field that was stored without evidence, and one that a program has edited: these keep their outcome.
 func load(f *doc.Field) assessment {
 	if len(f.Evidence) > 0 {
 		rule, _ := findRule(f.DecidedBy)

@@ -122,7 +122,7 @@ func mayBeRightToLeft(words []doc.Word) bool {
 }
 
 // SkewOf returns the slope of the text lines on p, in pixels down per pixel right, as the reader measured it in the image.
-// For a scan without a measurement, such as one that an earlier release read, SkewOf returns an estimate.
+// For a scan without a measurement, SkewOf returns an estimate.
 func SkewOf(p doc.Page) float64 {
 	switch {
 	case p.Skew != nil:

@@ -17,7 +17,7 @@ type Choice struct {
 	Value string `json:"value,omitempty"`
 	// Context summarises what the reviewed invoice stated.
 	Context string `json:"context,omitempty"`
-	// Words summarises the words about settlement, for a choice of the method. Choices of 0.14.0 lack it, and answer nothing.
+	// Words summarises the words about settlement, for a choice of the method. A choice without it answers nothing.
 	Words string `json:"words,omitempty"`
 	// Values summarises the values beside and below these words, and the signs that the invoice is unpaid.
 	Values string `json:"values,omitempty"`

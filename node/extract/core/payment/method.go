@@ -10,8 +10,8 @@ import (
 	"github.com/recto-edge/recto/node/extract/core/totals"
 )
 
-// AnsweredHabit is the habit of a question about settlement that a reviewer's earlier choice has answered. The questions
-// that 0.14.0 dismissed lack it, because that release also remembered an approved preset.
+// AnsweredHabit is the habit of a question about settlement that a reviewer's earlier choice has answered. A question
+// that was dismissed without it may rest on an approved preset, which is no choice.
 const AnsweredHabit = "settlement"
 
 // IsSettlementQuestion reports whether h asks how the invoice is settled.
@@ -54,10 +54,14 @@ func isZero(amount string) bool { return amount != "" && strings.Trim(amount, "-
 // IsSettlementOpen reports whether r is an invoice that raised the question about settlement, and no reviewer chose a
 // method. An approval does not change that.
 func IsSettlementOpen(r *doc.Result) bool {
-	return isInvoice(r) && slices.ContainsFunc(r.Holds, IsSettlementQuestion) && !IsMethodChosen(r)
+	return isInvoice(r) && !r.Inferred.Holds && slices.ContainsFunc(r.Holds, IsSettlementQuestion) && !IsMethodChosen(r)
 }
 
-// basisOf returns the evidence for method, which is that of the invoice's instruction.
+// BasisOf returns the evidence for method, which is that of the instruction of the invoice r.
+func BasisOf(r *doc.Result, method doc.PaymentMethod) doc.MethodBasis {
+	return invoice{Result: r}.basisOf(method)
+}
+
 func (v invoice) basisOf(method doc.PaymentMethod) doc.MethodBasis {
 	f, isStated := v.field(FieldMethod), false
 	switch {
@@ -90,12 +94,4 @@ func RecordStatedTransfer(r *doc.Result) {
 func (v invoice) wasTransferStated() bool {
 	isStatement := func(e doc.Evidence) bool { return e.Reason == accept.TransferStated.Code }
 	return slices.ContainsFunc(v.field(totals.FieldGross).Evidence, isStatement)
-}
-
-// AddBasis completes an instruction that 0.14.0 stored without the basis of its method. It replaces r.Result.
-func AddBasis(r *doc.Record) {
-	if isInvoice(r.Result) && r.Result.Payment != nil && r.Result.Payment.MethodBasis == "" {
-		result := *r.Result
-		result.Payment, r.Result = new(Of(r.Result)), &result
-	}
 }

@@ -28,10 +28,8 @@ func TestBasisOfAStoredInstruction(t *testing.T) {
 		if c.evidence != nil {
 			accept.Record(&stored.Fields[len(stored.Fields)-1], c.evidence)
 		}
-		stored.Payment = &doc.PaymentInstruction{Method: Proposed(stored).Method}
-		r := doc.Record{Result: stored}
-		if AddBasis(&r); r.Result.Payment.MethodBasis != c.want || stored.Payment.MethodBasis != "" {
-			t.Errorf("%s: got %+v from %+v, want the basis %s in a copy", c.fields, r.Result.Payment, stored.Payment, c.want)
+		if got := BasisOf(stored, Proposed(stored).Method); got != c.want {
+			t.Errorf("%s: got the basis %s, want %s", c.fields, got, c.want)
 		}
 	}
 }

@@ -92,7 +92,7 @@ func StandardPart(code, payeeAccount, debitedAccount string) Part {
 	return Part{Means: means, Code: code, Account: payeeAccount}
 }
 
-// partsOf returns the payment parts of r. Releases up to 0.15.0 stored only the first payment means.
+// partsOf returns the payment parts of r. Without the table, the flat fields state a single part.
 func partsOf(r *doc.Result) (parts []Part) {
 	table := r.Field(FieldParts)
 	if table == nil {

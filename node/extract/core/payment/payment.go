@@ -22,18 +22,14 @@ const (
 	MemberAccount  = "account"
 )
 
-// Of returns the stored instruction of r, or derives it for a result of an earlier release. It returns the zero value
+// Of returns the stored instruction of r, or derives it if r has none. It returns the zero value
 // if r is nil or no invoice.
 func Of(r *doc.Result) doc.PaymentInstruction {
 	switch {
 	case !isInvoice(r):
 		return doc.PaymentInstruction{}
 	case r.Payment != nil:
-		p := *r.Payment
-		if p.MethodBasis == "" {
-			p.MethodBasis = invoice{Result: r}.basisOf(p.Method)
-		}
-		return p
+		return *r.Payment
 	}
 	return invoice{Result: r}.instruction()
 }
@@ -49,7 +45,7 @@ func Proposed(r *doc.Result) doc.PaymentInstruction {
 
 // Store sets r.Payment from the fields of r. Call it after the fields were decided.
 func Store(r *doc.Result) {
-	if r.Payment = nil; isInvoice(r) {
+	if r.Payment, r.Inferred.MethodBasis = nil, false; isInvoice(r) {
 		r.Payment = new(Of(r))
 	}
 }
@@ -60,6 +56,7 @@ func Update(r *doc.Record) {
 		return
 	}
 	result := *r.Result
+	result.Inferred.MethodBasis = false
 	v := invoice{Result: &result}
 	if r.Review != nil && r.Review.Type == result.Type {
 		v.review, v.isApproved = *r.Review, r.IsApproved()
@@ -67,7 +64,7 @@ func Update(r *doc.Record) {
 	result.Payment, r.Result = new(v.instruction()), &result
 }
 
-// IsMissing reports whether r is an invoice that an earlier release stored without an instruction.
+// IsMissing reports whether r is an invoice without a stored instruction.
 func IsMissing(r doc.Record) bool { return isInvoice(r.Result) && r.Result.Payment == nil }
 
 func isInvoice(r *doc.Result) bool { return r != nil && r.Type == doc.TypeBooked }

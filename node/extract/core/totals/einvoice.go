@@ -26,7 +26,8 @@ func (v invoice) statedGrossTerms() ([]term, bool) {
 		return nil, false
 	}
 	if v.Field(fieldGrossWithholding) == nil {
-		withheld = -v.inferGrossWithholding()
+		withheld, _ = v.parse(v.Inferred.GrossWithholding)
+		withheld = -withheld
 	}
 	other := term{doc.TotalChargeAfterTax, fieldGrossAdjustment, adjustment - withheld}
 	if value.Abs(other.amount) <= MaxRounding {
@@ -62,7 +63,7 @@ func (v invoice) statedDueTerms(rest int64) ([]term, bool) {
 		other.role = doc.TotalUnknown
 	case payments != 0 && value.Abs(other.amount) >= value.Abs(payments):
 		other.role = doc.TotalPayment
-	case v.isLegacy() && other.amount == v.deduction(FieldTax): // release 0.9.0 did not store the split payment
+	case v.lacksLines() && other.amount == v.deduction(FieldTax): // a split payment
 		other.role = doc.TotalWithholding
 	}
 	return []term{{doc.TotalRounding, fieldRounding, rounding}, other}, true

@@ -59,7 +59,7 @@ func IsDerived(f doc.Field) bool {
 	case f.Type != doc.Money || !slices.Contains(inferringMethods, f.Method) || !slices.Contains(f.Checks, accept.Derived):
 		return false
 	}
-	return accept.Has(f, accept.Inferred) || f.Box == nil || IsSumOfParts(f) // earlier releases stored no evidence
+	return accept.Has(f, accept.Inferred) || f.Box == nil || IsSumOfParts(f) // evidence is optional
 }
 
 // IsSumOfParts reports whether f adds up amounts that are printed separately, such as the tax of each rate.

@@ -286,7 +286,7 @@ func (v invoice) taxesOfItems() (taxes []Tax) {
 func (v invoice) withSingleRate(whole Tax) Tax {
 	rates := v.statedRates()
 	if len(rates) == 0 {
-		rates = v.legacyRates(whole)
+		rates = v.closestRates(whole)
 	}
 	for _, t := range v.taxesOfItems() {
 		rates = append(rates, t.Rate)

@@ -95,7 +95,7 @@ func (c *Calculation) add(role doc.TotalRole, n int64) bool {
 }
 
 // Of returns the calculation of the invoice r, which may be nil. It has the stored lines if they agree with the flat
-// fields. Otherwise, and for results of earlier releases, the flat fields are converted to lines.
+// fields. Otherwise, and if r has no lines, the flat fields are converted to lines.
 func Of(r *doc.Result) Calculation {
 	v := newInvoice(r)
 	if !v.hasGross {

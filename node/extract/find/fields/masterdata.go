@@ -195,7 +195,7 @@ func (r *reader) senderNameField(spec doc.FieldSpec, fs []doc.Field, s party.Sen
 	case value.Squash(at.Text) == value.Squash(s.Name):
 		f = withEvidence(withChecks(f, accept.FoundOnPage), accept.KnownSupplier)
 	case s.MatchesName(at.Text) && !slices.ContainsFunc(s.Accounts, func(a masterdata.Account) bool { return a.Confirmed }):
-		// The page has another name of the supplier. Up to 0.13.0, confirming an account could add such a name.
+		// The page has another name of the supplier. With a confirmed account, that name may stem from a wrong join.
 		f = withEvidence(withChecks(f, accept.FoundOnPage), accept.Inferred, accept.KnownSupplier)
 	default:
 		f = withEvidence(f, accept.Inferred, accept.KnownSupplier)

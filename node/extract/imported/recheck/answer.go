@@ -44,8 +44,8 @@ func OpenAmounts(t doc.Type, res doc.Result) (out []doc.LooseAmount) {
 		return nil
 	}
 	c := checker{invoice: view{names: mapping.Properties(t, types.Invoice)}}
-	for _, w := range res.AllWarnings() {
-		for _, h := range res.AllHolds() {
+	for _, w := range res.WarningDetails {
+		for _, h := range res.Holds {
 			if w.Raised(h) && c.isAskedAbout(h) {
 				out = append(out, doc.LooseAmount{Amount: w.Params["amount"], Text: h.Quote, Page: h.Page, Box: *h.Box})
 			}
@@ -72,7 +72,7 @@ func (c checker) mayBeNote(n int64, h doc.ReviewHold) bool {
 // hasRemainder reports whether the amount due less n is a loose amount too.
 func (c checker) hasRemainder(n int64) bool {
 	due, _ := c.invoice.amount(totals.FieldDue)
-	return slices.ContainsFunc(c.res.AllWarnings(), func(w doc.Warning) bool {
+	return slices.ContainsFunc(c.res.WarningDetails, func(w doc.Warning) bool {
 		return w.Code == doc.WarnLooseAmount && hasAmount(doc.Field{Value: w.Params["amount"]}, value.Abs(due)-n)
 	})
 }

@@ -53,7 +53,7 @@ func Apply(t doc.Type, res *doc.Result, extracted []doc.Field) {
 
 // ApplyWithAnswer is like Apply after a model that may confirm values has read the whole document. answer may be nil.
 func ApplyWithAnswer(t doc.Type, res *doc.Result, extracted []doc.Field, answer *Answer) {
-	if len(res.AllHolds()) == 0 && !slices.ContainsFunc(extracted, func(f doc.Field) bool { return len(f.FailedChecks) > 0 }) {
+	if len(res.Holds) == 0 && !slices.ContainsFunc(extracted, func(f doc.Field) bool { return len(f.FailedChecks) > 0 }) {
 		return
 	}
 	if hasAmountAsText(res.Fields, extracted) {
@@ -75,7 +75,7 @@ func ApplyWithAnswer(t doc.Type, res *doc.Result, extracted []doc.Field, answer 
 		if wasHeld && !res.HasHold(doc.HoldFinalCheck, doc.HoldLooseAmount) {
 			c.withdraw(f, accept.FinalCheck.Code)
 		}
-		if !c.isForInvoices && c.invoice.names[totals.FieldDue] == "" { // results up to 0.14.0
+		if !c.isForInvoices && c.invoice.names[totals.FieldDue] == "" { // such a type has no amount due to doubt
 			c.withdraw(f, accept.OtherAmountDue.Code)
 		}
 	}

@@ -89,7 +89,7 @@ func TestApply_Statement(t *testing.T) {
 			res.AddWarnings(c.before)
 			Apply(doc.Type{Title: "Bank statement", Fields: append(specs, spec)}, &res, []doc.Field{own})
 			var got doc.WarningCode
-			for _, w := range res.AllWarnings() {
+			for _, w := range res.WarningDetails {
 				got += w.Code
 			}
 			if got != want.Code {

@@ -8,8 +8,8 @@ import (
 	"github.com/recto-edge/recto/node/extract/structure"
 )
 
-// This file uses the cells of a table that the file states or that ruling lines divide. Readings of earlier releases
-// have neither, so their columns always come from the headings.
+// This file uses the cells of a table that the file states or that ruling lines divide. If a reading has neither,
+// its columns come from the headings.
 
 // knownTable is a table whose cells are known.
 type knownTable struct {

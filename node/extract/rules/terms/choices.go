@@ -21,7 +21,7 @@ func Choices(r doc.Record, pages []doc.Page) (choices []payment.Choice) {
 	isChosen := func(field string, question doc.WarningCode) bool {
 		label, isLabelled := r.Review.Labels[field]
 		return isLabelled && label == "" || lookup.FieldOrZero(res.Fields, field).Source == doc.FromPerson ||
-			slices.ContainsFunc(res.AllHolds(), func(h doc.ReviewHold) bool { return h.Warning == question })
+			slices.ContainsFunc(res.Holds, func(h doc.ReviewHold) bool { return h.Warning == question })
 	}
 	add := func(c payment.Choice) {
 		c.Supplier, c.VATID = res.SellerName(), lookup.FieldOrZero(res.Fields, "seller_vat_id").Value
@@ -63,6 +63,6 @@ func replacedIBAN(r doc.Record) string {
 
 // hadSettlementQuestion reports whether res raised the question about settlement, or an earlier review answered it.
 func hadSettlementQuestion(res *doc.Result) bool {
-	return slices.ContainsFunc(res.AllHolds(), payment.IsSettlementQuestion) ||
+	return slices.ContainsFunc(res.Holds, payment.IsSettlementQuestion) ||
 		slices.ContainsFunc(res.DismissedHolds, func(d doc.DismissedHold) bool { return payment.IsSettlementQuestion(d.Hold) && d.Hold.Quote != "" })
 }

@@ -1,8 +1,7 @@
 // Package codec encodes the revisions of documents for the log and the archive.
 //
 // A revision is plain JSON if it fits into one message of the broker. A larger one is compressed into the member
-// "compressed" of a placeholder record. Releases up to 0.12.0 ignore that member, and read a document that has failed
-// because of its size, so they neither stop at the revision nor deliver a part of its data.
+// "compressed". Package migrate defines the JSON.
 package codec
 
 import (
@@ -12,10 +11,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 // Limits of a revision, in bytes.
@@ -24,6 +22,11 @@ const (
 	maxDecoded = 32 << 20
 )
 
+// envelope is the stored form of a compressed revision.
+type envelope struct {
+	Compressed []byte `json:"compressed"`
+}
+
 const compressedPrefix = `{"compressed":`
 
 // IsCompressed reports whether body, a result of Encode, holds a compressed revision.
@@ -31,7 +34,10 @@ func IsCompressed(body []byte) bool { return bytes.HasPrefix(body, []byte(compre
 
 // Encode returns the stored form of r, which exceeds MaxEncoded if r is too large to store.
 func Encode(r doc.Record) ([]byte, error) {
-	plain, err := json.Marshal(accessscope.RestoreLegacyText(r))
+	plain, err := migrate.EncodeRevision(r)
+	if s := r.Stored; s != nil && s.Compressed != "" && s.JSON == string(plain) {
+		return []byte(s.Compressed), nil
+	}
 	if err != nil || len(plain) <= MaxEncoded || len(plain) > maxDecoded {
 		return plain, err
 	}
@@ -41,46 +47,31 @@ func Encode(r doc.Record) ([]byte, error) {
 	if err = errors.Join(err, w.Close()); err != nil {
 		return nil, err
 	}
-	member, err := json.Marshal(compressed.Bytes())
-	if err != nil {
-		return nil, err
-	}
-	rest, err := json.Marshal(placeholder(r))
-	if err != nil {
-		return nil, err
-	}
-	return slices.Concat([]byte(compressedPrefix), member, []byte(","), rest[1:]), nil
-}
-
-// placeholder returns what an earlier release reads in place of r.
-func placeholder(r doc.Record) doc.Record {
-	r.Result, r.Review, r.ReviewReasons = nil, nil, nil
-	if r.State.Settled() {
-		r.State = doc.StateFailed
-		r.Reason = doc.Errorf(doc.TooLarge, "the extracted data is too large for this release: upgrade the node")
-	}
-	return r
+	return json.Marshal(envelope{compressed.Bytes()})
 }
 
 // Decode returns the revision that Encode has stored in body.
-func Decode(body []byte) (r doc.Record, err error) {
-	if IsCompressed(body) {
-		if body, err = decompress(body); err != nil {
-			return r, fmt.Errorf("decompress revision: %w", err)
-		}
+func Decode(body []byte) (doc.Record, error) {
+	if !IsCompressed(body) {
+		return migrate.DecodeRevision(body)
 	}
-	err = json.Unmarshal(body, &r)
-	return accessscope.HideLegacyText(r), err
+	plain, err := decompress(body)
+	if err != nil {
+		return doc.Record{}, fmt.Errorf("decompress revision: %w", err)
+	}
+	r, err := migrate.DecodeRevision(plain)
+	if r.Stored != nil {
+		r.Stored.Compressed = string(body)
+	}
+	return r, err
 }
 
 func decompress(body []byte) ([]byte, error) {
-	var envelope struct {
-		Compressed []byte `json:"compressed"`
-	}
-	if err := json.Unmarshal(body, &envelope); err != nil {
+	var e envelope
+	if err := json.Unmarshal(body, &e); err != nil {
 		return nil, err
 	}
-	r, err := gzip.NewReader(bytes.NewReader(envelope.Compressed))
+	r, err := gzip.NewReader(bytes.NewReader(e.Compressed))
 	if err != nil {
 		return nil, err
 	}

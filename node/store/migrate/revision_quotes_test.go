@@ -1,4 +1,4 @@
-package codec
+package migrate
 
 import (
 	"encoding/json"
@@ -9,7 +9,7 @@ import (
 )
 
 func TestDecodeHidesTheTextOfOtherDocuments(t *testing.T) {
-	r, err := Decode([]byte(`{"paid": {"account": "hidden 1", "missing": true},
+	r, err := DecodeRevision([]byte(`{"paid": {"account": "hidden 1", "missing": true},
 		"review_reasons": [{"code": "layout_changed", "value": "hidden 2"}, {"code": "layout_changed", "value": "own 1"},
 			{"code": "new_account", "value": "hidden 1"}, {"code": "new_account", "value": "own 2"}],
 		"result": {"payment_numbers": [], "other_accounts": ["own 2"],
@@ -22,11 +22,11 @@ func TestDecodeHidesTheTextOfOtherDocuments(t *testing.T) {
 	if served, _ := json.Marshal(r); strings.Contains(string(served), "hidden") || strings.Count(string(served), "own ") != 4 {
 		t.Errorf("the record is served as %s", served)
 	}
-	if stored, _ := Encode(r); !strings.Contains(string(stored), `"former":"hidden 3"`) {
+	if stored, _ := EncodeRevision(r); !strings.Contains(string(stored), `"former":"hidden 3"`) {
 		t.Errorf("a copy of the revision has lost its text: %s", stored)
 	}
 	*r.Result = accessscope.WithoutFormerText(*r.Result)
-	if stored, _ := Encode(r); strings.Contains(string(stored), "hidden") {
+	if stored, _ := EncodeRevision(r); strings.Contains(string(stored), "hidden") {
 		t.Errorf("the next revision is stored as %s", stored)
 	}
 }
