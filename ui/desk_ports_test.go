@@ -57,7 +57,7 @@ func (s reader) PageText(_ context.Context, r doc.Record) (doc.Reading, error) {
 
 func (s reader) Answer(_ context.Context, r doc.Record) (doc.Result, error) {
 	out := *r.Result
-	out.Type, out.Warnings = r.Type, nil
+	out.Type, out.Warnings, out.WarningDetails = r.Type, nil, nil
 	return out, nil
 }
 func (s reader) Answers(context.Context, doc.Record, doc.Reading, []lesson.Knowledge) ([]doc.Result, error) {

@@ -124,8 +124,9 @@ func TestATypeFromWords(t *testing.T) {
 	browser.Find(t)
 	s := openSite(t, true)
 	page := weighing("WB-20871", "13,440 kg", "yes", "Net weight", "Ada Quinn")
+	unknown := doc.Warning{Code: doc.WarnNoTypeFits, Text: "no document type fits this document; the closest is order, with a probability of 20 %: choose the type by hand"}
 	id := s.put("weighed.pdf", doc.StateReview, nil, &doc.Result{Type: "generic", Pages: 1, Fields: []doc.Field{{Name: "driver", Value: "Ada Quinn", Type: doc.Text}},
-		Warnings: []string{"no document type fits this document; the closest is order, with a probability of 20 %: choose the type by hand"}}, time.Now().UTC().Add(time.Minute))
+		Warnings: []string{unknown.Text}, WarningDetails: []doc.Warning{unknown}}, time.Now().UTC().Add(time.Minute))
 	s.pages[id] = []doc.Page{page}
 	b := openTab(t, s)
 	b.signIn()

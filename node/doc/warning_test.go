@@ -72,9 +72,10 @@ func TestResult_KeepsBothListsInStep(t *testing.T) {
 		}
 		return out
 	}
-	r := Result{Warnings: []string{"another document may begin on page 2"}}
-	r.AddWarnings(Warning{Code: WarnLLMFailed, Text: "same"}, Warning{Code: WarnScanEmpty, Text: "same"}, NewWarning(WarnMRZMissing))
-	r.Warnings = append(r.Warnings[:3], "a caller's own text") // a caller that knows no details replaces the last warning
+	var r Result
+	r.AddWarnings(Warning{Code: WarnPossibleSplit, Text: "split"})
+	r.AddWarnings(Warning{Code: WarnLLMFailed, Text: "same"}, Warning{Code: WarnScanEmpty, Text: "same"}, Warning{Code: WarnOther})
+	clear(r.AllWarnings()) // a copy
 	before, want := r, []WarningCode{WarnPossibleSplit, WarnLLMFailed, WarnScanEmpty, WarnOther}
 	r.RemoveWarnings(WarnPossibleSplit, WarnLLMFailed)
 	if got := codes(before); !slices.Equal(got, want) || before.HasWarning(WarnMRZMissing) {

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 // An unreadable page sends its document to review, whether an earlier release cached the page or the warning was
@@ -26,7 +27,7 @@ func TestUnreadablePage(t *testing.T) {
 		"another code":    {coded(doc.WarnHiddenText, former), doc.WarnHiddenText, doc.RouteLocal},
 	} {
 		c.page.Number, c.page.Symbols = 1, []doc.Symbol{{Format: "qr_code", Text: "A1"}} // a document without values needs a review
-		r := answerAs(t, "generic", doc.Reading{Pages: []doc.Page{c.page}})
+		r := answerAs(t, "generic", migrate.Reading(doc.Reading{Pages: []doc.Page{c.page}}))
 		if r.Route != c.route || !slices.Equal(r.Warnings, []string{"page 1: " + c.page.Warnings[0]}) ||
 			len(r.WarningDetails) != 1 || r.WarningDetails[0].Code != c.code || r.WarningDetails[0].Params["page"] != "1" {
 			t.Errorf("%s: route %s, warnings %q, details %+v", name, r.Route, r.Warnings, r.WarningDetails)

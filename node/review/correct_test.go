@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/find/fields"
 	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 var slipType = doc.Type{Name: "slip", Fields: []doc.FieldSpec{
@@ -218,6 +219,7 @@ func TestWarningsReplaceTheFormerWording(t *testing.T) {
 		Fields:   []doc.Field{{Name: "total", Checks: []string{checkUnfound}}},
 		Warnings: []string{"date" + former, "total" + former, "another warning"},
 	}
+	migrate.Result(&r)
 	r.AddWarnings(doc.Warning{Code: doc.WarnValueNotFound, Text: "any wording"})
 	updateNotFoundWarnings(&r)
 	if got := r.Warnings; !slices.Equal(got, []string{"another warning", doc.NewWarning(doc.WarnValueNotFound, "total").Text}) {

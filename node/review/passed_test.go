@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/rules/validate"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 var billType = doc.Type{Name: "bill", Needed: []string{"net", "tax", "gross"}, Checks: []string{"net+tax=gross"}, Fields: []doc.FieldSpec{
@@ -95,6 +96,7 @@ func TestCorrect_OneDocument(t *testing.T) {
 	rec := bill()
 	rec.Result.Split = &doc.Split{Documents: []doc.SplitDocument{}, Proposed: []doc.Boundary{{Page: 2, Confidence: 0.8}}}
 	rec.Result.Warnings = []string{"another document may begin on page 2, with a probability of 80 %: the file was not split", "page 1: it is askew"}
+	migrate.Result(rec.Result)
 	next := correctBill(t, rec, doc.Correction{Approve: true, Whole: true})
 	if next.Cut == nil || len(next.Cut.Documents) != 1 || len(next.Cut.Documents[0].Pages) != 2 || next.Result.Split != nil || next.Result.Warnings[0] != rec.Result.Warnings[1] {
 		t.Errorf("cut %+v, split %+v, warnings %q", next.Cut, next.Result.Split, next.Result.Warnings)

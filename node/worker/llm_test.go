@@ -130,7 +130,9 @@ func TestFlagsSurviveTheLLMStep(t *testing.T) {
 	w, rec := s.open(t), s.keep([]byte("%PDF-1.4"))
 	w.cfg.Asker = &completer{}
 	flags := []doc.ReviewReason{{Code: doc.ReasonCancelled, Value: "VOID"}}
-	got, _ := w.planLLMRequests(t.Context(), rec, doc.Result{Route: doc.RouteReview, Flags: flags})
+	var read doc.Result
+	read.AddHolds(doc.ReviewHold{Code: doc.HoldCancelled, Quote: "VOID"})
+	got, _ := w.planLLMRequests(t.Context(), rec, read)
 	if got.Route != doc.RouteReview || !slices.Equal(got.Flags, flags) {
 		t.Errorf("route %s, flags %v", got.Route, got.Flags)
 	}

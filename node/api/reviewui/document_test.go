@@ -110,7 +110,7 @@ func TestHistory(t *testing.T) {
 	exports := []ui.ExportMark{{Batch: 7, At: at.Add(time.Second)}}
 	add(doc.StateReview, "user:anna", func(r *doc.Record) { r.Review = revisions[5].Review })
 	add(doc.StateFailed, "user:anna", func(r *doc.Record) {
-		r.Reason = &doc.Error{Detail: doc.DetailRejected, Message: "it was delivered before"}
+		r.Reason = doc.Rejection{Code: doc.RejectedDuplicate}.Reason("it was delivered before")
 	})
 	add(doc.StateQueued, "user:anna", func(*doc.Record) {})
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/store/migrate"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -69,6 +70,7 @@ func TestView_UnknownKind(t *testing.T) {
 		Type: "generic", Pages: 1, Warnings: []string{"no document type fits this document; the closest is invoice, with a probability of 10 %: choose the type by hand"},
 		Fields: []doc.Field{{Name: "nace_rev", Value: "2)", Type: doc.Text}},
 	}}
+	migrate.Result(rec.Result)
 	typ := doc.Type{Name: "generic", OpenKeys: true}
 	if v := reviewView(rec, typ, []doc.Page{{Number: 1}}); !v.Unknown || len(v.Check) != 0 || len(grouped(v, true)) != 1 {
 		t.Errorf("unknown %v, to check %q, in doubt %q", v.Unknown, names(v.Check), grouped(v, true))

@@ -20,6 +20,8 @@ func TestDetailsOf(t *testing.T) {
 		r.Reason = &doc.Error{Detail: detail, Message: message}
 		return r
 	}
+	duplicate := failed(doc.DetailRejected, "it was delivered before")
+	duplicate.Reason.Rejection.Code = doc.RejectedDuplicate
 	replaced := failed(doc.DetailRejected, "the file was split differently")
 	replaced.Replaced = true
 	withAttachment, split := invoice(doc.StateDone, "380", "10.00"), invoice(doc.StateDone, "380", "10.00")
@@ -39,7 +41,7 @@ func TestDetailsOf(t *testing.T) {
 		"negative credit note": {invoice(doc.StateDone, "381", "-10.00"), Details{Status: "done", Payable: "-10.00"}},
 		"pro forma":            {invoice(doc.StateDone, "325", "10.00"), Details{Status: "done"}},
 		"unprocessed":          {doc.Record{State: doc.StateQueued}, Details{Status: "queued"}},
-		"duplicate":            {failed(doc.DetailRejected, "it was delivered before: document x"), Details{Status: Duplicate}},
+		"duplicate":            {duplicate, Details{Status: Duplicate, Rejection: duplicate.Reason.Rejection}},
 		"rejected":             {failed(doc.DetailRejected, "it is not meant for us"), Details{Status: Rejected}},
 		"damaged":              {failed(doc.DetailDamaged, "the file is damaged"), Details{Status: "failed"}},
 		"replaced part":        {replaced, Details{Status: "replaced"}},
@@ -90,9 +92,8 @@ func TestRejections_IgnoreTheWording(t *testing.T) {
 		status    Status
 		reference doc.ID
 	}{
-		"stored by 0.9.0": {&doc.Error{Detail: doc.DetailRejected, Message: former}, Duplicate, id},
-		"reworded":        {doc.Rejection{Code: doc.RejectedDuplicate, Document: id}.Reason("any wording"), Duplicate, id},
-		"another code":    {doc.Rejection{Code: doc.RejectedOther}.Reason(former), Rejected, ""},
+		"reworded":     {doc.Rejection{Code: doc.RejectedDuplicate, Document: id}.Reason("any wording"), Duplicate, id},
+		"another code": {doc.Rejection{Code: doc.RejectedOther}.Reason(former), Rejected, ""},
 	} {
 		e := Entry{Summary: doc.Summary{Reason: c.reason.Message}, Details: DetailsOf(doc.Record{State: doc.StateFailed, Reason: c.reason})}
 		if e.Status != c.status || e.ReferencedDocument() != c.reference {

@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/read/einvoice"
 	"github.com/recto-edge/recto/node/result/booking"
+	"github.com/recto-edge/recto/node/store/migrate"
 	"github.com/recto-edge/recto/node/sys/charset"
 )
 
@@ -40,7 +41,9 @@ func parsedInvoice(t *testing.T, xml string, without ...string) doc.Record {
 	for i := range fields {
 		fields[i].Accepted = true
 	}
-	return doc.Record{State: doc.StateDone, Result: &doc.Result{Type: "invoice", Fields: fields}}
+	result := &doc.Result{Type: "invoice", Fields: fields}
+	migrate.Result(result)
+	return doc.Record{State: doc.StateDone, Result: result}
 }
 
 // ublWithholding returns a UBL invoice over 1,200.00 plus 264.00 VAT of the given category.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/llmtest"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 // TestRecognise: a model that may see the paper says which type it is, or what it is called and what stands on it.
@@ -32,6 +33,7 @@ func TestRecognise(t *testing.T) {
 		p := slip(t, append([]string{c.line}, payslipLines...)...)
 		p.Type = doc.Type{Name: "generic", OpenKeys: true, Fields: []doc.FieldSpec{{Name: "barcode", Type: doc.Text}}}
 		p.Result = doc.Result{Type: "generic", TypeConfidence: 0.8, Route: doc.RouteReview, Warnings: doubt}
+		migrate.Result(&p.Result)
 		got := s.asker(t, llmtest.Config{Labels: labels}).Classify(t.Context(), p)
 		if (got.Guess == nil) != (c.want == nil) || got.Guess != nil && *got.Guess != *c.want {
 			t.Errorf("%s: %+v, %v", name, got.Guess, got.Warnings)
@@ -48,6 +50,7 @@ func TestRecognise_Masked(t *testing.T) {
 	s := &site{settings: doc.LLMSettings{Providers: []doc.Provider{cloud}, Policy: doc.EgressPolicy{Rules: []doc.EgressRule{{Allow: doc.CloudMasked}}}}, types: []doc.Type{payslip}}
 	p := slip(t, payslipLines...)
 	p.Type, p.Result.Warnings = doc.Type{Name: "generic", OpenKeys: true, Fields: []doc.FieldSpec{{Name: "barcode", Type: doc.Text}}}, []string{"no document type fits this document; the closest is receipt"}
+	migrate.Result(&p.Result)
 	about := llmtest.Labels{"a": {llmtest.LabelAbout: "Payslip: [TEXT_1], [TEXT_2]"}}
 	got := s.asker(t, llmtest.Config{Labels: about}).Classify(t.Context(), p)
 	if len(s.sent) != 1 {

@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/find/fields"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/llmtest"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 func TestUnvalidatedModelNeverReplacesAValue(t *testing.T) {
@@ -61,6 +62,7 @@ func TestAgreementKeepsAWarningOpen(t *testing.T) {
 	for _, open := range []bool{false, true} {
 		d := acceptedInvoice(t)
 		d.Result.Route, d.Result.Warnings = doc.RouteReview, []string{"this document may not be an invoice"}
+		migrate.Result(&d.Result)
 		d.Result.Field("gross_total").Accepted = !open
 		got := fillerWith(&site{samples: reviewed(100)}, lan, fixed(`{"gross_total":"238,00"}`)).Complete(t.Context(), d)
 		if got.Route != doc.RouteReview || !got.Field("gross_total").Accepted {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/llmtest"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 // newLocalSite returns a site whose only model is a local one.
@@ -59,6 +60,7 @@ func TestSuggestedTypeKeepsExtractedValues(t *testing.T) {
 	r := s.add(1, "10.50")
 	d := s.storedDocument(r, doc.Type{Name: "invoice"})
 	d.Result.Type, d.Result.Warnings = "invoice", []string{"the document type is not certain"}
+	migrate.Result(&d.Result)
 	d.Words = func(context.Context) (doc.Reading, error) { return s.words[r.ID], nil }
 	if got := s.classifyAndFill(t.Context(), s.filler, d); got.Type != "invoice" || got.Guess == nil || got.Guess.Type != "receipt" {
 		t.Errorf("the type is %s and the suggestion %+v, want an invoice with the suggestion receipt", got.Type, got.Guess)

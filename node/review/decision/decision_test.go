@@ -9,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 // types has an invoice that needs two approvals from 5000, and a receipt that never does.
@@ -78,6 +79,7 @@ func result(text string) *doc.Result {
 	if t, _ := (types{}).Get(context.Background(), r.Type); t.Open(r.Fields, nil) || len(r.Flags) > 0 {
 		r.Route = doc.RouteReview
 	}
+	migrate.Result(r) // infers the holds
 	return r
 }
 
@@ -236,6 +238,7 @@ func TestDecide_ReportsWarningsOfExtraction(t *testing.T) {
 	r := doc.Record{State: doc.StateReview, Result: result("invoice gross_total=1.00")}
 	r.Result.Route, r.Result.Warnings = doc.RouteReview, []string{"the document type is not certain: maybe a receipt", warning, "page 1: skewed"}
 	r.Result.Split = &doc.Split{Proposed: []doc.Boundary{{Page: 2}}}
+	migrate.Result(r.Result)
 	if err := (&decision.Decider{Types: types{}}).Decide(t.Context(), doc.Record{}, &r, decision.Request{}); err != nil {
 		t.Fatal(err)
 	}

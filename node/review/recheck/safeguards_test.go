@@ -15,6 +15,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/core/totals"
 	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 type storedInvoice struct {
@@ -78,7 +79,8 @@ func TestHeadingThatWasHeldAndApproved(t *testing.T) {
 	v := loadStoredInvoices(t)["blank-first-deposit"]
 	v.Record.Review = &doc.Review{}
 	for basis, want := range map[doc.MethodBasis]string{"": "type_code", doc.MethodAssumed: ""} {
-		v.Record.Result.Payment.MethodBasis = basis
+		v.Record.Result.Payment.MethodBasis, v.Record.Result.Inferred.MethodBasis = basis, false
+		migrate.Result(v.Record.Result)
 		if got := v.listFields(t); got != want {
 			t.Errorf("with the basis %q, the invoice is listed for %q, want %q", basis, got, want)
 		}

@@ -53,7 +53,7 @@ func mixedDocuments(t *testing.T) []doc.Record {
 		listedInvoice(t, 2, "Cedar,G-1,,30.00,EUR,381"), listedInvoice(t, 3, "Dune,,2026-12-03,7.00,USD"),
 		listedInvoice(t, 4, "Birch,R-10,,100.00,EUR"), listedInvoice(t, 5, "Elm,X,,999.00,EUR"), record(6), record(7), record(8),
 	}
-	all[4].State, all[4].Reason = doc.StateFailed, &doc.Error{Detail: doc.DetailRejected, Message: "it was delivered before"}
+	all[4].State, all[4].Reason = doc.StateFailed, doc.Rejection{Code: doc.RejectedDuplicate}.Reason("it was delivered before")
 	all[5].State, all[5].Reason = doc.StateFailed, &doc.Error{Detail: doc.DetailRejected, Message: "it is not meant for us"}
 	all[6].State, all[7].State, all[7].Children, all[8].State = doc.StateFailed, doc.StateDone, []doc.ID{docID(0)}, doc.StateErased
 	return all

@@ -67,6 +67,18 @@ func TestWarningsWithoutCodes_HaveParameters(t *testing.T) {
 	}
 }
 
+func TestTextsDecideWhichWarningsExist(t *testing.T) {
+	t.Parallel()
+	details := []doc.Warning{{Code: doc.WarnLLMFailed, Text: "same"}, {Code: doc.WarnScanEmpty, Text: "same"}, doc.NewWarning(doc.WarnMRZMissing)}
+	var got []doc.WarningCode
+	for _, w := range pairWarnings([]string{"another document may begin on page 2", "same", "same", "unknown"}, details) {
+		got = append(got, w.Code)
+	}
+	if want := []doc.WarningCode{doc.WarnPossibleSplit, doc.WarnLLMFailed, doc.WarnScanEmpty, doc.WarnOther}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestRejectionsWithoutCodes(t *testing.T) {
 	t.Parallel()
 	upgraded := func(e *doc.Error) doc.Rejection {
