@@ -20,6 +20,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/store/cache"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 // savedWords stores the page text of labelled documents in a directory, one file per document, named by content
@@ -47,6 +48,7 @@ func (s *savedWords) get(key string) (*savedReading, bool) {
 	if err != nil || unmarshalCompressed(b, &r) != nil {
 		return nil, false
 	}
+	r.Reading = migrate.Reading(r.Reading)
 	return &r, true
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/store/migrate"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -128,7 +129,7 @@ func (w *Worker) fetchWordsFromPeers(ctx context.Context, key string) (doc.Readi
 	for _, id := range w.cfg.Members.Up() {
 		var got doc.Reading
 		if err := w.cfg.Members.Get(ctx, id, PathWords+key, maxPeerResponse, &got); err == nil {
-			return got, true
+			return migrate.Reading(got), true
 		}
 	}
 	return doc.Reading{}, false

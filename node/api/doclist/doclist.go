@@ -14,7 +14,6 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/sample"
-	"github.com/recto-edge/recto/node/extract/core/payment"
 	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/result/booking"
 	"github.com/recto-edge/recto/ui"
@@ -146,7 +145,7 @@ func (b Builder) rowOf(e listing.Entry) ui.Row {
 		row.Known.Amount = cmp.Or(listing.SignedGross(*f), e.Requested)
 	}
 	if row.DirectDebit = e.Payment != nil && e.Payment.Method == doc.PayByDirectDebit; row.DirectDebit {
-		row.MethodBasis = string(b.methodBasis(e))
+		row.MethodBasis = string(e.Payment.MethodBasis)
 	}
 	if e.ProForma {
 		row.Type = "Pro forma invoice"
@@ -164,18 +163,6 @@ func (b Builder) rowOf(e listing.Entry) ui.Row {
 		row.Found = &ui.Excerpt{Page: e.Found.Page, Before: e.Found.Before, Text: e.Found.Text, After: e.Found.After}
 	}
 	return row
-}
-
-// methodBasis returns the basis of the payment method of e, which the index lacks for an invoice of 0.14.0.
-func (b Builder) methodBasis(e listing.Entry) doc.MethodBasis {
-	if e.Payment.MethodBasis != "" {
-		return e.Payment.MethodBasis
-	}
-	rec, err := b.Documents.Get(b.Request.Context(), e.ID)
-	if err != nil { // erased in the meantime
-		return doc.MethodAssumed
-	}
-	return cmp.Or(payment.Of(rec.Result).MethodBasis, doc.MethodAssumed)
 }
 
 // Row returns the row that a list shows for one revision of a document.

@@ -27,7 +27,7 @@ func Result(r *doc.Result) {
 	}
 }
 
-// Reading upgrades the pages of r, which was decoded from a cache of any release, and returns r.
+// Reading upgrades the pages of r, which was decoded from the cache of any node or worker, and returns r.
 func Reading(r doc.Reading) doc.Reading {
 	for i := range r.Pages {
 		p := &r.Pages[i]

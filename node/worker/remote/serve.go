@@ -15,6 +15,7 @@ import (
 	"github.com/recto-edge/recto/node/membership"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 // Paths of the worker API on the peer port. They must stay compatible between versions.
@@ -215,7 +216,7 @@ func (p *Pool) handleResult(w http.ResponseWriter, r *http.Request) {
 		membership.WriteError(w, doc.Errorf(doc.Invalid, "invalid page data: %w", err))
 		return
 	}
-	l.deliverResult(leaseResult{read: read})
+	l.deliverResult(leaseResult{read: migrate.Reading(read)})
 	w.WriteHeader(http.StatusNoContent)
 }
 
