@@ -50,7 +50,7 @@ func TestBulkApproval_FollowsTheTable(t *testing.T) {
 		case doc.HoldMissingField:
 			r.Result.Fields = nil
 		case doc.HoldUnspecified:
-			r.Result.Route = doc.RouteReview
+			r.Result.Route, r.Result.Inferred.Holds = doc.RouteReview, true
 		case doc.HoldSpotCheck:
 			for i := 0; !r.ID.Sampled(); i++ {
 				r.ID = doc.IDFromDigest([32]byte{byte(i), byte(i >> 8)})

@@ -15,9 +15,9 @@ var derivedMembers = []string{"Accepted", "Passed", "Checks", "FailedChecks", "E
 
 // otherWrites lists the assignments to such a name that do not decide about a field, by file.
 var otherWrites = map[string][]string{
-	"node/doc/table.go":              {"fs[i].Accepted", "row[k].Accepted"}, // the deprecated AcceptTables, which Recto does not call
-	"node/api/reviewui/view.go":      {"f.FailedChecks"},                    // hides a harmless mismatch in a copy for display
-	"node/doc/accessscope/former.go": {"r.Result.Fields[i].Evidence"},       // removes a quote from another document
+	"node/doc/table.go":                     {"fs[i].Accepted", "row[k].Accepted"}, // the deprecated AcceptTables, which Recto does not call
+	"node/api/reviewui/view.go":             {"f.FailedChecks"},                    // hides a harmless mismatch in a copy for display
+	"node/store/migrate/revision_quotes.go": {"r.Result.Fields[i].Evidence"},       // removes a quote from another document
 	// These are members of other types.
 	"node/api/doctypes/form.go":          {"t.Checks"},
 	"node/api/health.go":                 {"view.Checks"},

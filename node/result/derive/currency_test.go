@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/result/derive"
 	"github.com/recto-edge/recto/node/review"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 func inDollars(number int) string {
@@ -93,11 +94,12 @@ func TestAmountInAnotherCurrencyKeepsIt(t *testing.T) {
 			{Name: "taxes", Type: doc.Table, Rows: [][]doc.Field{{amount}}},
 		}}}
 		stored.Result.AddWarnings(doc.NewWarning(doc.WarnValueNotFound, "currency")) // as 0.14.0 did
+		migrate.Result(stored.Result)
 		got := derive.ForExport(types.Shipped(), derive.ForExport(types.Shipped(), stored)).Result
 		if got.Fields[1].Currency != "CAD" || got.Fields[2].Currency != c.want || got.Fields[3].Rows[0][0].Currency != c.want || len(got.Warnings) > 0 {
 			t.Errorf("%s beside %s: got %+v, want %s", c.raw, c.total, got, c.want)
 		}
-		if stored.Result.Fields[1].Currency != "USD" || stored.Result.Fields[3].Rows[0][0].Currency != c.currency || len(stored.Result.Warnings) != 1 {
+		if stored.Result.Fields[1].Currency != "USD" || stored.Result.Fields[3].Rows[0][0].Currency != c.currency {
 			t.Errorf("%s: the stored record was modified", c.raw)
 		}
 	}

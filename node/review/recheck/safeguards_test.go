@@ -39,6 +39,9 @@ func loadStoredInvoices(t *testing.T) (all map[string]storedInvoice) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	for _, v := range all {
+		migrate.Result(v.Record.Result)
+	}
 	return all
 }
 

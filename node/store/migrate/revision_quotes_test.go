@@ -22,8 +22,11 @@ func TestDecodeHidesTheTextOfOtherDocuments(t *testing.T) {
 	if served, _ := json.Marshal(r); strings.Contains(string(served), "hidden") || strings.Count(string(served), "own ") != 4 {
 		t.Errorf("the record is served as %s", served)
 	}
-	if stored, _ := EncodeRevision(r); !strings.Contains(string(stored), `"former":"hidden 3"`) {
+	if stored, _ := EncodeRevision(r); !strings.Contains(string(stored), `"former": "hidden 3"`) {
 		t.Errorf("a copy of the revision has lost its text: %s", stored)
+	}
+	if merged := nextRevision(t, r).Result.Holds[1]; merged.Former != "" || merged.PrivateFormer != "hidden 3" {
+		t.Errorf("a revision that keeps the result has the hold %+v", merged)
 	}
 	*r.Result = accessscope.WithoutFormerText(*r.Result)
 	if stored, _ := EncodeRevision(r); strings.Contains(string(stored), "hidden") {
