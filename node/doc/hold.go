@@ -116,7 +116,7 @@ func (r *Result) DescribeHolds(describe func(h *ReviewHold)) {
 	for i := range r.Holds {
 		describe(&r.Holds[i])
 	}
-	if len(r.Holds) > 0 {
+	if len(r.Holds) > 0 && !r.Inferred.Holds { // inferred holds follow from the flags
 		r.Flags = r.ControlReasons()
 	}
 }

@@ -53,6 +53,15 @@ func TestInferredHolds_DoNotReopenAnApprovedInvoice(t *testing.T) {
 	}
 }
 
+func TestInferredHolds_AddNoFlags(t *testing.T) {
+	t.Parallel()
+	r := nextRevision(t, decode(t, `{"result":{"type":"invoice","route":"review",
+		"warnings":["Oak is blocked in the supplier list: check whether this invoice may be paid"]}}`))
+	if len(r.Result.Holds) != 1 || len(r.Result.Flags) > 0 {
+		t.Errorf("holds %+v, flags %+v", r.Result.Holds, r.Result.Flags)
+	}
+}
+
 func TestInferredBasis_LastsUntilTheNextInstruction(t *testing.T) {
 	t.Parallel()
 	r := nextRevision(t, decode(t, `{"state":"done","result":{"type":"invoice","route":"local","holds":[],"payment":{"method":"transfer"}}}`))
