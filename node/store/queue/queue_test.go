@@ -198,7 +198,7 @@ func TestInvalidAndTooLarge(t *testing.T) {
 	_, _, err = q.Latest(timeout(t), "a.>")
 	wantCode(t, err, doc.NotFound)
 	large := record(1)
-	large.Name = string(make([]byte, 2<<20)) // each zero byte takes six in JSON
+	large.Name = string(make([]byte, 6<<20)) // each zero byte takes six in JSON, which exceeds what may be compressed
 	_, err = q.Append(timeout(t), large)
 	wantCode(t, err, doc.TooLarge)
 }
