@@ -8,8 +8,8 @@ import (
 
 // findDocuments returns the documents in the pages of in, which no person has arranged. A part is examined by the same rules
 // as its batch, and so finds the boundaries that the batch proposes within it.
-func (in Input) findDocuments(pages []doc.Page) split.Plan {
-	plan := split.Find(pageroles.Of(pages))
+func (in Input) findDocuments(pages []doc.Page, isOneProgram func(before, page int) bool) split.Plan {
+	plan := split.Find(pageroles.Of(pages), in.splittingSite(isOneProgram))
 	switch {
 	case in.IsPart:
 		return plan.AsOneDocument(len(pages))
@@ -28,4 +28,16 @@ func fitsPages(s doc.Split, pages int) bool {
 		count += len(d.Pages)
 	}
 	return len(s.Documents) > 0 && count == pages
+}
+
+// splittingSite returns what the splitter may know about the possible types of a file.
+func (q Question) splittingSite(isOneProgram func(before, page int) bool) split.Site {
+	site := split.Site{MasterData: q.Site, IsOneProgram: isOneProgram}
+	site.Types, _ = q.Asked() // Answer reports an unknown type
+	for _, t := range site.Types {
+		if m := q.memoryOf(t.Name); m != nil && m.Templates.Len() > 0 {
+			site.Layouts = append(site.Layouts, m.Templates)
+		}
+	}
+	return site
 }

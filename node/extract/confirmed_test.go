@@ -10,7 +10,6 @@ import (
 	"github.com/recto-edge/recto/node/e2e/nodetest/outcomes"
 	"github.com/recto-edge/recto/node/extract/core/accept"
 	"github.com/recto-edge/recto/node/extract/core/types"
-	"github.com/recto-edge/recto/node/extract/detect/split"
 	"github.com/recto-edge/recto/node/extract/fixturetest"
 	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
@@ -276,7 +275,7 @@ func TestDateInSeparateParts(t *testing.T) {
 
 func TestConfirmedLaterPageSettlesSplit(t *testing.T) {
 	t.Parallel()
-	const timesheet = "Timesheet\n\nPerson         Activity        Begun       Ended       Hours worked\nMara           %s        09:00       17:00       8\n\nApproved by the site manager"
+	const timesheet = "Marsh Staffing Ltd\n4 King Street, York YO1 6BB\n\nDear Sir or Madam,\n\nPerson         Activity        Begun       Ended       Hours worked\nMara           %s        09:00       17:00       8\n\nApproved by the site manager"
 	invoice := func(number string) string {
 		return strings.Replace(traderHead, "W-0417", number, 1) + "Drawings     400.00 EUR\nOwing        400.00 EUR"
 	}
@@ -289,25 +288,19 @@ func TestConfirmedLaterPageSettlesSplit(t *testing.T) {
 	later := file(fmt.Sprintf(timesheet, "Surveyor"))
 	for name, c := range map[string]struct {
 		confirmed, next doc.Reading
-		invoices        []int
 		settled         bool
 	}{
-		"same attachment":          {attached, later, nil, true},
-		"never attached before":    {file(""), later, nil, false},
-		"another attachment":       {attached, file("Parking receipt\n\nNorth car park, level three, paid at the barrier"), nil, false},
-		"appended invoice":         {attached, file(invoice("W-0418")), nil, false},
-		"invoice in place of copy": {file(invoice("W-0417")), file(invoice("W-0418")), nil, false},
-		"attachment is an invoice": {attached, later, []int{2}, false},
+		"same attachment":          {attached, later, true},
+		"never attached before":    {file(""), later, false},
+		"another attachment":       {attached, file("Receipt\n\nNorth car park, level three, paid at the barrier"), false},
+		"appended invoice":         {attached, file(invoice("W-0418")), false},
+		"invoice in place of copy": {file(invoice("W-0417")), file(invoice("W-0418")), false},
+		"attachment is an invoice": {attached, file("Credit note\n\n" + fmt.Sprintf(timesheet, "Surveyor") + "\n\nCredit note No: 77120\nTotal        95.00 EUR"), false},
 	} {
-		words := WordsFromPages(c.next)
-		words.plan = split.Plan{Proposed: []doc.Boundary{{Page: 2, Confidence: 0.9}}, Invoices: c.invoices}
 		q := Question{Type: "invoice", Types: types.Shipped(), Knowledge: Known{"invoice": {Memory: confirmBill(t, c.confirmed, "gross_total=400.00")}}}
-		out, err := New(Config{OCR: noOCR{}}).Answer(words, q)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if got := out.Result; got.HasWarning(doc.WarnPossibleSplit) == c.settled || (got.Split == nil) != c.settled || (got.Route == doc.RouteLocal) != c.settled {
-			t.Errorf("%s: route %s, split %+v, warnings %v", name, got.Route, got.Split, got.Warnings)
+		plan := Input{Question: q}.findDocuments(c.next.Pages, nil)
+		if isSettled := plan.Whole() && len(plan.Proposed) == 0; isSettled != c.settled {
+			t.Errorf("%s: %+v", name, plan)
 		}
 	}
 }

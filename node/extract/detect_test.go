@@ -138,7 +138,7 @@ func TestSplit_BillWithSpecimenAndAnnex(t *testing.T) {
 		for _, r := range c.pages {
 			pages = append(pages, r.Pages...)
 		}
-		plan := split.Find(pageroles.Of(pages))
+		plan := split.Find(pageroles.Of(pages), split.Site{})
 		if isOne := plan.Whole() && len(plan.Proposed) == 0; isOne != c.isOne || !slices.Equal(plan.Inserts, c.inserts) {
 			t.Errorf("%s: %+v", name, plan)
 		}

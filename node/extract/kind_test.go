@@ -204,7 +204,7 @@ func TestSplit_LaterPagesOfAnInvoice(t *testing.T) {
 		"terms":             {page: headedPage("^Terms and Conditions", "Version no: 2026-114", "A reminder costs | 15.00", "Page 1 of 1")},
 		"a delivery note":   {page: headedPage("^Delivery Note", "Delivery note no: 9914", "Invoice No: 58211", "Page 1 of 1")},
 	} {
-		plan := split.Find(pageroles.Of(slices.Concat(first.Pages, c.page.Pages)))
+		plan := split.Find(pageroles.Of(slices.Concat(first.Pages, c.page.Pages)), split.Site{})
 		if !plan.Whole() || len(plan.Proposed) > 0 != c.asks {
 			t.Errorf("%s: %+v", name, plan)
 		}

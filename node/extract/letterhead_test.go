@@ -38,7 +38,7 @@ func findBoundaries(source doc.Source, readings ...doc.Reading) (starts []int) {
 		}
 		pages = append(pages, p)
 	}
-	plan := split.Find(pageroles.Of(pages))
+	plan := split.Find(pageroles.Of(pages), split.Site{})
 	for _, d := range plan.Documents[1:] {
 		starts = append(starts, d.Pages[0])
 	}

@@ -64,7 +64,7 @@ func runStages(a *analysed, q Question) (doc.Result, error) {
 	found := find.Fields(d)
 	in := check.Input{
 		Document: d, Found: found, Account: a.account, RequestedType: q.Type, Detection: detected.decision,
-		Plan: a.words.plan.WithoutUsualPages(found.Match),
+		Plan: a.words.plan,
 	}
 	if len(d.Type.Schema) > 0 {
 		in.Plan, in.SecondDocument = asImported(d, a, q).Complete(&in.Found, in.Plan)

@@ -67,7 +67,7 @@ func (r *Reader) answerFirstDocument(w Words, q Question) (Output, *analysed, er
 // asImported returns d, the document of a, with the means to pass it through the stages again as another type.
 func asImported(d find.Document, a *analysed, q Question) imported.Document {
 	return imported.Document{
-		Document: d, Account: a.account, KeptWhole: q.KeptWhole, Stages: stages{a, q},
+		Document: d, Account: a.account, KeptWhole: q.KeptWhole, Splitting: q.splittingSite(nil), Stages: stages{a, q},
 		StagesOf: func(pages []doc.Page) imported.Stages {
 			return stages{analyse(WordsFromPages(doc.Reading{Pages: pages})), Question{Knowledge: q.Knowledge, Site: q.Site}}
 		},

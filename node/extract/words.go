@@ -42,7 +42,7 @@ func (r *Reader) Words(ctx context.Context, in Input) (Words, error) {
 	if f.IsContainer {
 		w.Parts, w.unpacked = f.Parts, true
 	} else {
-		r.findParts(in, f, &w)
+		r.findParts(ctx, in, f, &w)
 	}
 	w.spent = sw.Times()
 	return w, nil
@@ -52,7 +52,7 @@ func (r *Reader) Words(ctx context.Context, in Input) (Words, error) {
 //
 // A file is not split if it is an e-invoice, if it is only measured, or if it needed a password, because its pages must
 // not be stored unprotected. A person's cut applies also to an e-invoice.
-func (r *Reader) findParts(in Input, f read.File, w *Words) {
+func (r *Reader) findParts(ctx context.Context, in Input, f read.File, w *Words) {
 	var pages []doc.Page
 	pages, w.analysis = structure.Start(f.Reading.Pages)
 	mayHaveParts := !in.Whole && !in.PictureOnly && len(f.Invoice) == 0 // the attachments of an e-invoice belong to it
@@ -61,7 +61,7 @@ func (r *Reader) findParts(in Input, f read.File, w *Words) {
 	case len(in.Cut) > 0:
 		w.plan, w.isRearranged = split.By(ownPages(in.Cut), f.PageCount), slices.ContainsFunc(in.Cut, isRearranged)
 	case mayHaveParts && f.PageCount > 1:
-		w.plan = in.findDocuments(pages)
+		w.plan = in.findDocuments(pages, r.files.OneProgram(ctx, in.forReading(), f))
 	}
 	if w.isBatch() {
 		for _, d := range w.plan.Documents {

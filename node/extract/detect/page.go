@@ -37,6 +37,11 @@ func (p *Page) IsAppendix() bool {
 	})
 }
 
+// IsHeadedAsAny reports whether a heading of the page names one of the types that are recognised by their title.
+func (p *Page) IsHeadedAsAny(all []doc.Type) bool {
+	return len(slices.DeleteFunc(findTypeHeadings(all, p.Headings, p.Headings.Candidates()), typeHeading.isPartial)) > 0
+}
+
 // IsLast reports whether the page is numbered as the last one, such as "page 2 of 2". A bare "2/2" counts also if it
 // shares its line with other text, as in a footer or a table of the document's details.
 func (p *Page) IsLast() bool {

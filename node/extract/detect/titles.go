@@ -101,8 +101,7 @@ func compareFlags(a, b bool) int { return cmp.Compare(linear.Flag(a), linear.Fla
 
 // IsHeadedAs reports whether the heading of a document names the type t.
 func IsHeadedAs(t doc.Type, pages []doc.Page) bool {
-	page := ReadPage(firstWithWords(pages)).Headings
-	return len(slices.DeleteFunc(findTypeHeadings([]doc.Type{t}, page, page.Candidates()), typeHeading.isPartial)) > 0
+	return ReadPage(firstWithWords(pages)).IsHeadedAsAny([]doc.Type{t})
 }
 
 // findTypeHeadings returns the lines that name one of the types without a model. lines are all possible headings of

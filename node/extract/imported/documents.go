@@ -30,7 +30,7 @@ func (d Document) EndOfFirst() (second int, warnings []doc.Warning) {
 	if len(d.Account.Pages()) < 2 || len(d.Facts.Invoice) > 0 || jsonschema.ListsDocuments(d.Type) {
 		return 0, nil
 	}
-	plan := split.Find(d.Account).ProposeAll()
+	plan := d.findBoundaries()
 	second = d.findSecondDocument(plan)
 	plan.Proposed = slices.DeleteFunc(plan.Proposed, func(b doc.Boundary) bool {
 		return second > 0 && b.Page >= second || b.Confidence < split.SplitAt && !mapping.IsForInvoices(d.Type)
@@ -38,12 +38,22 @@ func (d Document) EndOfFirst() (second int, warnings []doc.Warning) {
 	return second, plan.Warnings()
 }
 
+// findBoundaries returns the boundaries in a file that its sender has called one document. Pages that are not scanned
+// therefore count as the work of one program.
+func (d Document) findBoundaries() split.Plan {
+	site, pages := d.Splitting, d.Account.Pages()
+	site.IsOneProgram = func(before, page int) bool {
+		return pages[before-1].Source == doc.FromText && pages[page-1].Source == doc.FromText
+	}
+	return split.Find(d.Account, site).ProposeAll()
+}
+
 // holdSecondDocument returns a hold if a second document of the type begins on a page that the confirmed documents in
 // match do not have. It also returns plan, which then proposes that boundary. match may be nil.
 func (d Document) holdSecondDocument(plan split.Plan, match *template.Match) (split.Plan, []doc.ReviewHold) {
 	found := plan
 	if d.KeptWhole && len(plan.Documents)+len(d.Facts.Invoice) == 0 && len(d.Account.Pages()) > 1 {
-		found = split.Find(d.Account).ProposeAll().WithoutUsualPages(match)
+		found = d.findBoundaries()
 	}
 	page := d.findSecondDocument(found)
 	if page == 0 {
@@ -53,7 +63,7 @@ func (d Document) holdSecondDocument(plan split.Plan, match *template.Match) (sp
 		if !found.Proposes(page) && match.IsUsualPage(match.PageIndex(page)) {
 			return plan, nil
 		}
-		plan.Proposed = append(slices.Clone(plan.Proposed), doc.Boundary{Page: page, Confidence: split.ProposeAt})
+		plan.Proposed = append(slices.Clone(plan.Proposed), doc.Boundary{Page: page, Confidence: split.MaxProposed})
 		slices.SortFunc(plan.Proposed, func(a, b doc.Boundary) int { return a.Page - b.Page })
 	}
 	return plan, []doc.ReviewHold{jsonschema.SecondDocumentHold(page)}
@@ -159,17 +169,20 @@ func (d Document) findSecondForm(plan split.Plan) int {
 		return 0
 	}
 	for _, run := range runs[1:] {
-		shared, differing, hasOwnNumber := 0, 0, false
+		shared, differing, hasOwnNumber, hasSameNumber := 0, 0, false, false
 		for name, v := range singleValues(t, d.asDocument(run[:min(len(run), maxFormPages)]).Extract(t.Name, d.Types)) {
 			if other, ok := first[name]; ok {
+				isNumber := identifierName.MatchString(name) && !strings.Contains(name, "page")
 				if shared++; other != v {
-					differing, hasOwnNumber = differing+1, hasOwnNumber || identifierName.MatchString(name) && !strings.Contains(name, "page")
+					differing, hasOwnNumber = differing+1, hasOwnNumber || isNumber
+				} else {
+					hasSameNumber = hasSameNumber || isNumber
 				}
 			}
 		}
 		// The chapters of one document share a date or a total at most, or repeat most of their values.
 		isAlike := shared >= min(2, len(t.Fields)) && 2*shared > len(first)
-		if isAlike && (hasOwnNumber || plan.Proposes(run[0].Number) && 3*differing >= shared) {
+		if isAlike && (hasOwnNumber || plan.Proposes(run[0].Number) && !hasSameNumber && 3*differing >= shared) {
 			return run[0].Number
 		}
 	}

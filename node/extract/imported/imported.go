@@ -26,6 +26,8 @@ type Document struct {
 	Account pageroles.Account
 	// KeptWhole reports that the sender has forbidden splitting the file.
 	KeptWhole bool
+	// Splitting is what the splitter knows besides the pages.
+	Splitting split.Site
 	// Stages processes the document as another type.
 	Stages Stages
 	// StagesOf is like Stages for a document that consists only of pages.

@@ -22,6 +22,8 @@ var Kinds = map[Kind]string{
 	"signed on behalf":    "words before the company for which somebody signs: for and on behalf of",
 	"cheque payees":       "words in a sentence before the name of the payee: make cheques payable to",
 	"self references":     "words after which the issuer of a document names itself: thank you for choosing, copyright",
+	"letter openings":     "words that begin the salutation of a letter: dear, sehr geehrte",
+	"memo labels":         "labels in the head of a memo, fax or printed e-mail: to, from, subject",
 	"closings":            "closing formulas of a letter: kind regards",
 	"slogan words":        "words that occur in slogans and descriptions of a business, but hardly in its name: your, dealers in",
 	"company officers":    "titles of the people whom a footer names: managing director",

@@ -15,9 +15,12 @@ const maxInserts = 3
 // printedPage is a page that has words.
 type printedPage struct {
 	number int // in the file; 1 for the first
-	side   *side
 	id     identity
+	look   *appearance
+	// isHeadedAsType reports that a heading names one of the site's types.
+	isHeadedAsType bool
 
+	known      func() knownPage  // compares the page with the reviewed documents on first use
 	letterhead func() letterhead // reads the page's letterhead on first use
 }
 
@@ -51,15 +54,14 @@ func (p printedPage) showsOtherDocument(front printedPage) bool {
 		p.id.total() > 0 && !front.id.printsAmount(p.id.total()) || front.id.isOfOtherOrganisation(p, front.letterhead())
 }
 
-// addDocuments adds the documents of r to the plan. It splits r where a page is an invoice of its own, or where the learned
-// model is sure that a document ends. Blank pages and backs stay with the page before them.
+// addDocuments adds the documents of r to the plan. Blank pages and backs stay with the page before them.
 //
 // It reports whether it has ignored boundaries, because r is one bank statement.
 func (plan *Plan) addDocuments(r run) (isStatement bool) {
 	var found Plan
 	var starts map[int]float64
 	if len(r.textPages()) > 1 {
-		starts = found.findStarts(r.printedPages())
+		starts = found.findStarts(r.printedPages(), r.site)
 	}
 	if isStatement = len(starts)+len(found.Proposed) > 0 && r.isOneStatement(); isStatement {
 		found, starts = Plan{}, nil
@@ -88,53 +90,40 @@ func (r run) isOneStatement() bool {
 
 // findStarts returns the confidence that a document starts, for each page number at which the file is split. It adds
 // the uncertain boundaries and the inserts to the plan.
-func (plan *Plan) findStarts(pages []printedPage) map[int]float64 {
+func (plan *Plan) findStarts(pages []printedPage, site Site) map[int]float64 {
 	starts := map[int]float64{}
 	if len(pages) == 0 {
 		return starts
 	}
-	current := pages[0].id          // of the pages since the last boundary
-	first, ended := pages[0], false // ended: one of these pages has completed a page count
+	current := newDraft(pages[0])
 	for i := 1; i < len(pages); i++ {
-		ended = ended || pages[i-1].id.isLast
-		if next := current.findContinuation(pages, i); next >= i {
+		if next := current.id.findContinuation(pages, i); next >= i {
 			for _, p := range pages[i:next] {
-				if current.compare(p.id).number && p.id.isComplete() {
+				if current.id.compare(p.id).number && p.id.isComplete() {
 					plan.Inserts = append(plan.Inserts, p.number)
 				}
 			}
 			i = next
-			current.extend(pages[i].id)
+			current.add(pages[i])
 			continue
 		}
-		before, here := pages[i-1].side, pages[i]
-		sure := current.weigh(here.id, shippedBoundaries().between(before, here.side))
-		if sure < ProposeAt && ended && !here.continuesCount(pages[i-1]) && current.isOfOtherOrganisation(here, first.letterhead()) {
-			sure = unsure
-		}
-		isReceipt := current.isOtherReceipt(here.id, alike(before.all, here.side.all))
-		if sure < ProposeAt && isReceipt {
-			sure = unsure
-		}
-		if here.needsQuestion(pages[i-1]) {
-			sure = min(sure, unsure)
-		}
+		before, here := pages[i-1], pages[i]
+		d := decide(current.signsAt(here, site), here.needsQuestion(before), func() bool {
+			return site.IsOneProgram != nil && site.IsOneProgram(before.number, here.number)
+		})
 		switch {
-		case sure >= SplitAt:
-			starts[here.number] = sure
-		case sure >= ProposeAt:
-			plan.Proposed = append(plan.Proposed, doc.Boundary{Page: here.number, Confidence: sure})
+		case d.confidence >= SplitAt:
+			starts[here.number] = d.confidence
+		case d.confidence > 0:
+			plan.Proposed = append(plan.Proposed, doc.Boundary{Page: here.number, Confidence: d.confidence})
 		}
-		if sure >= ProposeAt {
-			if isReceipt || current.isOtherInvoice(here.id) {
-				plan.Invoices = append(plan.Invoices, here.number)
-			}
-			first, ended = here, false
+		if d.confidence > 0 && (current.hasOtherReceipt(here) || current.id.isOtherInvoice(here.id)) {
+			plan.Invoices = append(plan.Invoices, here.number)
 		}
-		if sure >= SplitAt || sure >= ProposeAt && here.id.number != "" {
-			current = here.id
+		if d.isFirstPage {
+			current = newDraft(here)
 		} else {
-			current.extend(here.id)
+			current.add(here)
 		}
 	}
 	return starts

@@ -19,8 +19,8 @@ import (
 	"github.com/recto-edge/recto/node/extract/structure/notice"
 )
 
-// This file reads each page as an invoice of its own. A heading, a number and a total outweigh the learned model.
-// They raise a question even against the page numbers, because a batch that was printed in one run is numbered throughout.
+// This file reads each page as an invoice of its own. A heading, a number and a total of its own raise
+// a question even against the page numbers, because a batch that was printed in one run is numbered throughout.
 
 // invoiceType is the built-in type, so that the documents of a file do not depend on an organisation's own types.
 var invoiceType = sync.OnceValue(func() doc.Type {
@@ -28,10 +28,13 @@ var invoiceType = sync.OnceValue(func() doc.Type {
 	return all[slices.IndexFunc(all, func(t doc.Type) bool { return t.Name == doc.TypeBooked })]
 })
 
-// Confidence in a boundary that the headings, numbers and totals of the pages show.
+// finding is what the headings, numbers and totals say about a page.
+type finding int
+
 const (
-	ownInvoice      = 0.99
-	maybeOwnInvoice = unsure
+	noOwnInvoice finding = iota
+	maybeOwnInvoice
+	ownInvoice
 )
 
 // minNumberDigits is the length from which a document number cannot be a fragment or an ordinal.
@@ -75,12 +78,7 @@ func (id identity) total() int64 { return id.details().total }
 func (id identity) addsUp() bool { return id.details().addsUp }
 
 // identify reads the identity of a page.
-func identify(p doc.Page) identity {
-	keepsAnalysis := p.Analysis != nil
-	if !keepsAnalysis {
-		p.Analysis = &layout.Analysis{}
-	}
-	page := detect.ReadPage(p)
+func identify(page *detect.Page) identity {
 	id, text, headings := identity{position: page.Position.Number, of: page.Position.Of, appendix: page.IsAppendix()}, page.Text, page.Headings
 	id.isLast, id.receipt = page.IsLast(), readReceiptSigns(text)
 	reading := doc.Reading{Pages: text.Pages}
@@ -109,9 +107,6 @@ func identify(p doc.Page) identity {
 		fs, all := fields.PickNumberAndDate(reading, invoiceType())
 		id.details = sync.OnceValue(func() details { return readDetails(doc.Result{Fields: all()}) })
 		id.readNumberAndDate(text, doc.Result{Fields: fs})
-	}
-	if !keepsAnalysis {
-		id.details() // releases the analysis of the page
 	}
 	return id
 }
@@ -229,23 +224,21 @@ func (id identity) compare(page identity) difference {
 	}
 }
 
-// weigh returns the confidence that page begins a new document after the pages of id. learned is the confidence of
-// the learned model.
-func (id identity) weigh(page identity, learned float64) float64 {
+// weigh returns whether page is another invoice than the pages of id.
+func (id identity) weigh(page identity) finding {
 	own := id.compare(page)
 	switch {
 	case page.appendix && id.isInvoice() && !(own.number && !own.cites && page.addsUp()): // an invoice may print its terms too
-		return 0
 	case page.notice != "":
-		return id.weighNotice(page, own, learned)
+		if id.isFollowedByRequest(page, own) {
+			return maybeOwnInvoice
+		}
 	case own.number && page.kind != heading.Unknown && (!own.cites || own.kind) && page.isComplete() && id.isComplete():
-		return max(learned, ownInvoice)
+		return ownInvoice
 	case own.kind || id.suggestsOwnInvoice(page, own):
-		return max(learned, maybeOwnInvoice)
-	case id.isInvoice() && own.cites: // a continuation, a copy or an attachment
-		return 0
+		return maybeOwnInvoice
 	}
-	return learned
+	return noOwnInvoice
 }
 
 // isOtherInvoice reports whether page is called an invoice, a credit note or a pro forma invoice, and differs from the
@@ -280,16 +273,10 @@ func (id identity) suggestsOwnInvoice(page identity, own difference) bool {
 	return id.isInvoice() && page.position <= 1 && (own.issuer() || page.date != "" && (own.date || page.addsUp()) && id.addsUp()) && own.total()
 }
 
-// weighNotice is weigh for a page that is headed as a notice. A delivery note or an order confirmation is a usual
-// attachment, whereas a request for payment must not disappear in the document before it.
-func (id identity) weighNotice(page identity, own difference, learned float64) float64 {
+// isFollowedByRequest reports whether page, which is headed as a notice, requests another payment than id. Unlike a
+// delivery note or an order confirmation, such a page is no usual attachment.
+func (id identity) isFollowedByRequest(page identity, own difference) bool {
 	requestsPayment := page.notice == notice.Proforma || page.notice == notice.Reminder || page.notice == notice.AccountStatement
-	switch {
-	case requestsPayment && page.notice != id.notice && (id.isInvoice() || id.notice != ""),
-		page.notice == notice.Proforma && !own.cites && (own.number || own.total()):
-		return max(learned, maybeOwnInvoice)
-	case own.cites && (id.isInvoice() || page.notice == id.notice && !own.number):
-		return 0
-	}
-	return learned
+	return requestsPayment && page.notice != id.notice && (id.isInvoice() || id.notice != "") ||
+		page.notice == notice.Proforma && !own.cites && (own.number || own.total())
 }

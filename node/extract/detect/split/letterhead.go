@@ -14,8 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/find/fields"
 )
 
-// This file recognises the page of another organisation after a document whose page count is complete. The learned
-// model misses such a page unless it looks like an invoice.
+// This file recognises the page of another organisation.
 
 // Limits on the name in a letterhead.
 const (
@@ -39,9 +38,8 @@ type letterhead struct {
 	isEnclosure bool   // the page is headed as terms, a timesheet, a payment slip or the like
 }
 
-// readLetterhead returns the letterhead of p. It extracts all fields, so call it only for the few pages that need it.
-func readLetterhead(p doc.Page) letterhead {
-	page := detect.ReadPage(p)
+// readLetterhead returns the letterhead of a page. It extracts all fields, so call it only for the pages that need it.
+func readLetterhead(page *detect.Page) letterhead {
 	result := doc.Result{Fields: fields.Pick(doc.Reading{Pages: page.Text.Pages}, invoiceType())}
 	h := letterhead{account: readDetails(result).issuer, isEnclosure: page.IsAppendix()}
 	if f := result.Field("seller_name"); f != nil {
@@ -54,7 +52,7 @@ func readLetterhead(p doc.Page) letterhead {
 	for _, row := range page.Text.Rows[:min(bannerRows, len(page.Text.Rows))] {
 		h.isEnclosure = h.isEnclosure || namesEnclosure(row.Text)
 		for _, cell := range row.Cells {
-			if text := row.TextOf(cell); h.banner == "" && isNameLike(text) && float64(row.Box[1]) < headShare*float64(p.Height) {
+			if text := row.TextOf(cell); h.banner == "" && isNameLike(text) && float64(row.Box[1]) < letterheadEnd*float64(page.Text.Pages[0].Height) {
 				h.banner = text
 			}
 		}

@@ -5,17 +5,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/lookup"
-	"github.com/recto-edge/recto/node/extract/learned/template"
 )
-
-// WithoutUsualPages returns p without the proposed boundaries before pages that the supplier's confirmed documents
-// have too. match may be nil.
-func (p Plan) WithoutUsualPages(match *template.Match) Plan {
-	p.Proposed = slices.DeleteFunc(slices.Clone(p.Proposed), func(b doc.Boundary) bool {
-		return !slices.Contains(p.Invoices, b.Page) && match.IsUsualPage(match.PageIndex(b.Page))
-	})
-	return p
-}
 
 // Proposal gives the boundaries that a person may want to split at; nil for none.
 func (p Plan) Proposal() *doc.Split {

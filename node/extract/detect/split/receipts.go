@@ -10,8 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/structure/heading"
 )
 
-// This file recognises a second till receipt. The learned model takes two receipts of one shop for two pages of one
-// document, because they look alike.
+// This file recognises a second till receipt. Two receipts of one shop look like two pages of one document.
 
 // minSameWords is the share of their words that the receipts of two equal purchases have in common. A card slip has fewer.
 const minSameWords = 0.8

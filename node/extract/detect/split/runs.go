@@ -6,6 +6,8 @@ import (
 	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/layout"
+	"github.com/recto-edge/recto/node/extract/detect"
 	"github.com/recto-edge/recto/node/extract/structure/pagenumber"
 	"github.com/recto-edge/recto/node/extract/structure/pageroles"
 )
@@ -14,11 +16,12 @@ import (
 type run struct {
 	Document
 	account pageroles.Account // of the whole file
+	site    Site
 }
 
 // findRuns divides a file at its separators. Pages without content form no run of their own.
-func findRuns(account pageroles.Account) (runs []run) {
-	current := run{Document{Confidence: 1}, account}
+func findRuns(account pageroles.Account, site Site) (runs []run) {
+	current := run{Document{Confidence: 1}, account, site}
 	flush := func() {
 		switch last := len(runs) - 1; {
 		case len(current.Pages) == 0:
@@ -31,7 +34,7 @@ func findRuns(account pageroles.Account) (runs []run) {
 		default:
 			runs = append(runs, current)
 		}
-		current = run{Document{Confidence: 1}, account}
+		current = run{Document{Confidence: 1}, account, site}
 	}
 	for i := range account.Pages() {
 		if typ, ok := account.SeparatorCode(i); ok {
@@ -65,7 +68,20 @@ func (r run) head() int {
 // read returns the page of the file with the given number.
 func (r run) read(number int) printedPage {
 	p := r.account.Pages()[number-1]
-	return printedPage{number, newSide(p), identify(p), sync.OnceValue(func() letterhead { return readLetterhead(p) })}
+	keepsAnalysis := p.Analysis != nil
+	if !keepsAnalysis {
+		p.Analysis = &layout.Analysis{}
+	}
+	page := detect.ReadPage(p)
+	out := printedPage{number: number, look: describe(p, page.Text), isHeadedAsType: page.IsHeadedAsAny(r.site.Types)}
+	out.id = identify(page)
+	out.letterhead = sync.OnceValue(func() letterhead { return readLetterhead(page) })
+	out.known = sync.OnceValue(func() knownPage { return r.site.recognise(out.look.layout) })
+	if !keepsAnalysis { // these calls release the analysis of the page
+		out.id.details()
+		out.letterhead()
+	}
+	return out
 }
 
 // printedPages returns the pages of r between which a boundary may lie. The other side of a sheet stays with its front.
@@ -96,7 +112,7 @@ func (plan *Plan) joinContinuations(runs []run) (joined []run) {
 		}
 		previous, page := &joined[len(joined)-1], r.read(r.head())
 		before, ok := previous.lastPrintedPage()
-		if !ok || !page.mayContinueCount(before) || before.id.weigh(page.id, 0) >= SplitAt {
+		if !ok || !page.mayContinueCount(before) || before.id.weigh(page.id) == ownInvoice {
 			joined = append(joined, r)
 			continue
 		}
@@ -104,7 +120,7 @@ func (plan *Plan) joinContinuations(runs []run) (joined []run) {
 			for n := previous.Pages[len(previous.Pages)-1] + 1; n < r.Pages[0]; n++ {
 				previous.Pages = append(previous.Pages, n)
 			}
-			plan.Proposed = append(plan.Proposed, doc.Boundary{Page: page.number, Confidence: unsure})
+			plan.Proposed = append(plan.Proposed, doc.Boundary{Page: page.number, Confidence: MaxProposed})
 		}
 		previous.Pages = append(previous.Pages, r.Pages...)
 	}

@@ -37,7 +37,7 @@ func TestBacksStayWithTheirFronts(t *testing.T) {
 	} {
 		pages := []doc.Page{front, {Number: 2, Blank: true}}
 		pages = append(pages[:c.number-1], scan(c.number, c.text, c.confidence))
-		if isBack := len(findRuns(pageroles.Of(pages))[0].printedPages()) == 1; isBack != c.want {
+		if isBack := len(findRuns(pageroles.Of(pages), Site{})[0].printedPages()) == 1; isBack != c.want {
 			t.Errorf("%s: got %v", name, !c.want)
 		}
 	}

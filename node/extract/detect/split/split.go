@@ -2,10 +2,10 @@
 // of a feeder, where separator sheets or the pages themselves say where one
 // document ends and the next begins.
 //
-// It guarantees that every page is in exactly one document unless it is a
-// separator sheet, that blank pages stay with the document before or around them,
-// and that a file without a sign of a boundary stays whole. A boundary that is only likely is
-// proposed, and so is one before a page that is numbered as a continuation. Package pageroles decides what each page is.
+// Every page is in exactly one document unless it is a separator sheet, and blank pages stay with the document before or
+// around them. Any other page stays with the page before it only if the evidence favours that: signs.go collects the
+// evidence, and policy.go decides whether to keep the page, to split, or to propose a boundary. Package pageroles
+// decides what each page is.
 package split
 
 import (
@@ -40,9 +40,9 @@ func (p Plan) Whole() bool {
 
 // Find returns the documents of a file. It divides the file at its separators, and seeks further boundaries between them.
 // It returns the zero plan for a file that is known to be one document.
-func Find(account pageroles.Account) Plan {
+func Find(account pageroles.Account, site Site) Plan {
 	var plan Plan
-	runs := plan.joinContinuations(findRuns(account))
+	runs := plan.joinContinuations(findRuns(account, site))
 	inRun := map[int]bool{}
 	for _, r := range runs {
 		if isStatement := plan.addDocuments(r); isStatement && len(r.Pages) == len(account.Pages()) {

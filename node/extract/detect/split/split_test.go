@@ -60,7 +60,7 @@ func TestFindAtSeparators(t *testing.T) {
 		"other codes mean nothing":        {pages("a", "@4006381333931", "#1", "b"), split.Plan{Documents: []d{{Pages: []int{1, 2, 3, 4}, Confidence: 1}}}},
 		"nothing but sheets":              {pages("#t", "#t"), split.Plan{Sheets: []int{1, 2}}},
 	} {
-		got := split.Find(pageroles.Of(tc.pages))
+		got := split.Find(pageroles.Of(tc.pages), split.Site{})
 		if diff := cmp.Diff(tc.want, got); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}

@@ -37,12 +37,12 @@ func invoicePage(vendor, number string, page, of int) doc.Page {
 	return sheetOf(append(lines, "Total 400.00")...)
 }
 
-func TestFindLearnedBoundaries(t *testing.T) {
+func TestFindWithoutSheets(t *testing.T) {
 	batch := []doc.Page{
 		invoicePage("Alpha Paper", "A-100200", 1, 2), invoicePage("Alpha Paper", "A-100200", 2, 2), {Number: 3, Width: 1654, Height: 2339, Blank: true},
 		invoicePage("Beta Tools", "77-88123", 1, 1), invoicePage("Gamma Foods", "G551144", 1, 3), invoicePage("Gamma Foods", "G551144", 2, 3), invoicePage("Gamma Foods", "G551144", 3, 3),
 	}
-	plan := split.Find(pageroles.Of(batch))
+	plan := split.Find(pageroles.Of(batch), split.Site{})
 	var got []string
 	for _, d := range plan.Documents {
 		got = append(got, fmt.Sprint(d.Pages))
@@ -69,7 +69,7 @@ func TestFindKeepsDocumentsWhole(t *testing.T) {
 		"a contract":          {sheetOf(prose...), sheetOf(prose...), sheetOf(prose...)},
 		"an unfinished count": {invoicePage("Alpha Paper", "A-100200", 1, 5), invoicePage("Beta Tools", "77-88123", 1, 1)},
 	} {
-		if plan := split.Find(pageroles.Of(file)); len(plan.Documents) != 1 || !plan.Whole() {
+		if plan := split.Find(pageroles.Of(file), split.Site{}); len(plan.Documents) != 1 || !plan.Whole() {
 			t.Errorf("%s: split into %v", name, plan.Documents)
 		}
 	}
@@ -77,9 +77,8 @@ func TestFindKeepsDocumentsWhole(t *testing.T) {
 
 func TestCarriedAmountNeedsAQuestion(t *testing.T) {
 	for label, isWhole := range map[string]bool{"Carried forward": true, "Deposit": false} {
-		page := sheetOf("Beta Tools", "Betastreet 4, Toolsville", "Phone 03077123", "Delivery note", "Date 05.02.2025", label+" 2900.00", "Total 3100.00")
-		page.Height /= 2 // the model is sure that another paper size begins another document
-		if plan := split.Find(pageroles.Of([]doc.Page{invoicePage("Alpha Paper", "A-100200", 1, 1), page})); plan.Whole() != isWhole {
+		page := sheetOf("Beta Tools", "Betastreet 4, Toolsville", "Phone 03077123", "Delivery note", "Date 05.02.2025", label+" 2900.00", "Total 3100.00", "Page 1 of 1")
+		if plan := split.Find(pageroles.Of([]doc.Page{invoicePage("Alpha Paper", "A-100200", 1, 1), page}), split.Site{}); plan.Whole() != isWhole {
 			t.Errorf("%s: %+v", label, plan)
 		}
 	}
@@ -100,7 +99,7 @@ func TestFindBetweenSheets(t *testing.T) {
 		"a figure that is no page number": {[]doc.Page{sheetOf("Alpha Paper", "Page 1"), sheet, sheetOf("Beta Tools", "155/00")}, "[[1] [3]] [2] []"},
 		"after a complete document":       {[]doc.Page{alpha, sheet, gamma(2, 2)}, "[[1] [3]] [2] []"},
 	} {
-		plan := split.Find(pageroles.Of(c.pages))
+		plan := split.Find(pageroles.Of(c.pages), split.Site{})
 		var documents [][]int
 		for _, d := range plan.Documents {
 			documents = append(documents, d.Pages)
@@ -112,36 +111,5 @@ func TestFindBetweenSheets(t *testing.T) {
 		if got := fmt.Sprint(documents, plan.Sheets, proposed); got != c.want {
 			t.Errorf("%s: got %s, want %s", name, got, c.want)
 		}
-	}
-}
-
-func TestParseBoundariesRefuses(t *testing.T) {
-	for name, s := range map[string]string{
-		"cut": `{"weights":[1,2`, "another version": `{"weights":[1,2],"temperature":1}`, "unknown key": `{"wieghts":[]}`,
-	} {
-		if _, err := split.ParseBoundaries([]byte(s)); doc.CodeOf(err) != doc.Invalid {
-			t.Errorf("%s: error %v, want code invalid", name, err)
-		}
-	}
-}
-
-// TestTrainBoundaries: a model learns that page numbers which begin again end a
-// document, from folds that it did not see.
-func TestTrainBoundaries(t *testing.T) {
-	var pairs []split.Pair
-	for i := range 40 {
-		vendor, other := fmt.Sprintf("Vendor%c", 'A'+i%20), fmt.Sprintf("Vendor%c", 'a'+i%19)
-		pairs = append(pairs,
-			split.Pair{A: invoicePage(vendor, "1", 1, 2), B: invoicePage(vendor, "1", 2, 2), Fold: i},
-			split.Pair{A: invoicePage(vendor, "1", 2, 2), B: invoicePage(other, "2", 1, 1), Ends: true, Fold: i})
-	}
-	m, held := split.TrainBoundaries(pairs, 4)
-	for i, p := range held {
-		if (p > 0.5) != pairs[i].Ends {
-			t.Errorf("pair %d: probability %.2f, ends %v", i, p, pairs[i].Ends)
-		}
-	}
-	if p := m.Between(pairs[0].A, pairs[0].B); p > 0.2 {
-		t.Errorf("within a document: %.2f", p)
 	}
 }
