@@ -24,7 +24,7 @@ func hideQuotes(r doc.Record) doc.Record {
 	})
 	r.ReviewReasons = slices.Clone(r.ReviewReasons)
 	for i, reason := range r.ReviewReasons {
-		if MayQuoteOthers(reason) && (isQuote(r.Result, reason.Value) || isFormerAccount(r.Result, reason)) {
+		if mayQuoteOthers(reason) && (isQuote(r.Result, reason.Value) || isFormerAccount(r.Result, reason)) {
 			r.ReviewReasons[i].Value = ""
 		}
 	}
@@ -46,8 +46,8 @@ func restoreQuotes(r *doc.Result) *doc.Result {
 	return accessscope.EditFormer(r, func(h *doc.ReviewHold) { h.Former, h.PrivateFormer = h.PrivateFormer, "" })
 }
 
-// MayQuoteOthers reports whether an earlier release may have copied the value of reason from another document.
-func MayQuoteOthers(reason doc.ReviewReason) bool {
+// mayQuoteOthers reports whether an earlier release may have copied the value of reason from another document.
+func mayQuoteOthers(reason doc.ReviewReason) bool {
 	return reason.Value != "" &&
 		(reason.Code == doc.ReasonLayoutChanged || reason.Code == doc.ReasonNewAccount && reason.Field == "")
 }
