@@ -82,7 +82,10 @@ func TestGuessedEncoding_ListCommand(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(folder, "list.csv"), []byte(legacyList), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	n.expectCommand(folder, "", "suppliers import --yes list.csv", "Warning: the character encoding was guessed as", "! line 2: Pekara")
+	if out, ok := n.command(folder, "", "suppliers", "import", "--yes", "list.csv"); ok || !strings.Contains(out, "nothing was changed") {
+		t.Fatalf("--yes confirms a guess:\n%s", out)
+	}
+	n.expectCommand(folder, "y\n", "suppliers import list.csv", "Warning: the character encoding was guessed as", "! line 2: Pekara")
 	n.expectCommand(folder, "", "suppliers import --yes --encoding cp1250 list.csv", "1 changed")
 	n.expectCommand(folder, "", "suppliers ls", "Pekara Perić d.o.o.")
 }

@@ -232,6 +232,9 @@ func importSuppliers(ctx context.Context, s cli.Session, c *client.Client, path 
 	}
 	warnOfUnknownStatuses(s, unknownStatuses(preview))
 	warnOfGuessedEncoding(s, preview.Encoding)
+	if e := preview.Encoding; yes && e != nil && e.Guessed && len(e.Examples) > 0 {
+		return fmt.Errorf("nothing was changed, because --yes cannot confirm a guess: add --encoding %s if these characters are right", e.Name)
+	}
 	if !yes && fromStdin {
 		return errors.New("nothing was changed, because standard input holds the list and cannot confirm it: add --yes")
 	}

@@ -65,6 +65,7 @@ func TestIrregularMailKeepsItsAttachment(t *testing.T) {
 		"UTF-16LE":         {mail: inUTF16(t, unicode.LittleEndian, regular)},
 		"UTF-16BE":         {mail: inUTF16(t, unicode.BigEndian, regular)},
 		"LF":               {mail: bytes.ReplaceAll(regular, []byte("\r\n"), []byte("\n"))},
+		"CR":               {mail: bytes.ReplaceAll(regular, []byte("\r\n"), []byte("\r"))},
 		"no part header":   {mail: mixed("\r\nHello", namedPart("a.pdf", file))},
 		"binary":           {mail: mixed(header + "binary\r\n\r\n" + string(file))},
 		"padded pieces":    {mail: mixed(header + "base64\r\n\r\n" + pieces.String())},

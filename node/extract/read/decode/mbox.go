@@ -21,12 +21,12 @@ func (u *unpacker) unpackMail(r io.ReaderAt, size int64, folder string, depth in
 	if isOutlookMessage(r, size) {
 		return u.unpackOutlook(r, size, folder, depth)
 	}
-	head := make([]byte, len(tnefMark))
+	head := make([]byte, 4096) // as much as isMail has seen
 	n, _ := r.ReadAt(head, 0) // splitMbox reports any error
 	if isTNEF(head[:n]) {
 		return u.unpackTNEF(r, size, folder, depth)
 	}
-	if isUTF16(head[:n]) {
+	if isWide, hasBareCR := isUTF16(head[:n]), endsLinesWithCR(head[:n]); isWide || hasBareCR {
 		if size > u.left {
 			return u.take(size)
 		}
@@ -34,10 +34,16 @@ func (u *unpacker) unpackMail(r io.ReaderAt, size int64, folder string, depth in
 		if err != nil {
 			return damaged(err)
 		}
-		text := charset.Decode(raw, charset.Hints{}).Text
+		text := string(raw)
+		if isWide {
+			text = charset.Decode(raw, charset.Hints{}).Text
+			defer func(enclosing bool) { u.isRecoded = enclosing }(u.isRecoded)
+			u.isRecoded = true
+		}
+		if hasBareCR && !strings.Contains(text, "\r\n") {
+			text = strings.ReplaceAll(text, "\r", "\n")
+		}
 		r, size = strings.NewReader(text), int64(len(text))
-		defer func(enclosing bool) { u.isRecoded = enclosing }(u.isRecoded)
-		u.isRecoded = true
 	}
 	messages, err := u.splitMbox(r, size)
 	if err != nil {

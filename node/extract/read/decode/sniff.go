@@ -180,13 +180,21 @@ func isUTF16(head []byte) bool {
 	return bytes.HasPrefix(head, []byte("\xff\xfe")) || bytes.HasPrefix(head, []byte("\xfe\xff"))
 }
 
+// endsLinesWithCR reports whether the lines in head end with a carriage return alone, as old Mac programs save them.
+func endsLinesWithCR(head []byte) bool {
+	return bytes.ContainsRune(head, '\r') && !bytes.ContainsRune(head, '\n')
+}
+
 // isMail reports whether head begins with two typical e-mail headers. One such header, or an extension header, is
-// enough if the headers fill all 4096 bytes of head. A header in UTF-16, or with a malformed line, must also have a
-// field that only mail programs write, because it may be a memo.
+// enough if the headers fill all 4096 bytes of head. A header in UTF-16, with a malformed line or without line feeds
+// must also have a field that only mail programs write, because it may be a memo.
 func isMail(head []byte) bool {
 	text, irregular := string(head), isUTF16(head)
 	if irregular {
 		text = decodeLabel(head, "")
+	}
+	if endsLinesWithCR(head) {
+		text, irregular = strings.ReplaceAll(text, "\r", "\n"), true
 	}
 	known, extended, generated := 0, false, false
 	lines := strings.Split(text, "\n")
