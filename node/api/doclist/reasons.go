@@ -39,7 +39,7 @@ func (b Builder) waitReasons(s doc.Summary, t doc.Type) []ui.WaitReason {
 			}
 		}
 	}
-	if len(out) == 0 { // earlier releases stored no reasons
+	if len(out) == 0 { // a waiting document always shows a reason
 		return []ui.WaitReason{{Code: string(doc.ReasonApprovalRequired)}}
 	}
 	slices.SortStableFunc(out, CompareSeverity)
