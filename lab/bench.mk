@@ -97,6 +97,12 @@ bench-tables: build $(if $(FLOORS_ONLY),,$(TABLE_PEERS)/ready) ## Score real tab
 	$(call debian,poppler-utils)
 	set -o pipefail; $(if $(FLOORS_ONLY),python3,$(TABLE_PEERS)/bin/python) -u lab/tables/score_tables.py $(if $(FLOORS_ONLY),--no-peers) $(if $(IMAGES),--images) "$$PWD/$(BIN)" $(call quote,$(or $(TABLES),$(RECTO_DATA)/real_tables)) | $(CHECK_FLOORS)
 
+.PHONY: bench-stacks
+bench-stacks: build ## Count the boundaries that are found and missed in stacks of real documents; SCAN=1 simulates scans of a quarter (needs the sets of lab/stacks/documents.tsv)
+	$(call need-data,real_invoices real_series business_series kleister_nda)
+	$(call debian,qpdf poppler-utils python3-pil)
+	set -o pipefail; RECTO_DATA=$(call quote,$(RECTO_DATA)) /usr/bin/python3 -B lab/stacks/score.py $(if $(SCAN),--scan --every 4) $(BIN) | $(CHECK_FLOORS)
+
 .PHONY: bench-line-items
 bench-line-items: build ## Score the line items of the invoices that LABELS=file.jsonl lists (needs data sets)
 	@[ -n $(call quote,$(LABELS)) ] || { echo "Set LABELS to a file with labelled rows, as lab/lineitems/score_rows.py describes."; exit 1; }

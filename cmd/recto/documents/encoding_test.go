@@ -87,3 +87,11 @@ func TestTableInTextFile(t *testing.T) {
 		}
 	}
 }
+
+// Some letters of this DOS code page do not exist in the encoding that is guessed for it.
+func TestWrongGuessIsNoRefusal(t *testing.T) {
+	file := "M\x81ller B\x81robedarf GmbH\r\nHauptstra\xe1e 5, 80331 M\x81nchen\r\nRechnung f\x81r B\x81cher\r\n"
+	if out := runExtractOn(t, file, "--format", "text"); !strings.Contains(out, "encoding was guessed as") || !strings.Contains(out, "GmbH") {
+		t.Error(out)
+	}
+}

@@ -67,7 +67,7 @@ func TestExtractWithModel(t *testing.T) {
 		want     string
 	}{
 		{"images", nil, 1, cli.ExitOK, "confirmed by an LLM"},
-		{"text", []llmtest.Fault{llmtest.NoQuota, llmtest.NoQuota}, 2, cli.ExitFailed, "1 request to the model failed"},
+		{"unredacted", []llmtest.Fault{llmtest.NoQuota, llmtest.NoQuota}, 2, cli.ExitFailed, "1 request to the model failed"},
 	} {
 		model, args := startModel(t)
 		model.QueueFaults(c.faults...)

@@ -89,7 +89,7 @@ func (n *fakeNode) setTestPasses(passes bool) {
 
 func TestInstallEnablesOnlyATestedModel(t *testing.T) {
 	node := newFakeNode(t)
-	install := []string{"install", "--dir", t.TempDir(), "--endpoint", node.url + "/v1"}
+	install := []string{"local", "install", "--dir", t.TempDir(), "--endpoint", node.url + "/v1"}
 	node.run(t, cli.ExitFailed, "failed the connection test", install...)
 	node.wantProviders(t, "other::true recto-llm:granite-3.3-2b:false")
 
@@ -106,7 +106,7 @@ func TestInstallEnablesOnlyATestedModel(t *testing.T) {
 	node.wantProviders(t, "other::true recto-llm:custom-000000000000:false")
 
 	for range 2 {
-		node.run(t, cli.ExitOK, "on every other node", "uninstall", "--no-service", "--dir", t.TempDir())
+		node.run(t, cli.ExitOK, "on every other node", "local", "uninstall", "--no-service", "--dir", t.TempDir())
 	}
 	node.wantProviders(t, "other::true")
 }
@@ -118,13 +118,13 @@ func TestInstallPreparesAnOwnModel(t *testing.T) {
 		t.Fatal(err)
 	}
 	digest := fmt.Sprintf("%x", sha256.Sum256(content))
-	install := []string{"install", "--dir", dir, "--from", file}
+	install := []string{"local", "install", "--dir", dir, "--from", file}
 	node.run(t, cli.ExitFailed, "cannot find llama-server", append(install, "--no-service", "--server", filepath.Join(dir, "missing"))...)
 	node.run(t, cli.ExitFailed, "give its digest with --sha256", append(install, "--download-only")...)
 	node.run(t, cli.ExitUsage, "cannot be combined", append(install, "--endpoint", node.url)...)
 	node.run(t, cli.ExitOK, "custom-"+digest[:12]+".gguf", append(install, "--download-only", "--sha256", digest)...)
 	node.wantProviders(t, "other::true")
-	node.run(t, cli.ExitOK, "removed "+dir, "uninstall", "--no-service", "--dir", dir)
+	node.run(t, cli.ExitOK, "removed "+dir, "local", "uninstall", "--no-service", "--dir", dir)
 }
 
 func TestInstallRepeatsTheServeCommand(t *testing.T) {
@@ -136,6 +136,6 @@ func TestInstallRepeatsTheServeCommand(t *testing.T) {
 	if err := errors.Join(os.WriteFile(file, content, 0o600), os.WriteFile(program, []byte(help), 0o700)); err != nil {
 		t.Fatal(err)
 	}
-	node.run(t, cli.ExitFailed, "start it with recto llm local serve --sha256", "install", "--dir", t.TempDir(), "--from", file,
+	node.run(t, cli.ExitFailed, "start it with recto llm local serve --sha256", "local", "install", "--dir", t.TempDir(), "--from", file,
 		"--sha256", fmt.Sprintf("%x", sha256.Sum256(content)), "--no-service", "--server", program)
 }

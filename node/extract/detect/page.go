@@ -2,6 +2,7 @@ package detect
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/layout"
@@ -40,6 +41,22 @@ func (p *Page) IsAppendix() bool {
 // IsHeadedAsAny reports whether a heading of the page names one of the types that are recognised by their title.
 func (p *Page) IsHeadedAsAny(all []doc.Type) bool {
 	return len(slices.DeleteFunc(findTypeHeadings(all, p.Headings, p.Headings.Candidates()), typeHeading.isPartial)) > 0
+}
+
+// HasKeywordTitle reports whether the page begins with a line in large type that has a keyword of one of the types, as
+// "Service agreement" does. That suggests a first page, but not its type.
+func (p *Page) HasKeywordTitle(all []doc.Type) bool {
+	const titleRows = 3
+	return slices.ContainsFunc(p.Headings.Lines, func(l *heading.Line) bool {
+		isAtTop := slices.ContainsFunc(p.Text.Rows[:min(titleRows, len(p.Text.Rows))], func(row *layout.Row) bool { return row.Text == l.Text })
+		if !l.IsLarge() || !isAtTop {
+			return false
+		}
+		words := strings.Fields(strings.ToLower(l.Text))
+		return slices.ContainsFunc(all, func(t doc.Type) bool {
+			return slices.ContainsFunc(t.Keywords, func(keyword string) bool { return slices.Contains(words, strings.ToLower(keyword)) })
+		})
+	})
 }
 
 // IsLast reports whether the page is numbered as the last one, such as "page 2 of 2". A bare "2/2" counts also if it

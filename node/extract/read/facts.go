@@ -25,7 +25,7 @@ func CollectFacts(file Summary, pages []doc.Page) Facts {
 		for _, warning := range p.WarningDetails {
 			facts.Warnings = append(facts.Warnings, warning.OnPage(p.Number))
 		}
-		if p.GuessedEncoding != "" && !slices.ContainsFunc(facts.Warnings, isEncodingGuess) {
+		if p.GuessedEncoding != "" && !facts.HasGuessedEncoding() {
 			facts.Warnings = append(facts.Warnings, doc.NewWarning(doc.WarnEncodingGuessed, p.GuessedEncoding))
 		}
 		facts.Codes = append(facts.Codes, symbol.Fields(p.Symbols, p.Number)...)
@@ -39,6 +39,6 @@ func CollectFacts(file Summary, pages []doc.Page) Facts {
 }
 
 // HasGuessedEncoding reports whether the character encoding of the pages or of the e-invoice was guessed.
-func (f Facts) HasGuessedEncoding() bool { return slices.ContainsFunc(f.Warnings, isEncodingGuess) }
-
-func isEncodingGuess(w doc.Warning) bool { return w.Code == doc.WarnEncodingGuessed }
+func (f Facts) HasGuessedEncoding() bool {
+	return doc.Result{WarningDetails: f.Warnings}.HasWarning(doc.WarnEncodingGuessed)
+}

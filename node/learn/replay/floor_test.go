@@ -170,7 +170,7 @@ func replayWithCommand(t *testing.T, args ...string) (report Report) {
 		args = append([]string{"--readings", dir}, args...)
 	}
 	var stderr bytes.Buffer
-	cmd := exec.CommandContext(t.Context(), program[0], slices.Concat(program[1:], []string{"eval", "--replay", "--json"}, args)...)
+	cmd := exec.CommandContext(t.Context(), program[0], slices.Concat(program[1:], []string{"learning", "eval", "--replay", "--json"}, args)...)
 	cmd.Stderr = &stderr
 	out, err := cmd.Output()
 	if err == nil {

@@ -77,8 +77,8 @@ func (g *Guard) JoinInfo(state setting.Store) []byte {
 	return raw
 }
 
-// CheckJoin returns an error unless this node uses the store of the cluster that it is about to join. Earlier
-// releases send no info; Sync then finds a difference after the join.
+// CheckJoin returns an error unless this node uses the store of the cluster that it is about to join. If the
+// cluster sends no info, Sync finds a difference after the join.
 func (g *Guard) CheckJoin(ctx context.Context, info []byte) error {
 	var r Record
 	if len(info) > 0 {

@@ -98,8 +98,8 @@ func (l *Log) withErasedHistory(ctx context.Context, q *queue.Queue, last doc.Re
 	return queue.WithErased(ctx, origin), err
 }
 
-// ErasedHistory returns the states and types that a document had before its tombstone. known is false if an earlier
-// release wrote the tombstone, or if it was restored into a log that lacked the document.
+// ErasedHistory returns the states and types that a document had before its tombstone. known is false if the
+// tombstone has no history, or if it was restored into a log that lacked the document.
 func ErasedHistory(tombstone Revision) (history []Outline, known bool) {
 	err := json.Unmarshal([]byte(tombstone.Origin.ErasedHistory), &history)
 	return history, err == nil

@@ -73,7 +73,8 @@ func (r run) read(number int) printedPage {
 		p.Analysis = &layout.Analysis{}
 	}
 	page := detect.ReadPage(p)
-	out := printedPage{number: number, look: describe(p, page.Text), isHeadedAsType: page.IsHeadedAsAny(r.site.Types)}
+	out := printedPage{number: number, look: describe(p, page.Text)}
+	out.isHeadedAsType = page.IsHeadedAsAny(r.site.Types) || page.HasKeywordTitle(r.site.Types)
 	out.id = identify(page)
 	out.letterhead = sync.OnceValue(func() letterhead { return readLetterhead(page) })
 	out.known = sync.OnceValue(func() knownPage { return r.site.recognise(out.look.layout) })

@@ -3,7 +3,6 @@ package textfile
 import (
 	"regexp"
 	"strings"
-	"unicode/utf8"
 )
 
 // Clean returns the decoded content of a file without control characters, and reports whether the file is text.
@@ -12,12 +11,11 @@ func Clean(text string) (_ string, isText bool) {
 	if strings.Contains(text, "\x1b[") {
 		text = colourCode.ReplaceAllString(text, "")
 	}
-	// A few control characters, such as a printer's escape codes, do not make a file binary.
+	// A few control characters, such as a printer's escape codes, do not make a file binary. Neither do the
+	// replacement characters of a wrong guess.
 	controls := 0
 	cleaned := strings.Map(func(r rune) rune {
-		if r == utf8.RuneError {
-			controls++
-		} else if r < ' ' && !strings.ContainsRune("\t\n\v\f\r\x1a", r) {
+		if r < ' ' && !strings.ContainsRune("\t\n\v\f\r\x1a", r) {
 			controls++
 			return ' '
 		}
