@@ -16,6 +16,7 @@ import (
 
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/migrate"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
@@ -178,6 +179,9 @@ func TestRecheck(t *testing.T) {
 	people := auth.New(auth.Config{}, state)
 	// An account as an earlier release stored it: without a subject, last signed in days ago.
 	if err := state.Put(t.Context(), auth.KindUser, "carla", []byte(`{"name":"carla","role":"reviewer","from":"oidc:sso","epoch":1}`), 0); err != nil {
+		t.Fatal(err)
+	}
+	if err := migrate.Settings(t.Context(), state, settingtest.NoCipher{}, 0); err != nil {
 		t.Fatal(err)
 	}
 	if err := people.SaveView(t.Context(), "carla", auth.View{Name: "open"}); err != nil {
