@@ -15,7 +15,7 @@ services:
     configs: [{source: recto, target: /etc/recto/recto.toml}]
     environment: {RECTO_CONFIG: /etc/recto/recto.toml, RECTO_S3_SECRET_KEY: "${RECTO_SECRET:-}"}
     depends_on: {minio: {condition: service_healthy, required: false}} # only with the profile minio
-    healthcheck: {test: [CMD, /usr/bin/recto, ready], interval: 30s, timeout: 10s, start_period: 30m, retries: 3}
+    healthcheck: {test: [CMD, /usr/bin/recto, nodes, ready], interval: 30s, timeout: 10s, start_period: 30m, retries: 3}
     ports: ["8420:8420", "8421:8421", "8422:8422"]
     networks: [default, llm]
     volumes: ["data:/data"]
@@ -47,7 +47,7 @@ services:
   llm-model:
     profiles: [llm]
     image: recto:${RECTO_VERSION:-latest}
-    command: [llm, install, --download-only, --dir, /data]
+    command: [llm, local, install, --download-only, --dir, /data]
     environment: {HF_ENDPOINT: "${HF_ENDPOINT:-}", HF_TOKEN: "${HF_TOKEN:-}"}
     healthcheck: {disable: true} # this container runs no node
     volumes: ["models:/data"]

@@ -67,15 +67,18 @@ func TestImagesAndChartRunExistingCommands(t *testing.T) {
 		"Dockerfile": healthCheck, "packaging/tesseract.Dockerfile": healthCheck, "packaging/image.sh": healthCheck,
 		"packaging/chart/templates/nodes.yaml": chartArguments, "packaging/chart/templates/workers.yaml": chartArguments,
 		"packaging/chart/templates/llm.yaml": chartArguments,
+		"packaging/compose.yml":              `(?:/usr/bin/recto,|image: recto:.*\s+command: \[)([a-z, ]+)`,
 	} {
 		text, err := os.ReadFile("../../" + file)
-		m := regexp.MustCompile(pattern).FindSubmatch(text)
-		if m == nil {
+		commands := regexp.MustCompile(pattern).FindAllSubmatch(text, -1)
+		if commands == nil {
 			t.Fatalf("%s has no command (error %v)", file, err)
 		}
-		words := regexp.MustCompile(`[a-z]+`).FindAllString(string(m[1]), -1)
-		if problem := findUnknownName("recto " + strings.Join(words, " ")); problem != "" {
-			t.Errorf("%s: %s", file, problem)
+		for _, m := range commands {
+			words := regexp.MustCompile(`[a-z]+`).FindAllString(string(m[1]), -1)
+			if problem := findUnknownName("recto " + strings.Join(words, " ")); problem != "" {
+				t.Errorf("%s: %s", file, problem)
+			}
 		}
 	}
 }
