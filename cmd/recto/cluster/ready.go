@@ -30,7 +30,7 @@ func runReady(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	// Remote workers use the same image, and so inherit its health check.
-	if len(args) == 0 && container.MainCommand() == Worker.Name {
+	if len(args) == 0 && container.RunsCommand(Worker.Name) {
 		_, err := fmt.Fprintln(s.Out, "this container runs a remote worker, which has no readiness check")
 		return err
 	}

@@ -4,6 +4,7 @@ package container
 import (
 	"os"
 	"path"
+	"slices"
 	"strings"
 )
 
@@ -13,21 +14,17 @@ func IsID(hostName string) bool {
 	return len(hostName) == 12 && strings.Trim(hostName, "0123456789abcdef") == ""
 }
 
-// MainCommand returns the recto command that the container's first process runs, such as "up" or "worker". It
-// returns "" if that process runs another program.
-func MainCommand() string {
+// RunsCommand reports whether the container's first process runs the given recto command, such as "nodes worker".
+func RunsCommand(command string) bool {
 	cmdline, _ := os.ReadFile("/proc/1/cmdline") // an unreadable process counts as another program
-	return parseCommand(string(cmdline))
+	return hasCommand(string(cmdline), command)
 }
 
-// parseCommand returns the argument after the program recto in cmdline, whose arguments are separated by NUL.
-// Earlier arguments belong to an init process, such as that of "docker run --init".
-func parseCommand(cmdline string) string {
-	args := strings.Split(cmdline, "\x00")
-	for i, arg := range args[:len(args)-1] {
-		if path.Base(arg) == "recto" {
-			return args[i+1]
-		}
-	}
-	return ""
+// hasCommand reports whether the words of command follow the program recto in cmdline, whose arguments are separated
+// by NUL. Earlier arguments belong to an init process, such as that of "docker run --init".
+func hasCommand(cmdline, command string) bool {
+	args, words := strings.Split(cmdline, "\x00"), strings.Fields(command)
+	start := 1 + slices.IndexFunc(args, func(arg string) bool { return path.Base(arg) == "recto" })
+	end := start + len(words)
+	return start > 0 && end <= len(args) && slices.Equal(args[start:end], words)
 }

@@ -14,17 +14,20 @@ func TestIsID(t *testing.T) {
 	}
 }
 
-func TestParseCommand(t *testing.T) {
+func TestHasCommand(t *testing.T) {
 	t.Parallel()
-	for cmdline, want := range map[string]string{
-		"/usr/bin/recto\x00up\x00--name\x00worker\x00":            "up",
-		"/sbin/docker-init\x00--\x00/usr/bin/recto\x00worker\x00": "worker",
-		"/sbin/init\x00worker\x00":                                "",
-		"recto":                                                   "",
-		"":                                                        "",
+	for cmdline, want := range map[string]bool{
+		"/usr/bin/recto\x00nodes\x00worker\x00--join\x00a\x00":             true,
+		"/sbin/docker-init\x00--\x00/usr/bin/recto\x00nodes\x00worker\x00": true,
+		"/usr/bin/recto\x00up\x00--name\x00nodes\x00worker\x00":            false,
+		"/usr/bin/recto\x00nodes\x00rebuild\x00":                           false,
+		"/sbin/init\x00nodes\x00worker\x00":                                false,
+		"nodes\x00worker\x00":                                              false,
+		"recto":                                                            false,
+		"":                                                                 false,
 	} {
-		if got := parseCommand(cmdline); got != want {
-			t.Errorf("parseCommand(%q) = %q, want %q", cmdline, got, want)
+		if got := hasCommand(cmdline, "nodes worker"); got != want {
+			t.Errorf("hasCommand(%q) = %v, want %v", cmdline, got, want)
 		}
 	}
 }
