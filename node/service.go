@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/compliance/erasure"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/pageedit"
 	"github.com/recto-edge/recto/node/export/files"
@@ -80,6 +81,9 @@ func (d documents) Retry(ctx context.Context, id doc.ID, o api.RetryOptions) (do
 			return doc.Record{}, &doc.Error{Code: doc.Invalid, Detail: doc.DetailUnknownType, Message: err.Error()}
 		}
 		now.Type = o.Type
+	}
+	if o.Encoding != "" && lifecycle.IsContainer(now) {
+		return doc.Record{}, doc.Errorf(doc.Invalid, "document %s was unpacked into other documents, which keep their encoding: choose the encoding for the part, by its own ID", id)
 	}
 	now.Encoding = cmp.Or(o.Encoding, now.Encoding)
 	if !now.State.Settled() {

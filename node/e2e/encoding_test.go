@@ -73,6 +73,12 @@ func TestGuessedEncoding_Reprocessing(t *testing.T) {
 			t.Fatal(r, err)
 		}
 		expect(r.Children[0], encoding == "")
+		refusal := n.send(n.admin, "POST", "/api/v1/documents/"+string(r.ID)+"/retry", `{"encoding": "cp1250"}`, http.StatusBadRequest)
+		if !strings.Contains(refusal, "for the part") {
+			t.Errorf("a choice for the container is refused with %s", refusal)
+		}
+		n.expectCommand(folder, "", "review --encoding windows-1250 "+string(r.Children[0]))
+		expect(r.Children[0], false)
 	}
 }
 

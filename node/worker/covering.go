@@ -137,11 +137,13 @@ func (w *Worker) readCoveringTexts(ctx context.Context, file doc.Record) (map[do
 		texts[file.ID] = messages.Text
 	}
 	for _, part := range words.Parts {
-		id, err := partID(file, part, nil)
+		ids, err := partIDs(file, part, nil)
 		if err != nil {
 			return nil, err
 		}
-		texts[id] = decode.JoinCoveringTexts(texts[id], part.CoveringText)
+		for _, id := range ids {
+			texts[id] = decode.JoinCoveringTexts(texts[id], part.CoveringText)
+		}
 	}
 	return texts, nil
 }

@@ -238,19 +238,29 @@ func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, edit pageEdit,
 	if err != nil {
 		return next, err
 	}
-	next.Children = nil // reprocessing yields the same parts
+	earlier, err := w.matchEarlierParts(ctx, rec, out)
+	if doc.CodeOf(err) == doc.Unavailable {
+		return doc.Record{}, queue.Snooze(logPause)
+	} else if err != nil {
+		return doc.Record{}, fmt.Errorf("unpack: %w", err)
+	}
+	next.Children = nil
 	channel := fromArchive
 	if out.Result.Split != nil {
 		channel = fromBatch
 	}
 	var refused *doc.Error
 	for i, part := range out.Parts {
+		if earlier.uncertain[i] {
+			out.Result.AddWarnings(doc.NewWarning(doc.WarnPartOmitted, part.Name, reasonUnmatched))
+			continue
+		}
 		assembly := edit.assemblyOf(rec, out.Result, i)
 		stated, isJoined := edit.Joined[i]
 		if !isJoined {
 			stated = pageedit.Attributes{Type: rec.Type, Reference: rec.Reference, Metadata: rec.Metadata}
 		}
-		receipt, err := w.submitPart(ctx, rec, part, doc.Delivery{
+		receipt, err := w.submitPart(ctx, rec, part, earlier.matched[i], doc.Delivery{
 			Name: part.Name, Channel: channel, Sender: rec.Sender, Type: cmp.Or(part.Type, stated.Type),
 			Priority: rec.Priority, Parent: rec.ID, Traceparent: rec.Traceparent, Reference: stated.Reference, Metadata: stated.Metadata,
 			Split: splittingOfParts(rec), Assembly: assembly, Encoding: rec.Encoding,
@@ -282,6 +292,7 @@ func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, edit pageEdit,
 		}
 		next.Children = append(next.Children, receipt.ID)
 	}
+	next.Children = append(next.Children, earlier.unmatched...)
 	if refused != nil {
 		failed, err := failedRevision(rec, refused)
 		failed.Children = next.Children
@@ -294,19 +305,37 @@ func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, edit pageEdit,
 
 // partID returns the document ID of a part of rec.
 func partID(rec doc.Record, part extract.Part, a *doc.Assembly) (doc.ID, error) {
-	r, err := openPart(rec, part, a)
+	ids, err := partIDs(rec, part, a)
 	if err != nil {
 		return "", err
 	}
+	return ids[len(ids)-1], nil
+}
+
+// partIDs returns the IDs under which a part of rec may be stored. The last is the ID of its bytes.
+func partIDs(rec doc.Record, part extract.Part, a *doc.Assembly) (ids []doc.ID, err error) {
+	r, err := openPart(rec, part, a)
+	if err != nil {
+		return nil, err
+	}
 	defer r.Close()
 	digest := sha256.New()
-	_, err = io.Copy(digest, r)
-	return doc.IDFromDigest([sha256.Size]byte(digest.Sum(nil))), err
+	if _, err := io.Copy(digest, r); err != nil {
+		return nil, err
+	}
+	if pruned, ok := r.(decode.PrunedPart); ok {
+		ids = append(ids, pruned.FormerID)
+	}
+	return append(ids, doc.IDFromDigest([sha256.Size]byte(digest.Sum(nil)))), nil
 }
 
 // submitPart submits one part of a container file as a new document, and caches its page text. If the same pages
 // are stored under another ID, the receipt has that ID: a part is neither duplicated nor restored after its erasure.
-func (w *Worker) submitPart(ctx context.Context, rec doc.Record, part extract.Part, d doc.Delivery) (doc.Receipt, error) {
+// earlier is the document that matchEarlierParts has found for the part, or the zero value.
+func (w *Worker) submitPart(ctx context.Context, rec doc.Record, part extract.Part, earlier doc.Record, d doc.Delivery) (doc.Receipt, error) {
+	if earlier.ID != "" {
+		return doc.Receipt{ID: earlier.ID, State: earlier.State, Duplicate: true}, nil
+	}
 	r, err := openPart(rec, part, d.Assembly)
 	if err != nil {
 		return doc.Receipt{}, err

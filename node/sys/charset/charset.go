@@ -62,13 +62,6 @@ func Decode(b []byte, h Hints) Decoded {
 	return Decoded{Text: strings.TrimPrefix(string(b), "\ufeff"), Encoding: name, Guessed: guessed}
 }
 
-// Encode converts text back to the encoding that Decode has named. A substitute replaces characters that it lacks.
-func Encode(text []byte, name string) []byte {
-	e, _ := lookUp(name)
-	b, _ := encoding.ReplaceUnsupported(e.NewEncoder()).Bytes(text) // nothing else can fail
-	return b
-}
-
 // Canonical returns the usual name of an encoding, such as "windows-1250" for "CP1250". An empty name stays empty.
 func Canonical(name string) (string, error) {
 	e, canonical := lookUp(name)

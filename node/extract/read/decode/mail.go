@@ -25,7 +25,7 @@ const maxMultipart = 20
 type letter struct {
 	header      mail.Header
 	plain, html []byte            // UTF-8
-	undeclared  string            // the encoding in which a body was read that states none and is not UTF-8
+	pieces      []bodyPiece       // of plain and html, as they were sent
 	encodings   []charset.Decoded // of plain and html, without their text
 	images      []mailImage       // attached images that may be logos
 }
@@ -91,11 +91,14 @@ func (u *unpacker) entity(m mailheader.Message, folder string, depth, level int)
 		return doc.Unreadable(doc.DetailDepth,
 			fmt.Sprintf("the parts of the e-mail are nested more than %d deep: save its attachments and send them", maxMultipart), nil)
 	}
-	parts := splitMultipart(m.Body, params["boundary"])
+	parts, lines := splitMultipart(m.Body, params["boundary"])
 	for {
 		raw, err := parts.NextRawPart()
 		if err == io.EOF { //nolint:errorlint // a wrapped io.EOF means that the closing delimiter is missing
-			return nil
+			if lines.hasPartAfterEnd() {
+				u.warnOnce(doc.WarnMailTruncated)
+			}
+			return u.ctx.Err()
 		}
 		if err != nil {
 			u.warnOnce(doc.WarnMailTruncated)
@@ -176,22 +179,6 @@ func decodeLabel(b []byte, declared string) string {
 	return charset.Decode(b, charset.Hints{Declared: declared, Default: charset.Western}).Text
 }
 
-// decodeBody converts a body of m to UTF-8, and records its encoding in m.
-func (u *unpacker) decodeBody(m *letter, b []byte, declared string) []byte {
-	hints := u.encoding
-	hints.Declared = declared
-	stated := charset.Decode(b, charset.Hints{Declared: declared, Default: charset.UTF8})
-	if declared != "" && stated.Encoding == charset.UTF8 && !stated.Guessed {
-		hints.Chosen = "" // the body may have been converted already; see letter.part
-	}
-	body := charset.Decode(b, hints)
-	if stated.Guessed {
-		m.undeclared = body.Encoding
-	}
-	m.encodings = append(m.encodings, charset.Decoded{Encoding: body.Encoding, Guessed: body.Guessed})
-	return []byte(body.Text)
-}
-
 // harmless are types of parts whose absence costs nobody a document.
 var harmless = regexp.MustCompile(`(?i)\.(ics|vcf|p7s|asc|sig|txt|html?|css|gif)$`)
 
@@ -229,10 +216,9 @@ func (u *unpacker) written(b []byte, kind, declared, folder string, depth int) e
 		}
 		b = rest
 	}
-	to := &u.letter.plain
-	if kind == "text/html" {
-		to = &u.letter.html
+	if kind != htmlType {
+		kind = plainType
 	}
-	*to = append(append(*to, u.decodeBody(u.letter, b, declared)...), '\n')
+	u.addPiece(u.letter, bodyPiece{mediaType: kind, declared: declared, data: b, separator: "\n"})
 	return nil
 }

@@ -13,7 +13,6 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 // This file decides what becomes of each part of an e-mail: a document, or a warning with the reason why not.
@@ -30,11 +29,15 @@ const (
 	reasonHiddenSheet  = "the sheet is hidden"
 	reasonNotRendered  = "it cannot be read in this file format: save the document as PDF"
 	reasonUncalculated = "the formula has no stored result: open the workbook in a spreadsheet program and save it"
+	reasonUnicode      = "the text is already in Unicode"
 	reasonLink         = "the invoice appears to be behind a link, and Recto does not follow links: download the invoice and upload it"
 )
 
 // bodyName names the body of a message among its parts.
 const bodyName = "message text"
+
+// choiceName names the encoding that a user chose in warnings.
+const choiceName = "the chosen encoding"
 
 // headerName names the header of a message, or of one of its parts, in warnings.
 const headerName = "message header"
@@ -99,7 +102,7 @@ func (u *unpacker) addMailFile(f mailFile, depth int) error {
 	case kind == "" && (strings.EqualFold(path.Ext(f.name), ".csv") || f.mediaType == "text/csv") && u.letter != nil:
 		u.skip(f.name, reasonTable)
 		var table letter
-		table.plain = u.decodeBody(&table, f.data, f.charset)
+		u.addPiece(&table, bodyPiece{mediaType: plainType, declared: f.charset, data: f.data})
 		u.addUnreadText(&table)
 	case isTextFile(f, kind):
 		u.addTextFile(f)
@@ -137,11 +140,11 @@ func isTextFile(f mailFile, kind Kind) bool {
 // addTextFile makes a document of a text or HTML file that contains an amount.
 func (u *unpacker) addTextFile(f mailFile) {
 	var body letter
-	if text := u.decodeBody(&body, f.data, f.charset); htmlPattern.Match(text) || htmlStart.Match(text) {
-		body.html = text
-	} else {
-		body.plain = text
+	piece := bodyPiece{mediaType: plainType, declared: f.charset, data: f.data}
+	if text := piece.decodeAsStated().Text; htmlPattern.MatchString(text) || htmlStart.MatchString(text) {
+		piece.mediaType = htmlType
 	}
+	u.addPiece(&body, piece)
 	if u.letter != nil {
 		body.header = u.letter.header
 	}
@@ -205,27 +208,6 @@ func (u *unpacker) addBody(m *letter, name string, attached []Part) {
 	default:
 		u.skip(name, reasonNote)
 	}
-}
-
-// part returns the body of m as an e-mail without attachments, which Open lays out as pages.
-func (m *letter) part(name string) Part {
-	var bodies []mailFile
-	if len(m.plain) > 0 {
-		bodies = append(bodies, m.bodyFile("text/plain", m.plain))
-	}
-	if len(m.html) > 0 {
-		bodies = append(bodies, m.bodyFile("text/html", m.html))
-	}
-	return memoryPart(name+".eml", KindMail, composeMail(m.header, "alternative", bodies))
-}
-
-// bodyFile returns a body of m for part. Text without a stated encoding gets its original bytes back, so that the part
-// reports the guess and can be reprocessed in another encoding.
-func (m *letter) bodyFile(mediaType string, text []byte) mailFile {
-	if m.undeclared != "" {
-		return mailFile{mediaType: mediaType, data: charset.Encode(text, m.undeclared)}
-	}
-	return mailFile{mediaType: mediaType + "; charset=utf-8", data: text}
 }
 
 // composeMail returns a multipart e-mail of the given subtype with files, and with the sender, date and subject of

@@ -14,8 +14,9 @@ import (
 
 // splitMultipart returns a reader of the parts of a multipart body. Each part begins with its unparsed header, because
 // package multipart would give up on all further parts at one malformed header line.
-func splitMultipart(body io.Reader, boundary string) *multipart.Reader {
-	return multipart.NewReader(&headerlessParts{lines: bufio.NewReader(body), delimiter: []byte("--" + boundary), atLineStart: true}, boundary)
+func splitMultipart(body io.Reader, boundary string) (*multipart.Reader, *headerlessParts) {
+	lines := &headerlessParts{lines: bufio.NewReader(body), delimiter: []byte("--" + boundary), atLineStart: true}
+	return multipart.NewReader(lines, boundary), lines
 }
 
 // headerlessParts inserts an empty line after each delimiter of a multipart body.
@@ -25,6 +26,8 @@ type headerlessParts struct {
 	newline     []byte // the line ending of the first delimiter, which all others must share
 	tail        []byte // the last two bytes that were read from lines
 	atLineStart bool
+	isClosed    bool // the closing delimiter was read
+	isResumed   bool // a delimiter or the header of a part follows the closing delimiter
 	pending     []byte
 	err         error
 }
@@ -46,6 +49,9 @@ func (h *headerlessParts) readLine() {
 	if h.pending = line; !errors.Is(err, bufio.ErrBufferFull) {
 		h.err = err
 	}
+	if h.atLineStart {
+		h.trackEnd(line)
+	}
 	if rest, ok := bytes.CutPrefix(line, h.delimiter); ok && h.atLineStart {
 		if rest = bytes.TrimLeft(rest, " \t"); h.newline == nil && (string(rest) == "\n" || string(rest) == "\r\n") {
 			h.newline, h.tail = bytes.Clone(rest), bytes.Clone(rest)
@@ -57,6 +63,24 @@ func (h *headerlessParts) readLine() {
 	h.tail = append(h.tail, line[max(0, len(line)-2):]...)
 	h.tail = h.tail[:copy(h.tail, h.tail[max(0, len(h.tail)-2):])]
 	h.atLineStart = err == nil
+}
+
+// trackEnd records whether line closes the body, or begins a part after its end.
+func (h *headerlessParts) trackEnd(line []byte) {
+	const field = "Content-Type:"
+	rest, isDelimiter := bytes.CutPrefix(bytes.TrimRight(line, " \t\r\n"), h.delimiter)
+	if h.isClosed && (isDelimiter && len(rest) == 0 || bytes.EqualFold(line[:min(len(line), len(field))], []byte(field))) {
+		h.isResumed = true
+	}
+	h.isClosed = h.isClosed || isDelimiter && string(rest) == "--"
+}
+
+// hasPartAfterEnd reads the rest of the body, and reports whether a part follows the closing delimiter.
+func (h *headerlessParts) hasPartAfterEnd() bool {
+	for h.err == nil && !h.isResumed {
+		h.readLine()
+	}
+	return h.isResumed
 }
 
 // transferEncoding returns the Content-Transfer-Encoding of a part if the content must be decoded, and otherwise "".

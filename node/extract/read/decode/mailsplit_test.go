@@ -61,20 +61,22 @@ func TestIrregularMailKeepsItsAttachment(t *testing.T) {
 		mail, want []byte
 		holds      string
 	}{
-		"byte order mark":  {mail: append([]byte("\ufeff"), regular...)},
-		"UTF-16LE":         {mail: inUTF16(t, unicode.LittleEndian, regular)},
-		"UTF-16BE":         {mail: inUTF16(t, unicode.BigEndian, regular)},
-		"LF":               {mail: bytes.ReplaceAll(regular, []byte("\r\n"), []byte("\n"))},
-		"CR":               {mail: bytes.ReplaceAll(regular, []byte("\r\n"), []byte("\r"))},
-		"no part header":   {mail: mixed("\r\nHello", namedPart("a.pdf", file))},
-		"binary":           {mail: mixed(header + "binary\r\n\r\n" + string(file))},
-		"padded pieces":    {mail: mixed(header + "base64\r\n\r\n" + pieces.String())},
-		"quoted delimiter": {mail: mixed(textPart(">--frontier\r\n>--frontier--"), namedPart("a.pdf", file))},
-		"footer":           {mail: mixed(namedPart("a.pdf", padded) + "\r\nSent by a list."), want: padded, holds: "a.pdf is cut off"},
-		"header line":      {mail: replaced(regular, "Subject: Invoice", "Subject: Invoice\r\nand a second line"), holds: "message header"},
-		"part header line": {mail: replaced(regular, "attachment; ", "attachment;\r\n"), holds: "message header"},
-		"unreadable part":  {mail: mixed("no header", namedPart("a.pdf", file)), holds: "unnamed is damaged"},
-		"cut in the text":  {mail: bytes.TrimSuffix(mixed(namedPart("a.pdf", file), textPart("Hello")), []byte("\r\n--frontier--\r\n")), holds: "may be missing"},
+		"byte order mark":    {mail: append([]byte("\ufeff"), regular...)},
+		"UTF-16LE":           {mail: inUTF16(t, unicode.LittleEndian, regular)},
+		"UTF-16BE":           {mail: inUTF16(t, unicode.BigEndian, regular)},
+		"LF":                 {mail: bytes.ReplaceAll(regular, []byte("\r\n"), []byte("\n"))},
+		"CR":                 {mail: bytes.ReplaceAll(regular, []byte("\r\n"), []byte("\r"))},
+		"no part header":     {mail: mixed("\r\nHello", namedPart("a.pdf", file))},
+		"binary":             {mail: mixed(header + "binary\r\n\r\n" + string(file))},
+		"padded pieces":      {mail: mixed(header + "base64\r\n\r\n" + pieces.String())},
+		"quoted delimiter":   {mail: mixed(textPart(">--frontier\r\n>--frontier--"), namedPart("a.pdf", file))},
+		"footer":             {mail: mixed(namedPart("a.pdf", padded) + "\r\nSent by a list."), want: padded, holds: "a.pdf is cut off"},
+		"header line":        {mail: replaced(regular, "Subject: Invoice", "Subject: Invoice\r\nand a second line"), holds: "message header"},
+		"part header line":   {mail: replaced(regular, "attachment; ", "attachment;\r\n"), holds: "message header"},
+		"unreadable part":    {mail: mixed("no header", namedPart("a.pdf", file)), holds: "unnamed is damaged"},
+		"part after the end": {mail: append(bytes.Clone(regular), "--frontier\r\n"+namedPart("b.pdf", file)+"\r\n--frontier--\r\n"...), holds: "may be missing"},
+		"epilogue":           {mail: append(bytes.Clone(regular), "Sent by a list.\r\n--frontier--\r\n"...)},
+		"cut in the text":    {mail: bytes.TrimSuffix(mixed(namedPart("a.pdf", file), textPart("Hello")), []byte("\r\n--frontier--\r\n")), holds: "may be missing"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := open(t, tt.mail)

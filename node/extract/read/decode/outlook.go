@@ -13,6 +13,7 @@ import (
 	"github.com/richardlehane/mscfb"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/charset"
 	"github.com/recto-edge/recto/node/sys/mailheader"
 )
 
@@ -75,12 +76,12 @@ func (e *msgEntry) ansi(id string) []byte {
 	return bytes.TrimRight(e.child(msgProperty+id+msgTypeANSI).data, "\x00")
 }
 
-// msgBody returns the body of the current message that m stores under the given ID, in UTF-8.
-func (u *unpacker) msgBody(m *msgEntry, id string) []byte {
-	if len(m.child(msgProperty+id+msgTypeUnicode).data) > 0 {
-		return []byte(m.text(id))
+// bodyPiece returns the body that the message e stores under the given ID.
+func (e *msgEntry) bodyPiece(id, mediaType string) bodyPiece {
+	if len(e.child(msgProperty+id+msgTypeUnicode).data) > 0 {
+		return bodyPiece{mediaType: mediaType, declared: charset.UTF8, data: []byte(e.text(id))}
 	}
-	return u.decodeBody(u.letter, m.ansi(id), "")
+	return bodyPiece{mediaType: mediaType, data: e.ansi(id)}
 }
 
 // isOutlookMessage reports whether r is a compound file with message properties.
@@ -145,8 +146,9 @@ func (u *unpacker) unpackOutlookMessage(m *msgEntry, folder string, depth int) e
 		header = original.Header
 	}
 	return u.collectMessage(header, folder, depth, func() error {
-		u.letter.plain = u.msgBody(m, msgPlainBody)
-		u.letter.html = append(u.decodeBody(u.letter, m.binary(msgHTMLBody), ""), u.msgBody(m, msgHTMLBody)...)
+		u.addPiece(u.letter, m.bodyPiece(msgPlainBody, plainType))
+		u.addPiece(u.letter, bodyPiece{mediaType: htmlType, data: m.binary(msgHTMLBody)})
+		u.addPiece(u.letter, m.bodyPiece(msgHTMLBody, htmlType))
 		size := len(u.letter.plain) + len(u.letter.html)
 		if size == 0 && len(m.binary(msgRTFBody)) > 0 {
 			u.warn(doc.WarnPartOmitted, folder+bodyName, describe([]byte(`{\rtf`)))

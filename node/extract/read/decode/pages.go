@@ -20,11 +20,11 @@ type PageCopier interface {
 	Extract(ctx context.Context, pages []int, limit int) ([]byte, error)
 }
 
-// PrunedPart is what Part.Open returns for pages of a PDF that may already be stored under a second ID.
+// PrunedPart is what Part.Open returns for pages of a PDF, or the body of an e-mail, that may already be stored under a second ID.
 type PrunedPart struct {
 	io.ReadCloser
 	// FormerID is the ID that the same pages have with their unused images, or without the mark of a damaged source that
-	// their own file bears.
+	// their own file bears. For a body, it is the ID of the body in UTF-8.
 	FormerID doc.ID
 }
 

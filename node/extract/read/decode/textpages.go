@@ -248,6 +248,7 @@ func (f *File) openWithoutParts(u *unpacker, in Input) error {
 		u.warn(doc.WarnPartOmitted, linkedName, reasonLink)
 	}
 	u.skipLogos(u.ornaments)
+	u.warnOfUnusedChoice(&u.outermost)
 	return f.openMailBody(u.outermost, text)
 }
 

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/charset"
 )
 
 // This file reads TNEF (MS-OXTNEF), the format of Outlook's winmail.dat: a list of attributes, first those of the
@@ -153,15 +154,12 @@ func (u *unpacker) addTNEFBody(m *tnefMessage) error {
 	if err := u.take(int64(len(plain) + len(html.data))); err != nil {
 		return err
 	}
-	if len(bytes.TrimSpace(u.letter.plain)) == 0 {
-		u.letter.plain = []byte(plain)
-	}
-	switch {
-	case len(bytes.TrimSpace(u.letter.html)) > 0:
-	case html.kind == mapiTypeBinary:
-		u.letter.html = u.decodeBody(u.letter, bytes.TrimRight(html.data, "\x00"), charsetOfCodePage(m.properties[mapiInternetCodePage].data))
-	default:
-		u.letter.html = []byte(html.text(m.charset))
+	u.fillBody(u.letter, bodyPiece{mediaType: plainType, declared: charset.UTF8, data: []byte(plain)})
+	if html.kind == mapiTypeBinary {
+		declared := charsetOfCodePage(m.properties[mapiInternetCodePage].data)
+		u.fillBody(u.letter, bodyPiece{mediaType: htmlType, declared: declared, data: bytes.TrimRight(html.data, "\x00")})
+	} else {
+		u.fillBody(u.letter, bodyPiece{mediaType: htmlType, declared: charset.UTF8, data: []byte(html.text(m.charset))})
 	}
 	return nil
 }
