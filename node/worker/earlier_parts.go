@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/extract"
 )
 
@@ -26,7 +27,7 @@ type earlierParts struct {
 func (w *Worker) matchEarlierParts(ctx context.Context, rec doc.Record, out extract.Output) (earlierParts, error) {
 	e := earlierParts{matched: map[int]doc.Record{}, uncertain: map[int]bool{}}
 	wasSplit := rec.Result != nil && rec.Result.Split != nil && len(rec.Result.Split.Documents) > 0
-	if len(rec.Children) == 0 || rec.Cut != nil || out.Result.Split != nil || wasSplit {
+	if !lifecycle.HasParts(rec) || rec.Cut != nil || out.Result.Split != nil || wasSplit {
 		return e, nil
 	}
 	changed, isAligned, orphans, err := w.compareParts(ctx, rec, out.Parts)
