@@ -96,8 +96,10 @@ type FieldGroup struct {
 // binaryFileName matches the names of files that have no character encoding.
 var binaryFileName = regexp.MustCompile(`(?i)\.(pdf|jpe?g|png|tiff?|webp|heic|avif|jp2|docx|xlsx?|od[ts])$`)
 
-// OffersEncoding reports whether reprocessing offers a choice of character encodings.
-func (r Review) OffersEncoding() bool { return !binaryFileName.MatchString(r.Summary.Name) }
+// OffersEncoding reports whether reprocessing offers a choice of character encodings. A file with parts has none.
+func (r Review) OffersEncoding() bool {
+	return len(r.Children) == 0 && !r.HiddenParts && !binaryFileName.MatchString(r.Summary.Name)
+}
 
 // CanReprocess reports whether the user may have the document processed again.
 func (r Review) CanReprocess() bool { return r.May.Retry && r.Settled && r.State != "erased" }

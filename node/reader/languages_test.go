@@ -11,7 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-const scriptScans = "../extract/read/ocr/testdata/scripts/" // relative to the folder of the samples
+const scriptScans = "../../node/extract/read/ocr/testdata/scripts/" // relative to the folder of the samples
 
 // requireLanguages returns the path of Tesseract, and a caching Reader for the given languages.
 func requireLanguages(t *testing.T, codes ...string) (program string, r *Reader) {

@@ -272,8 +272,9 @@ func TestPagesFor_OpensTheDocumentOnce(t *testing.T) {
 	}
 	s := &surroundings{}
 	w, rec := s.open(t), s.keep(content)
+	languages := languageSet(w.cfg.Reader())
 	for range 3 {
-		pages, err := w.ReadPagesForPeer(t.Context(), PagesRequest{SHA256: rec.SHA256, Name: rec.Name, Whole: true, Pages: []int{1}})
+		pages, err := w.ReadPagesForPeer(t.Context(), PagesRequest{SHA256: rec.SHA256, Name: rec.Name, Whole: true, Pages: []int{1}, Languages: languages})
 		if err != nil || len(pages) != 1 || len(pages[0].Words) == 0 {
 			t.Fatalf("%d pages, %v", len(pages), err)
 		}
@@ -286,7 +287,7 @@ func TestPagesFor_OpensTheDocumentOnce(t *testing.T) {
 		t.Error("it stays open though nobody reads it any more")
 	}
 	end := w.load.beginDocument(rec.ID)
-	if _, err := w.ReadPagesForPeer(t.Context(), PagesRequest{SHA256: rec.SHA256, Pages: []int{1}}); doc.CodeOf(err) != doc.Unavailable {
+	if _, err := w.ReadPagesForPeer(t.Context(), PagesRequest{SHA256: rec.SHA256, Pages: []int{1}, Languages: languages}); doc.CodeOf(err) != doc.Unavailable {
 		t.Errorf("asked while all slots are taken: %v", err)
 	}
 	end()

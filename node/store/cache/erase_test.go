@@ -76,7 +76,7 @@ func TestValuesOfErasedDocumentsDoNotReturn(t *testing.T) {
 	err := d.Update(func(tx *bbolt.Tx) error { // as an earlier version left the file
 		value := d.Compress([]byte("page"), make([]byte, 8))
 		values, meta := tx.Bucket([]byte("values")), tx.Bucket([]byte(cache.MetaBucket))
-		return errors.Join(values.Put([]byte("render/"+key), value), meta.Delete([]byte("erased_values")))
+		return errors.Join(values.Put([]byte("render/"+key), value), meta.Delete([]byte("version")))
 	})
 	if err := errors.Join(err, d.Close()); err != nil {
 		t.Fatal(err)
