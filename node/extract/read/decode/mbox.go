@@ -22,7 +22,7 @@ func (u *unpacker) unpackMail(r io.ReaderAt, size int64, folder string, depth in
 		return u.unpackOutlook(r, size, folder, depth)
 	}
 	head := make([]byte, 4096) // as much as isMail has seen
-	n, _ := r.ReadAt(head, 0) // splitMbox reports any error
+	n, _ := r.ReadAt(head, 0)  // splitMbox reports any error
 	if isTNEF(head[:n]) {
 		return u.unpackTNEF(r, size, folder, depth)
 	}
