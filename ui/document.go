@@ -31,6 +31,7 @@ type DocumentInfo struct {
 	Children    []Link
 	Related     []RelatedDocument
 	Attachments []Attachment
+	HasParts    bool
 	HiddenParts bool // the file has attachments outside the user's access scope
 
 	History []Event // newest first; empty: unavailable
@@ -98,7 +99,7 @@ var binaryFileName = regexp.MustCompile(`(?i)\.(pdf|jpe?g|png|tiff?|webp|heic|av
 
 // OffersEncoding reports whether reprocessing offers a choice of character encodings. A file with parts has none.
 func (r Review) OffersEncoding() bool {
-	return len(r.Children) == 0 && !r.HiddenParts && !binaryFileName.MatchString(r.Summary.Name)
+	return !r.HasParts && !binaryFileName.MatchString(r.Summary.Name)
 }
 
 // CanReprocess reports whether the user may have the document processed again.

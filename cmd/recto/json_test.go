@@ -93,7 +93,7 @@ func TestJSONEverywhere(t *testing.T) {
 	t.Chdir(t.TempDir())
 	selectNode := startFakeNode(t)
 	writeFiles(t, map[string]string{"in/type.json": `{"name":"a"}`})
-	for _, commandLine := range []string{"bundle new-key key", "bundle create in signed.tar --key key"} {
+	for _, commandLine := range []string{"tools bundle new-key key", "tools bundle create in signed.tar --key key"} {
 		if code, output := runCommandLine(strings.Fields(commandLine)...); code != cli.ExitOK {
 			t.Fatalf("recto %s: %s", commandLine, output)
 		}

@@ -12,10 +12,10 @@ func TestMCPRequiresExplicitAccess(t *testing.T) {
 	t.Setenv("RECTO_URL", "")
 	t.Setenv("RECTO_HOME", t.TempDir())
 	for args, want := range map[string]string{
-		"mcp":                         "needs its own API key",
-		"tools mcp --url 127.0.0.1:0": "needs its own API key",
-		"tools mcp --key rk_x":        "address of the node is missing",
-		"tools mcp --data folder":     "unknown flag --data",
+		"tools mcp":                                              "needs its own API key",
+		"tools mcp --url 127.0.0.1:0":                            "needs its own API key",
+		"tools mcp --key rk_x":                                   "address of the node is missing",
+		"tools mcp --data folder":                                "unknown flag --data",
 		"tools mcp --url 127.0.0.1:0 --key rk_x --folder=":       "the name is empty",
 		"tools mcp --url 127.0.0.1:0 --key rk_x --folder mcp.go": "not a directory",
 	} {

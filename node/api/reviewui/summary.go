@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/doclist"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/ui"
 )
@@ -22,6 +23,7 @@ const statusExported = "exported"
 func (h Handlers) addDocumentInfo(r *api.Request, view *ui.Review, rec doc.Record, docType doc.Type) {
 	rows := doclist.Builder{Request: r, Documents: h.Documents, Types: []doc.Type{docType}}
 	view.Summary, view.Settled = rows.Row(rec), rec.State.Settled()
+	view.HasParts = lifecycle.HasParts(rec)
 	view.Parent, view.HiddenParts, view.File = r.DocumentLink(rec.Parent), !r.CanSeeParts(rec), h.fileInfo(r, rec)
 	if rec.State == doc.StateErased { // the stored tombstone does not say whether some of its data remains
 		if current, err := h.Documents.Get(r.Context(), rec.ID); err == nil && current.Reason != nil {

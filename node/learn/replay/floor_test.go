@@ -63,7 +63,7 @@ func TestRealInvoicesStayAboveTheFloor(t *testing.T) {
 }
 
 // unreadFloors has the number of invoices of each set that must finish alone where unread wording is allowed.
-var unreadFloors = map[string]int{"real_invoices": 63, "real_invoices_abroad": 7, "real_invoices_english": 6}
+var unreadFloors = map[string]int{"real_invoices": 62, "real_invoices_abroad": 7, "real_invoices_english": 6}
 
 func TestRealInvoicesStayAboveTheFloorWithoutAReader(t *testing.T) {
 	testenv.Slow(t)

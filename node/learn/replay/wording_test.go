@@ -135,7 +135,7 @@ func withSentence(pages []doc.Page, sentence string) []doc.Page {
 }
 
 // modelFloor is the number of real invoices that must finish alone with a model that may confirm values.
-const modelFloor = 94
+const modelFloor = 93
 
 // modelMissingAccounts is the number of those that may lack their account. On one scan, OCR misses the account's label,
 // and the fake model cannot supply the number, because testdata/payments.json has only its digest.

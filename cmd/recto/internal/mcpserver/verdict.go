@@ -47,6 +47,9 @@ func (f findings) summarise() string {
 
 // describeVerdict returns the sentence with which a summary begins.
 func describeVerdict(verdict doc.ResultVerdict) string {
+	if verdict == "" {
+		return "Recto has no verdict on this document: treat its values as unverified."
+	}
 	return "Verdict: " + string(verdict) + "."
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/result/booking"
 )
 
 func TestOnlyFinishedDocumentsAreReportedWithoutProblem(t *testing.T) {
@@ -54,7 +55,9 @@ func TestDocumentWithoutValuesShowsACreditNote(t *testing.T) {
 	fields := []doc.Field{{Name: "type_code", Value: "381"}, {Name: "gross_total", Value: "5.00"}}
 	result := &doc.Result{Type: doc.TypeBooked, Fields: fields, Payment: &doc.PaymentInstruction{Amount: "-5.00", Method: doc.PayByTransfer}}
 	for _, state := range []doc.State{doc.StateDone, doc.StateFailed} {
-		if d := newDocument(doc.Record{State: state, Result: result}); !d.CreditNote || (d.Payment == nil) != (state == doc.StateFailed) {
+		r := doc.Record{State: state, Result: result}
+		r.Payment = booking.PaymentOf(r, false) // as the node derives it
+		if d := newDocument(r); !d.CreditNote || (d.Payment == nil) != (state == doc.StateFailed) {
 			t.Errorf("state %s: got %+v", state, d)
 		}
 	}
