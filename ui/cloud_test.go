@@ -227,7 +227,7 @@ func TestCloud_AddModelWithTimeout(t *testing.T) {
 		}
 		return p.TimeoutSeconds
 	}
-	submit(`f.provider.value = 'lan'; f.send.value = 'text'; f.url.value = 'ftp://localhost'; f.model.value = 'small'; f.timeout.value = '900'`)
+	submit(`f.provider.value = 'lan'; f.send.value = 'unredacted'; f.url.value = 'ftp://localhost'; f.model.value = 'small'; f.timeout.value = '900'`)
 	b.until("the address is refused and the values are kept", `document.querySelector('#setup [role=alert]') && document.querySelector('#setup [name=timeout]')?.value === '900'`)
 	b.expect("400")
 	submit(`f.url.value = 'localhost:11434/v1'`)

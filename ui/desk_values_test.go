@@ -78,7 +78,7 @@ func TestReview_ClicksIntoValues(t *testing.T) {
 func TestReview_ChooseTheType(t *testing.T) {
 	t.Parallel()
 	s, c := openDesk(t, func(r *doc.Result, _ []doc.Page) {
-		r.Warnings = []string{"the document type is not certain: it is invoice with a probability of 60 %", "page 1: 280 words of the text layer cannot be seen on the page and were left out"}
+		r.SetWarnings([]doc.Warning{doc.NewWarning(doc.WarnTypeUncertain, "invoice", 60.0), doc.NewWarning(doc.WarnInvisibleWords, 280).OnPage(1)})
 	})
 	first := c.current()
 	c.until("it says so, and no more", `document.querySelector('#type-doubt') && document.querySelectorAll('[data-panel] > .notice.warn:not([hidden])').length === 1 && document.querySelector('.about').textContent.includes('280')`)

@@ -31,7 +31,7 @@ type DocumentInfo struct {
 	Children    []Link
 	Related     []RelatedDocument
 	Attachments []Attachment
-	HasParts    bool
+	IsContainer bool
 	HiddenParts bool // the file has attachments outside the user's access scope
 
 	History []Event // newest first; empty: unavailable
@@ -97,9 +97,9 @@ type FieldGroup struct {
 // binaryFileName matches the names of files that have no character encoding.
 var binaryFileName = regexp.MustCompile(`(?i)\.(pdf|jpe?g|png|tiff?|webp|heic|avif|jp2|docx|xlsx?|od[ts])$`)
 
-// OffersEncoding reports whether reprocessing offers a choice of character encodings. A file with parts has none.
+// OffersEncoding reports whether reprocessing offers a choice of character encodings. A container has none.
 func (r Review) OffersEncoding() bool {
-	return !r.HasParts && !binaryFileName.MatchString(r.Summary.Name)
+	return !r.IsContainer && !binaryFileName.MatchString(r.Summary.Name)
 }
 
 // CanReprocess reports whether the user may have the document processed again.

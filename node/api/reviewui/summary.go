@@ -23,7 +23,7 @@ const statusExported = "exported"
 func (h Handlers) addDocumentInfo(r *api.Request, view *ui.Review, rec doc.Record, docType doc.Type) {
 	rows := doclist.Builder{Request: r, Documents: h.Documents, Types: []doc.Type{docType}}
 	view.Summary, view.Settled = rows.Row(rec), rec.State.Settled()
-	view.HasParts = lifecycle.HasParts(rec)
+	view.IsContainer = lifecycle.IsContainer(rec)
 	view.Parent, view.HiddenParts, view.File = r.DocumentLink(rec.Parent), !r.CanSeeParts(rec), h.fileInfo(r, rec)
 	if rec.State == doc.StateErased { // the stored tombstone does not say whether some of its data remains
 		if current, err := h.Documents.Get(r.Context(), rec.ID); err == nil && current.Reason != nil {
