@@ -131,7 +131,7 @@ func TestAnswer_SendersHearWhatCouldNotBeRead(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	set("alarm", "house", alerts.Recipients{Address: "smtp://127.0.0.1:" + port, From: "Rechnungen <anna@site.example>", Answer: []string{"in", "smtp"}, Language: "de", Private: []string{"127.0.0.1"}})
+	set("alerts", "house", alerts.Recipients{Address: "smtp://127.0.0.1:" + port, From: "Rechnungen <anna@site.example>", Answer: []string{"in", "smtp"}, Language: "de", Private: []string{"127.0.0.1"}})
 	send := func(way, from, file string, more ...string) {
 		t.Helper()
 		args := append([]string{"--server", "127.0.0.1", "--port", way, "--helo", "mail.customer.example", "--from", from, "--h-From", from, "--body", "Guten Tag", "--attach-type", "application/pdf", "--attach-name", "Rechnung <b>7.pdf", "--attach", "@" + file}, more...)
