@@ -192,8 +192,10 @@ func isSupersededDue(path string, want, got map[string]any) bool {
 }
 
 // dropSupersededMembers removes from want, a document as a release up to 0.15.0 served it, the amount to pay unless the
-// document is done, the doubts that today leave the verdict alone, and the verdict that only those doubts had caused.
+// document is done, the doubts that today leave the verdict alone, and the verdict that only those doubts had caused. It
+// also removes new_sentence, which only marked a place on the page.
 func dropSupersededMembers(want map[string]any) {
+	delete(want, "new_sentence")
 	if state, ok := want["state"]; ok && state != "done" {
 		result, _ := want["result"].(map[string]any)
 		for _, owner := range []map[string]any{want, result} {

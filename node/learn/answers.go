@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/jsonschema"
 	"github.com/recto-edge/recto/node/extract/learned/induction"
 	"github.com/recto-edge/recto/node/extract/learned/lesson"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 // A language model's answer about a document of a user's type teaches an example of its layout, whether the document then
@@ -78,6 +79,7 @@ func learnExample(c *lesson.Contribution, r doc.Record, t doc.Type, l lesson.Les
 		return
 	case !a.IsReviewed:
 		a = WithModelValues(a)
+		a.IsInherited = migrate.IsInheritedAnswer(r.Result)
 	case hasAllValues(a.Result):
 		a.Corrected = reviewed.Corrected
 	case len(t.Schema) == 0 && r.IsApproved():

@@ -7,6 +7,7 @@ import (
 	"io"
 	"log/slog"
 
+	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/config"
@@ -25,7 +26,7 @@ type Options struct {
 // StartNode starts a node in this process, and returns it with an admin's client once it is ready. The caller stops
 // the node. It is for benchmarks and examples; tests use a Site.
 func StartNode(ctx context.Context, cfg config.Config, o Options) (n *node.Node, c *client.Client, err error) {
-	if n, err = node.New(cfg, node.Build{Version: "test"}, cmp.Or(o.Logger, slog.New(slog.DiscardHandler))); err != nil {
+	if n, err = node.New(cfg, node.Build{Version: cluster.OldestVersion + "+test"}, cmp.Or(o.Logger, slog.New(slog.DiscardHandler))); err != nil {
 		return nil, nil, err
 	}
 	n.SaveWordsIn(o.SavedWords)

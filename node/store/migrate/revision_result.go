@@ -125,3 +125,7 @@ func inferGrossWithholding(r *doc.Result) string {
 	}
 	return format(0)
 }
+
+// IsInheritedAnswer reports whether release 0.12.0 stored r, a model's answer. That release stopped asking after two
+// answers, so two of these must still read a layout.
+func IsInheritedAnswer(r *doc.Result) bool { return r.Layout == nil }

@@ -33,6 +33,8 @@ type Answer struct {
 	IsConfirmed bool
 	// IsAccepted means that every value counts as accepted, because Result holds only what a review has confirmed.
 	IsAccepted bool
+	// IsInherited means that two such answers suffice to read a value, though not to accept it.
+	IsInherited bool
 	// IsPartial means that no model has answered, so that only the values which a reviewer entered are known.
 	IsPartial bool
 	// IsReviewed means that a reviewer has seen the values. Corrected names the fields whose value the reviewer changed.
@@ -87,6 +89,7 @@ type answer struct {
 	Confirmed  bool                  `json:"confirmed,omitempty"`
 	Corrected  bool                  `json:"corrected,omitempty"`
 
+	Inherited   bool `json:"inherited,omitempty"`   // see Answer.IsInherited
 	Unsupported bool `json:"unsupported,omitempty"` // see Answer.Unsupported
 }
 
@@ -132,7 +135,7 @@ func learn(t doc.Type, from *source, a Answer) *Example {
 		own.Empty, own.Corrected = slices.Contains(a.Result.Empty, spec.Name), isCorrected
 		own.Pointed = len(fields) > 0 && fields[0].Source == doc.FromPerson
 		isAccepted := a.IsAccepted || !slices.ContainsFunc(fields, func(f doc.Field) bool { return !f.Accepted })
-		own.Confirmed = a.IsConfirmed && isAccepted
+		own.Confirmed, own.Inherited = a.IsConfirmed && isAccepted, a.IsInherited
 		own.Unsupported = slices.Contains(a.Unsupported, spec.Name)
 		for _, token := range p.tokens {
 			if own.Value != "" && from.isWithin(token, fields[0]) {

@@ -44,7 +44,7 @@ type finding struct {
 // the given number of samples whose value is unexplained.
 func (f *finding) requireSupport(against []*sample, unexplained int) {
 	needed := minSupport
-	if count(f.supporters, func(s *sample) bool { return s.answer.Confirmed }) >= minConfirmed {
+	if count(f.supporters, func(s *sample) bool { return s.answer.Confirmed || s.answer.Inherited }) >= minConfirmed {
 		needed = minConfirmed
 	}
 	for _, other := range against { // the teacher may have changed its mind

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"math"
 
-	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/read/pdffile"
 )
 
@@ -33,7 +32,7 @@ func ReadPageFonts(ctx context.Context, in Input, limits Limits, engine PDF) (Pa
 	}
 	copier, ok := d.(CopyablePDF)
 	if !ok {
-		return nil, errors.Join(doc.Errorf(doc.Unavailable, "this PDF engine cannot copy a file"), d.Close())
+		return nil, errors.Join(errors.ErrUnsupported, d.Close())
 	}
 	count := d.NumPages()
 	data, err := copier.Copy(ctx, int(limits.withDefaults().MaxUnpacked))
@@ -46,7 +45,7 @@ func ReadPageFonts(ctx context.Context, in Input, limits Limits, engine PDF) (Pa
 	}
 	pages := f.Pages()
 	if len(pages) != count {
-		return nil, doc.Errorf(doc.Invalid, "the page tree is irregular")
+		return nil, errors.New("the page tree is irregular")
 	}
 	out := make(PageFonts, count)
 	for i, page := range pages {
