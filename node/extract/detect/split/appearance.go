@@ -40,6 +40,7 @@ var (
 	// postcodeForm matches a postcode beside its town or state, anywhere in a line.
 	postcodeForm = pattern.New(`\b[A-Z]{2},? +\d{5}\b|(?:^|[ ,])(?:\d{3} ?\d{2}|\d{4}) +\p{Lu}\p{Ll}{2}|\b[A-Z]\d[A-Z] ?\d[A-Z]\d\b|` +
 		`\b[A-Z]{1,2}\d\d? \d[A-Z]{2}\b|\b\d{5}-\d{3,4}\b|[a-z]{3},? \d{5}$`)
+	amountForm = pattern.New(`^\D{0,3}([1-9][\d.,']*[.,]\d\d)\D{0,3}$`)
 	clauseForm = pattern.New(`^\(?(\d{1,2}|[a-z])[.)](?:\s|$)`)
 	memoLabel  = locale.NewPattern(`(?i)^(?:{memo labels})\s*:`)
 )
@@ -59,6 +60,7 @@ type appearance struct {
 	header, footer []placed        // the letters of each cell
 	figures        []placed        // the squashed words with digits near the top
 	numbers        map[string]bool // the squashed identifiers, such as order and telephone numbers
+	amounts        map[string]bool // the digits of amounts from 10.00
 	vocabulary     map[string]bool // the squashed longer words
 	allWords       map[string]bool
 	clauses        []string // the numbers and letters that begin paragraphs
@@ -75,7 +77,10 @@ type appearance struct {
 
 // describe returns the appearance of p, whose rows are text.
 func describe(p doc.Page, text *layout.Text) *appearance {
-	a := &appearance{layout: template.NewPageLayout(text), numbers: map[string]bool{}, vocabulary: map[string]bool{}, allWords: map[string]bool{}}
+	a := &appearance{
+		layout: template.NewPageLayout(text), numbers: map[string]bool{}, amounts: map[string]bool{},
+		vocabulary: map[string]bool{}, allWords: map[string]bool{},
+	}
 	width, height := max(float64(p.Width), 1), max(float64(p.Height), 1)
 	var lefts []float64
 	var top float64
@@ -138,6 +143,11 @@ func (a *appearance) addWord(t layout.Token, x, y float64) {
 		a.vocabulary[t.Squash] = true
 	case digits >= minIdentifierDigits && len(t.Squash) >= minDistinctive && !valueForm.MatchString(t.Text):
 		a.numbers[t.Squash] = true
+	}
+	if digits >= minIdentifierDigits {
+		if m := amountForm.FindStringSubmatch(t.Text); m != nil {
+			a.amounts[value.Squash(m[1])] = true
+		}
 	}
 	if digits >= minFigureDigits && y < figuresEnd {
 		a.figures = append(a.figures, placed{t.Squash, x, y})

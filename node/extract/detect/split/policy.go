@@ -87,7 +87,7 @@ func (s signs) isSafeToSplit() bool {
 	}
 	hasOwnIdentity := s.has(ownNumber) && s.has(ownDate)
 	// Two documents of their own that share only a number usually have it from their recipient.
-	isRelated := s.has(sharesHeader, sameLayout, namesIssuer) || s.has(sharesNumbers) && !hasOwnIdentity
+	isRelated := s.has(sharesHeader, sameLayout, namesIssuer, sharesAmount) || s.has(sharesNumbers) && !hasOwnIdentity
 	isNext := s.has(otherFigures) && (s.has(numberedAsFirst) || hasOwnIdentity)
 	return !isRelated || isNext || s.has(knownFirstPage)
 }

@@ -26,6 +26,7 @@ const (
 	countUnfinished sign = "count_unfinished"
 	citesDocument   sign = "cites_document" // the page prints the document's number
 	sharesNumbers   sign = "shares_numbers"
+	sharesAmount    sign = "shares_amount"  // with an invoice, which may pass it on
 	runningHeader   sign = "running_header" // on a page that does not resemble the first
 	copiesFirstPage sign = "copies_first_page"
 	repeatsPage     sign = "repeats_page" // word for word
@@ -193,6 +194,7 @@ func (d *draft) addResemblance(s signs, p printedPage, site Site) {
 		}
 	}
 	s[sharesNumbers] = float64(min(shared, enoughNumbers)) / enoughNumbers
+	s.set(sharesAmount, d.first.id.isInvoice() && countShared(page.amounts, d.first.look.amounts) > 0)
 	s[sharesWords] = float64(countShared(page.vocabulary, d.vocabulary)) / float64(max(min(len(page.vocabulary), len(d.vocabulary)), minVocabulary))
 	// Unrelated letters and forms often have the default margins of one program.
 	s.set(sameMargin, !s.opens() && math.Abs(before.margin-page.margin) < marginTolerance && sizeDifference(before, page) < sizeTolerance)
