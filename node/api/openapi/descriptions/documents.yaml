@@ -282,7 +282,6 @@ schemas:
       company: Your organisation's company to which the document is addressed. Empty if unknown.
       dismissed_holds: The holds that were not raised, because reviewers had dismissed them on earlier documents.
       loose_amounts: The amounts on an invoice that needed a role, including those that now have one.
-      new_sentence: Only in results of Recto 0.15.0 and earlier. Use wording.
       wording: Whether anybody has read the free text of a payable invoice.
       holds: What keeps the document in review besides missing and unverified values. Absent in results of Recto 0.10.0 and earlier.
       flags: "Findings that require review regardless of the values: cancelled or advance_payment."
