@@ -6,9 +6,12 @@ import (
 	"github.com/recto-edge/recto/node/extract/structure/pageroles"
 )
 
-// findDocuments returns the documents in the pages of in, which no person has arranged. A part is examined by the same rules
+// findDocuments returns the documents in the pages of in, which no person has cut. A part is examined by the same rules
 // as its batch, and so finds the boundaries that the batch proposes within it.
 func (in Input) findDocuments(pages []doc.Page, isOneProgram func(before, page int) bool) split.Plan {
+	if in.IsJoined || in.IsArranged { // a person has called these pages one document, which is as good as one program
+		isOneProgram = func(_, _ int) bool { return true }
+	}
 	plan := split.Find(pageroles.Of(pages), in.splittingSite(isOneProgram))
 	switch {
 	case in.IsPart:

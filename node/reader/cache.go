@@ -170,6 +170,9 @@ func (r *Reader) resultKey(in extract.Input) string {
 	if in.IsPart {
 		revisions = append(revisions, "part")
 	}
+	if in.IsJoined || in.IsArranged {
+		revisions = append(revisions, "joined")
+	}
 	if in.EarlierSplit != nil {
 		revisions = append(revisions, fmt.Sprint("split ", in.EarlierSplit.Documents))
 	}
