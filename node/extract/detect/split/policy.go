@@ -82,12 +82,12 @@ func decide(s signs, mayNotSplit bool, isOneProgram func() bool) decision {
 // isSafeToSplit reports whether nothing ties the page to the document, and it is one of the three known good cases:
 // unrelated, the next document in the same layout, or the first page of a reviewed layout.
 func (s signs) isSafeToSplit() bool {
-	if s.has(countGoesOn, numberedAsLater, citesDocument, headedEnclosure, copiesFirstPage, knownLaterPage) {
+	if s.has(countGoesOn, numberedAsLater, citesDocument, headedEnclosure, copiesFirstPage, knownLaterPage, sharesAmount) {
 		return false
 	}
 	hasOwnIdentity := s.has(ownNumber) && s.has(ownDate)
 	// Two documents of their own that share only a number usually have it from their recipient.
-	isRelated := s.has(sharesHeader, sameLayout, namesIssuer, sharesAmount) || s.has(sharesNumbers) && !hasOwnIdentity
+	isRelated := s.has(sharesHeader, sameLayout, namesIssuer) || s.has(sharesNumbers) && !hasOwnIdentity
 	isNext := s.has(otherFigures) && (s.has(numberedAsFirst) || hasOwnIdentity)
 	return !isRelated || isNext || s.has(knownFirstPage)
 }

@@ -34,7 +34,7 @@ func TestDecide(t *testing.T) {
 		"a letter":                       {[]sign{hasOpening}, "ask", "ask"},
 		"an unrelated first page":        {first, "split", "ask"},
 		"an attachment":                  {with(namesIssuer), "ask", "ask"},
-		"a receipt that is passed on":    {with(sharesAmount, ownNumber), "ask", "ask"},
+		"a receipt that is passed on":    {with(sharesAmount, ownNumber, knownFirstPage), "ask", "ask"},
 		"a shared number":                {with(sharesNumbers), "ask", "ask"},
 		"only the recipient's number":    {with(sharesNumbers, ownNumber), "split", "ask"},
 		"the same layout":                {with(sameLayout), "ask", "ask"},
