@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"net/url"
 	"strings"
 	"testing"
 	"time"
@@ -105,7 +106,12 @@ func TestVersion_StoppedMembersAreUpgradedTogether(t *testing.T) {
 	}
 	eventually(t, "a change is stored", func() bool { _, err := a.put("x", "secret", "1", AnyVersion); return err == nil })
 	eventually(t, "the member is reported", func() bool { return a.Unsupported()[late.NodeID()] == unsupportedVersion })
-	wantVersionRefusal(t, late.call(within(t), a.NodeID(), "/cluster/index", struct{}{}, &struct{}{}))
+	var refusal error
+	eventually(t, "a request arrives after the member's connections were cut", func() bool {
+		refusal = late.call(within(t), a.NodeID(), "/cluster/index", struct{}{}, &struct{}{})
+		return !errors.As(refusal, new(*url.Error))
+	})
+	wantVersionRefusal(t, refusal)
 	resp, err := a.HTTP().Get("https://" + late.NodeID() + "/vitals")
 	if err == nil {
 		resp.Body.Close()
