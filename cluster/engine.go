@@ -38,9 +38,13 @@ func (c *Cluster) startRaft() error {
 		return fmt.Errorf("open snapshots: %w", err)
 	}
 	snapshots := indexed{files, c.fsm}
-	if c.fsm.early, c.fsm.earlyAt, err = recall(c.store, snapshots, c.store.noted.Load()); err != nil {
+	early, earlyAt, err := recall(c.store, snapshots, c.store.noted.Load())
+	if err != nil {
 		return err
 	}
+	c.fsm.mu.Lock() // a connection that claimAtStart has begun may be checking its peer
+	c.fsm.early, c.fsm.earlyAt = early, earlyAt
+	c.fsm.mu.Unlock()
 	c.store.committed = c.fsm.at
 	c.streams = newStreams(c.id, c.open, c.dialMember)
 	c.transport = raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
