@@ -57,7 +57,7 @@ func decide(s signs, mayNotSplit bool, isOneProgram func() bool) decision {
 	w, points := shippedWeights(), s.sum()
 	isAttached := s.has(sharesNumbers, namesIssuer) && !s.has(ownNumber)
 	isBill := s.has(otherInvoice, mayBeOtherBill)
-	// Whatever it cites, another organisation's page is no part of a document whose pages are all there.
+	// If the document's page count is complete, a page from another organisation is never kept without a question.
 	isForeign := s.has(otherIssuer) && s.has(countComplete) && !s.has(knownLaterPage)
 	switch {
 	case s.has(otherInvoice) && !isAttached && !mayNotSplit:
