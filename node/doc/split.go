@@ -21,6 +21,20 @@ type SplitDocument struct {
 type Boundary struct {
 	Page       int     `json:"page"` // the first of the document
 	Confidence float64 `json:"confidence"`
+	// Type is the type that the pages from here to the next boundary would have as a document. It is empty if they were not
+	// examined.
+	Type string `json:"type,omitempty"`
+	// Keep presets the answer: a model that has read both sides takes them for one document.
+	Keep bool `json:"keep,omitempty"`
+}
+
+// OpenBoundaries returns the boundaries within r about which a person has yet to decide. A batch has none of its own,
+// because each of its parts asks about the boundaries that lie within it. r may be nil.
+func (r *Result) OpenBoundaries() []Boundary {
+	if r == nil || r.Split == nil || len(r.Split.Documents) > 0 {
+		return nil
+	}
+	return r.Split.Proposed
 }
 
 // Cut is a person's edit of pages: the documents into which the pages of a file, and of any joined documents, were
