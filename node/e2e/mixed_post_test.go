@@ -106,3 +106,69 @@ func TestMixedPost_NoDocumentDisappears(t *testing.T) {
 		}
 	}
 }
+
+func TestMixedPost_CutsTeach(t *testing.T) {
+	t.Parallel()
+	m := startAccountingNode(t).member
+	fittersLetter := func(n int) string {
+		return postPage("Brackwell Fitters", "5 Tenter Lane, Otley LS21 9ZZ", "", fmt.Sprint(n, " November 2026"), "", "Dear Sir or Madam,", "",
+			"Our crew has fitted the panes, and has handed the keys back to your caretaker.", "", "Yours faithfully,", "Ines Brackwell")
+	}
+	n := 0
+	upload := func() doc.Record {
+		t.Helper()
+		n++
+		file, err := m.Process(t.Context(), "post.pdf", batchPDF(glazierInvoice(n), fittersLetter(n)), client.SubmitOptions{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return file
+	}
+	cut := func(id doc.ID, pages ...[]int) {
+		t.Helper()
+		var documents []doc.SplitDocument
+		for _, own := range pages {
+			documents = append(documents, doc.SplitDocument{Pages: own})
+		}
+		if _, err := m.EditPages(t.Context(), id, documents, nil, client.EditOptions{}); err != nil {
+			t.Fatal(err)
+		}
+		file, err := m.Wait(t.Context(), id, nil)
+		for _, part := range file.Children {
+			if err == nil {
+				_, err = m.Wait(t.Context(), part, nil)
+			}
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	want := func(step string, parts, questions int) doc.Record {
+		t.Helper()
+		file := upload()
+		if len(file.Children) != parts || len(file.Result.OpenBoundaries()) != questions {
+			t.Fatalf("%s: got %d parts and the split %+v, want %d parts and %d questions", step, len(file.Children), file.Result.Split, parts, questions)
+		}
+		return file
+	}
+
+	first := want("on an empty node", 0, 1)
+	if got := first.Result.OpenBoundaries()[0].Type; got != "generic" {
+		t.Errorf("the proposed document has the type %q, want generic", got)
+	}
+	cut(first.ID, []int{1, 2})
+	kept := want("after the proposed cut was removed", 0, 0)
+	cut(kept.ID, []int{1}, []int{2})
+	want("after a later reviewer has cut there", 0, 1)
+	if _, err := m.Erase(t.Context(), first.ID); err != nil {
+		t.Fatal(err)
+	}
+	want("when only the cut is left", 2, 0)
+	if _, err := m.UndoPageEdit(t.Context(), kept.ID, client.EditOptions{}); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := m.Wait(t.Context(), kept.ID, nil); err != nil {
+		t.Fatal(err)
+	}
+	want("after that cut was undone", 0, 1)
+}

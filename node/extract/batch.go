@@ -1,6 +1,8 @@
 package extract
 
 import (
+	"slices"
+
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/detect/split"
 	"github.com/recto-edge/recto/node/extract/structure/pageroles"
@@ -33,14 +35,38 @@ func fitsPages(s doc.Split, pages int) bool {
 	return len(s.Documents) > 0 && count == pages
 }
 
-// splittingSite returns what the splitter may know about the possible types of a file.
+// splittingSite returns what the splitter may know. That covers all types even if one is requested, because the rest of
+// a stack may be of any other.
 func (q Question) splittingSite(isOneProgram func(before, page int) bool) split.Site {
 	site := split.Site{MasterData: q.Site, IsOneProgram: isOneProgram}
-	site.Types, _ = q.Asked() // Answer reports an unknown type
-	for _, t := range site.Types {
-		if m := q.memoryOf(t.Name); m != nil && m.Templates.Len() > 0 {
+	for _, t := range q.Types {
+		if !t.OnRequest || t.Name == q.Type {
+			site.Types = append(site.Types, t)
+		}
+		m := q.memoryOf(t.Name)
+		if m != nil && m.Templates.Len() > 0 {
 			site.Layouts = append(site.Layouts, m.Templates)
+		}
+		if m != nil && m.Cuts.Len() > 0 {
+			site.Cuts = append(site.Cuts, m.Cuts)
 		}
 	}
 	return site
+}
+
+// withTypes returns the proposed boundaries among pages, each with the type of the document that it would begin.
+func (q Question) withTypes(proposed []doc.Boundary, pages []doc.Page) []doc.Boundary {
+	proposed, end := slices.Clone(proposed), len(pages)
+	for i, b := range slices.Backward(proposed) {
+		if b.Page > end {
+			continue
+		}
+		own := slices.Clone(pages[b.Page-1 : end])
+		for k := range own {
+			own[k].Number, own[k].Analysis = k+1, nil
+		}
+		t, _, _ := DetectTypeAndCertainty(WordsFromPages(doc.Reading{Pages: own}), q) // the file's own detection reports an unknown type
+		proposed[i].Type, end = t.Name, b.Page-1
+	}
+	return proposed
 }

@@ -43,6 +43,9 @@ func (r *Reader) answer(a *analysed, q Question) (Output, error) {
 	if err != nil {
 		return Output{}, err
 	}
+	if res.Split != nil {
+		res.Split.Proposed = q.withTypes(res.Split.Proposed, w.Reading.Pages)
+	}
 	stop()
 	res.TimingsMS = sw.Milliseconds(w.spent)
 	res.Models = slices.Concat(r.modelsUsed(w.Reading), q.knowledge().Models(res.Type), res.Models)

@@ -7,11 +7,12 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/core/layout"
 	"github.com/recto-edge/recto/node/extract/detect/split"
 	"github.com/recto-edge/recto/node/extract/fixturetest"
 	"github.com/recto-edge/recto/node/extract/jsonschema"
 	"github.com/recto-edge/recto/node/extract/learned/lesson"
+	"github.com/recto-edge/recto/node/extract/learned/template"
+	"github.com/recto-edge/recto/node/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/result"
 )
 
@@ -168,7 +169,7 @@ Total EUR                                               60.00`
 	}
 	confirmed := lesson.Lesson{ID: "first", Reading: file("90551"), Labels: map[string]string{"seller_name": "Anker Tools Ltd", "invoice_number": "4711", "total": "128.40"}}
 	memory := lesson.NewMemory(typ, []lesson.Lesson{confirmed})
-	if !memory.Match(layout.Arrange(file("90614"))).IsUsualPage(1) {
+	if !split.IsKnownLaterPage(pageroles.Of(file("90614").Pages), split.Site{Layouts: []*template.Set{memory.Templates}}, 2) {
 		t.Fatal("the carrier's page is not usual")
 	}
 	known := Known{typ.Name: {Memory: memory}}

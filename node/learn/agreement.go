@@ -11,7 +11,7 @@ import (
 // has checked it, so it never counts towards calibration, accuracy or the training of models. Its lesson lasts while
 // doc.Record.IsAgreed is true: a review replaces the lesson, and reopening, rejecting or erasing the document ends it.
 
-// taughtAt returns the time of the review, agreement or answer by which r teaches, and false if r teaches nothing.
+// taughtAt returns the time of the review, agreement, answer or cut by which r teaches, and false if r teaches nothing.
 func taughtAt(r doc.Record) (time.Time, bool) {
 	switch {
 	case r.State == doc.StateErased, isRejected(r), isCorrectedButHeld(r):
@@ -20,7 +20,7 @@ func taughtAt(r doc.Record) (time.Time, bool) {
 		return r.Review.At, true
 	case r.IsAgreed():
 		return r.Result.Agreement.At, true
-	case teachesByAnswer(r):
+	case teachesByAnswer(r), teachesByCut(r):
 		return r.ReceivedAt, true
 	}
 	return time.Time{}, false

@@ -17,7 +17,7 @@ import (
 // waits or finishes. It teaches nothing else: no template sample, vendor memory, label, calibration or model. A review
 // replaces the example by a confirmed one, and reopening, rejecting or erasing the document ends it.
 
-// maxRememberedAnswers is like maxRemembered for the documents that only a model has read.
+// maxRememberedAnswers is like maxRemembered for the documents whose values nobody has confirmed.
 const maxRememberedAnswers = 1000
 
 // teachesByAnswer reports whether a model has read all of r, its route has accepted that answer, and nobody has reopened
@@ -29,8 +29,8 @@ func teachesByAnswer(r doc.Record) bool {
 		!result.HasHold(doc.HoldModelsDiffer, doc.HoldRouteUnfinished)
 }
 
-// isOnlyAnswered reports whether r teaches by a model's answer that nobody has confirmed.
-func isOnlyAnswered(r doc.Record) bool { return r.Review == nil && !r.IsAgreed() && teachesByAnswer(r) }
+// isUnconfirmed reports whether the teacher r has neither a review nor an agreement, and so teaches by an answer or a cut.
+func isUnconfirmed(r doc.Record) bool { return r.Review == nil && !r.IsAgreed() }
 
 // hasAllValues reports whether a model or a learned layout has read r, so that a missing value is absent.
 func hasAllValues(r doc.Result) bool {

@@ -27,8 +27,11 @@ type calibrationInput struct {
 // mu.
 func (s *typeState) updateKnowledge() {
 	s.uncalibrated, s.calibration.checked = lesson.Knowledge{Model: s.live}, false
-	if s.memory != nil && s.memory.Memory != nil && s.memory.Memory.Templates.Len()+len(s.memory.Memory.Examples) > 0 {
-		s.uncalibrated.Memory = s.memory.Memory
+	if s.memory == nil {
+		return
+	}
+	if m := s.memory.Memory; m != nil && m.Templates.Len()+len(m.Examples)+m.Cuts.Len() > 0 {
+		s.uncalibrated.Memory = m
 	}
 }
 

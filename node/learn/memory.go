@@ -26,7 +26,7 @@ type remembered struct {
 	Memory *lesson.Memory `json:"-"`
 }
 
-// teacher is a reviewed, agreed or answered document from which a type's memory learns.
+// teacher is a reviewed, agreed, answered or cut document from which a type's memory learns.
 type teacher struct {
 	ID doc.ID    `json:"id"`
 	At time.Time `json:"at"` // of the review or agreement
@@ -34,8 +34,8 @@ type teacher struct {
 	Input string `json:"input"`
 	// Contribution is nil if the document's words have not been loaded, or could not be.
 	Contribution *lesson.Contribution `json:"contribution,omitempty"`
-	// IsAnswer means that only a language model's answer teaches.
-	IsAnswer bool `json:"is_answer,omitempty"`
+	// IsUnconfirmed means that only a language model's answer or a reviewer's cut teaches.
+	IsUnconfirmed bool `json:"unconfirmed,omitempty"`
 	// Emails lists the documents with the covering emails whose words are part of the contribution.
 	Emails []doc.ID `json:"emails,omitempty"`
 
@@ -49,7 +49,7 @@ const (
 
 // learnerVersion must be raised when a change alters what is learned from a review, or how it is stored. A node then
 // discards its memory, and learns all documents again before it processes any.
-const learnerVersion = 10
+const learnerVersion = 11
 
 // maxRemembered is how many reviewed documents of a type are remembered and
 // trained on, the newest first.
@@ -106,6 +106,8 @@ func teachingType(r doc.Record) string {
 		return ""
 	case r.Review != nil:
 		return r.Review.Type
+	case isUnconfirmed(r) && !teachesByAnswer(r):
+		return cutType
 	}
 	return r.Result.Type
 }
@@ -119,11 +121,11 @@ func newTeacher(r doc.Record, revision string) teacher {
 		input.Fields, input.Warnings = r.Result.Fields, r.Result.Warnings
 	}
 	digest := sha256.New()
-	inputs := append([]any{learnerVersion, revision, r.ID, at, r.Review, input}, exampleInputs(r)...)
+	inputs := append([]any{learnerVersion, revision, r.ID, at, r.Review, input, teachesByCut(r)}, exampleInputs(r)...)
 	if err := json.NewEncoder(digest).Encode(inputs); err != nil {
 		panic("learn: cannot marshal a record: " + err.Error()) // every record is stored as JSON
 	}
-	return teacher{ID: r.ID, At: at, Input: hex.EncodeToString(digest.Sum(nil)[:16]), IsAnswer: isOnlyAnswered(r), reviewed: r.Review != nil}
+	return teacher{ID: r.ID, At: at, Input: hex.EncodeToString(digest.Sum(nil)[:16]), IsUnconfirmed: isUnconfirmed(r), reviewed: r.Review != nil}
 }
 
 // learnDocument returns the teacher for the reviewed or agreed document r, as the next document of earlier. A review
@@ -133,7 +135,7 @@ func learnDocument(earlier *lesson.Memory, r doc.Record, t doc.Type, reading doc
 	r = typechange.WithCurrentNames(r, t)
 	l := lesson.Lesson{Reading: reading}
 	out.Contribution = &lesson.Contribution{}
-	if !out.IsAnswer {
+	if !out.IsUnconfirmed {
 		approved := r
 		if r.Review == nil {
 			approved = asApproved(r, t)
@@ -153,7 +155,12 @@ func learnDocument(earlier *lesson.Memory, r doc.Record, t doc.Type, reading doc
 			out.Contribution.Sample.OptionalLastPage = optionalLastPage(r)
 		}
 	}
-	learnExample(out.Contribution, r, t, l)
+	if !out.IsUnconfirmed || teachesByAnswer(r) {
+		learnExample(out.Contribution, r, t, l)
+	}
+	if teachesByCut(r) {
+		out.Contribution.Cut = lesson.LearnCut(r.ID, r.ReceivedAt, reading)
+	}
 	return out
 }
 

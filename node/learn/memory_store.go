@@ -127,7 +127,7 @@ func readMemory(ctx context.Context, o Objects, key string) (*remembered, error)
 	if err := decompress(body, m); err != nil {
 		return nil, fmt.Errorf("read memory: %w", err)
 	}
-	lacksSample := func(x teacher) bool { return x.Contribution != nil && x.Contribution.Sample == nil && !x.IsAnswer }
+	lacksSample := func(x teacher) bool { return x.Contribution != nil && x.Contribution.Sample == nil && !x.IsUnconfirmed }
 	if m.Format != learnerVersion || slices.ContainsFunc(m.Teachers, lacksSample) {
 		return nil, errOtherFormat
 	}

@@ -88,7 +88,7 @@ func (l *Learner) restoreTeacher(id doc.ID, digest []byte) error {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.putTeacher(s.typeName, teacher{ID: id, At: s.at, IsAnswer: s.isAnswer, reviewed: s.reviewed}, s.verdicts)
+	l.putTeacher(s.typeName, teacher{ID: id, At: s.at, IsUnconfirmed: s.isUnconfirmed, reviewed: s.reviewed}, s.verdicts)
 	return nil
 }
 
@@ -210,7 +210,7 @@ func (s *typeState) wantedTeachers(forgotten reviewTimes) []teacher {
 	room := map[bool]int{false: maxRemembered, true: maxRememberedAnswers} // so that answers displace no review
 	kept := len(out)
 	for _, x := range slices.Backward(out) {
-		if room[x.IsAnswer]--; room[x.IsAnswer] >= 0 {
+		if room[x.IsUnconfirmed]--; room[x.IsUnconfirmed] >= 0 {
 			kept--
 			out[kept] = x
 		}

@@ -150,8 +150,8 @@ func (r *Reader) EvictPages(digest string) { r.decrypted.deletePrefix(digest + "
 // WordsKey returns the cache key for the pages of the file with the given SHA-256.
 func (r *Reader) WordsKey(digest string) string { return r.cacheKey(digest, "") }
 
-// resultKey returns the cache key for a file's extraction result. Unless the input names a type, the key covers
-// all document types, because classification depends on all of them.
+// resultKey returns the cache key for a file's extraction result. Unless the input names a type and is
+// never split, the key covers all document types, because classification and splitting depend on all of them.
 func (r *Reader) resultKey(in extract.Input) string {
 	known := in.Knowledge
 	if known == nil {
@@ -159,11 +159,12 @@ func (r *Reader) resultKey(in extract.Input) string {
 	}
 	revisions := make([]string, 0, len(in.Types))
 	for _, t := range in.Types {
-		if in.Type == "" || in.Type == t.Name {
+		if in.Type == "" || in.Type == t.Name || !in.Whole {
 			revisions = append(revisions, t.Name+"@"+types.Revision(t)+"@"+known.Of(t.Name).Key())
 		}
 	}
 	slices.Sort(revisions)
+	revisions = append(revisions, "as "+in.Type)
 	if in.Whole {
 		revisions = append(revisions, "whole") // the result has no suggestions for splitting
 	}

@@ -17,7 +17,6 @@ import (
 	"github.com/recto-edge/recto/node/extract/detect/split"
 	"github.com/recto-edge/recto/node/extract/find/mapping"
 	"github.com/recto-edge/recto/node/extract/jsonschema"
-	"github.com/recto-edge/recto/node/extract/learned/template"
 	"github.com/recto-edge/recto/node/extract/structure/notice"
 )
 
@@ -48,9 +47,9 @@ func (d Document) findBoundaries() split.Plan {
 	return split.Find(d.Account, site).ProposeAll()
 }
 
-// holdSecondDocument returns a hold if a second document of the type begins on a page that the confirmed documents in
-// match do not have. It also returns plan, which then proposes that boundary. match may be nil.
-func (d Document) holdSecondDocument(plan split.Plan, match *template.Match) (split.Plan, []doc.ReviewHold) {
+// holdSecondDocument returns a hold if a second document of the type begins on a page that reviewers do not usually keep
+// with the first. It also returns plan, which then proposes that boundary.
+func (d Document) holdSecondDocument(plan split.Plan) (split.Plan, []doc.ReviewHold) {
 	found := plan
 	if d.KeptWhole && len(plan.Documents)+len(d.Facts.Invoice) == 0 && len(d.Account.Pages()) > 1 {
 		found = d.findBoundaries()
@@ -60,7 +59,7 @@ func (d Document) holdSecondDocument(plan split.Plan, match *template.Match) (sp
 		return plan, nil
 	}
 	if !plan.Proposes(page) {
-		if !found.Proposes(page) && match.IsUsualPage(match.PageIndex(page)) {
+		if !found.Proposes(page) && split.IsKnownLaterPage(d.Account, d.Splitting, page) {
 			return plan, nil
 		}
 		plan.Proposed = append(slices.Clone(plan.Proposed), doc.Boundary{Page: page, Confidence: split.MaxProposed})

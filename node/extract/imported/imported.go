@@ -56,7 +56,7 @@ func (d Document) Complete(found *find.Found, plan split.Plan) (split.Plan, []do
 	res.Fields = validate.Fields(t, res.Fields)
 	mapping.AddTimes(t.Fields, res.Fields, d.Pages)
 	holdImported(res, t, d.Pages)
-	return d.holdSecondDocument(plan, found.Match)
+	return d.holdSecondDocument(plan)
 }
 
 // restoreValues undoes the changes to the values of the named fields of res. Evidence for an unchanged value is kept.

@@ -60,6 +60,8 @@ func decide(s signs, mayNotSplit bool, isOneProgram func() bool) decision {
 	// If the document's page count is complete, a page from another organisation is never kept without a question.
 	isForeign := s.has(otherIssuer) && s.has(countComplete) && !s.has(knownLaterPage)
 	switch {
+	case s.has(disputedPage) && !s.has(countGoesOn, otherInvoice):
+		return decision{estimate(max(points, w.AskFrom)), points >= w.FirstPageFrom}
 	case s.has(otherInvoice) && !isAttached && !mayNotSplit:
 		return decision{SplitAt, true}
 	case !isBill && !isForeign && points < w.AskFrom, !isBill && s.has(knownLaterPage):

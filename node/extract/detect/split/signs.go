@@ -64,6 +64,9 @@ const (
 // sharesHeader means that the page repeats a header or footer of the page before, which a next document may do too.
 const sharesHeader sign = "shares_header"
 
+// disputedPage means that one reviewer has kept such a page with its document, and a later one has cut before it.
+const disputedPage sign = "disputed_page"
+
 // signs holds the strength of each sign, from 0 to 1.
 type signs map[sign]float64
 
@@ -130,8 +133,7 @@ func (d *draft) signsAt(p printedPage, site Site) signs {
 		d.addResemblance(s, p, site)
 	}
 	s.set(citesDocument, len(d.id.number) >= minDistinctive && p.id.prints(d.id.number))
-	s.set(knownLaterPage, d.first.known().firstOf.HaveLaterPage(p.look.layout))
-	s.set(knownFirstPage, len(p.known().firstOf) > 0 && !p.known().mayBeLater && !s.has(knownLaterPage))
+	maps.Copy(s, knownSigns(d.first, p))
 	switch d.id.weigh(p.id) {
 	case ownInvoice:
 		s.set(otherInvoice, true)

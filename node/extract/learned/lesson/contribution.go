@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -20,8 +21,10 @@ import (
 // It depends on earlier documents only through the learned labels that its own document prints; see
 // [Memory.IsCurrent].
 type Contribution struct {
-	// Sample is nil if only a language model has read the document.
+	// Sample is nil if nobody has confirmed the document's values.
 	Sample *template.Sample `json:"sample"`
+	// Cut is set if a reviewer has chosen the document's pages; see [LearnCut].
+	Cut *template.Sample `json:"cut,omitempty"`
 	// Example is set for a document that a model has read or a reviewer has confirmed, if its type relies on layouts.
 	Example *induction.Example `json:"example,omitempty"`
 	// IsOutdated means that Example was confirmed for an earlier definition of the type. Extraction still reads by it,
@@ -78,6 +81,12 @@ func (m *Memory) LearnForm(t doc.Type, l Lesson) *Contribution {
 	return &Contribution{Sample: learnLayout(nil, t, m.withTime(l))}
 }
 
+// LearnCut returns the layouts of the first and later pages of the document id, whose pages a reviewer has chosen.
+func LearnCut(id doc.ID, at time.Time, words doc.Reading) *template.Sample {
+	straight, _ := layout.Deskew(doc.Reading{Pages: pageroles.HeadFirst(words.Pages)})
+	return template.LearnPages(template.NewPage(layout.Arrange(straight)), string(id), at)
+}
+
 // withTime gives a lesson without a time one that orders it by its arrival.
 func (m *Memory) withTime(l Lesson) Lesson {
 	if l.At.IsZero() {
@@ -100,6 +109,10 @@ func (m *Memory) Add(t doc.Type, c *Contribution) Learned {
 	if c.Sample != nil {
 		m.Templates.Add(c.Sample)
 	}
+	if c.Cut != nil {
+		m.Cuts = cmp.Or(m.Cuts, &template.Set{})
+		m.Cuts.Add(c.Cut)
+	}
 	m.addExample(c)
 	m.key.Store(nil)
 	out.Labels = slices.DeleteFunc(m.Wording.activeLabels(t), func(l LearnedLabel) bool { return slices.Contains(labels, l) })
@@ -113,7 +126,7 @@ func (m *Memory) Add(t doc.Type, c *Contribution) Learned {
 // and IsCurrent on earlier, which represents the preceding documents. Lessons must have a time.
 func (m *Memory) Rebuild(n int, contribute func(i int, earlier *Memory) *Contribution) *Memory {
 	next := &Memory{}
-	var samples []*template.Sample
+	var samples, cuts []*template.Sample
 	for i := range n {
 		if c := contribute(i, next); c != nil {
 			next.addVendor(c.Vendor)
@@ -121,9 +134,12 @@ func (m *Memory) Rebuild(n int, contribute func(i int, earlier *Memory) *Contrib
 			if next.addExample(c); c.Sample != nil {
 				samples = append(samples, c.Sample)
 			}
+			if c.Cut != nil {
+				cuts = append(cuts, c.Cut)
+			}
 		}
 	}
-	next.Templates = m.Templates.WithSamples(samples)
+	next.Templates, next.Cuts = m.Templates.WithSamples(samples), m.Cuts.WithSamples(cuts)
 	return next
 }
 

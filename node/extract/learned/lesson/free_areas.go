@@ -39,7 +39,7 @@ func WithFreeAreas(m *Memory, areas []FreeArea) *Memory {
 func (m *Memory) view() *Memory {
 	return &Memory{
 		Vendors: m.Vendors, Wording: m.Wording, Recent: m.Recent, Templates: m.Templates, Examples: m.Examples, Audits: m.Audits,
-		confirmed: m.confirmed, free: m.free, shown: m.shown,
+		Cuts: m.Cuts, confirmed: m.confirmed, free: m.free, shown: m.shown,
 	}
 }
 

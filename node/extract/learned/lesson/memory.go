@@ -31,6 +31,8 @@ type Memory struct {
 	Recent map[string]map[string]uint8 `json:"recent,omitempty"`
 	// Templates holds a layout sample of each reviewed document.
 	Templates *template.Set `json:"templates,omitempty"`
+	// Cuts holds the page layouts of each document whose first and last pages a reviewer has chosen. Only the splitter reads them.
+	Cuts *template.Set `json:"-"`
 	// Examples holds the answered and reviewed documents of a user's type that may take the place of a language model,
 	// oldest first. Audits holds the outcomes of the audited ones.
 	Examples []*induction.Example `json:"-"`
@@ -50,7 +52,7 @@ func (m *Memory) Clone() *Memory {
 	return &Memory{
 		Vendors: slices.Clone(m.Vendors), Wording: cloneNestedMap(m.Wording), Recent: cloneNestedMap(m.Recent),
 		Templates: m.Templates.Clone(), Examples: slices.Clip(m.Examples), own: map[*VendorMemory]bool{},
-		Audits: slices.Clip(m.Audits), confirmed: slices.Clip(m.confirmed),
+		Cuts: m.Cuts.Clone(), Audits: slices.Clip(m.Audits), confirmed: slices.Clip(m.confirmed),
 	}
 }
 
@@ -118,6 +120,9 @@ func (m *Memory) Fingerprint() string {
 		return *k
 	}
 	key := keyOf([]any{m.Vendors, m.Wording}, m.Templates.Digest())
+	if m.Cuts.Len() > 0 {
+		key = keyOf(m.Cuts.Digest(), key)
+	}
 	if len(m.free) > 0 {
 		key = keyOf(m.free, key)
 	}

@@ -1,6 +1,12 @@
 package template
 
-import "github.com/recto-edge/recto/node/extract/core/layout"
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/node/extract/core/layout"
+)
 
 // This file compares single pages, so that the splitter can tell a document's first page from a later one.
 
@@ -65,12 +71,23 @@ func (s *Sample) likeLaterPage(l PageLayout) (best float64) {
 	return best
 }
 
-// HaveLaterPage reports whether one of the documents has a later page in the layout l, which differs from its first page.
-func (known KnownPages) HaveLaterPage(l PageLayout) bool {
-	for _, s := range known {
-		if s.likeLaterPage(l) >= max(minSupplierSimilarity, likeKnown(s.Words, l.all)+minPageLead) {
-			return true
-		}
+// WithLaterPage returns the documents that have a later page in the layout l, which differs from their first page.
+func (known KnownPages) WithLaterPage(l PageLayout) KnownPages {
+	return slices.DeleteFunc(slices.Clone(known), func(s *Sample) bool {
+		return s.likeLaterPage(l) < max(minSupplierSimilarity, likeKnown(s.Words, l.all)+minPageLead)
+	})
+}
+
+// Newest returns the time of the newest of the documents, or the zero time.
+func (known KnownPages) Newest() time.Time {
+	if len(known) == 0 {
+		return time.Time{}
 	}
-	return false
+	return slices.MinFunc(known, newestFirst).At
+}
+
+// LearnPages returns a sample that has only the layouts of the document's first and later pages.
+func LearnPages(p *Page, id string, at time.Time) *Sample {
+	cells := sortedSet(slices.Collect(maps.Keys(p.cells(true))), maxIndexCells)
+	return &Sample{ID: id, At: at.UTC(), Words: p.fingerprint(), LaterPages: p.learnLaterPages(), Cells: cells}
 }

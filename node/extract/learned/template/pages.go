@@ -3,7 +3,6 @@ package template
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/layout"
 	"github.com/recto-edge/recto/node/extract/core/value"
 )
@@ -44,22 +43,6 @@ func (p *Page) learnLaterPages() (out [][]placedWord) {
 	return out
 }
 
-// IsUsualPage reports whether a reviewer confirmed a document of the same supplier that includes a later page like the
-// page with the given index. A page that also resembles the first page is never usual: it may be the next invoice.
-// m may be nil.
-func (m *Match) IsUsualPage(page int) bool {
-	if m == nil || !m.Certain {
-		return false
-	}
-	words := m.page.fingerprintOf(page, maxLaterPageWords)
-	return slices.ContainsFunc(m.Samples, func(s *Sample) bool {
-		needed := max(minSupplierSimilarity, similarity(s.Words, words)+minPageLead)
-		return s.HasValues() && slices.ContainsFunc(s.LaterPages, func(known []placedWord) bool {
-			return similarity(known, words) >= needed && !m.page.hasOtherTitle(page, known)
-		})
-	})
-}
-
 // hasOtherTitle reports whether a page has a word in large type, other than a month, that the fingerprint known lacks.
 func (p *Page) hasOtherTitle(page int, known []placedWord) bool {
 	return slices.ContainsFunc(p.rows, func(row *layout.Row) bool {
@@ -81,12 +64,4 @@ func (p *Page) hasOtherTitle(page int, known []placedWord) bool {
 func (p *Page) isLarge(page int, t layout.Token) bool {
 	const large = 1.4
 	return float64(t.Box.H()) >= large*float64(p.text.Heights[page]) && (t.Conf == 0 || t.Conf == 1)
-}
-
-// PageIndex returns the index of the page with the given number in the matched document, or -1. m may be nil.
-func (m *Match) PageIndex(number int) int {
-	if m == nil || m.page == nil {
-		return -1
-	}
-	return slices.IndexFunc(m.page.text.Pages, func(p doc.Page) bool { return p.Number == number })
 }
