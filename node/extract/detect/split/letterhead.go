@@ -3,15 +3,18 @@ package split
 import (
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/layout"
 	"github.com/recto-edge/recto/node/extract/core/locale"
 	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/extract/core/value"
 	"github.com/recto-edge/recto/node/extract/detect"
 	"github.com/recto-edge/recto/node/extract/find/fields"
+	"github.com/recto-edge/recto/node/extract/structure/heading"
 )
 
 // This file recognises the page of another organisation.
@@ -32,16 +35,24 @@ type letterhead struct {
 	street       string // the squashed street of the issuer's address
 	account      string // the squashed VAT ID or bank account
 
-	banner      string // the first name at the top of the page
-	isLarge     bool   // banner is in large type
-	hasTitle    bool   // the page has a heading in large type besides banner
-	isEnclosure bool   // the page is headed as terms, a timesheet, a payment slip or the like
+	banner   string // the first name at the top of the page
+	isLarge  bool   // banner is in large type
+	hasTitle bool   // the page has a heading in large type besides banner
 }
 
-// readLetterhead returns the letterhead of a page. It extracts all fields, so call it only for the pages that need it.
+// partiesType is invoiceType with only the parties and the bank account. Amounts and tables take longest to extract.
+var partiesType = sync.OnceValue(func() doc.Type {
+	t := invoiceType()
+	t.Checks, t.Fields = nil, slices.DeleteFunc(slices.Clone(t.Fields), func(f doc.FieldSpec) bool {
+		return f.Role().Party() == doc.PartyNone && f.Type != doc.IBAN
+	})
+	return t
+})
+
+// readLetterhead returns the letterhead of a page. It is slow, so call it only for the pages that need it.
 func readLetterhead(page *detect.Page) letterhead {
-	result := doc.Result{Fields: fields.Pick(doc.Reading{Pages: page.Text.Pages}, invoiceType())}
-	h := letterhead{account: readDetails(result).issuer, isEnclosure: page.IsAppendix()}
+	result := doc.Result{Fields: fields.Pick(doc.Reading{Pages: page.Text.Pages}, partiesType())}
+	h := letterhead{account: readDetails(result).issuer}
 	if f := result.Field("seller_name"); f != nil {
 		h.issuer = f.Value
 		h.isIdentified = f.Accepted || isNameLike(f.Value) && masterdata.HasLegalForm(f.Value)
@@ -50,7 +61,6 @@ func readLetterhead(page *detect.Page) letterhead {
 		h.street = value.Squash(f.Value)
 	}
 	for _, row := range page.Text.Rows[:min(bannerRows, len(page.Text.Rows))] {
-		h.isEnclosure = h.isEnclosure || namesEnclosure(row.Text)
 		for _, cell := range row.Cells {
 			if text := row.TextOf(cell); h.banner == "" && isNameLike(text) && float64(row.Box[1]) < letterheadEnd*float64(page.Text.Pages[0].Height) {
 				h.banner = text
@@ -58,11 +68,17 @@ func readLetterhead(page *detect.Page) letterhead {
 		}
 	}
 	for _, l := range page.Headings.Lines {
-		h.isEnclosure = h.isEnclosure || namesEnclosure(l.Text)
 		h.isLarge = h.isLarge || l.IsLarge() && l.Text == h.banner
 		h.hasTitle = h.hasTitle || l.IsLarge() && l.Text != h.banner
 	}
 	return h
+}
+
+// isHeadedAsEnclosure reports whether a page is headed as terms, a timesheet, a payment slip or the like.
+func isHeadedAsEnclosure(page *detect.Page) bool {
+	top := page.Text.Rows[:min(bannerRows, len(page.Text.Rows))]
+	return page.IsAppendix() || slices.ContainsFunc(top, func(row *layout.Row) bool { return namesEnclosure(row.Text) }) ||
+		slices.ContainsFunc(page.Headings.Lines, func(l *heading.Line) bool { return namesEnclosure(l.Text) })
 }
 
 // namesEnclosure reports whether line is the heading of a page that suppliers enclose with their documents.
@@ -108,8 +124,8 @@ func (id identity) isOfOtherOrganisation(page printedPage, own letterhead) bool 
 	case name == "" || own.isOf(name):
 		return false
 	case id.mentions(name): // a supplier's own page may begin with the name of the buyer or a bank, but not in large type
-		return isIdentified && name == h.banner && h.isLarge && !h.isEnclosure && own.issuer != ""
-	case h.isEnclosure:
+		return isIdentified && name == h.banner && h.isLarge && !page.isEnclosure && own.issuer != ""
+	case page.isEnclosure:
 		return isIdentified && !namesIssuer && !page.id.prints(id.number)
 	case isIdentified:
 		return true

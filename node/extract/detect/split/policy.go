@@ -81,6 +81,12 @@ func decide(s signs, mayNotSplit bool, isOneProgram func() bool) decision {
 	return decision{}
 }
 
+// dependsOnIssuer reports whether adding otherIssuer, the slowest sign to find, could change the decision.
+func (s signs) dependsOnIssuer() bool {
+	w := shippedWeights()
+	return s.has(countComplete, otherInvoice, mayBeOtherBill, disputedPage) || s.sum()+w.Points[otherIssuer] >= w.AskFrom
+}
+
 // isSafeToSplit reports whether nothing ties the page to the document, and it is one of the three known good cases:
 // unrelated, the next document in the same layout, or the first page of a reviewed layout.
 func (s signs) isSafeToSplit() bool {

@@ -125,7 +125,7 @@ func (d *draft) signsAt(p printedPage, site Site) signs {
 	s.set(otherFigures, likeness >= sameLayoutAt && other > 0)
 	const minHeaderLetters = 10
 	s.set(sharesHeader, repeatedLetters(d.last.look.header, p.look.header)+repeatedLetters(d.last.look.footer, p.look.footer) >= minHeaderLetters)
-	s.set(headedEnclosure, p.id.appendix || p.letterhead().isEnclosure)
+	s.set(headedEnclosure, p.isEnclosure)
 	d.addPageNumbers(s, p.look)
 	d.addFlow(s, p)
 	d.addBeginning(s, p)
@@ -142,6 +142,7 @@ func (d *draft) signsAt(p printedPage, site Site) signs {
 	default:
 		s.set(mayBeOtherBill, d.hasOtherReceipt(p))
 	}
+	s.set(otherIssuer, s.dependsOnIssuer() && d.id.isOfOtherOrganisation(p, d.first.letterhead()))
 	return s
 }
 
@@ -219,7 +220,6 @@ func (d *draft) addBeginning(s signs, p printedPage) {
 	s[hasAddress] = float64(min(p.look.addresses, enoughAddresses)) / enoughAddresses
 	s.set(ownNumber, p.id.number != "" && p.id.number != d.id.number && !d.id.prints(p.id.number))
 	s.set(ownDate, p.id.date != "" && !d.dates[p.id.date])
-	s.set(otherIssuer, d.id.isOfOtherOrganisation(p, d.first.letterhead()))
 	s.set(previousEnded, d.last.id.isLast || d.last.look.hasClosing)
 	s.set(countComplete, d.hasLastPage && !s.has(countGoesOn))
 	s.set(afterInvoice, d.first.id.receipt.isReceipt() || d.first.id.isInvoice() && d.first.id.total() > 0)
