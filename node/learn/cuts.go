@@ -2,6 +2,7 @@ package learn
 
 import (
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/pageedit"
 	"github.com/recto-edge/recto/node/extract/detect/classify"
 )
@@ -15,5 +16,5 @@ const cutType = classify.Generic
 // teachesByCut reports whether a reviewer has cut r from a file or joined it, or has answered that r is one document.
 func teachesByCut(r doc.Record) bool {
 	isChosen := r.Cut != nil && !pageedit.MakesParts(r) || r.Cut == nil && r.Assembly != nil && r.Assembly.By != ""
-	return isChosen && r.State != doc.StateFailed && !r.Replaced && r.Result != nil && r.Result.Split == nil
+	return isChosen && r.State != doc.StateFailed && !lifecycle.IsReplaced(r) && r.Result != nil && r.Result.Split == nil
 }
