@@ -18,6 +18,7 @@ import (
 	"github.com/recto-edge/recto/node/export/rendition"
 	"github.com/recto-edge/recto/node/result/booking"
 	"github.com/recto-edge/recto/node/review"
+	"github.com/recto-edge/recto/node/store/migrate"
 	"github.com/recto-edge/recto/node/worker"
 )
 
@@ -48,11 +49,11 @@ func (d documents) List(ctx context.Context, q doc.Query) (doc.List, error) {
 	return list, err
 }
 
-// completePayment derives the payment instruction in the summary of an invoice that has none stored, or that
-// was approved with an assumed method.
+// completePayment derives the payment instruction in an incomplete summary, and in that of an invoice that was approved
+// with an assumed method.
 func (d documents) completePayment(ctx context.Context, s *doc.Summary) error {
-	isFinal := s.Payment != nil && (s.Payment.MethodBasis != doc.MethodAssumed || !s.Reviewed || s.State != doc.StateDone)
-	if s.Type != doc.TypeBooked || isFinal || s.State != doc.StateDone && s.State != doc.StateReview {
+	isAssumed := s.Payment != nil && s.Payment.MethodBasis == doc.MethodAssumed && s.Reviewed && s.State == doc.StateDone
+	if !isAssumed && !migrate.IsSummaryIncomplete(*s) || s.State != doc.StateDone && s.State != doc.StateReview {
 		return nil
 	}
 	r, err := d.n.exportSource().Get(ctx, s.ID)

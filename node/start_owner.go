@@ -5,12 +5,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
 
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/membership"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/location"
+	"github.com/recto-edge/recto/node/store/migrate"
 	"github.com/recto-edge/recto/node/store/owner"
 	"github.com/recto-edge/recto/node/sys/background"
 	"github.com/recto-edge/recto/node/sys/datadir"
@@ -30,7 +32,7 @@ func (n *Node) openStoreOwner(ctx context.Context) (err error) {
 	if n.bucket != nil {
 		name, err := membership.StoredName(n.cfg.Data, n.id.Node) // opening the control plane reports any error
 		isNew = err == nil && name == ""
-		cfg.Bucket, cfg.Unrecorded = n.bucket, name != "" && location.IsUnrecorded(n.cfg.Data)
+		cfg.Bucket, cfg.Unrecorded = n.bucket, name != "" && migrate.MayClaimBucket(filepath.Join(n.cfg.Data, location.LastFile))
 	}
 	if n.storeOwner, err = owner.Open(cfg); err != nil {
 		return err

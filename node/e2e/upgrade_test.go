@@ -42,6 +42,7 @@ func TestUpgrade(t *testing.T) {
 		n.checkContents()
 		n.checkCredentials()
 		n.checkWebhooks()
+		n.checkUnraisedDue()
 		n.checkWorkContinues()
 	})
 }

@@ -4,8 +4,10 @@ import (
 	"encoding/json"
 	"net/http"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
 )
 
 // checkWorkContinues checks that what the release has stored still takes effect.
@@ -125,5 +127,21 @@ func (n upgradedNode) checkSettlementAndFreeArea() {
 	r = n.deliver("next-free-area.pdf", "ticket", n.archived("next-free-area.pdf"))
 	if r.State != doc.StateDone || r.IsReviewDeferred() {
 		n.t.Errorf("a ticket with other text in a free area is %s with the holds %v, want done without a later review", r.State, r.Result.Holds)
+	}
+}
+
+// checkUnraisedDue checks that an invoice whose total was corrected from 467.00 to 476.00 is listed as a fault if it has kept
+// its amount due.
+func (n upgradedNode) checkUnraisedDue() {
+	var r doc.Record
+	n.ask(http.MethodGet, "/api/v1/documents/"+string(n.Documents["done-corrected.pdf"]), "", http.StatusOK, &r)
+	var page accounting.FaultPage
+	before := r.ID[:len(r.ID)-1]
+	n.ask(http.MethodGet, "/api/v1/export/faults?after="+string(before), "", http.StatusOK, &page)
+	isListed := slices.ContainsFunc(page.Documents, func(d accounting.FaultyDocument) bool {
+		return d.ID == r.ID && slices.ContainsFunc(d.Faults, func(f accounting.Fault) bool { return strings.Contains(f.Reason, "corrected to 476.00") })
+	})
+	if due := r.Result.Field("due_total").Value; isListed != (due == "467.00") {
+		n.t.Errorf("the invoice has the amount due %s, and the faults are %+v", due, page.Documents)
 	}
 }

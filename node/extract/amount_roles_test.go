@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/extract/fixturetest"
 	"github.com/recto-edge/recto/node/extract/learned/lesson"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 func TestGuessedRoleHoldsUntilApproved(t *testing.T) {
@@ -40,7 +41,8 @@ func TestRoleApprovedInEarlierRelease(t *testing.T) {
 	invoice, bill := fixturetest.Type(t, "invoice"), storageBill("Subtotal=100.00", "Tourist tax=12.00", "Total=112.00")
 	for habit, want := range map[string]bool{"Tourist tax EUR: tax": false, "Bed tax EUR: tax": true} {
 		l := approveUnchanged(t, bill)
-		l.LooseAmounts, l.ClearedHolds = nil, []doc.ReviewHold{{Warning: doc.WarnAmountUnexplained, Field: "gross_total", Habit: habit}}
+		stored := doc.Result{Fields: l.Fields, Holds: []doc.ReviewHold{{Warning: doc.WarnAmountUnexplained, Field: "gross_total", Habit: habit}}}
+		l.ClearedHolds, l.LooseAmounts = migrate.ApprovedAnswers(invoice, doc.Record{Result: &stored, Review: &doc.Review{}})
 		if got := answerWithMemory(t, invoice, lesson.NewMemory(invoice, []lesson.Lesson{l}), bill); got.HasWarning(doc.WarnRoleAssumed) != want {
 			t.Errorf("%s: got %+v, want held: %v", habit, got.Holds, want)
 		}

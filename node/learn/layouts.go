@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/learned/induction"
 	"github.com/recto-edge/recto/node/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/extract/learned/template"
+	"github.com/recto-edge/recto/node/store/migrate"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -53,8 +54,7 @@ func withLayoutData(l lesson.Lesson, r doc.Record, t doc.Type) lesson.Lesson {
 	}
 	if r.Result != nil && len(l.Labels) > 0 {
 		if !r.Review.Unapproved {
-			l.ClearedHolds = r.Result.Holds
-			l.LooseAmounts = r.Result.LooseAmounts
+			l.ClearedHolds, l.LooseAmounts = migrate.ApprovedAnswers(t, r)
 		}
 		l.ApprovedTables = slices.DeleteFunc(slices.Clone(r.Result.Fields), func(f doc.Field) bool {
 			return f.Type != doc.Table || !f.Passed || !t.RequiresVerified(f.Name)

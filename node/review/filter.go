@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accents"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 // Values of QueueFilter.Assignee besides the name of a user or role.
@@ -19,13 +20,10 @@ const (
 // ReasonCodes returns the distinct reasons why a document awaits review. It returns at least one reason.
 func ReasonCodes(s doc.Summary) []doc.ReasonCode {
 	var codes []doc.ReasonCode
-	for _, r := range s.ReviewReasons {
+	for _, r := range migrate.WaitReasons(s) {
 		if !slices.Contains(codes, r.Code) {
 			codes = append(codes, r.Code)
 		}
-	}
-	if len(codes) == 0 { // stored reasons are optional
-		return []doc.ReasonCode{doc.ReasonApprovalRequired}
 	}
 	return codes
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
+	"github.com/recto-edge/recto/node/store/migrate"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -18,7 +19,7 @@ const AwaitsSecondApproval = "awaits_second_approval"
 // It returns at least one reason.
 func (b Builder) waitReasons(s doc.Summary, t doc.Type) []ui.WaitReason {
 	var out []ui.WaitReason
-	for _, r := range s.ReviewReasons {
+	for _, r := range migrate.WaitReasons(s) {
 		reason := ReasonView(r.Code)
 		switch {
 		case r.Code == doc.ReasonWarning:
@@ -38,9 +39,6 @@ func (b Builder) waitReasons(s doc.Summary, t doc.Type) []ui.WaitReason {
 				out[at].Fields = append(out[at].Fields, title)
 			}
 		}
-	}
-	if len(out) == 0 { // a waiting document always shows a reason
-		return []ui.WaitReason{{Code: string(doc.ReasonApprovalRequired)}}
 	}
 	slices.SortStableFunc(out, CompareSeverity)
 	return out

@@ -3,8 +3,6 @@ package audit
 import (
 	"slices"
 	"strings"
-
-	"github.com/recto-edge/recto/node/doc"
 )
 
 // recordedFilters lists the query parameters whose values the audit log records. None takes text from a document.
@@ -30,14 +28,4 @@ func DescribeFilters(query string) string {
 		}
 	}
 	return strings.Join(kept, "&")
-}
-
-// hideSearchTerms returns event without any search terms that it has recorded. The stored entry cannot
-// change, because it is part of a hash chain.
-func hideSearchTerms(event doc.AuditEvent) doc.AuditEvent {
-	kind, _, _ := strings.Cut(event.Action, ".")
-	if (kind == "document" || kind == "audit") && event.Document == "" && strings.Contains(event.About, "=") {
-		event.About = DescribeFilters(event.About)
-	}
-	return event
 }

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 func TestSearchTermsAreNeitherRecordedNorShown(t *testing.T) {
@@ -13,7 +14,7 @@ func TestSearchTermsAreNeitherRecordedNorShown(t *testing.T) {
 		"%71=Lee&Lee&find=Lee&to=2026-01-31": "to=2026-01-31",
 	} {
 		stored := doc.AuditEvent{Action: "document.export", About: query}
-		if recorded, shown := DescribeFilters(query), hideSearchTerms(stored).About; recorded != want || shown != want {
+		if recorded, shown := DescribeFilters(query), migrate.AuditEvent(stored, DescribeFilters).About; recorded != want || shown != want {
 			t.Errorf("%s is recorded as %q and shown as %q, want %q", query, recorded, shown, want)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 // maxObject is the maximum size in bytes of an audit object, which holds at most one node's events for one day.
@@ -52,7 +53,7 @@ func (j *Log) All(ctx context.Context, q doc.AuditQuery) iter.Seq2[doc.AuditEven
 				return
 			}
 			for _, d := range slices.Backward(all) {
-				if d = hideSearchTerms(d); q.Matches(d) && !yield(d, nil) {
+				if d = migrate.AuditEvent(d, DescribeFilters); q.Matches(d) && !yield(d, nil) {
 					return
 				}
 			}

@@ -31,10 +31,8 @@ func RoleOf(r doc.Record) doc.DocumentRole {
 // IsCurrent reports whether r is stored, and is neither a container nor replaced.
 func IsCurrent(r doc.Record) bool { return RoleOf(r) == doc.AsDocument }
 
-// IsReplaced reports whether an edit has given the pages of r to other documents. Its reason alone suffices.
-func IsReplaced(r doc.Record) bool {
-	return r.Replaced || r.State == doc.StateFailed && r.Reason.AsRejection().Code == doc.RejectedResplit
-}
+// IsReplaced reports whether an edit has given the pages of r to other documents.
+func IsReplaced(r doc.Record) bool { return r.Replaced }
 
 // IsContainer reports whether r has no values of its own, because it was unpacked, split or edited into other documents.
 // A PDF with attachments is no container.

@@ -27,7 +27,7 @@ func TestFacts(t *testing.T) {
 		"duplicate":           {doc.Record{State: doc.StateFailed, Reason: reason(doc.RejectedDuplicate)}, doc.AsDocument, lifecycle.Rejected, false},
 		"joined":              {doc.Record{State: doc.StateFailed, Reason: reason(doc.RejectedJoined), Replaced: true}, doc.AsReplaced, lifecycle.Done, false},
 		"rejected and joined": {doc.Record{State: doc.StateFailed, Reason: reason(doc.RejectedUnreadable), Replaced: true}, doc.AsReplaced, lifecycle.Rejected, false},
-		"early release":       {doc.Record{State: doc.StateFailed, Reason: reason(doc.RejectedResplit)}, doc.AsReplaced, lifecycle.Done, false},
+		"split again":         {doc.Record{State: doc.StateFailed, Replaced: true, Reason: reason(doc.RejectedResplit)}, doc.AsReplaced, lifecycle.Done, false},
 		"erased":              {doc.Record{State: doc.StateErased}, "", lifecycle.Done, false},
 	} {
 		role, progress, counts := lifecycle.RoleOf(c.record), lifecycle.ProgressOf(c.record), lifecycle.CountsInTotals(c.record)

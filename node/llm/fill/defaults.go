@@ -47,5 +47,9 @@ type noReviews struct{}
 func (noReviews) ReviewSamples(string, string) ([]trust.Sample, doc.Targets) {
 	return nil, doc.Targets{}
 }
+
+func (noReviews) ValidationSamples(string, string) ([]trust.Sample, doc.Targets) {
+	return nil, doc.Targets{}
+}
 func (noReviews) Said(string, string) []doc.FieldFeedback { return nil }
 func (noReviews) ReviewedCount(doc.Type, doc.Reading) int { return 0 }

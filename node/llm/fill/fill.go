@@ -29,6 +29,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/learned/trust"
 	"github.com/recto-edge/recto/node/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/llm/request"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 // Model sends requests to the language models of providers.
@@ -44,8 +45,16 @@ type ResponseCache interface {
 	Put(ctx context.Context, key string, body []byte) error
 }
 
-// Reviews provides statistics from the human reviews of documents.
+// Reviews is what is known about the accuracy of models.
 type Reviews interface {
+	ReviewHistory
+	// ValidationSamples is like ReviewSamples for the values that can validate a model, which is named as in
+	// doc.Provider.Model. A validated model confirms values of the type.
+	ValidationSamples(typeName, model string) ([]trust.Sample, doc.Targets)
+}
+
+// ReviewHistory provides statistics from the human reviews of documents.
+type ReviewHistory interface {
 	// ReviewSamples returns the values that a model produced for documents of a type before they were reviewed, each
 	// marked right or wrong, and the accuracy targets for accepted values.
 	ReviewSamples(typeName, model string) ([]trust.Sample, doc.Targets)
@@ -161,6 +170,7 @@ func (a *Filler) Complete(ctx context.Context, d Document) doc.Result {
 	if hasLayouts := c.loadExamples(ctx); !hasLayouts && !c.mayRequest() || !c.loadWords(ctx) {
 		return d.Result
 	}
+	c.out = migrate.WithDismissedRoles(c.out)
 	c.out.Fields, c.out.Asked = cloneFields(d.Result.Fields), slices.Clone(d.Result.Asked)
 	c.out.DeriveRoute(d.Type, nil, d.Result.Route) // the holds that follow from the values, before any value changes
 	c.acceptUsualValues()

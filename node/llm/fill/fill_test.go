@@ -20,6 +20,8 @@ import (
 	"github.com/recto-edge/recto/node/llm/llmtest"
 	"github.com/recto-edge/recto/node/llm/provider"
 	"github.com/recto-edge/recto/node/llm/request"
+	"github.com/recto-edge/recto/node/store/migrate"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 // site is all that an Asker works with: a stand-in for the provider, answers in memory, and
@@ -68,6 +70,10 @@ func (s *site) ReviewSamples(_, model string) ([]trust.Sample, doc.Targets) {
 	today := fmt.Sprint(request.Revision)
 	samples := map[string][]trust.Sample{"12": s.samples, today: s.current, today + doc.ConfirmationsSuffix: s.counted}[revision]
 	return samples, doc.Targets{Default: doc.Target{Precision: 0.96, Delta: 0.1, Apart: true}}
+}
+
+func (s *site) ValidationSamples(typeName, model string) ([]trust.Sample, doc.Targets) {
+	return migrate.Validations(settingtest.New(), s.ReviewSamples)(typeName, model)
 }
 
 func (s *site) Said(string, string) []doc.FieldFeedback { return s.said }

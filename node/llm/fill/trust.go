@@ -15,9 +15,6 @@ import (
 
 // A model has one right, to confirm values, which doc.Provider.Confirms grants. Reviews measure how it uses that right.
 
-// singleFieldRevision is the prompt revision of the requests for single fields, whose reviews can validate a model.
-const singleFieldRevision = 12
-
 // firstReadingRevision is the first prompt revision for which the reviews of confirmed values still count.
 const firstReadingRevision = 13
 
@@ -54,7 +51,7 @@ type Confirmations struct {
 	Target float64 // share of accepted values that must be right
 	// Missed reports that too many values were wrong for a model that meets the target.
 	Missed bool
-	// Inherited reports that the model confirms values of the type because its reviews under singleFieldRevision validate it.
+	// Inherited reports that the model confirms values of the type because Reviews.ValidationSamples validate it.
 	Inherited bool
 }
 
@@ -79,10 +76,10 @@ func MeasureConfirmations(reviews Reviews, p doc.Provider, typeName string) Conf
 	return out
 }
 
-// inheritedBound returns the score from which the reviews under singleFieldRevision let the model of p confirm a field.
+// inheritedBound returns the score from which the validation samples of the model of p let it confirm a field.
 // A field without an accuracy target of its own shares the reviews of all fields.
 func inheritedBound(reviews Reviews, p doc.Provider, typeName, field string) trust.Promise {
-	samples, targets := reviews.ReviewSamples(typeName, p.Model+revisionSuffix(singleFieldRevision))
+	samples, targets := reviews.ValidationSamples(typeName, p.Model)
 	if _, hasOwnTarget := targets.Fields[field]; hasOwnTarget {
 		samples = samplesOf(samples, field)
 	}

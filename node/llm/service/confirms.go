@@ -9,8 +9,10 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/learned/trust"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/fill"
+	"github.com/recto-edge/recto/node/store/migrate"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -135,7 +137,7 @@ func (s *Service) measureConfirmations(p doc.Provider, types []doc.Type) (r revo
 	last, _ := s.lastRevocation(p)
 	r = revocation{Model: p.Model, At: time.Now().UTC().Truncate(time.Second), Wrong: map[string]int{}}
 	for _, t := range types {
-		measured := fill.MeasureConfirmations(combinedReviews{s.cfg.Learner, s}, p, t.Name)
+		measured := fill.MeasureConfirmations(s.reviews(), p, t.Name)
 		if measured.Wrong > 0 {
 			r.Wrong[t.Name] = measured.Wrong
 		}
@@ -171,7 +173,7 @@ func (s *Service) Proofs(ctx context.Context) ([]doc.ModelValidation, error) {
 	out := []doc.ModelValidation{}
 	for _, p := range settings.Providers {
 		for _, t := range types {
-			c := fill.MeasureConfirmations(combinedReviews{s.cfg.Learner, s}, p, t.Name)
+			c := fill.MeasureConfirmations(s.reviews(), p, t.Name)
 			if !egress.IsInUse(settings, p) || c.Values == 0 && !c.Inherited {
 				continue
 			}
@@ -186,4 +188,17 @@ func (s *Service) Proofs(ctx context.Context) ([]doc.ModelValidation, error) {
 		}
 	}
 	return out, err
+}
+
+// modelReviews implements fill.Reviews.
+type modelReviews struct {
+	fill.ReviewHistory
+	validations migrate.ReviewSamples
+}
+
+func (s *Service) reviews() fill.Reviews { return modelReviews{s.cfg.Learner, s.validations} }
+
+// ValidationSamples implements fill.Reviews.
+func (r modelReviews) ValidationSamples(typeName, model string) ([]trust.Sample, doc.Targets) {
+	return r.validations(typeName, model)
 }

@@ -91,7 +91,7 @@ func TestEarlierValidationOutlastsNewEvaluations(t *testing.T) {
 		t.Fatal(err)
 	}
 	for round := range 3 {
-		if got, _ := (combinedReviews{learner{}, s.Service}).ReviewSamples("receipt", "gpt-4o/prompt@12"); len(got) != 1 || !got[0].Right {
+		if got, _ := s.reviews().ValidationSamples("receipt", "gpt-4o"); len(got) != 1 || !got[0].Right {
 			t.Fatalf("after %d evaluations, the samples are %+v", round, got)
 		}
 		if _, err := s.StartEvaluation(t.Context(), "far", "anna", doc.EvaluationOptions{}); err != nil {

@@ -19,6 +19,7 @@ import (
 	"github.com/recto-edge/recto/node/doctypes/typechange"
 	masterdata "github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/extract/learned/lesson"
+	"github.com/recto-edge/recto/node/extract/learned/trust"
 	"github.com/recto-edge/recto/node/llm/budget"
 	"github.com/recto-edge/recto/node/llm/burst"
 	"github.com/recto-edge/recto/node/llm/egress"
@@ -26,6 +27,7 @@ import (
 	"github.com/recto-edge/recto/node/llm/internal/pace"
 	"github.com/recto-edge/recto/node/llm/provider"
 	"github.com/recto-edge/recto/node/llm/request"
+	"github.com/recto-edge/recto/node/store/migrate"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -67,7 +69,7 @@ type Types interface {
 
 // Learner provides what has been learned from human reviews.
 type Learner interface {
-	fill.Reviews
+	fill.ReviewHistory
 	// With returns the learned knowledge for extracting a type with the given extraction model, including supplier
 	// memory if remember is set.
 	With(ctx context.Context, typeName, model string, remember bool) (lesson.Knowledge, error)
@@ -121,10 +123,11 @@ type Service struct {
 	updating     sync.Mutex // held while an updateJob runs
 	retrying     sync.Mutex // held while unanswered documents are being queued
 
-	mu        sync.Mutex
-	trials    map[string]context.CancelFunc // evaluations running on this node, by provider
-	inherited map[string]inheritedSamples   // cache, by provider name
-	admitted  map[string]int                // jobs without a permit, by model; see admit
+	mu       sync.Mutex
+	trials   map[string]context.CancelFunc // evaluations running on this node, by provider
+	admitted map[string]int                // jobs without a permit, by model; see admit
+
+	validations migrate.ReviewSamples // see fill.Reviews
 
 	recheckedSettings atomic.Uint64 // the revision of the settings at the last check for outages
 }
@@ -133,8 +136,11 @@ type Service struct {
 func New(c Config) *Service {
 	s := &Service{
 		cfg: c, work: background.New(), backlog: newBacklog(), batchPoll: batchPollInterval, admitted: map[string]int{},
-		trials: map[string]context.CancelFunc{}, inherited: map[string]inheritedSamples{},
+		trials: map[string]context.CancelFunc{},
 	}
+	s.validations = migrate.Validations(c.Gate.State, func(typeName, model string) ([]trust.Sample, doc.Targets) {
+		return s.cfg.Learner.ReviewSamples(typeName, model)
+	})
 	s.bursts = burst.New(c.Gate.State, s.latestRevision)
 	s.extracting = make(chan struct{}, runtime.GOMAXPROCS(0))
 	c.Gate.Purse = budget.New(budget.Config{Member: c.Gate.Member, State: c.Gate.State})
@@ -143,7 +149,7 @@ func New(c Config) *Service {
 	s.batchAPI = provider.NewBatches(s.Gate)
 	s.models = newTimedClient(provider.New(s.Gate, c.Gate.State, c.Logger.With("component", "llm")))
 	s.models.Pacer = pace.New(c.Cluster)
-	fillCfg := fill.Config{Settings: s.effectiveSettings, Model: s.models, Answers: c.Answers, Reviews: combinedReviews{c.Learner, s}, Logger: c.Logger}
+	fillCfg := fill.Config{Settings: s.effectiveSettings, Model: s.models, Answers: c.Answers, Reviews: s.reviews(), Logger: c.Logger}
 	fillCfg.Types = func(ctx context.Context) ([]doc.Type, error) { return c.Types.List(ctx) }
 	fillCfg.Memory, fillCfg.MasterData = s.layoutMemory, c.MasterData
 	fillCfg.Concurrency, fillCfg.MaxCells = fill.ConcurrentParts, c.MaxCells

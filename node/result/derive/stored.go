@@ -124,13 +124,13 @@ func withLateChecks(t doc.Type, r doc.Record) doc.Record {
 	if HasNegativeTax(r.Result) {
 		r.Result = withFailedCheck(t, *r.Result, checkNegativeTax, r.Result.FactField("net"), r.Result.FactField("tax"))
 	}
-	if (r.Review != nil || r.Result != stored || payment.IsMissing(r) || MayBeStale(r)) && totals.HasSupersededDue(r.Result) {
+	if totals.HasSupersededDue(r.Result) {
 		r.Result = withFailedCheck(t, *r.Result, accept.Sum, totals.FieldDue)
 	}
-	if r.Result != stored || payment.IsMissing(r) {
+	if r.Result != stored {
 		payment.Update(&r)
 	}
-	return r
+	return migrate.WithPayment(r)
 }
 
 // withFailedCheck returns r with the named fields unverified because of check.

@@ -150,6 +150,13 @@ func faultsOf(all []doc.Type, r doc.Record) (faults []accounting.Fault) {
 		}
 		add(accounting.SupersededDue, "due_total", due)
 	}
+	if migrate.HasUnraisedDue(right.Result) {
+		faults = append(faults, accounting.Fault{
+			Kind: accounting.FinalCheck, Field: totals.FieldDue, Stored: right.Value(totals.FieldDue),
+			Reason: fmt.Sprintf("The total was corrected to %s, but exports pay the former total. Unless the difference was prepaid, correct the amount due.",
+				right.Value(totals.FieldGross)),
+		})
+	}
 	if cents, ok := migrate.BalancedAmount(r.Result); ok {
 		exported := booking.FormatCents(cents)
 		if now := payment.Proposed(right.Result).Amount; strings.TrimPrefix(now, "-") != strings.TrimPrefix(exported, "-") {

@@ -25,7 +25,7 @@ func findMissedSafeguards(t doc.Type, r doc.Record, pages []doc.Page) (faults []
 		}
 		faults = append(faults, accounting.Fault{Kind: accounting.FinalCheck, Field: field, Stored: stored, Reason: reason})
 	}
-	for _, failure := range final.Check(t, migrate.WithoutOutdatedEvidence(r), pages) {
+	for _, failure := range final.Check(t, migrate.WithDismissedRoles(migrate.WithoutOutdatedEvidence(r)), pages) {
 		if !isReported(r, failure) {
 			add(failure.Field, failure.Warning.Text)
 		}

@@ -25,8 +25,8 @@ const (
 	StateKind = "store"
 	// StateKey is the key of the Record in the cluster state.
 	StateKey = "location"
-	// lastFile is the file in the data folder that holds the Location with which the node last started.
-	lastFile = "store.json"
+	// LastFile is the file in the data folder that holds the Location with which the node last started.
+	LastFile = "store.json"
 
 	markerText    = "This object identifies the store of a Recto cluster. Do not delete it.\n"
 	bucketTimeout = 10 * time.Second
@@ -41,8 +41,8 @@ type Guard struct {
 	Bucket   blob.Store // the object store at Own; nil for files
 	Dir      string     // the node's data folder
 	Replaces string     // the ID of a recorded store that Own may replace
-	// OnJoin, if set, is called when CheckJoin passes. recorded is false if the cluster's release sent no Record.
-	OnJoin func(markerID string, recorded bool) error
+	// OnJoin, if set, is called when CheckJoin passes.
+	OnJoin func(markerID string) error
 
 	mismatch  atomic.Pointer[Record]
 	moved     atomic.Bool            // the recorded address was this node's, and its store now has another
@@ -56,12 +56,6 @@ func record(state setting.Store) setting.Setting[Record] {
 
 // Recorded returns the cluster's entry about its store, and reports whether there is one.
 func Recorded(state setting.Store) (Record, bool) { return record(state).Lookup() }
-
-// IsUnrecorded reports whether the data folder dir has no record of its store.
-func IsUnrecorded(dir string) bool {
-	_, err := os.Stat(filepath.Join(dir, lastFile))
-	return errors.Is(err, fs.ErrNotExist)
-}
 
 // Cluster returns the store of the cluster. Until a store is recorded, it returns this node's, without an ID.
 func (g *Guard) Cluster(state setting.Store) Record {
@@ -77,28 +71,25 @@ func (g *Guard) JoinInfo(state setting.Store) []byte {
 	return raw
 }
 
-// CheckJoin returns an error unless this node uses the store of the cluster that it is about to join. If the
-// cluster sends no info, Sync finds a difference after the join.
+// CheckJoin returns an error unless this node uses the store of the cluster that it is about to join.
 func (g *Guard) CheckJoin(ctx context.Context, info []byte) error {
 	var r Record
-	if len(info) > 0 {
-		if err := json.Unmarshal(info, &r); err != nil {
-			return fmt.Errorf("read the cluster's storage settings: %w", err)
-		}
-		if err := g.require(ctx, r); err != nil {
-			return fmt.Errorf("%w. Nothing was changed, and the join token is still valid", err)
-		}
+	if err := json.Unmarshal(info, &r); err != nil {
+		return fmt.Errorf("read the cluster's storage settings: %w", err)
+	}
+	if err := g.require(ctx, r); err != nil {
+		return fmt.Errorf("%w. Nothing was changed, and the join token is still valid", err)
 	}
 	if g.OnJoin == nil {
 		return nil
 	}
-	return g.OnJoin(r.ID, len(info) > 0)
+	return g.OnJoin(r.ID)
 }
 
 // CheckStart returns an error if the node's settings were changed to a store that is not the cluster's. It must be
 // called before the node writes to the store. alone is true if the cluster has no other node.
 func (g *Guard) CheckStart(ctx context.Context, state setting.Store, alone bool) error {
-	path := filepath.Join(g.Dir, lastFile)
+	path := filepath.Join(g.Dir, LastFile)
 	raw, err := os.ReadFile(path)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err

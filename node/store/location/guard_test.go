@@ -80,7 +80,7 @@ func TestCheckJoin(t *testing.T) {
 	wantError(t, onBucket("", "minio:9000", newServer(t)).CheckJoin(ctx, info), "leads to the same server")
 	wantError(t, onBucket("", "minio:9000", &server{down: true}).CheckJoin(ctx, info), "cannot check", "connection refused")
 	wantError(t, first.CheckJoin(ctx, onFiles("").JoinInfo(settingtest.New())), `blob.kind = "files"`)
-	if err := errors.Join(onBucket("", "proxy.example", minio).CheckJoin(ctx, info), onFiles("").CheckJoin(ctx, nil)); err != nil {
+	if err := onBucket("", "proxy.example", minio).CheckJoin(ctx, info); err != nil {
 		t.Errorf("through a proxy, or with an earlier release: %v", err)
 	}
 }

@@ -66,10 +66,22 @@ func upgradeRevision(r *doc.Record) {
 	if e := r.Reason; e != nil && e.Detail == doc.DetailRejected && e.Rejection.Code == "" {
 		e.Rejection = rejectionOf(e.Message)
 	}
+	if r.State == doc.StateFailed && r.Reason.AsRejection().Code == doc.RejectedResplit { // early releases stored only the reason
+		r.Replaced = true
+	}
 	if *r = hideQuotes(*r); r.Result == nil {
 		return
 	}
 	if Result(r.Result); r.Result.Inferred.Holds {
 		r.MarkClearedHolds()
 	}
+}
+
+// WaitReasons returns why the waiting document s awaits review: at least one reason. Releases before 0.9.0 stored none
+// for most documents. The record stays without them, because the review screen then derives them from the result.
+func WaitReasons(s doc.Summary) []doc.ReviewReason {
+	if len(s.ReviewReasons) == 0 {
+		return []doc.ReviewReason{{Code: doc.ReasonApprovalRequired}}
+	}
+	return s.ReviewReasons
 }

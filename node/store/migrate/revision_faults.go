@@ -5,7 +5,9 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/accept"
-	"github.com/recto-edge/recto/node/extract/core/payment"
+	"github.com/recto-edge/recto/node/extract/core/lookup"
+	"github.com/recto-edge/recto/node/extract/core/totals"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // This file describes what earlier releases got wrong, for `recto export faults`.
@@ -29,7 +31,7 @@ func WithoutOutdatedEvidence(r doc.Record) doc.Result {
 	result := *r.Result
 	result.Fields = slices.Clone(result.Fields)
 	f := result.Field(result.FactField("currency"))
-	if f != nil && payment.IsMissing(r) && (accept.Has(*f, accept.TemplateVouches) || accept.Has(*f, accept.Dismissed)) {
+	if f != nil && lacksPayment(r.Result) && (accept.Has(*f, accept.TemplateVouches) || accept.Has(*f, accept.Dismissed)) {
 		accept.Withdraw(f, accept.Proven)
 		accept.Record(f, accept.UsualCurrency)
 	}
@@ -53,4 +55,15 @@ func BalancedAmount(r *doc.Result) (amount int64, isBalanced bool) {
 		}
 	}
 	return due - arrears, isBalanced && arrears != 0 && r.Payment == nil
+}
+
+// HasUnraisedDue reports whether a reviewer has raised the total of the invoice r, and a release up to 0.12.0 has kept the
+// former total as the amount due without a question. Exports pay that amount, because the record does not show whether
+// it was misread together with the total, or remains after a prepayment.
+func HasUnraisedDue(r *doc.Result) bool {
+	gross, due := lookup.FieldOrZero(r.Fields, totals.FieldGross), lookup.FieldOrZero(r.Fields, totals.FieldDue)
+	wasTotal := slices.ContainsFunc(gross.Alternatives, func(a doc.Alternative) bool { return a.Value == due.Value })
+	isRaised := value.Abs(value.Hundredths(gross.Value)) > value.Abs(value.Hundredths(due.Value))
+	return r.Type == doc.TypeBooked && r.Totals == nil && gross.Source == doc.FromPerson && due.Source != doc.FromPerson &&
+		wasTotal && isRaised && slices.Contains(totals.Of(r).Conflicts, totals.FieldDue)
 }

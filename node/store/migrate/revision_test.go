@@ -84,3 +84,27 @@ func TestRevision_SurvivesANodeOfThePreviousRelease(t *testing.T) {
 		}
 	}
 }
+
+func TestReplacedDocument_IsMarked(t *testing.T) {
+	t.Parallel()
+	for code, want := range map[doc.RejectionCode]bool{doc.RejectedResplit: true, doc.RejectedUnreadable: false} {
+		body, err := json.Marshal(doc.Record{State: doc.StateFailed, Reason: doc.Rejection{Code: code}.Reason("rejected")})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r := decode(t, string(body)); r.Replaced != want || nextRevision(t, r).Replaced != want {
+			t.Errorf("%s: got %+v", code, r)
+		}
+	}
+}
+
+func TestWaitReasons(t *testing.T) {
+	t.Parallel()
+	stored := []doc.ReviewReason{{Code: doc.ReasonDuplicate}}
+	if got := WaitReasons(doc.Summary{ReviewReasons: stored}); !reflect.DeepEqual(got, stored) {
+		t.Errorf("stored reasons became %v", got)
+	}
+	if got := WaitReasons(doc.Summary{}); len(got) != 1 || got[0].Code != doc.ReasonApprovalRequired {
+		t.Errorf("without reasons: got %v", got)
+	}
+}

@@ -14,7 +14,6 @@ const llmKind = "cloud"
 // separateValidation moves the samples of an approved evaluation to an entry of their own, which outlives the
 // evaluation. Up to 0.10.0, such samples could validate a model.
 func separateValidation(provider string, value []byte, lookup settingLookup) []settingChange {
-	const validationKind = "model-validated"
 	evaluation := parseSetting(value)
 	if !settingMember[bool](evaluation, "approved") || len(settingMember[[]json.RawMessage](evaluation, "answers")) == 0 {
 		return nil

@@ -57,15 +57,15 @@ func (g *Guard) writeLocalFile(s localState) error {
 }
 
 // NoteJoin records the marker ID of the cluster that this node is joining, because the node may use the bucket before
-// it has received the cluster's state. recorded is false if the cluster's release does not record its store.
-func (g *Guard) NoteJoin(markerID string, recorded bool) error {
+// it has received the cluster's state.
+func (g *Guard) NoteJoin(markerID string) error {
 	if g.cfg.Bucket == nil {
 		return nil
 	}
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	local := g.local
-	local.JoinedStore, local.Unrecorded = markerID, !recorded
+	local.JoinedStore, local.Unrecorded = markerID, false
 	return g.saveLocalState(local)
 }
 

@@ -38,7 +38,7 @@ type Config struct {
 	Dir      string            // the node's data folder
 	TakeOver string            // the ID of the owner from which the bucket may be taken over
 	Replaces string            // see location.Guard
-	// Unrecorded is set if the node has run without recording its store.
+	// Unrecorded lets the cluster claim a bucket without claims, whatever it holds. It is remembered until then.
 	Unrecorded bool
 	// Audit writes an audit event for a change that no request made.
 	Audit  func(ctx context.Context, action, detail string)

@@ -337,7 +337,7 @@ func TestBucketsOfEarlierReleases(t *testing.T) {
 		record, _ := location.Recorded(newNode(t, "production", bucket).mark().cluster.State)
 		joining := newNode(t, "production", bucket)
 		wantIs(t, joining.start(), ErrForeign)
-		wantIs(t, errors.Join(joining.NoteJoin(record.ID, true), joining.start()), nil)
+		wantIs(t, errors.Join(joining.NoteJoin(record.ID), joining.start()), nil)
 	})
 	t.Run("takeover by the marker", func(t *testing.T) {
 		bucket := newBucket()

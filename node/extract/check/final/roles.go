@@ -53,7 +53,7 @@ func (v *invoice) findAssumedRoles() (out []doc.LooseAmount) {
 		return nil
 	}
 	add := func(role doc.TotalRole, f doc.Field, isNegative bool) {
-		if f.Box == nil || v.wasDismissedAsUnexplained(f) {
+		if f.Box == nil {
 			return
 		}
 		var texts []string
@@ -93,13 +93,6 @@ func (v *invoice) checkRoles() (failures []Failure) {
 func (v *invoice) needsRoleEvidence() bool {
 	total := v.total()
 	return total.Value != "" && total.Source != doc.FromXML && !isReviewed(total)
-}
-
-// wasDismissedAsUnexplained reports whether an earlier approval has explained the amount f, which confirms its role.
-func (v *invoice) wasDismissedAsUnexplained(f doc.Field) bool {
-	return slices.ContainsFunc(v.DismissedHolds, func(d doc.DismissedHold) bool {
-		return d.Hold.Warning == doc.WarnAmountUnexplained && d.Hold.Page == f.Page && d.Hold.Box != nil && *d.Hold.Box == *f.Box
-	})
 }
 
 // total returns the field with the role of the total, or a zero Field.

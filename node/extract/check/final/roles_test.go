@@ -7,6 +7,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/extract/fixturetest"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 func isUnexplained(f Failure) bool { return f.Warning.Code == doc.WarnAmountUnexplained }
@@ -50,8 +51,8 @@ func TestRoleThatAnEarlierReleaseDismissed(t *testing.T) {
 	pages := pageWith("Net=100.00;Zuzzle=12.00;Total=112.00")
 	for name, want := range map[string]int{taxField: 0, netField: 1} {
 		res := acceptedAs(t, pages, "net=100.00@100.00 tax=12.00@12.00 gross=112.00@112.00")
-		res.DismissedHolds = []doc.DismissedHold{{Hold: doc.ReviewHold{Warning: doc.WarnAmountUnexplained, Page: 1, Box: res.Field(name).Box}}}
-		if got := Check(fixturetest.Type(t, types.Invoice), res, pages); len(got) != want {
+		res.DismissedHolds = []doc.DismissedHold{{Hold: doc.ReviewHold{Warning: doc.WarnAmountUnexplained, Habit: "Zuzzle: tax", Page: 1, Box: res.Field(name).Box}}}
+		if got := Check(fixturetest.Type(t, types.Invoice), migrate.WithDismissedRoles(res), pages); len(got) != want {
 			t.Errorf("dismissed at %s: got %d failures, want %d", name, len(got), want)
 		}
 	}

@@ -64,9 +64,6 @@ func Update(r *doc.Record) {
 	result.Payment, r.Result = new(v.instruction()), &result
 }
 
-// IsMissing reports whether r is an invoice without a stored instruction.
-func IsMissing(r doc.Record) bool { return isInvoice(r.Result) && r.Result.Payment == nil }
-
 func isInvoice(r *doc.Result) bool { return r != nil && r.Type == doc.TypeBooked }
 
 // invoice is a result with its review, if it has one.

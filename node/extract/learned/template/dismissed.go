@@ -22,7 +22,6 @@ import (
 // a file concern only their own document.
 var dismissalsNeeded = map[doc.WarningCode]int{
 	doc.WarnMaybeNotInvoice: 1, doc.WarnInvoiceCopy: 2, doc.WarnTaxRateMismatch: 1, doc.WarnTotalAmongItems: 1,
-	doc.WarnAmountUnexplained: 1,
 }
 
 // learnDismissed returns the fingerprints of the doubts that the reviewer of s has dismissed.
@@ -118,11 +117,8 @@ func (m *Match) hasIssuerAndLayoutOf(s *Sample) bool {
 // fingerprintHold returns the fingerprint of h, or 0 if h cannot be dismissed.
 func fingerprintHold(h doc.ReviewHold) hash {
 	words := fixedWords(h.Quote)
-	switch h.Warning {
-	case doc.WarnTaxRateMismatch, doc.WarnAmountUnexplained:
+	if h.Warning == doc.WarnTaxRateMismatch || h.Warning == doc.WarnTotalAmongItems {
 		words = h.Habit
-	case doc.WarnTotalAmongItems: // both codes share one fingerprint
-		words, h.Warning = h.Habit, doc.WarnAmountUnexplained
 	}
 	if words == "" || dismissalsNeeded[h.Warning] == 0 {
 		return 0

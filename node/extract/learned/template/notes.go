@@ -91,11 +91,6 @@ func (s *Sample) learnAssumedRole(names amountFields, fs []doc.Field, a doc.Loos
 	}
 }
 
-// roleHabits has the name of each role in the Habit of a hold. Dismissing that hold confirms the role.
-var roleHabits = map[doc.TotalRole]string{
-	doc.TotalArrears: "previous balance", doc.TotalDiscount: "part of the total", doc.TotalTax: "tax",
-}
-
 // FindAssumedRole is like FindNote for an amount with an assumed role, but only within the layout. Without an answer,
 // a balance or a deduction is also confirmed by an approval that had its label, unless the label had another role there.
 // fs are the fields of a document of type t.
@@ -104,13 +99,12 @@ func (m *Match) FindAssumedRole(t doc.Type, fs []doc.Field, a doc.LooseAmount) s
 		return ""
 	}
 	key := assumedRoleKey(a)
-	holdKey := fingerprintHold(doc.ReviewHold{Warning: doc.WarnAmountUnexplained, Habit: labelOf(a) + ": " + roleHabits[a.AssumedRole]})
 	for _, s := range m.Samples {
 		isConfirmed, isAnswered := s.Notes[key]
 		if isAnswered && !isConfirmed {
 			return ""
 		}
-		if m.Certain && (isConfirmed || slices.Contains(s.Dismissed, holdKey)) {
+		if m.Certain && isConfirmed {
 			return ModelPrefix + s.Digest()
 		}
 	}
