@@ -135,13 +135,16 @@ func (n upgradedNode) checkSettlementAndFreeArea() {
 func (n upgradedNode) checkUnraisedDue() {
 	var r doc.Record
 	n.ask(http.MethodGet, "/api/v1/documents/"+string(n.Documents["done-corrected.pdf"]), "", http.StatusOK, &r)
-	var page accounting.FaultPage
-	before := r.ID[:len(r.ID)-1]
-	n.ask(http.MethodGet, "/api/v1/export/faults?after="+string(before), "", http.StatusOK, &page)
-	isListed := slices.ContainsFunc(page.Documents, func(d accounting.FaultyDocument) bool {
+	var faulty []accounting.FaultyDocument
+	for after, more := "", true; more; more = after != "" {
+		var page accounting.FaultPage
+		n.ask(http.MethodGet, "/api/v1/export/faults?after="+after, "", http.StatusOK, &page)
+		faulty, after = append(faulty, page.Documents...), page.Next
+	}
+	isListed := slices.ContainsFunc(faulty, func(d accounting.FaultyDocument) bool {
 		return d.ID == r.ID && slices.ContainsFunc(d.Faults, func(f accounting.Fault) bool { return strings.Contains(f.Reason, "corrected to 476.00") })
 	})
 	if due := r.Result.Field("due_total").Value; isListed != (due == "467.00") {
-		n.t.Errorf("the invoice has the amount due %s, and the faults are %+v", due, page.Documents)
+		n.t.Errorf("the invoice has the amount due %s, and the faults are %+v", due, faulty)
 	}
 }
