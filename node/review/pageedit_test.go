@@ -1,6 +1,7 @@
 package review
 
 import (
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 // read does what a worker does with a file that a person cut: children for its documents.
@@ -111,6 +113,13 @@ func TestCut_UndoneLeavesNoTrace(t *testing.T) {
 	}
 	all := m.revisions[children[1]]
 	all[len(all)-1].Replaced = false // as it was stored before there was a word for it
+	stored, err := json.Marshal(all[len(all)-1])
+	if err == nil {
+		all[len(all)-1], err = migrate.DecodeRevision(stored)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
 	cut()
 	if first, second := m.state(children[0]), m.state(children[1]); first != doc.StateDone || second != doc.StateReview {
 		t.Errorf("they come back as %s and %s", first, second)

@@ -2,6 +2,7 @@ package index
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
 	"maps"
 	"path/filepath"
@@ -14,6 +15,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/store/cache"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 // removeRoles rewrites the rows as 0.15.0 wrote them: without roles, and with the document mislisted as erased.
@@ -47,6 +49,13 @@ func TestRoles_AlsoAfterAnUpgrade(t *testing.T) {
 	mail.Children, mail.Result.Pages = []doc.ID{plain.ID}, 0
 	replaced.State, replaced.Replaced = doc.StateFailed, true
 	early.State, early.Reason = doc.StateFailed, doc.Rejection{Code: doc.RejectedResplit}.Reason("split again")
+	stored, err := json.Marshal(early)
+	if err == nil {
+		*early, err = migrate.DecodeRevision(stored)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
 	failed.State, erased.State, erased.Result = doc.StateFailed, doc.StateErased, nil
 
 	check := func(x *Index, wantMislisted int) {
