@@ -98,10 +98,11 @@ bench-tables: build $(if $(FLOORS_ONLY),,$(TABLE_PEERS)/ready) ## Score real tab
 	set -o pipefail; $(if $(FLOORS_ONLY),python3,$(TABLE_PEERS)/bin/python) -u lab/tables/score_tables.py $(if $(FLOORS_ONLY),--no-peers) $(if $(IMAGES),--images) "$$PWD/$(BIN)" $(call quote,$(or $(TABLES),$(RECTO_DATA)/real_tables)) | $(CHECK_FLOORS)
 
 .PHONY: bench-stacks
-bench-stacks: build ## Count the boundaries that are found and missed in stacks of real documents; SCAN=1 simulates scans of a quarter (needs the sets of lab/stacks/documents.tsv)
+bench-stacks: build ## Count the boundaries that are found and missed in stacks of real documents; SCAN=1 simulates scans of a quarter, REPLAY=1 first approves documents on a node (needs the sets of lab/stacks/documents.tsv)
 	$(call need-data,real_invoices real_series business_series kleister_nda)
 	$(call debian,qpdf poppler-utils python3-pil)
-	set -o pipefail; RECTO_DATA=$(call quote,$(RECTO_DATA)) /usr/bin/python3 -B lab/stacks/score_stacks.py $(if $(SCAN),--scan --every 4) $(BIN) | $(CHECK_FLOORS)
+	set -o pipefail; RECTO_DATA=$(call quote,$(RECTO_DATA)) /usr/bin/python3 -B lab/stacks/score_stacks.py $(if $(SCAN),--scan --every 4) \
+		$(if $(REPLAY),--replay) $(BIN) | $(CHECK_FLOORS)
 
 .PHONY: bench-line-items
 bench-line-items: build ## Score the line items of the invoices that LABELS=file.jsonl lists (needs data sets)

@@ -16,6 +16,7 @@ import tempfile
 from pathlib import Path
 
 import compose
+import replay
 from PIL import Image, ImageFilter, ImageOps
 
 HERE = Path(__file__).resolve().parent
@@ -67,16 +68,30 @@ def read_results(lines: list[str]) -> tuple[dict[str, set[int]], dict[str, set[i
     return cuts, questions
 
 
+def split_on_node(recto: str, work: Path, approved: list[Path]) -> tuple[dict[str, set[int]], dict[str, set[int]]]:
+    """Is like read_results for a node that splits the files in work/in, after the approval of other files."""
+    cuts, questions = {}, {}
+    with replay.start_node(recto, work / "node") as node:
+        for file in approved:
+            node.approve(file)
+        for file in sorted((work / "in").iterdir()):
+            cuts[file.stem], questions[file.stem] = node.split(file)
+    return cuts, questions
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("recto")
     parser.add_argument("--scan", action="store_true", help="simulate scans, at about 1 CPU second a page (default: merge the original PDFs)")
+    parser.add_argument("--replay", action="store_true", help="approve up to three documents of each layout on a node, and let it split the others")
     parser.add_argument("--only", choices=["mixed", "run", "single"])
     parser.add_argument("--every", type=int, default=1, metavar="N", help="use every Nth file")
     parser.add_argument("--deals", type=int, default=1, help="how often the documents are shuffled into mixed stacks")
     parser.add_argument("-v", action="store_true", help="print each file that is not right")
     args = parser.parse_args()
-    files = [f for f in compose.compose(compose.read_list(HERE / "documents.tsv"), args.deals) if args.only in (None, f[0])][::args.every]
+    listed = compose.read_list(HERE / "documents.tsv")
+    approved = replay.choose_approved(listed) if args.replay else []
+    files = [f for f in compose.compose([d for d in listed if d not in approved], args.deals) if args.only in (None, f[0])][::args.every]
     with tempfile.TemporaryDirectory() as folder:
         work = Path(folder)
         pdfs: dict[str, Path] = {}
@@ -89,8 +104,11 @@ def main() -> None:
                 out.write_bytes(pdfs[documents[0]["id"]].read_bytes())
             else:
                 qpdf("--empty", "--pages", *[a for d in documents for a in (pdfs[d["id"]], "1-z")], "--", out)
-        done = subprocess.run([args.recto, "extract", "--json", work / "in"], stdout=subprocess.PIPE, text=True, check=False)
-    cuts, questions = read_results(done.stdout.splitlines())
+        if args.replay:
+            cuts, questions = split_on_node(args.recto, work, [as_pdf(d, work, args.scan) for d in approved])
+        else:
+            done = subprocess.run([args.recto, "extract", "--json", work / "in"], stdout=subprocess.PIPE, text=True, check=False)
+            cuts, questions = read_results(done.stdout.splitlines())
     totals: dict[str, compose.Counts] = collections.defaultdict(collections.Counter)
     for i, (group, documents) in enumerate(files):
         name = f"{group}-{i}"
@@ -100,11 +118,12 @@ def main() -> None:
         totals[group].update(n)
         if args.v and n["missed"] + n["false"] + n["questions"]:
             print(name, *(f"{d['id']}:{d['pages']}" for d in documents), "split", sorted(cuts[name]), "asked", sorted(questions[name]))
+    kind = ("scanned" if args.scan else "merged") + ("-approved" if args.replay else "")
     for group, n in totals.items():
         print(f"{group}: {n['files']} files with {n['pages']} pages")
         size = n["files"] if group == "single" else n["boundaries"]
         for name in ("torn", "wait") if group == "single" else ("found", "missed", "false", "questions"):
-            print(f"figure: stacks/{'scanned' if args.scan else 'merged'}/{group}:{size}/{name} {n[name]}")
+            print(f"figure: stacks/{kind}/{group}:{size}/{name} {n[name]}")
 
 
 if __name__ == "__main__":
