@@ -154,7 +154,8 @@ type Document struct {
 type Request struct {
 	Provider doc.Provider
 	doc.LLMRequest
-	Key string // key of the response in the ResponseCache
+	Key     string // key of the response in the ResponseCache
+	Subject string // see SubjectKey
 }
 
 // Complete uses the enabled models to read document d, or its missing and unverified fields. It returns the updated
@@ -205,6 +206,7 @@ type session struct {
 	missedReader bool       // a model that should read the whole document has failed
 	hasRedacted  bool       // a request lacked text of the document
 	hasSent      bool       // a request has been passed to a model
+	isReworded   bool       // a response of the current reading comes from findBatchResponse
 	sending      sync.Mutex // guards out.Usage and deferReason while requests run
 
 	memory       *lesson.Memory // may be nil
@@ -306,9 +308,13 @@ func (c *session) read(ctx context.Context, plan plan) (request.Response, error)
 	if !c.document.Fresh {
 		in.MaxCells = c.cfg.MaxCells
 	}
+	c.isReworded = false
 	response, err := request.Read(ctx, in, func(ctx context.Context, q doc.LLMRequest) request.Call {
 		return c.send(ctx, plan, q)
 	})
+	if c.isReworded { // the request that was sent may have lacked that question
+		response.CheckedMethod = ""
+	}
 	c.kindsOffered = in.Kinds
 	var size request.SizeError
 	switch {

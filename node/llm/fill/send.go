@@ -22,8 +22,13 @@ func (c *session) send(ctx context.Context, plan plan, q doc.LLMRequest) request
 	defer c.sending.Unlock()
 	p := plan.provider
 	c.hasRedacted = c.hasRedacted || len(q.Sending.Redacted) > 0
-	key := cacheKey(c.document.Record.ID, p, q)
-	cached, ok := c.loadResponse(ctx, key)
+	prepared := Request{Provider: p, LLMRequest: q, Key: cacheKey(c.document.Record.ID, p, q)}
+	cached, ok := c.loadResponse(ctx, prepared.Key)
+	if !ok {
+		prepared.Subject = SubjectKey(c.document.Record.ID, p, c.document.Type, q)
+		cached, ok = c.findBatchResponse(ctx, plan, prepared)
+		c.isReworded = c.isReworded || ok
+	}
 	hasFailedInBatch := cached.None != "" && !cached.Truncated // only a single request shows who is at fault
 	if ok && !hasFailedInBatch {
 		c.addUsage(p, cached.Cost) // so that reprocessing keeps the usage
@@ -34,11 +39,11 @@ func (c *session) send(ctx context.Context, plan plan, q doc.LLMRequest) request
 			return func() (doc.LLMResponse, error) { return doc.LLMResponse{}, err }
 		}
 	}
-	if c.defers(ctx, plan, Request{p, q, key}, !hasFailedInBatch) {
+	if c.defers(ctx, plan, prepared, !hasFailedInBatch) {
 		return func() (doc.LLMResponse, error) { return doc.LLMResponse{}, request.ErrDeferred }
 	}
 	c.hasSent = true
-	return func() (doc.LLMResponse, error) { return c.callModel(ctx, Request{p, q, key}) }
+	return func() (doc.LLMResponse, error) { return c.callModel(ctx, prepared) }
 }
 
 // callModel sends q, caches the response and adds its cost to the result. It is safe for concurrent use.
@@ -130,11 +135,15 @@ func (c *session) addUsage(p doc.Provider, cost doc.Cost) {
 // cacheKey returns the response cache key for q: the document's prefix followed by a hash of the provider URL,
 // model, prompt, schema, output limit and images.
 func cacheKey(id doc.ID, p doc.Provider, q doc.LLMRequest) string {
+	return hashKey(id, []string{p.URL, p.Model, q.System, q.User, string(q.Schema), fmt.Sprint(q.Longest)}, q.Pictures)
+}
+
+func hashKey(id doc.ID, texts []string, images [][]byte) string {
 	h := sha256.New()
-	for _, part := range []string{p.URL, p.Model, q.System, q.User, string(q.Schema), fmt.Sprint(q.Longest)} {
+	for _, part := range texts {
 		fmt.Fprintf(h, "%d %s", len(part), part)
 	}
-	for _, jpeg := range q.Pictures {
+	for _, jpeg := range images {
 		fmt.Fprintf(h, "%d %s", len(jpeg), jpeg)
 	}
 	return "answers/" + string(id) + "/" + hex.EncodeToString(h.Sum(nil)) + ".json"

@@ -162,6 +162,25 @@ func (r Request) Build() doc.LLMRequest {
 // IsFragment reports whether the user prompt text is about one part of a document.
 func IsFragment(text string) bool { return strings.HasSuffix(text, "\n"+fragmentNote) }
 
+// Subject returns what the user prompt text is about, whatever its wording: the lines of the document, after
+// KindsHeading if the prompt asks for the kind.
+func Subject(text string) string {
+	lines := "\n" + text
+	for _, heading := range []string{BeforeHeading, DocumentHeading} {
+		if i := strings.Index(lines, "\n"+heading+"\n"); i >= 0 {
+			lines = lines[i:]
+			break
+		}
+	}
+	if i := strings.LastIndex(lines, "\n"+EndHeading); i >= 0 {
+		lines = lines[:i]
+	}
+	if strings.HasPrefix(text, KindsHeading) {
+		return KindsHeading + lines
+	}
+	return lines
+}
+
 // note is a line of the prompt that only some requests have.
 type note struct {
 	applies bool

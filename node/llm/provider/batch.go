@@ -3,12 +3,14 @@ package provider
 import (
 	"bytes"
 	"context"
+	"encoding/base64"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
 	"strconv"
+	"strings"
 
 	openai "github.com/sashabaranov/go-openai"
 
@@ -41,6 +43,33 @@ func RequestBody(p doc.Provider, q doc.LLMRequest) ([]byte, error) {
 		body = addParameters(body, noStoreParameter)
 	}
 	return body, err
+}
+
+// ParseUserMessage returns a request with the User and the Pictures of body, which is a result of RequestBody.
+func ParseUserMessage(body []byte) (q doc.LLMRequest, err error) {
+	var chat struct {
+		Messages []openai.ChatCompletionMessage `json:"messages"`
+	}
+	if err := json.Unmarshal(body, &chat); err != nil {
+		return q, fmt.Errorf("decode chat request: %w", err)
+	}
+	for _, m := range chat.Messages {
+		if m.Role != openai.ChatMessageRoleUser {
+			continue
+		}
+		q.User += m.Content
+		for _, part := range m.MultiContent {
+			if q.User += part.Text; part.ImageURL == nil {
+				continue
+			}
+			jpeg, err := base64.StdEncoding.DecodeString(strings.TrimPrefix(part.ImageURL.URL, imageURLPrefix))
+			if err != nil {
+				return q, fmt.Errorf("decode image of chat request: %w", err)
+			}
+			q.Pictures = append(q.Pictures, jpeg)
+		}
+	}
+	return q, nil
 }
 
 // Batch is the status of a batch job as the provider reports it.

@@ -45,6 +45,9 @@ func (t tuning) reasoningRoom(p doc.Provider) int {
 	return t.room
 }
 
+// imageURLPrefix precedes the content of an image in a request.
+const imageURLPrefix = "data:image/jpeg;base64,"
+
 // buildChatRequest converts the LLM request q to the chat completions API format, using only features that the
 // model of p supports. For a server on the local network it turns reasoning off, because reasoning is on by
 // default there and uses up the token limit. Some servers reject the parameters that do so; t.omitEffort leaves them
@@ -57,7 +60,7 @@ func buildChatRequest(p doc.Provider, q doc.LLMRequest, t tuning) openai.ChatCom
 		for _, jpeg := range q.Pictures {
 			user.MultiContent = append(user.MultiContent, openai.ChatMessagePart{
 				Type:     openai.ChatMessagePartTypeImageURL,
-				ImageURL: &openai.ChatMessageImageURL{URL: "data:image/jpeg;base64," + base64.StdEncoding.EncodeToString(jpeg)},
+				ImageURL: &openai.ChatMessageImageURL{URL: imageURLPrefix + base64.StdEncoding.EncodeToString(jpeg)},
 			})
 		}
 	}

@@ -122,19 +122,24 @@ type batchJob struct {
 	Ends bool      `json:"ends,omitempty"` // cancellation has been requested
 	// Lines holds the requests in the batch.
 	Lines []doc.BatchLine `json:"lines"`
+	// IsLinked means that fill.LinkBatchRequest has been called for all requests.
+	IsLinked bool `json:"linked,omitempty"`
 }
 
 // submitBatch sends postponed LLM requests to their provider as one batch job. It records the job in the cluster's
 // shared state first. It does nothing if the earliest deadline of the documents is too close for a batch.
 func (s *Service) submitBatch(ctx context.Context, requests []deferredRequest, settings doc.LLMSettings) error {
 	now := time.Now()
-	b := batchJob{Provider: requests[0].Provider.Name, Node: s.cfg.Gate.Member, At: now.UTC()}
+	b := batchJob{Provider: requests[0].Provider.Name, Node: s.cfg.Gate.Member, At: now.UTC(), IsLinked: true}
 	for _, q := range requests {
 		body, err := provider.RequestBody(q.Provider, q.LLMRequest)
 		if err != nil {
 			return err
 		}
 		r, err := s.cfg.Documents.Get(ctx, q.document)
+		if err == nil {
+			err = fill.LinkBatchRequest(ctx, s.cfg.Answers, q.Request)
+		}
 		if err != nil {
 			return err
 		}
@@ -187,11 +192,11 @@ func (s *Service) pollBatches(ctx context.Context) (map[doc.ID]bool, error) {
 		}
 		tag, b := e.Key, e.Value
 		ended, isAbandoned := false, b.Node == "" || min(time.Since(b.Seen), time.Since(b.At)) >= batchTakeover*s.batchPoll
-		if b.Node == s.cfg.Gate.Member || isLeader && isAbandoned {
-			var err error
+		err := s.linkFromEgressLog(ctx, tag, b)
+		if err == nil && (b.Node == s.cfg.Gate.Member || isLeader && isAbandoned) {
 			ended, err = s.pollBatch(ctx, tag, b)
-			errs = errors.Join(errs, err)
 		}
+		errs = errors.Join(errs, err)
 		for _, l := range b.Lines {
 			if !ended && l.Refused == "" {
 				inBatch[l.Sending.Document] = true

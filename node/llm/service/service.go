@@ -114,6 +114,7 @@ type Service struct {
 	batchAPI      provider.Batches
 	batchPoll     time.Duration // interval between status checks of a batch
 	batching      batchCollector
+	linkedBatches sync.Map // the tags for which linkFromEgressLog has finished
 	work          *background.Group
 	backlog       *backlog
 	bursts        *burst.Coordinator
