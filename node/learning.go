@@ -54,7 +54,7 @@ func (n *Node) prepareLearning(ctx context.Context) error {
 		Shipped: shipped, Parallel: n.cfg.WorkersOrCores(), TypeKind: doctypes.Kind, CoveringText: n.worker.CoveringText,
 		Usual: doc.Target{Precision: reader.DefaultTarget.Precision, Delta: reader.DefaultTarget.Delta, MinGroups: reader.DefaultTarget.MinGroups, Apart: reader.DefaultTarget.Apart},
 		After: n.cfg.Learn.After, Quiet: n.cfg.Learn.Quiet,
-		Changed: n.showLearning, Turn: n.members.LeaderContext, Logger: n.log.With("component", "learning"),
+		WaitNotified: n.record.WaitNotified, Changed: n.showLearning, Turn: n.members.LeaderContext, Logger: n.log.With("component", "learning"),
 	})
 	n.types.FindUses, n.types.BeforeDelete = n.findTypeUses, n.forgetType
 	n.models = learn.Models{Learner: n.learner, AskTrainer: n.askTrainer}

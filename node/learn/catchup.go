@@ -67,9 +67,12 @@ func (l *Learner) reportProgress(update func(*Progress)) {
 	l.cfg.Changed()
 }
 
-// WaitCurrent waits until all changes that were reported before the call are learned. It returns Unavailable if ctx
-// ends first.
+// WaitCurrent waits until all revisions that were visible on this node before the call are learned. It returns
+// Unavailable if ctx ends first.
 func (l *Learner) WaitCurrent(ctx context.Context) error {
+	if l.cfg.WaitNotified != nil {
+		l.cfg.WaitNotified()
+	}
 	l.mu.Lock()
 	done := l.pending.done
 	if done == nil {

@@ -107,6 +107,21 @@ func TestCatchUp_KeepsAReviewThatArrivesMeanwhile(t *testing.T) {
 	expectRemembered(t, l, "after the next catch-up", records...)
 }
 
+// A document that has waited for another of its layout is extracted as soon as the index shows the outcome.
+func TestCatchUp_DocumentsWaitForARevisionThatIsVisibleButNotYetReported(t *testing.T) {
+	t.Parallel()
+	s := newSite()
+	l := s.newNode(siteDocuments{s})
+	catchUp(t, l)
+	approved := s.approveSlip(t, nil, 0)
+	l.cfg.WaitNotified = sync.OnceFunc(func() { l.Changed(doc.Record{}, approved) })
+	if !isWaiting(l) {
+		t.Error("a document is extracted without the layout of a visible revision")
+	}
+	catchUp(t, l)
+	expectRemembered(t, l, "after the catch-up", approved)
+}
+
 func TestCatchUp_DocumentsWaitAndProgressIsReported(t *testing.T) {
 	t.Parallel()
 	s := newSite()

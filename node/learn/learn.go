@@ -65,6 +65,9 @@ type Config struct {
 	Changed   func()                   // called when Trouble or Progress may have changed; may be nil
 	Parallel  int                      // documents whose words are loaded at the same time; 0: 1
 	TypeKind  string                   // the kind of the settings in State that define document types
+	// WaitNotified waits until Learner.Changed has been called for every revision that Documents shows. It may be nil if
+	// no revision is visible before that call.
+	WaitNotified func()
 	// CoveringText returns the text of the emails that delivered a document, and the documents that contain those
 	// emails. It may be nil where no email is read.
 	CoveringText func(context.Context, doc.Record) (string, []doc.ID)

@@ -21,7 +21,13 @@ func (l *Log) WaitIndexed(ctx context.Context, id doc.ID, revision uint64) error
 			return err
 		}
 	}
+	l.WaitNotified()
+	return nil
+}
+
+// WaitNotified waits until the Listener has been notified of every revision that a reader may have seen. A revision is
+// visible in the index shortly before that. The Listener must not call WaitNotified.
+func (l *Log) WaitNotified() {
 	l.applying.Lock()
 	defer l.applying.Unlock()
-	return nil
 }

@@ -3,7 +3,9 @@ package record
 import (
 	"fmt"
 	"slices"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -36,5 +38,39 @@ func TestApply_TellsOfEachChange(t *testing.T) {
 	}
 	if now, ok := l.index().Get(a[0].ID); !ok || now.Revision != 3 || l.index().Applied() != 4 {
 		t.Errorf("the index is at %d and has revision %d", l.index().Applied(), now.Revision)
+	}
+}
+
+// slowListener calls onChange for each change.
+type slowListener struct {
+	deaf
+	onChange func()
+}
+
+func (l slowListener) Changed(_, _ doc.Record) { l.onChange() }
+
+func TestWaitNotified_CoversARevisionThatIsAlreadyVisible(t *testing.T) {
+	t.Parallel()
+	l, _ := newLog(t)
+	r, reached, returned := history(t, 1)[0], make(chan struct{}), make(chan struct{})
+	var isNotified atomic.Bool
+	l.cfg.Listener = slowListener{onChange: func() {
+		close(reached)
+		select {
+		case <-returned:
+		case <-time.After(100 * time.Millisecond):
+			isNotified.Store(true)
+		}
+	}}
+	applied := make(chan error)
+	go func() { applied <- l.applyToIndex([]Revision{{Seq: 1, Record: r}}) }()
+	<-reached
+	_, isVisible := l.index().Get(r.ID)
+	if l.WaitNotified(); !isVisible || !isNotified.Load() {
+		t.Errorf("the revision is visible: %t; the listener has been notified: %t", isVisible, isNotified.Load())
+	}
+	close(returned)
+	if err := <-applied; err != nil {
+		t.Error(err)
 	}
 }

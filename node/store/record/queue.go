@@ -71,8 +71,7 @@ func (l *Log) Reach(ctx context.Context, seq uint64) error {
 	if err := l.Wait(ctx, seq); err != nil {
 		return err
 	}
-	l.applying.Lock()
-	defer l.applying.Unlock()
+	l.WaitNotified()
 	return nil
 }
 
