@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // DetailThrottled is the Detail word of an error that asks to wait.
@@ -129,7 +130,7 @@ func (t *throttle) expire(key string, now time.Time) {
 
 // pause doubles with each wrong guess beyond the free ones: 1 s, 2 s, 4 s …
 func pause(over int) time.Duration {
-	return min(longestWait, time.Second<<min(over, 20))
+	return background.RetryDelay(over+1, time.Second, longestWait)
 }
 
 // forgive records a successful sign-in. The user's earlier failures no longer count against the address, while those

@@ -3,6 +3,8 @@ package backups
 import (
 	"context"
 	"time"
+
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // incompleteError reports a backup that was stored, but lacks objects. Such a backup is kept, because a lost original
@@ -15,8 +17,8 @@ type incompleteError struct {
 func (e *incompleteError) Error() string { return e.name + " was saved, but " + e.cause.Error() }
 func (e *incompleteError) Unwrap() error { return e.cause }
 
-// maxDoublings limits the growth of the delay between incomplete backups to a little over a day.
-const maxDoublings = 7
+// maxRetryDelay limits the delay between incomplete backups to a little over a day.
+const maxRetryDelay = 128 * retryDelay
 
 // withIncomplete returns the state after the incomplete backup name was stored. It keeps the two latest incomplete
 // backups and deletes the one before them, so that retries do not fill the destination.
@@ -31,7 +33,7 @@ func (m scheduleState) withIncomplete(ctx context.Context, s Schedule, name stri
 // delay returns the time between a failed backup and the next attempt. It doubles with each incomplete backup,
 // because each is a whole run.
 func (m scheduleState) delay() time.Duration {
-	return retryDelay << min(max(m.Incomplete-1, 0), maxDoublings)
+	return background.RetryDelay(m.Incomplete, retryDelay, maxRetryDelay)
 }
 
 // base returns the start of the backup that the next one may continue, or zero if the next one must be full.

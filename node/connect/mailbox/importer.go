@@ -172,7 +172,7 @@ func (im *importer) recordSuccess(ctx context.Context, msg message) {
 func (im *importer) recordFailure(ctx context.Context, msg message, cause error) error {
 	msg.Attempts++
 	msg.Cause = sanitiseText(cause.Error())
-	msg.retryAt = time.Now().Add(min(pollInterval<<min(msg.Attempts-1, 10), maxRetryDelay))
+	msg.retryAt = time.Now().Add(background.RetryDelay(msg.Attempts, pollInterval, maxRetryDelay))
 	if msg.Attempts == 1 {
 		msg.Name = sanitiseText(cmp.Or(im.source.describe(ctx, msg.ID), "ID "+msg.ID))
 		im.task.LogSkipped("message "+msg.ID, cause)

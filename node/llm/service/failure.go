@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/modelstatus"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/provider"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // This file decides what follows when a job gets no answer. The document keeps its job unless it is itself at fault.
@@ -90,7 +91,7 @@ func (j *job) handleFailure(ctx context.Context, result doc.Result) (time.Durati
 		if throttles >= maxFailures && !isFollowUp(r) {
 			return 0, j.store(ctx, j.followUpResult(result))
 		}
-		return min(provider.RetryAfter(f.err), rateWindow) + j.backlog.delayFor(r, outageDelay<<min(throttles-1, 4)), nil
+		return min(provider.RetryAfter(f.err), rateWindow) + j.backlog.delayFor(r, background.RetryDelay(throttles, outageDelay, 16*outageDelay)), nil
 	case provider.Failed, provider.Rejected, provider.Unusable:
 		if delay, ok := j.countFailure(); ok {
 			return delay, nil
@@ -125,7 +126,7 @@ func (j *job) countFailure() (time.Duration, bool) {
 		e.failures++
 		e.firstFailure, e.isLast, e.wasUnstable = first, e.failures+1 >= limit, wasUnstable
 	}).failures
-	return j.backlog.delayFor(j.record, shortest<<min(failures-1, 2)), failures < limit
+	return j.backlog.delayFor(j.record, background.RetryDelay(failures, shortest, 4*shortest)), failures < limit
 }
 
 // awaitModel keeps the job of a document whose model is unavailable. Unless the wait is likely to be short, the document

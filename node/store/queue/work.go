@@ -141,7 +141,7 @@ func (c WorkConfig) withDefaults() WorkConfig {
 	}
 	if c.Backoff == nil {
 		c.Backoff = func(attempt int) time.Duration {
-			d := min(time.Second<<min(attempt-1, 6), time.Minute)
+			d := background.RetryDelay(attempt, time.Second, time.Minute)
 			return d + rand.N(d/4)
 		}
 	}

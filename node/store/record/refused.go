@@ -15,6 +15,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // Rejection describes a revision that a sink rejected while accepting others.
@@ -100,7 +101,7 @@ func (r *refusedList) add(sink string, rec doc.Record, reason error, now time.Ti
 	x := &r.list[i]
 	x.Revision, x.Reason = rec.Revision, reason.Error()
 	x.Tries++
-	x.next = now.Add(min(retryPeriod<<min(x.Tries-1, 10), maxRetryBackoff))
+	x.next = now.Add(background.RetryDelay(x.Tries, retryPeriod, maxRetryBackoff))
 	return r.save()
 }
 
