@@ -27,9 +27,10 @@ type Sheet struct {
 	rules      map[string][]rule // by the key of their selector
 	count      int
 	steps      int
-	siblings   map[*html.Node]int // the number of children of an element
-	quirks     bool               // the document has no doctype
-	incomplete bool               // the document loads further rules
+	siblings   map[*html.Node]int           // the number of children of an element
+	inline     map[string]map[string]string // the results of cascade for elements that no rule matches, by style attribute
+	quirks     bool                         // the document has no doctype
+	incomplete bool                         // the document loads further rules
 }
 
 type rule struct {
@@ -45,7 +46,7 @@ type declaration struct {
 
 // New returns the rules in the style elements of the document root.
 func New(root *html.Node) *Sheet {
-	s := &Sheet{rules: map[string][]rule{}, siblings: map[*html.Node]int{}, quirks: true}
+	s := &Sheet{rules: map[string][]rule{}, siblings: map[*html.Node]int{}, inline: map[string]map[string]string{}, quirks: true}
 	for n := range root.Descendants() {
 		s.quirks = s.quirks && n.Type != html.DoctypeNode
 		s.incomplete = s.incomplete || n.Type == html.ElementNode && loadsStyles(n)
@@ -182,10 +183,26 @@ func (s *Sheet) findRules(n *html.Node) (found []rule) {
 }
 
 // cascade returns the winning value of each property that is declared for n. The properties of a pseudo-element have
-// a prefix such as "before:".
+// a prefix such as "before:". The result must not be modified.
 func (s *Sheet) cascade(n *html.Node) map[string]string {
+	const maxCached = 1000
 	rules := s.findRules(n)
-	if text, _ := Attribute(n, "style"); text != "" {
+	text, _ := Attribute(n, "style")
+	if len(rules) > 0 {
+		return winningValues(rules, text)
+	}
+	values, ok := s.inline[text] // the cells of an exported table repeat a few styles
+	if !ok {
+		if values = winningValues(nil, text); len(s.inline) < maxCached {
+			s.inline[text] = values
+		}
+	}
+	return values
+}
+
+// winningValues returns the value of each property in rules and in the style attribute text.
+func winningValues(rules []rule, text string) map[string]string {
+	if text != "" {
 		rules = append(rules, rule{declarations: parseInline(text)})
 	}
 	if len(rules) == 0 {
