@@ -19,7 +19,8 @@ var parameterPattern = regexp.MustCompile(`;\s*([\w*-]+)\s*=\s*(?:"((?:[^"\\]|\\
 var unquoteParameter = strings.NewReplacer(`\"`, `"`, `\\`, `\`)
 
 // headerParameter returns the named parameter of a MIME header in UTF-8, or "". Unlike mime.ParseMediaType, it
-// accepts unquoted values, raw 8-bit values, and RFC 2231 values in any character set.
+// accepts unquoted values, raw 8-bit values, and RFC 2231 values in any character set. The parsers of enmime and
+// go-message call that function, and lose the name in testdata/mail/name-2231-latin1.eml.
 func headerParameter(header, name string) string {
 	values := map[string]string{}
 	for _, m := range parameterPattern.FindAllStringSubmatch(header, -1) {
