@@ -244,7 +244,7 @@ schemas:
       sheet: Name of the worksheet.
       line: Line number in the file or worksheet.
       value: The value concerned.
-      reason: One of account, vat, country, cut-short, twice, too-long, date, date-order, encoding, struck, status, unused-flag, which-number, which-name, customer, ours, total, hidden, no-name and shifted.
+      reason: One of account, vat, country, currency, error, grouped, cut-short, twice, too-long, date, date-order, encoding, struck, status, unused-flag, which-number, which-name, customer, ours, total, hidden, no-name and shifted.
       row: True if the whole row was skipped.
   doc.AccountChange:
     description: A supplier whose bank accounts differ in a new list.

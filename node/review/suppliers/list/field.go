@@ -59,6 +59,12 @@ const (
 	TooLong    Reason = "too-long"  // the value exceeds site.MaxText
 	BadDate    Reason = "date"      // the end of a block or of an account is not a date
 	StruckOut  Reason = "struck"    // the account is struck out, and counts as a former account
+	// BadCurrency means that the currency is unknown.
+	BadCurrency Reason = "currency"
+	// FormulaError marks a cell with a spreadsheet's error, such as #N/A.
+	FormulaError Reason = "error"
+	// GroupedNumber marks the first supplier number that may have thousands separators: 70.001.
+	GroupedNumber Reason = "grouped"
 	// UnknownStatus means that the meaning of a status is not known. The value is the key of the status.
 	UnknownStatus Reason = "status"
 	// UnusedFlag means that an unrecognised column may mark blocked suppliers. The value is its heading.

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/extract/core/value"
 )
@@ -28,6 +27,8 @@ type rowImporter struct {
 
 	statuses []*statusColumn // of the current table
 	tally    statusTally
+
+	hasGroupedNumber bool // GroupedNumber has been reported
 }
 
 // fieldValues returns the non-empty cells of row r that hold the supplier field f. Several columns may hold the
@@ -80,8 +81,14 @@ func (t *rowImporter) importTable(sheet string, c columns, rows []row) {
 	for _, r := range rows {
 		t.followMerges(r)
 		t.dropLongValues(r)
+		if !r.hidden {
+			r = t.dropErrors(r)
+		}
 		switch name := c.supplierName(r); {
 		case r.countFilled() == 0:
+			if t.hasLostIdentity(r) {
+				t.last = -1
+			}
 			continue
 		case r.hidden:
 			t.skipRow(r, name, IsHidden)
@@ -174,10 +181,7 @@ func (c columns) companyName(r row) string {
 // name, or for a customer or one of the organisation's own companies, is skipped.
 func (t *rowImporter) importRow(r row, name string) {
 	printed := t.fieldValue(r, Number)
-	number, intact := restoreSupplierNumber(printed)
-	if !intact {
-		t.flagValue(r, printed, Cut)
-	}
+	number := t.parseSupplierNumber(r, printed)
 	country := t.parseCountry(r)
 	accounts := t.parseAccounts(r)
 	k, seen := t.byNumber[number]
@@ -185,11 +189,12 @@ func (t *rowImporter) importRow(r row, name string) {
 	case number != "" && seen && (name == "" || k < t.earlier || masterdata.SameName(name, t.Suppliers[k].Name)):
 		t.continueSupplier(k, r, accounts)
 		return
-	case name == "" && number == "" && len(accounts) > 0 && t.last >= 0: // a row that only adds an account
+	case name == "" && isBlank(printed) && !t.hasLostIdentity(r) && len(accounts) > 0 && t.last >= 0: // a row that only adds an account
 		t.continueSupplier(t.last, r, accounts)
 		return
 	case name == "":
 		t.skipRow(r, number, HasNoName)
+		t.last = -1
 		return
 	case t.isCustomer(r, printed):
 		t.skipRow(r, name, IsCustomer)
@@ -203,9 +208,7 @@ func (t *rowImporter) importRow(r row, name string) {
 	if short := t.companyName(r); short != "" && short != name {
 		s.Also = []string{short}
 	}
-	if currency := t.fieldValue(r, Currency); currency != "" {
-		s.Currency, _ = value.Canonical(doc.Currency, currency, value.Hints{})
-	}
+	s.Currency = t.parseCurrency(r)
 	if account := t.fieldValue(r, Expense); account != "" {
 		s.ExpenseAccount = &account
 	}

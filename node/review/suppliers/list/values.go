@@ -77,6 +77,39 @@ func (t *rowImporter) parseCountry(r row) string {
 	return code
 }
 
+// parseCurrency returns the currency code in r. It flags an unknown currency in the report.
+func (t *rowImporter) parseCurrency(r row) string {
+	cell := t.fieldValue(r, Currency)
+	if isBlank(cell) {
+		return ""
+	}
+	code, ok := value.Canonical(doc.Currency, cell, value.Hints{})
+	if !ok {
+		t.flagValue(r, cell, BadCurrency)
+	}
+	return code
+}
+
+// parseSupplierNumber returns the supplier number that r prints as printed, or "" if there is none. It flags a number that
+// has lost digits, and the first number that may have thousands separators.
+func (t *rowImporter) parseSupplierNumber(r row, printed string) string {
+	if isBlank(printed) {
+		return ""
+	}
+	number, intact := restoreSupplierNumber(printed)
+	if !intact {
+		t.flagValue(r, printed, Cut)
+	}
+	if !t.hasGroupedNumber && mayBeGrouped.MatchString(number) {
+		t.flagValue(r, number, GroupedNumber)
+		t.hasGroupedNumber = true
+	}
+	return number
+}
+
+// mayBeGrouped matches a number whose separators a spreadsheet may have added, but that an ERP system may also use.
+var mayBeGrouped = regexp.MustCompile(`^[1-9]\d{0,2}([.'’]\d{3})+$`)
+
 // grouped matches a number with the thousands separators that a spreadsheet adds: 70,001 for 70001.
 var grouped = regexp.MustCompile(`^\d{1,3}([ ,]\d{3})+$`)
 
@@ -114,11 +147,21 @@ var postcodes = sync.OnceValue(func() map[string]*regexp.Regexp {
 	return out
 })
 
-// restorePostcode returns the postcode s with the leading zero that a spreadsheet removed, if the country's format
-// requires it.
+// restorePostcode undoes a spreadsheet's number formatting of the postcode s, which includes the removal of a leading zero,
+// if only the result has the country's format.
 func restorePostcode(s, country string) string {
-	if form := postcodes()[country]; form != nil && s != "" && !form.MatchString(s) && form.MatchString("0"+s) {
-		return "0" + s
+	form := postcodes()[country]
+	if form == nil || s == "" || form.MatchString(s) {
+		return s
+	}
+	digits, _ := restoreSupplierNumber(s)
+	if mayBeGrouped.MatchString(s) {
+		digits = strings.NewReplacer(".", "", "'", "", "’", "").Replace(s)
+	}
+	for _, restored := range []string{digits, "0" + digits} {
+		if form.MatchString(restored) {
+			return restored
+		}
 	}
 	return s
 }
