@@ -2,7 +2,8 @@
 // replicated state. The others wait for its result, which teaches the layout, and are then extracted again.
 //
 // A claim ends with the next revision of its document, at its deadline, or when it is withdrawn. Nothing here blocks:
-// the job of a waiting document returns to the queue. Any failure here only costs a request.
+// the job of a waiting document returns to the queue, as it does if the replicated state is too slow to decide a claim.
+// Any other failure only costs a request.
 package burst
 
 import (
@@ -75,6 +76,8 @@ type Turn struct {
 	waits    int
 	group    string // of the last call of Claim
 	isFutile bool   // a reading that it has waited for has taught nothing
+
+	isUndecided bool // see IsUndecided
 }
 
 // NewTurn returns the Turn of r, which is the revision that a worker is processing.
@@ -84,8 +87,9 @@ func (c *Coordinator) NewTurn(r doc.Record) *Turn {
 
 var errClaimed = errors.New("another document has claimed the layout")
 
-// Claim reports whether the document may be sent to a model now. If not, the caller must call Advance. extracted is the
-// result of local extraction, and maxWaits is the number of readings that are worth waiting for.
+// Claim reports whether the document may be sent to a model now. If not, the caller must call Advance, or try again
+// later if IsUndecided. extracted is the result of local extraction, and maxWaits is the number of readings that are worth
+// waiting for.
 func (t *Turn) Claim(ctx context.Context, extracted doc.Result, words doc.Reading, maxWaits int) bool {
 	if t.isFutile || t.waits >= maxWaits {
 		return true
@@ -94,13 +98,14 @@ func (t *Turn) Claim(ctx context.Context, extracted doc.Result, words doc.Readin
 	defer cancel()
 	own := claim{t.record.ID, t.record.Revision, signatureOf(words), time.Now().Add(claimLifetime).UTC()}
 	var ahead []claim
+	hasClaim := false
 	if t.group = groupOf(extracted); t.Step > 0 {
 		t.group += "step" + strconv.Itoa(t.Step)
 	}
 	err := t.c.claims.At(t.group).Update(ctx, func(claims []claim, _ uint64, _ error) ([]claim, error) {
 		claims = slices.DeleteFunc(claims, claim.isExpired)
 		// After a redelivery, other documents may already be waiting for this one.
-		if !slices.ContainsFunc(claims, func(o claim) bool { return o.Document == own.Document }) {
+		if hasClaim = slices.ContainsFunc(claims, func(o claim) bool { return o.Document == own.Document }); !hasClaim {
 			ahead = slices.DeleteFunc(slices.Clone(claims), func(o claim) bool { return t.awaited[o.Document] || !o.Layout.resembles(own.Layout) })
 			if len(ahead) > 0 {
 				return nil, errClaimed
@@ -111,8 +116,12 @@ func (t *Turn) Claim(ctx context.Context, extracted doc.Result, words doc.Readin
 	if errors.Is(err, errClaimed) {
 		t.ahead = ahead
 	}
-	return !t.MustWait()
+	t.isUndecided = err != nil && ctx.Err() != nil && !hasClaim && !t.MustWait()
+	return !t.MustWait() && !t.isUndecided
 }
+
+// IsUndecided reports whether the last Claim has timed out. Its claim may yet be stored, or lose to that of another document.
+func (t *Turn) IsUndecided() bool { return t.isUndecided }
 
 // Withdraw ends the document's claim, so that no other document waits while its failed request is repeated.
 func (t *Turn) Withdraw(ctx context.Context) {

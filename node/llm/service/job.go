@@ -139,7 +139,7 @@ func (j *job) run(ctx context.Context) (delay time.Duration, err error) {
 			return 0, context.Cause(ctx)
 		case j.textErr != nil:
 			return 0, j.textErr
-		case j.hasTypeChanged(ctx):
+		case j.hasTypeChanged(ctx), j.turn.IsUndecided():
 			return j.backlog.delayFor(j.record, shortDelay), nil
 		case j.nextModel != "":
 			return 0, j.queueNextStep(ctx, result.Steps)
