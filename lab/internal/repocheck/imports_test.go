@@ -50,9 +50,12 @@ var homes = map[string][]string{
 	"github.com/xuri/":                    {"node/extract/read/office"},
 	"github.com/andybalholm/cascadia":     {"node/extract/read/office/cascade"},
 	"github.com/tdewolff/":                {"node/extract/read/office/cascade"},
-	"github.com/cenkalti/backoff/":        {"cluster", "node/client", "node/connect", "node/intake", "node/learn", "node/membership", "node/store/blob/copies", "node/store/queue", "node/worker/remote"},
-	"github.com/miekg/dns":                {"node/connect/scanner"},
-	"github.com/modelcontextprotocol/":    {"cmd/recto/internal/mcpserver"},
+	"github.com/cenkalti/backoff/": {
+		"cluster", "node/client", "node/connect", "node/intake", "node/learn", "node/membership", "node/store/blob/copies",
+		"node/store/queue", "node/sys/background", "node/worker/remote",
+	},
+	"github.com/miekg/dns":             {"node/connect/scanner"},
+	"github.com/modelcontextprotocol/": {"cmd/recto/internal/mcpserver"},
 }
 
 func TestLibrariesHaveOneHome(t *testing.T) {
