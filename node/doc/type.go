@@ -36,6 +36,10 @@ type Type struct {
 	Instructions string `json:"instructions,omitempty"`
 	// Places shows where stored documents print the values that no label finds, oldest first.
 	Places []FieldPlace `json:"places,omitempty"`
+	// Rules are the organisation's own conditions. A document that fails one waits for review.
+	Rules []Rule `json:"rules,omitempty"`
+	// DueWithin is the time after its receipt by which a document must be reviewed, such as 4h or 2d. Empty: none.
+	DueWithin string `json:"due_within,omitempty"`
 }
 
 // FieldSpec is one field of a type.
@@ -173,10 +177,11 @@ func (t Type) Meant(label string) (FieldSpec, bool) {
 }
 
 // Revision is the digest of the definition: it changes when anything in it
-// does, and is part of the cache key. It ignores AlwaysAsk, so that changing that setting keeps what was learned.
+// does, and is part of the cache key. It ignores AlwaysAsk, Rules and DueWithin, which do not affect how a document is
+// read, so that changing them keeps what was learned.
 // Stating the kind that the type has by default does not change the revision either.
 func (t Type) Revision() string {
-	t.AlwaysAsk = false
+	t.AlwaysAsk, t.Rules, t.DueWithin = false, nil, ""
 	if t.Kind == defaultKind(t.Fields) {
 		t.Kind = ""
 	}
