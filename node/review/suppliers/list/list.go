@@ -4,6 +4,8 @@
 //
 // It reports which column each field came from, and what it skipped and why. It makes no guess that could produce
 // a wrong account or number: an ambiguous file is rejected with advice on how to fix it.
+//
+// ReadTable gives reference lists access to the same file formats.
 package list
 
 import (
@@ -20,10 +22,10 @@ import (
 	"github.com/recto-edge/recto/node/sys/charset"
 )
 
-// Size limits of a supplier list.
+// Size limits of a list.
 const (
 	MaxBytes   = 64 << 20
-	maxRows    = 200_000
+	MaxRows    = 200_000
 	maxColumns = 1000
 )
 
@@ -81,7 +83,7 @@ type Skip struct {
 func Read(name string, b []byte, o Options) (Report, error) {
 	out := Report{Suppliers: []masterdata.Supplier{}, Columns: []Column{}, Answers: map[string]doc.StatusMeaning{}}
 	if len(b) > MaxBytes {
-		return out, doc.Errorf(doc.TooLarge, "%s is %d MB: the limit for a supplier list is %d MB", name, len(b)>>20, MaxBytes>>20)
+		return out, doc.Errorf(doc.TooLarge, "%s is %d MB: the limit for a list is %d MB", name, len(b)>>20, MaxBytes>>20)
 	}
 	tables, err := parseTables(name, b, o.Encoding, &out)
 	if err != nil {
@@ -94,8 +96,8 @@ func Read(name string, b []byte, o Options) (Report, error) {
 		if !ok {
 			continue
 		}
-		if out.Rows+len(rows) > maxRows {
-			return out, tooManyRowsError()
+		if out.Rows+len(rows) > MaxRows {
+			return out, TooManyRowsError()
 		}
 		if len(out.Suppliers) == 0 && c.addsSuppliers() {
 			if out.Choices, err = c.choose(o.Columns, rows); err != nil {
@@ -168,7 +170,7 @@ var excelXMLRoot = regexp.MustCompile(`<(\w+:)?Workbook[\s>]`)
 
 // notTableError returns the error for a file that is in none of the supported formats.
 func notTableError(name string) error {
-	return doc.Errorf(doc.Invalid, "%s is not a table: export the list of suppliers as .xlsx or CSV", name)
+	return doc.Errorf(doc.Invalid, "%s is not a table: export the list as .xlsx or CSV", name)
 }
 
 // describeColumns returns the columns for the report, in column order. It omits unused columns without values.
@@ -257,7 +259,7 @@ func abbreviate(s string) string {
 	return s
 }
 
-// tooManyRowsError returns the error for a list with more than maxRows rows.
-func tooManyRowsError() error {
-	return doc.Errorf(doc.TooLarge, "the list has more than %d rows: remove suppliers that no longer send invoices", maxRows)
+// TooManyRowsError returns the error for a list with more than MaxRows rows.
+func TooManyRowsError() error {
+	return doc.Errorf(doc.TooLarge, "the list has more than %d rows: remove the entries that are no longer needed", MaxRows)
 }

@@ -138,7 +138,7 @@ func TestWhatIsNoList(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
 		"":                             "is empty",
-		"%PDF-1.7\n…":                  "export the list of suppliers as .xlsx or CSV",
+		"%PDF-1.7\n…":                  "export the list as .xlsx or CSV",
 		"a;b;c\n1;2;3\n4;5;6\n":        "line 1 is \"a b c\": add a heading row",
 		"\xd0\xcf\x11\xe0\xa1\xb1\x1a": "the workbook is damaged",
 		"Name,Ort,PLZ\nMüller, Schmidt,Kiel,24103\nHolz, Meier,Kiel,24103\nBau AG,Kiel,24103\n": "the first in line 2",

@@ -32,6 +32,15 @@ type row struct {
 	rowsBelow map[int]int
 	// failed lists the columns whose formulas have an error or no result. Their cells are empty.
 	failed []int
+	// formatted lists the numeric cells that have a number format.
+	formatted []formattedNumber
+}
+
+// formattedNumber is a numeric cell and the code of its number format.
+type formattedNumber struct {
+	column int
+	number float64
+	format string
 }
 
 // cell returns the text in a column, or "".
@@ -77,8 +86,8 @@ func parseDelimited(text string) (t table, err error) {
 		if slices.ContainsFunc(record.Fields, func(c string) bool { return strings.ContainsFunc(c, value.IsAlnum) }) {
 			t.rows = append(t.rows, row{line: record.Line, cells: record.Fields})
 		}
-		if len(t.rows) > maxRows+headingSearchRows { // Read counts the rows below the headings
-			return t, tooManyRowsError()
+		if len(t.rows) > MaxRows+headingSearchRows { // Read counts the rows below the headings
+			return t, TooManyRowsError()
 		}
 	}
 	return t, nil

@@ -29,8 +29,8 @@ func (s *sheetSet) addRow(sheet int, r row) error {
 		return nil
 	}
 	t := &s.tables[sheet]
-	if t.rows = append(t.rows, r); len(t.rows) > maxRows+headingSearchRows { // Read counts the rows below the headings
-		return tooManyRowsError()
+	if t.rows = append(t.rows, r); len(t.rows) > MaxRows+headingSearchRows { // Read counts the rows below the headings
+		return TooManyRowsError()
 	}
 	if s.size += r.memorySize(); s.size > office.MaxUnpacked {
 		return office.ErrLarge

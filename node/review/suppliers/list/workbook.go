@@ -111,7 +111,7 @@ func damagedWorkbookError() error {
 // memorySize returns the approximate number of bytes that r occupies if its cells share no text.
 func (r row) memorySize() int {
 	const rowBytes, cellBytes, entryBytes = 56, 16, 64
-	size := rowBytes + entryBytes*(len(r.struck)+len(r.rowsBelow)) + cellBytes*len(r.failed)
+	size := rowBytes + entryBytes*(len(r.struck)+len(r.rowsBelow)) + cellBytes*(len(r.failed)+2*len(r.formatted))
 	for _, c := range r.cells {
 		size += cellBytes + len(c)
 	}
@@ -124,7 +124,7 @@ func workbookError(part string, err error) error {
 		return doc.Errorf(doc.Invalid, "the workbook is password-protected: save it without a password and import that")
 	}
 	if errors.Is(err, office.ErrLarge) {
-		return doc.Errorf(doc.TooLarge, "the workbook holds more than %d MB: remove the sheets that are not supplier lists", office.MaxUnpacked>>20)
+		return doc.Errorf(doc.TooLarge, "the workbook holds more than %d MB: remove the sheets that are not part of the list", office.MaxUnpacked>>20)
 	}
 	if doc.CodeOf(err) == doc.TooLarge {
 		return err
@@ -146,6 +146,9 @@ func convertSheetRow(l office.Line) row {
 		case v.Text == "":
 		case v.IsNumber:
 			r.setText(v.Column, text.withText(formatNumberCell(v)))
+			if v.Format != "" {
+				r.formatted = append(r.formatted, formattedNumber{v.Column, v.Number, v.Format})
+			}
 		default:
 			r.setText(v.Column, &text)
 		}

@@ -1,0 +1,155 @@
+package lists
+
+import (
+	"context"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/reflist"
+)
+
+// maxLists is the number of lists that a cluster can have.
+const maxLists = 100
+
+var nameForm = regexp.MustCompile(`^[a-z][a-z0-9_]{0,62}$`)
+
+// Import stores the table in a file as the named list, which it replaces whole or not at all. by is the importing user.
+// After an error, the result still describes the table if it could be read. Errors: Invalid, TooLarge, Conflict, Unavailable.
+func (s *Store) Import(ctx context.Context, name string, content []byte, o reflist.ImportOptions, by string) (reflist.Import, error) {
+	if !nameForm.MatchString(name) {
+		return reflist.Import{}, doc.Errorf(doc.Invalid, "list name %q: use lower-case letters, digits and _, starting with a letter", name)
+	}
+	ctx, cancel := context.WithTimeout(ctx, importTimeout)
+	defer cancel()
+	uses, err := s.currentUses(ctx, name)
+	if err != nil {
+		return reflist.Import{}, err
+	}
+	old, exists := s.settings.At(name).Lookup()
+	if !exists && len(s.settings.Keys("")) >= maxLists {
+		return reflist.Import{}, doc.Errorf(doc.Conflict, "there are already %d reference lists: delete one first", maxLists)
+	}
+	l, out, err := read(content, o, s.cfg.Encoding, old.Key)
+	out.Replaces = old.Count
+	out.List.Name, out.List.VisibleTo, out.List.UsedBy = name, old.VisibleTo, typesOf(uses)
+	out.List.ImportedAt, out.List.ImportedBy = time.Now().UTC(), by
+	if err == nil {
+		err = checkReplacement(old.Info, out.List, o.Key != "", uses)
+	}
+	if err != nil || o.DryRun {
+		return out, err
+	}
+	if err := s.replace(ctx, out.List, l); err != nil {
+		return out, err
+	}
+	s.cfg.OnChange(ctx, out.List.UsedBy)
+	return out, nil
+}
+
+// checkReplacement returns an error if next lacks a column of old that rules depend on.
+func checkReplacement(old, next reflist.Info, isKeyChosen bool, uses []Use) error {
+	if old.Key != "" && old.Key != next.Key && !isKeyChosen {
+		return doc.Errorf(doc.Conflict, "the file lacks the list's key column %q: add the column, or choose another key column", old.Key)
+	}
+	for _, use := range uses {
+		for _, column := range use.Columns {
+			if slices.Contains(old.Columns, column) && !slices.Contains(next.Columns, column) {
+				return doc.Errorf(doc.Conflict, "the file lacks the column %q, which a rule of the type %q uses: add the column, or change the rule first",
+					column, use.Type)
+			}
+		}
+	}
+	return nil
+}
+
+// replace stores the rows of l, makes them the list that info describes, and deletes the former rows.
+func (s *Store) replace(ctx context.Context, info reflist.Info, l *reflist.List) error {
+	object, err := s.putRows(ctx, l.Rows())
+	if err != nil {
+		return err
+	}
+	var former string
+	err = s.settings.At(info.Name).Update(ctx, func(old stored, _ uint64, _ error) (stored, error) {
+		if old.Object != object { // a write that reported a conflict may have taken effect
+			former = old.Object
+		}
+		info.VisibleTo, info.UsedBy = old.VisibleTo, nil
+		return stored{Info: info, Object: object}, nil
+	})
+	if err != nil {
+		return err // the setting may still have been written, so only Sweep can delete the object
+	}
+	s.cache(object, l)
+	if former != "" {
+		s.discard(ctx, former)
+	}
+	return nil
+}
+
+// Delete deletes a list and its content. It refuses a list that rules use, unless force is set. Errors: NotFound, Conflict,
+// Unavailable.
+func (s *Store) Delete(ctx context.Context, name string, force bool) error {
+	uses, err := s.currentUses(ctx, name)
+	if err != nil {
+		return err
+	}
+	old, version, _ := s.settings.At(name).Get() // a damaged setting can be deleted too
+	switch {
+	case version == 0:
+		return notFoundError(name)
+	case len(uses) > 0 && !force:
+		return doc.Errorf(doc.Conflict, "the list is used by the rules of these types: %s. Change those rules first", strings.Join(typesOf(uses), ", "))
+	}
+	if err := s.settings.At(name).Delete(ctx); err != nil {
+		return err
+	}
+	s.evictUnused()
+	s.cfg.OnChange(ctx, typesOf(uses))
+	if old.Object == "" {
+		return nil
+	}
+	if err := s.cfg.Objects.Delete(ctx, old.Object); err != nil {
+		return &doc.Error{Code: doc.Unavailable, Err: err, Message: "the list was removed, but its content cannot be deleted from the store yet: Recto will retry"}
+	}
+	return nil
+}
+
+// SetAccess sets Info.VisibleTo of a list. Errors: NotFound, Unavailable.
+func (s *Store) SetAccess(ctx context.Context, name string, typeNames []string) error {
+	if err := s.cfg.CatchUp(ctx); err != nil {
+		return err
+	}
+	return s.settings.At(name).Update(ctx, func(old stored, version uint64, err error) (stored, error) {
+		if version == 0 {
+			return old, notFoundError(name)
+		}
+		old.VisibleTo = slices.Compact(slices.Sorted(slices.Values(typeNames)))
+		return old, err
+	})
+}
+
+// currentUses returns the references of rules to the named list, once this node has all acknowledged changes.
+func (s *Store) currentUses(ctx context.Context, name string) ([]Use, error) {
+	if err := s.cfg.CatchUp(ctx); err != nil {
+		return nil, err
+	}
+	uses, err := s.cfg.Uses(ctx)
+	return usesOf(uses, name), err
+}
+
+// usesOf returns those of uses that refer to the named list.
+func usesOf(uses []Use, name string) []Use {
+	return slices.DeleteFunc(slices.Clone(uses), func(u Use) bool { return u.List != name })
+}
+
+// typesOf returns the sorted names of the types in uses.
+func typesOf(uses []Use) (names []string) {
+	for _, u := range uses {
+		names = append(names, u.Type)
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
