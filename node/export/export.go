@@ -8,6 +8,7 @@ import (
 	"io"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/sys/english"
 )
 
@@ -122,7 +123,12 @@ func (f *File) Write(ctx context.Context, w io.Writer) error {
 	if err != nil {
 		return err
 	}
-	write := func(r doc.Record) error { return f.writeDocument(out, r) }
+	write := func(r doc.Record) error {
+		if f.request.Query.Type != "" && accessscope.IsMixed(r) { // it may have values of another type's document
+			return nil
+		}
+		return f.writeDocument(out, r)
+	}
 	if err := ForEachByID(ctx, f.docs, f.request.Query, f.request.After, write); err != nil {
 		sink.Writer = io.Discard
 		_ = out.close() // only releases temporary files and buffers; err is the cause

@@ -147,7 +147,7 @@ func (s *Service) checkAnchorScope(ctx context.Context, id doc.ID) error {
 	revisions, err := s.Records.Revisions(accessscope.Unrestricted(ctx), id)
 	for _, r := range slices.Backward(revisions) {
 		if r.State.Settled() && !lifecycle.IsContainer(r) {
-			if accessscope.FromContext(ctx).At(r.ReceivedAt).Allows(r.Kind(), r.Sender) {
+			if accessscope.FromContext(ctx).At(r.ReceivedAt).Allows(accessscope.TypeOf(r), r.Sender) {
 				return nil
 			}
 			break

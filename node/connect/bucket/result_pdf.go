@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
 )
 
@@ -106,6 +107,9 @@ func (w *watcher) existingPDFs(ctx context.Context, key string, e *objectRecord,
 // writePDF writes the PDF of d to key, unless e shows that it is up to date. It returns the reason if d has no PDF, and
 // an error if a retry may help.
 func (w *watcher) writePDF(ctx context.Context, key string, e *objectRecord, d doc.Record) (reason string, err error) {
+	if err := accessscope.CheckExport(d); err != nil {
+		return messageOf(err), nil
+	}
 	written := writtenPDF{key, fmt.Sprintf("%.8x", sha256.Sum256(fmt.Append(nil, d.ID, d.Result.Models)))}
 	if slices.Contains(e.PDFs, written) {
 		return "", nil

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 const (
@@ -156,7 +157,7 @@ func (w *watcher) applyAfterActions(ctx context.Context, key string, e *objectRe
 	var tagErr error
 	if o, version, ok := e.currentLocation(key); ok && !w.setting.NoTags {
 		tags := map[string]string{tagState: string(r.State), tagDocument: string(r.ID), tagType: ""}
-		if r.Result != nil {
+		if r.Result != nil && !accessscope.IsMixed(r.Record) { // a bucket policy may grant access by this tag
 			tags[tagType] = r.Result.Type
 		}
 		tagErr = w.handleActionError(notTagged, w.src.Tag(ctx, o, version, tags))

@@ -8,9 +8,11 @@ import (
 
 // SQL conditions on the current role. Each subquery runs once for a statement.
 const (
-	readsAllSQL      = `(SELECT has_table_privilege('recto.records'::regclass, 'SELECT'))`
-	typeIsGrantedSQL = `type IN (SELECT c.relname::text FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
+	readsAllSQL     = `(SELECT has_table_privilege('recto.records'::regclass, 'SELECT'))`
+	grantedTypesSQL = `ARRAY(SELECT c.relname::text FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
       WHERE n.nspname = 'recto_types' AND has_table_privilege(c.oid, 'SELECT'))`
+	// typesSQL lists the types in a row's access type; see accessscope.TypeOf.
+	typesSQL = `string_to_array(type, '+')`
 )
 
 // expandGrantConditions replaces the placeholders in sql that decide which rows a role sees. A view reads its tables as
@@ -20,10 +22,12 @@ func expandGrantConditions(sql string) string {
 	for _, t := range types.Shipped() {
 		builtIn = append(builtIn, "'"+t.Name+"'")
 	}
-	readable := []string{"type IS NULL", "type IN (" + strings.Join(builtIn, ", ") + ")", readsAllSQL, typeIsGrantedSQL}
+	list := strings.Join(builtIn, ", ")
+	readable := []string{"type IS NULL", "type IN (" + list + ")", readsAllSQL, typesSQL + " <@ (ARRAY[" + list + "] || " + grantedTypesSQL + ")"}
 	return strings.NewReplacer(
 		"{{type is readable}}", "("+strings.Join(readable, "\n      OR ")+")",
-		"{{type is granted}}", typeIsGrantedSQL,
+		"{{types of the row}}", typesSQL,
+		"{{granted types}}", grantedTypesSQL,
 		"{{reads all}}", readsAllSQL,
 	).Replace(sql)
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/result"
 	"github.com/recto-edge/recto/node/store/record"
 )
@@ -88,12 +89,7 @@ func (c *batchRows) addDocument(r doc.Record) error {
 // addHeader adds a document's row for the headers table: its state, origin, timing and business values such as
 // supplier and totals.
 func (c *batchRows) addHeader(id *string, r doc.Record) {
-	result, typeName := r.Result, r.Type
-	if result == nil {
-		result = &doc.Result{}
-	} else {
-		typeName = result.Type
-	}
+	result, typeName := cmp.Or(r.Result, &doc.Result{}), accessscope.TypeOf(r) // so that no view of one type has a mixed file
 	var pages, done, reason, confidence, took *string
 	if r.Result != nil {
 		pages, took = sqlInt(result.Pages), sqlInt(result.TimingsMS["total"])

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/store/record"
 )
 
@@ -30,8 +31,9 @@ func filterOf(s doc.WebhookSetting) filter {
 	return filter{States: s.States, Types: s.Types}
 }
 
-func (f filter) allowsType(name string) bool {
-	return len(f.Types) == 0 || slices.Contains(f.Types, name)
+// allowsType reports whether f selects every type in accessType; see [accessscope.TypeOf].
+func (f filter) allowsType(accessType string) bool {
+	return accessscope.Scope{Types: f.Types}.CoversType(accessType)
 }
 
 // matches reports whether a revision passes f. A tombstone has no type, so only its state counts.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/pageedit"
 	"github.com/recto-edge/recto/node/store/record"
@@ -46,7 +47,7 @@ func withdrawalReason(f filter, r doc.Record) string {
 		return "expired"
 	case r.State == doc.StateErased:
 		return "erased"
-	case !f.allowsType(r.Kind()):
+	case !f.allowsType(accessscope.TypeOf(r)):
 		return "other_type"
 	case lifecycle.IsReplaced(r), pageedit.AwaitsParts(r):
 		return "replaced"

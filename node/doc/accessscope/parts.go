@@ -16,13 +16,13 @@ const BatchChannel = "batch"
 // maxDepth bounds the nesting of containers. Anything deeper is outside every limited scope.
 const maxDepth = 16
 
-// CoversType reports whether the access scope includes every document of the given type, regardless of its sender.
+// CoversType reports whether the access scope includes the given type or access type, regardless of the sender.
 func (s Scope) CoversType(docType string) bool { return s.Allows(docType, "") }
 
 // AllowsRecord reports whether the access scope s allows access to the document r. If r is a container (an archive,
 // e-mail or batch), s must also allow every document inside it. lookup fetches the records of those documents.
 func (s Scope) AllowsRecord(r doc.Record, lookup Lookup) bool {
-	return s.For(r, lookup).Allows(r.Kind(), r.Sender) && (!lifecycle.IsContainer(r) || s.AllowsParts(r, lookup))
+	return s.For(r, lookup).Allows(TypeOf(r), r.Sender) && (!lifecycle.IsContainer(r) || s.AllowsParts(r, lookup))
 }
 
 // AllowsParts reports whether the access scope s allows access to every document nested in r, such as the
@@ -38,7 +38,7 @@ func (s Scope) seesParts(r doc.Record, lookup Lookup, depth int) bool {
 	}
 	for _, id := range r.Children {
 		part, ok := lookup(id)
-		if !ok || depth == 0 || !s.For(part, lookup).Allows(part.Kind(), part.Sender) || !s.seesParts(part, lookup, depth-1) {
+		if !ok || depth == 0 || !s.For(part, lookup).Allows(TypeOf(part), part.Sender) || !s.seesParts(part, lookup, depth-1) {
 			return false
 		}
 	}

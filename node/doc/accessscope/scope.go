@@ -10,8 +10,8 @@ import (
 	"strings"
 )
 
-// Scope is an access scope, which defines the documents that a user may see. A document is allowed if its type is
-// in Types or its sender is in Sources. The zero value allows all documents.
+// Scope is an access scope, which defines the documents that a user may see. A document is allowed if its type and
+// its [ProposedTypes] are in Types, or its sender is in Sources. The zero value allows all documents.
 type Scope struct {
 	Types   []string `json:"types,omitempty"`
 	Sources []string `json:"sources,omitempty"` // senders as in records: key:4k2m, user:anna, bucket:scans, folder:/srv/in
@@ -25,10 +25,10 @@ var Nobody = Scope{Types: []string{""}}
 // IsRestricted reports whether the scope restricts access at all.
 func (s Scope) IsRestricted() bool { return len(s.Types)+len(s.Sources) > 0 }
 
-// Allows reports whether the scope allows a document with the given type and sender. A document without a known type
-// is matched by its sender only.
-func (s Scope) Allows(docType, sender string) bool {
-	return !s.IsRestricted() || docType != "" && slices.Contains(s.Types, docType) || sender != "" && slices.ContainsFunc(s.Sources, func(source string) bool {
+// Allows reports whether the scope allows a document with the given sender and access type; see [TypeOf]. A document
+// without a known type is matched by its sender only.
+func (s Scope) Allows(accessType, sender string) bool {
+	return !s.IsRestricted() || s.hasTypes(accessType) || sender != "" && slices.ContainsFunc(s.Sources, func(source string) bool {
 		rest, ok := strings.CutPrefix(sender, source)
 		return ok && (rest == "" || rest[0] == '/') // a shared key appends the person's name after a slash
 	})

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/export/filename"
 	"github.com/recto-edge/recto/node/export/rendition"
@@ -100,6 +101,11 @@ func (e *exporter) addDocuments(ctx context.Context) error {
 // addDocument adds the file of a document, or a line of the report.
 func (e *exporter) addDocument(ctx context.Context, id doc.ID) error {
 	f, err := e.service.Open(ctx, id, e.Format)
+	if err == nil {
+		if err = accessscope.CheckExport(f.Record); err != nil {
+			_ = f.Close() // a temporary file
+		}
+	}
 	if err != nil && ctx.Err() != nil {
 		return context.Cause(ctx)
 	}

@@ -13,6 +13,7 @@ import (
 	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/sample"
@@ -113,6 +114,8 @@ func (d *Download) reasonUnfinished(r doc.Record) booking.Reason {
 	switch status := listing.StatusOf(r); {
 	case status == listing.Container, status == listing.Replaced:
 		return booking.Container
+	case accessscope.IsMixed(r) && r.State != doc.StateFailed:
+		return booking.Waiting
 	case r.State == doc.StateDone, r.State == d.selection.Query.State, d.selection.Unreviewed && awaitsReview(r):
 		return ""
 	case status == listing.Rejected || status == listing.Duplicate:

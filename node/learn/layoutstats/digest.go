@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/store/digestcodec"
 )
@@ -32,9 +33,10 @@ type entry struct {
 	areas            []changedArea
 }
 
-// entryOf returns the entry of r, or nil if r has no result of a type with its own layouts.
+// entryOf returns the entry of r, or nil if r has no result of a type with its own layouts, or may contain
+// a document of another type.
 func entryOf(r doc.Record) *entry {
-	if r.Result == nil || r.State == doc.StateErased || !types.ReliesOnLayouts(r.Result.Type) {
+	if r.Result == nil || r.State == doc.StateErased || !types.ReliesOnLayouts(r.Result.Type) || accessscope.IsMixed(r) {
 		return nil
 	}
 	e := &entry{

@@ -162,11 +162,26 @@ func isSameCause(a, b doc.ReviewHold) bool {
 		(a.Warning != "" || a.Quote == b.Quote && (a.Quote != "" || a.FormerRef == b.FormerRef))
 }
 
+// keepBoundary adds to result the boundary that the earlier result from proposes at the given page, unless result has it.
+func keepBoundary(result *doc.Result, from doc.Result, page int) {
+	if result.Split == nil {
+		result.Split = from.Split
+		return
+	}
+	isAtPage := func(b doc.Boundary) bool { return b.Page == page }
+	if i := slices.IndexFunc(from.OpenBoundaries(), isAtPage); i >= 0 && !slices.ContainsFunc(result.Split.Proposed, isAtPage) {
+		split := *result.Split
+		split.Proposed = append(slices.Clone(split.Proposed), from.Split.Proposed[i])
+		slices.SortFunc(split.Proposed, func(a, b doc.Boundary) int { return a.Page - b.Page })
+		result.Split = &split
+	}
+}
+
 // addHold adds h, a hold of the earlier result from, to result, together with its warning and its proposed split.
 func addHold(result *doc.Result, from doc.Result, h doc.ReviewHold) {
 	h.Field, h.Covers, h.Deferred, h.ClearedBy = "", nil, false, "" // the fields and the delivery were those of the former type
-	if h.Code == doc.HoldPossibleSplit && result.Split == nil {
-		result.Split = from.Split
+	if h.Code == doc.HoldPossibleSplit {
+		keepBoundary(result, from, h.Page)
 	}
 	count := len(result.Holds)
 	for _, w := range from.WarningDetails {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
 )
 
@@ -68,7 +69,8 @@ func isWithReviewers(prev, next doc.Record) bool {
 
 // stopsUnreviewedDelivery reports whether r, which has the given review reasons, waits even if its type is never
 // reviewed. The setting covers doubts about the content of a document of that type. It does not cover a doubt about the
-// type itself, what was found under another type, two-person approval, dropped pages, or a question about other documents or suppliers.
+// type itself, what was found under another type, two-person approval, dropped pages, or a question about boundaries, other
+// documents or suppliers.
 func stopsUnreviewedDelivery(r doc.Record, reasons []doc.ReviewReason) bool {
 	isOutsideSetting := func(reason doc.ReviewReason) bool {
 		if reason.Code == doc.ReasonUncertainType {
@@ -76,11 +78,17 @@ func stopsUnreviewedDelivery(r doc.Record, reasons []doc.ReviewReason) bool {
 		}
 		return reason.Code.IsMandatory() || reason == PagesDropped
 	}
-	return slices.ContainsFunc(reasons, isOutsideSetting) ||
+	return slices.ContainsFunc(reasons, isOutsideSetting) || awaitsSplit(r) ||
 		slices.ContainsFunc(r.OpenHolds(), func(h doc.ReviewHold) bool {
 			return h.FormerType != "" && h.FormerType != r.Result.Type || IsInherited(h)
 		}) ||
 		slices.ContainsFunc(safeguardsOf(r).FormerTypes, func(f doc.FormerType) bool { return len(f.Findings) > 0 })
+}
+
+// awaitsSplit reports whether a reviewer must decide about a boundary within r. A sender who keeps a file whole has
+// accepted further documents of its own type, but none of another.
+func awaitsSplit(r doc.Record) bool {
+	return accessscope.IsMixed(r) || r.Split != doc.SplitNever && len(accessscope.ProposedTypes(r)) > 0
 }
 
 // IsWaived reports whether r is done only because its type is never reviewed. Its holds are still open.

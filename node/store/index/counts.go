@@ -19,7 +19,7 @@ import (
 //	's' state      documents in that state; see countedState
 //	'c'            done documents that are containers (see listing.Container)
 //	'x'            sample documents that are not erased
-//	't' type       documents of that type; see View.CountTypes
+//	't' type       documents of that access type; see View.CountTypes
 //	'a' day, n     field n of that day's Activity    (days since 1970, 8 bytes)
 //	'r' hour       documents received in that hour   (hours since 1970, 8 bytes)
 //	'd' minute     documents settled in that minute  (minutes since 1970, 8 bytes)

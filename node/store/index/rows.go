@@ -55,14 +55,19 @@ func encodeSummary(r doc.Record, use listing.ModelUse) ([]byte, error) {
 		details.Effort = details.WithModelUse(use)
 		shown.Questions = max(shown.Questions, use.LocalAnswers+use.CloudAnswers) // the request log may lag behind
 	}
+	var accessType string
+	if accessscope.IsMixed(r) {
+		accessType = accessscope.TypeOf(r)
+	}
 	summary, err := json.Marshal(struct {
 		listing.Details
 		doc.Summary
 		Sender string `json:"sender"`
 		// The metadata itself stays in the record: rows are searched for JSON keys, which its keys could imitate.
-		HasMetadata  bool `json:"has_metadata,omitempty"`
-		ProcessingMS *int `json:"processing_ms,omitempty"`
-	}{details, shown, r.Sender, r.Metadata != "", processingTime(r.Result)})
+		HasMetadata  bool   `json:"has_metadata,omitempty"`
+		ProcessingMS *int   `json:"processing_ms,omitempty"`
+		AccessType   string `json:"access_type,omitempty"`
+	}{details, shown, r.Sender, r.Metadata != "", processingTime(r.Result), accessType})
 	if err != nil {
 		return nil, fmt.Errorf("encode row: %w", err)
 	}
@@ -86,6 +91,17 @@ func (r row) encode() []byte {
 type row struct {
 	state                        byte
 	kind, channel, summary, text []byte
+}
+
+// accessTypeMark occurs in a summary only if the document's access type differs from its type.
+var accessTypeMark = []byte(`"access_type":`)
+
+// accessType returns [accessscope.TypeOf] for the document in r.
+func (r row) accessType() string {
+	if mixed, ok := jsonStringAfter(r.summary, accessTypeMark); ok {
+		return mixed
+	}
+	return string(r.kind)
 }
 
 func decodeRow(b []byte) (row, error) {

@@ -7,10 +7,11 @@ import (
 
 	"go.etcd.io/bbolt"
 
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/listing"
 )
 
-// countedType returns the type under which the document in r is counted, or "" if the list of documents omits it.
+// countedType returns the access type under which the document in r is counted, or "" if the list of documents omits it.
 func countedType(r row) (string, error) {
 	if r.state == erasedState || r.isReplaced() {
 		return "", nil
@@ -24,7 +25,7 @@ func countedType(r row) (string, error) {
 			return "", nil
 		}
 	}
-	return string(r.kind), nil
+	return r.accessType(), nil
 }
 
 // addType adds an encoded row to the counter of its type, or subtracts the row if sign is -1.
@@ -53,7 +54,7 @@ func (v View) CountTypes() (map[string]int, error) {
 		cursor := b.Cursor()
 		for k, _ := cursor.Seek(prefix); bytes.HasPrefix(k, prefix); k, _ = cursor.Next() {
 			if name := string(k[len(prefix):]); v.sight.CoversType(name) {
-				byType[name] = int(getUint(b, k))
+				byType[accessscope.OwnType(name)] += int(getUint(b, k))
 			}
 		}
 		return nil
@@ -75,7 +76,7 @@ func (v View) scanTypes() (map[string]int, error) {
 			}
 			name, err := countedType(r)
 			if name != "" {
-				byType[name]++
+				byType[accessscope.OwnType(name)]++
 			}
 			return err
 		})

@@ -65,7 +65,7 @@ func (f filter) inScope(tx *bbolt.Tx, db *DB, key []byte, r row) (bool, error) {
 	if !f.sight.IsRestricted() {
 		return true, nil
 	}
-	byType := f.sight.CoversType(string(r.kind))
+	byType := f.sight.CoversType(r.accessType())
 	if byType && !bytes.Contains(r.summary, partsMark) {
 		return true, nil
 	}

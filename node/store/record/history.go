@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/store/queue"
 )
@@ -19,7 +20,7 @@ const FirstResultRevision = 3
 // outlive an erasure.
 type Outline struct {
 	State     doc.State `json:"state"`
-	Type      string    `json:"type,omitempty"`
+	Type      string    `json:"type,omitempty"`      // see accessscope.TypeOf
 	Container bool      `json:"container,omitempty"` // its type alone does not put it in a scope
 
 	Revision  uint64    `json:"-"`
@@ -29,7 +30,7 @@ type Outline struct {
 
 // OutlineOf returns the outline of the revision r.
 func OutlineOf(r doc.Record) Outline {
-	return Outline{State: r.State, Type: r.Kind(), Container: lifecycle.IsContainer(r), Revision: r.Revision, UpdatedAt: r.UpdatedAt}
+	return Outline{State: r.State, Type: accessscope.TypeOf(r), Container: lifecycle.IsContainer(r), Revision: r.Revision, UpdatedAt: r.UpdatedAt}
 }
 
 // History returns the outlines of a document's revisions that the log has, oldest first.
@@ -74,7 +75,7 @@ func (l *Log) AddArchived(ctx context.Context, id doc.ID, history []Outline) ([]
 func (l *Log) withErasedHistory(ctx context.Context, q *queue.Queue, last doc.Record) (context.Context, error) {
 	origin := queue.Origin{ErasedSender: last.Sender}
 	if !lifecycle.IsContainer(last) {
-		origin.ErasedType = last.Kind()
+		origin.ErasedType = accessscope.TypeOf(last)
 	}
 	history, err := loggedHistory(ctx, q, last.ID)
 	if doc.CodeOf(err) == doc.Unavailable {

@@ -7,7 +7,7 @@ BEGIN
     ('recto.headers'::regclass, $rule${{type is readable}}$rule$),
     -- A document of a user's type is generic until it is recognised.
     ('recto.items'::regclass, $rule${{reads all}} OR EXISTS (SELECT FROM recto.headers h
-      WHERE h.document = items.document AND (type <> 'generic' OR {{type is granted}}))$rule$)) AS rules (relation, rule)
+      WHERE h.document = items.document AND ('generic' <> ALL ({{types of the row}}) OR 'generic' = ANY ({{granted types}})))$rule$)) AS rules (relation, rule)
   LOOP
     -- Changing a policy locks its table, and this script runs after each change of a type.
     CONTINUE WHEN EXISTS (SELECT FROM pg_policy

@@ -185,7 +185,7 @@ DECLARE
     "document": "ID of the document. In the browser it is at /documents/ID.",
     "revision": "Number of the change, counted from 1.",
     "state": "queued, reading, review, done, held, failed or erased.",
-    "type": "Document type: invoice, receipt, order and others.",
+    "type": "Document type: invoice, receipt, order and others. A file that may have to be split has all its types, as in invoice+contract.",
     "name": "Name of the file.",
     "file": "Name of the file.",
     "files": "Names of the files.",
