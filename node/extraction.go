@@ -56,6 +56,7 @@ func (n *Node) preview(ctx context.Context, req preview.Request) (out preview.Ou
 		}
 		start, unstored := time.Now(), standalone.Unstored(d, req.From)
 		unstored.Detected, unstored.WithoutModel = slices.Concat(d.Detected, policyTypes), req.WithoutModel
+		unstored.ProposedTypes = accessscope.OtherTypes(u.Record)
 		unstored.AsUpload = u.IsSaved || len(req.Type.Schema) == 0
 		unstored.IsEdited = !u.IsSaved || saved.Revision() != req.Type.Revision()
 		out = n.gate.CompleteUnstored(ctx, unstored)

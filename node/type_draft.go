@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/standalone"
@@ -30,6 +31,7 @@ func (n *Node) draftType(ctx context.Context, req typedraft.Request) (draft type
 	_, err = n.worker.ReadWithSchema(ctx, u, func(ctx context.Context, d reader.Document) doc.Result {
 		unstored := standalone.Unstored(d, example.From)
 		unstored.Detected, unstored.WithoutModel = slices.Concat(d.Detected, policyTypes), example.WithoutModel
+		unstored.ProposedTypes = accessscope.OtherTypes(u.Record)
 		draft, draftErr = n.gate.DraftType(ctx, unstored, req.Description)
 		return d.Result
 	})

@@ -23,6 +23,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/modelstatus"
 	"github.com/recto-edge/recto/node/doctypes/typechange"
 	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/extract/detect/classify"
 	"github.com/recto-edge/recto/node/extract/find/fields"
 	"github.com/recto-edge/recto/node/extract/learned/induction"
 	"github.com/recto-edge/recto/node/extract/learned/lesson"
@@ -117,6 +118,8 @@ type Document struct {
 	WithoutModel bool // no model is asked
 	// IsTypeGuessed means that Type or Detected is uncertain, although Result does not show that.
 	IsTypeGuessed bool
+	// ProposedTypes holds those of a stored document's open boundaries, if Record does not describe that document.
+	ProposedTypes []string
 	// Update is how the type has been edited since the document finished. Complete sets it.
 	Update *typechange.Change
 
@@ -199,6 +202,7 @@ type session struct {
 	// out is the extraction result, updated as responses arrive.
 	out          doc.Result
 	kindsOffered []doc.Type // the types in the last request
+	foundTypes   []string   // of the boundaries that models have added, also in answers that were not used
 	deferReason  *doc.Error // why a request was deferred
 	awaited      bool       // Document.Await has been called
 	yielded      bool       // Document.Await has returned false
@@ -336,11 +340,12 @@ func (c *session) read(ctx context.Context, plan plan) (request.Response, error)
 
 // input returns what package request needs for any request to p.
 func (c *session) input(p doc.Provider) request.Input {
-	d := c.document
+	d, proposed := c.document, c.proposedTypes()
 	return request.Input{
 		Finder: c.finder, Type: d.Type, Detected: d.Detected, Result: c.out, Provider: p, Settings: c.settings,
 		Document: d.Record.ID, Source: d.Record.Channel, Trial: d.isTrial(), Picture: d.Picture, Logger: c.cfg.Logger,
-		IsTypeUncertain: d.IsTypeUncertain(), MethodToCheck: c.methodToCheck(p),
+		IsTypeUncertain: d.IsTypeUncertain() || slices.Contains(proposed, classify.Generic), ProposedTypes: proposed,
+		MethodToCheck: c.methodToCheck(p),
 	}
 }
 

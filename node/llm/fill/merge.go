@@ -237,26 +237,3 @@ func (m *merger) compareOtherKind() {
 		m.out.AddWarnings(doc.NewWarning(doc.WarnTypeSuggested, model, cmp.Or(other.Title, other.Name)))
 	}
 }
-
-// splitConfidence is the confidence in the start of a document that only a model found.
-const splitConfidence = 0.5
-
-// compareStarts proposes a split at each page on which the model found another document. A reviewer's decision that
-// the file is one document stands.
-func (m *merger) compareStarts() {
-	if m.document.Record.Cut != nil {
-		return
-	}
-	split := doc.Split{Documents: []doc.SplitDocument{}, Sheets: []int{}}
-	if m.out.Split != nil {
-		split = *m.out.Split
-	}
-	for _, page := range m.response.FurtherDocuments {
-		if page > max(1, m.words.Pages[0].Number) && page <= m.pageCount && !slices.ContainsFunc(split.Proposed, func(b doc.Boundary) bool { return b.Page == page }) {
-			split.Proposed = append(slices.Clone(split.Proposed), doc.Boundary{Page: page, Confidence: splitConfidence})
-			slices.SortFunc(split.Proposed, func(a, b doc.Boundary) int { return a.Page - b.Page })
-			m.out.Split = &split
-			m.out.AddWarnings(doc.NewWarning(doc.WarnLLMSplit, m.plan.provider.Model, page))
-		}
-	}
-}

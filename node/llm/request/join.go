@@ -17,7 +17,7 @@ import (
 // disagree, with the pages that support the rival values.
 func (r *reader) join() (conflicts *part) {
 	out := &r.out
-	out.Answer, out.MergedRows = prompt.Answer{}, nil
+	out.Answer, out.MergedRows, out.ComparedPages = prompt.Answer{}, nil, nil
 	out.Values, out.Tables = map[string][]Value{}, map[string][][]Value{}
 	for _, p := range r.answered {
 		out.Payment = out.Payment.Join(p.answer.Payment)
@@ -25,6 +25,13 @@ func (r *reader) join() (conflicts *part) {
 		if p.asksKind {
 			out.Kind, out.About = cmp.Or(out.Kind, p.answer.Kind), cmp.Or(out.About, p.answer.About)
 			out.FurtherDocuments = append(out.FurtherDocuments, p.answer.FurtherDocuments...)
+		}
+		if p.asksKind && r.asksForFurtherDocuments(p) {
+			var pages []int
+			for _, lines := range byPage(p.lines) {
+				pages = append(pages, lines[0].page)
+			}
+			out.ComparedPages = append(out.ComparedPages, pages)
 		}
 	}
 	out.CheckedMethod = r.findCheckedMethod()

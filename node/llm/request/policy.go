@@ -77,6 +77,9 @@ func (in Input) disclosure(field string) doc.DisclosureLevel {
 	if in.IsTypeUncertain { // the document may be of a type that no rule names
 		applying.Rules = append(applying.Rules, doc.EgressRule{Allow: policy.MaxDisclosure("", field, in.Source)})
 	}
+	for _, name := range in.ProposedTypes {
+		applying.Rules = append(applying.Rules, doc.EgressRule{Allow: in.disclosureOfProposed(policy, name)})
+	}
 	for _, rule := range policy.Rules {
 		if in.IsTypeUncertain && !slices.Contains(types, rule.Type) && (rule.Source == "" || rule.Source == in.Source) {
 			applying.Rules = append(applying.Rules, doc.EgressRule{Allow: rule.Allow}) // any line may show a field of that type
@@ -86,6 +89,21 @@ func (in Input) disclosure(field string) doc.DisclosureLevel {
 		if coversField && slices.Contains(types, rule.Type) && (rule.Source == "" || rule.Source == in.Source) {
 			applying.Rules = append(applying.Rules, doc.EgressRule{Allow: rule.Allow})
 		}
+	}
+	return applying.MaxDisclosure("", "", "")
+}
+
+// disclosureOfProposed returns the most that the external provider, which has the given policy, may see of pages that may
+// be a document of the named type. That type's route must include the provider. Any line may show any field of the type,
+// so the strictest rule for a field applies.
+func (in Input) disclosureOfProposed(policy doc.EgressPolicy, typeName string) doc.DisclosureLevel {
+	route, isSet := in.Settings.RouteFor(typeName)
+	if isSet && !slices.Contains(route.Models, in.Provider.Name) || !isSet && in.Provider.Standby {
+		return doc.CloudNever
+	}
+	applying := doc.EgressPolicy{Rules: []doc.EgressRule{{Allow: policy.MaxDisclosure(typeName, "", in.Source)}}}
+	for _, rule := range policy.Rules {
+		applying.Rules = append(applying.Rules, doc.EgressRule{Allow: policy.MaxDisclosure(typeName, rule.Field, in.Source)})
 	}
 	return applying.MaxDisclosure("", "", "")
 }

@@ -52,6 +52,8 @@ type Input struct {
 	Detected []doc.Type
 	// IsTypeUncertain means that the document may be of any type, so that the strictest rule of all types applies.
 	IsTypeUncertain bool
+	// ProposedTypes are the other types of the documents that may begin within the file. Their policy and routes apply too.
+	ProposedTypes []string
 	// Kinds are the types from which the model chooses. Without Fields, it receives only the first lines.
 	Kinds  []doc.Type
 	Fields []doc.FieldSpec
@@ -107,6 +109,9 @@ type Response struct {
 	// MissingRows are the rows that stay missing after a second request. MergedRows are those that were left out
 	// because an earlier table prints them too.
 	MissingRows, MergedRows []RowSet
+
+	// ComparedPages has the page numbers of each answered request that asked for further documents.
+	ComparedPages [][]int
 
 	Excerpt  bool // the model received only a few lines
 	Redacted bool

@@ -1,0 +1,73 @@
+package fill
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/extract/detect/classify"
+)
+
+// This file handles the boundaries in a file that may contain several documents.
+
+// splitConfidence is the confidence in the start of a document that only a model found.
+const splitConfidence = 0.5
+
+// proposedTypes returns the types, besides the document's own, whose policy applies because of open boundaries.
+func (c *session) proposedTypes() []string {
+	d := c.document
+	d.Record.Result = &d.Result
+	return slices.Concat(accessscope.OtherTypes(d.Record), d.ProposedTypes, c.foundTypes)
+}
+
+// compareStarts proposes a split at each page on which the model found another document, and presets the answer for the
+// other open boundaries. It closes no question. A reviewer's decision that the file is one document stands.
+func (m *merger) compareStarts() {
+	if m.document.Record.Cut != nil {
+		return
+	}
+	split := doc.Split{Documents: []doc.SplitDocument{}, Sheets: []int{}}
+	if m.out.Split != nil {
+		split = *m.out.Split
+	}
+	split.Proposed = slices.Clone(split.Proposed)
+	for i, b := range split.Proposed {
+		split.Proposed[i].Keep = m.wasAskedAbout(b) && !slices.Contains(m.response.FurtherDocuments, b.Page)
+	}
+	for _, page := range m.response.FurtherDocuments {
+		isKnown := slices.ContainsFunc(split.Proposed, func(b doc.Boundary) bool { return b.Page == page })
+		if isKnown || page <= max(1, m.words.Pages[0].Number) || page > m.pageCount {
+			continue
+		}
+		added := doc.Boundary{Page: page, Confidence: splitConfidence, Type: m.document.Type.Name}
+		if !m.isImported() { // with a schema, the model is asked only for documents of the same kind
+			added.Type, m.foundTypes = classify.Generic, append(m.foundTypes, classify.Generic)
+		}
+		split.Proposed = append(split.Proposed, added)
+		m.out.AddWarnings(doc.NewWarning(doc.WarnLLMSplit, m.plan.provider.Model, page))
+	}
+	if len(split.Proposed) > 0 {
+		slices.SortFunc(split.Proposed, func(a, b doc.Boundary) int { return a.Page - b.Page })
+		m.out.Split = &split
+	}
+}
+
+// wasAskedAbout reports whether the model would have named a document that begins at b: one request that asked for such
+// documents had the whole of that page, and of the last page before it that is not blank.
+func (m *merger) wasAskedAbout(b doc.Boundary) bool {
+	if m.isImported() && b.Type != m.document.Type.Name {
+		return false
+	}
+	before := 0
+	for _, p := range m.words.Pages {
+		if !p.Blank && p.Number < b.Page {
+			before = max(before, p.Number)
+		}
+	}
+	if slices.Contains(m.response.UnreadPages, before) || slices.Contains(m.response.UnreadPages, b.Page) {
+		return false
+	}
+	return slices.ContainsFunc(m.response.ComparedPages, func(pages []int) bool {
+		return slices.Contains(pages, before) && slices.Contains(pages, b.Page)
+	})
+}
