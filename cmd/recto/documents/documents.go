@@ -130,7 +130,13 @@ func awaitUpload(ctx context.Context, s cli.Session, c *client.Client, p *cli.Ba
 	if short {
 		return rec, printShort(ctx, s, c, rec.ID, rec.Duplicate)
 	}
-	return rec, printRecord(s, rec, asJSON)
+	var parts []doc.Record
+	if !asJSON {
+		if parts, err = findParts(rec, func(id doc.ID) (doc.Record, error) { return c.Wait(ctx, id, nil) }); err != nil {
+			return rec, err
+		}
+	}
+	return rec, printRecord(s, rec, asJSON, parts...)
 }
 
 // printShort prints the short view of a document as JSON. isDuplicate reports that its file has just been uploaded again.
@@ -185,13 +191,14 @@ func printReceipt(s cli.Session, r doc.Receipt, asJSON bool) error {
 	return err
 }
 
-// printRecord prints a document's state, extracted fields and reasons for review, as text or as JSON.
-func printRecord(s cli.Session, r doc.Record, asJSON bool) error {
-	return printRecordWith(s, r, asJSON, printPayment)
+// printRecord prints a document's state, extracted fields and reasons for review, as text or as JSON. The text also
+// lists parts, the documents that r contains.
+func printRecord(s cli.Session, r doc.Record, asJSON bool, parts ...doc.Record) error {
+	return printRecordWith(s, r, asJSON, printPayment, parts...)
 }
 
 // printRecordWith is like printRecord. payments prints the lines about the payment.
-func printRecordWith(s cli.Session, r doc.Record, asJSON bool, payments func(io.Writer, doc.Record)) error {
+func printRecordWith(s cli.Session, r doc.Record, asJSON bool, payments func(io.Writer, doc.Record), parts ...doc.Record) error {
 	if asJSON {
 		return cli.PrintJSON(s.Out, r)
 	}
@@ -218,9 +225,7 @@ func printRecordWith(s cli.Session, r doc.Record, asJSON bool, payments func(io.
 	if status := r.ModelStatus; status != nil && status.Waiting {
 		terminal.Fprintf(s.Out, "  waits: %s\n", status.Message)
 	}
-	for _, c := range r.Children {
-		fmt.Fprintln(s.Out, "  holds:", c)
-	}
+	printParts(s.Out, parts)
 	_, err := fmt.Fprintln(s.Out)
 	return err
 }
@@ -313,7 +318,14 @@ func runShow(ctx context.Context, s cli.Session, args []string) error {
 		}
 		return e.finish()
 	}
-	if err := printRecord(s, r, asJSON); err != nil || asJSON {
+	if asJSON {
+		return cli.PrintJSON(s.Out, r)
+	}
+	parts, err := findParts(r, func(id doc.ID) (doc.Record, error) { return c.Get(ctx, id) })
+	if err != nil {
+		return err
+	}
+	if err := printRecord(s, r, false, parts...); err != nil {
 		return err
 	}
 	marks, err := c.ExportMarks(ctx, r.ID)

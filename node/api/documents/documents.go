@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/doc/stack"
 )
 
 // The bounds of a list and of a page image.
@@ -137,6 +138,8 @@ type Standing struct {
 	State    doc.State  `json:"state"`
 	Reason   *doc.Error `json:"reason,omitempty"` // why it is held or failed
 	Joined   doc.ID     `json:"joined,omitempty"` // the document that was made from a joined upload
+	// Stack is set if the file was split, or may have to be.
+	Stack *stack.Summary `json:"stack,omitempty"`
 }
 
 // standing responds with the processing state of the document in the URL path, as JSON. The caller needs no read
@@ -147,7 +150,11 @@ func (s *server) standing(c *api.Request) error {
 	if err != nil {
 		return err
 	}
-	return c.JSON(Standing{ID: rec.ID, Revision: rec.Revision, State: rec.State, Reason: rec.Reason, Joined: joinedDocument(rec)})
+	summary, err := s.summariseStack(c, rec)
+	if err != nil {
+		return err
+	}
+	return c.JSON(Standing{ID: rec.ID, Revision: rec.Revision, State: rec.State, Reason: rec.Reason, Joined: joinedDocument(rec), Stack: summary})
 }
 
 // revisions responds with all revisions of the document in the URL path, as JSON.

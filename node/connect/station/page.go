@@ -59,20 +59,6 @@ type pageView struct {
 	HostKeys  []hostKeyFingerprint // while SFTP is enabled
 }
 
-// todayView is the template data of the page that shows the status of today's scans, meant for a tablet next to
-// the device.
-type todayView struct {
-	ui.Frame
-	// IsDevice reports that the user has signed in as the device, so that files uploaded here appear among its scans.
-	IsDevice bool
-
-	Error       string
-	Key, Device string      // the station that is shown
-	Devices     []ui.Option // selectable stations; a signed-in device sees only itself
-	// Papers holds the status of each of today's scans.
-	Papers []ScanStatus
-}
-
 // deviceSetup is the page data for setting up one scanner or copier: the settings to enter into the device, and
 // the result of a test upload.
 type deviceSetup struct {
@@ -138,36 +124,6 @@ func (s *Stations) pageRoutes() []api.Route {
 			return setupPath, s.site.Deliver.Auth.DeleteKey(r.Context(), key)
 		}),
 	}
-}
-
-// renderToday renders the web page that lists today's scans from one scanner or copier. keyID is the ID of that
-// device's API key. A signed-in device can see only its own scans. errMsg is an error message to show, or "".
-func (s *Stations) renderToday(r *api.Request, keyID, errMsg string) error {
-	v := todayView{Frame: r.Frame("overview"), Error: errMsg}
-	all, err := s.site.Deliver.Auth.Stations()
-	if err != nil {
-		return err
-	}
-	if principal := r.Principal(); principal.Role == auth.Station {
-		v.IsDevice = true
-		all = slices.DeleteFunc(all, func(x auth.StationView) bool { return x.Key != principal.ID })
-	}
-	chosen := max(0, slices.IndexFunc(all, func(x auth.StationView) bool { return x.Key == keyID }))
-	for i, x := range all {
-		v.Devices = append(v.Devices, ui.Option{Value: x.Key, Text: x.Name, Selected: i == chosen})
-	}
-	if len(all) > 0 {
-		v.Key, v.Device = all[chosen].Key, all[chosen].Name
-		if v.Papers, err = s.todaysScans(r.Context(), v.Key); err != nil {
-			return err
-		}
-	}
-	for _, p := range v.Papers {
-		for i, reason := range p.Why {
-			p.Why[i] = r.Translate(reason) // translated on its own
-		}
-	}
-	return r.Render(todayTemplate, v)
 }
 
 // handleAdd registers a new scanner or copier from the submitted form v, and renders the settings to enter into
@@ -372,65 +328,6 @@ func (s *Stations) buildPanel(r *api.Request, v pageView) (ui.Panel, error) {
 		panel.FirstStep = "protocols"
 	}
 	return panel, nil
-}
-
-// protocolField is one protocol in the form that enables protocols.
-type protocolField struct {
-	Name, Port string
-	Enabled    bool
-	Configured bool            // set in this node's configuration, and so read-only
-	Problems   []ui.Connection // of the nodes that cannot listen
-}
-
-// addProtocolForm adds the state of each protocol to v, unless v holds a submitted form.
-func (s *Stations) addProtocolForm(v *pageView) {
-	if s.serverFor("sftp").address() != "" {
-		v.HostKeys = s.hostKeyFingerprints()
-	}
-	if v.Protocols == nil {
-		stored, _ := s.storedProtocols().Lookup()
-		v.LocalOnly = stored.LocalOnly
-		for _, w := range s.servers {
-			port, enabled := stored.Ports[w.name]
-			v.Protocols = append(v.Protocols, protocolField{Name: w.name, Enabled: enabled, Port: strconv.Itoa(cmp.Or(port, defaultPorts[w.name]))})
-		}
-	}
-	statuses := s.site.How()
-	for i, w := range s.servers {
-		field := &v.Protocols[i]
-		if field.Configured = w.configured != ""; field.Configured {
-			_, field.Port, _ = net.SplitHostPort(w.configured)
-			field.Enabled = true
-		}
-		for _, c := range statuses {
-			if c.Kind == kindName && c.Name == w.name && c.IsFailing() {
-				field.Problems = append(field.Problems, api.ConnectionView(c))
-			}
-		}
-	}
-}
-
-// saveProtocols stores the submitted protocols and returns the URL to redirect to.
-func (s *Stations) saveProtocols(r *api.Request, form url.Values) (string, error) {
-	stored, _ := s.storedProtocols().Lookup()
-	next := protocols{Ports: map[string]int{}, LocalOnly: form.Get("reach") == "local"}
-	for _, w := range s.servers {
-		if port, enabled := stored.Ports[w.name]; w.configured != "" && enabled { // other nodes use the stored port
-			next.Ports[w.name] = port
-		} else if w.configured == "" && form.Has(w.name) {
-			next.Ports[w.name], _ = strconv.Atoi(form.Get(w.name + "_port")) // 0 is refused below
-		}
-	}
-	return setupPath, s.setProtocols(r.Context(), next)
-}
-
-// renderProtocolError renders the setup page with the submitted protocols and an error message.
-func (s *Stations) renderProtocolError(r *api.Request, form url.Values, message string) error {
-	v := pageView{Error: message, LocalOnly: form.Get("reach") == "local"}
-	for _, w := range s.servers {
-		v.Protocols = append(v.Protocols, protocolField{Name: w.name, Enabled: form.Has(w.name), Port: form.Get(w.name + "_port")})
-	}
-	return s.render(r, v)
 }
 
 // sendSeparatorSheet responds with a separator sheet, for the document type in the query if there is one.

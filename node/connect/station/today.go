@@ -1,6 +1,7 @@
 package station
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
+	"github.com/recto-edge/recto/node/doc/stack"
 )
 
 // ScanStatus is the processing status of a file that a station delivered today.
@@ -20,6 +22,10 @@ type ScanStatus struct {
 	Pages int
 	State string   // processing state as shown to the person scanning, such as scanArrived or scanFailed
 	Why   []string // explanations for the person scanning
+	// Stack counts the documents of a file that was split, or may have to be. It is set when the page is rendered.
+	Stack *stack.Summary
+
+	documents []doc.Record // of a stack
 }
 
 // Values of ScanStatus.State: simplified document states for the people who scan.
@@ -34,6 +40,7 @@ const (
 
 const (
 	maxScansShown   = 60
+	maxRecordsRead  = 600       // after so many, the list ends with the next scan, because the page reloads every few seconds
 	maxListingDelay = time.Hour // a document may appear in lists this long after arrival
 )
 
@@ -108,21 +115,23 @@ func (s *Stations) todaysScans(ctx context.Context, keyID string) ([]ScanStatus,
 		return nil, err
 	}
 	var out []ScanStatus
-	add := func(id doc.ID, at time.Time) error {
-		rec, err := s.site.Document(ctx, id)
-		if err != nil {
-			if doc.CodeOf(err) == doc.NotFound {
-				return nil
+	records := map[doc.ID]doc.Record{}
+	get := func(id doc.ID) (r doc.Record, err error) {
+		r, isLoaded := records[id]
+		if !isLoaded {
+			if r, err = s.site.Document(ctx, id); err == nil {
+				records[id] = r
 			}
-			return err
 		}
-		if p, ok := scanStatusOf(rec); ok {
-			if !at.IsZero() {
-				p.At = at
-			}
+		return r, err
+	}
+	add := func(id doc.ID, at time.Time) error {
+		p, isShown, err := describeScan(id, get)
+		if isShown {
+			p.At = cmp.Or(at, p.At)
 			out = append(out, p)
 		}
-		return nil
+		return err
 	}
 	for _, a := range s.latest.all() {
 		if a.Key != keyID || a.At.Local().Format(time.DateOnly) != now.Format(time.DateOnly) {
@@ -138,28 +147,60 @@ func (s *Stations) todaysScans(ctx context.Context, keyID string) ([]ScanStatus,
 		}
 	}
 	slices.Reverse(ids)
-	for _, id := range ids[:min(len(ids), maxScansShown)] {
+	earlier := len(out)
+	for _, id := range ids {
 		if slices.ContainsFunc(out, func(p ScanStatus) bool { return p.ID == id }) {
 			continue
 		}
+		before := len(out)
 		if err := add(id, time.Time{}); err != nil {
 			return nil, err
+		}
+		if len(out) == earlier+maxScansShown || len(out) > before && len(records) > maxRecordsRead {
+			break
 		}
 	}
 	slices.SortStableFunc(out, func(a, b ScanStatus) int { return b.At.Compare(a.At) })
 	return out[:min(len(out), maxScansShown)], nil
 }
 
+// describeScan returns the status of the document id, and reports whether it is shown. A stack is shown in place of its
+// parts, except for those that the person who scanned them must attend to. A caller who may not see the whole stack gets
+// only the parts that get finds.
+func describeScan(id doc.ID, get stack.Getter) (p ScanStatus, isShown bool, err error) {
+	rec, err := get(id)
+	if doc.CodeOf(err) == doc.NotFound {
+		return p, false, nil
+	} else if err != nil {
+		return p, false, err
+	}
+	if p, isShown = scanStatusOf(rec); !isShown {
+		return p, false, nil
+	}
+	if rec.Channel == accessscope.BatchChannel && (p.State == scanRead || p.State == scanArrived) {
+		if parent, err := get(rec.Parent); err == nil && stack.IsStack(parent) {
+			return p, false, nil
+		}
+	}
+	if stack.IsStack(rec) {
+		p.documents, err = stack.Documents(rec, get)
+	}
+	if p.State == scanRead && slices.ContainsFunc(p.documents, func(r doc.Record) bool { return !r.State.Settled() }) {
+		p.State = scanArrived
+	}
+	return p, err == nil, err
+}
+
 // scanStatusOf converts the record of an uploaded document to the status shown to the person who scanned it. It
 // returns false if the document should not be shown. That applies to an erased document, and to a finished e-mail
-// or batch scan, whose parts are shown instead.
+// or archive, whose parts are shown instead.
 func scanStatusOf(r doc.Record) (ScanStatus, bool) {
 	p := ScanStatus{ID: r.ID, Name: r.Name, At: r.ReceivedAt, State: scanRead}
 	if r.Result != nil {
 		p.Pages = r.Result.Pages
 	}
 	switch {
-	case lifecycle.IsErased(r), lifecycle.IsReplaced(r), lifecycle.IsContainer(r) && r.State == doc.StateDone:
+	case lifecycle.IsErased(r), lifecycle.IsReplaced(r), lifecycle.IsContainer(r) && r.State == doc.StateDone && !stack.IsStack(r):
 		return p, false
 	case !r.State.Settled():
 		p.State = scanArrived

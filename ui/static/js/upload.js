@@ -41,7 +41,7 @@ function sum() {
   const failed = all.filter((item) => item.dataset.state === 'failed');
   tray.querySelector('[data-tray-sum]').textContent = text('js.sum', ready.length, all.length) + (failed.length ? ` · ${text('js.sum_failed', failed.length)}` : '');
   // The list below shows the same documents. A long tray folds once, unless it has something to report.
-  const finished = hears() && all.length > maxUnfolded && ready.length === all.length && !all.some((item) => item.dataset.note);
+  const finished = hears() && all.length > maxUnfolded && ready.length === all.length && !all.some((item) => item.dataset.note || item.hasAttribute('data-stack'));
   if (finished && !foldedWhenDone) fold(true);
   foldedWhenDone = finished;
 }
@@ -156,9 +156,26 @@ async function look(id) {
   for (const item of items.get(id) ?? []) {
     if (Number(item.dataset.revision ?? 0) > now.revision) continue;
     item.dataset.revision = now.revision;
-    show(item, now.state, stateText(now.state), now.reason?.message ?? item.dataset.note ?? '');
+    const state = now.state === 'done' && now.stack ? stackState(now.stack) : now.state;
+    const notes = [now.reason?.message ?? item.dataset.note, now.stack && stackText(now.stack)];
+    item.toggleAttribute('data-stack', Boolean(now.stack));
+    show(item, state, stateText(state), notes.filter(Boolean).join(' · '));
   }
+  if (now.stack?.processing) { askOn(); return; }
   if (hears() && read.includes(now.state)) forget(id); // the lists have it: the next page need not tell
+}
+
+// stackState returns the state that stands for the documents of a stack.
+function stackState(stack) {
+  if (stack.processing) return 'reading';
+  return stack.waiting ? 'review' : 'done';
+}
+
+// stackText states how many documents of which types a stack became, and how many are unfinished.
+function stackText(stack) {
+  const count = (key) => stack[key] && text(`js.stack_${key}_${stack[key] === 1 ? 'one' : 'other'}`, stack[key]);
+  const types = stack.types.map((t) => `${t.count} × ${t.title}`).join(', ');
+  return [count('documents'), types, ...['processing', 'waiting', 'undecided', 'failed'].map(count)].filter(Boolean).join(' · ');
 }
 
 // followJoined moves the lines of a joined upload to the document that was made from its files.
@@ -173,11 +190,12 @@ function followJoined(upload, id) {
   if (lines.length) look(id);
 }
 
-// askOn looks again and again at what is under way, where no events come.
+// askOn looks again and again at what is under way, where no events come. A stack has no event when its parts finish.
 async function askOn() {
-  if (hears() || asking) return;
+  if (asking) return;
   asking = true;
-  const open = () => [...items.keys()].filter((id) => items.get(id).some((item) => !item.hasAttribute('data-settled') || item.dataset.state === 'held')); // somebody may give its password
+  const isOpen = (item) => !item.hasAttribute('data-settled') || item.dataset.state === 'held'; // somebody may give its password
+  const open = () => [...items.keys()].filter((id) => items.get(id).some((item) => isOpen(item) && (!hears() || item.hasAttribute('data-stack'))));
   while (open().length) {
     await new Promise((resolve) => { setTimeout(resolve, 1500); });
     for (const id of open()) await look(id);

@@ -417,6 +417,8 @@ schemas:
     properties:
       page: Page number, counted from 1.
       confidence: Confidence that a document begins here, from 0 to 1.
+      type: The type that the pages from here to the next boundary would have, or generic. Until a reviewer decides, access by type needs this type too.
+      keep: True if a language model has read both sides and found no new document here. It only presets the reviewer's answer.
   doc.Cut:
     description: A reviewer's arrangement of pages into documents, which also applies when the file is reprocessed.
     properties:
@@ -604,6 +606,22 @@ schemas:
       state: Processing state.
       reason: Why the document is held or failed.
       joined: ID of the document that was made from the files of this joined upload.
+      stack: What became of a file that was split, or may have to be. Only its sender and callers who may read the file receive this.
+  stack.Summary:
+    description: Counts of the current documents in a file, including those of parts that were split again.
+    properties:
+      documents: Number of documents. It can change while any is being processed or undecided.
+      types: The types of the processed documents, the most frequent first.
+      processing: Number of documents that are being processed.
+      waiting: Number of documents that wait for a reviewer or a password.
+      undecided: Number of waiting documents that may contain further documents.
+      failed: Number of documents that could not be processed.
+  stack.TypeCount:
+    description: The number of documents of one type.
+    properties:
+      type: Name of the document type.
+      title: Title of the type, in the caller's language.
+      count: Number of documents.
   documents.RetryRequest:
     description: Options for reprocessing a document.
     properties:
