@@ -53,4 +53,17 @@ func TestReadersNeedTheGrantOfAUsersType(t *testing.T) {
 	if got := find("recto_reader", secret); got != want {
 		t.Errorf("with the grant, a reader sees the type in %s, want %s", got, want)
 	}
+
+	const behind = "Ravensworth"
+	mixed := again(t, all[2].Record, "seller_name", behind)
+	mixed.State, mixed.Review, mixed.Name = doc.StateReview, nil, behind
+	mixed.Result.Split = &doc.Split{Proposed: []doc.Boundary{{Page: 2, Type: "lab"}}}
+	write(t, s, revs(mixed)...)
+	if got := find("recto_reader", string(mixed.ID)); got != "headers items reviews_waiting" {
+		t.Errorf("with the grant, a reader sees an invoice that may contain the type in %s", got)
+	}
+	db(t).Exec(t, name, "REVOKE SELECT ON recto_types.lab FROM recto_reader")
+	if got := find("recto_reader", behind+"|"+string(mixed.ID)); got != "" {
+		t.Errorf("without the grant, a reader sees an invoice that may contain the type in %s", got)
+	}
 }
