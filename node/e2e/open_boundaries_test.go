@@ -163,6 +163,21 @@ func TestOpenBoundaries_HideTheirStackButNotFromItsSender(t *testing.T) {
 	s.send(other, "GET", documentPath(receipt.ID)+"/original", "", http.StatusOK)
 }
 
+func TestOpenBoundaries_OutlastAChangeOfType(t *testing.T) {
+	t.Parallel()
+	s := startScopedSite(t)
+	receipts := s.key("reviewer", "receipt")
+	mixed := s.submit("post.pdf", batchPDF(glazierInvoice(1), residentsLetter()))
+	for _, change := range []struct {
+		path, body string
+		status     int
+	}{{"/review", `{"type":"receipt"}`, http.StatusOK}, {"/retry", `{"type":"receipt"}`, http.StatusAccepted}} {
+		s.send(s.admin, "POST", documentPath(mixed.ID)+change.path, change.body, change.status)
+		s.wantBoundary(s.settled(mixed.ID), "generic")
+		s.send(receipts, "GET", documentPath(mixed.ID), "", http.StatusNotFound)
+	}
+}
+
 func TestOpenBoundaries_WaitAlthoughTheTypeIsNeverReviewed(t *testing.T) {
 	t.Parallel()
 	s := startScopedSite(t)
@@ -179,10 +194,11 @@ func TestOpenBoundaries_WaitAlthoughTheTypeIsNeverReviewed(t *testing.T) {
 		t.Fatalf("a single certificate is %s: %v", r.State, r.ReviewReasons)
 	}
 	mixed := upload(postPage(meterCertificate(2)...), residentsLetter())
-	s.wantBoundary(mixed, "generic")
+	s.wantBoundary(mixed, "certificate") // the sender has named the type, and the letter has none
+	s.wantBoundary(upload(postPage(meterCertificate(3)...), secrecyAgreement()), "contract")
 	s.send(s.admin, "POST", documentPath(mixed.ID)+"/review", `{"fields":{"number":"MT-52002"}}`, http.StatusOK)
 	s.send(s.admin, "POST", documentPath(mixed.ID)+"/retry", "{}", http.StatusAccepted)
-	s.wantBoundary(s.settled(mixed.ID), "generic")
+	s.wantBoundary(s.settled(mixed.ID), "certificate")
 	if r, err := s.member.Review(t.Context(), mixed.ID, doc.Correction{Approve: true}); err != nil || r.State != doc.StateDone {
 		t.Errorf("after its approval, the document is %s: %v", r.State, err)
 	}
@@ -198,12 +214,15 @@ func TestOpenBoundaries_LimitModelsThatOnlyPresetTheAnswer(t *testing.T) {
 	}})
 	server := httptest.NewServer(model)
 	t.Cleanup(server.Close)
-	count := 0
+	count, revision := 0, uint64(0)
 	// read uploads an invoice and a second page, and returns the document and what the model has received.
 	read := func(second string, rules ...doc.EgressRule) (doc.Record, []byte) {
 		settings, before := secondReaderSettings(server.URL, false), len(model.Requests())
 		settings.Policy.Rules, settings.TeachPerVendor = append(settings.Policy.Rules, rules...), 20
-		s.must(s.member.SetLLMSettings(t.Context(), settings))
+		settings.Revision = revision
+		saved, err := s.member.SetLLMSettings(t.Context(), settings)
+		s.must(nil, err)
+		revision = saved.Revision
 		count++
 		r := s.submit("post.pdf", batchPDF(glazierInvoice(count), second))
 		var sent []byte

@@ -54,9 +54,11 @@ func (q Question) splittingSite(isOneProgram func(before, page int) bool) split.
 	return site
 }
 
-// withTypes returns the proposed boundaries among pages, each with the type of the document that it would begin.
-func (q Question) withTypes(proposed []doc.Boundary, pages []doc.Page) []doc.Boundary {
-	proposed, end := slices.Clone(proposed), len(pages)
+// WithTypes returns the proposed boundaries among pages, each with the type of the document that it would begin. A
+// requested type covers all pages but those that are certainly of another type, whose access rules must apply.
+func (q Question) WithTypes(proposed []doc.Boundary, pages []doc.Page) []doc.Boundary {
+	proposed, end, requested := slices.Clone(proposed), len(pages), q.Type
+	q.Type = ""
 	for i, b := range slices.Backward(proposed) {
 		if b.Page > end {
 			continue
@@ -65,7 +67,10 @@ func (q Question) withTypes(proposed []doc.Boundary, pages []doc.Page) []doc.Bou
 		for k := range own {
 			own[k].Number, own[k].Analysis = k+1, nil
 		}
-		t, _, _ := DetectTypeAndCertainty(WordsFromPages(doc.Reading{Pages: own}), q) // the file's own detection reports an unknown type
+		t, isCertain, _ := DetectTypeAndCertainty(WordsFromPages(doc.Reading{Pages: own}), q) // the file's own detection reports an unknown type
+		if requested != "" && !isCertain {
+			t.Name = requested
+		}
 		proposed[i].Type, end = t.Name, b.Page-1
 	}
 	return proposed

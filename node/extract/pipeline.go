@@ -44,7 +44,7 @@ func (r *Reader) answer(a *analysed, q Question) (Output, error) {
 		return Output{}, err
 	}
 	if res.Split != nil {
-		res.Split.Proposed = q.withTypes(res.Split.Proposed, w.Reading.Pages)
+		res.Split.Proposed = q.WithTypes(res.Split.Proposed, w.Reading.Pages)
 	}
 	stop()
 	res.TimingsMS = sw.Milliseconds(w.spent)

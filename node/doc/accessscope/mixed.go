@@ -51,6 +51,24 @@ func TypeOf(r doc.Record) string {
 	return strings.Join(append([]string{r.Kind()}, OtherTypes(r)...), typeSeparator)
 }
 
+// KeepProposedTypes returns the result of next, which must have one, with the other types that its boundaries have in prev.
+// Unrecognised pages take the type that is requested for a file, but choosing a type answers no question about its
+// boundaries.
+func KeepProposedTypes(prev, next doc.Record) *doc.Result {
+	if next.Type == "" || len(next.Result.OpenBoundaries()) == 0 {
+		return next.Result
+	}
+	result, split, others := *next.Result, *next.Result.Split, OtherTypes(prev)
+	split.Proposed, result.Split = slices.Clone(split.Proposed), &split
+	for _, earlier := range prev.Result.OpenBoundaries() {
+		i := slices.IndexFunc(split.Proposed, func(b doc.Boundary) bool { return b.Page == earlier.Page && b.Type == result.Type })
+		if i >= 0 && slices.Contains(others, earlier.Type) {
+			split.Proposed[i].Type = earlier.Type
+		}
+	}
+	return &result
+}
+
 // OwnType returns the document's own type, given its access type.
 func OwnType(accessType string) string {
 	own, _, _ := strings.Cut(accessType, typeSeparator)

@@ -1,11 +1,16 @@
 package fill
 
 import (
+	"cmp"
+	"context"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/extract/detect/classify"
+	"github.com/recto-edge/recto/node/extract/learned/lesson"
 )
 
 // This file handles the boundaries in a file that may contain several documents.
@@ -16,13 +21,15 @@ const splitConfidence = 0.5
 // proposedTypes returns the types, besides the document's own, whose policy applies because of open boundaries.
 func (c *session) proposedTypes() []string {
 	d := c.document
-	d.Record.Result = &d.Result
-	return slices.Concat(accessscope.OtherTypes(d.Record), d.ProposedTypes, c.foundTypes)
+	next := d.Record
+	next.Result = &d.Result
+	next.Result = accessscope.KeepProposedTypes(d.Record, next)
+	return slices.Concat(accessscope.OtherTypes(next), d.ProposedTypes, c.foundTypes)
 }
 
 // compareStarts proposes a split at each page on which the model found another document, and presets the answer for the
 // other open boundaries. It closes no question. A reviewer's decision that the file is one document stands.
-func (m *merger) compareStarts() {
+func (m *merger) compareStarts(ctx context.Context) {
 	if m.document.Record.Cut != nil {
 		return
 	}
@@ -39,16 +46,40 @@ func (m *merger) compareStarts() {
 		if isKnown || page <= max(1, m.words.Pages[0].Number) || page > m.pageCount {
 			continue
 		}
-		added := doc.Boundary{Page: page, Confidence: splitConfidence, Type: m.document.Type.Name}
-		if !m.isImported() { // with a schema, the model is asked only for documents of the same kind
-			added.Type, m.foundTypes = classify.Generic, append(m.foundTypes, classify.Generic)
-		}
-		split.Proposed = append(split.Proposed, added)
+		split.Proposed = append(split.Proposed, doc.Boundary{Page: page, Confidence: splitConfidence})
 		m.out.AddWarnings(doc.NewWarning(doc.WarnLLMSplit, m.plan.provider.Model, page))
 	}
 	if len(split.Proposed) > 0 {
 		slices.SortFunc(split.Proposed, func(a, b doc.Boundary) int { return a.Page - b.Page })
+		m.addTypes(ctx, split.Proposed)
 		m.out.Split = &split
+	}
+}
+
+// addTypes gives a type to each of the ordered boundaries that lacks one. From then on, the policy of that type applies.
+func (m *merger) addTypes(ctx context.Context, boundaries []doc.Boundary) {
+	if !slices.ContainsFunc(boundaries, func(b doc.Boundary) bool { return b.Type == "" }) {
+		return
+	}
+	own, known := m.document.Type.Name, extract.Known{}
+	q := extract.Question{Type: m.document.Record.Type, Knowledge: known}
+	if m.isImported() { // the model was asked only for documents of the same kind
+		q.Type = own
+	}
+	q.Types, _ = m.cfg.Types(ctx) // without them, no type is recognised
+	for _, t := range q.Types {
+		if m.cfg.Memory != nil && types.IsCustom(t) {
+			known[t.Name] = lesson.Knowledge{Memory: m.cfg.Memory(ctx, t.Name)}
+		}
+	}
+	pages := slices.SortedFunc(slices.Values(m.words.Pages), func(a, b doc.Page) int { return a.Number - b.Number })
+	for i, b := range q.WithTypes(boundaries, pages) {
+		if boundaries[i].Type != "" {
+			continue
+		}
+		if boundaries[i].Type = cmp.Or(b.Type, classify.Generic); boundaries[i].Type != own {
+			m.foundTypes = append(m.foundTypes, boundaries[i].Type)
+		}
 	}
 }
 

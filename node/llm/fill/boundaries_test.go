@@ -39,6 +39,16 @@ func TestBoundaries_SettingsOfTheProposedTypeApply(t *testing.T) {
 	}
 }
 
+func TestBoundaries_AModelsBoundaryGetsItsType(t *testing.T) {
+	t.Parallel()
+	for want, second := range map[string][]string{"invoice": firstInvoice, "generic": {"Thank you for the flowers"}} {
+		got := readWith(t, answering(map[string]string{"starts": "2"}), doc.CloudPage, extracted(t, doc.FromText, nil, firstInvoice, second))
+		if open := got.OpenBoundaries(); len(open) != 1 || open[0].Type != want || open[0].Keep {
+			t.Errorf("boundaries %+v, want one of the type %s", open, want)
+		}
+	}
+}
+
 func TestBoundaries_AnUnreadPagePresetsNothing(t *testing.T) {
 	t.Parallel()
 	d, model := withBoundary(t), answering(nil)

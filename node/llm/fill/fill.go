@@ -279,7 +279,7 @@ func (c *session) execute(ctx context.Context, plan plan) (*merger, error) {
 	switch {
 	case err == nil:
 		m := c.newMerger(plan, response)
-		m.merge()
+		m.merge(ctx)
 		c.out.Redacted = c.out.Redacted || response.Redacted && c.hasRedacted
 		if c.wasRead = plan.whole; plan.whole && c.learnsLayouts() {
 			c.compareLayout(plan.provider)

@@ -2,6 +2,7 @@ package fill
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"time"
 
@@ -74,7 +75,7 @@ func (c *session) newMerger(plan plan, response request.Response) *merger {
 func (m *merger) leads() bool { return m.plan.whole || m.inherited || m.isImported() }
 
 // merge records the outcome for the requested fields, and updates whether the document needs review.
-func (m *merger) merge() {
+func (m *merger) merge(ctx context.Context) {
 	t := m.document.Type
 	answeredBy := m.out.Route
 	if t.Open(m.out.Fields, m.labels()) || len(m.out.Holds) > 0 {
@@ -90,7 +91,7 @@ func (m *merger) merge() {
 		m.compareKind()
 	}
 	if m.plan.whole {
-		m.compareStarts()
+		m.compareStarts(ctx)
 	}
 	requested := slices.DeleteFunc(slices.Clone(m.response.Fields), func(s doc.FieldSpec) bool { return m.isReviewed(s.Name) })
 	m.mergeValues(requested)

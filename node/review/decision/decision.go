@@ -104,6 +104,7 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 	if err := d.keepHolds(ctx, prev, next, req); err != nil {
 		return err
 	}
+	next.Result = accessscope.KeepProposedTypes(prev, *next)
 	if err := d.addInheritedHolds(ctx, prev, next); err != nil {
 		return err
 	}
