@@ -84,12 +84,14 @@ func TestConnectionsStandAlone(t *testing.T) {
 		if !kind || s.IsTest || own == "" || own == "all/" {
 			continue
 		}
+		name := filepath.Base(s.Path)
+		isFace := slices.Contains([]string{"routes.go", "page.go", "command.go"}, name) || strings.HasPrefix(name, "page_")
 		for _, from := range s.Imports() {
 			if other, ok := strings.CutPrefix(from, home); ok && other != "dial" {
 				t.Errorf("%s imports another connection: %s", s.Path, other)
 			}
-			if face := slices.Contains([]string{"node/api", "node/api/forms", "node/client", "ui"}, strings.TrimPrefix(from, sourcetest.Module)); face && !slices.Contains([]string{"routes.go", "page.go", "command.go"}, filepath.Base(s.Path)) {
-				t.Errorf("%s imports %s: that is for routes.go, page.go and command.go", s.Path, from)
+			if face := slices.Contains([]string{"node/api", "node/api/forms", "node/client", "ui"}, strings.TrimPrefix(from, sourcetest.Module)); face && !isFace {
+				t.Errorf("%s imports %s: that is for routes.go, page.go, page_*.go and command.go", s.Path, from)
 			}
 		}
 	}
