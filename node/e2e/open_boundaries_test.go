@@ -139,7 +139,8 @@ func TestOpenBoundaries_HideTheirStackButNotFromItsSender(t *testing.T) {
 	c, err := client.New(s.url, sender, client.TLS{})
 	s.must(nil, err)
 	defer c.Close()
-	receipt, err := c.Submit(t.Context(), "stack.pdf", bytes.NewReader(batchPDF(glazierInvoice(1), glazierInvoice(2), secrecyAgreement())), -1, client.SubmitOptions{})
+	file := batchPDF(glazierInvoice(1), glazierInvoice(2), secrecyAgreement())
+	receipt, err := c.Submit(t.Context(), "stack.pdf", bytes.NewReader(file), -1, client.SubmitOptions{})
 	s.must(nil, err)
 	parts := s.settled(receipt.ID).Children
 	if len(parts) != 2 {
