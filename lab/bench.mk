@@ -101,8 +101,8 @@ bench-tables: build $(if $(FLOORS_ONLY),,$(TABLE_PEERS)/ready) ## Score real tab
 bench-stacks: build ## Count the boundaries that are found and missed in stacks of real documents; SCAN=1 simulates scans of a quarter, REPLAY=1 first approves documents on a node (needs the sets of lab/stacks/documents.tsv)
 	$(call need-data,real_invoices real_series business_series kleister_nda)
 	$(call debian,qpdf poppler-utils python3-pil)
-	set -o pipefail; RECTO_DATA=$(call quote,$(RECTO_DATA)) /usr/bin/python3 -B lab/stacks/score_stacks.py $(if $(SCAN),--scan --every 4) \
-		$(if $(REPLAY),--replay) $(BIN) | $(CHECK_FLOORS)
+	set -o pipefail; RECTO_DATA=$(call quote,$(RECTO_DATA)) PYTHONPATH=lab/llm /usr/bin/python3 -B lab/stacks/score_stacks.py \
+		$(if $(SCAN),--scan --every 4) $(if $(REPLAY),--replay) $(BIN) | $(CHECK_FLOORS)
 
 .PHONY: bench-line-items
 bench-line-items: build ## Score the line items of the invoices that LABELS=file.jsonl lists (needs data sets)

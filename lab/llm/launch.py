@@ -1,4 +1,4 @@
-"""Start nodes and model servers on loopback, for the scripts in this folder."""
+"""Start nodes and model servers on loopback, for the scripts in this folder and in lab/stacks."""
 
 import contextlib
 import socket

@@ -2,7 +2,7 @@
 import collections
 import contextlib
 import json
-import socket
+import os
 import subprocess
 import sys
 import time
@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import compose
+import launch  # in lab/llm
 
 APPROVALS = 3  # for each layout
 
@@ -23,23 +24,15 @@ def choose_approved(documents: list[compose.Document]) -> list[compose.Document]
     return [d for same in layouts.values() for d in same[:min(APPROVALS, len(same) - 1)]]
 
 
-def free_address() -> str:
-    with socket.create_server(("127.0.0.1", 0)) as listener:
-        return f"127.0.0.1:{listener.getsockname()[1]}"
-
-
 class Node:
     """Node runs commands against the node of a data folder."""
 
     def __init__(self, recto: str, data: Path) -> None:
         self.recto, self.data = recto, data
 
-    def call(self, *args: str | Path) -> subprocess.CompletedProcess[str]:
-        return subprocess.run([self.recto, *args, "--data", self.data, "--json"], capture_output=True, text=True, check=False)
-
     def run(self, *args: str | Path) -> Any:
         """Returns the first JSON value that a command prints."""
-        done = self.call(*args)
+        done = subprocess.run([self.recto, *args, "--data", self.data, "--json"], capture_output=True, text=True, check=False)
         if done.returncode:
             sys.exit(f"recto {' '.join(map(str, args))}: {done.stderr}")
         return json.JSONDecoder().raw_decode(done.stdout)[0]
@@ -68,14 +61,5 @@ class Node:
 
 @contextlib.contextmanager
 def start_node(recto: str, data: Path) -> Iterator[Node]:
-    command: list[str | Path] = [recto, "up", "--data", data, "--listen", free_address(), "--peer-listen", free_address(), "--log", "error"]
-    with subprocess.Popen(command, stdout=subprocess.DEVNULL) as process:
-        try:
-            node = Node(recto, data)
-            while node.call("ls").returncode:
-                if process.poll() is not None:
-                    sys.exit("the node did not start")
-                time.sleep(0.5)
-            yield node
-        finally:
-            process.terminate()
+    with launch.running_node(recto, os.environ | {"RECTO_HOME": str(data)}):
+        yield Node(recto, data)

@@ -124,7 +124,7 @@ func (f *File) Write(ctx context.Context, w io.Writer) error {
 		return err
 	}
 	write := func(r doc.Record) error {
-		if f.request.Query.Type != "" && accessscope.IsMixed(r) { // it may have values of another type's document
+		if f.request.Query.Type != "" && accessscope.AwaitsSplit(r) { // its values may be of several documents
 			return nil
 		}
 		return f.writeDocument(out, r)

@@ -37,10 +37,16 @@ func OtherTypes(r doc.Record) []string {
 // IsMixed reports whether r may contain a document of another type than its own.
 func IsMixed(r doc.Record) bool { return len(OtherTypes(r)) > 0 }
 
-// CheckExport returns Conflict if r is mixed, and so must not be delivered as a document of its type.
+// AwaitsSplit reports whether a reviewer must decide about a boundary within r. A sender who keeps a file whole has
+// accepted further documents of its own type, but none of another.
+func AwaitsSplit(r doc.Record) bool {
+	return IsMixed(r) || r.Split != doc.SplitNever && len(ProposedTypes(r)) > 0
+}
+
+// CheckExport returns Conflict if r may be several documents, and so must not be delivered as one.
 func CheckExport(r doc.Record) error {
-	if IsMixed(r) {
-		return doc.Errorf(doc.Conflict, "the file may contain documents of different types: split it, or confirm that it is one document")
+	if AwaitsSplit(r) {
+		return doc.Errorf(doc.Conflict, "the file may contain several documents: split it, or confirm that it is one document")
 	}
 	return nil
 }

@@ -114,7 +114,7 @@ func (d *Download) reasonUnfinished(r doc.Record) booking.Reason {
 	switch status := listing.StatusOf(r); {
 	case status == listing.Container, status == listing.Replaced:
 		return booking.Container
-	case accessscope.IsMixed(r) && r.State != doc.StateFailed:
+	case accessscope.AwaitsSplit(r) && r.State != doc.StateFailed:
 		return booking.Waiting
 	case r.State == doc.StateDone, r.State == d.selection.Query.State, d.selection.Unreviewed && awaitsReview(r):
 		return ""

@@ -78,17 +78,11 @@ func stopsUnreviewedDelivery(r doc.Record, reasons []doc.ReviewReason) bool {
 		}
 		return reason.Code.IsMandatory() || reason == PagesDropped
 	}
-	return slices.ContainsFunc(reasons, isOutsideSetting) || awaitsSplit(r) ||
+	return slices.ContainsFunc(reasons, isOutsideSetting) || accessscope.AwaitsSplit(r) ||
 		slices.ContainsFunc(r.OpenHolds(), func(h doc.ReviewHold) bool {
 			return h.FormerType != "" && h.FormerType != r.Result.Type || IsInherited(h)
 		}) ||
 		slices.ContainsFunc(safeguardsOf(r).FormerTypes, func(f doc.FormerType) bool { return len(f.Findings) > 0 })
-}
-
-// awaitsSplit reports whether a reviewer must decide about a boundary within r. A sender who keeps a file whole has
-// accepted further documents of its own type, but none of another.
-func awaitsSplit(r doc.Record) bool {
-	return accessscope.IsMixed(r) || r.Split != doc.SplitNever && len(accessscope.ProposedTypes(r)) > 0
 }
 
 // IsWaived reports whether r is done only because its type is never reviewed. Its holds are still open.

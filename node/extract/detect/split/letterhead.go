@@ -43,10 +43,10 @@ type letterhead struct {
 // partiesType is invoiceType with only the parties and the bank account. Amounts and tables take longest to extract.
 var partiesType = sync.OnceValue(func() doc.Type {
 	t := invoiceType()
-	t.Checks, t.Fields = nil, slices.DeleteFunc(slices.Clone(t.Fields), func(f doc.FieldSpec) bool {
+	t.Fields = slices.DeleteFunc(slices.Clone(t.Fields), func(f doc.FieldSpec) bool {
 		return f.Role().Party() == doc.PartyNone && f.Type != doc.IBAN
 	})
-	return t
+	return doc.Type{Name: t.Name, Title: t.Title, Keywords: t.Keywords, Fields: t.Fields, Needed: t.Needed, Kind: t.Kind}
 })
 
 // readLetterhead returns the letterhead of a page. It is slow, so call it only for the pages that need it.
