@@ -97,6 +97,8 @@ type Arrival struct {
 	Join JoinOrder `json:"join,omitempty"`
 	// Assembly is set if the document was made from the pages of Parent, and possibly of further documents.
 	Assembly *Assembly `json:"assembly,omitempty"`
+	// DeadlineFrom is set if review deadlines do not count from ReceivedAt. See Record.DeadlineStart.
+	DeadlineFrom time.Time `json:"deadline_from,omitzero"`
 }
 
 // Record is a document as of one revision. A record is never edited: each
@@ -159,6 +161,8 @@ type Record struct {
 	DataUnits map[string]string `json:"data_units,omitempty"`
 	// ModelStatus states why the document waits for a language model, or lacks its answer. It is derived like Data.
 	ModelStatus *ModelStatus `json:"model_status,omitempty"`
+	// ReviewDueAt is set if the document awaits review and a deadline applies. It is derived for API responses only.
+	ReviewDueAt time.Time `json:"review_due_at,omitzero"`
 	// Verdict states how far Data can be relied on. It is derived like Data.
 	Verdict ResultVerdict `json:"verdict,omitempty"`
 	// Payment states what to pay for an invoice that was not rejected. It has an amount only while the invoice is done.
@@ -203,6 +207,10 @@ func (r Record) Next(to State, by string, at time.Time) (Record, error) {
 	if !CanMove(r.State, to) {
 		return Record{}, Errorf(Conflict, "document %s is %s and cannot become %s", r.ID, r.State, to)
 	}
+	if r.isDeadlinePaused() && to != StateErased {
+		r.DeadlineFrom = r.DeadlineStart(at)
+	}
+	r.ReviewDueAt = time.Time{}
 	r.Revision++
 	r.Stored = nil
 	r.State, r.By, r.UpdatedAt, r.Reason, r.Once, r.Replaced, r.ReplacedBy = to, by, at, nil, "", false, ""

@@ -25,6 +25,8 @@ type Delivery struct {
 	Metadata    Metadata  // the caller's own keys and values
 	Join        JoinOrder // the file is an archive whose files are one document
 	Assembly    *Assembly // the pages from which the file was made
+
+	DeadlineFrom time.Time // of a part: when the original delivery was received
 }
 
 // Receipt is the answer to a delivery: bytes and intake record are durable.
@@ -168,6 +170,9 @@ type Summary struct {
 	Payment *PaymentInstruction `json:"payment,omitempty"`
 	// ReviewReasons lists why the document waits for review.
 	ReviewReasons []ReviewReason `json:"review_reasons,omitempty"`
+	// ReviewDueAt is set if the document awaits review and a deadline applies. It is derived from DeadlineBasis.
+	ReviewDueAt   time.Time     `json:"review_due_at,omitzero"`
+	DeadlineBasis DeadlineBasis `json:"-"`
 	// ReviewDeferred reports whether the document was delivered unchecked. See Record.IsReviewDeferred.
 	ReviewDeferred bool `json:"review_deferred,omitempty"`
 	// Reference and Metadata are the caller's own values from the upload.

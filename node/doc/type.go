@@ -95,6 +95,9 @@ func (t Type) Validate() error {
 	if err := t.validatePlaces(); err != nil {
 		return err
 	}
+	if _, err := ParseDueWithin(t.DueWithin); err != nil {
+		return err
+	}
 	if len(t.Fields) == 0 && !t.OpenKeys {
 		return Errorf(Invalid, "type %s: has no fields", t.Name)
 	}

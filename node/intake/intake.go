@@ -146,7 +146,7 @@ func (in *Intake) submit(ctx context.Context, r io.Reader, d doc.Delivery) (doc.
 		ID: doc.IDFromDigest(sum), SHA256: hex.EncodeToString(sum[:]), Size: size,
 		Name: d.Name, Channel: d.Channel, Sender: d.Sender, Type: d.Type, Priority: d.Priority, Split: d.Split, Parent: d.Parent,
 		ReceivedAt: in.stamp(), Traceparent: d.Traceparent, Origin: d.Origin, ReturnPath: d.ReturnPath,
-		Reference: d.Reference, Metadata: d.Metadata, Join: d.Join, Assembly: d.Assembly, Encoding: d.Encoding,
+		Reference: d.Reference, Metadata: d.Metadata, Join: d.Join, Assembly: d.Assembly, Encoding: d.Encoding, DeadlineFrom: d.DeadlineFrom,
 	}
 	receipt := doc.Receipt{ID: a.ID, SHA256: a.SHA256, Size: a.Size, Name: a.Name}
 	// What the log knows needs no intake record: a device that repeats itself for ever would

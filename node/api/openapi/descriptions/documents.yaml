@@ -48,6 +48,7 @@ schemas:
       split: The value never if the sender forbade splitting the file into documents; otherwise empty.
       parent: ID of the archive, email or batch that contained this document.
       assembly: The pages from which the document was made. Absent unless it was split off, joined or rearranged.
+      deadline_from: The time from which review deadlines count, if that is not received_at. It is the receipt of the original delivery, plus the time for which the document was finished or rejected.
       encoding: Character encoding that was chosen for a text file, at its upload or when it was reprocessed.
       join: The order in which the files of this archive became one document, its only child. Absent unless they were uploaded as one document.
       received_at: Time of receipt.
@@ -87,6 +88,7 @@ schemas:
       model: Extraction model requested for reprocessing. Empty for the live model.
       replaced: True if the document was superseded because a reviewer split its file differently. Its state is then failed.
       review_reasons: Why the document waits for review, the most serious reason first. Empty unless the document is in review or held for an LLM response.
+      review_due_at: When the review is due. Set only if the document awaits review and its type or input has a deadline. It follows the current settings.
       shares_pages_with: IDs of the other documents that still contain pages of this one. Only in the response to an erasure.
       remaining_duplicates: IDs of the stored documents that are, or may be, duplicates of this one. Only in the response to an erasure.
       shares_pages_with_hidden: Number of such documents outside your access scope. Only in the response to an erasure.
@@ -493,6 +495,7 @@ schemas:
       tags: Tags that users gave the document.
       found: Where the search terms occur in the page text, if they do not occur in the values.
       review_reasons: Why the document waits for review.
+      review_due_at: When the review is due. Set only if the document awaits review and its type or input has a deadline.
       payment: What to pay for an invoice. It has an amount only if the invoice is done. Absent for other types, and after a rejection.
       review_deferred: True if the document was delivered unchecked because its type reviews changes afterwards, and nobody has approved it yet.
       reference: Your own identifier from the upload, such as an order number.
