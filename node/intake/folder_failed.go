@@ -12,6 +12,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 )
 
 // Outcomes provides the processing state of documents to an intake channel, such as a watched folder.
@@ -31,14 +32,15 @@ const (
 	maxNoteSize = 64 << 10
 )
 
-// isRejected reports whether document r was read and then rejected, for example as a duplicate.
+// isRejected reports whether document r was read and then rejected, for example as a duplicate. A document whose pages
+// were joined with others is neither rejected nor unreadable.
 func isRejected(r doc.Record) bool {
-	return r.State == doc.StateFailed && r.Reason != nil && r.Reason.Detail == doc.DetailRejected
+	return r.State == doc.StateFailed && r.Reason != nil && r.Reason.Detail == doc.DetailRejected && !lifecycle.IsReplaced(r)
 }
 
 // isUnreadable reports whether the file of document r could not be read.
 func isUnreadable(r doc.Record) bool {
-	return isFailedOrHeld(r.State) && r.Reason != nil && !r.Reason.Answering() && !isRejected(r)
+	return isFailedOrHeld(r.State) && r.Reason != nil && !r.Reason.Answering() && !isRejected(r) && !lifecycle.IsReplaced(r)
 }
 
 // isFailedOrHeld reports whether a document in state s was not processed and needs a user's attention.

@@ -90,6 +90,13 @@ func TestFolderFailsWhatCannotBeRead(t *testing.T) {
 	b.want("known already", b.door.got,
 		"done/good.txt", "failed/again.dwg", "failed/again.dwg.reason.txt", "failed/memo.dwg", "failed/memo.dwg.reason.txt")
 
+	joined := k.set("a digit!", b.senderID(), doc.StateFailed, doc.Rejection{Code: doc.RejectedJoined}.Reason("its pages belong to other documents now"))
+	source := k[joined.ID]
+	source.Replaced = true
+	k[joined.ID] = source
+	b.handleOutcome(t.Context(), joined)
+	b.want("joined", b.door.got, "done/good.txt", "failed/again.dwg", "failed/again.dwg.reason.txt", "failed/memo.dwg", "failed/memo.dwg.reason.txt")
+
 	b.handleOutcome(t.Context(), k.set("a digit!", b.senderID(), doc.StateFailed, doc.Unreadable(doc.DetailRejected, "a duplicate", nil)))
 	b.wantNote("failed/good.txt", "good.txt was rejected:\na duplicate")
 }
