@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/pageedit"
 )
 
 // mayHideBoundaries reports whether r is a part that may consist of several documents: Recto has split it from a batch by
@@ -14,7 +15,7 @@ func (w *Worker) mayHideBoundaries(ctx context.Context, r doc.Record) (bool, err
 		return false, nil
 	}
 	if a := r.Assembly; a != nil && a.By != "" {
-		return slices.ContainsFunc(a.Sources, func(p doc.PageRef) bool { return p.Document != a.Sources[0].Document }), nil
+		return !pageedit.IsCutByPerson(r), nil
 	}
 	batch, _, err := w.cfg.Log.Latest(ctx, r.Parent)
 	if doc.CodeOf(err) == doc.NotFound {

@@ -4,8 +4,13 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"io"
+	"path"
+	"regexp"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -66,6 +71,9 @@ func (w *Worker) extractEdited(ctx context.Context, rec doc.Record, edit pageEdi
 			out.Parts, releaseSources, err = w.assembleParts(ctx, rec, edit.Files)
 			done = func() { releaseAnchor(); releaseSources() }
 		}
+		for i := range min(len(out.Parts), len(rec.Cut.Documents)) {
+			out.Parts[i].Name = nameOfPart(rec, i)
+		}
 	}
 	return out, done, err
 }
@@ -107,7 +115,6 @@ func (w *Worker) assembleParts(ctx context.Context, anchor doc.Record, files map
 		if words, ok := w.cachedWords(ctx, file); ok {
 			in.Reading = &words
 		}
-		in.Name = anchor.Name // the new document is named after the anchor, whichever page comes first
 		inputs[id], releases = in, append(releases, release)
 	}
 	for _, d := range anchor.Cut.Documents {
@@ -128,6 +135,37 @@ func (w *Worker) assembleParts(ctx context.Context, anchor doc.Record, files map
 		parts = append(parts, part)
 	}
 	return parts, done, nil
+}
+
+// pageRange matches the end of a part's name without its extension, as in "scan, pages 3-4".
+var pageRange = regexp.MustCompile(`, pages (\d{1,5})-(\d{1,5})$`)
+
+// nameOfPart returns the file name of document i of the edit of anchor. It names the lowest and the highest page: among the
+// joined pages, or else in the file that was scanned.
+func nameOfPart(anchor doc.Record, i int) string {
+	base := path.Base(strings.ReplaceAll(anchor.Name, `\`, "/"))
+	base = strings.TrimSuffix(base, path.Ext(base))
+	documents := anchor.Cut.Documents
+	first, last := slices.Min(documents[i].Pages), slices.Max(documents[i].Pages)
+	if len(pageedit.Sources(anchor.ID, anchor.Cut)) > 0 {
+		if base += ", joined"; len(documents) == 1 {
+			return base + ".pdf"
+		}
+		first = 1
+		for _, before := range documents[:i] {
+			first += len(before.Pages)
+		}
+		last = first + len(documents[i].Pages) - 1
+	} else if m := pageRange.FindStringSubmatch(base); m != nil && anchor.Assembly != nil { // the anchor is a part itself
+		from, _ := strconv.Atoi(m[1])
+		if to, _ := strconv.Atoi(m[2]); to-from+1 == anchor.Result.Pages {
+			base, first, last = strings.TrimSuffix(base, m[0]), first+from-1, last+from-1
+		}
+	}
+	if first == last {
+		return fmt.Sprintf("%s, page %d.pdf", base, first)
+	}
+	return fmt.Sprintf("%s, pages %d-%d.pdf", base, first, last)
 }
 
 // assemblyOf returns the assembly of part i of rec, whose new result is result, or nil unless the part consists of pages.

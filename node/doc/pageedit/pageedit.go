@@ -80,6 +80,12 @@ func MakesParts(anchor doc.Record) bool {
 	return len(cut.Documents) > 1 || len(cut.Documents[0].Pages) != anchor.Result.Pages || Rearranges(anchor.ID, cut)
 }
 
+// IsCutByPerson reports whether a person has cut r from the pages of one file, and so has decided about its boundaries.
+func IsCutByPerson(r doc.Record) bool {
+	a := r.Assembly
+	return a != nil && a.By != "" && !slices.ContainsFunc(a.Sources, func(p doc.PageRef) bool { return p.Document != a.Sources[0].Document })
+}
+
 // Equal reports whether a and b, which may be nil, yield the same documents and drop the same pages.
 func Equal(a, b *doc.Cut) bool {
 	if a == nil || b == nil {

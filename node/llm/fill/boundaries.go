@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/doc/pageedit"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/extract/detect/classify"
@@ -30,7 +31,7 @@ func (c *session) proposedTypes() []string {
 // compareStarts proposes a split at each page on which the model found another document, and presets the answer for the
 // other open boundaries. It closes no question. A reviewer's decision that the file is one document stands.
 func (m *merger) compareStarts(ctx context.Context) {
-	if m.document.Record.Cut != nil {
+	if r := m.document.Record; r.Cut != nil || pageedit.IsCutByPerson(r) {
 		return
 	}
 	split := doc.Split{Documents: []doc.SplitDocument{}, Sheets: []int{}}

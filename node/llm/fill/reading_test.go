@@ -251,6 +251,15 @@ func TestReading_KindAndFurtherDocuments(t *testing.T) {
 	}
 }
 
+func TestReading_LeavesTheBoundariesThatAPersonHasCut(t *testing.T) {
+	t.Parallel()
+	d := extracted(t, doc.FromText, nil, firstInvoice, []string{"Goods remain our property until paid"})
+	d.Record.Assembly = &doc.Assembly{By: "user:anna", Sources: []doc.PageRef{{Document: "stack", Page: 3}, {Document: "stack", Page: 4}}}
+	if got := readWith(t, answering(map[string]string{"starts": "2"}), doc.CloudPage, d); len(got.OpenBoundaries()) > 0 || got.HasWarning(doc.WarnLLMSplit) {
+		t.Errorf("the model asks again: %q", got.Warnings)
+	}
+}
+
 func TestReading_FailureIsVisibleAndChangesNothing(t *testing.T) {
 	t.Parallel()
 	empty := map[string]string{}
