@@ -67,9 +67,9 @@ func TestJoinedStack(t *testing.T) {
 	s := &editSite{controlledSite: newControlledSite(t)}
 	for _, join := range []joinFunc{(*editSite).documentsOfUpload, (*editSite).documentsOfJoin} {
 		s.testSeparatorsSeparate(join)
-		s.testBoundariesAreProposed(join)
 		s.testOrdinaryJoins(join)
 	}
+	s.testBoundariesAreProposed((*editSite).documentsOfUpload) // a later join keeps the boundaries that the fronts have
 	whole := s.joinAtUpload(doc.JoinInterleave, doc.SplitNever, batchPDF(s.nextReceipt(), printed(t, ""), s.nextReceipt()), blankPages(3))
 	if len(whole.Children) > 0 || whole.Result.Pages != 6 || isAskedToSplit(whole) {
 		t.Errorf("with split=never: %d parts, warnings %v", len(whole.Children), whole.Result.Warnings)

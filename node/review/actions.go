@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/result/derive"
 	"github.com/recto-edge/recto/node/review/decision"
 )
@@ -93,7 +94,11 @@ func (s *Service) Assign(ctx context.Context, id doc.ID, req ActionRequest, assi
 // Errors: NotFound, Conflict.
 func (s *Service) Reopen(ctx context.Context, id doc.ID, req ActionRequest) (doc.Record, error) {
 	return s.restore(ctx, id, req, func(revisions []doc.Record, current doc.Record) (*doc.Record, error) {
-		return revisionBeforeDecision(revisions, current), nil
+		old := revisionBeforeDecision(revisions, current)
+		if old == nil && lifecycle.IsContainer(current) { // it would wait for review without any values
+			return nil, s.editedFurtherError(ctx, current)
+		}
+		return old, nil
 	})
 }
 

@@ -7,7 +7,6 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accents"
-	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 // Values of QueueFilter.Assignee besides the name of a user or role.
@@ -17,10 +16,10 @@ const (
 	AssigneeAny  = "any"  // anybody or nobody
 )
 
-// ReasonCodes returns the distinct reasons why a document awaits review. It returns at least one reason.
+// ReasonCodes returns the distinct codes of [ShownReasons]. It returns at least one reason.
 func ReasonCodes(s doc.Summary) []doc.ReasonCode {
 	var codes []doc.ReasonCode
-	for _, r := range migrate.WaitReasons(s) {
+	for _, r := range ShownReasons(s) {
 		if !slices.Contains(codes, r.Code) {
 			codes = append(codes, r.Code)
 		}

@@ -35,12 +35,17 @@ func (s *Service) EditPages(ctx context.Context, id doc.ID, req ActionRequest, d
 				}
 			}
 		}
-		return cut, s.validateCut(ctx, current, cut)
+		kept, err := s.keepSplitParts(ctx, current, *cut)
+		if err != nil {
+			return nil, err
+		}
+		return kept, s.validateCut(ctx, current, kept)
 	})
 }
 
 // JoinDocuments makes one document from all pages of the document id and of the documents with, or several if
-// separator sheets divide the pages. It is an edit of id; see [Service.EditPages].
+// separator sheets divide the pages. Fronts that were split keep their boundaries when backs are interleaved with them.
+// It is an edit of id; see [Service.EditPages].
 func (s *Service) JoinDocuments(ctx context.Context, id doc.ID, req ActionRequest, with []doc.ID, order doc.JoinOrder) (doc.Record, error) {
 	ids := append([]doc.ID{id}, with...)
 	switch {
@@ -50,7 +55,8 @@ func (s *Service) JoinDocuments(ctx context.Context, id doc.ID, req ActionReques
 		return doc.Record{}, doc.Errorf(doc.Invalid, "a join needs at least two documents: name each of them once")
 	}
 	return s.commitPageEdit(ctx, accessscope.FromContext(ctx), id, req, func(current doc.Record) (*doc.Cut, error) {
-		if pageedit.MakesParts(current) {
+		isSplitFronts := order != doc.JoinAppend && len(pageedit.Parts(current)) > 0 && len(pageedit.Sources(id, current.Cut)) == 0
+		if pageedit.MakesParts(current) && !isSplitFronts {
 			return nil, s.editedFurtherError(ctx, current)
 		}
 		files, err := s.loadSources(ctx, current, with)
@@ -65,7 +71,13 @@ func (s *Service) JoinDocuments(ctx context.Context, id doc.ID, req ActionReques
 		if err != nil {
 			return nil, err
 		}
-		cut := &doc.Cut{Documents: pageedit.DivideAtSeparators(id, refs, files), By: req.By}
+		cut := &doc.Cut{Documents: pageedit.DivideAtSeparators(id, refs, files)}
+		if isSplitFronts {
+			if cut, err = s.joinBacks(ctx, current, refs, files); err != nil {
+				return nil, err
+			}
+		}
+		cut.By = req.By
 		return cut, s.validateCut(ctx, current, cut)
 	})
 }
@@ -125,15 +137,15 @@ func (s *Service) SyncPageEdit(ctx context.Context, anchor doc.Record) error {
 	return nil
 }
 
-// confirmSingle records that a file with a proposed split is a single document, without processing it again. It
-// returns a zero record if cut needs more than that.
+// confirmSingle records that a file with a proposed split is a single document, without processing it again. The
+// file is done if nothing else holds it. confirmSingle returns a zero record if cut needs more than that.
 func (s *Service) confirmSingle(ctx context.Context, id doc.ID, req ActionRequest, cut *doc.Cut) (doc.Record, error) {
 	current, err := s.Records.Get(ctx, id)
 	if err != nil || current.Result == nil || current.State != doc.StateReview && current.State != doc.StateDone {
 		return doc.Record{}, err
 	}
 	current.Cut = cut
-	if !hasOnlyProposal(current) || pageedit.MakesParts(current) || cut.Documents[0].Type != "" {
+	if len(current.Result.OpenBoundaries()) == 0 || pageedit.MakesParts(current) || cut.Documents[0].Type != "" {
 		return doc.Record{}, nil
 	}
 	return s.applyAction(ctx, id, req, func(current doc.Record) (doc.Record, error) {
@@ -144,21 +156,21 @@ func (s *Service) confirmSingle(ctx context.Context, id doc.ID, req ActionReques
 		if err != nil {
 			return current, err
 		}
+		own, err := s.lastOwnRevision(ctx, id)
+		if err != nil {
+			return current, err
+		}
 		markSingleDocument(&next, req.By)
-		err = s.Decider.Decide(ctx, current, &next, decision.Request{Reopen: true})
+		waitsAnyway := !AsksAboutBoundaries(current) || own.isReopened || current.Review != nil || current.Assigned != nil
+		err = s.Decider.Decide(ctx, current, &next, decision.Request{Reopen: waitsAnyway})
 		return next, err
 	})
-}
-
-// hasOnlyProposal reports whether a split of r was proposed, but not made.
-func hasOnlyProposal(r doc.Record) bool {
-	return r.Result.Split != nil && len(r.Result.Split.Documents) == 0 && len(r.Result.Split.Proposed) > 0
 }
 
 // markSingleDocument records in r that a file with a proposed split is one document, and removes the proposal and
 // its warnings.
 func markSingleDocument(r *doc.Record, by string) {
-	if !hasOnlyProposal(*r) {
+	if len(r.Result.OpenBoundaries()) == 0 {
 		return
 	}
 	r.Cut = &doc.Cut{Documents: []doc.SplitDocument{doc.DocumentOfPages(r.ID, pageedit.AllPages(*r))}, By: by}

@@ -67,6 +67,7 @@ func (s *Service) checkConflicts(ctx context.Context, anchor doc.Record, c chang
 		return s.editedFurtherError(ctx, r)
 	case c.kind == takeSource && !r.State.Settled() && (!pageedit.MakesParts(r) || anchor.ID < r.ID):
 		return pageedit.ErrBusy // of two edits that need each other's anchor, only one may wait
+	case c.includesParts:
 	case pageedit.MakesParts(r), c.kind == replacePart && len(pageedit.Parts(r)) > 0:
 		return s.editedFurtherError(ctx, r)
 	}
@@ -86,6 +87,11 @@ func (s *Service) editedFurtherError(ctx context.Context, r doc.Record) error {
 		}
 	}
 	return doc.Errorf(doc.Conflict, "another edit has taken some of the pages: undo that edit first")
+}
+
+// IsUnderHold reports whether a legal hold prevents edits of the pages of the document id.
+func (s *Service) IsUnderHold(ctx context.Context, id doc.ID) bool {
+	return doc.CodeOf(s.checkHold(ctx, id)) == doc.Conflict
 }
 
 // checkHold refuses to replace a document under legal hold. A retention period does not stop a reviewer from repairing

@@ -64,33 +64,16 @@ func (s *Service) recheckPageEdit(ctx context.Context, before, anchor doc.Record
 	return s.syncDocuments(ctx, anchor)
 }
 
-// holder is a document with its pages, as pages of the files of an edit.
-type holder struct {
-	doc.Record
-	pages []doc.PageRef
-	file  doc.ID // the file that the document is, or is a part of
-}
-
-// currentDocuments returns the documents that have the pages of files: each file itself, or else its parts that are not
-// erased.
-func (s *Service) currentDocuments(ctx context.Context, files map[doc.ID]doc.Record) (holders []holder, err error) {
+// currentDocuments returns the documents that have the pages of files, and are not erased.
+func (s *Service) currentDocuments(ctx context.Context, files map[doc.ID]doc.Record) (all []Holder, err error) {
 	for _, id := range slices.Sorted(maps.Keys(files)) {
-		file := files[id]
-		parts := pageedit.Parts(file)
-		if len(parts) == 0 {
-			holders = append(holders, holder{file, pageedit.AllPages(file), id})
+		holders, err := s.Holders(ctx, files[id])
+		if err != nil {
+			return nil, err
 		}
-		for i, d := range parts {
-			part, err := s.Records.Get(accessscope.Unrestricted(ctx), file.Children[i])
-			if err != nil && doc.CodeOf(err) != doc.NotFound {
-				return nil, err
-			}
-			if err == nil && part.State != doc.StateErased {
-				holders = append(holders, holder{part, d.Refs(id), id})
-			}
-		}
+		all = append(all, slices.DeleteFunc(holders, func(h Holder) bool { return h.State == doc.StateErased })...)
 	}
-	return holders, nil
+	return all, nil
 }
 
 // inherit adds to each of assemblies the findings about the documents that had its pages, and returns the attributes of
@@ -109,7 +92,7 @@ func (s *Service) inherit(ctx context.Context, anchor doc.Record, files map[doc.
 	givers := map[doc.PageRef]doc.Record{} // the document that had a page within the page's own file
 	for _, h := range holders {
 		taken := map[int][]int{} // the page numbers in h, by assembly
-		for n, p := range h.pages {
+		for n, p := range h.Pages {
 			if i, ok := owners[p]; ok {
 				taken[i] = append(taken[i], n+1)
 			}
@@ -122,7 +105,7 @@ func (s *Service) inherit(ctx context.Context, anchor doc.Record, files map[doc.
 			if err != nil {
 				return nil, err
 			}
-			addInherited(&assemblies[i], findings)
+			addInherited(&assemblies[i], append(findings, openBoundaryIn(assemblies[i], h)...))
 		}
 	}
 	joined := map[int]pageedit.Attributes{}
@@ -145,6 +128,24 @@ func (s *Service) inherit(ctx context.Context, anchor doc.Record, files map[doc.
 		addInherited(&assemblies[i], holds)
 	}
 	return joined, nil
+}
+
+// openBoundaryIn returns a hold if a joins pages of another file to both sides of an open boundary of h. Among joined
+// pages, extraction would find that boundary again only at a clear first page.
+func openBoundaryIn(a doc.Assembly, h Holder) []doc.ReviewHold {
+	if !AsksAboutBoundaries(h.Record) || !slices.ContainsFunc(a.Sources, func(p doc.PageRef) bool { return p.Document != h.file }) {
+		return nil
+	}
+	for _, b := range h.Result.OpenBoundaries() {
+		if b.Page < 2 || b.Page > len(h.Pages) {
+			continue
+		}
+		before, first := slices.Index(a.Sources, h.Pages[b.Page-2]), slices.Index(a.Sources, h.Pages[b.Page-1])
+		if before >= 0 && first > before && a.Sources[0].Document == h.file {
+			return []doc.ReviewHold{{Code: doc.HoldPossibleSplit, Page: first + 1, Text: doc.HoldPossibleSplit.Sentence()}}
+		}
+	}
+	return nil
 }
 
 // findingsAbout returns the holds that a document of the edit of anchor inherits with the given pages of source.
@@ -188,7 +189,7 @@ func (s *Service) AdoptPart(ctx context.Context, anchor doc.Record, id doc.ID, a
 	case !pageedit.MakesParts(anchor) && (part.Parent == anchor.ID || part.ReplacedBy != ""):
 		return nil // a joined part links to the document that has its pages
 	case part.Parent == anchor.ID:
-		return s.applyChange(ctx, anchor, change{restorePart, id, &a})
+		return s.applyChange(ctx, anchor, change{kind: restorePart, id: id, assembly: &a})
 	case part.ReplacedBy != "":
 		return s.editedFurtherError(accessscope.NewContext(ctx, accessscope.Nobody), part)
 	case !lifecycle.IsReplaced(part):

@@ -37,6 +37,10 @@ type change struct {
 	id   doc.ID
 	// assembly is set for restorePart.
 	assembly *doc.Assembly
+	// parent is the part of the anchor that was split further into the document. It is empty for the anchor's own parts.
+	parent doc.ID
+	// includesParts reports that the document was split further, and that its parts have changes of their own.
+	includesParts bool
 }
 
 // isDue reports whether r, the document of c, is not yet as the edit of anchor requires.
@@ -49,7 +53,9 @@ func (c change) isDue(anchor, r doc.Record) bool {
 		return r.ReplacedBy != anchor.ID
 	case c.kind == releaseSource:
 		return r.ReplacedBy == anchor.ID
-	case r.Parent != anchor.ID: // the same pages had been delivered before
+	case c.kind == restorePart && c.parent != "" && r.Parent == anchor.ID: // the edit that is undone had adopted it
+		return true
+	case r.Parent != cmp.Or(c.parent, anchor.ID): // the same pages had been delivered before
 		return false
 	case c.kind == replacePart:
 		return !isReplaced || r.ReplacedBy != ""
@@ -75,9 +81,16 @@ func (s *Service) planChanges(ctx context.Context, anchor doc.Record) ([]change,
 		for i, d := range pageedit.Parts(r) {
 			id, refs := r.Children[i], d.Refs(anchor.ID)
 			if k := slices.IndexFunc(assemblies, func(a doc.Assembly) bool { return slices.Equal(a.Sources, refs) }); k >= 0 {
-				changes[id] = change{restorePart, id, &assemblies[k]}
+				changes[id] = change{kind: restorePart, id: id, assembly: &assemblies[k]}
 			} else if _, ok := changes[id]; !ok {
 				changes[id] = change{kind: replacePart, id: id}
+			}
+		}
+	}
+	if pageedit.MakesParts(anchor) {
+		for _, c := range slices.SortedFunc(maps.Values(changes), compareChanges) {
+			if err := s.planNestedChanges(ctx, anchor.ID, c, changes); err != nil {
+				return nil, err
 			}
 		}
 	}
@@ -109,7 +122,11 @@ func (s *Service) planChanges(ctx context.Context, anchor doc.Record) ([]change,
 			}
 		}
 	}
-	return slices.SortedFunc(maps.Values(changes), func(a, b change) int { return cmp.Or(cmp.Compare(a.kind, b.kind), cmp.Compare(a.id, b.id)) }), nil
+	return slices.SortedFunc(maps.Values(changes), compareChanges), nil
+}
+
+func compareChanges(a, b change) int {
+	return cmp.Or(cmp.Compare(a.kind, b.kind), cmp.Compare(a.id, b.id))
 }
 
 // withParts returns id and, if Recto has split that document, the IDs of its parts.
@@ -214,12 +231,13 @@ func (s *Service) changedRevision(ctx context.Context, anchor doc.Record, c chan
 		return next, nil
 	case c.kind == replacePart:
 		return s.obsoleteRevision(ctx, r, by)
-	case c.kind == restorePart && (r.ReplacedBy != "" || pageedit.MakesParts(r)):
+	case c.kind == restorePart && (r.ReplacedBy != "" || pageedit.MakesParts(r) && !(c.includesParts && lifecycle.IsReplaced(r))):
 		return r, s.editedFurtherError(accessscope.NewContext(ctx, accessscope.Nobody), r)
 	case !r.State.Settled():
 		return r, pageedit.ErrBusy
 	case c.kind == restorePart:
 		r = withAssembly(r, *c.assembly)
+		r.Parent = cmp.Or(c.parent, r.Parent)
 	}
 	return s.restoredRevision(ctx, r, by)
 }

@@ -130,7 +130,7 @@ func (s *Service) findAnchor(ctx context.Context, r doc.Record, idempotencyKey s
 	switch {
 	case r.ReplacedBy != "":
 		return r.ReplacedBy, nil
-	case pageedit.MakesParts(r) || !isPart:
+	case r.Cut != nil || !isPart:
 		return r.ID, nil
 	case (r.Assembly == nil || r.Assembly.By == "") && slices.ContainsFunc(revisions, func(old doc.Record) bool { return old.Cut != nil }):
 		return r.ID, nil

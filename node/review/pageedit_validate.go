@@ -138,7 +138,7 @@ func (s *Service) gonePages(ctx context.Context, files map[doc.ID]doc.Record, pa
 	}
 	holders, err := s.currentDocuments(ctx, files)
 	for _, h := range holders {
-		for _, p := range h.pages {
+		for _, p := range h.Pages {
 			delete(gone, p)
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
-	"github.com/recto-edge/recto/node/store/migrate"
+	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -19,7 +19,7 @@ const AwaitsSecondApproval = "awaits_second_approval"
 // It returns at least one reason.
 func (b Builder) waitReasons(s doc.Summary, t doc.Type) []ui.WaitReason {
 	var out []ui.WaitReason
-	for _, r := range migrate.WaitReasons(s) {
+	for _, r := range review.ShownReasons(s) {
 		reason := ReasonView(r.Code)
 		switch {
 		case r.Code == doc.ReasonWarning:

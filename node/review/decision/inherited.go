@@ -37,6 +37,9 @@ func (d *Decider) LastingFindings(ctx context.Context, source doc.Record, pages 
 		holds = append(holds, plainHold(doc.HoldPagesDropped))
 	}
 	for _, h := range inheritedBy(source) {
+		if h.Code == doc.HoldPossibleSplit { // the edit answers it
+			continue
+		}
 		if h.Code == doc.HoldSecondApproval || source.Result == nil || !source.IsApproved() && !h.Code.Reason().IsControl() {
 			holds = append(holds, h)
 		}

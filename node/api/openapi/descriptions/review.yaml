@@ -8,7 +8,7 @@ operations:
   POST /api/v1/review/claims: Returns the most urgent documents and reserves them for the caller for five minutes.
   PUT /api/v1/documents/{id}/claim: Reserves the document for another five minutes. If someone else has claimed it, the response is 409 and names them.
   POST /api/v1/documents/{id}/split: Returns the queued document. Once it has been processed, its children are the new documents, or its result has the warning page_edit_failed.
-  POST /api/v1/documents/{id}/join: Returns the queued document. Once it has been processed, its child is the joined document, with a further child after each separator sheet, or its result has the warning page_edit_failed. The other documents are kept as replaced. Documents under legal hold, e-invoices, files with a password and erased pages cannot be joined. Every node must run 0.15.0 or later.
+  POST /api/v1/documents/{id}/join: Returns the queued document. Once it has been processed, its child is the joined document, with a further child after each separator sheet and at each boundary of interleaved fronts that were split before, or its result has the warning page_edit_failed. The other documents are kept as replaced. Documents under legal hold, e-invoices, files with a password and erased pages cannot be joined. Every node must run 0.15.0 or later.
   POST /api/v1/documents/{id}/reject: Ends work on a document. The sender can see the reason.
   POST /api/v1/documents/{id}/reopen: Also reverts what was learned from that review.
   GET /api/v1/documents/{id}/template: The confirmed document is looked up on each request, so it is omitted once it is erased.
