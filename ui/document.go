@@ -119,7 +119,7 @@ func (r Review) HasUnverified() bool {
 func (r Review) NothingToCheck() bool {
 	open := slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.By == "" }) || slices.ContainsFunc(r.Tables, func(t EditableTable) bool { return t.Check })
 	return r.State == "review" && !open && !r.Calculation.hasQuestion() && !r.TypeDoubt && r.Before == nil && r.Account == nil && r.Wording == nil &&
-		len(r.Check)+len(r.Holds)+len(r.Proposed)+len(r.Anomalies) == 0
+		len(r.Check)+len(r.Holds)+len(r.Anomalies) == 0
 }
 
 // HasColumn reports whether any row has a cell in column i.

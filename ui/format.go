@@ -63,19 +63,12 @@ func functions(m messages) template.FuncMap {
 			sum, currency, _ := strings.Cut(v, " ")
 			return strings.TrimSpace(m.amount(sum) + " " + currency)
 		},
-		"day":     m.day,
-		"display": m.display,
-		"label":   m.fieldLabel,
-		"codes":   m.codes,
-		"meaning": m.meaning,
-		"units":   m.unitNames,
-		"pagelist": func(pages []int) string {
-			words := make([]string, len(pages))
-			for i, n := range pages {
-				words[i] = strconv.Itoa(n)
-			}
-			return strings.Join(words, ", ")
-		},
+		"day":         m.day,
+		"display":     m.display,
+		"label":       m.fieldLabel,
+		"codes":       m.codes,
+		"meaning":     m.meaning,
+		"units":       m.unitNames,
 		"evidence":    m.evidence,
 		"reasonName":  m.reasonName,
 		"dayAndMonth": m.dayAndMonth,

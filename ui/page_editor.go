@@ -17,9 +17,12 @@ type PageEditor struct {
 	ID, Name string // of the file that stores the edit
 	Revision uint64
 	Opened   string // the document from which the user came
-	Asked    bool   // a split has been proposed and not yet decided
 	Error    string // why saving failed
 	Problems []PageProblem
+
+	Question    *BoundaryQuestion // nil unless the editor asks about the document's open boundaries
+	IsUnderHold bool
+	Corrected   []Link // the documents whose corrections and answers are lost if their pages change
 
 	Sources []PageSource
 	Pages   []EditorPage
@@ -27,6 +30,12 @@ type PageEditor struct {
 
 	Search, SearchError string
 	Candidates          []PageCandidate
+}
+
+// BoundaryQuestion is the part of the page editor that asks whether a document is several.
+type BoundaryQuestion struct {
+	Types []Option
+	Cut   string // the ID of the file that the user has just split, or ""
 }
 
 // PageProblem is something that the editor could not do. Key is below "page_problem" in the messages, and its text takes
@@ -50,6 +59,11 @@ type EditorPage struct {
 	Begins      bool // a document other than the first begins here
 	Dropped     bool
 	Current     bool // the page is selected
+	IsProposed  bool // Recto takes this page for the possible beginning of a document
+
+	// ProposedType is the title of the type that a document beginning here would have, or "". Type is the name of the type
+	// that the user has chosen instead.
+	ProposedType, Type string
 }
 
 // JoinChoice is one way to combine the pages of two sources. Order is below "page_order" in the messages.

@@ -66,7 +66,6 @@ type Review struct {
 	Note     string   // note from the user who assigned it
 	NoteBy   string
 	Cut      string   // file that this reviewer has just split; empty: none
-	Proposed []int    // pages on which other documents may begin
 	Holds    []Hold   // the holds that have no other question on the page
 	Notes    []string // notes about the file that need no action
 	Answered []string // the warnings whose questions reviewers have answered
@@ -119,6 +118,7 @@ type Hold struct {
 	// Quote is the text on the page, and Former is what the approved documents in the same layout have instead.
 	Quote, Former string
 	Page          int
+	Source        Link // the document in whose history the reviewer finds the cause; shown only if it has a name
 	Crop          *Crop
 	Routine       bool // the hold follows from a setting, and points at nothing on the page
 	// AboutPages is set if editing the pages repairs the cause. IsLastPage is set if only the last page is missing.

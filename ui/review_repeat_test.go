@@ -75,13 +75,11 @@ func TestReview_FirstPressWorksAtOnce(t *testing.T) {
 // Input that arrives with a new document and may repeat the previous input decides nothing.
 func TestReview_EarlyRepeatIsIgnored(t *testing.T) {
 	t.Parallel()
-	_, c := openDesk(t, several)
+	_, c := openDesk(t)
 	c.startFrozen()
-	c.until("the question has the focus", onQuestion)
 	c.ignores("a second Enter on the start button", chromedp.KeyEvent("\r"))
-	c.ignores("an answer key", chromedp.KeyEvent("1"))
 	c.ignores("Ctrl+Enter", chromedp.KeyEvent("\r", chromedp.KeyModifiers(chromedp.ModifierCtrl)))
-	for _, button := range []string{`[data-approve]`, `[data-skip]`, `[data-answer=cut]`} {
+	for _, button := range []string{`[data-approve]`, `[data-skip]`} {
 		c.ignores("a double click on the start button that ends on "+button, c.nthClick(button, 2))
 	}
 	c.ignores("a double click that slips onto Approve", c.nthClick(`[data-approve]`, 1))
@@ -98,17 +96,14 @@ func TestReview_EarlyRepeatIsIgnored(t *testing.T) {
 // A slow double click or a held key decides one document only.
 func TestReview_LateRepeatIsIgnored(t *testing.T) {
 	t.Parallel()
-	s, c := openDesk(t, several)
+	s, c := openDesk(t)
 	first := c.current()
-	c.key("one document", "2")
 	c.checked()
 	c.do("click Approve", c.nthClick(`[data-approve]`, 1))
 	c.nextAfter(first)
 	c.settle()
-	c.until("the question has the focus", onQuestion)
 	c.ignores("a held Enter", heldKey("Enter"))
-	c.ignores("a held answer key", heldKey("1"))
-	for _, button := range []string{`[data-approve]`, `[data-skip]`, `[data-answer=cut]`} {
+	for _, button := range []string{`[data-approve]`, `[data-skip]`} {
 		c.ignores("the second click on "+button, c.nthClick(button, 2))
 	}
 	c.until("the approval is saved", saved)

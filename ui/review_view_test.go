@@ -30,7 +30,7 @@ func exampleReview(frame Frame, cell Field) Review {
 	return Review{Looks: []string{"anna"}, LookedAt: true, Editable: true, InQueue: true, DocumentInfo: exampleDocumentInfo(),
 		Frame: frame, Way: Way{Only: "receipt", Mine: true}, ID: "x", Name: "a.pdf", Type: "receipt", TypeTitle: "Receipt", TypeDoubt: true,
 		Types: []Option{{"receipt", "Receipt", true}, {"invoice", "Invoice", false}}, Revision: 3, State: "review", Left: 2, Holder: "ben", Until: time.Now(),
-		Note: "who is this?", NoteBy: "ben", Proposed: []int{2}, Notes: []string{"it was askew"},
+		Note: "who is this?", NoteBy: "ben", Notes: []string{"it was askew"},
 		Holds: []Hold{{Key: "h0", Code: "changed_text", Title: "Total", Quote: "lb", Former: "kg", Page: 1}, {Code: "review_all", Routine: true}},
 		Sums:  []ArithmeticCheck{{Terms: []Term{{"net", "Net", "1.00", false, false}, {"paid", "Paid", "2.00", true, true}}, Total: Term{"total", "Total", "1.00", false, false}, Comes: "-1.00"}},
 		Pages: []Page{{Number: 1, Width: 10, Height: 20, Boxes: []Box{NewBox("f0", "Total", "1", [4]int{5, 5, 8, 8}, false)}}, {Number: 2}},

@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/modelstatus"
+	"github.com/recto-edge/recto/node/doc/pageedit"
 	"github.com/recto-edge/recto/node/result/derive"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/node/store/search"
@@ -20,6 +21,9 @@ func (h Handlers) documentPage(r *api.Request) error {
 	rec, err := h.requestedDocument(r)
 	if err != nil {
 		return err
+	}
+	if showsBoundaryQuestion(r, rec) {
+		return h.askAboutBoundaries(r, rec)
 	}
 	frame := r.Frame("documents")
 	canEdit := frame.May.Review && isReviewable(rec) && !lifecycle.IsContainer(rec)
@@ -41,6 +45,9 @@ func (h Handlers) reviewPage(r *api.Request) error {
 	}
 	if !isReviewable(rec) {
 		return r.Redirect("/documents/" + string(rec.ID))
+	}
+	if showsBoundaryQuestion(r, rec) {
+		return h.askAboutBoundaries(r, rec)
 	}
 	view, err := h.documentView(r, rec, true)
 	if err != nil {
@@ -71,7 +78,8 @@ func isReviewable(rec doc.Record) bool {
 // hasReversibleDecision reports whether a reviewer has approved or rejected the document.
 func hasReversibleDecision(rec doc.Record) bool {
 	rejected := rec.Reason != nil && rec.Reason.Detail == doc.DetailRejected && !lifecycle.IsReplaced(rec)
-	return rec.Result != nil && (rejected || rec.State == doc.StateDone && rec.Review != nil)
+	isApproved := rec.State == doc.StateDone && rec.Review != nil && !pageedit.MakesParts(rec) // an edited file keeps its review for an undo
+	return rec.Result != nil && (rejected || isApproved)
 }
 
 // documentView builds the document page, except for its frame and the state of the review queue.

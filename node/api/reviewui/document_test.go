@@ -14,13 +14,13 @@ import (
 func TestView_FinishedDocumentNeedsNoAttention(t *testing.T) {
 	t.Parallel()
 	docType := doc.Type{Name: "bill", Needed: []string{"total", "number"}, Fields: []doc.FieldSpec{{Name: "total", Type: doc.Money}, {Name: "number", Type: doc.Text, Required: true}}}
-	result := &doc.Result{Type: "bill", Pages: 1, Split: &doc.Split{Proposed: []doc.Boundary{{Page: 2}}}, Fields: []doc.Field{
+	result := &doc.Result{Type: "bill", Pages: 1, Fields: []doc.Field{
 		{Name: "total", Value: "1.00", Confidence: 0.2, Page: 1, Box: &doc.Box{1, 1, 9, 9}},
 	}}
 	for _, state := range []doc.State{doc.StateDone, doc.StateFailed, doc.StateQueued} {
 		v := reviewView(doc.Record{State: state, Result: result}, docType, []doc.Page{{Number: 1}})
-		if len(v.Check) > 0 || len(v.Proposed) > 0 || v.Pages[0].Boxes[0].Check || !slices.Equal(grouped(v, true), []string{"total"}) {
-			t.Errorf("%s: to check %q, splits %v, boxes %+v", state, names(v.Check), v.Proposed, v.Pages[0].Boxes)
+		if len(v.Check) > 0 || v.Pages[0].Boxes[0].Check || !slices.Equal(grouped(v, true), []string{"total"}) {
+			t.Errorf("%s: to check %q, boxes %+v", state, names(v.Check), v.Pages[0].Boxes)
 		}
 	}
 }

@@ -118,7 +118,7 @@ func (h Handlers) enteredValues(r *api.Request, form url.Values) (*doc.Correctio
 	if addChosenMethod(&c, rec, t, form) != nil { // only an approval needs the method
 		delete(c.Fields, payment.FieldMethod)
 	}
-	if len(c.Fields)+len(c.Values)+len(c.AmountRoles)+len(c.Acknowledge) == 0 && !c.Whole {
+	if len(c.Fields)+len(c.Values)+len(c.AmountRoles)+len(c.Acknowledge) == 0 {
 		return nil, nil
 	}
 	return &c, nil
@@ -151,7 +151,7 @@ func hasContradiction(rec doc.Record) bool {
 // includes each field whose submitted value differs from the extracted value in result. The form key "v.NAME"
 // holds the values of the field NAME. action supplies the expected revision and the idempotency key.
 func correctionFromForm(result doc.Result, form url.Values, action review.ActionRequest) doc.Correction {
-	correction := doc.Correction{Approve: true, Whole: form.Get("whole") != "", Revision: action.Revision, Once: action.Once, Fields: map[string]*string{}, Values: map[string][]string{}}
+	correction := doc.Correction{Approve: true, Revision: action.Revision, Once: action.Once, Fields: map[string]*string{}, Values: map[string][]string{}}
 	correction.Acknowledge = []doc.ReasonCode{} // not nil: the approval alone acknowledges nothing
 	for _, code := range form["acknowledge"] {
 		correction.Acknowledge = append(correction.Acknowledge, doc.ReasonCode(code))

@@ -33,8 +33,8 @@ func shownHolds(rec doc.Record) []doc.ReviewHold {
 	})
 }
 
-// hasOwnQuestion reports whether another part of the page asks about h: the choice of the type, the question about a
-// split, a finding to acknowledge, the role of an amount, or the check against the supplier list.
+// hasOwnQuestion reports whether another part of the page asks about h: the choice of the type, a finding to
+// acknowledge, the role of an amount, or the check against the supplier list.
 func hasOwnQuestion(rec doc.Record, h doc.ReviewHold) bool {
 	if decision.IsWaived(rec) {
 		return false
@@ -45,6 +45,8 @@ func hasOwnQuestion(rec doc.Record, h doc.ReviewHold) bool {
 	case doc.HoldLooseAmount: // only the invoice type has a calculation with buttons
 		return awaitsReview(rec) && rec.Result.Type == doc.TypeBooked && h.Box != nil && slices.ContainsFunc(rec.Result.LooseAmounts,
 			func(a doc.LooseAmount) bool { return a.Role == "" && a.IsAt(h.Page, *h.Box) })
+	case doc.HoldPossibleSplit: // its question is another page
+		return false
 	case doc.HoldBlockedSupplier:
 		return rec.HasReason(doc.ReasonBlockedSupplier)
 	}
@@ -79,6 +81,9 @@ func (b *viewBuilder) addHolds(view *ui.Review, rec doc.Record) {
 			AboutPages: slices.Contains([]doc.WarningCode{doc.WarnPagesMissing, doc.WarnPageRepeated, doc.WarnPagesOutOfOrder}, h.Warning),
 		}
 		hold.IsLastPage = hold.AboutPages && h.Habit != ""
+		if hold.AboutPages = hold.AboutPages || h.Code == doc.HoldPossibleSplit; decision.IsEarlierDecision(h) {
+			hold.Quote, hold.Source.ID = "", h.Quote
+		}
 		if api.HasOwnText(h) {
 			hold.Text = h.Text
 		}

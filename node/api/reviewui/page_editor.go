@@ -2,7 +2,6 @@ package reviewui
 
 import (
 	"context"
-	"net/http"
 	"net/url"
 	"slices"
 	"strings"
@@ -58,17 +57,13 @@ func (h Handlers) showPageEditor(r *api.Request) error {
 	if !hasPages(opened) && r.Query("join") == "" {
 		return r.Redirect("/documents/" + string(opened.ID))
 	}
-	e, err := h.openEditor(r, opened)
+	var joined []doc.ID
+	for id := range strings.FieldsFuncSeq(r.Query("join"), func(c rune) bool { return c == ',' }) {
+		joined = append(joined, doc.ID(id))
+	}
+	e, err := h.openJoin(r, opened, joined)
 	if err != nil {
 		return err
-	}
-	if join := r.Query("join"); join != "" {
-		for id := range strings.SplitSeq(join, ",") {
-			if err := e.add(doc.ID(id), false); err != nil {
-				return err
-			}
-		}
-		e.applyPrintedJoin()
 	}
 	return e.render()
 }
@@ -90,7 +85,7 @@ func (h Handlers) previewPageEdit(r *api.Request) error {
 			return err
 		}
 		if !replaces {
-			e.applyPrintedJoin()
+			e.applyPrintedJoin(false) // the user may have moved pages
 		}
 	case form.Has("remove"):
 		e.remove(doc.ID(form.Get("remove")))
@@ -100,54 +95,6 @@ func (h Handlers) previewPageEdit(r *api.Request) error {
 		e.sortByPrintedNumber()
 	}
 	return e.render()
-}
-
-// submitPageEdit saves the arrangement in the form, or undoes the last edit. If the arrangement is refused, the editor
-// shows it again with the reason.
-func (h Handlers) submitPageEdit(r *api.Request) error {
-	form, err := r.Form()
-	if err != nil {
-		return err
-	}
-	if form.Get("do") == "undo" {
-		return h.undoPageEdit(r, form)
-	}
-	e, err := h.editorFromForm(r, form)
-	if err != nil {
-		return err
-	}
-	id := e.anchor.ID
-	switch {
-	case form.Get("do") == "stay":
-		r.AuditUnchanged()
-		return r.Redirect("/review/" + string(id) + "/pages" + filterQueryString(e.filter, ""))
-	case len(e.problems) > 0: // pages have become unavailable, so this is not what the user saw
-		r.AuditUnchanged()
-		r.SetStatus(http.StatusConflict)
-		return e.render()
-	}
-	pages := slices.Clone(e.pages)
-	for i := range pages {
-		pages[i].Begins = pages[i].Begins && form.Get("do") != "whole"
-	}
-	documents, omit := pages.Edit(e.anchor)
-	action := review.ActionRequest{Revision: e.revision, Once: form.Get("once"), By: r.Principal().String()}
-	updated, err := auditPageEdit(r)(h.Desk.EditPages(r.Context(), id, action, documents, omit...))
-	if err != nil {
-		if doc.CodeOf(err) == doc.Internal {
-			r.LogWarning("edit pages", err)
-		}
-		e.failure, e.revision = e.withSourceNames(r.ShowError(err)), e.anchor.Revision // the user now knows of any newer revision
-		return e.render()
-	}
-	if len(documents) == 1 && updated.State.Settled() { // its review continues
-		return r.Redirect("/review/" + string(id) + filterQueryString(e.filter, ""))
-	}
-	h.Desk.Release(r.Context(), id, reviewerOf(r))
-	if !form.Has("page") || len(documents) > 1 && hasProposedSplit(e.anchor) { // a question of the review queue was answered
-		return h.redirectToNextAfterSplit(r, filterFromForm(form, id), id)
-	}
-	return h.redirectToEditResult(r, id)
 }
 
 // undoPageEdit undoes the last edit of pages that concerned the document in the path.

@@ -10,7 +10,6 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/reviewui/internal/arrangement"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/pageedit"
 	"github.com/recto-edge/recto/node/review"
@@ -31,6 +30,10 @@ type pageEditor struct {
 	filter   review.QueueFilter
 	search   string // narrows the documents that can be added
 
+	isQuestion bool                       // the editor asks about the open boundaries of anchor
+	holdersOf  map[doc.ID][]review.Holder // the documents that have the pages of each source, also those that the user may not see
+	holders    []review.Holder            // those of them that the user may see, and that saving may replace
+
 	problems []ui.PageProblem
 	failure  string // why saving failed
 }
@@ -43,10 +46,6 @@ func hasPages(rec doc.Record) bool {
 // isArranged reports whether the children of rec were made from its pages.
 func isArranged(rec doc.Record) bool {
 	return hasPages(rec) && len(pageedit.Parts(rec)) > 0
-}
-
-func hasProposedSplit(rec doc.Record) bool {
-	return rec.Result != nil && rec.Result.Split != nil && len(rec.Result.Split.Proposed) > 0
 }
 
 // visibleDocument returns a document if it exists and is within the caller's access scope.
@@ -81,47 +80,81 @@ func (h Handlers) anchorOf(r *api.Request, rec doc.Record) (doc.Record, error) {
 
 // pagesInAnchor returns the pages of rec as the arrangement of the anchor refers to them.
 func (e *pageEditor) pagesInAnchor(rec doc.Record) arrangement.List {
-	i := slices.Index(e.anchor.Children, rec.ID)
+	holders := e.holdersOf[e.anchor.ID]
+	i := slices.IndexFunc(holders, func(h review.Holder) bool { return h.ID == rec.ID })
 	if i < 0 || !isArranged(e.anchor) {
 		return arrangement.PagesOf(rec)
 	}
 	var pages arrangement.List
-	for _, ref := range pageedit.Parts(e.anchor)[i].Refs(e.anchor.ID) {
+	for _, ref := range holders[i].Pages {
 		pages = append(pages, arrangement.Page{Ref: ref})
 	}
 	return pages
 }
 
-// openEditor returns the editor with the stored arrangement that contains the pages of opened, and any proposed split.
+// arrangedAnchor returns the anchor with the cuts within the parts that were split further, as if they were its own.
+func (e *pageEditor) arrangedAnchor() doc.Record {
+	anchor := e.anchor
+	if isArranged(anchor) && anchor.State.Settled() {
+		anchor.Cut = &doc.Cut{Documents: review.DocumentsOf(anchor.ID, e.holdersOf[anchor.ID])}
+	}
+	return anchor
+}
+
+// openEditor returns the editor with the stored arrangement that contains the pages of opened, and with the cuts that are
+// proposed within opened.
 func (h Handlers) openEditor(r *api.Request, opened doc.Record) (*pageEditor, error) {
 	anchor, err := h.anchorOf(r, opened)
 	if err != nil {
 		return nil, err
 	}
+	return h.openEditorAt(r, anchor, opened)
+}
+
+// openEditorAt is like openEditor, with the arrangement of anchor.
+func (h Handlers) openEditorAt(r *api.Request, anchor, opened doc.Record) (*pageEditor, error) {
 	e := &pageEditor{h: h, r: r, anchor: anchor, revision: anchor.Revision, opened: opened.ID, filter: filterFromQuery(r)}
 	if !hasPages(anchor) {
 		e.report("no_pages", anchor.Name)
 		return e, nil
 	}
-	e.pages = arrangement.Current(anchor)
+	if err := e.loadHolders(anchor); err != nil {
+		return nil, err
+	}
+	e.pages = arrangement.Current(e.arrangedAnchor())
 	if err := e.loadSources([]doc.ID{anchor.ID}); err != nil {
 		return nil, err
 	}
-	own := e.pagesInAnchor(opened)
-	if len(own) > 0 {
+	if own := e.pagesInAnchor(opened); len(own) > 0 {
 		e.current = own[0].Ref
 	}
-	if hasProposedSplit(opened) {
-		for _, b := range opened.Result.Split.Proposed {
-			if b.Page < 1 || b.Page > len(own) {
-				continue
-			}
-			if at := e.pages.Index(own[b.Page-1].Ref); at >= 0 {
-				e.pages[at].Begins = true
-			}
+	e.presetCuts(opened.ID)
+	return e, nil
+}
+
+// loadHolders loads the documents that have the pages of file, unless it has done so before.
+func (e *pageEditor) loadHolders(file doc.Record) error {
+	if _, done := e.holdersOf[file.ID]; done {
+		return nil
+	}
+	holders, err := e.h.Desk.Holders(e.r.Context(), file)
+	if err != nil {
+		return err
+	}
+	if e.holdersOf == nil {
+		e.holdersOf = map[doc.ID][]review.Holder{}
+	}
+	e.holdersOf[file.ID] = holders
+	for _, holder := range holders {
+		visible, ok, err := e.h.visibleDocument(e.r, holder.ID)
+		if err != nil {
+			return err
+		}
+		if holder.Record = visible; ok && hasPages(visible) && !lifecycle.IsReplaced(visible) {
+			e.holders = append(e.holders, holder)
 		}
 	}
-	return e, nil
+	return nil
 }
 
 // editorFromForm returns the editor with the arrangement in a submitted form. A form without the field "page" has the
@@ -133,6 +166,7 @@ func (h Handlers) editorFromForm(r *api.Request, form url.Values) (*pageEditor, 
 	}
 	e := &pageEditor{h: h, r: r, anchor: anchor, revision: formRevision(form), opened: anchor.ID, filter: filterFromForm(form)}
 	e.current, e.search = e.parseKey(form.Get("current")), form.Get("q")
+	e.isQuestion = form.Has("question")
 	if id := doc.ID(form.Get("opened")); id.Valid() {
 		e.opened = id
 	}
@@ -146,7 +180,7 @@ func (h Handlers) editorFromForm(r *api.Request, form url.Values) (*pageEditor, 
 		}
 	}
 	for i, page := range e.pages {
-		e.pages[i].Begins = slices.Contains(form["begin"], e.key(page.Ref))
+		e.pages[i].Begins, e.pages[i].Type = slices.Contains(form["begin"], e.key(page.Ref)), form.Get("type."+e.key(page.Ref))
 	}
 	var ids []doc.ID
 	for _, id := range form["source"] {
@@ -194,6 +228,9 @@ func (e *pageEditor) loadSources(ids []doc.ID) error {
 		}
 		if counts[id] = 0; ok && hasPages(source) {
 			counts[id], e.sources, e.pages = source.Result.Pages, append(e.sources, source), e.pages.WithAllPagesOf(source)
+			if err := e.loadHolders(source); err != nil {
+				return err
+			}
 		}
 	}
 	before := len(e.pages)
@@ -260,39 +297,6 @@ func (e *pageEditor) remove(id doc.ID) {
 	if id != e.anchor.ID {
 		e.pages = e.pages.Without(func(ref doc.PageRef) bool { return ref.Document == id })
 		e.sources = slices.DeleteFunc(e.sources, func(source doc.Record) bool { return source.ID == id })
-	}
-}
-
-// joins returns the ways to combine the sources, if there are two.
-func (e *pageEditor) joins() []arrangement.Join {
-	if len(e.sources) != 2 {
-		return nil
-	}
-	return e.pages.Joins(e.sources[0].ID, e.sources[1].ID)
-}
-
-func joinName(j arrangement.Join) string { return string(j.Order) + "." + string(j.First) }
-
-// applyJoin arranges the pages in the named way. The document that comes first becomes the anchor, unless that would
-// abandon a stored arrangement.
-func (e *pageEditor) applyJoin(name string) {
-	joins := e.joins()
-	i := slices.IndexFunc(joins, func(j arrangement.Join) bool { return joinName(j) == name })
-	if i < 0 {
-		return
-	}
-	e.pages, e.current = joins[i].Pages, doc.PageRef{}
-	first := e.sources[slices.Index(e.sourceIDs(), joins[i].First)]
-	if first.ID != e.anchor.ID && !isArranged(e.anchor) && !isArranged(first) && first.Channel != accessscope.BatchChannel {
-		e.anchor, e.revision = first, first.Revision
-	}
-}
-
-// applyPrintedJoin arranges the pages of two sources as their printed numbers show, if they show one way. It leaves a
-// stored arrangement alone.
-func (e *pageEditor) applyPrintedJoin() {
-	if join, ok := arrangement.PrintedJoin(e.joins()); ok && e.anchor.Cut == nil {
-		e.applyJoin(joinName(join))
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/api/reviewui/internal/arrangement"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
+	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -20,7 +21,7 @@ const (
 func (e *pageEditor) render() error {
 	view := ui.PageEditor{
 		Frame: e.r.Frame("review"), Way: filterView(e.filter), ID: string(e.anchor.ID), Name: e.anchor.Name, Opened: string(e.opened),
-		Revision: e.revision, Asked: hasProposedSplit(e.anchor) && len(e.sources) == 1, Error: e.failure, Problems: e.problems, Search: e.search,
+		Revision: e.revision, Error: e.failure, Problems: e.problems, Search: e.search, IsUnderHold: e.h.Desk.IsUnderHold(e.r.Context(), e.anchor.ID),
 	}
 	sources := map[doc.ID]ui.PageSource{}
 	for i, rec := range e.sources {
@@ -30,15 +31,27 @@ func (e *pageEditor) render() error {
 			e.r.AuditViews(rec.ID)
 		}
 	}
-	current := max(0, e.pages.Index(e.current))
+	current, proposals := max(0, e.pages.Index(e.current)), e.proposals("")
 	for i, p := range e.pages {
+		_, isProposed := proposals[p.Ref]
 		view.Pages = append(view.Pages, ui.EditorPage{
-			Key: e.key(p.Ref), Source: sources[p.Ref.Document], Number: p.Ref.Page, Position: i + 1,
+			Key: e.key(p.Ref), Source: sources[p.Ref.Document], Number: p.Ref.Page, Position: i + 1, IsProposed: isProposed,
 			Role: string(p.Entry.Role), Printed: p.Entry.Printed, Of: p.Entry.Of, Begins: p.Begins && i > 0, Dropped: p.Dropped, Current: i == current,
 		})
 	}
-	e.addJoins(&view, sources)
-	e.addCandidates(&view)
+	for _, holder := range e.holders {
+		if decision.HasDecision(holder.Record) && e.pages.Index(holder.Pages[0]) >= 0 {
+			view.Corrected = append(view.Corrected, ui.Link{ID: string(holder.ID), Name: holder.Name})
+		}
+	}
+	if e.isQuestion {
+		if err := e.addQuestion(&view); err != nil {
+			return err
+		}
+	} else {
+		e.addJoins(&view, sources)
+		e.addCandidates(&view)
+	}
 	return e.r.Render(ui.PageEditPages, view)
 }
 
@@ -87,7 +100,10 @@ func (e *pageEditor) addCandidates(view *ui.PageEditor) {
 		view.SearchError = e.r.ErrorMessage(err)
 		return
 	}
-	shown := slices.Concat(e.sourceIDs(), e.anchor.Children)
+	shown := e.sourceIDs()
+	for _, holder := range e.holdersOf[e.anchor.ID] {
+		shown = append(shown, holder.ID)
+	}
 	var found doc.List
 	for _, entry := range page.Entries {
 		if entry.Pages == 0 || entry.State == doc.StateErased || entry.Role == doc.AsReplaced || slices.Contains(shown, entry.ID) || len(found.Documents) == maxCandidates {

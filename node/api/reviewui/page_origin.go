@@ -31,6 +31,7 @@ func (h Handlers) addPageOrigin(r *api.Request, view *ui.Review, rec doc.Record)
 	if rec.State == doc.StateErased {
 		return
 	}
+	nameHoldSources(view.Holds, lookup)
 	if rec.Assembly != nil {
 		origin.Sources, origin.Dropped = groupBySource(rec.Assembly.Sources, lookup), groupBySource(pageedit.DroppedPages(rec.Assembly), lookup)
 		if slices.ContainsFunc(origin.Sources, func(s ui.SourcePages) bool { return s.ID == string(rec.Parent) }) {
@@ -39,7 +40,11 @@ func (h Handlers) addPageOrigin(r *api.Request, view *ui.Review, rec doc.Record)
 	}
 	switch {
 	case lifecycle.IsReplaced(rec):
-		if anchor, ok := lookup(cmp.Or(rec.ReplacedBy, rec.Parent)); ok {
+		anchor, ok := lookup(cmp.Or(rec.ReplacedBy, rec.Parent))
+		for ok && rec.ReplacedBy == "" && lifecycle.IsReplaced(anchor) && anchor.ReplacedBy == "" { // it was replaced with its parts
+			anchor, ok = lookup(anchor.Parent)
+		}
+		if ok {
 			origin.Successors = successorsOf(rec, anchor, lookup)
 		}
 		origin.IsJoined = rec.ReplacedBy != ""
@@ -53,6 +58,15 @@ func (h Handlers) addPageOrigin(r *api.Request, view *ui.Review, rec doc.Record)
 		view.Status = string(listing.Replaced)
 	}
 	origin.CanUndo = origin.CanUndo && r.Principal().May(auth.Review)
+}
+
+// nameHoldSources adds its name to each document to which one of holds links, if lookup finds the document.
+func nameHoldSources(holds []ui.Hold, lookup func(doc.ID) (doc.Record, bool)) {
+	for i, hold := range holds {
+		if source, ok := lookup(doc.ID(hold.Source.ID)); ok {
+			holds[i].Source.Name = source.Name
+		}
+	}
 }
 
 // isJoinedUpload reports whether rec was made from files that were uploaded as one document, which no undo separates.

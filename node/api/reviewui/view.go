@@ -54,11 +54,6 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 	if view.Unknown = view.TypeDoubt && result.NoTypeFits(docType); view.Unknown && result.Guess != nil {
 		view.Guess = result.Guess.About
 	}
-	if result.Split != nil && waiting {
-		for _, value := range result.Split.Proposed {
-			view.Proposed = append(view.Proposed, value.Page)
-		}
-	}
 	b := viewBuilder{docType: docType, fields: result.Fields, pages: pages, boxes: map[int][]ui.Box{}, differences: differencesOf(rec)}
 	order, sums := map[string]reviewOrder{}, review.Sums(docType, result)
 	var others []ui.Value

@@ -26,7 +26,7 @@ export function startKeys() {
   document.addEventListener('click', (e) => { if (e.target.closest('[data-shortcuts]')) dialog.showModal(); });
   document.addEventListener('keydown', (e) => {
     if (e.ctrlKey || e.metaKey || e.altKey || dialog.open || !box.checked || document.querySelector('.form-dialog[open]')) return;
-    if (e.target.matches?.('input, select, textarea, [contenteditable], [data-several], [data-several] *, [data-loose]')) return; // a question takes its own keys
+    if (e.target.matches?.('input, select, textarea, [contenteditable], [data-loose]')) return; // a question takes its own keys
     const act = { '/': search, '?': () => dialog.showModal(), j: () => step(1), k: () => step(-1) }[e.key];
     if (act) { e.preventDefault(); act(); return; }
     document.dispatchEvent(new CustomEvent('recto:key', { detail: e.key }));

@@ -56,6 +56,7 @@ function onSessionEnd(requestedAt, signInPage) {
 
 // swap takes the live regions from another rendering of this page.
 export function swap(page) {
+  if (page.querySelector('[data-question]')) { location.replace(location.href); return; } // the document now asks about its boundaries
   greet(page);
   for (const fresh of page.querySelectorAll('[data-live]')) {
     const name = fresh.dataset.live;

@@ -1,6 +1,8 @@
 // The page editor. Moving, dropping and splitting change the form in the browser. Changes that need to know the
 // documents, such as adding or interleaving, are rendered by the node, whose form then replaces this one.
-import { carryLater, parseFilter } from '../review/way.js';
+import { takeBack } from '../review/last.js';
+import { guardClicks, isRepeatedKey, noteShown } from '../review/repeat.js';
+import { carryLater, later, parseFilter } from '../review/way.js';
 import { text } from '../texts.js';
 import { showTimes } from '../times.js';
 import { remember } from '../undo.js';
@@ -21,12 +23,18 @@ const undoSteps = [];
 
 const find = (selector) => form.querySelector(selector);
 const announce = (message) => { root.querySelector('[data-announce]').textContent = message; };
+const isQuestion = () => 'question' in form.dataset; // the editor asks about a document's boundaries, and has fewer tools
 const blankPages = () => tilesOf(form).filter((tile) => tile.dataset.role === 'blank' && !dropBox(tile).checked);
 const isSelectionDropped = () => selectionOf(form).every((tile) => dropBox(tile).checked);
 
 // update shows what follows from the arrangement and the selection.
 function update() {
-  showNumbers(form);
+  const documents = showNumbers(form);
+  if (isQuestion()) {
+    const label = find('[data-split-label]');
+    if (label) label.textContent = documents > 1 ? text('js.stack_split', documents) : text('js.stack_accept');
+    return;
+  }
   find('[data-drop-label]').textContent = text(isSelectionDropped() ? 'js.pages_restore' : 'js.pages_drop');
   find('[data-act=blanks]').ariaDisabled = String(!blankPages().length);
   find('[data-act=undo]').ariaDisabled = String(!undoSteps.length);
@@ -103,7 +111,10 @@ const actions = {
   replace: () => openAddDialog(true),
   enlarge: () => enlarge(currentOf(form)),
   undo() {
-    if (!undoSteps.length) return;
+    if (!undoSteps.length) {
+      if (isQuestion()) takeBack(showNotice); // the answer to the previous question
+      return;
+    }
     undoSteps.pop()();
     thumbOf(currentOf(form)).focus();
     update();
@@ -122,9 +133,11 @@ function show(next) {
   update();
 }
 
-function showError(message) {
-  const notice = Object.assign(document.createElement('p'), { className: 'notice bad', role: 'alert', textContent: message });
-  find('#add-pages').close();
+const showError = (message) => showNotice(message, 'bad');
+
+function showNotice(message, kind = '') {
+  const notice = Object.assign(document.createElement('p'), { className: `notice ${kind}`, role: 'alert', textContent: message });
+  find('#add-pages')?.close();
   find('[data-problems]').replaceChildren(notice);
   find('[data-problems]').focus();
 }
@@ -137,7 +150,8 @@ function showResponse(next, name, value) {
     return;
   }
   const [previous, restore] = [form, snapshot(form)];
-  if (describe(next) !== describe(previous)) undoSteps.push(() => { show(previous); restore(); });
+  if (next.querySelector('[data-problem=edited_meanwhile]')) undoSteps.length = 0; // they would bring back the outdated arrangement
+  else if (describe(next) !== describe(previous)) undoSteps.push(() => { show(previous); restore(); });
   show(document.adoptNode(next));
   const pressed = name && name !== 'add' && [...form.querySelectorAll(`button[name=${name}]`)].find((button) => button.value === value);
   (find('[data-problems]:not(:empty)') ?? (pressed || thumbOf(currentOf(form)))).focus();
@@ -152,6 +166,7 @@ async function submit(action, name, value) {
   body.set('current', currentOf(form).dataset.page);
   if (name) body.set(name, value);
   if (name === 'add' && replacing) body.set('replace', 'true');
+  if (value === 'skip') later.add(form.dataset.anchor);
   if (!action.endsWith('/preview')) {
     const postponed = document.createElement('form');
     carryLater([postponed]);
@@ -161,7 +176,7 @@ async function submit(action, name, value) {
   try {
     const response = await post(action, body);
     if (response.form) { showResponse(response.form, name, value); return; }
-    remember(value === 'whole' ? null : { id: sent.dataset.anchor, path: 'split', wish: parseFilter(body.get('filter')) });
+    if (value !== 'skip') remember({ id: sent.dataset.anchor, path: 'split', wish: parseFilter(body.get('filter')) });
     leaving = true;
     location.assign(response.next);
   } catch (error) {
@@ -217,7 +232,8 @@ function onPageKey(e, tile) {
   const to = { ArrowLeft: at - 1, ArrowRight: at + 1, ArrowUp: at - columns, ArrowDown: at + columns, Home: 0, End: tiles.length - 1 }[e.key];
   const name = modified
     ? { ArrowLeft: 'earlier', ArrowRight: 'later', Home: 'first', End: 'last' }[e.key]
-    : { Delete: 'drop', Backspace: 'drop', s: 'split', m: 'position', a: 'add', r: 'replace', Enter: e.target === thumbOf(tile) && 'enlarge' }[e.key];
+    : { Delete: 'drop', Backspace: 'drop', s: 'split', S: 'split', m: 'position', a: 'add', r: 'replace', Enter: e.target === thumbOf(tile) && 'enlarge' }[e.key];
+  if (isQuestion() && ['position', 'add', 'replace'].includes(name)) return false;
   if (name) {
     if (!selectionOf(form).includes(tile)) focusPage(tile);
     actions[name]();
@@ -233,19 +249,25 @@ function onKey(e) {
   if (e.altKey || form.ariaBusy || document.querySelector('dialog[open]')) return;
   const modified = e.ctrlKey || e.metaKey;
   const tile = e.target.closest('[data-page]');
-  if (modified && e.key === 'Enter') find('[data-save]').click();
+  const answer = !modified && ['1', '2'].includes(e.key) && find(`[data-answer="${e.key}"]`);
+  const saves = modified && e.key === 'Enter';
+  if (isQuestion() && (answer || saves) && isRepeatedKey(e)) { e.preventDefault(); return; } // it was meant for the previous screen
+  if (answer) answer.click();
+  else if (saves) find('[data-save]')?.click();
   else if (modified && e.key.toLowerCase() === 'z' && !e.shiftKey) actions.undo();
   else if (e.key === 'Enter' && e.target.matches('[data-position]')) actions.position();
-  else if (!tile || !onPageKey(e, tile)) return;
+  else if (!tile || e.target.matches('select') || !onPageKey(e, tile)) return;
   e.preventDefault();
 }
 
 export function startPageEditor() {
   root = document.querySelector('[data-page-editor]');
-  form = root.querySelector('form');
+  form = root.querySelector('[data-anchor]');
   root.addEventListener('recto:drop', (e) => { e.preventDefault(); addFile(e.detail[0]); });
   if (!currentOf(form)) return;
   show(form);
+  noteShown();
+  guardClicks();
   enlarge = startZoom(root.querySelector('[data-page-zoom]'), focusPage);
   startDragging(root, {
     onStart(tile) { if (!selectionOf(form).includes(tile)) focusPage(tile); },
@@ -262,6 +284,7 @@ export function startPageEditor() {
     e.target.value = '';
   });
   root.addEventListener('submit', (e) => {
+    if (e.target !== form) return;
     e.preventDefault();
     submit(e.submitter?.getAttribute('formaction') ?? form.getAttribute('action'), e.submitter?.name, e.submitter?.value);
   });

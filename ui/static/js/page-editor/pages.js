@@ -18,7 +18,7 @@ export function select(form, current, pages = [current]) {
   for (const tile of tilesOf(form)) {
     tile.toggleAttribute('data-current', tile === current);
     thumbOf(tile).ariaPressed = String(selected.has(tile));
-    for (const control of tile.querySelectorAll('a, button, [type=checkbox]')) control.tabIndex = tile === current ? 0 : -1;
+    for (const control of tile.querySelectorAll('a, button, select, [type=checkbox]')) control.tabIndex = tile === current ? 0 : -1;
   }
 }
 
@@ -77,7 +77,7 @@ export function snapshot(form) {
   };
 }
 
-// showNumbers numbers the pages and the documents, and shows their counts.
+// showNumbers numbers the pages and the documents, and shows their counts. It returns the number of documents.
 export function showNumbers(form) {
   const tiles = tilesOf(form);
   const starts = [];
@@ -93,4 +93,5 @@ export function showNumbers(form) {
   });
   const dropped = tiles.filter((tile) => dropBox(tile).checked).length;
   write(form.querySelector('[data-counts]'), text('js.pages_counts', starts.length, tiles.length - dropped, dropped));
+  return starts.length;
 }

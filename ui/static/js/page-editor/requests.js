@@ -18,7 +18,7 @@ export async function post(action, body) {
   const response = await send(action, { method: 'POST', headers: { Accept: 'text/html' }, body });
   if (response.redirected) return { next: response.url };
   const page = new DOMParser().parseFromString(await response.text().catch(() => ''), 'text/html');
-  const form = page.querySelector('[data-page-editor] > form');
+  const form = page.querySelector('[data-page-editor] > [data-anchor]');
   if (!form) throw new Error(page.querySelector('main h1 + p')?.textContent ?? text('js.pages_unreachable'));
   return { form };
 }

@@ -30,7 +30,7 @@ export function markEditedQuestions(desk) {
 
 // 1, 2 and 3 press the buttons of the question whether a document came before, unless somebody types or another question is open.
 document.addEventListener('keydown', (e) => {
-  if (!'123'.includes(e.key) || e.ctrlKey || e.altKey || e.metaKey || e.target.closest?.('input, textarea, select, [data-several], [data-loose], dialog')) return;
+  if (!'123'.includes(e.key) || e.ctrlKey || e.altKey || e.metaKey || e.target.closest?.('input, textarea, select, [data-loose], dialog')) return;
   const button = document.querySelector('[data-desk] [data-before]')?.querySelectorAll('[data-answers]')[e.key - 1];
   if (!button) return;
   e.preventDefault();

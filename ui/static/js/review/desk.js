@@ -31,7 +31,6 @@ import * as queue from './queue.js';
 import { guardClicks, isRepeatedKey, noteShown } from './repeat.js';
 import { another, changed, entryOf, mark, reach, revert, rowsOf, setDisplayed, turn, typedIn, valueOf } from './rows.js';
 import { clearSelection } from './selection.js';
-import * as several from './several.js';
 import { updatePreview } from './preview.js';
 import { addTags, removeTag } from './tags.js';
 import { retype, startType } from './type.js';
@@ -78,10 +77,10 @@ function focus(row) {
   row.scrollIntoView({ block: row.offsetHeight > (row.closest('[data-panel]')?.clientHeight ?? Infinity) ? 'start' : 'nearest' });
 }
 
-// goOn focuses the next value that nobody looked at, or Approve. First come the questions about the document as a whole,
-// starting with whether to split it: their answers may spare the values.
+// goOn focuses the next value that nobody looked at, or Approve. First come the questions about the document as a whole:
+// their answers may spare the values.
 function goOn(from) {
-  const question = (from === null && several.unanswered(desk)) || ((from === null || from?.matches('[data-several]')) && desk.querySelector('.before'));
+  const question = from === null && desk.querySelector('.before');
   if (question) { question.focus(); return; }
   const all = checks();
   const at = all.indexOf(from);
@@ -216,7 +215,7 @@ async function goNext() {
   if (!queue.ready()) { was.classList.add('waits'); was.inert = true; ask(''); say(text('js.next')); }
   for (;;) {
     const found = await queue.next(was.dataset.doc, wish);
-    if (found) { show(found, queue.left(found, Number(was.dataset.left))); return; }
+    if (found) { show(found, found.desk && queue.left(found, Number(was.dataset.left))); return; }
     if (found === null) {
       do { await outbox.empty(); await heard; } while (outbox.pending().length); // what comes back is settled here
       if (queue.ready()) continue;
@@ -234,7 +233,15 @@ function painted() {
   onPainted(() => performance.measure('recto:next', { start }));
 }
 
+// leaveFor opens another page, once the decisions have reached the node.
+async function leaveFor(address) {
+  desk.classList.add('waits');
+  do { await outbox.empty(); await heard; } while (outbox.pending().length);
+  location.assign(address);
+}
+
 function show(found, left) {
+  if (!found.desk) { leaveFor(found.address); return; }
   found.desk.dataset.left = left;
   found.desk.querySelector('[data-left-count]').textContent = text(left === 1 ? 'js.left_one' : 'js.left_other', left);
   const next = document.adoptNode(found.desk);
@@ -334,16 +341,6 @@ function toggleTable(at) {
   else if (name) grid.open(desk, name);
 }
 
-// answer does what a person says of a file in which another document may begin.
-function answer(what) {
-  if (what === 'cut') decide('split', { documents: several.cutAsAsked(desk) });
-  if (what === 'look') location.assign(desk.querySelector('[data-answer=look]').href);
-  if (what !== 'one') return;
-  several.setWhole(desk, !several.isWhole(desk));
-  note();
-  if (several.isWhole(desk)) goOn(desk.querySelector('[data-several]'));
-}
-
 // undo takes back a step in a table, or else, where nothing was typed, the last document.
 function undo() {
   const at = document.activeElement.closest?.('[data-item]');
@@ -379,8 +376,6 @@ function onKey(e) {
     if (!isRepeatedKey(e)) answerAmounts(loose.closest('[data-amounts]'), { asCalculated: true });
     return true;
   }
-  const said = several.answerOf(e);
-  if (said) { if (!isRepeatedKey(e)) answer(said); return true; }
   const cell = e.target.closest?.('[data-cell]');
   if (cell && e.key === 'Escape') {
     if (clearSelection(cell.closest('[data-dock]'))) return true;
@@ -389,7 +384,7 @@ function onKey(e) {
   }
   if (cell) return grid.onGridKey(e, cell); // a key that changes rows raises recto:taken
   if (e.key === 'Enter' && e.target.matches?.('[name=last_page_not_needed]')) { confirm(e.target.closest('[data-hold]')); return true; }
-  if (e.key === 'Enter' && e.target.matches?.('[data-table], [data-several], [data-hold], [data-difference-in]')) { confirm(e.target); return true; }
+  if (e.key === 'Enter' && e.target.matches?.('[data-table], [data-hold], [data-difference-in]')) { confirm(e.target); return true; }
   if (['ArrowDown', 'ArrowUp'].includes(e.key) && e.target.matches?.('[data-difference-in]')) { switchReading(e.target); return true; }
   if (e.key === 'Enter' && !e.isTrusted && e.target === approve()) { approveAll(); return true; } // a deferred key presses no button
   if (e.key === 'Enter' && e.target.matches?.('.before, [name=acknowledge], [name=remember_buyer]')) { goOn(); return true; }
@@ -451,8 +446,6 @@ function onClick(e) {
   if (e.target.closest('[data-other-amount]')) offerAmounts(desk);
   const method = e.target.closest('[data-method]');
   if (method) { chooseMethod(desk, method.ariaPressed === 'true' ? '' : method.dataset.method); claims.edited(); note(); focus(wording); }
-  const said = several.answerOf(e);
-  if (said && said !== 'look') answer(said);
   if (e.target.closest('[data-toggle-area]') && e.detail < 2) toggleArea(desk, e.target.closest('[data-area]')); // a double click would undo the choice
   if (e.target.closest('[data-undo]')) takeBack(say);
   if (e.target.closest('[data-open-table]')) toggleTable(e.target.closest('[data-table]'));

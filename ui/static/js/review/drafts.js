@@ -4,13 +4,11 @@ import { amountRoles, restoreRoles } from './calculation.js';
 import { keep, kept } from './outbox.js';
 import { another, changed, entryOf, mark, placeOf, put, replaceExtracted, rowsOf, storedValue } from './rows.js';
 import { restoreTables, snapshotTables } from './grid.js';
-import { isWhole, setWhole } from './several.js';
 
 // snapshot gives all that a person has done on a desk.
 export function snapshot(desk) {
   return {
     revision: Number(desk.dataset.revision),
-    whole: isWhole(desk),
     rows: rowsOf(desk).map((row) => ({
       id: row.id, name: row.dataset.item, typed: entryOf(row).value, seen: 'seen' in row.dataset, changed: changed(row), place: placeOf(row),
       previewed: row.dataset.was === storedValue(row) ? undefined : row.dataset.was,
@@ -28,7 +26,6 @@ export function restore(desk, draft, unchangedTables = []) {
   const restoreValues = same ? restoreRows : carryOverRows;
   restoreValues(desk, draft.rows);
   restoreRoles(desk, draft.roles ?? []);
-  if (draft.whole) setWhole(desk, true);
   restoreTables(desk, draft.tables ?? [], (name) => same || unchangedTables.includes(name));
 }
 

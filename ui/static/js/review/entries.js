@@ -22,6 +22,6 @@ export function entriesOf(desk) {
  * @param {Object} entries the result of entriesOf
  * @returns {boolean}
  */
-export function hasChanges({ fields, values, rows, places, amount_roles: roles, acknowledge, whole }) {
-  return Boolean(whole) || [fields, values, rows, places, roles ?? [], acknowledge].some((part) => Object.keys(part).length > 0);
+export function hasChanges({ fields, values, rows, places, amount_roles: roles, acknowledge }) {
+  return [fields, values, rows, places, roles ?? [], acknowledge].some((part) => Object.keys(part).length > 0);
 }

@@ -9,11 +9,10 @@ import { panelOf } from './panel.js';
 import { pendingValue } from './point.js';
 import { prepareDocument } from './prepare.js';
 import { cellsOf, changed, entryOf, rowsOf, setDisplayed, storedValue, tableRows } from './rows.js';
-import { setWhole } from './several.js';
 import { updatePreview } from './preview.js';
 import { addressOf, wishOf } from './way.js';
 
-const questions = '.before, section[data-hold], [data-several], [data-loose]';
+const questions = '.before, section[data-hold], [data-loose]';
 const busyPoll = 200; // ms between checks whether the reviewer has finished an action
 
 let isPressed = false;
@@ -42,6 +41,7 @@ async function fetchLatest(desk) {
   query.set('edit', 'true'); // the model may have finished the document
   const path = 'stay' in desk.dataset ? `/documents/${id}?${query}` : addressOf(id, wishOf(desk));
   const address = new URL(path, location.href);
+  address.searchParams.set('values', 'true'); // a boundary that the model has found must not take the entries away
   for (const { dataset } of grid.docksOf(desk)) { // a long table stays at its range of rows
     if (dataset.firstRow) address.searchParams.set(`row.${dataset.dock}`, dataset.firstRow);
   }
@@ -87,7 +87,6 @@ function replaceDesk(old, fresh, activate) {
   drafts.restore(fresh, draft, unchangedTables);
   updatePreview(fresh);
   copyAnswers(old, fresh);
-  if (old.querySelector('[data-several]')?.dataset.several !== fresh.querySelector('[data-several]')?.dataset.several) setWhole(fresh, false);
   const message = markChanges(old, fresh, unchangedTables);
   activate(fresh);
   Object.assign(fresh.querySelector('[data-late-notice]'), { textContent: message, hidden: false });

@@ -4,7 +4,6 @@ import { openBox } from './findings.js';
 import * as grid from './grid.js';
 import { panelOf } from './panel.js';
 import { changed, mark, rowsOf, valueOf } from './rows.js';
-import * as several from './several.js';
 import { unreadWording } from './wording.js';
 
 const titleOf = (row) => row.querySelector('label, h2').firstChild.textContent.trim();
@@ -62,7 +61,5 @@ export function objection(desk, { checks, focus }) {
   if (difference && once(desk, 'difference')) { focus(difference); sayAt(desk, text('js.difference_open')); return true; }
   const mismatch = grid.showUnconfirmedRows(desk);
   if (mismatch) { sayAt(desk, text('js.lines_confirm', mismatch)); return true; }
-  const asked = several.unanswered(desk);
-  if (asked && once(desk, 'several')) { focus(asked); sayAt(desk, text('js.several_open')); return true; }
   return false;
 }

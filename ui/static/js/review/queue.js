@@ -14,12 +14,15 @@ let filling = null;
 let at = {}; // where the person is: {current, wish}
 
 // load fetches a document, with the picture of its first page. Call reportShown when a prefetched document is displayed.
+// The result has no desk if the document asks about its boundaries, which is a page of its own.
 export async function load(id, wish, prefetch = false) {
   const since = performance.now();
   const answer = await fetch(addressOf(id, wish), { headers: { Accept: 'text/html', ...(prefetch ? prefetchHeader : {}) } });
   if (!answer.ok || answer.redirected) return null;
-  const desk = new DOMParser().parseFromString(await answer.text(), 'text/html').querySelector('[data-desk]');
+  const page = new DOMParser().parseFromString(await answer.text(), 'text/html');
+  const desk = page.querySelector('[data-desk]');
   const given = performance.now();
+  if (page.querySelector('[data-question]')) return { id, address: addressOf(id, wish) };
   if (!desk) return null;
   if (prefetch) desk.dataset.prefetched = '';
   for (const spare of desk.querySelectorAll('noscript')) spare.remove(); // read as elements where nothing runs scripts
@@ -87,7 +90,7 @@ export function fill(current, wish) {
           if (!next) continue;
           ahead.push(next);
           more = true;
-          for (const address of shown(next.desk)) await place(next.desk, address); // before another document
+          for (const address of next.desk ? shown(next.desk) : []) await place(next.desk, address); // before another document
         }
         if (!more) return;
       }
@@ -99,7 +102,7 @@ export function fill(current, wish) {
 // complete fetches the other pages of what is ready, one after the other.
 async function complete() {
   for (const next of [...ahead]) {
-    for (const address of addresses(next.desk)) {
+    for (const address of next.desk ? addresses(next.desk) : []) {
       if (!ahead.includes(next) || !await place(next.desk, address)) break;
     }
   }
@@ -115,7 +118,7 @@ const reevaluationTimeout = 5000; // ms
  */
 export function noteApproval(desk) { approvedSeries.add(desk.dataset.series); }
 
-const mayBeOutdated = ({ desk, isReturned }) => !isReturned && !('decided' in desk.dataset) && approvedSeries.has(desk.dataset.series);
+const mayBeOutdated = ({ desk, isReturned }) => Boolean(desk) && !isReturned && !('decided' in desk.dataset) && approvedSeries.has(desk.dataset.series);
 
 /**
  * Has the node evaluate a loaded document with what the approvals have taught. If the node does not respond in time, the
@@ -132,7 +135,7 @@ async function reevaluate(found, wish) {
     .then((answer) => (answer.ok ? answer.json() : null)).catch(() => null);
   if (!latest || latest.revision === Number(found.desk.dataset.revision)) return found;
   const fresh = await load(found.id, wish, true).catch(() => null);
-  if (fresh && !('decided' in fresh.desk.dataset)) return fresh;
+  if (fresh && !fresh.desk?.hasAttribute('data-decided')) return fresh;
   forget(found.id);
   fetch(address, { method: 'DELETE' }).catch(() => {}); // otherwise the claim expires
   return null;
@@ -187,6 +190,6 @@ export const ready = () => ahead.length > 0 && !mayBeOutdated(ahead[0]);
 // What somebody else changed meanwhile is fetched again.
 onEvent((event) => {
   if (event.kind !== 'revision') return;
-  const i = ahead.findIndex((a) => a.id === event.id && Number(a.desk.dataset.revision) !== event.revision);
+  const i = ahead.findIndex((a) => a.id === event.id && Number(a.desk?.dataset.revision) !== event.revision);
   if (i >= 0) { forget(event.id); ahead.splice(i, 1); }
 });

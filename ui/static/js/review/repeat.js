@@ -36,7 +36,7 @@ export function isRepeatedKey(e) {
  */
 function actionOf(e) {
   if (e.target.closest?.('[data-desk] [data-wording-unchanged]')) return 'approve';
-  const button = e.target.closest?.('[data-desk] :is(button[value]:not([type=button]), [data-answer])');
+  const button = e.target.closest?.('[data-desk] button[value]:not([type=button]), [data-question] :is([data-answer], [data-skip])');
   return button ? button.dataset.answer ?? button.value.split(' ')[0] : '';
 }
 

@@ -6,7 +6,6 @@ import { moveHighlight } from './highlight.js';
 import { panelOf } from './panel.js';
 import { isOption, showPassage } from './passage.js';
 import { notation, read, show, spell, splitUnit } from './values.js';
-import { isWhole } from './several.js';
 export { show };
 
 let displayed = null; // the document in which the reviewer types
@@ -275,6 +274,5 @@ export function correction(desk) {
     if (places.length === rows.length && places.length > 0) out.places[name] = places;
   }
   for (const table of panelOf(desk).querySelectorAll('[data-table][data-seen]')) out.seen.push(table.dataset.table);
-  if (isWhole(desk)) out.whole = true;
   return out;
 }

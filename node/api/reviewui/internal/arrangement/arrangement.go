@@ -4,6 +4,7 @@
 package arrangement
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -15,6 +16,7 @@ type Page struct {
 	Entry   doc.PageEntry
 	Begins  bool // a document begins here or, if the page is dropped, at the next page that is kept
 	Dropped bool
+	Type    string // the type that the user has chosen for the document that begins here
 }
 
 // List is an arrangement: the pages of one or more documents in order, with the dropped pages in between.
@@ -129,8 +131,8 @@ func (l List) sections() []List {
 	return out
 }
 
-// Edit returns the documents and the dropped pages of l, as an edit of anchor. If there are several documents, one that
-// begins where it did before keeps the type that its separator sheet asked for.
+// Edit returns the documents and the dropped pages of l, as an edit of anchor. A document has the type that was chosen
+// at its beginning. Otherwise, if there are several documents, one that begins where it did before keeps its requested type.
 func (l List) Edit(anchor doc.Record) (documents []doc.SplitDocument, omit []doc.PageRef) {
 	for _, section := range l.sections() {
 		var kept []doc.PageRef
@@ -142,7 +144,9 @@ func (l List) Edit(anchor doc.Record) (documents []doc.SplitDocument, omit []doc
 			}
 		}
 		if len(kept) > 0 {
-			documents = append(documents, doc.DocumentOfPages(anchor.ID, kept))
+			d := doc.DocumentOfPages(anchor.ID, kept)
+			d.Type = section[0].Type
+			documents = append(documents, d)
 		}
 	}
 	types := map[doc.PageRef]string{}
@@ -152,7 +156,7 @@ func (l List) Edit(anchor doc.Record) (documents []doc.SplitDocument, omit []doc
 		}
 	}
 	for i, d := range documents {
-		documents[i].Type = types[d.Refs(anchor.ID)[0]]
+		documents[i].Type = cmp.Or(d.Type, types[d.Refs(anchor.ID)[0]])
 	}
 	return documents, omit
 }

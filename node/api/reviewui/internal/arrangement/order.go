@@ -15,30 +15,75 @@ type Join struct {
 	Pages List
 }
 
+// ByPrintedNumber is the order of a join in which the pages follow their printed numbers.
+const ByPrintedNumber doc.JoinOrder = "printed"
+
 // Joins returns the distinct ways to combine the pages of a and b, which are all pages of l. Dropped pages stay dropped.
-// Only appending keeps the boundaries between documents: those of a file of fronts or backs were found without every
-// second page, so interleaving keeps those of the fronts only. Separator sheets separate in either file.
-func (l List) Joins(a, b doc.ID) []Join {
-	pagesOf := func(id doc.ID) List {
-		pages := slices.DeleteFunc(slices.Clone(l), func(p Page) bool { return p.Ref.Document != id })
-		slices.SortFunc(pages, func(x, y Page) int { return cmp.Compare(x.Ref.Page, y.Ref.Page) })
-		if len(pages) > 0 {
-			pages[0].Begins = false
-		}
-		return pages
-	}
+// stored has the documents into which a or b was split before.
+//
+// Appending keeps the boundaries of both files. Interleaving keeps those of the fronts, and each back goes to the
+// document of its front. Separator sheets separate in either file.
+func (l List) Joins(a, b doc.ID, stored ...[]doc.PageRef) []Join {
 	var out []Join
 	for _, ids := range [][2]doc.ID{{a, b}, {b, a}} {
+		first, second := l.pagesOfFile(ids[0]), l.pagesOfFile(ids[1])
 		for _, order := range doc.JoinOrders {
-			pages, err := doc.JoinPages(order, [][]Page{pagesOf(ids[0]), pagesOf(ids[1])})
-			if err != nil || slices.ContainsFunc(out, func(j Join) bool { return j.Pages.HasOrderOf(pages) }) {
+			sheets, err := doc.JoinPages(order, [][]Page{first, second})
+			if err != nil {
 				continue
 			}
-			for i, p := range pages {
-				pages[i].Begins = p.Begins && (order == doc.JoinAppend || p.Ref.Document == ids[0])
+			pages := first.arrangedAs(stored)
+			if order == doc.JoinAppend {
+				pages = append(pages, second.arrangedAs(stored)...)
+			} else {
+				pages = pages.withBacks(sheets)
 			}
-			out = append(out, Join{First: ids[0], Order: order, Pages: List(pages).DividedAtSeparators()})
+			if !slices.ContainsFunc(out, func(j Join) bool { return j.Pages.HasOrderOf(pages) }) {
+				out = append(out, Join{First: ids[0], Order: order, Pages: pages.DividedAtSeparators()})
+			}
 		}
+	}
+	if len(out) == 0 || slices.ContainsFunc(out, func(j Join) bool { return j.Pages.followsPrintedNumbers() }) {
+		return out
+	}
+	if sorted, unclear := out[0].Pages.SortByPrintedNumber(); unclear == 0 {
+		out = append(out, Join{First: sorted[0].Ref.Document, Order: ByPrintedNumber, Pages: sorted})
+	}
+	return out
+}
+
+// pagesOfFile returns the pages of l that belong to a file, in the order of that file.
+func (l List) pagesOfFile(id doc.ID) List {
+	pages := slices.DeleteFunc(slices.Clone(l), func(p Page) bool { return p.Ref.Document != id })
+	slices.SortFunc(pages, func(x, y Page) int { return cmp.Compare(x.Ref.Page, y.Ref.Page) })
+	return pages
+}
+
+// arrangedAs returns l, the pages of one file, in the order and with the boundaries of documents. A page that is in none
+// of documents follows the page before it.
+func (l List) arrangedAs(documents [][]doc.PageRef) List {
+	l = slices.Clone(l)
+	stored, ranks, rank := slices.Concat(documents...), map[doc.PageRef]int{}, -1
+	for i, p := range l {
+		if at := slices.Index(stored, p.Ref); at >= 0 {
+			rank = at
+		}
+		ranks[p.Ref] = rank
+		l[i].Begins = p.Begins || slices.ContainsFunc(documents, func(d []doc.PageRef) bool { return d[0] == p.Ref })
+	}
+	slices.SortStableFunc(l, func(x, y Page) int { return cmp.Compare(ranks[x.Ref], ranks[y.Ref]) })
+	if len(l) > 0 {
+		l[0].Begins = false
+	}
+	return l
+}
+
+// withBacks returns the fronts l with each back behind its front. sheets has each front, followed by its back.
+func (l List) withBacks(sheets List) (out List) {
+	for _, front := range l {
+		back := sheets[sheets.Index(front.Ref)+1]
+		back.Begins = false
+		out = append(out, front, back)
 	}
 	return out
 }
@@ -73,9 +118,14 @@ func PrintedJoin(joins []Join) (Join, bool) {
 	return fitting[0], true
 }
 
-// followsPrintedNumbers reports whether the printed numbers of the kept pages ascend. They may start again at 1 after the
-// last page of a document, if the first document starts at 1 too.
+// followsPrintedNumbers reports whether the printed numbers of the kept pages ascend within each document.
 func (l List) followsPrintedNumbers() bool {
+	return !slices.ContainsFunc(l.sections(), func(section List) bool { return !section.hasAscendingNumbers() })
+}
+
+// hasAscendingNumbers reports whether the printed numbers of the kept pages ascend. They may start again at 1 after the
+// last page of a document, if the first document starts at 1 too.
+func (l List) hasAscendingNumbers() bool {
 	numbered := slices.DeleteFunc(slices.Clone(l), func(p Page) bool { return p.Dropped || p.Entry.Printed == 0 })
 	for i := 1; i < len(numbered); i++ {
 		before, now := numbered[i-1].Entry, numbered[i].Entry
