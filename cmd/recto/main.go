@@ -32,7 +32,7 @@ func commands() []cli.Group {
 		mcpCommand, documents.Separator, bundleCommand, cli.Completion, cli.Man(built))
 	return cli.WithExamples(examples, []cli.Group{
 		{Title: "Documents", Commands: []cli.Command{
-			documents.Extract, documents.Submit, documents.List, documents.Show, documents.Review, documents.Export, documents.Erase,
+			documents.Extract, documents.Submit, documents.List, documents.Show, documents.Review, documents.Join, documents.Export, documents.Erase,
 		}},
 		{Title: "Extraction and connections", Commands: []cli.Command{
 			learning.Types, suppliers.Companies, suppliers.Suppliers, learning.Learning, llm.LLM, connectCommand,

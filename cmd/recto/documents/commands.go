@@ -42,6 +42,14 @@ var Review = cli.Command{
 	Run:     runReview,
 }
 
+// Join is the command "recto join".
+var Join = cli.Command{
+	Name:    "join",
+	Args:    "ID ID…",
+	Summary: "join the pages of documents, or add the backs to a stack of fronts",
+	Run:     runJoin,
+}
+
 // Export is the command "recto export".
 var Export = cli.Command{
 	Name:     "export",
