@@ -182,6 +182,10 @@ func capturePageEditor(c camera) {
 	c.expectPages("A1 B2 A2 B1")
 	c.resize(940)
 	c.save("page-editor.png", "fronts.pdf", "backs.pdf", "Matches the page numbers", "Save pages")
+
+	c.open("/review/" + string(c.submit("post.pdf", batchPDF(invoiceWithLetter(1)...))))
+	c.resize(860)
+	c.save("boundary-question.png", "Document boundaries", "Split into 2 documents", "Keep as one document")
 }
 
 // captureModelRoute sets up the models of docs/llm.md with test servers, a route for all types, and a route for one type.
