@@ -59,7 +59,8 @@ func TestBoundaryQuestion_IgnoresStrayInput(t *testing.T) {
 		"Ctrl+Enter":     chromedp.KeyEvent("\r", chromedp.KeyModifiers(chromedp.ModifierCtrl)),
 		"a double click": c.nthClick(`[data-answer="1"]`, 2), "a double click on Later": c.nthClick(`[data-skip]`, 2),
 	} {
-		c.do(what, chromedp.Focus(chromedp.CSS(`[data-page="2"] [name=begin]`)), press, chromedp.Focus(chromedp.CSS(`[data-page="2"] [name=begin]`)), chromedp.KeyEvent("\r"))
+		toScissors := chromedp.Focus(chromedp.CSS(`[data-page="2"] [name=begin]`))
+		c.do(what, toScissors, press, toScissors, chromedp.KeyEvent("\r"))
 		if eval[bool](c.tab, `document.querySelector('[data-question]:not([aria-busy])') === null`) || s.latest(id).Cut != nil {
 			t.Fatalf("%s or Enter has answered the question", what)
 		}

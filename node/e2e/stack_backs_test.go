@@ -147,7 +147,8 @@ func TestJoinBacks_InBrowserAndByCommand(t *testing.T) {
 	s.p.ask(http.MethodPost, documentPath(fronts)+"/split", `{"undo":true}`, http.StatusOK, nil)
 	s.documentsOf(fronts)
 	out := s.p.command("", "join", "--order", "interleave_reversed", string(fronts), string(backs))
-	if got, want := describeSheets(fronts, s.documentsOf(fronts)), "F1 B3 | F2 B2 | F3 B1"; got != want || !strings.Contains(out, "fronts, joined, pages 5-6.pdf") {
+	got, want := describeSheets(fronts, s.documentsOf(fronts)), "F1 B3 | F2 B2 | F3 B1"
+	if got != want || !strings.Contains(out, "fronts, joined, pages 5-6.pdf") {
 		t.Errorf("got %s, want %s; the command printed:\n%s", got, want, out)
 	}
 }
@@ -183,7 +184,8 @@ func TestPageEditor_ShowsNewerEditAndDroppedCorrections(t *testing.T) {
 func TestPageEditor_FollowsNumbersAcrossFiles(t *testing.T) {
 	t.Parallel()
 	s := newEditorSession(t)
-	id, missing := s.add("report.pdf", reportPage("roof", "Page 1 of 3"), reportPage("doors", "Page 3 of 3")), s.add("rescan.pdf", reportPage("walls", "Page 2 of 3"))
+	id := s.add("report.pdf", reportPage("roof", "Page 1 of 3"), reportPage("doors", "Page 3 of 3"))
+	missing := s.add("rescan.pdf", reportPage("walls", "Page 2 of 3"))
 	s.open("/review/" + string(id) + "/pages?join=" + string(missing))
 	s.expectPages("A1 B1 A2")
 	s.waitFor(`document.querySelector('[name=order][aria-pressed=true] .order-printed') && !document.querySelector('[data-orders] .warn')`)

@@ -41,7 +41,8 @@ func morningPost() []postedDocument {
 		{"generic", []string{postedLetter("Hollin Vale Residents' Association", "22 Orchard Row, Alderbrook AB4 7QP", "3 November 2026", "Closure of the footpath",
 			"We object to the planned closure of the footpath behind the clinic, and ask for a hearing.", "", "Yours faithfully,", "Nora Pellam")}},
 		{"certificate", []string{postPage(meterCertificate(1)...)}},
-		{"invoice", []string{postedInvoice("Quillon Office Supplies Ltd", "18 Fore Street, Exeter EX4 3AT", "GB123456782", "QS-70412", "28 October 2026", "Printer paper, 20 boxes", 380)}},
+		{"invoice", []string{postedInvoice("Quillon Office Supplies Ltd", "18 Fore Street, Exeter EX4 3AT", "GB123456782",
+			"QS-70412", "28 October 2026", "Printer paper, 20 boxes", 380)}},
 		{"contract", []string{
 			postPage("#SERVICE AGREEMENT", "", "This Agreement is made as of 1 October 2026 between Brackwell Lifts Ltd and Alderbrook Clinic Ltd.", "",
 				"1. The Supplier inspects and maintains the two passenger lifts every quarter.", "2. The Customer gives the Supplier access during working hours.",
@@ -53,12 +54,15 @@ func morningPost() []postedDocument {
 		{"referral", []string{therapyReferral(3)}},
 		{"invoice", []string{
 			postedInvoice("Marlowe Laundry Services Ltd", "3 Canal Wharf, Derby DE1 2RJ", "GB434031494", "ML-2291", "30 October 2026", "Linen service, October", 1240),
-			postPage("#Terms and conditions", "", "1. Linen remains the property of Marlowe Laundry Services Ltd.", "2. Lost items are charged at their replacement cost."),
+			postPage("#Terms and conditions", "", "1. Linen remains the property of Marlowe Laundry Services Ltd.",
+				"2. Lost items are charged at their replacement cost."),
 		}},
 		{"generic", []string{
 			postedLetter("Wexcombe Borough Council", "Town Hall, Market Square, Wexcombe WX1 1AA", "29 October 2026", "Resurfacing of Mill Lane",
-				"Mill Lane will be resurfaced between 16 and 27 November. The road will be closed to through", "traffic, but ambulances will have access at all times. Patients who come by car should use"),
-			postPage("2", "", "the car park in Orchard Row, for which we will issue free permits on request.", "", "Yours faithfully,", "Tom Ashgrove", "Highways Officer"),
+				"Mill Lane will be resurfaced between 16 and 27 November. The road will be closed to through",
+				"traffic, but ambulances will have access at all times. Patients who come by car should use"),
+			postPage("2", "", "the car park in Orchard Row, for which we will issue free permits on request.", "",
+				"Yours faithfully,", "Tom Ashgrove", "Highways Officer"),
 		}},
 		{"certificate", []string{postPage(meterCertificate(2)...)}},
 		{"invoice", []string{glazierInvoice(2)}},
@@ -211,7 +215,8 @@ func TestStackQuestion_KeepUndoAndLegalHold(t *testing.T) {
 	t.Parallel()
 	s := newEditorSession(t)
 	s.reads("de", s.origin)
-	stack := s.submit("post.pdf", batchPDF(slices.Concat(invoiceWithLetter(1), []string{printed(t, "")}, invoiceWithLetter(2), []string{printed(t, "")}, invoiceWithLetter(3))...))
+	sheet := []string{printed(t, "")}
+	stack := s.submit("post.pdf", batchPDF(slices.Concat(invoiceWithLetter(1), sheet, invoiceWithLetter(2), sheet, invoiceWithLetter(3))...))
 	parts := s.documentsOf(stack)
 	if len(parts) != 3 {
 		t.Fatalf("the stack has %d parts, want 3", len(parts))
@@ -221,7 +226,8 @@ func TestStackQuestion_KeepUndoAndLegalHold(t *testing.T) {
 	s.inspect("question-de")
 	s.press("2")
 	s.awaitQuestion(parts[1].ID)
-	if kept := s.p.record(parts[0].ID); kept.Cut == nil || len(kept.Children) > 0 || kept.HasReason(doc.ReasonPossibleSplit) || kept.HasReason(doc.ReasonApprovalRequired) {
+	kept := s.p.record(parts[0].ID)
+	if kept.Cut == nil || len(kept.Children) > 0 || kept.HasReason(doc.ReasonPossibleSplit) || kept.HasReason(doc.ReasonApprovalRequired) {
 		t.Errorf("the kept document is %s with %v", kept.State, kept.ReviewReasons)
 	}
 	s.press("z", chromedp.ModifierCtrl)

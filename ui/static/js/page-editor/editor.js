@@ -223,6 +223,8 @@ function onClick(e) {
   }
 }
 
+const pageKeys = { Delete: 'drop', Backspace: 'drop', s: 'split', S: 'split', m: 'position', a: 'add', r: 'replace' };
+
 // onPageKey handles a key on the list of pages, and reports whether it has a meaning there.
 function onPageKey(e, tile) {
   const tiles = tilesOf(form);
@@ -232,7 +234,7 @@ function onPageKey(e, tile) {
   const to = { ArrowLeft: at - 1, ArrowRight: at + 1, ArrowUp: at - columns, ArrowDown: at + columns, Home: 0, End: tiles.length - 1 }[e.key];
   const name = modified
     ? { ArrowLeft: 'earlier', ArrowRight: 'later', Home: 'first', End: 'last' }[e.key]
-    : { Delete: 'drop', Backspace: 'drop', s: 'split', S: 'split', m: 'position', a: 'add', r: 'replace', Enter: e.target === thumbOf(tile) && 'enlarge' }[e.key];
+    : { ...pageKeys, Enter: e.target === thumbOf(tile) && 'enlarge' }[e.key];
   if (isQuestion() && ['position', 'add', 'replace'].includes(name)) return false;
   if (name) {
     if (!selectionOf(form).includes(tile)) focusPage(tile);
