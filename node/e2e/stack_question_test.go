@@ -12,7 +12,9 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 )
 
 // postedDocument is a document of the day's post.
@@ -269,7 +271,10 @@ func TestStackQuestion_KeepUndoAndLegalHold(t *testing.T) {
 func TestStackQuestion_LimitedReviewer(t *testing.T) {
 	t.Parallel()
 	s := &editSite{controlledSite: newControlledSite(t)}
-	clerk, letter := s.key("reviewer", "invoice"), morningPost()[2].pages[0]
+	key, err := s.admin.NewKey(t.Context(), client.KeyRequest{Name: "clerk", Role: "reviewer", Sees: accessscope.Scope{Types: []string{"generic", "invoice"}}})
+	s.check(err)
+	clerk, letter := newActor("clerk", "reviewer", ""), morningPost()[2].pages[0]
+	clerk.key = key.Secret
 	s.finish(testInvoice{number: "RE-5200"})
 	parts := s.made(s.upload("post.pdf", batchPDF(s.nextInvoice(), letter, printed(t, ""), s.nextInvoice(), letter, printed(t, ""), s.nextReceipt())), nil)
 	if len(parts) != 3 || !isAskedToSplit(parts[0]) || !isAskedToSplit(parts[1]) {
