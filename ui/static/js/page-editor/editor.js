@@ -32,7 +32,7 @@ function update() {
   const documents = showNumbers(form);
   if (isQuestion()) {
     const label = find('[data-split-label]');
-    if (label) label.textContent = documents > 1 ? text('js.stack_split', documents) : text('js.stack_accept');
+    if (label) label.textContent = documents > 1 ? text('js.pages_split', documents) : text('js.pages_accept');
     return;
   }
   find('[data-drop-label]').textContent = text(isSelectionDropped() ? 'js.pages_restore' : 'js.pages_drop');
