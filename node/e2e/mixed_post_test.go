@@ -107,6 +107,28 @@ func TestMixedPost_NoDocumentDisappears(t *testing.T) {
 	}
 }
 
+func TestMixedPost_CutKeepsTheProposedType(t *testing.T) {
+	t.Parallel()
+	m := startAccountingNode(t).member
+	note := postPage("Brackwell Fitters Ltd", "5 Tenter Lane, Otley LS21 9ZZ", "", "#DELIVERY NOTE", "", "Dear Sir or Madam,", "",
+		"We have delivered these goods.", "", "Description|Quantity", "Glazing bead|12")
+	file, err := m.Process(t.Context(), "post.pdf", batchPDF(glazierInvoice(1), note), client.SubmitOptions{Type: "invoice"})
+	if open := file.Result.OpenBoundaries(); err != nil || len(open) != 1 || open[0].Type != "delivery_note" {
+		t.Fatalf("got the split %+v (%v), want a question about a delivery note", file.Result.Split, err)
+	}
+	if _, err := m.EditPages(t.Context(), file.ID, []doc.SplitDocument{{Pages: []int{1}}, {Pages: []int{2}}}, nil, client.EditOptions{}); err != nil {
+		t.Fatal(err)
+	}
+	if file, err = m.Wait(t.Context(), file.ID, nil); err != nil || len(file.Children) != 2 {
+		t.Fatalf("got %d parts (%v), want 2", len(file.Children), err)
+	}
+	for i, want := range []string{"invoice", "delivery_note"} {
+		if part, err := m.Wait(t.Context(), file.Children[i], nil); err != nil || part.Kind() != want {
+			t.Errorf("part %d has the type %s (%v), want %s", i+1, part.Kind(), err, want)
+		}
+	}
+}
+
 func TestMixedPost_CutsTeach(t *testing.T) {
 	t.Parallel()
 	m := startAccountingNode(t).member

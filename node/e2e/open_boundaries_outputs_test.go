@@ -57,7 +57,7 @@ func TestOpenBoundaries_GetNoPDFInABucket(t *testing.T) {
 	server.Put("inbox", "post.pdf", string(batchPDF(glazierInvoice(1), secrecyAgreement())))
 	s.must(s.member.SetBucket(t.Context(), "scans", setting))
 	s.site.Until("the result states why it has no PDF", func(context.Context) bool {
-		return strings.Contains(server.Read("inbox", "post.pdf.recto.json"), "documents of different types")
+		return strings.Contains(server.Read("inbox", "post.pdf.recto.json"), "several documents")
 	})
 	hasPDF := func(context.Context) bool { return slices.Contains(server.Keys("inbox"), "post.pdf.recto.pdf") }
 	if hasPDF(t.Context()) {

@@ -11,7 +11,7 @@ import (
 // findDocuments returns the documents in the pages of in, which no person has cut. A part is examined by the same rules
 // as its batch, and so finds the boundaries that the batch proposes within it.
 func (in Input) findDocuments(pages []doc.Page, isOneProgram func(before, page int) bool) split.Plan {
-	if in.IsJoined || in.IsArranged { // a person has called these pages one document, which is as good as one program
+	if in.IsArranged { // a person has called these pages one document, which is as good as one program
 		isOneProgram = func(_, _ int) bool { return true }
 	}
 	plan := split.Find(pageroles.Of(pages), in.splittingSite(isOneProgram))

@@ -135,7 +135,7 @@ type Input struct {
 	// IsPart states that the file was split from a batch automatically, or assembled from several files. It is not split
 	// again, but the result proposes the boundaries within it.
 	IsPart bool
-	// IsArranged states that a person has put the pages together in the editor.
+	// IsArranged states that a person has put the pages together as one document, in the editor or by appending files.
 	IsArranged bool
 	// IsJoined states that the file has the pages of several files that were sent as one document. It is split only at
 	// separator sheets, and the result proposes its other boundaries.

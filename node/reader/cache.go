@@ -171,8 +171,11 @@ func (r *Reader) resultKey(in extract.Input) string {
 	if in.IsPart {
 		revisions = append(revisions, "part")
 	}
-	if in.IsJoined || in.IsArranged {
+	if in.IsJoined {
 		revisions = append(revisions, "joined")
+	}
+	if in.IsArranged {
+		revisions = append(revisions, "arranged")
 	}
 	if in.EarlierSplit != nil {
 		revisions = append(revisions, fmt.Sprint("split ", in.EarlierSplit.Documents))

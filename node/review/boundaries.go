@@ -18,6 +18,21 @@ func AsksAboutBoundaries(r doc.Record) bool {
 		slices.ContainsFunc(r.OpenHolds(), func(h doc.ReviewHold) bool { return h.Code == doc.HoldPossibleSplit })
 }
 
+// withProposedTypes returns cut with the type that is proposed for each document, if that differs from the type that was
+// requested for all of anchor. The documents would otherwise inherit a type that the reviewer was not shown.
+func withProposedTypes(anchor doc.Record, cut doc.Cut) doc.Cut {
+	cut.Documents = slices.Clone(cut.Documents)
+	for i, d := range cut.Documents {
+		for _, b := range anchor.Result.OpenBoundaries() {
+			isAtBoundary := d.Refs(anchor.ID)[0] == doc.PageRef{Document: anchor.ID, Page: b.Page}
+			if isAtBoundary && d.Type == "" && anchor.Type != "" && b.Type != anchor.Type {
+				cut.Documents[i].Type = b.Type
+			}
+		}
+	}
+	return cut
+}
+
 // ShownReasons returns the review reasons that lists show for a document.
 func ShownReasons(s doc.Summary) []doc.ReviewReason {
 	reasons := migrate.WaitReasons(s)

@@ -35,7 +35,7 @@ func (s *Service) EditPages(ctx context.Context, id doc.ID, req ActionRequest, d
 				}
 			}
 		}
-		kept, err := s.keepSplitParts(ctx, current, *cut)
+		kept, err := s.keepSplitParts(ctx, current, withProposedTypes(current, *cut))
 		if err != nil {
 			return nil, err
 		}

@@ -2,6 +2,7 @@ package worker
 
 import (
 	"context"
+	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -15,14 +16,21 @@ func splittingOfParts(r doc.Record) doc.Splitting {
 	return ""
 }
 
-// isJoinedFile reports whether r has the pages of all files of a joined upload.
-func (w *Worker) isJoinedFile(ctx context.Context, r doc.Record) (bool, error) {
+// findJoinOrder returns the order of the joined upload whose pages r has, or "".
+func (w *Worker) findJoinOrder(ctx context.Context, r doc.Record) (doc.JoinOrder, error) {
 	if r.Channel != fromArchive || r.Parent == "" {
-		return false, nil
+		return "", nil
 	}
 	archive, _, err := w.cfg.Log.Latest(ctx, r.Parent)
 	if doc.CodeOf(err) == doc.NotFound {
-		return false, nil
+		return "", nil
 	}
-	return archive.Join != "", err
+	return archive.Join, err
+}
+
+// isArranged reports whether a person has put the pages of r together as one document, and left no question about a
+// boundary open. order is the result of findJoinOrder. Fronts and backs may be those of a whole stack.
+func isArranged(r doc.Record, order doc.JoinOrder) bool {
+	isOpen := func(h doc.ReviewHold) bool { return h.Code == doc.HoldPossibleSplit }
+	return order == doc.JoinAppend || r.Assembly != nil && r.Assembly.By != "" && !slices.ContainsFunc(r.Assembly.Inherited, isOpen)
 }

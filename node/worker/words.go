@@ -267,7 +267,7 @@ func (w *Worker) extractionInput(ctx context.Context, r doc.Record) (in extract.
 	if err != nil {
 		return in, nil, err
 	}
-	isJoined, err := w.isJoinedFile(ctx, r)
+	order, err := w.findJoinOrder(ctx, r)
 	if err != nil {
 		return in, nil, err
 	}
@@ -279,7 +279,7 @@ func (w *Worker) extractionInput(ctx context.Context, r doc.Record) (in extract.
 		in.Whole, in.IsPart, in.EarlierSplit = in.Whole && !isPart, isPart, earlier
 		in.Question = extract.Question{Type: r.Type, Types: types, Knowledge: extract.Known(known), Site: w.cfg.Books.MasterData()}
 		in.KeptWhole = r.Split == doc.SplitNever && r.Channel != fromBatch
-		in.Join, in.IsJoined, in.IsArranged = r.Join, isJoined, r.Assembly != nil && r.Assembly.By != ""
+		in.Join, in.IsJoined, in.IsArranged = r.Join, order != "", isArranged(r, order)
 	}
 	return in, done, err
 }

@@ -173,7 +173,7 @@ function stackState(stack) {
 
 // stackText states how many documents of which types a stack became, and how many are unfinished.
 function stackText(stack) {
-  const count = (key) => stack[key] && text(`js.stack_${key}_${stack[key] === 1 ? 'one' : 'other'}`, stack[key]);
+  const count = (key) => stack[key] && text(`js.parts_${key}_${stack[key] === 1 ? 'one' : 'other'}`, stack[key]);
   const types = stack.types.map((t) => `${t.count} × ${t.title}`).join(', ');
   return [count('documents'), types, ...['processing', 'waiting', 'undecided', 'failed'].map(count)].filter(Boolean).join(' · ');
 }
