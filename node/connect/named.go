@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/node/sys/background"
 	"github.com/recto-edge/recto/node/sys/outbound"
@@ -52,6 +53,11 @@ type Named[S any] struct {
 	// CheckOnNode, if set, validates the settings of the named system against this node and against all unpaused
 	// systems of the kind. It is called before settings are saved or tested, and by Task.CheckOnNode.
 	CheckOnNode func(site Site, name string, all map[string]S) error
+	// TestWithState, if set, replaces System.Test for a kind whose test depends on what it saved with Task.SaveState.
+	TestWithState func(ctx context.Context, site Site, system SystemState[S]) error
+	// Awaits, if set, makes the kind a Destination. It reports whether a system has yet to receive the revision r.
+	// isAcknowledged reports whether the system has passed r to Task.Ack.
+	Awaits func(system SystemState[S], r doc.Record, isAcknowledged bool) bool
 	// Prepare, if set, completes the settings that are about to be saved. stored is zero for a new system. It lets a
 	// default change for new systems only.
 	Prepare func(updated, stored S) S
@@ -86,72 +92,6 @@ type System interface {
 // asSystem returns the settings of a kind without Named.Open as the System that they must be.
 func asSystem(settings any) System { return settings.(System) }
 
-// Field describes one setting of an integration, such as a server address, for its web form and its CLI command.
-// The command takes the first field as an argument and the others as flags.
-type Field struct {
-	Name, Example string // Name is the JSON key in S
-	About         string // help text for the command
-	// Flag is the name of the flag, if it is not Name with hyphens. NoFlag means that the command has none.
-	Flag string
-	// Label is the message key of the label in the web form, if it is not Name.
-	Label string
-	// Form is the kind of input, such as text, list or secret.
-	Form InputType
-	// IsOn makes a Switch default to on, in the flags and in the form that adds a system.
-	IsOn bool
-	// Control is the control of the web form, if a text box is not enough.
-	Control Control
-	// Fold names the collapsed section of the web form that holds the field: a message key in "fold". Empty: none.
-	Fold string
-	// Choices are the values of the control Choice. The first is the default; each has the message NAME_VALUE, or
-	// NAME_default if it is empty. For StateChoices, they are the states offered, which are all ticked by default.
-	Choices []string
-	// Mask hides the secrets in a text that is a URL. The default is outbound.MaskURL.
-	Mask func(string) string
-}
-
-// maskText returns the text of the field as users may see it.
-func (f Field) maskText(text string) string {
-	if f.Mask != nil {
-		return f.Mask(text)
-	}
-	return outbound.MaskURL(text)
-}
-
-// NoFlag is the Field.Flag of a setting that only the web form has.
-const NoFlag = "-"
-
-// Control is a control of the web form that spares the user a code or a syntax.
-type Control string
-
-// The controls.
-const (
-	TimeOfDay      Control = "time"
-	Number         Control = "number"
-	Choice         Control = "choice" // one of Field.Choices
-	LanguageChoice Control = "language"
-	TypeChoice     Control = "type"      // one document type, or none
-	GroupLines     Control = "lines"     // one group per line; stored with semicolons
-	MailboxChoices Control = "mailboxes" // any of the mailboxes, and mail received over SMTP
-	GroupScopes    Control = "scopes"    // the document types and sources that each group may see
-	TypeChoices    Control = "types"     // any of the document types
-	StateChoices   Control = "states"    // any of the document states in Field.Choices
-	WebAddress     Control = "url"       // https:// is added if the scheme is missing
-	NoControl      Control = "none"      // the form does not show the field
-)
-
-// InputType is how the value of a Field is entered.
-type InputType string
-
-// The input types. A secret is never displayed, and leaving it empty keeps the stored value.
-const (
-	Text   InputType = "text"
-	Secret InputType = "secret"
-	List   InputType = "list"
-	File   InputType = "file"   // the flag names a file that contains the value
-	Switch InputType = "switch" // on or off: a Boolean flag and a checkbox
-)
-
 // Setup is the configuration of one external system, such as a syslog server, as the API returns it. Secrets are
 // left out.
 type Setup struct {
@@ -182,7 +122,13 @@ func (n Named[S]) Kind() Kind {
 	k := Kind{Name: n.Name, Path: n.pagePath(), Files: n.Texts, Listing: n.Listing, Command: n.command(), Figures: n.Figures, Stage: n.Stage, Open: n.Open}
 	if k.Open == nil {
 		asSystem(*new(S)) // a mistake panics at start-up, not when the first system is added
-		k.Open = func(s Site) Connection { return &namedConnection[S]{Named: n, site: s, workers: background.New()} }
+		k.Open = func(s Site) Connection {
+			c := &namedConnection[S]{Named: n, site: s, workers: background.New()}
+			if n.Awaits != nil {
+				return namedDestination[S]{c}
+			}
+			return c
+		}
 		k.Figures = map[string]string{"behind": "Items queued for the connection, such as document events that have not been sent."}
 		maps.Copy(k.Figures, n.Figures)
 	}
@@ -327,7 +273,9 @@ func (s *namedConnection[S]) testSystem(ctx context.Context, name string) (Trial
 	if err != nil {
 		return Trial{}, err
 	}
-	if err = s.checkOnNode(name, e.Setting); err == nil {
+	if err = s.checkOnNode(name, e.Setting); err == nil && s.TestWithState != nil {
+		err = s.TestWithState(ctx, s.site, SystemState[S]{name, e.Setting, s.site.loadCheckpoint(s.Name, name, e.Made, e.From).Note})
+	} else if err == nil {
 		err = asSystem(e.Setting).Test(ctx)
 	}
 	if err != nil {

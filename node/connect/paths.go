@@ -1,6 +1,7 @@
 package connect
 
 import (
+	"net/url"
 	"path/filepath"
 	"strings"
 
@@ -24,6 +25,21 @@ func ResolvePath(path string) string {
 	}
 	return path
 }
+
+// Location returns the address of a folder or bucket in a form that is equal for different spellings of one destination.
+func Location(address string) string {
+	u, err := url.Parse(address)
+	if err != nil || filepath.IsAbs(address) {
+		return ResolvePath(address)
+	}
+	return strings.TrimSuffix(strings.ToLower(u.Host), ":443") + "/" + strings.Trim(u.Path, "/")
+}
+
+// FilingKind is the name of the kind that files finished documents.
+const FilingKind = "filing"
+
+// FilingFolders returns the resolved folders of all filings, including paused filings.
+func (s Site) FilingFolders() []string { return s.storedFolders(FilingKind) }
 
 // BackupFolders returns the resolved folders of all backup schedules, including paused schedules.
 func (s Site) BackupFolders() []string { return s.storedFolders(health.BackupKind) }

@@ -25,7 +25,7 @@ type formCase struct {
 
 // connectionKinds are the kinds of connection that share the standard panel. A blank name is refused before any
 // connection is tested.
-var connectionKinds = []string{"alarm", "backups", "buckets", "folders", "ldap", "mailbox", "oidc", "scanner", "syslog", "traces", "webhooks"}
+var connectionKinds = []string{"alarm", "backups", "buckets", "filing", "folders", "ldap", "mailbox", "oidc", "scanner", "syslog", "traces", "webhooks"}
 
 // listWithStatuses is a supplier list whose preview asks for the meaning of two statuses.
 const listWithStatuses = "Name,IBAN,Status\nBrise AG,DE89370400440532013000,Q7\nFlaute AG,DE02120300000000202051,Z9"

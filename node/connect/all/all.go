@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/connect/backups"
 	"github.com/recto-edge/recto/node/connect/bucket"
 	"github.com/recto-edge/recto/node/connect/directory"
+	"github.com/recto-edge/recto/node/connect/filing"
 	"github.com/recto-edge/recto/node/connect/folders"
 	"github.com/recto-edge/recto/node/connect/mailbox"
 	"github.com/recto-edge/recto/node/connect/oidc"
@@ -30,6 +31,7 @@ func Kinds() []connect.Kind {
 		station.Kind,
 		scanner.Kind,
 		mailbox.Kind,
+		filing.Kind,
 		webhook.Kind,
 		syslog.Kind,
 		traces.Kind,

@@ -6,19 +6,17 @@ import (
 	"io"
 	"io/fs"
 	"maps"
-	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/minio/minio-go/v7"
-	"github.com/minio/minio-go/v7/pkg/credentials"
 
 	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/store/blob/s3err"
+	"github.com/recto-edge/recto/node/store/blob/s3dest"
 	"github.com/recto-edge/recto/node/sys/backupname"
 	"github.com/recto-edge/recto/node/sys/outbound"
 )
@@ -40,25 +38,11 @@ func (s Schedule) openDestination() (destination, error) {
 	if filepath.IsAbs(s.Address) {
 		return folderDestination(s.Address), nil
 	}
-	u, err := url.Parse(s.Address)
+	b, err := s3dest.Open(s.Address, s.AccessKey, s.Secret, outbound.Target{Private: s.Private, CA: s.Trust})
 	if err != nil {
 		return nil, err
 	}
-	c, err := outbound.Target{Private: s.Private, CA: s.Trust}.Client(2)
-	if err != nil {
-		return nil, err
-	}
-	server, err := minio.New(u.Host, &minio.Options{
-		Creds: credentials.NewStaticV4(s.AccessKey, s.Secret, ""), Secure: u.Scheme == "https", Transport: c.Transport,
-	})
-	if err != nil {
-		return nil, err
-	}
-	name, keyPrefix, _ := strings.Cut(strings.Trim(u.Path, "/"), "/")
-	if keyPrefix != "" {
-		keyPrefix += "/"
-	}
-	return bucketDestination{server, name, keyPrefix, partSize, s.spool, s.KMSKey}, nil
+	return bucketDestination{b.Client, b.Name, b.Prefix, partSize, s.spool, s.KMSKey}, nil
 }
 
 // isBackupName reports whether name is the file name of a backup.
@@ -150,18 +134,7 @@ type bucketDestination struct {
 }
 
 // explain converts an S3 or network error to a doc.Cause with advice for the administrator.
-func (b bucketDestination) explain(err error) error {
-	if errors.As(err, new(*doc.Cause)) {
-		return err
-	}
-	if cause := s3err.KMSCause(err); cause != nil {
-		return cause
-	}
-	if resp := minio.ToErrorResponse(err); resp.StatusCode > 0 {
-		return doc.NewCause("bucket_refuses", "the bucket responded with %[1]s", "check its address and the permissions of the access key", resp.Code)
-	}
-	return outbound.Explain(err)
-}
+func (b bucketDestination) explain(err error) error { return s3dest.Explain(err) }
 
 // open returns a reader for the named backup in the bucket.
 func (b bucketDestination) open(ctx context.Context, name string) (io.ReadCloser, error) {

@@ -5,10 +5,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"maps"
-	"net/url"
-	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
@@ -62,13 +59,7 @@ func (o ownership) listOwned(ctx context.Context, dest destination) (map[string]
 }
 
 // location returns the schedule's address in a form that is equal for different spellings of one destination.
-func (s Schedule) location() string {
-	u, err := url.Parse(s.Address)
-	if err != nil || filepath.IsAbs(s.Address) {
-		return connect.ResolvePath(s.Address)
-	}
-	return strings.TrimSuffix(strings.ToLower(u.Host), ":443") + "/" + strings.Trim(u.Path, "/")
-}
+func (s Schedule) location() string { return connect.Location(s.Address) }
 
 // findSharer returns the name of a schedule in all, other than the named one, that has the destination of s, or "".
 func (s Schedule) findSharer(name string, all map[string]Schedule) string {

@@ -39,6 +39,9 @@ func checkOnNode(site connect.Site, name string, all map[string]Folder) error {
 	if slices.ContainsFunc(site.BackupFolders(), func(dir string) bool { return connect.IsWithin(dir, path) }) {
 		return doc.Errorf(doc.Invalid, "%s cannot be watched because backups are stored there: choose another folder", path)
 	}
+	if slices.ContainsFunc(site.FilingFolders(), func(dir string) bool { return connect.IsWithin(dir, path) || connect.IsWithin(path, dir) }) {
+		return doc.Errorf(doc.Invalid, "%s cannot be watched because finished documents are filed there: choose another folder", path)
+	}
 	var watched []string
 	for other, f := range all {
 		if other != name {

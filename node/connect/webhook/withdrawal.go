@@ -6,12 +6,10 @@ import (
 	"slices"
 	"time"
 
+	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accessscope"
-	"github.com/recto-edge/recto/node/doc/lifecycle"
-	"github.com/recto-edge/recto/node/doc/pageedit"
 	"github.com/recto-edge/recto/node/store/record"
-	"github.com/recto-edge/recto/node/store/wipe"
 )
 
 // A webhook stores no list of the documents that it has delivered. Whether its receiver holds a document follows from
@@ -37,28 +35,8 @@ type withdrawalEvent struct {
 
 // newWithdrawal returns the withdrawal for the revision rev, which does not match f.
 func newWithdrawal(f filter, rev record.Revision) *withdrawal {
-	return &withdrawal{Seq: rev.Seq, Revision: rev.Record.Revision, State: rev.Record.State, Reason: withdrawalReason(f, rev.Record)}
-}
-
-// withdrawalReason returns the code that states why r does not match f. The codes are part of the API.
-func withdrawalReason(f filter, r doc.Record) string {
-	switch {
-	case wipe.IsExpired(r):
-		return "expired"
-	case r.State == doc.StateErased:
-		return "erased"
-	case !f.allowsType(accessscope.TypeOf(r)):
-		return "other_type"
-	case lifecycle.IsReplaced(r), pageedit.AwaitsParts(r):
-		return "replaced"
-	case r.Reason.AsRejection().Code != "":
-		return "rejected"
-	case r.State == doc.StateReview:
-		return "reopened"
-	case !r.State.Settled():
-		return "reprocessing"
-	}
-	return "other_state"
+	r := rev.Record
+	return &withdrawal{Seq: rev.Seq, Revision: r.Revision, State: r.State, Reason: connect.WithdrawalReason(r, f.allowsType(r.Kind()))}
 }
 
 // message returns the message that withdraws the document id, which changed at the given time.

@@ -356,7 +356,7 @@ func TestWithdrawalReason_AnchorOfAJoinIsReplaced(t *testing.T) {
 	t.Parallel()
 	anchor := doc.Record{Arrival: doc.Arrival{ID: "a"}, State: doc.StateQueued, Result: &doc.Result{Type: "invoice", Pages: 1}}
 	anchor.Cut = &doc.Cut{Documents: []doc.SplitDocument{{Pages: []int{1, 1}, From: []doc.ID{"a", "b"}}}}
-	if got := withdrawalReason(filter{States: defaultStates}, anchor); got != "replaced" {
+	if got := newWithdrawal(filter{States: defaultStates}, record.Revision{Record: anchor}).Reason; got != "replaced" {
 		t.Errorf("got %q, want replaced", got)
 	}
 }

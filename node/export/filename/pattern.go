@@ -26,21 +26,22 @@ const (
 const MaxPatternLength = 200
 
 const (
-	maxFolders    = 3
-	unknownFolder = "unknown"
-	separators    = " _-.,"
+	maxFolders   = 3
+	unknownValue = "unknown"
+	separators   = " _-.,"
 )
 
 // valueFunc returns the value of a placeholder for a document, or "".
 type valueFunc func(r doc.Record) string
 
-// properties are the placeholders that every document has. They take precedence over fields of the same name.
+// properties are the placeholders that every document has. They take precedence over fields of the same name, which
+// only stand in for a missing fact.
 var properties = map[string]valueFunc{
-	"date":      func(r doc.Record) string { return r.Result.Facts().Issued },
-	"supplier":  func(r doc.Record) string { return r.Result.Facts().Vendor },
-	"number":    func(r doc.Record) string { return r.Result.Facts().Number },
-	"total":     func(r doc.Record) string { return r.Result.Facts().Gross },
-	"currency":  func(r doc.Record) string { return r.Result.Facts().Currency },
+	"date":      documentDate,
+	"supplier":  func(r doc.Record) string { return cmp.Or(r.Result.Facts().Vendor, fieldValue(r, "supplier")) },
+	"number":    func(r doc.Record) string { return cmp.Or(r.Result.Facts().Number, fieldValue(r, "number")) },
+	"total":     func(r doc.Record) string { return cmp.Or(r.Result.Facts().Gross, fieldValue(r, "total")) },
+	"currency":  func(r doc.Record) string { return cmp.Or(r.Result.Facts().Currency, fieldValue(r, "currency")) },
 	"id":        func(r doc.Record) string { return string(r.ID) },
 	"type":      doc.Record.Kind,
 	"file":      originalStem,
@@ -70,8 +71,9 @@ type segment struct {
 
 // Pattern is a parsed pattern of file names.
 type Pattern struct {
-	segments  []segment
-	extension string
+	segments     []segment
+	extension    string
+	marksMissing bool
 }
 
 // Parse parses a pattern for files with the given extension, such as ".pdf". A slash in the pattern starts a
@@ -116,12 +118,24 @@ func findValue(name string, types []doc.Type) valueFunc {
 	if !known || field == "" {
 		return nil
 	}
-	return func(r doc.Record) string {
-		if r.Result == nil {
-			return ""
-		}
-		return strings.Join(r.Result.Values(field), ", ")
+	return func(r doc.Record) string { return fieldValue(r, field) }
+}
+
+// fieldValue returns the values of the named field of r, separated by commas.
+func fieldValue(r doc.Record, name string) string {
+	if r.Result == nil {
+		return ""
 	}
+	return strings.Join(r.Result.Values(name), ", ")
+}
+
+// documentDate returns the date that r bears, or "".
+func documentDate(r doc.Record) string { return cmp.Or(r.Result.Facts().Issued, fieldValue(r, "date")) }
+
+// MarkingMissing returns p, changed so that Name writes "unknown" in place of each missing value.
+func (p Pattern) MarkingMissing() Pattern {
+	p.marksMissing = true
+	return p
 }
 
 // Name returns the relative path of the file for r, with slashes between its folders. A missing value is left out. If
@@ -132,14 +146,17 @@ func (p Pattern) Name(r doc.Record) string {
 		values := make([]string, len(s.values))
 		for k, value := range s.values {
 			values[k] = truncate(sanitise(value(r)), maxStemBytes)
+			if p.marksMissing && strings.Trim(values[k], separators) == "" {
+				values[k] = unknownValue
+			}
 		}
 		if len(values) > 0 && strings.Join(values, "") == "" {
-			values[0] = unknownFolder
+			values[0] = unknownValue
 			if i == len(p.segments)-1 {
 				values[0] = cmp.Or(finish(sanitise(originalStem(r))), string(r.ID))
 			}
 		}
-		names = append(names, cmp.Or(finish(s.fill(values)), string(r.ID), unknownFolder))
+		names = append(names, cmp.Or(finish(s.fill(values)), string(r.ID), unknownValue))
 	}
 	return strings.Join(names, "/") + p.extension
 }
@@ -176,7 +193,7 @@ func originalStem(r doc.Record) string {
 
 // datePart returns a part of the document's date in the given layout, or "" if the document has no date.
 func datePart(r doc.Record, layout string) string {
-	date, err := time.Parse(time.DateOnly, r.Result.Facts().Issued)
+	date, err := time.Parse(time.DateOnly, documentDate(r))
 	if err != nil {
 		return ""
 	}
