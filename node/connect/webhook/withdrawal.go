@@ -36,7 +36,7 @@ type withdrawalEvent struct {
 // newWithdrawal returns the withdrawal for the revision rev, which does not match f.
 func newWithdrawal(f filter, rev record.Revision) *withdrawal {
 	r := rev.Record
-	return &withdrawal{Seq: rev.Seq, Revision: r.Revision, State: r.State, Reason: connect.WithdrawalReason(r, f.allowsType(r.Kind()))}
+	return &withdrawal{Seq: rev.Seq, Revision: r.Revision, State: r.State, Reason: connect.WithdrawalReason(r, f.allowsType(accessscope.TypeOf(r)))}
 }
 
 // message returns the message that withdraws the document id, which changed at the given time.

@@ -1,0 +1,185 @@
+package e2e_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"io/fs"
+	"maps"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+
+	"github.com/recto-edge/recto/node/connect/bucket/buckettest"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
+	"github.com/recto-edge/recto/node/extract/learned/induction/seriestest"
+)
+
+const (
+	filedReferralSchema  = `{"title": "Referral", "type": "object", "properties": {"patient": {"type": "string"}, "number": {"type": "string"}}}`
+	filedReferralPattern = "{patient}/{number}"
+)
+
+func filedReferralPDF(n int) []byte {
+	return seriestest.Document{Pages: []string{fmt.Sprintf("Referral\n\nPatient:   P-%d\nNumber:    R-%d\n", 100+n%3, 1000+n)}}.PDF()
+}
+
+func referralApproval(patient, number string) string {
+	return fmt.Sprintf(`{"fields": {"patient": %q, "number": %q}, "approve": true, "whole": true}`, patient, number)
+}
+
+// filedNames returns the sorted files and empty folders that a receiver sees in dir.
+func filedNames(dir string) (names []string) {
+	_ = fs.WalkDir(os.DirFS(dir), ".", func(name string, d fs.DirEntry, err error) error {
+		switch children, _ := os.ReadDir(filepath.Join(dir, name)); {
+		case err != nil || name == ".": // a folder may vanish during the walk
+		case name == ".recto":
+			return fs.SkipDir
+		case !d.IsDir() || len(children) == 0:
+			names = append(names, name)
+		}
+		return nil
+	})
+	slices.Sort(names)
+	return names
+}
+
+func filesOfStems(stems ...string) (names []string) {
+	for _, stem := range stems {
+		names = append(names, stem+".json", stem+".pdf")
+	}
+	slices.Sort(names)
+	return names
+}
+
+// awaitFilingState waits until the status of the named filing has the cause code, or is healthy if code is empty.
+func (p *process) awaitFilingState(name, code string) {
+	p.t.Helper()
+	p.until(fmt.Sprintf("the filing %s has the cause %q", name, code), func() bool {
+		var all []doc.Connection
+		p.ask(http.MethodGet, "/api/v1/connections", "", http.StatusOK, &all)
+		return slices.ContainsFunc(all, func(c doc.Connection) bool {
+			return c.Kind == "filing" && c.Name == name && (code == "" && c.State == doc.ConnectionOK || c.Cause != nil && c.Cause.Code == code)
+		})
+	})
+}
+
+func TestFiling_FolderAndBucket(t *testing.T) {
+	t.Parallel()
+	p, server, parent := newProcess(t), buckettest.NewServer(t), t.TempDir()
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	dir, share := filepath.Join(parent, "dms"), filepath.Join(parent, "share")
+	must(os.Mkdir(dir, 0o750))
+	p.start()
+	p.ready()
+	p.ask(http.MethodPut, "/api/v1/types/referral/schema", filedReferralSchema, http.StatusOK, nil)
+	finish := func(n int, patient string) doc.ID {
+		return p.review(p.deliver("scan.pdf", "referral", filedReferralPDF(n)).ID, referralApproval(patient, fmt.Sprint("R-", n))).ID
+	}
+	inBucket := func() []string {
+		return slices.DeleteFunc(server.Keys("dms"), func(key string) bool { return strings.HasPrefix(key, "in/.recto/") })
+	}
+	awaitFolder := func(stems ...string) {
+		t.Helper()
+		p.until(fmt.Sprint("the folder has ", stems), func() bool { return slices.Equal(filedNames(dir), filesOfStems(stems...)) })
+	}
+	awaitBucket := func(stems ...string) {
+		t.Helper()
+		p.until(fmt.Sprint("the bucket has ", stems), func() bool { return slices.Equal(inBucket(), filesOfStems(stems...)) })
+	}
+	finish(1, "Early")
+
+	bucket := server.CreateBucket("dms", "in/")
+	p.command(bucket.Secret, "connect", "filing", "add", "s3", bucket.URL, "--type", "referral", "--name", filedReferralPattern, "--existing",
+		"--access-key", bucket.Key, "--secret", "-", "--private", "127.0.0.1")
+	p.command("", "connect", "filing", "add", "dms", dir, "--type", "referral", "--name", filedReferralPattern)
+	watched := t.TempDir()
+	p.command("", "connect", "folders", "add", "scans", watched)
+	for path, body := range map[string]string{
+		"filing/field":   fmt.Sprintf(`{"address": %q, "types": ["referral"], "pattern": "{invoice_number}"}`, t.TempDir()),
+		"filing/type":    fmt.Sprintf(`{"address": %q, "types": ["none"]}`, t.TempDir()),
+		"filing/twice":   fmt.Sprintf(`{"address": %q}`, dir+"/"),
+		"filing/watched": fmt.Sprintf(`{"address": %q}`, watched),
+		"filing/data":    fmt.Sprintf(`{"address": %q}`, p.data),
+		"folders/filed":  fmt.Sprintf(`{"address": %q}`, dir),
+	} {
+		p.ask(http.MethodPut, "/api/v1/"+path, body, http.StatusBadRequest, nil)
+	}
+	id := finish(2, "Wrong")
+	awaitFolder("Wrong/R-2")
+	awaitBucket("in/Early/R-1", "in/Wrong/R-2")
+	var short doc.ShortResult
+	must(json.Unmarshal([]byte(server.Read("dms", "in/Wrong/R-2.json")), &short))
+	info, err := os.Stat(filepath.Join(dir, "Wrong/R-2.pdf"))
+	must(err)
+	if short.ID != id || !strings.HasPrefix(server.Read("dms", "in/Wrong/R-2.pdf"), "%PDF") || info.Mode().Perm() != 0o640 {
+		t.Errorf("result %+v, mode %v", short, info.Mode())
+	}
+
+	// An outage: the share is replaced by its empty mount point, and the bucket is down.
+	must(os.Rename(dir, share))
+	must(os.Mkdir(dir, 0o750))
+	server.Kill()
+	p.review(id, referralApproval("Right", "R-2"))
+	p.awaitFilingState("dms", "marker_missing")
+	p.awaitFilingState("s3", "connection_refused")
+	if _, health, _ := p.call(http.MethodGet, "/api/v1/health", nil); !strings.Contains(string(health), ".recto/marker") {
+		t.Errorf("health lacks the outage: %s", health)
+	}
+	p.ask(http.MethodPost, "/api/v1/filing/dms/test", "", http.StatusOK, nil)
+	must(os.Remove(dir)) // fails if anything was written
+	must(os.Rename(share, dir))
+	server.Start()
+	awaitFolder("Right/R-2")
+	awaitBucket("in/Early/R-1", "in/Right/R-2")
+
+	// One document cannot be written, and the next one is.
+	must(os.WriteFile(filepath.Join(dir, "Blocked"), nil, 0o600))
+	finish(3, "Blocked")
+	p.ask(http.MethodDelete, "/api/v1/documents/"+string(id), "", http.StatusOK, nil)
+	p.awaitFilingState("dms", "not_filed")
+	p.until("the erased document is gone", func() bool { return slices.Equal(filedNames(dir), []string{"Blocked"}) })
+	must(os.Remove(filepath.Join(dir, "Blocked")))
+	awaitFolder("Blocked/R-3")
+	awaitBucket("in/Blocked/R-3", "in/Early/R-1")
+	p.awaitFilingState("dms", "")
+	ledger := map[string]string{}
+	for _, key := range server.Keys("dms") {
+		ledger[key] = server.Read("dms", key)
+	}
+	if text := fmt.Sprint(slices.Collect(maps.Values(ledger))); strings.Contains(text, "Right") || strings.Contains(text, "Wrong") {
+		t.Errorf("the bucket keeps a value of the erased document: %q", slices.Collect(maps.Keys(ledger)))
+	}
+}
+
+func TestFiling_IsAddedOnThePageOfOutputs(t *testing.T) {
+	t.Parallel()
+	b, p, dir := openTab(t, deadline.Journey), newProcess(t), t.TempDir()
+	p.start()
+	p.ready()
+	origin := "http://" + p.addr
+	b.signUp(p, origin)
+	p.ask(http.MethodPut, "/api/v1/types/referral/schema", filedReferralSchema, http.StatusOK, nil)
+	p.review(p.deliver("scan.pdf", "referral", filedReferralPDF(1)).ID, referralApproval("P-1", "R-1"))
+	b.do("fill in the form",
+		chromedp.Navigate(origin+"/destinations/filing#add"),
+		chromedp.SendKeys(`dialog input[name=name]`, "dms"),
+		chromedp.SendKeys(`dialog input[name=address]`, dir),
+		chromedp.SendKeys(`dialog input[name=pattern]`, filedReferralPattern),
+		chromedp.Click(`dialog input[name=types][value=referral]`),
+		chromedp.Click(`dialog input[name=existing]`))
+	b.shot("filing-form")
+	b.do("save", chromedp.Click(`dialog form.plain-form button.primary`), chromedp.WaitVisible(`.notice.good`))
+	b.shot("filing-saved")
+	p.until("the document is filed", func() bool { return slices.Equal(filedNames(dir), filesOfStems("P-1/R-1")) })
+}
