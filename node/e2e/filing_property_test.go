@@ -167,7 +167,9 @@ func (r *filingRun) add() {
 
 func (r *filingRun) correct() { r.approve(r.pick(1, doc.StateDone, doc.StateReview)[0].ID) }
 
-func (r *filingRun) reopen() { r.send(http.MethodPost, r.pick(1, doc.StateDone)[0].ID, "/reopen", "{}") }
+func (r *filingRun) reopen() {
+	r.send(http.MethodPost, r.pick(1, doc.StateDone)[0].ID, "/reopen", "{}")
+}
 
 func (r *filingRun) reject() {
 	r.send(http.MethodPost, r.pick(1, doc.StateDone, doc.StateReview)[0].ID, "/reject", `{"reason": "not_ours"}`)

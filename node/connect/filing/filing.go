@@ -45,7 +45,10 @@ var Kind = connect.Named[Filing]{
 			Name: "private", Example: "10.0.0.5", Form: connect.List, Fold: "network",
 			About: "comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16",
 		},
-		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, Fold: "network", About: "certificate (PEM) of the server's certificate authority"},
+		{
+			Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, Fold: "network",
+			About: "certificate (PEM) of the server's certificate authority",
+		},
 	},
 	CheckOnNode:   checkOnNode,
 	TestWithState: testWithState,
