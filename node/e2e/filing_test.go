@@ -1,6 +1,7 @@
 package e2e_test
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"io/fs"
@@ -16,6 +17,7 @@ import (
 
 	"github.com/recto-edge/recto/node/connect/bucket/buckettest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/extract/learned/induction/seriestest"
 )
@@ -160,6 +162,23 @@ func TestFiling_FolderAndBucket(t *testing.T) {
 	if text := fmt.Sprint(slices.Collect(maps.Values(ledger))); strings.Contains(text, "Right") || strings.Contains(text, "Wrong") {
 		t.Errorf("the bucket keeps a value of the erased document: %q", slices.Collect(maps.Keys(ledger)))
 	}
+}
+
+func TestFiling_XMLInvoiceIsFiledAsItArrived(t *testing.T) {
+	t.Parallel()
+	p, dir := newProcess(t), t.TempDir()
+	p.start()
+	p.ready()
+	p.command("", "connect", "filing", "add", "dms", dir, "--name", "{file}")
+	invoice := nodetest.Invoice("R-1")
+	id := p.deliver("invoice.xml", "invoice", invoice).ID
+	p.review(id, `{"approve": true}`)
+	p.until("the invoice is filed", func() bool { return slices.Equal(filedNames(dir), []string{"invoice.json", "invoice.xml"}) })
+	if got, err := os.ReadFile(filepath.Join(dir, "invoice.xml")); !bytes.Equal(got, invoice) {
+		t.Errorf("the filed invoice differs: %s %v", got, err)
+	}
+	p.ask(http.MethodDelete, "/api/v1/documents/"+string(id), "", http.StatusOK, nil)
+	p.until("the invoice is removed", func() bool { return len(filedNames(dir)) == 0 })
 }
 
 func TestFiling_IsAddedOnThePageOfOutputs(t *testing.T) {

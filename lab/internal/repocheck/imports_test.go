@@ -15,7 +15,7 @@ var homes = map[string][]string{
 	"github.com/nats-io/nats.go":          {"node/store/queue", "lab/chaos"},
 	"github.com/hashicorp/raft":           {"cluster"},
 	"go.etcd.io/bbolt":                    {"node/store/cache", "node/store/index", "node/store/search/pages", "node/store/wipe", "cluster"},
-	"github.com/minio/minio-go/":          {"node/store/blob", "node/connect/bucket", "node/connect/backups", "lab/demo"},
+	"github.com/minio/minio-go/":          {"node/store/blob", "node/connect/bucket", "node/connect/backups", "node/connect/filing", "lab/demo"},
 	"github.com/Azure/azure-sdk-for-go/":  {"node/sys/azureclient", "node/connect/bucket", "node/store/blob/azure"},
 	"github.com/klippa-app/go-pdfium":     {"embedded/pdfium"},
 	"codeberg.org/go-fonts/":              {"embedded/pdfium"},

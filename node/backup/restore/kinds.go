@@ -113,6 +113,7 @@ var setupActions = map[string]struct{ label, action string }{
 	doc.KindBucket:   {doc.KindBucket, "add the bucket again: recto connect bucket add NAME URL"},
 	"webhook":        {"webhook", "recto connect webhook rm NAME, then recto connect webhook add NAME URL, and give the receiver the new secret"},
 	"backups":        {"backups", "no scheduled backup is made until you add it again: recto backup schedule add NAME ADDRESS"},
+	"filing":         {"filing", "recto connect filing rm NAME, then recto connect filing add NAME ADDRESS --existing, with the same types and pattern"},
 	"station":        {"station", "enable email, SFTP or FTPS delivery again under Settings, Inputs, Scanners and copiers"},
 	kindLLMKey:       {"llm_key", "enter the provider's key again: recto llm models key NAME"},
 	"cloud-proxy":    {"llm_proxy", "enter the proxy of the LLM settings again, with its password"},
@@ -130,7 +131,7 @@ func (t Target) undecryptable(ctx context.Context) ([]recovery.SetupItem, error)
 	for _, kind := range slices.Compact(kinds) {
 		setup, ok := setupActions[kind]
 		if !ok {
-			setup.label, setup.action = kind, "add the connection again: recto "+kind+" add NAME ADDRESS"
+			setup.label, setup.action = kind, "add the connection again: recto connect "+kind+" add NAME ADDRESS"
 		}
 		for _, key := range slices.Sorted(maps.Keys(t.State.List(kind))) {
 			if t.CanDecrypt(ctx, kind, key) {

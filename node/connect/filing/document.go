@@ -20,11 +20,7 @@ import (
 	"github.com/recto-edge/recto/node/store/wipe"
 )
 
-const (
-	pdfExtension    = ".pdf"
-	resultExtension = ".json"
-	noticeFolder    = "recto-notices"
-)
+const noticeFolder = "recto-notices"
 
 // notice informs the receiver of a change to a document whose files it has collected.
 type notice struct {
@@ -148,7 +144,7 @@ func (u *update) publish(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	pdf, err := u.site.SearchablePDF(ctx, r.ID)
+	pdf, extension, err := openContent(ctx, u.site, r)
 	if err != nil {
 		return connect.CauseFromText(err.Error())
 	}
@@ -161,13 +157,14 @@ func (u *update) publish(ctx context.Context) error {
 		return err
 	}
 	e.Revision, e.UpdatedAt, e.version, e.Stem, e.Result = r.Revision, r.UpdatedAt, *u.wanted, stem, digest(short)
+	e.Extension = extension
 	return inOrder(
 		func() error { return u.enter(ctx, staging) },
 		func() error { return u.write(ctx, claimName(stem), contentOf([]byte(r.ID))) },
 		func() error { return u.write(ctx, u.work(newPDF), io.NewSectionReader(pdf, 0, pdf.Size())) },
 		func() error { return u.write(ctx, u.work(newResult), contentOf(short)) },
 		func() error { return u.enter(ctx, publishing) },
-		func() error { return u.move(ctx, u.work(newPDF), stem+pdfExtension) },
+		func() error { return u.move(ctx, u.work(newPDF), stem+extension) },
 		func() error { return u.completeSteps(ctx) },
 	)
 }
@@ -180,10 +177,10 @@ func (u *update) withdraw(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	n := notice{Reason: "replaced", File: e.Stem + pdfExtension}
+	n := notice{Reason: "replaced", File: e.Stem + e.Extension}
 	isCorrection := u.wanted != nil && u.wanted.Pages == e.Pages
 	if isCorrection {
-		n.Reason, n.NewFile, n.Result = "corrected", u.preferredStem()+pdfExtension, &u.short
+		n.Reason, n.NewFile, n.Result = "corrected", u.preferredStem()+e.Extension, &u.short
 	} else if u.wanted == nil && !lifecycle.IsContainer(r) {
 		n.Reason = connect.WithdrawalReason(r, u.hasSelectedType())
 	}
@@ -241,7 +238,7 @@ func (u *update) recall(ctx context.Context) (hasPDF, hasResult bool, err error)
 		return false, false, err
 	}
 	if hasResult, err = u.recallFile(ctx, e.Stem+resultExtension, e.Result, oldResult); err == nil {
-		hasPDF, err = u.recallFile(ctx, e.Stem+pdfExtension, e.PDF, oldPDF)
+		hasPDF, err = u.recallFile(ctx, e.Stem+e.Extension, e.PDF, oldPDF)
 	}
 	if (!hasPDF || !hasResult) && !slices.Contains(e.Collected, e.PDF) {
 		e.Collected = append(e.Collected, e.PDF)

@@ -14,9 +14,8 @@ import (
 	"slices"
 	"time"
 
-	"golang.org/x/text/cases"
-
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/filename"
 )
 
 // The ledger lies at the destination, so it always describes the files beside it, whichever node is the leader and
@@ -63,6 +62,8 @@ type entry struct {
 	version
 	// Stem is the path of the files without an extension: Name, with a number if Name was taken.
 	Stem string `json:"stem,omitempty"`
+	// Extension is that of the PDF, or of the original that takes its place.
+	Extension string `json:"extension,omitempty"`
 	// PDF and Result are the checksums of the files. A file with another checksum is not Recto's, and is never touched.
 	PDF    string `json:"pdf,omitempty"`
 	Result string `json:"result,omitempty"`
@@ -95,7 +96,7 @@ func workName(id doc.ID, role string) string {
 
 // claimName is equal for stems that differ only in case, as their files are on Windows and macOS.
 func claimName(stem string) string {
-	sum := digest([]byte(cases.Fold().String(stem)))
+	sum := digest([]byte(filename.Fold(stem)))
 	return fmt.Sprintf("%s/names/%.2s/%s", ledgerFolder, sum, sum)
 }
 
@@ -168,7 +169,7 @@ func (l ledger) isFree(ctx context.Context, id doc.ID, stem string) (bool, error
 	if other, err := l.claimant(ctx, stem); err != nil || other != "" && other != id {
 		return false, err
 	}
-	for _, extension := range []string{pdfExtension, resultExtension} {
+	for _, extension := range []string{pdfExtension, xmlExtension, resultExtension} {
 		if isTaken, err := l.exists(ctx, stem+extension); isTaken || err != nil {
 			return false, err
 		}

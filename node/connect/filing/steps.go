@@ -60,7 +60,7 @@ func (u *update) completePublishing(ctx context.Context) error {
 		return err
 	}
 	if isStaged {
-		if isPublished, err := u.holds(ctx, e.Stem+pdfExtension, e.PDF); err != nil {
+		if isPublished, err := u.holds(ctx, e.Stem+e.Extension, e.PDF); err != nil {
 			return err
 		} else if !isPublished {
 			e.Phase = staging

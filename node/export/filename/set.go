@@ -19,24 +19,27 @@ type Set struct {
 	last  map[string]int // the highest number that was tried for each requested name
 }
 
+// Fold returns a text that is equal for names that differ only in case.
+func Fold(name string) string { return cases.Fold().String(name) }
+
 // Claim adds name to s and returns it. If name is taken, Claim returns the first free one of "name (2).pdf",
 // "name (3).pdf" and so on. A name that already has such a number continues the series of its base name.
 func (s *Set) Claim(name string) string {
 	if s.taken == nil {
 		s.taken, s.last = map[string]bool{}, map[string]int{}
 	}
-	fold, extension := cases.Fold().String, path.Ext(name)
+	extension := path.Ext(name)
 	stem := strings.TrimSuffix(name, extension)
-	if base := numberSuffix.ReplaceAllString(stem, ""); s.last[fold(base+extension)] > 0 {
+	if base := numberSuffix.ReplaceAllString(stem, ""); s.last[Fold(base+extension)] > 0 {
 		stem = base
 	}
-	for key := fold(stem + extension); ; {
+	for key := Fold(stem + extension); ; {
 		candidate := stem + extension
 		if s.last[key]++; s.last[key] > 1 {
 			candidate = fmt.Sprintf("%s (%d)%s", stem, s.last[key], extension)
 		}
-		if !s.taken[fold(candidate)] {
-			s.taken[fold(candidate)] = true
+		if !s.taken[Fold(candidate)] {
+			s.taken[Fold(candidate)] = true
 			return candidate
 		}
 	}
