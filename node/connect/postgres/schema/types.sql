@@ -53,6 +53,9 @@ BEGIN
       EXECUTE format('COMMENT ON COLUMN recto_types.%I.%I IS %L', t.name, f.attname, f.about);
     END LOOP;
   END LOOP;
+  IF EXISTS (SELECT FROM pg_roles WHERE rolname = 'recto_writer') THEN
+    GRANT USAGE ON SCHEMA recto_types TO recto_writer;  -- to check that the views exist
+  END IF;
   IF EXISTS (SELECT FROM pg_roles WHERE rolname = 'recto_reader') THEN
     GRANT USAGE ON SCHEMA recto_types TO recto_reader;  -- each view is granted by a DBA
   END IF;
