@@ -15,6 +15,7 @@ import (
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/result"
 	"github.com/recto-edge/recto/node/result/preview"
+	"github.com/recto-edge/recto/node/review/deadline"
 	"github.com/recto-edge/recto/node/review/earliertext"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/worker"
@@ -129,6 +130,9 @@ func showPages(ctx context.Context, d reader.Document, result doc.Result, show f
 // withData returns r with its progress and its derived members.
 func (n *Node) withData(ctx context.Context, r doc.Record) doc.Record {
 	all, _ := n.types.List(ctx) // without its type, the record has a problem in place of data
+	if r.State == doc.StateReview {
+		r.ReviewDueAt = n.deadlinePolicy(ctx).DueAt(deadline.BasisOf(r))
+	}
 	return result.Of(all, n.record.WithProgress(r), false)
 }
 

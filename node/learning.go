@@ -85,7 +85,7 @@ func (n *Node) cachedWords(r doc.Record) (doc.Reading, bool) {
 func (n *Node) startLearning(ctx context.Context) error {
 	n.learner.Start()
 	releaser := &review.Releaser{
-		Dispatcher: &review.Dispatcher{Service: n.reviews, State: n.members.State()},
+		Dispatcher: &review.Dispatcher{Service: n.reviews, State: n.members.State(), Deadlines: n.deadlines()},
 		Knowledge:  n.learner.Knowledge, Logger: n.log.With("component", "learning"),
 	}
 	wordingReleaser := &review.WordingReleaser{Dispatcher: releaser.Dispatcher, Memory: n.learner.Memory, Logger: releaser.Logger}

@@ -43,7 +43,9 @@ func (d documents) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
 
 func (d documents) List(ctx context.Context, q doc.Query) (doc.List, error) {
 	list, err := d.n.record.List(ctx, q)
+	policy := d.n.deadlinePolicy(ctx)
 	for i := 0; i < len(list.Documents) && err == nil; i++ {
+		list.Documents[i].ReviewDueAt = policy.DueAt(list.Documents[i].DeadlineBasis)
 		err = d.completePayment(ctx, &list.Documents[i])
 	}
 	return list, err
@@ -65,7 +67,12 @@ func (d documents) completePayment(ctx context.Context, s *doc.Summary) error {
 }
 
 func (d documents) Browse(ctx context.Context, q listing.Query) (listing.Page, error) {
-	return d.n.record.Browse(ctx, q)
+	page, err := d.n.record.Browse(ctx, q)
+	policy := d.n.deadlinePolicy(ctx)
+	for i := range page.Entries {
+		page.Entries[i].ReviewDueAt = policy.DueAt(page.Entries[i].DeadlineBasis)
+	}
+	return page, err
 }
 
 func (d documents) Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error) {

@@ -35,7 +35,7 @@ func (s statusAdapter) CountTypes(ctx context.Context) (map[string]int, error) {
 // dashboardSources returns the owners of the dashboard's figures.
 func (n *Node) dashboardSources() status.DashboardSources {
 	return status.DashboardSources{
-		Overview: statusAdapter{n}.Overview, Facts: n.health.Facts, LLM: n.gate.Gate.Status, Logger: n.log,
+		Overview: statusAdapter{n}.Overview, Overdue: n.countOverdue, Facts: n.health.Facts, LLM: n.gate.Gate.Status, Logger: n.log,
 		Activity: func(ctx context.Context, now time.Time) ([index.ActivityDays]index.Activity, error) {
 			return n.db.Index().WithScope(accessscope.FromContext(ctx)).Activity(now)
 		},

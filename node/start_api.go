@@ -40,7 +40,7 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 	}
 	n.openAuditLog()
 	n.openRetention()
-	desk := &review.Dispatcher{Service: n.reviews, State: n.members.State()}
+	desk := &review.Dispatcher{Service: n.reviews, State: n.members.State(), Deadlines: n.deadlines()}
 	dashboard := n.dashboardSources()
 	s, err := core.NewServer(api.Config{
 		Deed: n.journal.Write, CanTell: n.journal.Ready, StrictReads: n.cfg.Audit.Strict, RequireCurrent: n.cfg.Cluster.RequireCurrent, Sections: all.Sections(),

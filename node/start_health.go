@@ -54,13 +54,14 @@ func (n *Node) collectFacts(ctx context.Context) (health.Facts, error) {
 		return health.Facts{}, fmt.Errorf("get the cluster status: %w", err)
 	}
 	overview, _ := n.db.Index().Overview(time.Now().UTC()) // empty if the index cannot be read; readiness reports that
+	overdue, _ := n.countOverdue(ctx)                      // likewise
 	suspension, _ := n.storeOwner.Suspension()
 	return health.Facts{
 		HoldsMissing: suspension == owner.AfterTakeover, FolderCopied: suspension == owner.AfterCopy,
 		Cluster: view, Nodes: n.members.NodeFacts(), BackupAges: n.backupAges(), Documents: overview.ByState, LLMBacklog: n.llmBacklog(),
 		Erasures: health.ErasureFacts(n.record.ErasureSummary()), Mislisted: n.countMislisted(),
 		Retiring: n.retiringModels(), LayoutSuspects: n.countLayoutSuspects(), BackupEncryption: backups.ListEncryption(n.secrets),
-		Backup: n.backupFacts(), MisplacedBackups: backups.ListMisplaced(n.connectorServices()),
+		Overdue: overdue, Backup: n.backupFacts(), MisplacedBackups: backups.ListMisplaced(n.connectorServices()),
 		Removed: n.members.Control().Status().Removed != "",
 	}, nil
 }

@@ -43,6 +43,7 @@ func (n *Node) managementRoutes(desk *review.Dispatcher) []api.Route {
 	}
 	return slices.Concat(users.Routes(n.userServices()), doctypesapi.Routes(page, dryRunner), learning.Routes(page, n.models, curve),
 		settings.Languages{Store: n.languages, Facts: n.health.Facts}.Routes(),
+		settings.Deadlines{Settings: n.deadlines(), Sources: n.userServices().SourceOptions}.Routes(),
 		doctypesapi.UpdateRoutes(n.types, n.gate),
 		settings.KeyRotationRoutes(n.rotateSecretsKey),
 		learning.LayoutRoutes(page, n.learner, n.layouts, n.record.Get),

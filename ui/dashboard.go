@@ -19,6 +19,7 @@ type Dashboard struct {
 	Success, Time, Tokens, WithoutModel Figure
 	Backlog                             Figure // its trend is the number of documents received per hour
 
+	Overdue *Figure         // reviews past their deadline; nil if no deadline is set
 	Costs   *Costs          // nil if no external model is used, or the user has a limited access scope
 	Cluster *ClusterFigures // nil while the node starts, or if the user has a limited access scope
 }

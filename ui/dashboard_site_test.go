@@ -15,6 +15,7 @@ import (
 func (s *site) dashboard() statusapi.DashboardSources {
 	return statusapi.DashboardSources{
 		Overview: status{s}.Overview, LLM: s.cloud.Status, Logger: slog.New(slog.DiscardHandler),
+		Overdue: func(context.Context) (map[string]int, error) { return map[string]int{"invoice": 12_345}, nil },
 		Activity: func(context.Context, time.Time) (days [index.ActivityDays]index.Activity, _ error) {
 			for i := range days {
 				n := int64(4000 * (i + 1))

@@ -30,6 +30,7 @@ var helpTopics = map[string]string{
 	PageExports: "outputs.md#export-batches", PageExportBatch: "outputs.md#export-batches", PageDatev: "outputs.md#datev",
 	PageExportTemplateEdit: "outputs.md#export-templates", PageDownload: "outputs.md#export-templates",
 	PageLanguages: "operate.md#set-the-ocr-languages",
+	PageDeadlines: "reference/review.md#deadlines",
 	PageWording:   "review.md#read-new-wording",
 	PageApproval:  "review.md#two-person-approval",
 	PageTypes:     "types.md", PageType: "types.md#the-page-of-a-type", PageTypeEdit: "types.md#create-a-type-in-the-browser",

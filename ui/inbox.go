@@ -6,10 +6,16 @@ import (
 )
 
 // InboxCriteria holds the search text and the filters of the inbox. An empty field selects all documents.
-type InboxCriteria struct{ Text, Supplier, Reason, Assignee string }
+type InboxCriteria struct {
+	Text, Supplier, Reason, Assignee string
+	Overdue                          bool
+}
 
 // InboxOptions holds the values that the filters of the inbox offer.
-type InboxOptions struct{ Suppliers, Reasons, Assignees, Types []Option }
+type InboxOptions struct {
+	Suppliers, Reasons, Assignees, Types []Option
+	Deadlines                            bool // a waiting document has a deadline
+}
 
 // InboxSummary describes a reviewer's inbox on the overview.
 type InboxSummary struct {
@@ -27,7 +33,7 @@ type ReasonCount struct {
 func (w Way) FilterValues() url.Values {
 	yes, c := map[bool]string{true: "true"}, w.Criteria
 	return queryValues("q", c.Text, "supplier", c.Supplier, "reason", c.Reason, "assignee", c.Assignee,
-		"type", w.Only, "mine", yes[w.Mine], "sample", yes[w.Sample])
+		"type", w.Only, "overdue", yes[c.Overdue], "mine", yes[w.Mine], "sample", yes[w.Sample])
 }
 
 // EncodedFilter returns the filter as the value of the form field "filter". It is empty if nothing is filtered.

@@ -82,7 +82,8 @@ type Row struct {
 	DuplicateOf string // file name of the original of a duplicate
 	Assigned    string // the user or role that is to review the document
 	ReceivedAt  time.Time
-	Urgent      bool // a person waits for it
+	ReviewDue   *ReviewDue // nil if no review deadline applies
+	Urgent      bool       // a person waits for it
 	Revision    uint64
 	Tags        []string
 	Find        string   // the search text

@@ -45,7 +45,7 @@ var pages = []string{
 	PageQueue, PageReview, PagePanels,
 	PageEditPages, PageAudit, PageSuppliers, PageSupplier, PageDatev, PageRetention,
 	PageExports, PageExportBatch, PageExportTemplateEdit, PageDownload,
-	PageSettings, PageCompany, PageApproval, PageWording, PageManual, PageLanguages,
+	PageSettings, PageCompany, PageApproval, PageWording, PageManual, PageLanguages, PageDeadlines,
 }
 
 // UI renders pages in one language. It is safe for concurrent use.

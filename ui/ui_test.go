@@ -39,6 +39,10 @@ func example() map[string]any {
 
 		PagePanels: examplePanels(frame), PageEditPages: examplePageEditor(frame),
 
+		PageDeadlines: Deadlines{
+			Frame: frame, Error: "no", Saved: true, Types: []Deadline{{ID: "invoice", Name: "Invoice", DueWithin: "2d"}},
+			Sources: []Deadline{{ID: "mailbox:post", Kind: "mailbox", Name: "post", DueWithin: "4h", Selected: true}},
+		},
 		PageLanguages: OCRLanguages{
 			Frame: frame, Error: "no", Saved: true, Shared: true,
 			BuiltIn: []OCRLanguage{{Code: "de"}}, External: []OCRLanguage{{"el", "tesseract-ocr-ell", true}},

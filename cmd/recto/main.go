@@ -37,7 +37,7 @@ func commands() []cli.Group {
 		{Title: "Extraction and connections", Commands: []cli.Command{
 			learning.Types, suppliers.Companies, suppliers.Suppliers, learning.Learning, llm.LLM, connectCommand,
 		}},
-		{Title: "Access and compliance", Commands: []cli.Command{admin.Users, admin.Keys, admin.Audit, admin.Retention}},
+		{Title: "Access and compliance", Commands: []cli.Command{admin.Users, admin.Keys, admin.Audit, admin.Retention, admin.Deadlines}},
 		{Title: "Operation", Commands: []cli.Command{
 			cluster.Up, cluster.Status, cluster.Health, cluster.Doctor, cluster.Nodes, backups.Backup.With(backupSchedule), tools, versionCommand,
 		}},

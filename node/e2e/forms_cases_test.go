@@ -83,6 +83,7 @@ var formCases = []formCase{
 	{route: "/retention/hold", page: "/retention/find?q=" + secretWord, invalid: "reason=+"},
 	{route: "/retention/waive-holds", page: "/retention", invalid: "reason=+", site: newSiteOnCopiedFolder},
 	{route: "/settings/approval", page: "/settings/approval"},
+	{route: "/settings/deadlines", page: "/settings/deadlines", invalid: "due_within=soon"},
 	{route: "/settings/languages", page: "/settings/languages", added: "language=none"},
 	{route: "/suppliers", page: "/suppliers", invalid: "name=+"},
 	{route: "/suppliers/:supplier", page: "/suppliers/{supplier}", invalid: "name=+"},

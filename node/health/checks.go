@@ -88,6 +88,7 @@ type Facts struct {
 	Mislisted int
 	// LayoutSuspects counts, by type, the documents to reprocess because an audit of their layout disagreed.
 	LayoutSuspects map[string]int
+	Overdue        map[string]int // documents whose review is overdue, by type
 	// BackupEncryption holds the encryption of new backups by schedule name.
 	BackupEncryption map[string]EncryptionStatus
 }
@@ -161,6 +162,7 @@ func evaluate(f Facts) []Problem {
 	l.checkLanguages(f)
 	l.checkRetirements(f.Retiring)
 	l.checkLayoutAudits(f.LayoutSuspects)
+	l.checkOverdue(f.Overdue)
 	return l
 }
 

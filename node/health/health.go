@@ -26,7 +26,7 @@ const (
 	Backups      Check = "backups"      // documents have a backup, and scheduled backups succeed and are recent
 	Connections  Check = "connections"  // connections to external systems work
 	AuditLog     Check = "audit_log"    // every node can write the audit log
-	Queue        Check = "queue"        // queued documents are being processed
+	Queue        Check = "queue"        // queued documents are being processed, and no review is overdue
 	Languages    Check = "languages"    // every node and remote worker can read the configured languages
 )
 

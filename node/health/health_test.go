@@ -101,6 +101,7 @@ func TestChecks(t *testing.T) {
 		"idle queue":       {func(f *Facts, _ []doc.Node) { f.Documents[doc.StateQueued] = 3 }, "queue critical queue_stalled"},
 		"model backlog":    {func(f *Facts, _ []doc.Node) { f.LLMBacklog = doc.LLMBacklog{Waiting: 9, OldestSeconds: 3600} }, "queue warning llm_backlog"},
 		"failed audit":     {func(f *Facts, _ []doc.Node) { f.LayoutSuspects = map[string]int{"permit": 3} }, "queue warning layout_audit"},
+		"overdue review":   {func(f *Facts, _ []doc.Node) { f.Overdue = map[string]int{"permit": 3, "letter": 0} }, "queue warning review_overdue"},
 		"stalled backlog": {func(f *Facts, _ []doc.Node) {
 			f.LLMBacklog = doc.LLMBacklog{Waiting: 1, Stalled: 1, Cause: "no model is enabled"}
 		}, "queue warning llm_stalled"},

@@ -3,12 +3,14 @@ package review
 import (
 	"cmp"
 	"context"
+	"math"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/review/deadline"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -27,6 +29,7 @@ type QueueFilter struct {
 	Text     string         // search text, as in doc.Query
 	Supplier string         // the supplier's whole name, regardless of case; empty: any
 	Reason   doc.ReasonCode // empty: any
+	Overdue  bool           // only documents whose review is overdue
 	// Assignee is a user, a role, AssigneeMe, AssigneeNone or AssigneeAny. If it is empty, the reviewer is offered the
 	// documents that are assigned to the reviewer or to nobody.
 	Assignee string
@@ -39,7 +42,7 @@ type QueueFilter struct {
 
 // Queue is the review queue of one reviewer.
 type Queue struct {
-	Waiting []doc.Summary // assigned documents first, then by urgency, then oldest first
+	Waiting []doc.Summary // assigned documents first, then by priority, then by due time, then oldest first
 	Mine    int           // how many of Waiting are assigned to this reviewer or role
 	Others  int           // documents assigned to, or awaiting approval by, another reviewer
 
@@ -49,7 +52,8 @@ type Queue struct {
 // Dispatcher hands out the documents that await review and manages claims on them. It is safe for concurrent use.
 type Dispatcher struct {
 	*Service
-	State setting.Store // stores the claims
+	State     setting.Store // stores the claims
+	Deadlines deadline.Settings
 
 	waiting listCache // documents that await review
 	samples listCache // see Samples
@@ -73,15 +77,20 @@ func (d *Dispatcher) Left(ctx context.Context, reviewer Reviewer, filter QueueFi
 // queueWithMaxAge returns the documents that await a reviewer, in working order, from a cached list that may be up
 // to maxAge old.
 func (d *Dispatcher) queueWithMaxAge(ctx context.Context, reviewer Reviewer, filter QueueFilter, maxAge time.Duration) (Queue, error) {
+	policy, err := d.Deadlines.Policy(ctx)
+	if err != nil {
+		return Queue{}, err
+	}
+	list := func(ctx context.Context) ([]doc.Summary, error) { return d.listWaiting(ctx, policy) }
 	var all []doc.Summary
-	var err error
 	switch {
 	case filter.Sample:
 		all, err = d.Samples(ctx)
 	case accessscope.FromContext(ctx).IsRestricted(): // the cached list is only for unrestricted access scopes
-		all, err = d.listWaiting(ctx)
+		all, err = list(ctx)
 	default:
-		all, err = d.waiting.get(ctx, maxAge, d.Records.Applied, d.listWaiting)
+		digest := policy.Digest() // a changed deadline outdates the list, as a new revision does
+		all, err = d.waiting.get(ctx, maxAge, func() uint64 { return d.Records.Applied() + digest }, list)
 	}
 	if err == nil {
 		all, err = d.search(ctx, all, filter)
@@ -89,11 +98,11 @@ func (d *Dispatcher) queueWithMaxAge(ctx context.Context, reviewer Reviewer, fil
 	if err != nil {
 		return Queue{}, err
 	}
-	q := Queue{isSample: filter.Sample}
+	q, now := Queue{isSample: filter.Sample}, time.Now()
 	for _, s := range all {
 		assignedToReviewer := s.Assigned != "" && (strings.EqualFold(s.Assigned, reviewer.Name) || s.Assigned == reviewer.Role)
 		switch {
-		case !filter.matches(s):
+		case !filter.matches(s), filter.Overdue && !deadline.IsOverdue(s.ReviewDueAt, now):
 		case !filter.matchesAssignee(s.Assigned, assignedToReviewer):
 			if filter.Assignee == "" && s.Assigned != "" {
 				q.Others++
@@ -110,11 +119,15 @@ func (d *Dispatcher) queueWithMaxAge(ctx context.Context, reviewer Reviewer, fil
 	return q, nil
 }
 
-// listWaiting returns all documents that await review, most urgent first, then oldest first.
-func (d *Dispatcher) listWaiting(ctx context.Context) ([]doc.Summary, error) {
+// listWaiting returns all documents that await review, with their due times: by priority, then by due time, then
+// oldest first.
+func (d *Dispatcher) listWaiting(ctx context.Context, policy deadline.Policy) ([]doc.Summary, error) {
 	all, err := d.listMatching(ctx, doc.Query{State: doc.StateReview, Limit: 500}, func(doc.Summary) bool { return true })
+	for i := range all {
+		all[i].ReviewDueAt = policy.DueAt(all[i].DeadlineBasis)
+	}
 	slices.SortStableFunc(all, func(a, b doc.Summary) int {
-		return cmp.Or(cmp.Compare(priorityRank(a), priorityRank(b)), a.ReceivedAt.Compare(b.ReceivedAt), cmp.Compare(a.ID, b.ID))
+		return cmp.Or(cmp.Compare(priorityRank(a), priorityRank(b)), cmp.Compare(dueRank(a), dueRank(b)), a.ReceivedAt.Compare(b.ReceivedAt), cmp.Compare(a.ID, b.ID))
 	})
 	return all, err
 }
@@ -144,6 +157,14 @@ func priorityRank(s doc.Summary) int {
 		return i
 	}
 	return slices.Index(doc.Priorities, doc.Normal)
+}
+
+// dueRank returns the sort position of a document's due time. Documents without a deadline come last.
+func dueRank(s doc.Summary) int64 {
+	if s.ReviewDueAt.IsZero() {
+		return math.MaxInt64
+	}
+	return s.ReviewDueAt.UnixNano()
 }
 
 // updateCachedLists patches the cached lists after a reviewer on this node has acted on a document, so that the

@@ -8,7 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-var positionPattern = regexp.MustCompile(`^\d\.\d\.\d{19}\.\w+$`)
+var positionPattern = regexp.MustCompile(`^\d\.\d\.(-\d{19}\.)?\d{19}\.\w+$`)
 
 // Page returns up to limit documents of the queue. cursor is empty or the Next of the previous page, and stays valid while
 // documents leave the queue.
@@ -36,5 +36,9 @@ func (q Queue) position(i int) string {
 	} else if !s.ReviewDeferred {
 		rank = 1
 	}
-	return fmt.Sprintf("%d.%d.%019d.%s", group, rank, s.ReceivedAt.UnixNano(), s.ID)
+	var due string
+	if !s.ReviewDueAt.IsZero() {
+		due = fmt.Sprintf("-%019d.", dueRank(s)) // the hyphen sorts before the digits of a document without a deadline
+	}
+	return fmt.Sprintf("%d.%d.%s%019d.%s", group, rank, due, s.ReceivedAt.UnixNano(), s.ID)
 }

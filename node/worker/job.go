@@ -263,7 +263,7 @@ func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, edit pageEdit,
 		receipt, err := w.submitPart(ctx, rec, part, earlier.matched[i], doc.Delivery{
 			Name: part.Name, Channel: channel, Sender: rec.Sender, Type: cmp.Or(part.Type, stated.Type),
 			Priority: rec.Priority, Parent: rec.ID, Traceparent: rec.Traceparent, Reference: stated.Reference, Metadata: stated.Metadata,
-			Split: splittingOfParts(rec), Assembly: assembly, Encoding: rec.Encoding,
+			Split: splittingOfParts(rec), Assembly: assembly, Encoding: rec.Encoding, DeadlineFrom: edit.deadlineStartOf(rec, assembly),
 		})
 		if err == nil && receipt.Duplicate && assembly != nil && w.cfg.PageEdits != nil {
 			if err = w.cfg.PageEdits.AdoptPart(ctx, rec, receipt.ID, *assembly); errors.Is(err, pageedit.ErrBusy) {

@@ -179,6 +179,22 @@ func (e pageEdit) assemblyOf(rec doc.Record, result doc.Result, i int) *doc.Asse
 	return nil
 }
 
+// deadlineStartOf returns the time from which the review deadline of a part of rec counts: the earliest among the files
+// that supply its pages. a is the part's assembly, which may be nil.
+func (e pageEdit) deadlineStartOf(rec doc.Record, a *doc.Assembly) time.Time {
+	now := time.Now()
+	start := rec.DeadlineStart(now)
+	if a == nil {
+		return start
+	}
+	for _, page := range a.Sources {
+		if file, ok := e.Files[page.Document]; ok && file.DeadlineStart(now).Before(start) {
+			start = file.DeadlineStart(now)
+		}
+	}
+	return start
+}
+
 // openPart opens the bytes that are stored for a part of anchor with the assembly a, which may be nil.
 func openPart(anchor doc.Record, part extract.Part, a *doc.Assembly) (io.ReadCloser, error) {
 	r, err := part.Open()

@@ -221,6 +221,9 @@ func printRecordWith(s cli.Session, r doc.Record, asJSON bool, payments func(io.
 		_, _ = terminal.Fprintf(s.Out, "  Verdict: %s.\n", r.Verdict)
 	}
 	printReviewReasons(s.Out, r)
+	if due := formatReviewDue(r.ReviewDueAt); due != "" {
+		_, _ = terminal.Fprintf(s.Out, "  Review due: %s.\n", due)
+	}
 	printSettlementAdvice(s.Out, r)
 	if status := r.ModelStatus; status != nil && status.Waiting {
 		terminal.Fprintf(s.Out, "  waits: %s\n", status.Message)
@@ -270,7 +273,11 @@ func runList(ctx context.Context, s cli.Session, args []string) error {
 		return nil
 	}
 	w := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(w, "ID\tSTATE\tTYPE\tPAGES\tRECEIVED\tNAME\t")
+	var dueHeader string
+	if slices.ContainsFunc(l.Documents, func(d doc.Summary) bool { return !d.ReviewDueAt.IsZero() }) {
+		dueHeader = "REVIEW DUE"
+	}
+	fmt.Fprintln(w, "ID\tSTATE\tTYPE\tPAGES\tRECEIVED\tNAME\t"+dueHeader)
 	for _, d := range l.Documents {
 		name := d.Name
 		if d.Reason != "" {
@@ -278,7 +285,8 @@ func runList(ctx context.Context, s cli.Session, args []string) error {
 		} else if d.Headline != "" {
 			name += "  " + d.Headline
 		}
-		terminal.Fprintf(w, "%s\t%s\t%s\t%d\t%s\t%s\t\n", d.ID, stateWord(d.State, d.Role), d.Type, d.Pages, d.ReceivedAt.Local().Format(time.DateTime), cli.Clip(name, 70))
+		terminal.Fprintf(w, "%s\t%s\t%s\t%d\t%s\t%s\t%s\n", d.ID, stateWord(d.State, d.Role), d.Type, d.Pages, d.ReceivedAt.Local().Format(time.DateTime),
+			cli.Clip(name, 70), formatReviewDue(d.ReviewDueAt))
 	}
 	if err := w.Flush(); err != nil {
 		return err

@@ -6,12 +6,14 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/payment"
 	"github.com/recto-edge/recto/node/extract/core/value"
 	"github.com/recto-edge/recto/node/result/booking"
+	"github.com/recto-edge/recto/node/review/deadline"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
@@ -151,4 +153,15 @@ func printReviewReasons(w io.Writer, r doc.Record) {
 		}
 	}
 	printWording(w, r)
+}
+
+// formatReviewDue returns the time at which a review is due, and whether it is overdue. It returns "" for the zero time.
+func formatReviewDue(dueAt time.Time) string {
+	switch {
+	case dueAt.IsZero():
+		return ""
+	case deadline.IsOverdue(dueAt, time.Now()):
+		return dueAt.Local().Format(time.DateTime) + " (overdue)"
+	}
+	return dueAt.Local().Format(time.DateTime)
 }

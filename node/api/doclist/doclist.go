@@ -155,6 +155,7 @@ func (b Builder) rowOf(e listing.Entry) ui.Row {
 	}
 	if e.State == doc.StateReview {
 		row.Reasons, row.Assigned, row.Urgent = b.waitReasons(e.Summary, docType), b.Request.UserDisplayName(e.Assigned), e.Priority == doc.High
+		row.ReviewDue = ui.NewReviewDue(e.ReviewDueAt, time.Now())
 		row.Overdue = e.Outstanding() != "" && !row.Credit && !row.DirectDebit && row.Due != "" && row.Due < time.Now().Format(time.DateOnly)
 	} else if e.State != doc.StateErased && e.Role != doc.AsReplaced {
 		row.Reason, row.DuplicateOf = b.explain(e)

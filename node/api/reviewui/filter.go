@@ -26,6 +26,7 @@ func filterParameters() []api.Query {
 		{Name: "supplier", About: "Only documents whose supplier has this name, regardless of case and accents. To match part of a name, use q."},
 		{Name: "reason", About: "Only documents that wait for this reason, such as new_account or duplicate."},
 		{Name: "assignee", About: "Only documents assigned to this user or role, or one of me, none and any. Default: me or none."},
+		{Name: "overdue", About: "Only documents whose review is past its deadline.", Schema: openapi3.NewBoolSchema()},
 		{Name: "mine", About: "Only documents assigned to the caller.", Schema: openapi3.NewBoolSchema()},
 		{Name: "sample", About: "Only the random sample of accepted documents.", Schema: openapi3.NewBoolSchema()},
 	}
@@ -39,7 +40,7 @@ func parseFilter(get func(name string) string) review.QueueFilter {
 	}
 	return review.QueueFilter{
 		Text: get("q"), Type: get("type"), Supplier: get("supplier"), Reason: doc.ReasonCode(get("reason")), Assignee: get("assignee"),
-		Mine: isSet("mine"), Sample: isSet("sample"),
+		Mine: isSet("mine"), Sample: isSet("sample"), Overdue: isSet("overdue"),
 	}
 }
 
@@ -68,7 +69,7 @@ func filterFromForm(form url.Values, finishedIDs ...doc.ID) review.QueueFilter {
 func filterView(filter review.QueueFilter) ui.Way {
 	return ui.Way{
 		Only: filter.Type, Mine: filter.Mine, Sample: filter.Sample,
-		Criteria: ui.InboxCriteria{Text: filter.Text, Supplier: filter.Supplier, Reason: string(filter.Reason), Assignee: filter.Assignee},
+		Criteria: ui.InboxCriteria{Text: filter.Text, Supplier: filter.Supplier, Reason: string(filter.Reason), Assignee: filter.Assignee, Overdue: filter.Overdue},
 	}
 }
 

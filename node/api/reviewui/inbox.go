@@ -160,6 +160,7 @@ func filterOptions(r *api.Request, waiting []doc.Summary, filter review.QueueFil
 	}
 	unchanged := func(value string) string { return value }
 	return ui.InboxOptions{
+		Deadlines: filter.Overdue || slices.ContainsFunc(waiting, func(s doc.Summary) bool { return !s.ReviewDueAt.IsZero() }),
 		Suppliers: suppliers.options(filter.Supplier, unchanged),
 		Reasons:   reasons.options(string(filter.Reason), unchanged),
 		Assignees: assignees.options(filter.Assignee, r.UserDisplayName),

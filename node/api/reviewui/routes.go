@@ -67,6 +67,7 @@ type (
 		Text     string         `json:"q,omitempty"`
 		Supplier string         `json:"supplier,omitempty"`
 		Reason   doc.ReasonCode `json:"reason,omitempty"`
+		Overdue  bool           `json:"overdue,omitempty"`
 		Assignee string         `json:"assignee,omitempty"`
 	}
 	// Change identifies the revision that the reviewer saw, and makes the request idempotent.
@@ -136,7 +137,7 @@ func (h Handlers) claimNext(r *api.Request) error {
 	}
 	filter := review.QueueFilter{
 		Type: in.Type, Mine: in.Mine, Sample: in.Sample, Skip: in.Skip,
-		Text: in.Text, Supplier: in.Supplier, Reason: in.Reason, Assignee: in.Assignee,
+		Text: in.Text, Supplier: in.Supplier, Reason: in.Reason, Assignee: in.Assignee, Overdue: in.Overdue,
 	}
 	out, err := h.Desk.Next(r.Context(), reviewerOf(r), filter, max(in.N, 1))
 	if err != nil {

@@ -22,6 +22,7 @@ type Dashboard struct {
 	Total   index.Activity    `json:"total"`
 	Days    []index.Activity  `json:"days"` // oldest first
 	Backlog int               `json:"backlog"`
+	Overdue map[string]int    `json:"overdue,omitzero"` // by type; nil if no deadline is set
 	Cost    *DashboardCost    `json:"cost,omitempty"`
 	Cluster *DashboardCluster `json:"cluster,omitempty"`
 }
@@ -54,11 +55,12 @@ type DashboardNode struct {
 	Ready bool   `json:"ready"`
 }
 
-// DashboardSources builds the Dashboard from the owners of its figures. Overview and Activity apply the access scope
-// in their context.
+// DashboardSources builds the Dashboard from the owners of its figures. Overview, Activity and Overdue apply the access
+// scope in their context.
 type DashboardSources struct {
 	Overview func(ctx context.Context) (doc.Overview, error)
 	Activity func(ctx context.Context, now time.Time) ([index.ActivityDays]index.Activity, error)
+	Overdue  func(ctx context.Context) (map[string]int, error)
 	Facts    func() health.Facts
 	LLM      func() (doc.LLMStatus, error)
 	Logger   *slog.Logger
@@ -95,6 +97,9 @@ func (s DashboardSources) build(ctx context.Context, counts doc.Overview) (Dashb
 	}
 	for _, state := range listing.Unprocessed.BacklogStates() {
 		d.Backlog += counts.ByState[state]
+	}
+	if d.Overdue, err = s.Overdue(ctx); err != nil {
+		return Dashboard{}, err
 	}
 	if accessscope.FromContext(ctx).IsRestricted() {
 		return d, nil
@@ -157,6 +162,7 @@ var DashboardGauges = []telemetry.Gauge{
 	{Name: "recto_recent_documents_without_model", Help: "Documents of the last 7 days that were recognised and read without a language model."},
 	{Name: "recto_recent_processing_seconds", Help: "Average processing time of the documents of the last 7 days, including language models."},
 	{Name: "recto_recent_tokens", Help: "Tokens of all LLM requests of the last 7 days."},
+	{Name: "recto_reviews_overdue", Labels: []string{"type"}, Help: "Documents that await review past their deadline, by document type."},
 	{
 		Name: "recto_llm_spent", Labels: []string{"period"},
 		Help: "Cost of the cluster's LLM requests in the currency of the LLM settings, by period (UTC): day or month.",
@@ -175,6 +181,9 @@ func (s DashboardSources) Measure(ctx context.Context, set telemetry.SetGauge) {
 	set("recto_recent_documents_unrecognised", float64(d.Total.Unrecognised))
 	set("recto_recent_documents_without_model", float64(d.Total.WithoutModel))
 	set("recto_recent_tokens", float64(d.Total.Tokens))
+	for name, n := range d.Overdue {
+		set("recto_reviews_overdue", float64(n), name)
+	}
 	if ms := processingTime(d.Total); ms.Known {
 		set("recto_recent_processing_seconds", ms.Value/1000)
 	}

@@ -48,6 +48,13 @@ func (s DashboardSources) View(r *api.Request, counts doc.Overview) (*ui.Dashboa
 		point := ui.TrendPoint{HoursAgo: len(counts.PerHour) - 1 - i, Measurement: ratio(int64(n), 1)}
 		view.Backlog.Trend = append(view.Backlog.Trend, point)
 	}
+	if d.Overdue != nil {
+		total := 0
+		for _, n := range d.Overdue {
+			total += n
+		}
+		view.Overdue = new(ui.CountFigure(total))
+	}
 	if c := d.Cost; c != nil {
 		view.Costs = &ui.Costs{
 			Currency: c.Currency, Today: c.Today, Month: c.Month, Limit: c.Limit, PerDay: c.LimitPeriod == doc.CapDay,

@@ -62,7 +62,7 @@ func TestSink_LosesNothingToBrokenConnections(t *testing.T) {
 	t.Parallel()
 	const documents = 150
 	name := db(t).CreateDatabase(t)
-	c := postgrestest.NewCutter(t, db(t), 2000, 48000) // some connections must outlast the creation of the schema
+	c := postgrestest.NewCutter(t, db(t), 2000, 60000) // some connections must outlast the creation of the schema
 	s := at(t, c.DSN(name))
 	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
 	defer cancel()

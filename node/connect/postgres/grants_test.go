@@ -29,6 +29,7 @@ func TestReadersNeedTheGrantOfAUsersType(t *testing.T) {
 	for _, table := range []string{"recto.headers", "recto.items"} { // as in a database of an earlier release
 		db(t).Exec(t, name, "ALTER TABLE "+table+" DISABLE ROW LEVEL SECURITY; DROP POLICY recto_type_grant ON "+table)
 	}
+	db(t).Exec(t, name, "INSERT INTO recto.deadlines VALUES ('type', 'lab', '1 hour')")
 	s.syncTypeViews(t.Context())
 	db(t).Exec(t, name, `CREATE VIEW recto_types.lab AS SELECT 1;
 		CREATE FUNCTION public.find(who text, word text) RETURNS SETOF text LANGUAGE plpgsql AS $$ BEGIN
@@ -48,7 +49,7 @@ func TestReadersNeedTheGrantOfAUsersType(t *testing.T) {
 		t.Errorf("an auditor sees the type only in %s", got)
 	}
 	db(t).Exec(t, name, "GRANT SELECT ON recto_types.lab TO recto_reader")
-	const want = "corrections_by_vendor counted deferred_reviews headers items possible_duplicates reviews_waiting " +
+	const want = "corrections_by_vendor counted deferred_reviews headers items possible_duplicates reviews_due reviews_waiting " +
 		"spend_by_vendor_month uploads"
 	if got := find("recto_reader", secret); got != want {
 		t.Errorf("with the grant, a reader sees the type in %s, want %s", got, want)
@@ -59,7 +60,7 @@ func TestReadersNeedTheGrantOfAUsersType(t *testing.T) {
 	mixed.State, mixed.Review, mixed.Name = doc.StateReview, nil, behind
 	mixed.Result.Split = &doc.Split{Proposed: []doc.Boundary{{Page: 2, Type: "lab"}}}
 	write(t, s, revs(mixed)...)
-	if got := find("recto_reader", string(mixed.ID)); got != "headers items reviews_waiting" {
+	if got := find("recto_reader", string(mixed.ID)); got != "headers items reviews_due reviews_waiting" {
 		t.Errorf("with the grant, a reader sees an invoice that may contain the type in %s", got)
 	}
 	db(t).Exec(t, name, "REVOKE SELECT ON recto_types.lab FROM recto_reader")

@@ -71,6 +71,7 @@ func (s *Sink) Start(log Log) {
 	})
 	s.tasks.Every(reconcilePeriod, s.autoReconcile)
 	s.tasks.Every(statusPeriod, s.syncTypeViews)
+	s.tasks.Every(statusPeriod, s.syncDeadlines)
 }
 
 // Gauges returns two metrics for how far the PostgreSQL copy lagged behind at the last status check. "revisions"

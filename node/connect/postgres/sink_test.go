@@ -312,6 +312,8 @@ func TestSQL_IsAllADBANeeds(t *testing.T) {
 		db(t).Exec(t, name, "DROP OWNED BY plain, asker, recto_writer, recto_reader, recto_auditor; DROP ROLE plain, asker, recto_writer, recto_reader, recto_auditor")
 	})
 	s := at(t, strings.Replace(db(t).DSN(name), "user=postgres", "user=plain", 1))
+	types := []doc.Type{{Name: "ticket", OpenKeys: true, DueWithin: "4h"}}
+	s.cfg.Types = func(context.Context) ([]doc.Type, error) { return types, nil }
 	_, err := s.Position(t.Context())
 	if err == nil || !strings.Contains(err.Error(), "recto connect postgres sql | psql") || !strings.Contains(err.Error(), `GRANT recto_writer TO "plain"`) {
 		t.Fatalf("without rights: %v", err)
@@ -325,6 +327,12 @@ func TestSQL_IsAllADBANeeds(t *testing.T) {
 	}
 	db(t).Exec(t, name, `GRANT recto_writer TO "plain"; GRANT recto_reader TO asker`)
 	write(t, s, samples(t)...)
+	s.syncTypeViews(t.Context())
+	if views := s.db.Load().views; views.digest == "" || views.err != nil {
+		t.Errorf("the writer does not find the views up to date: %+v", views)
+	}
+	s.syncDeadlines(t.Context())
+	same(t, name, "SELECT name, due_within::text FROM recto.deadlines", "ticket 04:00:00")
 	asker := at(t, strings.Replace(db(t).DSN(name), "user=postgres", "user=asker", 1)).db.Load().pool
 	for sql, may := range map[string]bool{
 		"SELECT sum(gross)::text FROM recto.invoices": true, "SELECT count(*)::text FROM recto.vat_by_rate": true,

@@ -1,6 +1,7 @@
 package accessscope
 
 import (
+	"iter"
 	"slices"
 	"strings"
 
@@ -81,9 +82,12 @@ func OwnType(accessType string) string {
 	return own
 }
 
+// TypesIn returns the names of the types in an access type.
+func TypesIn(accessType string) iter.Seq[string] { return strings.SplitSeq(accessType, typeSeparator) }
+
 // hasTypes reports whether s lists every type in accessType.
 func (s Scope) hasTypes(accessType string) bool {
-	for name := range strings.SplitSeq(accessType, typeSeparator) {
+	for name := range TypesIn(accessType) {
 		if name == "" || !slices.Contains(s.Types, name) {
 			return false
 		}

@@ -301,7 +301,7 @@ func decodeEntry(r row) (e listing.Entry, err error) {
 	if err := json.Unmarshal(r.summary, &e); err != nil {
 		return e, fmt.Errorf("%w: %w", ErrDamaged, err)
 	}
-	e.Role = r.role()
+	e.Role, e.DeadlineBasis = r.role(), r.deadlineBasis(e.ReceivedAt)
 	return e, nil
 }
 

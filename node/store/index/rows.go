@@ -8,6 +8,7 @@ import (
 	"hash/crc32"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accessscope"
@@ -64,10 +65,11 @@ func encodeSummary(r doc.Record, use listing.ModelUse) ([]byte, error) {
 		doc.Summary
 		Sender string `json:"sender"`
 		// The metadata itself stays in the record: rows are searched for JSON keys, which its keys could imitate.
-		HasMetadata  bool   `json:"has_metadata,omitempty"`
-		ProcessingMS *int   `json:"processing_ms,omitempty"`
-		AccessType   string `json:"access_type,omitempty"`
-	}{details, shown, r.Sender, r.Metadata != "", processingTime(r.Result), accessType})
+		HasMetadata  bool      `json:"has_metadata,omitempty"`
+		ProcessingMS *int      `json:"processing_ms,omitempty"`
+		AccessType   string    `json:"access_type,omitempty"`
+		DeadlineFrom time.Time `json:"deadline_from,omitzero"`
+	}{details, shown, r.Sender, r.Metadata != "", processingTime(r.Result), accessType, r.DeadlineFrom})
 	if err != nil {
 		return nil, fmt.Errorf("encode row: %w", err)
 	}

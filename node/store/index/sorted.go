@@ -45,7 +45,7 @@ func decodeSummary(r row) (doc.Summary, error) {
 	if err := json.Unmarshal(r.summary, &s); err != nil {
 		return s, fmt.Errorf("%w: %w", ErrDamaged, err)
 	}
-	s.Role = r.role()
+	s.Role, s.DeadlineBasis = r.role(), r.deadlineBasis(s.ReceivedAt)
 	return s, nil
 }
 

@@ -10,6 +10,7 @@ tags:
   overview: Document counts.
   dashboard: The figures of the overview page.
   ocr: The languages of scans and photos.
+  deadlines: The time within which documents must be reviewed.
   queue: The length of the processing queue.
   reports: Processing statistics.
   cluster: The nodes of the cluster.
@@ -23,6 +24,7 @@ operations:
   GET /api/v1/health: Responds with 200 whatever the result, from facts that are a few seconds old. It needs no quorum.
   GET /api/v1/dashboard: Every node reports the whole cluster. A caller with an access scope gets the figures of the documents in that scope, without cost and cluster.
   PUT /api/v1/ocr/languages: Takes precedence over reading.languages in the configuration of every node, and needs no restart. Processed documents are not read again. The health check `languages` reports nodes and remote workers that lack Tesseract.
+  PUT /api/v1/deadlines/source: Applies at once, also to waiting documents. The deadline of a type is due_within in its definition.
   GET /api/v1/queue: Intended for autoscalers that start remote workers.
   POST /api/v1/cluster/tokens: The token admits one node and is returned only in this response.
   POST /api/v1/cluster/nodes/{member}/drain: A draining node finishes its work and accepts no more.
@@ -40,6 +42,22 @@ schemas:
       reencrypted: Number of settings that were encrypted with the new key.
       unreadable: Settings, as kind/key, that could not be decrypted and are unchanged.
       pending_nodes: IDs of the nodes that fetch the new key once they are reachable.
+  doc.Deadlines:
+    description: The review deadlines, in calendar time.
+    properties:
+      types: The deadline of each type that has one, by the type's name.
+      sources: The inputs, beginning with those that have a deadline.
+  doc.SourceDeadline:
+    description: An input and its review deadline.
+    properties:
+      source: The input as in an access scope, such as mailbox:post, folder:/srv/in or key:4k2m.
+      name: The name of the input. Absent if the input has been removed.
+      due_within: The deadline, such as 30m, 4h or 2d. Absent if the input has none.
+  settings.DeadlineChange:
+    description: A new review deadline for an input.
+    properties:
+      source: Required. One of the sources in the list of deadlines.
+      due_within: Required. Minutes, hours or days, such as 30m, 4h or 2d, up to 365d. An empty string removes the deadline.
   settings.OCRLanguages:
     description: The OCR languages that the responding node uses.
     properties:
@@ -56,6 +74,7 @@ schemas:
       total: The sum of days.
       days: The totals of the documents that were received on each day, oldest first. The last day is today.
       backlog: Documents that are received, queued or being processed.
+      overdue: Documents that await review past their deadline, by type. Absent if no deadline is set.
       cost: Absent if no external model is enabled and nothing was spent this month.
       cluster: Absent while the node starts. The values are a few seconds old.
   index.Activity:

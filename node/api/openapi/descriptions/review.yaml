@@ -203,6 +203,7 @@ schemas:
       q: Words that must all occur in the name, ID, field values or page text. At most 200 characters.
       supplier: Only documents whose supplier has this name, regardless of case.
       reason: Only documents that wait for this reason, such as new_account or duplicate.
+      overdue: If true, only documents whose review is past its deadline.
       assignee: "Only documents assigned to this user or role, or one of me, none and any. Default: me or none."
   reviewui.Change:
     description: The revision on which a change is based, and its idempotency key.

@@ -102,6 +102,22 @@ CREATE OR REPLACE VIEW recto.reviews_waiting WITH (security_barrier) AS
   WHERE state = 'review' AND {{type is readable}}
   ORDER BY updated_at;
 
+-- The table is created here because a new schema version would lock out the nodes of an earlier release.
+CREATE TABLE IF NOT EXISTS recto.deadlines (kind text, name text, due_within interval NOT NULL, PRIMARY KEY (kind, name));
+
+-- The same rule as deadline.Policy.DueAt. A node of an earlier release could not replace recto.reviews_waiting if that had more columns.
+CREATE OR REPLACE VIEW recto.reviews_due WITH (security_barrier) AS
+  SELECT document, type, file, due_at, due_at < now() AS overdue
+  FROM (
+    SELECT h.document, h.type, h.name AS file, coalesce((r.record->>'deadline_from')::timestamptz, h.received_at) + shortest.due_within AS due_at
+    FROM recto.headers h JOIN recto.records r USING (document)
+    JOIN LATERAL (
+      SELECT min(d.due_within) AS due_within FROM recto.deadlines d
+      WHERE d.kind = 'type' AND d.name = ANY (string_to_array(h.type, '+')) OR d.kind = 'source' AND starts_with(h.sender || '/', d.name || '/')
+    ) shortest ON shortest.due_within IS NOT NULL
+    WHERE h.state = 'review' AND {{type is readable}}) due
+  ORDER BY due_at;
+
 -- A record without a verdict was copied by an earlier release, which had data only for a JSON Schema.
 CREATE OR REPLACE VIEW recto.schema_data AS
   SELECT h.document, h.type, h.state, h.name AS file, r.record->'data' AS data, r.record->'data_problems' AS problems
@@ -176,6 +192,8 @@ DECLARE
     "spend_by_vendor_month": "What was spent, by supplier and month of the invoice. An invoice that arrived twice counts once.",
     "straight_through": "How many documents nobody had to touch, by the day they arrived.",
     "reviews_waiting": "Documents that need review, oldest first.",
+    "reviews_due": "Documents that need review and have a deadline, the earliest first.",
+    "deadlines": "The review deadlines of types and inputs. Recto copies them from its settings.",
     "vat_by_rate": "Tax by month and rate. An invoice that arrived twice counts once.",
     "possible_duplicates": "Documents with the same supplier, number, date and amount, unless a person said that they are different invoices.",
     "corrections": "What was read, and what a person corrected or confirmed.",
@@ -293,6 +311,11 @@ DECLARE
     "payments.tax_treatment": "standard, or reverse_charge if the buyer owes the tax.",
     "payments.unverified": "The columns that are null because their values are unverified.",
     "deferred_reviews.holds": "What has changed on the document.",
+    "reviews_due.due_at": "When the review is due.",
+    "reviews_due.overdue": "Whether that time has passed.",
+    "deadlines.kind": "type or source.",
+    "deadlines.name": "Name of the type, or the input as in headers.sender.",
+    "deadlines.due_within": "Calendar time within which a document must be reviewed.",
     "headers.confidence": "The lowest confidence of all values, from 0 to 1.",
     "fields.name": "Name of the field.",
     "fields.number": "The value as a number, where it is one.",

@@ -1,0 +1,46 @@
+package ui
+
+import (
+	"slices"
+	"time"
+)
+
+// PageDeadlines is the name of the page that sets the review deadlines of inputs.
+const PageDeadlines = "deadlines"
+
+// Deadlines is the data of the page that sets the review deadlines of inputs.
+type Deadlines struct {
+	Frame
+	Error     string
+	Saved     bool
+	Types     []Deadline // those that have a deadline
+	Sources   []Deadline // all inputs
+	DueWithin string     // the value that caused Error
+}
+
+// Deadline is the review deadline of a type or an input.
+type Deadline struct {
+	ID, Name  string
+	Kind      string // of an input: a key below "deadline_source" in the messages
+	DueWithin string // empty: none
+	Selected  bool
+}
+
+// HasDeadlines reports whether any type or input has a deadline.
+func (d Deadlines) HasDeadlines() bool {
+	return len(d.Types) > 0 || slices.ContainsFunc(d.Sources, func(s Deadline) bool { return s.DueWithin != "" })
+}
+
+// ReviewDue is the time until a review is due, or since it was.
+type ReviewDue struct {
+	Overdue bool
+	Seconds int
+}
+
+// NewReviewDue returns the view of the due time dueAt, or nil if that is zero.
+func NewReviewDue(dueAt, now time.Time) *ReviewDue {
+	if dueAt.IsZero() {
+		return nil
+	}
+	return &ReviewDue{Overdue: now.After(dueAt), Seconds: int(dueAt.Sub(now).Abs().Seconds())}
+}
