@@ -41,12 +41,15 @@ func (r Record) DeadlineStart(now time.Time) time.Time {
 	return start
 }
 
-// isDeadlinePaused reports whether r needs no review for now. The clock of a file whose pages are in other documents
-// keeps running, because a page edit passes it on to new parts.
+// isDeadlinePaused reports whether the pages of r need no review for now. The clock keeps running if they have moved
+// to other documents, because a later page edit passes the clock on or restores r.
 func (r Record) isDeadlinePaused() bool {
-	hasOwnPages := r.Result != nil && r.Result.Pages > 0 && (r.Result.Split == nil || len(r.Result.Split.Documents) == 0)
-	isRejected := r.State == StateFailed && r.Reason != nil && r.Reason.Detail == DetailRejected && !r.Replaced
-	return (r.State == StateDone || isRejected) && (hasOwnPages || len(r.Children) == 0)
+	code := r.Reason.AsRejection().Code
+	isSplit := r.Result != nil && r.Result.Split != nil && len(r.Result.Split.Documents) > 0
+	if isSplit || code == RejectedResplit || code == RejectedJoined {
+		return false
+	}
+	return r.State == StateDone || r.State == StateFailed && r.Reason != nil && r.Reason.Detail == DetailRejected
 }
 
 // DeadlineBasis holds the facts about a waiting document that decide when its review is due.

@@ -29,7 +29,7 @@ func TestDeadlineStart_PausesWhileFinished(t *testing.T) {
 		"done":             {Record{State: StateDone}, months},
 		"with attachments": {Record{State: StateDone, Children: []ID{"a"}, Result: &Result{Pages: 1}}, months},
 		"rejected":         {Record{State: StateFailed, Reason: Rejection{}.Reason("no")}, months},
-		"replaced":         {Record{State: StateFailed, Reason: Rejection{}.Reason("no"), Replaced: true}, 0},
+		"replaced":         {Record{State: StateFailed, Reason: Rejection{Code: RejectedResplit}.Reason("no"), Replaced: true}, 0},
 		"unreadable":       {Record{State: StateFailed, Reason: &Error{Code: Invalid}}, 0},
 		"stack":            {Record{State: StateDone, Children: []ID{"a"}, Result: &Result{Pages: 2, Split: &Split{Documents: []SplitDocument{{}}}}}, 0},
 	} {

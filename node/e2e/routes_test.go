@@ -58,7 +58,7 @@ var silent = []struct{ method, path, why string }{
 	{"POST", `^/api/v1/retention/preview$`, "a preview that changes nothing"},
 	{"GET", `audit/check$`, "checks the log"},
 	{"GET", `^/manual/`, "the manual"},
-	{"GET", `^/settings|^/api/v1/ocr/languages$`, "settings, without secrets"},
+	{"GET", `^/settings|^/api/v1/(ocr/languages|deadlines)$`, "settings, without secrets"},
 	{"GET", `^/cluster|^/api/v1/cluster`, "nodes"},
 	{"GET", `^/cloud|^/api/v1/llm|^/api/v1/egress(/check)?$`, "settings, figures and what left: its content leaves a line"},
 	{"GET", `^/destinations|^/api/v1/(buckets|postgres|webhooks?|hooks|stations?|scanner|smb|mailbox|syslog|traces|alerts|ldap|oidc|backups|folders)`, "settings of connections, without secrets"},
