@@ -10,7 +10,7 @@ func exampleQueue(frame Frame, row Row) Queue {
 	row.Urgent = true
 	options := []Option{{Value: "duplicate", Text: "Ada", Selected: true}}
 	return Queue{
-		Filter: Way{Criteria: InboxCriteria{Text: "rent"}}, Options: InboxOptions{options, options, options, options},
+		Filter: Way{Criteria: InboxCriteria{Text: "rent"}}, Options: InboxOptions{options, options, options, options, true},
 		Frame: frame, Waiting: 3, Mine: 1, Others: 2, Failed: 1, Samples: 1, Table: exampleTable(row),
 	}
 }
