@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/doc/reflist"
 	"github.com/recto-edge/recto/node/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/llm/standalone"
 	"github.com/recto-edge/recto/node/reader"
@@ -78,8 +79,18 @@ func (n *Node) preview(ctx context.Context, req preview.Request) (out preview.Ou
 		out.Result = n.formerResolver().ResolveResult(ctx, out.Result)
 	}
 	missesModel := out.Model == preview.ModelFailed || out.Model == preview.ModelNotAllowed && len(req.Type.Schema) > 0
+	out.Result = result.JudgeFile(ctx, req.Type, out.Result, n.listsFor(ctx, req, saved))
 	out.File = result.OfFile(req.Type, out.Result, read.DetectedType, missesModel)
 	return out, nil
+}
+
+// listsFor returns the lists that the rules of req may read, or nil. saved is the stored type of the same name. Rules that
+// come with a request could spell out a list, so they get one only from the type editor of a user without an access scope.
+func (n *Node) listsFor(ctx context.Context, req preview.Request, saved doc.Type) reflist.Source {
+	if req.IsAdHoc || !slices.Equal(req.Type.Rules, saved.Rules) && accessscope.FromContext(ctx).IsRestricted() {
+		return nil
+	}
+	return n.decider.Lists
 }
 
 // previewSource returns what to read for req. For a stored document, it completes req from the record, and returns the

@@ -120,6 +120,7 @@ func (n *Node) startControl(ctx context.Context) error {
 	n.metrics.RegisterVersion(n.cfg.Address().DisplayName(), n.build.Version, n.build.Commit)
 	n.types = doctypes.New(m.State())
 	n.auth = auth.New(auth.Config{NeedsPlainKey: m.NeedsPlainSettings, ProviderSaved: n.providerSaved}, m.State())
+	n.types.MayHaveRules = m.CheckRules
 	n.parts.set(partControl, partOK, "")
 	return nil
 }

@@ -20,3 +20,11 @@ type RememberedBuyer struct {
 	Supplier, SupplierName string // empty: all suppliers
 	At                     time.Time
 }
+
+// RuleFailure is a rule of the type that a document does not pass.
+type RuleFailure struct {
+	ID, Message string
+	Cause       string // why the rule could not be evaluated; empty: its condition is false
+	Fields      string // the names of the fields that the rule reads, separated by spaces
+	By, Reason  string // who overruled the rule, and why; empty: the failure is open
+}

@@ -98,9 +98,12 @@ type Review struct {
 	Account *UnexpectedAccount // a bank account that is not the supplier's
 	Wording *WordingQuestion   // text that nobody has read; nil: none
 
-	Findings  []Finding // the open findings, then the acknowledged ones
-	Anomalies []string  // reason codes for differences from the supplier's history; keys below "finding" in the messages
-	Threshold string    // the amount from which the document needs two approvals; empty: it needs none
+	Findings []Finding // the open findings, then the acknowledged ones
+
+	RuleFailures []RuleFailure // the open failures, then the overruled ones
+
+	Anomalies []string // reason codes for differences from the supplier's history; keys below "finding" in the messages
+	Threshold string   // the amount from which the document needs two approvals; empty: it needs none
 	// ThresholdCurrency is the currency of Threshold; empty if Threshold applies to every currency.
 	ThresholdCurrency string
 

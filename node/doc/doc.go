@@ -138,7 +138,7 @@ type Record struct {
 	// ReviewReasons lists why the document waits for review, the most serious reason first. A document that
 	// is held for a language model's response has reasons too; in other states the list is empty.
 	ReviewReasons []ReviewReason `json:"review_reasons,omitempty"`
-	// Safeguards is nil unless the amount was lowered, the type or currency was changed, or a finding was acknowledged.
+	// Safeguards is nil unless the amount was lowered, the type or currency was changed, or a finding was acknowledged or overruled.
 	Safeguards *Safeguards `json:"safeguards,omitempty"`
 	// Duplicate reports that the uploaded file had been received before. It is set only in the response to an upload
 	// that waits, and is never stored.

@@ -40,6 +40,14 @@ var reviewFindings = []finding{
 			summary: "Nobody had read the wording of the invoice."},
 		note: "`result.wording` has the [wording](payment.md#unread-wording) of a payable invoice."},
 
+	{code: "rule_failed",
+		hold: &holdSpec{derived: true, answer: areRulesOverruled,
+			sentence: "The document fails a rule of its type. Correct the values, or overrule the rule with a reason."},
+		reason: &reasonSpec{severity: severityDoubt, mandatory: true,
+			title:   "Rule failed",
+			summary: "The document failed a rule of its type."},
+		note: "`value` is the message of the [rule](rules.md), and `result.failed_rules` has the details."},
+
 	{code: "approval_required", reason: &reasonSpec{severity: severityDoubt, hold: HoldReopened,
 		title:   "Approval required",
 		summary: "The document needed an approval."},

@@ -33,6 +33,8 @@ type Safeguards struct {
 	FormerTypes []FormerType `json:"former_types,omitempty"`
 	// Acknowledged lists the findings that reviewers have accepted.
 	Acknowledged []Acknowledgement `json:"acknowledged,omitempty"`
+	// Overruled lists the failed rules that reviewers have overruled.
+	Overruled []Overruling `json:"overruled,omitempty"`
 }
 
 // FormerType is a document type that was previously assigned to a document. Findings lists the reasons for review

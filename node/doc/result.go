@@ -130,6 +130,8 @@ type Result struct {
 	Holds []ReviewHold `json:"holds,omitzero"`
 	// DismissedHolds lists the holds that were not raised, because reviewers had dismissed them on earlier documents.
 	DismissedHolds []DismissedHold `json:"dismissed_holds,omitempty"`
+	// FailedRules lists the rules of the type that the values do not pass, including overruled ones; see [Record.OpenRuleFailures].
+	FailedRules []RuleFailure `json:"failed_rules,omitempty"`
 	// Flags lists the holds that a reviewer must acknowledge: ReasonCancelled and ReasonAdvancePayment. It is a copy of
 	// ControlReasons for outputs.
 	Flags []ReviewReason `json:"flags,omitempty"`

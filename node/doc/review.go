@@ -24,6 +24,8 @@ type Correction struct {
 	// is left out, a signed-in person's approval acknowledges the findings in the document's review reasons;
 	// an API key has to name them.
 	Acknowledge []ReasonCode `json:"acknowledge,omitempty"`
+	// Overrule lists the failed rules despite which the document is accepted. No approval overrules a rule by itself.
+	Overrule []Overrule `json:"overrule,omitempty"`
 	// ThisDocumentOnly limits an acknowledgement of ReasonOtherCompany to this document. By default it also holds for
 	// the supplier's later invoices to the same buyer.
 	ThisDocumentOnly bool `json:"this_document_only,omitempty"`

@@ -15,6 +15,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/rules"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -26,6 +27,8 @@ const Kind = typeKind
 
 // Catalogue holds the built-in and custom document types. It is safe for concurrent use.
 type Catalogue struct {
+	// MayHaveRules, if not nil, returns an error while some node would ignore the rules of a type.
+	MayHaveRules func() error
 	// BeforeDelete, if not nil, removes the settings that belong to a type. If it fails, the type is not deleted. Set it
 	// before the first call of Delete.
 	BeforeDelete func(ctx context.Context, name string) error
@@ -128,6 +131,12 @@ func (c *Catalogue) put(ctx context.Context, t doc.Type, user string, version ui
 		return err
 	}
 	stored, err := pack(t)
+	if err == nil {
+		_, err = rules.Compile(t)
+	}
+	if err == nil && len(t.Rules) > 0 && c.MayHaveRules != nil {
+		err = c.MayHaveRules()
+	}
 	if err != nil {
 		return err
 	}

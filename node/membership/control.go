@@ -33,7 +33,7 @@ const (
 // protocolSkills are the capabilities that concern only other nodes, and are not displayed. Every supported version
 // has the unnamed ones, but some versions disable features beside a node that does not advertise them.
 var protocolSkills = []string{
-	"renew-log", "sight", "security-policy", "compressed-revisions", "model-routes", "page-edits", skillEncryption, skillMigrations,
+	skillRules, "renew-log", "sight", "security-policy", "compressed-revisions", "model-routes", "page-edits", skillEncryption, skillMigrations,
 }
 
 // NeedsPlainSettings reports whether another node cannot read the session key and the password of the LLM proxy in

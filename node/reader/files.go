@@ -12,6 +12,7 @@ import (
 	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/reflist"
 	"github.com/recto-edge/recto/node/export/rendition"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/extract/core/types"
@@ -32,6 +33,8 @@ type FileOptions struct {
 	// Schema, if not nil, is a type that was converted from a JSON Schema. Each file is then extracted as this type,
 	// with one result, and Type is ignored.
 	Schema *doc.Type
+	// Lists holds the reference lists that the rules of types read. It may be nil.
+	Lists reflist.Source
 	MasterDataFiles
 	// Progress is told of each finished step of a file; may be nil.
 	Progress func(file, stage string, n, of int)
@@ -98,7 +101,7 @@ func Extract(ctx context.Context, o FileOptions, files []string, emit func(FileR
 	one := func(ctx context.Context, path string) []FileResult { return r.File(ctx, in, path, o) }
 	return errors.Join(InOrder(ctx, files, min(workers, len(files)), one, func(rs []FileResult) error {
 		for _, res := range rs {
-			if err := emit(res); err != nil {
+			if err := emit(res.withRules(ctx, all, o)); err != nil {
 				return err
 			}
 		}

@@ -1,7 +1,10 @@
 package reader
 
 import (
+	"context"
+
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/result"
 )
 
@@ -10,6 +13,19 @@ type Outcome struct {
 	Record doc.Record      // without an ID and a state
 	Full   doc.Extraction  // the response of POST /extract
 	Short  doc.ShortResult // the same with view=short
+}
+
+// withRules returns f as the rules of its type judge it. That type is o.Schema, or else one of all.
+func (f FileResult) withRules(ctx context.Context, all []doc.Type, o FileOptions) FileResult {
+	if f.Result == nil {
+		return f
+	}
+	t, _ := types.Find(all, f.Type) // a container has no rules
+	if o.Schema != nil {
+		t = *o.Schema
+	}
+	f.Result = new(result.JudgeFile(ctx, t, *f.Result, o.Lists))
+	return f
 }
 
 // Outcome returns the outcome of f, which was read as the type t. needsModel reports that the result is incomplete unless

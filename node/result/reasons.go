@@ -13,7 +13,7 @@ import (
 // only if r, once finished, is accepted, has no verdict, or is to be reviewed afterwards. The reasons that depend on
 // other documents, such as a duplicate, are not its concern.
 //
-// An approval ends every reason that no hold or missing answer causes, so no finding keeps a document for ever.
+// An approval ends every reason that no hold, failed rule or missing answer causes, so no finding keeps a document for ever.
 func ReviewReasons(t doc.Type, r doc.Record) []doc.ReviewReason {
 	var reasons []doc.ReviewReason
 	if r.Review != nil || r.Result.Route == doc.RouteReview {
@@ -31,9 +31,10 @@ func withFindings(reasons []doc.ReviewReason, t doc.Type, r doc.Record, e doc.Ex
 		return reasons
 	}
 	holds, others := r.OpenHolds(), []doc.ReviewReason{}
+	reasons = append(r.RuleReasons(), reasons...)
 	for _, finding := range slices.Concat(e.Problems, e.Doubts) {
 		switch reason := reasonFor(t, finding); {
-		case isHold(finding, holds), slices.Contains(reasons, reason):
+		case isHold(finding, holds), finding.Code == string(doc.HoldRuleFailed), slices.Contains(reasons, reason):
 		case reason.Code == doc.ReasonWarning && reason.Field == "":
 			others = append(others, reason)
 		case reason.Code != doc.ReasonUnverifiedField || !isAsked(reason.Field, *r.Result, holds):

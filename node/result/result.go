@@ -64,7 +64,7 @@ func build(all []doc.Type, r doc.Record, acceptedOnly bool, known ...doc.Extract
 	}
 	judged := withFilingAsApproval(r)
 	t, e := judge(all, judged, acceptedOnly)
-	e.Doubts = withSettlement(e.Doubts, r)
+	e.Doubts = append(ruleDoubts(t, r), withSettlement(e.Doubts, r)...)
 	e.Problems = append(e.Problems, known...)
 	if r.State == doc.StateFailed && !isRejected(r) && len(e.Problems) == 0 {
 		e.Problems = []doc.ExtractionProblem{{Code: doc.ProblemFailed, Message: "processing has failed: see reason"}}

@@ -45,6 +45,8 @@ func TestBulkApproval_FollowsTheTable(t *testing.T) {
 		case doc.HoldReopened:
 		case doc.HoldPagesDropped:
 			m.revisions[r.ID][0].Assembly = &doc.Assembly{Omitted: []doc.OmittedPage{{Role: doc.PageContent}}}
+		case doc.HoldRuleFailed:
+			r.Result.FailedRules = []doc.RuleFailure{{ID: "1", Rule: doc.Rule{Message: "Wrong."}}}
 		case doc.HoldUnverifiedField:
 			r.Result.Fields[0].Accepted = false
 		case doc.HoldMissingField:

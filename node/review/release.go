@@ -108,6 +108,9 @@ func (d *Dispatcher) Reevaluate(ctx context.Context, id doc.ID, reviewer Reviewe
 	if err := d.releaseIfRead(ctx, id, reviewer.By); err != nil {
 		return doc.Record{}, err
 	}
+	if err := d.recheckRules(ctx, id, reviewer.By); err != nil {
+		return doc.Record{}, err
+	}
 	r, err := d.Records.Get(ctx, id)
 	if err == nil && d.checkUnclaimed(id, reviewer.By) == nil {
 		r, err = d.addNewQuestions(ctx, r)

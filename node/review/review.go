@@ -173,7 +173,8 @@ func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	}
 	s.warnAboutContradictions(t, words, *current.Result, next.Result)
 	request := decision.Request{
-		Approve: c.Approve, Acknowledge: c.Acknowledge, RememberBuyer: !c.ThisDocumentOnly && MayRememberBuyer(ctx), Reopen: staysOpen,
+		Approve: c.Approve, Acknowledge: c.Acknowledge, Overrule: c.Overrule,
+		RememberBuyer: !c.ThisDocumentOnly && MayRememberBuyer(ctx), Reopen: staysOpen,
 	}
 	if !c.Approve && prev.State == doc.StateHeld && prev.AwaitsLocalModel() && current.Result.Pending != "" {
 		request.Hold = prev.Reason // only an approval ends the cross-check

@@ -30,7 +30,7 @@ func clearDecisions(r *doc.Record) {
 	r.Paid, r.Looks, r.Twins = nil, nil, slices.Clone(r.Twins)
 	if r.Safeguards != nil {
 		kept := *r.Safeguards
-		kept.Acknowledged = nil
+		kept.Acknowledged, kept.Overruled = nil, nil
 		r.Safeguards = &kept
 	}
 	for i := range r.Twins {

@@ -14,6 +14,9 @@ func (s *Service) SaveValues(ctx context.Context, id doc.ID, c doc.Correction, r
 	if c.Approve || c.Type != "" {
 		return seen, saved, doc.Errorf(doc.Invalid, "a correction that accompanies another action can neither approve nor change the type: send it as a review")
 	}
+	if len(c.Overrule) > 0 { // the audit event of the other action would not name the rule
+		return seen, saved, doc.Errorf(doc.Invalid, "a correction that accompanies another action cannot overrule a rule: send it as a review")
+	}
 	if c.Revision, c.Once = req.Revision, ""; req.Once != "" {
 		c.Once = req.Once + "/values"
 	}

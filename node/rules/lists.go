@@ -80,7 +80,7 @@ func (e *evaluation) lookUp(name string, key term) (*reflist.List, []string, val
 		e.lists[name] = list
 	}
 	if list == nil {
-		return nil, nil, unknown("The list %s is missing.", name)
+		return nil, nil, unknown("The list %s is missing or cannot be read.", name)
 	}
 	v := key.eval(e)
 	if v.cause != "" {

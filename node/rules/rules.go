@@ -92,10 +92,12 @@ var compiled = struct {
 
 const maxCachedSets = 512
 
+var noRules = &Set{}
+
 // Of returns the rules of a stored type. A rule that does not compile fails on every document.
 func Of(t doc.Type) *Set {
 	if len(t.Rules) == 0 {
-		return &Set{}
+		return noRules
 	}
 	key := fmt.Appendf(nil, "%q", t.Rules)
 	key = appendSignature(key, t.Fields)

@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/jsonschema"
 	"github.com/recto-edge/recto/node/reader"
+	"github.com/recto-edge/recto/node/rules"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
@@ -54,6 +55,9 @@ func loadSchema(s cli.Session, path string) (*doc.Type, error) {
 		return nil, fmt.Errorf("read the schema: %w", err)
 	}
 	t, err := jsonschema.Convert(raw, jsonschema.AdHocName)
+	if err == nil {
+		_, err = rules.Compile(t)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", s.RestoreStdinName(path), err)
 	}

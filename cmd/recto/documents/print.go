@@ -147,8 +147,14 @@ func printReviewReasons(w io.Writer, r doc.Record) {
 	for _, h := range holds {
 		terminal.Fprintf(w, "  review: %s: %s\n", h.Code.Reason(), describeHold(h))
 	}
+	for _, f := range r.OpenRuleFailures() {
+		terminal.Fprintf(w, "  review: %s %s: %s\n", doc.ReasonRuleFailed, f.ID, f.Text())
+	}
+	for _, o := range r.Overrulings() {
+		terminal.Fprintf(w, "  overruled by %s: %s Reason: %s\n", o.By, o.Message, o.Reason)
+	}
 	for _, reason := range r.ReviewReasons {
-		if !slices.ContainsFunc(holds, func(h doc.ReviewHold) bool { return h.Code.Reason() == reason.Code }) {
+		if reason.Code != doc.ReasonRuleFailed && !slices.ContainsFunc(holds, func(h doc.ReviewHold) bool { return h.Code.Reason() == reason.Code }) {
 			terminal.Fprintf(w, "  review: %s\n", strings.Join(strings.Fields(string(reason.Code)+" "+reason.Field+" "+reason.Value), " "))
 		}
 	}

@@ -2,6 +2,7 @@ package documents
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"io"
@@ -23,6 +24,13 @@ func runReview(ctx context.Context, s cli.Session, args []string) error {
 			in.Acknowledge = append(in.Acknowledge, doc.ReasonCode(code))
 			return nil
 		})
+		fs.Func("overrule", "accept the document despite a failed rule, given as `ID=REASON`; repeatable", func(arg string) error {
+			id, reason, ok := strings.Cut(arg, "=")
+			if in.Overrule = append(in.Overrule, doc.Overrule{ID: id, Reason: reason}); !ok {
+				return errors.New(`write the ID that "recto show" prints, then = and your reason`)
+			}
+			return nil
+		})
 		fs.BoolVar(&in.ThisDocumentOnly, "this-document-only", false, "do not remember an acknowledged buyer for later invoices")
 		fs.BoolVar(&in.LastPageNotNeeded, "last-page-not-needed", false, "with --approve, accept later documents in this layout without their last page")
 		fs.StringVar(&in.Type, "type", "", "change the document's type")
@@ -39,7 +47,7 @@ func runReview(ctx context.Context, s cli.Session, args []string) error {
 		return cli.ErrUsage
 	}
 	var r doc.Record
-	switch isUnchanged := len(rest) == 1 && !in.Approve && in.Type == "" && len(in.Acknowledge) == 0 && !in.LastPageNotNeeded; {
+	switch isUnchanged := len(rest) == 1 && !in.Approve && in.Type == "" && len(in.Acknowledge)+len(in.Overrule) == 0 && !in.LastPageNotNeeded; {
 	case encoding != "" && (!isUnchanged || in.Revision != 0):
 		return s.UsageError("--encoding reprocesses the document: make other changes in a second command")
 	case encoding != "":

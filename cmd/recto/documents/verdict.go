@@ -67,6 +67,9 @@ func printVerdict(w io.Writer, t doc.Type, judged doc.Record, advise func(doc.Fi
 			printReason(w, reason, remedies...)
 		}
 	}
+	for _, f := range r.FailedRules {
+		report(f.Text())
+	}
 	for _, h := range r.Holds {
 		report(describeHold(h), holdRemedies[h.Code], adviceOn(h.Field))
 	}

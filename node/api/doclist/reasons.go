@@ -24,6 +24,8 @@ func (b Builder) waitReasons(s doc.Summary, t doc.Type) []ui.WaitReason {
 		switch {
 		case r.Code == doc.ReasonWarning:
 			reason.Text = b.Request.Translate(r.Value)
+		case r.Code == doc.ReasonRuleFailed:
+			reason.Text = r.Value
 		case r.Code == doc.ReasonLayoutChanged:
 			reason.Quote = r.Value
 		case r.Code == doc.ReasonSecondApproval && len(s.Looks) > 0:

@@ -23,6 +23,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/jsonschema"
 	"github.com/recto-edge/recto/node/result"
 	"github.com/recto-edge/recto/node/result/preview"
+	"github.com/recto-edge/recto/node/rules"
 )
 
 // Limits of the API call that extracts a file with a schema.
@@ -269,6 +270,8 @@ func (f *extractionForm) receiveSchema(c *api.Request, part io.Reader) error {
 		return c.UploadError(err)
 	}
 	t, err := jsonschema.Convert(raw, jsonschema.AdHocName)
-	f.schema = &t
+	if f.schema = &t; err == nil {
+		_, err = rules.Compile(t)
+	}
 	return err
 }

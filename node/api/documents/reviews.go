@@ -63,7 +63,7 @@ func (s *server) review(c *api.Request) error {
 	if err != nil {
 		return err
 	}
-	c.SetAuditDetail(listReviewedFields(in))
+	c.SetAuditDetail(strings.TrimSpace(listReviewedFields(in) + " " + review.AuditOverrulings(rec)))
 	c.SetHeader(fiber.HeaderETag, strconv.Quote(strconv.FormatUint(rec.Revision, 10)))
 	return respondInView(c, rec)
 }

@@ -105,6 +105,7 @@ func (h Handlers) documentView(r *api.Request, rec doc.Record, editable bool) (u
 	if !editable {
 		return view, nil
 	}
+	h.showRuleFailures(r, &view, rec)
 	h.showFindings(r.Context(), &view, rec)
 	h.updateAreaOffers(r.Context(), view.Holds, rec)
 	view.MayDismissLastPage = review.MayDismissLastPage(r.Context(), rec)

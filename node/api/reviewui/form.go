@@ -69,7 +69,7 @@ func (h Handlers) submitReviewForm(r *api.Request) error {
 
 // hasOpenControls reports whether rec has a question to answer or a finding to acknowledge.
 func (h Handlers) hasOpenControls(rec doc.Record) bool {
-	return len(review.OpenQuestions(rec)) > 0 || len(h.Desk.Decider.OpenFindings(rec)) > 0
+	return len(review.OpenQuestions(rec)) > 0 || len(h.Desk.Decider.OpenFindings(rec)) > 0 || rec.HasReason(doc.ReasonRuleFailed)
 }
 
 // rejectOrAssignForm saves the values of a submitted review form, and rejects or assigns the document in the path.
@@ -136,10 +136,14 @@ func (h Handlers) approveForm(r *api.Request, form url.Values, action review.Act
 		return rec, err
 	}
 	correction.Seen = review.Questions(rec, t)
-	if correction.LastPageNotNeeded = form.Has("last_page_not_needed"); correction.LastPageNotNeeded {
-		r.SetAuditDetail(review.AuditLastPage)
+	correction.LastPageNotNeeded, correction.Overrule = form.Has("last_page_not_needed"), overrulesFromForm(*rec.Result, form)
+	rec, err = h.Desk.Review(review.WithAudit(ctx, r.ReopenDocument), rec.ID, correction, action.By)
+	detail := review.AuditOverrulings(rec)
+	if correction.LastPageNotNeeded {
+		detail = strings.TrimSpace(review.AuditLastPage + " " + detail)
 	}
-	return h.Desk.Review(review.WithAudit(ctx, r.ReopenDocument), rec.ID, correction, action.By)
+	r.SetAuditDetail(detail)
+	return rec, err
 }
 
 // hasContradiction reports whether rec has a warning about a correction that the page or the settings contradict.

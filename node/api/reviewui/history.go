@@ -142,7 +142,7 @@ func (b historyBuilder) userEvents(previous, rec doc.Record) []ui.Event {
 	case previous.State == doc.StateFailed, previous.Review != nil && rec.Kind() == previous.Kind() && reviewTime(rec).Before(reviewTime(previous)):
 		return []ui.Event{{Key: "reopened"}}
 	}
-	out := slices.Concat(b.correctionEvents(previous, rec), answerEvents(previous, rec), b.routingEvents(previous, rec))
+	out := slices.Concat(b.correctionEvents(previous, rec), answerEvents(previous, rec), overrulingEvents(rec), b.routingEvents(previous, rec))
 	hasFinished := rec.State == doc.StateDone && previous.State != doc.StateDone
 	hasNewApproval := slices.ContainsFunc(rec.Looks, func(a doc.Approval) bool {
 		return !slices.ContainsFunc(previous.Looks, func(old doc.Approval) bool { return old.By == a.By && old.At.Equal(a.At) })

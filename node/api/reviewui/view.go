@@ -68,8 +68,8 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 		key := fmt.Sprintf("f%d", i)
 		if f.Type == doc.Table || len(f.Rows) > 0 {
 			isOpen := !f.Accepted && docType.RequiresVerified(f.Name) || hasOpenInk(f) || isInQuestion(rec, f.Name)
-			table := b.tableView(key, f, spec, result, waiting && isOpen || isInDispute(rec, f.Name))
-			table.Explanation = explanation
+			table := b.tableView(key, f, spec, result, waiting && isOpen || isInDispute(rec, f.Name) || failsRule(rec, f.Name))
+			table.Explanation, table.Why = explanation, append(ruleReasons(rec, f.Name), table.Why...)
 			view.Tables = append(view.Tables, table)
 			continue
 		}
@@ -116,7 +116,7 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 
 // reasonsToCheck returns why the reviewer of rec is asked about f, which value shows.
 func reasonsToCheck(rec doc.Record, f doc.Field, value ui.Value) []ui.ReviewReason {
-	why := reviewReasons(f, value.Suggestion)
+	why := append(ruleReasons(rec, f.Name), reviewReasons(f, value.Suggestion)...)
 	if len(value.Offers) > 0 && !slices.Contains(why, modelsDiffer) {
 		why = append(why, modelsDiffer)
 	}
@@ -133,7 +133,8 @@ func reasonsToCheck(rec doc.Record, f doc.Field, value ui.Value) []ui.ReviewReas
 func needsCheck(rec doc.Record, docType doc.Type, f doc.Field) bool {
 	isOpen := !f.Accepted && docType.RequiresVerified(f.Name) && !rec.Result.IsCovered(f.Name, rec.OpenHolds()) && !isOnlyNewAccount(rec, f)
 	breaksSum := !f.Accepted && slices.Contains(f.FailedChecks, accept.Sum) // also an optional amount, such as a prepayment
-	return isOpen || isInQuestion(rec, f.Name) || breaksSum || hasOpenInk(f) || isAnomalous(rec, f.Name) || isHeld(rec, f.Name)
+	return isOpen || isInQuestion(rec, f.Name) || breaksSum || hasOpenInk(f) || isAnomalous(rec, f.Name) || isHeld(rec, f.Name) ||
+		failsRule(rec, f.Name)
 }
 
 // isInQuestion reports whether rec waits because of a doubt about the named field, which may be optional.
@@ -195,7 +196,7 @@ func addMissingFields(view *ui.Review, docType doc.Type, rec doc.Record, b *view
 			continue
 		}
 		expected := docType.RequiresPresent(spec) || types.IsCustom(docType) && docType.RequiresVerified(spec.Name) && !spec.Optional
-		if spec.Type == doc.Table {
+		if expected = expected || failsRule(rec, spec.Name); spec.Type == doc.Table {
 			view.Tables = append(view.Tables, b.tableView(key, doc.Field{Name: spec.Name, Type: doc.Table}, spec, result, waiting && expected || isInDispute(rec, spec.Name)))
 			continue
 		}

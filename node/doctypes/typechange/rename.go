@@ -18,7 +18,7 @@ import (
 // examples apply at once. In other types the name is the JSON name. There the former name becomes an alias for
 // WithCurrentNames. Errors: Invalid.
 func Rename(before, after doc.Type, renamed map[string]string) (doc.Type, error) {
-	hasSchema := len(after.Schema) > 0
+	hasSchema, moves := len(after.Schema) > 0, map[string]string{}
 	after.Fields = slices.Clone(after.Fields)
 	for _, path := range slices.Sorted(maps.Keys(renamed)) { // a table precedes its columns
 		former, specs, from, to := before.Fields, after.Fields, path, renamed[path]
@@ -42,7 +42,9 @@ func Rename(before, after doc.Type, renamed map[string]string) (doc.Type, error)
 			from, to = table+"."+from, table+"."+to
 		}
 		after.Needed, after.Checks = replaceName(after.Needed, from, to), replaceName(after.Checks, from, to)
+		moves[from] = to
 	}
+	after.Rules = renameInRules(after, moves)
 	return after, nil
 }
 

@@ -30,6 +30,11 @@ func Adapt(before, after doc.Type) (doc.Type, error) {
 			after.Places = before.Places
 		}
 	}
+	schema, rules, err := splitRules(after.Schema)
+	if err != nil {
+		return after, err
+	}
+	after.Schema, after.Rules = schema, slices.Concat(after.Rules, rules)
 	c, err := compile(after.Schema)
 	if err != nil || len(after.Fields) == 0 { // Validate reports a type without fields
 		return after, err

@@ -47,13 +47,16 @@ func Convert(data []byte, name string) (doc.Type, error) {
 	if len(data) > MaxSize {
 		return doc.Type{}, problem("", fmt.Sprintf("it is larger than %d MiB: remove some properties or options", MaxSize>>20))
 	}
-	data = []byte(charset.Decode(data, charset.Hints{Default: charset.UTF8}).Text)
+	data, rules, err := splitRules([]byte(charset.Decode(data, charset.Hints{Default: charset.UTF8}).Text))
+	if err != nil {
+		return doc.Type{}, err
+	}
 	c, err := compile(data)
 	if err != nil {
 		return doc.Type{}, err
 	}
 	title := shorten(c.layout.body.text("title"), maxTitle)
-	t := doc.Type{Name: cmp.Or(name, types.NameOf(splitWords(title))), Title: titleOf(title, name), Schema: compact(data)}
+	t := doc.Type{Name: cmp.Or(name, types.NameOf(splitWords(title))), Title: titleOf(title, name), Schema: compact(data), Rules: rules}
 	if t.Fields, err = fieldsOf(c.document, c.layout); err != nil {
 		return doc.Type{}, err
 	}

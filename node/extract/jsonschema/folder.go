@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/types"
+	"github.com/recto-edge/recto/node/rules"
 )
 
 // LoadTypes returns the built-in document types, and those that the *.json files in dir define or describe as a JSON
@@ -30,6 +31,9 @@ func LoadTypes(dir string) ([]doc.Type, error) {
 			return nil, fmt.Errorf("read type: %w", err)
 		}
 		t, err := parseTypeFile(raw, filepath.Base(file), all)
+		if err == nil {
+			_, err = rules.Compile(t)
+		}
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", file, err)
 		}

@@ -67,6 +67,9 @@ func KeepSettings(t doc.Type, all []doc.Type) doc.Type {
 			t = KeepKind(other, t)
 			t.AlwaysAsk, t.Instructions, t.Fields = other.AlwaysAsk, other.Instructions, KeepNames(other.Fields, t.Fields)
 			t.Places = other.Places
+			if t.Rules == nil { // an empty list removes them
+				t.Rules = other.Rules
+			}
 		}
 	}
 	return t

@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
+	"github.com/recto-edge/recto/node/doc/reflist"
 	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/extract/core/payment"
 	"github.com/recto-edge/recto/node/result"
@@ -58,7 +59,8 @@ type Templates interface {
 type Decider struct {
 	Types   Types
 	Records Records
-	Ledger  Ledger // nil: no checks against suppliers and other invoices
+	Ledger  Ledger         // nil: no checks against suppliers and other invoices
+	Lists   reflist.Source // nil: a rule that reads a list does not pass
 
 	Templates Templates // may be nil
 	Modes     Modes     // nil: every type has the default review mode
@@ -76,6 +78,8 @@ type Request struct {
 	// Acknowledge lists the findings that the author accepts. If it is nil, a signed-in person's approval
 	// acknowledges the findings of the previous revision.
 	Acknowledge []doc.ReasonCode
+	// Overrule lists the failed rules that the author overrules.
+	Overrule []doc.Overrule
 	// RememberBuyer means that an acknowledgement of the buyer also holds for later invoices.
 	RememberBuyer bool
 	// Dismiss means that the author files the document as it is. That settles its type, and so ends the same holds
@@ -91,7 +95,7 @@ type Request struct {
 
 // Decide sets the state and the review reasons of next, the revision that follows prev. The state becomes
 // done if no reason is left, and failed if a reviewer's earlier answer rules the document out. Decide ignores
-// revisions that are not in the state review or have no result. Errors: Unavailable.
+// revisions that are not in the state review or have no result. Errors: Unavailable; Invalid or Conflict for req.Overrule.
 func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record, req Request) error {
 	if next.State != doc.StateReview || next.Result == nil {
 		return nil
@@ -124,6 +128,12 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 			next.State, next.Reason, next.Assigned, next.ReviewReasons = doc.StateFailed, rejection, nil, nil
 			return nil
 		}
+	}
+	if err := d.applyRules(ctx, next); err != nil {
+		return err
+	}
+	if err := overrule(prev, next, req.Overrule); err != nil {
+		return err
 	}
 	d.acknowledge(prev, next, req)
 	if err := d.holdByMode(ctx, next, req); err != nil {
@@ -245,7 +255,7 @@ func (d *Decider) extractionReasons(ctx context.Context, r doc.Record) ([]doc.Re
 		return []doc.ReviewReason{{Code: doc.ReasonUncertainType, Value: r.Result.Type}}, nil
 	case err != nil:
 		return nil, err
-	case r.Review == nil && r.Result.Route != doc.RouteReview && d.Modes != nil && d.Modes.ReviewMode(t) == doc.ReviewNever:
+	case r.Review == nil && r.Result.Route != doc.RouteReview && len(r.Result.FailedRules) == 0 && d.Modes != nil && d.Modes.ReviewMode(t) == doc.ReviewNever:
 		return nil, nil // only the verdict reports the findings
 	}
 	return result.ReviewReasons(t, r), nil
@@ -254,8 +264,8 @@ func (d *Decider) extractionReasons(ctx context.Context, r doc.Record) ([]doc.Re
 // WouldFinish reports whether r, which has a new result, would need no review. It considers only the extraction.
 // Errors: Unavailable.
 func (d *Decider) WouldFinish(ctx context.Context, r doc.Record) (bool, error) {
-	if r.Result.Route == doc.RouteReview {
-		return false, nil
+	if err := d.applyRules(ctx, &r); err != nil || r.Result.Route == doc.RouteReview {
+		return false, err
 	}
 	reasons, err := d.extractionReasons(ctx, r)
 	return err == nil && len(reasons) == 0, err

@@ -54,7 +54,7 @@ func IsInherited(h doc.ReviewHold) bool {
 // unreadable.
 func HasDecision(r doc.Record) bool {
 	answeredByEdit := []doc.RejectionCode{"", doc.RejectedIncomplete, doc.RejectedUnreadable, doc.RejectedResplit, doc.RejectedJoined}
-	return !slices.Contains(answeredByEdit, r.Reason.AsRejection().Code) || isCorrected(r) || r.Paid != nil ||
+	return !slices.Contains(answeredByEdit, r.Reason.AsRejection().Code) || isCorrected(r) || r.Paid != nil || len(r.Overrulings()) > 0 ||
 		slices.ContainsFunc(r.Twins, func(d doc.Duplicate) bool { return d.Answer != "" && d.Answer != doc.TwinBeside }) ||
 		slices.ContainsFunc(safeguardsOf(r).Acknowledged, func(a doc.Acknowledgement) bool { return a.Code.IsControl() && a.RememberedFrom == "" })
 }

@@ -17,14 +17,14 @@ func safeguardsOf(r doc.Record) doc.Safeguards {
 	}
 	s := *r.Safeguards
 	s.FormerTypes, s.Acknowledged = slices.Clone(s.FormerTypes), slices.Clone(s.Acknowledged)
-	s.FormerCurrencies = slices.Clone(s.FormerCurrencies)
+	s.FormerCurrencies, s.Overruled = slices.Clone(s.FormerCurrencies), slices.Clone(s.Overruled)
 	return s
 }
 
 // setSafeguards stores the approval control history s on r, or nil if s is empty.
 func setSafeguards(r *doc.Record, s doc.Safeguards) {
 	r.Safeguards = &s
-	if s.LargestAmount == "" && len(s.FormerCurrencies) == 0 && len(s.FormerTypes) == 0 && len(s.Acknowledged) == 0 {
+	if s.LargestAmount == "" && len(s.FormerCurrencies) == 0 && len(s.FormerTypes) == 0 && len(s.Acknowledged)+len(s.Overruled) == 0 {
 		r.Safeguards = nil
 	}
 }

@@ -282,6 +282,7 @@ schemas:
       payment: What to pay. Only invoices have it.
       payment_numbers: Long numbers on an invoice that nothing else explains. They are compared with the supplier's earlier invoices.
       company: Your organisation's company to which the document is addressed. Empty if unknown.
+      failed_rules: The rules of the type that the values do not pass, including those in safeguards.overruled.
       dismissed_holds: The holds that were not raised, because reviewers had dismissed them on earlier documents.
       loose_amounts: The amounts on an invoice that needed a role, including those that now have one.
       wording: Whether anybody has read the free text of a payable invoice.

@@ -28,6 +28,7 @@ schemas:
       type: "Correct document type. Default: unchanged."
       approve: If true, all values that are not corrected are approved, and the payment instruction of an invoice is verified.
       acknowledge: Codes of the findings despite which the document is accepted, such as other_company. If omitted, a signed-in user's approval acknowledges the findings in review_reasons; an API key must name them.
+      overrule: Failed rules despite which the document is accepted, each with a reason. No approval overrules a rule by itself.
       this_document_only: If true, an acknowledgement of other_company is not remembered. By default the buyer counts as your company on this invoice and on later invoices from the same supplier. Remembering needs access to all invoices.
       last_page_not_needed: If true, later documents in this layout and with the same page count do not wait if they lack only their last page, such as terms of business. It requires approve, a pages_missing hold that has a habit, and access to all documents of the type. Undoing the approval ends it.
       amount_roles: Roles for the loose amounts of the result. An approval makes the remaining loose amounts notes.
@@ -137,6 +138,31 @@ schemas:
       former_currencies: Other currencies that the document has had.
       former_types: Other types that the document has had.
       acknowledged: Findings that reviewers have accepted.
+      overruled: Failed rules that reviewers have overruled.
+  doc.RuleFailure:
+    description: A rule of the type that a document does not pass.
+    properties:
+      id: Identifies the failure for overrule. It changes with the rule and with each value that the rule reads.
+      check: Condition of the rule.
+      message: Message of the rule.
+      fields: Names of the fields that the rule reads.
+      cause: Why the rule could not be evaluated. Absent if its condition is false.
+      list: Name of the reference list that lacks the key.
+      key_field: Name of the field whose value is not a key of the list.
+  doc.Overrule:
+    description: A request to accept a document despite a failed rule.
+    properties:
+      id: ID of the entry in result.failed_rules.
+      reason: Why the rule does not apply, in at most 200 characters. It is written to the audit log.
+  doc.Overruling:
+    description: A reviewer's acceptance of a document despite a failed rule.
+    properties:
+      id: ID of the entry in result.failed_rules.
+      reason: Why the rule does not apply.
+      check: Condition of the rule.
+      message: Message of the rule.
+      by: Who overruled the rule.
+      at: Time of the overruling.
   doc.FormerType:
     description: A type that a document has had.
     properties:

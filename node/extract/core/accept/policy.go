@@ -72,6 +72,8 @@ var policy = []Rule{
 		func(s *subject) bool {
 			return s.automatic && s.hasCheck(Proven) && (s.table == nil || s.table.field.Accepted)
 		}},
+	{"list-match", true, "This value and another printed value match the same entry of a reference list.",
+		func(s *subject) bool { return s.has(ListMatch) }},
 	{"built-in-type", true, "The property means a field of a built-in type, and the rules of that type accept its value.",
 		func(s *subject) bool { return s.has(BuiltInAccepted) }},
 	{"confirmed-layout", true, "The document matches at least two confirmed documents in its layout, which agree on the value's place and format.",

@@ -30,6 +30,7 @@ import { prepareDocument } from './prepare.js';
 import * as queue from './queue.js';
 import { guardClicks, isRepeatedKey, noteShown } from './repeat.js';
 import { another, changed, entryOf, mark, reach, revert, rowsOf, setDisplayed, turn, typedIn, valueOf } from './rows.js';
+import { overrules } from './rules.js';
 import { clearSelection } from './selection.js';
 import { updatePreview } from './preview.js';
 import { addTags, removeTag } from './tags.js';
@@ -205,7 +206,10 @@ function approveAll() {
   if (defer(approveAll)) return;
   if (waits() || objection(desk, { checks: checks(), focus })) return;
   queue.noteApproval(desk);
-  decide('review', { approve: true, ...entriesOf(desk), ...(lastPageNotNeeded(desk) && { last_page_not_needed: true }) });
+  const overrule = overrules(desk);
+  decide('review', {
+    approve: true, ...entriesOf(desk), ...(lastPageNotNeeded(desk) && { last_page_not_needed: true }), ...(overrule.length && { overrule }),
+  });
 }
 
 // goNext shows the next document: at once when it is ready. While the node is away the page stays, and says why.
@@ -387,7 +391,7 @@ function onKey(e) {
   if (e.key === 'Enter' && e.target.matches?.('[data-table], [data-hold], [data-difference-in]')) { confirm(e.target); return true; }
   if (['ArrowDown', 'ArrowUp'].includes(e.key) && e.target.matches?.('[data-difference-in]')) { switchReading(e.target); return true; }
   if (e.key === 'Enter' && !e.isTrusted && e.target === approve()) { approveAll(); return true; } // a deferred key presses no button
-  if (e.key === 'Enter' && e.target.matches?.('.before, [name=acknowledge], [name=remember_buyer]')) { goOn(); return true; }
+  if (e.key === 'Enter' && e.target.matches?.('.before, [name=acknowledge], [name=remember_buyer], [data-overrule]')) { goOn(); return true; }
   if (e.target.matches?.('textarea') && (e.shiftKey || e.key.startsWith('Arrow'))) return false; // they edit the lines of JSON
   const at = e.target.matches?.('[data-entry]') && rowAt(e.target);
   return Boolean(at && keys[e.key] && !e.altKey && !e.ctrlKey && !e.metaKey) && keys[e.key](e, at) !== false;
@@ -459,7 +463,7 @@ function isInterrupted({ entry, body }) {
 
 // hasOpenQuestion reports whether a document has a question that no approval answers.
 function hasOpenQuestion(record) {
-  const questions = ['duplicate', 'missing_invoice', 'new_account', 'expired_account', 'rejected_account'];
+  const questions = ['duplicate', 'missing_invoice', 'new_account', 'expired_account', 'rejected_account', 'rule_failed'];
   return (record?.review_reasons ?? []).some(({ code }) => questions.includes(code));
 }
 

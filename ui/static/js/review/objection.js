@@ -4,6 +4,7 @@ import { openBox } from './findings.js';
 import * as grid from './grid.js';
 import { panelOf } from './panel.js';
 import { changed, mark, rowsOf, valueOf } from './rows.js';
+import { openRule } from './rules.js';
 import { unreadWording } from './wording.js';
 
 const titleOf = (row) => row.querySelector('label, h2').firstChild.textContent.trim();
@@ -45,6 +46,8 @@ export function objection(desk, { checks, focus }) {
   if (unseen) { focus(unseen); sayAt(desk, text('js.sample_all', titleOf(unseen))); return true; }
   const box = openBox(desk);
   if (box) { box.focus(); sayAt(desk, text('js.finding_open')); return true; }
+  const rule = openRule(desk);
+  if (rule) { rule.focus(); sayAt(desk, text('js.rule_open')); return true; }
   const loose = checks.find((row) => 'loose' in row.dataset && !row.querySelector(':checked'));
   if (loose) { focus(loose); sayAt(desk, text('js.loose_open')); return true; }
   const method = checks.find((row) => row.querySelector('[data-must-choose]')?.value === '');

@@ -1,0 +1,19 @@
+package membership
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/cluster"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// skillRules is the capability of a node that judges documents by the rules of their types.
+const skillRules = "rules"
+
+// CheckRules returns a Conflict error if another node would finish documents that fail a rule.
+func (m *Members) CheckRules() error {
+	if slices.ContainsFunc(m.otherNodes(), func(o cluster.Member) bool { return !slices.Contains(o.Skills, skillRules) }) {
+		return doc.Errorf(doc.Conflict, "cannot save rules while a node runs an earlier release: upgrade all nodes first")
+	}
+	return nil
+}

@@ -1,0 +1,68 @@
+package decision
+
+import (
+	"context"
+	"reflect"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
+	"github.com/recto-edge/recto/node/result"
+)
+
+// MaxOverruleReason is the maximum length of the reason for overruling a rule, in characters.
+const MaxOverruleReason = 200
+
+// applyRules judges r, which must have a result, by the current rules of its type and the current lists. It removes the
+// overrulings that have lapsed. A container and a document of a deleted type have no rules. Errors: Unavailable.
+func (d *Decider) applyRules(ctx context.Context, r *doc.Record) (err error) {
+	var t doc.Type
+	if !lifecycle.IsContainer(*r) {
+		if t, err = d.Types.Get(ctx, r.Result.Type); err != nil && doc.CodeOf(err) != doc.NotFound {
+			return err
+		}
+	}
+	judged, listErr := result.ApplyRules(ctx, t, *r, d.Lists)
+	if r.Result = &judged; listErr == nil && len(r.Overrulings()) > 0 { // an overruling outlasts an outage of its list
+		s := safeguardsOf(*r)
+		s.Overruled = slices.DeleteFunc(s.Overruled, func(o doc.Overruling) bool { return indexOfFailure(judged.FailedRules, o.ID) < 0 })
+		setSafeguards(r, s)
+	}
+	return nil
+}
+
+// IsJudgementOutdated reports whether the current rules and lists judge r, which must have a result, differently than
+// its revision records. Errors: Unavailable.
+func (d *Decider) IsJudgementOutdated(ctx context.Context, r doc.Record) (bool, error) {
+	stored := r.Result
+	err := d.applyRules(accessscope.Unrestricted(ctx), &r)
+	hasSameChecks := func(a, b doc.Field) bool { return slices.Equal(a.Checks, b.Checks) }
+	return !reflect.DeepEqual(stored.FailedRules, r.Result.FailedRules) || !slices.EqualFunc(stored.Fields, r.Result.Fields, hasSameChecks), err
+}
+
+func indexOfFailure(failures []doc.RuleFailure, id string) int {
+	return slices.IndexFunc(failures, func(f doc.RuleFailure) bool { return f.ID == id })
+}
+
+// overrule records the overrulings that the author of next, which follows prev, requests. It ignores a failure of prev
+// that the author's own correction has changed or ended. Errors: Invalid, Conflict.
+func overrule(prev doc.Record, next *doc.Record, requests []doc.Overrule) error {
+	for _, request := range requests {
+		request.Reason = strings.Join(strings.Fields(request.Reason), " ")
+		open := next.OpenRuleFailures()
+		switch i := indexOfFailure(open, request.ID); {
+		case request.Reason == "" || utf8.RuneCountInString(request.Reason) > MaxOverruleReason:
+			return doc.Errorf(doc.Invalid, "the rule was not overruled: give a reason of at most %d characters", MaxOverruleReason)
+		case i >= 0:
+			s := safeguardsOf(*next)
+			s.Overruled = append(s.Overruled, doc.Overruling{Overrule: request, Rule: open[i].Rule, By: next.By, At: next.UpdatedAt})
+			setSafeguards(next, s)
+		case prev.Result == nil || indexOfFailure(slices.Concat(prev.Result.FailedRules, next.Result.FailedRules), request.ID) < 0:
+			return doc.Errorf(doc.Conflict, "the rule was not overruled, because the document has no failed rule with this ID: load the document again")
+		}
+	}
+	return nil
+}

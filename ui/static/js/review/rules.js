@@ -1,0 +1,17 @@
+// The failed rules of a document's type. A reviewer corrects the values, or overrules a rule with a reason.
+import { docksOf, rowsOfTable } from './grid.js';
+import { changed, rowsOf } from './rows.js';
+
+const reasonsOf = (desk) => [...desk.querySelectorAll('[data-overrule]')];
+
+// overrules returns the rules for which the reviewer has entered a reason.
+export function overrules(desk) {
+  return reasonsOf(desk).map((input) => ({ id: input.dataset.overrule, reason: input.value.trim() })).filter(({ reason }) => reason);
+}
+
+// openRule returns the empty input for the reason of the first rule whose values are unchanged. The server checks changed values.
+export function openRule(desk) {
+  const corrected = (field) => rowsOf(desk).some((row) => row.dataset.item === field && changed(row))
+    || docksOf(desk).some((dock) => dock.dataset.dock === field && rowsOfTable(dock));
+  return reasonsOf(desk).find((input) => !input.value.trim() && !input.closest('[data-rule]').dataset.rule.split(' ').some(corrected));
+}
