@@ -139,5 +139,13 @@ func TestRules(t *testing.T) {
 	_, err := s.SetReviewMode(ctx, "referral", doc.ReviewNever)
 	s.check(err)
 	expect("a type that is never reviewed", process(referralForm{"004933", "Carla Lind", 4, 50, 12}), unknown)
-	s.expectOneVerdict("without storing", verdictCase{referralForm{"004711", "Anna Roth", 1, 30, 40}.pdf(), referralWithRules(12, ""), "doubt rule_failed/sessions"})
+
+	unstored := verdictCase{file: referralForm{"004711", "Anna Roth", 1, 30, 40}.pdf(), schema: referralWithRules(12, "")}
+	command, hasFailed := s.runStrictCommand(unstored, nil)
+	if got := describeVerdict(command.Problems, command.Doubts); !hasFailed || got != "doubt rule_failed/sessions" {
+		t.Errorf("recto extract --strict reports %q, and has failed: %t", got, hasFailed)
+	}
+	if status := s.strictStatus(unstored, "strict"); status != http.StatusUnprocessableEntity {
+		t.Errorf("a strict POST /extract has the status %d", status)
+	}
 }
