@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 )
 
 // A document on whose values two readers agreed teaches supplier memory and templates as an approval does. No person
@@ -14,7 +15,7 @@ import (
 // taughtAt returns the time of the review, agreement, answer or cut by which r teaches, and false if r teaches nothing.
 func taughtAt(r doc.Record) (time.Time, bool) {
 	switch {
-	case r.State == doc.StateErased, isRejected(r), isCorrectedButHeld(r):
+	case r.State == doc.StateErased, lifecycle.IsContainer(r), isRejected(r), isCorrectedButHeld(r): // a stack is no document
 		return time.Time{}, false
 	case r.Review != nil:
 		return r.Review.At, true

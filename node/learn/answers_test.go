@@ -46,3 +46,13 @@ func TestTeachesByAnswer_NotUnlessTheRouteAcceptsIt(t *testing.T) {
 		}
 	}
 }
+
+func TestTeachingType_NotAReviewedStack(t *testing.T) {
+	t.Parallel()
+	r := reviewedRecord(1)
+	r.Children = []doc.ID{"a", "b"}
+	r.Result = &doc.Result{Pages: 2, Split: &doc.Split{Documents: []doc.SplitDocument{{Pages: []int{1}}, {Pages: []int{2}}}}}
+	if got := teachingType(r); got != "" {
+		t.Errorf("a stack teaches the type %s", got)
+	}
+}

@@ -150,6 +150,11 @@ func (s *server) standing(c *api.Request) error {
 	if err != nil {
 		return err
 	}
+	if rejection := rec.Reason.AsRejection(); rejection.Code != "" && rec.Sender != c.Principal().String() {
+		if _, err := s.ports.Documents.Get(c.Context(), rec.ID); err != nil { // a reviewer's note may quote the document
+			rec.Reason = doc.Rejection{Code: rejection.Code}.Reason("rejected")
+		}
+	}
 	summary, err := s.summariseStack(c, rec)
 	if err != nil {
 		return err

@@ -75,6 +75,12 @@ func upgradeRevision(r *doc.Record) {
 	if Result(r.Result); r.Result.Inferred.Holds {
 		r.MarkClearedHolds()
 	}
+	open := r.Result.OpenBoundaries()
+	for i := range open { // 0.15.0 stored no types, so nothing shows that a limited user may read these pages
+		if open[i].Type == "" && r.State == doc.StateReview {
+			open[i].Type = "generic"
+		}
+	}
 }
 
 // WaitReasons returns why the waiting document s awaits review: at least one reason. Releases before 0.9.0 stored none

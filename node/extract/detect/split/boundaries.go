@@ -19,6 +19,7 @@ type printedPage struct {
 	look   *appearance
 	// isHeadedAsType reports that a heading names one of the site's types.
 	isHeadedAsType bool
+	hasTitle       bool // see hasTitleAtTop
 	isEnclosure    bool // see isHeadedAsEnclosure
 
 	known      func() knownPage  // compares the page with the reviewed documents on first use

@@ -81,6 +81,14 @@ func isHeadedAsEnclosure(page *detect.Page) bool {
 		slices.ContainsFunc(page.Headings.Lines, func(l *heading.Line) bool { return namesEnclosure(l.Text) })
 }
 
+// hasTitleAtTop reports whether one of the first rows of a page is a heading in large type.
+func hasTitleAtTop(page *detect.Page) bool {
+	top := page.Text.Rows[:min(bannerRows, len(page.Text.Rows))]
+	return slices.ContainsFunc(page.Headings.Lines, func(l *heading.Line) bool {
+		return l.IsLarge() && slices.ContainsFunc(top, func(row *layout.Row) bool { return strings.Contains(row.Text, l.Text) })
+	})
+}
+
 // namesEnclosure reports whether line is the heading of a page that suppliers enclose with their documents.
 func namesEnclosure(line string) bool {
 	return len(strings.Fields(line)) <= maxNameWords && (locale.Has("enclosures", line) || locale.Has("payment slips", line))

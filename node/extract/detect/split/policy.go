@@ -64,7 +64,7 @@ func decide(s signs, mayNotSplit bool, isOneProgram func() bool) decision {
 		return decision{estimate(max(points, w.AskFrom)), points >= w.FirstPageFrom}
 	case s.has(otherInvoice) && !isAttached && !mayNotSplit:
 		return decision{SplitAt, true}
-	case !isBill && !isForeign && points < w.AskFrom, !isBill && s.has(knownLaterPage):
+	case !isBill && !isForeign && points < w.AskFrom && !s.isUntiedTitle(), !isBill && s.has(knownLaterPage):
 		return decision{}
 	}
 	maySplit := points >= w.SplitFrom && !mayNotSplit && s.isSafeToSplit()
@@ -81,10 +81,28 @@ func decide(s signs, mayNotSplit bool, isOneProgram func() bool) decision {
 	return decision{}
 }
 
+// isUntiedTitle reports whether the page has a title, and has only its looks or its vocabulary in common with the document.
+func (s signs) isUntiedTitle() bool {
+	return s.has(hasTitle, headedAsType) && !s.has(countGoesOn, numberedAsLater, countUnfinished, citesDocument, sharesNumbers, sharesAmount,
+		sharesHeader, namesIssuer, copiesFirstPage, repeatsPage, sentenceGoesOn, clauseGoesOn, tableGoesOn, headedEnclosure)
+}
+
+// isUsualAttachment reports whether a known later page may stay without a question. A layout does not show whose form or
+// which letter a page is, so a page that opens like a document of its own needs further evidence.
+func (s signs) isUsualAttachment() bool {
+	switch {
+	case !s.opens() || s.has(countGoesOn, citesDocument, sharesAmount):
+		return true
+	case s.has(hasOpening):
+		return s.has(knownText)
+	}
+	return s.has(sharesNumbers, sharesHeader, namesIssuer, sameLayout)
+}
+
 // dependsOnIssuer reports whether adding otherIssuer, the slowest sign to find, could change the decision.
 func (s signs) dependsOnIssuer() bool {
 	w := shippedWeights()
-	return s.has(countComplete, otherInvoice, mayBeOtherBill, disputedPage) || s.sum()+w.Points[otherIssuer] >= w.AskFrom
+	return s.has(countComplete, otherInvoice, mayBeOtherBill, disputedPage) || s.isUntiedTitle() || s.sum()+w.Points[otherIssuer] >= w.AskFrom
 }
 
 // isSafeToSplit reports whether nothing ties the page to the document, and it is one of the three known good cases:

@@ -69,3 +69,33 @@ func TestDecide(t *testing.T) {
 		}
 	}
 }
+
+func TestDecide_AsksAboutATitleThatNothingTiesToTheDocument(t *testing.T) {
+	scanned := func() bool { return false }
+	looksAlike := signs{hasTitle: 1, sameMargin: 1, fewWords: 1, sharesWords: 0.5, afterInvoice: 1}
+	if d := decide(looksAlike, false, scanned); d.confidence == 0 || d.confidence >= SplitAt {
+		t.Errorf("got %+v, want a question", d)
+	}
+	looksAlike[namesIssuer] = 1
+	if d := decide(looksAlike, false, scanned); d.confidence != 0 {
+		t.Errorf("a page that names the issuer: got %+v, want it kept", d)
+	}
+}
+
+func TestIsUsualAttachment(t *testing.T) {
+	for name, c := range map[string]struct {
+		signs signs
+		want  bool
+	}{
+		"a list of calls":                  {signs{}, true},
+		"somebody's form":                  {signs{headedAsType: 1}, false},
+		"the supplier's delivery note":     {signs{headedAsType: 1, sharesNumbers: 1}, true},
+		"another letter of the supplier":   {signs{hasOpening: 1, sharesNumbers: 1, sharesHeader: 1}, false},
+		"the same letter":                  {signs{hasOpening: 1, knownText: 1}, true},
+		"a letter that cites the document": {signs{hasOpening: 1, citesDocument: 1}, true},
+	} {
+		if got := c.signs.isUsualAttachment(); got != c.want {
+			t.Errorf("%s: got %t, want %t", name, got, c.want)
+		}
+	}
+}

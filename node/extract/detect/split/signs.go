@@ -39,6 +39,7 @@ const (
 	sameMargin      sign = "same_margin"
 	fewWords        sign = "few_words"
 	knownLaterPage  sign = "known_later_page"
+	knownText       sign = "known_text" // a known later page, nearly word for word
 )
 
 // Signs that a page begins a document.
@@ -47,6 +48,7 @@ const (
 	ownNumber       sign = "own_number"
 	ownDate         sign = "own_date"
 	hasOpening      sign = "has_opening"
+	hasTitle        sign = "has_title" // any heading in large type at the top
 	hasAddress      sign = "has_address"
 	headedAsType    sign = "headed_as_type"
 	otherIssuer     sign = "other_issuer"
@@ -64,7 +66,7 @@ const (
 // sharesHeader means that the page repeats a header or footer of the page before, which a next document may do too.
 const sharesHeader sign = "shares_header"
 
-// disputedPage means that one reviewer has kept such a page with its document, and a later one has cut before it.
+// disputedPage means that a reviewer has kept such a page with its document, but that this one may not belong to it.
 const disputedPage sign = "disputed_page"
 
 // signs holds the strength of each sign, from 0 to 1.
@@ -134,6 +136,9 @@ func (d *draft) signsAt(p printedPage, site Site) signs {
 	}
 	s.set(citesDocument, len(d.id.number) >= minDistinctive && p.id.prints(d.id.number))
 	maps.Copy(s, knownSigns(d.first, p))
+	if s.has(knownLaterPage) && !s.isUsualAttachment() {
+		s[knownLaterPage], s[disputedPage] = 0, 1
+	}
 	switch d.id.weigh(p.id) {
 	case ownInvoice:
 		s.set(otherInvoice, true)
@@ -217,6 +222,7 @@ func (d *draft) addBeginning(s signs, p printedPage) {
 	const enoughAddresses, clearSizeDifference = 2, 0.6
 	s.set(headedAsType, p.id.kind != heading.Unknown || p.id.notice != "" || p.id.receipt.isReceipt() || p.isHeadedAsType)
 	s.set(hasOpening, p.look.hasOpening)
+	s.set(hasTitle, p.hasTitle)
 	s[hasAddress] = float64(min(p.look.addresses, enoughAddresses)) / enoughAddresses
 	s.set(ownNumber, p.id.number != "" && p.id.number != d.id.number && !d.id.prints(p.id.number))
 	s.set(ownDate, p.id.date != "" && !d.dates[p.id.date])

@@ -54,6 +54,7 @@ func knownSigns(first, p printedPage) signs {
 		s.set(disputedPage, true)
 	default:
 		s.set(knownLaterPage, true)
+		s.set(knownText, kept.HaveSameLaterPage(p.look.layout))
 	}
 	return s
 }

@@ -78,6 +78,12 @@ func (known KnownPages) WithLaterPage(l PageLayout) KnownPages {
 	})
 }
 
+// HaveSameLaterPage reports whether one of the documents has a later page with nearly all the words of l.
+func (known KnownPages) HaveSameLaterPage(l PageLayout) bool {
+	const sameText = 0.85
+	return slices.ContainsFunc(known, func(s *Sample) bool { return s.likeLaterPage(l) >= sameText })
+}
+
 // Newest returns the time of the newest of the documents, or the zero time.
 func (known KnownPages) Newest() time.Time {
 	if len(known) == 0 {
