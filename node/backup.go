@@ -15,6 +15,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/recovery"
 	"github.com/recto-edge/recto/node/export/batches"
 	"github.com/recto-edge/recto/node/health"
+	"github.com/recto-edge/recto/node/lists"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/setting"
 )
@@ -59,7 +60,7 @@ func (n *Node) writeBackup(ctx context.Context, w io.Writer, after time.Time) er
 	control := func(w io.Writer) error { return n.members.Control().BackupWithout(w, auth.IsSessionKey) }
 	source := backup.Source{
 		Version: n.build.Version, Node: n.id.Node, Control: control, Referenced: batches.Prefix,
-		Index: n.record.BackupIndex(), Tombstone: n.record.Tombstone,
+		Index: n.record.BackupIndex(), Tombstone: n.record.Tombstone, Current: n.lists.Objects, CurrentPrefix: lists.Prefix,
 	}
 	if cluster, differs := n.storeGuard.Status(); differs {
 		source.Incomplete = []string{fmt.Sprintf("it was made by a node that does not use the cluster's store, %s (see recto health)", cluster)}
@@ -99,7 +100,9 @@ func (n *Node) Restore(ctx context.Context, r io.Reader, opts recovery.RestoreOp
 	for _, k := range n.kinds {
 		target.Connections = append(target.Connections, k.Name)
 	}
+	resumeSweeps := n.lists.PauseSweeps()
 	objects, report, err := target.Restore(ctx, r, opts)
+	resumeSweeps()
 	out.Objects, out.Report = objects, &report
 	if err != nil || opts.More {
 		return out, err
@@ -118,7 +121,7 @@ func (n *Node) Restore(ctx context.Context, r io.Reader, opts recovery.RestoreOp
 	if err == nil {
 		n.learner.Load(ctx)
 		lenient, _ := blob.AllowRetained(ctx) // a locked file is not served, and is deleted when its lock ends
-		err = errors.Join(n.batches.Sweep(lenient), n.learner.DeleteOrphanedModels(lenient))
+		err = errors.Join(n.batches.Sweep(lenient), n.learner.DeleteOrphanedModels(lenient), n.lists.Sweep(lenient, time.Now()))
 	}
 	if err == nil {
 		report.MissingOriginals, err = restore.MissingOriginals(ctx, n.store, n.record.IsErased)

@@ -28,6 +28,7 @@ import (
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/health"
+	"github.com/recto-edge/recto/node/lists"
 	"github.com/recto-edge/recto/node/llm/service"
 	"github.com/recto-edge/recto/node/membership"
 	"github.com/recto-edge/recto/node/review/decision"
@@ -103,6 +104,7 @@ type Node struct {
 	// duplicates finds and resolves duplicate invoices.
 	duplicates *duplicates.Service
 	decider    *decision.Decider
+	lists      *lists.Store
 
 	closers  []closer     // in order of acquisition; run last in, first out
 	closing  atomic.Value // name of the closer that runs

@@ -16,6 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/api/core"
 	documentsapi "github.com/recto-edge/recto/node/api/documents"
 	exportsapi "github.com/recto-edge/recto/node/api/exports"
+	listsapi "github.com/recto-edge/recto/node/api/lists"
 	llmapi "github.com/recto-edge/recto/node/api/llm"
 	"github.com/recto-edge/recto/node/api/openapi"
 	"github.com/recto-edge/recto/node/api/reviewui"
@@ -59,6 +60,7 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 			n.extractor().Routes(n.typeEditor()),
 			documentsapi.ChangeFeed(n.record.Changes).Routes(),
 			suppliersapi.Routes(n.books, suppliersapi.Layouts{Store: n.learner, Record: n.record.Get}),
+			listsapi.Handlers{Store: n.lists, Types: n.types.List, Document: documents{n}.Get}.Routes(),
 			exportsapi.Routes(exportAdapter{n}, n.templates),
 			exportsapi.Templates{Service: n.templates, Types: n.types.List}.Routes(),
 			exportsapi.Files{Service: n.files(), Templates: exportsapi.Templates{Service: n.templates}}.Routes(),

@@ -82,6 +82,7 @@ func (n *Node) startRecord(context.Context) error {
 		OpenAside: n.members.OpenOldLog, Members: n.members, Listener: logListener{n}, Report: n.reportLog, Logger: n.log.With("component", "record"),
 	})
 	n.openBatches()
+	n.openLists()
 	n.openConnectors()
 	return n.openSuppliers()
 }

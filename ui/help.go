@@ -29,6 +29,7 @@ var helpTopics = map[string]string{
 	PageSuppliers: "suppliers.md#enter-your-company-and-suppliers", PageCompany: "suppliers.md#enter-your-company-and-suppliers", PageSupplier: "suppliers.md#new-bank-accounts",
 	PageExports: "outputs.md#export-batches", PageExportBatch: "outputs.md#export-batches", PageDatev: "outputs.md#datev",
 	PageExportTemplateEdit: "outputs.md#export-templates", PageDownload: "outputs.md#export-templates",
+	PageReferenceLists: "reference/lists.md", PageReferenceList: "reference/lists.md#access",
 	PageLanguages: "operate.md#set-the-ocr-languages",
 	PageDeadlines: "reference/review.md#deadlines",
 	PageWording:   "review.md#read-new-wording",

@@ -24,6 +24,7 @@ var settingsEntries = []settingsEntry{
 	{"organisation", "company", "company", []string{"/settings/company", "/suppliers/us"}, func(f Frame) bool { return f.May.Suppliers && !f.Scope.Limited }},
 	{"organisation", "approval", "approval", []string{"/settings/approval"}, func(f Frame) bool { return f.May.EditTypes }},
 	{"organisation", "deadlines", "calendar", []string{"/settings/deadlines"}, Frame.connects},
+	{"organisation", "lists", "database", []string{"/settings/lists"}, func(f Frame) bool { return f.May.EditTypes }},
 	{"organisation", "wording", "words", []string{"/settings/wording"}, Frame.connects},
 	{"organisation", "languages", "scan", []string{"/settings/languages"}, Frame.connects},
 	{"access", "users", "people", []string{"/people"}, func(f Frame) bool { return f.May.People }},

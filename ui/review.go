@@ -176,6 +176,8 @@ type Value struct {
 	Holds  []Hold // the holds about this value
 	Crop   *Crop
 	Others []string // alternative readings
+	// Nearest is set if the value is an unknown key of a reference list.
+	Nearest []NearestEntries
 	// Suggestion is a language model's differing value; empty: none.
 	Suggestion string
 	// Offers are what the other models of a route have read. Reading is then the value with the model that read it.

@@ -45,6 +45,7 @@ var pages = []string{
 	PageQueue, PageReview, PagePanels,
 	PageEditPages, PageAudit, PageSuppliers, PageSupplier, PageDatev, PageRetention,
 	PageExports, PageExportBatch, PageExportTemplateEdit, PageDownload,
+	PageReferenceLists, PageReferenceList,
 	PageSettings, PageCompany, PageApproval, PageWording, PageManual, PageLanguages, PageDeadlines,
 }
 

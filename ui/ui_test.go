@@ -55,6 +55,8 @@ func example() map[string]any {
 		PageManual:   Manual{Frame: frame, Heading: "Inputs", Contents: []Option{{Value: "buckets", Text: "Buckets"}}},
 		PageSettings: exampleSettings(frame), PageCompany: exampleCompany(frame), PageApproval: exampleApproval(frame),
 		PageModelRequests:      exampleModelRequests(frame),
+		PageReferenceLists:     exampleReferenceLists(frame),
+		PageReferenceList:      exampleReferenceList(frame),
 		PageWording:            WordingSetting{Frame: frame, IsReviewed: true, Saved: true},
 		PageExportTemplateEdit: exampleTemplateEditor(frame), PageDownload: exampleDownload(frame),
 		PageExports: exampleExports(frame), PageExportBatch: exampleExportBatch(frame),

@@ -35,6 +35,7 @@ var notRun = map[string]string{
 // exampleArguments holds the arguments of the commands that need more than a word for each placeholder.
 var exampleArguments = map[string]string{
 	"export": "out.csv", "backup": "backup.tar", "backup restore": "backup.tar", "submit": "in/type.json", "types add": "in/type.json",
+	"lists import":     "patients in/type.json",
 	"suppliers import": "in/type.json --yes", "export batches preview": "--format csv", "export batches create": "--format csv",
 	"connect postgres set": "dsn", "users role": "1 reader", "connect webhook set": "1 --withdrawals",
 	"export templates add": "in/type.json",

@@ -17,6 +17,7 @@ import (
 	"github.com/recto-edge/recto/cmd/recto/documents"
 	"github.com/recto-edge/recto/cmd/recto/learning"
 	"github.com/recto-edge/recto/cmd/recto/licences"
+	"github.com/recto-edge/recto/cmd/recto/lists"
 	"github.com/recto-edge/recto/cmd/recto/llm"
 	"github.com/recto-edge/recto/cmd/recto/suppliers"
 	"github.com/recto-edge/recto/node/sys/terminal"
@@ -35,7 +36,7 @@ func commands() []cli.Group {
 			documents.Extract, documents.Submit, documents.List, documents.Show, documents.Review, documents.Join, documents.Export, documents.Erase,
 		}},
 		{Title: "Extraction and connections", Commands: []cli.Command{
-			learning.Types, suppliers.Companies, suppliers.Suppliers, learning.Learning, llm.LLM, connectCommand,
+			learning.Types, lists.Lists, suppliers.Companies, suppliers.Suppliers, learning.Learning, llm.LLM, connectCommand,
 		}},
 		{Title: "Access and compliance", Commands: []cli.Command{admin.Users, admin.Keys, admin.Audit, admin.Retention, admin.Deadlines}},
 		{Title: "Operation", Commands: []cli.Command{

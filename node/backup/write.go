@@ -36,6 +36,10 @@ type Source struct {
 	// Referenced, if set, is the key prefix of objects that the control state needs. They are listed after the
 	// control state is captured, so that those added during the backup are included.
 	Referenced string
+	// Current, if set, returns the objects below CurrentPrefix that the control state refers to. Every backup, also an
+	// incremental one, has these objects and no others with that prefix, which hold personal data that is to be deleted.
+	Current       func() []string
+	CurrentPrefix string
 	// Index, if set, has the documents that the backup must contain.
 	Index Index
 	// Tombstone, if set, returns the last revision of a document that is erased. The backup leaves out the
@@ -82,7 +86,8 @@ func Write(ctx context.Context, w io.Writer, store blob.Store, from Source, afte
 		b.since = after.Add(-maxClockSkew)
 	}
 	err := blob.ListSince(ctx, store, b.since, func(i blob.Info) error {
-		if from.Referenced != "" && strings.HasPrefix(i.Key, from.Referenced) || from.isErased(i.Key) {
+		isUnder := func(prefix string) bool { return prefix != "" && strings.HasPrefix(i.Key, prefix) }
+		if isUnder(from.Referenced) || isUnder(from.CurrentPrefix) || from.isErased(i.Key) {
 			return nil
 		}
 		return b.copyListed(ctx, i)
@@ -93,9 +98,9 @@ func Write(ctx context.Context, w io.Writer, store blob.Store, from Source, afte
 	if err != nil {
 		return err
 	}
-	var control bytes.Buffer
-	if err := from.Control(&control); err != nil {
-		return fmt.Errorf("back up control state: %w", err)
+	control, err := b.captureControl(ctx, from)
+	if err != nil {
+		return err
 	}
 	if from.Referenced != "" {
 		if err := store.List(ctx, from.Referenced, "", func(i blob.Info) error { return b.copyListed(ctx, i) }); err != nil {
@@ -106,7 +111,41 @@ func Write(ctx context.Context, w io.Writer, store blob.Store, from Source, afte
 		b.manifest.Incomplete = append(b.manifest.Incomplete, fmt.Sprintf("%d more objects were left out", more))
 	}
 	b.manifest.Incomplete = slices.Concat(from.Incomplete, blob.GapsOf(ctx).Reasons(), b.manifest.Incomplete)
-	return b.finish(control.Bytes())
+	return b.finish(control)
+}
+
+// captureControl returns the control state, after copying the current objects that it refers to. If those are replaced
+// meanwhile, it starts again.
+func (b *writer) captureControl(ctx context.Context, from Source) ([]byte, error) {
+	const maxAttempts = 5
+	current := from.Current
+	if current == nil {
+		current = func() []string { return nil }
+	}
+	copied := map[string]bool{}
+	for attempt := 1; ; attempt++ {
+		keys := current()
+		for _, key := range keys {
+			if !copied[key] {
+				var err error
+				if copied[key], err = b.copyObject(ctx, key, b.manifest.At); err != nil {
+					return nil, err
+				}
+			}
+		}
+		var control bytes.Buffer
+		if err := from.Control(&control); err != nil {
+			return nil, fmt.Errorf("back up control state: %w", err)
+		}
+		if after := current(); slices.Equal(keys, after) || attempt == maxAttempts {
+			for _, key := range after {
+				if !copied[key] && !b.skipped[key] {
+					b.skipObject(key, "is missing")
+				}
+			}
+			return control.Bytes(), nil
+		}
+	}
 }
 
 // finish writes the control state and the manifest.

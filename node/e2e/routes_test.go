@@ -49,6 +49,7 @@ var silent = []struct{ method, path, why string }{
 	{"GET", `^/download$|^/api/v1/export/omissions$`, "a list; each previewed document and the download are logged"},
 	{"GET", `^/scan`, "pages that are not delivered yet"},
 	{"GET", `^/station`, "what a copier delivered today, by name"},
+	{"GET", `^/api/v1/lists$`, "names and columns; reading entries leaves a line"},
 	{"GET", `^/api/v1/queue$`, "how much waits"},
 	{"GET", `^/types/:type$`, "each document in the grid is logged as viewed"},
 	{"GET", `types|/new-type$`, "how documents are read"},

@@ -89,6 +89,7 @@ type Facts struct {
 	// LayoutSuspects counts, by type, the documents to reprocess because an audit of their layout disagreed.
 	LayoutSuspects map[string]int
 	Overdue        map[string]int // documents whose review is overdue, by type
+	BrokenRules    []BrokenRule
 	// BackupEncryption holds the encryption of new backups by schedule name.
 	BackupEncryption map[string]EncryptionStatus
 }
@@ -160,6 +161,7 @@ func evaluate(f Facts) []Problem {
 	l.checkMissingBackup(f)
 	l.checkQueue(f.Documents, f.LLMBacklog)
 	l.checkLanguages(f)
+	l.checkRuleLists(f.BrokenRules)
 	l.checkRetirements(f.Retiring)
 	l.checkLayoutAudits(f.LayoutSuspects)
 	l.checkOverdue(f.Overdue)

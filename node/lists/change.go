@@ -2,6 +2,7 @@ package lists
 
 import (
 	"context"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -9,12 +10,21 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/reflist"
+	"github.com/recto-edge/recto/node/rules"
 )
 
 // maxLists is the number of lists that a cluster can have.
 const maxLists = 100
 
 var nameForm = regexp.MustCompile(`^[a-z][a-z0-9_]{0,62}$`)
+
+// SuggestName returns a list's name for a file's name.
+func SuggestName(file string) string {
+	if name := toIdentifier(strings.TrimSuffix(file, path.Ext(file))); nameForm.MatchString(name) {
+		return name
+	}
+	return "list"
+}
 
 // Import stores the table in a file as the named list, which it replaces whole or not at all. by is the importing user.
 // After an error, the result still describes the table if it could be read. Errors: Invalid, TooLarge, Conflict, Unavailable.
@@ -42,6 +52,10 @@ func (s *Store) Import(ctx context.Context, name string, content []byte, o refli
 	if err != nil || o.DryRun {
 		return out, err
 	}
+	if e := out.Encoding; e != nil && e.Guessed {
+		return out, doc.Errorf(doc.Invalid, "the file does not state its character encoding, which may be %s: check the characters in a dry run, and name the encoding",
+			e.Name)
+	}
 	if err := s.replace(ctx, out.List, l); err != nil {
 		return out, err
 	}
@@ -50,16 +64,14 @@ func (s *Store) Import(ctx context.Context, name string, content []byte, o refli
 }
 
 // checkReplacement returns an error if next lacks a column of old that rules depend on.
-func checkReplacement(old, next reflist.Info, isKeyChosen bool, uses []Use) error {
+func checkReplacement(old, next reflist.Info, isKeyChosen bool, uses []use) error {
 	if old.Key != "" && old.Key != next.Key && !isKeyChosen {
 		return doc.Errorf(doc.Conflict, "the file lacks the list's key column %q: add the column, or choose another key column", old.Key)
 	}
-	for _, use := range uses {
-		for _, column := range use.Columns {
-			if slices.Contains(old.Columns, column) && !slices.Contains(next.Columns, column) {
-				return doc.Errorf(doc.Conflict, "the file lacks the column %q, which a rule of the type %q uses: add the column, or change the rule first",
-					column, use.Type)
-			}
+	for _, u := range uses {
+		if u.Column != "" && rules.ColumnIndex(old.Columns, u.Column) >= 0 && rules.ColumnIndex(next.Columns, u.Column) < 0 {
+			return doc.Errorf(doc.Conflict, "the file lacks the column %q, which a rule of the type %q uses: add the column, or change the rule first",
+				u.Column, u.typeName)
 		}
 	}
 	return nil
@@ -129,27 +141,4 @@ func (s *Store) SetAccess(ctx context.Context, name string, typeNames []string) 
 		old.VisibleTo = slices.Compact(slices.Sorted(slices.Values(typeNames)))
 		return old, err
 	})
-}
-
-// currentUses returns the references of rules to the named list, once this node has all acknowledged changes.
-func (s *Store) currentUses(ctx context.Context, name string) ([]Use, error) {
-	if err := s.cfg.CatchUp(ctx); err != nil {
-		return nil, err
-	}
-	uses, err := s.cfg.Uses(ctx)
-	return usesOf(uses, name), err
-}
-
-// usesOf returns those of uses that refer to the named list.
-func usesOf(uses []Use, name string) []Use {
-	return slices.DeleteFunc(slices.Clone(uses), func(u Use) bool { return u.List != name })
-}
-
-// typesOf returns the sorted names of the types in uses.
-func typesOf(uses []Use) (names []string) {
-	for _, u := range uses {
-		names = append(names, u.Type)
-	}
-	slices.Sort(names)
-	return slices.Compact(names)
 }

@@ -11,6 +11,7 @@ import (
 	"log/slog"
 	"maps"
 	"sync"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/reflist"
@@ -27,18 +28,12 @@ type Config struct {
 	Objects blob.Store
 	// CatchUp returns when State reflects every change that the cluster has acknowledged.
 	CatchUp func(context.Context) error
-	// Uses returns the references of all types' rules to lists.
-	Uses func(context.Context) ([]Use, error)
+	// Types returns all document types.
+	Types func(context.Context) ([]doc.Type, error)
 	// OnChange is called after a list was imported or deleted, with the types whose rules use it.
 	OnChange func(ctx context.Context, typeNames []string)
 	Encoding string // of text files whose encoding would otherwise be guessed
 	Logger   *slog.Logger
-}
-
-// Use is the reference of a type's rules to a list.
-type Use struct {
-	Type, List string
-	Columns    []string
 }
 
 // Store holds the reference lists of a cluster. It implements reflist.Source, and is safe for concurrent use.
@@ -47,9 +42,9 @@ type Store struct {
 	settings setting.Group[stored]
 
 	mu     sync.Mutex
-	loaded map[string]*reflist.List // by object key
+	loaded map[string]*reflist.List // by object key; nil if the last attempt to load it has failed
 
-	loading  sync.Mutex   // one node loads one object at a time
+	loading  sync.Mutex   // held while an object is loaded
 	sweeping sync.RWMutex // see PauseSweeps
 }
 
@@ -82,7 +77,10 @@ func (s *Store) List(ctx context.Context, name string) (*reflist.List, error) {
 			return l, nil
 		}
 	}
-	return nil, &doc.Error{Code: doc.Unavailable, Err: err, Message: fmt.Sprintf("the list %q cannot be read: import it again if this persists", name)}
+	if ctx.Err() == nil {
+		s.cache(current.Object, s.cached(current.Object))
+	}
+	return nil, unreadableError(name, err)
 }
 
 // get returns the setting of a list. Errors: NotFound, Unavailable.
@@ -90,11 +88,15 @@ func (s *Store) get(name string) (stored, error) {
 	current, version, err := s.settings.At(name).Get()
 	switch {
 	case err != nil:
-		return stored{}, &doc.Error{Code: doc.Unavailable, Err: err, Message: fmt.Sprintf("the list %q cannot be read: import it again if this persists", name)}
+		return stored{}, unreadableError(name, err)
 	case version == 0:
 		return stored{}, notFoundError(name)
 	}
 	return current, nil
+}
+
+func unreadableError(name string, cause error) error {
+	return &doc.Error{Code: doc.Unavailable, Err: cause, Message: fmt.Sprintf("the list %q cannot be read: import it again if this persists", name)}
 }
 
 func notFoundError(name string) error {
@@ -136,6 +138,14 @@ func (s *Store) cached(object string) *reflist.List {
 	return s.loaded[object]
 }
 
+// hasFailed reports whether the last attempt to load an object has failed.
+func (s *Store) hasFailed(object string) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	l, wasTried := s.loaded[object]
+	return wasTried && l == nil
+}
+
 // cache keeps l in memory for as long as a setting refers to the object.
 func (s *Store) cache(object string, l *reflist.List) {
 	s.mu.Lock()
@@ -165,6 +175,9 @@ func (s *Store) Objects() (keys []string) {
 	return keys
 }
 
+// reloadInterval is how often Run retries lists that could not be loaded.
+const reloadInterval = 15 * time.Second
+
 // Run keeps this node's memory in step with the stored lists until ctx is done, so that no document waits for a list to load.
 func (s *Store) Run(ctx context.Context) {
 	changed, stop := s.cfg.State.Watch(Kind)
@@ -172,12 +185,13 @@ func (s *Store) Run(ctx context.Context) {
 	for {
 		s.evictUnused()
 		for _, name := range s.settings.Keys("") {
-			_, _ = s.List(ctx, name) // the next use tries again, and health reports a lasting failure
+			_, _ = s.List(ctx, name) // BrokenRules reports a failure
 		}
 		select {
 		case <-ctx.Done():
 			return
 		case <-changed:
+		case <-time.After(reloadInterval):
 		}
 	}
 }

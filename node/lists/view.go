@@ -10,7 +10,7 @@ import (
 
 // Infos returns the lists that the access scope in ctx may see, sorted by name.
 func (s *Store) Infos(ctx context.Context) ([]reflist.Info, error) {
-	uses, err := s.cfg.Uses(ctx)
+	uses, err := s.listUses(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -51,4 +51,15 @@ func (s *Store) Open(ctx context.Context, name string) (*reflist.List, reflist.I
 	info := infos[at]
 	info.Columns, info.Key, info.Count = l.Columns(), l.KeyColumn(), l.Len() // the list may just have been replaced
 	return l, info, nil
+}
+
+// Scoped returns a source that has only the lists that the access scope of a context may see. Rules that the caller supplies
+// must read from it, because their outcome reveals the entries.
+func (s *Store) Scoped() reflist.Source { return scopedSource{s} }
+
+type scopedSource struct{ store *Store }
+
+func (s scopedSource) List(ctx context.Context, name string) (*reflist.List, error) {
+	l, _, err := s.store.Open(ctx, name)
+	return l, err
 }

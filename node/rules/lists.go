@@ -17,6 +17,7 @@ type cellQuery struct {
 	list, column string
 	keyNode      ast.Node
 	key          term
+	equatedField string // see ListUse
 }
 
 // asCell reports whether node has the form list[key].column.
@@ -34,6 +35,7 @@ func (c *compiler) asCell(node ast.Node) (*cellQuery, bool) {
 }
 
 func (c *compiler) compileCell(q *cellQuery) (_ term, err error) {
+	c.rule.cells = append(c.rule.cells, q)
 	q.key, err = c.compileKey(q.list, q.keyNode)
 	return term{kind: kindCell, cell: q}, err
 }
@@ -93,10 +95,9 @@ func (e *evaluation) lookUp(name string, key term) (*reflist.List, []string, val
 	return list, row, v
 }
 
-// columnIndex returns the index of the only column with the given name, or -1. If no column has exactly that name, case
+// ColumnIndex returns the index of the only column with the given name, or -1. If no column has exactly that name, case
 // and punctuation do not count, so that date_of_birth finds "Date of birth".
-func columnIndex(list *reflist.List, name string) int {
-	columns := list.Columns()
+func ColumnIndex(columns []string, name string) int {
 	if i := slices.Index(columns, name); i >= 0 {
 		return i
 	}
@@ -117,7 +118,7 @@ func (q *cellQuery) read(e *evaluation) value {
 	if key.cause != "" {
 		return key
 	}
-	i := columnIndex(list, q.column)
+	i := ColumnIndex(list.Columns(), q.column)
 	if i < 0 {
 		return unknown("The list %s has no column %s.", q.list, q.column)
 	} else if row == nil {
@@ -147,6 +148,7 @@ func recordMatch(equality, field, cell term) term {
 	if q == nil || field.field == "" || q.key.field == "" || field.field == q.key.field || field.kind == kindBool {
 		return equality
 	}
+	q.equatedField = field.field
 	return term{kind: kindBool, eval: func(e *evaluation) value {
 		v := equality.eval(e)
 		if v.cause == "" && v.truth && e.row == nil && q.isDistinctive(e) {
@@ -161,7 +163,7 @@ func recordMatch(equality, field, cell term) term {
 func (q *cellQuery) isDistinctive(e *evaluation) bool {
 	const maxKeyLength = 40
 	list, row, v := e.lookUp(q.list, q.key)
-	column, key := columnIndex(list, q.column), []rune(strings.ToUpper(v.text))
+	column, key := ColumnIndex(list.Columns(), q.column), []rune(strings.ToUpper(v.text))
 	if len(key) > maxKeyLength || list.Columns()[column] == list.KeyColumn() {
 		return false
 	}

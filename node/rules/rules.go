@@ -38,6 +38,7 @@ type rule struct {
 	condition  term
 	fields     []string
 	lists      []string
+	cells      []*cellQuery
 	references []reference
 	err        error // why the rule does not compile
 }

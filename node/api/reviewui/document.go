@@ -107,6 +107,9 @@ func (h Handlers) documentView(r *api.Request, rec doc.Record, editable bool) (u
 	}
 	h.showRuleFailures(r, &view, rec)
 	h.showFindings(r.Context(), &view, rec)
+	if h.NearestEntries != nil {
+		offerEntries(&view, h.NearestEntries(r.Context(), docType, rec))
+	}
 	h.updateAreaOffers(r.Context(), view.Holds, rec)
 	view.MayDismissLastPage = review.MayDismissLastPage(r.Context(), rec)
 	return view, h.addSupplierChecks(r.Context(), &view, rec)

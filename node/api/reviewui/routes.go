@@ -20,6 +20,7 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/doc/reflist"
 	"github.com/recto-edge/recto/node/review"
 )
 
@@ -49,6 +50,8 @@ type Handlers struct {
 	Templates Templates // may be nil
 	// IsAreaFree reports whether an area that a document offers has been freed. It may be nil.
 	IsAreaFree func(ctx context.Context, rec doc.Record, area string) bool
+	// NearestEntries returns the entries of reference lists to offer for a document's unknown keys. It may be nil.
+	NearestEntries func(ctx context.Context, t doc.Type, rec doc.Record) []reflist.Suggestion
 	// ExportMarks returns the export batches that contain a document. It may be nil.
 	ExportMarks func(ctx context.Context, id doc.ID) ([]accounting.ExportMark, error)
 }

@@ -86,6 +86,8 @@ var rules = map[string]rule{
 	"site/suppliers": {label: "suppliers"},
 	"site/settings":  {label: "supplier_settings"},
 
+	"reference_list": {label: "reference_list"},
+
 	"ocr/languages": {label: "ocr_languages"},
 
 	"cloud/settings": {label: "llm_settings"},

@@ -1,0 +1,63 @@
+title: Reference lists
+
+tags:
+  lists: Your own tables, which the rules of document types look up by key.
+
+operations:
+  GET /api/v1/lists: Ordered by name. Lists outside your access scope are left out.
+  PUT /api/v1/lists/{list}: Send a CSV file, a workbook or an HTML table as the request body. It replaces the list whole or not at all, and waiting documents are checked again.
+  DELETE /api/v1/lists/{list}: Deletes the entries from the store. A list that rules use is refused with 409, unless force is set.
+  GET /api/v1/documents/{id}/nearest-entries: Up to five entries for each unknown key, from the lists within your access scope. To choose one, send its key as a correction.
+
+parameters:
+  /api/v1/lists/{list}: Name of the list, as rules spell it.
+
+schemas:
+  reflist.Infos:
+    description: The reference lists.
+    properties:
+      lists: The lists, ordered by name.
+  reflist.Info:
+    description: A reference list, without its entries.
+    properties:
+      name: Name of the list, as rules spell it.
+      columns: Names of the columns, as rules spell them.
+      key: Name of the key column.
+      count: Number of entries.
+      file: Name of the imported file.
+      imported_at: When the list was imported.
+      imported_by: The user or API key that imported the list.
+      visible_to: A restricted access scope sees the list if it has one of these document types. If there are none, used_by applies.
+      used_by: The document types whose rules use the list.
+  reflist.Access:
+    description: The access scopes that see a reference list, besides the unrestricted ones.
+    properties:
+      visible_to: Names of document types. If there are none, the types whose rules use the list apply.
+  reflist.Entries:
+    description: A range of the entries of a reference list.
+    properties:
+      list: The list.
+      rows: The entries in the order of the file, each with a text for every column.
+  reflist.Import:
+    description: The result of an import, or of its dry run.
+    properties:
+      list: The imported list.
+      headings: The heading of each column, as in the file.
+      first: The first entries.
+      replaces: Number of entries in the former list of this name.
+      sheet: Name of the sheet that was read.
+      other_sheets: Further sheets, which were not read.
+      encoding: The character encoding of a text file, unless it is UTF-8 by default. Only a dry run accepts a guess.
+      skipped: Number of rows that were left out because they are hidden, are struck out or state totals.
+      skipped_lines: Line numbers of the first of those rows.
+  reflist.Suggestions:
+    description: The entries that are nearest to a document's unknown keys.
+    properties:
+      suggestions: One item for each field and list.
+  reflist.Suggestion:
+    description: The entries of one list that are nearest to the value of one field.
+    properties:
+      field: Name of the field whose value is an unknown key.
+      list: Name of the list.
+      columns: The key column, then the columns that the rules compare, then further columns up to a total of three.
+      rows: The entries, nearest first.

@@ -1,0 +1,60 @@
+package lists
+
+import (
+	"context"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/reflist"
+	"github.com/recto-edge/recto/node/rules"
+)
+
+// Suggest returns the nearest entries for each field of an unfinished document whose value is an unknown key. It omits the
+// lists that the access scope in ctx may not see. t is the document's type. The result must not be stored.
+func (s *Store) Suggest(ctx context.Context, t doc.Type, rec doc.Record) []reflist.Suggestion {
+	suggestions := []reflist.Suggestion{}
+	if rec.Result == nil || rec.State == doc.StateDone {
+		return suggestions
+	}
+	set := rules.Of(t)
+	for _, failure := range set.Judge(ctx, rules.Input{Fields: rec.Result.Fields, ReceivedAt: rec.ReceivedAt, Lists: s}) {
+		isRepeated := slices.ContainsFunc(suggestions, func(x reflist.Suggestion) bool { return x.List == failure.List && x.Field == failure.KeyField })
+		if spec, ok := t.Field(failure.KeyField); failure.List == "" || isRepeated || !ok || spec.Repeated {
+			continue
+		}
+		if l, _, err := s.Open(ctx, failure.List); err == nil {
+			suggestions = append(suggestions, suggest(l, failure, set.ListUses(), rec.Result))
+		}
+	}
+	return suggestions
+}
+
+// minShownColumns is the number of columns that a suggestion has even if the rules compare fewer.
+const minShownColumns = 3
+
+// suggest returns the entries of l for the unknown key of failure, with the columns that the rules compare.
+func suggest(l *reflist.List, failure rules.Failure, uses []rules.ListUse, result *doc.Result) reflist.Suggestion {
+	valueOf := func(name string) string {
+		if f := result.Field(name); f != nil {
+			return f.Value
+		}
+		return ""
+	}
+	shown, printed := []int{slices.Index(l.Columns(), l.KeyColumn())}, map[string]string{}
+	for _, u := range uses {
+		k := rules.ColumnIndex(l.Columns(), u.Column)
+		if u.List == failure.List && u.KeyField == failure.KeyField && u.Field != "" && k >= 0 && !slices.Contains(shown, k) {
+			shown, printed[l.Columns()[k]] = append(shown, k), valueOf(u.Field)
+		}
+	}
+	for k := range l.Columns() {
+		if len(shown) < minShownColumns && !slices.Contains(shown, k) {
+			shown = append(shown, k)
+		}
+	}
+	out := reflist.Suggestion{Field: failure.KeyField, List: failure.List, Columns: pickCells(l.Columns(), shown), Rows: [][]string{}}
+	for _, row := range Nearest(l, valueOf(failure.KeyField), printed) {
+		out.Rows = append(out.Rows, pickCells(row, shown))
+	}
+	return out
+}
