@@ -24,7 +24,6 @@ func (n *Node) openLists() {
 			defer cancel()
 			return n.members.AwaitCurrent(ctx)
 		},
-		OnChange: func(ctx context.Context, typeNames []string) {}, // RECHECK
 	})
 	tasks := background.New()
 	tasks.Go(n.lists.Run)

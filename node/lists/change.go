@@ -56,11 +56,7 @@ func (s *Store) Import(ctx context.Context, name string, content []byte, o refli
 		return out, doc.Errorf(doc.Invalid, "the file does not state its character encoding, which may be %s: check the characters in a dry run, and name the encoding",
 			e.Name)
 	}
-	if err := s.replace(ctx, out.List, l); err != nil {
-		return out, err
-	}
-	s.cfg.OnChange(ctx, out.List.UsedBy)
-	return out, nil
+	return out, s.replace(ctx, out.List, l)
 }
 
 // checkReplacement returns an error if next lacks a column of old that rules depend on.
@@ -119,7 +115,6 @@ func (s *Store) Delete(ctx context.Context, name string, force bool) error {
 		return err
 	}
 	s.evictUnused()
-	s.cfg.OnChange(ctx, typesOf(uses))
 	if old.Object == "" {
 		return nil
 	}

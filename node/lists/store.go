@@ -29,9 +29,7 @@ type Config struct {
 	// CatchUp returns when State reflects every change that the cluster has acknowledged.
 	CatchUp func(context.Context) error
 	// Types returns all document types.
-	Types func(context.Context) ([]doc.Type, error)
-	// OnChange is called after a list was imported or deleted, with the types whose rules use it.
-	OnChange func(ctx context.Context, typeNames []string)
+	Types    func(context.Context) ([]doc.Type, error)
 	Encoding string // of text files whose encoding would otherwise be guessed
 	Logger   *slog.Logger
 }
@@ -59,7 +57,7 @@ func New(cfg Config) *Store {
 	return &Store{cfg: cfg, settings: setting.NewGroup[stored](cfg.State, Kind), loaded: map[string]*reflist.List{}}
 }
 
-// List implements reflist.Source.
+// List implements reflist.Source. It returns the same pointer until the list is replaced.
 func (s *Store) List(ctx context.Context, name string) (*reflist.List, error) {
 	current, err := s.get(name)
 	if err != nil {

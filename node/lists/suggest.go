@@ -16,14 +16,13 @@ func (s *Store) Suggest(ctx context.Context, t doc.Type, rec doc.Record) []refli
 	if rec.Result == nil || rec.State == doc.StateDone {
 		return suggestions
 	}
-	set := rules.Of(t)
-	for _, failure := range set.Judge(ctx, rules.Input{Fields: rec.Result.Fields, ReceivedAt: rec.ReceivedAt, Lists: s}) {
+	for _, failure := range rec.OpenRuleFailures() {
 		isRepeated := slices.ContainsFunc(suggestions, func(x reflist.Suggestion) bool { return x.List == failure.List && x.Field == failure.KeyField })
 		if spec, ok := t.Field(failure.KeyField); failure.List == "" || isRepeated || !ok || spec.Repeated {
 			continue
 		}
 		if l, _, err := s.Open(ctx, failure.List); err == nil {
-			suggestions = append(suggestions, suggest(l, failure, set.ListUses(), rec.Result))
+			suggestions = append(suggestions, suggest(l, failure, rules.Of(t).ListUses(), rec.Result))
 		}
 	}
 	return suggestions
@@ -33,7 +32,7 @@ func (s *Store) Suggest(ctx context.Context, t doc.Type, rec doc.Record) []refli
 const minShownColumns = 3
 
 // suggest returns the entries of l for the unknown key of failure, with the columns that the rules compare.
-func suggest(l *reflist.List, failure rules.Failure, uses []rules.ListUse, result *doc.Result) reflist.Suggestion {
+func suggest(l *reflist.List, failure doc.RuleFailure, uses []rules.ListUse, result *doc.Result) reflist.Suggestion {
 	valueOf := func(name string) string {
 		if f := result.Field(name); f != nil {
 			return f.Value

@@ -52,14 +52,3 @@ func (s *Store) Open(ctx context.Context, name string) (*reflist.List, reflist.I
 	info.Columns, info.Key, info.Count = l.Columns(), l.KeyColumn(), l.Len() // the list may just have been replaced
 	return l, info, nil
 }
-
-// Scoped returns a source that has only the lists that the access scope of a context may see. Rules that the caller supplies
-// must read from it, because their outcome reveals the entries.
-func (s *Store) Scoped() reflist.Source { return scopedSource{s} }
-
-type scopedSource struct{ store *Store }
-
-func (s scopedSource) List(ctx context.Context, name string) (*reflist.List, error) {
-	l, _, err := s.store.Open(ctx, name)
-	return l, err
-}

@@ -1,0 +1,158 @@
+package e2e_test
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+
+	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/reflist"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
+)
+
+var admissionType = doc.Type{
+	Name: "admission", Title: "Admission", Keywords: []string{"Admission"},
+	Fields: []doc.FieldSpec{
+		{Name: "patient", Type: doc.Identifier, Labels: []string{"Patient number"}, Required: true},
+		{Name: "name", Type: doc.Text, Labels: []string{"Patient name"}, Required: true},
+	},
+	Rules: []doc.Rule{{Check: "name == patients[patient].name", Message: "The name is not this patient's."}},
+}
+
+// uploadAdmission returns the processed form of a patient.
+func uploadAdmission(s *controlledSite, number, name string) doc.Record {
+	s.t.Helper()
+	file := pdfOfPages(fmt.Sprintf("BT /F 12 Tf 72 720 Td (Admission) Tj 0 -40 Td (Patient number: %s) Tj 0 -30 Td (Patient name: %s) Tj ET\n", number, name))
+	receipt, err := s.admin.Submit(s.t.Context(), number+".pdf", bytes.NewReader(file), int64(len(file)), client.SubmitOptions{Type: "admission"})
+	s.check(err)
+	return s.processed(receipt.ID)
+}
+
+// countListObjects returns the number of files with the content of lists on the disks of a site.
+func countListObjects(site *nodetest.Site) (n int) {
+	for _, m := range site.Members {
+		files, _ := filepath.Glob(filepath.Join(m.Data, "*", "lists", "*.gz"))
+		n += len(files)
+	}
+	return n
+}
+
+func TestReferenceLists_Cluster(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	site := nodetest.New(t, nil)
+	first, second := site.Add(), site.Add()
+	site.Settle()
+	s, ctx := atMember(t, site, first), t.Context()
+	admin := s.key("admin", "")
+	importList := func(m *nodetest.Member, file string) {
+		t.Helper()
+		_, err := m.ImportReferenceList(ctx, "patients", strings.NewReader(file), int64(len(file)), reflist.ImportOptions{File: "patients.csv"})
+		s.check(err)
+	}
+	s.check(first.PutType(ctx, admissionType))
+	s.await("health names the rule", func() bool { _, got := s.send(admin, "GET", "/api/v1/health", ""); return strings.Contains(got, "list_missing") })
+	const patients = "No;Name\n004711;Anna Canary\n004799;Bert Canary\n"
+	importList(second, patients)
+
+	third := site.Add()
+	site.Settle()
+	joined := atMember(t, site, third)
+	waiting := uploadAdmission(joined, "004712", "Carla Kranz")
+	if failed := waiting.OpenRuleFailures(); waiting.State != doc.StateReview || len(failed) != 1 || failed[0].List != "patients" {
+		t.Fatalf("the document is %s with %+v", waiting.State, failed)
+	}
+	nearest := documentPath(waiting.ID) + "/nearest-entries"
+	clerk, outsider := s.key("reviewer", "admission"), s.key("reviewer", "invoice")
+	if got := joined.must(clerk, "GET", nearest, ""); !strings.Contains(got, `"rows":[["004711","Anna Canary"],["004799"`) {
+		t.Errorf("the nearest entries are %s", got)
+	}
+	s.check(first.SetReferenceListAccess(ctx, "patients", []string{"receipt"}))
+	for _, a := range []*actor{clerk, outsider} {
+		for _, path := range []string{nearest, "/api/v1/lists", "/api/v1/lists/patients", "/settings/lists/patients", "/review/" + string(waiting.ID)} {
+			if _, got := joined.send(a, "GET", path, ""); strings.Contains(got, "Canary") || strings.Contains(got, "patients.csv") {
+				t.Errorf("%s shows the list to %s", path, a.name)
+			}
+		}
+	}
+	if status, _ := s.send(s.key("operator", "admission"), "DELETE", "/api/v1/lists/patients?force=true", ""); status != http.StatusForbidden {
+		t.Errorf("a limited key's deletion has the status %d", status)
+	}
+
+	importList(first, patients+"004712;Carla Kranz\n")
+	s.await("the waiting document is checked again", func() bool { return len(s.processed(waiting.ID).OpenRuleFailures()) == 0 })
+	s.await("only the new list is stored", func() bool { return countListObjects(site) == 3 })
+	stream, err := third.Backup(ctx)
+	s.check(err)
+	backup, err := io.ReadAll(stream)
+	s.check(err)
+	s.check(stream.Close())
+
+	if err := second.DeleteReferenceList(ctx, "patients", false); doc.CodeOf(err) != doc.Conflict {
+		t.Errorf("deleting a list that a rule uses gives %v", err)
+	}
+	s.check(second.DeleteReferenceList(ctx, "patients", true))
+	s.await("the content is deleted", func() bool { return countListObjects(site) == 0 })
+	log := s.must(admin, "GET", "/api/v1/audit/entries", "")
+	if !strings.Contains(log, "entries=3 replaced=2") || !strings.Contains(log, "list.delete") {
+		t.Errorf("the audit log has %s", log)
+	}
+	if strings.Contains(log+site.Logs()+s.must(admin, "GET", documentPath(waiting.ID)+"/revisions", ""), "Canary") {
+		t.Error("an entry has reached a log or a record")
+	}
+
+	empty := nodetest.Start(t, 1).Members[0]
+	_, err = empty.Restore(ctx, bytes.NewReader(backup), int64(len(backup)))
+	s.check(err)
+	entries, err := empty.ReferenceList(ctx, "patients", 2, 10)
+	if got := fmt.Sprint(entries.Rows, entries.List.VisibleTo); err != nil || got != "[[004712 Carla Kranz]] [receipt]" {
+		t.Errorf("the restored list has %s (%v)", got, err)
+	}
+}
+
+func TestReferenceLists_Pages(t *testing.T) {
+	t.Parallel()
+	c := openReviewScreen(t, "admin")
+	s := c.site
+	s.check(s.admin.PutType(t.Context(), admissionType))
+	file := filepath.Join(t.TempDir(), "Patients.csv")
+	s.check(os.WriteFile(file, []byte("Town;Patient no.;Name\nUlm;004711;J\xfcrgen M\xfcller\nUlm;004713;Anna Abel\nK\xf6ln;004799;Bert Gr\xf6\xdfer\n"), 0o600))
+	c.do("open the page", chromedp.Navigate(s.url+"/settings/lists"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
+	c.click(`[data-add]`)
+	c.do("choose the file", chromedp.SetUploadFiles(chromedp.CSS(`#add input[type=file]`), []string{file}))
+	c.click(`#add .primary`)
+	c.shows(`main`, "same key: 2 = 3")
+	c.shows(`[data-list-preview]`, "Jürgen Müller")
+	c.shot("lists-preview")
+	c.do("choose the key", chromedp.SetValue(chromedp.CSS(`[name=key]`), "patient_no"))
+	c.click(`[data-list-preview] .primary[value=preview]`)
+	c.shows(`[data-entries] thead`, "patient_no (key)")
+	c.click(`[data-list-preview] [value=import]`)
+	c.shows(`main`, "First entries")
+	c.shows(`[data-entries]`, "Bert Größer")
+	c.shot("lists-list")
+	if left, _ := filepath.Glob(filepath.Join(s.admin.Data, "*", "lists", "uploads", "*")); len(left) > 0 {
+		t.Errorf("the uploaded file is still stored: %v", left)
+	}
+
+	r := uploadAdmission(s, "004718", "Anna Abel")
+	c.open("/review/", r.ID)
+	c.shows(`[data-nearest] li`, "004713 Anna Abel")
+	c.expect("no entry is chosen", `document.querySelector('[data-item=patient] [data-entry]').value === '004718'`)
+	c.shot("lists-review")
+	c.click(`[data-nearest] [data-reading="004713"]`)
+	c.expect("the key is entered", `document.querySelector('[data-item=patient] [data-entry]').value === '004713'`)
+	c.approveAnyway()
+	if got := c.stored(r.ID, "the document is done", isDone).Result.Field("patient").Value; got != "004713" {
+		t.Errorf("the patient is %s", got)
+	}
+}
