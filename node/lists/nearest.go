@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc/accents"
 	"github.com/recto-edge/recto/node/doc/reflist"
@@ -32,8 +34,9 @@ func Nearest(l *reflist.List, key string, printed map[string]string) [][]string 
 		wanted[k] = accents.Fold(printed[column])
 	}
 	var best []candidate
+	m := matcher{wanted: wanted, letters: map[rune]string{}}
 	for i, row := range l.Rows() {
-		c := candidate{row: row, matches: countMatches(row, wanted)}
+		c := candidate{row: row, matches: m.countMatches(row)}
 		switch other := l.Key(i); {
 		case other == key:
 		case key != "" && strings.TrimLeft(other, "0") == bareKey:
@@ -59,19 +62,55 @@ func Nearest(l *reflist.List, key string, printed map[string]string) [][]string 
 	return rows
 }
 
-// countMatches returns candidate.matches of row. wanted holds the folded values by column, or "".
-func countMatches(row, wanted []string) (matches int) {
+// matcher compares the cells of many rows with the same values.
+type matcher struct {
+	wanted  []string        // the folded values by column, or ""
+	letters map[rune]string // caches accents.Fold
+	buffer  []byte
+}
+
+// countMatches returns candidate.matches of row.
+func (m *matcher) countMatches(row []string) (matches int) {
 	const minFuzzyLength = 6
-	for k, text := range wanted {
+	for k, text := range m.wanted {
 		if text == "" {
 			continue
 		}
-		switch cell := accents.Fold(row[k]); {
-		case cell == text:
+		switch cell := m.fold(row[k]); {
+		case string(cell) == text:
 			matches += 2
-		case len(text) >= minFuzzyLength && text[0] > '9' && value.Distance(text, cell, 1) <= 1: // a similar date or number is another one
+		case len(text) >= minFuzzyLength && text[0] > '9' && differsInOneCharacter(text, cell): // a similar date or number is another one
 			matches++
 		}
 	}
 	return matches
+}
+
+// fold returns accents.Fold(cell) in a buffer that the next call reuses.
+func (m *matcher) fold(cell string) []byte {
+	m.buffer = m.buffer[:0]
+	for _, r := range cell {
+		if r < utf8.RuneSelf {
+			m.buffer = append(m.buffer, byte(unicode.ToLower(r)))
+			continue
+		}
+		folded, ok := m.letters[r]
+		if !ok {
+			folded = accents.Fold(string(r))
+			m.letters[r] = folded
+		}
+		m.buffer = append(m.buffer, folded...)
+	}
+	return m.buffer
+}
+
+// differsInOneCharacter reports whether one insertion, deletion or substitution turns a into b.
+func differsInOneCharacter(a string, b []byte) bool {
+	for len(a) > 0 && len(b) > 0 && a[0] == b[0] {
+		a, b = a[1:], b[1:]
+	}
+	for len(a) > 0 && len(b) > 0 && a[len(a)-1] == b[len(b)-1] {
+		a, b = a[:len(a)-1], b[:len(b)-1]
+	}
+	return utf8.RuneCountInString(a) <= 1 && utf8.RuneCount(b) <= 1
 }

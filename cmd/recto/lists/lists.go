@@ -38,7 +38,7 @@ func run(ctx context.Context, s cli.Session, args []string) error {
 	var limit int
 	var force bool
 	c, rest, err := s.Connect(args, 0, 3, func(fs *flag.FlagSet) {
-		fs.StringVar(&options.Key, "key", "", "import: name or heading of the key `column` (default: as before, or the first column)")
+		fs.StringVar(&options.Key, "key-column", "", "import: name or heading of the key `column` (default: as before, or the first column)")
 		cli.EncodingVar(fs, &options.Encoding, "import: `name` of the character encoding of a text file, such as windows-1250 (default: declared or UTF-8)")
 		fs.BoolVar(&options.DryRun, "dry-run", false, "import: check and describe the file, but store nothing")
 		fs.IntVar(&limit, "limit", 20, "show: print at most this `number` of entries, up to 1000")

@@ -99,9 +99,6 @@ func (h Handlers) submitImportForm(r *api.Request) error {
 	if o.DryRun = form.Get("do") != "import" || !h.wasPreviewed(r, form); !o.DryRun {
 		r.SetAuditAction(actionImport)
 	}
-	if o.Encoding != form.Get("shown_encoding") { // the columns may get other names
-		o.Key = ""
-	}
 	out, err := h.runImport(r, name, content, o)
 	if r.Audit(err) != nil || o.DryRun {
 		preview := &ui.ReferenceImport{Import: out, Name: name, File: o.File, Upload: upload}

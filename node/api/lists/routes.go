@@ -53,7 +53,7 @@ func (h Handlers) Routes() []api.Route {
 			Answer: reflist.Import{}, Long: true, Handle: h.importList,
 			Query: []api.Query{
 				{Name: "name", About: "File name of the list."},
-				{Name: "key", About: "Name or heading of the key column. Default: that of the replaced list, or else the first column."},
+				{Name: "key_column", About: "Name or heading of the key column. Default: that of the replaced list, or else the first column."},
 				api.EncodingParameter(),
 				{Name: "dry_run", About: "Check and describe the file, but store nothing.", Schema: openapi3.NewBoolSchema()},
 			}},
@@ -93,7 +93,7 @@ func (h Handlers) importList(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	o := reflist.ImportOptions{File: file, Key: r.Query("key"), Encoding: r.Query("encoding"), DryRun: r.QueryBool("dry_run")}
+	o := reflist.ImportOptions{File: file, Key: r.Query("key_column"), Encoding: r.Query("encoding"), DryRun: r.QueryBool("dry_run")}
 	out, err := h.runImport(r, listName(r), content, o)
 	if err != nil {
 		return err
