@@ -33,7 +33,7 @@ func TestSettingsMenuByRole(t *testing.T) {
 	}{
 		{Frame{Role: "reviewer", May: May{Status: true, Cluster: true, Types: true}}, "status account", 0},
 		{Frame{Role: "auditor", May: May{Status: true, Cluster: true, Audit: true}}, "retention audit status account", 0},
-		{Frame{Role: "operator", May: operator}, "company approval retention status account", 2},
+		{Frame{Role: "operator", May: operator}, "company approval lists retention status account", 2},
 		{Frame{Role: "operator", May: May{Status: true, Erase: true, Suppliers: true}, Scope: Scope{Limited: true}}, "retention status account", 0},
 	} {
 		c.frame.Health.Problems = []HealthProblem{{Critical: true}, {Critical: true}, {}}

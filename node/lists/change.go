@@ -53,8 +53,8 @@ func (s *Store) Import(ctx context.Context, name string, content []byte, o refli
 		return out, err
 	}
 	if e := out.Encoding; e != nil && e.Guessed {
-		return out, doc.Errorf(doc.Invalid, "the file does not state its character encoding, which may be %s: check the characters in a dry run, and name the encoding",
-			e.Name)
+		return out, doc.Errorf(doc.Invalid,
+			"the file does not state its character encoding, which may be %s: check the characters in a dry run, and name the encoding", e.Name)
 	}
 	return out, s.replace(ctx, out.List, l)
 }
