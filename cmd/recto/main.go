@@ -29,16 +29,16 @@ var examples string
 // commands returns the top-level commands, grouped as "recto help" lists them.
 func commands() []cli.Group {
 	connectCommand, backupSchedule := connectionCommands()
-	tools := cli.NewParent("tools", "serve AI agents (MCP); create separator sheets, bundles, completion and the man page",
-		mcpCommand, documents.Separator, bundleCommand, cli.Completion, cli.Man(built))
+	tools := cli.NewParent("tools", "serve AI agents (MCP); join files; create separators, bundles, completion and a man page",
+		mcpCommand, documents.Join, documents.Separator, bundleCommand, cli.Completion, cli.Man(built))
 	return cli.WithExamples(examples, []cli.Group{
 		{Title: "Documents", Commands: []cli.Command{
-			documents.Extract, documents.Submit, documents.List, documents.Show, documents.Review, documents.Join, documents.Export, documents.Erase,
+			documents.Extract, documents.Submit, documents.List, documents.Show, documents.Review, documents.Export, documents.Erase,
 		}},
 		{Title: "Extraction and connections", Commands: []cli.Command{
-			learning.Types, lists.Lists, suppliers.Companies, suppliers.Suppliers, learning.Learning, llm.LLM, connectCommand,
+			learning.Types, lists.Lists, suppliers.Companies, suppliers.Suppliers, learning.Learning, llm.LLM, connectCommand.With(admin.Deadlines),
 		}},
-		{Title: "Access and compliance", Commands: []cli.Command{admin.Users, admin.Keys, admin.Audit, admin.Retention, admin.Deadlines}},
+		{Title: "Access and compliance", Commands: []cli.Command{admin.Users, admin.Keys, admin.Audit, admin.Retention}},
 		{Title: "Operation", Commands: []cli.Command{
 			cluster.Up, cluster.Status, cluster.Health, cluster.Doctor, cluster.Nodes, backups.Backup.With(backupSchedule), tools, versionCommand,
 		}},

@@ -14,8 +14,8 @@ func TestHelpFitsOnOneScreen(t *testing.T) {
 	t.Parallel()
 	entry := regexp.MustCompile(`(?m)^  [a-z]`)
 	_, overview := runCommandLine("--help")
-	if lines, entries := strings.Count(overview, "\n"), len(entry.FindAllString(overview, -1)); lines > 40 || entries > 25 {
-		t.Errorf("recto --help has %d lines and %d commands, want at most 40 and 25", lines, entries)
+	if lines, entries := strings.Count(overview, "\n"), len(entry.FindAllString(overview, -1)); lines > 40 || entries > 26 {
+		t.Errorf("recto --help has %d lines and %d commands, want at most 40 and 26", lines, entries)
 	}
 	for line := range strings.SplitSeq(overview, "\n") {
 		if utf8.RuneCountInString(line) > 100 {

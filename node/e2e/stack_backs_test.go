@@ -146,7 +146,7 @@ func TestJoinBacks_InBrowserAndByCommand(t *testing.T) {
 
 	s.p.ask(http.MethodPost, documentPath(fronts)+"/split", `{"undo":true}`, http.StatusOK, nil)
 	s.documentsOf(fronts)
-	out := s.p.command("", "join", "--order", "interleave_reversed", string(fronts), string(backs))
+	out := s.p.command("", "tools", "join", "--order", "interleave_reversed", string(fronts), string(backs))
 	got, want := describeSheets(fronts, s.documentsOf(fronts)), "F1 B3 | F2 B2 | F3 B1"
 	if got != want || !strings.Contains(out, "fronts, joined, pages 5-6.pdf") {
 		t.Errorf("got %s, want %s; the command printed:\n%s", got, want, out)

@@ -14,9 +14,9 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// Deadlines is the command "recto deadlines".
+// Deadlines is the command "recto connect deadlines".
 var Deadlines = cli.Command{
-	Name:    "deadlines",
+	Name:    "connect deadlines",
 	Args:    "[SUBCOMMAND]",
 	Summary: "show or set the time within which documents must be reviewed",
 	Subcommands: []cli.Subcommand{
@@ -27,7 +27,7 @@ var Deadlines = cli.Command{
 	Run: runDeadlines,
 }
 
-// runDeadlines implements "recto deadlines".
+// runDeadlines implements "recto connect deadlines".
 func runDeadlines(ctx context.Context, s cli.Session, args []string) error {
 	c, rest, err := s.Connect(args, 0, 3, nil)
 	if err != nil {

@@ -42,9 +42,9 @@ var Review = cli.Command{
 	Run:     runReview,
 }
 
-// Join is the command "recto join".
+// Join is the command "recto tools join".
 var Join = cli.Command{
-	Name:    "join",
+	Name:    "tools join",
 	Args:    "ID ID…",
 	Summary: "join the pages of documents, or add the backs to a stack of fronts",
 	Run:     runJoin,

@@ -11,7 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// runJoin implements "recto join": it joins the pages of stored documents, and prints the new documents.
+// runJoin implements "recto tools join": it joins the pages of stored documents, and prints the new documents.
 func runJoin(ctx context.Context, s cli.Session, args []string) error {
 	var order string
 	var asJSON bool
