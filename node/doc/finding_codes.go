@@ -121,6 +121,7 @@ const (
 	WarnTextOmitted               WarningCode = "text_omitted"
 	WarnTickBoxesOmitted          WarningCode = "tick_boxes_omitted"
 	WarnTotalAmongItems           WarningCode = "total_among_items"
+	WarnTypeDisabled              WarningCode = "type_disabled"
 	WarnTypeSuggested             WarningCode = "type_suggested"
 	WarnTypeUncertain             WarningCode = "type_uncertain"
 	WarnUnsupportedScript         WarningCode = "unsupported_script"

@@ -18,6 +18,9 @@ var typeFindings = []finding{
 	{code: "type_suggested", warning: &warningSpec{hold: HoldOtherType, params: []string{"model", "title"}, traits: TraitFlawedResponse,
 		format: "the document type is not certain: %s suggests %s"},
 		note: "A language model suggests the type with this title."},
+	{code: "type_disabled", warning: &warningSpec{hold: HoldOtherType, params: []string{"type"},
+		format: "this document seems to have the type %s, which is switched off: choose another type, or reject the document"},
+		note: "The document has the type `generic`, and no language model receives it."},
 	{code: "separator_type_unknown", warning: &warningSpec{hold: noHold, params: []string{"page", "type"},
 		format: "the separator sheet before page %d asks for document type %q, which does not exist; the type is recognised instead"}},
 

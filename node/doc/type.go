@@ -40,6 +40,9 @@ type Type struct {
 	Rules []Rule `json:"rules,omitempty"`
 	// DueWithin is the time after its receipt by which a document must be reviewed, such as 4h or 2d. Empty: none.
 	DueWithin string `json:"due_within,omitempty"`
+	// Disabled reports that the organisation has switched this built-in type off, so that no new document gets it. The
+	// catalogue sets it; it is not part of the definition.
+	Disabled bool `json:"disabled,omitempty"`
 }
 
 // FieldSpec is one field of a type.
@@ -184,7 +187,8 @@ func (t Type) Meant(label string) (FieldSpec, bool) {
 // read, so that changing them keeps what was learned.
 // Stating the kind that the type has by default does not change the revision either.
 func (t Type) Revision() string {
-	t.AlwaysAsk, t.Rules, t.DueWithin = false, nil, ""
+	t = t.ForExtraction()
+	t.AlwaysAsk = false
 	if t.Kind == defaultKind(t.Fields) {
 		t.Kind = ""
 	}
