@@ -35,6 +35,8 @@ type Catalogue struct {
 	// FindUses, if not nil, returns the documents and settings that name a type. Set it before the first call of Uses
 	// or Delete.
 	FindUses func(ctx context.Context, name string) ([]Use, error)
+	// MayDisable, if not nil, returns an error while some node would ignore that a type is switched off.
+	MayDisable func() error
 
 	state setting.Store
 
@@ -87,7 +89,9 @@ func (c *Catalogue) List(context.Context) ([]doc.Type, error) {
 		byName[name] = t
 	}
 	out := make([]doc.Type, 0, len(byName))
+	disabled := c.Disabled()
 	for _, t := range byName {
+		t.Disabled = slices.Contains(disabled, t.Name)
 		out = append(out, t)
 	}
 	slices.SortFunc(out, func(x, y doc.Type) int { return strings.Compare(x.Name, y.Name) })
@@ -117,7 +121,7 @@ func (c *Catalogue) Replace(ctx context.Context, before, t doc.Type, user string
 	if err != nil && doc.CodeOf(err) != doc.NotFound {
 		return err
 	}
-	if current.Revision() == before.Revision() && current.AlwaysAsk == before.AlwaysAsk {
+	if current.Version() == before.Version() {
 		if err := c.put(ctx, t, user, version); doc.CodeOf(err) != doc.Conflict {
 			return err
 		}
@@ -130,6 +134,7 @@ func (c *Catalogue) put(ctx context.Context, t doc.Type, user string, version ui
 	if err := t.Validate(); err != nil {
 		return err
 	}
+	t.Disabled = false // stored by SetEnabled
 	stored, err := pack(t)
 	if err == nil {
 		_, err = rules.Compile(t)
@@ -174,7 +179,7 @@ func (c *Catalogue) Delete(ctx context.Context, name, user string) error {
 		} else if len(uses) > 0 {
 			return inUseError(name, uses)
 		}
-		if c.BeforeDelete != nil {
+		if c.BeforeDelete != nil && !hasShippedDefinition(old) {
 			if err := c.BeforeDelete(ctx, name); err != nil {
 				return err
 			}

@@ -29,7 +29,7 @@ func (c *Catalogue) recordChange(ctx context.Context, change doc.TypeChange) {
 	change.At, change.Digest = time.Now().UTC(), change.Type.Revision()
 	stored, _ := pack(change.Type)
 	change.Type = stored.Type
-	_ = c.history().At(fmt.Sprintf("%s/%020d", change.Type.Name, change.At.UnixNano())).Put(ctx, storedChange{change, stored.Packed}, 0)
+	_ = c.history().At(fmt.Sprintf("%s/%020d", change.Type.Name, change.At.UnixNano())).Put(ctx, storedChange{change, stored.Packed, stored.FollowsBuiltIn}, 0)
 	keys := c.changeKeys(change.Type.Name)
 	for _, key := range keys[:max(0, len(keys)-maxChanges)] {
 		_ = c.history().At(key).Delete(ctx)
@@ -49,8 +49,11 @@ func (c *Catalogue) Changes(_ context.Context, name string) ([]doc.TypeChange, e
 			return nil, e.Err
 		}
 		change, err := e.Value.TypeChange, error(nil)
-		if change.Type, err = (storedType{change.Type, e.Value.Packed}).unpack(); err != nil {
+		if change.Type, err = (storedType{change.Type, e.Value.Packed, e.Value.FollowsBuiltIn}).unpack(); err != nil {
 			return nil, err
+		}
+		if e.Value.FollowsBuiltIn {
+			change.Digest = types.Revision(change.Type)
 		}
 		out = append(out, change)
 	}
@@ -64,13 +67,13 @@ func (c *Catalogue) Changes(_ context.Context, name string) ([]doc.TypeChange, e
 	return out, nil
 }
 
-// Revert reverts a type to the version in its history that has the given digest.
+// Revert reverts a type to the entry in its history whose [doc.Type.Version] is digest.
 func (c *Catalogue) Revert(ctx context.Context, name, digest, user string) error {
 	all, err := c.Changes(ctx, name)
 	if err != nil {
 		return err
 	}
-	i := slices.IndexFunc(all, func(x doc.TypeChange) bool { return x.Digest == digest && !x.Removed })
+	i := slices.IndexFunc(all, func(x doc.TypeChange) bool { return x.Type.Version() == digest && !x.Removed })
 	if i < 0 {
 		return doc.Errorf(doc.NotFound, "document type %s has no version %s", name, digest)
 	}

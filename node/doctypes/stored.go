@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/types"
 )
 
 // maxStoredType is the size limit of a stored type in bytes. It leaves room below the limit of a setting, 256 KiB, for
@@ -19,30 +20,40 @@ const maxStoredType = 255 << 10
 type storedType struct {
 	doc.Type
 	Packed []byte `json:"packed,omitempty"` // JSON, compressed with gzip
+	// FollowsBuiltIn marks a built-in type that differs from the shipped definition at most in its rules, its deadline
+	// and AlwaysAsk. Its other members are those of the running release.
+	FollowsBuiltIn bool `json:"follows_built_in,omitempty"`
 }
 
 // storedChange is the form in which a history entry is stored.
 type storedChange struct {
 	doc.TypeChange
-	Packed []byte `json:"packed,omitempty"` // as in storedType
+	Packed         []byte `json:"packed,omitempty"` // as in storedType
+	FollowsBuiltIn bool   `json:"follows_built_in,omitempty"`
 }
 
 // pack returns the stored form of t. Errors: TooLarge, for an imported type.
 func pack(t doc.Type) (storedType, error) {
 	raw, err := json.Marshal(t)
 	if err != nil || len(raw) <= maxStoredType || len(t.Schema) == 0 {
-		return storedType{Type: t}, err
+		return storedType{Type: t, FollowsBuiltIn: hasShippedDefinition(t)}, err
 	}
 	var packed bytes.Buffer
 	w := gzip.NewWriter(&packed)
 	_, _ = w.Write(raw) // a buffer takes everything
 	_ = w.Close()
 	t.Schema, t.Fields = nil, withoutSchemas(t.Fields)
-	out := storedType{t, packed.Bytes()}
+	out := storedType{Type: t, Packed: packed.Bytes()}
 	if raw, err = json.Marshal(out); len(raw) > maxStoredType {
 		err = doc.Errorf(doc.TooLarge, "type %s is larger than %d KiB when stored: shorten the descriptions in its JSON Schema, or remove properties", t.Name, maxStoredType>>10)
 	}
 	return out, err
+}
+
+// hasShippedDefinition reports whether t reads documents exactly as the built-in type of its name does.
+func hasShippedDefinition(t doc.Type) bool {
+	shipped, err := types.Find(types.Shipped(), t.Name)
+	return err == nil && types.Revision(shipped) == types.Revision(t)
 }
 
 func withoutSchemas(specs []doc.FieldSpec) []doc.FieldSpec {
@@ -54,6 +65,12 @@ func withoutSchemas(specs []doc.FieldSpec) []doc.FieldSpec {
 }
 
 func (s storedType) unpack() (t doc.Type, err error) {
+	if s.FollowsBuiltIn {
+		if t, err := types.Find(types.Shipped(), s.Name); err == nil {
+			t.Rules, t.DueWithin, t.AlwaysAsk = s.Rules, s.DueWithin, s.AlwaysAsk
+			return t, nil
+		}
+	}
 	if s.Packed == nil {
 		return s.Type, nil
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/embedded/durable"
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // Levels is the range of feature levels that this build supports: 1 is single-node state, 2 adds cluster
@@ -25,21 +26,31 @@ const controlDir = "control"
 
 // Capabilities that a node advertises to other nodes.
 const (
-	skillOCR        = "ocr"                 // runs OCR on page images
-	skillEncryption = "encrypted-settings"  // reads the session key and the password of the LLM proxy in encrypted form
-	skillMigrations = "settings-migrations" // migrates the settings of a backup that it restores
+	skillOCR           = "ocr"                 // runs OCR on page images
+	skillEncryption    = "encrypted-settings"  // reads the session key and the password of the LLM proxy in encrypted form
+	skillMigrations    = "settings-migrations" // migrates the settings of a backup that it restores
+	skillDisabledTypes = "disabled-types"      // gives no document a type that is switched off
 )
 
 // protocolSkills are the capabilities that concern only other nodes, and are not displayed. Every supported version
 // has the unnamed ones, but some versions disable features beside a node that does not advertise them.
 var protocolSkills = []string{
-	skillRules, "renew-log", "sight", "security-policy", "compressed-revisions", "model-routes", "page-edits", skillEncryption, skillMigrations,
+	"renew-log", "sight", "security-policy", "compressed-revisions", "model-routes", "page-edits", skillEncryption, skillMigrations,
+	skillRules, skillDisabledTypes,
 }
 
 // NeedsPlainSettings reports whether another node cannot read the session key and the password of the LLM proxy in
 // encrypted form.
 func (m *Members) NeedsPlainSettings() bool {
 	return slices.ContainsFunc(m.otherNodes(), func(o cluster.Member) bool { return !slices.Contains(o.Skills, skillEncryption) })
+}
+
+// CheckDisabledTypes returns a Conflict error if another node would ignore that a type is switched off.
+func (m *Members) CheckDisabledTypes() error {
+	if slices.ContainsFunc(m.otherNodes(), func(o cluster.Member) bool { return !slices.Contains(o.Skills, skillDisabledTypes) }) {
+		return doc.Errorf(doc.Conflict, "cannot switch off a type while a node runs an earlier release: upgrade all nodes first")
+	}
+	return nil
 }
 
 // RanWithoutMigrations reports whether this node last ran a program that does not migrate settings.

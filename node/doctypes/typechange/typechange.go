@@ -52,6 +52,9 @@ func Between(history []doc.TypeChange, r doc.Record, t doc.Type) *Change {
 		return nil
 	}
 	oldest, revision := history[len(history)-1], t.Revision()
+	if oldest.At.IsZero() && !slices.ContainsFunc(history, func(x doc.TypeChange) bool { return x.Digest != oldest.Digest }) {
+		return nil // only the rules or the deadline of a built-in type have been edited
+	}
 	c, isCurrent := &Change{Former: oldest.Type}, r.Result.TypeRevision == revision
 	i := slices.IndexFunc(history, func(x doc.TypeChange) bool { return x.Digest == r.Result.TypeRevision })
 	switch {

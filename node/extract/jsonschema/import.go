@@ -59,14 +59,14 @@ func spaced(phrase string) string {
 	return " " + strings.Join(strings.Fields(strings.ToLower(strings.ReplaceAll(phrase, "_", " "))), " ") + " "
 }
 
-// KeepSettings returns the imported type t with the field names and the settings AlwaysAsk, Kind, Instructions and Places of the
-// type in all that t replaces. A schema cannot state those settings.
+// KeepSettings returns the imported type t with the field names and the settings AlwaysAsk, Kind, Instructions, Places, Rules
+// and DueWithin of the type in all that t replaces. A schema cannot state those settings.
 func KeepSettings(t doc.Type, all []doc.Type) doc.Type {
 	for _, other := range all {
 		if other.Name == t.Name {
 			t = KeepKind(other, t)
 			t.AlwaysAsk, t.Instructions, t.Fields = other.AlwaysAsk, other.Instructions, KeepNames(other.Fields, t.Fields)
-			t.Places = other.Places
+			t.Places, t.DueWithin = other.Places, other.DueWithin
 			if t.Rules == nil { // an empty list removes them
 				t.Rules = other.Rules
 			}

@@ -24,7 +24,7 @@ type batchLink struct {
 // definition of the type and exactly what q discloses of the document, but not the wording of q.
 func SubjectKey(id doc.ID, p doc.Provider, t doc.Type, q doc.LLMRequest) string {
 	definition := t.Name // an upgrade changes the revision of a built-in type, but not the meaning of its fields
-	if !slices.ContainsFunc(types.Shipped(), func(builtIn doc.Type) bool { return reflect.DeepEqual(builtIn, t) }) {
+	if !slices.ContainsFunc(types.Shipped(), func(builtIn doc.Type) bool { return reflect.DeepEqual(builtIn, t.ForExtraction()) }) {
 		definition = t.Revision()
 	}
 	return hashKey(id, []string{"subject", p.URL, p.Model, definition, prompt.Subject(q.User)}, q.Pictures)

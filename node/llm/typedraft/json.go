@@ -76,10 +76,14 @@ func isDefinition(data []byte) bool {
 }
 
 func fromDefinition(t doc.Type, data []byte) (doc.Type, error) {
-	defined, err := types.Decode(data)
+	file, err := types.DecodeFile(data)
 	if err != nil {
 		return t, err
 	}
+	if file.Review != "" && file.Review != doc.ReviewUncertain {
+		return t, doc.Errorf(doc.Invalid, "the editor cannot save the review setting %s: remove it from the text, or use recto types add", file.Review)
+	}
+	defined := file.Definition(t)
 	defined.Name = t.Name
 	defined, err = jsonschema.Adapt(t, defined)
 	if err != nil {

@@ -46,6 +46,7 @@ var shipped = sync.OnceValue(parseShipped)
 
 // Revision returns t.Revision(). It is much faster for an unchanged shipped type, whose labels it need not encode again.
 func Revision(t doc.Type) string {
+	t = t.ForExtraction()
 	for i, builtIn := range shipped() {
 		if builtIn.Name == t.Name && reflect.DeepEqual(builtIn, t) { // shared slices are equal without being read
 			return shippedRevisions()[i]()
@@ -87,7 +88,13 @@ func Parse(b []byte) (doc.Type, error) {
 }
 
 // Decode is like Parse, but does not validate the type, which may still lack its name.
-func Decode(b []byte) (t doc.Type, err error) {
+func Decode(b []byte) (doc.Type, error) {
+	f, err := DecodeFile(b)
+	return f.Definition(doc.Type{}), err
+}
+
+// DecodeFile is like Decode, and also returns the settings that are stored apart from the type.
+func DecodeFile(b []byte) (t doc.TypeFile, err error) {
 	b = []byte(charset.Decode(b, charset.Hints{Default: charset.UTF8}).Text)
 	d := json.NewDecoder(bytes.NewReader(b))
 	d.DisallowUnknownFields()
@@ -95,7 +102,7 @@ func Decode(b []byte) (t doc.Type, err error) {
 		err = json.Unmarshal(b, new(json.RawMessage)) // reports text after the definition
 	}
 	if err != nil {
-		return doc.Type{}, doc.Errorf(doc.Invalid, "document type: %w", WithLine(b, err))
+		return doc.TypeFile{}, doc.Errorf(doc.Invalid, "document type: %w", WithLine(b, err))
 	}
 	return t, nil
 }
