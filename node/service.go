@@ -88,6 +88,9 @@ func (d documents) Retry(ctx context.Context, id doc.ID, o api.RetryOptions) (do
 		if _, err := d.n.types.Get(ctx, o.Type); err != nil {
 			return doc.Record{}, &doc.Error{Code: doc.Invalid, Detail: doc.DetailUnknownType, Message: err.Error()}
 		}
+		if d.n.types.IsDisabled(o.Type) && o.Type != now.Kind() {
+			return doc.Record{}, doc.DisabledTypeError(o.Type)
+		}
 		now.Type = o.Type
 	}
 	if o.Encoding != "" && lifecycle.IsContainer(now) {

@@ -74,7 +74,7 @@ func (n *Node) startRecord(context.Context) error {
 	n.record = record.New(record.Config{
 		Dir: n.cfg.Data, Cache: db, Store: n.store, Copies: copies,
 		Intake: intake.Config{
-			MaxBytes: n.cfg.Limits.MaxBytes, MinFree: n.cfg.Limits.MinFree, KnownType: n.types.Has,
+			MaxBytes: n.cfg.Limits.MaxBytes, MinFree: n.cfg.Limits.MinFree, KnownType: n.types.Has, IsDisabled: n.types.IsDisabled,
 			Logger: n.log.With("component", "intake"),
 		},
 		Applying: func(r doc.Record) { n.books.Changed(r); n.duplicates.Changed(r); n.layouts.Observe(r) },

@@ -63,7 +63,7 @@ func (s Site) StatusRow(kind, name, address string, paused bool) ui.Connection {
 func (s Site) TypeOptions(ctx context.Context, selected string) ([]ui.Option, error) {
 	list, err := s.Types(ctx)
 	out := make([]ui.Option, 0, len(list))
-	for _, t := range list {
+	for _, t := range doc.EnabledTypes(list, selected) {
 		o := ui.Option{Value: t.Name, Text: t.Title, Selected: t.Name == selected}
 		if o.Text == "" {
 			o.Text = t.Name

@@ -59,6 +59,9 @@ func runStages(a *analysed, q Question) (doc.Result, error) {
 	if err != nil {
 		return doc.Result{}, err
 	}
+	if detected.typ.Disabled && q.Type == "" {
+		detected.typ, detected.decision = detect.ReplaceDisabled(detected.request, detected.typ, detected.decision, a.pages)
+	}
 	d := find.Document{
 		Type: detected.typ, Pages: a.pages, Facts: facts, Inserts: a.words.plan.Inserts,
 		Types: q.Types, Site: q.Site, Learned: q.knowledge().Of,
@@ -82,7 +85,7 @@ func (r *Reader) listParts(a *analysed, q Question, sw *stopwatch.Stopwatch) Out
 	res := &out.Result
 	var warnings []doc.Warning
 	if !w.unpacked {
-		res.Split, warnings = w.plan.Describe(q.Types)
+		res.Split, warnings = w.plan.Describe(doc.EnabledTypes(q.Types))
 		for i, d := range res.Split.Documents {
 			out.Parts[i].Type = d.Type
 		}

@@ -60,6 +60,7 @@ type Config struct {
 	MinFree    int64                  // bytes that stay free on the disk
 	AppendWait time.Duration          // how long a receipt waits for the log; 0: 300 ms
 	KnownType  func(name string) bool // nil: any document type may be asked for
+	IsDisabled func(name string) bool // reports whether a type is switched off; may be nil
 	Logger     *slog.Logger           // nil: silent
 	Now        func() time.Time       // nil: time.Now
 	// Listed, if set, receives the keys of the intake records that a sweep lists, in batches. It receives every key
@@ -243,6 +244,8 @@ func (in *Intake) checkDelivery(d doc.Delivery) (doc.Delivery, error) {
 		return d, doc.Errorf(doc.Invalid, "unknown order %q: use one of %v", d.Join, doc.JoinOrders)
 	case d.Parent != "" && !d.Parent.Valid():
 		return d, doc.Errorf(doc.Invalid, "not a document ID: %q", d.Parent)
+	case d.Parent == "" && in.cfg.IsDisabled != nil && in.cfg.IsDisabled(d.Type): // a part has the type of an accepted file
+		return d, doc.Unreadable(doc.DetailUnknownType, doc.DisabledTypeError(d.Type).Error(), nil)
 	case d.Type != "" && in.cfg.KnownType != nil && !in.cfg.KnownType(d.Type):
 		return d, doc.Unreadable(doc.DetailUnknownType, fmt.Sprintf("there is no document type %q", d.Type), nil)
 	}

@@ -161,6 +161,9 @@ func (r *Reader) resultKey(in extract.Input) string {
 	for _, t := range in.Types {
 		if in.Type == "" || in.Type == t.Name || !in.Whole {
 			revisions = append(revisions, t.Name+"@"+types.Revision(t)+"@"+known.Of(t.Name).Key())
+			if t.Disabled {
+				revisions = append(revisions, t.Name+" disabled")
+			}
 		}
 	}
 	slices.Sort(revisions)

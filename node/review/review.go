@@ -251,6 +251,9 @@ func (s *Service) reviewedType(ctx context.Context, r doc.Record, name string) (
 	if err != nil {
 		return t, &doc.Error{Code: doc.Invalid, Detail: doc.DetailUnknownType, Message: err.Error()}
 	}
+	if t.Disabled && name != r.Kind() && name != r.Result.Type {
+		return t, doc.DisabledTypeError(name)
+	}
 	return t, nil
 }
 

@@ -180,6 +180,9 @@ func (s *Stations) checkType(ctx context.Context, name string) error {
 		return nil
 	}
 	types, err := s.site.Types(ctx)
+	if slices.ContainsFunc(types, func(t doc.Type) bool { return t.Name == name && t.Disabled }) {
+		return doc.DisabledTypeError(name)
+	}
 	if err == nil && !slices.ContainsFunc(types, func(t doc.Type) bool { return t.Name == name }) {
 		return doc.Errorf(doc.Invalid, "there is no document type %q", name)
 	}

@@ -273,7 +273,7 @@ func (t *uploadFS) list(dir string) (out []fs.FileInfo) {
 	dir = path.Clean("/" + dir)
 	if dir == "/" {
 		types, _ := t.s.site.Types(t.ctx) // uploads still work if the types are unavailable
-		for _, kind := range types {
+		for _, kind := range doc.EnabledTypes(types) {
 			out = append(out, virtualFileInfo{kind.Name, 0, time.Now(), true})
 		}
 	}

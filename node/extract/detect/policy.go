@@ -33,6 +33,8 @@ type Decision struct {
 	Confidence float64
 	Rule       string
 	Evidence   []doc.TypeEvidence
+	// DisabledType is the switched-off type to which the evidence points, or "". Type is then generic.
+	DisabledType string
 }
 
 // rule is one step of the policy. apply returns the evidence that gives the type and the confidence, or a zero value
@@ -75,9 +77,9 @@ func Decide(evidence []doc.TypeEvidence) Decision {
 			continue
 		}
 		if e.Confidence < classify.Sure && r.get(ConfirmedFields).Type == e.Type && !r.has(PartialTitle) { // "Purchase order cancellation"
-			return Decision{e.Type, classify.Sure, confirmedRule.code, evidence}
+			return Decision{Type: e.Type, Confidence: classify.Sure, Rule: confirmedRule.code, Evidence: evidence}
 		}
-		return Decision{e.Type, e.Confidence, rule.code, evidence}
+		return Decision{Type: e.Type, Confidence: e.Confidence, Rule: rule.code, Evidence: evidence}
 	}
 	return Decision{Evidence: evidence}
 }
@@ -88,6 +90,8 @@ func (d Decision) IsSure() bool { return d.Type != classify.Generic && d.Confide
 // Warnings returns the reason to review the type, if there is one.
 func (d Decision) Warnings() []doc.Warning {
 	switch closest := record(d.Evidence).get(Closest); {
+	case d.DisabledType != "":
+		return []doc.Warning{doc.NewWarning(doc.WarnTypeDisabled, d.DisabledType)}
 	case d.Type == classify.Generic && closest.Type != "":
 		w := doc.NewWarning(doc.WarnNoTypeFits, closest.Type, 100*closest.Confidence)
 		if closest.Confidence < minSuggestedConfidence {

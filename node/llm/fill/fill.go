@@ -242,7 +242,7 @@ func (a *Filler) newSession(d Document) (*session, error) {
 		}
 		s.Providers, s.Routes = providers, []doc.ModelRoute{{Models: r.Models, Compare: r.Compare}}
 	}
-	if d.WithoutModel {
+	if d.WithoutModel || d.Result.HasWarning(doc.WarnTypeDisabled) { // the policy for generic documents is not that of its real type
 		s.Providers = nil
 	}
 	return &session{Filler: a, document: d, settings: s, out: d.Result}, err

@@ -19,7 +19,7 @@ func (c *session) kinds(ctx context.Context) []doc.Type {
 		c.cfg.Logger.Warn("cannot list the document types; the LLM request names only the document's own", "error", err)
 	}
 	own := c.document.Type
-	all = append(slices.DeleteFunc(slices.Clone(all), func(t doc.Type) bool { return t.Name == own.Name || t.OnRequest }), own)
+	all = append(slices.DeleteFunc(slices.Clone(all), func(t doc.Type) bool { return t.Name == own.Name || t.OnRequest || t.Disabled }), own)
 	all = slices.DeleteFunc(all, func(t doc.Type) bool { return t.OpenKeys })
 	all = all[max(0, len(all)-maxKinds):]
 	slices.SortFunc(all, func(a, b doc.Type) int { return strings.Compare(a.Name, b.Name) })
