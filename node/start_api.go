@@ -49,7 +49,7 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 		PlainHTTP: n.cfg.PlainHTTP, TrustedProxies: proxies, Version: n.build.Version, MaxBytes: n.cfg.Limits.MaxBytes,
 		Logger: n.log.With("component", "api"), Metrics: promhttp.HandlerFor(n.metrics.Registry, promhttp.HandlerOpts{}), Observe: n.metrics.ObserveRequest,
 	}, n.auth, api.Ports{
-		Documents: documents{n}, Content: n.content(), Types: n.types, TypeSaved: n.gate.Reprocess, Reviews: reviews{n.reviews, n}, Models: n.models, Events: events{n}, Status: statusAdapter{n}, Maintenance: maintenance{n}, Cluster: clusterAdmin{n.members, n.storeGuard}, Member: n.members, Connections: n.connections.All, Ours: suppliersapi.CompanyPrompt(n.books),
+		Documents: documents{n}, Content: n.content(), Types: n.types, TypeSettings: n.learner, DisabledTypes: n.types.Disabled, TypeSaved: n.gate.Reprocess, Reviews: reviews{n.reviews, n}, Models: n.models, Events: events{n}, Status: statusAdapter{n}, Maintenance: maintenance{n}, Cluster: clusterAdmin{n.members, n.storeGuard}, Member: n.members, Connections: n.connections.All, Ours: suppliersapi.CompanyPrompt(n.books),
 		ResolveDocument: n.record.Resolve, PreviewErasure: n.erasures().Preview, ListRelated: n.erasures().ListRelated, Health: n.currentHealth, Checklist: n.checklist, CountSamples: n.db.Index().CountSamples,
 		Dashboard: dashboard.View, CountTypes: statusAdapter{n}.CountTypes, ResolveFormer: n.formerResolver().ResolveRecord,
 		WithData: n.withData, ShortView: n.shortView, Inbox: reviewui.InboxSummary(desk), ConnectionNames: connect.DisplayNames{State: n.members.State()},

@@ -75,7 +75,7 @@ func (n *Node) checklist() ui.Checklist {
 	}
 	return settings.Installation{
 		Companies: len(n.books.Companies()), Suppliers: suppliers, Users: len(accounts), Keys: keys, Connections: n.connections.All(), Sections: all.Sections(),
-		Documents: newest.Documents,
+		Documents: newest.Documents, WithoutInvoices: n.types.IsDisabled(doc.TypeBooked),
 	}.Checklist()
 }
 

@@ -21,11 +21,11 @@ type settingsEntry struct {
 
 // settingsEntries is the settings menu, in the order in which it is shown.
 var settingsEntries = []settingsEntry{
-	{"organisation", "company", "company", []string{"/settings/company", "/suppliers/us"}, func(f Frame) bool { return f.May.Suppliers && !f.Scope.Limited }},
+	{"organisation", "company", "company", []string{"/settings/company", "/suppliers/us"}, Frame.editsCompanies},
 	{"organisation", "approval", "approval", []string{"/settings/approval"}, func(f Frame) bool { return f.May.EditTypes }},
 	{"organisation", "deadlines", "calendar", []string{"/settings/deadlines"}, Frame.connects},
 	{"organisation", "lists", "database", []string{"/settings/lists"}, func(f Frame) bool { return f.May.EditTypes }},
-	{"organisation", "wording", "words", []string{"/settings/wording"}, Frame.connects},
+	{"organisation", "wording", "words", []string{"/settings/wording"}, func(f Frame) bool { return f.connects() && f.HasInvoices() }},
 	{"organisation", "languages", "scan", []string{"/settings/languages"}, Frame.connects},
 	{"access", "users", "people", []string{"/people"}, func(f Frame) bool { return f.May.People }},
 	{"access", "sign_on", "lock", []string{"/settings/sign-on"}, Frame.connects},
@@ -38,6 +38,9 @@ var settingsEntries = []settingsEntry{
 	{"system", "status", "status", []string{"/status", "/cluster"}, func(f Frame) bool { return f.May.Status }},
 	{"personal", "account", "person", []string{"/account"}, func(Frame) bool { return true }},
 }
+
+// editsCompanies reports whether the organisation's companies matter, and the user may change them.
+func (f Frame) editsCompanies() bool { return f.May.Suppliers && !f.Scope.Limited && f.HasInvoices() }
 
 // operates reports whether the user runs the installation, as opposed to only working with its documents.
 func (f Frame) operates() bool { return f.Role == "admin" || f.Role == "operator" }

@@ -40,7 +40,9 @@ type Reports struct {
 }
 
 // HasPayables reports whether the period has spending or amounts due. Otherwise the page omits their charts.
-func (r Reports) HasPayables() bool { return len(r.Spend) > 0 || r.Due.Count() > 0 }
+func (r Reports) HasPayables() bool {
+	return r.HasInvoices() && (len(r.Spend) > 0 || r.Due.Count() > 0)
+}
 
 // ReportTable breaks the documents down by type, channel or supplier.
 type ReportTable struct {

@@ -50,16 +50,18 @@ type Review struct {
 	ID, Name  string
 	Type      string
 	TypeTitle string
-	TypeDoubt bool     // the document may be of another type
-	Unknown   bool     // no type matches
-	Guess     string   // an LLM's description of a document of unknown type
-	Types     []Option // types that it can be extracted as
-	Revision  uint64
-	State     string
-	Left      int      // documents waiting, including this one
-	Looks     []string // approvers so far, under two-person approval
-	LookedAt  bool     // the current user has already approved it
-	Holder    string   // another reviewer who has claimed it; empty: none
+	TypeDoubt bool // the document may be of another type
+	Unknown   bool // no type matches
+	// DisabledType is the title of the switched-off type that the document seems to have, or empty.
+	DisabledType string
+	Guess        string   // an LLM's description of a document of unknown type
+	Types        []Option // types that it can be extracted as
+	Revision     uint64
+	State        string
+	Left         int      // documents waiting, including this one
+	Looks        []string // approvers so far, under two-person approval
+	LookedAt     bool     // the current user has already approved it
+	Holder       string   // another reviewer who has claimed it; empty: none
 	// when the Holder's claim expires
 	Until    time.Time
 	Tags     []string // added by users

@@ -12,6 +12,8 @@ type DocumentTable struct {
 	Rows       []Row
 	Selectable bool // rows have checkboxes for bulk actions
 	Inbox      bool // all rows await review, and open the review screen
+	// WithoutInvoices reports that the type invoice is switched off, so that the table has no invoice columns.
+	WithoutInvoices bool
 	// Fields holds the titles of the fields that replace the invoice columns in a list of one user-defined type.
 	Fields []string
 	// Filter is the query string of the inbox's filter, which the links of the rows pass on to the review screen.
@@ -35,7 +37,7 @@ func (t DocumentTable) HasCustomRows() bool {
 // if a row fills them, or if a table without user-defined types is sorted by one of them.
 func (t DocumentTable) HasInvoiceColumns() bool {
 	fillsColumns := func(r Row) bool { return !r.Custom && r.Known != Headline{} }
-	return len(t.Fields) == 0 && (t.IsSortedByInvoiceColumn() && !t.HasCustomRows() || slices.ContainsFunc(t.Rows, fillsColumns))
+	return !t.WithoutInvoices && len(t.Fields) == 0 && (t.IsSortedByInvoiceColumn() && !t.HasCustomRows() || slices.ContainsFunc(t.Rows, fillsColumns))
 }
 
 // IsSortedByInvoiceColumn reports whether the order of the rows depends on a column that only the invoice layout has.

@@ -33,6 +33,7 @@ type TypeRestore struct {
 	Losses  []FieldLoss
 	// StoredLimits and RestoredLimits are the limits for two-person approval, or "" if that is off.
 	StoredLimits, RestoredLimits string
+	ChangesRules                 bool // the version has other fields, and also other rules or another deadline
 }
 
 // TypeDeletion asks whether to delete a type. If Uses is not empty, it explains why that is impossible.

@@ -9,6 +9,7 @@ import (
 const (
 	TabDocuments = "documents"
 	TabFields    = "fields"
+	TabRules     = "rules"
 	TabLayouts   = "layouts"
 	TabSettings  = "settings"
 	TabAPI       = "api"
@@ -30,6 +31,7 @@ type TypePage struct {
 
 	Documents *TypeDocuments
 	Changes   *TypeChanges
+	Rules     *TypeRules
 	Restore   *TypeRestore
 	Update    TypeUpdate
 	CanDelete bool

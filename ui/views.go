@@ -26,8 +26,9 @@ type Frame struct {
 	Health  Health   // results of the health checks
 	Behind  bool     // the node may lack recent changes
 
-	DisplayName     string // of User; may be empty
-	SampleDocuments int    // number of sample documents
+	DisplayName     string   // of User; may be empty
+	SampleDocuments int      // number of sample documents
+	DisabledTypes   []string // names of the types that are switched off
 }
 
 // May says what the person may do. Cluster is for looking, Members for changing.
@@ -255,16 +256,17 @@ type Types struct {
 
 // Type is one document type.
 type Type struct {
-	Name, Caption string
-	Revision      string
-	Keywords      []string
-	Checks        []string
-	OpenKeys      bool
-	Fields        []Spec
-	ByLayout      bool // two confirmed documents in a layout let later ones go straight through
-	OnRequest     bool // the type is never detected
-	AlwaysAsk     bool
-	Instructions  string // for the language model
+	Name, Caption        string
+	Revision             string
+	Keywords             []string
+	Checks               []string
+	OpenKeys             bool
+	Fields               []Spec
+	ByLayout             bool // two confirmed documents in a layout let later ones go straight through
+	OnRequest            bool // the type is never detected
+	Disabled, CanDisable bool // the type is, or can be, switched off
+	AlwaysAsk            bool
+	Instructions         string // for the language model
 }
 
 // ModelUsage shows how many recent documents of a type were read without a language model.

@@ -20,7 +20,8 @@ func (c *call) frame(section string) ui.Frame {
 	return ui.Frame{
 		Section: section, Path: c.Path(), User: c.who.Name, Role: string(c.who.Role), Tablet: c.who.Kind == auth.ByKey && c.session != nil, Version: c.s.cfg.Version, Health: c.healthView(),
 		Behind: c.isBehind, SampleDocuments: c.countSamples(), DisplayName: c.displayName(), ConnectionNames: c.connectionName, CountTypes: c.countTypes,
-		Scope: ui.Scope{Limited: c.limited(), Types: accessscope.FromContext(c.ctx).Types},
+		DisabledTypes: c.disabledTypes(),
+		Scope:         ui.Scope{Limited: c.limited(), Types: accessscope.FromContext(c.ctx).Types},
 		May: ui.May{
 			Submit: c.who.May(auth.Submit), Read: c.who.May(auth.Read), Retry: c.who.May(auth.Retry), Review: c.who.May(auth.Review),
 			Types: c.who.May(auth.TypesRead), Status: c.who.May(auth.StatusRead),
@@ -118,6 +119,14 @@ func (c *call) countTypes() map[string]int {
 	}
 	counts, _ := c.s.ports.CountTypes(c.ctx) // nil if the index is unreadable, which readiness reports
 	return counts
+}
+
+// disabledTypes returns the names of the types that are switched off.
+func (c *call) disabledTypes() []string {
+	if c.s.ports.DisabledTypes == nil {
+		return nil
+	}
+	return c.s.ports.DisabledTypes()
 }
 
 // displayName returns the display name of a signed-in user, or "" for any other caller.

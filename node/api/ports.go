@@ -100,6 +100,13 @@ type Types interface {
 	Delete(ctx context.Context, name, by string) error
 }
 
+// TypeSettings stores the review setting and the accuracy targets of types, which need not be saved yet.
+type TypeSettings interface {
+	// PreviewTargets returns what would be in force after PutTargets. An empty request changes nothing. Errors: Invalid.
+	PreviewTargets(t doc.Type, request doc.Targets) (doc.Targets, error)
+	PutTargets(ctx context.Context, t doc.Type, request doc.Targets) (doc.TargetReport, error)
+}
+
 // Events is the way to changes as they happen.
 type Events interface {
 	// Subscribe delivers changes of one document, or of all when id is empty,
@@ -203,6 +210,9 @@ type Ports struct {
 	Documents Documents
 	Content   Content
 	Types     Types
+	// TypeSettings and DisabledTypes, which names the types that are switched off, may be nil.
+	TypeSettings  TypeSettings
+	DisabledTypes func() []string
 	// TypeSaved reprocesses the waiting documents that a saved type may match, and returns their number. It may be nil.
 	TypeSaved   func(ctx context.Context, typeName, by string, except ...doc.ID) (int, error)
 	Reviews     Reviews

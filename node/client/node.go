@@ -25,7 +25,8 @@ func (c *Client) Type(ctx context.Context, name string) (doc.Type, error) {
 	return out, err
 }
 
-// PutType adds or replaces a document type.
+// PutType adds or replaces a document type. If t has no rules or no deadline, the stored ones remain: remove them with
+// [Client.PutTypeFile].
 func (c *Client) PutType(ctx context.Context, t doc.Type) error {
 	return c.send(ctx, http.MethodPut, prefix+"/types/"+segment(t.Name), t, nil)
 }

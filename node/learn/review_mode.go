@@ -15,9 +15,28 @@ const maxLayoutPrecision = 0.99
 // reviewed.
 func (l *Learner) ReviewMode(t doc.Type) doc.ReviewMode {
 	targets, _, err := l.storedTargets().At(t.Name).Get()
-	switch {
-	case err != nil:
+	if err != nil {
 		return doc.ReviewAll
+	}
+	return modeInForce(t, targets)
+}
+
+// PreviewTargets returns the accuracy targets and the review mode that would be in force for t after
+// PutTargets(t, request). An empty request changes nothing. t need not be stored. Errors: Invalid.
+func (l *Learner) PreviewTargets(t doc.Type, request doc.Targets) (doc.Targets, error) {
+	targets := l.targetsOf(t.Name)
+	if request.Review == "" && request.Default == (doc.Target{}) && request.Fields == nil {
+		targets.Review = l.ReviewMode(t)
+		return targets, nil
+	}
+	targets, err := mergeTargets(t, targets, request)
+	targets.Review = modeInForce(t, targets)
+	return targets, err
+}
+
+// modeInForce returns the review mode that follows from the stored targets of t.
+func modeInForce(t doc.Type, targets doc.Targets) doc.ReviewMode {
+	switch {
 	case targets.Review == "" && exceedsLayouts(t, targets):
 		return doc.ReviewAll
 	case targets.Review == "":

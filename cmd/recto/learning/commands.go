@@ -10,9 +10,11 @@ var Types = cli.Command{
 	Summary: "list, show, add or delete document types",
 	Subcommands: []cli.Subcommand{
 		{Usage: "ls", Summary: "list all types (default)"},
-		{Usage: "show NAME", Summary: "print the definition of a type as JSON"},
+		{Usage: "show NAME", Summary: "print a type as JSON, with its rules, deadline, review setting and accuracy targets"},
 		{Usage: "add FILE", Summary: "add or replace the type that a type definition or a JSON Schema describes"},
 		{Usage: "update NAME", Summary: "apply the current definition of a type to its stored documents"},
+		{Usage: "disable NAME", Summary: "switch off a built-in type, so that no new document gets it"},
+		{Usage: "enable NAME", Summary: "switch a built-in type on again"},
 		{Usage: "rm NAME", Summary: "delete a type that nothing uses"},
 	},
 	Run: runTypes,

@@ -21,7 +21,7 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// runTypes implements "recto types": it lists, shows, saves and deletes document types.
+// runTypes implements "recto types": it lists, shows, saves, switches off and deletes document types.
 func runTypes(ctx context.Context, s cli.Session, args []string) error {
 	var asJSON, discard bool
 	o := addOptions{renamed: map[string]string{}}
@@ -43,7 +43,7 @@ func runTypes(ctx context.Context, s cli.Session, args []string) error {
 			return nil
 		})
 		fs.Func("rename", "with add: keep the values of a renamed field or table.column, as `old=new`; repeatable", o.addRename)
-		fs.BoolVar(&o.isDryRun, "dry-run", false, "with add or update: list the values that would be lost, and change nothing")
+		fs.BoolVar(&o.isDryRun, "dry-run", false, "with add or update: show the differences and the values that would be lost, and change nothing")
 		fs.BoolVar(&discard, "discard", false, "with update: discard the values of removed fields and columns")
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
@@ -55,10 +55,11 @@ func runTypes(ctx context.Context, s cli.Session, args []string) error {
 	case len(rest) == 0, rest[0] == "ls":
 		return listTypes(ctx, s, c, asJSON)
 	case rest[0] == "show":
-		t, err := c.Type(ctx, rest[1])
+		t, err := c.TypeFile(ctx, rest[1])
 		if err != nil {
 			return err
 		}
+		t.Disabled = false // a choice of this installation
 		enc := json.NewEncoder(s.Out)
 		enc.SetIndent("", "  ")
 		enc.SetEscapeHTML(false)
@@ -69,8 +70,13 @@ func runTypes(ctx context.Context, s cli.Session, args []string) error {
 		return estimateUpdate(ctx, s, c, rest[1])
 	case rest[0] == "update":
 		return startUpdate(ctx, s, c, rest[1], discard)
-	case rest[0] == "rm" && o.isDryRun:
+	case o.isDryRun:
 		return s.UsageError("--dry-run applies only to add and update")
+	case rest[0] == "enable", rest[0] == "disable":
+		if err := c.SetTypeEnabled(ctx, rest[1], rest[0] == "enable"); err != nil {
+			return err
+		}
+		return s.Report(cli.Result{"name": rest[1], "disabled": rest[0] == "disable"}, "%s is %sd\n", rest[1], rest[0])
 	case rest[0] == "rm":
 		if err := c.DeleteType(ctx, rest[1]); err != nil {
 			return err
@@ -91,7 +97,11 @@ func listTypes(ctx context.Context, s cli.Session, c *client.Client, asJSON bool
 	}
 	w := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	for _, t := range all {
-		terminal.Fprintf(w, "%s\t%s\t%s\t\n", t.Name, t.Title, cli.Plural(len(t.Fields), "field"))
+		state := ""
+		if t.Disabled {
+			state = "disabled"
+		}
+		terminal.Fprintf(w, "%s\t%s\t%s\t%s\n", t.Name, t.Title, cli.Plural(len(t.Fields), "field"), state)
 	}
 	return w.Flush()
 }
@@ -118,15 +128,15 @@ func (o addOptions) addRename(text string) error {
 
 // putType reads a document type definition or a JSON Schema from the file at path and saves it on the node.
 func putType(ctx context.Context, s cli.Session, c *client.Client, path string, o addOptions) error {
-	mode := doc.ReviewMode(o.review)
 	raw, err := s.ReadFile(path)
 	if err != nil {
 		return err
 	}
-	t, err := parseTypeFile([]byte(charset.Decode(raw, charset.Hints{Default: charset.UTF8}).Text), o.name)
+	file, err := parseTypeFile([]byte(charset.Decode(raw, charset.Hints{Default: charset.UTF8}).Text), o.name)
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, err)
 	}
+	t, mode := file.Definition(doc.Type{}), cmp.Or(doc.ReviewMode(o.review), file.Review)
 	if modes := types.ReviewModes(t); mode != "" && !slices.Contains(modes, mode) {
 		return doc.Errorf(doc.Invalid, "the type %s cannot have the review setting %q: choose one of %v", t.Name, mode, modes)
 	}
@@ -151,32 +161,35 @@ func putType(ctx context.Context, s cli.Session, c *client.Client, path string, 
 	if err != nil {
 		return err
 	}
-	if t = check.Type; o.isDryRun {
-		return s.Report(check, "%s was not saved; %s would lose values\n", t.Name, cli.Plural(len(check.Losses), "field"))
+	file.Type, file.Review = check.Type, mode
+	if removesRules := file.Rules != nil && len(*file.Rules) == 0; len(o.renamed) > 0 && len(check.Type.Rules) > 0 && !removesRules {
+		file.Rules = &check.Type.Rules // with the new names
 	}
-	if err := c.PutType(ctx, t); err != nil {
+	if o.isDryRun {
+		return reportDiff(ctx, s, c, file, check)
+	}
+	saved, err := c.PutTypeFile(ctx, file)
+	if err != nil {
 		return err
 	}
-	if mode != "" {
-		if _, err := c.SetReviewMode(ctx, t.Name, mode); err != nil {
-			return fmt.Errorf("%s was saved, but its review setting was not changed: %w", t.Name, err)
-		}
+	if saved.Disabled {
+		_, _ = terminal.Fprintf(s.Err, "%[1]s is switched off. To use it, run recto types enable %[1]s.\n", t.Name)
 	}
 	if rival != "" {
 		_, _ = terminal.Fprintf(s.Err, "%[1]s resembles the type %[2]s, so it is used only on request, as with recto submit --type %[1]s.\n"+
 			"To let it take new documents from %[2]s, repeat the command with --detect.\n", t.Name, rival)
 	}
-	return s.Report(t, "%s was saved with %s; no restart is needed\n", t.Name, cli.Plural(len(t.Fields), "field"))
+	return s.Report(saved, "%s was saved with %s; no restart is needed\n", t.Name, cli.Plural(len(t.Fields), "field"))
 }
 
 // parseTypeFile parses a type definition or a JSON Schema. The title of a schema alone never replaces a built-in type.
-func parseTypeFile(raw []byte, name string) (t doc.Type, err error) {
+func parseTypeFile(raw []byte, name string) (t doc.TypeFile, err error) {
 	if !jsonschema.IsSchema(raw) {
-		t, err = types.Decode(raw)
+		t, err = types.DecodeFile(raw)
 		t.Name = cmp.Or(name, t.Name)
 		return t, err
 	}
-	switch t, err = jsonschema.Convert(raw, name); {
+	switch t.Type, err = jsonschema.Convert(raw, name); {
 	case err != nil:
 		return t, err
 	case t.Name == "":

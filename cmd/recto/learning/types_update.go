@@ -2,6 +2,7 @@ package learning
 
 import (
 	"context"
+	"strings"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/client"
@@ -28,6 +29,33 @@ func checkType(ctx context.Context, s cli.Session, c *client.Client, t doc.Type,
 	}
 	printLosses(s, check.Losses)
 	return check, err
+}
+
+// reportDiff implements "recto types add --dry-run".
+func reportDiff(ctx context.Context, s cli.Session, c *client.Client, file doc.TypeFile, check client.TypeCheck) error {
+	diff, err := c.DiffTypeFile(ctx, file)
+	if err != nil {
+		return err
+	}
+	var lines []any
+	for _, d := range diff.Differences {
+		if d.Stored != "" {
+			lines = append(lines, "- "+d.Path+": "+d.Stored)
+		}
+		if d.Saved != "" {
+			lines = append(lines, "+ "+d.Path+": "+d.Saved)
+		}
+	}
+	summary := "it has " + cli.Plural(len(diff.Differences), "difference") + " from the stored type"
+	if diff.IsNew {
+		summary = "it is a new type"
+	}
+	result := struct {
+		client.TypeCheck
+		doc.TypeDiff
+	}{check, diff}
+	return s.Report(result, strings.Repeat("%s\n", len(lines))+"%s was not saved; %s would lose values; %s\n",
+		append(lines, file.Name, cli.Plural(len(check.Losses), "field"), summary)...)
 }
 
 func printLosses(s cli.Session, losses []client.TypeLoss) {

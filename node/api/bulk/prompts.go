@@ -8,6 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -60,7 +61,7 @@ func (h handlers) promptType(r *api.Request, errorMessage string) error {
 		return err
 	}
 	var options []ui.Option
-	for _, t := range types {
+	for _, t := range doc.EnabledTypes(types) {
 		options = append(options, ui.Option{Value: t.Name, Text: cmp.Or(t.Title, t.Name)})
 	}
 	return h.renderPrompt(r, ui.BulkAction{Ask: "type", Options: options, Error: errorMessage})

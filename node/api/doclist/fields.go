@@ -2,6 +2,7 @@ package doclist
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
@@ -17,6 +18,9 @@ const maxFieldColumns = 5
 // by such a type, or has no other, the type's first fields replace the invoice columns. Otherwise each row of such a
 // type labels its own values. The index holds no such values, so ShowFields reads these rows' documents.
 func (b Builder) ShowFields(table *ui.DocumentTable, entries []listing.Entry, filter string) error {
+	if slices.ContainsFunc(b.Types, func(t doc.Type) bool { return t.Name == doc.TypeBooked && t.Disabled }) {
+		table.WithoutInvoices, table.Totals = true, nil
+	}
 	if filter == "" && !table.IsSortedByInvoiceColumn() {
 		filter = onlyType(entries)
 	}

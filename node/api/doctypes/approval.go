@@ -33,6 +33,9 @@ func (s *server) renderApproval(r *api.Request, form url.Values, errorMessage st
 	}
 	view := ui.Approval{Frame: r.Frame("settings"), Error: errorMessage, Saved: r.Query("saved") != ""}
 	for _, t := range types {
+		if t.Disabled && t.ApprovalLimits() == "" {
+			continue
+		}
 		rule := ui.ApprovalRule{Type: t.Name, Title: typeTitle(t), HasTotal: hasTotal(t), Stored: t.ApprovalLimits(), Threshold: t.TwoFrom}
 		for _, code := range slices.Sorted(maps.Keys(t.TwoFromByCurrency)) {
 			rule.Limits = append(rule.Limits, ui.CurrencyLimit{Currency: code, Amount: t.TwoFromByCurrency[code]})

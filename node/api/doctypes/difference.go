@@ -52,6 +52,12 @@ func summariseChanges(before, after doc.Type) []ui.Difference {
 	if !slices.Equal(before.Checks, after.Checks) {
 		addDifference("checks")
 	}
+	if !slices.Equal(before.Rules, after.Rules) {
+		addDifference("rules")
+	}
+	if before.DueWithin != after.DueWithin {
+		addDifference("deadline")
+	}
 	if before.Title != after.Title || !slices.Equal(before.Keywords, after.Keywords) {
 		addDifference("words")
 	}

@@ -29,6 +29,8 @@ type Types interface {
 	// Replace is like Put, but returns a Conflict error unless the type is still before, which is zero for a new type.
 	Replace(ctx context.Context, before, t doc.Type, by string) error
 	Delete(ctx context.Context, name, by string) error
+	// SetEnabled switches a built-in type on or off, and reports whether that was a change.
+	SetEnabled(ctx context.Context, name string, isEnabled bool) (bool, error)
 	// Uses returns what prevents the deletion of a type.
 	Uses(ctx context.Context, name string) ([]doctypes.Use, error)
 	// Changes returns a type's history, newest first. The oldest entry of a built-in type has no time.
@@ -62,14 +64,14 @@ type TrialRequest struct {
 func Routes(page *TypePage, dryRunner DryRunner) []api.Route {
 	h := handlers{page.Types, dryRunner}
 	const base = "/api/v1/types/:type"
-	return []api.Route{
+	return slices.Concat(page.switchRoutes(), page.rulesRoutes(), []api.Route{
 		{Method: "GET", Path: "/types/:type", Perm: auth.TypesRead, Page: true, Summary: "Show a document type", Handle: page.show},
 		{Method: "GET", Path: "/types/:type/changes", Perm: auth.TypesRead, Page: true, Summary: "Show a document type's history", Handle: RedirectToTab(ui.TabFields)},
 		{Method: "POST", Path: "/types/:type/changes", Perm: auth.TypesWrite, Page: true, Long: true, Action: "type.put_back", Summary: "Revert a document type", Handle: page.restore},
 		{Method: "POST", Path: "/types/:type/delete", Perm: auth.TypesWrite, Page: true, Action: "type.delete", Summary: "Delete a document type", Handle: page.delete},
 		{Method: "GET", Path: base + "/changes", Perm: auth.TypesRead, Summary: "List the changes to a document type", Answer: []doc.TypeChange{}, Handle: h.listChanges},
 		{Method: "POST", Path: base + "/dry-run", Perm: auth.TypesWrite, Action: "type.try", Summary: "Dry-run a document type", Body: TrialRequest{}, Answer: doc.TypeDryRun{}, Handle: h.dryRunJSON},
-	}
+	})
 }
 
 // listChanges responds with the history of the type named in the path as JSON.

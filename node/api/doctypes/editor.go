@@ -168,7 +168,7 @@ const estimateTimeout = 3 * time.Second
 // showSaved adds to view what only a stored type has. Unless waits is set, it leaves a slow estimate to a later request
 // of the editor's script.
 func (e Editor) showSaved(r *api.Request, view *ui.TypeEdit, t doc.Type, waits bool) {
-	view.Name, view.StoredVersion, view.Update = t.Name, versionOf(t), estimateUpdate(r, e.Updater, t.Name, waits)
+	view.Name, view.StoredVersion, view.Update = t.Name, t.Version(), estimateUpdate(r, e.Updater, t.Name, waits)
 }
 
 // estimateUpdate describes the outdated documents of a type. Unless waits is set, it gives up after estimateTimeout.

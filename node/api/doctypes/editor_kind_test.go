@@ -33,7 +33,7 @@ func TestEditorSavesTheKindThatItShows(t *testing.T) {
 		if err := showDraft(&view, c.opened, nil); err != nil {
 			t.Fatal(err)
 		}
-		if err := json.Unmarshal([]byte(view.Draft), &c.form.Draft); err != nil || versionOf(c.form.Draft) != versionOf(c.opened) {
+		if err := json.Unmarshal([]byte(view.Draft), &c.form.Draft); err != nil || c.form.Draft.Version() != c.opened.Version() {
 			t.Fatalf("%s: opening the type changes it: %v", name, err)
 		}
 		if got, err := c.form.apply(nil); err != nil || got.EffectiveKind() != c.want {

@@ -17,9 +17,6 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// versionOf returns a text that changes whenever t does.
-func versionOf(t doc.Type) string { return fmt.Sprintf("%s/%t", t.Revision(), t.AlwaysAsk) }
-
 // save stores the draft as the type in the path, or as a new type.
 func (e Editor) save(r *api.Request, view *ui.TypeEdit) error {
 	form, _, err := readEditorForm(r)
@@ -43,9 +40,9 @@ func (e Editor) save(r *api.Request, view *ui.TypeEdit) error {
 		return err
 	}
 	r.SetAuditSubject(t.Name)
-	if versionOf(t) != versionOf(stored) { // an unchanged built-in type keeps receiving updates
-		if !isNew && form.Version != versionOf(stored) {
-			view.Name, view.ConflictingVersion = t.Name, versionOf(stored)
+	if t.Version() != stored.Version() { // an unchanged built-in type keeps receiving updates
+		if !isNew && form.Version != stored.Version() {
+			view.Name, view.ConflictingVersion = t.Name, stored.Version()
 			return doc.Errorf(doc.Conflict, "the type was not saved, because someone has changed it since you opened it")
 		}
 		if t, err = e.replace(r, stored, t, form, view); err != nil {
@@ -121,10 +118,10 @@ func (e Editor) nameNewType(ctx context.Context, t doc.Type) (named, replaced do
 	return t, replaced, nil
 }
 
-// isReplaceable reports whether t is the built-in purchase order or delivery note, and nobody has edited it.
+// isReplaceable reports whether t is the built-in purchase order or delivery note, and nobody has edited it or switched it off.
 func isReplaceable(t doc.Type) bool {
 	builtIn, err := types.Find(types.Shipped(), t.Name)
-	return err == nil && types.IsPlainBuiltIn(t) && builtIn.Revision() == t.Revision()
+	return err == nil && types.IsPlainBuiltIn(t) && builtIn.Version() == t.Version() && !t.Disabled
 }
 
 // reprocess assigns a type to its examples. It returns the number of other waiting documents that are reprocessed

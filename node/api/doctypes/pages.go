@@ -6,6 +6,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes"
 	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/ui"
 )
@@ -35,7 +36,7 @@ func typeView(t doc.Type) ui.Type {
 	v := ui.Type{
 		Name: t.Name, Caption: t.Title, Revision: t.Revision(),
 		Keywords: t.Keywords, Checks: t.Checks, OpenKeys: t.OpenKeys, OnRequest: t.OnRequest, AlwaysAsk: t.AlwaysAsk,
-		Instructions: t.Instructions, Fields: specs(t.Fields),
+		Instructions: t.Instructions, Fields: specs(t.Fields), Disabled: t.Disabled, CanDisable: doctypes.CanDisable(t.Name),
 	}
 	for i := range v.Fields {
 		v.Fields[i].Needed = t.RequiresVerified(v.Fields[i].Name)

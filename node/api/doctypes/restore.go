@@ -38,15 +38,16 @@ func (p *TypePage) restore(r *api.Request) error {
 	return p.render(r, ui.TypePage{Tab: ui.TabFields, Restore: question})
 }
 
-// restoreVersion restores a version of the named type on behalf of the user by. If that affects stored values or
-// two-person approval, and form does not confirm it, restoreVersion stores nothing and returns the question.
+// restoreVersion restores a version of the named type on behalf of the user by. If that affects stored values,
+// two-person approval, or the rules as well as the fields, and form does not confirm it, restoreVersion stores nothing and
+// returns the question.
 func (p *TypePage) restoreVersion(ctx context.Context, name string, form url.Values, by string) (*ui.TypeRestore, error) {
 	digest := form.Get("digest")
 	versions, err := p.Types.Changes(ctx, name)
 	if err != nil {
 		return nil, err
 	}
-	i := slices.IndexFunc(versions, func(c doc.TypeChange) bool { return c.Digest == digest && !c.Removed })
+	i := slices.IndexFunc(versions, func(c doc.TypeChange) bool { return c.Type.Version() == digest && !c.Removed })
 	stored, err := p.Types.Get(ctx, name)
 	if i < 0 || doc.CodeOf(err) == doc.NotFound { // Revert reports an unknown version, and restores a deleted type
 		return nil, p.Types.Revert(ctx, name, digest, by)
@@ -80,13 +81,14 @@ func (p *TypePage) restoreVersion(ctx context.Context, name string, form url.Val
 		}
 	}
 	question := &ui.TypeRestore{
-		Digest: digest, Version: versionOf(stored), Losses: lossViews(losses),
+		Digest: digest, Version: stored.Version(), Losses: lossViews(losses),
 		StoredLimits: stored.ApprovalLimits(), RestoredLimits: t.ApprovalLimits(),
+		ChangesRules: stored.Revision() != t.Revision() && (!slices.Equal(stored.Rules, t.Rules) || stored.DueWithin != t.DueWithin),
 	}
 	isConfirmed := form.Get("version") == question.Version &&
 		!slices.ContainsFunc(losses, func(l typechange.Loss) bool { return form.Get("loss."+l.Path) == "" })
 	switch {
-	case !isConfirmed && (len(losses) > 0 || question.StoredLimits != question.RestoredLimits):
+	case !isConfirmed && (len(losses) > 0 || question.ChangesRules || question.StoredLimits != question.RestoredLimits):
 		return question, nil
 	case len(renamed) > 0:
 		return nil, p.Types.Replace(ctx, stored, t, by)

@@ -57,11 +57,11 @@ func TestRestoreAsksBeforeItLosesAnything(t *testing.T) {
 		v := &twoVersions{stored: c.stored, former: report("engineer", "")}
 		form := url.Values{"digest": {"former"}, "loss.technician": {c.decision}}
 		if c.confirms {
-			form.Set("version", versionOf(c.stored))
+			form.Set("version", c.stored.Version())
 		}
 		page := TypePage{Types: v, Updater: v}
 		question, err := page.restoreVersion(t.Context(), "report", form, "user:anna")
-		if err != nil || (question != nil) != c.isAsked || (versionOf(v.stored) == versionOf(c.stored)) != c.isAsked {
+		if err != nil || (question != nil) != c.isAsked || (v.stored.Version() == c.stored.Version()) != c.isAsked {
 			t.Errorf("%s: question %+v, error %v, stored %+v", name, question, err, v.stored)
 		}
 		if aliases := v.stored.Fields[0].Aliases; slices.Contains(aliases, "technician") != (c.decision == "engineer") {

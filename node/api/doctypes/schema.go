@@ -31,5 +31,8 @@ func (s *server) putSchema(c *api.Request) error {
 	default:
 		return doc.Errorf(doc.Invalid, "always_ask is %q: use true or false", value)
 	}
-	return s.saveType(c, t)
+	if err := s.saveType(c, t, nil); err != nil {
+		return err
+	}
+	return c.JSON(t)
 }

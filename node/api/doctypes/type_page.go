@@ -22,6 +22,7 @@ type TypePage struct {
 	Documents api.Documents
 	Desk      *review.Dispatcher
 	Updater   Updater
+	Lists     Lists // may be nil
 	// ResolveFormer adds the former text to the holds of a document. It may be nil.
 	ResolveFormer func(context.Context, doc.Record) doc.Record
 	// DisplayName returns the display name of a change's author.
@@ -86,7 +87,7 @@ func allowedTabs(r *api.Request, name string) (tabs []string) {
 		tabs = append(tabs, ui.TabDocuments)
 	}
 	if tabs = append(tabs, ui.TabFields); coversType(r, name) {
-		tabs = append(tabs, ui.TabLayouts, ui.TabSettings)
+		tabs = append(tabs, ui.TabRules, ui.TabLayouts, ui.TabSettings)
 	}
 	if r.Principal().May(auth.Submit) {
 		tabs = append(tabs, ui.TabAPI)
@@ -101,6 +102,8 @@ func (p *TypePage) addOwnSection(r *api.Request, t doc.Type, page *ui.TypePage) 
 		page.Documents, err = p.listDocuments(r, t)
 	case page.Tab == ui.TabFields && coversType(r, t.Name):
 		err = cmp.Or(p.addHistory(r, t, page), p.addEditing(r, t, page))
+	case page.Tab == ui.TabRules:
+		err = p.addRules(r, t, page)
 	case page.Tab == ui.TabAPI:
 		page.Use = new(ui.NewTypeUse(page.Frame, r.Origin(), t.Name))
 	case page.Tab == ui.TabLayouts && p.ModelUsage != nil && r.Principal().May(auth.StatusRead):
@@ -133,11 +136,11 @@ func (p *TypePage) addHistory(r *api.Request, t doc.Type, page *ui.TypePage) err
 		return err
 	}
 	page.Changes = &ui.TypeChanges{Frame: page.Frame, Name: t.Name}
-	hasCurrent := page.IsDeleted
+	hasCurrent, version := page.IsDeleted, t.Version()
 	for i, c := range all {
-		v := ui.TypeChange{Digest: c.Digest, By: p.DisplayName(c.By), At: c.At, Removed: c.Removed, Shipped: c.At.IsZero()}
+		v := ui.TypeChange{Digest: c.Type.Version(), By: p.DisplayName(c.By), At: c.At, Removed: c.Removed, Shipped: c.At.IsZero()}
 		// After a type is deleted the built-in version is current, even if someone once saved an identical one.
-		if !hasCurrent && !c.Removed && c.Digest == page.Type.Revision && (!all[0].Removed || v.Shipped) {
+		if !hasCurrent && !c.Removed && v.Digest == version && (!all[0].Removed || v.Shipped) {
 			v.Current, hasCurrent = true, true
 		}
 		if i+1 < len(all) && !c.Removed {

@@ -9,7 +9,6 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/jsonschema"
 )
 
 // server holds the services that the handlers of CoreRoutes call.
@@ -28,8 +27,15 @@ func (s *server) typeRoutes() []api.Route {
 	const base = api.Prefix + "/types"
 	return []api.Route{
 		{Method: "GET", Path: base, Perm: auth.TypesRead, Handle: s.types, Summary: "List document types", Answer: []doc.Type{}},
-		{Method: "GET", Path: base + "/:type", Perm: auth.TypesRead, Handle: s.getType, Summary: "Get a document type", Answer: doc.Type{}},
-		{Method: "PUT", Path: base + "/:type", Perm: auth.TypesWrite, Action: "type.put", Handle: s.putType, Summary: "Create or replace a document type", Body: doc.Type{}, Answer: doc.Type{}},
+		{Method: "GET", Path: base + "/:type", Perm: auth.TypesRead, Handle: s.getType, Summary: "Get a document type", Answer: doc.TypeFile{}},
+		{
+			Method: "PUT", Path: base + "/:type", Perm: auth.TypesWrite, Action: "type.put", Handle: s.putType,
+			Summary: "Create or replace a document type", Body: doc.TypeFile{}, Answer: doc.TypeFile{},
+		},
+		{
+			Method: "POST", Path: base + "/:type/diff", Perm: auth.TypesWrite, Action: "type.try", Handle: s.diffType,
+			Summary: "Compare a definition with the stored type", Body: doc.TypeFile{}, Answer: doc.TypeDiff{},
+		},
 		{
 			Method: "PUT", Path: base + "/:type/schema", Perm: auth.TypesWrite, Action: "type.put", Handle: s.putSchema,
 			Summary: "Create or replace a document type from a JSON Schema", Upload: "application/schema+json", Answer: doc.Type{},
@@ -57,37 +63,9 @@ func (s *server) types(c *api.Request) error {
 	return c.JSON(types)
 }
 
-// getType responds with the document type named in the URL path, as JSON.
-func (s *server) getType(c *api.Request) error {
-	t, err := s.ports.Types.Get(c.Context(), c.RawParam("type"))
-	if err != nil {
-		return err
-	}
-	return c.JSON(t)
-}
-
-// putType validates the document type in the JSON body and stores it under the name in the URL path. It responds
-// with the stored type.
-func (s *server) putType(c *api.Request) error {
-	t := c.Input().(*doc.Type)
-	name := c.RawParam("type")
-	if t.Name == "" {
-		t.Name = name
-	}
-	if t.Name != name {
-		return doc.Errorf(doc.Invalid, "the type is named %q in the body but %q in the URL", t.Name, name)
-	}
-	before, _ := s.ports.Types.Get(c.Context(), name) // a new type has no earlier version
-	adapted, err := jsonschema.Adapt(before, jsonschema.KeepKind(before, *t))
-	if err != nil {
-		return err
-	}
-	return s.saveType(c, adapted)
-}
-
-// saveType validates and stores t, and responds with it. If t has changed and the caller may reprocess documents, the
-// waiting documents that t may match are reprocessed.
-func (s *server) saveType(c *api.Request, t doc.Type) error {
+// saveType validates and stores t, and then calls afterwards, which may be nil. If t has changed and the caller may
+// reprocess documents, the waiting documents that t may match are reprocessed.
+func (s *server) saveType(c *api.Request, t doc.Type, afterwards func() error) error {
 	if err := t.Validate(); err != nil {
 		return err
 	}
@@ -96,12 +74,18 @@ func (s *server) saveType(c *api.Request, t doc.Type) error {
 	if err := s.ports.Types.Put(c.Context(), t, by); err != nil {
 		return err
 	}
+	if afterwards != nil {
+		if err := afterwards(); err != nil {
+			c.AuditDone() // the type is stored
+			return err
+		}
+	}
 	if changed && s.ports.TypeSaved != nil && c.Principal().May(auth.Retry) {
 		if _, err := s.ports.TypeSaved(c.Context(), t.Name, by); err != nil {
 			c.LogWarning("reprocessing for the saved type", err) // the type is stored, and the documents still wait for review
 		}
 	}
-	return c.JSON(t)
+	return nil
 }
 
 // deleteType deletes the document type named in the URL path.

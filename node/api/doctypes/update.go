@@ -76,6 +76,9 @@ func (h updateHandlers) check(r *api.Request) error {
 	if in.Type.Name != stored.Name {
 		return doc.Errorf(doc.Invalid, "the type is named %q in the body but %q in the URL", in.Type.Name, stored.Name)
 	}
+	if in.Type.Rules == nil { // saving keeps them, so they have to follow the renamed fields
+		in.Type.Rules = stored.Rules
+	}
 	t, err := jsonschema.Adapt(stored, jsonschema.KeepKind(stored, in.Type))
 	if err != nil {
 		return err

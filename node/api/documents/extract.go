@@ -164,6 +164,9 @@ func (e Extractor) requestFor(c *api.Request, form extractionForm) (req preview.
 		message := fmt.Sprintf("there is no document type %q", form.typeName)
 		return req, &doc.Error{Code: doc.Invalid, Detail: doc.DetailUnknownType, Message: message}
 	}
+	if req.Type.Disabled {
+		return req, doc.DisabledTypeError(req.Type.Name)
+	}
 	return req, err
 }
 

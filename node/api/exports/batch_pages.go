@@ -40,8 +40,10 @@ func (h Batches) defaultChoice(docType string, existing []accounting.Batch, offe
 
 // batchTypes returns the document types of which the user may create batches. The default template has the title of its type.
 func batchTypes(r *api.Request, all []accounting.ExportTemplate) (types []ui.ExportType) {
+	frame := r.Frame("")
+	counts := frame.TypeCounts()
 	for _, t := range all {
-		if t.ID == templates.DefaultID(t.Type) && accessscope.FromContext(r.Context()).CoversType(t.Type) {
+		if t.ID == templates.DefaultID(t.Type) && accessscope.FromContext(r.Context()).CoversType(t.Type) && !frame.IsUnusedType(t.Type, counts) {
 			types = append(types, ui.ExportType{Name: t.Type, Title: t.Name})
 		}
 	}

@@ -28,7 +28,7 @@ func (h Templates) renderListDownload(r *api.Request, form ui.FilesForm) error {
 	if err != nil {
 		return err
 	}
-	view := ui.Download{Frame: r.Frame("documents"), Filters: url.Values{}, Files: withDefaults(form)}
+	view := ui.Download{Frame: r.Frame("documents"), Filters: url.Values{}, Files: withDefaults(r, form)}
 	for _, f := range append(api.Filters(), api.Query{Name: "order"}) {
 		if value := r.Query(f.Name); value != "" {
 			view.Filters.Set(f.Name, value)
@@ -48,7 +48,7 @@ func (h Templates) renderSelectionDownload(r *api.Request, form ui.FilesForm) er
 	if err != nil {
 		return err
 	}
-	view := ui.Download{Frame: r.Frame("documents"), Files: withDefaults(form)}
+	view := ui.Download{Frame: r.Frame("documents"), Files: withDefaults(r, form)}
 	for _, id := range selection.IDs {
 		view.IDs = append(view.IDs, string(id))
 	}
@@ -120,7 +120,7 @@ func (h Templates) renderDownload(r *api.Request, view ui.Download, name string,
 		return len(types)
 	}
 	all = slices.DeleteFunc(all, func(t accounting.ExportTemplate) bool {
-		isSpecialised := t.BuiltIn && t.Type == ui.SpecialisedType
+		isSpecialised := t.BuiltIn && (t.Type == ui.SpecialisedType || slices.Contains(view.DisabledTypes, t.Type))
 		return t.ID != name && rank(t) == len(types) && (selection.Query.Type != "" || len(selection.IDs) > 0 || isSpecialised)
 	})
 	slices.SortStableFunc(all, func(a, b accounting.ExportTemplate) int { return cmp.Compare(rank(a), rank(b)) })

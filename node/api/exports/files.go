@@ -166,7 +166,11 @@ func (h Files) streamArchive(r *api.Request, export files.Export) error {
 }
 
 // withDefaults returns form with the default pattern, unless it has one, and with the list of placeholders.
-func withDefaults(form ui.FilesForm) ui.FilesForm {
+func withDefaults(r *api.Request, form ui.FilesForm) ui.FilesForm {
+	if !r.Frame("").HasInvoices() {
+		form.Name, form.Placeholders = cmp.Or(form.Name, "{date} {type} {number}"), strings.Replace(filename.Placeholders(), "{supplier} ", "", 1)
+		return form
+	}
 	form.Name, form.Placeholders = cmp.Or(form.Name, filename.ByValues), filename.Placeholders()
 	return form
 }

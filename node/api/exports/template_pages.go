@@ -47,7 +47,7 @@ func (h Templates) LoadPanel(r *api.Request, selected bool) (ui.Panel, error) {
 	if err != nil {
 		return ui.Panel{}, err
 	}
-	view := ui.ExportTemplates{Selected: selected, TypeList: typeOptions(types, doc.TypeBooked)}
+	view := ui.ExportTemplates{Selected: selected, TypeList: typeOptions(doc.EnabledTypes(types), doc.TypeBooked)}
 	views, _ := templatesView(all, "")
 	for i, t := range views {
 		if k := slices.IndexFunc(types, func(typ doc.Type) bool { return typ.Name == t.Type }); k >= 0 {
@@ -59,7 +59,7 @@ func (h Templates) LoadPanel(r *api.Request, selected bool) (ui.Panel, error) {
 				t.Problem = r.ErrorMessage(err)
 			}
 			view.Own = append(view.Own, t)
-		case all[i].Type == doc.TypeBooked:
+		case all[i].Type == doc.TypeBooked && r.Frame("").HasInvoices():
 			view.BuiltIn = append(view.BuiltIn, t)
 		}
 	}

@@ -35,6 +35,9 @@ func newSchemaGenerator(registry openapi3.Schemas, descriptions *Descriptions) s
 
 // SchemaFor returns the schema of v's type. A struct is returned as a reference to its named schema.
 func (g schemaGenerator) SchemaFor(v any) (*openapi3.SchemaRef, error) {
+	if _, ok := v.(doc.Type); ok { // one schema, so that a generated client can save a type from any response
+		v = doc.TypeFile{}
+	}
 	t := reflect.TypeOf(v)
 	if ref := g.byType[t]; ref != nil {
 		return ref, nil
@@ -56,6 +59,9 @@ func (g schemaGenerator) SchemaFor(v any) (*openapi3.SchemaRef, error) {
 		return ref, nil
 	}
 	name := t.Name()
+	if t == reflect.TypeFor[doc.TypeFile]() {
+		name = "Type"
+	}
 	if g.claimed[name] { // by a struct of another package
 		name = pascalCase(path.Base(t.PkgPath())) + name
 	}

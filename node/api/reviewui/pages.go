@@ -52,7 +52,7 @@ func (h Handlers) addTypeAndAssigneeOptions(r *api.Request, view *ui.Review) err
 		return err
 	}
 	known := false
-	for _, t := range types {
+	for _, t := range doc.EnabledTypes(types, view.Type) {
 		known = known || t.Name == view.Type
 		view.Types = append(view.Types, ui.Option{Value: t.Name, Text: cmp.Or(t.Title, titleFromName(t.Name)), Selected: t.Name == view.Type})
 	}

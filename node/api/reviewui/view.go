@@ -54,6 +54,11 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 	if view.Unknown = view.TypeDoubt && result.NoTypeFits(docType); view.Unknown && result.Guess != nil {
 		view.Guess = result.Guess.About
 	}
+	for _, w := range result.AllWarnings() {
+		if w.Code == doc.WarnTypeDisabled {
+			view.DisabledType = titleFromName(w.Params["type"])
+		}
+	}
 	b := viewBuilder{docType: docType, fields: result.Fields, pages: pages, boxes: map[int][]ui.Box{}, differences: differencesOf(rec)}
 	order, sums := map[string]reviewOrder{}, review.Sums(docType, result)
 	var others []ui.Value

@@ -11,6 +11,7 @@ import (
 // Installation describes what has been set up so far.
 type Installation struct {
 	Companies, Users int
+	WithoutInvoices  bool             // the type invoice is switched off
 	Suppliers        doc.SupplierPage // the first page
 	Keys             []auth.Key
 	Connections      []doc.Connection
@@ -33,7 +34,7 @@ func (in Installation) Checklist() ui.Checklist {
 		{Name: "company", Path: "/settings/company", Done: in.Companies > 0},
 		{Name: "suppliers", Path: "/suppliers", Done: hasSuppliers},
 	}
-	if !in.expectsInvoices() {
+	if in.WithoutInvoices || !in.expectsInvoices() {
 		forInvoices = nil
 	}
 	return slices.Concat(forInvoices, ui.Checklist{

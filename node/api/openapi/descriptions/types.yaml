@@ -5,6 +5,11 @@ tags:
 
 operations:
   DELETE /api/v1/types/{type}: Deleting a type that replaced a shipped type restores the shipped one. An unchanged shipped type cannot be deleted, nor can a type that a stored document or a setting still names.
+  GET /api/v1/types/{type}: The response can be saved unchanged on another installation. It has review and targets if your access scope includes the type.
+  PUT /api/v1/types/{type}: If rules, due_within, review or targets is absent, the type keeps that setting. Changing review or targets also needs the permission models.write.
+  POST /api/v1/types/{type}/diff: Checks the body as saving does, and lists what saving would change. Nothing is stored.
+  POST /api/v1/types/{type}/disable: No new document gets the type. One that looks like it becomes generic, and waits for review. Existing documents remain. The type generic cannot be switched off.
+  POST /api/v1/types/{type}/enable: Documents that wait as generic are reprocessed.
   PUT /api/v1/types/{type}/schema: The body is a JSON Schema of an object, up to 1 MB. Its properties become fields, and an array of objects becomes a table. A type that resembles another one, such as the invoice, gets on_request unless detect is true. Waiting documents of this type, of no type, or with its heading are reprocessed.
   GET /api/v1/types/{type}/layouts: The list is empty for a type whose layouts belong to suppliers, such as invoice.
   DELETE /api/v1/types/{type}/layouts/{layout}: The reviews and the model's answers for the layout's documents no longer teach. The documents are unchanged, and later ones teach the layout again.
@@ -91,6 +96,30 @@ schemas:
       two_people_from: Total from which two people must approve a document, as a decimal such as 5000. Applies to every currency that two_people_from_by_currency does not list.
       two_people_from_by_currency: Totals from which two people must approve a document, as decimals by ISO 4217 currency code. If two_people_from is empty, a document in any other currency always needs two approvals.
       json_schema: The JSON Schema from which the type was imported. Saving the type adapts it to added, removed and retyped fields. If it is omitted, the stored schema is kept; null removes it.
+      disabled: True if this built-in type is switched off. Saving a type does not change it.
+  doc.TypeFile:
+    description: Everything that defines a document type.
+    properties:
+      rules: The organisation's own conditions. If it is omitted, the stored rules are kept; an empty list removes them.
+      due_within: Time within which a document must be reviewed, such as 4h or 2d. If it is omitted, the stored deadline is kept; an empty text removes it.
+      review: Which documents wait for review. If it is omitted, the stored setting is kept.
+      targets: The accuracy targets. If it is omitted, the stored targets are kept.
+  doc.AccuracyTargets:
+    description: The accuracy targets of a type.
+    properties:
+      default: The target of all fields that have none of their own.
+      fields: Targets of single fields, by name.
+  doc.TypeDiff:
+    description: What saving a definition would change.
+    properties:
+      new: True if there is no type of this name yet.
+      differences: The members that would change.
+  doc.TypeDifference:
+    description: A member of a type that would change. For a list, only the removed and the added elements are given.
+    properties:
+      path: The member, such as fields.total.required.
+      stored: The current value, as JSON text. Absent if there is none.
+      saved: The value after saving, as JSON text. Absent if there is none.
   doc.FieldPlace:
     description: Where a stored document prints the value of a field. Documents in the same layout get an unverified value from there.
     properties:
