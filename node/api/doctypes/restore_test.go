@@ -20,7 +20,7 @@ type twoVersions struct {
 func (v *twoVersions) Get(context.Context, string) (doc.Type, error) { return v.stored, nil }
 
 func (v *twoVersions) Changes(context.Context, string) ([]doc.TypeChange, error) {
-	return []doc.TypeChange{{Digest: "former", Type: v.former}}, nil
+	return []doc.TypeChange{{Digest: v.former.Revision(), Type: v.former}}, nil
 }
 
 func (v *twoVersions) Revert(ctx context.Context, _, _, by string) error {
@@ -55,7 +55,7 @@ func TestRestoreAsksBeforeItLosesAnything(t *testing.T) {
 		"confirmed limits":     {stored: report("engineer", "0"), confirms: true},
 	} {
 		v := &twoVersions{stored: c.stored, former: report("engineer", "")}
-		form := url.Values{"digest": {"former"}, "loss.technician": {c.decision}}
+		form := url.Values{"digest": {v.former.Version()}, "loss.technician": {c.decision}}
 		if c.confirms {
 			form.Set("version", c.stored.Version())
 		}
