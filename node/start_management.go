@@ -39,7 +39,7 @@ func (n *Node) managementRoutes(desk *review.Dispatcher) []api.Route {
 	}
 	page := &doctypesapi.TypePage{
 		Types: n.types, Documents: documents{n}, Desk: desk, Updater: n.gate, ResolveFormer: n.formerResolver().ResolveRecord,
-		DisplayName: n.auth.DisplayName, ModelUsage: llmapi.TypeUsage(n.gate.TypeShare),
+		DisplayName: n.auth.DisplayName, ModelUsage: llmapi.TypeUsage(n.gate.TypeShare), Lists: n.lists,
 	}
 	return slices.Concat(users.Routes(n.userServices()), doctypesapi.Routes(page, dryRunner), learning.Routes(page, n.models, curve),
 		settings.Languages{Store: n.languages, Facts: n.health.Facts}.Routes(),
