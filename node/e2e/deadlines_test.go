@@ -120,7 +120,9 @@ func TestDeadlines_ShowWhatIsOverdue(t *testing.T) {
 	for path, want := range map[string]string{
 		"/api/v1/health": `"review_overdue"`, "/api/v1/dashboard": `"generic":1`, "/metrics": `recto_reviews_overdue{type="generic"} 1`,
 	} {
-		s.site.Until(path+" shows "+want, func(context.Context) bool { return strings.Contains(s.send(s.admin, "GET", path, "", http.StatusOK), want) })
+		s.site.Until(path+" shows "+want, func(context.Context) bool {
+			return strings.Contains(s.send(s.admin, "GET", path, "", http.StatusOK), want)
+		})
 	}
 	outsider := s.key("reviewer", "contract")
 	s.lacks(outsider, "generic", "/api/v1/dashboard", "/api/v1/review/documents?overdue=true")

@@ -33,7 +33,7 @@ func residentsLetter() string {
 
 func startScopedSite(t *testing.T) scopedSite {
 	n := startAccountingNode(t)
-	return scopedSite{n.rights, n.site, n.member, n.admin}
+	return scopedSite(n)
 }
 
 func (s scopedSite) must(_ any, err error) {

@@ -60,7 +60,10 @@ func TestReferenceLists_Cluster(t *testing.T) {
 		s.check(err)
 	}
 	s.check(first.PutType(ctx, admissionType))
-	s.await("health names the rule", func() bool { _, got := s.send(admin, "GET", "/api/v1/health", ""); return strings.Contains(got, "list_missing") })
+	s.await("health names the rule", func() bool {
+		_, got := s.send(admin, "GET", "/api/v1/health", "")
+		return strings.Contains(got, "list_missing")
+	})
 	const patients = "No;Name\n004711;Anna Canary\n004799;Bert Canary\n"
 	importList(second, patients)
 
