@@ -22,6 +22,9 @@ func (c *Client) Types(ctx context.Context) ([]doc.Type, error) {
 func (c *Client) Type(ctx context.Context, name string) (doc.Type, error) {
 	var out doc.Type
 	err := c.get(ctx, prefix+"/types/"+segment(name), nil, &out)
+	if len(out.Rules) == 0 { // the response lists them even then
+		out.Rules = nil
+	}
 	return out, err
 }
 

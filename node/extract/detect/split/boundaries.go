@@ -19,8 +19,8 @@ type printedPage struct {
 	look   *appearance
 	// isHeadedAsType reports that a heading names one of the site's types.
 	isHeadedAsType bool
-	hasTitle       bool // see hasTitleAtTop
-	isEnclosure    bool // see isHeadedAsEnclosure
+	title          string // see findTitleAtTop
+	isEnclosure    bool   // see isHeadedAsEnclosure
 
 	known      func() knownPage  // compares the page with the reviewed documents on first use
 	letterhead func() letterhead // reads the page's letterhead on first use

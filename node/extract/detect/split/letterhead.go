@@ -81,12 +81,15 @@ func isHeadedAsEnclosure(page *detect.Page) bool {
 		slices.ContainsFunc(page.Headings.Lines, func(l *heading.Line) bool { return namesEnclosure(l.Text) })
 }
 
-// hasTitleAtTop reports whether one of the first rows of a page is a heading in large type.
-func hasTitleAtTop(page *detect.Page) bool {
+// findTitleAtTop returns the first heading in large type among the first rows of a page, or "".
+func findTitleAtTop(page *detect.Page) string {
 	top := page.Text.Rows[:min(bannerRows, len(page.Text.Rows))]
-	return slices.ContainsFunc(page.Headings.Lines, func(l *heading.Line) bool {
-		return l.IsLarge() && slices.ContainsFunc(top, func(row *layout.Row) bool { return strings.Contains(row.Text, l.Text) })
-	})
+	for _, l := range page.Headings.Lines {
+		if l.IsLarge() && slices.ContainsFunc(top, func(row *layout.Row) bool { return strings.Contains(row.Text, l.Text) }) {
+			return l.Text
+		}
+	}
+	return ""
 }
 
 // namesEnclosure reports whether line is the heading of a page that suppliers enclose with their documents.

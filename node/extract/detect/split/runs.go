@@ -73,7 +73,7 @@ func (r run) read(number int) printedPage {
 		p.Analysis = &layout.Analysis{}
 	}
 	page := detect.ReadPage(p)
-	out := printedPage{number: number, look: describe(p, page.Text), isEnclosure: isHeadedAsEnclosure(page), hasTitle: hasTitleAtTop(page)}
+	out := printedPage{number: number, look: describe(p, page.Text), isEnclosure: isHeadedAsEnclosure(page), title: findTitleAtTop(page)}
 	out.isHeadedAsType = page.IsHeadedAsAny(r.site.Types) || page.HasKeywordTitle(r.site.Types)
 	out.id = identify(page)
 	out.letterhead = sync.OnceValue(func() letterhead { return readLetterhead(page) })

@@ -48,7 +48,7 @@ const (
 	ownNumber       sign = "own_number"
 	ownDate         sign = "own_date"
 	hasOpening      sign = "has_opening"
-	hasTitle        sign = "has_title" // any heading in large type at the top
+	hasTitle        sign = "has_title" // a heading in large type at the top, other than the issuer's name
 	hasAddress      sign = "has_address"
 	headedAsType    sign = "headed_as_type"
 	otherIssuer     sign = "other_issuer"
@@ -222,7 +222,7 @@ func (d *draft) addBeginning(s signs, p printedPage) {
 	const enoughAddresses, clearSizeDifference = 2, 0.6
 	s.set(headedAsType, p.id.kind != heading.Unknown || p.id.notice != "" || p.id.receipt.isReceipt() || p.isHeadedAsType)
 	s.set(hasOpening, p.look.hasOpening)
-	s.set(hasTitle, p.hasTitle)
+	s.set(hasTitle, p.title != "" && !d.first.letterhead().isOf(p.title))
 	s[hasAddress] = float64(min(p.look.addresses, enoughAddresses)) / enoughAddresses
 	s.set(ownNumber, p.id.number != "" && p.id.number != d.id.number && !d.id.prints(p.id.number))
 	s.set(ownDate, p.id.date != "" && !d.dates[p.id.date])
