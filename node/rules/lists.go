@@ -46,17 +46,10 @@ func (c *compiler) compileKey(list string, node ast.Node) (term, error) {
 	t, err := c.compile(node)
 	if err != nil {
 		return t, err
-	} else if t.kind != kindNumber {
-		return convert(t, kindText, node)
+	} else if t.kind == kindNumber {
+		return t, invalid("%s is a number and loses leading zeros, so it cannot be the key of a list: give the field the format Identifier", node)
 	}
-	key := apply(kindText, t, func(v value) value {
-		if places, isExact := v.number.FloatPrec(); isExact {
-			return value{text: v.number.FloatString(places)}
-		}
-		return value{text: v.number.String()}
-	})
-	key.field = t.field
-	return key, nil
+	return convert(t, kindText, node)
 }
 
 func (c *compiler) compileInList(name string, keyNode ast.Node) (term, error) {

@@ -123,6 +123,8 @@ func TestCompileRefuses(t *testing.T) {
 		`name matches "a"`: "do not support", `count in 1..9`: "not the name of a field", `len(name) > 0`: "no function len", `end != nil`: "present",
 		`let a = 1; count > a`: "do not support", `count ** 9 > 0`: "do not support", `count > 1e9`: "plain number", `name.x() == 1`: "no function",
 		`name == patients[patient]`: "names no column", `name == patients`: `"patients"`, `round(total) > 0`: "arguments", `start in patients`: "not a text",
+		`count not in patients`: "format Identifier", `name == patients[total].name`: "format Identifier", `all(rows, .units in patients)`: "format Identifier",
+		`abs(count) in patients`:              "format Identifier",
 		strings.Repeat("1+", 150) + "1>count": "too many parts", strings.Repeat(" ", 500) + "urgent": "500 characters",
 	} {
 		if _, err := Compile(referral("urgent", check)); doc.CodeOf(err) != doc.Invalid || !strings.Contains(err.Error(), "rule 2: ") ||
