@@ -15,25 +15,47 @@ import (
 // ApplyRules returns the result of r as the rules of its type t judge it: with the rules that fail, and with the values
 // that match an entry of a list. It replaces any earlier judgement, and does not modify r. lists may be nil.
 //
+// finished is nil, or an earlier revision of type t with which the document was done. Its judgement stands for each rule
+// whose values are unchanged, whatever has happened to the rules and lists since.
+//
 // The error reports a list that cannot be read now. The result is valid all the same, and fails the rules of that list.
-func ApplyRules(ctx context.Context, t doc.Type, r doc.Record, lists reflist.Source) (doc.Result, error) {
-	out, fields := *r.Result, r.Result.Fields
-	if len(t.Rules) > 0 {
-		fields = typechange.WithCurrentNames(r, t).Result.Fields
+func ApplyRules(ctx context.Context, t doc.Type, r doc.Record, finished *doc.Record, lists reflist.Source) (doc.Result, error) {
+	out, current, set := *r.Result, r.Result, rules.Of(t)
+	if len(t.Rules) > 0 || finished != nil {
+		current = typechange.WithCurrentNames(r, t).Result
 	}
-	outcome, err := rules.Of(t).Evaluate(ctx, rules.Input{Fields: fields, ReceivedAt: r.ReceivedAt.Local(), Lists: lists})
-	out.FailedRules = nil
+	var before *doc.Result
+	if finished != nil {
+		before = typechange.WithCurrentNames(*finished, t).Result
+	}
+	outcome, err := set.Evaluate(ctx, rules.Input{Fields: current.Fields, ReceivedAt: r.ReceivedAt.Local(), Lists: lists})
+	var fresh []doc.RuleFailure
 	for _, f := range outcome.Failures {
-		if !slices.ContainsFunc(out.FailedRules, func(other doc.RuleFailure) bool { return other.ID == f.Digest }) { // a repeated rule
-			out.FailedRules = append(out.FailedRules, doc.RuleFailure{
-				ID: f.Digest, Rule: f.Rule, Fields: f.Fields, Cause: f.Cause, List: f.List, KeyField: f.KeyField,
-			})
+		fresh = append(fresh, doc.RuleFailure{ID: f.Digest, Rule: f.Rule, Fields: f.Fields, Cause: f.Cause, List: f.List, KeyField: f.KeyField})
+	}
+	out.FailedRules = nil
+	for i, rule := range t.Rules {
+		failures := fresh
+		if before != nil && set.ReadsSameValues(i, before.Fields, current.Fields) {
+			failures = before.FailedRules // all are overruled
+		}
+		isOfRule := func(f doc.RuleFailure) bool { return f.Check == rule.Check }
+		if k := slices.IndexFunc(failures, isOfRule); k >= 0 && !slices.ContainsFunc(out.FailedRules, isOfRule) { // a rule may be repeated
+			out.FailedRules = append(out.FailedRules, failures[k])
 		}
 	}
 	var matched []string
 	for _, m := range outcome.Matches {
 		if arePrintedApart(out.Field(m.KeyField), out.Field(m.Field)) {
 			matched = append(matched, m.KeyField, m.Field)
+		}
+	}
+	if before != nil {
+		kept := keptMatches(set, before, current)
+		for i, f := range current.Fields {
+			if slices.Contains(kept, f.Name) && isUndisputedPrint(&f) {
+				matched = append(matched, out.Fields[i].Name) // which may be a former name
+			}
 		}
 	}
 	if decided, isChanged := accept.WithListMatches(t, out.Fields, matched, r.IsApproved()); isChanged {
@@ -46,17 +68,50 @@ func ApplyRules(ctx context.Context, t doc.Type, r doc.Record, lists reflist.Sou
 
 // JudgeFile is ApplyRules for a file that is not stored, and that counts as received now.
 func JudgeFile(ctx context.Context, t doc.Type, r doc.Result, lists reflist.Source) doc.Result {
-	r, _ = ApplyRules(ctx, t, doc.Record{Arrival: doc.Arrival{ReceivedAt: time.Now()}, Result: &r}, lists) // the failures name the list
+	r, _ = ApplyRules(ctx, t, doc.Record{Arrival: doc.Arrival{ReceivedAt: time.Now()}, Result: &r}, nil, lists) // the failures name the list
 	return r
+}
+
+// ListMatches returns the names of the fields that a list match confirms.
+func ListMatches(fields []doc.Field) (names []string) {
+	for _, f := range fields {
+		if accept.Has(f, accept.ListMatch) {
+			names = append(names, f.Name)
+		}
+	}
+	return names
+}
+
+// keptMatches returns the names of the fields that a list match confirmed in before, and whose match has the same values
+// in current.
+func keptMatches(set *rules.Set, before, current *doc.Result) (names []string) {
+	var unchanged []string
+	confirmed := ListMatches(before.Fields)
+	for _, name := range confirmed {
+		if slices.Equal(before.Values(name), current.Values(name)) {
+			unchanged = append(unchanged, name)
+		}
+	}
+	if len(unchanged) == len(confirmed) { // even if the rule has been deleted since
+		return unchanged
+	}
+	for _, use := range set.ListUses() {
+		if slices.Contains(unchanged, use.KeyField) && slices.Contains(unchanged, use.Field) {
+			names = append(names, use.KeyField, use.Field)
+		}
+	}
+	return names
+}
+
+// isUndisputedPrint reports whether f, which may be nil, is an undisputed value that is printed on the document.
+func isUndisputedPrint(f *doc.Field) bool {
+	return f != nil && f.Box != nil && len(f.FailedChecks) == 0 &&
+		slices.Contains([]doc.ValueStatus{doc.ValueConfirmed, doc.ValuePrinted, doc.ValueGuessed}, accept.StatusOf(*f))
 }
 
 // arePrintedApart reports whether a and b, which may be nil, are undisputed values in different places of the document.
 func arePrintedApart(a, b *doc.Field) bool {
-	isPrinted := func(f *doc.Field) bool {
-		return f != nil && f.Box != nil && len(f.FailedChecks) == 0 &&
-			slices.Contains([]doc.ValueStatus{doc.ValueConfirmed, doc.ValuePrinted, doc.ValueGuessed}, accept.StatusOf(*f))
-	}
-	return isPrinted(a) && isPrinted(b) && a.Value != b.Value && (a.Page != b.Page || *a.Box != *b.Box)
+	return isUndisputedPrint(a) && isUndisputedPrint(b) && a.Value != b.Value && (a.Page != b.Page || *a.Box != *b.Box)
 }
 
 // readersRoute returns the route of r if r needs no review.

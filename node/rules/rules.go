@@ -183,6 +183,14 @@ func (s *Set) Evaluate(ctx context.Context, in Input) (Outcome, error) {
 	return outcome, e.err
 }
 
+// ReadsSameValues reports whether the rule with index i reads the same values in a and in b.
+func (s *Set) ReadsSameValues(i int, a, b []doc.Field) bool {
+	withValues := func(fields []doc.Field) []doc.Field {
+		return slices.DeleteFunc(slices.Clone(fields), func(f doc.Field) bool { return f.Value == "" && len(f.Rows) == 0 })
+	}
+	return s.rules[i].digest(withValues(a), "") == s.rules[i].digest(withValues(b), "")
+}
+
 // digest returns the Digest of a failure of r. Of a table, only the columns that r reads count.
 func (r *rule) digest(fields []doc.Field, cause string) string {
 	h := sha256.New()

@@ -30,6 +30,12 @@ type Records interface {
 	Get(ctx context.Context, id doc.ID) (doc.Record, error)
 }
 
+// History looks up the earlier revisions of documents.
+type History interface {
+	// Revisions returns all revisions of a document, oldest first.
+	Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error)
+}
+
 // Ledger compares a document with the organisation's companies, its suppliers and its finished invoices.
 type Ledger interface {
 	// Refresh updates the questions on r about duplicates and bank accounts. It returns a rejection if an
@@ -61,6 +67,7 @@ type Decider struct {
 	Records Records
 	Ledger  Ledger         // nil: no checks against suppliers and other invoices
 	Lists   reflist.Source // nil: a rule that reads a list does not pass
+	History History        // nil: the rules judge a finished document anew
 
 	Templates Templates // may be nil
 	Modes     Modes     // nil: every type has the default review mode
@@ -129,7 +136,7 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 			return nil
 		}
 	}
-	if err := d.applyRules(ctx, next); err != nil {
+	if err := d.applyRules(ctx, prev, next, req); err != nil {
 		return err
 	}
 	if err := overrule(prev, next, req.Overrule); err != nil {
@@ -264,7 +271,7 @@ func (d *Decider) extractionReasons(ctx context.Context, r doc.Record) ([]doc.Re
 // WouldFinish reports whether r, which has a new result, would need no review. It considers only the extraction.
 // Errors: Unavailable.
 func (d *Decider) WouldFinish(ctx context.Context, r doc.Record) (bool, error) {
-	if err := d.applyRules(ctx, &r); err != nil || r.Result.Route == doc.RouteReview {
+	if err := d.applyRules(ctx, r, &r, Request{}); err != nil || r.Result.Route == doc.RouteReview {
 		return false, err
 	}
 	reasons, err := d.extractionReasons(ctx, r)

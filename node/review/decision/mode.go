@@ -114,7 +114,7 @@ func (d *Decider) CountDeferred(ctx context.Context, typeName string) (int, erro
 // WouldDefer reports whether processing would now deliver r, which has a new result, before its review. It considers only
 // the extraction. Errors: Unavailable.
 func (d *Decider) WouldDefer(ctx context.Context, r doc.Record) (bool, error) {
-	if err := d.applyRules(ctx, &r); err != nil {
+	if err := d.applyRules(ctx, r, &r, Request{}); err != nil {
 		return false, err
 	}
 	t, mode, err := d.modeOf(ctx, r)

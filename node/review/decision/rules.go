@@ -16,16 +16,23 @@ import (
 // MaxOverruleReason is the maximum length of the reason for overruling a rule, in characters.
 const MaxOverruleReason = 200
 
-// applyRules judges r, which must have a result, by the current rules of its type and the current lists. It removes the
-// overrulings that have lapsed. A container and a document of a deleted type have no rules. Errors: Unavailable.
-func (d *Decider) applyRules(ctx context.Context, r *doc.Record) (err error) {
+// applyRules judges r, which must have a result, by the current rules of its type and the current lists. A document that
+// was finished keeps its judgement of unchanged values. applyRules removes the overrulings that have lapsed. A container
+// and a document of a deleted type have no rules. prev and req are as in Decide. Errors: Unavailable.
+func (d *Decider) applyRules(ctx context.Context, prev doc.Record, r *doc.Record, req Request) (err error) {
 	var t doc.Type
 	if !lifecycle.IsContainer(*r) {
 		if t, err = d.Types.Get(ctx, r.Result.Type); err != nil && doc.CodeOf(err) != doc.NotFound {
 			return err
 		}
 	}
-	judged, listErr := result.ApplyRules(ctx, t, *r, d.Lists)
+	var finished *doc.Record
+	if len(t.Rules) > 0 || prev.Result != nil && len(result.ListMatches(prev.Result.Fields)) > 0 {
+		if finished, err = d.finishedRevision(ctx, *r, req); err != nil {
+			return err
+		}
+	}
+	judged, listErr := result.ApplyRules(ctx, t, *r, finished, d.Lists)
 	if r.Result = &judged; listErr == nil && len(r.Overrulings()) > 0 { // an overruling outlasts an outage of its list
 		s := safeguardsOf(*r)
 		s.Overruled = slices.DeleteFunc(s.Overruled, func(o doc.Overruling) bool { return indexOfFailure(judged.FailedRules, o.ID) < 0 })
@@ -34,11 +41,47 @@ func (d *Decider) applyRules(ctx context.Context, r *doc.Record) (err error) {
 	return nil
 }
 
+// firstResultRevision is the number of the earliest revision that can be done: it follows queued and reading.
+const firstResultRevision = 3
+
+// finishedRevision returns the newest revision with which the document of r was done. It returns nil if there is none, if
+// that revision has another type, or if the document has been reopened or rejected since, or is being reopened by req.
+func (d *Decider) finishedRevision(ctx context.Context, r doc.Record, req Request) (*doc.Record, error) {
+	if d.History == nil || r.Revision <= firstResultRevision {
+		return nil, nil
+	}
+	revisions, err := d.History.Revisions(accessscope.Unrestricted(ctx), r.ID)
+	if err != nil {
+		return nil, err
+	}
+	isReopened := req.Reopen && isReopening(r) // by the revision after old
+	for _, old := range slices.Backward(revisions) {
+		switch {
+		case old.State == doc.StateDone:
+			if isReopened || old.Result == nil || old.Result.Type != r.Result.Type || lifecycle.IsContainer(old) {
+				return nil, nil
+			}
+			return &old, nil
+		case old.Reason.AsRejection().Code != "" && !lifecycle.IsReplaced(old):
+			return nil, nil
+		}
+		isReopened = isReopening(old)
+	}
+	return nil, nil
+}
+
+// isReopening reports whether r, if it directly follows a finished revision, returns the document to review without a
+// correction or a model's answer.
+func isReopening(r doc.Record) bool {
+	isCorrection := r.Review != nil && r.Review.At.Equal(r.UpdatedAt)
+	return r.State == doc.StateReview && r.By != doc.ByModels && !isCorrection
+}
+
 // IsJudgementOutdated reports whether the current rules and lists judge r, which must have a result, differently than
 // its revision records. Errors: Unavailable.
 func (d *Decider) IsJudgementOutdated(ctx context.Context, r doc.Record) (bool, error) {
 	stored := r.Result
-	err := d.applyRules(accessscope.Unrestricted(ctx), &r)
+	err := d.applyRules(accessscope.Unrestricted(ctx), r, &r, Request{})
 	hasSameChecks := func(a, b doc.Field) bool { return slices.Equal(a.Checks, b.Checks) }
 	return !reflect.DeepEqual(stored.FailedRules, r.Result.FailedRules) || !slices.EqualFunc(stored.Fields, r.Result.Fields, hasSameChecks), err
 }
