@@ -111,14 +111,14 @@ func (u *update) describe(ctx context.Context) error {
 	if err != nil {
 		return connect.CauseFromText(err.Error())
 	}
-	pattern, err := u.settings.parsePattern(types)
+	name, err := u.settings.stemOf(r, types)
 	if err != nil {
 		return err
 	}
 	u.short = result.Short(types, r)
 	values, valuesErr := json.Marshal([]any{u.short.Data, u.short.Verdict, u.short.Payment, u.short.InDoubt, u.short.Reference, u.short.Metadata})
 	pages, pagesErr := json.Marshal([]any{r.Result.Pages, r.Cut})
-	u.wanted = &version{Type: r.Kind(), Name: strings.TrimSuffix(pattern.Name(r), pdfExtension), Pages: digest(pages), Values: digest(values)}
+	u.wanted = &version{Type: r.Kind(), Name: name, Pages: digest(pages), Values: digest(values)}
 	return errors.Join(valuesErr, pagesErr)
 }
 

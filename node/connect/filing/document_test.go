@@ -33,6 +33,8 @@ type fixture struct {
 	t    *testing.T
 	dir  string
 	wrap func(store) store
+	// types replaces referralType if it is set.
+	types []doc.Type
 }
 
 func newFixture(t *testing.T) *fixture {
@@ -66,7 +68,12 @@ func (f *fixture) try(r doc.Record) error {
 	f.must(err)
 	defer func() { _ = s.Close() }()
 	site := connect.Site{
-		Types: func(context.Context) ([]doc.Type, error) { return []doc.Type{referralType}, nil },
+		Types: func(context.Context) ([]doc.Type, error) {
+			if f.types != nil {
+				return f.types, nil
+			}
+			return []doc.Type{referralType}, nil
+		},
 		SearchablePDF: func(_ context.Context, id doc.ID) (connect.TempFile, error) {
 			return memoryFile{bytes.NewReader([]byte("%PDF " + id))}, nil
 		},

@@ -6,7 +6,6 @@
 package filing
 
 import (
-	"cmp"
 	"context"
 	"embed"
 	"encoding/json"
@@ -18,7 +17,6 @@ import (
 
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/export/filename"
 	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
@@ -99,12 +97,6 @@ func (s Filing) Check() error {
 	return s.target().Check()
 }
 
-// parsePattern returns the pattern of the file names, whose placeholders may name the fields of types. Errors: Invalid.
-func (s Filing) parsePattern(types []doc.Type) (filename.Pattern, error) {
-	pattern, err := filename.Parse(cmp.Or(s.Pattern, defaultPattern), pdfExtension, types)
-	return pattern.MarkingMissing(), err
-}
-
 // checkOnNode returns Invalid if the named filing has an unknown type or field, or a destination that is used otherwise.
 func checkOnNode(site connect.Site, name string, all map[string]Filing) error {
 	s := all[name]
@@ -117,8 +109,10 @@ func checkOnNode(site connect.Site, name string, all map[string]Filing) error {
 	if err != nil {
 		return err
 	}
-	if _, err := s.parsePattern(slices.DeleteFunc(slices.Clone(types), func(t doc.Type) bool { return !s.selectsType(t.Name) })); err != nil {
-		return err
+	for _, group := range s.typeGroups(types) {
+		if _, err := parsePattern(s.pattern(), group); err != nil {
+			return err
+		}
 	}
 	stored := connect.StoredSettings[Filing](site.State, connect.FilingKind)
 	for _, other := range slices.Sorted(maps.Keys(stored)) {
@@ -153,6 +147,13 @@ func (s Filing) Test(ctx context.Context) error { return s.test(ctx, "") }
 
 // testWithState tests a destination. One that is in use must have its marker, or nothing is written.
 func testWithState(ctx context.Context, site connect.Site, system connect.SystemState[Filing]) error {
+	types, err := site.Types(ctx)
+	if err != nil {
+		return err
+	}
+	if err := system.Setting.checkFields(types); err != nil {
+		return err
+	}
 	if decodeProgress(system.State).Address != filepath.Clean(system.Setting.Address) {
 		return system.Setting.Test(ctx)
 	}

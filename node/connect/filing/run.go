@@ -79,6 +79,8 @@ type runner struct {
 	progress    progress
 	failures    map[doc.ID]failure
 	checked     time.Time // when the destination was last checked
+	// patternErr is set while the pattern names a removed field. The runner continues, so that erasures take effect.
+	patternErr error
 }
 
 // Run implements connect.System. It returns if the destination is unusable, and is then restarted at the same revision.
@@ -133,7 +135,7 @@ func (r *runner) start(ctx context.Context) error {
 	return r.destination.use(ctx, func(l ledger) error { return cmp.Or(l.removeTemporary(), l.probe(ctx)) })
 }
 
-// check periodically verifies that the destination is there, and has not become an input.
+// check periodically verifies that the destination is there and has not become an input, and that the pattern fits the types.
 func (r *runner) check(ctx context.Context) error {
 	if time.Since(r.checked) < checkPeriod {
 		return nil
@@ -144,6 +146,13 @@ func (r *runner) check(ctx context.Context) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, checkTimeout)
 	defer cancel()
+	if types, err := r.site.Types(ctx); err == nil { // otherwise, each document fails with that error
+		wasBroken := r.patternErr != nil
+		if r.patternErr = r.settings.checkFields(types); wasBroken && r.patternErr == nil {
+			clear(r.failures) // retry at once
+			r.task.MarkHealthy(ctx)
+		}
+	}
 	return r.destination.use(ctx, func(ledger) error { return nil })
 }
 
@@ -256,8 +265,12 @@ func (r *runner) recordOutcome(ctx context.Context, id doc.ID, err error) {
 	}
 }
 
-// report shows one of the failed documents in the connection's status.
+// report shows a broken pattern, or one of the failed documents, in the connection's status.
 func (r *runner) report(ctx context.Context) {
+	if r.patternErr != nil {
+		r.task.MarkFailed(ctx, r.patternErr)
+		return
+	}
 	if len(r.failures) == 0 {
 		return
 	}

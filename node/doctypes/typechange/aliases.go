@@ -40,6 +40,13 @@ func formerName(t doc.Type, specs []doc.FieldSpec, spec doc.FieldSpec, isUsed fu
 	return spec.Name
 }
 
+// FormerNames returns the names that spec, a field of t, had before it was renamed, unless another field has taken them.
+func FormerNames(t doc.Type, spec doc.FieldSpec) []string {
+	return slices.DeleteFunc(slices.Clone(spec.Aliases), func(alias string) bool {
+		return indexOf(t.Fields, alias) >= 0 || isBuiltInAlias(t, spec.Name, alias)
+	})
+}
+
 // withCurrentSpecNames returns the former fields or columns under the names that they have in current.
 func withCurrentSpecNames(t doc.Type, former, current []doc.FieldSpec) []doc.FieldSpec {
 	out := slices.Clone(former)
