@@ -35,7 +35,11 @@ func (s *Service) EditPages(ctx context.Context, id doc.ID, req ActionRequest, d
 				}
 			}
 		}
-		kept, err := s.keepSplitParts(ctx, current, withProposedTypes(current, *cut))
+		types, err := s.Types.List(ctx)
+		if err != nil {
+			return nil, err
+		}
+		kept, err := s.keepSplitParts(ctx, current, withProposedTypes(current, *cut, types))
 		if err != nil {
 			return nil, err
 		}

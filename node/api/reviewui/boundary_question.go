@@ -80,15 +80,18 @@ func (e *pageEditor) addQuestion(view *ui.PageEditor) error {
 		return err
 	}
 	question, titles := &ui.BoundaryQuestion{Cut: e.h.visibleID(e.r, justSplitID(e.r))}, map[string]string{}
-	for _, t := range types {
+	for _, t := range doc.EnabledTypes(types) {
 		titles[t.Name] = cmp.Or(t.Title, titleFromName(t.Name))
 		question.Types = append(question.Types, ui.Option{Value: t.Name, Text: titles[t.Name]})
 	}
 	proposals := e.proposals("")
 	proposals[doc.PageRef{Document: e.anchor.ID, Page: 1}] = doc.Boundary{Type: typeOfFirstPages(e.anchor.Result)}
 	for i, p := range e.pages {
-		// The parts of a file for which a type was requested have that type.
-		view.Pages[i].ProposedType, view.Pages[i].Type = titles[cmp.Or(e.anchor.Type, proposals[p.Ref].Type)], p.Type
+		name := review.UsableType(types, proposals[p.Ref].Type)
+		if name == proposals[p.Ref].Type { // the parts of a file for which a type was requested have that type
+			name = cmp.Or(e.anchor.Type, name)
+		}
+		view.Pages[i].ProposedType, view.Pages[i].Type = titles[name], p.Type
 	}
 	view.Question = question
 	return nil
