@@ -32,7 +32,6 @@ var filteredPaths = []string{
 	"/audit", "/audit.csv", "/audit/check", "/api/v1/audit/entries", "/api/v1/audit/check",
 	"/retention", "/retention/find", "/retention/hold", "/retention/withdraw", "/api/v1/retention",
 	"/retention/preview", "/api/v1/retention/preview",
-	"/api/v1/lists", "/api/v1/lists/",
 	"/settings", "/manual/", "/logout",
 	"/types", "/types/:type", "/api/v1/types", "/api/v1/types/:type",
 }

@@ -1,6 +1,7 @@
 package lists
 
 import (
+	"cmp"
 	"context"
 	"path"
 	"regexp"
@@ -42,7 +43,7 @@ func (s *Store) Import(ctx context.Context, name string, content []byte, o refli
 	if !exists && len(s.settings.Keys("")) >= maxLists {
 		return reflist.Import{}, doc.Errorf(doc.Conflict, "there are already %d reference lists: delete one first", maxLists)
 	}
-	l, out, err := read(content, o, s.cfg.Encoding, old.Key)
+	l, out, err := read(content, o, cmp.Or(old.Encoding, s.cfg.Encoding), old.Key)
 	out.Replaces = old.Count
 	out.List.Name, out.List.VisibleTo, out.List.UsedBy = name, old.VisibleTo, typesOf(uses)
 	out.List.ImportedAt, out.List.ImportedBy = time.Now().UTC(), by
@@ -56,7 +57,11 @@ func (s *Store) Import(ctx context.Context, name string, content []byte, o refli
 		return out, doc.Errorf(doc.Invalid,
 			"the file does not state its character encoding, which may be %s: check the characters in a dry run, and name the encoding", e.Name)
 	}
-	return out, s.replace(ctx, out.List, l)
+	encoding := old.Encoding
+	if e := out.Encoding; e != nil && o.Encoding != "" && !strings.HasPrefix(e.Name, "utf") { // Unicode is recognised without a guess
+		encoding = e.Name
+	}
+	return out, s.replace(ctx, out.List, encoding, l)
 }
 
 // checkReplacement returns an error if next lacks a column of old that rules depend on.
@@ -74,7 +79,7 @@ func checkReplacement(old, next reflist.Info, isKeyChosen bool, uses []use) erro
 }
 
 // replace stores the rows of l, makes them the list that info describes, and deletes the former rows.
-func (s *Store) replace(ctx context.Context, info reflist.Info, l *reflist.List) error {
+func (s *Store) replace(ctx context.Context, info reflist.Info, encoding string, l *reflist.List) error {
 	object, err := s.putRows(ctx, l.Rows())
 	if err != nil {
 		return err
@@ -85,7 +90,7 @@ func (s *Store) replace(ctx context.Context, info reflist.Info, l *reflist.List)
 			former = old.Object
 		}
 		info.VisibleTo, info.UsedBy = old.VisibleTo, nil
-		return stored{Info: info, Object: object}, nil
+		return stored{Info: info, Object: object, Encoding: encoding}, nil
 	})
 	if err != nil {
 		return err // the setting may still have been written, so only Sweep can delete the object

@@ -50,6 +50,8 @@ type Store struct {
 type stored struct {
 	reflist.Info
 	Object string `json:"object"` // the key of the rows
+	// Encoding is the last character encoding that a user confirmed. It replaces a guess in later imports.
+	Encoding string `json:"encoding,omitempty"`
 }
 
 // New returns a store. Lists are loaded on first use, or by Run.

@@ -15,6 +15,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/reflist"
+	"github.com/recto-edge/recto/node/rules"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
@@ -91,6 +92,36 @@ func TestStore_ReplacesWholeOrNotAtAll(t *testing.T) {
 	expectObjects(t, s, 0)
 	if len(s.loaded) != 0 {
 		t.Error("the deleted list is still in memory")
+	}
+}
+
+func TestStore_RemembersEncoding(t *testing.T) {
+	t.Parallel()
+	s, _ := newTestStore(t)
+	_, err := s.Import(t.Context(), "patients", []byte("no,name\n1,Anna\n"), reflist.ImportOptions{Encoding: "cp1250"}, "")
+	expectCode(t, "confirm", err, "")
+	for _, c := range [][2]string{{"Dvo\xf8\xe1k", "Dvořák"}, {"Müller", "Müller"}, {"\xa3ukasz", "Łukasz"}} {
+		expectCode(t, "import "+c[1], importPatients(t.Context(), s, "no,name\n1,"+c[0]+"\n"), "")
+		if l, _ := s.List(t.Context(), "patients"); l.Rows()[0][1] != c[1] {
+			t.Errorf("got %q, want %s", l.Rows(), c[1])
+		}
+	}
+}
+
+func TestSuggest_ShowsOnlyColumnsThatRulesRead(t *testing.T) {
+	t.Parallel()
+	l, _, err := Read([]byte("no,diagnosis,name\n4711,secret,Anna\n"), reflist.ImportOptions{})
+	expectCode(t, "read", err, "")
+	result := &doc.Result{Fields: []doc.Field{{Name: "patient", Value: "4712"}}}
+	for check, want := range map[string]string{
+		"patient in patients": "[[4711]]", "name == patients[patient].name": "[[4711 Anna]]", `patients[patient].name != "x"`: "[[4711 Anna]]",
+	} {
+		typ := referral
+		typ.Rules = []doc.Rule{{Check: check, Message: "Wrong."}}
+		got := suggest(l, doc.RuleFailure{List: "patients", KeyField: "patient"}, rules.Of(typ).ListUses(), result)
+		if fmt.Sprint(got.Rows) != want {
+			t.Errorf("%s: got %v, want %s", check, got.Rows, want)
+		}
 	}
 }
 

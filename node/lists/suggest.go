@@ -9,11 +9,11 @@ import (
 	"github.com/recto-edge/recto/node/rules"
 )
 
-// Suggest returns the nearest entries for each field of an unfinished document whose value is an unknown key. It omits the
+// Suggest returns the nearest entries for each field of a waiting document whose value is an unknown key. It omits the
 // lists that the access scope in ctx may not see. t is the document's type. The result must not be stored.
 func (s *Store) Suggest(ctx context.Context, t doc.Type, rec doc.Record) []reflist.Suggestion {
 	suggestions := []reflist.Suggestion{}
-	if rec.Result == nil || rec.State == doc.StateDone {
+	if rec.Result == nil || rec.State != doc.StateReview {
 		return suggestions
 	}
 	for _, failure := range rec.OpenRuleFailures() {
@@ -28,10 +28,7 @@ func (s *Store) Suggest(ctx context.Context, t doc.Type, rec doc.Record) []refli
 	return suggestions
 }
 
-// minShownColumns is the number of columns that a suggestion has even if the rules compare fewer.
-const minShownColumns = 3
-
-// suggest returns the entries of l for the unknown key of failure, with the columns that the rules compare.
+// suggest returns the entries of l for the unknown key of failure, with only the key and the columns in uses.
 func suggest(l *reflist.List, failure doc.RuleFailure, uses []rules.ListUse, result *doc.Result) reflist.Suggestion {
 	valueOf := func(name string) string {
 		if f := result.Field(name); f != nil {
@@ -42,13 +39,14 @@ func suggest(l *reflist.List, failure doc.RuleFailure, uses []rules.ListUse, res
 	shown, printed := []int{slices.Index(l.Columns(), l.KeyColumn())}, map[string]string{}
 	for _, u := range uses {
 		k := rules.ColumnIndex(l.Columns(), u.Column)
-		if u.List == failure.List && u.KeyField == failure.KeyField && u.Field != "" && k >= 0 && !slices.Contains(shown, k) {
-			shown, printed[l.Columns()[k]] = append(shown, k), valueOf(u.Field)
+		if u.List != failure.List || u.Column == "" || k < 0 {
+			continue
 		}
-	}
-	for k := range l.Columns() {
-		if len(shown) < minShownColumns && !slices.Contains(shown, k) {
+		if !slices.Contains(shown, k) {
 			shown = append(shown, k)
+		}
+		if column := l.Columns()[k]; u.KeyField == failure.KeyField && u.Field != "" && k != shown[0] && printed[column] == "" {
+			printed[column] = valueOf(u.Field)
 		}
 	}
 	out := reflist.Suggestion{Field: failure.KeyField, List: failure.List, Columns: pickCells(l.Columns(), shown), Rows: [][]string{}}

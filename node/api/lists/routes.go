@@ -43,8 +43,9 @@ const (
 func (h Handlers) Routes() []api.Route {
 	const path = "/api/v1/lists/:list"
 	return append(h.pageRoutes(), []api.Route{
-		{Method: "GET", Path: "/api/v1/lists", Perm: auth.Read, Summary: "List the reference lists", Answer: reflist.Infos{}, Handle: h.listLists},
-		{Method: "GET", Path: path, Perm: auth.Read, Sees: actionView, Summary: "Get entries of a reference list", Answer: reflist.Entries{}, Handle: h.getList,
+		{Method: "GET", Path: "/api/v1/lists", Perm: auth.TypesWrite, Summary: "List the reference lists", Answer: reflist.Infos{}, Handle: h.listLists},
+		{Method: "GET", Path: path, Perm: auth.TypesWrite, Sees: actionView, Summary: "Get entries of a reference list",
+			Answer: reflist.Entries{}, Handle: h.getList,
 			Query: []api.Query{
 				{Name: "offset", About: "Number of entries to skip.", Schema: openapi3.NewIntegerSchema().WithMin(0)},
 				{Name: "limit", About: "Maximum number of entries. Default: 20.", Schema: openapi3.NewIntegerSchema().WithMin(1).WithMax(maxLimit)},
@@ -62,7 +63,7 @@ func (h Handlers) Routes() []api.Route {
 		{Method: "DELETE", Path: path, Perm: auth.TypesWrite, Action: actionDelete, Summary: "Delete a reference list", Status: 204,
 			Query:  []api.Query{{Name: "force", About: "Delete the list even if rules use it. Those rules then fail.", Schema: openapi3.NewBoolSchema()}},
 			Handle: func(r *api.Request) error { return h.Store.Delete(r.Context(), listName(r), r.QueryBool("force")) }},
-		{Method: "GET", Path: "/api/v1/documents/:id/nearest-entries", Perm: auth.Read, Sees: "document.view",
+		{Method: "GET", Path: "/api/v1/documents/:id/nearest-entries", Perm: auth.Review, Sees: "document.view",
 			Summary: "Get the list entries that are nearest to a document's unknown keys", Answer: reflist.Suggestions{}, Handle: h.suggestEntries},
 	}...)
 }

@@ -4,10 +4,10 @@ tags:
   lists: Your own tables, which the rules of document types look up by key.
 
 operations:
-  GET /api/v1/lists: Ordered by name. Lists outside your access scope are left out.
+  GET /api/v1/lists: Ordered by name.
   PUT /api/v1/lists/{list}: Send a CSV file, a workbook or an HTML table as the request body. It replaces the list whole or not at all, and waiting documents are checked again.
   DELETE /api/v1/lists/{list}: Deletes the entries from the store. A list that rules use is refused with 409, unless force is set.
-  GET /api/v1/documents/{id}/nearest-entries: Up to five entries for each unknown key, from the lists within your access scope. To choose one, send its key as a correction.
+  GET /api/v1/documents/{id}/nearest-entries: Up to five entries for each unknown key of a waiting document, from the lists within your access scope. To choose one, send its key as a correction.
 
 parameters:
   /api/v1/lists/{list}: Name of the list, as rules spell it.
@@ -27,7 +27,7 @@ schemas:
       file: Name of the imported file.
       imported_at: When the list was imported.
       imported_by: The user or API key that imported the list.
-      visible_to: A restricted access scope sees the list if it has one of these document types. If there are none, used_by applies.
+      visible_to: A reviewer with a restricted access scope is offered entries if the scope has one of these document types. If there are none, used_by applies.
       used_by: The document types whose rules use the list.
   reflist.Access:
     description: The access scopes that see a reference list, besides the unrestricted ones.
@@ -59,5 +59,5 @@ schemas:
     properties:
       field: Name of the field whose value is an unknown key.
       list: Name of the list.
-      columns: The key column, then the columns that the rules compare, then further columns up to a total of three.
+      columns: The key column, then the columns that the rules of the document's type read.
       rows: The entries, nearest first.
