@@ -27,4 +27,6 @@ type RuleFailure struct {
 	Cause       string // why the rule could not be evaluated; empty: its condition is false
 	Fields      string // the names of the fields that the rule reads, separated by spaces
 	By, Reason  string // who overruled the rule, and why; empty: the failure is open
+	// Nearest is set if the rule fails because of an unknown key.
+	Nearest []NearestEntries
 }

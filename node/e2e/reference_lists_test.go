@@ -79,6 +79,13 @@ func TestReferenceLists_Cluster(t *testing.T) {
 	if got := joined.must(clerk, "GET", nearest, ""); !strings.Contains(got, `"rows":[["004711","Anna Canary"],["004799"`) {
 		t.Errorf("the nearest entries are %s", got)
 	}
+	for a, path := range map[*actor]string{
+		clerk: "/api/v1/lists/patients", s.key("integration", ""): "/api/v1/lists/patients", s.key("integration", "admission"): nearest,
+	} {
+		if status, _ := joined.send(a, "GET", path, ""); status != http.StatusForbidden {
+			t.Errorf("%s answers %s with the status %d", path, a.name, status)
+		}
+	}
 	s.check(first.SetReferenceListAccess(ctx, "patients", []string{"receipt"}))
 	for _, a := range []*actor{clerk, outsider} {
 		for _, path := range []string{nearest, "/api/v1/lists", "/api/v1/lists/patients", "/settings/lists/patients", "/review/" + string(waiting.ID)} {
@@ -149,10 +156,10 @@ func TestReferenceLists_Pages(t *testing.T) {
 
 	r := uploadAdmission(s, "004718", "Anna Abel")
 	c.open("/review/", r.ID)
-	c.shows(`[data-nearest] li`, "004713 Anna Abel")
+	c.shows(`[data-rule] [data-nearest]:has(+ .overrule) li`, "004713 Anna Abel")
 	c.expect("no entry is chosen", `document.querySelector('[data-item=patient] [data-entry]').value === '004718'`)
 	c.shot("lists-review")
-	c.click(`[data-nearest] [data-reading="004713"]`)
+	c.click(`[data-rule] [data-nearest] [data-reading="004713"]`)
 	c.expect("the key is entered", `document.querySelector('[data-item=patient] [data-entry]').value === '004713'`)
 	c.approveAnyway()
 	if got := c.stored(r.ID, "the document is done", isDone).Result.Field("patient").Value; got != "004713" {

@@ -107,8 +107,8 @@ func (h Handlers) documentView(r *api.Request, rec doc.Record, editable bool) (u
 	}
 	h.showRuleFailures(r, &view, rec)
 	h.showFindings(r.Context(), &view, rec)
-	if h.NearestEntries != nil {
-		offerEntries(&view, h.NearestEntries(r.Context(), docType, rec))
+	if h.NearestEntries != nil && r.Principal().May(auth.Review) {
+		offerEntries(&view, rec, h.NearestEntries(r.Context(), docType, rec))
 	}
 	h.updateAreaOffers(r.Context(), view.Holds, rec)
 	view.MayDismissLastPage = review.MayDismissLastPage(r.Context(), rec)

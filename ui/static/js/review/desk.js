@@ -30,7 +30,7 @@ import { prepareDocument } from './prepare.js';
 import * as queue from './queue.js';
 import { guardClicks, isRepeatedKey, noteShown } from './repeat.js';
 import { another, changed, entryOf, mark, reach, revert, rowsOf, setDisplayed, turn, typedIn, valueOf } from './rows.js';
-import { overrules } from './rules.js';
+import { chipOfValue, overrules } from './rules.js';
 import { clearSelection } from './selection.js';
 import { updatePreview } from './preview.js';
 import { addTags, removeTag } from './tags.js';
@@ -432,7 +432,7 @@ let fresh = null; // value into which somebody clicks who was elsewhere
 function onClick(e) {
   if (e.detail) acted = e.timeStamp; // a pointer's: a key that pressed something has its own time
   if (fresh === e.target && fresh.selectionStart === fresh.selectionEnd) fresh.select(); // typing replaces it
-  const chip = e.target.closest('[data-reading]');
+  const chip = chipOfValue(desk, e.target.closest('[data-reading]'));
   if (chip) takeReading(rowAt(chip), chip);
   const difference = e.target.closest('[data-take-other]')?.closest('[data-difference-in]');
   if (difference) { switchReading(difference); focus(difference); }

@@ -15,3 +15,10 @@ export function openRule(desk) {
     || docksOf(desk).some((dock) => dock.dataset.dock === field && rowsOfTable(dock));
   return reasonsOf(desk).find((input) => !input.value.trim() && !input.closest('[data-rule]').dataset.rule.split(' ').some(corrected));
 }
+
+// chipOfValue returns chip or, if chip is a list entry in the card of a failed rule, the same entry in the row of its field.
+export function chipOfValue(desk, chip) {
+  if (!chip?.closest('[data-rule]')) return chip;
+  const row = rowsOf(desk).find((one) => one.dataset.item === chip.closest('[data-nearest]').dataset.nearest);
+  return row?.querySelector(`[data-reading="${CSS.escape(chip.dataset.reading)}"]`);
+}
