@@ -147,13 +147,6 @@ func (s Filing) Test(ctx context.Context) error { return s.test(ctx, "") }
 
 // testWithState tests a destination. One that is in use must have its marker, or nothing is written.
 func testWithState(ctx context.Context, site connect.Site, system connect.SystemState[Filing]) error {
-	types, err := site.Types(ctx)
-	if err != nil {
-		return err
-	}
-	if err := system.Setting.checkFields(types); err != nil {
-		return err
-	}
 	if decodeProgress(system.State).Address != filepath.Clean(system.Setting.Address) {
 		return system.Setting.Test(ctx)
 	}
