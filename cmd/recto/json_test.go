@@ -51,6 +51,9 @@ var cannedResponses = map[string]string{
 	"GET /api/v1/stations":  `{"stations":[{"name":"1","key":"1"}]}`,
 	"GET /api/v1/suppliers": `{"lists":[{"digest":"1"}]}`,
 	"GET /api/v1/companies": `{"companies":[{"name":"1"}]}`,
+
+	"POST /api/v1/documents/1/join": `{"id":"joined"}`,
+	"GET /api/v1/documents/joined":  `{"id":"joined","state":"done","children":["joined"]}`,
 }
 
 // startFakeNode starts a server that accepts every request, and returns the flags that select it.
