@@ -54,6 +54,7 @@ var cannedResponses = map[string]string{
 
 	"POST /api/v1/documents/1/join": `{"id":"joined"}`,
 	"GET /api/v1/documents/joined":  `{"id":"joined","state":"done","children":["joined"]}`,
+	"GET /api/v1/events":            "event: hello\n\n",
 }
 
 // startFakeNode starts a server that accepts every request, and returns the flags that select it.
