@@ -29,7 +29,7 @@ var examples string
 // commands returns the top-level commands, grouped as "recto help" lists them.
 func commands() []cli.Group {
 	connectCommand, backupSchedule := connectionCommands()
-	tools := cli.NewParent("tools", "serve AI agents (MCP); join files; create separators, bundles, completion and a man page",
+	tools := cli.NewParent("tools", "serve AI agents (MCP); join files; create separators, bundles, completion, man page",
 		mcpCommand, documents.Join, documents.Separator, bundleCommand, cli.Completion, cli.Man(built))
 	return cli.WithExamples(examples, []cli.Group{
 		{Title: "Documents", Commands: []cli.Command{
