@@ -103,7 +103,7 @@ func (a *pageAudit) fill(p *process) []string {
 	}
 	files["deposit.pdf"] = pdfOfPages(testInvoice{number: "R-7", net: 400}.page(), "Sie haben uns 150,00 EUR gegeben.")
 	paths := []string{"/nowhere", "/datev?month=2026-11", "/exports?format=xlsx&all=true", "/documents?q=Nordlicht"}
-	for _, tab := range []string{"", "?tab=api", "/changes", "/layouts", "/models", "/targets"} { // the last four redirect
+	for _, tab := range []string{"", "?tab=api", "?tab=rules", "/changes", "/layouts", "/models", "/targets"} { // the last four redirect
 		paths = append(paths, "/types/contract"+tab)
 	}
 	for name, content := range files {
@@ -129,6 +129,7 @@ func (a *pageAudit) fill(p *process) []string {
 			a.t.Fatalf("POST %s: status %d", path, status)
 		}
 	}
+	p.ask(http.MethodPut, "/api/v1/lists/patients", "Number,Name\n004711,Ada Quill\n", http.StatusOK, nil)
 	p.setUpRouteModels() // last, so that a model reads only the letter
 	p.awaitLetters(p.uploadLetter(1, doc.Normal))
 	var cluster struct{ Members []struct{ ID string } }
