@@ -84,6 +84,8 @@ var formCases = []formCase{
 	{route: "/retention/waive-holds", page: "/retention", invalid: "reason=+", site: newSiteOnCopiedFolder},
 	{route: "/settings/approval", page: "/settings/approval"},
 	{route: "/settings/deadlines", page: "/settings/deadlines", invalid: "due_within=soon"},
+	{route: "/settings/lists", page: "/settings/lists", list: wardList, invalid: "list=No+name&do=import"},
+	{route: "/settings/lists/:list/access", page: "/settings/lists/wards", added: "visible_to=none"},
 	{route: "/settings/languages", page: "/settings/languages", added: "language=none"},
 	{route: "/suppliers", page: "/suppliers", invalid: "name=+"},
 	{route: "/suppliers/:supplier", page: "/suppliers/{supplier}", invalid: "name=+"},
@@ -112,9 +114,12 @@ var formCases = []formCase{
 
 	{route: "/new-type", path: "/new-type", invalid: "draft=x", why: "the editor's script keeps the draft"},
 	{route: "/types/:type/edit", path: "/types/invoice/edit", invalid: "draft=x", why: "the editor's script keeps the draft"},
+	{route: "/types/:type/rules", page: "/types/contract?tab=rules", invalid: "due_within=soon&do=save"},
 	{route: "/types/:type/targets", page: "/types/invoice/targets", invalid: "review=none"},
 	{route: "/types/:type/changes", path: "/types/invoice/changes", invalid: "digest=none", why: "has no invalid value"},
 }
+
+const wardList = "Code,Name\nA1,Orchard\nB2,Meadow\n"
 
 // acceptsAnyInput matches the routes of forms that have controls, but nothing to refuse: a single tick box, and previews.
 var acceptsAnyInput = regexp.MustCompile(`^/(retention/two|suppliers/settings|settings/(wording|languages/reset)|many/download(/file)?)$|/preview$`)
@@ -125,5 +130,5 @@ var buttonRoutes = regexp.MustCompile(`^/destinations/.*/(test|pause|resume|remo
 	`|^/account/(leave|second/off|passkeys/:key/remove)$|^/people/:user/(link|remove|second|suspend|reinstate)$` +
 	`|^/cloud/(again|back|release|resume|stop|routes/(remove|try)|models/:name/(approve|drop|off|on|plan|remove|test|try))$` +
 	`|^/cluster/(finalise|members/:member/drain)$|^/retention/(release|withdraw)$|^/scan/(clear|dismiss|find|stop|sheets/.*)$` +
-	`|^/many/(approve|as|ask|examples|excel|join|mark|to|undo)$|^/types/:type/(delete|free-areas|layouts|models|update)$` +
-	`|^/suppliers/:supplier/(forget|forget-layout|trust)$|^/settings/company/forget-buyer$`)
+	`|^/many/(approve|as|ask|examples|excel|join|mark|to|undo)$|^/types/:type/(delete|disable|enable|free-areas|layouts|models|update)$` +
+	`|^/suppliers/:supplier/(forget|forget-layout|trust)$|^/settings/(company/forget-buyer|lists/:list/delete)$`)

@@ -43,6 +43,7 @@ func newFormSite(t *testing.T) formSite {
 	t.Cleanup(receiver.Close)
 	s.receiver = receiver.URL
 	s.must(admin, "POST", "/api/v1/webhooks", `{"name":"erp","url":"`+receiver.URL+`","private":["127.0.0.1"]}`)
+	s.must(admin, "PUT", "/api/v1/lists/wards", wardList)
 	s.must(s.anna, "POST", "/cloud/models", "provider=openai&limit=10&send=unredacted") // stored, but never asked
 	s.must(s.anna, "POST", "/settings/approval", "type=invoice&threshold.invoice=5000")
 	s.must(s.anna, "POST", "/datev", "consultant=1001&client=1&year=2026-01-01&expense=4900")

@@ -31,7 +31,8 @@ func SuggestName(file string) string {
 // After an error, the result still describes the table if it could be read. Errors: Invalid, TooLarge, Conflict, Unavailable.
 func (s *Store) Import(ctx context.Context, name string, content []byte, o reflist.ImportOptions, by string) (reflist.Import, error) {
 	if !nameForm.MatchString(name) {
-		return reflist.Import{}, doc.Errorf(doc.Invalid, "list name %q: use lower-case letters, digits and _, starting with a letter", name)
+		_, out, _ := read(content, o, s.cfg.Encoding, "") // so that a preview keeps its columns; the name is reported first
+		return out, doc.Errorf(doc.Invalid, "list name %q: use lower-case letters, digits and _, starting with a letter", name)
 	}
 	ctx, cancel := context.WithTimeout(ctx, importTimeout)
 	defer cancel()
