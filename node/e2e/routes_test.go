@@ -62,7 +62,7 @@ var silent = []struct{ method, path, why string }{
 	{"GET", `^/settings|^/api/v1/(ocr/languages|deadlines)$`, "settings, without secrets"},
 	{"GET", `^/cluster|^/api/v1/cluster`, "nodes"},
 	{"GET", `^/cloud|^/api/v1/llm|^/api/v1/egress(/check)?$`, "settings, figures and what left: its content leaves a line"},
-	{"GET", `^/destinations|^/api/v1/(buckets|postgres|webhooks?|hooks|stations?|scanner|smb|mailbox|syslog|traces|alerts|ldap|oidc|backups|folders)`, "settings of connections, without secrets"},
+	{"GET", `^/destinations|^/api/v1/(buckets|postgres|webhooks?|hooks|stations?|scanner|smb|mailbox|syslog|traces|alerts|ldap|oidc|backups|folders|filing)`, "settings of connections, without secrets"},
 	{"POST", `^/(upload|scan)|^/api/v1/documents$`, "the document itself says who delivered it, and when"},
 	{"PUT", `^/api/v1/documents/:id$`, "the document itself says who delivered it, and when"},
 	{"", `/claims?$|^/review$`, "keeps a document from others for minutes; what is decided leaves a line"},

@@ -17,9 +17,9 @@ func TestRulesInTheBrowser(t *testing.T) {
 	admin := s.key("admin", "")
 	anna := s.person(admin, "anna", "admin", "")
 	invoice := s.must(admin, "GET", "/api/v1/types/invoice", "")
-	const rule = `{"rules":[{"check":"gross_total < 100","message":"The total exceeds the <i>limit</i>."},` +
-		`{"check":"present(gross_total)","message":"The total is missing."}],`
-	s.must(admin, "PUT", "/api/v1/types/invoice", rule+invoice[1:])
+	const rules = `"rules":[{"check":"gross_total < 100","message":"The total exceeds the <i>limit</i>."},` +
+		`{"check":"present(gross_total)","message":"The total is missing."}]`
+	s.must(admin, "PUT", "/api/v1/types/invoice", strings.Replace(invoice, `"rules":[]`, rules, 1))
 	r := s.upload("large.pdf", testInvoice{number: "T-101", net: 500}.pdf())
 	b.do("sign in", chromedp.EmulateViewport(1440, 900), chromedp.Navigate(s.url+"/login"),
 		chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"), chromedp.SendKeys(chromedp.CSS(`[name=password]`), testPassword+"\r"),

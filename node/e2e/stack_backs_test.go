@@ -114,6 +114,7 @@ func TestJoinBacks_InBrowserAndByCommand(t *testing.T) {
 	s.press("1")
 	s.p.until("the question is answered", func() bool { return s.p.record(parts[1].ID).Cut != nil })
 	before := s.documentsOf(fronts)
+	s.waitFor(`document.readyState === 'complete' && !location.pathname.includes('` + string(parts[1].ID) + `')`) // the answer leads on
 
 	s.open("/review/" + string(parts[0].ID) + "/pages")
 	s.expectPages("A1 | A2 | A3")

@@ -2,6 +2,7 @@ package extract
 
 import (
 	"slices"
+	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/detect/split"
@@ -55,23 +56,33 @@ func (q Question) splittingSite(isOneProgram func(before, page int) bool) split.
 }
 
 // WithTypes returns the proposed boundaries among pages, each with the type of the document that it would begin. A
-// requested type covers all pages but those that are certainly of another type, whose access rules must apply.
+// requested type covers all pages but those that are certainly of another type than the first, whose access rules must apply.
 func (q Question) WithTypes(proposed []doc.Boundary, pages []doc.Page) []doc.Boundary {
 	proposed, end, requested := slices.Clone(proposed), len(pages), q.Type
 	q.Type = ""
+	first := sync.OnceValue(func() string {
+		name, _ := q.detectPages(pages[:max(1, proposed[0].Page-1)])
+		return name
+	})
 	for i, b := range slices.Backward(proposed) {
 		if b.Page > end {
 			continue
 		}
-		own := slices.Clone(pages[b.Page-1 : end])
-		for k := range own {
-			own[k].Number, own[k].Analysis = k+1, nil
+		name, isCertain := q.detectPages(pages[b.Page-1 : end])
+		if requested != "" && (!isCertain || name == first()) {
+			name = requested
 		}
-		t, isCertain, _ := DetectTypeAndCertainty(WordsFromPages(doc.Reading{Pages: own}), q) // the file's own detection reports an unknown type
-		if requested != "" && !isCertain {
-			t.Name = requested
-		}
-		proposed[i].Type, end = t.Name, b.Page-1
+		proposed[i].Type, end = name, b.Page-1
 	}
 	return proposed
+}
+
+// detectPages returns the type that some pages of a file have as a document of their own.
+func (q Question) detectPages(pages []doc.Page) (typeName string, isCertain bool) {
+	pages = slices.Clone(pages)
+	for i := range pages {
+		pages[i].Number, pages[i].Analysis = i+1, nil
+	}
+	t, isCertain, _ := DetectTypeAndCertainty(WordsFromPages(doc.Reading{Pages: pages}), q) // the file's own detection reports an unknown type
+	return t.Name, isCertain
 }

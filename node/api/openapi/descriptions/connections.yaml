@@ -13,6 +13,7 @@ tags:
   ldap: Single sign-on through LDAP or Active Directory.
   oidc: Single sign-on through OpenID Connect.
   alerts: Alerts by email or chat.
+  filing: Filing of finished documents in folders and buckets.
   syslog: Forwarding of document events and the audit log to syslog servers.
   traces: Export of traces through OpenTelemetry.
   folders: Watched folders.
@@ -350,6 +351,17 @@ schemas:
       daily: Time of the daily summary in the node's local time, such as 08:00.
       answer: Names of the mailbox connections whose senders get a reply about unreadable files; smtp for mail received directly.
       language: "Language of the messages: en, de or fr."
+      private: Private IP addresses or CIDR ranges that the host name may resolve to. By default only public addresses are allowed.
+      trust: PEM certificate of the authority that signed the server's certificate.
+  filing.Filing:
+    description: The settings of a filing.
+    properties:
+      address: An absolute path, or https://SERVER/BUCKET/PREFIX.
+      pattern: "Pattern of the file names, with fields in braces. Default: {type}/{received} {file}."
+      types: The document types to file. By default all.
+      existing: Also files the documents that are already finished.
+      access_key: Access key ID for the bucket.
+      secret: Secret access key for the bucket. It is never returned; omit it to keep the stored value.
       private: Private IP addresses or CIDR ranges that the host name may resolve to. By default only public addresses are allowed.
       trust: PEM certificate of the authority that signed the server's certificate.
   syslog.Syslog:

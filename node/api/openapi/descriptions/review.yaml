@@ -143,8 +143,6 @@ schemas:
     description: A rule of the type that a document does not pass.
     properties:
       id: Identifies the failure for overrule. It changes with the rule and with each value that the rule reads.
-      check: Condition of the rule.
-      message: Message of the rule.
       fields: Names of the fields that the rule reads.
       cause: Why the rule could not be evaluated. Absent if its condition is false.
       list: Name of the reference list that lacks the key.
@@ -157,10 +155,6 @@ schemas:
   doc.Overruling:
     description: A reviewer's acceptance of a document despite a failed rule.
     properties:
-      id: ID of the entry in result.failed_rules.
-      reason: Why the rule does not apply.
-      check: Condition of the rule.
-      message: Message of the rule.
       by: Who overruled the rule.
       at: Time of the overruling.
   doc.FormerType:

@@ -97,6 +97,13 @@ schemas:
       two_people_from_by_currency: Totals from which two people must approve a document, as decimals by ISO 4217 currency code. If two_people_from is empty, a document in any other currency always needs two approvals.
       json_schema: The JSON Schema from which the type was imported. Saving the type adapts it to added, removed and retyped fields. If it is omitted, the stored schema is kept; null removes it.
       disabled: True if this built-in type is switched off. Saving a type does not change it.
+      rules: The organisation's own conditions. A document that fails one waits for review.
+      due_within: Time within which a document must be reviewed, such as 4h or 2d.
+  doc.Rule:
+    description: A condition that the values of a document must meet.
+    properties:
+      check: An expression, such as start <= end.
+      message: What a reviewer reads if the condition is not met.
   doc.TypeFile:
     description: Everything that defines a document type.
     properties:
