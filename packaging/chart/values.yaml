@@ -1,6 +1,6 @@
 # The manual describes installing, growing, shrinking and upgrading: docs/kubernetes.md
 
-image: ""                   # such as registry.example/recto:0.15.0; empty: recto, tagged with the chart's appVersion
+image: ""                   # such as registry.example/recto:0.16.0; empty: recto, tagged with the chart's appVersion
 imagePullSecrets: []        # such as [{name: registry}]
 
 nodes: 1                    # 1, 3 or 5, each on a machine of its own
