@@ -17,18 +17,23 @@ const rulesIntroduction = "## Deciding rules\n\n" +
 	"A type allows automatic approval if it has [`needed`](types.md) fields.\n\n"
 
 const evidenceIntroduction = "## Evidence\n\n" +
-	"A field's `evidence` lists what speaks for and against its value, oldest entry first. Table cells, and results of 0.9.0 and earlier, have no evidence.\n" +
+	"A field's `evidence` lists what speaks for and against its value, oldest entry first. Table cells and some older results have none.\n" +
 	"Each entry has its source in `by`, an `effect` and a `reason`. It can also have the `value` and the `confidence` that it refers to.\n\n" +
-	"| effect | meaning |\n|---|---|\n" +
-	"| `proposes` | A reader offers a value. The reason is the reader's method. |\n" +
-	"| `suggests` | A reader found another value, but yields. |\n" +
-	"| `amends` | The value is completed or spelt differently. |\n" +
-	"| `supports` | The value passed a check, or was confirmed. |\n" +
-	"| `contradicts` | The value failed a check, and stays unverified until the check is withdrawn or a reviewer confirms the value. |\n" +
-	"| `doubts` | No check failed, but the value is less reliable than it seems. |\n" +
-	"| `withdraws` | An earlier check no longer applies, because its inputs have changed. |\n" +
-	"| `estimates` | The entry gives a new confidence, or the confidence that acceptance requires. |\n\n" +
-	"The reason is one of these codes, or the name of a [check](#checks). The column *check* names what the reason adds to `checks`, or to `failed_checks` if it contradicts the value.\n\n"
+	"The reason is a code from the table of its effect, or the name of a [check](#checks). " +
+	"A reason that contradicts the value adds its code to `failed_checks`, or else the name in brackets. " +
+	"Any other reason adds the name in brackets to `checks`.\n\n"
+
+// effectTexts describes the effects of evidence, in the order of the reference.
+var effectTexts = []struct{ effect, text string }{
+	{"proposes", "A reader offers a value. The reason is the reader's method."},
+	{"suggests", "A reader found another value, but yields."},
+	{"amends", "The value is completed or spelt differently."},
+	{"supports", "The value passed a check, or was confirmed."},
+	{"contradicts", "The value failed a check, and stays unverified until the check is withdrawn or a reviewer confirms the value."},
+	{"doubts", "No check failed, but the value is less reliable than it seems."},
+	{"withdraws", "An earlier check no longer applies, because its inputs have changed."},
+	{"estimates", "The entry gives a new confidence, or the confidence that acceptance requires."},
+}
 
 const checksIntroduction = "## Checks\n\n" +
 	"A field lists the checks that it passed in `checks`, and those that it failed in `failed_checks`. A sum of the type is named by its equation, such as `net+tax=gross`.\n" +
@@ -41,20 +46,43 @@ func TestReferenceCodes(t *testing.T) {
 	for _, r := range policy {
 		rules = append(rules, []string{codeSpan(r.Code), map[bool]string{true: "yes", false: "no"}[r.Accepts], r.Text})
 	}
-	evidence := [][]string{{"reason", "by", "effect", "check", "meaning"}}
-	for _, code := range slices.Sorted(maps.Keys(reasonsByCode)) {
-		r := reasonsByCode[code]
-		text := r.Text
-		if slices.Contains(retiredReasons, r) {
-			text += " **No longer raised.**"
-		}
-		evidence = append(evidence, []string{codeSpan(code), string(r.By), string(r.Effect), codeSpan(r.check), text})
-	}
 	if len(reasonsByCode) != len(reasons) {
 		t.Errorf("%d reasons have only %d codes", len(reasons), len(reasonsByCode))
 	}
 	sourcetest.CheckReferencePart(t, "codes.md", rulesIntroduction+sourcetest.MarkdownTable(rules)+"\n\n"+
-		evidenceIntroduction+sourcetest.MarkdownTable(evidence)+"\n\n"+checksIntroduction+sourcetest.MarkdownTable(checkRows()))
+		evidenceIntroduction+evidenceSections(t)+checksIntroduction+sourcetest.MarkdownTable(checkRows()))
+}
+
+// evidenceSections returns a section for each effect, with the table of its reasons.
+func evidenceSections(t *testing.T) string {
+	t.Helper()
+	rowsByEffect := map[string][][]string{}
+	for _, code := range slices.Sorted(maps.Keys(reasonsByCode)) {
+		r := reasonsByCode[code]
+		name, text, effect := codeSpan(code), r.Text, string(r.Effect)
+		if effect == "contradicts" && r.check == "" {
+			t.Errorf("the reference says that %s adds to failed_checks, but it has no check", code)
+		}
+		if r.check != "" && (effect != "contradicts" || r.check != code) {
+			name += " (" + codeSpan(r.check) + ")"
+		}
+		if slices.Contains(retiredReasons, r) {
+			text += " **No longer raised.**"
+		}
+		rowsByEffect[effect] = append(rowsByEffect[effect], []string{name, string(r.By), text})
+	}
+	var sections strings.Builder
+	for _, e := range effectTexts {
+		sections.WriteString("### " + codeSpan(e.effect) + "\n\n" + e.text + "\n\n")
+		if rows := rowsByEffect[e.effect]; rows != nil {
+			sections.WriteString(sourcetest.MarkdownTable(slices.Insert(rows, 0, []string{"reason", "by", "meaning"})) + "\n\n")
+		}
+		delete(rowsByEffect, e.effect)
+	}
+	for effect := range rowsByEffect {
+		t.Errorf("the effect %s has no text", effect)
+	}
+	return sections.String()
 }
 
 // checkRows returns the table of the checks in checkSentences.
