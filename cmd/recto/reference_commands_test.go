@@ -14,8 +14,13 @@ import (
 // minCommonUses is the number of commands that must share a flag or subcommand for the reference to describe it only once.
 const minCommonUses = 3
 
+// maxReferenceExamples is the number of examples that the reference shows for a command.
+const maxReferenceExamples = 2
+
 // minSharedWords is the length from which the description of a flag is replaced by a link to an earlier command that has it.
-const minSharedWords = 7
+const minSharedWords = 5
+
+const commonLink = "[Common](#common-subcommands-and-flags)"
 
 // referenceEntry is a flag or a subcommand in the command reference. scope lists the subcommands to which a flag applies.
 type referenceEntry struct{ kind, syntax, scope, description string }
@@ -41,7 +46,8 @@ func TestReferenceCommands(t *testing.T) {
 	page.WriteString("\n## Selecting the node\n\nA command needs a running node unless it says otherwise. " +
 		"On the node's own machine, all commands except `tools mcp` find the node through its data folder and need none of these flags.\n")
 	page.entries(flagEntries(cluster.Status, cluster.Status.Flags(nil), true))
-	page.WriteString("\n## Common subcommands and flags\n\nEach command lists those that it has.\n")
+	fmt.Fprintf(page, "\n## Common subcommands and flags\n\nEvery command has `--json`, except %s. Each command lists the others that it has.\n",
+		commandsWithoutJSON())
 	page.entries(page.common)
 	for _, group := range commands() {
 		fmt.Fprintf(page, "\n## %s\n", group.Title)
@@ -65,6 +71,18 @@ func commandLinks(commands []cli.Command) string {
 	return strings.Join(links, ", ")
 }
 
+// commandsWithoutJSON lists the commands that do work of their own and lack the flag --json.
+func commandsWithoutJSON() string {
+	var names []string
+	for _, c := range cli.Commands(commands()) {
+		isGroup := len(c.Children) > 0 && len(commandEntries(c)) == 0
+		if !isGroup && !slices.ContainsFunc(c.ListedFlags(), func(f cli.Flag) bool { return f.Name == "json" }) {
+			names = append(names, codeSpan(c.Name))
+		}
+	}
+	return strings.Join(names, ", ")
+}
+
 // command writes the section of c.
 func (p commandReference) command(c cli.Command) {
 	fmt.Fprintf(p, "\n### recto %s\n\n", c.Name)
@@ -76,16 +94,27 @@ func (p commandReference) command(c cli.Command) {
 		p.WriteString(" Needs no running node.")
 	}
 	p.WriteString("\n")
+	for _, sub := range c.Subcommands {
+		if _, address := cutAddress(sub.Summary); address != "" {
+			fmt.Fprintf(p, "`ADDRESS` is %s.\n", address)
+		}
+	}
 	if len(c.Children) > 0 {
-		fmt.Fprintf(p, "\nSubcommands with their own sections: %s.\n", commandLinks(c.Children))
+		fmt.Fprintf(p, "\nFurther subcommands: %s.\n", commandLinks(c.Children))
 	}
 	var own []referenceEntry
 	shared := map[string][]string{} // the entries that are described elsewhere, by the link to that place
-	for _, e := range commandEntries(c) {
-		if link := p.linkToDescription(c, e); link != "" {
-			shared[link] = append(shared[link], codeSpan(e.syntax))
-		} else {
+	entries := commandEntries(c)
+	isCommonSubcommand := func(e referenceEntry) bool { return e.kind == "subcommand" && slices.Contains(p.common, e) }
+	if !slices.ContainsFunc(p.common, func(e referenceEntry) bool { return isCommonSubcommand(e) && !slices.Contains(entries, e) }) {
+		shared[commonLink], entries = []string{"all subcommands"}, slices.DeleteFunc(entries, isCommonSubcommand)
+	}
+	for _, e := range entries {
+		switch link := p.linkToDescription(c, e); {
+		case link == "":
 			own = append(own, e)
+		case e.syntax != "--json" || !slices.Contains(p.common, e):
+			shared[link] = append(shared[link], codeSpan(e.syntax))
 		}
 	}
 	p.entries(own)
@@ -95,14 +124,14 @@ func (p commandReference) command(c cli.Command) {
 	// An example with a single flag adds nothing to the table.
 	examples := slices.DeleteFunc(slices.Clone(c.Examples), func(line string) bool { return strings.Count(line, " --") < 2 })
 	if len(examples) > 0 {
-		fmt.Fprintf(p, "\nExamples:\n\n    %s\n", strings.Join(examples, "\n    "))
+		fmt.Fprintf(p, "\nExamples:\n\n    %s\n", strings.Join(examples[:min(len(examples), maxReferenceExamples)], "\n    "))
 	}
 }
 
 // linkToDescription returns a link to the section that already describes e, or "" if the section of c must describe it.
 func (p commandReference) linkToDescription(c cli.Command, e referenceEntry) string {
 	if slices.Contains(p.common, e) {
-		return "[Common](#common-subcommands-and-flags)"
+		return commonLink
 	}
 	if e.kind != "flag" || len(strings.Fields(e.description)) < minSharedWords {
 		return ""
@@ -166,9 +195,16 @@ func commonEntries(t *testing.T) (common []referenceEntry) {
 // commandEntries returns the subcommands of c that have no section, and its flags except those that select the node.
 func commandEntries(c cli.Command) (entries []referenceEntry) {
 	for _, sub := range c.Subcommands {
-		entries = append(entries, referenceEntry{"subcommand", sub.Usage, "", sub.Summary})
+		summary, _ := cutAddress(sub.Summary)
+		entries = append(entries, referenceEntry{"subcommand", sub.Usage, "", summary})
 	}
 	return append(entries, flagEntries(c, c.ListedFlags(), false)...)
+}
+
+// cutAddress separates the summary of a subcommand from its explanation of ADDRESS, which differs for each kind of connection.
+func cutAddress(text string) (summary, address string) {
+	summary, address, _ = strings.Cut(text, "; ADDRESS is ")
+	return summary, address
 }
 
 // flagEntries returns the flags that select the node if remote is set, and otherwise all other flags.

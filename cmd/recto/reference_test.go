@@ -120,35 +120,40 @@ func describeMetrics(t *testing.T) (described []metricDescription) {
 
 func TestReferenceMetrics(t *testing.T) {
 	t.Parallel()
-	var rows [][]string
-	for _, m := range describeMetrics(t) {
-		rows = append(rows, []string{m.name, m.kind, codeSpan(strings.Join(m.labels, "`, `")), m.help})
-	}
-	slices.SortFunc(rows, slices.Compare)
+	metrics := describeMetrics(t)
+	slices.SortFunc(metrics, func(a, b metricDescription) int {
+		return cmp.Or(strings.Compare(a.kind, b.kind), strings.Compare(a.name, b.name))
+	})
 	page := newReferencePage("Metrics reference", "Each node serves these metrics at `GET /metrics` in the Prometheus text format, together with the standard `go_*` and\n"+
 		"`process_*` metrics. A metric with labels appears once it has a value. A connection's own metrics appear on the node that serves the connection.\n\n"+
 		"Counters (`_total`) and histograms count the work of one node: add them up with `sum`. Every node reports the gauges of health, nodes, disks, certificates,\n"+
 		"workers, backups, documents and the queue for the whole cluster: combine them with `max`, or with `min` where 0 is the bad value.\n"+
 		"[Backups and monitoring](../operate.md#check-health) describes the checks and the alert rules.")
-	page.table("name", "type", "labels", "description")
-	var merged [][]string // metrics with the same type and description share a row
-	for _, row := range rows {
-		if i := slices.IndexFunc(merged, func(m []string) bool { return m[1] == row[1] && m[3] == row[3] }); i >= 0 {
-			merged[i][0] += ", " + codeSpan(row[0])
-			merged[i][2] += "; " + row[2]
-			continue
+	var rows [][]string // kind, names and description; metrics with the same kind and description share a row
+	for _, m := range metrics {
+		name := m.name
+		if len(m.labels) > 0 {
+			name += "{" + strings.Join(m.labels, ",") + "}"
 		}
-		merged = append(merged, []string{codeSpan(row[0]), row[1], row[2], row[3]})
+		if i := slices.IndexFunc(rows, func(row []string) bool { return row[0] == m.kind && row[2] == m.help }); i >= 0 {
+			rows[i][1] += ", " + codeSpan(name)
+		} else {
+			rows = append(rows, []string{m.kind, codeSpan(name), m.help})
+		}
 	}
-	for _, row := range merged {
-		page.row(row...)
+	for i, row := range rows {
+		if i == 0 || row[0] != rows[i-1][0] {
+			page.table(row[0]+" and labels", "description")
+		}
+		page.row(row[1:]...)
 	}
 	page.check(t, "metrics.md")
 }
 
 // environmentIntroduction explains the environment variables in the configuration reference.
 const environmentIntroduction = "## Environment variables\n\n" +
-	"The tables below name each key's environment variable. `RECTO_CONFIG` names the file.\n" +
+	"Each key has a variable: `RECTO_`, its table and its name, in capitals and joined by `_`. " +
+	"For `bucket` under `[blob.s3]`, that is `RECTO_BLOB_S3_BUCKET`. Only `data` has `RECTO_HOME` instead. `RECTO_CONFIG` names the file.\n" +
 	"A [flag](commands.md#recto-up) overrides a variable, a variable overrides the file, and the file overrides the default.\n\n" +
 	"    RECTO_LISTEN=:8420 RECTO_LOG_FORMAT=json RECTO_READING_LANGUAGES=de,en recto up\n\n" +
 	"- A list is separated by commas, and a table has the form `NAME=VALUE,NAME=VALUE`. A boolean is `true` or `false`.\n" +
@@ -158,7 +163,7 @@ const environmentIntroduction = "## Environment variables\n\n" +
 	"  The [flags of `nodes worker`](commands.md#recto-nodes-worker) name their variables."
 
 // keyDescription is an entry of node/config/keys.toml.
-type keyDescription struct{ Description, Default, Environment string }
+type keyDescription struct{ Description, Default string }
 
 func TestReferenceConfiguration(t *testing.T) {
 	t.Parallel()
@@ -180,7 +185,7 @@ func TestReferenceConfiguration(t *testing.T) {
 func writeConfigTable(t *testing.T, page *referencePage, heading, prefix string, defaults reflect.Value, descriptions map[string]keyDescription) {
 	t.Helper()
 	fmt.Fprintf(page, "\n## %s\n", heading)
-	page.table("key", "type", "default", "environment variable", "description")
+	page.table("key", "type", "default", "description")
 	type subtable struct {
 		heading, key string
 		defaults     reflect.Value
@@ -201,8 +206,11 @@ func writeConfigTable(t *testing.T, page *referencePage, heading, prefix string,
 			if entry.Description == "" {
 				t.Errorf("node/config/keys.toml does not describe %s", key)
 			}
+			if variable := "RECTO_" + strings.ToUpper(strings.ReplaceAll(key, ".", "_")); key != "data" && config.Variable(key) != variable {
+				t.Errorf("the reference says that the variable of %s is %s, but it is %q", key, variable, config.Variable(key))
+			}
 			typeName, literal := describeConfigValue(t, value.Interface())
-			page.row(codeSpan(name), typeName, cmp.Or(entry.Default, codeSpan(literal)), codeSpan(cmp.Or(config.Variable(key), entry.Environment)), entry.Description)
+			page.row(codeSpan(name), typeName, cmp.Or(entry.Default, codeSpan(literal)), entry.Description)
 		}
 	}
 	for _, sub := range subtables {

@@ -1,6 +1,7 @@
 package accept
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -18,7 +19,8 @@ const rulesIntroduction = "## Deciding rules\n\n" +
 
 const evidenceIntroduction = "## Evidence\n\n" +
 	"A field's `evidence` lists what speaks for and against its value, oldest entry first. Table cells and some older results have none.\n" +
-	"Each entry has its source in `by`, an `effect` and a `reason`. It can also have the `value` and the `confidence` that it refers to.\n\n" +
+	"Each entry has an `effect`, a `reason`, and its source in `by`. Sources include %s. " +
+	"It can also have the `value` and the `confidence` that it refers to.\n\n" +
 	"The reason is a code from the table of its effect, or the name of a [check](#checks). " +
 	"A reason that contradicts the value adds its code to `failed_checks`, or else the name in brackets. " +
 	"Any other reason adds the name in brackets to `checks`.\n\n"
@@ -50,7 +52,16 @@ func TestReferenceCodes(t *testing.T) {
 		t.Errorf("%d reasons have only %d codes", len(reasons), len(reasonsByCode))
 	}
 	sourcetest.CheckReferencePart(t, "codes.md", rulesIntroduction+sourcetest.MarkdownTable(rules)+"\n\n"+
-		evidenceIntroduction+evidenceSections(t)+checksIntroduction+sourcetest.MarkdownTable(checkRows()))
+		fmt.Sprintf(evidenceIntroduction, evidenceSources())+evidenceSections(t)+checksIntroduction+sourcetest.MarkdownTable(checkRows()))
+}
+
+// evidenceSources lists the sources of all reasons.
+func evidenceSources() string {
+	sources := map[string]bool{}
+	for _, r := range reasons {
+		sources[codeSpan(string(r.By))] = true
+	}
+	return strings.Join(slices.Sorted(maps.Keys(sources)), ", ")
 }
 
 // evidenceSections returns a section for each effect, with the table of its reasons.
@@ -69,13 +80,13 @@ func evidenceSections(t *testing.T) string {
 		if slices.Contains(retiredReasons, r) {
 			text += " **No longer raised.**"
 		}
-		rowsByEffect[effect] = append(rowsByEffect[effect], []string{name, string(r.By), text})
+		rowsByEffect[effect] = append(rowsByEffect[effect], []string{name, text})
 	}
 	var sections strings.Builder
 	for _, e := range effectTexts {
 		sections.WriteString("### " + codeSpan(e.effect) + "\n\n" + e.text + "\n\n")
 		if rows := rowsByEffect[e.effect]; rows != nil {
-			sections.WriteString(sourcetest.MarkdownTable(slices.Insert(rows, 0, []string{"reason", "by", "meaning"})) + "\n\n")
+			sections.WriteString(sourcetest.MarkdownTable(slices.Insert(rows, 0, []string{"reason", "meaning"})) + "\n\n")
 		}
 		delete(rowsByEffect, e.effect)
 	}
