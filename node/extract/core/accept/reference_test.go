@@ -59,7 +59,7 @@ func TestReferenceCodes(t *testing.T) {
 func evidenceSources() string {
 	sources := map[string]bool{}
 	for _, r := range reasons {
-		sources[codeSpan(string(r.By))] = true
+		sources[string(r.By)] = true
 	}
 	return strings.Join(slices.Sorted(maps.Keys(sources)), ", ")
 }
