@@ -110,7 +110,7 @@ func loadImage(ctx context.Context, original *decode.File, n int, page doc.Page)
 	if err != nil {
 		return nil, 0, err
 	}
-	pixels, err := decoded.DisplayImage(ctx)
+	pixels, err := decoded.Image(ctx)
 	if err != nil {
 		return nil, 0, err
 	}

@@ -206,7 +206,11 @@ func (p *pageReader) one(ctx context.Context, n int) (doc.Page, error) {
 	if err != nil {
 		return doc.Page{}, err
 	}
-	out, err := p.r.readPage(ctx, in, page, &p.mu, p.sw)
+	read := p.r.readPage
+	if p.f.Kind == decode.KindTIFF && p.f.NumPages > 1 {
+		read = p.r.readAsExtracted
+	}
+	out, err := read(ctx, in, page, &p.mu, p.sw)
 	out.GuessedEncoding = p.f.GuessedEncoding
 	return out, err
 }

@@ -54,7 +54,7 @@ func (r *Reader) PagesAsPart(sources []Source, pages []decode.SourcePage) decode
 func (f File) isLaidOut() bool { return f.Kind == decode.KindOffice || f.Kind == decode.KindText }
 
 // readingOf returns the readings of pages as the reading of the PDF that they become. It returns nil if a page has not
-// been read, or if the PDF shows it differently.
+// been read, or if the PDF shows it differently. The reading of a TIFF is scaled to the PDF's page images.
 func (r *Reader) readingOf(sources []Source, pages []decode.SourcePage) *doc.Reading {
 	_, _, isOneFile := decode.OnlySource(pages)
 	out, warned := &doc.Reading{}, map[int]bool{}
@@ -65,6 +65,11 @@ func (r *Reader) readingOf(sources []Source, pages []decode.SourcePage) *doc.Rea
 		}
 		p := f.Reading.Pages[at.Page-1]
 		switch {
+		case isOneFile && f.Kind == decode.KindTIFF:
+			var ok bool
+			if p, ok = r.asExtractedImage(p); !ok {
+				return nil
+			}
 		case isOneFile && f.Kind != decode.KindPDF && !f.isLaidOut():
 			return nil
 		case !isOneFile && f.Kind != decode.KindPDF:

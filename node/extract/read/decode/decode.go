@@ -204,6 +204,19 @@ func (f *File) open(ctx context.Context, in Input, engine PDF) (err error) {
 // *doc.Error, and the other pages can still be had. Pages may be asked for in any
 // order, by one goroutine at a time.
 func (f *File) Page(ctx context.Context, n int) (*Page, error) {
+	return f.decodePage(ctx, n, func(ctx context.Context) (*Page, error) { return f.pages.page(ctx, n) })
+}
+
+// PageForImage is like Page for a caller that needs only the page's size and images. Other members may be unset.
+func (f *File) PageForImage(ctx context.Context, n int) (*Page, error) {
+	if pdf, ok := f.pages.(*pdfPages); ok {
+		return f.decodePage(ctx, n, func(ctx context.Context) (*Page, error) { return pdf.pageForImage(ctx, n) })
+	}
+	return f.Page(ctx, n)
+}
+
+// decodePage calls decode for page n within the time limits.
+func (f *File) decodePage(ctx context.Context, n int, decode func(context.Context) (*Page, error)) (*Page, error) {
 	if f.pages == nil || n < 1 || n > f.NumPages {
 		return nil, doc.Errorf(doc.NotFound, "there is no page %d", n)
 	}
@@ -214,7 +227,7 @@ func (f *File) Page(ctx context.Context, n int) (*Page, error) {
 	pctx, budget := withCPULimit(ctx, f.limits.PageTimeout)
 	var p *Page
 	err := guard(fmt.Sprintf("decode page %d", n), func() (err error) {
-		p, err = f.pages.page(pctx, n)
+		p, err = decode(pctx)
 		return err
 	})
 	if err != nil && ctx.Err() == nil {

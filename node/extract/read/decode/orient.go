@@ -29,6 +29,14 @@ func turn(img image.Image, degrees int) image.Image {
 	return out
 }
 
+// turnSize returns the size of an image after it was turned by 0, 90, 180 or 270 degrees.
+func turnSize(size image.Point, degrees int) image.Point {
+	if degrees%180 != 0 {
+		return image.Pt(size.Y, size.X)
+	}
+	return size
+}
+
 // mapped makes a new image: first the axes are swapped, then columns and rows
 // run backwards as asked.
 func mapped(img image.Image, swap, flipX, flipY bool) image.Image {

@@ -63,7 +63,7 @@ type Page struct {
 	image  image.Image
 	render func(ctx context.Context, gray bool) (image.Image, error)
 
-	renderForDisplay func(ctx context.Context) (image.Image, error) // nil if Image serves
+	renderForDisplay func(ctx context.Context, size image.Point) (image.Image, error) // nil if Image serves
 
 	darkShare     func(doc.Box) float64
 	mayHoldCode   func(doc.Box) bool
@@ -87,6 +87,16 @@ func (p *Page) Image(ctx context.Context) (image.Image, error) {
 		p.image = img
 	}
 	return p.image, nil
+}
+
+// Reduce replaces the image of a page without a text layer by a smaller one, which has the given size and resolution.
+func (p *Page) Reduce(ctx context.Context, size image.Point, dpi float64) error {
+	img, err := p.reducedImage(ctx, size)
+	if err == nil {
+		p.setImage(img)
+		p.DPI = dpi
+	}
+	return err
 }
 
 // Gray is Image where only light and dark count: painting without colours takes a third of the time.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"image"
 	"math"
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -64,43 +65,69 @@ func (f *File) openPDF(ctx context.Context, in Input, engine PDF) error {
 func (p *pdfPages) close() error { return p.d.Close() }
 
 func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
-	src, err := p.d.Page(ctx, n-1)
+	pg, src, err := p.load(ctx, n)
 	if err != nil {
 		return nil, err
 	}
+	return pg, p.analyse(ctx, pg, n, src)
+}
+
+// pageForImage is like page, but analyses the text layer only if that may turn the page.
+func (p *pdfPages) pageForImage(ctx context.Context, n int) (*Page, error) {
+	pg, src, err := p.load(ctx, n)
+	if err == nil && slices.ContainsFunc(src.Words, func(w PDFWord) bool { return w.Angle != 0 }) {
+		err = p.analyse(ctx, pg, n, src)
+	}
+	return pg, err
+}
+
+// load returns page n with its size and the functions that render it, and what the PDF states about it.
+func (p *pdfPages) load(ctx context.Context, n int) (*Page, *PDFPage, error) {
+	src, err := p.d.Page(ctx, n-1)
+	if err != nil {
+		return nil, nil, err
+	}
 	if err := p.checkLimits(src); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	pg := &Page{}
-	dpi, gray := p.resolution(src)
-	if dpi, err = p.limits.fitResolution(pg, src.Width, src.Height, dpi); err != nil {
-		return nil, err
+	dpi, gray := p.limits.resolution(src)
+	if pg.DPI, err = p.limits.fitResolution(pg, src.Width, src.Height, dpi); err != nil {
+		return nil, nil, err
 	}
-	width, height := pixels(src.Width, dpi), pixels(src.Height, dpi)
-	pg.DPI = dpi
-	turned := 0
-	renderWith := func(ctx context.Context, render func(context.Context, int, int, int, bool) (image.Image, error), plain bool) (image.Image, error) {
+	pg.Width, pg.Height = pixels(src.Width, pg.DPI), pixels(src.Height, pg.DPI)
+	type renderer func(ctx context.Context, i, width, height int, gray bool) (image.Image, error)
+	renderWith := func(ctx context.Context, render renderer, size image.Point, plain bool) (image.Image, error) {
 		ctx, budget := withCPULimit(ctx, p.limits.PageTimeout)
 		defer budget.stop()
-		img, err := render(ctx, n-1, width, height, gray || plain)
+		size = turnSize(size, pg.Rotation)
+		img, err := render(ctx, n-1, size.X, size.Y, gray || plain)
 		if err != nil {
 			return nil, err
 		}
-		return turn(img, turned), nil
+		return turn(img, pg.Rotation), nil
 	}
-	pg.render = func(ctx context.Context, plain bool) (image.Image, error) { return renderWith(ctx, p.d.Render, plain) }
+	pg.render = func(ctx context.Context, plain bool) (image.Image, error) {
+		return renderWith(ctx, p.d.Render, image.Pt(pg.Width, pg.Height), plain)
+	}
 	if d, ok := p.d.(DisplayRenderer); ok {
-		pg.renderForDisplay = func(ctx context.Context) (image.Image, error) { return renderWith(ctx, d.RenderForDisplay, false) }
+		pg.renderForDisplay = func(ctx context.Context, size image.Point) (image.Image, error) {
+			return renderWith(ctx, d.RenderForDisplay, size, false)
+		}
 	}
-	pg.Width, pg.Height = width, height
+	return pg, src, nil
+}
 
+// analyse adds the text layer and the form fields of page n to pg, and turns pg so that its text is upright.
+func (p *pdfPages) analyse(ctx context.Context, pg *Page, n int, src *PDFPage) error {
+	dpi, width, height, turned := pg.DPI, pg.Width, pg.Height, 0
 	fields, err := p.d.Fields(ctx, n-1)
 	if err != nil {
 		pg.addWarning(doc.NewWarning(doc.WarnFormDamaged))
 	}
 	layer, err := p.agree(ctx, n, src, fields)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	pg.Dropped, pg.Blank, pg.TextOK, pg.Overlays = layer.dropped, layer.blank, layer.ok, overlays(src, layer)
 	pg.OverlayObjects = countOverlayObjects(src, layer)
@@ -137,7 +164,7 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 	}
 	p.attachLayers(pg, n, src, layer, fields)
 	fill(pg, n, fields, placer{scale: dpi / 72, width: float64(width), height: float64(height), turn: turned})
-	return pg, nil
+	return nil
 }
 
 // addLayerWarnings reports on pg what was left out of its text layer.
@@ -215,11 +242,11 @@ func pixels(points, dpi float64) int { return max(1, int(math.Ceil(points*dpi/72
 // resolution decides how finely a page is painted: a scan at its own
 // resolution, since painting it finer adds nothing, and anything else at the
 // usual one.
-func (p *pdfPages) resolution(src *PDFPage) (dpi float64, gray bool) {
-	dpi = p.limits.DPI
+func (l Limits) resolution(src *PDFPage) (dpi float64, gray bool) {
+	dpi = l.DPI
 	area := src.Width * src.Height / 72 / 72
 	if pic, ok := scan(src); ok && (pic.dpi() >= poorScan || src.Objects < 2) {
-		most := p.limits.MaxDPI
+		most := l.MaxDPI
 		if long := math.Max(src.Width, src.Height); long < postcard && pic.dpi() > 2*most {
 			most *= a4Side / long // so many pixels on so little paper: its size is not true
 		}

@@ -231,7 +231,7 @@ func TestEncodeJPEG(t *testing.T) {
 		t.Fatal(err)
 	}
 	var b bytes.Buffer
-	if err := decode.EncodeJPEG(&b, img, 100); err != nil {
+	if err := decode.EncodeJPEG(&b, decode.Thumb(img, 100)); err != nil {
 		t.Fatal(err)
 	}
 	c, format, err := image.DecodeConfig(&b)

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"image"
 	"image/jpeg"
+	"strconv"
 	"strings"
 )
 
@@ -19,6 +20,35 @@ const bookQuality = 92
 // pictureBook is a PDF in the making, with a picture a page.
 type pictureBook struct {
 	objects [][]byte // from object 3 on: page, content and picture of each page
+}
+
+// bookPoints returns the length in points of a side of an image. dpi is the resolution that its file states, or 0.
+func bookPoints(pixels int, dpi float64) float64 {
+	if dpi <= 0 {
+		dpi = bookDPI
+	}
+	return float64(pixels) * 72 / dpi
+}
+
+// ExtractedSize returns the size and the resolution at which an image is read in a PDF that [Assemble] makes of one file.
+// dpi is the resolution that the file states, or 0. ok is false if the page is so small that the PDF engine may rescale
+// it, or so large that it is read with a warning or not at all.
+func (l Limits) ExtractedSize(width, height int, dpi float64) (size image.Point, extracted float64, ok bool) {
+	const leastPoints = 4 * 72
+	stored := func(pixels int) float64 { // as add writes it and the PDF engine parses it
+		points, _ := strconv.ParseFloat(fmt.Sprintf("%.2f", bookPoints(pixels, dpi)), 32)
+		return points
+	}
+	w, h := stored(width), stored(height)
+	if min(w, h) <= 0 || max(w, h) < leastPoints {
+		return image.Point{}, 0, false
+	}
+	l = l.withDefaults()
+	extracted, _ = l.resolution(&PDFPage{
+		Width: w, Height: h, Objects: 1, Pictures: []PDFPicture{{Box: PDFRect{X1: w, Y1: h}, Width: width, Height: height}},
+	})
+	fitted, err := l.fitResolution(&Page{}, w, h, extracted)
+	return image.Pt(pixels(w, extracted), pixels(h, extracted)), extracted, err == nil && fitted == extracted
 }
 
 // add puts page n of f into the book.
@@ -35,11 +65,7 @@ func (b *pictureBook) add(ctx context.Context, f *File, n int) error {
 	if err != nil {
 		return err
 	}
-	dpi := p.DPI
-	if dpi <= 0 {
-		dpi = bookDPI
-	}
-	w, h := float64(p.Width)*72/dpi, float64(p.Height)*72/dpi
+	w, h := bookPoints(p.Width, p.DPI), bookPoints(p.Height, p.DPI)
 	id := 3 + len(b.objects)
 	content := fmt.Sprintf("%.2f 0 0 %.2f 0 0 cm /I Do", w, h)
 	b.objects = append(b.objects,

@@ -9,10 +9,9 @@ import (
 	"golang.org/x/image/draw"
 )
 
-// EncodeJPEG writes img as a JPEG of at most maxWidth pixels across, smaller
-// ones as they are. It is meant for showing pages, not for keeping them.
-func EncodeJPEG(w io.Writer, img image.Image, maxWidth int) error {
-	if err := jpeg.Encode(w, Thumb(img, maxWidth), &jpeg.Options{Quality: 80}); err != nil {
+// EncodeJPEG writes img as a JPEG. It is meant for showing pages, not for storing them.
+func EncodeJPEG(w io.Writer, img image.Image) error {
+	if err := jpeg.Encode(w, img, &jpeg.Options{Quality: 80}); err != nil {
 		return fmt.Errorf("encode page image: %w", err)
 	}
 	return nil
@@ -21,11 +20,23 @@ func EncodeJPEG(w io.Writer, img image.Image, maxWidth int) error {
 // Thumb reduces img to at most maxWidth pixels across; a smaller one is given
 // back as it is.
 func Thumb(img image.Image, maxWidth int) image.Image {
-	b := img.Bounds()
-	if maxWidth <= 0 || b.Dx() <= maxWidth {
+	return resize(img, thumbSize(img.Bounds().Size(), maxWidth))
+}
+
+// thumbSize returns size, reduced to at most maxWidth pixels across if that is positive.
+func thumbSize(size image.Point, maxWidth int) image.Point {
+	if maxWidth <= 0 || size.X <= maxWidth {
+		return size
+	}
+	return image.Pt(maxWidth, max(1, size.Y*maxWidth/size.X))
+}
+
+// resize reduces img to the given size.
+func resize(img image.Image, size image.Point) image.Image {
+	b, r := img.Bounds(), image.Rectangle{Max: size}
+	if b.Size() == size {
 		return img
 	}
-	r := image.Rect(0, 0, maxWidth, max(1, b.Dy()*maxWidth/b.Dx()))
 	switch img := img.(type) { // those that pages of PDFs are painted as
 	case *image.Gray:
 		out := image.NewGray(r)
