@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/core/value"
 	"github.com/recto-edge/recto/node/extract/rules/validate"
 )
 
@@ -30,8 +29,8 @@ func Sums(t doc.Type, r doc.Result) []Sum {
 		if !ok {
 			continue
 		}
-		result, found := validate.EvaluateSum(t, c, r.Fields)
-		sum := Sum{Wrong: found && !result.Holds() && !result.Open, Cash: result.Cash, Comes: value.FormatScaled(result.Left, result.Decimals)}
+		result := validate.EvaluateSum(t, c, r.Fields)
+		sum := Sum{Wrong: result.Fails(), Cash: result.Cash, Comes: result.Left(validate.CommonDecimals(r.Fields))}
 		for _, x := range terms {
 			term := Term{Field: t.Fields[x.Field], Minus: x.Sign < 0, Optional: x.Optional}
 			if f := r.Field(term.Field.Name); f != nil {

@@ -243,14 +243,18 @@ func (p path) term() (term, error) {
 	}
 	k := kindOf(spec)
 	return term{kind: k, field: name, eval: func(e *evaluation) value {
-		s := valueIn(e.scope(p), spec.Name)
-		if s == "" {
-			return unknown("The value of %s is missing.", name)
-		} else if v, ok := parseCanonical(k, s); ok {
-			return v
-		}
-		return unknown("The value of %s has an invalid format.", name)
+		return parseField(k, name, valueIn(e.scope(p), spec.Name))
 	}}, nil
+}
+
+// parseField returns the value of the named field, whose canonical form is text.
+func parseField(k kind, name, text string) value {
+	if text == "" {
+		return unknown("The value of %s is missing.", name)
+	} else if v, ok := parseCanonical(k, text); ok {
+		return v
+	}
+	return unknown("The value of %s has an invalid format.", name)
 }
 
 // scope returns the fields among which the single value at p is.

@@ -29,10 +29,7 @@ func (c *compiler) compileCall(name string, args []ast.Node) (term, error) {
 	case name == "round" && n == 2:
 		if places, ok := args[1].(*ast.IntegerNode); ok && places.Value <= maxDigits {
 			t, err := c.compileAs(kindNumber, args[0])
-			return apply(kindNumber, t, func(v value) value {
-				rounded, _ := new(big.Rat).SetString(v.number.FloatString(places.Value)) // halves round away from zero
-				return value{number: rounded}
-			}), err
+			return apply(kindNumber, t, func(v value) value { return round(v, places.Value) }), err
 		}
 	case name == "sum" && n == 1:
 		return c.compileLoop(args[0], sumRows, func(p path) (term, error) {
@@ -62,6 +59,12 @@ func (c *compiler) compileCall(name string, args []ast.Node) (term, error) {
 		return c.compileLoop(args[0], anyRow, func(path) (term, error) { return c.compileAs(kindBool, args[1]) })
 	}
 	return term{}, invalid("the arguments of %s are wrong: write it like %s", name, usage[name])
+}
+
+// round rounds the number v. Halves round away from zero.
+func round(v value, places int) value {
+	rounded, _ := new(big.Rat).SetString(v.number.FloatString(places))
+	return value{number: rounded}
 }
 
 func (c *compiler) compilePresent(node ast.Node) (term, error) {

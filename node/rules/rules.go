@@ -1,4 +1,4 @@
-// Package rules compiles the rules of a document type and judges a document's values by them.
+// Package rules judges a document's values by the rules and the checks of its type.
 //
 // The syntax is a subset of the language Expr, whose parser the package uses. Numbers are exact fractions. A condition
 // is true, false, or cannot be evaluated, and a rule passes only if it is true.

@@ -98,7 +98,7 @@ func Result(in Input) doc.Result {
 // findBrokenChecks returns a warning for each check of t that cannot run. A stored type may have one.
 func findBrokenChecks(t doc.Type) (warnings []doc.Warning) {
 	for _, check := range t.Checks {
-		if (doc.Type{Fields: t.Fields, Checks: []string{check}}).ValidateChecks() != nil {
+		if _, err := t.ParseCheck(check); err != nil {
 			warnings = append(warnings, doc.NewWarning(doc.WarnCheckCannotRun, check))
 		}
 	}

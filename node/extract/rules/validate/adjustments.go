@@ -6,7 +6,6 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/totals"
-	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // adjustments lists, for each total of an invoice, the signed amounts that only e-invoices state and that are part
@@ -16,18 +15,14 @@ var adjustments = map[string][]string{
 	"due_total":   {"rounding", "third_party_total", "due_adjustment"},
 }
 
-// statedAdjustments returns the sum, with the given decimals, of the e-invoice amounts in fs that adjust the field total.
-func statedAdjustments(total string, fs []doc.Field, decimals int) int64 {
-	var sum int64
-	for _, f := range fs {
-		if f.Source != doc.FromXML || !slices.Contains(adjustments[total], f.Name) {
-			continue
-		}
-		if n, ok := value.Scaled(f.Value, decimals); ok {
-			sum += n
+// statedAdjustments returns a term for each of the e-invoice amounts in fs that adjust the field total.
+func statedAdjustments(total string, fs []doc.Field) (terms []doc.EquationTerm) {
+	for _, name := range adjustments[total] {
+		if f := Cell(fs, name); f != nil && f.Source == doc.FromXML && f.Value != "" {
+			terms = append(terms, doc.EquationTerm{Field: name})
 		}
 	}
-	return sum
+	return terms
 }
 
 // TermsOf is like ParseSum for a document with the fields fs. An invoice's equation also has the deductions, such as

@@ -18,7 +18,7 @@ func TestSumIncludesEInvoiceAdjustments(t *testing.T) {
 		{doc.Field{Name: "gross_adjustment", Value: "-0.12", Source: doc.FromXML}, false},
 	} {
 		fs := []doc.Field{{Name: "gross_total", Value: "119.12"}, {Name: "due_total", Value: "119.00"}, test.adjustment}
-		if sum, ok := EvaluateSum(invoice, "gross_total-prepaid_total?=due_total", fs); !ok || sum.Holds() != test.holds {
+		if sum := EvaluateSum(invoice, "gross_total-prepaid_total?=due_total", fs); sum.Fails() == test.holds || sum.Holds() != test.holds {
 			t.Errorf("with %+v: got %+v, want holds = %t", test.adjustment, sum, test.holds)
 		}
 	}

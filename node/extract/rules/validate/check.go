@@ -48,7 +48,6 @@ func Fields(t doc.Type, fs []doc.Field) []doc.Field {
 	balanced := map[int]bool{}
 	for _, c := range t.Checks {
 		checkSum(t, c, out, balanced)
-		checkOtherSum(t, c, out)
 	}
 	checkLineItems(t, out)
 	checkTaxSign(t, out)
@@ -90,17 +89,20 @@ func recordCheck(f *doc.Field, name string, passed bool) {
 	}
 }
 
-// checkSum evaluates an equation between amount fields, such as net plus tax equals gross, and records the outcome
-// on each field involved. It records nothing if a term is missing, the check is inconclusive or the equation holds by
-// construction. balanced collects the indexes of the fields in equations that hold: a later failure is recorded only
-// on its other terms.
-func checkSum(t doc.Type, check string, fs []doc.Field, balanced map[int]bool) {
-	sum, ok := EvaluateSum(t, check, fs)
-	if !ok || sum.Open {
-		return
+// RecordSum records on each of fs whether a sum in which it takes part holds.
+func RecordSum(fs []doc.Field, holds bool) {
+	for i := range fs {
+		recordCheck(&fs[i], Sum, holds)
 	}
+}
+
+// checkSum records the outcome of one of the type's checks on each field involved. It records nothing if a term is
+// missing, the check is inconclusive or the equation holds by construction. balanced collects the indexes of the fields
+// in equations that hold: a later failure is recorded only on its other terms.
+func checkSum(t doc.Type, check string, fs []doc.Field, balanced map[int]bool) {
+	sum := EvaluateSum(t, check, fs)
 	for _, i := range sum.Fields {
-		if sum.Confirms() || !sum.Holds() && !balanced[i] {
+		if sum.Confirms() || sum.Fails() && !balanced[i] {
 			recordCheck(&fs[i], Sum, sum.Holds())
 		}
 		balanced[i] = balanced[i] || sum.Holds()

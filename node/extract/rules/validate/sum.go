@@ -2,7 +2,6 @@ package validate
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -16,25 +15,30 @@ type Term struct {
 	Unsigned bool // counts with the sign of the preceding terms, however it is printed
 }
 
-// ParseSum parses an equation between amount fields of t, such as "net+tax=total". It returns signed terms that
-// add up to zero. A "?" marks an optional term, as in "gross-prepaid?=due". Writing "~=" for "=" yields the same
-// terms but tolerates cash rounding; see isCashRounding. ok is false if check is not such an equation.
+// ParseSum returns the signed terms of check, which add up to zero. ok is false unless check is an equation between
+// amount fields of t, such as "net+tax=total".
 func ParseSum(t doc.Type, check string) (terms []Term, ok bool) {
-	left, right, _ := strings.Cut(strings.ReplaceAll(check, " ", ""), "=")
-	left = strings.ReplaceAll(strings.TrimSuffix(left, "~"), "-", "+-")
-	for _, name := range append(strings.Split(left, "+"), "-"+right) {
-		x := Term{Sign: 1}
-		if rest, minus := strings.CutPrefix(name, "-"); minus {
-			name, x.Sign = rest, -1
-		}
-		name, x.Optional = strings.CutSuffix(name, "?")
-		x.Field = slices.IndexFunc(t.Fields, func(f doc.FieldSpec) bool { return f.Name == name && f.Type == doc.Money })
-		if x.Field < 0 || strings.HasSuffix(right, "?") {
+	q, err := t.ParseCheck(check)
+	if err != nil {
+		return nil, false
+	}
+	for _, x := range zeroSum(q) {
+		term := Term{Field: slices.IndexFunc(t.Fields, func(f doc.FieldSpec) bool { return f.Name == x.Field }), Sign: 1, Optional: x.Optional}
+		if t.Fields[term.Field].Type != doc.Money {
 			return nil, false
 		}
-		terms = append(terms, x)
+		if x.Minus {
+			term.Sign = -1
+		}
+		terms = append(terms, term)
 	}
 	return terms, true
+}
+
+// zeroSum returns the terms of q with the total subtracted.
+func zeroSum(q doc.Equation) []doc.EquationTerm {
+	q.Total.Minus = true
+	return append(q.Terms, q.Total)
 }
 
 // Sums holds the equations between amounts that a document type defines, such as "net+tax=gross". It also records

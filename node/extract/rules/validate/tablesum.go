@@ -2,7 +2,6 @@ package validate
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/accept"
@@ -24,30 +23,36 @@ type TableSum struct {
 	// Targets lists the acceptable totals, the most usual first. Each is the sum of its terms.
 	Targets [][]Operand
 	Exact   bool // no rounding difference is allowed
+
+	judge func(rows [][]doc.Field) SumResult // set if the sum is one of the type's checks
 }
 
 // invoiceSums lists the acceptable totals of an invoice's tables, by the table's role. Line items may be net or
 // gross, and may come before the document's allowances and charges, and before its total is rounded.
 var invoiceSums = map[doc.Role]struct {
 	column  string
-	targets []string
+	targets [][]doc.EquationTerm
 }{
-	doc.RoleLineItems: {"line_total", []string{
-		"net_total", "line_total", "net_total+allowance_total?-charge_total?", "gross_total", "gross_total+allowance_total?-charge_total?",
-		"net_total+tax_total",
+	doc.RoleLineItems: {"line_total", [][]doc.EquationTerm{
+		{{Field: "net_total"}}, {{Field: "line_total"}}, beforeAdjustments("net_total"),
+		{{Field: "gross_total"}}, beforeAdjustments("gross_total"), {{Field: "net_total"}, {Field: "tax_total"}},
 	}},
-	doc.RoleTaxBreakdown: {"amount", []string{"tax_total"}},
+	doc.RoleTaxBreakdown: {"amount", [][]doc.EquationTerm{{{Field: "tax_total"}}}},
+}
+
+func beforeAdjustments(total string) []doc.EquationTerm {
+	return []doc.EquationTerm{{Field: total}, {Field: "allowance_total", Optional: true}, {Field: "charge_total", Minus: true, Optional: true}}
 }
 
 // TableSumOf returns what the table spec of type t must add up to, with the amounts in the result r. An equation in
 // the type's checks, such as "opening+rows.amount=closing", takes precedence over the totals of an invoice. It
 // returns false if the table has neither.
 func TableSumOf(t doc.Type, spec doc.FieldSpec, r doc.Result) (TableSum, bool) {
-	for _, equation := range t.Checks {
-		left, right, _ := strings.Cut(strings.ReplaceAll(equation, " ", ""), "=")
-		terms := parseTerms(left + "-" + right) // these add up to zero
-		i := slices.IndexFunc(terms, func(x Operand) bool { return strings.HasPrefix(x.Field.Name, spec.Name+".") })
-		if i < 0 {
+	for _, check := range t.Checks {
+		q, err := t.ParseCheck(check)
+		terms := zeroSum(q)
+		i := slices.IndexFunc(terms, func(x doc.EquationTerm) bool { return x.Field == spec.Name })
+		if err != nil || i < 0 {
 			continue
 		}
 		column := terms[i]
@@ -55,48 +60,40 @@ func TableSumOf(t doc.Type, spec doc.FieldSpec, r doc.Result) (TableSum, bool) {
 		for k := range terms {
 			terms[k].Minus = terms[k].Minus == column.Minus
 		}
-		if len(terms) > 0 && terms[0].Minus {
+		if terms[0].Minus {
 			slices.Reverse(terms)
 		}
-		if resolveTerms(terms, t, r) {
-			return TableSum{Column: strings.TrimPrefix(column.Field.Name, spec.Name+"."), Targets: [][]Operand{terms}, Exact: true}, true
+		if target, ok := operandsOf(terms, t, r); ok {
+			judge := func(rows [][]doc.Field) SumResult {
+				return EvaluateSum(t, check, append([]doc.Field{{Name: spec.Name, Type: doc.Table, Rows: rows}}, r.Fields...))
+			}
+			return TableSum{Column: column.Column, Targets: [][]Operand{target}, Exact: true, judge: judge}, true
 		}
 	}
 	rule := invoiceSums[spec.Role()]
 	sum := TableSum{Column: rule.column}
-	for _, target := range rule.targets {
-		if terms := parseTerms(target); resolveTerms(terms, t, r) {
-			sum.Targets = append(sum.Targets, terms)
+	for _, terms := range rule.targets {
+		if target, ok := operandsOf(terms, t, r); ok {
+			sum.Targets = append(sum.Targets, target)
 		}
 	}
 	return sum, len(sum.Targets) > 0 && Column(spec, sum.Column) >= 0
 }
 
-// parseTerms splits an expression such as "a+b?-c" into terms whose fields have only a name.
-func parseTerms(expression string) []Operand {
-	var terms []Operand
-	for name := range strings.SplitSeq(strings.ReplaceAll(expression, "-", "+-"), "+") {
-		var x Operand
-		name, x.Minus = strings.CutPrefix(name, "-")
-		x.Field.Name, x.Optional = strings.CutSuffix(name, "?")
-		terms = append(terms, x)
-	}
-	return terms
-}
-
-// resolveTerms fills in the fields and values of terms. It reports whether all of them are amount fields of t.
-func resolveTerms(terms []Operand, t doc.Type, r doc.Result) bool {
-	for i := range terms {
-		spec, ok := t.Field(terms[i].Field.Name)
-		if !ok || spec.Type != doc.Money {
-			return false
+// operandsOf returns terms with their fields and their values in r. It reports whether all are amount fields of t.
+func operandsOf(terms []doc.EquationTerm, t doc.Type, r doc.Result) ([]Operand, bool) {
+	operands := make([]Operand, len(terms))
+	for i, x := range terms {
+		spec, _ := t.Field(x.Field)
+		if spec.Type != doc.Money {
+			return nil, false
 		}
-		terms[i].Field = spec
+		operands[i] = Operand{Field: spec, Minus: x.Minus, Optional: x.Optional}
 		if f := r.Field(spec.Name); f != nil {
-			terms[i].Value = f.Value
+			operands[i].Value = f.Value
 		}
 	}
-	return len(terms) > 0
+	return operands, true
 }
 
 // ColumnTotal returns the sum of a column of amounts in thousandths, and how many rows have an amount. It skips the
@@ -145,6 +142,10 @@ func RoundingTolerance(amounts int) int64 { return int64(min(amounts/2, maxRound
 // document has none of the totals.
 func (s TableSum) Evaluate(rows [][]doc.Field) (holds, known bool) {
 	total, count := ColumnTotal(rows, s.Column)
+	if s.judge != nil {
+		sum := s.judge(rows)
+		return count > 0 && sum.Holds(), count > 0 && (sum.Holds() || sum.Fails())
+	}
 	allowed := RoundingTolerance(count)
 	if s.Exact {
 		allowed = 0
