@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -86,56 +85,6 @@ func timeFormat(name string, layouts ...string) *validator.Format {
 		}
 		return errors.New("expected ISO 8601")
 	}}
-}
-
-// pattern is a regular expression of a schema, compiled on first use. Go has no lookarounds, so they are not checked.
-// An expression that Go cannot compile even without them matches everything.
-type pattern struct {
-	source   string
-	compiled func() *regexp.Regexp
-}
-
-var unicodeEscape = regexp.MustCompile(`\\u(?:([0-9a-fA-F]{4})|\{([0-9a-fA-F]+)\})`)
-
-func newPattern(source string) (validator.Regexp, error) {
-	return pattern{source, sync.OnceValue(func() *regexp.Regexp {
-		if len(source) > maxPattern {
-			return nil
-		}
-		re, _ := regexp.Compile(unicodeEscape.ReplaceAllString(withoutLookarounds(source), `\x{$1$2}`))
-		return re
-	})}, nil
-}
-
-func (p pattern) String() string { return p.source }
-
-func (p pattern) MatchString(s string) bool {
-	return p.compiled() == nil || p.compiled().MatchString(s)
-}
-
-var lookaround = regexp.MustCompile(`^\(\?<?[=!]`)
-
-// withoutLookarounds returns an expression that matches at least what source matches.
-func withoutLookarounds(source string) string {
-	var out strings.Builder
-	skipped, inClass := 0, false // skipped is the depth of parentheses within a lookaround
-	for i := 0; i < len(source); i++ {
-		start, wasSkipping := i, skipped > 0
-		switch c := source[i]; {
-		case c == '\\':
-			i = min(i+1, len(source)-1)
-		case inClass || c == '[':
-			inClass = c != ']'
-		case c == '(' && (wasSkipping || lookaround.MatchString(source[i:])):
-			skipped++
-		case c == ')' && wasSkipping:
-			skipped--
-		}
-		if !wasSkipping && skipped == 0 {
-			out.WriteString(source[start : i+1])
-		}
-	}
-	return out.String()
 }
 
 // Problem is a place where a result does not match its schema.
