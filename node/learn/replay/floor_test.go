@@ -18,8 +18,9 @@ import (
 // score sums up the replays of one set. Only WrongAccepted and StraightThroughWrong include documents that are no invoice.
 type score struct {
 	Counts
-	WrongAccepted  int // values
-	MissingAccount int // straight-through transfers
+	Later          Counts // the part of Counts that follows an invoice of the same supplier
+	WrongAccepted  int    // values
+	MissingAccount int    // straight-through transfers
 }
 
 // realInvoiceFloors has the worst result that the replay of each set of real invoices may have. Raise it when the result improves.
@@ -155,7 +156,7 @@ func scoreOf(outcomes []Outcome) (s score) {
 		s.StraightThroughWrong += group.StraightThroughWrong
 	}
 	s.StraightThroughWrong += report.Other.StraightThroughWrong // such as a quote that finishes as an invoice
-	s.MissingAccount = report.Payments.MissingAccount
+	s.Later, s.MissingAccount = report.Later, report.Payments.MissingAccount
 	return s
 }
 
