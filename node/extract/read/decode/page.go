@@ -65,6 +65,8 @@ type Page struct {
 
 	renderForDisplay func(ctx context.Context, size image.Point) (image.Image, error) // nil if Image serves
 
+	wasInverted bool // the TIFF decoder returned the negative of image
+
 	darkShare     func(doc.Box) float64
 	mayHoldCode   func(doc.Box) bool
 	preview       func() image.Image

@@ -23,8 +23,8 @@ type PageCopier interface {
 // PrunedPart is what Part.Open returns for pages of a PDF, or the body of an e-mail, that may already be stored under a second ID.
 type PrunedPart struct {
 	io.ReadCloser
-	// FormerID is the ID that the same pages have with their unused images, or without the mark of a damaged source that
-	// their own file bears. For a body, it is the ID of the body in UTF-8.
+	// FormerID is the ID that the same pages have with their unused images, as negatives, or without the mark of a damaged
+	// source that their own file bears. For a body, it is the ID of the body in UTF-8.
 	FormerID doc.ID
 }
 
@@ -114,7 +114,7 @@ func extractPages(from Source, pages []int, limits Limits, engine PDF) (io.ReadC
 		if from.Kind == KindPDF {
 			b, pruned, err = copyPages(ctx, from.Input, limits, engine, pages)
 		} else {
-			b, err = paintPages(ctx, from.Input, limits, engine, pages)
+			b, pruned, err = paintPages(ctx, from.Input, limits, engine, pages)
 		}
 		return err
 	})
@@ -168,11 +168,11 @@ func pageIndices(numbers []int) []int {
 	return indices
 }
 
-// paintPages makes a PDF of the pictures of pages.
-func paintPages(ctx context.Context, in Input, limits Limits, engine PDF, pages []int) ([]byte, error) {
+// paintPages makes a PDF of the pictures of pages. If that PDF shows negatives, corrected does not.
+func paintPages(ctx context.Context, in Input, limits Limits, engine PDF, pages []int) (painted, corrected []byte, err error) {
 	f, err := Open(ctx, in, limits, engine)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	var w pictureBook
 	for _, n := range pages {
@@ -182,12 +182,16 @@ func paintPages(ctx context.Context, in Input, limits Limits, engine PDF, pages 
 		}
 	}
 	if err = errors.Join(err, f.Close()); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
+	mark := ""
 	if f.mayLackPages() && slices.Contains(pages, f.NumPages) {
-		return append(w.bytes(), damagedSourceMark...), nil
+		mark = damagedSourceMark
 	}
-	return w.bytes(), nil
+	if len(w.negatives) > 0 {
+		corrected = append(w.bytes(), mark...)
+	}
+	return append(w.withNegatives().bytes(), mark...), corrected, nil
 }
 
 // mayLackPages reports whether pages may be missing after the last one.

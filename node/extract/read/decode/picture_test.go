@@ -117,7 +117,7 @@ func TestFaxOfGroup3ShowsTheSame(t *testing.T) {
 		}
 		return img.(*image.Gray)
 	}
-	for _, name := range []string{"fax3.tif", "fax3-lsb.tif"} {
+	for _, name := range []string{"fax3.tif", "fax3-lsb.tif", "fax-black-is-zero.tif"} {
 		for n := 1; n <= 2; n++ {
 			if want, got := pixels("fax.tif", n), pixels(name, n); got.Bounds() != want.Bounds() || !bytes.Equal(got.Pix, want.Pix) {
 				t.Errorf("%s: page %d differs", name, n)

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"image"
 	"image/jpeg"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -20,6 +21,17 @@ const bookQuality = 92
 // pictureBook is a PDF in the making, with a picture a page.
 type pictureBook struct {
 	objects [][]byte // from object 3 on: page, content and picture of each page
+	// negatives has, by their indexes, the pictures that are stored inverted, without the instruction to invert them.
+	negatives map[int][]byte
+}
+
+// withNegatives returns the book that shows the inverted pictures as they are stored. Its ID may be that of a stored document.
+func (b *pictureBook) withNegatives() *pictureBook {
+	former := &pictureBook{objects: slices.Clone(b.objects)}
+	for i, object := range b.negatives {
+		former.objects[i] = object
+	}
+	return former
 }
 
 // bookPoints returns the length in points of a side of an image. dpi is the resolution that its file states, or 0.
@@ -61,6 +73,9 @@ func (b *pictureBook) add(ctx context.Context, f *File, n int) error {
 	if err != nil {
 		return err
 	}
+	if gray, ok := img.(*image.Gray); ok && p.wasInverted {
+		img = inverted(gray)
+	}
 	pic, err := encodePicture(img)
 	if err != nil {
 		return err
@@ -71,8 +86,13 @@ func (b *pictureBook) add(ctx context.Context, f *File, n int) error {
 	b.objects = append(b.objects,
 		fmt.Appendf(nil, "<</Type /Page /Parent 2 0 R /MediaBox [0 0 %.2f %.2f] /Contents %d 0 R /Resources <</XObject <</I %d 0 R>>>>>>", w, h, id+1, id+2),
 		fmt.Appendf(nil, "<</Length %d>>\nstream\n%s\nendstream", len(content), content),
-		append(append(fmt.Appendf(nil, "<</Type /XObject /Subtype /Image /Width %d /Height %d /ColorSpace /%s /BitsPerComponent %d /Filter /%s /Length %d>>\nstream\n",
-			p.Width, p.Height, pic.space, pic.bits, pic.filter, len(pic.data)), pic.data...), "\nendstream"...))
+		pic.object(p.Width, p.Height, ""))
+	if last := len(b.objects) - 1; p.wasInverted {
+		if b.negatives == nil {
+			b.negatives = map[int][]byte{}
+		}
+		b.negatives[last], b.objects[last] = b.objects[last], pic.object(p.Width, p.Height, " /Decode [1 0]")
+	}
 	return nil
 }
 
@@ -81,6 +101,12 @@ type encodedPicture struct {
 	space, filter string
 	bits          int // per component
 	data          []byte
+}
+
+// object returns the PDF object of the image, with further entries for its dictionary.
+func (p encodedPicture) object(width, height int, entries string) []byte {
+	const format = "<</Type /XObject /Subtype /Image /Width %d /Height %d /ColorSpace /%s /BitsPerComponent %d%s /Filter /%s /Length %d>>\nstream\n%s\nendstream"
+	return fmt.Appendf(nil, format, width, height, p.space, p.bits, entries, p.filter, len(p.data), p.data)
 }
 
 // encodePicture gives a picture as a PDF stores it: fax pages as bits and grey

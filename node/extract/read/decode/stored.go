@@ -74,7 +74,7 @@ func (p *tiffPages) readStored(d directory) StoredImage {
 	if err != nil || d.uint(tagPlanar) == 2 && s.Samples > 1 || photometric == photometricCMYK {
 		return s
 	}
-	const compressionFax4, compressionDeflate, compressionOldDeflate = 4, 8, 32946
+	const compressionDeflate, compressionOldDeflate = 8, 32946
 	switch s.Strips = strips; compression {
 	case compressionFax3:
 		s.Encoding = EncodingFax1D + Encoding(d.uint(tagT4Options)&1)

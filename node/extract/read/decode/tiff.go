@@ -41,6 +41,7 @@ const (
 	maxTags           = 1_000
 	maxValues         = 1 << 20 // of a tag
 	compressionFax3   = 3
+	compressionFax4   = 4
 	compressionOldJPG = 6
 	compressionJPEG   = 7
 )

@@ -56,6 +56,7 @@ func (p *tiffPages) page(ctx context.Context, n int) (*Page, error) {
 	if err := p.limits.checkPixels(w, h); err != nil {
 		return nil, err
 	}
+	pg := &Page{}
 	var img image.Image
 	switch c := d.uint(tagCompression); c {
 	case compressionJPEG, compressionOldJPG:
@@ -72,6 +73,10 @@ func (p *tiffPages) page(ctx context.Context, n int) (*Page, error) {
 			break
 		}
 		img, err = tiff.Decode(&overlay{within: ctx, t: p.t, first: p.dirs[n-1]})
+		// In fax compression, the library ignores that zero is black.
+		if gray, ok := img.(*image.Gray); ok && (c == compressionFax3 || c == compressionFax4) && d.uint(tagPhotometric) == 1 {
+			img, pg.wasInverted = inverted(gray), true
+		}
 	}
 	if err != nil {
 		var unknown tiff.UnsupportedError
@@ -80,13 +85,21 @@ func (p *tiffPages) page(ctx context.Context, n int) (*Page, error) {
 		}
 		return nil, fmt.Errorf("decode tiff: %w", err)
 	}
-	pg := &Page{}
 	img = plain(img)
 	x, y := d.dpi()
 	img, pg.DPI = square(img, x, y, p.limits)
 	img, pg.Rotation = orient(img, int(d.uint(tagOrientation)))
 	pg.setImage(img)
 	return pg, nil
+}
+
+// inverted returns the negative of img.
+func inverted(img *image.Gray) *image.Gray {
+	out := &image.Gray{Pix: make([]byte, len(img.Pix)), Stride: img.Stride, Rect: img.Rect}
+	for i, v := range img.Pix {
+		out.Pix[i] = ^v
+	}
+	return out
 }
 
 // square stretches a fax, whose pixels are higher than wide.
