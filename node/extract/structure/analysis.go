@@ -17,14 +17,12 @@ type Pending struct {
 	analysis atomic.Pointer[layout.Analysis]
 }
 
-// Start returns pages with a new analysis, which the first call of Analyse continues.
+// Start returns pages with a new analysis, which the first call of Analyse continues. Only the first maxAnalysedPages have it.
 func Start(pages []doc.Page) ([]doc.Page, *Pending) {
-	if len(pages) > maxAnalysedPages {
-		return pages, nil
-	}
 	analysis, pending := &layout.Analysis{}, &Pending{}
 	pending.analysis.Store(analysis)
-	return analysis.Attach(pages), pending
+	n := min(len(pages), maxAnalysedPages)
+	return append(analysis.Attach(pages[:n]), pages[n:]...), pending
 }
 
 // Analyse returns pages with an analysis that no other call shares. The analysis computes rows, cells and blocks when a

@@ -22,6 +22,8 @@ type printedPage struct {
 	title          string // see findTitleAtTop
 	isEnclosure    bool   // see isHeadedAsEnclosure
 
+	continuesList, isWithinList bool // see the methods of run
+
 	known      func() knownPage  // compares the page with the reviewed documents on first use
 	letterhead func() letterhead // reads the page's letterhead on first use
 }
@@ -99,6 +101,10 @@ func (plan *Plan) findStarts(pages []printedPage, site Site) map[int]float64 {
 	}
 	current := newDraft(pages[0])
 	for i := 1; i < len(pages); i++ {
+		if pages[i].isWithinList {
+			current.add(pages[i])
+			continue
+		}
 		if next := current.id.findContinuation(pages, i); next >= i {
 			for _, p := range pages[i:next] {
 				if current.id.compare(p.id).number && p.id.isComplete() {

@@ -68,21 +68,26 @@ func (r run) head() int {
 // read returns the page of the file with the given number.
 func (r run) read(number int) printedPage {
 	p := r.account.Pages()[number-1]
-	keepsAnalysis := p.Analysis != nil
-	if !keepsAnalysis {
-		p.Analysis = &layout.Analysis{}
-	}
-	page := detect.ReadPage(p)
+	page := analysePage(p)
 	out := printedPage{number: number, look: describe(p, page.Text), isEnclosure: isHeadedAsEnclosure(page), title: findTitleAtTop(page)}
 	out.isHeadedAsType = page.IsHeadedAsAny(r.site.Types) || page.HasKeywordTitle(r.site.Types)
+	out.continuesList, out.isWithinList = r.continuesList(number), r.isWithinList(number)
 	out.id = identify(page)
 	out.letterhead = sync.OnceValue(func() letterhead { return readLetterhead(page) })
 	out.known = sync.OnceValue(func() knownPage { return r.site.recognise(out.look.layout) })
-	if !keepsAnalysis { // these calls release the analysis of the page
-		out.id.details()
-		out.letterhead()
+	if p.Analysis == nil { // releases the analysis, which few pages need a second time
+		out.id.details = sync.OnceValue(func() details { return identify(analysePage(p)).details() })
+		out.letterhead = sync.OnceValue(func() letterhead { return readLetterhead(analysePage(p)) })
 	}
 	return out
+}
+
+// analysePage reads p with its analysis, or with a new one if p has none.
+func analysePage(p doc.Page) *detect.Page {
+	if p.Analysis == nil {
+		p.Analysis = &layout.Analysis{}
+	}
+	return detect.ReadPage(p)
 }
 
 // printedPages returns the pages of r between which a boundary may lie. The other side of a sheet stays with its front.
@@ -90,7 +95,11 @@ func (r run) printedPages() (pages []printedPage) {
 	staysWith := func(p, front printedPage) bool {
 		return r.account.MayBeBack(p.number-1, front.number-1) && !p.showsOtherDocument(front)
 	}
-	for _, n := range r.textPages() {
+	numbers := r.textPages()
+	for i, n := range numbers {
+		if r.isWithinList(n) && i+1 < len(numbers) && r.isWithinList(numbers[i+1]) {
+			continue // only the last page of a list is compared with another page
+		}
 		p := r.read(n)
 		if last := len(pages) - 1; last < 0 || pages[last].number != n-1 || !staysWith(p, pages[last]) {
 			pages = append(pages, p)

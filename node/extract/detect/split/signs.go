@@ -123,8 +123,8 @@ func (d *draft) signsAt(p printedPage, site Site) signs {
 	same, other := compareFigures(d.first.look.figures, p.look.figures)
 	s.set(copiesFirstPage, likeness >= sameHeadAt && same >= 2 && other == 0)
 	s.set(repeatsPage, p.id.text == d.last.id.text)
-	s.set(sameLayout, likeness >= sameLayoutAt && !s.has(copiesFirstPage))
-	s.set(otherFigures, likeness >= sameLayoutAt && other > 0)
+	s.set(sameLayout, likeness >= sameLayoutAt && !s.has(copiesFirstPage) && !p.continuesList)
+	s.set(otherFigures, likeness >= sameLayoutAt && other > 0 && !p.continuesList)
 	const minHeaderLetters = 10
 	s.set(sharesHeader, repeatedLetters(d.last.look.header, p.look.header)+repeatedLetters(d.last.look.footer, p.look.footer) >= minHeaderLetters)
 	s.set(headedEnclosure, p.isEnclosure)
@@ -183,7 +183,7 @@ func (d *draft) addFlow(s signs, p printedPage) {
 		return nextClause(c) == page.clauses[0]
 	}))
 	atBoundary := slices.Concat(lastOf(before.lines, edgeLines-1), page.lines[:min(len(page.lines), edgeLines)])
-	s.set(tableGoesOn, p.id.carriesOver || slices.ContainsFunc(atBoundary, func(line string) bool {
+	s.set(tableGoesOn, p.continuesList || p.id.carriesOver || slices.ContainsFunc(atBoundary, func(line string) bool {
 		return locale.Has("continued", line) && !postcodeForm.MatchString(line) // "Suite 200" is an address
 	}))
 	s.set(fewWords, page.words < shortPage)
