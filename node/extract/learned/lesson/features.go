@@ -47,23 +47,39 @@ func (r *Reader) featuresForField(field int) *fieldFeatures {
 		return o
 	}
 	o := &fieldFeatures{list: r.Choices.Candidates(field)}
+	r.visitFeatures(field, func(_ int, view []float32, words []uint32) {
+		o.views, o.words = append(o.views, view), append(o.words, words)
+	})
+	r.viewed[field] = o
+	return o
+}
+
+// visitFeatures calls visit with the index, the feature vector and the surrounding words of each candidate of a field. It
+// uses the cache of featuresForField, but adds nothing to it: the features of a long table take hundreds of megabytes.
+func (r *Reader) visitFeatures(field int, visit func(k int, view []float32, words []uint32)) {
+	if o, ok := r.viewed[field]; ok {
+		for k, view := range o.views {
+			visit(k, view, o.words[k])
+		}
+		return
+	}
+	list := r.Choices.Candidates(field)
 	var dates []string
-	for _, c := range o.list {
-		if c.Type == doc.Date {
-			dates = append(dates, c.Value)
+	for k := range list {
+		if list[k].Type == doc.Date {
+			dates = append(dates, list[k].Value)
 		}
 	}
 	slices.Sort(dates)
 	dates = slices.Compact(dates)
-	for k := range o.list {
-		lines := missingFeatures(len(party.SpanColumns))
+	noLines := missingFeatures(len(party.SpanColumns))
+	for k := range list {
+		lines := noLines
 		if isLetterheadType(r.Page.Fields[field].Type) {
-			lines = r.Choices.Party.SpanFeatures(&o.list[k])
+			lines = r.Choices.Party.SpanFeatures(&list[k])
 		}
-		o.views, o.words = append(o.views, append(r.candidateFeatures(field, o.list, k, dates), lines...)), append(o.words, r.wordsAround(&o.list[k]))
+		visit(k, append(r.candidateFeatures(field, list, k, dates), lines...), r.wordsAround(&list[k]))
 	}
-	r.viewed[field] = o
-	return o
 }
 
 // isLetterheadType reports whether values of type ft are composed of letterhead lines: names and addresses.

@@ -251,7 +251,7 @@ func (m *Model) Rank(r *Reader, i int, vendor *VendorMemory) []page.Scored {
 	if list = vendor.rescore(r, i, list, m); len(list) == 0 {
 		return list
 	}
-	slices.SortStableFunc(list, func(a, b page.Scored) int { return cmp.Compare(b.Score, a.Score) })
+	page.SortByScore(list)
 	if spec.Role() == doc.RoleTotal && !vendor.prefersExactAmount(spec.Name) {
 		r.Choices.Sums.PreferRounded(list)
 	}
@@ -267,11 +267,10 @@ func (m *Model) judged(r *Reader, i int) []page.Scored {
 		list[k].Rule = list[k].Score
 	}
 	if f := m.scorer(r.Page.Fields[i].Name); f != nil && len(list) > 0 {
-		o := r.featuresForField(i)
-		for k, x := range o.views {
-			list[k].Score = trees.Sigmoid(f.logOdds(x, o.words[k], list[k].Rule))
+		r.visitFeatures(i, func(k int, view []float32, words []uint32) {
+			list[k].Score = trees.Sigmoid(f.logOdds(view, words, list[k].Rule))
 			list[k].Method = page.ByScorer
-		}
+		})
 	}
 	return list
 }

@@ -57,6 +57,9 @@ func (r *Reader) Candidates(field int) []page.Scored {
 	list, ok := r.memo[field]
 	if !ok {
 		list = r.candidatesFor(field, r.Page.Fields[field])
+		if spec := r.Page.Fields[field]; spec.Type == doc.Money && !spec.Repeated {
+			list = limitAmounts(list)
+		}
 		if len(r.pairs) > 0 {
 			list = forms.Reader{Page: r.Page}.WithPairs(field, list, r.pairs)
 		}

@@ -114,9 +114,10 @@ func (r *Reader) endsWithProduct(rw *layout.Row) bool {
 // have mere codes as descriptions.
 func (s *selector) findAddends(total page.Candidate, before []page.Candidate, isTotal bool) (parts []page.Candidate) {
 	h, sum, last := s.page.Layout.Heights[total.Page], int64(0), total
-	for _, c := range slices.Backward(before) {
-		isBelowList := isTotal && len(parts) == 0
-		if total.Minor() <= 0 || len(parts) == maxSummedLines || c.Page != total.Page || last.Box[1]-c.Box[3] > 6*h && !isBelowList {
+	var taken []int // indexes in before; most amounts are no sum, and candidates are large
+	for i, c := range slices.Backward(before) {
+		isBelowList := isTotal && len(taken) == 0
+		if total.Minor() <= 0 || len(taken) == maxSummedLines || c.Page != total.Page || last.Box[1]-c.Box[3] > 6*h && !isBelowList {
 			break
 		}
 		rw := s.page.Layout.Rows[c.Row]
@@ -132,7 +133,10 @@ func (s *selector) findAddends(total page.Candidate, before []page.Candidate, is
 		if taxes.IsAdjustment(rw.Text) && !s.endsWithProduct(rw) {
 			n = -value.Abs(n)
 		}
-		if parts, sum, last = append(parts, c), sum+n, c; len(parts) > 1 && (sum == total.Minor() || isTotal && s.matches(sum, 1)) {
+		if taken, sum, last = append(taken, i), sum+n, c; len(taken) > 1 && (sum == total.Minor() || isTotal && s.matches(sum, 1)) {
+			for _, k := range taken {
+				parts = append(parts, before[k])
+			}
 			return parts
 		}
 	}

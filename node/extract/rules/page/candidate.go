@@ -32,9 +32,14 @@ type Candidate struct {
 // text, parsed with the conventions in h. The same text can be a candidate of several types.
 func findCandidates(l *layout.Text, h value.Hints) []Candidate {
 	type key struct{ hints value.Hints }
-	var out []Candidate
-	for _, r := range l.Rows {
-		for _, c := range layout.Cached(r, key{h}, func() []Candidate { return findCandidatesInRow(l, r, h) }) {
+	byRow, count := make([][]Candidate, len(l.Rows)), 0
+	for i, r := range l.Rows {
+		byRow[i] = layout.Cached(r, key{h}, func() []Candidate { return findCandidatesInRow(l, r, h) })
+		count += len(byRow[i])
+	}
+	out := slices.Grow([]Candidate(nil), count)
+	for i, r := range l.Rows {
+		for _, c := range byRow[i] {
 			c.Page, c.Row = r.Page, r.Index
 			out = append(out, c)
 		}

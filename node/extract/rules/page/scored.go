@@ -108,8 +108,27 @@ func (r *Page) LineValue(ft doc.FieldType, rw *layout.Row, span layout.Span, tex
 // BestPerValue sorts candidates by score, in place, and returns the best for each distinct value. Candidates with a
 // zero score are kept only if r.Wide is set.
 func (r *Page) BestPerValue(candidates []Scored) []Scored {
-	slices.SortStableFunc(candidates, func(a, b Scored) int { return cmp.Compare(b.Score, a.Score) })
+	SortByScore(candidates)
 	return r.selectBest(candidates)
+}
+
+// SortByScore sorts candidates in place, the best first, and keeps the order of equal ones. It sorts their indexes,
+// because candidates are large and a stable sort would move each many times.
+func SortByScore(candidates []Scored) {
+	order := make([]int, len(candidates))
+	for i := range order {
+		order[i] = i
+	}
+	slices.SortFunc(order, func(a, b int) int { return cmp.Or(cmp.Compare(candidates[b].Score, candidates[a].Score), a-b) })
+	for start := range order {
+		for i := start; order[i] != i; { // follows one cycle of the permutation
+			next := order[i]
+			if order[i] = i; next != start {
+				candidates[i], candidates[next] = candidates[next], candidates[i]
+				i = next
+			}
+		}
+	}
 }
 
 // selectBest is like BestPerValue, but does not move the candidates, which are large.

@@ -302,14 +302,26 @@ func hasPrice(item []doc.Field) bool {
 // itemAt returns the row of a line item table that has a figure on the text row of c, or nil. It ignores lists that
 // were recognised only by their sum, as an account summary would be.
 func (r *Reader) itemAt(c page.Candidate) []doc.Field {
-	for _, row := range r.items.Entries() {
-		cell := validate.Cell(row, "line_total")
-		if cell != nil && cell.Box != nil && cell.Method != "sum" && cell.Page == r.page.PageNumber(c.Page) &&
-			cell.Box[1] < c.Box[3]-c.Box.H()/2 && cell.Box[3] > c.Box[1]+c.Box.H()/2 {
+	for _, row := range r.itemsOn(r.page.PageNumber(c.Page)) {
+		if box := validate.Cell(row, "line_total").Box; box[1] < c.Box[3]-c.Box.H()/2 && box[3] > c.Box[1]+c.Box.H()/2 {
 			return row
 		}
 	}
 	return nil
+}
+
+// itemsOn returns the rows that itemAt searches on the page with the given number.
+func (r *Reader) itemsOn(number int) [][]doc.Field {
+	if r.pageItems == nil {
+		byPage := map[int][][]doc.Field{}
+		for _, row := range r.items.Entries() {
+			if cell := validate.Cell(row, "line_total"); cell != nil && cell.Box != nil && cell.Method != "sum" {
+				byPage[cell.Page] = append(byPage[cell.Page], row)
+			}
+		}
+		r.pageItems = byPage
+	}
+	return r.pageItems[number]
 }
 
 // IsLineItem reports whether c stands in a row of the line item table that is like the others: it has a quantity or

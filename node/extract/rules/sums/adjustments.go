@@ -163,6 +163,9 @@ func (r *Reader) followsLineItems(c page.Candidate) bool {
 
 // itemAmounts returns the candidates from which the line items' totals were read.
 func (r *Reader) itemAmounts() (out []page.Candidate) {
+	if len(r.items.Entries()) == 0 {
+		return nil
+	}
 	type place struct {
 		page  int
 		box   doc.Box

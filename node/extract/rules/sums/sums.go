@@ -37,6 +37,7 @@ type Reader struct {
 	blocks   []block // see findBlocks
 
 	rowEntries memo.Table[*layout.Row, []entry] // see entriesOn
+	pageItems  map[int][][]doc.Field            // see itemsOn
 
 	// Working state of Reconcile; see validate.Sums. A field that the document type lacks has no candidates.
 	checks validate.Sums
@@ -134,7 +135,7 @@ func (r *Reader) initFields(t doc.Type, ranked [][]page.Scored) {
 	r.checks, r.fields, r.Payment, r.calculation = s, make([]amountField, len(ranked)), Unpaid, nil
 	r.discounted, r.Account, r.LocalTaxes, r.TaxMatchesRate = map[string]bool{}, nil, 0, false
 	for i := range ranked {
-		r.fields[i].list = ranked[i]
+		r.fields[i].list, ranked[i] = ranked[i], nil // or a list that is replaced would stay in memory
 	}
 	r.net, r.tax, r.gross = r.fieldAt(s.Net), r.fieldAt(s.Tax), r.fieldAt(s.Gross)
 	r.total, r.paid, r.due = r.fieldAt(s.Total), r.fieldAt(s.Paid), r.fieldAt(s.Due)
@@ -204,7 +205,17 @@ func (f *amountField) pushFront(c page.Scored) { f.list = append([]page.Scored{c
 
 // removeCandidates removes the candidates for which wrong returns true, without modifying the original slice.
 func (f *amountField) removeCandidates(wrong func(page.Scored) bool) {
-	f.list = slices.DeleteFunc(slices.Clone(f.list), wrong)
+	var kept []int
+	for i := range f.list {
+		if !wrong(f.list[i]) {
+			kept = append(kept, i)
+		}
+	}
+	list := make([]page.Scored, len(kept))
+	for k, i := range kept {
+		list[k] = f.list[i]
+	}
+	f.list = list
 }
 
 // moveToFront makes candidate k the first and raises its score to at least score.
