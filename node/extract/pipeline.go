@@ -26,6 +26,18 @@ type Output struct {
 // e-mail or batch has an empty result and its parts.
 func (r *Reader) Answer(w Words, q Question) (Output, error) { return r.answer(analyse(w), q) }
 
+// AnswerForText returns what a rendition as text or Markdown needs. That is the output of Answer, whose fields locate
+// the tables. If the file states its structure, the result has only the number of pages and the file's warnings.
+func (r *Reader) AnswerForText(w Words, q Question) (Output, error) {
+	needsFields := func(p doc.Page) bool { return p.Blocks == nil && len(p.Words) > 0 }
+	if len(w.Parts) > 0 || len(w.Reading.Pages) == 0 || slices.ContainsFunc(w.Reading.Pages, needsFields) {
+		return r.Answer(w, q)
+	}
+	out := Output{Reading: w.Reading, Result: doc.Result{Pages: w.file.PageCount}}
+	out.Result.SetWarnings(find.FileWarnings(read.CollectFacts(w.file, w.Reading.Pages)))
+	return out, nil
+}
+
 // DetectTypeAndCertainty returns the type that Answer would give a document, without extracting its fields. It also
 // reports whether the type is specific and needs no review.
 func DetectTypeAndCertainty(w Words, q Question) (t doc.Type, isCertain bool, err error) {

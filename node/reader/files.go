@@ -49,6 +49,8 @@ type FileOptions struct {
 	// a new file, and returns the file's path. It is called concurrently, and not with Schema.
 	Save   func(write func(io.Writer) error) (path string, err error)
 	Format string
+	// OnlySaves states that the caller uses no type and no fields, so that they may be missing from the results.
+	OnlySaves bool
 	// DisableAVX2Kernel turns off Recto's own native OCR kernel; see Config.
 	DisableAVX2Kernel bool
 }
@@ -190,7 +192,7 @@ func (r *Reader) bytes(ctx context.Context, in extract.Input, name string, body 
 	untimed := ctx // waiting for a model does not count towards the time limit
 	ctx, cancel := context.WithTimeout(ctx, r.limits.FileTimeout)
 	defer cancel()
-	out, err := r.Read(ctx, in)
+	out, err := r.readFor(ctx, in, o)
 	if err == nil && len(out.Parts) > 0 && depth >= maxNesting {
 		err = doc.Unreadable(doc.DetailDepth, "archives are nested too deeply", nil)
 	}
@@ -221,6 +223,18 @@ func (r *Reader) bytes(ctx context.Context, in extract.Input, name string, body 
 		all = append(all, r.part(ctx, in, name, p, o, depth+1)...)
 	}
 	return all
+}
+
+// readFor reads as much of in as the options need.
+func (r *Reader) readFor(ctx context.Context, in extract.Input, o FileOptions) (extract.Output, error) {
+	if !o.OnlySaves || o.Complete != nil || rendition.Format(o.Format) == rendition.PDF {
+		return r.Read(ctx, in)
+	}
+	words, err := r.Words(ctx, in)
+	if err != nil {
+		return extract.Output{}, err
+	}
+	return r.engine.AnswerForText(words, in.Question)
 }
 
 // holdNotice holds r if it is a reminder, because only a stored one is compared with the invoices that were received.

@@ -197,7 +197,7 @@ func (c *converter) convert(ctx context.Context, o reader.FileOptions, files []s
 		bar.Show(filepath.Base(c.s.RestoreStdinName(file))+" "+stage, n, of)
 	}
 	o.Note = func(text string) { _, _ = fmt.Fprintln(c.s.Err, c.s.RestoreStdinName(text)) }
-	o.Format, o.Save = string(c.format), folder.stage
+	o.Format, o.Save, o.OnlySaves = string(c.format), folder.stage, c.name == filename.ByOriginal
 	return reader.Extract(ctx, o, files, func(r reader.FileResult) error {
 		bar.Done()
 		if r.File = c.s.RestoreStdinName(r.File); r.Error != nil {

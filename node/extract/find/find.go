@@ -138,6 +138,11 @@ func templateUsed(picked fields.Extraction) (models []string) {
 	return models
 }
 
+// FileWarnings returns the warnings about a file and its pages that apply whatever its type is.
+func FileWarnings(facts read.Facts) []doc.Warning {
+	return withoutUnreadText(doc.Type{}, slices.Clone(facts.Warnings))
+}
+
 // withoutUnreadText removes the warnings about unread scripts or tick boxes if a document of type t does not depend on them.
 func withoutUnreadText(t doc.Type, warnings []doc.Warning) []doc.Warning {
 	return slices.DeleteFunc(warnings, func(w doc.Warning) bool {
