@@ -94,26 +94,31 @@ func (u *unpacker) take(n int64) error {
 	return nil
 }
 
-// archive collects the files of a ZIP. Declared sizes are counted first, and a
+// archive collects the files of a ZIP. All declared sizes are counted before any file is inflated, and a
 // file that unpacks to more than it declares ends there.
 func (u *unpacker) archive(r io.ReaderAt, size int64, folder string, depth int) error {
 	z, err := openZIP(r, size)
 	if err != nil {
 		return err
 	}
-	for _, f := range z.File {
-		name := entryName(f)
-		if f.FileInfo().IsDir() {
-			continue
-		}
-		if strings.HasPrefix(name, "__MACOSX/") {
-			u.skip(folder+name, reasonMetadata)
+	files := slices.DeleteFunc(slices.Clone(z.File), func(f *zip.File) bool { return f.FileInfo().IsDir() })
+	for _, f := range files {
+		if isResourceFork(f) {
 			continue
 		}
 		if err := u.take(int64(f.UncompressedSize64)); err != nil {
 			return err
 		}
-		name = folder + name
+	}
+	for _, f := range files {
+		if err := u.ctx.Err(); err != nil {
+			return err
+		}
+		name := folder + entryName(f)
+		if isResourceFork(f) {
+			u.skip(name, reasonMetadata)
+			continue
+		}
 		if f.Flags&1 != 0 {
 			u.warn(doc.WarnPartLocked, name)
 			continue
@@ -128,6 +133,9 @@ func (u *unpacker) archive(r io.ReaderAt, size int64, folder string, depth int) 
 	}
 	return nil
 }
+
+// isResourceFork reports whether f holds the metadata that macOS adds to an archive.
+func isResourceFork(f *zip.File) bool { return strings.HasPrefix(entryName(f), "__MACOSX/") }
 
 // file looks into one file of a ZIP.
 func (u *unpacker) file(f *zip.File, name string, depth int) error {

@@ -35,8 +35,13 @@ type officePackage struct {
 func newOfficePackage(z *zip.Reader) *officePackage {
 	p := &officePackage{z: z, parts: map[string]*zip.File{}, bytesLeft: MaxUnpacked, maxPartBytes: maxPartBytes, limits: markup.Limits{Elements: maxElements, Depth: maxXMLDepth, Text: maxText}}
 	p.pictures = map[*zip.File]Picture{}
+	var declared uint64
 	for _, f := range slices.Backward(z.File) { // the first of two entries with the same name wins
 		p.parts[partName(f)] = f
+		declared += min(f.UncompressedSize64, MaxUnpacked+1)
+	}
+	if declared > MaxUnpacked {
+		p.bytesLeft = 0 // the first part is then refused, before anything is inflated
 	}
 	return p
 }
