@@ -35,6 +35,7 @@ type htmlPage struct {
 	sheet     *cascade.Sheet
 	textBytes int
 	tooDeep   bool
+	spare     *htmlConverter // finished, and reused for the next cell, because a converter is large
 
 	hiddenWords int
 	counted     map[*html.Node]bool // the nodes in hiddenWords, since the children of an element are visited repeatedly
@@ -162,9 +163,14 @@ func (e element) isBlock() bool {
 
 // convert returns the blocks that a new converter collects from e.
 func (p *htmlPage) convert(e element, collect func(*htmlConverter, element)) []Block {
-	w := &htmlConverter{htmlPage: p}
+	w := p.spare
+	if p.spare = nil; w == nil {
+		w = new(htmlConverter)
+	}
+	*w = htmlConverter{htmlPage: p}
 	collect(w, e)
 	w.endParagraph()
+	p.spare = w
 	return w.out
 }
 

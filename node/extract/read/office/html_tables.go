@@ -71,8 +71,8 @@ func (w *htmlConverter) convertRow(e element, spanned map[int]int) (row Row, onl
 		for ; spanned[column] > 0; column++ {
 			row = append(row, Cell{})
 		}
-		columns, _ := strconv.Atoi(c.attribute("colspan"))
-		rows, _ := strconv.Atoi(c.attribute("rowspan"))
+		columns, _ := strconv.Atoi(cmp.Or(c.attribute("colspan"), "0")) // an error would allocate
+		rows, _ := strconv.Atoi(cmp.Or(c.attribute("rowspan"), "0"))
 		columns = min(max(columns, 1), w.maxColumns)
 		hiddenWords := w.hiddenWords
 		blocks := applyCellAlignment(w.convert(c, (*htmlConverter).convertContent), c)

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 	"sync"
+	"unicode/utf8"
 
 	"golang.org/x/image/font"
 	"golang.org/x/image/font/gofont/gomono"
@@ -18,22 +19,28 @@ import (
 )
 
 // face is a font for measuring and drawing text. It is safe for concurrent use.
-type face struct{ font *sfnt.Font }
+type face struct {
+	font  *sfnt.Font
+	ascii [utf8.RuneSelf]fixed.Int26_6 // the advances of the commonest characters
+}
 
-var faces = sync.OnceValue(func() [2]face {
-	var out [2]face
+var faces = sync.OnceValue(func() [2]*face {
+	var out [2]*face
 	for i, ttf := range [][]byte{goregular.TTF, gomono.TTF} {
 		f, err := opentype.Parse(ttf)
 		if err != nil {
 			panic("flow: parse embedded font: " + err.Error()) // a broken build, found by the tests
 		}
-		out[i] = face{f}
+		out[i] = &face{font: f}
+		for c := range out[i].ascii {
+			out[i].ascii[c] = out[i].advance(rune(c))
+		}
 	}
 	return out
 })
 
 // faceOf returns the monospaced font if fixed is true, and otherwise the proportional font.
-func faceOf(fixed bool) face {
+func faceOf(fixed bool) *face {
 	if fixed {
 		return faces()[1]
 	}
@@ -43,20 +50,30 @@ func faceOf(fixed bool) face {
 // glyphBuffers holds buffers of several kilobytes, which would otherwise be allocated for each word.
 var glyphBuffers = sync.Pool{New: func() any { return new(sfnt.Buffer) }}
 
-// width returns the width of text, in points, at the given font size.
-func (f face) width(text string, size float64) float64 {
-	const em = 1000
+// em is the font size at which advances are measured.
+const em = 1000
+
+// advance returns the width of a character.
+func (f *face) advance(c rune) fixed.Int26_6 {
 	buf := glyphBuffers.Get().(*sfnt.Buffer)
 	defer glyphBuffers.Put(buf)
+	if g, err := f.font.GlyphIndex(buf, c); err == nil {
+		if a, err := f.font.GlyphAdvance(buf, g, fixed.I(em), font.HintingNone); err == nil {
+			return a
+		}
+	}
+	return fixed.I(em / 2)
+}
+
+// width returns the width of text, in points, at the given font size.
+func (f *face) width(text string, size float64) float64 {
 	var width float64
 	for _, c := range text {
-		advance := fixed.I(em / 2)
-		if g, err := f.font.GlyphIndex(buf, c); err == nil {
-			if a, err := f.font.GlyphAdvance(buf, g, fixed.I(em), font.HintingNone); err == nil {
-				advance = a
-			}
+		if c < utf8.RuneSelf {
+			width += float64(f.ascii[c]) / 64
+		} else {
+			width += float64(f.advance(c)) / 64
 		}
-		width += float64(advance) / 64
 	}
 	return width / em * size
 }

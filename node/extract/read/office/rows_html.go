@@ -25,6 +25,7 @@ func ReadHTMLRows(text string, visit RowVisitor) error {
 // visitRow passes a row of the table with the given index to the visitor.
 func (p *htmlPage) visitRow(table int, l Line, row Row) {
 	column := 0
+	l.Values = make([]Value, 0, min(len(row), maxDataColumns))
 	for _, c := range row {
 		if v := newValue(c.Blocks, c.hasHiddenText); !v.isEmpty() && column < maxDataColumns {
 			v.Column, v.RowsBelow = column, min(c.mergedRows, maxDataRows)-1

@@ -99,6 +99,7 @@ func delimitedTable(rows [][]string) (t office.Block) {
 	if len(header) == len(rows[1]) && !slices.Contains(header, "") && !slices.ContainsFunc(header, hasDigit) && slices.ContainsFunc(rows[1], hasDigit) {
 		t.HeaderRows, t.RepeatsHeader = 1, true
 	}
+	t.Rows = make([]office.Row, 0, len(rows))
 	for _, fields := range rows {
 		if t.RepeatsHeader && len(t.Rows) > 0 && len(t.Rows)%office.RowsPerPage == 0 {
 			t.Rows = append(t.Rows, t.Rows[0])
