@@ -28,7 +28,8 @@ func (n *Node) openBatches() {
 	n.batches = batches.New(batches.Config{
 		Lineage:   n.record,
 		Templates: n.templates, Translator: func(language string) export.Translator { return n.labels(language) },
-		State: n.members.State(), Store: n.store, Documents: n.exportSource(), Types: n.types, MasterData: n.masterData,
+		State: n.members.State(), Store: n.store, Types: n.types, MasterData: n.masterData,
+		Documents: export.IndexedSource{Source: n.exportSource(), Index: n.record},
 		CatchUp: func(ctx context.Context) error {
 			if err := lag.RequireCurrent(ctx); err != nil {
 				return err

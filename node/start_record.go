@@ -147,8 +147,8 @@ type logListener struct{ n *Node }
 // It implements record.Listener.
 func (l logListener) Waiting(r doc.Record) { l.n.worker.ObserveRevision(r) }
 
-// Changed notifies the worker, the LLM service, the learner, the bucket importer and the search index of a
-// document's new revision. It implements record.Listener.
+// Changed notifies the worker, the LLM service, the learner, the bucket importer, the export batches and the search
+// index of a document's new revision. It implements record.Listener.
 func (l logListener) Changed(before, after doc.Record) {
 	l.n.worker.ObserveRevision(after)
 	l.n.learner.Changed(before, after)
@@ -157,6 +157,9 @@ func (l logListener) Changed(before, after doc.Record) {
 	}
 	if l.n.keeper != nil { // likewise
 		l.n.keeper.Changed(after)
+	}
+	if l.n.batches != nil { // likewise
+		l.n.batches.Forget(after.ID)
 	}
 	l.n.notifyFollowers(after)
 	l.n.pages.Changed(after)

@@ -56,6 +56,18 @@ func ForEachByID(ctx context.Context, docs Documents, q doc.Query, after doc.ID,
 	return forEachOfPages(ctx, after, nextPage, visit)
 }
 
+// ForEachExcept is like ForEachByID from the first ID, but does not read the documents for which isKnown is true. It returns
+// the sorted IDs of those that match q.
+func ForEachExcept(ctx context.Context, index Index, q doc.Query, isKnown func(doc.ID) bool, visit func(doc.Record) error) (known []doc.ID, err error) {
+	nextPage := func(ctx context.Context, after doc.ID) ([]doc.Record, doc.ID, error) {
+		found, ids, last, err := index.SelectExcept(ctx, q, after, pageSize, isKnown)
+		known = append(known, ids...)
+		return found, last, err
+	}
+	err = forEachOfPages(ctx, "", nextPage, visit)
+	return known, err
+}
+
 func forEachOfPages[C ~string](ctx context.Context, cursor C, nextPage func(context.Context, C) ([]doc.Record, C, error), visit func(doc.Record) error) error {
 	for more := true; more; more = cursor != "" {
 		if ctx.Err() != nil {

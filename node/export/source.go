@@ -56,3 +56,29 @@ func (s Source) prepare(ctx context.Context, records []doc.Record) error {
 	}
 	return nil
 }
+
+// Index finds stored documents without decoding them.
+type Index interface {
+	// SelectExcept is like Documents.Select, but returns only the IDs of the matching documents for which isKnown is true.
+	SelectExcept(ctx context.Context, q doc.Query, after doc.ID, limit int, isKnown func(doc.ID) bool) (
+		found []doc.Record, known []doc.ID, last doc.ID, err error)
+	// Stamps returns a number for each document that changes whenever its record does, or 0 if there is none. It ignores
+	// access scopes.
+	Stamps(ctx context.Context, ids []doc.ID) ([]uint64, error)
+}
+
+// IndexedSource is a Source with the Index of its Store.
+type IndexedSource struct {
+	Source
+	Index
+}
+
+// SelectExcept implements Index, and returns documents as they may be exported.
+func (s IndexedSource) SelectExcept(ctx context.Context, q doc.Query, after doc.ID, limit int, isKnown func(doc.ID) bool) (
+	found []doc.Record, known []doc.ID, last doc.ID, err error,
+) {
+	if found, known, last, err = s.Index.SelectExcept(ctx, q, after, limit, isKnown); err != nil {
+		return nil, nil, "", err
+	}
+	return found, known, last, s.prepare(ctx, found)
+}

@@ -11,7 +11,8 @@
 //
 // An erasure removes a document's rows from the file, and leaves the header and the manifest; see edition.go.
 //
-// Documents are not modified. Their marks and warnings are derived from the manifests and the current records.
+// Documents are not modified. Their marks and warnings are derived from the manifests and the current records. A plan
+// reads only the exported documents that have changed or that concern a new one; see exported.go.
 package batches
 
 import (
@@ -37,6 +38,7 @@ import (
 // Documents reads stored documents within the access scope of the context.
 type Documents interface {
 	export.Documents
+	export.Index
 	// Get returns the latest revision of a document. Errors: NotFound.
 	Get(ctx context.Context, id doc.ID) (doc.Record, error)
 	// Revisions returns all revisions of a document, oldest first.
@@ -72,6 +74,7 @@ type Service struct {
 	// rewriting admits one change of a file at a time, because each holds the file in memory.
 	rewriting sync.Mutex
 	revisions sync.Map // revisionsIdentity by document ID
+	summaries summaryCache
 }
 
 // New returns a Service. It reads the stored batches when they are first needed.

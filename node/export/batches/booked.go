@@ -60,6 +60,8 @@ type candidate struct {
 	identity storedIdentity
 	// probe finds the invoice under all keys.
 	probe identity.Probe
+	// shown holds the result of shownCopies.
+	shown []candidate
 	// original is the booked document that the invoice repeats, if any.
 	original doc.ID
 }
@@ -84,22 +86,19 @@ func (x *identifier) newCandidate(ctx context.Context, r doc.Record) (candidate,
 
 // findOriginal returns the booked document that c repeats, corrects or replaces, or "" if there is none. A reviewer's
 // answer that the two are different invoices overrules a match.
-func (b *bookings) findOriginal(ctx context.Context, c candidate) (doc.ID, error) {
-	distinct, err := b.distinctFrom(ctx, c)
-	if err != nil {
-		return "", err
-	}
+func (b *bookings) findOriginal(c candidate) doc.ID {
+	distinct := b.distinctFrom(c)
 	repeats := func(other bookedInvoice) bool {
 		return other.id != c.ID && !distinct[other.id] && !slices.Contains(other.distinct, c.ID)
 	}
 	for _, i := range b.successors[c.ID] {
 		if repeats(b.invoices[i]) {
-			return b.invoices[i].id, nil
+			return b.invoices[i].id
 		}
 	}
 	for i := range b.index.Strong(c.probe.Hashes) {
 		if repeats(b.invoices[i]) {
-			return b.invoices[i].id, nil
+			return b.invoices[i].id
 		}
 	}
 	// The number alone matters only if no reviewer could be asked, and if the supplier does not reuse it.
@@ -108,7 +107,7 @@ func (b *bookings) findOriginal(ctx context.Context, c candidate) (doc.ID, error
 		other := b.invoices[i]
 		if !other.replaced {
 			if booked != "" && booked != other.id {
-				return "", nil
+				return ""
 			}
 			booked = other.id
 		}
@@ -116,19 +115,14 @@ func (b *bookings) findOriginal(ctx context.Context, c candidate) (doc.ID, error
 			original = other.id
 		}
 	}
-	return original, nil
+	return original
 }
 
-// distinctFrom returns the documents that a reviewer found to differ from c. If the reviewer was shown a copy or a
-// part of a booked invoice, the answer also applies to that invoice. Only the whole number identifies such a copy:
-// without it, the reviewer could not see that c repeats the booked number, and the copy may be a third invoice.
-func (b *bookings) distinctFrom(ctx context.Context, c candidate) (map[doc.ID]bool, error) {
-	if len(c.identity.Distinct) == 0 {
-		return nil, nil
-	}
-	distinct := map[doc.ID]bool{}
+// shownCopies returns the documents that a reviewer found to differ from c, and that may be a copy or a part of a booked
+// invoice. Only the whole number identifies such a copy: without it, the reviewer could not see that c repeats the booked
+// number, and the copy may be a third invoice.
+func (b *bookings) shownCopies(ctx context.Context, c candidate) (copies []candidate, err error) {
 	for _, id := range c.identity.Distinct {
-		distinct[id] = true
 		if _, exported := b.exported[id]; exported {
 			continue
 		}
@@ -143,14 +137,26 @@ func (b *bookings) distinctFrom(ctx context.Context, c candidate) (map[doc.ID]bo
 		if err != nil {
 			return nil, err
 		}
-		if len(shown.identity.Distinct) > 0 {
-			continue // it may itself differ from the invoices that it matches
+		if len(shown.identity.Distinct) == 0 { // otherwise it may itself differ from the invoices that it matches
+			copies = append(copies, shown)
 		}
+	}
+	return copies, nil
+}
+
+// distinctFrom returns the documents that a reviewer found to differ from c. If the reviewer was shown a copy or a
+// part of a booked invoice, the answer also applies to that invoice.
+func (b *bookings) distinctFrom(c candidate) map[doc.ID]bool {
+	distinct := map[doc.ID]bool{}
+	for _, id := range c.identity.Distinct {
+		distinct[id] = true
+	}
+	for _, shown := range c.shown {
 		for i := range b.index.Strong(shown.probe.Hashes) {
-			if other := b.invoices[i]; shown.probe.Hashes.MatchesExactly(other.hashes) && !slices.Contains(other.distinct, id) {
+			if other := b.invoices[i]; shown.probe.Hashes.MatchesExactly(other.hashes) && !slices.Contains(other.distinct, shown.ID) {
 				distinct[other.id] = true
 			}
 		}
 	}
-	return distinct, nil
+	return distinct
 }

@@ -139,7 +139,7 @@ func (s *Service) render(ctx context.Context, p *plan) ([]byte, error) {
 		return s.renderTemplate(ctx, p)
 	}
 	planned := plannedDocuments{s.cfg.Documents, p.manifest.Members}
-	f, err := export.Open(ctx, planned, s.cfg.Types, doc.Export{Format: p.format, Query: doc.Query{Type: cmp.Or(p.Type, doc.TypeBooked)}})
+	f, err := export.Open(ctx, planned, s.cfg.Types, doc.Export{Format: p.format, Query: doc.Query{Type: p.docType()}})
 	if err != nil {
 		return nil, err
 	}

@@ -19,7 +19,7 @@ func (b *bookings) findSuccessors(ctx context.Context, m member, r doc.Record) (
 	}
 	ctx = accessscope.Unrestricted(ctx)
 	if r.State == doc.StateErased { // most erased invoices were never edited, so their files' revisions need not be read
-		if referrers, err := records.Referrers(ctx, r.ID); err != nil || len(referrers) == 0 || slices.Equal(referrers, []doc.ID{r.Parent}) {
+		if isEdited, err := b.s.mayBeEdited(ctx, r.ID, r.Parent); err != nil || !isEdited {
 			return nil, err
 		}
 	}
@@ -32,6 +32,15 @@ func (b *bookings) findSuccessors(ctx context.Context, m member, r doc.Record) (
 		head = numberPage(revisions[i].Result)
 	}
 	return lineage.Successors(ctx, records, r.ID, head)
+}
+
+// mayBeEdited reports whether an edit of pages may have replaced the erased document id, a part of parent.
+func (s *Service) mayBeEdited(ctx context.Context, id, parent doc.ID) (bool, error) {
+	if s.cfg.Lineage == nil {
+		return false, nil
+	}
+	referrers, err := s.cfg.Lineage.Referrers(ctx, id)
+	return len(referrers) > 0 && !slices.Equal(referrers, []doc.ID{parent}), err
 }
 
 // numberPage returns the page on which the document's number was read, or 0.

@@ -3,6 +3,8 @@ package batches
 import (
 	"cmp"
 	"context"
+	"encoding/json"
+	"hash/maphash"
 	"io"
 	"slices"
 	"strings"
@@ -21,6 +23,7 @@ type fakeDocuments struct {
 	mu      sync.Mutex
 	records []doc.Record // sorted by ID
 	earlier map[doc.ID][]doc.Record
+	gets    int // calls of Get
 }
 
 func (d *fakeDocuments) find(id doc.ID) (int, bool) {
@@ -46,6 +49,7 @@ func (d *fakeDocuments) put(records ...doc.Record) {
 func (d *fakeDocuments) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+	d.gets++
 	if i, ok := d.find(id); ok && accessscope.FromContext(ctx).CoversType(d.records[i].Kind()) {
 		return d.records[i], nil
 	}
@@ -72,6 +76,36 @@ func (d *fakeDocuments) Select(_ context.Context, q doc.Query, after doc.ID, lim
 		}
 	}
 	return found, last, nil
+}
+
+func (d *fakeDocuments) SelectExcept(ctx context.Context, q doc.Query, after doc.ID, limit int, isKnown func(doc.ID) bool) (
+	found []doc.Record, known []doc.ID, last doc.ID, err error,
+) {
+	all, last, err := d.Select(ctx, q, after, limit)
+	for _, r := range all {
+		if isKnown(r.ID) {
+			known = append(known, r.ID)
+		} else {
+			found = append(found, r)
+		}
+	}
+	return found, known, last, err
+}
+
+func (d *fakeDocuments) Stamps(_ context.Context, ids []doc.ID) ([]uint64, error) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	stamps := make([]uint64, len(ids))
+	for i, id := range ids {
+		if at, ok := d.find(id); ok {
+			encoded, err := json.Marshal(d.records[at])
+			if err != nil {
+				return nil, err
+			}
+			stamps[i] = maphash.Bytes(basisSeed, encoded)
+		}
+	}
+	return stamps, nil
 }
 
 type fakeTypes struct{}

@@ -207,7 +207,11 @@ func (l *ledger) identitySets(ctx context.Context, all []storedBatch) (sets []*i
 
 // mergeSets returns the identity of each document in sets.
 func mergeSets(sets []*identitySet) map[doc.ID]storedIdentity {
-	merged := map[doc.ID]storedIdentity{}
+	size := 0
+	for _, set := range sets {
+		size += len(set.Documents)
+	}
+	merged := make(map[doc.ID]storedIdentity, size)
 	for _, set := range sets {
 		for id, stored := range set.Documents {
 			merged[id] = merged[id].merge(stored)

@@ -39,7 +39,11 @@ type lastExport struct {
 // historyFor returns the history of a document type in the requested format or template. It fails if only new documents are
 // requested but the contents of an earlier batch are unknown.
 func historyFor(docType string, req accounting.BatchRequest, template *templateState, all []storedBatch) (history, error) {
-	h := history{map[doc.ID]lastExport{}, map[doc.ID]bool{}, map[doc.ID]reportedChange{}}
+	members := 0
+	for _, b := range all {
+		members += len(b.Members)
+	}
+	h := history{make(map[doc.ID]lastExport, members), map[doc.ID]bool{}, map[doc.ID]reportedChange{}}
 	for _, b := range all {
 		if TypeOf(b.Batch) != docType || !template.sharesMarks(req.Format, b.Batch) {
 			continue
@@ -138,7 +142,12 @@ func (s *Service) planOnce(ctx context.Context, q doc.Query, req accounting.Batc
 	if len(all) > 0 {
 		p.number = all[len(all)-1].Number + 1
 	}
-	if err := s.offerInvoices(ctx, p, q, req.All, past, booked); err != nil {
+	selected, err := s.offerInvoices(ctx, p, q, req.All, past, booked)
+	if err != nil {
+		return nil, err
+	}
+	p.AlreadyExported = len(selected)
+	if err := s.offerExported(ctx, p, selected, req.All, past, booked); err != nil {
 		return nil, err
 	}
 	if !req.All {
@@ -173,25 +182,23 @@ func (s *Service) newBookings(ctx context.Context, req accounting.BatchRequest, 
 	return &bookings{identifier: x, stored: mergeSets(sets), exported: past.exported, successors: map[doc.ID][]int{}}, err
 }
 
-// offerInvoices passes the invoices that match q, and all exported ones, to the planner. Unless repeat is set, it
-// enters the exported ones in booked.
-func (s *Service) offerInvoices(ctx context.Context, p *plan, q doc.Query, repeat bool, past history, booked *bookings) error {
-	unselected := maps.Clone(past.exported)
-	err := export.ForEachByID(ctx, s.cfg.Documents, q, "", func(r doc.Record) error {
-		last, exported := past.exported[r.ID]
-		if exported {
-			delete(unselected, r.ID)
-			p.AlreadyExported++
-			p.noteChange(past, last, r, templates.Describe(r))
-		}
-		if exported && !repeat {
-			p.planner.AddExported(r, true)
-			return booked.add(ctx, last.member, r)
+// offerInvoices passes the invoices that match q to the planner, and returns the sorted IDs of those that were exported. These
+// are neither read nor passed, unless repeat is set.
+func (s *Service) offerInvoices(ctx context.Context, p *plan, q doc.Query, repeat bool, past history, booked *bookings) ([]doc.ID, error) {
+	var repeated []doc.ID
+	isSkipped := func(id doc.ID) bool { return !repeat && past.exported[id].ID != "" }
+	skipped, err := export.ForEachExcept(ctx, s.cfg.Documents, q, isSkipped, func(r doc.Record) error {
+		if last, exported := past.exported[r.ID]; exported {
+			repeated = append(repeated, r.ID)
+			p.noteChange(past, last.changeOf(r), last.batch, templates.Describe(r))
 		}
 		if lifecycle.IsErased(r) || lifecycle.IsReplaced(r) || r.Channel == sample.Channel {
 			return nil
 		}
 		c, err := booked.newCandidate(ctx, r)
+		if err == nil && !repeat {
+			c.shown, err = booked.shownCopies(ctx, c)
+		}
 		if err != nil {
 			return err
 		}
@@ -200,24 +207,7 @@ func (s *Service) offerInvoices(ctx context.Context, p *plan, q doc.Query, repea
 		p.template.offer(r)
 		return nil
 	})
-	if err != nil {
-		return err
-	}
-	for _, id := range slices.Sorted(maps.Keys(unselected)) {
-		r, invoice, err := s.lookUp(ctx, id)
-		if err != nil {
-			return err
-		}
-		p.noteChange(past, unselected[id], r, invoice)
-		r.ID = id // the record may be missing
-		p.planner.AddExported(r, false)
-		if !repeat {
-			if err := booked.add(ctx, unselected[id].member, r); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
+	return append(skipped, repeated...), err
 }
 
 // markRepeated leaves out the candidates that an earlier batch has booked or replaced as another document.
@@ -232,10 +222,7 @@ func (s *Service) markRepeated(ctx context.Context, p *plan, past history, booke
 		}
 	}
 	for i, c := range p.candidates {
-		id, err := booked.findOriginal(ctx, c)
-		if err != nil {
-			return err
-		}
+		id := booked.findOriginal(c)
 		if id == "" {
 			continue
 		}
@@ -277,17 +264,19 @@ func (s *Service) newDatevWriter(q doc.Query, req accounting.BatchRequest) (*dat
 	return nil, q.ByFacts.Validate()
 }
 
-// noteChange adds a warning if the record r differs from its last export in a way that no batch has reported.
-func (p *plan) noteChange(past history, last lastExport, r doc.Record, invoice accounting.Invoice) {
-	c := reportedChange{ID: last.ID, Batch: last.batch, Kind: last.changeIn(r)}
-	if c.Kind == accounting.Changed {
-		c.Fingerprint = fingerprint(r.Result)
-	}
-	earlier, wasReported := past.reported[c.ID]
-	if c.Kind == "" && wasReported && earlier.Batch == c.Batch {
+// unreported returns c, the change of a document since the given batch, as a batch would report it. It returns false if there
+// is nothing to report, or if a batch has done so.
+func (h history) unreported(c reportedChange, batch int) (reportedChange, bool) {
+	earlier, wasReported := h.reported[c.ID]
+	if c.Batch = batch; c.Kind == "" && wasReported && earlier.Batch == c.Batch {
 		c.Kind = accounting.Restored // the bookkeeper may have acted on the earlier warning
 	}
-	if c.Kind != "" && c != earlier {
+	return c, c.Kind != "" && c != earlier
+}
+
+// noteChange adds a warning about c, the change of an invoice since the given batch, unless a batch has reported it.
+func (p *plan) noteChange(past history, c reportedChange, batch int, invoice accounting.Invoice) {
+	if c, ok := past.unreported(c, batch); ok {
 		p.manifest.Reported = append(p.manifest.Reported, c)
 		p.Changes = append(p.Changes, accounting.Change{Invoice: invoice, Batch: c.Batch, Kind: c.Kind})
 	}

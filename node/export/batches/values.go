@@ -59,6 +59,15 @@ func (m member) changeIn(r doc.Record) accounting.ChangeKind {
 	return ""
 }
 
+// changeOf returns changeIn as an entry of a manifest, without the number of the batch.
+func (m member) changeOf(r doc.Record) reportedChange {
+	c := reportedChange{ID: m.ID, Kind: m.changeIn(r)}
+	if c.Kind == accounting.Changed {
+		c.Fingerprint = fingerprint(r.Result)
+	}
+	return c
+}
+
 // withoutAdded returns r without the fields and columns that were added after it had finished. r may be nil.
 func withoutAdded(r *doc.Result) *doc.Result {
 	if r == nil {

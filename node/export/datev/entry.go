@@ -2,6 +2,7 @@ package datev
 
 import (
 	"cmp"
+	"fmt"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -142,6 +143,31 @@ func (b *Writer) Check(selection []*booking.Entry) {
 	}
 	b.companies = checkCompanies(entries, b.set.Company)
 	checkAutomaticAccounts(entries, b.set.Digits)
+}
+
+// Group implements booking.Format.
+func (b *Writer) Group(planned *booking.Entry) string {
+	e := b.entries[planned]
+	if e.IsVoid() {
+		return ""
+	}
+	group := fmt.Sprintf("%#v", e.buyer)
+	for _, row := range e.rows {
+		if row.automaticRate != "" && e.Why == "" {
+			group += " " + row.expense + ":" + row.automaticRate
+		}
+	}
+	return group
+}
+
+// GroupSettings returns the settings on which the result of Group depends, or nil if it depends on none.
+func (b *Writer) GroupSettings() *doc.Datev {
+	if !b.automatic {
+		return nil
+	}
+	settings := b.set
+	settings.Year = "" // follows the period
+	return &settings
 }
 
 // VendorFacts returns the facts by which to find the accounts of v. They lack an unverified tax ID if settings lists the

@@ -13,12 +13,15 @@ type Format interface {
 	Prepare(e *Entry, r doc.Record)
 	// Check is called once with the entries that the export selects, before they are compared with each other.
 	Check(selection []*Entry)
+	// Group returns all that Check uses of the prepared entry e to judge other entries. Check must judge them alike if the
+	// selection has only the first and the last entry of a group.
+	Group(e *Entry) string
 }
 
 // Planner decides which documents an export contains, taking into account those of earlier batches. It leaves out what
 // is not owed or would count twice, and keeps only a summary of each document. The zero value is ready to use.
 type Planner struct {
-	// Period restricts the documents that are booked.
+	// Period restricts the documents that are booked. With a Format, it may only have dates.
 	Period doc.ByFacts
 	// Format may be nil.
 	Format Format

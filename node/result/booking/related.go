@@ -7,7 +7,8 @@ import (
 )
 
 // checkRelatedInvoices leaves out the invoices that would book an amount a second time: duplicates, final invoices
-// after a deposit, and either a correction or the invoice that it replaces.
+// after a deposit, and either a correction or the invoice that it replaces. A comparison with exported invoices
+// needs a Link, or they are not among the entries.
 func checkRelatedInvoices(entries []*Entry) {
 	entries = slices.DeleteFunc(slices.Clone(entries), func(e *Entry) bool {
 		return e.IsVoid() || e.Foreign

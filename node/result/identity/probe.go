@@ -75,3 +75,21 @@ func (x *Index) Weak(p Probe) iter.Seq[int] {
 	}
 	return slices.Values(found)
 }
+
+// Filter finds the identities that any of several probes may match. The zero value has no probes.
+type Filter struct{ hashes map[Hash]bool }
+
+// Add enters a probe.
+func (f *Filter) Add(p Probe) {
+	if f.hashes == nil {
+		f.hashes = map[Hash]bool{}
+	}
+	for _, h := range slices.Concat(p.Hashes, p.names, p.buyerNumbers) {
+		f.hashes[h&^allFlags] = true
+	}
+}
+
+// MayMatch reports whether an Index could find id for one of the probes.
+func (f *Filter) MayMatch(id Identity) bool {
+	return slices.ContainsFunc(id, func(h Hash) bool { return f.hashes[h&^allFlags] })
+}

@@ -1,7 +1,10 @@
 package index
 
 import (
+	"bytes"
 	"fmt"
+	"hash/maphash"
+	"slices"
 	"time"
 
 	"go.etcd.io/bbolt"
@@ -21,13 +24,21 @@ const maxSelectRows = 5000
 //
 // Once there are other documents, Select returns sample documents only if q names their channel.
 func (v View) Select(q doc.Query, id doc.ID, limit int) (found []doc.Record, last doc.ID, err error) {
+	found, _, last, err = v.SelectExcept(q, id, limit, nil)
+	return found, last, err
+}
+
+// SelectExcept is like Select, but does not decode the documents for which isKnown is true. It returns the IDs of those
+// that match q in known, and does not count them towards limit. isKnown may be nil, and must not use the index.
+func (v View) SelectExcept(q doc.Query, id doc.ID, limit int, isKnown func(doc.ID) bool) (found []doc.Record, known []doc.ID, last doc.ID, err error) {
 	x, f := v.x, newFilter(q)
 	f.sight = v.sight
 	if q.State != "" && f.state < 0 {
-		return nil, "", doc.Errorf(doc.Invalid, "unknown state %q", q.State)
+		return nil, nil, "", doc.Errorf(doc.Invalid, "unknown state %q", q.State)
 	}
 	scanRows := func(tx *bbolt.Tx) error {
-		docs, rows := tx.Bucket(bucketDocs), tx.Bucket(bucketRows)
+		docs := tx.Bucket(bucketDocs)
+		records, rows := newLookupCursor(docs), newLookupCursor(tx.Bucket(bucketRows))
 		skipSamples := q.Channel != sample.Channel && !hasOnlySamples(tx)
 		c := tx.Bucket(bucketHeads).Cursor()
 		k, v := seekAfter(c, id)
@@ -40,14 +51,22 @@ func (v View) Select(q doc.Query, id doc.ID, limit int) (found []doc.Record, las
 			if f.excludesEntry(v) {
 				continue
 			}
-			key := rowKeyOf(docs.Get(k), k)
-			r, err := decodeRow(rows.Get(key))
+			key := rowKeyOf(records.get(k), k)
+			r, err := decodeRow(rows.get(key))
 			if err != nil {
 				return err
 			}
 			if ok, err := f.matchesInScope(tx, x.db, key, r); err != nil {
 				return err
 			} else if !ok || skipSamples && string(r.channel) == sample.Channel {
+				continue
+			}
+			if isKnown != nil && isKnown(last) {
+				if ok, err := f.matchesDetails(r); err != nil {
+					return err
+				} else if ok {
+					known = append(known, last)
+				}
 				continue
 			}
 			rec, _, err := getRecord(docs, x.db, last)
@@ -67,9 +86,58 @@ func (v View) Select(q doc.Query, id doc.ID, limit int) (found []doc.Record, las
 		return x.db.View(scanRows)
 	})
 	if err != nil {
-		return nil, "", fmt.Errorf("select documents: %w", err)
+		return nil, nil, "", fmt.Errorf("select documents: %w", err)
 	}
-	return found, last, nil
+	return found, known, last, nil
+}
+
+// stampSeed makes stamps meaningless outside this process.
+var stampSeed = maphash.MakeSeed()
+
+// Stamps returns a hash of the stored record of each document, or 0 for a missing one, without decoding any. Unlike the
+// revision number, a stamp also differs after a restore has replaced a revision. Sorted IDs are read fastest.
+func (x *Index) Stamps(ids []doc.ID) ([]uint64, error) {
+	stamps := make([]uint64, 0, len(ids))
+	for chunk := range slices.Chunk(ids, maxSelectRows) {
+		err := x.db.View(func(tx *bbolt.Tx) error {
+			docs := newLookupCursor(tx.Bucket(bucketDocs))
+			for _, id := range chunk {
+				var stamp uint64
+				if stored := docs.get([]byte(id)); stored != nil {
+					stamp = maphash.Bytes(stampSeed, stored)
+				}
+				stamps = append(stamps, stamp)
+			}
+			return nil
+		})
+		if err != nil {
+			return nil, fmt.Errorf("read the stamps of documents: %w", err)
+		}
+	}
+	return stamps, nil
+}
+
+// lookupCursor reads values by key, and spares the search if a key directly follows the previous one.
+type lookupCursor struct {
+	cursor       *bbolt.Cursor
+	isPositioned bool
+}
+
+func newLookupCursor(b *bbolt.Bucket) *lookupCursor { return &lookupCursor{cursor: b.Cursor()} }
+
+// get returns the value of key, or nil.
+func (c *lookupCursor) get(key []byte) []byte {
+	var k, v []byte
+	if c.isPositioned {
+		k, v = c.cursor.Next()
+	}
+	if !bytes.Equal(k, key) {
+		k, v = c.cursor.Seek(key)
+	}
+	if c.isPositioned = k != nil; !bytes.Equal(k, key) {
+		return nil
+	}
+	return v
 }
 
 // inTimeRange reports whether the document with the given row key was received within the filter's time range.

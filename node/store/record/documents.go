@@ -133,6 +133,35 @@ func (l *Log) Select(ctx context.Context, q doc.Query, after doc.ID, limit int) 
 	return l.index().WithScope(accessscope.FromContext(ctx)).Select(q, after, limit)
 }
 
+// SelectExcept is like Select, but returns only the IDs of the matching documents for which isKnown is true.
+func (l *Log) SelectExcept(ctx context.Context, q doc.Query, after doc.ID, limit int, isKnown func(doc.ID) bool) (
+	found []doc.Record, known []doc.ID, last doc.ID, err error,
+) {
+	if !l.indexComplete() {
+		return nil, nil, "", errRebuilding
+	}
+	return l.index().WithScope(accessscope.FromContext(ctx)).SelectExcept(q, after, limit, isKnown)
+}
+
+// Stamps returns a number for each document that changes whenever its record does, or 0 if the document is not indexed. It
+// ignores access scopes. What is derived from a record that is read after its stamp remains valid while the stamp does.
+func (l *Log) Stamps(_ context.Context, ids []doc.ID) ([]uint64, error) {
+	resets := l.indexResets.Load()
+	if !l.indexComplete() {
+		return nil, errRebuilding
+	}
+	stamps, err := l.index().Stamps(ids)
+	if errors.Is(err, cache.ErrDamaged) || l.indexResets.Load() != resets {
+		return nil, errRebuilding
+	}
+	for i := range stamps {
+		if stamps[i] != 0 {
+			stamps[i] += resets // Get may return an earlier revision during a rebuild
+		}
+	}
+	return stamps, err
+}
+
 // Revisions returns all revisions of a document, oldest first.
 func (l *Log) Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error) {
 	latest, err := l.Get(ctx, id)
