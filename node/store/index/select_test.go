@@ -171,3 +171,41 @@ func TestList_OfReviewedDocuments(t *testing.T) {
 		t.Errorf("got %v", got)
 	}
 }
+
+func TestSelectExcept_DecodesOnlyUnknownDocuments(t *testing.T) {
+	t.Parallel()
+	db := openTest(t)
+	var records []doc.Record
+	for n := range 6 {
+		records = append(records, done(t, record(n), noon, doc.Field{Name: "company", Type: doc.Name, Value: []string{"Apex", "Birch"}[n%2]}))
+	}
+	applyRecords(t, db.Index(), records)
+	before := db.RecordsDecoded()
+	found, known, last, err := db.Index().WithScope(accessscope.Scope{}).SelectExcept(doc.Query{ByFacts: doc.ByFacts{Vendor: "apex"}}, "", 2,
+		func(id doc.ID) bool { return id != docID(4) })
+	if err != nil || last != "" || len(found) != 1 || found[0].ID != docID(4) || !slices.Equal(known, slices.Sorted(slices.Values([]doc.ID{docID(0), docID(2)}))) {
+		t.Errorf("got %d records, the known documents %v, the cursor %q and the error %v", len(found), known, last, err)
+	}
+	if n := db.RecordsDecoded() - before; n != 1 {
+		t.Errorf("decoded %d records, want 1", n)
+	}
+}
+
+func TestStamps_ChangeWithTheRecordUnderTheSameRevision(t *testing.T) {
+	t.Parallel()
+	x, replaced := openTest(t).Index(), record(1)
+	applyRecords(t, x, []doc.Record{record(0), replaced, record(2)})
+	ids := []doc.ID{docID(2), docID(9), docID(0), docID(1)}
+	before, err := x.Stamps(ids)
+	if err != nil {
+		t.Fatal(err)
+	}
+	replaced.Name = "restored.pdf"
+	if err := x.Apply(4, replaced); err != nil {
+		t.Fatal(err)
+	}
+	after, err := x.Stamps(ids)
+	if err != nil || slices.Index(before, 0) != 1 || slices.Contains(before[2:], 0) || !slices.Equal(before[:3], after[:3]) || before[3] == after[3] {
+		t.Errorf("the stamps went from %x to %x, with the error %v", before, after, err)
+	}
+}
