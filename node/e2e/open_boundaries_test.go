@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"io/fs"
 	"net/http"
 	"net/http/httptest"
 	"slices"
@@ -60,11 +61,34 @@ func (s scopedSite) wantAccess(key string, id doc.ID, isAllowed bool) {
 	for _, suffix := range []string{"", "/revisions", "/original", "/file?format=pdf", "/pages/2.jpg", "/pages/2.jpg?width=160", "/pages/2/words"} {
 		s.send(key, "GET", documentPath(id)+suffix, "", status)
 	}
-	for _, path := range []string{"/documents", "/documents?type=invoice", "/documents?q=Tarnwick", "/changes", "/export?format=jsonl"} {
+	for _, path := range []string{
+		"/documents", "/documents?type=invoice", "/documents?q=Tarnwick", "/changes",
+		"/export?format=jsonl", "/export?format=csv", "/export?format=csv&state=review&sure=true",
+	} {
 		if got := strings.Contains(s.send(key, "GET", "/api/v1"+path, "", http.StatusOK), string(id)); got != isAllowed {
 			s.t.Errorf("%s lists the document: %t, want %t", path, got, isAllowed)
 		}
 	}
+	for _, option := range []string{"", "&readable=true", "&complete=true"} {
+		if got := strings.Contains(s.worksheets(s.send(key, "GET", "/api/v1/export?format=xlsx"+option, "", http.StatusOK)), string(id)); got != isAllowed {
+			s.t.Errorf("the workbook%s lists the document: %t, want %t", option, got, isAllowed)
+		}
+	}
+}
+
+// worksheets returns the XML of all sheets of an Excel file.
+func (s scopedSite) worksheets(workbook string) (sheets string) {
+	s.t.Helper()
+	archive, err := zip.NewReader(strings.NewReader(workbook), int64(len(workbook)))
+	s.must(nil, err)
+	names, err := fs.Glob(archive, "xl/worksheets/*.xml")
+	s.must(nil, err)
+	for _, name := range names {
+		sheet, err := fs.ReadFile(archive, name)
+		s.must(nil, err)
+		sheets += string(sheet)
+	}
+	return sheets
 }
 
 // listenAsWebhook adds a webhook for the given types, and returns a function that reports whether it has received
