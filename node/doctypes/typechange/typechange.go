@@ -121,8 +121,8 @@ func (c Change) partsToRead(r doc.Record, t doc.Type, spec doc.FieldSpec, isCurr
 
 // hasValue reports whether f exists and, if a column is named, has a cell in that column.
 func hasValue(f *doc.Field, column string) bool {
-	isInColumn := func(cell doc.Field) bool { return cell.Name == column }
-	return f != nil && (column == "" || slices.ContainsFunc(slices.Concat(f.Rows...), isInColumn))
+	hasCell := func(row []doc.Field) bool { return (&doc.Result{Fields: row}).Field(column) != nil }
+	return f != nil && (column == "" || slices.ContainsFunc(f.Rows, hasCell))
 }
 
 // FormerSpec returns the definition that spec, one of current, has in former. A renamed field has its former name among

@@ -62,7 +62,7 @@ type documentData struct {
 	invoice    booking.Invoice
 	booked     *booking.Booking // nil until it is needed
 	unverified map[string]bool
-	findings   [][]doc.ExtractionProblem // of the verdict; nil until they are needed
+	judged     *doc.Record // see withVerdict
 	supplier   supplier
 	superseded bool // a correction in the same file replaces the invoice
 }

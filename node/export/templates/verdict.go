@@ -14,24 +14,30 @@ import (
 func (c *catalogue) addVerdict(prefix string, all []doc.Type) {
 	for i, list := range export.VerdictLists {
 		c.add(prefix+list, c.translate("excel", list), export.Text, func(r *rowData) (string, string) {
-			if r.findings == nil {
-				r.findings = export.Findings(result.Of(all, r.Record, false))
-			}
+			findings := export.Findings(r.withVerdict(all))[i]
 			var lines []string
 			titles := jsonschema.Titles{Of: c.title}
-			if prefix == readablePrefix && len(r.findings[i]) > 0 {
+			if prefix == readablePrefix && len(findings) > 0 {
 				typ, _ := types.Find(all, r.Kind()) // a deleted type has no titles
 				titles.Fields = typ.Fields
 			}
-			for _, f := range r.findings[i] {
+			for _, f := range findings {
 				lines = append(lines, strings.TrimPrefix(strings.TrimPrefix(f.Pointer, "/")+": "+titles.InWarning(f.Message), ": "))
 			}
 			return strings.Join(lines, "\n"), ""
 		})
 	}
 	c.add(prefix+"handwritten", c.translate("excel", "handwritten"), export.Text, func(r *rowData) (string, string) {
-		return strings.Join(result.Of(all, r.Record, false).DataHandwritten, "\n"), ""
+		return strings.Join(r.withVerdict(all).DataHandwritten, "\n"), ""
 	})
+}
+
+// withVerdict returns the document with its verdict, which is derived once for all rows and columns.
+func (d *documentData) withVerdict(all []doc.Type) doc.Record {
+	if d.judged == nil {
+		d.judged = new(result.Of(all, d.Record, false))
+	}
+	return *d.judged
 }
 
 // defaultVerdictSources returns the sources of the verdict, if documents of typ can finish with open holds.

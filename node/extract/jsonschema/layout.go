@@ -107,12 +107,14 @@ func restOf(record *object) *object {
 }
 
 // leaves returns the nodes within n, or n itself, that have a field or column.
-func (n *node) leaves() (out []*node) {
+func (n *node) leaves() []*node { return n.appendLeaves(make([]*node, 0, len(n.children))) }
+
+func (n *node) appendLeaves(out []*node) []*node {
 	if n.form != formRecord {
-		return []*node{n}
+		return append(out, n)
 	}
 	for _, child := range n.children {
-		out = append(out, child.leaves()...)
+		out = child.appendLeaves(out)
 	}
 	return out
 }

@@ -66,7 +66,7 @@ func shapeFields(t doc.Type, declared int, r doc.Result) (Shaped, error) {
 	if err != nil {
 		return Shaped{}, err
 	}
-	s := shaper{values: map[string]Value{}, specs: map[*node]doc.FieldSpec{}}
+	s := shaper{values: make(map[string]Value, len(r.Fields)), specs: make(map[*node]*doc.FieldSpec, len(t.Fields))}
 	if types.IsCustom(t) { // the patterns of a built-in type only guide its rules
 		s.patterns = patterns{}
 	}
@@ -85,7 +85,9 @@ func shapeFields(t doc.Type, declared int, r doc.Result) (Shaped, error) {
 	}
 	out := Shaped{Data: encode(data), Values: s.values, Problems: append(s.problems, problems...), Assumptions: s.assumptions}
 	walkScalars(data, "", func(pointer string, _ any) { out.pointers = append(out.pointers, pointer) })
-	out.unchecked = listUnchecked(data, s.values)
+	if slices.ContainsFunc(out.pointers, func(pointer string) bool { return s.values[pointer].Unchecked }) {
+		out.unchecked = listUnchecked(data, s.values)
+	}
 	out.NotFound = slices.DeleteFunc(s.notFound, func(pointer string) bool {
 		return slices.ContainsFunc(out.Problems, func(p Problem) bool { return p.Missing && strings.HasPrefix(pointer+"/", p.Pointer+"/") })
 	})
@@ -94,7 +96,7 @@ func shapeFields(t doc.Type, declared int, r doc.Result) (Shaped, error) {
 
 // shaper builds one Shaped.
 type shaper struct {
-	specs       map[*node]doc.FieldSpec
+	specs       map[*node]*doc.FieldSpec
 	values      map[string]Value
 	problems    []Problem
 	assumptions []string
@@ -112,24 +114,39 @@ type scope struct {
 }
 
 func groupByName(fields []doc.Field) map[string][]doc.Field {
+	if len(fields) == 0 {
+		return nil
+	}
 	out := make(map[string][]doc.Field, len(fields))
-	for _, f := range fields {
-		out[f.Name] = append(out[f.Name], f)
+	for i := range fields {
+		if name := fields[i].Name; out[name] == nil {
+			out[name] = fields[i : i+1 : i+1] // most names occur once, and a field is large
+		} else {
+			out[name] = append(out[name], fields[i])
+		}
 	}
 	return out
 }
 
+// nameOf returns the name of the field or column of n, or "" if it has none.
+func (s *shaper) nameOf(n *node) string {
+	if spec := s.specs[n]; spec != nil {
+		return spec.Name
+	}
+	return ""
+}
+
 // bind finds the field or column of each leaf of layout.
 func (s *shaper) bind(layout *node, specs []doc.FieldSpec) {
-	byPointer := map[string]doc.FieldSpec{}
-	for _, spec := range slices.Backward(specs) {
-		if isImported(spec) {
+	byPointer := make(map[string]*doc.FieldSpec, len(specs))
+	for i := len(specs) - 1; i >= 0; i-- {
+		if spec := &specs[i]; isImported(*spec) {
 			byPointer[spec.Pointer] = spec
 		}
 	}
 	for _, n := range layout.leaves() {
 		spec, ok := byPointer[n.pointer]
-		if !ok || formOf(spec) != n.form {
+		if !ok || formOf(*spec) != n.form {
 			s.problems = append(s.problems, Problem{Pointer: n.pointer, Message: "the document type has no field for this property: import the schema again"})
 			continue
 		}
@@ -171,11 +188,11 @@ func (s *shaper) shape(n *node, pointer string, in scope) (any, bool) {
 		case formTable:
 			items = s.rows(n.item, pointer, f)
 		case formRepeated:
-			if v, ok := s.value(spec, childPointer(pointer, len(items)), f, in); ok {
+			if v, ok := s.value(*spec, childPointer(pointer, len(items)), f, in); ok {
 				items = append(items, v)
 			}
 		default:
-			if v, ok := s.value(spec, pointer, f, in); ok && v != nil {
+			if v, ok := s.value(*spec, pointer, f, in); ok && v != nil {
 				return v, true
 			}
 		}
@@ -191,16 +208,20 @@ func (s *shaper) shape(n *node, pointer string, in scope) (any, bool) {
 }
 
 func (s *shaper) record(n *node, pointer string, in scope) (_ *object, found bool) {
-	out := newObject()
+	out := newObjectOfSize(min(len(n.children), len(in.fields)))
 	for _, child := range n.children {
 		if child.isRest {
 			found = s.addRest(out, n, child, pointer, in) || found
 			continue
 		}
-		v, ok := s.shape(child, childPointer(pointer, child.key), in)
+		at := child.pointer
+		if pointer != n.pointer { // within a table
+			at = childPointer(pointer, child.key)
+		}
+		v, ok := s.shape(child, at, in)
 		if found = found || ok; !ok {
 			if in.table == nil && child.form != formRecord && !child.conditional &&
-				!slices.ContainsFunc(in.fields[s.specs[child].Name], doc.Field.IsUnreadEntry) {
+				!slices.ContainsFunc(in.fields[s.nameOf(child)], doc.Field.IsUnreadEntry) {
 				s.notFound = append(s.notFound, child.pointer)
 			}
 			v, ok = absent(child, v)
@@ -254,9 +275,7 @@ func (s *shaper) rows(row *node, pointer string, table doc.Field) []any {
 		}
 	}
 	for _, column := range row.leaves() {
-		hasCell := func(cells []doc.Field) bool {
-			return slices.ContainsFunc(cells, func(cell doc.Field) bool { return cell.Name == s.specs[column].Name })
-		}
+		hasCell := func(cells []doc.Field) bool { return (&doc.Result{Fields: cells}).Field(s.nameOf(column)) != nil }
 		isOptional := !column.required || column.nullable // otherwise each row has a problem
 		if len(table.Rows) > 0 && isOptional && !column.isRest && !column.conditional && !slices.ContainsFunc(table.Rows, hasCell) {
 			s.notFound = append(s.notFound, pointer+"/*"+column.pointer)

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -18,11 +19,27 @@ type object struct {
 
 // newObject returns an object with the given keys and values, which alternate.
 func newObject(pairs ...any) *object {
-	o := &object{values: map[string]any{}}
+	o := newObjectOfSize(len(pairs) / 2)
 	for pair := range slices.Chunk(pairs, 2) {
-		o.set(fmt.Sprint(pair[0]), pair[1])
+		o.set(sprint(pair[0]), pair[1])
 	}
 	return o
+}
+
+// newObjectOfSize returns an empty object with room for n members.
+func newObjectOfSize(n int) *object {
+	return &object{keys: slices.Grow([]string(nil), n), values: make(map[string]any, n)}
+}
+
+// sprint is fmt.Sprint without its cost for a key or an index.
+func sprint(v any) string {
+	switch v := v.(type) {
+	case string:
+		return v
+	case int:
+		return strconv.Itoa(v)
+	}
+	return fmt.Sprint(v)
 }
 
 func (o *object) names() []string {
@@ -152,6 +169,8 @@ func appendJSON(out []byte, v any, limit int) (_ []byte, err error) {
 		out = append(out, ']')
 	case string:
 		out = appendString(out, v)
+	case json.Number:
+		out = append(out, v...)
 	case nil:
 		out = append(out, "null"...)
 	default:
@@ -172,6 +191,9 @@ func appendComma(out []byte, index int) []byte {
 
 // appendString appends s as a JSON string. Unlike json.Marshal it leaves <, > and & readable.
 func appendString(out []byte, s string) []byte {
+	if !strings.ContainsFunc(s, func(r rune) bool { return r < ' ' || r > '~' || r == '"' || r == '\\' }) {
+		return append(append(append(out, '"'), s...), '"')
+	}
 	buffer := bytes.NewBuffer(out)
 	e := json.NewEncoder(buffer)
 	e.SetEscapeHTML(false)
@@ -205,5 +227,5 @@ var (
 
 // childPointer returns the JSON pointer of a member or an index below parent.
 func childPointer(parent string, step any) string {
-	return parent + "/" + pointerEscaper.Replace(fmt.Sprint(step))
+	return parent + "/" + pointerEscaper.Replace(sprint(step))
 }

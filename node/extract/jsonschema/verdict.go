@@ -15,7 +15,7 @@ import (
 // Outputs use package outcome, which also repairs r, and adds the verdict and the payment instruction.
 func Judge(t doc.Type, r doc.Record, acceptedOnly bool) (doc.Extraction, error) {
 	result, holds := *r.Result, r.OpenHolds()
-	out := doc.Extraction{Values: map[string]doc.ExtractedValue{}, Pages: result.Pages, Usage: result.Usage}
+	out := doc.Extraction{Pages: result.Pages, Usage: result.Usage}
 	out.Redacted, out.Steps, out.Unchecked = result.Redacted, result.Steps, outdatedGaps(t, r)
 	hasSchema, declared := len(t.Schema) > 0, len(t.Fields)
 	if !hasSchema {
@@ -133,7 +133,7 @@ func waivedGaps(t doc.Type, r doc.Record, shaped Shaped) (out []doc.ExtractionPr
 // reportShape adds the data, its values and its violations of the schema to out. The violations that a reviewer
 // has settled are no problems, and are listed as unchecked.
 func reportShape(out *doc.Extraction, shaped Shaped, approved []Problem) {
-	out.Data, out.NotFound = shaped.Data, shaped.NotFound
+	out.Data, out.NotFound, out.Values = shaped.Data, shaped.NotFound, make(map[string]doc.ExtractedValue, len(shaped.Values))
 	for pointer, v := range shaped.Values {
 		out.Values[pointer] = doc.ExtractedValue{
 			Page: v.Page, Box: v.Box, Evidence: v.Evidence, Source: v.Source, Confidence: v.Confidence,

@@ -24,6 +24,13 @@ var (
 
 // StatusOf returns the status of f, which is a field, a table cell or a part of a structured value.
 func StatusOf(f doc.Field) doc.ValueStatus {
+	if f.Accepted && f.IsVerified() { // the evidence cannot change that
+		return doc.ValueConfirmed
+	}
+	return statusFromEvidence(f)
+}
+
+func statusFromEvidence(f doc.Field) doc.ValueStatus {
 	a := load(&f)
 	isData := isExact(f.Source) || f.Source == doc.FromForm
 	switch {
