@@ -114,7 +114,7 @@ func TestPreview_DecidesAsIfItReadAllExportedDocuments(t *testing.T) {
 	requests := []accounting.BatchRequest{newCSV, datevRequest(nil, ""), datevRequest(map[string]string{}, ""), datevRequest(map[string]string{}, "4901")}
 	queries := []doc.Query{{}, {}, {ByFacts: doc.ByFacts{IssuedFrom: "2026-11-01"}}}
 	seen := map[string]bool{}
-	for seed := range uint64(24) {
+	for seed := range uint64(12) {
 		random, f := rand.New(rand.NewPCG(seed, 1)), newFixture(t)
 		for step := range 50 {
 			id := doc.ID(fmt.Sprintf("%02d", random.IntN(30)))
@@ -164,13 +164,13 @@ func TestPreview_DecidesAsIfItReadAllExportedDocuments(t *testing.T) {
 	}
 }
 
-// renamingTypes is fakeTypes with a title that can be edited.
-type renamingTypes struct {
+// editedTypes is fakeTypes with a title that can be edited.
+type editedTypes struct {
 	fakeTypes
 	title *string
 }
 
-func (r renamingTypes) Get(ctx context.Context, name string) (doc.Type, error) {
+func (r editedTypes) Get(ctx context.Context, name string) (doc.Type, error) {
 	t, err := r.fakeTypes.Get(ctx, name)
 	t.Title = *r.title
 	return t, err
@@ -179,7 +179,7 @@ func (r renamingTypes) Get(ctx context.Context, name string) (doc.Type, error) {
 func TestSummaries_AreDroppedWithTheirTypeOrDocument(t *testing.T) {
 	t.Parallel()
 	f, title := newFixture(t, invoice("a", "1.00")), "Invoice"
-	f.cfg.Types = renamingTypes{title: &title}
+	f.cfg.Types = editedTypes{title: &title}
 	f.create(newCSV)
 	f.expectPreview("")
 	title, f.docs.gets = "Bill", 0

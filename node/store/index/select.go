@@ -1,10 +1,7 @@
 package index
 
 import (
-	"bytes"
 	"fmt"
-	"hash/maphash"
-	"slices"
 	"time"
 
 	"go.etcd.io/bbolt"
@@ -38,7 +35,7 @@ func (v View) SelectExcept(q doc.Query, id doc.ID, limit int, isKnown func(doc.I
 	}
 	scanRows := func(tx *bbolt.Tx) error {
 		docs := tx.Bucket(bucketDocs)
-		records, rows := newLookupCursor(docs), newLookupCursor(tx.Bucket(bucketRows))
+		records, rows := newLookupCursor(docs), tx.Bucket(bucketRows)
 		skipSamples := q.Channel != sample.Channel && !hasOnlySamples(tx)
 		c := tx.Bucket(bucketHeads).Cursor()
 		k, v := seekAfter(c, id)
@@ -52,7 +49,7 @@ func (v View) SelectExcept(q doc.Query, id doc.ID, limit int, isKnown func(doc.I
 				continue
 			}
 			key := rowKeyOf(records.get(k), k)
-			r, err := decodeRow(rows.get(key))
+			r, err := decodeRow(rows.Get(key))
 			if err != nil {
 				return err
 			}
@@ -89,55 +86,6 @@ func (v View) SelectExcept(q doc.Query, id doc.ID, limit int, isKnown func(doc.I
 		return nil, nil, "", fmt.Errorf("select documents: %w", err)
 	}
 	return found, known, last, nil
-}
-
-// stampSeed makes stamps meaningless outside this process.
-var stampSeed = maphash.MakeSeed()
-
-// Stamps returns a hash of the stored record of each document, or 0 for a missing one, without decoding any. Unlike the
-// revision number, a stamp also differs after a restore has replaced a revision. Sorted IDs are read fastest.
-func (x *Index) Stamps(ids []doc.ID) ([]uint64, error) {
-	stamps := make([]uint64, 0, len(ids))
-	for chunk := range slices.Chunk(ids, maxSelectRows) {
-		err := x.db.View(func(tx *bbolt.Tx) error {
-			docs := newLookupCursor(tx.Bucket(bucketDocs))
-			for _, id := range chunk {
-				var stamp uint64
-				if stored := docs.get([]byte(id)); stored != nil {
-					stamp = maphash.Bytes(stampSeed, stored)
-				}
-				stamps = append(stamps, stamp)
-			}
-			return nil
-		})
-		if err != nil {
-			return nil, fmt.Errorf("read the stamps of documents: %w", err)
-		}
-	}
-	return stamps, nil
-}
-
-// lookupCursor reads values by key, and spares the search if a key directly follows the previous one.
-type lookupCursor struct {
-	cursor       *bbolt.Cursor
-	isPositioned bool
-}
-
-func newLookupCursor(b *bbolt.Bucket) *lookupCursor { return &lookupCursor{cursor: b.Cursor()} }
-
-// get returns the value of key, or nil.
-func (c *lookupCursor) get(key []byte) []byte {
-	var k, v []byte
-	if c.isPositioned {
-		k, v = c.cursor.Next()
-	}
-	if !bytes.Equal(k, key) {
-		k, v = c.cursor.Seek(key)
-	}
-	if c.isPositioned = k != nil; !bytes.Equal(k, key) {
-		return nil
-	}
-	return v
 }
 
 // inTimeRange reports whether the document with the given row key was received within the filter's time range.
