@@ -181,9 +181,10 @@ func TestSelectExcept_DecodesOnlyUnknownDocuments(t *testing.T) {
 	}
 	applyRecords(t, db.Index(), records)
 	before := db.RecordsDecoded()
-	found, known, last, err := db.Index().WithScope(accessscope.Scope{}).SelectExcept(doc.Query{ByFacts: doc.ByFacts{Vendor: "apex"}}, "", 2,
-		func(id doc.ID) bool { return id != docID(4) })
-	if err != nil || last != "" || len(found) != 1 || found[0].ID != docID(4) || !slices.Equal(known, slices.Sorted(slices.Values([]doc.ID{docID(0), docID(2)}))) {
+	q, isKnown := doc.Query{ByFacts: doc.ByFacts{Vendor: "apex"}}, func(id doc.ID) bool { return id != docID(4) }
+	found, known, last, err := db.Index().WithScope(accessscope.Scope{}).SelectExcept(q, "", 2, isKnown)
+	want := slices.Sorted(slices.Values([]doc.ID{docID(0), docID(2)}))
+	if err != nil || last != "" || len(found) != 1 || found[0].ID != docID(4) || !slices.Equal(known, want) {
 		t.Errorf("got %d records, the known documents %v, the cursor %q and the error %v", len(found), known, last, err)
 	}
 	if n := db.RecordsDecoded() - before; n != 1 {
