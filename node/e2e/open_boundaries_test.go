@@ -63,7 +63,7 @@ func (s scopedSite) wantAccess(key string, id doc.ID, isAllowed bool) {
 	}
 	for _, path := range []string{
 		"/documents", "/documents?type=invoice", "/documents?q=Tarnwick", "/changes",
-		"/export?format=jsonl", "/export?format=csv", "/export?format=csv&state=review&sure=true",
+		"/export?format=jsonl", "/export?format=csv", "/export?format=csv&sure=true",
 	} {
 		if got := strings.Contains(s.send(key, "GET", "/api/v1"+path, "", http.StatusOK), string(id)); got != isAllowed {
 			s.t.Errorf("%s lists the document: %t, want %t", path, got, isAllowed)
