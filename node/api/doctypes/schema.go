@@ -20,10 +20,10 @@ func (s *server) putSchema(c *api.Request) error {
 	if err != nil {
 		return err
 	}
+	t = jsonschema.KeepSettings(t, all)
 	if c.Query("detect") != "true" {
 		t, _ = jsonschema.ProtectOtherTypes(t, all)
 	}
-	t = jsonschema.KeepSettings(t, all)
 	switch value := c.Query("always_ask"); value {
 	case "":
 	case "true", "false":

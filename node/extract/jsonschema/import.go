@@ -59,20 +59,85 @@ func spaced(phrase string) string {
 	return " " + strings.Join(strings.Fields(strings.ToLower(strings.ReplaceAll(phrase, "_", " "))), " ") + " "
 }
 
-// KeepSettings returns the imported type t with the field names and the settings AlwaysAsk, Kind, Instructions, Places, Rules
-// and DueWithin of the type in all that t replaces. A schema cannot state those settings.
+// KeepSettings returns the imported type t with everything that a schema cannot state, taken from the type in all that t
+// replaces. Keywords, checks, needed fields and the settings of fields belong to a definition, so they are kept only if that
+// type was imported too.
 func KeepSettings(t doc.Type, all []doc.Type) doc.Type {
-	for _, other := range all {
-		if other.Name == t.Name {
-			t = KeepKind(other, t)
-			t.AlwaysAsk, t.Instructions, t.Fields = other.AlwaysAsk, other.Instructions, KeepNames(other.Fields, t.Fields)
-			t.Places, t.DueWithin = other.Places, other.DueWithin
-			if t.Rules == nil { // an empty list removes them
-				t.Rules = other.Rules
+	stored, err := types.Find(all, t.Name)
+	if err != nil {
+		return t
+	}
+	out := KeepKind(stored, t)
+	out.Fields = KeepNames(stored.Fields, t.Fields)
+	out.TwoFrom, out.TwoFromByCurrency, out.DueWithin = stored.TwoFrom, stored.TwoFromByCurrency, stored.DueWithin
+	out.AlwaysAsk, out.Instructions, out.Places = stored.AlwaysAsk, stored.Instructions, stored.Places
+	if t.Rules == nil { // an empty list removes them
+		out.Rules = stored.Rules
+	}
+	if len(stored.Schema) == 0 {
+		return out
+	}
+	before, _ := Convert(stored.Schema, t.Name) // after an error, t counts as changed throughout
+	if before.Title == t.Title {
+		out.Title = stored.Title
+	}
+	out.Keywords, out.Checks, out.OpenKeys = stored.Keywords, stored.Checks, stored.OpenKeys
+	out.Fields = keepFieldSettings(stored.Fields, before.Fields, out.Fields)
+	if stored.Needed != nil {
+		out.Needed = slices.DeleteFunc(slices.Clone(stored.Needed), func(name string) bool { return !hasField(out, name) })
+		for i, f := range out.Fields {
+			if !hasField(stored, f.Name) { // as in a type without the list, an added field is needed
+				out.Needed, out.Fields[i].Optional = append(out.Needed, f.Name), !f.Required
 			}
 		}
+		if len(out.Needed) == 0 {
+			out.Needed = nil
+		}
 	}
-	return t
+	return out
+}
+
+func hasField(t doc.Type, name string) bool {
+	_, ok := t.Field(name)
+	return ok
+}
+
+// keepFieldSettings applies MergeField to the fields or columns of after that stored has too.
+func keepFieldSettings(stored, before, after []doc.FieldSpec) []doc.FieldSpec {
+	out := slices.Clone(after)
+	for i, now := range after {
+		if own, old := indexOf(stored, now.Pointer), indexOf(before, now.Pointer); own >= 0 && old >= 0 {
+			out[i] = MergeField(stored[own], before[old], now)
+			out[i].Columns = keepFieldSettings(stored[own].Columns, before[old].Columns, now.Columns)
+		}
+	}
+	return out
+}
+
+// MergeField returns the stored field f with the changes from before to after, which were derived from two versions of
+// a schema. It leaves the name and the columns to the caller.
+func MergeField(f, before, after doc.FieldSpec) doc.FieldSpec {
+	f.Title = merged(f.Title, before.Title, after.Title)
+	f.Type = merged(f.Type, before.Type, after.Type)
+	f.Description = merged(f.Description, before.Description, after.Description)
+	f.Required = merged(f.Required, before.Required, after.Required)
+	f.Pattern = merged(f.Pattern, before.Pattern, after.Pattern)
+	if slices.Equal(f.Labels, before.Labels) {
+		f.Labels = after.Labels
+	}
+	f.Pointer, f.Schema, f.Structured, f.Repeated = after.Pointer, after.Schema, after.Structured, after.Repeated
+	if f.Optional = f.Optional && !f.Required; f.Structured {
+		f.Type = doc.Text
+	}
+	return f
+}
+
+// merged returns after if it differs from before, and otherwise stored.
+func merged[T comparable](stored, before, after T) T {
+	if before != after {
+		return after
+	}
+	return stored
 }
 
 // KeepNames returns the imported fields or columns with the names that the same properties have in stored. Documents

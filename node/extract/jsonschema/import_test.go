@@ -2,6 +2,8 @@ package jsonschema
 
 import (
 	"fmt"
+	"reflect"
+	"slices"
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -43,5 +45,46 @@ func TestImportKeepsTheKindOfAUsersType(t *testing.T) {
 		if got := KeepSettings(imported, all).Kind; err != nil || got != want {
 			t.Errorf("%s: got the kind %q, %v; want %q", name, got, err, want)
 		}
+	}
+}
+
+func TestImportKeepsWhatASchemaCannotState(t *testing.T) {
+	t.Parallel()
+	convert := func(properties string) doc.Type {
+		t.Helper()
+		const amounts = `"net": {"type": "number"}, "total": {"type": "number"}`
+		imported, err := Convert(fmt.Appendf(nil, `{"title": "Claim", "properties": {%s, %s}}`, amounts, properties), "claim")
+		if err != nil {
+			t.Fatal(err)
+		}
+		return imported
+	}
+	const properties = `"code": {"type": "string"}, "rows": {"type": "array", "items": {"properties": {"bin": {"type": "string"}}}}`
+	stored := convert(properties)
+	stored.Title, stored.Keywords, stored.Needed, stored.Checks = "Expenses", []string{"Spesen"}, []string{"total", "code"}, []string{"net=total"}
+	stored.TwoFrom, stored.TwoFromByCurrency, stored.OpenKeys = "5000", map[string]string{"CZK": "120000"}, true
+	stored.AlwaysAsk, stored.Kind, stored.Instructions, stored.DueWithin = true, doc.TypeKindGeneral, "Read the stamp.", "2d"
+	stored.Places, stored.Rules = []doc.FieldPlace{{}}, []doc.Rule{{Check: "total > 0", Message: "No total."}}
+	code := &stored.Fields[2]
+	code.Labels, code.Pattern, code.Hint, code.Optional = []string{"Kennung"}, `^\d+$`, "top", true
+	stored.Fields[3].Columns[0].Labels = []string{"Fach"}
+	for member, value := range reflect.ValueOf(stored).Fields() {
+		if value.IsZero() && member.Name != "OnRequest" && member.Name != "Disabled" { // those of ProtectOtherTypes and of the catalogue
+			t.Errorf("the test does not cover the member %s", member.Name)
+		}
+	}
+	if got := KeepSettings(convert(properties), []doc.Type{stored}); !reflect.DeepEqual(got, stored) {
+		t.Errorf("the same schema changes the type to\n%+v, want\n%+v", got, stored)
+	}
+
+	got := KeepSettings(convert(`"note": {"type": "string"}`), []doc.Type{stored})
+	if !slices.Equal(got.Needed, []string{"total", "note"}) || !got.Fields[2].Optional || got.TwoFrom != "5000" {
+		t.Errorf("another schema gives %+v", got)
+	}
+	builtIn, _ := types.Find(types.Shipped(), "invoice")
+	builtIn.TwoFrom, got = "100", convert(properties)
+	got.Name = builtIn.Name
+	if got = KeepSettings(got, []doc.Type{builtIn}); got.TwoFrom != "100" || got.Validate() != nil {
+		t.Errorf("in place of the built-in invoice, the limit is %q (%v)", got.TwoFrom, got.Validate())
 	}
 }

@@ -80,9 +80,6 @@ func fromDefinition(t doc.Type, data []byte) (doc.Type, error) {
 	if err != nil {
 		return t, err
 	}
-	if file.Review != "" && file.Review != doc.ReviewUncertain {
-		return t, doc.Errorf(doc.Invalid, "the editor cannot save the review setting %s: remove it from the text, or use recto types add", file.Review)
-	}
 	defined := file.Definition(t)
 	defined.Name = t.Name
 	defined, err = jsonschema.Adapt(t, defined)
@@ -124,14 +121,14 @@ func fromSchema(t doc.Type, schema []byte) (doc.Type, error) {
 	return edited, named(edited).Validate()
 }
 
-// mergeFields is like mergeField for all fields or columns, which it pairs by their pointers.
+// mergeFields is like jsonschema.MergeField for all fields or columns, which it pairs by their pointers.
 func mergeFields(stored, before, after []doc.FieldSpec) (specs []doc.FieldSpec) {
 	for _, now := range after {
 		own, old := fieldAt(stored, now.Pointer), doc.FieldSpec{}
 		if own.Name != "" {
 			old = fieldAt(before, now.Pointer)
 		}
-		f := mergeField(own, old, now)
+		f := jsonschema.MergeField(own, old, now)
 		f.Columns = mergeFields(own.Columns, old.Columns, now.Columns)
 		specs = append(specs, f)
 	}

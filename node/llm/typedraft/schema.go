@@ -152,7 +152,7 @@ func (e *editor) schemaFields(rows []Row, derived []doc.FieldSpec, parent origin
 	all := leaves(rows)
 	for _, r := range all {
 		o, now := e.origins[r.Key], fieldAt(derived, r.Pointer)
-		f := mergeField(o.spec, o.derived, now)
+		f := jsonschema.MergeField(o.spec, o.derived, now)
 		if e.base.Name == "" && now.Pointer != o.spec.Pointer {
 			f.Name = ""
 		}
@@ -211,22 +211,4 @@ func optionsPattern(r Row, derived doc.FieldSpec) string {
 		return ""
 	}
 	return derived.Pattern
-}
-
-// mergeField returns the stored field f with the changes from before to after, which were derived from two versions of
-// a schema. It leaves the name and the columns to the caller.
-func mergeField(f, before, after doc.FieldSpec) doc.FieldSpec {
-	update(&f.Title, before.Title, after.Title)
-	update(&f.Type, before.Type, after.Type)
-	update(&f.Description, before.Description, after.Description)
-	update(&f.Required, before.Required, after.Required)
-	update(&f.Pattern, before.Pattern, after.Pattern)
-	if slices.Equal(f.Labels, before.Labels) {
-		f.Labels = after.Labels
-	}
-	f.Pointer, f.Schema, f.Structured, f.Repeated = after.Pointer, after.Schema, after.Structured, after.Repeated
-	if f.Optional = f.Optional && !f.Required; f.Structured {
-		f.Type = doc.Text
-	}
-	return f
 }
