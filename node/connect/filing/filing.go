@@ -109,10 +109,11 @@ func checkOnNode(site connect.Site, name string, all map[string]Filing) error {
 	if err != nil {
 		return err
 	}
-	for _, group := range s.typeGroups(types) {
-		if _, err := parsePattern(s.pattern(), group); err != nil {
-			return err
-		}
+	if _, err := parsePattern(s.pattern(), types); err != nil {
+		return err
+	}
+	if err := s.checkFields(types); err != nil {
+		return doc.Errorf(doc.Invalid, "%w", err)
 	}
 	stored := connect.StoredSettings[Filing](site.State, connect.FilingKind)
 	for _, other := range slices.Sorted(maps.Keys(stored)) {

@@ -9,75 +9,82 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/typechange"
 	"github.com/recto-edge/recto/node/export/filename"
+	"github.com/recto-edge/recto/node/extract/core/types"
 )
 
 var placeholder = regexp.MustCompile(`\{[^{}]*\}`)
 
 func (s Filing) pattern() string { return cmp.Or(s.Pattern, defaultPattern) }
 
-// parsePattern parses a pattern whose placeholders may name the fields of types, also by former names. Errors: Invalid.
-func parsePattern(pattern string, types []doc.Type) (filename.Pattern, error) {
-	types = slices.Clone(types)
-	for i, t := range types {
-		types[i].Fields = slices.Clone(t.Fields)
+// parsePattern parses a pattern whose placeholders may name the fields of all, also by former names. Errors: Invalid.
+func parsePattern(pattern string, all []doc.Type) (filename.Pattern, error) {
+	all = slices.Clone(all)
+	for i, t := range all {
+		all[i].Fields = slices.Clone(t.Fields)
 		for _, spec := range t.Fields {
 			for _, name := range typechange.FormerNames(t, spec) {
-				types[i].Fields = append(types[i].Fields, doc.FieldSpec{Name: name, Type: spec.Type})
+				all[i].Fields = append(all[i].Fields, doc.FieldSpec{Name: name, Type: spec.Type})
 			}
 		}
 	}
-	parsed, err := filename.Parse(pattern, pdfExtension, types)
+	parsed, err := filename.Parse(pattern, pdfExtension, all)
 	return parsed.MarkingMissing(), err
 }
 
-// typeGroups returns the groups of types that must each have all fields of the pattern: every chosen type on its own, or
-// else all types together.
-func (s Filing) typeGroups(types []doc.Type) (groups [][]doc.Type) {
-	if len(s.Types) == 0 {
-		return [][]doc.Type{types}
-	}
-	for _, t := range types {
-		if s.selectsType(t.Name) {
-			groups = append(groups, []doc.Type{t})
+// checkFields returns a cause if a filed type that is switched on lacks a field of the pattern.
+func (s Filing) checkFields(all []doc.Type) error {
+	for _, t := range doc.EnabledTypes(all) {
+		if err := s.checkType(t); err != nil && s.selectsType(t.Name) {
+			return err
 		}
 	}
-	return groups
+	return nil
 }
 
-// checkFields returns a cause if a field of the pattern has been removed from a filed type.
-func (s Filing) checkFields(types []doc.Type) error {
-	for _, group := range s.typeGroups(types) {
-		for _, braced := range placeholder.FindAllString(s.pattern(), -1) {
-			if _, err := parsePattern(braced, group); err != nil {
-				return doc.NewCause("field_missing", "the pattern has the placeholder %[1]s, but a filed document type no longer has this field",
-					"change the pattern of the filing, or restore the field", braced)
-			}
+// checkType returns a cause if no document of type t can have a value for a placeholder of the pattern.
+func (s Filing) checkType(t doc.Type) error {
+	example := doc.Record{Result: &doc.Result{Type: t.Name}}
+	for _, spec := range t.Fields {
+		f := doc.Field{Name: spec.Name, Type: spec.Type, Value: "2000-01-01"} // valid wherever a placeholder parses a value
+		if spec.Type == doc.Money {
+			f.Currency = "EUR"
+		}
+		example.Result.Fields = append(example.Result.Fields, f)
+	}
+	example = withAllNames(example, t)
+	for _, braced := range placeholder.FindAllString(s.pattern(), -1) {
+		if _, err := parsePattern(braced, []doc.Type{t}); err != nil || filename.LacksFact(braced, example) {
+			return doc.NewCause("field_missing", "the pattern has the placeholder %[1]s, but the document type %[2]s has no such field",
+				"change the pattern or the types of the filing, or add the field", braced, t.Name)
 		}
 	}
 	return nil
 }
 
 // stemOf returns the path of the files of r, which must have a result, without an extension.
-func (s Filing) stemOf(r doc.Record, types []doc.Type) (string, error) {
-	if err := s.checkFields(types); err != nil {
+func (s Filing) stemOf(r doc.Record, all []doc.Type) (string, error) {
+	t, _ := types.Find(all, r.Kind()) // a deleted type has no fields
+	t.Name = r.Kind()
+	if err := s.checkType(t); err != nil {
 		return "", err
 	}
-	pattern, err := parsePattern(s.pattern(), types)
+	pattern, err := parsePattern(s.pattern(), []doc.Type{t})
 	if err != nil {
 		return "", err
 	}
-	if i := slices.IndexFunc(types, func(t doc.Type) bool { return t.Name == r.Kind() }); i >= 0 {
-		r = withAllNames(r, types[i])
-	}
-	return strings.TrimSuffix(pattern.Name(r), pdfExtension), nil
+	return strings.TrimSuffix(pattern.Name(withAllNames(r, t)), pdfExtension), nil
 }
 
 // withAllNames returns r with the values of each renamed field under its current name in t and under all former names.
-// The document and the pattern may each be older than a renaming.
+// The document and the pattern may each be older than a renaming. In a user's type, no other field stands in for the
+// party, the number or the date, because removing a field would otherwise change the names unnoticed.
 func withAllNames(r doc.Record, t doc.Type) doc.Record {
 	current := typechange.WithCurrentNames(r, t).Result
 	result := *r.Result
 	result.Fields = slices.Clone(result.Fields)
+	if types.IsCustom(t) {
+		result.KeyFields = map[string]string{}
+	}
 	for _, spec := range t.Fields {
 		for _, name := range append(typechange.FormerNames(t, spec), spec.Name) {
 			for _, f := range current.Fields {

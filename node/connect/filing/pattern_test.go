@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/types"
 )
 
 // letterType is not filed, and has a field with the name that the pattern uses.
@@ -43,4 +44,28 @@ func TestPattern_RemovedFieldChangesNoFile(t *testing.T) {
 	}
 	f.file(inState(referral("a", 3, "", "1"), doc.StateErased, "user:anna"))
 	f.wantStems()
+}
+
+func TestPattern_NeedsItsFieldsInEachFiledType(t *testing.T) {
+	t.Parallel()
+	all := append(types.Shipped(), letterType, doc.Type{Name: "referral", Fields: []doc.FieldSpec{ // without number and date
+		{Name: "patient", Type: doc.Identifier}, {Name: "start", Type: doc.Date}, {Name: "total", Type: doc.Money},
+	}})
+	for _, c := range []struct{ pattern, types, lacking string }{
+		{"{number}", "referral", "referral"}, {"{date}", "referral", "referral"}, {"{year}", "referral", "referral"},
+		{"{supplier}", "referral", "referral"}, {"{start} {total} {currency}", "referral", ""},
+		{"{patient}", "referral letter", ""}, {"{start}", "referral letter", "letter"}, {"{patient}", "", all[0].Name},
+		{"{supplier}/{year}/{date} {number} {total} {currency}", "invoice", ""}, {"{supplier} {date} {number}", "bank_statement delivery_note", ""},
+		{"{number}", "identity", "identity"}, {defaultPattern + " {id} {reference} {metadata.case}", "", ""},
+	} {
+		err := Filing{Pattern: c.pattern, Types: strings.Fields(c.types)}.checkFields(all)
+		if (err == nil) != (c.lacking == "") || err != nil && !strings.Contains(err.Error(), "type "+c.lacking+" has") {
+			t.Errorf("%+v: %v", c, err)
+		}
+	}
+	for pattern, want := range map[string]string{"{patient}": "P", "{number}": "", "{invoice_number}": ""} {
+		if stem, err := (Filing{Pattern: pattern}).stemOf(referral("a", 1, "P", ""), all); stem != want || (err == nil) != (want != "") {
+			t.Errorf("for all types, %s gives %q (%v)", pattern, stem, err)
+		}
+	}
 }

@@ -121,6 +121,13 @@ func findValue(name string, types []doc.Type) valueFunc {
 	return func(r doc.Record) string { return fieldValue(r, field) }
 }
 
+// LacksFact reports whether braced is a placeholder that every document has, such as {number}, that takes its value from
+// the fields, and for which r has no value.
+func LacksFact(braced string, r doc.Record) bool {
+	name := strings.Trim(braced, "{ }")
+	return slices.Contains([]string{"date", "year", "month", "supplier", "number", "total", "currency"}, name) && properties[name](r) == ""
+}
+
 // fieldValue returns the values of the named field of r, separated by commas.
 func fieldValue(r doc.Record, name string) string {
 	if r.Result == nil {
