@@ -52,3 +52,13 @@ func (s *Store) Open(ctx context.Context, name string) (*reflist.List, reflist.I
 	info.Columns, info.Key, info.Count = l.Columns(), l.KeyColumn(), l.Len() // the list may just have been replaced
 	return l, info, nil
 }
+
+// InScope returns a source in which only the lists exist that the access scope of each call may see.
+func (s *Store) InScope() reflist.Source { return scopedSource{s} }
+
+type scopedSource struct{ store *Store }
+
+func (s scopedSource) List(ctx context.Context, name string) (*reflist.List, error) {
+	l, _, err := s.store.Open(ctx, name)
+	return l, err
+}

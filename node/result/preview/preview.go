@@ -23,6 +23,8 @@ type Request struct {
 	Reading *doc.Reading
 	// MayRead means that the caller's role may read stored documents, so holds may quote those in its access scope.
 	MayRead bool
+	// MayReview means that the caller's role may review documents, so rules may read the lists in its access scope.
+	MayReview bool
 	// WithoutModel prevents all LLM requests.
 	WithoutModel bool
 	// Show, if not nil, receives the images of the first pages, preferring those that have values.
