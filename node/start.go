@@ -119,7 +119,7 @@ func (n *Node) startControl(ctx context.Context) error {
 	n.members = m
 	n.metrics.RegisterVersion(n.cfg.Address().DisplayName(), n.build.Version, n.build.Commit)
 	n.types = doctypes.New(m.State())
-	n.types.MayDisable = m.CheckDisabledTypes
+	n.types.MayDisable = n.checkMayDisable
 	n.auth = auth.New(auth.Config{NeedsPlainKey: m.NeedsPlainSettings, ProviderSaved: n.providerSaved}, m.State())
 	n.types.MayHaveRules = m.CheckRules
 	n.parts.set(partControl, partOK, "")

@@ -35,8 +35,8 @@ type Catalogue struct {
 	// FindUses, if not nil, returns the documents and settings that name a type. Set it before the first call of Uses
 	// or Delete.
 	FindUses func(ctx context.Context, name string) ([]Use, error)
-	// MayDisable, if not nil, returns an error while some node would ignore that a type is switched off.
-	MayDisable func() error
+	// MayDisable, if not nil, returns an error while the named type must not be switched off.
+	MayDisable func(name string) error
 
 	state setting.Store
 

@@ -48,7 +48,7 @@ func (c *Catalogue) SetEnabled(ctx context.Context, name string, isEnabled bool)
 		return false, doc.Errorf(doc.Invalid, "cannot switch off the type %s: choose a built-in type other than generic", name)
 	}
 	if c.MayDisable != nil {
-		if err := c.MayDisable(); err != nil {
+		if err := c.MayDisable(name); err != nil {
 			return false, err
 		}
 	}

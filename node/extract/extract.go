@@ -75,6 +75,8 @@ type Question struct {
 	// KeptWhole reports that the sender has forbidden splitting the file. A type that was imported from a JSON Schema
 	// still reports a second document in it.
 	KeptWhole bool
+	// IsNew reports that the document does not have Type yet. If Type is switched off, the document then becomes generic.
+	IsNew bool
 }
 
 // Knowledge is what was learned about document types. It is asked for the type of a

@@ -71,7 +71,7 @@ func runStages(a *analysed, q Question) (doc.Result, error) {
 	if err != nil {
 		return doc.Result{}, err
 	}
-	if detected.typ.Disabled && q.Type == "" {
+	if detected.typ.Disabled && (q.Type == "" || q.IsNew) {
 		detected.typ, detected.decision = detect.ReplaceDisabled(detected.request, detected.typ, detected.decision, a.pages)
 	}
 	d := find.Document{
@@ -97,7 +97,7 @@ func (r *Reader) listParts(a *analysed, q Question, sw *stopwatch.Stopwatch) Out
 	res := &out.Result
 	var warnings []doc.Warning
 	if !w.unpacked {
-		res.Split, warnings = w.plan.Describe(doc.EnabledTypes(q.Types))
+		res.Split, warnings = w.plan.Describe(q.Types)
 		for i, d := range res.Split.Documents {
 			out.Parts[i].Type = d.Type
 		}

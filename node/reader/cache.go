@@ -162,7 +162,7 @@ func (r *Reader) resultKey(in extract.Input) string {
 		if in.Type == "" || in.Type == t.Name || !in.Whole {
 			revisions = append(revisions, t.Name+"@"+types.Revision(t)+"@"+known.Of(t.Name).Key())
 			if t.Disabled {
-				revisions = append(revisions, t.Name+" disabled")
+				revisions = append(revisions, fmt.Sprint(t.Name, " disabled ", in.IsNew))
 			}
 		}
 	}

@@ -6,7 +6,6 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accessscope"
-	"github.com/recto-edge/recto/node/extract/detect/classify"
 	"github.com/recto-edge/recto/node/store/migrate"
 )
 
@@ -20,27 +19,18 @@ func AsksAboutBoundaries(r doc.Record) bool {
 }
 
 // withProposedTypes returns cut with the type that is proposed for each document, if that differs from the type that was
-// requested for all of anchor. The documents would otherwise inherit a type that the reviewer was not shown. Generic takes
-// the place of a type that is switched off, because the requested type would show the document to the users of that type.
-func withProposedTypes(anchor doc.Record, cut doc.Cut, types []doc.Type) doc.Cut {
+// requested for all of anchor. The documents would otherwise inherit a type that the reviewer was not shown.
+func withProposedTypes(anchor doc.Record, cut doc.Cut) doc.Cut {
 	cut.Documents = slices.Clone(cut.Documents)
 	for i, d := range cut.Documents {
 		for _, b := range anchor.Result.OpenBoundaries() {
 			isAtBoundary := d.Refs(anchor.ID)[0] == doc.PageRef{Document: anchor.ID, Page: b.Page}
 			if isAtBoundary && d.Type == "" && anchor.Type != "" && b.Type != anchor.Type {
-				cut.Documents[i].Type = UsableType(types, b.Type)
+				cut.Documents[i].Type = b.Type
 			}
 		}
 	}
 	return cut
-}
-
-// UsableType returns name, or generic if the named type is switched off.
-func UsableType(types []doc.Type, name string) string {
-	if slices.ContainsFunc(types, func(t doc.Type) bool { return t.Name == name && t.Disabled }) {
-		return classify.Generic
-	}
-	return name
 }
 
 // ShownReasons returns the review reasons that lists show for a document.

@@ -35,11 +35,7 @@ func (s *Service) EditPages(ctx context.Context, id doc.ID, req ActionRequest, d
 				}
 			}
 		}
-		types, err := s.Types.List(ctx)
-		if err != nil {
-			return nil, err
-		}
-		kept, err := s.keepSplitParts(ctx, current, withProposedTypes(current, *cut, types))
+		kept, err := s.keepSplitParts(ctx, current, withProposedTypes(current, *cut))
 		if err != nil {
 			return nil, err
 		}

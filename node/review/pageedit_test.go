@@ -155,14 +155,3 @@ func TestCut_RefusesWhatWouldLosePages(t *testing.T) {
 		t.Error("something was changed all the same")
 	}
 }
-
-func TestCut_GivesNoSwitchedOffType(t *testing.T) {
-	t.Parallel()
-	proposed := []doc.Boundary{{Page: 2, Type: "invoice"}, {Page: 3, Type: "receipt"}}
-	anchor := doc.Record{Arrival: doc.Arrival{ID: "a", Type: "referral"}, Result: &doc.Result{Split: &doc.Split{Proposed: proposed}}}
-	cut := doc.Cut{Documents: []doc.SplitDocument{{Pages: []int{1}}, {Pages: []int{2}}, {Pages: []int{3}}}}
-	got := withProposedTypes(anchor, cut, []doc.Type{{Name: "invoice", Disabled: true}, {Name: "receipt"}}).Documents
-	if got[0].Type != "" || got[1].Type != "generic" || got[2].Type != "receipt" {
-		t.Errorf("the documents are %+v", got)
-	}
-}

@@ -278,6 +278,7 @@ func (w *Worker) extractionInput(ctx context.Context, r doc.Record) (in extract.
 	if in, done, err = w.openInput(ctx, r); err == nil {
 		in.Whole, in.IsPart, in.EarlierSplit = in.Whole && !isPart, isPart, earlier
 		in.Question = extract.Question{Type: r.Type, Types: types, Knowledge: extract.Known(known), Site: w.cfg.Books.MasterData()}
+		in.IsNew = r.Result == nil || r.Result.Type != r.Type
 		in.KeptWhole = r.Split == doc.SplitNever && r.Channel != fromBatch
 		in.Join, in.IsJoined, in.IsArranged = r.Join, order != "", isArranged(r, order)
 	}

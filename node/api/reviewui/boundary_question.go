@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/pageedit"
+	"github.com/recto-edge/recto/node/extract/detect/classify"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
 )
@@ -84,12 +85,13 @@ func (e *pageEditor) addQuestion(view *ui.PageEditor) error {
 		titles[t.Name] = cmp.Or(t.Title, titleFromName(t.Name))
 		question.Types = append(question.Types, ui.Option{Value: t.Name, Text: titles[t.Name]})
 	}
+	isDisabled := func(name string) bool { return name != "" && titles[name] == "" }
 	proposals := e.proposals("")
 	proposals[doc.PageRef{Document: e.anchor.ID, Page: 1}] = doc.Boundary{Type: typeOfFirstPages(e.anchor.Result)}
 	for i, p := range e.pages {
-		name := review.UsableType(types, proposals[p.Ref].Type)
-		if name == proposals[p.Ref].Type { // the parts of a file for which a type was requested have that type
-			name = cmp.Or(e.anchor.Type, name)
+		name := cmp.Or(e.anchor.Type, proposals[p.Ref].Type) // the parts of a file for which a type was requested have that type
+		if isDisabled(name) || isDisabled(proposals[p.Ref].Type) {
+			name = classify.Generic
 		}
 		view.Pages[i].ProposedType, view.Pages[i].Type = titles[name], p.Type
 	}
