@@ -104,6 +104,15 @@ func (u *UI) Said(text string) string {
 	return p.sentences.localise(text)
 }
 
+// TranslateIfKnown is like Said, but returns a text without a translation as it is.
+func (u *UI) TranslateIfKnown(text string) string {
+	p, err := u.parsed()
+	if err != nil {
+		return text // Render reports the error
+	}
+	return p.sentences.translate(text)
+}
+
 // localise translates text. If it has no translation and looks English, it is marked as a technical message.
 func (t messageTranslator) localise(text string) string {
 	translated := t.translate(text)

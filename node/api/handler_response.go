@@ -50,6 +50,11 @@ func (r *Request) Redirect(target string) error { return r.c.Redirect(target, fi
 // Translate translates one of the node's English messages into the user's language.
 func (r *Request) Translate(text string) string { return r.c.sentence(text) }
 
+// TranslateIfKnown is like Translate, but returns any other text exactly as it is.
+func (r *Request) TranslateIfKnown(text string) string {
+	return r.c.s.ui.In(r.c.language()).TranslateIfKnown(text)
+}
+
 // NameCode returns the name of the code in f in the user's language, such as "Invoice" for the type code 380. It
 // returns any other value unchanged. table is the name of the table that contains f, or empty.
 func (r *Request) NameCode(table string, f doc.Field) string {

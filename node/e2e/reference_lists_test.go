@@ -28,10 +28,14 @@ var admissionType = doc.Type{
 	Rules: []doc.Rule{{Check: "name == patients[patient].name", Message: "The name is not this patient's."}},
 }
 
+func admissionPDF(number, name string) []byte {
+	return pdfOfPages(fmt.Sprintf("BT /F 12 Tf 72 720 Td (Admission) Tj 0 -40 Td (Patient number: %s) Tj 0 -30 Td (Patient name: %s) Tj ET\n", number, name))
+}
+
 // uploadAdmission returns the processed form of a patient.
 func uploadAdmission(s *controlledSite, number, name string) doc.Record {
 	s.t.Helper()
-	file := pdfOfPages(fmt.Sprintf("BT /F 12 Tf 72 720 Td (Admission) Tj 0 -40 Td (Patient number: %s) Tj 0 -30 Td (Patient name: %s) Tj ET\n", number, name))
+	file := admissionPDF(number, name)
 	receipt, err := s.admin.Submit(s.t.Context(), number+".pdf", bytes.NewReader(file), int64(len(file)), client.SubmitOptions{Type: "admission"})
 	s.check(err)
 	return s.processed(receipt.ID)
@@ -126,6 +130,55 @@ func TestReferenceLists_Cluster(t *testing.T) {
 	entries, err := empty.ReferenceList(ctx, "patients", 2, 10)
 	if got := fmt.Sprint(entries.Rows, entries.List.VisibleTo); err != nil || got != "[[004712 Carla Kranz]] [receipt]" {
 		t.Errorf("the restored list has %s (%v)", got, err)
+	}
+}
+
+func TestReferenceLists_ExtractionRevealsNoEntryWithoutAccess(t *testing.T) {
+	t.Parallel()
+	s, ctx := newControlledSite(t), t.Context()
+	const patients = "No;Name\n004711;Anna Roth\n"
+	_, err := s.admin.ImportReferenceList(ctx, "patients", strings.NewReader(patients), int64(len(patients)), reflist.ImportOptions{File: "patients.csv"})
+	s.check(err)
+	s.check(s.admin.PutType(ctx, admissionType))
+	// revealsEntries reports whether the results differ in more than the printed values.
+	revealsEntries := func(a *actor) bool {
+		c, err := client.New(s.url, a.key, client.TLS{})
+		s.check(err)
+		defer c.Close()
+		outcomes := map[string]bool{}
+		for _, file := range [][]byte{admissionPDF("004711", "Anna Roth"), admissionPDF("004711", "Bert Kranz"), admissionPDF("004712", "Anna Roth")} {
+			out, err := c.ExtractAs(ctx, bytes.NewReader(file), int64(len(file)), "admission")
+			s.check(err)
+			outcomes[fmt.Sprint(out.Verdict, out.Problems, out.Doubts)] = true
+		}
+		return len(outcomes) > 1
+	}
+	clerk := s.key("reviewer", "admission")
+	for a, want := range map[*actor]bool{s.key("station", ""): false, s.key("integration", ""): false, s.key("reviewer", ""): true, clerk: true} {
+		if revealsEntries(a) != want {
+			t.Errorf("the rules of the %s read the list: %t", a.name, !want)
+		}
+	}
+	s.check(s.admin.SetReferenceListAccess(ctx, "patients", []string{"receipt"}))
+	if revealsEntries(clerk) {
+		t.Error("the rules read a list outside the access scope")
+	}
+}
+
+func TestRules_ShowTheCauseInPlaceOfTheMessage(t *testing.T) {
+	t.Parallel()
+	s := newControlledSite(t)
+	s.check(s.admin.PutType(t.Context(), admissionType))
+	const cause = "The list patients is missing or cannot be read."
+	r, admin := uploadAdmission(s, "004711", "Anna Roth"), s.key("admin", "")
+	if got := ruleMessages(r); len(got) != 1 || got[0] != cause {
+		t.Errorf("the review reasons have %q", got)
+	}
+	hint := textBetween(s.must(admin, "GET", "/review/"+string(r.ID), ""), `data-item="name"`, "</html>")
+	for name, text := range map[string]string{"inbox": s.must(admin, "GET", "/review", ""), "field": hint} {
+		if !strings.Contains(text, cause) || strings.Contains(text, "is not this patient") {
+			t.Errorf("the %s shows %s", name, visibleText(text))
+		}
 	}
 }
 

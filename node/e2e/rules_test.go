@@ -131,8 +131,8 @@ func TestRules(t *testing.T) {
 
 	s.importSchema("referral/schema", referralWithRules(15, ""))
 	await("a relaxed rule releases a document", faulty[5])
-	const unknown = "The patient is unknown."
-	s.importSchema("referral/schema", referralWithRules(15, `,{"check":"patient in patients","message":"`+unknown+`"}`))
+	const unknown = "The list patients is missing or cannot be read."
+	s.importSchema("referral/schema", referralWithRules(15, `,{"check":"patient in patients","message":"The patient is unknown."}`))
 	if r := await("a new rule holds a waiting document", faulty[3], "There is no session.", unknown); !strings.Contains(fmt.Sprint(r.DataDoubts), "is missing") {
 		t.Errorf("the doubts do not name the missing list: %v", r.DataDoubts)
 	}

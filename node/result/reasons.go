@@ -31,7 +31,7 @@ func withFindings(reasons []doc.ReviewReason, t doc.Type, r doc.Record, e doc.Ex
 		return reasons
 	}
 	holds, others := r.OpenHolds(), []doc.ReviewReason{}
-	reasons = append(r.RuleReasons(), reasons...)
+	reasons = append(ruleReasons(r), reasons...)
 	for _, finding := range slices.Concat(e.Problems, e.Doubts) {
 		switch reason := reasonFor(t, finding); {
 		case isHold(finding, holds), finding.Code == string(doc.HoldRuleFailed), slices.Contains(reasons, reason):

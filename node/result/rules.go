@@ -1,6 +1,7 @@
 package result
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -137,4 +138,13 @@ func ruleDoubts(t doc.Type, r doc.Record) (doubts []doc.ExtractionProblem) {
 		doubts = append(doubts, doubt)
 	}
 	return doubts
+}
+
+// ruleReasons returns a review reason for each failed rule of r that no reviewer has overruled. The message of a rule that
+// could not be evaluated may be untrue, so the cause takes its place.
+func ruleReasons(r doc.Record) (reasons []doc.ReviewReason) {
+	for _, f := range r.OpenRuleFailures() {
+		reasons = append(reasons, doc.ReviewReason{Code: doc.ReasonRuleFailed, Field: f.Field(), Value: cmp.Or(f.Cause, f.Message)})
+	}
+	return reasons
 }

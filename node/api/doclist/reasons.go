@@ -19,13 +19,13 @@ const AwaitsSecondApproval = "awaits_second_approval"
 // It returns at least one reason.
 func (b Builder) waitReasons(s doc.Summary, t doc.Type) []ui.WaitReason {
 	var out []ui.WaitReason
-	for _, r := range b.withRuleCauses(s.ID, review.ShownReasons(s)) {
+	for _, r := range review.ShownReasons(s) {
 		reason := ReasonView(r.Code)
 		switch {
 		case r.Code == doc.ReasonWarning:
 			reason.Text = b.Request.Translate(r.Value)
-		case r.Code == doc.ReasonRuleFailed:
-			reason.Text = r.Value
+		case r.Code == doc.ReasonRuleFailed: // a cause, or the administrator's message
+			reason.Text = b.Request.TranslateIfKnown(r.Value)
 		case r.Code == doc.ReasonLayoutChanged:
 			reason.Quote = r.Value
 		case r.Code == doc.ReasonSecondApproval && len(s.Looks) > 0:
@@ -44,36 +44,6 @@ func (b Builder) waitReasons(s doc.Summary, t doc.Type) []ui.WaitReason {
 	}
 	slices.SortStableFunc(out, CompareSeverity)
 	return out
-}
-
-// withRuleCauses returns the reasons of a document, with the translated cause in place of the message of each rule that
-// could not be evaluated. Only the record has the causes.
-func (b Builder) withRuleCauses(id doc.ID, reasons []doc.ReviewReason) []doc.ReviewReason {
-	if !slices.ContainsFunc(reasons, func(r doc.ReviewReason) bool { return r.Code == doc.ReasonRuleFailed }) {
-		return reasons
-	}
-	rec, _ := b.Documents.Get(b.Request.Context(), id) // without the record, the list states only that a rule has failed
-	return describeRuleFailures(reasons, rec.OpenRuleFailures(), b.Request.Translate)
-}
-
-// describeRuleFailures returns reasons with the text to show for each of failures, which are in the order of the reasons.
-func describeRuleFailures(reasons []doc.ReviewReason, failures []doc.RuleFailure, translate func(string) string) []doc.ReviewReason {
-	reasons = slices.Clone(reasons)
-	for i, r := range reasons {
-		if r.Code != doc.ReasonRuleFailed {
-			continue
-		}
-		at := slices.IndexFunc(failures, func(f doc.RuleFailure) bool { return f.Message == r.Value && f.Field() == r.Field })
-		if at < 0 {
-			reasons[i].Value = ""
-			continue
-		}
-		if cause := failures[at].Cause; cause != "" {
-			reasons[i].Value = translate(cause)
-		}
-		failures = failures[at+1:]
-	}
-	return reasons
 }
 
 // ReasonView returns the view model of a reason for review, without the fields concerned.

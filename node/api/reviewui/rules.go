@@ -27,11 +27,15 @@ func (h Handlers) showRuleFailures(r *api.Request, view *ui.Review, rec doc.Reco
 	}
 }
 
-// ruleReasons returns the messages of the open rule failures that concern the named field of rec, if rec waits.
+// ruleReasons returns the causes, or else the messages, of the open rule failures that concern the named field of rec, if rec waits.
 func ruleReasons(rec doc.Record, field string) (why []ui.ReviewReason) {
 	for _, f := range rec.OpenRuleFailures() {
 		if awaitsReview(rec) && slices.Contains(f.Fields, field) {
-			why = append(why, ui.ReviewReason{Key: "rule", About: f.Message})
+			reason := ui.ReviewReason{Key: "rule", About: f.Message}
+			if f.Cause != "" {
+				reason = ui.ReviewReason{Key: "rule_cause", About: f.Cause}
+			}
+			why = append(why, reason)
 		}
 	}
 	return why
