@@ -54,7 +54,7 @@ func (n *Node) managementRoutes(desk *review.Dispatcher) []api.Route {
 // typeEditor returns the services behind the page that edits document types. The extractor adds the preview.
 func (n *Node) typeEditor() doctypesapi.Editor {
 	return doctypesapi.Editor{
-		Types: n.types, Documents: documents{n}, Updater: n.gate, HasModel: n.gate.HasModel, DraftType: n.draftType,
+		Types: n.types, Documents: documents{n}, Updater: n.gate, Settings: n.learner, HasModel: n.gate.HasModel, DraftType: n.draftType,
 	}
 }
 

@@ -2,6 +2,7 @@ package e2e_test
 
 import (
 	"encoding/json"
+	"net/http"
 	"net/url"
 	"os"
 	"path/filepath"
@@ -107,5 +108,23 @@ func TestTypeFile_MovesToAnotherInstallation(t *testing.T) {
 	test.addType(strings.ReplaceAll(referralFile, `"start"`, `"begin"`), "--rename", "start=begin")
 	if got := test.command("", "types", "show", "referral"); !strings.Contains(got, "begin <= received") {
 		t.Errorf("the rule has not followed its field:\n%s", got)
+	}
+}
+
+func TestTypeEditor_RefusesPastedSettingsThatItCannotSave(t *testing.T) {
+	t.Parallel()
+	p := startedProcess(t)
+	p.addType(withMembers(t, referralFile, `{"review": "all"}`))
+	shown := p.command("", "types", "show", "referral")
+	for changes, want := range map[string]string{
+		`{}`: "", `{"targets": {"default": {"precision": 0.9}}}`: "targets", `{"review": "uncertain"}`: "review",
+	} {
+		form, _ := json.Marshal(map[string]any{"draft": doc.Type{Name: "referral"}, "schema": withMembers(t, shown, changes)})
+		for _, path := range []string{"/new-type/preview", "/types/referral/edit"} {
+			_, page, err := p.call(http.MethodPost, path, strings.NewReader(string(form)))
+			if got := textBetween(string(page), "cannot change the member ", ":"); err != nil || !strings.HasSuffix(got, want) || want == "" && got != "" {
+				t.Errorf("%s with %s refuses %q (%v), want %q", path, changes, got, err, want)
+			}
+		}
 	}
 }

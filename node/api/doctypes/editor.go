@@ -55,6 +55,7 @@ type Editor struct {
 	Types     Types
 	Documents Documents
 	Updater   Updater
+	Settings  api.TypeSettings // may be nil
 	DraftType func(context.Context, typedraft.Request) (typedraft.Draft, error)
 	HasModel  func() bool
 	Permit    func(auth.Principal) error // returns Forbidden if the caller may not try a type

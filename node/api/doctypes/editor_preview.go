@@ -64,6 +64,9 @@ func (e Editor) previewDraft(r *api.Request, view *ui.TypeEdit) error {
 			r.SetAuditSubject(form.Draft.Name)
 		}
 		t, err := run.draft(ctx)
+		if err == nil {
+			err = e.refuseSettings(r, form, t)
+		}
 		if err != nil {
 			return err
 		}

@@ -25,6 +25,9 @@ func (e Editor) save(r *api.Request, view *ui.TypeEdit) error {
 	}
 	form.Draft.Name = strings.Clone(r.RawParam("type"))
 	t, err := form.apply(nil)
+	if err == nil {
+		err = e.refuseSettings(r, form, t)
+	}
 	if err != nil {
 		return err
 	}
@@ -59,6 +62,32 @@ func (e Editor) save(r *api.Request, view *ui.TypeEdit) error {
 	view.IsSaved = true
 	e.showSaved(r, view, t, true)
 	return showDraft(view, t, nil)
+}
+
+// refuseSettings returns Invalid if the pasted definition of t has a review setting or targets other than those in force.
+// The editor saves neither.
+func (e Editor) refuseSettings(r *api.Request, form editorForm, t doc.Type) (err error) {
+	var pasted doc.TypeFile
+	if form.Schema != nil {
+		pasted, _ = types.DecodeFile([]byte(*form.Schema)) // a JSON Schema or an example has no settings
+	}
+	if len(pasted.Fields) == 0 && !pasted.OpenKeys {
+		return nil
+	}
+	var inForce doc.Targets
+	if e.Settings != nil && coversType(r, t.Name) {
+		if inForce, err = e.Settings.PreviewTargets(t, doc.Targets{}); err != nil {
+			return err
+		}
+	}
+	const format = "the editor cannot change the member %s: remove it from the text, or use recto types add"
+	switch now := fileOf(t, inForce); {
+	case pasted.Review != "" && pasted.Review != now.Review:
+		return doc.Errorf(doc.Invalid, format, "review")
+	case pasted.Targets != nil && !haveSameTargets(now.Targets, pasted.Targets):
+		return doc.Errorf(doc.Invalid, format, "targets")
+	}
+	return nil
 }
 
 // replace stores t, with its renamed fields, in place of stored. It adds to view the losses that the user has yet to
