@@ -3,6 +3,8 @@ package e2e_test
 import (
 	"bytes"
 	"context"
+	"errors"
+	"io"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -16,6 +18,7 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
 	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
@@ -116,7 +119,6 @@ func TestDeadlines_ShowWhatIsOverdue(t *testing.T) {
 	shows("settings", ".plain-table", "Post room")
 	s.wantDue(letter.ID, letter.ReceivedAt.Add(time.Minute))
 
-	time.Sleep(time.Until(letter.ReceivedAt.Add(time.Minute)))
 	for path, want := range map[string]string{
 		"/api/v1/health": `"review_overdue"`, "/api/v1/dashboard": `"generic":1`, "/metrics": `recto_reviews_overdue{type="generic"} 1`,
 	} {
@@ -144,4 +146,47 @@ func TestDeadlines_ShowWhatIsOverdue(t *testing.T) {
 	s.site.Until("the warning ends", func(context.Context) bool {
 		return !strings.Contains(s.send(s.admin, "GET", "/api/v1/health", "", http.StatusOK), "review_overdue")
 	})
+}
+
+func TestDeadlines_HoldOnEveryNodeAndAfterARestore(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	site, ctx := nodetest.Start(t, 3), t.Context()
+	first, file := site.Members[0], batchPDF(residentsLetter())
+	s := atMember(t, site, first)
+	station, err := client.New(s.url, s.key("station", "").key, client.TLS{})
+	s.check(err)
+	defer station.Close()
+	receipt, err := station.Submit(ctx, "letter.pdf", bytes.NewReader(file), int64(len(file)), client.SubmitOptions{})
+	s.check(err)
+	letter, contract := s.processed(receipt.ID), s.upload("agreement.pdf", batchPDF(secrecyAgreement()))
+	s.check(site.Members[1].SetSourceDeadline(ctx, letter.Sender, "2h"))
+	definition, err := first.Type(ctx, contract.Kind())
+	s.check(err)
+	definition.DueWithin = "1h"
+	s.check(site.Members[2].PutType(ctx, definition))
+	awaitDueTimes := func(members ...*nodetest.Member) {
+		t.Helper()
+		for _, m := range members {
+			for id, due := range map[doc.ID]time.Time{letter.ID: letter.ReceivedAt.Add(2 * time.Hour), contract.ID: contract.ReceivedAt.Add(time.Hour)} {
+				site.Until("the document and the list have the due time", func(ctx context.Context) bool {
+					r, _ := m.Get(ctx, id)
+					list, _ := m.List(ctx, doc.Query{Text: string(id)})
+					return r.ReviewDueAt.Equal(due) && len(list.Documents) == 1 && list.Documents[0].ReviewDueAt.Equal(due)
+				})
+			}
+		}
+	}
+	awaitDueTimes(site.Members...)
+	stream, err := first.Backup(ctx)
+	s.check(err)
+	backup, err := io.ReadAll(stream)
+	s.check(errors.Join(err, stream.Close()))
+	first.Stop()
+	awaitDueTimes(site.Running()...)
+
+	empty := nodetest.Start(t, 1).Members[0]
+	_, err = empty.Restore(ctx, bytes.NewReader(backup), int64(len(backup)))
+	s.check(err)
+	awaitDueTimes(empty)
 }
