@@ -127,6 +127,8 @@ type Site struct {
 	Local func(name string) LocalStore
 	Ready func() bool   // reports whether the document log is up and this node's index has caught up
 	URL   func() string // base URL of this node's API
+	// CheckUpgraded, if not nil, returns Conflict while another node runs a release without filing.
+	CheckUpgraded func() error
 	// KnownType reports whether a document type with the given name exists.
 	KnownType func(name string) bool
 	Document  func(ctx context.Context, id doc.ID) (doc.Record, error) // latest revision in this node's index

@@ -27,7 +27,7 @@ const Kind = typeKind
 
 // Catalogue holds the built-in and custom document types. It is safe for concurrent use.
 type Catalogue struct {
-	// MayHaveRules, if not nil, returns an error while some node would ignore the rules of a type.
+	// MayHaveRules, if not nil, returns an error while some node would ignore or drop the rules or the deadline of a type.
 	MayHaveRules func() error
 	// BeforeDelete, if not nil, removes the settings that belong to a type. If it fails, the type is not deleted. Set it
 	// before the first call of Delete.
@@ -139,7 +139,7 @@ func (c *Catalogue) put(ctx context.Context, t doc.Type, user string, version ui
 	if err == nil {
 		_, err = rules.Compile(t)
 	}
-	if err == nil && len(t.Rules) > 0 && c.MayHaveRules != nil {
+	if err == nil && (len(t.Rules) > 0 || t.DueWithin != "") && c.MayHaveRules != nil {
 		err = c.MayHaveRules()
 	}
 	if err != nil {

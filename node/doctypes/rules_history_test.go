@@ -11,6 +11,21 @@ import (
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
+func TestRulesAndDeadline_AreRefusedBesideAnEarlierRelease(t *testing.T) {
+	t.Parallel()
+	c, ruled, due := New(settingtest.New()), permit("Permit"), permit("Permit")
+	c.MayHaveRules = func() error { return doc.Errorf(doc.Conflict, "upgrade all nodes first") }
+	ruled.Rules, due.DueWithin = []doc.Rule{{Check: "present(holder)", Message: "No holder."}}, "2d"
+	for _, typ := range []doc.Type{ruled, due} {
+		if err := c.Put(t.Context(), typ, "user:anna"); doc.CodeOf(err) != doc.Conflict {
+			t.Errorf("saving %+v: %v", typ, err)
+		}
+	}
+	if err := c.Put(t.Context(), permit("Permit"), "user:anna"); err != nil {
+		t.Error(err)
+	}
+}
+
 func TestRulesAndDeadline_AreVersioned(t *testing.T) {
 	t.Parallel()
 	c, ctx, plain := New(settingtest.New()), t.Context(), permit("Permit")

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/connect"
+	"github.com/recto-edge/recto/node/doc"
 )
 
 func TestRetentionWaitsForFiling(t *testing.T) {
@@ -31,5 +32,13 @@ func TestRetentionWaitsForFiling(t *testing.T) {
 		if got := awaits(connect.SystemState[Filing]{Setting: settings, State: json.RawMessage(c.state)}, r, c.isAcknowledged); got != c.waits {
 			t.Errorf("%s: awaits = %v", c.name, got)
 		}
+	}
+}
+
+func TestFiling_IsRefusedBesideAnEarlierRelease(t *testing.T) {
+	t.Parallel()
+	site := connect.Site{CheckUpgraded: func() error { return doc.Errorf(doc.Conflict, "upgrade all nodes first") }}
+	if err := checkOnNode(site, "dms", map[string]Filing{"dms": {Address: t.TempDir()}}); doc.CodeOf(err) != doc.Conflict {
+		t.Errorf("got %v", err)
 	}
 }
