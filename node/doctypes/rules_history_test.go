@@ -92,7 +92,7 @@ func TestSetEnabled(t *testing.T) {
 			t.Errorf("switching off %s: %v", name, err)
 		}
 	}
-	c.MayDisable = func() error { return doc.Errorf(doc.Conflict, "upgrade first") }
+	c.MayDisable = func(string) error { return doc.Errorf(doc.Conflict, "upgrade first") }
 	if _, err := c.SetEnabled(ctx, "receipt", false); err == nil || !slices.Equal(c.Disabled(), []string{"invoice"}) {
 		t.Errorf("during an upgrade: disabled %v, error %v", c.Disabled(), err)
 	}

@@ -56,7 +56,7 @@ func TestPattern_NeedsItsFieldsInEachFiledType(t *testing.T) {
 		{"{supplier}", "referral", "referral"}, {"{start} {total} {currency}", "referral", ""},
 		{"{patient}", "referral letter", ""}, {"{start}", "referral letter", "letter"}, {"{patient}", "", all[0].Name},
 		{"{supplier}/{year}/{date} {number} {total} {currency}", "invoice", ""}, {"{supplier} {date} {number}", "bank_statement delivery_note", ""},
-		{"{number}", "identity", "identity"}, {defaultPattern + " {id} {reference} {metadata.case}", "", ""},
+		{"{date}", "identity", "identity"}, {defaultPattern + " {id} {reference} {metadata.case}", "", ""},
 	} {
 		err := Filing{Pattern: c.pattern, Types: strings.Fields(c.types)}.checkFields(all)
 		if (err == nil) != (c.lacking == "") || err != nil && !strings.Contains(err.Error(), "type "+c.lacking+" has") {
