@@ -22,6 +22,7 @@ var otherWrites = map[string][]string{
 	"node/api/doctypes/form.go":          {"t.Checks"},
 	"node/api/health.go":                 {"view.Checks"},
 	"node/extract/jsonschema/doubts.go":  {"v.Evidence", "v.Accepted"},
+	"node/extract/jsonschema/import.go":  {"out.Checks"},
 	"node/extract/detect/evidence.go":    {"x.Evidence"},
 	"node/health/health.go":              {"r.Checks"},
 	"node/health/monitor.go":             {"report.Checks"},

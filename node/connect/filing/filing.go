@@ -98,7 +98,7 @@ func (s Filing) Check() error {
 }
 
 // checkOnNode returns Invalid if the named filing has an unknown type or field, or a destination that is used otherwise.
-// It returns Conflict while a node runs an earlier release.
+// It returns Conflict while another node cannot file documents.
 func checkOnNode(site connect.Site, name string, all map[string]Filing) error {
 	if site.CheckUpgraded != nil {
 		if err := site.CheckUpgraded(); err != nil { // as the leader, that node would file nothing, and report no problem
