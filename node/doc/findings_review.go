@@ -46,7 +46,7 @@ var reviewFindings = []finding{
 		reason: &reasonSpec{severity: severityDoubt, mandatory: true,
 			title:   "Rule failed",
 			summary: "The document failed a rule of its type."},
-		note: "`value` is the message of the [rule](rules.md), and `result.failed_rules` has the details."},
+		note: "`value` is the message of the [rule](rules.md), or why it could not be evaluated, and `result.failed_rules` has the details."},
 
 	{code: "approval_required", reason: &reasonSpec{severity: severityDoubt, hold: HoldReopened,
 		title:   "Approval required",

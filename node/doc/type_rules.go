@@ -68,14 +68,6 @@ func (r Record) OpenRuleFailures() []RuleFailure {
 	})
 }
 
-// RuleReasons returns a review reason for each open rule failure of r.
-func (r Record) RuleReasons() (reasons []ReviewReason) {
-	for _, f := range r.OpenRuleFailures() {
-		reasons = append(reasons, ReviewReason{Code: ReasonRuleFailed, Field: f.Field(), Value: f.Message})
-	}
-	return reasons
-}
-
 func areRulesOverruled(r Record, _ ReviewHold) bool {
 	return len(r.Overrulings()) > 0 && len(r.OpenRuleFailures()) == 0
 }
