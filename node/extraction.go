@@ -85,10 +85,10 @@ func (n *Node) preview(ctx context.Context, req preview.Request) (out preview.Ou
 }
 
 // listsFor returns the lists that the rules of req may read, or nil. saved is the stored type of the same name. The outcome
-// of a rule reveals entries, so only a caller who may see entries gets a list. Rules that come with a request could spell
-// out a list, so they get one only from the type editor of a user without an access scope.
+// of a rule reveals entries, so only a caller who could read it on a stored document gets a list. Rules that come with a
+// request could spell out a list, so they get one only from the type editor of a user without an access scope.
 func (n *Node) listsFor(ctx context.Context, req preview.Request, saved doc.Type) reflist.Source {
-	if !req.MayReview || req.IsAdHoc || !slices.Equal(req.Type.Rules, saved.Rules) && accessscope.FromContext(ctx).IsRestricted() {
+	if !req.MayRead || req.IsAdHoc || !slices.Equal(req.Type.Rules, saved.Rules) && accessscope.FromContext(ctx).IsRestricted() {
 		return nil
 	}
 	return n.lists.InScope()

@@ -154,7 +154,7 @@ func TestReferenceLists_ExtractionRevealsNoEntryWithoutAccess(t *testing.T) {
 		return len(outcomes) > 1
 	}
 	clerk := s.key("reviewer", "admission")
-	for a, want := range map[*actor]bool{s.key("station", ""): false, s.key("integration", ""): false, s.key("reviewer", ""): true, clerk: true} {
+	for a, want := range map[*actor]bool{s.key("station", ""): false, s.key("integration", ""): true, s.key("reviewer", ""): true, clerk: true} {
 		if revealsEntries(a) != want {
 			t.Errorf("the rules of the %s read the list: %t", a.name, !want)
 		}

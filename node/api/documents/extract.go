@@ -184,7 +184,7 @@ type extractionForm struct {
 func (f *extractionForm) request(c *api.Request) preview.Request {
 	return preview.Request{
 		File: f.file, From: doc.Arrival{Channel: channelHTTP, Sender: c.Principal().String()},
-		MayRead: c.Principal().May(auth.Read), MayReview: c.Principal().May(auth.Review),
+		MayRead: c.Principal().May(auth.Read),
 	}
 }
 

@@ -21,10 +21,9 @@ type Request struct {
 	IsAdHoc bool
 	// Reading, if not nil, is from an earlier Outcome for File, whose pages are then not read again.
 	Reading *doc.Reading
-	// MayRead means that the caller's role may read stored documents, so holds may quote those in its access scope.
+	// MayRead means that the caller's role may read stored documents, so holds may quote those in its access scope,
+	// and rules may read lists.
 	MayRead bool
-	// MayReview means that the caller's role may review documents, so rules may read the lists in its access scope.
-	MayReview bool
 	// WithoutModel prevents all LLM requests.
 	WithoutModel bool
 	// Show, if not nil, receives the images of the first pages, preferring those that have values.
