@@ -7,31 +7,20 @@ CHECK_FLOORS = $(GO) run ./lab/floors/check $(if $(FLOORS_ONLY),-strict)
 # A benchmark that measures time begins with this line, which fails on a busy machine.
 REQUIRE_IDLE = @$(GO) run ./lab/internal/idle
 
-RAPIDOCR_VERSION := 3.10.0
-RAPIDOCR         := $(CACHE)/rapidocr/$(RAPIDOCR_VERSION)
-$(RAPIDOCR)/ready:
+SPEED_PEERS := $(CACHE)/speed-peers
+$(SPEED_PEERS)/ready: lab/speed/requirements.txt
 	$(call debian,python3-venv)
-	python3 -m venv $(@D) && $(@D)/bin/python -m pip install -q rapidocr==$(RAPIDOCR_VERSION) onnxruntime==1.32.0
+	python3 -m venv $(@D) && $(@D)/bin/python -m pip install -q -r $<
 	@touch $@
 
-.PHONY: bench-peers bench-pdf bench-review
-bench-peers: test-deps build $(RAPIDOCR)/ready ## Compare speed with other tools, as in docs/benchmarks.md
-	$(call debian,tesseract-ocr tesseract-ocr-eng tesseract-ocr-deu)
+ONLY     ?=
+INVOICES ?= 2000
+.PHONY: bench-speed
+bench-speed: build $(LAST_RELEASE_BIN) $(SPEED_PEERS)/ready ## Time every feature beside peers and the last release or PREVIOUS=path/to/recto; ONLY='tables archive' selects groups, INVOICES=2000 sizes the archive
+	$(call debian,poppler-utils tesseract-ocr tesseract-ocr-eng time)
 	$(REQUIRE_IDLE)
-	set -o pipefail; RECTO_RAPIDOCR="$$PWD/$(RAPIDOCR)/bin/python" RECTO_BIN="$$PWD/$(BIN)" $(GO) test -tags bench -count=1 -timeout 60m -run 'TestP[0-9]' -v ./node/e2e | $(CHECK_FLOORS)
-	$(GO) test -count=1 -timeout 30m -run '^$$' -bench 'Receipts|Invoices' -benchtime 1x ./node/extract/read/ocr
-
-bench-pdf: build ## Compare only the CPU time for born-digital invoices with pdftotext's, in one command and in a running node
-	$(call debian,poppler-utils)
-	$(REQUIRE_IDLE)
-	set -o pipefail; RECTO_BIN="$$PWD/$(BIN)" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run 'TestP0' -v ./node/e2e | $(CHECK_FLOORS)
-
-.PHONY: bench-release
-bench-release: build $(LAST_RELEASE_BIN) ## Compare CPU time with the last release or PREVIOUS=path/to/recto: one process for each file, one for all, and a node (needs real_invoices and sroie)
-	$(call need-data,real_invoices sroie)
-	$(REQUIRE_IDLE)
-	set -o pipefail; RECTO_PREVIOUS=$(PREVIOUS_BIN) RECTO_BIN="$$PWD/$(BIN)" \
-		$(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run TestAgainstRelease -v ./node/e2e | $(CHECK_FLOORS)
+	set -o pipefail; PYTHONPATH="$$PWD/lab:$$PWD/lab/llm" "$$PWD/$(SPEED_PEERS)/bin/python" -B -u -m speed $(BIN) $(PREVIOUS_BIN) $(call quote,$(RECTO_DATA)) \
+		--invoices $(INVOICES) $(if $(ONLY),--only $(ONLY)) | $(CHECK_FLOORS)
 
 READ_SECONDS ?= 2
 .PHONY: bench-reads
@@ -40,9 +29,10 @@ bench-reads: build $(LAST_RELEASE_BIN) ## Compare the rate of concurrent reads o
 	$(REQUIRE_IDLE)
 	set -o pipefail; $(CACHE)/chaos-run -previous $(PREVIOUS_BIN) -bin $(BIN) -scenario read-rate -round $(READ_SECONDS)s | $(CHECK_FLOORS)
 
-bench-review: test-deps build ## Measure only the time to display the next document in review, over 200 documents (needs an idle machine)
+.PHONY: bench-review
+bench-review: test-deps build ## Measure the time to display the next document in review, over 200 documents (needs an idle machine)
 	$(REQUIRE_IDLE)
-	set -o pipefail; RECTO_BIN="$$PWD/$(BIN)" $(GO) test -tags bench -count=1 -timeout 60m -run 'TestP7' -v ./node/e2e | $(CHECK_FLOORS)
+	set -o pipefail; RECTO_BIN="$$PWD/$(BIN)" $(GO) test -tags bench -count=1 -timeout 60m -run TestReviewBenchmark -v ./node/e2e | $(CHECK_FLOORS)
 
 GROWTH ?= 100000
 .PHONY: bench-growth
@@ -63,10 +53,9 @@ bench-archive: build ## Expire EXPIRE=10000 of ARCHIVE=100000 documents, and bac
 	set -o pipefail; $(GO) run ./lab/growth -documents $(ARCHIVE) -expire $(EXPIRE) | $(CHECK_FLOORS)
 
 .PHONY: bench-searchable
-bench-searchable: build ## Compare searchable PDFs with OCRmyPDF's, and measure memory at 20 and 200 pages (needs sroie and funsd)
+bench-searchable: build ## Compare the word errors and size of searchable PDFs with OCRmyPDF's, and measure memory at 20 and 200 pages (needs sroie and funsd)
 	$(call need-data,sroie funsd)
 	$(call debian,ocrmypdf poppler-utils time)
-	$(REQUIRE_IDLE)
 	set -o pipefail; /usr/bin/python3 -u lab/searchable/compare.py "$$PWD/$(BIN)" $(call quote,$(RECTO_DATA)) | $(CHECK_FLOORS)
 
 APTED_VERSION     := 1.1.0

@@ -1,4 +1,4 @@
-"""Start nodes and model servers on loopback, for the scripts in this folder and in lab/stacks."""
+"""Start nodes and model servers on loopback, for the scripts in this folder, lab/speed and lab/stacks."""
 
 import contextlib
 import socket
@@ -44,7 +44,7 @@ def running(command: list[str], environment: dict[str, str], ready_url: str | No
             process.terminate()
 
 
-def running_node(program: str, environment: dict[str, str]) -> contextlib.AbstractContextManager[int]:
-    """Run a node in the folder that RECTO_HOME names in environment, like running."""
-    address = f"127.0.0.1:{choose_port()}"
-    return running([program, "up", "--listen", address, "--peer-listen", "127.0.0.1:0"], environment, f"http://{address}/readyz")
+def running_node(program: str, environment: dict[str, str], *flags: str, port: int = 0) -> contextlib.AbstractContextManager[int]:
+    """Run a node in the folder that RECTO_HOME names in environment, like running. Without a port, it uses any free one."""
+    address = f"127.0.0.1:{port or choose_port()}"
+    return running([program, "up", "--listen", address, "--peer-listen", "127.0.0.1:0", *flags], environment, f"http://{address}/readyz")

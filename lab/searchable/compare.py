@@ -18,15 +18,12 @@ EACH = 10  # scans in each format
 DPI = 200  # for scans that state no resolution, which OCRmyPDF requires
 
 
-def run(command: list[str], output: pathlib.Path) -> float:
-    """Runs a command, and returns its CPU seconds, including those of its children."""
-    with output.open("wb") as out, tempfile.TemporaryFile() as log:
-        process = subprocess.Popen(command, stdout=out, stderr=log, env={**os.environ, "OMP_THREAD_LIMIT": "1"})
-        _, status, usage = os.wait4(process.pid, 0)
-        if status != 0:
-            log.seek(0)
-            sys.exit(f"{command} failed: {log.read().decode()}")
-    return usage.ru_utime + usage.ru_stime
+def run(command: list[str], output: pathlib.Path) -> None:
+    """Runs a command, and exits if it fails."""
+    with output.open("wb") as out:
+        process = subprocess.run(command, stdout=out, stderr=subprocess.PIPE, env={**os.environ, "OMP_THREAD_LIMIT": "1"}, check=False)
+    if process.returncode != 0:
+        sys.exit(f"{command} failed: {process.stderr.decode()}")
 
 
 def prepare_scans(data: pathlib.Path, folder: pathlib.Path) -> dict[pathlib.Path, str]:
@@ -56,9 +53,8 @@ def count_errors(pdf: pathlib.Path, truth: str) -> int:
 
 
 def compare(recto: str, data: pathlib.Path, folder: pathlib.Path) -> None:
-    """Prints word errors, CPU time and size for both programs. Each starts once for each scan."""
+    """Prints the word errors and the size for both programs."""
     scans, output = prepare_scans(data, folder), folder / "output.pdf"
-    run([recto, "extract", "--format", "pdf", str(next(iter(scans)))], output)  # fills the cache of compiled engines
     totals: dict[str, collections.defaultdict[str, float]] = {name: collections.defaultdict(float) for name in ("Recto", "OCRmyPDF")}
     for path, truth in scans.items():
         resolution = ["--image-dpi", str(DPI)] if path.suffix == ".jpg" else []
@@ -66,9 +62,9 @@ def compare(recto: str, data: pathlib.Path, folder: pathlib.Path) -> None:
             ("Recto", [recto, "extract", "--format", "pdf", str(path)]),
             ("OCRmyPDF", ["ocrmypdf", "--quiet", "--output-type", "pdfa-2", *resolution, str(path), "-"]),
         ):
-            seconds, errors = run(command, output), count_errors(output, truth)
-            print(f"{path.name} {name}: {seconds:.2f} s, {errors} errors in {len(truth.split())} words, {output.stat().st_size} bytes", flush=True)
-            totals[name]["CPU seconds"] += seconds
+            run(command, output)
+            errors = count_errors(output, truth)
+            print(f"{path.name} {name}: {errors} errors in {len(truth.split())} words, {output.stat().st_size} bytes", flush=True)
             totals[name]["word errors"] += errors
             totals[name]["KB"] += output.stat().st_size / 1000
             totals[name]["files above 1.2 times the original plus 50 KB"] += output.stat().st_size > 1.2 * path.stat().st_size + 50_000
@@ -76,11 +72,7 @@ def compare(recto: str, data: pathlib.Path, folder: pathlib.Path) -> None:
     print(f"{len(scans)} scans, {words} words, {size / 1000:.0f} KB")
     for name, figures in totals.items():
         print(f"{name}: " + ", ".join(f"{value:.0f} {unit}" for unit, value in figures.items()), flush=True)
-    ours, theirs = totals["Recto"], totals["OCRmyPDF"]
-    print(f"figure: searchable/scans:{len(scans)}/word-errors {ours['word errors']:.0f}")
-    print(f"figure: searchable/scans:{len(scans)}/ocrmypdf-ratio {ours['CPU seconds'] / theirs['CPU seconds']:.2f}")
-    seconds = run([recto, "extract", "--format", "pdf", "--output", f"{folder}/all/", *map(str, scans)], output)
-    print(f"Recto, one command for all scans: {seconds:.0f} CPU seconds", flush=True)
+    print(f"figure: searchable/scans:{len(scans)}/word-errors {totals['Recto']['word errors']:.0f}")
 
 
 def measure_memory(recto: str, data: pathlib.Path, folder: pathlib.Path) -> None:

@@ -21,11 +21,11 @@ import (
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
-// TestP7 measures how long a clerk waits for the next document: from the key that approves one to the next
+// TestReviewBenchmark measures how long a clerk waits for the next document: from the key that approves one to the next
 // on the screen, as the page itself marks it, and beside it the processor time that the page took meanwhile,
 // which other programs do not lengthen. Each is an invoice of its own, approved after a short look.
 // There are 200 documents, 20 with -short, or as many as RECTO_REVIEW_DOCUMENTS specifies.
-func TestP7(t *testing.T) {
+func TestReviewBenchmark(t *testing.T) {
 	const look = 500 * time.Millisecond
 	documents := 200
 	if testing.Short() {
@@ -85,7 +85,7 @@ func TestP7(t *testing.T) {
 	slices.Sort(took)
 	slices.Sort(worked)
 	at := func(of []float64, percent int) float64 { return of[(len(of)-1)*percent/100] }
-	t.Logf("P7 | next document on the screen, %d in a row: median %.0f ms, 95 in 100 within %.0f ms, the slowest %.0f ms; processor time of the page: median %.0f ms, 95 in 100 within %.0f ms",
+	t.Logf("next document on the screen, %d in a row: median %.0f ms, 95 in 100 within %.0f ms, the slowest %.0f ms; processor time of the page: median %.0f ms, 95 in 100 within %.0f ms",
 		len(took), at(took, 50), at(took, 95), at(took, 100), at(worked, 50), at(worked, 95))
 	floors.Print(at(took, 95), "review/next-document-p95-ms")
 }

@@ -11,8 +11,15 @@ import (
 
 func main() {
 	strict := flag.Bool("strict", false, "also fail if a figure has no floor")
+	release := flag.String("record", "", "write the figures into their floors, as those of this `release`; run it in the repository's root")
 	flag.Parse()
-	if err := floors.Report(os.Stdout, os.Stdin, *strict); err != nil {
+	var err error
+	if *release != "" {
+		err = floors.Record("lab/floors/floors.txt", os.Stdin, *release)
+	} else {
+		err = floors.Report(os.Stdout, os.Stdin, *strict)
+	}
+	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
