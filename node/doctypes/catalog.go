@@ -40,8 +40,9 @@ type Catalogue struct {
 
 	state setting.Store
 
-	mu     sync.Mutex
-	parsed map[string]parsedType // cache of custom types, valid until their JSON changes
+	mu            sync.Mutex
+	parsed        map[string]parsedType     // cache of custom types, valid until their JSON changes
+	parsedHistory map[string][]parsedChange // the entries that Changes returned last, by type name
 }
 
 // parsedType is a cached document type with the JSON that it was parsed from.
@@ -52,7 +53,7 @@ type parsedType struct {
 
 // New returns a catalogue that is stored in state.
 func New(state setting.Store) *Catalogue {
-	return &Catalogue{state: state, parsed: map[string]parsedType{}}
+	return &Catalogue{state: state, parsed: map[string]parsedType{}, parsedHistory: map[string][]parsedChange{}}
 }
 
 // parseCached decodes raw, the stored JSON definition of the named document type. It returns the cached result if
@@ -72,6 +73,7 @@ func (c *Catalogue) parseCached(name string, raw []byte) (doc.Type, error) {
 		return t, err
 	}
 	c.parsed[name] = parsedType{raw, t}
+	types.CacheRevision(t)
 	return t, nil
 }
 

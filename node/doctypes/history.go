@@ -1,9 +1,13 @@
 package doctypes
 
 import (
+	"bytes"
 	"context"
+	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -41,25 +45,67 @@ func (c *Catalogue) changeKeys(name string) []string {
 	return c.history().Keys(name + "/")
 }
 
-// Changes returns a type's history, newest first. For a built-in type the last entry is the built-in definition.
-func (c *Catalogue) Changes(_ context.Context, name string) ([]doc.TypeChange, error) {
-	out := []doc.TypeChange{}
-	for _, e := range c.history().List(name + "/") {
-		if e.Err != nil {
-			return nil, e.Err
+// parsedChange is a cached history entry with the JSON that it was parsed from.
+type parsedChange struct {
+	raw []byte
+	doc.TypeChange
+}
+
+// parseHistory returns the stored history of a type, oldest first. An update needs it for every document, so only the
+// entries whose JSON has changed since the last call are decoded.
+func (c *Catalogue) parseHistory(name string) ([]parsedChange, error) {
+	stored := c.state.List(kindChange)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	known := c.parsedHistory[name]
+	var entries []parsedChange
+	for _, key := range slices.Sorted(maps.Keys(stored)) {
+		if !strings.HasPrefix(key, name+"/") {
+			continue
 		}
-		change, err := e.Value.TypeChange, error(nil)
-		if change.Type, err = (storedType{change.Type, e.Value.Packed, e.Value.FollowsBuiltIn}).unpack(); err != nil {
-			return nil, err
+		raw := stored[key]
+		if i := slices.IndexFunc(known, func(p parsedChange) bool { return bytes.Equal(p.raw, raw) }); i >= 0 {
+			entries = append(entries, known[i])
+			continue
 		}
-		if e.Value.FollowsBuiltIn {
-			change.Digest = types.Revision(change.Type)
+		change, err := decodeChange(raw)
+		if err != nil {
+			return nil, fmt.Errorf("decode setting %s/%s: %w", kindChange, key, err)
 		}
-		out = append(out, change)
+		entries = append(entries, parsedChange{raw, change})
 	}
-	slices.Reverse(out)
+	if delete(c.parsedHistory, name); len(entries) > 0 {
+		c.parsedHistory[name] = entries
+	}
+	return entries, nil
+}
+
+func decodeChange(raw []byte) (change doc.TypeChange, err error) {
+	var stored storedChange
+	if err := json.Unmarshal(raw, &stored); err != nil {
+		return change, err
+	}
+	change = stored.TypeChange
+	change.Type, err = storedType{change.Type, stored.Packed, stored.FollowsBuiltIn}.unpack()
+	if stored.FollowsBuiltIn {
+		change.Digest = types.Revision(change.Type)
+	}
+	return change, err
+}
+
+// Changes returns a type's history, newest first. For a built-in type the last entry is the built-in definition. The
+// caller must not modify the slices of the types.
+func (c *Catalogue) Changes(_ context.Context, name string) ([]doc.TypeChange, error) {
+	entries, err := c.parseHistory(name)
+	if err != nil {
+		return nil, err
+	}
+	out := []doc.TypeChange{}
+	for _, e := range slices.Backward(entries) {
+		out = append(out, e.TypeChange)
+	}
 	if t, err := types.Find(types.Shipped(), name); err == nil {
-		out = append(out, doc.TypeChange{Digest: t.Revision(), Type: t})
+		out = append(out, doc.TypeChange{Digest: types.Revision(t), Type: t})
 	}
 	if len(out) == 0 && !c.Has(name) {
 		return nil, doc.Errorf(doc.NotFound, "there is no document type %q", name)

@@ -115,3 +115,23 @@ func TestTrialSaysWhatAChangeDoes(t *testing.T) {
 		t.Errorf("the row is shown as %q", got)
 	}
 }
+
+func TestChangesDecodesAnEntryOnce(t *testing.T) {
+	t.Parallel()
+	state := settingtest.New()
+	c, otherNode := New(state), New(state)
+	var oldest *doc.FieldSpec
+	for i, title := range []string{"Permit", "Parking permit"} {
+		if err := otherNode.Put(t.Context(), permit(title), "user:anna"); err != nil {
+			t.Fatal(err)
+		}
+		changes, err := c.Changes(t.Context(), "permit")
+		if err != nil || len(changes) != i+1 || changes[0].Type.Title != title {
+			t.Fatalf("after saving %q: %+v, %v", title, changes, err)
+		}
+		if i > 0 && &changes[i].Type.Fields[0] != oldest {
+			t.Error("the unchanged entry was decoded again")
+		}
+		oldest = &changes[i].Type.Fields[0]
+	}
+}

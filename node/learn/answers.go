@@ -63,7 +63,7 @@ func auditOf(r doc.Record) *lesson.Audit {
 // learnExample completes c, the contribution of the teacher r, whose example so far has at most the confirmed values of
 // the lesson l. After a reading by a model or a layout, and after an approval, the other values of r teach too.
 func learnExample(c *lesson.Contribution, r doc.Record, t doc.Type, l lesson.Lesson) {
-	if r.Result == nil || r.Result.Type != t.Name || r.Result.TypeRevision != t.Revision() {
+	if r.Result == nil || r.Result.Type != t.Name || r.Result.TypeRevision != types.Revision(t) {
 		c.IsOutdated = c.Example != nil
 		return
 	}
@@ -117,13 +117,13 @@ func lacksConfirmedColumn(table doc.Field, r *doc.Result, t doc.Type) bool {
 	cells := doc.Result{Fields: slices.Concat(table.Rows...)}
 	isEmpty := func(column doc.FieldSpec) bool { return cells.Field(column.Name) == nil }
 	return slices.ContainsFunc(r.Added, func(a doc.AddedField) bool { return a.Field == table.Name }) ||
-		r.TypeRevision != t.Revision() && slices.ContainsFunc(spec.Columns, isEmpty)
+		r.TypeRevision != types.Revision(t) && slices.ContainsFunc(spec.Columns, isEmpty)
 }
 
 // withoutFormerFormats returns the reviewed document r without the values and tables whose format has changed in t. The
 // number 1234 would teach a text field to drop the zero of 01234. They teach again once r has been updated.
 func withoutFormerFormats(r doc.Record, t doc.Type) doc.Record {
-	if r.Result == nil || !lesson.ReadsByExamples(t) || r.Result.TypeRevision == t.Revision() {
+	if r.Result == nil || !lesson.ReadsByExamples(t) || r.Result.TypeRevision == types.Revision(t) {
 		return r
 	}
 	result, review := *r.Result, *r.Review

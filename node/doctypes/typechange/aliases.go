@@ -90,7 +90,7 @@ func WithCurrentNames(r doc.Record, t doc.Type) doc.Record {
 			}
 		}
 	}
-	if out.Result == r.Result || r.Result.TypeRevision == t.Revision() {
+	if out.Result == r.Result || r.Result.TypeRevision == types.Revision(t) {
 		return r
 	}
 	out.CarryApprovals(r.Result)

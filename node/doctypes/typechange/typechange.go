@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/types"
 )
 
 // History returns the definitions that the named type has had, newest first.
@@ -51,7 +52,7 @@ func Between(history []doc.TypeChange, r doc.Record, t doc.Type) *Change {
 	if len(history) == 0 || history[0].At.IsZero() {
 		return nil
 	}
-	oldest, revision := history[len(history)-1], t.Revision()
+	oldest, revision := history[len(history)-1], types.Revision(t)
 	if oldest.At.IsZero() && !slices.ContainsFunc(history, func(x doc.TypeChange) bool { return x.Digest != oldest.Digest }) {
 		return nil // only the rules or the deadline of a built-in type have been edited
 	}

@@ -41,7 +41,7 @@ func outdatedGaps(t doc.Type, r doc.Record) []doc.ExtractionProblem {
 			}
 		}
 	}
-	if len(gaps) == 0 || r.Result.TypeRevision == t.Revision() {
+	if len(gaps) == 0 || r.Result.TypeRevision == types.Revision(t) {
 		return nil
 	}
 	const message = "the type has been edited since the document was read; update the document to look for: "

@@ -12,7 +12,6 @@ import (
 	"io/fs"
 	"maps"
 	"path"
-	"reflect"
 	"slices"
 	"strings"
 	"sync"
@@ -43,24 +42,6 @@ func Shipped() []doc.Type { return slices.Clone(shipped()) }
 
 // shipped parses the files once: types are asked for with every document.
 var shipped = sync.OnceValue(parseShipped)
-
-// Revision returns t.Revision(). It is much faster for an unchanged shipped type, whose labels it need not encode again.
-func Revision(t doc.Type) string {
-	t = t.ForExtraction()
-	for i, builtIn := range shipped() {
-		if builtIn.Name == t.Name && reflect.DeepEqual(builtIn, t) { // shared slices are equal without being read
-			return shippedRevisions()[i]()
-		}
-	}
-	return t.Revision()
-}
-
-var shippedRevisions = sync.OnceValue(func() (out []func() string) {
-	for _, t := range shipped() {
-		out = append(out, sync.OnceValue(t.Revision))
-	}
-	return out
-})
 
 func parseShipped() (out []doc.Type) {
 	all := embedded(".", ".json")

@@ -112,3 +112,15 @@ func TestRevisionFollowsChangesToAShippedType(t *testing.T) {
 		}
 	}
 }
+
+func TestCacheRevisionServesOnlyTheSameDefinition(t *testing.T) {
+	stored := doc.Type{Name: "cached", Fields: []doc.FieldSpec{{Name: "number", Type: doc.Identifier}}}
+	types.CacheRevision(stored)
+	edited := stored
+	edited.Fields = []doc.FieldSpec{{Name: "number", Type: doc.Text}}
+	for _, x := range []doc.Type{stored, edited, stored} {
+		if got, want := types.Revision(x), x.Revision(); got != want {
+			t.Errorf("revision of %+v is %s, want %s", x.Fields, got, want)
+		}
+	}
+}
