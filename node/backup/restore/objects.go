@@ -19,6 +19,7 @@ import (
 // an erased document or erase a document under legal hold.
 type objectFilter struct {
 	target  Target
+	writers *objectWriters
 	skipped map[doc.ID]string // the reason, by document
 }
 
@@ -46,7 +47,7 @@ func (f *objectFilter) put(ctx context.Context, key string, size int64, r io.Rea
 		}
 		r = bytes.NewReader(body)
 	}
-	return backup.StoreObject(ctx, f.target.Store, key, size, r)
+	return f.writers.put(ctx, key, size, r)
 }
 
 // kept returns a report item for each document whose objects in the backup were skipped, sorted by ID.

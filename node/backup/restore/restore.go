@@ -9,6 +9,7 @@ package restore
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -74,9 +75,9 @@ func (t Target) Restore(ctx context.Context, r io.Reader, opts recovery.RestoreO
 		}
 		r = bytes.NewReader(nil)
 	}
-	objects := &objectFilter{target: t, skipped: map[doc.ID]string{}}
+	objects := &objectFilter{target: t, writers: newObjectWriters(ctx, t.Store), skipped: map[doc.ID]string{}}
 	contents, err := backup.Scan(ctx, io.MultiReader(closeAtEOF{blob.Reader(spool), spool}, r), objects.put)
-	if err != nil {
+	if err = cmp.Or(objects.writers.wait(), err); err != nil {
 		return 0, report, err
 	}
 	from, err := t.checkSource(contents, opts)

@@ -6,6 +6,7 @@ import (
 	"io"
 	"math"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -97,5 +98,31 @@ func TestRestore(t *testing.T) {
 		if _, err := store.Stat(t.Context(), erasedKey); err == nil {
 			t.Errorf("%s: a revision of an erased document is back", c.name)
 		}
+	}
+}
+
+// fullDisk refuses every object, but only once all objects of writeBackup are being written at the same time.
+type fullDisk struct {
+	backup.Objects
+	started sync.WaitGroup
+}
+
+func (d *fullDisk) Put(context.Context, string, io.Reader, int64) error {
+	d.started.Done()
+	d.started.Wait()
+	return doc.Errorf(doc.Full, "the disk is full")
+}
+
+func TestRestore_FailsIfAConcurrentWriteFails(t *testing.T) {
+	t.Parallel()
+	store, control, state := &fullDisk{}, &fakeControl{}, settingtest.New()
+	store.started.Add(2)
+	target := Target{Store: store, State: state, Control: control, Dir: t.TempDir(), Erased: func(doc.ID) bool { return false }}
+	_, _, err := target.Restore(t.Context(), bytes.NewReader(writeBackup(t, time.Time{})), recovery.RestoreOptions{})
+	if doc.CodeOf(err) != doc.Full || !strings.Contains(err.Error(), "restore records/") {
+		t.Errorf("got %v, want a full disk and the object's key", err)
+	}
+	if control.restores > 0 || len(state.List(kindProgress)) > 0 {
+		t.Error("the settings were merged, or the backup counts as restored")
 	}
 }
