@@ -23,8 +23,9 @@ const (
 // Index is the document index that a backup is checked against.
 type Index interface {
 	// Each calls fn with the latest revision of every document that has changed at or after since, and possibly of
-	// others. It is Unavailable while the index is being rebuilt.
-	Each(ctx context.Context, since time.Time, fn func(doc.Record) error) error
+	// others. It may omit a document if has reports true for that revision. It is Unavailable while the index is being
+	// rebuilt.
+	Each(ctx context.Context, since time.Time, has func(id doc.ID, revision uint64) bool, fn func(doc.Record) error) error
 	// Latest returns the newest known revision of the document r, for which the index may lag.
 	Latest(ctx context.Context, r doc.Record) doc.Record
 	// Revisions calls fn with the revisions of a document that follow the revision number after, up to latest, as
@@ -39,7 +40,7 @@ func (b *writer) complete(ctx context.Context, index Index) error {
 		missing int
 		failed  error // of the backup, as opposed to the index
 	)
-	err := index.Each(ctx, b.since, func(r doc.Record) error {
+	err := index.Each(ctx, b.since, b.written.isComplete, func(r doc.Record) error {
 		var whole bool
 		if whole, failed = b.completeDocument(ctx, index, r); failed == nil && !whole {
 			if missing++; missing <= maxMissing {
@@ -124,6 +125,12 @@ type parts struct {
 func newInventory() inventory { return inventory{maphash.MakeSeed(), map[uint64]parts{}} }
 
 func (v inventory) get(id doc.ID) parts { return v.documents[maphash.String(v.seed, string(id))] }
+
+// isComplete reports whether the backup contains a document's original, and the given revision or a later one.
+func (v inventory) isComplete(id doc.ID, revision uint64) bool {
+	has := v.get(id)
+	return has.original && uint64(has.revision) >= revision
+}
 
 // add records the object with the given key.
 func (v inventory) add(key string) {

@@ -23,8 +23,11 @@ type testIndex struct {
 	err     error
 }
 
-func (x *testIndex) Each(_ context.Context, _ time.Time, fn func(doc.Record) error) error {
+func (x *testIndex) Each(_ context.Context, _ time.Time, has func(doc.ID, uint64) bool, fn func(doc.Record) error) error {
 	for _, r := range x.records {
+		if has(r.ID, r.Revision) {
+			continue
+		}
 		if err := fn(r); err != nil {
 			return err
 		}

@@ -22,19 +22,14 @@ type BackupIndex struct {
 func (l *Log) BackupIndex() *BackupIndex { return &BackupIndex{l: l} }
 
 // Each calls fn with the latest revision of every document that has changed at or after since, regardless of access
-// scopes. If since is zero or the log is unavailable, it passes all documents.
-func (x *BackupIndex) Each(ctx context.Context, since time.Time, fn func(doc.Record) error) error {
-	q, err := x.l.currentQueue()
-	if since.IsZero() || err != nil {
-		return x.eachDocument(ctx, fn)
-	}
-	changed, err := q.ChangedSince(ctx, since)
-	if err != nil {
-		x.l.log.Warn("cannot read the changes from the log; the backup checks all documents", "error", err)
-		return x.eachDocument(ctx, fn)
-	}
-	for _, id := range changed {
+// scopes. If since is zero or the log is unavailable, it passes all documents. It neither decodes nor passes a revision
+// for which has reports true.
+func (x *BackupIndex) Each(ctx context.Context, since time.Time, has func(doc.ID, uint64) bool, fn func(doc.Record) error) error {
+	visit := func(id doc.ID) error {
 		wasComplete := x.l.indexComplete()
+		if head, indexed := x.l.index().Head(id); indexed && wasComplete && x.l.indexComplete() && has(id, head.Revision) {
+			return context.Cause(ctx)
+		}
 		r, indexed, err := x.l.index().Find(id)
 		if !wasComplete || !x.l.indexComplete() {
 			return errRebuilding
@@ -42,33 +37,44 @@ func (x *BackupIndex) Each(ctx context.Context, since time.Time, fn func(doc.Rec
 		if err == nil && indexed {
 			err = fn(r)
 		}
-		if err := cmp.Or(err, context.Cause(ctx)); err != nil {
+		return cmp.Or(err, context.Cause(ctx))
+	}
+	q, err := x.l.currentQueue()
+	if since.IsZero() || err != nil {
+		return x.eachDocument(visit)
+	}
+	changed, err := q.ChangedSince(ctx, since)
+	if err != nil {
+		x.l.log.Warn("cannot read the changes from the log; the backup checks all documents", "error", err)
+		return x.eachDocument(visit)
+	}
+	for _, id := range changed {
+		if err := visit(id); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// eachDocument calls fn with the latest revision of every document.
-func (x *BackupIndex) eachDocument(ctx context.Context, fn func(doc.Record) error) error {
+// eachDocument calls visit with the ID of every document.
+func (x *BackupIndex) eachDocument(visit func(doc.ID) error) error {
 	next := pagedIterator(func(after doc.ID) ([]doc.Record, error) {
 		wasComplete := x.l.indexComplete()
-		page, err := x.l.index().After(after, 100)
+		page, err := x.l.index().Heads("", after, 1000)
 		if !wasComplete || !x.l.indexComplete() {
 			return nil, errRebuilding
 		}
 		return page, err
 	})
-	for ctx.Err() == nil {
-		r, more, err := next()
+	for {
+		head, more, err := next()
 		if err != nil || !more {
 			return err
 		}
-		if err := fn(r); err != nil {
+		if err := visit(head.ID); err != nil {
 			return err
 		}
 	}
-	return context.Cause(ctx)
 }
 
 // Latest returns the newest revision of the document r from the log, or else from the index.

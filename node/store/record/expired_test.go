@@ -59,7 +59,8 @@ func TestBackupIndex_VisitsOnlyChangedDocuments(t *testing.T) {
 		t.Fatal(err)
 	}
 	visit := func(since time.Time) (ids []doc.ID) {
-		err := l.BackupIndex().Each(t.Context(), since, func(r doc.Record) error { ids = append(ids, r.ID); return nil })
+		hasNone := func(doc.ID, uint64) bool { return false }
+		err := l.BackupIndex().Each(t.Context(), since, hasNone, func(r doc.Record) error { ids = append(ids, r.ID); return nil })
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -67,6 +68,12 @@ func TestBackupIndex_VisitsOnlyChangedDocuments(t *testing.T) {
 	}
 	if got := visit(since); len(got) != 2 || !slices.Contains(got, old) || !slices.Contains(got, history(t, 5)[0].ID) {
 		t.Errorf("visited %v, want the new and the erased document", got)
+	}
+	hasAllButOld := func(id doc.ID, _ uint64) bool { return id != old }
+	var lacking []doc.ID
+	err := l.BackupIndex().Each(t.Context(), time.Time{}, hasAllButOld, func(r doc.Record) error { lacking = append(lacking, r.ID); return nil })
+	if err != nil || !slices.Equal(lacking, []doc.ID{old}) {
+		t.Errorf("visited %v, %v; want only the document that the backup lacks", lacking, err)
 	}
 	if got := visit(time.Now().Add(time.Minute)); len(got) != 0 {
 		t.Errorf("without changes, visited %v", got)
