@@ -195,8 +195,9 @@ func (b *Buckets) Changed(rec doc.Record) {
 		err = b.index.recordImport(o.Bucket, o.Key, objectRecord{Mark: o.Mark, Version: o.Version, Doc: rec.ID, At: rec.ReceivedAt}, false)
 	}
 	bucketURLs := map[string]bool{}
+	hasResult := rec.State.Settled() && !b.index.hasNoImports()
 	// A document extracted from a container file is part of that file's result.
-	for id, depth := rec.ID, 0; err == nil && rec.State.Settled() && id != "" && depth < maxNestingDepth; depth++ {
+	for id, depth := rec.ID, 0; err == nil && hasResult && id != "" && depth < maxNestingDepth; depth++ {
 		var more map[string]bool
 		if more, err = b.index.markDocumentPending(id); err == nil {
 			maps.Copy(bucketURLs, more)

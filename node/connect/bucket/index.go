@@ -123,6 +123,12 @@ func (b objectIndex) recordImport(bucketURL, key string, rec objectRecord, pendi
 	return b.putRecord(bucketURL, key, rec, pending && rec.Doc != "")
 }
 
+// hasNoImports reports whether the index is known to list no document that was imported from a bucket.
+func (b objectIndex) hasNoImports() bool {
+	found, err := b.notes.KeysAfter("d"+nul, "", 1)
+	return err == nil && len(found) == 0
+}
+
 // markDocumentPending schedules the extraction result of the document id to be written back to its buckets. It
 // marks every bucket object from which the document was imported. It returns the set of the URLs of those buckets.
 func (b objectIndex) markDocumentPending(id doc.ID) (map[string]bool, error) {

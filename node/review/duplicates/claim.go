@@ -202,12 +202,12 @@ func (b *Service) isClaimPending(ctx context.Context, c claim) bool {
 func (b *Service) pruneClaims(ctx context.Context, s slotValue, id doc.ID) slotValue {
 	out := slotValue{Known: s.Known}
 	for _, c := range s.Claims {
-		record, err := b.cfg.Records.Get(ctx, c.ID)
-		switch {
-		case c.ID == id:
-		case err == nil && record.Revision >= c.Revision:
+		if c.ID == id {
+			continue
+		}
+		if record, err := b.cfg.Records.Get(ctx, c.ID); err == nil && record.Revision >= c.Revision {
 			out.Known = max(out.Known, b.cfg.Records.Applied())
-		default:
+		} else {
 			out.Claims = append(out.Claims, c)
 		}
 	}

@@ -78,27 +78,32 @@ func (x *Index) Apply(seq uint64, r doc.Record) error {
 // are revisions older than the one known. Catching up is quickest with some
 // hundreds at a time.
 func (x *Index) ApplyAll(changes []Change) error {
-	last := x.Applied()
-	err := x.db.Update(func(tx *bbolt.Tx) error {
+	_, err := x.Replace(changes)
+	return err
+}
+
+// Replace is like ApplyAll, but also returns the record that the index had before each change, or the zero record.
+func (x *Index) Replace(changes []Change) (previous []doc.Record, err error) {
+	last, previous := x.Applied(), make([]doc.Record, len(changes))
+	err = x.db.Update(func(tx *bbolt.Tx) (err error) {
 		meta := tx.Bucket(bucketMeta)
 		last = getUint(meta, keyApplied)
 		t := newIndexTx(tx, x.db)
-		for _, c := range changes {
-			if c.Seq <= last {
-				continue
+		for i, c := range changes {
+			if previous[i], _, err = t.current(c.Record.ID); err == nil && c.Seq > last {
+				last, err = c.Seq, t.apply(c.Record)
 			}
-			if err := t.apply(c.Record); err != nil {
+			if err != nil {
 				return fmt.Errorf("apply %d: %w", c.Seq, err)
 			}
-			last = c.Seq
 		}
 		return errors.Join(t.counts.flush(), putUint(meta, keyApplied, last), putUint(meta, keyHeads, last))
 	})
 	if err != nil {
-		return fmt.Errorf("index: %w", err)
+		return nil, fmt.Errorf("index: %w", err)
 	}
 	x.advance(last)
-	return nil
+	return previous, nil
 }
 
 func (x *Index) advance(seq uint64) {
@@ -198,19 +203,31 @@ type indexTx struct {
 	blocks, heads, places     *bbolt.Bucket
 	history, usage            *bbolt.Bucket
 	counts                    *counts
+	records                   map[doc.ID]doc.Record // those that the transaction has read or written
 }
 
 func newIndexTx(tx *bbolt.Tx, d *DB) *indexTx {
 	return &indexTx{db: d, docs: tx.Bucket(bucketDocs), rows: tx.Bucket(bucketRows), byState: tx.Bucket(bucketByState), kids: tx.Bucket(bucketKids),
-		usage:  tx.Bucket(bucketUsage),
+		usage: tx.Bucket(bucketUsage), records: map[doc.ID]doc.Record{},
 		blocks: tx.Bucket(bucketBlocks), heads: tx.Bucket(bucketHeads), places: tx.Bucket(bucketSortKeys), history: tx.Bucket(bucketDuplicates), counts: newCounts(tx.Bucket(bucketCounts))}
+}
+
+// current returns the indexed record of a document, which it decodes at most once.
+func (t *indexTx) current(id doc.ID) (r doc.Record, known bool, err error) {
+	if r, known = t.records[id]; known {
+		return r, true, nil
+	}
+	if r, known, err = getRecord(t.docs, t.db, id); known {
+		t.records[id] = r
+	}
+	return r, known, err
 }
 
 func (t *indexTx) apply(r doc.Record) error {
 	if !r.ID.Valid() {
 		return doc.Errorf(doc.Invalid, "not a document ID: %q", r.ID)
 	}
-	old, known, err := getRecord(t.docs, t.db, r.ID)
+	old, known, err := t.current(r.ID)
 	if err != nil {
 		return err
 	}
@@ -239,6 +256,7 @@ func (t *indexTx) apply(r doc.Record) error {
 		return err
 	}
 	key := rowKey(r)
+	t.records[r.ID] = r
 	t.counts.add(r, +1)
 	err = errors.Join(t.rows.Put(key, line), t.byState.Put(stateKey(r, key), nil), t.docs.Put([]byte(r.ID), t.db.Compress(body, key[:8:8])))
 	err = errors.Join(err, t.counts.addActivity(key, line, +1), t.counts.addType(line, +1))

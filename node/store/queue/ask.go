@@ -1,6 +1,7 @@
 package queue
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -23,8 +24,10 @@ func ask(ctx context.Context, nc *nats.Conn, subject string, request, answer any
 	var refusal struct {
 		Error *apiError `json:"error"`
 	}
-	if err := json.Unmarshal(m.Data, &refusal); err != nil {
-		return unavailable(fmt.Errorf("read response: %w", err))
+	if answer == nil || bytes.Contains(m.Data, []byte(`"error"`)) { // spares parsing a long message twice
+		if err := json.Unmarshal(m.Data, &refusal); err != nil {
+			return unavailable(fmt.Errorf("read response: %w", err))
+		}
 	}
 	if refusal.Error != nil {
 		return refusal.Error

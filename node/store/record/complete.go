@@ -12,7 +12,7 @@ func (l *Log) IsIndexComplete() bool { return l.indexComplete() }
 // WaitIndexed waits until this node's index is complete and has the given revision of a document, and therefore
 // everything that precedes the revision in the log. The Listener has been notified of all that.
 func (l *Log) WaitIndexed(ctx context.Context, id doc.ID, revision uint64) error {
-	if r, ok := l.index().Get(id); !ok || r.Revision < revision || !l.indexComplete() {
+	if r, ok := l.index().Head(id); !ok || r.Revision < revision || !l.indexComplete() {
 		_, seq, err := l.Latest(ctx, id)
 		if err == nil {
 			err = l.Wait(ctx, max(seq, l.completeAt.Load()))

@@ -151,16 +151,16 @@ func (l *Log) withIndexPaused(ctx context.Context, fn func() error) error {
 func (l *Log) applyToIndex(revs []Revision) error {
 	l.applying.Lock()
 	defer l.applying.Unlock()
-	before, next := l.previousRecords(revs), l.index().Applied()+1
+	heads, next := l.previousHeads(revs), l.index().Applied()+1
 	changes := make([]index.Change, 0, len(revs))
 	var expired []doc.ID
 	for i, r := range revs {
-		if r.Record.Revision >= before[i].Revision {
+		if r.Record.Revision >= heads[i].Revision {
 			if err := l.announce(r.Record); err != nil {
 				return err
 			}
 		}
-		if wipe.IsExpired(r.Record) && before[i].ID != "" { // a rebuilt index finds most tombstones alone
+		if wipe.IsExpired(r.Record) && heads[i].ID != "" { // a rebuilt index finds most tombstones alone
 			expired = append(expired, r.Record.ID)
 		}
 		if r.Seq != next {
@@ -176,7 +176,8 @@ func (l *Log) applyToIndex(revs []Revision) error {
 		l.log.Warn("the change feed may not notice a rollback of the data folder", "error", err)
 	}
 	wasComplete := l.indexComplete()
-	if err := l.index().ApplyAll(changes); err != nil {
+	before, err := l.index().Replace(changes)
+	if err != nil {
 		return err
 	}
 	if !wasComplete {
@@ -217,13 +218,13 @@ func (l *Log) amendIndex(r doc.Record) error {
 	return l.index().Amend(r)
 }
 
-// previousRecords returns, for each of revs, the document's record before that revision is applied.
-func (l *Log) previousRecords(revs []Revision) []doc.Record {
+// previousHeads returns, for each of revs, the document's ID and revision number before that revision is applied.
+func (l *Log) previousHeads(revs []Revision) []doc.Record {
 	out, known := make([]doc.Record, len(revs)), map[doc.ID]doc.Record{}
 	for i, r := range revs {
 		current, ok := known[r.Record.ID]
 		if !ok {
-			current, _ = l.index().Get(r.Record.ID)
+			current, _ = l.index().Head(r.Record.ID)
 		}
 		out[i] = current
 		if r.Record.Revision > current.Revision {
