@@ -9,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/node/compliance/retention"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/typechange"
 	"github.com/recto-edge/recto/node/export/batches"
 	"github.com/recto-edge/recto/node/export/templates"
 	"github.com/recto-edge/recto/node/extract/core/masterdata"
@@ -60,7 +61,7 @@ func (n *Node) startRecord(context.Context) error {
 	n.onStop("words of pages", func(context.Context) error { return n.pages.Close() })
 	db, err := index.Open(filepath.Join(n.cfg.Data, "cache.db"), cache.Options{MaxBytes: n.cfg.Cache.MaxBytes, Pages: n.pages, Log: n.log.With("component", "cache")},
 		index.Digester{Name: suppliers.DigestName, Digest: suppliers.Digest}, index.Digester{Name: learn.DigestName, Digest: learn.Digest},
-		index.Digester{Name: layoutstats.DigestName, Digest: layoutstats.Digest})
+		index.Digester{Name: layoutstats.DigestName, Digest: layoutstats.Digest}, index.Digester{Name: typechange.DigestName, Digest: typechange.Digest})
 	if err != nil {
 		return err
 	}

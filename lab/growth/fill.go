@@ -18,6 +18,7 @@ import (
 	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/lab/growth/site"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/typechange"
 	"github.com/recto-edge/recto/node/intake"
 	"github.com/recto-edge/recto/node/learn"
 	"github.com/recto-edge/recto/node/learn/layoutstats"
@@ -216,7 +217,7 @@ func (f *dataGenerator) writeLogAndIndex(ctx context.Context) (err error) {
 	defer func() { err = errors.Join(err, q.Close()) }()
 	db, err := index.Open(filepath.Join(f.dir, "cache.db"), cache.Options{},
 		index.Digester{Name: suppliers.DigestName, Digest: suppliers.Digest}, index.Digester{Name: learn.DigestName, Digest: learn.Digest},
-		index.Digester{Name: layoutstats.DigestName, Digest: layoutstats.Digest})
+		index.Digester{Name: layoutstats.DigestName, Digest: layoutstats.Digest}, index.Digester{Name: typechange.DigestName, Digest: typechange.Digest})
 	if err != nil {
 		return err
 	}

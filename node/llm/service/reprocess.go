@@ -20,6 +20,9 @@ const (
 	reprocessKind  = "type_reprocessing" // shared state: a reprocessJob, by type name
 )
 
+// turnPoll is the interval at which awaitFreeTurn checks the requeued documents.
+const turnPoll = 100 * time.Millisecond
+
 // reprocessJob lists the documents to reprocess after a type was saved. Each has the revision at which it waited, so
 // that running the job again repeats nothing.
 type reprocessJob struct {
@@ -163,7 +166,7 @@ func (s *Service) reprocessAll(ctx context.Context, typeName string, job reproce
 	if err != nil {
 		return err
 	}
-	var inProgress []doc.Record
+	inProgress := map[doc.ID]uint64{}
 	for _, id := range slices.Concat(slices.Sorted(maps.Keys(job.Documents)), slices.Sorted(maps.Keys(job.Others))) {
 		r, err := s.cfg.Documents.Get(ctx, id)
 		if err != nil && doc.CodeOf(err) != doc.NotFound {
@@ -175,28 +178,37 @@ func (s *Service) reprocessAll(ctx context.Context, typeName string, job reproce
 		if job.Others[id] > 0 && !s.isHeadedAs(ctx, t, r) {
 			continue
 		}
-		if inProgress, err = s.awaitFreeTurn(ctx, inProgress); err != nil {
+		if err := s.awaitFreeTurn(ctx, inProgress); err != nil {
 			return err
 		}
 		if err := s.requeueDocument(ctx, r, job.By); err != nil {
 			return err
 		}
-		inProgress = append(inProgress, r)
+		inProgress[id] = r.Revision
 	}
 	return ctx.Err()
 }
 
-// awaitFreeTurn waits until fewer than maxInProgress of the requeued documents are being processed, and returns those.
-// requeued holds their revisions from before they were queued.
-func (s *Service) awaitFreeTurn(ctx context.Context, requeued []doc.Record) ([]doc.Record, error) {
+// awaitFreeTurn waits until fewer than maxInProgress of the requeued documents are being processed, and removes the
+// others from requeued. The map holds the last revision of each document that is known to precede its outcome.
+func (s *Service) awaitFreeTurn(ctx context.Context, requeued map[doc.ID]uint64) error {
 	for len(requeued) >= maxInProgress {
-		requeued = slices.DeleteFunc(requeued, func(before doc.Record) bool {
-			r, err := s.cfg.Documents.Get(ctx, before.ID)
-			return err != nil || r.Revision > before.Revision && (r.State.Settled() || r.AwaitsModel())
-		})
-		if len(requeued) >= maxInProgress && !background.Sleep(ctx, 250*time.Millisecond) {
-			return nil, ctx.Err()
+		for id, known := range requeued {
+			revision, state := s.cfg.Documents.IndexedRevision(id)
+			if revision != 0 && revision <= known {
+				continue
+			}
+			if requeued[id] = revision; revision == 0 || state.Settled() {
+				delete(requeued, id)
+			} else if state == doc.StateReading {
+				if r, err := s.cfg.Documents.Get(ctx, id); err != nil || r.AwaitsModel() {
+					delete(requeued, id)
+				}
+			}
+		}
+		if len(requeued) >= maxInProgress && !background.Sleep(ctx, turnPoll) {
+			return ctx.Err()
 		}
 	}
-	return requeued, nil
+	return nil
 }

@@ -39,6 +39,10 @@ type Documents interface {
 	// Select returns up to limit documents that match q and follow the ID after, in ID order, and the last ID
 	// scanned, which is "" at the end.
 	Select(ctx context.Context, q doc.Query, after doc.ID, limit int) ([]doc.Record, doc.ID, error)
+	// EachDigestOfType calls visit with the named digest of each document of a type in the caller's access scope.
+	EachDigestOfType(ctx context.Context, docType, name string, visit func(id doc.ID, digest []byte) error) error
+	// IndexedRevision returns a document's revision number, or 0, and its state. It is much cheaper than Get.
+	IndexedRevision(id doc.ID) (uint64, doc.State)
 	// Append stores the next revision of a document. It returns Conflict if another writer stored it first.
 	Append(ctx context.Context, r doc.Record) (seq uint64, err error)
 	// HasModelJob reports whether the last revision of a document is a job in the queue for model requests.

@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/typechange"
 	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/extract/find/fields"
 	"github.com/recto-edge/recto/node/extract/learned/lesson"
@@ -184,6 +185,19 @@ func (s documents) Append(_ context.Context, r doc.Record) (uint64, error) {
 	s.docs[r.ID] = r
 	s.ObserveRevision(r)
 	return r.Revision, nil
+}
+
+func (s documents) EachDigestOfType(ctx context.Context, docType, _ string, visit func(doc.ID, []byte) error) error {
+	all, _, err := s.Select(ctx, doc.Query{Type: docType}, "", -1)
+	for i := 0; i < len(all) && err == nil; i++ {
+		err = visit(all[i].ID, typechange.Digest(all[i], nil))
+	}
+	return err
+}
+
+func (s documents) IndexedRevision(id doc.ID) (uint64, doc.State) {
+	r, _ := s.Get(context.Background(), id)
+	return r.Revision, r.State
 }
 
 func (documents) HasModelJob(context.Context, doc.ID) (bool, error) { return true, nil }

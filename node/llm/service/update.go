@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doctypes/typechange"
+	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/result/preview"
@@ -26,16 +27,20 @@ func (s *Service) updateJobs() setting.Group[updateJob] {
 	return setting.NewGroup[updateJob](s.cfg.Gate.State, "type_update")
 }
 
-// scanOutdated calls visit for the finished and waiting documents that another definition of t has read, until visit
-// returns false. It leaves out a reopened document until its approval, because processing would finish it.
-func (s *Service) scanOutdated(ctx context.Context, t doc.Type, visit func(doc.Record) bool) error {
-	revision := t.Revision()
-	return s.scan(ctx, doc.Query{Type: t.Name}, func(r doc.Record) bool {
-		isSettled := r.Result != nil && (r.State == doc.StateDone || r.State == doc.StateReview)
-		isReopened := typechange.WasFinished(r) &&
-			slices.Contains(r.ReviewReasons, doc.ReviewReason{Code: doc.ReasonApprovalRequired})
-		return !isSettled || isReopened || lifecycle.IsContainer(r) || r.Result.TypeRevision == revision || visit(r)
+// eachStatus calls visit for each document of a type in the caller's access scope. It decodes no records.
+func (s *Service) eachStatus(ctx context.Context, typeName string, visit func(doc.ID, typechange.Status) error) error {
+	return s.cfg.Documents.EachDigestOfType(ctx, typeName, typechange.DigestName, func(id doc.ID, digest []byte) error {
+		return visit(id, typechange.ParseDigest(digest))
 	})
+}
+
+// loadOutdated returns a document's record, and reports whether it still has the type t and is outdated.
+func (s *Service) loadOutdated(ctx context.Context, id doc.ID, t doc.Type) (doc.Record, bool, error) {
+	r, err := s.cfg.Documents.Get(ctx, id)
+	if doc.CodeOf(err) == doc.NotFound {
+		return r, false, nil
+	}
+	return r, err == nil && r.Kind() == t.Name && typechange.StatusOf(r).IsOutdated(types.Revision(t)), err
 }
 
 // EstimateUpdate returns the number of documents that UpdateDocuments would process, and the likely cost.
@@ -53,15 +58,26 @@ func (s *Service) EstimateUpdate(ctx context.Context, typeName string) (preview.
 	if err != nil {
 		return out, err
 	}
-	if out.InProgress, err = s.countInProgress(ctx, t); err != nil {
-		return out, err
-	}
 	var usage recentUsage
 	var sample []doc.Record
 	risks := map[string][]typechange.Risk{} // by the revision of the type
-	err = s.scanOutdated(ctx, t, func(r doc.Record) bool {
-		if out.Documents++; r.IsApproved() {
+	current, hasModel := types.Revision(t), slices.ContainsFunc(settings.Providers, func(p doc.Provider) bool { return p.On })
+	err = s.eachStatus(ctx, typeName, func(id doc.ID, status typechange.Status) error {
+		if status.IsInProgress(current) {
+			out.InProgress++
+		}
+		if !status.IsOutdated(current) {
+			return nil
+		}
+		if out.Documents++; status.IsApproved() {
 			out.Approved++
+		}
+		if known, isKnown := risks[status.TypeRevision]; isKnown && len(known) == 0 && !hasModel {
+			return nil // only losses and requests depend on the values
+		}
+		r, isOutdated, err := s.loadOutdated(ctx, id, t)
+		if !isOutdated {
+			return err
 		}
 		revision := r.Result.TypeRevision
 		if _, isKnown := risks[revision]; !isKnown {
@@ -81,7 +97,7 @@ func (s *Service) EstimateUpdate(ctx context.Context, typeName string) (preview.
 				sample = append(sample, r)
 			}
 		}
-		return true
+		return nil
 	})
 	if out.Currency = settings.Currency; usage.questions > 0 {
 		out.Micros = int64(float64(out.Requests) * s.costPerRequest(ctx, usage))
@@ -112,23 +128,6 @@ func (s *Service) FindLosses(ctx context.Context, draft doc.Type) (losses []type
 	return losses, err
 }
 
-// countInProgress returns the number of documents whose reading as t has not finished.
-func (s *Service) countInProgress(ctx context.Context, t doc.Type) (count int, err error) {
-	revision := t.Revision()
-	visit := func(r doc.Record) bool {
-		if !r.State.Settled() || r.AwaitsModel() && r.Result.TypeRevision == revision {
-			count++
-		}
-		return true
-	}
-	for _, state := range []doc.State{doc.StateReceived, doc.StateQueued, doc.StateReading, doc.StateHeld, doc.StateReview} {
-		if err := s.scan(ctx, doc.Query{Type: t.Name, State: state}, visit); err != nil {
-			return 0, err
-		}
-	}
-	return count, nil
-}
-
 // meanMaxCost builds the requests of some documents without sending them, and returns the mean upper bound of a
 // document's cost.
 func (s *Service) meanMaxCost(ctx context.Context, t doc.Type, sample []doc.Record) (micros int64) {
@@ -153,7 +152,14 @@ func (s *Service) UpdateDocuments(ctx context.Context, typeName, actor string) (
 	if err != nil {
 		return 0, err
 	}
-	if err := s.scanOutdated(ctx, t, func(doc.Record) bool { count++; return true }); err != nil || count == 0 {
+	current := types.Revision(t)
+	err = s.eachStatus(ctx, typeName, func(_ doc.ID, status typechange.Status) error {
+		if status.IsOutdated(current) {
+			count++
+		}
+		return nil
+	})
+	if err != nil || count == 0 {
 		return 0, err
 	}
 	if err := s.updateJobs().At(typeName).Set(ctx, updateJob{actor, accessscope.FromContext(ctx)}); err != nil {
@@ -193,24 +199,28 @@ func (s *Service) requeueOutdated(ctx context.Context, typeName, actor string) e
 	} else if err != nil {
 		return err
 	}
-	var inProgress []doc.Record
-	scanErr := s.scanOutdated(ctx, t, func(r doc.Record) bool {
-		if _, textErr := s.cfg.Reader.PageText(ctx, r); doc.DetailOf(textErr) == doc.DetailPassword {
+	current, inProgress := types.Revision(t), map[doc.ID]uint64{}
+	return s.eachStatus(ctx, typeName, func(id doc.ID, status typechange.Status) error {
+		if !status.IsOutdated(current) {
+			return nil
+		}
+		if err := s.awaitFreeTurn(ctx, inProgress); err != nil {
+			return err
+		}
+		r, isOutdated, err := s.loadOutdated(ctx, id, t)
+		if !isOutdated {
+			return err
+		}
+		if _, err := s.cfg.Reader.PageText(ctx, r); doc.DetailOf(err) == doc.DetailPassword {
 			s.cfg.Logger.Warn("cannot update the document without its password", "id", r.ID)
-			return true
+			return nil
 		}
 		if typechange.WasFinished(r) || r.Review != nil {
 			r.Type = t.Name // detecting another type would discard its values
 		}
-		if inProgress, err = s.awaitFreeTurn(ctx, inProgress); err == nil {
-			inProgress, err = append(inProgress, r), s.requeueDocument(ctx, r, actor)
-		}
-		return err == nil
+		inProgress[id] = r.Revision
+		return s.requeueDocument(ctx, r, actor)
 	})
-	if err != nil {
-		return err
-	}
-	return scanErr
 }
 
 // isUpdate reports whether r is a finished document that is processed again because its type has been edited.

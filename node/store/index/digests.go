@@ -2,6 +2,7 @@ package index
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -121,51 +122,70 @@ const maxDerivedPerBatch = 200
 // returns the ID at which to continue, or "" at the end. It decodes a record only if its digest is missing, and then
 // stores the digest.
 func (x *Index) Digests(name string, after doc.ID) (found []Digest, last doc.ID, err error) {
-	if !slices.ContainsFunc(x.db.digesters, func(d Digester) bool { return d.Name == name }) {
-		return nil, "", fmt.Errorf("read digests: the index was opened without the digester %q", name)
-	}
-	var missing []doc.ID
-	add := func(id, digest []byte) {
-		if len(digest) > 0 {
-			found = append(found, Digest{doc.ID(id), bytes.Clone(digest)})
-		}
-	}
+	batch := digestBatch{db: x.db, name: name}
 	err = x.db.View(func(tx *bbolt.Tx) error {
 		c := tx.Bucket(bucketHeads).Cursor()
-		var lastKey []byte
 		k, v := seekAfter(c, after)
-		for n := 0; k != nil && n < maxSelectRows && len(missing) < maxDerivedPerBatch; n++ {
-			if digest, ok := detailsOf(v).digest(name); ok {
-				add(k, digest)
-			} else {
-				missing = append(missing, doc.ID(k))
-			}
-			lastKey = k
+		for n, hasRoom := 0, true; k != nil && n < maxSelectRows && hasRoom; n++ {
+			last = doc.ID(k)
+			hasRoom = batch.add(last, v)
 			k, v = c.Next()
 		}
-		if k != nil {
-			last = doc.ID(lastKey)
+		if k == nil {
+			last = ""
 		}
 		return nil
 	})
-	if err == nil && len(missing) > 0 {
-		err = x.db.Update(func(tx *bbolt.Tx) error {
-			for _, id := range missing {
-				entry, err := x.db.rewriteEntry(tx, id)
-				if err != nil {
-					return err
-				}
-				digest, _ := detailsOf(entry).digest(name)
-				add([]byte(id), digest)
-			}
-			return nil
-		})
-		slices.SortFunc(found, func(a, b Digest) int { return bytes.Compare([]byte(a.ID), []byte(b.ID)) })
-	}
 	if err != nil {
 		return nil, "", fmt.Errorf("read digests: %w", err)
 	}
-	return found, last, nil
+	found, err = batch.complete()
+	return found, last, err
+}
+
+// digestBatch collects the non-empty digests with one name.
+type digestBatch struct {
+	db      *DB
+	name    string
+	found   []Digest
+	missing []doc.ID
+}
+
+// add adds the digest in a document's entry in the heads index, and reports whether the batch has room for more.
+func (b *digestBatch) add(id doc.ID, entry []byte) bool {
+	if digest, ok := detailsOf(entry).digest(b.name); !ok {
+		b.missing = append(b.missing, id)
+	} else if len(digest) > 0 {
+		b.found = append(b.found, Digest{id, bytes.Clone(digest)})
+	}
+	return len(b.missing) < maxDerivedPerBatch
+}
+
+// complete derives and stores the missing digests, and returns all digests in ID order.
+func (b *digestBatch) complete() ([]Digest, error) {
+	if !slices.ContainsFunc(b.db.digesters, func(d Digester) bool { return d.Name == b.name }) {
+		return nil, fmt.Errorf("read digests: the index was opened without the digester %q", b.name)
+	}
+	if len(b.missing) == 0 {
+		return b.found, nil
+	}
+	err := b.db.Update(func(tx *bbolt.Tx) error {
+		for _, id := range b.missing {
+			entry, err := b.db.rewriteEntry(tx, id)
+			if err != nil {
+				return err
+			}
+			if entry != nil {
+				b.add(id, entry)
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read digests: %w", err)
+	}
+	slices.SortFunc(b.found, func(x, y Digest) int { return cmp.Compare(x.ID, y.ID) })
+	return b.found, nil
 }
 
 // rewriteEntry derives a document's entry in the heads index from its record, and stores and returns the entry. It

@@ -159,3 +159,31 @@ func TestWalk_Until(t *testing.T) {
 		}
 	}
 }
+
+func TestSelectDigests_FollowsTypeAndScopeWithoutDecoding(t *testing.T) {
+	t.Parallel()
+	const count = maxDerivedPerBatch + 10
+	f := newDigestFixture(t, count)
+	f.reopen("names1", "added")
+	first, _ := f.db.Index().Get(docID(0))
+	for _, c := range []struct {
+		name, docType string
+		scope         accessscope.Scope
+		want, decoded int
+	}{
+		{"missing digests", first.Kind(), accessscope.Scope{}, count, count},
+		{"stored digests", first.Kind(), accessscope.Scope{}, count, 0},
+		{"another type", "permit", accessscope.Scope{}, 0, 0},
+		{"another scope", first.Kind(), accessscope.Scope{Types: []string{"permit"}}, 0, 0},
+	} {
+		got, before := 0, f.db.RecordsDecoded()
+		for after, more := doc.ID(""), true; more; more = after != "" {
+			found, last, err := f.db.Index().WithScope(c.scope).SelectDigests(c.docType, "added", after)
+			f.check(err)
+			got, after = got+len(found), last
+		}
+		if decoded := int(f.db.RecordsDecoded() - before); got != c.want || decoded != c.decoded {
+			t.Errorf("%s: %d digests from %d decoded records, want %d from %d", c.name, got, decoded, c.want, c.decoded)
+		}
+	}
+}

@@ -28,19 +28,59 @@ func (v View) Select(q doc.Query, id doc.ID, limit int) (found []doc.Record, las
 // SelectExcept is like Select, but does not decode the documents for which isKnown is true. It returns the IDs of those
 // that match q in known, and does not count them towards limit. isKnown may be nil, and must not use the index.
 func (v View) SelectExcept(q doc.Query, id doc.ID, limit int, isKnown func(doc.ID) bool) (found []doc.Record, known []doc.ID, last doc.ID, err error) {
+	f := newFilter(q)
+	f.sight = v.sight
+	last, err = v.selectEntries(q, id, func(tx *bbolt.Tx, id doc.ID, _ []byte, r row) (bool, error) {
+		if isKnown != nil && isKnown(id) {
+			ok, err := f.matchesDetails(r)
+			if ok {
+				known = append(known, id)
+			}
+			return true, err
+		}
+		rec, _, err := getRecord(tx.Bucket(bucketDocs), v.x.db, id)
+		if err == nil && (q.Bucket == "" || q.Bucket == rec.Bucket()) && q.Match(rec.Result.Facts()) {
+			rec.Name = v.sight.DisplayName(rec, recordLookup(tx, v.x.db))
+			found = append(found, rec)
+		}
+		return len(found) != limit, err
+	})
+	if err != nil {
+		return nil, nil, "", err
+	}
+	return found, known, last, nil
+}
+
+// SelectDigests is like Index.Digests, but only for the documents of a type that Select would return.
+func (v View) SelectDigests(docType, name string, after doc.ID) (found []Digest, last doc.ID, err error) {
+	batch := digestBatch{db: v.x.db, name: name}
+	last, err = v.selectEntries(doc.Query{Type: docType}, after, func(_ *bbolt.Tx, id doc.ID, entry []byte, _ row) (bool, error) {
+		return batch.add(id, entry), nil
+	})
+	if err == nil {
+		found, err = batch.complete()
+	}
+	return found, last, err
+}
+
+// entryVisitor receives a document's entry in the heads index and its row, and reports whether its batch has room for more.
+type entryVisitor func(tx *bbolt.Tx, id doc.ID, entry []byte, r row) (hasRoom bool, err error)
+
+// selectEntries calls visit for one batch of the documents whose rows match q, starting after the document after. It
+// returns the ID at which to continue, or "" at the end.
+func (v View) selectEntries(q doc.Query, after doc.ID, visit entryVisitor) (last doc.ID, err error) {
 	x, f := v.x, newFilter(q)
 	f.sight = v.sight
 	if q.State != "" && f.state < 0 {
-		return nil, nil, "", doc.Errorf(doc.Invalid, "unknown state %q", q.State)
+		return "", doc.Errorf(doc.Invalid, "unknown state %q", q.State)
 	}
 	scanRows := func(tx *bbolt.Tx) error {
-		docs := tx.Bucket(bucketDocs)
-		records, rows := newLookupCursor(docs), tx.Bucket(bucketRows)
+		records, rows := newLookupCursor(tx.Bucket(bucketDocs)), tx.Bucket(bucketRows)
 		skipSamples := q.Channel != sample.Channel && !hasOnlySamples(tx)
 		c := tx.Bucket(bucketHeads).Cursor()
-		k, v := seekAfter(c, id)
-		for examined := 0; k != nil; k, v = c.Next() {
-			if len(found) == limit || examined == maxSelectRows {
+		k, v := seekAfter(c, after)
+		for examined, hasRoom := 0, true; k != nil; k, v = c.Next() {
+			if !hasRoom || examined == maxSelectRows {
 				return nil
 			}
 			examined++
@@ -58,21 +98,8 @@ func (v View) SelectExcept(q doc.Query, id doc.ID, limit int, isKnown func(doc.I
 			} else if !ok || skipSamples && string(r.channel) == sample.Channel {
 				continue
 			}
-			if isKnown != nil && isKnown(last) {
-				if ok, err := f.matchesDetails(r); err != nil {
-					return err
-				} else if ok {
-					known = append(known, last)
-				}
-				continue
-			}
-			rec, _, err := getRecord(docs, x.db, last)
-			if err != nil {
+			if hasRoom, err = visit(tx, last, v, r); err != nil {
 				return err
-			}
-			if (q.Bucket == "" || q.Bucket == rec.Bucket()) && q.Match(rec.Result.Facts()) {
-				rec.Name = f.sight.DisplayName(rec, recordLookup(tx, x.db))
-				found = append(found, rec)
 			}
 		}
 		last = ""
@@ -83,9 +110,9 @@ func (v View) SelectExcept(q doc.Query, id doc.ID, limit int, isKnown func(doc.I
 		return x.db.View(scanRows)
 	})
 	if err != nil {
-		return nil, nil, "", fmt.Errorf("select documents: %w", err)
+		return "", fmt.Errorf("select documents: %w", err)
 	}
-	return found, known, last, nil
+	return last, nil
 }
 
 // inTimeRange reports whether the document with the given row key was received within the filter's time range.

@@ -32,6 +32,13 @@ func (l *Log) GetOutline(ctx context.Context, id doc.ID) (doc.Record, error) {
 	return l.findInScope(ctx, id, l.index().FindOutline)
 }
 
+// IndexedRevision returns the revision number and the state of a document on this node, regardless of access scopes. It
+// decodes no record. The number is 0 if the index lacks the document.
+func (l *Log) IndexedRevision(id doc.ID) (uint64, doc.State) {
+	head, _ := l.index().Head(id)
+	return head.Revision, head.State
+}
+
 // recordFinder reads a record from the index.
 type recordFinder func(doc.ID) (r doc.Record, found bool, err error)
 

@@ -90,8 +90,25 @@ func (l *Log) Select(_ context.Context, q doc.Query, after doc.ID, limit int) ([
 
 // EachDigest calls visit for every document that has a digest with the given name.
 func (l *Log) EachDigest(_ context.Context, name string, visit func(doc.ID, []byte) error) error {
+	return l.visitDigests(visit, func(after doc.ID) ([]index.Digest, doc.ID, error) { return l.index.Digests(name, after) })
+}
+
+// EachDigestOfType is like EachDigest, for the documents of one type.
+func (l *Log) EachDigestOfType(_ context.Context, docType, name string, visit func(doc.ID, []byte) error) error {
+	return l.visitDigests(visit, func(after doc.ID) ([]index.Digest, doc.ID, error) {
+		return l.index.WithScope(accessscope.Scope{}).SelectDigests(docType, name, after)
+	})
+}
+
+// IndexedRevision returns a document's revision number, or 0, and its state.
+func (l *Log) IndexedRevision(id doc.ID) (uint64, doc.State) {
+	r, _ := l.Get(context.Background(), id)
+	return r.Revision, r.State
+}
+
+func (l *Log) visitDigests(visit func(doc.ID, []byte) error, next func(after doc.ID) ([]index.Digest, doc.ID, error)) error {
 	for after, more := doc.ID(""), l.index != nil; more; more = after != "" {
-		found, last, err := l.index.Digests(name, after)
+		found, last, err := next(after)
 		if err != nil {
 			return err
 		}

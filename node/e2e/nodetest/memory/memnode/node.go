@@ -17,6 +17,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/typechange"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/e2e/nodetest/memory"
 	"github.com/recto-edge/recto/node/export"
@@ -61,7 +62,8 @@ func Start(t testing.TB, companies ...doc.Company) *Node {
 	objects, err := blob.OpenFiles(t.TempDir())
 	must(err)
 	db, err := index.Open(filepath.Join(t.TempDir(), "cache.db"), cache.Options{},
-		index.Digester{Name: suppliers.DigestName, Digest: suppliers.Digest}, index.Digester{Name: learn.DigestName, Digest: learn.Digest})
+		index.Digester{Name: suppliers.DigestName, Digest: suppliers.Digest}, index.Digester{Name: learn.DigestName, Digest: learn.Digest},
+		index.Digester{Name: typechange.DigestName, Digest: typechange.Digest})
 	must(err)
 	t.Cleanup(func() { must(db.Close()) })
 	n, late := &Node{objects: objects}, &lateWorker{}
