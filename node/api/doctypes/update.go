@@ -83,10 +83,10 @@ func (h updateHandlers) check(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	if err := t.Validate(); err != nil {
+	if t, err = typechange.Rename(stored, t, in.Renamed); err != nil {
 		return err
 	}
-	if t, err = typechange.Rename(stored, t, in.Renamed); err != nil {
+	if err := t.Validate(); err != nil {
 		return err
 	}
 	losses, err := h.updater.FindLosses(r.Context(), t)
