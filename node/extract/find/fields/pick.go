@@ -247,7 +247,7 @@ func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Predictio
 			continue
 		}
 		for _, one := range page.SelectValues(spec, ranked[i]) {
-			if r.isGuess(t, i, one[0]) {
+			if r.isGuess(t, i, one) {
 				r.guesses = append(r.guesses, guess{spec.Name, one[0].Value})
 			}
 			out = append(out, lesson.Prediction{Field: r.field(spec, one, proof.Proven[i]), View: r.lesson.ConfidenceFeatures(i, one, proof.Proven[i])})
