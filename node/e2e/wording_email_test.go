@@ -57,6 +57,58 @@ func TestWording_EmailCoversEveryOrigin(t *testing.T) {
 	wantEmailQuoted(t, pair)
 }
 
+func TestWording_EmailWithKnownInvoice(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	site, s := startEmailSite(t)
+	const moved = "Our office has moved upstairs."
+	site.approve(site.submit("new_words", moved))
+	send := func(note string, file []byte, want doc.State) doc.Record {
+		t.Helper()
+		r := s.upload("again.eml", append(fmt.Appendf(nil, "Message-ID: <%d@example.com>\r\n", site.count), mailWithNote(note, file)...))
+		site.count++
+		isQuoted := func(reason doc.ReviewReason) bool { return strings.Contains(reason.Value, nettedNote) }
+		if r.State != want || want == doc.StateReview && !slices.ContainsFunc(r.ReviewReasons, isQuoted) {
+			t.Fatalf("the email %q is %s for %v, want %s", note, r.State, r.ReviewReasons, want)
+		}
+		return r
+	}
+
+	finished := wordedInvoice(5, askForTransfer)
+	invoice := s.upload("finished.pdf", finished)
+	send("Dear customer,\r\nplease find our invoice attached.\r\nKind regards", finished, doc.StateDone)
+	send(moved, finished, doc.StateDone)
+	email := send(moved+" "+nettedNote, finished, doc.StateReview)
+	if shown := s.must(s.key("reviewer", ""), "GET", "/review/"+string(email.ID), ""); !strings.Contains(shown, nettedNote) || strings.Contains(shown, moved) {
+		t.Error("the review screen does not show exactly the unread line")
+	}
+	s.must(s.key("admin", ""), "POST", documentPath(email.ID)+"/review", `{"approve":true}`)
+	if email, now := s.processed(email.ID), s.processed(invoice.ID); email.State != doc.StateDone || now.State != doc.StateDone {
+		t.Errorf("after the approval, the email is %s and the invoice is %s", email.State, now.State)
+	}
+
+	waiting := wordedInvoice(6, askForTransfer, squaredUp)
+	s.upload("waiting.pdf", waiting)
+	send(nettedNote, waiting, doc.StateReview)
+
+	covered := wordedInvoice(7, askForTransfer)
+	wantEmailQuoted(t, s.processed(send(nettedNote, covered, doc.StateDone).Children[0]))
+	send(nettedNote, covered, doc.StateDone) // the invoice's reviewer gets these words
+
+	stack := pdfOfPages(testInvoice{number: "R-1004"}.page(), testInvoice{number: "R-1005"}.page())
+	if batch := s.upload("stack.pdf", stack); len(batch.Children) != 2 {
+		t.Fatalf("the stack has the parts %v", batch.Children)
+	}
+	send(nettedNote, stack, doc.StateReview)
+
+	leaflet := page([3]any{60, 700, "Our opening hours"}, [3]any{60, 680, "The yard is open from Monday to Friday."})
+	send("See the leaflet.", leaflet, doc.StateDone)
+	send(nettedNote, leaflet, doc.StateDone)
+
+	succeed(t, site.next().SetWordingSettings(t.Context(), doc.WordingSettings{AllowUnread: true}))
+	send(nettedNote, finished, doc.StateDone)
+}
+
 func TestWording_EmailOutsideTheScope(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()

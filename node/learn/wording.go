@@ -40,6 +40,19 @@ func (l *Learner) QuoteEmail(ctx context.Context, r doc.Record) *doc.Wording {
 	return l.findWording(r).QuoteEmail(r.Result, l.loadCoveringEmail(ctx, r).text)
 }
 
+// ListUnreadEmail returns the unread lines of text, a further email with the file of r. If r has no result, it may be an
+// invoice of any supplier.
+func (l *Learner) ListUnreadEmail(ctx context.Context, r doc.Record, text string) []string {
+	if r.Result == nil {
+		r.Result = &doc.Result{Type: doc.TypeBooked}
+	} else if !wording.NeedsReader(r.Result) {
+		return nil
+	}
+	first := l.loadCoveringEmail(ctx, r).text
+	r.ID = "" // what was read on r itself counts too
+	return l.findWording(r).ListUnreadEmail(r.Result, first, text)
+}
+
 // coveringEmail is the text of the emails that delivered an invoice, with the stored documents that contain them.
 type coveringEmail struct {
 	text      string

@@ -282,6 +282,8 @@ func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, edit pageEdit,
 		}
 		if err == nil && receipt.State == doc.StateErased {
 			err = w.warnOfErasedPart(ctx, rec, receipt.ID, part, &out.Result)
+		} else if err == nil && receipt.Duplicate {
+			err = w.holdForKnownPart(ctx, rec, receipt.ID, part.Name, part.CoveringText, &out.Result)
 		}
 		if isPermanent(doc.CodeOf(err)) { // the other files are still submitted
 			refused = cmp.Or(refused, partRefused(part, err))

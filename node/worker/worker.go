@@ -70,6 +70,8 @@ type Reviews interface {
 type Decider interface {
 	// Decide sets the state and the review reasons of next, the revision that follows prev.
 	Decide(ctx context.Context, prev doc.Record, next *doc.Record, req decision.Request) error
+	// ListUnreadEmail returns the lines that need a reader in text, a further email with the file of r.
+	ListUnreadEmail(ctx context.Context, r doc.Record, text string) []string
 }
 
 // MasterData provides the organisation's companies and suppliers.

@@ -11,6 +11,8 @@ import (
 type Wordings interface {
 	// UpdateWording returns the current wording of r, or nil if r needs no reader.
 	UpdateWording(ctx context.Context, r doc.Record) *doc.Wording
+	// ListUnreadEmail returns the unread lines of text, a further email with the file of r. r may lack a result.
+	ListUnreadEmail(ctx context.Context, r doc.Record, text string) []string
 }
 
 // WordingPolicy knows which invoices need a reader.
@@ -32,6 +34,14 @@ func (d *Decider) HoldsForWording(w *doc.Wording) bool {
 // AwaitsReader reports whether r, which must have a result, would wait for a reader if it were decided now.
 func (d *Decider) AwaitsReader(ctx context.Context, r doc.Record) bool {
 	return d.checksWording(r) && d.HoldsForWording(d.Wordings.UpdateWording(ctx, r))
+}
+
+// ListUnreadEmail returns the lines that need a reader in text, a further email with the file of r. r may lack a result.
+func (d *Decider) ListUnreadEmail(ctx context.Context, r doc.Record, text string) []string {
+	if !d.checksWording(r) || !d.HoldsForWording(&doc.Wording{Status: doc.WordingUnread, Cause: doc.WordingNewWords}) {
+		return nil
+	}
+	return d.Wordings.ListUnreadEmail(ctx, r, text)
 }
 
 // checksWording reports whether r can wait for a reader. Sample documents teach nothing, and so never do.

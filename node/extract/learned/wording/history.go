@@ -106,6 +106,20 @@ func (h History) QuoteEmail(res *doc.Result, coveringText string) *doc.Wording {
 	return &w
 }
 
+// ListUnreadEmail returns the lines of text, a further email with the invoice res, whose words are neither in h nor in
+// coveringText, which the reader of res gets.
+func (h History) ListUnreadEmail(res *doc.Result, coveringText, text string) (lines []string) {
+	covering := &Reading{Words: digestWords(wordsOf(terms.ListTextWording(res, coveringText, doc.WordingInEmail)))}
+	unread, _ := append(h.vouchingFor(res), Entry{Reading: covering}).removeRead(terms.ListTextWording(res, text, doc.WordingInEmail), nil)
+	for _, line := range unread {
+		lines = append(lines, line.Text)
+	}
+	if strings.Contains(text, decode.CoveringTextOmitted) {
+		lines = append(lines, decode.CoveringTextOmitted)
+	}
+	return lines
+}
+
 // Has reports whether the named invoice is in h.
 func (h History) Has(template string) bool {
 	return slices.ContainsFunc(h, func(e Entry) bool { return e.Template == template })

@@ -1,0 +1,68 @@
+package worker
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
+)
+
+// This file handles emails that bring the file of a stored invoice again. Such an email does not cover the invoice, which
+// may have been paid, so the email itself waits for a reader.
+
+const (
+	unreadEmailFormat = "%s has arrived before. Check whether this new text of the email changes its payment: %q"
+	maxQuotedEmail    = 1000 // characters
+)
+
+// holdForKnownPart adds a hold to result if the container rec has brought the stored document id again, as the named part
+// with the given covering text, and that text needs a reader.
+func (w *Worker) holdForKnownPart(ctx context.Context, rec doc.Record, id doc.ID, name, text string, result *doc.Result) error {
+	seen := map[doc.ID]bool{}
+	for queue := []doc.ID{id}; len(queue) > 0 && text != ""; queue = queue[1:] {
+		known, _, err := w.cfg.Log.Latest(ctx, queue[0])
+		if err != nil && doc.CodeOf(err) != doc.NotFound {
+			return err
+		}
+		if seen[queue[0]] || known.Parent == rec.ID || lifecycle.IsErased(known) {
+			continue
+		}
+		seen[queue[0]], queue = true, append(queue, known.Children...)
+		if known.ReplacedBy != "" {
+			queue = append(queue, known.ReplacedBy)
+		}
+		if lifecycle.IsContainer(known) || lifecycle.IsReplaced(known) || known.State == doc.StateFailed {
+			continue
+		}
+		if err == nil && known.Result == nil {
+			known.Result = w.previewResult(ctx, known)
+		}
+		if lines := w.cfg.Decider.ListUnreadEmail(ctx, known, text); len(lines) > 0 {
+			quote := []rune(strings.Join(lines, " "))
+			if len(quote) > maxQuotedEmail {
+				quote = append(quote[:maxQuotedEmail], '…')
+			}
+			result.AddHolds(doc.ReviewHold{Code: doc.HoldNotPayable, Text: fmt.Sprintf(unreadEmailFormat, name, string(quote))})
+			break
+		}
+	}
+	return nil
+}
+
+// previewResult extracts r, which may be far behind in the queue. It returns nil unless r is one readable document.
+func (w *Worker) previewResult(ctx context.Context, r doc.Record) *doc.Result {
+	ctx, cancel := context.WithTimeout(ctx, w.cfg.FileTimeout)
+	defer cancel()
+	in, done, err := w.extractionInput(ctx, r)
+	if err != nil {
+		return nil
+	}
+	defer done()
+	out, err := w.jobReader(ctx).Read(ctx, in)
+	if err != nil || len(out.Parts) > 0 {
+		return nil
+	}
+	return &out.Result
+}
