@@ -72,9 +72,10 @@ func TestSchemaDoubtsALabelWithSeveralValues(t *testing.T) {
 	guessed, printed := statuses{"phone": doc.ValueGuessed}, statuses{"phone": doc.ValuePrinted}
 	form := func(second string) string { return "Booking\n\nSupplier\nPhone: 01482 555111\n\nCustomer\n" + second }
 	for name, c := range map[string]schemaCase{
-		"two parties":       {form("Phone: 01482 555222"), "", phone, first, guessed},
-		"side by side":      {"Booking\n\nPhone: 01482 555111            Phone: 01482 555222", "", phone, first, guessed},
-		"two dates":         {"Booking\n\nArrival: 3 May 2026\n\nArrival: 9 May 2026", "", `"arrival":"S"`, `{"arrival":"3 May 2026"}`, statuses{"arrival": doc.ValueGuessed}},
+		"two parties":  {form("Phone: 01482 555222"), "", phone, first, guessed},
+		"side by side": {"Booking\n\nPhone: 01482 555111            Phone: 01482 555222", "", phone, first, guessed},
+		"two dates": {"Booking\n\nArrival: 3 May 2026\n\nArrival: 9 May 2026", "", `"arrival":"S"`, `{"arrival":"3 May 2026"}`,
+			statuses{"arrival": doc.ValueGuessed}},
 		"the same value":    {form("Phone: 01482 555111"), "", phone, first, printed},
 		"a longer label":    {form("Emergency phone: 01482 555222"), "", phone, first, printed},
 		"a continued label": {"Booking\n\nGuide      Jo Brown\n\nGuide Ref", "", `"guide":"S"`, `{"guide":"Jo Brown"}`, statuses{"guide": doc.ValuePrinted}},
