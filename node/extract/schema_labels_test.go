@@ -78,7 +78,7 @@ func TestSchemaDoubtsALabelWithSeveralValues(t *testing.T) {
 			statuses{"arrival": doc.ValueGuessed}},
 		"the same value":    {form("Phone: 01482 555111"), "", phone, first, printed},
 		"a longer label":    {form("Emergency phone: 01482 555222"), "", phone, first, printed},
-		"a continued label": {"Booking\n\nGuide      Jo Brown\n\nGuide Ref", "", `"guide":"S"`, `{"guide":"Jo Brown"}`, statuses{"guide": doc.ValuePrinted}},
+		"a continued label": {"Booking\n\nGuide: Jo Brown\n\nGuide Ref", "", `"guide":"S"`, `{"guide":"Jo Brown"}`, statuses{"guide": doc.ValuePrinted}},
 		"a pattern":         {form("Phone: 07700 900222"), "", `"phone":{"type":"string","pattern":"^01"}`, first, printed},
 	} {
 		t.Run(name, c.run)
