@@ -41,13 +41,43 @@ func uploadAdmission(s *controlledSite, number, name string) doc.Record {
 	return s.processed(receipt.ID)
 }
 
-// countListObjects returns the number of files with the content of lists on the disks of a site.
+// listObjects returns the files with the content of lists on the disk of m.
+func listObjects(m *nodetest.Member) []string {
+	files, _ := filepath.Glob(filepath.Join(m.Data, "*", "lists", "*.gz"))
+	return files
+}
+
+// countListObjects returns the number of listObjects in a site.
 func countListObjects(site *nodetest.Site) (n int) {
 	for _, m := range site.Members {
-		files, _ := filepath.Glob(filepath.Join(m.Data, "*", "lists", "*.gz"))
-		n += len(files)
+		n += len(listObjects(m))
 	}
 	return n
+}
+
+// The loader and the sweep of lists begin before the node can check that it is current.
+func TestReferenceLists_SurviveARestart(t *testing.T) {
+	t.Parallel()
+	site := nodetest.Start(t, 1)
+	m, ctx := site.Members[0], t.Context()
+	const file = "No;Name\n004711;Anna Canary\n"
+	if _, err := m.ImportReferenceList(ctx, "patients", strings.NewReader(file), int64(len(file)), reflist.ImportOptions{File: "patients.csv"}); err != nil {
+		t.Fatal(err)
+	}
+	m.Stop()
+	m.Start()
+	if entries, err := m.ReferenceList(ctx, "patients", 0, 10); err != nil || fmt.Sprint(entries.Rows) != "[[004711 Anna Canary]]" {
+		t.Errorf("after a restart, the list has %v (%v)", entries.Rows, err)
+	}
+
+	m.Stop()
+	if err := os.RemoveAll(filepath.Dir(listObjects(m)[0])); err != nil {
+		t.Fatal(err)
+	}
+	m.Start()
+	if _, err := m.ReferenceList(ctx, "patients", 0, 10); doc.CodeOf(err) != doc.Unavailable {
+		t.Errorf("without its file, the list gives %v", err)
+	}
 }
 
 func TestReferenceLists_Cluster(t *testing.T) {

@@ -144,6 +144,7 @@ func Open(ctx context.Context, cfg Config) (*Members, error) {
 	cfg.Token = resolveTokenFile(cfg.Token)
 	m := &Members{cfg: cfg, log: cfg.Logger.With("component", "members"), peerStatuses: newPeerStatusCache(), started: time.Now().UTC(), stateChanged: make(chan struct{}, 1)}
 	m.reconciler = plan.NewReconciler(actions{m}, m.log)
+	m.reads.checker = m.newReadChecker()
 	if err := m.openControl(ctx); err != nil {
 		return nil, err
 	}

@@ -37,12 +37,16 @@ type readState struct {
 	refreshed uint64   // index of the control state at the last call of Appliance.Refresh
 }
 
+// newReadChecker returns the checker behind CatchUp and AwaitCurrent. Their callers wait until startReadChecks runs it.
+func (m *Members) newReadChecker() *readcheck.Checker {
+	return readcheck.New(readcheck.Config{
+		Check: m.checkReads, Changed: m.logReadState, Timeout: readCheckTimeout, RetryDelay: readRetryDelay, IdlePeriod: pollPeriod,
+	})
+}
+
 // startReadChecks checks in the background, and for requests, whether this node is current, until stop is called.
 func (m *Members) startReadChecks() (stop func()) {
 	m.reads.work = background.New()
-	m.reads.checker = readcheck.New(readcheck.Config{
-		Check: m.checkReads, Changed: m.logReadState, Timeout: readCheckTimeout, RetryDelay: readRetryDelay, IdlePeriod: pollPeriod,
-	})
 	m.reads.work.Go(m.reads.checker.Run)
 	m.reads.work.Every(pollPeriod, m.countLagPolls) // not part of the check, which a disk that hangs would block
 	return m.reads.work.Stop
