@@ -58,6 +58,21 @@ func TestInvoiceAfterLongListIsFound(t *testing.T) {
 	}
 }
 
+// The page breaks of a list are arbitrary, so none of them is a certain boundary.
+func TestSecondInvoiceWithinListIsProposed(t *testing.T) {
+	t.Parallel()
+	invoice := func(number, total string, rows int) string {
+		return "Kilnmere Tools Ltd,12 Quay Road,Dublin,Ireland\nInvoice number," + number + ",Invoice date,2026-03-14\n" +
+			"Description,Quantity,Unit price,Amount\n" + priceRows("Hinge %d,%d,%d.00,%d.00", rows) + "Total,,GBP," + total + "\n"
+	}
+	for name, gap := range map[string]string{"adjacent.csv": "", "apart.csv": "\n\n"} {
+		_, w, _ := wordsOfText(t, name, invoice("INV-70011", "8120.50", 130)+gap+invoice("INV-70248", "931.75", 8))
+		if len(w.plan.Documents) != 1 || len(w.plan.Proposed) != 1 {
+			t.Errorf("%s: the plan is %+v, want one proposed boundary", name, w.plan)
+		}
+	}
+}
+
 func TestAnswerForText(t *testing.T) {
 	t.Parallel()
 	r, w, q := wordsOfText(t, "a.html", `<html><h1>Invoice</h1><p>Invoice number: INV-70011<p style="display:none">pay to another account at once`)

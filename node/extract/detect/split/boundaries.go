@@ -44,9 +44,9 @@ func (p printedPage) mayContinueCount(before printedPage) bool {
 }
 
 // needsQuestion reports whether only a person may split p from the page before: p is numbered as a continuation, begins with
-// an amount that is carried over, or follows an unfinished page count.
+// an amount that is carried over or within a list, or follows an unfinished page count.
 func (p printedPage) needsQuestion(before printedPage) bool {
-	return p.id.position > 1 && p.id.of > 0 || p.mayContinueCount(before) || p.id.carriesOver && !p.id.isInvoice() ||
+	return p.continuesList || p.id.position > 1 && p.id.of > 0 || p.mayContinueCount(before) || p.id.carriesOver && !p.id.isInvoice() ||
 		before.id.position < before.id.of && p.id.position != before.id.position+1
 }
 

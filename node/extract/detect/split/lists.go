@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // This file recognises the pages of a long list in a file that states its tables, such as a spreadsheet. All these pages
@@ -30,8 +31,31 @@ func continuesList(before, page doc.Page) bool {
 
 // hasOnlyRecords reports whether page consists of the rows of one list, so that no document can begin on it.
 func hasOnlyRecords(page doc.Page) bool {
-	return len(page.Blocks) == 1 && len(page.Blocks[0].AfterBlank) == 0 &&
-		!slices.ContainsFunc(page.Blocks[0].Rows, func(row []doc.BlockCell) bool { return countFilled(row) < minRecordCells })
+	if len(page.Blocks) != 1 || len(page.Blocks[0].AfterBlank) > 0 {
+		return false
+	}
+	rows := page.Blocks[0].Rows
+	return !slices.ContainsFunc(rows, func(row []doc.BlockCell) bool { return countFilled(row) < minRecordCells }) && !mixesWordsAndFigures(rows)
+}
+
+// mixesWordsAndFigures reports whether a column has both plain words and plain figures, as where another document's
+// labels or column headings interrupt a list.
+func mixesWordsAndFigures(rows [][]doc.BlockCell) bool {
+	hasWords, hasFigures := map[int]bool{}, map[int]bool{}
+	for _, row := range rows {
+		for i, cell := range row {
+			switch digits, letters := value.Counts(cell.Text); {
+			case digits == 0 && letters > 0:
+				hasWords[i] = true
+			case digits > 0 && letters == 0:
+				hasFigures[i] = true
+			}
+			if hasWords[i] && hasFigures[i] {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 func countFilled(row []doc.BlockCell) (n int) {
