@@ -14,7 +14,7 @@ import (
 
 const (
 	unreadEmailFormat = "%s has arrived before. Check whether this new text of the email changes its payment: %q"
-	maxQuotedEmail    = 1000 // characters
+	maxRepeatedQuote  = 1000 // characters; only an email's first hold quotes all lines, which bounds the result
 )
 
 // holdForKnownPart adds a hold to result if the container rec has brought the stored document id again, as the named part
@@ -41,8 +41,8 @@ func (w *Worker) holdForKnownPart(ctx context.Context, rec doc.Record, id doc.ID
 		}
 		if lines := w.cfg.Decider.ListUnreadEmail(ctx, known, text); len(lines) > 0 {
 			quote := []rune(strings.Join(lines, " "))
-			if len(quote) > maxQuotedEmail {
-				quote = append(quote[:maxQuotedEmail], '…')
+			if len(quote) > maxRepeatedQuote && result.HasHold(doc.HoldNotPayable) {
+				quote = append(quote[:maxRepeatedQuote], '…')
 			}
 			result.AddHolds(doc.ReviewHold{Code: doc.HoldNotPayable, Text: fmt.Sprintf(unreadEmailFormat, name, string(quote))})
 			break
