@@ -89,6 +89,7 @@ func learnExample(c *lesson.Contribution, r doc.Record, t doc.Type, l lesson.Les
 		a.Unknown = append(a.Unknown, overlookedFields(r, t)...)
 	}
 	if a.IsReviewed {
+		a.Unfound = r.Review.Unfound
 		a.Unknown = slices.DeleteFunc(a.Unknown, func(field string) bool { return isApprovedAsAbsent(r, field) })
 	}
 	if a.IsConfirmed {

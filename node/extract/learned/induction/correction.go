@@ -84,7 +84,8 @@ func readCurrent(p *page, spec doc.FieldSpec, samples []*sample) finding {
 
 // readReviewed is like readCurrent. If a reviewer has corrected what the other samples read, only the reviews that
 // agree with that correction count. One correction may concern only its own document, so it gives only a proposal.
-// Reviews that contradict each other are a doubt.
+// If it rewrites a text that confirmed samples take as printed, it gives only a doubt. Reviews that contradict each
+// other are a doubt too.
 func readReviewed(p *page, spec doc.FieldSpec, samples []*sample) finding {
 	usual := readCurrent(p, spec, samples)
 	var correction *sample
@@ -110,7 +111,10 @@ func readReviewed(p *page, spec doc.FieldSpec, samples []*sample) finding {
 	})
 	out := readField(p, spec, trusted)
 	dissent := findDissent(spec, samples, trusted)
+	isConfirmed := func(s *sample) bool { return s.answer.Confirmed }
 	switch {
+	case len(out.supporters) < minConfirmed && slices.ContainsFunc(usual.supporters, isConfirmed) && out.rewrites(spec, usual):
+		usual.doubtIf(true, ReasonContradicted)
 	case dissent != nil && out.isPlausible():
 		if slices.ContainsFunc(trusted, dissent.isNewerThan) { // reviewers have gone back and forth
 			out = usual

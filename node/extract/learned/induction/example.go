@@ -19,7 +19,7 @@ import (
 )
 
 // Version must be raised when a change alters what Learn returns.
-const Version = 8
+const Version = 9
 
 // Reader is the entry of doc.Result.Models, and the doc.Field.Model, of what a learned layout has read.
 const Reader = "learned-layout"
@@ -40,6 +40,8 @@ type Answer struct {
 	// IsReviewed means that a reviewer has seen the values. Corrected names the fields whose value the reviewer changed.
 	IsReviewed bool
 	Corrected  []string
+	// Unfound names the fields whose entered value the review did not find on the pages. Such a text teaches no rewrite.
+	Unfound []string
 	// Unknown names the fields that the document may have although nobody has looked for them.
 	Unknown []string
 	// IsDisputed means that a field is unknown because the page disputes its answer. Any text may then be that field's
@@ -125,7 +127,9 @@ func learn(t doc.Type, from *source, a Answer) *Example {
 	for _, spec := range t.Fields {
 		fields, isCorrected := ValuesOf(a.Result, spec), slices.Contains(a.Corrected, spec.Name)
 		isEntered := isCorrected || len(fields) > 0 && fields[0].Source == doc.FromPerson
-		if a.IsPartial && !isEntered || slices.Contains(a.Unknown, spec.Name) {
+		isRewritten := slices.Contains(a.Unfound, spec.Name) && isTextual(spec) &&
+			slices.ContainsFunc(fields, func(f doc.Field) bool { return f.Source == doc.FromPerson && p.needsRewrite(spec, f) })
+		if a.IsPartial && !isEntered || slices.Contains(a.Unknown, spec.Name) || isRewritten {
 			continue
 		}
 		own := newAnswer(fields)

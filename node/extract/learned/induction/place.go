@@ -184,6 +184,9 @@ type placeReader struct {
 
 func newPlaceReader(spec doc.FieldSpec, places []*place) *placeReader {
 	var modes tally[mode]
+	if isTextual(spec) {
+		modes.add(asText, 0) // wins a tie, so that a code keeps its leading zeros
+	}
 	for _, p := range places {
 		modes.add(p.mode, 1)
 	}
