@@ -149,3 +149,25 @@ func TestRules(t *testing.T) {
 		t.Errorf("a strict POST /extract has the status %d", status)
 	}
 }
+
+func TestRules_WaitingDocumentsBenefitFromTheLayout(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	s := startSchemaSite(t, nil)
+	s.importSchema("referral/schema", referralWithRules(12, ""))
+	process := func(f referralForm) doc.Record { return s.process(string(f.pdf()), "referral") }
+	faulty := process(referralForm{"000900", "Tom Berger", 3, 50, 20})
+	for _, f := range []referralForm{{"004711", "Anna Roth", 1, 30, 6}, {"004822", "Ben Weber", 2, 40, 10}} {
+		_, err := s.Review(t.Context(), process(f).ID, doc.Correction{Approve: true})
+		s.check(err)
+	}
+	s.site.Until("only the rule holds the document", func(ctx context.Context) bool {
+		r, _ := s.Get(ctx, faulty.ID)
+		return len(r.ReviewReasons) == 1 && r.HasReason(doc.ReasonRuleFailed)
+	})
+	s.importSchema("referral/schema", referralWithRules(20, ""))
+	s.site.Until("the document finishes", func(ctx context.Context) bool {
+		r, _ := s.Get(ctx, faulty.ID)
+		return r.State == doc.StateDone && r.Verdict == doc.VerdictAccepted
+	})
+}

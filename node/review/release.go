@@ -28,9 +28,10 @@ const (
 	releaseActor = "worker"
 )
 
-// Releaser reprocesses waiting documents that benefit from later reviews in their layout: they would now finish, or
-// have other values. It covers the types that rely on layouts. It first extracts each document without storing the
-// result, so a document that would not benefit gets no new revision and causes no LLM request.
+// Releaser reprocesses waiting documents that benefit from later reviews in their layout: they would now finish, have
+// other values, or wait with more accepted values for a failed rule. It covers the types that rely on layouts. It first
+// extracts each document without storing the result, so a document that would not benefit gets no new revision and
+// causes no LLM request.
 //
 // Every node runs a Releaser, because each node builds its own memory. A Releaser is not safe for concurrent use.
 type Releaser struct {
@@ -165,12 +166,17 @@ func (d *Dispatcher) requeueIfOutdated(ctx context.Context, id doc.ID, known les
 	}
 	wasReadByLayout := slices.Contains(r.Result.Models, induction.Reader) // a dry run cannot repeat that reading
 	isShownNext := claimant != ""
-	benefits = benefits || hasOtherValues(results[0], *r.Result) || isShownNext && acceptsMore(results[0], *r.Result)
+	// A RuleWatcher decides by the stored values, so those must be current when a rule or a list changes.
+	awaitsRule := r.HasReason(doc.ReasonRuleFailed) && len(r.Result.NeedsModel) == 0
+	benefits = benefits || hasOtherValues(results[0], *r.Result) || (isShownNext || awaitsRule) && acceptsMore(results[0], *r.Result)
 	benefits = benefits && !wasReadByLayout
 	if err == nil && !benefits && (wasReadByLayout || len(r.Result.NeedsModel) > 0) {
 		benefits, err = d.isConfirmedNow(ctx, r, results[0], known, words)
 	}
 	if err != nil || !benefits {
+		return err
+	}
+	if isTouched, err := d.isWaitTouched(ctx, id); err != nil || isTouched {
 		return err
 	}
 	if err := d.checkUnclaimed(id, claimant); err != nil { // extraction takes a while
@@ -187,6 +193,23 @@ func (d *Dispatcher) requeueIfOutdated(ctx context.Context, id doc.ID, known les
 	}
 	return d.Records.Wait(ctx, seq)
 }
+
+// isWaitTouched reports whether a user has reopened or changed a document since it was last read. The latest revision
+// does not show that after the worker has checked the document's rules again.
+func (d *Dispatcher) isWaitTouched(ctx context.Context, id doc.ID) (bool, error) {
+	revisions, err := d.Records.Revisions(ctx, id)
+	for _, r := range slices.Backward(revisions) {
+		if r.State != doc.StateReview {
+			break
+		}
+		if !isByProcessing(r) {
+			return true, nil
+		}
+	}
+	return false, err
+}
+
+func isByProcessing(r doc.Record) bool { return r.By == releaseActor || r.By == doc.ByModels }
 
 // isConfirmedNow reports whether reviews now confirm or correct a value of r, which a model or a learned layout has read, or
 // have settled a change of its layout. dryRun is its local extraction with the knowledge known.
@@ -243,7 +266,7 @@ func (d *Dispatcher) checkUnclaimed(id doc.ID, claimant string) error {
 // waitsOnlyForValues reports whether r waits because of its extraction, and not because of a payment control or of a
 // user who has corrected, assigned or reopened it.
 func waitsOnlyForValues(r doc.Record) bool {
-	untouched := r.Review == nil && r.Assigned == nil && (r.By == releaseActor || r.By == doc.ByModels)
+	untouched := r.Review == nil && r.Assigned == nil && isByProcessing(r)
 	isKept := func(h doc.ReviewHold) bool { return h.FormerType != "" && h.FormerType != r.Kind() } // reprocessing cannot end it
 	isLearnable := r.HasReason(doc.ReasonUnverifiedField) || r.HasReason(doc.ReasonMissingField) ||
 		r.HasReason(doc.ReasonLayoutChanged) || r.Result != nil && r.Result.HasHold(doc.HoldNotPayable, doc.HoldUnclearKind)

@@ -268,12 +268,13 @@ func (d *Decider) extractionReasons(ctx context.Context, r doc.Record) ([]doc.Re
 	return result.ReviewReasons(t, r), nil
 }
 
-// WouldFinish reports whether r, which has a new result, would need no review. It considers only the extraction.
-// Errors: Unavailable.
+// WouldFinish reports whether r, which has a new result, would need no review once it meets its type's rules. It
+// considers only the extraction. Errors: Unavailable.
 func (d *Decider) WouldFinish(ctx context.Context, r doc.Record) (bool, error) {
 	if err := d.applyRules(ctx, r, &r, Request{}); err != nil || r.Result.Route == doc.RouteReview {
 		return false, err
 	}
+	r.Result.FailedRules = nil // of the copy that applyRules has made
 	reasons, err := d.extractionReasons(ctx, r)
 	return err == nil && len(reasons) == 0, err
 }
