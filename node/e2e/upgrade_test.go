@@ -60,7 +60,7 @@ func TestUpgrade_Backup(t *testing.T) {
 		n.start()
 		n.ready()
 		n.command(string(backup), "backup", "restore", "-")
-		n.keepsWordingSetting = false
+		n.keepsWordingSetting = n.hasWordingSetting()
 		n.ready()
 		n.checkAuditLog()
 		n.checkContents()
@@ -106,10 +106,14 @@ func forEachRelease(t *testing.T, test func(*testing.T, upgradedNode)) {
 			if err := json.Unmarshal(n.archived("manifest.json"), &n); err != nil {
 				t.Fatal(err)
 			}
+			n.keepsWordingSetting = n.hasWordingSetting()
 			test(t, n)
 		})
 	}
 }
+
+// hasWordingSetting reports whether the release has stored the setting that allows unread wording.
+func (n upgradedNode) hasWordingSetting() bool { return n.Responses["suppliers/wording"] != nil }
 
 // archived returns a file that lies beside the data folder in the release's archive.
 func (n upgradedNode) archived(name string) []byte {
@@ -162,7 +166,12 @@ func (n upgradedNode) dropExpectedChanges(path string, want, got any) (any, any)
 			isSame := func(old any) bool { return old.(map[string]any)["id"] == key.(map[string]any)["id"] }
 			return key.(map[string]any)["created_by"] == "node" && !slices.ContainsFunc(want.([]any), isSame)
 		})
-	case n.isRestored && (path == "webhooks" || path == "buckets"): // no backup has the key for their encrypted settings
+	case path == "deadlines": // inputs without a deadline are only choices, among which connections appear soon after the start
+		for _, deadlines := range []map[string]any{want.(map[string]any), got.(map[string]any)} {
+			inputs, _ := deadlines["sources"].([]any)
+			deadlines["sources"] = slices.DeleteFunc(inputs, func(input any) bool { return input.(map[string]any)["due_within"] == nil })
+		}
+	case n.isRestored && slices.Contains([]string{"webhooks", "buckets", "filing"}, path): // no backup has the key for their encrypted settings
 		var names []any
 		for _, connection := range want.([]any) {
 			names = append(names, map[string]any{"name": connection.(map[string]any)["name"]})

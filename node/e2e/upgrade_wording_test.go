@@ -9,7 +9,7 @@ import (
 )
 
 // TestUpgrade_ApprovalsCountAsReading sends invoices of a supplier that was approved before the upgrade. Unlike
-// TestUpgrade, it keeps the default, by which unread wording holds an invoice.
+// TestUpgrade, it uses the default, by which unread wording holds an invoice.
 func TestUpgrade_ApprovalsCountAsReading(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
@@ -20,6 +20,9 @@ func TestUpgrade_ApprovalsCountAsReading(t *testing.T) {
 		n.keepsWordingSetting = true
 		n.start()
 		n.ready()
+		if n.hasWordingSetting() {
+			n.command("", "suppliers", "review-wording", "on")
+		}
 		same := n.archived("next-payment-answers.pdf")
 		r := n.deliver("same.pdf", "invoice", same)
 		if w := r.Result.Wording; r.State != doc.StateDone || w == nil || w.ReadBy != doc.ReadOnEarlierInvoice {

@@ -22,6 +22,15 @@ func (n upgradedNode) checkWorkContinues() {
 	n.checkModelJobAndLessons()
 	n.checkPaymentAnswers()
 	n.checkSettlementAndFreeArea()
+	if _, recorded := n.Documents["done-overruled.pdf"]; recorded { // since 0.16.0
+		n.checkDeadlines()
+		n.checkFiling()
+		n.checkRulesAndList()
+		n.checkEncodingsAndStatuses()
+		n.checkPlaceAndCut()
+		n.checkDisabledType()
+		n.checkWording()
+	}
 }
 
 // checkLayoutsAndRetention checks that the stored layouts, invoices, legal holds and retention periods still take effect.

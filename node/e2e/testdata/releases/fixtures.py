@@ -23,6 +23,10 @@ GREEK_INVOICE = """<html><head><meta charset="utf-8"></head><body><h2>Αιγαί
 <h1>Τιμολόγιο</h1><p>Αριθμός τιμολογίου: 2041</p><p>Ημερομηνία: 21/10/2026</p><table><tr><td>Καθαρή αξία</td><td>100,00 €</td></tr>
 <tr><td>ΦΠΑ 24%</td><td>24,00 €</td></tr><tr><td>Σύνολο</td><td>124,00 €</td></tr></table></body></html>"""
 SUPPLIERS = "Lieferantennummer;Name;Ort;USt-IdNr.;Zahlsperre\n70011;Quellmoor Dichtungen GmbH;Oldenburg;DE999999995;\n70012;Fuchsbau Logistik AG;Bonn;;A\n"
+SUPPLIERS_WITH_STATUS = """Lieferantennummer;Name;Ort;USt-IdNr.;Zahlsperre;Status
+70011;Quellmoor Dichtungen GmbH;Oldenburg;DE999999995;;K7
+70012;Fuchsbau Logistik AG;Bonn;;A;K7
+"""
 TICKET_TYPE = {"name": "ticket", "title": "Weighing ticket", "fields": [
     {"name": "number", "type": "identifier", "labels": ["Ticket number"]},
     {"name": "date", "type": "date", "labels": ["Date"]},
@@ -82,6 +86,20 @@ CHOSEN_IBAN = "DE02100500000054540402"
 HARMLESS_AMOUNT = "Pallet pool EUR 25.00"
 PAID_NOTE = "This invoice has been paid by credit card."
 DATEV_SETTINGS = {"consultant": "1001", "client": "1", "year": "2026-01-01", "expense": "3400"}
+REFERRAL_TYPE = {"name": "referral", "title": "Referral", "due_within": "1m", "fields": [
+    {"name": "number", "type": "identifier", "labels": ["Referral number"]},
+    {"name": "patient", "type": "identifier", "labels": ["Patient number"]},
+    {"name": "name", "type": "text", "labels": ["Patient name"]},
+    {"name": "sessions", "type": "number", "labels": ["Sessions"]},
+], "rules": [
+    {"check": "1 <= sessions <= 12", "message": "At most 12 sessions can be prescribed."},
+    {"check": "name == patients[patient].name", "message": "The name is not this patient's."},
+]}
+PATIENTS = "Name;Patient no.;Town\nBerta Brook;P-00417;Łódź\nCarl Stone;P-02958;Plzeň\nDora Marsh;P-07731;Győr\n".encode("windows-1250")
+MODEL_SUPPLIER, STACK_SUPPLIER = "Ostwind Segel GmbH", "Tannhof Holzbau GmbH"
+INVOICE_RESPONSE = {"kind": "invoice", "further_documents": [], "passages": [], "payment": {"status": "unpaid", "text": ""}, "fields": {
+    "seller_name": MODEL_SUPPLIER, "invoice_number": "OS-9405", "invoice_date": "2026-10-05", "currency": "EUR",
+    "net_total": 200, "tax_total": 38, "gross_total": 238, "due_total": 238}}
 
 
 def pdf(*pages: list[Line]) -> bytes:
@@ -151,3 +169,40 @@ def permit(serial: int) -> list[Line]:
             (11, 60, 660, "Registered as:"), (11, 220, 660, f"PP-{4100 + 37 * serial}"),
             (11, 60, 636, "Paid at the counter:"), (11, 220, 636, f"{30 + 7 * serial}.50"),
             (9, 60, 520, "Display this permit behind the windscreen"), (9, 60, 60, "Town Hall, Market Square 1, Hagenau")]
+
+
+def referral(serial: int, patient: str, name: str, sessions: int) -> list[Line]:
+    """Returns the page of a referral."""
+    values = (("Referral number", f"RF-{6200 + serial}"), ("Patient number", patient), ("Patient name", name), ("Sessions", str(sessions)))
+    return [(16, 60, 780, "Hagenau Medical Practice"), (14, 60, 710, "Referral for physiotherapy"), (9, 60, 60, "Linden Street 2, Hagenau"),
+            *((11, 60 + 160 * x, 660 - 24 * y, cell) for y, (label, value) in enumerate(values) for x, cell in enumerate((label + ":", value)))]
+
+
+def locker_card(holder: str) -> list[Line]:
+    """Returns the page of a locker card."""
+    return [(16, 60, 780, "Hagenau Swimming Baths"), (14, 60, 710, "Locker card for the season"), (11, 60, 660, "Issued to:"), (11, 220, 660, holder),
+            (9, 60, 520, "Return the key at the front desk"), (9, 60, 60, "Lido Road 6, Hagenau")]
+
+
+def plain_invoice(supplier: str, day: int, note: str = "") -> list[Line]:
+    """Returns the page of an invoice that states no payment method, with an optional note."""
+    totals = (("Net amount", "EUR 200.00"), ("VAT 19 %", "EUR 38.00"), ("Total", "EUR 238.00"))
+    return [(15, 60, 795, supplier), (17, 60, 700, "Invoice"), (11, 60, 670, f"Invoice number: {supplier[:2].upper()}-{9400 + day}"),
+            (11, 60, 654, f"Invoice date: {day} October 2026"),
+            *((11, 250 + 200 * x, 500 - 20 * y, cell) for y, row in enumerate(totals) for x, cell in enumerate(row)),
+            *([(11, 60, 330, note)] if note else [])]
+
+
+def stack(day: int) -> bytes:
+    """Returns a PDF in which a notice follows an invoice. A notice with the same issuer would be a question even after a cut."""
+    notice = [(14, 60, 710, "Holiday notice"), (11, 60, 630, "Dear customer,"),
+              (11, 60, 610, "Our workshop closes for the winter holidays."), (11, 60, 594, "Orders that arrive meanwhile are shipped in January."),
+              (11, 60, 560, "Yours faithfully"), (11, 60, 544, "Greta Tannhof")]
+    return pdf(plain_invoice(STACK_SUPPLIER, day), notice)
+
+
+def receipt(day: int) -> list[Line]:
+    """Returns the page of a till receipt of a day in October."""
+    lines = ("Corner Bakery", "Receipt", f"{day}.10.2026 08:{day}", "Rye bread 3.20", "Coffee 2.80", "Total EUR 6.00", "Cash 10.00", "Change 4.00",
+             "Thank you for shopping with us")
+    return [(11, 60, 780 - 18 * i, line) for i, line in enumerate(lines)]

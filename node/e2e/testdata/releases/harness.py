@@ -19,12 +19,13 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any
 
-from fixtures import LEASE, LEASE_RESPONSE
+from fixtures import INVOICE_RESPONSE, LEASE, LEASE_RESPONSE, MODEL_SUPPLIER
 
 # The fake model holds back its response about a lease with one of these lines until the line's event is set.
 LATE_LINE, WAITING_LINE = "Signed in Kassel", "Signed in Bonn"
 RELEASES = {LATE_LINE: threading.Event(), WAITING_LINE: threading.Event()}
 REQUEST_IS_HELD = threading.Semaphore(0)
+FILED = "filed"  # the destination of the filing, beside the data folder
 
 
 def model_response(request: dict[str, Any]) -> object:
@@ -42,6 +43,8 @@ def model_response(request: dict[str, Any]) -> object:
             release.wait()
     if "Berta Brook" in prompt:
         return LEASE_RESPONSE | {"kind": "other"} if LATE_LINE in prompt else LEASE_RESPONSE
+    if MODEL_SUPPLIER in prompt:
+        return INVOICE_RESPONSE
     if found := re.search(r"(PP-\d+).*?(\d+\.50)", prompt):
         return {"kind": "permit", "fields": {"number": found[1], "fee": float(found[2])}, "passages": [], "further_documents": []}
     return {"fields": {"gross_total": 1487.50}}  # the connection test
@@ -82,8 +85,9 @@ class Node:
         self.documents: dict[str, str] = {}  # IDs by file name
         api, peer = free_address(), free_address()
         self.url = f"http://{api}"
+        # The node runs beside its data folder, where add_filing expects it.
         self.process = subprocess.Popen([binary, "up", "--data", data, "--name", "release", "--listen", api, "--peer-listen", peer, "--log", "warn"],
-                                        stdout=subprocess.DEVNULL)
+                                        stdout=subprocess.DEVNULL, cwd=data.parent, executable=Path(shutil.which(binary) or binary).absolute())
 
     def await_ready(self) -> None:
         while self.process.poll() is None:
@@ -92,6 +96,10 @@ class Node:
                 return
             time.sleep(1)
         sys.exit("the node did not start")
+
+    def is_at_least(self, release: str) -> bool:
+        """Reports whether the node is of a numbered release, or of a later release."""
+        return [int(part) for part in re.findall(r"\d+", version_of(self.binary))[:3]] >= [int(part) for part in release.split(".")]
 
     def run(self, *args: str, stdin: bytes = b"") -> Any:
         """Runs a command, and returns the first JSON value that it prints."""
@@ -186,12 +194,12 @@ def without_owner(member: tarfile.TarInfo) -> tarfile.TarInfo:
 
 
 def write_archive(target: Path, folder: Path, unseen: dict[str, bytes]) -> None:
-    """Packs the data of a stopped node, its manifest, and documents that the node has not seen."""
+    """Packs the data of a stopped node, its manifest, documents that the node has not seen, and the files that it has filed."""
     shutil.rmtree(folder / "data/engines")  # large, and unpacked from the binary at each start
     for name, content in unseen.items():
         (folder / name).write_bytes(content)
     with gzip.GzipFile(target, "wb", mtime=0) as packed, tarfile.open(fileobj=packed, mode="w") as archive:
-        for name in ("data", "manifest.json", *unseen):
+        for name in ("data", "manifest.json", *unseen, *(path.name for path in folder.glob(FILED))):
             archive.add(folder / name, name, filter=without_owner)
 
 

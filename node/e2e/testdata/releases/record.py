@@ -3,10 +3,13 @@
 
 Usage: record.py RECTO
 
+RECTO is the binary of 0.15.0 or of a later release.
+
 The result is VERSION.tar.gz beside this script. It contains the folder data, the file manifest.json with the API
-responses of the release, and documents that the node has not seen. backups/VERSION.tar.gz is the release's backup of
-that folder. All documents and secrets are made up.
-The language models, the webhooks and the bucket are switched off before the node stops, so the test contacts no server.
+responses of the release, the folder filed with the files and the ledger of a filing, and documents that the node has not
+seen. backups/VERSION.tar.gz is the release's backup of the data folder. All documents and secrets are made up.
+The language models, the webhooks, the filing and the bucket are switched off before the node stops, so the test
+contacts no server.
 """
 
 import hashlib
@@ -36,6 +39,7 @@ from fixtures import (
     PASSWORD,
     PERMIT_SCHEMA,
     SUPPLIERS,
+    SUPPLIERS_WITH_STATUS,
     TEMPLATE,
     TICKET_TYPE,
     TRANSPOSED_TOTALS,
@@ -62,6 +66,18 @@ from harness import (
     write_archive,
     write_backup,
 )
+from record_review import (
+    REVIEW_PATHS,
+    add_encodings,
+    add_filing,
+    add_model_reading,
+    add_place,
+    add_referrals,
+    add_stack,
+    add_switches,
+    add_wording,
+    unseen_files,
+)
 
 # The responses that are recorded beside those about each document.
 PATHS = ("documents", "types/ticket", "types/ticket/changes", "suppliers", "companies", "retention", "users", "api-keys",
@@ -77,8 +93,13 @@ WAITING_DOCUMENT = "reading-awaits-model.txt"  # changes as soon as the next rel
 
 def add_invoices(node: Node) -> None:
     node.run("companies", "set", "Lindwurm Pumpenbau GmbH", "--country", "DE")
-    node.run("suppliers", "import", "-", "--yes", stdin=SUPPLIERS.encode())
+    if node.is_at_least("0.16.0"):
+        node.run("suppliers", "import", "-", "--yes", "--status", "Status:K7=active", stdin=SUPPLIERS_WITH_STATUS.encode())
+    else:
+        node.run("suppliers", "import", "-", "--yes", stdin=SUPPLIERS.encode())
     node.run("suppliers", "add", "Miller Ltd", "--number", "70013", "--country", "GB")
+    if node.is_at_least("0.16.0"):  # the supplier's first invoice waits, because it states no payment method
+        node.run("review", node.submit("done-first-invoice.pdf", pdf(invoice(28))), "--approve")
     node.submit("done-straight-through.pdf", pdf(invoice(1)), "--reference", "PO-4711", "--metadata", "cost_centre=4200")
     node.run("retention", "hold", node.submit("done-legal-hold.pdf", pdf(invoice(2))), "lawsuit 7/26")
     node.run("erase", node.submit("erased.pdf", pdf(invoice(3))))
@@ -289,6 +310,8 @@ def describe(node: Node, key: str) -> dict[str, object]:
     """Returns the manifest. It exits if a document is not in the state that its name promises."""
     batches = [f"export/batches/{number}" for number in range(1, BATCHES + 1)]
     paths, files = [*PATHS, *batches], [batch + "/file" for batch in batches]
+    if node.is_at_least("0.16.0"):
+        paths += REVIEW_PATHS
     for name, document in node.documents.items():
         record = json.loads(node.request(f"documents/{document}"))
         print(name, record["state"], *(reason["code"] for reason in record.get("review_reasons", [])))
@@ -318,7 +341,12 @@ def fill(node: Node, server: str) -> str:
     node.request("users", {"name": "anna", "role": "reviewer", "password": PASSWORD})
     key = node.run("keys", "add", "erp", "--role", "reader", "--types", "invoice")["secret"]
     add_lease(node, server)
+    if node.is_at_least("0.16.0"):
+        add_model_reading(node)
     add_permits(node)
+    if node.is_at_least("0.16.0"):
+        add_wording(node)
+        add_referrals(node)
     add_long_table(node)
     add_invoices(node)
     add_tickets(node)
@@ -331,8 +359,15 @@ def fill(node: Node, server: str) -> str:
     add_page_edits(node)
     add_free_area(node)
     add_renamed_field(node)
+    if node.is_at_least("0.16.0"):
+        add_encodings(node)
+        add_place(node)
+        add_stack(node)
+        add_filing(node)
     add_connections(node, server)
     add_security_settings(node)
+    if node.is_at_least("0.16.0"):
+        add_switches(node)
     node.run("keys", "station-extract", "deny")
     node.request("ocr/languages", {"languages": ["de", "en"]}, "PUT")
     add_waiting_job(node, server)
@@ -354,7 +389,7 @@ def main() -> None:
         with running(binary, folder / "data") as node:
             key = fill(node, start_fake_server())
             (folder / "manifest.json").write_text(json.dumps(describe(node, key)))
-        write_archive(target, folder, {name: pdf(page) for name, page in unseen.items()})
+        write_archive(target, folder, {name: pdf(page) for name, page in unseen.items()} | (unseen_files() if node.is_at_least("0.16.0") else {}))
     write_backup(binary)
 
 
