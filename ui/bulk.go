@@ -37,11 +37,12 @@ type SharedPages struct {
 
 // SharingDocument is a document that contains pages of a document that is erased.
 type SharingDocument struct {
-	ID, Name   string
-	Replaced   bool
-	Duplicate  bool // it has the same content in another file
-	Requested  bool // its erasure awaits a second person
-	OtherPages int  // that erasing it would delete too
+	ID, Name  string
+	Replaced  bool
+	Duplicate bool // it has the same content in another file
+	Requested bool // its erasure awaits a second person
+	KeptPages int  // its other pages that remain in further documents
+	LostPages int  // its other pages that only the listed documents have
 }
 
 // BulkChange is a revision of a document that a bulk action created.

@@ -54,7 +54,7 @@ func (s *site) many() bulk.Ports {
 			}
 			return doc.ErasurePreview{SharesPagesWithHidden: 2, SharesPagesWith: []doc.RelatedDocument{
 				{ID: "mail", Name: "scans.eml", Blocked: doc.Errorf(doc.Conflict, "%s must be kept until %s", "mail", "2036-12-31")},
-				{ID: "batch", Name: "monday.pdf", OtherPages: 11, RequestedBy: "user:ben"},
+				{ID: "batch", Name: "monday.pdf", OtherPages: 11, KeptPages: 9, RequestedBy: "user:ben"},
 				{ID: "part", Name: "monday, page 3.pdf", Replaced: true},
 			}}, nil
 		},
@@ -160,6 +160,7 @@ func TestErasePromptOffersRelatedDocuments(t *testing.T) {
 	b.until("only the document is selected", `document.querySelector('dialog[open] [data-shared]') && `+submitted+` === '`+string(id)+`'`)
 	b.do("select the batch", chromedp.Click(chromedp.CSS(`dialog[open] [data-shared] label`)))
 	b.until("the batch is selected too", submitted+` === '`+string(id)+`,batch'`)
+	b.until("both counts are shown", `/9 pages that remain.*2 pages that would be lost/s.test(document.querySelector('[data-shared]').textContent)`)
 	b.shot("many-erase-related")
 	if unnamed := b.unnamed(); len(unnamed) > 0 {
 		t.Errorf("controls without a name: %v", unnamed)

@@ -21,8 +21,11 @@ type RelatedDocument struct {
 	Replaced bool   `json:"replaced,omitempty"`
 	// Role states whether it is a document, a container or a replaced document.
 	Role DocumentRole `json:"role,omitempty"`
-	// OtherPages counts its further pages, which erasing it would delete too. Blank pages do not count.
+	// OtherPages counts its further pages, without blank pages.
 	OtherPages int `json:"other_pages"`
+	// KeptPages counts those of OtherPages that also are in a document outside SharesPagesWith. The rest are lost if
+	// all of SharesPagesWith are erased.
+	KeptPages int `json:"kept_pages,omitempty"`
 	// EraseFirst is set if it may be a container of the document. A container leaves a limited access scope once a
 	// document within it is erased.
 	EraseFirst bool `json:"erase_first,omitempty"`

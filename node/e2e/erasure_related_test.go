@@ -109,7 +109,7 @@ func TestErasureNamesRelatedDocuments(t *testing.T) {
 	s.must(ben, "POST", "/many/erase", all)
 	s.wantErased(b)
 	page = s.must(anna, "POST", "/many/ask", idForm(b.invoice))
-	for text, want := range map[string]int{`type="checkbox" name="id"`: 3, "erasure requested": 3, "Also holds 1 other page": 3} {
+	for text, want := range map[string]int{`type="checkbox" name="id"`: 3, "erasure requested": 3, "1 page that remains": 3, "would be lost": 0} {
 		if n := strings.Count(page, text); n != want {
 			t.Errorf("the prompt has %q %d times, want %d", text, n, want)
 		}
@@ -203,7 +203,7 @@ func TestEraseCommandNamesRelatedDocuments(t *testing.T) {
 		want          string
 		part, inBatch bool // whether each is erased afterwards
 	}{
-		{[]string{"--dry-run"}, "monday.pdf (other pages that would be lost: 1)", false, false},
+		{[]string{"--dry-run"}, "monday.pdf (other pages that remain in other documents: 1)", false, false},
 		{nil, "is erased\nOther documents contain pages of " + string(parts[0]) + ":\n  " + string(receipt.ID), true, false},
 		{[]string{"--with-related"}, string(receipt.ID) + " is erased\n", true, true},
 	} {

@@ -32,7 +32,7 @@ type eraser struct {
 func runErase(ctx context.Context, s cli.Session, args []string) error {
 	e := eraser{session: s, attempted: map[doc.ID]bool{}, erased: []doc.ID{}, incomplete: map[doc.ID]*doc.Error{}, previews: map[doc.ID]doc.ErasurePreview{}}
 	c, ids, err := s.Connect(args, 1, -1, func(fs *flag.FlagSet) {
-		fs.BoolVar(&e.withRelated, "with-related", false, "also erase the other documents that contain their pages, with all other pages of those")
+		fs.BoolVar(&e.withRelated, "with-related", false, "also erase the other documents that contain their pages; pages that no further document has are lost")
 		fs.BoolVar(&e.dryRun, "dry-run", false, "erase nothing, and list the other documents that contain their pages")
 	})
 	if err != nil {
@@ -165,7 +165,7 @@ func (e *eraser) printRemaining(ids []string) map[doc.ID]doc.ErasurePreview {
 		}
 	}
 	if canEraseMore && !e.withRelated {
-		e.printf("To erase them too, with all their pages, add --with-related.\n")
+		e.printf("To erase them too, add --with-related.\n")
 	}
 	return remaining
 }
@@ -176,8 +176,11 @@ func relatedNotes(d doc.RelatedDocument) string {
 	if d.Replaced {
 		notes = append(notes, "replaced")
 	}
-	if d.OtherPages > 0 {
-		notes = append(notes, fmt.Sprintf("other pages that would be lost: %d", d.OtherPages))
+	if d.KeptPages > 0 {
+		notes = append(notes, fmt.Sprintf("other pages that remain in other documents: %d", d.KeptPages))
+	}
+	if lost := d.OtherPages - d.KeptPages; lost > 0 {
+		notes = append(notes, fmt.Sprintf("other pages that would be lost: %d", lost))
 	}
 	if d.RequestedBy != "" {
 		notes = append(notes, "erasure requested by "+d.RequestedBy)

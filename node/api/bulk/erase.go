@@ -65,8 +65,8 @@ func (h handlers) previewSharedPages(r *api.Request, ids []doc.ID) ui.SharedPage
 			continue
 		}
 		out.Documents = append(out.Documents, ui.SharingDocument{
-			ID: string(d.ID), Name: name, Replaced: d.Replaced, OtherPages: d.OtherPages, Requested: d.RequestedBy != "",
-			Duplicate: i >= len(preview.SharesPagesWith),
+			ID: string(d.ID), Name: name, Replaced: d.Replaced, Requested: d.RequestedBy != "", Duplicate: i >= len(preview.SharesPagesWith),
+			KeptPages: d.KeptPages, LostPages: d.OtherPages - d.KeptPages,
 		})
 	}
 	return out

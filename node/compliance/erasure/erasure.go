@@ -98,7 +98,7 @@ func (p Previewer) describe(ctx context.Context, ids []doc.ID, check func(contex
 		}
 		related := doc.RelatedDocument{
 			ID: r.ID, Name: r.Name, State: r.State, Role: lifecycle.RoleOf(r), Replaced: lifecycle.IsReplaced(r), OtherPages: other.OtherPages,
-			RequestedBy: requestedBy[r.ID],
+			KeptPages: other.KeptPages, RequestedBy: requestedBy[r.ID],
 		}
 		if err == nil {
 			related.Blocked, err = blocked(r)

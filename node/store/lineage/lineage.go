@@ -44,6 +44,9 @@ type Relative struct {
 	// OtherPages counts its pages that the other document lacks, without blank pages and separator sheets. A file
 	// whose pages are unknown counts as one.
 	OtherPages int
+	// KeptPages counts those of OtherPages that would outlast the erasure of the other document and all its relatives,
+	// because a further document has them.
+	KeptPages int
 }
 
 // Relatives returns the other documents that contain pages of any of the documents ids, oldest first. Those may be
@@ -54,6 +57,13 @@ func Relatives(ctx context.Context, records Records, ids ...doc.ID) ([]Relative,
 	if err != nil {
 		return nil, err
 	}
+	affected := map[doc.ID]bool{}
+	for _, id := range ids {
+		affected[id] = true
+	}
+	for _, r := range found {
+		affected[r.ID] = true
+	}
 	var out []Relative
 	for _, r := range found {
 		pages, err := g.content(ctx, r.ID, g.load)
@@ -61,9 +71,37 @@ func Relatives(ctx context.Context, records Records, ids ...doc.ID) ([]Relative,
 			return nil, err
 		}
 		pages = slices.DeleteFunc(pages, func(p doc.PageRef) bool { return shared[p] || g.isEmpty(p) })
-		out = append(out, Relative{Record: r, OtherPages: len(pages)})
+		kept, err := g.countKept(ctx, pages, affected)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, Relative{Record: r, OtherPages: len(pages), KeptPages: kept})
 	}
 	return out, nil
+}
+
+// countKept returns how many of pages are in a stored document that is not among affected.
+func (g *graph) countKept(ctx context.Context, pages []doc.PageRef, affected map[doc.ID]bool) (n int, err error) {
+	remains := func(id doc.ID) bool { return g.exists(id) && !g.isErased(id) && !affected[id] }
+	for _, page := range pages {
+		// The parts of a batch are loaded already, so most pages need no further read.
+		if remains(page.Document) || slices.ContainsFunc(g.uses[page], func(p doc.PageRef) bool { return remains(p.Document) }) {
+			n++
+			continue
+		}
+		copies, err := g.copies(ctx, []doc.PageRef{page})
+		if err != nil {
+			return 0, err
+		}
+		holders, err := g.holders(ctx, copies)
+		if err != nil {
+			return 0, err
+		}
+		if slices.ContainsFunc(holders, remains) {
+			n++
+		}
+	}
+	return n, nil
 }
 
 // Relatives is like the function [Relatives]. It does not count the other pages, which would visit a whole batch for

@@ -225,3 +225,31 @@ func TestBlankPagesAreNoLoss(t *testing.T) {
 	a.latest("f").Result.PageAccount = []doc.PageEntry{{Page: 1, Role: doc.PageSeparator}, {Page: 3, Role: doc.PageBlank}}
 	a.wantRelatives(t, "p", "f+0")
 }
+
+func TestKeptPages(t *testing.T) {
+	t.Parallel()
+	a := newArchive()
+	want := func(when, want string, ids ...doc.ID) {
+		t.Helper()
+		relatives, err := Relatives(t.Context(), a, ids...)
+		var got []string
+		for _, r := range relatives {
+			got = append(got, fmt.Sprintf("%s:%d/%d", r.ID, r.KeptPages, r.OtherPages))
+		}
+		if err != nil || strings.Join(got, " ") != want {
+			t.Errorf("%s: got %v, %v; want %s", when, got, err, want)
+		}
+	}
+	a.contain("m", "f", "x")
+	a.change("f", func(r *doc.Record) { r.Result = &doc.Result{Pages: 5} })
+	a.edit("f", false, "p=f1", "q=f2 f3", "r=f4")
+	want("with a dropped page", "f:3/4 m:5/6", "p")
+	want("with two parts to erase", "f:1/2 m:3/4", "p", "q")
+	a.edit("q", false, "s=q1")
+	a.erase("q")
+	want("with a part of an erased part", "f:2/4 m:4/6", "p")
+	a.erase("x")
+	want("with an erased attachment", "f:2/4 m:2/5", "p")
+	a.contain("n", "x")
+	want("with that attachment in another e-mail", "f:2/4 m:3/5", "p")
+}

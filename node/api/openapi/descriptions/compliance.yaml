@@ -108,7 +108,8 @@ schemas:
       state: State of the document.
       role: It is document, container or replaced.
       replaced: True if the document was superseded by an edit of pages.
-      other_pages: Number of its further pages, which erasing it would delete too. Blank pages and separator sheets do not count, and a file without pages counts as one.
+      other_pages: Number of its further pages. Blank pages and separator sheets do not count, and a file without pages counts as one.
+      kept_pages: How many of other_pages remain in further documents if all of shares_pages_with are erased. The rest would be lost.
       erase_first: True if it may be a container of the document. A container leaves a limited access scope once a document within it is erased.
       blocked: The legal hold or retention period that forbids erasing it, if any.
       requested_by: Who has asked to erase it, if that request awaits a second person.
