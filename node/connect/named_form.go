@@ -12,6 +12,7 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/sys/outbound"
 	"github.com/recto-edge/recto/ui"
 )
@@ -249,11 +250,16 @@ func (s *namedConnection[S]) ListOnPage(_ *api.Request, view *ui.SectionPage) er
 	var systems []SystemState[S]
 	for _, x := range list {
 		address := ""
-		if e, _, err := s.systems(s.site).Load(x.Name); err == nil {
+		e, _, err := s.systems(s.site).Load(x.Name)
+		if err == nil {
 			address = outbound.MaskURL(asSystem(e.Setting).DisplayAddress())
 			systems = append(systems, SystemState[S]{x.Name, e.Setting, s.site.loadCheckpoint(s.Name, x.Name, e.Made, e.From).Note})
 		}
-		view.List = append(view.List, s.site.StatusRow(s.Name, x.Name, address, x.Paused))
+		row := s.site.StatusRow(s.Name, x.Name, address, x.Paused)
+		if err == nil && row.Why == unreadableError().Error() { // added again since the monitor's last poll
+			row = ui.Connection{Kind: s.Name, Name: x.Name, At: address, State: string(doc.ConnectionStarting)}
+		}
+		view.List = append(view.List, row)
 	}
 	if s.ExtendPage != nil {
 		s.ExtendPage(s.site, systems, view)

@@ -5,6 +5,8 @@ import (
 	"strconv"
 	"testing"
 
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -47,4 +49,28 @@ func TestGroupWithoutAScopeSurvivesTheForm(t *testing.T) {
 	if len(rows) != 2 || rows[0].Group != "cn=temps,dc=site" || len(rows[0].Options) > 0 || rows[1].Group != "" {
 		t.Errorf("the rows are %+v", rows)
 	}
+}
+
+// After a restore, a system is added again without removing it. The monitor's status is then out of date.
+func TestAddingAgainClearsTheUnreadableError(t *testing.T) {
+	t.Parallel()
+	var polled []doc.Connection
+	site := Site{State: settingtest.New(), Log: emptyLog{}, How: func() []doc.Connection { return polled }}
+	c := &namedConnection[passwordSystem]{Named: Named[passwordSystem]{Name: "server"}, site: site}
+	if err := NewEntries[string](site.State, "server").At("dms").Put(t.Context(), "encrypted", 0); err != nil {
+		t.Fatal(err)
+	}
+	polled = c.Statuses(t.Context())
+	want := func(state doc.ConnectionState, why string) {
+		t.Helper()
+		var page ui.SectionPage
+		if err := c.ListOnPage(nil, &page); err != nil || len(page.List) != 1 || page.List[0].State != string(state) || page.List[0].Why != why {
+			t.Errorf("got %+v, %v; want the state %s with %q", page.List, err, state, why)
+		}
+	}
+	want(doc.ConnectionTrouble, unreadableError().Error())
+	if err := c.setSystem(t.Context(), "dms", passwordSystem{}, "admin"); err != nil {
+		t.Fatal(err)
+	}
+	want(doc.ConnectionStarting, "")
 }

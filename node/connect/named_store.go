@@ -46,9 +46,14 @@ func (g Entries[E]) Load(name string) (e E, version uint64, err error) {
 		return e, 0, NotFoundError(g.kind, name)
 	}
 	if err != nil {
-		err = doc.Errorf(doc.Unavailable, "its settings cannot be read on this node: add it again")
+		err = unreadableError()
 	}
 	return e, version, err
+}
+
+// unreadableError returns the error for a configuration that cannot be decoded, as after a restore.
+func unreadableError() error {
+	return doc.Errorf(doc.Unavailable, "its settings cannot be read on this node: add it again")
 }
 
 // Change applies change to the configuration of the named system and stores the result. Errors: those of Load;

@@ -116,7 +116,7 @@ var setupActions = map[string]struct{ label, action string }{
 	doc.KindBucket:   {doc.KindBucket, "add the bucket again: recto connect bucket add NAME URL"},
 	"webhook":        {"webhook", "recto connect webhook rm NAME, then recto connect webhook add NAME URL, and give the receiver the new secret"},
 	"backups":        {"backups", "no scheduled backup is made until you add it again: recto backup schedule add NAME ADDRESS"},
-	"filing":         {"filing", "recto connect filing rm NAME, then recto connect filing add NAME ADDRESS --existing, with the same types and pattern"},
+	"filing":         {"filing", "its address, types and pattern are lost; enter them again: recto connect filing add NAME ADDRESS --existing"},
 	"station":        {"station", "enable email, SFTP or FTPS delivery again under Settings, Inputs, Scanners and copiers"},
 	kindLLMKey:       {"llm_key", "enter the provider's key again: recto llm models key NAME"},
 	"cloud-proxy":    {"llm_proxy", "enter the proxy of the LLM settings again, with its password"},
