@@ -38,4 +38,11 @@ func TestRulesInTheBrowser(t *testing.T) {
 		!strings.Contains(page, "Agreed with the director") {
 		t.Errorf("the history lacks the overruling:\n%s", page)
 	}
+
+	const undefined = `"rules":[{"check":"gross_total / (net_total - net_total) < 2","message":"The tax is too high."}]`
+	s.must(admin, "PUT", "/api/v1/types/invoice", strings.Replace(invoice, `"rules":[]`, undefined, 1))
+	r = s.upload("other.pdf", testInvoice{number: "T-102", net: 700}.pdf())
+	b.do("open the other invoice", chromedp.Navigate(s.url+"/review/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`[data-rule]`)))
+	b.until(s, "the cause is the heading", `document.querySelector('[data-rule] h2').textContent === 'The calculation divides by zero.'`)
+	b.shot("rule-not-evaluated")
 }
