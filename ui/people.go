@@ -25,6 +25,8 @@ type UserList struct {
 	Link  *PasswordLink // just created; shown only once
 	// Demands are the options for who must use a second factor: "", admins or all.
 	Demands []Option
+	// MFAPolicySaved is set if the user has just saved that choice.
+	MFAPolicySaved bool
 
 	NewDisplayName string // as previously entered
 

@@ -64,7 +64,7 @@ func (h handlers) secondFactorRoutes() []api.Route {
 			return h.setMFAPolicy(r, r.Input().(*SecondFactor).Required)
 		}},
 		forms.Form{Path: "/people/second", Perm: auth.Users, Action: "user.demand", Summary: "Set the two-factor authentication policy", Again: h.renderUsersWithError, Do: func(r *api.Request, form url.Values) (string, error) {
-			return "/people", h.setMFAPolicy(r, auth.MFAPolicy(form.Get("second")))
+			return "/people?saved=second", h.setMFAPolicy(r, auth.MFAPolicy(form.Get("second")))
 		}}.Route(),
 	}
 }

@@ -66,7 +66,9 @@ func Routes(deps Site) []api.Route {
 }
 
 // usersPage renders the list of users.
-func (h handlers) usersPage(r *api.Request) error { return h.renderUsers(r, ui.UserList{}) }
+func (h handlers) usersPage(r *api.Request) error {
+	return h.renderUsers(r, ui.UserList{MFAPolicySaved: r.Query("saved") == "second"})
+}
 
 // renderUsers adds the users and the second-factor policy to view and renders the users page.
 func (h handlers) renderUsers(r *api.Request, view ui.UserList) error {

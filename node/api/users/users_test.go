@@ -146,6 +146,9 @@ func TestFactors(t *testing.T) {
 	t.Parallel()
 	s := open(t)
 	s.ask("POST", "/people/second", "second=all", http.StatusSeeOther)
+	if page := s.ask("GET", "/people?saved=second", "", http.StatusOK); !strings.Contains(page, "is now required for all users") {
+		t.Errorf("the page does not confirm the policy: %s", page)
+	}
 	if text := s.ask("GET", "/api/v1/second-factor", "", http.StatusOK); !strings.Contains(text, `"all"`) {
 		t.Error(text)
 	}
