@@ -42,5 +42,14 @@ func NewReviewDue(dueAt, now time.Time) *ReviewDue {
 	if dueAt.IsZero() {
 		return nil
 	}
-	return &ReviewDue{Overdue: now.After(dueAt), Seconds: int(dueAt.Sub(now).Abs().Seconds())}
+	left := dueAt.Sub(now)
+	switch { // round to the unit that messages.duration shows, because that function truncates
+	case left >= 48*time.Hour:
+		left = left.Round(24 * time.Hour)
+	case left >= 2*time.Hour:
+		left = left.Round(time.Hour)
+	case left >= time.Minute:
+		left = left.Round(time.Minute)
+	}
+	return &ReviewDue{Overdue: left < 0, Seconds: int(left.Abs().Seconds())}
 }

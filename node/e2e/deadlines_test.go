@@ -135,7 +135,7 @@ func TestDeadlines_ShowWhatIsOverdue(t *testing.T) {
 		t.Errorf("the next document is %s, want the overdue letter", got)
 	}
 	s.must(nil, browser.Do(tab, chromedp.Navigate(s.url+"/review")))
-	shows("inbox", "tbody tr:nth-child(2)", "Review within 3 h")
+	shows("inbox", "tbody tr:nth-child(2)", "Review within 4 h")
 	s.must(nil, browser.Do(tab, chromedp.Navigate(s.url+"/")))
 	shows("dashboard", "[data-figure=overdue] data", "1")
 	s.must(nil, browser.Do(tab, chromedp.Click(chromedp.CSS(`[data-figure=overdue] a`))))
