@@ -198,6 +198,9 @@ func TestEraseCommandNamesRelatedDocuments(t *testing.T) {
 	receipt, _ := p.upload("monday.pdf", batchPDF(shopInvoice("RE-1001", "119.00"), bars, shopInvoice("RE-1002", "238.00")))
 	p.settled(3)
 	parts := p.record(receipt.ID).Children
+	if out := p.command("", "ls", "--role", "container"); !strings.Contains(strings.Join(strings.Fields(out), " "), string(receipt.ID)+" container - ") {
+		t.Errorf("recto ls does not show the batch as a container: %s", out)
+	}
 	for _, step := range []struct {
 		flags         []string
 		want          string

@@ -285,7 +285,11 @@ func runList(ctx context.Context, s cli.Session, args []string) error {
 		} else if d.Headline != "" {
 			name += "  " + d.Headline
 		}
-		terminal.Fprintf(w, "%s\t%s\t%s\t%d\t%s\t%s\t%s\n", d.ID, stateWord(d.State, d.Role), d.Type, d.Pages, d.ReceivedAt.Local().Format(time.DateTime),
+		state, docType := stateWord(d.State, d.Role), d.Type
+		if d.Role == doc.AsContainer && d.State == doc.StateDone { // its documents have the types, and may still wait
+			state, docType = string(d.Role), "-"
+		}
+		terminal.Fprintf(w, "%s\t%s\t%s\t%d\t%s\t%s\t%s\n", d.ID, state, docType, d.Pages, d.ReceivedAt.Local().Format(time.DateTime),
 			cli.Clip(name, 70), formatReviewDue(d.ReviewDueAt))
 	}
 	if err := w.Flush(); err != nil {
