@@ -73,6 +73,7 @@ func (n *Node) Start(ctx context.Context, out io.Writer) error {
 	checks.Every(samplePeriod, n.sampleOriginals)
 	checks.Every(lastUsedSavePeriod, n.saveLastUsed)
 	checks.Every(time.Minute, n.encryptSessionKey)
+	checks.Go(n.batches.Preload)
 	n.onStop("checks", func(context.Context) error { checks.Stop(); return nil })
 	// A stop first lets the requests under way end, while all they need is there.
 	n.onStop("requests", n.server.Shutdown)

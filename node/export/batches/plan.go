@@ -111,37 +111,46 @@ func (s *Service) newPlan(ctx context.Context, q doc.Query, req accounting.Batch
 	}
 }
 
-// planOnce plans a batch without the invoices that template has refused so far.
-func (s *Service) planOnce(ctx context.Context, q doc.Query, req accounting.BatchRequest, template *templateState, persistent bool) (*plan, error) {
+// beginPlan returns a plan without documents, and what earlier batches have exported.
+func (s *Service) beginPlan(ctx context.Context, q doc.Query, req accounting.BatchRequest, template *templateState, persistent bool) (
+	p *plan, past history, booked *bookings, err error,
+) {
 	writer, err := s.newDatevWriter(q, req)
 	if err != nil {
-		return nil, err
+		return nil, past, nil, err
 	}
 	all, err := s.ledger.load(ctx)
 	if err != nil {
-		return nil, err
+		return nil, past, nil, err
 	}
-	past, err := historyFor(q.Type, req, template, all)
-	if err != nil {
-		return nil, err
+	if past, err = historyFor(q.Type, req, template, all); err != nil {
+		return nil, past, nil, err
 	}
-	booked, err := s.newBookings(ctx, req, all, past, persistent)
-	if err != nil {
-		return nil, err
+	if booked, err = s.newBookings(ctx, req, all, past, persistent); err != nil {
+		return nil, past, nil, err
 	}
-	p := &plan{number: 1, planner: &booking.Planner{Period: q.ByFacts}, datev: writer, format: req.Format, template: template}
+	p = &plan{number: 1, planner: &booking.Planner{Period: q.ByFacts}, datev: writer, format: req.Format, template: template}
 	if q.Type != doc.TypeBooked {
 		p.Type = q.Type
 	}
 	if writer != nil {
 		p.planner = writer.NewPlanner()
 	}
-	p.manifest.Booked = writer != nil || template != nil && templates.HasBillLines(template.renderer.Template)
-	p.manifest.Identities = &identitySet{KeyID: booked.keyID, Documents: map[doc.ID]storedIdentity{}}
-	p.Invoices, p.Omitted, p.Changes = []accounting.Invoice{}, []accounting.Omission{}, []accounting.Change{}
 	if len(all) > 0 {
 		p.number = all[len(all)-1].Number + 1
 	}
+	return p, past, booked, nil
+}
+
+// planOnce plans a batch without the invoices that template has refused so far.
+func (s *Service) planOnce(ctx context.Context, q doc.Query, req accounting.BatchRequest, template *templateState, persistent bool) (*plan, error) {
+	p, past, booked, err := s.beginPlan(ctx, q, req, template, persistent)
+	if err != nil {
+		return nil, err
+	}
+	p.manifest.Booked = p.datev != nil || template != nil && templates.HasBillLines(template.renderer.Template)
+	p.manifest.Identities = &identitySet{KeyID: booked.keyID, Documents: map[doc.ID]storedIdentity{}}
+	p.Invoices, p.Omitted, p.Changes = []accounting.Invoice{}, []accounting.Omission{}, []accounting.Change{}
 	selected, err := s.offerInvoices(ctx, p, q, req.All, past, booked)
 	if err != nil {
 		return nil, err
@@ -163,8 +172,8 @@ func (s *Service) planOnce(ctx context.Context, q doc.Query, req accounting.Batc
 			return nil, err
 		}
 	}
-	if writer != nil {
-		p.file, err = writer.File(decided)
+	if p.datev != nil {
+		p.file, err = p.datev.File(decided)
 	}
 	return p, err
 }
