@@ -34,8 +34,9 @@ func hasOnlyRecords(page doc.Page) bool {
 	if len(page.Blocks) != 1 || len(page.Blocks[0].AfterBlank) > 0 {
 		return false
 	}
-	rows := page.Blocks[0].Rows
-	return !slices.ContainsFunc(rows, func(row []doc.BlockCell) bool { return countFilled(row) < minRecordCells }) && !mixesWordsAndFigures(rows)
+	table := page.Blocks[0]
+	isSparse := func(row []doc.BlockCell) bool { return countFilled(row) < minRecordCells }
+	return !slices.ContainsFunc(table.Rows, isSparse) && !mixesWordsAndFigures(table.Rows[table.HeaderRows:])
 }
 
 // mixesWordsAndFigures reports whether a column has both plain words and plain figures, as where another document's
