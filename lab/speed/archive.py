@@ -58,7 +58,7 @@ def _export(node: Node, count: int, *arguments: str) -> Cost:
 
 
 def _export_files(node: Node, count: int) -> dict[str, Cost]:
-    """Return the cost of each export that leaves no record."""
+    """Return the lowest cost of each export that leaves no record."""
     Path("datev.json").write_text(json.dumps(DATEV_SETTINGS))
     exports = {
         "csv": ("--type", "invoice", "export.csv"),
@@ -67,7 +67,9 @@ def _export_files(node: Node, count: int) -> dict[str, Cost]:
         "template": ("--template", "xero", "xero.csv"),
         "datev": ("--datev", "datev.json", "EXTF.csv"),
     }
-    return {name: _export(node, count, *arguments) for name, arguments in exports.items()}
+    # The background work that follows a large upload may begin during one round.
+    rounds = [{name: _export(node, count, *arguments) for name, arguments in exports.items()} for _ in range(2)]
+    return {name: min((costs[name] for costs in rounds), key=lambda cost: cost.seconds) for name in exports}
 
 
 def _export_ubl(node: Node) -> Row:
