@@ -1,6 +1,6 @@
 # Builds Recto from source, for the architecture of the machine. compose.yaml uses the stages test and recto.
 
-FROM docker.io/library/golang:1.26-bookworm AS source
+FROM docker.io/library/golang:1.27-bookworm AS source
 WORKDIR /src
 COPY . .
 # A checkout on Windows has no executable bits.

@@ -12,10 +12,10 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/text"
 
 	"github.com/recto-edge/recto/lab/sourcetest"
 )
@@ -34,8 +34,8 @@ type link struct{ from, target string }
 
 // parseMarkdown returns the anchors that GitHub gives the headings of a page, and the page's relative links.
 func parseMarkdown(name string, source []byte) (anchors []string, links []link) {
-	add := func(destination []byte) {
-		switch target := string(destination); {
+	add := func(destination text.SingleLineValue) {
+		switch target := destination.Value(source); {
 		case strings.HasPrefix(target, "#"):
 			links = append(links, link{name, name + target})
 		case !strings.Contains(target, ":"):
@@ -43,14 +43,14 @@ func parseMarkdown(name string, source []byte) (anchors []string, links []link) 
 		}
 	}
 	repeats := map[string]int{}
-	root := goldmark.New(goldmark.WithExtensions(extension.Table)).Parser().Parse(text.NewReader(source))
+	root := parser.New(parser.WithExtensions(extension.TableParser)).Parse(source)
 	_ = ast.Walk(root, func(node ast.Node, entering bool) (ast.WalkStatus, error) { // the callback returns no error
 		if !entering {
 			return ast.WalkContinue, nil
 		}
 		switch node := node.(type) {
 		case *ast.Heading:
-			title := notInAnchor.ReplaceAllString(strings.ToLower(string(node.Lines().Value(source))), "")
+			title := notInAnchor.ReplaceAllString(strings.ToLower(text.NewLinesFromSegments(node.Source()).Str(source)), "")
 			anchor := strings.ReplaceAll(title, " ", "-")
 			if repeats[title] > 0 {
 				anchor = fmt.Sprintf("%s-%d", anchor, repeats[title])

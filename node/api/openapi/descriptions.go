@@ -11,7 +11,7 @@ import (
 	"sync"
 
 	"github.com/getkin/kin-openapi/openapi3"
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/sys/english"

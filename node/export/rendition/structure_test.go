@@ -6,14 +6,16 @@ import (
 	"image/draw"
 	"image/jpeg"
 	"image/png"
+	"io"
 	"math"
 	"os"
 	"slices"
 	"strings"
 	"testing"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/extension"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/renderer/html"
 	xdraw "golang.org/x/image/draw"
 	"golang.org/x/image/math/f64"
 
@@ -108,10 +110,16 @@ func statedTable(headerRows int, continued bool, rows ...string) doc.Block {
 func toHTML(t *testing.T, markdown string) string {
 	t.Helper()
 	var page strings.Builder
-	if err := goldmark.New(goldmark.WithExtensions(extension.GFM)).Convert([]byte(markdown), &page); err != nil {
+	if err := convertMarkdown([]byte(markdown), &page); err != nil {
 		t.Fatal(err)
 	}
 	return strings.ReplaceAll(page.String(), "\n", "")
+}
+
+// convertMarkdown writes GitHub Flavored Markdown as HTML.
+func convertMarkdown(source []byte, page io.Writer) error {
+	root := parser.New(parser.WithExtensions(extension.GFMParser)).Parse(source)
+	return html.New(html.WithExtensions(extension.GFMHTMLRenderer)).Render(page, source, root)
 }
 
 func TestStatedBlocks(t *testing.T) {

@@ -9,9 +9,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/extension"
-
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/rendition"
 )
@@ -124,7 +121,7 @@ func TestMarkdownShowsMarkupAsText(t *testing.T) {
 		for want, words := range map[string][]doc.Word{text + " " + text: paragraph, "a b " + text + " a b " + text: table} {
 			source := writeText(t, rendition.Markdown, documentOf(scannedPage(words)))
 			var page bytes.Buffer
-			if err := goldmark.New(goldmark.WithExtensions(extension.GFM)).Convert([]byte(source), &page); err != nil {
+			if err := convertMarkdown([]byte(source), &page); err != nil {
 				t.Fatal(err)
 			}
 			shown := tag.ReplaceAllString(page.String(), " ")

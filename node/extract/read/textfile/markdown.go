@@ -7,13 +7,12 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/parser"
-	"github.com/yuin/goldmark/renderer/html"
-	"github.com/yuin/goldmark/text"
-	"github.com/yuin/goldmark/util"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/renderer/html"
+	"github.com/yuin/goldmark/v2/text"
+	"github.com/yuin/goldmark/v2/util"
 	"golang.org/x/net/html/atom"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -60,16 +59,19 @@ func readMarkdown(source string) (office.Document, error) {
 	if isTooIntricate(source) {
 		return office.Document{Blocks: office.Plain(source)}, nil
 	}
-	markdown := goldmark.New(
-		goldmark.WithExtensions(extension.Table, extension.Strikethrough, extension.TaskList),
-		goldmark.WithParserOptions(parser.WithInlineParsers(util.Prioritized(literalMarks{}, 0))),
-		goldmark.WithRendererOptions(html.WithUnsafe()), // the HTML is only read, never served
+	markdown := parser.New(
+		parser.WithExtensions(extension.TableParser, extension.StrikethroughParser, extension.TaskListItemParser),
+		parser.WithInlineParsers(util.Prioritized[parser.InlineParser](literalMarks{}, 0)),
+	)
+	renderer := html.New(
+		html.WithExtensions(extension.TableHTMLRenderer, extension.StrikethroughHTMLRenderer, extension.TaskListItemHTMLRenderer),
+		html.WithUnsafe(), // the HTML is only read, never served
 	)
 	input := []byte(footnoteDefinition.ReplaceAllString(source, `\$0`))
-	root := markdown.Parser().Parse(text.NewReader(input))
+	root := markdown.Parse(input)
 	keepItemNumbers(root, input)
 	page := bytes.NewBufferString("<!doctype html><style>p,li{white-space:pre-wrap}</style>")
-	if err := markdown.Renderer().Render(page, input, root); err != nil {
+	if err := renderer.Render(page, input, root); err != nil {
 		return office.Document{}, err
 	}
 	document, err := office.HTML(page.String())
@@ -126,12 +128,12 @@ func (literalMarks) Parse(_ ast.Node, block text.Reader, _ parser.Context) ast.N
 	}
 	rest := bytes.TrimLeft(line, string(line[:1]))
 	length := len(line) - len(rest)
-	betweenDigits := unicode.IsDigit(block.PrecendingCharacter()) && len(rest) > 0 && unicode.IsDigit(rune(rest[0]))
+	betweenDigits := unicode.IsDigit(block.PrecedingCharacter()) && len(rest) > 0 && unicode.IsDigit(rune(rest[0]))
 	if isEmphasis := line[0] == '*' && length <= 3 && !betweenDigits; isEmphasis || line[0] == '~' && length == 2 {
 		return nil
 	}
 	block.Advance(length)
-	return ast.NewTextSegment(segment.WithStop(segment.Start + length))
+	return ast.NewText(text.NewSingleLineValueFromSegment(segment.WithStop(segment.Start+length), text.IdentityDecoder))
 }
 
 // keepItemNumbers gives the items of numbered lists the numbers in source, unless these are all the same. Markdown would
@@ -139,16 +141,17 @@ func (literalMarks) Parse(_ ast.Node, block text.Reader, _ parser.Context) ast.N
 func keepItemNumbers(root ast.Node, source []byte) {
 	const maxMarkerBytes = 16
 	for n := root.FirstChild(); n != nil; n = n.NextSibling() {
-		if n.Type() == ast.TypeBlock {
+		if _, isBlock := n.(ast.BlockNode); isBlock {
 			keepItemNumbers(n, source)
 		}
 		list, ok := root.(*ast.List)
-		if !ok || !list.IsOrdered() || n.FirstChild() == nil || n.FirstChild().Lines().Len() == 0 {
+		content, hasContent := n.FirstChild().(ast.BlockNode)
+		if !ok || !list.IsOrdered() || !hasContent || len(content.Source()) == 0 {
 			continue
 		}
-		start := n.FirstChild().Lines().At(0).Start
+		start := content.Source()[0].Start
 		if m := itemNumber.FindSubmatch(source[max(0, start-maxMarkerBytes):start]); m != nil && string(m[1]) != strconv.Itoa(list.Start) {
-			n.SetAttributeString("value", m[1])
+			n.SetAttribute("value", text.NewMultiLineValue(string(m[1]), text.IdentityDecoder))
 		}
 	}
 }
