@@ -23,11 +23,14 @@ type earlierParts struct {
 	unmatched []doc.ID           // documents that stay children, so that the next run considers them too
 }
 
-// matchEarlierParts matches the parts in out with the children of rec. Batches have findEarlierSplit instead.
-func (w *Worker) matchEarlierParts(ctx context.Context, rec doc.Record, out extract.Output) (earlierParts, error) {
+// matchEarlierParts matches the parts in out with the children of rec. Those of a batch are matched by their pages.
+func (w *Worker) matchEarlierParts(ctx context.Context, rec doc.Record, edit pageEdit, out extract.Output) (earlierParts, error) {
+	if out.Result.Split != nil {
+		return w.matchSamePages(ctx, rec, edit, out)
+	}
 	e := earlierParts{matched: map[int]doc.Record{}, uncertain: map[int]bool{}}
 	wasSplit := rec.Result != nil && rec.Result.Split != nil && len(rec.Result.Split.Documents) > 0
-	if !lifecycle.HasParts(rec) || rec.Cut != nil || out.Result.Split != nil || wasSplit {
+	if !lifecycle.HasParts(rec) || rec.Cut != nil || wasSplit {
 		return e, nil
 	}
 	changed, isAligned, orphans, err := w.compareParts(ctx, rec, out.Parts)

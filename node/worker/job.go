@@ -238,7 +238,7 @@ func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, edit pageEdit,
 	if err != nil {
 		return next, err
 	}
-	earlier, err := w.matchEarlierParts(ctx, rec, out)
+	earlier, err := w.matchEarlierParts(ctx, rec, edit, out)
 	if doc.CodeOf(err) == doc.Unavailable {
 		return doc.Record{}, queue.Snooze(logPause)
 	} else if err != nil {
@@ -265,7 +265,7 @@ func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, edit pageEdit,
 			Priority: rec.Priority, Parent: rec.ID, Traceparent: rec.Traceparent, Reference: stated.Reference, Metadata: stated.Metadata,
 			Split: splittingOfParts(rec), Assembly: assembly, Encoding: rec.Encoding, DeadlineFrom: edit.deadlineStartOf(rec, assembly),
 		})
-		if err == nil && receipt.Duplicate && assembly != nil && w.cfg.PageEdits != nil {
+		if err == nil && receipt.Duplicate && receipt.State != doc.StateErased && assembly != nil && w.cfg.PageEdits != nil {
 			if err = w.cfg.PageEdits.AdoptPart(ctx, rec, receipt.ID, *assembly); errors.Is(err, pageedit.ErrBusy) {
 				return doc.Record{}, queue.Snooze(conflictPause)
 			} else if doc.CodeOf(err) == doc.Conflict {

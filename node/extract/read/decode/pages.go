@@ -66,8 +66,9 @@ func PagesOf(in Input, kind Kind, limits Limits, engine PDF, name string, pages 
 }
 
 // Assemble returns the given pages, in that order, as one PDF. Its bytes depend only on the content of these pages'
-// files, and document IDs derive from them, so they must never change. The pages of a PDF stay as they are, without the
-// content of other pages; those of other formats become images.
+// files, on the engine and on Go's compressors. Document IDs derive from them, so avoid any change: the same pages of
+// another upload would become a second document. The pages of a PDF stay as they are, without the content of other pages;
+// those of other formats become images.
 //
 // The PDF is made when the part is opened, as long as the sources can be read; its Size is not known before. If a source
 // is damaged and the part may therefore be incomplete, [Open] reports the part as damaged too.
