@@ -1,5 +1,4 @@
 // The kernel, which is independent of ONNX Runtime.
-#include <stdbool.h>
 #include <stdint.h>
 
 // qconv_spec describes a 1×1 convolution of 8-bit images with the channels last, as QLinearConv defines it.
@@ -10,12 +9,12 @@ typedef struct {
 	const int32_t *bias;        // for each output
 	float input_scale, output_scale;
 	uint8_t input_zero, output_zero;
-	const uint8_t *table; // maps each of the 256 output values, or is NULL
+	const uint8_t *table; // maps each of the 256 output values, or is nullptr
 } qconv_spec;
 
 typedef struct qconv qconv;
 
-// qconv_new copies and packs the weights. It returns NULL if memory is short or the kernel does not support spec.
+// qconv_new copies and packs the weights. It returns nullptr if memory is short or the kernel does not support spec.
 qconv *qconv_new(const qconv_spec *spec);
 void qconv_free(qconv *c);
 

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define AVX2 __attribute__((target("avx2")))
+#define AVX2 [[gnu::target("avx2")]]
 #define UNROLL _Pragma("GCC unroll 16")
 
 enum {
@@ -22,10 +22,10 @@ enum {
 // step holds the weights of one block for DEPTH input channels. Each output has two 16-bit sums: one for the first
 // half of each group of four inputs, and one for the second half.
 typedef struct {
-	int8_t weights[DEPTH / 4][BLOCK][4];
+	alignas(32) int8_t weights[DEPTH / 4][BLOCK][4];
 	int16_t offset[BLOCK][2]; // cancels the input's zero point, modulo 65,536
 	int32_t max_energy;       // all sums fit 16 bits for inputs up to this energy
-} __attribute__((aligned(32))) step;
+} step;
 
 typedef struct {
 	int32_t bias[BLOCK];
@@ -63,12 +63,12 @@ static bool pack_step(const qconv_spec *s, const int8_t *weights, step *t) {
 
 qconv *qconv_new(const qconv_spec *s) {
 	bool ok = s->outputs > 0 && s->outputs % BLOCK == 0 && s->inputs > 0 && s->inputs % DEPTH == 0 && s->inputs <= MAX_STEPS * DEPTH;
-	qconv *c = ok ? malloc(sizeof *c) : NULL;
-	if (!c) return NULL;
+	qconv *c = ok ? malloc(sizeof *c) : nullptr;
+	if (!c) return nullptr;
 	*c = (qconv){.outputs = s->outputs, .inputs = s->inputs, .input_zero = s->input_zero, .output_zero = s->output_zero, .has_table = s->table};
 	if (s->table) memcpy(c->table, s->table, sizeof c->table);
 	c->blocks = calloc(s->outputs / BLOCK, sizeof(block));
-	step *t = c->steps = aligned_alloc(_Alignof(step), s->outputs / BLOCK * (s->inputs / DEPTH) * sizeof(step));
+	step *t = c->steps = aligned_alloc(alignof(step), s->outputs / BLOCK * (s->inputs / DEPTH) * sizeof(step));
 	ok = c->blocks && c->steps;
 	for (int n = 0; ok && n < s->outputs; n++) {
 		c->blocks[n / BLOCK].bias[n % BLOCK] = s->bias[n];
@@ -77,7 +77,7 @@ qconv *qconv_new(const qconv_spec *s) {
 	}
 	if (ok) return c;
 	qconv_free(c);
-	return NULL;
+	return nullptr;
 }
 
 void qconv_free(qconv *c) {
@@ -136,7 +136,7 @@ AVX2 static inline void add_step(const step *t, const uint8_t *x, size_t stride,
 }
 
 // add_step_wide is like add_step for any energy.
-AVX2 __attribute__((noinline)) static void add_step_wide(const qconv *c, const step *t, const uint8_t *x, __m256i sums[TILE][2]) {
+AVX2 [[gnu::noinline]] static void add_step_wide(const qconv *c, const step *t, const uint8_t *x, __m256i sums[TILE][2]) {
 	for (int v = 0; v < 2; v++) {
 		__m256i zero_sums = _mm256_setzero_si256();
 		for (int i = 0; i < DEPTH / 4; i++) zero_sums = add_wide(zero_sums, _mm256_maddubs_epi16(_mm256_set1_epi8(c->input_zero), load(t->weights[i][8 * v])));

@@ -8,7 +8,7 @@
 enum { API_VERSION = 16, ORT_FAIL = 1 };
 enum { FLOAT = 1, UINT8 = 2, INT8 = 3, INT32 = 6 }; // ONNXTensorElementDataType
 
-typedef struct OrtStatus *status; // NULL for success
+typedef struct OrtStatus *status; // nullptr for success
 
 static void *const *api; // struct OrtApi, a table of functions
 
@@ -31,11 +31,11 @@ static void *const *api; // struct OrtApi, a table of functions
 // The inputs of QConv are those of QLinearConv. QConvGelu adds the table of its activation, and three inputs from
 // which the model's own function computes the same values.
 enum { X, X_SCALE, X_ZERO, W, W_SCALE, W_ZERO, Y_SCALE, Y_ZERO, BIAS, TABLE, SIGMOID_SCALE, GELU_SCALE, GELU_ZERO, INPUTS };
-static const int conv_types[INPUTS] = {UINT8, FLOAT, UINT8, INT8, FLOAT, INT8, FLOAT, UINT8, INT32, UINT8, FLOAT, FLOAT, UINT8};
+static constexpr int conv_types[INPUTS] = {UINT8, FLOAT, UINT8, INT8, FLOAT, INT8, FLOAT, UINT8, INT32, UINT8, FLOAT, FLOAT, UINT8};
 
 // The inputs of QGate start like those of QConv.
 enum { GATES = X_ZERO + 1, GATED_SCALE, GATED_ZERO, GATE_INPUTS };
-static const int gate_types[GATE_INPUTS] = {UINT8, FLOAT, UINT8, FLOAT, FLOAT, UINT8};
+static constexpr int gate_types[GATE_INPUTS] = {UINT8, FLOAT, UINT8, FLOAT, FLOAT, UINT8};
 
 // custom_op is struct OrtCustomOp of API_VERSION, followed by fields of its own.
 typedef struct custom_op custom_op;
@@ -64,12 +64,12 @@ struct custom_op {
 };
 
 static const char *get_name(const custom_op *op) { return op->name; }
-static const char *get_provider(const custom_op *op) { return NULL; } // the CPU
+static const char *get_provider(const custom_op *) { return nullptr; } // the CPU
 static int get_input_type(const custom_op *op, size_t i) { return op->types[i]; }
 static size_t count_inputs(const custom_op *op) { return op->inputs; }
-static int get_output_type(const custom_op *op, size_t i) { return UINT8; }
-static size_t count_outputs(const custom_op *op) { return 1; }
-static int get_default(const custom_op *op, size_t i) { return 0; } // required, and in ordinary memory
+static int get_output_type(const custom_op *, size_t) { return UINT8; }
+static size_t count_outputs(const custom_op *) { return 1; }
+static int get_default(const custom_op *, size_t) { return 0; } // required, and in ordinary memory
 
 static status get_shape(void *tensor, int64_t shape[4]) {
 	void *info;
@@ -79,9 +79,9 @@ static status get_shape(void *tensor, int64_t shape[4]) {
 	return failure;
 }
 
-static status create_conv(const custom_op *op, const void *unused, void *info, qconv **kernel) {
-	void *in[INPUTS] = {0};
-	int64_t w[4] = {0};
+static status create_conv(const custom_op *op, const void *, void *info, qconv **kernel) {
+	void *in[INPUTS] = {};
+	int64_t w[4] = {};
 	for (size_t i = X_SCALE; i < op->inputs; i++) {
 		void *tensor;
 		int is_constant;
@@ -95,12 +95,12 @@ static status create_conv(const custom_op *op, const void *unused, void *info, q
 		.input_scale = *(float *)in[X_SCALE], .input_zero = *(uint8_t *)in[X_ZERO],
 		.output_scale = *(float *)in[Y_SCALE], .output_zero = *(uint8_t *)in[Y_ZERO],
 	});
-	return *kernel ? NULL : CreateStatus(ORT_FAIL, "qconv: cannot pack the weights: they are not supported, or memory is short");
+	return *kernel ? nullptr : CreateStatus(ORT_FAIL, "qconv: cannot pack the weights: they are not supported, or memory is short");
 }
 
 static status compute_conv(qconv *kernel, void *context) {
 	void *input, *output, *x, *y;
-	int64_t shape[4] = {0};
+	int64_t shape[4] = {};
 	TRY(KernelContext_GetInput(context, X, &input));
 	TRY(get_shape(input, shape));
 	if (!qconv_shape(kernel, shape)) return CreateStatus(ORT_FAIL, "qconv: the input's shape does not suit the convolution");
@@ -108,20 +108,20 @@ static status compute_conv(qconv *kernel, void *context) {
 	TRY(GetTensorMutableData(input, &x));
 	TRY(GetTensorMutableData(output, &y));
 	qconv_run(kernel, x, shape[0] * shape[1] * shape[2], y);
-	return NULL;
+	return nullptr;
 }
 
 // QGate has no state.
-static status create_gate(const custom_op *op, const void *unused, void *info, qconv **kernel) {
-	*kernel = NULL;
-	return NULL;
+static status create_gate(const custom_op *, const void *, void *, qconv **kernel) {
+	*kernel = nullptr;
+	return nullptr;
 }
 
-static void destroy_gate(qconv *kernel) {}
+static void destroy_gate(qconv *) {}
 
-static status compute_gate(qconv *kernel, void *context) {
+static status compute_gate(qconv *, void *context) {
 	void *tensors[GATE_INPUTS], *in[GATE_INPUTS], *output, *y;
-	int64_t shape[4] = {0}, gates[4] = {0};
+	int64_t shape[4] = {}, gates[4] = {};
 	for (size_t i = 0; i < GATE_INPUTS; i++) {
 		TRY(KernelContext_GetInput(context, i, &tensors[i]));
 		TRY(GetTensorMutableData(tensors[i], &in[i]));
@@ -133,7 +133,7 @@ static status compute_gate(qconv *kernel, void *context) {
 	TRY(GetTensorMutableData(output, &y));
 	qconv_range from = {*(float *)in[X_SCALE], *(uint8_t *)in[X_ZERO]}, to = {*(float *)in[GATED_SCALE], *(uint8_t *)in[GATED_ZERO]};
 	qconv_gate(in[X], from, in[GATES], shape[0] * shape[1] * shape[2], shape[3], to, y);
-	return NULL;
+	return nullptr;
 }
 
 #define OPERATOR(create, compute, destroy, ...) { \
@@ -157,7 +157,7 @@ static bool succeeded(status s) {
 
 bool qconv_init(const char *path) {
 	void *library = dlopen(path, RTLD_LAZY | RTLD_NOLOAD);
-	struct api_base { void *const *(*GetApi)(uint32_t); } *(*get_base)(void) = library ? dlsym(library, "OrtGetApiBase") : NULL;
+	struct api_base { void *const *(*GetApi)(uint32_t); } *(*get_base)(void) = library ? dlsym(library, "OrtGetApiBase") : nullptr;
 	bool ok = get_base && (api = get_base()->GetApi(API_VERSION)) && succeeded(CreateCustomOpDomain("recto", &domain));
 	for (size_t i = 0; ok && i < sizeof operators / sizeof *operators; i++) ok = succeeded(CustomOpDomain_Add(domain, &operators[i]));
 	return ok;

@@ -1,12 +1,11 @@
 package qconv
 
 /*
-#cgo CFLAGS: -O2
+#cgo CFLAGS: -std=c23 -O2
 #cgo LDFLAGS: -ldl
 // For make test-kernel. AddressSanitizer needs the C++ library to be loaded before ONNX Runtime throws an exception.
 #cgo sanitiser CFLAGS: -g -fsanitize=address,undefined
-#cgo sanitiser LDFLAGS: -fsanitize=address,undefined -Wl,--no-as-needed -l:libstdc++.so.6
-#include <stdbool.h>
+#cgo sanitiser LDFLAGS: -fsanitize=address,undefined -Wl,--no-as-needed -lstdc++
 #include <stdlib.h>
 
 bool qconv_init(const char *path);

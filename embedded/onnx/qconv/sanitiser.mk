@@ -5,7 +5,7 @@
 test-kernel: compiler ## Run the AVX2 OCR kernel under AddressSanitizer and UndefinedBehaviorSanitizer
 ifeq ($(shell grep -qsw avx2 /proc/cpuinfo && echo yes),yes)
 	@mkdir -p .cache
-	$$($(GO) env CC) -O1 -g -fsanitize=address,undefined -fno-sanitize-recover=all -Iembedded/onnx/qconv -o .cache/qconv-harness \
+	$$($(GO) env CC) -std=c23 -O1 -g -fsanitize=address,undefined -fno-sanitize-recover=all -Iembedded/onnx/qconv -o .cache/qconv-harness \
 		embedded/onnx/qconv/testdata/harness.c embedded/onnx/qconv/conv_amd64.c -lm
 	.cache/qconv-harness
 	UBSAN_OPTIONS=halt_on_error=1 $(GO) test -tags sanitiser -vet=off -count=1 -run TestKernel ./embedded/onnx

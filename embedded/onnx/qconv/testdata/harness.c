@@ -44,7 +44,7 @@ static void check_conv(int outputs, int inputs, int pixels, int spread, bool has
 	int8_t *weights = allocate(outputs * inputs);
 	float *scales = allocate(outputs * sizeof *scales);
 	int32_t *bias = allocate(outputs * sizeof *bias);
-	uint8_t *table = has_table ? random_bytes(256, 128, 128) : NULL;
+	uint8_t *table = has_table ? random_bytes(256, 128, 128) : nullptr;
 	for (int i = 0; i < outputs * inputs; i++) weights[i] = random_below(129) - 64;
 	for (int n = 0; n < outputs; n++) scales[n] = (1 + random_below(100)) / (400.0f * spread), bias[n] = random_below(2001) - 1000;
 	qconv_spec s = {
