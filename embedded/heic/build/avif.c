@@ -8,7 +8,7 @@ struct info {
 
 // decode describes the first frame of a file if pixels is null. Otherwise, it writes that frame as premultiplied RGBA,
 // with 16 bits for each sample if the depth exceeds 8. It returns 0 on failure.
-__attribute__((export_name("decode"))) int decode(const uint8_t *file, size_t size, struct info *info, uint8_t *pixels) {
+[[clang::export_name("decode")]] int decode(const uint8_t *file, size_t size, struct info *info, uint8_t *pixels) {
 	avifDecoder *decoder = avifDecoderCreate();
 	if (!decoder)
 		return 0;

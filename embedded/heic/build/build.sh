@@ -44,7 +44,7 @@ cp -p out/libde265/libde265/de265-version.h libde265/libde265/
 build libheif heif -Os -DCMAKE_UNITY_BUILD=1 -DCMAKE_UNITY_BUILD_BATCH_SIZE=16 -DCMAKE_PROJECT_INCLUDE="$here/unity.cmake" \
 	-DWITH_{X265,X264,OpenH264_DECODER,AOM_DECODER,AOM_ENCODER,LIBSHARPYUV,EXAMPLES,GDK_PIXBUF}=0 -DBUILD_{TESTING,DOCUMENTATION}=0 \
 	-DENABLE_{PLUGIN_LOADING,MULTITHREADING_SUPPORT}=0 -DLIBDE265_INCLUDE_DIR="$work/libde265" -DLIBDE265_LIBRARY="$work/out/libde265/libde265/libde265.a"
-./zig-cc "${link[@]}" -Ilibheif/libheif/api -Iout/libheif "$here/heif.c" out/libheif/libheif/libheif.a out/libde265/libde265/libde265.a -lc++ -o heif.wasm
+./zig-cc -std=c23 "${link[@]}" -Ilibheif/libheif/api -Iout/libheif "$here/heif.c" out/libheif/libheif/libheif.a out/libde265/libde265/libde265.a -lc++ -o heif.wasm
 
 build aom aom -Os -DAOM_TARGET_CPU=generic -DENABLE_{DOCS,EXAMPLES,TESTS,TOOLS}=0 -DCONFIG_{AV1_ENCODER,MULTITHREAD,RUNTIME_CPU_DETECT,WEBM_IO,LIBYUV}=0
 # The CMake file of libyuv requires shared libraries.
@@ -55,7 +55,7 @@ done
 ./zig-ar rc out/libyuv/libyuv.a out/libyuv/*.o
 build libavif avif -Os -DAVIF_CODEC_AOM=SYSTEM -DAVIF_CODEC_AOM_ENCODE=0 -DAOM_INCLUDE_DIR="$work/aom" -DAOM_LIBRARY="$work/out/aom/libaom.a" \
 	-DLIBYUV_INCLUDE_DIR="$work/libyuv/include" -DLIBYUV_LIBRARY="$work/out/libyuv/libyuv.a"
-./zig-cc "${link[@]}" -Ilibavif/include "$here/avif.c" out/libavif/libavif_internal.a out/libyuv/libyuv.a out/aom/libaom.a -o avif.wasm
+./zig-cc -std=c23 "${link[@]}" -Ilibavif/include "$here/avif.c" out/libavif/libavif_internal.a out/libyuv/libyuv.a out/aom/libaom.a -o avif.wasm
 
 cd "$here/.."
 go run ./build/pack "$work/heif.wasm" "$work/avif.wasm"

@@ -5,24 +5,24 @@
 #include <libheif/heif.h>
 #include <libheif/heif_items.h>
 
-// copy_plane appends the rows of a plane to *out, padded as ../layout.go expects. It returns 0 if the plane is too small.
-static int copy_plane(const heif_image *image, enum heif_channel channel, int width, int height, uint8_t **out) {
+// copy_plane appends the rows of a plane to *out, padded as ../layout.go expects. It returns false if the plane is too small.
+static bool copy_plane(const heif_image *image, enum heif_channel channel, int width, int height, uint8_t **out) {
 	size_t stride, row = (size_t)width * (channel == heif_channel_interleaved ? 4 : 1);
 	const uint8_t *plane = heif_image_get_plane_readonly2(image, channel, &stride);
 	if (!plane || heif_image_get_width(image, channel) < width || heif_image_get_height(image, channel) < height ||
 	    heif_image_get_bits_per_pixel_range(image, channel) != 8)
-		return 0;
+		return false;
 	for (int y = 0; y < height; y++, *out += (row + 15) & ~15)
 		memcpy(*out, plane + y * stride, row);
-	return 1;
+	return true;
 }
 
 // decode describes the primary image of a file and, unless size_only is set, writes its pixels. It returns 0 on failure.
-__attribute__((export_name("decode"))) int decode(const uint8_t *file, int size, int size_only, int *width, int *height,
+[[clang::export_name("decode")]] int decode(const uint8_t *file, int size, int size_only, int *width, int *height,
 		enum heif_colorspace *colours, enum heif_chroma *chroma, int *premultiplied, uint8_t *pixels) {
 	heif_context *context = heif_context_alloc();
 	heif_image_handle *primary;
-	if (heif_context_read_from_memory_without_copy(context, file, size, NULL).code ||
+	if (heif_context_read_from_memory_without_copy(context, file, size, nullptr).code ||
 	    heif_context_get_primary_image_handle(context, &primary).code ||
 	    heif_image_handle_get_preferred_decoding_colorspace(primary, colours, chroma).code)
 		return 0;
@@ -51,5 +51,5 @@ __attribute__((export_name("decode"))) int decode(const uint8_t *file, int size,
 }
 
 // A C++ exception, such as for a lack of memory, ends the instance.
-void *__cxa_allocate_exception(size_t size) { __builtin_trap(); }
-void __cxa_throw(void *exception, void *type, void *destructor) { __builtin_trap(); }
+void *__cxa_allocate_exception(size_t) { __builtin_trap(); }
+void __cxa_throw(void *, void *, void *) { __builtin_trap(); }
