@@ -38,29 +38,44 @@ func TestFitBrakes(t *testing.T) {
 	}
 }
 
-// endlessImage returns an image on which zxing-cpp never ends its search: a QR code that is turned clockwise.
-func endlessImage(t *testing.T) *image.Gray {
+// The search of zxing-cpp 3.1.1 never ended on this QR code, which is turned clockwise.
+func TestTurnedQRCodeIsRead(t *testing.T) {
 	code := load(t, testenv.Data(t, "barcodes", "docs", "qrcode-2-14.png"))
 	img := image.NewGray(image.Rect(0, 0, 634, 632))
 	draw.Draw(img, img.Rect, image.White, image.Point{}, draw.Src)
 	for i, v := range code.Pix {
 		img.SetGray(633-99-i/code.Stride, 101+i%code.Stride, color.Gray{Y: v})
 	}
+	if codes, err := open(t).Read(t.Context(), img, false); err != nil || len(codes) != 1 {
+		t.Errorf("got %v, %v; want one code", codes, err)
+	}
+}
+
+// slowImage returns an image whose search takes many seconds: a grid of the finder patterns of QR codes.
+func slowImage() *image.Gray {
+	const size = 4000
+	img := image.NewGray(image.Rect(0, 0, size, size))
+	for i := range img.Pix {
+		x, y := i%size/2%8-3, i/size/2%8-3 // in modules, from the centre of a pattern
+		if ring := max(x, -x, y, -y); ring == 2 || ring == 4 {
+			img.Pix[i] = 255
+		}
+	}
 	return img
 }
 
-func TestEndlessSearchStops(t *testing.T) {
-	img, e := endlessImage(t), open(t)
+func TestLongSearchStops(t *testing.T) {
+	img, e := slowImage(), open(t)
 	ctx, cancel := context.WithCancel(t.Context())
 	time.AfterFunc(200*time.Millisecond, func() {
 		runtime.GC() // stops all goroutines until the search yields
 		cancel()
 	})
-	if _, err := e.Read(ctx, img, false); !errors.Is(err, context.Canceled) {
+	if _, err := e.Read(ctx, img, true); !errors.Is(err, context.Canceled) {
 		t.Errorf("with a context that ends: %v", err)
 	}
 	e.timeout = 200 * time.Millisecond
-	if _, err := e.Read(t.Context(), img, false); !errors.Is(err, errTimeout) {
+	if _, err := e.Read(t.Context(), img, true); !errors.Is(err, errTimeout) {
 		t.Errorf("with the time limit: %v", err)
 	}
 	e.timeout = readTimeout

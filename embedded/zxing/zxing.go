@@ -37,7 +37,7 @@ const (
 	maxPages = 4096
 	// maxCodes found in one image.
 	maxCodes = 64
-	// readTimeout limits the search of one image, which usually takes less than a second but is endless for some images.
+	// readTimeout limits the search of one image, which usually takes less than a second but far longer for crafted images.
 	readTimeout = 30 * time.Second
 	// stopFlagAddr is the address of the word that stops the module; see package brake. It is at the far end of the stack.
 	stopFlagAddr = 1016

@@ -6,7 +6,7 @@
 set -e
 here=$(cd "$(dirname "$0")" && pwd)
 work=${1:-$(mktemp -d)}
-zxing=3.1.1 zig=0.17.1
+zxing=3.2.3 zig=0.17.1
 mkdir -p "$work"
 cd "$work"
 work=$PWD
@@ -34,16 +34,16 @@ abi="-std=c++23 -D_LIBCXXABI_BUILDING_LIBRARY -D_LIBCPP_BUILDING_LIBRARY -D_LIBC
 # compile FILE KIND FLAGS compiles one file to the folder KIND, unless that is done.
 compile() {
 	o=$2/$(basename "$1" .cpp).o
-	test -f "$o" || "$zig" c++ $flags $3 -std=c++20 -DZXING_INTERNAL -I"$here" -I"$core" -c "$1" -o "$o"
+	test -f "$o" || "$zig" c++ $flags $3 -std=c++23 -DZXING_INTERNAL -I"$here" -I"$core" -c "$1" -o "$o"
 }
 find "$core" -name '*.cpp' ! -name '*Write*' ! -name '*Encoder*' ! -name ZXingC.cpp ! -name BitMatrixIO.cpp | sort > files.txt
 xargs grep -lE 'catch \(|<sstream>' < files.txt > catching.txt # streams catch within their headers
-# The files of a folder are compiled as one, in a third of the time; but those of
-# the linear codes use the same names for different things.
+# The files of a folder are compiled as one, in a third of the time; but PDFReader.cpp
+# and those of the linear codes use the same names for different things.
 rm -f units/*
 for f in $(grep -vxFf catching.txt files.txt); do
 	case $f in
-	*/oned/*) unit=$(basename "$f") ;;
+	*/oned/* | */PDFReader.cpp) unit=$(basename "$f") ;;
 	*) unit=$(basename "$(dirname "$f")").cpp ;;
 	esac
 	echo "#include \"$f\"" >> "units/$unit"
