@@ -27,7 +27,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/gofiber/fiber/v2"
+	"github.com/gofiber/fiber/v3"
 	"github.com/valyala/fasthttp"
 
 	"github.com/recto-edge/recto/node/api/certs"
@@ -164,7 +164,8 @@ func New(cfg Config, a *auth.Auth, p Ports) (*Server, error) {
 	s.document = sync.OnceValues(s.generateDocument)
 	s.app = fiber.New(fiber.Config{
 		AppName:                      "recto",
-		DisableStartupMessage:        true,
+		DisableHeadAutoRegister:      true, // register adds HEAD in the order of the table
+		DisableFlashMessages:         true,
 		Immutable:                    true, // strings of a request stay valid after its handler
 		StrictRouting:                true,
 		CaseSensitive:                true,
@@ -176,8 +177,8 @@ func New(cfg Config, a *auth.Auth, p Ports) (*Server, error) {
 		IdleTimeout:                  cfg.Idle,
 		Concurrency:                  maxConnections,
 		ErrorHandler:                 s.unrouted,
-		EnableTrustedProxyCheck:      len(cfg.TrustedProxies) > 0, // see Request.Origin
-		TrustedProxies:               cfg.TrustedProxies.toStrings(),
+		TrustProxy:                   true,
+		TrustProxyConfig:             fiber.TrustProxyConfig{Proxies: cfg.TrustedProxies.originRanges()},
 	})
 	s.app.Server().CloseOnShutdown = true
 	s.app.Server().HeaderReceived = func(*fasthttp.RequestHeader) fasthttp.RequestConfig {
@@ -266,7 +267,7 @@ func (s *Server) Serve() error {
 	if s.guard == nil {
 		return errors.New("serve: Listen must be called first")
 	}
-	err := s.app.Listener(s.netListener())
+	err := s.app.Listener(s.netListener(), fiber.ListenConfig{DisableStartupMessage: true})
 	if s.open.Err() != nil || (err != nil && strings.Contains(err.Error(), net.ErrClosed.Error())) {
 		return nil
 	}

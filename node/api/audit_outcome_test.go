@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gofiber/fiber/v3"
+
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/doc"
@@ -50,7 +52,7 @@ func TestAuditOutcomeDoesNotDependOnTheStatus(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		res, err := s.app.Test(httptest.NewRequestWithContext(t.Context(), http.MethodPost, "/thing", nil), -1)
+		res, err := s.app.Test(httptest.NewRequestWithContext(t.Context(), http.MethodPost, "/thing", nil), fiber.TestConfig{})
 		if err == nil {
 			err = res.Body.Close()
 		}

@@ -11,7 +11,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/gofiber/fiber/v2"
+	"github.com/gofiber/fiber/v3"
 
 	"github.com/recto-edge/recto/node/api/listener"
 	"github.com/recto-edge/recto/node/doc"
@@ -49,10 +49,10 @@ type body struct {
 	err     error // what every further Read gives
 }
 
-func (s *Server) newBody(c *fiber.Ctx) *body {
+func (s *Server) newBody(c fiber.Ctx) *body {
 	req := c.Request()
 	b := &body{
-		src: req.BodyStream(), conn: c.Context().Conn(), size: int64(req.Header.ContentLength()),
+		src: req.BodyStream(), conn: c.RequestCtx().Conn(), size: int64(req.Header.ContentLength()),
 		start: time.Now(), stall: s.cfg.Stall, minRate: s.cfg.MinRate,
 	}
 	if b.src == nil {

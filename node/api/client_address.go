@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gofiber/fiber/v2"
+	"github.com/gofiber/fiber/v3"
 )
 
 // TrustedProxies holds the address ranges of the reverse proxies whose X-Forwarded headers count.
@@ -16,7 +16,12 @@ func (t TrustedProxies) contains(ip netip.Addr) bool {
 	return slices.ContainsFunc(t, func(p netip.Prefix) bool { return p.Contains(ip) })
 }
 
-func (t TrustedProxies) toStrings() (ranges []string) {
+// originRanges returns the address ranges of the peers that may forward the scheme and host. Without trusted proxies,
+// every peer may; see Request.Origin.
+func (t TrustedProxies) originRanges() (ranges []string) {
+	if len(t) == 0 {
+		return []string{"0.0.0.0/0", "::/0"}
+	}
 	for _, p := range t {
 		ranges = append(ranges, p.String())
 	}
@@ -43,8 +48,8 @@ func (t TrustedProxies) ResolveClient(peer netip.Addr, forwardedFor string) neti
 }
 
 // clientAddress returns the address that throttles, logs and audit events use for a request.
-func (s *Server) clientAddress(c *fiber.Ctx) string {
-	peer, _ := netip.AddrFromSlice(c.Context().RemoteIP())
+func (s *Server) clientAddress(c fiber.Ctx) string {
+	peer, _ := netip.AddrFromSlice(c.RequestCtx().RemoteIP())
 	peer = peer.Unmap()
 	forwardedFor := string(bytes.Join(c.Request().Header.PeekAll(fiber.HeaderXForwardedFor), []byte(",")))
 	if forwardedFor != "" && !s.cfg.TrustedProxies.contains(peer) {
@@ -53,4 +58,30 @@ func (s *Server) clientAddress(c *fiber.Ctx) string {
 		})
 	}
 	return s.cfg.TrustedProxies.ResolveClient(peer, forwardedFor).String()
+}
+
+// originScheme returns the scheme with which the client reached the server or its reverse proxy. Of several forwarding
+// headers the last one counts. Fiber's Scheme ranks them instead, and would ignore X-Forwarded-Ssl from a site whose
+// inner proxy sends "X-Forwarded-Proto: http".
+func (c *call) originScheme() string {
+	if c.RequestCtx().IsTLS() {
+		return "https"
+	}
+	scheme := "http"
+	if !c.IsProxyTrusted() {
+		return scheme
+	}
+	for name, value := range c.Request().Header.All() {
+		switch string(name) {
+		case fiber.HeaderXForwardedProto, fiber.HeaderXForwardedProtocol:
+			scheme, _, _ = strings.Cut(string(value), ",")
+		case fiber.HeaderXUrlScheme:
+			scheme = string(value)
+		case fiber.HeaderXForwardedSsl:
+			if string(value) == "on" {
+				scheme = "https"
+			}
+		}
+	}
+	return scheme
 }

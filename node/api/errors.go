@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/gofiber/fiber/v2"
+	"github.com/gofiber/fiber/v3"
 
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
@@ -123,13 +123,13 @@ func protocol(e *fiber.Error, id string) failure {
 }
 
 // write renders f as JSON.
-func (f failure) write(c *fiber.Ctx) error {
+func (f failure) write(c fiber.Ctx) error {
 	f.headers(c)
-	return c.Status(f.status).JSON(Failure{f.body})
+	return c.Status(f.status).JSON(Failure{f.body}, fiber.MIMEApplicationJSON)
 }
 
 // headers sets what goes with f besides the body.
-func (f failure) headers(c *fiber.Ctx) {
+func (f failure) headers(c fiber.Ctx) {
 	if f.wait > 0 {
 		c.Set(fiber.HeaderRetryAfter, strconv.Itoa(int(math.Ceil(f.wait.Seconds()))))
 	}

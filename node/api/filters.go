@@ -38,7 +38,7 @@ func Filters() []Query {
 // DocumentQuery parses the request's filter parameters into a document query.
 func (r *Request) DocumentQuery() (doc.Query, error) {
 	q, err := ParseFilters(r.Query)
-	q.Cursor, q.Limit, q.CountTo = r.Query("cursor"), r.c.QueryInt("limit"), r.c.QueryInt("count")
+	q.Cursor, q.Limit, q.CountTo = r.Query("cursor"), r.QueryInt("limit"), r.QueryInt("count")
 	return q, err
 }
 

@@ -5,7 +5,7 @@ import (
 	"net/url"
 	"strings"
 
-	"github.com/gofiber/fiber/v2"
+	"github.com/gofiber/fiber/v3"
 	"github.com/valyala/fasthttp"
 
 	"github.com/recto-edge/recto/node/api/internal/refill"
@@ -54,7 +54,7 @@ func (c *call) formPageAddress() string {
 // nil if the response is not a page.
 func (c *call) loadPage(address string) []byte {
 	var get fasthttp.RequestCtx
-	get.Init2(c.Context().Conn(), nil, false)
+	get.Init2(c.RequestCtx().Conn(), nil, false)
 	c.Request().Header.CopyTo(&get.Request.Header)
 	get.Request.Header.SetMethod(fiber.MethodGet)
 	get.Request.Header.SetContentLength(0)

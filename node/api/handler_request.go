@@ -9,7 +9,7 @@ import (
 	"net/url"
 	"time"
 
-	"github.com/gofiber/fiber/v2"
+	"github.com/gofiber/fiber/v3"
 
 	"github.com/recto-edge/recto/node/api/listener"
 	"github.com/recto-edge/recto/node/auth"
@@ -87,10 +87,10 @@ func (r *Request) Method() string { return r.c.Method() }
 func (r *Request) RawParam(name string) string { return r.c.Params(name) }
 
 // QueryInt returns the value of an integer query parameter, or 0 if it is absent or malformed.
-func (r *Request) QueryInt(name string) int { return r.c.QueryInt(name) }
+func (r *Request) QueryInt(name string) int { return fiber.Query[int](r.c.Ctx, name) }
 
 // QueryBool returns the value of a boolean query parameter, or false if it is absent or malformed.
-func (r *Request) QueryBool(name string) bool { return r.c.QueryBool(name) }
+func (r *Request) QueryBool(name string) bool { return fiber.Query[bool](r.c.Ctx, name) }
 
 // Body returns the request body as a stream. Reading fails if the client stalls or disconnects before the end.
 func (r *Request) Body() io.Reader { return r.c.in }
@@ -115,7 +115,7 @@ const disconnectPollInterval = 250 * time.Millisecond
 // before the handler returns.
 func (r *Request) WhileConnected(parent context.Context) (ctx context.Context, cancel context.CancelFunc) {
 	ctx, cancel = context.WithCancel(parent)
-	conn := listener.Unwrap(r.c.Context().Conn())
+	conn := listener.Unwrap(r.c.RequestCtx().Conn())
 	go func() {
 		defer cancel()
 		for ticks := time.Tick(disconnectPollInterval); conn == nil || !conn.IsClosedByPeer(); {

@@ -8,7 +8,7 @@ import (
 	"log/slog"
 	"strings"
 
-	"github.com/gofiber/fiber/v2"
+	"github.com/gofiber/fiber/v3"
 
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
@@ -45,7 +45,9 @@ func (r *Request) Frame(section string) ui.Frame { return r.c.frame(section) }
 func (r *Request) Render(page string, view any) error { return r.c.render(page, view) }
 
 // Redirect responds with 303 See Other, as is usual after a form submission.
-func (r *Request) Redirect(target string) error { return r.c.Redirect(target, fiber.StatusSeeOther) }
+func (r *Request) Redirect(target string) error {
+	return r.c.Redirect().Status(fiber.StatusSeeOther).To(target)
+}
 
 // Translate translates one of the node's English messages into the user's language.
 func (r *Request) Translate(text string) string { return r.c.sentence(text) }
@@ -118,7 +120,7 @@ func (c *call) stream(contentType, name string, write func(context.Context, io.W
 		}
 		_ = w.CloseWithError(err) // nil: the end of the stream
 	}()
-	c.Context().SetBodyStream(r, -1)
+	c.RequestCtx().SetBodyStream(r, -1)
 	return nil
 }
 
@@ -173,7 +175,7 @@ func (r *Request) NotModified(digest string) bool { return r.c.unchanged(digest)
 
 // SendReader sends size bytes of body as the response, and closes body afterwards.
 func (r *Request) SendReader(body io.ReadCloser, size int64) {
-	r.c.Context().SetBodyStream(body, int(size))
+	r.c.RequestCtx().SetBodyStream(body, int(size))
 }
 
 // StreamEvents sends what write produces as the response. write runs after the handler has returned and must not
@@ -181,7 +183,7 @@ func (r *Request) SendReader(body io.ReadCloser, size int64) {
 func (r *Request) StreamEvents(write func(*bufio.Writer)) {
 	s, id := r.c.s, r.c.id
 	s.streams.Add(1)
-	r.c.Context().SetBodyStreamWriter(func(w *bufio.Writer) {
+	r.c.RequestCtx().SetBodyStreamWriter(func(w *bufio.Writer) {
 		defer s.streams.Done()
 		defer func() {
 			if p := recover(); p != nil {

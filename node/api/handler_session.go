@@ -1,7 +1,7 @@
 package api
 
 import (
-	"github.com/gofiber/fiber/v2"
+	"github.com/gofiber/fiber/v3"
 
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc/accessscope"
@@ -10,7 +10,7 @@ import (
 
 // Origin returns the scheme and host at which the caller reached the server. Without trusted proxies, any sender may
 // forward them, because sites rely on that for single sign-on. Like the Host header, they affect only that sender.
-func (r *Request) Origin() string { return r.c.BaseURL() }
+func (r *Request) Origin() string { return r.c.originScheme() + "://" + r.c.Host() }
 
 // ClientIP returns the IP address that the request came from.
 func (r *Request) ClientIP() string { return r.c.from }

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/gofiber/fiber/v2"
+	"github.com/gofiber/fiber/v3"
 	"github.com/valyala/fasthttp"
 
 	"github.com/recto-edge/recto/node/api/listener"
@@ -30,7 +30,7 @@ import (
 // handle makes Fiber's handler of a route: everything that happens to every
 // request, in one place and in this order.
 func (s *Server) handle(r *route) fiber.Handler {
-	return func(fc *fiber.Ctx) error {
+	return func(fc fiber.Ctx) error {
 		c, done := s.begin(fc, r)
 		defer done()
 		err := c.run()
@@ -46,7 +46,7 @@ func (s *Server) handle(r *route) fiber.Handler {
 
 // unrouted answers what reached no route: no such path or method, and requests
 // that fasthttp itself refuses.
-func (s *Server) unrouted(fc *fiber.Ctx, err error) error {
+func (s *Server) unrouted(fc fiber.Ctx, err error) error {
 	r := &route{perm: auth.Public, page: !strings.HasPrefix(fc.Path(), Prefix) && strings.Contains(fc.Get(fiber.HeaderAccept), "text/html")}
 	c, done := s.begin(fc, r)
 	defer done()
@@ -61,7 +61,7 @@ func (s *Server) unrouted(fc *fiber.Ctx, err error) error {
 func (s *Server) outermost(next fasthttp.RequestHandler) fasthttp.RequestHandler {
 	known := map[string]bool{}
 	for _, m := range fiber.DefaultMethods {
-		known[m] = true
+		known[m] = m != fiber.MethodQuery // refused like any unknown method
 	}
 	return func(ctx *fasthttp.RequestCtx) {
 		defer func() {
@@ -76,6 +76,9 @@ func (s *Server) outermost(next fasthttp.RequestHandler) fasthttp.RequestHandler
 			refuseMethod(ctx)
 			return
 		}
+		// Recto reads no trailers, and Fiber would refuse a long list of them without an error code or a request ID.
+		ctx.Request.Header.Del(fiber.HeaderTrailer)
+		preventNormalisation(ctx.URI())
 		next(ctx)
 	}
 }
@@ -97,7 +100,7 @@ func refuseMethod(ctx *fasthttp.RequestCtx) {
 }
 
 // begin makes the call of a request and sets what every answer carries.
-func (s *Server) begin(fc *fiber.Ctx, r *route) (c *call, done func()) {
+func (s *Server) begin(fc fiber.Ctx, r *route) (c *call, done func()) {
 	c = &call{Ctx: fc, s: s, route: r, id: strings.ToLower(rand.Text()), in: s.newBody(fc), trail: auditTrail{start: time.Now()}}
 	c.from = s.clientAddress(fc)
 	c.ctx, done = s.base, func() {}
@@ -194,7 +197,7 @@ func (c *call) refuse(err error) {
 		if c.Method() == fiber.MethodGet {
 			next = c.OriginalURL()
 		}
-		err = c.Redirect("/login?next="+url.QueryEscape(next), fiber.StatusSeeOther)
+		err = c.Redirect().Status(fiber.StatusSeeOther).To("/login?next=" + url.QueryEscape(next))
 	case c.route.page:
 		f.headers(c.Ctx)
 		err = c.s.pageFailure(c, f)
@@ -213,7 +216,7 @@ func (c *call) refuse(err error) {
 // query, its file names or its content.
 func (c *call) end(err error) {
 	if !c.in.finish() {
-		c.Context().SetConnectionClose()
+		c.RequestCtx().SetConnectionClose()
 	}
 	took, status := time.Since(c.trail.start), c.Response().StatusCode()
 	if c.s.cfg.Observe != nil {
@@ -279,7 +282,7 @@ func (c *call) JSON(v any) error {
 	if list := reflect.ValueOf(v); list.Kind() == reflect.Slice && list.IsNil() {
 		v = []any{} // the OpenAPI document declares an array, not null
 	}
-	return c.Ctx.JSON(v)
+	return c.Ctx.JSON(v, fiber.MIMEApplicationJSON) // Fiber's default adds a charset
 }
 
 // forResponse returns r with its data, and without the documents that the caller may not see.

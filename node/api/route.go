@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 
 	"github.com/getkin/kin-openapi/openapi3"
-	"github.com/gofiber/fiber/v2"
+	"github.com/gofiber/fiber/v3"
 
 	"github.com/recto-edge/recto/node/api/openapi"
 	"github.com/recto-edge/recto/node/auth"
@@ -54,7 +54,7 @@ type handler func(c *call) error
 
 // call is one request on its way through its route.
 type call struct {
-	*fiber.Ctx
+	fiber.Ctx
 	s       *Server
 	route   *route
 	ctx     context.Context // ends with the request or, for long routes, with the server
@@ -107,9 +107,9 @@ func (s *Server) register(r route) {
 		panic("api: route " + r.method + " " + r.path + " has no permission or no handler")
 	}
 	h := s.handle(&r)
-	s.app.Add(r.method, r.path, h)
+	s.app.Add([]string{r.method}, r.path, h)
 	if r.method == fiber.MethodGet {
-		s.app.Add(fiber.MethodHead, r.path, h)
+		s.app.Add([]string{fiber.MethodHead}, r.path, h)
 	}
 }
 
