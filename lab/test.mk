@@ -180,7 +180,7 @@ fuzz-corpus: ## Add some of the inputs that make soak NAME=fuzz has found to the
 # Only code added since these commits is linted; see packaging/lint.sh.
 LINT_SINCE   := 6101a9e0121ac9030035031f8c16badab316b448
 LINT_SCRIPTS_SINCE := 8239bf1f
-LINT_VERSION := v2.15.0
+LINT_VERSION := v2.16.0
 LINT_BIN     := $(CACHE)/golangci-lint/$(LINT_VERSION)/golangci-lint
 ACTIONLINT_VERSION := v1.7.12
 ACTIONLINT_BIN     := $(CACHE)/actionlint/$(ACTIONLINT_VERSION)/actionlint

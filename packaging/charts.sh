@@ -15,7 +15,7 @@ for set in nodes=1 service.type=LoadBalancer,disk.class=fast,llm.enabled=true ll
 	IN
 	for version in 1.27 1.37; do "$bin/python" "$bin/kubernetes-validate" --quiet --strict -k $version .cache/known.yaml; done
 done
-compose=$(go mod download -json github.com/compose-spec/compose-go/v2@v2.16.2 | jq -r .Dir)/schema/compose-spec.json
+compose=$(go mod download -json github.com/compose-spec/compose-go/v2@v2.18.0 | jq -r .Dir)/schema/compose-spec.json
 "$bin/python" -c 'import json, sys, yaml, jsonschema; jsonschema.validate(yaml.safe_load(open(sys.argv[1])), json.load(open(sys.argv[2])))' packaging/compose.yml "$compose"
 # Rules of Compose that its schema does not express.
 "$bin/python" - packaging/compose.yml <<-'IN'

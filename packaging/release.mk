@@ -2,7 +2,7 @@
 
 # The Go that builds release artefacts, and that make vulncheck checks. The installed Go downloads it, and builds
 # everything else. RELEASE_GO=local selects the installed Go, for a machine that is offline.
-RELEASE_GO ?= go1.27.3
+RELEASE_GO ?= go1.27.5
 vulncheck portable staged packages image bundle release: export GOTOOLCHAIN = $(RELEASE_GO)
 
 # Release artefacts are built for ARCH, amd64 or arm64. A cross-compiled binary compiles its WebAssembly engines
@@ -30,7 +30,7 @@ portable: compiler $(WASM_COMPILED) $(ZIG)
 		-ldflags '$(LDFLAGS) -linkmode=external -extld "$(ZIG_CC)" -extldflags "-s packaging/package/res_search.c"' ./cmd/recto
 	packaging/package/symbols.sh $(MIN_GLIBC) $(SHIPPED) embedded/onnx/lib/*-$(ARCH).so.zst
 
-NFPM_VERSION    := v2.48.0
+NFPM_VERSION    := v2.49.2
 PACKAGE_VERSION ?= $(VERSION)
 # RPM_KEY is a file with a private OpenPGP key. Its passphrase, if any, goes in the variable NFPM_RPM_PASSPHRASE.
 RPM_KEY         ?=
@@ -130,11 +130,11 @@ soak-dockerfile: $(COMPOSE_TOOLS)/ready ## Build, run and test a clone of HEAD w
 	packaging/containertest/bases.sh $(CACHE)/container-bases
 	packaging/containertest/source.sh $(COMPOSE_TOOLS)/bin/docker-compose $(CACHE)/container-bases $(call quote,$(TEST_PACKAGES))
 
-HELM_VERSION    := v3.22.1
+HELM_VERSION    := v4.3.3
 HELM            := $(CACHE)/tools/$(HELM_VERSION)/helm
 SCHEMAS         := $(CACHE)/schemas/bin
 $(HELM):
-	GOBIN="$$PWD/$(@D)" nice -n 10 $(GO) install helm.sh/helm/v3/cmd/helm@$(HELM_VERSION)
+	GOBIN="$$PWD/$(@D)" nice -n 10 $(GO) install helm.sh/helm/v4/cmd/helm@$(HELM_VERSION)
 $(SCHEMAS):
 	$(call debian,python3-venv)
 	python3 -m venv $(@D) && $@/python -m pip install -q kubernetes-validate==1.37.0

@@ -13,7 +13,7 @@ jobs:
     # Each architecture builds natively, so that its binary includes precompiled engines.
     runs-on: ${{ matrix.runner }}
     # The Debian whose libraries go into Recto's image. Its Go downloads RELEASE_GO of packaging/release.mk.
-    container: golang:1.26-bookworm
+    container: golang:1.27-bookworm
     environment: release # holds the signing key
     timeout-minutes: 60
     strategy:

@@ -37,7 +37,7 @@ jobs:
     runs-on: ubuntu-24.04
     # The tests need Debian's packages, and root with the right to create mounts and network devices.
     container:
-      image: golang:1.26-bookworm
+      image: golang:1.27-bookworm
       options: --privileged --init --shm-size=2g
     timeout-minutes: 120
     env:
