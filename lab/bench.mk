@@ -59,7 +59,7 @@ bench-searchable: build ## Compare the word errors and size of searchable PDFs w
 	set -o pipefail; /usr/bin/python3 -u lab/searchable/compare.py "$$PWD/$(BIN)" $(call quote,$(RECTO_DATA)) | $(CHECK_FLOORS)
 
 APTED_VERSION     := 1.1.0
-RAPIDFUZZ_VERSION := 4.0.1
+RAPIDFUZZ_VERSION := 4.1.0
 STRUCTURE_SCORER  := $(CACHE)/structure-scorer/$(APTED_VERSION)-$(RAPIDFUZZ_VERSION)
 $(STRUCTURE_SCORER)/ready:
 	$(call debian,python3-venv)
@@ -72,7 +72,7 @@ bench-structure: build $(STRUCTURE_SCORER)/ready ## Score the reading order, tab
 	$(call debian,poppler-utils)
 	set -o pipefail; $(STRUCTURE_SCORER)/bin/python -u lab/structure/score.py "$$PWD/$(BIN)" $(call quote,$(RECTO_DATA)) | $(CHECK_FLOORS)
 
-PYMUPDF_VERSION    := 2.2
+PYMUPDF_VERSION    := 2.3
 PDFPLUMBER_VERSION := 0.11.11
 TABLE_PEERS        := $(CACHE)/table-peers/$(PYMUPDF_VERSION)-$(PDFPLUMBER_VERSION)
 $(TABLE_PEERS)/ready:

@@ -1,6 +1,6 @@
 # The generators of the Python and TypeScript clients in node/e2e/generated_clients_test.go. They are never linked or shipped.
 PYTHON_GENERATOR     := openapi-python-client==0.29.1
-TYPESCRIPT_GENERATOR := openapi-typescript@7.13.0 openapi-fetch@0.17.0 typescript@5.9.3 @types/node@18.19.130
+TYPESCRIPT_GENERATOR := openapi-typescript@7.13.0 openapi-fetch@0.17.0 typescript@5.9.3 @types/node@26.6.13
 CLIENT_GENERATORS    := $(CACHE)/clients
 
 # Each folder has a file that names what was installed there, so that a new version is installed again.

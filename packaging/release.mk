@@ -15,7 +15,7 @@ SHIPPED   := bin/recto-$(ARCH)
 # Zig's C compiler links against the symbols of a chosen glibc version, for either architecture. For the host's
 # architecture it only links, so the packages that the same Go has compiled are reused.
 MIN_GLIBC   := 2.28
-ZIG_VERSION := 0.15.2
+ZIG_VERSION := 0.17.1
 ZIG         := $(CACHE)/tools/zig-$(ZIG_VERSION)/ziglang/zig
 ZIG_CC      := zig cc -target $(MACHINE)-linux-gnu.$(MIN_GLIBC)
 $(ZIG):

@@ -1,6 +1,6 @@
 # axe-core (MPL-2.0), only for the accessibility test, which loads it into the browser. It is never linked or shipped.
-AXE_VERSION := 4.14.1
-AXE_SHA256  := e6b0ce02b84d892e2e33e403485e7f3d6c29e2be6df65daf44d89ba564139745
+AXE_VERSION := 4.14.2
+AXE_SHA256  := e371a5d1ea99627ab4c1a55c4bcea983e309887f5e86d91472c28a56c84f4d5c
 AXE_DIR     := $(CACHE)/axe/$(AXE_VERSION)
 
 .PHONY: axe

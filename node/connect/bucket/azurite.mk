@@ -1,6 +1,6 @@
 # Azurite, only for tests: Microsoft's emulator of Azure Blob Storage. It runs as a
 # separate process and is never linked or shipped.
-AZURITE_VERSION := 3.35.0
+AZURITE_VERSION := 3.38.0
 AZURITE_DIR     := $(CACHE)/azurite/$(AZURITE_VERSION)
 AZURITE_BIN     := $(AZURITE_DIR)/node_modules/.bin/azurite-blob
 

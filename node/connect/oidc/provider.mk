@@ -1,5 +1,5 @@
-# A certified OpenID provider, only for tests, in the last version that runs with the Node.js of Debian 12. It runs as a separate process and is never linked or shipped.
-PROVIDER_VERSION := 8.8.1
+# A certified OpenID provider, only for tests. It runs as a separate process and is never linked or shipped.
+PROVIDER_VERSION := 9.17.0
 PROVIDER_DIR     := $(CACHE)/oidc
 PROVIDER_LIB     := $(PROVIDER_DIR)/$(PROVIDER_VERSION)
 

@@ -8,7 +8,7 @@
     <dependency>
       <groupId>org.verapdf</groupId>
       <artifactId>validation-model</artifactId>
-      <version>1.28.2</version>
+      <version>1.30.2</version>
     </dependency>
   </dependencies>
 </project>
