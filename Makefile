@@ -39,6 +39,8 @@ COMPILER_ENV := GOGC=400 GOMEMLIMIT=1GiB
 
 # debian PACKAGE...: install the Debian packages that are missing. The build, the demo and make test never call it.
 debian = @packaging/install.sh debian $(1)
+# require TOOL...: fail unless these tools are installed in the versions that packaging/install.sh names.
+require = @packaging/install.sh require $(1)
 
 include embedded/compiled.mk
 

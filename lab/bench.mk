@@ -7,10 +7,14 @@ CHECK_FLOORS = $(GO) run ./lab/floors/check $(if $(FLOORS_ONLY),-strict)
 # A benchmark that measures time begins with this line, which fails on a busy machine.
 REQUIRE_IDLE = @$(GO) run ./lab/internal/idle
 
+# MarkItDown and PyMuPDF depend on ONNX Runtime, which has no build for a Python newer than this one.
+PINNED_PYTHON := python$(file <.python-version)
+
 SPEED_PEERS := $(CACHE)/speed-peers
 $(SPEED_PEERS)/ready: lab/speed/requirements.txt
-	$(call debian,python3-venv)
-	python3 -m venv $(@D) && $(@D)/bin/python -m pip install -q -r $<
+	$(call require,pinned-python)
+	$(REMOVE) $(@D)
+	$(PINNED_PYTHON) -m venv $(@D) && $(@D)/bin/python -m pip install -q -r $<
 	@touch $@
 
 ONLY     ?=
@@ -62,7 +66,7 @@ APTED_VERSION     := 1.1.0
 RAPIDFUZZ_VERSION := 4.1.0
 STRUCTURE_SCORER  := $(CACHE)/structure-scorer/$(APTED_VERSION)-$(RAPIDFUZZ_VERSION)
 $(STRUCTURE_SCORER)/ready:
-	$(call debian,python3-venv)
+	$(call require,python)
 	python3 -m venv $(@D) && $(@D)/bin/python -m pip install -q apted==$(APTED_VERSION) rapidfuzz==$(RAPIDFUZZ_VERSION)
 	@touch $@
 
@@ -76,14 +80,15 @@ PYMUPDF_VERSION    := 2.3
 PDFPLUMBER_VERSION := 0.11.11
 TABLE_PEERS        := $(CACHE)/table-peers/$(PYMUPDF_VERSION)-$(PDFPLUMBER_VERSION)
 $(TABLE_PEERS)/ready:
-	$(call debian,python3-venv)
-	python3 -m venv $(@D) && $(@D)/bin/python -m pip install -q pymupdf==$(PYMUPDF_VERSION) pdfplumber==$(PDFPLUMBER_VERSION)
+	$(call require,pinned-python)
+	$(PINNED_PYTHON) -m venv $(@D) && $(@D)/bin/python -m pip install -q pymupdf==$(PYMUPDF_VERSION) pdfplumber==$(PDFPLUMBER_VERSION)
 	@touch $@
 
 .PHONY: bench-tables
 bench-tables: build $(if $(FLOORS_ONLY),,$(TABLE_PEERS)/ready) ## Score real tables beside PyMuPDF and pdfplumber; IMAGES=1 also reads them as images (needs real_tables, or TABLES=folder)
 	$(if $(TABLES),,$(call need-data,real_tables))
 	$(call debian,poppler-utils)
+	$(call require,python)
 	set -o pipefail; $(if $(FLOORS_ONLY),python3,$(TABLE_PEERS)/bin/python) -u lab/tables/score_tables.py $(if $(FLOORS_ONLY),--no-peers) $(if $(IMAGES),--images) "$$PWD/$(BIN)" $(call quote,$(or $(TABLES),$(RECTO_DATA)/real_tables)) | $(CHECK_FLOORS)
 
 .PHONY: bench-stacks
@@ -96,6 +101,7 @@ bench-stacks: build ## Count the boundaries that are found and missed in stacks 
 .PHONY: bench-line-items
 bench-line-items: build ## Score the line items of the invoices that LABELS=file.jsonl lists (needs data sets)
 	@[ -n $(call quote,$(LABELS)) ] || { echo "Set LABELS to a file with labelled rows, as lab/lineitems/score_rows.py describes."; exit 1; }
+	$(call require,python)
 	set -o pipefail; python3 -u lab/lineitems/score_rows.py "$$PWD/$(BIN)" $(call quote,$(RECTO_DATA)) $(call quote,$(LABELS)) | $(CHECK_FLOORS)
 
 .PHONY: bench-questions

@@ -6,7 +6,7 @@ CLIENT_GENERATORS    := $(CACHE)/clients
 # Each folder has a file that names what was installed there, so that a new version is installed again.
 .PHONY: client-generators
 client-generators: npm
-	$(call debian,python3-venv)
+	$(call require,python)
 	@dir='$(CLIENT_GENERATORS)/python'; grep -qsFx '$(PYTHON_GENERATOR)' "$$dir/installed" || { \
 		echo "installing $(PYTHON_GENERATOR) in .cache for the tests (once)"; \
 		$(REMOVE) $(CLIENT_GENERATORS)/python && python3 -m venv "$$dir" && "$$dir/bin/python" -m pip install --quiet --disable-pip-version-check '$(PYTHON_GENERATOR)' && \

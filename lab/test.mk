@@ -102,11 +102,12 @@ SERVERS := pgbouncer rsyslog rsyslog-gnutls dovecot-imapd exim4-daemon-light sam
 CLIENTS := chromium chromium-headless-shell curl swaks libnet-ssleay-perl lftp openssh-client rclone smbclient sane-utils sane-airscan
 TOOLS   := poppler-utils qpdf python3-openpyxl openssl iproute2 e2fsprogs tesseract-ocr $(addprefix tesseract-ocr-,ell heb kor) jq minisign
 test-deps: compiler
+	$(call require,node python java maven)
 	$(call debian,$(SERVERS) $(CLIENTS) $(TOOLS))
 	@$(MAKE) --no-print-directory minio azurite signon axe mcp-inspector verapdf client-generators
 
 npm:
-	$(if $(shell command -v npm),@:,$(call debian,nodejs npm))
+	$(call require,node)
 
 # Each stage is a target, and can be run alone after make test-deps.
 .PHONY: test-unit test-system test-e2e test-cluster test-background test-floors test-race
@@ -198,7 +199,8 @@ vulncheck: compiler ## Check the Go of releases and the libraries for known vuln
 
 .PHONY: lint-deps
 lint-deps: npm
-	$(call debian,shellcheck python3-venv)
+	$(call require,python)
+	$(call debian,shellcheck)
 
 # Release 0.15.0.
 LAST_RELEASE    := db427644b

@@ -3,6 +3,7 @@
 #
 #   packaging/install.sh compiler CC         the C compiler, with any common package manager
 #   packaging/install.sh debian PACKAGE...   Debian packages
+#   packaging/install.sh require TOOL...     only checks the version of node, python, pinned-python, java or maven
 set -euo pipefail
 
 # as_root runs a command as root, through sudo if necessary.
@@ -65,11 +66,43 @@ install_debian() {
 	fi
 }
 
+# require_version NAME MINIMUM COMMAND... exits unless the first line of COMMAND's output has at least that version.
+require_version() {
+	local found
+	found=$("${@:3}" 2>/dev/null | sed -nE '1s/.*([a-z] |^v)([0-9]+(\.[0-9]+)*).*/\2/p') || found=
+	if printf '%s\n' "$2" "$found" | sort --version-sort --check=quiet; then return; fi
+	echo "This target needs $1 $2 or newer, but $3 is ${found:+version }${found:-missing}: install $1 $2 and put it first in PATH." >&2
+	exit 1
+}
+
+# require_tools checks the tools whose Debian packages are too old, and which the user therefore installs.
+require_tools() {
+	local tool python
+	python=$(<"$(dirname "$0")/../.python-version")
+	for tool in "$@"; do
+		case $tool in
+		node) require_version Node.js 26 node --version ;;
+		java) require_version JDK 25 javac --version && require_version JDK 25 java --version ;;
+		maven) require_version Maven 3.10 mvn --batch-mode --version ;;
+		python) require_version Python "$python" python3 --version ;;
+		pinned-python)
+			"python$python" --version >/dev/null 2>&1 && continue
+			echo "This target needs Python $python, because its libraries have no build for a newer one: install it as python$python in PATH." >&2
+			exit 1
+			;;
+		*) usage ;;
+		esac
+	done
+}
+
+usage() {
+	echo "usage: $0 compiler CC | debian PACKAGE... | require TOOL..." >&2
+	exit 2
+}
+
 case ${1:-} in
 compiler) install_compiler "$2" ;;
 debian) install_debian "${@:2}" ;;
-*)
-	echo "usage: $0 compiler CC | debian PACKAGE..." >&2
-	exit 2
-	;;
+require) require_tools "${@:2}" ;;
+*) usage ;;
 esac

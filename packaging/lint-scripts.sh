@@ -5,8 +5,11 @@
 # A linter is installed into CACHE when there is a file for it.
 set -euo pipefail
 cache=$(realpath -m "${1:?}") since=${2:?}
-eslint=(eslint@9.39.1 @eslint/js@9.39.1 globals@16.5.0) # ESLint 9 still runs with the Node.js of Debian 12
-python=(ruff==0.17.8 mypy==2.5.0)
+eslint=(eslint@10.17.0 @eslint/js@10.0.1 globals@17.16.0)
+python=(ruff==0.17.9 mypy==2.5.0)
+python_version=$(<.python-version)
+# These files run with /usr/bin/python3, for which Debian's python3-* libraries are built.
+debian_python='per-file-target-version = {"lab/{papers/*,searchable/*,stacks/*,llm/launch}.py" = "py311"}'
 
 if ! git rev-parse --quiet --verify "$since^{commit}" >/dev/null; then
 	echo "lint: this clone lacks commit $since, so new files cannot be found. Run: git fetch --unshallow" >&2
@@ -27,9 +30,9 @@ fi
 if ((${#py[@]})); then
 	dir=$cache/${python[0]}-${python[1]}
 	[ -x "$dir/bin/mypy" ] || { python3 -m venv "$dir" && "$dir/bin/python" -m pip install --quiet "${python[@]}"; }
-	"$dir/bin/ruff" check --no-cache "${py[@]}" || status=1
+	"$dir/bin/ruff" check --no-cache --target-version "py${python_version/./}" --config "$debian_python" "${py[@]}" || status=1
 	if ((${#typed[@]})); then
-		"$dir/bin/python" -m mypy --strict --follow-imports=silent --ignore-missing-imports --cache-dir "$dir/cache" "${typed[@]}" || status=1
+		"$dir/bin/python" -m mypy --strict --python-version "$python_version" --follow-imports=silent --ignore-missing-imports --cache-dir "$dir/cache" "${typed[@]}" || status=1
 	fi
 fi
 if ((${#sh[@]})); then

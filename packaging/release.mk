@@ -19,9 +19,9 @@ ZIG_VERSION := 0.17.1
 ZIG         := $(CACHE)/tools/zig-$(ZIG_VERSION)/ziglang/zig
 ZIG_CC      := zig cc -target $(MACHINE)-linux-gnu.$(MIN_GLIBC)
 $(ZIG):
-	$(call debian,python3-pip)
+	$(call require,python)
 	$(REMOVE) $(dir $(@D))
-	pip3 install -q --disable-pip-version-check --no-compile --target $(dir $(@D)) ziglang==$(ZIG_VERSION)
+	python3 -m pip install -q --disable-pip-version-check --no-compile --target $(dir $(@D)) ziglang==$(ZIG_VERSION)
 
 .PHONY: portable
 portable: compiler $(WASM_COMPILED) $(ZIG)
@@ -39,7 +39,7 @@ RPM_KEY         ?=
 STAGED := dist/staged
 .PHONY: staged
 staged: build
-	$(call debian,python3)
+	$(call require,python)
 	$(REMOVE) $(STAGED)
 	packaging/package/manual.py $(STAGED)/manual
 	$(BIN) tools man > $(STAGED)/recto.1 && gzip -9n $(STAGED)/recto.1
@@ -136,7 +136,7 @@ SCHEMAS         := $(CACHE)/schemas/bin
 $(HELM):
 	GOBIN="$$PWD/$(@D)" nice -n 10 $(GO) install helm.sh/helm/v4/cmd/helm@$(HELM_VERSION)
 $(SCHEMAS):
-	$(call debian,python3-venv)
+	$(call require,python)
 	python3 -m venv $(@D) && $@/python -m pip install -q kubernetes-validate==1.37.0
 
 .PHONY: charts
@@ -151,7 +151,8 @@ $(KUBERNETES_TOOLS)/ready:
 
 .PHONY: soak-kubernetes
 soak-kubernetes: $(KUBERNETES_TOOLS)/ready image ## Test the chart against a real Kubernetes control plane (root, micromamba; KUBERNETES_CASES="install volumes" selects cases; PREVIOUS=FILE is a binary to upgrade from)
-	$(call debian,python3 iproute2 openssl)
+	$(call require,python)
+	$(call debian,iproute2 openssl)
 	$(REMOVE) $(CACHE)/kubernetes
 	PATH="$$PWD/$(KUBERNETES_TOOLS)/bin:$$PATH" unshare --net --mount --pid --mount-proc --kill-child \
 		python3 -B packaging/kubetest/main.py --image $(IMAGE) --logs $(CACHE)/kubernetes $(if $(PREVIOUS),--previous $(call quote,$(PREVIOUS))) $(KUBERNETES_CASES)

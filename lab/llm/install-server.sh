@@ -20,7 +20,8 @@ if [[ $prefix == *[^[:alnum:]/._-]* ]]; then
 fi
 # micromamba would replace an existing environment, so one outside the checkout stops the installation.
 [ ! -e "$prefix" ] || packaging/remove.sh "$prefix"
-packaging/install.sh debian cmake ninja-build g++ python3-venv
+packaging/install.sh require python
+packaging/install.sh debian cmake ninja-build g++
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

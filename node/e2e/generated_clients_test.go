@@ -104,6 +104,6 @@ func TestGeneratedClient_TypeScript(t *testing.T) {
 		t.Fatal(err)
 	}
 	p.run(nodeJS, "node_modules/.bin/openapi-typescript openapi.json --output recto.d.mts")
-	p.run(nodeJS, "node_modules/.bin/tsc --strict --skipLibCheck --target es2022 --module nodenext --types node workflow.mts")
+	p.run(nodeJS, "node_modules/.bin/tsc --strict --skipLibCheck --target esnext --module nodenext --types node workflow.mts")
 	p.run(nodeJS, "workflow.mjs")
 }

@@ -4,7 +4,8 @@ KEYCLOAK         := $(CACHE)/keycloak/keycloak-$(KEYCLOAK_VERSION)
 KEYCLOAK_ZIP     := $(CACHE)/keycloak/keycloak-quarkus-dist-$(KEYCLOAK_VERSION).zip
 
 $(KEYCLOAK)/ready:
-	$(call debian,default-jre-headless maven unzip)
+	$(call require,java maven)
+	$(call debian,unzip)
 	mvn -q -B dependency:copy -Dartifact=org.keycloak:keycloak-quarkus-dist:$(KEYCLOAK_VERSION):zip -DoutputDirectory="$$PWD/$(dir $(KEYCLOAK))"
 	unzip -qo $(KEYCLOAK_ZIP) -d $(dir $(KEYCLOAK)) && $(REMOVE) $(KEYCLOAK_ZIP)
 	$(KEYCLOAK)/bin/kc.sh build --db=dev-mem

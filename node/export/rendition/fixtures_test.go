@@ -162,7 +162,7 @@ func validatePDFA(t *testing.T, files map[string][]byte) {
 	const libraries = "../../../.cache/verapdf"
 	_, err := os.Stat(libraries)
 	testenv.Require(t, "veraPDF (make verapdf)", err)
-	args, folder := []string{"-XX:TieredStopAtLevel=1", "-cp", libraries + "/*", "testdata/verapdf/Validate.java"}, t.TempDir()
+	args, folder := []string{"-XX:TieredStopAtLevel=1", "--source", "25", "-cp", libraries + "/*", "testdata/verapdf/Validate.java"}, t.TempDir()
 	for name, file := range files {
 		path := filepath.Join(folder, name+".pdf")
 		if err := os.WriteFile(path, file, 0o600); err != nil {

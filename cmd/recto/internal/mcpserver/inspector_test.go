@@ -18,17 +18,16 @@ func TestInspector(t *testing.T) {
 	t.Parallel()
 	root, err := filepath.Abs(repository)
 	check(t, err)
-	inspector, err := filepath.EvalSymlinks(testenv.Program(t, root+"/.cache/bin/mcp-inspector"))
-	check(t, err)
+	inspector, home := testenv.Program(t, root+"/.cache/bin/mcp-inspector"), t.TempDir()
 	binary := testenv.Program(t, cmp.Or(os.Getenv("RECTO_BIN"), root+"/bin/recto"))
 	f := newFixture(t)
 	key, err := f.admin.NewKey(t.Context(), client.KeyRequest{Name: "inspector", Role: "integration"})
 	check(t, err)
 	inspect := func(want string, method ...string) string {
 		t.Helper()
-		args := []string{"--cli", "-e", "RECTO_KEY=" + key.Secret, binary, "tools", "mcp", "--url", f.url, "--folder", f.folder, "--method"}
+		args := []string{"--cli", binary, "tools", "mcp", "--url", f.url, "--folder", f.folder, "--", "-e", "RECTO_KEY=" + key.Secret, "--method"}
 		cmd := exec.CommandContext(t.Context(), inspector, append(args, method...)...)
-		cmd.Dir = filepath.Dir(inspector) // the Inspector looks for ../package.json
+		cmd.Env = append(os.Environ(), "HOME="+home) // the Inspector keeps its settings there
 		out, err := cmd.CombinedOutput()
 		if err != nil || !strings.Contains(string(out), want) || strings.Contains(string(out), `"isError": true`) {
 			t.Fatalf("%v: %v, want %q in:\n%.2000s", method, err, want, out)

@@ -6,7 +6,7 @@ VERAPDF_POM := node/export/rendition/testdata/verapdf/pom.xml
 verapdf: $(CACHE)/verapdf/pom.xml
 
 $(CACHE)/verapdf/pom.xml: $(VERAPDF_POM)
-	$(if $(and $(shell command -v javac),$(shell command -v mvn)),@:,$(call debian,default-jdk-headless maven))
+	$(call require,java maven)
 	@echo "installing veraPDF in .cache for the tests"
 	@$(REMOVE) $(@D)
 	@mvn --quiet --batch-mode --strict-checksums --file $< dependency:copy-dependencies -DoutputDirectory="$$PWD/$(@D)"
