@@ -5,7 +5,6 @@ ONNX Runtime is limited by memory traffic.
 """
 import pathlib
 import tempfile
-from typing import TypeAlias
 
 import numpy as np
 import numpy.typing as npt
@@ -13,7 +12,7 @@ import onnx
 import onnxruntime as ort
 from onnx import helper, numpy_helper
 
-Floats: TypeAlias = npt.NDArray[np.float32]
+type Floats = npt.NDArray[np.float32]
 
 
 class Graph:

@@ -35,7 +35,7 @@ class Row:
         """Return the CPU time as a multiple of that of each reference."""
         return {name: self.cost.seconds / max(reference.seconds, MIN_SECONDS) for name, reference in self.references.items()}
 
-    def growth(self, small: "Row") -> float:
+    def growth(self, small: Row) -> float:
         """Return the CPU time as a multiple of what the cost of a smaller input predicts."""
         factor = 1 if self.is_constant else self.size / small.size
         return self.cost.seconds / (self.start_seconds + max(small.cost.seconds - self.start_seconds, MIN_SECONDS) * factor)

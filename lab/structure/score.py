@@ -34,7 +34,7 @@ class Node:
 
     tag: str
     text: str = ""
-    children: list["Node"] = dataclasses.field(default_factory=list)
+    children: list[Node] = dataclasses.field(default_factory=list)
 
     def size(self) -> int:
         return 1 + sum(child.size() for child in self.children)

@@ -66,7 +66,7 @@ class Kubelet:
         self.provisioned: set[str] = set()
         threading.Thread(target=self._loop, daemon=True).start()
 
-    def pod(self, namespace: str, name: str) -> "Pod":
+    def pod(self, namespace: str, name: str) -> Pod:
         """Return the latest pod with this name."""
         return [p for p in list(self.pods.values()) if (p.namespace, p.name) == (namespace, name)][-1]
 

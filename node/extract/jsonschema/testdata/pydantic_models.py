@@ -46,7 +46,7 @@ class Cash(BaseModel):
 
 class Section(BaseModel):
     heading: str
-    sections: list["Section"]
+    sections: list[Section]
 
 
 class Extra(BaseModel):
