@@ -1,5 +1,5 @@
 # Keycloak, only for tests: the provider that many organisations host themselves (Apache-2.0). It runs as a separate process and is never linked or shipped.
-KEYCLOAK_VERSION := 26.8.4
+KEYCLOAK_VERSION := 26.7.3
 KEYCLOAK         := $(CACHE)/keycloak/keycloak-$(KEYCLOAK_VERSION)
 KEYCLOAK_ZIP     := $(CACHE)/keycloak/keycloak-quarkus-dist-$(KEYCLOAK_VERSION).zip
 
