@@ -1,6 +1,6 @@
 # Builds Recto from source, for the architecture of the machine. compose.yaml uses the stages test and recto.
 
-FROM docker.io/library/golang:1.27-bookworm AS source
+FROM docker.io/library/golang:1.27-trixie AS source
 WORKDIR /src
 COPY . .
 # A checkout on Windows has no executable bits.
@@ -15,7 +15,7 @@ RUN --mount=type=cache,id=recto-go-build,target=/root/.cache/go-build \
     make build
 
 # The user, the volume and the command match the release image, which packaging/image.sh builds.
-FROM docker.io/library/debian:bookworm-slim AS recto
+FROM docker.io/library/debian:trixie-slim AS recto
 RUN echo 'recto:x:65532:65532:Recto:/data:/usr/sbin/nologin' >>/etc/passwd \
     && echo 'recto:x:65532:' >>/etc/group \
     && install -d -o 65532 -g 65532 -m 700 /data

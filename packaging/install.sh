@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs what a make target needs, and first says what that is. It never removes a package.
 #
-#   packaging/install.sh compiler CC         the C compiler, with any common package manager
+#   packaging/install.sh compiler CC         a compiler for C23, with any common package manager
 #   packaging/install.sh debian PACKAGE...   Debian packages
 #   packaging/install.sh require TOOL...     only checks the version of node, python, pinned-python, java or maven
 set -euo pipefail
@@ -45,6 +45,14 @@ install_compiler() {
 	fi
 	echo "Installing them with: $command" >&2
 	as_root env DEBIAN_FRONTEND=noninteractive sh -c "$command"
+}
+
+require_c23() {
+	local cc
+	read -ra cc <<<"$1"
+	if echo 'constexpr int n = 1;' | "${cc[@]}" -std=c23 -fsyntax-only -x c - >/dev/null 2>&1; then return; fi
+	echo "Recto needs a compiler for C23, such as GCC 16, but \"$1\" is too old. Install one, and name it: CC=gcc-16 make" >&2
+	exit 1
 }
 
 install_debian() {
@@ -101,7 +109,10 @@ usage() {
 }
 
 case ${1:-} in
-compiler) install_compiler "$2" ;;
+compiler)
+	install_compiler "$2"
+	require_c23 "$2"
+	;;
 debian) install_debian "${@:2}" ;;
 require) require_tools "${@:2}" ;;
 *) usage ;;

@@ -27,7 +27,7 @@ $(ZIG):
 portable: compiler $(WASM_COMPILED) $(ZIG)
 	$(call debian,binutils zstd)
 	PATH="$$PWD/$(dir $(ZIG)):$$PATH" GOARCH=$(ARCH) $(if $(filter $(HOST_ARCH),$(ARCH)),,CC='$(ZIG_CC)') $(GO) build -o $(SHIPPED) \
-		-ldflags '$(LDFLAGS) -linkmode=external -extld "$(ZIG_CC)" -extldflags "-s packaging/package/res_search.c"' ./cmd/recto
+		-ldflags '$(LDFLAGS) -linkmode=external -extld "$(ZIG_CC)" -extldflags "-s -std=c23 packaging/package/res_search.c"' ./cmd/recto
 	packaging/package/symbols.sh $(MIN_GLIBC) $(SHIPPED) embedded/onnx/lib/*-$(ARCH).so.zst
 
 NFPM_VERSION    := v2.49.2

@@ -32,28 +32,7 @@ jobs:
           fetch-depth: 0 # the compatibility check compares with the last release
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # The builds of actions/setup-python need a newer glibc than Debian 12 has.
-      - uses: astral-sh/setup-uv@v7
-        with:
-          enable-cache: false
-      - name: Install the Python of .python-version
-        run: |
-          uv python install
-          dirname "$(uv python find --managed-python)" >> "$GITHUB_PATH"
-      - uses: actions/setup-node@v6
-        with:
-          node-version: 26
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25
-      - name: Install Maven
-        working-directory: /opt
-        run: |
-          curl -fsSL -o maven.tar.gz https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/3.10.3/apache-maven-3.10.3-bin.tar.gz
-          echo '7d3df2acfb4fd2a6e0e2bd19509e336484cc7c205e6c26bdba4cf5656a6513ee64d97e8de0350eb484b8e905c9b4b0058b9a14086293fed788599b593a3c16ff  maven.tar.gz' | sha512sum --check
-          tar -xzf maven.tar.gz
-          echo /opt/apache-maven-3.10.3/bin >> "$GITHUB_PATH"
+      - uses: ./.github/actions/tools
       - name: Choose new seeds
         if: matrix.name == 'seeds' || matrix.name == 'safeguards'
         run: echo "RECTO_FIRST_SEED=$((GITHUB_RUN_NUMBER * 1000))" | tee -a "$GITHUB_ENV"

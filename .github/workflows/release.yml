@@ -29,14 +29,7 @@ jobs:
       - name: Check that the tag names this version
         run: test "$GITHUB_REF_NAME" = "v$(cat cmd/recto/VERSION)"
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # The builds of actions/setup-python need a newer glibc than Debian 12 has.
-      - uses: astral-sh/setup-uv@v7
-        with:
-          enable-cache: false
-      - name: Install the Python of .python-version
-        run: |
-          uv python install
-          dirname "$(uv python find --managed-python)" >> "$GITHUB_PATH"
+      - uses: ./.github/actions/tools
       - name: Test with the Go that builds the release
         run: GOTOOLCHAIN="$(sed -n 's/^RELEASE_GO ?= //p' packaging/release.mk)" make test FRESH=1 CLUSTERS_ALONE=1
       - name: Provide the signing key

@@ -19,9 +19,9 @@ ONNX_MEMBER := onnxruntime/capi/libonnxruntime.so.$(ONNX_VERSION)
 onnxruntime: $(ONNX_ARCHES:%=onnxruntime-%)
 
 $(ONNX_ARCHES:%=onnxruntime-%): onnxruntime-%:
-	$(call debian,python3-pip)
+	$(call require,python)
 	@mkdir -p $(CACHE)/onnxruntime-$(ONNX_VERSION)-$*
-	pip3 download -q --disable-pip-version-check --no-deps --only-binary=:all: --implementation cp --python-version 3.11 \
+	python3 -m pip download -q --disable-pip-version-check --no-deps --only-binary=:all: --implementation cp --python-version 3.11 \
 	--platform $(ONNX_PLATFORM_$*) -d $(CACHE)/onnxruntime-$(ONNX_VERSION)-$* onnxruntime==$(ONNX_VERSION)
 	$(GO) run ./embedded/onnx/pack -wheel "$$(echo $(CACHE)/onnxruntime-$(ONNX_VERSION)-$*/*.whl)" -wheel-sha256 $(ONNX_WHEEL_$*) \
 	-member $(ONNX_MEMBER) -member-sha256 $(ONNX_SO_$*) -out embedded/onnx/lib/libonnxruntime-linux-$*.so.zst \

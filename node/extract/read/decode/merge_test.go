@@ -125,14 +125,15 @@ func TestAssemble_MixesFormats(t *testing.T) {
 	}
 }
 
-// The ID is fixed, because a part whose bytes change becomes a second document.
+// The ID is fixed, because the same pages of another upload become a second document if their bytes change. These are the
+// bytes of Go 1.27, with which the released packages are built.
 func TestAssemble_HasAFixedID(t *testing.T) {
 	joined := mustAssemble(t, [][]byte{fixture(t, "shared-images.pdf"), fixture(t, "fax.tif"), fixture(t, "turned.jpg"), fixture(t, "small.png")}, 0, 2, 1, 1, 2, 1, 3, 1)
-	if id := doc.IDFromDigest(sha256.Sum256(joined)); id != "9rfnc5fwknb6w8m8r04b13qyvy" {
+	if id := doc.IDFromDigest(sha256.Sum256(joined)); id != "zn4ynbr5ch6eptw0vrjk16tvw0" {
 		t.Errorf("the ID is %s", id)
 	}
 	fax := mustAssemble(t, [][]byte{fixture(t, "small.png"), fixture(t, "fax.tif")}, 1, 1)
-	if id := doc.IDFromDigest(sha256.Sum256(fax)); id != "1ghs9zkne023cjgnpsz1v97erk" {
+	if id := doc.IDFromDigest(sha256.Sum256(fax)); id != "0f7prsz57kx0jzgc1n6tms1cvf" {
 		t.Errorf("the ID of a TIFF's page is %s", id)
 	}
 }
