@@ -55,6 +55,8 @@ linters:
       - path: node/extract/core/locale/pattern\.go
         linters: [revive]
         text: exported method Pattern # they are those of regexp.Regexp, and say so once
+      - linters: [staticcheck]
+        text: SA1019.*age\.(ParseRecipients|GenerateX25519Identity) # backups must open with Debian's age, which lacks post-quantum keys
       - path: lab/internal/repocheck/
         linters: [forbidigo] # it names what is forbidden
 issues:

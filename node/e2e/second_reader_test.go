@@ -20,17 +20,17 @@ import (
 func chandlerInvoice(supplier string, n int) (content []byte, labels map[string]string) {
 	number, net := fmt.Sprintf("%c-%d", supplier[0], 4700+n), 10000+1500*n
 	return page([][3]any{
-			{60, 790, supplier}, {60, 774, fmt.Sprintf("%d Quay Street", len(supplier))}, {60, 758, "Whitby YO21 1DN"},
-			{60, 742, fmt.Sprintf("Tel 01632 9608%d", len(supplier))},
-			{60, 684, "Harbour Tours Ltd"}, {60, 668, "9 Pier Road"}, {60, 652, "Filey YO14 9LA"}, {60, 636, "Tel 01632 960111"},
-			{60, 610, "Invoice"}, {60, 590, "Invoice No:"}, {160, 590, number}, {60, 574, "Date:"}, {160, 574, fmt.Sprintf("%d March 2026", 13+n)},
-			{60, 530, "Description"}, {330, 530, "Quantity"}, {450, 530, "Amount"}, {60, 510, "Mooring rope"}, {330, 510, "1"}, {450, 510, money(net)},
-			{330, 470, "Subtotal"}, {450, 470, money(net)}, {330, 454, "VAT 20%"}, {450, 454, money(net / 5)},
-			{330, 438, "Total"}, {450, 438, money(net+net/5) + " GBP"}, {60, 390, "Payment method: bank transfer"},
-		}...), map[string]string{
-			"seller_name": supplier, "invoice_number": number, "invoice_date": fmt.Sprintf("2026-03-%d", 13+n), "currency": "GBP",
-			"net_total": money(net), "tax_total": money(net / 5), "gross_total": money(net + net/5),
-		}
+		{60, 790, supplier}, {60, 774, fmt.Sprintf("%d Quay Street", len(supplier))}, {60, 758, "Whitby YO21 1DN"},
+		{60, 742, fmt.Sprintf("Tel 01632 9608%d", len(supplier))},
+		{60, 684, "Harbour Tours Ltd"}, {60, 668, "9 Pier Road"}, {60, 652, "Filey YO14 9LA"}, {60, 636, "Tel 01632 960111"},
+		{60, 610, "Invoice"}, {60, 590, "Invoice No:"}, {160, 590, number}, {60, 574, "Date:"}, {160, 574, fmt.Sprintf("%d March 2026", 13+n)},
+		{60, 530, "Description"}, {330, 530, "Quantity"}, {450, 530, "Amount"}, {60, 510, "Mooring rope"}, {330, 510, "1"}, {450, 510, money(net)},
+		{330, 470, "Subtotal"}, {450, 470, money(net)}, {330, 454, "VAT 20%"}, {450, 454, money(net / 5)},
+		{330, 438, "Total"}, {450, 438, money(net+net/5) + " GBP"}, {60, 390, "Payment method: bank transfer"},
+	}...), map[string]string{
+		"seller_name": supplier, "invoice_number": number, "invoice_date": fmt.Sprintf("2026-03-%d", 13+n), "currency": "GBP",
+		"net_total": money(net), "tax_total": money(net / 5), "gross_total": money(net + net/5),
+	}
 }
 
 // secondReaderSettings returns the settings for one model at url that confirms values.

@@ -43,7 +43,7 @@ func parseMarkdown(name string, source []byte) (anchors []string, links []link) 
 		}
 	}
 	repeats := map[string]int{}
-	root := parser.New(parser.WithExtensions(extension.TableParser)).Parse(source)
+	root := parser.New(parser.WithExtensions(extension.NewTableParser())).Parse(source)
 	_ = ast.Walk(root, func(node ast.Node, entering bool) (ast.WalkStatus, error) { // the callback returns no error
 		if !entering {
 			return ast.WalkContinue, nil

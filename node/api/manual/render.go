@@ -18,7 +18,7 @@ import (
 
 // render converts the Markdown source of the named page to its view model. Raw HTML in the source is omitted.
 func render(name string, source []byte) (ui.Manual, error) {
-	root := parser.New(parser.WithExtensions(extension.TableParser), parser.WithAutoHeadingID()).Parse(source)
+	root := parser.New(parser.WithExtensions(extension.NewTableParser()), parser.WithAutoHeadingID()).Parse(source)
 	var view ui.Manual
 	var outside []*ast.Link
 	err := ast.Walk(root, func(node ast.Node, entering bool) (ast.WalkStatus, error) {

@@ -118,8 +118,8 @@ func toHTML(t *testing.T, markdown string) string {
 
 // convertMarkdown writes GitHub Flavored Markdown as HTML.
 func convertMarkdown(source []byte, page io.Writer) error {
-	root := parser.New(parser.WithExtensions(extension.GFMParser)).Parse(source)
-	return html.New(html.WithExtensions(extension.GFMHTMLRenderer)).Render(page, source, root)
+	root := parser.New(parser.WithExtensions(extension.NewGFMParser())).Parse(source)
+	return html.New(html.WithExtensions(extension.NewGFMHTMLRenderer())).Render(page, source, root)
 }
 
 func TestStatedBlocks(t *testing.T) {

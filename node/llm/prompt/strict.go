@@ -278,7 +278,7 @@ func (e *encoder) convertUnion(variants []variant, nullable bool) string {
 
 // define returns a reference to the strict form of the object or array v.
 func (e *encoder) define(v variant) string {
-	key := fmt.Sprintf("%q", v)
+	key := fmt.Sprintf("%q", any(v)) // vet mistakes the unexported raw JSON for a type that cannot be quoted
 	i, ok := e.defined[key]
 	if !ok {
 		i = len(e.defs)

@@ -60,11 +60,11 @@ func readMarkdown(source string) (office.Document, error) {
 		return office.Document{Blocks: office.Plain(source)}, nil
 	}
 	markdown := parser.New(
-		parser.WithExtensions(extension.TableParser, extension.StrikethroughParser, extension.TaskListItemParser),
+		parser.WithExtensions(extension.NewTableParser(), extension.NewStrikethroughParser(), extension.NewTaskListItemParser()),
 		parser.WithInlineParsers(util.Prioritized[parser.InlineParser](literalMarks{}, 0)),
 	)
 	renderer := html.New(
-		html.WithExtensions(extension.TableHTMLRenderer, extension.StrikethroughHTMLRenderer, extension.TaskListItemHTMLRenderer),
+		html.WithExtensions(extension.NewTableHTMLRenderer(), extension.NewStrikethroughHTMLRenderer(), extension.NewTaskListItemHTMLRenderer()),
 		html.WithUnsafe(), // the HTML is only read, never served
 	)
 	input := []byte(footnoteDefinition.ReplaceAllString(source, `\$0`))
