@@ -133,7 +133,7 @@ func (literalMarks) Parse(_ ast.Node, block text.Reader, _ parser.Context) ast.N
 		return nil
 	}
 	block.Advance(length)
-	return ast.NewText(text.NewSingleLineValueFromSegment(segment.WithStop(segment.Start+length), text.IdentityDecoder))
+	return ast.NewText(text.NewSingleLineValueFromSegment(segment.WithStop(segment.Start+length), block.Decoder())) // the following text joins this node
 }
 
 // keepItemNumbers gives the items of numbered lists the numbers in source, unless these are all the same. Markdown would
