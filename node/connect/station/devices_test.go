@@ -49,6 +49,15 @@ func TestFiles_NamesOfOldDevices(t *testing.T) {
 	r.told("ftp", "temporary name")
 }
 
+func TestFiles_HiddenScanIsReported(t *testing.T) {
+	t.Parallel()
+	r := newRig(t, nil)
+	if said, ok := program(t, "curl", "-sS", "--user", r.user+":"+r.pass, "-T", write(t, "file", pdf(1, 10)), "ftp://127.0.0.1:"+r.port("ftp")+"/.scan.pdf"); !ok {
+		t.Fatal(said)
+	}
+	r.told("ftp", "temporary name")
+}
+
 // Whoever presses Test hears why a device was turned away, and is not sent to look at the firewall.
 func TestSetUp_SaysWhyNothingArrives(t *testing.T) {
 	t.Parallel()

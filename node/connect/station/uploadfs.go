@@ -70,7 +70,8 @@ func (t *uploadFS) closeSession() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for name, p := range t.files {
-		if base := displayName(name); p.spool != nil && !strings.HasPrefix(base, ".") { // ignore hidden files created by operating systems
+		base := displayName(name)
+		if isOfMacOS := base == ".DS_Store" || strings.HasPrefix(base, "._"); p.spool != nil && !isOfMacOS {
 			_ = t.s.recordRefusal(t.w, t.who, base, errTempName)
 		}
 		p.discard()
