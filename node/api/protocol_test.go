@@ -45,6 +45,21 @@ func TestJSONHasNoCharset(t *testing.T) {
 	}
 }
 
+func TestMalformedJSONIsRefusedWithItsCause(t *testing.T) {
+	t.Parallel()
+	w := start(t)
+	path := "/api/v1/documents/" + string(w.put("a.txt", "a").ID) + "/review"
+	for body, want := range map[string]string{
+		"{\"fields\":{\"seller_name\":\"M\xfcller\"}}": "UTF-8",
+		`{"fields":{},}`: "invalid JSON at byte 1",
+		`{"fields":{`:    "incomplete",
+	} {
+		if a := w.as(auth.Admin, "POST", path, body); a.StatusCode != 400 || !strings.Contains(a.failure(t).Message, want) {
+			t.Errorf("%q: %d %+v, want 400 with %q", body, a.StatusCode, a.failure(t), want)
+		}
+	}
+}
+
 func TestFiberFeaturesAreOff(t *testing.T) {
 	t.Parallel()
 	w := start(t)

@@ -13,6 +13,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/getkin/kin-openapi/openapi3"
 	"github.com/getkin/kin-openapi/openapi3filter"
@@ -95,6 +96,9 @@ func (c *call) decode(in *openapi3filter.RequestValidationInput, body *openapi3.
 	if media, _, err := mime.ParseMediaType(c.Get(fiber.HeaderContentType)); err != nil || media != fiber.MIMEApplicationJSON {
 		return doc.Errorf(doc.Invalid, "send the body as %s", fiber.MIMEApplicationJSON)
 	}
+	if !utf8.Valid(raw) { // the decoder would replace the characters
+		return doc.Errorf(doc.Invalid, "body: JSON must be encoded in UTF-8")
+	}
 	in.Request.Body = io.NopCloser(bytes.NewReader(raw))
 	if err := openapi3filter.ValidateRequestBody(c.ctx, in, body); err != nil {
 		return invalid("body", err)
@@ -117,6 +121,7 @@ func invalid(where string, err error) error {
 		schema *openapi3.SchemaError
 		req    *openapi3filter.RequestError
 		parse  *openapi3filter.ParseError
+		syntax *json.SyntaxError
 	)
 	text := "does not match the API schema"
 	switch {
@@ -128,6 +133,10 @@ func invalid(where string, err error) error {
 		if form, ok := openapi.PatternHints[schema.Schema.Pattern]; ok && schema.SchemaField == "pattern" {
 			text = form
 		}
+	case errors.As(err, &syntax):
+		text = fmt.Sprintf("invalid JSON at byte %d", syntax.Offset)
+	case errors.Is(err, io.ErrUnexpectedEOF):
+		text = "the JSON is incomplete"
 	case errors.As(err, &parse):
 		text = "cannot be read"
 		if parse.Reason != "" {

@@ -165,7 +165,7 @@ func (s *Service) checkErasures(ctx context.Context, current, next doc.Record, c
 	}
 	erased, err := s.erasedPages(ctx, pages)
 	if i := slices.IndexFunc(pages, func(p doc.PageRef) bool { return erased[p] != "" }); i >= 0 {
-		return doc.Errorf(doc.Conflict, "page %d of document %s was erased and cannot return: leave it out", pages[i].Page, pages[i].Document)
+		return doc.Errorf(doc.Conflict, "page %d of document %s was erased and cannot return: edit the pages without it", pages[i].Page, pages[i].Document)
 	}
 	return err
 }
