@@ -30,7 +30,7 @@ portable: compiler $(WASM_COMPILED) $(ZIG)
 		-ldflags '$(LDFLAGS) -linkmode=external -extld "$(ZIG_CC)" -extldflags "-s -std=c23 packaging/package/res_search.c"' ./cmd/recto
 	packaging/package/symbols.sh $(MIN_GLIBC) $(SHIPPED) embedded/onnx/lib/*-$(ARCH).so.zst
 
-NFPM_VERSION    := v2.49.2
+NFPM_VERSION    := v2.49.1
 PACKAGE_VERSION ?= $(VERSION)
 # RPM_KEY is a file with a private OpenPGP key. Its passphrase, if any, goes in the variable NFPM_RPM_PASSPHRASE.
 RPM_KEY         ?=
