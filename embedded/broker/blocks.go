@@ -18,8 +18,8 @@ import (
 
 // checkedVersion is the nats-server whose block format and compaction the erasure of batches relies on. Before changing
 // it, compare the record layout, removeMsgFromBlock, eraseMsg, syncBlocks and compaction in the server's filestore.go, and
-// the encoding of snapshots in its raft.go and store.go. SyncBlocks is not needed from 2.15.4 on.
-const checkedVersion = "2.15.3"
+// the encoding of snapshots in its raft.go and store.go.
+const checkedVersion = "2.15.4"
 
 // BlockStarts returns the first sequence number of each block file in this node's replica of a stream, in ascending
 // order. It only reads the files, and fails on anything unexpected.

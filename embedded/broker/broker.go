@@ -73,7 +73,6 @@ type Broker struct {
 	cfg   Config
 	creds credentials
 	gate  *gate
-	dirs  dirSyncer
 
 	mu     sync.Mutex
 	run    *running // nil while stopped

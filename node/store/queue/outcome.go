@@ -133,19 +133,7 @@ func (q *Queue) publish(ctx context.Context, m *nats.Msg) (seq uint64, err error
 	if err != nil {
 		return 0, err
 	}
-	seq, err = stored(reply.Data)
-	if replica, ok := q.cfg.Broker.(blockSyncer); ok && err == nil {
-		if err := replica.SyncBlocks(logStream); err != nil {
-			return 0, unavailable(err)
-		}
-	}
-	return seq, err
-}
-
-// blockSyncer is a Broker that holds a replica of the current log.
-type blockSyncer interface {
-	// SyncBlocks makes the block files of a stream survive a power cut.
-	SyncBlocks(stream string) error
+	return stored(reply.Data)
 }
 
 // stored reads the broker's answer to a publication.
