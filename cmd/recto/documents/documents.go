@@ -185,7 +185,7 @@ func printReceipt(s cli.Session, r doc.Receipt, asJSON bool) error {
 		note = "  (this file was uploaded before)"
 	}
 	if r.State == doc.StateFailed || r.State == doc.StateHeld {
-		note = "  (this file was uploaded before; for the reason of its state, run: recto show " + string(r.ID) + ")"
+		note = "  (this file was uploaded before, and was replaced or rejected, or could not be read: recto show " + string(r.ID) + ")"
 	}
 	_, err := terminal.Fprintf(s.Out, "%s  %-8s  %s%s\n", r.ID, r.State, r.Name, note)
 	return err
