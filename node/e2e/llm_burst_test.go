@@ -3,6 +3,7 @@ package e2e_test
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"slices"
@@ -48,15 +49,22 @@ func TestBurstOfNewLayoutsIsReadOnce(t *testing.T) {
 		{"name":"policy_number","type":"identifier","labels":["Contract"]},{"name":"insured_person","type":"name","labels":["Covers"]},
 		{"name":"annual_premium","type":"money","labels":["You pay a year"]},{"name":"start_of_cover","type":"date","labels":["Begins on"]}]}`,
 		http.StatusOK, nil)
-	for name, content := range files {
-		if _, ok := p.upload(name, content); !ok {
-			t.Fatalf("%s is not acknowledged", name)
+	upload := func(names ...string) {
+		count := len(p.all()) + len(names)
+		for _, name := range names {
+			if _, ok := p.upload(name, files[name]); !ok {
+				t.Fatalf("%s is not acknowledged", name)
+			}
 		}
+		p.until("all documents are in progress, and no layout waits for another", func() bool {
+			all := p.all()
+			return len(all) == count && requests.Load() >= 3 && !slices.ContainsFunc(all, func(d doc.Summary) bool { return d.State == doc.StateQueued })
+		})
 	}
-	p.until("all documents are in progress, and no layout waits for another", func() bool {
-		all := p.all()
-		return len(all) == len(files) && requests.Load() >= 3 && !slices.ContainsFunc(all, func(d doc.Summary) bool { return d.State == doc.StateQueued })
-	})
+	// The ID of this file is in the sample of a model's readings that a person reviews. It would teach no layout if it came first.
+	const sampled = "T5.pdf?type=invoice"
+	upload(slices.DeleteFunc(slices.Collect(maps.Keys(files)), func(name string) bool { return name == sampled })...)
+	upload(sampled)
 	respond()
 	p.settled(len(files))
 	for _, d := range p.all() {
