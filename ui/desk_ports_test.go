@@ -35,6 +35,11 @@ func (s records) Append(_ context.Context, r doc.Record) (uint64, error) {
 	return r.Revision, nil
 }
 
+func (s records) Latest(ctx context.Context, id doc.ID) (doc.Record, uint64, error) {
+	r, err := s.Get(ctx, id)
+	return r, s.Applied(), err
+}
+
 func (s records) Wait(context.Context, uint64) error { return nil }
 
 func (s records) Applied() (n uint64) {

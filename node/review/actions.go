@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/result/derive"
 	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/review/ledger"
 )
 
 // ActionRequest identifies a reviewer's action on a document other than correcting its values.
@@ -214,6 +215,11 @@ func sameReview(a, b *doc.Review) bool {
 // that revision. buildNext receives the current revision and returns the new one. A repeated request returns the
 // revision that the first request created.
 func (s *Service) applyAction(ctx context.Context, id doc.ID, req ActionRequest, buildNext func(doc.Record) (doc.Record, error)) (doc.Record, error) {
+	return ledger.Update(ctx, s.Records, id, req.Revision, func() (doc.Record, error) { return s.tryAction(ctx, id, req, buildNext) })
+}
+
+// tryAction is one attempt of applyAction.
+func (s *Service) tryAction(ctx context.Context, id doc.ID, req ActionRequest, buildNext func(doc.Record) (doc.Record, error)) (doc.Record, error) {
 	current, replayed, err := s.loadForUpdate(ctx, id, req.Revision, req.Once)
 	if err != nil || replayed != nil {
 		return recordOrZero(replayed), err

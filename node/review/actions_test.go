@@ -34,6 +34,11 @@ func (m *memory) Get(_ context.Context, id doc.ID) (doc.Record, error) {
 	return all[len(all)-1], nil
 }
 
+func (m *memory) Latest(ctx context.Context, id doc.ID) (doc.Record, uint64, error) {
+	r, err := m.Get(ctx, id)
+	return r, m.Applied(), err
+}
+
 func (m *memory) Revisions(_ context.Context, id doc.ID) ([]doc.Record, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()

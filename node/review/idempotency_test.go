@@ -27,3 +27,25 @@ func TestReview_RepeatedRequestWaitsForTheFirst(t *testing.T) {
 		synctest.Wait()
 	})
 }
+
+func TestActions_WhileTheDocumentIsDecidedAgain(t *testing.T) {
+	t.Parallel()
+	req := ActionRequest{By: "user:anna"}
+	for name, act := range map[string]func(*Dispatcher, doc.ID) (doc.Record, error){
+		"approve": func(d *Dispatcher, id doc.ID) (doc.Record, error) {
+			return d.Review(t.Context(), id, doc.Correction{Approve: true}, req.By)
+		},
+		"reject": func(d *Dispatcher, id doc.ID) (doc.Record, error) { return d.Reject(t.Context(), id, req, "other", "") },
+		"assign": func(d *Dispatcher, id doc.ID) (doc.Record, error) { return d.Assign(t.Context(), id, req, "ben", "") },
+	} {
+		d, m, ids := openDesk(1)
+		m.before = func() {
+			again := m.revisions[ids[0]][0]
+			again.Revision, again.By = 2, releaseActor
+			m.revisions[ids[0]] = append(m.revisions[ids[0]], again)
+		}
+		if got, err := act(d, ids[0]); err != nil || got.Revision != 3 || len(m.revisions[ids[0]]) != 3 {
+			t.Errorf("%s: %v, revision %d of %d", name, err, got.Revision, len(m.revisions[ids[0]]))
+		}
+	}
+}

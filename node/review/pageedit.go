@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/pageedit"
 	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/review/ledger"
 )
 
 // EditPages arranges the pages of the file id, the anchor, and of any other documents into new documents. It splits,
@@ -86,6 +87,15 @@ func (s *Service) JoinDocuments(ctx context.Context, id doc.ID, req ActionReques
 // revision is the commit point: if this node dies afterwards, the worker changes the other documents. The anchor must be in
 // anchorScope, and the other documents in the scope of ctx.
 func (s *Service) commitPageEdit(
+	ctx context.Context, anchorScope accessscope.Scope, id doc.ID, req ActionRequest, makeCut func(current doc.Record) (*doc.Cut, error),
+) (doc.Record, error) {
+	return ledger.Update(accessscope.NewContext(ctx, anchorScope), s.Records, id, req.Revision, func() (doc.Record, error) {
+		return s.tryPageEdit(ctx, anchorScope, id, req, makeCut)
+	})
+}
+
+// tryPageEdit is one attempt of commitPageEdit.
+func (s *Service) tryPageEdit(
 	ctx context.Context, anchorScope accessscope.Scope, id doc.ID, req ActionRequest, makeCut func(current doc.Record) (*doc.Cut, error),
 ) (doc.Record, error) {
 	current, replayed, err := s.loadForUpdate(accessscope.NewContext(ctx, anchorScope), id, req.Revision, req.Once)

@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/find/fields"
 	"github.com/recto-edge/recto/node/extract/learned/induction"
 	"github.com/recto-edge/recto/node/extract/learned/lesson"
+	"github.com/recto-edge/recto/node/review/ledger"
 )
 
 const (
@@ -25,7 +26,7 @@ const (
 	// reevaluationTimeout is how long a reviewer waits for a document that is reprocessed before it is shown.
 	reevaluationTimeout = 2 * time.Second
 	// releaseActor is the author of the revision that queues a released document.
-	releaseActor = "worker"
+	releaseActor = ledger.SystemActor
 )
 
 // Releaser reprocesses waiting documents that benefit from later reviews in their layout: they would now finish, have

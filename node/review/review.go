@@ -21,23 +21,17 @@ import (
 	"github.com/recto-edge/recto/node/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/result/derive"
 	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/review/ledger"
 	"github.com/recto-edge/recto/node/store/lineage"
 )
 
 // Records provides access to document records.
 type Records interface {
-	// Get returns the latest revision of a document. Errors: NotFound, Unavailable.
-	Get(ctx context.Context, id doc.ID) (doc.Record, error)
-	// Revisions returns all revisions of a document, oldest first.
-	Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error)
+	ledger.History
 	// List returns a page of the documents that match q, newest first.
 	List(ctx context.Context, q doc.Query) (doc.List, error)
 	// Append makes r the latest revision of its document and returns its sequence number in the log.
 	Append(ctx context.Context, r doc.Record) (seq uint64, err error)
-	// Wait blocks until this node has indexed the log up to seq.
-	Wait(ctx context.Context, seq uint64) error
-	// Applied returns the last sequence number that this node has indexed.
-	Applied() uint64
 }
 
 // Reader extracts text and fields from stored documents.
@@ -113,15 +107,7 @@ func (s *Service) reviewLatest(ctx context.Context, id doc.ID, c doc.Correction,
 		return doc.Record{}, err
 	}
 	defer done()
-	next, err := s.review(ctx, id, c, by, nil, staysOpen)
-	if doc.CodeOf(err) != doc.Conflict || c.Revision == 0 {
-		return next, err
-	}
-	// A model's revision may have been stored while the correction was being applied.
-	if current, getErr := s.Records.Get(ctx, id); getErr != nil || current.By != doc.ByModels {
-		return next, err
-	}
-	return s.review(ctx, id, c, by, nil, staysOpen)
+	return ledger.Update(ctx, s.Records, id, c.Revision, func() (doc.Record, error) { return s.review(ctx, id, c, by, nil, staysOpen) })
 }
 
 // review applies a reviewer's correction or approval on behalf of the user by, and returns the new revision. bulk is

@@ -141,6 +141,10 @@ func (f *fixture) Revisions(context.Context, doc.ID) ([]doc.Record, error) {
 	return slices.Clone(f.revisions), nil
 }
 
+func (f *fixture) Latest(context.Context, doc.ID) (doc.Record, uint64, error) {
+	return f.latest(), f.latest().Revision, nil
+}
+
 func (f *fixture) List(context.Context, doc.Query) (doc.List, error) {
 	return doc.List{Documents: []doc.Summary{{ID: f.latest().ID, Reviewed: true}}}, nil
 }

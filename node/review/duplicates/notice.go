@@ -26,9 +26,6 @@ const (
 // before a retry.
 const debounceDelay = 2 * time.Second
 
-// systemActor is the actor recorded for revisions that the service creates automatically.
-const systemActor = "worker"
-
 // linkNotice links a notice, such as a payment reminder, to the invoices whose numbers it mentions. It stores the
 // links in next, the notice's new revision. If a reminder refers to an invoice that never arrived, linkNotice adds
 // a question for a reviewer, because the reminder is the only sign that the invoice was lost.
@@ -178,7 +175,7 @@ func (b *Service) addLinks(ctx context.Context, r doc.Record) error {
 	if len(links) == len(r.Twins) {
 		return nil
 	}
-	next, err := r.Next(r.State, systemActor, now())
+	next, err := r.Next(r.State, ledger.SystemActor, now())
 	if err != nil {
 		return err
 	}
@@ -189,7 +186,7 @@ func (b *Service) addLinks(ctx context.Context, r doc.Record) error {
 
 // linkReminder links the waiting reminder r to its invoice, if that has arrived, and appends the new revision.
 func (b *Service) linkReminder(ctx context.Context, r doc.Record) error {
-	next, err := r.Next(doc.StateReview, systemActor, now())
+	next, err := r.Next(doc.StateReview, ledger.SystemActor, now())
 	if err != nil {
 		return err
 	}

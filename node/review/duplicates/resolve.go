@@ -30,6 +30,11 @@ func replacedRejection(id doc.ID) *doc.Error {
 // the earlier invoice, and a different invoice is processed on its own. An answer that names no document is about the
 // first suspected duplicate or, for a different invoice, about all of them. Errors: NotFound, Conflict, Invalid.
 func (b *Service) Answer(ctx context.Context, id doc.ID, answer doc.DuplicateResolution, by string) (doc.Record, error) {
+	return ledger.Update(ctx, b.cfg.Records, id, answer.Revision, func() (doc.Record, error) { return b.tryAnswer(ctx, id, answer, by) })
+}
+
+// tryAnswer is one attempt of Answer.
+func (b *Service) tryAnswer(ctx context.Context, id doc.ID, answer doc.DuplicateResolution, by string) (doc.Record, error) {
 	r, replayed, err := ledger.LoadForUpdate(ctx, b.cfg.Records, id, answer.Revision, answer.Once)
 	if err != nil || replayed {
 		return r, err

@@ -14,17 +14,9 @@ import (
 
 // Records is the store of document records.
 type Records interface {
-	// Get returns the latest revision of a document. Errors: NotFound, Unavailable.
-	Get(ctx context.Context, id doc.ID) (doc.Record, error)
-	// Latest returns the latest revision of a document and its sequence number from the log itself, which may be ahead
-	// of this node's index. Errors: NotFound, Unavailable.
-	Latest(ctx context.Context, id doc.ID) (r doc.Record, seq uint64, err error)
+	History
 	// Append stores r as the latest revision of its document and returns its log sequence number.
 	Append(ctx context.Context, r doc.Record) (seq uint64, err error)
-	// Wait blocks until this node has applied the log up to seq.
-	Wait(ctx context.Context, seq uint64) error
-	// Applied returns the last log sequence number that this node has applied.
-	Applied() uint64
 	// FindDuplicates returns the documents of a type that have the same number as f, or the same date and total.
 	FindDuplicates(docType string, f doc.Facts) ([]doc.Summary, error)
 }
@@ -92,7 +84,7 @@ const indexCatchUpTimeout = 5 * time.Second
 // WaitForIndex waits until this node has indexed the document log up to the sequence number seq. Duplicate
 // detection needs this wait to see the invoices that other nodes have just finished. It returns Unavailable on a
 // timeout.
-func WaitForIndex(ctx context.Context, records Records, seq uint64) error {
+func WaitForIndex(ctx context.Context, records History, seq uint64) error {
 	if records.Applied() >= seq {
 		return nil
 	}

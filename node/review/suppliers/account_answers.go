@@ -16,6 +16,11 @@ import (
 // for the supplier, accept it for this document only, or reject the document as fraud. Errors: NotFound, Conflict,
 // Invalid, Forbidden, Unavailable.
 func (b *Service) ResolveAccount(ctx context.Context, id doc.ID, reply doc.AccountResolution, by string) (doc.Record, error) {
+	return ledger.Update(ctx, b.cfg.Records, id, reply.Revision, func() (doc.Record, error) { return b.tryResolveAccount(ctx, id, reply, by) })
+}
+
+// tryResolveAccount is one attempt of ResolveAccount.
+func (b *Service) tryResolveAccount(ctx context.Context, id doc.ID, reply doc.AccountResolution, by string) (doc.Record, error) {
 	r, replayed, err := ledger.LoadForUpdate(ctx, b.cfg.Records, id, reply.Revision, reply.Once)
 	if err != nil || replayed {
 		return r, err

@@ -146,9 +146,6 @@ func (d *directory) belongTo(profiles []*profile, id string, known []*profile) b
 	})
 }
 
-// systemActor is the actor recorded for revisions that the service creates automatically.
-const systemActor = "worker"
-
 // requeueMisattributed reprocesses the waiting invoices that have a question only because a number was taken to
 // identify their seller. Extraction then also reads the seller's real number.
 func (b *Service) requeueMisattributed(ctx context.Context) error {
@@ -174,7 +171,7 @@ func (b *Service) requeueIfMisattributed(ctx context.Context, r doc.Record) erro
 	if outdated, err := b.hasOutdatedQuestion(ctx, r); err != nil || !outdated {
 		return err
 	}
-	next, err := r.Next(doc.StateQueued, systemActor, now())
+	next, err := r.Next(doc.StateQueued, ledger.SystemActor, now())
 	if err != nil {
 		return err
 	}

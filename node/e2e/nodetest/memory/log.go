@@ -54,16 +54,6 @@ func (l *Log) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
 	return l.Node.Get(ctx, id)
 }
 
-// Revisions returns all revisions of a document, oldest first.
-func (l *Log) Revisions(_ context.Context, id doc.ID) (out []doc.Record, _ error) {
-	for _, r := range l.Log {
-		if r.ID == id {
-			out = append(out, r)
-		}
-	}
-	return out, nil
-}
-
 // FindDuplicates returns the documents of a type that may be the one with the facts f.
 func (l *Log) FindDuplicates(docType string, f doc.Facts) ([]doc.Summary, error) {
 	if l.index == nil {

@@ -52,6 +52,18 @@ func (m *Node) Get(_ context.Context, id doc.ID) (doc.Record, error) {
 	return doc.Record{}, doc.Errorf(doc.NotFound, "there is no document %s", id)
 }
 
+// Revisions implements ledger.Records.
+func (m *Node) Revisions(_ context.Context, id doc.ID) (out []doc.Record, _ error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for _, r := range m.Log[:m.At] {
+		if r.ID == id {
+			out = append(out, r)
+		}
+	}
+	return out, nil
+}
+
 // Delay appends r only after a node has asked the log for it once, as if its writer were slow.
 func (s *Cluster) Delay(r doc.Record) {
 	s.mu.Lock()
