@@ -93,3 +93,11 @@ func (t *Task) Original(ctx context.Context, id doc.ID) (io.ReadCloser, error) {
 func (t *Task) LogSkipped(location string, err error) {
 	t.site.Logger.Warn("document not imported", "kind", t.kind, "name", t.name, "where", location, "error", err)
 }
+
+// CheckType returns Invalid unless name, the document type of an input, is empty or known.
+func (s Site) CheckType(name string) error {
+	if name != "" && !s.KnownType(name) {
+		return doc.Errorf(doc.Invalid, "there is no document type %q", name)
+	}
+	return nil
+}

@@ -58,8 +58,5 @@ func checkOnNode(site connect.Site, name string, all map[string]Folder) error {
 			return doc.Errorf(doc.Invalid, "%s is already watched: choose another folder", dir)
 		}
 	}
-	if folder.Type != "" && !site.KnownType(folder.Type) {
-		return doc.Errorf(doc.Invalid, "there is no document type %q", folder.Type)
-	}
-	return nil
+	return site.CheckType(folder.Type)
 }

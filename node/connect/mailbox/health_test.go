@@ -34,3 +34,12 @@ func TestHealth_NamesTheMessageThatAlwaysFails(t *testing.T) {
 		})
 	})
 }
+
+func TestUnknownTypeIsRefused(t *testing.T) {
+	m := nodetest.New(t, nil).Add()
+	box := mailbox.Mailbox{Address: "imaps://127.0.0.1:1", User: "anna", Password: "secret", Type: "invoce"}
+	err := m.Call(t.Context(), http.MethodPut, "/api/v1/mailbox/in", box, nil)
+	if doc.CodeOf(err) != doc.Invalid || !strings.Contains(err.Error(), `no document type "invoce"`) {
+		t.Errorf("adding the mailbox: %v", err)
+	}
+}

@@ -281,6 +281,8 @@ func (m Mailbox) submit(ctx context.Context, t *connect.Task, body io.Reader) (r
 		return false, nil
 	case in.err != nil:
 		return false, in.err
+	case doc.DetailOf(err) == doc.DetailUnknownType: // the settings are at fault, so the message must stay new
+		return false, intakeError{err}
 	case code == doc.Invalid || code == doc.TooLarge || code == doc.Conflict:
 		t.LogSkipped(m.folderName(), err)
 		return true, nil

@@ -26,6 +26,9 @@ var texts embed.FS
 var Kind = connect.Named[Mailbox]{
 	Name: "mailbox", Summary: "import documents from mailboxes (IMAP, Microsoft 365)", Texts: texts, Apart: true,
 	Listing: connect.Listing{Group: connect.Inputs, Icon: "mail", Manual: "inputs.md#fetch-a-mailbox"},
+	CheckOnNode: func(site connect.Site, name string, all map[string]Mailbox) error {
+		return site.CheckType(all[name].Type)
+	},
 	Fields: []connect.Field{
 		{Name: "address", Example: "imaps://mail.example:993", Form: connect.Text, About: "URL of the mail server"},
 		{Name: "user", Example: "invoices@site.example", Form: connect.Text, About: "user name of the mailbox"},

@@ -219,6 +219,8 @@ func (d *door) submit(_ context.Context, r io.Reader, x doc.Delivery) (doc.Recei
 	switch d.came++; {
 	case d.full, d.limit > 0 && len(d.names) >= d.limit:
 		return doc.Receipt{}, doc.Errorf(doc.Full, "the disk is full")
+	case x.Type == unknownType:
+		return doc.Receipt{}, doc.Unreadable(doc.DetailUnknownType, "there is no document type "+x.Type, nil)
 	case len(raw) > 2_000_000:
 		return doc.Receipt{}, doc.Errorf(doc.TooLarge, "too large")
 	}
@@ -254,7 +256,8 @@ func runSaved(t *testing.T, d *door, kept *settingtest.Memory, m Mailbox, saved 
 		t.Fatal(err)
 	}
 	c := Kind.Open(connect.Site{
-		State: kept, Deliver: connect.Intake{Submit: d.submit}, Logger: slog.New(slog.NewTextHandler(t.Output(), nil)),
+		KnownType: func(name string) bool { return name != unknownType },
+		State:     kept, Deliver: connect.Intake{Submit: d.submit}, Logger: slog.New(slog.NewTextHandler(t.Output(), nil)),
 		OnDuty: func(ctx context.Context) (context.Context, func(), bool) { return ctx, func() {}, true },
 	})
 	c.Start()
