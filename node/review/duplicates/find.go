@@ -17,7 +17,7 @@ const maxSuspectedDuplicates = 3
 // only invoices of the same date are loaded, because dropReusedNumbers may keep only those.
 const maxLoadedMatches = 500
 
-// findDuplicates returns the finished documents that appear to be the same document as r.
+// findDuplicates returns the documents that appear to be the same document as r, and count as finished for it.
 func (b *Service) findDuplicates(ctx context.Context, r doc.Record) ([]duplicateMatch, error) {
 	own := b.factsOf(r)
 	similar, err := b.findSimilar(own)
@@ -26,7 +26,7 @@ func (b *Service) findDuplicates(ctx context.Context, r doc.Record) ([]duplicate
 	}
 	var out []duplicateMatch
 	for _, s := range similar {
-		if s.ID == r.ID || s.State != doc.StateDone || s.Facts == nil || s.Channel == sample.Channel {
+		if s.ID == r.ID || s.State != doc.StateDone && s.State != doc.StateFailed || s.Facts == nil || s.Channel == sample.Channel {
 			continue
 		}
 		if len(out) >= maxLoadedMatches && s.Facts.Issued != own.Issued {
@@ -42,7 +42,7 @@ func (b *Service) findDuplicates(ctx context.Context, r doc.Record) ([]duplicate
 		if err != nil {
 			return nil, err
 		}
-		if other.State != doc.StateDone || isSplitFrom(r, other) || isSplitFrom(other, r) {
+		if !countsAsFinished(other, r) || isSplitFrom(r, other) || isSplitFrom(other, r) {
 			continue
 		}
 		signs, err := b.compare(ctx, &own, r, other)
@@ -54,6 +54,12 @@ func (b *Service) findDuplicates(ctx context.Context, r doc.Record) ([]duplicate
 		}
 	}
 	return dropReusedNumbers(own, out), nil
+}
+
+// countsAsFinished reports whether other is finished, or has been replaced by r although r has no such answer yet. Answer
+// rejects the earlier invoice first. r must keep its question until the answer is stored too, which may fail.
+func countsAsFinished(other, r doc.Record) bool {
+	return other.State == doc.StateDone || isReplacedBy(other, r.ID) && duplicateAnswer(r, other.ID) == ""
 }
 
 // compare returns the attributes in which r, whose facts are own, agrees with the finished document other, or nil if

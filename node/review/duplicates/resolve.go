@@ -26,15 +26,29 @@ func replacedRejection(id doc.ID) *doc.Error {
 	return doc.Rejection{Code: doc.RejectedCorrected, Document: id}.Reason(fmt.Sprintf("it was replaced by a correction: document %s", id))
 }
 
+// isReplacedBy reports whether r is rejected because the document correction corrects it.
+func isReplacedBy(r doc.Record, correction doc.ID) bool {
+	return r.State == doc.StateFailed && r.Reason.AsRejection() == replacedRejection(correction).Rejection
+}
+
 // Answer records a reviewer's decision about a suspected duplicate: a duplicate is rejected, a correction replaces
 // the earlier invoice, and a different invoice is processed on its own. An answer that names no document is about the
 // first suspected duplicate or, for a different invoice, about all of them. Errors: NotFound, Conflict, Invalid.
 func (b *Service) Answer(ctx context.Context, id doc.ID, answer doc.DuplicateResolution, by string) (doc.Record, error) {
-	return ledger.Update(ctx, b.cfg.Records, id, answer.Revision, func() (doc.Record, error) { return b.tryAnswer(ctx, id, answer, by) })
+	replaced := map[doc.ID]bool{}
+	r, err := ledger.Update(ctx, b.cfg.Records, id, answer.Revision, func() (doc.Record, error) {
+		return b.tryAnswer(ctx, id, answer, by, replaced)
+	})
+	for other := range replaced {
+		if err != nil || duplicateAnswer(r, other) != doc.TwinCorrection {
+			b.undoReplacement(ctx, other, id, by)
+		}
+	}
+	return r, err
 }
 
-// tryAnswer is one attempt of Answer.
-func (b *Service) tryAnswer(ctx context.Context, id doc.ID, answer doc.DuplicateResolution, by string) (doc.Record, error) {
+// tryAnswer is one attempt of Answer. It adds the invoice that it rejects in favour of a correction to replaced.
+func (b *Service) tryAnswer(ctx context.Context, id doc.ID, answer doc.DuplicateResolution, by string, replaced map[doc.ID]bool) (doc.Record, error) {
 	r, replayed, err := ledger.LoadForUpdate(ctx, b.cfg.Records, id, answer.Revision, answer.Once)
 	if err != nil || replayed {
 		return r, err
@@ -71,6 +85,7 @@ func (b *Service) tryAnswer(ctx context.Context, id doc.ID, answer doc.Duplicate
 		if err := b.markReplaced(ctx, other, id, by); err != nil {
 			return r, err
 		}
+		replaced[otherID] = true
 	case doc.TwinAnother:
 		for _, t := range r.Twins {
 			if t.Answer == "" && answer.Of == "" {
@@ -81,11 +96,7 @@ func (b *Service) tryAnswer(ctx context.Context, id doc.ID, answer doc.Duplicate
 		return r, doc.Errorf(doc.Invalid, "answer %q: use same, correction or another", answer.Answer)
 	}
 	next.Twins = withDuplicateAnswer(next.Twins, otherID, answer.Answer, by)
-	next, err = b.appendAnswer(ctx, next)
-	if answer.Answer == doc.TwinCorrection && err != nil {
-		b.undoReplacement(ctx, otherID, id, by)
-	}
-	return next, err
+	return b.appendAnswer(ctx, next)
 }
 
 // undoReplacement rolls back the replacement of an invoice by a corrected invoice, if the reviewer's decision to
@@ -127,7 +138,7 @@ func (b *Service) appendAnswer(ctx context.Context, next doc.Record) (doc.Record
 // markReplaced rejects the invoice old because a corrected invoice replaces it. correction is the ID of the
 // corrected invoice, and actor is recorded as the author of the rejection. It is idempotent.
 func (b *Service) markReplaced(ctx context.Context, old doc.Record, correction doc.ID, actor string) error {
-	if old.State == doc.StateFailed && old.Reason.AsRejection() == replacedRejection(correction).Rejection {
+	if isReplacedBy(old, correction) {
 		return nil
 	}
 	next, err := old.Next(doc.StateFailed, actor, now())

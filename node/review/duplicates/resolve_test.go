@@ -1,6 +1,8 @@
 package duplicates
 
 import (
+	"context"
+	"slices"
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -26,5 +28,59 @@ func TestAnswer_WhileTheCopyIsDecidedAgain(t *testing.T) {
 		if !namesRevision && (err != nil || got.State != doc.StateFailed || got.Revision != seen.Revision+2) {
 			t.Errorf("an answer without a revision: %v, %s at revision %d", err, got.State, got.Revision)
 		}
+	}
+}
+
+// interruptedLog calls interrupt once, before a revision of the document id is appended.
+type interruptedLog struct {
+	*ledgertest.Node
+	id        doc.ID
+	interrupt func()
+}
+
+func (l *interruptedLog) Append(ctx context.Context, r doc.Record) (uint64, error) {
+	if interrupt := l.interrupt; r.ID == l.id && interrupt != nil {
+		l.interrupt = nil
+		interrupt()
+	}
+	return l.Node.Append(ctx, r)
+}
+
+func TestAnswer_CorrectionIsDecidedAgainAfterItsOriginalIsReplaced(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		namesRevision bool
+		wantOriginal  []doc.State
+		wantCopy      doc.State
+	}{
+		"without a revision": {false, []doc.State{doc.StateReading, doc.StateDone, doc.StateFailed}, doc.StateDone},
+		"with a revision":    {true, []doc.State{doc.StateReading, doc.StateDone, doc.StateFailed, doc.StateDone}, doc.StateReview},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			b, m := newService(ledgertest.NewCluster())
+			original := settle(t, b, m, invoice(1, "Brise", "17", "2026-03-11", "5.00"))
+			seen := settle(t, b, m, invoice(2, "Brise", "17", "2026-03-11", "6.00"))
+			b.cfg.Records = &interruptedLog{m, seen.ID, func() {
+				if again := settle(t, b, m, seen); again.State != doc.StateReview || !again.HasUnresolvedDuplicate() {
+					t.Errorf("before its answer is stored, the correction is %s with %+v", again.State, again.Twins)
+				}
+			}}
+			answer := doc.DuplicateResolution{Answer: doc.TwinCorrection}
+			if c.namesRevision {
+				answer.Revision = seen.Revision
+			}
+			if _, err := b.Answer(t.Context(), seen.ID, answer, "user:anna"); (err != nil) != c.namesRevision {
+				t.Errorf("answer: %v", err)
+			}
+			revisions, _ := m.Revisions(t.Context(), original.ID)
+			var states []doc.State
+			for _, r := range revisions {
+				states = append(states, r.State)
+			}
+			if got, _ := m.Get(t.Context(), seen.ID); got.State != c.wantCopy || !slices.Equal(states, c.wantOriginal) {
+				t.Errorf("the correction is %s, want %s; the original was %v, want %v", got.State, c.wantCopy, states, c.wantOriginal)
+			}
+		})
 	}
 }
