@@ -86,9 +86,12 @@ func (d *Dispatcher) releaseIfRead(ctx context.Context, id doc.ID, claimant stri
 	if err != nil || r.State != doc.StateReview || r.Result == nil || !waitsOnlyForReader(r.ReviewReasons) {
 		return err
 	}
-	isUntouched := r.Review == nil && r.Assigned == nil && (r.By == releaseActor || r.By == doc.ByModels)
+	isUntouched := r.Review == nil && r.Assigned == nil && isByProcessing(r)
 	if !isUntouched || r.Result.Pending != "" || d.Decider.AwaitsReader(ctx, r) {
 		return nil
+	}
+	if isTouched, err := d.isWaitTouched(ctx, id); err != nil || isTouched {
+		return err
 	}
 	if err := d.checkUnclaimed(id, claimant); err != nil {
 		return err
