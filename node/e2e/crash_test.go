@@ -18,11 +18,14 @@ import (
 
 // TestKilledTwentyTimes_LosesNothing uploads 200 documents with a client that
 // repeats what was not acknowledged, while the node is killed with SIGKILL 20
-// times. Every acknowledged document is there exactly once, and read.
+// times. Every acknowledged document is there exactly once, and read. A document
+// fails by design if five crashes interrupt its reading, so the node finishes its
+// documents after every four kills.
 func TestKilledTwentyTimes_LosesNothing(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	const uploads, kills = 200, 20
+	const uploads, kills, killsPerRound = 200, 20, 4
+	const uploadsPerKill = uploads / kills
 	p := newProcess(t)
 	p.start()
 
@@ -31,7 +34,7 @@ func TestKilledTwentyTimes_LosesNothing(t *testing.T) {
 		acked  = map[doc.ID]string{}
 		count  atomic.Int64
 		wg     sync.WaitGroup
-		turns  = make(chan int)
+		turns  = make(chan int, uploads)
 		random = testenv.Rand(t, 1, 2)
 	)
 	for range 4 {
@@ -52,21 +55,22 @@ func TestKilledTwentyTimes_LosesNothing(t *testing.T) {
 			}
 		})
 	}
-	go func() {
-		defer close(turns)
-		for i := range uploads {
-			turns <- i
-		}
-	}()
 	for k := range kills {
+		if k%killsPerRound == 0 {
+			p.settled(k * uploadsPerKill)
+			for i := range killsPerRound * uploadsPerKill {
+				turns <- k*uploadsPerKill + i
+			}
+		}
 		// Killed at a random moment after some more were acknowledged: in the middle
 		// of uploads, of reading, of the start itself.
-		want := int64(k * uploads / kills)
+		want := int64(k * uploadsPerKill)
 		p.until("more uploads are acknowledged", func() bool { return count.Load() >= want })
 		<-time.After(time.Duration(random.IntN(120)) * time.Millisecond)
 		p.kill()
 		p.start()
 	}
+	close(turns)
 	wg.Wait()
 	p.ready()
 	if len(acked) != uploads {
