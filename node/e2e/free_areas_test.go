@@ -204,8 +204,13 @@ func TestFreeArea_ChosenByAReviewer(t *testing.T) {
 	}
 
 	s.submitForm("free", passed.ID, area)
+	site.Until("the reprocessed document finishes", func(ctx context.Context) bool {
+		rec, err := s.member.Get(ctx, passed.ID)
+		return err == nil && rec.State == doc.StateDone
+	})
 	s.submitForm("undo", s.areas().ID, area)
-	s.submitForm("free", passed.ID, area)
+	waiting, _ := s.hold(6) // a finished document offers no area
+	s.submitForm("free", waiting.ID, area)
 	s.must(s.member.Call(ctx, http.MethodDelete, "/api/v1/types/"+areaType+"/layouts/"+string(s.areas().ID), nil, nil))
 	s.teach()
 	s.hold(3)
