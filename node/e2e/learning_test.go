@@ -263,6 +263,8 @@ func TestLearning_TrainsPromotesRestoresAndForgets(t *testing.T) {
 	if f := fieldOf(rec, "amount"); f.Value != amount || f.Model != l.Live {
 		t.Errorf("amount of a new vendor: %+v, want %s by %s", f, amount, l.Live)
 	}
+	// Another live model reads another amount, so the node would reprocess the document unless it is claimed.
+	p.ask(http.MethodPut, documentPath(rec.ID)+"/claim", "", http.StatusOK, nil)
 	var cmp doc.Comparison
 	p.ask(http.MethodPost, "/api/v1/documents/"+string(rec.ID)+"/compare", `{"models":["shipped","live"]}`, http.StatusOK, &cmp)
 	for _, f := range cmp.Fields {

@@ -92,6 +92,9 @@ func TestTypeEditor_FromAnEmptyNodeToAWorkbook(t *testing.T) {
 			e.expectInWorkbook("B-%d", 7100, true)
 			e.expectInWorkbook("M2-%d", 900, true)
 			e.expectInWorkbook(c.valueFormat, c.firstValue, false)
+			for _, s := range e.p.all() { // after an approval, the node would update unclaimed waiting documents by itself
+				e.p.ask(http.MethodPut, documentPath(s.ID)+"/claim", "", http.StatusOK, nil)
+			}
 			approved := e.p.review(e.p.all()[0].ID, `{"approve":true,"fields":{"product":"Corrected acid"}}`)
 
 			e.do("open the type again", chromedp.Navigate(e.site+"/types/certificate/edit"))
