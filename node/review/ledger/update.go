@@ -7,7 +7,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// History gives access to the revisions of documents.
+// History reads the revisions of documents.
 type History interface {
 	// Get returns the latest revision of a document. Errors: NotFound, Unavailable.
 	Get(ctx context.Context, id doc.ID) (doc.Record, error)
