@@ -4,7 +4,6 @@ package browser
 import (
 	"context"
 	"os"
-	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -116,26 +115,9 @@ func Do(ctx context.Context, steps ...chromedp.Action[chromedp.Void]) error {
 	return nil
 }
 
-// doStep runs step, and repeats it if it found its element under a stale node ID. Chromium renumbers all nodes when
-// it has finished parsing a page, which can happen between a step's query and its action. Such a step has had no
-// effect yet.
+// doStep runs step with the deadline of one step.
 func doStep(ctx context.Context, step chromedp.Action[chromedp.Void]) error {
-	const attempts = 5
 	ctx, cancel := context.WithTimeout(ctx, deadline.Event)
 	defer cancel()
-	err := chromedp.Do(ctx, step)
-	for try := 1; try < attempts && isStaleNode(err); try++ {
-		select {
-		case <-time.After(100 * time.Millisecond): // chromedp fetches the renumbered document meanwhile
-		case <-ctx.Done():
-			return err
-		}
-		err = chromedp.Do(ctx, step)
-	}
-	return err
-}
-
-// isStaleNode reports whether err is Chromium's response to a node ID that is no longer valid.
-func isStaleNode(err error) bool {
-	return err != nil && (strings.Contains(err.Error(), "Could not find node with given id") || strings.Contains(err.Error(), "No node with given id found"))
+	return chromedp.Do(ctx, step)
 }
