@@ -213,6 +213,8 @@ func TestAssumedRoleInTheBrowser(t *testing.T) {
 		s.check(compareCells(r.Reference, rows, outputRow{"payment_amount": amount}))
 	}
 	answer(process(1, "Tourist tax"), "1", "112.00")
+	// After the last approval, the page opens the inbox by itself, which would cancel a navigation of the test.
+	b.do("the review ends", chromedp.WaitVisible(chromedp.CSS(`[data-queue]`)))
 	if r := process(2, "Tourist tax"); r.State != doc.StateDone {
 		t.Fatalf("the next invoice waits for %v", r.ReviewReasons)
 	}

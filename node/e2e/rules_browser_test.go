@@ -33,6 +33,8 @@ func TestRulesInTheBrowser(t *testing.T) {
 	b.do("enter a reason", chromedp.SendKeys(chromedp.CSS(`[data-overrule]`), "Agreed with the director"))
 	b.shot("rule-failed")
 	b.until(s, "the approval is sent", approve+`, !document.querySelector('[data-desk]:not([data-decided-now])')`)
+	// After the last approval, the page opens the inbox by itself, which would cancel a navigation of the test.
+	b.do("the review ends", chromedp.WaitVisible(chromedp.CSS(`[data-queue]`)))
 	s.site.Until("the invoice is finished", func(context.Context) bool { return s.processed(r.ID).State == doc.StateDone })
 	if page := s.must(anna, "GET", "/documents/"+string(r.ID), ""); !strings.Contains(page, "overruled the rule") ||
 		!strings.Contains(page, "Agreed with the director") {
