@@ -48,7 +48,7 @@ func TestRouteSettingsInTheBrowser(t *testing.T) {
 	shows(".model-list", "On standby")
 	b.do("open the form", chromedp.Focus(chromedp.CSS("#routes header a")), chromedp.KeyEvent("\r"), chromedp.WaitVisible(chromedp.CSS("#route select")))
 	b.do("compare one model", chromedp.Focus(chromedp.CSS("#route [name=step]")), chromedp.KeyEvent("local\t\t\t \t\r"))
-	shows("#route [role=alert]", "name a second model")
+	shows("#route[open] [role=alert]", "name a second model") // a script opens the dialog
 	b.shot("llm-route-form")
 	b.do("add a model", chromedp.Focus(chromedp.CSS("#route [name=step]")), chromedp.KeyEvent("\tcompatible-gpt-6\t\t \t\r"))
 	shows("#routes ol li + li", "External, receives: Unredacted text")
