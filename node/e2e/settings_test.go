@@ -20,7 +20,8 @@ func TestChecklistLeadsToAnEditableBackup(t *testing.T) {
 	b.do("add a schedule", chromedp.Click(chromedp.CSS(`.checklist [href="/settings/outputs?kind=backups"]`)), chromedp.Click(chromedp.CSS(`[data-add]`)),
 		chromedp.SendKeys(chromedp.CSS(`#add [name=name]`), "Nightly Copy"),
 		chromedp.SendKeys(chromedp.CSS(`#add [name=address]`), folder+"\r"), chromedp.WaitReady(chromedp.CSS(`.notice.good`)))
-	b.do("edit it", chromedp.Click(chromedp.CSS(`[href$="&edit=nightly-copy#add"]`)), chromedp.WaitReady(chromedp.CSS(`[name=editing]`)),
+	// The page replaces the row once the schedule has started. That keeps the focus, but can lose a click.
+	b.do("edit it", chromedp.Focus(chromedp.CSS(`[href$="&edit=nightly-copy#add"]`)), chromedp.KeyEvent("\r"), chromedp.WaitReady(chromedp.CSS(`[name=editing]`)),
 		chromedp.SendKeys(chromedp.CSS(`#add [name=keep]`), "30\r"), chromedp.WaitReady(chromedp.CSS(`.notice.good`)))
 	b.do("add another with the same name", chromedp.Click(chromedp.CSS(`[data-add]`)), chromedp.SendKeys(chromedp.CSS(`#add [name=name]`), "nightly copy"),
 		chromedp.SendKeys(chromedp.CSS(`#add [name=address]`), t.TempDir()+"\r"), chromedp.WaitVisible(chromedp.CSS(`#add .notice.bad`)))
