@@ -133,6 +133,8 @@ func TestLongTable_ProgressAndCorrections(t *testing.T) {
 	click("[data-open-table]")
 	b.do("delete the first row", chromedp.KeyEvent(kb.Delete, chromedp.KeyModifiers(chromedp.ModifierCtrl)))
 	see("[data-table] [data-row-count]", "9999")
+	// For 300 ms after a document appears, the screen ignores an approval, which may be meant for the previous document.
+	tableEditor{b}.until("the screen accepts an approval", `performance.now() > (window.from ??= performance.now()) + 300`)
 	click("[data-approve]")
 	b.do("wait for the approved document", chromedp.WaitReady(chromedp.CSS(`div.desk [data-row-pager]`)))
 	see("[data-row-pager]", "of 9999")
