@@ -125,16 +125,7 @@ func (b *tab) do(what string, steps ...step) {
 // open goes to a path and waits until the page's scripts have started.
 func (b *tab) open(path string) {
 	b.t.Helper()
-	ctx, cancel := context.WithTimeout(b.ctx, patience)
-	defer cancel()
-	err := chromedp.Do(ctx, chromedp.Navigate(b.site.url+path))
-	if err != nil && strings.Contains(err.Error(), "ERR_ABORTED") { // the page was on its way to another one
-		err = chromedp.Do(ctx, chromedp.Navigate(b.site.url+path))
-	}
-	if err != nil {
-		b.t.Fatalf("open %s: %v", path, err)
-	}
-	b.do("open "+path, chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
+	b.do("open "+path, browser.Navigate(b.site.url+path), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
 }
 
 // signIn makes the tab anna's.

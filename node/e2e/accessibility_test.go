@@ -16,6 +16,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
@@ -184,7 +185,7 @@ func (a *pageAudit) audit(path string) {
 		return
 	}
 	a.audited[path] = true
-	a.do("open "+path, chromedp.Navigate(a.origin+path))
+	a.do("open "+path, browser.Navigate(a.origin+path))
 	a.auditCurrent(path)
 }
 

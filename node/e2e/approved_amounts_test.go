@@ -9,6 +9,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
@@ -29,7 +30,7 @@ func TestCorrectionInTheBrowserIsPaid(t *testing.T) {
 	id := p.deliver("a.pdf", "invoice", pdfOfPages(page)).ID
 
 	const total = `[data-item=gross_total] [data-entry]`
-	b.do("type over the total", chromedp.Navigate(origin+"/documents/"+string(id)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-model-reading]`)),
+	b.do("type over the total", browser.Navigate(origin+"/documents/"+string(id)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-model-reading]`)),
 		chromedp.Click(chromedp.CSS(total+`[value="840.00"]`)), chromedp.KeyEvent("48"))
 	totals <- "840,00"
 	b.do("finish the entry after the model's answer", chromedp.WaitVisible(chromedp.CSS(`[data-late-notice]`)), chromedp.KeyEvent("0"))

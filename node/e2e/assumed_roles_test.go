@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/extract/core/payment"
 )
 
@@ -187,7 +188,7 @@ func TestAssumedRoleInTheBrowser(t *testing.T) {
 	b := openTab(t, patience)
 	s := newControlledSite(t)
 	s.person(s.key("admin", ""), "anna", "reviewer", "")
-	b.do("sign in", chromedp.EmulateViewport(1440, 900), chromedp.Navigate(s.url+"/login"), chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"),
+	b.do("sign in", chromedp.EmulateViewport(1440, 900), browser.Navigate(s.url+"/login"), chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"),
 		chromedp.SendKeys(chromedp.CSS(`[name=password]`), testPassword+"\r"), chromedp.WaitReady(chromedp.CSS(`body[data-events]`)))
 	process := func(n int, label string) doc.Record {
 		file := storageInvoice(n, "Subtotal=100.00;"+label+"=12.00;Total=112.00")
@@ -199,7 +200,7 @@ func TestAssumedRoleInTheBrowser(t *testing.T) {
 		if !r.Result.HasWarning(doc.WarnRoleAssumed) {
 			t.Fatalf("invoice %s is %s with %+v", r.Reference, r.State, r.OpenHolds())
 		}
-		b.do("open the review screen", chromedp.Navigate(s.url+"/review/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-loose]`)))
+		b.do("open the review screen", browser.Navigate(s.url+"/review/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-loose]`)))
 		b.until(s, "the page takes keys", `performance.now() > (window.from ??= performance.now()) + 320`)
 		b.do("choose a role", chromedp.Focus(chromedp.CSS(`[data-loose]`)), chromedp.KeyEvent(key))
 		b.until(s, "the instruction follows", fmt.Sprintf(`document.querySelector('.instruction').textContent.includes(%q)`, amount))

@@ -64,7 +64,7 @@ func (b *tab) signUp(p *process, origin string) {
 		link = strings.TrimSpace(regexp.MustCompile(`/setup\?token=\S+\s`).FindString(p.log.String()))
 		return link != ""
 	})
-	b.do("make an account", chromedp.EmulateViewport(1440, 900), chromedp.Navigate(origin+link),
+	b.do("make an account", chromedp.EmulateViewport(1440, 900), browser.Navigate(origin+link),
 		chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"), chromedp.SendKeys(chromedp.CSS(`[name=password]`), "correct horse battery"),
 		chromedp.SendKeys(chromedp.CSS(`[name=again]`), "correct horse battery\r"), chromedp.WaitReady(chromedp.CSS(`html[data-started] body[data-events]`)))
 }
@@ -72,7 +72,7 @@ func (b *tab) signUp(p *process, origin string) {
 // reads chooses the language of the pages.
 func (b *tab) reads(language, origin string) {
 	b.t.Helper()
-	b.do("choose a language", chromedp.Navigate(origin+"/account"), chromedp.SetValue(chromedp.CSS(`[name=language]`), language),
+	b.do("choose a language", browser.Navigate(origin+"/account"), chromedp.SetValue(chromedp.CSS(`[name=language]`), language),
 		chromedp.Click(chromedp.CSS(`[action="/account/language"] button`)), chromedp.WaitReady(chromedp.CSS(fmt.Sprintf(`html[lang=%q] body[data-events]`, language))))
 }
 

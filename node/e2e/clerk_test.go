@@ -17,6 +17,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/e2e/nodetest/line"
 )
@@ -80,7 +81,7 @@ func (c *clerk) reload() {
 // start opens the queue and its first document.
 func (c *clerk) start() {
 	c.t.Helper()
-	c.do("open the queue", chromedp.Navigate(c.site+"/review"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
+	c.do("open the queue", browser.Navigate(c.site+"/review"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
 	c.until("the start button has the focus", `document.activeElement.matches('button[autofocus]')`)
 	c.do("start", chromedp.KeyEvent("\r"))
 	c.until("the first document is there", `document.documentElement.dataset.started !== undefined && document.querySelector('[data-desk]')?.dataset.doc`)

@@ -108,7 +108,7 @@ func TestDeadlines_ShowWhatIsOverdue(t *testing.T) {
 		}
 	}
 	save := func(dueWithin string) {
-		s.must(nil, browser.Do(tab, chromedp.EmulateViewport(1280, 800), chromedp.Navigate(s.url+"/settings/deadlines"),
+		s.must(nil, browser.Do(tab, chromedp.EmulateViewport(1280, 800), browser.Navigate(s.url+"/settings/deadlines"),
 			chromedp.SendKeys(chromedp.CSS(`select[name=source]`), "Scanner station or API key: Post"),
 			chromedp.SendKeys(chromedp.CSS(`[name=due_within]`), dueWithin+"\r")))
 	}
@@ -134,9 +134,9 @@ func TestDeadlines_ShowWhatIsOverdue(t *testing.T) {
 	if got := s.send(s.admin, "POST", "/api/v1/review/claims", `{}`, http.StatusOK); !strings.Contains(got, string(letter.ID)) {
 		t.Errorf("the next document is %s, want the overdue letter", got)
 	}
-	s.must(nil, browser.Do(tab, chromedp.Navigate(s.url+"/review")))
+	s.must(nil, browser.Do(tab, browser.Navigate(s.url+"/review")))
 	shows("inbox", "tbody tr:nth-child(2)", "Review within 4 h")
-	s.must(nil, browser.Do(tab, chromedp.Navigate(s.url+"/")))
+	s.must(nil, browser.Do(tab, browser.Navigate(s.url+"/")))
 	shows("dashboard", "[data-figure=overdue] data", "1")
 	s.must(nil, browser.Do(tab, chromedp.Click(chromedp.CSS(`[data-figure=overdue] a`))))
 	shows("overdue", "tbody tr:only-child", "overdue")

@@ -13,6 +13,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 // Files in Windows-1250 that name Perić.
@@ -103,7 +104,7 @@ func TestGuessedEncoding_ListBrowser(t *testing.T) {
 	p.ready()
 	b.signUp(p, "http://"+p.addr)
 	const use = `#use-list button`
-	b.do("open the suppliers", chromedp.Navigate("http://"+p.addr+"/suppliers"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
+	b.do("open the suppliers", browser.Navigate("http://"+p.addr+"/suppliers"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
 	eval[bool](b, "(() => { const files = new DataTransfer(); files.items.add(new File([Uint8Array.from(`"+strings.Replace(legacyList, "\xe6", "æ", 1)+
 		"`, c => c.charCodeAt(0))], 'list.csv'));"+
 		"return document.body.dispatchEvent(new DragEvent('drop', { dataTransfer: files, bubbles: true, cancelable: true })); })()")

@@ -9,6 +9,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
@@ -34,7 +35,7 @@ func TestExportTemplateEditor(t *testing.T) {
 		eval[bool](b, fmt.Sprintf(`Object.assign(document.querySelector(%q), { value: %q }).dispatchEvent(new Event('input', { bubbles: true }))`, selector, value))
 	}
 
-	b.do("open the download", chromedp.Navigate(origin+"/documents"), chromedp.Click(chromedp.CSS(`a[href^="/download"]`)), chromedp.WaitVisible(chromedp.CSS(`.template-preview`)))
+	b.do("open the download", browser.Navigate(origin+"/documents"), chromedp.Click(chromedp.CSS(`a[href^="/download"]`)), chromedp.WaitVisible(chromedp.CSS(`.template-preview`)))
 	b.shot("export-download")
 	b.do("open the editor", chromedp.Click(chromedp.CSS(`a[href^="/export-templates/edit"]`)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-template-editor]`)))
 	expectPreview("Supplier|Invoice number|")
@@ -68,7 +69,7 @@ func TestExportTemplateEditor(t *testing.T) {
 		t.Errorf("the file of the ticked document is %q", got)
 	}
 	selected := func() string {
-		b.do("open the download again", chromedp.Navigate(origin+"/download"), chromedp.WaitVisible(chromedp.CSS(`[data-template-choice]`)))
+		b.do("open the download again", browser.Navigate(origin+"/download"), chromedp.WaitVisible(chromedp.CSS(`[data-template-choice]`)))
 		return eval[string](b, `document.querySelector('[data-template-choice]').selectedOptions[0].textContent`)
 	}
 	if got := selected(); got != "Invoice (custom) (CSV)" {
@@ -78,7 +79,7 @@ func TestExportTemplateEditor(t *testing.T) {
 	if got := selected(); got != "Later (CSV)" {
 		t.Errorf("the download selects %q, want the template that was saved last", got)
 	}
-	b.do("create a batch", chromedp.Navigate(origin+"/exports"), chromedp.Click(chromedp.CSS(`form[method=post][action="/exports"] button`)), chromedp.WaitVisible(chromedp.CSS(`a[href$="/1/file"]`)))
+	b.do("create a batch", browser.Navigate(origin+"/exports"), chromedp.Click(chromedp.CSS(`form[method=post][action="/exports"] button`)), chromedp.WaitVisible(chromedp.CSS(`a[href$="/1/file"]`)))
 	var batch struct{ Template string }
 	if p.ask(http.MethodGet, "/api/v1/export/batches/1", "", http.StatusOK, &batch); batch.Template != "default-invoice" {
 		t.Errorf("the first batch has the template %q, want the readable default", batch.Template)

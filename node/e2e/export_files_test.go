@@ -25,6 +25,7 @@ import (
 	"github.com/recto-edge/recto/node/connect/bucket/buckettest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
@@ -236,7 +237,7 @@ func TestExportFiles_InTheBrowser(t *testing.T) {
 	p.ask(http.MethodPut, "/api/v1/documents/bill.pdf?"+query.Encode(), string(batchPDF(shopInvoice("RE-1", "119.00"))), http.StatusAccepted, &receipt)
 	p.settled(1)
 
-	b.do("open the downloads", chromedp.Navigate(origin+"/documents/"+string(receipt.ID)),
+	b.do("open the downloads", browser.Navigate(origin+"/documents/"+string(receipt.ID)),
 		chromedp.Click(chromedp.CSS(`[data-metadata] summary`)), chromedp.Click(chromedp.CSS(`[data-downloads] summary`)),
 		chromedp.WaitVisible(chromedp.CSS(`[data-format=text]`)))
 	b.shot("document-downloads")
@@ -248,7 +249,7 @@ func TestExportFiles_InTheBrowser(t *testing.T) {
 	}
 
 	name, submit := chromedp.CSS(`[data-files] [name=name]`), `[data-files] button`
-	b.do("misspell a placeholder", chromedp.Navigate(origin+"/download?type=invoice"), chromedp.SetValue(name, "{suplier}"),
+	b.do("misspell a placeholder", browser.Navigate(origin+"/download?type=invoice"), chromedp.SetValue(name, "{suplier}"),
 		chromedp.Click(chromedp.CSS(submit)), chromedp.WaitVisible(chromedp.CSS(`[data-files] .notice`)), chromedp.SetValue(name, "{date} {number}"))
 	b.shot("export-files")
 	wantFileNames(t, unzipFiles(t, download(submit, "documents.zip")), "2026-11-02 RE-1.pdf")

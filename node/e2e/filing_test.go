@@ -18,6 +18,7 @@ import (
 	"github.com/recto-edge/recto/node/connect/bucket/buckettest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/extract/learned/induction/seriestest"
 )
@@ -191,7 +192,7 @@ func TestFiling_IsAddedOnThePageOfOutputs(t *testing.T) {
 	p.ask(http.MethodPut, "/api/v1/types/referral/schema", filedReferralSchema, http.StatusOK, nil)
 	p.review(p.deliver("scan.pdf", "referral", filedReferralPDF(1)).ID, referralApproval("P-1", "R-1"))
 	b.do("fill in the form",
-		chromedp.Navigate(origin+"/destinations/filing#add"),
+		browser.Navigate(origin+"/destinations/filing#add"),
 		chromedp.SendKeys(`dialog input[name=name]`, "dms"),
 		chromedp.SendKeys(`dialog input[name=address]`, dir),
 		chromedp.SendKeys(`dialog input[name=pattern]`, filedReferralPattern),

@@ -6,6 +6,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
@@ -27,7 +28,7 @@ func TestFirstDay(t *testing.T) {
 	b.do("add a file", chromedp.SetUploadFiles(chromedp.CSS(`input[type=file]`), []string{sample}))
 	p.settled(1)
 	doc := p.all()[0]
-	b.do("open the document", chromedp.Navigate("http://"+p.addr+"/documents/"+string(doc.ID)), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
+	b.do("open the document", browser.Navigate("http://"+p.addr+"/documents/"+string(doc.ID)), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
 	for _, want := range []string{
 		`document.body.innerText.includes("RE-2025/0417")`, // a value of the e-invoice
 		`document.querySelectorAll("svg [data-box], svg rect").length > 5`,

@@ -16,6 +16,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/llm/llmtest"
@@ -207,7 +208,7 @@ func TestFirstPaper(t *testing.T) {
 	for _, kind := range kinds {
 		firstPaper(t, b, p, model, kind, all)
 	}
-	b.do("see how often models are asked", chromedp.Navigate("http://"+p.addr+"/cloud"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)), chromedp.ScrollIntoView(chromedp.CSS(`#asked`)))
+	b.do("see how often models are asked", browser.Navigate("http://"+p.addr+"/cloud"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)), chromedp.ScrollIntoView(chromedp.CSS(`#asked`)))
 	b.shot("asked")
 }
 
@@ -230,7 +231,7 @@ func firstPaper(t *testing.T, b *tab, p *process, model *llmtest.Server, kind fi
 		t.Helper()
 		c.until(what, fmt.Sprintf(`document.documentElement.dataset.started !== undefined && (location.pathname + decodeURIComponent(location.search)).includes(%q) && document.querySelector(%q)`, path, element))
 	}
-	b.do("add a file", chromedp.Navigate(site), started, chromedp.SetUploadFiles(chromedp.CSS(`input[type=file]`), []string{file}))
+	b.do("add a file", browser.Navigate(site), started, chromedp.SetUploadFiles(chromedp.CSS(`input[type=file]`), []string{file}))
 	var first doc.ID
 	p.until("the first "+kind.name+" is read", func() bool {
 		i := slices.IndexFunc(p.all(), func(s doc.Summary) bool { return s.Name == kind.sheetName(0) && s.State.Settled() })
@@ -242,11 +243,11 @@ func firstPaper(t *testing.T, b *tab, p *process, model *llmtest.Server, kind fi
 	if r := p.record(first); r.State != doc.StateReview || r.Result.Guess == nil {
 		t.Fatalf("the first one is %s, and a model takes it for %+v: %v", r.State, r.Result.Guess, r.Result.Warnings)
 	}
-	b.do("see it in the list", chromedp.Navigate(site+"/documents"), started)
+	b.do("see it in the list", browser.Navigate(site+"/documents"), started)
 	b.shot(kind.name + "-1-list")
-	b.do("check it", chromedp.Navigate(site+"/review/"+string(first)), started)
+	b.do("check it", browser.Navigate(site+"/review/"+string(first)), started)
 	b.shot(kind.name + "-2-desk")
-	b.do("open the document", chromedp.Navigate(site+"/documents/"+string(first)), started)
+	b.do("open the document", browser.Navigate(site+"/documents/"+string(first)), started)
 	b.shot(kind.name + "-3-document")
 	b.do("make a type of it", chromedp.Click(chromedp.CSS(`.new-type a`)))
 	there("the editor is there", "/new-type?from=", "[data-type-editor]")
@@ -265,7 +266,7 @@ func firstPaper(t *testing.T, b *tab, p *process, model *llmtest.Server, kind fi
 		r := p.record(first)
 		return r.State.Settled() && !r.AwaitsLocalModel() && r.Result.Type == kind.name
 	})
-	b.do("check it", chromedp.Navigate(site+"/review/"+string(first)), started)
+	b.do("check it", browser.Navigate(site+"/review/"+string(first)), started)
 	b.shot(kind.name + "-7-read")
 	right(t, kind, p.record(first), all[kind.sheetName(0)]) // a model that may not confirm replaces no value
 	field := kind.slip[0]
@@ -318,7 +319,7 @@ func firstPaper(t *testing.T, b *tab, p *process, model *llmtest.Server, kind fi
 		if got.State == doc.StateDone { // two confirmed documents agree on its values
 			continue
 		}
-		b.do("check it", chromedp.Navigate(site+"/review/"+string(r.ID)), started)
+		b.do("check it", browser.Navigate(site+"/review/"+string(r.ID)), started)
 		b.shot(fmt.Sprintf("%s-8-paper-%d", kind.name, n+1))
 		approve(r.ID)
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/extract/learned/induction/seriestest"
 )
@@ -36,7 +37,7 @@ func TestFreeArea_InTheBrowser(t *testing.T) {
 	held := deliverRemark(0)
 
 	const offer = `document.querySelector('[data-area]').innerText`
-	c.do("open the document outside the queue", chromedp.Navigate(c.site+"/documents/"+string(held.ID)))
+	c.do("open the document outside the queue", browser.Navigate(c.site+"/documents/"+string(held.ID)))
 	c.current()
 	c.until("the area is shown, and offered once", `document.querySelectorAll('[data-area]').length === 1 && document.querySelector('.box.area.lit')
 		&& /Other notices inside the area will not.\s+Text here may vary$/.test(`+offer+`)`)
@@ -57,7 +58,7 @@ func TestFreeArea_InTheBrowser(t *testing.T) {
 	}
 
 	const areas = `document.querySelector('.learned-layout page-crop').isDrawn && document.querySelector('.layout-areas').innerText`
-	c.do("open the layouts", chromedp.EmulateViewport(390, 844), chromedp.Navigate(c.site+"/types/"+areaType+"?tab=layouts"),
+	c.do("open the layouts", chromedp.EmulateViewport(390, 844), browser.Navigate(c.site+"/types/"+areaType+"?tab=layouts"),
 		chromedp.ScrollIntoView(chromedp.CSS(`.layout-areas`)))
 	c.until("the area is listed with its image", areas+`.includes('1 review')`)
 	screen.audit(axe, "areas-changing")
@@ -72,7 +73,7 @@ func TestFreeArea_InTheBrowser(t *testing.T) {
 	if rec := deliverRemark(2); rec.State != doc.StateReview {
 		t.Errorf("after the undo, another remark is %s", rec.State)
 	}
-	c.do("open the audit log", chromedp.Navigate(c.site+"/audit"))
+	c.do("open the audit log", browser.Navigate(c.site+"/audit"))
 	expectTexts(t, "the audit log", eval[string](c.tab, `document.querySelector('.audit-events').textContent`),
 		"Allowed the text in an area of a layout to vary", "Undid a free area of a layout")
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 // TestNobodyErasesBeforeItsTime sets a time on the page, and finds that neither people nor programs erase a document before it.
@@ -36,7 +37,7 @@ func TestNobodyErasesBeforeItsTime(t *testing.T) {
 	p.settled(1)
 	at := "http://" + p.addr + "/retention"
 	b.signUp(p, "http://"+p.addr)
-	b.do("take the times of Germany", chromedp.Navigate(at), chromedp.SetValue(chromedp.CSS(`[name=country]`), "DE"), chromedp.Click(chromedp.CSS(`form[action="/retention/country"] button`)),
+	b.do("take the times of Germany", browser.Navigate(at), chromedp.SetValue(chromedp.CSS(`[name=country]`), "DE"), chromedp.Click(chromedp.CSS(`form[action="/retention/country"] button`)),
 		chromedp.WaitReady(chromedp.CSS(`.plain-table tbody tr`)))
 	b.shot("retention")
 	path := "/api/v1/documents/" + string(r.ID)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 func TestUndoRaisesADismissedHold(t *testing.T) {
@@ -48,9 +49,9 @@ func TestReview_PreloadedDocumentsAreEvaluatedAgain(t *testing.T) {
 	for n := 1; n <= 4; n++ {
 		ids = append(ids, s.upload(fmt.Sprint(n, ".pdf"), harbourInvoice(n, "Our mark:")).ID)
 	}
-	b.do("sign in", chromedp.Navigate(s.url+"/login"), chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"),
+	b.do("sign in", browser.Navigate(s.url+"/login"), chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"),
 		chromedp.SendKeys(chromedp.CSS(`[name=password]`), testPassword+"\r"), chromedp.WaitReady(chromedp.CSS(`body[data-events]`)))
-	b.do("open the first", chromedp.Navigate(s.url+"/review/"+string(ids[0])), chromedp.WaitReady(chromedp.CSS(`[data-approve]`)))
+	b.do("open the first", browser.Navigate(s.url+"/review/"+string(ids[0])), chromedp.WaitReady(chromedp.CSS(`[data-approve]`)))
 	b.until(s, "two documents are preloaded",
 		`performance.getEntriesByType('resource').filter((r) => /\/review\/\w{26}/.test(r.name)).length >= 2`)
 	b.until(s, "the approval is sent", `(() => {

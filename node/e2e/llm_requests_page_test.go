@@ -12,6 +12,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
@@ -43,7 +44,7 @@ func TestModelRequestsInTheBrowser(t *testing.T) {
 		t.Helper()
 		c.until(selector+" shows "+text, `document.querySelector('`+selector+`')?.textContent.includes('`+text+`')`)
 	}
-	open := func(path string) { t.Helper(); b.do("open "+path, chromedp.Navigate(site+path)) }
+	open := func(path string) { t.Helper(); b.do("open "+path, browser.Navigate(site+path)) }
 
 	p.until("the limit stops the request", func() bool {
 		s := p.record(receipt.ID).ModelStatus

@@ -11,6 +11,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
@@ -44,7 +45,7 @@ func TestRouteSettingsInTheBrowser(t *testing.T) {
 		t.Helper()
 		c.until(selector+" shows "+text, `document.querySelector('`+selector+`')?.textContent.includes('`+text+`')`)
 	}
-	b.do("open the page", chromedp.Navigate(site+"/cloud"))
+	b.do("open the page", browser.Navigate(site+"/cloud"))
 	shows(".model-list", "On standby")
 	b.do("open the form", chromedp.Focus(chromedp.CSS("#routes header a")), chromedp.KeyEvent("\r"), chromedp.WaitVisible(chromedp.CSS("#route select")))
 	b.do("compare one model", chromedp.Focus(chromedp.CSS("#route [name=step]")), chromedp.KeyEvent("local\t\t\t \t\r"))
@@ -61,7 +62,7 @@ func TestRouteSettingsInTheBrowser(t *testing.T) {
 	letter := p.uploadLetter(1, doc.Normal)
 	p.awaitLetters(letter)
 	p.command("", "llm", "route", "compatible-gpt-4o", "--type", "receipt")
-	b.do("limit one model", chromedp.Navigate(site+"/cloud?edit=compatible-gpt-4o"), chromedp.SendKeys(chromedp.CSS("#add [name=month]"), "3\r"))
+	b.do("limit one model", browser.Navigate(site+"/cloud?edit=compatible-gpt-4o"), chromedp.SendKeys(chromedp.CSS("#add [name=month]"), "3\r"))
 	shows("main", "All types · compatible-gpt-4o")
 	b.do("defer its requests", chromedp.SetValue(chromedp.CSS("#deferral [name=model]"), "compatible-gpt-4o"),
 		chromedp.SetValue(chromedp.CSS("#deferral [name=from]"), "20:00"), chromedp.SetValue(chromedp.CSS("#deferral [name=due]"), "07:00"),
@@ -86,14 +87,14 @@ func TestRouteSettingsInTheBrowser(t *testing.T) {
 	}
 
 	p.review(letter, `{"fields":{"summary":"Another summary"},"approve":true}`)
-	b.do("evaluate the route", chromedp.Navigate(site+"/cloud?route=1"), chromedp.Click(chromedp.CSS("#route [formaction]")),
+	b.do("evaluate the route", browser.Navigate(site+"/cloud?route=1"), chromedp.Click(chromedp.CSS("#route [formaction]")),
 		chromedp.Click(chromedp.CSS(`[action="/cloud/routes/try"] button`)), chromedp.WaitReady(chromedp.CSS("[data-trial]")))
 	p.until("the evaluation has ended", func() bool {
 		var all []doc.Evaluation
 		p.ask(http.MethodGet, "/api/v1/llm/route-evaluations", "", http.StatusOK, &all)
 		return len(all) == 1 && all[0].Ended
 	})
-	b.do("see its result", chromedp.Navigate(site+"/cloud"))
+	b.do("see its result", browser.Navigate(site+"/cloud"))
 	shows("[data-trial] tbody", "1. local-small-local")
 	shows(`[data-trial] [action="/cloud/routes"]`, "Save route")
 	b.shot("llm-route-evaluation")
@@ -107,6 +108,6 @@ func TestRouteSettingsInTheBrowser(t *testing.T) {
 
 	c.until("a model reads all types", `!document.querySelector('[data-no-default]')`)
 	p.command("", "llm", "route", "compatible-gpt-4o")
-	b.do("remove the route of a model on standby", chromedp.Navigate(site+"/cloud"), chromedp.Click(chromedp.CSS(`[data-route=""] button`)))
+	b.do("remove the route of a model on standby", browser.Navigate(site+"/cloud"), chromedp.Click(chromedp.CSS(`[data-route=""] button`)))
 	shows("#routes [data-no-default]", "No model reads the types without a route")
 }

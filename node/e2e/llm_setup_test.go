@@ -10,6 +10,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
@@ -32,7 +33,7 @@ func TestLLMSetupInTheBrowser(t *testing.T) {
 	field := func(selector string) chromedp.CSS { return chromedp.CSS("#setup " + selector) }
 	b.signUp(p, site)
 
-	b.do("fill in the form", chromedp.Navigate(site+"/cloud"),
+	b.do("fill in the form", browser.Navigate(site+"/cloud"),
 		chromedp.WaitVisible(chromedp.CSS("[data-started] [name=price_in]")), chromedp.SendKeys(field("[name=url]"), server.URL),
 		chromedp.SendKeys(field("[name=key]"), "mistyped"))
 	if eval[bool](b, `document.querySelector('#setup form').checkValidity()`) {
@@ -57,11 +58,11 @@ func TestLLMSetupInTheBrowser(t *testing.T) {
 		t.Errorf("the settings are %+v", got)
 	}
 
-	b.do("stop the model from confirming", chromedp.Navigate(site+"/cloud?edit="+doc.DefaultLLM),
+	b.do("stop the model from confirming", browser.Navigate(site+"/cloud?edit="+doc.DefaultLLM),
 		chromedp.Click(chromedp.CSS(`#add [name=confirms]`)), chromedp.Click(chromedp.CSS(`#add [action$=confirms] button`)))
 	c.until("the model only suggests", `document.querySelector('[data-role]')?.textContent === 'Only suggests values'`)
 
-	b.do("set up a model in the network", chromedp.Navigate(site+"/cloud?setup=1"), chromedp.SetValue(field("[name=provider]"), "lan"),
+	b.do("set up a model in the network", browser.Navigate(site+"/cloud?setup=1"), chromedp.SetValue(field("[name=provider]"), "lan"),
 		chromedp.SendKeys(field("[name=url]"), server.URL), chromedp.SendKeys(field("[name=model]"), "small-local"),
 		chromedp.SendKeys(field("[name=key]"), "secret"), chromedp.Click(field("[value=unredacted]")), chromedp.Click(field("[name=confirms]")))
 	b.shot("llm-setup-lan")
@@ -77,7 +78,7 @@ func TestLLMSetupInTheBrowser(t *testing.T) {
 		t.Errorf("the audit log has %+v", events)
 	}
 
-	b.do("allow only redacted text", chromedp.Navigate(site+"/cloud?setup=1"),
+	b.do("allow only redacted text", browser.Navigate(site+"/cloud?setup=1"),
 		chromedp.SendKeys(field("[name=url]"), server.URL), chromedp.SendKeys(field("[name=key]"), "secret"),
 		chromedp.Click(field("[value=redacted]")), chromedp.Click(field("button")))
 	c.until("the notice and the list agree", `['It only suggests values', 'no rule allows unredacted text']

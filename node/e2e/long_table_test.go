@@ -16,6 +16,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/llm/prompt"
 )
@@ -107,7 +108,7 @@ func TestLongTable_ProgressAndCorrections(t *testing.T) {
 			return eval[bool](b, fmt.Sprintf(`Boolean(document.querySelector(%q)?.innerText.includes(%q))`, selector, text))
 		})
 	}
-	b.do("open the document", chromedp.Navigate(fmt.Sprintf("http://%s/documents/%s", p.addr, receipt.ID)), started)
+	b.do("open the document", browser.Navigate(fmt.Sprintf("http://%s/documents/%s", p.addr, receipt.ID)), started)
 	see("[data-panel]", "part 1 of")
 	for range cap(permits) {
 		permits <- struct{}{}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 // nordlicht is the list of suppliers of a site that buys from one.
@@ -115,10 +116,10 @@ func TestANewSiteSetsItselfUp(t *testing.T) {
 		}
 	}
 	p.settled(len(sellers))
-	b.do("say who the site is", chromedp.Navigate("http://"+p.addr+"/settings/company"), chromedp.Click(chromedp.CSS(`form[action="/suppliers/us"] button.primary`)),
+	b.do("say who the site is", browser.Navigate("http://"+p.addr+"/settings/company"), chromedp.Click(chromedp.CSS(`form[action="/suppliers/us"] button.primary`)),
 		chromedp.WaitReady(chromedp.CSS(`#us [name=at][value="0"]`)), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
 	b.shot("site-ours")
-	b.do("open the suppliers", chromedp.Navigate("http://"+p.addr+"/suppliers"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
+	b.do("open the suppliers", browser.Navigate("http://"+p.addr+"/suppliers"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
 	eval[bool](b, fmt.Sprintf(`(() => {
 		const files = new DataTransfer();
 		files.items.add(new File([%q], 'lieferanten.csv'));

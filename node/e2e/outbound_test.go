@@ -20,6 +20,7 @@ import (
 	"github.com/recto-edge/recto/node/connect/bucket/buckettest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/llm/llmtest"
@@ -152,7 +153,7 @@ func TestReplaceModelInTheBrowser(t *testing.T) {
 	b.signUp(p, "http://"+p.addr)
 	p.command("", "llm", "models", "add", "gpt-4o", "--endpoint", server.URL+"/v1", "--retires", "2001-01-01")
 	p.command("", "llm", "models", "on", "gpt-4o")
-	b.do("open the page", chromedp.Navigate("http://"+p.addr+"/cloud"))
+	b.do("open the page", browser.Navigate("http://"+p.addr+"/cloud"))
 	b.shot("llm-replace")
 	b.do("replace the model", chromedp.Click(chromedp.CSS("[data-replace] button")))
 	c.until("only the successor is enabled", `!document.querySelector('[data-replace]') &&
@@ -165,6 +166,6 @@ func TestReplaceModelInTheBrowser(t *testing.T) {
 	if len(status.Models) != 1 || status.Models[0].Name != "gpt-6-luna" || status.Models[0].At != server.URL+"/v1" {
 		t.Errorf("after the command, the enabled models are %+v", status.Models)
 	}
-	b.do("open the status", chromedp.Navigate("http://"+p.addr+"/status"), chromedp.WaitVisible(chromedp.CSS("#encryption dd")))
+	b.do("open the status", browser.Navigate("http://"+p.addr+"/status"), chromedp.WaitVisible(chromedp.CSS("#encryption dd")))
 	b.shot("status-encryption")
 }

@@ -16,6 +16,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
@@ -62,7 +63,7 @@ func (s *editorSession) add(name string, pages ...string) doc.ID {
 
 func (s *editorSession) open(path string) {
 	s.t.Helper()
-	s.do("open "+path, chromedp.Navigate(s.origin+path), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
+	s.do("open "+path, browser.Navigate(s.origin+path), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
 }
 
 // waitFor waits until a script is true. A script that fails, as during a navigation, is false.

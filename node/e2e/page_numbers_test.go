@@ -19,6 +19,7 @@ import (
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/reader"
@@ -266,9 +267,9 @@ func TestLastPageNotNeeded_InTheBrowser(t *testing.T) {
 	}
 	first := front(1)
 	s.person(s.key("admin", ""), "anna", "reviewer", "")
-	b.do("sign in", chromedp.Navigate(s.url+"/login"), chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"),
+	b.do("sign in", browser.Navigate(s.url+"/login"), chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"),
 		chromedp.SendKeys(chromedp.CSS(`[name=password]`), testPassword+"\r"), chromedp.WaitReady(chromedp.CSS(`body[data-events]`)))
-	b.do("tick the box", chromedp.Navigate(s.url+"/review/"+string(first.ID)), chromedp.WaitReady(chromedp.CSS(`[data-approve]`)),
+	b.do("tick the box", browser.Navigate(s.url+"/review/"+string(first.ID)), chromedp.WaitReady(chromedp.CSS(`[data-approve]`)),
 		chromedp.Click(chromedp.CSS(`[name=last_page_not_needed]`)))
 	b.shot("last-page")
 	b.until(s, "the approval is sent", `(() => {
@@ -287,7 +288,7 @@ func TestLastPageNotNeeded_InTheBrowser(t *testing.T) {
 	if later.State != doc.StateDone || len(later.Result.DismissedHolds) != 1 {
 		t.Fatalf("the later invoice is %s with %s", later.State, describeHolds(later))
 	}
-	b.do("see the notice", chromedp.Navigate(s.url+"/documents/"+string(later.ID)), chromedp.WaitVisible(chromedp.CSS(`[data-optional-page]`)))
+	b.do("see the notice", browser.Navigate(s.url+"/documents/"+string(later.ID)), chromedp.WaitVisible(chromedp.CSS(`[data-optional-page]`)))
 	s.must(s.key("admin", ""), "POST", "/api/v1/documents/"+string(first.ID)+"/reopen", `{}`)
 	for _, r := range []doc.Record{s.processed(later.ID), front(3)} {
 		if _, isOffered := r.Result.LastPageHold(); r.State != doc.StateReview || !isOffered {

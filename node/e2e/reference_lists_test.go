@@ -17,6 +17,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/reflist"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 var admissionType = doc.Type{
@@ -219,7 +220,7 @@ func TestReferenceLists_Pages(t *testing.T) {
 	s.check(s.admin.PutType(t.Context(), admissionType))
 	file := filepath.Join(t.TempDir(), "Patients.csv")
 	s.check(os.WriteFile(file, []byte("Town;Patient no.;Name\nUlm;004711;J\xfcrgen M\xfcller\nUlm;004713;Anna Abel\nK\xf6ln;004799;Bert Gr\xf6\xdfer\n"), 0o600))
-	c.do("open the page", chromedp.Navigate(s.url+"/settings/lists"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
+	c.do("open the page", browser.Navigate(s.url+"/settings/lists"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
 	c.click(`[data-add]`)
 	c.do("choose the file", chromedp.SetUploadFiles(chromedp.CSS(`#add input[type=file]`), []string{file}))
 	c.click(`#add .primary`)

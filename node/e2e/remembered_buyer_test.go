@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 const otherBuyer = "Tischlerei Beispiel GmbH"
@@ -86,12 +87,12 @@ func TestRememberedBuyerInTheBrowser(t *testing.T) {
 	b := openTab(t, patience)
 	s := newControlledSite(t)
 	s.person(s.key("admin", ""), "anna", "admin", "")
-	b.do("sign in", chromedp.EmulateViewport(1440, 900), chromedp.Navigate(s.url+"/login"),
+	b.do("sign in", chromedp.EmulateViewport(1440, 900), browser.Navigate(s.url+"/login"),
 		chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"), chromedp.SendKeys(chromedp.CSS(`[name=password]`), testPassword+"\r"),
 		chromedp.WaitReady(chromedp.CSS(`body[data-events]`)))
 	for i, thisDocumentOnly := range []bool{true, false} {
 		r := s.upload("stranger.pdf", testInvoice{number: []string{"T-101", "T-102"}[i], buyer: otherBuyer, net: 100 * (i + 1)}.pdf())
-		b.do("open the review screen", chromedp.Navigate(s.url+"/review/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`[data-finding]`)))
+		b.do("open the review screen", browser.Navigate(s.url+"/review/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`[data-finding]`)))
 		b.until(s, "the finding has the focus", `'finding' in document.activeElement.dataset`)
 		b.do("acknowledge", chromedp.Click(chromedp.CSS(`[name=acknowledge]`)))
 		if thisDocumentOnly {
@@ -110,8 +111,8 @@ func TestRememberedBuyerInTheBrowser(t *testing.T) {
 			t.Errorf("the acknowledgement is %+v, want Remember %t", got, !thisDocumentOnly)
 		}
 	}
-	b.do("open the companies", chromedp.Navigate(s.url+"/settings/company"), chromedp.WaitVisible(chromedp.CSS(`[data-buyers]`)))
+	b.do("open the companies", browser.Navigate(s.url+"/settings/company"), chromedp.WaitVisible(chromedp.CSS(`[data-buyers]`)))
 	b.shot("remembered-buyers")
-	b.do("open the reports", chromedp.Navigate(s.url+"/reports"), chromedp.WaitVisible(chromedp.CSS(`.supplier-reasons li`)))
+	b.do("open the reports", browser.Navigate(s.url+"/reports"), chromedp.WaitVisible(chromedp.CSS(`.supplier-reasons li`)))
 	b.shot("supplier-reasons")
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 const instructionLine = `.calculation .instruction`
@@ -182,7 +183,7 @@ func TestAnswers_ForgedCorrectionInTheBrowser(t *testing.T) {
 
 	// The account is also recognised on the first invoice of another supplier.
 	later := s.uploadWaiting(testInvoice{number: "X-7", seller: "Nordlicht Bau GmbH", vatID: "DE129273398", net: 400, iban: forgedAccount}, doc.ReasonRejectedAccount)
-	c.do("open the inbox", chromedp.Navigate(s.url+"/review"))
+	c.do("open the inbox", browser.Navigate(s.url+"/review"))
 	c.shows(`main`, "Account rejected as fraud")
 	c.open("/review/", later.ID)
 	c.shows(`[data-account] h2`, "Account rejected as fraud")
@@ -309,7 +310,7 @@ func TestAnswers_ListKeepsItsFilter(t *testing.T) {
 			t.Errorf("%+v finds %+v: %v", query, list.Documents, err)
 		}
 	}
-	c.do("filter the list", chromedp.Navigate(s.url+"/documents?vendor=muller"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
+	c.do("filter the list", browser.Navigate(s.url+"/documents?vendor=muller"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
 	c.click(`#row-` + string(r.ID))
 	c.expect("the document is open", `'started' in document.documentElement.dataset && document.querySelector('.desk-back')`)
 	c.click(`.desk-back`)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 // reviewScreen is the review screen of a node, in the browser of the reviewer anna.
@@ -24,7 +25,7 @@ func openReviewScreen(t *testing.T, role string) reviewScreen {
 	b := openTab(t, 3*patience)
 	s := newControlledSite(t)
 	s.person(s.key("admin", ""), "anna", role, "")
-	b.do("sign in", chromedp.EmulateViewport(1440, 900), chromedp.Navigate(s.url+"/login"), chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"),
+	b.do("sign in", chromedp.EmulateViewport(1440, 900), browser.Navigate(s.url+"/login"), chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"),
 		chromedp.SendKeys(chromedp.CSS(`[name=password]`), testPassword+"\r"), chromedp.WaitReady(chromedp.CSS(`body[data-events]`)))
 	return reviewScreen{b, s}
 }
@@ -60,7 +61,7 @@ func (c reviewScreen) settle() {
 // open shows a document below a path, which is /review/ or /documents/.
 func (c reviewScreen) open(path string, id doc.ID) {
 	c.t.Helper()
-	c.do("open the document", chromedp.Navigate(c.site.url+path+string(id)))
+	c.do("open the document", browser.Navigate(c.site.url+path+string(id)))
 	c.settle()
 }
 

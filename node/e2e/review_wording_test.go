@@ -8,6 +8,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/result/booking"
 )
 
@@ -41,7 +42,7 @@ func TestWordingScreen_OneKeyForEachInvoice(t *testing.T) {
 		run = append(run, upload(i+2, note).ID)
 	}
 	s.must(s.person(s.key("admin", ""), "ben", "reviewer", ""), "POST", "/many/approve", "id="+string(run[0]))
-	c.do("filter the inbox", chromedp.Navigate(s.url+"/review?reason=unread_wording"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
+	c.do("filter the inbox", browser.Navigate(s.url+"/review?reason=unread_wording"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
 	c.click(`[action="/review"][method=post] button`)
 	for i, id := range run {
 		c.shows(`[data-wording] blockquote`, notes[i])
@@ -61,7 +62,7 @@ func TestWordingScreen_OneKeyForEachInvoice(t *testing.T) {
 	c.expect("the queue has ended", `location.pathname === '/review'`)
 
 	c.open("/review/", upload(5, "Spring catalogue enclosed").ID)
-	c.do("follow the link", chromedp.Navigate(eval[string](c.tab, `document.querySelector('[data-wording] .hint a').href`)))
+	c.do("follow the link", browser.Navigate(eval[string](c.tab, `document.querySelector('[data-wording] .hint a').href`)))
 	c.click(`[name=review_wording]:checked`)
 	c.click(`[action="/settings/wording"] button`)
 	c.shows(`main`, "The setting is saved")

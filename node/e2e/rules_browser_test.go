@@ -8,6 +8,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 func TestRulesInTheBrowser(t *testing.T) {
@@ -21,10 +22,10 @@ func TestRulesInTheBrowser(t *testing.T) {
 		`{"check":"present(gross_total)","message":"The total is missing."}]`
 	s.must(admin, "PUT", "/api/v1/types/invoice", strings.Replace(invoice, `"rules":[]`, rules, 1))
 	r := s.upload("large.pdf", testInvoice{number: "T-101", net: 500}.pdf())
-	b.do("sign in", chromedp.EmulateViewport(1440, 900), chromedp.Navigate(s.url+"/login"),
+	b.do("sign in", chromedp.EmulateViewport(1440, 900), browser.Navigate(s.url+"/login"),
 		chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"), chromedp.SendKeys(chromedp.CSS(`[name=password]`), testPassword+"\r"),
 		chromedp.WaitReady(chromedp.CSS(`body[data-events]`)))
-	b.do("open the review screen", chromedp.Navigate(s.url+"/review/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`[data-rule]`)))
+	b.do("open the review screen", browser.Navigate(s.url+"/review/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`[data-rule]`)))
 	b.until(s, "the failure has the focus", `'rule' in document.activeElement.dataset`)
 	b.until(s, "the message is shown as text at the field",
 		`document.querySelector('[data-item=gross_total]').textContent.includes('exceeds the <i>limit</i>.')`)
@@ -44,7 +45,7 @@ func TestRulesInTheBrowser(t *testing.T) {
 	const undefined = `"rules":[{"check":"gross_total / (net_total - net_total) < 2","message":"The tax is too high."}]`
 	s.must(admin, "PUT", "/api/v1/types/invoice", strings.Replace(invoice, `"rules":[]`, undefined, 1))
 	r = s.upload("other.pdf", testInvoice{number: "T-102", net: 700}.pdf())
-	b.do("open the other invoice", chromedp.Navigate(s.url+"/review/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`[data-rule]`)))
+	b.do("open the other invoice", browser.Navigate(s.url+"/review/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`[data-rule]`)))
 	b.until(s, "the cause is the heading", `document.querySelector('[data-rule] h2').textContent === 'The calculation divides by zero.'`)
 	b.shot("rule-not-evaluated")
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
@@ -133,12 +134,12 @@ func TestDefaults_DeclineAndConfirmInTheBrowser(t *testing.T) {
 	p.command("", "backup", "restore", saved)
 	p.until("health warns", p.lacksBackup)
 
-	b.do("decline backups", chromedp.Navigate(site+"/status"), chromedp.Click(chromedp.CSS(`.alarms [href="/settings/outputs?kind=backups"]`)),
+	b.do("decline backups", browser.Navigate(site+"/status"), chromedp.Click(chromedp.CSS(`.alarms [href="/settings/outputs?kind=backups"]`)),
 		chromedp.Click(chromedp.CSS(`#decision button`)), chromedp.WaitReady(chromedp.CSS(`#decision [value=false]`)))
 	if p.lacksBackup() {
 		t.Error("health still warns about the backup")
 	}
-	b.do("open the preview", chromedp.Navigate(site+"/exports"), chromedp.WaitVisible(chromedp.CSS(`[data-restored]`)))
+	b.do("open the preview", browser.Navigate(site+"/exports"), chromedp.WaitVisible(chromedp.CSS(`[data-restored]`)))
 	if eval[bool](b, `document.querySelector('#create-batch').checkValidity()`) {
 		t.Error("the batch can be created without the confirmation")
 	}

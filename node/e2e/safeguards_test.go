@@ -10,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 func TestSafeguards_Approvals(t *testing.T) {
@@ -69,11 +70,11 @@ func TestSafeguards_FindingInTheBrowser(t *testing.T) {
 	s := newControlledSite(t)
 	s.person(s.key("admin", ""), "anna", "reviewer", "")
 	r := s.upload("stranger.pdf", testInvoice{number: "T-1", buyer: "Tischlerei Beispiel GmbH", net: 10000}.pdf())
-	b.do("sign in", chromedp.EmulateViewport(1440, 900), chromedp.Navigate(s.url+"/login"), chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"),
+	b.do("sign in", chromedp.EmulateViewport(1440, 900), browser.Navigate(s.url+"/login"), chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"),
 		chromedp.SendKeys(chromedp.CSS(`[name=password]`), testPassword+"\r"), chromedp.WaitReady(chromedp.CSS(`body[data-events]`)))
-	b.do("open the document", chromedp.Navigate(s.url+"/documents/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`[data-finding]`)))
+	b.do("open the document", browser.Navigate(s.url+"/documents/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`[data-finding]`)))
 	b.shot("finding-document")
-	b.do("open the review screen", chromedp.Navigate(s.url+"/review/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`[data-finding]`)))
+	b.do("open the review screen", browser.Navigate(s.url+"/review/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`[data-finding]`)))
 	b.until(s, "the finding has the focus", `'finding' in document.activeElement.dataset`)
 	const pressApprove = `document.querySelector('[data-desk]').dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', ctrlKey: true, bubbles: true }));`
 	b.until(s, "the screen asks for the acknowledgement", pressApprove+`document.activeElement.name === 'acknowledge'`)
@@ -98,9 +99,9 @@ func TestSafeguards_HeldKeyAnswersNothing(t *testing.T) {
 	s.person(s.key("admin", ""), "anna", "reviewer", "")
 	s.finish(testInvoice{number: "D-1", net: 300})
 	r := s.upload("again.pdf", testInvoice{number: "D-1", net: 300, heading: "Rechnung "}.pdf())
-	b.do("sign in", chromedp.Navigate(s.url+"/login"), chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"),
+	b.do("sign in", browser.Navigate(s.url+"/login"), chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"),
 		chromedp.SendKeys(chromedp.CSS(`[name=password]`), testPassword+"\r"), chromedp.WaitReady(chromedp.CSS(`body[data-events]`)))
-	b.do("open the review screen", chromedp.Navigate(s.url+"/review/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-before]`)))
+	b.do("open the review screen", browser.Navigate(s.url+"/review/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-before]`)))
 	b.until(s, "the page takes keys", `performance.now() > (window.from ??= performance.now()) + 320`)
 	const decides = `(repeat) => {
 		document.querySelector('[data-before]').dispatchEvent(new KeyboardEvent('keydown', { key: '1', repeat, bubbles: true }));

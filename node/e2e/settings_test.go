@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp"
+
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 // An admin follows the checklist to the backups, adds a schedule, edits it, and opens the manual's section.
@@ -31,5 +33,5 @@ func TestChecklistLeadsToAnEditableBackup(t *testing.T) {
 		t.Errorf("the schedules are %v", saved)
 	}
 	help := eval[string](b, `document.querySelector('[data-panel-help]').href`)
-	b.do("open the manual", chromedp.Navigate(help), chromedp.WaitReady(chromedp.CSS(`#schedule-backups:target`)))
+	b.do("open the manual", browser.Navigate(help), chromedp.WaitReady(chromedp.CSS(`#schedule-backups:target`)))
 }

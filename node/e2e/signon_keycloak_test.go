@@ -15,6 +15,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
@@ -123,7 +124,7 @@ func TestKeycloakLetsPeopleIn(t *testing.T) {
 	}
 	leave := func() {
 		t.Helper()
-		b.do("sign out", chromedp.Navigate(site+"/account"), chromedp.Click(chromedp.CSS(`form[action="/logout"] button`)), chromedp.WaitReady(chromedp.CSS(`[href^="/login/with/house"]`)))
+		b.do("sign out", browser.Navigate(site+"/account"), chromedp.Click(chromedp.CSS(`form[action="/logout"] button`)), chromedp.WaitReady(chromedp.CSS(`[href^="/login/with/house"]`)))
 	}
 
 	set("a wrong one")
@@ -138,7 +139,7 @@ func TestKeycloakLetsPeopleIn(t *testing.T) {
 	set("a secret of the tests")
 	enter := func() {
 		t.Helper()
-		b.do("Keycloak knows the browser", chromedp.Navigate(site+"/login"), chromedp.Click(chromedp.CSS(`[href^="/login/with/house"]`)), chromedp.WaitReady(chromedp.CSS(`body[data-events]`)))
+		b.do("Keycloak knows the browser", browser.Navigate(site+"/login"), chromedp.Click(chromedp.CSS(`[href^="/login/with/house"]`)), chromedp.WaitReady(chromedp.CSS(`body[data-events]`)))
 	}
 	enter()
 	var users []struct{ Name, Role, From string }
@@ -177,5 +178,5 @@ func TestKeycloakLetsPeopleIn(t *testing.T) {
 	k.admin(http.MethodPut, "/site/users/"+known[0].ID, map[string]any{"enabled": false}, nil)
 	askAgain(p, "/api/v1/oidc/house", setting)
 	p.until("who was disabled is out", func() bool { return !in() })
-	b.do("a page asks for a new sign-in", chromedp.Navigate(site+"/documents"), chromedp.WaitReady(chromedp.CSS(`form[action="/login"]`)))
+	b.do("a page asks for a new sign-in", browser.Navigate(site+"/documents"), chromedp.WaitReady(chromedp.CSS(`form[action="/login"]`)))
 }

@@ -20,6 +20,7 @@ import (
 	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/child"
 )
 
@@ -219,7 +220,7 @@ func TestAProviderLetsPeopleIn(t *testing.T) {
 	})
 
 	b.signUp(p, "http://"+p.addr)
-	b.do("leave for the provider", chromedp.Navigate("http://"+p.addr+"/account"), chromedp.Click(chromedp.CSS(`form[action="/logout"] button`)), chromedp.WaitReady(chromedp.CSS(`[href^="/login/with/house"]`)))
+	b.do("leave for the provider", browser.Navigate("http://"+p.addr+"/account"), chromedp.Click(chromedp.CSS(`form[action="/logout"] button`)), chromedp.WaitReady(chromedp.CSS(`[href^="/login/with/house"]`)))
 	b.shot("sign-on")
 	b.do("sign in there", chromedp.Click(chromedp.CSS(`[href^="/login/with/house"]`)), chromedp.WaitReady(chromedp.CSS(`[name=login]`)),
 		chromedp.SendKeys(chromedp.CSS(`[name=login]`), "carla"), chromedp.SendKeys(chromedp.CSS(`[name=password]`), "any\r"), chromedp.WaitReady(chromedp.CSS(`[name=prompt][value=consent]`)))
@@ -228,7 +229,7 @@ func TestAProviderLetsPeopleIn(t *testing.T) {
 	ctx, closeTab := chromedp.NewContext(b.ctx)
 	defer closeTab()
 	b = &tab{t, ctx}
-	b.do("another tab is signed in, too", chromedp.EmulateViewport(1440, 900), chromedp.Navigate("http://"+p.addr), chromedp.WaitReady(chromedp.CSS(`body[data-events]`)))
+	b.do("another tab is signed in, too", chromedp.EmulateViewport(1440, 900), browser.Navigate("http://"+p.addr), chromedp.WaitReady(chromedp.CSS(`body[data-events]`)))
 	b.shot("signed-on")
 	var users []struct{ Name, Role, From string }
 	in := func() bool {
@@ -246,7 +247,7 @@ func TestAProviderLetsPeopleIn(t *testing.T) {
 	known(`{}`)
 	askAgain(p, "/api/v1/oidc/house", setting)
 	p.until("who left is out", func() bool { return !in() })
-	b.do("a page asks for a new sign-in", chromedp.Navigate("http://"+p.addr+"/documents"), chromedp.WaitReady(chromedp.CSS(`form[action="/login"]`)))
+	b.do("a page asks for a new sign-in", browser.Navigate("http://"+p.addr+"/documents"), chromedp.WaitReady(chromedp.CSS(`form[action="/login"]`)))
 }
 
 // TestTwoSteps switches the second factor on as a person does, and signs in with it.
@@ -266,7 +267,7 @@ func TestTwoSteps(t *testing.T) {
 		}
 		return c
 	}
-	b.do("set it up", chromedp.Navigate(at+"/account"), chromedp.Click(chromedp.CSS(`form[action="/account/second"] button`)), chromedp.WaitReady(chromedp.CSS(`#second [name=key]`)))
+	b.do("set it up", browser.Navigate(at+"/account"), chromedp.Click(chromedp.CSS(`form[action="/account/second"] button`)), chromedp.WaitReady(chromedp.CSS(`#second [name=key]`)))
 	p.until("the page is there with its picture", func() bool { return eval[bool](b, `document.readyState == 'complete'`) })
 	if !eval[bool](b, `document.querySelector('#second img').naturalWidth > 200`) {
 		t.Error("there is no picture to scan")

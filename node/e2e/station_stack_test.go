@@ -25,7 +25,7 @@ func TestStation_ShowsWhatAStackBecame(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "morning post.pdf")
 	s.must(nil, os.WriteFile(file, batchPDF(glazierInvoice(1), glazierInvoice(2), secrecyAgreement()), 0o600))
 	tab := browser.NewTab(t, deadline.Event)
-	s.must(nil, browser.Do(tab, chromedp.EmulateViewport(1024, 768), chromedp.Navigate(s.url+"/station"), chromedp.WaitReady(chromedp.CSS(`input[name=password]`)),
+	s.must(nil, browser.Do(tab, chromedp.EmulateViewport(1024, 768), browser.Navigate(s.url+"/station"), chromedp.WaitReady(chromedp.CSS(`input[name=password]`)),
 		chromedp.SendKeys(chromedp.CSS(`input[name=name]`), key.Login), chromedp.SendKeys(chromedp.CSS(`input[name=password]`), key.Password),
 		chromedp.Click(chromedp.CSS(`.door .primary`)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-drop-files]`)),
 		chromedp.SetUploadFiles(chromedp.CSS(`[data-drop-files]`), []string{file})))

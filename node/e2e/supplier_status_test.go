@@ -11,6 +11,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/launch"
 )
 
@@ -79,7 +80,7 @@ func TestSupplierStatuses_Browser(t *testing.T) {
 	choose := func(key, meaning string) {
 		eval[string](b, `document.querySelector('select:has([value="`+key+`=active"])').value = '`+key+`=`+meaning+`'`)
 	}
-	b.do("open the suppliers", chromedp.Navigate("http://"+p.addr+"/suppliers"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
+	b.do("open the suppliers", browser.Navigate("http://"+p.addr+"/suppliers"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
 	eval[bool](b, "(() => { const files = new DataTransfer(); files.items.add(new File([`"+listWithCodes+"`], 'list.csv'));"+
 		"return document.body.dispatchEvent(new DragEvent('drop', { dataTransfer: files, bubbles: true, cancelable: true })); })()")
 	b.do("wait for the preview", chromedp.WaitReady(chromedp.CSS(`#use-list`)))

@@ -15,6 +15,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/review"
 )
@@ -134,7 +135,7 @@ func TestTableEditor_CorrectionsAreExportedAndLearned(t *testing.T) {
 	content, want := twoPageInvoice(0)
 	first := p.deliver("first.pdf", "invoice", content)
 	open := func() {
-		e.do("open the invoice", chromedp.Navigate(fmt.Sprintf("http://%s/review/%s", p.addr, first.ID)), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
+		e.do("open the invoice", browser.Navigate(fmt.Sprintf("http://%s/review/%s", p.addr, first.ID)), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
 		e.do("go to the line items", chromedp.Focus(chromedp.CSS(`[data-table=line_items]`)))
 		e.press(kb.F4, 0)
 		e.until("the editor is open", `document.activeElement.closest('[data-cell]')`)

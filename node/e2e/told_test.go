@@ -11,6 +11,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/emersion/go-smtp"
 
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
@@ -53,7 +54,7 @@ func TestTold_WhatWaits(t *testing.T) {
 	site := "http://" + p.addr
 	b.signUp(p, site)
 	b.reads("de", site)
-	b.do("alarms", chromedp.Navigate(site+"/destinations/alarm#add"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
+	b.do("alarms", browser.Navigate(site+"/destinations/alarm#add"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
 	for _, typed := range [][2]string{{"name", "office"}, {"address", "smtp://" + l.Addr().String()}, {"to", "anna@site.example"}, {"from", "recto@site.example"}} {
 		b.do("type "+typed[0], chromedp.SendKeys(chromedp.CSS(`#add [name=`+typed[0]+`]`), typed[1]))
 	}

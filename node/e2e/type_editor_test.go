@@ -11,6 +11,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
@@ -141,7 +142,7 @@ func TestTypeEditor_TriesTheSample(t *testing.T) {
 	}
 
 	e.reads("de", e.site)
-	e.do("open the former address on a phone", chromedp.EmulateViewport(390, 800), chromedp.Navigate(e.site+"/try"))
+	e.do("open the former address on a phone", chromedp.EmulateViewport(390, 800), browser.Navigate(e.site+"/try"))
 	e.click("[data-started] [data-do=sample]")
 	e.expect("[data-model-use]", "kein Sprachmodell")
 	if eval[bool](e.tab, `document.documentElement.scrollWidth > document.documentElement.clientWidth`) {
@@ -236,7 +237,7 @@ func TestTypeEditor_SavesTranslatedTypesUnchanged(t *testing.T) {
 	var all []doc.Type
 	e.p.ask(http.MethodGet, "/api/v1/types", "", http.StatusOK, &all)
 	for _, before := range all {
-		e.do("open "+before.Name, chromedp.Navigate(e.site+"/types/"+before.Name+"/edit"))
+		e.do("open "+before.Name, browser.Navigate(e.site+"/types/"+before.Name+"/edit"))
 		e.waitUntilIdle()
 		e.enter("#add-fields", "") // the rows are sent as if they were edited
 		e.click("#save")
@@ -259,7 +260,7 @@ func TestTypeEditor_AReviewerTriesButCannotSave(t *testing.T) {
 			headers: { 'Content-Type': 'application/json' } }).then((r) => r.status)`, path, body))
 	}
 	post("/api/v1/login", `{`+account+`}`)
-	e.do("open the editor", chromedp.Navigate(e.site+"/new-type"))
+	e.do("open the editor", browser.Navigate(e.site+"/new-type"))
 	e.click("[data-started] [data-do=sample]")
 	e.expect("h1", "Try a document")
 	e.expect("#result", "Example Bakery Ltd")

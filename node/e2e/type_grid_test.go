@@ -11,6 +11,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 var servicePriorities = []string{"Low", "Normal", "Urgent"}
@@ -84,7 +85,7 @@ func (e typeEditor) approveOnlySeenRows() {
 	e.p.ask(http.MethodPut, "/api/v1/types/service_report/targets", `{"review":"all"}`, http.StatusOK, nil)
 	e.do("undo", chromedp.Click(chromedp.CSS("[data-bulk-undo] button")))
 	e.until("the approval is undone", `document.querySelector('[data-bulk-result]:not(:has(form))')`)
-	e.do("open the waiting rows", chromedp.Navigate(e.site+"/types/service_report?state=review"))
+	e.do("open the waiting rows", browser.Navigate(e.site+"/types/service_report?state=review"))
 	first := doc.ID(eval[string](e.tab, `document.querySelector('[data-document]').dataset.document`))
 	last := doc.ID(eval[string](e.tab, `document.querySelector('[data-document]:last-child').dataset.document`))
 	e.do("correct a cell of the first table", chromedp.Focus(chromedp.CSS("[data-started] .doc-grid")),

@@ -9,6 +9,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/extract/learned/induction/seriestest"
 )
 
@@ -46,7 +47,7 @@ func (e *inspections) add(remark string) doc.Record {
 
 func (e typeEditor) openPage(path string) {
 	e.t.Helper()
-	e.do("open "+path, chromedp.Navigate(e.site+path), chromedp.WaitReady(chromedp.CSS("[data-started]")))
+	e.do("open "+path, browser.Navigate(e.site+path), chromedp.WaitReady(chromedp.CSS("[data-started]")))
 }
 
 // clickWord clicks a word on the page in the editor.

@@ -16,6 +16,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 
@@ -97,7 +98,7 @@ func TestTypeEditor_FromAnEmptyNodeToAWorkbook(t *testing.T) {
 			}
 			approved := e.p.review(e.p.all()[0].ID, `{"approve":true,"fields":{"product":"Corrected acid"}}`)
 
-			e.do("open the type again", chromedp.Navigate(e.site+"/types/certificate/edit"))
+			e.do("open the type again", browser.Navigate(e.site+"/types/certificate/edit"))
 			e.waitUntilIdle()
 			e.expect("[data-field=batch_number] .def-value", "B-71")
 			e.addFields(c.addedField)

@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 )
 
@@ -46,7 +47,7 @@ func TestUseType_TheShownCallsWorkWithTheOfferedKey(t *testing.T) {
 	testenv.Tool(t, "curl")
 	testenv.Tool(t, "python3")
 	b, p, origin := startWithTicketType(t)
-	b.do("create a key", chromedp.Navigate(origin+"/types/weighing?tab=api"),
+	b.do("create a key", browser.Navigate(origin+"/types/weighing?tab=api"),
 		chromedp.Click(chromedp.CSS("[data-started] [data-create-key]")), chromedp.WaitVisible(chromedp.CSS("[data-new-key]")))
 	b.shot("use-type")
 	shown := func(name string) string {
@@ -82,7 +83,7 @@ func TestUseType_ListsAndDownloadHaveItsFields(t *testing.T) {
 	b, p, origin := startWithTicketType(t)
 	expectCells := func(path, want string) {
 		t.Helper()
-		b.do("open the list", chromedp.Navigate(origin+path))
+		b.do("open the list", browser.Navigate(origin+path))
 		const cells = `[...document.querySelectorAll('.documents :is(th.col-vendor, th.col-due, .col-field)')]`
 		if got := eval[string](b, cells+`.map((c) => c.textContent.trim()).join('|')`); got != want {
 			t.Errorf("%s shows %q, want %q", path, got, want)
@@ -92,7 +93,7 @@ func TestUseType_ListsAndDownloadHaveItsFields(t *testing.T) {
 	for _, path := range []string{"/", "/documents", "/review"} {
 		expectCells(path, "Document|Ticket no.|WT-7711")
 	}
-	b.do("open the download", chromedp.Navigate(origin+"/download"))
+	b.do("open the download", browser.Navigate(origin+"/download"))
 	b.shot("download-workbook")
 	name := await[string](b, `fetch(document.querySelector('main .primary').href)
 		.then((r) => r.url + ' ' + r.headers.get('Content-Disposition'))`)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 // harbourInvoice returns the nth invoice of an unlisted supplier. numberLabel precedes its number, and notes
@@ -129,9 +130,9 @@ func TestContradictedCorrectionInTheBrowser(t *testing.T) {
 	s := newControlledSite(t)
 	s.person(s.key("admin", ""), "anna", "reviewer", "")
 	r := s.upload("1.pdf", harbourInvoice(1, "Our mark:"))
-	b.do("sign in", chromedp.EmulateViewport(1440, 900), chromedp.Navigate(s.url+"/login"), chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"),
+	b.do("sign in", chromedp.EmulateViewport(1440, 900), browser.Navigate(s.url+"/login"), chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"),
 		chromedp.SendKeys(chromedp.CSS(`[name=password]`), testPassword+"\r"), chromedp.WaitReady(chromedp.CSS(`body[data-events]`)))
-	b.do("open the review screen", chromedp.Navigate(s.url+"/review/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`[data-approve]`)))
+	b.do("open the review screen", browser.Navigate(s.url+"/review/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`[data-approve]`)))
 	b.until(s, "the approval is sent", `(() => {
 		const desk = document.querySelector('[data-desk]');
 		if (!desk || 'decidedNow' in desk.dataset) return true;

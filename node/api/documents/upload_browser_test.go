@@ -52,7 +52,7 @@ func TestJoinedUpload_InTheBrowser(t *testing.T) {
 		if _, err := chromedp.Call(ctx, network.SetExtraHTTPHeaders, network.SetExtraHTTPHeadersParams{Headers: network.Headers{"Authorization": "Bearer " + c.key}}); err != nil {
 			t.Fatal(err)
 		}
-		do("open", chromedp.Navigate(s.url+c.path), chromedp.WaitReady(chromedp.CSS(`.scripted [data-join]`)))
+		do("open", browser.Navigate(s.url+c.path), chromedp.WaitReady(chromedp.CSS(`.scripted [data-join]`)))
 		// Sorted by name, the backs come first, so the user moves the fronts up.
 		do("choose", chromedp.Click(chromedp.CSS(`[data-join]`)), chromedp.WaitVisible(chromedp.CSS(`[data-join-order]`)),
 			chromedp.SetUploadFiles(chromedp.CSS(`[data-drop-files]`), files), chromedp.Click(chromedp.CSS(`[data-join-action=up]`)),

@@ -64,7 +64,7 @@ func TestScan_InTheBrowser(t *testing.T) {
 	if _, err := chromedp.Call(ctx, network.SetExtraHTTPHeaders, network.SetExtraHTTPHeadersParams{Headers: network.Headers{"Authorization": "Bearer " + access.Key}}); err != nil {
 		t.Fatal(err)
 	}
-	do("scan", chromedp.Navigate(access.URL+"/scan"), chromedp.WaitReady(chromedp.CSS(`#scan .primary`)))
+	do("scan", browser.Navigate(access.URL+"/scan"), chromedp.WaitReady(chromedp.CSS(`#scan .primary`)))
 	shot("empty")
 	do("scan", chromedp.Click(chromedp.CSS(`#scan .primary`)), chromedp.WaitReady(chromedp.CSS(`.scan-sheets li:nth-child(3) img`)), chromedp.WaitReady(chromedp.CSS(`[value=backs]`)))
 	shot("fronts")

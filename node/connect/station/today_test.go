@@ -171,18 +171,18 @@ func TestTablet_InTheBrowser(t *testing.T) {
 	if _, err := chromedp.Call(ctx, network.Enable, network.EnableParams{}); err != nil {
 		t.Fatal(err)
 	}
-	do("sign in as the copier", chromedp.Navigate(access.URL+"/station"), chromedp.WaitReady(chromedp.CSS(`input[name=password]`)),
+	do("sign in as the copier", browser.Navigate(access.URL+"/station"), chromedp.WaitReady(chromedp.CSS(`input[name=password]`)),
 		chromedp.SendKeys(chromedp.CSS(`input[name=name]`), key.Login), chromedp.SendKeys(chromedp.CSS(`input[name=password]`), key.Password), chromedp.Click(chromedp.CSS(`.door .primary`)),
 		chromedp.WaitReady(chromedp.CSS(`[data-paper=password] input[type=password]`)))
 	for _, language := range []string{"en", "de", "fr"} {
 		speak(language)
 		for size, width := range map[string]int64{"390": 390, "1024": 1024} {
-			do("look at it", chromedp.EmulateViewport(width, 800), chromedp.Navigate(access.URL+"/station"), chromedp.WaitReady(chromedp.CSS(`[data-paper=password]`)))
+			do("look at it", chromedp.EmulateViewport(width, 800), browser.Navigate(access.URL+"/station"), chromedp.WaitReady(chromedp.CSS(`[data-paper=password]`)))
 			shot(language + "-" + size)
 		}
 	}
 	speak("en")
-	do("reload", chromedp.Navigate(access.URL+"/station"), chromedp.WaitReady(chromedp.CSS(`[data-paper=password]`)))
+	do("reload", browser.Navigate(access.URL+"/station"), chromedp.WaitReady(chromedp.CSS(`[data-paper=password]`)))
 	text, err := chromedp.Run(ctx, chromedp.Text(chromedp.CSS(`.board`)))
 	if err != nil {
 		t.Fatal(err)
@@ -201,5 +201,5 @@ func TestTablet_InTheBrowser(t *testing.T) {
 		chromedp.WaitReady(chromedp.CSS(`.board:not(:has([data-paper=password])):not(:has([data-paper=arrived]))`)))
 	shot("opened")
 	do("sign out", chromedp.Click(chromedp.CSS(`[action="/logout"] button`)), chromedp.WaitReady(chromedp.CSS(`[data-station-hint]`)))
-	do("stay signed out", chromedp.Navigate(access.URL+"/station"), chromedp.WaitReady(chromedp.CSS(`[data-station-hint]`)))
+	do("stay signed out", browser.Navigate(access.URL+"/station"), chromedp.WaitReady(chromedp.CSS(`[data-station-hint]`)))
 }
