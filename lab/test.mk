@@ -120,14 +120,15 @@ LIST_IMPORTS = $(GO) list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}
 # System tests start nodes, brokers or a browser.
 IS_SYSTEM := /nodetest(/browser)?[] ]|/brokertest[] ]
 
-# These packages take longest, and so start first.
+# These packages take longest, and so start first, even if they start a node.
 LONG_UNITS := ./cmd/recto/documents ./node/learn/replay ./node/export/rendition ./node/store/blob/copies
 test-unit: build $(TESTRUN)
 	@$(call run-stage) -p=4 -parallel=4 $(LONG_UNITS) $$($(LIST_IMPORTS) | grep -vE '$(IS_SYSTEM)' | cut -d' ' -f1)
 
 # The browser tests of ui use all cores and have timeouts, so they run alone.
 test-system: build $(TESTRUN)
-	@$(call run-stage) -p=3 -parallel=4 $$($(LIST_IMPORTS) | grep -E '$(IS_SYSTEM)' | cut -d' ' -f1) \
+	@$(call run-stage) -p=3 -parallel=4 \
+		$$($(LIST_IMPORTS) | grep -E '$(IS_SYSTEM)' | cut -d' ' -f1 | grep -vxF $(addprefix -e ,$(LONG_UNITS))) \
 		+ ./ui + -tags= $$($(LIST_NON_CORE) | sed 's|/[^/]*$$||')
 
 # The tests of whole nodes that use a browser or replay cases.
