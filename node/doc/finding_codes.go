@@ -86,6 +86,7 @@ const (
 	WarnPartsUnlisted             WarningCode = "parts_unlisted"
 	WarnPayeeUnconfirmed          WarningCode = "payee_unconfirmed"
 	WarnPaymentCodeDiffers        WarningCode = "payment_code_differs"
+	WarnPaymentMentioned          WarningCode = "payment_mentioned"
 	WarnPaymentUnconfirmed        WarningCode = "payment_unconfirmed"
 	WarnPDFDamaged                WarningCode = "pdf_damaged"
 	WarnPNGDamaged                WarningCode = "png_damaged"

@@ -39,7 +39,7 @@ func (d Document) fillFromBuiltIn(found *find.Found, hints func() value.Hints) {
 	if isDetected && len(names) > 0 {
 		copyHolds(res, t, from.Result, names, found.ByExamples, mapping.IsForInvoices(t) || from.IsCertain)
 		dismissKind(res, t, from.Result, found.Match)
-		holdPaid(res, t, from.Result, names[totals.FieldDue] != "")
+		reportPaid(res, t, from.Result, names[totals.FieldDue] != "")
 		reportDebit(res, t, from.Result)
 	}
 }

@@ -46,7 +46,7 @@ func copyHolds(res *doc.Result, t doc.Type, builtIn doc.Result, names map[string
 		if h.Code == doc.HoldUnclearKind || h.Code == doc.HoldNotPayable {
 			return expectsInvoice
 		}
-		if h.Warning == doc.WarnPaymentUnconfirmed { // holdPaid covers an amount due that is not zero
+		if h.Warning == doc.WarnPaymentUnconfirmed { // reportPaid covers an amount due that is not zero
 			return isAskedFor(totals.FieldDue) && payment.IsZeroInferred(&builtIn)
 		}
 		if h.Code == doc.HoldFinalCheck || h.Code == doc.HoldLooseAmount { // it counts only if the schema asks for the value
@@ -98,9 +98,10 @@ func dismissKind(res *doc.Result, t doc.Type, builtIn doc.Result, match *templat
 	})
 }
 
-// holdPaid holds res if its type t asks what to pay, and builtIn shows a payment that the values of res do not show.
-// hasDue reports whether res has the amount due of builtIn.
-func holdPaid(res *doc.Result, t doc.Type, builtIn doc.Result, hasDue bool) {
+// reportPaid adds a finding to res if builtIn shows a payment that the values of res do not show. A payment does not
+// make the total wrong, so the finding holds res only if its type t asks what to pay, and is otherwise a warning. A receipt
+// gets that warning only under a schema for invoices. hasDue reports whether res has the amount due of builtIn.
+func reportPaid(res *doc.Result, t doc.Type, builtIn doc.Result, hasDue bool) {
 	due := lookup.FieldOrZero(builtIn.Fields, totals.FieldDue)
 	rest, isKnown := value.Scaled(due.Value, value.MaxDecimals)
 	total, _ := value.Scaled(lookup.FieldOrZero(builtIn.Fields, totals.FieldGross).Value, value.MaxDecimals)
@@ -108,8 +109,14 @@ func holdPaid(res *doc.Result, t doc.Type, builtIn doc.Result, hasDue bool) {
 		accept.Has(due, accept.PaymentHinted) && !due.Accepted ||
 		lookup.FieldOrZero(builtIn.Fields, payment.FieldMethod).Value == string(doc.PayNothing))
 	isPaid := isKnown && rest < total || builtIn.Type == types.Receipt
-	if hasDue && isHinted || !hasDue && (isHinted || isPaid) && mapping.IsForPayment(t) {
+	if !isHinted && (hasDue || !isPaid) {
+		return
+	}
+	switch {
+	case hasDue || mapping.IsForPayment(t):
 		res.AddHolds(doc.ReviewHold{Code: doc.HoldNotPayable})
+	case builtIn.Type == types.Invoice || mapping.IntendedType(t) == types.Invoice:
+		res.AddWarnings(doc.NewWarning(doc.WarnPaymentMentioned))
 	}
 }
 
