@@ -118,6 +118,9 @@ func TestTypeEditor_ClickOnAFinishedDocumentTeaches(t *testing.T) {
 	e.openPage("/types/inspection?tab=fields")
 	e.do("restore the first version", chromedp.Click(chromedp.CSS(`.folk form button`)), chromedp.WaitReady(chromedp.CSS("#restore")))
 	e.enter(`[name="loss.depot"]`, "-")
+	for _, id := range e.ids { // the node would update unclaimed waiting documents by itself
+		e.p.ask(http.MethodPut, documentPath(id)+"/claim", "", http.StatusOK, nil)
+	}
 	e.do("confirm", chromedp.Click(chromedp.CSS(`#restore + form .primary`)), chromedp.WaitReady(chromedp.CSS("[data-outdated]")))
 	e.expect("[data-outdated]", "5 documents were read with an earlier version")
 	e.shot("type-restored")
