@@ -40,8 +40,8 @@ func TestUndoRaisesADismissedHold(t *testing.T) {
 	}
 }
 
+// The test runs alone, because the screen shows the next document as it was loaded if the node takes over two seconds.
 func TestReview_PreloadedDocumentsAreEvaluatedAgain(t *testing.T) {
-	t.Parallel()
 	b := openTab(t, patience)
 	s := newControlledSite(t)
 	s.person(s.key("admin", ""), "anna", "reviewer", "")
