@@ -40,6 +40,8 @@ type Way struct {
 type Review struct {
 	// Contradictions are the warnings about corrections that the page or the settings contradict.
 	Contradictions []string
+	// PaymentWarnings say that the total may not have to be transferred. They do not hold the document.
+	PaymentWarnings []string
 
 	Frame
 	Way

@@ -95,6 +95,7 @@ func TestSchemaReportsAPaymentThatItsValuesHide(t *testing.T) {
 		"partly paid":        {"Invoice", "total", deduct(" 50.00", " 78.40"), true, false},
 		"paid in words":      {"Invoice", "total", editedInvoice("Invoice", terms, "Paid in full by Visa card. Thank you."), true, false},
 		"with an amount due": {"Invoice", "amount_due", settled, false, false},
+		"without a total":    {"Invoice", "subtotal", settled, false, false},
 		"to pay":             {"Invoice to pay", "total", settled, false, true},
 		"receipt":            {"Receipt", "total", receipt, false, false},
 		"receipt as expense": {"Expense", "total", receipt, false, false},

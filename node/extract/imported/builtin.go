@@ -3,7 +3,6 @@ package imported
 import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/lookup"
-	"github.com/recto-edge/recto/node/extract/core/totals"
 	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/extract/core/value"
 	"github.com/recto-edge/recto/node/extract/detect"
@@ -39,7 +38,7 @@ func (d Document) fillFromBuiltIn(found *find.Found, hints func() value.Hints) {
 	if isDetected && len(names) > 0 {
 		copyHolds(res, t, from.Result, names, found.ByExamples, mapping.IsForInvoices(t) || from.IsCertain)
 		dismissKind(res, t, from.Result, found.Match)
-		reportPaid(res, t, from.Result, names[totals.FieldDue] != "")
+		reportPaid(res, t, from.Result, names)
 		reportDebit(res, t, from.Result)
 	}
 }

@@ -100,8 +100,10 @@ func dismissKind(res *doc.Result, t doc.Type, builtIn doc.Result, match *templat
 
 // reportPaid adds a finding to res if builtIn shows a payment that the values of res do not show. A payment does not
 // make the total wrong, so the finding holds res only if its type t asks what to pay, and is otherwise a warning. A receipt
-// gets that warning only under a schema for invoices. hasDue reports whether res has the amount due of builtIn.
-func reportPaid(res *doc.Result, t doc.Type, builtIn doc.Result, hasDue bool) {
+// gets that warning only under a schema for invoices. names maps the fields of builtIn to those of res.
+func reportPaid(res *doc.Result, t doc.Type, builtIn doc.Result, names map[string]string) {
+	const receiptTotal = "total"
+	hasDue, hasTotal := names[totals.FieldDue] != "", names[totals.FieldGross] != "" || names[receiptTotal] != ""
 	due := lookup.FieldOrZero(builtIn.Fields, totals.FieldDue)
 	rest, isKnown := value.Scaled(due.Value, value.MaxDecimals)
 	total, _ := value.Scaled(lookup.FieldOrZero(builtIn.Fields, totals.FieldGross).Value, value.MaxDecimals)
@@ -115,7 +117,7 @@ func reportPaid(res *doc.Result, t doc.Type, builtIn doc.Result, hasDue bool) {
 	switch {
 	case hasDue || mapping.IsForPayment(t):
 		res.AddHolds(doc.ReviewHold{Code: doc.HoldNotPayable})
-	case builtIn.Type == types.Invoice || mapping.IntendedType(t) == types.Invoice:
+	case hasTotal && (builtIn.Type == types.Invoice || mapping.IntendedType(t) == types.Invoice):
 		res.AddWarnings(doc.NewWarning(doc.WarnPaymentMentioned))
 	}
 }
