@@ -10,6 +10,7 @@ type finding struct {
 	hold    *holdSpec    // in Result.Holds, unless a node derives it
 	reason  *reasonSpec  // in Record.ReviewReasons
 	problem *problemSpec // in the problems, doubts or unchecked values of an Extraction, without a warning or a hold
+	payment bool         // it only guards a payment, so an organisation that pays nothing is not asked; see [PaymentSettings]
 	note    string       // Markdown for the reference: what the messages leave out
 }
 

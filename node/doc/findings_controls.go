@@ -18,7 +18,7 @@ var controlFindings = []finding{
 
 	// This code and blocked_supplier each name two findings. The hold comes from extraction. The reason comes from another hold, which
 	// a node derives from the supplier list, and which an approval alone does not clear.
-	{code: "new_account",
+	{code: "new_account", payment: true,
 		warning: &warningSpec{params: []string{"supplier", "phone"},
 			format: "the account is not one that %s had before: call them on %s before you pay",
 			short:  "the account is not one that %s had before: confirm it with them through a contact that you already know before you pay"},
@@ -31,9 +31,9 @@ var controlFindings = []finding{
 		note: "The warning and the hold come from extraction. " +
 			"The reason comes from the hold `unconfirmed_account`, also if [other payment details](suppliers.md#other-payment-details) changed. " +
 			"See [new bank accounts](../suppliers.md#new-bank-accounts)."},
-	{code: "unconfirmed_account", hold: &holdSpec{reason: ReasonNewAccount, derived: true, class: classQuestion,
+	{code: "unconfirmed_account", payment: true, hold: &holdSpec{reason: ReasonNewAccount, derived: true, class: classQuestion,
 		sentence: "The payment details are new for this supplier. Confirm them with the supplier before you pay."}},
-	{code: "expired_account",
+	{code: "expired_account", payment: true,
 		hold: &holdSpec{derived: true, class: classQuestion,
 			sentence: "The bank account is no longer valid according to your supplier list. Confirm it with the supplier before you pay."},
 		reason: &reasonSpec{severity: severityFraud,
@@ -63,7 +63,7 @@ var controlFindings = []finding{
 	{code: "payment_block", hold: &holdSpec{reason: ReasonBlockedSupplier, derived: true, answer: acknowledges(ReasonBlockedSupplier),
 		sentence: "The supplier is blocked. Check whether the invoice may be paid."}},
 
-	{code: "other_company",
+	{code: "other_company", payment: true,
 		hold: &holdSpec{derived: true, answer: acknowledges(ReasonOtherCompany),
 			sentence: "The invoice is addressed to none of your companies. Check the buyer."},
 		reason: &reasonSpec{severity: severityControl, mandatory: true,

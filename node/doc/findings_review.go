@@ -32,7 +32,7 @@ var reviewFindings = []finding{
 	{code: "changed_issuer", hold: &holdSpec{reason: ReasonLayoutChanged, clearedBy: byApproval,
 		sentence: "The supplier's details differ from the approved documents in this layout. Check who issued the document."}},
 
-	{code: "unread_wording",
+	{code: "unread_wording", payment: true,
 		hold: &holdSpec{derived: true, clearedBy: byApproval | bySecondReader | byTypeChange,
 			sentence: "Nobody has read this wording yet. Check whether it changes what to pay, to whom or how."},
 		reason: &reasonSpec{severity: severityDoubt, mandatory: true,
