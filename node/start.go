@@ -122,7 +122,7 @@ func (n *Node) startControl(ctx context.Context) error {
 	n.types = doctypes.New(m.State())
 	n.types.MayDisable = n.checkMayDisable
 	n.auth = auth.New(auth.Config{NeedsPlainKey: m.NeedsPlainSettings, ProviderSaved: n.providerSaved}, m.State())
-	n.types.MayHaveRules = m.CheckRules
+	n.types.MayHaveRules, n.types.MayIdentify = m.CheckRules, m.CheckIdentifyingFields
 	n.parts.set(partControl, partOK, "")
 	return nil
 }

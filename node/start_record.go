@@ -192,6 +192,7 @@ func (n *Node) openSuppliers() (err error) {
 	n.decider = &decision.Decider{Types: n.types, Records: n.record, Lists: n.lists, History: n.record}
 	n.duplicates = duplicates.New(duplicates.Config{
 		Records: n.record, List: n.record, Slots: n.record, Decider: n.decider, Logger: n.log.With("component", "books"),
+		Types:      n.types,
 		MasterData: n.masterData,
 		PageText:   func(ctx context.Context, r doc.Record) (doc.Reading, error) { return n.worker.PageText(ctx, r) }, // the worker starts later
 	})

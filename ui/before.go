@@ -23,6 +23,8 @@ type DuplicateCandidate struct {
 	FirstPage  int // the number of its first page with content
 	// its key values next to those of the document under review
 	Facts []ComparisonRow
+	// DependsOn lists the identifying fields of the type, separated by spaces. It is empty for a built-in comparison.
+	DependsOn string
 	// Wording is the suffix of the message keys for documents other than invoices, or "".
 	Wording string
 	// OwnIncomplete and OtherIncomplete are set if only the document under review, or only this one, is incomplete.
@@ -37,6 +39,7 @@ type DuplicateCandidate struct {
 type ComparisonRow struct {
 	Title, Own, Other string
 	Same              bool
+	Label             string // the title of a field; it replaces the message of Title
 }
 
 // UnexpectedAccount describes a bank account on a document that is not one of its supplier's valid accounts.

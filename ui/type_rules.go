@@ -6,8 +6,12 @@ type TypeRules struct {
 	Rows          []RuleRow
 	DueWithin     string
 	DeadlineError string
-	CanAdd        bool
-	IsSaved       bool
+	// Identifying lists the fields that can identify a document. Proposed has the titles of those that Recto proposes.
+	Identifying  []Option
+	IdentifiedBy []string
+	Proposed     []string
+	CanAdd       bool
+	IsSaved      bool
 	// Tested identifies the rules whose results the rows show, or is empty. Documents counts the tested documents.
 	Tested    string
 	Documents int

@@ -25,6 +25,9 @@ func (c *Client) Type(ctx context.Context, name string) (doc.Type, error) {
 	if len(out.Rules) == 0 { // the response lists them even then
 		out.Rules = nil
 	}
+	if len(out.IdentifiedBy) == 0 {
+		out.IdentifiedBy = nil
+	}
 	return out, err
 }
 

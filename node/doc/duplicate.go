@@ -36,7 +36,7 @@ const (
 // Duplicate is a suspected duplicate of a document, with the reviewer's decision.
 type Duplicate struct {
 	ID     ID                `json:"id,omitempty"`     // empty for a reminder whose invoice was never received
-	Signs  []string          `json:"signs"`            // attributes that the two documents share: number, seller, day (date), sum (total), time or rows
+	Signs  []string          `json:"signs"`            // attributes that the two documents share: number, seller, day (date), sum (total), time, rows or fields
 	Answer DuplicateDecision `json:"answer,omitempty"` // empty until decided
 	By     string            `json:"by,omitempty"`
 	At     *time.Time        `json:"at,omitempty"`

@@ -40,6 +40,9 @@ type Type struct {
 	Rules []Rule `json:"rules,omitempty"`
 	// DueWithin is the time after its receipt by which a document must be reviewed, such as 4h or 2d. Empty: none.
 	DueWithin string `json:"due_within,omitempty"`
+	// IdentifiedBy names the fields that together identify a document. A second document with the same values waits as a
+	// duplicate. In a TypeFile, nil keeps the stored names.
+	IdentifiedBy []string `json:"identified_by,omitzero"`
 	// Disabled reports that the organisation has switched this built-in type off, so that no new document gets it. The
 	// catalogue sets it; it is not part of the definition.
 	Disabled bool `json:"disabled,omitempty"`
@@ -99,6 +102,9 @@ func (t Type) Validate() error {
 		return err
 	}
 	if _, err := ParseDueWithin(t.DueWithin); err != nil {
+		return err
+	}
+	if err := t.validateIdentifiedBy(); err != nil {
 		return err
 	}
 	if len(t.Fields) == 0 && !t.OpenKeys {
@@ -183,8 +189,8 @@ func (t Type) Meant(label string) (FieldSpec, bool) {
 }
 
 // Revision is the digest of the definition: it changes when anything in it
-// does, and is part of the cache key. It ignores AlwaysAsk, Rules and DueWithin, which do not affect how a document is
-// read, so that changing them keeps what was learned.
+// does, and is part of the cache key. It ignores AlwaysAsk, Rules, DueWithin and IdentifiedBy, which do not affect how a
+// document is read, so that changing them keeps what was learned.
 // Stating the kind that the type has by default does not change the revision either.
 func (t Type) Revision() string {
 	t = t.ForExtraction()

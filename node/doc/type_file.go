@@ -25,12 +25,16 @@ type AccuracyTargets struct {
 	Fields  map[string]Target `json:"fields,omitempty"`
 }
 
-// NewTypeFile returns the file of t, which states its rules and its deadline even if it has none.
+// NewTypeFile returns the file of t, which states its rules, its deadline and its identifying fields even if it has none.
 func NewTypeFile(t Type) TypeFile {
+	if AcceptsIdentifyingFields(t.Name) {
+		t.IdentifiedBy = append([]string{}, t.IdentifiedBy...)
+	}
 	return TypeFile{Type: t, Rules: new(append([]Rule{}, t.Rules...)), DueWithin: &t.DueWithin}
 }
 
-// Definition returns the type that f defines. The type has the rules and the deadline of stored unless f states its own.
+// Definition returns the type that f defines. The type has the rules, the deadline and the identifying fields of stored
+// unless f states its own.
 func (f TypeFile) Definition(stored Type) Type {
 	t := f.Type
 	t.Rules, t.DueWithin = stored.Rules, stored.DueWithin
@@ -40,6 +44,10 @@ func (f TypeFile) Definition(stored Type) Type {
 	if f.DueWithin != nil {
 		t.DueWithin = *f.DueWithin
 	}
+	if t.IdentifiedBy == nil {
+		t.IdentifiedBy = stored.IdentifiedBy
+	}
+	t.IdentifiedBy = t.currentFieldNames(t.IdentifiedBy)
 	return t
 }
 
@@ -58,16 +66,20 @@ type TypeDifference struct {
 
 // ForExtraction returns t without the members that have no effect on how a document of the type is read.
 func (t Type) ForExtraction() Type {
-	t.Rules, t.DueWithin, t.Disabled = nil, "", false
+	t.Rules, t.DueWithin, t.IdentifiedBy, t.Disabled = nil, "", nil, false
 	return t
 }
 
-// Version identifies an edit of t. Unlike Revision, it also changes with AlwaysAsk, Rules and DueWithin.
+// Version identifies an edit of t. Unlike Revision, it also changes with AlwaysAsk, Rules, DueWithin and IdentifiedBy.
 func (t Type) Version() string {
-	if !t.AlwaysAsk && len(t.Rules) == 0 && t.DueWithin == "" {
+	if !t.AlwaysAsk && len(t.Rules) == 0 && t.DueWithin == "" && len(t.IdentifiedBy) == 0 {
 		return t.Revision()
 	}
-	b, _ := json.Marshal([]any{t.Revision(), t.AlwaysAsk, append([]Rule{}, t.Rules...), t.DueWithin}) // plain values
+	parts := []any{t.Revision(), t.AlwaysAsk, append([]Rule{}, t.Rules...), t.DueWithin}
+	if len(t.IdentifiedBy) > 0 {
+		parts = append(parts, t.IdentifiedBy)
+	}
+	b, _ := json.Marshal(parts) // plain values
 	sum := sha256.Sum256(b)
 	return fmt.Sprintf("sha256:%x", sum[:8])
 }

@@ -29,6 +29,8 @@ const Kind = typeKind
 type Catalogue struct {
 	// MayHaveRules, if not nil, returns an error while some node would ignore or drop the rules or the deadline of a type.
 	MayHaveRules func() error
+	// MayIdentify, if not nil, returns an error while some node would ignore or drop the identifying fields of a type.
+	MayIdentify func() error
 	// BeforeDelete, if not nil, removes the settings that belong to a type. If it fails, the type is not deleted. Set it
 	// before the first call of Delete.
 	BeforeDelete func(ctx context.Context, name string) error
@@ -143,6 +145,9 @@ func (c *Catalogue) put(ctx context.Context, t doc.Type, user string, version ui
 	}
 	if err == nil && (len(t.Rules) > 0 || t.DueWithin != "") && c.MayHaveRules != nil {
 		err = c.MayHaveRules()
+	}
+	if err == nil && len(t.IdentifiedBy) > 0 && c.MayIdentify != nil {
+		err = c.MayIdentify()
 	}
 	if err != nil {
 		return err

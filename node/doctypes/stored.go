@@ -20,8 +20,8 @@ const maxStoredType = 255 << 10
 type storedType struct {
 	doc.Type
 	Packed []byte `json:"packed,omitempty"` // JSON, compressed with gzip
-	// FollowsBuiltIn marks a built-in type that differs from the shipped definition at most in its rules, its deadline
-	// and AlwaysAsk. Its other members are those of the running release.
+	// FollowsBuiltIn marks a built-in type that differs from the shipped definition at most in its rules, its deadline,
+	// its identifying fields and AlwaysAsk. Its other members are those of the running release.
 	FollowsBuiltIn bool `json:"follows_built_in,omitempty"`
 }
 
@@ -67,7 +67,7 @@ func withoutSchemas(specs []doc.FieldSpec) []doc.FieldSpec {
 func (s storedType) unpack() (t doc.Type, err error) {
 	if s.FollowsBuiltIn {
 		if t, err := types.Find(types.Shipped(), s.Name); err == nil {
-			t.Rules, t.DueWithin, t.AlwaysAsk = s.Rules, s.DueWithin, s.AlwaysAsk
+			t.Rules, t.DueWithin, t.IdentifiedBy, t.AlwaysAsk = s.Rules, s.DueWithin, s.IdentifiedBy, s.AlwaysAsk
 			return t, nil
 		}
 	}

@@ -36,6 +36,7 @@ const (
 // has the unnamed ones, but some versions disable features beside a node that does not advertise them.
 var protocolSkills = []string{
 	"renew-log", "sight", "security-policy", "compressed-revisions", "model-routes", "page-edits", skillEncryption, skillMigrations,
+	skillIdentifyingFields,
 	skillRules, skillDisabledTypes,
 }
 

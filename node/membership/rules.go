@@ -18,3 +18,14 @@ func (m *Members) CheckRules() error {
 	}
 	return nil
 }
+
+// skillIdentifyingFields is the capability of a node that finds duplicates by the identifying fields of a type.
+const skillIdentifyingFields = "identifying-fields"
+
+// CheckIdentifyingFields returns a Conflict error if another node would finish the duplicates of a type with such fields.
+func (m *Members) CheckIdentifyingFields() error {
+	if slices.ContainsFunc(m.otherNodes(), func(o cluster.Member) bool { return !slices.Contains(o.Skills, skillIdentifyingFields) }) {
+		return doc.Errorf(doc.Conflict, "cannot save identifying fields while a node runs an earlier release: upgrade all nodes first")
+	}
+	return nil
+}

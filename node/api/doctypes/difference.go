@@ -58,6 +58,9 @@ func summariseChanges(before, after doc.Type) []ui.Difference {
 	if before.DueWithin != after.DueWithin {
 		addDifference("deadline")
 	}
+	if !slices.Equal(before.IdentifiedBy, after.IdentifiedBy) {
+		addDifference("identity")
+	}
 	if before.Title != after.Title || !slices.Equal(before.Keywords, after.Keywords) {
 		addDifference("words")
 	}

@@ -80,10 +80,11 @@ func (p *TypePage) restoreVersion(ctx context.Context, name string, form url.Val
 			}
 		}
 	}
+	hasSameRules := slices.Equal(stored.Rules, t.Rules) && stored.DueWithin == t.DueWithin && slices.Equal(stored.IdentifiedBy, t.IdentifiedBy)
 	question := &ui.TypeRestore{
 		Digest: digest, Version: stored.Version(), Losses: lossViews(losses),
 		StoredLimits: stored.ApprovalLimits(), RestoredLimits: t.ApprovalLimits(),
-		ChangesRules: stored.Revision() != t.Revision() && (!slices.Equal(stored.Rules, t.Rules) || stored.DueWithin != t.DueWithin),
+		ChangesRules: stored.Revision() != t.Revision() && !hasSameRules,
 	}
 	isConfirmed := form.Get("version") == question.Version &&
 		!slices.ContainsFunc(losses, func(l typechange.Loss) bool { return form.Get("loss."+l.Path) == "" })

@@ -36,12 +36,29 @@ func (p *TypePage) addRules(r *api.Request, t doc.Type, page *ui.TypePage) error
 	for i := range view.Rows {
 		view.Rows[i].Number = i + 1
 	}
+	addIdentifyingFields(t, view)
 	view.CanAdd = len(view.Rows) < rules.MaxRules
 	return p.addRulesHelp(r.Context(), t, view)
 }
 
+// addIdentifyingFields adds the choice of the fields that identify a document of type t, with a proposal if none is chosen.
+func addIdentifyingFields(t doc.Type, view *ui.TypeRules) {
+	if !doc.AcceptsIdentifyingFields(t.Name) {
+		return
+	}
+	proposed := t.ProposeIdentifyingFields()
+	for _, f := range t.Fields {
+		if f.CanIdentify() {
+			view.Identifying = append(view.Identifying, ui.Option{Value: f.Name, Text: fieldTitle(f), Selected: slices.Contains(view.IdentifiedBy, f.Name)})
+		}
+		if len(view.IdentifiedBy) == 0 && slices.Contains(proposed, f.Name) {
+			view.Proposed = append(view.Proposed, fieldTitle(f))
+		}
+	}
+}
+
 func storedRules(t doc.Type) *ui.TypeRules {
-	view := &ui.TypeRules{Version: t.Version(), DueWithin: t.DueWithin}
+	view := &ui.TypeRules{Version: t.Version(), DueWithin: t.DueWithin, IdentifiedBy: t.IdentifiedBy}
 	for _, rule := range t.Rules {
 		view.Rows = append(view.Rows, ui.RuleRow{Check: rule.Check, Message: rule.Message})
 	}
@@ -54,7 +71,7 @@ func readRulesForm(form url.Values) (*ui.TypeRules, error) {
 	if len(checks) != len(messages) || len(checks) > rules.MaxRules {
 		return nil, errEditorForm
 	}
-	view := &ui.TypeRules{Version: form.Get("version"), DueWithin: strings.TrimSpace(form.Get("due_within"))}
+	view := &ui.TypeRules{Version: form.Get("version"), DueWithin: strings.TrimSpace(form.Get("due_within")), IdentifiedBy: form["identified_by"]}
 	for i := range checks {
 		view.Rows = append(view.Rows, ui.RuleRow{Check: strings.TrimSpace(checks[i]), Message: strings.TrimSpace(messages[i])})
 	}
@@ -142,7 +159,7 @@ func withFormRules(r *api.Request, t doc.Type, view *ui.TypeRules) (doc.Type, er
 		}
 		t.Rules = append(t.Rules, ruleOf(row))
 	}
-	t.DueWithin = view.DueWithin
+	t.DueWithin, t.IdentifiedBy = view.DueWithin, view.IdentifiedBy
 	if _, err := doc.ParseDueWithin(t.DueWithin); err != nil {
 		view.DeadlineError, invalid = r.ErrorMessage(err), err
 	}

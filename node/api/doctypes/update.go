@@ -79,6 +79,9 @@ func (h updateHandlers) check(r *api.Request) error {
 	if in.Type.Rules == nil { // saving keeps them, so they have to follow the renamed fields
 		in.Type.Rules = stored.Rules
 	}
+	if in.Type.IdentifiedBy == nil {
+		in.Type.IdentifiedBy = stored.IdentifiedBy
+	}
 	t, err := jsonschema.Adapt(stored, jsonschema.KeepKind(stored, in.Type))
 	if err != nil {
 		return err

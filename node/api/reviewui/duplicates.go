@@ -173,7 +173,11 @@ func (h Handlers) addSupplierChecks(ctx context.Context, view *ui.Review, rec do
 			view.Before.Elsewhere = true
 			continue
 		}
-		view.Before.Others = append(view.Before.Others, compareDuplicate(rec, other))
+		candidate := compareDuplicate(rec, other)
+		if t, err := h.Desk.Types.Get(ctx, rec.Result.Type); err == nil && len(t.IdentifiedBy) > 0 && other.Result != nil {
+			candidate.Facts, candidate.DependsOn = compareFields(t, rec.Result, other.Result), strings.Join(t.IdentifiedBy, " ")
+		}
+		view.Before.Others = append(view.Before.Others, candidate)
 	}
 	if h.hasErasedOriginal(ctx, rec) {
 		showErasedOriginal(view)

@@ -1,5 +1,5 @@
 // Package docidentity lists, for each document type, the values that identify one document of that type. The duplicate
-// check and export batches both use it. A type without a rule is never checked for duplicates.
+// check and export batches both use it. A type without a rule is checked only if it names identifying fields.
 package docidentity
 
 import (

@@ -42,6 +42,7 @@ func Rename(before, after doc.Type, renamed map[string]string) (doc.Type, error)
 			from, to = table+"."+from, table+"."+to
 		}
 		after.Needed, after.Checks = replaceName(after.Needed, from, to), replaceName(after.Checks, from, to)
+		after.IdentifiedBy = replaceName(after.IdentifiedBy, from, to)
 		moves[from] = to
 	}
 	after.Rules = renameInRules(after, moves)

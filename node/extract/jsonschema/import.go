@@ -71,6 +71,7 @@ func KeepSettings(t doc.Type, all []doc.Type) doc.Type {
 	out.Fields = KeepNames(stored.Fields, t.Fields)
 	out.TwoFrom, out.TwoFromByCurrency, out.DueWithin = stored.TwoFrom, stored.TwoFromByCurrency, stored.DueWithin
 	out.AlwaysAsk, out.Instructions, out.Places = stored.AlwaysAsk, stored.Instructions, stored.Places
+	out.IdentifiedBy = stored.IdentifiedBy
 	if t.Rules == nil { // an empty list removes them
 		out.Rules = stored.Rules
 	}

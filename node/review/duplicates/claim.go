@@ -46,6 +46,8 @@ type claim struct {
 	Series  string   `json:"r,omitempty"`
 	Full    []string `json:"f,omitempty"`
 	Partial []string `json:"p,omitempty"`
+	// Fields is the hash of the type and the values of its identifying fields. Such a claim has no other hash.
+	Fields string `json:"i,omitempty"`
 }
 
 // newClaim returns the claim for r, with its number, total and supplier hashed.
@@ -89,9 +91,10 @@ func shortHash(s string) string {
 	return base64.RawStdEncoding.EncodeToString(digest[:9])
 }
 
-// sharesKeyWith reports whether two claims have the same number, or the same date and total.
+// sharesKeyWith reports whether two claims have the same number, the same date and total, or the same identifying fields.
 func (c claim) sharesKeyWith(other claim) bool {
-	return c.Number != "" && c.Number == other.Number || c.Sum != "" && c.Sum == other.Sum
+	isShared := func(a, b string) bool { return a != "" && a == b }
+	return isShared(c.Number, other.Number) || isShared(c.Sum, other.Sum) || isShared(c.Fields, other.Fields)
 }
 
 // duplicateSigns checks whether two claims may be for the same invoice. If so, it returns the names of the
@@ -103,6 +106,8 @@ func (c claim) duplicateSigns(other claim) []string {
 	variant := invoiceno.Keys{Full: c.Full, Partial: c.Partial}.Match(invoiceno.Keys{Full: other.Full, Partial: other.Partial})
 	var signs []string
 	switch {
+	case c.Fields != "" && c.Fields == other.Fields:
+		signs = []string{docidentity.Fields}
 	case c.Credit != other.Credit || differentTaxID:
 	case number && total:
 		signs = []string{docidentity.Number, docidentity.Date, docidentity.Total}
@@ -121,7 +126,12 @@ func (c claim) duplicateSigns(other claim) []string {
 // documents that claimed the same values first or have been finished in the meantime.
 func (b *Service) claimDocument(ctx context.Context, r doc.Record) ([]doc.Duplicate, error) {
 	own := b.newClaim(r)
-	for _, hash := range []string{own.Number, own.Sum} {
+	if t, ok, err := b.identifiedType(ctx, r); err != nil {
+		return nil, err
+	} else if ok {
+		own = newFieldsClaim(t, r)
+	}
+	for _, hash := range []string{own.Number, own.Sum, own.Fields} {
 		if hash == "" {
 			continue
 		}

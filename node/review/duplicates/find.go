@@ -19,6 +19,11 @@ const maxLoadedMatches = 500
 
 // findDuplicates returns the documents that appear to be the same document as r, and count as finished for it.
 func (b *Service) findDuplicates(ctx context.Context, r doc.Record) ([]duplicateMatch, error) {
+	if t, ok, err := b.identifiedType(ctx, r); err != nil {
+		return nil, err
+	} else if ok {
+		return b.findIdentical(ctx, t, r, func(other doc.Record) bool { return isComparable(r, other) })
+	}
 	own := b.factsOf(r)
 	similar, err := b.findSimilar(own)
 	if err != nil {
@@ -42,7 +47,7 @@ func (b *Service) findDuplicates(ctx context.Context, r doc.Record) ([]duplicate
 		if err != nil {
 			return nil, err
 		}
-		if !countsAsFinished(other, r) || isSplitFrom(r, other) || isSplitFrom(other, r) {
+		if !isComparable(r, other) {
 			continue
 		}
 		signs, err := b.compare(ctx, &own, r, other)
@@ -54,6 +59,11 @@ func (b *Service) findDuplicates(ctx context.Context, r doc.Record) ([]duplicate
 		}
 	}
 	return dropReusedNumbers(own, out), nil
+}
+
+// isComparable reports whether r can be a duplicate of other, whatever their values are.
+func isComparable(r, other doc.Record) bool {
+	return countsAsFinished(other, r) && !isSplitFrom(r, other) && !isSplitFrom(other, r)
 }
 
 // countsAsFinished reports whether other is finished, or has been replaced by r although r has no such answer yet. Answer

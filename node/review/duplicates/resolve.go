@@ -203,15 +203,33 @@ func (b *Service) OnErased(before doc.Record) {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), restoreTimeout)
 	defer cancel()
-	similar, err := b.cfg.Records.FindDuplicates(before.Result.Type, before.Result.Facts())
-	for _, s := range similar {
-		if s.State == doc.StateFailed && s.ID != before.ID {
-			err = errors.Join(err, b.restoreRejected(ctx, s.ID, before.ID, before.By, decision.Request{Reopen: true}))
-		}
+	rejected, err := b.findRejectedCopies(ctx, before)
+	for _, id := range rejected {
+		err = errors.Join(err, b.restoreRejected(ctx, id, before.ID, before.By, decision.Request{Reopen: true}))
 	}
 	if err != nil {
 		b.log.Warn("cannot reopen duplicates of an erased invoice; reopen them manually", "id", before.ID, "error", err)
 	}
+}
+
+// findRejectedCopies returns the rejected documents that resemble r.
+func (b *Service) findRejectedCopies(ctx context.Context, r doc.Record) (ids []doc.ID, err error) {
+	if t, ok, err := b.identifiedType(ctx, r); err != nil {
+		return nil, err
+	} else if ok {
+		copies, err := b.findIdentical(ctx, t, r, func(other doc.Record) bool { return other.State == doc.StateFailed })
+		for _, other := range copies {
+			ids = append(ids, other.ID)
+		}
+		return ids, err
+	}
+	similar, err := b.cfg.Records.FindDuplicates(r.Result.Type, r.Result.Facts())
+	for _, s := range similar {
+		if s.State == doc.StateFailed && s.ID != r.ID {
+			ids = append(ids, s.ID)
+		}
+	}
+	return ids, err
 }
 
 // restoreTimeout limits how long restoring rejected documents may delay the caller, for example after an erasure.

@@ -34,7 +34,7 @@ func (b *Service) RestoreDisplaced(ctx context.Context, r doc.Record, audit func
 	for _, id := range replacedBy(r) {
 		errs = append(errs, restore(id, decision.Request{}, func(_ doc.Record, code doc.RejectionCode) bool { return code == doc.RejectedCorrected }))
 	}
-	if !isChecked(r) {
+	if !hasBuiltInRule(r) {
 		return errors.Join(errs...)
 	}
 	own := b.factsOf(r)

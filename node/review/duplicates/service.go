@@ -1,4 +1,4 @@
-// Package duplicates finds invoices, receipts, orders and delivery notes that were delivered more than once, records
+// Package duplicates finds documents that were delivered more than once, records
 // reviewers' decisions about them, and links notices, such as payment reminders, to their invoices.
 //
 // It guarantees that a document is finished only once, however many files it arrived in and however many nodes
@@ -15,6 +15,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doctypes/docidentity"
 	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/review/ledger"
 	"github.com/recto-edge/recto/node/sys/background"
 )
@@ -26,6 +27,8 @@ type Config struct {
 	Slots   ledger.Slots
 	Decider ledger.Decider
 	Logger  *slog.Logger
+	// Types may be nil. Otherwise the documents of a type with identifying fields are checked too.
+	Types decision.Types
 	// MasterData returns the organisation's companies and the shared numbers. It may be nil.
 	MasterData func() *masterdata.MasterData
 	// PageText returns the text of a document's pages. If it is nil, receipts are compared without their times.
@@ -67,8 +70,8 @@ func (b *Service) Refresh(ctx context.Context, r *doc.Record) (rejection *doc.Er
 	}
 	// A link from the time when the document was a notice is no answer to the duplicate question.
 	r.Twins = slices.DeleteFunc(r.Twins, func(t doc.Duplicate) bool { return t.Answer == doc.TwinBeside })
-	if !isChecked(*r) {
-		return nil, nil
+	if ok, err := b.isChecked(ctx, *r); !ok {
+		return nil, err
 	}
 	others, err := b.findDuplicates(ctx, *r)
 	if err != nil {
@@ -88,8 +91,8 @@ func (b *Service) Refresh(ctx context.Context, r *doc.Record) (rejection *doc.Er
 // Reserve claims the number of r across the cluster, just before r is marked as done. If another
 // document claimed that number first, Reserve adds a suspected duplicate to r. Errors: Unavailable.
 func (b *Service) Reserve(ctx context.Context, r *doc.Record) error {
-	if !isChecked(*r) {
-		return nil
+	if ok, err := b.isChecked(ctx, *r); !ok {
+		return err
 	}
 	duplicates, err := b.claimDocument(ctx, *r)
 	r.Twins = append(r.Twins, duplicates...)
@@ -103,8 +106,8 @@ func (b *Service) Questions(ctx context.Context, r doc.Record) ([]doc.Duplicate,
 	if r.Result != nil && r.Result.Type == doc.TypeNotice {
 		return slices.DeleteFunc(slices.Clone(r.Twins), func(t doc.Duplicate) bool { return t.Answer != "" }), nil
 	}
-	if !isChecked(r) {
-		return nil, nil
+	if ok, err := b.isChecked(ctx, r); !ok {
+		return nil, err
 	}
 	others, err := b.findDuplicates(ctx, r)
 	if err != nil {
@@ -121,8 +124,14 @@ func (b *Service) Questions(ctx context.Context, r doc.Record) ([]doc.Duplicate,
 	return duplicates, nil
 }
 
-// isChecked reports whether documents of the type of r are checked for duplicates.
-func isChecked(r doc.Record) bool {
+// isChecked reports whether documents of the type of r are checked for duplicates. Errors: Unavailable.
+func (b *Service) isChecked(ctx context.Context, r doc.Record) (bool, error) {
+	_, isIdentified, err := b.identifiedType(ctx, r)
+	return isIdentified || hasBuiltInRule(r), err
+}
+
+// hasBuiltInRule reports whether r is an invoice, a receipt, an order or a delivery note.
+func hasBuiltInRule(r doc.Record) bool {
 	_, ok := docidentity.RuleOf(r.Result)
 	return ok
 }

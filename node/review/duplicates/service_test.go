@@ -34,7 +34,7 @@ func (duplicatesOnly) CompanyFor(doc.Record) string            { return "" }
 func newService(cluster *ledgertest.Cluster) (*Service, *ledgertest.Node) {
 	m := &ledgertest.Node{Cluster: cluster}
 	d := &decision.Decider{Types: ledgertest.Types{}, Records: m}
-	b := New(Config{Records: m, Slots: cluster, Decider: d, Logger: slog.New(slog.DiscardHandler)})
+	b := New(Config{Records: m, Slots: cluster, Types: referralTypes{}, Decider: d, Logger: slog.New(slog.DiscardHandler)})
 	d.Ledger = duplicatesOnly{b}
 	return b, m
 }

@@ -19,6 +19,8 @@ type Records interface {
 	Append(ctx context.Context, r doc.Record) (seq uint64, err error)
 	// FindDuplicates returns the documents of a type that have the same number as f, or the same date and total.
 	FindDuplicates(docType string, f doc.Facts) ([]doc.Summary, error)
+	// FindByValues returns the documents of a type that may have all of the values, newest first.
+	FindByValues(docType string, values []string) ([]doc.ID, error)
 }
 
 // Decider decides whether a revision is done or waits for review.

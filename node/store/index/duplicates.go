@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"fmt"
+	"slices"
 
 	"go.etcd.io/bbolt"
 
@@ -11,18 +12,19 @@ import (
 	"github.com/recto-edge/recto/node/doc/invoiceno"
 )
 
-// The duplicate index has two kinds of keys, by which the same document is found in another file:
+// The duplicate index has three kinds of keys, by which the same document is found in another file:
 //
 //	'n', hash of a spelling of the number, complement of the row key → nothing
 //	's', hash of date and total, complement of the row key → nothing
+//	'v', hash of a single value, complement of the row key → nothing; see values.go
 //
 // Each hash also covers the document type. The supplier is not part of the keys: OCR may spell its name differently,
 // so names are compared rather than looked up.
 var bucketDuplicates = []byte("history")
 
 const (
-	byNumber, bySum   = 'n', 's'
-	duplicateHashSize = 8 // bytes
+	byNumber, bySum, byValue = 'n', 's', 'v'
+	duplicateHashSize        = 8 // bytes
 )
 
 // maxSameDateAndTotal limits the documents with one date and total that a lookup examines, newest first, because a
@@ -37,8 +39,7 @@ func duplicateKeyPrefixes(docType string, f doc.Facts) [][]byte {
 	var out [][]byte
 	add := func(mark byte, text string) {
 		if text != "" {
-			sum := sha256.Sum256([]byte(docType + " " + text))
-			out = append(out, append([]byte{mark}, sum[:duplicateHashSize]...))
+			out = append(out, duplicateKeyPrefix(mark, docType, text))
 		}
 	}
 	for _, key := range (invoiceno.Number{Text: f.Number}).Keys().Full {
@@ -48,8 +49,16 @@ func duplicateKeyPrefixes(docType string, f doc.Facts) [][]byte {
 	return out
 }
 
+func duplicateKeyPrefix(mark byte, docType, text string) []byte {
+	sum := sha256.Sum256([]byte(docType + " " + text))
+	return append([]byte{mark}, sum[:duplicateHashSize]...)
+}
+
 // updateDuplicateKeys replaces a document's old keys in the duplicate index with its new keys.
 func (t *indexTx) updateDuplicateKeys(oldKeys, newKeys [][]byte) error {
+	if slices.EqualFunc(oldKeys, newKeys, bytes.Equal) {
+		return nil
+	}
 	for _, k := range oldKeys {
 		if err := t.history.Delete(k); err != nil {
 			return err
@@ -68,7 +77,7 @@ func recordDuplicateKeys(r doc.Record) [][]byte {
 	if r.Result == nil {
 		return nil
 	}
-	keys := duplicateKeyPrefixes(r.Result.Type, r.Result.Facts())
+	keys := slices.Concat(duplicateKeyPrefixes(r.Result.Type, r.Result.Facts()), valueKeyPrefixes(r.Result.Type, identifyingValues(r.Result)))
 	for i, prefix := range keys {
 		keys[i] = append(prefix, complement(rowKey(r))...)
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 // version must be raised when a change alters what the index derives from a record, or how a stored record is decoded.
-const version = 1
+const version = 2
 
 // A rebuild derives the index again from the records in the file, and not from the log, which may have lost revisions.
 // It keeps what cannot be derived: the log position, the sums of the request logs and the digests. It ends before Open

@@ -34,3 +34,12 @@ func (l *Log) FindDuplicates(docType string, f doc.Facts) ([]doc.Summary, error)
 	}
 	return l.index().FindDuplicates(docType, f)
 }
+
+// FindByValues returns the documents of a type in this node's index that have all of the values, newest first. It returns
+// Unavailable while the index is being rebuilt.
+func (l *Log) FindByValues(docType string, values []string) ([]doc.ID, error) {
+	if !l.indexComplete() {
+		return nil, errRebuilding
+	}
+	return l.index().FindByValues(docType, values)
+}

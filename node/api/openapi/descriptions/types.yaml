@@ -6,7 +6,7 @@ tags:
 operations:
   DELETE /api/v1/types/{type}: Deleting a type that replaced a shipped type restores the shipped one. An unchanged shipped type cannot be deleted, nor can a type that a stored document or a setting still names.
   GET /api/v1/types/{type}: The response can be saved unchanged on another installation. It has review and targets if your access scope includes the type.
-  PUT /api/v1/types/{type}: If rules, due_within, review or targets is absent, the type keeps that setting. Changing review or targets also needs the permission models.write.
+  PUT /api/v1/types/{type}: If rules, due_within, identified_by, review or targets is absent, the type keeps that setting. Changing review or targets also needs the permission models.write.
   POST /api/v1/types/{type}/diff: Checks the body as saving does, and lists what saving would change. Nothing is stored.
   POST /api/v1/types/{type}/disable: No new document gets the type. One that looks like it becomes generic, and waits for review. Existing documents remain. The type generic cannot be switched off.
   POST /api/v1/types/{type}/enable: Documents that wait as generic are reprocessed.
@@ -99,6 +99,7 @@ schemas:
       disabled: True if this built-in type is switched off. Saving a type does not change it.
       rules: The organisation's own conditions. A document that fails one waits for review.
       due_within: Time within which a document must be reviewed, such as 4h or 2d.
+      identified_by: Fields that together identify a document. A second document with the same values waits as a duplicate.
   doc.Rule:
     description: A condition that the values of a document must meet.
     properties:

@@ -62,6 +62,14 @@ func (l *Log) FindDuplicates(docType string, f doc.Facts) ([]doc.Summary, error)
 	return l.index.FindDuplicates(docType, f)
 }
 
+// FindByValues returns the documents of a type that may have all of the values.
+func (l *Log) FindByValues(docType string, values []string) ([]doc.ID, error) {
+	if l.index == nil {
+		return l.Node.FindByValues(docType, values)
+	}
+	return l.index.FindByValues(docType, values)
+}
+
 // List returns a page of the documents that match q.
 func (l *Log) List(_ context.Context, q doc.Query) (doc.List, error) {
 	if l.index == nil {

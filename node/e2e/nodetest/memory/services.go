@@ -65,7 +65,7 @@ func connect(ctx context.Context, r review.Reader, companies []doc.Company, log 
 		Records: log, List: log, Digests: log, Slots: log, Decider: s.Decider, State: state, Ours: companies, Logger: silent,
 		Objects: objects,
 		Duplicates: duplicates.New(duplicates.Config{
-			Records: log, List: log, Slots: log, Decider: s.Decider, Logger: silent,
+			Records: log, List: log, Slots: log, Types: s.Types, Decider: s.Decider, Logger: silent,
 			MasterData: func() *masterdata.MasterData { return s.Suppliers.MasterData() },
 		}),
 	})

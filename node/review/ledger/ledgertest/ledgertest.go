@@ -114,6 +114,19 @@ func (m *Node) Applied() uint64 {
 	return m.At
 }
 
+// FindByValues implements ledger.Records. It returns every document of the type.
+func (m *Node) FindByValues(docType string, _ []string) (ids []doc.ID, err error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for _, r := range m.Log[:m.At] {
+		if r.Result != nil && r.Result.Type == docType && !slices.Contains(ids, r.ID) {
+			ids = append(ids, r.ID)
+		}
+	}
+	slices.Reverse(ids)
+	return ids, nil
+}
+
 // FindDuplicates implements ledger.Records.
 func (m *Node) FindDuplicates(docType string, f doc.Facts) (out []doc.Summary, err error) {
 	m.mu.Lock()
