@@ -203,8 +203,8 @@ lint-deps: npm
 	$(call require,python)
 	$(call debian,shellcheck)
 
-# Release 0.15.0.
-LAST_RELEASE    := db427644b
+# Release 0.16.0.
+LAST_RELEASE    := 6c8dda5dc
 
 $(ACTIONLINT_BIN):
 	GOBIN="$$PWD/$(@D)" nice -n 10 $(GO) install github.com/rhysd/actionlint/cmd/actionlint@$(ACTIONLINT_VERSION)
