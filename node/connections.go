@@ -90,7 +90,7 @@ func (n *Node) observeOperation(ctx context.Context, op connect.Operation) {
 // connectorServices returns the node's services that connectors use.
 func (n *Node) connectorServices() connect.Site {
 	return connect.Site{
-		Pages: &n.connectionPages,
+		Pages: &n.connectionPages, Payments: n.payments(),
 		State: n.secrets, Log: n.record, Document: documents{n}.Get, Documents: documents{n}.List, Types: n.types.List, OnDuty: n.members.LeaderContext, How: func() []doc.Connection { return n.connections.All() },
 		ScopeSources: n.userServices().SourceOptions, CheckUpgraded: n.members.CheckRules,
 		Records: n.record, Histories: n.record, Cluster: peerAdapter{n}, KnownType: n.types.IsEnabled, Local: func(name string) connect.LocalStore { return n.db.Namespace(name) },

@@ -18,6 +18,7 @@ import (
 	"github.com/recto-edge/recto/node/export/rendition"
 	"github.com/recto-edge/recto/node/result/booking"
 	"github.com/recto-edge/recto/node/review"
+	"github.com/recto-edge/recto/node/review/suppliers"
 	"github.com/recto-edge/recto/node/store/migrate"
 	"github.com/recto-edge/recto/node/worker"
 )
@@ -38,15 +39,22 @@ func (d documents) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
 	if r.State == doc.StateErased {
 		r.Reason = d.n.record.PendingReason(id)
 	}
-	return r, err
+	return d.n.payments().Apply(r), err
+}
+
+// payments returns whether the organisation pays invoices from Recto's results.
+func (n *Node) payments() doc.PaymentPolicy {
+	return func() bool { return suppliers.Pays(n.members.State()) }
 }
 
 func (d documents) List(ctx context.Context, q doc.Query) (doc.List, error) {
 	list, err := d.n.record.List(ctx, q)
 	policy := d.n.deadlinePolicy(ctx)
 	for i := 0; i < len(list.Documents) && err == nil; i++ {
-		list.Documents[i].ReviewDueAt = policy.DueAt(list.Documents[i].DeadlineBasis)
-		err = d.completePayment(ctx, &list.Documents[i])
+		s := &list.Documents[i]
+		s.ReviewDueAt = policy.DueAt(s.DeadlineBasis)
+		s.PaymentUnchecked = s.PaymentUnchecked || d.n.payments().Withholds(s.State, s.Type)
+		err = d.completePayment(ctx, s)
 	}
 	return list, err
 }
@@ -70,7 +78,9 @@ func (d documents) Browse(ctx context.Context, q listing.Query) (listing.Page, e
 	page, err := d.n.record.Browse(ctx, q)
 	policy := d.n.deadlinePolicy(ctx)
 	for i := range page.Entries {
-		page.Entries[i].ReviewDueAt = policy.DueAt(page.Entries[i].DeadlineBasis)
+		e := &page.Entries[i]
+		e.ReviewDueAt = policy.DueAt(e.DeadlineBasis)
+		e.PaymentUnchecked = e.PaymentUnchecked || d.n.payments().Withholds(e.State, e.Type)
 	}
 	return page, err
 }

@@ -52,7 +52,7 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 		Documents: documents{n}, Content: n.content(), Types: n.types, TypeSettings: n.learner, DisabledTypes: n.types.Disabled, TypeSaved: n.gate.Reprocess, Reviews: reviews{n.reviews, n}, Models: n.models, Events: events{n}, Status: statusAdapter{n}, Maintenance: maintenance{n}, Cluster: clusterAdmin{n.members, n.storeGuard}, Member: n.members, Connections: n.connections.All, Ours: suppliersapi.CompanyPrompt(n.books),
 		ResolveDocument: n.record.Resolve, PreviewErasure: n.erasures().Preview, ListRelated: n.erasures().ListRelated, Health: n.currentHealth, Checklist: n.checklist, CountSamples: n.db.Index().CountSamples,
 		Dashboard: dashboard.View, CountTypes: statusAdapter{n}.CountTypes, ResolveFormer: n.formerResolver().ResolveRecord,
-		WithData: n.withData, ShortView: n.shortView, Inbox: reviewui.InboxSummary(desk), ConnectionNames: connect.DisplayNames{State: n.members.State()},
+		Payments: n.books, WithData: n.withData, ShortView: n.shortView, Inbox: reviewui.InboxSummary(desk), ConnectionNames: connect.DisplayNames{State: n.members.State()},
 		More: slices.Concat(
 			llmapi.Routes(n.gate, n.types.List),
 			n.managementRoutes(desk),
@@ -64,7 +64,7 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 			exportsapi.Routes(exportAdapter{n}, n.templates),
 			exportsapi.Templates{Service: n.templates, Types: n.types.List}.Routes(),
 			exportsapi.Files{Service: n.files(), Templates: exportsapi.Templates{Service: n.templates}}.Routes(),
-			exportsapi.DatevPages{Settings: datev.Settings{State: n.members.State(), MasterData: n.masterData}, Documents: n.exportSource()}.Routes(),
+			exportsapi.DatevPages{Settings: datev.Settings{State: n.members.State(), MasterData: n.masterData}, Documents: n.exportSource(), Payments: n.payments()}.Routes(),
 			exportsapi.Faults{Finder: recheck.Finder{
 				Documents: n.record, Types: n.types, Marks: n.batches.Marks, CachedWords: n.cachedWords, Words: n.worker.PageText,
 				EInvoice: n.worker.EInvoice, Joins: n.books.UnverifiedJoins,

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"time"
@@ -22,11 +23,11 @@ const batchSweepInterval = 10 * time.Minute
 // openBatches creates the services for export templates and numbered batches, and starts the periodic sweep.
 func (n *Node) openBatches() {
 	n.templates = templates.New(templates.Config{
-		State: n.members.State(), Types: n.types, Documents: n.exportSource(), MasterData: n.masterData,
+		State: n.members.State(), Types: n.types, Documents: n.exportSource(), MasterData: n.masterData, Payments: n.payments(),
 		DisplayName: func(principal string) string { return n.auth.DisplayName(principal) },
 	})
 	n.batches = batches.New(batches.Config{
-		Lineage:   n.record,
+		Lineage: n.record, Payments: n.payments(),
 		Templates: n.templates, Translator: func(language string) export.Translator { return n.labels(language) },
 		State: n.members.State(), Store: n.store, Types: n.types, MasterData: n.masterData,
 		Documents: export.IndexedSource{Source: n.exportSource(), Index: n.record},
@@ -58,7 +59,9 @@ func (n *Node) openBatches() {
 }
 
 // exportSource returns the documents as all exports read them.
-func (n *Node) exportSource() export.Source { return export.Source{Store: n.record, Types: n.types} }
+func (n *Node) exportSource() export.Source {
+	return export.Source{Store: n.record, Types: n.types, Payments: n.payments()}
+}
 
 // exportAdapter provides document exports to the API: tabular files, UBL and DATEV batches.
 type exportAdapter struct{ n *Node }
@@ -88,7 +91,7 @@ func (x exportAdapter) Export(ctx context.Context, req doc.Export, translate fun
 // UBL returns a document as UBL XML. That format must state the amount to pay, so it fails with Conflict for an invoice
 // whose payment is withheld.
 func (x exportAdapter) UBL(ctx context.Context, id doc.ID) ([]byte, error) {
-	if err := lag.RequireCurrent(ctx); err != nil {
+	if err := cmp.Or(lag.RequireCurrent(ctx), x.n.payments().CheckPays()); err != nil {
 		return nil, err
 	}
 	r, err := x.n.exportSource().Get(ctx, id)
@@ -106,7 +109,7 @@ func (x exportAdapter) UBL(ctx context.Context, id doc.ID) ([]byte, error) {
 
 // Datev returns the documents that match q as a DATEV booking batch.
 func (x exportAdapter) Datev(ctx context.Context, q doc.Query, settings doc.Datev) ([]byte, error) {
-	if err := lag.RequireCurrent(ctx); err != nil {
+	if err := cmp.Or(lag.RequireCurrent(ctx), x.n.payments().CheckPays()); err != nil {
 		return nil, err
 	}
 	return datev.Batch(ctx, x.n.exportSource(), q, settings)

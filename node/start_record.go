@@ -189,7 +189,7 @@ func (n *Node) masterData() *masterdata.MasterData { return n.books.MasterData()
 // openSuppliers creates the decider, which determines whether a document needs review, and the services for
 // supplier data and duplicate detection.
 func (n *Node) openSuppliers() (err error) {
-	n.decider = &decision.Decider{Types: n.types, Records: n.record, Lists: n.lists, History: n.record}
+	n.decider = &decision.Decider{Types: n.types, Records: n.record, Lists: n.lists, History: n.record, Payments: n.payments()}
 	n.duplicates = duplicates.New(duplicates.Config{
 		Records: n.record, List: n.record, Slots: n.record, Decider: n.decider, Logger: n.log.With("component", "books"),
 		Types:      n.types,
@@ -199,7 +199,7 @@ func (n *Node) openSuppliers() (err error) {
 	n.books, err = suppliers.New(suppliers.Config{
 		Records: n.record, List: n.record, Digests: n.record, Slots: n.record, Decider: n.decider, State: n.members.State(), Objects: blob.ByteStore{Store: n.store},
 		Duplicates: n.duplicates, Ours: n.cfg.Site.Companies(), Encoding: n.cfg.Reading.Encoding, Logger: n.log.With("component", "books"),
-		OnLoaded: func() { n.parts.set(partSuppliers, partOK, "") },
+		OnLoaded: func() { n.parts.set(partSuppliers, partOK, "") }, CheckPaymentsOff: n.members.CheckPaymentsOff,
 	})
 	if err == nil {
 		n.decider.Ledger = n.books

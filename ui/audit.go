@@ -85,8 +85,8 @@ func (m messages) auditDetail(event AuditEvent) string {
 	if mode, ok := strings.CutPrefix(event.Detail, "review="); ok {
 		return cmp.Or(m["review_mode."+mode], mode)
 	}
-	if enabled, ok := strings.CutPrefix(event.Detail, "review_wording="); ok {
-		return m["suppliers.review_wording"] + m["waiting.colon"] + m["audit.detail_"+enabled]
+	if enabled, ok := strings.CutPrefix(event.Detail, "pays="); ok {
+		return m["menu.payments"] + m["waiting.colon"] + m["audit.detail_"+enabled]
 	}
 	if enabled, ok := strings.CutPrefix(event.Detail, "review_first_invoice="); ok {
 		return m["suppliers.review_first"] + m["waiting.colon"] + m["audit.detail_"+enabled]

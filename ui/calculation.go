@@ -17,6 +17,8 @@ type Calculation struct {
 	// Accounts are the choices for the payee's account; empty if there is nothing to choose.
 	Accounts    []PayeeAccount
 	Instruction doc.PaymentInstruction
+	// IsUnchecked reports that there is no amount to pay, because payments are or were switched off.
+	IsUnchecked bool
 }
 
 // CalculationRow is a field, or a line of the calculation that has no field of its own.

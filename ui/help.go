@@ -32,7 +32,7 @@ var helpTopics = map[string]string{
 	PageReferenceLists: "reference/lists.md", PageReferenceList: "reference/lists.md#access",
 	PageLanguages: "operate.md#set-the-ocr-languages",
 	PageDeadlines: "reference/review.md#deadlines",
-	PageWording:   "review.md#read-new-wording",
+	PagePayments:  "reference/payment.md#if-you-pay-nothing",
 	PageApproval:  "review.md#two-person-approval",
 	PageTypes:     "types.md", PageType: "types.md#the-page-of-a-type", PageTypeEdit: "types.md#create-a-type-in-the-browser",
 	PageCloud: "llm.md", PageModelRequests: "llm.md#see-what-is-sent",

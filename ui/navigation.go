@@ -25,7 +25,7 @@ var settingsEntries = []settingsEntry{
 	{"organisation", "approval", "approval", []string{"/settings/approval"}, func(f Frame) bool { return f.May.EditTypes }},
 	{"organisation", "deadlines", "calendar", []string{"/settings/deadlines"}, Frame.connects},
 	{"organisation", "lists", "database", []string{"/settings/lists"}, func(f Frame) bool { return f.May.EditTypes }},
-	{"organisation", "wording", "words", []string{"/settings/wording"}, func(f Frame) bool { return f.connects() && f.HasInvoices() }},
+	{"organisation", "payments", "words", []string{"/settings/payments"}, func(f Frame) bool { return f.connects() && f.HasInvoices() }},
 	{"organisation", "languages", "scan", []string{"/settings/languages"}, Frame.connects},
 	{"access", "users", "people", []string{"/people"}, func(f Frame) bool { return f.May.People }},
 	{"access", "sign_on", "lock", []string{"/settings/sign-on"}, Frame.connects},

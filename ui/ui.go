@@ -46,7 +46,7 @@ var pages = []string{
 	PageEditPages, PageAudit, PageSuppliers, PageSupplier, PageDatev, PageRetention,
 	PageExports, PageExportBatch, PageExportTemplateEdit, PageDownload,
 	PageReferenceLists, PageReferenceList,
-	PageSettings, PageCompany, PageApproval, PageWording, PageManual, PageLanguages, PageDeadlines,
+	PageSettings, PageCompany, PageApproval, PagePayments, PageManual, PageLanguages, PageDeadlines,
 }
 
 // UI renders pages in one language. It is safe for concurrent use.

@@ -57,7 +57,7 @@ func example() map[string]any {
 		PageModelRequests:      exampleModelRequests(frame),
 		PageReferenceLists:     exampleReferenceLists(frame),
 		PageReferenceList:      exampleReferenceList(frame),
-		PageWording:            WordingSetting{Frame: frame, IsReviewed: true, Saved: true},
+		PagePayments:           PaymentSetting{Frame: frame, Saved: true},
 		PageExportTemplateEdit: exampleTemplateEditor(frame), PageDownload: exampleDownload(frame),
 		PageExports: exampleExports(frame), PageExportBatch: exampleExportBatch(frame),
 		PageDatev: Datev{Frame: frame, Month: "2026-11", Set: true, Bookings: 2, Vendors: []DatevVendor{{"Apex", "", 2}}, Left: []DatevSkipped{{"x", "a.pdf", "doubled"}}, Error: "no"},

@@ -57,6 +57,7 @@ type Setup struct {
 	Done  bool   // there is a user already
 
 	NewDisplayName string // as previously entered
+	PaysNothing    bool   // the preselected answer to the question about payments
 }
 
 // Login is the sign-in page.

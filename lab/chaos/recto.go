@@ -196,7 +196,7 @@ func (r *Recto) Ready(ctx context.Context, m *Member) error {
 	if err != nil || r.client(m) == nil {
 		return err
 	}
-	if err := launch.AllowUnreadWording(ctx, x); err != nil {
+	if err := launch.SwitchPaymentsOff(ctx, x); err != nil {
 		return err
 	}
 	// Ready is who takes documents. A run begins when all are whole as well.

@@ -66,7 +66,7 @@ func (d *demo) addNode(ctx context.Context, port int) error {
 // startNode starts n and waits until it is ready.
 func (d *demo) startNode(ctx context.Context, n *node, flags ...string) (err error) {
 	cmd := launch.Node{
-		Binary: d.recto, Data: n.data, Name: n.name, Listen: loopback(n.port), Peer: loopback(n.port + 1), Flags: flags, ReviewsWording: true,
+		Binary: d.recto, Data: n.data, Name: n.name, Listen: loopback(n.port), Peer: loopback(n.port + 1), Flags: flags, Pays: true,
 		Env: append(environment(), "RECTO_WORKERS=1"), // three nodes share this machine
 	}.Command()
 	if n.process, err = d.start(n.name, cmd); err != nil {

@@ -72,7 +72,7 @@ def measure(args: argparse.Namespace, invoices: list[Json], with_model: bool) ->
             print(recto("llm", "local", "install", "--no-service", *options), flush=True)
         for company in json.loads((args.data / "site.json").read_text())["companies"]:
             recto("companies", "set", company["name"], "--vat", ",".join(company["vat_ids"]), "--country", company["country"], "--currency", company["currency"])
-        recto("suppliers", "review-wording", "off")  # the benchmark counts the reviews that values cause
+        recto("suppliers", "payments", "off")  # the benchmark counts the reviews that values cause
         recto("submit", "--wait", str(SAMPLES / "invoice-scanned.pdf"))  # loads the engines and caches the prompt's prefix
         totals: Counter[str] = Counter()
         for label in invoices:

@@ -236,6 +236,8 @@ type Ports struct {
 	// if that cannot be determined. It may be nil.
 	ResolveDocument func(ctx context.Context, id doc.ID) error
 
+	// Payments holds the answer to the first run's question about payments. It may be nil.
+	Payments PaymentSettings
 	// WithData returns r with its data, its verdict and its payment instruction. It may be nil.
 	WithData func(ctx context.Context, r doc.Record) doc.Record
 	// ShortView returns the short view of what WithData returns.

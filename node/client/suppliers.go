@@ -132,14 +132,14 @@ func (c *Client) SetSupplierSettings(ctx context.Context, settings doc.SupplierS
 	return c.send(ctx, http.MethodPut, "/api/v1/suppliers/settings", settings, nil)
 }
 
-// WordingSettings returns whether invoices wait for a reader of their wording.
-func (c *Client) WordingSettings(ctx context.Context) (doc.WordingSettings, error) {
-	var out doc.WordingSettings
-	err := c.get(ctx, "/api/v1/suppliers/wording", nil, &out)
+// PaymentSettings returns whether the organisation pays invoices from Recto's results.
+func (c *Client) PaymentSettings(ctx context.Context) (doc.PaymentSettings, error) {
+	var out doc.PaymentSettings
+	err := c.get(ctx, "/api/v1/suppliers/payments", nil, &out)
 	return out, err
 }
 
-// SetWordingSettings sets whether invoices wait for a reader of their wording, on all nodes.
-func (c *Client) SetWordingSettings(ctx context.Context, settings doc.WordingSettings) error {
-	return c.send(ctx, http.MethodPut, "/api/v1/suppliers/wording", settings, nil)
+// SetPaymentSettings sets whether the organisation pays invoices from Recto's results, on all nodes.
+func (c *Client) SetPaymentSettings(ctx context.Context, settings doc.PaymentSettings) error {
+	return c.send(ctx, http.MethodPut, "/api/v1/suppliers/payments", settings, nil)
 }

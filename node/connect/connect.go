@@ -142,6 +142,8 @@ type Site struct {
 	// supplied it.
 	Unlock func(ctx context.Context, id doc.ID, password, by string) error
 	Types  func(ctx context.Context) ([]doc.Type, error)
+	// Payments withholds the amounts to pay where the organisation pays nothing.
+	Payments doc.PaymentPolicy
 	// ScopeSources lists the API keys, connections and users that an access scope can name.
 	ScopeSources func() ([]ui.Option, error)
 	// OnDuty reports whether this node runs the leader task. The returned context is cancelled when leadership

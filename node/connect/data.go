@@ -13,5 +13,5 @@ func (s Site) WithData(ctx context.Context, r doc.Record, acceptedOnly bool) doc
 	if s.Types != nil {
 		all, _ = s.Types(ctx) // without its type, the record has a problem in place of data
 	}
-	return result.Of(all, r, acceptedOnly)
+	return result.Of(all, s.Payments.Apply(r), acceptedOnly)
 }

@@ -141,7 +141,7 @@ type Record struct {
 	// Safeguards is nil unless the amount was lowered, the type or currency was changed, or a finding was acknowledged or overruled.
 	Safeguards *Safeguards `json:"safeguards,omitempty"`
 	// PaymentUnchecked reports that the document was decided without its payment questions, because the organisation paid
-	// nothing from Recto's results. It then has no amount to pay, whatever the setting is now.
+	// nothing from Recto's results. It then has no amount to pay, whatever the setting is now. See also [PaymentPolicy.Apply].
 	PaymentUnchecked bool `json:"payment_unchecked,omitempty"`
 	// Duplicate reports that the uploaded file had been received before. It is set only in the response to an upload
 	// that waits, and is never stored.

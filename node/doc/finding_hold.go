@@ -26,6 +26,8 @@ const (
 	ClearedByBulkApproval Clearance = "bulk_approval"
 	// ClearedByTypeChange means that the document got another type, under which the hold is void.
 	ClearedByTypeChange Clearance = "type_change"
+	// ClearedByPaymentsOff means that the hold is a payment question, and the organisation paid nothing.
+	ClearedByPaymentsOff Clearance = "payments_off"
 )
 
 // holdClass groups the holds that the review screen and the API present in the same way.

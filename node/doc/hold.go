@@ -39,7 +39,7 @@ type ReviewHold struct {
 	Deferred bool `json:"deferred,omitempty"`
 	// FormerType is the document type under which the hold was raised, if the hold has outlasted a change of type.
 	FormerType string `json:"former_type,omitempty"`
-	// ClearedBy is the reviewer's action that cleared the hold. It is empty while the hold is open.
+	// ClearedBy is the event that cleared the hold. It is empty while the hold is open.
 	ClearedBy Clearance `json:"cleared_by,omitempty"`
 }
 

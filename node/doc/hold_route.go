@@ -21,7 +21,7 @@ func (r *Result) DeriveRoute(t Type, labels map[string]string, answeredBy Route)
 // derive stores holds with the route and the flags that follow from them. route applies if no hold requires a review.
 func (r *Result) derive(holds []ReviewHold, route Route) {
 	r.Holds, r.Route, r.Inferred.Holds = append([]ReviewHold{}, holds...), route, false
-	if slices.ContainsFunc(holds, func(h ReviewHold) bool { return !h.Deferred }) {
+	if slices.ContainsFunc(holds, func(h ReviewHold) bool { return !h.Deferred && !h.IsUnasked() }) {
 		r.Route = RouteReview
 	}
 	r.Flags = r.ControlReasons()
@@ -31,7 +31,7 @@ func (r *Result) derive(holds []ReviewHold, route Route) {
 // [Result.Flags] is a copy of them for outputs, on which no decision depends.
 func (r Result) ControlReasons() (reasons []ReviewReason) {
 	for _, h := range r.Holds {
-		if h.Code.Reason().IsControl() {
+		if h.Code.Reason().IsControl() && !h.IsUnasked() {
 			reasons = append(reasons, r.reasonFor(h))
 		}
 	}
@@ -78,7 +78,7 @@ func (r Result) reviewReasons(t Type, open []ReviewHold, labels map[string]strin
 	needsApproval := false
 	for _, h := range open {
 		switch reason := r.reasonFor(h); {
-		case h.Deferred || slices.Contains(reasons, reason):
+		case h.Deferred || h.IsUnasked() || slices.Contains(reasons, reason):
 		case reason.Code == ReasonApprovalRequired:
 			needsApproval = true
 		default:
@@ -107,8 +107,8 @@ func (r Result) reasonFor(h ReviewHold) ReviewReason {
 	return reason
 }
 
-// IsCovered reports whether the named field is unverified only because of one of the given holds. A field is not
-// covered if it fails a check, or if a language model has read another value or none.
+// IsCovered reports whether the named field is unverified only because of one of the given holds, or of an unasked
+// payment question. A field is not covered if it fails a check, or if a language model has read another value or none.
 func (r Result) IsCovered(field string, holds []ReviewHold) bool {
 	isDisputed := func(e Evidence) bool {
 		return e.By == ByModel && e.Effect != EffectSupports
@@ -116,7 +116,11 @@ func (r Result) IsCovered(field string, holds []ReviewHold) bool {
 	hasOwnDoubt := func(f Field) bool {
 		return f.Name == field && (len(f.FailedChecks) > 0 || slices.ContainsFunc(f.Evidence, isDisputed))
 	}
-	return slices.ContainsFunc(holds, func(h ReviewHold) bool { return slices.Contains(h.Covers, field) }) &&
+	covers := func(h ReviewHold) bool { return slices.Contains(h.Covers, field) }
+	coversUnasked := func(h ReviewHold) bool {
+		return h.IsUnasked() && (covers(h) || h.Warning == WarnPayeeUnconfirmed && h.Field == field)
+	}
+	return (slices.ContainsFunc(holds, covers) || slices.ContainsFunc(r.Holds, coversUnasked)) &&
 		!slices.ContainsFunc(r.Fields, hasOwnDoubt)
 }
 
@@ -139,9 +143,12 @@ func (r *Record) MarkClearedHolds() {
 	r.Result = &result
 }
 
-// clearanceOf returns the reviewer's action that has cleared h, or "". It depends only on the decisions in r, so an
+// clearanceOf returns the event that has cleared h, or "". It depends only on the decisions in r, so an
 // undo opens the hold again, and reprocessing does not.
 func (r Record) clearanceOf(h ReviewHold) Clearance {
+	if r.PaymentUnchecked && h.IsPaymentQuestion() {
+		return ClearedByPaymentsOff
+	}
 	spec := h.Code.spec()
 	if spec.answer != nil && spec.answer(r, h) {
 		return ClearedByAnswer

@@ -168,6 +168,8 @@ type Summary struct {
 	Role DocumentRole `json:"role,omitempty"`
 	// Payment is the payment instruction of an invoice that was not rejected.
 	Payment *PaymentInstruction `json:"payment,omitempty"`
+	// PaymentUnchecked is that of [Record].
+	PaymentUnchecked bool `json:"payment_unchecked,omitempty"`
 	// ReviewReasons lists why the document waits for review.
 	ReviewReasons []ReviewReason `json:"review_reasons,omitempty"`
 	// ReviewDueAt is set if the document awaits review and a deadline applies. It is derived from DeadlineBasis.

@@ -94,6 +94,9 @@ func findingRow(f finding) []string {
 	if f.problem != nil {
 		kinds = append(kinds, map[Impact]string{ImpactProblem: "problem", ImpactDoubt: "doubt", ImpactNone: "remark"}[f.problem.impact])
 	}
+	if f.payment {
+		effects = append(effects, "[payment question](payment.md#if-you-pay-nothing)")
+	}
 	text := strings.TrimSpace(strings.Join(texts, " As a hold: ") + " " + strings.TrimSpace(f.note))
 	return []string{codeSpan(f.code), strings.Join(kinds, ", "), text, strings.Join(effects, "; ")}
 }

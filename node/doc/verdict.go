@@ -82,6 +82,8 @@ type ShortResult struct {
 	// Warnings are remarks that are neither a problem nor a doubt.
 	Warnings []string            `json:"warnings,omitempty"`
 	Payment  *PaymentInstruction `json:"payment,omitempty"`
+	// PaymentUnchecked states why Payment has no amount.
+	PaymentUnchecked bool `json:"payment_unchecked,omitempty"`
 	// Wording is the status of an invoice's [Result.Wording].
 	Wording        WordingStatus     `json:"wording,omitempty"`
 	DataCurrency   string            `json:"data_currency,omitempty"`

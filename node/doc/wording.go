@@ -86,12 +86,8 @@ type WordingLine struct {
 	Words []string `json:"words,omitempty"`
 }
 
-// WordingSettings states whether invoices wait for a reader of their wording. The zero value is the default.
-type WordingSettings struct {
-	// AllowUnread lets invoices finish although nobody has read their wording. It is for organisations that pay nothing
-	// from Recto. WordingSettledOtherwise and WordingMethodAssumed still hold an invoice.
-	AllowUnread bool `json:"allow_unread"`
+// IsWordingApproved reports whether a reviewer has opened and approved r with its payment questions, which counts as
+// reading its wording.
+func (r Record) IsWordingApproved() bool {
+	return r.IsApproved() && !r.Review.InBulk && !r.PaymentUnchecked
 }
-
-// IsWordingApproved reports whether a reviewer has opened and approved r, which counts as reading its wording.
-func (r Record) IsWordingApproved() bool { return r.IsApproved() && !r.Review.InBulk }

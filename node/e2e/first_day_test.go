@@ -21,7 +21,7 @@ func TestFirstDay(t *testing.T) {
 		t.Fatal(err)
 	}
 	p := newProcess(t)
-	p.keepsWordingSetting = true
+	p.keepsPaymentSetting = true
 	p.start()
 	p.ready()
 	b.signUp(p, "http://"+p.addr)

@@ -122,7 +122,7 @@ var formCases = []formCase{
 const wardList = "Code,Name\nA1,Orchard\nB2,Meadow\n"
 
 // acceptsAnyInput matches the routes of forms that have controls, but nothing to refuse: a single tick box, and previews.
-var acceptsAnyInput = regexp.MustCompile(`^/(retention/two|suppliers/settings|settings/(wording|languages/reset)|many/download(/file)?)$|/preview$`)
+var acceptsAnyInput = regexp.MustCompile(`^/(retention/two|suppliers/settings|settings/languages/reset|many/download(/file)?)$|/preview$`)
 
 // buttonRoutes matches the routes of forms in which nothing can be entered.
 var buttonRoutes = regexp.MustCompile(`^/destinations/.*/(test|pause|resume|remove|off|reconcile|secret|documents/:id)$` +

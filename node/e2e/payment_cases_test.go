@@ -59,7 +59,7 @@ func TestPaymentCases(t *testing.T) {
 	for _, n := range nodes {
 		t.Run(n.Name, func(t *testing.T) {
 			node := nodetest.StartReplayer(t, n.Name == "learned-labels", n.Companies...)
-			succeed(t, node.SetWordingSettings(t.Context(), doc.WordingSettings{}))
+			succeed(t, node.SetPaymentSettings(t.Context(), doc.PaymentSettings{Pays: true}))
 			for _, c := range n.Cases {
 				t.Run(c.Name, func(t *testing.T) {
 					for i, d := range c.Documents {

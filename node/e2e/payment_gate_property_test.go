@@ -18,9 +18,10 @@ import (
 	"github.com/recto-edge/recto/node/connect/postgres/postgrestest"
 )
 
-// TestPaymentGate_UnderRandomActions approves, answers, corrects, rejects, reopens and retypes documents at random. After
-// each step, no output may have an amount to pay for a document that is not done, and a document must be done exactly if
-// every output calls it accepted. In the end, a reviewer must be able to finish every document. RECTO_SEED sets the first
+// TestPaymentGate_UnderRandomActions approves, answers, corrects, rejects, reopens and retypes documents at random, and
+// switches payments off and on. After each step, no output may have an amount to pay for a document that is not done or was
+// not checked, or while payments are off, and a document must be done exactly if every output calls it accepted.
+// In the end, a reviewer must be able to finish every document. RECTO_SEED sets the first
 // seed, RECTO_SEEDS their number, RECTO_STEPS the steps of a seed, and RECTO_BIN the binary, which may be a release.
 func TestPaymentGate_UnderRandomActions(t *testing.T) {
 	testenv.Slow(t)
@@ -37,10 +38,16 @@ func TestPaymentGate_UnderRandomActions(t *testing.T) {
 			for _, d := range r.documents {
 				r.checkGate(d)
 			}
-			for range steps {
+			for step := range steps {
+				if step == steps/2 || step == steps*2/3 || r.random.IntN(25) == 0 {
+					r.switchPayments()
+				}
 				d := pick(r.random, r.documents...)
 				r.send(d, r.chooseAction())
 				r.checkGate(d)
+			}
+			if r.paysNothing {
+				r.switchPayments()
 			}
 			for _, d := range r.documents {
 				r.finish(d)
@@ -58,6 +65,9 @@ type gateRun struct {
 	template string
 	// asksForMethod has the invoices whose pages raise the question about settlement.
 	asksForMethod map[*resultDocument]bool
+	// paysNothing is the setting, and revisionsAtSwitch has the revision of each document when it last changed.
+	paysNothing       bool
+	revisionsAtSwitch map[*resultDocument]string
 	// faults has the first example of each broken rule, and paid counts the amounts that each output has rightly shown.
 	faults map[string]string
 	paid   map[string]int
@@ -108,6 +118,9 @@ var gateSuppliers = []string{
 	"Harrowmede Tools Ltd", "Lantern Books Ltd", "Wrenfold Stores Ltd",
 }
 
+// gateReceivers are the outputs that keep a copy of a revision.
+var gateReceivers = []string{"the bucket", "the webhook", "Postgres", "the view payments"}
+
 // gateAction is a request about a document.
 type gateAction struct{ path, body string }
 
@@ -123,6 +136,21 @@ func (r *gateRun) chooseAction() gateAction {
 		correct("gross_total", fmt.Sprintf(`"%d.00"`, 100+r.random.IntN(900))), correct("invoice_date", "null"),
 		gateAction{"/reject", `{"reason":"other"}`}, gateAction{"/retry", `{}`},
 		gateAction{"/review", fmt.Sprintf(`{"type":%q}`, pick(r.random, "invoice", "invoice", "receipt", "slip"))})
+}
+
+// switchPayments changes the setting, and waits until it has reached the waiting invoices.
+func (r *gateRun) switchPayments() {
+	r.paysNothing, r.revisionsAtSwitch = !r.paysNothing, map[*resultDocument]string{}
+	r.t.Logf("pays nothing: %t", r.paysNothing)
+	r.mustSend(http.MethodPut, "/suppliers/payments", plainJSON{"pays": !r.paysNothing})
+	for _, d := range r.documents {
+		r.until("the setting has reached "+d.name, func() bool {
+			d.latest = r.get("/documents/" + d.id + "?wait=120s")
+			isWaiting := d.latest.text("state") == "review" && d.latest.text("result", "type") == "invoice"
+			return !isWaiting || (d.latest.text("payment_unchecked") == "true") == r.paysNothing
+		})
+		r.revisionsAtSwitch[d] = d.latest.text("revision")
+	}
 }
 
 // send sends a request that the node may refuse.
@@ -189,15 +217,22 @@ func (r *gateRun) checkGate(d *resultDocument) {
 		amounts[output] = result.text("payment", "amount") + result.text("result", "payment", "amount")
 		r.require(d, "done agrees with the verdict of "+output, isDone == (result.text("verdict") == "accepted"), result.text("verdict"))
 	}
+	isUnchecked := d.latest.text("payment_unchecked") == "true"
+	isDelivered := r.revisionsAtSwitch[d] == d.latest.text("revision") // the receivers keep what they got before the switch
 	for output, amount := range amounts {
+		isTotal := output == "the CSV batch" // which is a value of the invoice
+		if !isTotal && (!isDelivered || !slices.Contains(gateReceivers, output)) {
+			r.require(d, "an unchecked invoice has no amount to pay in "+output, !isUnchecked || amount == "", amount)
+			r.require(d, "with payments off, there is no amount to pay in "+output, !r.paysNothing || amount == "", amount)
+		}
 		r.require(d, "only a finished invoice has an amount to pay in "+output, isDone || amount == "", amount)
 		name, _, _ := strings.Cut(output, " --") // a command's flag is chosen at random
 		r.paid[name] += min(len(amount), 1)
 	}
 	isInvoice, method := d.latest.text("result", "type") == "invoice", d.latest.text("review", "labels", "payment_method")
-	r.require(d, "an approval does not answer the question about settlement", !isDone || !isInvoice || !r.asksForMethod[d] || method != "",
+	r.require(d, "an approval does not answer the question about settlement", !isDone || !isInvoice || isUnchecked || !r.asksForMethod[d] || method != "",
 		d.latest.text("payment"))
-	r.require(d, "a finished invoice has its amount", !isDone || !isInvoice || d.latest.text("payment", "amount") != "" ||
+	r.require(d, "a finished invoice has its amount", !isDone || !isInvoice || isUnchecked || d.latest.text("payment", "amount") != "" ||
 		d.latest.text("data", "gross_total") == "", d.latest.text("payment"))
 }
 

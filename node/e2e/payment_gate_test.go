@@ -12,12 +12,14 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// startDefaultSite is like startResultSite, but an invoice waits until its wording has been read.
+// startDefaultSite is like startResultSite, but the organisation pays.
 func startDefaultSite(t *testing.T) resultSite {
 	t.Helper()
 	s := startResultSite(t)
-	if status, raw := s.request(http.MethodPut, "/suppliers/wording", "application/json", "{}"); status >= http.StatusInternalServerError {
-		t.Fatalf("restore the default: %s", raw) // earlier releases lack the setting
+	for path, body := range map[string]string{"/suppliers/payments": `{"pays":true}`, "/suppliers/wording": "{}"} { // the latter for 0.16.0
+		if status, raw := s.request(http.MethodPut, path, "application/json", body); status >= http.StatusInternalServerError {
+			t.Fatalf("restore the default: %s", raw)
+		}
 	}
 	return s
 }

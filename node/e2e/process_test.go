@@ -22,8 +22,8 @@ import (
 
 // process is the built binary running as a node.
 type process struct {
-	// keepsWordingSetting keeps ready from allowing unread wording, which it otherwise does once.
-	keepsWordingSetting bool
+	// keepsPaymentSetting keeps ready from switching payments off, which it otherwise does once.
+	keepsPaymentSetting bool
 
 	t       *testing.T
 	bin     string // the binary to run; empty: this build
@@ -110,20 +110,20 @@ func (p *process) ready() {
 			p.t.Fatalf("the node has exited: %v", p.running.Wait())
 		}
 		code, _, err := p.call(http.MethodGet, "/readyz", nil)
-		return err == nil && code == http.StatusOK && (p.keepsWordingSetting || p.allowUnreadWording())
+		return err == nil && code == http.StatusOK && (p.keepsPaymentSetting || p.switchPaymentsOff())
 	})
 }
 
-// allowUnreadWording lets invoices finish although nobody has read their wording, and reports whether that is settled. An
-// earlier release lacks the setting.
-func (p *process) allowUnreadWording() bool {
-	const path = "/api/v1/suppliers/wording"
-	code, body, err := p.call(http.MethodGet, path, nil)
-	if err == nil && code == http.StatusOK && !bytes.Contains(body, []byte("true")) {
-		code, _, err = p.call(http.MethodPut, path, strings.NewReader(`{"allow_unread":true}`))
+// switchPaymentsOff calls launch.SwitchPaymentsOff, and reports whether that is settled.
+func (p *process) switchPaymentsOff() bool {
+	c, err := launch.Connect(p.data)
+	if err != nil {
+		return false
 	}
-	p.keepsWordingSetting = err == nil && code == http.StatusOK
-	return err == nil && code != http.StatusServiceUnavailable
+	defer c.Close()
+	err = launch.SwitchPaymentsOff(p.t.Context(), c)
+	p.keepsPaymentSetting = err == nil
+	return doc.CodeOf(err) != doc.Unavailable
 }
 
 // call sends one request with the local key and gives status and body.

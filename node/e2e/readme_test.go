@@ -179,7 +179,7 @@ func runManualScript(t *testing.T, script string) string {
 		}
 	}
 	p := newProcess(t)
-	p.keepsWordingSetting = true
+	p.keepsPaymentSetting = true
 	p.start()
 	p.ready()
 

@@ -16,7 +16,6 @@ func TestWordingScreen_OneKeyForEachInvoice(t *testing.T) {
 	t.Parallel()
 	c := openReviewScreen(t, "admin")
 	s := c.site
-	s.check(s.admin.SetWordingSettings(t.Context(), doc.WordingSettings{}))
 	upload := func(n int, note string) doc.Record {
 		return s.upload(fmt.Sprint(n, ".pdf"), harbourInvoice(n, "Invoice number:", "|Please pay by bank transfer.", "|"+note))
 	}
@@ -63,20 +62,22 @@ func TestWordingScreen_OneKeyForEachInvoice(t *testing.T) {
 
 	c.open("/review/", upload(5, "Spring catalogue enclosed").ID)
 	c.do("follow the link", browser.Navigate(eval[string](c.tab, `document.querySelector('[data-wording] .hint a').href`)))
-	c.click(`[name=review_wording]:checked`)
-	c.click(`[action="/settings/wording"] button`)
+	c.click(`[name=pays][value=false]`)
+	c.click(`[action="/settings/payments"] button`)
 	c.shows(`main`, "The setting is saved")
 	c.shot("wording-setting")
 	if r := upload(6, "Autumn brochure follows"); !isDone(r) || !r.Result.Wording.IsUnread() {
-		t.Errorf("with the reader off, the invoice is %s with %+v", r.State, r.Result.Wording)
+		t.Errorf("with payments off, the invoice is %s with %+v", r.State, r.Result.Wording)
 	}
-	c.open("/review/", s.uploadWaiting(testInvoice{number: "W-1", iban: germanIBAN(9)}, doc.ReasonNewAccount).ID)
-	if eval[bool](c.tab, `document.querySelector('[data-wording]') !== null`) {
-		t.Error("with the reader off, the screen still asks about the wording")
+	unasked := s.upload("account.pdf", testInvoice{number: "W-1", iban: germanIBAN(9)}.pdf())
+	s.must(s.key("admin", ""), "POST", documentPath(unasked.ID)+"/reopen", "{}")
+	c.open("/review/", unasked.ID)
+	if eval[bool](c.tab, `document.querySelector('[data-wording], [data-answers=account]') !== null`) {
+		t.Error("with payments off, the screen still asks a payment question")
 	}
-	c.shows(instructionLine, "119.00") // the proposal, which no output has yet
+	c.shows(instructionLine, "No amount to pay")
 	operator := s.person(s.key("admin", ""), "olga", "operator", "")
-	if status, _ := s.send(operator, "POST", "/settings/wording", "review_wording=true"); status != http.StatusForbidden {
+	if status, _ := s.send(operator, "POST", "/settings/payments", "pays=true"); status != http.StatusForbidden {
 		t.Errorf("an operator's change of the setting has the status %d, want 403", status)
 	}
 }
@@ -85,7 +86,6 @@ func TestWordingScreen_OtherAmountCanBeBooked(t *testing.T) {
 	t.Parallel()
 	c := openReviewScreen(t, "admin")
 	s := c.site
-	s.check(s.admin.SetWordingSettings(t.Context(), doc.WordingSettings{}))
 	r := s.upload("1.pdf", harbourInvoice(1, "Invoice number:", "|Please pay by bank transfer.", "|A part was squared up at the counter"))
 	c.open("/review/", r.ID)
 	c.enter("due_total", "100")

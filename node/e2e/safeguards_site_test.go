@@ -140,10 +140,11 @@ func newControlledSite(t *testing.T) *controlledSite {
 	return s
 }
 
-// enableControls enters the company and the supplier list, and switches on two-person approval.
+// enableControls enters the company and the supplier list, and switches on payments and two-person approval.
 func (s *controlledSite) enableControls() {
 	t := s.t
 	t.Helper()
+	nodetest.SwitchPaymentsOn(t, s.admin)
 	_, err := s.admin.SetCompanies(t.Context(), []doc.Company{{Name: "Brise Kontor GmbH", Country: "DE", Currency: "EUR"}})
 	s.check(err)
 	list := "Lieferantennr;Name;USt-IdNr.;IBAN;Zahlsperre\n" +

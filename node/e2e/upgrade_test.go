@@ -56,11 +56,11 @@ func TestUpgrade_Backup(t *testing.T) {
 			t.Fatalf("unpack the backup: %v", err)
 		}
 		n.data, n.isRestored = n.data+"-restored", true
-		n.keepsWordingSetting = true // until the backup's settings have arrived
+		n.keepsPaymentSetting = true // until the backup's settings have arrived
 		n.start()
 		n.ready()
 		n.command(string(backup), "backup", "restore", "-")
-		n.keepsWordingSetting = n.hasWordingSetting()
+		n.keepsPaymentSetting = n.hasWordingSetting()
 		n.ready()
 		n.checkAuditLog()
 		n.checkContents()
@@ -106,7 +106,7 @@ func forEachRelease(t *testing.T, test func(*testing.T, upgradedNode)) {
 			if err := json.Unmarshal(n.archived("manifest.json"), &n); err != nil {
 				t.Fatal(err)
 			}
-			n.keepsWordingSetting = n.hasWordingSetting()
+			n.keepsPaymentSetting = n.hasWordingSetting()
 			test(t, n)
 		})
 	}

@@ -17,11 +17,11 @@ func TestUpgrade_ApprovalsCountAsReading(t *testing.T) {
 		if _, recorded := n.Documents["done-after-payment-answers.pdf"]; !recorded {
 			t.Skip("the folders before 0.14.0 lack this supplier")
 		}
-		n.keepsWordingSetting = true
+		n.keepsPaymentSetting = true
 		n.start()
 		n.ready()
 		if n.hasWordingSetting() {
-			n.command("", "suppliers", "review-wording", "on")
+			n.command("", "suppliers", "payments", "on")
 		}
 		same := n.archived("next-payment-answers.pdf")
 		r := n.deliver("same.pdf", "invoice", same)

@@ -105,7 +105,7 @@ func TestWording_EmailWithKnownInvoice(t *testing.T) {
 	send("See the leaflet.", leaflet, doc.StateDone)
 	send(nettedNote, leaflet, doc.StateDone)
 
-	succeed(t, site.next().SetWordingSettings(t.Context(), doc.WordingSettings{AllowUnread: true}))
+	succeed(t, site.next().SetPaymentSettings(t.Context(), doc.PaymentSettings{}))
 	send(nettedNote, finished, doc.StateDone)
 }
 

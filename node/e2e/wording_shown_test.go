@@ -18,7 +18,7 @@ func TestWording_StampsAndAnnotations(t *testing.T) {
 	t.Parallel()
 	const watermark = "q 0.85 g BT /F1 40 Tf 0.866 0.5 -0.5 0.866 330 120 Tm (HERITAGE) Tj ET Q\n"
 	n := memnode.Start(t, doc.Company{Name: "Quillon Kilns Ltd"})
-	succeed(t, n.SetWordingSettings(t.Context(), doc.WordingSettings{}))
+	succeed(t, n.SetPaymentSettings(t.Context(), doc.PaymentSettings{Pays: true}))
 	for i, step := range []struct{ stamp, note, want string }{
 		{want: "first_invoice"}, {want: "done"},
 		{stamp: "DIRECT DEBIT", want: "new_words"}, {stamp: "VERRECHNET", want: "new_words"},

@@ -55,9 +55,8 @@ func wordedLines(n int, notes ...string) [][3]any {
 // wordingStep is an invoice in a series, what must happen to it, and what the reviewer then does.
 type wordingStep struct {
 	notes []string
-	// want and wantIfAllowed are "done", "waits", or the cause of unread wording. wantIfAllowed applies with
-	// AllowUnread, and is "done" if it is empty.
-	want, wantIfAllowed string
+	// want is "done", "waits", or the cause of unread wording.
+	want string
 	// answer is "approve", a correction such as "payment_method=none" that is approved, or "" for none.
 	answer string
 }
@@ -67,10 +66,10 @@ func wordingSeries() map[string][]wordingStep {
 	unreviewed := wordingStep{notes: first.notes, want: "first_invoice"}
 	later := func(want string, notes ...string) wordingStep { return wordingStep{notes: notes, want: want} }
 	assumed := func(answer string, notes ...string) wordingStep {
-		return wordingStep{notes, "method_assumed", "method_assumed", answer}
+		return wordingStep{notes, "method_assumed", answer}
 	}
 	contradicted := func(notes ...string) wordingStep {
-		return wordingStep{notes: notes, want: "settled_otherwise", wantIfAllowed: "settled_otherwise"}
+		return wordingStep{notes: notes, want: "settled_otherwise"}
 	}
 	series := map[string][]wordingStep{
 		"same words":            {first, later("done", askForTransfer), later("done", askForTransfer, "Thank you for your order.")},
@@ -88,7 +87,7 @@ func wordingSeries() map[string][]wordingStep {
 		},
 		"answer without words": {
 			first, {notes: first.notes, want: "done", answer: "payment_method=none"},
-			{first.notes, "settled_otherwise", "settled_otherwise", "payment_method=transfer"}, later("done", askForTransfer),
+			{first.notes, "settled_otherwise", "payment_method=transfer"}, later("done", askForTransfer),
 		},
 		"new words are read once": {
 			first, {notes: []string{askForTransfer, "Happy Easter holidays"}, want: "new_words", answer: "approve"},
@@ -96,7 +95,7 @@ func wordingSeries() map[string][]wordingStep {
 		},
 		"negation of known words": {
 			{notes: []string{askForTransfer, "Keys are not included."}, want: "first_invoice", answer: "approve"},
-			{notes: []string{askForTransfer, "Do not pay."}, want: "waits", wantIfAllowed: "waits"},
+			{notes: []string{askForTransfer, "Do not pay."}, want: "waits"},
 			later("new_words", "Please no longer pay by bank transfer within 30 days."),
 		},
 		"limited debit": {
@@ -111,14 +110,14 @@ func wordingSeries() map[string][]wordingStep {
 		},
 		"entered deduction": {
 			first, {notes: []string{askForTransfer, "We already have 200 from you."}, want: "new_words", answer: "due_total=418.00"},
-			{notes: []string{askForTransfer, "We already have 300 from you."}, want: "waits", wantIfAllowed: "any"},
+			{notes: []string{askForTransfer, "We already have 300 from you."}, want: "waits"},
 		},
 	}
 	for _, note := range []string{
 		"Contra", "On the house", squaredUp, "Please pay our agent, not us.", "The total was taken from your account wallet.",
 		"This amount will be deducted from your next payout.", "Please take 10% off the total for the late delivery.", "C O N T R A",
 	} {
-		series["later: "+note] = []wordingStep{first, {notes: []string{askForTransfer, note}, want: "new_words", wantIfAllowed: "any"}}
+		series["later: "+note] = []wordingStep{first, {notes: []string{askForTransfer, note}, want: "new_words"}}
 	}
 	return series
 }
@@ -127,10 +126,10 @@ func TestWording_Series(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	for name, steps := range wordingSeries() {
-		for _, settings := range []doc.WordingSettings{{}, {AllowUnread: true}} {
+		for _, settings := range []doc.PaymentSettings{{Pays: true}, {}} {
 			t.Run(fmt.Sprint(name, settings), func(t *testing.T) {
 				n := memnode.Start(t, doc.Company{Name: "Quillon Kilns Ltd"})
-				succeed(t, n.SetWordingSettings(t.Context(), settings))
+				succeed(t, n.SetPaymentSettings(t.Context(), settings))
 				for i, step := range steps {
 					r, err := n.Process(t.Context(), "invoice.pdf", wordedInvoice(i, step.notes...), client.SubmitOptions{})
 					succeed(t, err)
@@ -148,14 +147,14 @@ func TestWording_Series(t *testing.T) {
 	}
 }
 
-func (s wordingStep) expect(settings doc.WordingSettings) string {
+func (s wordingStep) expect(settings doc.PaymentSettings) string {
 	switch {
-	case !settings.AllowUnread:
+	case settings.Pays:
 		return s.want
-	case s.wantIfAllowed == "":
-		return "done"
+	case s.want == "waits": // a change of the layout may hold the invoice too
+		return "any"
 	}
-	return s.wantIfAllowed
+	return "done"
 }
 
 func (s wordingStep) correction() doc.Correction {
@@ -196,7 +195,7 @@ func TestWording_BulkApprovalIsNoReading(t *testing.T) {
 	if first, err = n.Reviews.ApproveUnopened(ctx, first.ID, "user:anna"); err != nil || !first.Result.Wording.IsUnread() {
 		t.Fatalf("with unread wording allowed, a bulk approval gives %+v: %v", first.Result, err)
 	}
-	succeed(t, n.SetWordingSettings(ctx, doc.WordingSettings{}))
+	succeed(t, n.SetPaymentSettings(ctx, doc.PaymentSettings{Pays: true}))
 	second, err := n.Process(ctx, "2.pdf", wordedInvoice(1, askForTransfer), client.SubmitOptions{})
 	if succeed(t, err); !hasWordingOutcome(second, "first_invoice") {
 		t.Fatalf("the next invoice is %s with %+v", second.State, second.Result.Wording)
@@ -210,7 +209,7 @@ func TestWording_EInvoiceNotes(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	n := memnode.Start(t)
-	succeed(t, n.SetWordingSettings(t.Context(), doc.WordingSettings{}))
+	succeed(t, n.SetPaymentSettings(t.Context(), doc.PaymentSettings{Pays: true}))
 	for i, step := range []wordingStep{
 		{want: "done"},
 		{notes: []string{"Vielen Dank."}, want: "done"},
@@ -326,7 +325,7 @@ func TestWording_OnThreeNodes(t *testing.T) {
 	s.post(first, "reopen", struct{}{})
 	s.await(same, "not_compared")
 	waiting := s.submit("first_invoice", "")
-	succeed(t, s.next().SetWordingSettings(t.Context(), doc.WordingSettings{AllowUnread: true}))
+	succeed(t, s.next().SetPaymentSettings(t.Context(), doc.PaymentSettings{}))
 	s.await(waiting, "done")
 	if r, err := s.next().Get(t.Context(), waiting.ID); err != nil || !r.Result.Wording.IsUnread() || r.Verdict != doc.VerdictAccepted {
 		t.Errorf("a released invoice has %+v: %v", r.Result.Wording, err)
@@ -506,7 +505,7 @@ func TestWording_AModelThatMayConfirmIsAReader(t *testing.T) {
 	t.Cleanup(server.Close)
 	n := memnode.Start(t)
 	_, err := n.SetLLMSettings(t.Context(), secondReaderSettings(server.URL, false))
-	succeed(t, errors.Join(err, n.SetWordingSettings(t.Context(), doc.WordingSettings{})))
+	succeed(t, errors.Join(err, n.SetPaymentSettings(t.Context(), doc.PaymentSettings{Pays: true})))
 	for i, want := range []doc.WordingReader{doc.ReadByModel, doc.ReadOnEarlierInvoice} {
 		r, err := n.Process(t.Context(), "invoice.pdf", files[i], client.SubmitOptions{Type: doc.TypeBooked})
 		if succeed(t, err); r.State != doc.StateDone || r.Result.Wording.ReadBy != want || len(model.Requests()) != 1 {

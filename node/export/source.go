@@ -21,7 +21,8 @@ type Store interface {
 // of values reads through it, so that none contains a stale amount.
 type Source struct {
 	Store
-	Types Types
+	Types    Types
+	Payments doc.PaymentPolicy
 }
 
 // Get returns the latest revision of a document. Errors: NotFound.
@@ -51,7 +52,7 @@ func (s Source) prepare(ctx context.Context, records []doc.Record) error {
 		return fmt.Errorf("list the document types: %w", err)
 	}
 	for i, r := range records {
-		records[i] = derive.ForExport(all, r)
+		records[i] = derive.ForExport(all, s.Payments.Apply(r))
 		records[i].Behind = lag.IsBehind(ctx)
 	}
 	return nil

@@ -37,7 +37,7 @@ const (
 var protocolSkills = []string{
 	"renew-log", "sight", "security-policy", "compressed-revisions", "model-routes", "page-edits", skillEncryption, skillMigrations,
 	skillIdentifyingFields,
-	skillRules, skillDisabledTypes,
+	skillRules, skillDisabledTypes, skillPayments,
 }
 
 // NeedsPlainSettings reports whether another node cannot read the session key and the password of the LLM proxy in

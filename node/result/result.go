@@ -98,7 +98,7 @@ func build(all []doc.Type, r doc.Record, acceptedOnly bool, known ...doc.Extract
 // open, and the answer "nothing to pay" confirms a payment that was only inferred.
 func withSettlement(doubts []doc.ExtractionProblem, r doc.Record) []doc.ExtractionProblem {
 	switch {
-	case r.IsApproved() && payment.IsSettlementOpen(r.Result):
+	case r.IsApproved() && payment.AwaitsSettlement(r):
 		return append(doubts, unansweredSettlement)
 	case payment.IsMethodChosen(r.Result) && payment.IsPaymentDerived(r.Result.Fields) && payment.Of(r.Result).Method == doc.PayNothing:
 		return slices.DeleteFunc(doubts, func(d doc.ExtractionProblem) bool { return d.Pointer == "/"+totals.FieldPaid })
@@ -137,6 +137,7 @@ func judge(all []doc.Type, r doc.Record, acceptedOnly bool) (doc.Type, doc.Extra
 	}
 	e.Doubts = slices.DeleteFunc(e.Doubts, func(d doc.ExtractionProblem) bool {
 		isRemark := d.Code == string(doc.ValueDisputed) && isSendersIdentifier(t, r.Result.Field(fieldAt(t, d.Pointer)))
+		isRemark = isRemark || r.Result.IsCovered(fieldAt(t, d.Pointer), nil) // by an unasked payment question
 		if isRemark {
 			e.Unchecked = append(e.Unchecked, d)
 		}
@@ -188,7 +189,7 @@ func passedWarnings(r doc.Record) (out []string) {
 	}
 	open := r.OpenHolds()
 	for _, w := range r.Result.WarningDetails {
-		if w.Code.Hold() != "" && !slices.ContainsFunc(open, w.Raised) {
+		if w.Code.Hold() != "" && !derive.IsUnasked(r, w) && !slices.ContainsFunc(open, w.Raised) {
 			out = append(out, w.Text)
 		}
 	}

@@ -18,7 +18,7 @@ func shorten(r doc.Record, e doc.Extraction) doc.ShortResult {
 		Verdict: r.Verdict, Payment: r.Payment, Data: r.Data, DataCurrency: r.DataCurrency, DataCurrencies: r.DataCurrencies, DataUnits: r.DataUnits,
 		DataProblems: r.DataProblems, DataDoubts: r.DataDoubts, DataUnchecked: r.DataUnchecked, DataHandwritten: r.DataHandwritten, Warnings: e.Warnings,
 		Parent: r.Parent, Children: r.Children, Reference: r.Reference, Metadata: r.Metadata, Duplicate: r.Duplicate,
-		Wording: e.Wording, ModelStatus: r.ModelStatus,
+		PaymentUnchecked: r.PaymentUnchecked, Wording: e.Wording, ModelStatus: r.ModelStatus,
 	}
 	if r.Result == nil {
 		return out

@@ -130,6 +130,7 @@ func (s *Service) restore(
 		if old != nil {
 			next.Type, next.Result, next.Review, next.Cut, next.Assigned = old.Type, old.Result, old.Review, old.Cut, old.Assigned
 			next.Twins, next.Paid, next.Looks, next.Safeguards = old.Twins, old.Paid, old.Looks, old.Safeguards
+			next.PaymentUnchecked = old.PaymentUnchecked
 		}
 		if len(next.Result.NeedsModel) > 0 && next.Review == nil { // a reopened document teaches nothing until it is approved
 			next.Result = new(*next.Result)

@@ -123,10 +123,15 @@ func (d *Dispatcher) recheckRules(ctx context.Context, id doc.ID, claimant strin
 	if isOutdated, err := d.Decider.IsJudgementOutdated(ctx, r); err != nil || !isOutdated {
 		return err
 	}
-	if err := d.checkUnclaimed(id, claimant); err != nil {
+	return d.decideAgain(ctx, r, claimant)
+}
+
+// decideAgain stores a new decision about the waiting document r, as recheckRules describes.
+func (d *Dispatcher) decideAgain(ctx context.Context, r doc.Record, claimant string) error {
+	if err := d.checkUnclaimed(r.ID, claimant); err != nil {
 		return err
 	}
-	revisions, err := d.Records.Revisions(ctx, id)
+	revisions, err := d.Records.Revisions(ctx, r.ID)
 	if err != nil {
 		return err
 	}

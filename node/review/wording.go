@@ -18,8 +18,9 @@ import (
 // the change.
 const wordingWindow = 3 * time.Second
 
-// WordingReleaser finishes the invoices that wait only for a reader, once their wording has been read on another invoice
-// or the settings allow it. Every node runs one. A WordingReleaser is not safe for concurrent use.
+// WordingReleaser finishes the invoices that wait only for a reader, once their wording has been read on another invoice.
+// It also applies a change of the payment settings to the waiting documents. Every node runs one. A WordingReleaser is not
+// safe for concurrent use.
 type WordingReleaser struct {
 	Dispatcher *Dispatcher
 	// Memory returns what this node has learned about a type, or nil.
@@ -27,7 +28,8 @@ type WordingReleaser struct {
 	Logger *slog.Logger
 
 	memory   *lesson.Memory
-	settings doc.WordingSettings
+	pays     bool
+	testsAll bool // the pass covers all types, because the settings have changed
 	changed  time.Time
 	tested   map[doc.ID]bool // since the change; nil once all are
 }
@@ -35,21 +37,26 @@ type WordingReleaser struct {
 // Run tests the waiting invoices if memory or the settings have changed.
 func (rl *WordingReleaser) Run(ctx context.Context) {
 	d := rl.Dispatcher
-	if memory, settings := rl.Memory(doc.TypeBooked), d.Decider.WordingPolicy.WordingSettings(); memory != rl.memory || settings != rl.settings {
-		rl.memory, rl.settings, rl.changed, rl.tested = memory, settings, time.Now(), map[doc.ID]bool{}
+	if memory, pays := rl.Memory(doc.TypeBooked), d.Decider.Payments.Pays(); memory != rl.memory || pays != rl.pays || rl.changed.IsZero() {
+		rl.testsAll = rl.testsAll || pays != rl.pays || rl.changed.IsZero()
+		rl.memory, rl.pays, rl.changed, rl.tested = memory, pays, time.Now(), map[doc.ID]bool{}
 	}
 	if rl.tested == nil {
 		return
 	}
 	ctx, isComplete := accessscope.Unrestricted(ctx), time.Since(rl.changed) > wordingWindow
 	q := doc.Query{Type: doc.TypeBooked, State: doc.StateReview, Limit: ledger.ScanBatch, CountTo: 1}
+	if rl.testsAll {
+		q.Type = ""
+	}
 	for more := true; more; more = q.Cursor != "" {
 		list, err := d.Records.List(ctx, q)
 		if err != nil {
 			return // the index is being built
 		}
 		for _, s := range list.Documents {
-			if rl.tested[s.ID] || !waitsOnlyForReader(s.ReviewReasons) {
+			mayBeOutdated := s.PaymentUnchecked == rl.pays
+			if rl.tested[s.ID] || !mayBeOutdated && !waitsOnlyForReader(s.ReviewReasons) {
 				continue
 			}
 			err := d.releaseIfRead(ctx, s.ID, "")
@@ -60,14 +67,14 @@ func (rl *WordingReleaser) Run(ctx context.Context) {
 				isComplete = false
 				continue
 			case err != nil && code != doc.NotFound:
-				rl.Logger.Warn("cannot test whether a waiting invoice still needs a reader", "id", s.ID, "error", err)
+				rl.Logger.Warn("cannot test whether a waiting document still has its payment questions", "id", s.ID, "error", err)
 			}
 			rl.tested[s.ID] = true
 		}
 		q.Cursor = list.Next
 	}
 	if isComplete {
-		rl.tested = nil
+		rl.tested, rl.testsAll = nil, false
 	}
 }
 
@@ -78,16 +85,20 @@ func waitsOnlyForReader(reasons []doc.ReviewReason) bool {
 		})
 }
 
-// releaseIfRead decides about an invoice again if it waits only for a reader, and no longer needs one. It leaves an
-// invoice that a user has changed, assigned or reopened, or that a model has yet to read. It returns Conflict if a reviewer
-// other than claimant has claimed the invoice, or if it has changed meanwhile.
+// releaseIfRead decides about a waiting document again if the payment settings have changed for it, or if it waits only
+// for a reader, and no longer needs one. It does not finish a document that a user has assigned or reopened, or that a
+// model has yet to read. It returns Conflict if a reviewer other than claimant has claimed the document, or if it has changed
+// meanwhile.
 func (d *Dispatcher) releaseIfRead(ctx context.Context, id doc.ID, claimant string) error {
 	r, err := d.Records.Get(ctx, id)
-	if err != nil || r.State != doc.StateReview || r.Result == nil || !waitsOnlyForReader(r.ReviewReasons) {
+	if err != nil || r.State != doc.StateReview || r.Result == nil {
 		return err
 	}
+	if d.Decider.IsPaymentSettingOutdated(r) {
+		return d.decideAgain(ctx, r, claimant)
+	}
 	isUntouched := r.Review == nil && r.Assigned == nil && isByProcessing(r)
-	if !isUntouched || r.Result.Pending != "" || d.Decider.AwaitsReader(ctx, r) {
+	if !isUntouched || !waitsOnlyForReader(r.ReviewReasons) || r.Result.Pending != "" || d.Decider.AwaitsReader(ctx, r) {
 		return nil
 	}
 	if isTouched, err := d.isWaitTouched(ctx, id); err != nil || isTouched {
@@ -112,7 +123,7 @@ func (d *Dispatcher) releaseIfRead(ctx context.Context, id doc.ID, claimant stri
 
 // hidesUnreadEmail reports whether the approver of next may not see lines of its covering email that need a reader.
 func (s *Service) hidesUnreadEmail(ctx context.Context, next doc.Record) bool {
-	if s.HidesEmail == nil || s.Decider.Wordings == nil || !s.HidesEmail(ctx, next) {
+	if s.HidesEmail == nil || s.Decider.Wordings == nil || !s.Decider.Payments.Pays() || !s.HidesEmail(ctx, next) {
 		return false
 	}
 	next.Review = nil // as it is without this approval

@@ -71,12 +71,17 @@ func noteHandwriting(cell doc.Field) string {
 
 // printPayment prints the payment instruction of r on one line, if r has one.
 func printPayment(w io.Writer, r doc.Record) {
-	printInstruction(w, "payment", booking.PaymentOf(r, false))
+	p := booking.PaymentOf(r, false)
+	if p != nil && r.PaymentUnchecked {
+		terminal.Fprintf(w, "  payment: no amount, because payments are or were switched off\n")
+		return
+	}
+	printInstruction(w, "payment", p)
 }
 
 // printProposal prints what the invoice r would order once it is done, if it waits for a reviewer.
 func printProposal(w io.Writer, r doc.Record) {
-	if r.State == doc.StateReview && !payment.IsSettlementOpen(r.Result) {
+	if r.State == doc.StateReview && !r.PaymentUnchecked && !payment.IsSettlementOpen(r.Result) {
 		printInstruction(w, "proposed, not payable yet", new(payment.Proposed(r.Result)))
 	}
 }
@@ -108,7 +113,7 @@ func printInstruction(w io.Writer, label string, p *doc.PaymentInstruction) {
 
 // printSettlementAdvice prints how to answer the question about the settlement of r, if no reviewer has answered it.
 func printSettlementAdvice(w io.Writer, r doc.Record) {
-	if r.State != doc.StateReview && r.State != doc.StateDone || !payment.IsSettlementOpen(r.Result) {
+	if r.State != doc.StateReview && r.State != doc.StateDone || !payment.AwaitsSettlement(r) {
 		return
 	}
 	terminal.Fprintf(w, "  settlement: unanswered. An approval does not answer this, and nothing is payable until you choose a method.\n"+

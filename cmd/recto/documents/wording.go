@@ -23,7 +23,7 @@ func printWording(w io.Writer, r doc.Record) {
 	if !wording.IsUnread() {
 		return
 	}
-	if !r.HasReason(doc.ReasonUnreadWording) && (r.State != doc.StateReview || wording.EmailLines == 0) {
+	if !r.HasReason(doc.ReasonUnreadWording) && (r.State != doc.StateReview || r.PaymentUnchecked || wording.EmailLines == 0) {
 		terminal.Fprintf(w, "  wording: unread\n")
 		return
 	}

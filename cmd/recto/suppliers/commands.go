@@ -32,7 +32,7 @@ var Suppliers = cli.Command{
 		{Usage: "use LIST", Summary: "switch to an imported list, given by the start of its digest"},
 		{Usage: "conflicts", Summary: "list finished invoices that contradict the supplier list"},
 		{Usage: "review-first [on|off]", Summary: "show or set whether the first invoice of each supplier waits for review"},
-		{Usage: "review-wording [on|off]", Summary: "show or set whether an invoice waits until its wording has been read"},
+		{Usage: "payments [on|off]", Summary: "show or set whether you pay invoices from Recto's results"},
 	},
 	Run: runSuppliers,
 }

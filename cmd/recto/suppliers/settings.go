@@ -37,18 +37,18 @@ func runReviewFirst(ctx context.Context, s cli.Session, c *client.Client, args [
 	return err
 }
 
-// runReviewWording implements "recto suppliers review-wording". args is empty, or holds "on" or "off".
-func runReviewWording(ctx context.Context, s cli.Session, c *client.Client, args []string, asJSON bool) error {
-	var settings doc.WordingSettings
+// runPayments implements "recto suppliers payments". args is empty, or holds "on" or "off".
+func runPayments(ctx context.Context, s cli.Session, c *client.Client, args []string, asJSON bool) error {
+	var settings doc.PaymentSettings
 	var err error
 	switch {
 	case len(args) == 0:
-		settings, err = c.WordingSettings(ctx)
+		settings, err = c.PaymentSettings(ctx)
 	case args[0] == "on" || args[0] == "off":
-		settings.AllowUnread = args[0] == "off"
-		err = c.SetWordingSettings(ctx, settings)
+		settings.Pays = args[0] == "on"
+		err = c.SetPaymentSettings(ctx, settings)
 	default:
-		_, _ = fmt.Fprintf(s.Err, "recto suppliers review-wording: invalid value %q: use on or off\n", args[0])
+		_, _ = fmt.Fprintf(s.Err, "recto suppliers payments: invalid value %q: use on or off\n", args[0])
 		return cli.ErrUsage
 	}
 	if err != nil {
@@ -58,9 +58,9 @@ func runReviewWording(ctx context.Context, s cli.Session, c *client.Client, args
 		return cli.PrintJSON(s.Out, settings)
 	}
 	state := "on"
-	if settings.AllowUnread {
-		state = "off. Invoices can finish although nobody has read them, so do not pay from Recto's results."
+	if !settings.Pays {
+		state = "off. No payment question is asked, and no result has an amount to pay."
 	}
-	_, err = fmt.Fprintln(s.Out, "Review unread wording:", state)
+	_, err = fmt.Fprintln(s.Out, "Payments:", state)
 	return err
 }

@@ -50,8 +50,8 @@ func runSuppliers(ctx context.Context, s cli.Session, args []string) error {
 		return listConflicts(ctx, s, c, asJSON)
 	case subcommand == "review-first":
 		return runReviewFirst(ctx, s, c, rest[1:], asJSON)
-	case subcommand == "review-wording":
-		return runReviewWording(ctx, s, c, rest[1:], asJSON)
+	case subcommand == "payments":
+		return runPayments(ctx, s, c, rest[1:], asJSON)
 	case len(rest) != 2:
 	case subcommand == "import":
 		return importSuppliers(ctx, s, c, rest[1], options, yes, asJSON)

@@ -25,7 +25,7 @@ func NewServer(cfg api.Config, a *auth.Auth, ports api.Ports) (*api.Server, erro
 		documents.Routes(a, ports),
 		doctypes.CoreRoutes(ports),
 		learning.CoreRoutes(ports),
-		users.CoreRoutes(a),
+		users.CoreRoutes(a, ports.Payments),
 		cluster.Routes(ports),
 		backup.Routes(ports),
 		settings.Routes(),

@@ -172,7 +172,7 @@ func (b Builder) Row(rec doc.Record) ui.Row {
 	summary := doc.Summary{
 		ID: rec.ID, Name: rec.Name, State: rec.State, Type: rec.Kind(), ReceivedAt: rec.ReceivedAt, Revision: rec.Revision,
 		Facts: &facts, Priority: rec.Priority, Tags: rec.Tags, ReviewReasons: rec.ReviewReasons, ReviewDeferred: rec.IsReviewDeferred(),
-		Payment: booking.PaymentOf(rec, false),
+		Payment: booking.PaymentOf(rec, false), PaymentUnchecked: rec.PaymentUnchecked,
 	}
 	if rec.Reason != nil {
 		summary.Reason = rec.Reason.Message

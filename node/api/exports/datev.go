@@ -21,6 +21,7 @@ import (
 // DatevPages serves the pages on which bookkeepers configure and download DATEV booking batches.
 type DatevPages struct {
 	Settings  datev.Settings
+	Payments  doc.PaymentPolicy
 	Documents interface {
 		export.Documents
 		Get(ctx context.Context, id doc.ID) (doc.Record, error)
@@ -41,8 +42,11 @@ func (h DatevPages) Routes() []api.Route {
 const monthLayout = "2006-01"
 
 // monthSelection returns the requested month (by default the previous one), the query for its invoices, and the
-// DATEV settings for its fiscal year.
+// DATEV settings for its fiscal year. It returns Conflict if the organisation pays nothing.
 func (h DatevPages) monthSelection(r *api.Request) (month time.Time, q doc.Query, settings doc.Datev, err error) {
+	if err := h.Payments.CheckPays(); err != nil {
+		return month, q, settings, err
+	}
 	now := time.Now()
 	month = time.Date(now.Year(), now.Month()-1, 1, 0, 0, 0, 0, time.UTC)
 	if monthText := r.Query("month"); monthText != "" {

@@ -120,7 +120,7 @@ func (h Handlers) documentView(r *api.Request, rec doc.Record, editable bool) (u
 func (h Handlers) resultView(r *api.Request, rec doc.Record, docType doc.Type, editable bool) ui.Review {
 	find := search.Parse(r.Query("find"))
 	pages := h.loadPages(r.Context(), rec, rec.Result.Pages)
-	view := reviewView(h.withoutAllowedWording(rec), docType, pages)
+	view := reviewView(rec, docType, pages)
 	paginateTables(r, &view, editable)
 	for i, page := range pages {
 		for _, at := range find.Boxes(page.Words) {
@@ -132,6 +132,7 @@ func (h Handlers) resultView(r *api.Request, rec doc.Record, docType doc.Type, e
 	held := shownHolds(rec)
 	for _, w := range rec.Result.WarningDetails {
 		switch text := translate(w.Text); {
+		case derive.IsUnasked(rec, w):
 		case review.IsContradiction(w.Code):
 			view.Contradictions = append(view.Contradictions, text)
 		case derive.IsAnswered(rec, w):

@@ -35,8 +35,6 @@ type SupplierChecks interface {
 	Account(rec doc.Record) *doc.AccountVerification
 	// ResolveAccount records a reviewer's decision on such an account.
 	ResolveAccount(ctx context.Context, id doc.ID, decision doc.AccountResolution, by string) (doc.Record, error)
-	// WordingSettings returns whether invoices wait for a reader of their wording.
-	WordingSettings() doc.WordingSettings
 }
 
 // supplierCheckRoutes returns the routes by which a reviewer resolves suspected duplicates and unexpected bank

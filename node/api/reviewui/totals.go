@@ -31,6 +31,9 @@ func addCalculation(view *ui.Review, rec doc.Record, docType doc.Type, pages []d
 	if asksForMethod(rec, docType) {
 		c.Instruction.Method = ""
 	}
+	if c.IsUnchecked = rec.PaymentUnchecked; c.IsUnchecked {
+		c.Instruction.Amount = ""
+	}
 	c.Amounts = amountRows(view, docType, rec.Result)
 	defaults := map[string]string{
 		payment.FieldMethod: string(c.Instruction.Method), payment.FieldTaxTreatment: string(c.Instruction.TaxTreatment),

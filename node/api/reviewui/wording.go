@@ -14,20 +14,11 @@ import (
 // wordingKey links the question about unread wording to its boxes on the pages.
 const wordingKey = "wording"
 
-// withoutAllowedWording returns rec without its unread wording if an admin has switched the question about it off.
-func (h Handlers) withoutAllowedWording(rec doc.Record) doc.Record {
-	if h.Books != nil && h.Books.WordingSettings().AllowUnread && !rec.HasReason(doc.ReasonUnreadWording) {
-		rec.Result = new(*rec.Result)
-		rec.Result.Wording = nil
-	}
-	return rec
-}
-
 // addWordingQuestion adds the question about unread wording to the view of a waiting invoice, and marks its lines on
 // the pages. Every approval counts as reading, so the question appears beside any other reason for review.
 func (b *viewBuilder) addWordingQuestion(view *ui.Review, rec doc.Record) {
 	wording := rec.Result.Wording
-	if !awaitsReview(rec) || !wording.IsUnread() && !rec.HasReason(doc.ReasonUnreadWording) {
+	if !awaitsReview(rec) || rec.PaymentUnchecked || !wording.IsUnread() && !rec.HasReason(doc.ReasonUnreadWording) {
 		return
 	}
 	if wording == nil {
@@ -38,7 +29,6 @@ func (b *viewBuilder) addWordingQuestion(view *ui.Review, rec doc.Record) {
 	if isFirst || len(wording.Lines) > 0 && (wording.Cause == doc.WordingNewWords || wording.Cause == doc.WordingSettledOtherwise) {
 		q.Cause = string(wording.Cause)
 	}
-	q.IsOptional = wording.Cause != doc.WordingMethodAssumed && wording.Cause != doc.WordingSettledOtherwise
 	for _, line := range wording.Lines {
 		isMarked := line.Source == doc.WordingOnPage && line.Page > 0 && line.Page <= len(b.pages) && line.Box != nil && !line.Box.Empty()
 		if isMarked {

@@ -121,10 +121,10 @@ func Routes(service Service, layouts Layouts) []api.Route {
 		{Method: "POST", Path: base + "/import/apply", Perm: auth.Suppliers, Action: "suppliers.use", Summary: "Apply a supplier list", Body: Using{}, Status: 204, Long: true, Handle: h.applyList},
 		{Method: "GET", Path: base + "/settings", Perm: auth.Read, Summary: "Get the review settings for suppliers", Answer: doc.SupplierSettings{}, Handle: h.getSettings},
 		{Method: "PUT", Path: base + "/settings", Perm: auth.Suppliers, Action: "suppliers.settings", Summary: "Replace the review settings for suppliers", Body: doc.SupplierSettings{}, Answer: doc.SupplierSettings{}, Handle: h.setSettings},
-		{Method: "GET", Path: base + "/wording", Perm: auth.Read, Summary: "Get the setting for unread wording",
-			Answer: doc.WordingSettings{}, Handle: h.getWordingSettings},
-		{Method: "PUT", Path: base + "/wording", Perm: auth.Maintain, Action: "suppliers.wording", Summary: "Replace the setting for unread wording",
-			Body: doc.WordingSettings{}, Answer: doc.WordingSettings{}, Handle: h.setWordingSettings},
+		{Method: "GET", Path: base + "/payments", Perm: auth.Read, Summary: "Get whether your organisation pays from Recto's results",
+			Answer: doc.PaymentSettings{}, Handle: h.getPaymentSettings},
+		{Method: "PUT", Path: base + "/payments", Perm: auth.Maintain, Action: "suppliers.payments", Summary: "Set whether your organisation pays from Recto's results",
+			Body: PaymentChoice{}, Answer: doc.PaymentSettings{}, Handle: h.setPaymentSettings},
 		{Method: "POST", Path: base, Perm: auth.Suppliers, Action: "suppliers.add", Summary: "Add a supplier", Body: Entered{}, Answer: Detail{}, Handle: func(r *api.Request) error { return h.saveSupplier(r, "") }},
 		{Method: "GET", Path: base + "/:supplier", Perm: auth.Read, Summary: "Get a supplier", Answer: Detail{}, Handle: h.getSupplier},
 		{Method: "PUT", Path: base + "/:supplier", Perm: auth.Suppliers, Action: "suppliers.set", Summary: "Update a supplier", Body: Entered{}, Answer: Detail{}, Handle: h.updateSupplier},
@@ -145,7 +145,7 @@ func Routes(service Service, layouts Layouts) []api.Route {
 		h.supplierFormRoute("/forget-layout", "suppliers.forget_layout", "Forget a supplier's layout", h.forgetLayoutForm),
 		withoutTimeout(h.supplierFormRoute("/forget", "suppliers.forget", "Delete a supplier", h.deleteSupplierForm)),
 	}
-	routes = slices.Concat(h.companyRoutes(), h.buyerRoutes(), h.wordingPageRoutes(), routes)
+	routes = slices.Concat(h.companyRoutes(), h.buyerRoutes(), h.paymentPageRoutes(), routes)
 	for i := range routes {
 		routes[i].Of = cmp.Or(routes[i].Of, doc.TypeBooked) // supplier data is derived from invoices
 		handle := routes[i].Handle

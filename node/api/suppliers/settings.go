@@ -12,8 +12,7 @@ import (
 type SettingsStore interface {
 	Settings() (doc.SupplierSettings, error)
 	SetSettings(ctx context.Context, settings doc.SupplierSettings) error
-	WordingSettings() doc.WordingSettings
-	SetWordingSettings(ctx context.Context, settings doc.WordingSettings) error
+	api.PaymentSettings
 }
 
 // getSettings responds with the review settings as JSON.

@@ -16,12 +16,13 @@ import (
 
 // server holds the services that the handlers of CoreRoutes call.
 type server struct {
-	auth *auth.Auth
+	auth     *auth.Auth
+	payments api.PaymentSettings // may be nil
 }
 
-// CoreRoutes returns the sign-in pages and the API routes for sessions, users and API keys.
-func CoreRoutes(a *auth.Auth) []api.Route {
-	s := &server{auth: a}
+// CoreRoutes returns the sign-in pages and the API routes for sessions, users and API keys. payments may be nil.
+func CoreRoutes(a *auth.Auth, payments api.PaymentSettings) []api.Route {
+	s := &server{auth: a, payments: payments}
 	return slices.Concat(s.accountRoutes(), s.userRoutes(), s.keyRoutes(), s.signInPages())
 }
 

@@ -1,6 +1,7 @@
 package users
 
 import (
+	"cmp"
 	"errors"
 
 	"github.com/recto-edge/recto/node/api"
@@ -23,7 +24,17 @@ func (s *server) signInPages() []api.Route {
 
 // setupPage renders the form that creates the first administrator.
 func (s *server) setupPage(c *api.Request) error {
-	return c.Render(ui.PageSetup, ui.Setup{Token: c.Query("token"), Done: !s.auth.NeedsSetup()})
+	paysNothing := s.payments != nil && !s.payments.Pays()
+	return c.Render(ui.PageSetup, ui.Setup{Token: c.Query("token"), Done: !s.auth.NeedsSetup(), PaysNothing: paysNothing})
+}
+
+// savePaymentAnswer stores the answer to the setup form's question about payments, and adds it to the audit event.
+func (s *server) savePaymentAnswer(c *api.Request, answer string) error {
+	if s.payments == nil || answer != "true" && answer != "false" {
+		return nil
+	}
+	c.SetAuditDetail("pays=" + answer)
+	return s.payments.SetPaymentSettings(c.Context(), doc.PaymentSettings{Pays: answer == "true"})
 }
 
 // setupForm creates the first administrator from the submitted form, signs that user in and redirects to the home
@@ -33,7 +44,7 @@ func (s *server) setupForm(c *api.Request) error {
 	if err != nil {
 		return err
 	}
-	view := ui.Setup{Token: v.Get("token"), Name: v.Get("name"), NewDisplayName: v.Get("display_name")}
+	view := ui.Setup{Token: v.Get("token"), Name: v.Get("name"), NewDisplayName: v.Get("display_name"), PaysNothing: v.Get("pays") == "false"}
 	if v.Get("password") != v.Get("again") {
 		view.Error = c.ShowError(errPasswordsDiffer)
 		return c.Render(ui.PageSetup, view)
@@ -48,7 +59,7 @@ func (s *server) setupForm(c *api.Request) error {
 	if c.Audit(err) == nil {
 		c.AuditUser(view.Name)
 		c.SetAuditSubject(sess.Principal.Name)
-		err = s.auth.SetDisplayName(c.Context(), view.Name, view.NewDisplayName)
+		err = cmp.Or(s.auth.SetDisplayName(c.Context(), view.Name, view.NewDisplayName), s.savePaymentAnswer(c, v.Get("pays")))
 	}
 	if err != nil {
 		if view.Error, err = s.formError(c, err); err != nil {

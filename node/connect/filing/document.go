@@ -115,7 +115,7 @@ func (u *update) describe(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	u.short = result.Short(types, r)
+	u.short = result.Short(types, u.site.Payments.Apply(r))
 	values, valuesErr := json.Marshal([]any{u.short.Data, u.short.Verdict, u.short.Payment, u.short.InDoubt, u.short.Reference, u.short.Metadata})
 	pages, pagesErr := json.Marshal([]any{r.Result.Pages, r.Cut})
 	u.wanted = &version{Type: r.Kind(), Name: name, Pages: digest(pages), Values: digest(values)}

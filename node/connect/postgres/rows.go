@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accessscope"
@@ -16,8 +17,12 @@ type batchRows struct {
 	headers, records, fields, items, revisions *tableRows
 }
 
-// buildRows is buildBatchRows with the current document types.
+// buildRows is buildBatchRows with the current document types and payment settings.
 func (p *targetDB) buildRows(ctx context.Context, revs []record.Revision) (batchRows, error) {
+	revs = slices.Clone(revs)
+	for i := range revs {
+		revs[i].Record = p.payments.Apply(revs[i].Record)
+	}
 	if p.types == nil {
 		return buildBatchRows(revs)
 	}

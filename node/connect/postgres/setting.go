@@ -130,7 +130,7 @@ func (s *Sink) applySetting() {
 		if next, err = newTargetDB(current.DSN, s.cfg.Cluster); err != nil {
 			s.cfg.Logger.Error("cannot use the configured database on this node", "error", err)
 		} else {
-			next.types = s.cfg.Types
+			next.types, next.payments = s.cfg.Types, s.cfg.Payments
 			s.cfg.Logger.Info("replication to Postgres started", "to", next.name, "set_by", current.By)
 		}
 	}

@@ -42,10 +42,11 @@ type Log interface {
 
 // Config holds the dependencies of a Sink.
 type Config struct {
-	Cluster string // cluster ID; tables of another cluster are never changed
-	State   setting.Store
-	Types   func(context.Context) ([]doc.Type, error)
-	Logger  *slog.Logger
+	Cluster  string // cluster ID; tables of another cluster are never changed
+	State    setting.Store
+	Types    func(context.Context) ([]doc.Type, error)
+	Payments doc.PaymentPolicy
+	Logger   *slog.Logger
 }
 
 // Name is the name of the sink. It must never change.

@@ -37,7 +37,8 @@ type targetDB struct {
 	// cluster is the ID of this cluster.
 	cluster string
 	// types lists the document types. It is nil while a connection is only tested.
-	types func(context.Context) ([]doc.Type, error)
+	types    func(context.Context) ([]doc.Type, error)
+	payments doc.PaymentPolicy
 
 	mu         sync.Mutex
 	session    context.Context // cancelled when copying must restart from the log position stored in the database

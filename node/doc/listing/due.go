@@ -31,10 +31,10 @@ func reducedAmountDue(r *doc.Result, payable string) string {
 }
 
 // Outstanding returns the amount that remains to be paid according to the document, negative for a credit note. It
-// returns "" if the document is not payable or states that nothing is due.
-func (d Details) Outstanding() string {
-	amount := cmp.Or(d.AmountDue, d.Payable)
-	if n, ok := doc.Thousandths(amount); ok && n == 0 {
+// returns "" if the document is not payable, states that nothing is due, or was decided without its payment questions.
+func (e Entry) Outstanding() string {
+	amount := cmp.Or(e.AmountDue, e.Payable)
+	if n, ok := doc.Thousandths(amount); ok && n == 0 || e.PaymentUnchecked {
 		return ""
 	}
 	return amount

@@ -21,12 +21,12 @@ func TestOutstanding(t *testing.T) {
 	} {
 		fields := []doc.Field{{Name: "type_code", Value: c.code}, {Name: "gross_total", Value: "100.00"}, {Name: "due_total", Value: c.due}}
 		r := doc.Record{State: doc.StateDone, Result: &doc.Result{Type: doc.TypeBooked, Fields: fields}}
-		if got := DetailsOf(r).Outstanding(); got != c.want {
+		if got := (Entry{Details: DetailsOf(r)}).Outstanding(); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
 		}
 	}
 	notice := &doc.Result{Type: doc.TypeNotice, Fields: []doc.Field{{Name: doc.FieldOpenAmount, Value: "8948.00"}}}
-	if d := DetailsOf(doc.Record{State: doc.StateDone, Result: notice}); d.Requested != "8948.00" || d.Outstanding() != "" {
+	if d := DetailsOf(doc.Record{State: doc.StateDone, Result: notice}); d.Requested != "8948.00" || (Entry{Details: d}).Outstanding() != "" {
 		t.Errorf("a notice has the details %+v, want a requested amount that is not payable", d)
 	}
 }

@@ -40,9 +40,9 @@ type Site struct {
 	dir    string
 	logs   *launch.Log
 	change func(*config.Config)
-	// ReviewsWording keeps the default, under which an invoice waits until its wording has been read. Otherwise the first
-	// node switches that off when it first starts. Set it before Add.
-	ReviewsWording bool
+	// Pays keeps the default, under which payment questions are asked. Otherwise the first node switches payments off when
+	// it first starts. Set it before Add.
+	Pays bool
 
 	mu      sync.Mutex // whoever delivers documents asks for Running meanwhile
 	Members []*Member
@@ -100,11 +100,12 @@ func Start(t *testing.T, n int) *Site {
 	return s
 }
 
-// StartWithDefaults is like Start, but an invoice waits until its wording has been read, as in production.
+// StartWithDefaults is like Start, but the organisation pays, as in production: invoices wait for their payment questions, and
+// then have an amount to pay.
 func StartWithDefaults(t *testing.T, n int) *Site {
 	t.Helper()
 	s := New(t, nil)
-	s.ReviewsWording = true
+	s.Pays = true
 	for range n {
 		s.Add()
 	}
@@ -213,7 +214,7 @@ func (m *Member) TryStart(ctx context.Context) error {
 	cfg := m.config()
 	log := slog.New(unasked{slog.NewTextHandler(m.site.logs, nil)}).With("box", m.Name)
 	isFounding := m.Client == nil && m.joining[0] == ""
-	n, c, err := StartNode(ctx, cfg, Options{Logger: log, Console: &m.Console, AllowUnread: isFounding && !m.site.ReviewsWording})
+	n, c, err := StartNode(ctx, cfg, Options{Logger: log, Console: &m.Console, PaysNothing: isFounding && !m.site.Pays})
 	if err != nil {
 		return err
 	}

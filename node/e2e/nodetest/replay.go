@@ -27,8 +27,8 @@ type Replayer interface {
 	ImportSchema(ctx context.Context, name string, schema json.RawMessage) error
 	SetReviewMode(ctx context.Context, typeName string, mode doc.ReviewMode) (doc.TargetReport, error)
 	SetLLMSettings(ctx context.Context, s doc.LLMSettings) (doc.LLMSettings, error)
-	// SetWordingSettings with the zero value restores the default, which StartReplayer switches off.
-	SetWordingSettings(ctx context.Context, s doc.WordingSettings) error
+	// SetPaymentSettings can switch payments on, which StartReplayer switches off.
+	SetPaymentSettings(ctx context.Context, s doc.PaymentSettings) error
 	Review(ctx context.Context, id doc.ID, c doc.Correction) (doc.Record, error)
 	ResolveBankAccount(ctx context.Context, id doc.ID, answer doc.AccountResolution) (doc.Record, error)
 	Export(ctx context.Context, request doc.Export) (io.ReadCloser, error)

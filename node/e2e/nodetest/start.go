@@ -19,8 +19,8 @@ type Options struct {
 	Logger     *slog.Logger // nil: silent
 	Console    io.Writer    // receives the banner; may be nil
 	SavedWords string       // see node.Node.SaveWordsIn
-	// AllowUnread sets doc.WordingSettings.AllowUnread once the node is ready.
-	AllowUnread bool
+	// PaysNothing switches payments off once the node is ready.
+	PaysNothing bool
 }
 
 // StartNode starts a node in this process, and returns it with an admin's client once it is ready. The caller stops
@@ -33,8 +33,8 @@ func StartNode(ctx context.Context, cfg config.Config, o Options) (n *node.Node,
 	if err = n.Start(ctx, cmp.Or(o.Console, io.Discard)); err == nil {
 		c, err = launch.Connect(cfg.Data)
 	}
-	if err == nil && o.AllowUnread {
-		err = launch.AllowUnreadWording(ctx, c)
+	if err == nil && o.PaysNothing {
+		err = launch.SwitchPaymentsOff(ctx, c)
 	}
 	if err != nil {
 		return nil, nil, errors.Join(err, n.Stop(context.WithoutCancel(ctx)))

@@ -57,6 +57,8 @@ type Config struct {
 	CatchUp func(context.Context) error
 	// MasterData returns the organisation's companies and the shared numbers. It may be nil.
 	MasterData func() *masterdata.MasterData
+	// Payments refuses the batches that are posted where the organisation pays nothing.
+	Payments doc.PaymentPolicy
 	// Templates provides the export templates, and Translator the translation of their default headings into a language.
 	Templates  *templates.Service
 	Translator func(language string) export.Translator

@@ -95,6 +95,9 @@ func (s *Service) newPlan(ctx context.Context, q doc.Query, req accounting.Batch
 	if err != nil {
 		return nil, err
 	}
+	if err := s.cfg.Payments.CheckPays(); err != nil && isPosted(req, template) {
+		return nil, err
+	}
 	q.Type, q.State = cmp.Or(q.Type, doc.TypeBooked), ""
 	if err := checkScope(ctx, q.Type); err != nil {
 		return nil, err
@@ -109,6 +112,11 @@ func (s *Service) newPlan(ctx context.Context, q doc.Query, req accounting.Batch
 			return p, err
 		}
 	}
+}
+
+// isPosted reports whether accounting software posts the batch that req asks for. template may be nil.
+func isPosted(req accounting.BatchRequest, template *templateState) bool {
+	return req.Format == accounting.FormatDatev || template != nil && templates.HasBillLines(template.renderer.Template)
 }
 
 // beginPlan returns a plan without documents, and what earlier batches have exported.
@@ -148,7 +156,9 @@ func (s *Service) planOnce(ctx context.Context, q doc.Query, req accounting.Batc
 	if err != nil {
 		return nil, err
 	}
-	p.manifest.Booked = p.datev != nil || template != nil && templates.HasBillLines(template.renderer.Template)
+	p.manifest.Booked = isPosted(req, template)
+	// Where the organisation pays, an unchecked invoice waits for a later batch, which can have its amount to pay.
+	p.planner.KeepsUnchecked = !p.manifest.Booked && !s.cfg.Payments.Pays()
 	p.manifest.Identities = &identitySet{KeyID: booked.keyID, Documents: map[doc.ID]storedIdentity{}}
 	p.Invoices, p.Omitted, p.Changes = []accounting.Invoice{}, []accounting.Omission{}, []accounting.Change{}
 	selected, err := s.offerInvoices(ctx, p, q, req.All, past, booked)

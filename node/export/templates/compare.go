@@ -35,7 +35,7 @@ func (d *Download) compareInvoices(ctx context.Context, q doc.Query, limit int) 
 	if d.Template.Type != doc.TypeBooked && d.Template.Type != "" { // a readable workbook may have all types
 		return decisions{}, nil
 	}
-	var planner booking.Planner
+	planner := booking.Planner{KeepsUnchecked: !HasBillLines(d.Template)}
 	var revisions []revision
 	refused, hasher := map[doc.ID]booking.Reason{}, identity.NewHasher(nil)
 	err := export.ForEach(ctx, d.documents, q, d.selection.IDs, func(r doc.Record) error {

@@ -49,8 +49,11 @@ type Download struct {
 }
 
 // NewDownload prepares the file of the documents that req selects. It uses the fields Query, IDs, Sure,
-// Unreviewed and Bills. Errors: Invalid.
+// Unreviewed and Bills. Errors: Invalid, Conflict.
 func (s *Service) NewDownload(x *Renderer, req doc.Export) (*Download, error) {
+	if err := s.cfg.Payments.CheckPays(); err != nil && HasBillLines(x.Template) {
+		return nil, err
+	}
 	if req.Sure && HasBillLines(x.Template) {
 		return nil, doc.Errorf(doc.Invalid, "unverified values cannot be omitted from bill lines, which must add up: the file contains only finished invoices")
 	}

@@ -36,6 +36,8 @@ type Config struct {
 	}
 	// MasterData returns the supplier list. It may be nil.
 	MasterData func() *masterdata.MasterData
+	// Payments refuses bill lines where the organisation pays nothing.
+	Payments doc.PaymentPolicy
 	// DisplayName returns the name of a user or API key, such as "Anna Berg" for "user:anna".
 	DisplayName func(principal string) string
 }

@@ -63,14 +63,14 @@ func TestRealInvoicesStayAboveTheFloor(t *testing.T) {
 	}
 }
 
-// unreadFloors has the number of invoices of each set that must finish alone where unread wording is allowed.
-var unreadFloors = map[string]int{"real_invoices": 62, "real_invoices_abroad": 7, "real_invoices_english": 6}
+// floorsWithoutPayments has the number of invoices of each set that must finish alone if the organisation pays nothing.
+var floorsWithoutPayments = map[string]int{"real_invoices": 62, "real_invoices_abroad": 7, "real_invoices_english": 6}
 
-func TestRealInvoicesStayAboveTheFloorWithoutAReader(t *testing.T) {
+func TestRealInvoicesStayAboveTheFloorWithoutPayments(t *testing.T) {
 	testenv.Slow(t)
-	for set, floor := range unreadFloors {
+	for set, floor := range floorsWithoutPayments {
 		t.Run(set, func(t *testing.T) {
-			got := scoreOf(replaySet(t, set, "--allow-unread"))
+			got := scoreOf(replaySet(t, set, "--no-payments"))
 			if t.Logf("result: %+v", got); got.StraightThrough < floor || got.StraightThroughWrong+got.WrongAccepted+got.MissingAccount > 0 {
 				t.Errorf("want at least %d invoices that finish alone, and no wrong value", floor)
 			}

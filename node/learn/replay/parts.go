@@ -44,7 +44,7 @@ func (o *Outcome) score(parts []doc.Record, l labelled, invoice doc.Type) {
 				o.WrongAccepted = appendNew(o.WrongAccepted, name)
 			}
 		}
-		if p := l.ScorePayment(part.Result, invoice, part.State == doc.StateDone); p != nil {
+		if p := l.ScorePayment(part.Result, invoice, part.State == doc.StateDone); p != nil && !part.PaymentUnchecked {
 			for _, miss := range p.Misses {
 				wrong = append(wrong, miss.Field)
 			}

@@ -145,7 +145,9 @@ func review(ctx context.Context, node Node, rec doc.Record, l labelled, invoice 
 			for _, reason := range rec.ReviewReasons {
 				approval.Acknowledge = append(approval.Acknowledge, reason.Code)
 			}
-			l.correctPayment(rec.Result, invoice, approval.Fields)
+			if !rec.PaymentUnchecked {
+				l.correctPayment(rec.Result, invoice, approval.Fields)
+			}
 			approved = true
 			rec, err = node.Review(ctx, rec.ID, approval)
 		}

@@ -13,6 +13,8 @@ import (
 // stands for a file that is not stored, and must have its verdict.
 func WhyWithheld(r doc.Record) Reason {
 	switch {
+	case r.PaymentUnchecked && r.Kind() == doc.TypeBooked && (r.State == "" || r.State == doc.StateDone):
+		return PaymentUnchecked
 	case r.State == "" && r.Verdict == doc.VerdictAccepted:
 		return ""
 	case r.State == doc.StateFailed:
@@ -57,7 +59,8 @@ func WithGatedSummaries(list doc.List, isBehind bool) doc.List {
 	list.Documents = slices.Clone(list.Documents)
 	for i, s := range list.Documents {
 		if s.Payment != nil {
-			list.Documents[i].Payment = gate(doc.Record{State: s.State, Behind: isBehind}, *s.Payment)
+			r := doc.Record{Arrival: doc.Arrival{Type: s.Type}, State: s.State, Behind: isBehind, PaymentUnchecked: s.PaymentUnchecked}
+			list.Documents[i].Payment = gate(r, *s.Payment)
 		}
 	}
 	return list

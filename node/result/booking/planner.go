@@ -25,6 +25,8 @@ type Planner struct {
 	Period doc.ByFacts
 	// Format may be nil.
 	Format Format
+	// KeepsUnchecked includes the invoices that have finished without payment checks. They have no amount to pay.
+	KeepsUnchecked bool
 
 	// candidates are the documents that may go into the export, and exported those of earlier batches.
 	candidates, exported []*Entry
@@ -53,6 +55,7 @@ func (p *Planner) Add(r doc.Record, id identity.Identity, replaced bool) *Entry 
 		e.Why = Waiting
 	case !p.Period.Match(r.Result.Facts()):
 		e.Why = OutsideYear
+	case withheld == PaymentUnchecked && p.KeepsUnchecked:
 	case withheld != "":
 		e.LeaveOut(withheld)
 	}

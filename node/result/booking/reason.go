@@ -10,6 +10,7 @@ const (
 	Container          Reason = "container"         // split into separate documents
 	Waiting            Reason = "waiting"           // not done yet
 	SettlementOpen     Reason = "settlement"        // finished without an answer about its settlement
+	PaymentUnchecked   Reason = "payment_unchecked" // finished without its payment questions
 	SuspectedDuplicate Reason = "doubled"           // undecided duplicate
 	Duplicate          Reason = "duplicate"         // the export already books the same invoice
 	NotPayable         Reason = "not_payable"       // a pro forma invoice, or a type code that requests no payment
@@ -33,6 +34,7 @@ var explanations = map[Reason]string{
 	Container:          "was split into separate documents",
 	Waiting:            "is waiting for review or still being processed",
 	SettlementOpen:     "may be paid already or collected by the supplier: choose its payment method",
+	PaymentUnchecked:   "has finished without payment checks: reprocess it while payments are switched on",
 	SuspectedDuplicate: "is a suspected duplicate: review it",
 	Duplicate:          "repeats another invoice: reject one of them",
 	NotPayable:         "is a pro forma invoice or another document that is not payable",

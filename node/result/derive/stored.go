@@ -97,7 +97,7 @@ func ForExport(all []doc.Type, r doc.Record) doc.Record {
 	if err != nil {
 		t, _ = types.Find(types.Shipped(), r.Result.Type) // a deleted type has no equations
 	}
-	return withoutAnsweredWarnings(withLateChecks(t, asReviewed(t, r)))
+	return withoutUnasked(withoutAnsweredWarnings(withLateChecks(t, asReviewed(t, r))))
 }
 
 // ForDisplay returns the stored revision r, of type t, as pages show it: repaired, with the values verified that its

@@ -26,7 +26,7 @@ func (d *Decider) openAnomalies(ctx context.Context, r doc.Record) ([]doc.Review
 			}
 		}
 	}
-	return anomalies, err
+	return withoutUnasked(r, anomalies), err
 }
 
 // unresolved returns those of the given anomalies of r that its review has not cleared.

@@ -75,6 +75,7 @@ type Decider struct {
 
 	Wordings      Wordings      // nil: no invoice waits for a reader
 	WordingPolicy WordingPolicy // required with Wordings
+	Payments      doc.PaymentPolicy
 }
 
 // Request describes what the author of a revision asks for. The zero value asks for nothing.
@@ -126,6 +127,8 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 		}
 		next.Result = result
 	}
+	d.applyPaymentSetting(next)
+	defer d.forgetPaymentSetting(next)
 	if d.usesLedger(*next) {
 		rejection, err := d.Ledger.Refresh(ctx, next)
 		if err != nil {
@@ -135,6 +138,9 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 			next.State, next.Reason, next.Assigned, next.ReviewReasons = doc.StateFailed, rejection, nil, nil
 			return nil
 		}
+	}
+	if err := d.routeByPaymentSetting(ctx, next); err != nil {
+		return err
 	}
 	if err := d.applyRules(ctx, prev, next, req); err != nil {
 		return err
@@ -271,6 +277,10 @@ func (d *Decider) extractionReasons(ctx context.Context, r doc.Record) ([]doc.Re
 // WouldFinish reports whether r, which has a new result, would need no review once it meets its type's rules. It
 // considers only the extraction. Errors: Unavailable.
 func (d *Decider) WouldFinish(ctx context.Context, r doc.Record) (bool, error) {
+	r.PaymentUnchecked = !d.Payments.Pays()
+	if err := d.routeByPaymentSetting(ctx, &r); err != nil {
+		return false, err
+	}
 	if err := d.applyRules(ctx, r, &r, Request{}); err != nil || r.Result.Route == doc.RouteReview {
 		return false, err
 	}

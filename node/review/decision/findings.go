@@ -21,7 +21,7 @@ func (d *Decider) findings(r doc.Record) []doc.ReviewReason {
 	if d.usesLedger(r) {
 		parties = d.Ledger.Findings(r)
 	}
-	return slices.Concat(parties, duplicateReasons(r), r.Result.ControlReasons())
+	return withoutUnasked(r, slices.Concat(parties, duplicateReasons(r), r.Result.ControlReasons()))
 }
 
 // duplicateReasons returns one review reason for each suspected duplicate of r that no reviewer has resolved. If r
@@ -62,7 +62,7 @@ func (d *Decider) OpenFindings(r doc.Record) []doc.ReviewReason {
 			}
 		}
 	}
-	return slices.DeleteFunc(open, func(f doc.ReviewReason) bool {
+	return slices.DeleteFunc(withoutUnasked(r, open), func(f doc.ReviewReason) bool {
 		return slices.ContainsFunc(s.Acknowledged, func(a doc.Acknowledgement) bool {
 			return a.Code == f.Code && a.Value == f.Value && a.RememberedFrom == "" // the ledger decides what is still remembered
 		})

@@ -15,20 +15,15 @@ type Wordings interface {
 	ListUnreadEmail(ctx context.Context, r doc.Record, text string) []string
 }
 
-// WordingPolicy knows which invoices need a reader.
+// WordingPolicy knows which invoices are finished, and so may have been paid.
 type WordingPolicy interface {
-	// WordingSettings returns the settings for unread wording.
-	WordingSettings() doc.WordingSettings
 	// IsFinished reports whether the invoice id is done, or was done before its current reprocessing.
 	IsFinished(id doc.ID) bool
 }
 
 // HoldsForWording reports whether an invoice with the wording w waits for a reader. w may be nil.
 func (d *Decider) HoldsForWording(w *doc.Wording) bool {
-	if d.WordingPolicy == nil || !w.IsUnread() {
-		return false
-	}
-	return w.Cause == doc.WordingSettledOtherwise || w.Cause == doc.WordingMethodAssumed || !d.WordingPolicy.WordingSettings().AllowUnread
+	return d.WordingPolicy != nil && w.IsUnread() && d.Payments.Pays()
 }
 
 // AwaitsReader reports whether r, which must have a result, would wait for a reader if it were decided now.
@@ -48,8 +43,8 @@ func (d *Decider) ListUnreadEmail(ctx context.Context, r doc.Record, text string
 func (d *Decider) checksWording(r doc.Record) bool { return d.Wordings != nil && d.usesLedger(r) }
 
 // updateWording updates the wording of next, the revision that follows prev, and returns the reason for review that it
-// gives, if any. A finished invoice may have been paid, so it is held again only if it is reopened or is now to be paid
-// differently.
+// gives, if any. A finished invoice may have been paid, so it is held again only if it is reopened, is now to be paid
+// differently, or has had no amount to pay.
 func (d *Decider) updateWording(ctx context.Context, prev doc.Record, next *doc.Record, req Request) []doc.ReviewReason {
 	if !d.checksWording(*next) {
 		return nil
@@ -57,15 +52,13 @@ func (d *Decider) updateWording(ctx context.Context, prev doc.Record, next *doc.
 	result := *next.Result
 	result.Wording = d.Wordings.UpdateWording(ctx, *next)
 	next.Result = &result
-	if !d.HoldsForWording(result.Wording) {
+	if next.PaymentUnchecked || !result.Wording.IsUnread() {
 		return nil
 	}
 	before, after := payment.Proposed(prev.Result), payment.Proposed(next.Result)
-	isKept := !req.Reopen && d.WordingPolicy.IsFinished(next.ID)
-	if isKept && before.Method == after.Method && before.Amount == after.Amount {
-		if prev.Result.Wording != nil && !prev.Result.Wording.IsUnread() {
-			result.Wording = prev.Result.Wording
-		}
+	isKept := !req.Reopen && !prev.PaymentUnchecked && d.WordingPolicy.IsFinished(next.ID)
+	if isKept && before.Method == after.Method && before.Amount == after.Amount && !prev.Result.Wording.IsUnread() {
+		result.Wording = prev.Result.Wording
 		return nil
 	}
 	return []doc.ReviewReason{{Code: doc.ReasonUnreadWording}}

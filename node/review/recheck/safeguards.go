@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/core/payment"
 	"github.com/recto-edge/recto/node/extract/rules/terms"
 	"github.com/recto-edge/recto/node/result/booking"
+	"github.com/recto-edge/recto/node/result/derive"
 	"github.com/recto-edge/recto/node/store/migrate"
 )
 
@@ -70,6 +71,9 @@ func hasHintBehindDueDate(res *doc.Result, pages []doc.Page) bool {
 // isReported reports whether r already shows the failure to its reviewer. An approval does not answer the question about
 // the method.
 func isReported(r doc.Record, failure final.Failure) bool {
+	if derive.IsUnasked(r, failure.Warning) { // the invoice has no amount to pay
+		return true
+	}
 	if failure.Field == payment.FieldMethod {
 		return r.State == doc.StateReview && (r.Result.HasWarning(doc.WarnPaymentUnconfirmed) || r.Result.HasWarning(doc.WarnDebitUnconfirmed))
 	}

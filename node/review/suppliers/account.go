@@ -16,18 +16,13 @@ const (
 )
 
 // SupplierReasons returns the supplier-related reasons to review the document r: a new bank account, an expired
-// bank account or a blocked supplier. It changes nothing. A bank account reason is returned exactly when Account
-// returns an open question.
+// bank account or a blocked supplier. It changes nothing. A bank account reason is returned when Account returns an
+// open question, and also for a payment question that is not asked.
 func (b *Service) SupplierReasons(r doc.Record) []doc.ReviewReason {
 	var out []doc.ReviewReason
 	q, blocked := b.assessSupplier(r)
 	if q != nil {
-		reason := doc.ReviewReason{Code: doc.ReasonNewAccount, Value: printedAccount(q)}
-		if q.RejectedWith != "" {
-			reason.Code = doc.ReasonRejectedAccount
-		} else if q.Expired {
-			reason.Code = doc.ReasonExpiredAccount
-		}
+		reason := doc.ReviewReason{Code: accountReason(q), Value: printedAccount(q)}
 		for _, name := range []string{domesticField, accountField} {
 			if f := r.Result.Field(name); f != nil && masterdata.SameAccount(f.Value, q.Account) {
 				reason.Field = name
@@ -51,10 +46,24 @@ func printedAccount(q *doc.AccountVerification) string {
 }
 
 // Account returns the open question about a document's bank account: the account is new for its supplier, or expired.
-// It returns nil if there is no such account or a person has answered.
+// It returns nil if there is no such account, a person has answered, or the question is not asked.
 func (b *Service) Account(r doc.Record) *doc.AccountVerification {
 	q, _ := b.assessSupplier(r)
+	if q != nil && r.PaymentUnchecked && accountReason(q).IsPaymentQuestion() {
+		return nil
+	}
 	return q
+}
+
+// accountReason returns the review reason that asks the question q.
+func accountReason(q *doc.AccountVerification) doc.ReasonCode {
+	switch {
+	case q.RejectedWith != "":
+		return doc.ReasonRejectedAccount
+	case q.Expired:
+		return doc.ReasonExpiredAccount
+	}
+	return doc.ReasonNewAccount
 }
 
 // assessSupplier returns a document's open bank account question, if any, and the name of its supplier if that
@@ -179,12 +188,18 @@ func (b *Service) checkAccounts(r *doc.Record) bool {
 	case q != nil && q.Account == f.Value:
 		accept.Record(f, accept.NewAccount)
 		*f = accept.Decide(doc.Type{}, []doc.Field{*f})[0] // the rules for accounts are the same for all types
-	case slices.Contains(f.FailedChecks, masterdata.AccountChanged):
+	case !slices.Contains(f.FailedChecks, masterdata.AccountChanged):
+	case r.PaymentUnchecked: // nobody has confirmed the account
+		if b.MasterData().CompanyByIdentifier(masterdata.Identifier{Kind: masterdata.ByAccount, Value: f.Value}) == nil { // or it was misread
+			accept.Forget(f, accept.NewAccount)
+			*f = accept.Decide(doc.Type{Needed: []string{accountField}}, []doc.Field{*f})[0] // its cross-checks count again
+		}
+	default:
 		accept.Record(f, accept.AccountConfirmed)
 		*f = accept.Decide(doc.Type{}, []doc.Field{*f})[0]
 	}
 	result.RemoveWarnings(doc.WarnSupplierBlocked) // SupplierReasons reports a block
-	if q == nil {
+	if q == nil && !r.PaymentUnchecked {
 		result.RemoveWarnings(doc.WarnNewAccount)
 	}
 	r.Result = &result

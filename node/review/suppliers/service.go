@@ -59,6 +59,8 @@ type Config struct {
 	Encoding string
 	// Duplicates is required by Refresh, Reserve and UndoDecision.
 	Duplicates Duplicates
+	// CheckPaymentsOff, if set, returns an error while payments cannot be switched off.
+	CheckPaymentsOff func() error
 	// OnLoaded, if set, is called once the suppliers and the history of invoices are loaded.
 	OnLoaded func()
 }

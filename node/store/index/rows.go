@@ -232,7 +232,7 @@ func summarize(r doc.Record) doc.Summary {
 		ID: r.ID, Name: r.Name, State: r.State, Role: lifecycle.RoleOf(r), Type: r.Type, Channel: r.Channel, Bucket: r.Bucket(), Size: r.Size,
 		ReceivedAt: r.ReceivedAt, UpdatedAt: r.UpdatedAt, Revision: r.Revision,
 		Reviewed: r.Review != nil, Agreed: r.IsAgreed(), Priority: r.Priority, Parts: len(r.Children), Tags: r.Tags, ReviewReasons: r.ReviewReasons,
-		Reference: r.Reference, ReviewDeferred: r.IsReviewDeferred(),
+		Reference: r.Reference, ReviewDeferred: r.IsReviewDeferred(), PaymentUnchecked: r.PaymentUnchecked,
 	}
 	if r.Assigned != nil {
 		s.Assigned = r.Assigned.To

@@ -38,6 +38,8 @@ func DecodeRevision(body []byte) (doc.Record, error) {
 	case s.Format < RevisionFormat || s.ResultFormat != 0:
 		upgradeRevision(&s.Record)
 		s.Stored = &doc.StoredRevision{JSON: string(body)}
+	case hasFinishedUnread(s.Record):
+		s.PaymentUnchecked, s.Stored = true, &doc.StoredRevision{JSON: string(body)}
 	}
 	return s.Record, nil
 }

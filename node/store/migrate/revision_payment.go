@@ -2,6 +2,8 @@ package migrate
 
 import (
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
+	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/extract/core/payment"
 )
 
@@ -23,3 +25,10 @@ func WithPayment(r doc.Record) doc.Record {
 
 // IsSummaryIncomplete reports whether s lacks a payment instruction that WithPayment adds to its record.
 func IsSummaryIncomplete(s doc.Summary) bool { return s.Type == doc.TypeBooked && s.Payment == nil }
+
+// hasFinishedUnread reports whether r is an invoice that 0.16.0 has finished although nobody had read its wording, and so
+// lacks Record.PaymentUnchecked. Samples finish unread in every release.
+func hasFinishedUnread(r doc.Record) bool {
+	return r.State == doc.StateDone && !r.PaymentUnchecked && r.Result != nil && r.Result.Wording.IsUnread() &&
+		r.Channel != sample.Channel && !lifecycle.IsContainer(r)
+}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sample"
 )
 
 // correctedInvoice returns an invoice of 0.9.0 whose total was read as former, like its amount due, and corrected to 476.00.
@@ -47,6 +48,25 @@ func TestHasUnraisedDue(t *testing.T) {
 	} {
 		if got := HasUnraisedDue(c.r.Result); got != c.want {
 			t.Errorf("%s: got %t", name, got)
+		}
+	}
+}
+
+func TestDecodeRevision_FinishedUnread(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		state, channel, wording string
+		want                    bool
+	}{
+		{"done", "api", "unread", true}, {"done", "api", "read", false}, {"review", "api", "unread", false}, {"done", sample.Channel, "unread", false},
+	} {
+		body := fmt.Sprintf(`{"format":2,"state":%q,"channel":%q,"result":{"type":"invoice","wording":{"status":%q}}}`, c.state, c.channel, c.wording)
+		r, err := DecodeRevision([]byte(body))
+		if err != nil || r.PaymentUnchecked != c.want {
+			t.Errorf("%+v: PaymentUnchecked is %t: %v", c, r.PaymentUnchecked, err)
+		}
+		if again, err := EncodeRevision(r); c.want && (err != nil || string(again) != body) {
+			t.Errorf("a copy has the bytes %s: %v", again, err)
 		}
 	}
 }

@@ -33,6 +33,7 @@ var settingsMigrations = []settingsMigration{
 	{3, "give the failures of webhooks a cause", "webhook-progress", addWebhookCause},
 	{4, "separate validations from evaluations", "model-trial", separateValidation},
 	{5, "enable restricted models", llmKind, enableRestrictedModels},
+	{6, "switch payments off where unread wording was allowed", "site", switchPaymentsOff},
 }
 
 // settingLookup returns the decrypted value of a setting, or nil.

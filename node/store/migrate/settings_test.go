@@ -59,6 +59,9 @@ var oldSettings = map[string][2]string{
 	"model-validated/a": {``, `{"model":"m","approved":true,"answers":[{"t":"invoice"}]}`},
 	"model-trial/b":     {`{"model":"m","answers":[{"t":"invoice"}]}`},
 
+	"site/wording":  {`{"allow_unread":true}`},
+	"site/payments": {``, `{"pays":false}`},
+
 	"cloud/settings": {
 		`{"providers":[{"name":"a","standby":true},{"name":"off"}],"restricted":["a"],"future":1}`,
 		`{"providers":[{"name":"a","standby":true,"on":true},{"name":"off"}],"future":1}`,

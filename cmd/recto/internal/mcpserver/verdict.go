@@ -89,7 +89,10 @@ func summariseRecord(r doc.Record) string {
 		sentences = append(sentences, fmt.Sprintf(
 			"It contains other documents (%d), each with its own state and verdict: call get_document for each ID in children.", len(r.Children)))
 	}
-	if (r.State == doc.StateDone || r.State == doc.StateReview) && payment.IsSettlementOpen(r.Result) {
+	if r.PaymentUnchecked && r.Payment != nil {
+		sentences = append(sentences, "The invoice has had no payment checks, and has no amount to pay: do not order a payment from its values.")
+	}
+	if (r.State == doc.StateDone || r.State == doc.StateReview) && payment.AwaitsSettlement(r) {
 		sentences = append(sentences, unsettledSummary)
 	} else if r.Verdict == doc.VerdictAccepted && findingsOf(r).isEmpty() {
 		sentences = append(sentences, acceptedSummary)

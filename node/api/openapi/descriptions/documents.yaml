@@ -94,6 +94,7 @@ schemas:
       shares_pages_with_hidden: Number of such documents outside your access scope. Only in the response to an erasure.
       safeguards: What is remembered so that later changes cannot bypass a control. Present only if the total was lowered, the type was changed or a finding was acknowledged.
       duplicate: The same file had been received before. Only in the response to an upload with wait.
+      payment_unchecked: There is no amount to pay, because payments are switched off, or were when the document was decided.
       behind: The responding node may lack later changes. The verdict is then not accepted, and the payment instruction has no amount.
       data: The plain values, with reviewers' corrections, by the names of the fields or in the shape of the type's JSON Schema. Absent without a result, and for a file that only contains other documents.
       model_status: Why the document waits for a language model, or lacks its answer.
@@ -124,6 +125,7 @@ schemas:
       data_currencies: The currency of each amount in data, by its JSON pointer. Only if the currencies differ.
       data_units: The printed unit of each number in data that has one, by its JSON pointer.
       verdict: "How far data can be relied on. The first that applies: rejected (or replaced), incomplete (there is a problem), doubtful (there is a doubt), unverified (a needed review is missing, or the node is behind), accepted."
+      payment_unchecked: There is no amount to pay, because payments are switched off, or were when the document was decided.
       wording: "Whether anybody has read the free text of a payable invoice: unread, read or none."
       payment: What to pay for an invoice that was not rejected. It has an amount only if the invoice is done or, for a file that is not stored, accepted.
       data_problems: Up to ten reasons why the values are incomplete.
@@ -498,6 +500,7 @@ schemas:
       review_reasons: Why the document waits for review.
       review_due_at: When the review is due. Set only if the document awaits review and its type or input has a deadline.
       payment: What to pay for an invoice. It has an amount only if the invoice is done. Absent for other types, and after a rejection.
+      payment_unchecked: There is no amount to pay, because payments are switched off, or were when the document was decided.
       review_deferred: True if the document was delivered unchecked because its type reviews changes afterwards, and nobody has approved it yet.
       reference: Your own identifier from the upload, such as an order number.
       metadata: Your own keys and values from the upload.

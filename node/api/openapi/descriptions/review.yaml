@@ -130,7 +130,7 @@ schemas:
       covers: Names of the fields that are unverified only because of this hold.
       deferred: True if the document was delivered despite the hold, and is reviewed afterwards.
       former_type: The document type under which the hold was raised, if the hold has outlasted a change of type.
-      cleared_by: The reviewer's action that cleared the hold, which is correction, approval or answer. Absent while the hold is open.
+      cleared_by: What cleared the hold, which is correction, approval, answer or payments_off. Absent while the hold is open.
   doc.Safeguards:
     description: What is remembered about a document so that a correction, reprocessing or a change of type cannot bypass a control.
     properties:

@@ -9,7 +9,7 @@ operations:
   POST /api/v1/suppliers/import: Send a supplier list exported from your ERP system as the request body. Nothing changes until the list is applied by its digest.
   POST /api/v1/suppliers/import/apply: Applies a previewed list, or restores an earlier one.
   PUT /api/v1/suppliers/settings: Applies to invoices that are processed or reviewed afterwards. Finished invoices are not reopened.
-  PUT /api/v1/suppliers/wording: Applies to waiting and later invoices. Finished invoices are not reopened.
+  PUT /api/v1/suppliers/payments: Applies to waiting and later documents. An invoice that finished without payment checks has no amount to pay until it is reprocessed or reopened, and passes them.
   DELETE /api/v1/suppliers/buyers/{buyer}: The next invoice to this buyer waits for review again. Finished invoices are unchanged.
   DELETE /api/v1/suppliers/{supplier}/layouts/{layout}: The reviews of the layout's invoices no longer teach. The invoices are unchanged, and later reviews teach the layout again.
   DELETE /api/v1/suppliers/{supplier}: Also removes the supplier from stored lists.
@@ -66,10 +66,14 @@ schemas:
     description: Review settings that apply to all suppliers.
     properties:
       review_first_invoice: "If true, an invoice waits for review while its supplier has no finished invoice. Default: false."
-  doc.WordingSettings:
-    description: Whether invoices wait for a reader of their wording.
+  doc.PaymentSettings:
+    description: Whether your organisation pays invoices from Recto's results.
     properties:
-      allow_unread: "If true, invoices can finish although nobody has read their wording. Only for organisations that pay nothing from Recto. Default: false."
+      pays: "If false, no payment question holds a document, no result has an amount to pay, and accounting exports are refused. Default: true."
+  suppliers.PaymentChoice:
+    description: The new payment setting.
+    properties:
+      pays: Whether your organisation pays invoices from Recto's results. Required.
   doc.Wording:
     description: Whether anybody has read the free text of an invoice, any word of which may change what is to be paid.
     properties:

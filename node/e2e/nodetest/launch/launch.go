@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -49,9 +50,8 @@ type Node struct {
 	Peer   string   // address for other nodes
 	Flags  []string // further flags
 	Env    []string // nil: the environment of this process
-	// ReviewsWording keeps the default, under which an invoice waits until its wording has been read. Otherwise
-	// WaitReady switches that off.
-	ReviewsWording bool
+	// Pays keeps the default, under which payment questions are asked. Otherwise WaitReady switches payments off.
+	Pays bool
 }
 
 // Command returns the node's command, for StartCommand, or for a node that is to outlive this process.
@@ -73,7 +73,7 @@ func (n Node) Command() *exec.Cmd {
 func (n Node) Start(output io.Writer) (*Process, error) {
 	p, err := supervise(n.Command(), output, child.Start)
 	if err == nil {
-		p.data, p.allowsUnread = n.Data, !n.ReviewsWording
+		p.data, p.paysNothing = n.Data, !n.Pays
 	}
 	return p, err
 }
@@ -116,23 +116,36 @@ func (p *Process) checkReady(ctx context.Context) error {
 	if err == nil && len(missing) > 0 {
 		err = fmt.Errorf("the node is not ready: %q", missing)
 	}
-	if err == nil && p.allowsUnread {
-		err = AllowUnreadWording(ctx, c)
+	if err == nil && p.paysNothing {
+		err = SwitchPaymentsOff(ctx, c)
 	}
 	return err
 }
 
-// AllowUnreadWording lets invoices finish although nobody has read their wording. It does nothing on a release that
-// lacks the setting.
-func AllowUnreadWording(ctx context.Context, c *client.Client) error {
-	settings, err := c.WordingSettings(ctx)
-	if doc.CodeOf(err) == doc.NotFound || settings.AllowUnread {
+// SwitchPaymentsOff tells a node that the organisation pays nothing. On a release that lacks the setting, it allows unread
+// wording instead, if the release can, which an upgrade converts.
+func SwitchPaymentsOff(ctx context.Context, c *client.Client) error {
+	settings, err := c.PaymentSettings(ctx)
+	if doc.CodeOf(err) == doc.NotFound {
+		return allowUnreadWording(ctx, c)
+	}
+	if err != nil || !settings.Pays {
+		return err
+	}
+	return c.SetPaymentSettings(ctx, doc.PaymentSettings{})
+}
+
+func allowUnreadWording(ctx context.Context, c *client.Client) error {
+	const path = "/api/v1/suppliers/wording"
+	var settings map[string]bool
+	err := c.Call(ctx, http.MethodGet, path, nil, &settings)
+	if doc.CodeOf(err) == doc.NotFound || settings["allow_unread"] {
 		return nil
 	}
 	if err != nil {
 		return err
 	}
-	return c.SetWordingSettings(ctx, doc.WordingSettings{AllowUnread: true})
+	return c.Call(ctx, http.MethodPut, path, map[string]bool{"allow_unread": true}, nil)
 }
 
 // Connect returns an admin's client of the node in the folder data. The client is valid until the node restarts.

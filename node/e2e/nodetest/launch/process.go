@@ -20,7 +20,7 @@ type Process struct {
 	exited  chan struct{}
 	err     error // set before exited is closed
 
-	allowsUnread bool // see Node.ReviewsWording
+	paysNothing bool // see Node.Pays
 }
 
 // StartCommand starts cmd by calling start, which may place it in a network namespace, and must make it end with this

@@ -72,10 +72,10 @@ func connect(ctx context.Context, r review.Reader, companies []doc.Company, log 
 	if err != nil {
 		return nil, err
 	}
-	if err := s.SetWordingSettings(ctx, doc.WordingSettings{AllowUnread: true}); err != nil {
+	if err := s.SetPaymentSettings(ctx, doc.PaymentSettings{}); err != nil {
 		return nil, err
 	}
-	s.Decider.Ledger, log.applying = s.Suppliers, s.Suppliers.Changed
+	s.Decider.Ledger, s.Decider.Payments, log.applying = s.Suppliers, s.Suppliers.Pays, s.Suppliers.Changed
 	target := reader.DefaultTarget
 	learning := learn.Config{
 		State: state, Objects: objects, Shipped: models, TypeKind: doctypes.Kind,
@@ -101,9 +101,9 @@ func connect(ctx context.Context, r review.Reader, companies []doc.Company, log 
 	return s, s.Suppliers.WaitLoaded(ctx)
 }
 
-// SetWordingSettings sets whether invoices wait for a reader of their wording. At first they do not.
-func (s *Services) SetWordingSettings(ctx context.Context, settings doc.WordingSettings) error {
-	return s.Suppliers.SetWordingSettings(ctx, settings)
+// SetPaymentSettings sets whether the organisation pays. At first it does not.
+func (s *Services) SetPaymentSettings(ctx context.Context, settings doc.PaymentSettings) error {
+	return s.Suppliers.SetPaymentSettings(ctx, settings)
 }
 
 // Question returns what extraction needs besides a file. An empty typeName lets it detect the type.

@@ -57,6 +57,15 @@ func Withdraw(f *doc.Field, names ...string) {
 	}
 }
 
+// Forget removes the evidence for the reason r from f. Unlike Withdraw, it restores the evidence that r has voided.
+func Forget(f *doc.Field, r *Reason) {
+	f.Evidence = slices.DeleteFunc(slices.Clone(f.Evidence), func(e doc.Evidence) bool { return e.By == r.By && e.Reason == r.Code })
+	if len(f.Evidence) > 0 {
+		a := assess(f.Evidence)
+		a.writeTo(f)
+	}
+}
+
 // ForCells calls visit for each cell of the table f, after copying the rows, which other fields may share.
 func ForCells(f *doc.Field, visit func(cell *doc.Field)) {
 	f.Rows = cloneRows(f.Rows)

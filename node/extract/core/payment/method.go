@@ -57,6 +57,9 @@ func IsSettlementOpen(r *doc.Result) bool {
 	return isInvoice(r) && !r.Inferred.Holds && slices.ContainsFunc(r.Holds, IsSettlementQuestion) && !IsMethodChosen(r)
 }
 
+// AwaitsSettlement reports whether the settlement of r is open, and reviewers are asked about it.
+func AwaitsSettlement(r doc.Record) bool { return IsSettlementOpen(r.Result) && !r.PaymentUnchecked }
+
 // BasisOf returns the evidence for method, which is that of the instruction of the invoice r.
 func BasisOf(r *doc.Result, method doc.PaymentMethod) doc.MethodBasis {
 	return invoice{Result: r}.basisOf(method)

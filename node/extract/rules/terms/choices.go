@@ -21,7 +21,7 @@ func Choices(r doc.Record, pages []doc.Page) (choices []payment.Choice) {
 	isChosen := func(field string, question doc.WarningCode) bool {
 		label, isLabelled := r.Review.Labels[field]
 		return isLabelled && label == "" || lookup.FieldOrZero(res.Fields, field).Source == doc.FromPerson ||
-			slices.ContainsFunc(res.Holds, func(h doc.ReviewHold) bool { return h.Warning == question })
+			slices.ContainsFunc(res.Holds, func(h doc.ReviewHold) bool { return h.Warning == question && !h.IsUnasked() })
 	}
 	add := func(c payment.Choice) {
 		c.Supplier, c.VATID = res.SellerName(), lookup.FieldOrZero(res.Fields, "seller_vat_id").Value

@@ -126,7 +126,7 @@ func (n *Node) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
 		return r, err
 	}
 	all, err := n.Types.List(ctx)
-	return result.Of(all, r, false), err
+	return result.Of(all, n.Decider.Payments.Apply(r), false), err
 }
 
 // Words returns the text of a document's page, counted from 1.
@@ -188,7 +188,7 @@ func (n *Node) ResolveBankAccount(ctx context.Context, id doc.ID, answer doc.Acc
 
 // Export returns a machine-readable export.
 func (n *Node) Export(ctx context.Context, request doc.Export) (io.ReadCloser, error) {
-	file, err := export.Open(ctx, export.Source{Store: n.Log, Types: n.Types}, n.Types, request)
+	file, err := export.Open(ctx, export.Source{Store: n.Log, Types: n.Types, Payments: n.Decider.Payments}, n.Types, request)
 	if err != nil {
 		return nil, err
 	}
