@@ -19,7 +19,8 @@ type DocumentInfo struct {
 	// ReasonDetail classifies why the document is on hold or has failed, such as "password".
 	ReasonDetail string
 	Reference    Reference // the original of a duplicate, or the correction that replaced the document
-	CanReopen    bool      // the user can undo the last decision
+	CanReopen    bool      // the user can return the document to review
+	CanUndo      bool      // the user can undo the last decision
 
 	Exports        []ExportMark
 	ExportsUnknown bool // the export batches could not be read

@@ -16,6 +16,22 @@ func (c *Client) Review(ctx context.Context, id doc.ID, correction doc.Correctio
 	return out, err
 }
 
+// Reopen returns a document to review with its corrections, and keeps it there until somebody approves it. revision is
+// the revision that the caller saw, or 0 for any.
+func (c *Client) Reopen(ctx context.Context, id doc.ID, revision uint64) (doc.Record, error) {
+	var out doc.Record
+	err := c.send(ctx, http.MethodPost, documents+"/"+segment(string(id))+"/reopen", map[string]uint64{"revision": revision}, &out)
+	return out, err
+}
+
+// Undo undoes the last decision about a document. revision is the revision that the caller saw, or 0 for any. A repeated
+// call changes nothing: to undo a further decision, pass the revision that Undo has returned.
+func (c *Client) Undo(ctx context.Context, id doc.ID, revision uint64) (doc.Record, error) {
+	var out doc.Record
+	err := c.send(ctx, http.MethodPost, documents+"/"+segment(string(id))+"/undo", map[string]uint64{"revision": revision}, &out)
+	return out, err
+}
+
 // Erase removes a document for good and gives the tombstone that stays. While some of the
 // document's data remains, as in a bucket with object lock, the tombstone's Reason says what and until when.
 // Its SharesPagesWith lists the other documents that still contain its pages.

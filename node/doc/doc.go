@@ -138,6 +138,8 @@ type Record struct {
 	// ReviewReasons lists why the document waits for review, the most serious reason first. A document that
 	// is held for a language model's response has reasons too; in other states the list is empty.
 	ReviewReasons []ReviewReason `json:"review_reasons,omitempty"`
+	// KeptBy states why the document cannot finish without an approval. It is empty if the document can.
+	KeptBy KeepCause `json:"kept_by,omitempty"`
 	// Safeguards is nil unless the amount was lowered, the type or currency was changed, or a finding was acknowledged or overruled.
 	Safeguards *Safeguards `json:"safeguards,omitempty"`
 	// PaymentUnchecked reports that the document was decided without its payment questions, because the organisation paid

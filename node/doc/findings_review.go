@@ -61,7 +61,7 @@ var reviewFindings = []finding{
 	{code: "spot_check", hold: &holdSpec{reason: ReasonApprovalRequired, derived: true, clearedBy: byCorrection | byApproval,
 		sentence: "The document was selected for a spot check. Check its values one by one."},
 		note: "It only stops a bulk approval."},
-	{code: "reopened", hold: &holdSpec{reason: ReasonApprovalRequired, derived: true, clearedBy: byApproval | byBulkApproval | byTypeChange,
+	{code: "reopened", hold: &holdSpec{reason: ReasonApprovalRequired, derived: true, clearedBy: byApproval | byBulkApproval,
 		sentence: "The document was reopened. Approve it again."}},
 	{code: "pages_dropped", hold: &holdSpec{reason: ReasonApprovalRequired, derived: true, clearedBy: byApproval,
 		sentence: "Pages with content were dropped from this document. Check that they are not needed."}},

@@ -33,7 +33,7 @@ func TestDocumentPage(t *testing.T) {
 
 	invoice := testInvoice{number: "R-2041"}
 	original := s.finish(invoice)
-	expect(anna, original, false, "Edit values", "Recto received the file")
+	expect(anna, original, false, "Edit values", "Reopen for review", "Recto received the file")
 
 	duplicate := s.upload("copy.pdf", append(invoice.pdf(), '\n'))
 	expect(reader, duplicate, false, "Possible duplicate")

@@ -130,5 +130,5 @@ var buttonRoutes = regexp.MustCompile(`^/destinations/.*/(test|pause|resume|remo
 	`|^/account/(leave|second/off|passkeys/:key/remove)$|^/people/:user/(link|remove|second|suspend|reinstate)$` +
 	`|^/cloud/(again|back|release|resume|stop|routes/(remove|try)|models/:name/(approve|drop|off|on|plan|remove|test|try))$` +
 	`|^/cluster/(finalise|members/:member/drain)$|^/retention/(release|withdraw)$|^/scan/(clear|dismiss|find|stop|sheets/.*)$` +
-	`|^/many/(approve|as|ask|examples|excel|join|mark|to|undo)$|^/types/:type/(delete|disable|enable|free-areas|layouts|models|update)$` +
+	`|^/many/(approve|as|ask|examples|excel|join|mark|reopen|to|undo)$|^/types/:type/(delete|disable|enable|free-areas|layouts|models|update)$` +
 	`|^/suppliers/:supplier/(forget|forget-layout|trust)$|^/settings/(company/forget-buyer|lists/:list/delete)$`)

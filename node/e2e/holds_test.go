@@ -69,7 +69,7 @@ func TestHolds_LastUntilApproval(t *testing.T) {
 		if approved.State != doc.StateDone || approved.Result.Holds[0].ClearedBy != doc.ClearedByApproval {
 			t.Fatalf("%s: the approved document is %s with %v and %+v", code, approved.State, approved.ReviewReasons, approved.Result.Holds)
 		}
-		wantHold(t, "after undoing the approval", post("reopen", `{}`), code)
+		wantHold(t, "after undoing the approval", post("undo", `{}`), code)
 		wantHold(t, "after another correction", post("review", `{"fields":{"buyer_city":"Kiel"}}`), code)
 		post("review", `{"approve":true}`)
 		if again := post("retry", `{}`); again.State != doc.StateDone {

@@ -31,7 +31,7 @@ func TestUndoRaisesADismissedHold(t *testing.T) {
 			if later.State != doc.StateDone || len(later.Result.DismissedHolds) != 1 {
 				t.Fatalf("the later invoice is %s with the dismissed holds %v", later.State, later.Result.DismissedHolds)
 			}
-			s.must(s.key("admin", ""), "POST", "/api/v1/documents/"+string(approved[0].ID)+"/reopen", `{}`)
+			s.must(s.key("admin", ""), "POST", "/api/v1/documents/"+string(approved[0].ID)+"/undo", `{}`)
 			later = s.processed(later.ID)
 			if later.State != doc.StateReview || describeHolds(later) != describeHolds(approved[0]) {
 				t.Errorf("after the undo it is %s with %s, want %s", later.State, describeHolds(later), describeHolds(approved[0]))

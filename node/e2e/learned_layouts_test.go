@@ -342,7 +342,7 @@ func testReviewsOfLearnedLayout(r *seriesRun) {
 		}
 	}
 	r.Until("the other documents finish", areOthers(doc.StateDone))
-	r.call(http.MethodPost, "/api/v1/documents/"+string(waiting[1].ID)+"/reopen", struct{}{}, nil)
+	r.call(http.MethodPost, "/api/v1/documents/"+string(waiting[1].ID)+"/undo", struct{}{}, nil)
 	r.Until("the other documents are reopened", areOthers(doc.StateReview))
 	if rec, _ := r.process(6); rec.State != doc.StateReview {
 		r.t.Errorf("after an undone approval, a new document is %s", rec.State)

@@ -65,7 +65,7 @@ func TestLooseAmountAnswerEndsWithUndoOrErasure(t *testing.T) {
 	if later.State != doc.StateDone {
 		t.Fatalf("the later invoice waits: %v", later.ReviewReasons)
 	}
-	s.must(admin, "POST", "/api/v1/documents/"+string(first.ID)+"/reopen", `{}`)
+	s.must(admin, "POST", "/api/v1/documents/"+string(first.ID)+"/undo", `{}`)
 	for _, id := range []doc.ID{first.ID, later.ID} {
 		if r := s.processed(id); r.State != doc.StateReview || r.Result.LooseAmounts[0].Role != "" || r.Result.Payment.Amount != "" {
 			t.Errorf("after the undo, an invoice is %s with %+v and %+v", r.State, r.Result.LooseAmounts, r.Result.Payment)

@@ -143,7 +143,7 @@ func TestOpenBoundaries_NeedEveryProposedType(t *testing.T) {
 	s.send(both, "POST", documentPath(mixed.ID)+"/review", `{"approve":true}`, http.StatusOK)
 	s.wantAccess(invoices, mixed.ID, true)
 	s.site.Until("the webhook for invoices has the approved document", func(context.Context) bool { return atInvoices(mixed.ID) })
-	s.send(both, "POST", documentPath(mixed.ID)+"/reopen", "{}", http.StatusOK)
+	s.send(both, "POST", documentPath(mixed.ID)+"/undo", "{}", http.StatusOK)
 	s.send(invoices, "GET", documentPath(mixed.ID), "", http.StatusNotFound)
 	if body := s.send(invoices, "GET", "/api/v1/changes", "", http.StatusOK); !strings.Contains(body, `"withdrawn":true`) {
 		t.Errorf("the change feed does not withdraw the reopened document: %s", body)

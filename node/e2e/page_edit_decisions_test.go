@@ -29,9 +29,6 @@ func (s *editSite) testDecisions() {
 	} {
 		decide := func(id doc.ID) {
 			s.must(admin, "POST", documentPath(id)+c.path, c.body)
-			if c.path == "/reopen" && s.processed(id).State == doc.StateDone { // the first request has only undone the approval
-				s.must(admin, "POST", documentPath(id)+c.path, c.body)
-			}
 		}
 		decided := testInvoice{number: fmt.Sprint("DECIDED-", i), net: 1000 + 10*i}
 		undone := testInvoice{number: fmt.Sprint("UNDONE-", i), net: 1100 + 10*i}

@@ -151,7 +151,7 @@ func (s *editSite) testJoinAndUndo() {
 		})
 	}
 	admin := s.key("admin", "")
-	for path, body := range map[string]string{"/retry": `{}`, "/reopen": `{}`, "/review": `{"approve":true}`, "/join": `{"with":["` + string(joined.ID) + `"]}`} {
+	for path, body := range map[string]string{"/retry": `{}`, "/reopen": `{}`, "/undo": `{}`, "/review": `{"approve":true}`, "/join": `{"with":["` + string(joined.ID) + `"]}`} {
 		if status, response := s.send(admin, "POST", documentPath(b.ID)+path, body); status != http.StatusConflict {
 			s.t.Errorf("%s of a replaced source: %d %.200s", path, status, response)
 		}

@@ -289,7 +289,7 @@ func TestLastPageNotNeeded_InTheBrowser(t *testing.T) {
 		t.Fatalf("the later invoice is %s with %s", later.State, describeHolds(later))
 	}
 	b.do("see the notice", browser.Navigate(s.url+"/documents/"+string(later.ID)), chromedp.WaitVisible(chromedp.CSS(`[data-optional-page]`)))
-	s.must(s.key("admin", ""), "POST", "/api/v1/documents/"+string(first.ID)+"/reopen", `{}`)
+	s.must(s.key("admin", ""), "POST", "/api/v1/documents/"+string(first.ID)+"/undo", `{}`)
 	for _, r := range []doc.Record{s.processed(later.ID), front(3)} {
 		if _, isOffered := r.Result.LastPageHold(); r.State != doc.StateReview || !isOffered {
 			t.Errorf("after the undo, %s is %s with %s", r.Name, r.State, describeHolds(r))

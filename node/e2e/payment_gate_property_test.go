@@ -130,7 +130,7 @@ func (r *gateRun) chooseAction() gateAction {
 		return gateAction{"/review", fmt.Sprintf(`{"fields":{%q:%s},"approve":%t}`, field, value, approves)}
 	}
 	approve, reopen := gateAction{"/review", `{"approve":true}`}, gateAction{"/reopen", `{}`}
-	return pick(r.random, approve, approve, approve, reopen, reopen,
+	return pick(r.random, approve, approve, approve, reopen, gateAction{"/undo", `{}`},
 		gateAction{"/review", `{"approve":true,"seen":[],"acknowledge":["cancelled"]}`},
 		correct("payment_method", pick(r.random, `"transfer"`, `"direct_debit"`, `"none"`, "null")),
 		correct("gross_total", fmt.Sprintf(`"%d.00"`, 100+r.random.IntN(900))), correct("invoice_date", "null"),

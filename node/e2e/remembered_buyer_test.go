@@ -69,7 +69,7 @@ func TestRememberedBuyer(t *testing.T) {
 	s.must(anna, "POST", "/settings/company/forget-buyer", "buyer="+string(fourth.ID))
 	fifth := upload("T-105", 500, true)
 	acknowledge(fifth, "")
-	s.must(anna, "POST", "/api/v1/documents/"+string(fifth.ID)+"/reopen", `{}`)
+	s.must(anna, "POST", "/api/v1/documents/"+string(fifth.ID)+"/undo", `{}`)
 	sixth := upload("T-106", 600, true)
 
 	key, err := s.admin.NewKey(t.Context(), client.KeyRequest{Name: "branch", Role: "reviewer", Sees: accessscope.Scope{Sources: []string{sixth.Sender}}})

@@ -204,14 +204,14 @@ func TestAnswers_ForgedCorrectionInTheBrowser(t *testing.T) {
 	}
 }
 
-func TestAnswers_ReopeningAsksAboutTheAccountAgain(t *testing.T) {
+func TestAnswers_UndoAsksAboutTheAccountAgain(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	s := newControlledSite(t)
 	s.finish(testInvoice{number: "U-1", net: 100})
 	admin, r := s.key("admin", ""), s.uploadWaiting(testInvoice{number: "U-2", net: 200, iban: germanIBAN(61)}, doc.ReasonNewAccount)
 	s.must(admin, "POST", "/api/v1/documents/"+string(r.ID)+"/bank-account", `{"answer":"right","asked":"Ms Lund"}`)
-	s.must(admin, "POST", "/api/v1/documents/"+string(r.ID)+"/reopen", `{}`)
+	s.must(admin, "POST", "/api/v1/documents/"+string(r.ID)+"/undo", `{}`)
 	if r = s.processed(r.ID); !r.HasReason(doc.ReasonNewAccount) {
 		t.Errorf("the invoice waits for %v", r.ReviewReasons)
 	}
@@ -266,8 +266,8 @@ func TestAnswers_SecondWaitingCopyAsks(t *testing.T) {
 	var ids []doc.ID
 	for _, account := range []int{81, 82} {
 		r := s.finish(testInvoice{number: "N-1", seller: "Nordlicht Bau GmbH", vatID: "DE129273398", iban: germanIBAN(account)})
-		s.must(admin, "POST", "/api/v1/documents/"+string(r.ID)+"/reopen", `{}`)
-		if s.processed(r.ID).State != doc.StateReview { // the first request has only undone the approval
+		s.must(admin, "POST", "/api/v1/documents/"+string(r.ID)+"/undo", `{}`) // the approval has taught the account
+		if s.processed(r.ID).State != doc.StateReview {
 			s.must(admin, "POST", "/api/v1/documents/"+string(r.ID)+"/reopen", `{}`)
 		}
 		ids = append(ids, r.ID)

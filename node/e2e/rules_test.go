@@ -120,7 +120,7 @@ func TestRules(t *testing.T) {
 		_, body := call(http.MethodGet, "/audit", "")
 		return strings.Contains(body, "Long-term prescription")
 	})
-	if status, body := call(http.MethodPost, "/documents/"+string(faulty[2].ID)+"/reopen", "{}"); !strings.Contains(body, `"code":"rule_failed"`) {
+	if status, body := call(http.MethodPost, "/documents/"+string(faulty[2].ID)+"/undo", "{}"); !strings.Contains(body, `"code":"rule_failed"`) {
 		t.Errorf("an undo must end the overruling: status %d, %s", status, body)
 	}
 	review(faulty[2], overrule)

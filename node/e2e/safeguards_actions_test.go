@@ -225,7 +225,7 @@ func (p *paymentRun) reject() {
 	}
 }
 
-// undo mostly undoes the reviewer's last action, and otherwise reopens any document.
+// undo mostly undoes the reviewer's last action, and otherwise the last decision about any document.
 func (p *paymentRun) undo() {
 	documents := p.touched
 	if len(documents) == 0 || p.random.IntN(4) == 0 {
@@ -235,14 +235,14 @@ func (p *paymentRun) undo() {
 		return
 	}
 	for _, d := range documents {
-		p.request("undo", d.path("reopen"), `{}`, []*trackedDocument{d}, func(o outcome) {
+		p.request("undo", d.path("undo"), fmt.Sprintf(`{"once":"undo-%d"}`, d.record.Revision), []*trackedDocument{d}, func(o outcome) {
 			isLast := o.previous.Revision == d.last.settled
 			if isLast && slices.Contains([]string{"correct", "approve", "approve an earlier revision", "bulk approve", "reject", "answer"}, d.last.name) {
 				d.expectation = d.last.before
 			} else {
 				d.isAnyEarlier = true
 			}
-			d.isAnyEarlier = d.isAnyEarlier || d.last.name == "answer" // reopening also undoes the review before an answer
+			d.isAnyEarlier = d.isAnyEarlier || d.last.name == "answer" // this also undoes the review before an answer
 		})
 	}
 }

@@ -194,7 +194,7 @@ func (b *bookingRun) change(id doc.ID) {
 		action{name: "retype", method: "POST", path: "/review", body: otherType},
 		action{name: "correct", method: "POST", path: "/review", body: `{"fields":` + number + `}`},
 		action{name: "reject", method: "POST", path: "/reject", body: `{"reason":"other"}`},
-		action{name: "undo", method: "POST", path: "/reopen", body: `{}`},
+		action{name: "undo", method: "POST", path: "/undo", body: `{}`},
 		action{name: "erase", method: "DELETE"})
 	if act.path == "/split" {
 		id = file

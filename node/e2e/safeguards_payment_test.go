@@ -84,7 +84,7 @@ func (p *paymentRun) setUp() {
 func (p *paymentRun) finishOriginal() {
 	d := p.track("original", sampleFile{content: originalInvoice.pdf(), printed: amountsWithTax(originalInvoice.net)})
 	documents := []*trackedDocument{d}
-	p.request("undo", d.path("reopen"), `{}`, documents, func(outcome) {})
+	p.request("reopen", d.path("reopen"), `{}`, documents, func(outcome) {})
 	p.request("bulk approve", "/many/approve", bulkForm(documents).Encode(), documents, func(outcome) {})
 	p.undoInBulk(documents)
 	p.request("bulk approve", "/many/approve", bulkForm(documents).Encode(), documents, func(outcome) {})

@@ -50,7 +50,7 @@ func TestSafeguards_Approvals(t *testing.T) {
 	other := s.finish(testInvoice{number: "S-2002"})
 	s.must(anna, "POST", path(other)+"/duplicates", fmt.Sprintf(`{"answer":"correction","of":%q}`, large.ID))
 	wantState(large, doc.StateFailed, "")
-	s.must(anna, "POST", path(other)+"/reopen", `{}`)
+	s.must(anna, "POST", path(other)+"/undo", `{}`)
 	wantState(large, doc.StateReview, doc.ReasonSecondApproval)
 	s.must(ben, "POST", "/many/approve", "id="+string(large.ID))
 	wantState(large, doc.StateDone, "")
@@ -59,7 +59,7 @@ func TestSafeguards_Approvals(t *testing.T) {
 	first := s.finish(testInvoice{number: "D-3003", net: 300})
 	s.must(anna, "POST", path(first)+"/reject", `{"reason":"other"}`)
 	s.finish(testInvoice{number: "D-3003", net: 300, heading: "Rechnung "})
-	s.must(anna, "POST", path(first)+"/reopen", `{}`)
+	s.must(anna, "POST", path(first)+"/undo", `{}`)
 	wantState(first, doc.StateReview, doc.ReasonDuplicate)
 }
 

@@ -39,7 +39,7 @@ func TestSettlementAnswerEndsWithItsInvoice(t *testing.T) {
 		return r.ID
 	}
 	second := answerAndUpload(2)
-	s.must(admin, "POST", path+"/reopen", `{}`)
+	s.must(admin, "POST", path+"/undo", `{}`)
 	if r := s.processed(second); !asks(r) {
 		t.Errorf("after the undo, the second invoice is %s with %+v", r.State, r.Result.Payment)
 	}

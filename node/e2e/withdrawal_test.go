@@ -77,7 +77,7 @@ func (n restoreNode) finishPrinted(i int) doc.Record {
 	receipt, err := n.Submit(n.t.Context(), "bill.txt", strings.NewReader(file), int64(len(file)), client.SubmitOptions{Type: "invoice"})
 	n.must(err)
 	r, err := n.Wait(n.t.Context(), receipt.ID, nil)
-	if n.must(err); r.State == doc.StateDone { // reopening would only undo a correction
+	if n.must(err); r.State == doc.StateDone {
 		return r
 	}
 	return n.correctOrder(receipt.ID, "PO-1")

@@ -55,7 +55,7 @@ func TestWording_AnInvoiceDoesNotVouchForItself(t *testing.T) {
 		}
 		s.approve(r)
 		s.submit("done", body, squaredUp) // so the approval has been learned
-		s.post(r, "reopen", struct{}{})
+		s.post(r, "undo", struct{}{})
 		reopened, err := s.next().Get(t.Context(), r.ID)
 		if succeed(t, err); !hasWordingOutcome(reopened, cause) || !reflect.DeepEqual(reopened.Result.Wording, r.Result.Wording) {
 			t.Fatalf("the reopened invoice waits for %v with %+v, want %+v", reopened.ReviewReasons, reopened.Result.Wording, r.Result.Wording)

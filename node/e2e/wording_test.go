@@ -322,7 +322,7 @@ func TestWording_OnThreeNodes(t *testing.T) {
 	}
 	s.await(other, "first_invoice")
 
-	s.post(first, "reopen", struct{}{})
+	s.post(first, "undo", struct{}{})
 	s.await(same, "not_compared")
 	waiting := s.submit("first_invoice", "")
 	succeed(t, s.next().SetPaymentSettings(t.Context(), doc.PaymentSettings{}))

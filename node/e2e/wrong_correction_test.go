@@ -101,7 +101,7 @@ func TestUndoReopensDependants(t *testing.T) {
 	s.must(admin, "POST", "/api/v1/documents/"+string(approved.ID)+"/review", `{"approve":true,"seen":[]}`)
 
 	for range 2 { // a repeated request changes nothing
-		s.must(admin, "POST", path+"/reopen", `{"once":"undo"}`)
+		s.must(admin, "POST", path+"/undo", `{"once":"undo"}`)
 	}
 	want := []doc.ReviewReason{{Code: doc.ReasonUnverifiedField, Field: "invoice_number"}}
 	reopened := s.processed(dependant.ID)

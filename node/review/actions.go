@@ -1,6 +1,7 @@
 package review
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -89,15 +90,35 @@ func (s *Service) Assign(ctx context.Context, id doc.ID, req ActionRequest, assi
 	})
 }
 
-// Reopen undoes the last reviewer decision: it restores the document's previous values, rows and state, and
-// discards what was learned from the decision. The documents that finished because of what was learned are reopened
-// too. A document with no reviewer decision goes to review unchanged.
+// Reopen returns a document to review with its corrections and answers, and keeps it there until somebody approves it.
+// A rejection is withdrawn, together with the answer that caused it. Reopening a reopened document changes nothing.
 // Errors: NotFound, Conflict.
 func (s *Service) Reopen(ctx context.Context, id doc.ID, req ActionRequest) (doc.Record, error) {
+	latest, err := s.Records.Get(ctx, id)
+	if err != nil {
+		return doc.Record{}, err
+	}
+	isOpen := latest.State == doc.StateReview && latest.KeptBy == doc.KeptByReopening
+	if isReplay := req.Once != "" && latest.Once == req.Once; isOpen && !isReplay {
+		return latest, nil
+	}
 	return s.restore(ctx, id, req, func(revisions []doc.Record, current doc.Record) (*doc.Record, error) {
-		old := revisionBeforeDecision(revisions, current)
-		if old == nil && lifecycle.IsContainer(current) { // it would wait for review without any values
-			return nil, s.editedFurtherError(ctx, current)
+		isRejected, old := current.State == doc.StateFailed, &current
+		if isRejected {
+			old = revisionBeforeDecision(revisions, current)
+		}
+		if lifecycle.IsContainer(current) { // it would wait for review without any values
+			if !isRejected || old == nil {
+				return nil, s.editedFurtherError(ctx, current)
+			}
+			return old, nil
+		}
+		if old == nil {
+			old = new(current)
+			clearDecisions(old)
+		}
+		if old.KeptBy = doc.KeptByReopening; old.State == doc.StateDone {
+			old.Looks = nil // both approvers see the document again
 		}
 		return old, nil
 	})
@@ -131,6 +152,7 @@ func (s *Service) restore(
 			next.Type, next.Result, next.Review, next.Cut, next.Assigned = old.Type, old.Result, old.Review, old.Cut, old.Assigned
 			next.Twins, next.Paid, next.Looks, next.Safeguards = old.Twins, old.Paid, old.Looks, old.Safeguards
 			next.PaymentUnchecked = old.PaymentUnchecked
+			next.KeptBy = cmp.Or(next.KeptBy, old.KeptBy)
 		}
 		if len(next.Result.NeedsModel) > 0 && next.Review == nil { // a reopened document teaches nothing until it is approved
 			next.Result = new(*next.Result)

@@ -193,14 +193,14 @@ func TestReview_OnceIsOnce(t *testing.T) {
 	}
 }
 
-func TestReopen_TakesBackWhatWasSaidAndTaught(t *testing.T) {
+func TestUndoLastDecision_TakesBackWhatWasSaidAndTaught(t *testing.T) {
 	t.Parallel()
 	d, m, ids := openDesk(1)
 	before := m.revisions[ids[0]][0]
 	if _, err := d.Review(t.Context(), ids[0], doc.Correction{Approve: true, Fields: map[string]*string{"amount": pointer("9")}}, "anna"); err != nil {
 		t.Fatal(err)
 	}
-	got, err := d.Reopen(t.Context(), ids[0], ActionRequest{By: "anna", Revision: 2})
+	got, err := d.UndoLastDecision(t.Context(), ids[0], ActionRequest{By: "anna", Revision: 2})
 	if err != nil || got.State != doc.StateReview || got.Review != nil || got.Result.Field("amount").Value != before.Result.Field("amount").Value || !slices.Equal(m.forgot, ids) {
 		t.Errorf("%v: %s %+v, forgot %v", err, got.State, got.Review, m.forgot)
 	}
@@ -208,7 +208,7 @@ func TestReopen_TakesBackWhatWasSaidAndTaught(t *testing.T) {
 	if err != nil || rejected.State != doc.StateFailed || rejected.Reason.Detail != doc.DetailRejected || rejected.Reason.Message != "it is not meant for us: ask Ben" {
 		t.Errorf("%v: %s %+v", err, rejected.State, rejected.Reason)
 	}
-	if got, err = d.Reopen(t.Context(), ids[0], ActionRequest{By: "anna"}); err != nil || got.State != doc.StateReview || got.Reason != nil {
+	if got, err = d.UndoLastDecision(t.Context(), ids[0], ActionRequest{By: "anna"}); err != nil || got.State != doc.StateReview || got.Reason != nil {
 		t.Errorf("%v: %s %v", err, got.State, got.Reason)
 	}
 	if _, err := d.Reject(t.Context(), ids[0], ActionRequest{By: "anna"}, "ugly", ""); doc.CodeOf(err) != doc.Invalid {
@@ -216,9 +216,9 @@ func TestReopen_TakesBackWhatWasSaidAndTaught(t *testing.T) {
 	}
 }
 
-// TestReopen_AFinishedDocumentIsFinishedAgain: undo gives a document back as it was, with its state and rows,
-// one decision at a time; a document that nobody decided on waits for a look as it is.
-func TestReopen_AFinishedDocumentIsFinishedAgain(t *testing.T) {
+// TestUndoLastDecision_AFinishedDocumentIsFinishedAgain: undo gives a document back as it was, with its state and rows,
+// one decision at a time, until none is left.
+func TestUndoLastDecision_AFinishedDocumentIsFinishedAgain(t *testing.T) {
 	t.Parallel()
 	d, m, ids := openDesk(1)
 	id := ids[0]
@@ -232,7 +232,7 @@ func TestReopen_AFinishedDocumentIsFinishedAgain(t *testing.T) {
 	}
 	undo := func(state doc.State, amount string, rows int, reviewed bool) {
 		t.Helper()
-		got, err := d.Reopen(t.Context(), id, ActionRequest{By: "anna"})
+		got, err := d.UndoLastDecision(t.Context(), id, ActionRequest{By: "anna", Revision: uint64(len(m.revisions[id]))})
 		if err != nil || got.State != state || got.Result.Field("amount").Value != amount || len(got.Result.Field("items").Rows) != rows || (got.Review != nil) != reviewed {
 			t.Fatalf("%v: %s %v, %d rows, review %+v", err, got.State, got.Result.Field("amount"), len(got.Result.Field("items").Rows), got.Review)
 		}
@@ -241,11 +241,16 @@ func TestReopen_AFinishedDocumentIsFinishedAgain(t *testing.T) {
 	review(doc.Correction{Approve: true, Fields: map[string]*string{"amount": pointer("8")}, Rows: map[string][]map[string]string{"items": {{"price": "1"}}}})
 	undo(doc.StateDone, "9.00", 12, true)
 	undo(doc.StateDone, "12.50", 12, false)
-	undo(doc.StateReview, "12.50", 12, false)
+	if _, err := d.UndoLastDecision(t.Context(), id, ActionRequest{By: "anna", Once: "further"}); doc.CodeOf(err) != doc.Conflict {
+		t.Errorf("an undo without a decision: %v", err)
+	}
+	if _, err := d.Reopen(t.Context(), id, ActionRequest{By: "anna"}); err != nil {
+		t.Fatal(err)
+	}
 	if _, err := d.Assign(t.Context(), id, ActionRequest{By: "anna"}, "ben", ""); err != nil {
 		t.Fatal(err)
 	}
-	if got, err := d.Reopen(t.Context(), id, ActionRequest{By: "anna"}); err != nil || got.Assigned != nil {
+	if got, err := d.UndoLastDecision(t.Context(), id, ActionRequest{By: "anna"}); err != nil || got.Assigned != nil {
 		t.Errorf("%v: still assigned to %+v", err, got.Assigned)
 	}
 }

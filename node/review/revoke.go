@@ -24,6 +24,13 @@ func (s *Service) notifyRevoked(ctx context.Context, before, after doc.Record) e
 	return s.Books.UndoDecision(ctx, before, after)
 }
 
+// hasDecisions reports whether r has a decision that clearDecisions removes.
+func hasDecisions(r doc.Record) bool {
+	isAnswered := func(d doc.Duplicate) bool { return d.Answer != "" && d.Answer != doc.TwinBeside }
+	return r.Paid != nil || len(r.Looks) > 0 || slices.ContainsFunc(r.Twins, isAnswered) ||
+		r.Safeguards != nil && len(r.Safeguards.Acknowledged)+len(r.Safeguards.Overruled) > 0
+}
+
 // clearDecisions removes a reviewer's document-level decisions from r (payment account, approvals, acknowledged
 // safeguards and duplicates), so that they are requested again.
 func clearDecisions(r *doc.Record) {

@@ -2,7 +2,9 @@ package review
 
 import (
 	"context"
+	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -62,6 +64,57 @@ func (s *Service) Undo(ctx context.Context, id doc.ID, req ActionRequest, marks 
 		})
 	}
 	return doc.Record{}, errNotUndoable
+}
+
+var errNothingToUndo = &doc.Error{
+	Code: doc.Conflict, Message: "the document has no decision to undo: reopen it if it needs a review",
+}
+
+// undoKeyPrefix begins the idempotency key that UndoLastDecision derives for a request without one.
+const undoKeyPrefix = "undo/"
+
+// UndoLastDecision undoes the last decision about a document, whoever made it and however long ago: it restores the
+// previous values, rows and state, and discards what was learned from the decision. The documents that finished because
+// of what was learned are reopened. A reopened document still waits for its approval.
+//
+// A repeated request changes nothing. To undo a further decision, req must have the revision that the previous undo
+// returned, or a new idempotency key. Errors: NotFound, Conflict, Unavailable.
+func (s *Service) UndoLastDecision(ctx context.Context, id doc.ID, req ActionRequest) (doc.Record, error) {
+	if req.Once == "" {
+		var err error
+		if req.Once, err = s.undoKey(ctx, id, req.Revision); err != nil {
+			return doc.Record{}, err
+		}
+	}
+	return s.restore(ctx, id, req, func(revisions []doc.Record, current doc.Record) (*doc.Record, error) {
+		old := revisionBeforeDecision(revisions, current)
+		switch {
+		case old != nil:
+		case lifecycle.IsContainer(current): // it would wait for review without any values
+			return nil, s.editedFurtherError(ctx, current)
+		case current.Reason.AsRejection().Code == "" && !hasDecisions(current):
+			return nil, errNothingToUndo
+		}
+		return old, nil
+	})
+}
+
+// undoKey returns the idempotency key for undoing the last decision of the given revision, or of the latest if that is
+// 0. In the second case, it is the key of an earlier undo after which only background tasks have changed the document.
+func (s *Service) undoKey(ctx context.Context, id doc.ID, revision uint64) (string, error) {
+	if revision != 0 {
+		return fmt.Sprint(undoKeyPrefix, revision), nil
+	}
+	revisions, err := s.Records.Revisions(ctx, id)
+	for _, r := range slices.Backward(revisions) {
+		if strings.HasPrefix(r.Once, undoKeyPrefix) {
+			return r.Once, err
+		}
+		if revision = max(revision, r.Revision); !isByProcessing(r) {
+			break
+		}
+	}
+	return fmt.Sprint(undoKeyPrefix, revision), err
 }
 
 // findAction returns the revision that req names, and the revision before it. It returns Conflict unless req.By created

@@ -16,7 +16,7 @@ import (
 // Corrections are arguments of the form FIELD=VALUE.
 func runReview(ctx context.Context, s cli.Session, args []string) error {
 	var in doc.Correction
-	var asJSON bool
+	var asJSON, reopen, undo bool
 	var encoding string
 	c, rest, err := s.Connect(args, 1, -1, func(fs *flag.FlagSet) {
 		fs.BoolVar(&in.Approve, "approve", false, "confirm all fields that the arguments do not change")
@@ -33,6 +33,8 @@ func runReview(ctx context.Context, s cli.Session, args []string) error {
 		})
 		fs.BoolVar(&in.ThisDocumentOnly, "this-document-only", false, "do not remember an acknowledged buyer for later invoices")
 		fs.BoolVar(&in.LastPageNotNeeded, "last-page-not-needed", false, "with --approve, accept later documents in this layout without their last page")
+		fs.BoolVar(&reopen, "reopen", false, "return the document to review with its corrections, until somebody approves it")
+		fs.BoolVar(&undo, "undo", false, "undo the last decision; to undo a further one, add --revision")
 		fs.StringVar(&in.Type, "type", "", "change the document's type")
 		cli.EncodingVar(fs, &encoding, "reprocess a text document in the character encoding with this `name`, such as windows-1250")
 		fs.Uint64Var(&in.Revision, "revision", 0, "fail if the document's current revision is not this number")
@@ -48,6 +50,12 @@ func runReview(ctx context.Context, s cli.Session, args []string) error {
 	}
 	var r doc.Record
 	switch isUnchanged := len(rest) == 1 && !in.Approve && in.Type == "" && len(in.Acknowledge)+len(in.Overrule) == 0 && !in.LastPageNotNeeded; {
+	case (reopen || undo) && (reopen == undo || !isUnchanged || encoding != ""):
+		return s.UsageError("--reopen and --undo cannot be combined with another change: make that in a second command")
+	case reopen:
+		r, err = c.Reopen(ctx, doc.ID(rest[0]), in.Revision)
+	case undo:
+		r, err = c.Undo(ctx, doc.ID(rest[0]), in.Revision)
 	case encoding != "" && (!isUnchanged || in.Revision != 0):
 		return s.UsageError("--encoding reprocesses the document: make other changes in a second command")
 	case encoding != "":

@@ -1,5 +1,5 @@
-// Package bulk implements bulk actions on the documents selected in the list: export, reprocess, approve, assign,
-// tag and erase. It also undoes them.
+// Package bulk implements bulk actions on the documents selected in the list: export, reprocess, approve, reopen,
+// assign, tag and erase. It also undoes them.
 //
 // Erasing always asks for confirmation first. A failure for one document does not stop the others, and the result
 // page names each failed document and the reason.
@@ -64,6 +64,7 @@ func Routes(ports Ports) []api.Route {
 		{Method: "POST", Path: "/many/to", Perm: auth.Review, Page: true, Action: "document.ask", Summary: "Prompt for the reviewer of the selected documents", Handle: prompt(h.promptAssignee).handle},
 		{Method: "POST", Path: "/many/mark", Perm: auth.Review, Page: true, Action: "document.ask", Summary: "Prompt for the tags of the selected documents", Handle: prompt(h.promptTag).handle},
 		{Method: "POST", Path: "/many/tag", Perm: auth.Review, Page: true, Long: true, Action: "document.tag", Summary: "Tag the selected documents", Handle: h.tagSelected},
+		{Method: "POST", Path: "/many/reopen", Perm: auth.Review, Page: true, Long: true, Action: "document.reopen", Summary: "Reopen the selected documents for review", Handle: h.reopenSelected},
 		{Method: "POST", Path: "/many/undo", Perm: auth.Review, Page: true, Long: true, Action: "document.undo", Summary: "Undo the last action on the selected documents", Handle: h.undoSelected},
 		{Method: "POST", Path: "/many/examples", Perm: auth.TypesWrite, Page: true, Action: "document.ask", Summary: "Create a document type from the selected documents", Handle: h.redirectToNewType},
 		{Method: "POST", Path: "/many/ask", Perm: auth.Erase, Page: true, Action: "document.ask", Summary: "Confirm erasing the selected documents", Handle: h.promptErase},
@@ -240,6 +241,18 @@ func (h handlers) approveSelected(r *api.Request) error {
 		return err
 	}
 	view.Pending = pending
+	return r.Render(ui.PageMany, view)
+}
+
+// reopenSelected returns the selected documents to review. Only an approval ends that, so the result offers no undo.
+func (h handlers) reopenSelected(r *api.Request) error {
+	view, err := h.apply(r, "reopened", func(ctx context.Context, id doc.ID, _ func(string) string) (uint64, error) {
+		_, err := h.Desk.Reopen(review.WithAudit(ctx, r.ChangeDocument), id, review.ActionRequest{By: r.Principal().String()})
+		return 0, err
+	})
+	if err != nil {
+		return err
+	}
 	return r.Render(ui.PageMany, view)
 }
 

@@ -32,7 +32,8 @@ func (h Handlers) documentPage(r *api.Request) error {
 		return err
 	}
 	view.Frame, view.CanEdit = frame, canEdit
-	view.CanReopen = frame.May.Review && hasReversibleDecision(rec)
+	view.CanUndo = frame.May.Review && hasReversibleDecision(rec)
+	view.CanReopen = canEdit && rec.State == doc.StateDone || view.CanUndo && rec.State == doc.StateFailed
 	return r.Render(ui.PageReview, view)
 }
 

@@ -125,7 +125,7 @@ func TestHistory(t *testing.T) {
 	}
 	want := []string{
 		"received_from carla", "auto_review", "assigned anna ben", "tagged anna urgent", "corrected ben Total 1.00 2.00", "first_approval ben",
-		"approved anna", "exported 7", "reopened anna", "duplicate anna", "reprocessed anna",
+		"approved anna", "exported 7", "undone anna", "duplicate anna", "reprocessed anna",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("history is\n%q, want\n%q", got, want)

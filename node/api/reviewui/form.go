@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/recto-edge/recto/node/api"
@@ -26,6 +27,16 @@ func (h Handlers) submitReviewForm(r *api.Request) error {
 	}
 	action := review.ActionRequest{Revision: formRevision(form), Once: form.Get("once"), By: by}
 	ctx := review.WithAudit(r.Context(), r.ReopenDocument)
+	if form.Has("undo") { // the button names the revision, because its form outlasts the revisions on the page
+		r.SetAuditAction("document.undo")
+		if action.Revision, err = strconv.ParseUint(form.Get("undo"), 10, 64); err != nil {
+			return r.Audit(doc.Errorf(doc.Invalid, "the request does not name the revision to undo"))
+		}
+		if _, err := h.Desk.UndoLastDecision(ctx, id, action); r.Audit(err) != nil {
+			return err
+		}
+		return redirectBack(r, form)
+	}
 	switch form.Get("do") {
 	case "reopen":
 		r.SetAuditAction("document.reopen")

@@ -139,7 +139,10 @@ func (b historyBuilder) userEvents(previous, rec doc.Record) []ui.Event {
 		return []ui.Event{{Key: "pages_restored"}}
 	case !rec.State.Settled():
 		return []ui.Event{{Key: "reprocessed"}}
-	case previous.State == doc.StateFailed, previous.Review != nil && rec.Kind() == previous.Kind() && reviewTime(rec).Before(reviewTime(previous)):
+	case previous.Review != nil && rec.Kind() == previous.Kind() && reviewTime(rec).Before(reviewTime(previous)),
+		previous.State == doc.StateFailed && rec.State == doc.StateDone:
+		return []ui.Event{{Key: "undone"}}
+	case previous.State == doc.StateFailed:
 		return []ui.Event{{Key: "reopened"}}
 	}
 	out := slices.Concat(b.correctionEvents(previous, rec), answerEvents(previous, rec), overrulingEvents(rec), b.routingEvents(previous, rec))

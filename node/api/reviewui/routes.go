@@ -1,5 +1,5 @@
 // Package reviewui serves the document page, on which documents are viewed and reviewed, and the routes that
-// claim, reject, assign and reopen documents.
+// claim, reject, assign and reopen documents, and undo decisions.
 //
 // It determines what a reviewer sees: which values to check, in which order, why, and beside which part of the
 // page. Every page also works as a plain HTML form. Decisions about documents belong to package review.
@@ -110,7 +110,8 @@ func Routes(h Handlers) []api.Route {
 		{Method: "DELETE", Path: base + "/claim", Perm: auth.Review, Action: "review.free", Summary: "Release a claim on a document", Status: 204, Handle: h.releaseClaim},
 		{Method: "POST", Path: base + "/reject", Perm: auth.Review, Action: "document.reject", Summary: "Reject a document", Body: Rejection{}, Answer: doc.Record{}, Handle: h.rejectDocument},
 		{Method: "POST", Path: base + "/assign", Perm: auth.Review, Action: "document.assign", Summary: "Assign a document to a reviewer", Body: Assigning{}, Answer: doc.Record{}, Handle: h.assignDocument},
-		{Method: "POST", Path: base + "/reopen", Perm: auth.Review, Action: "document.reopen", Summary: "Undo a document's last approval or rejection", Body: Change{}, Answer: doc.Record{}, Handle: h.reopenDocument},
+		{Method: "POST", Path: base + "/reopen", Perm: auth.Review, Action: "document.reopen", Summary: "Reopen a document for review", Body: Change{}, Answer: doc.Record{}, Handle: h.reopenDocument},
+		{Method: "POST", Path: base + "/undo", Perm: auth.Review, Action: "document.undo", Summary: "Undo the last decision about a document", Body: Change{}, Answer: doc.Record{}, Handle: h.undoDecision},
 		{Method: "POST", Path: base + "/split", Perm: auth.Review, Action: "document.cut", Summary: "Split, reorder or drop pages, or undo that", Body: Cutting{}, Answer: doc.Record{}, Handle: h.editPages},
 		{Method: "POST", Path: base + "/join", Perm: auth.Review, Action: "document.cut", Summary: "Join documents into one", Body: Joining{}, Answer: doc.Record{}, Handle: h.joinDocuments},
 		{Method: "GET", Path: base + "/learned", Perm: auth.Review, Sees: "document.view", Summary: "Get what was learned from a document's last review", Answer: Learned{}, Handle: h.getLearned},
@@ -192,11 +193,18 @@ func (h Handlers) assignDocument(r *api.Request) error {
 	return h.applyAndRespond(r, func() (doc.Record, error) { return h.assign(r, *r.Input().(*Assigning)) })
 }
 
-// reopenDocument undoes the last approval or rejection of the document in the path.
+// reopenDocument returns the document in the path to review.
 func (h Handlers) reopenDocument(r *api.Request) error {
 	in := r.Input().(*Change)
 	ctx := review.WithAudit(r.Context(), r.ReopenDocument)
 	return h.applyAndRespond(r, func() (doc.Record, error) { return h.Desk.Reopen(ctx, r.DocumentID(), in.toActionRequest(r)) })
+}
+
+// undoDecision undoes the last decision about the document in the path.
+func (h Handlers) undoDecision(r *api.Request) error {
+	in := r.Input().(*Change)
+	ctx := review.WithAudit(r.Context(), r.ReopenDocument)
+	return h.applyAndRespond(r, func() (doc.Record, error) { return h.Desk.UndoLastDecision(ctx, r.DocumentID(), in.toActionRequest(r)) })
 }
 
 // applyAndRespond runs change, releases the caller's claim on the document, and responds with the updated record

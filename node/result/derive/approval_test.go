@@ -289,7 +289,7 @@ func TestApproval_VerifiesOnlyTheValuesAndRowsOnTheScreen(t *testing.T) {
 	}
 }
 
-func TestApproval_ClosesItsQuestionsUntilTheDocumentIsReopened(t *testing.T) {
+func TestApproval_ClosesItsQuestionsUntilItIsUndone(t *testing.T) {
 	t.Parallel()
 	n := startNode(t, nil)
 	asks := func(r doc.Record) bool { return strings.Contains(strings.Join(r.Result.Warnings, " "), "120.00") }
@@ -300,7 +300,7 @@ func TestApproval_ClosesItsQuestionsUntilTheDocumentIsReopened(t *testing.T) {
 		t.Errorf("after the approval, the warnings are %q, and the holds %+v", r.Result.Warnings, r.Result.Holds)
 	}
 	n.expect("approved", doc.StateDone, "transfer_amount=309")
-	_, err := n.Reviews.Reopen(t.Context(), n.id, review.ActionRequest{By: anna})
+	_, err := n.Reviews.UndoLastDecision(t.Context(), n.id, review.ActionRequest{By: anna})
 	if n.must(err); !asks(n.get()) {
 		t.Error("the reopened document lacks its question")
 	}

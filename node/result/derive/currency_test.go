@@ -48,7 +48,7 @@ func TestCorrectedCurrencyReachesEveryAmount(t *testing.T) {
 	n.review(anna, true, "currency=CAD prepaid_total=39.00")
 	n.expectCurrency("corrected again", "CAD")
 	for _, want := range []string{"AUD", "USD"} {
-		_, err := n.Reviews.Reopen(t.Context(), n.id, review.ActionRequest{By: anna})
+		_, err := n.Reviews.UndoLastDecision(t.Context(), n.id, review.ActionRequest{By: anna, Revision: n.get().Revision})
 		n.must(err)
 		n.expectCurrency("undone", want)
 	}

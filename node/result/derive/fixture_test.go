@@ -93,7 +93,7 @@ func (f *fixture) correct(c doc.Correction, values string) {
 
 func (f *fixture) undo() {
 	f.t.Helper()
-	if _, err := f.service.Reopen(f.t.Context(), f.latest().ID, review.ActionRequest{By: "key:test"}); err != nil {
+	if _, err := f.service.UndoLastDecision(f.t.Context(), f.latest().ID, review.ActionRequest{By: "key:test", Revision: f.latest().Revision}); err != nil {
 		f.t.Fatal(err)
 	}
 }

@@ -110,6 +110,7 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 	}
 	defer payment.Update(next)
 	ctx = accessscope.Unrestricted(ctx) // a duplicate outside the author's access scope counts too
+	req.Reopen = updateKeptBy(next, req) || req.Reopen
 	if err := d.recordSafeguards(ctx, prev, next); err != nil {
 		return err
 	}
@@ -186,6 +187,15 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 	return nil
 }
 
+// updateKeptBy clears r.KeptBy if req approves or files r, and reports whether r must still wait. A container has no
+// values to approve, so it does not wait.
+func updateKeptBy(r *doc.Record, req Request) bool {
+	if req.Approve || req.Dismiss {
+		r.KeptBy = ""
+	}
+	return r.KeptBy != "" && !lifecycle.IsContainer(*r)
+}
+
 // dropAgreement removes the agreement of two readers from a document that is not done, so that only its review teaches.
 func dropAgreement(r *doc.Record) {
 	if result := *r.Result; r.State != doc.StateDone && result.Agreement != nil {
@@ -252,7 +262,7 @@ func explained(reason doc.ReviewReason, others []doc.ReviewReason) bool {
 // isDismissible reports whether filing r as it is ends all holds that yield the given reason.
 func isDismissible(r doc.Record, code doc.ReasonCode) bool {
 	return !slices.ContainsFunc(holdsBehind(r, doc.ReviewReason{Code: code}), func(h doc.ReviewHold) bool {
-		return !h.IsClearedBy(doc.ClearedByTypeChange)
+		return h.Code != doc.HoldReopened && !h.IsClearedBy(doc.ClearedByTypeChange)
 	})
 }
 

@@ -74,3 +74,26 @@ func TestNever_StopsOnlyWhatTheSettingDoesNotCover(t *testing.T) {
 		}
 	}
 }
+
+func TestNever_DoesNotFinishAKeptDocument(t *testing.T) {
+	t.Parallel()
+	r := never.process(t, "invoice ?gross_total=10")
+	r.KeptBy = doc.KeptByReopening
+	for _, c := range []struct {
+		from, want doc.State
+		req        decision.Request
+	}{
+		{doc.StateReading, doc.StateReview, decision.Request{}},
+		{doc.StateReview, doc.StateReview, decision.Request{}},
+		{doc.StateReading, doc.StateDone, decision.Request{Approve: true}},
+	} {
+		r.State = c.from
+		next, err := r.Next(doc.StateReview, "worker", time.Time{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if never.decide(t, r, &next, c.req); next.State != c.want || (next.KeptBy == "") != c.req.Approve {
+			t.Errorf("from %s with %+v, the document is %s and kept by %q", c.from, c.req, next.State, next.KeptBy)
+		}
+	}
+}

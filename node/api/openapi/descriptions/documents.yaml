@@ -83,6 +83,7 @@ schemas:
       twins: Suspected duplicates, with the decisions on them.
       paid: A reviewer's decision on a bank account that is not on file for the supplier.
       looks: Approvals so far, if two-person approval applies.
+      kept_by: Why only an approval finishes the document. The value is reopening if a user has reopened it. Absent otherwise.
       tags: Tags that users gave the document.
       once: Idempotency key of the request that created this revision.
       model: Extraction model requested for reprocessing. Empty for the live model.

@@ -10,7 +10,8 @@ operations:
   POST /api/v1/documents/{id}/split: Returns the queued document. Once it has been processed, its children are the new documents, or its result has the warning page_edit_failed.
   POST /api/v1/documents/{id}/join: Returns the queued document. Once it has been processed, its child is the joined document, with a further child after each separator sheet and at each boundary of interleaved fronts that were split before, or its result has the warning page_edit_failed. The other documents are kept as replaced. Documents under legal hold, e-invoices, files with a password and erased pages cannot be joined. Every node must run 0.15.0 or later.
   POST /api/v1/documents/{id}/reject: Ends work on a document. The sender can see the reason.
-  POST /api/v1/documents/{id}/reopen: Also reverts what was learned from that review.
+  POST /api/v1/documents/{id}/reopen: The document keeps its corrections, and waits until somebody approves it, whatever its type's review setting. A rejection is withdrawn. Reopening a reopened document changes nothing.
+  POST /api/v1/documents/{id}/undo: Restores the values and the state before the last approval, correction, answer, rejection or assignment, and reverts what was learned from it. A repeated request changes nothing. To undo a further decision, send the revision that the previous undo returned. Fails with 409 if there is no decision.
   GET /api/v1/documents/{id}/template: The confirmed document is looked up on each request, so it is omitted once it is erased.
   GET /api/v1/documents/{id}/learned: Available only for a short time after the review.
   POST /api/v1/documents/{id}/similar-rows: Finds the given rows on the pages, and returns the other printed rows that have the columns of the example. Changes nothing; send the rows that you want to keep as a correction. Fails with 400 if the example is not printed.
