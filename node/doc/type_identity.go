@@ -3,6 +3,8 @@ package doc
 import (
 	"cmp"
 	"slices"
+
+	"github.com/recto-edge/recto/node/doc/textmatch"
 )
 
 // typesWithoutIdentifyingFields lists the types that have their own check for duplicates, and the type without fields.
@@ -34,7 +36,7 @@ func (t Type) ProposeIdentifyingFields() (names []string) {
 
 // IdentityKey returns the form in which the values of identifying fields are compared. Like the numbers of invoices, they
 // are equal regardless of case, separators and leading zeros.
-func IdentityKey(value string) string { return NumberKey(value) }
+func IdentityKey(value string) string { return NumberKey(textmatch.Key(value)) }
 
 // currentFieldNames returns names with each former name of a field of t replaced by the field's name.
 func (t Type) currentFieldNames(names []string) (current []string) {

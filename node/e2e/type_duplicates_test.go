@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp"
+
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/learned/induction/seriestest"
 )
@@ -21,8 +23,9 @@ func TestTypePage_IdentifyingFieldsHoldASecondCopy(t *testing.T) {
 
 	e.openPage("/types/referral?tab=rules")
 	e.expect("[data-proposed]", "Patient + Start")
-	e.click(`[name=identified_by][value=patient]`)
-	e.click(`[name=identified_by][value=start]`)
+	for _, field := range []string{"patient", "start"} {
+		e.do("choose "+field, chromedp.Click(chromedp.CSS("[name=identified_by][value="+field+"]")))
+	}
 	e.shot("rules-identifying")
 	e.submitForm(`.form-acts [value=save]`)
 	e.p.addType(referralFile)
@@ -41,7 +44,7 @@ func TestTypePage_IdentifyingFieldsHoldASecondCopy(t *testing.T) {
 	e.shot("duplicate-fields")
 	e.expect("[data-before] table", "Patient", "P-4711")
 	e.expect("[data-before] .differs", "Sessions", "8", "6")
-	e.click(`[data-before] [value^=correction]`)
+	e.do("replace the earlier form", chromedp.Click(chromedp.CSS(`[data-before] [value^=correction]`)))
 	e.p.until("the copy replaces the first form", func() bool {
 		return e.p.record(second.ID).State == doc.StateDone && e.p.record(first.ID).State == doc.StateFailed
 	})
