@@ -77,6 +77,18 @@ func (n *Node) notifyFollowers(revision doc.Record) {
 	}
 }
 
+// checkTypeChange implements doctypes.Catalogue.MayChange.
+func (n *Node) checkTypeChange(before, after doc.Type) error {
+	for _, k := range n.kinds {
+		if user, ok := k.Connection.(connect.FieldUser); ok {
+			if err := user.CheckTypeChange(before, after); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
 // observeOperation passes an operation that ends now to each connector that implements connect.OperationObserver.
 func (n *Node) observeOperation(ctx context.Context, op connect.Operation) {
 	op.End, op.Traceparent = time.Now(), telemetry.Traceparent(ctx)

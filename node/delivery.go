@@ -118,6 +118,25 @@ func (n *Node) reportRetained(ctx context.Context, tombstone *doc.Record) {
 			tombstone.Reason = reason
 		} else if reason != nil {
 			tombstone.Reason.Message += "; " + reason.Message
+			if until := tombstone.Reason.Until; until != nil && (reason.Until == nil || reason.Until.After(*until)) {
+				tombstone.Reason.Until = reason.Until
+			}
 		}
 	}
+}
+
+// incompleteErasures returns the erased documents of which the store or a connected system keeps something, and until
+// when. The time is zero if it is unknown.
+func (n *Node) incompleteErasures(ctx context.Context) (map[doc.ID]time.Time, error) {
+	all, err := n.record.IncompleteErasures(ctx)
+	for _, k := range n.kinds {
+		if tracker, ok := k.Connection.(connect.ErasureTracker); ok && err == nil {
+			var found map[doc.ID]time.Time
+			found, err = tracker.IncompleteErasures(ctx)
+			for id, until := range found {
+				connect.NoteIncomplete(all, id, until)
+			}
+		}
+	}
+	return all, err
 }

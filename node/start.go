@@ -120,7 +120,7 @@ func (n *Node) startControl(ctx context.Context) error {
 	n.members = m
 	n.metrics.RegisterVersion(n.cfg.Address().DisplayName(), n.build.Version, n.build.Commit)
 	n.types = doctypes.New(m.State())
-	n.types.MayDisable = n.checkMayDisable
+	n.types.MayDisable, n.types.MayChange = n.checkMayDisable, n.checkTypeChange
 	n.auth = auth.New(auth.Config{NeedsPlainKey: m.NeedsPlainSettings, ProviderSaved: n.providerSaved}, m.State())
 	n.types.MayHaveRules, n.types.MayIdentify = m.CheckRules, m.CheckIdentifyingFields
 	n.parts.set(partControl, partOK, "")

@@ -26,7 +26,7 @@ func (n *Node) reviewAndComplianceRoutes(desk *review.Dispatcher) []api.Route {
 		Auth: n.auth, Status: statusAdapter{n}.Status, Members: clusterAdmin{n.members, n.storeGuard}.View, Types: n.types.List, Keeping: n.keeper.Rules, Holds: n.keeper.Holds,
 		Connections: n.connections.All, Models: n.gate.Status, Deeds: n.journal.Read, Companies: n.books.Names,
 	}
-	return slices.Concat(procedureDocs.Routes(), retentionapi.Pages{Keeper: n.keeper, Store: n.storeOwner, Incomplete: n.record.IncompleteErasures, Types: n.types.List, Documents: documents{n}.List, Named: n.auth.DisplayName, AccountName: n.auth.AccountName}.Routes(), auditapi.Routes(n.journal, n.auth, documents{n}), reviewui.Routes(reviewui.Handlers{
+	return slices.Concat(procedureDocs.Routes(), retentionapi.Pages{Keeper: n.keeper, Store: n.storeOwner, Incomplete: n.incompleteErasures, Types: n.types.List, Documents: documents{n}.List, Named: n.auth.DisplayName, AccountName: n.auth.AccountName}.Routes(), auditapi.Routes(n.journal, n.auth, documents{n}), reviewui.Routes(reviewui.Handlers{
 		Desk: desk, Documents: documents{n}, People: n.auth, Books: n.books, Templates: n.learner, NearestEntries: n.lists.Suggest,
 		Duplicates: n.duplicates, ExportMarks: n.batches.Marks, IsAreaFree: n.learner.IsAreaFree,
 	}))

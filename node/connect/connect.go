@@ -113,6 +113,19 @@ type Retainer interface {
 	Retained(ctx context.Context, tombstone doc.Record) *doc.Error
 }
 
+// ErasureTracker is implemented by a Retainer that deletes what remains as soon as its system allows that.
+type ErasureTracker interface {
+	// IncompleteErasures returns the erased documents of which something remains, and until when. The time is zero if it
+	// is unknown.
+	IncompleteErasures(ctx context.Context) (map[doc.ID]time.Time, error)
+}
+
+// FieldUser is implemented by a Connection whose settings name the fields of document types.
+type FieldUser interface {
+	// CheckTypeChange returns Invalid if the connection would stop working once the type before is replaced by after.
+	CheckTypeChange(before, after doc.Type) error
+}
+
 // Site holds the services that a node provides to its connectors, the integrations with external systems such as
 // webhooks and mailboxes.
 type Site struct {

@@ -32,6 +32,13 @@ func StoredSettings[S any](state setting.Store, kind string) map[string]S {
 	return settings
 }
 
+// StoredSystem returns the named system of a kind without Open, with its saved state. Errors: those of Entries.Load.
+func StoredSystem[S any](state setting.Store, kind, name string) (SystemState[S], error) {
+	entries := NewEntries[systemEntry[S]](state, kind)
+	e, _, err := entries.Load(name)
+	return SystemState[S]{name, e.Setting, entries.site.loadCheckpoint(kind, name, e.Made, e.From).Note}, err
+}
+
 // LastSaved returns when the settings of the named system of a kind were last saved, or zero if there is no such system.
 func LastSaved(state setting.Store, kind, name string) time.Time {
 	entry, _ := NewEntries[systemEntry[struct{}]](state, kind).At(name).Lookup()

@@ -202,6 +202,9 @@ func (t *Task) SkipToSettingsChange() time.Time {
 // Rewind makes Next deliver again all revisions that have not been acknowledged with Ack.
 func (t *Task) Rewind() { t.read, t.ahead = t.progress.At, nil }
 
+// Position returns the position in the document log up to which Next has read.
+func (t *Task) Position() record.Position { return t.read }
+
 // Ack records that the external system has received all revisions up to seq. Later revisions are delivered again
 // after a failure.
 func (t *Task) Ack(seq uint64) { t.progress.At.Seq, t.dirty = seq, true }

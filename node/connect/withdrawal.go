@@ -1,6 +1,8 @@
 package connect
 
 import (
+	"time"
+
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/doc/pageedit"
@@ -27,4 +29,12 @@ func WithdrawalReason(r doc.Record, hasSelectedType bool) string {
 		return "reprocessing"
 	}
 	return "other_state"
+}
+
+// NoteIncomplete adds to a result of ErasureTracker.IncompleteErasures. The later end applies, and an unknown end is
+// the latest.
+func NoteIncomplete(all map[doc.ID]time.Time, id doc.ID, until time.Time) {
+	if other, isListed := all[id]; !isListed || until.IsZero() || !other.IsZero() && until.After(other) {
+		all[id] = until
+	}
 }

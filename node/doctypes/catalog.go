@@ -37,6 +37,8 @@ type Catalogue struct {
 	// FindUses, if not nil, returns the documents and settings that name a type. Set it before the first call of Uses
 	// or Delete.
 	FindUses func(ctx context.Context, name string) ([]Use, error)
+	// MayChange, if not nil, returns Invalid if a setting depends on a field that before has and after lacks.
+	MayChange func(before, after doc.Type) error
 	// MayDisable, if not nil, returns an error while the named type must not be switched off.
 	MayDisable func(name string) error
 
@@ -148,6 +150,9 @@ func (c *Catalogue) put(ctx context.Context, t doc.Type, user string, version ui
 	}
 	if err == nil && len(t.IdentifiedBy) > 0 && c.MayIdentify != nil {
 		err = c.MayIdentify()
+	}
+	if before, missing := c.Get(ctx, t.Name); err == nil && missing == nil && c.MayChange != nil {
+		err = c.MayChange(before, t)
 	}
 	if err != nil {
 		return err

@@ -125,7 +125,7 @@ const wardList = "Code,Name\nA1,Orchard\nB2,Meadow\n"
 var acceptsAnyInput = regexp.MustCompile(`^/(retention/two|suppliers/settings|settings/languages/reset|many/download(/file)?)$|/preview$`)
 
 // buttonRoutes matches the routes of forms in which nothing can be entered.
-var buttonRoutes = regexp.MustCompile(`^/destinations/.*/(test|pause|resume|remove|off|reconcile|secret|documents/:id)$` +
+var buttonRoutes = regexp.MustCompile(`^/destinations/.*/(test|pause|resume|remove|decide|off|reconcile|secret|documents/:id)$` +
 	`|^/(backup/decision|logout|review|samples|samples/remove|views/remove|keys/policy|keys/:key/remove|export-templates/:template/delete)$` +
 	`|^/account/(leave|second/off|passkeys/:key/remove)$|^/people/:user/(link|remove|second|suspend|reinstate)$` +
 	`|^/cloud/(again|back|release|resume|stop|routes/(remove|try)|models/:name/(approve|drop|off|on|plan|remove|test|try))$` +

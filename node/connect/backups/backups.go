@@ -158,7 +158,7 @@ func (s Schedule) recipients() ([]age.Recipient, error) {
 	return age.ParseRecipients(strings.NewReader(strings.ReplaceAll(s.To, ",", "\n")))
 }
 
-// Test implements connect.System. It writes a small file to the destination, reads it back and deletes it.
+// Test implements connect.System. It writes a small file to the destination, reads it back and deletes it, and lists the backups.
 func (s Schedule) Test(ctx context.Context) error {
 	p, err := s.openDestination()
 	if err != nil {
@@ -172,7 +172,11 @@ func (s Schedule) Test(ctx context.Context) error {
 	if err := verifyChecksum(ctx, p, name, checksumOf(text)); err != nil {
 		return err
 	}
-	return p.remove(ctx, name)
+	if err := p.remove(ctx, name); err != nil {
+		return err
+	}
+	_, err = p.list(ctx)
+	return err
 }
 
 // scheduleState records the outcome of recent backups. It is persisted so that another node can take over.

@@ -16,6 +16,7 @@ import (
 	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/blob/s3client"
 	"github.com/recto-edge/recto/node/store/blob/s3dest"
 	"github.com/recto-edge/recto/node/sys/backupname"
 	"github.com/recto-edge/recto/node/sys/outbound"
@@ -126,7 +127,7 @@ func (f folderDestination) remove(_ context.Context, name string) error {
 
 // bucketDestination stores backups in an S3 bucket under a key prefix.
 type bucketDestination struct {
-	c               *minio.Client
+	c               s3client.Client
 	name, keyPrefix string
 	partSize        func(n int) int64
 	spool           func() (connect.Spool, error)

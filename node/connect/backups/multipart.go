@@ -3,8 +3,6 @@ package backups
 import (
 	"bytes"
 	"context"
-	"crypto/md5"
-	"encoding/base64"
 	"io"
 	"time"
 
@@ -34,7 +32,7 @@ func partSize(n int) int64 {
 
 // put uploads the contents of r to the bucket as the named backup.
 func (b bucketDestination) put(ctx context.Context, name string, r io.Reader) error {
-	u := multipartUpload{dest: b, core: minio.Core{Client: b.c}, key: b.keyPrefix + name}
+	u := multipartUpload{dest: b, core: b.c.Core(), key: b.keyPrefix + name}
 	var err error
 	options := minio.PutObjectOptions{ContentType: "application/octet-stream", ServerSideEncryption: blob.KMSEncryption(b.kmsKey)}
 	if u.id, err = u.core.NewMultipartUpload(ctx, b.name, u.key, options); err != nil {
@@ -68,7 +66,7 @@ type multipartUpload struct {
 // request can be retried: in memory, or in a temporary file once the parts have grown.
 func (u *multipartUpload) uploadPart(ctx context.Context, r io.Reader) (more bool, err error) {
 	number := len(u.parts) + 1
-	limit, hash := u.dest.partSize(number), md5.New() // buckets with object lock require this checksum
+	limit := u.dest.partSize(number)
 	var buffer connect.Spool
 	if number == 1 {
 		u.memory = make([]byte, limit)
@@ -79,7 +77,7 @@ func (u *multipartUpload) uploadPart(ctx context.Context, r io.Reader) (more boo
 		return false, explainSpoolError(err)
 	}
 	defer buffer.Close()
-	size, err := io.Copy(io.MultiWriter(io.NewOffsetWriter(buffer, 0), hash), io.LimitReader(r, limit))
+	size, err := io.Copy(io.NewOffsetWriter(buffer, 0), io.LimitReader(r, limit))
 	switch {
 	case err != nil: // if reading failed, the caller reports its own error
 		return false, explainSpoolError(err)
@@ -88,10 +86,8 @@ func (u *multipartUpload) uploadPart(ctx context.Context, r io.Reader) (more boo
 	case number > maxParts:
 		return false, doc.NewCause("backup_too_large", "the backup is too large for a bucket", "back up to a folder")
 	}
-	options := minio.PutObjectPartOptions{Md5Base64: base64.StdEncoding.EncodeToString(hash.Sum(nil))}
-	content := io.NewSectionReader(buffer, 0, size)
-	part, err := u.core.PutObjectPart(ctx, u.dest.name, u.key, u.id, number, content, size, options)
-	u.parts = append(u.parts, minio.CompletePart{PartNumber: number, ETag: part.ETag})
+	part, err := u.dest.c.PutPart(ctx, u.dest.name, u.key, u.id, number, io.NewSectionReader(buffer, 0, size))
+	u.parts = append(u.parts, part)
 	return size == limit, err
 }
 

@@ -11,11 +11,11 @@ import (
 	"strings"
 
 	"github.com/minio/minio-go/v7"
-	"github.com/minio/minio-go/v7/pkg/credentials"
 	"github.com/minio/minio-go/v7/pkg/tags"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/blob/s3client"
 	"github.com/recto-edge/recto/node/store/blob/s3err"
 	"github.com/recto-edge/recto/node/sys/outbound"
 )
@@ -23,13 +23,13 @@ import (
 // s3 is a Source backed by a bucket on an S3-compatible server. The server must support listing, reading and, for
 // results, writing; all other features are optional.
 type s3 struct {
-	c       *minio.Client
+	c       s3client.Client
 	a       address
 	setting doc.BucketSetting
 }
 
 const (
-	maxAttempts  = 3
+	maxAttempts  = s3client.MaxAttempts
 	pageSize     = 1000
 	maxTags      = 10      // limit per object
 	maxCopyBytes = 5 << 30 // limit of a single copy request
@@ -41,8 +41,8 @@ func newS3(a address, s doc.BucketSetting) (*s3, error) {
 	if err != nil {
 		return nil, err
 	}
-	c, err := minio.New(a.host, &minio.Options{
-		Creds: credentials.NewStaticV4(s.Key, s.Secret, ""), Secure: a.scheme == "https", Region: s.Region, Transport: s3err.WrapTransport(client.Transport), MaxRetries: maxAttempts,
+	c, err := s3client.New(s3client.Options{
+		Endpoint: a.host, Region: s.Region, AccessKey: s.Key, Secret: s.Secret, PlainHTTP: a.scheme != "https", Transport: client.Transport,
 	})
 	if err != nil {
 		return nil, doc.Errorf(doc.Invalid, "invalid bucket address: %w", err)
@@ -85,7 +85,7 @@ func (s *s3) Open(ctx context.Context, o Object) (io.ReadCloser, string, error) 
 		}
 	}
 	ctx, cancel := context.WithCancel(ctx)
-	body, info, _, err := (&minio.Core{Client: s.c}).GetObject(ctx, s.a.bucket, o.Key, opts)
+	body, info, _, err := s.c.Core().GetObject(ctx, s.a.bucket, o.Key, opts)
 	if err != nil {
 		cancel()
 		return nil, "", s.translateError("read", err)
@@ -95,8 +95,7 @@ func (s *s3) Open(ctx context.Context, o Object) (io.ReadCloser, string, error) 
 
 // Write stores body as a JSON object under key.
 func (s *s3) Write(ctx context.Context, key, contentType string, body *io.SectionReader) error {
-	// Buckets with Object Lock require a checksum.
-	opts := minio.PutObjectOptions{ContentType: contentType, SendContentMd5: true, ServerSideEncryption: blob.KMSEncryption(s.setting.KMSKey)}
+	opts := minio.PutObjectOptions{ContentType: contentType, ServerSideEncryption: blob.KMSEncryption(s.setting.KMSKey)}
 	_, err := s.c.PutObject(ctx, s.a.bucket, key, body, body.Size(), opts)
 	return s.translateError("write", err)
 }

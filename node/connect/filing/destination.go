@@ -3,32 +3,13 @@ package filing
 import (
 	"context"
 	"errors"
-	"io"
 	"io/fs"
 	"path/filepath"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob/s3dest"
+	"github.com/recto-edge/recto/node/store/migrate/filingentry"
 )
-
-// store is an open folder or bucket. Names are relative, and have slashes. Every change is durable when its method returns.
-type store interface {
-	// open returns the content of a file. Errors: fs.ErrNotExist, also for anything but a regular file.
-	open(ctx context.Context, name string) (io.ReadCloser, error)
-	// exists reports whether anything has the name.
-	exists(ctx context.Context, name string) (bool, error)
-	// write creates or replaces a file atomically.
-	write(ctx context.Context, name string, content *io.SectionReader) error
-	// move renames a file. An interrupted move may leave both names, except in a folder. Errors: fs.ErrExist, fs.ErrNotExist.
-	move(ctx context.Context, from, to string) error
-	// remove deletes a file, if it exists.
-	remove(ctx context.Context, name string) error
-	// prune deletes the empty folders above name.
-	prune(name string)
-	// removeTemporary deletes what interrupted writes have left.
-	removeTemporary() error
-	Close() error
-}
 
 // destination is the folder or bucket of a filing.
 type destination struct {
@@ -63,7 +44,7 @@ func (d destination) use(ctx context.Context, do func(ledger) error) error {
 	if err = d.checkMarker(ctx, l); err == nil {
 		err = do(l)
 	}
-	if err == nil || errors.As(err, new(*doc.Cause)) || errors.As(err, new(*doc.Error)) {
+	if err == nil || errors.Is(err, errHeld) || errors.As(err, new(*doc.Cause)) || errors.As(err, new(*doc.Error)) {
 		return err
 	}
 	return d.explain(err)
@@ -84,15 +65,28 @@ func (d destination) checkMarker(ctx context.Context, l ledger) error {
 	return err
 }
 
-// adopt writes the marker, and reports whether the destination had one before.
+// adopt writes the marker, and reports whether the destination had a ledger before.
 func (d destination) adopt(ctx context.Context) (wasUsed bool, err error) {
 	owner := d.owner
 	d.owner = ""
 	err = d.use(ctx, func(l ledger) error {
-		if wasUsed, err = l.exists(ctx, markerName); err != nil {
-			return err
+		for _, name := range []string{termFolder, filingentry.Folder} {
+			names, err := l.list(ctx, name)
+			if wasUsed = wasUsed || len(names) > 0; err != nil {
+				return err
+			}
 		}
-		return l.write(ctx, markerName, contentOf([]byte(owner)))
+		return l.replace(ctx, markerName, []byte(owner))
 	})
 	return wasUsed, err
+}
+
+// isUsed reports whether the destination has the marker of its owner, and an entry.
+func (d destination) isUsed(ctx context.Context) (isUsed bool, err error) {
+	err = d.use(ctx, func(l ledger) error {
+		shards, err := l.shards(ctx)
+		isUsed = len(shards) > 0
+		return err
+	})
+	return isUsed, err
 }

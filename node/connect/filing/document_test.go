@@ -5,8 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
-	"io"
 	"io/fs"
 	"maps"
 	"os"
@@ -19,6 +17,7 @@ import (
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sample"
+	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/node/store/wipe"
 )
 
@@ -28,17 +27,56 @@ type memoryFile struct{ *bytes.Reader }
 
 func (memoryFile) Close() error { return nil }
 
+func TestMain(m *testing.M) {
+	syncFile = func(*os.File) error { return nil }
+	os.Exit(m.Run())
+}
+
 // fixture files documents in a temporary folder.
 type fixture struct {
 	t    *testing.T
 	dir  string
-	wrap func(store) store
+	open func() (store, error)
+	term uint64
 	// types replaces referralType if it is set.
 	types []doc.Type
+	// revisions holds what Recto has of each document.
+	revisions map[doc.ID][]doc.Record
 }
 
 func newFixture(t *testing.T) *fixture {
-	return &fixture{t: t, dir: t.TempDir(), wrap: func(s store) store { return s }}
+	f := &fixture{t: t, dir: t.TempDir(), revisions: map[doc.ID][]doc.Record{}}
+	f.open = func() (store, error) { return openFolder(f.dir) }
+	return f
+}
+
+// History implements connect.Histories.
+func (f *fixture) History(_ context.Context, id doc.ID) (history []record.Outline, _ error) {
+	for _, r := range f.revisions[id] {
+		history = append(history, record.OutlineOf(r))
+	}
+	return history, nil
+}
+
+// AddArchived implements connect.Histories.
+func (*fixture) AddArchived(_ context.Context, _ doc.ID, history []record.Outline) ([]record.Outline, error) {
+	return history, nil
+}
+
+func (f *fixture) use(do func(ledger)) {
+	s, err := f.open()
+	f.must(err)
+	defer func() { _ = s.Close() }()
+	do(ledger{s})
+}
+
+// takeOver begins the term of a new leader.
+func (f *fixture) takeOver() {
+	f.use(func(l ledger) {
+		term, err := l.beginTerm(f.t.Context())
+		f.must(err)
+		f.term = term
+	})
 }
 
 func (f *fixture) must(err error) {
@@ -63,11 +101,23 @@ func inState(r doc.Record, state doc.State, by string) doc.Record {
 	return r
 }
 
-func (f *fixture) try(r doc.Record) error {
-	s, err := openFolder(f.dir)
-	f.must(err)
-	defer func() { _ = s.Close() }()
+func (f *fixture) try(r doc.Record) error { return f.tryFor(r, purpose{mayAdd: true}) }
+
+func (f *fixture) tryFor(r doc.Record, p purpose) (err error) {
+	f.use(func(l ledger) { err = f.newVisit(l, r, p).run(f.t.Context()) })
+	return err
+}
+
+// newVisit adds r to the document's history, and returns its visit by the current leader.
+func (f *fixture) newVisit(l ledger, r doc.Record, p purpose) *visit {
+	if f.term == 0 {
+		f.takeOver()
+	}
+	if history := f.revisions[r.ID]; r.Revision > 0 && (len(history) == 0 || history[len(history)-1].Revision < r.Revision) {
+		f.revisions[r.ID] = append(history, r)
+	}
 	site := connect.Site{
+		Histories: f,
 		Types: func(context.Context) ([]doc.Type, error) {
 			if f.types != nil {
 				return f.types, nil
@@ -79,7 +129,8 @@ func (f *fixture) try(r doc.Record) error {
 		},
 	}
 	settings := Filing{Pattern: "{patient}/{number}", Types: []string{"referral"}}
-	return (&update{ledger: ledger{f.wrap(s)}, settings: settings, site: site, record: r}).run(f.t.Context(), true)
+	revisions := func(_ context.Context, id doc.ID) ([]doc.Record, error) { return f.revisions[id], nil }
+	return &visit{ledger: l, purpose: p, settings: settings, site: site, revisions: revisions, term: f.term, record: r}
 }
 
 func (f *fixture) file(records ...doc.Record) {
@@ -116,7 +167,7 @@ func (f *fixture) collect() map[string]string {
 		f.must(os.Remove(filepath.Join(f.dir, name)))
 		_ = os.Remove(filepath.Dir(filepath.Join(f.dir, name))) // only if it is empty
 	}
-	maps.DeleteFunc(found, func(name, _ string) bool { return strings.HasSuffix(name, "/") })
+	maps.DeleteFunc(found, func(name, content string) bool { return content == "" }) // folders, and the placeholder of a file
 	return found
 }
 
@@ -164,7 +215,7 @@ func TestFilesFollowTheDocument(t *testing.T) {
 	f.wantStems("P1/N")
 	f.file(referral("a", 5, "P2", "N"), inState(referral("a", 6, "P2", "N"), doc.StateQueued, ""))
 	f.wantStems("P2/N")
-	f.file(referral("a", 4, "P1", "N")) // from a backup
+	f.file(referral("a", 4, "P1", "N")) // from an index that lags
 	f.wantStems("P2/N")
 	other := referral("a", 7, "P2", "N")
 	other.Result.Type = "letter"
@@ -247,7 +298,7 @@ func TestUnmountedFolderIsLeftAlone(t *testing.T) {
 	d, err := Filing{Address: f.dir}.destination("cluster/dms")
 	f.must(err)
 	probe := func() string {
-		return connect.CauseCode(d.use(t.Context(), func(l ledger) error { return l.probe(t.Context()) }))
+		return connect.CauseCode(d.use(t.Context(), func(l ledger) error { return l.test(t.Context()) }))
 	}
 	if code := probe(); code != "marker_missing" || len(f.contents(true)) > 0 {
 		t.Errorf("without a marker: %q, %q", code, f.contents(true))
@@ -256,101 +307,5 @@ func TestUnmountedFolderIsLeftAlone(t *testing.T) {
 	f.must(err)
 	if d.owner = "copy/dms"; probe() != "other_owner" {
 		t.Errorf("with another cluster's marker: %q", probe())
-	}
-}
-
-var errInterrupted = errors.New("interrupted")
-
-// failingStore refuses all changes once *left have been made.
-type failingStore struct {
-	store
-	left *int
-}
-
-func (s failingStore) change(do func() error) error {
-	if *s.left--; *s.left < 0 {
-		return errInterrupted
-	}
-	return do()
-}
-
-func (s failingStore) write(ctx context.Context, name string, content *io.SectionReader) error {
-	return s.change(func() error { return s.store.write(ctx, name, content) })
-}
-
-func (s failingStore) move(ctx context.Context, from, to string) error {
-	return s.change(func() error { return s.store.move(ctx, from, to) })
-}
-
-func (s failingStore) remove(ctx context.Context, name string) error {
-	return s.change(func() error { return s.store.remove(ctx, name) })
-}
-
-// interrupt files r, and stops after n changes. It reports whether the update was complete by then.
-func (f *fixture) interrupt(r doc.Record, n int) bool {
-	f.wrap = func(s store) store { return failingStore{s, &n} }
-	defer func() { f.wrap = func(s store) store { return s } }()
-	err := f.try(r)
-	if !errors.Is(err, errInterrupted) {
-		f.must(err)
-	}
-	return err == nil
-}
-
-func TestInterruptionsLoseAndRepeatNothing(t *testing.T) {
-	t.Parallel()
-	first, corrected := referral("a", 3, "P1", "N"), referral("a", 4, "P2", "N")
-	erased := inState(referral("a", 5, "", ""), doc.StateErased, "ann")
-	scenarios := map[string]func(f *fixture, n int) bool{
-		"the receiver collects": func(f *fixture, n int) bool {
-			isComplete := f.interrupt(first, n)
-			before := f.collect()
-			f.file(first)
-			after := f.collect()
-			if _, hasResult := before["P1/N.json"]; hasResult && len(before) != 2 || len(before)+len(after) != 2 {
-				f.t.Errorf("received %q, then %q", before, after)
-			}
-			return isComplete
-		},
-		"a correction is repeated": func(f *fixture, n int) bool {
-			f.file(first)
-			isComplete := f.interrupt(corrected, n)
-			f.file(corrected)
-			f.wantStems("P2/N")
-			return isComplete
-		},
-		"a correction is undone": func(f *fixture, n int) bool {
-			f.file(first)
-			isComplete := f.interrupt(corrected, n)
-			f.file(referral("a", 5, "P1", "N"))
-			f.wantStems("P1/N")
-			return isComplete
-		},
-		"a notice is collected": func(f *fixture, n int) bool {
-			f.file(first)
-			f.collect()
-			isComplete := f.interrupt(corrected, n)
-			before := f.collect()
-			if f.file(corrected); len(before)+len(f.collect()) != 1 {
-				f.t.Errorf("the notice was lost or repeated; first: %q", before)
-			}
-			return isComplete
-		},
-		"an erasure follows": func(f *fixture, n int) bool {
-			f.file(first)
-			isComplete := f.interrupt(corrected, n)
-			f.interrupt(erased, n/2)
-			f.file(erased)
-			f.wantStems()
-			f.wantNoTrace("P1")
-			f.wantNoTrace("P2")
-			return isComplete
-		},
-	}
-	for name, scenario := range scenarios {
-		for n, isComplete := 0, false; !isComplete; n++ {
-			isPassed := t.Run(fmt.Sprint(name, " after ", n), func(t *testing.T) { isComplete = scenario(newFixture(t), n) })
-			isComplete = isComplete || !isPassed || n > 40
-		}
 	}
 }

@@ -1,7 +1,7 @@
 // Package filing writes each finished document to a folder or an S3 bucket, as a searchable PDF and a short result. It
 // keeps those files in step with the document, and leaves a notice for a receiver that has collected them.
 //
-// What was filed under which name is recorded in a ledger at the destination; see ledger.go. Recto's own state holds only
+// What was filed under which name is recorded in a ledger at the destination; see node/connect/DESIGN.md. Recto's own state holds only
 // a position in the document log and document IDs, so it neither grows nor has anything to erase.
 package filing
 
@@ -20,13 +20,15 @@ import (
 	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
-//go:embed *.json
+//go:embed *.json *.html
 var texts embed.FS
 
 const defaultPattern = "{type}/{received} {file}"
 
 // Kind is the connection kind for filing.
-var Kind = connect.Named[Filing]{
+var Kind = newKind()
+
+var named = connect.Named[Filing]{
 	Name: connect.FilingKind, Summary: "write finished documents to a folder or bucket, as searchable PDF and JSON", Texts: texts,
 	Listing: connect.Listing{Group: connect.Outputs, Icon: "folder", Manual: "reference/outputs.md#filing"},
 	Fields: []connect.Field{
@@ -37,6 +39,10 @@ var Kind = connect.Named[Filing]{
 		},
 		{Name: "types", Flag: "type", Form: connect.List, Control: connect.TypeChoices, About: "only documents of these comma-separated types"},
 		{Name: "existing", Form: connect.Switch, About: "also file the documents that are already finished"},
+		{
+			Name: "leave_files", Form: connect.Switch, Fold: "more",
+			About: "change the address although the files stay at the former one, where they follow no correction or erasure",
+		},
 		{Name: "access_key", Example: "recto", Form: connect.Text, Fold: "bucket", About: "access key ID for the bucket"},
 		{Name: "secret", Form: connect.Secret, Fold: "bucket", About: "secret access key for the bucket"},
 		{
@@ -48,14 +54,23 @@ var Kind = connect.Named[Filing]{
 			About: "certificate (PEM) of the server's certificate authority",
 		},
 	},
+	Actions: actions, Template: "filing", ExtendPage: addHeldLists,
+	Prepare: func(updated, _ Filing) Filing {
+		updated.isLeaving, updated.LeaveFiles = updated.LeaveFiles, false
+		return updated
+	},
 	CheckOnNode:   checkOnNode,
 	TestWithState: testWithState,
 	Awaits:        awaits,
-	Figures:       map[string]string{"failed": "Documents that cannot be filed and are being retried."},
-	Measure: func(state json.RawMessage) map[string]float64 {
-		return map[string]float64{"failed": float64(len(decodeProgress(state).Failed))}
+	Figures: map[string]string{
+		"failed": "Documents that cannot be filed and are being retried.",
+		"held":   "Documents whose files are newer than a restored backup, and await a decision.",
 	},
-}.Kind()
+	Measure: func(state json.RawMessage) map[string]float64 {
+		p := decodeProgress(state)
+		return map[string]float64{"failed": float64(len(p.Failed)), "held": float64(len(p.Held))}
+	},
+}
 
 // Filing holds the settings of one filing.
 type Filing struct {
@@ -72,6 +87,9 @@ type Filing struct {
 	Private []string `json:"private,omitempty"`
 	// Trust is the certificate (PEM) of the server's certificate authority.
 	Trust string `json:"trust,omitempty"`
+	// LeaveFiles confirms a change of the address. It is not stored; isLeaving has its value while the change is checked.
+	LeaveFiles bool `json:"leave_files,omitempty"`
+	isLeaving  bool
 }
 
 // DisplayAddress implements connect.System.
@@ -121,13 +139,46 @@ func checkOnNode(site connect.Site, name string, all map[string]Filing) error {
 	if err := s.checkFields(types); err != nil {
 		return doc.Errorf(doc.Invalid, "%w", err)
 	}
+	if reservedFolder.MatchString(s.Pattern) {
+		return doc.Errorf(doc.Invalid, "the file name pattern begins with a folder that Recto uses itself: choose another folder")
+	}
 	stored := connect.StoredSettings[Filing](site.State, connect.FilingKind)
 	for _, other := range slices.Sorted(maps.Keys(stored)) {
 		if address := stored[other].Address; other != name && address != "" && connect.Location(address) == connect.Location(s.Address) {
 			return doc.Errorf(doc.Invalid, "the filing %s already writes there: choose another folder, or a subfolder", other)
 		}
 	}
-	return s.checkOverlap(site)
+	if err := s.checkOverlap(site); err != nil {
+		return err
+	}
+	return s.checkMove(site, name)
+}
+
+// checkMove returns Conflict if s would abandon the files of the named filing, and nobody has confirmed that.
+func (s Filing) checkMove(site connect.Site, name string) error {
+	former, err := connect.StoredSystem[Filing](site.State, connect.FilingKind, name)
+	address := former.Setting.Address
+	wasAdopted := err == nil && decodeProgress(former.State).Address == filepath.Clean(address)
+	if !wasAdopted || s.isLeaving || connect.Location(address) == connect.Location(s.Address) {
+		return nil
+	}
+	isUsed := func(s Filing) (bool, error) {
+		ctx, cancel := context.WithTimeout(context.Background(), noteTimeout)
+		defer cancel()
+		d, err := s.destination(ownerName(site, name))
+		if err != nil {
+			return false, err
+		}
+		return d.isUsed(ctx)
+	}
+	if isMoved, _ := isUsed(s); isMoved {
+		return nil
+	}
+	if hasFiles, err := isUsed(former.Setting); !hasFiles && err == nil {
+		return nil
+	}
+	return doc.Errorf(doc.Conflict, "the files in %s would no longer follow corrections and erasures: "+
+		"pause the filing and move them with the folder .recto, or confirm that they stay, under More settings or with --leave-files", address)
 }
 
 // checkOverlap returns Invalid if a file name could lead into the data folder, or to where Recto imports files.
@@ -165,7 +216,7 @@ func (s Filing) test(ctx context.Context, owner string) error {
 	if err != nil {
 		return err
 	}
-	return d.use(ctx, func(l ledger) error { return l.probe(ctx) })
+	return d.use(ctx, func(l ledger) error { return l.test(ctx) })
 }
 
 // ownerName returns the content of the marker of the named filing.

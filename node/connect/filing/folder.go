@@ -9,10 +9,12 @@ import (
 	"io/fs"
 	"os"
 	"path"
+	"slices"
 	"strings"
 	"syscall"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/filename"
 )
 
 const temporaryFolder = ledgerFolder + "/tmp"
@@ -20,21 +22,11 @@ const temporaryFolder = ledgerFolder + "/tmp"
 var errNotAFolder = doc.NewCause("not_a_folder", "a file or symbolic link has the name of the document's folder", "rename or remove it")
 
 // folder is a store in a directory. It never creates that directory, and follows no symbolic link within it.
-type folder struct {
-	*os.Root
-	mode fs.FileMode // of the directory. New files and folders get it, because the service's umask would lock the receiver out.
-}
+type folder struct{ *os.Root }
 
 func openFolder(dir string) (store, error) {
 	root, err := os.OpenRoot(dir)
-	if err != nil {
-		return nil, err
-	}
-	info, err := root.Stat(".")
-	if err != nil {
-		return nil, errors.Join(err, root.Close())
-	}
-	return folder{root, info.Mode() & (fs.ModePerm | fs.ModeSetgid)}, nil
+	return folder{root}, err
 }
 
 func explainFolderError(dir string, err error) error {
@@ -57,9 +49,11 @@ func (f folder) lstat(name string) (fs.FileInfo, error) {
 	return f.Lstat(name)
 }
 
+func isAbsent(err error) bool { return errors.Is(err, fs.ErrNotExist) || errors.Is(err, errNotAFolder) }
+
 func (f folder) open(_ context.Context, name string) (io.ReadCloser, error) {
 	info, err := f.lstat(name)
-	if errors.Is(err, errNotAFolder) || err == nil && !info.Mode().IsRegular() {
+	if isAbsent(err) || err == nil && !info.Mode().IsRegular() {
 		return nil, fs.ErrNotExist
 	}
 	if err != nil {
@@ -70,30 +64,118 @@ func (f folder) open(_ context.Context, name string) (io.ReadCloser, error) {
 
 func (f folder) exists(_ context.Context, name string) (bool, error) {
 	_, err := f.lstat(name)
-	if errors.Is(err, fs.ErrNotExist) {
-		return false, nil
-	}
-	return err == nil, err
+	return err == nil, ignore(err, fs.ErrNotExist)
 }
 
-// makeFolder creates dir and the folders above it.
-func (f folder) makeFolder(dir string) error {
+func (f folder) list(_ context.Context, dir string) ([]string, error) { return f.readFolder(dir) }
+
+func (f folder) listVersioned(_ context.Context, dir string) ([]string, error) {
+	return f.readFolder(dir)
+}
+
+func (f folder) readFolder(dir string) ([]string, error) {
+	if info, err := f.lstat(dir); isAbsent(err) || err == nil && !info.IsDir() {
+		return nil, nil
+	}
+	d, err := f.Open(dir)
+	if err != nil {
+		return nil, ignore(err, fs.ErrNotExist)
+	}
+	defer func() { _ = d.Close() }()
+	names, err := d.Readdirnames(0)
+	return names, ignore(err, fs.ErrNotExist)
+}
+
+func (f folder) respell(ctx context.Context, name string) (string, error) {
+	dir := path.Dir(name)
+	if isThere, err := f.exists(ctx, dir); isThere || err != nil {
+		return name, err
+	}
+	dir, err := f.respell(ctx, dir)
+	if err != nil {
+		return "", err
+	}
+	siblings, err := f.readFolder(path.Dir(dir))
+	wanted := path.Base(dir)
+	if folded := filename.Fold(wanted); !slices.Contains(siblings, wanted) {
+		if i := slices.IndexFunc(siblings, func(s string) bool { return filename.Fold(s) == folded }); i >= 0 {
+			wanted = siblings[i]
+		}
+	}
+	return path.Join(path.Dir(dir), wanted, path.Base(name)), err
+}
+
+// makeFolder creates dir and the folders above it, and describes dir.
+func (f folder) makeFolder(dir string) (fs.FileInfo, error) {
 	info, err := f.lstat(dir)
 	if err == nil && !info.IsDir() {
-		return errNotAFolder
+		return nil, errNotAFolder
 	}
 	if !errors.Is(err, fs.ErrNotExist) || dir == "." {
-		return err
+		return info, err
 	}
-	if err := f.makeFolder(path.Dir(dir)); err != nil {
-		return err
+	parent, err := f.makeFolder(path.Dir(dir))
+	if err != nil {
+		return nil, err
 	}
-	if err := f.Mkdir(dir, f.mode.Perm()); err != nil && !errors.Is(err, fs.ErrExist) {
-		return err
+	if err := f.Mkdir(dir, parent.Mode().Perm()); ignore(err, fs.ErrExist) != nil {
+		return nil, err
 	}
-	_ = f.Chmod(dir, f.mode) // some shares have no modes
-	return f.syncFolder(path.Dir(dir))
+	f.inherit(dir, parent, fs.ModePerm|fs.ModeSetgid)
+	if err := f.syncFolder(path.Dir(dir)); err != nil {
+		return nil, err
+	}
+	return f.Lstat(dir)
 }
+
+// inherit gives a new file or folder the group of its parent, and the parent's permissions within mask. The service's own
+// group and umask would lock the receiver out. Failures are ignored, because some shares have neither groups nor modes.
+func (f folder) inherit(name string, parent fs.FileInfo, mask fs.FileMode) {
+	info, err := f.Lstat(name)
+	if err != nil {
+		return
+	}
+	if group := groupOf(parent); group != groupOf(info) {
+		_ = f.Lchown(name, -1, group)
+	}
+	if mode := parent.Mode() & mask; mode != info.Mode()&(fs.ModePerm|fs.ModeSetgid) {
+		_ = f.Chmod(name, mode)
+	}
+}
+
+// createEmpty creates a file, or empties it, with the group, permissions and ACL that its folder passes on.
+func (f folder) createEmpty(name string) error {
+	parent, err := f.makeFolder(path.Dir(name))
+	if err != nil {
+		return err
+	}
+	if err := f.Remove(name); ignore(err, fs.ErrNotExist) != nil {
+		return err
+	}
+	const mask = 0o664
+	created, err := f.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, parent.Mode()&mask)
+	if err != nil {
+		return err
+	}
+	err = created.Close()
+	f.inherit(name, parent, mask)
+	return err
+}
+
+// fill writes content to an empty file that exists.
+func (f folder) fill(name string, content *io.SectionReader) error {
+	opened, err := f.OpenFile(name, os.O_WRONLY|os.O_TRUNC, 0)
+	if err != nil {
+		return err
+	}
+	if _, err = io.Copy(opened, rewind(content)); err == nil {
+		err = syncFile(opened)
+	}
+	return cmp.Or(err, opened.Close())
+}
+
+// syncFile flushes a file or folder to its disk. Tests that make thousands of changes replace it.
+var syncFile = (*os.File).Sync
 
 func (f folder) syncFolder(dir string) error {
 	d, err := f.Open(dir)
@@ -105,41 +187,27 @@ func (f folder) syncFolder(dir string) error {
 }
 
 func syncOpenFolder(d *os.File) error {
-	if err := d.Sync(); !errors.Is(err, syscall.EINVAL) && !errors.Is(err, errors.ErrUnsupported) { // some shares cannot sync a folder
-		return err
-	}
-	return nil
+	return ignore(ignore(syncFile(d), syscall.EINVAL), errors.ErrUnsupported) // some shares cannot sync a folder
 }
 
-func (f folder) write(ctx context.Context, name string, content *io.SectionReader) error {
-	for _, dir := range []string{temporaryFolder, path.Dir(name)} {
-		if err := f.makeFolder(dir); err != nil {
-			return err
-		}
+func (f folder) create(ctx context.Context, name string, content []byte) error {
+	if _, err := f.makeFolder(path.Dir(name)); err != nil {
+		return err
 	}
 	temporary := path.Join(temporaryFolder, path.Base(name)+"-"+rand.Text())
-	file, err := f.OpenFile(temporary, os.O_WRONLY|os.O_CREATE|os.O_EXCL, f.mode&0o664)
-	if err != nil {
-		return err
-	}
-	_ = file.Chmod(f.mode & 0o664) // some shares have no modes
-	if _, err = io.Copy(file, content); err == nil {
-		err = file.Sync()
-	}
-	if err = cmp.Or(err, file.Close(), ctx.Err()); err == nil {
-		err = f.Rename(temporary, name)
-	}
+	err := inOrder(
+		func() error { return f.createEmpty(temporary) },
+		func() error { return f.fill(temporary, contentOf(content)) },
+		func() error { return f.move(ctx, temporary, name) },
+	)
 	if err != nil {
 		_ = f.Remove(temporary) // or else removeTemporary does
-		return err
 	}
-	return f.syncFolder(path.Dir(name))
+	return err
 }
 
+// move renames a file into a folder that exists. Errors: fs.ErrExist, fs.ErrNotExist.
 func (f folder) move(ctx context.Context, from, to string) error {
-	if err := f.makeFolder(path.Dir(to)); err != nil {
-		return err
-	}
 	source, err := f.Open(path.Dir(from))
 	if err != nil {
 		return err
@@ -150,16 +218,12 @@ func (f folder) move(ctx context.Context, from, to string) error {
 		return err
 	}
 	defer func() { _ = target.Close() }()
-	if err := ctx.Err(); err != nil { // this node may no longer be the leader
+	if err := ctx.Err(); err != nil {
 		return err
 	}
 	err = renameExclusive(source, path.Base(from), target, path.Base(to))
 	if errors.Is(err, errors.ErrUnsupported) {
-		if _, err = f.Lstat(to); err == nil {
-			err = fs.ErrExist
-		} else if errors.Is(err, fs.ErrNotExist) {
-			err = f.Rename(from, to)
-		}
+		err = f.moveByLink(from, to)
 	}
 	if err != nil {
 		return err
@@ -167,20 +231,36 @@ func (f folder) move(ctx context.Context, from, to string) error {
 	return cmp.Or(syncOpenFolder(target), syncOpenFolder(source))
 }
 
-func (f folder) remove(ctx context.Context, name string) error {
+// moveByLink is move on a file system that lacks an exclusive rename, such as NFS. An interruption may leave both names.
+// Without hard links either, it can only look before it renames.
+func (f folder) moveByLink(from, to string) error {
+	switch err := f.Link(from, to); {
+	case err == nil:
+		return ignore(f.Remove(from), fs.ErrNotExist)
+	case errors.Is(err, fs.ErrExist), errors.Is(err, fs.ErrNotExist):
+		return err
+	}
+	if _, err := f.Lstat(to); !errors.Is(err, fs.ErrNotExist) {
+		return cmp.Or(err, fs.ErrExist)
+	}
+	return f.Rename(from, to)
+}
+
+func (f folder) remove(ctx context.Context, target file) (removal, error) {
+	if isThere, err := holds(ctx, f, target); !isThere || err != nil {
+		return removal{}, ignore(err, errNotAFolder)
+	}
 	if err := ctx.Err(); err != nil {
-		return err
+		return removal{}, err
 	}
-	if err := f.Remove(name); errors.Is(err, fs.ErrNotExist) {
-		return nil
-	} else if err != nil {
-		return err
+	if err := f.Remove(target.Name); err != nil {
+		return removal{}, ignore(err, fs.ErrNotExist)
 	}
-	return f.syncFolder(path.Dir(name))
+	return removal{wasThere: true}, ignore(f.syncFolder(path.Dir(target.Name)), fs.ErrNotExist)
 }
 
 func (f folder) prune(name string) {
-	for dir := path.Dir(name); dir != "." && dir != "/"; dir = path.Dir(dir) {
+	for dir := path.Dir(name); dir != "." && dir != "/" && !isLedgerPath(dir); dir = path.Dir(dir) {
 		if info, err := f.lstat(dir); err == nil && info.IsDir() && f.Remove(dir) != nil {
 			return // it is not empty
 		}
@@ -188,11 +268,26 @@ func (f folder) prune(name string) {
 }
 
 func (f folder) removeTemporary() error {
-	files, err := fs.Glob(f.FS(), temporaryFolder+"/*")
-	for _, name := range files {
-		if !strings.HasPrefix(path.Base(name), probePrefix) { // a connection test may be running
-			err = cmp.Or(err, f.RemoveAll(name))
+	names, err := f.readFolder(temporaryFolder)
+	for _, name := range names {
+		if !strings.HasPrefix(name, probePrefix) { // a connection test may be running
+			err = cmp.Or(err, f.RemoveAll(path.Join(temporaryFolder, name)))
 		}
 	}
 	return err
+}
+
+func (f folder) test(ctx context.Context) error {
+	id := probePrefix + rand.Text()
+	own, visible, w := path.Join(ledgerFolder, id), newUpload(ledgerFolder+"-"+id+"-file", []byte(id)), f.work(doc.ID(id), 1)
+	err := inOrder(
+		func() error { return f.create(ctx, own, nil) },
+		w.prepare,
+		func() error { return w.stage(ctx, visible) },
+		func() error { return w.publish(ctx, visible) },
+		func() error { _, err := w.recall(ctx, visible.file); return err },
+		func() error { _, err := f.list(ctx, ledgerFolder); return err },
+	)
+	_, removeErr := f.remove(context.WithoutCancel(ctx), file{Name: own})
+	return cmp.Or(err, removeErr, w.tidy())
 }

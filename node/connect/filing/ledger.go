@@ -1,167 +1,178 @@
 package filing
 
 import (
-	"bytes"
+	"cmp"
 	"context"
-	"crypto/rand"
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
+	"path"
 	"slices"
-	"time"
+	"strconv"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/filename"
+	"github.com/recto-edge/recto/node/store/migrate/filingentry"
 )
 
 // The ledger lies at the destination, so it always describes the files beside it, whichever node is the leader and
 // whichever backup was restored. No file name of a document starts with a dot, and no file of the ledger has an extension
-// for which a receiver would collect it.
-//
-//	.recto/marker            the owner; it is missing if the share is not mounted
-//	.recto/documents/AB/ID   the entry of a document
-//	.recto/names/AB/HASH     the ID of the document that has a name, even if its files were collected
-//	.recto/work/ID-ROLE      a file before it is published, or after it was recalled
+// for which a receiver would collect it. See node/connect/DESIGN.md.
 const (
-	ledgerFolder = ".recto"
-	markerName   = ledgerFolder + "/marker"
-	probePrefix  = "test-"
+	ledgerFolder   = ".recto"
+	markerName     = ledgerFolder + "/marker"   // the owner; it is missing if the share is not mounted
+	termFolder     = ledgerFolder + "/terms"    // N: the highest number belongs to the leader
+	entryFolder    = ledgerFolder + "/entries"  // AB/ID/N: the versions of a document's entry
+	claimFolder    = ledgerFolder + "/names"    // AB/HASH: the ID of the document that has a name, even if its files were collected
+	attemptFolder  = ledgerFolder + "/attempts" // ID-TERM: a visit that has not ended
+	retainedFolder = ledgerFolder + "/retained" // ID-TIME: an erased document of which a bucket keeps versions
+	probePrefix    = "test-"
 	// maxEntryBytes limits what is read of a file in the ledger.
-	maxEntryBytes = 1 << 20
+	maxEntryBytes = 16 << 20
 )
 
-// The roles of a document's work files.
-const (
-	newPDF    = "pdf"
-	newResult = "result"
-	newNotice = "notice"
-	oldPDF    = "old-pdf"
-	oldResult = "old-result"
+var (
+	errSuperseded = doc.NewCause("superseded", "another node has taken over the filing", "")
+	errConflict   = doc.NewCause("entry_changed", "another node has changed the same document's files", "")
 )
-
-// phase is the state of a document's files. It is saved before the work that it names begins.
-type phase string
-
-const (
-	unfiled    phase = ""
-	staging    phase = "staging"    // the work files may be incomplete; nothing is published
-	publishing phase = "publishing" // a missing work file has been published, even if the receiver has taken it since
-	filed      phase = "filed"
-	recalling  phase = "recalling" // a file that is neither in place nor a work file was collected
-)
-
-// entry records what was filed for one document. That of an erased document has only Revision and UpdatedAt.
-type entry struct {
-	Revision  uint64    `json:"revision"`
-	UpdatedAt time.Time `json:"updated_at"`
-	Phase     phase     `json:"phase,omitempty"`
-	version
-	// Stem is the path of the files without an extension: Name, with a number if Name was taken.
-	Stem string `json:"stem,omitempty"`
-	// Extension is that of the PDF, or of the original that takes its place.
-	Extension string `json:"extension,omitempty"`
-	// PDF and Result are the checksums of the files. A file with another checksum is not Recto's, and is never touched.
-	PDF    string `json:"pdf,omitempty"`
-	Result string `json:"result,omitempty"`
-	// Collected holds the checksums of the PDFs that the receiver has, or whose results it has.
-	Collected []string `json:"collected,omitempty"`
-	// Notices lists the paths of the document's notices. HasNewNotice is set until the last one is published.
-	Notices      []string `json:"notices,omitempty"`
-	HasNewNotice bool     `json:"has_new_notice,omitempty"`
-	// IsUntidy is set until the work files are deleted and the stem Vacated, if any, is released.
-	IsUntidy bool   `json:"is_untidy,omitempty"`
-	Vacated  string `json:"vacated,omitempty"`
-}
-
-// version holds what the files of a document depend on.
-type version struct {
-	Type   string `json:"type,omitempty"`
-	Name   string `json:"name,omitempty"`   // from the pattern, without an extension
-	Pages  string `json:"pages,omitempty"`  // a digest
-	Values string `json:"values,omitempty"` // a digest
-}
 
 // ledger reads and writes the ledger in a store.
 type ledger struct{ store }
 
-func entryName(id doc.ID) string { return fmt.Sprintf("%s/documents/%.2s/%s", ledgerFolder, id, id) }
+func isLedgerPath(name string) bool {
+	return name == ledgerFolder || strings.HasPrefix(name, ledgerFolder+"/")
+}
 
-func workName(id doc.ID, role string) string {
-	return fmt.Sprintf("%s/work/%s-%s", ledgerFolder, id, role)
+func versionFolder(id doc.ID) string { return fmt.Sprintf("%s/%.2s/%s", entryFolder, id, id) }
+
+func numberedName(dir string, n uint64) string { return path.Join(dir, strconv.FormatUint(n, 10)) }
+
+// parseNumbers returns the names that are numbers, in ascending order.
+func parseNumbers(names []string) (numbers []uint64) {
+	for _, name := range names {
+		if n, err := strconv.ParseUint(name, 10, 64); err == nil {
+			numbers = append(numbers, n)
+		}
+	}
+	slices.Sort(numbers)
+	return numbers
+}
+
+// listNumbers returns the highest number in dir, or 0, and the other numbers.
+func (l ledger) listNumbers(ctx context.Context, dir string) (highest uint64, others []uint64, err error) {
+	names, err := l.list(ctx, dir)
+	numbers := parseNumbers(names)
+	if len(numbers) == 0 {
+		return 0, nil, err
+	}
+	return numbers[len(numbers)-1], numbers[:len(numbers)-1], err
+}
+
+func (l ledger) read(ctx context.Context, name string) ([]byte, error) {
+	content, err := l.open(ctx, name)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = content.Close() }()
+	return io.ReadAll(io.LimitReader(content, maxEntryBytes))
+}
+
+// delete removes files of the ledger, whatever they hold.
+func (l ledger) delete(ctx context.Context, names ...string) error {
+	for _, name := range names {
+		if _, err := l.remove(ctx, file{Name: name}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// replace gives a file of the ledger a new content. An interruption may leave no file.
+func (l ledger) replace(ctx context.Context, name string, content []byte) error {
+	if err := l.delete(ctx, name); err != nil {
+		return err
+	}
+	return l.create(ctx, name, content)
+}
+
+// beginTerm returns a number that is higher than that of every earlier leader.
+func (l ledger) beginTerm(ctx context.Context) (uint64, error) {
+	last, older, err := l.listNumbers(ctx, termFolder)
+	if err == nil {
+		err = l.create(ctx, numberedName(termFolder, last+1), nil)
+	}
+	if errors.Is(err, fs.ErrExist) {
+		return 0, errSuperseded
+	}
+	for _, n := range older {
+		err = cmp.Or(err, l.delete(ctx, numberedName(termFolder, n)))
+	}
+	return last + 1, err
+}
+
+// checkTerm returns errSuperseded unless term is the latest. If it succeeds, every later leader sees all that was written before.
+func (l ledger) checkTerm(ctx context.Context, term uint64) error {
+	last, _, err := l.listNumbers(ctx, termFolder)
+	if err == nil && last != term {
+		return errSuperseded
+	}
+	return err
+}
+
+// load returns the latest version of a document's entry with its number, which is 0 if there is none, and the numbers of the
+// older versions.
+func (l ledger) load(ctx context.Context, id doc.ID) (e entry, number uint64, older []uint64, err error) {
+	if number, older, err = l.listNumbers(ctx, versionFolder(id)); number == 0 || err != nil {
+		return e, 0, nil, err
+	}
+	raw, err := l.read(ctx, numberedName(versionFolder(id), number))
+	if errors.Is(err, fs.ErrNotExist) {
+		err = errConflict
+	} else if err == nil && json.Unmarshal(raw, &e) != nil {
+		err = damagedError(numberedName(versionFolder(id), number))
+	}
+	return e, number, older, err
+}
+
+func damagedError(name string) error {
+	return doc.NewCause("ledger_damaged", "the file %[1]s is damaged", "delete it and the document's files, which are then written again", name)
+}
+
+// shards returns the first two characters of the IDs that have entries, in order.
+func (l ledger) shards(ctx context.Context) ([]string, error) { return l.listEntries(ctx, "") }
+
+// listEntries returns the IDs in a shard, in order.
+func (l ledger) listEntries(ctx context.Context, shard string) ([]string, error) {
+	versioned, err := l.list(ctx, path.Join(entryFolder, shard))
+	if err != nil {
+		return nil, err
+	}
+	single, err := l.list(ctx, path.Join(filingentry.Folder, shard))
+	return slices.Compact(slices.Sorted(slices.Values(append(versioned, single...)))), err
 }
 
 // claimName is equal for stems that differ only in case, as their files are on Windows and macOS.
 func claimName(stem string) string {
 	sum := digest([]byte(filename.Fold(stem)))
-	return fmt.Sprintf("%s/names/%.2s/%s", ledgerFolder, sum, sum)
-}
-
-func digest(content []byte) string { return fmt.Sprintf("%x", sha256.Sum256(content)) }
-
-func contentOf(b []byte) *io.SectionReader {
-	return io.NewSectionReader(bytes.NewReader(b), 0, int64(len(b)))
-}
-
-func checksumOf(r io.Reader) (string, error) {
-	hash := sha256.New()
-	_, err := io.Copy(hash, r)
-	return hex.EncodeToString(hash.Sum(nil)), err
-}
-
-func (l ledger) read(ctx context.Context, name string) ([]byte, error) {
-	file, err := l.open(ctx, name)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = file.Close() }()
-	return io.ReadAll(io.LimitReader(file, maxEntryBytes))
-}
-
-// holds reports whether the named file exists and has the given checksum.
-func (l ledger) holds(ctx context.Context, name, checksum string) (bool, error) {
-	file, err := l.open(ctx, name)
-	if errors.Is(err, fs.ErrNotExist) {
-		return false, nil
-	}
-	if err != nil {
-		return false, err
-	}
-	defer func() { _ = file.Close() }()
-	found, err := checksumOf(file)
-	return found == checksum, err
-}
-
-// load returns the entry of a document, or the zero entry if it was never filed.
-func (l ledger) load(ctx context.Context, id doc.ID) (e entry, err error) {
-	raw, err := l.read(ctx, entryName(id))
-	if errors.Is(err, fs.ErrNotExist) {
-		return e, nil
-	}
-	if err == nil && json.Unmarshal(raw, &e) != nil {
-		err = doc.NewCause("ledger_damaged", "the file %[1]s is damaged", "delete it and the document's files, which are then written again", entryName(id))
-	}
-	return e, err
-}
-
-func (l ledger) save(ctx context.Context, id doc.ID, e entry) error {
-	raw, err := json.Marshal(e)
-	if err != nil {
-		return err
-	}
-	return l.write(ctx, entryName(id), contentOf(raw))
+	return fmt.Sprintf("%s/%.2s/%s", claimFolder, sum, sum)
 }
 
 // claimant returns the document that has the stem, or "".
 func (l ledger) claimant(ctx context.Context, stem string) (doc.ID, error) {
 	id, err := l.read(ctx, claimName(stem))
-	if errors.Is(err, fs.ErrNotExist) {
-		return "", nil
+	return doc.ID(id), ignore(err, fs.ErrNotExist)
+}
+
+// claim reserves a stem for a document. Errors: fs.ErrExist.
+func (l ledger) claim(ctx context.Context, id doc.ID, stem string) error {
+	claimant, err := l.claimant(ctx, stem)
+	if err != nil || claimant == id {
+		return err
 	}
-	return doc.ID(id), err
+	return l.create(ctx, claimName(stem), []byte(id))
 }
 
 // isFree reports whether neither another document nor another program's file has the stem.
@@ -182,7 +193,7 @@ const maxNumber = 20
 
 // chooseStem returns a free stem for a document: preferred, name, "name (2)" and so on.
 func (l ledger) chooseStem(ctx context.Context, id doc.ID, name, preferred string) (string, error) {
-	stems := slices.Compact([]string{preferred, name})
+	stems := slices.Compact([]string{cmp.Or(preferred, name), name})
 	for n := 2; n <= maxNumber; n++ {
 		stems = append(stems, fmt.Sprintf("%s (%d)", name, n))
 	}
@@ -192,22 +203,4 @@ func (l ledger) chooseStem(ctx context.Context, id doc.ID, name, preferred strin
 		}
 	}
 	return "", fs.ErrExist
-}
-
-// release gives up a document's claim to a stem, and deletes the folders that are left empty.
-func (l ledger) release(ctx context.Context, id doc.ID, stem string) error {
-	l.prune(stem)
-	if claimant, err := l.claimant(ctx, stem); err != nil || claimant != id {
-		return err
-	}
-	return l.remove(ctx, claimName(stem))
-}
-
-// probe writes and deletes a small file.
-func (l ledger) probe(ctx context.Context) error {
-	name := ledgerFolder + "/" + probePrefix + rand.Text()
-	if err := l.write(ctx, name, contentOf([]byte("test"))); err != nil {
-		return err
-	}
-	return l.remove(ctx, name)
 }

@@ -14,6 +14,10 @@ import (
 
 var placeholder = regexp.MustCompile(`\{[^{}]*\}`)
 
+// reservedFolder matches a path or pattern in the folder of the notices or of the ledger. On a Windows share, those folders also
+// have short names.
+var reservedFolder = regexp.MustCompile(`(?i)^ *(` + noticeFolder + `|\.recto|recto-?~\d+)[. ]*[/\\]`)
+
 func (s Filing) pattern() string { return cmp.Or(s.Pattern, defaultPattern) }
 
 // parsePattern parses a pattern whose placeholders may name the fields of all, also by former names. Errors: Invalid.
@@ -43,6 +47,15 @@ func (s Filing) checkFields(all []doc.Type) error {
 
 // checkType returns a cause if no document of type t can have a value for a placeholder of the pattern.
 func (s Filing) checkType(t doc.Type) error {
+	if braced := s.missingPlaceholder(t); braced != "" {
+		return doc.NewCause("field_missing", "the pattern has the placeholder %[1]s, but the document type %[2]s has no such field",
+			"change the pattern or the types of the filing, or add the field", braced, t.Name)
+	}
+	return nil
+}
+
+// missingPlaceholder returns the first placeholder of the pattern for which t has no field, or "".
+func (s Filing) missingPlaceholder(t doc.Type) string {
 	example := doc.Record{Result: &doc.Result{Type: t.Name}}
 	for _, spec := range t.Fields {
 		f := doc.Field{Name: spec.Name, Type: spec.Type, Value: "2000-01-01"} // valid wherever a placeholder parses a value
@@ -54,11 +67,10 @@ func (s Filing) checkType(t doc.Type) error {
 	example = withAllNames(example, t)
 	for _, braced := range placeholder.FindAllString(s.pattern(), -1) {
 		if _, err := parsePattern(braced, []doc.Type{t}); err != nil || filename.LacksFact(braced, example) {
-			return doc.NewCause("field_missing", "the pattern has the placeholder %[1]s, but the document type %[2]s has no such field",
-				"change the pattern or the types of the filing, or add the field", braced, t.Name)
+			return braced
 		}
 	}
-	return nil
+	return ""
 }
 
 // stemOf returns the path of the files of r, which must have a result, without an extension.
@@ -72,7 +84,11 @@ func (s Filing) stemOf(r doc.Record, all []doc.Type) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return strings.TrimSuffix(pattern.Name(withAllNames(r, t)), pdfExtension), nil
+	stem := strings.TrimSuffix(pattern.Name(withAllNames(r, t)), pdfExtension)
+	if reservedFolder.MatchString(stem) {
+		stem = "_" + stem
+	}
+	return stem, nil
 }
 
 // withAllNames returns r with the values of each renamed field under its current name in t and under all former names.

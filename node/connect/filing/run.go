@@ -3,16 +3,17 @@ package filing
 import (
 	"cmp"
 	"context"
-	"encoding/json"
+	"crypto/rand"
+	"errors"
 	"maps"
 	"path/filepath"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/node/sys/background"
 )
@@ -22,46 +23,13 @@ const (
 	maxRetryDelay   = 10 * time.Minute
 	documentTimeout = 10 * time.Minute
 	checkTimeout    = 30 * time.Second
-	scanBatch       = 100
-	// maxFailed limits progress.Failed. Further changes then wait in the document log.
-	maxFailed = 1000
+	noteTimeout     = 5 * time.Second
 )
 
-// progress is the state of a filing, besides its position in the document log.
-type progress struct {
-	Address string `json:"address,omitempty"` // the destination that has received the marker
-	// Scanning is set while all stored documents are compared with the ledger. Those up to After have been.
-	Scanning bool   `json:"scanning,omitempty"`
-	After    doc.ID `json:"after,omitempty"`
-	// Existing is the Filing.existingTypes for which the last scan was started.
-	Existing string `json:"existing,omitempty"`
-	// Failed lists the documents that are to be retried.
-	Failed []doc.ID `json:"failed,omitempty"`
-}
-
-// decodeProgress returns a saved state, or the zero value if there is none.
-func decodeProgress(state json.RawMessage) (p progress) {
-	if json.Unmarshal(state, &p) != nil {
-		return progress{}
-	}
-	return p
-}
-
-// existingTypes identifies the types whose earlier documents are to be filed.
-func (s Filing) existingTypes() string {
-	if !s.Existing {
-		return ""
-	}
-	return cmp.Or(strings.Join(s.Types, ","), "*")
-}
-
-// awaits implements connect.Named.Awaits. A document of another type counts if it may have been filed under a former one.
-func awaits(system connect.SystemState[Filing], r doc.Record, isAcknowledged bool) bool {
-	s, p := system.Setting, decodeProgress(system.State)
-	isScanDue := p.Scanning && p.After < r.ID || s.Existing && (p.Existing != s.existingTypes() || p.Address != filepath.Clean(s.Address))
-	mayConcern := s.selectsType(r.Kind()) || r.Revision > record.FirstResultRevision
-	return slices.Contains(p.Failed, r.ID) || mayConcern && (!isAcknowledged || isScanDue)
-}
+var (
+	errNotSaved = doc.NewCause("progress_not_saved", "the progress of the filing cannot be saved", "check that most nodes are running")
+	errNoTerm   = doc.NewCause("ledger_not_written", "the folder .recto takes no new files", "check the free space and the permissions")
+)
 
 // failure is the last error of a document in progress.Failed.
 type failure struct {
@@ -70,38 +38,49 @@ type failure struct {
 	next  time.Time
 }
 
-// runner follows the document log for one filing.
+// runner is the loop of one filing. It decides which document is visited next; a visit decides all else.
 type runner struct {
 	settings    Filing
 	task        *connect.Task
 	site        connect.Site
 	destination destination
 	progress    progress
+	term        uint64 // 0 while the destination takes no writes
 	failures    map[doc.ID]failure
-	checked     time.Time // when the destination was last checked
-	// patternErr is set while the pattern names a removed field. The runner continues, so that erasures take effect.
-	patternErr error
+	// removed is the position in the document log up to which removals are done. It is never behind the task's.
+	removed record.Position
+	// began, checked, watched, purged and scanned are when the runner started, and last did each of its periodic tasks.
+	began, checked, watched, purged, scanned time.Time
+	// revisits holds the documents that the last call of watch has found.
+	revisits []revisit
+	// termErr and patternErr are set while nothing can be filed. The runner continues, so that erasures take effect.
+	termErr, patternErr error
+	isReported          bool
 }
 
 // Run implements connect.System. It returns if the destination is unusable, and is then restarted at the same revision.
 func (s Filing) Run(ctx context.Context, t *connect.Task) (err error) {
-	r := &runner{settings: s, task: t, site: t.Site(), failures: map[doc.ID]failure{}}
+	r := &runner{settings: s, task: t, site: t.Site(), failures: map[doc.ID]failure{}, removed: t.Position(), began: time.Now()}
 	if r.destination, err = s.destination(ownerName(r.site, t.Name())); err != nil {
 		return err
 	}
-	if err := r.start(ctx); err != nil {
-		return err
-	}
+	err = r.start(ctx)
 	for ctx.Err() == nil && err == nil {
-		err = inOrder(
-			func() error { return r.check(ctx) },
-			func() error { return r.retry(ctx) },
-			func() error { return r.advance(ctx) },
-		)
-		r.report(ctx)
+		if err = r.check(ctx); err == nil && !r.site.Ready() {
+			background.Sleep(ctx, time.Second/10)
+			continue
+		}
+		for _, step := range []func(context.Context) error{r.removeAhead, r.decide, r.watch, r.retry, r.advance} {
+			if err == nil {
+				err = step(ctx)
+			}
+		}
+		if err == nil {
+			r.report(ctx)
+		}
 	}
 	if connect.IsLogReset(err) { // the new log may lack changes, or have older ones
-		r.progress.Scanning, r.progress.After = true, ""
+		r.progress.startScan(true)
 		t.SaveState(ctx, r.progress)
 	}
 	return err
@@ -122,17 +101,24 @@ func (r *runner) start(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		*p = progress{Address: address, Scanning: wasUsed, Failed: p.Failed}
+		if *p = (progress{Address: address, Adoption: rand.Text(), Failed: p.Failed, MissedSince: p.MissedSince}); wasUsed {
+			p.startScan(true)
+		}
 	}
 	if existing := r.settings.existingTypes(); p.Existing != existing {
 		if p.Existing = existing; existing != "" {
-			p.Scanning, p.After = true, ""
+			p.startScan(false)
 		}
 	}
-	if !r.task.SaveState(ctx, p) {
-		return doc.NewCause("progress_not_saved", "the progress of the filing cannot be saved", "check that most nodes are running")
+	return r.save(ctx)
+}
+
+// save stores the progress, which the cluster accepts only from its leader.
+func (r *runner) save(ctx context.Context) error {
+	if !r.task.SaveState(ctx, r.progress) {
+		return errNotSaved
 	}
-	return r.destination.use(ctx, func(l ledger) error { return cmp.Or(l.removeTemporary(), l.probe(ctx)) })
+	return nil
 }
 
 // check periodically verifies that the destination is there and has not become an input, and that the pattern fits the types.
@@ -146,135 +132,212 @@ func (r *runner) check(ctx context.Context) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, checkTimeout)
 	defer cancel()
+	wasBroken := r.patternErr != nil || r.termErr != nil
 	if types, err := r.site.Types(ctx); err == nil { // otherwise, each document fails with that error
-		wasBroken := r.patternErr != nil
-		if r.patternErr = r.settings.checkFields(types); wasBroken && r.patternErr == nil {
-			clear(r.failures) // retry at once
-			r.task.MarkHealthy(ctx)
-		}
+		r.patternErr = r.settings.checkFields(types)
 	}
-	return r.destination.use(ctx, func(ledger) error { return nil })
-}
-
-// retry updates one failed document that is due.
-func (r *runner) retry(ctx context.Context) error {
-	i := slices.IndexFunc(r.progress.Failed, func(id doc.ID) bool { return time.Now().After(r.failures[id].next) })
-	if i < 0 || !r.site.Ready() {
-		return nil
-	}
-	return r.update(ctx, r.progress.Failed[i], true)
-}
-
-// advance handles the next revision in the document log. If there is none, it continues the scan.
-func (r *runner) advance(ctx context.Context) error {
-	if len(r.progress.Failed) >= maxFailed || !r.site.Ready() {
-		background.Sleep(ctx, time.Second/10)
-		return nil
-	}
-	wait := time.Second
-	if r.progress.Scanning || len(r.failures) < len(r.progress.Failed) {
-		wait = time.Millisecond
-	}
-	rev, ok, err := r.task.Next(ctx, wait)
-	if err != nil {
+	if err := r.destination.use(ctx, func(ledger) error { return nil }); err != nil {
 		return err
 	}
-	if !ok {
-		return r.scan(ctx)
+	err := r.beginTerm(ctx)
+	if wasBroken && r.patternErr == nil && r.termErr == nil {
+		clear(r.failures) // retry at once
 	}
-	if !isBeingRead(rev.Record) {
-		indexCtx, cancel := context.WithTimeout(ctx, checkTimeout)
-		defer cancel()
-		if err := r.site.Log.Wait(indexCtx, rev.Seq); err != nil {
-			return doc.Errorf(doc.Unavailable, "this node's document index is lagging behind")
-		}
-		if err := r.update(ctx, rev.Record.ID, true); err != nil {
-			return err
-		}
-	}
-	r.task.Ack(rev.Seq)
-	return nil
+	return err
 }
 
-// scan updates the next stored documents, for about a second.
-func (r *runner) scan(ctx context.Context) error {
-	p := &r.progress
-	if !p.Scanning {
+// beginTerm takes the destination over from all former leaders. The node may have become one of them meanwhile, so the
+// cluster confirms it afterwards.
+func (r *runner) beginTerm(ctx context.Context) error {
+	if r.term != 0 {
 		return nil
 	}
-	for began := time.Now(); p.Scanning && time.Since(began) < time.Second && len(p.Failed) < maxFailed; {
-		records, err := r.site.Records.LatestAfter(p.After, scanBatch)
+	var term uint64
+	r.termErr = r.destination.use(ctx, func(l ledger) (err error) {
+		term, err = l.beginTerm(ctx)
+		return err
+	})
+	if r.termErr != nil {
+		return nil
+	}
+	r.term = term
+	return r.save(ctx)
+}
+
+// isRemoval reports whether a revision can only take files away.
+func (r *runner) isRemoval(revision doc.Record) bool {
+	return !isBeingRead(revision) && !(isFinished(revision) && r.settings.selectsType(revision.Kind()))
+}
+
+// removeAhead handles the removals up to the end of the document log, however many writes precede them.
+func (r *runner) removeAhead(ctx context.Context) error {
+	for {
+		revisions, from, err := r.site.Log.Behind(ctx, r.removed)
 		if err != nil {
 			return err
 		}
-		p.Scanning = len(records) > 0
-		for _, stored := range records {
-			if err := r.update(ctx, stored.ID, r.settings.Existing); err != nil {
-				return err
+		if from != r.removed { // the log was recreated or truncated, which the task has yet to notice
+			if at := r.task.Position(); at != r.removed {
+				r.removed = at
+				continue
 			}
-			if p.After = stored.ID; time.Since(began) > time.Second {
-				break
+			return nil
+		}
+		for _, rev := range revisions {
+			if r.isRemoval(rev.Record) {
+				if err := r.visitRevision(ctx, rev, r.isRemoval); err != nil {
+					return err
+				}
 			}
+			r.removed.Seq = rev.Seq
+		}
+		if len(revisions) == 0 {
+			return nil
 		}
 	}
-	r.task.SaveState(ctx, p) // after a failure, the next leader repeats these documents
-	return nil
 }
 
-// update brings the files of a document up to date with its latest revision. If that fails although the destination works,
-// the document is set aside for a retry, and update returns nil.
-func (r *runner) update(ctx context.Context, id doc.ID, mayAdd bool) error {
+// advance handles the next write in the document log. If there is none, it continues the scan.
+func (r *runner) advance(ctx context.Context) error {
+	wait := time.Second
+	if r.progress.isScanning() || len(r.failures) < len(r.progress.Failed) || len(r.revisits) > 0 {
+		wait = time.Millisecond
+	}
+	for {
+		rev, ok, err := r.task.Next(ctx, wait)
+		if err != nil {
+			return err
+		}
+		if !ok {
+			return r.scan(ctx)
+		}
+		isWrite := !isBeingRead(rev.Record) && !r.isRemoval(rev.Record)
+		if isWrite || rev.Seq > r.removed.Seq && !isBeingRead(rev.Record) {
+			err = r.visitRevision(ctx, rev, func(doc.Record) bool { return true })
+		}
+		if err != nil {
+			return err
+		}
+		r.task.Ack(rev.Seq)
+		if isWrite || rev.Seq >= r.removed.Seq {
+			r.removed.Seq = max(r.removed.Seq, rev.Seq)
+			return nil
+		}
+	}
+}
+
+// visitRevision visits the document of a revision, unless isDue rejects its latest revision, which is then yet to come.
+func (r *runner) visitRevision(ctx context.Context, rev record.Revision, isDue func(doc.Record) bool) error {
+	indexCtx, cancel := context.WithTimeout(ctx, checkTimeout)
+	defer cancel()
+	if err := r.site.Log.Wait(indexCtx, rev.Seq); err != nil {
+		return doc.Errorf(doc.Unavailable, "this node's document index is lagging behind")
+	}
+	if latest, err := r.site.Records.Get(ctx, rev.Record.ID); err == nil && !isDue(latest) {
+		return nil
+	}
+	return r.visit(ctx, rev.Record.ID, purpose{mayAdd: true})
+}
+
+// retry visits one failed document that is due.
+func (r *runner) retry(ctx context.Context) error {
+	i := slices.IndexFunc(r.progress.Failed, func(id doc.ID) bool { return time.Now().After(r.failures[id].next) })
+	if i < 0 {
+		return nil
+	}
+	return r.visit(ctx, r.progress.Failed[i], purpose{mayAdd: true})
+}
+
+// visit brings the files of a document up to date with its latest revision. If that fails although the destination works,
+// the document is set aside for a retry, and visit returns nil.
+func (r *runner) visit(ctx context.Context, id doc.ID, p purpose) error {
 	latest, err := r.site.Records.Get(ctx, id)
+	if doc.CodeOf(err) == doc.NotFound { // a restore has lost the document
+		latest, err = doc.Record{Arrival: doc.Arrival{ID: id}}, nil
+	}
 	if err == nil {
 		documentCtx, cancel := context.WithTimeout(ctx, documentTimeout)
 		defer cancel()
 		err = r.destination.use(documentCtx, func(l ledger) error {
-			return (&update{ledger: l, settings: r.settings, site: r.site, record: latest}).run(documentCtx, mayAdd)
+			v := visit{ledger: l, purpose: p, settings: r.settings, site: r.site, revisions: r.site.Records.Revisions, term: r.term, record: latest}
+			return v.run(documentCtx)
 		})
-	} else if doc.CodeOf(err) == doc.NotFound { // a restore has removed the document
-		err = nil
 	}
-	if err != nil {
-		probeCtx, cancel := context.WithTimeout(ctx, checkTimeout)
-		defer cancel()
-		if outage := cmp.Or(ctx.Err(), r.destination.use(probeCtx, func(l ledger) error { return l.probe(probeCtx) })); outage != nil {
+	if ignore(err, errHeld) != nil {
+		if outage := r.findOutage(ctx); outage != nil {
 			return outage
 		}
 	}
-	r.recordOutcome(ctx, id, err)
+	latest.ID = id
+	r.recordOutcome(ctx, latest, err)
 	return nil
 }
 
-// recordOutcome adds a document to the failed ones, or removes it if err is nil. The list is saved together with the position
-// in the log, so a failed document is never skipped.
-func (r *runner) recordOutcome(ctx context.Context, id doc.ID, err error) {
-	p := &r.progress
-	hadFailed := slices.Contains(p.Failed, id)
-	p.Failed = slices.DeleteFunc(p.Failed, func(other doc.ID) bool { return other == id })
-	if err == nil {
+// findOutage returns an error if no document can be visited.
+func (r *runner) findOutage(ctx context.Context) error {
+	checkCtx, cancel := context.WithTimeout(ctx, checkTimeout)
+	defer cancel()
+	return cmp.Or(ctx.Err(), r.destination.use(checkCtx, func(l ledger) error {
+		if r.term == 0 {
+			return nil
+		}
+		return l.checkTerm(checkCtx, r.term)
+	}))
+}
+
+// recordOutcome updates the lists of failed and held documents. They are saved together with the position in the log, so no
+// document is skipped.
+func (r *runner) recordOutcome(ctx context.Context, latest doc.Record, err error) {
+	p, id := &r.progress, latest.ID
+	isHeld := errors.Is(err, errHeld)
+	hasFailed, hadFailed, wasHeld := err != nil && !isHeld, slices.Contains(p.Failed, id), slices.Contains(p.Held, id)
+	isSame := func(other doc.ID) bool { return other == id }
+	room := maxListed
+	if lifecycle.IsErased(latest) {
+		room *= 2
+	}
+	before := *p
+	switch {
+	case !hasFailed:
+		p.Failed = slices.DeleteFunc(p.Failed, isSame)
 		delete(r.failures, id)
-	} else {
+	case hadFailed || len(p.Failed) < room:
 		delay := min(max(2*r.failures[id].delay, checkPeriod), maxRetryDelay)
-		p.Failed, r.failures[id] = append(p.Failed, id), failure{err, delay, time.Now().Add(delay)}
+		p.Failed, r.failures[id] = append(slices.DeleteFunc(p.Failed, isSame), id), failure{err, delay, time.Now().Add(delay)}
+	case !isSince(latest.UpdatedAt, p.MissedSince):
+		p.MissedSince = cmp.Or(latest.UpdatedAt, time.Unix(1, 0))
 	}
-	if hadFailed != (err != nil) {
+	switch {
+	case err == nil:
+		p.Held = slices.DeleteFunc(p.Held, isSame)
+	case isHeld && !wasHeld && len(p.Held) < maxListed:
+		p.Held = append(p.Held, id)
+	case isHeld && !wasHeld:
+		p.HasMoreHeld = true
+	}
+	isListChanged := len(p.Failed) != len(before.Failed) || len(p.Held) != len(before.Held)
+	if isListChanged || p.HasMoreHeld != before.HasMoreHeld || !p.MissedSince.Equal(before.MissedSince) {
 		r.task.SaveState(ctx, p)
-	}
-	if hadFailed && len(p.Failed) == 0 {
-		r.task.MarkHealthy(ctx)
 	}
 }
 
-// report shows a broken pattern, or one of the failed documents, in the connection's status.
+// report shows the most urgent problem in the connection's status.
 func (r *runner) report(ctx context.Context) {
-	if r.patternErr != nil {
-		r.task.MarkFailed(ctx, r.patternErr)
-		return
+	problem := cmp.Or(r.termErr, r.patternErr)
+	if problem == nil && len(r.failures) > 0 {
+		id := slices.Min(slices.Collect(maps.Keys(r.failures)))
+		problem = doc.NewCause("not_filed", "the files of document %[1]s cannot be written (documents affected: %[2]s)", "%[3]s",
+			string(id), strconv.Itoa(len(r.progress.Failed)), r.failures[id].err.Error())
 	}
-	if len(r.failures) == 0 {
-		return
+	if problem == nil && len(r.progress.Held) > 0 {
+		problem = heldCause(r.task.Name(), r.progress)
 	}
-	id := slices.Min(slices.Collect(maps.Keys(r.failures)))
-	r.task.MarkFailed(ctx, doc.NewCause("not_filed", "the files of document %[1]s cannot be written (documents affected: %[2]s)", "%[3]s",
-		string(id), strconv.Itoa(len(r.progress.Failed)), r.failures[id].err.Error()))
+	switch {
+	case problem != nil:
+		r.isReported = true
+		r.task.MarkFailed(ctx, problem)
+	case r.isReported && len(r.progress.Failed) == 0:
+		r.isReported = false
+		r.task.MarkHealthy(ctx)
+	}
 }

@@ -16,7 +16,7 @@ var testTypes = []doc.Type{{Name: "invoice", Fields: []doc.FieldSpec{{Name: "due
 func invoice(date, supplier, number string) doc.Record {
 	return doc.Record{
 		Arrival: doc.Arrival{
-			ID: "0123456789abcdefghjkmnpqrs", Name: `C:\scans\scan 1.2.TIF`, Reference: "PO/7", ReceivedAt: time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC),
+			ID: "0123456789abcdefghjkmnpqrs", Name: `C:\scans\scan 1.2.TIF`, Reference: "PO/7", ReceivedAt: time.Date(2026, 12, 1, 9, 0, 0, 0, time.Local),
 			Metadata: doc.NewMetadata(map[string]string{"site": "Kiel"}),
 		},
 		Result: &doc.Result{Type: "invoice", Fields: []doc.Field{
@@ -44,6 +44,9 @@ func TestPattern_Name(t *testing.T) {
 		{"{supplier}/" + ByValues, bare, "unknown/scan 1.2.pdf"},
 		{ByValues, doc.Record{Arrival: doc.Arrival{ID: "abc"}}, "abc.pdf"},
 		{"{supplier}/{number}", invoice("", "../../etc", `..\x:y*?`), "etc/x-y.pdf"},
+		{`{supplier}\{number}`, invoice("", "A", `B\1`), "A/B-1.pdf"},
+		{"{number} {supplier}", invoice("", "A", "-57.70"), "_-57.70 A.pdf"},
+		{"{number}", invoice("", "", "--force"), "force.pdf"},
 		{"{supplier}", invoice("", "Nul", ""), "_Nul.pdf"},
 		{"{supplier}", invoice("", "com1.txt", ""), "_com1.txt.pdf"},
 		{"{supplier}", invoice("", "a\u202efdp.exe\x00\r\nb\xff", ""), "afdp.exe b.pdf"},
@@ -63,6 +66,17 @@ func TestPattern_Name(t *testing.T) {
 	}
 }
 
+func TestPattern_ReceivedIsTheLocalDay(t *testing.T) { // not parallel, because it changes the time zone
+	local := time.Local
+	t.Cleanup(func() { time.Local = local })
+	time.Local = time.FixedZone("Kiritimati", 14*60*60)
+	p, err := Parse("{received}", ".pdf", nil)
+	got := p.Name(doc.Record{Arrival: doc.Arrival{ReceivedAt: time.Date(2026, 12, 1, 23, 0, 0, 0, time.UTC)}})
+	if got != "2026-12-02.pdf" {
+		t.Errorf("got %q (%v)", got, err)
+	}
+}
+
 func TestParse_RejectsInvalidPatterns(t *testing.T) {
 	t.Parallel()
 	for pattern, want := range map[string]string{
@@ -79,7 +93,8 @@ func TestSet_NumbersEqualNames(t *testing.T) {
 	t.Parallel()
 	var s Set
 	for _, c := range [][2]string{
-		{"a (2).pdf", "a (2).pdf"}, {"a.pdf", "a.pdf"}, {"A.pdf", "A (3).pdf"}, {"a (3).pdf", "a (4).pdf"}, {"x/a.pdf", "x/a.pdf"}, {"X/a.pdf", "X/a (2).pdf"},
+		{"a (2).pdf", "a (2).pdf"}, {"a.pdf", "a.pdf"}, {"A.pdf", "A (3).pdf"}, {"a (3).pdf", "a (4).pdf"}, {"x/a.pdf", "x/a.pdf"}, {"X/a.pdf", "x/a (2).pdf"},
+		{"X/Y/b.pdf", "x/Y/b.pdf"}, {"x/y/c.pdf", "x/Y/c.pdf"},
 	} {
 		if got := s.Claim(c[0]); got != c[1] {
 			t.Errorf("%s: got %q, want %q", c[0], got, c[1])
@@ -97,7 +112,7 @@ func FuzzPattern_Name(f *testing.F) {
 			return
 		}
 		name := p.Name(invoice("", supplier, number))
-		if !filepath.IsLocal(name) || !utf8.ValidString(name) || strings.Count(name, "/") != strings.Count(pattern, "/") {
+		if !filepath.IsLocal(name) || !utf8.ValidString(name) || strings.Count(name, "/") != strings.Count(pattern, "/")+strings.Count(pattern, `\`) {
 			t.Fatalf("%q is not a local path with the pattern's folders", name)
 		}
 		for part := range strings.SplitSeq(name, "/") {

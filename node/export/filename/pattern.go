@@ -46,7 +46,7 @@ var properties = map[string]valueFunc{
 	"type":      doc.Record.Kind,
 	"file":      originalStem,
 	"reference": func(r doc.Record) string { return r.Reference },
-	"received":  func(r doc.Record) string { return r.ReceivedAt.UTC().Format(time.DateOnly) },
+	"received":  func(r doc.Record) string { return r.ReceivedAt.Local().Format(time.DateOnly) },
 	"year":      func(r doc.Record) string { return datePart(r, "2006") },
 	"month":     func(r doc.Record) string { return datePart(r, "01") },
 }
@@ -76,10 +76,11 @@ type Pattern struct {
 	marksMissing bool
 }
 
-// Parse parses a pattern for files with the given extension, such as ".pdf". A slash in the pattern starts a
+// Parse parses a pattern for files with the given extension, such as ".pdf". A slash or backslash starts a
 // subfolder. A placeholder may name a field of one of types. Errors: Invalid.
 func Parse(pattern, extension string, types []doc.Type) (Pattern, error) {
 	p := Pattern{extension: extension}
+	pattern = strings.ReplaceAll(pattern, `\`, "/")
 	if len(pattern) > MaxPatternLength || strings.Count(pattern, "/") > maxFolders {
 		return p, doc.Errorf(doc.Invalid, "the file name pattern is too long: use at most %d bytes and %d folders", MaxPatternLength, maxFolders)
 	}

@@ -15,6 +15,8 @@ const maxStemBytes = 200
 // reservedName matches the names that Windows takes for devices, whatever their extension.
 var reservedName = regexp.MustCompile(`(?i)^(con|prn|aux|nul|conin\$|conout\$|(com|lpt)[0-9¹²³]) *(\.|$)`)
 
+var negativeNumber = regexp.MustCompile(`^-\d`)
+
 // sanitise returns text in NFC, on one line, and without the characters that a file system forbids or that would
 // disguise a name, such as a right-to-left override.
 func sanitise(text string) string {
@@ -37,6 +39,9 @@ func sanitise(text string) string {
 // finish turns sanitised text into the name of a file or folder that is neither hidden nor reserved, and that no
 // command takes for a flag. It returns "" if nothing remains.
 func finish(text string) string {
+	if negativeNumber.MatchString(text) { // the sign is part of the value
+		text = "_" + text
+	}
 	text = strings.TrimRight(truncate(strings.TrimLeft(text, ". -"), maxStemBytes), ". ")
 	if reservedName.MatchString(text) {
 		return "_" + text

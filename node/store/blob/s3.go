@@ -11,11 +11,11 @@ import (
 	"sync/atomic"
 
 	"github.com/minio/minio-go/v7"
-	"github.com/minio/minio-go/v7/pkg/credentials"
 
 	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/health"
+	"github.com/recto-edge/recto/node/store/blob/s3client"
 	"github.com/recto-edge/recto/node/store/blob/s3err"
 	"github.com/recto-edge/recto/node/sys/outbound"
 )
@@ -38,7 +38,7 @@ type S3Config struct {
 
 // S3 is a Store in a bucket on Amazon S3 or a compatible server.
 type S3 struct {
-	c   *minio.Client
+	c   s3client.Client
 	cfg S3Config
 	// converts S3 errors to coded errors
 	codes  s3err.Server
@@ -50,7 +50,7 @@ type S3 struct {
 }
 
 const (
-	s3Retries  = 3
+	s3Retries  = 3 // after a write conflict
 	s3PartSize = 16 << 20
 )
 
@@ -72,14 +72,10 @@ func NewS3(cfg S3Config) (*S3, error) {
 	if err != nil {
 		return nil, fmt.Errorf("blob store s3: %w", err)
 	}
-	opts := &minio.Options{
-		Creds:  credentials.NewStaticV4(cfg.AccessKey, cfg.SecretKey, ""),
-		Secure: !cfg.PlainHTTP, Region: cfg.Region, Transport: s3err.WrapTransport(client.Transport), MaxRetries: s3Retries,
-	}
-	if cfg.PathStyle {
-		opts.BucketLookup = minio.BucketLookupPath
-	}
-	c, err := minio.New(cfg.Endpoint, opts)
+	c, err := s3client.New(s3client.Options{
+		Endpoint: cfg.Endpoint, Region: cfg.Region, AccessKey: cfg.AccessKey, Secret: cfg.SecretKey,
+		PlainHTTP: cfg.PlainHTTP, PathStyle: cfg.PathStyle, Transport: client.Transport,
+	})
 	if err != nil {
 		return nil, fmt.Errorf("blob store s3: %w", err)
 	}
@@ -119,11 +115,10 @@ func (s *S3) Ingest(ctx context.Context, r io.Reader, limit int64) (sum [sha256.
 	return IngestInto(ctx, s, r, limit)
 }
 
-// putOptions returns the options for an S3 upload that calls progress whenever bytes are sent. The upload includes
-// an MD5 checksum, which the server verifies and which a bucket with object lock requires.
+// putOptions returns the options for an S3 upload that calls progress whenever bytes are sent.
 func (s *S3) putOptions(progress func()) minio.PutObjectOptions {
 	return minio.PutObjectOptions{
-		ContentType: "application/octet-stream", SendContentMd5: true, ServerSideEncryption: KMSEncryption(s.cfg.KMSKey),
+		ContentType: "application/octet-stream", ServerSideEncryption: KMSEncryption(s.cfg.KMSKey),
 		Progress: readerFunc(func(b []byte) (int, error) { progress(); return len(b), nil }),
 	}
 }

@@ -360,10 +360,28 @@ schemas:
       pattern: "Pattern of the file names, with fields in braces. Default: {type}/{received} {file}."
       types: The document types to file. By default all.
       existing: Also files the documents that are already finished.
+      leave_files: Confirms a new address although the files stay at the former one. It is not stored.
       access_key: Access key ID for the bucket.
       secret: Secret access key for the bucket. It is never returned; omit it to keep the stored value.
       private: Private IP addresses or CIDR ranges that the host name may resolve to. By default only public addresses are allowed.
       trust: PEM certificate of the authority that signed the server's certificate.
+  filing.HeldDocuments:
+    description: The documents whose files are newer than what Recto holds, as after a restore.
+    properties:
+      documents: Up to 1,000 documents that await a decision.
+      more: Whether further documents are listed once these are decided.
+  filing.HeldDocument:
+    description: A document whose files await a decision.
+    properties:
+      id: ID of the document.
+      missing: Whether Recto lacks the document.
+      file: Path under which the document is filed. Missing if the files were withdrawn, or if the destination cannot be read.
+  filing.Decision:
+    description: A decision about files that are newer than what Recto holds. The leader carries it out within seconds.
+    properties:
+      keep: "What applies: recto, which changes the files to match and removes those of a missing document, or files, which leaves them."
+      documents: IDs of held documents.
+      all: Decides for all held documents, in place of documents.
   syslog.Syslog:
     description: The settings of a syslog server.
     properties:

@@ -7,16 +7,16 @@ import (
 	"strings"
 
 	"github.com/minio/minio-go/v7"
-	"github.com/minio/minio-go/v7/pkg/credentials"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/blob/s3client"
 	"github.com/recto-edge/recto/node/store/blob/s3err"
 	"github.com/recto-edge/recto/node/sys/outbound"
 )
 
 // Bucket is a bucket, or the part of a bucket below a prefix.
 type Bucket struct {
-	Client *minio.Client
+	Client s3client.Client
 	Name   string
 	Prefix string // empty, or ends with a slash
 }
@@ -31,9 +31,7 @@ func Open(address, accessKey, secret string, target outbound.Target) (Bucket, er
 	if err != nil {
 		return Bucket{}, err
 	}
-	client, err := minio.New(u.Host, &minio.Options{
-		Creds: credentials.NewStaticV4(accessKey, secret, ""), Secure: u.Scheme == "https", Transport: c.Transport,
-	})
+	client, err := s3client.New(s3client.Options{Endpoint: u.Host, AccessKey: accessKey, Secret: secret, PlainHTTP: u.Scheme != "https", Transport: c.Transport})
 	name, prefix, _ := strings.Cut(strings.Trim(u.Path, "/"), "/")
 	if prefix != "" {
 		prefix += "/"

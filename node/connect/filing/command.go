@@ -1,0 +1,69 @@
+package filing
+
+import (
+	"cmp"
+	"context"
+	"flag"
+	"net/http"
+	"net/url"
+	"text/tabwriter"
+
+	"github.com/recto-edge/recto/node/connect"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/terminal"
+)
+
+// actions are the subcommands for held documents.
+var actions = []connect.Action{
+	{Name: "held", Args: "NAME", Summary: "list the documents whose files are newer than a restored backup", Run: printHeld},
+	{
+		Name: "decide", Args: "NAME IDS", Summary: "decide about held documents; IDS are separated by commas, or all", Run: sendDecision,
+		Flags: func(fs *flag.FlagSet) {
+			fs.String("keep", "", "decide: recto, to make the files match Recto and remove those of missing documents, or files, to leave them")
+		},
+	},
+}
+
+func apiPath(name string) string { return "/api/v1/filing/" + url.PathEscape(name) }
+
+func printHeld(ctx context.Context, c connect.Call) error {
+	var held HeldDocuments
+	if err := c.Client.Call(ctx, http.MethodGet, apiPath(c.Args[0])+"/held", nil, &held); err != nil {
+		return err
+	}
+	if c.WantsJSON() {
+		return c.JSON(held)
+	}
+	if len(held.Documents) == 0 {
+		return c.PrintIfOK(nil, nil, "no files await a decision")
+	}
+	w := tabwriter.NewWriter(c.Out, 0, 0, 2, ' ', 0)
+	_, _ = terminal.Fprintf(w, "DOCUMENT\tIN RECTO\tFILED AS\n")
+	for _, d := range held.Documents {
+		state := "older"
+		if d.Missing {
+			state = "missing"
+		}
+		_, _ = terminal.Fprintf(w, "%s\t%s\t%s\n", d.ID, state, cmp.Or(d.File, "-"))
+	}
+	if held.More {
+		_, _ = terminal.Fprintf(w, "\nfurther documents are listed once these are decided")
+	}
+	_, _ = terminal.Fprintf(w, "\nto decide, run: recto connect filing decide %s IDS --keep recto|files\n", c.Args[0])
+	return w.Flush()
+}
+
+func sendDecision(ctx context.Context, c connect.Call) error {
+	d := Decision{Keep: c.Flag("keep"), All: c.Args[1] == "all"}
+	for _, id := range connect.SplitList(c.Args[1]) {
+		if !d.All {
+			d.Documents = append(d.Documents, doc.ID(id))
+		}
+	}
+	text := "the files will be changed to match Recto"
+	if choice(d.Keep) == chooseFiles {
+		text = "the files stay as they are"
+	}
+	err := c.Client.Call(ctx, http.MethodPost, apiPath(c.Args[0])+"/decide", d, nil)
+	return c.PrintIfOK(err, connect.Result{"name": c.Args[0], "keep": d.Keep}, text)
+}
