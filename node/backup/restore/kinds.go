@@ -36,6 +36,8 @@ const (
 	union
 	// preferBackup reverts to the backup's value, if the backup has one.
 	preferBackup
+	// preferNewer is like preferBackup, but keeps a value that was saved on the node later.
+	preferNewer
 )
 
 // rule is how one kind of setting is restored.
@@ -66,7 +68,7 @@ var rules = map[string]rule{
 	"keeping/rules":    {label: "retention", combine: retention.MergeRules},
 	"retention-status": {policy: nodeOnly},
 
-	"type":          {policy: preferBackup, label: "document_type", combine: stricterType},
+	"type":          {policy: preferNewer, label: "document_type", combine: stricterType},
 	"type_change":   {policy: preferBackup},
 	"type_disabled": {policy: preferBackup},
 	"model":         {policy: preferBackup},
@@ -115,7 +117,7 @@ var setupActions = map[string]struct{ label, action string }{
 	doc.KindPostgres: {doc.KindPostgres, "set the database again: recto connect postgres set"},
 	doc.KindBucket:   {doc.KindBucket, "add the bucket again: recto connect bucket add NAME URL"},
 	"webhook":        {"webhook", "recto connect webhook rm NAME, then recto connect webhook add NAME URL, and give the receiver the new secret"},
-	"backups":        {"backups", "no scheduled backup is made until you add it again: recto backup schedule add NAME ADDRESS"},
+	"backups":        {"backups", "no scheduled backup is made until you add it again: recto backup schedule add NAME ADDRESS --to KEY"},
 	"filing":         {"filing", "its address, types and pattern are lost; enter them again: recto connect filing add NAME ADDRESS --existing"},
 	"station":        {"station", "enable email, SFTP or FTPS delivery again under Settings, Inputs, Scanners and copiers"},
 	kindLLMKey:       {"llm_key", "enter the provider's key again: recto llm models key NAME"},

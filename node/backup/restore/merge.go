@@ -132,17 +132,23 @@ func (m *merger) choose(id string, r rule, local, fromBackup entrySet) (entrySet
 		return local, nil
 	case r.policy != union && m.base != nil && local.digest() == m.base.Digests[id]:
 		return fromBackup, nil // untouched on this node, so the newer backup applies
-	case fromBackup == nil:
+	case fromBackup == nil, r.policy == preferNewer && m.isNewer(local, fromBackup):
 		return local, nil
 	case local != nil && r.combine != nil:
 		combined := local[0]
 		var err error
 		combined.Value, err = r.combine(local[0].Value, fromBackup[0].Value)
 		return entrySet{combined}, err
-	case r.policy == preferBackup, r.policy == union && local == nil:
+	case r.policy == preferBackup, r.policy == preferNewer, r.policy == union && local == nil:
 		return fromBackup, nil
 	}
 	return local, nil
+}
+
+// isNewer reports whether local, which may be nil, was saved after fromBackup. A migration may have saved fromBackup
+// again, so the time of the backup counts too.
+func (m *merger) isNewer(local, fromBackup entrySet) bool {
+	return local != nil && (local[0].UpdatedAt.After(fromBackup[0].UpdatedAt) || local[0].UpdatedAt.After(m.source.At))
 }
 
 // report notes in the restore report, m.kept, that a setting does not get the backup's value. chosen is the
@@ -188,8 +194,8 @@ func stricterMFA(present, backup []byte) ([]byte, error) {
 	return present, nil
 }
 
-// stricterType chooses between two encoded versions of a document type: the node's present one and the backup's.
-// It normally returns the backup's. It returns the node's if that requires two-person approval from a lower
+// stricterType chooses between two encoded versions of a document type: the node's present one, which is not newer, and
+// the backup's. It normally returns the backup's. It returns the node's if that requires two-person approval from a lower
 // amount in any currency. The node's version is then kept whole, because the limits depend on its fields.
 func stricterType(present, backup []byte) ([]byte, error) {
 	decode := func(raw []byte) (t doc.Type) {

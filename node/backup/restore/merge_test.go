@@ -136,3 +136,19 @@ func TestMerge_AccountCreatedToRunTheRestore(t *testing.T) {
 	got := emptyNode.with(state{"user/bert": "new admin", "user/rescue": "admin"}).restore(t, monday, 1)
 	got.want(t, state{"user/bert": "new admin", "passkey/bert": "", "user/rescue": "admin", "user/anna": "admin", "api_key/erp": "{}"})
 }
+
+func TestMerge_KeepsANewerType(t *testing.T) {
+	t.Parallel()
+	day := func(n int) time.Time { return time.Date(2026, 12, n, 0, 0, 0, 0, time.UTC) }
+	withType := func(definition string, saved time.Time) []cluster.Entry {
+		return append(monday.with(state{"type/invoice": ""}).entries(), cluster.Entry{Kind: "type", Key: "memo", Value: []byte(definition), UpdatedAt: saved})
+	}
+	const own, saved = `{"rules":[{"check":"sessions <= 12"}]}`, `{"rules":[]}`
+	for changed, want := range map[int]string{1: saved, 3: own, 5: own} {
+		m := merger{erased: func(doc.ID) bool { return false }, source: source{Manifest: backup.Manifest{At: day(4)}, lineage: lineageOf(monday.entries())}}
+		entries, err := m.merge(withType(own, day(changed)), withType(saved, day(2)))
+		if got := group(entries)["type/memo"]; err != nil || string(got[0].Value) != want || (len(m.kept) == 1) != (want == own) {
+			t.Errorf("a type that was saved on day %d becomes %s, reported as %v: %v", changed, got[0].Value, m.kept, err)
+		}
+	}
+}
