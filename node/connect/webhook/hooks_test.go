@@ -19,6 +19,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
@@ -583,5 +584,27 @@ func TestRefusedDocumentsDisableNoWorkingReceiver(t *testing.T) {
 		if status := connectionStatus(r.set, r.state).String(); !wantOff && !strings.Contains(status, string(idOf(1))) {
 			t.Errorf("the status does not name the abandoned document: %s", status)
 		}
+	}
+}
+
+func TestWithdrawalsAndErasuresAreNeverAbandoned(t *testing.T) {
+	t.Parallel()
+	r, long := newDispatcher(start(t).Hooks, storedSetting{}), time.Now().Add(-10*retryWindow)
+	r.state.TakenAt = time.Now()
+	for i := range uint64(maxPending) {
+		m, result := pendingMessage{ID: idOf(int(i)), Seq: i + 1, Since: long}, doc.WebhookDelivery{Status: 400, Trouble: "refused", State: doc.StateErased}
+		if i%2 == 0 {
+			m.Seq, m.Withdrawal, result.State = 0, &withdrawal{Seq: i + 1}, doc.StateReview
+		}
+		r.state.Waiting = append(r.state.Waiting, m)
+		r.handleResult(deliveryResult{WebhookDelivery: result, seq: i + 1})
+	}
+	if len(r.state.Waiting) != maxPending || r.state.GivenUp > 0 || r.state.Off != "" || !r.hasRoom() {
+		t.Errorf("%d messages wait, %d were abandoned, and room for new ones is %v", len(r.state.Waiting), r.state.GivenUp, r.hasRoom())
+	}
+	full := pendingMessage{ID: idOf(1), Withdrawal: &withdrawal{Seq: 1 << 40, Revision: 1000, State: doc.StateReview, Reason: "no_longer_matches"}, Made: long, Since: long, Next: long}
+	r.state.Waiting = slices.Repeat([]pendingMessage{full}, maxPending+maxOverdue)
+	if raw, _ := json.Marshal(r.state); len(raw) > cluster.MaxValue*3/4 || r.hasRoom() {
+		t.Errorf("a full queue needs %d bytes, and room for new messages is %v", len(raw), r.hasRoom())
 	}
 }

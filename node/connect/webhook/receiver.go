@@ -19,13 +19,16 @@ import (
 const (
 	// maxInFlight is the number of concurrent requests to one receiver.
 	maxInFlight = 8
-	// retryWindow is how long a message is retried.
+	// retryWindow is how long a message is retried, unless it is a withdrawal or an erasure.
 	retryWindow = 75 * time.Hour
 	// disableAfter is how long a receiver must have accepted nothing before its webhook is disabled. The retries of a
 	// few documents that always fail make even a working receiver count as unreachable between two new messages.
 	disableAfter = 72 * time.Hour
 	// maxPending is the number of pending messages at which no new ones are started.
 	maxPending = 100
+	// maxOverdue is the number of messages beyond retryWindow that do not count towards maxPending. The delivery state must
+	// fit into one value of the shared state.
+	maxOverdue = 400
 	// unreachableAfter is the number of documents that must fail without any success before the receiver counts as
 	// unreachable, rather than as rejecting particular messages. Messages are then sent one at a time.
 	unreachableAfter = 3
@@ -138,7 +141,18 @@ func (r *dispatcher) hasCapacity() bool {
 // free request slot and room in the queue. While the receiver is unreachable, new messages are tried only at
 // intervals.
 func (r *dispatcher) canSendNew() bool {
-	return r.hasCapacity() && len(r.state.Waiting) < maxPending && (!r.isUnreachable() || time.Now().After(r.probe))
+	return r.hasCapacity() && r.hasRoom() && (!r.isUnreachable() || time.Now().After(r.probe))
+}
+
+// hasRoom reports whether the queue can take a new message. A receiver that refuses withdrawals still gets the others.
+func (r *dispatcher) hasRoom() bool {
+	overdue := 0
+	for _, m := range r.state.Waiting {
+		if time.Since(m.Since) >= retryWindow {
+			overdue++
+		}
+	}
+	return len(r.state.Waiting)-min(overdue, maxOverdue) < maxPending
 }
 
 // nextRetry finds the queued webhook message that is due soonest. first is its index in r.state.Waiting, or -1 if
@@ -322,6 +336,8 @@ func (r *dispatcher) handleResult(result deliveryResult) {
 		r.state.Waiting[i] = r.scheduleRetry(w)
 	case r.isUnreachable() && time.Since(r.state.TakenAt) > disableAfter:
 		r.disable("the receiver has accepted no message for three days; resume with: recto connect webhook replay " + r.set.Name)
+	case w.Withdrawal != nil, result.State == doc.StateErased: // the receiver would keep a document that is no longer valid
+		r.state.Waiting[i] = r.scheduleRetry(w)
 	default:
 		if r.state.GivenUp++; len(r.state.Abandoned) < maxAbandoned {
 			r.state.Abandoned = append(r.state.Abandoned, w.ID)
