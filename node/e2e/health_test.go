@@ -82,7 +82,7 @@ func TestHealth_TenFailures(t *testing.T) {
 	h.expect(
 		inducedFailure{"expiring certificate", health.Certificates, health.Warning, "node-c expires on", func() { h.writeCertificate(48 * time.Hour) }},
 		inducedFailure{"failed backup", health.Backups, health.Critical, "there is no backup yet", func() {
-			h.request(http.MethodPut, "backups/nightly", map[string]string{"address": filepath.Join(h.dir, "cert.pem", "backups")})
+			h.request(http.MethodPut, "backups/nightly", map[string]any{"unencrypted": true, "address": filepath.Join(h.dir, "cert.pem", "backups")})
 		}},
 		inducedFailure{"broken webhook", health.Connections, health.Warning, "webhook erp", func() { receiver.Close(); h.upload("second") }},
 	)

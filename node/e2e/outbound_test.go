@@ -67,9 +67,10 @@ func TestKMSKeyOnEveryWritePath(t *testing.T) {
 		keys := server.Keys("inbox")
 		return len(keys) == 2 && !slices.Contains(keys, "new/invoice")
 	})
-	must(nil, n.Call(ctx, http.MethodPut, "/api/v1/backups/folder", map[string]any{"address": t.TempDir()}, nil))
+	must(nil, n.Call(ctx, http.MethodPut, "/api/v1/backups/folder", map[string]any{"unencrypted": true, "address": t.TempDir()}, nil))
 	must(nil, n.Call(ctx, http.MethodPut, "/api/v1/backups/nightly", map[string]any{
-		"address": server.CreateBucket("backups", "").URL, "access_key": buckettest.User, "secret": buckettest.Secret,
+		"unencrypted": true,
+		"address":     server.CreateBucket("backups", "").URL, "access_key": buckettest.User, "secret": buckettest.Secret,
 		"private": []string{"127.0.0.1"}, "kms_key": key,
 	}, nil))
 	site.Until("a backup has succeeded, and health reports the encryption", func(ctx context.Context) bool {

@@ -78,11 +78,12 @@ func TestDefaults_SchedulesAndWatchedFoldersStayApart(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	p, backups, scans := startedProcess(t), t.TempDir(), t.TempDir()
-	p.wantOutcome(0, "does not encrypt", "backup", "schedule", "add", "nightly", backups)
-	p.wantOutcome(1, "nightly already stores", "backup", "schedule", "add", "other", backups+"/")
+	p.wantOutcome(1, "--unencrypted", "backup", "schedule", "add", "nightly", backups)
+	p.wantOutcome(0, "does not encrypt", "backup", "schedule", "add", "nightly", backups, "--unencrypted")
+	p.wantOutcome(1, "nightly already stores", "backup", "schedule", "add", "other", backups+"/", "--unencrypted")
 	p.wantOutcome(1, "backups are stored there", "connect", "folders", "add", "inbox", backups)
 	p.command("", "connect", "folders", "add", "inbox", scans)
-	p.wantOutcome(1, "watched folder", "backup", "schedule", "add", "other", scans)
+	p.wantOutcome(1, "watched folder", "backup", "schedule", "add", "other", scans, "--unencrypted")
 	p.until("the backup is named after its schedule", func() bool {
 		files, _ := filepath.Glob(filepath.Join(backups, "recto-*-nightly-*-full.tar"))
 		return len(files) == 1

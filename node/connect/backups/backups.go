@@ -41,7 +41,8 @@ var Kind = connect.Named[Schedule]{
 		{Name: "time", Example: "02:00", Form: connect.Text, Control: connect.TimeOfDay, About: "time of the daily backup, by the node's clock (default: 02:00)"},
 		{Name: "keep", Example: "14", Form: connect.Text, Control: connect.Number, About: "number of backups to keep (default: 14)"},
 		{Name: "full", Example: "7", Form: connect.Text, Control: connect.Number, Fold: "backup", About: "make every Nth backup a full one, and the others incremental (default: 7)"},
-		{Name: "to", Example: "age1…", Form: connect.Text, Fold: "backup", About: "public key to encrypt the backups to; create one with recto backup --new-key FILE"},
+		{Name: "to", Example: "age1…", Form: connect.Text, About: "public key to encrypt the backups to; create one with recto backup --new-key FILE"},
+		{Name: "unencrypted", Form: connect.Switch, About: "do not encrypt the backups; required without --to or --kms-key"},
 		{Name: "access_key", Example: "recto", Form: connect.Text, Fold: "bucket", About: "access key ID for the bucket"},
 		{Name: "secret", Form: connect.Secret, Fold: "bucket", About: "secret access key for the bucket"},
 		{Name: "kms_key", Form: connect.Text, Fold: "bucket", About: "KMS key with which the bucket encrypts the backups (SSE-KMS)"},
@@ -50,6 +51,7 @@ var Kind = connect.Named[Schedule]{
 	},
 	Actions:     []connect.Action{declineAction},
 	Besides:     decisionRoutes,
+	Prepare:     Schedule.withEncryptionChoice,
 	Warning:     Schedule.encryptionWarning,
 	CheckOnNode: checkOnNode,
 	ExtendPage:  addBackupLists,
@@ -80,9 +82,11 @@ type Schedule struct {
 	// Full makes every Nth backup a full one and the others incremental; the default is 7.
 	Full string `json:"full,omitempty"`
 	// To holds the age public keys to encrypt the backups to, separated by commas.
-	To        string `json:"to,omitempty"`
-	AccessKey string `json:"access_key,omitempty"`
-	Secret    string `json:"secret,omitempty"`
+	To string `json:"to,omitempty"`
+	// Unencrypted is the explicit choice of no key.
+	Unencrypted bool   `json:"unencrypted,omitempty"`
+	AccessKey   string `json:"access_key,omitempty"`
+	Secret      string `json:"secret,omitempty"`
 	// KMSKey is the key with which the bucket encrypts the backups (SSE-KMS).
 	KMSKey string `json:"kms_key,omitempty"`
 	// Private lists the private IP addresses and ranges that Recto may connect to.
@@ -121,11 +125,19 @@ func (s Schedule) Check() error {
 	if _, err := s.recipients(); err != nil {
 		return doc.Errorf(doc.Invalid, "this is not a valid backup encryption key: recto backup --new-key FILE creates one")
 	}
-	return outbound.Target{Private: s.Private, CA: s.Trust}.Check()
+	if err := (outbound.Target{Private: s.Private, CA: s.Trust}).Check(); err != nil {
+		return err
+	}
+	if !s.hasKey() && !s.Unencrypted {
+		return doc.Errorf(doc.Invalid, "the backups have no encryption key: create one with recto backup --new-key FILE and enter it (--to), "+
+			"or choose unencrypted backups (--unencrypted)")
+	}
+	return nil
 }
 
 // digest returns a short hash of the settings, to detect changes without storing secrets.
 func (s Schedule) digest() string {
+	s.Unencrypted = false     // it only confirms that there is no key
 	raw, _ := json.Marshal(s) // strings always marshal
 	sum := sha256.Sum256(raw)
 	return hex.EncodeToString(sum[:8])

@@ -32,3 +32,20 @@ func TestNewKeyStartsWithFullBackup(t *testing.T) {
 		t.Errorf("no full backup is due after the key changed: %+v", state)
 	}
 }
+
+func TestScheduleNeedsAKeyOrTheChoiceOfNone(t *testing.T) {
+	t.Parallel()
+	const key = "age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p"
+	plain, chosen, keyed := Schedule{Address: "/b"}, Schedule{Address: "/b", Unencrypted: true}, Schedule{Address: "/b", To: key}
+	for name, c := range map[string]struct {
+		updated, stored Schedule
+		isValid         bool
+	}{
+		"new without a choice": {plain, Schedule{}, false}, "new without a key": {chosen, Schedule{}, true}, "new with a key": {keyed, Schedule{}, true},
+		"key omitted": {plain, keyed, false}, "choice withdrawn": {plain, chosen, false}, "stored without a choice": {plain, plain, true},
+	} {
+		if err := c.updated.withEncryptionChoice(c.stored).Check(); (err == nil) != c.isValid {
+			t.Errorf("%s: got %v", name, err)
+		}
+	}
+}

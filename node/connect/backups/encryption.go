@@ -31,9 +31,19 @@ func ListEncryption(state setting.Store) map[string]health.EncryptionStatus {
 	return statuses
 }
 
+func (s Schedule) hasKey() bool { return s.To != "" || s.KMSKey != "" }
+
+// withEncryptionChoice returns s, the update of stored, with Unencrypted set only if s has no key. A schedule that was
+// stored without a key and without that choice stays unencrypted.
+func (s Schedule) withEncryptionChoice(stored Schedule) Schedule {
+	isImplied := stored.Address != "" && !stored.hasKey() && !stored.Unencrypted
+	s.Unencrypted = !s.hasKey() && (s.Unencrypted || isImplied)
+	return s
+}
+
 // encryptionWarning returns a warning if the schedule has no key, or "".
 func (s Schedule) encryptionWarning() string {
-	if s.To != "" || s.KMSKey != "" {
+	if s.hasKey() {
 		return ""
 	}
 	return "Recto does not encrypt these backups, so whoever can read them can read all documents: " +

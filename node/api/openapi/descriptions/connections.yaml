@@ -409,6 +409,7 @@ schemas:
       keep: "Number of backups to keep, as a string. Default: 14."
       full: "Interval between full backups, in backups and as a string; the others are incremental. Default: 7."
       to: Public age key (age1…) with which backups are encrypted.
+      unencrypted: Must be true if a new schedule has neither `to` nor `kms_key`.
       access_key: Access key ID of the bucket.
       kms_key: KMS key with which the bucket encrypts the backups (SSE-KMS).
       secret: Secret of the access key. It is never returned; omit it to keep the stored value.
