@@ -7,13 +7,14 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/recto-edge/recto/node/export/rendition/pdfimage"
 	"github.com/recto-edge/recto/node/export/rendition/textlayer"
 	pdf "github.com/recto-edge/recto/node/extract/read/pdffile"
 	"github.com/recto-edge/recto/node/extract/structure"
 )
 
 // amend writes the original with text layers on its scanned pages. It keeps all else, such as attachments, forms and
-// bookmarks, but no claim of conformance.
+// bookmarks, but no claim of conformance and no metadata of images.
 func (s *sourcePDF) amend(ctx context.Context, w io.Writer, gainsText bool) (Info, error) {
 	file, pages, err := s.copyFile(ctx)
 	if err != nil {
@@ -29,6 +30,10 @@ func (s *sourcePDF) amend(ctx context.Context, w io.Writer, gainsText bool) (Inf
 	}
 	if !changed && !gainsText {
 		return s.copyOriginal(w, "")
+	}
+	seen := map[*pdf.Stream]bool{}
+	for _, page := range pages {
+		removeImageMetadata(page["Resources"], seen, 0)
 	}
 	out := pdf.NewWriter(w)
 	var font textlayer.Font
@@ -64,6 +69,21 @@ func (s *sourcePDF) amend(ctx context.Context, w io.Writer, gainsText bool) (Inf
 		info.addNote(describeSkew(skewed))
 	}
 	return info, nil
+}
+
+// removeImageMetadata removes the metadata of the images in resources and in their forms. seen holds the visited objects.
+func removeImageMetadata(resources pdf.Object, seen map[*pdf.Stream]bool, depth int) {
+	for _, o := range pdf.As[pdf.Dict](pdf.As[pdf.Dict](resources)["XObject"]) {
+		s := pdf.As[*pdf.Stream](o)
+		if s == nil || seen[s] || depth > maxSaveDepth {
+			continue
+		}
+		if seen[s] = true; pdf.As[pdf.Name](s.Dict["Subtype"]) == "Image" {
+			pdfimage.RemoveMetadata(s)
+		} else {
+			removeImageMetadata(s.Dict["Resources"], seen, depth+1)
+		}
+	}
 }
 
 // filterPages removes the hidden text of scanned pages. It returns the scans with the words that remain on them.

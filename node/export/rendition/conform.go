@@ -163,6 +163,7 @@ func (c *conformer) rebuildForm(form *pdf.Stream, depth int) *pdf.Stream {
 
 func (c *conformer) rebuildImage(img *pdf.Stream, isMask bool) *pdf.Stream {
 	out := c.copyStream(img, true)
+	pdfimage.RemoveMetadata(out)
 	maps.Copy(out.Dict, c.copyEntries(img.Dict, "Width Height BitsPerComponent ImageMask Decode Matte SMaskInData"))
 	out.Dict["Type"], out.Dict["Subtype"] = pdf.Name("XObject"), pdf.Name("Image")
 	c.require(pdf.As[pdf.Name](img.Dict["Subtype"]) == "Image" && img.Dict["OC"] == nil, "an optional image or another kind of object")

@@ -176,8 +176,8 @@ func validatePDFA(t *testing.T, files map[string][]byte) {
 	}
 }
 
-// newJPEG returns a landscape image with one dark corner, with the given comment and EXIF orientation.
-func newJPEG(comment string, orientation int) []byte {
+// newJPEG returns a landscape image with one dark corner, with the given EXIF orientation. label is in its JFIF segment.
+func newJPEG(label string, orientation int) []byte {
 	img := image.NewGray(image.Rect(0, 0, 240, 120))
 	for i := range img.Pix {
 		if i%240 >= 80 || i/240 >= 60 {
@@ -189,7 +189,13 @@ func newJPEG(comment string, orientation int) []byte {
 		panic(err)
 	}
 	exif := fmt.Sprintf("Exif\x00\x00MM\x00*\x00\x00\x00\x08\x00\x01\x01\x12\x00\x03\x00\x00\x00\x01\x00%c\x00\x00\x00\x00\x00\x00", orientation)
-	return fmt.Appendf(nil, "\xff\xd8\xff\xe1\x00%c%s\xff\xfe\x00%c%s%s", len(exif)+2, exif, len(comment)+2, comment, b.Bytes()[2:])
+	jfif := "JFIF\x00\x01\x01\x00\x00\x01\x00\x01\x00\x00" + label
+	return fmt.Appendf(nil, "\xff\xd8\xff\xe1\x00%c%s\xff\xe0\x00%c%s%s", len(exif)+2, exif, len(jfif)+2, jfif, b.Bytes()[2:])
+}
+
+// containsJPEG reports whether file has the image that newJPEG made, without its EXIF data and otherwise unchanged.
+func containsJPEG(file, image []byte) bool {
+	return bytes.Contains(file, image[bytes.Index(image, []byte("\xff\xe0")):]) && !bytes.Contains(file, []byte("Exif\x00"))
 }
 
 // paintScan covers a page of buildPDF with its image A.

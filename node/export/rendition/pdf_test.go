@@ -62,8 +62,8 @@ func TestScansBecomePDFA(t *testing.T) {
 		name, original := fmt.Sprint("orientation", orientation), newJPEG("", orientation)
 		t.Run(name, func(t *testing.T) {
 			files[name] = checkArchive(t, original, documentOf(pageOfImage(t, original, orientation/2%4*90)))
-			if !bytes.Contains(files[name], original) {
-				t.Error("the JPEG was recompressed")
+			if !containsJPEG(files[name], original) {
+				t.Error("the JPEG was recompressed, or has its EXIF data")
 			}
 		})
 	}
@@ -80,7 +80,7 @@ func TestScansBecomePDFA(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			files[name] = checkArchive(t, buildPDF(nil, nil, content), documentOf(scannedPage(total)))
-			if !bytes.Contains(files[name], newJPEG("image A", 1)) || bytes.Contains(files[name], []byte("image B")) {
+			if !containsJPEG(files[name], newJPEG("image A", 1)) || bytes.Contains(files[name], []byte("image B")) {
 				t.Error("want the painted image as it was, and no other")
 			}
 		})
@@ -196,8 +196,8 @@ func TestPartOmitsImagesOfOtherPages(t *testing.T) {
 	d := documentOf(doc.Page{Source: doc.FromText})
 	d.Part = true
 	file, _ := write(t, rendition.PDF, input(buildPDF(nil, nil, "/A Do /Layer Do "+typedText)), d)
-	if !bytes.Contains(file, []byte("image A")) || bytes.Contains(file, []byte("image B")) {
-		t.Error("want the painted image, and no other")
+	if !containsJPEG(file, newJPEG("image A", 1)) || bytes.Contains(file, []byte("image B")) {
+		t.Error("want the painted image without its EXIF data, and no other")
 	}
 	if text := runTool(t, "pdftotext", file, "-", "-"); !strings.Contains(text, "A typed page") {
 		t.Errorf("got %q", text)
@@ -264,7 +264,7 @@ func TestEncryptedScanNeedsItsPassword(t *testing.T) {
 	}
 	in.Password = "secret"
 	file, info := write(t, rendition.PDF, in, d)
-	if !info.PDFA || !info.Decrypted || !strings.Contains(info.Note, "password") || !bytes.Contains(file, newJPEG("image A", 1)) {
+	if !info.PDFA || !info.Decrypted || !strings.Contains(info.Note, "password") || !containsJPEG(file, newJPEG("image A", 1)) {
 		t.Errorf("got %+v, or not the original image", info)
 	}
 	in = input(buildPDF(nil, nil, paintScan))

@@ -41,7 +41,7 @@ func Wrap(s decode.StoredImage) *pdf.Stream {
 	case s.Encoding == decode.EncodingPNG:
 		return wrapPNG(s.Strips[0])
 	case s.Encoding == decode.EncodingJPEG2000:
-		return wrapJPEG2000(s.Strips[0])
+		return wrapJPEG2000(stripJPEG2000(s.Strips[0]))
 	case s.Encoding == decode.EncodingDeflate:
 		return wrapDeflate(s)
 	}

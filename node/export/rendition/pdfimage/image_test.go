@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"image"
 	"image/jpeg"
+	"slices"
 	"testing"
 
 	"golang.org/x/image/ccitt"
@@ -67,4 +68,24 @@ func FuzzWrap(f *testing.F) {
 			}
 		}
 	})
+}
+
+func TestStripJPEG_KeepsOnlyTheImage(t *testing.T) {
+	plain := encodeStrip(t, 16, 0xff)
+	segment := func(marker byte, body string) []byte {
+		return append([]byte{0xff, marker, 0, byte(len(body) + 2)}, body...)
+	}
+	colours, end := segment(markerICC, "ICC_PROFILE\x00\x01\x01"), len(plain)-2
+	photo := slices.Concat(plain[:2], segment(0xe1, "Exif\x00\x00\xff\xd9"), colours, segment(0xe2, "MPF\x00"), segment(0xed, "Photoshop"),
+		plain[2:end], segment(0xfe, "after the scan"), plain[end:], plain[:2], segment(0xe1, "Exif of a second image"))
+	if got := stripJPEG(photo); !bytes.Equal(got, slices.Concat(plain[:2], colours, plain[2:])) {
+		t.Errorf("got %q", got)
+	}
+}
+
+func TestStripJPEG2000(t *testing.T) {
+	const header, codes = "\x00\x00\x00\x0ajp2hab", "\x00\x00\x00\x00jp2ccodes"
+	if got := stripJPEG2000([]byte(header + "\x00\x00\x00\x0buuidGPS" + codes)); string(got) != header+codes {
+		t.Errorf("got %q", got)
+	}
 }

@@ -69,7 +69,7 @@ func wrapJPEG(file []byte) *pdf.Stream {
 	if !ok || space == nil {
 		return nil
 	}
-	img := newImage(h.width, h.height, 8, space, "DCTDecode", file)
+	img := newImage(h.width, h.height, 8, space, "DCTDecode", stripJPEG(file))
 	if h.components == 4 && h.isAdobe {
 		img.Dict["Decode"] = pdf.Array{1, 0, 1, 0, 1, 0, 1, 0}
 	}
