@@ -114,6 +114,9 @@ func (n *Node) connectorServices() connect.Site {
 		SearchablePDF: func(ctx context.Context, id doc.ID) (connect.TempFile, error) {
 			return n.files().OpenForStorage(ctx, id)
 		},
+		UntitledPDF: func(ctx context.Context, id doc.ID) (connect.TempFile, error) {
+			return n.files().WithoutTitles().OpenForStorage(ctx, id)
+		},
 		Unlock: func(ctx context.Context, id doc.ID, password, by string) error {
 			_, err := documents{n}.Retry(ctx, id, api.RetryOptions{Password: password, By: by})
 			return err

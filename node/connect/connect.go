@@ -151,6 +151,8 @@ type Site struct {
 	Original func(ctx context.Context, id doc.ID) (io.ReadCloser, error)
 	// SearchablePDF returns a processed document as a searchable PDF. The caller must close it.
 	SearchablePDF func(ctx context.Context, id doc.ID) (TempFile, error)
+	// UntitledPDF is SearchablePDF without the document's name as its title. Another source may have chosen that name.
+	UntitledPDF func(ctx context.Context, id doc.ID) (TempFile, error)
 	// Unlock supplies the password for a held, encrypted document so that it is processed; by is the user who
 	// supplied it.
 	Unlock func(ctx context.Context, id doc.ID, password, by string) error

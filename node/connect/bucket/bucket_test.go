@@ -1,6 +1,7 @@
 package bucket
 
 import (
+	"crypto/sha256"
 	"encoding/json"
 	"maps"
 	"net/http"
@@ -309,4 +310,34 @@ func TestBucket_SetsNotifications(t *testing.T) {
 	if key := <-told; key != "inbox/in/a.pdf" {
 		t.Errorf("told of %q", key)
 	}
+}
+
+func TestBucket_ResultHasNothingOfAnotherSource(t *testing.T) {
+	t.Parallel()
+	srv, s := buckettest.NewServer(t), newSite(t, 1)
+	set := srv.MakeBucketWithOptions("inbox", "", minio.MakeBucketOptions{})
+	first := doc.Record{
+		ID: doc.IDFromDigest(sha256.Sum256([]byte("same"))), Name: "SECRET.pdf", Sender: "key:SECRET", Reference: "SECRET", Metadata: `{"a":"SECRET"}`,
+		Origin: &doc.Origin{Bucket: "https://SECRET/in"}, Revision: 2, State: doc.StateDone, By: "user:SECRET", Tags: []string{"SECRET"},
+		Result: &doc.Result{Type: "receipt", Fields: []doc.Field{{Name: "total", Value: "12.50", Source: doc.FromText}}},
+	}
+	s.change(first)
+	srv.Put("inbox", "mine.pdf", "same")
+	s.add("scans", set)
+	want := func(revision string, hasValues bool) {
+		t.Helper()
+		var result string
+		buckettest.WaitUntil(t, "the result is written", func() bool {
+			result = srv.Read("inbox", "mine.pdf.recto.json")
+			return strings.Contains(result, `"revision": `+revision)
+		})
+		if strings.Contains(result, "SECRET") || !strings.Contains(result, `"name": "mine.pdf"`) || strings.Contains(result, "12.50") != hasValues {
+			t.Errorf("the result is %s", result)
+		}
+	}
+	want("2", true)
+	first.Revision, first.Review = 3, &doc.Review{By: "user:SECRET"}
+	first.Result = &doc.Result{Type: "receipt", Fields: []doc.Field{{Name: "total", Value: "SECRET", Source: doc.FromPerson}}}
+	s.change(first)
+	want("3", false)
 }

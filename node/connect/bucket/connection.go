@@ -92,7 +92,7 @@ func openConnection(s connect.Site) connect.Connection {
 	b := New(Config{
 		Self: s.Cluster.Self(), Documents: siteAdapter{s}, State: s.State, Notes: s.Local(localStoreName), Members: siteAdapter{s},
 		KnownType: s.KnownType, MaxBytes: s.Deliver.MaxBytes, Ready: s.Ready, URL: s.URL, Logger: s.Logger,
-		SearchablePDF: s.SearchablePDF,
+		SearchablePDF: s.UntitledPDF,
 	})
 	s.Cluster.Handle(peerPath, func(ctx context.Context, raw json.RawMessage) error {
 		var message PeerMessage

@@ -75,7 +75,7 @@ func (w *watcher) writeBack(ctx context.Context, key string) error {
 	}
 	if revisions != "" && revisions != e.Told {
 		if result.PDFs, err = w.syncPDFs(ctx, key, &e, result); err == nil {
-			err = w.writeResult(ctx, key, &e, result)
+			err = w.writeResult(ctx, key, &e, w.withoutOtherSources(key, e, result))
 		}
 		if err != nil {
 			e.Owed = true // stays pending, but with the PDFs that were written

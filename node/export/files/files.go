@@ -80,6 +80,16 @@ func (s Service) OpenForStorage(ctx context.Context, id doc.ID) (File, error) {
 	return f, err
 }
 
+// WithoutTitles returns a service whose files do not contain the names of their documents.
+func (s Service) WithoutTitles() Service {
+	render := s.Render
+	s.Render = func(ctx context.Context, r doc.Record, format rendition.Format) (Content, rendition.Info, error) {
+		r.Name = ""
+		return render(ctx, r, format)
+	}
+	return s
+}
+
 // exportable returns the latest revision of a document, or the reason why the caller cannot have its file.
 func (s Service) exportable(ctx context.Context, id doc.ID) (doc.Record, error) {
 	rec, err := s.Documents.Get(ctx, id)

@@ -54,13 +54,13 @@ func IsInherited(h doc.ReviewHold) bool {
 // unreadable.
 func HasDecision(r doc.Record) bool {
 	answeredByEdit := []doc.RejectionCode{"", doc.RejectedIncomplete, doc.RejectedUnreadable, doc.RejectedResplit, doc.RejectedJoined}
-	return !slices.Contains(answeredByEdit, r.Reason.AsRejection().Code) || isCorrected(r) || r.Paid != nil || len(r.Overrulings()) > 0 ||
+	return !slices.Contains(answeredByEdit, r.Reason.AsRejection().Code) || IsCorrected(r) || r.Paid != nil || len(r.Overrulings()) > 0 ||
 		slices.ContainsFunc(r.Twins, func(d doc.Duplicate) bool { return d.Answer != "" && d.Answer != doc.TwinBeside }) ||
 		slices.ContainsFunc(safeguardsOf(r).Acknowledged, func(a doc.Acknowledgement) bool { return a.Code.IsControl() && a.RememberedFrom == "" })
 }
 
-// isCorrected reports whether a reviewer has entered or removed a value of r, explained an amount, or changed the type.
-func isCorrected(r doc.Record) bool {
+// IsCorrected reports whether a reviewer has entered or removed a value of r, explained an amount, or changed the type.
+func IsCorrected(r doc.Record) bool {
 	if r.Review == nil || r.Result == nil {
 		return false
 	}
