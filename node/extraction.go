@@ -17,8 +17,10 @@ import (
 	"github.com/recto-edge/recto/node/result"
 	"github.com/recto-edge/recto/node/result/preview"
 	"github.com/recto-edge/recto/node/review/deadline"
+	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/review/earliertext"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/sys/lag"
 	"github.com/recto-edge/recto/node/worker"
 )
 
@@ -80,8 +82,39 @@ func (n *Node) preview(ctx context.Context, req preview.Request) (out preview.Ou
 	}
 	missesModel := out.Model == preview.ModelFailed || out.Model == preview.ModelNotAllowed && len(req.Type.Schema) > 0
 	out.Result = result.JudgeFile(ctx, req.Type, out.Result, n.listsFor(ctx, req, saved))
+	isInvoice, decider := req.ChecksPayment && out.Result.Type == doc.TypeBooked, *n.decider
+	if isInvoice && !req.MayRead { // a comparison would reveal other invoices, so no reader counts, and no amount is payable
+		out.Result.Wording, decider.Ledger, decider.Lists = nil, nil, nil
+	}
+	if isInvoice && (req.MayRead || !decider.Payments.Pays()) {
+		checked, err := n.checkUnstored(ctx, &decider, req.From, out.Result)
+		if err == nil {
+			out.File = result.OfCheckedFile(req.Type, checked, read.DetectedType, missesModel)
+		}
+		return out, err
+	}
 	out.File = result.OfFile(req.Type, out.Result, read.DetectedType, missesModel)
 	return out, nil
+}
+
+// checkUnstored returns the record that an upload with the result r would get, and stores nothing. The record has no ID,
+// so that a stored document with the same file counts as a duplicate. Errors: Unavailable.
+func (n *Node) checkUnstored(ctx context.Context, decider *decision.Decider, from doc.Arrival, r doc.Result) (doc.Record, error) {
+	from.ID, from.ReceivedAt = "", time.Now().UTC()
+	rec := doc.Record{Arrival: from, State: doc.StateReview, Result: &r, UpdatedAt: from.ReceivedAt}
+	if err := decider.Decide(ctx, doc.Record{}, &rec, decision.Request{Unstored: true}); err != nil {
+		return rec, err
+	}
+	for i, reason := range rec.ReviewReasons {
+		if reason.Code != doc.ReasonDuplicate {
+			continue
+		}
+		if _, err := n.record.Get(ctx, doc.ID(reason.Value)); err != nil { // outside the caller's access scope
+			rec.ReviewReasons[i].Value = ""
+		}
+	}
+	rec.Behind = lag.IsBehind(ctx)
+	return rec, nil
 }
 
 // listsFor returns the lists that the rules of req may read, or nil. saved is the stored type of the same name. The outcome

@@ -178,7 +178,10 @@ func (r reviews) Erase(ctx context.Context, id doc.ID, by string) (doc.Record, e
 
 // erasures returns the service that previews erasures.
 func (n *Node) erasures() erasure.Previewer {
-	return erasure.Previewer{Records: n.record, FindDuplicates: n.db.Index().FindDuplicates, NewCheck: n.keeper.NewErasureCheck, Pending: n.keeper.PendingErasures}
+	return erasure.Previewer{
+		Records: n.record, FindDuplicates: n.db.Index().FindDuplicates, FindCopies: n.pages.FindCopies,
+		NewCheck: n.keeper.NewErasureCheck, Pending: n.keeper.PendingErasures,
+	}
 }
 
 // erase prepares the erasure of the document id, and then performs it with do.

@@ -64,7 +64,9 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 			exportsapi.Routes(exportAdapter{n}, n.templates),
 			exportsapi.Templates{Service: n.templates, Types: n.types.List}.Routes(),
 			exportsapi.Files{Service: n.files(), Templates: exportsapi.Templates{Service: n.templates}}.Routes(),
-			exportsapi.DatevPages{Settings: datev.Settings{State: n.members.State(), MasterData: n.masterData}, Documents: n.exportSource(), Payments: n.payments()}.Routes(),
+			exportsapi.DatevPages{
+				Settings: datev.Settings{State: n.members.State(), MasterData: n.masterData}, Documents: n.exportSource(), Payments: n.payments(), Exports: exportAdapter{n},
+			}.Routes(),
 			exportsapi.Faults{Finder: recheck.Finder{
 				Documents: n.record, Types: n.types, Marks: n.batches.Marks, CachedWords: n.cachedWords, Words: n.worker.PageText,
 				EInvoice: n.worker.EInvoice, Joins: n.books.UnverifiedJoins,

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/batches"
 	"github.com/recto-edge/recto/node/export/datev"
@@ -24,6 +25,9 @@ const batchSweepInterval = 10 * time.Minute
 func (n *Node) openBatches() {
 	n.templates = templates.New(templates.Config{
 		State: n.members.State(), Types: n.types, Documents: n.exportSource(), MasterData: n.masterData, Payments: n.payments(),
+		Exported: func(ctx context.Context, t accounting.ExportTemplate) (map[doc.ID]bool, error) {
+			return n.batches.ListExported(ctx, t)
+		},
 		DisplayName: func(principal string) string { return n.auth.DisplayName(principal) },
 	})
 	n.batches = batches.New(batches.Config{
@@ -107,10 +111,15 @@ func (x exportAdapter) UBL(ctx context.Context, id doc.ID) ([]byte, error) {
 	return ubl.Write(ubl.WithBuyerVATID(r, x.n.masterData().Companies()))
 }
 
-// Datev returns the documents that match q as a DATEV booking batch.
-func (x exportAdapter) Datev(ctx context.Context, q doc.Query, settings doc.Datev) ([]byte, error) {
+// Datev returns the documents that match q as a DATEV booking batch. Unless all is set, it leaves out those of
+// earlier DATEV batches.
+func (x exportAdapter) Datev(ctx context.Context, q doc.Query, settings doc.Datev, all bool) ([]byte, error) {
 	if err := cmp.Or(lag.RequireCurrent(ctx), x.n.payments().CheckPays()); err != nil {
 		return nil, err
 	}
-	return datev.Batch(ctx, x.n.exportSource(), q, settings)
+	exported, err := x.n.batches.ListExportedToDatev(ctx, all)
+	if err != nil {
+		return nil, err
+	}
+	return datev.BatchWithout(ctx, x.n.exportSource(), q, settings, exported)
 }

@@ -1,6 +1,9 @@
 package ui
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // PageMany is the name of the page that confirms a bulk action or shows its result.
 const PageMany = "many"
@@ -35,10 +38,16 @@ type SharedPages struct {
 	Error     string        // why the list is unknown
 }
 
+// HasOffers reports whether s has a document that can be erased without being selected.
+func (s SharedPages) HasOffers() bool {
+	return slices.ContainsFunc(s.Documents, func(d SharingDocument) bool { return !d.Duplicate })
+}
+
 // SharingDocument is a document that contains pages of a document that is erased.
 type SharingDocument struct {
 	ID, Name  string
 	Replaced  bool
+	Copy      bool // its pages have the same text
 	Duplicate bool // it has the same content in another file
 	Requested bool // its erasure awaits a second person
 	KeptPages int  // its other pages that remain in further documents

@@ -99,6 +99,9 @@ type Download struct {
 	// is the number of documents that this choice would add.
 	Unreviewed      bool
 	UnreviewedCount int
+	// All and ExportedCount are the same for the invoices that an export batch contains.
+	All           bool
+	ExportedCount int
 	BillFiles
 	Included int
 	Omitted  ExportRows
@@ -142,8 +145,11 @@ func (d Download) selection() url.Values {
 	if d.Unreviewed {
 		query.Set("unreviewed", "true")
 	}
-	if d.Settled {
-		query.Set("bills", "settled")
+	if d.Bills != "" {
+		query.Set("bills", d.Bills)
+	}
+	if d.All {
+		query.Set("all", "true")
 	}
 	return query
 }

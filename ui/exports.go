@@ -34,9 +34,15 @@ type Exports struct {
 
 // BillFiles describes the two files of a template that keeps paid and debited bills apart from the open ones.
 type BillFiles struct {
-	HasBills     bool // the template has two files
-	Settled      bool // the page shows the file of the settled bills
-	SettledCount int  // otherwise, the number of bills that belong in that file
+	HasBills bool       // the template has several files
+	Bills    string     // the file that the page shows; empty for the open bills
+	Others   []BillFile // the files of the bills that the open ones leave out
+}
+
+// BillFile is a file of bills that must stay out of payment runs.
+type BillFile struct {
+	Bills string // "settled" or "manual"
+	Count int
 }
 
 // ExportType is a document type of which the user may create batches.
@@ -47,10 +53,10 @@ type ExportBatchPage struct {
 	Frame
 	Batch ExportBatch
 	Notes string // of the batch's template
-	// SettledCount is the number of bills that belong in a batch of their own, and SettledFormat selects its template.
-	SettledCount  int
-	SettledFormat string
-	FileDeleted   bool // one of the documents was erased
+	// OtherFiles lists the bills that belong in batches of their own, and OtherFormat selects their template.
+	OtherFiles  []BillFile
+	OtherFormat string
+	FileDeleted bool // one of the documents was erased
 	// Changes concern the batch's own documents, and EarlierChanges those of earlier batches.
 	Invoices, Omitted, Changes, EarlierChanges ExportRows
 }
@@ -61,7 +67,8 @@ type ExportBatch struct {
 	Type              string
 	Format, CreatedBy string
 	Template          string // name; empty if the batch has none
-	All, Settled      bool
+	Bills             string // as in BillFiles
+	All               bool
 	CreatedAt         time.Time
 	Documents         int
 	Totals            []ExportTotal

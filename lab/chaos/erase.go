@@ -25,6 +25,9 @@ func (r *Recto) Erase(ctx context.Context, m *Member, id doc.ID) error {
 		return errors.New("the node has no address yet")
 	}
 	_, err := x.Erase(ctx, id)
+	if doc.DetailOf(err) == doc.DetailRelatedDocuments { // a node of an earlier release knows no choice
+		_, err = x.EraseWithChoice(ctx, id, doc.KeepRelated)
+	}
 	return err
 }
 

@@ -125,7 +125,7 @@ func (f *measurements) measureErasure(ctx context.Context, n *site.Node) error {
 		before, err := n.CPU()
 		for _, d := range list.Documents {
 			if round == 1 && err == nil {
-				_, err = n.Erase(ctx, d.ID)
+				_, err = n.EraseWithChoice(ctx, d.ID, doc.KeepRelated)
 			}
 			err = cmp.Or(err, pause(ctx, erasurePause))
 		}

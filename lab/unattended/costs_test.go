@@ -36,7 +36,7 @@ func TestCosts(t *testing.T) {
 		t.Errorf("status 503 was charged: %+v", refused)
 	}
 
-	s.admin("erase", string(s.claims[0].id))
+	s.admin("erase", "--keep-related", string(s.claims[0].id))
 	s.claims[0].isErased = true
 	if d := s.awaitCosts(); d.Total.Tokens != refused.Total.Tokens {
 		t.Errorf("an erasure changed the tokens from %d to %d", refused.Total.Tokens, d.Total.Tokens)

@@ -114,7 +114,7 @@ func (s *site) erase() {
 func (s *site) eraseClaim(c *claim) {
 	n := s.anyNode()
 	s.await("the erasure is accepted", func() error {
-		return n.call(http.MethodDelete, "/documents/"+string(c.id), nil, nil)
+		return n.call(http.MethodDelete, "/documents/"+string(c.id)+"?related=keep", nil, nil)
 	})
 	c.isErased = true
 	s.awaitAll("the document is erased", func(n *node) error { return verifyOutput(c, n.output) })

@@ -74,7 +74,7 @@ func TestPlantedWords(t *testing.T) {
 		}
 	}
 	for _, id := range s.hidden {
-		s.admin("erase", string(id))
+		s.admin("erase", "--keep-related", string(id))
 	}
 	s.checkErased(admin)
 }

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -77,9 +78,10 @@ func (c *Client) Faults(ctx context.Context, after string) (accounting.FaultPage
 }
 
 // DatevOmissions returns the invoices that Datev leaves out for the same selection and settings.
-func (c *Client) DatevOmissions(ctx context.Context, q doc.Query, settings doc.Datev) ([]accounting.Omission, error) {
+func (c *Client) DatevOmissions(ctx context.Context, req doc.Export, settings doc.Datev) ([]accounting.Omission, error) {
 	var out []accounting.Omission
-	err := c.postSelection(ctx, request{path: prefix + "/export/datev/omissions", again: true}, q, settings, &out)
+	r := request{path: prefix + "/export/datev/omissions", query: exportQuery(doc.Export{All: req.All}), again: true}
+	err := c.postSelection(ctx, r, req.Query, settings, &out)
 	return out, err
 }
 
@@ -91,7 +93,9 @@ func (c *Client) postSelection(ctx context.Context, r request, q doc.Query, in, 
 		return fmt.Errorf("encode request: %w", err)
 	}
 	q.Order = ""
-	r.method, r.query = http.MethodPost, exportQuery(doc.Export{Query: q})
+	query := exportQuery(doc.Export{Query: q})
+	maps.Copy(query, r.query)
+	r.method, r.query = http.MethodPost, query
 	r.body, r.size, r.media = func() io.Reader { return bytes.NewReader(raw) }, int64(len(raw)), "application/json"
 	return c.call(ctx, r, out)
 }

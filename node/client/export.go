@@ -68,6 +68,9 @@ func exportQuery(req doc.Export) url.Values {
 	if req.Unreviewed {
 		q.Set("unreviewed", "true")
 	}
+	if req.All {
+		q.Set("all", "true")
+	}
 	if req.Readable {
 		q.Set("readable", "true")
 	}

@@ -34,18 +34,27 @@ func (c *Client) Undo(ctx context.Context, id doc.ID, revision uint64) (doc.Reco
 
 // Erase removes a document for good and gives the tombstone that stays. While some of the
 // document's data remains, as in a bucket with object lock, the tombstone's Reason says what and until when.
-// Its SharesPagesWith lists the other documents that still contain its pages.
+// If other documents contain its pages, Erase fails with doc.DetailRelatedDocuments: use EraseWithChoice.
 func (c *Client) Erase(ctx context.Context, id doc.ID) (doc.Record, error) {
 	var out doc.Record
 	err := c.call(ctx, request{method: http.MethodDelete, path: documents + "/" + segment(string(id))}, &out)
 	return out, err
 }
 
-// EraseAfterPreview is like Erase, but the tombstone does not list the related documents, which PreviewErasure has
+// EraseWithChoice is like Erase, and keeps or erases the other documents that contain its pages. The tombstone's
+// SharesPagesWith lists those that remain.
+func (c *Client) EraseWithChoice(ctx context.Context, id doc.ID, related doc.RelatedChoice) (doc.Record, error) {
+	var out doc.Record
+	query := url.Values{"related": {string(related)}}
+	err := c.call(ctx, request{method: http.MethodDelete, path: documents + "/" + segment(string(id)), query: query}, &out)
+	return out, err
+}
+
+// EraseAfterPreview keeps the related documents, but the tombstone does not list the related documents, which PreviewErasure has
 // returned. Use it to erase many parts of one file.
 func (c *Client) EraseAfterPreview(ctx context.Context, id doc.ID) (doc.Record, error) {
 	var out doc.Record
-	query := url.Values{"list_related": {"false"}}
+	query := url.Values{"related": {string(doc.KeepRelated)}, "list_related": {"false"}}
 	err := c.call(ctx, request{method: http.MethodDelete, path: documents + "/" + segment(string(id)), query: query}, &out)
 	return out, err
 }

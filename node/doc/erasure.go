@@ -13,12 +13,44 @@ type ErasurePreview struct {
 	Duplicates []RelatedDocument `json:"duplicates,omitempty"`
 }
 
+// HasRelated reports whether the erasure needs a [RelatedChoice].
+func (p ErasurePreview) HasRelated() bool {
+	return len(p.SharesPagesWith)+p.SharesPagesWithHidden+len(p.Duplicates) > 0
+}
+
+// RelatedChoice states what an erasure does with the other documents that contain the same pages.
+type RelatedChoice string
+
+// The choices. Neither erases [ErasurePreview.Duplicates].
+const (
+	KeepRelated  RelatedChoice = "keep"
+	EraseRelated RelatedChoice = "erase"
+)
+
+// DetailRelatedDocuments is the detail of the Conflict that refuses an erasure without a [RelatedChoice].
+const DetailRelatedDocuments = "related_documents"
+
+// ErasureOrder returns id and the documents that contain its pages, in the order in which to erase them.
+func (p ErasurePreview) ErasureOrder(id ID) []ID {
+	var first, last []ID
+	for _, d := range p.SharesPagesWith {
+		if d.EraseFirst {
+			first = append(first, d.ID)
+		} else {
+			last = append(last, d.ID)
+		}
+	}
+	return append(append(first, id), last...)
+}
+
 // RelatedDocument is a document that contains pages of a document that is to be erased.
 type RelatedDocument struct {
 	ID       ID     `json:"id"`
 	Name     string `json:"name"`
 	State    State  `json:"state"`
 	Replaced bool   `json:"replaced,omitempty"`
+	// Copy reports that it is another file whose pages have the same text.
+	Copy bool `json:"copy,omitempty"`
 	// Role states whether it is a document, a container or a replaced document.
 	Role DocumentRole `json:"role,omitempty"`
 	// OtherPages counts its further pages, without blank pages.

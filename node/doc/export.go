@@ -79,17 +79,21 @@ type Export struct {
 	// Unreviewed adds the documents that wait for review to an export with a template, which otherwise contains only
 	// finished documents. Exports without a template always contain them.
 	Unreviewed bool
-	// Bills selects one of the two files of a template such as xero. If it is empty, a settled bill fails the export.
+	// Bills selects one of the files of a template such as xero. If it is empty, a bill of another file fails the export.
 	Bills Bills
+	// All adds the invoices that an export batch already contains to a download for accounting software.
+	All bool
 }
 
-// Bills selects one of the two files for accounting software that cannot mark an imported bill as settled.
+// Bills selects one of the files for accounting software that pays each imported bill in full, to the supplier's
+// usual account.
 type Bills string
 
 // The files of bills.
 const (
-	BillsOpen    Bills = "open"    // the bills that are to be transferred
+	BillsOpen    Bills = "open"    // the bills whose total is to be transferred to the usual account
 	BillsSettled Bills = "settled" // the bills that are paid or collected by direct debit
+	BillsManual  Bills = "manual"  // the bills for which another amount is due, or another account is to be paid
 )
 
 // File holds the file name and the media type (MIME type) of a streamed export file.

@@ -14,7 +14,8 @@ type Extraction struct {
 	DataUnits map[string]string `json:"data_units,omitempty"`
 	// Verdict states how far Data can be relied on.
 	Verdict ResultVerdict `json:"verdict,omitempty"`
-	// Payment states what to pay, if the document was read as an invoice. It has an amount only if the verdict is accepted.
+	// Payment states what to pay, if the document was read as an invoice. It has an amount only if the invoice has passed
+	// the checks of a node or, without a node, is accepted and a language model has read its wording.
 	Payment *PaymentInstruction `json:"payment,omitempty"`
 	// Wording is the status of an invoice's [Result.Wording].
 	Wording WordingStatus `json:"wording,omitempty"`

@@ -89,6 +89,15 @@ var controlFindings = []finding{
 			summary: "The document asked for an advance payment."},
 		note: "It comes from a deposit invoice, a pro forma invoice with payment details, or another request to pay in advance."},
 
+	{code: "contradicted_entry", payment: true,
+		hold: &holdSpec{derived: true, answer: acknowledges(ReasonContradictedEntry),
+			sentence: "An entered amount, currency or account contradicts the page or your company's details. Check the entry."},
+		reason: &reasonSpec{severity: severityControl, mandatory: true,
+			title:   "Entry contradicts the page",
+			advice:  "The entered value %s contradicts the page, or is an account of your own company. Correct it if it is a mistake.",
+			summary: "An entered amount, currency or account contradicted the page."},
+		note: "Correct the value, or [acknowledge the finding](learning.md#corrections-that-contradict-the-page)."},
+
 	{code: "first_invoice",
 		hold: &holdSpec{derived: true, class: classAnomaly, clearedBy: byApproval,
 			sentence: "This is the supplier's first invoice. Check the supplier, the amounts and the bank account."},

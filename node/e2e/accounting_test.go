@@ -161,7 +161,7 @@ func TestEmbeddedAttachments(t *testing.T) {
 	n.send(n.admin, "GET", path+"/attachments/2", "", http.StatusNotFound)
 	n.send(n.scopedKey("invoice"), "GET", path+"/attachments/1", "", http.StatusOK)
 	n.send(n.scopedKey("contract"), "GET", path+"/attachments/1", "", http.StatusNotFound)
-	if _, err := n.member.Erase(t.Context(), r.ID); err != nil {
+	if _, err := n.member.EraseWithChoice(t.Context(), r.ID, doc.KeepRelated); err != nil {
 		t.Fatal(err)
 	}
 	n.send(n.admin, "GET", path+"/attachments/1", "", http.StatusNotFound)

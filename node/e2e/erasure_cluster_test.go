@@ -90,7 +90,7 @@ func objectsBesideTombstone(t *testing.T, m *nodetest.Member, tombstone doc.Reco
 func checkErasureRequests(t *testing.T, s *nodetest.Site) {
 	ids := submitToAll(t, s, "request-", 30)
 	for i, id := range ids {
-		if _, err := s.Members[i%len(s.Members)].Erase(t.Context(), id); err != nil {
+		if _, err := s.Members[i%len(s.Members)].EraseWithChoice(t.Context(), id, doc.KeepRelated); err != nil {
 			t.Errorf("erase %s: %v", id, err)
 		}
 	}
@@ -139,7 +139,7 @@ func checkErasureDuringLLMRequest(t *testing.T, s *nodetest.Site) {
 		r, err := other.Get(ctx, receipt.ID)
 		return err == nil && r.State == doc.StateReading
 	})
-	tombstone, err := other.Erase(t.Context(), receipt.ID)
+	tombstone, err := other.EraseWithChoice(t.Context(), receipt.ID, doc.KeepRelated)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -83,7 +83,7 @@ func TestErasureNamesRelatedDocuments(t *testing.T) {
 	for _, response := range []string{
 		s.must(anna, "GET", "/api/v1/documents/"+string(b.invoice)+"/erasure", ""),
 		s.must(anna, "POST", "/many/ask", idForm(b.invoice)),
-		s.must(anna, "DELETE", "/api/v1/documents/"+string(b.invoice), ""),
+		s.must(anna, "DELETE", "/api/v1/documents/"+string(b.invoice)+"?related=keep", ""),
 	} {
 		isCounted := strings.Contains(response, `"shares_pages_with_hidden":3`) || strings.Contains(response, "3 such documents")
 		if !isCounted || strings.Contains(response, string(b.batch)) || strings.Contains(response, string(b.mail)) || strings.Contains(response, "stack") {
@@ -132,7 +132,7 @@ func TestErasureOfAnOfferedEmailInvitesNoOtherErasure(t *testing.T) {
 			t.Errorf("the prompt does not mark %s as offered", id)
 		}
 	}
-	page := s.must(admin, "POST", "/many/erase", form)
+	page := s.must(admin, "POST", "/many/erase", form+"&related=keep")
 	if !strings.Contains(page, string(b.forwarded)) || strings.Contains(page, string(b.second)) {
 		t.Errorf("the result must name the forwarded e-mail, and not the second invoice:\n%s", visibleText(page))
 	}
@@ -145,7 +145,7 @@ func TestReviewNamesAnErasedOriginal(t *testing.T) {
 	s, v := newControlledSite(t), testInvoice{number: "KW-2601", net: 300}
 	admin, original := s.key("admin", ""), s.finish(v)
 	duplicate := s.upload("copy.pdf", append(v.pdf(), '\n'))
-	s.must(admin, "DELETE", "/api/v1/documents/"+string(original.ID), "")
+	s.must(admin, "DELETE", "/api/v1/documents/"+string(original.ID)+"?related=keep", "")
 	page := visibleText(s.must(admin, "GET", "/review/"+string(duplicate.ID), ""))
 	if !strings.Contains(page, "has since been erased") || strings.Contains(page, "Nothing to check") {
 		t.Errorf("the review screen says:\n%s", page)
@@ -182,7 +182,7 @@ func TestErasureNamesJoinedDocuments(t *testing.T) {
 	s.check(err)
 	s.await("the join is undone", func() bool { return s.processed(joined).Replaced && !s.processed(back).Replaced })
 	check("after the undo", all)
-	tombstone, err := s.admin.Erase(ctx, joined)
+	tombstone, err := s.admin.EraseWithChoice(ctx, joined, doc.KeepRelated)
 	if err != nil || len(tombstone.SharesPagesWith) != 3 {
 		t.Errorf("the erasure names %v, error %v", tombstone.SharesPagesWith, err)
 	}
@@ -201,13 +201,14 @@ func TestEraseCommandNamesRelatedDocuments(t *testing.T) {
 	if out := p.command("", "ls", "--role", "container"); !strings.Contains(strings.Join(strings.Fields(out), " "), string(receipt.ID)+" container - ") {
 		t.Errorf("recto ls does not show the batch as a container: %s", out)
 	}
+	p.wantOutcome(1, "--keep-related", "erase", string(parts[0]))
 	for _, step := range []struct {
 		flags         []string
 		want          string
 		part, inBatch bool // whether each is erased afterwards
 	}{
 		{[]string{"--dry-run"}, "monday.pdf (other pages that remain in other documents: 1)", false, false},
-		{nil, "is erased\nOther documents contain pages of " + string(parts[0]) + ":\n  " + string(receipt.ID), true, false},
+		{[]string{"--keep-related"}, "is erased\nOther documents contain pages of " + string(parts[0]) + ":\n  " + string(receipt.ID), true, false},
 		{[]string{"--with-related"}, string(receipt.ID) + " is erased\n", true, true},
 	} {
 		out := p.command("", slices.Concat([]string{"erase", string(parts[0])}, step.flags)...)
@@ -216,4 +217,44 @@ func TestEraseCommandNamesRelatedDocuments(t *testing.T) {
 			t.Errorf("recto erase %v prints %q, want %q; the batch is %s", step.flags, out, step.want, p.record(receipt.ID).State)
 		}
 	}
+}
+
+func TestErasureNeedsAChoiceAboutEmailsAndCopies(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	s, ctx := newControlledSite(t), t.Context()
+	admin, page := s.key("admin", ""), typed("Dear Ms Berg,", "your appointment at our clinic in Harbour Road has moved to 14 March.", "Kind regards")
+	mail := s.upload("first.eml", mailWith("first", pdfOfPages(page)))
+	letter := s.processed(mail.Children[0])
+	forwarded := s.upload("second.eml", mailWith("second", append(pdfOfPages(page), "% saved again\n"...)))
+	saved := s.processed(forwarded.Children[0])
+	other := s.upload("other.pdf", pdfOfPages(strings.Replace(page, "14 March", "15 March", 1)))
+
+	if _, err := s.admin.Erase(ctx, letter.ID); doc.DetailOf(err) != doc.DetailRelatedDocuments || !strings.Contains(err.Error(), string(saved.ID)) {
+		t.Errorf("an erasure without a choice gives %v", err)
+	}
+	status, prompt := s.send(admin, "POST", "/many/erase", idForm(letter.ID))
+	if status != http.StatusConflict || !strings.Contains(prompt, `name="related" value="erase"`) || !strings.Contains(prompt, "offered."+string(saved.ID)) {
+		t.Errorf("the form without a choice gives %d:\n%s", status, visibleText(prompt))
+	}
+	if s.processed(letter.ID).State == doc.StateErased {
+		t.Fatal("the letter was erased without a choice")
+	}
+	tombstone, err := s.admin.EraseWithChoice(ctx, letter.ID, doc.EraseRelated)
+	if err != nil || tombstone.ID != letter.ID || len(tombstone.SharesPagesWith) > 0 {
+		t.Errorf("the erasure leaves %v, error %v", tombstone.SharesPagesWith, err)
+	}
+	for _, r := range []doc.Record{mail, letter, forwarded, saved, other} {
+		if state := s.processed(r.ID).State; (state == doc.StateErased) == (r.ID == other.ID) {
+			t.Errorf("%s is %s", r.Name, state)
+		}
+	}
+
+	last := s.upload("last.eml", mailWith("last", append(pdfOfPages(page), '\n')))
+	s.must(admin, "POST", "/many/erase", idForm(s.processed(last.Children[0]).ID)+"&related=erase&offered."+string(last.ID)+"=true")
+	if state := s.processed(last.ID).State; state != doc.StateErased {
+		t.Errorf("the offered e-mail is %s", state)
+	}
+	_, err = s.admin.Erase(ctx, other.ID) // it has no related documents
+	s.check(err)
 }

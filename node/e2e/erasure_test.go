@@ -118,6 +118,7 @@ func (p *process) killDuringErasure(form url.Values, at doc.ID) {
 	if err != nil {
 		p.t.Fatal(err)
 	}
+	form.Set("related", string(doc.KeepRelated))
 	req, err := http.NewRequestWithContext(p.t.Context(), http.MethodPost, access.URL+"/many/erase", strings.NewReader(form.Encode()))
 	if err != nil {
 		p.t.Fatal(err)

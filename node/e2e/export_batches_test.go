@@ -99,7 +99,7 @@ func TestExportBatches(t *testing.T) {
 	checkTicketTemplate(t, restoredSite, restored)
 
 	for _, erased := range []doc.ID{id, ticket} {
-		if _, err := restored.Erase(ctx, erased); err != nil {
+		if _, err := restored.EraseWithChoice(ctx, erased, doc.KeepRelated); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -24,7 +24,7 @@ func TestErasedInvoiceStaysBooked(t *testing.T) {
 		t.Fatal(err)
 	}
 	site.Until("another node has erased the invoice", func(ctx context.Context) bool {
-		_, err := site.Members[1].Erase(ctx, id)
+		_, err := site.Members[1].EraseWithChoice(ctx, id, doc.KeepRelated)
 		return err == nil
 	})
 	var backup []byte
@@ -55,7 +55,7 @@ func TestReviewerReleasesRepeatedInvoice(t *testing.T) {
 	first := s.finish(testInvoice{number: "KW-4711"})
 	_, err := s.admin.CreateBatch(t.Context(), doc.Query{}, req)
 	s.check(err)
-	_, err = s.admin.Erase(t.Context(), first.ID)
+	_, err = s.admin.EraseWithChoice(t.Context(), first.ID, doc.KeepRelated)
 	s.check(err)
 	second := s.finish(testInvoice{number: "KW-4711", net: 200})
 	action, answer := "/review/"+string(second.ID)+"/before", "another "+string(first.ID)
@@ -77,7 +77,7 @@ func TestSplitFileWithErasedPartIsReprocessed(t *testing.T) {
 	path := "/api/v1/documents/" + string(file.ID)
 	s.must(admin, "POST", path+"/split", `{"documents":[{"pages":[1]},{"pages":[2]}]}`)
 	parts := s.processed(file.ID).Children
-	_, err := s.admin.Erase(t.Context(), s.processed(parts[1]).ID)
+	_, err := s.admin.EraseWithChoice(t.Context(), s.processed(parts[1]).ID, doc.KeepRelated)
 	s.check(err)
 	s.must(admin, "POST", path+"/retry", `{}`)
 	if r := s.processed(file.ID); r.State != doc.StateDone || !slices.Equal(r.Children, parts) || s.processed(parts[1]).State != doc.StateErased {

@@ -149,7 +149,7 @@ func TestFiling_FolderAndBucket(t *testing.T) {
 	// One document cannot be written, and the next one is.
 	must(os.WriteFile(filepath.Join(dir, "Blocked"), nil, 0o600))
 	finish(3, "Blocked")
-	p.ask(http.MethodDelete, "/api/v1/documents/"+string(id), "", http.StatusOK, nil)
+	p.ask(http.MethodDelete, "/api/v1/documents/"+string(id)+"?related=keep", "", http.StatusOK, nil)
 	p.awaitFilingState("dms", "not_filed")
 	p.until("the erased document is gone", func() bool { return slices.Equal(filedNames(dir), []string{"Blocked"}) })
 	must(os.Remove(filepath.Join(dir, "Blocked")))
@@ -178,7 +178,7 @@ func TestFiling_XMLInvoiceIsFiledAsItArrived(t *testing.T) {
 	if got, err := os.ReadFile(filepath.Join(dir, "invoice.xml")); !bytes.Equal(got, invoice) {
 		t.Errorf("the filed invoice differs: %s %v", got, err)
 	}
-	p.ask(http.MethodDelete, "/api/v1/documents/"+string(id), "", http.StatusOK, nil)
+	p.ask(http.MethodDelete, "/api/v1/documents/"+string(id)+"?related=keep", "", http.StatusOK, nil)
 	p.until("the invoice is removed", func() bool { return len(filedNames(dir)) == 0 })
 }
 

@@ -182,7 +182,7 @@ func TestFreeArea_ChosenByAReviewer(t *testing.T) {
 
 	// The choice outlasts all documents that the layout had.
 	for _, id := range append(teachers, first.ID) {
-		_, err := s.member.Erase(ctx, id)
+		_, err := s.member.EraseWithChoice(ctx, id, doc.KeepRelated)
 		s.must(err)
 	}
 	s.teach()
@@ -223,7 +223,7 @@ func TestFreeArea_ChosenByAReviewer(t *testing.T) {
 	stored, err := s.member.List(ctx, doc.Query{Type: areaType})
 	s.must(err)
 	for _, d := range stored.Documents {
-		_, err := s.member.Erase(ctx, d.ID)
+		_, err := s.member.EraseWithChoice(ctx, d.ID, doc.KeepRelated)
 		s.must(err)
 	}
 	keys, err := s.member.Keys(ctx)

@@ -105,7 +105,7 @@ func TestLayouts_AreKnownAfterARestore(t *testing.T) {
 	from.expectKnown(to, 1)
 
 	words := []byte("objects/page-text/" + from.teachers[0])
-	_, err = to.Erase(t.Context(), from.teachers[0])
+	_, err = to.EraseWithChoice(t.Context(), from.teachers[0], doc.KeepRelated)
 	if to.must(err); !bytes.Contains(full, words) || bytes.Contains(to.backUp(nil), words) {
 		t.Error("the words of a teacher must be in the backup before its erasure, and in none after it")
 	}

@@ -61,7 +61,7 @@ func TestLearnedLayout_ListsTheDocumentsBeforeAFailedAudit(t *testing.T) {
 			t.Errorf("reprocessing %s sends no request: %+v", rec.Name, rec.Result.Layout)
 		}
 	}
-	_, err := member.Erase(t.Context(), alone[0])
+	_, err := member.EraseWithChoice(t.Context(), alone[0], doc.KeepRelated)
 	r.check(err)
 	if l = r.layouts()[0]; len(l.Suspects) > 0 || l.Processed != len(r.keys)-1 || l.LastSent.ID == alone[0] {
 		t.Errorf("after reprocessing and an erasure: %+v", l)

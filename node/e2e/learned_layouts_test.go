@@ -280,7 +280,7 @@ func TestLearnedLayout_Lifecycle(t *testing.T) {
 			t.Error("reprocessing sends a request")
 		}
 		for layouts := r.layouts(); len(layouts) > 0; layouts = r.layouts() {
-			_, err := member.Erase(t.Context(), layouts[0].ID)
+			_, err := member.EraseWithChoice(t.Context(), layouts[0].ID, doc.KeepRelated)
 			r.check(err)
 		}
 		r.expectNeed(n+1, true, "after the erasure of all examples")
@@ -401,7 +401,7 @@ func testRemovalOnAllNodes(r *seriesRun, n int) {
 	r.call(http.MethodDelete, path+"/"+string(r.layouts()[0].ID), nil, nil)
 	expectRemoved("after the deletion of the layout")
 	for id := range r.keys {
-		_, err := r.Members[1].Erase(r.t.Context(), id)
+		_, err := r.Members[1].EraseWithChoice(r.t.Context(), id, doc.KeepRelated)
 		r.check(err)
 	}
 	expectRemoved("after the erasure of all examples")

@@ -317,7 +317,7 @@ func (p *process) forgets(t *testing.T, id doc.ID, model string) {
 	t.Helper()
 	before := p.record(id)
 	var gone doc.Record
-	p.ask(http.MethodDelete, "/api/v1/documents/"+string(id), "", http.StatusOK, &gone)
+	p.ask(http.MethodDelete, "/api/v1/documents/"+string(id)+"?related=keep", "", http.StatusOK, &gone)
 	if gone.State != doc.StateErased || gone.Result != nil || gone.Review != nil || gone.Name != "" {
 		t.Errorf("tombstone %+v", gone)
 	}

@@ -49,7 +49,7 @@ func TestLifeCycle_ThreeNodes(t *testing.T) {
 		s.await(m.Name+" has the files", func() bool { return len((&process{data: m.Data}).holding(t, "Regards from Zinnober")) > 0 })
 		for _, id := range []doc.ID{mail.Children[0], batch, parts[0].ID} {
 			s.await(m.Name+" refuses the erasure", func() bool {
-				_, err := m.Erase(ctx, id)
+				_, err := m.EraseWithChoice(ctx, id, doc.KeepRelated)
 				return doc.CodeOf(err) == doc.Conflict
 			})
 		}

@@ -25,7 +25,7 @@ func TestLifeCycle_MailBringsAnErasedFileAgain(t *testing.T) {
 		ctx, v := s.t.Context(), s.newInvoice()
 		first := s.upload("first.eml", mailWith("first", pdfOfPages(v.page)))
 		invoice := s.settle(first.Children[0]).ID
-		_, err := s.admin.Erase(ctx, invoice)
+		_, err := s.admin.EraseWithChoice(ctx, invoice, doc.KeepRelated)
 		s.check(err)
 		again := s.upload("again.eml", mailWith("again", pdfOfPages(v.page)))
 		for range 2 {
@@ -48,7 +48,7 @@ func TestLifeCycle_MailBringsAnErasedFileAgain(t *testing.T) {
 			s.t.Errorf("the related documents are %+v, %v; want the second e-mail", preview.SharesPagesWith, err)
 		}
 		for _, id := range []doc.ID{first.ID, again.ID} {
-			_, err = s.admin.Erase(ctx, s.processed(id).ID)
+			_, err = s.admin.EraseWithChoice(ctx, s.processed(id).ID, doc.KeepRelated)
 			s.check(err)
 		}
 		s.checkOutputsAgree("after erasing the e-mails")

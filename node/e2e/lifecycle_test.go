@@ -196,7 +196,7 @@ func TestLifeCycle_ErasedEmailLeavesNoText(t *testing.T) {
 		}
 		file, heir, word := kind.build(s, s.newInvoice())
 		s.settle(file)
-		_, err := s.admin.Erase(t.Context(), file)
+		_, err := s.admin.EraseWithChoice(t.Context(), file, doc.KeepRelated)
 		s.check(err)
 		s.await(kind.name+": no byte of its text remains", func() bool {
 			return len(folder.holding(t, word))+len(folder.holding(t, strings.ToLower(word))) == 0
@@ -225,7 +225,7 @@ func TestLifeCycle_Duplicates(t *testing.T) {
 		if page := s.must(s.api, "POST", "/many/ask", idForm(original)); !strings.Contains(page, string(again)) {
 			s.t.Error("the prompt does not offer the duplicate")
 		}
-		tombstone, err := s.admin.Erase(s.t.Context(), original)
+		tombstone, err := s.admin.EraseWithChoice(s.t.Context(), original, doc.KeepRelated)
 		if err != nil || !slices.Equal(tombstone.RemainingDuplicates, []doc.ID{again}) {
 			s.t.Errorf("the erasure names %v, %v; want the duplicate", tombstone.RemainingDuplicates, err)
 		}

@@ -99,7 +99,7 @@ func TestModelRequestsInTheBrowser(t *testing.T) {
 	c.until("the last page links only back", `document.querySelector('#requests [rel=prev]') && !document.querySelector('#requests [rel=next]')`)
 	b.shot("llm-requests")
 
-	p.ask(http.MethodDelete, "/api/v1/documents/"+id, "", http.StatusOK, nil)
+	p.ask(http.MethodDelete, "/api/v1/documents/"+id+"?related=keep", "", http.StatusOK, nil)
 	for _, path := range []string{"/cloud/documents/" + id, logged} {
 		open(path)
 		if text := eval[string](b, `document.documentElement.outerHTML`); strings.Contains(text, "Quillmere") || strings.Contains(text, "image/jpeg") || strings.Contains(text, "scan.pdf") {

@@ -301,7 +301,7 @@ func TestLLMRoute_LeaderDiesAndDocumentIsErasedBetweenSteps(t *testing.T) {
 	const erased = 1
 	leader.kill()
 	s.until("the letter is erased", func() bool {
-		code, _, err := s.call(http.MethodDelete, "/api/v1/documents/"+string(ids[erased]), nil)
+		code, _, err := s.call(http.MethodDelete, "/api/v1/documents/"+string(ids[erased])+"?related=keep", nil)
 		return err == nil && code/100 == 2
 	})
 	delete(ids, erased)

@@ -76,7 +76,7 @@ func TestLooseAmountAnswerEndsWithUndoOrErasure(t *testing.T) {
 	if third.State != doc.StateDone {
 		t.Fatalf("the third invoice waits: %v", third.ReviewReasons)
 	}
-	_, err := s.admin.Erase(t.Context(), first.ID)
+	_, err := s.admin.EraseWithChoice(t.Context(), first.ID, doc.KeepRelated)
 	s.check(err)
 	s.await("the answer is forgotten", func() bool {
 		s.must(admin, "POST", "/api/v1/documents/"+string(third.ID)+"/retry", `{}`)

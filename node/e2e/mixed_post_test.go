@@ -182,7 +182,7 @@ func TestMixedPost_CutsTeach(t *testing.T) {
 	kept := want("after the proposed cut was removed", 0, 0)
 	cut(kept.ID, []int{1}, []int{2})
 	want("after a later reviewer has cut there", 0, 1)
-	if _, err := m.Erase(t.Context(), first.ID); err != nil {
+	if _, err := m.EraseWithChoice(t.Context(), first.ID, doc.KeepRelated); err != nil {
 		t.Fatal(err)
 	}
 	want("when only the cut is left", 2, 0)

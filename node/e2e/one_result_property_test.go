@@ -182,7 +182,7 @@ func (r *resultRun) act() *resultDocument {
 	}
 	chosen, method := pick(r.random, requests...), http.MethodPost
 	if r.random.IntN(25) == 0 && len(remaining) > len(r.documents)/2 {
-		chosen, method = request{name: "erase"}, http.MethodDelete
+		chosen, method = request{name: "erase", path: "?related=keep"}, http.MethodDelete
 	}
 	status, raw := r.request(method, "/documents/"+d.id+chosen.path, "application/json", chosen.body)
 	r.t.Logf("%s: %s %s -> %d", d.name, chosen.name, chosen.body, status)

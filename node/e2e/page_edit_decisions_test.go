@@ -91,7 +91,7 @@ func (s *editSite) testSharedParts() {
 func (s *editSite) testErasedSource() {
 	a, note := s.file(s.notePage()), s.file(s.notePage())
 	joined := s.join(a.ID, note.ID)
-	_, err := s.admin.Erase(s.t.Context(), note.ID)
+	_, err := s.admin.EraseWithChoice(s.t.Context(), note.ID, doc.KeepRelated)
 	s.check(err)
 	s.refused(s.tryCut(joined.ID, 0, []int{1}, []int{2}))
 	if r := s.made(s.tryCut(joined.ID, 2, []int{1}))[0]; r.Result.Pages != 1 {

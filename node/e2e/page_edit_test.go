@@ -334,7 +334,7 @@ func (s *editSite) testSafeguards() {
 
 func (s *editSite) testErasure() {
 	erase := func(id doc.ID) {
-		_, err := s.admin.Erase(s.t.Context(), id)
+		_, err := s.admin.EraseWithChoice(s.t.Context(), id, doc.KeepRelated)
 		s.check(err)
 	}
 	file := s.file(s.notePage(), s.notePage(), s.notePage())
@@ -382,7 +382,7 @@ func (s *editSite) testRetention() {
 	s.must(s.key("admin", ""), "PUT", "/api/v1/retention", `{"rules":[{"type":"invoice","years":8}]}`)
 	retyped := []doc.SplitDocument{{Pages: []int{1, 1}, From: []doc.ID{a.ID, b.ID}, Type: "receipt"}}
 	joined := s.made(s.admin.EditPages(s.t.Context(), a.ID, retyped, nil, client.EditOptions{}))[0]
-	if s.refused(s.admin.Erase(s.t.Context(), joined.ID)); joined.Kind() != "receipt" {
+	if s.refused(s.admin.EraseWithChoice(s.t.Context(), joined.ID, doc.KeepRelated)); joined.Kind() != "receipt" {
 		s.t.Errorf("the joined document has the type %s", joined.Kind())
 	}
 }

@@ -360,7 +360,7 @@ func TestLastPageNotNeeded_OnThreeNodes(t *testing.T) {
 				t.Errorf("%s: the statement covers %s", typeName, name)
 			}
 		}
-		if _, err := nodes[1].Erase(t.Context(), source.ID); err != nil {
+		if _, err := nodes[1].EraseWithChoice(t.Context(), source.ID, doc.KeepRelated); err != nil {
 			t.Fatal(err)
 		}
 		awaitAll("the erasure ends the statement", true)

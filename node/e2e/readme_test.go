@@ -35,7 +35,7 @@ func TestManualCommands(t *testing.T) {
 		want  []string // in the output, in this order
 	}{
 		{"README.md", "", []string{
-			"INV-48213", "payment: 520.29 EUR", "Verdict: accepted, no review needed.", // extract
+			"INV-48213", "proposed, not payable yet: 520.29 EUR", "Verdict: accepted, no review needed.", // extract
 		}},
 		{"docs/quickstart.md", "", []string{
 			"✓ invoice_number", "INV-48213", // extract

@@ -88,7 +88,7 @@ func TestReference_LastsFromUploadToErasure(t *testing.T) {
 	if err := cmp.Or(err, export.Close()); err != nil || strings.Count(string(lines), `"reference":"CANARY-4711","metadata":{"team":"R&D"}`) != 2 {
 		t.Errorf("export %s, error %v", lines, err)
 	}
-	if erased, err := m.Erase(ctx, parts[1]); err != nil || erased.Reference != "" || erased.Metadata != "" {
+	if erased, err := m.EraseWithChoice(ctx, parts[1], doc.KeepRelated); err != nil || erased.Reference != "" || erased.Metadata != "" {
 		t.Errorf("tombstone %+v, error %v", erased, err)
 	}
 	backup, err := m.Backup(ctx)
@@ -146,7 +146,7 @@ func TestChanges_ContinueOnAnyNode(t *testing.T) {
 		want[last] = reference
 		catchUp(s.Members[(i+1)%3])
 	}
-	if _, err := s.Members[0].Erase(t.Context(), last); err != nil {
+	if _, err := s.Members[0].EraseWithChoice(t.Context(), last, doc.KeepRelated); err != nil {
 		t.Fatal(err)
 	}
 	want[last] = ""

@@ -107,7 +107,7 @@ func TestRestore_IntoTheNodeInUse(t *testing.T) {
 
 	invoice, err1 := n.Type(ctx, "invoice")
 	invoice.TwoFrom = "5000"
-	_, err2 = n.Erase(ctx, erased)
+	_, err2 = n.EraseWithChoice(ctx, erased, doc.KeepRelated)
 	n.must(err1, err2, n.PutType(ctx, invoice), n.Hold(ctx, held, "lawsuit"), n.RequireMFA(ctx, "all"),
 		n.SetRetention(ctx, doc.Retention{Rules: []doc.RetentionRule{{Type: "invoice", Years: 8}}, Two: true}),
 		n.DeleteKey(ctx, deleted.ID), n.SetKeyScope(ctx, limited.ID, accessscope.Scope{Types: []string{"contract"}}),
@@ -144,11 +144,11 @@ func TestRestore_ChainIntoAnEmptyNode(t *testing.T) {
 	_, err1 := from.AddUser(ctx, "bert", "reader")
 	_, err2 := from.AddUser(ctx, "carla", "reviewer")
 	_, err3 := to.AddUser(ctx, "rescue", "admin")
-	from.must(err1, err2, err3, from.Call(ctx, http.MethodPut, "/api/v1/backups/nightly", map[string]string{"address": t.TempDir()}, nil))
+	from.must(err1, err2, err3, from.Call(ctx, http.MethodPut, "/api/v1/backups/nightly", map[string]any{"unencrypted": true, "address": t.TempDir()}, nil))
 	full := from.backUp(nil)
 	from.must(from.DeleteUser(ctx, "carla"), from.SetRole(ctx, "bert", "operator"))
 	second := from.backUp(full)
-	_, err := from.Erase(ctx, id)
+	_, err := from.EraseWithChoice(ctx, id, doc.KeepRelated)
 	from.must(err)
 	third := from.backUp(second)
 

@@ -91,7 +91,7 @@ func TestReviewMode_DeliversAtOnceUntilChecksPileUp(t *testing.T) {
 	}
 	n.wantMarkedRows(doc.MaxDeferredReviews)
 	// After the approval below, the node may deliver a waiting report, which would change the counts.
-	_, err = n.Erase(ctx, waiting.ID)
+	_, err = n.EraseWithChoice(ctx, waiting.ID, doc.KeepRelated)
 	n.must(err)
 
 	revised := doc.Correction{Fields: map[string]*string{"customer": new("Tolvane")}}

@@ -195,7 +195,7 @@ func (b *bookingRun) change(id doc.ID) {
 		action{name: "correct", method: "POST", path: "/review", body: `{"fields":` + number + `}`},
 		action{name: "reject", method: "POST", path: "/reject", body: `{"reason":"other"}`},
 		action{name: "undo", method: "POST", path: "/undo", body: `{}`},
-		action{name: "erase", method: "DELETE"})
+		action{name: "erase", method: "DELETE", path: "?related=keep"})
 	if act.path == "/split" {
 		id = file
 	}

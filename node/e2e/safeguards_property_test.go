@@ -74,8 +74,8 @@ func randomAction(random *rand.Rand, a *actor, d *subject) action {
 		pick(random,
 			action{name: "hold", method: "PUT", path: d.path() + "/hold", body: `{"reason":"audit"}`},
 			action{name: "release", method: "DELETE", path: d.path() + "/hold"},
-			action{name: "erase", method: "DELETE", path: d.path()},
-			action{name: "bulk erase", method: "POST", path: "/many/erase", body: "id=" + id}),
+			action{name: "erase", method: "DELETE", path: d.path() + "?related=keep"},
+			action{name: "bulk erase", method: "POST", path: "/many/erase", body: "related=keep&id=" + id}),
 	}...)
 }
 

@@ -113,7 +113,7 @@ func TestSecondReader_AgreementTeachesUntilWithdrawn(t *testing.T) {
 
 	p.review(first[0].ID, `{"fields":{"seller_name":"Tarnwick"}}`)
 	p.ask(http.MethodPost, "/api/v1/documents/"+string(first[1].ID)+"/reopen", "{}", http.StatusOK, nil)
-	p.ask(http.MethodDelete, "/api/v1/documents/"+string(first[2].ID), "", http.StatusOK, nil)
+	p.ask(http.MethodDelete, "/api/v1/documents/"+string(first[2].ID)+"?related=keep", "", http.StatusOK, nil)
 	isConfirmation := func(pick doc.Pick) bool { return strings.HasSuffix(pick.Model, doc.ConfirmationsSuffix) }
 	if !slices.ContainsFunc(p.record(first[0].ID).Review.Read, isConfirmation) {
 		t.Error("the review does not measure the model's confirmations")

@@ -58,7 +58,7 @@ func TestSettlementAnswerEndsWithItsInvoice(t *testing.T) {
 
 	path = "/api/v1/documents/" + string(fifth)
 	sixth := answerAndUpload(6)
-	_, err := s.admin.Erase(t.Context(), fifth)
+	_, err := s.admin.EraseWithChoice(t.Context(), fifth, doc.KeepRelated)
 	s.check(err)
 	if r := s.processed(sixth); r.State != doc.StateDone {
 		t.Errorf("after the erasure, the sixth invoice is %s with %+v", r.State, r.Result.Payment)

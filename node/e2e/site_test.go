@@ -134,7 +134,7 @@ func erasedEverywhere(t *testing.T, s *nodetest.Site) {
 	r := submit(t, up[0], "D-1")
 	readEverywhere(t, s, r.ID)
 	s.Until("the document is erased", func(ctx context.Context) bool {
-		_, err := up[len(up)-1].Erase(ctx, r.ID)
+		_, err := up[len(up)-1].EraseWithChoice(ctx, r.ID, doc.KeepRelated)
 		if err != nil && doc.CodeOf(err) != doc.Unavailable { // which asks to try again
 			t.Fatal(err)
 		}
@@ -185,7 +185,7 @@ func foundEverywhere(t *testing.T, s *nodetest.Site) {
 	last.Start()
 	finds(last, "supersedes", 1)
 	s.Until("the document is erased", func(ctx context.Context) bool {
-		_, err := up[0].Erase(ctx, r.ID)
+		_, err := up[0].EraseWithChoice(ctx, r.ID, doc.KeepRelated)
 		return err == nil
 	})
 	for _, m := range up {

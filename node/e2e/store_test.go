@@ -112,7 +112,7 @@ func TestStore_MissingOriginalIsReported(t *testing.T) {
 	if err != nil || !slices.Equal(result.Report.MissingOriginals, []string{string(id)}) {
 		t.Errorf("the restore reports %+v, want %s: %v", result.Report, id, err)
 	}
-	n.must(n.Call(ctx, http.MethodPut, "/api/v1/backups/nightly", map[string]string{"address": dir}, nil))
+	n.must(n.Call(ctx, http.MethodPut, "/api/v1/backups/nightly", map[string]any{"unencrypted": true, "address": dir}, nil))
 	n.awaitProblem("backup_incomplete", true)
 	if files, err := filepath.Glob(filepath.Join(dir, "*-full.tar")); err != nil || len(files) != 1 {
 		t.Errorf("the scheduled backups are %v: %v", files, err)
@@ -141,7 +141,7 @@ func TestStore_ErasureDuringABackup(t *testing.T) {
 	kept, erased := from.submit("R-1"), from.submit("R-2")
 	var saved bytes.Buffer
 	from.must(from.Node().Backup(ctx, &hookedWriter{w: &saved, hook: func() {
-		_, err := from.Erase(ctx, erased)
+		_, err := from.EraseWithChoice(ctx, erased, doc.KeepRelated)
 		from.must(err)
 	}}, time.Time{}))
 	result, err := to.restore(saved.Bytes(), recovery.RestoreOptions{})

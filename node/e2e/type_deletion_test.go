@@ -33,10 +33,10 @@ func TestDeleteType_OnlyIfUnused(t *testing.T) {
 	_, err := s.member.PutTargets(ctx, areaType, doc.Targets{Review: doc.ReviewNever})
 	s.must(err)
 	expectRefusal("stored documents (2)")
-	_, err = s.member.Erase(ctx, teachers[0])
+	_, err = s.member.EraseWithChoice(ctx, teachers[0], doc.KeepRelated)
 	s.must(err)
 	expectRefusal("stored documents (1)")
-	_, err = s.member.Erase(ctx, teachers[1])
+	_, err = s.member.EraseWithChoice(ctx, teachers[1], doc.KeepRelated)
 	s.must(err)
 
 	s.must(s.member.SetRetention(ctx, doc.Retention{Rules: []doc.RetentionRule{{Type: areaType, Years: 10}}}))

@@ -178,7 +178,7 @@ func TestTypePage_DeletesAnUnusedType(t *testing.T) {
 	e.shot("type-in-use")
 	e.p.ask(http.MethodPut, "/api/v1/retention", `{"rules":[]}`, http.StatusNoContent, nil)
 	for _, id := range e.ids {
-		e.p.ask(http.MethodDelete, "/api/v1/documents/"+string(id), "", http.StatusOK, nil)
+		e.p.ask(http.MethodDelete, "/api/v1/documents/"+string(id)+"?related=keep", "", http.StatusOK, nil)
 	}
 	ask()
 	e.shot("type-deletion")

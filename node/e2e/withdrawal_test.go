@@ -59,7 +59,7 @@ func (n restoreNode) withdrawingChanges() []func(doc.ID) {
 		}
 	}
 	erase := func(id doc.ID) {
-		_, err := n.Erase(n.t.Context(), id)
+		_, err := n.EraseWithChoice(n.t.Context(), id, doc.KeepRelated)
 		n.must(err)
 	}
 	return []func(doc.ID){
@@ -220,7 +220,7 @@ func TestErasureOfAnExportedInvoice_OnThreeNodes(t *testing.T) {
 	erp.expectOnly(kept, erased)
 	erp.kill()
 	kept = second.correctOrder(kept.ID, "CORRECTED-LATER")
-	_, err := second.Erase(ctx, erased.ID)
+	_, err := second.EraseWithChoice(ctx, erased.ID, doc.KeepRelated)
 	second.must(err)
 	founder.Stop()
 	erp.start()

@@ -347,7 +347,7 @@ func TestWording_RejectionAndErasureWithdraw(t *testing.T) {
 	teacher = s.submit("new_words", "", "Happy Easter holidays")
 	s.approve(teacher)
 	dependant = s.submit("done", "", "Happy Easter holidays")
-	_, err := s.next().Erase(t.Context(), teacher.ID)
+	_, err := s.next().EraseWithChoice(t.Context(), teacher.ID, doc.KeepRelated)
 	succeed(t, err)
 	s.submit("waits", "", "Happy Easter holidays")
 
@@ -395,7 +395,7 @@ func TestWording_ErasedEmailLeavesNoText(t *testing.T) {
 		t.Fatal("the test cannot find the stored emails")
 	}
 	for _, invoice := range []doc.Record{plain, approved, waiting} {
-		_, err := m.Erase(t.Context(), invoice.Parent)
+		_, err := m.EraseWithChoice(t.Context(), invoice.Parent, doc.KeepRelated)
 		succeed(t, err)
 	}
 	s.Until("no byte of the emails remains", func(context.Context) bool { return len(folder.holding(t, "zinnober")) == 0 })
@@ -458,7 +458,7 @@ func TestWording_ErasureRemovesDigests(t *testing.T) {
 	s.submit("done", first)
 	before := restart()
 	for _, id := range []doc.ID{erased.ID, kept.Parent} {
-		_, err := m.Erase(t.Context(), id)
+		_, err := m.EraseWithChoice(t.Context(), id, doc.KeepRelated)
 		succeed(t, err)
 		s.submit("done", "") // it waits until the erasure is learned
 	}

@@ -165,7 +165,8 @@ func TestOnlyAFinishedInvoiceHasAnAmountToPay(t *testing.T) {
 			r.Children, r.Result.Split = []doc.ID{"a"}, &doc.Split{Documents: []doc.SplitDocument{{}}}
 		}, ""},
 		"with an assumed method": {doc.StateDone, assume, doc.VerdictDoubtful},
-		"not stored":             {"", nil, doc.VerdictAccepted},
+		"not stored":             {"", func(r *doc.Record) { r.Result.Wording = &doc.Wording{Status: doc.WordingRead, ReadBy: doc.ReadByModel} }, doc.VerdictAccepted},
+		"not stored, unread":     {"", nil, doc.VerdictAccepted},
 		"not stored, unverified": {"", func(r *doc.Record) { r.Result.AddHolds(doc.ReviewHold{Code: doc.HoldReviewAll}) }, doc.VerdictUnverified},
 		"not stored, cancelled":  {"", func(r *doc.Record) { r.Result.AddHolds(doc.ReviewHold{Code: doc.HoldCancelled}) }, doc.VerdictDoubtful},
 	} {
@@ -175,7 +176,7 @@ func TestOnlyAFinishedInvoiceHasAnAmountToPay(t *testing.T) {
 		}
 		got := Of(types.Shipped(), r, false)
 		for _, p := range []*doc.PaymentInstruction{got.Payment, got.Result.Payment} {
-			if hasAmount := p != nil && p.Amount != ""; got.Verdict != c.want || hasAmount != (c.want == doc.VerdictAccepted) ||
+			if hasAmount := p != nil && p.Amount != ""; got.Verdict != c.want || hasAmount != (c.want == doc.VerdictAccepted && name != "not stored, unread") ||
 				p != nil && hasAmount == slices.Contains(p.Unverified, payment.MemberAmount) {
 				t.Errorf("%s: the verdict is %s, want %s, and the instruction is %+v", name, got.Verdict, c.want, p)
 			}

@@ -145,12 +145,15 @@ func TestFileWarnsOfWhatItsDataDoesNotShow(t *testing.T) {
 		field doc.Field
 	}{
 		"":                     {bill, doc.Field{Name: "currency", Value: "USD", Accepted: true}},
+		"nobody has read":      {bill, doc.Field{Name: "currency", Value: "USD", Accepted: true}},
 		"unverified: currency": {bill, doc.Field{Name: "currency", Value: "USD"}},
 		"credit note":          {bill, doc.Field{Name: "type_code", Value: "381", Accepted: true}},
 		"direct debit":         {bill, doc.Field{Name: "payment_method", Value: string(doc.PayByDirectDebit), Accepted: true}},
 	} {
 		result := doc.Result{Type: c.typ.Name, Fields: []doc.Field{c.field, {Name: "gross_total", Value: "5.00", Accepted: true}}}
-		result.DeriveRoute(c.typ, nil, doc.RouteLocal)
+		if result.DeriveRoute(c.typ, nil, doc.RouteLocal); want != "nobody has read" {
+			result.Wording = &doc.Wording{Status: doc.WordingRead, ReadBy: doc.ReadByModel}
+		}
 		if text := strings.Join(OfFile(c.typ, result, "", false).Full().Warnings, "; "); !strings.Contains(text, want) || want == "" && text != "" {
 			t.Errorf("got %q, want %q", text, want)
 		}

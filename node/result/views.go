@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/result/booking"
 )
 
 // Short returns the short view of Of(all, r, false).
@@ -44,16 +45,43 @@ type File struct {
 // OfFile returns the outcome of r, a result of the type t. detected is the type that the file would have had
 // otherwise. hasModel reports that a language model should have read the file.
 func OfFile(t doc.Type, r doc.Result, detected string, hasModel bool) File {
-	var known []doc.ExtractionProblem
-	if hasModel && r.Usage.Questions == 0 && !r.HasWarningWith(doc.TraitModelFailure) {
-		known = []doc.ExtractionProblem{{Code: doc.ProblemNoModel, Message: "the model was not asked: check its status, and retry"}}
-	}
-	f := File{docType: t}
-	f.record, f.Extraction = build([]doc.Type{t}, doc.Record{Result: &r}, false, known...)
-	if f.DetectedType = detected; r.Route == doc.RouteReview {
+	f := newFile(t, doc.Record{Result: &r}, detected, hasModel)
+	if r.Route == doc.RouteReview {
 		f.record.ReviewReasons = f.record.ExtractionReasons(t)
 	}
 	f.record.ReviewReasons = withFindings(f.record.ReviewReasons, t, f.record, f.Extraction)
+	if booking.WhyWithheld(f.record) == booking.Unread {
+		f.Warnings = append(slices.Clip(f.Warnings), "the invoice has no amount to pay, because nobody has read its wording: upload it to a node, and have it reviewed")
+	}
+	return f
+}
+
+// OfCheckedFile is like OfFile for a file about which a node has decided as about an upload. r has the state that the
+// upload would have, and no ID.
+func OfCheckedFile(t doc.Type, r doc.Record, detected string, hasModel bool) File {
+	f := newFile(t, r, detected, hasModel)
+	var codes []string
+	for _, reason := range r.ReviewReasons {
+		if code := string(reason.Code); !slices.Contains(codes, code) {
+			codes = append(codes, code)
+		}
+	}
+	if len(codes) > 0 {
+		text := "an upload of this invoice would wait for review (" + strings.Join(codes, ", ") + "), so it has no amount to pay"
+		f.Warnings = append(slices.Clip(f.Warnings), text)
+	}
+	f.record.State = ""
+	return f
+}
+
+func newFile(t doc.Type, r doc.Record, detected string, hasModel bool) File {
+	var known []doc.ExtractionProblem
+	if hasModel && r.Result.Usage.Questions == 0 && !r.Result.HasWarningWith(doc.TraitModelFailure) {
+		known = []doc.ExtractionProblem{{Code: doc.ProblemNoModel, Message: "the model was not asked: check its status, and retry"}}
+	}
+	f := File{docType: t}
+	f.record, f.Extraction = build([]doc.Type{t}, r, false, known...)
+	f.DetectedType = detected
 	return f
 }
 

@@ -157,7 +157,9 @@ func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	if bulk != nil || c.Approve && s.hidesUnreadEmail(ctx, next) {
 		next.Review.InBulk = !current.IsWordingApproved()
 	}
-	s.warnAboutContradictions(t, words, *current.Result, next.Result)
+	if err := s.warnAboutContradictions(ctx, t, words, current, next.Result); err != nil {
+		return doc.Record{}, err
+	}
 	request := decision.Request{
 		Approve: c.Approve, Acknowledge: c.Acknowledge, Overrule: c.Overrule,
 		RememberBuyer: !c.ThisDocumentOnly && MayRememberBuyer(ctx), Reopen: staysOpen,
@@ -251,6 +253,7 @@ func (s *Service) PreserveReview(ctx context.Context, before doc.Record, next *d
 	if err := s.preserveCorrections(ctx, before, next); err != nil {
 		return err
 	}
+	keepContradictions(before.Result, next)
 	return s.holdRestoredFile(ctx, before, next)
 }
 

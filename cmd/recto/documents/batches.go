@@ -115,8 +115,8 @@ func (b batchCommand) create(ctx context.Context, path string) error {
 	created, err := b.client.CreateBatch(ctx, b.query, b.request)
 	if coded := (*doc.Error)(nil); errors.As(err, &coded) && coded.Detail == accounting.DetailEmptyBatch {
 		p, previewErr := b.client.PreviewBatch(ctx, b.query, b.request)
-		if previewErr == nil && b.wantsSettled(p.Omitted, path) {
-			return b.createOnlySettled(ctx, p, path)
+		if previewErr == nil && b.wantsOtherFiles(p.Omitted, path) {
+			return b.createWithoutOpen(ctx, p, path)
 		}
 		if previewErr == nil {
 			printPreview(b.Err, p, b.request.All)
@@ -134,8 +134,8 @@ func (b batchCommand) create(ctx context.Context, path string) error {
 	if path != "" {
 		err = b.saveCreated(ctx, created.Number, path)
 	}
-	if err == nil && b.wantsSettled(created.Omitted, path) {
-		all.SettledBatch, all.SettledFile, err = b.createSettled(ctx, path)
+	if err == nil && b.wantsOtherFiles(created.Omitted, path) {
+		err = b.createOtherFiles(ctx, &all, created.Omitted, path)
 	}
 	return errors.Join(b.printCreated(report, all), err)
 }

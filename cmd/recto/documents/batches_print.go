@@ -36,6 +36,9 @@ func describeTemplate(b accounting.Batch) string {
 	if b.Settled {
 		return b.TemplateName + ", paid or debited"
 	}
+	if b.Manual {
+		return b.TemplateName + ", to be paid manually"
+	}
 	return b.TemplateName
 }
 
@@ -76,7 +79,7 @@ func printChanges(w io.Writer, changes []accounting.Change) {
 
 func printOmissions(w io.Writer, omitted []accounting.Omission) {
 	for _, o := range omitted {
-		if isSettled(o) {
+		if isInOtherFile(o) {
 			terminal.Fprintf(w, "Separate file: %s %s\n", formatInvoice(o.Invoice), o.Message)
 		} else {
 			terminal.Fprintf(w, "Left out: %s %s\n", formatInvoice(o.Invoice), o.Message)

@@ -16,9 +16,10 @@ import (
 
 // eraser holds the state of one run of "recto erase".
 type eraser struct {
-	session             cli.Session
-	client              *client.Client
-	withRelated, dryRun bool
+	session                           cli.Session
+	client                            *client.Client
+	withRelated, keepsRelated, dryRun bool
+	ids                               []string // of the command line
 
 	attempted  map[doc.ID]bool
 	erased     []doc.ID
@@ -28,18 +29,22 @@ type eraser struct {
 }
 
 // runErase implements "recto erase": it erases the documents with the given IDs, and stops at the first error. It
-// prints the other documents that contain their pages.
+// prints the other documents that contain their pages, and needs a choice about those.
 func runErase(ctx context.Context, s cli.Session, args []string) error {
 	e := eraser{session: s, attempted: map[doc.ID]bool{}, erased: []doc.ID{}, incomplete: map[doc.ID]*doc.Error{}, previews: map[doc.ID]doc.ErasurePreview{}}
 	c, ids, err := s.Connect(args, 1, -1, func(fs *flag.FlagSet) {
 		fs.BoolVar(&e.withRelated, "with-related", false, "also erase the other documents that contain their pages; pages that no further document has are lost")
+		fs.BoolVar(&e.keepsRelated, "keep-related", false, "keep the other documents that contain their pages, such as an e-mail or a copy")
 		fs.BoolVar(&e.dryRun, "dry-run", false, "erase nothing, and list the other documents that contain their pages")
 	})
 	if err != nil {
 		return err
 	}
 	defer c.Close()
-	e.client = c
+	if e.withRelated && e.keepsRelated {
+		return s.UsageError("--with-related cannot be combined with --keep-related: remove one of them")
+	}
+	e.client, e.ids = c, ids
 	for _, id := range ids {
 		if err = e.process(ctx, doc.ID(id)); err != nil {
 			err = fmt.Errorf("%s: %w", id, err)
@@ -78,15 +83,7 @@ func (e *eraser) process(ctx context.Context, id doc.ID) error {
 	case !e.withRelated || preview.Blocked != nil:
 		return e.erase(ctx, id)
 	}
-	var first, last []doc.ID
-	for _, d := range preview.SharesPagesWith {
-		if d.EraseFirst {
-			first = append(first, d.ID)
-		} else {
-			last = append(last, d.ID)
-		}
-	}
-	for _, each := range slices.Concat(first, []doc.ID{id}, last) {
+	for _, each := range preview.ErasureOrder(id) {
 		if e.attempted[each] {
 			continue
 		}
@@ -103,11 +100,10 @@ func (e *eraser) process(ctx context.Context, id doc.ID) error {
 // erase erases one document and prints the outcome.
 func (e *eraser) erase(ctx context.Context, id doc.ID) error {
 	e.attempted[id] = true
-	erase := e.client.Erase
-	if e.withRelated {
-		erase = e.client.EraseAfterPreview
+	tombstone, err := e.requestErasure(ctx, id)
+	if doc.DetailOf(err) == doc.DetailRelatedDocuments {
+		return errors.New("not erased, because other documents contain its pages: add --with-related to erase them too, or --keep-related to keep them")
 	}
-	tombstone, err := erase(ctx, id)
 	if err != nil {
 		return err
 	}
@@ -129,6 +125,21 @@ func (e *eraser) erase(ctx context.Context, id doc.ID) error {
 	e.erased = append(e.erased, id)
 	e.printf("%s is erased\n", id)
 	return nil
+}
+
+// requestErasure sends the erasure of one document with the user's choice. Naming all related documents on the command
+// line is a choice too.
+func (e *eraser) requestErasure(ctx context.Context, id doc.ID) (doc.Record, error) {
+	preview := e.previews[id]
+	isUnnamed := func(d doc.RelatedDocument) bool { return !slices.Contains(e.ids, string(d.ID)) }
+	leavesSome := preview.SharesPagesWithHidden > 0 || slices.ContainsFunc(slices.Concat(preview.SharesPagesWith, preview.Duplicates), isUnnamed)
+	switch {
+	case e.withRelated:
+		return e.client.EraseAfterPreview(ctx, id)
+	case e.keepsRelated, preview.HasRelated() && !leavesSome:
+		return e.client.EraseWithChoice(ctx, id, doc.KeepRelated)
+	}
+	return e.client.Erase(ctx, id)
 }
 
 // printRemaining prints and returns, for each of ids, its duplicates and the documents that still contain its pages.
@@ -164,7 +175,7 @@ func (e *eraser) printRemaining(ids []string) map[doc.ID]doc.ErasurePreview {
 			e.printf("  %d outside your access scope: ask an administrator\n", n)
 		}
 	}
-	if canEraseMore && !e.withRelated {
+	if canEraseMore && e.dryRun && !e.withRelated {
 		e.printf("To erase them too, add --with-related.\n")
 	}
 	return remaining
@@ -173,6 +184,9 @@ func (e *eraser) printRemaining(ids []string) map[doc.ID]doc.ErasurePreview {
 // relatedNotes returns what a user should know before erasing d, in parentheses after a space, or "".
 func relatedNotes(d doc.RelatedDocument) string {
 	var notes []string
+	if d.Copy {
+		notes = append(notes, "copy")
+	}
 	if d.Replaced {
 		notes = append(notes, "replaced")
 	}

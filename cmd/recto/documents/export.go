@@ -17,6 +17,7 @@ import (
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/export/filename"
 	"github.com/recto-edge/recto/node/export/rendition"
 	"github.com/recto-edge/recto/node/sys/english"
@@ -37,6 +38,7 @@ func runExport(ctx context.Context, s cli.Session, args []string) error {
 		fs.StringVar(&template, "template", "", "use the export template with this ID or name, such as default, xero or quickbooks")
 		fs.BoolVar(&skip, "skip", false, "with --template, "+perDocument+": list and leave out the documents that cannot be exported, instead of failing")
 		fs.BoolVar(&request.Unreviewed, "unreviewed", false, "with --template: include the documents that wait for review")
+		fs.BoolVar(&request.All, "all", false, "with --datev or an accounting template: include the invoices that an export batch already contains")
 		registerBillsFlag(fs, &request.Bills, "with --template: ")
 		fs.StringVar(&request.Table, "table", "", "write one row for each row of this table field, such as line_items")
 		fs.StringVar(&state, "state", "", "only documents in this state")
@@ -81,6 +83,8 @@ func runExport(ctx context.Context, s cli.Session, args []string) error {
 	switch {
 	case template == "" && request.Bills != "":
 		return s.UsageError("--bills needs --template")
+	case template+datevFile == "" && request.All:
+		return s.UsageError("--all needs --template or --datev")
 	case format != "" && notFiles == nil:
 		if template+datevFile+invoiceID+order+request.Table+request.Language != "" || request.Sure || request.Readable || request.Unreviewed {
 			return s.UsageError("--format " + format + " writes whole documents: use it only with filters, --name, --skip and --after")
@@ -120,11 +124,14 @@ func exportFixedFormat(ctx context.Context, s cli.Session, c *client.Client, req
 	if err := s.Report(cli.Result{"file": path, "bytes": size}, ""); err != nil || settings == nil {
 		return err
 	}
-	omitted, err := c.DatevOmissions(ctx, request.Query, *settings)
+	omitted, err := c.DatevOmissions(ctx, request, *settings)
 	if err != nil { // the file is complete
 		terminal.Fprintf(s.Err, "Warning: cannot list the invoices that were left out: %v\n", err)
 	}
+	count := len(omitted)
+	omitted = slices.DeleteFunc(omitted, func(o accounting.Omission) bool { return o.Reason == accounting.ReasonExported })
 	printOmissions(s.Err, omitted)
+	printExported(s.Err, count-len(omitted))
 	return nil
 }
 
@@ -166,7 +173,7 @@ func openExport(ctx context.Context, c *client.Client, request doc.Export, invoi
 	case invoiceID != "":
 		return c.UBL(ctx, doc.ID(invoiceID))
 	case settings != nil:
-		request = doc.Export{Query: request.Query} // a DATEV batch has a fixed format
+		request = doc.Export{Query: request.Query, All: request.All} // a DATEV batch has a fixed format
 		request.Query.Order = ""
 		return c.Datev(ctx, request, *settings)
 	}

@@ -155,10 +155,9 @@ func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, fi
 		}
 		terminal.Fprintf(s.Out, "%s  %s, %s, read in %d ms\n", r.File, r.Type, cli.Plural(r.Pages, "page"), r.TimingsMS["total"])
 		printFields(s.Out, r.Fields)
-		printPayment(s.Out, judged)
+		printFilePayment(s.Out, judged)
 		printRoute(s.Out, *r.Result)
 		printNotes(s.Out, r.Result, r.Holds)
-		printWording(s.Out, doc.Record{Result: r.Result})
 		printVerdict(s.Out, t, judged, func(spec doc.FieldSpec) string { return remedies.advise(r, spec) })
 		suggestsModel = suggestsModel || o.Complete == nil && mayNeedModel(t, *r.Result)
 		_, err := fmt.Fprintln(s.Out)

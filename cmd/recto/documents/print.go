@@ -79,6 +79,20 @@ func printPayment(w io.Writer, r doc.Record) {
 	printInstruction(w, "payment", p)
 }
 
+// printFilePayment is like printPayment for a file that no node has checked. If its amount is withheld, it prints the
+// proposal and the reason instead.
+func printFilePayment(w io.Writer, r doc.Record) {
+	why, proposal := booking.WhyWithheld(r), payment.Proposed(r.Result)
+	if why == "" || proposal.Amount == "" || payment.IsSettlementOpen(r.Result) {
+		printPayment(w, r)
+		return
+	}
+	printInstruction(w, "proposed, not payable yet", &proposal)
+	if why == booking.Unread {
+		terminal.Fprintf(w, "    Nobody has read the wording, which could change what to pay. Upload the invoice to a node, or add --llm.\n")
+	}
+}
+
 // printProposal prints what the invoice r would order once it is done, if it waits for a reviewer.
 func printProposal(w io.Writer, r doc.Record) {
 	if r.State == doc.StateReview && !r.PaymentUnchecked && !payment.IsSettlementOpen(r.Result) {
@@ -162,6 +176,9 @@ func printReviewReasons(w io.Writer, r doc.Record) {
 		if reason.Code != doc.ReasonRuleFailed && !slices.ContainsFunc(holds, func(h doc.ReviewHold) bool { return h.Code.Reason() == reason.Code }) {
 			terminal.Fprintf(w, "  review: %s\n", strings.Join(strings.Fields(string(reason.Code)+" "+reason.Field+" "+reason.Value), " "))
 		}
+	}
+	if r.HasReason(doc.ReasonContradictedEntry) {
+		terminal.Fprintf(w, "  If the entry is right, run: recto review %s --approve --acknowledge %s\n", r.ID, doc.ReasonContradictedEntry)
 	}
 	printWording(w, r)
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"io"
 	"strings"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
@@ -122,27 +123,43 @@ func putTemplate(ctx context.Context, s cli.Session, c *client.Client, path stri
 	return s.Report(t, "Saved the export template %s (%s).\n", t.Name, t.ID)
 }
 
-// exportWithTemplate saves the file of a template. Unless the request selects one of them, it saves the settled bills of
-// a template such as xero in a second file.
+// exportWithTemplate saves the file of a template. Unless the request selects one of them, it saves the settled and the
+// manual bills of a template such as xero in further files.
 func exportWithTemplate(ctx context.Context, s cli.Session, c *client.Client, request doc.Export, template, path string, skip bool) error {
-	savesBoth := request.Bills == "" && path != cli.Stdio
-	if savesBoth {
+	savesAll := request.Bills == "" && path != cli.Stdio
+	if savesAll {
 		request.Bills = doc.BillsOpen
 	}
 	size, report, err := saveTemplateFile(ctx, s, c, request, template, path, skip)
 	if err != nil {
 		return err
 	}
+	printExported(s.Err, report.ExportedCount)
 	result := cli.Result{"file": path, "bytes": size, "omitted_count": report.OmittedCount, "omitted": report.Omitted}
-	if savesBoth && report.SettledCount > 0 {
-		request.Bills, path = doc.BillsSettled, settledPath(path, "")
-		if _, _, err := saveTemplateFile(ctx, s, c, request, template, path, skip); err != nil {
-			return fmt.Errorf("the open bills were saved, but not the paid and debited ones: %w", err)
+	if report.ExportedCount > 0 {
+		result["exported_count"] = report.ExportedCount
+	}
+	counts := map[doc.Bills]int{doc.BillsSettled: report.SettledCount, doc.BillsManual: report.ManualCount}
+	for _, f := range otherFiles {
+		if !savesAll || counts[f.bills] == 0 {
+			continue
 		}
-		result["settled_file"] = path
-		printSettledFile(s.Err, path)
+		request.Bills = f.bills
+		file := f.pathBeside(path, "")
+		if _, _, err := saveTemplateFile(ctx, s, c, request, template, file, skip); err != nil {
+			return fmt.Errorf("the open bills were saved, but not the %s: %w", f.title, err)
+		}
+		result[string(f.bills)+"_file"] = file
+		f.printPath(s.Err, file)
 	}
 	return s.Report(result, "")
+}
+
+// printExported prints how many invoices a download leaves out because batches contain them.
+func printExported(w io.Writer, count int) {
+	if count > 0 {
+		terminal.Fprintf(w, "Left out: %s that an export batch already contains. To include them, pass --all.\n", cli.Plural(count, "invoice"))
+	}
 }
 
 // saveTemplateFile saves one file of a template, and lists the documents that it leaves out on standard error.

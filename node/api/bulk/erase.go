@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"maps"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/compliance/erasure"
@@ -20,7 +22,12 @@ func (h handlers) promptErase(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	view := ui.BulkAction{Frame: r.Frame("documents"), Ask: "erase"}
+	return h.renderErasePrompt(r, ids, "")
+}
+
+// renderErasePrompt renders the prompt for the documents ids, with the reason why an earlier answer was refused, if any.
+func (h handlers) renderErasePrompt(r *api.Request, ids []doc.ID, refusal string) error {
+	view := ui.BulkAction{Frame: r.Frame("documents"), Ask: "erase", Error: refusal}
 	var erasable []doc.ID
 	for _, id := range ids {
 		rec, err := h.Documents.Get(r.Context(), id)
@@ -65,7 +72,7 @@ func (h handlers) previewSharedPages(r *api.Request, ids []doc.ID) ui.SharedPage
 			continue
 		}
 		out.Documents = append(out.Documents, ui.SharingDocument{
-			ID: string(d.ID), Name: name, Replaced: d.Replaced, Requested: d.RequestedBy != "", Duplicate: i >= len(preview.SharesPagesWith),
+			ID: string(d.ID), Name: name, Replaced: d.Replaced, Copy: d.Copy, Requested: d.RequestedBy != "", Duplicate: i >= len(preview.SharesPagesWith),
 			KeptPages: d.KeptPages, LostPages: d.OtherPages - d.KeptPages,
 		})
 	}
@@ -73,17 +80,28 @@ func (h handlers) previewSharedPages(r *api.Request, ids []doc.ID) ui.SharedPage
 }
 
 // eraseSelected erases the selected documents. It lists those of which some data remains, and the other documents that
-// still contain their pages.
+// still contain their pages. If there are such documents, the form must state whether to keep them.
 func (h handlers) eraseSelected(r *api.Request) error {
 	ids, formValue, err := selectedDocuments(r)
 	if err != nil {
 		return err
+	}
+	choice := doc.RelatedChoice(formValue("related"))
+	if choice == doc.EraseRelated {
+		if ids, err = withOffered(r, ids); err != nil {
+			return err
+		}
 	}
 	erasure.SortContainersFirst(r.Context(), h.Documents.Get, ids)
 	var noLeader error
 	var incomplete []ui.BulkFailure
 	var erased []doc.ID
 	related, lookupErr := h.listRemaining(r, ids, formValue) // first, because tombstones lose most links
+	isChosen := choice == doc.KeepRelated || choice == doc.EraseRelated
+	isUnknown := lookupErr != nil && doc.CodeOf(lookupErr) != doc.NotFound // erasing reports a missing document
+	if !isChosen && (related.HasRelated() || isUnknown) && slices.ContainsFunc(ids, func(id doc.ID) bool { return h.isStored(r, id) }) {
+		return h.renderErasePrompt(r, ids, r.ShowError(errNoChoice))
+	}
 	view := h.applyTo(r, ids, formValue, "erased", func(ctx context.Context, id doc.ID, _ func(string) string) (uint64, error) {
 		if noLeader != nil { // every further document would wait for a leader again
 			return 0, noLeader
@@ -123,6 +141,28 @@ func (h handlers) eraseSelected(r *api.Request) error {
 		}
 	}
 	return r.Render(ui.PageMany, view)
+}
+
+var errNoChoice = &doc.Error{
+	Code: doc.Conflict, Detail: doc.DetailRelatedDocuments,
+	Message: "nothing was erased, because other documents contain these pages: choose whether to keep them",
+}
+
+// isStored reports whether the document id exists and is not erased.
+func (h handlers) isStored(r *api.Request, id doc.ID) bool {
+	rec, err := h.Documents.Get(r.Context(), id)
+	return err == nil && rec.State != doc.StateErased
+}
+
+// withOffered returns ids and the documents with their pages that the prompt has listed.
+func withOffered(r *api.Request, ids []doc.ID) ([]doc.ID, error) {
+	form, err := r.Form()
+	for _, name := range slices.Sorted(maps.Keys(form)) {
+		if id, ok := strings.CutPrefix(name, "offered."); ok && doc.ID(id).Valid() && !slices.Contains(ids, doc.ID(id)) {
+			ids = append(ids, doc.ID(id))
+		}
+	}
+	return ids, err
 }
 
 // listRemaining returns the duplicates of the documents ids, and the other documents that contain their pages. It

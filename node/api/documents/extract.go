@@ -149,6 +149,7 @@ func (e Extractor) admit(
 // requestFor returns the extraction that a complete form asks for. A type outside the caller's access scope is unknown.
 func (e Extractor) requestFor(c *api.Request, form extractionForm) (req preview.Request, err error) {
 	req = form.request(c)
+	req.ChecksPayment = true
 	if req.From.Encoding, err = api.ParseEncoding(c.Query("encoding")); err != nil {
 		return req, err
 	}

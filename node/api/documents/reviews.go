@@ -1,7 +1,6 @@
 package documents
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"strconv"
@@ -35,10 +34,13 @@ func (s *server) reviewRoutes() []api.Route {
 		},
 		{
 			Method: "DELETE", Path: base, Perm: auth.Erase, Action: "document.erase", Handle: s.erase,
-			Summary: "Erase a document", Answer: doc.Record{},
+			Summary: "Erase a document", Answer: doc.Record{}, Long: true,
 			Query: []api.Query{{
+				Name: "related", Schema: openapi3.NewStringSchema().WithEnum(string(doc.KeepRelated), string(doc.EraseRelated)),
+				About: "Whether to keep or erase the other documents that contain its pages, such as its e-mail or a copy. Required if it has any, or duplicates.",
+			}, {
 				Name: "list_related", Schema: openapi3.NewBoolSchema(),
-				About: "If false, the response does not list the related documents. That is faster if you erase many parts of one file.",
+				About: "With related=keep: if false, the response does not list the related documents. That is faster if you erase many parts of one file.",
 			}},
 		},
 		{
@@ -94,44 +96,4 @@ func (s *server) compare(c *api.Request) error {
 		return err
 	}
 	return c.JSON(out)
-}
-
-// previewErasure responds with the other documents that contain pages of the document in the URL path.
-func (s *server) previewErasure(c *api.Request) error {
-	preview, err := s.ports.PreviewErasure(c.Context(), c.DocumentID())
-	if err != nil {
-		return err
-	}
-	return c.JSON(preview)
-}
-
-// erase erases the document in the URL path and responds with the record that remains.
-func (s *server) erase(c *api.Request) error {
-	var related doc.ErasurePreview
-	var lookupErr error
-	if isWanted, err := strconv.ParseBool(c.Query("list_related")); (isWanted || err != nil) && s.ports.ListRelated != nil {
-		related, lookupErr = s.ports.ListRelated(c.Context(), c.DocumentID()) // first, because the tombstone loses most links
-	}
-	before, _ := s.ports.Documents.Get(c.Context(), c.DocumentID()) // Erase reports any error
-	rec, err := s.ports.Reviews.Erase(c.Context(), c.DocumentID(), c.Principal().String())
-	if c.AuditIfChanged(before.State != doc.StateErased, err) != nil {
-		return err
-	}
-	rec.SharesPagesWithHidden = related.SharesPagesWithHidden
-	for _, d := range related.SharesPagesWith {
-		rec.SharesPagesWith = append(rec.SharesPagesWith, d.ID)
-	}
-	for _, d := range related.Duplicates {
-		rec.RemainingDuplicates = append(rec.RemainingDuplicates, d.ID)
-	}
-	if lookupErr != nil {
-		c.LogWarning("related documents", lookupErr)
-		rec.Reason = cmp.Or(rec.Reason, &doc.Error{
-			Code: doc.Unavailable, Message: "other documents may contain its pages, which could not be checked: erase it again",
-		})
-	}
-	if rec.Reason != nil { // some of its data remains
-		c.SetAuditDetail(rec.Reason.Message)
-	}
-	return c.JSON(rec)
 }

@@ -101,10 +101,10 @@ func (h Batches) renderList(r *api.Request, value func(string) string, message s
 	view := ui.Exports{Frame: r.Frame("documents"), Type: docType, Types: types, Format: choice, Error: message}
 	view.From, view.To, view.All = q.IssuedFrom, q.IssuedTo, req.All
 	view.Templates, view.Template = templatesView(offered, req.Template)
-	view.HasBills = slices.ContainsFunc(offered, func(t accounting.ExportTemplate) bool { return t.ID == req.Template && templates.SeparatesSettled(t) })
-	if view.Settled = view.HasBills && req.Bills == doc.BillsSettled; !view.Settled {
-		req.Bills = "" // the user may just have chosen another template
+	if i := slices.IndexFunc(offered, func(t accounting.ExportTemplate) bool { return t.ID == req.Template }); i >= 0 {
+		view.BillFiles = billFilesView(offered[i], req.Bills)
 	}
+	req.Bills = doc.Bills(view.Bills)
 	for _, b := range existing {
 		if batches.TypeOf(b) == docType {
 			view.Batches = append(view.Batches, h.batchView(b))
@@ -122,7 +122,7 @@ func (h Batches) renderList(r *api.Request, value func(string) string, message s
 		return r.Render(ui.PageExports, view)
 	}
 	view.RestoredFrom = p.RestoredFrom
-	view.SettledCount = countSettled(p.Omitted)
+	view.Others = otherFilesOf(p.Omitted)
 	view.Digest, view.AlreadyExported, view.Totals = p.Digest, p.AlreadyExported, totalsView(p.Totals)
 	view.Invoices, view.Omitted, view.Changes = invoicesView(p.Invoices), omissionsView(p.Omitted, view.May.Review), changesView(p.Changes)
 	return r.Render(ui.PageExports, view)
@@ -154,26 +154,41 @@ func (h Batches) batchPage(r *api.Request) error {
 	}
 	return r.Render(ui.PageExportBatch, ui.ExportBatchPage{
 		Frame: r.Frame("documents"), Batch: h.batchView(b.Batch), FileDeleted: b.FileDeleted, Notes: notes,
-		SettledCount: countSettled(b.Omitted), SettledFormat: templateChoice + b.Template,
+		OtherFiles: otherFilesOf(b.Omitted), OtherFormat: templateChoice + b.Template,
 		Invoices: invoicesView(b.Invoices), Omitted: omissionsView(b.Omitted, false), Changes: changesView(b.Changes), EarlierChanges: changesView(b.EarlierChanges),
 	})
 }
 
 func (h Batches) batchView(b accounting.Batch) ui.ExportBatch {
 	return ui.ExportBatch{
-		Type: batches.TypeOf(b), Number: b.Number, Format: string(b.Format), All: b.All, Settled: b.Settled, CreatedAt: b.CreatedAt, CreatedBy: h.DisplayName(b.CreatedBy),
+		Type: batches.TypeOf(b), Number: b.Number, Format: string(b.Format), All: b.All, Bills: string(b.OtherFile()), CreatedAt: b.CreatedAt, CreatedBy: h.DisplayName(b.CreatedBy),
 		Documents: b.Documents, Totals: totalsView(b.Totals), FileName: b.FileName, Size: b.Size, SHA256: b.SHA256, Template: b.TemplateName,
 	}
 }
 
-// countSettled returns the number of omitted bills that belong in the file of settled bills.
-func countSettled(omitted []accounting.Omission) (n int) {
-	for _, o := range omitted {
-		if o.Reason == accounting.ReasonSettled {
-			n++
-		}
+// billFilesView returns the choice among the files of t. It ignores a selection that t lacks, because the user may just
+// have chosen another template.
+func billFilesView(t accounting.ExportTemplate, selected doc.Bills) ui.BillFiles {
+	view := ui.BillFiles{HasBills: templates.SeparatesBills(t)}
+	if view.HasBills && templates.ReasonForFile(selected) != "" {
+		view.Bills = string(selected)
 	}
-	return n
+	return view
+}
+
+// otherFilesOf returns the files in which the omitted bills belong.
+func otherFilesOf(omitted []accounting.Omission) []ui.BillFile {
+	counts := map[string]int{}
+	for _, o := range omitted {
+		counts[o.Reason]++
+	}
+	return otherFiles(counts[accounting.ReasonSettled], counts[accounting.ReasonManual])
+}
+
+// otherFiles returns those of the files of settled and manual bills that are not empty.
+func otherFiles(settled, manual int) []ui.BillFile {
+	files := []ui.BillFile{{Bills: string(doc.BillsSettled), Count: settled}, {Bills: string(doc.BillsManual), Count: manual}}
+	return slices.DeleteFunc(files, func(f ui.BillFile) bool { return f.Count == 0 })
 }
 
 func totalsView(totals []accounting.Total) (out []ui.ExportTotal) {

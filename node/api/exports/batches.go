@@ -67,7 +67,7 @@ func (h Batches) Routes() []api.Route {
 			return respond(r, marks, err)
 		},
 	}, {
-		Method: "POST", Path: "/api/v1/export/datev/omissions", Perm: auth.Read, Long: true, Query: api.Filters(),
+		Method: "POST", Path: "/api/v1/export/datev/omissions", Perm: auth.Read, Long: true, Query: append(api.Filters(), allParameter()),
 		Summary: "List the invoices that a DATEV export leaves out", Body: doc.Datev{}, Answer: []accounting.Omission{}, Handle: h.datevOmissions,
 	},
 		{Method: "GET", Path: "/exports", Perm: auth.Read, Page: true, Long: true, Summary: "Preview and list export batches", Handle: h.listPage},
@@ -144,6 +144,6 @@ func (h Batches) datevOmissions(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	omitted, err := h.Service.DatevOmissions(r.Context(), q, *r.Input().(*doc.Datev))
+	omitted, err := h.Service.DatevOmissions(r.Context(), q, *r.Input().(*doc.Datev), r.QueryBool("all"))
 	return respond(r, omitted, err)
 }

@@ -22,6 +22,7 @@ import (
 type DatevPages struct {
 	Settings  datev.Settings
 	Payments  doc.PaymentPolicy
+	Exports   Exports
 	Documents interface {
 		export.Documents
 		Get(ctx context.Context, id doc.ID) (doc.Record, error)
@@ -35,7 +36,7 @@ func (h DatevPages) Routes() []api.Route {
 		{Method: "GET", Path: "/datev", Perm: auth.Read, Of: doc.TypeBooked, Page: true, Long: true, Summary: "Preview a month's DATEV bookings", Query: month, Handle: h.monthPage},
 		{Method: "POST", Path: "/datev", Perm: auth.Review, Of: doc.TypeBooked, Page: true, Action: "datev.set", Summary: "Save the DATEV settings", Handle: h.saveSettings},
 		{Method: "POST", Path: "/datev/vendors", Perm: auth.Review, Of: doc.TypeBooked, Page: true, Action: "datev.vendors", Summary: "Set the suppliers' DATEV accounts", Handle: h.saveSupplierAccounts},
-		{Method: "GET", Path: "/datev/file", Perm: auth.Read, Of: doc.TypeBooked, Sees: "document.export", Page: true, Long: true, Summary: "Download the DATEV file", Query: month, Handle: h.downloadBatch},
+		{Method: "GET", Path: "/datev/file", Perm: auth.Read, Of: doc.TypeBooked, Sees: "document.export", Page: true, Long: true, Summary: "Download the DATEV file", Query: append(month, allParameter()), Handle: h.downloadBatch},
 	}
 }
 
@@ -168,10 +169,11 @@ func (h DatevPages) downloadBatch(r *api.Request) error {
 		return err
 	}
 	set.Skip = true
-	raw, err := datev.Batch(r.Context(), h.Documents, q, set)
+	raw, err := h.Exports.Datev(r.Context(), q, set, r.QueryBool("all"))
 	if err != nil {
 		return err
 	}
+	noteExported(r)
 	return r.Stream("text/csv; charset=windows-1252", "EXTF_Buchungsstapel_"+month.Format(monthLayout)+".csv", func(_ context.Context, w io.Writer) error {
 		_, err := io.Copy(w, bytes.NewReader(raw))
 		return err

@@ -34,7 +34,8 @@ func (h Templates) renderListDownload(r *api.Request, form ui.FilesForm) error {
 			view.Filters.Set(f.Name, value)
 		}
 	}
-	return h.renderDownload(r, view, r.Query("template"), doc.Export{Query: q, Unreviewed: r.QueryBool("unreviewed"), Bills: doc.Bills(r.Query("bills"))})
+	selection := doc.Export{Query: q, Unreviewed: r.QueryBool("unreviewed"), Bills: doc.Bills(r.Query("bills")), All: r.QueryBool("all")}
+	return h.renderDownload(r, view, r.Query("template"), selection)
 }
 
 // downloadSelectionPage renders the download of the documents that are ticked in the list.
@@ -90,7 +91,7 @@ func parseTicked(r *api.Request) (template string, selection doc.Export, err err
 	case len(form["id"]) > maxSelection:
 		return "", selection, doc.Errorf(doc.Invalid, "choose %d documents at most", maxSelection)
 	}
-	selection.Unreviewed, selection.Bills = form.Get("unreviewed") == "true", doc.Bills(form.Get("bills"))
+	selection.Unreviewed, selection.Bills, selection.All = form.Get("unreviewed") == "true", doc.Bills(form.Get("bills")), form.Get("all") == "true"
 	for _, text := range form["id"] {
 		if id := doc.ID(text); !id.Valid() {
 			return "", selection, doc.Errorf(doc.Invalid, "%q is not a valid document ID", text)
@@ -133,10 +134,8 @@ func (h Templates) renderDownload(r *api.Request, view ui.Download, name string,
 	view.Templates, view.Template = templatesView(all, chosen.ID)
 	selection.Unreviewed = selection.Unreviewed && templates.AllowsUnreviewed(chosen)
 	view.Unreviewed = selection.Unreviewed
-	if view.HasBills = templates.SeparatesSettled(chosen); !view.HasBills {
-		selection.Bills = ""
-	}
-	view.Settled = selection.Bills == doc.BillsSettled
+	view.BillFiles = billFilesView(chosen, selection.Bills)
+	selection.Bills, view.All = doc.Bills(view.Bills), selection.All && templates.IsPosted(chosen)
 	view.OtherTypes = len(selection.IDs) == 0 && selection.Query.Type != chosen.Type
 	if err := h.describeDownload(r, &view, chosen, selection); err != nil {
 		view.Error = r.ShowError(err)
@@ -161,7 +160,8 @@ func (h Templates) describeDownload(r *api.Request, view *ui.Download, t account
 	}
 	report, err := d.Report(r.Context())
 	view.Included, view.Omitted = report.Included, omissionsView(report.Omitted, false)
-	view.Omitted.Count, view.UnreviewedCount, view.SettledCount = report.OmittedCount, report.UnreviewedCount, report.SettledCount
+	view.Omitted.Count, view.UnreviewedCount, view.ExportedCount = report.OmittedCount, report.UnreviewedCount, report.ExportedCount
+	view.Others = otherFiles(report.SettledCount, report.ManualCount)
 	return err
 }
 

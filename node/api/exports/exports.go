@@ -23,8 +23,9 @@ type Exports interface {
 	// UBL returns a document as a UBL e-invoice. Errors: NotFound, Conflict (not processed yet), Invalid (not an
 	// invoice, or a value is missing; the message names it).
 	UBL(ctx context.Context, id doc.ID) ([]byte, error)
-	// Datev returns a DATEV booking batch of invoices. Errors: Invalid, listing what cannot be booked; TooLarge.
-	Datev(ctx context.Context, q doc.Query, set doc.Datev) ([]byte, error)
+	// Datev returns a DATEV booking batch of invoices. Unless all is set, it leaves out those of earlier batches. Errors:
+	// Invalid, listing what cannot be booked; TooLarge.
+	Datev(ctx context.Context, q doc.Query, set doc.Datev, all bool) ([]byte, error)
 }
 
 // Routes returns the API routes for tabular, DATEV and UBL exports.
@@ -62,16 +63,17 @@ func Routes(exports Exports, service *templates.Service) []api.Route {
 	}, {
 		Method: "POST", Path: "/api/v1/export/datev", Perm: auth.Read, Sees: "document.export", Media: "text/csv", Body: doc.Datev{}, Long: true,
 		Summary: "Export invoices as DATEV bookings",
-		Query:   api.Filters(),
+		Query:   append(api.Filters(), allParameter()),
 		Handle: func(r *api.Request) error {
 			q, err := r.DocumentQuery()
 			if err != nil {
 				return err
 			}
-			raw, err := exports.Datev(r.Context(), q, *r.Input().(*doc.Datev))
+			raw, err := exports.Datev(r.Context(), q, *r.Input().(*doc.Datev), r.QueryBool("all"))
 			if err != nil {
 				return err
 			}
+			noteExported(r)
 			r.SetHeader("Content-Disposition", `attachment; filename="EXTF_Buchungsstapel.csv"`)
 			return r.Send("text/csv; charset=windows-1252", raw)
 		},
@@ -87,6 +89,21 @@ func Routes(exports Exports, service *templates.Service) []api.Route {
 			return r.Send("application/xml", raw)
 		},
 	}}
+}
+
+// allParameter returns the parameter with which a download for accounting software repeats exported invoices.
+func allParameter() api.Query {
+	return api.Query{
+		Name: "all", Schema: openapi3.NewBoolSchema(),
+		About: "For DATEV and accounting templates: if true, invoices that an export batch for that system contains are included. Otherwise they are left out.",
+	}
+}
+
+// noteExported states in the response's header that the download leaves out exported invoices, if it does.
+func noteExported(r *api.Request) {
+	if !r.QueryBool("all") {
+		r.SetHeader("Recto-Note", "any invoices that an export batch contains are left out: add all=true to include them")
+	}
 }
 
 // exportParams returns the query parameters of an export: the document list's filters and the format options.
@@ -108,9 +125,11 @@ func exportParams() []api.Query {
 		api.Query{Name: "skip", About: "With a template: if true, documents that it cannot represent are left out. Otherwise the request fails and names them.", Schema: openapi3.NewBoolSchema()},
 		api.Query{Name: "unreviewed", About: "With a template: if true, documents that wait for review are included. Otherwise the file contains only finished documents, or those in the given state.", Schema: openapi3.NewBoolSchema()},
 		api.Query{
-			Name: "bills", Schema: openapi3.NewStringSchema().WithEnum(string(doc.BillsOpen), string(doc.BillsSettled)),
-			About: "With a template for Xero or QuickBooks: the open bills, or those that are paid or debited. Without this parameter, a settled bill counts as one that the template cannot represent.",
+			Name: "bills", Schema: openapi3.NewStringSchema().WithEnum(string(doc.BillsOpen), string(doc.BillsSettled), string(doc.BillsManual)),
+			About: "With a template for Xero or QuickBooks: the open bills, those that are paid or debited, or those with another amount or account. " +
+				"Without this parameter, only open bills count as bills that the template can represent.",
 		},
+		allParameter(),
 		api.Query{Name: "table", About: "Name of a table field, such as line_items. The file then has one row per row of that table.", Schema: openapi3.NewStringSchema().WithPattern("^[a-z][a-z0-9_]{0,62}$")},
 		api.Query{Name: "sure", About: "If true, unverified values are omitted. The column in_doubt still names their fields.", Schema: openapi3.NewBoolSchema()},
 		api.Query{Name: "readable", About: "If true, the Excel file is laid out for people: translated headings, with supplier, number, dates and amounts first.", Schema: openapi3.NewBoolSchema()},

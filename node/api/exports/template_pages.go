@@ -262,7 +262,7 @@ func (h Templates) previewView(r *api.Request, t accounting.ExportTemplate, back
 	q, err := api.ParseFilters(filters.Get)
 	var p accounting.TemplatePreview
 	if err == nil {
-		p, err = h.previewTemplate(r, t, doc.Export{Query: q, Unreviewed: filters.Get("unreviewed") == "true" && templates.AllowsUnreviewed(t)})
+		p, err = h.previewTemplate(r, t, doc.Export{Query: q, All: true, Unreviewed: filters.Get("unreviewed") == "true" && templates.AllowsUnreviewed(t)})
 	}
 	if err != nil {
 		return ui.TemplatePreview{Problem: r.ErrorMessage(err)}

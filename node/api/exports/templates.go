@@ -139,7 +139,7 @@ func (h Templates) preview(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	p, err := h.previewTemplate(r, *r.Input().(*accounting.ExportTemplate), doc.Export{Query: q, Unreviewed: r.QueryBool("unreviewed")})
+	p, err := h.previewTemplate(r, *r.Input().(*accounting.ExportTemplate), doc.Export{Query: q, All: true, Unreviewed: r.QueryBool("unreviewed")})
 	return respond(r, p, err)
 }
 
@@ -175,7 +175,9 @@ func (h Templates) openDownload(r *api.Request) (*templates.Download, error) {
 	if format := doc.ExportFormat(r.Query("format")); format != "" && format != x.Template.Format {
 		return nil, doc.Errorf(doc.Invalid, "the template %q writes %s, not %s: omit the format", x.Template.Name, x.Template.Format, format)
 	}
-	return h.Service.NewDownload(x, doc.Export{Query: q, Sure: r.QueryBool("sure"), Unreviewed: r.QueryBool("unreviewed"), Bills: doc.Bills(r.Query("bills"))})
+	return h.Service.NewDownload(x, doc.Export{
+		Query: q, Sure: r.QueryBool("sure"), Unreviewed: r.QueryBool("unreviewed"), Bills: doc.Bills(r.Query("bills")), All: r.QueryBool("all"),
+	})
 }
 
 // download streams the file of a template. Unless the caller allows omissions, it first checks that there are none.
@@ -187,6 +189,9 @@ func (h Templates) download(r *api.Request) error {
 	}
 	if err != nil {
 		return err
+	}
+	if templates.IsPosted(d.Template) {
+		noteExported(r)
 	}
 	return r.Stream(d.Media, d.Name, func(ctx context.Context, w io.Writer) error { return d.Write(ctx, w, skip) })
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/pageedit"
 	"github.com/recto-edge/recto/node/result/derive"
 	"github.com/recto-edge/recto/node/review"
+	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/store/search"
 	"github.com/recto-edge/recto/ui"
 )
@@ -134,7 +135,7 @@ func (h Handlers) resultView(r *api.Request, rec doc.Record, docType doc.Type, e
 	for _, w := range rec.Result.WarningDetails {
 		switch text := translate(w.Text); {
 		case derive.IsUnasked(rec, w):
-		case review.IsContradiction(w.Code):
+		case decision.IsContradiction(w.Code):
 			view.Contradictions = append(view.Contradictions, text)
 		case derive.IsAnswered(rec, w):
 			view.Answered = append(view.Answered, text)

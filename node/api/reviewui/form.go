@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/core/payment"
 	"github.com/recto-edge/recto/node/result/derive"
 	"github.com/recto-edge/recto/node/review"
+	"github.com/recto-edge/recto/node/review/decision"
 )
 
 // submitReviewForm handles the review form of a browser without JavaScript. It performs the chosen action,
@@ -159,7 +160,7 @@ func (h Handlers) approveForm(r *api.Request, form url.Values, action review.Act
 
 // hasContradiction reports whether rec has a warning about a correction that the page or the settings contradict.
 func hasContradiction(rec doc.Record) bool {
-	return rec.Result != nil && slices.ContainsFunc(rec.Result.WarningDetails, func(w doc.Warning) bool { return review.IsContradiction(w.Code) })
+	return rec.Result != nil && slices.ContainsFunc(rec.Result.WarningDetails, func(w doc.Warning) bool { return decision.IsContradiction(w.Code) })
 }
 
 // correctionFromForm converts a submitted review form to a Correction that approves the document. The Correction

@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/store/lineage"
+	"github.com/recto-edge/recto/node/store/search/pages"
 )
 
 // lookupTimeout keeps a stalled archive from delaying an erasure.
@@ -23,16 +24,12 @@ type Previewer struct {
 	Records lineage.Records
 	// FindDuplicates returns the documents of a type that have the same number, or the same date and total.
 	FindDuplicates func(docType string, f doc.Facts) ([]doc.Summary, error)
+	// FindCopies returns the documents that have the page text of one of the given documents. It may be nil.
+	FindCopies func(context.Context, []doc.Record) ([]pages.Copy, error)
 	// NewCheck returns a function that returns a Conflict if a legal hold or a retention period forbids erasing a document.
 	NewCheck func(context.Context) (func(context.Context, doc.Record) error, error)
 	// Pending returns the erasures that await a second person.
 	Pending func(ctx context.Context) []doc.ErasureRequest
-}
-
-func (p Previewer) relatives(ctx context.Context, ids ...doc.ID) ([]lineage.Relative, error) {
-	ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
-	defer cancel()
-	return lineage.Relatives(ctx, p.Records, ids...)
 }
 
 // Preview describes the erasure of the documents ids, which may be erased already. Blocked is that of the first
@@ -74,18 +71,12 @@ func (p Previewer) describe(ctx context.Context, ids []doc.ID, check func(contex
 		}
 		affected, ownDepth = append(affected, r), max(ownDepth, depths.of(ctx, id))
 	}
-	relatives, err := p.relatives(ctx, ids...)
-	if err != nil {
-		return out, err
-	}
-	slices.SortStableFunc(relatives, func(a, b lineage.Relative) int { return depths.of(ctx, b.ID) - depths.of(ctx, a.ID) })
-	for _, relative := range relatives {
-		affected = append(affected, relative.Record)
-	}
-	duplicates, err := p.findDuplicates(accessscope.Unrestricted(ctx), affected)
+	found, err := p.findRelated(ctx, affected)
+	relatives, duplicates := found.sharers, found.duplicates
 	if err != nil || len(relatives)+len(duplicates) == 0 {
 		return out, err
 	}
+	slices.SortStableFunc(relatives, func(a, b lineage.Relative) int { return depths.of(ctx, b.ID) - depths.of(ctx, a.ID) })
 	requestedBy := map[doc.ID]string{}
 	for _, request := range p.Pending(ctx) {
 		requestedBy[request.Document] = request.By
@@ -98,7 +89,7 @@ func (p Previewer) describe(ctx context.Context, ids []doc.ID, check func(contex
 		}
 		related := doc.RelatedDocument{
 			ID: r.ID, Name: r.Name, State: r.State, Role: lifecycle.RoleOf(r), Replaced: lifecycle.IsReplaced(r), OtherPages: other.OtherPages,
-			KeptPages: other.KeptPages, RequestedBy: requestedBy[r.ID],
+			KeptPages: other.KeptPages, RequestedBy: requestedBy[r.ID], Copy: found.isCopy[r.ID],
 		}
 		if err == nil {
 			related.Blocked, err = blocked(r)

@@ -116,20 +116,20 @@ func TestBucket_ErasureNamesResultVersions(t *testing.T) {
 		srv.Put("inbox", key, string(nodetest.Invoice(key)))
 		return p.awaitResult(srv, key).ID
 	}
-	if r := mustGet(p.m.Erase(ctx, importObject("plain.xml")))(t); r.Reason != nil {
+	if r := mustGet(p.m.EraseWithChoice(ctx, importObject("plain.xml"), doc.KeepRelated))(t); r.Reason != nil {
 		t.Errorf("without versioning: %v", r.Reason)
 	}
 	earlier := importObject("earlier.xml")
 	p.check(srv.EnableVersioning(ctx, "inbox"))
 	for key, id := range map[string]doc.ID{"earlier.xml": earlier, "later.xml": importObject("later.xml")} {
 		result := key + ".recto.json"
-		if r := mustGet(p.m.Erase(ctx, id))(t); r.Reason == nil || !strings.Contains(r.Reason.Message, result) {
+		if r := mustGet(p.m.EraseWithChoice(ctx, id, doc.KeepRelated))(t); r.Reason == nil || !strings.Contains(r.Reason.Message, result) {
 			t.Errorf("the erasure does not name %s: %v", result, r.Reason)
 		}
 		for o := range srv.ListObjectsIter(ctx, "inbox", minio.ListObjectsOptions{Prefix: result, WithVersions: true}) {
 			p.check(srv.RemoveObject(ctx, "inbox", o.Key, minio.RemoveObjectOptions{VersionID: o.VersionID}))
 		}
-		if r := mustGet(p.m.Erase(ctx, id))(t); r.Reason != nil {
+		if r := mustGet(p.m.EraseWithChoice(ctx, id, doc.KeepRelated))(t); r.Reason != nil {
 			t.Errorf("after the versions of %s were deleted: %v", result, r.Reason)
 		}
 	}

@@ -70,7 +70,7 @@ func TestFailingItem_Bucket(t *testing.T) {
 	setting := srv.CreateBucket("inbox", "")
 	for n := range 7 {
 		invoice := nodetest.Invoice(fmt.Sprint("E-", n))
-		mustGet(p.m.Erase(t.Context(), p.process(invoice).ID))(t)
+		mustGet(p.m.EraseWithChoice(t.Context(), p.process(invoice).ID, doc.KeepRelated))(t)
 		srv.Put("inbox", fmt.Sprintf("erased-%d.xml", n), string(invoice))
 	}
 	srv.Put("inbox", "new.xml", string(nodetest.Invoice("N-1")))
@@ -132,7 +132,7 @@ func TestFailingItem_ScheduledBackup(t *testing.T) {
 	p.process(intact)
 	original := filepath.Join(p.m.Data, "blobs", mustGet(blob.OriginalKeyHex(damaged.SHA256))(t))
 	p.check(os.WriteFile(original, []byte("damaged"), 0o600))
-	requestPage(t, p.m, "POST", "/destinations/backups", url.Values{"name": {"nightly"}, "address": {dir}}, "nightly")
+	requestPage(t, p.m, "POST", "/destinations/backups", url.Values{"name": {"nightly"}, "address": {dir}, "unencrypted": {"true"}}, "nightly")
 	p.wantInHealth("nightly", string(damaged.ID))
 	names := mustGet(filepath.Glob(filepath.Join(dir, "*-full.tar")))(t)
 	if len(names) != 1 {

@@ -50,7 +50,7 @@ func TestPostgres_GoesOnWithAnotherMember(t *testing.T) {
 	submit(s.Members[1], 2)
 	s.Until("another member goes on", there(2))
 	s.Until("a document is erased", func(ctx context.Context) bool { // the log may just have changed hands
-		_, err := s.Members[2].Erase(ctx, first)
+		_, err := s.Members[2].EraseWithChoice(ctx, first, doc.KeepRelated)
 		return err == nil
 	})
 	s.Until("the erased one is gone", there(1))

@@ -19,6 +19,12 @@ const DetailAfterRestore = "after_restore"
 // ReasonSettled is the Omission.Reason of a bill that belongs in the file of [doc.BillsSettled].
 const ReasonSettled = "settled"
 
+// ReasonManual is the Omission.Reason of a bill that belongs in the file of [doc.BillsManual].
+const ReasonManual = "manual"
+
+// ReasonExported is the Omission.Reason of an invoice that a download leaves out because a batch contains it.
+const ReasonExported = "exported"
+
 // BatchRequest holds the options of an export batch.
 type BatchRequest struct {
 	// Format may be empty if Template is set.
@@ -126,6 +132,8 @@ type Batch struct {
 	Destination  string `json:"destination,omitempty"`
 	// Settled reports that the batch holds the bills that are paid or collected by direct debit.
 	Settled bool `json:"settled,omitempty"`
+	// Manual reports that the batch holds the bills for which another amount is due, or another account is to be paid.
+	Manual bool `json:"manual,omitempty"`
 	// Type is the type of the batch's documents. It is empty for invoices.
 	Type string `json:"type,omitempty"`
 }
@@ -156,4 +164,15 @@ type ExportMark struct {
 	TemplateName string `json:"template_name,omitempty"`
 	// Change is empty while the document matches the batch.
 	Change ChangeKind `json:"change,omitempty"`
+}
+
+// OtherFile returns the file of bills that b holds, or "" if b holds the open bills or its template has only one file.
+func (b Batch) OtherFile() doc.Bills {
+	switch {
+	case b.Settled:
+		return doc.BillsSettled
+	case b.Manual:
+		return doc.BillsManual
+	}
+	return ""
 }

@@ -86,6 +86,10 @@ type TemplateReport struct {
 	UnreviewedCount int `json:"unreviewed_count"`
 	// SettledCount is the number of omitted bills that belong in the file of doc.BillsSettled.
 	SettledCount int `json:"settled_count,omitempty"`
+	// ManualCount is the number of omitted bills that belong in the file of doc.BillsManual.
+	ManualCount int `json:"manual_count,omitempty"`
+	// ExportedCount is the number of invoices that doc.Export.All would add. Omitted and OmittedCount exclude them.
+	ExportedCount int `json:"exported_count,omitempty"`
 	// Omitted lists the first 1000 documents that are left out.
 	Omitted []Omission `json:"omitted"`
 }

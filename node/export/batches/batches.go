@@ -262,9 +262,13 @@ func (s *Service) Marks(ctx context.Context, id doc.ID) ([]accounting.ExportMark
 	return marks, err
 }
 
-// DatevOmissions returns the invoices that datev.Batch, the export without a number, leaves out.
-func (s *Service) DatevOmissions(ctx context.Context, q doc.Query, settings doc.Datev) ([]accounting.Omission, error) {
-	_, skipped, err := datev.Preview(ctx, s.cfg.Documents, q, settings)
+// DatevOmissions returns the invoices that a DATEV download leaves out. all is as for ListExportedToDatev.
+func (s *Service) DatevOmissions(ctx context.Context, q doc.Query, settings doc.Datev, all bool) ([]accounting.Omission, error) {
+	exported, err := s.ListExportedToDatev(ctx, all)
+	if err != nil {
+		return nil, err
+	}
+	_, skipped, err := datev.PreviewWithout(ctx, s.cfg.Documents, q, settings, exported)
 	if err != nil {
 		return nil, err
 	}

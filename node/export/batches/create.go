@@ -78,7 +78,8 @@ func (s *Service) tryCreate(ctx context.Context, q doc.Query, req accounting.Bat
 		h.Type, h.FileName = p.Type, fmt.Sprintf("%s-%04d.%s", p.Type, p.number, p.format)
 	}
 	if t := p.manifest.TemplateDefinition; t != nil {
-		h.Template, h.TemplateName, h.Destination, h.Settled = t.ID, t.Name, t.Destination, p.template.selectsSettled
+		h.Template, h.TemplateName, h.Destination = t.ID, t.Name, t.Destination
+		h.Settled, h.Manual = p.template.selected == doc.BillsSettled, p.template.selected == doc.BillsManual
 		h.FileName = fmt.Sprintf("%s-%04d.%s", templates.BillsFileStem(*t, req.Bills), p.number, t.Format)
 	}
 	if err := s.commit(ctx, h, p.manifest, file); err != nil {

@@ -9,6 +9,15 @@ import (
 	"github.com/recto-edge/recto/node/export/templates"
 )
 
+// bill returns an invoice whose values are accepted, so that it has an amount to pay.
+func bill(id doc.ID, gross string, fields ...string) doc.Record {
+	r := invoice(id, gross, fields...)
+	for i := range r.Result.Fields {
+		r.Result.Fields[i].Accepted = true
+	}
+	return r
+}
+
 // saveBillTemplate stores a template for a system that imports bills, and returns the requests for its two files.
 func (f fixture) saveBillTemplate() (open, settled accounting.BatchRequest) {
 	f.t.Helper()
@@ -17,7 +26,7 @@ func (f fixture) saveBillTemplate() (open, settled accounting.BatchRequest) {
 	if template.Rows = accounting.RowsBillLines; err == nil {
 		_, err = f.cfg.Templates.Save(f.t.Context(), open.Template, template, untranslated)
 	}
-	if err != nil || !templates.SeparatesSettled(template) {
+	if err != nil || !templates.SeparatesBills(template) {
 		f.t.Fatalf("the template %+v has no file of settled bills: %v", template, err)
 	}
 	return open, accounting.BatchRequest{Template: open.Template, Bills: doc.BillsSettled}
@@ -25,8 +34,8 @@ func (f fixture) saveBillTemplate() (open, settled accounting.BatchRequest) {
 
 func TestSettledBillsHaveTheirOwnBatch(t *testing.T) {
 	t.Parallel()
-	f := newFixture(t, invoice("a", "1.00"), invoice("b", "2.00", "payment_method=direct_debit"), invoice("c", "3.00", "payment_method=none"),
-		inState(invoice("d", "4.00", "payment_method=none"), doc.StateReview))
+	f := newFixture(t, bill("a", "1.00"), bill("b", "2.00", "payment_method=direct_debit"), bill("c", "3.00", "payment_method=none"),
+		inState(bill("d", "4.00", "payment_method=none"), doc.StateReview))
 	open, settled := f.saveBillTemplate()
 	for i, c := range []struct {
 		req              accounting.BatchRequest
@@ -38,7 +47,7 @@ func TestSettledBillsHaveTheirOwnBatch(t *testing.T) {
 			t.Errorf("got %s in %s with %q, want %+v: %v", got, b.FileName, file, c, err)
 		}
 	}
-	f.docs.put(invoice("a", "1.00", "payment_method=none"))
+	f.docs.put(bill("a", "1.00", "payment_method=none"))
 	if p, err := f.Preview(t.Context(), doc.Query{}, settled); err != nil || len(p.Invoices) > 0 {
 		t.Errorf("a bill that was paid after its export is offered again: %+v, %v", p.Invoices, err)
 	}
@@ -54,8 +63,8 @@ func TestCorrectionInTheOtherFile(t *testing.T) {
 	t.Parallel()
 	for _, methods := range [][2]string{{"transfer", "direct_debit"}, {"direct_debit", "transfer"}} {
 		for first := range 2 {
-			f := newFixture(t, invoice("a", "9.00", "payment_method="+methods[0]),
-				invoice("b", "8.00", "payment_method="+methods[1], "type_code=384", "preceding_invoice=No-a"), invoice("x", "1.00"), invoice("y", "2.00", "payment_method=none"))
+			f := newFixture(t, bill("a", "9.00", "payment_method="+methods[0]),
+				bill("b", "8.00", "payment_method="+methods[1], "type_code=384", "preceding_invoice=No-a"), bill("x", "1.00"), bill("y", "2.00", "payment_method=none"))
 			open, settled := f.saveBillTemplate()
 			requests, got := []accounting.BatchRequest{open, settled}, make([]string, 2)
 			for _, i := range []int{first, 1 - first} {

@@ -1,6 +1,7 @@
 package batches
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"strings"
@@ -18,9 +19,9 @@ type templateState struct {
 	renderer   *templates.Renderer
 	refusals   map[doc.ID]templates.Refusal
 	footprints map[doc.ID]templates.Footprint
-	// settled holds the settled bills, if the template keeps them apart. selectsSettled is set if they are the batch's members.
-	settled        map[doc.ID]bool
-	selectsSettled bool
+	// files holds the file in which each bill belongs, and selected is the file of the batch.
+	files    map[doc.ID]doc.Bills
+	selected doc.Bills
 }
 
 // openTemplate returns the template that req names, if any, and sets the type of q and the format of req to the template's.
@@ -38,7 +39,7 @@ func (s *Service) openTemplate(ctx context.Context, q *doc.Query, req *accountin
 	q.Type, req.Format = x.Template.Type, x.Template.Format
 	return &templateState{
 		renderer: x, refusals: map[doc.ID]templates.Refusal{}, footprints: map[doc.ID]templates.Footprint{},
-		settled: map[doc.ID]bool{}, selectsSettled: req.Bills == doc.BillsSettled,
+		files: map[doc.ID]doc.Bills{}, selected: cmp.Or(req.Bills, doc.BillsOpen),
 	}, templates.CheckBills(x.Template, req.Bills)
 }
 
@@ -62,7 +63,7 @@ func (t *templateState) offer(r doc.Record) {
 		t.refusals[r.ID] = refusal
 	}
 	t.footprints[r.ID] = t.renderer.Footprint(rows)
-	t.settled[r.ID] = templates.SeparatesSettled(t.renderer.Template) && templates.IsSettled(r)
+	t.files[r.ID] = templates.FileOf(t.renderer.Template, r)
 }
 
 // applyTemplate makes the planner leave out the invoices that the plan's template has refused.
@@ -118,7 +119,7 @@ func (s *Service) renderTemplate(ctx context.Context, p *plan) ([]byte, error) {
 	}
 	err = export.ForEachByID(ctx, plannedDocuments{s.cfg.Documents, p.manifest.Members}, doc.Query{}, "", func(r doc.Record) error {
 		rows, refusal := p.template.renderer.Rows(r)
-		isMisplaced := templates.SeparatesSettled(p.template.renderer.Template) && templates.IsSettled(r) != p.template.selectsSettled
+		isMisplaced := templates.FileOf(p.template.renderer.Template, r) != p.template.selected
 		if refusal.Reason != "" || isMisplaced { // a tag or another property has changed since the plan
 			return errOutdated
 		}

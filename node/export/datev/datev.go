@@ -31,7 +31,12 @@ var errTooManyBookings = doc.Errorf(doc.TooLarge, "a batch holds at most %d book
 // if an invoice cannot be booked, unless settings.Skip is set. It always fails if the invoices are addressed to
 // several companies and settings.Company chooses none.
 func Batch(ctx context.Context, docs export.Documents, q doc.Query, settings doc.Datev) ([]byte, error) {
-	b, err := buildBatch(ctx, docs, q, settings)
+	return BatchWithout(ctx, docs, q, settings, nil)
+}
+
+// BatchWithout is like Batch, but leaves out the exported invoices.
+func BatchWithout(ctx context.Context, docs export.Documents, q doc.Query, settings doc.Datev, exported map[doc.ID]bool) ([]byte, error) {
+	b, err := buildBatch(ctx, docs, q, settings, exported)
 	if err != nil {
 		return nil, err
 	}
@@ -40,8 +45,9 @@ func Batch(ctx context.Context, docs export.Documents, q doc.Query, settings doc
 	}
 	// A sister company's invoices belong in its own batch. They are an error only if nothing else is booked, which
 	// suggests that the company's name is misspelt. A replaced invoice is no error, because its correction is booked.
-	if b.rows > 0 {
-		b.skipped = slices.DeleteFunc(b.skipped, func(s Skipped) bool { return s.Why == SisterCompany || s.Why == booking.Replaced })
+	isExported := func(s Skipped) bool { return s.Why == booking.Exported }
+	if b.rows > 0 || slices.ContainsFunc(b.skipped, isExported) {
+		b.skipped = slices.DeleteFunc(b.skipped, func(s Skipped) bool { return s.Why == SisterCompany || s.Why == booking.Replaced || isExported(s) })
 	}
 	if len(b.skipped) > 0 && !settings.Skip {
 		var reasons []string
@@ -57,7 +63,12 @@ func Batch(ctx context.Context, docs export.Documents, q doc.Query, settings doc
 
 // Preview returns the number of bookings that a batch would contain and the invoices that would be skipped.
 func Preview(ctx context.Context, docs export.Documents, q doc.Query, settings doc.Datev) (bookings int, skipped []Skipped, err error) {
-	b, err := buildBatch(ctx, docs, q, settings)
+	return PreviewWithout(ctx, docs, q, settings, nil)
+}
+
+// PreviewWithout is Preview for BatchWithout.
+func PreviewWithout(ctx context.Context, docs export.Documents, q doc.Query, settings doc.Datev, exported map[doc.ID]bool) (int, []Skipped, error) {
+	b, err := buildBatch(ctx, docs, q, settings, exported)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -65,7 +76,7 @@ func Preview(ctx context.Context, docs export.Documents, q doc.Query, settings d
 }
 
 // buildBatch books all invoices that match q and collects those that are left out.
-func buildBatch(ctx context.Context, docs export.Documents, q doc.Query, settings doc.Datev) (*Writer, error) {
+func buildBatch(ctx context.Context, docs export.Documents, q doc.Query, settings doc.Datev, exported map[doc.ID]bool) (*Writer, error) {
 	b, err := NewWriter(q.ByFacts, settings)
 	if err != nil {
 		return nil, err
@@ -84,7 +95,9 @@ func buildBatch(ctx context.Context, docs export.Documents, q doc.Query, setting
 	if err != nil {
 		return nil, err
 	}
-	_, err = b.File(planner.Decide())
+	decided := planner.Decide()
+	booking.LeaveOutExported(decided, exported)
+	_, err = b.File(decided)
 	return b, err
 }
 

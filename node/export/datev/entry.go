@@ -58,12 +58,14 @@ func (b *Writer) Prepare(planned *booking.Entry, r doc.Record) {
 	if e.LeaveOut(booked.Problem); e.Why != "" {
 		return
 	}
+	hasOtherPayee := booked.Payment.Method == doc.PayByTransfer && booking.HasOtherPayee(r)
+	isBlocked := booked.Payment.Method == doc.PayByDirectDebit || booked.HasOtherAmount() || hasOtherPayee
 	add := func(cents int64, key, automaticRate string) {
 		if cents != 0 { // DATEV rejects a row without an amount
 			e.rows = append(e.rows, posting{
 				cents: cents, key: key, automaticRate: automaticRate, account: accounts.Account, expense: accounts.Expense,
 				day: f.Issued, number: v.Number(), vendor: f.Vendor, due: booked.Payment.DueDate, document: r.ID,
-				delivered: v.Value("delivery_date"), isBlocked: booked.Payment.Method == doc.PayByDirectDebit || booked.Prepaid != 0,
+				delivered: v.Value("delivery_date"), isBlocked: isBlocked,
 				method: describeMethod(booked),
 			})
 		}
@@ -86,7 +88,9 @@ func (b *Writer) Prepare(planned *booking.Entry, r doc.Record) {
 		add(cents, key, automaticRate)
 	}
 	if add(booked.Rounding, "", ""); len(e.rows) > 0 {
-		e.rows[0].notes = paymentNotes(booked)
+		if e.rows[0].notes = paymentNotes(booked); hasOtherPayee {
+			e.rows[0].notes = append(e.rows[0].notes, note{"Abw. Konto", cmp.Or(booked.Payment.Account, "siehe Rechnung")})
+		}
 	}
 }
 

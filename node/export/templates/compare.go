@@ -35,6 +35,13 @@ func (d *Download) compareInvoices(ctx context.Context, q doc.Query, limit int) 
 	if d.Template.Type != doc.TypeBooked && d.Template.Type != "" { // a readable workbook may have all types
 		return decisions{}, nil
 	}
+	var exported map[doc.ID]bool
+	if d.exported != nil {
+		var err error
+		if exported, err = d.exported(ctx); err != nil {
+			return nil, err
+		}
+	}
 	planner := booking.Planner{KeepsUnchecked: !HasBillLines(d.Template)}
 	var revisions []revision
 	refused, hasher := map[doc.ID]booking.Reason{}, identity.NewHasher(nil)
@@ -56,8 +63,9 @@ func (d *Download) compareInvoices(ctx context.Context, q doc.Query, limit int) 
 	if err != nil && !errors.Is(err, errEnough) {
 		return nil, err
 	}
-	decided := make(decisions, len(revisions))
-	for i, e := range planner.Decide() {
+	decided, entries := make(decisions, len(revisions)), planner.Decide()
+	booking.LeaveOutExported(entries, exported)
+	for i, e := range entries {
 		if decided[revisions[i]] = e.Why; e.Why == refused[e.ID] {
 			decided[revisions[i]] = "" // Rows repeats the refusal, with its column
 		}

@@ -44,12 +44,14 @@ type Download struct {
 	documents export.Lists
 	// omitsSamples reports whether sample documents are left out.
 	omitsSamples func(context.Context) (bool, error)
+	// exported returns the invoices that are left out because a batch contains them.
+	exported func(context.Context) (map[doc.ID]bool, error)
 	// decided caches the result of compareInvoices for the whole selection.
 	decided decisions
 }
 
 // NewDownload prepares the file of the documents that req selects. It uses the fields Query, IDs, Sure,
-// Unreviewed and Bills. Errors: Invalid, Conflict.
+// Unreviewed, Bills and All. Errors: Invalid, Conflict.
 func (s *Service) NewDownload(x *Renderer, req doc.Export) (*Download, error) {
 	if err := s.cfg.Payments.CheckPays(); err != nil && HasBillLines(x.Template) {
 		return nil, err
@@ -65,7 +67,13 @@ func (s *Service) NewDownload(x *Renderer, req doc.Export) (*Download, error) {
 	}
 	x.acceptedOnly, req.Query.Type = req.Sure, x.Template.Type
 	file := doc.File{Name: BillsFileStem(x.Template, req.Bills) + "." + string(x.Template.Format), Media: x.Template.Format.MediaType()}
-	return &Download{File: file, Renderer: x, selection: req, documents: s.cfg.Documents, omitsSamples: func(ctx context.Context) (bool, error) {
+	exported := func(ctx context.Context) (map[doc.ID]bool, error) {
+		if req.All || !IsPosted(x.Template) || s.cfg.Exported == nil {
+			return nil, nil
+		}
+		return s.cfg.Exported(ctx, x.Template)
+	}
+	return &Download{File: file, Renderer: x, selection: req, documents: s.cfg.Documents, exported: exported, omitsSamples: func(ctx context.Context) (bool, error) {
 		if !HasBillLines(x.Template) || req.Query.Channel == sample.Channel {
 			return false, nil
 		}
@@ -106,6 +114,14 @@ func Describe(r doc.Record) accounting.Invoice {
 // AllowsUnreviewed reports whether the file of t may contain documents that wait for review.
 func AllowsUnreviewed(t accounting.ExportTemplate) bool { return !HasBillLines(t) }
 
+// IsPosted reports whether accounting software imports the invoices in a file of t, so that none may be in two files.
+func IsPosted(t accounting.ExportTemplate) bool {
+	return t.Type == doc.TypeBooked && (HasBillLines(t) || t.Destination != "")
+}
+
+// selectsOtherFile reports whether the download has only the bills that the file of open bills leaves out.
+func (d *Download) selectsOtherFile() bool { return ReasonForFile(d.selection.Bills) != "" }
+
 // awaitsReview reports whether r has values that a reviewer can approve.
 func awaitsReview(r doc.Record) bool {
 	return r.Result != nil && (r.State == doc.StateReview || r.State == doc.StateHeld)
@@ -137,27 +153,29 @@ func (d *Download) render(r doc.Record, decided decisions) ([][]export.Cell, Ref
 	reason := d.reasonUnfinished(r)
 	if HasBillLines(d.Template) { // the file will be posted
 		reason = decided.reasonFor(r)
-	} else if reason == "" && decided[revision{r.ID, r.Revision}] == booking.Replaced {
-		reason = booking.Replaced
+	} else if why := decided[revision{r.ID, r.Revision}]; reason == "" && (why == booking.Replaced || why == booking.Exported) {
+		reason = why
 	}
 	if reason != "" {
 		return nil, Refusal{Reason: reason}
 	}
 	rows, refusal := d.Rows(r)
-	if refusal.Reason == "" && d.selection.Bills != doc.BillsSettled && SeparatesSettled(d.Template) && IsSettled(r) {
-		return nil, Refusal{Reason: Settled}
+	if refusal.Reason == "" && !d.selectsOtherFile() {
+		refusal.Reason = ReasonForFile(FileOf(d.Template, r))
 	}
 	return rows, refusal
 }
 
 // isFailure reports whether a refusal fails a download that does not allow omissions. Unfinished documents are left out
 // without an error, except from a file that will be posted. A replaced invoice is no error: its correction is in the file.
+// Neither is an invoice that a batch contains.
 func (d *Download) isFailure(refusal Refusal) bool {
-	if refusal.Reason == Settled {
+	if refusal.Reason == Settled || refusal.Reason == Manual {
 		return d.selection.Bills != doc.BillsOpen
 	}
 	unfinished := slices.Contains([]booking.Reason{booking.Waiting, booking.Rejected, booking.Failed, booking.Container}, refusal.Reason)
-	return refusal.Reason != "" && refusal.Reason != booking.Replaced && (!unfinished || HasBillLines(d.Template))
+	isBooked := refusal.Reason == booking.Replaced || refusal.Reason == booking.Exported
+	return refusal.Reason != "" && !isBooked && (!unfinished || HasBillLines(d.Template))
 }
 
 // visitor receives a selected document with its rows or the reason why it is left out.
@@ -184,7 +202,7 @@ func (d *Download) walk(ctx context.Context, q doc.Query, decided decisions, vis
 		return err
 	}
 	return export.ForEach(ctx, d.documents, q, d.selection.IDs, func(r doc.Record) error {
-		if d.selection.Bills == doc.BillsSettled && !IsSettled(r) {
+		if d.selectsOtherFile() && FileOf(d.Template, r) != d.selection.Bills {
 			return nil
 		}
 		rows, refusal := d.render(r, decided)
@@ -205,8 +223,14 @@ func (d *Download) Report(ctx context.Context) (accounting.TemplateReport, error
 		if refusal.Reason == booking.Waiting && awaitsReview(r) && AllowsUnreviewed(d.Template) {
 			report.UnreviewedCount++
 		}
-		if refusal.Reason == Settled {
+		switch refusal.Reason {
+		case Settled:
 			report.SettledCount++
+		case Manual:
+			report.ManualCount++
+		case booking.Exported:
+			report.ExportedCount++
+			return nil
 		}
 		if refusal.Reason == "" {
 			report.Included++
@@ -286,6 +310,9 @@ func (d *Download) Preview(ctx context.Context) (accounting.TemplatePreview, err
 		return p, err
 	}
 	err = d.walk(ctx, q, decided, func(r doc.Record, rows [][]export.Cell, refusal Refusal) error {
+		if refusal.Reason == booking.Exported {
+			return nil
+		}
 		if refusal.Reason == "" {
 			included++
 			p.Documents = append(p.Documents, r.ID)

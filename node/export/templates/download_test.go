@@ -153,8 +153,10 @@ func TestBillsShowSeriesAndWithheldTax(t *testing.T) {
 	f := newFixture(t, invoice("a", "invoice_number=100", "invoice_series=A", "withholding_total=15.00"),
 		invoice("b", "invoice_number=100", "invoice_series=B"), invoice("c", "invoice_number="+strings.Repeat("7", 22)), invoice("d", "gross_total=120.005"))
 	file, omitted := f.file(f.builtIn("quickbooks"))
-	if !strings.Contains(file, `"Kranich A-100 (method_assumed, withheld 15.00, payable 105.00)",120.00`) || !strings.Contains(file, "\nB-100,") ||
-		omitted != "c:too_long d:precision" {
-		t.Errorf("got %s without %q", file, omitted)
+	f.bills = doc.BillsManual
+	manual, _ := f.file(f.builtIn("quickbooks"))
+	if !strings.Contains(manual, `"Kranich A-100 (method_assumed, withheld 15.00, payable 105.00)",120.00`) || !strings.Contains(file, "\nB-100,") ||
+		omitted != "a:manual c:too_long d:precision" {
+		t.Errorf("got %s without %q, and %s", file, omitted, manual)
 	}
 }

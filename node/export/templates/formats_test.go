@@ -246,8 +246,8 @@ func TestFormatsAgree(t *testing.T) {
 		g, peculiarity := generate(random)
 		seen[peculiarity]++
 		f.records = recordList{invoice("a", append(g.values, "currency=EUR", "seller_vat_id=DE999812346", "buyer_name=Nord", "buyer_vat_id=DE999900016")...)}
-		if f.bills = ""; peculiarity == "paid" {
-			f.bills = doc.BillsSettled
+		if f.bills = FileOf(f.builtIn("xero"), f.records[0]); (f.bills == doc.BillsSettled) != (peculiarity == "paid") {
+			t.Fatalf("%s: the bill is in the file %s", peculiarity, f.bills)
 		}
 		files := map[string]posted{
 			"datev": f.postWithDATEV(), "ubl": f.postWithUBL(), "xero": f.postWithTemplate("xero"), "quickbooks": f.postWithTemplate("quickbooks"),
@@ -280,6 +280,7 @@ func TestFormatsAgreeOnDamagedInvoices(t *testing.T) {
 		damages := []string{strings.Replace(g.values[i], "1", "7", 1), g.values[i][:len(g.values[i])-1], name + "="}
 		g.values[i] = damages[random.IntN(len(damages))]
 		f.records = recordList{invoice("a", append(g.values, "currency=EUR", "seller_vat_id=DE999812346", "buyer_name=Nord", "buyer_vat_id=DE999900016")...)}
+		f.bills = FileOf(f.builtIn("xero"), f.records[0])
 		xero := f.postWithTemplate("xero")
 		for format, got := range map[string]posted{"datev": f.postWithDATEV(), "ubl": f.postWithUBL()} {
 			if xero.refusal == "" && got.refusal == "" {

@@ -47,6 +47,7 @@ func (r Refusal) Omission(invoice accounting.Invoice) accounting.Omission {
 		CreditNote:    "is a credit note, which the template excludes: post it manually",
 		NoTaxCode:     "has a tax rate without a tax code: add the code to the template",
 		Settled:       "is paid or debited, and belongs in the file of settled bills (--bills settled, or bills=settled)",
+		Manual:        "must not be paid in full to the usual account, and belongs in the file of bills to pay manually (--bills manual, or bills=manual)",
 		Sample:        "is a sample document",
 		FileFull:      "exceeds the template's maximum number of rows: export it in another file",
 	}[r.Reason]

@@ -8,37 +8,61 @@ import (
 	"github.com/recto-edge/recto/node/result/booking"
 )
 
-// Settled is the reason why a file of open bills leaves out a bill that is paid or collected by direct debit.
-const Settled booking.Reason = accounting.ReasonSettled
+// The reasons why the file of open bills leaves out a bill.
+const (
+	Settled booking.Reason = accounting.ReasonSettled // paid, or collected by direct debit
+	Manual  booking.Reason = accounting.ReasonManual  // another amount is due, or another account is to be paid
+)
 
-// SeparatesSettled reports whether t keeps settled bills in a file of their own. It does if its destination imports
-// bills, but no column can show that a bill must not be transferred.
-func SeparatesSettled(t accounting.ExportTemplate) bool {
-	return HasBillLines(t) && t.Destination != "" && !slices.ContainsFunc(t.Columns, func(c accounting.TemplateColumn) bool {
-		return c.Source == amountDueSource || c.Source == methodSource
-	})
+func hasColumn(t accounting.ExportTemplate, source string) bool {
+	return slices.ContainsFunc(t.Columns, func(c accounting.TemplateColumn) bool { return c.Source == source })
 }
 
-// IsSettled reports whether r is a finished invoice that nobody is to transfer.
-func IsSettled(r doc.Record) bool {
+// SeparatesBills reports whether t divides its bills among several files. It does if its destination imports bills, but
+// its columns cannot show both what to transfer and to which account.
+func SeparatesBills(t accounting.ExportTemplate) bool {
+	return HasBillLines(t) && t.Destination != "" && !(hasColumn(t, amountDueSource) && hasColumn(t, accountSource))
+}
+
+// FileOf returns the file of t in which r belongs. A finished invoice is an open bill only if it is right to pay its total
+// to the supplier's usual account, or a column of t shows the difference.
+func FileOf(t accounting.ExportTemplate, r doc.Record) doc.Bills {
 	p := booking.PaymentOf(r, false)
-	return r.State == doc.StateDone && p != nil && p.Method != doc.PayByTransfer
+	if !SeparatesBills(t) || r.State != doc.StateDone || p == nil {
+		return doc.BillsOpen
+	}
+	showsAmount := hasColumn(t, amountDueSource)
+	switch {
+	case p.Method != doc.PayByTransfer && (showsAmount || hasColumn(t, methodSource)):
+		return doc.BillsOpen
+	case p.Method != doc.PayByTransfer:
+		return doc.BillsSettled
+	case !showsAmount && booking.Of(booking.NewInvoice(r.Result)).HasOtherAmount(), !hasColumn(t, accountSource) && booking.HasOtherPayee(r):
+		return doc.BillsManual
+	}
+	return doc.BillsOpen
+}
+
+// ReasonForFile returns the reason why the file of open bills leaves out a bill of the given file, or "".
+func ReasonForFile(file doc.Bills) booking.Reason {
+	return map[doc.Bills]booking.Reason{doc.BillsSettled: Settled, doc.BillsManual: Manual}[file]
 }
 
 // CheckBills returns an error unless t can write the selected bills. Errors: Invalid.
 func CheckBills(t accounting.ExportTemplate, bills doc.Bills) error {
 	switch {
-	case bills != "" && bills != doc.BillsOpen && bills != doc.BillsSettled:
-		return doc.Errorf(doc.Invalid, "unknown selection of bills %q: use open or settled", bills)
-	case bills == doc.BillsSettled && !SeparatesSettled(t):
-		return doc.Errorf(doc.Invalid, "this export has no separate file of settled bills: use a template such as xero, or omit the selection of bills")
+	case bills == "" || bills == doc.BillsOpen:
+	case ReasonForFile(bills) == "":
+		return doc.Errorf(doc.Invalid, "unknown selection of bills %q: use open, settled or manual", bills)
+	case !SeparatesBills(t):
+		return doc.Errorf(doc.Invalid, "this export has no separate files of bills: use a template such as xero, or omit the selection of bills")
 	}
 	return nil
 }
 
 // BillsFileStem is like FileStem for the file with the selected bills.
 func BillsFileStem(t accounting.ExportTemplate, bills doc.Bills) string {
-	if bills == doc.BillsSettled {
+	if ReasonForFile(bills) != "" {
 		return FileStem(t) + "-" + string(bills)
 	}
 	return FileStem(t)

@@ -1,6 +1,8 @@
 package templates
 
 import (
+	"context"
+	"slices"
 	"strings"
 	"testing"
 
@@ -29,5 +31,40 @@ func TestSettledBillsHaveTheirOwnFile(t *testing.T) {
 		if _, omitted := f.file(template); omitted != "" {
 			t.Errorf("%s with a column for the method omits %s", name, omitted)
 		}
+	}
+}
+
+func TestOnlyABillToPayInFullToTheUsualAccountIsOpen(t *testing.T) {
+	t.Parallel()
+	xero, otherAccount := newFixture(t).builtIn("xero"), invoice("a")
+	otherAccount.Paid = &doc.AccountDecisionRecord{Answer: doc.AccountOnce}
+	for name, c := range map[string]struct {
+		bill   doc.Record
+		column string // that shows the difference
+	}{
+		"part-paid":     {invoice("a", "paid_total=20.00", "due_total=100.00"), amountDueSource},
+		"withheld tax":  {invoice("a", "withholding_total=15.00"), amountDueSource},
+		"other account": {otherAccount, accountSource},
+	} {
+		shown := xero
+		shown.Columns = append(slices.Clone(xero.Columns), accounting.TemplateColumn{Source: c.column})
+		if FileOf(xero, c.bill) != doc.BillsManual || FileOf(shown, c.bill) != doc.BillsOpen {
+			t.Errorf("%s: the bill is in %s, and with its column in %s", name, FileOf(xero, c.bill), FileOf(shown, c.bill))
+		}
+	}
+	if credit := invoice("a", "type_code=381"); FileOf(xero, invoice("a")) != doc.BillsOpen || FileOf(xero, credit) != doc.BillsOpen {
+		t.Error("a plain bill or a credit note is not open")
+	}
+}
+
+func TestDownloadLeavesOutWhatABatchHas(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, invoice("a"), invoice("b", "gross_total=60.00", "net_total=50.00", "tax_total=10.00", "type_code=384", "preceding_invoice=No-a"), invoice("c"))
+	f.cfg.Exported = func(context.Context, accounting.ExportTemplate) (map[doc.ID]bool, error) {
+		return map[doc.ID]bool{"a": true}, nil
+	}
+	file, omitted := f.file(f.builtIn("xero"))
+	if strings.Contains(file, "No-a") || strings.Contains(file, "No-b") || !strings.Contains(file, "No-c") || omitted != "b:original_exported" {
+		t.Errorf("got %s without %q", file, omitted)
 	}
 }

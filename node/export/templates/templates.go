@@ -38,6 +38,8 @@ type Config struct {
 	MasterData func() *masterdata.MasterData
 	// Payments refuses bill lines where the organisation pays nothing.
 	Payments doc.PaymentPolicy
+	// Exported returns the invoices that batches have exported to the destination of a template. It may be nil.
+	Exported func(context.Context, accounting.ExportTemplate) (map[doc.ID]bool, error)
 	// DisplayName returns the name of a user or API key, such as "Anna Berg" for "user:anna".
 	DisplayName func(principal string) string
 }

@@ -41,6 +41,8 @@ type Entry struct {
 	// identity finds the invoice's copies in the export, and distinct lists those that a reviewer found to differ.
 	identity identity.Identity
 	distinct []doc.ID
+	// repeats is the entry of which this one is a Duplicate, if any.
+	repeats doc.ID
 	// replacedInReview is set if a reviewer answered that the invoice corrects another one, which was then rejected.
 	replacedInReview bool
 	// exported is set if an earlier batch contains the invoice.

@@ -5,18 +5,19 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/payment"
+	"github.com/recto-edge/recto/node/extract/learned/wording"
 )
 
 // This file is the gate between the proposal that an invoice stores and the payment that an output orders.
 
 // WhyWithheld returns the reason why no output may order a payment for r, or "" if outputs may. A record without a state
-// stands for a file that is not stored, and must have its verdict.
+// stands for a file that no node has checked, and must have its verdict.
 func WhyWithheld(r doc.Record) Reason {
 	switch {
 	case r.PaymentUnchecked && r.Kind() == doc.TypeBooked && (r.State == "" || r.State == doc.StateDone):
 		return PaymentUnchecked
 	case r.State == "" && r.Verdict == doc.VerdictAccepted:
-		return ""
+		return whyUnchecked(r.Result)
 	case r.State == doc.StateFailed:
 		return Rejected
 	case r.HasUnresolvedDuplicate():
@@ -25,6 +26,14 @@ func WhyWithheld(r doc.Record) Reason {
 		return Waiting
 	case payment.IsSettlementOpen(r.Result): // a stored invoice may be done nevertheless
 		return SettlementOpen
+	}
+	return ""
+}
+
+// whyUnchecked is WhyWithheld for an accepted result that no node has checked. Only a language model can have read it.
+func whyUnchecked(r *doc.Result) Reason {
+	if wording.NeedsReader(r) && (r.Wording == nil || r.Wording.ReadBy != doc.ReadByModel) {
+		return Unread
 	}
 	return ""
 }

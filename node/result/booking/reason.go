@@ -3,8 +3,12 @@ package booking
 // Reason is the reason why an export leaves out a document. Its values are stable codes, which batches store.
 type Reason string
 
+// Unread is the reason why a file that no node has checked has no amount to pay. No export meets it.
+const Unread Reason = "unread"
+
 // The reasons that apply to every format. A format may define further reasons.
 const (
+	Exported           Reason = "exported"          // only in a download: a batch contains it
 	Rejected           Reason = "rejected"          // rejected, or confirmed as a duplicate
 	Failed             Reason = "failed"            // could not be processed
 	Container          Reason = "container"         // split into separate documents
@@ -29,6 +33,7 @@ const (
 )
 
 var explanations = map[Reason]string{
+	Exported:           "is in an export batch: to include it, pass --all or all=true",
 	Rejected:           "was rejected or is a duplicate",
 	Failed:             "could not be processed: open the document to see why",
 	Container:          "was split into separate documents",

@@ -1,8 +1,10 @@
 package booking
 
 import (
+	"cmp"
 	"slices"
 
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/result/identity"
 )
 
@@ -32,8 +34,28 @@ func checkDuplicates(entries []*Entry) {
 			other := entries[j]
 			differs := other.kind != e.kind || slices.Contains(e.distinct, other.ID) || slices.Contains(other.distinct, e.ID)
 			if j < i && other.Why == "" && !differs {
-				e.LeaveOut(Duplicate)
+				e.Why, e.repeats = Duplicate, other.ID
 				break
+			}
+		}
+	}
+}
+
+// LeaveOutExported leaves the exported invoices out of the decided entries of a download, and also the corrections and
+// copies that would take their place.
+func LeaveOutExported(decided []*Entry, exported map[doc.ID]bool) {
+	byID := make(map[doc.ID]*Entry, len(decided))
+	for _, e := range decided {
+		byID[e.ID] = e
+	}
+	for _, e := range decided {
+		if !exported[e.ID] {
+			continue
+		}
+		e.Why = Exported
+		for other, steps := e, 0; other != nil && steps < len(decided); steps++ {
+			if other = byID[cmp.Or(other.ReplacedBy, other.repeats)]; other != nil {
+				other.LeaveOut(OriginalExported)
 			}
 		}
 	}

@@ -62,7 +62,7 @@ func (f *fixture) templateRows(name string) []map[string]string {
 	renderer, err := s.Prepare(ctx, template, untranslated)
 	f.check(err)
 	var rows []map[string]string
-	for _, bills := range []doc.Bills{doc.BillsOpen, doc.BillsSettled} {
+	for _, bills := range []doc.Bills{doc.BillsOpen, doc.BillsSettled, doc.BillsManual} {
 		if templates.CheckBills(template, bills) != nil {
 			continue
 		}

@@ -76,10 +76,10 @@ func (f *fixture) latest() doc.Record { return f.revisions[len(f.revisions)-1] }
 // value returns the value of a field in the latest revision, or "".
 func (f *fixture) value(name string) string { return strings.Join(f.latest().Result.Values(name), "") }
 
-// correct applies c with values such as "gross_total=480.00". An empty value clears its field.
+// correct applies c with values such as "gross_total=480.00". An empty value clears its field. The page need not show them.
 func (f *fixture) correct(c doc.Correction, values string) {
 	f.t.Helper()
-	c.Fields = map[string]*string{}
+	c.Fields, c.Acknowledge = map[string]*string{}, append(c.Acknowledge, doc.ReasonContradictedEntry)
 	for pair := range strings.FieldsSeq(values) {
 		name, v, _ := strings.Cut(pair, "=")
 		if c.Fields[name] = nil; v != "" {

@@ -24,6 +24,8 @@ type Request struct {
 	// MayRead means that the caller's role may read stored documents, so holds may quote those in its access scope,
 	// and rules may read lists.
 	MayRead bool
+	// ChecksPayment asks for the checks that the upload of an invoice would undergo.
+	ChecksPayment bool
 	// WithoutModel prevents all LLM requests.
 	WithoutModel bool
 	// Show, if not nil, receives the images of the first pages, preferring those that have values.

@@ -99,6 +99,8 @@ type Request struct {
 	Hold *doc.Error
 	// AwaitsModel means that the request to a model is deferred, so that the result is not final.
 	AwaitsModel bool
+	// Unstored means that the revision will not be stored, so that it must not claim its invoice number.
+	Unstored bool
 }
 
 // Decide sets the state and the review reasons of next, the revision that follows prev. The state becomes
@@ -172,7 +174,7 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 		next.State, next.Reason, next.ReviewReasons = doc.StateHeld, req.Hold, nil
 		return nil
 	}
-	if len(reasons) == 0 && d.usesLedger(*next) {
+	if len(reasons) == 0 && d.usesLedger(*next) && !req.Unstored {
 		if err := d.Ledger.Reserve(ctx, next); err != nil {
 			return err
 		}

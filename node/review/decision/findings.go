@@ -21,7 +21,7 @@ func (d *Decider) findings(r doc.Record) []doc.ReviewReason {
 	if d.usesLedger(r) {
 		parties = d.Ledger.Findings(r)
 	}
-	return withoutUnasked(r, slices.Concat(parties, duplicateReasons(r), r.Result.ControlReasons()))
+	return withoutUnasked(r, slices.Concat(parties, duplicateReasons(r), r.Result.ControlReasons(), contradictedEntries(r.Result)))
 }
 
 // duplicateReasons returns one review reason for each suspected duplicate of r that no reviewer has resolved. If r
@@ -83,7 +83,8 @@ func (d *Decider) acknowledge(prev doc.Record, next *doc.Record, req Request) {
 	}
 	s := safeguardsOf(*next)
 	for _, f := range d.OpenFindings(*next) {
-		if slices.Contains(req.Acknowledge, f.Code) || shown && containsFinding(prev.ReviewReasons, f) {
+		isNamed := slices.Contains(req.Acknowledge, f.Code) && !replacesShownEntry(prev, f)
+		if isNamed || shown && containsFinding(prev.ReviewReasons, f) {
 			a := doc.Acknowledgement{Code: f.Code, Value: f.Value, By: next.By, At: next.UpdatedAt}
 			if req.RememberBuyer && f.Code == doc.ReasonOtherCompany && d.usesLedger(*next) {
 				a.Remember, a.Company = true, d.Ledger.CompanyFor(*next)

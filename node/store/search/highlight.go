@@ -2,6 +2,7 @@ package search
 
 import (
 	"bytes"
+	"iter"
 	"slices"
 	"sort"
 	"strings"
@@ -28,6 +29,9 @@ func Text(pages []doc.Page) string {
 	}
 	return b.String()
 }
+
+// SplitPages returns the pages of a Text.
+func SplitPages(text []byte) iter.Seq[[]byte] { return bytes.SplitSeq(text, []byte{pageEnd}) }
 
 // span is the half-open byte range [from, to) of a text.
 type span struct{ from, to int }

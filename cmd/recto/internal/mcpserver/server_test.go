@@ -193,7 +193,7 @@ func TestServerWithARealNode(t *testing.T) {
 		if want, _ := io.ReadAll(body); first[2]+second[1] != string(want) {
 			t.Error("the parts differ from the node's Markdown")
 		}
-		_, err = f.admin.Erase(t.Context(), id)
+		_, err = f.admin.EraseWithChoice(t.Context(), id, doc.KeepRelated)
 		check(t, err)
 		a.call("continue_result", json.RawMessage(regexp.MustCompile(`\{.*\}`).FindString(first[0])), "error", "discarded")
 	})

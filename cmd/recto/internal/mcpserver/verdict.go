@@ -69,6 +69,9 @@ func summariseExtraction(e extraction) string {
 	if e.Verdict == doc.VerdictUnverified {
 		sentences = append(sentences, "The values need review by a person.")
 	}
+	if e.Payment != nil && e.Payment.Amount == "" {
+		sentences = append(sentences, "The invoice has no amount to pay: do not pay from its data.")
+	}
 	if e.Verdict == doc.VerdictAccepted && e.isEmpty() {
 		sentences = append(sentences, acceptedSummary)
 	}

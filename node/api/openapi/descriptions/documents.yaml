@@ -104,7 +104,7 @@ schemas:
       data_currencies: The currency of each amount in data, by its JSON pointer. Only if the currencies differ.
       data_units: The printed unit of each number in data that has one, by its JSON pointer.
       verdict: "How far data can be relied on. The first that applies: rejected (or replaced), incomplete (there is a problem), doubtful (there is a doubt), unverified (a needed review is missing, or the node is behind), accepted."
-      payment: What to pay for an invoice that was not rejected. It has an amount only if the invoice is done or, for a file that is not stored, accepted.
+      payment: What to pay for an invoice that was not rejected. It has an amount only if the invoice is done or, for a file that is not stored, would be done as an upload.
       data_problems: Up to ten reasons why the values are incomplete, such as a missing required value or an unread page. Absent if they are complete and valid.
       data_doubts: Up to ten reasons not to trust the values, such as a disputed value or a cancellation stamp. A reviewer's approval clears them.
       data_unchecked: Up to ten properties with values that cannot be checked against the page. They are not doubts.
@@ -128,7 +128,7 @@ schemas:
       verdict: "How far data can be relied on. The first that applies: rejected (or replaced), incomplete (there is a problem), doubtful (there is a doubt), unverified (a needed review is missing, or the node is behind), accepted."
       payment_unchecked: There is no amount to pay, because payments are switched off, or were when the document was decided.
       wording: "Whether anybody has read the free text of a payable invoice: unread, read or none."
-      payment: What to pay for an invoice that was not rejected. It has an amount only if the invoice is done or, for a file that is not stored, accepted.
+      payment: What to pay for an invoice that was not rejected. It has an amount only if the invoice is done or, for a file that is not stored, would be done as an upload.
       data_problems: Up to ten reasons why the values are incomplete.
       data_doubts: Up to ten reasons not to trust the values.
       data_unchecked: Up to ten properties with values that cannot be checked against the page.
@@ -152,7 +152,7 @@ schemas:
       data_units: The printed unit of each number in data that has one, by its JSON pointer.
       verdict: "How far data can be relied on. The first that applies: rejected (or replaced), incomplete (there is a problem), doubtful (there is a doubt), unverified (a needed review is missing, or the node is behind), accepted."
       wording: "Whether anybody has read the free text of a payable invoice: unread, read or none."
-      payment: What to pay for an invoice that was not rejected. It has an amount only if the invoice is done or, for a file that is not stored, accepted.
+      payment: What to pay for an invoice that was not rejected. It has an amount only if the invoice is done or, for a file that is not stored, would be done as an upload.
       complete: True if data has values and is valid against the schema, the file holds one document, and every page was read, also by the language model if one is enabled.
       values: The status and the origin of each string, number and boolean in data, by its JSON pointer.
       problems: Why the result is not complete.
@@ -644,7 +644,7 @@ schemas:
       template: ID or name of an export template.
       language: "Language of the template's default headings: en, de or fr. Default: the user's language or the Accept-Language header."
       all: If true, invoices that an earlier batch of this format contains are included again.
-      bills: "For Xero and QuickBooks: open (the default) or settled. A batch of open bills omits the paid and debited ones with the reason settled."
+      bills: "For Xero and QuickBooks: open (the default), settled or manual. A batch of open bills omits the others, with the name of their file as the reason."
       datev: "DATEV settings for this batch. Default: those stored on the DATEV page. The setting skip is implied."
       after_restore: Confirms a batch whose preview has restored_from. Without it, such a batch is refused with the detail after_restore.
       expect: The digest of a preview. If the invoices or warnings have changed since that preview, no batch is created.
@@ -704,6 +704,7 @@ schemas:
       template: ID of the export template, if the batch has one.
       template_name: Name that the template had.
       destination: Destination that the template had.
+      manual: True if the batch holds the bills for which another amount is due, or another account is to be paid.
       settled: True if the batch holds the bills that are paid or collected by direct debit.
   accounting.BatchDetails:
     description: A stored export batch with its documents and warnings.

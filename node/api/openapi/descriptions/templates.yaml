@@ -59,5 +59,7 @@ schemas:
       included: Number of documents in the file.
       omitted_count: Number of documents that are left out.
       unreviewed_count: Number of omitted documents that wait for review, and that `unreviewed=true` would add.
+      manual_count: Number of omitted bills that `bills=manual` would export.
+      exported_count: Number of invoices that are left out because an export batch contains them. They are not among the omitted ones.
       settled_count: Number of omitted bills that `bills=settled` would export.
       omitted: The first 1000 documents that are left out.

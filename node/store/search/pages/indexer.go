@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -85,6 +86,8 @@ type backlog struct {
 	missed   bool // a full scan is needed, but not urgently
 	toReread []doc.ID
 	wake     chan struct{}
+	// processed counts the revisions with a new text, and indexed those of them that indexLoop has handled.
+	processed, indexed atomic.Uint64
 }
 
 func newBacklog() *backlog { return &backlog{changed: map[doc.ID]bool{}, wake: make(chan struct{}, 1)} }
@@ -161,6 +164,9 @@ func (s *Store) Changed(r doc.Record) {
 		} else {
 			s.backlog.all = true
 		}
+		if r.By == byWorker {
+			s.backlog.processed.Add(1)
+		}
 	})
 }
 
@@ -197,8 +203,10 @@ type indexer struct {
 // indexLoop indexes changed documents, runs full scans and builds segments until ctx is done.
 func (k *indexer) indexLoop(ctx context.Context) {
 	for ctx.Err() == nil {
+		processed := k.backlog.processed.Load()
 		changed, all := k.backlog.takePending()
 		k.backlog.queueReread(true, k.indexDocuments(ctx, changed)...)
+		k.backlog.indexed.Store(processed)
 		delay := rescanInterval
 		if all && !k.scanAll(ctx) {
 			delay = busyRetryDelay

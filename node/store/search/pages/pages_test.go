@@ -396,3 +396,22 @@ func BenchmarkFind(b *testing.B) {
 		})
 	}
 }
+
+func TestFindCopies(t *testing.T) {
+	s := open(t, filepath.Join(t.TempDir(), "pages.db"))
+	const letter, terms = "Dear Ms Berg, your appointment has moved to 14 March.", "Terms of business"
+	texts := map[string]string{}
+	for i, text := range []string{
+		letter + "\f" + terms, "DEAR Ms Berg your appointment has moved to 14 March\f\f" + terms, terms + "\fCover\f" + letter,
+		letter, strings.Replace(letter, "14", "15", 1) + "\f" + terms, letter + " Or not.\f" + terms, terms, terms,
+	} {
+		texts[keyOf(record(i))] = text
+	}
+	if err := s.updateTexts(texts, nil); err != nil {
+		t.Fatal(err)
+	}
+	got, err := s.FindCopies(t.Context(), []doc.Record{record(0), record(6), record(99)})
+	if want := []Copy{{record(2).ID, true}, {record(1).ID, false}}; err != nil || !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v: %v", got, want, err)
+	}
+}

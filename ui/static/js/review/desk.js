@@ -463,7 +463,7 @@ function isInterrupted({ entry, body }) {
 
 // hasOpenQuestion reports whether a document has a question that no approval answers.
 function hasOpenQuestion(record) {
-  const questions = ['duplicate', 'missing_invoice', 'new_account', 'expired_account', 'rejected_account', 'rule_failed'];
+  const questions = ['duplicate', 'missing_invoice', 'new_account', 'expired_account', 'rejected_account', 'rule_failed', 'contradicted_entry'];
   return (record?.review_reasons ?? []).some(({ code }) => questions.includes(code));
 }
 

@@ -1,0 +1,26 @@
+package booking
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/payment"
+)
+
+// Accounting software pays an imported invoice in full, to the account in its own supplier record. This file decides for
+// which invoices that would be wrong.
+
+// HasOtherAmount reports whether the amount to transfer to the supplier differs from the total of b, as after a part
+// payment or under a split payment.
+func (b Booking) HasOtherAmount() bool {
+	return b.Payment.Amount != b.Format(b.Total) || b.Payment.SplitPayment
+}
+
+// HasOtherPayee reports whether the invoice r may have to be paid to another account than the supplier's usual one: a
+// reviewer was asked about its account, the account is in question, or the invoice is owed to a factor.
+func HasOtherPayee(r doc.Record) bool {
+	if r.Result == nil || r.Result.Facts().Credit {
+		return false
+	}
+	return r.Paid != nil || slices.Contains(payment.Of(r.Result).Unverified, payment.MemberAccount) || payment.Judge(r.Result).HasOtherPayee
+}
