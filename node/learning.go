@@ -91,6 +91,7 @@ func (n *Node) startLearning(ctx context.Context) error {
 	wordingReleaser := &review.WordingReleaser{Dispatcher: releaser.Dispatcher, Memory: n.learner.Memory, Logger: releaser.Logger}
 	work := background.New()
 	work.Go(n.loadLayoutStats)
+	work.Every(review.ReleaseInterval, n.newPaymentWatcher(releaser.Dispatcher).Run)
 	work.Every(review.ReleaseInterval, (&review.RuleWatcher{Dispatcher: releaser.Dispatcher, Logger: n.log.With("component", "rules")}).Run)
 	work.Every(review.ReleaseInterval, func(ctx context.Context) {
 		if !n.isRelearning() {

@@ -59,11 +59,20 @@ func (d documents) List(ctx context.Context, q doc.Query) (doc.List, error) {
 	return list, err
 }
 
-// completePayment derives the payment instruction in an incomplete summary, and in that of an invoice that was approved
-// with an assumed method.
+// completePayment derives the payment instruction in an incomplete summary, in that of an invoice that was approved
+// with an assumed method, and in that of an invoice whose payment may be withdrawn.
 func (d documents) completePayment(ctx context.Context, s *doc.Summary) error {
 	isAssumed := s.Payment != nil && s.Payment.MethodBasis == doc.MethodAssumed && s.Reviewed && s.State == doc.StateDone
-	if !isAssumed && !migrate.IsSummaryIncomplete(*s) || s.State != doc.StateDone && s.State != doc.StateReview {
+	isConcerned := false
+	if s.State == doc.StateDone && s.Type == doc.TypeBooked {
+		concerned, err := withdrawals{d.n}.MayConcern(ctx, s.ID)
+		if err != nil {
+			*s = booking.WithGatedSummaries(doc.List{Documents: []doc.Summary{*s}}, true).Documents[0]
+			return nil // the list is served without the amount
+		}
+		isConcerned = concerned[0]
+	}
+	if !isAssumed && !isConcerned && !migrate.IsSummaryIncomplete(*s) || s.State != doc.StateDone && s.State != doc.StateReview {
 		return nil
 	}
 	r, err := d.n.exportSource().Get(ctx, s.ID)

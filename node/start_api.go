@@ -70,6 +70,7 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 			exportsapi.Faults{Finder: recheck.Finder{
 				Documents: n.record, Types: n.types, Marks: n.batches.Marks, CachedWords: n.cachedWords, Words: n.worker.PageText,
 				EInvoice: n.worker.EInvoice, Joins: n.books.UnverifiedJoins,
+				Withdrawals: withdrawals{n}.Of, UnconfirmedAccount: n.books.UnconfirmedAccount,
 			}}.Routes(),
 			exportsapi.Batches{Service: n.batches, Templates: n.templates, DisplayName: n.auth.DisplayName}.Routes(),
 			samples.Handlers{Documents: documents{n}, Erase: reviews{n.reviews, n}.Erase}.Routes(),

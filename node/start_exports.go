@@ -35,18 +35,7 @@ func (n *Node) openBatches() {
 		Templates: n.templates, Translator: func(language string) export.Translator { return n.labels(language) },
 		State: n.members.State(), Store: n.store, Types: n.types, MasterData: n.masterData,
 		Documents: export.IndexedSource{Source: n.exportSource(), Index: n.record},
-		CatchUp: func(ctx context.Context) error {
-			if err := lag.RequireCurrent(ctx); err != nil {
-				return err
-			}
-			if err := n.members.AwaitCurrent(ctx); err != nil {
-				return err
-			}
-			if err := n.books.WaitLoaded(ctx); err != nil {
-				return err
-			}
-			return n.books.Reload(ctx)
-		},
+		CatchUp:   n.catchUpWithSuppliers,
 	})
 	sweeper := background.New()
 	sweeper.Every(batchSweepInterval, func(ctx context.Context) {
@@ -64,7 +53,21 @@ func (n *Node) openBatches() {
 
 // exportSource returns the documents as all exports read them.
 func (n *Node) exportSource() export.Source {
-	return export.Source{Store: n.record, Types: n.types, Payments: n.payments()}
+	return export.Source{Store: n.record, Types: n.types, Payments: n.payments(), Withdrawals: withdrawals{n}}
+}
+
+// catchUpWithSuppliers waits until this node has all acknowledged changes, and its suppliers reflect them.
+func (n *Node) catchUpWithSuppliers(ctx context.Context) error {
+	if err := lag.RequireCurrent(ctx); err != nil {
+		return err
+	}
+	if err := n.members.AwaitCurrent(ctx); err != nil {
+		return err
+	}
+	if err := n.books.WaitLoaded(ctx); err != nil {
+		return err
+	}
+	return n.books.Reload(ctx)
 }
 
 // exportAdapter provides document exports to the API: tabular files, UBL and DATEV batches.

@@ -60,7 +60,8 @@ func (n *Node) startRecord(context.Context) error {
 	}
 	n.onStop("words of pages", func(context.Context) error { return n.pages.Close() })
 	db, err := index.Open(filepath.Join(n.cfg.Data, "cache.db"), cache.Options{MaxBytes: n.cfg.Cache.MaxBytes, Pages: n.pages, Log: n.log.With("component", "cache")},
-		index.Digester{Name: suppliers.DigestName, Digest: suppliers.Digest}, index.Digester{Name: learn.DigestName, Digest: learn.Digest},
+		index.Digester{Name: suppliers.DigestName, Digest: suppliers.Digest, OfTombstones: true},
+		index.Digester{Name: learn.DigestName, Digest: learn.Digest},
 		index.Digester{Name: layoutstats.DigestName, Digest: layoutstats.Digest}, index.Digester{Name: typechange.DigestName, Digest: typechange.Digest})
 	if err != nil {
 		return err
@@ -79,7 +80,7 @@ func (n *Node) startRecord(context.Context) error {
 			Logger: n.log.With("component", "intake"),
 		},
 		Applying: func(r doc.Record) { n.books.Changed(r); n.duplicates.Changed(r); n.layouts.Observe(r) },
-		Purge:    n.purgeDerived, ErasureCompleted: n.auditErasureCompleted,
+		Purge:    n.purgeDerived, ErasureCompleted: n.auditErasureCompleted, HashErased: n.hashErased,
 		OpenAside: n.members.OpenOldLog, Members: n.members, Listener: logListener{n}, Report: n.reportLog, Logger: n.log.With("component", "record"),
 	})
 	n.openBatches()
@@ -199,6 +200,7 @@ func (n *Node) openSuppliers() (err error) {
 	n.books, err = suppliers.New(suppliers.Config{
 		Records: n.record, List: n.record, Digests: n.record, Slots: n.record, Decider: n.decider, State: n.members.State(), Objects: blob.ByteStore{Store: n.store},
 		Duplicates: n.duplicates, Ours: n.cfg.Site.Companies(), Encoding: n.cfg.Reading.Encoding, Logger: n.log.With("component", "books"),
+		Hashers:  n.batches.Hashers,
 		OnLoaded: func() { n.parts.set(partSuppliers, partOK, "") }, CheckPaymentsOff: n.members.CheckPaymentsOff,
 	})
 	if err == nil {

@@ -59,6 +59,9 @@ type UnexpectedAccount struct {
 	// document, if the user may see it.
 	IsRejected               bool
 	RejectedID, RejectedName string
+	IsFraudMark              bool // the rejected document is erased
+	// Resembles is set if the supplier is new, and resembles a known one. Known and Phone are then the known supplier's.
+	Resembles *SimilarSupplier
 }
 
 // KnownAccount is a bank account on file for a supplier.
@@ -68,4 +71,13 @@ type KnownAccount struct {
 	Trusted    bool
 	Expired    bool
 	ValidUntil string // YYYY-MM-DD; empty if not known
+}
+
+// SimilarSupplier is a known supplier that a new one resembles. It is empty if the user may not see the suppliers.
+type SimilarSupplier struct{ ID, Name, VATID string }
+
+// AwaitedDocument is an email or a copy that must be reviewed before an invoice can be paid.
+type AwaitedDocument struct {
+	Code      string // the reason for review; a key below "finding" in the messages
+	Reference        // empty outside the user's access scope
 }

@@ -121,7 +121,7 @@ func (r Review) NothingToCheck() bool {
 	open := slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.By == "" }) || slices.ContainsFunc(r.Tables, func(t EditableTable) bool { return t.Check })
 	open = open || slices.ContainsFunc(r.RuleFailures, func(f RuleFailure) bool { return f.By == "" })
 	return r.State == "review" && !open && !r.Calculation.hasQuestion() && !r.TypeDoubt && r.Before == nil && r.Account == nil && r.Wording == nil &&
-		len(r.Check)+len(r.Holds)+len(r.Anomalies) == 0
+		len(r.Check)+len(r.Holds)+len(r.Anomalies)+len(r.Awaited) == 0
 }
 
 // HasColumn reports whether any row has a cell in column i.

@@ -107,7 +107,10 @@ type Review struct {
 	RuleFailures []RuleFailure // the open failures, then the overruled ones
 
 	Anomalies []string // reason codes for differences from the supplier's history; keys below "finding" in the messages
-	Threshold string   // the amount from which the document needs two approvals; empty: it needs none
+
+	Withdrawn []string // the codes of the reasons that have withdrawn the payment of a finished invoice
+	Awaited   []AwaitedDocument
+	Threshold string // the amount from which the document needs two approvals; empty: it needs none
 	// ThresholdCurrency is the currency of Threshold; empty if Threshold applies to every currency.
 	ThresholdCurrency string
 

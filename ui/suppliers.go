@@ -28,7 +28,14 @@ type Suppliers struct {
 	Import    *ListImport // a parsed file that has not been applied yet
 	Conflicts *Conflicts  // nil: none
 
-	ReviewFirstInvoice bool // each supplier's first invoice waits for review
+	FraudMarks     []FraudMark
+	MayRemoveMarks bool
+}
+
+// FraudMark is an erased document whose account is still refused as fraud.
+type FraudMark struct {
+	Document string
+	ErasedAt time.Time
 }
 
 // Conflicts lists finished invoices that contradict the supplier list.
@@ -156,6 +163,8 @@ type ChangedAccount struct{ Supplier, Before, Now string }
 type Supplier struct {
 	Frame
 	ID string
+	// DocumentFilter selects the documents with any of the supplier's names.
+	DocumentFilter string
 	// the user may make changes
 	Edit  bool
 	Error string

@@ -8,6 +8,8 @@ type WordingQuestion struct {
 	Quotes    []WordingQuote
 	MoreLines int      // lines that are neither quoted nor marked
 	Methods   []string // the payment methods to offer; empty if another question asks for the method
+	// FirstAccount is set if the answer also confirms the supplier's first account. If it confirms nothing else, Cause is empty.
+	FirstAccount *UnexpectedAccount
 }
 
 // WordingQuote holds consecutive lines from one page, an e-invoice's notes or the covering email.

@@ -27,7 +27,7 @@ func Filters() []Query {
 		{"bucket", "Only documents imported from the bucket with this name.", text},
 		{"tag", "Only documents with this tag.", text},
 		{"reference", "Only documents that were uploaded with exactly this reference.", openapi.ReferenceSchema()},
-		{"vendor", "Only documents whose issuer's name contains this text, regardless of case and accents.", text},
+		{"vendor", "Only documents whose issuer's name contains this text, regardless of case and accents. Separate alternatives by a vertical bar between spaces.", text},
 		{"issued_from", "Only documents dated on or after this date (YYYY-MM-DD).", text},
 		{"issued_to", "Only documents dated on or before this date (YYYY-MM-DD).", text},
 		{"least", "Minimum gross amount, such as 1234.50.", text},

@@ -304,6 +304,10 @@ func (c *call) alone(r doc.Record) doc.Record {
 	}
 	r.Children = slices.DeleteFunc(slices.Clone(r.Children), hidden)
 	r.Twins = slices.DeleteFunc(slices.Clone(r.Twins), func(t doc.Duplicate) bool { return hidden(t.ID) })
+	if r.Result != nil && slices.ContainsFunc(r.Result.Holds, func(h doc.ReviewHold) bool { return len(h.Documents) > 0 }) {
+		r.Result = new(*r.Result)
+		r.Result.DescribeHolds(func(h *doc.ReviewHold) { h.Documents = slices.DeleteFunc(slices.Clone(h.Documents), hidden) })
+	}
 	shared := slices.DeleteFunc(slices.Clone(r.SharesPagesWith), hidden)
 	r.SharesPagesWith, r.SharesPagesWithHidden = shared, r.SharesPagesWithHidden+len(r.SharesPagesWith)-len(shared)
 	return pageedit.Without(r, hidden)

@@ -120,16 +120,18 @@ func (c *Client) ResolveBankAccount(ctx context.Context, id doc.ID, decision doc
 	return out, err
 }
 
-// SupplierSettings returns the review settings that apply to all suppliers.
-func (c *Client) SupplierSettings(ctx context.Context) (doc.SupplierSettings, error) {
-	var out doc.SupplierSettings
-	err := c.get(ctx, "/api/v1/suppliers/settings", nil, &out)
-	return out, err
+// FraudMarks returns the marks of the erased documents that were rejected as fraud, newest first.
+func (c *Client) FraudMarks(ctx context.Context) ([]doc.FraudMark, error) {
+	var out struct {
+		Marks []doc.FraudMark `json:"marks"`
+	}
+	err := c.get(ctx, "/api/v1/suppliers/fraud-marks", nil, &out)
+	return out.Marks, err
 }
 
-// SetSupplierSettings replaces the review settings that apply to all suppliers.
-func (c *Client) SetSupplierSettings(ctx context.Context, settings doc.SupplierSettings) error {
-	return c.send(ctx, http.MethodPut, "/api/v1/suppliers/settings", settings, nil)
+// RemoveFraudMark takes back the rejection as fraud of an erased document, so that its account can be accepted again.
+func (c *Client) RemoveFraudMark(ctx context.Context, document doc.ID) error {
+	return c.call(ctx, request{method: http.MethodDelete, path: "/api/v1/suppliers/fraud-marks/" + segment(string(document))}, nil)
 }
 
 // PaymentSettings returns whether the organisation pays invoices from Recto's results.

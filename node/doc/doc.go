@@ -151,6 +151,13 @@ type Record struct {
 	// Behind reports that the responding node may lack later changes to the document. The verdict is then not accepted,
 	// and the payment instruction has no amount. It is never stored.
 	Behind bool `json:"behind,omitempty"`
+	// Withdrawals lists the reasons that have withdrawn the payment of an invoice that is still done, because it has been
+	// exported or is about to return to review. They have the effects of Behind, and are never stored.
+	Withdrawals []ReviewReason `json:"withdrawals,omitempty"`
+	// AccountQuestion is the open question about the bank account of a waiting invoice. It is derived for API responses only.
+	AccountQuestion *AccountVerification `json:"account_question,omitempty"`
+	// ErasedHashes is set only in the tombstone of an invoice that may have been paid, or that was rejected as fraud.
+	ErasedHashes *ErasedHashes `json:"erased_hashes,omitempty"`
 	// Data holds the plain values of Result: in the shape of the type's JSON Schema if it has one, and otherwise by the
 	// names of its fields. It is derived for each response and delivery, and is never stored.
 	Data json.RawMessage `json:"data,omitempty"`

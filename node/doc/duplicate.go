@@ -85,6 +85,8 @@ type AccountDecisionRecord struct {
 	At      time.Time       `json:"at"`
 	// Missing is set if the question was about an account or number that the document no longer shows.
 	Missing bool `json:"missing,omitempty"`
+	// First is set if the supplier had no account before.
+	First bool `json:"first,omitempty"`
 }
 
 // The built-in document types that bookkeeping treats specially.
@@ -156,6 +158,31 @@ type AccountVerification struct {
 	Missing bool `json:"missing,omitempty"`
 	// RejectedWith is a document that a reviewer has rejected as fraud because of Account. Account cannot be accepted then.
 	RejectedWith ID `json:"rejected_with,omitempty"`
+	// First is set if Account is the supplier's first, and nobody has confirmed it. An approval confirms it.
+	First bool `json:"first,omitempty"`
+	// Resembles is set if Account is the first of a supplier that resembles a known one. Known and Phone are then those of
+	// the known supplier.
+	Resembles *SimilarSupplier `json:"resembles,omitempty"`
+}
+
+// SimilarSupplier is a known supplier whose name resembles that of a new one. It is empty for a caller who may not see all
+// invoices.
+type SimilarSupplier struct {
+	ID    string `json:"id,omitempty"`
+	Name  string `json:"name,omitempty"`
+	VATID string `json:"vat_id,omitempty"`
+}
+
+// ErasedHashes holds the keyed hashes by which later documents are compared with an erased one.
+type ErasedHashes struct {
+	Invoice string `json:"invoice,omitempty"` // of the values that identify an invoice which may have been paid
+	Account string `json:"account,omitempty"` // of the bank account that was rejected as fraud
+}
+
+// FraudMark stands for a bank account that was rejected as fraud on a document which has since been erased.
+type FraudMark struct {
+	Document ID        `json:"document"`
+	ErasedAt time.Time `json:"erased_at"`
 }
 
 // KnownAccount is a bank account on file for a supplier.

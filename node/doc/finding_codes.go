@@ -144,8 +144,10 @@ const (
 	HoldContradictedEntry  HoldCode = "contradicted_entry"
 	HoldDeferralLimit      HoldCode = "deferral_limit"
 	HoldDuplicate          HoldCode = "duplicate"
+	HoldErasedInvoice      HoldCode = "erased_invoice"
 	HoldExpiredAccount     HoldCode = "expired_account"
 	HoldFinalCheck         HoldCode = "final_check"
+	HoldFirstAccount       HoldCode = "first_account"
 	HoldFirstInvoice       HoldCode = "first_invoice"
 	HoldIncomplete         HoldCode = "incomplete"
 	HoldInconsistentRows   HoldCode = "inconsistent_rows"
@@ -176,6 +178,7 @@ const (
 	HoldRouteUnfinished    HoldCode = "route_unfinished"
 	HoldRuleFailed         HoldCode = "rule_failed"
 	HoldSecondApproval     HoldCode = "second_approval"
+	HoldSimilarSupplier    HoldCode = "similar_supplier"
 	HoldSpotCheck          HoldCode = "spot_check"
 	HoldTotalsConflict     HoldCode = "totals_conflict"
 	HoldUncertainType      HoldCode = "uncertain_type"
@@ -188,6 +191,8 @@ const (
 	HoldUnusualAmounts     HoldCode = "unusual_amounts"
 	HoldUnusualNumber      HoldCode = "unusual_number"
 	HoldUnverifiedField    HoldCode = "unverified_field"
+	HoldWaitingCopy        HoldCode = "waiting_copy"
+	HoldWaitingEmail       HoldCode = "waiting_email"
 )
 
 // The reasons for review. docs/reference/codes.md describes them.
@@ -198,7 +203,9 @@ const (
 	ReasonCancelled         ReasonCode = "cancelled"
 	ReasonContradictedEntry ReasonCode = "contradicted_entry"
 	ReasonDuplicate         ReasonCode = "duplicate"
+	ReasonErasedInvoice     ReasonCode = "erased_invoice"
 	ReasonExpiredAccount    ReasonCode = "expired_account"
+	ReasonFirstAccount      ReasonCode = "first_account"
 	ReasonFirstInvoice      ReasonCode = "first_invoice"
 	ReasonLayoutChanged     ReasonCode = "layout_changed"
 	ReasonMissingField      ReasonCode = "missing_field"
@@ -210,11 +217,14 @@ const (
 	ReasonRejectedAccount   ReasonCode = "rejected_account"
 	ReasonRuleFailed        ReasonCode = "rule_failed"
 	ReasonSecondApproval    ReasonCode = "second_approval"
+	ReasonSimilarSupplier   ReasonCode = "similar_supplier"
 	ReasonUncertainType     ReasonCode = "uncertain_type"
 	ReasonUnreadWording     ReasonCode = "unread_wording"
 	ReasonUnusualAmounts    ReasonCode = "unusual_amounts"
 	ReasonUnusualNumber     ReasonCode = "unusual_number"
 	ReasonUnverifiedField   ReasonCode = "unverified_field"
+	ReasonWaitingCopy       ReasonCode = "waiting_copy"
+	ReasonWaitingEmail      ReasonCode = "waiting_email"
 	ReasonWarning           ReasonCode = "warning"
 )
 

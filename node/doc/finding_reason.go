@@ -20,6 +20,7 @@ type reasonSpec struct {
 	severity  reasonSeverity
 	hold      HoldCode // the result of [ReasonCode.Hold], if it is not the finding's own hold
 	mandatory bool     // see [ReasonCode.IsMandatory]; implied if the hold is a question
+	withdraws bool     // see [ReasonCode.WithdrawsPayment]
 	priority  int      // higher comes first, because its answer may make other reasons obsolete
 	// evidence returns the Field and Value of the reason that a stored hold yields. It may be nil.
 	evidence func(Result, ReviewHold) (field, value string)
@@ -49,6 +50,9 @@ func (c ReasonCode) IsFraudRisk() bool { return c.spec().severity == severityFra
 
 // IsMandatory reports whether the reason always keeps a document in review, even if its type is never reviewed.
 func (c ReasonCode) IsMandatory() bool { return c.spec().mandatory || c.Hold().IsQuestion() }
+
+// WithdrawsPayment reports whether the reason also withdraws the amount to pay of an invoice that is already finished.
+func (c ReasonCode) WithdrawsPayment() bool { return c.spec().withdraws }
 
 // Hold returns the code of the hold behind a review reason that no hold of the document's result explains.
 func (c ReasonCode) Hold() HoldCode { return cmp.Or(c.spec().hold, HoldCode(c)) }

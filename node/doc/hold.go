@@ -35,6 +35,8 @@ type ReviewHold struct {
 	// Covers names the fields that are unverified only because of this hold. The reviewer is asked about the hold, and
 	// not about each of these fields.
 	Covers []string `json:"covers,omitempty"`
+	// Documents lists the stored invoices that an email has delivered again. Their payment is withheld while the hold is open.
+	Documents []ID `json:"documents,omitempty"`
 	// Deferred reports that the document is delivered despite the hold, and is reviewed afterwards.
 	Deferred bool `json:"deferred,omitempty"`
 	// FormerType is the document type under which the hold was raised, if the hold has outlasted a change of type.

@@ -96,7 +96,7 @@ var Orders = []Order{Newest, Oldest, ByAmount, ByVendor, ByIssued, LeastSure}
 // ByFacts asks for documents by what is known of them whatever their type. A document
 // that lacks a fact which is asked for does not match.
 type ByFacts struct {
-	Vendor     string // occurs in the vendor's name, regardless of case
+	Vendor     string // occurs in the vendor's name, regardless of case; VendorSeparator separates alternatives
 	IssuedFrom string // first and last day that may stand on it: 2026-11-23
 	IssuedTo   string
 	Least      string // bounds of the gross amount, decimal
@@ -118,9 +118,22 @@ func (q ByFacts) Validate() error {
 	return nil
 }
 
+// VendorSeparator separates alternatives in ByFacts.Vendor, such as the names of one supplier.
+const VendorSeparator = " | "
+
+// MatchVendor reports whether name contains one of the alternatives in filter. Both must be without case and accents.
+func MatchVendor(name, filter string) bool {
+	for alternative := range strings.SplitSeq(filter, VendorSeparator) {
+		if alternative != "" && strings.Contains(name, alternative) {
+			return true
+		}
+	}
+	return false
+}
+
 // Match says whether facts are what is asked for.
 func (q ByFacts) Match(f Facts) bool {
-	if q.Vendor != "" && !strings.Contains(accents.Fold(f.Vendor), accents.Fold(q.Vendor)) ||
+	if q.Vendor != "" && !MatchVendor(accents.Fold(f.Vendor), accents.Fold(q.Vendor)) ||
 		(q.IssuedFrom != "" || q.IssuedTo != "") && f.Issued == "" ||
 		q.IssuedFrom != "" && f.Issued < q.IssuedFrom || q.IssuedTo != "" && f.Issued > q.IssuedTo {
 		return false

@@ -21,6 +21,12 @@ func (r Record) HasReason(code ReasonCode) bool {
 	return slices.ContainsFunc(r.ReviewReasons, func(x ReviewReason) bool { return x.Code == code })
 }
 
+// IsWithdrawn reports whether r is a finished invoice that has returned to review because its payment was withdrawn. It
+// may have been paid, so other documents are still compared with it.
+func (r Record) IsWithdrawn() bool {
+	return r.State == StateReview && r.Safeguards != nil && r.Safeguards.Withdrawn
+}
+
 // Safeguards holds the parts of a document's history that approval checks need: earlier totals, earlier types and
 // the review reasons that were acknowledged. With this history, a user cannot bypass a payment control by
 // correcting the document, reprocessing it or changing its type.
@@ -35,6 +41,8 @@ type Safeguards struct {
 	Acknowledged []Acknowledgement `json:"acknowledged,omitempty"`
 	// Overruled lists the failed rules that reviewers have overruled.
 	Overruled []Overruling `json:"overruled,omitempty"`
+	// Withdrawn is set while a finished invoice waits again for a reason that withdraws its payment.
+	Withdrawn bool `json:"withdrawn,omitempty"`
 }
 
 // KeepCause is a cause for which only an approval finishes a document. The cause outlasts corrections, answers,

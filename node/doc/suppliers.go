@@ -199,9 +199,3 @@ type Company struct {
 	Dates    string   `json:"dates,omitempty"`    // day-first or month-first
 	Accounts []string `json:"accounts,omitempty"`
 }
-
-// SupplierSettings holds the review settings that apply to all suppliers. The zero value is the default.
-type SupplierSettings struct {
-	// ReviewFirstInvoice holds an invoice for review if its supplier has no finished invoice.
-	ReviewFirstInvoice bool `json:"review_first_invoice"`
-}

@@ -122,7 +122,7 @@ var formCases = []formCase{
 const wardList = "Code,Name\nA1,Orchard\nB2,Meadow\n"
 
 // acceptsAnyInput matches the routes of forms that have controls, but nothing to refuse: a single tick box, and previews.
-var acceptsAnyInput = regexp.MustCompile(`^/(retention/two|suppliers/settings|settings/languages/reset|many/download(/file)?)$|/preview$`)
+var acceptsAnyInput = regexp.MustCompile(`^/(retention/two|settings/languages/reset|many/download(/file)?)$|/preview$`)
 
 // buttonRoutes matches the routes of forms in which nothing can be entered.
 var buttonRoutes = regexp.MustCompile(`^/destinations/.*/(test|pause|resume|remove|decide|off|reconcile|secret|documents/:id)$` +
@@ -131,4 +131,4 @@ var buttonRoutes = regexp.MustCompile(`^/destinations/.*/(test|pause|resume|remo
 	`|^/cloud/(again|back|release|resume|stop|routes/(remove|try)|models/:name/(approve|drop|off|on|plan|remove|test|try))$` +
 	`|^/cluster/(finalise|members/:member/drain)$|^/retention/(release|withdraw)$|^/scan/(clear|dismiss|find|stop|sheets/.*)$` +
 	`|^/many/(approve|as|ask|examples|excel|join|mark|reopen|to|undo)$|^/types/:type/(delete|disable|enable|free-areas|layouts|models|update)$` +
-	`|^/suppliers/:supplier/(forget|forget-layout|trust)$|^/settings/(company/forget-buyer|lists/:list/delete)$`)
+	`|^/suppliers/remove-fraud-mark$|^/suppliers/:supplier/(forget|forget-layout|trust)$|^/settings/(company/forget-buyer|lists/:list/delete)$`)

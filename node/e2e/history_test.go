@@ -14,28 +14,18 @@ import (
 	"github.com/recto-edge/recto/node/learn/replay"
 )
 
-func TestHistory_FirstInvoiceAndUnusualNumber(t *testing.T) {
+func TestHistory_UnusualNumber(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	s := newControlledSite(t)
 	admin := s.key("admin", "")
 	anna := s.person(admin, "anna", "reviewer", "")
-	const turnOn = `{"review_first_invoice":true}`
-	for _, a := range []*actor{anna, s.key("operator", "receipt")} {
-		if status, _ := s.send(a, "PUT", "/api/v1/suppliers/settings", turnOn); status != 403 {
-			t.Errorf("%s changes the setting with status %d", a.name, status)
-		}
-	}
-	s.must(admin, "POST", "/suppliers/settings", "review_first_invoice=1")
-	if got := s.must(anna, "GET", "/api/v1/suppliers/settings", ""); strings.TrimSpace(got) != turnOn {
-		t.Fatalf("the settings are %s", got)
-	}
 	for _, step := range []struct {
 		number string
 		reason doc.ReasonCode // empty: straight-through
 		notice string
 	}{
-		{"RE-1001", doc.ReasonFirstInvoice, "First invoice of this supplier"},
+		{"RE-1001", "", ""},
 		{"RE-1002", "", ""},
 		{"77-4711-08", doc.ReasonUnusualNumber, "Differs from this supplier"},
 		{"77-4711-09", "", ""},
@@ -63,10 +53,7 @@ func TestHistory_FirstInvoiceAndUnusualNumber(t *testing.T) {
 
 func TestHistory_Replay(t *testing.T) {
 	t.Parallel()
-	node := nodetest.Start(t, 1).Members[0]
-	if err := node.SetSupplierSettings(t.Context(), doc.SupplierSettings{ReviewFirstInvoice: true}); err != nil {
-		t.Fatal(err)
-	}
+	node := nodetest.StartWithDefaults(t, 1).Members[0] // the first account needs a review
 	dir, labels := t.TempDir(), ""
 	write := func(name string, content []byte) {
 		if err := os.WriteFile(filepath.Join(dir, name), content, 0o600); err != nil {
@@ -75,7 +62,7 @@ func TestHistory_Replay(t *testing.T) {
 	}
 	// The labels are in reverse order of date. The last invoice is labelled with another total, and sent twice.
 	for i, d := range []struct{ number, total string }{{"R3", "11.90"}, {"R3", "12.00"}, {"R2", "11.90"}, {"R1", "11.90"}} {
-		write(d.number+".xml", nodetest.Invoice(d.number))
+		write(d.number+".xml", transferInvoice{number: d.number, account: germanIBAN(1)}.xml())
 		labels += fmt.Sprintf(`{"id":"d%d","file":"%[2]s.xml","date":"2026-11-0%[1]d","fields":{"seller_name":"Papier GmbH","invoice_number":%[2]q,`+
 			`"invoice_date":"2026-11-23","currency":"EUR","net_total":"10.00","gross_total":%[3]q,"due_total":"11.90"},"also":{"tax_total":["1.90"]}}`+"\n", 4-i, d.number, d.total)
 	}

@@ -53,6 +53,7 @@ func TestPaymentGate_UnderRandomActions(t *testing.T) {
 				r.finish(d)
 				r.checkGate(d)
 			}
+			r.checkWithdrawals(steps / 8)
 			r.report()
 		})
 	}

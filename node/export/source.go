@@ -23,6 +23,16 @@ type Source struct {
 	Store
 	Types    Types
 	Payments doc.PaymentPolicy
+	// Withdrawals finds the finished invoices whose payment has been withdrawn. It may be nil.
+	Withdrawals Withdrawals
+}
+
+// Withdrawals knows the facts that withdraw the payment of finished invoices.
+type Withdrawals interface {
+	// Of returns the value of r.Withdrawals. Errors: Unavailable.
+	Of(ctx context.Context, r doc.Record) ([]doc.ReviewReason, error)
+	// MayConcern reports for each ID whether Of may return a reason. It reads no record. Errors: Unavailable.
+	MayConcern(ctx context.Context, ids ...doc.ID) ([]bool, error)
 }
 
 // Get returns the latest revision of a document. Errors: NotFound.
@@ -54,6 +64,12 @@ func (s Source) prepare(ctx context.Context, records []doc.Record) error {
 	for i, r := range records {
 		records[i] = derive.ForExport(all, s.Payments.Apply(r))
 		records[i].Behind = lag.IsBehind(ctx)
+		if s.Withdrawals == nil {
+			continue
+		}
+		if records[i].Withdrawals, err = s.Withdrawals.Of(ctx, r); err != nil {
+			return err
+		}
 	}
 	return nil
 }
@@ -82,4 +98,20 @@ func (s IndexedSource) SelectExcept(ctx context.Context, q doc.Query, after doc.
 		return nil, nil, "", err
 	}
 	return found, known, last, s.prepare(ctx, found)
+}
+
+// Stamps implements Index. An invoice whose payment may be withdrawn has the stamp 0, because that can change without a new
+// revision.
+func (s IndexedSource) Stamps(ctx context.Context, ids []doc.ID) ([]uint64, error) {
+	stamps, err := s.Index.Stamps(ctx, ids)
+	if err != nil || s.Withdrawals == nil {
+		return stamps, err
+	}
+	concerned, err := s.Withdrawals.MayConcern(ctx, ids...)
+	for i, isConcerned := range concerned {
+		if isConcerned {
+			stamps[i] = 0
+		}
+	}
+	return stamps, err
 }

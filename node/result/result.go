@@ -55,7 +55,9 @@ func Of(all []doc.Type, r doc.Record, acceptedOnly bool) doc.Record {
 // problems that r does not show.
 func build(all []doc.Type, r doc.Record, acceptedOnly bool, known ...doc.ExtractionProblem) (doc.Record, doc.Extraction) {
 	isDuplicate, isBehind := r.Duplicate, r.Behind // set by the request
+	withdrawals, question := r.Withdrawals, r.AccountQuestion
 	r = derive.ForExport(all, r.WithoutDerived())
+	r.Withdrawals, r.AccountQuestion = withdrawals, question
 	if r.Duplicate, r.Behind = isDuplicate, isBehind; r.ID != "" { // a file that is not stored has no role
 		r.Role = lifecycle.RoleOf(r)
 	}
@@ -77,6 +79,9 @@ func build(all []doc.Type, r doc.Record, acceptedOnly bool, known ...doc.Extract
 	e.Verdict, e.Payment, r = r.Verdict, booking.PaymentOf(r, acceptedOnly), booking.WithGatedResult(r)
 	if e.Warnings = append(e.Warnings, passedWarnings(r)...); r.Behind {
 		e.Warnings = append(e.Warnings, lag.ErrBehind.Message)
+	}
+	for _, reason := range r.Withdrawals {
+		e.Warnings = append(e.Warnings, reason.Code.Hold().Sentence())
 	}
 	if len(t.Schema) == 0 { // under a schema, extraction raises its own doubts and warnings
 		e.Warnings = append(e.Warnings, paymentWarnings(r.Result, e.Payment)...)
@@ -163,7 +168,7 @@ func decide(t doc.Type, r doc.Record, e doc.Extraction) doc.ResultVerdict {
 		return doc.VerdictIncomplete
 	case jsonschema.FailsStrict(e):
 		return doc.VerdictDoubtful
-	case lacksReview(t, r), r.Behind, payment.MixesCurrencies(r.Result):
+	case lacksReview(t, r), r.Behind, len(r.Withdrawals) > 0, payment.MixesCurrencies(r.Result):
 		return doc.VerdictUnverified
 	}
 	return doc.VerdictAccepted

@@ -33,6 +33,8 @@ type undoneReview struct {
 	answers   *answerChange   // if not nil, the rest of the review still applies
 	// keepsValues is set for an invoice that was rejected, which does not mean that its values were misread.
 	keepsValues bool
+	// confirmedAt is the time of the review if it was an approval, which may have confirmed an account.
+	confirmedAt time.Time
 }
 
 // reopenAfterCorrection reopens the invoices that relied on a payment answer that the revision before gave or
@@ -71,6 +73,9 @@ func (s *Service) reopenDependants(ctx context.Context, before, after doc.Record
 		return err
 	}
 	u := undoneReview{docType: t, at: since, model: templateModel(before.ID), corrected: map[string]bool{}, answers: answers}
+	if before.IsApproved() {
+		u.confirmedAt = before.Review.At
+	}
 	for _, spec := range t.Fields {
 		u.corrected[spec.Name] = !slices.Equal(before.Result.Values(spec.Name), after.Result.Values(spec.Name))
 	}
@@ -168,6 +173,9 @@ func (s *Service) reopenDependant(ctx context.Context, id doc.ID, u undoneReview
 			result = new(*cmp.Or(result, r.Result))
 			result.Wording = w
 		}
+		if result == nil && s.lostConfirmation(r, u) {
+			result = r.Result
+		}
 		if result == nil {
 			return nil
 		}
@@ -191,6 +199,12 @@ func (s *Service) reopenDependant(ctx context.Context, id doc.ID, u undoneReview
 		}
 	}
 	return err
+}
+
+// lostConfirmation reports whether r is a finished invoice whose account only the review u had confirmed.
+func (s *Service) lostConfirmation(r doc.Record, u undoneReview) bool {
+	isSince := r.State == doc.StateDone && !u.confirmedAt.IsZero() && r.UpdatedAt.After(u.confirmedAt.Add(-maxClockSkew))
+	return isSince && s.Books != nil && s.Books.UnconfirmedAccount(r) != ""
 }
 
 // withdrawFrom returns the result of r with the values unverified that the review u had confirmed, and with the holds

@@ -114,6 +114,11 @@ func (d *Dispatcher) Reevaluate(ctx context.Context, id doc.ID, reviewer Reviewe
 		return doc.Record{}, err
 	}
 	r, err := d.Records.Get(ctx, id)
+	if err == nil && slices.ContainsFunc(r.ReviewReasons, dependsOnOthers) && d.checkUnclaimed(id, reviewer.By) == nil {
+		if err = d.releaseIfSettledElsewhere(ctx, r, reviewer.By); err == nil || doc.CodeOf(err) == doc.Conflict {
+			r, err = d.Records.Get(ctx, id)
+		}
+	}
 	if err == nil && d.checkUnclaimed(id, reviewer.By) == nil {
 		r, err = d.addNewQuestions(ctx, r)
 	}

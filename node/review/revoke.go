@@ -13,6 +13,8 @@ type Register interface {
 	UndoDecision(ctx context.Context, before, after doc.Record) error
 	// RestoreDisplaced restores, through audit, the documents that were rejected in favour of r, if r is now rejected.
 	RestoreDisplaced(ctx context.Context, r doc.Record, audit func(id doc.ID, change func() error) error) error
+	// UnconfirmedAccount returns the account to which r orders a transfer if nobody has confirmed it, and otherwise "".
+	UnconfirmedAccount(r doc.Record) string
 }
 
 // notifyRevoked notifies the register of duplicates and bank accounts, if there is one, that a reviewer's decision

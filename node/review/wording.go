@@ -81,7 +81,7 @@ func (rl *WordingReleaser) Run(ctx context.Context) {
 func waitsOnlyForReader(reasons []doc.ReviewReason) bool {
 	return slices.ContainsFunc(reasons, func(r doc.ReviewReason) bool { return r.Code == doc.ReasonUnreadWording }) &&
 		!slices.ContainsFunc(reasons, func(r doc.ReviewReason) bool {
-			return r.Code != doc.ReasonUnreadWording && r.Code != doc.ReasonFirstInvoice
+			return r.Code != doc.ReasonUnreadWording && r.Code != doc.ReasonFirstAccount
 		})
 }
 

@@ -3,6 +3,7 @@ package worker
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -10,7 +11,7 @@ import (
 )
 
 // This file handles emails that bring the file of a stored invoice again. Such an email does not cover the invoice, which
-// may have been paid, so the email itself waits for a reader.
+// may have been paid, so the email itself waits for a reader. Its hold names the invoice, whose payment is withheld meanwhile.
 
 const (
 	unreadEmailFormat = "%s has arrived before. Check whether this new text of the email changes its payment: %q"
@@ -20,7 +21,7 @@ const (
 // holdForKnownPart adds a hold to result if the container rec has brought the stored document id again, as the named part
 // with the given covering text, and that text needs a reader.
 func (w *Worker) holdForKnownPart(ctx context.Context, rec doc.Record, id doc.ID, name, text string, result *doc.Result) error {
-	seen := map[doc.ID]bool{}
+	seen, hold := map[doc.ID]bool{}, doc.ReviewHold{Code: doc.HoldNotPayable}
 	for queue := []doc.ID{id}; len(queue) > 0 && text != ""; queue = queue[1:] {
 		known, _, err := w.cfg.Log.Latest(ctx, queue[0])
 		if err != nil && doc.CodeOf(err) != doc.NotFound {
@@ -39,15 +40,27 @@ func (w *Worker) holdForKnownPart(ctx context.Context, rec doc.Record, id doc.ID
 		if err == nil && known.Result == nil {
 			known.Result = w.previewResult(ctx, known)
 		}
-		if lines := w.cfg.Decider.ListUnreadEmail(ctx, known, text); len(lines) > 0 {
+		lines := w.cfg.Decider.ListUnreadEmail(ctx, known, text)
+		if len(lines) == 0 {
+			continue
+		}
+		if hold.Documents = append(hold.Documents, queue[0]); hold.Text == "" {
 			quote := []rune(strings.Join(lines, " "))
 			if len(quote) > maxRepeatedQuote && result.HasHold(doc.HoldNotPayable) {
 				quote = append(quote[:maxRepeatedQuote], '…')
 			}
-			result.AddHolds(doc.ReviewHold{Code: doc.HoldNotPayable, Text: fmt.Sprintf(unreadEmailFormat, name, string(quote))})
-			break
+			hold.Text = fmt.Sprintf(unreadEmailFormat, name, string(quote))
 		}
 	}
+	if hold.Text == "" {
+		return nil
+	}
+	result.DescribeHolds(func(h *doc.ReviewHold) {
+		if h.Text == hold.Text { // another attachment has the same name, so AddHolds adds nothing
+			h.Documents = slices.Concat(h.Documents, hold.Documents)
+		}
+	})
+	result.AddHolds(hold)
 	return nil
 }
 

@@ -13,10 +13,11 @@ import (
 
 // changeTexts explains each kind of change after the name of an invoice.
 var changeTexts = map[accounting.ChangeKind]string{
-	accounting.Changed:  "has other values now",
-	accounting.Rejected: "was rejected, replaced or could not be reprocessed",
-	accounting.Erased:   "was erased",
-	accounting.Restored: "matches its export again",
+	accounting.Changed:   "has other values now",
+	accounting.Rejected:  "was rejected, replaced or could not be reprocessed",
+	accounting.Erased:    "was erased",
+	accounting.Restored:  "matches its export again",
+	accounting.Withdrawn: "must not be paid: its payment was withdrawn",
 }
 
 func printBatchList(w io.Writer, all []accounting.Batch) {

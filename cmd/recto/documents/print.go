@@ -180,6 +180,7 @@ func printReviewReasons(w io.Writer, r doc.Record) {
 	if r.HasReason(doc.ReasonContradictedEntry) {
 		terminal.Fprintf(w, "  If the entry is right, run: recto review %s --approve --acknowledge %s\n", r.ID, doc.ReasonContradictedEntry)
 	}
+	printPaymentQuestions(w, r)
 	printWording(w, r)
 }
 

@@ -18,6 +18,7 @@ func runReview(ctx context.Context, s cli.Session, args []string) error {
 	var in doc.Correction
 	var asJSON, reopen, undo bool
 	var encoding string
+	var account doc.AccountResolution
 	c, rest, err := s.Connect(args, 1, -1, func(fs *flag.FlagSet) {
 		fs.BoolVar(&in.Approve, "approve", false, "confirm all fields that the arguments do not change")
 		fs.Func("acknowledge", "accept the document despite the finding with this `code`, such as other_company; repeatable", func(code string) error {
@@ -36,6 +37,7 @@ func runReview(ctx context.Context, s cli.Session, args []string) error {
 		fs.BoolVar(&reopen, "reopen", false, "return the document to review with its corrections, until somebody approves it")
 		fs.BoolVar(&undo, "undo", false, "undo the last decision; to undo a further one, add --revision")
 		fs.StringVar(&in.Type, "type", "", "change the document's type")
+		registerAccountFlags(fs, &account)
 		cli.EncodingVar(fs, &encoding, "reprocess a text document in the character encoding with this `name`, such as windows-1250")
 		fs.Uint64Var(&in.Revision, "revision", 0, "fail if the document's current revision is not this number")
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
@@ -50,6 +52,12 @@ func runReview(ctx context.Context, s cli.Session, args []string) error {
 	}
 	var r doc.Record
 	switch isUnchanged := len(rest) == 1 && !in.Approve && in.Type == "" && len(in.Acknowledge)+len(in.Overrule) == 0 && !in.LastPageNotNeeded; {
+	case account != doc.AccountResolution{}:
+		if !isUnchanged || reopen || undo || encoding != "" || account.Answer == "" {
+			return s.UsageError("answer with --account, and make other changes in a second command")
+		}
+		account.Revision = in.Revision
+		r, err = c.ResolveBankAccount(ctx, doc.ID(rest[0]), account)
 	case (reopen || undo) && (reopen == undo || !isUnchanged || encoding != ""):
 		return s.UsageError("--reopen and --undo cannot be combined with another change: make that in a second command")
 	case reopen:

@@ -35,7 +35,6 @@ func runEval(ctx context.Context, s cli.Session, args []string) error {
 	fs.StringVar(&o.Suppliers, "suppliers", "", "`file` with the supplier list exported from your ERP system (CSV, Excel or .ods)")
 	replaying := fs.Bool("replay", false, "process the documents in date order on a temporary node, and correct each one that waits from its labels; --site defaults to DIR/site.json")
 	var settings replaySettings
-	fs.BoolVar(&settings.ReviewFirstInvoice, "review-first", false, "with --replay: review the first invoice of each supplier")
 	fs.BoolVar(&settings.paysNothing, "no-payments", false, "with --replay: switch payments off, so that no payment question is asked")
 	asJSON := fs.Bool("json", false, "print the report as JSON")
 	dirs, err := s.Parse(fs, args, 1, 1)

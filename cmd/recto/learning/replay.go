@@ -26,14 +26,14 @@ import (
 )
 
 // replayFlags lists the flags of "recto learning eval" that apply to a replay.
-var replayFlags = []string{"replay", "review-first", "no-payments", "site", "suppliers", "only", "limit", "languages", "readings", "json"}
+var replayFlags = []string{"replay", "no-payments", "site", "suppliers", "only", "limit", "languages", "readings", "json"}
 
 // checkReplayFlags returns an Invalid error if a flag that was set in fs does not apply to the chosen mode.
 func checkReplayFlags(fs *flag.FlagSet, replaying bool) (err error) {
 	fs.Visit(func(f *flag.Flag) {
 		if replaying && !slices.Contains(replayFlags, f.Name) {
 			err = doc.Errorf(doc.Invalid, "--%s does not apply to a replay: omit it or --replay", f.Name)
-		} else if !replaying && (f.Name == "review-first" || f.Name == "no-payments") {
+		} else if !replaying && f.Name == "no-payments" {
 			err = doc.Errorf(doc.Invalid, "--%s applies only to a replay: add --replay", f.Name)
 		}
 	})
@@ -42,7 +42,6 @@ func checkReplayFlags(fs *flag.FlagSet, replaying bool) (err error) {
 
 // replaySettings holds the settings of a replay's node.
 type replaySettings struct {
-	doc.SupplierSettings
 	paysNothing bool
 }
 
@@ -67,7 +66,7 @@ func replayFolder(ctx context.Context, s cli.Session, dir string, o training.Eva
 	}
 	err = withTemporaryNode(ctx, s.Version, o, func(n *node.Node, c *client.Client) error {
 		err := errors.Join(setCompanies(ctx, c, o.Site), importSuppliers(ctx, c, o.Suppliers),
-			c.SetSupplierSettings(ctx, settings.SupplierSettings), c.SetPaymentSettings(ctx, doc.PaymentSettings{Pays: !settings.paysNothing}))
+			c.SetPaymentSettings(ctx, doc.PaymentSettings{Pays: !settings.paysNothing}))
 		if err != nil {
 			return err
 		}

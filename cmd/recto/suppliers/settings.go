@@ -9,34 +9,6 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// runReviewFirst implements "recto suppliers review-first". args is empty, or holds "on" or "off".
-func runReviewFirst(ctx context.Context, s cli.Session, c *client.Client, args []string, asJSON bool) error {
-	var settings doc.SupplierSettings
-	var err error
-	switch {
-	case len(args) == 0:
-		settings, err = c.SupplierSettings(ctx)
-	case args[0] == "on" || args[0] == "off":
-		settings.ReviewFirstInvoice = args[0] == "on"
-		err = c.SetSupplierSettings(ctx, settings)
-	default:
-		_, _ = fmt.Fprintf(s.Err, "recto suppliers review-first: invalid value %q: use on or off\n", args[0])
-		return cli.ErrUsage
-	}
-	if err != nil {
-		return err
-	}
-	if asJSON {
-		return cli.PrintJSON(s.Out, settings)
-	}
-	state := "off"
-	if settings.ReviewFirstInvoice {
-		state = "on"
-	}
-	_, err = fmt.Fprintln(s.Out, "Review the first invoice of each supplier:", state)
-	return err
-}
-
 // runPayments implements "recto suppliers payments". args is empty, or holds "on" or "off".
 func runPayments(ctx context.Context, s cli.Session, c *client.Client, args []string, asJSON bool) error {
 	var settings doc.PaymentSettings

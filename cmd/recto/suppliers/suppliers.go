@@ -48,8 +48,10 @@ func runSuppliers(ctx context.Context, s cli.Session, args []string) error {
 		return listImports(ctx, s, c, asJSON)
 	case subcommand == "conflicts" && len(rest) == 1:
 		return listConflicts(ctx, s, c, asJSON)
-	case subcommand == "review-first":
-		return runReviewFirst(ctx, s, c, rest[1:], asJSON)
+	case subcommand == "fraud-marks" && len(rest) == 1:
+		return listFraudMarks(ctx, s, c, asJSON)
+	case subcommand == "unmark" && len(rest) == 2:
+		return removeFraudMark(ctx, s, c, doc.ID(rest[1]))
 	case subcommand == "payments":
 		return runPayments(ctx, s, c, rest[1:], asJSON)
 	case len(rest) != 2:

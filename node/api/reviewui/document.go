@@ -99,6 +99,9 @@ func (h Handlers) documentView(r *api.Request, rec doc.Record, editable bool) (u
 	view.Model = modelStatusView(r, rec)
 	view.Summary.Reasons = slices.DeleteFunc(view.Summary.Reasons, isShownAsHold)
 	h.addApprovals(r, &view, rec)
+	if err := h.addWithdrawals(r.Context(), &view, rec); err != nil {
+		return view, err
+	}
 	if err := h.addTypeAndAssigneeOptions(r, &view); err != nil {
 		return view, err
 	}

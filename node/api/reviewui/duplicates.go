@@ -16,7 +16,6 @@ import (
 	"github.com/recto-edge/recto/node/extract/core/payment"
 	"github.com/recto-edge/recto/node/extract/structure/pageroles"
 	"github.com/recto-edge/recto/node/review"
-	"github.com/recto-edge/recto/node/review/earliertext"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -33,6 +32,10 @@ type SupplierChecks interface {
 	// Account returns the details if rec requests payment to an account that is not its supplier's, and nil
 	// otherwise.
 	Account(rec doc.Record) *doc.AccountVerification
+	// AccountQuestion is like Account, but also returns the question about a first account, which an approval answers.
+	AccountQuestion(rec doc.Record) *doc.AccountVerification
+	// FraudMarks returns the marks of the erased documents that were rejected as fraud.
+	FraudMarks() []doc.FraudMark
 	// ResolveAccount records a reviewer's decision on such an account.
 	ResolveAccount(ctx context.Context, id doc.ID, decision doc.AccountResolution, by string) (doc.Record, error)
 }
@@ -177,22 +180,10 @@ func (h Handlers) addSupplierChecks(ctx context.Context, view *ui.Review, rec do
 		}
 		view.Before.Others = append(view.Before.Others, candidate)
 	}
-	if h.hasErasedOriginal(ctx, rec) {
+	if h.hasErasedOriginal(ctx, rec) && !rec.HasReason(doc.ReasonErasedInvoice) {
 		showErasedOriginal(view)
 	}
-	if a := earliertext.LimitAccounts(ctx, h.Books.Account(rec)); a != nil {
-		view.Account = &ui.UnexpectedAccount{Supplier: a.Supplier, Printed: accountGroups(a.Account), Country: a.Country, Phone: a.Phone, Expired: a.Expired, Others: a.Others}
-		view.Account.Unexplained, view.Account.Missing = a.Unexplained, a.Missing
-		if view.Account.IsRejected = a.RejectedWith != ""; view.Account.IsRejected {
-			if other, err := h.Desk.Records.Get(ctx, a.RejectedWith); err == nil { // otherwise outside the access scope
-				view.Account.RejectedID, view.Account.RejectedName = string(other.ID), other.Name
-			}
-		}
-		view.Account.OutOfScope = !accessscope.FromContext(ctx).CoversType(doc.TypeBooked)
-		for _, k := range a.Known {
-			view.Account.Known = append(view.Account.Known, ui.KnownAccount{Groups: accountGroups(k.Account), Trusted: k.Trusted, Expired: k.Expired})
-		}
-	}
+	h.addAccountQuestion(ctx, view, rec)
 	return nil
 }
 

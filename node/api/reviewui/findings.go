@@ -18,7 +18,10 @@ func (h Handlers) showFindings(ctx context.Context, view *ui.Review, rec doc.Rec
 		return
 	}
 	for _, f := range h.Desk.Decider.OpenFindings(rec) {
-		if f.Code == doc.ReasonDuplicate {
+		switch f.Code {
+		case doc.ReasonFirstAccount:
+			continue // see addAccountQuestion
+		case doc.ReasonDuplicate:
 			f.Value = h.referenceTo(ctx, doc.ID(f.Value)).Label()
 		}
 		finding := ui.Finding{Code: string(f.Code), Field: f.Field, Value: f.Value}
@@ -29,7 +32,7 @@ func (h Handlers) showFindings(ctx context.Context, view *ui.Review, rec doc.Rec
 	}
 	if rec.Safeguards != nil {
 		for _, a := range rec.Safeguards.Acknowledged {
-			if a.RememberedFrom == "" {
+			if a.RememberedFrom == "" && a.Code != doc.ReasonFirstAccount {
 				view.Findings = append(view.Findings, ui.Finding{Code: string(a.Code), By: h.displayName(a.By)})
 			}
 		}

@@ -53,9 +53,11 @@ func hasOwnQuestion(rec doc.Record, h doc.ReviewHold) bool {
 	return h.Code.IsClearedBy(doc.ClearedByAnswer)
 }
 
+var accountReasons = []doc.ReasonCode{doc.ReasonNewAccount, doc.ReasonExpiredAccount, doc.ReasonRejectedAccount, doc.ReasonSimilarSupplier}
+
 // isAccountReason reports whether reason is the question about a bank account.
 func isAccountReason(reason doc.ReviewReason) bool {
-	return slices.Contains([]doc.ReasonCode{doc.ReasonNewAccount, doc.ReasonExpiredAccount, doc.ReasonRejectedAccount}, reason.Code)
+	return slices.Contains(accountReasons, reason.Code)
 }
 
 // isHeld reports whether rec waits with an open hold about the named field, which the reviewer must therefore check.

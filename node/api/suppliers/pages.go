@@ -48,8 +48,10 @@ func (h handlers) renderList(r *api.Request, state listPageState) error {
 	for i := range view.List {
 		view.List[i].Spend = h.spendView(view.List[i].ID)
 	}
-	settings, err := h.books.Settings()
-	view.ReviewFirstInvoice = settings.ReviewFirstInvoice || err != nil // an unreadable setting counts as on; saving replaces it
+	for _, m := range h.books.FraudMarks() {
+		view.FraudMarks = append(view.FraudMarks, ui.FraudMark{Document: string(m.Document), ErasedAt: m.ErasedAt})
+	}
+	view.MayRemoveMarks = r.Principal().May(auth.Maintain)
 	for _, l := range found.Lists {
 		view.Lists = append(view.Lists, ui.ImportedList{Digest: l.Digest, Name: l.Name, By: l.By, At: l.At, Count: l.Count, Used: l.Used})
 	}
@@ -264,7 +266,7 @@ func (h handlers) renderSupplier(r *api.Request, form values, errorMessage strin
 		return err
 	}
 	view := ui.Supplier{Frame: r.Frame(menuSection), ID: id, Edit: r.Principal().May(auth.Suppliers), Error: errorMessage, Party: partyView(supplier)}
-	view.Spend = h.spendView(id)
+	view.Spend, view.DocumentFilter = h.spendView(id), strings.Join(append([]string{supplier.Name}, supplier.Also...), doc.VendorSeparator)
 	if form.Has("name") {
 		view.Party = partyView(parsePartyForm(form))
 	}

@@ -53,8 +53,9 @@ type Service interface {
 	CompanyStore
 	Suppliers
 	ListImporter
-	SettingsStore
+	api.PaymentSettings
 	BuyerStore
+	FraudMarkStore
 	SpendReader
 	// WaitLoaded waits briefly for the suppliers after a start. Errors: Unavailable.
 	WaitLoaded(ctx context.Context) error
@@ -119,8 +120,6 @@ func Routes(service Service, layouts Layouts) []api.Route {
 		{Method: "GET", Path: base, Perm: auth.Read, Summary: "List suppliers", Query: []api.Query{{Name: "q", About: "Words to find in the name, supplier number, VAT number or bank account."}, {Name: "after", About: "The value of next in the previous page."}}, Answer: doc.SupplierPage{}, Handle: h.listSuppliers},
 		{Method: "POST", Path: base + "/import", Perm: auth.Suppliers, Action: "suppliers.import", Summary: "Preview the import of a supplier list", Query: importQuery, Upload: octetStream, Answer: doc.SupplierImport{}, Long: true, Handle: h.previewImport},
 		{Method: "POST", Path: base + "/import/apply", Perm: auth.Suppliers, Action: "suppliers.use", Summary: "Apply a supplier list", Body: Using{}, Status: 204, Long: true, Handle: h.applyList},
-		{Method: "GET", Path: base + "/settings", Perm: auth.Read, Summary: "Get the review settings for suppliers", Answer: doc.SupplierSettings{}, Handle: h.getSettings},
-		{Method: "PUT", Path: base + "/settings", Perm: auth.Suppliers, Action: "suppliers.settings", Summary: "Replace the review settings for suppliers", Body: doc.SupplierSettings{}, Answer: doc.SupplierSettings{}, Handle: h.setSettings},
 		{Method: "GET", Path: base + "/payments", Perm: auth.Read, Summary: "Get whether your organisation pays from Recto's results",
 			Answer: doc.PaymentSettings{}, Handle: h.getPaymentSettings},
 		{Method: "PUT", Path: base + "/payments", Perm: auth.Maintain, Action: "suppliers.payments", Summary: "Set whether your organisation pays from Recto's results",
@@ -136,7 +135,6 @@ func Routes(service Service, layouts Layouts) []api.Route {
 		{Method: "POST", Path: "/suppliers/import", Perm: auth.Suppliers, Page: true, Action: "suppliers.import", Summary: "Preview a supplier list", Long: true, Handle: h.previewImportForm},
 		{Method: "GET", Path: "/suppliers/import", Perm: auth.Read, Page: true, Summary: "List suppliers when an import preview is reloaded", Handle: func(r *api.Request) error { return r.Redirect("/suppliers") }},
 		withoutTimeout(forms.Form{Path: "/suppliers/use", Perm: auth.Suppliers, Action: "suppliers.use", Summary: "Apply a supplier list", Do: h.applyListForm, Again: h.renderRefusedList}.Route()),
-		form("/suppliers/settings", "suppliers.settings", "Save the review settings for suppliers", h.settingsForm),
 		form("/suppliers", "suppliers.add", "Add a supplier", h.addSupplierForm),
 		{Method: "GET", Path: "/suppliers/:supplier", Perm: auth.Read, Page: true, Summary: "Show a supplier", Handle: func(r *api.Request) error { return h.renderSupplier(r, nil, "") }},
 		h.supplierFormRoute("", "suppliers.set", "Change a supplier", h.updateSupplierForm),
@@ -145,7 +143,7 @@ func Routes(service Service, layouts Layouts) []api.Route {
 		h.supplierFormRoute("/forget-layout", "suppliers.forget_layout", "Forget a supplier's layout", h.forgetLayoutForm),
 		withoutTimeout(h.supplierFormRoute("/forget", "suppliers.forget", "Delete a supplier", h.deleteSupplierForm)),
 	}
-	routes = slices.Concat(h.companyRoutes(), h.buyerRoutes(), h.paymentPageRoutes(), routes)
+	routes = slices.Concat(h.companyRoutes(), h.buyerRoutes(), h.fraudMarkRoutes(), h.paymentPageRoutes(), routes)
 	for i := range routes {
 		routes[i].Of = cmp.Or(routes[i].Of, doc.TypeBooked) // supplier data is derived from invoices
 		handle := routes[i].Handle

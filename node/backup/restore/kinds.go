@@ -87,7 +87,6 @@ var rules = map[string]rule{
 
 	"site/companies": {label: "companies"},
 	"site/suppliers": {label: "suppliers"},
-	"site/settings":  {label: "supplier_settings"},
 
 	"reference_list": {label: "reference_list"},
 

@@ -77,10 +77,11 @@ type ChangeKind string
 
 // The kinds of change.
 const (
-	Changed  ChangeKind = "changed"  // corrected, or reprocessed to other values
-	Rejected ChangeKind = "rejected" // rejected, replaced, confirmed as a duplicate, or no longer readable
-	Erased   ChangeKind = "erased"
-	Restored ChangeKind = "restored" // a change that a batch has reported was undone
+	Changed   ChangeKind = "changed"  // corrected, or reprocessed to other values
+	Rejected  ChangeKind = "rejected" // rejected, replaced, confirmed as a duplicate, or no longer readable
+	Erased    ChangeKind = "erased"
+	Restored  ChangeKind = "restored"  // a change that a batch has reported was undone
+	Withdrawn ChangeKind = "withdrawn" // fraud, a block, a copy or an email has withdrawn the payment
 )
 
 // Change is a warning that a document no longer matches the batch that exported it.

@@ -13,6 +13,10 @@ const (
 	NegativeTax FaultKind = "negative_tax"
 	// FinalCheck is a value that fails the final check of an invoice against its pages. Exports contain the stored value.
 	FinalCheck FaultKind = "final_check"
+	// WithdrawnPayment is an exported invoice whose payment was withdrawn afterwards, as for fraud or a block.
+	WithdrawnPayment FaultKind = "withdrawn_payment"
+	// UnconfirmedAccount is a finished invoice whose bank account neither a person nor a supplier list has confirmed.
+	UnconfirmedAccount FaultKind = "unconfirmed_account"
 	// Unchecked means that the pages could not be read for the final check. It has no field.
 	Unchecked FaultKind = "unchecked"
 )
@@ -24,7 +28,7 @@ type Fault struct {
 	Stored string    `json:"stored"`
 	// Expected is the right value, or "" if the field should be empty. For NegativeTax it assumes an untaxed discount.
 	Expected string `json:"expected"`
-	// Reason explains a fault of the kinds FinalCheck and Unchecked, for which the right value is unknown.
+	// Reason explains a fault for which the right value is unknown.
 	Reason string `json:"reason,omitempty"`
 }
 

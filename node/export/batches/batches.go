@@ -73,6 +73,7 @@ type Service struct {
 	creating chan struct{}
 	// supplementing keeps concurrent erasures from storing the same missing identities.
 	supplementing sync.Mutex
+	creatingKey   sync.Mutex
 	// rewriting admits one change of a file at a time, because each holds the file in memory.
 	rewriting sync.Mutex
 	revisions sync.Map // revisionsIdentity by document ID

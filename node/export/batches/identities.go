@@ -91,6 +91,29 @@ func (s *Service) newIdentifier(ctx context.Context, persistent bool) (*identifi
 	return x, nil
 }
 
+// Hashers returns a hasher for each key of the stored identities. The first is for new identities. If there is no key,
+// Hashers stores one if persistent is set, and otherwise uses a temporary one. Errors: Unavailable.
+func (s *Service) Hashers(ctx context.Context, persistent bool) ([]*identity.Hasher, error) {
+	if persistent { // concurrent erasures must not store a key each
+		s.creatingKey.Lock()
+		defer s.creatingKey.Unlock()
+	}
+	x, err := s.newIdentifier(ctx, persistent)
+	if err != nil {
+		return nil, err
+	}
+	return x.hashers, nil
+}
+
+// Contains reports whether a batch contains the document id.
+func (s *Service) Contains(ctx context.Context, id doc.ID) (bool, error) {
+	all, err := s.ledger.load(ctx)
+	return slices.ContainsFunc(all, func(b storedBatch) bool {
+		_, ok := b.member(id)
+		return ok
+	}), err
+}
+
 // get returns a document regardless of the access scope, or a record with only the ID if the document is missing.
 func (x *identifier) get(ctx context.Context, id doc.ID) (doc.Record, error) {
 	r, err := x.s.cfg.Documents.Get(accessscope.Unrestricted(ctx), id)

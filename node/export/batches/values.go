@@ -55,6 +55,8 @@ func (m member) changeIn(r doc.Record) accounting.ChangeKind {
 	case (r.Result != nil || r.State.Settled()) && fingerprint(r.Result) != m.Fingerprint &&
 		fingerprint(withoutAdded(r.Result)) != m.Fingerprint:
 		return accounting.Changed
+	case len(r.Withdrawals) > 0 || r.IsWithdrawn():
+		return accounting.Withdrawn
 	}
 	return ""
 }

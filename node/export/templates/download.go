@@ -135,6 +135,8 @@ func (d *Download) reasonUnfinished(r doc.Record) booking.Reason {
 		return booking.Container
 	case accessscope.AwaitsSplit(r) && r.State != doc.StateFailed:
 		return booking.Waiting
+	case len(r.Withdrawals) > 0:
+		return booking.Withdrawn
 	case r.State == doc.StateDone, r.State == d.selection.Query.State, d.selection.Unreviewed && awaitsReview(r):
 		return ""
 	case status == listing.Rejected || status == listing.Duplicate:
@@ -173,7 +175,7 @@ func (d *Download) isFailure(refusal Refusal) bool {
 	if refusal.Reason == Settled || refusal.Reason == Manual {
 		return d.selection.Bills != doc.BillsOpen
 	}
-	unfinished := slices.Contains([]booking.Reason{booking.Waiting, booking.Rejected, booking.Failed, booking.Container}, refusal.Reason)
+	unfinished := slices.Contains([]booking.Reason{booking.Waiting, booking.Withdrawn, booking.Rejected, booking.Failed, booking.Container}, refusal.Reason)
 	isBooked := refusal.Reason == booking.Replaced || refusal.Reason == booking.Exported
 	return refusal.Reason != "" && !isBooked && (!unfinished || HasBillLines(d.Template))
 }

@@ -139,7 +139,7 @@ func review(ctx context.Context, node Node, rec doc.Record, l labelled, invoice 
 				answer = doc.TwinFile
 			}
 			rec, err = node.ResolveDuplicate(ctx, rec.ID, doc.DuplicateResolution{Answer: answer})
-		case approved && l.docType == doc.TypeBooked && (rec.HasReason(doc.ReasonNewAccount) || rec.HasReason(doc.ReasonExpiredAccount)):
+		case approved && l.docType == doc.TypeBooked && slices.ContainsFunc(accountQuestions, rec.HasReason):
 			rec, err = node.ResolveBankAccount(ctx, rec.ID, doc.AccountResolution{Answer: doc.AccountRight, Asked: "replay"})
 		default:
 			for _, reason := range rec.ReviewReasons {
@@ -160,3 +160,6 @@ func review(ctx context.Context, node Node, rec doc.Record, l labelled, invoice 
 	}
 	return nil
 }
+
+// accountQuestions are the reasons for review that only an answer about the account ends.
+var accountQuestions = []doc.ReasonCode{doc.ReasonNewAccount, doc.ReasonExpiredAccount, doc.ReasonSimilarSupplier}

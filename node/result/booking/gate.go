@@ -24,6 +24,8 @@ func WhyWithheld(r doc.Record) Reason {
 		return SuspectedDuplicate
 	case r.State != doc.StateDone, r.Behind:
 		return Waiting
+	case len(r.Withdrawals) > 0:
+		return Withdrawn
 	case payment.IsSettlementOpen(r.Result): // a stored invoice may be done nevertheless
 		return SettlementOpen
 	}

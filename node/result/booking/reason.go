@@ -15,6 +15,7 @@ const (
 	Waiting            Reason = "waiting"           // not done yet
 	SettlementOpen     Reason = "settlement"        // finished without an answer about its settlement
 	PaymentUnchecked   Reason = "payment_unchecked" // finished without its payment questions
+	Withdrawn          Reason = "withdrawn"         // finished, but fraud, a block, a copy or an email has withdrawn the payment
 	SuspectedDuplicate Reason = "doubled"           // undecided duplicate
 	Duplicate          Reason = "duplicate"         // the export already books the same invoice
 	NotPayable         Reason = "not_payable"       // a pro forma invoice, or a type code that requests no payment
@@ -40,6 +41,7 @@ var explanations = map[Reason]string{
 	Waiting:            "is waiting for review or still being processed",
 	SettlementOpen:     "may be paid already or collected by the supplier: choose its payment method",
 	PaymentUnchecked:   "has finished without payment checks: reprocess it while payments are switched on",
+	Withdrawn:          "must not be paid because of fraud, a block, a waiting copy or a waiting email: open it to see why",
 	SuspectedDuplicate: "is a suspected duplicate: review it",
 	Duplicate:          "repeats another invoice: reject one of them",
 	NotPayable:         "is a pro forma invoice or another document that is not payable",

@@ -22,5 +22,6 @@ func HasOtherPayee(r doc.Record) bool {
 	if r.Result == nil || r.Result.Facts().Credit {
 		return false
 	}
-	return r.Paid != nil || slices.Contains(payment.Of(r.Result).Unverified, payment.MemberAccount) || payment.Judge(r.Result).HasOtherPayee
+	isChanged := r.Paid != nil && (!r.Paid.First || r.Paid.Answer != doc.AccountRight)
+	return isChanged || slices.Contains(payment.Of(r.Result).Unverified, payment.MemberAccount) || payment.Judge(r.Result).HasOtherPayee
 }

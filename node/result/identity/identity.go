@@ -2,7 +2,7 @@
 //
 // An identity is a set of keyed hashes, one for each combination of values that identifies the invoice. No hash covers
 // a single value, so the hashes do not show that two invoices share a supplier, a date or a total. Export batches
-// store identities: the input of each hash is part of the data format.
+// and tombstones store identities: the input of each hash is part of the data format.
 package identity
 
 import (
@@ -166,6 +166,16 @@ func (h *Hasher) byUniqueNumber(r *doc.Result) Identity {
 		return nil
 	}
 	return Identity{h.sum(0, "unique number", r.Type, issuer, f.Issued, f.Gross, doc.NumberKey(f.Number))}
+}
+
+// OfAccount returns the identity of a bank account. It matches the account in any usual notation. Two IBANs match only if
+// they are equal.
+func (h *Hasher) OfAccount(account string) Identity {
+	var flags Hash
+	if masterdata.LooksLikeIBAN(account) {
+		flags = partialNumber
+	}
+	return Union(Identity{h.sum(0, "account", value.Compact(account)), h.sum(flags, "account key", masterdata.AccountKey(account))})
 }
 
 func isInvoice(r doc.Record) bool { return r.Result != nil && r.Result.Type == doc.TypeBooked }

@@ -111,6 +111,7 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 		return nil
 	}
 	defer payment.Update(next)
+	defer endWithdrawal(next)
 	ctx = accessscope.Unrestricted(ctx) // a duplicate outside the author's access scope counts too
 	req.Reopen = updateKeptBy(next, req) || req.Reopen
 	if err := d.recordSafeguards(ctx, prev, next); err != nil {

@@ -24,7 +24,8 @@ func safeguardsOf(r doc.Record) doc.Safeguards {
 // setSafeguards stores the approval control history s on r, or nil if s is empty.
 func setSafeguards(r *doc.Record, s doc.Safeguards) {
 	r.Safeguards = &s
-	if s.LargestAmount == "" && len(s.FormerCurrencies) == 0 && len(s.FormerTypes) == 0 && len(s.Acknowledged)+len(s.Overruled) == 0 {
+	entries := len(s.FormerCurrencies) + len(s.FormerTypes) + len(s.Acknowledged) + len(s.Overruled)
+	if s.LargestAmount == "" && entries == 0 && !s.Withdrawn {
 		r.Safeguards = nil
 	}
 }

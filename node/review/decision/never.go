@@ -28,7 +28,7 @@ func (d *Decider) waiveByMode(
 	if _, mode, err := d.modeOf(ctx, *next); err != nil || mode != doc.ReviewNever {
 		return reasons, err
 	}
-	if w, ok := unreadWarning(*next.Result); ok && next.Review == nil && prev.State != doc.StateDone {
+	if w, ok := unreadWarning(*next.Result); ok && next.Review == nil && prev.State != doc.StateDone && !prev.IsWithdrawn() {
 		next.State, next.Assigned, next.ReviewReasons = doc.StateFailed, nil, nil
 		next.Reason = &doc.Error{Code: doc.Invalid, Detail: doc.DetailLLMFailed, Message: w.Text}
 		return reasons, nil
@@ -64,7 +64,7 @@ func unreadWarning(r doc.Result) (doc.Warning, bool) {
 // isWithReviewers reports whether next is a reviewer's change of a document that waits for review.
 func isWithReviewers(prev, next doc.Record) bool {
 	isAnswer := prev.AwaitsLocalModel() && next.By == doc.ByModels
-	return prev.State == doc.StateReview && prev.Revision != next.Revision && !isAnswer
+	return prev.State == doc.StateReview && prev.Revision != next.Revision && !isAnswer && !prev.IsWithdrawn()
 }
 
 // stopsUnreviewedDelivery reports whether r, which has the given review reasons, waits even if its type is never

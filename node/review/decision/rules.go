@@ -74,7 +74,7 @@ func (d *Decider) finishedRevision(ctx context.Context, r doc.Record, req Reques
 // correction or a model's answer.
 func isReopening(r doc.Record) bool {
 	isCorrection := r.Review != nil && r.Review.At.Equal(r.UpdatedAt)
-	return r.State == doc.StateReview && r.By != doc.ByModels && !isCorrection
+	return r.State == doc.StateReview && r.By != doc.ByModels && !isCorrection && !r.IsWithdrawn()
 }
 
 // IsJudgementOutdated reports whether the current rules and lists judge r, which must have a result, differently than

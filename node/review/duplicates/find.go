@@ -31,7 +31,7 @@ func (b *Service) findDuplicates(ctx context.Context, r doc.Record) ([]duplicate
 	}
 	var out []duplicateMatch
 	for _, s := range similar {
-		if s.ID == r.ID || s.State != doc.StateDone && s.State != doc.StateFailed || s.Facts == nil || s.Channel == sample.Channel {
+		if s.ID == r.ID || !s.State.Settled() || s.Facts == nil || s.Channel == sample.Channel {
 			continue
 		}
 		if len(out) >= maxLoadedMatches && s.Facts.Issued != own.Issued {
@@ -61,15 +61,24 @@ func (b *Service) findDuplicates(ctx context.Context, r doc.Record) ([]duplicate
 	return dropReusedNumbers(own, out), nil
 }
 
+// IsOpenCopy reports whether the invoice other appears to be a copy of the invoice r, and no reviewer has decided that.
+func (b *Service) IsOpenCopy(r, other doc.Record) bool {
+	if r.Kind() != doc.TypeBooked || other.Kind() != doc.TypeBooked || r.Result == nil || other.Result == nil {
+		return false
+	}
+	isDecided := duplicateAnswer(r, other.ID) != "" || duplicateAnswer(other, r.ID) != ""
+	return !isDecided && b.factsOf(other).duplicateSigns(b.factsOf(r).asFinished()) != nil
+}
+
 // isComparable reports whether r can be a duplicate of other, whatever their values are.
 func isComparable(r, other doc.Record) bool {
 	return countsAsFinished(other, r) && !isSplitFrom(r, other) && !isSplitFrom(other, r)
 }
 
-// countsAsFinished reports whether other is finished, or has been replaced by r although r has no such answer yet. Answer
-// rejects the earlier invoice first. r must keep its question until the answer is stored too, which may fail.
+// countsAsFinished reports whether other is finished or withdrawn, or has been replaced by r although r has no such answer
+// yet. Answer rejects the earlier invoice first. r must keep its question until the answer is stored too, which may fail.
 func countsAsFinished(other, r doc.Record) bool {
-	return other.State == doc.StateDone || isReplacedBy(other, r.ID) && duplicateAnswer(r, other.ID) == ""
+	return other.State == doc.StateDone || other.IsWithdrawn() || isReplacedBy(other, r.ID) && duplicateAnswer(r, other.ID) == ""
 }
 
 // compare returns the attributes in which r, whose facts are own, agrees with the finished document other, or nil if

@@ -31,7 +31,8 @@ type Resolver struct {
 	HidesEmail func(context.Context, doc.Record) bool
 }
 
-// ResolveRecord returns r with the former text in its holds and review reasons, and with the unread lines of its email.
+// ResolveRecord returns r with the former text in its holds and review reasons, with the unread lines of its email, and
+// with the question about its account.
 func (x Resolver) ResolveRecord(ctx context.Context, r doc.Record) doc.Record {
 	if r.Result == nil {
 		return r
@@ -50,7 +51,14 @@ func (x Resolver) ResolveRecord(ctx context.Context, r doc.Record) doc.Record {
 			r.ReviewReasons[i].Value = q.Account
 		}
 	}
+	if r.State == doc.StateReview && slices.ContainsFunc(r.ReviewReasons, isAboutAccount) {
+		r.AccountQuestion = LimitAccounts(ctx, x.Account(r))
+	}
 	return r
+}
+
+func isAboutAccount(reason doc.ReviewReason) bool {
+	return reason.Code == doc.ReasonFirstAccount || reason.Code.IsFraudRisk() && reason.Code.Hold().IsQuestion()
 }
 
 // resolveWording returns the wording of r with the unread lines of its email. Hidden lines count as further lines.
@@ -120,6 +128,9 @@ func LimitAccounts(ctx context.Context, q *doc.AccountVerification) *doc.Account
 	limited := *q
 	if limited.Known = []doc.KnownAccount{}; q.Missing {
 		limited.Account = ""
+	}
+	if q.Resembles != nil {
+		limited.Resembles, limited.Phone, limited.Country = &doc.SimilarSupplier{}, "", ""
 	}
 	return &limited
 }

@@ -5,6 +5,7 @@ package recheck
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -42,6 +43,10 @@ type Finder struct {
 	EInvoice func(ctx context.Context, r doc.Record) ([]doc.Field, error)
 	// Joins returns the wrongly joined suppliers, regardless of the access scope. It may be nil.
 	Joins func(ctx context.Context) ([]suppliers.UnverifiedJoin, error)
+	// Withdrawals returns the reasons that withdraw the payment of a finished invoice. It may be nil.
+	Withdrawals func(ctx context.Context, r doc.Record) ([]doc.ReviewReason, error)
+	// UnconfirmedAccount returns the account to which an invoice orders a transfer, if nobody has confirmed it. It may be nil.
+	UnconfirmedAccount func(r doc.Record) string
 }
 
 // Find checks the next documents in the caller's access scope, in ID order, starting after the given ID. It skips a
@@ -72,7 +77,11 @@ func (f Finder) Find(ctx context.Context, after doc.ID) (accounting.FaultPage, e
 		if wasReread {
 			rereads++
 		}
-		faults := append(faultsOf(all, r), failures...)
+		payee, err := f.checkPayee(ctx, r)
+		if err != nil {
+			return accounting.FaultPage{}, err
+		}
+		faults := slices.Concat(payee, faultsOf(all, r), failures)
 		if len(faults) == 0 {
 			continue
 		}

@@ -45,8 +45,9 @@ func printedAccount(q *doc.AccountVerification) string {
 	return q.Account
 }
 
-// Account returns the open question about a document's bank account: the account is new for its supplier, or expired.
-// It returns nil if there is no such account, a person has answered, or the question is not asked.
+// Account returns the open question about a document's bank account: the account is new for its supplier, expired,
+// rejected as fraud, or the first of a supplier that resembles a known one. It returns nil if there is no such account, a
+// person has answered, or the question is not asked. See also FirstAccount.
 func (b *Service) Account(r doc.Record) *doc.AccountVerification {
 	q, _ := b.assessSupplier(r)
 	if q != nil && r.PaymentUnchecked && accountReason(q).IsPaymentQuestion() {
@@ -62,6 +63,8 @@ func accountReason(q *doc.AccountVerification) doc.ReasonCode {
 		return doc.ReasonRejectedAccount
 	case q.Expired:
 		return doc.ReasonExpiredAccount
+	case q.Resembles != nil:
+		return doc.ReasonSimilarSupplier
 	}
 	return doc.ReasonNewAccount
 }
@@ -78,13 +81,13 @@ func (b *Service) assessSupplier(r doc.Record) (q *doc.AccountVerification, bloc
 	}
 	var candidates []candidate
 	var own *profile
-	var changed *doc.AccountVerification
+	var changed, unconfirmed *doc.AccountVerification
 	b.read(b.known.Load(), func(d *directory) {
 		d.exclude(r, o)
 		own = d.profileOf(o)
 		candidates = d.candidates(own)
 		if invoice && !o.answered {
-			changed = d.paymentQuestion(r, candidates)
+			changed, unconfirmed = d.paymentQuestion(r, candidates), d.unconfirmedAccountQuestion(r, own, candidates)
 		}
 	})
 	for _, c := range candidates {
@@ -104,7 +107,7 @@ func (b *Service) assessSupplier(r doc.Record) (q *doc.AccountVerification, bloc
 		// Extraction recognised the supplier by something that is in no field, or the account is the organisation's own.
 		q = &doc.AccountVerification{Supplier: o.name, Account: o.iban, Known: []doc.KnownAccount{}}
 	}
-	return b.withRejection(cmp.Or(q, changed), r.ID, own, candidates), blocked
+	return b.withRejection(cmp.Or(q, changed, unconfirmed), r.ID, own, candidates), blocked
 }
 
 // isAnswered reports whether a reviewer has accepted one of the given bank accounts for a document. decision is

@@ -28,11 +28,14 @@ func (b *Service) tryResolveAccount(ctx context.Context, id doc.ID, reply doc.Ac
 	if r.State == doc.StateFailed {
 		return r, doc.Errorf(doc.Conflict, "document %s was rejected, so its bank account cannot be decided: reopen it first", id)
 	}
-	q := b.Account(r)
+	q := b.AccountQuestion(r)
 	if q == nil {
 		return r, doc.Errorf(doc.Conflict, "the bank account on document %s needs no confirmation", id)
 	}
 	if q.RejectedWith != "" && (reply.Answer == doc.AccountRight || reply.Answer == doc.AccountOnce) {
+		if b.hasFraudMark(q.RejectedWith) {
+			return r, doc.Errorf(doc.Conflict, "the account %s cannot be accepted, because it was rejected as fraud on a document that has been erased: if that was a mistake, ask an admin to remove the fraud mark", q.Account)
+		}
 		return r, doc.Errorf(doc.Conflict, "the account %s cannot be accepted, because it was rejected as fraud on another document: if that was a mistake, reopen that document", q.Account)
 	}
 	if reply.Asked = strings.TrimSpace(reply.Asked); len(reply.Asked) > 200 {
@@ -45,6 +48,7 @@ func (b *Service) tryResolveAccount(ctx context.Context, id doc.ID, reply doc.Ac
 	next.Once = reply.Once
 	next.Paid = &doc.AccountDecisionRecord{
 		Account: printedAccount(q), Answer: reply.Answer, Asked: reply.Asked, By: by, At: now(), Missing: q.Missing,
+		First: q.First || q.Resembles != nil,
 	}
 	switch reply.Answer {
 	case doc.AccountRight:
@@ -57,11 +61,11 @@ func (b *Service) tryResolveAccount(ctx context.Context, id doc.ID, reply doc.Ac
 		if q.Unexplained || q.Missing {
 			break // the finished invoice is the supplier's new precedent
 		}
-		if err := b.confirmAccount(ctx, observe(r), q.Account); err != nil {
+		if err := b.confirmAccount(ctx, observe(next), q.Account); err != nil {
 			return r, err
 		}
 		if next, err = b.appendAnswer(ctx, next); err != nil { // a refused answer changes nothing
-			if undoErr := b.setAccountConfirmed(context.WithoutCancel(ctx), observe(r), q.Account, false); undoErr != nil {
+			if undoErr := b.setAccountConfirmed(context.WithoutCancel(ctx), observe(next), q.Account, false); undoErr != nil {
 				b.log.Warn("cannot revoke account confirmation; check the supplier", "id", id, "error", undoErr)
 			}
 		}
@@ -126,12 +130,17 @@ func (b *Service) confirmAccount(ctx context.Context, o observation, account str
 		b.read(k, func(d *directory) {
 			p := d.profileOf(o)
 			id := d.owner(p)
+			if known := d.soleOwnerOfVAT(p); known != "" {
+				id = known
+			}
 			if id == "" {
 				return // the document names no supplier: the answer holds for this document alone
 			}
 			s := masterdata.Supplier{Identity: verifiedIdentity(append(d.profilesOf(id), p))}
 			if x := d.registered(id); x != nil {
-				s = clone(x.Supplier)
+				if s = clone(x.Supplier); len(s.VAT) == 0 && id != d.owner(p) {
+					s.VAT = p.supplier.VAT // only the VAT ID links the invoice to the supplier
+				}
 			}
 			switch at := accountIndex(s.Accounts, account); {
 			case at < 0:
@@ -145,4 +154,16 @@ func (b *Service) confirmAccount(ctx context.Context, o observation, account str
 		})
 		return nil
 	})
+}
+
+// soleOwnerOfVAT returns the ID of the only supplier whose details or invoices have the verified VAT ID of p, or "".
+func (d *directory) soleOwnerOfVAT(p *profile) string {
+	if !p.isVATVerified() || len(p.supplier.VAT) == 0 || p.number != "" {
+		return ""
+	}
+	ids := d.suppliersWith(vatKey+masterdata.VATKey(p.vat), p)
+	if slices.Sort(ids); len(slices.Compact(ids)) != 1 {
+		return ""
+	}
+	return ids[0]
 }

@@ -1,12 +1,10 @@
 package suppliers
 
 import (
-	"context"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/accept"
-	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // The invoice fields that are compared with the supplier's history.
@@ -19,19 +17,17 @@ const (
 )
 
 // Anomalies compares the invoice r with the finished invoices of its supplier, and returns a reason for review for
-// each habit that r breaks. If the supplier has no finished invoice and the settings ask for it, Anomalies returns
-// ReasonFirstInvoice. The cost does not depend on the number of suppliers or invoices.
+// each habit that r breaks. The cost does not depend on the number of suppliers or invoices.
 func (b *Service) Anomalies(r doc.Record) []doc.ReviewReason {
 	if r.Result == nil || r.Result.Type != doc.TypeBooked {
 		return nil
 	}
 	own := traitsOf(r)
 	var usual habits
-	var known, unchanged bool
+	var unchanged bool
 	b.read(b.known.Load(), func(d *directory) {
 		finishedAs := d.history.byDoc[r.ID]
 		for _, p := range d.sameSupplier(d.profileOf(observe(r))) {
-			known = true
 			usual.merge(p.habits, own.year)
 			if p == finishedAs {
 				usual.count(p.invoices[r.ID].traits, -1)
@@ -39,12 +35,9 @@ func (b *Service) Anomalies(r doc.Record) []doc.ReviewReason {
 		}
 		// Reprocessing does not reopen a finished invoice, which may have been paid, unless it is now read differently.
 		if finishedAs != nil {
-			known, unchanged = true, finishedAs.invoices[r.ID].traits == own
+			unchanged = finishedAs.invoices[r.ID].traits == own
 		}
 	})
-	if !known && b.reviewsFirstInvoice() {
-		return []doc.ReviewReason{{Code: doc.ReasonFirstInvoice, Value: clip(r.Result.Facts().Vendor)}}
-	}
 	if unchanged || !own.compared || usual.invoices == 0 || isEInvoice(r.Result) {
 		return nil
 	}
@@ -117,31 +110,4 @@ func (d *directory) sameSupplier(p *profile) []*profile {
 func (d *directory) hasOtherVAT(id string, p *profile) bool {
 	e := d.combine(id, d.profilesOf(id))
 	return e != nil && differentVAT(e.Identity, p.supplier.Identity)
-}
-
-// Settings returns the review settings that apply to all suppliers.
-func (b *Service) Settings() (doc.SupplierSettings, error) {
-	settings, _, err := b.storedSettings().Get()
-	return settings, err
-}
-
-// SetSettings replaces the review settings on all nodes. They apply to later decisions. Errors: Conflict,
-// Unavailable.
-func (b *Service) SetSettings(ctx context.Context, settings doc.SupplierSettings) error {
-	return b.storedSettings().Set(ctx, settings)
-}
-
-// reviewsFirstInvoice reports whether a supplier's first invoice must be reviewed. A setting that cannot be decoded
-// counts as on.
-func (b *Service) reviewsFirstInvoice() bool {
-	if b.cfg.State == nil {
-		return false
-	}
-	settings, err := b.Settings()
-	return err != nil || settings.ReviewFirstInvoice
-}
-
-// storedSettings returns the review settings in the control state.
-func (b *Service) storedSettings() setting.Setting[doc.SupplierSettings] {
-	return setting.New[doc.SupplierSettings](b.cfg.State, stateKind, keySettings)
 }

@@ -150,28 +150,6 @@ func TestAnomaliesAfterARemovedAmountDue(t *testing.T) {
 	wantAnomalies(t, b, "after an approved amount due", numbered(4, "4", "due_total=119.00"), "")
 }
 
-func TestFirstInvoice(t *testing.T) {
-	t.Parallel()
-	b, _, _ := officeBooks(t)
-	first := numbered(1, "1", "seller_vat_id="+ankerVAT)
-	wantAnomalies(t, b, "by default", first, "")
-	if err := b.SetSettings(t.Context(), doc.SupplierSettings{ReviewFirstInvoice: true}); err != nil {
-		t.Fatal(err)
-	}
-	if _, err := b.SetSupplier(t.Context(), "", anker()); err != nil {
-		t.Fatal(err)
-	}
-	wantAnomalies(t, b, "listed supplier", first, "first_invoice")
-	b.Changed(first)
-	wantAnomalies(t, b, "reprocessed", first, "")
-	wantAnomalies(t, b, "second invoice", numbered(2, "2", ""), "")
-	wantAnomalies(t, b, "namesake", numbered(2, "2", "seller_vat_id="+otherVAT), "first_invoice")
-	wantAnomalies(t, b, "no seller", numbered(2, "2", "seller_name="), "first_invoice")
-	receipt := numbered(2, "2", "seller_name=Kiosk")
-	receipt.Result.Type = "receipt"
-	wantAnomalies(t, b, "receipt", receipt, "")
-}
-
 // BenchmarkAnomalies checks an invoice against histories of different sizes. Half of the invoices are from its supplier.
 func BenchmarkAnomalies(b *testing.B) {
 	for _, size := range []int{10, 50_000} {

@@ -32,8 +32,9 @@ func (d *directory) exclude(r doc.Record, o observation) {
 // identifiers, such as its VAT ID or name.
 type candidate struct {
 	masterdata.Supplier
-	invoiced bool // the supplier has finished invoices
-	scanned  bool // at least one finished invoice had all its bank accounts recorded, not just the IBAN
+	invoiced bool     // the supplier has finished invoices
+	ids      []string // of the merged suppliers
+	scanned  bool     // at least one finished invoice had all its bank accounts recorded, not just the IBAN
 	// profiles hold the finished invoices. They may be read only while the history is locked.
 	profiles []*profile
 }
@@ -98,7 +99,7 @@ func (d *directory) suppliersWith(key string, p *profile) []string {
 // accounts. ids are the suppliers' IDs, and p holds the supplier details printed on the document. If one of the
 // suppliers is blocked, so is the candidate, unless the document is clearly from another of them.
 func (d *directory) mergeCandidate(ids []string, p *profile) candidate {
-	var c candidate
+	c := candidate{ids: ids}
 	var blocked []*entry
 	cleared := false
 	for _, id := range ids {

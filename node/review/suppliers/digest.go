@@ -1,17 +1,19 @@
 package suppliers
 
 import (
+	"strings"
 	"unique"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/sample"
+	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/store/digestcodec"
 )
 
 // DigestName is the name under which the document index stores the result of Digest. Raise its number when a change
 // alters what contributionOf returns or how it is encoded: each node then derives the digests again, once.
-const DigestName = "suppliers3"
+const DigestName = "suppliers4"
 
 // Digest returns what the revision r contributes to the history of invoices, in the form from which the history is
 // loaded at start-up. previous is the digest of the revision before r.
@@ -32,43 +34,80 @@ func isBeingProcessed(r doc.Record) bool {
 	return r.State == doc.StateQueued || r.State == doc.StateReading
 }
 
-// contribution is what a finished invoice adds to the history.
+// contribution is what a document adds to the history. Only a finished invoice sets observation and finished, and only
+// other documents set one of the remaining members.
 type contribution struct {
 	observation
 	finished
-	// rejectedAccount is set, and nothing else, for a document that was rejected as fraud.
-	rejectedAccount string
+	rejectedAccount string // of a document that was rejected as fraud
+	waiting         *waitingDocument
+	erased          *tombstone
 }
 
-// contributionOf returns the contribution of r, or nil if r is neither a finished invoice nor rejected as fraud.
+// isFinished reports whether x is the contribution of a finished invoice.
+func (x *contribution) isFinished() bool {
+	return x.rejectedAccount == "" && x.waiting == nil && x.erased == nil
+}
+
+// contributionOf returns the contribution of r, or nil if it has none.
 func contributionOf(r doc.Record) *contribution {
 	if account := rejectedAccount(r); account != "" {
 		return &contribution{rejectedAccount: account}
 	}
-	if r.State != doc.StateDone || r.Result == nil || r.Result.Type != doc.TypeBooked || r.Channel == sample.Channel {
+	if r.ErasedHashes != nil {
+		return &contribution{erased: &tombstone{*r.ErasedHashes, r.UpdatedAt}}
+	}
+	if r.Result == nil || r.Channel == sample.Channel {
+		return nil
+	}
+	if w := waitingDocumentOf(r); w != nil {
+		return &contribution{waiting: w}
+	}
+	if r.State != doc.StateDone && !r.IsWithdrawn() || r.Result.Type != doc.TypeBooked {
 		return nil
 	}
 	o := observe(r)
-	payment := paymentDetailsOf(r, o)
+	payment, payee := paymentDetailsOf(r, o), payeeOf(r)
 	if o.answered && r.Paid.Answer == doc.AccountOnce {
-		o.iban, o.others, payment = "", "", nil // right for this invoice only
+		o.acceptedOnce = strings.Join(o.accounts(), "\n")
+		o.iban, o.others, payment, payee = "", "", nil, ""
 	}
 	facts := r.Result.Facts()
 	return &contribution{observation: o, finished: finished{
 		unixNano(r.ReceivedAt), clip(facts.Number), clip(facts.Issued), listing.DetailsOf(r).Payable, traitsOf(r), payment, buyerAnswerOf(r),
+		payee, decision.OrdersPayment(r), r.IsWithdrawn(),
 	}}
 }
 
 func (x *contribution) code(c *digestcodec.Codec) {
-	o, f := &x.observation, &x.finished
-	c.Strings(&o.number, &o.name, &o.vat, &o.taxNo, &o.registerNo, &o.currency, &o.iban, &o.others)
-	c.Flags(&o.scanned, &o.nameChecked, &o.vatChecked, &o.answered, &o.vatApproved)
+	f := &x.finished
+	x.observation.code(c)
 	c.Strings(&x.rejectedAccount)
+	digestcodec.Optional(c, &x.waiting, (*waitingDocument).code)
+	digestcodec.Optional(c, &x.erased, (*tombstone).code)
 	digestcodec.Int(c, &f.received)
-	c.Strings(&f.number, &f.issued, &f.payable)
+	c.Strings(&f.number, &f.issued, &f.payable, &f.payee)
+	c.Flags(&f.ordersPayment, &f.isWithdrawn)
 	f.traits.code(c)
 	digestcodec.Optional(c, &f.payment, (*paymentDetails).code)
 	digestcodec.Optional(c, &f.buyer, (*buyerAnswer).code)
+}
+
+func (o *observation) code(c *digestcodec.Codec) {
+	c.Strings(&o.number, &o.name, &o.vat, &o.taxNo, &o.registerNo, &o.currency, &o.iban, &o.others, &o.acceptedOnce)
+	c.Flags(&o.scanned, &o.nameChecked, &o.vatChecked, &o.answered, &o.vatApproved, &o.confirmed)
+}
+
+func (w *waitingDocument) code(c *digestcodec.Codec) {
+	digestcodec.Slice(c, &w.subjects, func(key *string, c *digestcodec.Codec) { c.Strings(key) })
+	c.Flags(&w.isEmail, &w.isCancelled, &w.isPaid, &w.hasUnreadEmail, &w.awaitsDocument)
+	c.Strings(&w.payee)
+	w.supplier.code(c)
+}
+
+func (t *tombstone) code(c *digestcodec.Codec) {
+	c.Strings(&t.Invoice, &t.Account)
+	c.Time(&t.at)
 }
 
 func (t *traits) code(c *digestcodec.Codec) {

@@ -31,14 +31,18 @@ func checkAllSet(t *testing.T, path string, v reflect.Value) {
 func TestDigest_HoldsEveryField(t *testing.T) {
 	t.Parallel()
 	number := unique.Make(doc.PaymentNumber{Number: "4711", Label: "giro", Place: doc.PlaceFooter})
+	supplier := observation{"70001", ankerName, ankerVAT, "12/345", "HRB 1", "EUR", oldAccount, thirdAccount, true, true, true, true, true, true, newAccount}
 	want := contribution{
-		observation{"70001", ankerName, ankerVAT, "12/345", "HRB 1", "EUR", oldAccount, thirdAccount, true, true, true, true, true},
+		supplier,
 		finished{
 			7, "RE-1", "2026-03-11", "5.00", traits{true, true, true, dueOther, series{"RE9", 3, true}, "2026", true, true},
 			&paymentDetails{[]unique.Handle[doc.PaymentNumber]{number}, true, true, true},
 			&buyerAnswer{addressee{fieldBuyerVAT, "Buyer AG", otherVAT}, "id", "Ours AG", "anna", time.Unix(9, 0).UTC()},
+			oldAccount, true, true,
 		},
 		newAccount,
+		&waitingDocument{[]string{"id 1"}, true, true, true, true, true, oldAccount, supplier},
+		&tombstone{doc.ErasedHashes{Invoice: "AQ", Account: "Ag"}, time.Unix(11, 0).UTC()},
 	}
 	checkAllSet(t, "contribution", reflect.ValueOf(want))
 	var got contribution
@@ -53,7 +57,7 @@ func TestDigest_ChangesOnlyWithItsName(t *testing.T) {
 	r := bill(1, ankerName, "iban="+oldAccount, "vat="+ankerVAT, "other="+thirdAccount, "net_total=0.80", "tax_total=0.20")
 	r.Result.PaymentNumbers = []doc.PaymentNumber{{Number: "4711", Place: doc.PlacePayment}}
 	sum := sha256.Sum256(Digest(r, nil))
-	if got, want := fmt.Sprintf("%s %x", DigestName, sum[:6]), "suppliers3 ad8a1b17b5f6"; got != want {
+	if got, want := fmt.Sprintf("%s %x", DigestName, sum[:6]), "suppliers4 af2214f02490"; got != want {
 		t.Errorf("got %q, want %q: if the digest has changed, raise DigestName", got, want)
 	}
 }

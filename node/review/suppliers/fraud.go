@@ -3,6 +3,7 @@ package suppliers
 import (
 	"context"
 	"slices"
+	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/masterdata"
@@ -17,7 +18,7 @@ func rejectedAccount(r doc.Record) string {
 }
 
 // rejectedAccounts holds the accounts of the documents that are rejected as fraud. It is part of the history, so
-// reopening or erasing such a document removes its account.
+// reopening such a document removes its account. An erasure replaces the account by a fraud mark; see erased.go.
 type rejectedAccounts struct {
 	byDoc map[doc.ID]string
 	byKey map[string][]doc.ID // by masterdata.AccountKey, in the order of the IDs
@@ -53,6 +54,18 @@ func (x *rejectedAccounts) find(account string, except doc.ID) doc.ID {
 	return ""
 }
 
+// rejectionFinder returns a function that finds a document other than except, stored or erased, that was rejected as fraud
+// because of an account. The history must be locked while it is called.
+func (b *Service) rejectionFinder() func(account string, except doc.ID) doc.ID {
+	hashers, removed := sync.OnceValue(b.loadHashers), b.known.Load().removedMarks
+	return func(account string, except doc.ID) doc.ID {
+		if id := b.history.rejected.find(account, except); id != "" || len(b.history.erased.marks) == 0 {
+			return id
+		}
+		return b.history.erased.findMark(hashers(), account, removed)
+	}
+}
+
 // withRejection returns the question about an account on the document id that a reviewer has rejected as fraud on
 // another document, whoever the supplier is. If there is no such account, it returns q, the document's other question,
 // which may be nil. own and candidates are the document's details and its possible suppliers.
@@ -66,8 +79,9 @@ func (b *Service) withRejection(q *doc.AccountVerification, id doc.ID, own *prof
 	}
 	b.history.mu.RLock()
 	defer b.history.mu.RUnlock()
+	find := b.rejectionFinder()
 	for _, account := range accounts {
-		if other := b.history.rejected.find(account, id); other != "" {
+		if other := find(account, id); other != "" {
 			supplier := candidate{Supplier: own.supplier}
 			if supplier.Accounts = nil; len(candidates) > 0 {
 				supplier = candidates[0]

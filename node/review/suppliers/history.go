@@ -31,6 +31,8 @@ type observation struct {
 	vatChecked        bool   // the VAT ID is accepted or confirmed
 	vatApproved       bool   // only an approval, or a layout that an approval taught, has confirmed the VAT ID
 	answered          bool   // a person answered the account question
+	confirmed         bool   // a person has confirmed the accounts, by an approval or an answer
+	acceptedOnce      string // the accounts, one per line, of an invoice for which alone they were accepted; iban and others are empty then
 }
 
 // observe returns the supplier details, such as name, VAT ID and bank accounts, from the extraction result of r,
@@ -79,6 +81,11 @@ func observe(r doc.Record) observation {
 	}
 	o.others = strings.Join(slices.DeleteFunc(slices.Clone(others), func(a string) bool { return masterdata.SameAccount(a, o.iban) }), "\n")
 	o.answered = r.Paid != nil && r.Paid.Answer != doc.AccountFraud && concerns(r.Paid, r.Result, o)
+	o.confirmed = o.answered || confirmsPayee(r)
+	// The question named the supplier with this VAT ID. A corrected name does not make the answer another supplier's.
+	if name := r.Result.Field("seller_name"); o.answered && r.Paid.Answer == doc.AccountRight && name != nil && name.Source == doc.FromPerson {
+		o.vatChecked, o.vatApproved = o.vat != "", false
+	}
 	return o
 }
 
@@ -132,6 +139,9 @@ type finished struct {
 	traits         traits
 	payment        *paymentDetails // nil if later invoices are not compared with the payment details
 	buyer          *buyerAnswer    // nil if later invoices inherit no answer
+	payee          string          // the account to which it orders a transfer, unless that was accepted for this invoice only
+	ordersPayment  bool            // see decision.OrdersPayment
+	isWithdrawn    bool            // see doc.Record.IsWithdrawn
 }
 
 // identify works out which supplier the profile's extracted details describe, and sets p.supplier, p.id and
@@ -165,8 +175,9 @@ func (p *profile) identify(organisation *masterdata.MasterData) {
 	}
 }
 
-// history records the supplier and the accounts of every finished invoice. It is derived: each node builds it from
-// the index's digests at start and then follows the log, so undo, rejection and erasure remove what an invoice contributed.
+// history records the supplier and the accounts of every finished invoice, also while its payment is withdrawn. It is
+// derived: each node builds it from the index's digests at start and then follows the log, so undo,
+// rejection and erasure remove what an invoice contributed.
 type history struct {
 	mu sync.RWMutex
 	// the organisation's own companies, and the shared numbers
@@ -179,6 +190,9 @@ type history struct {
 	byNumber map[string][]*profile     // by masterdata.NumberKey, including the numbers that identify no seller
 	buyers   map[string][]*buyerAnswer // by addressee.key
 	rejected rejectedAccounts
+	erased   erasedDocuments
+	waiting  waitingDocuments
+	due      dueInvoices
 	version  uint64          // counts changes to the set of profiles
 	followed map[doc.ID]bool // documents that the log reported during the initial scan; nil afterwards
 }
@@ -217,7 +231,7 @@ func (h *history) restore(id doc.ID, digest []byte) error {
 	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if !h.followed[id] {
+	if !h.followed[id] || c.erased != nil { // a tombstone is the last revision
 		h.set(id, &c)
 	}
 	return nil
@@ -249,8 +263,7 @@ func (h *history) snapshot() []*profile {
 // set replaces the contribution of a document to the history by c, which may be nil. The invoice joins the group of
 // invoices with the same supplier details, and leaves any other group. The caller must hold h.mu.
 func (h *history) set(id doc.ID, c *contribution) {
-	if h.rejected.set(id, ""); c != nil && c.rejectedAccount != "" {
-		h.rejected.set(id, c.rejectedAccount)
+	if h.setCauses(id, cmp.Or(c, &contribution{})); c != nil && !c.isFinished() {
 		c = nil
 	}
 	old := h.byDoc[id]
@@ -263,6 +276,7 @@ func (h *history) set(id doc.ID, c *contribution) {
 		if p = h.profiles[c.observation]; p == nil {
 			p = &profile{observation: c.observation, invoices: map[doc.ID]finished{}}
 			h.add(p)
+			h.due.accounts = h.due.accounts || p.confirmed
 		}
 		p.invoices[id] = c.finished
 		h.setBuyerAnswer(id, nil, c.buyer)

@@ -150,7 +150,7 @@ func answerAccount(t *testing.T, b *Service, m *ledgertest.Node, r doc.Record, a
 func TestAnswersWithoutAList(t *testing.T) {
 	t.Parallel()
 	b, m, _ := officeBooks(t)
-	first := bill(1, ankerName, "iban="+oldAccount)
+	first := withReview(bill(1, ankerName, "iban="+oldAccount), doc.Review{})
 	b.Changed(first)
 	both := []string{"iban=" + newAccount, "other=" + thirdAccount}
 	if q := b.Account(bill(2, ankerName, both...)); q == nil || len(q.Others) != 1 || q.Country != "GB" {

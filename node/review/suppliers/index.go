@@ -67,7 +67,8 @@ type index struct {
 	// position in entries, by supplier ID
 	byID map[string]int
 	// positions in entries, by lookup key such as a VAT ID or name
-	byKey map[string][]int
+	byKey      map[string][]int
+	hasBlocked bool // one of the suppliers is blocked
 }
 
 // newIndex returns an index of the suppliers in entries by ID and lookup key. It retains and modifies the slice.
@@ -76,7 +77,7 @@ func newIndex(entries []entry) *index {
 	x := &index{entries: entries, byID: make(map[string]int, len(entries)), byKey: make(map[string][]int, 3*len(entries))}
 	for at := range entries {
 		e := &entries[at]
-		e.sortKey = value.Squash(e.Name)
+		e.sortKey, x.hasBlocked = value.Squash(e.Name), x.hasBlocked || e.IsBlocked()
 		if _, ok := x.byID[e.id]; !ok {
 			x.byID[e.id] = at
 		}

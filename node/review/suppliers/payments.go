@@ -7,8 +7,7 @@ import (
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
-// keyPayments is the key of the payment settings. They are stored apart from doc.SupplierSettings, so that a program that
-// replaces those leaves them unchanged.
+// keyPayments is the key of the payment settings.
 const keyPayments = "payments"
 
 // Pays reports whether the organisation with the given settings pays invoices from Recto's results. A setting that cannot

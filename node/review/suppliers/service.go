@@ -1,7 +1,7 @@
 // Package suppliers manages the organisation's own companies, its suppliers and their bank accounts.
 //
-// It guarantees that a bank account which differs from the supplier's is never approved without a reviewer's
-// confirmation, and that reviewers' answers survive reprocessing, undo and erasure. The package does not extract
+// It guarantees that no transfer is ordered to a bank account that neither a reviewer nor a supplier list has
+// confirmed, and that reviewers' answers survive reprocessing, undo and erasure. The package does not extract
 // documents: it supplies the data that extraction needs.
 package suppliers
 
@@ -18,6 +18,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/node/extract/core/masterdata"
+	"github.com/recto-edge/recto/node/result/identity"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/review/ledger"
 	"github.com/recto-edge/recto/node/store/setting"
@@ -32,6 +33,8 @@ type Duplicates interface {
 	Refresh(ctx context.Context, r *doc.Record) (rejection *doc.Error, err error)
 	// Reserve claims the invoice number of r across the cluster, or adds a suspected duplicate to r.
 	Reserve(ctx context.Context, r *doc.Record) error
+	// IsOpenCopy reports whether other appears to be a copy of the invoice r, and no reviewer has decided that.
+	IsOpenCopy(r, other doc.Record) bool
 	// UndoDecision restores the invoices that a reviewer's undone decision had replaced.
 	UndoDecision(ctx context.Context, before, after doc.Record) error
 	// RestoreDisplaced restores the documents that were rejected in favour of r, if r is now rejected.
@@ -61,6 +64,9 @@ type Config struct {
 	Duplicates Duplicates
 	// CheckPaymentsOff, if set, returns an error while payments cannot be switched off.
 	CheckPaymentsOff func() error
+	// Hashers returns a hasher for each key of the stored identities. The first is for new hashes; if persistent is set, its
+	// key is stored. Hashers is required by HashErased, and to recognise what that has hashed.
+	Hashers func(ctx context.Context, persistent bool) ([]*identity.Hasher, error)
 	// OnLoaded, if set, is called once the suppliers and the history of invoices are loaded.
 	OnLoaded func()
 }
@@ -102,6 +108,9 @@ func (b *Service) Refresh(ctx context.Context, r *doc.Record) (rejection *doc.Er
 	if b.cfg.State != nil && !b.loaded.Load() {
 		return nil, doc.Errorf(doc.Unavailable, "the list of suppliers is not loaded yet: try again in a moment")
 	}
+	if b.cfg.State != nil {
+		b.ReloadIfEdited(ctx) // a block may have been acknowledged on another node
+	}
 	if reason := fraudRejection(*r); reason != nil {
 		b.cfg.Duplicates.WithdrawQuestions(r)
 		return reason, nil
@@ -114,7 +123,7 @@ func (b *Service) Refresh(ctx context.Context, r *doc.Record) (rejection *doc.Er
 // Findings returns the reasons to review the document r that concern its supplier, bank account or addressee.
 // Examples are a blocked supplier, a new bank account, or an invoice addressed to another company.
 func (b *Service) Findings(r doc.Record) []doc.ReviewReason {
-	return slices.Concat(b.SupplierReasons(r), b.AddresseeReasons(r))
+	return slices.Concat(b.SupplierReasons(r), b.AddresseeReasons(r), b.waitingReasons(r), b.erasedInvoiceReasons(r), b.firstAccountReasons(r))
 }
 
 // Reserve is the last check before the invoice r is marked as done. It claims the invoice number across the

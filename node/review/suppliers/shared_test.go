@@ -43,9 +43,13 @@ func (f fixture) record(r doc.Record) doc.Record {
 	return r
 }
 
-// process decides an extracted invoice, and adds it to the history.
+// process decides an extracted invoice whose first account a reviewer accepts, and adds it to the history.
 func (f fixture) process(r doc.Record) doc.Record {
 	f.t.Helper()
+	r.Safeguards = &doc.Safeguards{}
+	if q := f.FirstAccount(r); q != nil {
+		r.Safeguards.Acknowledged = []doc.Acknowledgement{{Code: doc.ReasonFirstAccount, Value: q.Account}}
+	}
 	return f.record(settle(f.t, f.Service, f.node, r))
 }
 

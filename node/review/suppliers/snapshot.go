@@ -25,15 +25,15 @@ type Objects interface {
 	Keys(ctx context.Context, prefix string) ([]string, error)
 }
 
-// The organisation's companies, its suppliers and their review settings are entries of the control state. Supplier
+// The organisation's companies and its suppliers are entries of the control state. Supplier
 // lists take megabytes, so they are stored as objects to which the second entry refers.
 const (
 	stateKind    = "site"
 	keyCompanies = "companies"
 	keySuppliers = "suppliers"
-	keySettings  = "settings"
 
-	keyForgottenBuyers = "forgotten_buyers"
+	keyForgottenBuyers   = "forgotten_buyers"
+	keyRemovedFraudMarks = "removed_fraud_marks"
 
 	maxKeptLists = 5
 )
@@ -68,13 +68,14 @@ type supplierEdits struct {
 
 // supplierSnapshot is an immutable view of the organisation's companies and its registered suppliers.
 type supplierSnapshot struct {
-	companies []masterdata.Company
-	list      []masterdata.Supplier // as it was imported
-	stored    supplierEdits         // as they are stored
-	edits     supplierEdits         // stored, after repairedEdits
-	manifest  supplierManifest
-	forgotten forgottenAnswers
-	shared    []string // the result of sharedNumbers
+	companies    []masterdata.Company
+	list         []masterdata.Supplier // as it was imported
+	stored       supplierEdits         // as they are stored
+	edits        supplierEdits         // stored, after repairedEdits
+	manifest     supplierManifest
+	forgotten    forgottenAnswers
+	removedMarks []doc.ID // the erased documents whose fraud marks an admin has removed
+	shared       []string // the result of sharedNumbers
 	// versions of the data from which the snapshot was built
 	source snapshotVersions
 
@@ -91,6 +92,7 @@ type supplierSnapshot struct {
 // snapshotVersions identifies the versions of the data from which a supplierSnapshot was built.
 type snapshotVersions struct {
 	companies, suppliers, forgotten uint64 // versions of the entries in the control state
+	removedMarks                    uint64 // likewise
 	history                         uint64
 	complete                        bool // the history holds all finished invoices
 }
@@ -158,8 +160,14 @@ func (b *Service) reloadSuppliers(ctx context.Context) error {
 	if next.forgotten, next.source.forgotten, err = b.storedForgotten().Get(); err != nil {
 		return err
 	}
+	if next.removedMarks, next.source.removedMarks, err = b.storedRemovedMarks().Get(); err != nil {
+		return err
+	}
 	if next.source != old.source {
 		b.publish(next, old)
+	}
+	if now, was := next.source, old.source; now.companies != was.companies || now.suppliers != was.suppliers || now.removedMarks != was.removedMarks {
+		b.history.markAllDue()
 	}
 	if next.source.complete && !b.loaded.Swap(true) && b.cfg.OnLoaded != nil {
 		b.cfg.OnLoaded()

@@ -61,12 +61,17 @@ func (b *Service) Reload(ctx context.Context) error { return b.reloadSuppliers(c
 // ReloadIfEdited calls Reload if a user has changed the suppliers or the companies since the last reload. It leaves a
 // failure to the background task, which logs it and retries.
 func (b *Service) ReloadIfEdited(ctx context.Context) {
-	version := func(key string) uint64 { _, v, _ := b.cfg.State.Get(stateKind, key); return v }
-	loaded := b.known.Load().source
-	isEdited := loaded.companies != version(keyCompanies) || loaded.suppliers != version(keySuppliers) || loaded.forgotten != version(keyForgottenBuyers)
-	if isEdited && b.loaded.Load() {
+	if b.isEdited() && b.loaded.Load() {
 		_ = b.reloadSuppliers(ctx)
 	}
+}
+
+// isEdited reports whether this node's control state has changes that the snapshot lacks.
+func (b *Service) isEdited() bool {
+	version := func(key string) uint64 { _, v, _ := b.cfg.State.Get(stateKind, key); return v }
+	loaded := b.known.Load().source
+	return loaded.companies != version(keyCompanies) || loaded.suppliers != version(keySuppliers) ||
+		loaded.forgotten != version(keyForgottenBuyers) || loaded.removedMarks != version(keyRemovedFraudMarks)
 }
 
 // Close stops the background tasks and waits for them.

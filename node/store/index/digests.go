@@ -29,8 +29,9 @@ type Digester struct {
 	// Name identifies the digest and its version. It must change whenever Digest would return another result.
 	Name string
 	// Digest returns the digest of r, or nil if there is nothing to store. previous is the digest of the document's
-	// previous revision, if it is known. For a tombstone, Digest is not called.
-	Digest func(r doc.Record, previous []byte) []byte
+	// previous revision, if it is known. For a tombstone, Digest is called only if OfTombstones is set.
+	Digest       func(r doc.Record, previous []byte) []byte
+	OfTombstones bool
 }
 
 // headDetails is the part of an entry in the heads index that follows the checksum.
@@ -60,7 +61,7 @@ func (d *DB) encodeEntry(r doc.Record, previous []byte) []byte {
 	details, before := appendPart(nil, []byte(r.Kind())), detailsOf(previous)
 	for _, digester := range d.digesters {
 		var digest []byte
-		if r.State != doc.StateErased {
+		if r.State != doc.StateErased || digester.OfTombstones {
 			old, _ := before.digest(digester.Name)
 			digest = digester.Digest(r, old)
 		}

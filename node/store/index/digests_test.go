@@ -50,7 +50,7 @@ func (f *digestFixture) reopen(names ...string) {
 	}
 	var digesters []Digester
 	for _, name := range names {
-		digesters = append(digesters, Digester{name, func(r doc.Record, previous []byte) []byte {
+		digesters = append(digesters, Digester{Name: name, Digest: func(r doc.Record, previous []byte) []byte {
 			if f.derived++; r.State != doc.StateDone {
 				return previous
 			}

@@ -8,7 +8,6 @@ import (
 	"math"
 	"slices"
 	"strconv"
-	"strings"
 
 	"go.etcd.io/bbolt"
 
@@ -72,7 +71,7 @@ func (s sortRange) forEach(tx *bbolt.Tx, fn func(complement []byte) bool) {
 	k, _ := c.Seek(sortKeyPrefix(s.mark, s.from))
 	for len(k) > len(end)+rowKeySize && bytes.Compare(k[:len(end)], end) <= 0 {
 		name := k[:len(k)-rowKeySize-1]
-		if s.text != "" && !bytes.Equal(name, matched) && !strings.Contains(accents.Fold(string(name[len(end):])), s.text) {
+		if s.text != "" && !bytes.Equal(name, matched) && !doc.MatchVendor(accents.Fold(string(name[len(end):])), s.text) {
 			behind = append(append(behind[:0], name...), 1) // skip the other documents with this name
 			k, _ = c.Seek(behind)
 			continue

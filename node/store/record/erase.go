@@ -74,7 +74,11 @@ func (l *Log) appendTombstone(ctx context.Context, current doc.Record, by string
 	if err != nil {
 		return doc.Record{}, 0, err
 	}
-	next = tombstone(next)
+	if next = tombstone(next); l.cfg.HashErased != nil {
+		if next.ErasedHashes, err = l.cfg.HashErased(ctx, current); err != nil {
+			return doc.Record{}, 0, err
+		}
+	}
 	q, err := l.currentQueue()
 	if err == nil {
 		ctx, err = l.withErasedHistory(ctx, q, current)

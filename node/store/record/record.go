@@ -80,6 +80,8 @@ type Config struct {
 	Applying func(doc.Record)
 	// Purge, if set, deletes what other packages store about an erased document. It is repeated until it succeeds.
 	Purge func(context.Context, doc.ID) error
+	// HashErased, if set, returns the hashes for the tombstone that follows r, or nil. An error prevents the erasure.
+	HashErased func(ctx context.Context, r doc.Record) (*doc.ErasedHashes, error)
 	// ErasureCompleted is called when the last object that the bucket retained of an erased document is deleted. It is
 	// repeated until it succeeds.
 	ErasureCompleted func(context.Context, doc.ID) error

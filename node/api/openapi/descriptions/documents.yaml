@@ -97,6 +97,9 @@ schemas:
       duplicate: The same file had been received before. Only in the response to an upload with wait.
       payment_unchecked: There is no amount to pay, because payments are switched off, or were when the document was decided.
       behind: The responding node may lack later changes. The verdict is then not accepted, and the payment instruction has no amount.
+      withdrawals: Why the payment of an invoice that is still done has been withdrawn, as after its export. The verdict is then not accepted, and the payment instruction has no amount.
+      account_question: The open question about the bank account of a waiting document.
+      erased_hashes: Only for an erased invoice that may have been paid, or that was rejected as fraud.
       data: The plain values, with reviewers' corrections, by the names of the fields or in the shape of the type's JSON Schema. Absent without a result, and for a file that only contains other documents.
       model_status: Why the document waits for a language model, or lacks its answer.
       has_schema: True if data has the shape of the JSON Schema from which the document's type was imported.
@@ -669,7 +672,7 @@ schemas:
     description: A warning that an exported document has changed.
     properties:
       batch: Number of the batch that contains the document.
-      kind: One of changed (other values), rejected, erased, or restored (a reported change was undone).
+      kind: One of changed (other values), rejected, erased, withdrawn (must not be paid), or restored (a reported change was undone).
   accounting.Total:
     description: The total of a batch in one currency.
     properties:
@@ -737,7 +740,7 @@ schemas:
   accounting.Fault:
     description: A stored value that is wrong.
     properties:
-      kind: "stale_value: a derived value did not follow a correction. superseded_due: the printed amount due repeats the total before its correction. negative_tax: a deduction is stored as tax. final_check: the value fails the final check against the pages. unchecked: the pages could not be read for that check."
+      kind: "stale_value: a derived value did not follow a correction. superseded_due: the printed amount due repeats the total before its correction. negative_tax: a deduction is stored as tax. final_check: the value fails the final check against the pages. unchecked: the pages could not be read for that check. withdrawn_payment: fraud, a block, a copy or an email has withdrawn the payment. unconfirmed_account: nobody has confirmed the bank account."
       field: Name of the field.
       stored: The stored value.
       expected: The right value, or empty if the field should be empty. For negative_tax, it assumes an untaxed discount.

@@ -131,11 +131,13 @@ schemas:
       covers: Names of the fields that are unverified only because of this hold.
       deferred: True if the document was delivered despite the hold, and is reviewed afterwards.
       former_type: The document type under which the hold was raised, if the hold has outlasted a change of type.
+      documents: IDs of the stored invoices that an email has delivered again. Their payment is withheld while the hold is open.
       cleared_by: What cleared the hold, which is correction, approval, answer or payments_off. Absent while the hold is open.
   doc.Safeguards:
     description: What is remembered about a document so that a correction, reprocessing or a change of type cannot bypass a control.
     properties:
       largest_amount: Largest total of any earlier revision, as a decimal, if it exceeds the current total.
+      withdrawn: The invoice was finished, and waits again because its payment was withdrawn.
       former_currencies: Other currencies that the document has had.
       former_types: Other types that the document has had.
       acknowledged: Findings that reviewers have accepted.
@@ -206,6 +208,7 @@ schemas:
       by: Who decided.
       at: Time of the decision.
       missing: The question was about an account or number that earlier invoices showed and this document does not.
+      first: The supplier had no account before.
   review.Claim:
     description: An advisory lock that shows who is reviewing a document.
     properties:

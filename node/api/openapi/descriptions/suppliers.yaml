@@ -8,7 +8,7 @@ operations:
   GET /api/v1/suppliers: Ordered by name, 50 per page.
   POST /api/v1/suppliers/import: Send a supplier list exported from your ERP system as the request body. Nothing changes until the list is applied by its digest.
   POST /api/v1/suppliers/import/apply: Applies a previewed list, or restores an earlier one.
-  PUT /api/v1/suppliers/settings: Applies to invoices that are processed or reviewed afterwards. Finished invoices are not reopened.
+  DELETE /api/v1/suppliers/fraud-marks/{mark}: The account can be accepted again, and invoices that were withdrawn only because of it finish.
   PUT /api/v1/suppliers/payments: Applies to waiting and later documents. An invoice that finished without payment checks has no amount to pay until it is reprocessed or reopened, and passes them.
   DELETE /api/v1/suppliers/buyers/{buyer}: The next invoice to this buyer waits for review again. Finished invoices are unchanged.
   DELETE /api/v1/suppliers/{supplier}/layouts/{layout}: The reviews of the layout's invoices no longer teach. The invoices are unchanged, and later reviews teach the layout again.
@@ -18,6 +18,7 @@ operations:
 parameters:
   /api/v1/suppliers/{supplier}: ID of the supplier, as in the list of suppliers.
   /api/v1/suppliers/buyers/{buyer}: The property document of the remembered buyer.
+  /api/v1/suppliers/fraud-marks/{mark}: ID of the erased document.
   /api/v1/suppliers/{supplier}/layouts/{layout}: ID of the layout, as in the list of the supplier's layouts.
 
 schemas:
@@ -62,10 +63,41 @@ schemas:
       country: ISO 3166 alpha-2 country code.
       currency: ISO 4217 code of the currency in which the company invoices.
       dates: "Order of ambiguous dates such as 02/03: day-first or month-first. Default: that of the country."
-  doc.SupplierSettings:
-    description: Review settings that apply to all suppliers.
+  suppliers.FraudMarkList:
+    description: The erased documents whose bank accounts are still refused as fraud.
     properties:
-      review_first_invoice: "If true, an invoice waits for review while its supplier has no finished invoice. Default: false."
+      marks: The marks, most recently erased first.
+  doc.FraudMark:
+    description: An erased document that was rejected as fraud. Only keyed hashes of its bank account remain.
+    properties:
+      document: ID of the erased document.
+      erased_at: Time of the erasure.
+  doc.ErasedHashes:
+    description: Opaque keyed hashes by which later documents are compared with an erased one.
+    properties:
+      invoice: Hashes of the values that identify an invoice which may have been paid.
+      account: Hashes of the bank account that was rejected as fraud.
+  doc.AccountVerification:
+    description: The open question about the bank account of a document.
+    properties:
+      supplier: Name of the supplier.
+      account: The account in question.
+      country: Country of the account, if the known accounts are all in other countries.
+      known: The accounts on file, of the supplier or of the one that it resembles. Empty unless you may see all invoices.
+      phone: Telephone number to call, from your supplier list and never from the document.
+      expired: The account is on file, but no longer valid.
+      others: Further new accounts on the document. The answer applies to them too.
+      unexplained: The account is a new number among the payment details, and need not be a bank account.
+      missing: The account was on earlier invoices, and is not on this one.
+      rejected_with: ID of a document that was rejected as fraud because of the account.
+      first: The account is the supplier's first. An approval of the document confirms it.
+      resembles: The known supplier whose name resembles that of the new one.
+  doc.SimilarSupplier:
+    description: A known supplier that a new one resembles. Empty unless you may see all invoices.
+    properties:
+      id: ID of the supplier.
+      name: Name of the supplier.
+      vat_id: VAT number of the supplier.
   doc.PaymentSettings:
     description: Whether your organisation pays invoices from Recto's results.
     properties:

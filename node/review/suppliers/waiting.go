@@ -1,0 +1,163 @@
+package suppliers
+
+import (
+	"context"
+	"reflect"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
+	instruction "github.com/recto-edge/recto/node/extract/core/payment"
+	"github.com/recto-edge/recto/node/review/decision"
+)
+
+// waitingDocument is what the history knows of a document that waits for review, if that may change the payment of another
+// invoice, or if a change elsewhere may finish it.
+type waitingDocument struct {
+	// subjects has the keys of the invoices whose payment the document may change: IDs, and a number.
+	subjects []string
+	isEmail  bool
+	// What a copy says about the payment.
+	isCancelled, isPaid, hasUnreadEmail bool
+
+	awaitsDocument bool        // it waits for an email or a copy
+	payee          string      // the first account for whose confirmation it waits, or ""
+	supplier       observation // set with payee
+}
+
+func subjectByID(id doc.ID) string { return idKey + string(id) }
+
+func subjectByNumber(number string) string { return numberKey + doc.NumberKey(number) }
+
+// waitingDocumentOf returns the waitingDocument of r, which must have a result, or nil if there is nothing to know.
+func waitingDocumentOf(r doc.Record) *waitingDocument {
+	if r.State != doc.StateReview && r.State != doc.StateHeld || r.IsWithdrawn() {
+		return nil
+	}
+	var w waitingDocument
+	switch {
+	case lifecycle.IsContainer(r):
+		w.isEmail, w.subjects = true, subjectsOfEmail(r)
+	case r.Result.Type == doc.TypeBooked:
+		w.describeCopy(r)
+		w.awaitsDocument = r.HasReason(doc.ReasonWaitingEmail) || r.HasReason(doc.ReasonWaitingCopy)
+		if r.HasReason(doc.ReasonFirstAccount) || r.HasReason(doc.ReasonSimilarSupplier) {
+			w.payee, w.supplier = payeeOf(r), observe(r)
+		}
+	}
+	if len(w.subjects) == 0 && !w.awaitsDocument && w.payee == "" {
+		return nil
+	}
+	return &w
+}
+
+// subjectsOfEmail returns the keys of the stored invoices about which the container r has unread text. A hold that names no
+// invoice concerns all parts.
+func subjectsOfEmail(r doc.Record) (subjects []string) {
+	for _, h := range r.OpenHolds() {
+		ids := h.Documents
+		if len(ids) == 0 && h.Code == doc.HoldNotPayable && r.Result.Split == nil && r.Cut == nil {
+			ids = r.Children
+		}
+		for _, id := range ids {
+			subjects = append(subjects, subjectByID(id))
+		}
+	}
+	return subjects
+}
+
+// describeCopy notes what the invoice r says about the payment of the invoices that it may repeat. An ordinary copy says
+// nothing. A cancelled one also concerns an original that is not finished yet, and so is no suspected duplicate.
+func (w *waitingDocument) describeCopy(r doc.Record) {
+	w.isCancelled = slices.ContainsFunc(r.OpenHolds(), func(h doc.ReviewHold) bool { return h.Code == doc.HoldCancelled })
+	w.isPaid = instruction.Judge(r.Result).Method == doc.PayNothing
+	w.hasUnreadEmail = r.Result.Wording.IsUnread() && r.Result.Wording.EmailLines > 0 && r.Result.Wording.Cause == doc.WordingNewWords
+	if !w.isCancelled && !w.isPaid && !w.hasUnreadEmail {
+		return
+	}
+	for _, t := range r.Twins {
+		if t.ID != "" && t.Answer == "" {
+			w.subjects = append(w.subjects, subjectByID(t.ID))
+		}
+	}
+	if number := r.Result.Facts().Number; w.isCancelled && doc.NumberKey(number) != "" {
+		w.subjects = append(w.subjects, subjectByNumber(clip(number)))
+	}
+}
+
+// changesPaymentOf reports whether the copy w says something about the payment that its original r does not.
+func (w *waitingDocument) changesPaymentOf(r doc.Record) bool {
+	return w.hasUnreadEmail || w.isCancelled && !r.Result.HasHold(doc.HoldCancelled) ||
+		w.isPaid && instruction.Judge(r.Result).Method != doc.PayNothing
+}
+
+// waitingDocuments holds the waitingDocument of each document that has one. It is part of the history.
+type waitingDocuments struct {
+	byDoc     map[doc.ID]*waitingDocument
+	bySubject map[string][]doc.ID
+}
+
+// set replaces the entry of a document by w, which may be nil. It reports whether that concerns other invoices.
+func (x *waitingDocuments) set(id doc.ID, w *waitingDocument) (concernsOthers bool) {
+	old := x.byDoc[id]
+	if reflect.DeepEqual(old, w) {
+		return false
+	}
+	if old != nil {
+		for _, key := range old.subjects {
+			if x.bySubject[key] = slices.DeleteFunc(x.bySubject[key], func(other doc.ID) bool { return other == id }); len(x.bySubject[key]) == 0 {
+				delete(x.bySubject, key)
+			}
+		}
+		delete(x.byDoc, id)
+	}
+	if w != nil {
+		if x.byDoc == nil {
+			x.byDoc, x.bySubject = map[doc.ID]*waitingDocument{}, map[string][]doc.ID{}
+		}
+		x.byDoc[id] = w
+		for _, key := range w.subjects {
+			x.bySubject[key] = append(x.bySubject[key], id)
+		}
+	}
+	return old != nil && len(old.subjects) > 0 || w != nil && len(w.subjects) > 0
+}
+
+// about returns the sorted IDs of the documents that may change the payment of the invoice with the given ID and number.
+func (x *waitingDocuments) about(id doc.ID, number string) []doc.ID {
+	if len(x.bySubject) == 0 {
+		return nil
+	}
+	ids := slices.Concat(x.bySubject[subjectByID(id)], x.bySubject[subjectByNumber(number)])
+	slices.Sort(ids)
+	return slices.DeleteFunc(slices.Compact(ids), func(other doc.ID) bool { return other == id })
+}
+
+// waitingReasons returns a reason for review for each waiting email or copy that may change the payment of the invoice r.
+func (b *Service) waitingReasons(r doc.Record) (reasons []doc.ReviewReason) {
+	if !decision.OrdersPayment(r) {
+		return nil
+	}
+	b.history.mu.RLock()
+	ids := b.history.waiting.about(r.ID, clip(r.Result.Facts().Number))
+	documents := make([]*waitingDocument, len(ids))
+	for i, id := range ids {
+		documents[i] = b.history.waiting.byDoc[id]
+	}
+	b.history.mu.RUnlock()
+	for i, w := range documents {
+		switch {
+		case w.isEmail:
+			reasons = append(reasons, doc.ReviewReason{Code: doc.ReasonWaitingEmail, Value: string(ids[i])})
+		case w.changesPaymentOf(r) && (slices.Contains(w.subjects, subjectByID(r.ID)) || b.isOpenCopy(r, ids[i])):
+			reasons = append(reasons, doc.ReviewReason{Code: doc.ReasonWaitingCopy, Value: string(ids[i])})
+		}
+	}
+	return reasons
+}
+
+// isOpenCopy reports whether the document id, which has the number of the invoice r, appears to be a copy of r.
+func (b *Service) isOpenCopy(r doc.Record, id doc.ID) bool {
+	other, err := b.cfg.Records.Get(context.Background(), id)
+	return err == nil && b.cfg.Duplicates.IsOpenCopy(r, other)
+}
