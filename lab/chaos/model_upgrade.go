@@ -63,7 +63,9 @@ func ModelUpgrades() []ModelUpgrade {
 				(*upgradeRun).stopReceiver, (*upgradeRun).teachSuppliers,
 			},
 			steps: []upgradeStep{follower, leader, rest, (*upgradeRun).restoreReceiver, report, restore, (*upgradeRun).checkLayouts},
-			after: []upgradeStep{(*upgradeRun).checkSuppliers, (*upgradeRun).checkExports, (*upgradeRun).checkWebhook},
+			after: []upgradeStep{
+				(*upgradeRun).switchPaymentsOn, (*upgradeRun).checkSuppliers, (*upgradeRun).checkExports, (*upgradeRun).checkWebhook,
+			},
 		},
 		{
 			Name: "outage-ends-midway", nodes: 3, fault: down,

@@ -33,8 +33,13 @@ func (u *upgradeRun) process(ctx context.Context, p paper.Prose) (r doc.Record, 
 
 // approve corrects the given fields of r and approves it, unless it is done already.
 func (u *upgradeRun) approve(ctx context.Context, r doc.Record, fields map[string]*string) error {
-	if r.State == doc.StateDone {
+	if r.State == doc.StateDone && !r.PaymentUnchecked {
 		return nil
+	}
+	if r.PaymentUnchecked { // the first approval only brings up the payment questions
+		if _, err := u.r.client(u.c.Members()[0]).Review(ctx, r.ID, doc.Correction{Approve: true}); err != nil {
+			return fmt.Errorf("check the payment of %s: %w", r.Name, err)
+		}
 	}
 	approved, err := u.r.client(u.c.Members()[0]).Review(ctx, r.ID, doc.Correction{Approve: true, Fields: fields})
 	if err != nil {

@@ -106,6 +106,14 @@ func (u *upgradeRun) answerQuestions(ctx context.Context, p paper.Prose, r doc.R
 	return err
 }
 
+// switchPaymentsOn ends the setting that the upgrade has derived from the unread wording which the previous release allowed.
+func (u *upgradeRun) switchPaymentsOn() error {
+	return u.step("payments are switched on", func(ctx context.Context) error {
+		_, err := u.command(ctx, u.c.Members()[0], "", "suppliers", "payments", "on")
+		return err
+	})
+}
+
 // checkSuppliers checks that new invoices of each supplier need neither the model nor a review, and are paid rightly.
 // Only the wording of a supplier without an approved invoice may need a reader, once.
 func (u *upgradeRun) checkSuppliers() error {

@@ -30,6 +30,7 @@ func newOffice(ctx context.Context, r *reader.Reader, companies []doc.Company) (
 	o = &office{reader: r, pages: map[doc.ID]doc.Reading{}}
 	if o.Services, err = memory.Connect(ctx, o, companies); err == nil {
 		o.Decider.Wordings = nil // a wait for a reader would hide the faults of the other checks
+		err = o.SetPaymentSettings(ctx, doc.PaymentSettings{Pays: true})
 	}
 	return o, err
 }

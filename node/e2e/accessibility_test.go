@@ -67,6 +67,7 @@ func TestAccessibility(t *testing.T) {
 	source, err := os.ReadFile(axeScript)
 	testenv.Require(t, "axe-core", err)
 	p := newProcess(t)
+	p.keepsPaymentSetting = true
 	p.start()
 	p.ready()
 	a := &pageAudit{tab: openTab(t, deadline.Journey), origin: "http://" + p.addr, audited: map[string]bool{}}

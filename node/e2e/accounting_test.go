@@ -106,6 +106,7 @@ func (n accountingNode) uploadForm(path, name, content string) string {
 func TestFilesToBookings(t *testing.T) {
 	t.Parallel()
 	n := startAccountingNode(t)
+	nodetest.SwitchPaymentsOn(t, n.member)
 	companies := []doc.Company{{Name: "Hafenbau Nord AG", VAT: []string{"DE999900016"}, Country: "DE"}, {Name: "Hafenbau Süd GmbH", VAT: []string{"DE999121210"}}}
 	if _, err := n.member.SetCompanies(t.Context(), companies); err != nil {
 		t.Fatal(err)
@@ -113,7 +114,7 @@ func TestFilesToBookings(t *testing.T) {
 	for _, name := range strings.Fields(`ordinary.xml refund-81.xml refund-503.xml refund-381.xml storno.pdf korrektur.pdf replaced-1.xml replaced-2.xml
 		deposit-1.xml deposit-2-final.xml proforma-325.xml for-a-stranger.xml for-the-sister.xml reverse-charge.xml intra-community.xml foreign-19.xml
 		statement-no-year.pdf`) {
-		n.process(name, n.fixture(name))
+		nodetest.ApproveFirstInvoice(t, n.member, n.process(name, n.fixture(name)))
 	}
 	settings := doc.Datev{Company: companies[0].Name}
 	if err := json.Unmarshal(n.fixture("accounts.json"), &settings); err != nil {

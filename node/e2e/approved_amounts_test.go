@@ -18,6 +18,7 @@ import (
 func TestCorrectionInTheBrowserIsPaid(t *testing.T) {
 	t.Parallel()
 	b, p, totals := openTab(t, deadline.Journey), newProcess(t), make(chan string, 1)
+	p.keepsPaymentSetting = true
 	p.start()
 	p.ready()
 	origin := "http://" + p.addr

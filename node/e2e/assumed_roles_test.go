@@ -69,6 +69,7 @@ func TestAssumedRoles(t *testing.T) {
 		for role := range c.want {
 			t.Run(name+"/"+string(role), func(t *testing.T) {
 				node := nodetest.StartReplayer(t, false)
+				nodetest.SwitchPaymentsOn(t, node)
 				process := func(n int) doc.Record {
 					r, err := node.Process(t.Context(), "bill.pdf", storageInvoice(n, c.rows), client.SubmitOptions{Reference: fmt.Sprint(n)})
 					if err != nil {
@@ -110,7 +111,7 @@ func TestAssumedRoles(t *testing.T) {
 					t.Errorf("a role that does not fit: got %v", err)
 				}
 				check(role)
-				next := process(2)
+				next := nodetest.ApproveFirstInvoice(t, node, process(2))
 				if paid, _ := doc.Cents(c.want[role][strings.LastIndex(c.want[role], ",")+1:]); next.State == doc.StateDone {
 					if got, _ := doc.Cents(next.Result.Payment.Amount); got != 2*paid {
 						t.Errorf("the next invoice has finished with %+v", next.Result.Payment)

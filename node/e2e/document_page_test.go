@@ -13,7 +13,7 @@ import (
 func TestDocumentPage(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	s := newControlledSite(t)
+	s := newSiteWithoutPayments(t)
 	admin, reader := s.key("admin", ""), s.key("reader", "")
 	anna := s.person(admin, "anna", "reviewer", "")
 	markup := regexp.MustCompile(`<[^>]*>`)

@@ -49,7 +49,7 @@ func (s *controlledSite) approved(name string, content []byte) doc.Record {
 func TestSecondCopyGetsTheDuplicateQuestion(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	s := newControlledSite(t)
+	s := newSiteWithoutPayments(t)
 	admin := s.key("admin", "")
 	for _, c := range []struct{ docType, page, answer string }{
 		{"invoice", testInvoice{number: "KW-4711"}.page(), "Different invoice"},

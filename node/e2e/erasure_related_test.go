@@ -58,7 +58,7 @@ func idForm(ids ...doc.ID) string {
 func TestErasureNamesRelatedDocuments(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	s, ctx := newControlledSite(t), t.Context()
+	s, ctx := newSiteWithoutPayments(t), t.Context()
 	admin := s.key("admin", "")
 	anna, ben := s.person(admin, "anna", "operator", ""), s.person(admin, "ben", "operator", "")
 	s.check(s.admin.SetUserScope(ctx, "anna", accessscope.Scope{Types: []string{"invoice", "generic"}}.Clean())) // containers are generic
@@ -124,7 +124,7 @@ func TestErasureNamesRelatedDocuments(t *testing.T) {
 func TestErasureOfAnOfferedEmailInvitesNoOtherErasure(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	s := newControlledSite(t)
+	s := newSiteWithoutPayments(t)
 	admin, b := s.key("admin", ""), s.mailBatch("KW-2501", testInvoice{number: "KW-2502", net: 200}.page())
 	prompt, form := s.must(admin, "POST", "/many/ask", idForm(b.invoice)), idForm(b.invoice, b.batch, b.mail)
 	for _, id := range []doc.ID{b.batch, b.mail, b.forwarded} {
@@ -142,7 +142,7 @@ func TestErasureOfAnOfferedEmailInvitesNoOtherErasure(t *testing.T) {
 func TestReviewNamesAnErasedOriginal(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	s, v := newControlledSite(t), testInvoice{number: "KW-2601", net: 300}
+	s, v := newSiteWithoutPayments(t), testInvoice{number: "KW-2601", net: 300}
 	admin, original := s.key("admin", ""), s.finish(v)
 	duplicate := s.upload("copy.pdf", append(v.pdf(), '\n'))
 	s.must(admin, "DELETE", "/api/v1/documents/"+string(original.ID)+"?related=keep", "")
@@ -155,7 +155,7 @@ func TestReviewNamesAnErasedOriginal(t *testing.T) {
 func TestErasureNamesJoinedDocuments(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	s, ctx := newControlledSite(t), t.Context()
+	s, ctx := newSiteWithoutPayments(t), t.Context()
 	front := s.upload("front.pdf", testInvoice{number: "KW-3001"}.pdf()).ID
 	mail := s.upload("back.eml", mailWith("back", pdfOfPages(typed("Terms of business", "Goods remain our property until they are paid."))))
 	back := s.processed(mail.Children[0]).ID

@@ -50,7 +50,7 @@ func TestErasedInvoiceStaysBooked(t *testing.T) {
 func TestReviewerReleasesRepeatedInvoice(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	s, req := newControlledSite(t), accounting.BatchRequest{Format: doc.ExportCSV}
+	s, req := newSiteWithoutPayments(t), accounting.BatchRequest{Format: doc.ExportCSV}
 	anna := s.person(s.key("admin", ""), "anna", "reviewer", "")
 	first := s.finish(testInvoice{number: "KW-4711"})
 	_, err := s.admin.CreateBatch(t.Context(), doc.Query{}, req)
@@ -71,7 +71,7 @@ func TestReviewerReleasesRepeatedInvoice(t *testing.T) {
 func TestSplitFileWithErasedPartIsReprocessed(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	s := newControlledSite(t)
+	s := newSiteWithoutPayments(t)
 	admin := s.key("admin", "")
 	file := s.upload("two.pdf", pdfOfPages(testInvoice{number: "KW-4711"}.page(), termsPage))
 	path := "/api/v1/documents/" + string(file.ID)

@@ -15,7 +15,7 @@ import (
 func TestDownloadOfSeveralTypes(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	site := nodetest.Start(t, 1)
+	site := nodetest.StartWithDefaults(t, 1)
 	s := atMember(t, site, site.Members[0])
 	admin := s.key("admin", "")
 	files := map[string][]byte{

@@ -16,7 +16,7 @@ import (
 // What a node has read leaves it as a table and as an e-invoice.
 func TestSite_GivesWhatWasRead(t *testing.T) {
 	t.Parallel()
-	s := nodetest.Start(t, 1)
+	s := nodetest.StartWithDefaults(t, 1)
 	m := s.Members[0]
 	f, err := os.Open("../../packaging/samples/e-invoice.pdf")
 	if err != nil {
@@ -29,7 +29,7 @@ func TestSite_GivesWhatWasRead(t *testing.T) {
 	}
 	s.Until("it is read", func(ctx context.Context) bool {
 		now, err := m.Get(ctx, r.ID)
-		return err == nil && now.Result != nil && now.State.Settled()
+		return err == nil && now.Result != nil && nodetest.ApproveFirstInvoice(t, m, now).State.Settled()
 	})
 	whole := func(in io.ReadCloser, err error) string {
 		t.Helper()

@@ -30,7 +30,7 @@ type formSite struct {
 
 func newFormSite(t *testing.T) formSite {
 	t.Helper()
-	site := nodetest.Start(t, 1)
+	site := nodetest.StartWithDefaults(t, 1)
 	s := formSite{controlledSite: atMember(t, site, site.Members[0])}
 	_, err := s.admin.SetCompanies(t.Context(), []doc.Company{{Name: "Brise Kontor GmbH", Country: "DE", Currency: "EUR"}})
 	s.check(err)

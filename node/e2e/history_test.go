@@ -17,7 +17,7 @@ import (
 func TestHistory_UnusualNumber(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	s := newControlledSite(t)
+	s := newSiteWithoutPayments(t)
 	admin := s.key("admin", "")
 	anna := s.person(admin, "anna", "reviewer", "")
 	for _, step := range []struct {

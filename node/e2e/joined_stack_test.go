@@ -64,7 +64,7 @@ type joinFunc func(*editSite, doc.JoinOrder, ...[]byte) []doc.Record
 
 func TestJoinedStack(t *testing.T) {
 	t.Parallel()
-	s := &editSite{controlledSite: newControlledSite(t)}
+	s := &editSite{controlledSite: newSiteWithoutPayments(t)}
 	for _, join := range []joinFunc{(*editSite).documentsOfUpload, (*editSite).documentsOfJoin} {
 		s.testSeparatorsSeparate(join)
 		s.testOrdinaryJoins(join)

@@ -17,7 +17,7 @@ func TestUndoRaisesADismissedHold(t *testing.T) {
 	t.Parallel()
 	for note, approvals := range map[string]int{"This is not a VAT invoice": 1, "COPY": 2} {
 		t.Run(note, func(t *testing.T) {
-			s := newControlledSite(t)
+			s := newSiteWithoutPayments(t)
 			upload := func(n int) doc.Record {
 				return s.upload(fmt.Sprint(n, ".pdf"), harbourInvoice(n, "Invoice number:", "|||"+note))
 			}
@@ -43,7 +43,7 @@ func TestUndoRaisesADismissedHold(t *testing.T) {
 // The test runs alone, because the screen shows the next document as it was loaded if the node takes over two seconds.
 func TestReview_PreloadedDocumentsAreEvaluatedAgain(t *testing.T) {
 	b := openTab(t, patience)
-	s := newControlledSite(t)
+	s := newSiteWithoutPayments(t)
 	s.person(s.key("admin", ""), "anna", "reviewer", "")
 	var ids []doc.ID
 	for n := 1; n <= 4; n++ {

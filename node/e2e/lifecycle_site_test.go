@@ -37,6 +37,7 @@ func onLifeSites(t *testing.T, test func(*lifeSite)) {
 	}
 	t.Run("binary", func(t *testing.T) {
 		s, _ := startProcessSite(t)
+		s.setPayments(false)
 		run(s)
 	})
 }

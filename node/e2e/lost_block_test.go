@@ -15,7 +15,8 @@ import (
 func TestLostBlock_KeepsUploadsAndErasures(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	_, p := startProcessSite(t)
+	site, p := startProcessSite(t)
+	site.setPayments(false)
 	c, err := launch.Connect(p.data)
 	if err != nil {
 		t.Fatal(err)

@@ -27,6 +27,7 @@ func TestNewAccountWithoutAList(t *testing.T) {
 	t.Parallel()
 	const usual, other = "DE04999900000000004711", "DE76999900000000081500"
 	p := newProcess(t)
+	p.keepsPaymentSetting = true
 	p.start()
 	p.ready()
 	expect := func(want doc.State, number string, accounts ...string) doc.ID {

@@ -67,11 +67,6 @@ func TestOneInvoiceOnManyPapers(t *testing.T) {
 		}
 		return out
 	}
-	for _, name := range papers { // the invoice states no payment method, so one copy needs a reader
-		if len(posted()) == 0 && waitsOnlyForReader(p.record(ids[name])) {
-			p.review(ids[name], `{"approve":true}`)
-		}
-	}
 	first := posted()
 	if len(first) != 1 {
 		t.Fatalf("posted are %v, want one", first)

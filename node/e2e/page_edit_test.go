@@ -103,7 +103,7 @@ func (s *editSite) refused(_ doc.Record, err error) string {
 func TestPageEdit(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	site := &editSite{controlledSite: newControlledSite(t)}
+	site := &editSite{controlledSite: newSiteWithoutPayments(t)}
 	for _, c := range []struct {
 		name string
 		run  func(*editSite)
@@ -392,6 +392,7 @@ func TestPageEdit_SurvivesKill(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	site, p := startProcessSite(t)
+	site.setPayments(false)
 	s := &editSite{controlledSite: site}
 	for _, step := range []struct {
 		name      string
@@ -495,7 +496,7 @@ func TestPageEdit_RollsBack(t *testing.T) {
 func TestPageEdit_KeepsXMLAndPasswords(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	s := &editSite{controlledSite: newControlledSite(t)}
+	s := &editSite{controlledSite: newSiteWithoutPayments(t)}
 	content, err := os.ReadFile("../../packaging/samples/e-invoice.pdf")
 	s.check(err)
 	note := s.file(s.notePage())

@@ -122,7 +122,7 @@ var feederMishaps = map[string]struct {
 
 func TestPageNumbers_HoldAFeedersMishaps(t *testing.T) {
 	t.Parallel()
-	s := newControlledSite(t)
+	s := newSiteWithoutPayments(t)
 	for name, c := range feederMishaps {
 		r := s.upload(name+".pdf", c.file)
 		if got := pageHolds(r.Result); got != c.want || c.want != "" && r.State != doc.StateReview {
@@ -136,7 +136,7 @@ func TestPageNumbers_HoldAFeedersMishaps(t *testing.T) {
 
 func TestPageNumbers_HoldAPartOfABatch(t *testing.T) {
 	t.Parallel()
-	s := &editSite{controlledSite: newControlledSite(t)}
+	s := &editSite{controlledSite: newSiteWithoutPayments(t)}
 	note := func(number int, pages ...int) []string {
 		return numberedDocument{title: "Delivery note", number: number, itemPages: 3}.pages(pages...)
 	}
@@ -180,7 +180,7 @@ func TestPageNumbers_DoNotHoldAnEInvoice(t *testing.T) {
 <SpecifiedTradeSettlementHeaderMonetarySummation><TaxBasisTotalAmount>14400.00</TaxBasisTotalAmount>
 <TaxTotalAmount currencyID="EUR">2736.00</TaxTotalAmount><GrandTotalAmount>17136.00</GrandTotalAmount>
 </SpecifiedTradeSettlementHeaderMonetarySummation></ApplicableHeaderTradeSettlement></SupplyChainTradeTransaction></CrossIndustryInvoice>`
-	s := newControlledSite(t)
+	s := newSiteWithoutPayments(t)
 	r := s.upload("hybrid.pdf", withInvoiceXML(slices.Clone(feederMishaps["invoice without its middle"].file), xml))
 	isFromXML := slices.ContainsFunc(r.Result.Fields, func(f doc.Field) bool { return f.Source == doc.FromXML })
 	if !isFromXML || pageHolds(r.Result) != "" || r.Result.HasWarning(doc.WarnPagesMissing) {
@@ -215,7 +215,7 @@ func TestPageNumbers_HoldAFeedersMishapsInScans(t *testing.T) {
 func TestPageNumbers_EveryOutputReportsTheHold(t *testing.T) {
 	t.Parallel()
 	const message = "scan page 2 of 3 again"
-	s, file := newControlledSite(t), feederMishaps["delivery without its middle"].file
+	s, file := newSiteWithoutPayments(t), feederMishaps["delivery without its middle"].file
 	station, err := s.admin.NewKey(t.Context(), client.KeyRequest{Name: "Copier", Role: "station"})
 	s.check(err)
 	scanner := newActor("Copier", "station", "")
@@ -261,7 +261,7 @@ func TestPageNumbers_EveryOutputReportsTheHold(t *testing.T) {
 
 func TestLastPageNotNeeded_InTheBrowser(t *testing.T) {
 	t.Parallel()
-	b, s := openTab(t, patience), newControlledSite(t)
+	b, s := openTab(t, patience), newSiteWithoutPayments(t)
 	front := func(n int) doc.Record {
 		return s.upload(fmt.Sprint(n, ".pdf"), numberedDocument{title: "Invoice", number: n, itemPages: 1, closing: termsOfBusiness}.pdf(1))
 	}

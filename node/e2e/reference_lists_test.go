@@ -166,7 +166,7 @@ func TestReferenceLists_Cluster(t *testing.T) {
 
 func TestReferenceLists_ExtractionRevealsNoEntryWithoutAccess(t *testing.T) {
 	t.Parallel()
-	s, ctx := newControlledSite(t), t.Context()
+	s, ctx := newSiteWithoutPayments(t), t.Context()
 	const patients = "No;Name\n004711;Anna Roth\n"
 	_, err := s.admin.ImportReferenceList(ctx, "patients", strings.NewReader(patients), int64(len(patients)), reflist.ImportOptions{File: "patients.csv"})
 	s.check(err)
@@ -198,7 +198,7 @@ func TestReferenceLists_ExtractionRevealsNoEntryWithoutAccess(t *testing.T) {
 
 func TestRules_ShowTheCauseInPlaceOfTheMessage(t *testing.T) {
 	t.Parallel()
-	s := newControlledSite(t)
+	s := newSiteWithoutPayments(t)
 	s.check(s.admin.PutType(t.Context(), admissionType))
 	const cause = "The list patients is missing or cannot be read."
 	r, admin := uploadAdmission(s, "004711", "Anna Roth"), s.key("admin", "")

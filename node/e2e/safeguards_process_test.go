@@ -23,6 +23,7 @@ import (
 func startProcessSite(t *testing.T) (*controlledSite, *process) {
 	t.Helper()
 	p := newProcess(t)
+	p.keepsPaymentSetting = true
 	p.configure("[learn]\nafter = 1000000\nquiet = \"24h\"\n")
 	p.start()
 	p.ready()

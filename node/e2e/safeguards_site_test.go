@@ -140,6 +140,14 @@ func newControlledSite(t *testing.T) *controlledSite {
 	return s
 }
 
+// newSiteWithoutPayments is like newControlledSite, but asks no payment questions.
+func newSiteWithoutPayments(t *testing.T) *controlledSite {
+	t.Helper()
+	s := newControlledSite(t)
+	s.setPayments(false)
+	return s
+}
+
 // enableControls enters the company and the supplier list, and switches on payments and two-person approval.
 func (s *controlledSite) enableControls() {
 	t := s.t

@@ -171,6 +171,8 @@ func (s scopedSite) testTypePage(invoice, contract doc.ID) {
 func (s scopedSite) testSettings() {
 	const vendor = "name=Canary+GmbH&tax_id=&account=70001&expense="
 	clerk := s.key("reviewer", "invoice")
+	s.send(s.admin, "PUT", "/api/v1/suppliers/payments", `{"pays":true}`, http.StatusOK) // for the DATEV pages
+	defer s.send(s.admin, "PUT", "/api/v1/suppliers/payments", `{"pays":false}`, http.StatusOK)
 	s.send(clerk, "POST", "/datev", "consultant=1001&client=1&year=2026-01-01&expense=4900", http.StatusOK)
 	s.send(clerk, "POST", "/datev/vendors", vendor, http.StatusOK)
 	s.send(s.admin, "PUT", "/api/v1/retention", `{"rules":[{"type":"receipt","years":8}]}`, http.StatusNoContent)

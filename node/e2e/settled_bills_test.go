@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
 // finishBill adds a finished invoice with a payment method.
@@ -23,6 +24,7 @@ func (n accountingNode) finishBill(number string, method doc.PaymentMethod) {
 func TestSettledBillsHaveTheirOwnFile(t *testing.T) {
 	t.Parallel()
 	n, folder := startAccountingNode(t), t.TempDir()
+	nodetest.SwitchPaymentsOn(t, n.member)
 	n.finishBill("OPEN-1", doc.PayByTransfer)
 	n.finishBill("DEBIT-2", doc.PayByDirectDebit)
 	n.finishBill("PAID-3", doc.PayNothing)

@@ -37,7 +37,7 @@ func expectDistinctNames(t *testing.T, documents []doc.Record) {
 
 func TestJoinBacks(t *testing.T) {
 	t.Parallel()
-	s := &editSite{controlledSite: newControlledSite(t)}
+	s := &editSite{controlledSite: newSiteWithoutPayments(t)}
 	join := func(fronts doc.ID, order doc.JoinOrder, want string) []doc.Record {
 		t.Helper()
 		var backs []string

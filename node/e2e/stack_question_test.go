@@ -270,7 +270,7 @@ func TestStackQuestion_KeepUndoAndLegalHold(t *testing.T) {
 // A reviewer who may not see the stack answers for a part of it. A kept document that nothing else holds is done.
 func TestStackQuestion_LimitedReviewer(t *testing.T) {
 	t.Parallel()
-	s := &editSite{controlledSite: newControlledSite(t)}
+	s := &editSite{controlledSite: newSiteWithoutPayments(t)}
 	key, err := s.admin.NewKey(t.Context(), client.KeyRequest{Name: "clerk", Role: "reviewer", Sees: accessscope.Scope{Types: []string{"generic", "invoice"}}})
 	s.check(err)
 	clerk, letter := newActor("clerk", "reviewer", ""), morningPost()[2].pages[0]

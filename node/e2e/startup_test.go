@@ -17,7 +17,7 @@ func TestStart_DoesNotReadTheArchive(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	const invoices = 200
-	s := nodetest.Start(t, 1)
+	s := nodetest.StartWithDefaults(t, 1)
 	m := s.Members[0]
 	send := func(n int, iban string) doc.ID {
 		payment := `<cac:PaymentMeans><cbc:PaymentMeansCode>58</cbc:PaymentMeansCode><cac:PayeeFinancialAccount><cbc:ID>` + iban +
@@ -29,7 +29,10 @@ func TestStart_DoesNotReadTheArchive(t *testing.T) {
 		}
 		return r.ID
 	}
-	for n := range invoices {
+	first, err := m.Wait(t.Context(), send(0, "DE89370400440532013000"), nil)
+	succeed(t, err)
+	nodetest.ApproveFirstInvoice(t, m, first)
+	for n := 1; n < invoices; n++ {
 		send(n, "DE89370400440532013000")
 	}
 	s.Until("all invoices are finished", func(ctx context.Context) bool {

@@ -27,7 +27,7 @@ type slipSite struct {
 
 func startSlipSite(t *testing.T) *slipSite {
 	t.Helper()
-	s := &slipSite{controlledSite: newControlledSite(t)}
+	s := &slipSite{controlledSite: newSiteWithoutPayments(t)}
 	s.owner = s.key("admin", "")
 	s.define("", "")
 	return s
@@ -200,7 +200,7 @@ func TestTypeUpdate_AddedFieldAndColumn(t *testing.T) {
 func TestTypeUpdate_KeepsTwoApprovals(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	s := newControlledSite(t)
+	s := newSiteWithoutPayments(t)
 	admin, r := s.key("admin", ""), s.upload("large.pdf", testInvoice{number: "L-1001", net: 10000}.pdf())
 	for _, name := range []string{"anna", "ben"} {
 		s.must(s.person(admin, name, "reviewer", ""), "POST", "/api/v1/documents/"+string(r.ID)+"/review", `{"approve":true}`)

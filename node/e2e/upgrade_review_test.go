@@ -107,7 +107,9 @@ func (n upgradedNode) checkDisabledType() {
 
 // checkWording checks that wording which was read needs no reader again, and that unread wording still does.
 func (n upgradedNode) checkWording() {
-	n.command("", "suppliers", "payments", "on")
+	if r := n.record(n.Documents["done-unread-wording.pdf"]); !r.PaymentUnchecked || r.Payment.Amount != "" {
+		n.t.Errorf("an invoice that finished unread has the payment %+v", r.Payment)
+	}
 	r := n.deliver("next-wording.pdf", "invoice", n.archived("next-wording.pdf"))
 	if w := r.Result.Wording; r.State != doc.StateDone || w == nil || w.ReadBy != doc.ReadOnEarlierInvoice {
 		n.t.Errorf("an invoice with read wording is %s for %v with %+v, want done", r.State, r.ReviewReasons, w)

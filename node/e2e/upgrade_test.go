@@ -56,11 +56,9 @@ func TestUpgrade_Backup(t *testing.T) {
 			t.Fatalf("unpack the backup: %v", err)
 		}
 		n.data, n.isRestored = n.data+"-restored", true
-		n.keepsPaymentSetting = true // until the backup's settings have arrived
 		n.start()
 		n.ready()
 		n.command(string(backup), "backup", "restore", "-")
-		n.keepsPaymentSetting = n.hasWordingSetting()
 		n.ready()
 		n.checkAuditLog()
 		n.checkContents()
@@ -106,7 +104,7 @@ func forEachRelease(t *testing.T, test func(*testing.T, upgradedNode)) {
 			if err := json.Unmarshal(n.archived("manifest.json"), &n); err != nil {
 				t.Fatal(err)
 			}
-			n.keepsPaymentSetting = n.hasWordingSetting()
+			n.keepsPaymentSetting = true
 			test(t, n)
 		})
 	}
@@ -114,6 +112,15 @@ func forEachRelease(t *testing.T, test func(*testing.T, upgradedNode)) {
 
 // hasWordingSetting reports whether the release has stored the setting that allows unread wording.
 func (n upgradedNode) hasWordingSetting() bool { return n.Responses["suppliers/wording"] != nil }
+
+// checkPaymentSetting checks that payments are off exactly if the release allowed unread wording, and switches them on.
+func (n upgradedNode) checkPaymentSetting() {
+	var settings doc.PaymentSettings
+	if n.ask(http.MethodGet, "/api/v1/suppliers/payments", "", http.StatusOK, &settings); settings.Pays == n.hasWordingSetting() {
+		n.t.Errorf("after the upgrade, the payment settings are %+v", settings)
+	}
+	n.command("", "suppliers", "payments", "on")
+}
 
 // archived returns a file that lies beside the data folder in the release's archive.
 func (n upgradedNode) archived(name string) []byte {
@@ -127,11 +134,15 @@ func (n upgradedNode) archived(name string) []byte {
 
 // checkContents compares the documents, their revisions and files, and the settings with what the release served.
 func (n upgradedNode) checkContents() {
+	n.checkPaymentSetting()
 	n.until("the layouts are learned again", func() bool { // holds quote their text
 		status, body, _ := n.call(http.MethodGet, "/readyz", nil)
 		return status == http.StatusOK && !strings.Contains(string(body), "paused")
 	})
 	for path, want := range n.Responses {
+		if path == "suppliers/wording" { // see checkPaymentSetting
+			continue
+		}
 		var got any
 		n.ask(http.MethodGet, "/api/v1/"+path, "", http.StatusOK, &got)
 		want, got = n.dropExpectedChanges(path, want, got)
@@ -207,13 +218,7 @@ func isSupersededDue(path string, want, got map[string]any) bool {
 func dropSupersededMembers(want map[string]any) {
 	delete(want, "new_sentence")
 	if state, ok := want["state"]; ok && state != "done" {
-		result, _ := want["result"].(map[string]any)
-		for _, owner := range []map[string]any{want, result} {
-			if instruction, ok := owner["payment"].(map[string]any); ok {
-				delete(instruction, "amount")
-				delete(instruction, "unverified")
-			}
-		}
+		dropAmount(want)
 	}
 	doubts, hasDoubts := want["data_doubts"].([]any)
 	want["data_doubts"] = slices.DeleteFunc(doubts, func(entry any) bool {
@@ -228,12 +233,27 @@ func dropSupersededMembers(want map[string]any) {
 	}
 }
 
+// dropAmount removes the amount to pay from the document want.
+func dropAmount(want map[string]any) {
+	result, _ := want["result"].(map[string]any)
+	for _, owner := range []map[string]any{want, result} {
+		if instruction, ok := owner["payment"].(map[string]any); ok {
+			delete(instruction, "amount")
+			delete(instruction, "unverified")
+		}
+	}
+}
+
 // findLosses describes each part of the JSON value want that got lacks or has changed. Objects may gain members.
 func findLosses(path string, want, got any) (losses []string) {
 	switch want := want.(type) {
 	case map[string]any:
 		if got, ok := got.(map[string]any); ok {
 			dropSupersededMembers(want)
+			if result, _ := want["result"].(map[string]any); got["payment_unchecked"] == true &&
+				(result == nil || plainJSON(result).text("wording", "status") == "unread") { // it finished unread; a summary has no result
+				dropAmount(want)
+			}
 			if want["state"] == "erased" && got["role"] == "replaced" { // 0.15.0 listed a replaced document as erased
 				want["state"] = "failed"
 			}

@@ -8,8 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// TestUpgrade_ApprovalsCountAsReading sends invoices of a supplier that was approved before the upgrade. Unlike
-// TestUpgrade, it uses the default, by which unread wording holds an invoice.
+// TestUpgrade_ApprovalsCountAsReading sends invoices of a supplier that was approved before the upgrade.
 func TestUpgrade_ApprovalsCountAsReading(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
@@ -17,7 +16,6 @@ func TestUpgrade_ApprovalsCountAsReading(t *testing.T) {
 		if _, recorded := n.Documents["done-after-payment-answers.pdf"]; !recorded {
 			t.Skip("the folders before 0.14.0 lack this supplier")
 		}
-		n.keepsPaymentSetting = true
 		n.start()
 		n.ready()
 		if n.hasWordingSetting() {

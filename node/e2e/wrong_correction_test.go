@@ -53,7 +53,7 @@ func TestWrongCorrectionDoesNotSpread(t *testing.T) {
 		"order number": `"invoice_number":"PO-7001"`, "due date": `"invoice_date":"2026-12-11"`, "credit note": `"type_code":"381"`,
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newControlledSite(t)
+			s := newSiteWithoutPayments(t)
 			first := s.upload("1.pdf", harbourInvoice(1, "Invoice number:"))
 			if first.State != doc.StateDone {
 				t.Fatalf("the first invoice is %s: %v", first.State, first.ReviewReasons)
@@ -87,7 +87,7 @@ func TestUndoReopensDependants(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	const unknownLabel = "Our mark:" // the page confirms no number, so it cannot contradict a correction
-	s := newControlledSite(t)
+	s := newSiteWithoutPayments(t)
 	admin := s.key("admin", "")
 	unrelated := s.upload("other.pdf", testInvoice{number: "K-1001"}.pdf())
 	first := s.upload("1.pdf", harbourInvoice(1, unknownLabel))
@@ -127,7 +127,7 @@ func TestUndoReopensDependants(t *testing.T) {
 func TestContradictedCorrectionInTheBrowser(t *testing.T) {
 	t.Parallel()
 	b := openTab(t, patience)
-	s := newControlledSite(t)
+	s := newSiteWithoutPayments(t)
 	s.person(s.key("admin", ""), "anna", "reviewer", "")
 	r := s.upload("1.pdf", harbourInvoice(1, "Our mark:"))
 	b.do("sign in", chromedp.EmulateViewport(1440, 900), browser.Navigate(s.url+"/login"), chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"),

@@ -37,6 +37,9 @@ type WordingReleaser struct {
 // Run tests the waiting invoices if memory or the settings have changed.
 func (rl *WordingReleaser) Run(ctx context.Context) {
 	d := rl.Dispatcher
+	if d.keepsWaiting() {
+		return
+	}
 	if memory, pays := rl.Memory(doc.TypeBooked), d.Decider.Payments.Pays(); memory != rl.memory || pays != rl.pays || rl.changed.IsZero() {
 		rl.testsAll = rl.testsAll || pays != rl.pays || rl.changed.IsZero()
 		rl.memory, rl.pays, rl.changed, rl.tested = memory, pays, time.Now(), map[doc.ID]bool{}
@@ -78,6 +81,10 @@ func (rl *WordingReleaser) Run(ctx context.Context) {
 	}
 }
 
+func (d *Dispatcher) keepsWaiting() bool {
+	return d.Decider.WordingPolicy != nil && d.Decider.WordingPolicy.KeepsWaiting()
+}
+
 func waitsOnlyForReader(reasons []doc.ReviewReason) bool {
 	return slices.ContainsFunc(reasons, func(r doc.ReviewReason) bool { return r.Code == doc.ReasonUnreadWording }) &&
 		!slices.ContainsFunc(reasons, func(r doc.ReviewReason) bool {
@@ -91,7 +98,7 @@ func waitsOnlyForReader(reasons []doc.ReviewReason) bool {
 // meanwhile.
 func (d *Dispatcher) releaseIfRead(ctx context.Context, id doc.ID, claimant string) error {
 	r, err := d.Records.Get(ctx, id)
-	if err != nil || r.State != doc.StateReview || r.Result == nil {
+	if err != nil || r.State != doc.StateReview || r.Result == nil || d.keepsWaiting() {
 		return err
 	}
 	if d.Decider.IsPaymentSettingOutdated(r) {

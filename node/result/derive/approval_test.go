@@ -60,6 +60,7 @@ type testNode struct {
 func startNode(t *testing.T, change func(*doc.Type)) *testNode {
 	t.Helper()
 	n := &testNode{Node: memnode.Start(t), t: t}
+	n.must(n.SetPaymentSettings(t.Context(), doc.PaymentSettings{Pays: true}))
 	if change != nil {
 		invoice, err := n.Types.Get(t.Context(), doc.TypeBooked)
 		n.must(err)

@@ -15,8 +15,10 @@ type Wordings interface {
 	ListUnreadEmail(ctx context.Context, r doc.Record, text string) []string
 }
 
-// WordingPolicy knows which invoices are finished, and so may have been paid.
+// WordingPolicy knows which invoices keep their state, whatever their wording.
 type WordingPolicy interface {
+	// KeepsWaiting reports whether the payment settings apply to a waiting document only once a user changes the document.
+	KeepsWaiting() bool
 	// IsFinished reports whether the invoice id is done, or was done before its current reprocessing.
 	IsFinished(id doc.ID) bool
 }

@@ -20,9 +20,18 @@ func Pays(state setting.Store) bool {
 // Pays reports whether the organisation pays invoices from Recto's results.
 func (b *Service) Pays() bool { return Pays(b.cfg.State) }
 
+// KeepsWaiting reports whether an upgrade has switched payments off, and no user has saved the setting since.
+func (b *Service) KeepsWaiting() bool {
+	type stored struct {
+		KeepsWaiting bool `json:"keeps_waiting"`
+	}
+	settings, _ := setting.New[stored](b.cfg.State, stateKind, keyPayments).Lookup()
+	return settings.KeepsWaiting
+}
+
 // SetPaymentSettings replaces the payment settings on all nodes. Errors: Conflict, Unavailable.
 func (b *Service) SetPaymentSettings(ctx context.Context, settings doc.PaymentSettings) error {
-	if !settings.Pays && b.Pays() && b.cfg.CheckPaymentsOff != nil {
+	if !settings.Pays && b.cfg.CheckPaymentsOff != nil {
 		if err := b.cfg.CheckPaymentsOff(); err != nil {
 			return err
 		}

@@ -60,7 +60,7 @@ var oldSettings = map[string][2]string{
 	"model-trial/b":     {`{"model":"m","answers":[{"t":"invoice"}]}`},
 
 	"site/wording":  {`{"allow_unread":true}`},
-	"site/payments": {``, `{"pays":false}`},
+	"site/payments": {``, `{"pays":false,"keeps_waiting":true}`},
 
 	"cloud/settings": {
 		`{"providers":[{"name":"a","standby":true},{"name":"off"}],"restricted":["a"],"future":1}`,

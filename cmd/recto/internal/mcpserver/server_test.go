@@ -43,7 +43,7 @@ type fixture struct {
 
 func newFixture(t *testing.T) fixture {
 	t.Helper()
-	site := nodetest.Start(t, 1)
+	site := nodetest.StartWithDefaults(t, 1)
 	admin := site.Members[0]
 	access, err := node.LocalAccess(admin.Data)
 	check(t, err)
