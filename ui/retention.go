@@ -35,6 +35,16 @@ type Retention struct {
 	MoreFound bool
 }
 
+// RuleFor returns the rule of the named type, or the zero rule if the type has none of its own.
+func (r Retention) RuleFor(typeName string) RetentionRule {
+	for _, rule := range r.Rules {
+		if rule.Type == typeName {
+			return rule
+		}
+	}
+	return RetentionRule{}
+}
+
 // RetentionChange is a change of retention rules that shortens a period or erases more documents.
 type RetentionChange struct {
 	Action  string   // the path to which the form is submitted again
@@ -54,7 +64,7 @@ type RetentionRule struct {
 	Over, Next       int    // documents whose period has ended, and those whose period ends this year
 	OverTo           string // last arrival date of the documents in Over
 	NextFrom, NextTo string // first and last arrival dates of the documents in Next
-	// time of the next automatic erasure
+	// time of the next automatic erasure; zero if no stored document will become due
 	ErasedAt time.Time
 }
 

@@ -127,7 +127,9 @@ func printRetention(out io.Writer, status client.RetentionStatus) {
 	}
 	for _, outlook := range status.Outlook {
 		erased := ""
-		if outlook.Erase {
+		if outlook.Erase && outlook.ErasedAt.IsZero() {
+			erased = "  erased automatically; no stored document will become due"
+		} else if outlook.Erase {
 			erased = "  next erased on " + outlook.ErasedAt.Format(time.DateOnly)
 		}
 		if outlook.Days > 0 {

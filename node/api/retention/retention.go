@@ -261,6 +261,7 @@ func (h Pages) render(r *api.Request, view ui.Retention) error {
 		titles[t.Name] = cmp.Or(t.Title, t.Name)
 		view.Types = append(view.Types, ui.Option{Value: t.Name, Text: titles[t.Name]})
 	}
+	view.Types = withRuleTypes(view.Types, s.Rules)
 	outlook, err := h.visibleOutlook(r)
 	if err != nil {
 		return err

@@ -53,37 +53,12 @@ func (k *Manager) outlookAt(ctx context.Context, now time.Time) ([]doc.Retention
 				return nil, err
 			}
 		}
-		if r.Erase && r.Days > 0 {
-			o.ErasedAt = nextErasureByDays(r, s.Since[r.Type], now)
-		} else if r.Erase {
-			o.ErasedAt = nextErasure(s.Since[r.Type], o.Over > 0, now)
+		if o.ErasedAt, err = k.nextErasure(ctx, s, r, now); err != nil {
+			return nil, err
 		}
 		out = append(out, o)
 	}
 	return out, nil
-}
-
-// nextErasure returns the date on which a retention rule next erases documents automatically. That is normally 30
-// days after the end of a year. since is when the rule took effect, and due is true if documents have already
-// expired under the rule. If due is true and the rule is less than 30 days old, the result is 30 days after since.
-func nextErasure(since time.Time, due bool, now time.Time) time.Time {
-	first, year := since.Add(noticePeriod), time.Date(now.UTC().Year(), 1, 1, 0, 0, 0, 0, time.UTC)
-	if due && first.After(now) {
-		return first
-	}
-	if !due || !year.Add(noticePeriod).After(now) {
-		year = year.AddDate(1, 0, 0)
-	}
-	return year.Add(noticePeriod)
-}
-
-// nextErasureByDays returns when a rule with a period in days, which took effect at since, may next erase a document.
-// Once it has begun, that is within one sweepInterval.
-func nextErasureByDays(r doc.RetentionRule, since, now time.Time) time.Time {
-	if first := since.Add(min(time.Duration(r.Days)*dayLength, noticePeriod)); first.After(now) {
-		return first
-	}
-	return now.UTC().Add(sweepInterval).Truncate(time.Minute)
 }
 
 // countDocuments counts the current documents that one retention rule covers and that arrived in [since, until). typ is

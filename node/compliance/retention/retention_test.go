@@ -2,6 +2,7 @@ package retention
 
 import (
 	"context"
+	"errors"
 	"log/slog"
 	"maps"
 	"net/http"
@@ -249,8 +250,35 @@ func TestWhatIsLongOverIsShownFirst(t *testing.T) {
 			t.Errorf("%s: %d erased after a month, want %d", name, len(*told), x.over)
 		}
 	}
-	if got := nextErasure(time.Time{}, true, day(2027, 1, 15)); !got.Equal(day(2027, 1, 31)) {
-		t.Errorf("what came due with the year goes on %v", got)
+}
+
+func TestForecast_NextErasureAgreesWithThePreview(t *testing.T) {
+	t.Parallel()
+	since, now := day(2027, 1, 10), day(2027, 1, 15)
+	for name, c := range map[string]struct {
+		rule  doc.RetentionRule
+		since time.Time
+		want  time.Time
+	}{
+		"due with the year": {doc.RetentionRule{Type: "invoice", Years: 9}, day(2020, 1, 1), day(2027, 1, 31)},
+		"due in some years": {doc.RetentionRule{Type: "invoice", Years: 12}, since, day(2030, 1, 31)},
+		"older than a rule": {doc.RetentionRule{Type: "invoice", Days: 7}, since, day(2027, 2, 9)},
+		"no document":       {doc.RetentionRule{Type: "receipt", Years: 1}, since, time.Time{}},
+	} {
+		k, _, _ := site(t)
+		c.rule.Erase = true
+		if err := errors.Join(k.Hold(t.Context(), "held", "lawsuit", "user:anna"), k.setRulesAt(t.Context(), doc.Retention{Rules: []doc.RetentionRule{c.rule}}, c.since)); err != nil {
+			t.Fatal(err)
+		}
+		o, err := k.outlookAt(t.Context(), now)
+		if err != nil || !o[0].ErasedAt.Equal(c.want) {
+			t.Fatalf("%s: the forecast is %+v, %v; want %v", name, o, err, c.want)
+		}
+		for at, isErased := range map[time.Time]bool{c.want.Add(-time.Minute): false, c.want: !c.want.IsZero()} {
+			if preview, err := k.Preview(t.Context(), at); err != nil || (preview.Count > 0) != isErased {
+				t.Errorf("%s: the preview until %v has %d documents, %v", name, at, preview.Count, err)
+			}
+		}
 	}
 }
 

@@ -60,7 +60,7 @@ schemas:
       over: Number of documents whose retention period has ended.
       next: Number of further documents whose period ends with this year or, for a period in days, within a day.
       over_to: The period has ended for documents received before this time.
-      erased_at: Time of the next automatic erasure.
+      erased_at: Time of the next automatic erasure. Absent if no stored document will become due.
   doc.ErasureDelay:
     description: Documents that automatic erasure keeps for one reason, although their period in days has ended.
     properties:
